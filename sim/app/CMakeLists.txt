@@ -1,26 +1,26 @@
 # A simulation, whatever the machine: what the ranks share, what each does, and the result.
 pcs_add_library(pcs_app
-  totals.c compute_limit.c collective.c folder.c mapping.c
-  record.c recording.c result_folder.c simulation.c sparse.c step_loop.c
-  training.c training_board.c)
+  results/totals.c rank/compute_limit.c rank/collective.c results/folder.c rank/mapping.c
+  results/record.c results/recording.c results/result_folder.c rank/simulation.c rank/sparse.c rank/step_loop.c
+  rank/training.c rank/training_board.c)
 target_link_libraries(pcs_app PUBLIC
   pcoll_sparse pcs_scenario pcs_train pcs_workloads pcs_analysis pcs_version)
 
 # ... as a function, on the built-in machine, under smpirun or under mpiexec. Who links it links pcs_built_in,
 # too.
 pcs_add_library(pcs_simulate
-  child.c launch.c mpiexec.c shell_word.c simulate.c smpirun.c)
+  launch/child.c launch/launch.c launch/mpiexec.c launch/shell_word.c simulate.c launch/smpirun.c)
 target_compile_definitions(pcs_simulate PRIVATE PCS_SMPIRUN="${SMPI_SMPIRUN}")
 target_link_libraries(pcs_simulate PUBLIC pcs_app pcs_platforms)
 
 # The program of a rank under SimGrid's SMPI.
-smpi_add_program(pcollsim-rank rank_main.c)
+smpi_add_program(pcollsim-rank launch/rank_main.c)
 set_target_properties(pcollsim-rank PROPERTIES LIBRARY_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 target_link_libraries(pcollsim-rank PRIVATE pcs_app pcs_machine_smpi pcs_warnings pcs_sanitizer)
 
 # Those under other MPIs: a package of their own, which asks for one.
 foreach(mpi IN LISTS PCS_MPIS)
-  add_executable(pcollsim-rank-${mpi} real_main.c)
+  add_executable(pcollsim-rank-${mpi} launch/real_main.c)
   set_target_properties(pcollsim-rank-${mpi} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
   target_link_libraries(pcollsim-rank-${mpi} PRIVATE pcs_app pcs_machine_${mpi} pcs_warnings pcs_sanitizer)
   install(TARGETS pcollsim-rank-${mpi} DESTINATION libexec/pcollsim COMPONENT mpi)
@@ -30,7 +30,7 @@ foreach(mpi IN LISTS PCS_MPIS)
 endforeach()
 
 # SMPI's messages with nothing of ours around them, for `pcollsim bench`.
-smpi_add_program(pcollsim-bare bare.c)
+smpi_add_program(pcollsim-bare launch/bare.c)
 set_target_properties(pcollsim-bare PROPERTIES LIBRARY_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 target_include_directories(pcollsim-bare PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(pcollsim-bare PRIVATE pcs_warnings pcs_sanitizer)

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "platforms/network.h"
-#include "sim/app/launch.h"
-#include "sim/app/simulation.h"
-#include "sim/app/smpirun.h"
+#include "sim/app/launch/launch.h"
+#include "sim/app/launch/smpirun.h"
+#include "sim/app/rank/simulation.h"
 #include "sim/machine/built_in.h"
 
 /* ---- the built-in machine ---------------------------------------------------------------------

@@ -4,7 +4,7 @@
 #ifndef PCS_APP_SIMULATE_H
 #define PCS_APP_SIMULATE_H
 
-#include "sim/app/recorder.h"
+#include "sim/app/results/recorder.h"
 #include "sim/scenario/scenario.h"
 
 /** What carries out a scenario. The simulated ones tell the same; that which covers less stands

@@ -9,9 +9,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/app/child.h"
-#include "sim/app/folder.h"
-#include "sim/app/smpirun.h"
+#include "sim/app/launch/child.h"
+#include "sim/app/launch/smpirun.h"
+#include "sim/app/results/folder.h"
 #include "sim/cli/batch.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/app/shell_word.h"
+#include "sim/app/launch/shell_word.h"
 #include "sim/cli/figure_text.h"
 #include "sim/cli/report_view.h"
 #include "sim/cli/text_table.h"

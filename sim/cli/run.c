@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/app/result_folder.h"
+#include "sim/app/launch/smpirun.h"
+#include "sim/app/results/result_folder.h"
 #include "sim/app/simulate.h"
-#include "sim/app/smpirun.h"
 #include "sim/cli/batch.h"
 #include "sim/cli/bracket.h"
 #include "sim/cli/command.h"

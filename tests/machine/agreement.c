@@ -13,7 +13,7 @@
 #include <criterion/new/assert.h>
 #include <gsl/gsl_errno.h>
 
-#include "sim/app/simulation.h"
+#include "sim/app/rank/simulation.h"
 #include "sim/machine/built_in.h"
 
 #define ROUNDING_S 1e-15

@@ -10,7 +10,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "sim/app/shell_word.h"
+#include "sim/app/launch/shell_word.h"
 #include "sim/cli/command.h"
 #include "sim/cli/compare/comparison.h"
 #include "sim/cli/output_file.h"

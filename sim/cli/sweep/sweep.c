@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/app/result_folder.h"
+#include "sim/app/results/result_folder.h"
 #include "sim/app/simulate.h"
 #include "sim/cli/batch.h"
 #include "sim/cli/command.h"

@@ -1,4 +1,4 @@
-#include "sim/app/totals.h"
+#include "sim/app/results/totals.h"
 
 #include <errno.h>
 #include <math.h>

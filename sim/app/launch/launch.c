@@ -1,14 +1,14 @@
 #define _GNU_SOURCE /* memmem */
-#include "sim/app/launch.h"
+#include "sim/app/launch/launch.h"
 
 #include <errno.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/app/child.h"
-#include "sim/app/folder.h"
-#include "sim/app/recording.h"
+#include "sim/app/launch/child.h"
+#include "sim/app/results/folder.h"
+#include "sim/app/results/recording.h"
 
 static enum pcs_status fail(struct pcs_error *error, const char *what)
 {

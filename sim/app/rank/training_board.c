@@ -1,4 +1,4 @@
-#include "sim/app/training_board.h"
+#include "sim/app/rank/training_board.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -5,10 +5,10 @@
 #ifndef PCS_APP_SIMULATION_H
 #define PCS_APP_SIMULATION_H
 
-#include "sim/app/compute_limit.h"
+#include "sim/app/rank/compute_limit.h"
+#include "sim/app/rank/training_board.h"
+#include "sim/app/results/totals.h"
 #include "sim/app/simulate.h"
-#include "sim/app/totals.h"
-#include "sim/app/training_board.h"
 #include "sim/pcoll/draws.h"
 #include "sim/pcoll/net/host.h"
 

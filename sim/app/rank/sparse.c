@@ -1,11 +1,11 @@
-#include "sim/app/sparse.h"
+#include "sim/app/rank/sparse.h"
 
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/app/mapping.h"
+#include "sim/app/rank/mapping.h"
 #include "sim/pcoll/sparse/partial.h"
 #include "sim/pcoll/sparse/residual.h"
 #include "workloads/gradients.h"

@@ -6,8 +6,8 @@
 
 #include <time.h>
 
-#include "sim/app/folder.h"
-#include "sim/app/recorder.h"
+#include "sim/app/results/folder.h"
+#include "sim/app/results/recorder.h"
 #include "sim/scenario/scenario.h"
 
 struct pcs_result_folder {

@@ -1,5 +1,5 @@
 #define _GNU_SOURCE /* asprintf, nftw, renameat2 */
-#include "sim/app/folder.h"
+#include "sim/app/results/folder.h"
 
 #include <dirent.h>
 #include <errno.h>

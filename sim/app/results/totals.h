@@ -7,8 +7,8 @@
 #ifndef PCS_APP_TOTALS_H
 #define PCS_APP_TOTALS_H
 
-#include "sim/app/record.h"
-#include "sim/app/recorder.h"
+#include "sim/app/results/record.h"
+#include "sim/app/results/recorder.h"
 #include "sim/scenario/scenario.h"
 
 struct pcs_totals;

@@ -1,4 +1,4 @@
-#include "sim/app/shell_word.h"
+#include "sim/app/launch/shell_word.h"
 
 #include <string.h>
 

@@ -6,8 +6,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/app/launch.h"
-#include "sim/app/shell_word.h"
+#include "sim/app/launch/launch.h"
+#include "sim/app/launch/shell_word.h"
 #include "sim/version/installed.h"
 
 /* Those that the program was built with. */

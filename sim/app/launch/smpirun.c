@@ -1,4 +1,4 @@
-#include "sim/app/smpirun.h"
+#include "sim/app/launch/smpirun.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -7,9 +7,9 @@
 
 #include "platforms/hostfile.h"
 #include "platforms/user_files.h"
-#include "sim/app/launch.h"
-#include "sim/app/mapping.h"
-#include "sim/app/shell_word.h"
+#include "sim/app/launch/launch.h"
+#include "sim/app/launch/shell_word.h"
+#include "sim/app/rank/mapping.h"
 #include "sim/version/installed.h"
 
 char *pcs_program_rank(void)

@@ -1,13 +1,13 @@
 /*
  * The program of one rank: compute, arrive, wait, again.
  */
-#include "sim/app/simulation.h"
+#include "sim/app/rank/simulation.h"
 
 #include <math.h>
 #include <stdlib.h>
 
-#include "sim/app/collective.h"
-#include "sim/app/training.h"
+#include "sim/app/rank/collective.h"
+#include "sim/app/rank/training.h"
 #include "workloads/distribution.h"
 
 /* Everything of one rank's run. */

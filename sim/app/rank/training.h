@@ -8,7 +8,7 @@
 #ifndef PCS_APP_TRAINING_H
 #define PCS_APP_TRAINING_H
 
-#include "sim/app/training_board.h"
+#include "sim/app/rank/training_board.h"
 #include "sim/pcoll/net/engine.h"
 
 struct pcs_training;

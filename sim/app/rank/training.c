@@ -1,4 +1,4 @@
-#include "sim/app/training.h"
+#include "sim/app/rank/training.h"
 
 #include <float.h>
 #include <math.h>

@@ -18,9 +18,9 @@
 #include <mpi.h>
 #include <xbt/config.h>
 
-#include "sim/app/recording.h"
-#include "sim/app/result_folder.h"
-#include "sim/app/simulation.h"
+#include "sim/app/rank/simulation.h"
+#include "sim/app/results/recording.h"
+#include "sim/app/results/result_folder.h"
 #include "sim/machine/mpi/host_smpi.h"
 #include "sim/machine/mpi/machine.h"
 #include "sim/pcoll/net/payload.h"

@@ -2,7 +2,7 @@
  * A child whose messages go to a file in memory, which is read when it has ended.
  */
 #define _GNU_SOURCE /* memfd_create, environ, posix_spawn_file_actions_addchdir_np */
-#include "sim/app/child.h"
+#include "sim/app/launch/child.h"
 
 #include <errno.h>
 #include <fcntl.h>

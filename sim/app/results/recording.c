@@ -1,9 +1,9 @@
-#include "sim/app/recording.h"
+#include "sim/app/results/recording.h"
 
 #include <errno.h>
 #include <string.h>
 
-#include "sim/app/folder.h"
+#include "sim/app/results/folder.h"
 
 /* Stands behind the rows, after one of no trace. */
 struct end {

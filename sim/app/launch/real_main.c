@@ -15,8 +15,8 @@
 #include <gsl/gsl_errno.h>
 #include <mpi.h>
 
-#include "sim/app/recording.h"
-#include "sim/app/simulation.h"
+#include "sim/app/rank/simulation.h"
+#include "sim/app/results/recording.h"
 #include "sim/machine/mpi/host.h"
 
 /* Before the ranks have begun each finds the same fault: only one speaks. */

@@ -1,4 +1,4 @@
-#include "sim/app/mapping.h"
+#include "sim/app/rank/mapping.h"
 
 #include <math.h>
 

@@ -5,7 +5,7 @@
 #ifndef PCS_APP_LAUNCH_H
 #define PCS_APP_LAUNCH_H
 
-#include "sim/app/recording.h"
+#include "sim/app/results/recording.h"
 #include "sim/app/simulate.h"
 
 /** In the folder, as the recording is. */

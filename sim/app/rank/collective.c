@@ -2,11 +2,11 @@
  * Backward passes give the gradient of the last layer first, so buckets go last one first: to the
  * engine, and, since what went first is likely to be answered first, out of it.
  */
-#include "sim/app/collective.h"
+#include "sim/app/rank/collective.h"
 
 #include <stdlib.h>
 
-#include "sim/app/mapping.h"
+#include "sim/app/rank/mapping.h"
 
 static const struct pcs_collective_spec *spec_of(const struct pcs_collective *c)
 {

@@ -1,4 +1,4 @@
-#include "sim/app/compute_limit.h"
+#include "sim/app/rank/compute_limit.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-#include "sim/app/result_folder.h"
+#include "sim/app/results/result_folder.h"
 
 #include <errno.h>
 #include <stdlib.h>

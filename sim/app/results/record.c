@@ -1,4 +1,4 @@
-#include "sim/app/record.h"
+#include "sim/app/results/record.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -1,10 +1,10 @@
-#include "sim/app/simulation.h"
+#include "sim/app/rank/simulation.h"
 
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "sim/app/mapping.h"
-#include "sim/app/sparse.h"
+#include "sim/app/rank/mapping.h"
+#include "sim/app/rank/sparse.h"
 
 /* ---- life -------------------------------------------------------------------------------------
  */

@@ -6,7 +6,7 @@
 #ifndef PCS_APP_TRAINING_BOARD_H
 #define PCS_APP_TRAINING_BOARD_H
 
-#include "sim/app/recorder.h"
+#include "sim/app/results/recorder.h"
 #include "sim/pcoll/status.h"
 #include "sim/scenario/scenario.h"
 #include "sim/train/train_set.h"

@@ -6,10 +6,10 @@
 #ifndef PCS_APP_COLLECTIVE_H
 #define PCS_APP_COLLECTIVE_H
 
-#include "sim/app/record.h"
-#include "sim/app/simulation.h"
-#include "sim/app/sparse.h"
-#include "sim/app/training.h"
+#include "sim/app/rank/simulation.h"
+#include "sim/app/rank/sparse.h"
+#include "sim/app/rank/training.h"
+#include "sim/app/results/record.h"
 
 struct pcs_collective {
     const struct pcs_simulation *simulation;

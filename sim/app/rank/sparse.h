@@ -5,7 +5,7 @@
 #ifndef PCS_APP_SPARSE_H
 #define PCS_APP_SPARSE_H
 
-#include "sim/app/simulation.h"
+#include "sim/app/rank/simulation.h"
 
 /** What the ranks share. */
 struct pcs_sparse_board;

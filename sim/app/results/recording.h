@@ -6,7 +6,7 @@
 #ifndef PCS_APP_RECORDING_H
 #define PCS_APP_RECORDING_H
 
-#include "sim/app/recorder.h"
+#include "sim/app/results/recorder.h"
 #include "sim/scenario/scenario.h"
 
 /** Its name, in the folder where the processes meet. */

@@ -1,6 +1,6 @@
 add_executable(pcollsim
   batch.c
-  bracket.c
+  run/bracket.c
   bench.c
   compare/compare.c
   compare/conclude.c
@@ -15,14 +15,14 @@ add_executable(pcollsim
   main.c
   options.c
   output_file.c
-  platform.c
-  platform_check.c
-  report.c
-  report_say.c
-  report_page.c
-  report_table.c
-  report_view.c
-  run.c
+  platform/platform.c
+  platform/platform_check.c
+  report/report.c
+  report/report_say.c
+  report/report_page.c
+  report/report_table.c
+  report/report_view.c
+  run/run.c
   signals.c
   sweep/lock.c
   sweep/plan.c
@@ -34,8 +34,8 @@ add_executable(pcollsim
   validate/real.c
   validate/validate.c
   words.c
-  workload.c
-  workload_import.c)
+  workload/workload.c
+  workload/workload_import.c)
 target_include_directories(pcollsim PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(pcollsim PRIVATE pcs_simulate pcs_built_in pcoll_core pcs_analysis pcs_scenario pcs_platforms pcs_workloads pcs_version
   PkgConfig::SMARTCOLS PkgConfig::YAML GSL::gsl pcs_warnings pcs_sanitizer)

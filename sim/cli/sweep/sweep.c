@@ -12,7 +12,7 @@
 #include "sim/cli/batch.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
-#include "sim/cli/report_table.h"
+#include "sim/cli/report/report_table.h"
 #include "sim/cli/sweep/results.h"
 #include "sim/cli/sweep/rows.h"
 

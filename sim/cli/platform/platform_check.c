@@ -1,4 +1,4 @@
-#include "sim/cli/platform_check.h"
+#include "sim/cli/platform/platform_check.h"
 
 #include <errno.h>
 #include <inttypes.h>

@@ -7,7 +7,7 @@
 #include "platforms/platform.h"
 #include "sim/cli/command.h"
 #include "sim/cli/output_file.h"
-#include "sim/cli/platform_check.h"
+#include "sim/cli/platform/platform_check.h"
 #include "sim/cli/words.h"
 #include "sim/scenario/cluster.h"
 #include "sim/scenario/scenario.h"

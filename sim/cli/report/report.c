@@ -16,8 +16,8 @@
 #include "analysis/timeline_json.h"
 #include "sim/cli/command.h"
 #include "sim/cli/output_file.h"
-#include "sim/cli/report_page.h"
-#include "sim/cli/report_table.h"
+#include "sim/cli/report/report_page.h"
+#include "sim/cli/report/report_table.h"
 #include "sim/cli/signals.h"
 
 struct report_options {

@@ -1,4 +1,4 @@
-#include "sim/cli/bracket.h"
+#include "sim/cli/run/bracket.h"
 
 #include <math.h>
 

@@ -1,7 +1,7 @@
 /*
  * The page of a report: the finding and its table, timelines, and folded all settings and runs.
  */
-#include "sim/cli/report_page.h"
+#include "sim/cli/report/report_page.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -10,7 +10,7 @@
 
 #include "analysis/html/timelines.h"
 #include "sim/cli/figure_text.h"
-#include "sim/cli/report_view.h"
+#include "sim/cli/report/report_view.h"
 
 /* Rows of folded tables; more would make the page large. */
 #define ROWS_MAX 200

@@ -14,6 +14,7 @@
 #include <gsl/gsl_errno.h>
 
 #include "sim/app/rank/simulation.h"
+#include "sim/app/simulate.h"
 #include "sim/machine/built_in.h"
 
 #define ROUNDING_S 1e-15

@@ -5,8 +5,9 @@
 #ifndef PCS_APP_LAUNCH_H
 #define PCS_APP_LAUNCH_H
 
+#include "sim/app/results/recorder.h"
 #include "sim/app/results/recording.h"
-#include "sim/app/simulate.h"
+#include "sim/scenario/scenario.h"
 
 /** In the folder, as the recording is. */
 #define PCS_LAUNCH_SCENARIO "scenario.yaml"

@@ -4,7 +4,8 @@
 #ifndef PCS_APP_SMPIRUN_H
 #define PCS_APP_SMPIRUN_H
 
-#include "sim/app/simulate.h"
+#include "sim/app/results/recorder.h"
+#include "sim/scenario/scenario.h"
 
 /** Simulate there: as pcs_simulate(). */
 enum pcs_status pcs_smpirun_simulate(const struct pcs_scenario *scenario,

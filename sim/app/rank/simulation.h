@@ -7,10 +7,11 @@
 
 #include "sim/app/rank/compute_limit.h"
 #include "sim/app/rank/training_board.h"
+#include "sim/app/results/recorder.h"
 #include "sim/app/results/totals.h"
-#include "sim/app/simulate.h"
 #include "sim/pcoll/draws.h"
 #include "sim/pcoll/net/host.h"
+#include "sim/scenario/scenario.h"
 
 /** The machine's own allreduce, for `kind: mpi`: called by each rank. Blocks: until it has the sum.
  *  Vectors are NULL with payload phantom. */

@@ -24,3 +24,12 @@ function(pcs_add_library name)
   target_include_directories(${name} PUBLIC "${PROJECT_SOURCE_DIR}")
   target_link_libraries(${name} PRIVATE pcs_warnings pcs_sanitizer)
 endfunction()
+
+# pcs_add_subdirectories() - adds every subdirectory of the current one that has a CMakeLists.txt.
+function(pcs_add_subdirectories)
+  file(GLOB lists CONFIGURE_DEPENDS */CMakeLists.txt)
+  foreach(list IN LISTS lists)
+    cmake_path(GET list PARENT_PATH directory)
+    add_subdirectory("${directory}")
+  endforeach()
+endfunction()

@@ -1,8 +1,6 @@
 # A simulation, whatever the machine: what the ranks share, what each does, and the result.
-pcs_add_library(pcs_app
-  results/totals.c rank/compute_limit.c rank/collective.c results/folder.c rank/mapping.c
-  results/record.c results/recording.c results/result_folder.c rank/simulation.c rank/sparse.c rank/step_loop.c
-  rank/training.c rank/training_board.c)
+file(GLOB sources CONFIGURE_DEPENDS rank/*.c results/*.c)
+pcs_add_library(pcs_app ${sources})
 target_link_libraries(pcs_app PUBLIC
   pcoll_sparse pcs_scenario pcs_train pcs_workloads pcs_analysis pcs_version)
 

@@ -1,3 +1,4 @@
 # Text that others wrote, and messages about it. Knows nobody.
-pcs_add_library(pcs_text array.c csv.c error.c file.c node.c stream.c utf8.c yaml.c)
+file(GLOB sources CONFIGURE_DEPENDS *.c)
+pcs_add_library(pcs_text ${sources})
 target_link_libraries(pcs_text PRIVATE PkgConfig::YAML PkgConfig::ZLIB)

@@ -10,7 +10,7 @@
 #include "sim/scenario/quantity.h"
 #include "sim/text/array.h"
 
-#define OPTIONS_MAX 32
+#define OPTIONS_MAX 64
 #define FIRST_ROW 1000 /* beyond all letters */
 /* Column where the help of an option starts. */
 #define HELP_COLUMN 26
@@ -47,8 +47,10 @@ static void print_help(const struct pcs_usage *usage)
     if (usage->details)
         printf("\n%s\n", usage->details);
     printf("\nOptions:\n");
-    for (const struct pcs_option *option = usage->options; option && option->name; option++)
-        print_option(option);
+    for (const struct pcs_option *option = usage->options; option && option->name; option++) {
+        if (option->help)
+            print_option(option);
+    }
     print_option(&help);
 }
 

@@ -32,6 +32,9 @@ int pcs_output_file_write(const char *command, const char *path,
 {
     const bool is_stdout = strcmp(path, "-") == 0;
     const bool is_file = !is_stdout && !is_special(path);
+    /* The file behind a symbolic link is replaced, and the link stays. */
+    char *resolved = is_file ? realpath(path, NULL) : NULL;
+    const char *target = resolved ? resolved : path;
     char *name = NULL;
     FILE *out = NULL;
     int rc = -1;
@@ -39,7 +42,7 @@ int pcs_output_file_write(const char *command, const char *path,
     errno = 0;
     if (is_stdout)
         out = stdout;
-    else if (asprintf(&name, is_file ? "%s.tmp-%d" : "%s", path, (int)getpid()) >= 0)
+    else if (asprintf(&name, is_file ? "%s.tmp-%d" : "%s", target, (int)getpid()) >= 0)
         out = fopen(name, "we");
     const bool is_open = out;
     if (out && (rc = print(context, out)) == 0)
@@ -49,11 +52,12 @@ int pcs_output_file_write(const char *command, const char *path,
         rc = -1;
         error = errno;
     }
-    if (is_file && rc == 0 && (rc = rename(name, path)) < 0)
+    if (is_file && rc == 0 && (rc = rename(name, target)) < 0)
         error = errno;
     if (is_file && rc < 0 && out)
         unlink(name);
     free(name);
+    free(resolved);
     if (rc == -1)
         fprintf(stderr, "pcollsim %s: cannot write %s: %s\n", command, path,
                 strerror(error ? error : ENOMEM));

@@ -1,0 +1,97 @@
+/*
+ * Checks that keep a command from replacing its own input or a file of another kind.
+ */
+#include <errno.h>
+#include <libgen.h>
+#include <regex.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/cli/command.h"
+#include "sim/cli/output_file.h"
+
+#define SIGNATURE_BYTES 16384
+
+static bool is_standard_stream(const char *path)
+{
+    return strcmp(path, "-") == 0;
+}
+
+static bool is_same_file(const struct stat *file, const char *path)
+{
+    struct stat other;
+    const int rc = is_standard_stream(path) ? fstat(STDIN_FILENO, &other) : stat(path, &other);
+
+    return rc == 0 && other.st_dev == file->st_dev && other.st_ino == file->st_ino;
+}
+
+/** @return why the contents of a file forbid replacing it, or NULL */
+static const char *check_contents(const char *path, const char *signature)
+{
+    char start[SIGNATURE_BYTES + 1];
+    FILE *in = fopen(path, "re");
+    regex_t pattern;
+
+    if (!in)
+        return strerror(errno);
+    start[fread(start, 1, SIGNATURE_BYTES, in)] = '\0';
+    fclose(in);
+    if (regcomp(&pattern, signature, REG_EXTENDED | REG_NOSUB) != 0)
+        return "its contents could not be checked";
+    const bool matches = regexec(&pattern, start, 0, NULL, 0) == 0;
+    regfree(&pattern);
+    return matches ? NULL : "it is not the kind of file that this command writes there";
+}
+
+int pcs_output_file_check(const char *command, const char *path, const char *signature,
+                          const char *const *inputs, int inputs_n)
+{
+    const char *reason = NULL;
+    struct stat file;
+
+    if (!path || is_standard_stream(path) || stat(path, &file) < 0 || !S_ISREG(file.st_mode))
+        return PCS_EXIT_GOOD;
+    for (int i = 0; i < inputs_n; i++) {
+        if (inputs[i] && is_same_file(&file, inputs[i]))
+            reason = "it is an input of this command";
+    }
+    if (!reason && file.st_size > 0)
+        reason = check_contents(path, signature);
+    if (!reason)
+        return PCS_EXIT_GOOD;
+    fprintf(stderr,
+            "pcollsim %s: will not replace %s: %s; choose another output or move the file away\n",
+            command, path, reason);
+    return PCS_EXIT_BAD;
+}
+
+/** Compares paths that need not exist yet, by their directories and last components. */
+static bool is_same_entry(const char *first, const char *second)
+{
+    char *a = strdup(first), *b = strdup(second);
+    struct stat directory;
+    const bool is_same = a && b && strcmp(basename(a), basename(b)) == 0 &&
+                         stat(dirname(a), &directory) == 0 && is_same_file(&directory, dirname(b));
+
+    free(a);
+    free(b);
+    return is_same;
+}
+
+int pcs_output_files_differ(const char *command, const char *first, const char *second)
+{
+    struct stat file;
+
+    if (!first || !second || is_standard_stream(first) || is_standard_stream(second))
+        return PCS_EXIT_GOOD;
+    const bool collide = stat(first, &file) == 0
+                             ? S_ISREG(file.st_mode) && is_same_file(&file, second)
+                             : is_same_entry(first, second);
+    if (!collide)
+        return PCS_EXIT_GOOD;
+    fprintf(stderr, "pcollsim %s: two outputs would be written to %s; give each its own file\n",
+            command, second);
+    return PCS_EXIT_BAD;
+}

@@ -3,12 +3,11 @@
  */
 #include "sim/app/rank/simulation.h"
 
-#include <math.h>
 #include <stdlib.h>
 
 #include "sim/app/rank/collective.h"
 #include "sim/app/rank/training.h"
-#include "workloads/distribution.h"
+#include "sim/app/rank/work.h"
 
 /* Everything of one rank's run. */
 struct run {
@@ -17,9 +16,7 @@ struct run {
     struct pcoll_host *host;
     struct pcs_record *record;
     int rank;
-    double slowdown; /* of this rank's host */
-    struct pcs_delay *compute, *delay;
-    double *ends_s; /* of the parts of a step's work; NULL: it is whole */
+    struct pcs_work *work;
     struct pcs_collective collective;
     struct pcs_training *training; /* NULL when nothing is trained */
     void *gradient, *result;       /* NULL when the collective has no vectors */
@@ -53,13 +50,10 @@ static enum pcoll_status create_vectors(struct run *run)
 
 static enum pcoll_status set_up(struct run *run)
 {
-    const struct pcs_scenario *s = run->scenario;
-    run->compute = pcs_delay_create(&s->compute, s->seed, PCS_PURPOSE_COMPUTE, run->rank, s->ranks);
-    run->delay = pcs_delay_create(&s->delay, s->seed, PCS_PURPOSE_DELAY, run->rank, s->ranks);
-    if (s->compute_parts > 0)
-        run->ends_s = calloc(s->compute_parts, sizeof *run->ends_s);
-    if (!run->compute || !run->delay || (s->compute_parts > 0 && !run->ends_s) ||
-        create_vectors(run) != PCOLL_OK)
+    const struct pcs_simulation *sim = run->simulation;
+    const double slowdown = sim->slowdowns ? sim->slowdowns[run->rank] : 1;
+    run->work = pcs_work_create(run->scenario, run->rank, slowdown, sim->limit);
+    if (!run->work || create_vectors(run) != PCOLL_OK)
         return PCOLL_EMEMORY;
     return pcs_collective_init(&run->collective, run->simulation, run->record);
 }
@@ -68,9 +62,7 @@ static void tear_down(struct run *run)
 {
     pcs_collective_fini(&run->collective);
     pcs_training_destroy(run->training);
-    pcs_delay_destroy(run->compute);
-    pcs_delay_destroy(run->delay);
-    free(run->ends_s);
+    pcs_work_destroy(run->work);
     free(run->gradient);
     free(run->result);
 }
@@ -99,35 +91,6 @@ static void record_loss(struct run *run, uint32_t step, double loss)
         pcs_record_call(run->record, step, i)->loss = loss;
 }
 
-/* Base work of the next step. What was measured of whole steps is cut evenly. */
-static double draw_work(struct run *run, double begin_s)
-{
-    const uint32_t parts = run->scenario->compute_parts;
-    const bool is_even = pcs_delay_find(&run->scenario->compute, &pcs_trace);
-    double part_s = run->slowdown * pcs_delay_next(run->compute, begin_s, 0);
-    if (parts == 0)
-        return part_s;
-    for (uint32_t i = 0; i < parts; i++) {
-        if (i > 0 && !is_even)
-            part_s = run->slowdown * pcs_delay_next(run->compute, begin_s, 0);
-        run->ends_s[i] = (i > 0 ? run->ends_s[i - 1] : 0) + part_s / parts;
-    }
-    return run->ends_s[parts - 1];
-}
-
-/* @return what a limit on computing leaves of the work; the delay comes before it */
-static double cut_work(struct run *run, uint32_t step, double begin_s, double work_s,
-                       double delay_s)
-{
-    if (!run->simulation->limit)
-        return work_s;
-    for (uint32_t i = 0; i < run->scenario->compute_parts; i++)
-        run->ends_s[i] += delay_s;
-    return fmax(work_s - pcs_compute_limit_cut(run->simulation->limit, run->rank, step, begin_s,
-                                               run->ends_s),
-                0);
-}
-
 /* Work for so long, and longer by what a helper without a core of its own takes of that time, also
    while it is being made up for. @return seconds that it took */
 static double compute(struct run *run, double seconds)
@@ -151,17 +114,6 @@ static enum pcoll_status compute_and_call(struct run *run, uint32_t step, double
                                outcome);
 }
 
-/* @return the part of the backward pass that makes bucket @p i: measured, or its part of the
- * gradient
- */
-static double backward_part(const struct pcs_collective_spec *c, int i)
-{
-    const double elements = (double)(c->bytes / pcs_type_size(c->type));
-    if (c->table)
-        return pcs_layers_backward_part(c->table, (size_t)i);
-    return elements > 0 ? (double)pcs_bucket_of(c, i).elements / elements : 1.0 / c->buckets;
-}
-
 /* What is added, and the forward pass; then the backward pass, in which the buckets become ready
    last one first. */
 static enum pcoll_status overlap(struct run *run, uint32_t step, double work_s, double delay_s,
@@ -171,7 +123,7 @@ static enum pcoll_status overlap(struct run *run, uint32_t step, double work_s, 
     const double backward_s = run->scenario->backward_share * work_s;
     double compute_s = compute(run, delay_s + work_s - backward_s);
     for (int i = c->buckets - 1; i >= 0; i--) {
-        compute_s += compute(run, backward_part(c, i) * backward_s);
+        compute_s += compute(run, pcs_backward_part(c, i) * backward_s);
         enum pcoll_status status =
             pcs_collective_post(&run->collective, step, i, compute_s, run->gradient);
         if (status != PCOLL_OK)
@@ -194,10 +146,8 @@ static enum pcoll_status do_step(struct run *run, uint32_t step, uint32_t *next)
     if (run->scenario->barrier)
         pcoll_engine_barrier(run->collective.engine);
     const double begin_s = pcoll_host_now(run->host);
-    double work_s = draw_work(run, begin_s);
-    /* What is added stands for other things than the host's speed. */
-    const double delay_s = pcs_delay_next(run->delay, begin_s, work_s);
-    work_s = cut_work(run, step, begin_s, work_s, delay_s);
+    const struct pcs_step_work drawn = pcs_work_next(run->work, step, begin_s);
+    const double work_s = drawn.work_s, delay_s = drawn.delay_s;
     if (begin_s + work_s + delay_s + longest_charge_s(run->scenario) > PCOLL_CLOCK_MAX_S)
         return PCOLL_ECLOCK;
     enum pcoll_status status =
@@ -270,8 +220,7 @@ void pcs_step_loop(const struct pcs_simulation *simulation, struct pcoll_host *h
                       .scenario = &simulation->scaled,
                       .host = host,
                       .record = record,
-                      .rank = rank,
-                      .slowdown = simulation->slowdowns ? simulation->slowdowns[rank] : 1};
+                      .rank = rank};
     enum pcoll_status status = pcs_record_init(record, simulation->scenario, host, is_alone);
     if (status == PCOLL_OK)
         status = set_up(&run);

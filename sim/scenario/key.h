@@ -119,6 +119,10 @@ struct pcs_key {
     const char *derived; /* the default in words, where these do not say it */
     bool is_required;
     bool is_optional; /* zero means absent, and is not in the canonical form */
+    /* The canonical form omits the key when it prints as this text. Every key added after a release
+       needs this, is_optional, or a condition that no older scenario meets, so that run ids stay.
+     */
+    const char *omitted_at;
 
     const struct pcs_name *names; /* choice, seconds */
     double min, max;              /* of numbers; max 0: no limit */

@@ -17,6 +17,8 @@
     .size = sizeof(((struct pcs_scenario *)NULL)->member)
 #define ONLY(condition) .applies = PCS_IF_##condition
 #define OPTIONAL .is_optional = true
+/* A default that the canonical form omits; spell it as the canonical form would. */
+#define OMITTED_DEFAULT(text) .standard = text, .omitted_at = text
 #define OF_PRESET .derived = "as the preset"
 
 /* clang-format off */

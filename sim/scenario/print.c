@@ -21,6 +21,22 @@ static bool is_printed(const struct pcs_key *key, const struct pcs_scenario *sce
            pcs_scenario_meets(scenario, key->is_printed);
 }
 
+/* @return 1 if the key has the value at which it is omitted, 0 if not, -1 when there is no memory
+ */
+static int is_omitted(const struct pcs_key *key, const struct pcs_scenario *scenario)
+{
+    struct pcs_phrase value = {""};
+
+    if (!key->omitted_at)
+        return 0;
+    FILE *memory = fmemopen(value.text, sizeof value.text - 1, "w");
+    if (!memory)
+        return -1;
+    pcs_key_print(key, scenario, memory);
+    fclose(memory); /* A value that does not fit is longer than any default. */
+    return strcmp(value.text, key->omitted_at) == 0;
+}
+
 int pcs_scenario_print(const struct pcs_scenario *scenario, FILE *out)
 {
     const char *section = "";
@@ -28,7 +44,10 @@ int pcs_scenario_print(const struct pcs_scenario *scenario, FILE *out)
     for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
         const char *dot = strchr(key->path, '.');
         const size_t length = dot ? (size_t)(dot + 1 - key->path) : 0;
-        if (!is_printed(key, scenario))
+        const int omitted = is_printed(key, scenario) ? is_omitted(key, scenario) : 1;
+        if (omitted < 0)
+            return -1;
+        if (omitted)
             continue;
         if (strncmp(section, key->path, length) != 0)
             fprintf(out, "%.*s:\n", (int)length - 1, key->path);

@@ -59,3 +59,12 @@ int pcs_import_files(const struct pcs_usage *usage, const struct pcs_import_valu
     fprintf(stderr, "%s\n", error.text);
     return PCS_EXIT_BAD;
 }
+
+const char *pcs_import_option_given(const struct pcs_import_values *values)
+{
+    if (values->only_ranks)
+        return "--only-ranks";
+    if (values->unit)
+        return "--unit";
+    return values->column ? "--column" : NULL;
+}

@@ -39,6 +39,9 @@ struct pcs_import_values {
 int pcs_import_files(const struct pcs_usage *usage, const struct pcs_import_values *values,
                      int files_n, char **files, struct pcs_import_result *result);
 
+/** @return the name of an option in @p values that only measured times can take, or NULL */
+const char *pcs_import_option_given(const struct pcs_import_values *values);
+
 /** Say why times that hold the wait for the slowest answer nothing, and how to measure others. */
 void pcs_import_explain_waiting(const struct pcs_import_result *result, FILE *out);
 

@@ -154,6 +154,8 @@ static int finish(struct pcs_import *import, struct pcs_import_result *result)
     result->layers = import->layers;
     import->layers = NULL;
     print_summary(import, result);
+    result->warnings = calloc(1, sizeof *result->warnings);
+    result->files = calloc(1, sizeof *result->files);
     result->names = calloc(import->ranks_n + 1, sizeof *result->names);
     for (int i = 0; result->names && i < result->table->ranks; i++) {
         result->names[i] = import->ranks[i]->name;
@@ -202,6 +204,8 @@ void pcs_import_result_fini(struct pcs_import_result *result)
     for (char **name = result->names; name && *name; name++)
         free(*name);
     free(result->names);
+    free(result->warnings);
+    free(result->files);
     free(result->found);
     pcs_delay_table_destroy(result->table);
     pcs_layers_destroy(result->layers);

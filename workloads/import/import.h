@@ -20,6 +20,20 @@ struct pcs_import_options {
     uint32_t first_rank, end_rank; /**< take only these, as the files number them; end 0: all */
 };
 
+enum pcs_import_source {
+    PCS_SOURCE_LOG,       /**< delimited text or JSON Lines */
+    PCS_SOURCE_PROFILE,   /**< PyTorch profiles */
+    PCS_SOURCE_TIMELINE,  /**< a Horovod timeline */
+    PCS_SOURCE_RECORDING, /**< written by pcoll_torch */
+};
+
+/** How a profiled job shards its gradients. */
+enum pcs_import_sharding {
+    PCS_SHARDING_NONE,   /**< not at all, or the files do not say */
+    PCS_SHARDING_FULL,   /**< FSDP or ZeRO across all replicas: no rule can be used */
+    PCS_SHARDING_HYBRID, /**< inside groups of `replica_ranks`, with an allreduce between them */
+};
+
 struct pcs_import_result {
     struct pcs_delay_table *table; /**< a trace */
     char **names;                  /**< of its ranks, as the files have them: "3", "worker-3" */
@@ -27,6 +41,24 @@ struct pcs_import_result {
     bool holds_waiting; /**< ranks are so alike that they must have waited for each other */
     uint32_t left_out;  /**< steps that not all ranks have */
     char *found;        /**< lines for the user: what was found, what was left out */
+
+    enum pcs_import_source source;
+    /** Warnings that could change the advice, each a full sentence on one line. The list ends with
+     * NULL, and `found` does not repeat them. */
+    char **warnings;
+    char **files; /**< paths of all files read, also inside directories; the list ends with NULL */
+
+    uint64_t gradient_bytes; /**< that one rank reduces per step, by data type; 0: unknown */
+    double backward_share;   /**< of the own time that can overlap communication; 0: unknown */
+    double step_s;           /**< mean measured step, with waiting and communication; 0: unknown */
+    int job_ranks;           /**< ranks of the job, which may exceed those read; 0: unknown */
+    enum pcs_import_sharding sharding;
+    int replica_ranks; /**< profiles: ranks that form one replica; 0 or 1: each rank is a replica */
+
+    /* Recordings only. */
+    double wait_s;  /**< mean time per step that a rank was blocked in communication */
+    double on_time; /**< share of gradients that counted in the round of their own step */
+    char rule[256]; /**< as given to pcoll_torch.attach(); empty for plain DDP */
 };
 
 /**

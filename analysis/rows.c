@@ -99,6 +99,23 @@ void pcs_rows_reader_init(struct pcs_csv_reader *reader, FILE *in, const char *n
     for (; columns[n].name; n++)
         names[n] = columns[n].name;
     pcs_csv_reader_init(reader, in, name, names, n, error);
+    reader->required_n = 0;
+    while (reader->required_n < n && !columns[reader->required_n].is_optional)
+        reader->required_n++;
+}
+
+int pcs_rows_read_header(struct pcs_csv_reader *reader, const struct pcs_column *columns)
+{
+    if (reader->width > 0)
+        return 0;
+    if (pcs_csv_reader_header(reader) < 0)
+        return -1;
+    for (int i = reader->required_n; columns[i].name; i++) {
+        if (!columns[i].is_optional && reader->position[i] < 0)
+            return pcs_csv_reader_refuse_at(reader, reader->text, "no column %s in the header",
+                                            columns[i].name);
+    }
+    return 0;
 }
 
 static int take(const struct pcs_csv_reader *reader, int i, const struct pcs_column *column,
@@ -166,7 +183,7 @@ int pcs_rows_take(const struct pcs_csv_reader *reader, const struct pcs_column *
 
 int pcs_rows_next(struct pcs_csv_reader *reader, const struct pcs_column *columns, void *row)
 {
-    const int rc = pcs_csv_reader_next(reader);
+    const int rc = pcs_rows_read_header(reader, columns) < 0 ? -1 : pcs_csv_reader_next(reader);
 
     return rc > 0 && pcs_rows_take(reader, columns, row) < 0 ? -1 : rc;
 }

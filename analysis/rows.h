@@ -33,6 +33,9 @@ struct pcs_column {
     size_t offset; /**< of the member in the row's struct */
     int min;
     const char *unit, *help; /**< of a figure */
+    /** A file may lack the column; its fields then read as empty. Every column that is added to a
+     *  released file must be optional, so that stored results still open. */
+    bool is_optional;
 };
 
 #define PCS_COLUMN(type_, struct_, name_, member_)                                                 \
@@ -48,6 +51,10 @@ int pcs_rows_write(const struct pcs_column *columns, const void *row, FILE *out)
 /** Prepare to read rows: pcs_csv_reader_init(), asking for these columns. */
 void pcs_rows_reader_init(struct pcs_csv_reader *reader, FILE *in, const char *name,
                           const struct pcs_column *columns, struct pcs_error *error);
+
+/** Read the header, unless it has been read, and check that only optional columns are missing.
+ *  @return 0, or -1 with the error filled */
+int pcs_rows_read_header(struct pcs_csv_reader *reader, const struct pcs_column *columns);
 
 /** Read the next row. Blocks. @return 1; 0 at the end; -1 with the error filled */
 int pcs_rows_next(struct pcs_csv_reader *reader, const struct pcs_column *columns, void *row);

@@ -127,8 +127,8 @@ int pcs_runs_read(const char *path, bool is_partial_good, struct pcs_run **runs,
         return pcs_error_set(error, "%s: %s", name, strerror(errno));
     pcs_summary_columns(true, columns);
     pcs_rows_reader_init(&csv, in, name, columns, error);
-    csv.required_n -= (int)(sizeof(struct pcs_summary_training) / sizeof(double));
-    while ((rc = pcs_csv_reader_next(&csv)) > 0) {
+    rc = pcs_rows_read_header(&csv, columns);
+    while (rc >= 0 && (rc = pcs_csv_reader_next(&csv)) > 0) {
         struct pcs_run run = {.path = strdup(path), .buckets = 1, .lacks = ""};
         if (is_folder && *runs_n > first)
             rc = pcs_csv_reader_refuse_start(&csv, "a second row, expected one");

@@ -132,6 +132,7 @@ static int add_figures(struct pcs_run *run, struct pcs_summary *summary, bool ha
             pcs_metrics_add(&run->metrics, figure->name, figure->unit, value,
                             pcs_interval_none("summary.csv only"));
         else if (isnan(pcs_summary_value(&found, figure)) ||
+                 (figure->is_optional && isnan(value)) ||
                  is_near(pcs_summary_value(&found, figure), value))
             pcs_summary_add_metric(summary, figure, value, has_parts, &run->metrics);
         else

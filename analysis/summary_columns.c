@@ -6,11 +6,15 @@
 #include "analysis/summary.h"
 
 #define OF_RUN(type, name) PCS_COLUMN(type, pcs_summary_row, #name, name)
-#define FIGURE(type_, name_, member_, unit_, help_)                                                \
+#define COLUMN(is_optional_, type_, name_, member_, unit_, help_)                                  \
     {                                                                                              \
         .name = name_, .type = PCS_COLUMN_##type_,                                                 \
-        .offset = offsetof(struct pcs_summary_row, figures.member_), .unit = unit_, .help = help_  \
+        .offset = offsetof(struct pcs_summary_row, figures.member_), .unit = unit_, .help = help_, \
+        .is_optional = is_optional_                                                                \
     }
+/* The figures that every release has written for every run. All others are optional. */
+#define FIGURE(...) COLUMN(false, __VA_ARGS__)
+#define OPTIONAL(...) COLUMN(true, __VA_ARGS__)
 
 /* clang-format off */
 static const struct pcs_column all[] = {
@@ -32,8 +36,8 @@ static const struct pcs_column all[] = {
     FIGURE(FIGURE, "staleness_max", staleness_max, "rounds", "... the greatest"),
     FIGURE(FIGURE, "lost", lost, "gradients", "gradients that no round has taken"),
     FIGURE(FIGURE, "left_over", left_over, "gradients", "gradients that no round had taken at the end"),
-    FIGURE(FIGURE, "skipped", skipped, "steps", "steps that late ranks have skipped"),
-    FIGURE(FIGURE, "compute_dropped", compute_dropped, "1", "share of the computing that was left out"),
+    OPTIONAL(FIGURE, "skipped", skipped, "steps", "steps that late ranks have skipped"),
+    OPTIONAL(FIGURE, "compute_dropped", compute_dropped, "1", "share of the computing that was left out"),
     FIGURE(FIGURE, "throughput_steps_per_s", throughput_steps_per_s, "steps/s", "speed of the ranks, median"),
     FIGURE(FIGURE, "throughput_fastest", throughput_fastest, "steps/s", "... of the fastest rank"),
     FIGURE(FIGURE, "throughput_slowest", throughput_slowest, "steps/s", "... of the slowest rank"),
@@ -42,10 +46,10 @@ static const struct pcs_column all[] = {
     FIGURE(FIGURE, "messages", messages, "messages", "how many messages that were"),
     FIGURE(FIGURE, "sim_time_s", sim_time_s, "s", "when the last rank or round has ended"),
     /* only of a run that trains */
-    FIGURE(LOSS, "loss_final", training.loss, "1", "loss at the end, mean over ranks"),
-    FIGURE(LOSS, "weights_distance", training.weights_distance, "1", "distance of weights from their mean at the end, greatest"),
-    FIGURE(LOSS, "weights_distance_max", training.weights_distance_max, "1", "... in the whole run"),
-    FIGURE(LOSS, "weights_norm", training.weights_norm, "1", "norm of the mean of all weights at the end"),
+    OPTIONAL(LOSS, "loss_final", training.loss, "1", "loss at the end, mean over ranks"),
+    OPTIONAL(LOSS, "weights_distance", training.weights_distance, "1", "distance of weights from their mean at the end, greatest"),
+    OPTIONAL(LOSS, "weights_distance_max", training.weights_distance_max, "1", "... in the whole run"),
+    OPTIONAL(LOSS, "weights_norm", training.weights_norm, "1", "norm of the mean of all weights at the end"),
     {.name = NULL},
 };
 /* clang-format on */

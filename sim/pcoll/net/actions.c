@@ -137,6 +137,25 @@ static void tell_followers(struct pcoll_allreduce *c)
     }
 }
 
+static void publish(struct pcoll_allreduce *c, uint32_t round)
+{
+    const struct pcoll_observer *o = &c->spec.observer;
+    const struct pcoll_outcome outcome = {.newest_round = round,
+                                          .fresh = c->core->last_fresh,
+                                          .stale = c->core->last_stale,
+                                          .own_fresh = c->core->last_own_fresh};
+    const enum pcoll_status status = pcoll_buffers_publish(&c->buffers, &outcome);
+    if (status != PCOLL_OK)
+        c->engine->error = status;
+    c->initiated = false;
+    c->driver = PCOLL_DRIVER_NONE;
+    if (c->spec.in_turn)
+        pass_turn(c);
+    if (o->completed)
+        o->completed(o->context, round, outcome.fresh, outcome.stale);
+    pcoll_host_notify(c->engine->host);
+}
+
 /* With the lock held: what has to be one instant with the core's own change of state. */
 static void act_at_once(struct pcoll_allreduce *c, const struct pcoll_action *action)
 {
@@ -150,14 +169,7 @@ static void act_at_once(struct pcoll_allreduce *c, const struct pcoll_action *ac
         const size_t n = pcoll_schedule_step(c->schedule, action->step).send_n;
         observe_sent(c, action->round, sizeof action->header + vector_bytes(c, n));
     } else if (action->kind == PCOLL_PUBLISH) {
-        pcoll_buffers_publish(&c->buffers);
-        c->initiated = false;
-        c->driver = PCOLL_DRIVER_NONE;
-        if (c->spec.in_turn)
-            pass_turn(c);
-        if (o->completed)
-            o->completed(o->context, action->round, c->core->last_fresh, c->core->last_stale);
-        pcoll_host_notify(c->engine->host);
+        publish(c, action->round);
     }
 }
 

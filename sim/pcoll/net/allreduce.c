@@ -141,7 +141,7 @@ enum pcoll_status pcoll_allreduce_wait(struct pcoll_allreduce *c, void *out,
     enum pcoll_status status = e->error;
     if (status == PCOLL_OK) {
         *outcome = pcoll_core_collect(c->core);
-        pcoll_buffers_collect(&c->buffers, out);
+        pcoll_buffers_collect(&c->buffers, c->posted, out, outcome);
     }
     pcoll_host_unlock(e->host);
     pcoll_host_charge(e->host, e->costs.copy_out_s_per_byte * vector_bytes(c));

@@ -10,19 +10,85 @@ static size_t bytes_of(const struct pcoll_buffers *b, size_t elements)
     return elements * pcoll_type_bytes(b->spec->type);
 }
 
+/* ---- spare vectors --------------------------------------------------------------------------- */
+
+/* @return false if there is no memory for @p n spares */
+static bool reserve(struct pcoll_buffers *b, int n)
+{
+    while (b->bytes > 0 && b->spares_n < n) {
+        void *vector = malloc(b->bytes);
+        if (!vector)
+            return false;
+        b->spares[b->spares_n++] = vector;
+    }
+    return true;
+}
+
+/* The send buffer and the round always find a spare: enqueue() replaces the vectors it keeps. */
+static void *use_spare(struct pcoll_buffers *b)
+{
+    return b->spares[--b->spares_n];
+}
+
+static void *move(void **role)
+{
+    void *vector = *role;
+    *role = NULL;
+    return vector;
+}
+
+static void recycle(struct pcoll_buffers *b, void *vector)
+{
+    if (vector && b->spares_n < PCOLL_RESERVED_VECTORS)
+        b->spares[b->spares_n++] = vector;
+    else
+        free(vector);
+}
+
+/* ---- the queue of the in-order result -------------------------------------------------------- */
+
+static enum pcoll_status enqueue(struct pcoll_buffers *b, void *sum,
+                                 const struct pcoll_outcome *outcome)
+{
+    struct pcoll_queued_round *queued = reserve(b, b->send ? 1 : 2) ? malloc(sizeof *queued) : NULL;
+    if (!queued) {
+        recycle(b, sum);
+        return PCOLL_EMEMORY;
+    }
+    *queued = (struct pcoll_queued_round){.outcome = *outcome, .sum = sum};
+    if (b->oldest)
+        b->newest->next = queued;
+    else
+        b->oldest = queued;
+    b->newest = queued;
+    return PCOLL_OK;
+}
+
+/* @return the sum of the oldest queued round */
+static void *dequeue(struct pcoll_buffers *b)
+{
+    struct pcoll_queued_round *queued = b->oldest;
+    void *sum = queued->sum;
+    b->oldest = queued->next;
+    free(queued);
+    return sum;
+}
+
+/* ---- from a gradient to a result ------------------------------------------------------------- */
+
 enum pcoll_status pcoll_buffers_init(struct pcoll_buffers *b, const struct pcoll_spec *spec)
 {
     *b = (struct pcoll_buffers){.spec = spec};
-    if (spec->phantom || spec->count == 0)
-        return PCOLL_OK;
-    b->send = calloc(1, bytes_of(b, spec->count));
-    b->round = calloc(1, bytes_of(b, spec->count));
-    b->result = calloc(1, bytes_of(b, spec->count));
-    return b->send && b->round && b->result ? PCOLL_OK : PCOLL_EMEMORY;
+    b->bytes = spec->phantom ? 0 : bytes_of(b, spec->count);
+    return reserve(b, PCOLL_RESERVED_VECTORS) ? PCOLL_OK : PCOLL_EMEMORY;
 }
 
 void pcoll_buffers_fini(struct pcoll_buffers *b)
 {
+    while (b->oldest)
+        free(dequeue(b));
+    while (b->spares_n > 0)
+        free(use_spare(b));
     free(b->send);
     free(b->round);
     free(b->result);
@@ -30,25 +96,20 @@ void pcoll_buffers_fini(struct pcoll_buffers *b)
 
 void pcoll_buffers_deposit(struct pcoll_buffers *b, enum pcoll_deposit how, const void *in)
 {
-    if (b->send && how == PCOLL_DEPOSIT_ADD)
+    if (b->bytes == 0 || how == PCOLL_DEPOSIT_NONE)
+        return;
+    if (!b->send)
+        b->send = use_spare(b);
+    if (how == PCOLL_DEPOSIT_ADD)
         pcoll_payload_add(b->spec->type, b->send, in, b->spec->count);
-    else if (b->send && how == PCOLL_DEPOSIT_SET)
-        memcpy(b->send, in, bytes_of(b, b->spec->count));
-}
-
-static void swap(void **a, void **b)
-{
-    void *old = *a;
-    *a = *b;
-    *b = old;
+    else
+        memcpy(b->send, in, b->bytes);
 }
 
 void pcoll_buffers_take(struct pcoll_buffers *b, bool nothing)
 {
-    if (b->round && nothing)
-        memset(b->round, 0, bytes_of(b, b->spec->count));
-    else
-        swap(&b->send, &b->round); /* what was sent last is left: the next deposit sets it */
+    if (b->bytes > 0)
+        b->round = nothing ? memset(use_spare(b), 0, b->bytes) : move(&b->send);
 }
 
 const void *pcoll_buffers_to_send(const struct pcoll_buffers *b, const struct pcoll_step *step)
@@ -67,24 +128,38 @@ void pcoll_buffers_apply(struct pcoll_buffers *b, const struct pcoll_step *step,
         pcoll_payload_add(b->spec->type, range, block, step->receive_n);
 }
 
-void pcoll_buffers_publish(struct pcoll_buffers *b)
+static void add_to_result(struct pcoll_buffers *b, void *sum)
 {
-    if (b->round && b->uncollected && b->spec->result == PCOLL_RESULT_CUMULATIVE) {
-        pcoll_payload_add(b->spec->type, b->result, b->round, b->spec->count);
+    if (!b->result) {
+        b->result = sum;
         return;
     }
-    swap(&b->round, &b->result);
-    b->uncollected = true;
+    pcoll_payload_add(b->spec->type, b->result, sum, b->spec->count);
+    recycle(b, sum);
 }
 
-void pcoll_buffers_collect(struct pcoll_buffers *b, void *out)
+enum pcoll_status pcoll_buffers_publish(struct pcoll_buffers *b,
+                                        const struct pcoll_outcome *outcome)
 {
-    const bool is_new = b->uncollected || b->spec->result == PCOLL_RESULT_LATEST;
-    b->uncollected = false;
-    if (!b->result || !out)
-        return;
-    if (is_new)
-        memcpy(out, b->result, bytes_of(b, b->spec->count));
-    else
-        memset(out, 0, bytes_of(b, b->spec->count));
+    if (b->spec->result == PCOLL_RESULT_IN_ORDER)
+        return enqueue(b, move(&b->round), outcome);
+    if (b->spec->result == PCOLL_RESULT_LATEST)
+        recycle(b, move(&b->result));
+    add_to_result(b, move(&b->round));
+    return PCOLL_OK;
+}
+
+void pcoll_buffers_collect(struct pcoll_buffers *b, uint32_t step, void *out,
+                           struct pcoll_outcome *outcome)
+{
+    while (b->oldest && b->oldest->outcome.newest_round <= step) {
+        *outcome = b->oldest->outcome;
+        add_to_result(b, dequeue(b));
+    }
+    if (out && b->result)
+        memcpy(out, b->result, b->bytes);
+    else if (out)
+        memset(out, 0, b->bytes);
+    if (b->spec->result != PCOLL_RESULT_LATEST)
+        recycle(b, move(&b->result));
 }

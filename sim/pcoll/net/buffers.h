@@ -1,18 +1,33 @@
 /*
- * The vectors of one collective on one rank: send buffer, the round's vector, newest result.
+ * The vectors of one collective on one rank: the send buffer, the round's vector, and the results
+ * that no call has returned yet.
  *
- * Pure memory. Taking and publishing swap buffers instead of copying them. For a phantom collective
- * nothing is allocated and nothing is touched.
+ * A vector moves from one role to the next without being copied, and then becomes a spare. The most
+ * recently used spare is reused first, so a rank that is never late touches only one vector. A
+ * phantom collective has no vectors.
  */
 #ifndef PCOLL_NET_BUFFERS_H
 #define PCOLL_NET_BUFFERS_H
 
 #include "sim/pcoll/net/engine.h"
 
+/** A completed round that waits for its call (PCOLL_RESULT_IN_ORDER). */
+struct pcoll_queued_round {
+    struct pcoll_queued_round *next;
+    struct pcoll_outcome outcome;
+    void *sum;
+};
+
+/** Vectors allocated at the start. Only the in-order result can need more. */
+#define PCOLL_RESERVED_VECTORS 3
+
 struct pcoll_buffers {
     const struct pcoll_spec *spec; /**< borrowed */
-    bool uncollected; /**< cumulative: result holds rounds that no call has returned yet */
-    void *send, *round, *result; /**< NULL: there are no values */
+    size_t bytes;                  /**< of a vector; 0: there are no values */
+    void *send, *round, *result;   /**< NULL while the role has no vector */
+    struct pcoll_queued_round *oldest, *newest;
+    void *spares[PCOLL_RESERVED_VECTORS];
+    int spares_n;
 };
 
 enum pcoll_status pcoll_buffers_init(struct pcoll_buffers *buffers, const struct pcoll_spec *spec);
@@ -33,10 +48,20 @@ const void *pcoll_buffers_to_send(const struct pcoll_buffers *buffers,
 void pcoll_buffers_apply(struct pcoll_buffers *buffers, const struct pcoll_step *step,
                          const void *block);
 
-/** The round's vector is complete: it becomes the result, or is added to it (cumulative). */
-void pcoll_buffers_publish(struct pcoll_buffers *buffers);
+/**
+ * The round's vector is complete: it becomes the result, is added to it (cumulative), or is queued
+ * with its @p outcome (in order).
+ *
+ * @return PCOLL_EMEMORY if the queue cannot grow; the round's sum is then lost
+ */
+enum pcoll_status pcoll_buffers_publish(struct pcoll_buffers *buffers,
+                                        const struct pcoll_outcome *outcome) PCOLL_MUST_CHECK;
 
-/** Write what a returning call gets to @p out, if it is not NULL. */
-void pcoll_buffers_collect(struct pcoll_buffers *buffers, void *out);
+/**
+ * Write what a returning call gets to @p out, if it is not NULL. For the in-order result that is
+ * the sum of the queued rounds up to @p step, and @p outcome is set to that of the last of them.
+ */
+void pcoll_buffers_collect(struct pcoll_buffers *buffers, uint32_t step, void *out,
+                           struct pcoll_outcome *outcome);
 
 #endif

@@ -24,6 +24,9 @@ enum pcoll_type { PCOLL_FLOAT32, PCOLL_FLOAT64, PCOLL_INT64 };
 enum pcoll_result {
     PCOLL_RESULT_LATEST,     /**< a call returns the sum of the newest completed round */
     PCOLL_RESULT_CUMULATIVE, /**< ... of all rounds completed since the call before returned */
+    /** Call t returns exactly the sum and the outcome of round t, so all ranks see the same
+        sequence of sums. A rank keeps one vector for each round that it is behind. */
+    PCOLL_RESULT_IN_ORDER,
 };
 
 /** What the host's work takes where time is simulated: seconds, and seconds per byte. */

@@ -35,11 +35,16 @@ struct pcoll_message {
 /** What one actor (application or helper) has sent and asked for. */
 struct pcoll_mail;
 
+/** Transfers that are waited for together: wait_set.h. */
+struct pcoll_wait_set;
+
 /** One end of a message under way. */
 struct pcoll_transfer {
     void *activity;                /**< the machine's; NULL when there is none */
     struct pcoll_mail *mail;       /**< of the actor that began it; another one may wait for it */
     struct pcoll_message *message; /**< of the receiver's end: NULL until it has come */
+    struct pcoll_wait_set *set;    /**< that it is in, or NULL */
+    int slot;                      /**< in that set */
 };
 
 #define PCOLL_ANY_RANK (-1)

@@ -93,7 +93,7 @@ int pcs_rows_write(const struct pcs_column *columns, const void *row, FILE *out)
 void pcs_rows_reader_init(struct pcs_csv_reader *reader, FILE *in, const char *name,
                           const struct pcs_column *columns, struct pcs_error *error)
 {
-    const char *names[PCS_READ_COLUMNS_MAX];
+    const char *names[PCS_READ_COLUMNS_MAX] = {NULL};
     int n = 0;
 
     for (; columns[n].name; n++)

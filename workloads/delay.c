@@ -25,8 +25,16 @@ const struct pcs_distribution *const *pcs_distributions(void)
 /* ---- specs ------------------------------------------------------------------------------------
  */
 
+void pcs_delay_spec_add_cache(struct pcs_delay_spec *spec)
+{
+    if (!spec->cache && spec->distribution->create_cache)
+        spec->cache = spec->distribution->create_cache();
+}
+
 void pcs_delay_spec_fini(struct pcs_delay_spec *spec)
 {
+    if (spec->cache)
+        spec->distribution->destroy_cache(spec->cache);
     for (int i = 0; i < spec->of_n; i++)
         pcs_delay_spec_fini(&spec->of[i]);
     free(spec->of);

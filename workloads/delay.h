@@ -30,7 +30,12 @@ struct pcs_delay_spec {
     struct pcs_delay_spec *of;     /**< the models that it is made of */
     char *file;                    /**< name for the reader */
     struct pcs_delay_table *table; /**< what is in the file, read only */
+    void *cache; /**< draws that the samplers of all ranks share; thread-safe; may be NULL */
 };
+
+/** Let the samplers of a spec share the draws that are the same on all ranks. This changes no draw:
+ *  without a cache, or without memory for one, each rank repeats them. */
+void pcs_delay_spec_add_cache(struct pcs_delay_spec *spec);
 
 /** Release what a spec owns. Plain specs own nothing. */
 void pcs_delay_spec_fini(struct pcs_delay_spec *spec);

@@ -102,6 +102,9 @@ struct pcs_distribution {
     /** Set the memory before the first step. @return whether there was memory for it */
     bool (*start)(struct pcs_sampler *sampler, struct pcs_sampler_place *place);
     void (*end)(struct pcs_sampler *sampler);
+    /** Create and release the spec's cache. @return NULL when out of memory */
+    void *(*create_cache)(void);
+    void (*destroy_cache)(void *cache);
 };
 
 #define PCS_DECLARE_DISTRIBUTION(name) extern const struct pcs_distribution pcs_##name;

@@ -16,9 +16,8 @@ static double draw(struct pcs_sampler *sampler, const struct pcs_delay_step *ste
 const struct pcs_distribution pcs_slow_rank = {
     .name = "slow-rank",
     .help = "a fixed time for one rank at every step; nothing for others",
-    .parameters =
-        {{.name = "rank", .kind = PCS_PARAMETER_COUNT, .max = 65535, .help = "which rank, from 0"},
-         {.name = "value", .is_time = true, .help = "the time"}},
+    .parameters = {{.name = "rank", .kind = PCS_PARAMETER_COUNT, .help = "which rank, from 0"},
+                   {.name = "value", .is_time = true, .help = "the time"}},
     .draw = draw,
     .check = check,
 };

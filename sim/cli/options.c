@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/cli/command.h"
+#include "sim/compat/arguments.h"
 #include "sim/scenario/quantity.h"
 #include "sim/text/array.h"
 
@@ -160,10 +161,15 @@ int pcs_command_call(const struct pcs_command *command, int argc, char **argv)
 {
     const struct pcs_usage *usage = &command->usage;
     void *values = calloc(1, command->values_size + 1);
+    struct pcs_compat_arguments arguments;
     char name[64];
     int first = 0;
 
-    if (!values) {
+    snprintf(name, sizeof name, "pcollsim %s", usage->name);
+    argv[0] = name; /* getopt_long() begins its messages with it */
+    if (pcs_compat_translate_arguments(usage->name, argc, argv, &arguments) < 0 || !values) {
+        pcs_compat_arguments_fini(&arguments);
+        free(values);
         fprintf(stderr, "pcollsim: out of memory\n");
         return PCS_EXIT_FAILED;
     }
@@ -171,15 +177,14 @@ int pcs_command_call(const struct pcs_command *command, int argc, char **argv)
         if (option->type == PCS_OPTION_COUNT)
             *(uint64_t *)value_of(option, values) = option->standard;
     }
-    snprintf(name, sizeof name, "pcollsim %s", usage->name);
-    argv[0] = name; /* getopt_long() begins its messages with it */
-    int code = parse(usage, argc, argv, values, &first);
+    int code = parse(usage, arguments.n, arguments.words, values, &first);
     if (code < 0)
-        code = command->run(values, argc - first, argv + first);
+        code = command->run(values, arguments.n - first, arguments.words + first);
     for (const struct pcs_option *option = usage->options; option && option->name; option++) {
         if (option->type == PCS_OPTION_LIST)
             free(((struct pcs_option_list *)value_of(option, values))->items);
     }
+    pcs_compat_arguments_fini(&arguments);
     free(values);
     return code;
 }

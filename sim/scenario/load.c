@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/compat/scenario_keys.h"
 #include "sim/scenario/cluster.h"
 #include "sim/scenario/delay_spec.h"
 #include "sim/scenario/key.h"
@@ -43,7 +44,8 @@ static bool is_known(const char *path)
         is_inside = is_inside || (key->type->tree == PCS_NODE_MAPPING &&
                                   strncmp(path, key->path, length) == 0 && path[length] == '.');
     }
-    return is_inside || pcs_key_find(path) || pcs_key_is_section(path);
+    return is_inside || pcs_key_find(path) || pcs_key_is_section(path) ||
+           pcs_compat_is_scenario_key(path);
 }
 
 int pcs_scenario_override(struct pcs_document *document, struct pcs_node *root, const char *path,
@@ -186,12 +188,46 @@ static int tell_repeated(struct pcs_scenario *s, struct pcs_error *error)
     return 0;
 }
 
+/* Name the keys that a file lacks if release 0.1.0 would have given it another result. */
+static int note_changed_defaults(struct pcs_scenario *s, const struct pcs_source *source,
+                                 const struct pcs_compat_defaults *defaults,
+                                 struct pcs_error *error)
+{
+    const char *schedule = pcs_schedule_name(pcs_schedule_resolve(&s->collective, s->ranks));
+    const bool barrier_differs = defaults->is_barrier_unclear && s->steps > 1;
+    const bool schedule_differs =
+        defaults->is_schedule_unclear && strcmp(schedule, defaults->old_schedule) != 0;
+
+    if (!source->has_places || s->ranks == 1)
+        return 0;
+    if (defaults->implied_by)
+        pcs_error_in(error, source,
+                     "note: %s selects the defaults of release 0.1.0 for barrier (true) and "
+                     "collective.schedule; add \"format: 1\" for today's defaults, or "
+                     "\"format: 0\" to keep these",
+                     defaults->implied_by);
+    else if (barrier_differs || schedule_differs)
+        pcs_error_in(error, source,
+                     "note: using %s%s%s, unlike release 0.1.0; add \"format: 1\" to confirm "
+                     "today's defaults, or \"format: 0\" for the old ones",
+                     barrier_differs ? "barrier: false" : "",
+                     barrier_differs && schedule_differs ? " and " : "",
+                     schedule_differs ? "collective.schedule: auto" : "");
+    else
+        return 0;
+    return tell(s, error->text) < 0 ? pcs_error_set(error, "out of memory") : 0;
+}
+
 static int read_tree(struct pcs_document *document, struct pcs_node *root,
                      struct pcs_scenario *scenario, struct pcs_error *error)
 {
+    struct pcs_compat_defaults defaults;
+
     if (pcs_node_expect(root, PCS_NODE_MAPPING,
                         "a mapping with the keys ranks and collective at least", error) < 0 ||
-        pcs_cluster_merge(document, root, error) < 0 || pcs_keys_check_known(root, "", error) < 0)
+        pcs_cluster_merge(document, root, error) < 0 ||
+        pcs_compat_translate_scenario(document, root, &defaults, error) < 0 ||
+        pcs_keys_check_known(root, "", error) < 0)
         return -1;
     if (pcs_node_at(root, "platform.file") || pcs_node_at(root, "platform.hostfile"))
         scenario->platform.model = PCS_PLATFORM_FILE;
@@ -200,7 +236,8 @@ static int read_tree(struct pcs_document *document, struct pcs_node *root,
             return -1;
     }
     if (pcs_scenario_complete(scenario, root, error) < 0 ||
-        pcs_scenario_check(scenario, root, error) < 0)
+        pcs_scenario_check(scenario, root, error) < 0 ||
+        note_changed_defaults(scenario, root->place.source, &defaults, error) < 0)
         return -1;
     return tell_repeated(scenario, error);
 }

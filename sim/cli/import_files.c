@@ -1,7 +1,7 @@
 #include "sim/cli/import_files.h"
 
 #include "sim/cli/command.h"
-#include "sim/scenario/quantity.h"
+#include "sim/text/quantity.h"
 
 static const char waiting[] =
     "all ranks take the same time. These are whole steps, in which everybody\n"

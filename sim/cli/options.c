@@ -8,8 +8,8 @@
 
 #include "sim/cli/command.h"
 #include "sim/compat/arguments.h"
-#include "sim/scenario/quantity.h"
 #include "sim/text/array.h"
+#include "sim/text/quantity.h"
 
 #define OPTIONS_MAX 64
 #define FIRST_ROW 1000 /* beyond all letters */

@@ -11,8 +11,8 @@
 #include <string.h>
 
 #include "sim/scenario/key.h"
-#include "sim/scenario/quantity.h"
 #include "sim/text/file.h"
+#include "sim/text/quantity.h"
 #include "sim/text/stream.h"
 #include "workloads/distribution.h"
 #include "workloads/import/import.h"

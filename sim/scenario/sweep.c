@@ -7,9 +7,9 @@
 #include <string.h>
 
 #include "sim/scenario/load.h"
-#include "sim/scenario/quantity.h"
 #include "sim/text/array.h"
 #include "sim/text/file.h"
+#include "sim/text/quantity.h"
 
 #define REPEAT_MAX 1000000
 

@@ -12,8 +12,8 @@
 #include "sim/scenario/delay_spec.h"
 #include "sim/scenario/key.h"
 #include "sim/scenario/names.h"
-#include "sim/scenario/quantity.h"
 #include "sim/text/file.h"
+#include "sim/text/quantity.h"
 
 /* Say what is wrong with the value of a key. @return -1 */
 static int refuse(const struct pcs_key *key, const struct pcs_node *node, const char *wrong,

@@ -14,7 +14,7 @@
 #include "sim/cli/output_file.h"
 #include "sim/cli/text_table.h"
 #include "sim/scenario/delay_spec.h"
-#include "sim/scenario/quantity.h"
+#include "sim/text/quantity.h"
 #include "workloads/distribution.h"
 
 #define RANKS_STANDARD 8

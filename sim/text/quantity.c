@@ -4,7 +4,7 @@
  * A unit's power of ten goes into the decimal exponent before the text becomes a double, so the
  * result is rounded once: multiplying 0.1 by 1e-3 would not give the double nearest to 1e-4.
  */
-#include "sim/scenario/quantity.h"
+#include "sim/text/quantity.h"
 
 #include <errno.h>
 #include <float.h>

@@ -444,7 +444,7 @@ static const struct left_out left_outs[] = {
 Test(scenario, keys_that_do_not_apply_after_an_override_are_left_out)
 {
     for (size_t i = 0; i < sizeof left_outs / sizeof *left_outs; i++) {
-        const char *set[] = {left_outs[i].override, NULL};
+        const char *set[] = {left_outs[i].override, "format=1", NULL};
         struct pcs_scenario s;
         struct pcs_error error;
         cr_assert(eq(int, text_load(left_outs[i].text, set, &s, &error), 0), "%s", error.text);

@@ -1,9 +1,8 @@
 # What the collectives run on: sim/pcoll/net/host.h and mail.h say what that is. A program links one
 # machine. They are object libraries, because pcoll's calls into them are found only when a program is
 # linked.
-add_library(pcs_built_in OBJECT
-  built_in/coroutine.c built_in/events.c built_in/host.c built_in/inbox.c
-  built_in/kernel.c built_in/machine.c built_in/mail.c built_in/parcel.c built_in/traffic.c)
+file(GLOB sources CONFIGURE_DEPENDS built_in/*.c built_in/*.cpp)
+add_library(pcs_built_in OBJECT ${sources})
 target_include_directories(pcs_built_in PUBLIC "${PROJECT_SOURCE_DIR}")
 target_link_libraries(pcs_built_in PRIVATE pcs_warnings pcs_sanitizer
   PUBLIC pcs_platforms boost_context)

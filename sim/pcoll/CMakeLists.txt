@@ -1,5 +1,5 @@
 # The algorithms. Nothing here knows SimGrid or GSL.
-file(GLOB sources CONFIGURE_DEPENDS *.c core/*.c schedule/*.c)
+file(GLOB sources CONFIGURE_DEPENDS *.c core/*.c group/*.c schedule/*.c)
 pcs_add_library(pcoll_core ${sources})
 target_include_directories(pcoll_core SYSTEM PRIVATE "${RANDOM123_INCLUDE_DIR}")
 

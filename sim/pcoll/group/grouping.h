@@ -1,0 +1,74 @@
+/*
+ * Rounds over groups: which ranks sum with each other in round r. Pure arithmetic.
+ *
+ * A round divides all ranks into groups of equal size. A run uses only a few such partitions, which
+ * are numbered; partition 0 is the single group of all ranks. See docs/groups.md.
+ *
+ * Rotating groups: S. Li et al., "Breaking (global) barriers in parallel stochastic optimization
+ * with wait-avoiding group averaging", arXiv 2005.00124. Levels: PyTorch's
+ * HierarchicalModelAverager.
+ */
+#ifndef PCOLL_GROUP_GROUPING_H
+#define PCOLL_GROUP_GROUPING_H
+
+#include <stdint.h>
+
+#include "sim/pcoll/schedule/schedule.h"
+
+#define PCOLL_LEVELS_MAX 8
+
+/** Groups of `size` consecutive ranks sum in every `period`-th round. */
+struct pcoll_level {
+    uint32_t period;
+    int size;
+};
+
+enum pcoll_grouping_kind {
+    PCOLL_GROUPING_NONE,     /**< every round spans all ranks */
+    PCOLL_GROUPING_ROTATING, /**< the ranks of a group differ in bits that rotate with the round */
+    PCOLL_GROUPING_LEVELS,   /**< the level with the longest period that ends with the round */
+};
+
+struct pcoll_grouping {
+    enum pcoll_grouping_kind kind;
+    /* Rotating groups. Their size and the number of ranks are powers of two. */
+    int size;
+    uint32_t global_period; /**< every so many rounds span all ranks; 0 = none do */
+    /* Levels. Periods rise from 1; sizes divide the number of ranks, and the last equals it. */
+    int levels_n;
+    struct pcoll_level levels[PCOLL_LEVELS_MAX];
+};
+
+/** The ranks of a group in ascending order: runs of `run` consecutive ranks, `stride` apart. */
+struct pcoll_members {
+    int size, first, run, stride;
+};
+
+/** @return the rank of member @p index, from 0 to size - 1 */
+static inline int pcoll_member(const struct pcoll_members *members, int index)
+{
+    return members->first + index / members->run * members->stride + index % members->run;
+}
+
+/** @return the number of partitions, at least 1 */
+int pcoll_partitions_n(const struct pcoll_grouping *grouping, int ranks);
+
+/** @return the number of the partition that @p round uses */
+int pcoll_partition_of(const struct pcoll_grouping *grouping, int ranks, uint32_t round);
+
+/** @return the group of @p rank in @p round */
+struct pcoll_members pcoll_group_of(const struct pcoll_grouping *grouping, int ranks,
+                                    uint32_t round, int rank);
+
+/**
+ * Build a schedule that runs inside the group of @p of->rank in @p partition. As with
+ * pcoll_schedule_create(), all ranks in @p of and in the schedule are those of the whole run.
+ *
+ * Collective: no. Blocks: no. The caller owns *schedule: pcoll_schedule_destroy().
+ */
+enum pcoll_status pcoll_group_schedule_create(enum pcoll_schedule_kind kind,
+                                              const struct pcoll_schedule_of *of,
+                                              const struct pcoll_grouping *grouping, int partition,
+                                              struct pcoll_schedule **schedule) PCOLL_MUST_CHECK;
+
+#endif

@@ -1,10 +1,10 @@
 #include "sim/app/rank/simulation.h"
 
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "sim/app/rank/mapping.h"
 #include "sim/app/rank/sparse.h"
+#include "sim/text/memory.h"
 
 /* ---- life -------------------------------------------------------------------------------------
  */
@@ -18,13 +18,13 @@ static bool fits_memory(const struct pcs_scenario *s, const struct pcs_recorder 
     const double calls = (double)s->ranks * s->steps * s->collective.buckets;
     const double data = s->train.model == PCS_TRAIN_NONE ? 0 : pcs_train_data_bytes(&s->train);
     const double needed = calls * ((double)sizeof(double) + row) + data;
-    const double there = (double)sysconf(_SC_PHYS_PAGES) * (double)sysconf(_SC_PAGESIZE);
-    if (needed > there)
+    const struct pcs_memory_limit limit = pcs_memory_available();
+    if (needed > limit.bytes)
         pcs_error_set(error,
-                      "the run takes %.0f GiB of memory, and this machine has %.0f GiB; expected "
+                      "the run takes %.1f GiB of memory, and %.1f GiB are available (%s); expected "
                       "fewer steps, ranks or train.points",
-                      needed / 0x1p30, there / 0x1p30);
-    return needed <= there;
+                      needed / 0x1p30, limit.bytes / 0x1p30, limit.source);
+    return needed <= limit.bytes;
 }
 
 static bool has_draws(const struct pcs_scenario *s)

@@ -63,6 +63,8 @@ static int check_training(const struct subject *subject)
          "nothing is learnt from it; expected real with train.model"},
         {s->platform.scale > 1, "platform.scale",
          "a gradient that is trained with cannot be shortened; expected 1"},
+        {s->replica_gpus > 1, "replica_gpus",
+         "only one shard of the gradient is simulated, which cannot train a model; expected 1"},
         {s->sparse.partial != PCS_SPARSITY_NONE, "collective.sparse",
          "not available with train.model; expected none, or one of the sparse kinds"},
         {has_target && pcs_kind_is_sparse(c->kind), "train.target_loss",
@@ -82,11 +84,12 @@ static int check_training(const struct subject *subject)
 static int check_model(const struct subject *subject)
 {
     const struct pcs_scenario *s = subject->scenario;
+    const struct pcs_platform_spec platform = pcs_replica_platform(s);
     struct pcs_error wrong;
     struct pcs_phrase path = {"platform."};
 
     if (s->platform.model == PCS_PLATFORM_FILE ||
-        pcs_platform_check(&s->platform, s->placement, s->ranks, &wrong) == 0)
+        pcs_platform_check(&platform, s->placement, s->ranks, &wrong) == 0)
         return 0;
     pcs_phrase_add(&path, "%.*s", (int)strcspn(wrong.text, ":"), wrong.text);
     const char *key = path.text + (pcs_key_find(path.text) ? 0 : strlen("platform.")); /* ranks */
@@ -125,7 +128,8 @@ static int check_limits(const struct subject *subject)
     const struct pcs_collective_spec *c = &s->collective;
     const uint64_t ranks = (uint64_t)s->ranks, drawn = (uint64_t)pcs_drawn_n(s);
     const size_t size = pcs_type_size(c->type);
-    const uint64_t scale_max = c->bytes / size > ranks ? c->bytes / size / ranks : 1;
+    const uint64_t gpus = ranks * (uint64_t)s->replica_gpus;
+    const uint64_t scale_max = c->bytes / size > gpus ? c->bytes / size / gpus : 1;
     const bool is_sparse = pcs_scenario_meets(s, PCS_IF_SPARSE);
     const struct {
         bool is_broken;
@@ -134,6 +138,8 @@ static int check_limits(const struct subject *subject)
     } limits[] = {
         {pcs_scenario_meets(s, PCS_IF_TRAINED) && s->train.batch > s->train.points, "train.batch",
          "more than train.points", s->train.points},
+        {gpus > PCS_RANKS_MAX && s->workload_per == PCS_PER_GPU, "replica_gpus",
+         "too many GPUs in all", PCS_RANKS_MAX / ranks},
         {drawn > ranks, "collective.drawn", "more than ranks", ranks},
         {(uint64_t)pcs_arrivals_n(s) > drawn, "collective.arrivals", "more than the ranks drawn",
          drawn},
@@ -295,13 +301,14 @@ static int check_work(const struct subject *subject)
 static int check_delays(const struct subject *subject, const char *path,
                         const struct pcs_delay_spec *spec)
 {
-    const char *wrong = pcs_delay_check(spec, subject->scenario->ranks);
+    const int gpus = pcs_drawn_gpus(subject->scenario), n = subject->scenario->ranks * gpus;
+    const char *wrong = pcs_delay_check(spec, n);
 
     if (!wrong)
         return 0;
     return pcs_error_at(subject->error, pcs_place_of(subject->root, path),
-                        "%s: %s; expected a model that fits %d ranks", path, wrong,
-                        subject->scenario->ranks);
+                        "%s: %s; expected a model that fits %d %s", path, wrong, n,
+                        gpus > 1 ? "GPUs" : "ranks");
 }
 
 int pcs_scenario_check(const struct pcs_scenario *scenario, const struct pcs_node *root,

@@ -70,6 +70,12 @@ const struct pcs_name pcs_results[] = {
     {0, NULL, NULL},
 };
 
+const struct pcs_name pcs_workload_units[] = {
+    {PCS_PER_GPU, "gpu", "each GPU draws its own time, and a replica waits for its slowest GPU"},
+    {PCS_PER_REPLICA, "replica", "the times are those of whole replicas"},
+    {0, NULL, NULL},
+};
+
 const struct pcs_name pcs_traces[] = {
     {PCS_TRACE_STEPS, "steps", "a row for each rank and step, and the two below"},
     {PCS_TRACE_ROUNDS, "rounds", "a row for each round, and the summary"},

@@ -19,6 +19,7 @@ extern const struct pcs_name pcs_types[];
 extern const struct pcs_name pcs_payloads[];
 extern const struct pcs_name pcs_late_policies[];
 extern const struct pcs_name pcs_results[];
+extern const struct pcs_name pcs_workload_units[];
 extern const struct pcs_name pcs_traces[];
 extern const struct pcs_name pcs_progress_modes[];
 extern const struct pcs_name pcs_nudgings[];

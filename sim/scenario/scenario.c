@@ -3,6 +3,7 @@
  */
 #include "sim/scenario/scenario.h"
 
+#include "platforms/model.h"
 #include "sim/pcoll/schedule/schedule.h"
 #include "sim/scenario/names.h"
 
@@ -87,19 +88,26 @@ const char *pcs_smpi_allreduce(const struct pcs_scenario *scenario)
     return "rdb";
 }
 
+static uint64_t divide_up(uint64_t dividend, uint64_t divisor)
+{
+    return (dividend + divisor - 1) / divisor;
+}
+
 struct pcs_bucket pcs_bucket_of(const struct pcs_collective_spec *collective, int bucket)
 {
     const size_t size = pcs_type_size(collective->type);
     const uint64_t elements = collective->bytes / size;
     const uint64_t i = (uint64_t)bucket, n = (uint64_t)collective->buckets;
+    const uint64_t shards = collective->shards > 1 ? (uint64_t)collective->shards : 1;
     uint64_t first, end;
 
     if (collective->table) {
-        first = collective->table->starts[i];
-        end = collective->table->starts[i + 1];
+        first = divide_up(collective->table->starts[i], shards);
+        end = divide_up(collective->table->starts[i + 1], shards);
     } else if (collective->bucket_bytes > 0) {
-        first = i * (collective->bucket_bytes / size);
-        end = i + 1 == n ? elements : first + collective->bucket_bytes / size;
+        first = divide_up(i * (collective->bucket_bytes / size), shards);
+        end =
+            i + 1 == n ? elements : divide_up((i + 1) * (collective->bucket_bytes / size), shards);
     } else { /* they differ by one element at most */
         first = elements / n * i + elements % n * i / n;
         end = elements / n * (i + 1) + elements % n * (i + 1) / n;
@@ -130,4 +138,40 @@ bool pcs_step_is_blocking(const struct pcs_scenario *scenario, uint32_t step)
     if (pcs_kind_waits_for_all(c->kind))
         return true;
     return c->sync_period > 0 && (step + 1) % c->sync_period == 0;
+}
+
+/* A leaf switch holds fewer replicas than nodes, so more of their traffic crosses tapered links.
+   Take the smallest leaf with room for these replicas from which the model can build a network. */
+static void shrink_leaves(struct pcs_platform_spec *platform, int replicas, int replica_nodes)
+{
+    struct pcs_platform_spec shrunk = *platform;
+    struct pcs_layout layout;
+    struct pcs_error unused;
+
+    if (pcs_layout_make(platform, replicas, &layout, &unused) < 0)
+        return;
+    const int leaf_nodes = layout.spec.leaf_hosts;
+    for (shrunk.leaf_hosts = (leaf_nodes - 1) / replica_nodes + 1; shrunk.leaf_hosts < leaf_nodes;
+         shrunk.leaf_hosts++) {
+        if (pcs_layout_make(&shrunk, replicas, &layout, &unused) == 0) {
+            *platform = shrunk;
+            return;
+        }
+    }
+}
+
+/* The GPUs of a replica run the same allreduce side by side, so one of them is simulated. A replica
+   fills whole nodes, or a node holds whole replicas. */
+struct pcs_platform_spec pcs_replica_platform(const struct pcs_scenario *scenario)
+{
+    struct pcs_platform_spec platform = scenario->platform;
+    const int gpus = scenario->replica_gpus;
+    const int node_gpus = platform.ranks_per_node > 1 ? platform.ranks_per_node : 1;
+
+    if (gpus <= 1 || platform.model == PCS_PLATFORM_FILE)
+        return platform;
+    platform.ranks_per_node = gpus < node_gpus ? node_gpus / gpus : 1;
+    if (platform.taper > 1 && scenario->placement != PCS_PLACEMENT_FILE)
+        shrink_leaves(&platform, scenario->ranks, (gpus - 1) / node_gpus + 1);
+    return platform;
 }

@@ -36,6 +36,7 @@ enum pcs_result { PCS_RESULT_LATEST, PCS_RESULT_CUMULATIVE };
 enum pcs_trace { PCS_TRACE_STEPS, PCS_TRACE_ROUNDS, PCS_TRACE_SUMMARY };
 enum pcs_nudging { PCS_NUDGING_NONE, PCS_NUDGING_VGG, PCS_NUDGING_LSTM, PCS_NUDGING_BERT };
 enum pcs_sparsity { PCS_SPARSITY_NONE, PCS_SPARSITY_TOPKA };
+enum pcs_workload_unit { PCS_PER_GPU, PCS_PER_REPLICA };
 enum pcs_progress { PCS_PROGRESS_OWN, PCS_PROGRESS_SHARED };
 
 #define PCS_RANKS_MAX 1000000
@@ -69,6 +70,9 @@ struct pcs_collective_spec {
         model_sync_period; /**< steps from one averaging of the weights to the next; 0 = none */
     bool overlap;          /**< buckets are brought while the backward pass goes on */
     bool flush;            /**< one blocking round at the end that takes what is left */
+    /** Set by pcs_scaled_scenario() only: `bytes` is one of so many shards of the gradient that
+        `bucket_bytes` and `table` describe; 0 = 1. */
+    int shards;
 };
 
 /** Of the sparse kinds, and of partial kinds whose ranks contribute sparsely. */
@@ -113,6 +117,7 @@ struct pcs_costs {
 struct pcs_scenario {
     char *name;
     int ranks;
+    int replica_gpus; /**< GPUs that each rank stands for */
     uint32_t steps;
     uint64_t seed;
     uint32_t warmup; /**< first steps that do not enter summary.csv */
@@ -122,12 +127,13 @@ struct pcs_scenario {
     struct pcs_train_spec train; /**< model none: nothing is trained */
     struct pcs_collective_spec collective;
     struct pcs_sparse_spec sparse;
-    struct pcs_gradient_spec gradients; /**< synthetic ones, of the sparse kinds */
-    struct pcs_delay_spec compute;      /**< base work of a step */
-    struct pcs_delay_spec delay;        /**< added to it, per rank and step */
-    uint32_t compute_parts;             /**< of the base work of a step, drawn one by one; 0 = 1 */
-    double compute_limit_s;             /**< 0 = none; PCS_LIMIT_AUTO */
-    double backward_share;              /**< part of the base work that is the backward pass */
+    struct pcs_gradient_spec gradients;  /**< synthetic ones, of the sparse kinds */
+    struct pcs_delay_spec compute;       /**< base work of a step */
+    struct pcs_delay_spec delay;         /**< added to it, per rank and step */
+    enum pcs_workload_unit workload_per; /**< whose times these two describe */
+    uint32_t compute_parts;              /**< of the base work of a step, drawn one by one; 0 = 1 */
+    double compute_limit_s;              /**< 0 = none; PCS_LIMIT_AUTO */
+    double backward_share;               /**< part of the base work that is the backward pass */
     struct pcs_costs costs;
     enum pcs_trace trace;
     uint32_t sample; /**< traces have the rows of each such step and round, from 0 on; 1 = all */
@@ -204,6 +210,14 @@ static inline uint32_t pcs_round_steps(const struct pcs_collective_spec *collect
 {
     return collective->every > 1 ? collective->every : 1;
 }
+/** @return how many times are drawn per rank and step; the slowest is the rank's */
+static inline int pcs_drawn_gpus(const struct pcs_scenario *scenario)
+{
+    const bool is_per_gpu = scenario->replica_gpus > 1 && scenario->workload_per == PCS_PER_GPU;
+    return is_per_gpu ? scenario->replica_gpus : 1;
+}
+/** @return the network as one GPU of each replica sees it; shares the scenario's strings */
+struct pcs_platform_spec pcs_replica_platform(const struct pcs_scenario *scenario);
 /** @return k of a sparse kind: elements that each rank shall send, at most those of a gradient */
 uint32_t pcs_sparse_k(const struct pcs_scenario *scenario);
 /** @return elements of a gradient in training: the model's, and one for the loss with a target */

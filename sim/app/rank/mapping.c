@@ -67,7 +67,7 @@ struct pcoll_costs pcs_map_costs(const struct pcs_scenario *scenario)
 
 _Static_assert(sizeof(struct pcoll_header) == PCS_HEADER_BYTES, "the header that is not scaled");
 
-struct pcs_scenario pcs_scaled_scenario(const struct pcs_scenario *scenario)
+static struct pcs_scenario shorten_messages(const struct pcs_scenario *scenario)
 {
     struct pcs_scenario scaled = *scenario;
     const uint64_t scale = (uint64_t)scenario->platform.scale;
@@ -94,4 +94,18 @@ struct pcs_scenario pcs_scaled_scenario(const struct pcs_scenario *scenario)
     if (left > 1)
         scaled.costs.select_s_per_element *= meant / left * log2(meant) / log2(left);
     return scaled;
+}
+
+struct pcs_scenario pcs_scaled_scenario(const struct pcs_scenario *scenario)
+{
+    struct pcs_scenario shard = *scenario;
+
+    if (scenario->replica_gpus > 1 && scenario->collective.shards == 0) {
+        const uint64_t gpus = (uint64_t)scenario->replica_gpus;
+        const size_t size = pcs_type_size(scenario->collective.type);
+        shard.platform = pcs_replica_platform(scenario);
+        shard.collective.bytes = (scenario->collective.bytes / size + gpus - 1) / gpus * size;
+        shard.collective.shards = scenario->replica_gpus;
+    }
+    return shorten_messages(&shard);
 }

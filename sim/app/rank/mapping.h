@@ -11,6 +11,7 @@
  * What the ranks carry out for @p scenario: gradients of 1/scale of its elements, rounded up, and
  * costs per byte as many times higher. The network that `platform` describes is as many times
  * slower, but for the headers of messages.
+ * With replica_gpus, the gradient and the network are those of one GPU of each replica.
  *
  * Shares the texts and delay models of @p scenario, which must outlive it; not to be released.
  */

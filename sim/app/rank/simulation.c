@@ -20,10 +20,11 @@ static bool fits_memory(const struct pcs_scenario *s, const struct pcs_recorder 
     const double needed = calls * ((double)sizeof(double) + row) + data;
     const struct pcs_memory_limit limit = pcs_memory_available();
     if (needed > limit.bytes)
-        pcs_error_set(error,
-                      "the run takes %.1f GiB of memory, and %.1f GiB are available (%s); expected "
-                      "fewer steps, ranks or train.points",
-                      needed / 0x1p30, limit.bytes / 0x1p30, limit.source);
+        pcs_error_set(
+            error,
+            "the run takes %.1f GiB of memory, and this machine has %.1f GiB for it (%s); expected "
+            "fewer steps, ranks or train.points",
+            needed / 0x1p30, limit.bytes / 0x1p30, limit.source);
     return needed <= limit.bytes;
 }
 
@@ -50,7 +51,7 @@ static bool create_parts(struct pcs_simulation *sim)
     if (has_draws(s) && !(sim->draws = pcoll_draws_create(s->seed, s->ranks, pcs_drawn_n(s))))
         return false;
     return s->platform.slow_hosts == 0 ||
-           (sim->slowdowns = pcs_platform_slowdowns(&s->platform, s->ranks));
+           (sim->slowdowns = pcs_platform_slowdowns(&sim->scaled.platform, s->ranks));
 }
 
 enum pcs_status pcs_simulation_create(const struct pcs_scenario *scenario,

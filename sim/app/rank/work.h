@@ -1,6 +1,7 @@
 /*
  * The work of one rank, step by step: how long it computes and which delay is added. The
  * message-level and the round-level machines both draw from here, so they see the same times.
+ * A replica of several GPUs takes the time of its slowest GPU.
  */
 #ifndef PCS_APP_WORK_H
 #define PCS_APP_WORK_H

@@ -183,6 +183,9 @@ static int check_rounds(const struct subject *subject)
     const struct rule rules[] = {
         {c->grace_s > 0 && arrivals == drawn, "collective.grace",
          "a round waits for all drawn ranks anyway; expected fewer arrivals, or no grace"},
+        {skips && c->result == PCS_RESULT_IN_ORDER, "collective.result",
+         "next_step: newest skips the calls that would return some rounds; expected cumulative, or "
+         "next_step: own"},
         {skips && s->barrier, "collective.next_step",
          "barrier lets nobody fall behind; expected own"},
         {skips && is_sparse, "collective.next_step",

@@ -67,6 +67,7 @@ const struct pcs_name pcs_late_policies[] = {
 const struct pcs_name pcs_results[] = {
     {PCS_RESULT_LATEST, "latest", "the newest completed round"},
     {PCS_RESULT_CUMULATIVE, "cumulative", "all rounds completed since this rank's last return"},
+    {PCS_RESULT_IN_ORDER, "in-order", "call t returns exactly the sum of round t"},
     {0, NULL, NULL},
 };
 

@@ -8,6 +8,7 @@
 _Static_assert(PCS_INT64 == (int)PCOLL_INT64, "types");
 _Static_assert(PCS_SCHEDULE_TWO_LEVEL == (int)PCOLL_TWO_LEVEL, "schedules");
 _Static_assert(PCS_LATE_DROP == (int)PCOLL_LATE_DROP, "late gradients");
+_Static_assert(PCS_RESULT_IN_ORDER == (int)PCOLL_RESULT_IN_ORDER, "results");
 
 static enum pcoll_grace map_grace(const struct pcs_collective_spec *c)
 {
@@ -40,8 +41,7 @@ struct pcoll_spec pcs_map_collective(const struct pcs_scenario *scenario, int bu
         .type = (enum pcoll_type)c->type,
         .newest_step = c->next_step == PCS_NEXT_STEP_NEWEST,
         .phantom = c->payload == PCS_PAYLOAD_PHANTOM,
-        .result =
-            c->result == PCS_RESULT_CUMULATIVE ? PCOLL_RESULT_CUMULATIVE : PCOLL_RESULT_LATEST,
+        .result = (enum pcoll_result)c->result,
     };
 }
 

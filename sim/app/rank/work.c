@@ -17,6 +17,7 @@ struct pcs_work {
        replica: twice compute_parts numbers. NULL if the work has no parts. */
     double *ends_s;
     int rank, gpus_n;
+    uint32_t next_step; /* the one after the last that was drawn */
     struct gpu gpus[];
 };
 
@@ -81,7 +82,7 @@ static double draw_work(struct pcs_work *work, struct pcs_delay *compute, double
     return work->ends_s[parts - 1];
 }
 
-struct pcs_step_work pcs_work_next(struct pcs_work *work, uint32_t step, double begin_s)
+static struct pcs_step_work draw_slowest(struct pcs_work *work, double begin_s)
 {
     const uint32_t parts = work->scenario->compute_parts;
     struct pcs_step_work slowest = {0, 0};
@@ -95,6 +96,16 @@ struct pcs_step_work pcs_work_next(struct pcs_work *work, uint32_t step, double 
             *replica_end_s = fmax(i > 0 ? *replica_end_s : 0, work->ends_s[part] + delay_s);
         }
     }
+    return slowest;
+}
+
+struct pcs_step_work pcs_work_next(struct pcs_work *work, uint32_t step, double begin_s)
+{
+    const uint32_t parts = work->scenario->compute_parts;
+    for (; work->scenario->skips_times && work->next_step < step; work->next_step++)
+        draw_slowest(work, begin_s);
+    work->next_step = step + 1;
+    struct pcs_step_work slowest = draw_slowest(work, begin_s);
     if (work->limit) {
         const double cut_s =
             pcs_compute_limit_cut(work->limit, work->rank, step, begin_s, work->ends_s + parts);

@@ -108,7 +108,10 @@ void pcoll_core_open_round(struct pcoll_core *core)
     if (core->next_distance >= 0) {
         core->start.is_known = true;
         core->start.tokens_due = pcoll_distances(ranks, core->next_distance + 1);
-        core->next_distance = -1;
+        if (core->further_started > 0)
+            core->further_started--;
+        else
+            core->next_distance = -1;
     }
     learn(core, core->next_arrivals, core->next_grace);
     core->next_arrivals = 0;
@@ -126,6 +129,11 @@ void pcoll_core_init(struct pcoll_core *core, const struct pcoll_schedule *sched
     core->draw_context = draw_context;
     core->next_distance = -1;
     pcoll_core_open_round(core);
+}
+
+void pcoll_core_set_schedule(struct pcoll_core *core, const struct pcoll_schedule *schedule)
+{
+    core->schedule = schedule;
 }
 
 /* ---- events ---------------------------------------------------------------------------------- */
@@ -243,8 +251,11 @@ enum pcoll_status pcoll_core_token(struct pcoll_core *core, uint32_t round, int 
         core->start.tokens_due |= pcoll_distances(ranks, distance + 1) & ~core->start.tokens_sent;
         return PCOLL_OK;
     }
-    if (round > core->round + 1)
+    const uint32_t further = round - core->round - 1;
+    if (further > 0 && !core->settings.in_groups)
         return PCOLL_EPROTOCOL; /* a round needs this rank's part before the next can start */
+    if (further > core->further_started) /* All rounds before it have started as well. */
+        core->further_started = further;
     if (core->next_distance < 0 || distance < core->next_distance)
         core->next_distance = distance;
     return PCOLL_OK;

@@ -9,8 +9,8 @@
  * Rounds 0, 1, 2, ... each run once on every rank, in order, whether or not the application is
  * there. Round r starts when k of the m ranks drawn for it have arrived, that is, made their call;
  * a rank learns of it by a token, takes its application's send buffer as its part, and runs the
- * schedule's steps. Meaning in full: docs/design.md. From: eager-SGD (PPoPP'20), sections 4 and 5,
- * where k is 1.
+ * schedule's steps. Meaning in full: docs/protocol.md. From: eager-SGD (PPoPP'20), sections 4 and
+ * 5, where k is 1.
  */
 #ifndef PCOLL_CORE_CORE_H
 #define PCOLL_CORE_CORE_H
@@ -59,6 +59,10 @@ struct pcoll_core_settings {
     uint32_t steps;         /**< calls that bring a gradient; as many rounds */
     bool flush;             /**< one more round, which waits for all and takes what is left */
     bool pauses;            /**< applications may pause: pcoll_core_pause() */
+    /** Rounds sum inside groups: pcoll_core_set_schedule(). Other groups can then be any number of
+     *  rounds ahead. With waits_for_all, or with one arrival of P ranks where P is a power of two.
+     */
+    bool in_groups;
 };
 
 /** @return whether ranks tell each other that a round has started */
@@ -173,7 +177,8 @@ struct pcoll_core {
     struct pcoll_start start;
 
     /* Heard of the start of the round after this one. */
-    int next_distance; /**< smallest distance of a token, or -1 */
+    int next_distance;        /**< smallest distance of a token, or -1 */
+    uint32_t further_started; /**< in groups: rounds after that one that have started, too */
     int next_arrivals;
     bool next_grace;
 
@@ -209,6 +214,10 @@ size_t pcoll_core_size(const struct pcoll_schedule *schedule);
 void pcoll_core_init(struct pcoll_core *memory, const struct pcoll_schedule *schedule,
                      const struct pcoll_core_settings *settings, pcoll_draw *draw,
                      void *draw_context);
+
+/** Use @p schedule from the next take on. Legal between the data parts of rounds, while no block
+ *  waits to be consumed. The core's memory was zeroed and is large enough for this schedule. */
+void pcoll_core_set_schedule(struct pcoll_core *core, const struct pcoll_schedule *schedule);
 
 /* ---- events ------------------------------------------------------------------------------- */
 

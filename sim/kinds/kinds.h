@@ -12,6 +12,7 @@ enum pcs_carrier {
     PCS_CARRIER_LIBRARY, /**< the MPI library */
     PCS_CARRIER_SPARSE,  /**< sparse/: blocking calls */
     PCS_CARRIER_ENGINE,  /**< the engine, with a helper where one is needed */
+    PCS_CARRIER_GROUPS,  /**< the engine, which averages weights inside groups of ranks */
 };
 
 /* For whom a round waits. */
@@ -65,7 +66,13 @@ enum pcs_start {
     ROW(GAUSSIANK, "gaussiank", SPARSE, ALL, "drawn: 100%; arrivals: 100%",                        \
         "as topka, with a threshold from a fitted normal law")                                     \
     ROW(OKTOPK, "oktopk", SPARSE, ALL, "drawn: 100%; arrivals: 100%",                              \
-        "top-k summed by balanced region, the global top-k gathered")
+        "top-k summed by balanced region, the global top-k gathered")                              \
+    ROW(WAGMA, "wagma", GROUPS, SOME,                                                              \
+        "drawn: 100%; arrivals: 1; average: weights; sync_period: 10",                             \
+        "the first rank to arrive starts an average of the weights inside rotating groups")        \
+    ROW(HIERARCHICAL_SGD, "hierarchical-sgd", GROUPS, ALL,                                         \
+        "drawn: 100%; arrivals: 100%; average: weights",                                           \
+        "small groups average their weights often, and larger groups less often")
 /* clang-format on */
 
 #define PCS_KIND_MEMBER(id, name, carrier, start, settings, help) PCS_KIND_##id,

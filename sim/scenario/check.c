@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/scenario/key.h"
+#include "sim/scenario/key_groups.h"
 #include "sim/scenario/load.h"
 
 struct rule {
@@ -67,6 +68,8 @@ static int check_training(const struct subject *subject)
          "only one shard of the gradient is simulated, which cannot train a model; expected 1"},
         {s->sparse.partial != PCS_SPARSITY_NONE, "collective.sparse",
          "not available with train.model; expected none, or one of the sparse kinds"},
+        {has_target && pcs_kind_has_groups(c->kind), "train.target_loss",
+         "averaged weights cannot carry the loss; expected no target"},
         {has_target && pcs_kind_is_sparse(c->kind), "train.target_loss",
          "the sum of a sparse kind cannot carry the loss; expected no target"},
         {has_target && !pcs_step_is_blocking(s, 0) && c->sync_period == 0, "train.target_loss",
@@ -167,6 +170,14 @@ static int check_limits(const struct subject *subject)
 }
 
 /* ---- rounds and steps --------------------------------------------------------------------- */
+
+static int check_groups(const struct subject *subject)
+{
+    struct pcs_phrase why = {""};
+    const char *path = pcs_groups_find_misfit(subject->scenario, &why);
+
+    return path ? refuse(subject, path, why.text) : 0;
+}
 
 static int check_rounds(const struct subject *subject)
 {
@@ -293,7 +304,8 @@ static int check_work(const struct subject *subject)
          "not available with workload.compute_limit; expected none"},
         {is_auto && s->steps <= PCS_LIMIT_WARMUP, "steps",
          "compute_limit: auto is found in the first 50; expected at least 51"},
-        {is_auto && !pcs_kind_waits_for_all(s->collective.kind), "workload.compute_limit",
+        {is_auto && (!pcs_kind_waits_for_all(s->collective.kind) || s->collective.levels.n > 1),
+         "workload.compute_limit",
          "needs the times of all ranks; expected a time, or a kind that waits for all"},
         {.path = NULL},
     };
@@ -320,8 +332,9 @@ int pcs_scenario_check(const struct pcs_scenario *scenario, const struct pcs_nod
     const struct subject subject = {scenario, root, error};
 
     return check_training(&subject) < 0 || check_network(&subject) < 0 ||
-                   check_limits(&subject) < 0 || check_rounds(&subject) < 0 ||
-                   check_gradient(&subject) < 0 || check_work(&subject) < 0 ||
+                   check_limits(&subject) < 0 || check_groups(&subject) < 0 ||
+                   check_rounds(&subject) < 0 || check_gradient(&subject) < 0 ||
+                   check_work(&subject) < 0 ||
                    check_delays(&subject, "workload.compute", &scenario->compute) < 0 ||
                    check_delays(&subject, "workload.delay", &scenario->delay) < 0
                ? -1

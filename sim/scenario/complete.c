@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sim/scenario/key.h"
+#include "sim/scenario/key_groups.h"
 #include "sim/scenario/load.h"
 #include "sim/text/stream.h"
 
@@ -109,6 +110,11 @@ static int complete_buckets(struct pcs_collective_spec *c, const struct pcs_node
                                 c->bucket_bytes, size);
         n = c->bytes > c->bucket_bytes ? (c->bytes - 1) / c->bucket_bytes + 1 : 1;
     }
+    if (pcs_kind_has_groups(c->kind)) { /* Weights are averaged as one vector. */
+        pcs_layers_destroy(c->table);
+        c->table = NULL;
+        return 0;
+    }
     if (pcs_node_at(root, "collective.buckets") && (uint64_t)c->buckets != n)
         return pcs_error_at(
             error, pcs_place_of(root, "collective.buckets"),
@@ -133,6 +139,7 @@ int pcs_scenario_complete(struct pcs_scenario *scenario, const struct pcs_node *
     if (pcs_node_at(root, "collective.elements"))
         scenario->collective.bytes *= pcs_type_size(scenario->collective.type);
     choose_schedule(scenario);
+    pcs_groups_complete(scenario);
     complete_training(scenario, root);
     return complete_buckets(&scenario->collective, root, error);
 }

@@ -10,6 +10,7 @@ bool pcs_scenario_meets(const struct pcs_scenario *scenario, enum pcs_condition 
     const bool trains = model != PCS_TRAIN_NONE;
     const bool is_sparse =
         pcs_kind_is_sparse(kind) || scenario->sparse.partial != PCS_SPARSITY_NONE;
+    const bool is_ungrouped = pcs_kind_has_engine(kind) && !pcs_kind_has_groups(kind);
     const bool is_given[PCS_CONDITIONS] = {
         [PCS_ALWAYS] = true,
         [PCS_IF_MODEL] = network != PCS_PLATFORM_FILE,
@@ -25,9 +26,14 @@ bool pcs_scenario_meets(const struct pcs_scenario *scenario, enum pcs_condition 
         [PCS_IF_LEFT_OVER] =
             trains && pcs_kind_has_engine(kind) && c->average != PCS_AVERAGE_WEIGHTS,
         [PCS_IF_GIVEN] = pcs_kind_row(kind)->start >= PCS_START_GIVEN,
-        [PCS_IF_PARTIAL] = !pcs_kind_waits_for_all(kind),
-        [PCS_IF_BLOCKING] = pcs_kind_has_engine(kind) && pcs_kind_waits_for_all(kind),
+        [PCS_IF_PARTIAL] = is_ungrouped && !pcs_kind_waits_for_all(kind),
+        [PCS_IF_BLOCKING] = is_ungrouped && pcs_kind_waits_for_all(kind),
         [PCS_IF_ENGINE] = pcs_kind_has_engine(kind),
+        [PCS_IF_UNGROUPED] = is_ungrouped,
+        [PCS_IF_WAGMA] = kind == PCS_KIND_WAGMA,
+        [PCS_IF_LEVELS] = kind == PCS_KIND_HIERARCHICAL_SGD,
+        [PCS_IF_SYNC_PERIOD] = is_ungrouped || kind == PCS_KIND_WAGMA,
+        [PCS_IF_BUCKETS] = !pcs_kind_is_sparse(kind) && !pcs_kind_has_groups(kind),
         [PCS_IF_NOT_SPARSE] = !pcs_kind_is_sparse(kind),
         [PCS_IF_SPARSE] = is_sparse,
         [PCS_IF_DENSITY] = is_sparse && kind != PCS_KIND_DENSE,

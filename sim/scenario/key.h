@@ -31,8 +31,13 @@ enum pcs_condition {
     PCS_IF_PARTIAL,        /**< rounds do not wait for all */
     PCS_IF_BLOCKING,       /**< they do, and the engine carries them out */
     PCS_IF_ENGINE,
-    PCS_IF_NOT_SPARSE, /**< not of a sparse kind */
-    PCS_IF_SPARSE,     /**< a sparse kind, or sparse contributions to another */
+    PCS_IF_UNGROUPED, /**< the engine runs the rounds, and each spans all ranks */
+    PCS_IF_WAGMA,
+    PCS_IF_LEVELS,
+    PCS_IF_SYNC_PERIOD, /**< the kind can have one */
+    PCS_IF_BUCKETS,     /**< likewise */
+    PCS_IF_NOT_SPARSE,  /**< not of a sparse kind */
+    PCS_IF_SPARSE,      /**< a sparse kind, or sparse contributions to another */
     PCS_IF_DENSITY,
     PCS_IF_SYNTHETIC,
     PCS_IF_OKTOPK,

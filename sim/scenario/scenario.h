@@ -13,6 +13,7 @@
 
 #include "platforms/platform.h"
 #include "sim/kinds/kinds.h"
+#include "sim/pcoll/group/grouping.h"
 #include "sim/text/error.h"
 #include "sim/train/spec.h"
 #include "workloads/delay.h"
@@ -44,6 +45,12 @@ enum pcs_progress { PCS_PROGRESS_OWN, PCS_PROGRESS_SHARED };
 /** As many collectives as an engine takes. */
 #define PCS_BUCKETS_MAX 4096
 
+/** The levels of hierarchical SGD, with rising periods in steps. */
+struct pcs_levels {
+    int n;
+    struct pcoll_level at[PCOLL_LEVELS_MAX];
+};
+
 struct pcs_collective_spec {
     enum pcs_kind kind;
     struct pcs_amount drawn;    /**< for each round, of all ranks */
@@ -52,6 +59,8 @@ struct pcs_collective_spec {
     enum pcs_grace_from grace_from;
     enum pcs_next_step next_step; /**< of a rank that is late */
     uint32_t every;               /**< steps from one round to the next; 0 = 1 */
+    int group;                    /**< wagma: ranks per group */
+    struct pcs_levels levels;     /**< hierarchical-sgd; `every` is the first period */
     enum pcs_average average;
     struct pcs_outer_spec outer;
     enum pcs_schedule schedule;
@@ -194,12 +203,17 @@ static inline bool pcs_kind_is_sparse(enum pcs_kind kind)
 {
     return pcs_kind_row(kind)->carrier == PCS_CARRIER_SPARSE;
 }
+/** @return whether its rounds average the weights inside groups */
+static inline bool pcs_kind_has_groups(enum pcs_kind kind)
+{
+    return pcs_kind_row(kind)->carrier == PCS_CARRIER_GROUPS;
+}
 /** @return whether the engine carries out its rounds */
 static inline bool pcs_kind_has_engine(enum pcs_kind kind)
 {
-    return pcs_kind_row(kind)->carrier == PCS_CARRIER_ENGINE;
+    return pcs_kind_row(kind)->carrier == PCS_CARRIER_ENGINE || pcs_kind_has_groups(kind);
 }
-/** @return whether each of its rounds waits for all ranks */
+/** @return whether each of its rounds waits for all ranks, or for all of a group */
 static inline bool pcs_kind_waits_for_all(enum pcs_kind kind)
 {
     return pcs_kind_row(kind)->start == PCS_START_ALL;
@@ -212,6 +226,12 @@ static inline uint32_t pcs_round_steps(const struct pcs_collective_spec *collect
 {
     return collective->every > 1 ? collective->every : 1;
 }
+/** @return the groups of the collective's rounds; its periods count rounds, not steps */
+struct pcoll_grouping pcs_grouping_of(const struct pcs_collective_spec *collective);
+/** @return ranks per group in the first round at or after @p step; without groups, all ranks */
+int pcs_group_size(const struct pcs_scenario *scenario, uint32_t step);
+/** @return steps between the rounds that wait for every rank of the run; 0 if none does */
+uint32_t pcs_global_period(const struct pcs_collective_spec *collective);
 /** @return how many times are drawn per rank and step; the slowest is the rank's */
 static inline int pcs_drawn_gpus(const struct pcs_scenario *scenario)
 {

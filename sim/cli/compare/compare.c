@@ -12,7 +12,7 @@
 
 #include "sim/app/launch/shell_word.h"
 #include "sim/cli/command.h"
-#include "sim/cli/compare/comparison.h"
+#include "sim/compare/comparison.h"
 #include "sim/cli/output_file.h"
 
 #define STEPS 192

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "sim/app/simulate.h"
-#include "sim/cli/compare/comparison.h"
+#include "sim/compare/comparison.h"
 
 /* Rows come while the simulation runs: steps first, then their round. */
 struct gathering {

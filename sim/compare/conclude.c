@@ -3,7 +3,7 @@
  */
 #include <math.h>
 
-#include "sim/cli/compare/comparison.h"
+#include "sim/compare/comparison.h"
 
 /* ---- figures --------------------------------------------------------------------------------- */
 

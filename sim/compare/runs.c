@@ -2,7 +2,7 @@
 
 #include "sim/cli/batch.h"
 #include "sim/cli/command.h"
-#include "sim/cli/compare/comparison.h"
+#include "sim/compare/comparison.h"
 #include "workloads/distribution.h"
 #include "workloads/stream.h"
 

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "sim/cli/command.h"
-#include "sim/cli/compare/comparison.h"
+#include "sim/compare/comparison.h"
 #include "sim/cli/data_files.h"
 #include "sim/scenario/cluster.h"
 

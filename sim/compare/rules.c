@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/cli/command.h"
-#include "sim/cli/compare/comparison.h"
+#include "sim/compare/comparison.h"
 
 static const char usual_rules[] =
     "quorum 96%, quorum 80%, quorum 50%, quorum 20%, solo, backup-workers late=accumulate, "

@@ -2,7 +2,7 @@
  * Lists of words.
  */
 #define _GNU_SOURCE /* vasprintf */
-#include "sim/cli/words.h"
+#include "sim/text/words.h"
 
 #include <stdarg.h>
 #include <stdio.h>

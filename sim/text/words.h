@@ -1,0 +1,22 @@
+/*
+ * A list of words that grows, such as a command line.
+ */
+#ifndef PCS_TEXT_WORDS_H
+#define PCS_TEXT_WORDS_H
+
+#include <stdbool.h>
+
+/** Zero-initialised it is empty. */
+struct pcs_words {
+    char **items; /**< ended by NULL once there is one; owned */
+    int items_n;
+    bool failed; /**< a word could not be added: there was no memory */
+};
+
+/** Append a word made like printf() does; on failure `failed` is set and stays set. */
+void pcs_words_add(struct pcs_words *words, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+void pcs_words_fini(struct pcs_words *words);
+
+#endif

@@ -9,6 +9,7 @@
 #include "sim/app/launch/smpirun.h"
 #include "sim/app/rank/simulation.h"
 #include "sim/machine/built_in.h"
+#include "sim/rounds/machine.h"
 
 /* ---- the built-in machine ---------------------------------------------------------------------
  */
@@ -51,11 +52,6 @@ static enum pcs_status simulate_here(const struct pcs_scenario *scenario,
                                      struct pcs_recorder *recorder, struct pcs_error *error)
 {
     struct pcs_simulation *sim = NULL;
-    const char *lack = find_lack(scenario);
-    if (lack) {
-        pcs_error_set(error, "%s needs the machine smpi", lack);
-        return PCS_BAD_INPUT;
-    }
     enum pcs_status status = pcs_simulation_create(scenario, recorder, NULL, &sim, error);
     if (status == PCS_OK)
         status = run(sim, error);
@@ -74,6 +70,7 @@ static const struct {
     [PCS_ON_BUILT_IN] = {"built-in", simulate_here},
     [PCS_ON_SMPI] = {"smpi", pcs_smpirun_simulate},
     [PCS_ON_MPI] = {"mpi", pcs_mpiexec_run},
+    [PCS_ON_ROUNDS] = {"rounds", pcs_rounds_machine_simulate},
 };
 
 const char *pcs_simulator_name(enum pcs_simulator simulator)
@@ -86,10 +83,27 @@ enum pcs_simulator pcs_simulator_for(const struct pcs_scenario *scenario)
     return find_lack(scenario) ? PCS_ON_SMPI : PCS_ON_BUILT_IN;
 }
 
+enum pcs_status pcs_simulator_check(enum pcs_simulator simulator,
+                                    const struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    if (simulator == PCS_ON_BUILT_IN && find_lack(scenario)) {
+        pcs_error_set(error, "%s needs the machine smpi", find_lack(scenario));
+        return PCS_BAD_INPUT;
+    }
+    if (simulator == PCS_ON_ROUNDS && pcs_rounds_find_unsupported(scenario)) {
+        pcs_error_set(error, "the rounds machine does not cover %s; use --machine %s",
+                      pcs_rounds_find_unsupported(scenario),
+                      pcs_simulator_name(pcs_simulator_for(scenario)));
+        return PCS_BAD_INPUT;
+    }
+    return PCS_OK;
+}
+
 enum pcs_status pcs_simulate_on(enum pcs_simulator simulator, const struct pcs_scenario *scenario,
                                 struct pcs_recorder *recorder, struct pcs_error *error)
 {
-    return simulators[simulator].simulate(scenario, recorder, error);
+    const enum pcs_status status = pcs_simulator_check(simulator, scenario, error);
+    return status == PCS_OK ? simulators[simulator].simulate(scenario, recorder, error) : status;
 }
 
 enum pcs_status pcs_simulate(const struct pcs_scenario *scenario, struct pcs_recorder *recorder,

@@ -13,14 +13,20 @@ enum pcs_simulator {
     PCS_ON_BUILT_IN, /**< in this process */
     PCS_ON_SMPI,     /**< SimGrid's: a child process, started by smpirun; covers everything */
     PCS_ON_MPI,      /**< MPICH or Open MPI: real processes and real time */
+    PCS_ON_ROUNDS,   /**< in this process: whole rounds instead of messages; an approximation */
     PCS_SIMULATORS
 };
 
-/** @return its name: "built-in", "smpi", "mpi" */
+/** @return its name: "built-in", "smpi", "mpi", "rounds" */
 const char *pcs_simulator_name(enum pcs_simulator simulator);
 
 /** @return the first simulated one that has all that a checked scenario asks for */
 enum pcs_simulator pcs_simulator_for(const struct pcs_scenario *scenario);
+
+/** @return PCS_BAD_INPUT, with the reason, if the built-in or the rounds machine does not cover the
+ *  scenario. The other machines report their limits when they are started. */
+enum pcs_status pcs_simulator_check(enum pcs_simulator simulator,
+                                    const struct pcs_scenario *scenario, struct pcs_error *error);
 
 /**
  * Simulate a scenario; what happens goes to the recorder.

@@ -23,6 +23,8 @@ struct pcs_rounds_work {
     /** If true, a rank that skips steps also skips their times, so that all ranks stay aligned
      *  with a measured log. If false, it uses its next unused time, as on the other machines. */
     bool skips_times;
+
+    void *owned; /**< memory that pcs_rounds_work_fini() releases; may be NULL */
 };
 
 /**
@@ -34,6 +36,9 @@ struct pcs_rounds_work {
  */
 enum pcs_status pcs_rounds_work_draw(const struct pcs_scenario *scenario, const atomic_bool *stop,
                                      struct pcs_rounds_work *work, struct pcs_error *error);
+
+/** @return the memory that pcs_rounds_work_draw() allocates */
+double pcs_rounds_work_bytes(const struct pcs_scenario *scenario);
 
 /** Release the tables that pcs_rounds_work_draw() allocated. */
 void pcs_rounds_work_fini(struct pcs_rounds_work *work);

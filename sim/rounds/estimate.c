@@ -1,0 +1,88 @@
+/*
+ * The rates are rounded from the benchmarks of docs/performance.md. Expect an error of a factor of
+ * two or three on other computers and networks.
+ */
+#include "sim/rounds/estimate.h"
+
+#include <math.h>
+
+#include "sim/app/rank/mapping.h"
+#include "sim/rounds/probe.h"
+
+/* The built-in machine. A message costs more once the ranks no longer fit into the caches. */
+#define MESSAGE_S 0.6e-6
+#define CACHED_RANKS 512.0
+#define RANK_BYTES 18e3
+#define BUCKET_BYTES 6e3
+#define STACKS_BYTES (2 * 260 * 1024.0)
+
+/* The round-level model, per rank: a step, the search for the busiest link, and the state. */
+#define WAITING_STEP_S 10e-9
+#define PARTIAL_STEP_S 35e-9
+#define BOTTLENECK_S 3e-6
+#define STATE_BYTES 100.0
+#define NETWORK_BYTES 400.0
+
+/* @return blocks that one rank sends for one bucket */
+static double count_blocks(const struct pcs_scenario *scaled, int bucket)
+{
+    const struct pcs_exchange exchange = {.ranks = scaled->ranks,
+                                          .spec = pcs_map_collective(scaled, bucket)};
+    struct pcs_walk walk;
+    return pcs_exchange_walk(&exchange, &walk) ? walk.steps : 2 * log2(scaled->ranks);
+}
+
+static struct pcs_estimate price_messages(double messages, double ranks, double buckets)
+{
+    const double memory_bytes = ranks * (RANK_BYTES + BUCKET_BYTES * buckets);
+    return (struct pcs_estimate){.messages = messages,
+                                 .processor_s =
+                                     messages * MESSAGE_S * (1 + log2(1 + ranks / CACHED_RANKS)),
+                                 .memory_bytes = memory_bytes,
+                                 .address_bytes = memory_bytes + ranks * STACKS_BYTES};
+}
+
+static struct pcs_estimate add_memory(struct pcs_estimate estimate, double bytes)
+{
+    estimate.memory_bytes += bytes;
+    estimate.address_bytes += bytes;
+    return estimate;
+}
+
+struct pcs_estimate pcs_estimate_built_in(const struct pcs_scenario *scenario)
+{
+    const struct pcs_scenario s = pcs_scaled_scenario(scenario);
+    const struct pcs_collective_spec *c = &s.collective;
+    double per_round = 0;
+    for (int bucket = 0; bucket < c->buckets; bucket++)
+        per_round += count_blocks(&s, bucket) + (c->buckets > 1); /* and the helper's wake-up */
+    if (!pcs_kind_waits_for_all(c->kind)) /* a token, and reports on their way up the tree */
+        per_round += 1 + (pcs_arrivals_n(&s) - 1.0) / s.ranks * log2(pcs_drawn_n(&s)) / 2;
+    const double calls = (double)s.ranks * s.steps;
+    return add_memory(price_messages(calls / pcs_round_steps(c) * per_round, s.ranks, c->buckets),
+                      calls * sizeof(double));
+}
+
+struct pcs_estimate pcs_estimate_calibration(const struct pcs_scenario *scenario)
+{
+    const struct pcs_scenario s = pcs_scaled_scenario(scenario);
+    const double ranks = fmin(s.ranks, PCS_PROBE_RANKS);
+    const double buckets = fmin(s.collective.buckets, PCS_PROBE_BUCKETS);
+    const double per_round = fmin(ranks * count_blocks(&s, 0), PCS_PROBE_MESSAGES);
+    struct pcs_estimate estimate =
+        price_messages((PCS_PROBE_STEPS + buckets) * per_round, ranks, buckets);
+    estimate.processor_s += s.ranks * BOTTLENECK_S;
+    return add_memory(estimate, s.ranks * NETWORK_BYTES);
+}
+
+struct pcs_estimate pcs_estimate_rounds(const struct pcs_scenario *scenario)
+{
+    const struct pcs_scenario *s = scenario;
+    const bool waits = pcs_kind_waits_for_all(s->collective.kind);
+    /* Work that is supplied step by step is kept for as many steps as ranks usually drift apart. */
+    const double kept_steps = fmin(s->steps, 2.0 * pcs_round_steps(&s->collective) + 40);
+    const struct pcs_estimate estimate = {.processor_s = (double)s->ranks * s->steps *
+                                                         (waits ? WAITING_STEP_S : PARTIAL_STEP_S)};
+    return add_memory(estimate, s->ranks * (STATE_BYTES + kept_steps * sizeof(double)) +
+                                    s->steps * STATE_BYTES);
+}

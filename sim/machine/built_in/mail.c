@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "sim/machine/built_in/machine.h"
+#include "sim/pcoll/net/wait_set.h"
 
 #define ENVELOPE_BYTES 16 /* that SMPI adds to each message */
 
@@ -60,6 +61,12 @@ static void leave(struct pcs_machine *machine, struct pcs_parcel *parcel)
                       costs_on(machine, way, bytes));
 }
 
+static void announce_end(const struct pcoll_transfer *transfer)
+{
+    pcoll_transfer_changed(transfer);
+    pcs_machine_wake(transfer->mail, PCS_WAITS_FOR_MAIL);
+}
+
 /* If the first message of @p inbox is asked for, let it leave, or tell that it has come. */
 static void see_to_first(struct pcs_machine *machine, const struct pcoll_inbox *inbox)
 {
@@ -69,7 +76,7 @@ static void see_to_first(struct pcs_machine *machine, const struct pcoll_inbox *
     if (first->state == PCS_WAITS_TO_BE_ASKED_FOR)
         leave(machine, first);
     else if (first->state == PCS_HAS_ARRIVED)
-        pcs_machine_wake(inbox->arrival.mail, PCS_WAITS_FOR_MAIL);
+        announce_end(&inbox->arrival);
 }
 
 static void note_barrier(struct pcs_machine *machine, struct pcs_parcel *parcel)
@@ -86,7 +93,7 @@ void pcs_mail_arrive(struct pcs_traffic *traffic, struct pcs_flow *flow)
     parcel->state = PCS_HAS_ARRIVED;
     if (parcel->departure) {
         parcel->departure->activity = &has_left;
-        pcs_machine_wake(parcel->departure->mail, PCS_WAITS_FOR_MAIL);
+        announce_end(parcel->departure);
     }
     if (parcel->port == PCS_OF_BARRIER)
         note_barrier(machine, parcel);
@@ -173,10 +180,20 @@ static void wait_until(struct pcoll_mail *mail, double end_s)
     mail->reason = PCS_WAITS_NOT;
 }
 
+static void complete(struct pcoll_mail *mail, struct pcoll_transfer *transfer)
+{
+    struct pcs_machine *machine = mail->host->machine;
+    if (transfer->activity != &has_left) {
+        transfer->message = &pcs_inbox_first(transfer->activity)->message;
+        if (is_buffered(machine, transfer->message))
+            pcoll_host_charge(mail->host, costs_of(machine, transfer->message->bytes)->receive_s);
+    }
+    transfer->activity = NULL;
+}
+
 int pcoll_mail_wait(struct pcoll_mail *mail, struct pcoll_transfer *const *transfers, int n,
                     double limit_s)
 {
-    struct pcs_machine *machine = mail->host->machine;
     const double end_s = pcoll_host_now(mail->host) + limit_s;
     int which = find_over(transfers, n);
     for (int i = 0; i < n && which < 0; i++)
@@ -185,16 +202,31 @@ int pcoll_mail_wait(struct pcoll_mail *mail, struct pcoll_transfer *const *trans
         wait_until(mail, end_s);
         which = find_over(transfers, n);
     }
-    if (which < 0)
-        return -1;
-    struct pcoll_transfer *transfer = transfers[which];
-    if (transfer->activity != &has_left) {
-        transfer->message = &pcs_inbox_first(transfer->activity)->message;
-        if (is_buffered(machine, transfer->message))
-            pcoll_host_charge(mail->host, costs_of(machine, transfer->message->bytes)->receive_s);
-    }
-    transfer->activity = NULL;
+    if (which >= 0)
+        complete(mail, transfers[which]);
     return which;
+}
+
+/* A transfer that is not over is examined again only after announce_end(). */
+static int find_over_in_set(struct pcoll_mail *mail, struct pcoll_wait_set *set)
+{
+    int slot = 0;
+    while ((slot = pcoll_index_set_next(&set->changed, slot)) >= 0 && !is_over(set->slots[slot])) {
+        set->slots[slot]->mail = mail;
+        pcoll_index_set_remove(&set->changed, slot);
+    }
+    return slot;
+}
+
+int pcoll_mail_wait_set(struct pcoll_mail *mail, struct pcoll_wait_set *set, double limit_s)
+{
+    const double end_s = pcoll_host_now(mail->host) + limit_s;
+    int slot;
+    while ((slot = find_over_in_set(mail, set)) < 0 && end_s > pcoll_host_now(mail->host))
+        wait_until(mail, end_s);
+    if (slot >= 0)
+        complete(mail, set->slots[slot]);
+    return slot;
 }
 
 /* ---- barriers ---------------------------------------------------------------------------------

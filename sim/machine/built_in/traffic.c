@@ -3,6 +3,8 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "sim/machine/built_in/bundle.h"
+
 /* ---- life -------------------------------------------------------------------------------------
  */
 
@@ -34,6 +36,7 @@ int pcs_traffic_init(struct pcs_traffic *traffic, const struct pcs_network *netw
 void pcs_traffic_fini(struct pcs_traffic *traffic)
 {
     pcs_kernel_fini(&traffic->kernel);
+    pcs_bundles_fini(traffic);
     free(traffic->wires);
 }
 
@@ -83,13 +86,70 @@ static void leave(struct pcs_traffic *traffic, struct pcs_lane *lane)
         note_change(traffic, wire);
 }
 
+static void leave_links(struct pcs_traffic *traffic, struct pcs_flow *flow)
+{
+    for (int i = 0; i < flow->lanes_n; i++)
+        leave(traffic, &flow->lanes[i]);
+}
+
 static void end(struct pcs_kernel *kernel, struct pcs_event *event)
 {
     struct pcs_traffic *traffic = (struct pcs_traffic *)kernel;
     struct pcs_flow *flow = (struct pcs_flow *)event;
-    for (int i = 0; i < flow->lanes_n; i++)
-        leave(traffic, &flow->lanes[i]);
+    leave_links(traffic, flow);
     traffic->arrive(traffic, flow);
+}
+
+/* Bundles round differently from single flows, which changes the last digits of times. A run
+   therefore starts to use them only when one route carries this many messages at once. */
+#define CROWDED_FLOWS 20
+
+static bool is_route_crowded(const struct pcs_flow *flow)
+{
+    const struct pcs_wire *wire = flow->lanes[0].wire;
+    if (wire->demand < CROWDED_FLOWS * (int64_t)flow->most)
+        return false;
+    int n = 0;
+    for (const struct pcs_lane *lane = wire->lanes; lane; lane = lane->next)
+        n += pcs_bundle_matches(lane->flow, flow);
+    return n >= CROWDED_FLOWS;
+}
+
+static void enter_as_carrier(struct pcs_traffic *traffic, struct pcs_flow *carrier)
+{
+    for (int i = 0; i < carrier->lanes_n; i++)
+        enter(traffic, &carrier->lanes[i]);
+    note_change(traffic, carrier->lanes[0].wire);
+    if (carrier->rate > 0)
+        pcs_kernel_schedule(&traffic->kernel, &carrier->event, carrier->left / carrier->rate);
+}
+
+static void end_first_member(struct pcs_kernel *kernel, struct pcs_event *event)
+{
+    struct pcs_traffic *traffic = (struct pcs_traffic *)kernel;
+    struct pcs_flow *carrier = (struct pcs_flow *)event;
+    leave_links(traffic, carrier);
+    struct pcs_flow *member = pcs_bundle_remove_first(traffic, carrier);
+    if (carrier->members_n > 0)
+        enter_as_carrier(traffic, carrier);
+    traffic->arrive(traffic, member);
+}
+
+static void join_bundle(struct pcs_traffic *traffic, struct pcs_flow *flow)
+{
+    const struct pcs_lane *lane = flow->lanes[0].wire->lanes;
+    while (lane && !(lane->flow->members_n > 0 && pcs_bundle_matches(lane->flow, flow)))
+        lane = lane->next;
+    struct pcs_flow *carrier = lane ? lane->flow : pcs_bundle_create(traffic, flow);
+    if (!carrier) {
+        traffic->kernel.is_over = traffic->kernel.is_short = true;
+        return;
+    }
+    if (lane)
+        leave_links(traffic, carrier);
+    carrier->event.happen = end_first_member;
+    pcs_bundle_add(traffic, carrier, flow);
+    enter_as_carrier(traffic, carrier);
 }
 
 /* Its latency is over. */
@@ -97,6 +157,10 @@ static void share(struct pcs_kernel *kernel, struct pcs_event *event)
 {
     struct pcs_traffic *traffic = (struct pcs_traffic *)kernel;
     struct pcs_flow *flow = (struct pcs_flow *)event;
+    if (flow->lanes_n > 0 && (traffic->bundles || is_route_crowded(flow))) {
+        join_bundle(traffic, flow);
+        return;
+    }
     flow->event.happen = end;
     flow->since = kernel->now;
     flow->next_started = traffic->started;

@@ -40,9 +40,14 @@ struct pcs_flow {
     double rate;  /**< bytes per second since then; 0 before it shares links */
     double most;  /**< the bandwidth of its narrowest link, or what it can use of it */
     double weight;
-    struct pcs_flow *next_started;
     uint64_t turn; /**< in which rates were found for it last */
-    struct pcs_flow *next_coupled;
+    union {
+        struct {
+            struct pcs_flow *next_started, *next_coupled;
+        };
+        struct pcs_flow *children[2]; /**< of a member of a bundle, in its heap (bundle.h) */
+    };
+    int members_n; /**< of the carrier of a bundle; 0 for a message */
     int lanes_n;
     /** Its place on each link that it shares. */
     struct pcs_lane {
@@ -58,6 +63,7 @@ struct pcs_traffic {
     struct pcs_wire *wires;
     size_t flow_bytes; /**< a flow with its lanes, for any way */
     void (*arrive)(struct pcs_traffic *traffic, struct pcs_flow *flow);
+    struct pcs_bundle *bundles, *spare_bundles; /**< NULL until a route has been crowded */
     /* Since rates were found last: */
     struct pcs_flow *started;
     struct pcs_wire *changed;

@@ -48,6 +48,12 @@ static void print_disturbances(const struct pcs_platform_spec *spec, FILE *out)
     if (spec->slow_hosts > 0)
         fprintf(out, "%-14s %d hosts compute %g times slower, seed %llu\n", "slow hosts",
                 spec->slow_hosts, spec->slow_factor, seed);
+    for (size_t i = 0; i < spec->reduced_names.n; i++)
+        fprintf(out, "%-14s %s has %g of its bandwidth\n", "reduced", spec->reduced_names.at[i],
+                spec->reduced_to);
+    for (size_t i = 0; i < spec->slow_host_names.n; i++)
+        fprintf(out, "%-14s %s computes %g times slower\n", "slow hosts",
+                spec->slow_host_names.at[i], spec->slow_factor);
 }
 
 /** The table of a class of ways, whose least line counts. */
@@ -92,6 +98,7 @@ int pcs_platform_describe(const struct pcs_platform_spec *spec, int ranks, FILE 
     struct pcs_platform_spec rest = *spec;
 
     rest.background = rest.reduced = PCS_LINK_NONE;
+    rest.reduced_names.n = 0;
     rest.scale = 1;
     struct pcs_network *network = pcs_network_create(&rest, ranks);
     if (!network)

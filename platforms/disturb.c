@@ -29,6 +29,12 @@ static int take_background(const struct pcs_platform_spec *spec, const struct pc
     return 0;
 }
 
+void pcs_link_reduce(const struct pcs_platform_spec *spec, int *mb_per_s)
+{
+    *mb_per_s = (int)(*mb_per_s * spec->reduced_to + 0.5);
+    *mb_per_s = *mb_per_s < 1 ? 1 : *mb_per_s;
+}
+
 static int reduce(const struct pcs_platform_spec *spec, const struct pcs_link_set *set,
                   int *mb_per_s)
 {
@@ -40,8 +46,7 @@ static int reduce(const struct pcs_platform_spec *spec, const struct pcs_link_se
     /* Each choice of links is as likely as any other. */
     for (int i = 0; i < set->n; i++) {
         if ((set->n - i) * gsl_rng_uniform(stream) < left) {
-            mb_per_s[i] = (int)(mb_per_s[i] * spec->reduced_to + 0.5);
-            mb_per_s[i] = mb_per_s[i] < 1 ? 1 : mb_per_s[i];
+            pcs_link_reduce(spec, &mb_per_s[i]);
             left--;
         }
     }

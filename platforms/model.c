@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "platforms/named.h"
+
 const struct pcs_model *pcs_model_find(const struct pcs_platform_spec *spec)
 {
     static const struct pcs_model *const models[] = {
@@ -107,7 +109,8 @@ static int check_disturbances(const struct pcs_layout *layout, struct pcs_error 
                              spec->reduced_links, find_links(layout, spec->reduced)->n,
                              pcs_link_kinds[spec->reduced].name,
                              find_links(layout, spec->reduced)->n);
-    if (spec->reduced && !(spec->reduced_to > 0 && spec->reduced_to <= 1))
+    if ((spec->reduced || spec->reduced_names.n) &&
+        !(spec->reduced_to > 0 && spec->reduced_to <= 1))
         return pcs_error_set(
             error, "reduced_to: %g of the bandwidth is left; expected more than 0, at most 1",
             spec->reduced_to);
@@ -115,7 +118,8 @@ static int check_disturbances(const struct pcs_layout *layout, struct pcs_error 
         return pcs_error_set(error,
                              "slow_hosts: %d of %d hosts with ranks; expected at most that many",
                              spec->slow_hosts, layout->nodes);
-    if (spec->slow_hosts > 0 && !(spec->slow_factor >= 1 && spec->slow_factor <= 1e6))
+    if ((spec->slow_hosts > 0 || spec->slow_host_names.n) &&
+        !(spec->slow_factor >= 1 && spec->slow_factor <= 1e6))
         return pcs_error_set(error, "slow_factor: %g times slower; expected 1 to 1000000",
                              spec->slow_factor);
     return 0;
@@ -130,6 +134,8 @@ int pcs_platform_check(const struct pcs_platform_spec *spec, enum pcs_placement 
         return -1;
     if (placement != PCS_PLACEMENT_FILE && spec->placement_file)
         return pcs_error_set(error, "placement_file: expected it only with placement: file");
+    if (pcs_named_check(spec, &layout, placement, ranks, error) < 0)
+        return -1;
     if (placement != PCS_PLACEMENT_FILE)
         return 0;
     int *hosts = pcs_placement_hosts(&layout, placement, ranks, error);

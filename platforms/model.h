@@ -49,6 +49,9 @@ struct pcs_model {
     /** Add the way between two hosts, without their own links, by pcs_route_add(). NULL: all hosts
      *  hang on one switch. Called for each message. */
     void (*between)(const struct pcs_layout *layout, int from, int to, struct pcs_route *route);
+    /** Find a link by a name that gives its position, such as blue-g0-g1. May be NULL.
+     *  @return its number in the network, or -1 */
+    int (*find_link)(const struct pcs_layout *layout, const char *name);
 };
 
 #define PCS_DECLARE_MODEL(constant, object, name, help)                                            \
@@ -129,6 +132,9 @@ static inline int pcs_link_bundle(const struct pcs_link_set *set, int i)
  */
 int pcs_disturb(const struct pcs_platform_spec *spec, const struct pcs_link_set *set,
                 int *mb_per_s);
+
+/** Apply reduced_to to the bandwidth of one link. */
+void pcs_link_reduce(const struct pcs_platform_spec *spec, int *mb_per_s);
 
 struct pcs_network {
     const struct pcs_model *model;

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "platforms/model.h"
+#include "platforms/named.h"
 
 static double bytes_per_s(const struct pcs_network *network, int mb_per_s)
 {
@@ -23,6 +24,7 @@ static int add_set(struct pcs_network *network, const struct pcs_link_set *set)
         free(mb_per_s);
         return -1;
     }
+    pcs_named_reduce_links(&network->layout, set, mb_per_s);
     for (int i = 0; i < set->n; i++) {
         const struct pcs_link link = {
             .bytes_per_s = bytes_per_s(network, mb_per_s[i] * pcs_link_bundle(set, i)),

@@ -11,6 +11,7 @@
 
 #include "platforms/hostfile.h"
 #include "platforms/model.h"
+#include "platforms/named.h"
 #include "workloads/stream.h"
 
 /** Numbers from 0 on in the order of a draw. @return 0, or -1 without memory */
@@ -141,8 +142,10 @@ int pcs_platform_write_hostfile(const struct pcs_platform_spec *spec, enum pcs_p
     return fflush(out) != 0 || ferror(out) ? -1 : 0;
 }
 
-double *pcs_platform_slowdowns(const struct pcs_platform_spec *spec, int ranks)
+double *pcs_platform_slowdowns(const struct pcs_platform_spec *spec, enum pcs_placement placement,
+                               int ranks)
 {
+    struct pcs_error error;
     const int on_each = spec->ranks_per_node > 0 ? spec->ranks_per_node : 1;
     const int nodes = (ranks - 1) / on_each + 1;
     double *factors = calloc((size_t)ranks, sizeof *factors);
@@ -161,5 +164,9 @@ double *pcs_platform_slowdowns(const struct pcs_platform_spec *spec, int ranks)
         factors = NULL;
     }
     free(hosts);
+    if (factors && pcs_named_slow_hosts(spec, placement, ranks, factors, &error) < 0) {
+        free(factors);
+        return NULL;
+    }
     return factors;
 }

@@ -74,6 +74,12 @@ enum pcs_link_kind {
 
 #define PCS_HOSTS_MAX 1000000
 
+/** Names of hosts or links. */
+struct pcs_name_list {
+    char (*at)[64];
+    size_t n;
+};
+
 /**
  * Strings are owned by whoever made the spec (a scenario, say); NULL where they do not apply.
  * For all numbers 0 is the model's own standard, so a spec of a model alone is complete.
@@ -116,6 +122,9 @@ struct pcs_platform_spec {
     double reduced_to;             /**< what is left of their bandwidth */
     int slow_hosts;                /**< hosts, drawn among those with ranks, that compute slower */
     double slow_factor;            /**< how many times slower */
+
+    struct pcs_name_list reduced_names;   /**< reduced links in addition to the drawn ones */
+    struct pcs_name_list slow_host_names; /**< slow hosts in addition to the drawn ones */
 };
 
 struct pcs_name {
@@ -176,6 +185,7 @@ int *pcs_placement_places(const struct pcs_platform_spec *spec, enum pcs_placeme
  * How many times slower each rank computes, 1 or slow_factor. A drawn host is slow for all of its
  * ranks. @return @p ranks numbers, to free(); NULL without memory
  */
-double *pcs_platform_slowdowns(const struct pcs_platform_spec *spec, int ranks);
+double *pcs_platform_slowdowns(const struct pcs_platform_spec *spec, enum pcs_placement placement,
+                               int ranks);
 
 #endif

@@ -101,7 +101,8 @@ static void write_links(const struct pcs_network *network, FILE *out)
 static void write_cluster(const struct pcs_network *network, int number, int hosts, FILE *out)
 {
     const struct pcs_layout *layout = &network->layout;
-    const struct pcs_link *own = network->links, *loopback = own + network->links_n - 1;
+    const struct pcs_link *own = &network->links[pcs_link_row(layout->links, number * hosts, true)];
+    const struct pcs_link *loopback = &network->links[network->links_n - 1];
     const int end = (number + 1) * hosts;
 
     fprintf(out,

@@ -7,6 +7,7 @@
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_randist.h>
 
+#include "workloads/gradient_table.h"
 #include "workloads/stream.h"
 
 /* Sorted draws of one stream. */
@@ -19,7 +20,7 @@ struct draws {
 
 struct pcs_gradients {
     const struct pcs_gradient_spec *spec;
-    uint32_t n, step;
+    uint32_t n, step, rank;
     int cluster;
     double tail; /* part of the elements that exists */
     struct draws common, own;
@@ -61,6 +62,9 @@ struct pcs_gradients *pcs_gradients_create(const struct pcs_gradient_spec *spec,
         return NULL;
     g->spec = spec;
     g->n = n;
+    g->rank = (uint32_t)rank;
+    if (spec->table)
+        return g;
     const size_t support = support_of(spec, n, k);
     const size_t shared = (size_t)(spec->overlap * (double)support + 0.5);
     g->cluster = (int)((int64_t)rank * spec->clusters / ranks);
@@ -92,6 +96,8 @@ void pcs_gradients_destroy(struct pcs_gradients *g)
 
 double pcs_gradient_quantile(const struct pcs_gradient_spec *spec, double p)
 {
+    if (spec->values == PCS_GRADIENT_STUDENT_T)
+        return gsl_cdf_tdist_Qinv(p / 2, spec->freedom);
     return spec->values == PCS_GRADIENT_LAPLACE ? -log(p) /* exact, and cheaper than GSL's */
                                                 : gsl_cdf_gaussian_Qinv(p / 2, 1);
 }
@@ -175,6 +181,8 @@ static const struct pcs_gradient_entry *move(const struct pcs_gradients *g, size
 
 const struct pcs_gradient_entry *pcs_gradients_next(struct pcs_gradients *g, size_t *n)
 {
+    if (g->spec->table)
+        return pcs_gradient_table_find(g->spec->table, g->step++, g->rank, n);
     const double scale = exp(-g->spec->drift * g->step);
     draw(g, &g->common, scale);
     draw(g, &g->own, scale);

@@ -17,6 +17,7 @@
 enum pcs_gradient_values {
     PCS_GRADIENT_NORMAL,
     PCS_GRADIENT_LAPLACE,
+    PCS_GRADIENT_STUDENT_T,
 };
 
 /** Layout as of a collective's entries: four bytes each. */
@@ -33,6 +34,10 @@ struct pcs_gradient_spec {
     double drift;    /**< magnitudes shrink by exp(-drift) a step */
     double movement; /**< positions move by this part of n a step */
     int clusters;    /**< groups of ranks, each with its positions in a part of its own, >= 1 */
+    double freedom;  /**< degrees of freedom of Student's t, > 0 */
+
+    char *file; /**< gradients to replay instead, or NULL; owned by the scenario */
+    struct pcs_gradient_table *table; /**< the contents of the file; owned likewise */
 };
 
 struct pcs_gradients;

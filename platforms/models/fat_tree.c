@@ -18,6 +18,7 @@
  * cables downwards unevenly.
  */
 #include "platforms/model.h"
+#include "platforms/named.h"
 
 /* 36- and 40-port switches are common; 16 of the ports down is the smallest leaf used here. */
 #define LEAF_HOSTS_MIN 16
@@ -77,7 +78,7 @@ static int check(const struct pcs_platform_spec *spec, int nodes, struct pcs_err
 static void describe(struct pcs_layout *layout, int leaves, int pods)
 {
     const struct pcs_platform_spec *spec = &layout->spec;
-    const bool is_even = !spec->background && !spec->reduced;
+    const bool is_even = !spec->background && !spec->reduced && !spec->reduced_names.n;
     const int up = up_links(spec);
     char bisection[48] = "full bisection";
 
@@ -159,5 +160,21 @@ static void between(const struct pcs_layout *layout, int from, int to, struct pc
     pcs_route_add(route, &layout->links[LEAF_LINKS], to_leaf * up + spine, false);
 }
 
+static int find_link(const struct pcs_layout *layout, const char *name)
+{
+    const struct pcs_platform_spec *spec = &layout->spec;
+    const int up = up_links(spec), leaves = layout->hosts / spec->leaf_hosts;
+    int n[3];
+
+    if (pcs_name_matches(name, "node-link-#", n) && n[0] < layout->hosts)
+        return layout->links[HOST_LINKS].first + n[0];
+    if (pcs_name_matches(name, "leaf-up-l#-#", n) && n[0] < leaves && n[1] < up)
+        return layout->links[LEAF_LINKS].first + n[0] * up + n[1];
+    if (spec->levels == 3 && pcs_name_matches(name, "pod-up-p#-s#-#", n) &&
+        n[0] < leaves / spec->pod_leaves && n[1] < up && n[2] < spec->pod_leaves)
+        return layout->links[POD_LINKS].first + (n[0] * up + n[1]) * spec->pod_leaves + n[2];
+    return -1;
+}
+
 const struct pcs_model pcs_model_fat_tree = {
-    .host_prefix = "node-", .lay_out = lay_out, .between = between};
+    .host_prefix = "node-", .lay_out = lay_out, .between = between, .find_link = find_link};

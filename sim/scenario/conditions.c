@@ -11,6 +11,7 @@ bool pcs_scenario_meets(const struct pcs_scenario *scenario, enum pcs_condition 
     const bool is_sparse =
         pcs_kind_is_sparse(kind) || scenario->sparse.partial != PCS_SPARSITY_NONE;
     const bool is_ungrouped = pcs_kind_has_engine(kind) && !pcs_kind_has_groups(kind);
+    const bool is_synthetic = is_sparse && !trains && !scenario->gradients.file;
     const bool is_given[PCS_CONDITIONS] = {
         [PCS_ALWAYS] = true,
         [PCS_IF_MODEL] = network != PCS_PLATFORM_FILE,
@@ -37,7 +38,9 @@ bool pcs_scenario_meets(const struct pcs_scenario *scenario, enum pcs_condition 
         [PCS_IF_NOT_SPARSE] = !pcs_kind_is_sparse(kind),
         [PCS_IF_SPARSE] = is_sparse,
         [PCS_IF_DENSITY] = is_sparse && kind != PCS_KIND_DENSE,
-        [PCS_IF_SYNTHETIC] = is_sparse && !trains,
+        [PCS_IF_UNTRAINED_SPARSE] = is_sparse && !trains,
+        [PCS_IF_SYNTHETIC] = is_synthetic,
+        [PCS_IF_STUDENT_T] = is_synthetic && scenario->gradients.values == PCS_GRADIENT_STUDENT_T,
         [PCS_IF_OKTOPK] = kind == PCS_KIND_OKTOPK,
         [PCS_IF_REGIONS] = kind == PCS_KIND_OKTOPK || kind == PCS_KIND_TOPKDSA,
         [PCS_IF_THRESHOLDS] = kind == PCS_KIND_OKTOPK || kind == PCS_KIND_GAUSSIANK,

@@ -39,7 +39,9 @@ enum pcs_condition {
     PCS_IF_NOT_SPARSE,  /**< not of a sparse kind */
     PCS_IF_SPARSE,      /**< a sparse kind, or sparse contributions to another */
     PCS_IF_DENSITY,
+    PCS_IF_UNTRAINED_SPARSE,
     PCS_IF_SYNTHETIC,
+    PCS_IF_STUDENT_T,
     PCS_IF_OKTOPK,
     PCS_IF_REGIONS,
     PCS_IF_THRESHOLDS,
@@ -101,6 +103,8 @@ extern const struct pcs_key_type pcs_key_name, /* char *, letters and digits */
     pcs_key_layers,   /* char *, a built-in table of layers, or a file as pcs_key_path */
     pcs_key_outer,    /* struct pcs_outer_spec; a mapping in the file */
     pcs_key_delay;    /* struct pcs_delay_spec; a mapping in the file */
+
+extern const struct pcs_key_type pcs_key_name_list; /* struct pcs_name_list */
 
 /** Of a scenario's name, which is a folder's, too. */
 #define PCS_NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"

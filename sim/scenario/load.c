@@ -11,6 +11,7 @@
 #include "sim/scenario/cluster.h"
 #include "sim/scenario/delay_spec.h"
 #include "sim/scenario/key.h"
+#include "workloads/gradient_table.h"
 
 struct pcs_place pcs_place_of(const struct pcs_node *root, const char *path)
 {
@@ -126,9 +127,13 @@ static bool is_redecided(const struct pcs_key *key, const struct pcs_node *root,
 static int leave_out(const struct pcs_key *key, const struct pcs_node *node, struct pcs_node *root,
                      struct pcs_scenario *scenario, struct pcs_error *error)
 {
-    const struct pcs_phrase when = pcs_key_when(key, scenario);
+    const bool is_replayed = scenario->gradients.file && strncmp(key->path, "gradients.", 10) == 0;
+    const struct pcs_phrase when =
+        is_replayed ? (struct pcs_phrase){"no gradients.file"} : pcs_key_when(key, scenario);
+    const bool is_overridden = is_replayed ? pcs_node_at(root, "gradients.file")->is_override
+                                           : is_redecided(key, root, scenario);
 
-    if (node->is_override || !is_redecided(key, root, scenario))
+    if (node->is_override || !is_overridden)
         return pcs_error_at(error, node->key->place, "%s does not apply; expected it only with %s",
                             key->path, when.text);
     pcs_error_at(error, node->key->place, "%s is left out: it applies only with %s", key->path,
@@ -218,6 +223,19 @@ static int note_changed_defaults(struct pcs_scenario *s, const struct pcs_source
     return tell(s, error->text) < 0 ? pcs_error_set(error, "out of memory") : 0;
 }
 
+static int read_gradient_file(struct pcs_scenario *s, const struct pcs_node *root,
+                              struct pcs_error *error)
+{
+    if (!s->gradients.file)
+        return 0;
+    if (s->platform.scale > 1)
+        return pcs_error_at(error, pcs_place_of(root, "platform.scale"),
+                            "platform.scale: replayed gradients cannot be shortened; expected 1");
+    const uint64_t elements = s->collective.bytes / pcs_type_size(s->collective.type);
+    s->gradients.table = pcs_gradient_table_read(s->gradients.file, elements, error);
+    return s->gradients.table ? 0 : -1;
+}
+
 static int read_tree(struct pcs_document *document, struct pcs_node *root,
                      struct pcs_scenario *scenario, struct pcs_error *error)
 {
@@ -229,6 +247,7 @@ static int read_tree(struct pcs_document *document, struct pcs_node *root,
         pcs_compat_translate_scenario(document, root, &defaults, error) < 0 ||
         pcs_keys_check_known(root, "", error) < 0)
         return -1;
+    scenario->is_format_0 = defaults.is_format_0;
     if (pcs_node_at(root, "platform.file") || pcs_node_at(root, "platform.hostfile"))
         scenario->platform.model = PCS_PLATFORM_FILE;
     for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
@@ -237,6 +256,7 @@ static int read_tree(struct pcs_document *document, struct pcs_node *root,
     }
     if (pcs_scenario_complete(scenario, root, error) < 0 ||
         pcs_scenario_check(scenario, root, error) < 0 ||
+        read_gradient_file(scenario, root, error) < 0 ||
         note_changed_defaults(scenario, root->place.source, &defaults, error) < 0)
         return -1;
     return tell_repeated(scenario, error);
@@ -286,6 +306,10 @@ void pcs_scenario_fini(struct pcs_scenario *scenario)
     free(scenario->platform.file);
     free(scenario->platform.hostfile);
     free(scenario->platform.placement_file);
+    free(scenario->platform.reduced_names.at);
+    free(scenario->platform.slow_host_names.at);
+    free(scenario->gradients.file);
+    pcs_gradient_table_destroy(scenario->gradients.table);
     free(scenario->collective.layers);
     pcs_layers_destroy(scenario->collective.table);
     pcs_delay_spec_fini(&scenario->compute);

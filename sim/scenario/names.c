@@ -107,6 +107,7 @@ const struct pcs_name pcs_nudgings[] = {
 const struct pcs_name pcs_gradient_value_models[] = {
     {PCS_GRADIENT_NORMAL, "normal", "the standard normal law"},
     {PCS_GRADIENT_LAPLACE, "laplace", "exponential to both sides"},
+    {PCS_GRADIENT_STUDENT_T, "student-t", "heavy tails, set by gradients.freedom"},
     {0, NULL, NULL},
 };
 

@@ -111,6 +111,12 @@ struct pcs_costs {
     double scan_s_per_element;   /**< looking once at each element */
     double select_s_per_element; /**< exact selection: n log2(n) times this */
     double staging_s_per_byte;   /**< what a rank sends or receives, through the host's memory */
+    /* Work of implementations that keep gradients on a GPU and communicate from the host. */
+    double sort_s_per_entry;       /**< gtopk: one sort of the entries of two ranks */
+    double residual_s_per_element; /**< oktopk: a separate pass that adds the residual */
+    double search_s_per_entry;     /**< oktopk: looking up a selected entry in the result */
+    double region_s;               /**< split and reduce: fixed time for each rank's region */
+    double region_copy_s_per_byte; /**< split and reduce: the dense region, there and back */
 };
 
 /** Largest gradient of kind mpi and of sparse kinds, and largest bucket of others under SMPI: MPI's
@@ -150,6 +156,7 @@ struct pcs_scenario {
     uint32_t sample; /**< traces have the rows of each such step and round, from 0 on; 1 = all */
     char *left_out;  /**< for the user: a line for each key of the file that does not apply any more
                         because of an override, and for measured times that are repeated; or NULL */
+    bool is_format_0; /**< it was loaded with the defaults of release 0.1.0 */
 };
 
 /**

@@ -375,7 +375,7 @@ int pcs_key_read(const struct pcs_key *key, const struct pcs_node *node,
 
     if (type->read_tree && node->kind == type->tree)
         return type->read_tree(key, node, field, error);
-    if (type->read_tree || node->kind != PCS_NODE_SCALAR || pcs_node_is_null(node))
+    if ((type->read_tree && !type->read) || node->kind != PCS_NODE_SCALAR || pcs_node_is_null(node))
         wrong = pcs_node_kind_name(node);
     else
         wrong = type->read ? type->read(node, field) : read_number(key, node->text, scenario);

@@ -351,7 +351,7 @@ Test(platforms, slow_hosts_are_slow_for_all_their_ranks)
     spec.slow_factor = 4;
 
     for (spec.seed = 1; spec.seed < 20; spec.seed++) {
-        double *factors = pcs_platform_slowdowns(&spec, 30);
+        double *factors = pcs_platform_slowdowns(&spec, PCS_PLACEMENT_BLOCK, 30);
         int slow = 0;
 
         cr_assert(factors != NULL);

@@ -88,6 +88,10 @@ static struct pcs_scenario shorten_messages(const struct pcs_scenario *scenario)
     scaled.costs.copy_out_s_per_byte *= (double)scale;
     scaled.costs.scan_s_per_element *= (double)scale;
     scaled.costs.staging_s_per_byte *= (double)scale;
+    scaled.costs.sort_s_per_entry *= (double)scale;
+    scaled.costs.residual_s_per_element *= (double)scale;
+    scaled.costs.search_s_per_entry *= (double)scale;
+    scaled.costs.region_copy_s_per_byte *= (double)scale;
     /* n log2(n) of what is meant. */
     const double meant = (double)(scenario->collective.bytes / size);
     const double left = (double)(scaled.collective.bytes / size);

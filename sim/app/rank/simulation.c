@@ -50,8 +50,8 @@ static bool create_parts(struct pcs_simulation *sim)
         return false;
     if (has_draws(s) && !(sim->draws = pcoll_draws_create(s->seed, s->ranks, pcs_drawn_n(s))))
         return false;
-    return s->platform.slow_hosts == 0 ||
-           (sim->slowdowns = pcs_platform_slowdowns(&sim->scaled.platform, s->ranks));
+    return (s->platform.slow_hosts == 0 && s->platform.slow_host_names.n == 0) ||
+           (sim->slowdowns = pcs_platform_slowdowns(&sim->scaled.platform, s->placement, s->ranks));
 }
 
 enum pcs_status pcs_simulation_create(const struct pcs_scenario *scenario,

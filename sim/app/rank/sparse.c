@@ -238,7 +238,12 @@ static struct pcoll_sparse_costs map_costs(const struct pcs_costs *costs)
     return (struct pcoll_sparse_costs){.scan_s_per_element = costs->scan_s_per_element,
                                        .select_s_per_element = costs->select_s_per_element,
                                        .reduce_s_per_byte = costs->reduce_s_per_byte,
-                                       .staging_s_per_byte = costs->staging_s_per_byte};
+                                       .staging_s_per_byte = costs->staging_s_per_byte,
+                                       .sort_s_per_entry = costs->sort_s_per_entry,
+                                       .residual_s_per_element = costs->residual_s_per_element,
+                                       .search_s_per_entry = costs->search_s_per_entry,
+                                       .region_s = costs->region_s,
+                                       .region_copy_s_per_byte = costs->region_copy_s_per_byte};
 }
 
 static struct pcoll_sparse_spec map_spec(const struct pcs_scenario *s)

@@ -54,12 +54,18 @@ static void split(struct pcoll_sparse *s, struct pcoll_entries *merged)
     pcoll_entries_swap(&s->returned, &s->region);
 }
 
+static void charge_sorts(struct pcoll_sparse *s, int sorts, size_t entries)
+{
+    pcoll_host_charge(s->host, s->spec.costs.sort_s_per_entry * sorts * (double)entries);
+}
+
 static void merge(struct pcoll_sparse *s, int from)
 {
     receive(s, from, &s->all);
     pcoll_room(s->host, &s->work, s->sum.n + s->all.n);
     s->work.n = pcoll_entries_add(s->sum.at, s->sum.n, 1, s->all.at, s->all.n, s->work.at);
     pcoll_sparse_charge_sum(s, PCOLL_ENTRY_WORDS * s->all.n);
+    charge_sorts(s, 2, s->sum.n + s->all.n); /* by index to intersect, then by magnitude */
     split(s, &s->work);
 }
 
@@ -108,6 +114,7 @@ void pcoll_gtopk_call(struct pcoll_sparse *s, const struct pcoll_sparse_view *ve
     reduce(s);
     pcoll_sparse_phase(s, PCOLL_PHASE_ALLGATHER);
     broadcast(s);
+    charge_sorts(s, 1, s->local.n + s->sum.n); /* to find the own entries in the result */
     result->sum = pcoll_sparse_view_of(s, &s->sum);
     result->returned = pcoll_sparse_view_of(s, &s->returned);
     result->selected = s->local.n;

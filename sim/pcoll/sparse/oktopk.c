@@ -112,6 +112,7 @@ void pcoll_oktopk_call(struct pcoll_sparse *s, const struct pcoll_sparse_view *v
                        struct pcoll_sparse_result *result)
 {
     result->is_fresh = s->step % s->spec.threshold_period == 0;
+    pcoll_host_charge(s->host, s->spec.costs.residual_s_per_element * s->spec.n);
     select_local(s, vector, result->is_fresh);
     result->selected = s->local.n;
     if (s->spec.repartition && s->step % s->spec.region_period == 0)
@@ -126,5 +127,6 @@ void pcoll_oktopk_call(struct pcoll_sparse *s, const struct pcoll_sparse_view *v
     result->sum = pcoll_sparse_view_of(s, &s->sum);
     if (!selects_all(s))
         nudge(s);
+    pcoll_host_charge(s->host, s->spec.costs.search_s_per_entry * (double)s->local.n);
     pcoll_entries_intersect(&s->local, &s->sum);
 }

@@ -41,6 +41,12 @@ struct pcoll_sparse_costs {
     double select_s_per_element; /**< exact top-k: n log2(n) times this */
     double reduce_s_per_byte;    /**< adding a received block */
     double staging_s_per_byte;   /**< of the larger of what a round sends and receives */
+    /* Work of implementations that keep gradients on a GPU and communicate from the host. */
+    double sort_s_per_entry;       /**< gtopk: one sort of the entries of two ranks */
+    double residual_s_per_element; /**< oktopk: a separate pass that adds the residual */
+    double search_s_per_entry;     /**< oktopk: looking up a selected entry in the result */
+    double region_s;               /**< split and reduce: fixed time for each rank's region */
+    double region_copy_s_per_byte; /**< split and reduce: the dense region, there and back */
 };
 
 struct pcoll_sparse_spec {

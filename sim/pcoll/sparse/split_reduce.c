@@ -61,6 +61,9 @@ static uint64_t run_bucket(struct pcoll_sparse *s, int first, int end, uint64_t 
 
 void pcoll_sparse_split_reduce(struct pcoll_sparse *s)
 {
+    const uint64_t region_bytes =
+        PCOLL_WORD_BYTES * (s->boundaries[s->rank + 1] - s->boundaries[s->rank]);
+    pcoll_host_charge(s->host, s->spec.costs.region_s * s->ranks);
     pcoll_sparse_phase(s, PCOLL_PHASE_SIZES);
     exchange_sizes(s);
     pcoll_sparse_phase(s, PCOLL_PHASE_REDUCE);
@@ -78,5 +81,6 @@ void pcoll_sparse_split_reduce(struct pcoll_sparse *s)
         received = run_bucket(s, first > 0 ? first : 1, end, received);
     }
     pcoll_sparse_charge_sum(s, received);
+    pcoll_host_charge(s->host, s->spec.costs.region_copy_s_per_byte * (double)region_bytes);
     pcoll_entries_sum(&s->region, s->in_sizes, s->ranks, &s->work);
 }

@@ -1,0 +1,112 @@
+#include "platforms/named.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define DIGITS_MAX 9 /* always fits an int */
+
+bool pcs_name_matches(const char *name, const char *pattern, int *numbers)
+{
+    for (; *pattern; pattern++) {
+        if (*pattern != '#') {
+            if (*name++ != *pattern)
+                return false;
+            continue;
+        }
+        const size_t digits = strspn(name, "0123456789");
+        if (digits == 0 || digits > DIGITS_MAX)
+            return false;
+        *numbers++ = (int)strtol(name, NULL, 10);
+        name += digits;
+    }
+    return *name == '\0';
+}
+
+/** Accepts the names of the platform file, such as blue-3, and the model's own. @return the
+ *  number of the link in the network, or -1 */
+static int find_link(const struct pcs_layout *layout, const char *name)
+{
+    const struct pcs_model *model = pcs_model_find(&layout->spec);
+
+    for (const struct pcs_link_set *set = layout->links; set->name; set++) {
+        char pattern[32];
+        int i = 0;
+        snprintf(pattern, sizeof pattern, "%s-#", pcs_link_kinds[set->kind].name);
+        if (set->kind != PCS_LINK_NONE && pcs_name_matches(name, pattern, &i) && i < set->n)
+            return set->first + i;
+    }
+    return model->find_link ? model->find_link(layout, name) : -1;
+}
+
+void pcs_named_reduce_links(const struct pcs_layout *layout, const struct pcs_link_set *set,
+                            int *mb_per_s)
+{
+    const struct pcs_name_list *names = &layout->spec.reduced_names;
+
+    for (size_t i = 0; i < names->n; i++) {
+        const int link = find_link(layout, names->at[i]);
+        bool applies = link >= set->first && link < set->first + set->n;
+        /* A link that is named twice is reduced once. */
+        for (size_t earlier = 0; applies && earlier < i; earlier++)
+            applies = find_link(layout, names->at[earlier]) != link;
+        if (applies)
+            pcs_link_reduce(&layout->spec, &mb_per_s[link - set->first]);
+    }
+}
+
+/** @return whether any rank runs on the host */
+static bool slow_host(const struct pcs_platform_spec *spec, const char *name, const int *hosts,
+                      int ranks, double *factors)
+{
+    bool is_used = false;
+    char pattern[32];
+    int host = 0;
+
+    snprintf(pattern, sizeof pattern, "%s#", pcs_model_find(spec)->host_prefix);
+    if (!pcs_name_matches(name, pattern, &host))
+        return false;
+    for (int rank = 0; rank < ranks; rank++) {
+        is_used = is_used || hosts[rank] == host;
+        if (factors && hosts[rank] == host)
+            factors[rank] = spec->slow_factor;
+    }
+    return is_used;
+}
+
+int pcs_named_slow_hosts(const struct pcs_platform_spec *spec, enum pcs_placement placement,
+                         int ranks, double *factors, struct pcs_error *error)
+{
+    const struct pcs_name_list *names = &spec->slow_host_names;
+    struct pcs_layout layout;
+
+    if (names->n == 0)
+        return 0;
+    if (pcs_layout_make(spec, ranks, &layout, error) < 0)
+        return -1;
+    int *hosts = pcs_placement_hosts(&layout, placement, ranks, error);
+    int rc = hosts ? 0 : -1;
+    for (size_t i = 0; rc == 0 && i < names->n; i++) {
+        if (!slow_host(spec, names->at[i], hosts, ranks, factors))
+            rc = pcs_error_set(
+                error,
+                "slow_host_names: no rank runs on a host %s; expected hosts in use, such as %s%d",
+                names->at[i], pcs_model_find(spec)->host_prefix, hosts[0]);
+    }
+    free(hosts);
+    return rc;
+}
+
+int pcs_named_check(const struct pcs_platform_spec *spec, const struct pcs_layout *layout,
+                    enum pcs_placement placement, int ranks, struct pcs_error *error)
+{
+    const struct pcs_name_list *names = &layout->spec.reduced_names;
+
+    for (size_t i = 0; i < names->n; i++) {
+        if (find_link(layout, names->at[i]) < 0)
+            return pcs_error_set(error,
+                                 "reduced_names: this network has no link %s; expected a name from "
+                                 "its platform file, or one listed in docs/networks.md",
+                                 names->at[i]);
+    }
+    return pcs_named_slow_hosts(spec, placement, ranks, NULL, error);
+}

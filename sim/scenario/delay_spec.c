@@ -262,6 +262,7 @@ static int read_parameters(const char *path, const struct pcs_node *node,
         if (value && read_parameter(&reader, value, &spec->parameters[i]) < 0)
             return -1;
     }
+    pcs_delay_spec_add_cache(spec);
     const char *wrong = pcs_delay_check(spec, 0);
     if (!wrong)
         return 0;

@@ -5,9 +5,11 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <gsl/gsl_errno.h>
 
+#include "sim/app/launch/smpirun.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/scenario/nearest.h"
@@ -32,32 +34,50 @@ static const struct pcs_command *const commands[] = {
 static int print_help(void)
 {
     printf("Usage: pcollsim COMMAND [ARGUMENTS]\n"
-           "\nTells what a training job gains by not waiting for its slowest ranks, and simulates "
-           "why.\n\nCommands:\n");
+           "\nA discrete-event simulator of partial collectives. It predicts what a training job "
+           "gains\n"
+           "by not waiting for stragglers, and what that costs.\n\nCommands:\n");
     for (const struct pcs_command *const *command = commands; *command; command++)
         printf("  %-17s%s\n", (*command)->usage.name, (*command)->usage.summary);
     printf(
-        "\nFor a start: pcollsim compare '{distribution: lognormal, median: 400ms, sigma: 0.2}'\n"
+        "\nExamples:\n"
+        "  pcollsim compare '{distribution: lognormal, median: 400ms, sigma: 0.2}'\n"
+        "  pcollsim run microbench --machine smpi\n"
         "\nOptions:\n"
-        "  -h, --help       print this and exit; behind a command, describe it\n"
-        "  -V, --version    print the version and exit\n"
-        "      --data       print the folder of the files that come with the program\n"
+        "  -h, --help          print this help, or that of the command before it\n"
+        "  -V, --version       print the version\n"
+        "      --data          print the directory of the shipped scenarios, data and plot "
+        "scripts\n"
+        "      --rank-program  print the path of pcollsim-rank, the program to start with smpirun\n"
         "\nEnvironment:\n"
-        "  PCOLLSIM_DATA    another folder of these files\n"
-        "\nResults go to stdout, messages to stderr. Exit code 0: good; 1: it failed; 2: bad "
-        "usage or input.\n");
+        "  PCOLLSIM_DATA       a directory to use in place of the shipped data\n"
+        "\nResults go to stdout and messages to stderr. The exit code is 0 on success, 1 on "
+        "failure,\n"
+        "and 2 for bad usage or input.\n");
     return PCS_EXIT_GOOD;
 }
 
-/** The path goes to scripts: "$(pcollsim --data)/analysis/plots/knee.gp". */
-static int print_data_folder(void)
+/** The path goes to scripts: "$(pcollsim --data)/analysis/plots/knee.gp". It is released here. */
+static int print_path(char *path)
 {
-    char *folder = pcs_data_file("");
+    const int code = path ? PCS_EXIT_GOOD : PCS_EXIT_FAILED;
 
-    if (folder)
-        puts(folder);
-    free(folder);
-    return folder ? PCS_EXIT_GOOD : PCS_EXIT_FAILED;
+    if (path)
+        puts(path);
+    free(path);
+    return code;
+}
+
+static int print_rank_program(void)
+{
+    char *path = pcs_program_rank();
+
+    if (path && access(path, R_OK) == 0)
+        return print_path(path);
+    fprintf(stderr, "pcollsim: cannot find pcollsim-rank, which is built only with SimGrid: %s\n",
+            strerror(errno));
+    free(path);
+    return PCS_EXIT_FAILED;
 }
 
 /** Run the command whose name begins @p argv. It can have two words. */
@@ -103,7 +123,9 @@ static int dispatch(int argc, char **argv)
         return PCS_EXIT_GOOD;
     }
     if (strcmp(word, "--data") == 0)
-        return print_data_folder();
+        return print_path(pcs_data_file(""));
+    if (strcmp(word, "--rank-program") == 0)
+        return print_rank_program();
     if (word[0] != '-')
         return call(argc - 1, argv + 1);
     fprintf(stderr, "pcollsim: unknown option %s; `pcollsim help` lists the commands\n", word);

@@ -46,7 +46,6 @@ static const struct spelling {
     {"info", "placements", ALONE, "placement"},
     {"info", "traces", ALONE, "output.trace"},
     {"run", "--no-preload", ALONE, NULL},
-    {"sweep", "--yes", ALONE, NULL},
     {NULL, NULL, ALONE, NULL},
 };
 

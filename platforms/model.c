@@ -30,6 +30,7 @@ int pcs_layout_make(const struct pcs_platform_spec *spec, int ranks, struct pcs_
     *layout = (struct pcs_layout){.spec = *spec};
     pcs_fill(&layout->spec.ranks_per_node, 1);
     pcs_fill(&layout->spec.scale, 1);
+    pcs_fill(&layout->spec.link_sharers, 1);
     layout->nodes = (ranks - 1) / layout->spec.ranks_per_node + 1;
     return model->lay_out(layout, error);
 }

@@ -16,6 +16,7 @@ static double bytes_per_s(const struct pcs_network *network, int mb_per_s)
 
 static int add_set(struct pcs_network *network, const struct pcs_link_set *set)
 {
+    const int sharers = network->layout.spec.link_sharers;
     int *mb_per_s = calloc((size_t)set->n + 1, sizeof *mb_per_s);
 
     for (int i = 0; mb_per_s && i < set->n; i++)
@@ -27,7 +28,8 @@ static int add_set(struct pcs_network *network, const struct pcs_link_set *set)
     pcs_named_reduce_links(&network->layout, set, mb_per_s);
     for (int i = 0; i < set->n; i++) {
         const struct pcs_link link = {
-            .bytes_per_s = bytes_per_s(network, mb_per_s[i] * pcs_link_bundle(set, i)),
+            .bytes_per_s =
+                round(bytes_per_s(network, mb_per_s[i] * pcs_link_bundle(set, i)) / sharers),
             .latency_s = set->latency_ns * 1e-9,
             .is_shared = true,
         };

@@ -109,6 +109,12 @@ struct pcs_platform_spec {
 
     int scale;        /**< how many times slower the network is, for shorter messages; 0 = 1 */
     int header_bytes; /**< of each message, which scale does not shorten */
+    /** GPUs of a replica that send side by side over the links of one host, of which one is
+        simulated with its share of the bandwidth; 0 = 1. */
+    int link_sharers;
+    /** gpus: some rounds use only the links inside nodes or only those between them, so neither
+        class of link hides behind the other. */
+    bool hides_nothing;
 
     int ranks_per_node;
     char *placement_file; /**< PCS_PLACEMENT_FILE */

@@ -78,6 +78,8 @@ static void charge(struct pcs_layout *layout)
         return;
     if (layout->nodes >= spec->ring_nodes)
         *between = (ranks - 1) / ranks * nodes / (nodes - 1);
+    if (spec->hides_nothing)
+        return;
     const double inside_s = (used - 1) / used / mb_per_s(&spec->inside);
     const double between_s = *between * (nodes - 1) / nodes / used / mb_per_s(&spec->between);
     *(inside_s < between_s ? inside : between) *= HIDDEN;

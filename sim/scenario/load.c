@@ -186,7 +186,8 @@ static int tell_repeated(struct pcs_scenario *s, struct pcs_error *error)
     const struct pcs_delay_spec *const models[] = {&s->compute, &s->delay};
 
     for (int i = 0; i < 2; i++) {
-        const char *line = pcs_delay_spec_tell(models[i], s->ranks, s->steps, error);
+        const char *line =
+            pcs_delay_spec_tell(models[i], s->ranks * pcs_drawn_gpus(s), s->steps, error);
         if (line && tell(s, line) < 0)
             return pcs_error_set(error, "out of memory");
     }

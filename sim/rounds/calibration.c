@@ -15,18 +15,39 @@
 #include "sim/rounds/failure.h"
 #include "sim/rounds/window.h"
 
-struct calibrator {
-    struct pcs_scenario scenario; /* as the ranks run it */
+/* A scenario as the ranks run it, placed on its network. */
+struct job {
+    struct pcs_scenario scenario;
     struct pcs_network *network;
-    int *places;
+    int *places; /* NULL, with errno, if it could not be placed */
+};
+
+struct calibrator {
+    struct job job;
     struct pcs_probe probe;
     double walk_s[PCS_BUCKETS_MAX];
 };
 
+static struct job place_job(const struct pcs_scenario *scenario)
+{
+    struct job job = {.scenario = pcs_scaled_scenario(scenario)};
+    const struct pcs_scenario *s = &job.scenario;
+    job.network = pcs_network_create(&s->platform, s->ranks);
+    if (job.network)
+        job.places = pcs_placement_places(&s->platform, s->placement, s->ranks);
+    return job;
+}
+
+static void release_job(struct job *job)
+{
+    pcs_network_destroy(job->network);
+    free(job->places);
+}
+
 /* @return whether there was memory */
 static bool read_arrivals(struct calibrator *c, const struct pcs_rounds_work *work)
 {
-    const struct pcs_scenario *s = &c->scenario;
+    const struct pcs_scenario *s = &c->job.scenario;
     struct pcs_window window;
     c->probe.steps = s->steps < PCS_PROBE_STEPS ? (int)s->steps : PCS_PROBE_STEPS;
     const bool has_memory = pcs_window_init(&window, work, s->ranks, PCS_PROBE_STEPS);
@@ -39,11 +60,11 @@ static bool read_arrivals(struct calibrator *c, const struct pcs_rounds_work *wo
     return has_memory && !window.is_out_of_memory;
 }
 
-static struct pcs_exchange exchange_of(const struct calibrator *c, int bucket)
+static struct pcs_exchange exchange_of(const struct job *job, int bucket)
 {
-    const struct pcs_scenario *s = &c->scenario;
-    struct pcs_exchange exchange = {.network = c->network,
-                                    .places = c->places,
+    const struct pcs_scenario *s = &job->scenario;
+    struct pcs_exchange exchange = {.network = job->network,
+                                    .places = job->places,
                                     .ranks = s->ranks,
                                     .spec = pcs_map_collective(s, bucket),
                                     .costs = pcs_map_costs(s)};
@@ -54,17 +75,17 @@ static struct pcs_exchange exchange_of(const struct calibrator *c, int bucket)
 static enum pcs_status probe_bucket(const struct calibrator *c, int bucket,
                                     struct pcs_durations *durations, struct pcs_error *error)
 {
-    const struct pcs_exchange exchange = exchange_of(c, bucket);
+    const struct pcs_exchange exchange = exchange_of(&c->job, bucket);
     return pcs_durations_find(&c->probe, &exchange, 1, durations, error);
 }
 
 static enum pcs_status time_buckets(struct calibrator *c, struct pcs_durations *durations,
                                     struct pcs_error *error)
 {
-    const int n = c->scenario.collective.buckets;
+    const int n = c->job.scenario.collective.buckets;
     int largest = 0, smallest = 0;
     for (int b = 0; b < n; b++) {
-        const struct pcs_exchange exchange = exchange_of(c, b);
+        const struct pcs_exchange exchange = exchange_of(&c->job, b);
         struct pcs_walk walk;
         if (!pcs_exchange_walk(&exchange, &walk))
             return pcs_rounds_out_of_memory(error);
@@ -85,24 +106,39 @@ static enum pcs_status time_buckets(struct calibrator *c, struct pcs_durations *
     return PCS_OK;
 }
 
+static enum pcs_status time_levels(const struct calibrator *c, struct pcs_durations *durations,
+                                   struct pcs_error *error)
+{
+    const struct pcs_scenario *s = &c->job.scenario;
+    struct pcs_exchange exchange = exchange_of(&c->job, 0);
+    enum pcs_status status = PCS_OK;
+    for (int i = 0; i < s->collective.levels.n && status == PCS_OK; i++) {
+        exchange.ranks = s->collective.levels.at[i].size;
+        status = pcs_durations_find(&c->probe, &exchange, s->ranks / exchange.ranks, &durations[i],
+                                    error);
+    }
+    return status;
+}
+
 static enum pcs_status calibrate(struct calibrator *c, const struct pcs_rounds_work *work,
                                  struct pcs_rounds_calibration *result, struct pcs_error *error)
 {
-    const struct pcs_scenario *s = &c->scenario;
-    c->network = pcs_network_create(&s->platform, s->ranks);
-    c->places = c->network ? pcs_placement_places(&s->platform, s->placement, s->ranks) : NULL;
-    if (!c->places) {
+    const struct pcs_scenario *s = &c->job.scenario;
+    if (!c->job.places) {
         pcs_error_set(error, "platform: %s", strerror(errno));
         return PCS_FAILED;
     }
     if (!read_arrivals(c, work))
         return pcs_rounds_out_of_memory(error);
-    if (time_buckets(c, result->durations, error) != PCS_OK)
-        return PCS_FAILED;
+    const enum pcs_status status = s->collective.levels.n > 0
+                                       ? time_levels(c, result->durations, error)
+                                       : time_buckets(c, result->durations, error);
+    if (status != PCS_OK)
+        return status;
     result->in_turn = s->platform.model == PCS_PLATFORM_GPUS;
-    result->hop_s = pcs_map_costs(s).notice_s + pcs_network_message_s(c->network, c->places[0],
-                                                                      c->places[s->ranks / 2],
-                                                                      sizeof(struct pcoll_signal));
+    result->hop_s = pcs_map_costs(s).notice_s +
+                    pcs_network_message_s(c->job.network, c->job.places[0],
+                                          c->job.places[s->ranks / 2], sizeof(struct pcoll_signal));
     for (int b = 0; b < s->collective.buckets; b++)
         result->spread_s = fmax(result->spread_s, result->durations[b].spread_s);
     return PCS_OK;
@@ -113,7 +149,7 @@ enum pcs_status pcs_rounds_calibrate(const struct pcs_scenario *scenario,
                                      struct pcs_rounds_calibration **calibration,
                                      struct pcs_error *error)
 {
-    const size_t n = (size_t)scenario->collective.buckets;
+    const size_t n = (size_t)scenario->collective.buckets + PCOLL_LEVELS_MAX;
     struct pcs_rounds_calibration *result =
         calloc(1, sizeof *result + n * sizeof *result->durations);
     struct calibrator *c = result ? calloc(1, sizeof *c) : NULL;
@@ -121,12 +157,11 @@ enum pcs_status pcs_rounds_calibrate(const struct pcs_scenario *scenario,
         free(result);
         return pcs_rounds_out_of_memory(error);
     }
-    c->scenario = pcs_scaled_scenario(scenario);
+    c->job = place_job(scenario);
     c->probe.buckets = scenario->collective.buckets;
     c->probe.stop = stop;
     const enum pcs_status status = calibrate(c, work, result, error);
-    pcs_network_destroy(c->network);
-    free(c->places);
+    release_job(&c->job);
     free(c);
     if (status == PCS_OK)
         *calibration = result;
@@ -140,6 +175,21 @@ void pcs_rounds_calibration_destroy(struct pcs_rounds_calibration *calibration)
     free(calibration);
 }
 
+double pcs_rounds_allreduce_s(const struct pcs_scenario *scenario)
+{
+    if (scenario->platform.model == PCS_PLATFORM_FILE)
+        return NAN;
+    struct job job = place_job(scenario);
+    job.scenario.collective.buckets = 1;
+    job.scenario.collective.bucket_bytes = 0;
+    job.scenario.collective.table = NULL;
+    const struct pcs_exchange exchange = exchange_of(&job, 0);
+    struct pcs_walk walk;
+    const bool is_known = job.places && pcs_exchange_walk(&exchange, &walk);
+    release_job(&job);
+    return is_known ? walk.total_s : (double)NAN;
+}
+
 static bool have_same_round_costs(const struct pcs_scenario *a, const struct pcs_scenario *b)
 {
     const struct pcoll_costs x = pcs_map_costs(a), y = pcs_map_costs(b);
@@ -151,8 +201,13 @@ bool pcs_rounds_share_calibration(const struct pcs_scenario *a, const struct pcs
 {
     const struct pcs_collective_spec *x = &a->collective, *y = &b->collective;
     if (a->ranks != b->ranks || x->buckets != y->buckets || x->type != y->type ||
-        x->schedule != y->schedule || !have_same_round_costs(a, b))
+        x->schedule != y->schedule || a->replica_gpus != b->replica_gpus ||
+        x->levels.n != y->levels.n || !have_same_round_costs(a, b))
         return false;
+    for (int i = 0; i < x->levels.n; i++) {
+        if (x->levels.at[i].size != y->levels.at[i].size)
+            return false;
+    }
     for (int i = 0; i < x->buckets; i++) {
         if (pcs_bucket_of(x, i).elements != pcs_bucket_of(y, i).elements)
             return false;

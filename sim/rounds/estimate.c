@@ -32,24 +32,24 @@ static double count_blocks(const struct pcs_scenario *scaled, int bucket)
     return pcs_exchange_walk(&exchange, &walk) ? walk.steps : 2 * log2(scaled->ranks);
 }
 
-static struct pcs_estimate price_messages(double messages, double ranks, double buckets)
+static struct pcs_cost price_messages(double messages, double ranks, double buckets)
 {
     const double memory_bytes = ranks * (RANK_BYTES + BUCKET_BYTES * buckets);
-    return (struct pcs_estimate){.messages = messages,
-                                 .processor_s =
-                                     messages * MESSAGE_S * (1 + log2(1 + ranks / CACHED_RANKS)),
-                                 .memory_bytes = memory_bytes,
-                                 .address_bytes = memory_bytes + ranks * STACKS_BYTES};
+    return (struct pcs_cost){.messages = messages,
+                             .processor_s =
+                                 messages * MESSAGE_S * (1 + log2(1 + ranks / CACHED_RANKS)),
+                             .memory_bytes = memory_bytes,
+                             .address_bytes = memory_bytes + ranks * STACKS_BYTES};
 }
 
-static struct pcs_estimate add_memory(struct pcs_estimate estimate, double bytes)
+static struct pcs_cost add_memory(struct pcs_cost estimate, double bytes)
 {
     estimate.memory_bytes += bytes;
     estimate.address_bytes += bytes;
     return estimate;
 }
 
-struct pcs_estimate pcs_estimate_built_in(const struct pcs_scenario *scenario)
+struct pcs_cost pcs_estimate_built_in(const struct pcs_scenario *scenario)
 {
     const struct pcs_scenario s = pcs_scaled_scenario(scenario);
     const struct pcs_collective_spec *c = &s.collective;
@@ -63,26 +63,26 @@ struct pcs_estimate pcs_estimate_built_in(const struct pcs_scenario *scenario)
                       calls * sizeof(double));
 }
 
-struct pcs_estimate pcs_estimate_calibration(const struct pcs_scenario *scenario)
+struct pcs_cost pcs_estimate_calibration(const struct pcs_scenario *scenario)
 {
     const struct pcs_scenario s = pcs_scaled_scenario(scenario);
     const double ranks = fmin(s.ranks, PCS_PROBE_RANKS);
     const double buckets = fmin(s.collective.buckets, PCS_PROBE_BUCKETS);
     const double per_round = fmin(ranks * count_blocks(&s, 0), PCS_PROBE_MESSAGES);
-    struct pcs_estimate estimate =
+    struct pcs_cost estimate =
         price_messages((PCS_PROBE_STEPS + buckets) * per_round, ranks, buckets);
     estimate.processor_s += s.ranks * BOTTLENECK_S;
     return add_memory(estimate, s.ranks * NETWORK_BYTES);
 }
 
-struct pcs_estimate pcs_estimate_rounds(const struct pcs_scenario *scenario)
+struct pcs_cost pcs_estimate_rounds(const struct pcs_scenario *scenario)
 {
     const struct pcs_scenario *s = scenario;
     const bool waits = pcs_kind_waits_for_all(s->collective.kind);
     /* Work that is supplied step by step is kept for as many steps as ranks usually drift apart. */
     const double kept_steps = fmin(s->steps, 2.0 * pcs_round_steps(&s->collective) + 40);
-    const struct pcs_estimate estimate = {.processor_s = (double)s->ranks * s->steps *
-                                                         (waits ? WAITING_STEP_S : PARTIAL_STEP_S)};
+    const struct pcs_cost estimate = {.processor_s = (double)s->ranks * s->steps *
+                                                     (waits ? WAITING_STEP_S : PARTIAL_STEP_S)};
     return add_memory(estimate, s->ranks * (STATE_BYTES + kept_steps * sizeof(double)) +
                                     s->steps * STATE_BYTES);
 }

@@ -7,7 +7,7 @@
 
 #include "sim/scenario/scenario.h"
 
-struct pcs_estimate {
+struct pcs_cost {
     double messages;      /**< simulated one by one */
     double processor_s;   /**< on one core of a current server */
     double memory_bytes;  /**< resident, without rows and work tables that the caller keeps */
@@ -15,12 +15,12 @@ struct pcs_estimate {
 };
 
 /** @return the cost of one run on the built-in machine */
-struct pcs_estimate pcs_estimate_built_in(const struct pcs_scenario *scenario);
+struct pcs_cost pcs_estimate_built_in(const struct pcs_scenario *scenario);
 
 /** @return the cost of one pcs_rounds_calibrate() */
-struct pcs_estimate pcs_estimate_calibration(const struct pcs_scenario *scenario);
+struct pcs_cost pcs_estimate_calibration(const struct pcs_scenario *scenario);
 
 /** @return the cost of one pcs_rounds_simulate() without rows */
-struct pcs_estimate pcs_estimate_rounds(const struct pcs_scenario *scenario);
+struct pcs_cost pcs_estimate_rounds(const struct pcs_scenario *scenario);
 
 #endif

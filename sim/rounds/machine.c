@@ -1,8 +1,7 @@
 #include "sim/rounds/machine.h"
 
-#include <unistd.h>
-
 #include "sim/rounds/failure.h"
+#include "sim/text/memory.h"
 
 /* The summary keeps all latencies, and a result directory keeps the rows of steps. */
 static bool fits_memory(const struct pcs_scenario *s, const struct pcs_recorder *recorder,
@@ -13,14 +12,14 @@ static bool fits_memory(const struct pcs_scenario *s, const struct pcs_recorder 
     const double needed =
         pcs_rounds_work_bytes(s) +
         (double)s->ranks * s->steps * (sizeof(double) + rows * sizeof(struct pcs_step_row));
-    const double available = (double)sysconf(_SC_PHYS_PAGES) * (double)sysconf(_SC_PAGESIZE);
-    if (needed > available)
+    const struct pcs_memory_limit limit = pcs_memory_available();
+    if (needed > limit.bytes)
         pcs_error_set(error,
-                      "the run needs %.1f GiB of memory, and %.1f GiB are available; expected "
+                      "the run needs %.1f GiB of memory, but the limit is %.1f GiB (%s); expected "
                       "fewer steps or ranks%s",
-                      needed / 0x1p30, available / 0x1p30,
+                      needed / 0x1p30, limit.bytes / 0x1p30, limit.source,
                       rows > 0 ? ", or output.trace: rounds" : "");
-    return needed <= available;
+    return needed <= limit.bytes;
 }
 
 static void write_figures(const struct pcs_scenario *s, struct pcs_summary *summary,

@@ -121,3 +121,16 @@ double pcs_pipeline_run(struct pcs_pipeline *p, const struct pcs_contributions *
     }
     return answer_s;
 }
+
+double pcs_pipeline_flush(struct pcs_pipeline *p, double last_call_s)
+{
+    struct pcs_stage *stages = p->stages;
+    stages[0].ready_s = last_call_s;
+    stages[0].end_s = last_call_s + stages[0].takes.last_s;
+    for (int j = 1; j < p->stages_n; j++) {
+        const double copy_s = stages[j - 1].out_left_s - stages[j].out_left_s;
+        stages[j].ready_s = stages[j - 1].end_s + copy_s;
+        stages[j].end_s = stages[j].ready_s + stages[j].takes.together_s;
+    }
+    return stages[p->stages_n - 1].end_s;
+}

@@ -66,6 +66,9 @@ void pcs_pipeline_fini(struct pcs_pipeline *pipeline);
 double pcs_pipeline_run(struct pcs_pipeline *pipeline, const struct pcs_contributions *given,
                         bool has_gates);
 
+/** Run the closing round, in which each bucket blocks. @return when the last one ends */
+double pcs_pipeline_flush(struct pcs_pipeline *pipeline, double last_call_s);
+
 static inline double pcs_stage_ready_s(const struct pcs_stage *stage, struct pcs_readiness gradient)
 {
     return gradient.last_s - gradient.backward_s * stage->backward_left - stage->in_left_s;

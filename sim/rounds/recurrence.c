@@ -13,7 +13,7 @@ static struct pcs_rounds_state describe(const struct pcs_rounds_run *run, enum p
     const struct pcs_scenario *s = run->scenario;
     const struct pcs_collective_spec *c = &s->collective;
     const double hop_s = pace == PCS_PACE_FASTEST ? 0 : run->calibration->hop_s;
-    const uint32_t recorded_steps = run->recorded_steps > 0 ? run->recorded_steps : s->steps;
+    const uint32_t recorded_steps = run->recorded_steps > 0 ? run->recorded_steps : UINT32_MAX;
     /* The average rank is log2(n) / 2 hops from the root of a binomial tree. */
     return (struct pcs_rounds_state){
         .run = run,
@@ -24,6 +24,8 @@ static struct pcs_rounds_state describe(const struct pcs_rounds_run *run, enum p
         .every = pcs_round_steps(c),
         .rounds_n = s->steps / pcs_round_steps(c),
         .skips_steps = c->next_step == PCS_NEXT_STEP_NEWEST,
+        .skips_times = s->skips_times || run->work->skips_times,
+        .pace = pace,
         .overlap_share = c->overlap && c->buckets > 1 ? s->backward_share : 0,
         .report_s = pcs_arrivals_n(s) > 1 ? hop_s * log2(pcs_drawn_n(s)) / 2 : 0,
         .token_s = hop_s * log2(s->ranks) / 2,
@@ -32,7 +34,7 @@ static struct pcs_rounds_state describe(const struct pcs_rounds_run *run, enum p
 }
 
 /* @return whether there was memory */
-static bool allocate(struct pcs_rounds_state *m, enum pcs_pace pace)
+static bool allocate(struct pcs_rounds_state *m)
 {
     const struct pcs_scenario *s = m->run->scenario;
     const size_t ranks = (size_t)m->ranks;
@@ -46,7 +48,7 @@ static bool allocate(struct pcs_rounds_state *m, enum pcs_pace pace)
     return m->calls && m->rounds && m->arrivals_s && m->gradients && m->waiting &&
            (m->draws || m->drawn_n == m->ranks) &&
            pcs_window_init(&m->window, m->run->work, m->ranks, s->steps) &&
-           pcs_pipeline_init(&m->pipeline, s, m->run->calibration, pace);
+           pcs_pipeline_init(&m->pipeline, s, m->run->calibration, m->pace);
 }
 
 static void release(struct pcs_rounds_state *m)
@@ -91,7 +93,7 @@ static enum pcs_status run_rounds(struct pcs_rounds_state *m, struct pcs_error *
         pcs_rounds_advance(m);
         release_used_work(m);
     }
-    pcs_rounds_drain(m);
+    pcs_rounds_finish(m);
     return check(m, error);
 }
 
@@ -132,7 +134,7 @@ enum pcs_status pcs_recurrence_run(const struct pcs_rounds_run *run, enum pcs_pa
         return PCS_BAD_INPUT;
     }
     const enum pcs_status status =
-        allocate(&state, pace) ? run_rounds(&state, error) : pcs_rounds_out_of_memory(error);
+        allocate(&state) ? run_rounds(&state, error) : pcs_rounds_out_of_memory(error);
     if (status == PCS_OK) {
         *totals = find_totals(&state);
         write_optional_outputs(&state);

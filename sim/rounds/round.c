@@ -130,7 +130,7 @@ static struct round open_round(struct pcs_rounds_state *m)
                       .waits_for_all = pcs_step_is_blocking(m->run->scenario, m->done),
                       .needed_end = m->done + 1,
                       .given = {.each = m->gradients},
-                      .row = {.initiator = PCS_NO_INITIATOR}};
+                      .row = {.round = m->done, .initiator = PCS_NO_INITIATOR}};
     if (r.waits_for_all)
         return r;
     const int64_t bound = m->rule->max_staleness;
@@ -160,7 +160,7 @@ static void reduce(struct pcs_rounds_state *m, struct round r)
         .end_s = last->end_s,
         .answer_s = answer_s,
         .active = r.row.active};
-    if (m->done == m->rounds_n)
+    if (m->done == m->rounds_n && !m->rule->flush)
         m->horizon_s = last->end_s;
     m->sums.on_time += r.row.active;
     /* The deciding call is always close to the take, and never in doubt. */
@@ -169,7 +169,7 @@ static void reduce(struct pcs_rounds_state *m, struct round r)
     pcs_rounds_report_round(m, r.row);
 }
 
-void pcs_rounds_advance(struct pcs_rounds_state *m)
+static void run_round(struct pcs_rounds_state *m)
 {
     struct round r = open_round(m);
     for (int rank = 0; rank < m->ranks; rank++)
@@ -185,17 +185,82 @@ void pcs_rounds_advance(struct pcs_rounds_state *m)
     }
 }
 
-void pcs_rounds_drain(struct pcs_rounds_state *m)
+/* A group of hierarchical SGD waits for its members. The record of the round describes this group
+   while its calls are counted. */
+static void run_group(struct pcs_rounds_state *m, int first, int size)
+{
+    struct pcs_past_round *round = &m->rounds[m->done - 1];
+    struct pcs_contributions given = {.n = 0};
+    for (int rank = first; rank < first + size; rank++) {
+        given.first_s = pcs_later(given.first_s, m->calls[rank].first_s);
+        given.mean.last_s += m->calls[rank].first_s;
+    }
+    given.mean.last_s /= size;
+    round->answer_s = pcs_pipeline_run(&m->pipeline, &given, false);
+    round->start_s = given.first_s - m->pipeline.in_s;
+    round->end_s = m->pipeline.stages[0].end_s;
+    round->active = size;
+    for (int rank = first; rank < first + size; rank++)
+        finish_call(m, rank, m->done - 1, round->answer_s);
+}
+
+static void run_groups(struct pcs_rounds_state *m)
+{
+    const uint32_t number = m->done++;
+    const int size = pcs_group_size(m->run->scenario, number * m->every);
+    struct pcs_stage *stage = &m->pipeline.stages[0];
+    double ready_s = 0, end_s = 0;
+    int level = 0;
+    while (m->rule->levels.at[level].size != size)
+        level++;
+    stage->takes = pcs_calibration_durations(m->run->calibration, level, m->pace);
+    for (int first = 0; first < m->ranks; first += size) {
+        run_group(m, first, size);
+        ready_s = pcs_later(ready_s, stage->ready_s);
+        end_s = pcs_later(end_s, stage->end_s);
+    }
+    stage->ready_s = ready_s;
+    stage->end_s = m->rounds[number].end_s = end_s;
+    if (m->done == m->rounds_n)
+        m->horizon_s = end_s;
+    m->sums.on_time += m->ranks;
+    pcs_rounds_report_round(
+        m,
+        (struct pcs_round_row){.round = number, .initiator = PCS_NO_INITIATOR, .active = m->ranks});
+}
+
+void pcs_rounds_advance(struct pcs_rounds_state *m)
+{
+    if (m->rule->levels.n > 0)
+        run_groups(m);
+    else
+        run_round(m);
+}
+
+static void finish_remaining_calls(struct pcs_rounds_state *m, int rank)
 {
     const enum pcs_late late = m->rule->late;
-    for (int rank = 0; rank < m->ranks; rank++) {
-        struct pcs_call *call = &m->calls[rank];
-        while (call->round < m->rounds_n) {
-            pcs_pipeline_hold_up(&m->pipeline, &call->gradient);
-            const double return_s = pcs_call_return_s(m, call, call->round);
-            const bool is_last = pcs_call_next_round(m, call, return_s) == m->rounds_n;
-            const bool is_lost = late == PCS_LATE_DROP || (late == PCS_LATE_REPLACE && !is_last);
-            finish_call(m, rank, is_lost ? PCS_TAKEN_LOST : PCS_TAKEN_LEFT_OVER, return_s);
-        }
+    const int64_t kept = m->rule->flush ? (int64_t)m->rounds_n : PCS_TAKEN_LEFT_OVER;
+    struct pcs_call *call = &m->calls[rank];
+    while (call->round < m->rounds_n) {
+        pcs_pipeline_hold_up(&m->pipeline, &call->gradient);
+        const double return_s = pcs_call_return_s(m, call, call->round);
+        const bool is_last = pcs_call_next_round(m, call, return_s) == m->rounds_n;
+        const bool is_lost = late == PCS_LATE_DROP || (late == PCS_LATE_REPLACE && !is_last);
+        finish_call(m, rank, is_lost ? PCS_TAKEN_LOST : kept, return_s);
     }
+}
+
+void pcs_rounds_finish(struct pcs_rounds_state *m)
+{
+    struct pcs_round_row closing = {.round = m->rounds_n, .initiator = PCS_NO_INITIATOR};
+    for (int rank = 0; rank < m->ranks; rank++) {
+        closing.stale += m->calls[rank].round < m->rounds_n && m->rule->late != PCS_LATE_DROP;
+        finish_remaining_calls(m, rank);
+        closing.start_s = pcs_later(closing.start_s, m->calls[rank].begin_s);
+    }
+    if (!m->rule->flush)
+        return;
+    m->horizon_s = pcs_pipeline_flush(&m->pipeline, closing.start_s);
+    pcs_rounds_report_round(m, closing);
 }

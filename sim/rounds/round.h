@@ -9,7 +9,7 @@
 /** Run the next round. */
 void pcs_rounds_advance(struct pcs_rounds_state *state);
 
-/** After the last round, let late ranks finish their steps, whose gradients no round takes. */
-void pcs_rounds_drain(struct pcs_rounds_state *state);
+/** After the last step's round, let late ranks finish their steps, and run any closing round. */
+void pcs_rounds_finish(struct pcs_rounds_state *state);
 
 #endif

@@ -15,6 +15,10 @@
  *  setting and the reason, and that completes "the rounds machine does not cover ..." */
 const char *pcs_rounds_find_unsupported(const struct pcs_scenario *scenario);
 
+/** @return a quick estimate of one allreduce of the whole gradient, without a probe and without
+ *  shared links; NAN if the platform is a file or memory ran out */
+double pcs_rounds_allreduce_s(const struct pcs_scenario *scenario);
+
 /** The durations of the rounds of one gradient on one platform. */
 struct pcs_rounds_calibration;
 

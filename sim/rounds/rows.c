@@ -1,9 +1,9 @@
 #include "sim/rounds/rows.h"
 
-/* Rows number a round by its last step. */
+/* Rows number a round by its last step, and the closing round by the number of steps. */
 static uint32_t step_of(const struct pcs_rounds_state *m, uint32_t round)
 {
-    return (round + 1) * m->every - 1;
+    return round < m->rounds_n ? (round + 1) * m->every - 1 : m->rounds_n * m->every;
 }
 
 /* @return how many rounds have ended at @p time_s, given that @p at_least have */
@@ -58,7 +58,7 @@ static void report_local_steps(struct pcs_rounds_state *m, const struct pcs_call
 {
     if (call->round > 0) {
         row->round = step_of(m, call->round - 1);
-        row->active = m->ranks;
+        row->active = m->rounds[call->round - 1].active;
     }
     row->arrive_s = call->begin_s;
     for (uint32_t i = 0; i < m->every; i++) {
@@ -81,7 +81,7 @@ void pcs_rounds_report_call(struct pcs_rounds_state *m, int rank, int64_t taken,
                                .loss = NAN};
     report_local_steps(m, call, &row);
     const uint32_t ended = count_ended(m, call->round + 1, return_s - m->pipeline.out_s);
-    const uint32_t returned = ended - 1;
+    const uint32_t returned = m->rule->result == PCS_RESULT_IN_ORDER ? call->round : ended - 1;
     row.return_s = pcs_later(return_s, row.arrive_s);
     row.round = step_of(m, returned);
     row.active = m->rounds[returned].active;
@@ -100,7 +100,7 @@ void pcs_rounds_report_call(struct pcs_rounds_state *m, int rank, int64_t taken,
 
 void pcs_rounds_report_round(struct pcs_rounds_state *m, struct pcs_round_row row)
 {
-    row.round = step_of(m, m->done - 1);
+    row.round = step_of(m, row.round);
     row.end_s = stage_of(m, 0)->end_s;
     row.null = m->ranks - row.active - row.stale;
     row.bytes = row.messages = PCS_UNKNOWN;

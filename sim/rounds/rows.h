@@ -15,7 +15,8 @@
 void pcs_rounds_report_call(struct pcs_rounds_state *state, int rank, int64_t taken,
                             double return_s);
 
-/** Report the round that has just ended; @p row has its initiator, start and participants. */
+/** Report the round that has just ended; @p row has its index, initiator, start and
+ *  participants. */
 void pcs_rounds_report_round(struct pcs_rounds_state *state, struct pcs_round_row row);
 
 #endif

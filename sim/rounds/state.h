@@ -32,7 +32,8 @@ struct pcs_rounds_state {
     const struct pcs_collective_spec *rule;
     int ranks, drawn_n, arrivals_n;
     uint32_t every, rounds_n;
-    bool skips_steps;
+    enum pcs_pace pace;
+    bool skips_steps, skips_times;
     double overlap_share;     /**< of a step's work, during which buckets are produced */
     double report_s, token_s; /**< to count the arrivals; to tell the average rank */
 
@@ -58,18 +59,18 @@ struct pcs_rounds_state {
 static inline void pcs_call_begin(struct pcs_rounds_state *m, int rank, struct pcs_call *call,
                                   double now_s)
 {
+    call->begin_s = now_s;
     if (call->round >= m->rounds_n) {
         call->first_s = INFINITY;
         return;
     }
     double work_s = 0, compute_s = 0;
-    uint32_t step = m->window.work.skips_times ? call->round * m->every : call->next_time;
+    uint32_t step = m->skips_times ? call->round * m->every : call->next_time;
     for (const uint32_t end = step + m->every; step < end; step++) {
         work_s = pcs_window_work_s(&m->window, step, rank);
         compute_s += work_s + pcs_window_delay_s(&m->window, step, rank);
     }
     call->next_time = step;
-    call->begin_s = now_s;
     call->compute_s = compute_s;
     call->gradient = (struct pcs_readiness){.last_s = now_s + compute_s + m->pipeline.in_s,
                                             .backward_s = m->overlap_share * work_s};

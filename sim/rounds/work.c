@@ -22,6 +22,7 @@ static enum pcs_status draw_batch(const struct drawing *d, int first, struct pcs
     const struct pcs_scenario *s = &d->scenario;
     const int n = s->ranks - first < BATCH_RANKS ? s->ranks - first : BATCH_RANKS;
     struct pcs_work *sources[BATCH_RANKS] = {NULL};
+    double clocks_s[BATCH_RANKS] = {0};
     enum pcs_status status = PCS_OK;
     for (int i = 0; i < n && status == PCS_OK; i++) {
         sources[i] =
@@ -32,7 +33,8 @@ static enum pcs_status draw_batch(const struct drawing *d, int first, struct pcs
     for (uint32_t step = 0; step < s->steps && status == PCS_OK; step++) {
         size_t at = (size_t)step * (size_t)s->ranks + (size_t)first;
         for (int i = 0; i < n; i++, at++) {
-            const struct pcs_step_work drawn = pcs_work_next(sources[i], step, 0);
+            const struct pcs_step_work drawn = pcs_work_next(sources[i], step, clocks_s[i]);
+            clocks_s[i] += drawn.work_s + drawn.delay_s;
             d->work_s[at] = drawn.work_s;
             if (d->delay_s)
                 d->delay_s[at] = drawn.delay_s;

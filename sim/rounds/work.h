@@ -29,7 +29,8 @@ struct pcs_rounds_work {
 
 /**
  * Draw the table of a scenario from the same random streams as the other machines. The table can
- * be shared by all rules and threads with the same ranks, seed and workload.
+ * be shared by all rules and threads with the same ranks, seed and workload. Any scenario is
+ * accepted: a compute limit is ignored, and periodic noise is drawn as if no rank ever waited.
  *
  * @param stop  makes the call fail once it is true; may be NULL
  * @param work  to be released with pcs_rounds_work_fini() if the call returns PCS_OK

@@ -15,9 +15,14 @@
 /** Of --check: as many as its largest allreduce has. */
 #define CHECK_RANKS "64"
 
+/* What the files that this command writes look like. */
+#define PLATFORM_SIGNATURE "^<\\?xml.*Written by pcollsim"
+#define HOSTS_SIGNATURE "^((nid|node-)[0-9]+\n)+[a-z0-9-]*$"
+
 struct platform_options {
     const char *ranks, *output, *hostfile;
     struct pcs_option_list set;
+    uint64_t benchmark_ranks, benchmark_nodes;
     bool describe, check;
 };
 
@@ -34,9 +39,13 @@ static const struct pcs_option options[] = {
     {.name = "hostfile", .argument = "FILE", .type = PCS_OPTION_TEXT, VALUE(hostfile),
      .help = "host file to write, - for stdout"},
     {.name = "describe", .type = PCS_OPTION_FLAG, VALUE(describe),
-     .help = "print what it is: hosts, links, bisection, nearest and farthest pair"},
+     .help = "print the hosts, links, bisection bandwidth, and nearest and farthest pair"},
     {.name = "check", .type = PCS_OPTION_FLAG, VALUE(check),
-     .help = "simulate what was published of it or of its links: measured, simulated, deviation"},
+     .help = "compare the model with published measurements, or with the benchmark given as MODEL"},
+    {.name = "benchmark-ranks", .argument = "N", .type = PCS_OPTION_COUNT, VALUE(benchmark_ranks),
+     .least = 2, .most = PCS_RANKS_MAX, .help = "number of ranks on which osu_allreduce ran"},
+    {.name = "benchmark-nodes", .argument = "N", .type = PCS_OPTION_COUNT, VALUE(benchmark_nodes),
+     .least = 1, .most = PCS_RANKS_MAX, .help = "number of nodes on which osu_allreduce ran"},
     {.name = NULL},
 };
 /* clang-format on */
@@ -91,17 +100,29 @@ static int print_hosts(const void *context, FILE *out)
                                        out);
 }
 
+static int check_outputs(const struct platform_options *values, const char *model,
+                         const struct pcs_scenario *scenario)
+{
+    const char *const inputs[] = {model, scenario->platform.placement_file};
+    const int inputs_n = sizeof inputs / sizeof *inputs;
+
+    if (pcs_output_file_check("platform", values->output, PLATFORM_SIGNATURE, inputs, inputs_n) ||
+        pcs_output_file_check("platform", values->hostfile, HOSTS_SIGNATURE, inputs, inputs_n))
+        return PCS_EXIT_BAD;
+    return pcs_output_files_differ("platform", values->output, values->hostfile);
+}
+
 static int do_it(const struct platform_options *values, const char *model,
                  const struct pcs_scenario *scenario)
 {
     const char *lack = pcs_platform_lack(&scenario->platform);
-    int code = PCS_EXIT_GOOD;
+    int code = check_outputs(values, model, scenario);
 
     if (lack && (values->output || values->hostfile)) {
         pcs_usage_refuse(usage(), "%s has no platform file, since %s", model, lack);
         return PCS_EXIT_BAD;
     }
-    if (values->output)
+    if (code == PCS_EXIT_GOOD && values->output)
         code = pcs_output_file_write("platform", values->output, print_platform, scenario);
     if (code == PCS_EXIT_GOOD && values->hostfile)
         code = pcs_output_file_write("platform", values->hostfile, print_hosts, scenario);
@@ -115,6 +136,36 @@ static int do_it(const struct platform_options *values, const char *model,
     return code;
 }
 
+/** Handles a MODEL that is the output of a benchmark. */
+static int run_benchmark(const struct platform_options *values, const char *path)
+{
+    const struct pcs_benchmark_job job = {(int)values->benchmark_ranks,
+                                          (int)values->benchmark_nodes};
+    struct platform_options fitted = *values;
+    struct pcs_benchmark benchmark;
+    struct pcs_benchmark_fit fit;
+    struct pcs_scenario scenario;
+    struct pcs_error error;
+    char ranks[16];
+
+    if (pcs_benchmark_load(path, job, &benchmark, &fit, &error) < 0) {
+        fprintf(stderr, "%s\n", error.text);
+        return PCS_EXIT_BAD;
+    }
+    snprintf(ranks, sizeof ranks, "%d", benchmark.job.ranks);
+    fitted.ranks = values->ranks ? values->ranks : ranks;
+    fitted.check = false;
+    if (read_scenario(&fitted, fit.platform, &scenario) < 0)
+        return PCS_EXIT_BAD;
+    int code = pcs_benchmark_check_size(&fit, scenario.ranks, &error) < 0
+                   ? pcs_usage_refuse(usage(), "%s", error.text)
+                   : do_it(&fitted, path, &scenario);
+    if (code == PCS_EXIT_GOOD && values->check)
+        code = pcs_platform_check_benchmark(&scenario, &benchmark, &fit);
+    pcs_scenario_fini(&scenario);
+    return code;
+}
+
 static int run(void *parsed, int operands_n, char **operands)
 {
     const struct platform_options *values = parsed;
@@ -124,6 +175,13 @@ static int run(void *parsed, int operands_n, char **operands)
     if ((!values->ranks && !values->check) ||
         (!values->output && !values->describe && !values->check))
         return pcs_usage_refuse(usage(), "--%s is missing", values->ranks ? "output" : "ranks");
+    if (pcs_benchmark_is_file(operands[0]))
+        return run_benchmark(values, operands[0]);
+    if (values->benchmark_ranks || values->benchmark_nodes)
+        return pcs_usage_refuse(usage(),
+                                "%s is not the output of a benchmark; expected no "
+                                "--benchmark-ranks or --benchmark-nodes",
+                                operands[0]);
     if (read_scenario(values, operands[0], &scenario) < 0)
         return PCS_EXIT_BAD;
     const int code = do_it(values, operands[0], &scenario);
@@ -136,14 +194,13 @@ const struct pcs_command pcs_command_platform = {
         {
             .name = "platform",
             .synopsis = "MODEL --ranks N [--set KEY=VALUE]... -o FILE [--hostfile FILE]",
-            .summary = "write a platform file for SimGrid and its host file",
-            .details =
-                "MODEL is aries, fat-tree or flat, which `pcollsim info platform.model` describes; "
-                "one\n"
-                "of `pcollsim info presets`, such as daint-like; a spec file with keys of\n"
-                "`platform:` (a name with a slash or ending in .yaml); or these keys, such as\n"
-                "'{model: fat-tree, taper: 2}'.\n"
-                "--describe and --check need no -o.",
+            .summary = "describe or check a network model, or write its SimGrid platform file",
+            .details = "MODEL is one of:\n"
+                       "  aries, fat-tree or flat (see `pcollsim info platform.model`);\n"
+                       "  a preset such as daint-like (see `pcollsim info presets`);\n"
+                       "  a spec file with the keys of `platform:`, named *.yaml or with a slash;\n"
+                       "  those keys themselves, such as '{model: fat-tree, taper: 2}';\n"
+                       "  a file with the output of all_reduce_perf or osu_allreduce.",
             .options = options,
             .operands_min = 1,
             .operands_max = 1,

@@ -1,0 +1,44 @@
+/*
+ * Recognizes and opens files of benchmark output.
+ */
+#include <errno.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "platforms/benchmark/benchmark.h"
+#include "sim/text/stream.h"
+
+bool pcs_benchmark_is_file(const char *path)
+{
+    static const char *const marks[] = {"algbw", "# nThread", "# OSU", "Avg Latency"};
+    const char *extension = strrchr(path, '.');
+    bool is_found = false;
+    struct stat status;
+    char line[1024];
+
+    /* A spec file may quote a benchmark in its comments. */
+    if (extension && (strcmp(extension, ".yaml") == 0 || strcmp(extension, ".yml") == 0))
+        return false;
+    FILE *in = stat(path, &status) == 0 && S_ISREG(status.st_mode) ? pcs_text_open(path) : NULL;
+    if (!in)
+        return false;
+    while (!is_found && fgets(line, sizeof line, in)) {
+        for (size_t i = 0; i < sizeof marks / sizeof *marks; i++)
+            is_found = is_found || strstr(line, marks[i]);
+    }
+    fclose(in);
+    return is_found;
+}
+
+int pcs_benchmark_load(const char *path, struct pcs_benchmark_job job,
+                       struct pcs_benchmark *benchmark, struct pcs_benchmark_fit *fit,
+                       struct pcs_error *error)
+{
+    FILE *in = pcs_text_open(path);
+
+    if (!in)
+        return pcs_error_set(error, "%.400s: cannot read: %s", path, strerror(errno));
+    const int rc = pcs_benchmark_read(in, path, job, benchmark, error);
+    fclose(in);
+    return rc < 0 ? -1 : pcs_benchmark_fit(benchmark, fit, error);
+}

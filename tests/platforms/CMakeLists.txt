@@ -1,0 +1,2 @@
+pcs_add_script_test(platforms benchmark)
+pcs_add_script_test(platforms outputs)

@@ -1,0 +1,83 @@
+# A cluster from benchmark output: made-up clusters with known times, in the layouts of both tools.
+set -eu
+# shellcheck source=tests/cli/checks.sh
+. "$PCS_SOURCE/tests/cli/checks.sh"
+rm -rf ./*
+
+# nccl RANKS PER_NODE [BUS_FACTOR]: 150 us of latency and a bus bandwidth of 30 GB/s in place.
+nccl() {
+    awk -v n="$1" -v g="$2" -v bus="${3:-2}" 'BEGIN {
+        for (r = 0; r < n; r++)
+            printf "#  Rank %2d Group  0 Pid %6d on n%d device %2d [0x07] GPU\n", r, r, r / g, r % g
+        print "#  size count type redop root time algbw busbw #wrong time algbw busbw #wrong"
+        f = bus * (n - 1) / n
+        for (size = 8; size <= 2 ^ 32; size *= 2) {
+            t = 150 + f * size / 30e3
+            a = size / t / 1e3
+            printf "%12.0f %12.0f float sum -1 %.1f %.2f %.2f 0 %.1f %.2f %.2f 0\n",
+                size, size / 4, 2 * t, a / 2, f * a / 2, t, a, f * a
+        }
+    }'
+}
+
+# fits_within PERCENT
+fits_within() {
+    awk -v limit="$1" '$1 == "worst:" { ok = $2 * $2 <= limit * limit } END { exit !ok }' out ||
+        fail "the fit is not within $1 %: $(cat out)"
+}
+
+# refuses FILE PATTERN [OPTION...]
+refuses() {
+    call 2 platform "$1" --check "${@:3}"
+    says err "$2"
+}
+
+for job in "8 8" "16 8" "24 8" "40 4" "4 1" "128 8" "32 8"; do
+    nccl "${job% *}" "${job#* }" > nccl.txt
+    call 0 platform nccl.txt --check
+    fits_within 6
+done
+says out '^all_reduce_perf, 32 ranks on 4 nodes: an allreduce takes 150 us \+ size / 15\.5 GB/s'
+mv out expected
+
+# Launcher prefixes, debug lines, Windows line ends and the columns of older versions.
+for edit in 's/^/[1,0]<stdout>:/' 's/^/ 0: /' 's/$/\r/' 'a n0:1:1 [0] NCCL INFO comm 0x1 rank 0' \
+    's/ root / /; s/ -1 / /; s/Group  0 //; s/#wrong/error/g'; do
+    sed "$edit" nccl.txt > other.txt
+    call 0 platform other.txt --check
+    cmp out expected || fail "another result after $edit"
+done
+head -c -22 nccl.txt > cut.txt
+call 0 platform cut.txt --check
+says out '^Incomplete rows .*: 1\.$'
+says out '15\.5 GB/s'
+
+nccl 32 8 1 > reduce-scatter.txt
+refuses reduce-scatter.txt '^reduce-scatter\.txt:[0-9]+:1: .* not those of an allreduce on 32'
+sed 's/ sum / none /' nccl.txt > gather.txt
+refuses gather.txt 'reduces nothing'
+sed '9s/Rank  8/Rank  0/' nccl.txt > no-mpi.txt
+refuses no-mpi.txt ':9:1: rank 0 is on two hosts'
+sed '2s/Group  0/Group  1/' nccl.txt > split.txt
+refuses split.txt NCCL_TESTS_SPLIT
+sed 5d nccl.txt > gap.txt
+refuses gap.txt 'rank 4 is missing'
+head -45 nccl.txt > small.txt
+refuses small.txt 'no size reaches 1 MiB'
+refuses nccl.txt 'lists 32 ranks' --benchmark-ranks 16
+nccl 8 8 > one-node.txt
+refuses one-node.txt 'cannot tell .* single node' --ranks 16
+
+awk 'BEGIN {
+    print "# OSU MPI Allreduce Latency Test v7.3\n# Datatype: MPI_INT.\n# Size  Avg Latency(us)"
+    for (size = 4; size <= 2 ^ 20; size *= 2)
+        printf "%-10d%20.2f\n", size, 60 + size / 2e3
+}' > osu.txt
+refuses osu.txt 'give --benchmark-ranks and --benchmark-nodes'
+call 0 platform osu.txt --check --benchmark-ranks 16 --benchmark-nodes 4
+says out '60 us \+ size / 2 GB/s'
+says out 'ends at 1 MiB, .* extrapolated'
+fits_within 6
+sed s/Allreduce/Allgather/ osu.txt > allgather.txt
+refuses allgather.txt 'no allreduce times' --benchmark-ranks 16 --benchmark-nodes 4
+exit "$failed"

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "sim/machine/mpi/machine.h"
+#include "sim/pcoll/net/wait_set.h"
 
 struct pcoll_mail {
     struct pcoll_host *host;
@@ -310,18 +311,18 @@ static void make_room(struct pcoll_mail *mail, int n)
     mail->waited_max = (int)room;
 }
 
-/* @return the number of ends that the transfers have */
-static int lay_out(struct pcoll_mail *mail, struct pcoll_transfer *const *transfers, int n)
+/* Append the ends of transfer number @p i to the @p ends_n that are waited for.
+   @return their new number */
+static int lay_out(struct pcoll_mail *mail, struct pcoll_transfer *const *transfers, int i,
+                   int ends_n)
 {
-    int ends_n = 0;
-    for (int i = 0; i < n; i++)
-        for (struct pcs_end *end = transfers[i]->activity; end; end = end->other) {
-            make_room(mail, ends_n + 1);
-            mail->ends[ends_n] = end;
-            mail->requests[ends_n] = end->request;
-            mail->transfers[ends_n] = i;
-            ends_n++;
-        }
+    for (struct pcs_end *end = transfers[i]->activity; end; end = end->other) {
+        make_room(mail, ends_n + 1);
+        mail->ends[ends_n] = end;
+        mail->requests[ends_n] = end->request;
+        mail->transfers[ends_n] = i;
+        ends_n++;
+    }
     return ends_n;
 }
 
@@ -337,10 +338,9 @@ static void has_come(struct pcoll_transfer *arrival, struct pcs_end *end)
     arrival->message = &end->message;
 }
 
-int pcoll_mail_wait(struct pcoll_mail *mail, struct pcoll_transfer *const *transfers, int n,
-                    double limit_s)
+static int wait_for_ends(struct pcoll_mail *mail, struct pcoll_transfer *const *transfers,
+                         int ends_n, double limit_s)
 {
-    const int ends_n = lay_out(mail, transfers, n);
     const int which = pcs_wait(mail->host, mail->is_helper, mail->ends, mail->requests, ends_n,
                                limit_s, &mail->cancelled);
     if (which < 0)
@@ -354,6 +354,23 @@ int pcoll_mail_wait(struct pcoll_mail *mail, struct pcoll_transfer *const *trans
     else
         has_left(over->mail, end);
     return mail->transfers[which];
+}
+
+int pcoll_mail_wait(struct pcoll_mail *mail, struct pcoll_transfer *const *transfers, int n,
+                    double limit_s)
+{
+    int ends_n = 0;
+    for (int i = 0; i < n; i++)
+        ends_n = lay_out(mail, transfers, i, ends_n);
+    return wait_for_ends(mail, transfers, ends_n, limit_s);
+}
+
+int pcoll_mail_wait_set(struct pcoll_mail *mail, struct pcoll_wait_set *set, double limit_s)
+{
+    int ends_n = 0;
+    for (int slot = 0; (slot = pcoll_index_set_next(&set->filled, slot)) >= 0; slot++)
+        ends_n = lay_out(mail, set->slots, slot, ends_n);
+    return wait_for_ends(mail, set->slots, ends_n, limit_s);
 }
 
 void pcoll_mail_barrier(struct pcoll_mail *mail)

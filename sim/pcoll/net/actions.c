@@ -36,13 +36,6 @@ void pcoll_observe_initiated(struct pcoll_allreduce *c)
 
 /* ---- tokens, reports, timers ----------------------------------------------------------------- */
 
-/* With the lock held. A timer of an earlier round that still runs does not matter any more. */
-static void start_timer(struct pcoll_allreduce *c, uint32_t round)
-{
-    c->timer_round = round;
-    c->timer_end_s = pcoll_host_now(c->engine->host) + c->spec.grace_s;
-}
-
 static void send_signal(struct pcoll_allreduce *c, const struct pcoll_action *action,
                         struct pcoll_mail *mail)
 {
@@ -60,7 +53,7 @@ void pcoll_act_on_signals(struct pcoll_allreduce *c, enum pcoll_driver driver)
         const bool any = pcoll_core_next_signal(c->core, &action);
         const bool is_timer = any && action.kind == PCOLL_START_TIMER;
         if (is_timer)
-            start_timer(c, action.round);
+            pcoll_timer_start(c, action.round);
         else if (any)
             observe_sent(c, action.round, sizeof action.signal);
         pcoll_host_unlock(c->engine->host);
@@ -120,6 +113,7 @@ static void pass_turn(struct pcoll_allreduce *c)
     do
         e->turn = (e->turn + 1) % e->collectives_n;
     while (!e->collectives[e->turn]->spec.in_turn);
+    pcoll_mark_active(e->collectives[e->turn]);
 }
 
 /* Those that follow take the same steps in this round; calls of theirs may have waited to be next.
@@ -127,9 +121,11 @@ static void pass_turn(struct pcoll_allreduce *c)
 static void tell_followers(struct pcoll_allreduce *c)
 {
     const struct pcoll_engine *e = c->engine;
-    for (int i = 0; i < e->collectives_n; i++) {
-        if (e->collectives[i]->spec.leader == c)
-            pcoll_core_follow(e->collectives[i]->core, c->core);
+    for (int i = 0; c->has_followers && i < e->collectives_n; i++) {
+        if (e->collectives[i]->spec.leader != c)
+            continue;
+        pcoll_core_follow(e->collectives[i]->core, c->core);
+        pcoll_mark_active(e->collectives[i]);
     }
     if (c->spec.leader) {
         pcoll_observe_initiated(c);
@@ -196,8 +192,10 @@ bool pcoll_act_on_data(struct pcoll_allreduce *c, enum pcoll_driver driver)
         c->driver = driver;
     if (c->driver == driver)
         any = pcoll_core_next_data(c->core, &action);
-    if (any)
+    if (any) {
         act_at_once(c, &action);
+        pcoll_mark_active(c);
+    }
     pcoll_host_unlock(c->engine->host);
     if (any)
         act_in_time(c, &action);
@@ -209,6 +207,7 @@ enum pcoll_status pcoll_take_in_block(struct pcoll_allreduce *c, const struct pc
     pcoll_host_lock(c->engine->host);
     enum pcoll_status status = pcoll_core_block(c->core, (int)(inbox - c->blocks_in),
                                                 &inbox->arrival.message->content.header);
+    pcoll_mark_active(c);
     pcoll_host_unlock(c->engine->host);
     return status;
 }
@@ -217,5 +216,6 @@ void pcoll_take_in_departure(struct pcoll_allreduce *c)
 {
     pcoll_host_lock(c->engine->host);
     pcoll_core_sent(c->core);
+    pcoll_mark_active(c);
     pcoll_host_unlock(c->engine->host);
 }

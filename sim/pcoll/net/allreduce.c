@@ -36,6 +36,7 @@ static enum pcoll_status arrive(struct pcoll_allreduce *c, const void *in)
         c->has_lost = call.lost;
         pcoll_buffers_deposit(&c->buffers, call.deposit, in);
         observe_call(c, &call);
+        pcoll_mark_active(c);
     }
     pcoll_host_unlock(e->host);
     if (status == PCOLL_OK)
@@ -179,6 +180,7 @@ enum pcoll_status pcoll_allreduce_flush(struct pcoll_allreduce *c, void *out,
     enum pcoll_status status = e->error ? e->error : pcoll_core_call_flush(c->core);
     if (status == PCOLL_OK)
         c->posted = c->spec.core.steps;
+    pcoll_mark_active(c);
     pcoll_host_unlock(e->host);
     return status == PCOLL_OK ? complete(c, out, outcome) : status;
 }

@@ -24,8 +24,8 @@ static void release_engine(struct pcoll_engine *e)
     pcoll_mail_destroy(e->helper_mail);
     pcoll_mail_destroy(e->mail);
     free(e->collectives);
-    free(e->waited);
-    free(e->sources);
+    pcoll_wait_set_fini(&e->waited);
+    pcoll_index_set_fini(&e->active);
     free(e->news);
     free(e);
 }
@@ -44,6 +44,7 @@ enum pcoll_status pcoll_engine_create(struct pcoll_host *host, const struct pcol
     e->costs = *costs;
     e->latest_block_s = -1;
     e->limit_s = PCOLL_FOREVER;
+    e->timer_end_s = PCOLL_FOREVER;
     e->deadline_s = PCOLL_FOREVER;
     if (!e->mail || !e->helper_mail) {
         release_engine(e);
@@ -72,18 +73,16 @@ static enum pcoll_status build(struct pcoll_allreduce *c)
     return status == PCOLL_OK ? pcoll_inboxes_open(c) : status;
 }
 
-/* Room for one more collective, and for what the helper waits for: four things of each, and two of
-   the engine. */
+/* Room for one more collective. The room doubles whenever their number is a power of two. */
 static bool make_room(struct pcoll_engine *e)
 {
-    const size_t n = (size_t)e->collectives_n + 1, waited = 4 * n + 2;
-    struct pcoll_allreduce **collectives = realloc(e->collectives, n * sizeof *collectives);
+    const int n = e->collectives_n, room = n > 0 ? 2 * n : 1;
+    if ((n & (n - 1)) != 0)
+        return true;
+    struct pcoll_allreduce **collectives =
+        realloc(e->collectives, (size_t)room * sizeof *collectives);
     e->collectives = collectives ? collectives : e->collectives;
-    free(e->waited);
-    free(e->sources);
-    e->waited = calloc(waited, sizeof *e->waited);
-    e->sources = calloc(waited, sizeof *e->sources);
-    return collectives && e->waited && e->sources;
+    return collectives && pcoll_helper_reserve(e, room);
 }
 
 enum pcoll_status pcoll_engine_add(struct pcoll_engine *e, const struct pcoll_spec *spec,
@@ -97,6 +96,8 @@ enum pcoll_status pcoll_engine_add(struct pcoll_engine *e, const struct pcoll_sp
     c->engine = e;
     c->spec = *spec;
     c->spec.core.follows = spec->leader != NULL;
+    if (spec->leader)
+        spec->leader->has_followers = true;
     c->number = e->collectives_n;
     c->timer_end_s = PCOLL_FOREVER;
     e->collectives[e->collectives_n++] = *collective = c; /* the engine releases it */

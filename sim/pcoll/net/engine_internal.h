@@ -10,6 +10,7 @@
 #include "sim/pcoll/net/engine.h"
 #include "sim/pcoll/net/host.h"
 #include "sim/pcoll/net/mail.h"
+#include "sim/pcoll/net/wait_set.h"
 
 /** Who carries out the data part of a collective's round in progress. */
 enum pcoll_driver { PCOLL_DRIVER_NONE, PCOLL_DRIVER_HELPER, PCOLL_DRIVER_APPLICATION };
@@ -31,11 +32,13 @@ struct pcoll_allreduce {
 
     uint32_t posted; /* step of the call in progress, or the last one */
     uint32_t next_step;
+    bool has_followers;
     bool has_lost;  /* by the last call */
     bool initiated; /* told to the observer, for the round in progress */
 
-    uint32_t timer_round;       /* of the timer that runs, if any */
-    _Atomic double timer_end_s; /* or PCOLL_FOREVER */
+    uint32_t timer_round; /* of the timer that runs, if any */
+    double timer_end_s;   /* or PCOLL_FOREVER */
+    struct pcoll_allreduce *earlier_timer, *later_timer;
 };
 
 /** What the end of a transfer means to the helper. Signals come first. */
@@ -71,11 +74,12 @@ struct pcoll_engine {
     int collectives_n;
     int turn; /* of the collectives in turn, the one whose data part is next */
 
-    /* What the helper waits for, laid out anew each time. */
-    struct pcoll_transfer **waited;
-    struct pcoll_source *sources;
-    int waited_n;
-    struct pcoll_source *news; /* that it has noted and not taken in yet */
+    struct pcoll_index_set active; /* collectives whose core may have an action for the helper */
+    struct pcoll_allreduce *first_timer, *last_timer; /* running timers, sorted by their end */
+    _Atomic double timer_end_s;                       /* of the first one, or PCOLL_FOREVER */
+
+    struct pcoll_wait_set waited; /* by the helper */
+    struct pcoll_source *news;    /* that it has noted and not taken in yet */
     int news_n, news_max;
 
     struct pcoll_inbox wakes; /* messages to oneself */
@@ -106,6 +110,13 @@ static inline struct pcoll_mail *pcoll_mail_of(const struct pcoll_engine *e,
     return driver == PCOLL_DRIVER_HELPER ? e->helper_mail : e->mail;
 }
 
+/* With the lock held, after any event for the core of @p c: the helper visits only collectives that
+   have been marked, so that its work per event does not grow with the number of buckets. */
+static inline void pcoll_mark_active(struct pcoll_allreduce *c)
+{
+    pcoll_index_set_add(&c->engine->active, c->number);
+}
+
 /* Of a message to oneself: the one thing that ends the helper's wait besides those of others. */
 #define PCOLL_WAKE_BYTES 4
 
@@ -121,6 +132,10 @@ void pcoll_block_consumed(struct pcoll_allreduce *c, int step, struct pcoll_mail
 void pcoll_send_block(struct pcoll_allreduce *c, const struct pcoll_action *action,
                       struct pcoll_mail *mail);
 
+/* timers.c: grace timers; with the lock held */
+void pcoll_timer_start(struct pcoll_allreduce *c, uint32_t round);
+void pcoll_timer_stop(struct pcoll_allreduce *c);
+
 /* pauses.c: where applications pause; by the helper */
 void pcoll_take_in_pause(struct pcoll_engine *e, const struct pcoll_signal *signal);
 
@@ -134,6 +149,7 @@ void pcoll_observe_initiated(struct pcoll_allreduce *c);
 /* helper.c. The application waits for it: between these two it must have an answer in time. */
 void pcoll_begin_wait(struct pcoll_engine *e);
 void pcoll_end_wait(struct pcoll_engine *e);
+bool pcoll_helper_reserve(struct pcoll_engine *e, int collectives_n);
 void pcoll_helper_run(void *engine);
 void pcoll_helper_wake(struct pcoll_engine *e);
 

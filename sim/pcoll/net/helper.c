@@ -10,32 +10,57 @@
 
 #include "sim/pcoll/net/engine_internal.h"
 
-/* Until nothing is left to do; collectives take turns, action by action. */
-static void act_on_all(struct pcoll_engine *e)
-{
-    bool any = true;
-    while (any) {
-        any = false;
-        for (int i = 0; i < e->collectives_n; i++) {
-            pcoll_act_on_signals(e->collectives[i], PCOLL_DRIVER_HELPER);
-            any = pcoll_act_on_data(e->collectives[i], PCOLL_DRIVER_HELPER) || any;
-        }
-    }
-}
-
 /* ---- what to wait for ------------------------------------------------------------------------ */
 
-/* @param inbox  NULL: until the block being sent has left */
-static void wait_for(struct pcoll_engine *e, enum pcoll_source_kind kind, struct pcoll_allreduce *c,
-                     struct pcoll_inbox *inbox)
+/* Of simultaneous events the one in the lowest slot comes first. After the engine's two slots come
+   token and report of each collective, and then departure and block of each. */
+enum { WAKE_SLOT, PAUSE_SLOT, ENGINE_SLOTS };
+
+static int signal_slot(int number)
 {
-    struct pcoll_transfer *transfer =
-        kind == PCOLL_SOURCE_DEPARTURE ? &c->departure : &inbox->arrival;
-    if (!transfer->activity) /* it is over, and among the news, or there is none */
-        return;
-    e->waited[e->waited_n] = transfer;
-    e->sources[e->waited_n++] =
-        (struct pcoll_source){.kind = kind, .collective = c, .inbox = inbox};
+    return ENGINE_SLOTS + 2 * number;
+}
+
+static int data_slot(const struct pcoll_engine *e, int number)
+{
+    return signal_slot(e->collectives_n + number);
+}
+
+/* Before the engine starts. @return false if there is no memory */
+bool pcoll_helper_reserve(struct pcoll_engine *e, int collectives_n)
+{
+    pcoll_index_set_fini(&e->active);
+    if (!pcoll_index_set_init(&e->active, collectives_n))
+        return false;
+    pcoll_wait_set_fini(&e->waited);
+    return pcoll_wait_set_init(&e->waited, signal_slot(2 * collectives_n));
+}
+
+static struct pcoll_source source_of(const struct pcoll_engine *e, int slot)
+{
+    struct pcoll_source source = {.kind =
+                                      slot == WAKE_SLOT ? PCOLL_SOURCE_WAKE : PCOLL_SOURCE_PAUSE};
+    if (slot >= data_slot(e, 0)) {
+        source.kind = slot % 2 == 0 ? PCOLL_SOURCE_DEPARTURE : PCOLL_SOURCE_BLOCK;
+        source.collective = e->collectives[(slot - data_slot(e, 0)) / 2];
+    } else if (slot >= signal_slot(0)) {
+        source.kind = slot % 2 == 0 ? PCOLL_SOURCE_TOKEN : PCOLL_SOURCE_REPORT;
+        source.collective = e->collectives[(slot - signal_slot(0)) / 2];
+    }
+    if (source.kind != PCOLL_SOURCE_DEPARTURE)
+        source.inbox = (struct pcoll_inbox *)((char *)e->waited.slots[slot] -
+                                              offsetof(struct pcoll_inbox, arrival));
+    return source;
+}
+
+static void wait_for_signals(struct pcoll_engine *e)
+{
+    pcoll_wait_set_put(&e->waited, WAKE_SLOT, &e->wakes.arrival);
+    pcoll_wait_set_put(&e->waited, PAUSE_SLOT, &e->pauses.arrival);
+    for (int i = 0; i < e->collectives_n; i++) {
+        pcoll_wait_set_put(&e->waited, signal_slot(i), &e->collectives[i]->tokens_in.arrival);
+        pcoll_wait_set_put(&e->waited, signal_slot(i) + 1, &e->collectives[i]->reports_in.arrival);
+    }
 }
 
 static void wait_for_data(struct pcoll_engine *e, struct pcoll_allreduce *c)
@@ -43,24 +68,42 @@ static void wait_for_data(struct pcoll_engine *e, struct pcoll_allreduce *c)
     if (c->driver != PCOLL_DRIVER_HELPER)
         return;
     const struct pcoll_wanted wanted = pcoll_core_wanted(c->core);
+    const int slot = data_slot(e, c->number);
     if (wanted.departure)
-        wait_for(e, PCOLL_SOURCE_DEPARTURE, c, NULL);
+        pcoll_wait_set_put(&e->waited, slot, &c->departure);
     if (wanted.channel >= 0)
-        wait_for(e, PCOLL_SOURCE_BLOCK, c, &c->blocks_in[wanted.channel]);
+        pcoll_wait_set_put(&e->waited, slot + 1, &c->blocks_in[wanted.channel].arrival);
 }
 
-/* Of what has come at the same time the first one counts: signals stand before data. */
-static void lay_out_waited(struct pcoll_engine *e)
+/* ---- actions --------------------------------------------------------------------------------- */
+
+/* Unmark the first active collective from number @p from on. @return its number, or -1 */
+static int take_active(struct pcoll_engine *e, int from)
 {
-    e->waited_n = 0;
-    wait_for(e, PCOLL_SOURCE_WAKE, NULL, &e->wakes);
-    wait_for(e, PCOLL_SOURCE_PAUSE, NULL, &e->pauses);
-    for (int i = 0; i < e->collectives_n; i++) {
-        wait_for(e, PCOLL_SOURCE_TOKEN, e->collectives[i], &e->collectives[i]->tokens_in);
-        wait_for(e, PCOLL_SOURCE_REPORT, e->collectives[i], &e->collectives[i]->reports_in);
+    if (from == e->collectives_n)
+        return -1;
+    pcoll_host_lock(e->host);
+    const int number = pcoll_index_set_next(&e->active, from);
+    if (number >= 0)
+        pcoll_index_set_remove(&e->active, number);
+    pcoll_host_unlock(e->host);
+    return number;
+}
+
+/* Until nothing is left to do; collectives take turns, action by action. */
+static void act_on_all(struct pcoll_engine *e)
+{
+    bool any = true;
+    while (any) {
+        any = false;
+        for (int i = 0; (i = take_active(e, i)) >= 0; i++) {
+            pcoll_act_on_signals(e->collectives[i], PCOLL_DRIVER_HELPER);
+            if (pcoll_act_on_data(e->collectives[i], PCOLL_DRIVER_HELPER))
+                any = true;
+            else
+                wait_for_data(e, e->collectives[i]);
+        }
     }
-    for (int i = 0; i < e->collectives_n; i++)
-        wait_for_data(e, e->collectives[i]);
 }
 
 /* ---- events ---------------------------------------------------------------------------------- */
@@ -74,6 +117,7 @@ static enum pcoll_status take_in_signal(struct pcoll_engine *e, const struct pco
                                    ? pcoll_core_token(c->core, signal->round, (int)signal->value)
                                    : pcoll_core_report(c->core, signal->round, signal->value);
     pcoll_observe_initiated(c);
+    pcoll_mark_active(c);
     pcoll_host_unlock(e->host);
     return status;
 }
@@ -104,9 +148,7 @@ static enum pcoll_status take_in(struct pcoll_engine *e, const struct pcoll_sour
 /* @return seconds until the next timer runs out */
 static double until_timer(const struct pcoll_engine *e)
 {
-    double end_s = e->deadline_s;
-    for (int i = 0; i < e->collectives_n; i++)
-        end_s = fmin(end_s, e->collectives[i]->timer_end_s);
+    const double end_s = fmin(e->deadline_s, e->timer_end_s);
     return end_s < PCOLL_FOREVER ? fmax(end_s - pcoll_host_now(e->host), 0) : PCOLL_FOREVER;
 }
 
@@ -115,11 +157,10 @@ static enum pcoll_status take_in_timers(struct pcoll_engine *e)
     pcoll_host_lock(e->host);
     const double now_s = pcoll_host_now(e->host);
     enum pcoll_status status = e->deadline_s > now_s ? PCOLL_OK : PCOLL_ETIMEOUT;
-    for (int i = 0; i < e->collectives_n && status == PCOLL_OK; i++) {
-        struct pcoll_allreduce *c = e->collectives[i];
-        if (c->timer_end_s > now_s)
-            continue;
-        c->timer_end_s = PCOLL_FOREVER;
+    while (e->timer_end_s <= now_s && status == PCOLL_OK) {
+        struct pcoll_allreduce *c = e->first_timer;
+        pcoll_timer_stop(c);
+        pcoll_mark_active(c);
         status = pcoll_core_timer(c->core, c->timer_round);
         pcoll_observe_initiated(c);
     }
@@ -127,16 +168,8 @@ static enum pcoll_status take_in_timers(struct pcoll_engine *e)
     return status;
 }
 
-/* The next event that there is within @p limit_s. @return NULL if there is none */
-static const struct pcoll_source *next_event(struct pcoll_engine *e, double limit_s)
-{
-    lay_out_waited(e);
-    const int which = pcoll_mail_wait(e->helper_mail, e->waited, e->waited_n, limit_s);
-    return which >= 0 ? &e->sources[which] : NULL;
-}
-
 /* Put down what has happened. There can be more signals of a kind: they make room for the next. */
-static enum pcoll_status note(struct pcoll_engine *e, const struct pcoll_source *source)
+static enum pcoll_status note(struct pcoll_engine *e, int slot, const struct pcoll_source *source)
 {
     if (e->news_n == e->news_max) {
         const int max = 2 * e->news_max + 8;
@@ -148,8 +181,11 @@ static enum pcoll_status note(struct pcoll_engine *e, const struct pcoll_source 
     }
     struct pcoll_source *noted = &e->news[e->news_n++];
     *noted = *source;
-    if (source->kind < PCOLL_SOURCE_BLOCK)
+    pcoll_wait_set_clear(&e->waited, slot);
+    if (source->kind < PCOLL_SOURCE_BLOCK) {
         noted->signal = pcoll_next_signal(source->inbox, e->helper_mail);
+        pcoll_wait_set_put(&e->waited, slot, &source->inbox->arrival);
+    }
     return PCOLL_OK;
 }
 
@@ -169,14 +205,15 @@ static enum pcoll_status take_in_events(struct pcoll_engine *e)
     bool has_noticed = false;
     enum pcoll_status status = PCOLL_OK;
     e->news_n = 0;
-    const struct pcoll_source *source = next_event(e, until_timer(e));
-    while (source && status == PCOLL_OK) {
-        if (is_noticed(e, source) && !has_noticed) {
+    int slot = pcoll_mail_wait_set(e->helper_mail, &e->waited, until_timer(e));
+    while (slot >= 0 && status == PCOLL_OK) {
+        const struct pcoll_source source = source_of(e, slot);
+        if (is_noticed(e, &source) && !has_noticed) {
             pcoll_host_charge(e->host, e->costs.notice_s);
             has_noticed = true;
         }
-        status = note(e, source);
-        source = next_event(e, 0);
+        status = note(e, slot, &source);
+        slot = pcoll_mail_wait_set(e->helper_mail, &e->waited, 0);
     }
     for (int i = 0; i < e->news_n && status == PCOLL_OK; i++)
         status = take_in(e, &e->news[i]);
@@ -201,6 +238,7 @@ void pcoll_helper_run(void *engine)
 {
     struct pcoll_engine *e = engine;
     enum pcoll_status status = PCOLL_OK;
+    wait_for_signals(e);
     while (!is_over(e) && status == PCOLL_OK) {
         status = take_in_events(e);
         if (status == PCOLL_OK)

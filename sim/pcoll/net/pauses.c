@@ -24,6 +24,7 @@ static void take_in_news(struct pcoll_engine *e, uint32_t round, enum pause_valu
         e->is_done = value == ALL_FOR_GOOD;
         pcoll_core_all_pause(core, round);
     }
+    pcoll_mark_active(e->collectives[0]);
     pcoll_host_unlock(e->host);
 }
 
@@ -72,8 +73,10 @@ static bool any_pauses(const struct pcoll_engine *e)
 static enum pcoll_status pause(struct pcoll_engine *e, enum pause_value value)
 {
     pcoll_host_lock(e->host);
-    for (int i = 0; i < e->collectives_n; i++)
+    for (int i = 0; i < e->collectives_n; i++) {
         pcoll_core_pause(e->collectives[i]->core);
+        pcoll_mark_active(e->collectives[i]);
+    }
     const uint32_t next = e->collectives[0]->core->calls;
     pcoll_host_unlock(e->host);
     pcoll_helper_wake(e); /* a round that has waited for this rank may go on */

@@ -143,6 +143,8 @@ static void publish(struct pcoll_allreduce *c, uint32_t round)
     const enum pcoll_status status = pcoll_buffers_publish(&c->buffers, &outcome);
     if (status != PCOLL_OK)
         c->engine->error = status;
+    if (c->spec.grouping)
+        pcoll_partitions_select(c);
     c->initiated = false;
     c->driver = PCOLL_DRIVER_NONE;
     if (c->spec.in_turn)

@@ -80,7 +80,11 @@ enum pcoll_status pcoll_buffers_init(struct pcoll_buffers *b, const struct pcoll
 {
     *b = (struct pcoll_buffers){.spec = spec};
     b->bytes = spec->phantom ? 0 : bytes_of(b, spec->count);
-    return reserve(b, PCOLL_RESERVED_VECTORS) ? PCOLL_OK : PCOLL_EMEMORY;
+    if (!reserve(b, PCOLL_RESERVED_VECTORS))
+        return PCOLL_EMEMORY;
+    if (spec->grouping)
+        pcoll_buffers_deposit(b, PCOLL_DEPOSIT_SET, spec->first_weights);
+    return PCOLL_OK;
 }
 
 void pcoll_buffers_fini(struct pcoll_buffers *b)
@@ -108,7 +112,9 @@ void pcoll_buffers_deposit(struct pcoll_buffers *b, enum pcoll_deposit how, cons
 
 void pcoll_buffers_take(struct pcoll_buffers *b, bool nothing)
 {
-    if (b->bytes > 0)
+    if (b->bytes > 0 && b->spec->grouping)
+        b->round = memcpy(use_spare(b), b->send, b->bytes);
+    else if (b->bytes > 0)
         b->round = nothing ? memset(use_spare(b), 0, b->bytes) : move(&b->send);
 }
 

@@ -9,7 +9,7 @@ static void release_collective(struct pcoll_allreduce *c)
 {
     pcoll_inboxes_close(c);
     pcoll_buffers_fini(&c->buffers);
-    pcoll_schedule_destroy(c->schedule);
+    pcoll_partitions_destroy(c);
     free(c->core);
     free(c);
 }
@@ -58,17 +58,16 @@ enum pcoll_status pcoll_engine_create(struct pcoll_host *host, const struct pcol
 static enum pcoll_status build(struct pcoll_allreduce *c)
 {
     const struct pcoll_spec *spec = &c->spec;
-    const struct pcoll_schedule_of of = {.rank = c->engine->rank,
-                                         .ranks = c->engine->ranks,
-                                         .node_ranks = spec->node_ranks,
-                                         .count = spec->count};
-    enum pcoll_status status = pcoll_schedule_create(spec->schedule, &of, &c->schedule);
+    size_t core_bytes;
+    c->spec.core.in_groups = spec->grouping != NULL;
+    enum pcoll_status status = pcoll_partitions_create(c, &core_bytes);
     if (status != PCOLL_OK)
         return status;
-    c->core = calloc(1, pcoll_core_size(c->schedule));
+    c->core = calloc(1, core_bytes);
     if (!c->core)
         return PCOLL_EMEMORY;
-    pcoll_core_init(c->core, c->schedule, &spec->core, spec->draw, spec->draw_context);
+    pcoll_core_init(c->core, c->partitions[0].schedule, &spec->core, spec->draw,
+                    spec->draw_context);
     status = pcoll_buffers_init(&c->buffers, spec);
     return status == PCOLL_OK ? pcoll_inboxes_open(c) : status;
 }

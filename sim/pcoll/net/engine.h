@@ -15,6 +15,7 @@
 #include <stdint.h>
 
 #include "sim/pcoll/core/core.h"
+#include "sim/pcoll/group/grouping.h"
 #include "sim/pcoll/net/host.h"
 #include "sim/pcoll/schedule/schedule.h"
 #include "sim/pcoll/status.h"
@@ -85,6 +86,12 @@ struct pcoll_spec {
         (max_staleness) then returns after it, unless posted: there is less to miss. */
     bool newest_step;
     enum pcoll_result result;
+    /** Rounds sum inside these groups; NULL: over all ranks. Borrowed until the finish. Only for
+       the sole collective of an engine, with PCOLL_RESULT_LATEST. The vectors are weights: a call
+        replaces the send buffer, and a round does not empty it. */
+    const struct pcoll_grouping *grouping;
+    /** With groups, unless phantom: the send buffer before the first call; copied. */
+    const void *first_weights;
     pcoll_draw *draw; /**< see core.h; called by either side with the lock held */
     void *draw_context;
     struct pcoll_observer observer;

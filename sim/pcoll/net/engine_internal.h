@@ -15,6 +15,13 @@
 /** Who carries out the data part of a collective's round in progress. */
 enum pcoll_driver { PCOLL_DRIVER_NONE, PCOLL_DRIVER_HELPER, PCOLL_DRIVER_APPLICATION };
 
+/** The data part of the rounds that divide the ranks into the same groups. */
+struct pcoll_partition {
+    struct pcoll_schedule *schedule;
+    struct pcoll_inbox *blocks_in;
+    struct pcoll_address *blocks_to;
+};
+
 /* What is atomic is also read without the host's lock. */
 struct pcoll_allreduce {
     struct pcoll_engine *engine;
@@ -26,9 +33,11 @@ struct pcoll_allreduce {
     _Atomic(enum pcoll_driver) driver;
 
     struct pcoll_inbox tokens_in, reports_in;
-    struct pcoll_inbox *blocks_in;   /* one a channel */
-    struct pcoll_address *blocks_to; /* one a leg */
-    struct pcoll_transfer departure; /* of the block being sent */
+    struct pcoll_inbox *blocks_in;      /* one a channel */
+    struct pcoll_address *blocks_to;    /* one a leg */
+    struct pcoll_transfer departure;    /* of the block being sent */
+    struct pcoll_partition *partitions; /* they own schedule, blocks_in and blocks_to */
+    int partitions_n;
 
     uint32_t posted; /* step of the call in progress, or the last one */
     uint32_t next_step;
@@ -119,6 +128,11 @@ static inline void pcoll_mark_active(struct pcoll_allreduce *c)
 
 /* Of a message to oneself: the one thing that ends the helper's wait besides those of others. */
 #define PCOLL_WAKE_BYTES 4
+
+/* partitions.c. Selecting switches the collective to the groups of its core's next round. */
+enum pcoll_status pcoll_partitions_create(struct pcoll_allreduce *c, size_t *core_bytes);
+void pcoll_partitions_destroy(struct pcoll_allreduce *c);
+void pcoll_partitions_select(struct pcoll_allreduce *c);
 
 /* inboxes.c: what goes where. `mail` is the caller's. */
 void pcoll_open_signals(struct pcoll_engine *e, struct pcoll_inbox *inbox, int port, int from,

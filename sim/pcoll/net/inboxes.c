@@ -87,31 +87,42 @@ void pcoll_send_block(struct pcoll_allreduce *c, const struct pcoll_action *acti
 
 /* ---- all of a collective --------------------------------------------------------------------- */
 
-enum pcoll_status pcoll_inboxes_open(struct pcoll_allreduce *c)
+static enum pcoll_status open_blocks(struct pcoll_allreduce *c, struct pcoll_partition *p, int port)
 {
-    const struct pcoll_schedule *s = c->schedule;
+    const struct pcoll_schedule *s = p->schedule;
     struct pcoll_engine *e = c->engine;
-    c->blocks_in = calloc((size_t)s->channels_n + 1, sizeof *c->blocks_in);
-    c->blocks_to = calloc((size_t)s->legs_n + 1, sizeof *c->blocks_to);
-    if (!c->blocks_in || !c->blocks_to)
+    p->blocks_in = calloc((size_t)s->channels_n + 1, sizeof *p->blocks_in);
+    p->blocks_to = calloc((size_t)s->legs_n + 1, sizeof *p->blocks_to);
+    if (!p->blocks_in || !p->blocks_to)
         return PCOLL_EMEMORY;
     for (int i = 0; i < s->legs_n; i++)
-        c->blocks_to[i] =
-            (struct pcoll_address){.rank = s->legs[i].send_to, .port = port_of(c, PORT_BLOCKS)};
+        p->blocks_to[i] = (struct pcoll_address){.rank = s->legs[i].send_to, .port = port};
     for (int i = 0; i < s->steps_n; i++) {
         const struct pcoll_step step = pcoll_schedule_step(s, i);
-        if (step.channel >= 0 && block_bytes(c, step.receive_n) > c->blocks_in[step.channel].most)
-            c->blocks_in[step.channel].most = block_bytes(c, step.receive_n);
+        if (step.channel >= 0 && block_bytes(c, step.receive_n) > p->blocks_in[step.channel].most)
+            p->blocks_in[step.channel].most = block_bytes(c, step.receive_n);
     }
     for (int i = 0; i < s->channels_n; i++) {
-        c->blocks_in[i].port = port_of(c, PORT_BLOCKS);
-        c->blocks_in[i].from = s->senders[i];
-        c->blocks_in[i].phantom = c->spec.phantom;
-        pcoll_mail_open(e->mail, &c->blocks_in[i]);
+        p->blocks_in[i].port = port;
+        p->blocks_in[i].from = s->senders[i];
+        p->blocks_in[i].phantom = c->spec.phantom;
+        pcoll_mail_open(e->mail, &p->blocks_in[i]);
     }
     for (int i = 0; i < s->legs_n; i++)
         if (s->legs[i].channel >= 0 && s->legs[i].receive_number == 0)
-            ask_for_block(c, s->legs[i].first_step, e->mail);
+            pcoll_mail_ask(e->mail, &p->blocks_in[s->legs[i].channel],
+                           block_bytes(c, pcoll_schedule_step(s, s->legs[i].first_step).receive_n));
+    return PCOLL_OK;
+}
+
+/* A collective with groups is alone in its engine, so the ports after its own are free. */
+enum pcoll_status pcoll_inboxes_open(struct pcoll_allreduce *c)
+{
+    struct pcoll_engine *e = c->engine;
+    for (int i = 0; i < c->partitions_n; i++)
+        if (open_blocks(c, &c->partitions[i], port_of(c, PORT_BLOCKS) + i * PORT_KINDS) != PCOLL_OK)
+            return PCOLL_EMEMORY;
+    pcoll_partitions_select(c);
     if (pcoll_core_tells(&c->spec.core))
         pcoll_open_signals(e, &c->tokens_in, port_of(c, PORT_TOKENS), PCOLL_ANY_RANK,
                            sizeof(struct pcoll_signal));
@@ -123,10 +134,13 @@ enum pcoll_status pcoll_inboxes_open(struct pcoll_allreduce *c)
 
 void pcoll_inboxes_close(struct pcoll_allreduce *c)
 {
-    for (int i = 0; c->blocks_in && i < c->schedule->channels_n; i++)
-        pcoll_mail_close(&c->blocks_in[i]);
+    for (int n = 0; n < c->partitions_n; n++) {
+        struct pcoll_partition *p = &c->partitions[n];
+        for (int i = 0; p->blocks_in && i < p->schedule->channels_n; i++)
+            pcoll_mail_close(&p->blocks_in[i]);
+        free(p->blocks_in);
+        free(p->blocks_to);
+    }
     pcoll_mail_close(&c->tokens_in);
     pcoll_mail_close(&c->reports_in);
-    free(c->blocks_in);
-    free(c->blocks_to);
 }

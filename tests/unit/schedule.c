@@ -151,6 +151,15 @@ Test(schedule, two_levels_sum_on_nodes_of_any_size)
     run_schedule(PCOLL_TWO_LEVEL, 10, 2, 10 * 65536 + 3);
 }
 
+/* The long vector takes a ring of 5, which short ones fold. */
+Test(schedule, mixed_radix_sums_on_nodes_of_any_size)
+{
+    for (int p = 2; p <= RANKS_MAX; p++)
+        for (int on_node = 2; on_node <= 6; on_node++)
+            run_schedule(PCOLL_MIXED_RADIX, p, on_node, (size_t)p + 1);
+    run_schedule(PCOLL_MIXED_RADIX, 5, 1, 5 * 262144 + 3);
+}
+
 /* Messages of a rank and elements that leave it, to other nodes and in all. */
 Test(schedule, two_levels_spare_the_way_between_nodes)
 {

@@ -13,6 +13,7 @@ static pcoll_schedule_builder *const builders[] = {
     [PCOLL_RING] = pcoll_ring_build,
     [PCOLL_RABENSEIFNER] = pcoll_rabenseifner_build,
     [PCOLL_TWO_LEVEL] = pcoll_two_level_build,
+    [PCOLL_MIXED_RADIX] = pcoll_mixed_radix_build,
     [PCOLL_ALLGATHER] = pcoll_allgather_build,
 };
 
@@ -80,6 +81,8 @@ enum pcoll_status pcoll_schedule_create(enum pcoll_schedule_kind kind,
                                  .ranks = of->ranks,
                                  .count = of->count,
                                  .blocks = blocks,
+                                 .block_n = of->count / (size_t)blocks,
+                                 .longer_n = (int)(of->count % (size_t)blocks),
                                  .legs_n = legs_n,
                                  .legs = calloc(room, sizeof *s->legs),
                                  .senders = calloc(room, sizeof *s->senders),
@@ -102,42 +105,4 @@ void pcoll_schedule_destroy(struct pcoll_schedule *schedule)
     free(schedule->senders);
     free(schedule->legs);
     free(schedule);
-}
-
-/* The span that is @p steps of its own length before @p span, around the ring. */
-static struct pcoll_span before(const struct pcoll_leg *leg, struct pcoll_span span, int steps)
-{
-    const int size = span.end - span.first, all = leg->around.end - leg->around.first;
-    if (steps == 0)
-        return span;
-    span.first -= steps * size;
-    if (span.first < leg->around.first)
-        span.first += all;
-    span.end = span.first + size;
-    return span;
-}
-
-struct pcoll_step pcoll_schedule_step(const struct pcoll_schedule *s, int step)
-{
-    int i = s->legs_n - 1;
-    while (s->legs[i].first_step > step)
-        i--;
-    const struct pcoll_leg *leg = &s->legs[i];
-    const int n = step - leg->first_step;
-    const struct pcoll_span send = before(leg, leg->send, n),
-                            receive = before(leg, leg->receive, n);
-    const size_t send_first = pcoll_block_first(s->count, s->blocks, send.first);
-    const size_t receive_first = pcoll_block_first(s->count, s->blocks, receive.first);
-    return (struct pcoll_step){
-        .send_to = leg->send_to,
-        .receive_from = leg->receive_from,
-        .send_first = send_first,
-        .send_n = pcoll_block_first(s->count, s->blocks, send.end) - send_first,
-        .receive_first = receive_first,
-        .receive_n = pcoll_block_first(s->count, s->blocks, receive.end) - receive_first,
-        .op = n > 0 ? leg->next_op : leg->op,
-        .leg = i,
-        .channel = leg->channel,
-        .send_number = leg->send_number + n,
-        .receive_number = leg->receive_number + n};
 }

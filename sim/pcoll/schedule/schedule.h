@@ -23,6 +23,7 @@ enum pcoll_schedule_kind {
     PCOLL_RING,
     PCOLL_RABENSEIFNER,
     PCOLL_TWO_LEVEL,
+    PCOLL_MIXED_RADIX,
     PCOLL_SCHEDULE_LAST, /**< of those that sum */
     PCOLL_ALLGATHER,     /**< no sum: block r of the vector is rank r's part */
 };
@@ -83,7 +84,9 @@ struct pcoll_schedule {
     int rank, ranks;
     size_t count; /**< elements of the vector */
     int steps_n;
-    int blocks; /**< that the vector is cut into */
+    int blocks;     /**< that the vector is cut into */
+    size_t block_n; /**< elements of a block, ... */
+    int longer_n;   /**< ... and the number of first blocks that have one more */
     int legs_n;
     struct pcoll_leg *legs;
     int channels_n; /**< number of different ranks that send blocks to this one */
@@ -102,6 +105,10 @@ struct pcoll_schedule_of {
  *  network: it takes few steps or sends few bytes */
 enum pcoll_schedule_kind pcoll_schedule_choose(int ranks, size_t count, size_t bytes);
 
+/** @return the schedule for nodes with fast links inside: two-level, unless that would take a long
+ *  ring or fold more of a large vector than necessary */
+enum pcoll_schedule_kind pcoll_schedule_choose_on_nodes(int ranks, int node_ranks, size_t count);
+
 /**
  * Build the schedule of rank 0 <= @p of->rank < @p of->ranks.
  *
@@ -111,8 +118,52 @@ enum pcoll_status pcoll_schedule_create(enum pcoll_schedule_kind kind,
                                         const struct pcoll_schedule_of *of,
                                         struct pcoll_schedule **schedule) PCOLL_MUST_CHECK;
 
-/** @return step 0 <= @p step < steps_n */
-struct pcoll_step pcoll_schedule_step(const struct pcoll_schedule *schedule, int step);
+/* The span that is @p steps of its own length before @p span, around the ring. */
+static inline struct pcoll_span pcoll_span_before(const struct pcoll_leg *leg,
+                                                  struct pcoll_span span, int steps)
+{
+    const int size = span.end - span.first, all = leg->around.end - leg->around.first;
+    if (steps == 0)
+        return span;
+    span.first -= steps * size;
+    if (span.first < leg->around.first)
+        span.first += all;
+    span.end = span.first + size;
+    return span;
+}
+
+/** pcoll_block_first() without a division. */
+static inline size_t pcoll_schedule_offset(const struct pcoll_schedule *s, int block)
+{
+    return (size_t)block * s->block_n + (size_t)(block < s->longer_n ? block : s->longer_n);
+}
+
+/** Inline, because each message asks for its step several times, mostly for a single member.
+ *  @return step 0 <= @p step < steps_n */
+__attribute__((always_inline)) static inline struct pcoll_step
+pcoll_schedule_step(const struct pcoll_schedule *s, int step)
+{
+    int i = step < s->legs_n ? step : s->legs_n - 1; /* Each leg has at least one step. */
+    while (s->legs[i].first_step > step)
+        i--;
+    const struct pcoll_leg *leg = &s->legs[i];
+    const int n = step - leg->first_step;
+    const struct pcoll_span send = pcoll_span_before(leg, leg->send, n),
+                            receive = pcoll_span_before(leg, leg->receive, n);
+    const size_t send_first = pcoll_schedule_offset(s, send.first);
+    const size_t receive_first = pcoll_schedule_offset(s, receive.first);
+    return (struct pcoll_step){.send_to = leg->send_to,
+                               .receive_from = leg->receive_from,
+                               .send_first = send_first,
+                               .send_n = pcoll_schedule_offset(s, send.end) - send_first,
+                               .receive_first = receive_first,
+                               .receive_n = pcoll_schedule_offset(s, receive.end) - receive_first,
+                               .op = n > 0 ? leg->next_op : leg->op,
+                               .leg = i,
+                               .channel = leg->channel,
+                               .send_number = leg->send_number + n,
+                               .receive_number = leg->receive_number + n};
+}
 
 /** Release a schedule; NULL is allowed. */
 void pcoll_schedule_destroy(struct pcoll_schedule *schedule);

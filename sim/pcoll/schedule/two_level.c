@@ -16,15 +16,11 @@
 #include "sim/pcoll/schedule/fold.h"
 #include "sim/pcoll/schedule/halving.h"
 
-/* Elements of a ring's blocks. 256 KiB, for elements of 4 bytes, take as long on a link of 50 GB/s
-   as a small message takes from node to node. */
-#define RING_ELEMENTS_MIN 65536
-
 /* A ring of three has no more steps than a fold. */
 static bool takes_ring(const struct pcoll_schedule_of *of, int nodes)
 {
     const int ring = nodes / (nodes & -nodes);
-    return ring <= 3 || of->count / (size_t)of->ranks >= RING_ELEMENTS_MIN;
+    return ring <= 3 || of->count / (size_t)of->ranks >= PCOLL_RING_ELEMENTS_MIN;
 }
 
 int pcoll_two_level_build(const struct pcoll_schedule_of *of, struct pcoll_leg *legs, int *blocks)

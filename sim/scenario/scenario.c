@@ -171,6 +171,8 @@ struct pcs_platform_spec pcs_replica_platform(const struct pcs_scenario *scenari
     if (gpus <= 1 || platform.model == PCS_PLATFORM_FILE)
         return platform;
     platform.ranks_per_node = gpus < node_gpus ? node_gpus / gpus : 1;
+    if (platform.model != PCS_PLATFORM_GPUS) /* In that model each GPU has its own NIC. */
+        platform.link_sharers = gpus < node_gpus ? gpus : node_gpus;
     if (platform.taper > 1 && scenario->placement != PCS_PLACEMENT_FILE)
         shrink_leaves(&platform, scenario->ranks, (gpus - 1) / node_gpus + 1);
     return platform;

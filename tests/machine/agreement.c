@@ -1,6 +1,6 @@
 /*
  * Both simulated machines give the same: every row of every record, with times within 2 ns. What is
- * further apart, and why, is in docs/design.md.
+ * further apart, and why, is in docs/protocol.md.
  *
  * PCS_AGREEMENT=N compares N drawn scenarios, instead of some, and the large ones, too.
  */
@@ -211,6 +211,15 @@ static const struct chosen near[] = {
     {8, 24, "kind: local-sgd, every: 4, bytes: 64KiB", EXPONENTIAL},
     {8, 24, "kind: diloco, every: 6", "train: {model: softmax, eval_every: 6}\n" EXPONENTIAL},
     {8, 60, "kind: drop-compute, bytes: 64KiB", EXPONENTIAL},
+    /* groups, the in-order result, replicas */
+    {16, 24, "kind: wagma, bytes: 64KiB", EXPONENTIAL},
+    {8, 24, "kind: wagma, group: 4, sync_period: 0, bytes: 512", SHORT},
+    {32, 12, "kind: wagma, group: 2, bytes: 1MiB", SHORT},
+    {8, 20, "kind: wagma, group: 2, sync_period: 5", "train: {model: softmax}\n" EXPONENTIAL},
+    {12, 24, "kind: hierarchical-sgd, levels: 1x3/2x6/6x12, schedule: ring, bytes: 1MiB", EXPONENTIAL},
+    {8, 24, "kind: hierarchical-sgd, levels: 2x2/4x8", "train: {model: softmax}\n" SHORT},
+    {6, 20, "kind: solo, result: in-order, bytes: 64KiB, buckets: 2", EXPONENTIAL},
+    {6, 10, "kind: solo, bytes: 1MiB", "replica_gpus: 4\nplatform: {ranks_per_node: 4}\n" EXPONENTIAL},
     /* schedules, on both sides of the eager limit */
     {8, 20, "kind: solo, schedule: ring, bytes: 4KiB", SHORT},
     {17, 10, "kind: solo, schedule: ring, bytes: 1MiB", EXPONENTIAL},
@@ -278,7 +287,7 @@ static const struct chosen near[] = {
 };
 #define QUICK_RANKS 128 /* at most */
 
-/* docs/design.md says why. */
+/* docs/protocol.md says why. */
 static const struct chosen apart[] = {
     /* clang-format off */
     {24, 20, "kind: quorum, drawn: 24, arrivals: 24, schedule: auto, bytes: 1MiB, buckets: 4", "platform: {model: fat-tree, links: hdr, taper: 4}\ncosts: {preset: ideal}\n" EQUAL},
@@ -351,7 +360,7 @@ static bool read_chosen(const struct chosen *c, struct pcs_scenario *scenario)
     struct pcs_error error;
     write_chosen(c, text, sizeof text);
     cr_assert(eq(int, pcs_scenario_parse("s", text, NULL, 0, scenario, &error), 0));
-    const bool is_itself = scenario->platform.scale <= 1;
+    const bool is_itself = scenario->platform.scale <= 1 && scenario->replica_gpus <= 1;
     if (!is_itself)
         pcs_scenario_fini(scenario);
     return is_itself;

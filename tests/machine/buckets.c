@@ -55,7 +55,7 @@ static void create(struct world *w, const char *text, struct pcoll_host *host)
     w->delay = pcs_delay_create(&s->delay, s->seed, PCS_PURPOSE_DELAY, w->rank, w->ranks);
     cr_assert(eq(int, pcs_record_init(&w->record, s, w->host, false), 0));
     cr_assert(eq(int, pcs_simulation_create(s, &w->recorder, NULL, &w->simulation, &error), 0));
-    check(pcs_collective_init(&w->collective, w->simulation, &w->record));
+    check(pcs_collective_init(&w->collective, w->simulation, &w->record, NULL));
     check(pcoll_engine_start(w->collective.engine));
 }
 

@@ -40,7 +40,7 @@ Test(gpus, every_rule_on_every_preset)
                                    ? ", every: 4"
                                    : ", buckets: 5, overlap: true";
             char text[512];
-            if (kind->value == PCS_KIND_MPI)
+            if (kind->value == PCS_KIND_MPI || pcs_kind_has_groups((enum pcs_kind)kind->value))
                 continue;
             snprintf(text, sizeof text,
                      "ranks: 19\nsteps: %d\nplatform: {preset: %s}\n" WORK

@@ -70,7 +70,10 @@ Test(keys, kinds_set_keys)
             keys += pcs_key_of_kind(key, (enum pcs_kind)kind, value);
         cr_expect(eq(int, keys, settings), "%s: %s", row->name, row->settings);
         snprintf(text, sizeof text, "ranks: 4\nsteps: 1000\ncollective: {kind: %s, bytes: 64%s}\n",
-                 row->name, row->start == PCS_START_GIVEN ? ", arrivals: 1" : "");
+                 row->name,
+                 row->start == PCS_START_GIVEN       ? ", arrivals: 1"
+                 : kind == PCS_KIND_HIERARCHICAL_SGD ? ", levels: 2x2/4x4"
+                                                     : "");
         free(text_canonical(text, NULL));
     }
 }

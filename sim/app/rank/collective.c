@@ -16,7 +16,7 @@ static const struct pcs_collective_spec *spec_of(const struct pcs_collective *c)
 /* ---- life -------------------------------------------------------------------------------------
  */
 
-static enum pcoll_status add_bucket(struct pcs_collective *c, int i)
+static enum pcoll_status add_bucket(struct pcs_collective *c, int i, const void *first_weights)
 {
     const struct pcs_scenario *s = &c->simulation->scaled;
     const int last = s->collective.buckets - 1;
@@ -26,6 +26,10 @@ static enum pcoll_status add_bucket(struct pcs_collective *c, int i)
     spec.observer = pcs_record_observer(c->record, i);
     spec.posted = last > 0;
     spec.in_turn = s->platform.model == PCS_PLATFORM_GPUS;
+    if (pcs_kind_has_groups(s->collective.kind)) {
+        spec.grouping = &c->simulation->grouping;
+        spec.first_weights = first_weights;
+    }
     if (i < last && !spec.core.waits_for_all)
         spec.leader = c->buckets[last]; /* it is brought first */
     return pcoll_engine_add(c->engine, &spec, &c->buckets[i]);
@@ -55,7 +59,7 @@ static enum pcoll_status add_model_sync(struct pcs_collective *c, uint32_t syncs
 
 enum pcoll_status pcs_collective_init(struct pcs_collective *c,
                                       const struct pcs_simulation *simulation,
-                                      struct pcs_record *record)
+                                      struct pcs_record *record, const void *first_weights)
 {
     const struct pcs_scenario *s = &simulation->scaled;
     const struct pcoll_costs costs = pcs_map_costs(s);
@@ -71,7 +75,7 @@ enum pcoll_status pcs_collective_init(struct pcs_collective *c,
     if (!c->buckets)
         return PCOLL_EMEMORY;
     for (int i = buckets_n - 1; i >= 0 && status == PCOLL_OK; i--)
-        status = add_bucket(c, i);
+        status = add_bucket(c, i, first_weights);
     return status == PCOLL_OK && syncs_n > 0 ? add_model_sync(c, syncs_n) : status;
 }
 
@@ -185,7 +189,7 @@ void pcs_collective_pass(struct pcs_collective *c, uint32_t step, double compute
         call->return_s = call->arrive_s;
         if (before > 0) {
             call->round = before - 1;
-            call->active = c->simulation->scaled.ranks;
+            call->active = pcs_group_size(&c->simulation->scaled, before - 1);
         }
     }
 }

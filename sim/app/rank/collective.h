@@ -25,10 +25,12 @@ struct pcs_collective {
  *
  * @param simulation  borrowed until it is released, as the record is
  * @param record      calls and rounds are written into it
+ * @param first_weights  what groups average until the first call; copied. NULL without vectors
  */
 enum pcoll_status pcs_collective_init(struct pcs_collective *collective,
                                       const struct pcs_simulation *simulation,
-                                      struct pcs_record *record) PCOLL_MUST_CHECK;
+                                      struct pcs_record *record,
+                                      const void *first_weights) PCOLL_MUST_CHECK;
 /** After the engine's finish, or after a failure. */
 void pcs_collective_fini(struct pcs_collective *collective);
 

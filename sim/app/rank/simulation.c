@@ -59,16 +59,13 @@ enum pcs_status pcs_simulation_create(const struct pcs_scenario *scenario,
                                       pcs_own_allreduce *own_allreduce,
                                       struct pcs_simulation **simulation, struct pcs_error *error)
 {
-    if (pcs_kind_has_groups(scenario->collective.kind)) {
-        pcs_error_set(error, "the engine cannot run rounds over groups yet");
-        return PCS_FAILED;
-    }
     if (!fits_memory(scenario, recorder, error))
         return PCS_BAD_INPUT;
     struct pcs_simulation *sim = calloc(1, sizeof *sim);
     if (sim) {
         sim->scenario = scenario;
         sim->scaled = pcs_scaled_scenario(scenario);
+        sim->grouping = pcs_grouping_of(&scenario->collective);
         sim->recorder = recorder;
         sim->own_allreduce = own_allreduce;
         sim->totals = pcs_totals_create(scenario, recorder);

@@ -22,6 +22,7 @@ typedef void pcs_own_allreduce(struct pcoll_host *host, const struct pcs_scenari
 struct pcs_simulation {
     const struct pcs_scenario *scenario; /* as it is meant */
     struct pcs_scenario scaled;          /* what the ranks carry out */
+    struct pcoll_grouping grouping;
     struct pcs_recorder *recorder;
     pcs_own_allreduce *own_allreduce;
     struct pcs_totals *totals;

@@ -55,7 +55,9 @@ static enum pcoll_status set_up(struct run *run)
     run->work = pcs_work_create(run->scenario, run->rank, slowdown, sim->limit);
     if (!run->work || create_vectors(run) != PCOLL_OK)
         return PCOLL_EMEMORY;
-    return pcs_collective_init(&run->collective, run->simulation, run->record);
+    if (run->training && pcs_kind_has_groups(run->scenario->collective.kind))
+        pcs_training_get_weights(run->training, run->gradient);
+    return pcs_collective_init(&run->collective, sim, run->record, run->gradient);
 }
 
 static void tear_down(struct run *run)

@@ -170,12 +170,29 @@ static bool reaches_target(const struct pcs_training *training, uint32_t step, c
     return sum > 0 && sum / s->ranks <= s->train.target_loss;
 }
 
+/* The group of a late rank has summed that rank's previous weights. Its new weights then count as
+   one more member of the group (WAGMA). */
+static void average_in_group(struct pcs_training *training, uint32_t step, const void *sum,
+                             bool is_late)
+{
+    const int size = pcs_group_size(training->scenario, step);
+    for (size_t i = 0; i < training->n; i++) {
+        const double total = load(training->scenario->collective.type, sum, i);
+        training->weights[i] = is_late ? (total + training->weights[i]) / (size + 1) : total / size;
+    }
+}
+
 enum pcoll_status pcs_training_apply(struct pcs_training *training, uint32_t step,
                                      const void *result, const struct pcoll_outcome *outcome)
 {
     const struct pcs_scenario *s = training->scenario;
     const uint32_t last = s->steps - 1; /* the closing round has its rate */
     const double gradients_n = (double)s->ranks * pcs_round_steps(&s->collective);
+    if (pcs_kind_has_groups(s->collective.kind)) {
+        const uint32_t summed_step = outcome->newest_round * pcs_round_steps(&s->collective);
+        average_in_group(training, summed_step, result, !outcome->own_fresh);
+        return pcs_training_measure(training, step);
+    }
     if (s->collective.average == PCS_AVERAGE_WEIGHTS) {
         pcs_training_set_weights(training, result);
         return pcs_training_measure(training, step);

@@ -10,8 +10,9 @@
 /* What the ranks have told of one round and bucket so far. */
 struct total {
     struct pcs_round_row row;
-    uint32_t fresh, stale; /* as counted by the collective, on the rank that came first */
-    double last_call_s;    /* latest call of the round's number */
+    uint32_t fresh, stale;        /* as counted by the collective, on the rank that came first */
+    int64_t fresh_sum, stale_sum; /* these counts, added over all ranks */
+    double last_call_s;           /* latest call of the round's number */
 };
 
 struct round {
@@ -126,9 +127,12 @@ static void add_round(struct pcs_totals *c, struct total *total, bool is_first,
         total->row.initiator = PCS_NO_INITIATOR;
         total->fresh = mine->fresh;
         total->stale = mine->stale;
-    } else if (mine->fresh != total->fresh || mine->stale != total->stale) {
+    } else if (!pcs_kind_has_groups(c->scenario->collective.kind) &&
+               (mine->fresh != total->fresh || mine->stale != total->stale)) {
         fail(c, "two ranks counted different participants of one round");
     }
+    total->fresh_sum += mine->fresh;
+    total->stale_sum += mine->stale;
     total->row.active += mine->part == PCS_PART_FRESH;
     total->row.stale += mine->part == PCS_PART_STALE;
     total->row.null += mine->part == PCS_PART_NULL;
@@ -149,7 +153,9 @@ static void finish_round(struct pcs_totals *c, struct total *total, uint32_t rou
         row->start_s = total->last_call_s; /* it waited for all */
     if (!traffic_is_known(c->scenario))
         row->bytes = row->messages = PCS_UNKNOWN;
-    if (row->active != (int)total->fresh || row->stale != (int)total->stale)
+    /* Each participant is counted by every member of its group. */
+    const int64_t size = pcs_group_size(c->scenario, round);
+    if (row->active * size != total->fresh_sum || row->stale * size != total->stale_sum)
         fail(c, "the collective counted other participants than the ranks recorded");
     pcs_recorder_tell(c->recorder, &(struct pcs_trace_row){.file = PCS_FILE_ROUNDS, .round = *row});
     if (pcs_summary_add_round(c->summary, row) != 0)

@@ -181,7 +181,8 @@ enum pcoll_status pcoll_core_call(struct pcoll_core *core, uint32_t t, struct pc
         return PCOLL_OK;
     }
     if (core->settings.late == PCOLL_LATE_ACCUMULATE && holds) {
-        call->deposit = PCOLL_DEPOSIT_ADD;
+        /* Groups sum weights, which already contain the updates of the earlier steps. */
+        call->deposit = core->settings.in_groups ? PCOLL_DEPOSIT_SET : PCOLL_DEPOSIT_ADD;
     } else {
         call->lost = holds; /* replaced: it holds one gradient at most */
         call->lost_step = core->pending_first;

@@ -63,6 +63,7 @@ struct pcoll_members pcoll_group_of(const struct pcoll_grouping *grouping, int r
 /**
  * Build a schedule that runs inside the group of @p of->rank in @p partition. As with
  * pcoll_schedule_create(), all ranks in @p of and in the schedule are those of the whole run.
+ * For partition 0, @p grouping may be NULL.
  *
  * Collective: no. Blocks: no. The caller owns *schedule: pcoll_schedule_destroy().
  */

@@ -1,134 +1,166 @@
 #!/bin/sh
-# Does everything from a fresh Debian 12 or 13: packages, build, and what is asked for. Run it again at
-# any time: what is there already is not done again.
+# Installs missing Debian packages where it can, builds pcollsim, and runs the demo or the tests.
+# It can be run again at any time; finished work is not repeated.
 set -eu
 
 usage() {
     cat << 'END'
-usage: ./bootstrap.sh demo | build | test | --help
+usage: ./bootstrap.sh demo | build | test | test-cluster | --help
 
-  demo   build, repeat a published micro-benchmark, then say what a real job would gain by not waiting
-         for its slowest ranks; page, plot and numbers go to the folder demo
-  build  build only: build/pcollsim is the program then
-  test   build the tests, too, and run them all, also under the undefined-behaviour sanitizer
+  demo          build, run partial collectives under smpirun and in a sweep, and predict the gain of
+                a production training job; the results go to the directory demo
+  build         build the program build/pcollsim
+  test          build, then run the linters and the tests; installs no service
+  test-cluster  test sweeps over SSH and Slurm; INSTALLS an SSH server, munge and Slurm
 
-Missing Debian packages are installed first, as root or with sudo.
+On Debian, missing packages are installed first, as root or with sudo. Elsewhere, without those
+rights, or with PCS_NO_INSTALL=1, the build uses what is present and lists what is missing.
 END
 }
 
 # Compiler and build; libraries; plots.
-packages="gcc g++ libc6-dev ninja-build cmake pkgconf git help2man
+build_packages="gcc g++ libc6-dev ninja-build cmake pkgconf git help2man
 libsimgrid-dev libgsl-dev libyaml-dev libmd-dev uthash-dev libsmartcols-dev zlib1g-dev
 libboost-context-dev librandom123-dev
 gnuplot-nox fonts-dejavu-core"
 
-# Unit tests and code style; the collectives on real MPIs; the page of a report in a browser; sweeps
-# on other hosts and clusters; the Debian package.
-test_packages="libcriterion-dev libjansson-dev libxxhash-dev clang-format
+# Unit tests; linters; real MPIs; pages in a browser; PyTorch and its packaging; the Debian package.
+test_packages="libcriterion-dev libjansson-dev libxxhash-dev make procps
+clang-format clang-tidy shellcheck flake8 mypy
 mpich libmpich-dev openmpi-bin libopenmpi-dev
 chromium chromium-driver python3-selenium
-parallel openssh-server slurm-wlm munge
+python3-torch python3-numpy python3-pytest python3-tqdm python3-matplotlib
+python3-build python3-venv python3-pip python3-wheel python3-setuptools
 dpkg-dev file man-db"
+
+# Debian enables the services of these packages when it installs them.
+cluster_packages="openssh-server munge slurm-wlm parallel"
 
 say() {
     echo "bootstrap: $*" >&2
+}
+
+has() {
+    command -v "$1" > /dev/null
 }
 
 is_installed() {
     [ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2> /dev/null)" = installed ]
 }
 
-# Root, sudo, or a message that says what to do by hand.
-as_root() {
-    if [ "$(id -u)" = 0 ]; then
-        "$@"
-    elif command -v sudo > /dev/null; then
-        sudo "$@"
-    else
-        say "not root and no sudo; as root, run: $*"
-        exit 1
-    fi
+can_install() {
+    [ -z "${PCS_NO_INSTALL:-}" ] || return 1
+    [ "$(id -u)" != 0 ] || return 0
+    has sudo && { id -Gn | grep -Eqw 'sudo|wheel|admin' || sudo -n true 2> /dev/null; }
 }
 
+apt_get() {
+    set -- env DEBIAN_FRONTEND=noninteractive apt-get -q "$@"
+    if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
+}
+
+# install_packages LIST. If they cannot be installed, CMake decides whether the build can proceed.
 install_packages() {
+    if ! has dpkg-query || ! has apt-get; then
+        return
+    fi
     missing=
-    for package in $packages; do
+    for package in $1; do
         is_installed "$package" || missing="$missing $package"
     done
     if [ -z "$missing" ]; then
         return
     fi
-    if ! command -v apt-get > /dev/null; then
-        say "this is not Debian; these packages are needed:$missing"
+    if can_install; then
+        say "installing$missing"
+        # shellcheck disable=SC2086 # a list of words
+        if apt_get update && apt_get install -y --no-install-recommends $missing; then
+            return
+        fi
+    fi
+    say "continuing without these Debian packages:$missing"
+}
+
+check_tools() {
+    missing=
+    has cmake || missing="$missing, CMake 3.25 or newer"
+    has ninja || has make || missing="$missing, Ninja or Make"
+    [ -n "${CC:-}" ] || has cc || has gcc || has clang || missing="$missing, a C compiler"
+    [ -n "${CXX:-}" ] || has c++ || has g++ || has clang++ || missing="$missing, a C++ compiler"
+    if [ -n "$missing" ]; then
+        say "missing:${missing#,}; docs/installing.md lists all dependencies"
         exit 1
     fi
-    say "installing$missing"
-    as_root env DEBIAN_FRONTEND=noninteractive apt-get update -q
-    # shellcheck disable=SC2086 # a list of words
-    as_root env DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends $missing
 }
 
-# Configure and build a preset. $1: its name; it is also the name of the build preset.
-build() {
-    say "building the preset $1"
-    cmake --preset "$1" > "$log" 2>&1 || {
-        cat "$log" >&2
-        exit 1
-    }
-    cmake --build --preset "$1"
-}
-
-# One test at a time on one core, two on two; more only for those who have many.
-jobs() {
+# One job per core, but at most 8, since a login node is shared.
+job_count() {
     cores=$(nproc)
     if [ "$cores" -gt 8 ]; then echo 8; else echo "$cores"; fi
 }
 
-case "${1:-}" in
-    demo | test | build) ;;
+# build PRESET
+build() {
+    check_tools
+    say "building the preset $1"
+    if has ninja; then generator=Ninja; else generator="Unix Makefiles"; fi
+    log=$(cmake --preset "$1" -G "$generator" 2>&1) || {
+        printf '%s\n' "$log" >&2
+        exit 1
+    }
+    printf '%s\n' "$log" | sed -n 's/^-- Left out/bootstrap: left out/p' >&2
+    cmake --build --preset "$1" -j "$(job_count)"
+}
+
+confirm_services() {
+    say "test-cluster installs these packages if they are missing: $cluster_packages"
+    say "Debian then enables an SSH server, munge, Slurm and sysstat; use a disposable system"
+    if [ -t 0 ]; then
+        printf 'Continue? [y/N] ' >&2
+        read -r answer
+        case "$answer" in
+            y | Y | yes) ;;
+            *) exit 1 ;;
+        esac
+    fi
+}
+
+if [ $# != 1 ]; then
+    usage >&2
+    exit 2
+fi
+cd "$(dirname "$0")"
+case "$1" in
+    build)
+        install_packages "$build_packages"
+        build program
+        say "build/pcollsim is ready; see build/pcollsim --help"
+        ;;
+    demo)
+        install_packages "$build_packages"
+        build program
+        PATH="$PWD/build:$PATH" sh examples/demo.sh demo
+        ;;
+    test)
+        install_packages "$build_packages $test_packages"
+        build release
+        build ubsan
+        say "tests under the undefined-behaviour sanitizer"
+        ctest --preset ubsan -j "$(job_count)"
+        say "linters and tests"
+        ctest --preset release -j "$(job_count)"
+        ;;
+    test-cluster)
+        confirm_services
+        install_packages "$build_packages $test_packages $cluster_packages"
+        build release
+        ctest --preset cluster -j "$(job_count)"
+        ;;
     --help | -h)
         usage
-        exit 0
         ;;
     *)
         usage >&2
         exit 2
-        ;;
-esac
-if [ $# -gt 1 ]; then
-    usage >&2
-    exit 2
-fi
-
-cd "$(dirname "$0")"
-log=$(mktemp)
-trap 'rm -f "$log"' EXIT
-if [ "$1" = test ]; then
-    packages="$packages $test_packages"
-fi
-install_packages
-if [ "$1" = test ]; then build release; else build program; fi
-case "$1" in
-    demo)
-        say "repeating a published micro-benchmark"
-        mkdir -p demo
-        build/pcollsim validate microbench > demo/microbench.txt
-        build/pcollsim sweep workloads/paper/microbench.yaml -q -o demo/microbench
-        gnuplot -c workloads/paper/microbench.gp demo/microbench/results.csv demo/microbench/latency
-        head -n 2 demo/microbench.txt
-        say "all of its figures are in demo/microbench.txt"
-        say "simulating a production job whose ranks wait for each other, or do not"
-        build/pcollsim compare workloads/data/stragglers/steps.csv --only-ranks 0-31 --ranks 64 -o demo
-        say "the same as a page: $PWD/demo/compare.html"
-        ;;
-    test)
-        build ubsan
-        say "tests under the undefined-behaviour sanitizer"
-        ctest --preset ubsan -j "$(jobs)"
-        say "all tests"
-        ctest --preset release -j "$(jobs)"
-        ;;
-    build)
-        say "build/pcollsim is ready; build/pcollsim --help"
         ;;
 esac

@@ -1,0 +1,43 @@
+# What bootstrap.sh installs and when it proceeds, on a system made of stand-in commands.
+set -eu
+# shellcheck source=tests/cli/checks.sh
+. "$PCS_SOURCE/tests/cli/checks.sh"
+rm -rf ./*
+mkdir bin
+for tool in dirname env grep nproc sed; do ln -s "$(command -v $tool)" bin; done
+
+# stand_in NAME BODY
+stand_in() {
+    printf '#!/bin/sh\n%s\n' "$2" > "bin/$1"
+    chmod +x "bin/$1"
+}
+
+bootstrap() {
+    PCS_NO_INSTALL='' PATH=$PWD/bin "$PCS_SOURCE/bootstrap.sh" "$1" > out 2>&1 < /dev/null
+}
+
+for tool in apt-get cmake ctest make cc c++; do stand_in $tool "echo called $tool \"\$@\""; done
+stand_in dpkg-query 'exit 1'
+stand_in id 'echo 0'
+
+bootstrap test
+says out '^called apt-get .*install .*libcriterion-dev'
+! grep -E 'openssh-server|munge|slurm|parallel|cluster' out || fail "test installs a service"
+bootstrap test-cluster
+head -1 out > first
+says first 'installs .*openssh-server munge slurm-wlm'
+says out '^called ctest --preset cluster'
+
+stand_in id 'echo 1000'
+bootstrap build
+says out 'continuing without these Debian packages: .*libgsl-dev'
+says out '^called cmake --build'
+! grep 'called apt-get' out || fail "apt-get was called without the right to install"
+
+rm bin/apt-get bin/dpkg-query
+bootstrap build
+says out '^called cmake --build'
+rm bin/cmake bin/c++
+! bootstrap build || fail "a build without CMake succeeded"
+says out 'missing: CMake .*, a C\+\+ compiler'
+exit "$failed"

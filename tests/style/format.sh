@@ -11,7 +11,7 @@ format=$(command -v clang-format-14 || command -v clang-format) || {
     echo "SKIPPED: only clang-format 14 is asked, not $("$format" --version)"
     exit 77
 }
-files=$(find sim platforms workloads analysis tests -name '*.[ch]' | sort)
+files=$(find sim platforms workloads analysis tests -path 'tests/releases/[0-9]*' -prune -o -name '*.[ch]' -print | sort)
 [ "$(echo "$files" | wc -l)" -ge 50 ] || {
     echo "FAILED: the C files were not found"
     exit 1

@@ -1,0 +1,9 @@
+# Runs clang-tidy with the checks of .clang-tidy. Findings in exempt headers are not reported.
+set -eu
+cd "$PCS_SOURCE"
+. tests/style/linted_files.sh
+
+headers=$(linted_files '*.h' | paste -sd '|')
+{ linted_files '*.c' && linted_files '*.cpp'; } |
+    xargs -n 4 -P 2 clang-tidy --quiet -p "$PCS_BUILD" --warnings-as-errors='*' \
+        --header-filter="($headers)\$" --extra-arg=-Wno-ignored-optimization-argument

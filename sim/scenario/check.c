@@ -268,8 +268,9 @@ static int check_gradient(const struct subject *subject)
          "kind mpi leaves nothing to flush; expected false"},
         {is_mpi && pcs_platform_lack(&s->platform), "collective.kind",
          "runs under SMPI, which cannot simulate this network; expected sync"},
-        {is_mpi && c->schedule == PCS_SCHEDULE_TWO_LEVEL, "collective.schedule",
-         "SMPI does not have it; expected another one with kind mpi"},
+        {is_mpi &&
+             (c->schedule == PCS_SCHEDULE_TWO_LEVEL || c->schedule == PCS_SCHEDULE_MIXED_RADIX),
+         "collective.schedule", "SMPI does not have it; expected another one with kind mpi"},
         {is_mpi && c->schedule == PCS_SCHEDULE_RING && ranks > 1 && elements < ranks,
          "collective.schedule",
          "SMPI takes another algorithm for fewer elements than ranks; expected more elements"},

@@ -53,7 +53,20 @@ static void complete_training(struct pcs_scenario *s, const struct pcs_node *roo
     }
 }
 
-/* Where `auto` does not depend on sizes. */
+static enum pcs_schedule choose_gpu_schedule(const struct pcs_scenario *s)
+{
+    const int node_ranks = pcs_replica_platform(s).ranks_per_node;
+    const uint64_t shards = s->replica_gpus > 1 ? (uint64_t)s->replica_gpus : 1;
+
+    for (int i = 0; i < s->collective.buckets; i++) {
+        const uint64_t elements = pcs_bucket_of(&s->collective, i).elements / shards;
+        if (pcoll_schedule_choose_on_nodes(s->ranks, node_ranks, elements) == PCOLL_MIXED_RADIX)
+            return PCS_SCHEDULE_MIXED_RADIX;
+    }
+    return PCS_SCHEDULE_TWO_LEVEL;
+}
+
+/* Where `auto` is the same for all buckets. */
 static void choose_schedule(struct pcs_scenario *scenario)
 {
     if (scenario->collective.schedule != PCS_SCHEDULE_AUTO)
@@ -61,7 +74,7 @@ static void choose_schedule(struct pcs_scenario *scenario)
     if (scenario->sparse.partial != PCS_SPARSITY_NONE)
         scenario->collective.schedule = PCS_SCHEDULE_RECURSIVE_DOUBLING;
     else if (scenario->platform.model == PCS_PLATFORM_GPUS)
-        scenario->collective.schedule = PCS_SCHEDULE_TWO_LEVEL;
+        scenario->collective.schedule = choose_gpu_schedule(scenario);
 }
 
 /* ---- buckets ------------------------------------------------------------------------------ */
@@ -138,8 +151,10 @@ int pcs_scenario_complete(struct pcs_scenario *scenario, const struct pcs_node *
         return pcs_error_set(error, "out of memory");
     if (pcs_node_at(root, "collective.elements"))
         scenario->collective.bytes *= pcs_type_size(scenario->collective.type);
-    choose_schedule(scenario);
     pcs_groups_complete(scenario);
     complete_training(scenario, root);
-    return complete_buckets(&scenario->collective, root, error);
+    if (complete_buckets(&scenario->collective, root, error) < 0)
+        return -1;
+    choose_schedule(scenario);
+    return 0;
 }

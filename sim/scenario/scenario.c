@@ -80,6 +80,7 @@ const char *pcs_smpi_allreduce(const struct pcs_scenario *scenario)
         return "lr";
     case PCS_SCHEDULE_RABENSEIFNER:
     case PCS_SCHEDULE_TWO_LEVEL:
+    case PCS_SCHEDULE_MIXED_RADIX:
         return "rab_rdb";
     case PCS_SCHEDULE_RECURSIVE_DOUBLING:
     case PCS_SCHEDULE_AUTO:

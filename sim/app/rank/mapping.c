@@ -6,7 +6,7 @@
 
 /* A scenario's words stand in the order of the library's; PCS_SCHEDULE_AUTO has been resolved. */
 _Static_assert(PCS_INT64 == (int)PCOLL_INT64, "types");
-_Static_assert(PCS_SCHEDULE_TWO_LEVEL == (int)PCOLL_TWO_LEVEL, "schedules");
+_Static_assert(PCS_SCHEDULE_MIXED_RADIX == (int)PCOLL_MIXED_RADIX, "schedules");
 _Static_assert(PCS_LATE_DROP == (int)PCOLL_LATE_DROP, "late gradients");
 _Static_assert(PCS_RESULT_IN_ORDER == (int)PCOLL_RESULT_IN_ORDER, "results");
 

@@ -131,7 +131,7 @@ log() {
     printf "$1" > log.csv
 }
 refused '^.*sampled_rank-0\.json\.gz: no two steps in a row' "$data/hta/sampled_rank-0.json.gz"
-refused 'gloo_rank-34\.json\.gz: .*reduced by gloo, expected' "$data/hta/gloo_rank-34.json.gz"
+refused 'gloo_rank-34\.json\.gz: no two steps in a row' "$data/hta/gloo_rank-34.json.gz"
 head -c 20000 "$data/hta/nccl_data.json.gz" > cut.json.gz
 refused '^cut\.json\.gz: damaged or cut off, expected' cut.json.gz
 awk '/"ph": "X"/ && ++n > 8 { next } { print }' "$data/profiles/horovod.json" > cached.json

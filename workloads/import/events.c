@@ -1,5 +1,7 @@
+#define _GNU_SOURCE /* strcasestr */
 #include "workloads/import/events.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,6 +13,88 @@ static void copy(const struct pcs_json *json, char *to, size_t size)
     to[length] = '\0';
 }
 
+/* Larger numbers are neither times nor sizes, and sums of them could overflow. */
+#define NUMBER_MAX 1e18
+
+static double read_number(const char *text)
+{
+    const double value = strtod(text, NULL);
+
+    return fabs(value) < NUMBER_MAX ? value : 0;
+}
+
+/* @return the size of a type such as "BFloat16", "c10::Half" or "float32"; 0 if it is unknown */
+static int read_type_size(const char *type)
+{
+    static const struct {
+        const char *part;
+        int bytes;
+    } sizes[] = {{"8", 1},    {"16", 2},   {"64", 8},   {"half", 2}, {"short", 2}, {"double", 8},
+                 {"long", 8}, {"byte", 1}, {"char", 1}, {"bool", 1}, {"float", 4}, {"int", 4}};
+
+    for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+        if (strcasestr(type, sizes[i].part))
+            return sizes[i].bytes;
+    }
+    return 0;
+}
+
+/* @return the product of the numbers in a text such as "[172, 4096]" */
+static double read_shape(const char *text)
+{
+    double elements = 1;
+
+    for (; (text = strpbrk(text, "0123456789")) != NULL; text += strspn(text, "0123456789"))
+        elements = fmin(elements * read_number(text), NUMBER_MAX);
+    return elements;
+}
+
+static void take_metadata(const struct pcs_json *json, const char *key, struct pcs_event *event)
+{
+    const char *text = json->text;
+
+    if (strcmp(key, "In msg nelems") == 0) {
+        event->elements = read_number(text);
+    } else if (strcmp(key, "shape") == 0) {
+        event->shape_elements = read_shape(text);
+    } else if (strcmp(key, "dtype") == 0) {
+        event->element_bytes = read_type_size(text);
+    } else if (strcmp(key, "Collective name") == 0) {
+        copy(json, event->collective, sizeof event->collective);
+    } else if (strcmp(key, "Group size") == 0) {
+        event->group.size = read_number(text);
+    } else if (strcmp(key, "Process Group Name") == 0) {
+        for (; *text; text++)
+            event->group.id = 131 * event->group.id + (unsigned char)*text;
+    } else if (strcmp(key, "Process Group Ranks") == 0 && strchr(text, ',')) {
+        event->group.first = read_number(text + 1);
+        event->group.stride = read_number(strchr(text, ',') + 1) - event->group.first;
+    }
+}
+
+/* Read the rest of an array. The lists of inputs give the first tensor's size and type. */
+static void read_array(struct pcs_json *json, const char *key, struct pcs_event *event)
+{
+    bool wants_shape = strcmp(key, "Input Dims") == 0, wants_type = strcmp(key, "Input type") == 0;
+    double elements = 0;
+
+    for (int64_t depth = 1; depth > 0;) {
+        const enum pcs_json_token token = pcs_json_next(json);
+        if (token == PCS_JSON_END)
+            return;
+        depth += (token == PCS_JSON_ARRAY) - (token == PCS_JSON_ARRAY_END);
+        if (wants_shape && token == PCS_JSON_WORD)
+            elements = fmin(fmax(elements, 1) * read_number(json->text), NUMBER_MAX);
+        if (wants_shape && token == PCS_JSON_ARRAY_END) {
+            event->shape_elements = elements;
+            wants_shape = false;
+        }
+        if (wants_type && token == PCS_JSON_STRING && event->element_bytes == 0)
+            event->element_bytes = read_type_size(json->text);
+        wants_type = false;
+    }
+}
+
 static void take_value(const struct pcs_json *json, const char *key, struct pcs_event *event)
 {
     if (strcmp(key, "ph") == 0)
@@ -20,17 +104,15 @@ static void take_value(const struct pcs_json *json, const char *key, struct pcs_
     else if (strcmp(key, "name") == 0)
         copy(json, event->name, sizeof event->name);
     else if (strcmp(key, "ts") == 0)
-        event->start_us = strtod(json->text, NULL);
+        event->start_us = read_number(json->text);
     else if (strcmp(key, "dur") == 0)
-        event->length_us = strtod(json->text, NULL);
+        event->length_us = fmax(read_number(json->text), 0);
     else if (strcmp(key, "pid") == 0)
         event->process = strtoll(json->text, NULL, 10);
     else if (strcmp(key, "correlation") == 0)
         event->correlation = (uint32_t)strtoul(json->text, NULL, 10);
-    else if (strcmp(key, "In msg nelems") == 0)
-        event->elements = strtod(json->text, NULL);
-    else if (strcmp(key, "Process Group Name") == 0)
-        copy(json, event->group, sizeof event->group);
+    else
+        take_metadata(json, key, event);
 }
 
 /* The rest of an event; its arguments are read like its own values. Values without a key, as
@@ -45,7 +127,7 @@ static void read_event(struct pcs_json *json, struct pcs_event *event)
         if (token == PCS_JSON_END)
             return;
         if (token == PCS_JSON_ARRAY)
-            pcs_json_skip(json, token);
+            read_array(json, key, event);
         if (token == PCS_JSON_STRING || token == PCS_JSON_WORD)
             take_value(json, key, event);
         key[0] = '\0';
@@ -62,13 +144,9 @@ static bool read_events(struct pcs_json *json, pcs_event_function *take, void *c
 
     header->has_events = true;
     while ((token = pcs_json_next(json)) != PCS_JSON_ARRAY_END && token != PCS_JSON_END) {
-        struct pcs_event event;
+        struct pcs_event event = {0};
         if (token != PCS_JSON_OBJECT)
             continue;
-        event.phase = event.category[0] = event.name[0] = event.group[0] = '\0';
-        event.start_us = event.length_us = event.elements = 0;
-        event.process = 0;
-        event.correlation = 0;
         read_event(json, &event);
         if (!take(context, &event))
             return false;

@@ -9,6 +9,13 @@
 
 #include "workloads/import/json.h"
 
+/** The ranks that take part in a collective. Members that the profile does not give are 0. */
+struct pcs_process_group {
+    uint32_t id; /**< a hash of the group's name */
+    double size;
+    double first, stride; /**< the first rank, and the distance to the second */
+};
+
 /** What we need of an event and its arguments; texts are cut to their room, what is missing is 0
  *  or "". */
 struct pcs_event {
@@ -18,8 +25,11 @@ struct pcs_event {
     double start_us, length_us;
     int64_t process;
     uint32_t correlation;
-    double elements; /**< of a collective */
-    char group[32];  /**< of its ranks */
+    double elements;       /**< of a collective */
+    double shape_elements; /**< of the first input tensor */
+    int element_bytes;
+    char collective[48]; /**< its name in the metadata */
+    struct pcs_process_group group;
 };
 
 /** What stands beside the events. */

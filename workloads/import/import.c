@@ -10,6 +10,7 @@
 
 /* Of more files than this the user is told in one line. */
 #define FILES_SHOWN 4
+#define WARNINGS_MAX 32
 
 int pcs_import_refuse(struct pcs_import *import, const char *file, const char *format, ...)
 {
@@ -23,6 +24,23 @@ int pcs_import_refuse(struct pcs_import *import, const char *file, const char *f
     return pcs_error_in(import->error, &source, "%s", what.text);
 }
 
+void pcs_import_warn(struct pcs_import *import, const char *format, ...)
+{
+    char **warnings = import->result->warnings;
+    struct pcs_error what;
+    va_list arguments;
+
+    va_start(arguments, format);
+    vsnprintf(what.text, sizeof what.text, format, arguments);
+    va_end(arguments);
+    for (size_t i = 0; i < import->warnings_n; i++) {
+        if (strcmp(warnings[i], what.text) == 0)
+            return;
+    }
+    if (import->warnings_n < WARNINGS_MAX && (warnings[import->warnings_n] = strdup(what.text)))
+        import->warnings_n++;
+}
+
 /* Read a file; its first character tells of which kind it is. */
 static int read_file(struct pcs_import *import, const char *file)
 {
@@ -31,7 +49,7 @@ static int read_file(struct pcs_import *import, const char *file)
 
     if (!in)
         return pcs_import_refuse(import, file, "%s", strerror(errno));
-    while ((first = getc(in)) == '\n' || first == '\r')
+    while ((first = getc(in)) == '\n' || first == '\r' || first == ' ')
         lines += first == '\n';
     ungetc(first, in);
     if (ferror(in))
@@ -74,9 +92,9 @@ static void print_summary(const struct pcs_import *import, const struct pcs_impo
         fprintf(out, "left out: %u step%s that not all ranks have; rank %s has the fewest, %zu\n",
                 result->left_out, result->left_out == 1 ? "" : "s", find_fewest(import)->name,
                 find_fewest(import)->times);
-    if (import->ranks_run > table->ranks)
+    if (result->job_ranks > table->ranks)
         fprintf(out, "the run has %lld ranks: how the others differ is not known\n",
-                (long long)import->ranks_run);
+                (long long)result->job_ranks);
     fprintf(out, "time in a step: %.4g s on average, %.4g s on the slowest rank", spread.mean_s,
             spread.slowest_s);
     if (import->steps_n > 0)
@@ -151,10 +169,7 @@ static int finish(struct pcs_import *import, struct pcs_import_result *result)
         return pcs_error_set(import->error,
                              "%d of the ranks of --only-ranks are in the files, expected all",
                              result->table->ranks);
-    result->layers = import->layers;
-    import->layers = NULL;
     print_summary(import, result);
-    result->warnings = calloc(1, sizeof *result->warnings);
     result->files = calloc(1, sizeof *result->files);
     result->names = calloc(import->ranks_n + 1, sizeof *result->names);
     for (int i = 0; result->names && i < result->table->ranks; i++) {
@@ -167,11 +182,12 @@ static int finish(struct pcs_import *import, struct pcs_import_result *result)
 int pcs_import(const struct pcs_import_options *options, int files_n, char *const *files,
                struct pcs_import_result *result, struct pcs_error *error)
 {
-    struct pcs_import import = {.options = options, .error = error};
+    struct pcs_import import = {.options = options, .error = error, .result = result};
     size_t length;
     int rc = 0;
 
     *result = (struct pcs_import_result){0};
+    result->warnings = calloc(WARNINGS_MAX + 1, sizeof *result->warnings);
     import.found = open_memstream(&result->found, &length);
     if (!import.found)
         return pcs_error_set(error, "out of memory");
@@ -193,7 +209,6 @@ int pcs_import(const struct pcs_import_options *options, int files_n, char *cons
     free(import.ranks);
     free(import.times);
     free(import.blocking);
-    pcs_layers_destroy(import.layers);
     if (rc < 0)
         pcs_import_result_fini(result);
     return rc;
@@ -204,6 +219,8 @@ void pcs_import_result_fini(struct pcs_import_result *result)
     for (char **name = result->names; name && *name; name++)
         free(*name);
     free(result->names);
+    for (char **line = result->warnings; line && *line; line++)
+        free(*line);
     free(result->warnings);
     free(result->files);
     free(result->found);

@@ -13,6 +13,8 @@
 #include "workloads/layers.h"
 #include "workloads/table.h"
 
+#define PCS_IMPORT_RANKS_MAX 65536
+
 struct pcs_import_options {
     const char *column; /**< CSV: name of the column with the times; NULL: found by its name */
     int unit;           /**< CSV: times whose name has no unit are in 10^unit seconds */

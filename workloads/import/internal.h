@@ -30,14 +30,17 @@ struct pcs_import_time {
 struct pcs_blocking {
     size_t time; /**< that it is part of: its index */
     double step;
-    uint32_t number; /**< in the step */
-    double length_s; /**< of the rank's kernel: the last rank to come has the shortest */
-    double idle_s;   /**< part of it in which nothing was computed */
+    double group, group_size; /**< of its process group; 0: unknown */
+    uint32_t number;          /**< in the step */
+    double length_s;          /**< of the rank's kernel: the last rank to come has the shortest */
+    double idle_s;            /**< part of it in which nothing was computed */
 };
 
 struct pcs_import {
     const struct pcs_import_options *options;
     struct pcs_error *error;
+    struct pcs_import_result *result;
+    size_t warnings_n;
     FILE *found; /**< lines for the user */
     struct pcs_import_time *times;
     size_t times_n;
@@ -48,11 +51,10 @@ struct pcs_import {
     /* Of profiles. */
     struct pcs_blocking *blocking;
     size_t blocking_n;
-    int64_t ranks_run; /**< ranks of the run, 0: not said */
-    double steps_s;    /**< length of all steps with a time, and how many */
+    bool has_pipeline;
+    double steps_s; /**< length of all steps with a time, and how many */
     size_t steps_n;
-    double backward_s, own_s;  /**< of steps where both are known */
-    struct pcs_layers *layers; /**< of the first file that has them */
+    double backward_s, own_s; /**< of steps where both are known */
 };
 
 /** @return the rank with this name, new or not; NULL: there is no memory */
@@ -66,6 +68,10 @@ int pcs_import_arrange(struct pcs_import *import, struct pcs_import_result *resu
 /** Refuse a file as a whole. @return -1 */
 int pcs_import_refuse(struct pcs_import *import, const char *file, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+
+/** Add a warning to the result, unless it is there already. */
+void pcs_import_warn(struct pcs_import *import, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
 
 /* ---- readers ----------------------------------------------------------------------------------
  */
@@ -89,7 +95,7 @@ int pcs_csv_log_read(struct pcs_import *import, const char *file, FILE *in, int 
 /** A PyTorch profile, of one rank. */
 int pcs_kineto_read(struct pcs_import *import, const char *file, FILE *in);
 /** Take the waiting in blocking collectives out of the times: of each, what it took longer than on
- *  the rank that came last. Only where all ranks have them all. */
+ *  the rank that came last. */
 void pcs_kineto_correct(struct pcs_import *import);
 
 /** A Horovod timeline, of all ranks. */

@@ -100,6 +100,7 @@ enum pcs_json_token pcs_json_next(struct pcs_json *json)
         return is_key(json) ? PCS_JSON_KEY : PCS_JSON_STRING;
     case '\0': /* strchr() finds it in every list */
         json->next++;
+        json->text[0] = '\0';
         return PCS_JSON_WORD;
     default:
         read_word(json);

@@ -12,11 +12,6 @@
 #include "workloads/import/kineto.h"
 #include "workloads/import/names.h"
 
-/* Gradients are large: collectives below this part of the largest are for metrics and the like. */
-#define SMALL_PART 1e-3
-/* Of the kernels that a step has launched, so many have to be in the file. */
-#define COMPLETE_PART 0.95
-
 /* ---- events -----------------------------------------------------------------------------------
  */
 
@@ -28,18 +23,15 @@ static bool starts(const char *text, const char *with)
 static bool take_device_work(struct pcs_kineto *k, const struct pcs_event *event)
 {
     const double end = event->start_us + event->length_us;
-    struct pcs_kineto_collective collective = {.start = event->start_us,
-                                               .end = end,
-                                               .launch = event->correlation,
-                                               .elements = event->elements};
+    const bool is_copy = starts(event->category, "gpu_mem");
 
-    if (!strstr(event->name, "nccl") && !strstr(event->name, "rccl"))
-        return PCS_KINETO_ADD(k, kernels,
-                              (struct pcs_kineto_kernel){event->correlation, event->start_us, end});
-    collective.is_scatter = strstr(event->name, "ReduceScatter") != NULL;
-    collective.is_reduction = collective.is_scatter || strstr(event->name, "AllReduce");
-    memcpy(collective.group, event->group, sizeof collective.group);
-    return PCS_KINETO_ADD(k, collectives, collective);
+    if ((event->collective[0] && !is_copy) || strstr(event->name, "nccl") ||
+        strstr(event->name, "rccl") || strstr(event->name, "msccl"))
+        return PCS_KINETO_ADD(k, collectives, pcs_kineto_describe(event));
+    if (event->start_us == 0 && end == 0)
+        return PCS_KINETO_ADD(k, untimed, event->correlation);
+    return PCS_KINETO_ADD(k, kernels,
+                          (struct pcs_kineto_kernel){event->correlation, event->start_us, end});
 }
 
 static bool take_annotation(struct pcs_kineto *k, const struct pcs_event *event)
@@ -47,9 +39,18 @@ static bool take_annotation(struct pcs_kineto *k, const struct pcs_event *event)
     const double end = event->start_us + event->length_us;
     struct pcs_kineto_step step = {.start = event->start_us, .end = end};
 
-    k->has_gloo |= starts(event->name, "gloo:");
+    k->calls_nccl |= starts(event->name, "nccl:");
+    if (starts(event->name, "gloo:"))
+        return PCS_KINETO_ADD(k, gloo, pcs_kineto_describe(event));
+    if (starts(event->name, "nccl:") || starts(event->name, "c10d::") ||
+        starts(event->name, "record_param_comms"))
+        return PCS_KINETO_ADD(k, calls, pcs_kineto_describe(event));
+    if (starts(event->name, "autograd::engine::evaluate_function"))
+        return PCS_KINETO_ADD(k, backwards, (struct pcs_kineto_span){step.start, end});
+    if (starts(event->name, "DistributedDataParallel.forward"))
+        return PCS_KINETO_ADD(k, forwards, (struct pcs_kineto_span){step.start, end});
     if (starts(event->name, "ProfilerStep#")) {
-        step.number = atof(strchr(event->name, '#') + 1);
+        step.number = (double)strtoll(strchr(event->name, '#') + 1, NULL, 10);
         return PCS_KINETO_ADD(k, steps, step);
     }
     if (!starts(event->name, "Optimizer.step#"))
@@ -67,70 +68,21 @@ static bool take(void *context, const struct pcs_event *event)
 
     if (event->phase != 'X')
         return true;
-    if (strcmp(category, "kernel") == 0 || starts(category, "gpu_mem"))
+    if (strcasecmp(category, "kernel") == 0 || starts(category, "gpu_mem"))
         return take_device_work(k, event);
-    if (strcmp(category, "cuda_runtime") == 0 || strcmp(category, "cuda_driver") == 0)
+    if (strcmp(category, "cuda_runtime") == 0 || strcmp(category, "cuda_driver") == 0 ||
+        strcmp(category, "Runtime") == 0)
         return (!strstr(name, "Launch") && !strstr(name, "Mem")) ||
                PCS_KINETO_ADD(k, launches,
                               (struct pcs_kineto_launch){event->correlation, event->start_us,
                                                          strstr(name, "LaunchKernel") != NULL,
+                                                         strstr(name, "GraphLaunch") != NULL,
                                                          false});
-    if (strcmp(category, "cpu_op") == 0)
-        return !starts(name, "autograd::engine::evaluate_function") ||
-               PCS_KINETO_ADD(k, backwards, (struct pcs_kineto_moment){event->start_us});
     return strcmp(category, "gpu_user_annotation") == 0 || take_annotation(k, event);
 }
 
 /* ---- steps ------------------------------------------------------------------------------------
  */
-
-/* Reduce-scatter where there is any (sharded gradients), otherwise allreduce. */
-static void find_gradients(struct pcs_kineto *k)
-{
-    bool has_scatter = false;
-    double most = 0;
-
-    for (size_t i = 0; i < k->collectives_n; i++)
-        has_scatter |= k->collectives[i].is_scatter;
-    for (size_t i = 0; i < k->collectives_n; i++) {
-        struct pcs_kineto_collective *c = &k->collectives[i];
-        c->is_gradient = has_scatter ? c->is_scatter : c->is_reduction;
-        most = c->is_gradient ? fmax(most, c->elements) : most;
-    }
-    for (size_t i = 0; i < k->collectives_n; i++) {
-        struct pcs_kineto_collective *c = &k->collectives[i];
-        c->is_gradient = c->is_gradient && (c->elements == 0 || c->elements >= SMALL_PART * most);
-    }
-}
-
-/* Find E and R of a step. Its gradients are those of the group of ranks that has the last one. */
-static void find_ends(struct pcs_kineto *k, struct pcs_kineto_step *step)
-{
-    const struct pcs_kineto_collective *last = NULL;
-    size_t i = k->collectives_n;
-
-    step->done = -INFINITY;
-    step->backward = NAN;
-    for (; i-- > 0 && k->collectives[i].launch >= step->start;) {
-        struct pcs_kineto_collective *c = &k->collectives[i];
-        if (c->launch >= step->end || !c->is_gradient)
-            continue;
-        last = last ? last : c;
-        c->is_gradient = strcmp(c->group, last->group) == 0;
-        if (c->is_gradient)
-            step->done = fmax(step->done, c->end);
-    }
-    if (!last || (double)step->found < COMPLETE_PART * (double)step->launched)
-        return;
-    step->is_good = true;
-    step->last_launch = last->launch;
-    step->ready = pcs_kineto_ready(k, last->launch);
-    i = PCS_KINETO_BELOW(k, backwards, start, step->start);
-    if (i == k->backwards_n || k->backwards[i].start >= last->launch)
-        return;
-    i = PCS_KINETO_BELOW(k, kernels, launch, k->backwards[i].start);
-    step->backward = i < k->kernels_n ? k->kernels[i].start : NAN;
-}
 
 /* Add the own time of a step, which begins at the end of the one before. */
 static bool add_step(const struct pcs_kineto *k, const struct pcs_kineto_step *step,
@@ -138,15 +90,17 @@ static bool add_step(const struct pcs_kineto *k, const struct pcs_kineto_step *s
 {
     const struct pcs_kineto_step *before = step - 1;
 
-    if (!before->is_good || !step->is_good || step->number != before->number + 1 ||
-        !(step->ready > before->done))
+    if (!step->is_good || !step->has_time || !(step->ready > before->done))
         return true;
     time.step = step->number;
-    time.seconds = (step->ready - before->done) / 1e6;
+    time.seconds =
+        (step->ready - before->done - pcs_kineto_stalled(k, before->done, step->ready)) / 1e6;
     import->steps_s += (step->done - before->done) / 1e6;
     import->steps_n++;
     if (step->backward > before->done) {
-        import->backward_s += (step->ready - step->backward) / 1e6;
+        import->backward_s +=
+            (step->ready - step->backward - pcs_kineto_stalled(k, step->backward, step->ready)) /
+            1e6;
         import->own_s += time.seconds;
     }
     return pcs_import_add(import, &time) == 0 && pcs_kineto_find_blocking(k, before, step, import);
@@ -155,33 +109,41 @@ static bool add_step(const struct pcs_kineto *k, const struct pcs_kineto_step *s
 /* ---- the file ---------------------------------------------------------------------------------
  */
 
+/* @return NULL, or what the profile lacks */
+static const char *find_missing(const struct pcs_kineto *k)
+{
+    if (k->steps_n == 0)
+        return "no steps in the profile, expected a profiler with schedule=... and a call of "
+               "profiler.step() after each step";
+    if (k->collectives_n == 0)
+        return k->calls_nccl
+                   ? "no NCCL kernels in the profile, expected one with ProfilerActivity.CUDA"
+                   : "no collectives in the profile, expected a job that reduces gradients with "
+                     "NCCL, RCCL or gloo";
+    for (size_t i = 0; i < k->collectives_n; i++) {
+        if (k->collectives[i].operation != PCS_KINETO_UNKNOWN)
+            return NULL;
+    }
+    return "the profile does not say which collectives its kernels run, expected one with "
+           "ProfilerActivity.CPU and without CUDA graphs";
+}
+
 static int refuse_nothing(const struct pcs_kineto *k, const char *file, struct pcs_import *import)
 {
-    size_t launched = 0, found = 0;
-
-    for (size_t i = 0; i < k->steps_n; i++) {
-        launched += k->steps[i].launched;
-        found += k->steps[i].found;
-    }
-    if (k->steps_n == 0)
-        return pcs_import_refuse(import, file,
-                                 "no steps in the profile, expected a call of profiler.step() "
-                                 "after each step");
-    if (k->kernels_n == 0 || k->collectives_n == 0)
-        return pcs_import_refuse(import, file,
-                                 "%s, expected a profile of GPUs that reduce gradients by NCCL, "
-                                 "with ProfilerActivity.CUDA",
-                                 k->has_gloo         ? "computed on processors, reduced by gloo"
-                                 : k->kernels_n == 0 ? "no kernels in the profile"
-                                                     : "no collectives in the profile");
-    if ((double)found < COMPLETE_PART * (double)launched)
+    if ((double)k->found < PCS_KINETO_COMPLETE * (double)k->launched)
         return pcs_import_refuse(import, file,
                                  "%zu of %zu kernels that were launched are missing, expected a "
                                  "whole profile, not thinned out or cut off",
-                                 launched - found, launched);
-    return pcs_import_refuse(import, file,
-                             "no two steps in a row with allreduces of gradients, expected "
-                             "active=3 or more in the profiler's schedule");
+                                 k->launched - k->found, k->launched);
+    if (k->untimed_steps > 0)
+        return pcs_import_refuse(
+            import, file,
+            "%zu steps have kernels with a zero timestamp, expected two steps in a row without any",
+            k->untimed_steps);
+    return pcs_import_refuse(
+        import, file,
+        "no two steps in a row that reduce the same gradients, expected a complete profile of "
+        "three or more optimizer steps (active=3 in the profiler's schedule)");
 }
 
 /* Leave out the last step of a file that was cut off: something of it may be missing. */
@@ -193,6 +155,44 @@ static void leave_out_last(struct pcs_kineto *k)
         i--;
     if (i > 0)
         k->steps[i - 1].is_good = false;
+}
+
+static const char *analyse(struct pcs_kineto *k)
+{
+    const char *problem = pcs_kineto_arrange(k) ? find_missing(k) : "out of memory";
+
+    if (!problem)
+        problem = pcs_kineto_find_gradients(k);
+    if (!problem && !pcs_kineto_measure_steps(k))
+        problem = "out of memory";
+    if (!problem && k->has_several_passes && k->kernels_n == 0)
+        problem = "a step reduces gradients in several backward passes (gradient accumulation), "
+                  "expected no_sync() in all but the last, or profiler.step() after each";
+    return problem;
+}
+
+static void report_job(struct pcs_kineto *k, const char *file, struct pcs_import *import)
+{
+    struct pcs_import_result *result = import->result;
+
+    if (!result->layers)
+        result->layers = pcs_kineto_buckets(k, &result->gradient_bytes);
+    result->sharding = k->sharding;
+    if (k->replica_ranks == k->replica_span && k->replica_ranks <= PCS_IMPORT_RANKS_MAX)
+        result->replica_ranks = (int)k->replica_ranks;
+    else if (k->has_model_parallelism)
+        pcs_import_warn(
+            import,
+            "Several ranks form one replica (tensor parallelism or hybrid sharding), but the "
+            "profiles do not show them as consecutive ranks. Describe the job with --layout.");
+    if (k->has_several_passes)
+        pcs_import_warn(import,
+                        "The job reduces gradients, and waits, in every backward pass of a step "
+                        "(gradient accumulation). The times are the sums over these passes.");
+    if (k->untimed_steps > 0)
+        pcs_import_warn(
+            import, "%s: steps whose times depend on kernels with a zero timestamp are left out.",
+            file);
 }
 
 static int add_steps(struct pcs_kineto *k, const struct pcs_events_header *header, const char *file,
@@ -210,12 +210,12 @@ static int add_steps(struct pcs_kineto *k, const struct pcs_events_header *heade
         return pcs_import_refuse(import, file,
                                  "the profile does not say its rank, expected a name with a "
                                  "number, such as rank0.json");
+    const char *problem = analyse(k);
+    if (problem)
+        return pcs_import_refuse(import, file, "%s", problem);
     time.rank = pcs_import_rank(import, rank);
-    if (!time.rank || !pcs_kineto_arrange(k))
-        return pcs_import_refuse(import, file, "out of memory");
-    find_gradients(k);
-    for (size_t i = 0; i < k->steps_n; i++)
-        find_ends(k, &k->steps[i]);
+    if (!time.rank)
+        return -1;
     if (!header->is_whole)
         leave_out_last(k);
     for (size_t i = 1; i < k->steps_n; i++) {
@@ -224,10 +224,11 @@ static int add_steps(struct pcs_kineto *k, const struct pcs_events_header *heade
     }
     if (import->times_n == before)
         return refuse_nothing(k, file, import);
-    if (!import->layers)
-        import->layers = pcs_kineto_buckets(k);
-    import->ranks_run = header->ranks > import->ranks_run ? header->ranks : import->ranks_run;
-    fprintf(import->found, "%s: PyTorch profile of rank %s%s\n", file, rank,
+    report_job(k, file, import);
+    if (header->ranks > import->result->job_ranks && header->ranks <= INT32_MAX)
+        import->result->job_ranks = (int)header->ranks;
+    fprintf(import->found, "%s: PyTorch profile of rank %s%s%s\n", file, rank,
+            k->joined_steps > 0 ? "; steps without a reduction are joined to the next" : "",
             header->is_whole ? "" : "; its end is missing, its last step left out");
     return 0;
 }
@@ -253,5 +254,10 @@ int pcs_kineto_read(struct pcs_import *import, const char *file, FILE *in)
     free(k.optimizers);
     free(k.backwards);
     free(k.busy);
+    free(k.calls);
+    free(k.gloo);
+    free(k.forwards);
+    free(k.stalls);
+    free(k.untimed);
     return rc;
 }

@@ -7,28 +7,60 @@
 
 #include "workloads/import/kineto.h"
 
-/* @return how long something was computed before @p at */
-static double busy_before(const struct pcs_kineto *k, double at)
-{
-    const size_t n = PCS_KINETO_BELOW(k, busy, start, at);
+/* Warn if more than this share of the times may be waiting that cannot be subtracted. */
+#define UNMATCHED_SHARE 0.05
 
-    return n == 0 ? 0 : k->busy[n - 1].before + fmin(at, k->busy[n - 1].end) - k->busy[n - 1].start;
+/* @return the total length of the periods before @p at */
+static double sum_before(const struct pcs_kineto_busy *periods, size_t n, double at)
+{
+    n = pcs_kineto_below(periods, n, sizeof *periods, offsetof(struct pcs_kineto_busy, start), at);
+    return n == 0 ? 0 : periods[n - 1].before + fmin(at, periods[n - 1].end) - periods[n - 1].start;
+}
+
+double pcs_kineto_stalled(const struct pcs_kineto *k, double start, double end)
+{
+    return sum_before(k->stalls, k->stalls_n, end) - sum_before(k->stalls, k->stalls_n, start);
+}
+
+double pcs_kineto_idle(const struct pcs_kineto *k, double start, double end)
+{
+    const double busy = sum_before(k->busy, k->busy_n, end) - sum_before(k->busy, k->busy_n, start);
+
+    return end > start ? fmax(end - start - busy - pcs_kineto_stalled(k, start, end), 0) : 0;
+}
+
+/* On a CPU there are no kernels to show whether a call has blocked. It has not if the host makes
+ * the next call well before its end. */
+static bool is_asynchronous(const struct pcs_kineto *k, size_t i)
+{
+    const struct pcs_kineto_collective *c = &k->collectives[i];
+
+    return k->kernels_n == 0 && i + 1 < k->collectives_n && c[1].is_gradient &&
+           c[1].launch < c->end;
 }
 
 bool pcs_kineto_find_blocking(const struct pcs_kineto *k, const struct pcs_kineto_step *before,
                               const struct pcs_kineto_step *step, struct pcs_import *import)
 {
     struct pcs_blocking item = {.time = import->times_n - 1, .step = step->number};
+    double counted = before->done; /* concurrent collectives share their idle time */
 
     for (size_t i = PCS_KINETO_BELOW(k, collectives, launch, before->last_launch);
          i < k->collectives_n && k->collectives[i].launch < step->last_launch; i++) {
         const struct pcs_kineto_collective *c = &k->collectives[i];
-        const double start = fmax(c->start, before->done), end = fmin(c->end, step->ready);
+        const double start = fmax(c->start, counted), end = fmin(c->end, step->ready);
         if (c->is_gradient)
             continue;
         item.length_s = (c->end - c->start) / 1e6;
-        item.idle_s = end > start ? end - start - busy_before(k, end) + busy_before(k, start) : 0;
-        item.idle_s /= 1e6;
+        item.idle_s = is_asynchronous(k, i) ? 0 : pcs_kineto_idle(k, start, end) / 1e6;
+        item.group = c->group.id + c->group.first * 0x1p32;
+        item.group_size = c->group.size;
+        counted = fmax(counted, end);
+        if (c->operation == PCS_KINETO_POINT_TO_POINT) { /* the bubble of a pipeline */
+            import->times[item.time].seconds -= item.idle_s;
+            import->has_pipeline = true;
+            continue;
+        }
         if (PCS_GROW(import->blocking, import->blocking_n) < 0)
             return false;
         import->blocking[import->blocking_n++] = item;
@@ -41,6 +73,8 @@ static int compare(const void *a, const void *b)
 {
     const struct pcs_blocking *x = a, *y = b;
 
+    if (x->group != y->group)
+        return x->group > y->group ? 1 : -1;
     return x->step != y->step ? (x->step > y->step) - (x->step < y->step)
                               : (x->number > y->number) - (x->number < y->number);
 }
@@ -59,13 +93,26 @@ static void take_out(struct pcs_import *import, const struct pcs_blocking *items
 void pcs_kineto_correct(struct pcs_import *import)
 {
     const struct pcs_blocking *items = import->blocking;
+    double unmatched_s = 0;
 
     if (import->blocking_n > 1)
         qsort(import->blocking, import->blocking_n, sizeof *items, compare);
     for (size_t i = 0, n; i < import->blocking_n; i += n) {
         for (n = 1; i + n < import->blocking_n && compare(&items[i], &items[i + n]) == 0;)
             n++;
-        if (n == import->ranks_n)
-            take_out(import, items + i, n);
+        take_out(import, items + i, n);
+        const double members =
+            items[i].group_size > 0 ? items[i].group_size : import->result->job_ranks;
+        for (size_t j = 0; (double)n < members && j < n; j++)
+            unmatched_s += items[i + j].idle_s;
     }
+    if (unmatched_s > UNMATCHED_SHARE * import->steps_s)
+        pcs_import_warn(import,
+                        "Collectives inside the step take %.0f %% of it and involve ranks without "
+                        "a profile, so the times may include waiting. Profile all ranks.",
+                        100 * unmatched_s / import->steps_s);
+    if (import->has_pipeline)
+        pcs_import_warn(
+            import, "The ranks exchange point-to-point messages, as pipeline stages do. The time "
+                    "spent waiting for these is left out; describe the job with --layout.");
 }

@@ -14,10 +14,39 @@ static size_t find_gradients(const struct pcs_kineto *k, const struct pcs_kineto
 
     for (size_t i = PCS_KINETO_BELOW(k, collectives, launch, step->start);
          i < k->collectives_n && k->collectives[i].launch <= step->last_launch; i++) {
-        if (k->collectives[i].is_gradient)
+        if (k->collectives[i].is_bucket)
             found[n++] = &k->collectives[i];
     }
     return n;
+}
+
+/* @return how many of a step's @p n reductions belong to one backward pass. With gradient
+ * accumulation the same sizes repeat, and computation waits at the end of each pass. */
+static size_t count_per_pass(const struct pcs_kineto_collective **buckets, size_t n)
+{
+    for (size_t period = 2; 2 * period <= n && !buckets[0]->stalls; period++) {
+        size_t i = period;
+        while (n % period == 0 && i < n && buckets[i]->elements == buckets[i - period]->elements &&
+               (i % period != 0 || buckets[i - 1]->stalls ||
+                (buckets[i - 1][1].stalls && !buckets[i - 1][1].is_bucket)))
+            i++;
+        if (i == n)
+            return period;
+    }
+    return n;
+}
+
+/* Buckets without a data type have that of the bucket before them, or else float32. */
+static uint64_t count_bytes(const struct pcs_kineto_collective **buckets, size_t n)
+{
+    uint64_t bytes = 0, element_bytes = sizeof(float);
+
+    for (size_t i = 0; i < n; i++) {
+        if (buckets[i]->element_bytes > 0)
+            element_bytes = (uint64_t)buckets[i]->element_bytes;
+        bytes += (uint64_t)buckets[i]->elements * element_bytes;
+    }
+    return bytes;
 }
 
 /* Add up when the buckets of a step are ready, as parts of the backward pass. @return whether it
@@ -57,7 +86,7 @@ static struct pcs_layers *make_layers(size_t n, const struct pcs_kineto_collecti
     return NULL;
 }
 
-struct pcs_layers *pcs_kineto_buckets(const struct pcs_kineto *k)
+struct pcs_layers *pcs_kineto_buckets(struct pcs_kineto *k, uint64_t *bytes)
 {
     const struct pcs_kineto_collective **buckets = calloc(2 * k->collectives_n, sizeof *buckets);
     double *ready = calloc(k->collectives_n, sizeof *ready);
@@ -68,10 +97,14 @@ struct pcs_layers *pcs_kineto_buckets(const struct pcs_kineto *k)
         if (k->steps[i].is_good)
             n = find_gradients(k, &k->steps[i], buckets);
     }
+    const size_t per_pass = count_per_pass(buckets, n);
+    k->has_several_passes |= per_pass < n;
+    n = per_pass;
     for (size_t i = 0; buckets && ready && i < k->steps_n; i++)
         steps += add_ready(k, &k->steps[i], n, buckets, buckets + n, ready);
     if (buckets && ready)
         layers = make_layers(n, buckets, ready, steps);
+    *bytes = layers ? count_bytes(buckets, n) : 0;
     free(buckets);
     free(ready);
     return layers;

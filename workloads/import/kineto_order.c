@@ -38,15 +38,15 @@ size_t pcs_kineto_below(const void *items, size_t n, size_t size, size_t member,
     return first;
 }
 
-/* @return when the work with this correlation was launched; its own start if that is not there */
-static double find_launch(struct pcs_kineto *k, double correlation, double start)
+/* @return the launch of the work with this correlation; one at its own start if it is missing */
+static struct pcs_kineto_launch find_launch(struct pcs_kineto *k, double correlation, double start)
 {
     const size_t i = PCS_KINETO_BELOW(k, launches, correlation, correlation);
 
     if (i == k->launches_n || k->launches[i].correlation > correlation)
-        return start;
+        return (struct pcs_kineto_launch){.at = start};
     k->launches[i].has_kernel = true;
-    return k->launches[i].at;
+    return k->launches[i];
 }
 
 static bool find_busy(struct pcs_kineto *k)
@@ -80,18 +80,56 @@ static bool find_steps(struct pcs_kineto *k)
             return false;
     }
     SORT(k, steps, start);
+    for (size_t i = 1; i < k->steps_n; i++)
+        k->steps[i - 1].end = fmin(k->steps[i - 1].end, k->steps[i].start);
+    return true;
+}
+
+struct pcs_kineto_step *pcs_kineto_step_at(const struct pcs_kineto *k, double at)
+{
+    const size_t n = PCS_KINETO_BELOW(k, steps, start, nextafter(at, INFINITY));
+
+    return n > 0 && at < k->steps[n - 1].end ? &k->steps[n - 1] : NULL;
+}
+
+bool pcs_kineto_is_in_backward(const struct pcs_kineto *k, double at)
+{
+    const size_t n = PCS_KINETO_BELOW(k, backwards, start, nextafter(at, INFINITY));
+
+    return n > 0 && at <= k->backwards[n - 1].end;
+}
+
+static bool arrange_collectives(struct pcs_kineto *k)
+{
+    for (size_t i = 0; i < k->collectives_n; i++) {
+        struct pcs_kineto_collective *c = &k->collectives[i];
+        const struct pcs_kineto_launch launch = find_launch(k, c->launch, c->start);
+        c->launch = launch.at;
+        c->is_in_graph = launch.is_graph;
+    }
+    SORT(k, calls, start);
+    SORT(k, gloo, start);
+    pcs_kineto_complete_from_calls(k);
+    if (k->collectives_n == 0 && !k->calls_nccl && !pcs_kineto_use_gloo(k))
+        return false;
+    SORT(k, collectives, launch);
     return true;
 }
 
 /* Count the kernels that steps have launched, and those of them that are there. */
 static void count_kernels(struct pcs_kineto *k)
 {
+    for (size_t i = 0; i < k->untimed_n; i++) {
+        struct pcs_kineto_step *step = pcs_kineto_step_at(k, find_launch(k, k->untimed[i], NAN).at);
+        if (step)
+            step->has_untimed = true;
+    }
     for (size_t i = 0; i < k->launches_n; i++) {
         const struct pcs_kineto_launch *launch = &k->launches[i];
-        const size_t n = PCS_KINETO_BELOW(k, steps, start, nextafter(launch->at, INFINITY));
-        if (launch->is_kernel && n > 0 && launch->at < k->steps[n - 1].end) {
-            k->steps[n - 1].launched++;
-            k->steps[n - 1].found += launch->has_kernel;
+        struct pcs_kineto_step *step = pcs_kineto_step_at(k, launch->at);
+        if (launch->is_kernel && step) {
+            step->launched++;
+            step->found += launch->has_kernel;
         }
     }
 }
@@ -104,16 +142,17 @@ bool pcs_kineto_arrange(struct pcs_kineto *k)
         return false;
     SORT(k, launches, correlation);
     for (size_t i = 0; i < k->kernels_n; i++)
-        k->kernels[i].launch = find_launch(k, k->kernels[i].launch, k->kernels[i].start);
-    for (size_t i = 0; i < k->collectives_n; i++)
-        k->collectives[i].launch =
-            find_launch(k, k->collectives[i].launch, k->collectives[i].start);
+        k->kernels[i].launch = find_launch(k, k->kernels[i].launch, k->kernels[i].start).at;
+    if (!arrange_collectives(k))
+        return false;
     count_kernels(k);
     SORT(k, kernels, launch);
     for (size_t i = 0; i < k->kernels_n; i++)
         k->kernels[i].end = latest = fmax(latest, k->kernels[i].end);
-    SORT(k, collectives, launch);
+    SORT(k, forwards, start);
     SORT(k, backwards, start);
+    for (size_t i = 1; i < k->backwards_n; i++) /* autograd functions can be nested */
+        k->backwards[i].end = fmax(k->backwards[i].end, k->backwards[i - 1].end);
     return true;
 }
 
@@ -121,5 +160,5 @@ double pcs_kineto_ready(const struct pcs_kineto *k, double launch)
 {
     const size_t n = PCS_KINETO_BELOW(k, kernels, launch, launch);
 
-    return n > 0 ? k->kernels[n - 1].end : -INFINITY;
+    return fmax(n > 0 ? k->kernels[n - 1].end : -INFINITY, k->is_gloo ? launch : -INFINITY);
 }

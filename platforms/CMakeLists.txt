@@ -1,3 +1,10 @@
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.c)
 pcs_add_library(pcs_platforms ${sources})
 target_link_libraries(pcs_platforms PRIVATE pcs_text pcs_workloads GSL::gsl)
+
+if(SMPI_FOUND)
+  add_executable(pcollsim-probe probe/main.cpp)
+  target_link_libraries(pcollsim-probe PRIVATE SMPI::simgrid pcs_warnings)
+  set_target_properties(pcollsim-probe PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
+  install(TARGETS pcollsim-probe DESTINATION bin)
+endif()

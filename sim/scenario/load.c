@@ -67,9 +67,8 @@ int pcs_scenario_override(struct pcs_document *document, struct pcs_node *root, 
     return pcs_node_put(document, root, path, value, true, error);
 }
 
-/* "KEY=VALUE", as given to --set */
-static int set(struct pcs_document *document, struct pcs_node *root, const char *text,
-               struct pcs_error *error)
+int pcs_scenario_set(struct pcs_document *document, struct pcs_node *root, const char *text,
+                     struct pcs_error *error)
 {
     const size_t length = strcspn(text, "=");
     struct pcs_phrase name = {"--set "}, path = {""};
@@ -287,7 +286,7 @@ int pcs_scenario_parse(const char *name, const char *text, const char *const *ov
     int rc = root ? 0 : -1;
 
     for (int i = 0; rc == 0 && i < overrides_n; i++)
-        rc = set(&document, root, overrides[i], error);
+        rc = pcs_scenario_set(&document, root, overrides[i], error);
     if (rc == 0)
         rc = pcs_scenario_load_tree(&document, root, scenario, error);
     pcs_document_fini(&document);

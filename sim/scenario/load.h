@@ -19,6 +19,10 @@
 int pcs_scenario_override(struct pcs_document *document, struct pcs_node *root, const char *path,
                           const struct pcs_node *value, struct pcs_error *error);
 
+/** The same for a text "KEY=VALUE", as given to --set. */
+int pcs_scenario_set(struct pcs_document *document, struct pcs_node *root, const char *text,
+                     struct pcs_error *error);
+
 /** Load the scenario whose tree is @p root, in @p document; the tree is changed. As
  *  pcs_scenario_load() */
 int pcs_scenario_load_tree(struct pcs_document *document, struct pcs_node *root,

@@ -13,6 +13,7 @@
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/scenario/nearest.h"
+#include "sim/version/installed.h"
 #include "sim/version/version.h"
 
 /* clang-format off */
@@ -49,6 +50,7 @@ static int print_help(void)
         "      --data          print the directory of the shipped scenarios, data and plot "
         "scripts\n"
         "      --rank-program  print the path of pcollsim-rank, the program to start with smpirun\n"
+        "      --python-path   print the directory that holds the Python package pcoll_torch\n"
         "\nEnvironment:\n"
         "  PCOLLSIM_DATA       a directory to use in place of the shipped data\n"
         "\nResults go to stdout and messages to stderr. The exit code is 0 on success, 1 on "
@@ -124,6 +126,8 @@ static int dispatch(int argc, char **argv)
     }
     if (strcmp(word, "--data") == 0)
         return print_path(pcs_data_file(""));
+    if (strcmp(word, "--python-path") == 0)
+        return print_path(pcs_installed_program("python"));
     if (strcmp(word, "--rank-program") == 0)
         return print_rank_program();
     if (word[0] != '-')

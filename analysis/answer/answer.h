@@ -7,12 +7,19 @@
 #ifndef PCS_ANALYSIS_ANSWER_ANSWER_H
 #define PCS_ANALYSIS_ANSWER_ANSWER_H
 
+#include "analysis/answer/causes.h"
 #include "analysis/answer/slow_ranks.h"
 #include "analysis/html/page.h"
 #include "analysis/html/timelines.h"
 
 #define PCS_ANSWER_TEXT_SIZE 256
-#define PCS_ANSWER_RULES_MAX 32
+#define PCS_ANSWER_RULES_MAX 33
+#define PCS_ANSWER_CHECKS_MAX 17
+
+/** A smaller gain is not worth the trouble. */
+#define PCS_ANSWER_GAIN_MIN 0.05
+/** The part of the greatest gain that a bolder rule needs to be advised. */
+#define PCS_ANSWER_GAIN_PART (2.0 / 3)
 
 /** Greatest number of simulations of a rule. */
 #define PCS_ANSWER_SEEDS_MAX 1000
@@ -28,15 +35,27 @@ struct pcs_answer_sample {
     uint32_t age_max_steps;
 };
 
+enum pcs_answer_role {
+    PCS_ROLE_RULE,     /**< a simulated rule */
+    PCS_ROLE_EVENED,   /**< waiting for all, with the persistently slow ranks repaired */
+    PCS_ROLE_BALANCED, /**< waiting for all, with the same work spread evenly */
+};
+
 /** What one rule for not waiting gives. */
 struct pcs_answer_rule {
     const char *name;                    /**< exact, for the table of all figures: "quorum 80%" */
     char wait_for[PCS_ANSWER_TEXT_SIZE]; /**< in words: "all 64", "52", "half", "the first only" */
-    int arrivals;                        /**< ranks that a round waits for, on average */
-    bool skips;                          /**< late ranks skip steps */
-    uint32_t every;                      /**< steps from one round to the next */
-    struct pcs_estimate more_steps;      /**< an hour, against waiting for all: 0.3 is 30 % more */
-    struct pcs_estimate step_s;          /**< how long a step takes; the sum of the next three */
+    enum pcs_answer_role role;
+    const char *machine; /**< that simulated the rule */
+    bool is_named;       /**< the user named the rule, so the answer calls it by that name */
+    bool averages_weights;
+    char code[PCS_ANSWER_TEXT_SIZE];  /**< the line of Python that applies the rule; or "" */
+    int arrivals;                     /**< ranks that a round waits for, on average */
+    bool skips;                       /**< late ranks skip steps */
+    uint32_t every;                   /**< steps from one round to the next */
+    struct pcs_estimate more_steps;   /**< an hour, against waiting for all: 0.3 is 30 % more */
+    struct pcs_estimate more_samples; /**< the same for the samples that count */
+    struct pcs_estimate step_s;       /**< how long a step takes; the sum of the next three */
     double computing_s, waiting_s, communication_s;
     struct pcs_estimate on_time;   /**< share of the gradients that count in their own step */
     struct pcs_estimate age_steps; /**< mean over all gradients; 0 for one that is on time */
@@ -47,6 +66,13 @@ struct pcs_answer_rule {
     size_t steps_n;
 };
 
+/** A real run, to be shown beside its prediction. */
+struct pcs_answer_check {
+    const char *name; /**< of its directory */
+    int rule;         /**< the row that predicts it */
+    double step_s, on_time;
+};
+
 /** What it points to is borrowed. */
 struct pcs_answer {
     /* What is known: */
@@ -54,13 +80,22 @@ struct pcs_answer {
     char **assumptions;                 /**< each "WHAT: the rest" */
     int assumptions_n;
     const char *command; /**< that gives the same answer again; or NULL */
+    char **warnings;     /**< sentences that could reverse the advice */
+    int warnings_n;
+    char job[4 *
+             PCS_ANSWER_TEXT_SIZE]; /**< the terminal's line on the simulated job and the files */
+    struct pcs_answer_check checks[PCS_ANSWER_CHECKS_MAX];
+    int checks_n;
+    double causes[PCS_CAUSES]; /**< shares of the waiting */
+    const char *no_rule;       /**< a sentence on why the job can use no rule; or NULL */
+    bool suspects_stages; /**< the slow ranks may be a pipeline stage, whose work cannot vanish */
+    bool has_replicas;    /**< each of the `ranks` is a replica of several GPUs */
     int ranks;
     char **names;        /**< what the user calls each rank: "3" */
     const double *times; /**< compute time of rank r in step t at [r * steps + t] */
     int times_ranks;     /**< fewer than all where the others are copies */
     uint32_t times_steps;
-    /** Waiting for all is the first. If some ranks are always slow, the last is waiting for all,
-     *  too, with these as fast as the others: it goes when it is not the answer. */
+    /** Waiting for all is the first. The evened-out row goes when it is not the answer. */
     struct pcs_answer_rule rules[PCS_ANSWER_RULES_MAX];
     int rules_n;
 
@@ -71,20 +106,45 @@ struct pcs_answer {
     char interval[PCS_ANSWER_TEXT_SIZE]; /**< of the headline's number: "29 to 31 %"; or "" */
     char price[PCS_ANSWER_TEXT_SIZE];    /**< the second sentence */
     char turns[PCS_ANSWER_TEXT_SIZE];    /**< when the answer turns round; or "" */
-    char slowest[PCS_ANSWER_TEXT_SIZE];  /**< "The slowest rank is another one each time" */
+    char why[PCS_ANSWER_TEXT_SIZE]; /**< the causes of the waiting and a cure, in one line; or "" */
+    char slowest[PCS_ANSWER_TEXT_SIZE];     /**< "The slowest rank is another one each time" */
     char slowest_why[PCS_ANSWER_TEXT_SIZE]; /**< the figures behind it */
 };
 
-/**
- * Fill in the figures of a rule: means over seeds, with intervals of 95 % from two seeds on.
- *
- * @param samples  one for each seed
- * @param waiting  the same for waiting for all, with the same seeds: gains are found seed by seed,
- *                 since what chance does to both does not count
- */
-void pcs_answer_estimate(const struct pcs_answer_sample *samples,
-                         const struct pcs_answer_sample *waiting, int seeds,
-                         struct pcs_answer_rule *rule);
+/** The simulations of a rule: either several seeds, or one log followed by its resamples. */
+struct pcs_answer_runs {
+    const struct pcs_answer_sample *samples;
+    const struct pcs_answer_sample *waiting; /**< waiting for all, with the same compute times */
+    int seeds, resamples;
+};
+
+/** Add to a weighted mean, which starts zeroed. All weights must add up to 1. */
+void pcs_answer_add_sample(struct pcs_answer_sample *sum, const struct pcs_answer_sample *sample,
+                           double weight);
+
+/** Fill in the figures of a rule. Its 95 % intervals need at least two seeds or two resamples. */
+void pcs_answer_estimate(const struct pcs_answer_runs *runs, struct pcs_answer_rule *rule);
+
+/** @return whether most gradients are on time, the others barely late, and none is lost */
+bool pcs_answer_is_cautious(const struct pcs_answer_rule *rule);
+
+/** @return the first row with @p role, or -1 */
+int pcs_answer_find_row(const struct pcs_answer *answer, enum pcs_answer_role role);
+
+/** @return the greatest gain in samples of any simulated rule, at least 0 */
+double pcs_answer_greatest_gain(const struct pcs_answer *answer);
+
+/** @return the row to advise, or -1 to keep waiting for all */
+int pcs_answer_advise(const struct pcs_answer *answer);
+
+/** @return "rank" or "replica": what the rules count */
+static inline const char *pcs_answer_unit(const struct pcs_answer *answer)
+{
+    return answer->has_replicas ? "replica" : "rank";
+}
+
+/** @return whether row @p i is in the front table, which has room for eight default rows */
+bool pcs_answer_shows_row(const struct pcs_answer *answer, int i);
 
 /**
  * Name the rules, choose one, and write the sentences.
@@ -96,7 +156,8 @@ void pcs_answer_estimate(const struct pcs_answer_sample *samples,
 void pcs_answer_choose(struct pcs_answer *answer, const struct pcs_slow_ranks *slow,
                        double slow_counted);
 
-/** For a terminal: at most 15 lines of 80 columns. @param is_utf8  else bars are made of # */
+/** For a terminal: 15 lines of 80 columns, plus warnings, real runs and further named rules.
+ *  @param is_utf8  else bars are made of # */
 void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out);
 
 /** What a rule gains, such as "+30 %". */

@@ -13,6 +13,10 @@ static const struct pcs_column columns[] = {
     PCS_COLUMN(LOSS, pcs_answer_rule, "on_time_share", on_time.mean),
     PCS_COLUMN(LOSS, pcs_answer_rule, "age_mean_steps", age_steps.mean),
     PCS_COLUMN(WHOLE, pcs_answer_rule, "age_max_steps", age_max_steps),
+    PCS_COLUMN(LOSS, pcs_answer_rule, "more_samples", more_samples.mean),
+    PCS_COLUMN(TEXT, pcs_answer_rule, "machine", machine),
+    PCS_COLUMN(LOSS, pcs_answer_rule, "more_samples_low", more_samples.low),
+    PCS_COLUMN(LOSS, pcs_answer_rule, "more_samples_high", more_samples.high),
     {.name = NULL},
 };
 

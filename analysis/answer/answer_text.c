@@ -9,7 +9,9 @@
 
 #define COLUMNS 80
 #define ROWS_MAX 8
-#define BAR_CELLS 18
+#define BAR_CELLS 15
+#define LABEL_COLUMNS 22
+#define GAIN_COLUMNS 23
 
 /* A cell is divided by eight; #s are not. */
 static int put_bar(double part, bool is_utf8, FILE *out)
@@ -27,7 +29,7 @@ static int put_bar(double part, bool is_utf8, FILE *out)
 
 void pcs_answer_gain_text(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_TEXT_SIZE])
 {
-    const double percent = round(100 * rule->more_steps.mean);
+    const double percent = round(100 * rule->more_samples.mean);
 
     snprintf(text, PCS_ANSWER_TEXT_SIZE, percent != 0 ? "%+.0f %%" : "0 %%", percent);
 }
@@ -43,6 +45,15 @@ void pcs_answer_late_text(const struct pcs_answer_rule *rule, char text[PCS_ANSW
                  fabs(steps - 1) < 0.05 ? "" : "s");
 }
 
+/* A long label gets a line of its own, because cutting it could make two rows look alike. */
+static void print_label(const char *label, FILE *out)
+{
+    if (strlen(label) > LABEL_COLUMNS)
+        fprintf(out, "%s\n  %*s ", label, LABEL_COLUMNS, "");
+    else
+        fprintf(out, "%-*s ", LABEL_COLUMNS, label);
+}
+
 static void print_rule(const struct pcs_answer *answer, int i, double most, bool is_utf8, FILE *out)
 {
     const struct pcs_answer_rule *rule = &answer->rules[i];
@@ -51,46 +62,113 @@ static void print_rule(const struct pcs_answer *answer, int i, double most, bool
 
     pcs_answer_gain_text(rule, more);
     pcs_answer_late_text(rule, late);
-    fprintf(out, "%c %-19.19s ", i == answer->chosen ? '>' : ' ', rule->wait_for);
-    int width = i > 0 ? put_bar(rule->more_steps.mean / most, is_utf8, out) : 0;
+    fprintf(out, "%c ", i == answer->chosen ? '>' : ' ');
+    print_label(rule->wait_for, out);
+    int width = i > 0 ? put_bar(rule->more_samples.mean / most, is_utf8, out) : 0;
     if (width > 0)
         width += fprintf(out, " ");
-    fprintf(out, "%-*s%8s%7.0f %%  %s\n", 25 - width, more,
+    fprintf(out, "%-*s%8s%7.0f %%  %s\n", GAIN_COLUMNS - width, more,
             pcs_time_text(&unit, rule->step_s.mean, step), 100 * rule->on_time.mean, late);
 }
 
-static double gain_of(const struct pcs_answer *answer, int i)
+static double priority_of(const struct pcs_answer *answer, int i)
 {
-    return i == answer->chosen ? INFINITY : answer->rules[i].more_steps.mean;
+    const struct pcs_answer_rule *rule = &answer->rules[i];
+    const bool is_needed =
+        i == 0 || i == answer->chosen || rule->is_named || rule->role != PCS_ROLE_RULE;
+
+    return is_needed ? INFINITY : rule->more_samples.mean;
 }
 
-/* Rules that gain least give way to the others. @return whether rule @p i is shown */
-static bool is_shown(const struct pcs_answer *answer, int i)
+/* Rules that gain least give way to the others. */
+bool pcs_answer_shows_row(const struct pcs_answer *answer, int i)
 {
-    const double gain = gain_of(answer, i);
+    const double own = priority_of(answer, i);
     int before = 0;
 
-    for (int k = 1; k < answer->rules_n; k++)
-        before += gain_of(answer, k) > gain || (gain_of(answer, k) == gain && k < i);
-    return i == 0 || before < ROWS_MAX - 1;
+    for (int k = 0; k < answer->rules_n; k++)
+        before += priority_of(answer, k) > own || (priority_of(answer, k) == own && k < i);
+    return isinf(own) || before < ROWS_MAX;
+}
+
+/* Print a paragraph, breaking lines between words but not before a percent sign. */
+static void print_wrapped(const char *prefix, const char *text, FILE *out)
+{
+    size_t column = (size_t)fprintf(out, "%s", prefix);
+
+    for (const char *word = text; *word; word += strspn(word, " ")) {
+        size_t length = strcspn(word, " ");
+        if (strncmp(word + length, " %", 2) == 0)
+            length += 1 + strcspn(word + length + 1, " ");
+        if (word > text && column + 1 + length > COLUMNS)
+            column = (size_t)fprintf(out, "\n  ") - 1;
+        else if (word > text)
+            column += (size_t)fprintf(out, " ");
+        for (column += length; length > 0; length--, word++)
+            fputc((unsigned char)*word < ' ' ? '?' : *word, out);
+    }
+    if (column > 0)
+        fputc('\n', out);
+}
+
+static void print_headline(const struct pcs_answer *answer, FILE *out)
+{
+    if (!*answer->interval)
+        fprintf(out, "%s.\n", answer->headline);
+    else if (strlen(answer->headline) + strlen(answer->interval) + strlen(" ().") <= COLUMNS)
+        fprintf(out, "%s (%s).\n", answer->headline, answer->interval);
+    else
+        fprintf(out, "%s\n  (%s).\n", answer->headline, answer->interval);
+}
+
+static void print_checks(const struct pcs_answer *answer, FILE *out)
+{
+    struct pcs_time_unit unit = pcs_time_unit(answer->rules[0].step_s.mean);
+    char real[PCS_TIME_TEXT_SIZE], predicted[PCS_TIME_TEXT_SIZE], label[PCS_ANSWER_TEXT_SIZE];
+
+    unit.digits++;
+    fputs("  real run                     step  predicted  throughput  on time  predicted\n", out);
+    for (int i = 0; i < answer->checks_n; i++) {
+        const struct pcs_answer_check *check = &answer->checks[i];
+        const struct pcs_answer_rule *rule = &answer->rules[check->rule];
+        snprintf(label, sizeof label, "%s: %s", check->name, rule->name);
+        fputs("  ", out);
+        print_label(label, out);
+        fprintf(out, "%10s %10s %+9.1f %% %6.0f %% %8.0f %%\n",
+                pcs_time_text(&unit, check->step_s, real),
+                pcs_time_text(&unit, rule->step_s.mean, predicted),
+                100 * (rule->step_s.mean / check->step_s - 1), 100 * check->on_time,
+                100 * rule->on_time.mean);
+    }
+}
+
+static void print_code(const struct pcs_answer_rule *rule, FILE *out)
+{
+    if (*rule->code)
+        fprintf(out, "%s  # not with ZeRO or FSDP\n", rule->code);
+    else if (rule->role == PCS_ROLE_RULE)
+        fputs("ZeRO or FSDP across all replicas rules out not waiting.\n", out);
 }
 
 void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out)
 {
-    const bool has_room =
-        *answer->interval && !strstr(answer->headline, answer->interval) &&
-        strlen(answer->headline) + strlen(answer->interval) + strlen(" ().") <= COLUMNS;
-    double most = 0;
+    double most = PCS_ANSWER_SCALE_MIN;
 
-    fprintf(out, has_room ? "%s (%s).\n" : "%s.\n", answer->headline, answer->interval);
-    fprintf(out, "%s\n\n", answer->price);
-    fputs("  wait for            more steps an hour         a step  on time  late by\n", out);
+    print_headline(answer, out);
+    print_wrapped("", answer->price, out);
+    for (int i = 0; i < answer->warnings_n; i++)
+        print_wrapped("Note: ", answer->warnings[i], out);
+    fputs("  wait for               more samples per hour      step  on time  late by\n", out);
     for (int i = 0; i < answer->rules_n; i++)
-        most = fmax(most, answer->rules[i].more_steps.mean);
+        most = fmax(most, answer->rules[i].more_samples.mean);
     for (int i = 0; i < answer->rules_n; i++)
-        if (is_shown(answer, i))
-            print_rule(answer, i, fmax(most, PCS_ANSWER_SCALE_MIN), is_utf8, out);
-    fputc('\n', out);
-    if (*answer->turns)
-        fprintf(out, "%s\n", answer->turns);
+        if (pcs_answer_shows_row(answer, i))
+            print_rule(answer, i, most, is_utf8, out);
+    print_wrapped("", answer->turns, out);
+    print_wrapped("", answer->why, out);
+    if (answer->checks_n > 0)
+        print_checks(answer, out);
+    print_wrapped("", answer->job, out);
+    if (answer->chosen >= 0)
+        print_code(&answer->rules[answer->chosen], out);
 }

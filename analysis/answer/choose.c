@@ -8,10 +8,6 @@
 
 #include "analysis/answer/answer.h"
 
-/* Below it, not waiting is not worth the trouble. */
-#define GAIN_MIN 0.05
-/* Of the greatest gain, that the chosen rule has to have. */
-#define GAIN_PART (2.0 / 3)
 /* Ranks that wait for less of a step are equally fast. */
 #define EVEN 0.05
 
@@ -41,9 +37,10 @@ static void name_rule(struct pcs_answer *answer, int i)
 
     if (*text)
         return;
-    if (rule->every > 1)
-        put(text, "%seach %u%s step", rule->every < 100 ? "all, " : "", rule->every,
-            ordinal(rule->every));
+    if (rule->is_named)
+        put(text, "%s", rule->name);
+    else if (rule->every > 1)
+        put(text, "all, every %u%s step", rule->every, ordinal(rule->every));
     else if (rule->arrivals == answer->ranks)
         put(text, "all %d", answer->ranks);
     else if (rule->skips)
@@ -53,32 +50,30 @@ static void name_rule(struct pcs_answer *answer, int i)
     else if (2 * rule->arrivals == answer->ranks)
         put(text, "half");
     else
-        put(text, "%d", rule->arrivals);
+        put(text, "%d (%s)", rule->arrivals, rule->name);
     for (int k = 0; k < i; k++)
         if (strcmp(answer->rules[k].wait_for, text) == 0)
             put(text, "%s", rule->name);
 }
 
 /** What one does by a rule, as the subject of a sentence. */
-static void put_deed(const struct pcs_answer_rule *rule, int ranks, char text[PCS_ANSWER_TEXT_SIZE])
+static void put_deed(const struct pcs_answer *answer, char text[PCS_ANSWER_TEXT_SIZE])
 {
-    const int late = ranks - rule->arrivals;
-    char whom[32] = "rank";
+    const struct pcs_answer_rule *rule = &answer->rules[answer->chosen];
+    const char *unit = pcs_answer_unit(answer);
 
-    if (late > 1)
-        snprintf(whom, sizeof whom, "%d ranks", late);
-    if (rule->every > 1)
-        put(text, "Waiting only in each %u%s step", rule->every, ordinal(rule->every));
-    else if (late == 0)
-        put(text, "The rule %s", rule->name);
+    if (rule->is_named)
+        put(text, "The rule %.160s", rule->name);
+    else if (rule->every > 1)
+        put(text, "Averaging every %u%s step", rule->every, ordinal(rule->every));
     else if (rule->skips)
-        put(text, "Letting the slowest %s skip steps", whom);
+        put(text, "Letting late %ss skip", unit);
     else if (rule->arrivals == 1)
-        put(text, "Waiting only for the first rank");
-    else if (2 * rule->arrivals == ranks)
-        put(text, "Not waiting for the slower half");
+        put(text, "Waiting for the first %s", unit);
+    else if (2 * rule->arrivals == answer->ranks)
+        put(text, "Waiting for half the %ss", unit);
     else
-        put(text, "Not waiting for the slowest %s", whom);
+        put(text, "Waiting for %d of %d %ss", rule->arrivals, answer->ranks, unit);
 }
 
 /* ---- numbers in sentences ----------------------------------------------------------------- */
@@ -86,9 +81,9 @@ static void put_deed(const struct pcs_answer_rule *rule, int ranks, char text[PC
 static void put_gain(double more, char text[PCS_ANSWER_TEXT_SIZE])
 {
     if (more >= 1)
-        put(text, "%.1f times as many steps an hour", 1 + more);
+        put(text, "%.1f times the samples per hour", 1 + more);
     else
-        put(text, "%.0f %% more steps an hour", 100 * more);
+        put(text, "%.0f %% more samples per hour", 100 * more);
 }
 
 static void put_interval(const struct pcs_estimate *more, char text[PCS_ANSWER_TEXT_SIZE])
@@ -126,9 +121,14 @@ static void say_price(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_T
 
     put_share(late, late_share);
     put_share(rule->never, never_share);
-    if (rule->every > 1)
-        put(text, "The price: each rank learns alone for %u steps at a time.", rule->every);
-    else if (rule->never > 0 && late > 0)
+    if (rule->every > 1 && rule->averages_weights)
+        put(text, "The price: ranks learn alone for %u steps. Accumulating gradients is as fast.",
+            rule->every);
+    else if (rule->every > 1)
+        put(text, "The price: a batch that is %u times as large.", rule->every);
+    else if (rule->averages_weights)
+        put(text, "The price: the ranks' weights differ until all ranks average them.");
+    else if (rule->never > 0 && !isnan(rule->late_by_steps))
         put(text, "The price: %s of the gradients count late, %s never.", late_share, never_share);
     else if (rule->never > 0)
         put(text, "The price: %s of the gradients never count.", never_share);
@@ -144,71 +144,110 @@ static void say_price(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_T
 static void say_gain(struct pcs_answer *answer)
 {
     const struct pcs_answer_rule *rule = &answer->rules[answer->chosen];
+    const bool is_cautious = pcs_answer_is_cautious(rule);
     const double more = rule->more_steps.mean;
-    char deed[PCS_ANSWER_TEXT_SIZE];
+    char deed[PCS_ANSWER_TEXT_SIZE], steps[PCS_ANSWER_TEXT_SIZE];
 
-    put_deed(rule, answer->ranks, deed);
-    put_gain(more, answer->emphasis);
-    put(answer->headline, "%s gives %s", deed, answer->emphasis);
+    put_deed(answer, deed);
+    put_gain(rule->more_samples.mean, answer->emphasis);
+    put(answer->headline, "%s %s %s", deed, is_cautious ? "gives" : "may give", answer->emphasis);
     say_price(rule, answer->price);
     if (more >= 1)
-        put(answer->turns, "It pays if training then needs less than %.1f times as many steps.",
-            1 + more);
+        put(steps, "%.1f times the steps", 1 + more);
     else
-        put(answer->turns,
-            "It pays if training then needs less than %.0f %% more steps to learn the same.",
-            100 * more);
+        put(steps, "%.0f %% more steps", 100 * more);
+    put(answer->turns,
+        is_cautious ? "It pays if training then needs less than %s to learn the same."
+                    : "The gain depends on how the model learns: it is gone at %s.",
+        steps);
 }
 
-/** @param best  the greatest gain, below GAIN_MIN */
+/* The sentence beside "keep waiting": what would help instead, or how uncertain the advice is. */
+static void say_alternative(struct pcs_answer *answer)
+{
+    const int balanced = pcs_answer_find_row(answer, PCS_ROLE_BALANCED);
+    char gain[PCS_ANSWER_TEXT_SIZE];
+    double high = 0;
+
+    for (int i = 1; i < answer->rules_n; i++)
+        if (answer->rules[i].role == PCS_ROLE_RULE)
+            high = fmax(high, answer->rules[i].more_samples.high);
+    if (high >= 1.5 * PCS_ANSWER_GAIN_MIN) {
+        put(answer->turns, "This is uncertain: the interval of one rule reaches a gain of %.0f %%.",
+            100 * high);
+    } else if (balanced >= 0 && answer->rules[balanced].more_samples.mean >= PCS_ANSWER_GAIN_MIN) {
+        put_gain(answer->rules[balanced].more_samples.mean, gain);
+        put(answer->turns, "Balancing the work would give up to %s.", gain);
+    }
+}
+
+/** @param best  the greatest gain, below PCS_ANSWER_GAIN_MIN */
 static void say_keep_waiting(struct pcs_answer *answer, double best)
 {
     const struct pcs_answer_rule *all = &answer->rules[0];
     const double waiting = fmax(all->waiting_s, 0) / all->step_s.mean;
 
     put(answer->emphasis, "Keep waiting for all");
+    say_alternative(answer);
+    if (answer->no_rule) {
+        put(answer->headline, "%s: this job can use no other rule", answer->emphasis);
+        put(answer->price, "%s", answer->no_rule);
+        return;
+    }
     if (best < 0.005)
         put(answer->headline, "%s: not waiting gains nothing", answer->emphasis);
-    else if (best < GAIN_MIN - 0.005)
+    else if (best < PCS_ANSWER_GAIN_MIN - 0.005)
         put(answer->headline, "%s: not waiting gains %.0f %% at most", answer->emphasis,
             100 * best);
     else /* would be rounded up to what is enough */
         put(answer->headline, "%s: not waiting gains less than 5 %%", answer->emphasis);
     put(answer->price,
-        waiting < EVEN
-            ? "The ranks are equally fast: they wait for each other %.0f %% of the time."
-            : "The ranks wait for each other %.0f %% of the time, but no rule saves much of it.",
-        100 * waiting);
+        waiting < EVEN ? "The %ss are equally fast: they wait for each other %.0f %% of the time."
+                       : "The %ss wait for each other %.0f %% of the time, but no rule gains much.",
+        pcs_answer_unit(answer), 100 * waiting);
 }
 
-/** @param counted  share of the slow ranks' gradients that count if they are left behind; NAN: that
- *                  does not help */
+/* "2.6", or "1.6 to 2.6" if the slow ranks differ. */
+static void put_factor(const struct pcs_slow_ranks *slow, char text[PCS_ANSWER_TEXT_SIZE])
+{
+    if (slow->most > 1.15 * slow->least)
+        put(text, "%.1f to %.1f", slow->least, slow->most);
+    else
+        put(text, "%.*f", slow->times < 1.2 ? 2 : 1, slow->times);
+}
+
+/** @param counted  share of the slow ranks' gradients that count if they are left behind */
 static void say_fix(struct pcs_answer *answer, const struct pcs_slow_ranks *slow, const char *names,
                     double counted)
 {
+    const double gain = answer->rules[answer->chosen].more_samples.mean;
     const bool is_one = slow->n == 1;
+    char factor[PCS_ANSWER_TEXT_SIZE];
+    bool can_skip = false;
 
-    put_gain(answer->rules[answer->chosen].more_steps.mean, answer->emphasis);
-    if (pcs_slow_ranks_are_group(slow)) {
-        put(answer->headline, "Even out %s: %s", names, answer->emphasis);
+    put_gain(gain, answer->emphasis);
+    put_factor(slow, factor);
+    put(answer->turns, "%s", answer->no_rule ? answer->no_rule : "");
+    if (answer->suspects_stages) {
+        put(answer->headline, "Even out %s: at most %s", names, answer->emphasis);
         put(answer->price,
-            "They always take %.1f times as long: another pipeline stage, or slower machines.",
-            slow->times);
-        put(answer->turns, "Of a pipeline, compare each stage alone, with --only-ranks.");
+            "They always take %s times as long: another pipeline stage, or slower machines.",
+            factor);
         return;
     }
-    put(answer->headline, "Fix %s%s: %s", names,
-        is_one && !isnan(counted) ? ", or go on without it" : "", answer->emphasis);
-    if (isnan(counted))
-        put(answer->price, "%s %.1f times as long as the others.",
-            is_one ? "It always takes" : "They always take", slow->times);
+    for (int i = 1; i < answer->rules_n; i++)
+        can_skip |= answer->rules[i].skips &&
+                    answer->rules[i].more_steps.mean >= PCS_ANSWER_GAIN_PART * gain;
+    put(answer->headline, "Fix %s: %s", names, answer->emphasis);
+    if (!can_skip)
+        put(answer->price, "%s %s times as long as the others.",
+            is_one ? "It always takes" : "They always take", factor);
     else
         put(answer->price,
             is_one
-                ? "It always takes %.1f times as long. If it skips steps, %.0f %% of its data "
-                  "count."
-                : "They take %.1f times as long. If they skip steps, %.0f %% of their data count.",
-            slow->times, 100 * counted);
+                ? "It always takes %s times as long. If it skips steps, %.0f %% of its data count."
+                : "They take %s times as long. If they skip steps, %.0f %% of their data count.",
+            factor, 100 * counted);
 }
 
 /** @return in how many steps @p rank is slower than all others */
@@ -240,85 +279,67 @@ static void say_slowest(struct pcs_answer *answer, const struct pcs_slow_ranks *
         most = n > most ? n : most;
     }
     if (slow->n > 0) {
-        put(answer->slowest, "%c%s always %s %.1f times as long as the others", names[0] - 32,
-            names + 1, slow->n == 1 ? "takes" : "take", slow->times);
+        char factor[PCS_ANSWER_TEXT_SIZE];
+        put_factor(slow, factor);
+        put(answer->slowest, "%c%s always %s %s times as long as the others", names[0] - 32,
+            names + 1, slow->n == 1 ? "takes" : "take", factor);
         put(answer->slowest_why,
             "In 9 of 10 steps at least, %s longer than the median of the others.%s",
             slow->n == 1 ? "it takes" : "each of them takes",
-            pcs_slow_ranks_are_group(slow)
-                ? " That is another stage of a pipeline, or slower machines."
-                : "");
+            answer->suspects_stages ? " That is another stage of a pipeline, or slower machines."
+                                    : "");
     } else if (most == 0) {
         put(answer->slowest, "The ranks are equally fast");
         put(answer->slowest_why, "No rank is slower than all others in any step.");
     } else if (2 * most > answer->times_steps) {
-        put(answer->slowest, "Rank %s is the slowest in %u of %u steps", answer->names[slowest],
-            most, answer->times_steps);
+        put(answer->slowest, "%s %s is the slowest in %u of %u steps",
+            answer->has_replicas ? "Replica" : "Rank", answer->names[slowest], most,
+            answer->times_steps);
         put(answer->slowest_why, "In the other steps another rank is slower, or as slow.");
     } else {
-        put(answer->slowest, "The slowest rank is another one each time");
+        put(answer->slowest, "The slowest %s changes from step to step", pcs_answer_unit(answer));
         put(answer->slowest_why,
             "No rank is the slowest in more than %u of %u steps: there is no single one to repair.",
             most, answer->times_steps);
     }
 }
 
-/* ---- the choice --------------------------------------------------------------------------- */
-
-/** @param all_count  only of rules under which all gradients count */
-static double greatest_gain(const struct pcs_answer *answer, int n, bool all_count)
+static void say_causes(struct pcs_answer *answer)
 {
-    double best = 0;
+    const enum pcs_cause largest = pcs_causes_largest(answer->causes);
+    char shares[PCS_ANSWER_TEXT_SIZE];
+    int length = 0;
 
-    for (int i = 1; i < n; i++)
-        if (!all_count || !(answer->rules[i].never > 0))
-            best = fmax(best, answer->rules[i].more_steps.mean);
-    return best;
-}
-
-/** @return the rule with most gradients on time of those that gain enough */
-static int freshest(const struct pcs_answer *answer, int n, double gain_min)
-{
-    int chosen = -1;
-
-    for (int i = 1; i < n; i++) {
-        const struct pcs_answer_rule *rule = &answer->rules[i];
-        if (rule->more_steps.mean >= gain_min &&
-            (chosen < 0 || rule->on_time.mean > answer->rules[chosen].on_time.mean))
-            chosen = i;
-    }
-    return chosen;
+    for (int i = 0; i < PCS_CAUSES; i++)
+        if (i != PCS_CAUSE_INSIDE || answer->causes[i] > 0)
+            length += snprintf(shares + length, sizeof shares - (size_t)length, "%s%.0f %% %s",
+                               i > 0 ? ", " : "", 100 * answer->causes[i], pcs_cause_texts[i].name);
+    if (answer->causes[largest] > 0)
+        put(answer->why, "Waiting: %s. Cure: %s.", shares, pcs_cause_texts[largest].cure);
 }
 
 void pcs_answer_choose(struct pcs_answer *answer, const struct pcs_slow_ranks *slow,
                        double slow_counted)
 {
-    const int n = answer->rules_n - (slow->n > 0); /* without waiting for all, evened out */
-    const double best = greatest_gain(answer, n, false);
-    const double evened = slow->n > 0 ? answer->rules[n].more_steps.mean : 0;
-    char names[PCS_ANSWER_TEXT_SIZE] = "";
+    const int evened = pcs_answer_find_row(answer, PCS_ROLE_EVENED);
+    char names[PCS_ANSWER_TEXT_SIZE / 2] = "";
 
+    if (evened >= 0 && pcs_answer_advise(answer) != evened)
+        memmove(&answer->rules[evened], &answer->rules[evened + 1],
+                (size_t)(--answer->rules_n - evened) * sizeof *answer->rules);
     for (int i = 0; i < answer->rules_n; i++)
         name_rule(answer, i);
     if (slow->n > 0)
-        pcs_slow_ranks_names(slow, answer->names, names, sizeof names);
-    answer->chosen = -1;
-    if (evened >= GAIN_MIN && evened > greatest_gain(answer, n, true)) {
-        bool can_skip = false;
-        for (int i = 1; i < n; i++)
-            can_skip |=
-                answer->rules[i].skips && answer->rules[i].more_steps.mean >= GAIN_PART * evened;
-        answer->chosen = n;
-        say_fix(answer, slow, names, can_skip ? slow_counted : NAN);
-    } else if (best >= GAIN_MIN) {
-        answer->chosen = freshest(answer, n, GAIN_PART * best);
+        pcs_slow_ranks_names(slow, pcs_answer_unit(answer), answer->names, names, sizeof names);
+    answer->chosen = pcs_answer_advise(answer);
+    if (answer->chosen < 0)
+        say_keep_waiting(answer, pcs_answer_greatest_gain(answer));
+    else if (answer->rules[answer->chosen].role == PCS_ROLE_RULE)
         say_gain(answer);
-    } else {
-        say_keep_waiting(answer, best);
-    }
-    if (answer->chosen < n)
-        answer->rules_n = n;
+    else
+        say_fix(answer, slow, names, slow_counted);
     say_slowest(answer, slow, names);
+    say_causes(answer);
     if (answer->chosen >= 0)
-        put_interval(&answer->rules[answer->chosen].more_steps, answer->interval);
+        put_interval(&answer->rules[answer->chosen].more_samples, answer->interval);
 }

@@ -132,7 +132,8 @@ static void draw_axes(FILE *out, struct plot *plot)
         pcs_drawing_text(out, x_of(plot, rank, plot->answer->times_steps / 2), plot->bottom + 18,
                          "small middle", "%.12s", plot->answer->names[rank]);
     pcs_drawing_text(out, 0, 13, "small", "computing time of a step");
-    pcs_drawing_text(out, plot->right, plot->bottom + 32, "small end", "rank");
+    pcs_drawing_text(out, plot->right, plot->bottom + 32, "small end", "%s",
+                     pcs_answer_unit(plot->answer));
 }
 
 /** A line at the mean, and what it is, on the right of it. */

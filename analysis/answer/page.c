@@ -7,11 +7,17 @@
 #include "analysis/answer/answer.h"
 #include "analysis/time_text.h"
 
+#define WARNING                                                                                    \
+    "p style=\"margin-top: 12px; padding-left: 12px; border-left: 4px solid var(--wait)\""
+
 static const char how_chosen[] =
-    "The answer is the rule with most gradients on time among those with two thirds of the "
-    "greatest gain. If no rule gains 5 %, it is: keep waiting for all. If some ranks are always "
-    "slow, and a step would gain more were they as fast as the others than by any rule under which "
-    "all gradients count, it is: fix these ranks.";
+    "The advice is the first of these that gains 5 %: fixing persistently slow ranks, if that "
+    "beats "
+    "every rule that loses nothing; the fastest cautious rule (75 % of gradients on time, the "
+    "others "
+    "at most two steps late, none lost), unless a bolder rule has twice its throughput; the bolder "
+    "rule with most gradients on time among those with two thirds of the greatest gain. The row "
+    "\"all, balanced\" is the bound for spreading the same work evenly.";
 
 /* ---- gain and price ----------------------------------------------------------------------- */
 
@@ -22,20 +28,22 @@ static void put_rules(const struct pcs_answer *answer, FILE *out)
     double largest = PCS_ANSWER_SCALE_MIN;
 
     for (int i = 0; i < answer->rules_n; i++)
-        largest = fmax(largest, fmax(answer->rules[i].more_steps.mean,
-                                     answer->rules[i].more_steps.high)); /* passes over NAN */
+        largest = fmax(largest, fmax(answer->rules[i].more_samples.mean,
+                                     answer->rules[i].more_samples.high)); /* passes over NAN */
     pcs_page_table(out, "bars", "Gain and price of not waiting");
     pcs_page_element(out, PCS_HEADING, "Wait for");
-    pcs_page_element(out, PCS_HEADING, "More steps an hour");
+    pcs_page_element(out, PCS_HEADING, "More samples per hour");
     pcs_page_element(out, PCS_HEADING_OF_NUMBERS, "A step takes");
     pcs_page_element(out, PCS_HEADING, "Gradients on time");
     pcs_page_element(out, PCS_HEADING_OF_NUMBERS, "The others, late by");
     fputs("<tbody>\n", out);
     for (int i = 0; i < answer->rules_n; i++) {
         const struct pcs_answer_rule *rule = &answer->rules[i];
+        if (!pcs_answer_shows_row(answer, i))
+            continue;
         pcs_page_row(out, i == answer->chosen, rule->wait_for);
         pcs_answer_gain_text(rule, text);
-        pcs_page_bar(out, PCS_COLOUR_GAIN, &rule->more_steps, largest, text);
+        pcs_page_bar(out, PCS_COLOUR_GAIN, &rule->more_samples, largest, text);
         pcs_page_element(out, PCS_NUMBER, "%s", pcs_time_text(&unit, rule->step_s.mean, time));
         snprintf(text, sizeof text, "%.0f %%", 100 * rule->on_time.mean);
         pcs_page_bar(out, PCS_COLOUR_COMPUTING,
@@ -44,8 +52,47 @@ static void put_rules(const struct pcs_answer *answer, FILE *out)
         pcs_page_element(out, PCS_NUMBER, "%s", text);
     }
     fputs("</table></div>\n", out);
+    for (int i = 0; i < answer->warnings_n; i++)
+        pcs_page_element(out, WARNING, "%s", answer->warnings[i]);
     pcs_page_element(out, "p class=\"note\"", "%s%s", how_chosen,
-                     isnan(answer->rules[0].more_steps.low) ? "" : " Light ends: 95 % interval.");
+                     isnan(answer->rules[0].more_samples.low) ? "" : " Light ends: 95 % interval.");
+}
+
+static void put_checks(const struct pcs_answer *answer, FILE *out)
+{
+    static const char *const columns[] = {"Real step", "Predicted step",
+                                          "Throughput against the prediction", "Really on time",
+                                          "Predicted on time"};
+    struct pcs_time_unit unit = pcs_time_unit(answer->rules[0].step_s.mean);
+    char text[PCS_TIME_TEXT_SIZE];
+    double errors[PCS_ANSWER_CHECKS_MAX], worst = 0;
+
+    unit.digits++;
+    for (int i = 0; i < answer->checks_n; i++) {
+        errors[i] =
+            answer->rules[answer->checks[i].rule].step_s.mean / answer->checks[i].step_s - 1;
+        worst = fmax(worst, fabs(errors[i]));
+    }
+    pcs_page_element(out, "h2", "Real throughput differs from the prediction by up to %.1f %%",
+                     100 * worst);
+    pcs_page_table(out, "full", "Real runs and their predictions");
+    pcs_page_element(out, PCS_HEADING, "Real run");
+    pcs_page_element(out, PCS_HEADING, "Rule");
+    for (size_t i = 0; i < sizeof columns / sizeof *columns; i++)
+        pcs_page_element(out, PCS_HEADING_OF_NUMBERS, "%s", columns[i]);
+    fputs("<tbody>\n", out);
+    for (int i = 0; i < answer->checks_n; i++) {
+        const struct pcs_answer_check *check = &answer->checks[i];
+        const struct pcs_answer_rule *rule = &answer->rules[check->rule];
+        pcs_page_row(out, false, check->name);
+        pcs_page_element(out, "td", "%s", rule->name);
+        pcs_page_element(out, PCS_NUMBER, "%s", pcs_time_text(&unit, check->step_s, text));
+        pcs_page_element(out, PCS_NUMBER, "%s", pcs_time_text(&unit, rule->step_s.mean, text));
+        pcs_page_element(out, PCS_NUMBER, "%+.1f %%", 100 * errors[i]);
+        pcs_page_element(out, PCS_NUMBER, "%.0f %%", 100 * check->on_time);
+        pcs_page_element(out, PCS_NUMBER, "%.0f %%", 100 * rule->on_time.mean);
+    }
+    fputs("</table></div>\n", out);
 }
 
 /* ---- where the time goes ------------------------------------------------------------------ */
@@ -64,8 +111,8 @@ static void put_times(const struct pcs_answer *answer, FILE *out)
     for (int i = 0; i < answer->rules_n; i++)
         longest_s = fmax(longest_s, answer->rules[i].step_s.mean);
     const struct pcs_time_unit unit = pcs_time_unit(longest_s);
-    pcs_page_element(out, "h2", "Waiting for all leaves ranks idle %.0f %% of the time",
-                     fmax(0, 100 * all->waiting_s / all->step_s.mean));
+    pcs_page_element(out, "h2", "Waiting for all leaves %ss idle %.0f %% of the time",
+                     pcs_answer_unit(answer), fmax(0, 100 * all->waiting_s / all->step_s.mean));
     fputs("<p>Where the time of a step goes: <span class=\"key comp\">computing</span>, <span "
           "class=\"key wait\">waiting</span> for others, <span class=\"key comm\">communication"
           "</span>.</p>\n",
@@ -78,6 +125,8 @@ static void put_times(const struct pcs_answer *answer, FILE *out)
     for (int i = 0; i < answer->rules_n; i++) {
         const struct pcs_answer_rule *rule = &answer->rules[i];
         const double parts[] = {rule->computing_s, rule->waiting_s, rule->communication_s};
+        if (!pcs_answer_shows_row(answer, i))
+            continue;
         pcs_page_row(out, i == answer->chosen, rule->wait_for);
         fputs("<td><div class=\"stack\">", out);
         for (int k = 0; k < 3; k++)
@@ -92,6 +141,31 @@ static void put_times(const struct pcs_answer *answer, FILE *out)
 
 /* ---- why ---------------------------------------------------------------------------------- */
 
+static void put_causes(const struct pcs_answer *answer, FILE *out)
+{
+    const enum pcs_cause largest = pcs_causes_largest(answer->causes);
+
+    pcs_page_element(out, "h2", "%.0f %% of the waiting comes from %s",
+                     100 * answer->causes[largest], pcs_cause_texts[largest].long_name);
+    pcs_page_element(out, "p", "The usual cure needs no stale gradients. %s",
+                     pcs_cause_texts[largest].long_cure);
+    pcs_page_table(out, "grid", "Causes of the waiting");
+    pcs_page_element(out, PCS_HEADING, "Cause");
+    pcs_page_element(out, PCS_HEADING, "Share of the waiting among %d %ss", answer->times_ranks,
+                     pcs_answer_unit(answer));
+    fputs("<tbody>\n", out);
+    for (int i = 0; i < PCS_CAUSES; i++) {
+        char text[PCS_ANSWER_TEXT_SIZE];
+        if (i == PCS_CAUSE_INSIDE && !(answer->causes[i] > 0))
+            continue;
+        pcs_page_row(out, false, pcs_cause_texts[i].long_name);
+        snprintf(text, sizeof text, "%.0f %%", 100 * answer->causes[i]);
+        pcs_page_bar(out, PCS_COLOUR_WAITING, &(struct pcs_estimate){answer->causes[i], NAN, NAN},
+                     1, text);
+    }
+    fputs("</table></div>\n", out);
+}
+
 static void put_timelines(const struct pcs_answer *answer, FILE *out)
 {
     const struct pcs_answer_rule *all = &answer->rules[0];
@@ -101,12 +175,13 @@ static void put_timelines(const struct pcs_answer *answer, FILE *out)
     struct pcs_timeline timelines[2];
 
     for (int i = 0; i < 2; i++) {
-        snprintf(titles[i], sizeof titles[i], "Wait for %s", rules[i]->wait_for);
+        snprintf(titles[i], sizeof titles[i], "%s %s", rules[i]->is_named ? "Rule" : "Wait for",
+                 rules[i]->wait_for);
         timelines[i] = (struct pcs_timeline){titles[i], rules[i]->steps, rules[i]->steps_n};
     }
     pcs_page_element(out, "h2",
-                     "Why: the slowest rank of a step computes %.0f %% longer than the average one",
-                     fmax(0, 100 * all->waiting_s / all->computing_s));
+                     "Why: the slowest %s of a step computes %.0f %% longer than the average one",
+                     pcs_answer_unit(answer), fmax(0, 100 * all->waiting_s / all->computing_s));
     pcs_draw_timelines(out, timelines, rules[1] != all && rules[1]->steps_n > 0 ? 2 : 1,
                        answer->names);
 }
@@ -140,10 +215,15 @@ static void put_estimate(const struct pcs_estimate *value, double one, int digit
 static void put_figures(const struct pcs_answer *answer, FILE *out)
 {
     struct pcs_time_unit unit = pcs_time_unit(answer->rules[0].step_s.mean);
-    const char *const columns[][2] = {{"More steps an hour", "%"},  {"Step", unit.name},
-                                      {"Computing", unit.name},     {"Waiting", unit.name},
-                                      {"Communication", unit.name}, {"Gradients on time", "%"},
-                                      {"Mean age", "steps"},        {"Oldest", "steps"}};
+    const char *const columns[][2] = {{"More samples per hour", "%"},
+                                      {"More steps per hour", "%"},
+                                      {"Step", unit.name},
+                                      {"Computing", unit.name},
+                                      {"Waiting", unit.name},
+                                      {"Communication", unit.name},
+                                      {"Gradients on time", "%"},
+                                      {"Mean lateness", "steps"},
+                                      {"Greatest lateness", "steps"}};
 
     unit.digits += 2;
     pcs_page_fold(out, "All figures");
@@ -151,11 +231,13 @@ static void put_figures(const struct pcs_answer *answer, FILE *out)
     pcs_page_element(out, PCS_HEADING, "Rule");
     for (size_t i = 0; i < sizeof columns / sizeof *columns; i++)
         pcs_page_element(out, PCS_HEADING_OF_NUMBERS, "%s, %s", columns[i][0], columns[i][1]);
+    pcs_page_element(out, PCS_HEADING, "Machine");
     fputs("<tbody>\n", out);
     for (int i = 0; i < answer->rules_n; i++) {
         const struct pcs_answer_rule *rule = &answer->rules[i];
         const double parts[] = {rule->computing_s, rule->waiting_s, rule->communication_s};
         pcs_page_row(out, i == answer->chosen, rule->name);
+        put_estimate(&rule->more_samples, 0.01, 1, out);
         put_estimate(&rule->more_steps, 0.01, 1, out);
         put_estimate(&rule->step_s, unit.seconds, unit.digits, out);
         for (int k = 0; k < 3; k++)
@@ -163,6 +245,7 @@ static void put_figures(const struct pcs_answer *answer, FILE *out)
         put_estimate(&rule->on_time, 0.01, 1, out);
         put_estimate(&rule->age_steps, 1, 2, out);
         pcs_page_element(out, PCS_NUMBER, "%u", rule->age_max_steps);
+        pcs_page_element(out, "td", "%s", rule->machine);
     }
     fputs("</table></div>\n</details>\n", out);
 }
@@ -170,19 +253,27 @@ static void put_figures(const struct pcs_answer *answer, FILE *out)
 void pcs_answer_page(const struct pcs_answer *answer, FILE *out)
 {
     const bool has_interval =
-        answer->chosen >= 0 && !isnan(answer->rules[answer->chosen].more_steps.low);
+        answer->chosen >= 0 && !isnan(answer->rules[answer->chosen].more_samples.low);
     char certainty[3 * PCS_ANSWER_TEXT_SIZE];
 
-    snprintf(certainty, sizeof certainty, "%s%s%s%s%sLearning is not simulated.",
+    snprintf(certainty, sizeof certainty, "%s%s%s%s%sLearning is not simulated.%s",
              has_interval ? "95 % interval: " : "", answer->interval, *answer->interval ? ". " : "",
-             answer->turns, *answer->turns ? " " : "");
+             answer->turns, *answer->turns ? " " : "",
+             answer->warnings_n > 0 ? " The notes below the table can change the advice." : "");
     pcs_page_begin(out, &(struct pcs_page_answer){.subject = answer->subject,
                                                   .headline = answer->headline,
                                                   .emphasis = answer->emphasis,
                                                   .price = answer->price,
                                                   .certainty = certainty});
     put_rules(answer, out);
+    if (answer->chosen >= 0 && *answer->rules[answer->chosen].code)
+        pcs_page_element(out, "pre", "%s  # not with ZeRO or FSDP",
+                         answer->rules[answer->chosen].code);
+    if (answer->checks_n > 0)
+        put_checks(answer, out);
     put_times(answer, out);
+    if (*answer->why)
+        put_causes(answer, out);
     put_timelines(answer, out);
     pcs_page_element(out, "h2", "%s", answer->slowest);
     pcs_page_element(out, "p", "%s", answer->slowest_why);

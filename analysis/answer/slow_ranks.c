@@ -11,6 +11,7 @@
 #define ALWAYS 0.9
 #define LONGER 1.05
 #define CHANCE 0.01
+#define EXCESS_PART 0.25
 
 /* The median over the ranks that are not slow, in each step. */
 static void find_usual(const double *times, uint32_t steps, const struct pcs_slow_ranks *slow,
@@ -40,6 +41,25 @@ static double compare(const double *own, const double *usual, uint32_t steps, in
     return is_slow ? factor : 1;
 }
 
+/* A slightly slow rank is not named in one breath with a much slower one, which sets the pace. */
+static void keep_slowest(struct pcs_slow_ranks *slow)
+{
+    double sum = 0;
+
+    slow->least = slow->most = gsl_stats_max(slow->factor, 1, (size_t)slow->ranks);
+    for (int r = 0; r < slow->ranks; r++) {
+        if (slow->factor[r] - 1 > EXCESS_PART * (slow->most - 1)) {
+            slow->n++;
+            sum += slow->factor[r];
+            slow->least = fmin(slow->least, slow->factor[r]);
+        } else {
+            slow->factor[r] = 1;
+        }
+    }
+    if (slow->n > 0)
+        slow->times = sum / slow->n;
+}
+
 int pcs_slow_ranks_find(const double *times, int ranks, uint32_t steps, struct pcs_slow_ranks *slow)
 {
     double *usual = calloc(steps + (size_t)ranks, sizeof *usual);
@@ -61,13 +81,7 @@ int pcs_slow_ranks_find(const double *times, int ranks, uint32_t steps, struct p
                                           pass == 0 ? OFTEN : ALWAYS);
     }
     free(usual);
-    double sum = 0;
-    for (int r = 0; r < ranks; r++) {
-        slow->n += slow->factor[r] > 1;
-        sum += slow->factor[r] > 1 ? slow->factor[r] : 0;
-    }
-    if (slow->n > 0)
-        slow->times = sum / slow->n;
+    keep_slowest(slow);
     return 0;
 }
 
@@ -75,26 +89,6 @@ void pcs_slow_ranks_fini(struct pcs_slow_ranks *slow)
 {
     free(slow->factor);
     slow->factor = NULL;
-}
-
-double pcs_slow_ranks_cost(const struct pcs_slow_ranks *slow, const double *times, int ranks,
-                           uint32_t steps, double *less)
-{
-    double sooner = 0;
-
-    *less = 0;
-    for (uint32_t t = 0; t < steps; t++) {
-        double slowest = 0, evened = 0;
-        for (int r = 0; r < ranks; r++) {
-            const double now = times[(size_t)r * steps + t];
-            const double even = now / slow->factor[r % slow->ranks];
-            slowest = fmax(slowest, now);
-            evened = fmax(evened, even);
-            *less += (now - even) / ranks / steps;
-        }
-        sooner += (slowest - evened) / steps;
-    }
-    return sooner;
 }
 
 /* @return the first slow rank from @p rank on, or the number of ranks */
@@ -118,21 +112,23 @@ static bool is_row(const struct pcs_slow_ranks *slow)
 
 bool pcs_slow_ranks_are_group(const struct pcs_slow_ranks *slow)
 {
-    return slow->n > 1 && 4 * slow->n >= slow->ranks && is_row(slow);
+    return slow->n > 1 && 4 * slow->n >= slow->ranks && is_row(slow) &&
+           slow->most - 1 < 2 * (slow->least - 1);
 }
 
-void pcs_slow_ranks_names(const struct pcs_slow_ranks *slow, char **names, char *text, size_t size)
+void pcs_slow_ranks_names(const struct pcs_slow_ranks *slow, const char *unit, char **names,
+                          char *text, size_t size)
 {
     const int a = next(slow, 0), b = next(slow, a + 1), c = next(slow, b + 1);
 
     if (slow->n == 1)
-        snprintf(text, size, "rank %s", names[a]);
+        snprintf(text, size, "%s %s", unit, names[a]);
     else if (slow->n == 2)
-        snprintf(text, size, "ranks %s and %s", names[a], names[b]);
+        snprintf(text, size, "%ss %s and %s", unit, names[a], names[b]);
     else if (is_row(slow))
-        snprintf(text, size, "ranks %s to %s", names[a], names[a + slow->n - 1]);
+        snprintf(text, size, "%ss %s to %s", unit, names[a], names[a + slow->n - 1]);
     else if (slow->n == 3)
-        snprintf(text, size, "ranks %s, %s and %s", names[a], names[b], names[c]);
+        snprintf(text, size, "%ss %s, %s and %s", unit, names[a], names[b], names[c]);
     else
-        snprintf(text, size, "ranks %s, %s and %d more", names[a], names[b], slow->n - 2);
+        snprintf(text, size, "%ss %s, %s and %d more", unit, names[a], names[b], slow->n - 2);
 }

@@ -14,11 +14,13 @@ struct pcs_slow_ranks {
     double *factor; /**< of each rank: how many times as long as the others it takes, 1 if it is not
                          slow; owned */
     double times;   /**< the same of all slow ranks together */
+    double least, most; /**< factors of the slow ranks */
 };
 
 /**
  * Find them. A rank is always slow if it takes longer than the median of those that are not, in 9
  * of 10 steps and by 5 % on average, and if chance does that in less than one of 100 such traces.
+ * Ranks whose excess is less than a quarter of the slowest rank's are left out.
  *
  * @param times  of rank r in step t at [r * steps + t]
  * @return 0, or -1 when there is no memory; then there is nothing to release
@@ -27,20 +29,13 @@ int pcs_slow_ranks_find(const double *times, int ranks, uint32_t steps,
                         struct pcs_slow_ranks *slow);
 void pcs_slow_ranks_fini(struct pcs_slow_ranks *slow);
 
-/**
- * How much sooner all ranks of a step would be there, mean over steps, were no rank always slow.
- *
- * @param times  as above, of a run in which rank r does as rank r mod slow->ranks
- * @param less   set to by how much the mean of all times would be shorter
- */
-double pcs_slow_ranks_cost(const struct pcs_slow_ranks *slow, const double *times, int ranks,
-                           uint32_t steps, double *less);
-
-/** @return whether they are a quarter of all ranks at least, one after the other: a group */
+/** @return whether they are a quarter of all ranks at least, consecutive and alike: a group */
 bool pcs_slow_ranks_are_group(const struct pcs_slow_ranks *slow);
 
 /** Write "rank 3", "ranks 32 to 63", "ranks 3, 7 and 9", or "ranks 3, 7 and 5 more".
+ *  @param unit  "rank" or "replica"
  *  @param names  of all ranks */
-void pcs_slow_ranks_names(const struct pcs_slow_ranks *slow, char **names, char *text, size_t size);
+void pcs_slow_ranks_names(const struct pcs_slow_ranks *slow, const char *unit, char **names,
+                          char *text, size_t size);
 
 #endif

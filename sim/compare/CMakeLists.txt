@@ -1,2 +1,5 @@
+# From a job's description to an answer. Whoever links this also links pcs_built_in.
 file(GLOB sources CONFIGURE_DEPENDS *.c)
-target_sources(pcollsim PRIVATE ${sources})
+pcs_add_library(pcs_compare ${sources})
+target_link_libraries(pcs_compare PUBLIC pcs_simulate pcs_analysis pcs_rules)
+target_link_libraries(pcollsim PRIVATE pcs_compare pcs_built_in)

@@ -1,95 +1,145 @@
 /*
  * A comparison: the same work under several rules, on the same cluster.
  *
- * The work is read first (work.c), then the rules (rules.c). All are simulated (runs.c), and an
- * answer is found in what came out (conclude.c).
+ * The job is read first (job.h). Then the effort is planned (plan.c), the validity test picks a
+ * machine for each rule (machines.c), every rule runs on every variant of the compute times
+ * (runs.c), and an answer is found in what came out (conclude.c, explain.c).
  */
-#ifndef PCS_CLI_COMPARE_COMPARISON_H
-#define PCS_CLI_COMPARE_COMPARISON_H
+#ifndef PCS_COMPARE_COMPARISON_H
+#define PCS_COMPARE_COMPARISON_H
 
-#include <stdatomic.h>
+#include "analysis/answer/stages.h"
+#include "sim/compare/variant.h"
+#include "sim/text/memory.h"
 
-#include "analysis/answer/answer.h"
-#include "sim/cli/figure_text.h"
-#include "sim/cli/import_files.h"
-#include "sim/cli/words.h"
-#include "sim/scenario/scenario.h"
-
-/** Where late ranks make all their steps, each so many one waits for all. */
-#define PCS_COMPARE_MEETING 32
-
-/** Values of the command's options; NULL where one is not given. */
-struct pcs_compare_values {
-    const char *ranks, *platform, *gradient, *rules, *output;
-    uint64_t seeds;
-    struct pcs_import_values import;
+/** What a comparison will take. It is estimated from counts, so it is repeatable. */
+struct pcs_compare_forecast {
+    double processor_s, memory_bytes;
+    int threads;
+    int message_rules; /**< rules that are simulated message by message */
+    bool fits_memory;
+    bool is_affordable; /**< it fits, and the messages take under about a minute */
 };
 
-struct pcs_compare_rule {
-    char name[PCS_ANSWER_TEXT_SIZE]; /**< "KIND [ARRIVALS] [KEY=VALUE]...", of `collective` */
-    struct pcs_scenario scenario; /**< its `steps` mean nothing, and measured work is not in it */
+/** Independent pieces of work, one for each rule. */
+struct pcs_compare_tasks {
+    size_t n;
+    int threads; /**< so many fit into the memory at once */
+    void (*work)(void *context, size_t i, const atomic_bool *stop);
+    void *context;
+    int sample, samples; /**< for a progress display; sample 0 is a short auxiliary run */
 };
 
-/** The answer can have one more: waiting for all, evened out. */
-#define PCS_COMPARE_RULES_MAX (PCS_ANSWER_RULES_MAX - 1)
+/** What the comparison may use, and who hears of its progress. Zero-initialised, the work runs on
+ *  the caller's thread without a limit. */
+struct pcs_compare_monitor {
+    void *context;
+    /** Do all tasks. @return false if they were interrupted */
+    bool (*run)(void *context, const struct pcs_compare_tasks *tasks);
+    /** Is called before any simulation, and again if the validity test changes the plan. */
+    void (*announce)(void *context, const struct pcs_compare_forecast *forecast);
+    struct pcs_memory_limit memory;
+    int processors;
+};
 
-/** What is kept of a simulation besides its figures. */
-struct pcs_compare_run {
-    struct pcs_timeline_step *steps; /**< the first ones of all ranks, for a picture */
-    size_t steps_n;
-    double *times;          /**< compute time of rank r in step t at [r * steps + t] */
-    double *counted;        /**< of each rank, the share of its steps that count */
-    struct pcs_error error; /**< "" if it is good */
+/** How one rule is simulated. */
+struct pcs_compare_plan {
+    enum pcs_simulator machine;
+    /** Resamples only give a spread, for which the rounds machine is enough if it covers the rule.
+     */
+    enum pcs_simulator resample_machine;
+    struct pcs_rounds_calibration *calibration;
+    bool owns_calibration;
+    struct pcs_rounds_validity validity; /**< has a reason if the rule failed the test */
+    enum pcs_status status;              /**< of the rule's latest task */
+    struct pcs_error error;
 };
 
 struct pcs_comparison {
-    const struct pcs_compare_values *values;
-    char *command; /**< that the user gave */
-    /* The work. */
-    char work[PCS_ANSWER_TEXT_SIZE];     /**< for people: "steps.csv" */
-    const char *platform;                /**< likewise */
-    char gradient[PCS_FIGURE_TEXT_SIZE]; /**< likewise */
-    struct pcs_import_result measured;   /**< without a table if it is not measured */
-    struct pcs_words names;              /**< what the user calls each rank */
-    char *path;                          /**< of a scenario file; or NULL */
-    struct pcs_words settings;           /**< that the options make: "key=value" */
-    /* Waiting for all is the first. */
-    struct pcs_compare_rule rules[PCS_COMPARE_RULES_MAX];
-    int rules_n;
-    /* The simulations. Those of a rule stand together, one for each seed. */
-    int seeds;
-    uint32_t steps; /**< at least, of each */
-    struct pcs_answer_sample *samples;
-    struct pcs_compare_run *runs;
+    struct pcs_compare_job job;
+    struct pcs_compare_monitor monitor;
+    struct pcs_compare_plan plans[PCS_COMPARE_RULES_MAX];
+    uint32_t message_steps; /**< at most so many steps of a log are simulated by messages */
+    int threads;
+
+    /* The variants, in this order. A log counts as one seed. */
+    int seeds, resamples;
+    bool omits_worst_step; /**< there is a last variant without that step */
+    uint32_t worst_step;
+    double worst_share; /**< of all waiting that the worst step holds */
+
+    /* The first variant, and what it shows about the ranks. */
+    struct pcs_variant first;
+    double *times; /**< of its log, at [rank * steps + step] */
+    struct pcs_slow_ranks slow;
+    struct pcs_stages stages;
+    struct pcs_step_log repaired; /**< the latest log without its slow ranks */
+
+    struct pcs_answer_sample *samples; /**< see pcs_compare_samples() */
+    double *counted; /**< of each rank, the share of its steps that count if late ranks skip */
+
+    struct pcs_answer answer; /**< borrows from the comparison; lacks subject, job and command */
+    struct pcs_words assumptions, warnings;
+    struct pcs_timeline_step *timelines[2];
 };
 
-/** Read the workload that the operands name. Blocks. @return an exit code, after a message */
-int pcs_compare_read_work(struct pcs_comparison *c, int operands_n, char **operands);
-
-/** Read the rules for that work. @return an exit code, after a message */
-int pcs_compare_read_rules(struct pcs_comparison *c);
-
-/** Give the ranks their names, and say on stderr what was measured, and what becomes of it. */
-void pcs_compare_tell_work(struct pcs_comparison *c);
-
-/** Simulate each rule with each seed, on all processors. Blocks. @return an exit code, after a
- *  message */
-int pcs_compare_simulate(struct pcs_comparison *c);
-
-/** Simulate once. Blocks. The run has an error if it fails. */
-void pcs_compare_measure(const struct pcs_scenario *scenario, const atomic_bool *stop,
-                         struct pcs_answer_sample *sample, struct pcs_compare_run *run);
-
-/** Release what the simulations left. */
-void pcs_compare_forget(struct pcs_comparison *c);
-
 /**
- * Find the answer in the simulations, from which it borrows.
+ * Check a request and plan the work, but simulate nothing. Blocks. The comparison borrows the
+ * request, must not be moved, and must be released whatever the result.
  *
- * @param assumptions  what it rests on; appended, and borrowed by the answer
- * @return 0, or -1 when there is no memory
+ * @param monitor  is copied; may be NULL
  */
-int pcs_compare_conclude(const struct pcs_comparison *c, struct pcs_words *assumptions,
-                         struct pcs_answer *answer);
+enum pcs_status pcs_compare_init(struct pcs_comparison *c,
+                                 const struct pcs_compare_request *request,
+                                 const struct pcs_compare_monitor *monitor,
+                                 struct pcs_error *error);
+
+/** Simulate, and fill in the answer. Blocks. */
+enum pcs_status pcs_compare_run(struct pcs_comparison *c, struct pcs_error *error);
+
+void pcs_compare_fini(struct pcs_comparison *c);
+
+/* ---- between the files of this directory ----------------------------------------------------- */
+
+/** @return a row's sample for each variant. After the rules come evened out, and then balanced. */
+static inline struct pcs_answer_sample *pcs_compare_samples(const struct pcs_comparison *c, int row)
+{
+    return &c->samples[row * (c->seeds + c->resamples + 1)];
+}
+
+/** @return a rule on the first variant and on its own machine */
+static inline struct pcs_trial pcs_compare_trial(const struct pcs_comparison *c, int rule)
+{
+    return (struct pcs_trial){.rule = &c->job.rules[rule].scenario,
+                              .variant = &c->first,
+                              .machine = c->plans[rule].machine,
+                              .calibration = c->plans[rule].calibration};
+}
+
+/** Choose the machines that need no validity test and the number of variants, or refuse the work.
+ */
+enum pcs_status pcs_compare_plan(struct pcs_comparison *c, struct pcs_error *error);
+
+/** @return how many steps of a variant are simulated */
+uint32_t pcs_compare_steps(const struct pcs_comparison *c, enum pcs_simulator machine,
+                           bool is_resample);
+
+/** @return how many steps the validity test simulates */
+uint32_t pcs_compare_test_steps(const struct pcs_comparison *c);
+
+/** Set message_steps and threads for the present machines. @return what the work then takes */
+struct pcs_compare_forecast pcs_compare_fit(struct pcs_comparison *c);
+
+/** Calibrate the rounds machine, test its validity, and move rules to messages if affordable. */
+enum pcs_status pcs_compare_choose_machines(struct pcs_comparison *c, struct pcs_error *error);
+
+/** Run a task for each rule; it leaves its status in the rule's plan. @return the first failure */
+enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_compare_tasks tasks,
+                                          struct pcs_error *error);
+
+enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error *error);
+
+/** Add the assumptions and the warnings of a concluded comparison. */
+void pcs_compare_explain(struct pcs_comparison *c);
 
 #endif

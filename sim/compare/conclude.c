@@ -1,136 +1,258 @@
 /*
- * From the simulations to the answer, and what it rests on.
+ * From the simulations to the answer.
  */
 #include <math.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "sim/compare/comparison.h"
+#include "sim/rules/spelling.h"
 
-/* ---- figures --------------------------------------------------------------------------------- */
+/* With more groups than this, a slow one that is not the last is more likely a slow node. */
+#define FEW_STAGES 4
 
-static void fill_rule(const struct pcs_comparison *c, int i, struct pcs_answer_rule *rule)
+/* ---- rows ------------------------------------------------------------------------------------ */
+
+static void put_levels(const struct pcs_scenario *s, FILE *out)
 {
-    const struct pcs_scenario *s = &c->rules[i].scenario;
-    const int place = i * c->seeds;
+    const struct pcs_levels *levels = &s->collective.levels;
+
+    fputs("HierarchicalModelAverager(period_group_size_dict=OrderedDict([", out);
+    for (int i = 0; i < levels->n; i++)
+        fprintf(out, "%s(%u, %d)", i > 0 ? ", " : "", levels->at[i].period,
+                pcs_group_size(s, levels->at[i].period - 1));
+    fputs("]), warmup_steps=0)", out);
+}
+
+/* PyTorch's averagers and pcoll_torch work on DDP, whose replicas are single GPUs. */
+static void write_code(const struct pcs_compare_rule *rule, char code[PCS_ANSWER_TEXT_SIZE])
+{
+    const struct pcs_scenario *s = &rule->scenario;
+    FILE *out = s->replica_gpus > 1 ? NULL : fmemopen(code, PCS_ANSWER_TEXT_SIZE - 1, "w");
+    char why[PCS_RULE_MESSAGE_SIZE];
+    struct pcs_rule parsed;
+
+    if (!out)
+        return;
+    if (s->collective.levels.n > 0)
+        put_levels(s, out);
+    else if (s->collective.kind == PCS_KIND_LOCAL_SGD &&
+             s->collective.average == PCS_AVERAGE_WEIGHTS)
+        fprintf(out, "PeriodicModelAverager(period=%u, warmup_steps=0)",
+                pcs_round_steps(&s->collective));
+    else if (pcs_rule_parse(rule->name, s->ranks, &parsed, why) == 0)
+        fprintf(out, "pcoll_torch.attach(model, \"%s\")", rule->name);
+    fclose(out);
+}
+
+static struct pcs_answer_rule describe_rule(const struct pcs_comparison *c, int i)
+{
+    const struct pcs_compare_rule *rule = &c->job.rules[i];
+    const struct pcs_scenario *s = &rule->scenario;
+    const bool has_groups = pcs_kind_has_groups(s->collective.kind);
 
     /* Of the drawn ranks k have arrived: so many of all, on average. */
     const double arrivals = (double)pcs_arrivals_n(s) * (s->ranks + 1) / (pcs_drawn_n(s) + 1);
-    *rule = (struct pcs_answer_rule){.name = c->rules[i].name,
-                                     .arrivals = (int)lround(arrivals),
-                                     .skips = s->collective.next_step == PCS_NEXT_STEP_NEWEST,
-                                     .every = pcs_round_steps(&s->collective),
-                                     .steps = c->runs[place].steps,
-                                     .steps_n = c->runs[place].steps_n};
-    pcs_answer_estimate(&c->samples[place], c->samples, c->seeds, rule);
+    struct pcs_answer_rule row = {.name = rule->name,
+                                  .is_named = rule->is_named,
+                                  .machine = pcs_simulator_name(c->plans[i].machine),
+                                  .arrivals = (int)lround(arrivals),
+                                  .skips = s->collective.next_step == PCS_NEXT_STEP_NEWEST,
+                                  .averages_weights =
+                                      has_groups || s->collective.average == PCS_AVERAGE_WEIGHTS,
+                                  .every = has_groups ? 1 : pcs_round_steps(&s->collective)};
+    write_code(rule, row.code);
+    return row;
 }
 
-/* Waiting for all, with the slow ranks as fast as the others. */
-static void fill_evened(const struct pcs_comparison *c, const struct pcs_slow_ranks *slow,
-                        struct pcs_answer_rule *rule)
+/* @param omits_step  whether to take the variant without the worst step instead of all others */
+static void fill_rows(const struct pcs_comparison *c, bool omits_step, struct pcs_answer *answer)
 {
-    const int ranks = c->rules[0].scenario.ranks;
-    struct pcs_answer_sample samples[PCS_ANSWER_SEEDS_MAX];
+    const int first = omits_step ? c->seeds + c->resamples : 0, rules_n = c->job.rules_n;
+    const char *machine = pcs_simulator_name(c->plans[0].machine);
+    const struct pcs_answer_rule bounds[] = {{.name = "sync evened out",
+                                              .wait_for = "all, evened out",
+                                              .role = PCS_ROLE_EVENED,
+                                              .machine = machine},
+                                             {.name = "sync balanced",
+                                              .wait_for = "all, balanced",
+                                              .role = PCS_ROLE_BALANCED,
+                                              .machine = machine}};
 
-    for (int i = 0; i < c->seeds; i++) {
-        double less;
-        samples[i] = c->samples[i];
-        samples[i].step_s -= pcs_slow_ranks_cost(slow, c->runs[i].times, ranks, c->steps, &less);
-        samples[i].computing_s -= less;
+    answer->rules_n = 0;
+    for (int i = 0; i < rules_n + 2; i++) {
+        const struct pcs_answer_runs runs = {.samples = pcs_compare_samples(c, i) + first,
+                                             .waiting = pcs_compare_samples(c, 0) + first,
+                                             .seeds = c->seeds,
+                                             .resamples = omits_step ? 0 : c->resamples};
+        if (i == rules_n && (c->slow.n == 0 || answer->suspects_stages))
+            continue;
+        struct pcs_answer_rule *row = &answer->rules[answer->rules_n++];
+        *row = i < rules_n ? describe_rule(c, i) : bounds[i - rules_n];
+        pcs_answer_estimate(&runs, row);
     }
-    *rule = (struct pcs_answer_rule){
-        .name = "sync evened out", .wait_for = "all, evened out", .arrivals = ranks, .every = 1};
-    pcs_answer_estimate(samples, c->samples, c->seeds, rule);
 }
 
 /* What the slow ranks' data count where late ranks skip steps. */
-static double slow_counted(const struct pcs_comparison *c, const struct pcs_slow_ranks *slow)
+static double slow_counted(const struct pcs_comparison *c)
 {
-    for (int i = 1; i < c->rules_n; i++) {
-        double sum = 0;
-        int n = 0;
-        if (c->rules[i].scenario.collective.next_step != PCS_NEXT_STEP_NEWEST)
-            continue;
-        for (int r = 0; r < c->rules[i].scenario.ranks; r++) {
-            if (slow->factor[r % slow->ranks] > 1) {
-                sum += c->runs[i * c->seeds].counted[r];
-                n++;
-            }
-        }
-        return sum / n;
+    double sum = 0;
+
+    for (int r = 0; r < c->slow.ranks; r++)
+        sum += c->slow.factor[r] > 1 ? c->counted[r] / c->slow.n : 0;
+    return sum;
+}
+
+/* ---- intervals ------------------------------------------------------------------------------- */
+
+/* fmin() and fmax() pass over NAN, so an estimate without an interval gets one. */
+static void widen(struct pcs_estimate *gain, const struct pcs_rounds_validity *validity)
+{
+    gain->low = fmax(fmin(gain->low, gain->mean) - validity->gain_below, -1);
+    gain->high = fmax(gain->high, gain->mean) + validity->gain_above;
+}
+
+static void reach(struct pcs_estimate *gain, double value)
+{
+    if (isnan(gain->low))
+        return;
+    gain->low = fmin(gain->low, value);
+    gain->high = fmax(gain->high, value);
+}
+
+/* One step makes the answer: give the answer without it too, and let the intervals reach it. */
+static void add_answer_without_step(struct pcs_comparison *c)
+{
+    struct pcs_answer without = c->answer;
+
+    fill_rows(c, true, &without);
+    for (int i = 0; i < without.rules_n; i++) {
+        reach(&c->answer.rules[i].more_steps, without.rules[i].more_steps.mean);
+        reach(&c->answer.rules[i].more_samples, without.rules[i].more_samples.mean);
     }
-    return NAN;
+    pcs_answer_choose(&without, &c->slow, slow_counted(c));
+    pcs_words_add(&c->warnings,
+                  "Step %u of %u holds %.0f %% of all waiting. Without it the answer is: %s.",
+                  c->worst_step + 1, c->first.log.steps, 100 * c->worst_share, without.headline);
 }
 
-/* ---- what it rests on ------------------------------------------------------------------------ */
+/* ---- the ranks ------------------------------------------------------------------------------- */
 
-static void explain(const struct pcs_comparison *c, struct pcs_words *words)
+static int find_stages(struct pcs_comparison *c)
 {
-    const struct pcs_scenario *all = &c->rules[0].scenario;
-    const struct pcs_delay_table *table = c->measured.table;
+    const struct pcs_import_result *measured = c->job.request->measured;
+    const struct pcs_stages *stages = &c->stages;
 
-    if (!table)
-        pcs_words_add(words, "Step times: %s%s.", c->path ? "as in " : "drawn from ", c->work);
-    else
-        pcs_words_add(words,
-                      "Step times: %d ranks and %u steps of %s.%s Nothing is ever slower than the "
-                      "slowest step measured.",
-                      all->ranks < table->ranks ? all->ranks : table->ranks, table->steps, c->work,
-                      all->ranks > table->ranks
-                          ? " The others are copies, each with its steps from another one on."
-                          : "");
-    if (c->seeds < 2)
-        pcs_words_add(words, "Interval: none, from a single simulation of %u steps.", c->steps);
-    else
-        pcs_words_add(
-            words,
-            "Interval: of the mean over %d simulations of %u steps, %s. It does not cover "
-            "how well these times stand for your job.",
-            c->seeds, c->steps,
-            table ? "each of which begins at another measured step" : "each with times of its own");
-    pcs_words_add(
-        words, "Network: %s, with no other jobs on it. Congestion is simulated, packets are not.",
-        c->platform);
-    if (!all->collective.overlap)
-        pcs_words_add(words, "Communication: begins when the whole gradient is there, whatever the "
-                             "rule. Where it overlaps with computing, steps are shorter.");
-    pcs_words_add(words, all->platform.model == PCS_PLATFORM_GPUS
-                             ? "Not waiting: what it costs on GPUs beside the network's time is an "
-                               "estimate. Nobody has measured it yet."
-                             : "Each rank: has a free core that communicates while it computes.");
-    pcs_words_add(words,
-                  "Late gradients: count in a later step. Each %dnd step waits for everyone, so "
-                  "that nobody falls far behind; where late ranks skip steps, none does.",
-                  PCS_COMPARE_MEETING);
-    pcs_words_add(words, "Not simulated: learning. Late gradients can make training need more "
-                         "steps. Try it on a small model first.");
-}
-
-int pcs_compare_conclude(const struct pcs_comparison *c, struct pcs_words *assumptions,
-                         struct pcs_answer *answer)
-{
-    const int ranks = c->rules[0].scenario.ranks;
-    const struct pcs_delay_table *table = c->measured.table;
-    struct pcs_slow_ranks slow;
-
-    explain(c, assumptions);
-    *answer =
-        (struct pcs_answer){.assumptions = assumptions->items,
-                            .assumptions_n = assumptions->items_n,
-                            .command = c->command,
-                            .ranks = ranks,
-                            .names = c->names.items,
-                            .times = table ? table->values : c->runs[0].times,
-                            .times_ranks = table && table->ranks < ranks ? table->ranks : ranks,
-                            .times_steps = table ? table->steps : c->steps};
-    snprintf(answer->subject, sizeof answer->subject, "%.70s · %d ranks · %s gradient · %.50s",
-             c->work, ranks, c->gradient, c->platform);
-    if (assumptions->failed ||
-        pcs_slow_ranks_find(answer->times, answer->times_ranks, answer->times_steps, &slow) < 0)
+    /* A layout settles the question, and a recording is of plain DDP. */
+    if (!pcs_compare_is_measured(&c->job) || c->job.request->layout || c->answer.has_replicas ||
+        (measured && measured->source == PCS_SOURCE_RECORDING))
+        return 0;
+    if (pcs_stages_find(c->times, c->first.log.ranks, c->first.log.steps, &c->stages) < 0)
         return -1;
-    for (int i = 0; i < c->rules_n; i++)
-        fill_rule(c, i, &answer->rules[answer->rules_n++]);
-    if (slow.n > 0)
-        fill_evened(c, &slow, &answer->rules[answer->rules_n++]);
-    pcs_answer_choose(answer, &slow, slow_counted(c, &slow));
-    pcs_slow_ranks_fini(&slow);
+    const bool is_typical = stages->n > 0 && !stages->has_outlier &&
+                            (stages->n <= FEW_STAGES || stages->heaviest == stages->n - 1);
+    c->answer.suspects_stages = pcs_slow_ranks_are_group(&c->slow) || (is_typical && c->slow.n > 1);
     return 0;
+}
+
+static int find_causes(struct pcs_comparison *c)
+{
+    const struct pcs_step_log *log = &c->first.log;
+    double *shares = c->answer.causes, between_s = 0, inside_s = 0;
+
+    if (pcs_causes_split(c->times, log->ranks, log->steps, shares) < 0)
+        return -1;
+    for (const struct pcs_log_step *at = log->at; at < log->at + log->steps; at++) {
+        between_s += at->load.slowest_s - at->load.mean_s;
+        inside_s += at->balance < 1 - 1e-9 ? at->load.mean_s * (1 - at->balance) : 0;
+    }
+    for (int i = 0; inside_s > 0 && i < PCS_CAUSES; i++)
+        shares[i] =
+            (i == PCS_CAUSE_INSIDE ? inside_s : shares[i] * between_s) / (between_s + inside_s);
+    return 0;
+}
+
+static void add_checks(struct pcs_comparison *c)
+{
+    const struct pcs_compare_request *request = c->job.request;
+    const struct pcs_import_result *own = request->measured;
+    struct pcs_answer *answer = &c->answer;
+
+    if (own && own->source == PCS_SOURCE_RECORDING && !*own->rule &&
+        pcs_compare_is_as_measured(&c->job))
+        answer->checks[answer->checks_n++] =
+            (struct pcs_answer_check){request->name, 0, own->step_s, 1};
+    for (int i = 0; i < request->real_runs_n; i++) {
+        const struct pcs_real_run *run = &request->real_runs[i];
+        answer->checks[answer->checks_n++] =
+            (struct pcs_answer_check){run->name, c->job.real_rules[i], run->step_s, run->on_time};
+    }
+}
+
+/* ---- pictures -------------------------------------------------------------------------------- */
+
+static void keep_step(void *context, const struct pcs_timeline_step *step, int64_t taken_round)
+{
+    struct pcs_timeline_step **end = context;
+
+    if (taken_round != PCS_TAKEN_SKIPPED)
+        *(*end)++ = *step;
+}
+
+/* Simulate the first steps again, for the baseline and for the advised rule only. */
+static void record_timeline(void *context, size_t i, const atomic_bool *stop)
+{
+    struct pcs_comparison *c = context;
+    struct pcs_compare_plan *plan = &c->plans[i];
+    struct pcs_trial trial = pcs_compare_trial(c, (int)i);
+    const struct pcs_segment segment = pcs_trial_first_steps(&trial, PCS_TIMELINE_STEPS);
+    struct pcs_answer_sample unused;
+
+    if (i > 0 && ((int)i != c->answer.chosen || pcs_compare_warmup_steps(trial.rule) > 0))
+        return;
+    struct pcs_timeline_step *steps = calloc((size_t)c->job.replicas * PCS_TIMELINE_STEPS,
+                                             sizeof *steps),
+                             *end = steps;
+    const struct pcs_compare_observer observer = {
+        .step = keep_step, .context = &end, .steps = PCS_TIMELINE_STEPS};
+    trial.stop = stop;
+    plan->status = steps ? pcs_trial_run_segment(&trial, &segment, &observer, &unused, &plan->error)
+                         : pcs_compare_out_of_memory(&plan->error);
+    c->answer.rules[i].steps = c->timelines[i > 0] = steps;
+    c->answer.rules[i].steps_n = steps ? (size_t)(end - steps) : 0;
+}
+
+enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error *error)
+{
+    struct pcs_answer *answer = &c->answer;
+
+    *answer = (struct pcs_answer){.ranks = c->job.replicas,
+                                  .has_replicas = c->job.rules[0].scenario.replica_gpus > 1,
+                                  .no_rule = c->job.no_rule,
+                                  .names = c->job.names.items,
+                                  .times = c->times,
+                                  .times_ranks = c->first.log.ranks,
+                                  .times_steps = c->first.log.steps};
+    if (find_stages(c) < 0 || find_causes(c) < 0)
+        return pcs_compare_out_of_memory(error);
+    fill_rows(c, false, answer);
+    if (c->omits_worst_step)
+        add_answer_without_step(c);
+    for (int i = 1; i < c->job.rules_n; i++) {
+        if (c->plans[i].machine == PCS_ON_ROUNDS && c->plans[i].validity.reason) {
+            widen(&answer->rules[i].more_steps, &c->plans[i].validity);
+            widen(&answer->rules[i].more_samples, &c->plans[i].validity);
+        }
+    }
+    pcs_answer_choose(answer, &c->slow, slow_counted(c));
+    add_checks(c);
+    pcs_compare_explain(c);
+    if (c->assumptions.failed || c->warnings.failed)
+        return pcs_compare_out_of_memory(error);
+    answer->assumptions = c->assumptions.items;
+    answer->assumptions_n = c->assumptions.items_n;
+    answer->warnings = c->warnings.items;
+    answer->warnings_n = c->warnings.items_n;
+    return pcs_compare_for_each_rule(
+        c, (struct pcs_compare_tasks){.work = record_timeline, .context = c}, error);
 }

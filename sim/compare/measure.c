@@ -1,40 +1,108 @@
 /*
  * What an answer takes from a simulation.
  */
+#include "sim/compare/measure.h"
+
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
-#include "sim/app/simulate.h"
-#include "sim/compare/comparison.h"
+/* A step of one rank. */
+struct call {
+    double begin_s, arrive_s, return_s; /* who skips a step returns at 0 */
+    int64_t taken;                      /* round in which its gradient counts; negative: in none */
+    bool is_reported;
+};
 
-/* Rows come while the simulation runs: steps first, then their round. */
+struct open_step {
+    struct call *calls; /* one per rank; NULL before the first row and once it is added up */
+    size_t reported;
+    double start_s, last_return_s;
+};
+
 struct gathering {
+    const struct pcs_compare_observer *observer;
     size_t ranks;
     uint32_t first, steps; /* those before the first find the limit of drop-compute */
-    /* Of rank r in step t at [t * ranks + r]. Who skips a step returns at 0. */
-    struct pcs_timeline_step *made;
-    int64_t *taken;        /* round in which its gradient counts; negative: in none */
+    struct open_step *open;
+    uint32_t closed;       /* steps that are added up */
     double begin_s, end_s; /* end of the last round before the first step, and of the last one */
+    struct pcs_answer_sample sum;
+    double *counted;
+    bool lacks_memory;
 };
 
 /* With several buckets, a step lasts from the last one brought to the last one returned. */
 static void take_step(struct gathering *g, const struct pcs_step_row *row)
 {
-    const size_t i = row->step * g->ranks + (size_t)row->rank;
-    struct pcs_timeline_step *step = &g->made[i];
-    const bool is_first = !(step->return_s > 0);
+    struct open_step *step = &g->open[row->step];
 
-    if (is_first || row->taken_round < g->taken[i])
-        g->taken[i] = row->taken_round;
+    if (!step->calls)
+        step->calls = calloc(g->ranks, sizeof *step->calls);
+    if (!step->calls) {
+        g->lacks_memory = true;
+        return;
+    }
+    struct call *call = &step->calls[row->rank];
+    const bool is_first = !call->is_reported;
+    call->is_reported = true;
+    step->reported += is_first;
+    if (is_first || row->taken_round < call->taken)
+        call->taken = row->taken_round;
     if (row->taken_round == PCS_TAKEN_SKIPPED)
         return;
-    step->rank = row->rank;
-    step->step = row->step;
-    if (is_first || row->arrive_s > step->arrive_s) {
-        step->begin_s = row->arrive_s - row->compute_s;
-        step->arrive_s = row->arrive_s;
+    if (is_first || row->arrive_s > call->arrive_s) {
+        call->begin_s = row->arrive_s - row->compute_s;
+        call->arrive_s = row->arrive_s;
     }
-    step->return_s = fmax(step->return_s, row->return_s);
+    call->return_s = fmax(call->return_s, row->return_s);
+    step->last_return_s = fmax(step->last_return_s, row->return_s);
+}
+
+/* Part of a period before the end: a rank may be in the middle of a step then. */
+static double before(double end_s, double from_s, double to_s)
+{
+    return fmax(fmin(to_s, end_s) - from_s, 0);
+}
+
+static void add_call(struct gathering *g, const struct pcs_timeline_step *s, int64_t taken)
+{
+    struct pcs_answer_sample *sum = &g->sum;
+    const int64_t age = taken - (int64_t)s->step;
+
+    sum->computing_s += before(g->end_s, s->begin_s, s->arrive_s);
+    sum->communication_s += before(g->end_s, fmax(s->arrive_s, s->start_s), s->return_s);
+    sum->never += taken < 0;
+    if (taken < 0)
+        return;
+    if (g->counted)
+        g->counted[s->rank] += 1.0 / (g->steps - g->first);
+    sum->late += age > 0;
+    sum->late_steps += (double)age;
+    if (age > sum->age_max_steps)
+        sum->age_max_steps = (uint32_t)age;
+}
+
+static void close_step(struct gathering *g)
+{
+    const uint32_t number = g->closed++;
+    struct open_step *step = &g->open[number];
+
+    for (size_t rank = 0; step->calls && rank < g->ranks; rank++) {
+        const struct call *call = &step->calls[rank];
+        const struct pcs_timeline_step s = {.rank = (int)rank,
+                                            .step = number,
+                                            .begin_s = call->begin_s,
+                                            .arrive_s = call->arrive_s,
+                                            .return_s = call->return_s,
+                                            .start_s = step->start_s};
+        if (number >= g->first)
+            add_call(g, &s, call->taken);
+        if (number < g->observer->steps)
+            g->observer->step(g->observer->context, &s, call->taken);
+    }
+    free(step->calls);
+    step->calls = NULL;
 }
 
 static void take_round(struct gathering *g, const struct pcs_round_row *row)
@@ -42,10 +110,13 @@ static void take_round(struct gathering *g, const struct pcs_round_row *row)
     g->end_s = fmax(g->end_s, row->end_s);
     if (row->round < g->first)
         g->begin_s = g->end_s;
-    for (size_t rank = 0; rank < g->ranks && row->round < g->steps; rank++) {
-        struct pcs_timeline_step *step = &g->made[row->round * g->ranks + rank];
-        step->start_s = fmax(step->start_s, row->start_s);
-    }
+    if (row->round >= g->steps)
+        return;
+    g->open[row->round].start_s = fmax(g->open[row->round].start_s, row->start_s);
+    /* A step is complete once every rank has reported the next one. */
+    while (g->closed < row->round && g->open[g->closed + 1].reported == g->ranks &&
+           g->open[g->closed].last_return_s <= g->end_s)
+        close_step(g);
 }
 
 static void take_row(void *context, const struct pcs_trace_row *row)
@@ -56,86 +127,73 @@ static void take_row(void *context, const struct pcs_trace_row *row)
         take_round(context, &row->round);
 }
 
-/* Part of a period before the end: a rank may be in the middle of a step then. */
-static double before(double end_s, double from_s, double to_s)
-{
-    return fmax(fmin(to_s, end_s) - from_s, 0);
-}
-
-static void sum_up(const struct gathering *g, struct pcs_answer_sample *sum,
-                   struct pcs_compare_run *run)
+static struct pcs_answer_sample mean_of(const struct gathering *g, double compute_dropped)
 {
     const uint32_t steps = g->steps - g->first;
-    const double n = (double)g->ranks * steps;
+    struct pcs_answer_sample mean = {0};
 
-    *sum = (struct pcs_answer_sample){.step_s = (g->end_s - g->begin_s) / steps};
-    for (size_t i = g->first * g->ranks; i < g->steps * g->ranks; i++) {
-        const struct pcs_timeline_step *s = &g->made[i];
-        const size_t rank = i % g->ranks, step = i / g->ranks;
-        const int64_t age = g->taken[i] - (int64_t)step;
-        run->times[rank * g->steps + step] = s->arrive_s - s->begin_s;
-        sum->computing_s += before(g->end_s, s->begin_s, s->arrive_s) / n;
-        sum->communication_s += before(g->end_s, fmax(s->arrive_s, s->start_s), s->return_s) / n;
-        if (g->taken[i] < 0)
-            continue;
-        run->counted[rank] += 1.0 / steps;
-        sum->on_time += age == 0;
-        sum->late_steps += (double)age;
-        if (age > sum->age_max_steps)
-            sum->age_max_steps = (uint32_t)age;
-        sum->late += age > 0;
+    pcs_answer_add_sample(&mean, &g->sum, 1 / ((double)g->ranks * steps));
+    mean.step_s = (g->end_s - g->begin_s) / steps;
+    /* Work that is left out does not count, though its rank's gradient is on time. */
+    if (compute_dropped > 0) {
+        mean.never += compute_dropped * mean.on_time;
+        mean.on_time *= 1 - compute_dropped;
     }
-    sum->never = (n - sum->on_time - sum->late) / n;
-    sum->on_time /= n;
-    sum->late /= n;
-    sum->late_steps /= n;
+    return mean;
 }
 
-/* Of the first steps, those that were made. */
-static void keep_first(struct gathering *g, struct pcs_compare_run *run)
+static enum pcs_status measure_rounds(const struct pcs_rounds_run *run,
+                                      struct pcs_answer_sample *sample, struct pcs_error *error)
 {
-    const uint32_t steps = g->steps < PCS_TIMELINE_STEPS ? g->steps : PCS_TIMELINE_STEPS;
+    struct pcs_rounds_totals t = {0};
+    const enum pcs_status status = pcs_rounds_simulate(run, &t, error);
 
-    for (size_t i = 0; i < steps * g->ranks; i++)
-        if (g->made[i].return_s > 0)
-            g->made[run->steps_n++] = g->made[i];
-    run->steps = realloc(g->made, (run->steps_n + 1) * sizeof *g->made);
-    if (!run->steps) /* it could not be made smaller */
-        run->steps = g->made;
+    *sample = (struct pcs_answer_sample){.step_s = t.step_s,
+                                         .computing_s = t.computing_s,
+                                         .communication_s = t.communication_s,
+                                         .on_time = t.on_time,
+                                         .late = t.late,
+                                         .never = t.never,
+                                         .late_steps = t.late_steps,
+                                         .age_max_steps = t.age_max_steps};
+    return status;
 }
 
-void pcs_compare_measure(const struct pcs_scenario *scenario, const atomic_bool *stop,
-                         struct pcs_answer_sample *sample, struct pcs_compare_run *run)
+enum pcs_status pcs_compare_measure(enum pcs_simulator machine, struct pcs_rounds_run run,
+                                    const struct pcs_compare_observer *observer,
+                                    struct pcs_answer_sample *sample, struct pcs_error *error)
 {
-    const size_t ranks = (size_t)scenario->ranks, n = ranks * scenario->steps;
-    struct gathering g = {.ranks = ranks,
-                          .first =
-                              scenario->compute_limit_s == PCS_LIMIT_AUTO ? PCS_LIMIT_WARMUP : 0,
+    const struct pcs_scenario *scenario = run.scenario;
+    struct gathering g = {.observer = observer,
+                          .ranks = (size_t)scenario->ranks,
+                          .first = pcs_compare_warmup_steps(scenario),
                           .steps = scenario->steps,
-                          .made = calloc(n, sizeof *g.made),
-                          .taken = calloc(n, sizeof *g.taken)};
+                          .open = calloc(scenario->steps, sizeof *g.open)};
     struct pcs_recorder recorder = {.context = &g,
                                     .row = take_row,
                                     .wants = {[PCS_FILE_STEPS] = true, [PCS_FILE_ROUNDS] = true},
-                                    .stop = stop};
+                                    .stop = run.stop};
+    enum pcs_status status = PCS_FAILED;
 
-    run->times = calloc(n, sizeof *run->times);
-    run->counted = calloc(ranks, sizeof *run->counted);
-    if (!g.made || !g.taken || !run->times || !run->counted) {
-        pcs_error_set(&run->error, "out of memory");
-        free(g.made);
-    } else if (pcs_simulate(scenario, &recorder, &run->error) != PCS_OK) {
-        free(g.made);
+    if (observer->counted)
+        memset(observer->counted, 0, g.ranks * sizeof *observer->counted);
+    if (!g.open) {
+        g.lacks_memory = true;
+    } else if (machine == PCS_ON_ROUNDS) {
+        run.recorder = observer->steps > 0 ? &recorder : NULL;
+        run.recorded_steps = observer->steps;
+        run.counted = observer->counted;
+        status = measure_rounds(&run, sample, error);
     } else {
-        *run->error.text = '\0';
-        sum_up(&g, sample, run);
-        keep_first(&g, run);
-        /* Work that is left out does not count, though its rank's gradient is on time. */
-        const double dropped = recorder.figures.compute_dropped;
-        if (dropped > 0) {
-            sample->never += dropped * sample->on_time;
-            sample->on_time *= 1 - dropped;
-        }
+        g.counted = observer->counted;
+        status = pcs_simulate_on(machine, scenario, &recorder, error);
     }
-    free(g.taken);
+    while (g.open && g.closed < g.steps)
+        close_step(&g);
+    free(g.open);
+    if (machine != PCS_ON_ROUNDS)
+        *sample = mean_of(&g, recorder.figures.compute_dropped);
+    if (g.lacks_memory)
+        pcs_error_set(error, "out of memory");
+    return g.lacks_memory ? PCS_FAILED : status;
 }

@@ -1,15 +1,20 @@
 /*
  * A scenario for each rule: that of the work, with another `collective`.
  */
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/cli/command.h"
-#include "sim/compare/comparison.h"
+#include "sim/compare/job.h"
+#include "sim/rules/spelling.h"
 
-static const char usual_rules[] =
-    "quorum 96%, quorum 80%, quorum 50%, quorum 20%, solo, backup-workers late=accumulate, "
-    "local-sgd";
+#define PERIOD_MAX 100000
+
+static const char cautious_rules[] = "quorum 96%, quorum 80%";
+/* Of 4 ranks, 80 % are all. Of fewer ranks, half already is all but one. */
+static const char cautious_rules_of_4[] = "quorum 75%";
+static const char bolder_rules[] =
+    "quorum 50%, quorum 20%, solo, backup-workers late=accumulate, local-sgd";
 
 /* Settings are made of options: the user has not written them, so they are no place to show. */
 static void remove_setting(struct pcs_error *error)
@@ -22,92 +27,189 @@ static void remove_setting(struct pcs_error *error)
         memmove(text, end + strlen(mark), strlen(end + strlen(mark)) + 1);
 }
 
-static int load(const struct pcs_words *settings, const char *path, struct pcs_scenario *scenario,
-                struct pcs_error *error)
+static void blame_gradient(struct pcs_error *error)
 {
-    const char *const *items = (const char *const *)settings->items;
+    const struct pcs_error cause = *error;
+    const char *value = strchr(cause.text, '"');
+
+    if (value && strncmp(cause.text, "collective.layers", strlen("collective.layers")) == 0)
+        pcs_error_set(error, "--gradient %s", value);
+}
+
+int pcs_compare_load(const struct pcs_compare_job *job, struct pcs_scenario *scenario,
+                     struct pcs_error *error)
+{
+    const struct pcs_words *settings = &job->settings;
+    const char *const *items = (const char *const *)settings->items, *path = job->request->path;
 
     if (settings->failed)
-        return pcs_error_set(error, "pcollsim compare: out of memory");
+        return pcs_error_set(error, "out of memory");
     const int rc =
         path ? pcs_scenario_load(path, items, settings->items_n, scenario, error)
              : pcs_scenario_parse("compare", "{}", items, settings->items_n, scenario, error);
     if (rc < 0)
         remove_setting(error);
+    if (rc < 0 && job->request->gradient && job->rules_n == 0)
+        blame_gradient(error);
     return rc;
 }
 
-/* What a gradient is and how it is sent, whatever the rule. */
-static void put_gradient(const struct pcs_collective_spec *c, FILE *out)
+/* ---- the words of a rule --------------------------------------------------------------------- */
+
+/* Copy a rule as people type it: "Quorum 90 %  grace = 5 ms" is "quorum 90% grace=5ms". */
+static int normalize(const char *text, size_t length, char name[PCS_ANSWER_TEXT_SIZE],
+                     struct pcs_error *error)
 {
-    if (c->schedule != PCS_SCHEDULE_AUTO && c->schedule != PCS_SCHEDULE_TWO_LEVEL)
-        fprintf(out, "schedule: %s, ", pcs_schedule_name(c->schedule));
-    if (c->layers)
+    bool is_kind = true, has_gap = false;
+    size_t n = 0;
+
+    if (length >= PCS_ANSWER_TEXT_SIZE)
+        return pcs_error_set(error, "--rules %s: too long", pcs_quote(text).text);
+    for (const char *c = text; c < text + length; c++) {
+        if (isspace((unsigned char)*c)) {
+            has_gap = n > 0;
+            continue;
+        }
+        if (n == 0 ? !isalpha((unsigned char)*c)
+                   : !isalnum((unsigned char)*c) && !strchr("%=._-/+", *c))
+            return pcs_error_set(error,
+                                 "--rules %s: expected KIND [ARRIVALS] [KEY=VALUE]..., with commas "
+                                 "between rules, such as 'quorum 90%%, local-sgd every=4'",
+                                 pcs_quote(text).text);
+        const bool is_unit =
+            n > 0 && isdigit((unsigned char)name[n - 1]) && strspn(c, "mnus") == strcspn(c, ", ");
+        if (has_gap && !is_unit && !strchr("%=", *c) && name[n - 1] != '=')
+            name[n++] = ' ';
+        is_kind &= !has_gap;
+        has_gap = false;
+        name[n++] = !is_kind ? *c : *c == '_' ? '-' : (char)tolower((unsigned char)*c);
+    }
+    name[n] = '\0';
+    return 0;
+}
+
+/* @return the value that the rule gives to @p key, not terminated; or NULL */
+static const char *find_value(const char *rule, const char *key)
+{
+    for (struct pcs_rule_setting s = {0}; pcs_rule_next_setting(rule, &s);)
+        if (strlen(key) == (size_t)s.key_length && strncmp(s.key, key, strlen(key)) == 0)
+            return s.value;
+    return NULL;
+}
+
+static bool has_own_buckets(const char *rule)
+{
+    return find_value(rule, "buckets") || find_value(rule, "bucket_bytes") ||
+           find_value(rule, "layers");
+}
+
+/* ---- its scenario ---------------------------------------------------------------------------- */
+
+/* How a gradient is cut and sent, unless the rule says so itself. */
+static void put_buckets(const struct pcs_compare_job *job, const struct pcs_collective_spec *c,
+                        const char *rule, FILE *out)
+{
+    if (!find_value(rule, "overlap") && (job->buckets > 0 ? job->buckets > 1 : c->overlap))
+        fputs("overlap: true, ", out);
+    if (has_own_buckets(rule))
+        return;
+    if (job->buckets > 0)
+        fprintf(out, "buckets: %d, ", job->buckets);
+    else if (c->layers)
         fprintf(out, "layers: \"%s\", ", c->layers);
     else if (c->bucket_bytes > 0)
         fprintf(out, "bucket_bytes: %llu, ", (unsigned long long)c->bucket_bytes);
-    else if (c->buckets > 1)
+    else
         fprintf(out, "buckets: %d, ", c->buckets);
-    if (c->overlap)
-        fputs("overlap: true, ", out);
 }
 
-/* The words of a rule as keys: "quorum 90% late=drop" is kind, arrivals and late. */
-static void put_rule(const char *rule, FILE *out)
+static int load_rule(struct pcs_compare_job *job, const struct pcs_collective_spec *all,
+                     struct pcs_compare_rule *rule, bool has_buckets, struct pcs_error *error)
 {
-    const char *unnamed = "kind";
+    const char *every =
+        find_value(rule->name, find_value(rule->name, "levels") ? "levels" : "every");
+    const long period = every ? strtol(every, NULL, 10) : 0;
+    const int settings_n = job->settings.items_n;
+    char *keys = NULL;
+    size_t size;
 
-    for (const char *word = rule; *(word += strspn(word, " "));) {
-        const int length = (int)strcspn(word, " ");
-        const char *equals = memchr(word, '=', (size_t)length);
-        if (equals)
-            fprintf(out, "%.*s: %.*s, ", (int)(equals - word), word,
-                    (int)(word + length - equals - 1), equals + 1);
-        else
-            fprintf(out, "%s: %.*s, ", unnamed, length, word);
-        unnamed = "arrivals";
-        word += length;
-    }
+    if (period > PERIOD_MAX)
+        return pcs_error_set(error, "expected a period of at most %d steps", PERIOD_MAX);
+    FILE *out = open_memstream(&keys, &size);
+    if (!out)
+        return pcs_error_set(error, "out of memory");
+    if (all->schedule != PCS_SCHEDULE_AUTO && all->schedule != PCS_SCHEDULE_TWO_LEVEL &&
+        all->schedule != PCS_SCHEDULE_MIXED_RADIX && !find_value(rule->name, "schedule"))
+        fprintf(out, "schedule: %s, ", pcs_schedule_name(all->schedule));
+    if (has_buckets)
+        put_buckets(job, all, rule->name, out);
+    for (struct pcs_rule_setting s = {0}; pcs_rule_next_setting(rule->name, &s);)
+        fprintf(out, "%.*s: %.*s, ", s.key_length, s.key, s.value_length, s.value);
+    fclose(out);
+    pcs_words_add(&job->settings, "collective={%sbytes: %llu}", keys,
+                  (unsigned long long)all->bytes);
+    free(keys);
+    if (period > 0)
+        pcs_words_add(&job->settings, "steps=%ld", period * (PCS_LIMIT_WARMUP + 1));
+    const int rc = pcs_compare_load(job, &rule->scenario, error);
+    while (job->settings.items_n > settings_n)
+        free(job->settings.items[--job->settings.items_n]);
+    return rc;
+}
+
+/* Weights are averaged after the optimizer step, so they overlap with nothing. */
+static bool can_overlap(const struct pcs_compare_rule *rule)
+{
+    const struct pcs_collective_spec *c = &rule->scenario.collective;
+
+    return pcs_kind_row(c->kind)->carrier == PCS_CARRIER_ENGINE &&
+           c->average != PCS_AVERAGE_WEIGHTS &&
+           rule->scenario.sparse.partial == PCS_SPARSITY_NONE &&
+           (c->overlap || !find_value(rule->name, "overlap"));
+}
+
+static int complete_rule(const struct pcs_compare_job *job, struct pcs_compare_rule *rule,
+                         struct pcs_error *error)
+{
+    struct pcs_scenario *scenario = &rule->scenario;
+    struct pcs_collective_spec *own = &scenario->collective;
+
+    if (pcs_kind_is_sparse(own->kind))
+        return pcs_error_set(error, "waits for all, and computes on each value of the gradient, "
+                                    "which takes hours; expected a kind that does not wait");
+    if (scenario->compute_parts > 1 && !pcs_compare_replays(job) && !job->request->path)
+        return pcs_error_set(error, "a step would be drawn in parts, and differ less; expected "
+                                    "measured times, or a scenario with workload.compute_parts");
+    if (!pcs_kind_waits_for_all(own->kind) && own->next_step == PCS_NEXT_STEP_OWN &&
+        own->sync_period == 0 && own->max_staleness == PCS_NO_STALENESS_BOUND)
+        own->sync_period = PCS_RULE_SYNC_PERIOD; /* so that nobody falls far behind */
+    if (pcs_global_period(own) > PERIOD_MAX)
+        return pcs_error_set(error, "expected a period of at most %d steps", PERIOD_MAX);
+    scenario->backward_share = job->backward_share;
+    scenario->skips_times = pcs_compare_replays(job);
+    if (job->layers && own->buckets > 1 && !has_own_buckets(rule->name))
+        return pcs_compare_apply_layers(job, scenario, error);
+    return 0;
 }
 
 /* The scenario of a rule. @return 0, or -1 with @p error */
-static int read_rule(struct pcs_comparison *c, const struct pcs_collective_spec *all,
-                     const char *rule, struct pcs_scenario *scenario, struct pcs_error *error)
+static int read_rule(struct pcs_compare_job *job, const struct pcs_collective_spec *all,
+                     struct pcs_compare_rule *rule, struct pcs_error *error)
 {
-    char *keys = NULL;
-    size_t size;
-    FILE *out = open_memstream(&keys, &size);
-
-    if (!out)
-        return pcs_error_set(error, "out of memory");
-    /* A model of --gradient is sent at once: it is as long under way, and simulated sooner. */
-    if (c->path)
-        put_gradient(all, out);
-    put_rule(rule, out);
-    fclose(out);
-    pcs_words_add(&c->settings, "collective={%sbytes: %llu}", keys, (unsigned long long)all->bytes);
-    free(keys);
-    const int rc = load(&c->settings, c->path, scenario, error);
-    free(c->settings.items[--c->settings.items_n]);
-    if (rc < 0)
+    if (load_rule(job, all, rule, false, error) < 0)
         return -1;
-    const char *wrong = NULL;
-    struct pcs_collective_spec *own = &scenario->collective;
-    if (pcs_kind_is_sparse(own->kind))
-        wrong = "waits for all, and computes on each value of the gradient, which takes hours; "
-                "expected a kind that does not wait";
-    else if (scenario->compute_parts > 1 && !c->measured.table && !c->path)
-        wrong = "a step would be drawn in parts, and differ less; expected measured times, or a "
-                "scenario with workload.compute_parts";
-    if (wrong) {
-        pcs_scenario_fini(scenario);
-        return pcs_error_set(error, "%s", wrong);
+    if (job->buckets != 1 && can_overlap(rule)) {
+        pcs_scenario_fini(&rule->scenario);
+        if (load_rule(job, all, rule, true, error) < 0)
+            return -1;
     }
-    if (!pcs_kind_waits_for_all(own->kind) && own->next_step == PCS_NEXT_STEP_OWN &&
-        own->sync_period == 0 && own->max_staleness == PCS_NO_STALENESS_BOUND)
-        own->sync_period = PCS_COMPARE_MEETING; /* so that nobody falls far behind */
-    return 0;
+    if (complete_rule(job, rule, error) == 0)
+        return 0;
+    pcs_scenario_fini(&rule->scenario);
+    return -1;
 }
+
+/* ---- the list -------------------------------------------------------------------------------- */
 
 /* Whether two rules come to the same: half of two ranks is the first one. */
 static bool is_same(const struct pcs_scenario *a, const struct pcs_scenario *b)
@@ -119,81 +221,81 @@ static bool is_same(const struct pcs_scenario *a, const struct pcs_scenario *b)
            pcs_round_steps(x) == pcs_round_steps(y) && x->average == y->average &&
            x->late == y->late && x->next_step == y->next_step && x->grace_s == y->grace_s &&
            x->max_staleness == y->max_staleness && a->compute_limit_s == b->compute_limit_s &&
-           x->schedule == y->schedule &&
+           x->schedule == y->schedule && x->grace_from == y->grace_from &&
+           x->buckets == y->buckets && (x->overlap == y->overlap || x->buckets == 1) &&
+           x->model_sync_period == y->model_sync_period && x->group == y->group &&
+           memcmp(&x->levels, &y->levels, sizeof x->levels) == 0 &&
            (x->sync_period == y->sync_period || pcs_arrivals_n(a) == a->ranks);
 }
 
-static int refuse(const char *why)
+/* @return the number of the rule, or of an earlier one that is the same; -1 with @p error */
+static int add_rule(struct pcs_compare_job *job, const struct pcs_collective_spec *all,
+                    const char *text, bool is_named, struct pcs_error *error)
 {
-    pcs_usage_refuse(&pcs_command_compare.usage, "%s", why);
-    return PCS_EXIT_BAD;
-}
+    struct pcs_compare_rule *rule = &job->rules[job->rules_n];
+    struct pcs_error cause;
 
-static int add_rule(struct pcs_comparison *c, const struct pcs_collective_spec *all,
-                    const char *name, size_t length)
-{
-    struct pcs_compare_rule *rule = &c->rules[c->rules_n];
-    struct pcs_error error;
-
-    if (c->rules_n == PCS_COMPARE_RULES_MAX)
-        return refuse("too many --rules; expected at most 30");
-    snprintf(rule->name, sizeof rule->name, "%.*s", (int)length, name);
-    if (read_rule(c, all, rule->name, &rule->scenario, &error) < 0) {
-        fprintf(stderr, "--rules %s: %s\n", rule->name, error.text);
-        return PCS_EXIT_BAD;
-    }
-    for (int i = 0; i < c->rules_n; i++) {
-        if (is_same(&c->rules[i].scenario, &rule->scenario)) {
+    if (job->rules_n == PCS_COMPARE_RULES_MAX)
+        return pcs_error_set(error, "too many --rules; expected at most %d",
+                             PCS_COMPARE_RULES_MAX - 1);
+    if (normalize(text, strcspn(text, ",;"), rule->name, error) < 0)
+        return -1;
+    if (read_rule(job, all, rule, &cause) < 0)
+        return pcs_error_set(error, "--rules %s: %s", rule->name, cause.text);
+    for (int i = 0; i < job->rules_n; i++) {
+        if (is_same(&job->rules[i].scenario, &rule->scenario)) {
             pcs_scenario_fini(&rule->scenario);
-            return PCS_EXIT_GOOD;
+            return i;
         }
     }
-    c->rules_n++;
-    return PCS_EXIT_GOOD;
+    rule->is_named = is_named;
+    return job->rules_n++;
 }
 
-static int add_rules(struct pcs_comparison *c, const struct pcs_collective_spec *all)
+static int add_rules(struct pcs_compare_job *job, const struct pcs_collective_spec *all,
+                     const char *list, struct pcs_error *error)
 {
-    const char *name = c->values->rules ? c->values->rules : usual_rules;
-    int code = add_rule(c, all, "sync", strlen("sync"));
+    for (; *(list += strspn(list, ",; \t\r\n")); list += strcspn(list, ",;"))
+        if (add_rule(job, all, list, job->request->rules != NULL, error) < 0)
+            return -1;
+    return 0;
+}
 
-    while (*(name += strspn(name, ", ")) && code == PCS_EXIT_GOOD) {
-        const size_t length = strcspn(name, ",");
-        code = add_rule(c, all, name, length);
-        name += length;
+static int add_real_rules(struct pcs_compare_job *job, const struct pcs_collective_spec *all,
+                          struct pcs_error *error)
+{
+    const int ranks = job->replicas * pcs_layout_members(&job->layout);
+
+    for (int i = 0; i < job->request->real_runs_n; i++) {
+        const struct pcs_real_run *run = &job->request->real_runs[i];
+        if (run->ranks != ranks)
+            return pcs_error_set(error,
+                                 "--measured %s: the run had %d ranks, but the prediction is for "
+                                 "%d; expected --ranks %d",
+                                 run->name, run->ranks, ranks, run->ranks);
+        job->real_rules[i] = *run->rule ? add_rule(job, all, run->rule, true, error) : 0;
+        if (job->real_rules[i] < 0)
+            return -1;
+        if (job->real_rules[i] > 0 && job->no_rule)
+            return pcs_error_set(error, "--measured %s: the run used a rule. %s", run->name,
+                                 job->no_rule);
     }
-    if (code == PCS_EXIT_GOOD && c->rules_n < 2)
-        return refuse("--rules: that is waiting for all; expected another rule");
-    return code;
+    return 0;
 }
 
-/* Who writes 7B has a model of 7 billion parameters in mind. */
-static bool is_in_billions(const char *gradient)
+int pcs_compare_read_rules(struct pcs_compare_job *job, const struct pcs_scenario *sync,
+                           struct pcs_error *error)
 {
-    const size_t digits_n = strspn(gradient, "0123456789. ");
-    return digits_n > 0 && strcmp(gradient + digits_n, "B") == 0;
-}
+    const struct pcs_collective_spec *all = &sync->collective;
+    const char *named = job->request->rules;
+    const char *cautious = job->replicas == 4 ? cautious_rules_of_4 : cautious_rules;
 
-int pcs_compare_read_rules(struct pcs_comparison *c)
-{
-    struct pcs_scenario all;
-    struct pcs_error error;
-
-    if (c->values->gradient && is_in_billions(c->values->gradient))
-        return refuse("--gradient: B are bytes, not billions of parameters; expected a size such "
-                      "as 14GB, for 7 billion of 2 bytes");
-    if (load(&c->settings, c->path, &all, &error) < 0) {
-        const bool is_gradient = c->values->gradient && strncmp(error.text, "collective.", 11) == 0;
-        const char *value = is_gradient ? strchr(error.text, '"') : NULL;
-        fprintf(stderr, "%s%s\n", value ? "--gradient " : "", value ? value : error.text);
-        return PCS_EXIT_BAD;
-    }
-    pcs_figure_text((double)all.collective.bytes, "bytes", c->gradient);
-    if (all.train.model != PCS_TRAIN_NONE)
-        pcs_words_add(&c->settings, "train={model: none}");
-    const int code =
-        all.ranks < 2 ? refuse("a job of one rank waits for nobody; expected --ranks N, from 2 on")
-                      : add_rules(c, &all.collective);
-    pcs_scenario_fini(&all);
-    return code;
+    if (add_rule(job, all, "sync", false, error) < 0)
+        return -1;
+    if (!job->no_rule && (add_rules(job, all, named ? named : cautious, error) < 0 ||
+                          (!named && add_rules(job, all, bolder_rules, error) < 0)))
+        return -1;
+    if (!job->no_rule && job->rules_n < 2 && job->request->real_runs_n == 0)
+        return pcs_error_set(error, "--rules: that is waiting for all; expected another rule");
+    return add_real_rules(job, all, error);
 }

@@ -1,87 +1,190 @@
+/*
+ * Runs every rule on every variant of the compute times, one variant after the other.
+ */
 #include <stdlib.h>
 
-#include "sim/cli/batch.h"
-#include "sim/cli/command.h"
+#include "sim/compare/bounds.h"
 #include "sim/compare/comparison.h"
-#include "workloads/distribution.h"
-#include "workloads/stream.h"
 
-/* The measured ranks go through their steps from a random one on, as copies of them do in any run:
- * with another seed, another part of a long log is simulated. @return the times, to free() */
-static double *shift(const struct pcs_delay_table *measured, uint64_t seed)
+/* A step that holds more of the waiting than this makes the answer. */
+#define WORST_SHARE 0.5
+#define WORST_STEPS_MIN 4
+
+enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_compare_tasks tasks,
+                                          struct pcs_error *error)
 {
-    const size_t steps = measured->steps, n = (size_t)measured->ranks * steps;
-    gsl_rng *rng = pcs_stream_create(seed, PCS_PURPOSE_TRACE_COPIES, 0);
-    double *times = rng ? malloc(n * sizeof *times) : NULL;
-    const size_t start = rng ? gsl_rng_uniform_int(rng, steps) : 0;
-
-    for (size_t i = 0; times && i < n; i++)
-        times[i] = measured->values[i / steps * steps + (i + start) % steps];
-    gsl_rng_free(rng);
-    return times;
-}
-
-/* The first seed of all rules comes first. */
-static void simulate(void *context, size_t i, const atomic_bool *stop)
-{
-    const struct pcs_comparison *c = context;
-    const size_t rule = i % (size_t)c->rules_n, seed = i / (size_t)c->rules_n;
-    const size_t place = rule * (size_t)c->seeds + seed;
-    struct pcs_scenario scenario = c->rules[rule].scenario; /* shares what it points to */
-    const uint32_t every = pcs_round_steps(&scenario.collective);
-    struct pcs_delay_table table = {.values = NULL};
-
-    scenario.seed += seed;
-    const uint32_t steps =
-        c->steps + (scenario.compute_limit_s == PCS_LIMIT_AUTO ? PCS_LIMIT_WARMUP : 0);
-    scenario.steps = (steps + every - 1) / every * every;
-    if (c->measured.table) {
-        table = *c->measured.table;
-        table.values = shift(&table, scenario.seed);
-        scenario.compute = (struct pcs_delay_spec){.distribution = &pcs_trace, .table = &table};
+    tasks.n = (size_t)c->job.rules_n;
+    tasks.threads = c->threads;
+    tasks.samples = c->seeds + c->resamples + c->omits_worst_step;
+    for (size_t i = 0; !c->monitor.run && i < tasks.n; i++)
+        tasks.work(tasks.context, i, NULL);
+    if (c->monitor.run && !c->monitor.run(c->monitor.context, &tasks)) {
+        pcs_error_set(error, "interrupted; no result");
+        return PCS_FAILED;
     }
-    if (table.values || !c->measured.table)
-        pcs_compare_measure(&scenario, stop, &c->samples[place], &c->runs[place]);
-    else
-        pcs_error_set(&c->runs[place].error, "out of memory");
-    free(table.values);
-}
-
-int pcs_compare_simulate(struct pcs_comparison *c)
-{
-    const size_t n = (size_t)c->rules_n * (size_t)c->seeds;
-    const struct pcs_batch batch = {.n = n, .what = "runs", .work = simulate, .context = c};
-
-    c->samples = calloc(n, sizeof *c->samples);
-    c->runs = calloc(n, sizeof *c->runs);
-    if (!c->samples || !c->runs) {
-        fprintf(stderr, "pcollsim compare: out of memory\n");
-        return PCS_EXIT_FAILED;
-    }
-    const int signal = pcs_batch_run(&batch);
-    if (signal) {
-        fprintf(stderr, "pcollsim compare: interrupted; no result\n");
-        return 128 + signal;
-    }
-    for (size_t i = 0; i < n; i++) {
-        if (*c->runs[i].error.text) {
-            fprintf(stderr, "pcollsim compare: %s: %s\n", c->rules[i / (size_t)c->seeds].name,
-                    c->runs[i].error.text);
-            return PCS_EXIT_FAILED;
+    for (size_t i = 0; i < tasks.n; i++) {
+        if (c->plans[i].status != PCS_OK) {
+            pcs_error_set(error, "%s: %s", c->job.rules[i].name, c->plans[i].error.text);
+            return c->plans[i].status;
         }
     }
-    return PCS_EXIT_GOOD;
+    return PCS_OK;
 }
 
-void pcs_compare_forget(struct pcs_comparison *c)
+/* ---- one variant ----------------------------------------------------------------------------- */
+
+struct turn {
+    struct pcs_comparison *comparison;
+    const struct pcs_variant *variant;
+    int number;
+};
+
+static int find_skipping_rule(const struct pcs_compare_job *job)
 {
-    for (int i = 0; c->runs && i < c->rules_n * c->seeds; i++) {
-        free(c->runs[i].steps);
-        free(c->runs[i].times);
-        free(c->runs[i].counted);
+    for (int i = 0; i < job->rules_n; i++)
+        if (job->rules[i].scenario.collective.next_step == PCS_NEXT_STEP_NEWEST)
+            return i;
+    return -1;
+}
+
+static void simulate(void *context, size_t i, const atomic_bool *stop)
+{
+    const struct turn *turn = context;
+    struct pcs_comparison *c = turn->comparison;
+    struct pcs_compare_plan *plan = &c->plans[i];
+    struct pcs_trial trial = pcs_compare_trial(c, (int)i);
+    const bool is_resample = turn->variant->spec.is_resampled;
+    const bool counts = turn->number == 0 && (int)i == find_skipping_rule(&c->job);
+
+    trial.variant = turn->variant;
+    trial.stop = stop;
+    if (is_resample)
+        trial.machine = plan->resample_machine;
+    plan->status = pcs_trial_run(&trial, pcs_compare_steps(c, trial.machine, is_resample),
+                                 counts ? c->counted : NULL,
+                                 &pcs_compare_samples(c, (int)i)[turn->number], &plan->error);
+}
+
+/* Waiting for all with balanced work, and with the slow ranks repaired. */
+static int add_bounds(struct pcs_comparison *c, const struct pcs_variant *variant, int number)
+{
+    const int evened = c->job.rules_n, balanced = evened + 1;
+    const struct pcs_sync_model model =
+        pcs_sync_model_fit(&c->job.rules[0].scenario, &variant->sequence,
+                           pcs_compare_samples(c, 0)[number].step_s, c->job.allreduce_s);
+    struct pcs_sequence repaired;
+
+    pcs_compare_samples(c, balanced)[number] =
+        pcs_sync_model_predict(&model, &variant->sequence, true);
+    if (c->slow.n == 0)
+        return 0;
+    if (number < c->seeds) {
+        pcs_step_log_fini(&c->repaired);
+        if (pcs_step_log_init_repaired(&c->repaired, &variant->log, c->slow.factor) < 0 ||
+            pcs_step_log_add_copies(&c->repaired, c->job.replicas) < 0)
+            return -1;
     }
-    free(c->runs);
+    const int rc = pcs_sequence_init(&repaired, &c->repaired, &variant->spec);
+    if (rc == 0)
+        pcs_compare_samples(c, evened)[number] = pcs_sync_model_predict(&model, &repaired, false);
+    pcs_sequence_fini(&repaired);
+    return rc;
+}
+
+static enum pcs_status run_variant(struct pcs_comparison *c, const struct pcs_variant *variant,
+                                   int number, struct pcs_error *error)
+{
+    struct turn turn = {c, variant, number};
+    const struct pcs_compare_tasks tasks = {
+        .work = simulate, .context = &turn, .sample = number + 1};
+    const enum pcs_status status = pcs_compare_for_each_rule(c, tasks, error);
+
+    return status == PCS_OK && add_bounds(c, variant, number) < 0 ? pcs_compare_out_of_memory(error)
+                                                                  : status;
+}
+
+static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
+                                           struct pcs_error *error)
+{
+    const bool is_seed = number < c->seeds, is_last = number == c->seeds + c->resamples;
+    const struct pcs_sequence_spec spec = {.seed = c->first.spec.seed + (uint64_t)number,
+                                           .is_resampled = !is_seed && !is_last,
+                                           .omits_step = is_last,
+                                           .omitted_step = c->worst_step};
+    struct pcs_variant variant;
+    enum pcs_status status =
+        pcs_variant_init(&variant, &c->job, is_seed ? NULL : &c->first.log, &spec, error);
+
+    if (status == PCS_OK)
+        status = run_variant(c, &variant, number, error);
+    pcs_variant_fini(&variant);
+    return status;
+}
+
+/* ---- the comparison -------------------------------------------------------------------------- */
+
+static enum pcs_status prepare(struct pcs_comparison *c, struct pcs_error *error)
+{
+    const struct pcs_sequence_spec spec = {.seed = c->job.rules[0].scenario.seed};
+    const struct pcs_step_log *log = &c->first.log;
+    const enum pcs_status status = pcs_variant_init(&c->first, &c->job, NULL, &spec, error);
+
+    if (status != PCS_OK)
+        return status;
+    c->worst_share = pcs_step_log_worst_step(log, &c->worst_step);
+    c->omits_worst_step = c->job.measured.steps >= WORST_STEPS_MIN && c->worst_share > WORST_SHARE;
+    c->times = pcs_step_log_by_rank(log);
+    c->counted = calloc((size_t)c->job.replicas, sizeof *c->counted);
+    c->samples =
+        calloc(((size_t)c->job.rules_n + 2) * ((size_t)c->seeds + (size_t)c->resamples + 1),
+               sizeof *c->samples);
+    if (!c->times || !c->counted || !c->samples ||
+        pcs_slow_ranks_find(c->times, log->ranks, log->steps, &c->slow) < 0)
+        return pcs_compare_out_of_memory(error);
+    return PCS_OK;
+}
+
+enum pcs_status pcs_compare_init(struct pcs_comparison *c,
+                                 const struct pcs_compare_request *request,
+                                 const struct pcs_compare_monitor *monitor, struct pcs_error *error)
+{
+    *c = (struct pcs_comparison){.threads = 1};
+    if (monitor)
+        c->monitor = *monitor;
+    return pcs_compare_job_init(&c->job, request, error) < 0 ? PCS_BAD_INPUT
+                                                             : pcs_compare_plan(c, error);
+}
+
+enum pcs_status pcs_compare_run(struct pcs_comparison *c, struct pcs_error *error)
+{
+    const struct pcs_compare_forecast forecast = pcs_compare_fit(c);
+
+    if (c->monitor.announce)
+        c->monitor.announce(c->monitor.context, &forecast);
+    enum pcs_status status = prepare(c, error);
+    if (status == PCS_OK)
+        status = pcs_compare_choose_machines(c, error);
+    if (status == PCS_OK)
+        status = run_variant(c, &c->first, 0, error);
+    for (int i = 1; status == PCS_OK && i < c->seeds + c->resamples + c->omits_worst_step; i++)
+        status = run_further_variant(c, i, error);
+    return status == PCS_OK ? pcs_compare_conclude(c, error) : status;
+}
+
+void pcs_compare_fini(struct pcs_comparison *c)
+{
+    for (int i = 0; i < c->job.rules_n; i++)
+        if (c->plans[i].owns_calibration)
+            pcs_rounds_calibration_destroy(c->plans[i].calibration);
+    pcs_variant_fini(&c->first);
+    pcs_step_log_fini(&c->repaired);
+    pcs_slow_ranks_fini(&c->slow);
+    pcs_words_fini(&c->assumptions);
+    pcs_words_fini(&c->warnings);
+    pcs_compare_job_fini(&c->job);
+    free(c->times);
     free(c->samples);
-    c->runs = NULL;
-    c->samples = NULL;
+    free(c->counted);
+    free(c->timelines[0]);
+    free(c->timelines[1]);
 }

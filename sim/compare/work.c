@@ -1,170 +1,238 @@
 /*
- * What is the same under all rules: how long ranks compute, the network, the gradient.
+ * What is the same under all rules: how long ranks compute, how they form replicas, the network.
  */
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "sim/cli/command.h"
-#include "sim/compare/comparison.h"
-#include "sim/cli/data_files.h"
-#include "sim/scenario/cluster.h"
+#include "sim/compare/job.h"
+#include "workloads/distribution.h"
 
 /* Where the user says nothing. */
 #define RANKS 64
-#define PLATFORM "h100-ndr"
-#define GRADIENT "400MB"
-
-/* Fewer measured ones say little. */
-#define STEPS_FEW 20
+#define MICRO_BATCHES_PER_STAGE 4
 
 /* While scenarios are read: `every` divides it, whatever it is, up to 16, or 500. */
 #define STEPS_READ 36036000
 
-/* ---- the workload ---------------------------------------------------------------------------- */
+static const char sharded[] =
+    "ZeRO or FSDP across all ranks rules out not waiting: every shard is needed.";
+static const char one_replica[] =
+    "The job is a single replica, whose GPUs all need each other in every step.";
 
-/* A name without a folder and an extension is that of a scenario that comes with the program, if
- * there is no such file. */
-static bool is_scenario(const char *operand)
+const char *pcs_compare_platform_name(const struct pcs_compare_request *request)
 {
-    const char *dot = strrchr(operand, '.');
-
-    return (dot && (strcmp(dot, ".yaml") == 0 || strcmp(dot, ".yml") == 0)) ||
-           (!strpbrk(operand, "./") && access(operand, F_OK) != 0);
+    if (request->platform)
+        return request->platform_name ? request->platform_name : request->platform;
+    return request->path ? "the scenario's platform" : PCS_COMPARE_PLATFORM;
 }
 
-static int read_measured(struct pcs_comparison *c, int files_n, char **files)
-{
-    const struct pcs_import_values *import = &c->values->import;
-    const char *slash = strrchr(files[0], '/');
-    const int code =
-        pcs_import_files(&pcs_command_compare.usage, import, files_n, files, &c->measured);
+/* ---- replicas -------------------------------------------------------------------------------- */
 
-    if (code != PCS_EXIT_GOOD)
-        return code;
-    if (c->measured.holds_waiting ||
-        (c->measured.table->ranks == 1 && !import->times_are_compute)) {
-        fputs("These times cannot tell what not waiting gains:\n", stdout);
-        pcs_import_explain_waiting(&c->measured, stdout);
-        return PCS_EXIT_BAD;
+/* Profiles show how many consecutive ranks form a replica. */
+static void take_profiled_layout(struct pcs_layout *layout,
+                                 const struct pcs_import_result *measured)
+{
+    const enum pcs_axis axis =
+        measured->sharding == PCS_SHARDING_HYBRID ? PCS_AXIS_SHARD : PCS_AXIS_TP;
+    const int members = measured->replica_ranks, ranks = measured->table->ranks;
+
+    if (members < 2 || ranks % members != 0)
+        return;
+    *layout = pcs_layout_flat(ranks / members);
+    layout->sizes[axis] = layout->logged[axis] = members;
+}
+
+static int read_layout(struct pcs_compare_job *job, int logged_ranks, struct pcs_error *error)
+{
+    const struct pcs_compare_request *request = job->request;
+    struct pcs_layout *layout = &job->layout;
+
+    *layout = pcs_layout_flat(logged_ranks);
+    if (request->measured)
+        take_profiled_layout(layout, request->measured);
+    if (request->layout &&
+        (pcs_layout_parse(request->layout, layout, error) < 0 ||
+         (pcs_compare_is_measured(job) && pcs_layout_match(layout, logged_ranks, error) < 0)))
+        return -1;
+    job->assumes_micro_batches = request->micro_batches == 0 && layout->sizes[PCS_AXIS_PP] > 1;
+    if (job->assumes_micro_batches)
+        layout->micro_batches = MICRO_BATCHES_PER_STAGE * layout->sizes[PCS_AXIS_PP];
+    else if (request->micro_batches > 0)
+        layout->micro_batches = request->micro_batches;
+    return 0;
+}
+
+/* @param ranks  of the job, in the unit of the log; 0: as many as the layout has */
+static int count_replicas(struct pcs_compare_job *job, int ranks, struct pcs_error *error)
+{
+    struct pcs_layout *layout = &job->layout;
+    const int members = pcs_layout_members(layout);
+
+    if (ranks % members != 0)
+        return pcs_error_set(error,
+                             "--ranks %d: a replica has %d ranks; expected a multiple, such as %d",
+                             ranks, members, (ranks / members + 1) * members);
+    job->replicas = ranks > 0 ? ranks / members : layout->sizes[PCS_AXIS_DP];
+    if (!pcs_compare_is_measured(job))
+        layout->sizes[PCS_AXIS_DP] = layout->logged[PCS_AXIS_DP] = job->replicas;
+    if (job->request->measured && job->request->measured->sharding == PCS_SHARDING_FULL)
+        job->no_rule = sharded;
+    if (job->replicas > 1)
+        return 0;
+    if (members == 1)
+        return pcs_error_set(error,
+                             "a job of one rank waits for nobody; expected --ranks N, from 2 on");
+    job->no_rule = layout->sizes[PCS_AXIS_SHARD] > 1 ? sharded : one_replica;
+    if (layout->sizes[PCS_AXIS_PP] == 1 && layout->sizes[PCS_AXIS_DP] == 1) {
+        *layout = pcs_layout_flat(members); /* so that its slow ranks are found */
+        job->replicas = members;
     }
-    const int length = snprintf(c->work, sizeof c->work, "%.200s", slash ? slash + 1 : files[0]);
-    if (files_n > 1)
-        snprintf(c->work + length, sizeof c->work - (size_t)length, " and %d more", files_n - 1);
-    return PCS_EXIT_GOOD;
+    return 0;
 }
-
-static int read_workload(struct pcs_comparison *c, int operands_n, char **operands)
-{
-    const struct pcs_import_values *import = &c->values->import;
-    const bool is_distribution = operands[0][0] == '{';
-
-    if (!is_distribution && !is_scenario(operands[0]))
-        return read_measured(c, operands_n, operands);
-    if (operands_n > 1 || import->only_ranks || import->unit || import->column) {
-        pcs_usage_refuse(&pcs_command_compare.usage,
-                         "%s: no measured times; expected it alone, without --only-ranks, --unit "
-                         "and --column",
-                         operands[0]);
-        return PCS_EXIT_BAD;
-    }
-    snprintf(c->work, sizeof c->work, "%s", operands[0]);
-    if (is_distribution)
-        pcs_words_add(&c->settings, "workload.compute=%s", operands[0]);
-    else
-        c->path = pcs_input_file(PCS_SCENARIOS, operands[0]);
-    return is_distribution || c->path ? PCS_EXIT_GOOD : PCS_EXIT_BAD;
-}
-
-/* ---- options --------------------------------------------------------------------------------- */
-
-static void add_settings(struct pcs_comparison *c)
-{
-    const struct pcs_compare_values *values = c->values;
-    const char *gradient = values->gradient;
-
-    if (!c->path) {
-        pcs_words_add(&c->settings, "ranks=%d",
-                      c->measured.table ? c->measured.table->ranks : RANKS);
-        pcs_words_add(&c->settings, "platform={preset: " PLATFORM "}");
-        pcs_words_add(&c->settings, "collective.bytes=" GRADIENT);
-    }
-    if (values->ranks)
-        pcs_words_add(&c->settings, "ranks=%s", values->ranks);
-    if (values->platform)
-        pcs_words_add(&c->settings, "platform={%s: \"%s\"}", pcs_cluster_key(values->platform),
-                      values->platform);
-    if (gradient)
-        pcs_words_add(&c->settings, "collective.%s=%s",
-                      isdigit((unsigned char)*gradient) ? "bytes" : "layers", gradient);
-    else if (c->measured.layers)
-        pcs_words_add(&c->settings, "collective.elements=%llu",
-                      (unsigned long long)pcs_layers_elements(c->measured.layers));
-    pcs_words_add(&c->settings, "barrier=false");
-    pcs_words_add(&c->settings, "steps=%d", STEPS_READ);
-    pcs_words_add(&c->settings, "collective.kind=sync");
-    c->platform = values->platform ? values->platform
-                  : c->path        ? "the scenario's platform"
-                                   : PLATFORM;
-}
-
-/* ---- what was read --------------------------------------------------------------------------- */
 
 /* As in the files; copies go on counting. */
-static void name_ranks(struct pcs_comparison *c, int ranks)
+static void name_ranks(struct pcs_compare_job *job)
 {
+    const struct pcs_import_result *measured = job->request->measured;
+    const bool has_names = measured && pcs_layout_members(&job->layout) == 1;
     int next = 0;
 
-    for (char **name = c->measured.names; name && *name; name++) {
-        pcs_words_add(&c->names, "%s", *name);
-        next = isdigit((unsigned char)**name) ? atoi(*name) + 1 : c->names.items_n;
+    for (char **name = has_names ? measured->names : NULL; name && *name; name++) {
+        pcs_words_add(&job->names, "%s", *name);
+        next = isdigit((unsigned char)**name) ? atoi(*name) + 1 : job->names.items_n;
     }
-    while (c->names.items_n < ranks && !c->names.failed)
-        pcs_words_add(&c->names, "%d", next++);
+    while (job->names.items_n < job->replicas && !job->names.failed)
+        pcs_words_add(&job->names, "%d", next++);
 }
 
-/* What was found in the files, and what becomes of it. */
-static void tell_measured(const struct pcs_comparison *c, int ranks)
-{
-    const struct pcs_delay_table *table = c->measured.table;
-    const struct pcs_trace_spread spread = pcs_trace_spread(table);
+/* ---- the workload ---------------------------------------------------------------------------- */
 
-    fputs(c->measured.found, stderr);
-    if (table->steps < STEPS_FEW)
-        fprintf(stderr, "warning: %u step%s few; some hundred say more\n", table->steps,
-                table->steps == 1 ? " is" : "s are");
-    if (spread.odd_share > 0.5 && table->steps > 3)
-        fprintf(stderr,
-                "warning: step %u of %u holds %.0f %% of all waiting. If it is no usual one, such "
-                "as\nthe first or one with a checkpoint, leave it out: it makes the answer\n",
-                spread.odd_step + 1, table->steps, 100 * spread.odd_share);
-    if (ranks < table->ranks)
-        fprintf(stderr, "the first %d of them are taken\n", ranks);
-    if (ranks <= table->ranks)
-        return;
-    fprintf(stderr, "%d rank%s for %d: each copy goes through the steps from a random one on\n",
-            table->ranks, table->ranks == 1 ? " stands" : "s stand", ranks);
-    if (spread.ranks > spread.steps && spread.ranks > spread.rest)
-        fputs("warning: above all, some ranks are always slower than others. These are copied, "
-              "too:\nwhether there are as many in a larger job, the files do not say\n",
-              stderr);
+static void take_table(struct pcs_compare_job *job, const struct pcs_delay_table *table,
+                       size_t first_rank)
+{
+    job->measured = (struct pcs_time_table){.work_s = table->values + first_rank * table->steps,
+                                            .rank_stride = table->steps,
+                                            .step_stride = 1,
+                                            .steps = table->steps};
 }
 
-int pcs_compare_read_work(struct pcs_comparison *c, int operands_n, char **operands)
+/* A scenario that only replays a trace is a log like any other. */
+static bool is_plain_trace(const struct pcs_scenario *s)
 {
-    const int code = read_workload(c, operands_n, operands);
-
-    if (code == PCS_EXIT_GOOD)
-        add_settings(c);
-    return code;
+    return s->compute.distribution == &pcs_trace && s->delay.distribution == &pcs_constant &&
+           s->delay.parameters[0] == 0 && pcs_drawn_gpus(s) == 1;
 }
 
-void pcs_compare_tell_work(struct pcs_comparison *c)
+static int read_drawn(struct pcs_compare_job *job, struct pcs_error *error)
 {
-    const int ranks = c->rules[0].scenario.ranks;
+    const struct pcs_compare_request *request = job->request;
+    const struct pcs_scenario *source = &job->source;
+    int ranks = request->ranks;
 
-    name_ranks(c, ranks);
-    if (c->measured.table)
-        tell_measured(c, ranks);
+    if (read_layout(job, RANKS, error) < 0)
+        return -1;
+    if (ranks == 0 && (request->layout || !request->path))
+        ranks = job->layout.sizes[PCS_AXIS_DP] * pcs_layout_members(&job->layout);
+    if (ranks > 0)
+        pcs_words_add(&job->settings, "ranks=%d", ranks);
+    if (request->layout)
+        pcs_words_add(&job->settings, "replica_gpus=1");
+    if (request->distribution)
+        pcs_words_add(&job->settings, "workload.compute=%s", request->distribution);
+    if (pcs_compare_load(job, &job->source, error) < 0)
+        return -1;
+    const bool is_trace = is_plain_trace(source);
+    if (is_trace)
+        take_table(job, source->compute.table, (size_t)source->compute.parameters[1]);
+    if (read_layout(job, is_trace ? pcs_trace_ranks(&source->compute) : source->ranks, error) < 0)
+        return -1;
+    return count_replicas(job, request->layout ? request->ranks : source->ranks, error);
+}
+
+static int read_measured(struct pcs_compare_job *job, struct pcs_error *error)
+{
+    const struct pcs_delay_table *table = job->request->measured->table;
+
+    take_table(job, table, 0);
+    return read_layout(job, table->ranks, error) < 0
+               ? -1
+               : count_replicas(job, job->request->ranks, error);
+}
+
+/* ---- the job --------------------------------------------------------------------------------- */
+
+static void add_settings(struct pcs_compare_job *job)
+{
+    const struct pcs_compare_request *request = job->request;
+
+    if (request->platform || !request->path)
+        pcs_words_add(&job->settings, "platform=%s",
+                      request->platform ? request->platform : "{preset: " PCS_COMPARE_PLATFORM "}");
+    pcs_words_add(&job->settings, "barrier=false");
+    pcs_words_add(&job->settings, "steps=%d", STEPS_READ);
+    pcs_words_add(&job->settings, "warmup=0");
+    pcs_words_add(&job->settings, "collective.kind=sync");
+}
+
+static void add_replica_settings(struct pcs_compare_job *job)
+{
+    const int gpus = pcs_layout_replica_gpus(&job->layout);
+
+    pcs_words_add(&job->settings, "ranks=%d", job->replicas);
+    if (job->source.train.model != PCS_TRAIN_NONE) {
+        pcs_words_add(&job->settings, "train={model: none}");
+        pcs_words_add(&job->settings, "collective.bytes=%llu",
+                      (unsigned long long)job->source.collective.bytes);
+    }
+    if (pcs_compare_replays(job)) {
+        pcs_words_add(&job->settings, "workload.compute={distribution: constant, value: 0}");
+        pcs_words_add(&job->settings, "workload.delay={distribution: constant, value: 0}");
+    }
+    if (gpus > 1) {
+        pcs_words_add(&job->settings, "replica_gpus=%d", gpus);
+        pcs_words_add(&job->settings, "workload.per=replica");
+    }
+}
+
+int pcs_compare_job_init(struct pcs_compare_job *job, const struct pcs_compare_request *request,
+                         struct pcs_error *error)
+{
+    struct pcs_scenario sync;
+
+    *job = (struct pcs_compare_job){.request = request};
+    add_settings(job);
+    if (request->measured && read_measured(job, error) < 0)
+        return -1;
+    if (pcs_compare_set_gradient(job, error) < 0 ||
+        (!request->measured && read_drawn(job, error) < 0))
+        return -1;
+    add_replica_settings(job);
+    if (pcs_compare_load(job, &sync, error) < 0)
+        return -1;
+    name_ranks(job);
+    int rc = job->names.failed ? pcs_error_set(error, "out of memory")
+                               : pcs_compare_choose_buckets(job, &sync, error);
+    if (rc == 0)
+        rc = pcs_compare_read_rules(job, &sync, error);
+    pcs_scenario_fini(&sync);
+    return rc;
+}
+
+void pcs_compare_job_fini(struct pcs_compare_job *job)
+{
+    for (int i = 0; i < job->rules_n; i++)
+        pcs_scenario_fini(&job->rules[i].scenario);
+    pcs_scenario_fini(&job->source);
+    pcs_words_fini(&job->settings);
+    pcs_words_fini(&job->names);
+}
+
+bool pcs_compare_is_as_measured(const struct pcs_compare_job *job)
+{
+    const struct pcs_import_result *measured = job->request->measured;
+
+    return measured && measured->step_s > 0 && !job->request->gradient &&
+           measured->job_ranks <= measured->table->ranks &&
+           job->replicas == job->layout.sizes[PCS_AXIS_DP];
 }

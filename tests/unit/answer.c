@@ -38,7 +38,7 @@ static void expect_slow(int first, int end, double factor, const char *names, bo
     struct pcs_slow_ranks slow = find_slow(first, end, factor);
     char found[64];
 
-    pcs_slow_ranks_names(&slow, ranks, found, sizeof found);
+    pcs_slow_ranks_names(&slow, "rank", ranks, found, sizeof found);
     cr_expect(eq(int, slow.n, end - first));
     cr_expect(epsilon_eq(dbl, slow.times, factor, 0.06));
     cr_expect(eq(str, found, (char *)names));
@@ -76,15 +76,18 @@ Test(slow_ranks, are_slow_in_9_of_10_steps)
     pcs_slow_ranks_fini(&slow);
 }
 
-/* Were rank 3 as fast as the others, the slowest of each step would be there twice as soon. */
-Test(slow_ranks, cost_what_all_wait_for_them)
+Test(slow_ranks, leave_out_a_slightly_slow_rank)
 {
-    double factors[] = {1, 1, 1, 2}, less;
-    const double times[] = {1, 1, 1, 1, 1, 1, 2, 2};
-    const struct pcs_slow_ranks slow = {.ranks = 4, .n = 1, .factor = factors, .times = 2};
+    const double factors[] = {2.6, 1.14, 1, 1};
+    double times[4 * STEPS];
+    struct pcs_slow_ranks slow;
 
-    cr_expect(epsilon_eq(dbl, pcs_slow_ranks_cost(&slow, times, 4, 2, &less), 1, 1e-12));
-    cr_expect(epsilon_eq(dbl, less, 0.25, 1e-12));
+    for (int i = 0; i < 4 * STEPS; i++)
+        times[i] = factors[i / STEPS];
+    cr_assert(eq(int, pcs_slow_ranks_find(times, 4, STEPS, &slow), 0));
+    cr_expect(eq(int, slow.n, 1));
+    cr_expect(epsilon_eq(dbl, slow.times, 2.6, 1e-9));
+    pcs_slow_ranks_fini(&slow);
 }
 
 /* ---- figures ---------------------------------------------------------------------------------
@@ -110,19 +113,20 @@ Test(answer, finds_gains_seed_by_seed)
                                               .age_max_steps = 3}};
     struct pcs_answer_rule row = {.name = NULL};
 
-    pcs_answer_estimate(rule, waiting, 2, &row);
+    pcs_answer_estimate(&(struct pcs_answer_runs){rule, waiting, 2, 0}, &row);
+    cr_expect(epsilon_eq(dbl, row.more_samples.mean, (3 + 6 * 0.8) / 6 - 1, 1e-12));
     cr_expect(epsilon_eq(dbl, row.more_steps.mean, 0.5, 1e-12));
     cr_expect(epsilon_eq(dbl, row.more_steps.low, 0.5, 1e-12));
     cr_expect(epsilon_eq(dbl, row.more_steps.high, 0.5, 1e-12));
     cr_expect(epsilon_eq(dbl, row.step_s.mean, 3, 1e-12));
-    cr_expect(row.step_s.low < 0); /* Student's t of two values: 12.7 standard errors */
+    cr_expect(row.step_s.high > 15); /* Student's t of two values: 12.7 standard errors */
     cr_expect(epsilon_eq(dbl, row.computing_s + row.waiting_s + row.communication_s, 3, 1e-12));
     cr_expect(epsilon_eq(dbl, row.on_time.mean, 0.6, 1e-12));
     cr_expect(epsilon_eq(dbl, row.never, 0.1, 1e-12));
     cr_expect(epsilon_eq(dbl, row.late_by_steps, 0.7 / 0.6, 1e-12));
     cr_expect(epsilon_eq(dbl, row.age_steps.mean, (0.5 + 0.2 / 0.8) / 2, 1e-12));
     cr_expect(eq(u32, row.age_max_steps, 3));
-    pcs_answer_estimate(rule, waiting, 1, &row);
+    pcs_answer_estimate(&(struct pcs_answer_runs){rule, waiting, 1, 0}, &row);
     cr_expect(isnan(row.more_steps.low)); /* one run */
 }
 
@@ -156,6 +160,8 @@ static struct pcs_answer answer_of(const struct made_rule *rules, int n, int slo
             .skips = rule.skips,
             .every = 1,
             .more_steps = {rule.more, rule.more - 0.01, rule.more + 0.01},
+            .role = slow_n > 0 && i == n ? PCS_ROLE_EVENED : PCS_ROLE_RULE,
+            .more_samples = {rule.more, rule.more - 0.01, rule.more + 0.01},
             .step_s = {10 / (1 + rule.more), 9, 11},
             .computing_s = 5,
             .waiting_s = 4,
@@ -179,12 +185,30 @@ static void expect(struct pcs_answer answer, int chosen, const char *headline)
 Test(answer, is_a_gain_with_its_price)
 {
     const struct made_rule rules[] = {
-        {13, 0.26, 0.8, false}, {8, 0.27, 0.5, false}, {1, 0.40, 0.1, false}};
+        {11, 0.26, 0.7, false}, {8, 0.27, 0.5, false}, {1, 0.40, 0.1, false}};
     struct pcs_answer answer = answer_of(rules, 3, 0);
 
     cr_expect(eq(str, answer.price, "The price: half of the gradients count one step late."));
     cr_expect(eq(str, answer.interval, "26 to 28 %"));
-    expect(answer, 2, "Not waiting for the slower half gives 27 % more steps an hour");
+    expect(answer, 2, "Waiting for half the ranks may give 27 % more samples per hour");
+}
+
+Test(answer, is_the_best_cautious_rule_unless_a_bolder_one_doubles_it)
+{
+    struct made_rule rules[] = {
+        {15, 0.06, 0.94, false}, {12, 0.1, 0.75, false}, {8, 1.19, 0.5, false}};
+
+    expect(answer_of(rules, 3, 0), 2,
+           "Waiting for 12 of 16 ranks gives 10 % more samples per hour");
+    rules[2].more = 1.21;
+    expect(answer_of(rules, 3, 0), 3,
+           "Waiting for half the ranks may give 2.2 times the samples per hour");
+    rules[2].more = 0.3;
+    struct pcs_answer answer = answer_of(rules, 3, 0);
+    answer.rules[2].late_by_steps = 2.1;
+    cr_expect(eq(int, pcs_answer_advise(&answer), 1));
+    answer.rules[1].never = 0.001;
+    cr_expect(eq(int, pcs_answer_advise(&answer), 3));
 }
 
 Test(answer, is_to_keep_waiting_below_5_percent)
@@ -196,23 +220,21 @@ Test(answer, is_to_keep_waiting_below_5_percent)
     expect(answer_of(little, 2, 0), -1, "Keep waiting for all: not waiting gains 4 % at most");
     expect(answer_of(nearly, 2, 0), -1, "Keep waiting for all: not waiting gains less than 5 %");
     expect(answer_of(enough, 2, 0), 2,
-           "Waiting only for the first rank gives 5 % more steps an hour");
+           "Waiting for the first rank may give 5 % more samples per hour");
 }
 
 Test(answer, is_to_fix_a_rank_if_that_gains_more)
 {
     struct made_rule rules[] = {{8, 0.2, 0.5, false}, {15, 1.1, 0.9, true}, {RANKS, 1.2, 1, false}};
 
-    expect(answer_of(rules, 3, 1), 3,
-           "Fix rank 0, or go on without it: 2.2 times as many steps an hour");
+    expect(answer_of(rules, 3, 1), 3, "Fix rank 0: 2.2 times the samples per hour");
     rules[1].more = 1.3; /* but rank 0's data do not count then */
-    expect(answer_of(rules, 3, 1), 3,
-           "Fix rank 0, or go on without it: 2.2 times as many steps an hour");
+    expect(answer_of(rules, 3, 1), 3, "Fix rank 0: 2.2 times the samples per hour");
     rules[1].more = 0.1; /* skipping does not help: two ranks are slow, say */
-    expect(answer_of(rules, 3, 1), 3, "Fix rank 0: 2.2 times as many steps an hour");
+    expect(answer_of(rules, 3, 1), 3, "Fix rank 0: 2.2 times the samples per hour");
     rules[2].more = 0.1; /* it is slow, but others are slower now and then */
     expect(answer_of(rules, 3, 1), 1,
-           "Not waiting for the slower half gives 20 % more steps an hour");
+           "Waiting for half the ranks may give 20 % more samples per hour");
 }
 
 /* ---- output ----------------------------------------------------------------------------------

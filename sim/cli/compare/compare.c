@@ -1,88 +1,57 @@
 /*
  * pcollsim compare: measured times in, an answer out.
  */
-#define _GNU_SOURCE /* asprintf */
-#include <errno.h>
 #include <langinfo.h>
 #include <limits.h>
 #include <locale.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "sim/app/launch/shell_word.h"
-#include "sim/cli/command.h"
-#include "sim/compare/comparison.h"
-#include "sim/cli/output_file.h"
+#include "sim/cli/compare/outputs.h"
+#include "sim/cli/compare/progress.h"
+#include "sim/cli/figure_text.h"
 
-#define STEPS 192
-#define RANKS_AT_ONCE 100 /* take some seconds */
-
-#define VALUE(member) .type = PCS_OPTION_TEXT, .offset = offsetof(struct pcs_compare_values, member)
+#define VALUE(type_, member)                                                                       \
+    .type = PCS_OPTION_##type_, .offset = offsetof(struct pcs_compare_values, member)
+#define COUNT(member, most_) VALUE(COUNT, member), .least = 1, .most = most_
 
 /* clang-format off */
 static const struct pcs_option options[] = {
-    {.name = "ranks", .argument = "N", VALUE(ranks),
-     .help = "ranks of the job; default: as many as were measured, otherwise 64"},
-    {.name = "platform", .argument = "NAME", VALUE(platform),
-     .help = "network, one of `pcollsim info presets`; default: h100-ndr"},
-    {.name = "gradient", .argument = "SIZE", VALUE(gradient),
-     .help = "that a rank sends in a step, such as 400MB, or a model: resnet50, vgg16, lstm, bert-base; default: 400MB"},
-    {.name = "rules", .argument = "LIST", VALUE(rules),
-     .help = "to compare with waiting for all, such as 'solo, quorum 90%, local-sgd every=4'"},
-    {.name = "seeds", .argument = "N", .type = PCS_OPTION_COUNT,
-     .offset = offsetof(struct pcs_compare_values, seeds),
-     .standard = 5, .least = 1, .most = PCS_ANSWER_SEEDS_MAX,
-     .help = "simulations of each rule; default: 5"},
+    {.name = "ranks", .argument = "N", COUNT(ranks, PCS_RANKS_MAX),
+     .help = "size of the job, in the unit of the log; default: as measured, otherwise 64"},
+    {.name = "layout", .argument = "AXES", VALUE(TEXT, layout),
+     .help = "how the measured GPUs are numbered, slowest-varying first, such as pp=2,dp=32,tp=2; dp counts replicas, and pp, tp and shard lie inside one"},
+    {.name = "micro-batches", .argument = "M", COUNT(micro_batches, 1000000),
+     .help = "micro-batches per step; default: 1, or 4 per pipeline stage"},
+    {.name = "platform", .argument = "NAME|FILE", VALUE(TEXT, platform),
+     .help = "cluster: one of `pcollsim info presets`, a spec file, or the output of all_reduce_perf or osu_allreduce; default: h100-ndr"},
+    {.name = "benchmark-ranks", .argument = "N", COUNT(benchmark_ranks, PCS_RANKS_MAX),
+     .help = "number of ranks on which osu_allreduce ran"},
+    {.name = "benchmark-nodes", .argument = "N", COUNT(benchmark_nodes, PCS_RANKS_MAX),
+     .help = "number of nodes on which osu_allreduce ran"},
+    {.name = "gradient", .argument = "SIZE", VALUE(TEXT, gradient),
+     .help = "gradient size of the whole model, such as 14GB, or one of resnet50, vgg16, lstm, bert-base; default: as measured, otherwise 400MB"},
+    {.name = "buckets", .argument = "N", COUNT(buckets, PCS_BUCKETS_MAX),
+     .help = "equal buckets that overlap with the backward pass; default: as measured, otherwise 16"},
+    {.name = "no-overlap", VALUE(FLAG, no_overlap),
+     .help = "send the whole gradient after the backward pass"},
+    {.name = "rules", .argument = "LIST", VALUE(TEXT, rules),
+     .help = "rules to compare with waiting for all, such as 'solo, quorum 90%, local-sgd every=4'"},
+    {.name = "machine", .argument = "NAME", VALUE(TEXT, machine),
+     .help = "rounds, built-in or smpi; default: rounds where its validity test passes"},
+    {.name = "seeds", .argument = "N", COUNT(seeds, PCS_ANSWER_SEEDS_MAX),
+     .help = "seeds of a distribution or resamples of a log; 1 gives no interval; default: 5, or 20 for a small log"},
     PCS_IMPORT_OPTIONS(struct pcs_compare_values, import),
-    {.name = "output", .letter = 'o', .argument = "DIR", VALUE(output),
-     .help = "folder for compare.html and compare.csv; default: this one"},
+    {.name = "measured", .argument = "DIR", VALUE(LIST, measured),
+     .help = "show a run recorded by pcoll_torch beside its prediction; may be repeated"},
+    {.name = "schedules", VALUE(FLAG, schedules),
+     .help = "also write each rule's scenario and schedule to schedules/, for pcoll_torch.replay()"},
+    {.name = "output", .letter = 'o', .argument = "DIR", VALUE(TEXT, output),
+     .help = "directory for compare.html and compare.csv; default: the current one"},
     {.name = NULL},
 };
 /* clang-format on */
-
-static int fail(const char *why)
-{
-    fprintf(stderr, "pcollsim compare: %s\n", why);
-    return PCS_EXIT_FAILED;
-}
-
-/* ---- output ---------------------------------------------------------------------------------- */
-
-static int write_csv(const void *answer, FILE *out)
-{
-    return pcs_answer_csv(answer, out);
-}
-
-static int write_page(const void *answer, FILE *out)
-{
-    pcs_answer_page(answer, out);
-    return 0;
-}
-
-static int write_files(const struct pcs_comparison *c, const struct pcs_answer *answer)
-{
-    const char *folder = c->values->output ? c->values->output : ".";
-    char *csv = NULL, *page = NULL;
-    int code = PCS_EXIT_FAILED;
-
-    if (mkdir(folder, 0777) < 0 && errno != EEXIST) {
-        fprintf(stderr, "pcollsim compare: cannot make %s: %s\n", folder, strerror(errno));
-        code = PCS_EXIT_BAD;
-    } else if (asprintf(&csv, "%s/compare.csv", folder) >= 0 &&
-               asprintf(&page, "%s/compare.html", folder) >= 0) {
-        code = pcs_output_file_write("compare", csv, write_csv, answer);
-        if (code == PCS_EXIT_GOOD)
-            code = pcs_output_file_write("compare", page, write_page, answer);
-    }
-    if (code == PCS_EXIT_GOOD)
-        printf("%d ranks, %s, %s of gradients. More: %s%scompare.html, compare.csv\n",
-               answer->ranks, c->platform, c->gradient, c->values->output ? c->values->output : "",
-               c->values->output ? "/" : "");
-    free(csv);
-    free(page);
-    return code;
-}
 
 /* What gives the same answer again. @return NULL if the system does not tell */
 static char *read_command(void)
@@ -103,69 +72,97 @@ static char *read_command(void)
     return out && fclose(out) == 0 ? command : NULL;
 }
 
-/* ---- the command ----------------------------------------------------------------------------- */
-
-/* @param out  the files are written only if this is stdout. @return an exit code, after a message
- */
-static int answer_question(struct pcs_comparison *c, FILE *out)
+/* What was found in the files, and what becomes of it. */
+static void print_import_summary(const struct pcs_compare_job *job)
 {
-    struct pcs_words assumptions = {.items = NULL};
-    struct pcs_answer answer;
-    int code = pcs_compare_simulate(c);
+    const int members = pcs_layout_members(&job->layout);
+    const int measured = job->layout.sizes[PCS_AXIS_DP] * members, ranks = job->replicas * members;
 
-    if (code == PCS_EXIT_GOOD && pcs_compare_conclude(c, &assumptions, &answer) < 0)
-        code = fail("out of memory");
-    if (code == PCS_EXIT_GOOD)
-        pcs_answer_print(&answer, strcmp(nl_langinfo(CODESET), "UTF-8") == 0, out);
-    if (code == PCS_EXIT_GOOD && out == stdout)
-        code = write_files(c, &answer);
-    pcs_words_fini(&assumptions);
-    pcs_compare_forget(c);
-    return code;
+    fputs(job->request->measured->found, stderr);
+    if (ranks < measured)
+        fprintf(stderr, "the first %d %s are taken\n", job->replicas,
+                members > 1 ? "replicas" : "of them");
+    if (ranks > measured)
+        fprintf(stderr, "%d rank%s for %d: copies repeat the deviations of other steps\n", measured,
+                measured == 1 ? " stands" : "s stand", ranks);
 }
 
-/* Many ranks take minutes: a few steps of each rule say soon what to expect. */
-static int answer_in_turn(struct pcs_comparison *c)
+static void describe_job(const struct pcs_compare_job *job, const char *directory,
+                         struct pcs_answer *answer)
 {
-    const bool is_large = c->rules[0].scenario.ranks > RANKS_AT_ONCE;
-    const int seeds = c->seeds;
+    const char *platform = pcs_compare_platform_name(job->request),
+               *plural = job->replicas == 1 ? "" : "s";
+    char gradient[PCS_FIGURE_TEXT_SIZE], size[48];
 
-    if (is_large) {
-        c->seeds = 2;
-        c->steps = PCS_COMPARE_MEETING;
-        const int code = answer_question(c, stderr);
-        if (code != PCS_EXIT_GOOD)
-            return code;
-        fputs("\nThis was a first answer, from a few steps. The full one follows.\n\n", stderr);
+    pcs_figure_text((double)job->gradient_bytes, "bytes", gradient);
+    if (answer->has_replicas)
+        snprintf(size, sizeof size, "%d replica%s of %d GPUs", job->replicas, plural,
+                 job->rules[0].scenario.replica_gpus);
+    else
+        snprintf(size, sizeof size, "%d ranks", job->replicas);
+    snprintf(answer->subject, sizeof answer->subject, "%.70s · %s · %.20s gradient · %.50s",
+             job->request->name, size, gradient, platform);
+    snprintf(answer->job, sizeof answer->job,
+             "%s, %s, %s of gradients. More: %s%scompare.html, compare.csv", size, platform,
+             gradient, directory ? directory : "", directory ? "/" : "");
+}
+
+/* Everything that can be refused is refused here, before the work starts. */
+static int prepare(struct pcs_comparison *c, const struct pcs_question *question,
+                   const struct pcs_compare_monitor *monitor)
+{
+    const struct pcs_platform_option *platform = &question->platform;
+    struct pcs_error error;
+    enum pcs_status status = pcs_compare_init(c, &question->request, monitor, &error);
+    const int64_t gpus = (int64_t)c->job.replicas * c->job.rules[0].scenario.replica_gpus;
+
+    if (status == PCS_OK && platform->is_benchmark &&
+        pcs_benchmark_check_size(&platform->fit, gpus, &error) < 0)
+        status = PCS_BAD_INPUT;
+    if (status != PCS_OK)
+        fprintf(stderr, "%s\n", error.text);
+    return (int)status;
+}
+
+static int answer_question(struct pcs_comparison *c, const struct pcs_compare_values *values)
+{
+    struct pcs_error error;
+
+    if (c->job.request->measured)
+        print_import_summary(&c->job);
+    const enum pcs_status status = pcs_compare_run(c, &error);
+    if (status != PCS_OK) {
+        fprintf(stderr, "pcollsim compare: %s\n", error.text);
+        return (int)status;
     }
-    c->seeds = seeds;
-    c->steps = is_large ? STEPS / 2 : STEPS;
-    return answer_question(c, stdout);
+    char *command = read_command();
+    c->answer.command = command;
+    describe_job(&c->job, values->output, &c->answer);
+    const int code = pcs_compare_write_outputs(values, c);
+    pcs_answer_print(&c->answer, strcmp(nl_langinfo(CODESET), "UTF-8") == 0, stdout);
+    free(command);
+    return code;
 }
 
 static int run(void *parsed, int operands_n, char **operands)
 {
     const struct pcs_compare_values *values = parsed;
-    struct pcs_comparison c = {
-        .values = values, .command = read_command(), .seeds = (int)values->seeds};
+    struct pcs_compare_progress progress;
+    const struct pcs_compare_monitor monitor = pcs_compare_progress_start(&progress);
+    struct pcs_comparison comparison = {.samples = NULL};
+    struct pcs_question question;
 
     setlocale(LC_CTYPE, ""); /* bars */
-    int code = pcs_compare_read_work(&c, operands_n, operands);
+    int code = pcs_question_read(&question, values, operands_n, operands);
     if (code == PCS_EXIT_GOOD)
-        code = pcs_compare_read_rules(&c);
-    if (code == PCS_EXIT_GOOD) {
-        pcs_compare_tell_work(&c);
-        code = c.names.failed ? fail("out of memory") : answer_in_turn(&c);
-    }
-    for (int i = 0; i < c.rules_n; i++)
-        pcs_scenario_fini(&c.rules[i].scenario);
-    if (c.measured.table)
-        pcs_import_result_fini(&c.measured);
-    pcs_words_fini(&c.names);
-    pcs_words_fini(&c.settings);
-    free(c.path);
-    free(c.command);
-    return code;
+        code = prepare(&comparison, &question, &monitor);
+    if (code == PCS_EXIT_GOOD)
+        code = pcs_compare_prepare_outputs(values, &comparison.job, &question.inputs);
+    if (code == PCS_EXIT_GOOD)
+        code = answer_question(&comparison, values);
+    pcs_compare_fini(&comparison);
+    pcs_question_fini(&question);
+    return progress.signal ? 128 + progress.signal : code;
 }
 
 const struct pcs_command pcs_command_compare = {
@@ -175,11 +172,15 @@ const struct pcs_command pcs_command_compare = {
             .synopsis = "WORKLOAD... [--ranks N] [--platform NAME] [--gradient SIZE]",
             .summary = "what not waiting for the slowest ranks gains, and what it costs",
             .details =
-                "WORKLOAD is how long ranks compute in each step: logs or profiles that `pcollsim\n"
-                "workload import` reads, a distribution such as\n"
-                "'{distribution: lognormal, median: 400ms, sigma: 0.2}', or a scenario file.\n"
-                "Simulates waiting for all and other rules, says which one pays, and writes\n"
-                "compare.html and compare.csv.",
+                "Predicts the throughput of a training job under rules that do not wait for\n"
+                "stragglers, advises one of them, and writes compare.html and compare.csv.\n"
+                "\n"
+                "WORKLOAD gives the compute time of each rank in each step: a directory written "
+                "by\n"
+                "pcoll_torch.record(), logs or profiles that `pcollsim workload import` reads, a\n"
+                "distribution such as '{distribution: lognormal, median: 400ms, sigma: 0.2}', or "
+                "a\n"
+                "scenario file. Times that include waiting for other ranks are refused.",
             .options = options,
             .operands_min = 1,
             .operands_max = INT_MAX,

@@ -1,0 +1,83 @@
+/*
+ * Which row of a comparison is advised. docs/compare.md states the same rules for users.
+ */
+#include <math.h>
+
+#include "analysis/answer/answer.h"
+
+#define CAUTIOUS_ON_TIME 0.75
+#define CAUTIOUS_LATE_STEPS 2
+/* A bolder rule displaces a cautious one only with this many times its throughput. */
+#define BOLD_THROUGHPUT 2
+
+bool pcs_answer_is_cautious(const struct pcs_answer_rule *rule)
+{
+    return rule->on_time.mean >= CAUTIOUS_ON_TIME && !(rule->late_by_steps > CAUTIOUS_LATE_STEPS) &&
+           !(rule->never > 0) && !rule->skips && !rule->averages_weights;
+}
+
+int pcs_answer_find_row(const struct pcs_answer *answer, enum pcs_answer_role role)
+{
+    for (int i = 0; i < answer->rules_n; i++)
+        if (answer->rules[i].role == role)
+            return i;
+    return -1;
+}
+
+static double gain_of(const struct pcs_answer *answer, int row)
+{
+    return row < 0 ? 0 : answer->rules[row].more_samples.mean;
+}
+
+static bool loses_nothing(const struct pcs_answer_rule *rule)
+{
+    return !(rule->never > 0);
+}
+
+/* @param accepts  NULL accepts every rule. @return -1 if no accepted rule gains anything */
+static int find_fastest(const struct pcs_answer *answer,
+                        bool (*accepts)(const struct pcs_answer_rule *))
+{
+    int best = -1;
+
+    for (int i = 1; i < answer->rules_n; i++)
+        if (answer->rules[i].role == PCS_ROLE_RULE && (!accepts || accepts(&answer->rules[i])) &&
+            gain_of(answer, i) > gain_of(answer, best))
+            best = i;
+    return best;
+}
+
+double pcs_answer_greatest_gain(const struct pcs_answer *answer)
+{
+    return gain_of(answer, find_fastest(answer, NULL));
+}
+
+/* @return the rule with most gradients on time among those that gain enough, or -1 */
+static int find_freshest(const struct pcs_answer *answer, double gain_min)
+{
+    int best = -1;
+
+    for (int i = 1; i < answer->rules_n; i++)
+        if (answer->rules[i].role == PCS_ROLE_RULE && gain_of(answer, i) >= gain_min &&
+            (best < 0 || answer->rules[i].on_time.mean > answer->rules[best].on_time.mean))
+            best = i;
+    return best;
+}
+
+int pcs_answer_advise(const struct pcs_answer *answer)
+{
+    const int balanced = pcs_answer_find_row(answer, PCS_ROLE_BALANCED);
+    const int evened = pcs_answer_find_row(answer, PCS_ROLE_EVENED);
+    const int cautious = find_fastest(answer, pcs_answer_is_cautious);
+    const double bold_min = PCS_ANSWER_GAIN_PART * pcs_answer_greatest_gain(answer);
+    const int repair = answer->suspects_stages ? balanced : evened;
+
+    if (gain_of(answer, repair) >= PCS_ANSWER_GAIN_MIN &&
+        gain_of(answer, repair) > gain_of(answer, find_fastest(answer, loses_nothing)))
+        return repair;
+    if (gain_of(answer, cautious) < PCS_ANSWER_GAIN_MIN)
+        return find_freshest(answer, fmax(bold_min, PCS_ANSWER_GAIN_MIN));
+    const double displacing = BOLD_THROUGHPUT * (1 + gain_of(answer, cautious)) - 1;
+    const int bold = find_freshest(answer, fmax(bold_min, displacing));
+    return bold >= 0 ? bold : cautious;
+}

@@ -1,0 +1,166 @@
+#include "sim/cli/compare/question.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/cli/data_files.h"
+
+#define USAGE (&pcs_command_compare.usage)
+
+/* A name without a directory and an extension is a shipped scenario, unless such a file exists. */
+static bool is_scenario(const char *operand)
+{
+    const char *dot = strrchr(operand, '.');
+
+    return (dot && (strcmp(dot, ".yaml") == 0 || strcmp(dot, ".yml") == 0)) ||
+           (!strpbrk(operand, "./") && access(operand, F_OK) != 0);
+}
+
+static void add_inputs(struct pcs_question *q, const struct pcs_import_result *result)
+{
+    for (char **file = result->files; file && *file; file++)
+        pcs_words_add(&q->inputs, "%s", *file);
+}
+
+/* @return the last component of a path, which may end with a slash */
+static const char *base_name(const char *path)
+{
+    const char *name = path;
+
+    for (const char *c = path; *c; c++)
+        if (c[0] == '/' && c[1] != '/' && c[1] != '\0')
+            name = c + 1;
+    return name;
+}
+
+static int read_measured(struct pcs_question *q, const struct pcs_import_values *import,
+                         int files_n, char **files)
+{
+    const int code = pcs_import_files(USAGE, import, files_n, files, &q->measured);
+
+    if (code != PCS_EXIT_GOOD)
+        return code;
+    q->request.measured = &q->measured;
+    if (q->measured.holds_waiting ||
+        (q->measured.table->ranks == 1 && !import->times_are_compute)) {
+        fputs("These times cannot tell what not waiting gains:\n", stdout);
+        pcs_import_explain_waiting(&q->measured, stdout);
+        return PCS_EXIT_BAD;
+    }
+    add_inputs(q, &q->measured);
+    const int length = snprintf(q->name, sizeof q->name, "%.200s", base_name(files[0]));
+    if (files_n > 1)
+        snprintf(q->name + length, sizeof q->name - (size_t)length, " and %d more", files_n - 1);
+    return PCS_EXIT_GOOD;
+}
+
+static int read_workload(struct pcs_question *q, const struct pcs_import_values *import,
+                         int operands_n, char **operands)
+{
+    const bool is_distribution = operands[0][0] == '{';
+    const char *option = pcs_import_option_given(import);
+
+    if (!is_distribution && !is_scenario(operands[0]))
+        return read_measured(q, import, operands_n, operands);
+    if (operands_n > 1 || option)
+        return pcs_usage_refuse(USAGE, "%s: no measured times; expected it alone, without %s",
+                                operands[0], option ? option : "other files");
+    snprintf(q->name, sizeof q->name, "%s", operands[0]);
+    if (is_distribution)
+        q->request.distribution = operands[0];
+    else
+        q->request.path = q->path = pcs_input_file(PCS_SCENARIOS, operands[0]);
+    return is_distribution || q->path ? PCS_EXIT_GOOD : PCS_EXIT_BAD;
+}
+
+static int read_real_run(struct pcs_question *q, const char *directory)
+{
+    const struct pcs_import_values no_options = {0};
+    struct pcs_import_result result;
+
+    if (q->request.real_runs_n == PCS_COMPARE_REAL_RUNS_MAX)
+        return pcs_usage_refuse(USAGE, "expected --measured at most %d times",
+                                PCS_COMPARE_REAL_RUNS_MAX);
+    pcs_words_add(&q->inputs, "%s", directory);
+    if (q->inputs.failed)
+        return PCS_EXIT_FAILED;
+    int code =
+        pcs_import_files(USAGE, &no_options, 1, &q->inputs.items[q->inputs.items_n - 1], &result);
+    if (code != PCS_EXIT_GOOD)
+        return code;
+    struct pcs_real_run *run = &q->real_runs[q->request.real_runs_n++];
+    *run = (struct pcs_real_run){.name = base_name(directory),
+                                 .ranks = result.table->ranks,
+                                 .step_s = result.step_s,
+                                 .on_time = result.on_time};
+    snprintf(run->rule, sizeof run->rule, "%s", result.rule);
+    if (result.source != PCS_SOURCE_RECORDING || !(result.step_s > 0))
+        code = pcs_usage_refuse(USAGE,
+                                "--measured %s: not a recording; expected a directory written by "
+                                "pcoll_torch.attach(model, rule, record=DIR)",
+                                directory);
+    for (char **warning = result.warnings; warning && *warning; warning++)
+        pcs_words_add(&q->warnings, "%s: %s", run->name, *warning);
+    add_inputs(q, &result);
+    pcs_import_result_fini(&result);
+    return code;
+}
+
+static int read_platform(struct pcs_question *q, const struct pcs_compare_values *values)
+{
+    const struct pcs_benchmark_job job = {(int)values->benchmark_ranks,
+                                          (int)values->benchmark_nodes};
+    struct pcs_error error;
+
+    if (pcs_platform_option_read(values->platform, job, &q->platform, &error) < 0) {
+        fprintf(stderr, "%s\n", error.text);
+        return PCS_EXIT_BAD;
+    }
+    q->request.platform = q->platform.yaml;
+    q->request.platform_name = q->platform.name;
+    for (const char *line = q->platform.fit.warnings; *(line += strspn(line, "\n"));
+         line += strcspn(line, "\n"))
+        pcs_words_add(&q->warnings, "%.*s", (int)strcspn(line, "\n"), line);
+    return PCS_EXIT_GOOD;
+}
+
+int pcs_question_read(struct pcs_question *q, const struct pcs_compare_values *values,
+                      int operands_n, char **operands)
+{
+    *q = (struct pcs_question){.request = {.name = q->name,
+                                           .gradient = values->gradient,
+                                           .rules = values->rules,
+                                           .layout = values->layout,
+                                           .machine = values->machine,
+                                           .ranks = (int)values->ranks,
+                                           .micro_batches = (int)values->micro_batches,
+                                           .buckets = (int)values->buckets,
+                                           .seeds = (int)values->seeds,
+                                           .no_overlap = values->no_overlap,
+                                           .real_runs = q->real_runs}};
+    int code = read_platform(q, values);
+    if (code == PCS_EXIT_GOOD)
+        code = read_workload(q, &values->import, operands_n, operands);
+    for (int i = 0; i < values->measured.items_n && code == PCS_EXIT_GOOD; i++)
+        code = read_real_run(q, values->measured.items[i]);
+    q->request.warnings = (const char *const *)q->warnings.items;
+    if (q->path)
+        pcs_words_add(&q->inputs, "%s", q->path);
+    if (values->gradient)
+        pcs_words_add(&q->inputs, "%s", values->gradient);
+    if (!q->inputs.failed && !q->warnings.failed)
+        return code;
+    fputs("pcollsim compare: out of memory\n", stderr);
+    return PCS_EXIT_FAILED;
+}
+
+void pcs_question_fini(struct pcs_question *q)
+{
+    if (q->request.measured)
+        pcs_import_result_fini(&q->measured);
+    pcs_platform_option_fini(&q->platform);
+    pcs_words_fini(&q->inputs);
+    pcs_words_fini(&q->warnings);
+    free(q->path);
+}

@@ -1,0 +1,38 @@
+/*
+ * From the command line of `compare` to a request, with all the files that it names.
+ */
+#ifndef PCS_CLI_COMPARE_QUESTION_H
+#define PCS_CLI_COMPARE_QUESTION_H
+
+#include "sim/cli/compare/platform_option.h"
+#include "sim/cli/import_files.h"
+#include "sim/compare/job.h"
+
+/** Values of the command's options; NULL or 0 where one is not given. */
+struct pcs_compare_values {
+    const char *platform, *gradient, *rules, *layout, *machine, *output;
+    uint64_t ranks, seeds, micro_batches, buckets, benchmark_ranks, benchmark_nodes;
+    bool no_overlap, schedules;
+    struct pcs_option_list measured;
+    struct pcs_import_values import;
+};
+
+/** A request, and what it borrows. */
+struct pcs_question {
+    struct pcs_compare_request request;
+    struct pcs_words inputs; /**< paths of the files that were read */
+    struct pcs_words warnings;
+    struct pcs_import_result measured;
+    struct pcs_platform_option platform;
+    struct pcs_real_run real_runs[PCS_COMPARE_REAL_RUNS_MAX];
+    char name[PCS_ANSWER_TEXT_SIZE];
+    char *path;
+};
+
+/** Blocks. The question must be released whatever the result. @return an exit code, after a message
+ */
+int pcs_question_read(struct pcs_question *question, const struct pcs_compare_values *values,
+                      int operands_n, char **operands);
+void pcs_question_fini(struct pcs_question *question);
+
+#endif

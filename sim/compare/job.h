@@ -1,0 +1,115 @@
+/*
+ * The description of a training job, and the scenarios that follow from it: the same work on the
+ * same cluster under several rules. Reading a job simulates nothing.
+ */
+#ifndef PCS_COMPARE_JOB_H
+#define PCS_COMPARE_JOB_H
+
+#include "analysis/answer/answer.h"
+#include "sim/compare/step_log.h"
+#include "sim/scenario/scenario.h"
+#include "sim/text/words.h"
+#include "workloads/import/import.h"
+
+#define PCS_COMPARE_PLATFORM "h100-ndr"
+/** The answer has up to two more rows: evened out, and balanced. */
+#define PCS_COMPARE_RULES_MAX (PCS_ANSWER_RULES_MAX - 2)
+/** The workload's own recording is checked too. */
+#define PCS_COMPARE_REAL_RUNS_MAX (PCS_ANSWER_CHECKS_MAX - 1)
+
+/** A recorded real run. */
+struct pcs_real_run {
+    const char *name;
+    char rule[PCS_ANSWER_TEXT_SIZE];
+    int ranks;
+    double step_s, on_time;
+};
+
+/** The question. Everything is borrowed; NULL and 0 select the defaults of docs/compare.md. */
+struct pcs_compare_request {
+    /* Exactly one of these is the workload. */
+    const struct pcs_import_result *measured;
+    const char *distribution; /**< as YAML flow text */
+    const char *path;         /**< of a scenario file */
+
+    const char *name;          /**< of the workload, for the reader; required */
+    const char *platform;      /**< the section `platform` as YAML flow text */
+    const char *platform_name; /**< for the reader */
+    const char *gradient, *rules, *layout, *machine; /**< as users type them */
+    int ranks, micro_batches, buckets, seeds;
+    bool no_overlap;
+    const char *const *warnings; /**< further sentences for the answer; the list ends with NULL */
+    const struct pcs_real_run *real_runs;
+    int real_runs_n;
+};
+
+struct pcs_compare_rule {
+    char name[PCS_ANSWER_TEXT_SIZE]; /**< "KIND [ARRIVALS] [KEY=VALUE]...", of `collective` */
+    bool is_named;                   /**< by the user */
+    struct pcs_scenario scenario; /**< its `steps` mean nothing, and measured work is not in it */
+};
+
+struct pcs_compare_job {
+    const struct pcs_compare_request *request;
+    struct pcs_layout layout;
+    bool assumes_micro_batches;
+    int replicas;                   /**< that are simulated */
+    const char *no_rule;            /**< a sentence on why the job can only wait for all; or NULL */
+    struct pcs_scenario source;     /**< times that are not measured are drawn from this scenario */
+    struct pcs_time_table measured; /**< has no steps if the times are drawn */
+    struct pcs_words settings;      /**< that the options make: "key=value" */
+    struct pcs_words names;         /**< what the user calls each replica */
+
+    /* How the gradient is sent. */
+    uint64_t gradient_bytes;
+    double allreduce_s; /**< of the whole gradient on an idle network; NAN if unknown */
+    int buckets;        /**< overlapped; 0: as the scenario file says */
+    const struct pcs_layers *layers; /**< measured buckets, or NULL; borrowed */
+    double backward_share;           /**< of a step that can overlap */
+    bool neglects_overlap;           /**< because the allreduce is below 1 % of a step */
+
+    struct pcs_compare_rule rules[PCS_COMPARE_RULES_MAX]; /**< waiting for all is the first */
+    int rules_n;
+    int real_rules[PCS_COMPARE_REAL_RUNS_MAX]; /**< the rule of each real run */
+};
+
+/** Read and check the job. Blocks. The job must be released whatever the result.
+ *  @return 0, or -1 with @p error */
+int pcs_compare_job_init(struct pcs_compare_job *job, const struct pcs_compare_request *request,
+                         struct pcs_error *error);
+void pcs_compare_job_fini(struct pcs_compare_job *job);
+
+static inline bool pcs_compare_is_measured(const struct pcs_compare_job *job)
+{
+    return job->measured.steps > 0;
+}
+
+/** @return whether runs replay a table of times instead of drawing from their own scenario */
+static inline bool pcs_compare_replays(const struct pcs_compare_job *job)
+{
+    return pcs_compare_is_measured(job) || pcs_layout_members(&job->layout) > 1;
+}
+
+/** @return whether the files tell the real step time of the very job that is simulated */
+bool pcs_compare_is_as_measured(const struct pcs_compare_job *job);
+
+/** @return what the answer calls the cluster */
+const char *pcs_compare_platform_name(const struct pcs_compare_request *request);
+
+/* The steps of pcs_compare_job_init(), which return as it does. */
+
+/** Load a scenario from the job's settings. */
+int pcs_compare_load(const struct pcs_compare_job *job, struct pcs_scenario *scenario,
+                     struct pcs_error *error);
+/** Add the setting for the gradient's size. */
+int pcs_compare_set_gradient(struct pcs_compare_job *job, struct pcs_error *error);
+/** Decide how the gradient is sent. @param sync  the job when it waits for all, without overlap */
+int pcs_compare_choose_buckets(struct pcs_compare_job *job, const struct pcs_scenario *sync,
+                               struct pcs_error *error);
+/** Give a rule's scenario the job's measured buckets, scaled to its gradient. */
+int pcs_compare_apply_layers(const struct pcs_compare_job *job, struct pcs_scenario *scenario,
+                             struct pcs_error *error);
+int pcs_compare_read_rules(struct pcs_compare_job *job, const struct pcs_scenario *sync,
+                           struct pcs_error *error);
+
+#endif

@@ -1,0 +1,193 @@
+#include "sim/compare/schedules.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <sys/param.h>
+
+#define INDEX "index.csv"
+#define INDEX_FORMAT 1
+#define NAME_SIZE 128
+#define NAME_RULE_LENGTH 80
+
+struct file_name {
+    char text[NAME_SIZE];
+};
+
+/* "02-quorum-80-schedule.csv". The number keeps the names of similar rules apart. */
+static struct file_name name_file(const struct pcs_compare_job *job, int rule, const char *purpose,
+                                  const char *extension)
+{
+    struct file_name name;
+    size_t n = (size_t)snprintf(name.text, NAME_SIZE, "%02d-", rule);
+
+    for (const char *c = job->rules[rule].name; *c && n < NAME_RULE_LENGTH; c++)
+        if (*c != '%')
+            name.text[n++] = isalnum((unsigned char)*c) ? *c : '-';
+    snprintf(name.text + n, NAME_SIZE - n, "-%s.%s", purpose, extension);
+    return name;
+}
+
+bool pcs_schedules_list(const struct pcs_compare_job *job, const struct pcs_schedules_sink *sink)
+{
+    static const char *const files[][2] = {{"scenario", "yaml"},
+                                           {"schedule", "csv"},
+                                           {"times", "csv"},
+                                           {"pauses", "csv"},
+                                           {"buckets", "csv"}};
+
+    for (int rule = 0; rule < job->rules_n; rule++)
+        for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+            if (!sink->file(sink->context, name_file(job, rule, files[i][0], files[i][1]).text,
+                            NULL, NULL))
+                return false;
+    return sink->file(sink->context, INDEX, NULL, NULL);
+}
+
+/* The first steps of the job: as many as the comparison simulated, up to one segment. */
+static struct pcs_segment exported_steps(const struct pcs_comparison *c,
+                                         const struct pcs_trial *trial)
+{
+    const uint32_t most = MAX(PCS_COMPARE_SEGMENT_TIMES / (uint32_t)c->job.replicas, 1);
+
+    return pcs_trial_first_steps(trial, MIN(pcs_compare_steps(c, trial->machine, false), most));
+}
+
+/* @return how a replay trains under the rule: "gradients", "weights", or "none" if it cannot */
+static const char *replay_method(const struct pcs_scenario *s)
+{
+    const struct pcs_collective_spec *c = &s->collective;
+
+    if (pcs_kind_has_groups(c->kind) || s->compute_limit_s != 0 || c->outer.rate > 0 ||
+        s->sparse.partial != PCS_SPARSITY_NONE)
+        return "none";
+    if (c->average == PCS_AVERAGE_WEIGHTS)
+        return "weights";
+    return pcs_round_steps(c) > 1 ? "none" : "gradients";
+}
+
+static int write_index(const void *comparison, FILE *out)
+{
+    const struct pcs_comparison *c = comparison;
+
+    fputs("format,rule,ranks,steps,speedup,method,every,schedule,scenario\n", out);
+    for (int i = 0; i < c->job.rules_n; i++) {
+        const struct pcs_trial trial = pcs_compare_trial(c, i);
+        fprintf(out, "%d,%s,%d,%u,%.9g,%s,%u,%s,%s\n", INDEX_FORMAT, c->job.rules[i].name,
+                c->job.replicas, exported_steps(c, &trial).steps,
+                1 + c->answer.rules[i].more_steps.mean, replay_method(trial.rule),
+                pcs_round_steps(&trial.rule->collective),
+                name_file(&c->job, i, "schedule", "csv").text,
+                name_file(&c->job, i, "scenario", "yaml").text);
+    }
+    return ferror(out) ? -1 : 0;
+}
+
+/* ---- the schedule ---------------------------------------------------------------------------- */
+
+struct schedule {
+    size_t ranks, steps;
+    int32_t *taken_rounds; /* [step * ranks + rank] */
+};
+
+static void keep_taken_round(void *context, const struct pcs_timeline_step *step,
+                             int64_t taken_round)
+{
+    struct schedule *schedule = context;
+
+    schedule->taken_rounds[step->step * schedule->ranks + (size_t)step->rank] =
+        (int32_t)taken_round;
+}
+
+static int write_schedule(const void *context, FILE *out)
+{
+    const struct schedule *schedule = context;
+
+    fputs("rank,step,taken_round\n", out);
+    for (size_t i = 0; i < schedule->ranks * schedule->steps; i++)
+        fprintf(out, "%zu,%zu,%d\n", i % schedule->ranks, i / schedule->ranks,
+                schedule->taken_rounds[i]);
+    return ferror(out) ? -1 : 0;
+}
+
+static enum pcs_status export_schedule(const struct pcs_comparison *c, int rule,
+                                       const struct pcs_schedules_sink *sink,
+                                       struct pcs_error *error)
+{
+    const struct pcs_trial trial = pcs_compare_trial(c, rule);
+    const struct pcs_segment segment = exported_steps(c, &trial);
+    struct schedule schedule = {.ranks = (size_t)c->job.replicas, .steps = segment.steps};
+    const struct pcs_compare_observer observer = {
+        .step = keep_taken_round, .context = &schedule, .steps = segment.steps};
+    struct pcs_answer_sample unused;
+
+    schedule.taken_rounds = calloc(schedule.ranks * schedule.steps, sizeof *schedule.taken_rounds);
+    if (!schedule.taken_rounds)
+        return pcs_compare_out_of_memory(error);
+    enum pcs_status status = pcs_trial_run_segment(&trial, &segment, &observer, &unused, error);
+    if (status == PCS_OK &&
+        !sink->file(sink->context, name_file(&c->job, rule, "schedule", "csv").text, write_schedule,
+                    &schedule))
+        status = PCS_FAILED;
+    free(schedule.taken_rounds);
+    return status;
+}
+
+/* ---- the scenario ---------------------------------------------------------------------------- */
+
+static int write_scenario(const void *scenario, FILE *out)
+{
+    fputs(PCS_COMPARE_FILE_MARK "\n", out);
+    return pcs_scenario_print(scenario, out);
+}
+
+static bool write_scenario_files(const struct pcs_compare_job *job, int rule, struct pcs_scenario s,
+                                 const struct pcs_schedules_sink *sink)
+{
+    struct pcs_input_file files[PCS_INPUT_FILES_MAX];
+    struct file_name names[PCS_INPUT_FILES_MAX];
+    const int n = pcs_input_files_find(&s, files);
+
+    /* This is what pcoll_torch does; the times are the same with any kind of result. */
+    if (!pcs_kind_waits_for_all(s.collective.kind) && s.collective.next_step == PCS_NEXT_STEP_OWN &&
+        !pcs_kind_has_groups(s.collective.kind) && s.sparse.partial == PCS_SPARSITY_NONE)
+        s.collective.result = PCS_RESULT_IN_ORDER;
+    for (int i = 0; i < n; i++) {
+        names[i] = name_file(job, rule, files[i].purpose, "csv");
+        *files[i].name = names[i].text;
+        if (!sink->file(sink->context, names[i].text, files[i].write, files[i].table))
+            return false;
+    }
+    return sink->file(sink->context, name_file(job, rule, "scenario", "yaml").text, write_scenario,
+                      &s);
+}
+
+static enum pcs_status export_scenario(const struct pcs_comparison *c, int rule,
+                                       const struct pcs_schedules_sink *sink,
+                                       struct pcs_error *error)
+{
+    struct pcs_trial trial = pcs_compare_trial(c, rule);
+    const struct pcs_segment segment = exported_steps(c, &trial);
+    struct pcs_trial_input input;
+
+    trial.machine = PCS_ON_BUILT_IN; /* whose input is a scenario with traces */
+    enum pcs_status status = pcs_trial_input_init(&input, &trial, &segment, error);
+    if (status == PCS_OK && !write_scenario_files(&c->job, rule, input.scenario, sink))
+        status = PCS_FAILED;
+    pcs_trial_input_fini(&input);
+    return status;
+}
+
+enum pcs_status pcs_schedules_export(const struct pcs_comparison *c,
+                                     const struct pcs_schedules_sink *sink, struct pcs_error *error)
+{
+    enum pcs_status status = PCS_OK;
+
+    *error->text = '\0';
+    for (int i = 0; i < c->job.rules_n && status == PCS_OK; i++) {
+        status = export_scenario(c, i, sink, error);
+        if (status == PCS_OK)
+            status = export_schedule(c, i, sink, error);
+    }
+    return status == PCS_OK && !sink->file(sink->context, INDEX, write_index, c) ? PCS_FAILED
+                                                                                 : status;
+}

@@ -1,0 +1,75 @@
+/*
+ * The compute times of a job's replicas, step by step, and what is needed to copy them for a larger
+ * job. From here on, a rank is a replica. Functions return 0, or -1 when there is no memory; in
+ * both cases the log must be released.
+ */
+#ifndef PCS_COMPARE_STEP_LOG_H
+#define PCS_COMPARE_STEP_LOG_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "sim/compare/layout.h"
+
+/** With fewer ranks, a step's median cannot separate common from individual slowness. */
+#define PCS_STEP_LOG_RANKS_FOR_COPIES 4
+
+/** A borrowed table of times in either order. */
+struct pcs_time_table {
+    const double *work_s;
+    const double *delay_s; /**< is added; may be NULL */
+    size_t rank_stride, step_stride;
+    uint32_t steps;
+};
+
+/** One step of some ranks. */
+struct pcs_step_load {
+    double slowest_s, mean_s;
+};
+
+struct pcs_log_step {
+    struct pcs_step_load load;
+    double balance; /**< a perfectly balanced step over load.mean_s; below 1 with uneven stages */
+    /* Only for copies: */
+    double level_s;                 /**< the time that all ranks have in common */
+    struct pcs_step_load copy;      /**< of a whole copy */
+    struct pcs_step_load last_copy; /**< of the ranks in the last copy, if that is incomplete */
+};
+
+struct pcs_step_log {
+    int ranks;
+    int job_ranks; /**< rank r of the job is a copy of rank r mod `ranks` */
+    uint32_t steps;
+    double *times_s;         /**< [step * ranks + rank] */
+    struct pcs_log_step *at; /**< [step] */
+    double *copied_s;        /**< times_s without the duties; NULL unless there are copies */
+    int duty_rank;           /**< a rank whose recurring pauses are not copied, or -1 */
+    double *pause_above_s;   /**< [rank]: time beyond this is a pause; NULL if there is none */
+};
+
+/** Combine the members of the first @p ranks replicas of @p table. */
+int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *table,
+                      const struct pcs_layout *layout, int ranks);
+
+/** Make a log in which each rank of @p source is faster by its factor. It has no copies yet. */
+int pcs_step_log_init_repaired(struct pcs_step_log *log, const struct pcs_step_log *source,
+                               const double *factors);
+
+/** Let the log stand for @p job_ranks ranks, which are at least as many as it has. */
+int pcs_step_log_add_copies(struct pcs_step_log *log, int job_ranks);
+
+/** Set pause_above_s. A pause lies outside the backward pass, so no bucket waits for a part of it.
+ */
+int pcs_step_log_find_pauses(struct pcs_step_log *log);
+
+/** @return the times indexed [rank * steps + step], to free(); NULL when there is no memory */
+double *pcs_step_log_by_rank(const struct pcs_step_log *log);
+
+/** @return the greatest share of all waiting that one step holds; @p step is set to that step */
+double pcs_step_log_worst_step(const struct pcs_step_log *log, uint32_t *step);
+
+struct pcs_step_load pcs_step_load_of(const double *times_s, size_t n);
+
+void pcs_step_log_fini(struct pcs_step_log *log);
+
+#endif

@@ -1,19 +1,19 @@
 /*
- * Sweep files, and from the number of a combination to its values and its scenario.
+ * Sweep files, and from the number of a combination to its values.
  */
 #include "sim/scenario/sweep.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/scenario/load.h"
+#include "sim/scenario/sweep_range.h"
 #include "sim/text/array.h"
 #include "sim/text/file.h"
 #include "sim/text/quantity.h"
 
 #define REPEAT_MAX 1000000
 
-enum part { SCENARIO, SET, VARY, ZIP, EXCLUDE, REPEAT, PARTS };
+enum part { SCENARIO, SET, VARY, ZIP, EXCLUDE, REPEAT, FORMAT, SLURM, PARTS };
 
 /* A key that varies. */
 struct pcs_sweep_axis {
@@ -61,7 +61,11 @@ static int add_axis(struct pcs_sweep *sweep, const struct pcs_node *list, bool i
     if (find_axis(sweep, key))
         return pcs_error_at(error, list->key->place, "%s varies twice; expected it once",
                             pcs_quote(key).text);
-    if (pcs_node_expect(list, PCS_NODE_LIST, "a list of values", error) < 0)
+    if (list->kind == PCS_NODE_MAPPING) {
+        sweep->has_range = true;
+        list = pcs_sweep_range_expand(&sweep->document, list, error);
+    }
+    if (!list || pcs_node_expect(list, PCS_NODE_LIST, "a list of values", error) < 0)
         return -1;
     const int n = pcs_node_count(list);
     if (n == 0)
@@ -189,7 +193,8 @@ static int read_scenario(struct pcs_sweep *sweep, const struct pcs_node *node,
 static int find_parts(const struct pcs_node *root, const struct pcs_node *parts[PARTS],
                       struct pcs_error *error)
 {
-    static const char *const names[PARTS] = {"scenario", "set", "vary", "zip", "exclude", "repeat"};
+    static const char *const names[PARTS] = {"scenario", "set",    "vary",   "zip",
+                                             "exclude",  "repeat", "format", "slurm"};
 
     if (pcs_node_expect(root, PCS_NODE_MAPPING, "a mapping with the key scenario at least", error) <
         0)
@@ -201,7 +206,7 @@ static int find_parts(const struct pcs_node *root, const struct pcs_node *parts[
         if (i == PARTS)
             return pcs_error_at(error, child->key->place,
                                 "unknown key %s; expected one of scenario, set, vary, zip, "
-                                "exclude, repeat",
+                                "exclude, repeat, format",
                                 pcs_quote(child->key->text).text);
         parts[i] = child;
     }
@@ -251,21 +256,31 @@ static uint64_t count(struct pcs_sweep *sweep)
 
 int pcs_sweep_read(struct pcs_sweep *sweep, const char *path, struct pcs_error *error)
 {
-    const struct pcs_node *parts[PARTS] = {NULL};
-
     *sweep = (struct pcs_sweep){.repeat = 1};
     const struct pcs_node *root = pcs_document_read(&sweep->document, path, error);
-    if (!root || find_parts(root, parts, error) < 0 ||
-        read_scenario(sweep, parts[SCENARIO], error) < 0 ||
+    return root ? pcs_sweep_read_tree(sweep, root, error) : -1;
+}
+
+int pcs_sweep_read_tree(struct pcs_sweep *sweep, const struct pcs_node *root,
+                        struct pcs_error *error)
+{
+    const struct pcs_node *parts[PARTS] = {NULL};
+
+    if (find_parts(root, parts, error) < 0 || read_scenario(sweep, parts[SCENARIO], error) < 0 ||
         (parts[SET] &&
          pcs_node_expect(parts[SET], PCS_NODE_MAPPING, "a mapping of keys to values", error) < 0) ||
+        (parts[SLURM] &&
+         pcs_node_expect(parts[SLURM], PCS_NODE_MAPPING, "a mapping of options", error) < 0) ||
         (parts[VARY] && add_axes(sweep, parts[VARY], false, error) < 0) ||
         (parts[ZIP] && read_zip(sweep, parts[ZIP], error) < 0) ||
         (parts[EXCLUDE] && read_exclude(sweep, parts[EXCLUDE], error) < 0) ||
         (parts[REPEAT] && read_repeat(sweep, parts[REPEAT], error) < 0))
         return -1;
     sweep->set = parts[SET];
+    sweep->format = parts[FORMAT];
+    sweep->slurm = parts[SLURM];
     sweep->count = count(sweep);
+    pcs_sweep_find_origin(sweep, NULL);
     return 0;
 }
 
@@ -299,6 +314,19 @@ const char *pcs_sweep_value(const struct pcs_sweep *sweep, uint64_t index, int k
     return value_of(&sweep->axes[key], index)->text;
 }
 
+const struct pcs_node *pcs_sweep_node(const struct pcs_sweep *sweep, uint64_t index, int key)
+{
+    return value_of(&sweep->axes[key], index)->node;
+}
+
+bool pcs_sweep_next_value(const struct pcs_sweep *sweep, int key, uint64_t *index)
+{
+    const struct pcs_sweep_axis *axis = &sweep->axes[key];
+
+    return !__builtin_add_overflow(*index, axis->every, index) &&
+           *index / axis->every < (uint64_t)axis->values_n;
+}
+
 static bool has_value(const struct pcs_node *entry, const struct pcs_node *value)
 {
     const struct pcs_node *one = first_of(entry);
@@ -320,37 +348,4 @@ bool pcs_sweep_is_excluded(const struct pcs_sweep *sweep, uint64_t index)
             return true;
     }
     return false;
-}
-
-void pcs_sweep_add_seed(struct pcs_scenario *scenario, uint64_t n)
-{
-    /* A seed is good whatever it is, and no other key depends on it. */
-    scenario->seed += n;
-    scenario->platform.seed = scenario->seed;
-}
-
-int pcs_sweep_scenario(const struct pcs_sweep *sweep, uint64_t index, struct pcs_scenario *scenario,
-                       struct pcs_error *error)
-{
-    const struct pcs_node *set = sweep->set ? sweep->set->children : NULL;
-    struct pcs_document document = {NULL};
-    struct pcs_node *root = sweep->path ? pcs_document_read(&document, sweep->path, error)
-                                        : pcs_node_copy(&document, sweep->scenario, false);
-    int rc = root ? 0 : -1;
-
-    if (!root && !sweep->path)
-        pcs_error_set(error, "out of memory");
-    for (; rc == 0 && set; set = set->next)
-        rc = pcs_scenario_override(&document, root, set->key->text, set, error);
-    for (int i = 0; rc == 0 && i < sweep->axes_n; i++) {
-        const struct value *value = value_of(&sweep->axes[i], index);
-        if (*value->text)
-            rc = pcs_scenario_override(&document, root, sweep->axes[i].key, value->node, error);
-    }
-    if (rc == 0)
-        rc = pcs_scenario_load_tree(&document, root, scenario, error);
-    if (rc == 0)
-        pcs_sweep_add_seed(scenario, index % sweep->repeat);
-    pcs_document_fini(&document);
-    return rc;
 }

@@ -55,6 +55,19 @@ char *pcs_installed_data(const char *name)
     return find("pcollsim-data/", "../share/pcollsim/", name);
 }
 
+char *pcs_installed_data_of_rank(const char *program)
+{
+    char directory[PATH_MAX];
+    if (!realpath(program, directory))
+        return NULL;
+    *strrchr(directory, '/') = '\0';
+    char *path = join(directory, "pcollsim-data", "");
+    if (!path || access(path, F_OK) == 0)
+        return path;
+    free(path);
+    return join(directory, "../../share/pcollsim", "");
+}
+
 void pcs_installed_yaml(const char *folder, const char *name, glob_t *found)
 {
     char *pattern = NULL;

@@ -15,6 +15,10 @@ char *pcs_installed_program(const char *name);
  *          errno. PCOLLSIM_DATA in the environment names another folder to look in. */
 char *pcs_installed_data(const char *name);
 
+/** @return the data directory that belongs to the rank program at @p program, to free(); or NULL.
+ *          Under smpirun the process is SimGrid's, so pcs_installed_data() cannot find it. */
+char *pcs_installed_data_of_rank(const char *program);
+
 /** Find the YAML files of such a folder. @param name  without .yaml, or "*" for all.
  *  @param found  to globfree() */
 void pcs_installed_yaml(const char *folder, const char *name, glob_t *found);

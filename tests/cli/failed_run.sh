@@ -36,10 +36,10 @@ fails unfinished 1 'no result'
 fails nothing 1 'no result'
 
 # An old result survives a failed run.
-mkdir result
-echo 'finished: true' > result/manifest.yaml
+call 0 run small.yaml -o result
+cp result/manifest.yaml before
 PCOLLSIM_RANK=$rank PCS_TEST_FAILURE=abort call 1 run small.yaml --machine smpi -o result --force
-[ "$(cat result/manifest.yaml)" = 'finished: true' ] || fail "the old result is gone"
+cmp before result/manifest.yaml || fail "the old result is gone"
 rm -r result
 
 # processes PARENT GROUP: those that live, both given as patterns. A zombie does not live.

@@ -42,6 +42,8 @@ static int start(const struct pcs_child *child, int messages, pid_t *pid)
         error = posix_spawn_file_actions_addopen(&actions, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
     if (!error)
         error = posix_spawn_file_actions_adddup2(&actions, messages, STDERR_FILENO);
+    if (!error && child->keeps_stdout)
+        error = posix_spawn_file_actions_adddup2(&actions, messages, STDOUT_FILENO);
     if (!error && child->folder)
         error = posix_spawn_file_actions_addchdir_np(&actions, child->folder);
     if (!error)

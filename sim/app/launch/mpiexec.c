@@ -8,6 +8,7 @@
 
 #include "sim/app/launch/launch.h"
 #include "sim/app/launch/shell_word.h"
+#include "sim/app/rank/mapping.h"
 #include "sim/version/installed.h"
 
 /* Those that the program was built with. */
@@ -57,11 +58,13 @@ static char *line_of(const struct pcs_scenario *scenario)
     size_t length;
     FILE *out = program ? open_memstream(&line, &length) : NULL;
     if (out) {
-        fprintf(out, "env OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 %s -n %d ",
+        /* Only rank 0 needs the temporary directory, which other nodes may not have. */
+        fprintf(out,
+                "env OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 %s -wdir / -n %d ",
                 mpi->launcher, scenario->ranks);
         pcs_shell_word_print(program, out);
         /* MPICH says on stdout how a rank has died. */
-        fputs(" " PCS_LAUNCH_SCENARIO " " PCS_RECORDING " >&2", out);
+        fputs(" \"$PWD\"/" PCS_LAUNCH_SCENARIO " \"$PWD\"/" PCS_RECORDING " >&2", out);
         if (fclose(out) != 0) {
             free(line);
             line = NULL;
@@ -90,7 +93,10 @@ static const char *find_lack(const struct pcs_scenario *s)
 static enum pcs_status check(const struct pcs_scenario *scenario, struct pcs_error *error)
 {
     const char *lack = find_lack(scenario);
-    const uint64_t bytes = pcs_bucket_bytes_max(&scenario->collective);
+    struct pcs_scenario sent = *scenario;
+    sent.platform.scale = 1; /* real messages have their full length */
+    sent = pcs_scaled_scenario(&sent);
+    const uint64_t bytes = pcs_bucket_bytes_max(&sent.collective);
     if (lack)
         pcs_error_set(error, "%s: only on the simulated machines built-in and smpi", lack);
     else if (bytes > PCS_MPI_BYTES_MAX)

@@ -16,28 +16,47 @@
 
 #include <gsl/gsl_errno.h>
 #include <mpi.h>
+#include <simgrid/host.h>
 #include <xbt/config.h>
 
+#include "sim/app/launch/actual_platform.h"
+#include "sim/app/rank/mapping.h"
 #include "sim/app/rank/simulation.h"
 #include "sim/app/results/recording.h"
 #include "sim/app/results/result_folder.h"
 #include "sim/machine/mpi/host_smpi.h"
 #include "sim/machine/mpi/machine.h"
 #include "sim/pcoll/net/payload.h"
+#include "sim/scenario/sweep.h"
+#include "sim/version/installed.h"
+
+#define OVERRIDES_MAX 64
 
 struct arguments {
     const char *scenario;
     const char *folder, *recording; /* one of them */
+    const char *overrides[OVERRIDES_MAX];
+    int overrides_n;
 };
 
+/* getopt() has global state, which the ranks would share. */
 static bool parse(int argc, char *argv[], struct arguments *arguments)
 {
-    if (argc != 4)
-        return false;
-    arguments->scenario = argv[1];
-    arguments->folder = strcmp(argv[2], "-o") == 0 ? argv[3] : NULL;
-    arguments->recording = strcmp(argv[2], "--record") == 0 ? argv[3] : NULL;
-    return arguments->folder || arguments->recording;
+    *arguments = (struct arguments){.scenario = NULL};
+    for (int i = 1; i < argc; i++) {
+        const char *option = i + 1 < argc ? argv[i] : "";
+        if (strcmp(option, "-o") == 0 || strcmp(option, "--output") == 0)
+            arguments->folder = argv[++i];
+        else if (strcmp(option, "--record") == 0)
+            arguments->recording = argv[++i];
+        else if (strcmp(option, "--set") == 0 && arguments->overrides_n < OVERRIDES_MAX)
+            arguments->overrides[arguments->overrides_n++] = argv[++i];
+        else if (!arguments->scenario)
+            arguments->scenario = argv[i];
+        else
+            return false;
+    }
+    return arguments->scenario && !arguments->folder != !arguments->recording;
 }
 
 static enum pcs_status complain(const char *text, enum pcs_status status)
@@ -46,21 +65,9 @@ static enum pcs_status complain(const char *text, enum pcs_status status)
     return status;
 }
 
-/* SimGrid's C interface has no way to ask for a text: look at the command line, where words are
-   separated by zeros. */
-static bool command_line_has(const char *word)
-{
-    char line[32768];
-    FILE *in = fopen("/proc/self/cmdline", "r");
-    if (!in)
-        return true; /* nothing can be said against it */
-    const size_t n = fread(line, 1, sizeof line, in);
-    fclose(in);
-    return memmem(line, n, word, strlen(word) + 1) != NULL;
-}
-
 /* Under other settings results would not be what they claim. @return 0; -1 with the error filled */
-static int check_settings(const struct pcs_scenario *scenario, struct pcs_error *error)
+static int check_settings(const struct pcs_scenario *scenario,
+                          const struct pcs_smpi_command *command, struct pcs_error *error)
 {
     if (sg_cfg_get_boolean("smpi/simulate-computation")) {
         pcs_error_set(
@@ -68,13 +75,14 @@ static int check_settings(const struct pcs_scenario *scenario, struct pcs_error 
                    "not repeat; give smpirun --cfg=smpi/simulate-computation:no");
         return -1;
     }
-    char word[64];
-    snprintf(word, sizeof word, "--cfg=smpi/allreduce:%s", pcs_smpi_allreduce(scenario));
-    if (scenario->collective.kind == PCS_KIND_MPI && !command_line_has(word)) {
+    if (scenario->collective.kind != PCS_KIND_MPI || !command->line)
+        return 0;
+    const char *word = pcs_smpi_allreduce(scenario);
+    if (!command->allreduce || strcmp(command->allreduce, word) != 0) {
         pcs_error_set(
             error,
             "kind mpi with schedule %s is another algorithm of SMPI than it would use; give "
-            "smpirun %s",
+            "smpirun --cfg=smpi/allreduce:%s",
             pcs_schedule_name(pcs_schedule_resolve(&scenario->collective, scenario->ranks)), word);
         return -1;
     }
@@ -136,6 +144,8 @@ struct shared {
     struct pcs_result_folder folder; /* with zeros: what happens is recorded instead */
     struct pcs_recording recording;
     struct pcs_simulation *simulation;
+    struct pcs_smpi_command command;
+    struct pcs_actual_platform platform;
     enum pcs_status status; /* with another one than PCS_OK there is nothing to run */
     int ranks_left;         /* that are not through */
 };
@@ -145,6 +155,8 @@ static void destroy(struct shared *shared)
     pcs_simulation_destroy(shared->simulation);
     pcs_result_folder_close(&shared->folder);
     pcs_scenario_fini(&shared->scenario);
+    pcs_smpi_command_fini(&shared->command);
+    free(shared->platform.hosts);
     free(shared);
 }
 
@@ -163,19 +175,41 @@ static struct pcs_recorder *open_result(const struct arguments *arguments, struc
     return NULL;
 }
 
+/* Presets, and scenarios that are given by name, are installed beside this program. */
+static int load(const struct arguments *arguments, struct shared *shared, struct pcs_error *error)
+{
+    char *data =
+        shared->command.program ? pcs_installed_data_of_rank(shared->command.program) : NULL;
+    const char *path = arguments->scenario;
+    if (data)
+        setenv("PCOLLSIM_DATA", data, 0);
+    free(data);
+    char *shipped = pcs_installed_data(pcs_path("workloads/scenarios/%s.yaml", path).text);
+    if (shipped && access(path, F_OK) < 0 && access(shipped, F_OK) == 0)
+        path = shipped;
+    bool is_sweep;
+    const int rc = pcs_sweep_load_base(path, arguments->overrides, arguments->overrides_n,
+                                       &shared->scenario, &is_sweep, error);
+    free(shipped);
+    if (rc == 0 && arguments->folder && shared->scenario.left_out)
+        fputs(shared->scenario.left_out, stderr);
+    return rc;
+}
+
 static enum pcs_status create(const struct arguments *arguments, struct shared *shared,
                               struct pcs_error *error)
 {
     const int ranks = shared->ranks_left;
     struct pcs_scenario *s = &shared->scenario;
-    if (pcs_scenario_load(arguments->scenario, NULL, 0, s, error) != 0)
+    if (load(arguments, shared, error) != 0)
         return PCS_BAD_INPUT;
     if (s->ranks != ranks) {
         pcs_error_set(error, "%s: ranks is %d, but smpirun started %d (give -np %d)",
                       arguments->scenario, s->ranks, ranks, s->ranks);
         return PCS_BAD_INPUT;
     }
-    if (check_settings(s, error) != 0)
+    const struct pcs_scenario sent = pcs_scaled_scenario(s);
+    if (check_settings(&sent, &shared->command, error) != 0)
         return PCS_BAD_INPUT;
     /* Phantom buffers are shared blocks: with another setting SMPI would copy, and free, them as if
        they were not. */
@@ -183,6 +217,8 @@ static enum pcs_status create(const struct arguments *arguments, struct shared *
     struct pcs_recorder *recorder = open_result(arguments, shared, error);
     if (!recorder)
         return PCS_BAD_INPUT;
+    if (shared->folder.folder.is_unlocked)
+        fprintf(stderr, "pcollsim-rank: " PCS_FOLDER_UNLOCKED_WARNING "\n", arguments->folder);
     return pcs_simulation_create(s, recorder, allreduce, &shared->simulation, error);
 }
 
@@ -191,8 +227,11 @@ static struct shared *prepare(const struct arguments *arguments, struct pcoll_ho
 {
     struct pcs_error error;
     struct shared *shared = calloc(1, sizeof *shared);
-    if (!shared)
+    const char **hosts = calloc((size_t)pcoll_host_ranks(host), sizeof *hosts);
+    if (!shared || !hosts)
         pcoll_host_abort(host, "out of memory");
+    shared->platform.hosts = hosts;
+    pcs_smpi_command_read(&shared->command);
     shared->ranks_left = pcoll_host_ranks(host);
     shared->status = create(arguments, shared, &error);
     if (shared->status != PCS_OK)
@@ -200,13 +239,35 @@ static struct shared *prepare(const struct arguments *arguments, struct pcoll_ho
     return shared;
 }
 
+static void warn_of_platform(const struct shared *shared)
+{
+    const struct pcs_platform_spec *own = &shared->scenario.platform;
+    fprintf(stderr,
+            "pcollsim-rank: warning: %s given to smpirun differs from the scenario's; the result "
+            "is stored with platform.file %s and platform.hostfile %s\n",
+            shared->platform.difference, shared->platform.file.text,
+            shared->platform.hostfile.text);
+    if (own->scale > 1 || own->slow_hosts > 0 || own->ranks_per_node > 1)
+        fputs("pcollsim-rank: warning: the ranks still used the scenario's platform.scale, "
+              "slow_hosts and ranks_per_node, which the stored scenario cannot name\n",
+              stderr);
+}
+
+static int publish(struct shared *shared, struct pcs_error *error)
+{
+    if (pcs_actual_platform_record(&shared->platform, &shared->command, &shared->folder, error) < 0)
+        return -1;
+    if (shared->platform.difference)
+        warn_of_platform(shared);
+    return pcs_result_folder_publish(&shared->folder, "smpi", error);
+}
+
 static enum pcs_status write_result(struct shared *shared)
 {
     struct pcs_error error;
     enum pcs_status status = pcs_simulation_finish(shared->simulation, &error);
-    if (status == PCS_OK &&
-        (shared->recording.out ? pcs_recording_end(&shared->recording, &error)
-                               : pcs_result_folder_publish(&shared->folder, "smpi", &error)) != 0)
+    if (status == PCS_OK && (shared->recording.out ? pcs_recording_end(&shared->recording, &error)
+                                                   : publish(shared, &error)) != 0)
         status = PCS_FAILED;
     destroy(shared); /* a full disk has room for the message then */
     return status == PCS_OK ? status : complain(error.text, status);
@@ -217,6 +278,7 @@ static enum pcs_status run_scenario(struct pcoll_host *host, const struct argume
 {
     struct shared *shared = pcoll_host_rank(host) == 0 ? prepare(arguments, host) : NULL;
     shared = pcs_smpi_share(host, shared);
+    shared->platform.hosts[pcoll_host_rank(host)] = sg_host_self_get_name();
     const enum pcs_status status = shared->status;
     if (status == PCS_OK)
         pcs_simulation_rank(shared->simulation, host);
@@ -244,7 +306,7 @@ int main(int argc, char *argv[])
     else if (parse(argc, argv, &arguments))
         status = run_scenario(host, &arguments);
     else if (pcoll_host_rank(host) == 0) /* only one speaks */
-        complain("usage: smpirun ... pcollsim-rank SCENARIO -o DIR", status);
+        complain("usage: smpirun ... pcollsim-rank SCENARIO -o DIR [--set KEY=VALUE]...", status);
     pcs_mpi_host_destroy(host);
     MPI_Finalize();
     return (int)status;

@@ -18,6 +18,9 @@
 #include "sim/app/rank/simulation.h"
 #include "sim/app/results/recording.h"
 #include "sim/machine/mpi/host.h"
+#include "sim/text/file.h"
+
+#define SCENARIO_BYTES_MAX (1 << 26)
 
 /* Before the ranks have begun each finds the same fault: only one speaks. */
 static enum pcs_status refuse(const struct pcoll_host *host, const char *why)
@@ -146,12 +149,53 @@ static enum pcs_status run(const struct pcs_scenario *scenario, struct pcoll_hos
     return status;
 }
 
+/* Only rank 0 reads the file: $TMPDIR is often local to a node. @return its text, or NULL */
+static char *broadcast_file(struct pcoll_host *host, const char *path, struct pcs_error *error)
+{
+    char *text = NULL;
+    size_t length = 0;
+    if (pcoll_host_rank(host) == 0)
+        pcs_text_file_read(&(struct pcs_source){.name = path}, SCENARIO_BYTES_MAX, &text, &length,
+                           error);
+    int size = text ? (int)length + 1 : 0;
+    MPI_Bcast(&size, 1, MPI_INT, 0, MPI_COMM_WORLD);
+    if (size == 0)
+        return NULL;
+    text = text ? text : malloc((size_t)size);
+    if (!text)
+        pcoll_host_abort(host, "out of memory");
+    MPI_Bcast(text, size, MPI_CHAR, 0, MPI_COMM_WORLD);
+    return text;
+}
+
+/* A data file may be missing on some nodes only: all ranks then give up, and the first says why. */
+static enum pcs_status load(struct pcoll_host *host, const char *path,
+                            struct pcs_scenario *scenario)
+{
+    const int rank = pcoll_host_rank(host), ranks = pcoll_host_ranks(host);
+    struct pcs_error error;
+    char *text = broadcast_file(host, path, &error);
+    if (!text)
+        return refuse(host, error.text);
+    const bool is_loaded = pcs_scenario_parse(path, text, NULL, 0, scenario, &error) == 0;
+    const int own = is_loaded ? ranks : rank;
+    int first_failed;
+    free(text);
+    MPI_Allreduce(&own, &first_failed, 1, MPI_INT, MPI_MIN, MPI_COMM_WORLD);
+    if (first_failed == ranks)
+        return PCS_OK;
+    if (is_loaded)
+        pcs_scenario_fini(scenario);
+    if (first_failed == rank)
+        fprintf(stderr, "rank %d: %s\n", rank, error.text);
+    return PCS_BAD_INPUT;
+}
+
 static enum pcs_status run_file(struct pcoll_host *host, const char *path, const char *recording)
 {
     struct pcs_scenario scenario;
-    struct pcs_error error;
-    if (pcs_scenario_load(path, NULL, 0, &scenario, &error) != 0)
-        return refuse(host, error.text);
+    if (load(host, path, &scenario) != PCS_OK)
+        return PCS_BAD_INPUT;
     forget_machine(&scenario);
     enum pcs_status status = scenario.ranks == pcoll_host_ranks(host)
                                  ? run(&scenario, host, recording)

@@ -10,7 +10,12 @@
 #include "sim/app/launch/launch.h"
 #include "sim/app/launch/shell_word.h"
 #include "sim/app/rank/mapping.h"
+#include "sim/store/path.h"
 #include "sim/version/installed.h"
+
+#ifndef PCS_SMPIRUN
+#define PCS_SMPIRUN "" /* a build without SimGrid */
+#endif
 
 char *pcs_program_rank(void)
 {
@@ -47,12 +52,23 @@ static uint64_t block_size(const struct pcs_scenario *scenario)
     return size;
 }
 
+static void print_launcher(FILE *out)
+{
+    const char *chosen = getenv("PCOLLSIM_SMPIRUN");
+    if (!chosen || !*chosen)
+        chosen = PCS_SMPIRUN; /* where the build has found it */
+    /* It is started in another directory; a name alone is searched for in PATH. */
+    char *absolute = *chosen != '/' && strchr(chosen, '/') ? realpath(chosen, NULL) : NULL;
+    pcs_shell_word_print(absolute ? absolute : chosen, out);
+    free(absolute);
+}
+
 static void print_line(const struct pcs_scenario *scenario, const char *program,
                        const char *arguments, FILE *out)
 {
     const bool has_model = scenario->platform.model != PCS_PLATFORM_FILE;
     fputs("env GLIBC_TUNABLES=" TUNABLES " ", out);
-    pcs_shell_word_print(PCS_SMPIRUN, out); /* where the build has found it */
+    print_launcher(out);
     fprintf(out, " -np %d -no-privatize -platform ", scenario->ranks);
     pcs_shell_word_print(has_model ? "platform.xml" : scenario->platform.file, out);
     /* Time is the scenario's, never that of the machine at hand. */
@@ -78,7 +94,8 @@ char *pcs_smpirun_line(const struct pcs_scenario *scenario, char *program, const
     size_t length;
     FILE *out = program ? open_memstream(&line, &length) : NULL;
     if (out) {
-        print_line(scenario, program, arguments, out);
+        const struct pcs_scenario sent = pcs_scaled_scenario(scenario);
+        print_line(&sent, program, arguments, out);
         if (fclose(out) != 0) {
             free(line);
             line = NULL;
@@ -116,8 +133,8 @@ static int write_hostfile(const struct pcs_scenario *scenario, FILE *out)
 {
     if (scenario->platform.model == PCS_PLATFORM_FILE)
         return copy_hostfile(scenario, out);
-    return pcs_platform_write_hostfile(&scenario->platform, scenario->placement, scenario->ranks,
-                                       out);
+    const struct pcs_scenario scaled = pcs_scaled_scenario(scenario);
+    return pcs_platform_write_hostfile(&scaled.platform, scenario->placement, scenario->ranks, out);
 }
 
 int pcs_smpirun_write_files(const struct pcs_scenario *scenario, const char *folder,
@@ -131,13 +148,26 @@ int pcs_smpirun_write_files(const struct pcs_scenario *scenario, const char *fol
                : pcs_launch_write_file(scenario, folder, "platform.xml", write_platform, error);
 }
 
+void pcs_smpirun_remove_platform(const char *folder)
+{
+    remove(pcs_path("%s/platform.xml", folder).text);
+    remove(pcs_path("%s/hosts.txt", folder).text);
+}
+
 /* ---- a run ------------------------------------------------------------------------------------
  */
 
 enum pcs_status pcs_smpirun_check(const struct pcs_scenario *scenario, struct pcs_error *error)
 {
     const char *lack = pcs_platform_lack(&scenario->platform);
-    const uint64_t bytes = pcs_bucket_bytes_max(&scenario->collective);
+    const struct pcs_scenario sent = pcs_scaled_scenario(scenario);
+    const uint64_t bytes = pcs_bucket_bytes_max(&sent.collective);
+    if (sizeof PCS_SMPIRUN == 1) {
+        pcs_error_set(error, "the machine smpi needs SimGrid, and this pcollsim was built without "
+                             "it: install libsimgrid-dev and build again. The machine built-in "
+                             "runs everything but collective.kind: mpi and platform.file");
+        return PCS_BAD_INPUT;
+    }
     if (lack) {
         pcs_error_set(error, "platform: it runs on the machine built-in only, since %s", lack);
         return PCS_BAD_INPUT;

@@ -28,6 +28,9 @@ enum pcs_status pcs_smpirun_check(const struct pcs_scenario *scenario, struct pc
 int pcs_smpirun_write_files(const struct pcs_scenario *scenario, const char *folder,
                             struct pcs_error *error);
 
+/** Remove platform.xml and hosts.txt from @p folder. */
+void pcs_smpirun_remove_platform(const char *folder);
+
 /**
  * The line that runs a program on the ranks of a scenario, in such a folder.
  *

@@ -7,9 +7,11 @@
 #include <ftw.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+#include "sim/store/file_lock.h"
+#include "sim/store/path.h"
 
 static enum pcs_status fail(struct pcs_error *error, const char *what, const char *path)
 {
@@ -60,14 +62,6 @@ int pcs_folder_remove(const char *path)
 /* ---- what is there ----------------------------------------------------------------------------
  */
 
-static bool has_manifest(const char *path)
-{
-    char *manifest = join(path, PCS_MANIFEST);
-    const bool has = manifest && access(manifest, F_OK) == 0;
-    free(manifest);
-    return has;
-}
-
 /* There is no place for such a folder. */
 static enum pcs_status refuse(const char *target, struct pcs_error *error)
 {
@@ -86,12 +80,20 @@ static enum pcs_status look_at_target(struct pcs_folder *folder, bool force,
         return errno == ENOENT ? PCS_OK : refuse(target, error);
     if (force && rmdir(target) == 0) /* it was empty */
         return PCS_OK;
-    folder->replaces = force && S_ISDIR(status.st_mode) && has_manifest(target);
+    folder->replaces = force && S_ISDIR(status.st_mode) && pcs_result_files_have_manifest(target);
+    const char *foreign = folder->replaces ? pcs_result_files_find_foreign(target) : NULL;
+    if (foreign) {
+        pcs_error_set(error,
+                      "%s/%s has the name of a result file, but pcollsim did not write it; rename "
+                      "it or choose another output folder",
+                      target, foreign);
+        return PCS_BAD_INPUT;
+    }
     if (folder->replaces)
         return PCS_OK;
     pcs_error_set(error,
                   force ? "%s is not a result folder, it has no " PCS_MANIFEST
-                          "; it is not replaced"
+                          " of pcollsim; it is not replaced"
                         : "%s exists already; `pcollsim` with --force replaces a result folder",
                   target);
     return PCS_BAD_INPUT;
@@ -100,7 +102,7 @@ static enum pcs_status look_at_target(struct pcs_folder *folder, bool force,
 /* ---- the temporary folder ---------------------------------------------------------------------
  */
 
-/* @return whether the open folder still has this name */
+/* @return whether the open file still has this name */
 static bool has_name(int fd, const char *path)
 {
     struct stat opened, named;
@@ -114,37 +116,76 @@ static void leave_temporary(struct pcs_folder *folder)
     folder->lock = -1;
 }
 
-/*
- * Its name is the same for all, so only one process at a time makes the folder. Its lock ends with
- * its process: what is there without one has been left by a killed process, and is removed.
- */
-static enum pcs_status take_temporary(struct pcs_folder *folder, struct pcs_error *error)
+/* Only result files are removed: a run that was killed while it replaced a folder may have left
+   files of the user's here. Those go back to the folder. */
+static void remove_work(const char *work, const char *target)
 {
-    const char *path = folder->temporary;
+    static const char *const names[] = {"result", "replaced"};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        const struct pcs_path path = pcs_path("%s/%s", work, names[i]);
+        pcs_result_files_move_others(path.text, target);
+        pcs_result_files_remove(path.text);
+    }
+    rmdir(work);
+}
+
+static int remove_leftover(void *context, const char *temporary, const char *name)
+{
+    const struct pcs_folder *folder = context;
+    const struct pcs_path path = pcs_path("%s/%s", temporary, name);
+    const struct pcs_path dead = pcs_path("%s-dead", path.text);
+    if (strncmp(name, "run-", strlen("run-")) != 0)
+        return 0;
+    /* If a lock has failed silently and that run is alive, the new name keeps it from publishing a
+       folder that is half removed. */
+    if (strstr(name, "-dead"))
+        remove_work(path.text, folder->target);
+    else if (rename(path.text, dead.text) == 0)
+        remove_work(dead.text, folder->target);
+    return 0;
+}
+
+/* The name of the lock file is the same for all, so only one process at a time makes the folder. */
+static enum pcs_status take_lock(struct pcs_folder *folder, struct pcs_error *error)
+{
+    const struct pcs_path path = pcs_path("%s/lock", folder->temporary);
+    struct stat status;
     for (;;) {
-        const bool is_new = mkdir(path, 0777) == 0;
-        if (!is_new && errno != EEXIST)
+        if (mkdir(folder->temporary, 0777) < 0 &&
+            (errno != EEXIST ||
+             (lstat(folder->temporary, &status) == 0 && !S_ISDIR(status.st_mode))))
             return refuse(folder->target, error);
-        folder->lock = open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+        folder->lock = open(path.text, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0666);
         if (folder->lock < 0 && errno == ENOENT)
             continue; /* the process that had it has just ended */
         if (folder->lock < 0)
-            return fail(error, "open", path);
-        if (flock(folder->lock, LOCK_EX | LOCK_NB) < 0) {
-            if (errno == EWOULDBLOCK)
-                pcs_error_set(error, "another process is making %s", folder->target);
-            else
-                fail(error, "lock", path);
-            leave_temporary(folder);
+            return fail(error, "open", path.text);
+        const enum pcs_lock_result lock = pcs_file_lock(folder->lock, 0, PCS_LOCK_TRY);
+        folder->is_unlocked =
+            lock == PCS_LOCK_UNSUPPORTED || pcs_file_lock_is_local(folder->lock, PCS_MOUNT_TABLE);
+        if (lock != PCS_LOCK_BUSY && has_name(folder->lock, path.text))
+            return PCS_OK;
+        leave_temporary(folder);
+        if (lock == PCS_LOCK_BUSY) {
+            pcs_error_set(error, "another process is making %s", folder->target);
             return PCS_BAD_INPUT;
         }
-        const bool is_there = has_name(folder->lock, path);
-        if (is_there && is_new)
-            return PCS_OK;
-        if (is_there && pcs_folder_remove(path) < 0)
-            return fail(error, "remove", path);
-        leave_temporary(folder);
     }
+}
+
+/* Each run writes into a directory of its own, so two runs never mix their files, even without a
+   lock. With the lock, any other such directory was left by a killed process. */
+static enum pcs_status make_work(struct pcs_folder *folder, struct pcs_error *error)
+{
+    if (!folder->is_unlocked) {
+        pcs_path_visit(folder->temporary, remove_leftover, folder);
+        remove_work(folder->temporary, folder->target); /* where release 1.0.0 worked */
+    }
+    folder->work = join(folder->temporary, "run-XXXXXX");
+    folder->path = folder->work && mkdtemp(folder->work) ? join(folder->work, "result") : NULL;
+    if (!folder->path || mkdir(folder->path, 0777) < 0)
+        return fail(error, "make", folder->target);
+    return PCS_OK;
 }
 
 enum pcs_status pcs_folder_open(struct pcs_folder *folder, const char *target, bool force,
@@ -156,20 +197,19 @@ enum pcs_status pcs_folder_open(struct pcs_folder *folder, const char *target, b
     *folder = (struct pcs_folder){.target = strndup(target, length), .lock = -1};
     if (!folder->target || asprintf(&folder->temporary, "%s.tmp-run", folder->target) < 0)
         folder->temporary = NULL;
-    folder->path = folder->temporary ? join(folder->temporary, "result") : NULL;
     enum pcs_status status = PCS_BAD_INPUT;
-    if (!folder->path)
+    if (!folder->temporary)
         status = fail(error, "make", target);
     else if (length == 0)
         pcs_error_set(error, "the output folder has an empty name");
     else
         status = look_at_target(folder, force, error);
     if (status == PCS_OK)
-        status = take_temporary(folder, error);
+        status = take_lock(folder, error);
     if (status == PCS_OK) /* another process may just have made it */
         status = look_at_target(folder, force, error);
-    if (status == PCS_OK && mkdir(folder->path, 0777) < 0)
-        status = fail(error, "make", folder->path);
+    if (status == PCS_OK)
+        status = make_work(folder, error);
     if (status != PCS_OK)
         pcs_folder_close(folder);
     return status;
@@ -177,11 +217,14 @@ enum pcs_status pcs_folder_open(struct pcs_folder *folder, const char *target, b
 
 void pcs_folder_close(struct pcs_folder *folder)
 {
-    if (folder->path && folder->lock >= 0) {
-        rmdir(folder->path);                  /* where no file can be opened it is empty */
-        pcs_folder_remove(folder->temporary); /* with the folder that was replaced */
+    if (folder->path)
+        remove_work(folder->work, folder->target); /* with the folder that was replaced */
+    if (folder->temporary && folder->lock >= 0) {
+        unlink(pcs_path("%s/lock", folder->temporary).text);
         close(folder->lock);
+        rmdir(folder->temporary);
     }
+    free(folder->work);
     free(folder->path);
     free(folder->target);
     free(folder->temporary);
@@ -209,27 +252,34 @@ static int sync_files(const char *path)
     return rc;
 }
 
+/* Afterwards the path of the new folder holds the one that was replaced, if any. */
 static int give_name(const struct pcs_folder *folder)
 {
+    const struct pcs_path replaced = pcs_path("%s/replaced", folder->work);
     if (!folder->replaces)
         return rename(folder->path, folder->target);
     if (renameat2(AT_FDCWD, folder->path, AT_FDCWD, folder->target, RENAME_EXCHANGE) == 0)
         return 0;
     /* Not every file system can exchange names. */
-    if (renameat(AT_FDCWD, folder->target, folder->lock, "replaced") < 0)
+    if (rename(folder->target, replaced.text) < 0)
         return -1;
     if (rename(folder->path, folder->target) == 0)
-        return 0;
+        return rename(replaced.text, folder->path);
     const int reason = errno;
-    renameat(folder->lock, "replaced", AT_FDCWD, folder->target);
+    rename(replaced.text, folder->target);
     errno = reason;
     return -1;
 }
 
 int pcs_folder_publish(struct pcs_folder *folder, struct pcs_error *error)
 {
-    if (sync_files(folder->path) == 0 && give_name(folder) == 0)
-        return 0;
-    fail(error, folder->replaces ? "replace" : "make", folder->target);
-    return -1;
+    if (sync_files(folder->path) < 0 || give_name(folder) < 0) {
+        fail(error, folder->replaces ? "replace" : "make", folder->target);
+        return -1;
+    }
+    if (folder->replaces && pcs_result_files_move_others(folder->path, folder->target) < 0)
+        return pcs_error_set(error,
+                             "%s is written, but some of your own files from it are now in %s: %s",
+                             folder->target, folder->path, strerror(errno));
+    return 0;
 }

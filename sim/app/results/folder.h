@@ -8,25 +8,29 @@
 #include <stdbool.h>
 #include <stdio.h>
 
+#include "sim/store/result_files.h"
 #include "sim/text/error.h"
 
-/** It makes a folder one that may be replaced. */
-#define PCS_MANIFEST "manifest.yaml"
-/** Its last line, when all is in the folder. */
-#define PCS_FINISHED "finished: true"
-
 struct pcs_folder {
-    char *path;      /**< to write to: what becomes the folder */
-    char *target;    /**< its name then */
-    char *temporary; /**< beside it: holds it until then */
-    int lock;        /**< on the temporary one; -1: there is none */
-    bool replaces;   /**< there is a folder of that name */
+    char *path;       /**< to write to: what becomes the folder */
+    char *target;     /**< its name then */
+    char *temporary;  /**< beside it: holds the lock file, and the work directory of each run */
+    char *work;       /**< this run's own directory in there */
+    int lock;         /**< the lock file; -1: there is none */
+    bool replaces;    /**< there is a folder of that name */
+    bool is_unlocked; /**< the file system has no lock that all hosts see */
 };
+
+/** What to tell the user about a folder that is unlocked; takes its name. */
+#define PCS_FOLDER_UNLOCKED_WARNING                                                                \
+    "warning: the file system of %s has no shared locks; do not start another run with this "      \
+    "output folder at the same time"
 
 /**
  * Begin a folder. One process at a time makes a folder of that name.
  *
- * @param force  one with a manifest, or an empty one, may be in the way
+ * @param force  one with a manifest, or an empty one, may be in the way; files that the user
+ *               added to it are kept
  * @param error  filled unless it returns PCS_OK
  */
 enum pcs_status pcs_folder_open(struct pcs_folder *folder, const char *target, bool force,

@@ -1,11 +1,13 @@
 #include "sim/app/results/result_folder.h"
 
 #include <errno.h>
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
 
 #include "sim/text/array.h"
+#include "sim/text/quantity.h"
 #include "sim/version/version.h"
 
 static const struct {
@@ -112,7 +114,8 @@ enum pcs_status pcs_result_folder_open(struct pcs_result_folder *result, const c
                                        struct pcs_error *error)
 {
     *result = (struct pcs_result_folder){.recorder = {.context = result, .row = take_row},
-                                         .scenario = scenario};
+                                         .scenario = scenario,
+                                         .data = pcs_data_digest(scenario)};
     clock_gettime(CLOCK_MONOTONIC, &result->start);
     enum pcs_status status = pcs_folder_open(&result->folder, path, force, error);
     if (status != PCS_OK)
@@ -150,6 +153,28 @@ static long long memory_bytes(void)
     return 1024LL * kib;
 }
 
+/* Write a text as YAML in single quotes. Bytes that YAML forbids become question marks. */
+static void print_text(const char *key, const char *text, FILE *out)
+{
+    const bool is_line = pcs_text_is_line(text);
+    fprintf(out, "%s: '", key);
+    for (; *text; text++) {
+        if (*text == '\'')
+            fputc('\'', out);
+        fputc(is_line || (*text >= ' ' && *text <= '~') ? *text : '?', out);
+    }
+    fputs("'\n", out);
+}
+
+static void print_speed(const struct pcs_summary_figures *figures, double wall_s, FILE *out)
+{
+    fprintf(out, "sim_time_s: %s\n", pcs_quantity_print(figures->sim_time_s).text);
+    if (isnan(figures->messages))
+        return;
+    fprintf(out, "messages: %.0f\n", figures->messages);
+    fprintf(out, "messages_per_wall_s: %.0f\n", figures->messages / wall_s);
+}
+
 static void print_manifest(const struct pcs_result_folder *result, const char *run_id,
                            const char *machine, FILE *out)
 {
@@ -163,10 +188,29 @@ static void print_manifest(const struct pcs_result_folder *result, const char *r
     if (scale > 1)
         fprintf(out, "scale: %d  # messages this many times shorter on a network as much slower\n",
                 scale);
-    fprintf(out, "wall_s: %.3f\n",
-            (double)(now.tv_sec - result->start.tv_sec) +
-                1e-9 * (double)(now.tv_nsec - result->start.tv_nsec));
-    fprintf(out, "memory_bytes: %lld\n" PCS_FINISHED "\n", memory_bytes());
+    const double wall_s = (double)(now.tv_sec - result->start.tv_sec) +
+                          1e-9 * (double)(now.tv_nsec - result->start.tv_nsec);
+    fprintf(out, "wall_s: %.3f\n", wall_s);
+    fprintf(out, "memory_bytes: %lld\n", memory_bytes());
+    fprintf(out, "format: %d\n", PCS_STORED_FORMAT);
+    print_text("data", result->data.text, out);
+    print_speed(&result->recorder.figures, wall_s, out);
+    if (result->platform_file)
+        print_text("platform_file", result->platform_file, out);
+    print_text("smpirun", result->smpirun ? result->smpirun : "", out);
+    fputs(PCS_FINISHED "\n", out);
+}
+
+/* Each GPU of a replica sends one shard, and `auto` chooses by the size of that shard. */
+static enum pcs_schedule schedule_used(const struct pcs_scenario *s)
+{
+    struct pcs_collective_spec shard = s->collective;
+    if (s->replica_gpus > 1) {
+        const uint64_t size = pcs_type_size(shard.type), gpus = (uint64_t)s->replica_gpus;
+        shard.shards = s->replica_gpus;
+        shard.bytes = (shard.bytes / size + gpus - 1) / gpus * size;
+    }
+    return pcs_schedule_resolve(&shard, s->ranks);
 }
 
 int pcs_result_summary(const struct pcs_scenario *s, const struct pcs_recorder *recorder,
@@ -177,10 +221,9 @@ int pcs_result_summary(const struct pcs_scenario *s, const struct pcs_recorder *
         .name = s->name,
         .run_id = run_id,
         .kind = pcs_kind_name(s->collective.kind),
-        .schedule = is_sparse ? "none"
-                    : s->sparse.partial != PCS_SPARSITY_NONE
-                        ? "allgather"
-                        : pcs_schedule_name(pcs_schedule_resolve(&s->collective, s->ranks)),
+        .schedule = is_sparse                                ? "none"
+                    : s->sparse.partial != PCS_SPARSITY_NONE ? "allgather"
+                                                             : pcs_schedule_name(schedule_used(s)),
         .seed = s->seed,
         .ranks = s->ranks,
         .bytes = s->collective.bytes,

@@ -9,6 +9,7 @@
 #include "sim/app/results/folder.h"
 #include "sim/app/results/recorder.h"
 #include "sim/scenario/scenario.h"
+#include "sim/store/data_digest.h"
 
 struct pcs_result_folder {
     struct pcs_recorder recorder; /**< to be given to the simulation */
@@ -18,6 +19,11 @@ struct pcs_result_folder {
     struct pcs_rank_rows *ranks;   /* rows of steps: they stand in the order of ranks */
     int error;                     /* errno of the first row that was lost; 0: none */
     struct timespec start;         /* real time */
+
+    /* For the manifest. The texts are borrowed, and may be NULL. */
+    struct pcs_data_digest data; /**< of the data files when the run began */
+    const char *smpirun;         /**< the command line of a run under SMPI */
+    const char *platform_file;   /**< that the user gave to smpirun */
 };
 
 /**

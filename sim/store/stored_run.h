@@ -1,0 +1,56 @@
+/*
+ * One finished or failed run as a sweep folder stores it: a line of a row file, or a result folder.
+ *
+ * A line is "ID,PROGRAM,done," and the row of summary.csv, or "ID,PROGRAM,failed," and the reason.
+ * That much is format 1, so the columns of summary.csv must keep their order. Since format 2,
+ * attributes NAME=VALUE follow, each after a tab. Readers skip attributes that they do not know.
+ */
+#ifndef PCS_STORE_STORED_RUN_H
+#define PCS_STORE_STORED_RUN_H
+
+#include <stdbool.h>
+#include <stdio.h>
+
+#include "sim/text/error.h"
+
+/** All texts are borrowed. */
+struct pcs_stored_run {
+    const char *id;
+    const char *program; /**< version and commit of the build that made it */
+    int format;
+    const char *machine; /**< NULL: not recorded, so the scenario's default */
+    const char *data;    /**< digest of its data files; NULL: not recorded */
+    int exit_code;       /**< 0: it finished */
+    const char *text;    /**< the row of summary.csv in today's columns, or why it failed */
+    const char *folder;  /**< name of the result folder that it was read from, or NULL */
+};
+
+/** Receives each run that a reader finds. @return 0, or -1 with errno to stop */
+typedef int pcs_stored_run_function(void *context, const struct pcs_stored_run *run);
+
+/** @return whether @p text begins with a run id */
+bool pcs_stored_run_has_id(const char *text);
+
+/** @return whether @p name is that of a row file: rows-I-of-N, perhaps with a suffix */
+bool pcs_stored_rows_is_file(const char *name);
+
+/** @return the line of a run with its line feed, to free(); NULL without memory */
+char *pcs_stored_run_format(const struct pcs_stored_run *run);
+
+/**
+ * Read all row files of a sweep folder. Lines that were cut off or damaged are skipped.
+ *
+ * @return PCS_OK; otherwise @p error is filled: PCS_BAD_INPUT for the format of a later release
+ */
+enum pcs_status pcs_stored_rows_read(const char *folder, pcs_stored_run_function *take,
+                                     void *context, struct pcs_error *error);
+
+/** The same for the result folder @p name in @p directory; an incomplete one is skipped. */
+enum pcs_status pcs_stored_folder_read(const char *directory, const char *name,
+                                       pcs_stored_run_function *take, void *context,
+                                       struct pcs_error *error);
+
+/** Check the format number of the file @p path. @return PCS_OK, or PCS_BAD_INPUT with @p error */
+enum pcs_status pcs_stored_format_check(const char *path, long format, struct pcs_error *error);
+
+#endif

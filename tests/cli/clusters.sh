@@ -12,8 +12,8 @@ END
 call 0 run s.yaml --bracket
 awk '$1 == "latency_mean_s" { ok = $NF > 1.1 && $NF < 10 } END { exit !ok }' out ||
     fail "minimal is slower where flows share links"
-call 2 run s.yaml --bracket -o b
-says err 'expected no -o'
+call 2 run s.yaml --bracket --dry-run
+says err 'expected no --dry-run'
 call 2 run s.yaml --bracket --set platform.model=flat
 says err 'expected platform.model: aries'
 call 2 run s.yaml -o flat --set platform.rendering=minimal --set platform.model=flat

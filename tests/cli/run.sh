@@ -9,7 +9,7 @@ says err 'the result is in a$'
 says out '^A step takes [0-9.]+ us, of which ranks wait and communicate [0-9.]+ %\.$'
 says out '^Gradients on time: [0-9]+ %; late on average by [0-9.]+ steps\.$'
 [ "$(wc -l < out)" -le 15 ] || fail "more than 15 lines"
-[ "$(ls a)" = "$(printf '%s\n' manifest.yaml rounds.csv scenario.yaml steps.csv summary.csv)" ] ||
+[ "$(ls a)" = "$(printf '%s\n' hosts.txt manifest.yaml platform.xml rounds.csv scenario.yaml steps.csv summary.csv)" ] ||
     fail "a has $(ls a)"
 [ "$(tail -1 a/manifest.yaml)" = 'finished: true' ] || fail "no end marker"
 says a/manifest.yaml '^machine: built-in$'

@@ -12,7 +12,7 @@ for file in steps.csv rounds.csv summary.csv scenario.yaml manifest.yaml platfor
     [ -s a/$file ] || fail "a/$file is missing or empty"
 done
 call 2 run small.yaml --machine smip -o b
-says err 'expected built-in, smpi or mpi'
+says err 'expected built-in, smpi, rounds or mpi'
 call 2 run small.yaml --machine built-in --set collective.kind=mpi -o b
 says err '^collective.kind: mpi needs the machine smpi$'
 [ ! -e b ] || fail "a refused run left a folder"

@@ -1,6 +1,7 @@
 #include "sim/cli/run/bracket.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "analysis/summary.h"
 #include "sim/app/simulate.h"
@@ -11,24 +12,41 @@
 
 /* In the order of enum pcs_platform_rendering. */
 static const char *const headings[] = {"figure", "spread", "minimal", "minimal / spread"};
-#define RENDERINGS 2
+#define RENDERINGS PCS_BRACKET_RUNS
 
 struct bracket {
-    const struct pcs_scenario *scenario;
+    const struct pcs_execution *how;
     struct pcs_summary_row rows[RENDERINGS];
     enum pcs_status status[RENDERINGS];
     struct pcs_error errors[RENDERINGS];
 };
 
+struct pcs_path pcs_bracket_folder(const char *folder, size_t run)
+{
+    size_t length = strlen(folder);
+
+    while (length > 1 && folder[length - 1] == '/')
+        length--;
+    return pcs_path("%.*s-%s", (int)length, folder, headings[1 + run]);
+}
+
 static void simulate(void *context, size_t i, const atomic_bool *stop)
 {
     struct bracket *bracket = context;
-    struct pcs_scenario scenario = *bracket->scenario;
-    struct pcs_recorder recorder = {.stop = stop};
+    struct pcs_execution execution = *bracket->how;
+    struct pcs_scenario scenario = *execution.scenario;
+    struct pcs_path folder;
 
     scenario.platform.rendering = (enum pcs_platform_rendering)i;
-    bracket->status[i] = pcs_simulate(&scenario, &recorder, &bracket->errors[i]);
-    bracket->rows[i].figures = recorder.figures;
+    execution.scenario = &scenario;
+    if (execution.folder) {
+        folder = pcs_bracket_folder(execution.folder, i);
+        execution.folder = folder.text;
+    }
+    pcs_execute(&execution, stop);
+    bracket->status[i] = execution.status;
+    bracket->errors[i] = execution.error;
+    bracket->rows[i].figures = execution.outcome.figures;
 }
 
 static int print(const struct bracket *bracket)
@@ -36,7 +54,7 @@ static int print(const struct bracket *bracket)
     struct pcs_text_table table = {.headings = headings, .columns_n = 4, .left_n = 1};
     struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
 
-    pcs_summary_columns(bracket->scenario->train.model != PCS_TRAIN_NONE, columns);
+    pcs_summary_columns(bracket->how->scenario->train.model != PCS_TRAIN_NONE, columns);
     for (const struct pcs_column *column = columns; column->name; column++) {
         double values[RENDERINGS];
         if (!column->unit)
@@ -60,9 +78,9 @@ static int print(const struct bracket *bracket)
     return pcs_text_table_write(&table, false, stdout) < 0 ? PCS_EXIT_FAILED : PCS_EXIT_GOOD;
 }
 
-int pcs_bracket_run(const struct pcs_scenario *scenario, bool is_quiet)
+int pcs_bracket_run(const struct pcs_execution *how, bool is_quiet)
 {
-    struct bracket bracket = {.scenario = scenario};
+    struct bracket bracket = {.how = how};
     const struct pcs_batch batch = {.n = RENDERINGS,
                                     .is_quiet = is_quiet,
                                     .what = "runs",

@@ -6,10 +6,17 @@
 
 #include <stdbool.h>
 
-#include "sim/scenario/scenario.h"
+#include "sim/cli/run/execute.h"
+#include "sim/store/path.h"
+
+#define PCS_BRACKET_RUNS 2
+
+/** @return FOLDER-spread for run 0 and FOLDER-minimal for run 1 */
+struct pcs_path pcs_bracket_folder(const char *folder, size_t run);
 
 /** Simulate a scenario on both renderings of aries and print their figures side by side. Blocks.
+ *  If @p how has a folder, each run writes its pcs_bracket_folder().
  *  @return an exit code, after a message */
-int pcs_bracket_run(const struct pcs_scenario *scenario, bool is_quiet);
+int pcs_bracket_run(const struct pcs_execution *how, bool is_quiet);
 
 #endif

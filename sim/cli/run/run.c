@@ -1,7 +1,6 @@
 /*
  * pcollsim run: a scenario in, a result folder out.
  */
-#define _GNU_SOURCE /* asprintf */
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,18 +12,19 @@
 #include "sim/cli/data_files.h"
 #include "sim/cli/report/report_table.h"
 #include "sim/cli/run/bracket.h"
-#include "sim/cli/signals.h"
+#include "sim/cli/run/estimate.h"
 #include "sim/cli/words.h"
 #include "sim/scenario/cluster.h"
+#include "sim/scenario/sweep.h"
 
 struct run {
     struct pcs_option_list set;
     const char *output, *platform, *machine;
-    bool force, dry_run, bracket, is_quiet;
+    bool force, dry_run, bracket, estimate, is_quiet;
 
+    char *path; /**< of the scenario file */
     struct pcs_scenario scenario;
     enum pcs_simulator simulator;
-    struct pcs_result_folder result;
     enum pcs_status status;
     struct pcs_error error; /**< of a status that is not PCS_OK */
 };
@@ -36,19 +36,21 @@ static const struct pcs_option options[] = {
     {.name = "set", .argument = "KEY=VALUE", .type = PCS_OPTION_LIST, VALUE(set),
      .help = "override a key of the scenario; may be repeated"},
     {.name = "platform", .argument = "NAME", .type = PCS_OPTION_TEXT, VALUE(platform),
-     .help = "model or preset instead of the scenario's `platform:`, such as h100-ndr"},
+     .help = "use this network model or preset, such as fat-tree or h100-ndr"},
     {.name = "output", .letter = 'o', .argument = "DIR", .type = PCS_OPTION_TEXT, VALUE(output),
-     .help = "result folder; default: NAME-RUNID here"},
+     .help = "the result folder; default: ./NAME-RUNID"},
     {.name = "force", .type = PCS_OPTION_FLAG, VALUE(force),
-     .help = "replace an old result folder, once the new run is good"},
+     .help = "replace the result in DIR if the run succeeds; other files stay"},
     {.name = "machine", .argument = "NAME", .type = PCS_OPTION_TEXT, VALUE(machine),
-     .help = "built-in, smpi (SimGrid's) or mpi (for real); default: built-in, or else smpi"},
+     .help = "built-in, smpi, rounds or mpi (see above)"},
     {.name = "dry-run", .type = PCS_OPTION_FLAG, VALUE(dry_run),
-     .help = "print a line that runs it under smpirun; with -o, DIR is made ready for it"},
+     .help = "only print the smpirun command; with -o, write its input files"},
     {.name = "bracket", .type = PCS_OPTION_FLAG, VALUE(bracket),
-     .help = "print the figures under both renderings of aries side by side; no result folder"},
+     .help = "compare both renderings of Aries; -o writes DIR-spread, DIR-minimal"},
+    {.name = "estimate", .type = PCS_OPTION_FLAG, VALUE(estimate),
+     .help = "only estimate the memory and the messages of the run"},
     {.name = "quiet", .letter = 'q', .type = PCS_OPTION_FLAG, VALUE(is_quiet),
-     .help = "no progress and no word of success on stderr"},
+     .help = "print only warnings and errors on stderr"},
     {.name = NULL},
 };
 /* clang-format on */
@@ -82,11 +84,8 @@ static int choose_simulator(struct run *run)
     run->simulator = run->dry_run ? PCS_ON_SMPI : pcs_simulator_for(&run->scenario);
     if (!run->machine)
         return PCS_EXIT_GOOD;
-    while (simulator < PCS_SIMULATORS && strcmp(run->machine, pcs_simulator_name(simulator)) != 0)
-        simulator++;
-    if (simulator == PCS_SIMULATORS)
-        return pcs_usage_refuse(usage, "--machine %s; expected built-in, smpi or mpi",
-                                run->machine);
+    if (pcs_machine_option(usage, run->machine, &simulator) != PCS_EXIT_GOOD)
+        return PCS_EXIT_BAD;
     if (run->dry_run && simulator != PCS_ON_SMPI)
         return pcs_usage_refuse(usage,
                                 "--dry-run prints a line for smpirun; expected --machine smpi");
@@ -97,10 +96,11 @@ static int choose_simulator(struct run *run)
 /** @return an exit code, after a message */
 static int load(struct run *run, const char *operand)
 {
-    char *path = pcs_input_file(PCS_SCENARIOS, operand);
+    bool is_sweep = false;
     struct pcs_words overrides = {0};
 
-    if (!path)
+    run->path = pcs_input_file(PCS_SCENARIOS, operand);
+    if (!run->path)
         return PCS_EXIT_BAD;
     if (run->platform)
         pcs_words_add(&overrides, "platform={%s: \"%s\"}", pcs_cluster_key(run->platform),
@@ -108,75 +108,81 @@ static int load(struct run *run, const char *operand)
     for (int i = 0; i < run->set.items_n; i++)
         pcs_words_add(&overrides, "%s", run->set.items[i]);
     pcs_error_set(&run->error, "out of memory");
-    if (overrides.failed || pcs_scenario_load(path, (const char *const *)overrides.items,
-                                              overrides.items_n, &run->scenario, &run->error) < 0)
+    if (overrides.failed ||
+        pcs_sweep_load_base(run->path, (const char *const *)overrides.items, overrides.items_n,
+                            &run->scenario, &is_sweep, &run->error) < 0)
         run->status = PCS_BAD_INPUT;
     pcs_words_fini(&overrides);
-    free(path);
     if (run->status != PCS_OK)
         return explain(run);
     if (run->scenario.left_out)
         fputs(run->scenario.left_out, stderr);
+    if (is_sweep && !run->is_quiet)
+        fprintf(stderr,
+                "pcollsim run: note: %s is a sweep; this is its base scenario alone, and `pcollsim "
+                "sweep` runs all combinations\n",
+                run->path);
     return choose_simulator(run);
 }
 
 /* ---- the run ----------------------------------------------------------------------------------
  */
 
-static void simulate(void *context, size_t i, const atomic_bool *stop)
+/** Refuse to replace a folder that holds an input. @return whether it may be written */
+static bool spares_inputs(struct run *run, const char *folder)
 {
-    struct run *run = context;
+    const bool has_overrides = run->set.items_n > 0 || run->platform;
 
-    (void)i;
-    run->result.recorder.stop = stop;
-    run->status =
-        pcs_simulate_on(run->simulator, &run->scenario, &run->result.recorder, &run->error);
+    if (run->force && pcs_result_files_check_inputs(folder, &run->scenario, run->path,
+                                                    has_overrides, &run->error) < 0)
+        run->status = PCS_BAD_INPUT;
+    return run->status == PCS_OK;
 }
 
-/** Simulate into the result folder. @return 0, or the signal that has come before its end */
-static int fill_folder(struct run *run)
+static struct pcs_execution prepare_execution(const struct run *run, const char *folder)
 {
-    const struct pcs_batch batch = {
-        .n = 1, .is_quiet = run->is_quiet, .work = simulate, .context = run};
+    pcs_machine_print_notes("run", run->simulator);
+    return (struct pcs_execution){.scenario = &run->scenario,
+                                  .machine = run->simulator,
+                                  .folder = folder,
+                                  .force = run->force,
+                                  .warns_of_locks = true,
+                                  .status = PCS_FAILED};
+}
 
-    run->status =
-        pcs_result_folder_open(&run->result, run->output, run->force, &run->scenario, &run->error);
-    const int signal = run->status == PCS_OK ? pcs_batch_run(&batch) : 0;
-    if (signal == 0 && run->status == PCS_OK &&
-        ((run->simulator == PCS_ON_SMPI && /* with its files the run can be repeated by hand */
-          pcs_smpirun_write_files(&run->scenario, run->result.folder.path, &run->error) < 0) ||
-         pcs_result_folder_publish(&run->result, pcs_simulator_name(run->simulator), &run->error) <
-             0))
-        run->status = PCS_FAILED;
-    pcs_result_folder_close(&run->result);
-    return signal;
+static void simulate(void *execution, size_t i, const atomic_bool *stop)
+{
+    (void)i;
+    pcs_execute(execution, stop);
 }
 
 static int run_scenario(struct run *run)
 {
     char id[PCS_RUN_ID_LENGTH + 1];
-    char *standard = NULL;
-    struct pcs_signals signals;
 
-    if (!run->output && (pcs_scenario_run_id(&run->scenario, id) < 0 ||
-                         asprintf(&standard, "%s-%s", run->scenario.name, id) < 0))
+    if (pcs_scenario_run_id(&run->scenario, id) < 0)
         return fail("out of memory");
-    if (standard)
-        run->output = standard;
-    pcs_signals_hold(&signals);
-    const int signal = fill_folder(run);
-    pcs_signals_release(&signals);
-    int code = signal ? 128 + signal : (int)run->status;
-    if (signal)
-        fail("interrupted; no result");
-    else if (code != PCS_EXIT_GOOD)
-        explain(run);
-    else if (pcs_report_show("run", run->output, "summary.csv") < 0)
-        code = PCS_EXIT_FAILED;
-    else if (!run->is_quiet)
-        fprintf(stderr, "pcollsim run: the result is in %s\n", run->output);
-    free(standard);
-    return code;
+    const struct pcs_path standard = pcs_path("%s-%s", run->scenario.name, id);
+    const char *folder = run->output ? run->output : standard.text;
+    if (!spares_inputs(run, folder))
+        return explain(run);
+    struct pcs_execution execution = prepare_execution(run, folder);
+    const int signal = pcs_batch_run(&(struct pcs_batch){
+        .n = 1, .is_quiet = run->is_quiet, .work = simulate, .context = &execution});
+    run->status = execution.status;
+    run->error = execution.error;
+    if (signal) {
+        fail(run->status == PCS_OK ? "interrupted after the result was written"
+                                   : "interrupted; no result");
+        return 128 + signal;
+    }
+    if (run->status != PCS_OK)
+        return explain(run);
+    if (pcs_report_show("run", folder, "summary.csv") < 0)
+        return PCS_EXIT_FAILED;
+    if (!run->is_quiet)
+        fprintf(stderr, "pcollsim run: the result is in %s\n", folder);
+    return PCS_EXIT_GOOD;
 }
 
 /** Make a folder in which the line for smpirun works. */
@@ -195,7 +201,7 @@ static void make_ready(struct run *run)
 static int run_dry(struct run *run)
 {
     run->status = pcs_smpirun_check(&run->scenario, &run->error);
-    if (run->status == PCS_OK && run->output)
+    if (run->status == PCS_OK && run->output && spares_inputs(run, run->output))
         make_ready(run);
     if (run->status != PCS_OK)
         return explain(run);
@@ -207,16 +213,31 @@ static int run_dry(struct run *run)
     return PCS_EXIT_GOOD;
 }
 
-static int run_bracket(const struct run *run)
+static int run_estimate(const struct run *run)
 {
-    if (run->output || run->dry_run || run->machine)
-        return pcs_usage_refuse(&pcs_command_run.usage,
-                                "--bracket only prints; expected no -o, --dry-run or --machine");
+    if (pcs_estimate_print_memory(&run->scenario, run->simulator, stdout) < 0)
+        return fail("out of memory");
+    printf("\nmachine: %s\n", pcs_simulator_name(run->simulator));
+    return pcs_estimate_print_traffic(&run->scenario, stdout) < 0 ? fail("out of memory")
+                                                                  : PCS_EXIT_GOOD;
+}
+
+static int run_bracket(struct run *run)
+{
+    if (run->dry_run || run->simulator == PCS_ON_MPI)
+        return pcs_usage_refuse(
+            &pcs_command_run.usage,
+            "--bracket simulates two networks; expected no --dry-run or --machine mpi");
     if (run->scenario.platform.model != PCS_PLATFORM_ARIES)
         return pcs_usage_refuse(&pcs_command_run.usage,
                                 "--bracket compares two renderings of aries; expected "
                                 "platform.model: aries");
-    return pcs_bracket_run(&run->scenario, run->is_quiet);
+    for (size_t i = 0; run->output && i < PCS_BRACKET_RUNS; i++) {
+        if (!spares_inputs(run, pcs_bracket_folder(run->output, i).text))
+            return explain(run);
+    }
+    const struct pcs_execution how = prepare_execution(run, run->output);
+    return pcs_bracket_run(&how, run->is_quiet);
 }
 
 static int run(void *parsed, int operands_n, char **operands)
@@ -226,8 +247,12 @@ static int run(void *parsed, int operands_n, char **operands)
 
     (void)operands_n;
     if (code == PCS_EXIT_GOOD)
-        code = run->bracket ? run_bracket(run) : run->dry_run ? run_dry(run) : run_scenario(run);
+        code = run->estimate  ? run_estimate(run)
+               : run->bracket ? run_bracket(run)
+               : run->dry_run ? run_dry(run)
+                              : run_scenario(run);
     pcs_scenario_fini(&run->scenario);
+    free(run->path);
     return code;
 }
 
@@ -236,21 +261,27 @@ const struct pcs_command pcs_command_run = {
         {
             .name = "run",
             .synopsis = "SCENARIO [--platform NAME] [--set KEY=VALUE]... [-o DIR] [--force] "
-                        "[--dry-run | --bracket]",
+                        "[OPTION]...",
             .summary = "run a scenario, write its result folder and print the summary",
             .details =
-                "SCENARIO is a YAML file, or the name of one that comes with the program, such as\n"
-                "microbench: `pcollsim info scenarios` lists them, `pcollsim info keys` describes\n"
-                "the keys. The folder DIR appears when the run has come to a good end, and not\n"
-                "otherwise.\n"
+                "SCENARIO is a YAML file, or the name of a shipped scenario such as microbench "
+                "(see\n"
+                "`pcollsim info scenarios` and `pcollsim info keys`). For a sweep file, its base\n"
+                "scenario is run. DIR appears only if the run succeeds.\n"
                 "\n"
-                "On the machine mpi real processes sleep for the scenario's compute and delays,\n"
-                "and send real messages; its network and costs are passed over.\n"
+                "Machines:\n"
+                "  built-in                simulates every message; the default\n"
+                "  smpi                    simulates every message in SimGrid; the default for\n"
+                "                          collective.kind: mpi and for platform.file\n"
+                "  rounds                  simulates whole rounds, which is faster for large jobs\n"
+                "  mpi                     runs real processes that sleep for the compute times;\n"
+                "                          the scenario's network and costs are ignored\n"
                 "\n"
-                "Environment, for the machines smpi and mpi:\n"
-                "  PCOLLSIM_RANK           rank program to use instead of pcollsim-rank\n"
-                "  PCOLLSIM_MPI            mpich or openmpi; default: the first that is there\n"
-                "  TMPDIR                  where it works; default: /tmp",
+                "Environment:\n"
+                "  PCOLLSIM_SMPIRUN        smpi: the launcher to use instead of smpirun\n"
+                "  PCOLLSIM_RANK           smpi: the program to use instead of pcollsim-rank\n"
+                "  PCOLLSIM_MPI            mpi: mpich or openmpi; default: the first installed\n"
+                "  TMPDIR                  smpi and mpi: for temporary files; default: /tmp",
             .options = options,
             .operands_min = 1,
             .operands_max = 1,

@@ -29,9 +29,9 @@ to_do one 16 -j 1
 says out '^A call takes [0-9.]+ to [0-9.]+ us, by the setting\.$'
 says out '^1 KiB, \{distribution: constant, value: 0s\} +[0-9.]+ us +[0-9.]+ us$'
 says err '^pcollsim sweep: the results are in one/results.csv$'
-says one/results.csv '^collective\.bytes,workload\.delay,collective\.kind,collective\.arrivals,barrier,seed,run_id,name,ranks,kind,.*,sim_time_s$'
+says one/results.csv '^collective\.bytes,workload\.delay,collective\.kind,collective\.arrivals,barrier,seed,run_id,name,ranks,kind,.*,sim_time_s,machine$'
 says one/results.csv '^2048,"\{distribution: uniform, low: 0s, high: 100us\}",quorum,4,true,2,[0-9a-f]{16},small,8,quorum,'
-[ "$(cat one/failed.csv)" = 'collective.bytes,workload.delay,collective.kind,collective.arrivals,seed,run_id,reason' ] ||
+[ "$(cat one/failed.csv)" = 'collective.bytes,workload.delay,collective.kind,collective.arrivals,seed,run_id,reason,exit_code,log' ] ||
     fail "failed.csv: $(cat one/failed.csv)"
 # Its rows are those of the list, in its order, with the figures of the run's own summary.
 call 0 sweep w.yaml --list
@@ -76,9 +76,10 @@ says err '^pcollsim sweep: 2 runs, 1 to do$'
 [ "$(wc -l < one/results.csv)" = 3 ] || fail "results.csv is not of the last sweep"
 to_do one 0
 cmp one/results.csv parts/results.csv || fail "results.csv is not of the last sweep"
-# Rows of other versions do not count.
+# Rows of other versions are kept unless --redo-stale is given.
 sed -i '3s/,[^,]*,done,/,0.0.1,done,/' parts/rows-1-of-1
-to_do parts 1
+to_do parts 0
+to_do parts 1 --redo-stale
 cmp one/results.csv parts/results.csv || fail "a row of another version"
 
 # Training brings columns of its own; runs without it leave them empty.
@@ -87,9 +88,9 @@ scenario: {ranks: 2, steps: 4, train: {model: hyperplane, dimensions: 4}, collec
 zip: {train.model: [none, ~], collective.bytes: [64, ~]}
 END
 call 0 sweep train.yaml -o train
-says train/results.csv ',sim_time_s,loss_final,weights_distance,weights_distance_max,weights_norm$'
-says train/results.csv '^none,64,.*[0-9],,,,$'
-says train/results.csv '^,,.*,[0-9.]+,[0-9.]+,[0-9.]+,[0-9.]+$'
+says train/results.csv ',sim_time_s,loss_final,weights_distance,weights_distance_max,weights_norm,machine$'
+says train/results.csv '^none,64,.*[0-9],,,,,built-in$'
+says train/results.csv '^,,.*,[0-9.]+,[0-9.]+,[0-9.]+,[0-9.]+,built-in$'
 
 # What a run had from its scenario stands in its columns, too.
 cat > own.yaml << 'END'
@@ -109,7 +110,7 @@ echo nonsense > p.xml
 printf 'a\nb\n' > h.txt
 call 1 sweep bad.yaml -o bad
 says err '^pcollsim sweep: 1 runs have failed; --retry does them again; the first: ..*'
-says bad/failed.csv '^platform,seed,run_id,reason$'
+says bad/failed.csv '^platform,seed,run_id,reason,exit_code,log$'
 says bad/failed.csv '^"\{file: p.xml, hostfile: h.txt\}",1,[0-9a-f]{16},..*'
 [ "$(wc -l < bad/results.csv)" = 2 ] || fail "results.csv has $(wc -l < bad/results.csv) lines, not 2"
 call 1 sweep bad.yaml -o bad
@@ -119,7 +120,7 @@ says err '^pcollsim sweep: 2 runs, 1 to do$'
 # What comes to a good end at last is no failure any more.
 sed -i '4s/,done,.*/,failed,no "memory", or so/' parts/rows-1-of-1
 call 1 sweep w.yaml -o parts
-says parts/failed.csv ',"no ""memory"", or so"$'
+says parts/failed.csv ',"no ""memory"", or so",1,logs/'
 to_do parts 1 --retry
 cmp one/results.csv parts/results.csv || fail "--retry gives other bytes"
 [ "$(wc -l < parts/failed.csv)" = 1 ] || fail "failed.csv still has it"

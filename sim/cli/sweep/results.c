@@ -1,151 +1,214 @@
-#define _GNU_SOURCE /* asprintf */
 #include "sim/cli/sweep/results.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
-#include <unistd.h>
+#include <sys/stat.h>
 
 #include "analysis/summary.h"
 #include "sim/cli/command.h"
 #include "sim/cli/output_file.h"
+#include "sim/store/path.h"
+#include "sim/text/csv_cell.h"
 
-static const char *const names[] = {"results.csv", "failed.csv"}; /* by has_failed */
+struct table {
+    const struct pcs_plan *plan;
+    bool has_failed;
+    bool has_barrier, has_seed, has_machine; /* as columns of their own */
+    struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
+};
 
-/** In quotes where it needs them (RFC 4180). */
-static void put_text(const char *text, FILE *out)
+static bool varies(const struct pcs_plan *plan, const char *key)
 {
-    if (text[strcspn(text, ",\"\r\n")] == '\0') {
-        fputs(text, out);
-        return;
-    }
-    fputc('"', out);
-    for (; *text; text++) {
-        if (*text == '"')
-            fputc('"', out);
-        fputc(*text, out);
-    }
-    fputc('"', out);
+    return pcs_plan_find_key(plan, key) >= 0;
 }
 
-static bool varies(const struct pcs_sweep *sweep, const char *key)
+static struct table make_table(const struct pcs_plan *plan, bool has_failed)
 {
-    for (int i = 0; i < sweep->axes_n; i++) {
-        if (strcmp(pcs_sweep_key(sweep, i), key) == 0)
-            return true;
+    struct table table = {
+        .plan = plan, .has_failed = has_failed, .has_seed = !varies(plan, "seed")};
+    bool trains = false;
+
+    for (size_t i = 0; i < plan->runs_n; i++) {
+        trains = trains || plan->runs[i].trains;
+        table.has_barrier |= plan->runs[i].has_barrier;
+        /* A table that an earlier release finished keeps its last column. */
+        table.has_machine |= plan->runs[i].stored.format >= 2;
     }
-    return false;
+    /* How long a step takes says little then: readers need to know. */
+    table.has_barrier = table.has_barrier && !has_failed && !varies(plan, "barrier");
+    pcs_summary_columns(trains, table.columns);
+    return table;
+}
+
+static void put_field(const char *field, size_t length, FILE *out)
+{
+    char text[256];
+
+    snprintf(text, sizeof text, "%.*s", (int)length, field);
+    pcs_csv_cell_write(text, out);
 }
 
 /** Those of summary.csv's fields, or without them its columns, that do not stand before them in the
  *  row. */
-static void put_summary(const struct pcs_sweep *sweep, const struct pcs_column *column,
-                        const char *fields, FILE *out)
+static void put_summary(const struct table *table, const char *fields, FILE *out)
 {
-    for (; column->name; column++) {
+    for (const struct pcs_column *column = table->columns; column->name; column++) {
         const char *field = fields ? fields : column->name;
         const size_t length = strcspn(field, ",");
         if (strcmp(column->name, "seed") != 0 && strcmp(column->name, "run_id") != 0 &&
-            !varies(sweep, column->name))
-            fprintf(out, ",%.*s", (int)length, field);
+            !varies(table->plan, column->name)) {
+            fputc(',', out);
+            put_field(field, length, out);
+        }
         fields = fields ? fields + length + (fields[length] != '\0') : NULL;
     }
 }
 
 /** The value of a key that varies. Where it is left to the scenario, the summary may know it:
  * readers need `ranks`. */
-static void put_value(const struct pcs_sweep *sweep, const struct pcs_column *column,
-                      const struct pcs_planned_run *run, int axis, FILE *out)
+static void put_value(const struct table *table, const struct pcs_planned_run *run, int axis,
+                      FILE *out)
 {
-    const char *value = pcs_sweep_value(sweep, run->index, axis), *field = run->result;
+    const struct pcs_column *column = table->columns;
+    const char *value = run->values[axis], *field = run->stored.text;
 
-    put_text(value, out);
-    for (; !*value && !run->has_failed && column->name; column++) {
+    pcs_csv_cell_write(value, out);
+    for (; !*value && !table->has_failed && column->name; column++) {
         const size_t length = strcspn(field, ",");
-        if (strcmp(column->name, pcs_sweep_key(sweep, axis)) == 0)
-            fprintf(out, "%.*s", (int)length, field);
+        if (strcmp(column->name, table->plan->keys[axis]) == 0)
+            put_field(field, length, out);
         field += length + (field[length] != '\0');
     }
 }
 
-struct table {
-    const struct pcs_plan *plan;
-    bool has_failed;
-};
+static void put_header(const struct table *table, FILE *out)
+{
+    for (int i = 0; i < table->plan->keys_n; i++) {
+        pcs_csv_cell_write(table->plan->keys[i], out);
+        fputc(',', out);
+    }
+    if (table->has_barrier)
+        fputs("barrier,", out);
+    fputs(table->has_seed ? "seed,run_id" : "run_id", out);
+    if (table->has_failed) {
+        fputs(",reason,exit_code,log\n", out);
+        return;
+    }
+    put_summary(table, NULL, out);
+    fputs(table->has_machine ? ",machine\n" : "\n", out);
+}
+
+static void put_row(const struct table *table, const struct pcs_planned_run *run, FILE *out)
+{
+    const struct pcs_run_state *stored = &run->stored;
+
+    for (int i = 0; i < table->plan->keys_n; i++) {
+        put_value(table, run, i, out);
+        fputc(',', out);
+    }
+    if (table->has_barrier)
+        fputs(run->has_barrier ? "true," : "false,", out);
+    if (table->has_seed)
+        fprintf(out, "%" PRIu64 ",", run->seed);
+    fprintf(out, "%.*s", PCS_RUN_ID_LENGTH, pcs_plan_stored_id(run));
+    if (table->has_failed) {
+        fputc(',', out);
+        pcs_csv_cell_write(stored->text, out);
+        fprintf(out, ",%d,logs/%s.log\n", stored->exit_code, run->id);
+        return;
+    }
+    put_summary(table, stored->text, out);
+    if (table->has_machine)
+        fprintf(out, ",%s", pcs_simulator_name(stored->format == 0 ? PCS_ON_SMPI : run->machine));
+    fputc('\n', out);
+}
 
 static int put_table(const void *context, FILE *out)
 {
     const struct table *table = context;
     const struct pcs_plan *plan = table->plan;
-    const bool has_failed = table->has_failed;
-    const struct pcs_sweep *sweep = plan->sweep;
-    const bool has_seed = varies(sweep, "seed");
-    bool trains = false, has_barrier = false;
 
-    for (size_t i = 0; i < plan->runs_n; i++) {
-        trains = trains || plan->runs[i].trains;
-        has_barrier = has_barrier || plan->runs[i].has_barrier;
-    }
-    /* How long a step takes says little then: readers need to know. */
-    has_barrier = has_barrier && !has_failed && !varies(sweep, "barrier");
-    struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
-    pcs_summary_columns(trains, columns);
-    for (int i = 0; i < sweep->axes_n; i++)
-        fprintf(out, "%s,", pcs_sweep_key(sweep, i));
-    if (has_barrier)
-        fputs("barrier,", out);
-    fputs(has_seed ? "run_id" : "seed,run_id", out);
-    if (has_failed)
-        fputs(",reason", out);
-    else
-        put_summary(sweep, columns, NULL, out);
-    fputc('\n', out);
+    put_header(table, out);
     for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
-        if (run->has_failed != has_failed)
-            continue;
-        for (int i = 0; i < sweep->axes_n; i++) {
-            put_value(sweep, columns, run, i, out);
-            fputc(',', out);
-        }
-        if (has_barrier)
-            fputs(run->has_barrier ? "true," : "false,", out);
-        if (!has_seed)
-            fprintf(out, "%" PRIu64 ",", run->seed);
-        fputs(run->id, out);
-        if (has_failed) {
-            fputc(',', out);
-            put_text(run->result, out);
-        } else {
-            put_summary(sweep, columns, run->result, out);
-        }
-        fputc('\n', out);
+        if (run->stored.text && (run->stored.exit_code != 0) == table->has_failed)
+            put_row(table, run, out);
     }
     return 0;
 }
 
-int pcs_results_write(const struct pcs_plan *plan, const char *folder)
+void pcs_results_print(const struct pcs_plan *plan, FILE *out)
 {
-    int rc = 0;
+    const struct table table = make_table(plan, false);
 
-    for (int i = 1; rc == 0 && i >= 0; i--) { /* results.csv last: then all is there */
-        char *path = NULL;
-        if (asprintf(&path, "%s/%s", folder, names[i]) < 0) {
-            fprintf(stderr, "pcollsim sweep: out of memory\n");
-            return -1;
-        }
-        if (pcs_output_file_write("sweep", path, put_table, &(struct table){plan, i}) !=
-            PCS_EXIT_GOOD)
-            rc = -1;
-        free(path);
-    }
-    return rc;
+    put_table(&table, out);
 }
 
-void pcs_results_remove(const char *folder)
+/* ---- the files ---------------------------------------------------------------------------- */
+
+/* A log repeats the reason, so failing to write it loses nothing. Logs of format 0 say more. */
+static void write_log(const struct pcs_planned_run *run, const char *folder)
 {
-    for (int i = 0; i < 2; i++) {
-        char *path = NULL;
-        if (asprintf(&path, "%s/%s", folder, names[i]) >= 0)
-            unlink(path);
-        free(path);
+    mkdir(pcs_path("%s/logs", folder).text, 0777);
+    FILE *out = fopen(pcs_path("%s/logs/%s.log", folder, run->id).text,
+                      run->stored.format == 0 ? "wxe" : "we");
+    if (!out)
+        return;
+    fprintf(out, "%s\n", run->stored.text);
+    fclose(out);
+}
+
+static int write_table(const struct pcs_plan *plan, const char *folder, const char *name,
+                       bool has_failed)
+{
+    const struct table table = make_table(plan, has_failed);
+
+    return pcs_output_file_write("sweep", pcs_path("%s/%s", folder, name).text, put_table,
+                                 &table) == PCS_EXIT_GOOD
+               ? 0
+               : -1;
+}
+
+int pcs_results_write(const struct pcs_plan *plan, const char *folder)
+{
+    for (size_t i = 0; i < plan->runs_n; i++) {
+        if (plan->runs[i].stored.exit_code)
+            write_log(&plan->runs[i], folder);
     }
+    if (write_table(plan, folder, "failed.csv", true) < 0)
+        return -1;
+    return write_table(plan, folder, "results.csv", false); /* last: then all is there */
+}
+
+int pcs_results_check(const char *folder)
+{
+    const int code =
+        pcs_output_file_check("sweep", pcs_path("%s/results.csv", folder).text,
+                              "^[^\n]*,run_id(\n|,[^\n]*kind,schedule,bytes,)", NULL, 0);
+
+    if (code != PCS_EXIT_GOOD)
+        return code;
+    return pcs_output_file_check("sweep", pcs_path("%s/failed.csv", folder).text,
+                                 "^[^\n]*,run_id,(exit_code,)?reason", NULL, 0);
+}
+
+bool pcs_results_would_lose_rows(const struct pcs_plan *plan, const char *folder)
+{
+    static const char *const columns[] = {"run_id"};
+    FILE *in = fopen(pcs_path("%s/results.csv", folder).text, "re");
+    struct pcs_csv_reader csv;
+    struct pcs_error ignored;
+    int rc;
+
+    if (!in)
+        return false;
+    pcs_csv_reader_init(&csv, in, "results.csv", columns, 1, &ignored);
+    while ((rc = pcs_csv_reader_next(&csv)) > 0) {
+        const struct pcs_planned_run *run =
+            pcs_plan_find_stored(plan, pcs_csv_reader_field(&csv, 0));
+        if (!run || !pcs_plan_is_done(run))
+            break;
+    }
+    pcs_csv_reader_fini(&csv);
+    fclose(in);
+    return rc != 0;
 }

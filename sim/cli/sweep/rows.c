@@ -1,104 +1,19 @@
-#define _GNU_SOURCE /* asprintf */
 #include "sim/cli/sweep/rows.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "sim/app/results/result_folder.h"
+#include "sim/store/stored_run.h"
 #include "sim/version/version.h"
-
-#define NAME "rows-"
-static const char done[] = "done,", failed[] = "failed,";
 
 static int fail(const char *what, const char *path)
 {
     fprintf(stderr, "pcollsim sweep: cannot %s %s: %s\n", what, path, strerror(errno));
     return -1;
 }
-
-/* ---- reading ----------------------------------------------------------------------------------
- */
-
-/** Skip @p word. @return whether @p text began with it */
-static bool skip(char **text, const char *word)
-{
-    const size_t length = strlen(word);
-    const bool is_there = strncmp(*text, word, length) == 0;
-
-    *text += is_there ? length : 0;
-    return is_there;
-}
-
-/** @return 0, or -1 without memory */
-static int take_line(struct pcs_plan *plan, char *line)
-{
-    struct pcs_planned_run *run =
-        strlen(line) > PCS_RUN_ID_LENGTH ? pcs_plan_find(plan, line) : NULL;
-    char *rest = line + PCS_RUN_ID_LENGTH;
-
-    if (!run || !skip(&rest, ",") || !skip(&rest, pcs_version_text()) || !skip(&rest, ","))
-        return 0;
-    const bool has_failed = skip(&rest, failed);
-    if ((!has_failed && !skip(&rest, done)) || (has_failed && run->result && !run->has_failed))
-        return 0; /* a run that came to a good end after all stays good */
-    free(run->result);
-    run->result = strdup(rest);
-    run->has_failed = has_failed;
-    return run->result ? 0 : -1;
-}
-
-static int read_file(struct pcs_plan *plan, const char *path)
-{
-    FILE *in = fopen(path, "re");
-    char *line = NULL;
-    size_t room = 0;
-    ssize_t length;
-    int rc = in ? 0 : -1;
-
-    while (rc == 0 && (length = getline(&line, &room, in)) > 0) {
-        /* After a loss of power there can be zeros. */
-        if (line[length - 1] != '\n' || strlen(line) != (size_t)length)
-            continue;
-        line[length - 1] = '\0';
-        rc = take_line(plan, line);
-    }
-    if (rc == 0 && ferror(in))
-        rc = -1;
-    if (rc < 0)
-        fail("read", path);
-    if (in)
-        fclose(in);
-    free(line);
-    return rc;
-}
-
-static int is_row_file(const struct dirent *entry)
-{
-    return strncmp(entry->d_name, NAME, strlen(NAME)) == 0;
-}
-
-int pcs_rows_read(struct pcs_plan *plan, const char *folder)
-{
-    struct dirent **files = NULL;
-    const int n = scandir(folder, &files, is_row_file, alphasort);
-    int rc = n < 0 ? fail("read", folder) : 0;
-
-    for (int i = 0; i < n; i++) {
-        char *path = NULL;
-        if (rc == 0)
-            rc =
-                asprintf(&path, "%s/%s", folder, files[i]->d_name) < 0 ? -1 : read_file(plan, path);
-        free(path);
-        free(files[i]);
-    }
-    free(files);
-    return rc;
-}
-
-/* ---- writing ----------------------------------------------------------------------------------
- */
 
 /** Cut off what is behind the last complete line. */
 static int cut(int fd)
@@ -111,32 +26,68 @@ static int cut(int fd)
     return ftruncate(fd, end);
 }
 
-int pcs_rows_open(struct pcs_rows *rows, const char *folder, struct pcs_sweep_part part)
+int pcs_rows_open(struct pcs_rows *rows, const char *folder, struct pcs_sweep_part part,
+                  bool is_locked)
 {
-    *rows = (struct pcs_rows){.fd = -1, .mutex = PTHREAD_MUTEX_INITIALIZER};
-    if (asprintf(&rows->path, "%s/" NAME "%d-of-%d", folder, part.i, part.n) < 0) {
-        rows->path = NULL;
-        return fail("write", folder);
+    char host[HOST_NAME_MAX + 1] = "";
+
+    *rows = (struct pcs_rows){.path = pcs_path("%s/rows-%d-of-%d", folder, part.i, part.n),
+                              .mutex = PTHREAD_MUTEX_INITIALIZER};
+    if (!is_locked) {
+        gethostname(host, sizeof host);
+        const struct pcs_path shared = rows->path;
+        rows->path = pcs_path("%s.%s-%d", shared.text, host, (int)getpid());
     }
-    rows->fd = open(rows->path, O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
+    rows->fd = open(rows->path.text, O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
     if (rows->fd >= 0 && cut(rows->fd) == 0)
         return 0;
-    fail("write", rows->path);
+    fail("write", rows->path.text);
     if (rows->fd >= 0)
         close(rows->fd);
-    free(rows->path);
     return -1;
 }
 
-void pcs_rows_add(struct pcs_rows *rows, const char *id, bool has_failed, const char *result)
+/** The row of summary.csv, to free(); NULL without memory. */
+static char *summary_row(const struct pcs_scenario *scenario, const struct pcs_recorder *recorder,
+                         const char *id)
 {
+    char *text = NULL, *row = NULL;
+    size_t length;
+    FILE *memory = open_memstream(&text, &length);
+    int rc = memory ? pcs_result_summary(scenario, recorder, id, memory) : -1;
+
+    if (memory && fclose(memory) != 0)
+        rc = -1;
+    if (rc == 0) {
+        const char *second = strchr(text, '\n') + 1; /* behind the header */
+        row = strndup(second, strcspn(second, "\n"));
+    }
+    free(text);
+    return row;
+}
+
+void pcs_rows_add(struct pcs_rows *rows, const char *id, const struct pcs_data_digest *data,
+                  const struct pcs_execution *execution)
+{
+    const bool is_done = execution->status == PCS_OK;
+    char *row = is_done ? summary_row(execution->scenario, &execution->outcome, id) : NULL;
+    const struct pcs_stored_run run = {.id = id,
+                                       .program = pcs_version_text(),
+                                       .format = PCS_STORED_FORMAT,
+                                       .machine = pcs_simulator_name(execution->machine),
+                                       .data = data->text,
+                                       .exit_code = (int)execution->status,
+                                       .text = is_done ? row : execution->error.text};
+    char *line = run.text ? pcs_stored_run_format(&run) : NULL;
+
     pthread_mutex_lock(&rows->mutex);
-    if (!rows->error && dprintf(rows->fd, "%s,%s,%s%s\n", id, pcs_version_text(),
-                                has_failed ? failed : done, result) < 0) {
-        rows->error = errno;
+    if (!rows->error && (!line || dprintf(rows->fd, "%s", line) < 0)) {
+        rows->error = line ? errno : ENOMEM;
         cut(rows->fd); /* if it cannot, the next one to open the file does */
     }
     pthread_mutex_unlock(&rows->mutex);
+    free(line);
+    free(row);
 }
 
 int pcs_rows_close(struct pcs_rows *rows)
@@ -146,7 +97,5 @@ int pcs_rows_close(struct pcs_rows *rows)
     if ((close(rows->fd) < 0 || !is_good) && !rows->error)
         rows->error = errno;
     errno = rows->error;
-    const int rc = rows->error ? fail("write", rows->path) : 0;
-    free(rows->path);
-    return rc;
+    return rows->error ? fail("write", rows->path.text) : 0;
 }

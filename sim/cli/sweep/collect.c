@@ -1,0 +1,88 @@
+#include "sim/cli/sweep/collect.h"
+
+#include <unistd.h>
+
+#include "sim/cli/report/report_table.h"
+#include "sim/cli/sweep/lookup.h"
+#include "sim/cli/sweep/results.h"
+#include "sim/cli/sweep/unfinished.h"
+
+struct tally {
+    size_t done, missing;
+    size_t failed, not_repeated; /* in this command's part */
+    const char *first_reason;
+};
+
+static struct tally count_runs(const struct pcs_plan *plan, struct pcs_sweep_part part)
+{
+    struct tally tally = {.first_reason = NULL};
+
+    for (size_t i = 0; i < plan->runs_n; i++) {
+        const struct pcs_planned_run *run = &plan->runs[i];
+        tally.done += pcs_plan_is_done(run);
+        tally.missing += !run->stored.text;
+        tally.not_repeated +=
+            run->is_selected && pcs_plan_is_done(run) &&
+            (run->stored.is_stale || (plan->needs_folders && !run->stored.has_folder));
+        if (run->stored.exit_code && pcs_sweep_part_has(part, i) && tally.failed++ == 0)
+            tally.first_reason = run->stored.text;
+    }
+    return tally;
+}
+
+static int conclude_incomplete(const struct pcs_plan *plan, const struct pcs_sweep_options *options,
+                               const struct tally *tally)
+{
+    const char *folder = options->output;
+    const bool is_part = options->part.n > 1;
+
+    fprintf(stderr, "pcollsim sweep: %zu runs %sare missing\n", tally->missing,
+            is_part ? "of other parts " : "");
+    if (options->collect && !pcs_results_would_lose_rows(plan, folder)) {
+        if (pcs_sweep_mark_unfinished(plan, folder) == PCS_EXIT_GOOD &&
+            pcs_results_write(plan, folder) == 0)
+            fprintf(stderr, "pcollsim sweep: %zu of %zu runs are in %s/results.csv\n", tally->done,
+                    plan->runs_n, folder);
+    } else if (access(pcs_path("%s/results.csv", folder).text, F_OK) == 0) {
+        fprintf(stderr,
+                "pcollsim sweep: the earlier %s/results.csv stays until this sweep is complete\n",
+                folder);
+    }
+    return is_part && !options->collect ? PCS_EXIT_GOOD : PCS_EXIT_FAILED;
+}
+
+static int conclude_complete(const struct pcs_plan *plan, const struct pcs_sweep_options *options,
+                             const struct tally *tally)
+{
+    const char *folder = options->output;
+
+    if (pcs_results_write(plan, folder) < 0)
+        return PCS_EXIT_FAILED;
+    pcs_sweep_mark_finished(folder);
+    if (tally->done > 0 && !options->quiet && pcs_report_show("sweep", folder, "results.csv") < 0)
+        return PCS_EXIT_FAILED;
+    if (!options->quiet || tally->failed > 0)
+        fprintf(stderr, "pcollsim sweep: the results are in %s/results.csv%s\n", folder,
+                tally->failed > 0 ? ", all reasons in failed.csv" : "");
+    return PCS_EXIT_GOOD;
+}
+
+int pcs_sweep_collect(struct pcs_plan *plan, const struct pcs_sweep_options *options)
+{
+    int code = pcs_lookup_runs(plan, options->output);
+
+    if (code != PCS_EXIT_GOOD)
+        return code;
+    const struct tally tally = count_runs(plan, options->part);
+    if (tally.failed > 0)
+        fprintf(stderr,
+                "pcollsim sweep: %zu runs have failed; --retry does them again; the first: %s\n",
+                tally.failed, tally.first_reason);
+    if (tally.not_repeated > 0)
+        fprintf(stderr,
+                "pcollsim sweep: %zu runs could not be repeated and keep their earlier results\n",
+                tally.not_repeated);
+    code = tally.missing > 0 ? conclude_incomplete(plan, options, &tally)
+                             : conclude_complete(plan, options, &tally);
+    return tally.failed > 0 || tally.not_repeated > 0 ? PCS_EXIT_FAILED : code;
+}

@@ -1,0 +1,140 @@
+/*
+ * pcollsim sweep-job: single runs of the sweep in the current directory, for a scheduler of the
+ * user's own. `pcollsim sweep --dry-run` writes their scenarios, and `--collect` gathers them.
+ */
+#include <signal.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+
+#include "sim/cli/batch.h"
+#include "sim/cli/sweep/options.h"
+#include "sim/cli/sweep/rows.h"
+#include "sim/store/stored_run.h"
+#include "sim/version/version.h"
+
+extern const struct pcs_command pcs_command_sweep_job;
+
+struct job {
+    const char *time_limit;
+    bool redo_stale, tied;
+
+    char **ids;
+    double time_limit_s;
+    bool has_failed;
+    struct pcs_data_digest data; /* of the current run */
+    bool is_done;                /* likewise */
+};
+
+#define VALUE(member) .offset = offsetof(struct job, member)
+
+/* clang-format off */
+static const struct pcs_option options[] = {
+    {.name = "time-limit", .argument = "TIME", .type = PCS_OPTION_TEXT, VALUE(time_limit),
+     .help = "fail a run that takes more real time, such as 600s"},
+    {.name = "redo-stale", .type = PCS_OPTION_FLAG, VALUE(redo_stale),
+     .help = "also repeat the runs that another build of pcollsim stored"},
+    {.name = "tied", .type = PCS_OPTION_FLAG, VALUE(tied),
+     .help = "stop when the parent process ends"},
+    {.name = NULL},
+};
+/* clang-format on */
+
+static int note_stored(void *context, const struct pcs_stored_run *run)
+{
+    struct job *job = context;
+
+    job->is_done = (!run->data || strcmp(run->data, job->data.text) == 0) &&
+                   (!job->redo_stale || strcmp(run->program, pcs_version_text()) == 0);
+    return 0;
+}
+
+static void store_failure(const struct job *job, const struct pcs_execution *execution)
+{
+    char id[PCS_RUN_ID_LENGTH + 1];
+    struct pcs_rows rows;
+
+    if (pcs_scenario_run_id(execution->scenario, id) < 0 ||
+        pcs_rows_open(&rows, ".", (struct pcs_sweep_part){1, 1}, false) < 0)
+        return;
+    pcs_rows_add(&rows, id, &job->data, execution);
+    pcs_rows_close(&rows);
+}
+
+static void run_unless_done(struct job *job, const char *id, struct pcs_execution *execution,
+                            const atomic_bool *stop)
+{
+    job->data = pcs_data_digest(execution->scenario);
+    job->is_done = false;
+    execution->machine = pcs_simulator_for(execution->scenario);
+    execution->status = pcs_stored_folder_read("runs", id, note_stored, job, &execution->error);
+    if (execution->status != PCS_OK || job->is_done)
+        return;
+    pcs_machine_print_notes("sweep-job", execution->machine);
+    mkdir("runs", 0777);
+    pcs_execute(execution, stop);
+    if (execution->status != PCS_OK && !*stop)
+        store_failure(job, execution);
+}
+
+static void do_run(void *context, size_t i, const atomic_bool *stop)
+{
+    struct job *job = context;
+    const char *id = job->ids[i];
+    const struct pcs_path folder = pcs_path("runs/%s", id);
+    struct pcs_scenario scenario;
+    struct pcs_execution execution = {.scenario = &scenario,
+                                      .folder = folder.text,
+                                      .force = true,
+                                      .warns_of_locks = i == 0,
+                                      .time_limit_s = job->time_limit_s,
+                                      .status = PCS_BAD_INPUT};
+
+    if (pcs_scenario_load(pcs_path("scenarios/%s.yaml", id).text, NULL, 0, &scenario,
+                          &execution.error) == 0) {
+        run_unless_done(job, id, &execution, stop);
+        pcs_scenario_fini(&scenario);
+    }
+    if (execution.status != PCS_OK) {
+        fprintf(stderr, "pcollsim sweep-job: run %s: %s\n", id, execution.error.text);
+        job->has_failed = true;
+    }
+    printf("%s %s\n", execution.status == PCS_OK ? "done" : "failed", id);
+    fflush(stdout);
+}
+
+static int run(void *parsed, int operands_n, char **operands)
+{
+    const struct pcs_usage *usage = &pcs_command_sweep_job.usage;
+    struct job *job = parsed;
+
+    if (pcs_sweep_time_limit_option(usage, job->time_limit, &job->time_limit_s) != PCS_EXIT_GOOD)
+        return PCS_EXIT_BAD;
+    for (int i = 0; i < operands_n; i++) {
+        if (!pcs_stored_run_has_id(operands[i]) || operands[i][PCS_RUN_ID_LENGTH])
+            return pcs_usage_refuse(usage, "%s is not a run id", operands[i]);
+    }
+    if (job->tied)
+        prctl(PR_SET_PDEATHSIG, SIGTERM);
+    job->ids = operands;
+    const int signal = pcs_batch_run(&(struct pcs_batch){
+        .n = (size_t)operands_n, .threads = 1, .is_quiet = true, .work = do_run, .context = job});
+    return signal ? 128 + signal : job->has_failed ? PCS_EXIT_FAILED : PCS_EXIT_GOOD;
+}
+
+const struct pcs_command pcs_command_sweep_job = {
+    .usage =
+        {
+            .name = "sweep-job",
+            .synopsis = "ID...",
+            .summary = "run single runs of the sweep folder that is the current directory",
+            .details =
+                "Each ID names a file scenarios/ID.yaml, which `pcollsim sweep --dry-run` writes.\n"
+                "The result goes to runs/ID, unless it is there already. The command prints\n"
+                "\"done ID\" or \"failed ID\" for each run.",
+            .options = options,
+            .operands_min = 1,
+            .operands_max = INT_MAX,
+        },
+    .values_size = sizeof(struct job),
+    .run = run,
+};

@@ -1,0 +1,107 @@
+#include "sim/cli/sweep/show.h"
+
+#include <inttypes.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/app/launch/shell_word.h"
+#include "sim/cli/output_file.h"
+#include "sim/cli/sweep/remote.h"
+#include "sim/compat/stored/sweep_folder.h"
+
+static const char *state_name(const struct pcs_run_state *state)
+{
+    if (!state->text)
+        return "missing";
+    if (state->exit_code)
+        return "failed";
+    return state->is_stale ? "stale" : "done";
+}
+
+int pcs_sweep_show_list(const struct pcs_plan *plan, bool has_states)
+{
+    for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
+        printf("%.*s", PCS_RUN_ID_LENGTH, pcs_plan_stored_id(run));
+        if (has_states)
+            printf("  %-7s ", state_name(&run->stored));
+        pcs_plan_print_settings(plan->sweep, run->index, stdout);
+        if (plan->sweep->repeat > 1)
+            printf(" seed=%" PRIu64, run->seed);
+        putchar('\n');
+    }
+    return PCS_EXIT_GOOD;
+}
+
+struct scenario_file {
+    const struct pcs_sweep *sweep;
+    uint64_t index;
+    const char *first_line;
+};
+
+static int print_scenario(const void *context, FILE *out)
+{
+    const struct scenario_file *file = context;
+    struct pcs_scenario scenario;
+    struct pcs_error error;
+
+    if (pcs_sweep_scenario(file->sweep, file->index, &scenario, &error) < 0) {
+        fprintf(stderr, "%s\n", error.text);
+        return -2;
+    }
+    fputs(file->first_line, out);
+    const int rc = pcs_scenario_print(&scenario, out);
+    pcs_scenario_fini(&scenario);
+    return rc;
+}
+
+int pcs_sweep_show_scenario(const struct pcs_plan *plan, const char *id)
+{
+    const struct pcs_planned_run *run = pcs_plan_find_stored(plan, id);
+
+    if (!run) {
+        fprintf(stderr, "pcollsim sweep: no run %s; expected an id that --list prints\n", id);
+        return PCS_EXIT_BAD;
+    }
+    return pcs_output_file_write("sweep", "-", print_scenario,
+                                 &(struct scenario_file){plan->sweep, run->index, ""});
+}
+
+static int show_command(const struct pcs_plan *plan, const struct pcs_planned_run *run,
+                        const struct pcs_sweep_options *options)
+{
+    /* A word that starts with a dash would be taken for an option. */
+    const struct pcs_path folder =
+        pcs_path("%s%s", *options->output == '-' ? "./" : "", options->output);
+    const struct pcs_path path = pcs_path("%s/scenarios/%s.yaml", folder.text, run->id);
+    const struct pcs_path result = pcs_plan_run_folder(plan, run, folder.text);
+    const struct scenario_file file = {plan->sweep, run->index, PCS_SWEEP_SCENARIO_MARK};
+
+    if (access(path.text, F_OK) < 0 &&
+        pcs_output_file_write("sweep", path.text, print_scenario, &file) != PCS_EXIT_GOOD)
+        return PCS_EXIT_FAILED;
+    if (options->time_limit)
+        printf("timeout %g ", options->time_limit_s);
+    pcs_shell_word_print(pcs_sweep_program().text, stdout);
+    fputs(" run ", stdout);
+    pcs_shell_word_print(path.text, stdout);
+    fputs(" -o ", stdout);
+    pcs_shell_word_print(result.text, stdout);
+    if (plan->is_machine_forced)
+        printf(" --machine %s", pcs_simulator_name(run->machine));
+    puts(access(result.text, F_OK) == 0 ? " --force" : "");
+    return PCS_EXIT_GOOD;
+}
+
+int pcs_sweep_show_commands(const struct pcs_plan *plan, const struct pcs_sweep_options *options)
+{
+    int code = PCS_EXIT_GOOD;
+
+    /* If these fail, writing the first scenario reports why. */
+    mkdir(pcs_path("%s/scenarios", options->output).text, 0777);
+    mkdir(pcs_path("%s/runs", options->output).text, 0777);
+    for (size_t i = 0; code == PCS_EXIT_GOOD && i < plan->runs_n; i++) {
+        if (plan->runs[i].is_selected)
+            code = show_command(plan, &plan->runs[i], options);
+    }
+    return code;
+}

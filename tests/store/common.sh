@@ -1,0 +1,32 @@
+# Sourced by the tests of stored results. Each starts in an empty directory with small.yaml.
+set -eu
+# shellcheck source=tests/cli/checks.sh
+. "$PCS_SOURCE/tests/cli/checks.sh"
+rm -rf ./*
+small_scenario
+
+# to_do N ARGUMENTS...: the sweep succeeds after doing N runs.
+to_do() {
+    call 0 sweep "${@:2}"
+    says err "runs, $1 to do$"
+}
+
+# lacks FILE PATTERN
+lacks() {
+    if grep -E -- "$2" "$1"; then fail "$1 matches: $2"; fi
+}
+
+# equal ACTUAL EXPECTED
+equal() {
+    [ "$1" = "$2" ] || fail "line ${BASH_LINENO[0]}: got '$1', expected '$2'"
+}
+
+identical() {
+    cmp "$1" "$2" || fail "line ${BASH_LINENO[0]}: $1 and $2 differ"
+}
+
+# values FILE COLUMN: the column of a CSV file without quotes, on one line.
+values() {
+    awk -F, -v name="$2" 'NR == 1 { for (i = 1; i <= NF; i++) if ($i == name) at = i; next }
+        { print at ? $at : "absent" }' "$1" | paste -sd ' '
+}

@@ -8,7 +8,7 @@
 
 static const struct spelling {
     const char *command, *old;
-    enum { ALONE, WITH_VALUE } form;
+    enum { ALONE, WITH_VALUE, WITH_EQUALS } form; /* the last matches only OPTION=VALUE */
     const char *today; /* the value is appended to it; NULL drops an option that has no effect */
 } spellings[] = {
     {"platform", "--links", WITH_VALUE, "--set=platform.links="},
@@ -45,6 +45,7 @@ static const struct spelling {
     {"info", "renderings", ALONE, "platform.rendering"},
     {"info", "placements", ALONE, "placement"},
     {"info", "traces", ALONE, "output.trace"},
+    {"validate", "--markdown", WITH_EQUALS, "--page="},
     {"run", "--no-preload", ALONE, NULL},
     {NULL, NULL, ALONE, NULL},
 };
@@ -52,7 +53,9 @@ static const struct spelling {
 static const struct spelling *find_spelling(const char *command, const char *word)
 {
     for (const struct spelling *row = spellings; row->command; row++) {
-        const size_t length = row->form == WITH_VALUE ? strcspn(word, "=") : strlen(word);
+        const size_t length = row->form == ALONE ? strlen(word) : strcspn(word, "=");
+        if (row->form == WITH_EQUALS && word[length] != '=')
+            continue;
         if (strcmp(row->command, command) == 0 && strlen(row->old) == length &&
             strncmp(row->old, word, length) == 0)
             return row;
@@ -82,7 +85,7 @@ int pcs_compat_translate_arguments(const char *command, int argc, char *const *a
         options_ended = options_ended || strcmp(argv[i], "--") == 0;
         const struct spelling *row = options_ended ? NULL : find_spelling(command, argv[i]);
         const char *word = row ? row->today : argv[i], *value = "";
-        if (row && row->form == WITH_VALUE) {
+        if (row && row->form != ALONE) {
             const char *equals = strchr(argv[i], '=');
             if (equals)
                 value = equals + 1;

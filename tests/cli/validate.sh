@@ -68,6 +68,29 @@ says err 'stairs, both, solo: a prediction is off by -20\.0 %, more than 10 %$'
 says out '^stairs +both +solo +x faster than sync +5 +4 +-20\.0 prediction +1$'
 cp original/* $paper
 
+# Revised figures are counted apart from predictions, but must hold as well.
+sed -i '4s/prediction/revised/' $paper/stairs.csv
+call 0 validate
+says out '^2 of 2 predictions '
+says out '^0 of 1 revised figures'
+sed -i '4s/,60,/,40,/' $paper/stairs.csv
+call 1 validate
+says err 'a revised figure is off by \+50'
+cp original/* $paper
+
+# Other settings, and the files that a validation leaves.
+call 0 validate stairs --seeds 3 --set workload.delay.step=4ms -o own --keep-runs --markdown own.md
+says own/stairs.csv '^stairs,4ms,sync,latency ms,,6\.00'
+says own.md '^\| stairs \| 4ms '
+[ "$(ls own/runs | wc -l)" = 6 ] || fail "not 3 seeds of 2 kinds: $(ls own/runs)"
+echo notes > own/notes.md
+call 2 validate stairs -o own
+call 2 validate stairs --markdown=own/notes.md
+call 0 validate stairs -o own --force --set workload.delay.step=2ms
+says own/stairs.csv '^stairs,long,sync,latency ms,2,3\.00.*,prediction$'
+says own/notes.md '^notes$'
+call 2 validate stairs --set collective.kind=majority
+
 # ---- what is refused, with its place ------------------------------------------------------------------
 # refuses PATTERN SED [FILE]
 refuses() {
@@ -101,6 +124,8 @@ unset PCOLLSIM_DATA
 
 # ---- the micro-benchmark ----------------------------------------------------------------------------------
 call 0 validate microbench
+says validate-microbench/microbench.csv '^64,solo,1,0\.000256.*,1\.06,0\.34,1,0\.00075[0-9]*,0\.000256'
+[ -s validate-microbench/microbench.png ] || fail "no plot"
 [ "$(wc -L < out)" -le 100 ] || fail "the table is wider than 100 columns"
 paper=$PCS_SOURCE/workloads/paper
 call 0 sweep "$paper/microbench.yaml" -o demo

@@ -13,10 +13,12 @@
 #define NOTES_BYTES_MAX (1 << 20)
 
 static const char *const columns[PCS_PUBLISHED_KEYS] = {
-    [PCS_PUBLISHED_CASE] = "case",     [PCS_PUBLISHED_KIND] = "kind",
-    [PCS_PUBLISHED_FIGURE] = "figure", [PCS_PUBLISHED_VALUE] = "published",
-    [PCS_PUBLISHED_USE] = "use",       [PCS_PUBLISHED_WHY] = "why",
-    [PCS_PUBLISHED_THAN] = "than",     [PCS_PUBLISHED_ALLOWED] = "allowed",
+    [PCS_PUBLISHED_CASE] = "case",       [PCS_PUBLISHED_KIND] = "kind",
+    [PCS_PUBLISHED_FIGURE] = "figure",   [PCS_PUBLISHED_VALUE] = "published",
+    [PCS_PUBLISHED_USE] = "use",         [PCS_PUBLISHED_WHY] = "why",
+    [PCS_PUBLISHED_THAN] = "than",       [PCS_PUBLISHED_ALLOWED] = "allowed",
+    [PCS_PUBLISHED_ERROR] = "error",     [PCS_PUBLISHED_COMMUNICATION] = "communication_s",
+    [PCS_PUBLISHED_SELECT] = "select_s",
 };
 
 /** What can be compared: factor times a figure of summary.csv, or by that figure. */
@@ -50,13 +52,19 @@ static uint64_t find_run(const struct pcs_experiment *e, const struct pcs_publis
         for (; key >= 0; key--) {
             const bool is_kind = strcmp(pcs_sweep_key(&e->sweep, key), "collective.kind") == 0;
             const char *wanted = is_kind ? kind : row->texts[PCS_PUBLISHED_KEYS + key];
-            if (*wanted && strcmp(wanted, pcs_sweep_value(&e->sweep, i, key)) != 0)
+            if (*wanted && strcmp(wanted, pcs_sweep_value(&e->sweep, e->runs[i].index, key)) != 0)
                 break;
         }
         if (key == -1)
             break;
     }
     return i;
+}
+
+bool pcs_experiment_row_has_run(const struct pcs_experiment *e, const struct pcs_published_row *row,
+                                uint64_t run)
+{
+    return find_run(e, row, row->texts[PCS_PUBLISHED_KIND], run) == run;
 }
 
 static int count_runs(const struct pcs_experiment *e, const struct pcs_published_row *row,
@@ -130,9 +138,9 @@ static int check_row(const struct pcs_experiment *e, const struct pcs_csv_reader
     char note[16];
 
     if (strcmp(use, "input") != 0 && strcmp(use, "prediction") != 0 && strcmp(use, "unsure") != 0 &&
-        !isnan(row->published))
+        strcmp(use, "revised") != 0 && !isnan(row->published))
         return pcs_csv_reader_refuse(reader, PCS_PUBLISHED_USE,
-                                     "expected input, prediction or unsure");
+                                     "expected input, prediction, revised or unsure");
     if (n == 0)
         return pcs_csv_reader_refuse(reader, PCS_PUBLISHED_KIND,
                                      "expected a row that fits a run of %s.yaml", e->name);
@@ -215,21 +223,26 @@ static int read_runs(struct pcs_experiment *e, const char *path, struct pcs_erro
 {
     if (pcs_sweep_read(&e->sweep, path, error) < 0)
         return -1;
-    const uint64_t n = e->sweep.count;
+    e->seeds = e->seeds ? e->seeds : e->sweep.repeat;
+    const uint64_t n =
+        e->sweep.count > RUNS_MAX ? UINT64_MAX : e->sweep.count / e->sweep.repeat * e->seeds;
     if (n <= RUNS_MAX)
         e->runs = calloc(n, sizeof *e->runs);
     if (!e->runs)
         return pcs_error_set(error, "%s: too many runs; expected at most %d", path, RUNS_MAX);
     for (uint64_t i = 0; i < n; i++) {
         struct pcs_experiment_run *run = &e->runs[e->runs_n++];
-        run->is_excluded = pcs_sweep_is_excluded(&e->sweep, i);
-        if (!run->is_excluded && pcs_sweep_scenario(&e->sweep, i, &run->scenario, error) < 0)
+        run->index = i / e->seeds * e->sweep.repeat;
+        run->is_excluded = pcs_sweep_is_excluded(&e->sweep, run->index);
+        if (!run->is_excluded &&
+            pcs_sweep_scenario(&e->sweep, run->index, &run->scenario, error) < 0)
             return -1;
+        pcs_sweep_add_seed(&run->scenario, i % e->seeds);
     }
     return 0;
 }
 
-int pcs_experiment_read(const char *path, struct pcs_experiment *e)
+int pcs_experiment_read(const char *path, uint64_t seeds, struct pcs_experiment *e)
 {
     const char *name = strrchr(path, '/') + 1;
     const int length = (int)(strlen(path) - strlen(".yaml"));
@@ -240,8 +253,10 @@ int pcs_experiment_read(const char *path, struct pcs_experiment *e)
 
     snprintf(notes, sizeof notes, "%.*s.md", length, path);
     snprintf(published, sizeof published, "%.*s.csv", length, path);
-    *e = (struct pcs_experiment){.name = strndup(name, strlen(name) - strlen(".yaml"))};
-    if (e->name && read_runs(e, path, &error) == 0 &&
+    *e = (struct pcs_experiment){.name = strndup(name, strlen(name) - strlen(".yaml")),
+                                 .stem = strndup(path, (size_t)length),
+                                 .seeds = seeds};
+    if (e->name && e->stem && read_runs(e, path, &error) == 0 &&
         pcs_text_file_read(&source, NOTES_BYTES_MAX, &e->notes, &size, &error) == 0 &&
         read_published(e, published, &error) == 0)
         return 0;
@@ -249,17 +264,22 @@ int pcs_experiment_read(const char *path, struct pcs_experiment *e)
     return -1;
 }
 
+void pcs_published_row_fini(struct pcs_published_row *row)
+{
+    for (int column = 0; column < PCS_READ_COLUMNS_MAX; column++)
+        free(row->texts[column]);
+}
+
 void pcs_experiment_fini(struct pcs_experiment *e)
 {
-    for (int i = 0; i < e->rows_n; i++) {
-        for (int column = 0; column < PCS_READ_COLUMNS_MAX; column++)
-            free(e->rows[i].texts[column]);
-    }
+    for (int i = 0; i < e->rows_n; i++)
+        pcs_published_row_fini(&e->rows[i]);
     for (uint64_t i = 0; i < e->runs_n; i++)
         pcs_scenario_fini(&e->runs[i].scenario);
     free(e->rows);
     free(e->runs);
     free(e->notes);
     free(e->name);
+    free(e->stem);
     pcs_sweep_fini(&e->sweep);
 }

@@ -12,6 +12,7 @@
 
 #include "analysis/summary.h"
 #include "sim/app/simulate.h"
+#include "sim/cli/validate/details.h"
 #include "sim/scenario/sweep.h"
 #include "sim/text/csv.h"
 
@@ -26,6 +27,9 @@ enum pcs_published_column {
     PCS_PUBLISHED_REQUIRED,
     PCS_PUBLISHED_THAN = PCS_PUBLISHED_REQUIRED,
     PCS_PUBLISHED_ALLOWED,
+    PCS_PUBLISHED_ERROR,
+    PCS_PUBLISHED_COMMUNICATION,
+    PCS_PUBLISHED_SELECT,
     PCS_PUBLISHED_KEYS,
 };
 
@@ -39,20 +43,29 @@ struct pcs_published_row {
 };
 
 struct pcs_experiment_run {
+    uint64_t index; /**< of its combination in the sweep */
     bool is_excluded;
     struct pcs_scenario scenario;
     enum pcs_status status;
     struct pcs_error error; /**< of a status that is not PCS_OK */
     struct pcs_summary_figures figures;
+    struct pcs_run_details details;
 };
 
 struct pcs_experiment {
     char *name, *notes;
+    char *stem; /**< the path of its files without the extension */
     struct pcs_sweep sweep;
-    struct pcs_experiment_run *runs; /**< by the sweep's number */
-    uint64_t runs_n;
+    struct pcs_experiment_run
+        *runs; /**< in the sweep's order; the seeds of a combination are adjacent */
+    uint64_t runs_n, seeds;
     struct pcs_published_row *rows;
     int rows_n;
+};
+
+struct pcs_experiment_list {
+    struct pcs_experiment *experiments;
+    int n;
 };
 
 /** Allowed difference of a prediction where its row says nothing, relative. */
@@ -62,12 +75,19 @@ struct pcs_experiment {
  * Read and check the files of an experiment. Blocks.
  *
  * @param path  of NAME.yaml
+ * @param seeds runs of each combination; 0 for as many as NAME.yaml says
  * @param e     stays where it is until pcs_experiment_fini(), which is to be called after failure
  *              too
  * @return 0, or -1 after a message on stderr
  */
-int pcs_experiment_read(const char *path, struct pcs_experiment *e);
+int pcs_experiment_read(const char *path, uint64_t seeds, struct pcs_experiment *e);
 void pcs_experiment_fini(struct pcs_experiment *e);
+
+void pcs_published_row_fini(struct pcs_published_row *row);
+
+/** @return whether run number @p run is among those that a row is compared with */
+bool pcs_experiment_row_has_run(const struct pcs_experiment *e, const struct pcs_published_row *row,
+                                uint64_t run);
 
 /** Fill `ours` and `difference` of all rows from the runs. */
 void pcs_experiment_compare(struct pcs_experiment *e);

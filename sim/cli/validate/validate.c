@@ -1,22 +1,28 @@
 /*
  * pcollsim validate: published experiments beside ours.
  */
-#include <math.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/cli/batch.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
-#include "sim/cli/text_table.h"
-#include "sim/cli/validate/experiment.h"
+#include "sim/cli/output_file.h"
+#include "sim/cli/validate/directory.h"
 #include "sim/cli/validate/real.h"
-#include "sim/text/file.h"
+#include "sim/cli/validate/settings.h"
+#include "sim/cli/validate/verdict.h"
+#include "sim/compat/data_tree.h"
 
-#define PAGE_BYTES_MAX (1 << 20)
+#define PAGE_SIGNATURE "^# Validation against|\\| (experiment|kind) \\|"
 
 struct validate_options {
-    bool markdown, quiet;
+    bool markdown, quiet, force, keep_runs;
+    const char *output, *page;
+    uint64_t seeds;
+    struct pcs_option_list set;
 };
 
 #define VALUE(member) .offset = offsetof(struct validate_options, member)
@@ -25,22 +31,29 @@ struct validate_options {
 static const struct pcs_option options[] = {
     {.name = "markdown", .type = PCS_OPTION_FLAG, VALUE(markdown),
      .help = "print the page docs/validation.md, with all notes"},
+    {.name = "page", .argument = "FILE", .type = PCS_OPTION_TEXT, VALUE(page),
+     .help = "write that page to a file"},
+    {.name = "seeds", .argument = "N", .type = PCS_OPTION_COUNT, VALUE(seeds), .least = 1, .most = 10000,
+     .help = "runs per case, each with another seed; default: as the experiment says"},
+    {.name = "set", .argument = "KEY=VALUE", .type = PCS_OPTION_LIST, VALUE(set),
+     .help = "change a key in all runs of NAME, which hides the published figures; may be repeated"},
+    {.name = "output", .letter = 'o', .argument = "DIR", .type = PCS_OPTION_TEXT, VALUE(output),
+     .help = "directory for CSV tables and plots; default: validate-NAME, or validate for all"},
+    {.name = "force", .type = PCS_OPTION_FLAG, VALUE(force),
+     .help = "replace earlier tables in DIR; those in the default directory are always replaced"},
+    {.name = "keep-runs", .type = PCS_OPTION_FLAG, VALUE(keep_runs),
+     .help = "also write the result folder of each run to DIR/runs"},
     {.name = "quiet", .letter = 'q', .type = PCS_OPTION_FLAG, VALUE(quiet),
      .help = "no progress on stderr"},
     {.name = NULL},
 };
 /* clang-format on */
 
-struct validation {
-    struct pcs_experiment *experiments;
-    int n;
-};
-
 /* ---- the runs ---------------------------------------------------------------------------------
  */
 
 /** @return run number @p i of all experiments */
-static struct pcs_experiment_run *run_at(const struct validation *v, size_t i)
+static struct pcs_experiment_run *run_at(const struct pcs_experiment_list *v, size_t i)
 {
     const struct pcs_experiment *e = v->experiments;
 
@@ -52,16 +65,15 @@ static struct pcs_experiment_run *run_at(const struct validation *v, size_t i)
 static void simulate(void *context, size_t i, const atomic_bool *stop)
 {
     struct pcs_experiment_run *run = run_at(context, i);
-    struct pcs_recorder recorder = {.stop = stop};
 
     if (run->is_excluded)
         return;
-    run->status = pcs_simulate(&run->scenario, &recorder, &run->error);
-    run->figures = recorder.figures;
+    run->status =
+        pcs_simulate_with_details(&run->scenario, stop, &run->figures, &run->details, &run->error);
 }
 
 /** @return an exit code, after a message for each run that has failed */
-static int simulate_all(struct validation *v, bool is_quiet)
+static int simulate_all(struct pcs_experiment_list *v, bool is_quiet)
 {
     struct pcs_batch batch = {.is_quiet = is_quiet, .what = "runs", .work = simulate, .context = v};
     int code = PCS_EXIT_GOOD;
@@ -86,160 +98,69 @@ static int simulate_all(struct validation *v, bool is_quiet)
 /* ---- the answer -------------------------------------------------------------------------------
  */
 
-static bool is_prediction(const struct pcs_published_row *row)
+static int print_results(const struct pcs_experiment_list *v, const struct validate_options *values)
 {
-    return strcmp(row->texts[PCS_PUBLISHED_USE], "prediction") == 0 && !isnan(row->difference);
-}
+    const bool is_text = !values->page || strcmp(values->page, "-") != 0;
 
-/** How near predictions are. @return an exit code, after a message for each that is too far off */
-static int print_sentences(const struct validation *v)
-{
-    const struct pcs_published_row *furthest = NULL;
-    const char *experiment = NULL;
-    int near = 0, n = 0, code = PCS_EXIT_GOOD;
-
-    for (const struct pcs_experiment *e = v->experiments; e < v->experiments + v->n; e++) {
-        for (const struct pcs_published_row *row = e->rows; row < e->rows + e->rows_n; row++) {
-            const double off = fabs(row->difference);
-            if (!is_prediction(row))
-                continue;
-            n++;
-            near += off <= PCS_EXPERIMENT_ALLOWED;
-            if (!furthest || off > fabs(furthest->difference)) {
-                furthest = row;
-                experiment = e->name;
-            }
-            if (off <= row->allowed)
-                continue;
-            fprintf(stderr,
-                    "pcollsim validate: %s, %s, %s: a prediction is off by %+.1f %%, more than %g "
-                    "%%\n",
-                    e->name, row->texts[PCS_PUBLISHED_CASE], row->texts[PCS_PUBLISHED_KIND],
-                    100 * row->difference, 100 * row->allowed);
-            code = PCS_EXIT_FAILED;
-        }
-    }
-    if (furthest)
-        printf("%d of %d predictions are within %g %% of the published figure.\n"
-               "The furthest is off by %+.0f %%: %s, %s, %s.\n\n",
-               near, n, 100 * PCS_EXPERIMENT_ALLOWED, 100 * furthest->difference, experiment,
-               furthest->texts[PCS_PUBLISHED_CASE], furthest->texts[PCS_PUBLISHED_KIND]);
-    return code;
-}
-
-static void put_number(struct pcs_text_table *table, bool is_difference, double value)
-{
-    if (isnan(value))
-        pcs_text_table_put(table, "-");
-    else if (is_difference)
-        pcs_text_table_put(table, "%+.1f", value);
-    else
-        pcs_text_table_put(table, "%.4g", value);
-}
-
-static void put_row(const char *experiment, const struct pcs_published_row *row,
-                    struct pcs_text_table *table)
-{
-    const char *than = row->texts[PCS_PUBLISHED_THAN];
-
-    pcs_text_table_put(table, "%s", experiment);
-    pcs_text_table_put(table, "%s", row->texts[PCS_PUBLISHED_CASE]);
-    pcs_text_table_put(table, "%s", row->texts[PCS_PUBLISHED_KIND]);
-    pcs_text_table_put(table, "%s%s", *than ? "x faster than " : row->texts[PCS_PUBLISHED_FIGURE],
-                       than);
-    put_number(table, false, row->published);
-    put_number(table, false, row->ours);
-    /* Nearer than half of the last digit is +0.0, not -0.0. */
-    put_number(table, true, round(1000 * row->difference) / 10 + 0.0);
-    pcs_text_table_put(table, "%s", row->texts[PCS_PUBLISHED_USE]);
-    pcs_text_table_put(table, "%s", row->texts[PCS_PUBLISHED_WHY]);
-}
-
-/** Rows with a published figure; of one experiment alone the others too. */
-static int print_table(const struct validation *v, bool is_markdown)
-{
-    static const char *const headings[] = {"experiment", "case",   "kind",    "figure", "published",
-                                           "ours",       "diff %", "used as", "why"};
-    struct pcs_text_table table = {
-        .headings = headings, .columns_n = sizeof headings / sizeof *headings, .left_n = 4};
-
-    for (const struct pcs_experiment *e = v->experiments; e < v->experiments + v->n; e++) {
-        for (const struct pcs_published_row *row = e->rows; row < e->rows + e->rows_n; row++) {
-            if (v->n == 1 || !isnan(row->published))
-                put_row(e->name, row, &table);
-        }
-    }
-    return pcs_text_table_write(&table, is_markdown, stdout) < 0 ? PCS_EXIT_FAILED : PCS_EXIT_GOOD;
-}
-
-/** The numbered notes of an experiment, without what is around them. */
-static void print_notes(const struct pcs_experiment *e)
-{
-    bool is_note = false;
-
-    printf("\n%s:\n", e->name);
-    for (const char *line = e->notes; *line; line += strcspn(line, "\n"), line += *line != '\0') {
-        const size_t digits = strspn(line, "0123456789");
-        is_note = (digits > 0 && strncmp(line + digits, ". ", 2) == 0) || (is_note && *line == ' ');
-        if (is_note)
-            printf("%.*s\n", (int)strcspn(line, "\n"), line);
-    }
-}
-
-/** What stands above the table on the page. @return 0, or -1 after a message */
-static int print_page_head(void)
-{
-    char *path = pcs_data_file(PCS_PAPERS "/page.md");
-    const struct pcs_source source = {.name = path};
-    struct pcs_error error;
-    char *text = NULL;
-    size_t length;
-    const int rc = path ? pcs_text_file_read(&source, PAGE_BYTES_MAX, &text, &length, &error) : -1;
-
-    if (rc == 0)
-        puts(text);
-    else if (path)
-        fprintf(stderr, "%s\n", error.text);
-    free(text);
-    free(path);
-    return rc;
-}
-
-static int answer(struct validation *v, const struct validate_options *values)
-{
-    const int simulated = simulate_all(v, values->quiet);
-
-    if (simulated > PCS_EXIT_FAILED)
-        return simulated; /* interrupted */
-    if (values->markdown && print_page_head() < 0)
+    if (is_text && pcs_validate_print_text(v) < 0)
         return PCS_EXIT_FAILED;
+    return values->page
+               ? pcs_output_file_write("validate", values->page, pcs_validate_print_markdown, v)
+               : PCS_EXIT_GOOD;
+}
+
+static int answer(struct pcs_experiment_list *v, const struct validate_options *values,
+                  const char *name)
+{
+    const bool is_requested = values->output || values->keep_runs;
+    char standard[NAME_MAX];
+    const struct pcs_validate_directory directory = {values->output ? values->output : standard,
+                                                     values->force || !values->output,
+                                                     values->keep_runs};
+
+    snprintf(standard, sizeof standard, "validate%s%s", name ? "-" : "", name ? name : "");
+    if (pcs_output_file_check("validate", values->page, PAGE_SIGNATURE, NULL, 0))
+        return PCS_EXIT_BAD;
+    /* The printed table does not depend on a directory that nobody asked for. */
+    const bool wants_files = is_requested || !values->page || strcmp(values->page, "-") != 0;
+    const bool has_files =
+        wants_files && pcs_validate_directory_prepare(&directory, v) == PCS_EXIT_GOOD;
+    if (is_requested && !has_files)
+        return PCS_EXIT_BAD;
+    int code = simulate_all(v, values->quiet);
+    if (code > PCS_EXIT_FAILED)
+        return code; /* interrupted */
     for (int i = 0; i < v->n; i++)
         pcs_experiment_compare(&v->experiments[i]);
-    const int compared = print_sentences(v);
-    const int printed = print_table(v, values->markdown);
-    for (int i = 0; i < v->n; i++) {
-        if (values->markdown)
-            printf("\n%s", v->experiments[i].notes);
-        else
-            print_notes(&v->experiments[i]);
-    }
-    return simulated || compared || printed ? PCS_EXIT_FAILED : PCS_EXIT_GOOD;
+    const int misses = pcs_validate_report_misses(v);
+    const int printed = print_results(v, values);
+    if (code == PCS_EXIT_GOOD && has_files)
+        code = pcs_validate_directory_write(&directory, v);
+    return code || misses || printed ? PCS_EXIT_FAILED : PCS_EXIT_GOOD;
 }
 
-static int run(void *parsed, int operands_n, char **operands)
+static int read_experiment(const char *path, const struct validate_options *values,
+                           struct pcs_experiment *e)
 {
-    const struct validate_options *values = parsed;
-    if (operands_n > 0 && strcmp(operands[0], "real") == 0)
-        return values->markdown ? pcs_usage_refuse(&pcs_command_validate.usage,
-                                                   "real is no experiment of the page; expected no "
-                                                   "--markdown")
-                                : pcs_validate_real(values->quiet);
+    struct pcs_error error;
 
-    struct validation v = {.n = 0};
+    if (pcs_experiment_read(path, values->seeds, e) < 0)
+        return PCS_EXIT_BAD;
+    for (int i = 0; i < values->set.items_n; i++) {
+        if (pcs_experiment_set(e, values->set.items[i], &error) < 0)
+            return pcs_usage_refuse(&pcs_command_validate.usage, "%s", error.text);
+    }
+    return PCS_EXIT_GOOD;
+}
+
+/** @param name  of one experiment, or NULL for all */
+static int validate(const struct validate_options *values, const char *name)
+{
+    struct pcs_experiment_list v = {.n = 0};
     int code = PCS_EXIT_GOOD;
     glob_t found;
 
-    if (pcs_shipped_files(PCS_PAPERS, operands_n > 0 ? operands[0] : "*", &found) < 0)
+    if (pcs_shipped_files(PCS_PAPERS, name ? name : "*", &found) < 0)
         return PCS_EXIT_BAD;
     v.experiments = calloc(found.gl_pathc + 1, sizeof *v.experiments);
     if (!v.experiments) {
@@ -248,15 +169,12 @@ static int run(void *parsed, int operands_n, char **operands)
     } else if (found.gl_pathc == 0) {
         code = pcs_usage_refuse(&pcs_command_validate.usage,
                                 "unknown experiment %s; `pcollsim info experiments` lists them",
-                                operands_n > 0 ? operands[0] : "");
+                                name ? name : "");
     }
-    while (code == PCS_EXIT_GOOD && v.n < (int)found.gl_pathc) {
-        const char *path = found.gl_pathv[v.n];
-        if (pcs_experiment_read(path, &v.experiments[v.n++]) < 0)
-            code = PCS_EXIT_BAD;
-    }
+    for (; code == PCS_EXIT_GOOD && v.n < (int)found.gl_pathc; v.n++)
+        code = read_experiment(found.gl_pathv[v.n], values, &v.experiments[v.n]);
     if (code == PCS_EXIT_GOOD)
-        code = answer(&v, values);
+        code = answer(&v, values, name);
     for (int i = 0; i < v.n; i++)
         pcs_experiment_fini(&v.experiments[i]);
     free(v.experiments);
@@ -264,27 +182,68 @@ static int run(void *parsed, int operands_n, char **operands)
     return code;
 }
 
+static bool is_experiment(const char *name)
+{
+    glob_t found;
+
+    if (strcmp(name, "real") == 0 || pcs_shipped_files(PCS_PAPERS, name, &found) < 0)
+        return true;
+    const bool is_found = found.gl_pathc > 0;
+    globfree(&found);
+    return is_found;
+}
+
+static int run(void *parsed, int operands_n, char **operands)
+{
+    const struct pcs_usage *usage = &pcs_command_validate.usage;
+    struct validate_options *values = parsed;
+    const char *name = NULL;
+
+    if (pcs_compat_is_format_0_tree(getenv("PCOLLSIM_DATA"))) {
+        fputs("pcollsim validate: PCOLLSIM_DATA names a tree of release 0.1.0; using the installed "
+              "experiments\n",
+              stderr);
+        unsetenv("PCOLLSIM_DATA");
+    }
+    for (int i = 0; i < operands_n; i++) {
+        if (values->markdown && !values->page && !is_experiment(operands[i]))
+            values->page = operands[i]; /* In release 0.1.0, --markdown took a file. */
+        else if (name)
+            return pcs_usage_refuse(usage, "one argument too many: %s", operands[i]);
+        else
+            name = operands[i];
+    }
+    if (values->markdown && !values->page)
+        values->page = "-";
+    if (values->set.items_n > 0 && !name)
+        return pcs_usage_refuse(usage, "--set needs the name of an experiment");
+    if (!name || strcmp(name, "real") != 0)
+        return validate(values, name);
+    if (values->page || values->output || values->keep_runs || values->seeds || values->set.items_n)
+        return pcs_usage_refuse(usage, "real is no experiment of the page; expected no --markdown "
+                                       "or other option but --quiet");
+    return pcs_validate_real(values->quiet);
+}
+
 const struct pcs_command pcs_command_validate = {
     .usage =
         {
             .name = "validate",
-            .synopsis = "[NAME] [--markdown]",
+            .synopsis = "[NAME] [OPTION]...",
             .summary = "repeat published experiments and print their figures beside ours",
             .details =
-                "Without NAME all experiments are repeated, which `pcollsim info experiments`\n"
-                "lists. The table says what was published, what we get, by how much that differs,\n"
-                "and whether our settings were made from the published figure (input) or not\n"
-                "(prediction); the notes say why. Exit code 1 when a prediction is off by more\n"
-                "than its experiment allows.\n"
+                "Without NAME, all experiments of `pcollsim info experiments` run. Each figure is\n"
+                "labelled: input (a setting was derived from it), prediction (nothing was), "
+                "revised\n"
+                "(the set-up was changed after a miss), or unsure. The exit code is 1 if a "
+                "prediction\n"
+                "or revised figure is further off than its experiment allows.\n"
                 "\n"
-                "`pcollsim validate real` runs the micro-benchmark by real processes on this\n"
-                "computer, beside its simulation; it needs MPICH or Open MPI.\n"
-                "\n"
-                "An experiment is some files in workloads/paper; docs/contributing.md tells how\n"
-                "to add one.",
+                "`pcollsim validate real` runs the micro-benchmark with real processes on this\n"
+                "computer, beside its simulation. It needs MPICH or Open MPI.",
             .options = options,
             .operands_min = 0,
-            .operands_max = 1,
+            .operands_max = 2,
         },
     .values_size = sizeof(struct validate_options),
     .run = run,

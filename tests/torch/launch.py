@@ -1,0 +1,51 @@
+"""Starts real ranks on loopback for a test. With PCS_TORCHRUN=1, torchrun starts them."""
+import os
+import re
+import signal
+import socket
+import subprocess
+import sys
+from pathlib import Path
+
+HERE = Path(__file__).parent
+USES_TORCHRUN = bool(os.environ.get("PCS_TORCHRUN"))
+
+
+def free_port():
+    with socket.socket() as probe:
+        probe.bind(("127.0.0.1", 0))
+        return probe.getsockname()[1]
+
+
+def checks_of(script):
+    return re.findall(r"^def (check_\w+)", (HERE / script).read_text(), re.MULTILINE)
+
+
+def launch(script, ranks, directory, *checks):
+    """Run the named functions of `script` on all ranks. Return the exit code and the output."""
+    command = [sys.executable]
+    if USES_TORCHRUN:
+        command += ["-m", "torch.distributed.run", f"--nproc_per_node={ranks}",
+                    "--master_addr=127.0.0.1", f"--master_port={free_port()}"]
+    environment = dict(os.environ, WORLD_SIZE=str(ranks), GLOO_SOCKET_IFNAME="lo",
+                       OMP_NUM_THREADS="1", PYTHONDONTWRITEBYTECODE="1")
+    with subprocess.Popen([*command, HERE / script, *checks], cwd=directory, env=environment,
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+                          start_new_session=True) as job:
+        try:
+            output, _ = job.communicate(timeout=800)
+        except BaseException:
+            os.killpg(job.pid, signal.SIGTERM)
+            raise
+    return job.returncode, output
+
+
+def assert_passed(output, check, ranks):
+    assert output.count(f"passed {check}\n") == ranks, output
+
+
+def pcollsim(*arguments, cwd):
+    result = subprocess.run([Path(os.environ["PCS_BUILD"], "pcollsim"), *arguments], cwd=cwd,
+                            capture_output=True, text=True)
+    assert result.returncode == 0, result.stderr
+    return result.stdout

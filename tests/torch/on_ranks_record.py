@@ -1,0 +1,141 @@
+"""Checks of record() that run on every rank of a real job."""
+import copy
+import io
+import os
+import random
+import signal
+import time
+import warnings
+from pathlib import Path
+
+import pytest
+import torch
+import torch.distributed as dist
+from torch.distributed.algorithms.ddp_comm_hooks.default_hooks import allreduce_hook
+
+import pcoll_torch
+from ranks import WARMUP, WIDE, batch_loss, main, network, read_rows, train, weights, wrap
+
+
+def check_training_is_unchanged_and_buckets_are_listed():
+    plain, model = wrap(network(WIDE)), wrap(network(WIDE))
+    recorder = pcoll_torch.record(model, "buckets")
+    train(plain, 7)
+    train(model, 7)
+    recorder.close()
+    assert torch.equal(weights(plain), weights(model))
+    train(model, 1)
+    assert [row["step"] for row in read_rows("buckets", dist.get_rank())] == [3, 4, 5, 6]
+    rows = [line.split(",") for line in Path("buckets/buckets.csv").read_text().split()[1:]]
+    ready = [float(row[2]) for row in rows]
+    assert sum(int(row[1]) for row in rows) == len(weights(model))
+    assert ready == sorted(ready, reverse=True) and (ready[0], ready[-1]) == (1, 0)
+    assert f"gradient_bytes: {4 * len(weights(model))}\n" in Path(
+        "buckets/recording.yaml").read_text()
+
+
+def check_own_time_excludes_waiting():
+    """A clock that only the test advances makes the expected times exact."""
+    now = 0
+
+    def advance(seconds):
+        nonlocal now
+        now += seconds
+
+    def slow_allreduce(state, bucket):
+        advance(100 * bucket.is_last())
+        return allreduce_hook(state, bucket)
+
+    model = wrap(network(norm=torch.nn.BatchNorm1d))
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(time, "perf_counter", lambda: now)
+        patch.setattr(model, "_sync_module_buffers", lambda rank: advance(1000))
+        recorder = pcoll_torch.record(model, "clock", hook=slow_allreduce)
+        for step in range(6):
+            advance(step)  # loading
+            with model.no_sync():
+                batch_loss(model, 0, step).backward()
+            advance(10)  # a second micro-batch
+            batch_loss(model, 1, step).backward()
+            advance(0.5)  # the optimizer
+        recorder.close()
+    times = [(row["compute_s"], row["wait_s"]) for row in read_rows("clock", dist.get_rank())]
+    assert times == [(13.5, 1100), (14.5, 1100), (15.5, 1100)]
+
+
+def check_model_can_be_copied_and_saved():
+    model = wrap(network(norm=torch.nn.BatchNorm1d))
+    recorder = pcoll_torch.record(model, "copied")
+    train(model, 4)
+    torch.save(model, io.BytesIO())
+    train(copy.deepcopy(model), 2)
+    recorder.close()
+    assert len(read_rows("copied", dist.get_rank())) == 1
+
+
+def check_compiled_model_is_recorded_without_warnings():
+    model = wrap(network(norm=torch.nn.BatchNorm1d))
+    if hasattr(torch, "compile"):
+        model = torch.compile(model, backend="eager")
+    recorder = pcoll_torch.record(model, "compiled")
+    with warnings.catch_warnings(record=True) as caught:
+        train(model, 5)
+    recorder.close()
+    assert not [each.message for each in caught if each.category is UserWarning]
+    assert len(read_rows("compiled", dist.get_rank())) == 2
+
+
+def check_join_records_only_real_steps():
+    model = wrap(network())
+    recorder = pcoll_torch.record(model, "join")
+    with model.join():
+        train(model, 5 + dist.get_rank())
+    recorder.close()
+    assert len(read_rows("join", dist.get_rank())) == 5 + dist.get_rank() - WARMUP
+
+
+def check_warns_only_of_the_users_collectives():
+    for logs in (False, True):
+        model = wrap(network(norm=torch.nn.BatchNorm1d), find_unused_parameters=not logs)
+        recorder = pcoll_torch.record(model, "logs")
+        with warnings.catch_warnings(record=True) as caught:
+            warnings.simplefilter("always")
+            train(model, 12, before=lambda step: logs and dist.all_reduce(torch.zeros(1)))
+        recorder.close()
+        count = sum("hides the stragglers" in str(each.message) for each in caught)
+        assert count == (logs and dist.get_rank() == 0)
+
+
+def check_only_a_recording_is_replaced():
+    model = wrap(network())
+    recorder = pcoll_torch.record(model, "again")
+    train(model, 5)
+    recorder.close()
+    own = Path(f"again/rank-{dist.get_rank()}.csv")
+    before = own.read_text()
+    foreign = Path("again/rank-9.csv")
+    if dist.get_rank() == 0:
+        foreign.write_text("my,data\n")
+    with pytest.raises(OSError, match="not written by pcoll_torch|rank 0 cannot record"):
+        pcoll_torch.record(wrap(network()), "again")
+    assert own.read_text() == before
+    if dist.get_rank() == 0:
+        assert foreign.read_text() == "my,data\n"
+        foreign.write_text(before)  # It now looks like a file of an earlier, larger job.
+    pcoll_torch.record(wrap(network()), "again").close()
+    assert not read_rows("again", dist.get_rank()) and not foreign.exists()
+
+
+def record_a_rule_and_a_killed_job():
+    jitter = random.Random(dist.get_rank())
+    attached, recorded = wrap(network(WIDE)), wrap(network(WIDE))
+    partial = pcoll_torch.attach(attached, "quorum 75%", record="real")
+    train(attached, 40, before=lambda step: time.sleep(jitter.uniform(0, 0.03)))
+    partial.close()
+    pcoll_torch.record(recorded, "times")
+    train(recorded, 40, before=lambda step: time.sleep(jitter.uniform(0, 0.03)))
+    os.kill(os.getpid(), signal.SIGKILL)
+
+
+if __name__ == "__main__":
+    main(globals())

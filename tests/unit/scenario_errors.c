@@ -52,7 +52,7 @@ static const struct bad bads[] = {
     /* keys */
     {BAD("rank: 5"),
      "s.yaml:3:1: unknown key \"rank\" (did you mean ranks?); expected one of name, "
-     "ranks, steps, seed, warmup, barrier, platform, placement, train, "
+     "ranks, replica_gpus, steps, seed, warmup, barrier, platform, placement, train, "
      "collective, "
      "gradients, workload, costs, output"},
     {BAD("frobnicate: 5"), "s.yaml:3:1: unknown key \"frobnicate\"; expected one of name"},
@@ -171,7 +171,7 @@ static const struct bad bads[] = {
     {COLLECTIVE("kind: foo, bytes: 4"),
      "s.yaml:2:20: collective.kind: \"foo\": unknown; expected mpi, sync, solo, majority, quorum, "
      "backup-workers, dense-ovlp, drop-compute, local-sgd, diloco, dense, topka, topkdsa, gtopk, "
-     "gaussiank or oktopk"},
+     "gaussiank, oktopk, wagma or hierarchical-sgd"},
     {COLLECTIVE("kind: group, bytes: 4"),
      "s.yaml:2:20: collective.kind: \"group\": unknown; expected mpi, sync, solo, majority"},
     {COLLECTIVE("kind: mpi, bytes: 4, model_sync_period: 5"),

@@ -21,6 +21,7 @@ static const struct pcs_command *const commands[] = {
     &pcs_command_compare,
     &pcs_command_run,
     &pcs_command_sweep,
+    &pcs_command_sweep_job,
     &pcs_command_report,
     &pcs_command_platform,
     &pcs_command_workload,
@@ -38,8 +39,10 @@ static int print_help(void)
            "\nA discrete-event simulator of partial collectives. It predicts what a training job "
            "gains\n"
            "by not waiting for stragglers, and what that costs.\n\nCommands:\n");
-    for (const struct pcs_command *const *command = commands; *command; command++)
-        printf("  %-17s%s\n", (*command)->usage.name, (*command)->usage.summary);
+    for (const struct pcs_command *const *command = commands; *command; command++) {
+        if (*command != &pcs_command_sweep_job) /* It exists only for scripts of release 0.1.0. */
+            printf("  %-17s%s\n", (*command)->usage.name, (*command)->usage.summary);
+    }
     printf(
         "\nExamples:\n"
         "  pcollsim compare '{distribution: lognormal, median: 400ms, sigma: 0.2}'\n"

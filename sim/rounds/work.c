@@ -68,7 +68,7 @@ enum pcs_status pcs_rounds_work_draw(const struct pcs_scenario *scenario, const 
     if (has_delays(s))
         d.delay_s = d.work_s + (size_t)s->ranks * s->steps;
     enum pcs_status status = PCS_OK;
-    if (s->platform.slow_hosts > 0) {
+    if (s->platform.slow_hosts > 0 || s->platform.slow_host_names.n > 0) {
         d.slowdowns = pcs_platform_slowdowns(&s->platform, s->placement, s->ranks);
         status = d.slowdowns ? PCS_OK : pcs_rounds_out_of_memory(error);
     }

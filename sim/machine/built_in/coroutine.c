@@ -5,7 +5,11 @@
 #include "sim/machine/built_in/coroutine.h"
 
 #include <stdint.h>
+#include <stdio.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
+
+#include "sim/machine/built_in/context.h"
 
 #if defined(__SANITIZE_ADDRESS__)
 #include <sanitizer/asan_interface.h>
@@ -14,27 +18,38 @@
 #endif
 
 /* Deep enough for what ranks do, GSL's distributions and sorting included; most touch 4 or 8 KiB.
- */
-#define STACK_BYTES ((size_t)256 * 1024)
-
-/* Boost.Context's C interface, which its headers declare for C++ only. */
-struct transfer {
-    void *context; /* where the one goes on that has jumped here */
-    void *data;
-};
-struct transfer jump_fcontext(void *to, void *data);
-void *make_fcontext(void *stack_end, size_t size, void (*body)(struct transfer));
+   An odd number of pages spreads the stacks over the sets of the TLB. */
+#define STACK_BYTES ((size_t)260 * 1024)
 
 /* ---- stacks -----------------------------------------------------------------------------------
  */
 
-int pcs_stacks_init(struct pcs_stacks *stacks, size_t n)
+/* Stacks are reserved rather than used, so a limit on address space is hit long before memory. */
+static void explain_failure(size_t bytes, char *error, size_t error_size)
+{
+    struct rlimit space = {.rlim_cur = RLIM_INFINITY}, data = space;
+    char cause[64] = "the system refuses them (see vm.overcommit_memory)";
+    getrlimit(RLIMIT_AS, &space);
+    getrlimit(RLIMIT_DATA, &data);
+    const rlim_t least = data.rlim_cur < space.rlim_cur ? data.rlim_cur : space.rlim_cur;
+    if (least != RLIM_INFINITY)
+        snprintf(cause, sizeof cause, "ulimit -%c allows the whole process %.0f MiB",
+                 least == space.rlim_cur ? 'v' : 'd', (double)least / 0x1p20);
+    snprintf(error, error_size,
+             "out of memory: the stacks of the ranks need %.0f MiB of address space, most of it "
+             "never used, but %s; raise the limit or use fewer ranks",
+             (double)bytes / 0x1p20, cause);
+}
+
+int pcs_stacks_init(struct pcs_stacks *stacks, size_t n, char *error, size_t error_size)
 {
     stacks->n = n;
     stacks->memory = mmap(NULL, n * STACK_BYTES, PROT_READ | PROT_WRITE,
                           MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-    if (stacks->memory == MAP_FAILED)
+    if (stacks->memory == MAP_FAILED) {
+        explain_failure(n * STACK_BYTES, error, error_size);
         return -1;
+    }
     madvise(stacks->memory, n * STACK_BYTES, MADV_NOHUGEPAGE); /* one would hold eight stacks */
     return 0;
 }
@@ -48,9 +63,10 @@ void pcs_stacks_fini(struct pcs_stacks *stacks)
  */
 
 /* Sanitizers are told that another stack is in use from now on ... */
-static void tell_leave(struct pcs_side *here, const struct pcs_side *there)
+static void tell_leave(struct pcs_coroutine *here, struct pcs_coroutine *there)
 {
 #if defined(__SANITIZE_ADDRESS__)
+    there->previous = here;
     __sanitizer_start_switch_fiber(&here->mark, there->stack, there->bytes);
 #elif defined(__SANITIZE_THREAD__)
     here->mark = __tsan_get_current_fiber();
@@ -62,21 +78,19 @@ static void tell_leave(struct pcs_side *here, const struct pcs_side *there)
 }
 
 /* ... and, on that one, that it is. */
-static void tell_arrive(const struct pcs_side *here, struct pcs_side *there)
+static void tell_arrive(const struct pcs_coroutine *here)
 {
 #if defined(__SANITIZE_ADDRESS__)
-    __sanitizer_finish_switch_fiber(here->mark, &there->stack, &there->bytes);
+    __sanitizer_finish_switch_fiber(here->mark, &here->previous->stack, &here->previous->bytes);
 #else
     (void)here;
-    (void)there;
 #endif
 }
 
-static void enter(struct transfer from)
+static void enter(void *coroutine)
 {
-    struct pcs_coroutine *c = from.data;
-    c->outside.context = from.context;
-    tell_arrive(&c->inside, &c->outside);
+    struct pcs_coroutine *c = coroutine;
+    tell_arrive(c);
     c->body(c->argument);
 }
 
@@ -84,39 +98,34 @@ void pcs_coroutine_init(struct pcs_coroutine *c, const struct pcs_stacks *stacks
                         void (*body)(void *argument), void *argument)
 {
     char *stack = stacks->memory + number * STACK_BYTES;
-    *c = (struct pcs_coroutine){
-        .inside = {.context = make_fcontext(stack + STACK_BYTES, STACK_BYTES, enter),
-                   .stack = stack,
-                   .bytes = STACK_BYTES},
-        .body = body,
-        .argument = argument};
+    /* Tops at the same offset in their pages would all compete for a few sets of the cache. */
+    const size_t used = STACK_BYTES - number * 5 % 32 * 64;
+    *c = (struct pcs_coroutine){.context = pcs_context_make(stack + used, used),
+                                .stack = stack,
+                                .bytes = STACK_BYTES,
+                                .body = body,
+                                .argument = argument};
 #if defined(__SANITIZE_ADDRESS__)
     /* Functions of the stack's last use that have never returned have left their marks on it. */
     __asan_unpoison_memory_region(stack, STACK_BYTES);
 #elif defined(__SANITIZE_THREAD__)
-    c->inside.mark = __tsan_create_fiber(0);
+    c->mark = __tsan_create_fiber(0);
 #endif
 }
 
 void pcs_coroutine_fini(struct pcs_coroutine *c)
 {
 #if defined(__SANITIZE_THREAD__)
-    if (c->inside.mark)
-        __tsan_destroy_fiber(c->inside.mark);
+    if (c->mark)
+        __tsan_destroy_fiber(c->mark);
 #endif
-    c->inside.mark = NULL;
+    c->mark = NULL;
 }
 
-void pcs_coroutine_resume(struct pcs_coroutine *c)
+void pcs_coroutine_switch(struct pcs_coroutine *from, struct pcs_coroutine *to)
 {
-    tell_leave(&c->outside, &c->inside);
-    c->inside.context = jump_fcontext(c->inside.context, c).context;
-    tell_arrive(&c->outside, &c->inside);
-}
-
-void pcs_coroutine_pause(struct pcs_coroutine *c)
-{
-    tell_leave(&c->inside, &c->outside);
-    c->outside.context = jump_fcontext(c->outside.context, NULL).context;
-    tell_arrive(&c->inside, &c->outside);
+    struct pcs_handover handover = {.from = &from->context, .enter = enter, .to = to};
+    tell_leave(from, to);
+    pcs_context_jump(to->context, &handover);
+    tell_arrive(from);
 }

@@ -12,31 +12,37 @@ struct pcs_stacks {
     size_t n;
 };
 
-/** @return 0, or -1 with errno */
-int pcs_stacks_init(struct pcs_stacks *stacks, size_t n);
+/** @return 0, or -1 with a message in @p error that names the limit which was hit */
+int pcs_stacks_init(struct pcs_stacks *stacks, size_t n, char *error, size_t error_size);
 void pcs_stacks_fini(struct pcs_stacks *stacks);
 
+/** With zeros, it stands for the thread's own stack. */
 struct pcs_coroutine {
-    struct pcs_side {
-        void *context;     /**< where it goes on */
-        void *mark;        /**< a sanitizer's view of it */
-        const void *stack; /**< its lowest byte; of who resumes it only a sanitizer knows */
-        size_t bytes;
-    } inside, outside; /**< the coroutine, and who has resumed it */
+    void *context; /**< where it goes on */
     void (*body)(void *argument);
     void *argument;
+    /* For sanitizers: */
+    void *mark;
+    const void *stack; /**< its lowest byte */
+    size_t bytes;
+    struct pcs_coroutine *previous; /**< that has switched to it */
 };
 
 /** Make @p body(@p argument) ready to run on stack @p number. The body never returns: its last act
- *  is to pause. */
+ *  is to switch to another coroutine. */
 void pcs_coroutine_init(struct pcs_coroutine *coroutine, const struct pcs_stacks *stacks,
                         size_t number, void (*body)(void *argument), void *argument);
 /** Of one that will not be resumed. What its functions hold is lost. */
 void pcs_coroutine_fini(struct pcs_coroutine *coroutine);
 
-/** From outside: run it until it pauses. */
-void pcs_coroutine_resume(struct pcs_coroutine *coroutine);
-/** From inside: go back to who has resumed it. */
-void pcs_coroutine_pause(struct pcs_coroutine *coroutine);
+/** Leave the running coroutine @p from for @p to. Returns when another one switches back. */
+void pcs_coroutine_switch(struct pcs_coroutine *from, struct pcs_coroutine *to);
+
+/** Start to load the innermost frames of a coroutine that will run soon. */
+static inline void pcs_coroutine_prefetch(const struct pcs_coroutine *coroutine)
+{
+    for (int line = -2; line < 10; line++)
+        __builtin_prefetch((const char *)coroutine->context + 64 * line);
+}
 
 #endif

@@ -44,8 +44,13 @@ int pcs_events_put(struct pcs_events *events, struct pcs_event *event, double da
 static size_t earliest_child(const struct pcs_events *events, size_t i)
 {
     size_t earliest = CHILDREN * i + 1;
-    const size_t end = earliest + CHILDREN < events->n ? earliest + CHILDREN : events->n;
-    for (size_t child = earliest + 1; child < end; child++)
+    if (earliest + CHILDREN <= events->n) { /* A tournament has no branches to mispredict. */
+        const struct pcs_entry *four = &events->heap[earliest];
+        const size_t left = four[1].date < four[0].date;
+        const size_t right = 2 + (size_t)(four[3].date < four[2].date);
+        return earliest + left + (right - left) * (four[right].date < four[left].date);
+    }
+    for (size_t child = earliest + 1; child < events->n; child++)
         if (events->heap[child].date < events->heap[earliest].date)
             earliest = child;
     return earliest;
@@ -63,6 +68,8 @@ static void drop_first(struct pcs_events *events)
         i = child;
     }
     events->heap[i] = last;
+    for (int line = -1; line < 3; line++) /* The next event, and the object around it. */
+        __builtin_prefetch((const char *)events->heap[0].event + 64 * line);
 }
 
 struct pcs_event *pcs_events_first(struct pcs_events *events)

@@ -1,7 +1,5 @@
 #include "sim/machine/built_in/kernel.h"
 
-#include <math.h>
-
 void pcs_kernel_fini(struct pcs_kernel *kernel)
 {
     pcs_events_fini(&kernel->events);
@@ -32,15 +30,17 @@ void pcs_kernel_wake(struct pcs_kernel *kernel, struct pcs_actor *actor)
     struct pcs_line *line = actor->is_helper ? &kernel->helpers : &kernel->applications;
     actor->is_ready = true;
     actor->next = NULL;
-    if (line->first && is_to_jump(kernel)) {
+    if (kernel->shuffle && line->first && is_to_jump(kernel)) {
         actor->next = line->first;
         line->first = actor;
         return;
     }
-    if (line->first)
+    if (line->first) {
         line->last->next = actor;
-    else
+    } else {
         line->first = actor;
+        pcs_coroutine_prefetch(&actor->coroutine);
+    }
     line->last = actor;
 }
 
@@ -52,12 +52,11 @@ static struct pcs_actor *take_ready(struct pcs_kernel *kernel)
         return NULL;
     line->first = actor->next;
     actor->is_ready = false;
+    if (actor->next) {
+        pcs_coroutine_prefetch(&actor->next->coroutine);
+        __builtin_prefetch(actor->next->next);
+    }
     return actor;
-}
-
-void pcs_kernel_pause(struct pcs_kernel *kernel)
-{
-    pcs_coroutine_pause(&kernel->running->coroutine);
 }
 
 static void wake_up(struct pcs_kernel *kernel, struct pcs_event *event)
@@ -69,20 +68,13 @@ void pcs_kernel_sleep(struct pcs_kernel *kernel, double seconds)
 {
     struct pcs_actor *actor = kernel->running;
     actor->wake.happen = wake_up;
-    pcs_kernel_schedule(kernel, &actor->wake, fmax(seconds, PCS_INSTANT_S));
+    pcs_kernel_schedule(kernel, &actor->wake, seconds > PCS_INSTANT_S ? seconds : PCS_INSTANT_S);
     pcs_kernel_pause(kernel);
     actor->wake.date = 0; /* it may have been woken before */
 }
 
 /* ---- the clock --------------------------------------------------------------------------------
  */
-
-static void run_ready(struct pcs_kernel *kernel)
-{
-    while (!kernel->is_over && (kernel->running = take_ready(kernel)))
-        pcs_coroutine_resume(&kernel->running->coroutine);
-    kernel->running = NULL;
-}
 
 /* Go to the next event, and let all of its instant happen. @return false when there is none */
 static bool go_on(struct pcs_kernel *kernel)
@@ -105,10 +97,32 @@ static bool is_to_stop(const struct pcs_kernel *kernel)
            (kernel->stop && atomic_load_explicit(kernel->stop, memory_order_relaxed));
 }
 
+/* Advance the clock until an actor is ready. @return its coroutine, or the caller's at the end */
+static struct pcs_coroutine *choose_next(struct pcs_kernel *kernel)
+{
+    while (!is_to_stop(kernel)) {
+        kernel->running = take_ready(kernel);
+        if (kernel->running)
+            return &kernel->running->coroutine;
+        kernel->settle(kernel);
+        if (!go_on(kernel))
+            break;
+    }
+    kernel->running = NULL;
+    return &kernel->caller;
+}
+
+/* The actor that pauses runs the clock itself. That takes one switch of stacks instead of two, and
+   none if the same actor is the next to go on. */
+void pcs_kernel_pause(struct pcs_kernel *kernel)
+{
+    struct pcs_coroutine *self = kernel->running ? &kernel->running->coroutine : &kernel->caller;
+    struct pcs_coroutine *next = choose_next(kernel);
+    if (next != self)
+        pcs_coroutine_switch(self, next);
+}
+
 void pcs_kernel_run(struct pcs_kernel *kernel)
 {
-    do {
-        run_ready(kernel);
-        kernel->settle(kernel);
-    } while (!is_to_stop(kernel) && go_on(kernel));
+    pcs_kernel_pause(kernel);
 }

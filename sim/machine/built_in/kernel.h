@@ -19,11 +19,11 @@
 #define PCS_INSTANT_S 1e-9
 
 struct pcs_actor {
-    struct pcs_event wake; /**< first: it leads to its actor */
-    struct pcs_coroutine coroutine;
+    struct pcs_event wake;  /**< first: it leads to its actor */
     struct pcs_actor *next; /**< in the line of those that are ready */
     bool is_helper;
     bool is_ready;
+    struct pcs_coroutine coroutine;
 };
 
 struct pcs_kernel {
@@ -31,12 +31,13 @@ struct pcs_kernel {
     struct pcs_events events;
     struct pcs_line {
         struct pcs_actor *first, *last;
-    } applications, helpers;   /* that are ready */
-    struct pcs_actor *running; /* NULL between turns */
-    bool is_over;              /**< nobody is to go on */
-    bool is_short;             /**< of memory: so it is over */
-    const atomic_bool *stop;   /**< as soon as it is true it is over; or NULL */
-    uint64_t shuffle;          /**< state of the order of those that are ready; 0: as they come */
+    } applications, helpers;     /* that are ready */
+    struct pcs_actor *running;   /* NULL before and after the run */
+    struct pcs_coroutine caller; /* of pcs_kernel_run() */
+    bool is_over;                /**< nobody is to go on */
+    bool is_short;               /**< of memory: so it is over */
+    const atomic_bool *stop;     /**< as soon as it is true it is over; or NULL */
+    uint64_t shuffle;            /**< state of the order of those that are ready; 0: as they come */
     /** Called when all actors wait, before the clock moves. */
     void (*settle)(struct pcs_kernel *kernel);
 };

@@ -115,13 +115,13 @@ int pcs_built_in_run(const struct pcs_built_in *settings, char *error, size_t er
                                   .error = error,
                                   .error_size = error_size};
     const size_t actors = 2 * (size_t)settings->ranks;
-    error[0] = '\0';
-    if (!machine.hosts || pcs_stacks_init(&machine.stacks, actors) != 0) {
+    snprintf(error, error_size, "out of memory"); /* until everything is allocated */
+    if (!machine.hosts || pcs_stacks_init(&machine.stacks, actors, error, error_size) != 0) {
         free(machine.hosts);
-        snprintf(error, error_size, "out of memory");
         return -1;
     }
     if (pcs_traffic_init(&machine.traffic, settings->network, pcs_mail_arrive) == 0) {
+        error[0] = '\0';
         machine.traffic.kernel.stop = settings->stop;
         machine.traffic.kernel.shuffle = settings->shuffle;
         for (int rank = 0; rank < settings->ranks; rank++)

@@ -42,6 +42,9 @@ struct pcoll_host {
     uint32_t barriers; /**< that it has come to */
 };
 
+/** A prime, because the sizes of a schedule differ by powers of two. */
+#define PCS_RATE_CARDS 131
+
 struct pcs_machine {
     struct pcs_traffic traffic; /**< first: it leads to its machine */
     const struct pcs_built_in *settings;
@@ -57,9 +60,9 @@ struct pcs_machine {
         enum pcs_way way;
         bool is_known;
         struct pcs_message_costs costs;
-    } latest[8];     /**< by the size of messages and the class of their way */
-    uint32_t *heard; /**< of barriers: messages of each step that have come to each rank */
-    int steps;       /**< of a barrier */
+    } latest[PCS_RATE_CARDS]; /**< by the size of messages and the class of their way */
+    uint32_t *heard;          /**< of barriers: messages of each step that have come to each rank */
+    int steps;                /**< of a barrier */
 
     char *error; /**< the caller's; empty while all is well */
     size_t error_size;

@@ -32,7 +32,7 @@ static bool is_buffered(const struct pcs_machine *machine, const struct pcoll_me
 static const struct pcs_message_costs *costs_on(struct pcs_machine *machine, enum pcs_way way,
                                                 size_t bytes)
 {
-    struct pcs_rate_card *card = &machine->latest[(bytes / 8 + way) % 8];
+    struct pcs_rate_card *card = &machine->latest[(bytes * PCS_WAYS + way) % PCS_RATE_CARDS];
     if (card->bytes != bytes || card->way != way || !card->is_known) {
         card->bytes = bytes;
         card->way = way;

@@ -75,7 +75,8 @@ struct pcs_parcel *pcs_parcel_create(struct pcoll_host *from, const struct pcoll
 
 void pcs_parcel_release(struct pcs_machine *machine, struct pcs_parcel *parcel)
 {
-    free(parcel->elements);
+    if (parcel->elements) /* Most messages have none, and the call would show in profiles. */
+        free(parcel->elements);
     parcel->elements = NULL;
     parcel->next = machine->spare;
     machine->spare = parcel;

@@ -5,6 +5,12 @@
 
 #include "sim/machine/built_in/bundle.h"
 
+/* Unlike fmin(), this compiles to one instruction. */
+static double least(double a, double b)
+{
+    return b < a ? b : a;
+}
+
 /* ---- life -------------------------------------------------------------------------------------
  */
 
@@ -182,7 +188,7 @@ void pcs_traffic_start(struct pcs_traffic *traffic, struct pcs_flow *flow, int f
         struct pcs_wire *wire = &traffic->wires[route.links[i]];
         latency_s += wire->latency_s;
         weight += wire->weight;
-        flow->most = fmin(flow->most, wire->bytes_per_s);
+        flow->most = least(flow->most, wire->bytes_per_s);
         if (wire->is_shared)
             flow->lanes[flow->lanes_n++] = (struct pcs_lane){.flow = flow, .wire = wire};
     }
@@ -202,7 +208,7 @@ static void set_rate(struct pcs_traffic *traffic, struct pcs_flow *flow, double 
     const double now = traffic->kernel.now;
     if (rate >= flow->rate / SAME && rate <= flow->rate * SAME)
         return;
-    flow->left = fmax(flow->left - flow->rate * (now - flow->since), 0);
+    flow->left -= least(flow->left, flow->rate * (now - flow->since));
     flow->since = now;
     flow->rate = rate;
     pcs_kernel_schedule(&traffic->kernel, &flow->event, flow->left / rate);
@@ -261,10 +267,10 @@ static double next_level(const struct group *group)
 {
     double level = INFINITY;
     for (const struct pcs_flow *flow = group->flows; flow; flow = flow->next_coupled)
-        level = fmin(level, flow->most / flow->weight);
+        level = least(level, flow->most / flow->weight);
     for (const struct pcs_wire *wire = group->tight; wire; wire = wire->next_tight)
         if (wire->open > 0)
-            level = fmin(level, wire->left / wire->weights);
+            level = least(level, wire->left / wire->weights);
     return level;
 }
 
@@ -302,7 +308,7 @@ static void find_rates(struct pcs_traffic *traffic, struct group *group)
             struct pcs_flow *flow = *at;
             if (is_at_its_rate(traffic, flow, level * SAME)) {
                 *at = flow->next_coupled;
-                fix_rate(traffic, flow, fmin(flow->most, flow->weight * level));
+                fix_rate(traffic, flow, least(flow->most, flow->weight * level));
             } else {
                 at = &flow->next_coupled;
             }

@@ -63,6 +63,17 @@ static void number_legs(struct pcoll_schedule *s)
     }
 }
 
+static void link_legs(struct pcoll_schedule *s)
+{
+    for (int i = 0; i < s->legs_n; i++) {
+        int next = i;
+        do
+            next = next + 1 < s->legs_n ? next + 1 : 0;
+        while (s->legs[next].channel != s->legs[i].channel);
+        s->legs[i].resume_step = s->legs[next].first_step;
+    }
+}
+
 enum pcoll_status pcoll_schedule_create(enum pcoll_schedule_kind kind,
                                         const struct pcoll_schedule_of *of,
                                         struct pcoll_schedule **schedule)
@@ -93,6 +104,7 @@ enum pcoll_status pcoll_schedule_create(enum pcoll_schedule_kind kind,
     }
     memcpy(s->legs, legs, (size_t)legs_n * sizeof *legs);
     number_legs(s);
+    link_legs(s);
     *schedule = s;
     return PCOLL_OK;
 }

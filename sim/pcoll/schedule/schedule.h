@@ -75,6 +75,7 @@ struct pcoll_leg {
     enum pcoll_step_op next_op;
     /* Not the builders' business: */
     int first_step, channel, send_number, receive_number; /**< see struct pcoll_step */
+    int resume_step; /**< the first step of the next leg on this channel, also of the next round */
 };
 
 /** Room for the longest list: a fold and 30 halvings, rings inside and between, and back. */

@@ -41,7 +41,7 @@ void pcs_coroutine_switch(struct pcs_coroutine *from, struct pcs_coroutine *to);
 /** Start to load the innermost frames of a coroutine that will run soon. */
 static inline void pcs_coroutine_prefetch(const struct pcs_coroutine *coroutine)
 {
-    for (int line = -2; line < 10; line++)
+    for (int line = 0; line < 8; line++)
         __builtin_prefetch((const char *)coroutine->context + 64 * line);
 }
 

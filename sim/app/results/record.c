@@ -43,7 +43,8 @@ enum pcoll_status pcs_record_init(struct pcs_record *record, const struct pcs_sc
     }
     clear(record->rows, record->capacity * buckets);
     for (int b = 0; b < record->buckets; b++)
-        record->of_bucket[b] = (struct pcs_record_bucket){.record = record, .bucket = b};
+        record->of_bucket[b] =
+            (struct pcs_record_bucket){.record = record, .bucket = b, .scale = record->scale};
     return PCOLL_OK;
 }
 
@@ -157,7 +158,7 @@ static void sent(void *context, uint32_t round, size_t bytes)
     if (round != of->completed)
         pcoll_host_abort(of->record->host,
                          "a message was sent for another round than the one in progress");
-    of->bytes += pcs_record_meant(of->record->scale, bytes);
+    of->bytes += pcs_record_meant(of->scale, bytes);
     of->messages++;
 }
 

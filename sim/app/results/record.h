@@ -46,6 +46,7 @@ struct pcs_record_bucket {
        each message, where a round's record takes several. */
     uint32_t messages;
     uint64_t bytes;
+    uint64_t scale; /**< a copy of the record's, which would be a cache miss per message */
 };
 
 struct pcs_record {

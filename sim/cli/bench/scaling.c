@@ -1,0 +1,148 @@
+#include "sim/cli/bench/scaling.h"
+
+#include <string.h>
+
+#include "sim/cli/command.h"
+#include "sim/cli/text_table.h"
+
+#define WORDS_MAX 12
+
+#define WORK "{distribution: lognormal, median: 400ms, sigma: 0.2}"
+#define COMPARE(ranks, seeds)                                                                      \
+    ranks,                                                                                         \
+    {                                                                                              \
+        "compare", WORK, "--ranks=" #ranks, "--seeds=" #seeds                                      \
+    }
+#define RUN(ranks, steps, ...)                                                                     \
+    ranks,                                                                                         \
+    {                                                                                              \
+        "run", "bench", "--force", "--set=ranks=" #ranks, "--set=steps=" #steps, __VA_ARGS__       \
+    }
+#define BUCKETS(preset, n)                                                                         \
+    "--set=platform={preset: " preset "}", "--set=workload.compute=" WORK,                         \
+        "--set=collective={kind: quorum, arrivals: 50%, schedule: auto, bytes: 400MB, overlap: "   \
+        "true, buckets: " #n "}"
+#define DOUBLING(kind) "--set=collective.kind=" kind, "--set=collective.bytes=512"
+
+/* NOLINTBEGIN(bugprone-suspicious-missing-comma): the macros join options with their values. */
+static const struct command {
+    const char *suite, *name;
+    bool has_baseline; /* false where release 1.0.0 would take hours or lacks the machine */
+    int ranks;
+    const char *words[WORDS_MAX];
+} commands[] = {
+    {"compare", "5 seeds", true, COMPARE(256, 5)},
+    {"compare", "5 seeds", true, COMPARE(1024, 5)},
+    {"compare", "5 seeds", false, COMPARE(16384, 5)},
+    {"compare", "1 seed", false, COMPARE(131072, 1)},
+    {"buckets", "built-in, h100-ndr, 32 buckets", true, RUN(16, 10, BUCKETS("h100-ndr", 32))},
+    {"buckets", "built-in, h100-ndr, 256 buckets", true, RUN(16, 10, BUCKETS("h100-ndr", 256))},
+    {"buckets", "built-in, edr-fat-tree, 32 buckets", true,
+     RUN(16, 10, BUCKETS("edr-fat-tree", 32))},
+    {"buckets", "built-in, edr-fat-tree, 256 buckets", true,
+     RUN(16, 10, BUCKETS("edr-fat-tree", 256))},
+    {"buckets", "rounds, h100-ndr, 1 bucket", false,
+     RUN(1024, 1000, BUCKETS("h100-ndr", 1), "--machine=rounds")},
+    {"buckets", "rounds, h100-ndr, 500 buckets", false,
+     RUN(1024, 1000, BUCKETS("h100-ndr", 500), "--machine=rounds")},
+    {"messages", "sync, 40 steps", true, RUN(1024, 40, DOUBLING("sync"))},
+    {"messages", "solo, 40 steps", true, RUN(1024, 40, DOUBLING("solo"))},
+    {"messages", "sync, 10 steps", true, RUN(4096, 10, DOUBLING("sync"))},
+    {"messages", "solo, 10 steps", true, RUN(4096, 10, DOUBLING("solo"))},
+};
+/* NOLINTEND(bugprone-suspicious-missing-comma) */
+#define COMMANDS (sizeof commands / sizeof *commands)
+
+struct suite {
+    const struct pcs_bench_scaling *request;
+    struct pcs_bench_session *session;
+    size_t n;
+    struct row {
+        const struct command *command;
+        struct pcs_timing own, baseline;
+    } rows[COMMANDS];
+};
+
+static bool is_selected(const struct pcs_bench_scaling *request, const struct command *command)
+{
+    return strcmp(command->suite, request->suite) == 0 && command->ranks <= request->ranks_max;
+}
+
+bool pcs_bench_scaling_has_cases(const struct pcs_bench_scaling *request)
+{
+    for (size_t i = 0; i < COMMANDS; i++) {
+        if (is_selected(request, &commands[i]))
+            return true;
+    }
+    return false;
+}
+
+static void run_command(struct suite *suite, struct row *row, bool is_baseline,
+                        const atomic_bool *stop)
+{
+    const char *argv[WORDS_MAX + 4] = {is_baseline ? suite->request->baseline
+                                                   : suite->session->program};
+    int n = 1;
+    for (const char *const *word = row->command->words; *word; word++)
+        argv[n++] = *word;
+    argv[n++] = "-o";
+    argv[n] = is_baseline ? "baseline" : "result";
+    if (!*suite->session->error.text)
+        pcs_timing_add(is_baseline ? &row->baseline : &row->own, suite->session, argv, stop);
+}
+
+static void measure(void *context, size_t i, const atomic_bool *stop)
+{
+    struct suite *suite = context;
+    struct row *row = &suite->rows[i % suite->n];
+    run_command(suite, row, false, stop);
+    if (suite->request->baseline && row->command->has_baseline)
+        run_command(suite, row, true, stop);
+}
+
+static void put_baseline(const struct row *row, struct pcs_text_table *table)
+{
+    if (row->baseline.n == 0) {
+        for (int column = 0; column < 3; column++)
+            pcs_text_table_put(table, "-");
+        return;
+    }
+    const struct pcs_bench_spread times = pcs_timing_ratio(&row->baseline, &row->own);
+    pcs_text_table_put(table, "%.3g s",
+                       pcs_bench_spread_of(row->baseline.cpu_s, row->baseline.n).median);
+    pcs_text_table_put(table, "%.3g", times.median);
+    pcs_text_table_put(table, "%.*f-%.*f", PCS_TWO_DIGITS(times.low), PCS_TWO_DIGITS(times.high));
+}
+
+static int print_table(const struct suite *suite)
+{
+    static const char *const headings[] = {"case",     "ranks",   "time", "MiB",
+                                           "baseline", "speedup", "range"};
+    struct pcs_text_table table = {
+        .headings = headings, .columns_n = suite->request->baseline ? 7 : 4, .left_n = 1};
+    for (const struct row *row = suite->rows; row < suite->rows + suite->n; row++) {
+        const struct pcs_timing *own = &row->own;
+        pcs_text_table_put(&table, "%s", row->command->name);
+        pcs_text_table_put(&table, "%d", row->command->ranks);
+        pcs_text_table_put(&table, "%.3g s", pcs_bench_spread_of(own->cpu_s, own->n).median);
+        pcs_text_table_put(&table, "%.0f",
+                           pcs_bench_spread_of(own->memory_bytes, own->n).median / 0x1p20);
+        if (suite->request->baseline)
+            put_baseline(row, &table);
+    }
+    return pcs_text_table_write(&table, suite->request->is_markdown, stdout) < 0 ? PCS_EXIT_FAILED
+                                                                                 : PCS_EXIT_GOOD;
+}
+
+int pcs_bench_scaling_run(const struct pcs_bench_scaling *request,
+                          struct pcs_bench_session *session)
+{
+    struct suite suite = {.request = request, .session = session};
+    for (size_t i = 0; i < COMMANDS; i++) {
+        if (is_selected(request, &commands[i]))
+            suite.rows[suite.n++].command = &commands[i];
+    }
+    const int code =
+        pcs_bench_measure_all(session, suite.n * session->repetitions, measure, &suite);
+    return code == PCS_EXIT_GOOD ? print_table(&suite) : code;
+}

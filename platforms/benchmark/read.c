@@ -43,12 +43,26 @@ static char *skip_prefix(char *line)
     return digits > 0 && line[digits] == ':' ? line + digits + 1 : line;
 }
 
+/** Blank out what copying from a terminal or a web page adds: colours and no-break spaces. */
+static void blank_decorations(char *line)
+{
+    for (char *c = line; *c; c++) {
+        if (c[0] == '\xC2' && c[1] == '\xA0') {
+            memset(c, ' ', 2);
+        } else if (c[0] == '\033' && c[1] == '[') {
+            const size_t length = 2 + strspn(c + 2, DIGITS ";");
+            memset(c, ' ', length + (c[length] == 'm'));
+        }
+    }
+}
+
 static void split(struct reader *r, char *line)
 {
     char *rest = NULL;
 
     r->has_line_end = strchr(line, '\n');
     r->words_n = 0;
+    blank_decorations(line);
     line = skip_prefix(line);
     char *word = strtok_r(line + strspn(line, BLANKS "#"), BLANKS, &rest);
     for (; word && r->words_n < WORDS_MAX; word = strtok_r(NULL, BLANKS, &rest))

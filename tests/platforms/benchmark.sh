@@ -42,7 +42,7 @@ mv out expected
 
 # Launcher prefixes, debug lines, Windows line ends and the columns of older versions.
 for edit in 's/^/[1,0]<stdout>:/' 's/^/ 0: /' 's/$/\r/' 'a n0:1:1 [0] NCCL INFO comm 0x1 rank 0' \
-    's/ root / /; s/ -1 / /; s/Group  0 //; s/#wrong/error/g'; do
+    's/ /\xc2\xa0/g' 's/.*/\x1b[32m&\x1b[0m/' 's/ root / /; s/ -1 / /; s/Group  0 //; s/#wrong/error/g'; do
     sed "$edit" nccl.txt > other.txt
     call 0 platform other.txt --check
     cmp out expected || fail "another result after $edit"

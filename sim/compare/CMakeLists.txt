@@ -2,4 +2,3 @@
 file(GLOB sources CONFIGURE_DEPENDS *.c)
 pcs_add_library(pcs_compare ${sources})
 target_link_libraries(pcs_compare PUBLIC pcs_simulate pcs_analysis pcs_rules)
-target_link_libraries(pcollsim PRIVATE pcs_compare pcs_built_in)

@@ -32,7 +32,7 @@ good='name: good
 ranks: 4
 steps: 2
 collective: {kind: solo, bytes: 64}'
-echo "$good" > ../in/good.yaml
+printf '%s\nformat: 1\n' "$good" > ../in/good.yaml
 
 scenario '4:1: .*colective' << 'END'
 ranks: 4
@@ -116,6 +116,7 @@ ranks: 4
 steps: 2
 collective: {kind: solo, bytes: 64}
 platform: {file: $1, hostfile: $2}
+format: 1
 END
 }
 user p.xml missing.hosts

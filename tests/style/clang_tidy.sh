@@ -5,5 +5,5 @@ cd "$PCS_SOURCE"
 
 headers=$(linted_files '*.h' | paste -sd '|')
 { linted_files '*.c' && linted_files '*.cpp'; } |
-    xargs -n 4 -P 2 clang-tidy --quiet -p "$PCS_BUILD" --warnings-as-errors='*' \
+    xargs -n 1 -P 2 clang-tidy --quiet -p "$PCS_BUILD" --warnings-as-errors='*' \
         --header-filter="($headers)\$" --extra-arg=-Wno-ignored-optimization-argument

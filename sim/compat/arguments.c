@@ -45,6 +45,7 @@ static const struct spelling {
     {"info", "renderings", ALONE, "platform.rendering"},
     {"info", "placements", ALONE, "placement"},
     {"info", "traces", ALONE, "output.trace"},
+    {"bench", "--markdown", WITH_EQUALS, "--page="},
     {"validate", "--markdown", WITH_EQUALS, "--page="},
     {"run", "--no-preload", ALONE, NULL},
     {NULL, NULL, ALONE, NULL},

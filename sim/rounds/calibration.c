@@ -106,17 +106,35 @@ static enum pcs_status time_buckets(struct calibrator *c, struct pcs_durations *
     return PCS_OK;
 }
 
+/* Groups that straddle nodes differ from each other. The durations are those of the first one that
+   does, which the others come to wait for, and the bounds allow for the rest. */
+static enum pcs_status time_level(const struct calibrator *c, int size,
+                                  struct pcs_durations *durations, struct pcs_error *error)
+{
+    struct pcs_exchange exchange = exchange_of(&c->job, 0);
+    const int ranks = exchange.ranks, node = exchange.spec.node_ranks;
+    const bool straddles =
+        node > 1 && node < ranks && size < ranks && size % node != 0 && node % size != 0;
+    const int first = straddles ? node / size * size : 0;
+    exchange.ranks = size;
+    exchange.places += first;
+    exchange.spec.node_ranks -= first;
+    const enum pcs_status status =
+        pcs_durations_find(&c->probe, &exchange, (ranks - first) / size, durations, error);
+    if (straddles) {
+        durations->low_s /= node;
+        durations->high_s *= 2;
+    }
+    return status;
+}
+
 static enum pcs_status time_levels(const struct calibrator *c, struct pcs_durations *durations,
                                    struct pcs_error *error)
 {
-    const struct pcs_scenario *s = &c->job.scenario;
-    struct pcs_exchange exchange = exchange_of(&c->job, 0);
+    const struct pcs_levels *levels = &c->job.scenario.collective.levels;
     enum pcs_status status = PCS_OK;
-    for (int i = 0; i < s->collective.levels.n && status == PCS_OK; i++) {
-        exchange.ranks = s->collective.levels.at[i].size;
-        status = pcs_durations_find(&c->probe, &exchange, s->ranks / exchange.ranks, &durations[i],
-                                    error);
-    }
+    for (int i = 0; i < levels->n && status == PCS_OK; i++)
+        status = time_level(c, levels->at[i].size, &durations[i], error);
     return status;
 }
 

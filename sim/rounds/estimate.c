@@ -7,11 +7,16 @@
 #include <math.h>
 
 #include "sim/app/rank/mapping.h"
+#include "sim/app/rank/work.h"
 #include "sim/rounds/probe.h"
+#include "sim/rounds/rounds.h"
 
 /* The built-in machine. A message costs more once the ranks no longer fit into the caches. */
-#define MESSAGE_S 0.6e-6
+#define MESSAGE_S 1e-6
 #define CACHED_RANKS 512.0
+#define COUPLED_FLOW_S 12e-9
+#define COUPLING_EXPONENT 1.2
+#define COUPLED_BUCKETS_MAX 32
 #define RANK_BYTES 18e3
 #define BUCKET_BYTES 6e3
 #define STACKS_BYTES (2 * 260 * 1024.0)
@@ -30,6 +35,36 @@ static double count_blocks(const struct pcs_scenario *scaled, int bucket)
                                           .spec = pcs_map_collective(scaled, bucket)};
     struct pcs_walk walk;
     return pcs_exchange_walk(&exchange, &walk) ? walk.steps : 2 * log2(scaled->ranks);
+}
+
+/* @return the mean of the first few compute times of rank 0; 0 when there is no memory */
+static double sample_work_s(const struct pcs_scenario *s)
+{
+    enum { STEPS = 8 };
+    struct pcs_work *work = pcs_work_create(s, 0, 1, NULL);
+    double mean_s = 0;
+    for (uint32_t step = 0; work && step < STEPS; step++)
+        mean_s += pcs_work_next(work, step, 0).work_s / STEPS;
+    pcs_work_destroy(work);
+    return mean_s;
+}
+
+/* Without GPUs, buckets that are produced faster than they are sent share links. That couples the
+   flows of all ranks, and every message then changes all their rates.
+   @return the processor time that this adds to each message */
+static double coupling_s(const struct pcs_scenario *s)
+{
+    const struct pcs_collective_spec *c = &s->collective;
+    if (c->buckets == 1 || s->platform.model == PCS_PLATFORM_GPUS)
+        return 0;
+    struct pcs_scenario small = *s;
+    small.ranks = s->ranks < PCS_PROBE_RANKS ? s->ranks : PCS_PROBE_RANKS;
+    const double backward_s = c->overlap ? s->backward_share * sample_work_s(s) : 0;
+    const double load =
+        backward_s > 0 ? pcs_rounds_allreduce_s(&small) / backward_s : (double)INFINITY;
+    const double share_in_flight = load < 0.5 ? 0 : fmin((load - 0.5) / 2, 1);
+    const double flows = s->ranks * share_in_flight * fmin(c->buckets, COUPLED_BUCKETS_MAX);
+    return COUPLED_FLOW_S * pow(flows, COUPLING_EXPONENT);
 }
 
 static struct pcs_cost price_messages(double messages, double ranks, double buckets)
@@ -59,8 +94,10 @@ struct pcs_cost pcs_estimate_built_in(const struct pcs_scenario *scenario)
     if (!pcs_kind_waits_for_all(c->kind)) /* a token, and reports on their way up the tree */
         per_round += 1 + (pcs_arrivals_n(&s) - 1.0) / s.ranks * log2(pcs_drawn_n(&s)) / 2;
     const double calls = (double)s.ranks * s.steps;
-    return add_memory(price_messages(calls / pcs_round_steps(c) * per_round, s.ranks, c->buckets),
-                      calls * sizeof(double));
+    struct pcs_cost cost =
+        price_messages(calls / pcs_round_steps(c) * per_round, s.ranks, c->buckets);
+    cost.processor_s += cost.messages * coupling_s(&s);
+    return add_memory(cost, calls * sizeof(double));
 }
 
 struct pcs_cost pcs_estimate_calibration(const struct pcs_scenario *scenario)

@@ -14,7 +14,8 @@ struct pcs_cost {
     double address_bytes; /**< address space, which `ulimit -v` and `ulimit -d` limit */
 };
 
-/** @return the cost of one run on the built-in machine */
+/** @return the cost of one run on the built-in machine. With overlapped buckets and no GPUs it
+ *  depends on the typical time of `compute`, and is highest if that is zero. */
 struct pcs_cost pcs_estimate_built_in(const struct pcs_scenario *scenario);
 
 /** @return the cost of one pcs_rounds_calibrate() */

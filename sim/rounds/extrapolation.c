@@ -6,6 +6,8 @@
 
 /* A probe of half the size is preferred if its shape is closer by this share of the duration. */
 #define HALF_SIZE_PENALTY 0.1
+/* Buckets that share links cost the built-in machine time that is quadratic in the ranks. */
+#define SHARED_QUEUE_RANKS 64
 
 struct pcs_durations pcs_durations_mix(double a_weight, const struct pcs_durations *a,
                                        double b_weight, const struct pcs_durations *b)
@@ -23,9 +25,9 @@ struct walked {
     struct pcs_walk walk;
 };
 
-static bool can_probe(const struct walked *w)
+static bool can_probe(const struct walked *w, int ranks_max)
 {
-    return w->exchange.ranks <= PCS_PROBE_RANKS &&
+    return w->exchange.ranks <= ranks_max &&
            w->exchange.ranks * w->walk.steps <= PCS_PROBE_MESSAGES;
 }
 
@@ -42,20 +44,20 @@ static bool has_whole_nodes(const struct pcs_exchange *x)
 }
 
 /* @return whether there was memory */
-static bool choose_sample(const struct walked *whole, struct walked *sample)
+static bool choose_sample(const struct walked *whole, int ranks_max, struct walked *sample)
 {
     struct walked candidate = *sample = *whole;
     double best = INFINITY;
-    if (can_probe(whole))
+    if (can_probe(whole, ranks_max))
         return true;
-    for (int ranks = 2; ranks < whole->exchange.ranks && ranks <= PCS_PROBE_RANKS; ranks++) {
+    for (int ranks = 2; ranks < whole->exchange.ranks && ranks <= ranks_max; ranks++) {
         candidate.exchange.ranks = ranks;
         if (!pcs_exchange_walk(&candidate.exchange, &candidate.walk))
             return false;
         const double score =
             shape_distance(&whole->walk, &candidate.walk) - HALF_SIZE_PENALTY * log2(ranks) +
             (has_whole_nodes(&candidate.exchange) != has_whole_nodes(&whole->exchange));
-        if (ranks == 2 || (can_probe(&candidate) && score < best)) {
+        if (ranks == 2 || (can_probe(&candidate, ranks_max) && score < best)) {
             best = score;
             *sample = candidate;
         }
@@ -84,14 +86,35 @@ static void scale(struct pcs_durations *d, const struct pcs_walk *whole,
     d->high_s *= doubt;
 }
 
+static enum pcs_status find_queued(const struct pcs_probe *probe, const struct walked *probed,
+                                   struct pcs_durations *d, struct pcs_error *error)
+{
+    const bool in_turn = probed->exchange.spec.in_turn;
+    /* If all ranks end together and buckets take turns, each bucket repeats the first one. */
+    if (probe->buckets == 1 || (in_turn && d->spread_s < 1e-3 * d->together_s))
+        return PCS_OK;
+    struct walked sample;
+    double share;
+    const double bottleneck_s = pcs_exchange_bottleneck_s(&probed->exchange, 1, NULL);
+    if (bottleneck_s < 0 ||
+        !choose_sample(probed, in_turn ? PCS_PROBE_RANKS : SHARED_QUEUE_RANKS, &sample))
+        return pcs_rounds_out_of_memory(error);
+    if (pcs_probe_measure_queue(probe, &sample.exchange, &share, error) != PCS_OK)
+        return PCS_FAILED;
+    d->queued_s = fmax(share * d->together_s, bottleneck_s);
+    return PCS_OK;
+}
+
 enum pcs_status pcs_durations_find(const struct pcs_probe *probe,
                                    const struct pcs_exchange *exchange, int groups,
                                    struct pcs_durations *durations, struct pcs_error *error)
 {
     struct walked whole = {.exchange = *exchange}, sample;
-    if (!pcs_exchange_walk(exchange, &whole.walk) || !choose_sample(&whole, &sample))
+    if (!pcs_exchange_walk(exchange, &whole.walk) ||
+        !choose_sample(&whole, PCS_PROBE_RANKS, &sample))
         return pcs_rounds_out_of_memory(error);
-    if (pcs_probe_measure(probe, &sample.exchange, durations, error) != PCS_OK)
+    if (pcs_probe_measure(probe, &sample.exchange, durations, error) != PCS_OK ||
+        find_queued(probe, &sample, durations, error) != PCS_OK)
         return PCS_FAILED;
     if (sample.exchange.ranks == groups * exchange->ranks || exchange->ranks == 1)
         return PCS_OK;

@@ -119,15 +119,19 @@ enum pcs_status pcs_probe_measure(const struct pcs_probe *probe,
     if (run_trial(&alone, error) != PCS_OK)
         return PCS_FAILED;
     *durations = summarize(&alone);
-    /* If all ranks end together and buckets take turns, each bucket repeats the first one. */
-    const bool repeats =
-        exchange->spec.in_turn && durations->spread_s < 1e-3 * durations->together_s;
-    if (probe->buckets == 1 || repeats)
-        return PCS_OK;
+    return PCS_OK;
+}
+
+enum pcs_status pcs_probe_measure_queue(const struct pcs_probe *probe,
+                                        const struct pcs_exchange *exchange, double *share,
+                                        struct pcs_error *error)
+{
     const int n = probe->buckets < PCS_PROBE_BUCKETS ? probe->buckets : PCS_PROBE_BUCKETS;
+    struct trial alone = {.probe = probe, .exchange = exchange, .buckets = 1, .rounds_n = 1};
     struct trial queue = {.probe = probe, .exchange = exchange, .buckets = n, .rounds_n = 1};
-    if (run_trial(&queue, error) != PCS_OK)
+    if (run_trial(&alone, error) != PCS_OK || run_trial(&queue, error) != PCS_OK)
         return PCS_FAILED;
-    durations->queued_s = fmax(duration_s(&queue.rounds[0]) - durations->together_s, 0) / (n - 1);
+    const double alone_s = duration_s(&alone.rounds[0]);
+    *share = alone_s > 0 ? fmax(duration_s(&queue.rounds[0]) / alone_s - 1, 0) / (n - 1) : 1;
     return PCS_OK;
 }

@@ -30,9 +30,15 @@ struct pcs_probe {
     const atomic_bool *stop;
 };
 
-/** Measure an exchange of at most PCS_PROBE_RANKS ranks. Blocks; fills @p error on failure. */
+/** Measure one bucket alone, on at most PCS_PROBE_RANKS ranks; `queued_s` is set to `together_s`.
+ *  Blocks; fills @p error on failure. */
 enum pcs_status pcs_probe_measure(const struct pcs_probe *probe,
                                   const struct pcs_exchange *exchange,
                                   struct pcs_durations *durations, struct pcs_error *error);
+
+/** Measure by which @p share of its duration a bucket prolongs a queue of several. As above. */
+enum pcs_status pcs_probe_measure_queue(const struct pcs_probe *probe,
+                                        const struct pcs_exchange *exchange, double *share,
+                                        struct pcs_error *error);
 
 #endif

@@ -12,7 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "analysis/report.h"
+#include "analysis/report/report.h"
 #include "analysis/timeline_json.h"
 #include "sim/cli/command.h"
 #include "sim/cli/output_file.h"

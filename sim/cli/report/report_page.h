@@ -6,7 +6,7 @@
 
 #include <stdio.h>
 
-#include "analysis/report.h"
+#include "analysis/report/report.h"
 
 /**
  * Write the page. Reads the traces of two runs at most once more. Blocks.

@@ -6,7 +6,7 @@
 
 #include <stdio.h>
 
-#include "analysis/report.h"
+#include "analysis/report/report.h"
 
 /** Print the report, for the width of the terminal. @return 0, or -1 when it could not be made */
 int pcs_report_print(const struct pcs_report *report, FILE *out);

@@ -6,7 +6,7 @@
 #define PCS_CLI_REPORT_VIEW_H
 
 #include "analysis/html/page.h"
-#include "analysis/report.h"
+#include "analysis/report/report.h"
 
 #define PCS_VIEW_KEYS_MAX 16
 #define PCS_VIEW_COLUMNS_MAX 6

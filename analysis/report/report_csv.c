@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "analysis/report.h"
+#include "analysis/report/report.h"
 
 struct row {
     const char *run_id;

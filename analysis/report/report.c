@@ -2,7 +2,7 @@
  * The runs of a report, and their groups.
  */
 #define _GNU_SOURCE /* tdestroy */
-#include "analysis/report.h"
+#include "analysis/report/report.h"
 
 #include <search.h>
 #include <stdlib.h>

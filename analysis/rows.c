@@ -6,6 +6,12 @@
 #include <string.h>
 
 #include "analysis/number.h"
+#include "sim/text/csv_cell.h"
+
+double pcs_known_or_nan(int64_t count)
+{
+    return count == PCS_UNKNOWN ? (double)NAN : (double)count;
+}
 
 int pcs_rows_header(const struct pcs_column *columns, FILE *out)
 {
@@ -90,6 +96,20 @@ int pcs_rows_write(const struct pcs_column *columns, const void *row, FILE *out)
     return ferror(out) ? -1 : 0;
 }
 
+void pcs_rows_put_numbers(const double *values, int n, FILE *out)
+{
+    char text[PCS_NUMBER_SIZE];
+
+    for (int i = 0; i < n; i++)
+        fprintf(out, ",%s", field_of(PCS_COLUMN_LOSS, &values[i], text));
+}
+
+void pcs_rows_put_text(const char *text, FILE *out)
+{
+    fputc(',', out);
+    pcs_csv_cell_write(text ? text : "", out);
+}
+
 void pcs_rows_reader_init(struct pcs_csv_reader *reader, FILE *in, const char *name,
                           const struct pcs_column *columns, struct pcs_error *error)
 {
@@ -99,23 +119,33 @@ void pcs_rows_reader_init(struct pcs_csv_reader *reader, FILE *in, const char *n
     for (; columns[n].name; n++)
         names[n] = columns[n].name;
     pcs_csv_reader_init(reader, in, name, names, n, error);
-    reader->required_n = 0;
-    while (reader->required_n < n && !columns[reader->required_n].is_optional)
-        reader->required_n++;
+    reader->required_n = 0; /* pcs_rows_select() knows which columns are optional */
+}
+
+int pcs_rows_select(struct pcs_csv_reader *reader, const struct pcs_column *columns)
+{
+    const char *last = reader->fields[reader->fields_n - 1];
+
+    for (int i = 0; columns[i].name; i++) {
+        reader->columns_n = i + 1;
+        reader->columns[i] = columns[i].name;
+        reader->position[i] = -1;
+        for (int field = 0; field < reader->width; field++) {
+            if (strcmp(reader->names[field], columns[i].name) == 0)
+                reader->position[i] = field;
+        }
+        if (reader->position[i] < 0 && !columns[i].is_optional)
+            return pcs_csv_reader_refuse_at(reader, last + strlen(last),
+                                            "no column %s in the header", columns[i].name);
+    }
+    return 0;
 }
 
 int pcs_rows_read_header(struct pcs_csv_reader *reader, const struct pcs_column *columns)
 {
     if (reader->width > 0)
         return 0;
-    if (pcs_csv_reader_header(reader) < 0)
-        return -1;
-    for (int i = reader->required_n; columns[i].name; i++) {
-        if (!columns[i].is_optional && reader->position[i] < 0)
-            return pcs_csv_reader_refuse_at(reader, reader->text, "no column %s in the header",
-                                            columns[i].name);
-    }
-    return 0;
+    return pcs_csv_reader_header(reader) < 0 ? -1 : pcs_rows_select(reader, columns);
 }
 
 static int take(const struct pcs_csv_reader *reader, int i, const struct pcs_column *column,

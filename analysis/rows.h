@@ -26,6 +26,9 @@ enum pcs_column_type {
 
 #define PCS_UNKNOWN (-1) /**< traffic that was not counted */
 
+/** @return a count of a PCS_COLUMN_KNOWN column as a double; NAN for PCS_UNKNOWN */
+double pcs_known_or_nan(int64_t count);
+
 /** A column; a table ends with one without a name. */
 struct pcs_column {
     const char *name;
@@ -48,9 +51,18 @@ struct pcs_column {
 int pcs_rows_header(const struct pcs_column *columns, FILE *out);
 int pcs_rows_write(const struct pcs_column *columns, const void *row, FILE *out);
 
+/** Append @p n numbers to a row, each after a comma. NAN is an empty field. */
+void pcs_rows_put_numbers(const double *values, int n, FILE *out);
+/** Append a comma and a user's text, which stays text in a spreadsheet. NULL is an empty field. */
+void pcs_rows_put_text(const char *text, FILE *out);
+
 /** Prepare to read rows: pcs_csv_reader_init(), asking for these columns. */
 void pcs_rows_reader_init(struct pcs_csv_reader *reader, FILE *in, const char *name,
                           const struct pcs_column *columns, struct pcs_error *error);
+
+/** Ask a reader that has just read its header for these columns. @return 0, or -1 with the error
+ *  filled when a required column is missing */
+int pcs_rows_select(struct pcs_csv_reader *reader, const struct pcs_column *columns);
 
 /** Read the header, unless it has been read, and check that only optional columns are missing.
  *  @return 0, or -1 with the error filled */

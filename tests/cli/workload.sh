@@ -75,7 +75,7 @@ bad 'no such rank' '{distribution: slow-rank, rank: 8, value: 1ms}' --ranks 8
 bad '--samples 0; expected' '{distribution: constant, value: 0}' --samples 0
 call 2 workload '{distribution: constant, value: 0}' -o no/such/file
 says err 'cannot write no/such/file'
-bad 'a single value; expected a delay model' missing.yaml
+bad 'missing\.yaml' missing.yaml
 bad 'none\.csv": No such file' '{distribution: trace, file: none.csv}'
 
 # Bad data files: place and what was expected, from a model and from a scenario, before any run.

@@ -1,44 +1,57 @@
 /*
  * pcollsim workload: what a delay model does, before it is used in a run.
  *
- * The ranks of a run draw step by step, from the streams that a run with seed 1 uses.
+ * The ranks of a run draw step by step, from the streams that a run with the same seed uses.
  */
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
-#include <gsl/gsl_sort_double.h>
-#include <gsl/gsl_statistics_double.h>
+#include <gsl/gsl_minmax.h>
 
 #include "sim/cli/command.h"
-#include "sim/cli/figure_text.h"
+#include "sim/cli/data_files.h"
 #include "sim/cli/output_file.h"
-#include "sim/cli/text_table.h"
+#include "sim/cli/workload/workload_output.h"
 #include "sim/scenario/delay_spec.h"
 #include "sim/text/quantity.h"
-#include "workloads/distribution.h"
+#include "workloads/distributions/exact/marginal.h"
 
 #define RANKS_STANDARD 8
 #define SAMPLES_MAX 100000000 /* 800 MB */
 
 struct options {
     uint64_t ranks, samples;
-    const char *work, *output;
+    const char *of, *seed, *work, *output, *histogram, *draws;
+    struct pcs_option_list set;
 };
+
+#define TEXT(member) .type = PCS_OPTION_TEXT, .offset = offsetof(struct options, member)
 
 /* clang-format off */
 static const struct pcs_option options[] = {
     {.name = "ranks", .argument = "P", .type = PCS_OPTION_COUNT,
      .offset = offsetof(struct options, ranks), .least = 1, .most = PCS_RANKS_MAX,
-     .help = "ranks; default: those of the trace or the amounts, or 8"},
+     .help = "number of ranks; default: that of the scenario, the trace or the amounts, or 8"},
     {.name = "samples", .argument = "N", .type = PCS_OPTION_COUNT,
      .offset = offsetof(struct options, samples), .standard = 100000, .least = 1,
-     .most = SAMPLES_MAX, .help = "draws of all ranks together"},
-    {.name = "work", .argument = "TIME", .type = PCS_OPTION_TEXT,
-     .offset = offsetof(struct options, work),
-     .help = "work of a step, which noise needs to know"},
-    {.name = "output", .letter = 'o', .argument = "FILE", .type = PCS_OPTION_TEXT,
-     .offset = offsetof(struct options, output),
-     .help = "write the figures as CSV too, - for stdout instead of the table"},
+     .most = SAMPLES_MAX, .help = "total number of draws, rounded up to whole steps"},
+    {.name = "seed", .argument = "S", TEXT(seed),
+     .help = "seed of the draws; default: that of the scenario, or 1"},
+    {.name = "work", .argument = "TIME", TEXT(work),
+     .help = "compute time per step, for noise; default: the scenario's mean compute time"},
+    {.name = "of", .argument = "compute|delay", TEXT(of),
+     .help = "which model of the scenario to describe; default: delay"},
+    {.name = "set", .argument = "KEY=VALUE", .type = PCS_OPTION_LIST,
+     .offset = offsetof(struct options, set),
+     .help = "override a key of the scenario; may be repeated"},
+    {.name = "output", .letter = 'o', .argument = "FILE", TEXT(output),
+     .help = "also write the figures as CSV; - prints them instead of the table"},
+    {.name = "histogram", .argument = "FILE", TEXT(histogram),
+     .help = "write a histogram of the draws, which the distribution `empirical` can read"},
+    {.name = "draws", .argument = "FILE", TEXT(draws),
+     .help = "write all draws, which the distribution `trace` can read"},
     {.name = NULL},
 };
 /* clang-format on */
@@ -58,149 +71,173 @@ static int ranks_of(const struct pcs_delay_spec *spec)
     return ranks;
 }
 
-/** Check the options against the model, and find the number of ranks. @return 0, or -1 after a
- *  message */
-static int check(const struct options *values, const struct pcs_delay_spec *spec, int *ranks,
-                 double *work_s)
+/** The fewest ranks that a model fits, but at least the default. */
+static int least_ranks(const struct pcs_delay_spec *spec)
 {
-    const char *wrong = values->work ? pcs_quantity_seconds(values->work, work_s) : NULL;
+    int ranks = spec->distribution == &pcs_random_k    ? (int)spec->parameters[0]
+                : spec->distribution == &pcs_slow_rank ? (int)spec->parameters[0] + 1
+                                                       : 0;
+
+    for (int i = 0; i < spec->of_n; i++) {
+        const int needed = least_ranks(&spec->of[i]);
+        ranks = GSL_MAX(ranks, needed);
+    }
+    return GSL_MIN(GSL_MAX(ranks, RANKS_STANDARD), PCS_RANKS_MAX);
+}
+
+/** Apply the options to the sample, and check them against the model. @return an exit code */
+static int check(const struct options *values, struct pcs_sample *sample)
+{
+    const char *wrong = values->work ? pcs_quantity_seconds(values->work, &sample->work_s) : NULL;
     struct pcs_error line;
 
-    *ranks = values->ranks > 0 ? (int)values->ranks : ranks_of(spec);
-    *ranks = *ranks > 0 ? *ranks : RANKS_STANDARD;
-    if (wrong) {
-        pcs_usage_refuse(usage(), "--work %s: %s; expected a time with its unit, such as 10ms",
-                         values->work, wrong);
-    } else if (!values->work && pcs_delay_find(spec, &pcs_noise)) {
-        pcs_usage_refuse(usage(), "--work is missing; noise is what the work of a step meets");
-    } else if ((wrong = pcs_delay_check(spec, *ranks)) != NULL) {
-        pcs_usage_refuse(usage(), "--ranks %d: %s; expected as many as the model fits", *ranks,
-                         wrong);
-    } else {
-        const char *repeated = pcs_delay_spec_tell(spec, *ranks, 0, &line);
-        if (repeated)
-            fprintf(stderr, "%s\n", repeated);
-        return 0;
+    if (values->ranks > 0)
+        sample->ranks = (int)values->ranks;
+    if (wrong)
+        return pcs_usage_refuse(usage(),
+                                "--work %s: %s; expected a time with its unit, such as 10ms",
+                                values->work, wrong);
+    if (values->seed && pcs_quantity_count(values->seed, &sample->seed))
+        return pcs_usage_refuse(usage(), "--seed %s; expected a whole number", values->seed);
+    if (isnan(sample->work_s))
+        return pcs_usage_refuse(usage(),
+                                "--work is missing; noise depends on the compute time per step");
+    if ((wrong = pcs_delay_check(sample->spec, sample->ranks)) != NULL)
+        return pcs_usage_refuse(usage(), "--ranks %d: %s; expected as many as the model fits",
+                                sample->ranks, wrong);
+    const char *repeated = pcs_delay_spec_tell(sample->spec, sample->ranks, 0, &line);
+    if (repeated)
+        fprintf(stderr, "%s\n", repeated);
+    return PCS_EXIT_GOOD;
+}
+
+/* ---- output ------------------------------------------------------------------------------- */
+
+/** Check that no output replaces another, a file of another kind, or a data file of @p spec. */
+static bool outputs_are_safe(const struct options *values, const struct pcs_delay_spec *spec)
+{
+    const char *const paths[] = {values->output, values->histogram, values->draws};
+    static const char *const signatures[] = {
+        "^figure,(seconds|exact_s)[,\n]",
+        "^# seconds\nbin_lo,bin_hi,count\n",
+        /* Measured traces have the same header, but are usually ordered by rank. */
+        "^rank,step,seconds\n0,0,[^\n]*\n(1,0,|(0,[^\n]*\n)*[^\n]*$)",
+    };
+    const char *input = spec->file;
+
+    for (int i = 0; i < 3; i++) {
+        if (pcs_output_file_check("workload", paths[i], signatures[i], &input, 1) !=
+                PCS_EXIT_GOOD ||
+            pcs_output_files_differ("workload", paths[i], paths[(i + 1) % 3]) != PCS_EXIT_GOOD)
+            return false;
     }
-    return -1;
-}
-
-/* ---- figures ----------------------------------------------------------------------------------
- */
-
-enum { MEAN, SLOWEST, FASTEST, DEVIATION, MEDIAN, MOST, NEARLY_ALL, FIGURES };
-
-static const char *const names[FIGURES] = {
-    [MEAN] = "mean",
-    [SLOWEST] = "slowest rank",
-    [FASTEST] = "fastest rank",
-    [DEVIATION] = "standard deviation",
-    [MEDIAN] = "median",
-    [MOST] = "quantile 90 %",
-    [NEARLY_ALL] = "quantile 99 %",
-};
-
-/** Draw whole steps, into @p draws, step after step. @return whether there was memory */
-static bool draw(const struct pcs_delay_spec *spec, size_t ranks, size_t steps, double work_s,
-                 double *draws)
-{
-    bool is_good = true;
-
-    for (size_t rank = 0; is_good && rank < ranks; rank++) {
-        struct pcs_delay *delay =
-            pcs_delay_create(spec, 1, PCS_PURPOSE_DELAY, (int)rank, (int)ranks);
-        double clock_s = 0;
-        is_good = delay != NULL;
-        for (size_t step = 0; is_good && step < steps; step++) {
-            draws[step * ranks + rank] = pcs_delay_next(delay, clock_s, work_s);
-            clock_s += work_s + draws[step * ranks + rank];
-        }
-        pcs_delay_destroy(delay);
+    for (int i = 0; i < spec->of_n; i++) {
+        if (!outputs_are_safe(values, &spec->of[i]))
+            return false;
     }
-    return is_good;
+    return true;
 }
 
-static void find_figures(double *draws, size_t ranks, size_t steps, double figures[FIGURES])
+static bool is_stdout(const char *path)
 {
-    const size_t n = ranks * steps;
-
-    for (size_t step = 0; step < steps; step++) {
-        figures[SLOWEST] += gsl_stats_max(draws + step * ranks, 1, ranks) / (double)steps;
-        figures[FASTEST] += gsl_stats_min(draws + step * ranks, 1, ranks) / (double)steps;
-    }
-    figures[MEAN] = gsl_stats_mean(draws, 1, n);
-    figures[DEVIATION] = n > 1 ? gsl_stats_sd(draws, 1, n) : 0;
-    gsl_sort(draws, 1, n);
-    figures[MEDIAN] = gsl_stats_quantile_from_sorted_data(draws, 1, n, 0.5);
-    figures[MOST] = gsl_stats_quantile_from_sorted_data(draws, 1, n, 0.9);
-    figures[NEARLY_ALL] = gsl_stats_quantile_from_sorted_data(draws, 1, n, 0.99);
+    return path && strcmp(path, "-") == 0;
 }
 
-/* ---- output -----------------------------------------------------------------------------------
- */
-
-static int print_table(int ranks, const double *figures)
+static int write_all(const struct options *values, struct pcs_sample *sample)
 {
-    static const char *const headings[] = {"figure", "value"};
-    struct pcs_text_table table = {.headings = headings, .columns_n = 2, .left_n = 1};
-    char text[PCS_FIGURE_TEXT_SIZE];
-
-    pcs_figure_text(figures[SLOWEST], "s", text);
-    printf("On average the slowest of %d ranks takes %s", ranks, text);
-    if (figures[MEAN] > 0)
-        printf(", %.3g times the mean", figures[SLOWEST] / figures[MEAN]);
-    printf(".\n\n");
-    for (int i = 0; i < FIGURES; i++) {
-        pcs_text_table_put(&table, "%s", names[i]);
-        pcs_figure_text(figures[i], "s", text);
-        pcs_text_table_put(&table, "%s", text);
-    }
-    return pcs_text_table_write(&table, false, stdout) < 0 ? PCS_EXIT_FAILED : PCS_EXIT_GOOD;
-}
-
-static int print_csv(const void *figures, FILE *out)
-{
-    fputs("figure,seconds\n", out);
-    for (int i = 0; i < FIGURES; i++)
-        fprintf(out, "%s,%s\n", names[i], pcs_quantity_print(((const double *)figures)[i]).text);
-    return 0;
-}
-
-static int draw_and_write(const struct options *values, const struct pcs_delay_spec *spec,
-                          int ranks, double work_s)
-{
-    const size_t steps = (values->samples + (size_t)ranks - 1) / (size_t)ranks;
-    double *draws = calloc(steps * (size_t)ranks, sizeof *draws), figures[FIGURES] = {0};
+    struct pcs_workload_figures figures;
     int code = PCS_EXIT_GOOD;
 
-    if (!draws || !draw(spec, (size_t)ranks, steps, work_s, draws)) {
+    if (values->draws)
+        code = pcs_output_file_write("workload", values->draws, pcs_workload_print_draws, sample);
+    if (code == PCS_EXIT_GOOD && values->histogram)
+        code = pcs_output_file_write("workload", values->histogram, pcs_workload_print_histogram,
+                                     sample);
+    if (code != PCS_EXIT_GOOD)
+        return code;
+    pcs_workload_figures_find(sample, &figures);
+    if (values->output)
+        code = pcs_output_file_write("workload", values->output, pcs_workload_print_csv, &figures);
+    if (code != PCS_EXIT_GOOD || is_stdout(values->output) || is_stdout(values->histogram) ||
+        is_stdout(values->draws))
+        return code;
+    return pcs_output_file_write("workload", "-", pcs_workload_print_table, &figures);
+}
+
+static int draw_and_write(const struct options *values, struct pcs_sample *sample)
+{
+    int code = check(values, sample);
+
+    if (code == PCS_EXIT_GOOD && pcs_sample_draw(sample, values->samples) < 0) {
         fprintf(stderr, "pcollsim workload: out of memory\n");
         code = PCS_EXIT_FAILED;
-    } else {
-        find_figures(draws, (size_t)ranks, steps, figures);
-        if (values->output)
-            code = pcs_output_file_write("workload", values->output, print_csv, figures);
-        if (code == PCS_EXIT_GOOD && !(values->output && strcmp(values->output, "-") == 0))
-            code = print_table(ranks, figures);
     }
-    free(draws);
+    if (code == PCS_EXIT_GOOD)
+        code = write_all(values, sample);
+    free(sample->draws);
+    return code;
+}
+
+/* ---- a model, or a scenario --------------------------------------------------------------- */
+
+static int describe_model(const struct options *values, const char *text)
+{
+    struct pcs_delay_spec spec = {.distribution = NULL};
+    struct pcs_sample sample = {.spec = &spec, .purpose = PCS_PURPOSE_DELAY, .seed = 1};
+    struct pcs_error error;
+    int code = PCS_EXIT_BAD;
+
+    if (values->of || values->set.items_n > 0)
+        return pcs_usage_refuse(usage(), "--%s is for scenario files", values->of ? "of" : "set");
+    if (pcs_delay_spec_parse(text, &spec, &error) < 0) {
+        fprintf(stderr, "%s\n", error.text);
+    } else if (outputs_are_safe(values, &spec)) {
+        sample.ranks = ranks_of(&spec) > 0 ? ranks_of(&spec) : least_ranks(&spec);
+        sample.work_s = pcs_delay_find(&spec, &pcs_noise) ? NAN : 0;
+        code = draw_and_write(values, &sample);
+    }
+    pcs_delay_spec_fini(&spec);
+    return code;
+}
+
+static int describe_scenario(const struct options *values, const char *path)
+{
+    const bool is_compute = values->of && strcmp(values->of, "compute") == 0;
+    struct pcs_scenario scenario;
+    struct pcs_error error;
+
+    if (values->of && !is_compute && strcmp(values->of, "delay") != 0)
+        return pcs_usage_refuse(usage(), "--of %s; expected compute or delay", values->of);
+    if (pcs_scenario_load(path, values->set.items, values->set.items_n, &scenario, &error) < 0) {
+        fprintf(stderr, "%s\n", error.text);
+        return PCS_EXIT_BAD;
+    }
+    struct pcs_sample sample = {.spec = is_compute ? &scenario.compute : &scenario.delay,
+                                .purpose = is_compute ? PCS_PURPOSE_COMPUTE : PCS_PURPOSE_DELAY,
+                                .seed = scenario.seed,
+                                .ranks = scenario.ranks};
+    if (!is_compute && pcs_delay_find(sample.spec, &pcs_noise))
+        sample.work_s = pcs_marginal_moments(&scenario.compute, scenario.ranks, 0).mean;
+    if (!values->of && sample.spec->distribution == &pcs_constant &&
+        scenario.compute.distribution != &pcs_constant)
+        fputs("pcollsim workload: workload.delay is constant; --of compute describes "
+              "workload.compute\n",
+              stderr);
+    const bool is_safe =
+        outputs_are_safe(values, &scenario.compute) && outputs_are_safe(values, &scenario.delay);
+    const int code = is_safe ? draw_and_write(values, &sample) : PCS_EXIT_BAD;
+    pcs_scenario_fini(&scenario);
     return code;
 }
 
 static int run(void *parsed, int operands_n, char **operands)
 {
-    const struct options *values = parsed;
-    struct pcs_delay_spec spec = {.distribution = NULL};
-    struct pcs_error error;
-    double work_s = 0;
-    int ranks, code = PCS_EXIT_BAD;
-
     (void)operands_n;
-    if (pcs_delay_spec_parse(operands[0], &spec, &error) < 0)
-        fprintf(stderr, "%s\n", error.text);
-    else if (check(values, &spec, &ranks, &work_s) == 0)
-        code = draw_and_write(values, &spec, ranks, work_s);
-    pcs_delay_spec_fini(&spec);
+    if (strpbrk(operands[0], "{:") && access(operands[0], F_OK) != 0)
+        return describe_model(parsed, operands[0]);
+    char *path = pcs_input_file(PCS_SCENARIOS, operands[0]);
+    const int code = path ? describe_scenario(parsed, path) : PCS_EXIT_BAD;
+    free(path);
     return code;
 }
 
@@ -208,10 +245,12 @@ const struct pcs_command pcs_command_workload = {
     .usage =
         {
             .name = "workload",
-            .synopsis = "MODEL [--ranks P]",
-            .summary = "what a delay model does: mean, slowest and fastest rank, quantiles",
-            .details = "MODEL is such as '{distribution: exponential, mean: 1ms}';\n"
-                       "`pcollsim info distributions` lists all.",
+            .synopsis = "MODEL|SCENARIO [--ranks P] [--samples N] [--seed S] [-o FILE]",
+            .summary = "describe a delay model: mean, slowest and fastest rank, quantiles",
+            .details = "MODEL is a delay model such as '{distribution: exponential, mean: 1ms}';\n"
+                       "`pcollsim info distributions` lists all. SCENARIO is a scenario file.\n"
+                       "Each figure is estimated from random draws, and is also computed exactly\n"
+                       "where the model allows it. See docs/workloads.md.",
             .options = options,
             .operands_min = 1,
             .operands_max = 1,

@@ -1,0 +1,52 @@
+#include "workloads/distributions/sample.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#include <gsl/gsl_statistics_double.h>
+
+#define BATCHES 32
+
+int pcs_sample_draw(struct pcs_sample *sample, size_t n)
+{
+    const size_t ranks = (size_t)sample->ranks;
+
+    sample->steps = (n + ranks - 1) / ranks;
+    sample->n = sample->steps * ranks;
+    sample->draws = calloc(sample->n, sizeof *sample->draws);
+    if (!sample->draws)
+        return -1;
+    for (size_t rank = 0; rank < ranks; rank++) {
+        struct pcs_delay *delay =
+            pcs_delay_create(sample->spec, sample->seed, sample->purpose, (int)rank, sample->ranks);
+        double clock_s = 0;
+        if (!delay)
+            return -1;
+        for (size_t i = rank; i < sample->n; i += ranks) {
+            sample->draws[i] = pcs_delay_next(delay, clock_s, sample->work_s);
+            clock_s += sample->work_s + sample->draws[i];
+        }
+        pcs_delay_destroy(delay);
+    }
+    return 0;
+}
+
+struct pcs_sample_mean pcs_sample_average(const struct pcs_sample *sample,
+                                          double (*statistic)(const double *, size_t, size_t))
+{
+    const size_t ranks = (size_t)sample->ranks;
+    const size_t batches_n = sample->steps < BATCHES ? sample->steps : BATCHES;
+    const size_t length = sample->steps / batches_n;
+    struct pcs_sample_mean mean = {0, NAN};
+    double batches[BATCHES] = {0};
+
+    for (size_t step = 0; step < sample->steps; step++) {
+        const double value = statistic(sample->draws + step * ranks, 1, ranks);
+        mean.value += value / (double)sample->steps;
+        if (step / length < batches_n) /* The last few steps belong to no batch. */
+            batches[step / length] += value / (double)length;
+    }
+    if (batches_n > 1)
+        mean.standard_error = gsl_stats_sd(batches, 1, batches_n) / sqrt((double)batches_n);
+    return mean;
+}

@@ -1,5 +1,11 @@
 # A first sweep, of seconds: how many of 8 ranks take part when one of m drawn ranks may start a round?
-scenario: {name: first, ranks: 8, steps: 16, barrier: true, collective: {kind: quorum, drawn: 1, arrivals: 1, bytes: 4KiB}}
+scenario:
+  format: 1
+  name: first
+  ranks: 8
+  steps: 16
+  barrier: true
+  collective: {kind: quorum, drawn: 1, arrivals: 1, bytes: 4KiB}
 set:
   workload.delay: {distribution: exponential, mean: 1ms}
 vary:

@@ -1,6 +1,7 @@
-# Latency against size, a line for each kind and number of ranks, both axes logarithmic.
+# Latency against size, a line for each kind and setting, both axes logarithmic.
 #   gnuplot -e "csv='report.csv'; out='latency'" analysis/plots/latency.gp
-# reads what `pcollsim report DIR... --format csv` writes and makes latency.png and latency.svg.
+# reads what `pcollsim report DIR... --format csv` writes, or the results.csv of a sweep, and
+# makes latency.png and latency.svg.
 # Lines go through the mean over runs (seeds); marks are runs, with their intervals.
 # Settings with -e: metric='latency_p99_s' for another row of the CSV, title='...', formats='svg'.
 if (ARGC == 2) {
@@ -11,39 +12,37 @@ if (!exists("csv") || !exists("out")) {
     print "usage: gnuplot -e \"csv='report.csv'; out='latency'\" latency.gp"
     exit status 2
 }
-load ARG0[1:strlen(ARG0) - strlen("latency.gp")] . "style.gp"
+folder = ARG0[1:strlen(ARG0) - strlen("latency.gp")]
+load folder . "style.gp"
+load folder . "columns.gp"
 
 if (!exists("metric")) metric = "latency_mean_s"
 if (!exists("title")) title = "Latency against size"
 
+# A metric may be named with or without its unit. In a results.csv it is a column.
+with_unit(name) = name[strlen(name) - 1:*] eq "_s" ? name : name . "_s"
+is_tidy = has_column("metric")
+value = is_tidy ? "value" : has_column(metric) ? metric : with_unit(metric)
+
 # Rows over runs of several kinds, ranks or sizes have no place here.
-is_wanted(n) = strcol("metric") eq metric && strlen(strcol("value")) > 0 \
-               && strlen(strcol("kind")) > 0 && strlen(strcol("ranks")) > 0
-name(n) = strcol("kind") . "/" . strcol("ranks")
-stats csv using (is_wanted(0) ? seen(name(0)) : 0) nooutput
-series = words(words_seen)
+is_wanted(n) = (is_tidy ? with_unit(strcol("metric")) eq with_unit(metric) : has_column(value)) \
+               && strlen(strcol(value)) && strlen(strcol("kind")) && strlen(strcol("ranks")) \
+               && strlen(strcol("bytes")) && !strstrt(strcol("name"), "=")
+base_label(n) = strcol("kind") . ", " . strcol("ranks") . " ranks"
+x_name = "bytes"
+load folder . "series.gp"
 if (series == 0) {
     print "latency.gp: no row of " . csv . " has the metric " . metric
     exit status 1
 }
-if (series > series_max) {
-    print sprintf("latency.gp: %d series, only the first %d are shown", series, series_max)
-    series = series_max
-}
-kind(i) = word(words_seen, i)[1:strstrt(word(words_seen, i), "/") - 1]
-# Kinds look the same in all plots; where one has several numbers of ranks, these are told apart.
-kinds_seen = " "
-twice = 0
-do for [i = 1:series] {
-    twice = twice || strstrt(kinds_seen, " " . kind(i) . " ") || !strstrt(kinds, " " . kind(i) . " ")
-    kinds_seen = kinds_seen . kind(i) . " "
-}
-style(i) = twice ? i : style_of(kind(i))
-ranks(i) = word(words_seen, i)[strstrt(word(words_seen, i), "/") + 1:*]
 
-ms(i, field) = is_wanted(0) && name(0) eq word(words_seen, i) ? 1e3 * column(field) : NaN
-low(i) = strlen(strcol("ci_low")) ? ms(i, "ci_low") : ms(i, "value")
-high(i) = strlen(strcol("ci_high")) ? ms(i, "ci_high") : ms(i, "value")
+ms(i, field) = in_series(i) ? 1e3 * column(field) : NaN
+low(i) = ms(i, is_tidy && strlen(strcol("ci_low")) ? "ci_low" : value)
+high(i) = ms(i, is_tidy && strlen(strcol("ci_high")) ? "ci_high" : value)
+
+# A single size would be an empty range.
+stats csv using (is_wanted(0) ? column("bytes") : NaN) name "at" nooutput
+if (at_min == at_max) set xrange [at_min / 4:at_max * 4]
 
 set title title
 set xlabel "size of the gradient"
@@ -57,10 +56,10 @@ set grid xtics
 set offsets graph 0.03, graph 0.03, 0, 0
 do for [format in formats] {
     eval start(format)
-    plot for [i = 1:series] csv using "bytes":(ms(i, "value")) smooth unique \
-             with lines linestyle style(i) notitle, \
-         for [i = 1:series] csv using "bytes":(ms(i, "value")):(low(i)):(high(i)) \
-             with yerrorbars linestyle style(i) dashtype 1 linewidth 1.2 \
-             title kind(i) . ", " . ranks(i) . " ranks"
+    plot for [i = 1:series] csv using "bytes":(ms(i, value)) smooth unique \
+             with lines linestyle i notitle, \
+         for [i = 1:series] csv using "bytes":(ms(i, value)):(low(i)):(high(i)) \
+             with yerrorbars linestyle i dashtype 1 linewidth 1.2 \
+             title series_label[i]
     set output
 }

@@ -3,6 +3,7 @@
 # reads what `pcollsim report DIR... --baseline KIND --format csv` prints, and makes speedup.png and
 # speedup.svg: against the number of ranks, a line for each kind. Settings with -e: axis='bytes';
 # metric='speedup_throughput'; label='...' of the axis; title='...'; formats='svg'.
+# The speedup.csv of `report --plots` also allows axis='candidates' and axis='by'.
 if (ARGC == 2) {
     csv = ARG1
     out = ARG2
@@ -11,32 +12,25 @@ if (!exists("csv") || !exists("out")) {
     print "usage: gnuplot -e \"csv='report.csv'; out='speedup'\" speedup.gp"
     exit status 2
 }
-load ARG0[1:strlen(ARG0) - strlen("speedup.gp")] . "style.gp"
+folder = ARG0[1:strlen(ARG0) - strlen("speedup.gp")]
+load folder . "style.gp"
+load folder . "columns.gp"
 
 if (!exists("metric")) metric = "speedup_latency"
 if (!exists("title")) title = "Speed-up over the baseline"
 if (!exists("axis")) axis = "ranks"
 
 is_wanted(n) = strcol("metric") eq metric && strlen(strcol("value")) > 0
-kind(n) = strcol("kind")
-stats csv using (is_wanted(0) ? seen(kind(0)) : 0) nooutput
-series = words(words_seen)
+base_label(n) = strlen(strcol("kind")) ? strcol("kind") : "mixed"
+x_name = axis
+load folder . "series.gp"
 if (series == 0) {
     print "speedup.gp: no row of " . csv . " has the metric " . metric
     exit status 1
 }
-if (series > series_max) {
-    print sprintf("speedup.gp: %d series, only the first %d are shown", series, series_max)
-    series = series_max
-}
-of(i, field) = is_wanted(0) && kind(0) eq word(words_seen, i) ? column(field) : NaN
+of(i, field) = in_series(i) ? column(field) : NaN
 low(i) = strlen(strcol("ci_low")) ? of(i, "ci_low") : of(i, "value")
 high(i) = strlen(strcol("ci_high")) ? of(i, "ci_high") : of(i, "value")
-# Several kinds that are not known are told apart by their order.
-is_known(i) = strstrt(kinds, " " . word(words_seen, i) . " ") > 0
-known = 0
-do for [i = 1:series] { known = known + is_known(i) }
-style(i) = known >= series - 1 ? style_of(word(words_seen, i)) : i
 
 set title title
 if (!exists("label")) label = axis eq "bytes" ? "size of the gradient" : axis
@@ -55,8 +49,8 @@ do for [format in formats] {
     eval start(format)
     plot 1 with lines linecolor rgb "#808080" linewidth 1 dashtype 3 notitle, \
          for [i = 1:series] csv using (column(axis)):(of(i, "value")) smooth unique \
-             with lines linestyle style(i) notitle, \
+             with lines linestyle i notitle, \
          for [i = 1:series] csv using (column(axis)):(of(i, "value")):(low(i)):(high(i)) \
-             with yerrorbars linestyle style(i) dashtype 1 linewidth 1.2 title word(words_seen, i)
+             with yerrorbars linestyle i dashtype 1 linewidth 1.2 title series_label[i]
     set output
 }

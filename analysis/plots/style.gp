@@ -19,6 +19,7 @@ do for [i = 1:series_max] {
     set style line i linecolor rgb colours[i] linewidth 2 dashtype i pointtype marks[i] pointsize 1.1
 }
 
+set pointintervalbox 0 # error bars do not erase the marks below them
 set border 3 linecolor rgb "#404040"
 set tics nomirror out
 set grid ytics linecolor rgb "#d8d8d8" linewidth 1
@@ -26,11 +27,17 @@ set key outside top center horizontal noenhanced samplen 3 spacing 1.2
 set title noenhanced font ",15"
 set style fill solid 0.85 noborder
 
+# The command that selects a format (png, svg or pdf) for a size in SVG pixels, for eval.
+terminal(format, width, height) = "set terminal " . (format eq "png" \
+    ? sprintf("pngcairo size %d,%d font 'DejaVu Sans,13' pointscale 1.8", \
+              1.25 * width, 1.25 * height) \
+    : format eq "pdf" \
+    ? sprintf("pdfcairo size %fin,%fin font 'DejaVu Sans,11'", width / 138., height / 138.) \
+    : sprintf("svg size %d,%d font 'DejaVu Sans,14'", width, height)) \
+    . " background rgb 'white' noenhanced"
+
 # The command that starts a file of a format, for eval.
-start(format) = (format eq "png" \
-    ? "set terminal pngcairo size 1000,640 font 'DejaVu Sans,13' background rgb 'white'" \
-    : "set terminal svg size 800,512 font 'DejaVu Sans,14' background rgb 'white'") \
-    . "; set output out . '." . format . "'"
+start(format) = terminal(format, 800, 512) . "; set output out . '." . format . "'"
 
 # Marks for sizes in bytes on a logarithmic axis, at every fourth power of two: 64 B, 1 KiB, ...
 size(k) = k < 10 ? sprintf("%d B", 2 ** k) : k < 20 ? sprintf("%d KiB", 2 ** (k - 10)) \
@@ -48,3 +55,12 @@ seen(s) = strstrt(words_seen, " " . s . " ") ? 0 : (words_seen = words_seen . s 
 kinds = " mpi sync solo majority quorum "
 style_of(kind) = strstrt(kinds, " " . kind . " ") \
     ? 1 + words(kinds[1:strstrt(kinds, " " . kind . " ")]) : series_max
+
+# The command that defines the line styles 1 to `series` for the array series_kind, for eval. Kinds
+# keep their usual styles unless two series would then look the same.
+uses_of(style) = sum [k = 1:series] (style_of(series_kind[k]) == style)
+set_series_styles = "clashes = sum [s = 1:series_max] (uses_of(s) > 1); " \
+    . "style(i) = clashes ? i - 1 : style_of(series_kind[i]) - 1; " \
+    . "set for [i = 1:series] style line i linewidth 2 dashtype 1 + style(i) / series_max " \
+    . "pointsize 0.8 linecolor rgb colours[1 + style(i) % series_max] " \
+    . "pointtype marks[1 + (style(i) + style(i) / series_max) % series_max]"

@@ -1,0 +1,14 @@
+# Latency under a linear skew, a line for each kind.
+#   gnuplot -c analysis/plots/sweep_microbench.gp DIR/results.csv OUT
+# reads the results of workloads/sweeps/microbench.yaml and makes OUT.png and OUT.svg.
+if (ARGC == 2) {
+    csv = ARG1
+    out = ARG2
+}
+script = "sweep_microbench.gp"
+folder = ARG0[1:strlen(ARG0) - strlen(script)]
+load folder . "sweep_common.gp"
+title = "Latency under a linear skew"
+x_name = "bytes"; xlabel = "gradient size"
+y_name = "latency_mean_s"; ylabel = "mean latency (ms)"; factor = 1e3
+load folder . "sweep_lines.gp"

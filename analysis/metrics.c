@@ -27,6 +27,16 @@ void pcs_metrics_add(struct pcs_metrics *metrics, const char *name, const char *
     snprintf(metric->name, sizeof metric->name, "%s", name);
 }
 
+void pcs_metrics_add_plain(struct pcs_metrics *metrics, const char *name, const char *unit,
+                           double value, const char *method, enum pcs_pooling pooling)
+{
+    const int n = metrics->items_n;
+
+    pcs_metrics_add(metrics, name, unit, value, pcs_interval_none(method));
+    if (metrics->items_n > n)
+        metrics->items[n].pooling = pooling;
+}
+
 void pcs_metrics_add_part(struct pcs_metrics *metrics, const char *name, const char *key,
                           size_t index, const char *unit, double value)
 {

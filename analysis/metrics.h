@@ -9,12 +9,20 @@
 
 #include "analysis/confidence/interval.h"
 
+/** How a metric is combined over the runs of a group. */
+enum pcs_pooling {
+    PCS_POOLING_MEAN,
+    PCS_POOLING_COMMON, /**< kept if all runs have the same value */
+    PCS_POOLING_NONE,
+};
+
 struct pcs_metric {
     char name[64];    /**< "idle_fraction"; of a rank "idle_fraction[rank=3]" */
     const char *unit; /**< "s", "steps/s", "bytes", ...; "1" for a share */
     double value;
     struct pcs_interval interval;
     bool is_part; /**< of one rank or step */
+    enum pcs_pooling pooling;
 };
 
 /** A growing list. */
@@ -29,6 +37,9 @@ void pcs_metrics_fini(struct pcs_metrics *metrics);
 /** Add one, unless @p value is NAN. */
 void pcs_metrics_add(struct pcs_metrics *metrics, const char *name, const char *unit, double value,
                      struct pcs_interval interval);
+/** Add one that has no interval within a run. @param method  says what it is, without a comma */
+void pcs_metrics_add_plain(struct pcs_metrics *metrics, const char *name, const char *unit,
+                           double value, const char *method, enum pcs_pooling pooling);
 /** Add the part KEY=INDEX of a metric, unless @p value is NAN. */
 void pcs_metrics_add_part(struct pcs_metrics *metrics, const char *name, const char *key,
                           size_t index, const char *unit, double value);

@@ -8,7 +8,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/kinds/kinds.h"
 #include "sim/text/array.h"
+#include "sim/text/csv_cell.h"
 #include "sim/text/stream.h"
 
 void pcs_run_fini(struct pcs_run *run)
@@ -17,6 +19,25 @@ void pcs_run_fini(struct pcs_run *run)
     pcs_yaml_keys_fini(&run->scenario);
     free(run->run_id);
     free(run->path);
+    free(run->table);
+    free(run->loaded);
+}
+
+bool pcs_run_has_file(const struct pcs_run *run, const char *file)
+{
+    char name[PATH_MAX];
+
+    snprintf(name, sizeof name, "%s/%s", run->path, file);
+    if (access(name, F_OK) == 0)
+        return true;
+    snprintf(name, sizeof name, "%s/%s.gz", run->path, file);
+    return access(name, F_OK) == 0;
+}
+
+static void set_machine(struct pcs_run *run, const char *machine)
+{
+    run->is_real = strcmp(machine, "mpi") == 0;
+    snprintf(run->machine, sizeof run->machine, "%s", machine);
 }
 
 /* ---- a folder ----------------------------------------------------------------------------- */
@@ -30,7 +51,7 @@ static int read_manifest(struct pcs_run *run, bool is_partial_good, struct pcs_e
     snprintf(name, sizeof name, "%s/manifest.yaml", run->path);
     const int rc = pcs_yaml_keys_read(name, &keys, error);
     const bool is_finished = strcmp(pcs_yaml_text(&keys, "finished", ""), "true") == 0;
-    run->is_real = strcmp(pcs_yaml_text(&keys, "machine", ""), "mpi") == 0;
+    set_machine(run, pcs_yaml_text(&keys, "machine", ""));
     pcs_yaml_keys_fini(&keys);
     if (is_finished || is_partial_good)
         return !is_finished;
@@ -42,32 +63,119 @@ static int read_manifest(struct pcs_run *run, bool is_partial_good, struct pcs_e
                                name);
 }
 
-static int read_folder(struct pcs_run *run, bool is_partial_good, struct pcs_error *error)
+/** @return the ranks that a key of `collective` stands for, out of @p all; 0 if it is not set */
+static int read_amount(const struct pcs_yaml_keys *scenario, const char *key, int all)
+{
+    const struct pcs_kind_row *kind = pcs_kind_find(pcs_yaml_text(scenario, "collective.kind", ""));
+    char path[64], of_kind[PCS_KIND_SETTING_SIZE];
+    struct pcs_amount amount;
+
+    snprintf(path, sizeof path, "collective.%s", key);
+    const bool has_default = kind && pcs_kind_setting(kind, key, of_kind);
+    const char *text = pcs_yaml_text(scenario, path, has_default ? of_kind : "");
+    return pcs_amount_read(text, &amount) ? pcs_amount_of(&amount, all) : 0;
+}
+
+/** Find the quorum, unless something else also decides when a round starts. */
+static void read_quorum(struct pcs_run *run, const struct pcs_yaml_keys *scenario, int ranks)
+{
+    const int candidates = read_amount(scenario, "candidates", ranks); /* stored by 0.1.0 */
+    const bool is_last = strcmp(pcs_yaml_text(scenario, "collective.trigger", ""), "last") == 0;
+
+    if (strtod(pcs_yaml_text(scenario, "collective.grace", "0"), NULL) > 0 ||
+        strcmp(pcs_yaml_text(scenario, "collective.next_step", ""), "newest") == 0 ||
+        pcs_yaml_find(scenario, "collective.group") || pcs_yaml_find(scenario, "collective.levels"))
+        return;
+    run->drawn = candidates ? candidates : read_amount(scenario, "drawn", ranks);
+    run->arrivals = !candidates ? read_amount(scenario, "arrivals", run->drawn)
+                    : is_last   ? candidates
+                                : 1;
+    if (run->arrivals < 1 || run->arrivals > run->drawn || run->drawn > ranks)
+        run->drawn = run->arrivals = 0;
+}
+
+static int read_folder(struct pcs_run *run, struct pcs_yaml_keys *scenario, bool is_partial_good,
+                       struct pcs_error *error)
 {
     const int is_partial = read_manifest(run, is_partial_good, error);
-    uint64_t warmup = 0, buckets = 1;
+    uint64_t warmup = 0, buckets = 1, ranks = 1;
     char name[PATH_MAX];
 
     snprintf(name, sizeof name, "%s/scenario.yaml", run->path);
-    if (is_partial < 0 || pcs_yaml_keys_read(name, &run->scenario, error) < 0 ||
-        pcs_yaml_count(&run->scenario, "warmup", 0, INT_MAX, &warmup, error) < 0 ||
-        pcs_yaml_count(&run->scenario, "collective.buckets", 1, 1 << 16, &buckets, error) < 0)
+    if (is_partial < 0 || pcs_yaml_keys_read(name, scenario, error) < 0 ||
+        pcs_yaml_count(scenario, "ranks", 1, INT_MAX, &ranks, error) < 0 ||
+        pcs_yaml_count(scenario, "warmup", 0, INT_MAX, &warmup, error) < 0 ||
+        pcs_yaml_count(scenario, "collective.buckets", 1, 1 << 16, &buckets, error) < 0)
         return -1;
+    run->has_folder = true;
+    run->is_unfinished = is_partial;
     run->warmup = (uint32_t)warmup;
     run->buckets = (int)buckets;
-    const char *trace = pcs_yaml_text(&run->scenario, "output.trace", "steps");
-    const bool has_all =
-        !is_partial && strcmp(pcs_yaml_text(&run->scenario, "output.sample", "1"), "1") == 0;
+    run->summary.ranks = (int)ranks;
+    read_quorum(run, scenario, (int)ranks);
+    const char *trace = pcs_yaml_text(scenario, "output.trace", "steps");
+    const bool has_all = strcmp(pcs_yaml_text(scenario, "output.sample", "1"), "1") == 0;
     run->has_steps = has_all && strcmp(trace, "steps") == 0;
     run->has_rounds = has_all && strcmp(trace, "summary") != 0;
     if (is_partial)
-        run->lacks = "unfinished: the figures of its summary.csv, without intervals";
-    else if (!run->has_steps)
+        run->lacks = "unfinished: the figures of its summary.csv";
+    else if (!run->has_steps && !run->table)
         run->lacks = "no steps.csv with all steps: no intervals, nothing by rank or step";
     return 0;
 }
 
+int pcs_run_attach_folder(struct pcs_run *run, const char *folder, struct pcs_error *error)
+{
+    struct pcs_yaml_keys scenario = {.file = NULL};
+
+    free(run->path);
+    run->path = strdup(folder);
+    const int rc = run->path ? read_folder(run, &scenario, true, error)
+                             : pcs_error_set(error, "out of memory");
+    pcs_yaml_keys_fini(&scenario);
+    if (!pcs_run_has_file(run, "rounds.csv")) /* The row stays valid when traces are deleted. */
+        run->has_rounds = false;
+    if (!run->has_rounds || !pcs_run_has_file(run, "steps.csv"))
+        run->has_steps = false;
+    return rc;
+}
+
+/** Read a run that stopped before it wrote summary.csv, as far as its traces go. */
+static int read_without_summary(struct pcs_run *run, struct pcs_error *error)
+{
+    const struct pcs_yaml_keys *scenario = &run->scenario;
+    struct pcs_summary_row *summary = &run->summary;
+    struct pcs_run_trace trace;
+    uint64_t steps = 0;
+
+    if (read_folder(run, &run->scenario, true, error) < 0 ||
+        pcs_yaml_count(scenario, "steps", 0, INT_MAX, &steps, error) < 0 ||
+        pcs_yaml_count(scenario, "seed", 0, UINT64_MAX, &summary->seed, error) < 0 ||
+        pcs_yaml_count(scenario, "collective.bytes", 0, UINT64_MAX, &summary->bytes, error) < 0)
+        return -1;
+    summary->steps = (uint32_t)steps;
+    summary->name = pcs_yaml_text(scenario, "name", "");
+    summary->kind = pcs_yaml_text(scenario, "collective.kind", "");
+    run->is_unfinished = true;
+    run->has_rounds &= pcs_run_has_file(run, "rounds.csv");
+    run->lacks = "unfinished: the metrics cover only the rows that were written";
+    const int rc =
+        pcs_run_steps_open(run, &trace, error) < 0 ? -1 : pcs_run_load_steps(run, &trace.csv);
+    pcs_run_trace_close(&trace);
+    return rc;
+}
+
 /* ---- figures ------------------------------------------------------------------------------ */
+
+/** @return the position of a column in the header, or -1 */
+static int find_field(const struct pcs_csv_reader *csv, const char *name)
+{
+    for (int i = 0; i < csv->width; i++) {
+        if (strcmp(csv->names[i], name) == 0)
+            return i;
+    }
+    return -1;
+}
 
 /** Take a row of results.csv, in which the keys that a sweep varies stand first, or of summary.csv.
  *  @return 0, or -1 with the error filled */
@@ -88,14 +196,19 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
         return -1;
     for (int i = 0; rc == 0 && i < run_id; i++) {
         if (!pcs_yaml_find(keys, csv->names[i]))
-            rc = pcs_yaml_keys_add(keys, csv->names[i], csv->fields[i]);
+            rc = pcs_yaml_keys_add(keys, csv->names[i], pcs_csv_cell_text(csv->fields[i]));
     }
+    run->swept_n = run->table ? keys->items_n : 0;
+    if (run->table && find_field(csv, "machine") >= 0)
+        set_machine(run, csv->fields[find_field(csv, "machine")]);
     for (size_t i = 0; rc == 0 && i < sizeof others / sizeof *others; i++) {
         const int column = pcs_csv_reader_column(csv, others[i].column);
-        const char *field = pcs_csv_reader_field(csv, column);
+        const char *field = pcs_csv_cell_text(pcs_csv_reader_field(csv, column));
         const char *known = pcs_yaml_text(keys, others[i].key, NULL);
         if (!known)
             rc = pcs_yaml_keys_add(keys, others[i].key, field);
+        else if (!*known) /* The sweep has left this value to its scenario. */
+            rc = pcs_yaml_keys_set(keys, others[i].key, field);
         else if (keys->file && others[i].is_in_both && strcmp(known, field) != 0)
             return pcs_csv_reader_refuse(csv, column, "expected %s as in scenario.yaml",
                                          pcs_quote(known).text);
@@ -110,42 +223,110 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
     return 0;
 }
 
-int pcs_runs_read(const char *path, bool is_partial_good, struct pcs_run **runs, int *runs_n,
-                  struct pcs_error *error)
+/** The input that is being read, and the array that receives its runs. */
+struct input {
+    const char *path;
+    bool is_folder, is_partial_good;
+    struct pcs_run **runs;
+    int *runs_n;
+    struct pcs_error *error;
+};
+
+/** @return a blank run at the end of the array, or NULL with the error filled */
+static struct pcs_run *append_run(const struct input *input)
+{
+    char *path = strdup(input->path);
+
+    if (!path || PCS_GROW(*input->runs, *input->runs_n) < 0) {
+        free(path);
+        pcs_error_set(input->error, "out of memory");
+        return NULL;
+    }
+    struct pcs_run *run = &(*input->runs)[(*input->runs_n)++];
+    *run = (struct pcs_run){.path = path,
+                            .buckets = 1,
+                            .lacks = "",
+                            .summary = {.name = "", .run_id = "", .kind = "", .schedule = ""}};
+    return run;
+}
+
+static int read_summaries(const struct input *input, struct pcs_csv_reader *csv,
+                          const struct pcs_column *columns)
+{
+    const int first = *input->runs_n;
+    int rc = pcs_rows_select(csv, columns);
+
+    while (rc >= 0 && (rc = pcs_csv_reader_next(csv)) > 0) {
+        if (input->is_folder && *input->runs_n > first)
+            return pcs_csv_reader_refuse_start(csv, "a second row, expected one");
+        struct pcs_run *run = append_run(input);
+        if (!run)
+            return -1;
+        if (input->is_folder)
+            rc = read_folder(run, &run->scenario, input->is_partial_good, input->error);
+        else if (!(run->table = strdup(input->path)))
+            rc = pcs_error_set(input->error, "out of memory");
+        rc = rc < 0 ? -1 : take_row(run, csv, columns);
+    }
+    if (rc == 0 && *input->runs_n == first)
+        return pcs_csv_reader_refuse_start(csv, "no run, expected one");
+    return rc;
+}
+
+static int read_steps_alone(const struct input *input, struct pcs_csv_reader *csv)
+{
+    struct pcs_run *run = append_run(input);
+
+    if (!run || pcs_rows_select(csv, pcs_steps_columns) < 0)
+        return -1;
+    run->is_unfinished = input->is_partial_good;
+    run->lacks = "a steps.csv alone: the kind, the size, the warm-up and the rounds are unknown";
+    return pcs_run_load_steps(run, csv);
+}
+
+static int read_file(const struct input *input, FILE *in, const char *name)
 {
     struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
     struct pcs_csv_reader csv;
+
+    pcs_summary_columns(true, columns);
+    pcs_rows_reader_init(&csv, in, name, columns, input->error);
+    if (!input->is_folder)
+        csv.separator = 0; /* A spreadsheet may have saved it. */
+    int rc = pcs_csv_reader_header(&csv);
+    if (rc == 0)
+        rc = !input->is_folder && find_field(&csv, "arrive_s") >= 0
+                 ? read_steps_alone(input, &csv)
+                 : read_summaries(input, &csv, columns);
+    pcs_csv_reader_fini(&csv);
+    return rc;
+}
+
+int pcs_runs_read_stream(FILE *in, const char *name, bool is_partial_good, struct pcs_run **runs,
+                         int *runs_n, struct pcs_error *error)
+{
+    return read_file(&(struct input){name, false, is_partial_good, runs, runs_n, error}, in, name);
+}
+
+int pcs_runs_read(const char *path, bool is_partial_good, struct pcs_run **runs, int *runs_n,
+                  struct pcs_error *error)
+{
     struct stat found;
     char name[PATH_MAX];
-    const int first = *runs_n;
-    int rc;
 
     const bool is_folder = stat(path, &found) == 0 && S_ISDIR(found.st_mode);
-    snprintf(name, sizeof name, "%s%s", path, is_folder ? "/summary.csv" : "");
+    const struct input input = {path, is_folder, is_partial_good, runs, runs_n, error};
+    snprintf(name, sizeof name, "%s/summary.csv.gz", path);
+    if (access(name, F_OK) != 0)
+        snprintf(name, sizeof name, "%s%s", path, is_folder ? "/summary.csv" : "");
     FILE *in = pcs_text_open(name);
+    if (!in && errno == ENOENT && is_folder && is_partial_good) {
+        struct pcs_run *run = append_run(&input);
+        return run ? read_without_summary(run, error) : -1;
+    }
     if (!in)
         return pcs_error_set(error, "%s: %s", name, strerror(errno));
-    pcs_summary_columns(true, columns);
-    pcs_rows_reader_init(&csv, in, name, columns, error);
-    rc = pcs_rows_read_header(&csv, columns);
-    while (rc >= 0 && (rc = pcs_csv_reader_next(&csv)) > 0) {
-        struct pcs_run run = {.path = strdup(path), .buckets = 1, .lacks = ""};
-        if (is_folder && *runs_n > first)
-            rc = pcs_csv_reader_refuse_start(&csv, "a second row, expected one");
-        else if ((is_folder && read_folder(&run, is_partial_good, error) < 0) ||
-                 take_row(&run, &csv, columns) < 0)
-            rc = -1;
-        else if (!run.path || PCS_GROW(*runs, *runs_n) < 0)
-            rc = pcs_csv_reader_refuse_start(&csv, "out of memory");
-        if (rc < 0) {
-            pcs_run_fini(&run);
-            break;
-        }
-        (*runs)[(*runs_n)++] = run;
-    }
-    if (rc == 0 && *runs_n == first)
-        rc = pcs_csv_reader_refuse_start(&csv, "no run, expected one");
-    pcs_csv_reader_fini(&csv);
+    const int rc = read_file(&input, in, strcmp(name, "-") == 0 ? "standard input" : name);
     fclose(in);
     return rc;
 }

@@ -21,10 +21,27 @@ struct pcs_run {
     bool has_steps, has_rounds; /**< there are steps.csv and rounds.csv with all rows */
     const char *lacks;          /**< what the folder does not hold, for a reader; "" */
     struct pcs_metrics metrics; /**< empty before pcs_run_measure() */
+
+    char *table;         /**< the results.csv of which the run is a row, or NULL */
+    int swept_n;         /**< the first keys of the scenario are the key columns of that table */
+    char machine[16];    /**< that produced it; "" if that was not stored */
+    bool has_folder;     /**< its scenario.yaml was read, so the warm-up is known */
+    bool is_unfinished;  /**< its traces may end anywhere */
+    int drawn, arrivals; /**< a round starts when `arrivals` of `drawn` ranks have called; or 0 */
+    /** The sorted steps of a run that has no summary.csv to describe them; otherwise NULL. */
+    struct pcs_step_row *loaded;
+    size_t loaded_n;
+    bool has_gaps; /**< some ranks or steps are missing from them */
 };
 
+static inline bool pcs_run_has_all_steps(const struct pcs_run *run)
+{
+    return run->has_steps && !run->has_gaps;
+}
+
 /**
- * Read the run of a result folder, or those of a sweep's results.csv, but for their traces. Blocks.
+ * Read the run of a result folder, or those of a sweep's results.csv, but for their traces; or a
+ * steps.csv alone. Blocks.
  *
  * @param is_partial_good  take a folder without an end marker, too
  * @param runs             an array that grows, with *runs_n runs, each for pcs_run_fini()
@@ -32,7 +49,20 @@ struct pcs_run {
  */
 int pcs_runs_read(const char *path, bool is_partial_good, struct pcs_run **runs, int *runs_n,
                   struct pcs_error *error);
+/** The same from an open results.csv or steps.csv, which messages call @p name. */
+int pcs_runs_read_stream(FILE *in, const char *name, bool is_partial_good, struct pcs_run **runs,
+                         int *runs_n, struct pcs_error *error);
 void pcs_run_fini(struct pcs_run *run);
+
+/** Give a row of a sweep the traces in its result folder. @return 0, or -1 with the error filled */
+int pcs_run_attach_folder(struct pcs_run *run, const char *folder, struct pcs_error *error);
+
+/** @return whether the run's folder holds this file, plain or compressed */
+bool pcs_run_has_file(const struct pcs_run *run, const char *file);
+
+/** Load the rows of a steps.csv that may be incomplete and in any order, and derive the run's size
+ *  from them. @return 0, or -1 with the reader's error filled */
+int pcs_run_load_steps(struct pcs_run *run, struct pcs_csv_reader *csv);
 
 /** steps.csv or rounds.csv, being read. */
 struct pcs_run_trace {
@@ -55,9 +85,5 @@ void pcs_run_trace_close(struct pcs_run_trace *trace);
 /** Read the next row. What is not of this run is refused. Blocks. @return 1; 0 at the end; -1 */
 int pcs_run_next_step(struct pcs_run_trace *trace, struct pcs_step_row *row);
 int pcs_run_next_round(struct pcs_run_trace *trace, struct pcs_round_row *row);
-
-/** Find the metrics: the figures of summary.csv. With steps.csv they have intervals, and it is made
- *  sure that all files are of this run. Blocks. @return 0, or -1 with the error filled */
-int pcs_run_measure(struct pcs_run *run, bool has_parts, struct pcs_error *error);
 
 #endif

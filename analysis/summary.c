@@ -36,6 +36,8 @@ struct rank {
     struct step before;
     size_t latency_i; /**< where the latency of the last step stands */
     double idle_s;    /**< of the steps before; in the end of all */
+    double compute_s; /**< likewise */
+    uint32_t first_step;
     double first_start_s, last_return_s;
     double taken, staleness; /**< how many of its gradients, and the sum of theirs */
 };
@@ -174,6 +176,10 @@ static void complete_step(struct pcs_summary *summary, struct rank *rank)
     const double latency_s = latency_of(&rank->step);
 
     rank->idle_s += latency_s;
+    rank->compute_s += rank->step.last_compute_s;
+    if (summary->settings.on_latency)
+        summary->settings.on_latency(summary->settings.context, (int)(rank - summary->ranks),
+                                     rank->step.number, latency_s);
     add_to(summary, rank->step.number, LATENCY, latency_s, STEPS, 1);
     if (rank->steps > 1)
         end_step(summary, rank, &rank->before, rank->step.start_s);
@@ -186,6 +192,7 @@ static int add_times(struct pcs_summary *summary, struct rank *rank, const struc
     const double infinity = (double)INFINITY;
 
     if (rank->steps == 0) {
+        rank->first_step = row->step;
         rank->first_start_s = infinity;
         rank->last_return_s = -infinity;
     }
@@ -267,8 +274,10 @@ static double if_finite(double value)
 static double speed_of(const struct pcs_summary *summary, const struct rank *rank)
 {
     const double rank_s = rank->last_return_s - rank->first_start_s;
+    const size_t steps = summary->settings.is_incomplete ? rank->step.number - rank->first_step + 1
+                                                         : measured_steps(summary);
 
-    return rank_s > 0 ? (double)measured_steps(summary) / rank_s : (double)INFINITY;
+    return rank_s > 0 ? (double)steps / rank_s : (double)INFINITY;
 }
 
 /** Figures over the ranks that have rows. */
@@ -338,17 +347,37 @@ void pcs_summary_figures(struct pcs_summary *summary, uint32_t steps,
 
 /* ---- intervals, and parts of figures ------------------------------------------------------ */
 
-static struct pcs_interval speed_interval(const struct pcs_summary *summary, double steps_per_s)
+struct pcs_rank_times pcs_summary_rank(const struct pcs_summary *summary, int number)
 {
+    const struct rank *rank = &summary->ranks[number];
+
+    if (rank->steps == 0)
+        return (struct pcs_rank_times){NAN, NAN, NAN, NAN};
+    return (struct pcs_rank_times){.total_s = rank->last_return_s - rank->first_start_s,
+                                   .compute_s = rank->compute_s,
+                                   .idle_s = rank->idle_s,
+                                   .steps_per_s = speed_of(summary, rank)};
+}
+
+const double *pcs_summary_latencies(const struct pcs_summary *summary, size_t *n)
+{
+    *n = summary->latencies.n;
+    return summary->latencies.data;
+}
+
+struct pcs_interval pcs_summary_speed_interval(const struct pcs_summary *summary,
+                                               enum pcs_centre average, double steps_per_s)
+{
+    if (summary->settings.is_incomplete)
+        return pcs_interval_none("incomplete trace: no interval");
     /* for the mean time of a step; it tells whether the batches are long enough */
     const struct pcs_interval mean = pcs_interval_batch_means(
         summary->sums[TIME], summary->sums[STEPS], measured_steps(summary));
 
-    return isnan(mean.low)
-               ? mean
-               : pcs_interval_median_speed(steps_per_s,
-                                           (const double(*)[PCS_BATCHES])summary->times_s,
-                                           summary->settings.ranks, measured_steps(summary));
+    return isnan(mean.low) ? mean
+                           : pcs_interval_speed(average, steps_per_s,
+                                                (const double(*)[PCS_BATCHES])summary->times_s,
+                                                summary->settings.ranks, measured_steps(summary));
 }
 
 /** @return the value of a figure for one rank; NAN when there is none */
@@ -382,7 +411,7 @@ void pcs_summary_add_metric(const struct pcs_summary *summary, const struct pcs_
         }
     }
     if (figure->offset == offsetof(struct pcs_summary_row, figures.throughput_steps_per_s))
-        interval = speed_interval(summary, value);
+        interval = pcs_summary_speed_interval(summary, PCS_CENTRE_MEDIAN, value);
     pcs_metrics_add(metrics, figure->name, figure->unit, value, interval);
     for (int i = 0; has_parts && i < summary->settings.ranks; i++)
         pcs_metrics_add_part(metrics, figure->name, "rank", (size_t)i, figure->unit,

@@ -61,6 +61,10 @@ struct pcs_summary_settings {
     uint32_t steps;     /**< of each rank; rounds from this number on are closing rounds */
     uint32_t warmup;    /**< steps and rounds below do not enter means, quantiles and throughput */
     bool has_intervals; /**< takes 60 bytes a step, and 160 a rank */
+    bool is_incomplete; /**< ranks may lack their first or last steps */
+    /** Called with the latency of each measured step of each rank; may be NULL. */
+    void (*on_latency)(void *context, int rank, uint32_t step, double latency_s);
+    void *context;
 };
 
 /** The rows so far. Memory is 8 bytes a step of a rank and 8 a round. */
@@ -79,6 +83,21 @@ int pcs_summary_add_round(struct pcs_summary *summary, const struct pcs_round_ro
  *  say when it has come to its target */
 void pcs_summary_figures(struct pcs_summary *summary, uint32_t steps,
                          struct pcs_summary_figures *figures);
+
+/** The measured steps of one rank, after pcs_summary_figures(). All are NAN if it has none. */
+struct pcs_rank_times {
+    double total_s, compute_s, idle_s;
+    double steps_per_s;
+};
+
+struct pcs_rank_times pcs_summary_rank(const struct pcs_summary *summary, int rank);
+
+/** @return the @p n latencies of all measured steps, sorted by pcs_summary_figures(); borrowed */
+const double *pcs_summary_latencies(const struct pcs_summary *summary, size_t *n);
+
+/** The interval of the median or the mean of the ranks' speeds, which is @p steps_per_s. */
+struct pcs_interval pcs_summary_speed_interval(const struct pcs_summary *summary,
+                                               enum pcs_centre average, double steps_per_s);
 
 /** Add a figure to a list, with its interval within the run. @param has_parts  also those of each
  *  rank and step */

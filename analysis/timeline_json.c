@@ -1,9 +1,9 @@
 /*
  * The Trace Event format, written event by event: a run of 4,096 ranks has millions of them.
  *
- * There are two processes: the ranks, whose threads are ranks times buckets, since calls of
- * different buckets can overlap; and the rounds, whose threads are buckets. Rounds, which may
- * overlap each other, are asynchronous events.
+ * There are three processes: the ranks and their helpers, whose threads are ranks times buckets,
+ * since calls of different buckets can overlap; and the rounds, whose threads are buckets. Rounds,
+ * which may overlap each other, are asynchronous events.
  */
 #include "analysis/timeline_json.h"
 
@@ -12,7 +12,10 @@
 #include <math.h>
 #include <string.h>
 
-enum { RANKS, ROUNDS };
+#include "analysis/round_table.h"
+#include "sim/text/utf8.h"
+
+enum { RANKS, ROUNDS, HELPERS };
 
 /** Microseconds, rounded to nanoseconds: spans that follow each other still do. */
 static double rounded(double time_s)
@@ -42,42 +45,72 @@ static void put_span(FILE *out, int thread, const char *name, double begin_s, do
 
     fprintf(out,
             ",\n{\"ph\":\"X\",\"pid\":%d,\"tid\":%d,\"name\":\"%s\",\"ts\":%.3f,\"dur\":%.3f,"
-            "\"args\":{\"step\":%" PRIu32 ",\"gradient\":\"%s\",\"taken_round\":%" PRId64 "}}",
+            "\"args\":{\"step\":%" PRIu32 ",\"gradient\":\"%s\",\"taken_round\":%" PRId64,
             RANKS, thread, name, rounded(begin_s), rounded(end_s) - rounded(begin_s), row->step,
             fates[row->taken_round < 0 ? -row->taken_round : 0], row->taken_round);
+    if (row->taken_round >= 0)
+        fprintf(out, ",\"staleness\":%" PRId64, row->taken_round - (int64_t)row->step);
+    fputs("}}", out);
 }
 
-static int put_steps(const struct pcs_run *run, FILE *out, struct pcs_error *error)
+/** A span for each round, named after the rank's contribution. Successive rounds can overlap, but
+ *  the spans of a thread must not, so the later span starts where the earlier one ends. */
+static void put_helper(const struct pcs_run *run, int rank, struct pcs_round_table *rounds,
+                       FILE *out)
+{
+    static const char *const names[] = {
+        [PCS_GAVE_NULL] = "null", [PCS_GAVE_STALE] = "stale", [PCS_GAVE_FRESH] = "fresh"};
+    const size_t buckets = (size_t)run->buckets;
+
+    for (size_t i = 0; i < rounds->n; i++) {
+        const struct pcs_round_row *row = &rounds->items[i].row;
+        const int thread = rank * run->buckets + row->bucket;
+        const double free_s = i < buckets ? 0 : rounds->items[i - buckets].row.end_s;
+        const double begin = rounded(fmin(fmax(row->start_s, free_s), row->end_s));
+        if (i < buckets)
+            name_thread(out, HELPERS, thread, "helper of rank", rank);
+        fprintf(out,
+                ",\n{\"ph\":\"X\",\"pid\":%d,\"tid\":%d,\"name\":\"%s\",\"ts\":%.3f,\"dur\":%.3f,"
+                "\"args\":{\"round\":%" PRIu32 "}}",
+                HELPERS, thread, names[rounds->items[i].contribution], begin,
+                rounded(row->end_s) - begin, row->round);
+    }
+    pcs_round_table_next_rank(rounds);
+}
+
+static int put_steps(const struct pcs_run *run, struct pcs_round_table *rounds, FILE *out,
+                     struct pcs_error *error)
 {
     struct pcs_run_trace trace;
     struct pcs_step_row row;
-    int rc = pcs_run_steps_open(run, &trace, error);
+    int rank = -1, rc = pcs_run_steps_open(run, &trace, error);
 
-    while (rc == 0 && (rc = pcs_run_next_step(&trace, &row)) > 0) {
+    while (rc >= 0 && (rc = pcs_run_next_step(&trace, &row)) > 0) {
         const int thread = row.rank * run->buckets + row.bucket;
-        rc = 0;
-        if (row.step == 0)
-            name_thread(out, RANKS, thread, "rank", row.rank);
+        if (row.rank != rank && rank >= 0)
+            put_helper(run, rank, rounds, out);
+        for (int bucket = 0; row.rank != rank && bucket < run->buckets; bucket++)
+            name_thread(out, RANKS, row.rank * run->buckets + bucket, "rank", row.rank);
+        rank = row.rank;
         if (row.taken_round == PCS_TAKEN_SKIPPED)
             continue;
+        pcs_round_table_add_call(rounds, &row);
         if (row.compute_s > 0)
             put_span(out, thread, "compute", row.arrive_s - row.compute_s, row.arrive_s, &row);
         put_span(out, thread, "wait", row.arrive_s, row.return_s, &row);
     }
+    if (rank >= 0)
+        put_helper(run, rank, rounds, out);
     pcs_run_trace_close(&trace);
     return rc;
 }
 
-static int put_rounds(const struct pcs_run *run, FILE *out, struct pcs_error *error)
+static void put_rounds(const struct pcs_run *run, const struct pcs_round_table *rounds, FILE *out)
 {
-    struct pcs_run_trace trace;
-    struct pcs_round_row row;
-    int rc = pcs_run_rounds_open(run, &trace, error);
-
     for (int bucket = 0; bucket < run->buckets; bucket++)
         name_thread(out, ROUNDS, bucket, "bucket", bucket);
-    while (rc == 0 && (rc = pcs_run_next_round(&trace, &row)) > 0) {
-        rc = 0;
+    for (size_t i = 0; i < rounds->n; i++) {
+        const struct pcs_round_row row = rounds->items[i].row;
         for (int is_end = 0; is_end <= 1; is_end++)
             fprintf(out,
                     ",\n{\"ph\":\"%c\",\"cat\":\"round\",\"pid\":%d,\"tid\":%d,\"id\":\"%d.%" PRIu32
@@ -87,17 +120,41 @@ static int put_rounds(const struct pcs_run *run, FILE *out, struct pcs_error *er
                     rounded(is_end ? row.end_s : row.start_s), row.initiator, row.active, row.stale,
                     row.null);
     }
-    pcs_run_trace_close(&trace);
-    return rc;
+}
+
+/** Write the inside of a JSON string. Bytes that are not UTF-8 become question marks. */
+static void put_text(const char *text, FILE *out)
+{
+    while (*text) {
+        const int length = pcs_utf8_length(text);
+        if (length == 0)
+            fputc('?', out);
+        else if ((unsigned char)*text < 0x20 || *text == '"' || *text == '\\')
+            fprintf(out, "\\u%04x", (unsigned)*text);
+        else
+            fwrite(text, 1, (size_t)length, out);
+        text += length ? length : 1;
+    }
 }
 
 int pcs_timeline_json(const struct pcs_run *run, FILE *out, struct pcs_error *error)
 {
-    fputs("{\"displayTimeUnit\":\"ms\",\"traceEvents\":[\n", out);
+    struct pcs_round_table rounds;
+    int rc = pcs_round_table_read(run, &rounds, error);
+
+    fputs("{\"displayTimeUnit\":\"ms\",\"otherData\":{\"run\":\"", out);
+    put_text(run->summary.name && *run->summary.name ? run->summary.name : run->path, out);
+    fprintf(out, "\",\"clock\":\"%s time\"},\"traceEvents\":[\n",
+            run->is_real ? "real" : "simulated");
     name_process(out, RANKS, "ranks");
     name_process(out, ROUNDS, "rounds");
-    if ((run->has_rounds && put_rounds(run, out, error) < 0) ||
-        (run->has_steps && put_steps(run, out, error) < 0))
+    if (run->has_steps && run->has_rounds)
+        name_process(out, HELPERS, "helpers");
+    put_rounds(run, &rounds, out);
+    if (rc == 0 && run->has_steps)
+        rc = put_steps(run, &rounds, out, error);
+    pcs_round_table_fini(&rounds);
+    if (rc < 0)
         return -1;
     fputs("\n]}\n", out);
     return fflush(out) != 0 || ferror(out) ? pcs_error_set(error, "%s", strerror(errno)) : 0;

@@ -20,6 +20,18 @@ int pcs_yaml_keys_add(struct pcs_yaml_keys *keys, const char *path, const char *
     return key->path && key->text ? 0 : -1;
 }
 
+int pcs_yaml_keys_set(struct pcs_yaml_keys *keys, const char *path, const char *text)
+{
+    const struct pcs_yaml_key *found = pcs_yaml_find(keys, path);
+
+    if (!found)
+        return pcs_yaml_keys_add(keys, path, text);
+    struct pcs_yaml_key *key = &keys->items[found - keys->items];
+    free(key->text);
+    key->text = strdup(text);
+    return key->text ? 0 : -1;
+}
+
 /** Add all scalars below a node. @return 0, or -1 when there is no memory */
 static int flatten(const struct pcs_node *node, const char *path, struct pcs_yaml_keys *keys)
 {

@@ -33,6 +33,9 @@ void pcs_yaml_keys_fini(struct pcs_yaml_keys *keys);
 /** Append a key; both texts are copied. @return 0, or -1 when there is no memory */
 int pcs_yaml_keys_add(struct pcs_yaml_keys *keys, const char *path, const char *text);
 
+/** Replace the text of a key, or append the key. @return as above */
+int pcs_yaml_keys_set(struct pcs_yaml_keys *keys, const char *path, const char *text);
+
 /** @return the key of that path, or NULL */
 const struct pcs_yaml_key *pcs_yaml_find(const struct pcs_yaml_keys *keys, const char *path);
 

@@ -30,7 +30,7 @@ static double correlation(const double *values, size_t n)
     return isfinite(r) ? r : 0;
 }
 
-static bool is_long_enough(const double *values, size_t n)
+bool pcs_batches_are_long(const double *values, size_t n)
 {
     if (n < PCS_BATCHES)
         return false;
@@ -65,7 +65,8 @@ struct pcs_interval pcs_interval_batch_means(const double *sums, const double *c
     }
     for (size_t i = 0; i < PCS_BATCHES; i++)
         batches[i] = mean_of(sums, counts, n * i / PCS_BATCHES, n * (i + 1) / PCS_BATCHES);
-    if (is_long_enough(values, kept) && correlation(batches, PCS_BATCHES) <= BATCH_CORRELATION_MAX)
+    if (pcs_batches_are_long(values, kept) &&
+        correlation(batches, PCS_BATCHES) <= BATCH_CORRELATION_MAX)
         half = pcs_student(PCS_BATCHES - 1) * gsl_stats_sd(batches, 1, PCS_BATCHES) /
                sqrt(PCS_BATCHES);
     free(values);

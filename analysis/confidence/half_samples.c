@@ -36,9 +36,9 @@ static double weight_of(int cut, int batch)
     return is_in ? 1 + SHIFT : 1 - SHIFT;
 }
 
-/** Seconds a step by the median speed of the ranks. @param speeds  room for one a rank */
-static double step_time(const double (*times_s)[PCS_BATCHES], int ranks, size_t steps, int cut,
-                        bool is_swapped, double *speeds)
+/** Seconds a step by the average speed of the ranks. @param speeds  room for one a rank */
+static double step_time(enum pcs_centre average, const double (*times_s)[PCS_BATCHES], int ranks,
+                        size_t steps, int cut, bool is_swapped, double *speeds)
 {
     for (int r = 0; r < ranks; r++) {
         double sum = 0, sum_s = 0;
@@ -50,12 +50,13 @@ static double step_time(const double (*times_s)[PCS_BATCHES], int ranks, size_t 
         }
         speeds[r] = sum / sum_s;
     }
-    return 1 / gsl_stats_median(speeds, 1, (size_t)ranks);
+    return 1 / (average == PCS_CENTRE_MEAN ? gsl_stats_mean(speeds, 1, (size_t)ranks)
+                                           : gsl_stats_median(speeds, 1, (size_t)ranks));
 }
 
-struct pcs_interval pcs_interval_median_speed(double steps_per_s,
-                                              const double (*times_s)[PCS_BATCHES], int ranks,
-                                              size_t steps)
+struct pcs_interval pcs_interval_speed(enum pcs_centre average, double steps_per_s,
+                                       const double (*times_s)[PCS_BATCHES], int ranks,
+                                       size_t steps)
 {
     double *speeds = malloc((size_t)ranks * sizeof *speeds);
     double squares = 0;
@@ -63,8 +64,8 @@ struct pcs_interval pcs_interval_median_speed(double steps_per_s,
     if (!speeds)
         return pcs_interval_none("out of memory");
     for (int cut = 0; cut < CUTS; cut++)
-        squares += pow((step_time(times_s, ranks, steps, cut, false, speeds) -
-                        step_time(times_s, ranks, steps, cut, true, speeds)) /
+        squares += pow((step_time(average, times_s, ranks, steps, cut, false, speeds) -
+                        step_time(average, times_s, ranks, steps, cut, true, speeds)) /
                            (2 * SHIFT),
                        2);
     free(speeds);

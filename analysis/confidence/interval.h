@@ -4,6 +4,7 @@
 #ifndef PCS_ANALYSIS_CONFIDENCE_INTERVAL_H
 #define PCS_ANALYSIS_CONFIDENCE_INTERVAL_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 struct pcs_interval {
@@ -50,18 +51,33 @@ struct pcs_interval pcs_interval_ratio(double *ratios, size_t n, double *centre)
  */
 struct pcs_interval pcs_interval_batch_means(const double *sums, const double *counts, size_t n);
 
+/** @return whether @p n successive values give batches that are long enough, as defined above */
+bool pcs_batches_are_long(const double *values, size_t n);
+
 /** @return the batch of step @p t of @p n */
 int pcs_batch_of(size_t n, size_t t);
 
+enum pcs_centre { PCS_CENTRE_MEDIAN, PCS_CENTRE_MEAN };
+
 /**
- * Of the median over ranks of their speeds, by half-samples of the batches.
+ * Of the median or the mean over ranks of their speeds, by half-samples of the batches.
  *
- * @param steps_per_s  that median
+ * @param steps_per_s  that average
  * @param times_s      what each rank took for the steps of each batch
  * @param steps        of all batches
  */
-struct pcs_interval pcs_interval_median_speed(double steps_per_s,
-                                              const double (*times_s)[PCS_BATCHES], int ranks,
-                                              size_t steps);
+struct pcs_interval pcs_interval_speed(enum pcs_centre average, double steps_per_s,
+                                       const double (*times_s)[PCS_BATCHES], int ranks,
+                                       size_t steps);
+
+/** Values in ascending order. */
+struct pcs_sorted {
+    const double *values;
+    size_t n;
+};
+
+/** Of the quantile @p q of @p all values of a run, by resampling its batches. */
+struct pcs_interval pcs_interval_quantile(const struct pcs_sorted batches[PCS_BATCHES],
+                                          struct pcs_sorted all, double q);
 
 #endif

@@ -8,34 +8,34 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <gsl/gsl_cdf.h>
 #include <gsl/gsl_statistics_double.h>
 
 #include "sim/text/array.h"
+
+static void free_groups(struct pcs_report_group *groups, int n)
+{
+    for (int i = 0; i < n; i++) {
+        free(groups[i].members);
+        pcs_metrics_fini(&groups[i].metrics);
+    }
+    free(groups);
+}
 
 void pcs_report_fini(struct pcs_report *report)
 {
     for (int i = 0; i < report->runs_n; i++)
         pcs_run_fini(&report->runs[i]);
-    for (int i = 0; i < report->groups_n; i++) {
-        free(report->groups[i].members);
-        pcs_metrics_fini(&report->groups[i].metrics);
-    }
+    free_groups(report->groups, report->groups_n);
+    free_groups(report->fits, report->fits_n);
     free(report->runs);
-    free(report->groups);
+    free(report->varied);
 }
 
 int pcs_report_add(struct pcs_report *report, const char *path, struct pcs_error *error)
 {
-    const struct pcs_report_options *options = &report->options;
-    int i = report->runs_n;
-
-    if (pcs_runs_read(path, options->is_partial_good, &report->runs, &report->runs_n, error) < 0)
-        return -1;
-    for (; i < report->runs_n; i++) {
-        if (pcs_run_measure(&report->runs[i], options->has_details, error) < 0)
-            return -1;
-    }
-    return 0;
+    return pcs_runs_read(path, report->options.is_partial_good, &report->runs, &report->runs_n,
+                         error);
 }
 
 static int compare_ids(const void *left, const void *right)
@@ -45,21 +45,43 @@ static int compare_ids(const void *left, const void *right)
     return strcmp(a->run_id, b->run_id);
 }
 
+static int compare_ids_and_machines(const void *left, const void *right)
+{
+    const struct pcs_run *a = left, *b = right;
+    const int order = compare_ids(a, b);
+
+    return order != 0 || !*a->machine || !*b->machine ? order : strcmp(a->machine, b->machine);
+}
+
+static bool is_no_seed(const char *path)
+{
+    return strcmp(path, "seed") != 0;
+}
+
+/** Two settings of a sweep can be one scenario, such as the first and the last of one drawn rank.
+ */
+static bool are_two_settings(const struct pcs_run *a, const struct pcs_run *b)
+{
+    return a->table && b->table && strcmp(a->table, b->table) == 0 &&
+           !pcs_report_is_alike(a, b, is_no_seed);
+}
+
 static void keep(void *run)
 {
     (void)run;
 }
 
 /** The same simulation twice would count twice. @return 0, or -1 with the error filled */
-static int check_new(const struct pcs_report *report, struct pcs_error *error)
+static int check_new(const struct pcs_report *report, int (*compare)(const void *, const void *),
+                     struct pcs_error *error)
 {
     void *ids = NULL;
     int rc = 0;
 
     for (const struct pcs_run *run = report->runs; rc == 0 && run < report->runs + report->runs_n;
          run++) {
-        struct pcs_run **found = run->is_real ? NULL : tsearch(run, &ids, compare_ids);
-        if (found && *found != run)
+        struct pcs_run **found = run->is_real || !run->run_id ? NULL : tsearch(run, &ids, compare);
+        if (found && *found != run && !are_two_settings(*found, run))
             rc = pcs_error_set(error, "%.400s: the same run as %.400s (%s), expected each run once",
                                run->path, (*found)->path, run->run_id);
     }
@@ -69,13 +91,37 @@ static int check_new(const struct pcs_report *report, struct pcs_error *error)
 
 /* ---- groups ------------------------------------------------------------------------------- */
 
+/** Stored scenarios spell a quorum as `drawn` and `arrivals`, or as `candidates` and `trigger`.
+ *  @return the value of one of these keys in a run that has the other spelling, or NULL */
+static const char *translate_quorum(const struct pcs_yaml_keys *keys, const char *path)
+{
+    const char *drawn = pcs_yaml_text(keys, "collective.drawn", NULL);
+    const char *arrivals = pcs_yaml_text(keys, "collective.arrivals", NULL);
+    const char *candidates = pcs_yaml_text(keys, "collective.candidates", NULL);
+    const char *trigger = pcs_yaml_text(keys, "collective.trigger", NULL);
+
+    if (strcmp(path, "collective.drawn") == 0)
+        return candidates;
+    if (strcmp(path, "collective.candidates") == 0)
+        return drawn;
+    if (strcmp(path, "collective.arrivals") == 0 && trigger)
+        return strcmp(trigger, "last") == 0 ? candidates : "1";
+    if (strcmp(path, "collective.trigger") == 0 && drawn && arrivals)
+        return strcmp(arrivals, "1") == 0 ? "first" : strcmp(arrivals, drawn) == 0 ? "last" : NULL;
+    return NULL;
+}
+
 const char *pcs_report_key(const struct pcs_run *run, const char *key)
 {
     const char *text = pcs_yaml_text(&run->scenario, key, NULL);
     char path[128];
 
-    snprintf(path, sizeof path, "collective.%.100s", key);
-    return text ? text : pcs_yaml_text(&run->scenario, path, NULL);
+    if (text)
+        return text;
+    snprintf(path, sizeof path, "%s%.100s", strstr(key, "collective.") == key ? "" : "collective.",
+             key);
+    text = pcs_yaml_text(&run->scenario, path, NULL);
+    return text ? text : translate_quorum(&run->scenario, path);
 }
 
 /* Scenarios have their keys in one order. */
@@ -96,11 +142,6 @@ bool pcs_report_is_alike(const struct pcs_run *a, const struct pcs_run *b,
         if (strcmp(one->path, other->path) != 0 || strcmp(one->text, other->text) != 0)
             return false;
     }
-}
-
-static bool is_no_seed(const char *path)
-{
-    return strcmp(path, "seed") != 0;
 }
 
 /** Add a run to its group. @return 0, or -1 without memory */
@@ -152,48 +193,88 @@ static bool find_differences(const struct pcs_run *a, const struct pcs_run *b, c
     return is_found;
 }
 
+/** Collect a metric's value in each run of a group. @return false if a run lacks it */
+static bool collect(const struct pcs_report *report, const struct pcs_report_group *group,
+                    const char *name, double *values)
+{
+    for (int i = 0; i < group->members_n; i++) {
+        const struct pcs_metric *metric =
+            pcs_metrics_find(&report->runs[group->members[i]].metrics, name);
+        if (!metric)
+            return false;
+        values[i] = metric->value;
+    }
+    return true;
+}
+
+static void pool(struct pcs_report_group *group, const struct pcs_metric *metric,
+                 const double *values)
+{
+    const size_t n = (size_t)group->members_n;
+    const bool is_common = gsl_stats_min(values, 1, n) == gsl_stats_max(values, 1, n);
+
+    if (n == 1 || (metric->pooling == PCS_POOLING_COMMON && is_common))
+        pcs_metrics_add(&group->metrics, metric->name, metric->unit, metric->value,
+                        metric->interval);
+    else if (metric->pooling == PCS_POOLING_MEAN)
+        pcs_metrics_add(&group->metrics, metric->name, metric->unit, gsl_stats_mean(values, 1, n),
+                        group->is_mixed ? pcs_interval_none("runs differ in more than the seed")
+                                        : pcs_interval_seeds(values, n));
+}
+
+/** A sum of independent chi-square statistics has a chi-square distribution again. */
+static void pool_arrival_tests(const struct pcs_report *report, struct pcs_report_group *group,
+                               double *values)
+{
+    const int n = group->members_n;
+    char method[96];
+
+    if (n == 1 || group->is_mixed || !collect(report, group, "arrived_degrees", values))
+        return;
+    const double degrees = n * gsl_stats_mean(values, 1, (size_t)n);
+    collect(report, group, "arrived_chi_square", values);
+    const double statistic = n * gsl_stats_mean(values, 1, (size_t)n);
+    snprintf(method, sizeof method, "chi-square with %.0f degrees over %d runs", degrees, n);
+    pcs_metrics_add(&group->metrics, "arrived_p_value", "1", gsl_cdf_chisq_Q(statistic, degrees),
+                    pcs_interval_none(method));
+}
+
 /** @return 0, or -1 without memory */
 static int make_means(const struct pcs_report *report, struct pcs_report_group *group)
 {
     const struct pcs_metrics *first = &report->runs[group->members[0]].metrics;
-    const size_t n = (size_t)group->members_n;
-    double *values = malloc(n * sizeof *values);
+    double *values = calloc((size_t)group->members_n, sizeof *values);
 
-    for (int i = 0; values && i < first->items_n; i++) {
-        const struct pcs_metric *metric = &first->items[i], *of_run = metric;
-        for (size_t m = 0; m < n && of_run; m++) {
-            of_run = pcs_metrics_find(&report->runs[group->members[m]].metrics, metric->name);
-            values[m] = of_run ? of_run->value : 0;
-        }
-        if (!of_run || metric->is_part)
-            continue;
-        pcs_metrics_add(&group->metrics, metric->name, metric->unit, gsl_stats_mean(values, 1, n),
-                        n == 1            ? metric->interval
-                        : group->is_mixed ? pcs_interval_none("runs differ in more than the seed")
-                                          : pcs_interval_seeds(values, n));
+    if (!values)
+        return -1;
+    for (int i = 0; i < first->items_n; i++) {
+        if (!first->items[i].is_part && collect(report, group, first->items[i].name, values))
+            pool(group, &first->items[i], values);
     }
-    const bool has_memory = values && !group->metrics.failed;
+    pool_arrival_tests(report, group, values);
     free(values);
-    return has_memory ? 0 : -1;
+    return group->metrics.failed ? -1 : 0;
 }
 
 int pcs_report_finish(struct pcs_report *report, struct pcs_error *error)
 {
     const char *by = report->options.by;
-    int real_n = 0, rc = check_new(report, error);
+    const bool compares_machines = check_new(report, compare_ids, error) < 0;
+    int rc = check_new(report, compare_ids_and_machines, error);
 
-    for (int i = 0; i < report->runs_n; i++)
-        real_n += report->runs[i].is_real;
+    for (int i = 0; rc == 0 && i < report->runs_n; i++)
+        rc = pcs_run_measure(&report->runs[i], &report->options.measure, error);
+    if (rc == 0 &&
+        (pcs_report_find_varied(report, compares_machines) < 0 ||
+         (report->options.measure.has_all_metrics && pcs_report_fit_latency(report) < 0)))
+        return pcs_error_set(error, "out of memory");
     for (int i = 0; rc == 0 && i < report->runs_n; i++) {
         struct pcs_run *run = &report->runs[i];
         if (by && !pcs_report_key(run, by))
             return pcs_error_set(error,
                                  "%.400s: its scenario has no key %.100s, expected one to group by",
                                  run->path, by);
-        /* Real runs differ from simulated ones as if by a key. */
-        if ((real_n > 0 && pcs_yaml_keys_add(&run->scenario, "machine",
-                                             run->is_real ? "mpi" : "simulated") < 0) ||
-            add_to_group(report, i) < 0)
+        if (add_to_group(report, i) < 0)
             return pcs_error_set(error, "out of memory");
     }
     for (int g = 0; rc == 0 && g < report->groups_n; g++) {

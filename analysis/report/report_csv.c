@@ -5,76 +5,115 @@
 #include <string.h>
 
 #include "analysis/report/report.h"
+#include "sim/text/csv_cell.h"
 
-struct row {
+/** Metrics that also have a row under a name without their unit, by the start of their name. */
+static const struct {
+    const char *prefix, *alias;
+} aliases[] = {
+    {"latency_mean_s", "latency_mean"},         {"latency_p50_s", "latency_p50"},
+    {"latency_p90_s", "latency_p90"},           {"latency_p99_s", "latency_p99"},
+    {"latency_max_s", "latency_max"},           {"sim_time_s", "sim_time"},
+    {"throughput_steps_per_s[", "throughput["},
+};
+
+/** What the rows of a run or a group share. */
+struct subject {
+    const struct pcs_report *report;
+    const struct pcs_report_group *group;
     const char *run_id;
-    char name[256], seed[24];
-    int64_t ranks;
-    const char *kind;
-    int64_t bytes;
-    const char *metric;
-    double value, low, high;
-    const char *unit, *method;
+    struct pcs_report_common common;
 };
 
-static const struct pcs_column columns[] = {
-    PCS_COLUMN(TEXT, row, "run_id", run_id),
-    PCS_COLUMN(WORD, row, "name", name),
-    PCS_COLUMN(WORD, row, "seed", seed),
-    PCS_COLUMN(KNOWN, row, "ranks", ranks),
-    PCS_COLUMN(TEXT, row, "kind", kind),
-    PCS_COLUMN(KNOWN, row, "bytes", bytes),
-    PCS_COLUMN(TEXT, row, "metric", metric),
-    PCS_COLUMN(FIGURE, row, "value", value),
-    PCS_COLUMN(FIGURE, row, "ci_low", low),
-    PCS_COLUMN(FIGURE, row, "ci_high", high),
-    PCS_COLUMN(TEXT, row, "unit", unit),
-    PCS_COLUMN(TEXT, row, "method", method),
-    {.name = NULL},
-};
-
-/** A row for each figure of a group, whose run id is "", or of a run alone. */
-static int write_rows(const struct pcs_report *report, const struct pcs_report_group *group,
-                      const char *run_id, FILE *out)
+static bool has_fixed_column(const char *key)
 {
-    const struct pcs_report_common common = pcs_report_common(report, group);
-    const char *by = *run_id ? NULL : report->options.by;
-    struct row row = {.run_id = run_id,
-                      .ranks = common.ranks ? common.ranks : PCS_UNKNOWN,
-                      .kind = common.kind,
-                      .bytes = common.bytes ? (int64_t)common.bytes : PCS_UNKNOWN};
+    return strcmp(key, "name") == 0 || strcmp(key, "ranks") == 0 || strcmp(key, "run_id") == 0;
+}
 
-    if (common.seed)
-        snprintf(row.seed, sizeof row.seed, "%" PRIu64, *common.seed);
-    snprintf(row.name, sizeof row.name, "%s%s%s", by ? by : "", by ? "=" : "",
-             by ? pcs_report_key(&report->runs[group->members[0]], by) : common.name);
-    for (char *c = row.name; *c; c++) /* what a field cannot hold */
-        *c = strchr(",\"", *c) || (unsigned char)*c < 0x20 || *c == 0x7f ? '_' : *c;
-    for (int i = 0; i < group->metrics.items_n; i++) {
-        const struct pcs_metric *metric = &group->metrics.items[i];
-        row.metric = metric->name;
-        row.value = metric->value;
-        row.low = metric->interval.low;
-        row.high = metric->interval.high;
-        row.unit = metric->unit;
-        row.method = metric->interval.method;
-        if (pcs_rows_write(columns, &row, out) < 0)
-            return -1;
+void pcs_report_put_varied(const struct pcs_report *report, const struct pcs_report_group *group,
+                           FILE *out)
+{
+    for (int i = 0; i < report->varied_n; i++) {
+        const char *key = report->varied[i];
+        if (!has_fixed_column(key))
+            pcs_rows_put_text(group ? pcs_report_common_value(report, group, key) : key, out);
     }
-    return 0;
+    fputc('\n', out);
+}
+
+static void put_count(uint64_t count, bool is_known, FILE *out)
+{
+    fputc(',', out);
+    if (is_known)
+        fprintf(out, "%" PRIu64, count);
+}
+
+static void put_row(const struct subject *subject, const char *name,
+                    const struct pcs_metric *metric, FILE *out)
+{
+    const struct pcs_report_common *common = &subject->common;
+
+    pcs_csv_cell_write(subject->run_id, out);
+    pcs_rows_put_text(common->name, out);
+    put_count(common->seed ? *common->seed : 0, common->seed && *common->kind, out);
+    put_count((uint64_t)common->ranks, common->ranks > 0, out);
+    pcs_rows_put_text(common->kind, out);
+    put_count(common->bytes, common->bytes > 0, out);
+    pcs_rows_put_text(name, out);
+    pcs_rows_put_numbers((double[]){metric->value, metric->interval.low, metric->interval.high}, 3,
+                         out);
+    pcs_rows_put_text(metric->unit, out);
+    pcs_rows_put_text(metric->interval.method, out);
+    pcs_report_put_varied(subject->report, subject->group, out);
+}
+
+static void put_metric(const struct subject *subject, const struct pcs_metric *metric, FILE *out)
+{
+    char alias[sizeof metric->name];
+
+    put_row(subject, metric->name, metric, out);
+    for (size_t i = 0; i < sizeof aliases / sizeof *aliases; i++) {
+        const size_t length = strlen(aliases[i].prefix);
+        if (strncmp(metric->name, aliases[i].prefix, length) == 0) {
+            snprintf(alias, sizeof alias, "%s%s", aliases[i].alias, metric->name + length);
+            put_row(subject, alias, metric, out);
+        }
+    }
+}
+
+/** A row for each figure of a group, whose run id is "", or of a run alone.
+ *  @param by  the key after which the group is named, or NULL */
+static void put_rows(const struct pcs_report *report, const struct pcs_report_group *group,
+                     const char *run_id, const char *by, FILE *out)
+{
+    struct subject subject = {report, group, run_id, pcs_report_common(report, group)};
+    char name[256];
+
+    snprintf(name, sizeof name, "%s%s%s", by ? by : "", by ? "=" : "",
+             by ? pcs_report_key(&report->runs[group->members[0]], by) : subject.common.name);
+    for (char *c = name; *c; c++) /* Scripts split the fixed columns at commas. */
+        *c = strchr(",\"", *c) || (unsigned char)*c < 0x20 || *c == 0x7f ? '_' : *c;
+    subject.common.name = name;
+    for (int i = 0; i < group->metrics.items_n; i++)
+        put_metric(&subject, &group->metrics.items[i], out);
 }
 
 int pcs_report_csv(const struct pcs_report *report, FILE *out)
 {
-    int rc = pcs_rows_header(columns, out);
-
-    for (int i = 0; rc == 0 && i < report->runs_n; i++) {
+    fputs("run_id,name,seed,ranks,kind,bytes,metric,value,ci_low,ci_high,unit,method", out);
+    pcs_report_put_varied(report, NULL, out);
+    for (int i = 0; i < report->runs_n; i++) {
         const struct pcs_run *run = &report->runs[i];
         const struct pcs_report_group alone = {
             .members = &i, .members_n = 1, .metrics = run->metrics};
-        rc = write_rows(report, &alone, run->run_id, out);
+        put_rows(report, &alone, run->summary.run_id, NULL, out);
     }
-    for (int i = 0; rc == 0 && i < report->groups_n; i++)
-        rc = write_rows(report, &report->groups[i], "", out);
-    return rc;
+    for (int i = 0; i < report->groups_n; i++) {
+        const struct pcs_report_group *group = &report->groups[i];
+        if (*pcs_report_common(report, group).kind) /* A steps.csv alone would repeat its rows. */
+            put_rows(report, group, "", report->options.by, out);
+    }
+    for (int i = 0; i < report->fits_n; i++)
+        put_rows(report, &report->fits[i], "", NULL, out);
+    return ferror(out) ? -1 : 0;
 }

@@ -64,7 +64,7 @@ says out '^solo +'
 call 0 report runs --detail
 says out '^speedup_latency .* to '
 call 0 report runs --by kind --format csv
-says out '^,kind=solo,,8,solo,4096,latency_mean_s,.*,t over 3 runs$'
+says out '^,kind=solo,,8,solo,4096,latency_mean_s,.*,t over 3 runs,solo(,|$)'
 call 0 report runs --format csv --baseline sync
 says out '^,small,,8,solo,4096,speedup_throughput,'
 call 2 report runs --by collective.colour

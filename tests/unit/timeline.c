@@ -123,7 +123,10 @@ Test(timeline, every_span_is_there_once)
     cr_expect(eq(int, spans(root, 0, "wait", 2, 2.5), 1));
     cr_expect(eq(int, spans(root, 1, "compute", 1, 4), 1));
     cr_expect(eq(int, spans(root, 1, "wait", 4, 4.25), 1));
-    cr_expect(eq(int, events_of(root, "X"), 10)); /* a step was skipped */
+    cr_expect(eq(int, events_of(root, "X"), 10 + 6)); /* a step was skipped; the helpers */
+    cr_expect(eq(int, spans(root, 0, "fresh", 2, 2.5), 1));
+    cr_expect(eq(int, spans(root, 1, "null", 2, 2.5), 1));
+    cr_expect(eq(int, spans(root, 1, "stale", 5, 5.5), 1));
     cr_expect(eq(int, events_of(root, "b"), 3));
     cr_expect(eq(int, events_of(root, "e"), 3));
     json_decref(root);
@@ -163,11 +166,13 @@ Test(timeline, traces_of_another_run)
               error.text);
     run.summary.ranks = 1;
     cr_expect(eq(int, pcs_timeline_json(&run, out, &error), -1));
+    cr_expect(strstr(error.text, "/rounds.csv:2:13: active is") != NULL, "%s", error.text);
+    run.has_rounds = false;
+    cr_expect(eq(int, pcs_timeline_json(&run, out, &error), -1));
     cr_expect(strstr(error.text, "/steps.csv:5:1: rank 1, step 0, bucket 0, expected the end") !=
                   NULL,
               "%s", error.text);
     run.summary.steps = 0;
-    run.has_rounds = false;
     cr_expect(eq(int, pcs_timeline_json(&run, out, &error), -1));
     cr_expect(strstr(error.text, "/steps.csv:2:1: rank 0, step 0, bucket 0, expected the end") !=
                   NULL,

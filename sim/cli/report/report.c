@@ -1,27 +1,39 @@
 /*
  * pcollsim report: statistics over result folders.
  */
-#define _GNU_SOURCE /* versionsort */
-#include <dirent.h>
-#include <limits.h>
 #include <locale.h>
 #include <stddef.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "analysis/report/report.h"
 #include "analysis/timeline_json.h"
 #include "sim/cli/command.h"
 #include "sim/cli/output_file.h"
+#include "sim/cli/report/report_inputs.h"
 #include "sim/cli/report/report_page.h"
+#include "sim/cli/report/report_plots.h"
 #include "sim/cli/report/report_table.h"
 #include "sim/cli/signals.h"
+#include "sim/text/quantity.h"
+
+/* How the outputs of all releases are recognised. A report may replace one of any format. */
+static const char report_signature[] =
+    "^run_id,name,seed,ranks,kind,bytes,metric,value,"
+    "|^(A (step|call) takes|Calls are|Keep [a-z-]+: no other kind|Cannot tell whether"
+    "|[a-z-]+ gives (up to|[0-9])|[0-9]+ runs\\.)"
+    ".*\n\n.*(One[ \n]run|Means[ \n]over)"
+    "|\nmetric +value +95 % interval|^group +runs "
+    "|^<!doctype html>.*<p class=\"subject\">[^<]*[0-9] runs?</p>"
+    "|^<!DOCTYPE html>.*<title>Report on .*<a class=\"skip\" href=\"#content\">";
+static const char timeline_signature[] =
+    "^\\{\"displayTimeUnit\":\"ms\",[^\n]*\n[^\n]*\"args\":\\{\"name\":\"(ranks|rounds)\"";
+
+/* A notice that applies to many runs is printed for this many of them. */
+#define NOTICES_MAX 3
 
 struct report_options {
-    const char *format, *by, *baseline, *output, *timeline;
+    const char *format, *by, *baseline, *output, *timeline, *warmup, *plots, *axis;
     bool partial, detail;
 };
 
@@ -32,17 +44,23 @@ static const struct pcs_option options[] = {
     {.name = "format", .argument = "FORMAT", .type = PCS_OPTION_TEXT, VALUE(format),
      .help = "table, csv or html; default: table"},
     {.name = "by", .argument = "KEY", .type = PCS_OPTION_TEXT, VALUE(by),
-     .help = "group by kind and a key of the scenario, such as ranks; default: by all but the seed"},
+     .help = "average the runs that share their kind and this key; default: average over seeds only"},
     {.name = "baseline", .argument = "KIND", .type = PCS_OPTION_TEXT, VALUE(baseline),
-     .help = "speed-up against the runs of this kind, paired by seed"},
+     .help = "compute speed-ups over this kind, paired by seed; default: sync or mpi"},
     {.name = "detail", .type = PCS_OPTION_FLAG, VALUE(detail),
-     .help = "all figures; in CSV also by rank and by step"},
+     .help = "show all metrics; in CSV, also per rank, step and round"},
     {.name = "partial", .type = PCS_OPTION_FLAG, VALUE(partial),
-     .help = "accept runs that have not come to their end"},
+     .help = "accept unfinished runs"},
     {.name = "output", .letter = 'o', .argument = "FILE", .type = PCS_OPTION_TEXT, VALUE(output),
-     .help = "write there; default: -, that is stdout"},
+     .help = "write the report to FILE; default: standard output"},
     {.name = "timeline", .argument = "FILE", .type = PCS_OPTION_TEXT, VALUE(timeline),
-     .help = "write what each rank did when, of one run, for Perfetto or chrome://tracing"},
+     .help = "write the timeline of one run, for Perfetto or chrome://tracing"},
+    {.name = "warmup", .argument = "N|mser5", .type = PCS_OPTION_TEXT, VALUE(warmup),
+     .help = "exclude the first N steps, or as many as MSER-5 finds; default: the run's warmup"},
+    {.name = "plots", .argument = "DIR", .type = PCS_OPTION_TEXT, VALUE(plots),
+     .help = "write plots as PNG and SVG, each with its gnuplot script and data"},
+    {.name = "axis", .argument = "KEY", .type = PCS_OPTION_TEXT, VALUE(axis),
+     .help = "the x axis of the plots; default: the numeric key with the most values"},
     {.name = NULL},
 };
 /* clang-format on */
@@ -72,70 +90,40 @@ static const struct format *find_format(const char *name)
 
 /* ---- what is read ------------------------------------------------------------------------- */
 
-static bool has_file(const char *folder, const char *file)
+static void print_notices(const struct pcs_report *report)
 {
-    char path[PATH_MAX + 32];
+    int without_steps = 0, repeats = 0;
 
-    snprintf(path, sizeof path, "%s/%s", folder, file);
-    return access(path, F_OK) == 0;
-}
-
-static int is_visible(const struct dirent *entry)
-{
-    return entry->d_name[0] != '.';
-}
-
-/** Add the runs of the result folders in a folder. @return 0, or -1 with the error filled */
-static int add_inside(struct pcs_report *report, const char *folder, struct pcs_error *error)
-{
-    struct dirent **entries;
-    const int n = scandir(folder, &entries, is_visible, versionsort), first = report->runs_n;
-    char path[PATH_MAX];
-    int rc = 0;
-
-    for (int i = 0; i < n; i++) {
-        snprintf(path, sizeof path, "%s/%s", folder, entries[i]->d_name);
-        if (rc == 0 && has_file(path, "scenario.yaml"))
-            rc = pcs_report_add(report, path, error);
-        free(entries[i]);
+    for (int i = 0; i < report->runs_n; i++) {
+        const struct pcs_run *run = &report->runs[i];
+        without_steps += !run->has_steps;
+        repeats = i > 0 && strcmp(run->lacks, run[-1].lacks) == 0 ? repeats + 1 : 0;
+        if (*run->lacks && repeats <= NOTICES_MAX)
+            fprintf(stderr, "pcollsim report: %s: %s\n",
+                    repeats < NOTICES_MAX ? run->path : "further runs", run->lacks);
     }
-    if (n >= 0)
-        free(entries);
-    if (rc == 0 && report->runs_n == first)
-        rc =
-            pcs_error_set(error, "%s: no result folder, expected one, or a folder of them", folder);
-    return rc;
+    if (without_steps > 0 && report->options.measure.warmup_rule != PCS_WARMUP_OF_RUN)
+        fprintf(stderr,
+                "pcollsim report: --warmup does not apply to %d of %d runs, which have no complete "
+                "steps.csv; run them with the key `warmup`, or with output.trace: steps\n",
+                without_steps, report->runs_n);
+    if (*report->mixed)
+        fprintf(stderr, "pcollsim report: %s\n", report->mixed);
 }
 
 /** Read all runs, and what follows from them. @return 0, or -1 with a message printed */
 static int fill(struct pcs_report *report, int paths_n, char **paths)
 {
     struct pcs_error error;
-    char results[PATH_MAX + 32];
-    struct stat found;
     int rc = 0;
 
-    for (int i = 0; i < paths_n && rc == 0; i++) {
-        const char *path = paths[i];
-        const bool is_folder = stat(path, &found) == 0 && S_ISDIR(found.st_mode);
-        snprintf(results, sizeof results, "%s/results.csv", path); /* of a sweep */
-        if (!is_folder || has_file(path, "scenario.yaml"))
-            rc = pcs_report_add(report, path, &error);
-        else
-            rc = has_file(path, "results.csv") ? pcs_report_add(report, results, &error)
-                                               : add_inside(report, path, &error);
-    }
+    for (int i = 0; i < paths_n && rc == 0; i++)
+        rc = pcs_report_add_operand(report, paths[i], &error);
     if (rc < 0 || pcs_report_finish(report, &error) < 0) {
         fprintf(stderr, "pcollsim report: %s\n", error.text);
         return -1;
     }
-    for (int i = 0; i < report->runs_n; i++) {
-        if (*report->runs[i].lacks)
-            fprintf(stderr, "pcollsim report: %s: %s\n", report->runs[i].path,
-                    report->runs[i].lacks);
-    }
-    if (*report->mixed)
-        fprintf(stderr, "pcollsim report: %s\n", report->mixed);
+    print_notices(report);
     return 0;
 }
 
@@ -167,12 +155,13 @@ static int write_timeline(const void *context, FILE *out)
 static int write_all(const struct pcs_report *report, const struct format *format,
                      const struct report_options *values)
 {
-    const bool has_report = values->format || values->output || !values->timeline;
+    const bool has_report =
+        values->format || values->output || !(values->timeline || values->plots);
     const struct pcs_run *run = report->runs;
     struct pcs_signals signals;
     int code = PCS_EXIT_GOOD;
 
-    if (values->timeline && (report->runs_n != 1 || !run->has_rounds)) {
+    if (values->timeline && (report->runs_n != 1 || !(run->has_rounds || run->has_steps))) {
         fprintf(stderr,
                 "pcollsim report: --timeline: %d run%s; expected one with output.trace steps or "
                 "rounds\n",
@@ -180,7 +169,9 @@ static int write_all(const struct pcs_report *report, const struct format *forma
         return PCS_EXIT_BAD;
     }
     pcs_signals_hold(&signals);
-    if (values->timeline)
+    if (values->plots)
+        code = pcs_report_plots(report, values->plots, values->axis, &signals);
+    if (code == PCS_EXIT_GOOD && values->timeline)
         code = pcs_output_file_write("report", values->timeline, write_timeline, run);
     if (code == PCS_EXIT_GOOD && has_report)
         code = pcs_output_file_write("report", values->output ? values->output : "-", write_report,
@@ -189,12 +180,35 @@ static int write_all(const struct pcs_report *report, const struct format *forma
     return code;
 }
 
+static bool outputs_are_safe(const struct report_options *values, int paths_n, char **paths)
+{
+    const char *const *inputs = (const char *const *)paths;
+
+    return pcs_output_file_check("report", values->output, report_signature, inputs, paths_n) ==
+               PCS_EXIT_GOOD &&
+           pcs_output_file_check("report", values->timeline, timeline_signature, inputs, paths_n) ==
+               PCS_EXIT_GOOD &&
+           pcs_output_files_differ("report", values->output, values->timeline) == PCS_EXIT_GOOD;
+}
+
+static bool read_warmup(const char *text, struct pcs_measure_options *measure)
+{
+    uint64_t steps = 0;
+
+    measure->warmup_rule = strcmp(text, "mser5") == 0 ? PCS_WARMUP_MSER5 : PCS_WARMUP_GIVEN;
+    if (measure->warmup_rule == PCS_WARMUP_GIVEN &&
+        (pcs_quantity_count(text, &steps) || steps > UINT32_MAX))
+        return false;
+    measure->warmup = (uint32_t)steps;
+    return true;
+}
+
 static int run(void *parsed, int paths_n, char **paths)
 {
     const struct report_options *values = parsed;
     const struct format *format = find_format(values->format ? values->format : "table");
     struct pcs_report report = {.options = {.is_partial_good = values->partial,
-                                            .has_details = values->detail,
+                                            .measure.has_parts = values->detail,
                                             .by = values->by,
                                             .baseline = values->baseline}};
     int code;
@@ -202,6 +216,15 @@ static int run(void *parsed, int paths_n, char **paths)
     if (!format)
         return pcs_usage_refuse(&pcs_command_report.usage,
                                 "--format %s; expected table, csv or html", values->format);
+    if (values->warmup && !read_warmup(values->warmup, &report.options.measure))
+        return pcs_usage_refuse(&pcs_command_report.usage,
+                                "--warmup %s; expected a number of steps or mser5", values->warmup);
+    if (values->axis && !values->plots)
+        return pcs_usage_refuse(&pcs_command_report.usage, "--axis needs --plots");
+    if (!outputs_are_safe(values, paths_n, paths))
+        return PCS_EXIT_BAD;
+    report.options.measure.has_all_metrics =
+        values->detail || values->plots || format->write == pcs_report_csv;
     setlocale(LC_CTYPE, ""); /* names of folders, in the terminal's own characters */
     code = fill(&report, paths_n, paths) < 0 ? PCS_EXIT_BAD : write_all(&report, format, values);
     pcs_report_fini(&report);
@@ -213,13 +236,16 @@ const struct pcs_command pcs_command_report = {
         {
             .name = "report",
             .synopsis = "DIR... [--format table|csv|html] [--by KEY] [--baseline KIND] [--detail]\n"
-                        "                       [--partial] [--timeline FILE] [-o FILE]",
-            .summary = "statistics over result folders",
+                        "                       [--warmup N|mser5] [--plots DIR] [--timeline FILE] "
+                        "[-o FILE]",
+            .summary = "statistics and plots from result folders and sweeps",
             .details =
-                "DIR is a result folder, a folder of result folders, or that of a sweep; or a\n"
-                "results.csv alone. Traces may be packed with gzip.\n"
-                "Runs that differ in their seed alone are one group, for which means are printed.\n"
-                "docs/analysis.md defines the figures and their intervals.",
+                "DIR is a result folder, a directory of result folders, or a finished or\n"
+                "unfinished sweep. It may also be a results.csv, a steps.csv, or - for standard\n"
+                "input. Files may be compressed with gzip.\n"
+                "Runs that differ only in their seed are averaged, with 95 % confidence "
+                "intervals.\n"
+                "See docs/analysis.md, docs/metrics.md and docs/plots.md.",
             .options = options,
             .operands_min = 1,
             .operands_max = 1 << 20,

@@ -135,7 +135,8 @@ static struct pcs_timeline_step *read_steps(const struct pcs_report *report,
     struct pcs_error error; /* these files have been read without one */
     size_t n = 0;
 
-    if (!run->has_steps || pcs_run_rounds_open(run, &trace, &error) < 0)
+    if (!pcs_run_has_all_steps(run) || !run->has_rounds ||
+        pcs_run_rounds_open(run, &trace, &error) < 0)
         return NULL;
     while (pcs_run_next_round(&trace, &round) > 0 && round.round < PCS_TIMELINE_STEPS) {
         if (round.bucket == 0)

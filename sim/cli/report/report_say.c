@@ -77,7 +77,11 @@ static void say_on_time(const struct pcs_report *report, const char *kind,
     range_text(&age, PCS_VIEW_AGE, ages);
     if (!on_time.lowest)
         return;
-    if (on_time.low > 0.9995)
+    if (on_time.low > 0.9995 && age.high >= 0.05) /* Rounds are held only every few steps. */
+        snprintf(text, PCS_VIEW_TEXT_SIZE,
+                 "No rank misses a round; gradients wait for the next round for %.80s on average.",
+                 ages);
+    else if (on_time.low > 0.9995)
         snprintf(text, PCS_VIEW_TEXT_SIZE, "All gradients are on time.");
     else if (!age.lowest)
         snprintf(text, PCS_VIEW_TEXT_SIZE, "Gradients on time: %.80s.", shares);
@@ -159,6 +163,28 @@ static void faster_text(const struct range *range, enum pcs_view_figure figure,
              is_range ? " to " : "", to, units[figure == PCS_VIEW_STEP][is_times]);
 }
 
+/** A kind may look faster although the seeds are too few to show it. @return whether one does */
+static bool say_undecided(const struct pcs_report *report, struct pcs_report_view *view)
+{
+    struct range means = {.low = NAN};
+
+    for (int i = 0; i < report->groups_n; i++) {
+        const struct pcs_metric *metric = speedup_of(view, &report->groups[i]);
+        if (metric)
+            widen(&means, metric->value, &report->groups[i]);
+    }
+    if (means.high < FASTER_MIN)
+        return false;
+    snprintf(view->emphasis, sizeof view->emphasis, "Cannot tell");
+    snprintf(view->headline, sizeof view->headline,
+             "Cannot tell whether %.50s is faster than %.50s",
+             pcs_report_common(report, means.highest).kind, report->baseline);
+    snprintf(view->price, sizeof view->price,
+             "Its speed-up is %.2f, but the 95 %% interval includes 1. Run more seeds or steps.",
+             means.high);
+    return true;
+}
+
 /** @return whether there are speed-ups */
 static bool say_faster(const struct pcs_report *report, struct pcs_report_view *view)
 {
@@ -174,6 +200,8 @@ static bool say_faster(const struct pcs_report *report, struct pcs_report_view *
         if (strcmp(pcs_report_common(report, &report->groups[i]).kind, kind) == 0)
             widen(&own, speedup(view, &report->groups[i]), &report->groups[i]);
     }
+    if (all.high < FASTER_MIN && say_undecided(report, view))
+        return true;
     if (all.high < FASTER_MIN) {
         snprintf(view->emphasis, sizeof view->emphasis, "Keep %s", report->baseline);
         snprintf(view->headline, sizeof view->headline,

@@ -24,6 +24,10 @@ static void print_heading(const struct pcs_report *report, const struct pcs_repo
     const struct pcs_run *first = &report->runs[group->members[0]];
     char name[PCS_VIEW_TEXT_SIZE], bytes[PCS_FIGURE_TEXT_SIZE];
 
+    if (!*common.kind) { /* a steps.csv alone */
+        fprintf(out, "\n%s: %d ranks\n", first->path, common.ranks);
+        return;
+    }
     pcs_view_place(report, view, group, name);
     if (!*name) {
         pcs_figure_text((double)common.bytes, "bytes", bytes);
@@ -36,15 +40,25 @@ static void print_heading(const struct pcs_report *report, const struct pcs_repo
         fprintf(out, "\n%s, seed %" PRIu64 " (%s)\n", name, first->summary.seed, first->path);
 }
 
+static void print_fit_heading(const struct pcs_report *report, const struct pcs_report_view *view,
+                              const struct pcs_report_group *fit, FILE *out)
+{
+    fputs("\nlatency = alpha + beta * bytes", out);
+    for (int k = 0; k < view->keys_n; k++) {
+        const char *value = pcs_report_common_value(report, fit, view->keys[k]);
+        if (value && *value)
+            fprintf(out, ", %s=%s", view->keys[k], value);
+    }
+    fputc('\n', out);
+}
+
 /** Print all figures of a group, one a line. @return 0, or -1 */
-static int print_group(const struct pcs_report *report, const struct pcs_report_view *view,
-                       const struct pcs_report_group *group, FILE *out)
+static int print_group(const struct pcs_report_group *group, FILE *out)
 {
     static const char *const headings[] = {"figure", "value", "95 % interval"};
     struct pcs_text_table table = {.headings = headings, .columns_n = 3, .left_n = 1};
     char text[PCS_FIGURE_TEXT_SIZE];
 
-    print_heading(report, view, group, out);
     for (int i = 0; i < group->metrics.items_n; i++) {
         const struct pcs_metric *metric = &group->metrics.items[i];
         const struct pcs_interval *interval = &metric->interval;
@@ -128,8 +142,14 @@ int pcs_report_print(const struct pcs_report *report, FILE *out)
 
     if (rc == 0)
         rc = print_view(report, &view, out);
-    for (int i = 0; rc == 0 && report->options.has_details && i < report->groups_n; i++)
-        rc = print_group(report, &view, &report->groups[i], out);
+    for (int i = 0; rc == 0 && report->options.measure.has_parts && i < report->groups_n; i++) {
+        print_heading(report, &view, &report->groups[i], out);
+        rc = print_group(&report->groups[i], out);
+    }
+    for (int i = 0; rc == 0 && report->options.measure.has_parts && i < report->fits_n; i++) {
+        print_fit_heading(report, &view, &report->fits[i], out);
+        rc = print_group(&report->fits[i], out);
+    }
     pcs_report_view_fini(&view);
     return rc;
 }

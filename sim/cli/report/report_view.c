@@ -37,6 +37,8 @@ struct pcs_estimate pcs_view_value(const struct pcs_report *report,
     if (!metric || (figure == PCS_VIEW_ON_TIME && ranks == 0))
         return (struct pcs_estimate){NAN, NAN, NAN};
     const struct pcs_interval *interval = &metric->interval;
+    if (figure == PCS_VIEW_STEP && !(interval->low > 0)) /* The step time has no upper bound. */
+        return (struct pcs_estimate){metric->value > 0 ? 1 / metric->value : (double)NAN, NAN, NAN};
     if (figure == PCS_VIEW_STEP)
         return (struct pcs_estimate){1 / metric->value, 1 / interval->high, 1 / interval->low};
     const double one = figure == PCS_VIEW_ON_TIME ? ranks : 1;

@@ -1,0 +1,182 @@
+#include "analysis/charts/chart.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/text/csv_cell.h"
+
+/* The bars of one value fill this share of the distance between two values. */
+#define CLUSTER_WIDTH 0.8
+
+const struct pcs_chart_type pcs_chart_types[] = {
+    {"throughput", "throughput", "throughput_steps_per_s", "throughput", false},
+    {"latency", "latency", "latency_mean_s", "mean latency", false},
+    {"staleness", "staleness", "staleness_mean", "mean staleness", false},
+    {"active", "active", "active_mean", "on time per round", false},
+    {"final-loss", "final-loss", "loss_final", "final loss", false},
+    {"speedup", "speedup-latency", "speedup_latency", "latency speed-up", true},
+    {"speedup-throughput", "speedup-throughput", "speedup_throughput", "throughput speed-up", true},
+    {.name = NULL},
+};
+
+static int compare_points(const void *left, const void *right)
+{
+    const struct pcs_chart_point *a = left, *b = right;
+
+    if (a->panel != b->panel)
+        return a->panel - b->panel;
+    if (a->series != b->series)
+        return a->series - b->series;
+    return a->x < b->x ? -1 : a->x > b->x ? 1 : a->group - b->group;
+}
+
+/** Count the bars in the cluster of @p bar that belong to a series below @p series. */
+static int count_bars(const struct pcs_chart *chart, const struct pcs_chart_point *bar, int series)
+{
+    const int *level_of = chart->layout->x.level_of;
+    int n = 0;
+
+    for (int i = 0; i < chart->points_n; i++) {
+        const struct pcs_chart_point *other = &chart->points[i];
+        n += other->panel == bar->panel && other->series < series &&
+             level_of[other->group] == level_of[bar->group];
+    }
+    return n;
+}
+
+/** The bars of value number i are centred on i + 1. */
+static void place_bars(struct pcs_chart *chart)
+{
+    const int all = chart->layout->series.n;
+
+    chart->bar_width = CLUSTER_WIDTH;
+    for (int i = 0; i < chart->points_n; i++)
+        chart->bar_width =
+            fmin(chart->bar_width, CLUSTER_WIDTH / count_bars(chart, &chart->points[i], all));
+    for (int i = 0; i < chart->points_n; i++) {
+        struct pcs_chart_point *bar = &chart->points[i];
+        const double offset =
+            count_bars(chart, bar, bar->series) - (count_bars(chart, bar, all) - 1) / 2.0;
+        bar->x = chart->layout->x.level_of[bar->group] + 1 + offset * chart->bar_width;
+    }
+}
+
+int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
+                   const struct pcs_layout *layout)
+{
+    const struct pcs_report *report = layout->report;
+    struct pcs_chart_point *points = calloc((size_t)report->groups_n, sizeof *points);
+
+    *chart = (struct pcs_chart){.type = type, .layout = layout, .points = points};
+    if (!points)
+        return -1;
+    for (int g = 0; g < report->groups_n; g++) {
+        const struct pcs_metric *metric =
+            pcs_metrics_find(&report->groups[g].metrics, type->metric);
+        if (metric && isfinite(metric->value))
+            points[chart->points_n++] = (struct pcs_chart_point){
+                .group = g,
+                .panel = layout->panels.of[g],
+                .series = layout->series.of[g],
+                .x = layout->x.levels[layout->x.level_of[g]].number,
+                .metric = metric,
+            };
+    }
+    if (layout->x.scale == PCS_SCALE_NAMES)
+        place_bars(chart);
+    qsort(points, (size_t)chart->points_n, sizeof *points, compare_points);
+    for (int i = 0, line = 0; i < chart->points_n; i++) {
+        line += i == 0 || points[i].panel != points[i - 1].panel ||
+                points[i].series != points[i - 1].series;
+        points[i].line = line;
+    }
+    return 0;
+}
+
+void pcs_chart_fini(struct pcs_chart *chart)
+{
+    free(chart->points);
+}
+
+int pcs_chart_panel_size(const struct pcs_chart *chart, int first)
+{
+    int end = first + 1;
+
+    while (end < chart->points_n && chart->points[end].panel == chart->points[first].panel)
+        end++;
+    return end - first;
+}
+
+/* ---- data --------------------------------------------------------------------------------- */
+
+void pcs_chart_write_data(const struct pcs_chart *chart, FILE *out)
+{
+    const struct pcs_layout *layout = chart->layout;
+    const struct pcs_report *report = layout->report;
+
+    fputs("line,x,value,ci_low,ci_high,runs,metric,unit,series,panel", out);
+    for (int k = 0; k < report->varied_n; k++)
+        pcs_rows_put_text(report->varied[k], out);
+    fputc('\n', out);
+    for (int i = 0; i < chart->points_n; i++) {
+        const struct pcs_chart_point *point = &chart->points[i];
+        const struct pcs_report_group *group = &report->groups[point->group];
+        const struct pcs_metric *metric = point->metric;
+        fprintf(out, "%d", point->line);
+        pcs_rows_put_numbers(
+            (double[]){point->x, metric->value, metric->interval.low, metric->interval.high}, 4,
+            out);
+        fprintf(out, ",%d,%s,%s", group->members_n, metric->name, metric->unit);
+        pcs_rows_put_text(layout->series.labels[point->group], out);
+        pcs_rows_put_text(layout->panels.labels[point->group], out);
+        for (int k = 0; k < report->varied_n; k++)
+            pcs_rows_put_text(pcs_report_common_value(report, group, report->varied[k]), out);
+        fputc('\n', out);
+    }
+}
+
+/** @return the value of a key in a group if it is a plain number, or else @p otherwise */
+static double number_of(const struct pcs_report *report, const struct pcs_report_group *group,
+                        const char *key, double otherwise)
+{
+    const char *text = key ? pcs_report_common_value(report, group, key) : NULL;
+    double number;
+
+    return text && !pcs_csv_parse_number(text, &number) ? number : otherwise;
+}
+
+static void write_speedup(const struct pcs_report *report, const struct pcs_report_group *group,
+                          const struct pcs_metric *metric, FILE *out)
+{
+    const struct pcs_report_common common = pcs_report_common(report, group);
+    const int drawn = group->is_mixed ? 0 : report->runs[group->members[0]].drawn;
+    const double axes[] = {
+        number_of(report, group, report->options.by, NAN),
+        number_of(report, group, "drawn", drawn ? drawn : (double)NAN),
+        common.ranks ? common.ranks : (double)NAN,
+        common.bytes ? (double)common.bytes : (double)NAN,
+    };
+
+    pcs_csv_cell_write(common.kind, out);
+    pcs_rows_put_numbers(axes, 4, out);
+    pcs_rows_put_text(metric->name, out);
+    pcs_rows_put_numbers((double[]){metric->interval.low, metric->interval.high, metric->value}, 3,
+                         out);
+    pcs_report_put_varied(report, group, out);
+}
+
+int pcs_chart_write_speedups(const struct pcs_report *report, FILE *out)
+{
+    fputs("kind,by,candidates,ranks,bytes,metric,ci_low,ci_high,value", out);
+    pcs_report_put_varied(report, NULL, out);
+    for (int g = 0; g < report->groups_n; g++) {
+        for (const struct pcs_chart_type *type = pcs_chart_types; type->name; type++) {
+            const struct pcs_metric *metric =
+                pcs_metrics_find(&report->groups[g].metrics, type->metric);
+            if (type->is_speedup && metric)
+                write_speedup(report, &report->groups[g], metric, out);
+        }
+    }
+    return ferror(out) ? -1 : 0;
+}

@@ -1,0 +1,53 @@
+/*
+ * One metric against the swept key: its points as CSV, and the gnuplot commands that draw them.
+ */
+#ifndef PCS_ANALYSIS_CHARTS_CHART_H
+#define PCS_ANALYSIS_CHARTS_CHART_H
+
+#include "analysis/charts/layout.h"
+
+struct pcs_chart_type {
+    const char *name; /**< of the script and the images, without the extension */
+    const char *data; /**< likewise of the CSV file */
+    const char *metric;
+    const char *label; /**< of the y axis, without the unit */
+    bool is_speedup;
+};
+
+/** All types; the last has no name. */
+extern const struct pcs_chart_type pcs_chart_types[];
+
+struct pcs_chart_point {
+    int group, panel, series;
+    int line; /**< numbers the pairs of panel and series, from 1 */
+    double x; /**< NAN if the key of the x axis does not apply to the group's kind */
+    const struct pcs_metric *metric;
+};
+
+struct pcs_chart {
+    const struct pcs_chart_type *type;
+    const struct pcs_layout *layout;
+    struct pcs_chart_point *points; /**< ordered by panel, series and x */
+    int points_n;                   /**< 0 if no group has the metric */
+    double bar_width;               /**< 0 if the x axis is numeric */
+};
+
+/** @return 0, or -1 when out of memory */
+int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
+                   const struct pcs_layout *layout);
+void pcs_chart_fini(struct pcs_chart *chart);
+
+/** @return the number of points in the panel that starts with point @p first */
+int pcs_chart_panel_size(const struct pcs_chart *chart, int first);
+
+void pcs_chart_write_data(const struct pcs_chart *chart, FILE *out);
+
+/** Write the commands for a chart that has points. They need the definitions of
+ *  analysis/plots/style.gp and the variables `csv` and `out`. */
+void pcs_chart_write_script(const struct pcs_chart *chart, FILE *out);
+
+/** Write the speed-ups of all groups as the table that analysis/plots/speedup.gp reads.
+ *  @return 0, or -1 when writing failed */
+int pcs_chart_write_speedups(const struct pcs_report *report, FILE *out);
+
+#endif

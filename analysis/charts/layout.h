@@ -1,0 +1,36 @@
+/*
+ * Where each group of a report goes in a plot: its place on the x axis, its series and its panel.
+ * Every group is a point of its own, so a plot never averages different settings.
+ */
+#ifndef PCS_ANALYSIS_CHARTS_LAYOUT_H
+#define PCS_ANALYSIS_CHARTS_LAYOUT_H
+
+#include "analysis/charts/dimension.h"
+
+/** The groups of a report, divided into classes that are numbered in order of first appearance. */
+struct pcs_classes {
+    int *of;                        /**< for each group */
+    char (*labels)[PCS_LABEL_SIZE]; /**< of the class, for each group */
+    int n;
+};
+
+struct pcs_layout {
+    const struct pcs_report *report;
+    struct pcs_dimension x;
+    struct pcs_classes series, panels;
+};
+
+/**
+ * Lay out the groups of a finished report. The layout must be released whatever the result.
+ *
+ * @param x_key  the key for the x axis; NULL chooses the numeric key with the most values
+ * @return 0, or -1 with the error filled
+ */
+int pcs_layout_init(struct pcs_layout *layout, const struct pcs_report *report, const char *x_key,
+                    struct pcs_error *error);
+void pcs_layout_fini(struct pcs_layout *layout);
+
+/** @return the first group of a class */
+int pcs_classes_first(const struct pcs_classes *classes, int number);
+
+#endif

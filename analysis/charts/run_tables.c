@@ -1,0 +1,129 @@
+#include "analysis/charts/run_tables.h"
+
+#include <math.h>
+
+#include <gsl/gsl_minmax.h>
+
+#include "analysis/measure/trace_metrics.h"
+#include "sim/text/csv_cell.h"
+
+#define BINS_MAX 64
+#define LOSS_POINTS_MAX 1000
+
+static size_t divide_up(size_t n, size_t by)
+{
+    return (n + by - 1) / by;
+}
+
+static double sum_of(const double *values, size_t low, size_t high)
+{
+    double sum = 0;
+
+    for (size_t i = low; i <= high; i++)
+        sum += values[i];
+    return sum;
+}
+
+static void end_row(const double *values, int n, FILE *out)
+{
+    pcs_rows_put_numbers(values, n, out);
+    fputc('\n', out);
+}
+
+static bool has_participation(const struct pcs_tally *tally)
+{
+    return tally->partial_rounds > 0;
+}
+
+static void write_participation(const struct pcs_tally *tally, FILE *out)
+{
+    const size_t ranks = (size_t)tally->run->summary.ranks, width = divide_up(ranks, BINS_MAX);
+    const double rounds = tally->partial_rounds;
+
+    fputs("low,high,closed_form,arrived,fresh\n", out);
+    for (size_t low = 1; low <= ranks; low += width) {
+        const size_t high = GSL_MIN(low + width - 1, ranks);
+        const double arrived =
+            pcs_run_has_all_steps(tally->run) ? sum_of(tally->by_arrived, low, high) : (double)NAN;
+        double probability = 0;
+        for (size_t n = low; n <= high; n++)
+            probability += pcs_arrival_probability(tally->run, (int)n);
+        fprintf(out, "%zu,%zu", low, high);
+        end_row(
+            (double[]){probability, arrived / rounds, sum_of(tally->by_fresh, low, high) / rounds},
+            3, out);
+    }
+}
+
+static bool has_staleness(const struct pcs_tally *tally)
+{
+    return tally->taken > 0;
+}
+
+static void write_staleness(const struct pcs_tally *tally, FILE *out)
+{
+    const size_t greatest = (size_t)fmin(tally->figures.staleness_max, tally->steps);
+    const size_t width = divide_up(greatest + 1, BINS_MAX);
+
+    fputs("low,high,gradients,share\n", out);
+    for (size_t low = 0; low <= greatest; low += width) {
+        const size_t high = GSL_MIN(low + width - 1, greatest);
+        const double gradients = sum_of(tally->by_staleness, low, high);
+        fprintf(out, "%zu,%zu", low, high);
+        end_row((double[]){gradients, gradients / tally->taken}, 2, out);
+    }
+}
+
+static bool has_times(const struct pcs_tally *tally)
+{
+    return !isnan(tally->figures.idle_fraction);
+}
+
+static bool has_traffic(const struct pcs_tally *tally)
+{
+    return tally->ranks[0].bytes > 0;
+}
+
+static void write_ranks(const struct pcs_tally *tally, FILE *out)
+{
+    fputs("rank,compute_s,wait_s,other_s,bytes,messages\n", out);
+    for (int rank = 0; rank < tally->run->summary.ranks; rank++) {
+        const struct pcs_rank_times times = pcs_summary_rank(tally->summary, rank);
+        const double other_s = fmax(0, times.total_s - times.compute_s - times.idle_s);
+        const struct pcs_rank_tally *sums = &tally->ranks[rank];
+        fprintf(out, "%d", rank);
+        end_row((double[]){times.compute_s, times.idle_s, other_s, sums->bytes, sums->messages}, 5,
+                out);
+    }
+}
+
+const struct pcs_run_plot pcs_run_plots[] = {
+    {"participation", "participation", has_participation, write_participation},
+    {"staleness", "staleness", has_staleness, write_staleness},
+    {"idle", "ranks", has_times, write_ranks},
+    {"traffic", "ranks", has_traffic, write_ranks},
+    {.name = NULL},
+};
+
+size_t pcs_loss_curve_length(const struct pcs_tally *tally)
+{
+    size_t n = 0;
+
+    for (uint32_t step = 0; step < tally->steps; step++)
+        n += isfinite(pcs_tally_at(tally, PCS_SERIES_LOSS, step)) != 0;
+    return n;
+}
+
+void pcs_loss_curve_write(const struct pcs_tally *tally, const char *series, FILE *out)
+{
+    const size_t stride = divide_up(pcs_loss_curve_length(tally), LOSS_POINTS_MAX);
+    size_t seen = 0;
+
+    for (uint32_t step = 0; stride > 0 && step < tally->steps; step++) {
+        const double loss = pcs_tally_at(tally, PCS_SERIES_LOSS, step);
+        if (!isfinite(loss) || seen++ % stride != 0)
+            continue;
+        pcs_csv_cell_write(series, out);
+        end_row((double[]){pcs_tally_at(tally, PCS_SERIES_LOSS_TIME, step), loss}, 2, out);
+    }
+}

@@ -1,0 +1,165 @@
+#include "analysis/measure/measure.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/measure/mser.h"
+#include "analysis/measure/trace_metrics.h"
+
+/** Sums may have been taken in a different order. */
+static bool is_near(double found, double expected)
+{
+    return fabs(found - expected) <= 1e-9 * fmax(fabs(found), fabs(expected));
+}
+
+static int check_against_summary(const struct pcs_tally *tally, struct pcs_error *error)
+{
+    const struct pcs_summary_row of_traces = {.figures = tally->figures};
+    struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
+
+    pcs_summary_columns(true, columns);
+    for (const struct pcs_column *column = columns; column->name; column++) {
+        if (!column->unit)
+            continue;
+        const double found = pcs_summary_value(&of_traces, column);
+        const double stored = pcs_summary_value(&tally->run->summary, column);
+        if (!isnan(found) && !(column->is_optional && isnan(stored)) && !is_near(found, stored))
+            return pcs_error_set(
+                error, "%s: files of two runs: %s is %.17g by the traces, %.17g in summary.csv",
+                tally->run->path, column->name, found, stored);
+    }
+    return 0;
+}
+
+/** Read the traces with the run's own warm-up. */
+static int read_as_stored(struct pcs_run *run, struct pcs_tally *tally, struct pcs_error *error)
+{
+    int rc = pcs_tally_read(run, run->warmup, tally, error);
+
+    if (run->loaded) {
+        run->summary.figures = tally->figures;
+        return rc;
+    }
+    if (rc == 0 && run->has_steps)
+        rc = check_against_summary(tally, error);
+    if (rc == 0 || !run->is_unfinished)
+        return rc;
+    pcs_tally_fini(tally);
+    run->has_steps = run->has_rounds = false;
+    run->lacks = "unfinished: the figures of its summary.csv, without intervals";
+    return 0;
+}
+
+/* ---- another warm-up ---------------------------------------------------------------------- */
+
+static int read_with_warmup(struct pcs_tally *tally, uint32_t warmup, struct pcs_error *error)
+{
+    const struct pcs_run *run = tally->run;
+
+    if (warmup == tally->warmup)
+        return 0;
+    pcs_tally_fini(tally);
+    return pcs_tally_read(run, warmup, tally, error);
+}
+
+/** @return 1 if MSER-5 has set @p warmup, 0 if the run has not settled, -1 on an error */
+static int find_warmup(struct pcs_tally *tally, uint32_t *warmup, struct pcs_error *error)
+{
+    size_t n, cut;
+
+    if (read_with_warmup(tally, 0, error) < 0)
+        return -1;
+    double *latencies = pcs_tally_step_latencies(tally, &n);
+    if (!latencies)
+        return pcs_error_set(error, "out of memory");
+    const bool is_found = pcs_mser5(latencies, n, &cut);
+    free(latencies);
+    if (!is_found)
+        return 0;
+    /* The cut counts only the steps that are in the trace. */
+    const double *counts = tally->series[PCS_SERIES_LATENCY].counts;
+    for (*warmup = 0; cut > 0 || !(counts[*warmup] > 0); ++*warmup)
+        cut -= counts[*warmup] > 0;
+    return 1;
+}
+
+/** @param method  set to the rule that chose the warm-up */
+static int change_warmup(struct pcs_run *run, const struct pcs_measure_options *options,
+                         struct pcs_tally *tally, const char **method, struct pcs_error *error)
+{
+    const struct pcs_summary_figures stored = run->summary.figures;
+
+    if (options->warmup_rule == PCS_WARMUP_GIVEN) {
+        run->warmup = options->warmup;
+        *method = "given";
+    } else {
+        const int found = find_warmup(tally, &run->warmup, error);
+        if (found < 0)
+            return -1;
+        *method = found ? "MSER-5" : "MSER-5 found no end: the run's own";
+        if (!found)
+            run->lacks = "MSER-5 found no steady state, so the run keeps its own warm-up";
+    }
+    if (read_with_warmup(tally, run->warmup, error) < 0)
+        return -1;
+    run->warmup = tally->warmup;
+    if (tally->warmup == tally->steps)
+        run->lacks = "the warm-up covers all steps, so no step is measured";
+    run->summary.figures = tally->figures;
+    run->summary.figures.compute_dropped = stored.compute_dropped;
+    run->summary.figures.training = stored.training;
+    return 0;
+}
+
+/* ---- metrics ------------------------------------------------------------------------------ */
+
+static void add_summary_metrics(struct pcs_run *run, const struct pcs_tally *tally, bool has_parts)
+{
+    struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
+
+    pcs_summary_columns(true, columns);
+    for (const struct pcs_column *column = columns; column->name; column++) {
+        if (!column->unit)
+            continue;
+        const double value = pcs_summary_value(&run->summary, column);
+        if (run->has_steps || (run->has_rounds && strcmp(column->name, "active_mean") == 0))
+            pcs_summary_add_metric(tally->summary, column, value, has_parts, &run->metrics);
+        else
+            pcs_metrics_add(&run->metrics, column->name, column->unit, value,
+                            pcs_interval_none("summary.csv only"));
+    }
+}
+
+static void add_trace_metrics(struct pcs_run *run, struct pcs_tally *tally, bool has_parts)
+{
+    if (run->has_steps)
+        pcs_add_step_metrics(tally, &run->metrics);
+    if (run->has_rounds)
+        pcs_add_round_metrics(tally, &run->metrics);
+    if (run->has_steps && has_parts)
+        pcs_add_step_parts(tally, &run->metrics);
+    if (run->has_rounds && has_parts)
+        pcs_add_round_parts(tally, &run->metrics);
+}
+
+int pcs_run_measure(struct pcs_run *run, const struct pcs_measure_options *options,
+                    struct pcs_error *error)
+{
+    struct pcs_tally tally = {.run = NULL};
+    const char *method = "the run's own";
+    int rc = run->has_steps || run->has_rounds ? read_as_stored(run, &tally, error) : 0;
+
+    if (rc == 0 && run->has_steps && options->warmup_rule != PCS_WARMUP_OF_RUN)
+        rc = change_warmup(run, options, &tally, &method, error);
+    if (rc == 0)
+        add_summary_metrics(run, &tally, options->has_parts);
+    if (rc == 0 && options->has_all_metrics) {
+        add_trace_metrics(run, &tally, options->has_parts);
+        if (run->has_folder || run->has_steps)
+            pcs_metrics_add_plain(&run->metrics, "warmup", "steps", run->warmup, method,
+                                  PCS_POOLING_COMMON);
+    }
+    pcs_tally_fini(&tally);
+    return run->metrics.failed ? pcs_error_set(error, "%s: out of memory", run->path) : rc;
+}

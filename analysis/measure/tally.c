@@ -1,0 +1,231 @@
+#include "analysis/measure/tally.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#include <gsl/gsl_minmax.h>
+
+#include "sim/text/array.h"
+
+bool pcs_tally_is_measured(const struct pcs_tally *tally, uint32_t step)
+{
+    return step >= tally->warmup && step < tally->steps;
+}
+
+static void add_to(struct pcs_tally *tally, enum pcs_series_name name, uint32_t step, double value)
+{
+    tally->series[name].sums[step] += value;
+    tally->series[name].counts[step]++;
+}
+
+/* ---- steps -------------------------------------------------------------------------------- */
+
+static void add_latency(void *context, int rank, uint32_t step, double latency_s)
+{
+    struct pcs_tally *tally = context;
+    const int batch = pcs_batch_of(tally->steps - tally->warmup, step - tally->warmup);
+
+    add_to(tally, PCS_SERIES_LATENCY, step, latency_s);
+    tally->ranks[rank].latency_max_s = fmax(tally->ranks[rank].latency_max_s, latency_s);
+    if (PCS_GROW(tally->latencies[batch].values, tally->latencies[batch].n) < 0)
+        tally->is_out_of_memory = true;
+    else
+        tally->latencies[batch].values[tally->latencies[batch].n++] = latency_s;
+}
+
+static void add_measured_call(struct pcs_tally *tally, const struct pcs_step_row *row)
+{
+    struct pcs_rank_tally *rank = &tally->ranks[row->rank];
+    const int64_t staleness = row->taken_round - (int64_t)row->step;
+
+    tally->lost += row->taken_round == PCS_TAKEN_LOST;
+    tally->left_over += row->taken_round == PCS_TAKEN_LEFT_OVER;
+    if (staleness >= 0) {
+        tally->taken++;
+        tally->by_staleness[GSL_MIN(staleness, (int64_t)tally->steps)]++;
+        rank->fresh += staleness == 0;
+    }
+    if (row->lag != PCS_UNKNOWN) {
+        rank->lag_sum += (double)row->lag;
+        rank->lag_n++;
+        tally->lag_max = fmax(tally->lag_max, (double)row->lag);
+        add_to(tally, PCS_SERIES_LAG, row->step, (double)row->lag);
+    }
+}
+
+static void add_step(struct pcs_tally *tally, const struct pcs_step_row *row)
+{
+    struct pcs_rank_tally *rank = &tally->ranks[row->rank];
+    const bool is_measured = pcs_tally_is_measured(tally, row->step);
+
+    tally->is_out_of_memory |= pcs_summary_add_step(tally->summary, row) < 0;
+    rank->rows += is_measured;
+    rank->bytes += pcs_known_or_nan(row->bytes_sent);
+    rank->messages += pcs_known_or_nan(row->messages_sent);
+    if (row->taken_round == PCS_TAKEN_SKIPPED)
+        return;
+    pcs_round_table_add_call(&tally->rounds, row);
+    tally->last_return_s[row->step] = fmax(tally->last_return_s[row->step], row->return_s);
+    if (!isnan(row->loss)) {
+        add_to(tally, PCS_SERIES_LOSS, row->step, row->loss);
+        add_to(tally, PCS_SERIES_LOSS_TIME, row->step, row->return_s);
+    }
+    if (is_measured)
+        add_measured_call(tally, row);
+}
+
+static void finish_rank(struct pcs_tally *tally, int rank)
+{
+    for (size_t i = 0; rank >= 0 && i < tally->rounds.n; i++) {
+        const struct pcs_round_entry *round = &tally->rounds.items[i];
+        tally->ranks[rank].rounds[round->contribution] +=
+            pcs_tally_is_measured(tally, round->row.round);
+    }
+    pcs_round_table_next_rank(&tally->rounds);
+}
+
+static int read_steps(struct pcs_tally *tally, struct pcs_error *error)
+{
+    struct pcs_run_trace trace;
+    struct pcs_step_row row;
+    int rank = -1, rc = pcs_run_steps_open(tally->run, &trace, error);
+
+    while (rc >= 0 && !tally->is_out_of_memory && (rc = pcs_run_next_step(&trace, &row)) > 0) {
+        if (row.rank != rank)
+            finish_rank(tally, rank);
+        rank = row.rank;
+        add_step(tally, &row);
+    }
+    finish_rank(tally, rank);
+    pcs_run_trace_close(&trace);
+    return rc;
+}
+
+/* ---- rounds ------------------------------------------------------------------------------- */
+
+static void add_round(struct pcs_tally *tally, const struct pcs_round_entry *round)
+{
+    const struct pcs_round_row *row = &round->row;
+
+    tally->is_out_of_memory |= pcs_summary_add_round(tally->summary, row) < 0;
+    if (!pcs_tally_is_measured(tally, row->round) || row->initiator == PCS_NO_INITIATOR)
+        return;
+    tally->partial_rounds++;
+    add_to(tally, PCS_SERIES_FRESH, row->round, row->active);
+    add_to(tally, PCS_SERIES_ARRIVED, row->round, round->arrived);
+    tally->by_fresh[row->active]++;
+    tally->by_arrived[round->arrived]++;
+}
+
+/* ---- the whole run ------------------------------------------------------------------------ */
+
+/** @return an array of zeros with the indices 0 to @p last */
+static double *zeros(struct pcs_tally *tally, size_t last)
+{
+    double *values = calloc(last + 1, sizeof *values);
+
+    tally->is_out_of_memory |= !values;
+    return values;
+}
+
+static void allocate(struct pcs_tally *tally)
+{
+    const struct pcs_run *run = tally->run;
+    const size_t ranks = (size_t)run->summary.ranks;
+
+    tally->summary = pcs_summary_create(&(struct pcs_summary_settings){
+        .ranks = run->summary.ranks,
+        .steps = tally->steps,
+        .warmup = tally->warmup,
+        .has_intervals = true,
+        .is_incomplete = !pcs_run_has_all_steps(run),
+        .on_latency = add_latency,
+        .context = tally,
+    });
+    tally->ranks = calloc(ranks, sizeof *tally->ranks);
+    tally->is_out_of_memory = !tally->summary || !tally->ranks;
+    for (int i = 0; i < PCS_SERIES_N; i++) {
+        tally->series[i].sums = zeros(tally, tally->steps);
+        tally->series[i].counts = zeros(tally, tally->steps);
+    }
+    tally->last_return_s = zeros(tally, tally->steps);
+    tally->by_staleness = zeros(tally, tally->steps);
+    tally->by_arrived = zeros(tally, ranks);
+    tally->by_fresh = zeros(tally, ranks);
+}
+
+int pcs_tally_read(const struct pcs_run *run, uint32_t warmup, struct pcs_tally *tally,
+                   struct pcs_error *error)
+{
+    const uint32_t steps = run->summary.steps;
+
+    *tally = (struct pcs_tally){
+        .run = run, .warmup = GSL_MIN(warmup, steps), .steps = steps, .lag_max = NAN};
+    if (pcs_round_table_read(run, &tally->rounds, error) < 0)
+        return -1;
+    allocate(tally);
+    if (!tally->is_out_of_memory && run->has_steps && read_steps(tally, error) < 0)
+        return -1;
+    for (size_t i = 0; !tally->is_out_of_memory && i < tally->rounds.n; i++)
+        add_round(tally, &tally->rounds.items[i]);
+    if (!tally->is_out_of_memory)
+        pcs_summary_figures(tally->summary, steps, &tally->figures);
+    return tally->is_out_of_memory ? pcs_error_set(error, "%s: out of memory", run->path) : 0;
+}
+
+void pcs_tally_fini(struct pcs_tally *tally)
+{
+    pcs_summary_destroy(tally->summary);
+    pcs_round_table_fini(&tally->rounds);
+    for (int i = 0; i < PCS_SERIES_N; i++) {
+        free(tally->series[i].sums);
+        free(tally->series[i].counts);
+    }
+    for (int i = 0; i < PCS_BATCHES; i++)
+        free(tally->latencies[i].values);
+    free(tally->ranks);
+    free(tally->last_return_s);
+    free(tally->by_staleness);
+    free(tally->by_arrived);
+    free(tally->by_fresh);
+    *tally = (struct pcs_tally){.run = NULL};
+}
+
+/* ---- series ------------------------------------------------------------------------------- */
+
+double pcs_tally_at(const struct pcs_tally *tally, enum pcs_series_name name, uint32_t step)
+{
+    return tally->series[name].sums[step] / tally->series[name].counts[step];
+}
+
+double pcs_tally_mean(const struct pcs_tally *tally, enum pcs_series_name name)
+{
+    double sum = 0, count = 0;
+
+    for (uint32_t step = tally->warmup; step < tally->steps; step++) {
+        sum += tally->series[name].sums[step];
+        count += tally->series[name].counts[step];
+    }
+    return sum / count;
+}
+
+struct pcs_interval pcs_tally_interval(const struct pcs_tally *tally, enum pcs_series_name name)
+{
+    const struct pcs_series *series = &tally->series[name];
+
+    return pcs_interval_batch_means(series->sums + tally->warmup, series->counts + tally->warmup,
+                                    tally->steps - tally->warmup);
+}
+
+double *pcs_tally_step_latencies(const struct pcs_tally *tally, size_t *n)
+{
+    const struct pcs_series *series = &tally->series[PCS_SERIES_LATENCY];
+    double *means = calloc((size_t)tally->steps + 1, sizeof *means);
+
+    *n = 0;
+    for (uint32_t step = tally->warmup; means && step < tally->steps; step++) {
+        if (series->counts[step] > 0)
+            means[(*n)++] = series->sums[step] / series->counts[step];
+    }
+    return means;
+}

@@ -1,0 +1,73 @@
+/*
+ * Sums by rank, by step and by round from one pass over a run's traces. The metrics and the plots
+ * of a run are computed from them. Memory is 16 bytes per rank and step.
+ */
+#ifndef PCS_ANALYSIS_MEASURE_TALLY_H
+#define PCS_ANALYSIS_MEASURE_TALLY_H
+
+#include "analysis/round_table.h"
+
+/** A mean for each step of the run, as a sum and a count. */
+struct pcs_series {
+    double *sums, *counts;
+};
+
+enum pcs_series_name {
+    PCS_SERIES_LATENCY,
+    PCS_SERIES_LAG,
+    PCS_SERIES_FRESH,     /**< active ranks of partial rounds, which do not wait for all ranks */
+    PCS_SERIES_ARRIVED,   /**< also of partial rounds */
+    PCS_SERIES_LOSS,      /**< includes the warm-up */
+    PCS_SERIES_LOSS_TIME, /**< return times of the calls that have a loss */
+    PCS_SERIES_N,
+};
+
+struct pcs_rank_tally {
+    double rows, fresh; /**< measured rows, and those whose gradient was on time */
+    double lag_sum, lag_n;
+    double latency_max_s;
+    double bytes, messages;           /**< of the whole run; NAN if they were not counted */
+    double rounds[PCS_CONTRIBUTIONS]; /**< measured rounds, by the rank's contribution */
+};
+
+struct pcs_tally {
+    const struct pcs_run *run;
+    uint32_t warmup, steps; /**< the measured steps are warmup to steps - 1 */
+    struct pcs_summary *summary;
+    struct pcs_summary_figures figures;
+    struct pcs_round_table rounds;
+    struct pcs_rank_tally *ranks;
+    struct pcs_series series[PCS_SERIES_N];
+    double *last_return_s;         /**< of each step */
+    double *by_staleness;          /**< number of gradients for each staleness from 0 to steps */
+    double taken, lost, left_over; /**< measured gradients */
+    double lag_max;                /**< NAN if no call has a lag */
+    double *by_arrived, *by_fresh; /**< number of partial rounds for 0 to P ranks */
+    double partial_rounds;
+    struct {
+        double *values;
+        size_t n;
+    } latencies[PCS_BATCHES]; /**< of the steps in each batch */
+    bool is_out_of_memory;
+};
+
+/** Read the traces that @p run has. The tally must be released whatever the result.
+ *  @return 0, or -1 with the error filled */
+int pcs_tally_read(const struct pcs_run *run, uint32_t warmup, struct pcs_tally *tally,
+                   struct pcs_error *error);
+void pcs_tally_fini(struct pcs_tally *tally);
+
+bool pcs_tally_is_measured(const struct pcs_tally *tally, uint32_t step);
+
+/** @return the value of a series at one step; NAN if it has none */
+double pcs_tally_at(const struct pcs_tally *tally, enum pcs_series_name name, uint32_t step);
+
+/** @return the mean of a series over the measured steps; NAN if it is empty */
+double pcs_tally_mean(const struct pcs_tally *tally, enum pcs_series_name name);
+struct pcs_interval pcs_tally_interval(const struct pcs_tally *tally, enum pcs_series_name name);
+
+/** @return the mean latency of each of the @p n measured steps that have one, to free(); NULL when
+ *  out of memory */
+double *pcs_tally_step_latencies(const struct pcs_tally *tally, size_t *n);
+
+#endif

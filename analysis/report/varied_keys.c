@@ -1,0 +1,115 @@
+/*
+ * The keys in which the runs of a report differ, including differences that no scenario states.
+ */
+#include <string.h>
+
+#include "analysis/report/report.h"
+#include "sim/text/array.h"
+
+static bool counts_always(const char *key)
+{
+    (void)key;
+    return true;
+}
+
+static const char *source_of(const struct pcs_run *run)
+{
+    return run->table ? run->table : run->path;
+}
+
+/**
+ * A results.csv holds only the keys that its sweep varied. If two of them have different runs with
+ * the same keys and seed, their base scenarios differ, and their runs must not be averaged.
+ */
+static bool sources_differ(const struct pcs_report *report)
+{
+    int first_of_source = 0;
+
+    for (int i = 1; i < report->runs_n; i++) {
+        const struct pcs_run *run = &report->runs[i];
+        if (strcmp(source_of(run), source_of(run - 1)) != 0)
+            first_of_source = i;
+        for (int j = 0; !run->scenario.file && !run->is_real && j < first_of_source; j++) {
+            if (pcs_report_is_alike(run, &report->runs[j], counts_always))
+                return true;
+        }
+    }
+    return false;
+}
+
+/** The message-level machines agree, and a sweep may use both, so they count as one. */
+static const char *machine_class(const struct pcs_run *run)
+{
+    return run->is_real || strcmp(run->machine, "rounds") == 0 ? run->machine : "simulated";
+}
+
+static int add_implicit_keys(struct pcs_report *report, bool compares_machines)
+{
+    bool has_machines = compares_machines;
+    int rc = 0;
+
+    for (int i = 0; i < report->runs_n; i++)
+        has_machines |= strcmp(machine_class(&report->runs[i]), "simulated") != 0;
+    for (int i = 0; rc == 0 && has_machines && i < report->runs_n; i++) {
+        struct pcs_run *run = &report->runs[i];
+        rc = pcs_yaml_keys_set(&run->scenario, "machine",
+                               compares_machines ? run->machine : machine_class(run));
+    }
+    const bool has_sources = rc == 0 && sources_differ(report);
+    for (int i = 0; rc == 0 && has_sources && i < report->runs_n; i++)
+        rc = pcs_yaml_keys_set(&report->runs[i].scenario, "source", source_of(&report->runs[i]));
+    return rc;
+}
+
+const char *pcs_report_common_value(const struct pcs_report *report,
+                                    const struct pcs_report_group *group, const char *key)
+{
+    const char *common = NULL;
+
+    for (int i = 0; i < (group ? group->members_n : report->runs_n); i++) {
+        const char *value = pcs_report_key(&report->runs[group ? group->members[i] : i], key);
+        value = value && strcmp(value, "~") != 0 ? value : "";
+        if (common && strcmp(common, value) != 0)
+            return NULL;
+        common = value;
+    }
+    return common;
+}
+
+static bool is_listed(const struct pcs_report *report, const char *key)
+{
+    for (int i = 0; i < report->varied_n; i++) {
+        if (strcmp(report->varied[i], key) == 0)
+            return true;
+    }
+    return false;
+}
+
+static bool is_varied(const struct pcs_report *report, const struct pcs_run *run, int k)
+{
+    const char *key = run->scenario.items[k].path;
+
+    if (strcmp(key, "seed") == 0)
+        return false;
+    if (k < run->swept_n && strcmp(key, "barrier") != 0) /* results.csv has it even if fixed */
+        return true;
+    if (run == report->runs)
+        return !pcs_report_common_value(report, NULL, key);
+    return !pcs_yaml_find(&report->runs->scenario, key);
+}
+
+int pcs_report_find_varied(struct pcs_report *report, bool compares_machines)
+{
+    if (add_implicit_keys(report, compares_machines) < 0)
+        return -1;
+    for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
+        for (int k = 0; k < run->scenario.items_n; k++) {
+            if (is_listed(report, run->scenario.items[k].path) || !is_varied(report, run, k))
+                continue;
+            if (PCS_GROW(report->varied, report->varied_n) < 0)
+                return -1;
+            report->varied[report->varied_n++] = run->scenario.items[k].path;
+        }
+    }
+    return 0;
+}

@@ -1,0 +1,176 @@
+#define _GNU_SOURCE /* versionsort */
+#include "sim/cli/report/report_inputs.h"
+
+#include <dirent.h>
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/cli/sweep/unfinished.h"
+#include "sim/store/stored_run.h"
+
+static bool has_file(const char *directory, const char *file)
+{
+    char path[PATH_MAX + 32];
+
+    snprintf(path, sizeof path, "%s/%s", directory, file);
+    return access(path, F_OK) == 0;
+}
+
+/** Add a result folder, unless a newer release has written it in a format of its own. */
+static int add_folder(struct pcs_report *report, const char *folder, struct pcs_error *error)
+{
+    struct pcs_yaml_keys manifest;
+    char path[PATH_MAX + 32];
+    uint64_t format = 0;
+
+    snprintf(path, sizeof path, "%s/manifest.yaml", folder);
+    pcs_yaml_keys_read(path, &manifest, error); /* The run's reader reports a bad manifest. */
+    const int rc = pcs_yaml_count(&manifest, "format", 0, INT_MAX, &format, error);
+    pcs_yaml_keys_fini(&manifest);
+    if (rc < 0 || pcs_stored_format_check(path, (int)format, error) != PCS_OK)
+        return -1;
+    return pcs_report_add(report, folder, error);
+}
+
+/** A run that is still being written has a temporary name. */
+static int is_candidate(const struct dirent *entry)
+{
+    return entry->d_name[0] != '.' && fnmatch("*.tmp-run", entry->d_name, 0) != 0;
+}
+
+/** Add the result folders in a directory, if there are any. */
+static int add_folders(struct pcs_report *report, const char *directory, struct pcs_error *error)
+{
+    struct dirent **entries = NULL;
+    const int n = scandir(directory, &entries, is_candidate, versionsort);
+    char path[PATH_MAX];
+    int rc = 0;
+
+    for (int i = 0; i < n; i++) {
+        snprintf(path, sizeof path, "%.3800s/%s", directory, entries[i]->d_name);
+        if (rc == 0 && has_file(path, "scenario.yaml"))
+            rc = add_folder(report, path, error);
+        free(entries[i]);
+    }
+    free(entries);
+    return rc;
+}
+
+/** Give the rows from @p first on the traces that their sweep has kept. */
+static int attach_folders(struct pcs_report *report, int first, const char *sweep,
+                          struct pcs_error *error)
+{
+    const struct pcs_measure_options *options = &report->options.measure;
+    char folder[PATH_MAX];
+
+    if (!options->has_all_metrics && options->warmup_rule == PCS_WARMUP_OF_RUN)
+        return 0;
+    for (int i = first; i < report->runs_n; i++) {
+        struct pcs_run *run = &report->runs[i];
+        snprintf(folder, sizeof folder, "%s/runs/%s-%s", sweep, run->summary.run_id, run->machine);
+        if (!has_file(folder, "scenario.yaml"))
+            snprintf(folder, sizeof folder, "%s/runs/%s", sweep, run->summary.run_id);
+        if (has_file(folder, "scenario.yaml") && pcs_run_attach_folder(run, folder, error) < 0)
+            return -1;
+    }
+    return 0;
+}
+
+/** Without the sweep's plan, the varied keys are unknown, so every run is a setting of its own. */
+static int keep_runs_apart(struct pcs_report *report, int first, struct pcs_error *error)
+{
+    for (int i = first; i < report->runs_n; i++) {
+        if (pcs_yaml_keys_add(&report->runs[i].scenario, "run_id", report->runs[i].run_id) < 0)
+            return pcs_error_set(error, "out of memory");
+    }
+    return 0;
+}
+
+static int add_unfinished_sweep(struct pcs_report *report, const char *sweep,
+                                struct pcs_error *error)
+{
+    const int first = report->runs_n;
+    char *table = NULL;
+    size_t length = 0;
+
+    FILE *out = open_memstream(&table, &length);
+    const bool is_printed = out && pcs_sweep_print_unfinished(sweep, out) == 0;
+    FILE *in = out && fclose(out) == 0 && is_printed ? fmemopen(table, length, "r") : NULL;
+    int rc = in ? pcs_runs_read_stream(in, sweep, false, &report->runs, &report->runs_n, error)
+                : pcs_error_set(error, "%s: no finished run could be read", sweep);
+    if (in)
+        fclose(in);
+    free(table);
+    if (rc == 0 && !has_file(sweep, "sweep-pending"))
+        rc = keep_runs_apart(report, first, error);
+    return rc < 0 ? -1 : attach_folders(report, first, sweep, error);
+}
+
+/** Failed runs would otherwise be missing from means and plots unnoticed. */
+static void mention_failures(const char *sweep)
+{
+    char path[PATH_MAX];
+    struct pcs_csv_reader csv;
+    struct pcs_error ignored;
+    int n = 0;
+
+    snprintf(path, sizeof path, "%s/failed.csv", sweep);
+    FILE *in = fopen(path, "re");
+    if (!in)
+        return;
+    pcs_csv_reader_init(&csv, in, path, NULL, 0, &ignored);
+    while (pcs_csv_reader_next(&csv) > 0)
+        n++;
+    pcs_csv_reader_fini(&csv);
+    fclose(in);
+    if (n > 0)
+        fprintf(stderr, "pcollsim report: %d failed run%s not in the report; see %s\n", n,
+                n == 1 ? " is" : "s are", path);
+}
+
+static int add_directory(struct pcs_report *report, const char *directory, struct pcs_error *error)
+{
+    const int first = report->runs_n;
+    char path[PATH_MAX];
+
+    if (pcs_sweep_is_unfinished(directory))
+        return add_unfinished_sweep(report, directory, error);
+    mention_failures(directory);
+    snprintf(path, sizeof path, "%s/results.csv", directory);
+    if (has_file(directory, "results.csv") && !has_file(directory, "summary.csv"))
+        return pcs_report_add(report, path, error) < 0
+                   ? -1
+                   : attach_folders(report, first, directory, error);
+    if (has_file(directory, "scenario.yaml"))
+        return add_folder(report, directory, error);
+    snprintf(path, sizeof path, "%s/steps.csv", directory);
+    if (report->options.is_partial_good && has_file(directory, "steps.csv"))
+        return pcs_report_add(report, path, error);
+    if (add_folders(report, directory, error) < 0)
+        return -1;
+    if (report->runs_n > first)
+        return 0;
+    snprintf(path, sizeof path, "%s/runs", directory);
+    if (add_folders(report, path, error) < 0)
+        return -1;
+    if (report->runs_n == first)
+        return pcs_error_set(error, "%s: no result folder, expected one, or a folder of them",
+                             directory);
+    fprintf(
+        stderr,
+        "pcollsim report: %s: the sweep has no results.csv yet; reporting its %d finished runs\n",
+        directory, report->runs_n - first);
+    return 0;
+}
+
+int pcs_report_add_operand(struct pcs_report *report, const char *path, struct pcs_error *error)
+{
+    struct stat status;
+
+    if (stat(path, &status) == 0 && S_ISDIR(status.st_mode))
+        return add_directory(report, path, error);
+    return pcs_report_add(report, path, error);
+}

@@ -1,0 +1,277 @@
+#define _GNU_SOURCE /* sigandset */
+#include "sim/cli/report/report_plots.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/charts/chart.h"
+#include "analysis/charts/run_tables.h"
+#include "sim/app/launch/child.h"
+#include "sim/cli/command.h"
+#include "sim/cli/data_files.h"
+#include "sim/cli/report/plot_directory.h"
+
+/* Runs that get plots of their own. More would be hundreds of files. */
+#define RUNS_MAX 16
+#define NAME_SIZE 64
+
+/* The functions below return false after a message. */
+struct plotting {
+    const struct pcs_report *report;
+    const struct pcs_signals *signals;
+    struct pcs_plot_directory directory;
+    bool has_loss, lacks_gnuplot;
+};
+
+static bool fail(const char *message)
+{
+    fprintf(stderr, "pcollsim report: %s\n", message);
+    return false;
+}
+
+static bool close_file(const struct plotting *plotting, FILE *out)
+{
+    const bool has_failed = ferror(out);
+
+    if (fclose(out) == 0 && !has_failed)
+        return true;
+    fprintf(stderr, "pcollsim report: cannot write in %s: %s\n", plotting->directory.path,
+            strerror(errno));
+    return false;
+}
+
+/* ---- scripts ------------------------------------------------------------------------------ */
+
+/** Copy a script of analysis/plots, with style.gp in place of the line that loads it. */
+static bool copy_script(const char *name, FILE *out)
+{
+    char file[NAME_SIZE], *line = NULL;
+    size_t room = 0;
+
+    snprintf(file, sizeof file, "analysis/plots/%s.gp", name);
+    char *path = pcs_data_file(file);
+    FILE *in = path ? fopen(path, "re") : NULL;
+    bool is_good = in || (path && fail(strerror(errno)));
+    while (is_good && getline(&line, &room, in) > 0) {
+        if (strncmp(line, "load ", strlen("load ")) == 0 && strstr(line, "\"style.gp\""))
+            is_good = copy_script("style", out);
+        else
+            fputs(line, out);
+    }
+    if (in)
+        fclose(in);
+    free(line);
+    free(path);
+    return is_good;
+}
+
+/** @return the script NAME.gp, which starts with the shipped script @p base; or NULL */
+static FILE *begin_script(const struct plotting *plotting, const char *name, const char *data,
+                          const char *base)
+{
+    FILE *out = pcs_plot_directory_file(&plotting->directory, name, "gp", "we");
+
+    if (!out)
+        return NULL;
+    fprintf(out,
+            "# Written by pcollsim report --plots. To draw the plot again: gnuplot %s.gp\n"
+            "directory = ARG0[1:strlen(ARG0) - strlen('%s.gp')]\n"
+            "csv = directory . '%s.csv'\nout = directory . '%s'\n\n",
+            name, name, data, name);
+    if (copy_script(base, out))
+        return out;
+    fclose(out);
+    return NULL;
+}
+
+static bool is_interrupted(const struct plotting *plotting)
+{
+    sigset_t pending;
+
+    sigpending(&pending);
+    sigandset(&pending, &pending, &plotting->signals->held);
+    return !sigisemptyset(&pending);
+}
+
+/** Close a script and run it. */
+static bool draw(struct plotting *plotting, const char *name, FILE *script)
+{
+    char file[NAME_SIZE + 8];
+    const struct pcs_child gnuplot = {
+        .argv = (const char *[]){"gnuplot", "--default-settings", file, NULL},
+        .folder = plotting->directory.staging,
+    };
+    struct pcs_child_result result;
+
+    if (!script || !close_file(plotting, script))
+        return false;
+    if (is_interrupted(plotting))
+        return fail("interrupted; no plots were written");
+    snprintf(file, sizeof file, "%s.gp", name);
+    if (pcs_child_run(&gnuplot, &result) < 0) {
+        plotting->lacks_gnuplot = errno == ENOENT;
+        if (!plotting->lacks_gnuplot)
+            perror("pcollsim report: cannot start gnuplot");
+        return plotting->lacks_gnuplot;
+    }
+    const bool is_good = result.exit_code == 0;
+    if (!is_good)
+        fprintf(stderr, "pcollsim report: gnuplot failed on %s:\n%s", file, result.messages);
+    pcs_child_fini(&result);
+    return is_good;
+}
+
+/* ---- plots over all runs ------------------------------------------------------------------ */
+
+static bool plot_chart(struct plotting *plotting, const struct pcs_chart *chart)
+{
+    const struct pcs_chart_type *type = chart->type;
+    FILE *out = pcs_plot_directory_file(&plotting->directory, type->data, "csv", "we");
+
+    if (!out)
+        return false;
+    pcs_chart_write_data(chart, out);
+    out =
+        close_file(plotting, out) ? begin_script(plotting, type->name, type->data, "style") : NULL;
+    if (out)
+        pcs_chart_write_script(chart, out);
+    return draw(plotting, type->name, out);
+}
+
+static bool write_table(const struct plotting *plotting, const char *name,
+                        int (*write)(const struct pcs_report *report, FILE *out))
+{
+    FILE *out = pcs_plot_directory_file(&plotting->directory, name, "csv", "we");
+
+    if (out)
+        write(plotting->report, out);
+    return out && close_file(plotting, out);
+}
+
+static bool plot_charts(struct plotting *plotting, const struct pcs_layout *layout)
+{
+    bool is_good = true, has_speedups = false;
+
+    for (const struct pcs_chart_type *type = pcs_chart_types; is_good && type->name; type++) {
+        struct pcs_chart chart;
+        if (pcs_chart_init(&chart, type, layout) < 0)
+            return fail("out of memory");
+        is_good = chart.points_n == 0 || plot_chart(plotting, &chart);
+        has_speedups |= chart.points_n > 0 && type->is_speedup;
+        pcs_chart_fini(&chart);
+    }
+    return is_good && (!has_speedups || write_table(plotting, "speedup", pcs_chart_write_speedups));
+}
+
+/* ---- plots of single runs ----------------------------------------------------------------- */
+
+/** @param suffix  of the file names */
+static bool plot_table(struct plotting *plotting, const struct pcs_run_plot *plot,
+                       const struct pcs_tally *tally, const char *suffix)
+{
+    char name[NAME_SIZE], data[NAME_SIZE];
+
+    snprintf(name, sizeof name, "%s%s", plot->name, suffix);
+    snprintf(data, sizeof data, "%s%s", plot->data, suffix);
+    FILE *out = pcs_plot_directory_file(&plotting->directory, data, "csv", "we");
+    if (!out)
+        return false;
+    plot->write_data(tally, out);
+    return close_file(plotting, out) &&
+           draw(plotting, name, begin_script(plotting, name, data, plot->name));
+}
+
+static bool add_loss_curve(struct plotting *plotting, const struct pcs_tally *tally, int number)
+{
+    FILE *out = pcs_plot_directory_file(&plotting->directory, "loss", "csv", "ae");
+    char series[NAME_SIZE];
+
+    if (!out)
+        return false;
+    if (!plotting->has_loss)
+        fputs(PCS_LOSS_HEADER, out);
+    plotting->has_loss = true;
+    snprintf(series, sizeof series, "%d:%.40s", number, tally->run->summary.kind);
+    pcs_loss_curve_write(tally, series, out);
+    return close_file(plotting, out);
+}
+
+/** @param number  of the run in the report, from 1 */
+static bool plot_run(struct plotting *plotting, const struct pcs_run *run, int number)
+{
+    struct pcs_tally tally;
+    struct pcs_error error;
+    char suffix[16] = "";
+
+    if (plotting->report->runs_n > 1)
+        snprintf(suffix, sizeof suffix, "-%d", number);
+    bool is_good = pcs_tally_read(run, run->warmup, &tally, &error) == 0 || fail(error.text);
+    for (const struct pcs_run_plot *plot = pcs_run_plots; is_good && plot->name; plot++)
+        is_good = !plot->applies(&tally) || plot_table(plotting, plot, &tally, suffix);
+    if (is_good && pcs_loss_curve_length(&tally) > 0)
+        is_good = add_loss_curve(plotting, &tally, number);
+    pcs_tally_fini(&tally);
+    return is_good;
+}
+
+static bool has_own_plots(const struct pcs_run *run)
+{
+    return !run->table && (run->has_steps || run->has_rounds);
+}
+
+static bool plot_runs(struct plotting *plotting)
+{
+    const struct pcs_report *report = plotting->report;
+    int n = 0;
+
+    for (int i = 0; i < report->runs_n; i++) {
+        if (has_own_plots(&report->runs[i]) && ++n <= RUNS_MAX &&
+            !plot_run(plotting, &report->runs[i], i + 1))
+            return false;
+    }
+    if (n > RUNS_MAX)
+        fprintf(stderr, "pcollsim report: only the first %d of %d runs have plots of their own\n",
+                RUNS_MAX, n);
+    return !plotting->has_loss ||
+           draw(plotting, "loss", begin_script(plotting, "loss", "loss", "loss"));
+}
+
+/* ---- the directory ------------------------------------------------------------------------ */
+
+static int plot_all(struct plotting *plotting, const struct pcs_layout *layout)
+{
+    const struct pcs_report *report = plotting->report;
+    const bool has_charts = report->runs_n > 1 || !has_own_plots(report->runs);
+
+    if (!write_table(plotting, "report", pcs_report_csv) ||
+        (has_charts && !plot_charts(plotting, layout)) || !plot_runs(plotting))
+        return PCS_EXIT_FAILED;
+    const int code = pcs_plot_directory_publish(&plotting->directory);
+    if (code == PCS_EXIT_GOOD && plotting->lacks_gnuplot)
+        fprintf(stderr,
+                "pcollsim report: gnuplot is not installed (Debian package gnuplot-nox), so %s has "
+                "the scripts and their data but no images\n",
+                plotting->directory.path);
+    return code;
+}
+
+int pcs_report_plots(const struct pcs_report *report, const char *path, const char *x_key,
+                     const struct pcs_signals *signals)
+{
+    struct plotting plotting = {.report = report, .signals = signals};
+    struct pcs_layout layout;
+    struct pcs_error error;
+    int code = PCS_EXIT_BAD;
+
+    if (pcs_layout_init(&layout, report, x_key, &error) < 0)
+        fail(error.text);
+    else
+        code = pcs_plot_directory_open(&plotting.directory, path);
+    if (code == PCS_EXIT_GOOD) {
+        code = plot_all(&plotting, &layout);
+        pcs_plot_directory_close(&plotting.directory);
+    }
+    pcs_layout_fini(&layout);
+    return code;
+}

@@ -10,7 +10,7 @@
 
 #include "analysis/html/timelines.h"
 #include "sim/cli/figure_text.h"
-#include "sim/cli/report/report_view.h"
+#include "sim/cli/report/finding/report_view.h"
 
 /* Rows of folded tables; more would make the page large. */
 #define ROWS_MAX 200

@@ -1,7 +1,7 @@
 /*
  * The table in front: settings in rows; in columns the values of one more key, or several figures.
  */
-#include "sim/cli/report/report_view.h"
+#include "sim/cli/report/finding/report_view.h"
 
 #include <ctype.h>
 #include <math.h>

@@ -1,0 +1,21 @@
+/*
+ * A report as tables for people.
+ */
+#ifndef PCS_CLI_REPORT_TABLE_H
+#define PCS_CLI_REPORT_TABLE_H
+
+#include <stdio.h>
+
+#include "analysis/report/report.h"
+
+/** Print the report, for the width of the terminal. @return 0, or -1 when it could not be made */
+int pcs_report_print(const struct pcs_report *report, FILE *out);
+
+/**
+ * Print a report on FOLDER/summary.csv, or on a sweep's FOLDER/results.csv, to stdout. Blocks.
+ *
+ * @return 0, or -1 after a message on stderr
+ */
+int pcs_report_show(const char *command, const char *folder, const char *file);
+
+#endif

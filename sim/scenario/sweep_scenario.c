@@ -88,9 +88,10 @@ void pcs_sweep_find_origin(struct pcs_sweep *sweep, const char *other_evidence)
         return;
     }
     if (!origin->evidence && !origin->has_newer_keys)
-        origin->evidence = sweep->has_range ? "a range"
-                           : sweep->slurm   ? "the key slurm"
-                                            : other_evidence;
+        origin->evidence = sweep->has_range ? "a range" : sweep->slurm ? "the key slurm" : NULL;
+    if (!origin
+             ->evidence) /* An old sweep keeps its stored runs when newer kinds are added to it. */
+        origin->evidence = other_evidence;
     origin->is_format_0 = origin->evidence;
 }
 

@@ -16,7 +16,8 @@
 /** All texts are borrowed. */
 struct pcs_stored_run {
     const char *id;
-    const char *program; /**< version and commit of the build that made it */
+    const char *id_without_trace; /**< of its scenario without the key output.trace; or NULL */
+    const char *program;          /**< version and commit of the build that made it */
     int format;
     const char *machine; /**< NULL: not recorded, so the scenario's default */
     const char *data;    /**< digest of its data files; NULL: not recorded */

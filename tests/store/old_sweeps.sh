@@ -29,6 +29,12 @@ to_do 1 "$file" -o old --retry
 equal "$(values old/results.csv run_id)" "$(values "$first/sweep-finished/results.csv" run_id)"
 equal "$(values old/results.csv machine)" 'smpi smpi built-in built-in'
 
+# The stored runs also count for a file that has dropped output.trace and gained a newer kind.
+cp "$first/scenarios/defaults.yaml" .
+cp -r "$first/sweep-finished" extended
+echo '{scenario: defaults.yaml, vary: {collective.kind: [sync, solo, backup-workers]}}' > w.yaml
+to_do 1 w.yaml -o extended
+
 # Another machine replaces no stored run.
 to_do 2 "$file" -o old --machine built-in
 says old/runs/a7b08edae146e5e9/manifest.yaml "^program: '0.1.0"

@@ -273,7 +273,7 @@ static int give_name(const struct pcs_folder *folder)
 
 int pcs_folder_publish(struct pcs_folder *folder, struct pcs_error *error)
 {
-    if (sync_files(folder->path) < 0 || give_name(folder) < 0) {
+    if ((!folder->skips_sync && sync_files(folder->path) < 0) || give_name(folder) < 0) {
         fail(error, folder->replaces ? "replace" : "make", folder->target);
         return -1;
     }

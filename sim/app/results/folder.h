@@ -19,6 +19,7 @@ struct pcs_folder {
     int lock;         /**< the lock file; -1: there is none */
     bool replaces;    /**< there is a folder of that name */
     bool is_unlocked; /**< the file system has no lock that all hosts see */
+    bool skips_sync;  /**< the caller may set this if a power failure can lose nothing of value */
 };
 
 /** What to tell the user about a folder that is unlocked; takes its name. */

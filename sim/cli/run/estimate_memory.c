@@ -11,15 +11,15 @@
 #define LATENCY_BYTES 12.0 /* per step of a rank, kept for the quantiles */
 #define RECORD_BYTES 100.0 /* per recent call of a rank */
 #define RECENT_CALLS 16
-#define ENTRY_BYTES 100.0 /* per element of a sparse gradient, with its residual */
-#define VECTORS 7         /* of a rank with real payloads: its own, the engine's, and in flight */
+#define ENTRY_BYTES 140.0 /* per element of a sparse gradient, with its residual */
+#define VECTORS 5         /* of a rank with real payloads: its own, the engine's, and in flight */
 
 static const struct footprint {
     double program, rank, helper;
     double channel; /* per rank, bucket and doubling of the ranks */
 } footprints[PCS_SIMULATORS] = {
-    [PCS_ON_BUILT_IN] = {6e6, 9e3, 5e3, 350},
-    [PCS_ON_SMPI] = {30e6, 25e3, 13.5e3, 1350},
+    [PCS_ON_BUILT_IN] = {6e6, 10.5e3, 5e3, 350},
+    [PCS_ON_SMPI] = {37e6, 85e3, 13.5e3, 1350},
     [PCS_ON_MPI] = {6e6, 20e6, 0, 350},
     [PCS_ON_ROUNDS] = {10e6, 1e3, 0, 0},
 };

@@ -61,7 +61,7 @@ static bool wants_platform_files(const struct pcs_execution *e)
 {
     if (e->machine == PCS_ON_SMPI)
         return true;
-    return e->machine == PCS_ON_BUILT_IN && !e->omits_platform &&
+    return e->machine == PCS_ON_BUILT_IN && !e->is_secondary &&
            e->scenario->ranks <= PLATFORM_FILE_RANKS_MAX &&
            !pcs_platform_lack(&e->scenario->platform);
 }
@@ -80,6 +80,7 @@ static enum pcs_status publish(struct pcs_execution *e, struct pcs_result_folder
     if (e->machine == PCS_ON_SMPI)
         line = pcs_smpirun_line(e->scenario, pcs_program_rank(), "scenario.yaml -o result");
     result->smpirun = line;
+    result->folder.skips_sync = e->is_secondary && e->scenario->trace == PCS_TRACE_SUMMARY;
     const int rc = pcs_result_folder_publish(result, pcs_simulator_name(e->machine), &e->error);
     free(line);
     return rc < 0 ? PCS_FAILED : PCS_OK;

@@ -12,7 +12,7 @@ struct pcs_execution {
     enum pcs_simulator machine;
     const char *folder;  /**< the result folder to write; NULL: compute the figures only */
     bool force;          /**< replace an existing result */
-    bool omits_platform; /**< write platform.xml and hosts.txt only if SMPI used them */
+    bool is_secondary;   /**< a row stores the figures, and the folder is kept cheap */
     bool warns_of_locks; /**< print a warning if the folder cannot be locked */
     double time_limit_s; /**< of real time; 0: none */
 

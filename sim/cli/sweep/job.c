@@ -12,8 +12,6 @@
 #include "sim/store/stored_run.h"
 #include "sim/version/version.h"
 
-extern const struct pcs_command pcs_command_sweep_job;
-
 struct job {
     const char *time_limit;
     bool redo_stale, tied;

@@ -65,7 +65,7 @@ static void run_scenario(struct work *work, const struct pcs_planned_run *run,
                                       .machine = run->machine,
                                       .folder = work->plan->writes_folders ? folder.text : NULL,
                                       .force = true,
-                                      .omits_platform = !work->plan->needs_folders,
+                                      .is_secondary = !work->plan->needs_folders,
                                       .time_limit_s = work->options->time_limit_s};
 
     if (work->options->memory_bytes)

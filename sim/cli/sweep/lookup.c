@@ -62,8 +62,11 @@ static int offer(struct pcs_planned_run *run, const struct pcs_stored_run *store
 static int take(void *context, const struct pcs_stored_run *stored)
 {
     const struct pcs_plan *plan = context;
+    struct pcs_planned_run *run = pcs_plan_find(plan, stored->id);
 
-    for (struct pcs_planned_run *run = pcs_plan_find(plan, stored->id); run; run = run->twin) {
+    if (!run && stored->id_without_trace && !(plan->sweep && plan->sweep->has_trace_key))
+        run = pcs_plan_find(plan, stored->id_without_trace);
+    for (; run; run = run->twin) {
         if (has_machine(plan, run, stored) && offer(run, stored) < 0)
             return -1;
     }

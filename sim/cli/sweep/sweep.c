@@ -16,6 +16,7 @@
 #include "sim/cli/sweep/show.h"
 #include "sim/cli/sweep/unfinished.h"
 #include "sim/compat/stored/sweep_folder.h"
+#include "sim/version/installed.h"
 
 /* Nobody wants more by intention, and they fit into memory. */
 #define COMBINATIONS_MAX 1000000
@@ -116,12 +117,28 @@ static int show(struct pcs_plan *plan, const struct pcs_sweep_options *options)
                          : pcs_sweep_show_scenario(plan, options->scenario);
 }
 
+static bool is_shipped(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    char *shipped = pcs_installed_data(pcs_path(PCS_SWEEPS "/%s", slash ? slash + 1 : path).text);
+    const bool is_same = shipped && pcs_path_is_same(path, shipped);
+
+    free(shipped);
+    return is_same;
+}
+
 static void choose_defaults(struct pcs_sweep *sweep, const struct pcs_sweep_options *options)
 {
+    static const char old_folder[] = "the existing sweep folder";
     const bool is_old = options->output && pcs_sweep_folder_is_format_0(options->output);
 
     if (is_old || sweep->overrides_n > 0)
-        pcs_sweep_find_origin(sweep, is_old ? "the existing sweep folder" : NULL);
+        pcs_sweep_find_origin(sweep, is_old ? old_folder : NULL);
+    /* The key `format` of a shipped sweep came with an upgrade; it is not the user's choice. */
+    if (is_old && sweep->overrides_n == 0 && is_shipped(options->path)) {
+        sweep->origin.is_format_0 = true;
+        sweep->origin.evidence = old_folder;
+    }
     if (sweep->origin.evidence && sweep->origin.uses_defaults)
         fprintf(stderr,
                 "%s: note: %s selects the defaults of release 0.1.0 for barrier (true) and "

@@ -61,13 +61,17 @@ struct reader {
 static int take_with_new_id(const struct reader *reader, struct pcs_stored_run run,
                             const char *scenario_path)
 {
-    char id[PCS_RUN_ID_LENGTH + 1];
+    char id[PCS_RUN_ID_LENGTH + 1], id_without_trace[PCS_RUN_ID_LENGTH + 1];
     struct pcs_scenario scenario;
     struct pcs_error ignored;
 
     if (pcs_scenario_load(scenario_path, NULL, 0, &scenario, &ignored) == 0) {
         if (pcs_scenario_run_id(&scenario, id) == 0)
             run.id = id;
+        /* Sweep files, the shipped ones included, dropped this key when 1.0.0 ignored it. */
+        scenario.trace = PCS_TRACE_STEPS;
+        if (pcs_scenario_run_id(&scenario, id_without_trace) == 0)
+            run.id_without_trace = id_without_trace;
         pcs_scenario_fini(&scenario);
     }
     return reader->take(reader->context, &run);

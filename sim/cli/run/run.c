@@ -10,7 +10,7 @@
 #include "sim/cli/batch.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
-#include "sim/cli/report/report_table.h"
+#include "sim/cli/report/finding/report_table.h"
 #include "sim/cli/run/bracket.h"
 #include "sim/cli/run/estimate.h"
 #include "sim/cli/words.h"

@@ -162,7 +162,7 @@ static int print_unplanned(const char *folder, FILE *out)
     else
         fprintf(stderr,
                 "%s: warning: the sweep is unfinished, and its %ld finished runs do not record the "
-                "varied keys, so runs with different settings may be averaged; `pcollsim sweep "
+                "varied keys, so they are listed one by one and not averaged; `pcollsim sweep "
                 "FILE -o DIR --collect` adds the keys\n",
                 folder, done);
     return done > 0 ? 0 : -1;

@@ -9,12 +9,12 @@ target_link_libraries(pcs_built_in PRIVATE pcs_warnings pcs_sanitizer
 
 # Plain MPI calls, once for each MPI that is there.
 function(pcs_add_mpi_machine mpi target)
-  add_library(pcs_machine_${mpi} OBJECT mpi/mail.c ${ARGN})
+  add_library(pcs_machine_${mpi} OBJECT mpi/mail.c mpi/mail_wait.c ${ARGN})
   target_include_directories(pcs_machine_${mpi} PUBLIC "${PROJECT_SOURCE_DIR}")
   target_link_libraries(pcs_machine_${mpi} PRIVATE pcs_warnings pcs_sanitizer PUBLIC ${target})
 endfunction()
 
-pcs_add_mpi_machine(smpi SMPI::SMPI mpi/host_smpi.c mpi/phantom_smpi.c mpi/wait_smpi.c)
+pcs_add_mpi_machine(smpi SMPI::SMPI mpi/finalize_smpi.c mpi/host_smpi.c mpi/phantom_smpi.c mpi/wait_smpi.c)
 foreach(mpi IN LISTS PCS_MPIS)
-  pcs_add_mpi_machine(${mpi} MPI::${mpi} mpi/host_posix.c)
+  pcs_add_mpi_machine(${mpi} MPI::${mpi} mpi/host_posix.c mpi/requests_posix.c)
 endforeach()

@@ -26,8 +26,7 @@
  * @param comm  borrowed for pcoll_mail_barrier(); messages go through a communicator of the host's
  *              own
  * @param host  the calling rank's, to be destroyed; written if it returns PCOLL_OK
- * @return PCOLL_ETHREADS if MPI was initialised with less than MPI_THREAD_MULTIPLE; SMPI needs no
- * more
+ * @return PCOLL_ETHREADS on all ranks if any has less than MPI_THREAD_MULTIPLE; SMPI needs no more
  */
 enum pcoll_status pcs_mpi_host_create(MPI_Comm comm, struct pcoll_host **host) PCOLL_MUST_CHECK;
 
@@ -36,6 +35,16 @@ enum pcoll_status pcs_mpi_host_create(MPI_Comm comm, struct pcoll_host **host) P
  * there; on a real machine without keeping a core busy.
  */
 void pcs_mpi_least(struct pcoll_host *host, const int64_t *mine, int64_t *least, int n);
+
+/** Set the longest sleep between two polls, before the helper starts. SMPI does not poll. */
+void pcs_mpi_set_poll_max(struct pcoll_host *host, double seconds);
+
+/**
+ * From a callback of MPI_Finalize(): run @p body so that both it and the helpers may call MPI.
+ *
+ * @return false, without running it, if only the calling thread may still call MPI
+ */
+bool pcs_mpi_finalize_with_helpers(void (*body)(void *), void *argument);
 
 /** Before MPI_Finalize. Collective: yes. Blocks: until all ranks are there. NULL is allowed. */
 void pcs_mpi_host_destroy(struct pcoll_host *host);

@@ -17,7 +17,7 @@
 #include <sys/prctl.h>
 #include <time.h>
 
-#include "sim/machine/mpi/machine.h"
+#include "sim/machine/mpi/requests_posix.h"
 
 struct pcoll_host {
     struct pcoll_host_common common; /* first */
@@ -28,6 +28,7 @@ struct pcoll_host {
     pthread_cond_t answered; /* the application waits for the helper */
     pthread_cond_t woken;    /* the helper sleeps between two looks */
     bool is_woken;
+    double poll_max_s; /* the longest sleep between two polls */
     pthread_t helper;
     void (*body)(void *);
     void *argument;
@@ -124,16 +125,13 @@ static void pause_for(struct pcoll_host *host, bool is_helper, double seconds)
 #define SHORTEST_PAUSE_S 10e-6
 #define LONGEST_PAUSE_S 1e-3
 
-/* Open MPI looks before it lets messages come in: one look may be one too early. */
-#define TESTS 3
-
 struct patience {
     double begin_s, pause_s;
 };
 
 static struct patience begin(const struct pcoll_host *host)
 {
-    return (struct patience){pcoll_host_now(host), SHORTEST_PAUSE_S};
+    return (struct patience){pcoll_host_now(host), fmin(SHORTEST_PAUSE_S, host->poll_max_s)};
 }
 
 /* Between two looks, until @p end_s at most. */
@@ -146,25 +144,18 @@ static void be_patient(struct patience *patience, struct pcoll_host *host, bool 
         return;
     }
     pause_for(host, is_helper, fmin(patience->pause_s, end_s - now_s));
-    patience->pause_s = fmin(2 * patience->pause_s, LONGEST_PAUSE_S);
+    patience->pause_s = fmin(2 * patience->pause_s, host->poll_max_s);
 }
 
-/* @return the one of @p n requests that is over, or -1 */
-static int test(MPI_Request *requests, int n)
+void pcs_mpi_set_poll_max(struct pcoll_host *host, double seconds)
 {
-    for (int i = 0; i < TESTS; i++) {
-        int which, is_over;
-        MPI_Testany(n, requests, &which, &is_over, MPI_STATUS_IGNORE);
-        if (is_over && which != MPI_UNDEFINED)
-            return which;
-    }
-    return -1;
+    host->poll_max_s = seconds;
 }
 
 static void wait_for(struct pcoll_host *host, MPI_Request *request)
 {
     struct patience patience = begin(host);
-    while (*request != MPI_REQUEST_NULL && test(request, 1) < 0)
+    while (!pcs_test(request))
         be_patient(&patience, host, false, PCOLL_FOREVER);
 }
 
@@ -194,21 +185,33 @@ static void create_locks(struct pcoll_host *host)
     pthread_condattr_destroy(&monotonic);
 }
 
-enum pcoll_status pcs_mpi_host_create(MPI_Comm comm, struct pcoll_host **created)
+/* If one rank cannot create its host, no rank does. @return the worst status of any rank */
+static enum pcoll_status agree_on_host(MPI_Comm comm, bool has_memory)
 {
-    int threads, ranks;
-    MPI_Request request;
+    struct pcoll_host provisional = {.comm = comm, .poll_max_s = LONGEST_PAUSE_S};
+    int threads;
+    int64_t status = has_memory ? PCOLL_OK : PCOLL_EMEMORY, worst;
     MPI_Query_thread(&threads);
     if (threads < MPI_THREAD_MULTIPLE)
-        return PCOLL_ETHREADS;
+        status = PCOLL_ETHREADS;
+    pcs_mpi_least(&provisional, &status, &worst, 1);
+    return (enum pcoll_status)worst;
+}
+
+enum pcoll_status pcs_mpi_host_create(MPI_Comm comm, struct pcoll_host **created)
+{
+    int ranks;
+    MPI_Request request;
     MPI_Comm_size(comm, &ranks);
     struct pcoll_host *host = calloc(1, sizeof *host);
     atomic_int *signals_sent = calloc((size_t)ranks, sizeof *signals_sent);
-    if (!host || !signals_sent) {
+    const enum pcoll_status status = agree_on_host(comm, host && signals_sent);
+    if (!host || !signals_sent || status != PCOLL_OK) {
         free(host);
         free(signals_sent);
-        return PCOLL_EMEMORY;
+        return status;
     }
+    host->poll_max_s = LONGEST_PAUSE_S;
     host->common.ranks = ranks;
     host->signals_sent = signals_sent;
     create_locks(host);
@@ -232,6 +235,14 @@ void pcs_mpi_host_destroy(struct pcoll_host *host)
     pthread_mutex_destroy(&host->mutex);
     free(host->signals_sent);
     free(host);
+}
+
+/* MPICH turns its locks off before it runs the callbacks. */
+bool pcs_mpi_finalize_with_helpers(void (*body)(void *), void *argument)
+{
+    (void)body;
+    (void)argument;
+    return false;
 }
 
 void pcoll_host_abort(struct pcoll_host *host, const char *why)
@@ -312,67 +323,16 @@ struct pcs_end **pcs_host_inboxes(struct pcoll_host *host)
     return &host->inboxes;
 }
 
-/* No message is taken for buffered: then its sender would wait inside MPI. */
-size_t pcs_buffered_below(const struct pcoll_host *host)
-{
-    (void)host;
-    return 0;
-}
-
-void *pcs_phantom_create(size_t bytes)
-{
-    return calloc(1, bytes + 1);
-}
-
-void pcs_phantom_destroy(void *memory)
-{
-    free(memory);
-}
-
-size_t pcs_phantom_written(const struct pcoll_host *host, size_t bytes)
-{
-    (void)host;
-    return bytes;
-}
-
 /* ---- messages ---------------------------------------------------------------------------------
  */
 
-/* No message wakes a helper here: no receive is at work for it. */
-static bool is_wake(const struct pcs_end *end)
-{
-    return end->inbox && end->inbox->port == PCOLL_PORT_WAKES;
-}
-
-void pcs_start_receive(struct pcoll_host *host, struct pcs_end *end, bool by_maker)
-{
-    (void)host;
-    (void)by_maker;
-    if (!is_wake(end))
-        MPI_Start(&end->request);
-}
-
-void pcs_start_send(struct pcoll_host *host, struct pcoll_address *to, struct pcs_end *end)
-{
-    (void)host;
-    (void)to;
-    MPI_Start(&end->request);
-}
-
-void pcs_cancel_receive(struct pcs_end *end)
-{
-    if (is_wake(end))
-        return;
-    MPI_Cancel(&end->request);
-    MPI_Wait(&end->request, MPI_STATUS_IGNORE); /* MPI may be writing */
-}
-
+/* @return the first end that is over, or -1 */
 static int look(struct pcoll_host *host, struct pcs_end *const *ends, MPI_Request *requests, int n)
 {
     for (int i = 0; i < n; i++)
-        if (is_wake(ends[i]) && was_woken(host))
+        if (ends[i]->is_over || (is_wake(ends[i]) && was_woken(host)))
             return i;
-    return test(requests, n);
+    return pcs_poll_ends(ends, requests, n, &host->signals_come);
 }
 
 int pcs_wait(struct pcoll_host *host, bool is_helper, struct pcs_end *const *ends,
@@ -384,8 +344,6 @@ int pcs_wait(struct pcoll_host *host, bool is_helper, struct pcs_end *const *end
     int which;
     while ((which = look(host, ends, requests, n)) < 0 && pcoll_host_now(host) < end_s)
         be_patient(&patience, host, is_helper, end_s);
-    if (which >= 0 && ends[which]->inbox && ends[which]->inbox->from == PCOLL_ANY_RANK)
-        atomic_fetch_add(&host->signals_come, 1);
     return which;
 }
 
@@ -402,7 +360,8 @@ static void take_in_late_signals(struct pcoll_host *host)
         if (end->is_asked && end->inbox->from == PCOLL_ANY_RANK)
             MPI_Test(&end->request, &is_over, MPI_STATUS_IGNORE);
         if (is_over) {
-            atomic_fetch_add(&host->signals_come, 1);
+            atomic_fetch_add(&host->signals_come, !end->is_over); /* a poll counts what it marks */
+            end->is_over = false;
             MPI_Start(&end->request);
         }
     }

@@ -47,8 +47,9 @@ struct pcoll_host {
     MPI_Comm given; /* for collective operations of MPI's, which world->comm is not made for */
     sg_actor_t helper;
     bool helper_runs;
-    double busy_until_s; /* the application, with what it has been charged for */
-    double gave_way_s;   /* when the helper last let its application go first */
+    bool helper_receives; /* it has replaced the requests of the open inboxes by its own */
+    double busy_until_s;  /* the application, with what it has been charged for */
+    double gave_way_s;    /* when the helper last let its application go first */
     void (*body)(void *);
     void *argument;
     struct pcs_end *inboxes;
@@ -97,8 +98,6 @@ static struct world *create_world(int ranks)
                        .unasked_below = (size_t)sg_cfg_get_int("smpi/async-small-thresh"),
                        .buffered_below = (size_t)sg_cfg_get_int("smpi/send-is-detached-thresh"),
                        .helpers = helpers};
-    sg_cfg_set_double("smpi/iprobe", 0); /* a look takes what the caller charges for it */
-    sg_cfg_set_double("smpi/test", 0);
     return world;
 }
 
@@ -266,6 +265,8 @@ static void live(int argc, char *argv[])
     join(world);
     while (host->body) {
         pcs_mail_take_over(host);
+        host->helper_receives = true;
+        pcoll_host_notify(host);
         host->body(host->argument);
         host->helper_runs = false;
         pcoll_host_notify(host);
@@ -297,9 +298,14 @@ enum pcoll_status pcoll_host_start_helper(struct pcoll_host *host, void (*body)(
     host->body = body;
     host->argument = argument;
     host->helper_runs = true;
-    if (!host->helper)
-        return create_helper(host);
-    sg_sem_release(host->next);
+    host->helper_receives = false;
+    if (host->helper)
+        sg_sem_release(host->next);
+    else if (create_helper(host) != PCOLL_OK)
+        return PCOLL_EHOST;
+    /* A call at this instant would otherwise wait for a request that is about to be replaced. */
+    while (!host->helper_receives)
+        pcoll_host_wait(host);
     return PCOLL_OK;
 }
 
@@ -412,6 +418,12 @@ bool pcs_wake(struct pcoll_host *host)
 {
     (void)host;
     return false;
+}
+
+void pcs_mpi_set_poll_max(struct pcoll_host *host, double seconds)
+{
+    (void)host;
+    (void)seconds;
 }
 
 void pcs_mpi_least(struct pcoll_host *host, const int64_t *mine, int64_t *least, int n)

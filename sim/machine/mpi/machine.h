@@ -29,6 +29,7 @@ struct pcs_end {
 
     bool made_by_helper;          /* its request */
     bool phantom;                 /* a message that is sent has no elements */
+    bool is_borrowed;             /* its wire is pcoll_message.in_place */
     size_t capacity;              /* of the wire */
     struct pcs_way way;           /* into the inbox */
     struct pcoll_message message; /* that has come */
@@ -69,6 +70,12 @@ void pcs_start_receive(struct pcoll_host *host, struct pcs_end *end, bool by_mak
 
 /** Start a message to @p to. */
 void pcs_start_send(struct pcoll_host *host, struct pcoll_address *to, struct pcs_end *end);
+
+/** @return whether @p request is complete; takes no simulated time */
+bool pcs_test(MPI_Request *request);
+
+/** @return whether ends that pcs_wait() has marked as over may be delivered without calling it */
+bool pcs_polls_in_batches(void);
 
 /** Stop the receive of an inbox's end, which is at work. */
 void pcs_cancel_receive(struct pcs_end *end);

@@ -11,30 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/machine/mpi/machine.h"
-#include "sim/pcoll/net/wait_set.h"
-
-struct pcoll_mail {
-    struct pcoll_host *host;
-    bool is_helper;
-    char *small; /* the wire of buffered messages */
-    size_t small_capacity;
-    struct pcs_end *idle;      /* ends of messages that have left, to be used again */
-    struct pcs_end *unwatched; /* ends of messages that nobody waits for */
-    struct pcs_end **ends;     /* that are waited for */
-    MPI_Request *requests;
-    int *transfers; /* which each of them belongs to */
-    int waited_max;
-    MPI_Request cancelled; /* of pcs_wait() */
-};
-
-/* The functions of mail.h cannot fail. */
-static void *must_have(struct pcoll_host *host, void *memory)
-{
-    if (!memory)
-        pcoll_host_abort(host, "out of memory");
-    return memory;
-}
+#include "sim/machine/mpi/mail_internal.h"
 
 static void push(struct pcs_end **list, struct pcs_end *end)
 {
@@ -126,26 +103,39 @@ static int receives_n(const struct pcoll_host *host, const struct pcoll_inbox *i
     return n;
 }
 
-static void add_end(struct pcoll_host *host, struct pcoll_inbox *inbox)
+/* @return false if there is no memory */
+static bool add_end(struct pcoll_host *host, struct pcoll_inbox *inbox)
 {
-    struct pcs_end *end = must_have(host, calloc(1, sizeof *end));
-    end->capacity =
+    const size_t capacity =
         inbox->most > sizeof(struct pcoll_header) ? inbox->most : sizeof(struct pcoll_header);
-    if (end->capacity > INT_MAX)
+    if (capacity > INT_MAX)
         pcoll_host_abort(host, "a message has more bytes than MPI can count");
-    end->wire = must_have(
-        host, malloc(inbox->phantom ? pcs_phantom_written(host, end->capacity) : end->capacity));
+    struct pcs_end *end = calloc(1, sizeof *end);
+    if (!end)
+        return false;
+    end->capacity = capacity;
+    end->wire = malloc(inbox->phantom ? pcs_phantom_written(host, capacity) : capacity);
+    if (!end->wire) {
+        free(end);
+        return false;
+    }
     end->inbox = inbox;
     end->other = inbox->machine[0];
     inbox->machine[0] = end;
     push(pcs_host_inboxes(host), end);
     create_receive(host, end);
+    return true;
 }
 
 void pcoll_mail_open(struct pcoll_mail *mail, struct pcoll_inbox *inbox)
 {
-    for (int i = receives_n(mail->host, inbox); i > 0; i--)
-        add_end(mail->host, inbox);
+    for (int i = receives_n(mail->host, inbox); i > 0; i--) {
+        if (add_end(mail->host, inbox))
+            continue;
+        if (!inbox->failure)
+            pcoll_host_abort(mail->host, "out of memory");
+        *inbox->failure = PCOLL_EMEMORY;
+    }
 }
 
 void pcoll_mail_close(struct pcoll_inbox *inbox)
@@ -203,15 +193,10 @@ void pcoll_mail_release(struct pcoll_inbox *inbox)
 /* ---- sending ----------------------------------------------------------------------------------
  */
 
-static size_t content_bytes(size_t bytes)
-{
-    return bytes < sizeof(struct pcoll_header) ? bytes : sizeof(struct pcoll_header);
-}
-
 static void write_wire(char *wire, const struct pcoll_message *message)
 {
     memcpy(wire, &message->content, content_bytes(message->bytes));
-    if (message->elements)
+    if (message->elements && wire != message->in_place)
         memcpy(wire + sizeof(struct pcoll_header), message->elements, message->elements_bytes);
 }
 
@@ -252,21 +237,31 @@ static struct pcs_end *find_end(struct pcoll_mail *mail, const struct pcoll_mess
     return end;
 }
 
-static void has_left(struct pcoll_mail *mail, struct pcs_end *end)
+/* An end whose wire is the sender's own memory. */
+static struct pcs_end *borrow_end(struct pcoll_mail *mail, const struct pcoll_message *message)
+{
+    struct pcs_end *end = must_have(mail->host, calloc(1, sizeof *end));
+    end->is_borrowed = true;
+    end->wire = message->in_place;
+    return end;
+}
+
+void pcs_mail_has_left(struct pcoll_mail *mail, struct pcs_end *end)
 {
     MPI_Request_free(&end->request);
-    push(&mail->idle, end);
+    if (end->is_borrowed)
+        free(end);
+    else
+        push(&mail->idle, end);
 }
 
 static void tidy(struct pcoll_mail *mail)
 {
     for (struct pcs_end *end = mail->unwatched, *next; end; end = next) {
-        int which, left;
         next = end->next;
-        MPI_Testany(1, &end->request, &which, &left, MPI_STATUS_IGNORE);
-        if (left) {
+        if (pcs_test(&end->request)) {
             take_out(end);
-            has_left(mail, end);
+            pcs_mail_has_left(mail, end);
         }
     }
 }
@@ -284,7 +279,7 @@ void pcoll_mail_send(struct pcoll_mail *mail, struct pcoll_address *to,
         return;
     }
     tidy(mail);
-    struct pcs_end *end = find_end(mail, message);
+    struct pcs_end *end = message->in_place ? borrow_end(mail, message) : find_end(mail, message);
     write_wire(end->wire, message);
     MPI_Send_init(end->wire, (int)message->bytes, MPI_BYTE, way.rank, way.tag, way.comm,
                   &end->request);
@@ -293,87 +288,4 @@ void pcoll_mail_send(struct pcoll_mail *mail, struct pcoll_address *to,
         *departure = (struct pcoll_transfer){.activity = end, .mail = mail};
     else
         push(&mail->unwatched, end);
-}
-
-/* ---- waiting ----------------------------------------------------------------------------------
- */
-
-static void make_room(struct pcoll_mail *mail, int n)
-{
-    if (n <= mail->waited_max)
-        return;
-    const size_t room = 2 * (size_t)n;
-    mail->ends = must_have(mail->host, realloc(mail->ends, room * sizeof *mail->ends));
-    mail->requests =
-        must_have(mail->host, realloc(mail->requests, (room + 2) * sizeof *mail->requests));
-    mail->transfers =
-        must_have(mail->host, realloc(mail->transfers, room * sizeof *mail->transfers));
-    mail->waited_max = (int)room;
-}
-
-/* Append the ends of transfer number @p i to the @p ends_n that are waited for.
-   @return their new number */
-static int lay_out(struct pcoll_mail *mail, struct pcoll_transfer *const *transfers, int i,
-                   int ends_n)
-{
-    for (struct pcs_end *end = transfers[i]->activity; end; end = end->other) {
-        make_room(mail, ends_n + 1);
-        mail->ends[ends_n] = end;
-        mail->requests[ends_n] = end->request;
-        mail->transfers[ends_n] = i;
-        ends_n++;
-    }
-    return ends_n;
-}
-
-static void has_come(struct pcoll_transfer *arrival, struct pcs_end *end)
-{
-    const size_t content = content_bytes(end->bytes);
-    end->message = (struct pcoll_message){.bytes = end->bytes};
-    memcpy(&end->message.content, end->wire, content);
-    if (end->bytes > content) {
-        end->message.elements = end->wire + content;
-        end->message.elements_bytes = end->bytes - content;
-    }
-    arrival->message = &end->message;
-}
-
-static int wait_for_ends(struct pcoll_mail *mail, struct pcoll_transfer *const *transfers,
-                         int ends_n, double limit_s)
-{
-    const int which = pcs_wait(mail->host, mail->is_helper, mail->ends, mail->requests, ends_n,
-                               limit_s, &mail->cancelled);
-    if (which < 0)
-        return -1;
-    struct pcs_end *end = mail->ends[which];
-    struct pcoll_transfer *over = transfers[mail->transfers[which]];
-    over->activity = NULL;
-    end->is_over = end->is_asked = false;
-    if (end->inbox)
-        has_come(over, end);
-    else
-        has_left(over->mail, end);
-    return mail->transfers[which];
-}
-
-int pcoll_mail_wait(struct pcoll_mail *mail, struct pcoll_transfer *const *transfers, int n,
-                    double limit_s)
-{
-    int ends_n = 0;
-    for (int i = 0; i < n; i++)
-        ends_n = lay_out(mail, transfers, i, ends_n);
-    return wait_for_ends(mail, transfers, ends_n, limit_s);
-}
-
-int pcoll_mail_wait_set(struct pcoll_mail *mail, struct pcoll_wait_set *set, double limit_s)
-{
-    int ends_n = 0;
-    for (int slot = 0; (slot = pcoll_index_set_next(&set->filled, slot)) >= 0; slot++)
-        ends_n = lay_out(mail, set->slots, slot, ends_n);
-    return wait_for_ends(mail, set->slots, ends_n, limit_s);
-}
-
-void pcoll_mail_barrier(struct pcoll_mail *mail)
-{
-    pcs_barrier(mail->host);
 }

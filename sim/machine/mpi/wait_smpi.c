@@ -15,10 +15,43 @@
 #include <simgrid/actor.h>
 #include <simgrid/host.h>
 #include <smpi/smpi.h>
+#include <xbt/config.h>
 
 #include "sim/machine/mpi/machine.h"
 
 #define NOT_COME UINT32_MAX
+
+/* SMPI charges time for each test and probe. Ours must be free, but a user's polling loop needs the
+   charge to advance the clock. SMPI reads the setting before any other actor runs, and of several
+   overlapping calls only the one that found a charge restores it. */
+static double suspend_charge(const char *setting)
+{
+    const double charge_s = sg_cfg_get_double(setting);
+    if (charge_s > 0)
+        sg_cfg_set_double(setting, 0);
+    return charge_s;
+}
+
+static void restore_charge(const char *setting, double charge_s)
+{
+    if (charge_s > 0)
+        sg_cfg_set_double(setting, charge_s);
+}
+
+bool pcs_test(MPI_Request *request)
+{
+    int which, is_complete;
+    const double charge_s = suspend_charge("smpi/test");
+    MPI_Testany(1, request, &which, &is_complete, MPI_STATUS_IGNORE);
+    restore_charge("smpi/test", charge_s);
+    return is_complete;
+}
+
+/* The order of simultaneous events is part of the result. */
+bool pcs_polls_in_batches(void)
+{
+    return false;
+}
 
 /* Only what travels unasked can be there. A probe looks where the calling actor receives. */
 static bool may_be_there(const struct pcoll_host *host, const struct pcs_end *end, bool by_maker)
@@ -26,8 +59,11 @@ static bool may_be_there(const struct pcoll_host *host, const struct pcs_end *en
     int is_there = 1;
     if (end->bytes >= pcs_unasked_below(host))
         return false;
-    if (by_maker)
+    if (by_maker) {
+        const double charge_s = suspend_charge("smpi/iprobe");
         MPI_Iprobe(end->way.rank, end->way.tag, end->way.comm, &is_there, MPI_STATUS_IGNORE);
+        restore_charge("smpi/iprobe", charge_s);
+    }
     return is_there;
 }
 
@@ -151,11 +187,10 @@ struct alarm {
    Not by MPI_Wait, see mail.c. SimGrid's contexts of threads would miss it. */
 static void ring(MPI_Request bell)
 {
-    int which, is_over;
     MPI_Cancel(&bell);
     wait_any(NULL, 0, &bell, 1);
     forget_pointer();
-    MPI_Testany(1, &bell, &which, &is_over, MPI_STATUS_IGNORE); /* that wait has not completed it */
+    pcs_test(&bell); /* that wait has not completed it */
 }
 
 static void ring_later(int argc, char *argv[])

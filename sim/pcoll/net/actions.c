@@ -190,7 +190,8 @@ bool pcoll_act_on_data(struct pcoll_allreduce *c, enum pcoll_driver driver)
     struct pcoll_action action;
     bool any = false;
     pcoll_host_lock(c->engine->host);
-    if (c->driver == PCOLL_DRIVER_NONE && has_turn(c) && pcoll_core_may_take(c->core))
+    if (c->driver == PCOLL_DRIVER_NONE && has_turn(c) && !pcoll_is_held(c) &&
+        pcoll_core_may_take(c->core))
         c->driver = driver;
     if (c->driver == driver)
         any = pcoll_core_next_data(c->core, &action);
@@ -216,6 +217,7 @@ enum pcoll_status pcoll_take_in_block(struct pcoll_allreduce *c, const struct pc
 
 void pcoll_take_in_departure(struct pcoll_allreduce *c)
 {
+    pcoll_buffers_restore(&c->buffers);
     pcoll_host_lock(c->engine->host);
     pcoll_core_sent(c->core);
     pcoll_mark_active(c);

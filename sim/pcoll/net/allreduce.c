@@ -20,6 +20,16 @@ static void observe_call(struct pcoll_allreduce *c, const struct pcoll_call *cal
     pcoll_observe_initiated(c);
 }
 
+static bool may_call(const struct pcoll_allreduce *c)
+{
+    return pcoll_core_may_call(c->core, c->next_step);
+}
+
+static bool has_answer(const struct pcoll_allreduce *c)
+{
+    return c->core->round > c->posted;
+}
+
 /* Make the next call and tell the others if that starts a round. */
 static enum pcoll_status arrive(struct pcoll_allreduce *c, const void *in)
 {
@@ -28,9 +38,9 @@ static enum pcoll_status arrive(struct pcoll_allreduce *c, const void *in)
     /* A gradient is in the send buffer when its copy has ended: the copy's time comes first. */
     pcoll_host_charge(e->host, e->costs.call_s + e->costs.copy_in_s_per_byte * vector_bytes(c));
     pcoll_host_lock(e->host);
-    while (!e->error && !pcoll_core_may_call(c->core, c->next_step))
-        pcoll_host_wait(e->host);
-    enum pcoll_status status = e->error ? e->error : pcoll_core_call(c->core, c->next_step, &call);
+    enum pcoll_status status = pcoll_await(c, may_call);
+    if (status == PCOLL_OK)
+        status = pcoll_core_call(c->core, c->next_step, &call);
     if (status == PCOLL_OK) {
         c->posted = c->next_step++;
         c->has_lost = call.lost;
@@ -55,7 +65,7 @@ static bool may_take(struct pcoll_allreduce *c)
 static bool is_answered(struct pcoll_allreduce *c)
 {
     pcoll_host_lock(c->engine->host);
-    const bool answered = c->core->round > c->posted;
+    const bool answered = has_answer(c);
     pcoll_host_unlock(c->engine->host);
     return answered;
 }
@@ -134,17 +144,20 @@ enum pcoll_status pcoll_allreduce_wait(struct pcoll_allreduce *c, void *out,
                                        struct pcoll_outcome *outcome)
 {
     struct pcoll_engine *e = c->engine;
-    pcoll_begin_wait(e);
     pcoll_host_lock(e->host);
-    while (!e->error && c->core->round <= c->posted)
-        pcoll_host_wait(e->host);
-    pcoll_end_wait(e);
-    enum pcoll_status status = e->error;
+    const enum pcoll_status status = pcoll_await(c, has_answer);
     if (status == PCOLL_OK) {
         *outcome = pcoll_core_collect(c->core);
         pcoll_buffers_collect(&c->buffers, c->posted, out, outcome);
     }
+    const bool resumes = pcoll_is_held(c) && c->next_step == c->core->calls;
+    if (resumes) {
+        c->is_in_pause = false;
+        pcoll_mark_active(c);
+    }
     pcoll_host_unlock(e->host);
+    if (resumes && may_take(c))
+        pcoll_helper_wake(e);
     pcoll_host_charge(e->host, e->costs.copy_out_s_per_byte * vector_bytes(c));
     return status;
 }

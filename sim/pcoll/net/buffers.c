@@ -12,14 +12,23 @@ static size_t bytes_of(const struct pcoll_buffers *b, size_t elements)
 
 /* ---- spare vectors --------------------------------------------------------------------------- */
 
+/* Each vector is preceded by room for the header of a block that starts at its first element. */
+#define HEADROOM sizeof(struct pcoll_header)
+
+static void free_vector(void *vector)
+{
+    if (vector)
+        free((char *)vector - HEADROOM);
+}
+
 /* @return false if there is no memory for @p n spares */
 static bool reserve(struct pcoll_buffers *b, int n)
 {
     while (b->bytes > 0 && b->spares_n < n) {
-        void *vector = malloc(b->bytes);
-        if (!vector)
+        char *memory = malloc(HEADROOM + b->bytes);
+        if (!memory)
             return false;
-        b->spares[b->spares_n++] = vector;
+        b->spares[b->spares_n++] = memory + HEADROOM;
     }
     return true;
 }
@@ -42,7 +51,7 @@ static void recycle(struct pcoll_buffers *b, void *vector)
     if (vector && b->spares_n < PCOLL_RESERVED_VECTORS)
         b->spares[b->spares_n++] = vector;
     else
-        free(vector);
+        free_vector(vector);
 }
 
 /* ---- the queue of the in-order result -------------------------------------------------------- */
@@ -90,12 +99,12 @@ enum pcoll_status pcoll_buffers_init(struct pcoll_buffers *b, const struct pcoll
 void pcoll_buffers_fini(struct pcoll_buffers *b)
 {
     while (b->oldest)
-        free(dequeue(b));
+        free_vector(dequeue(b));
     while (b->spares_n > 0)
-        free(use_spare(b));
-    free(b->send);
-    free(b->round);
-    free(b->result);
+        free_vector(use_spare(b));
+    free_vector(b->send);
+    free_vector(b->round);
+    free_vector(b->result);
 }
 
 void pcoll_buffers_deposit(struct pcoll_buffers *b, enum pcoll_deposit how, const void *in)
@@ -118,9 +127,19 @@ void pcoll_buffers_take(struct pcoll_buffers *b, bool nothing)
         b->round = nothing ? memset(use_spare(b), 0, b->bytes) : move(&b->send);
 }
 
-const void *pcoll_buffers_to_send(const struct pcoll_buffers *b, const struct pcoll_step *step)
+void *pcoll_buffers_lend(struct pcoll_buffers *b, const struct pcoll_step *step)
 {
-    return b->round ? (const char *)b->round + bytes_of(b, step->send_first) : NULL;
+    if (!b->round)
+        return NULL;
+    b->lent = (char *)b->round + bytes_of(b, step->send_first) - HEADROOM;
+    memcpy(b->overwritten, b->lent, HEADROOM);
+    return b->lent;
+}
+
+void pcoll_buffers_restore(struct pcoll_buffers *b)
+{
+    if (b->lent)
+        memcpy(move(&b->lent), b->overwritten, HEADROOM);
 }
 
 void pcoll_buffers_apply(struct pcoll_buffers *b, const struct pcoll_step *step, const void *block)

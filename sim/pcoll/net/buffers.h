@@ -25,6 +25,8 @@ struct pcoll_buffers {
     const struct pcoll_spec *spec; /**< borrowed */
     size_t bytes;                  /**< of a vector; 0: there are no values */
     void *send, *round, *result;   /**< NULL while the role has no vector */
+    void *lent;                    /**< room for the header of the block being sent */
+    char overwritten[sizeof(struct pcoll_header)];
     struct pcoll_queued_round *oldest, *newest;
     void *spares[PCOLL_RESERVED_VECTORS];
     int spares_n;
@@ -40,9 +42,15 @@ void pcoll_buffers_deposit(struct pcoll_buffers *buffers, enum pcoll_deposit how
 /** The send buffer becomes the round's vector, or zeros do if there is @p nothing in it. */
 void pcoll_buffers_take(struct pcoll_buffers *buffers, bool nothing);
 
-/** @return the range of @p step that is to be sent; NULL for a phantom collective */
-const void *pcoll_buffers_to_send(const struct pcoll_buffers *buffers,
-                                  const struct pcoll_step *step);
+/**
+ * Lend the range that @p step sends, together with the bytes before it as room for the header.
+ *
+ * @return the start of that room; NULL for a phantom collective
+ */
+void *pcoll_buffers_lend(struct pcoll_buffers *buffers, const struct pcoll_step *step);
+
+/** The block has left: restore the bytes that its header has overwritten. */
+void pcoll_buffers_restore(struct pcoll_buffers *buffers);
 
 /** Apply the received @p block of @p step to its range. */
 void pcoll_buffers_apply(struct pcoll_buffers *buffers, const struct pcoll_step *step,

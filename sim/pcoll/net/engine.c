@@ -21,12 +21,14 @@ static void release_engine(struct pcoll_engine *e)
         release_collective(e->collectives[i]);
     pcoll_mail_close(&e->wakes);
     pcoll_mail_close(&e->pauses);
+    pcoll_mail_close(&e->roll_call);
     pcoll_mail_destroy(e->helper_mail);
     pcoll_mail_destroy(e->mail);
     free(e->collectives);
     pcoll_wait_set_fini(&e->waited);
     pcoll_index_set_fini(&e->active);
     free(e->news);
+    free(e->answers);
     free(e);
 }
 
@@ -45,7 +47,7 @@ enum pcoll_status pcoll_engine_create(struct pcoll_host *host, const struct pcol
     e->latest_block_s = -1;
     e->limit_s = PCOLL_FOREVER;
     e->timer_end_s = PCOLL_FOREVER;
-    e->deadline_s = PCOLL_FOREVER;
+    e->deadline_s = e->call_deadline_s = PCOLL_FOREVER;
     if (!e->mail || !e->helper_mail) {
         release_engine(e);
         return PCOLL_EMEMORY;
@@ -100,10 +102,15 @@ enum pcoll_status pcoll_engine_add(struct pcoll_engine *e, const struct pcoll_sp
     c->number = e->collectives_n;
     c->timer_end_s = PCOLL_FOREVER;
     e->collectives[e->collectives_n++] = *collective = c; /* the engine releases it */
-    if (e->collectives_n == 1 && spec->core.pauses)
+    if (e->collectives_n == 1 && spec->core.pauses) {
+        e->may_pause = true;
         pcoll_open_signals(e, &e->pauses, PCOLL_PORT_PAUSES, e->rank == 0 ? PCOLL_ANY_RANK : 0,
                            sizeof(struct pcoll_signal));
-    return build(c);
+        pcoll_open_signals(e, &e->roll_call, PCOLL_PORT_ROLL_CALL, PCOLL_ANY_RANK,
+                           sizeof(struct pcoll_signal));
+    }
+    const enum pcoll_status status = build(c);
+    return status == PCOLL_OK ? e->error : status;
 }
 
 static enum pcoll_status start_helper(struct pcoll_engine *e)
@@ -157,11 +164,6 @@ enum pcoll_status pcoll_engine_start(struct pcoll_engine *e)
     return start_helper(e);
 }
 
-void pcoll_engine_limit(struct pcoll_engine *e, double seconds)
-{
-    e->limit_s = seconds;
-}
-
 void pcoll_engine_barrier(struct pcoll_engine *e)
 {
     pcoll_mail_barrier(e->mail);
@@ -172,6 +174,14 @@ static void stop_helper(struct pcoll_engine *e)
     e->stopping = true;
     pcoll_helper_wake(e);
     pcoll_host_join_helper(e->host);
+    e->helper_runs = false;
+}
+
+void pcoll_engine_halt(struct pcoll_engine *e)
+{
+    e->halting = true;
+    if (e->helper_runs)
+        stop_helper(e);
 }
 
 enum pcoll_status pcoll_engine_finish(struct pcoll_engine *e)

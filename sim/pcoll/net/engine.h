@@ -125,10 +125,22 @@ enum pcoll_status pcoll_engine_add(struct pcoll_engine *engine, const struct pco
 enum pcoll_status pcoll_engine_start(struct pcoll_engine *engine) PCOLL_MUST_CHECK;
 
 /**
- * From now on a call that waits for the helper for longer than @p seconds fails, and with it all
- * that come after it: the engine cannot go on or finish. Collective: no. Blocks: no.
+ * Set a deadline @p seconds from now. A call that still waits for the helper at the deadline fails
+ * with PCOLL_ETIMEOUT, and so do all later calls: the engine cannot go on or finish.
+ *
+ * Collective: no. Blocks: no.
  */
 void pcoll_engine_limit(struct pcoll_engine *engine, double seconds);
+
+/** The ranks that had not made their call at a timeout. */
+struct pcoll_missing {
+    int ranks_n;
+    int rank;            /**< an unreachable one, or else the one that is furthest behind */
+    bool is_unreachable; /**< its helper did not answer either */
+};
+
+/** After PCOLL_ETIMEOUT, for collectives with core.pauses. Collective: no. Blocks: no. */
+struct pcoll_missing pcoll_engine_missing(const struct pcoll_engine *engine);
 
 /** All ranks wait for each other, as by MPI_Barrier. Collective: yes. Blocks: until all are there.
  */
@@ -144,8 +156,8 @@ enum pcoll_status pcoll_engine_finish(struct pcoll_engine *engine);
 
 /**
  * The application has no further gradients for now: all ranks wait for each other, and a round of
- * each collective takes what is left. pcoll_allreduce_wait() returns its result. Then all ranks go
- * on with the same step. Until all have come the others' rounds go on without waiting for this
+ * each collective takes what is left. pcoll_allreduce_wait() must fetch its result. Then all ranks
+ * go on with the same step. Until all have come the others' rounds go on without waiting for this
  * rank.
  *
  * Collective: yes, but ranks may have made different numbers of calls. Blocks: until all ranks are
@@ -158,6 +170,29 @@ enum pcoll_status pcoll_engine_pause(struct pcoll_engine *engine) PCOLL_MUST_CHE
  * after it.
  */
 enum pcoll_status pcoll_engine_end(struct pcoll_engine *engine) PCOLL_MUST_CHECK;
+
+/** Begin pcoll_engine_pause() without blocking, unless the engine is paused already. */
+enum pcoll_status pcoll_engine_begin_pause(struct pcoll_engine *engine) PCOLL_MUST_CHECK;
+
+/** The same, and let pcoll_allreduce_wait() return the oldest round that it has not returned yet.
+ *  For PCOLL_RESULT_IN_ORDER; repeat both while pcoll_engine_is_paused(). Blocks: no. */
+enum pcoll_status pcoll_engine_pass(struct pcoll_engine *engine) PCOLL_MUST_CHECK;
+
+/** @return whether a pause has begun whose closing round has not been fetched */
+bool pcoll_engine_is_paused(const struct pcoll_engine *engine);
+
+/** Begin pcoll_engine_end() without blocking. Calls may still be unanswered. */
+void pcoll_engine_leave(struct pcoll_engine *engine);
+
+/** Stop the helper although rounds remain. Collective: no. Blocks: until it has stopped. */
+void pcoll_engine_halt(struct pcoll_engine *engine);
+
+/**
+ * Do the work of a halted helper in the calling thread. Real machines only. Blocks: briefly.
+ *
+ * @return false when the engine has left or failed, so that pcoll_engine_end() does not block
+ */
+bool pcoll_engine_poll(struct pcoll_engine *engine);
 
 /** @return seconds for which the helper has been busy so far (reductions and takes) */
 double pcoll_engine_busy_s(const struct pcoll_engine *engine);

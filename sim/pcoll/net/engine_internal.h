@@ -11,6 +11,7 @@
 #include "sim/pcoll/net/host.h"
 #include "sim/pcoll/net/mail.h"
 #include "sim/pcoll/net/wait_set.h"
+#include "sim/pcoll/pause_count.h"
 
 /** Who carries out the data part of a collective's round in progress. */
 enum pcoll_driver { PCOLL_DRIVER_NONE, PCOLL_DRIVER_HELPER, PCOLL_DRIVER_APPLICATION };
@@ -41,6 +42,7 @@ struct pcoll_allreduce {
 
     uint32_t posted; /* step of the call in progress, or the last one */
     uint32_t next_step;
+    bool is_in_pause; /* until the application has collected the round that ends the pause */
     bool has_followers;
     bool has_lost;  /* by the last call */
     bool initiated; /* told to the observer, for the round in progress */
@@ -54,6 +56,7 @@ struct pcoll_allreduce {
 enum pcoll_source_kind {
     PCOLL_SOURCE_WAKE,      /**< the application wants its attention */
     PCOLL_SOURCE_PAUSE,     /**< ranks pause, see pauses.c */
+    PCOLL_SOURCE_ROLL_CALL, /**< a rank has timed out, see timeout.c */
     PCOLL_SOURCE_TOKEN,     /**< a token of another rank */
     PCOLL_SOURCE_REPORT,    /**< a report of another drawn rank */
     PCOLL_SOURCE_BLOCK,     /**< the block that the data part waits for */
@@ -67,10 +70,14 @@ struct pcoll_source {
     struct pcoll_signal signal;         /* of a pause, token or report, once noted */
 };
 
-/** What rank 0 knows of a pause that not all ranks have reached. */
+/** The state of pauses.c. */
 struct pcoll_pause {
-    int ranks_n, done_n; /* that pause; that have done */
-    uint32_t round;      /* after the last one that any of them has called */
+    struct pcoll_pause_count count; /* on rank 0 */
+    struct pcoll_signal request;
+    bool is_request_due;
+    bool is_leaving, has_left;
+    bool is_final; /* all ranks are leaving */
+    int settled_n; /* collectives known to be ready for the next pause */
 };
 
 struct pcoll_engine {
@@ -93,17 +100,23 @@ struct pcoll_engine {
 
     struct pcoll_inbox wakes; /* messages to oneself */
     bool woken;               /* one is on its way: no second one is needed */
-    struct pcoll_inbox pauses;
-    struct pcoll_pause pause;
-    bool is_done; /* all applications have done */
+    bool may_pause;
     bool started;
-    bool helper_runs; /* not where no collective needs it */
-    atomic_bool stopping;
+    bool helper_runs;          /* not where no collective needs it */
+    atomic_bool stopping;      /* the helper ends when all rounds are done */
+    atomic_bool halting;       /* ... or at once */
     enum pcoll_status error;   /* first failure seen by the helper */
     _Atomic double busy_s;     /* work of the helper so far */
     double latest_block_s;     /* when a block was last sent */
     double limit_s;            /* for which a call may wait */
     _Atomic double deadline_s; /* of the one that waits for the helper */
+    double call_deadline_s;    /* of the call in progress, whether or not it waits */
+    bool is_waiting;           /* the application, in pcoll_await() */
+    uint32_t *answers;         /* of each rank to the roll call; NULL before a timeout */
+    int answers_n;
+
+    struct pcoll_inbox pauses, roll_call;
+    struct pcoll_pause pause;
 };
 
 /* Whether rounds can be the helper's work: where all of them wait for all ranks, a blocking call
@@ -124,6 +137,13 @@ static inline struct pcoll_mail *pcoll_mail_of(const struct pcoll_engine *e,
 static inline void pcoll_mark_active(struct pcoll_allreduce *c)
 {
     pcoll_index_set_add(&c->engine->active, c->number);
+}
+
+/* With the lock held. After a pause no round starts until the application has collected the closing
+   round. A later round would otherwise be added to the result on some ranks only. */
+static inline bool pcoll_is_held(const struct pcoll_allreduce *c)
+{
+    return c->is_in_pause && !c->core->is_paused;
 }
 
 /* Of a message to oneself: the one thing that ends the helper's wait besides those of others. */
@@ -152,6 +172,13 @@ void pcoll_timer_stop(struct pcoll_allreduce *c);
 
 /* pauses.c: where applications pause; by the helper */
 void pcoll_take_in_pause(struct pcoll_engine *e, const struct pcoll_signal *signal);
+bool pcoll_act_on_pause(struct pcoll_engine *e);
+
+/* timeout.c */
+enum pcoll_status pcoll_await(struct pcoll_allreduce *c,
+                              bool (*is_ready)(const struct pcoll_allreduce *c));
+void pcoll_check_deadline(struct pcoll_engine *e);
+void pcoll_take_in_roll_call(struct pcoll_engine *e, const struct pcoll_signal *signal);
 
 /* actions.c: carry out what a core asks for; by the helper and by the application */
 void pcoll_act_on_signals(struct pcoll_allreduce *c, enum pcoll_driver driver);
@@ -160,9 +187,7 @@ enum pcoll_status pcoll_take_in_block(struct pcoll_allreduce *c, const struct pc
 void pcoll_take_in_departure(struct pcoll_allreduce *c);
 void pcoll_observe_initiated(struct pcoll_allreduce *c);
 
-/* helper.c. The application waits for it: between these two it must have an answer in time. */
-void pcoll_begin_wait(struct pcoll_engine *e);
-void pcoll_end_wait(struct pcoll_engine *e);
+/* helper.c */
 bool pcoll_helper_reserve(struct pcoll_engine *e, int collectives_n);
 void pcoll_helper_run(void *engine);
 void pcoll_helper_wake(struct pcoll_engine *e);

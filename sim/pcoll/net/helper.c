@@ -12,9 +12,10 @@
 
 /* ---- what to wait for ------------------------------------------------------------------------ */
 
-/* Of simultaneous events the one in the lowest slot comes first. After the engine's two slots come
-   token and report of each collective, and then departure and block of each. */
-enum { WAKE_SLOT, PAUSE_SLOT, ENGINE_SLOTS };
+/* Of simultaneous events the one in the lowest slot comes first. The engine's own slots are
+   numbered by their kind. Then come token and report of each collective, then departure and block
+   of each. */
+enum { ENGINE_SLOTS = PCOLL_SOURCE_TOKEN };
 
 static int signal_slot(int number)
 {
@@ -38,14 +39,16 @@ bool pcoll_helper_reserve(struct pcoll_engine *e, int collectives_n)
 
 static struct pcoll_source source_of(const struct pcoll_engine *e, int slot)
 {
-    struct pcoll_source source = {.kind =
-                                      slot == WAKE_SLOT ? PCOLL_SOURCE_WAKE : PCOLL_SOURCE_PAUSE};
+    struct pcoll_source source = {0};
+    const bool is_first = (slot - ENGINE_SLOTS) % 2 == 0;
     if (slot >= data_slot(e, 0)) {
-        source.kind = slot % 2 == 0 ? PCOLL_SOURCE_DEPARTURE : PCOLL_SOURCE_BLOCK;
+        source.kind = is_first ? PCOLL_SOURCE_DEPARTURE : PCOLL_SOURCE_BLOCK;
         source.collective = e->collectives[(slot - data_slot(e, 0)) / 2];
     } else if (slot >= signal_slot(0)) {
-        source.kind = slot % 2 == 0 ? PCOLL_SOURCE_TOKEN : PCOLL_SOURCE_REPORT;
+        source.kind = is_first ? PCOLL_SOURCE_TOKEN : PCOLL_SOURCE_REPORT;
         source.collective = e->collectives[(slot - signal_slot(0)) / 2];
+    } else {
+        source.kind = (enum pcoll_source_kind)slot;
     }
     if (source.kind != PCOLL_SOURCE_DEPARTURE)
         source.inbox = (struct pcoll_inbox *)((char *)e->waited.slots[slot] -
@@ -55,8 +58,9 @@ static struct pcoll_source source_of(const struct pcoll_engine *e, int slot)
 
 static void wait_for_signals(struct pcoll_engine *e)
 {
-    pcoll_wait_set_put(&e->waited, WAKE_SLOT, &e->wakes.arrival);
-    pcoll_wait_set_put(&e->waited, PAUSE_SLOT, &e->pauses.arrival);
+    pcoll_wait_set_put(&e->waited, PCOLL_SOURCE_WAKE, &e->wakes.arrival);
+    pcoll_wait_set_put(&e->waited, PCOLL_SOURCE_PAUSE, &e->pauses.arrival);
+    pcoll_wait_set_put(&e->waited, PCOLL_SOURCE_ROLL_CALL, &e->roll_call.arrival);
     for (int i = 0; i < e->collectives_n; i++) {
         pcoll_wait_set_put(&e->waited, signal_slot(i), &e->collectives[i]->tokens_in.arrival);
         pcoll_wait_set_put(&e->waited, signal_slot(i) + 1, &e->collectives[i]->reports_in.arrival);
@@ -94,7 +98,7 @@ static int take_active(struct pcoll_engine *e, int from)
 static void act_on_all(struct pcoll_engine *e)
 {
     bool any = true;
-    while (any) {
+    while (any || pcoll_act_on_pause(e)) {
         any = false;
         for (int i = 0; (i = take_active(e, i)) >= 0; i++) {
             pcoll_act_on_signals(e->collectives[i], PCOLL_DRIVER_HELPER);
@@ -133,6 +137,9 @@ static enum pcoll_status take_in(struct pcoll_engine *e, const struct pcoll_sour
     case PCOLL_SOURCE_PAUSE:
         pcoll_take_in_pause(e, &source->signal);
         return PCOLL_OK;
+    case PCOLL_SOURCE_ROLL_CALL:
+        pcoll_take_in_roll_call(e, &source->signal);
+        return PCOLL_OK;
     case PCOLL_SOURCE_TOKEN:
     case PCOLL_SOURCE_REPORT:
         return take_in_signal(e, source);
@@ -156,7 +163,7 @@ static enum pcoll_status take_in_timers(struct pcoll_engine *e)
 {
     pcoll_host_lock(e->host);
     const double now_s = pcoll_host_now(e->host);
-    enum pcoll_status status = e->deadline_s > now_s ? PCOLL_OK : PCOLL_ETIMEOUT;
+    enum pcoll_status status = PCOLL_OK;
     while (e->timer_end_s <= now_s && status == PCOLL_OK) {
         struct pcoll_allreduce *c = e->first_timer;
         pcoll_timer_stop(c);
@@ -200,12 +207,12 @@ static bool is_noticed(const struct pcoll_engine *e, const struct pcoll_source *
  * that has come by its end; a departure brings no news. All of it takes effect at the end: in which
  * order it has come does not matter, not even to a call that the application makes meanwhile.
  */
-static enum pcoll_status take_in_events(struct pcoll_engine *e)
+static enum pcoll_status take_in_events(struct pcoll_engine *e, double limit_s)
 {
     bool has_noticed = false;
     enum pcoll_status status = PCOLL_OK;
     e->news_n = 0;
-    int slot = pcoll_mail_wait_set(e->helper_mail, &e->waited, until_timer(e));
+    int slot = pcoll_mail_wait_set(e->helper_mail, &e->waited, limit_s);
     while (slot >= 0 && status == PCOLL_OK) {
         const struct pcoll_source source = source_of(e, slot);
         if (is_noticed(e, &source) && !has_noticed) {
@@ -232,37 +239,37 @@ static bool is_over(const struct pcoll_engine *e)
     return true;
 }
 
+/* Wait up to @p limit_s for events, and act on them. @return false after a failure */
+static bool make_progress(struct pcoll_engine *e, double limit_s)
+{
+    const enum pcoll_status status = take_in_events(e, limit_s);
+    if (status == PCOLL_OK) {
+        pcoll_check_deadline(e);
+        act_on_all(e);
+        return true;
+    }
+    pcoll_host_lock(e->host);
+    e->error = status;
+    pcoll_host_notify(e->host);
+    pcoll_host_unlock(e->host);
+    return false;
+}
+
 /* There is nothing to do before the first event: a call that comes at the same moment is the
    application's own work. */
 void pcoll_helper_run(void *engine)
 {
     struct pcoll_engine *e = engine;
-    enum pcoll_status status = PCOLL_OK;
     wait_for_signals(e);
-    while (!is_over(e) && status == PCOLL_OK) {
-        status = take_in_events(e);
-        if (status == PCOLL_OK)
-            act_on_all(e);
+    while (!e->halting && !is_over(e) && make_progress(e, until_timer(e))) {
     }
-    if (status == PCOLL_OK)
-        return;
-    pcoll_host_lock(e->host);
-    e->error = status;
-    pcoll_host_notify(e->host);
-    pcoll_host_unlock(e->host);
 }
 
-void pcoll_begin_wait(struct pcoll_engine *e)
-{
-    if (e->limit_s == PCOLL_FOREVER)
-        return;
-    e->deadline_s = pcoll_host_now(e->host) + e->limit_s;
-    pcoll_helper_wake(e);
-}
+#define POLL_S 1e-3
 
-void pcoll_end_wait(struct pcoll_engine *e)
+bool pcoll_engine_poll(struct pcoll_engine *e)
 {
-    e->deadline_s = PCOLL_FOREVER;
+    return !e->error && !e->pause.has_left && make_progress(e, POLL_S);
 }
 
 /* Called by the application without the lock. */

@@ -27,7 +27,7 @@ static size_t block_bytes(const struct pcoll_allreduce *c, size_t elements)
 void pcoll_open_signals(struct pcoll_engine *e, struct pcoll_inbox *inbox, int port, int from,
                         size_t bytes)
 {
-    *inbox = (struct pcoll_inbox){.port = port, .from = from, .most = bytes};
+    *inbox = (struct pcoll_inbox){.port = port, .from = from, .most = bytes, .failure = &e->error};
     pcoll_mail_open(e->mail, inbox);
     pcoll_mail_ask(e->mail, inbox, bytes);
 }
@@ -77,9 +77,11 @@ void pcoll_send_block(struct pcoll_allreduce *c, const struct pcoll_action *acti
                       struct pcoll_mail *mail)
 {
     const struct pcoll_step step = pcoll_schedule_step(c->schedule, action->step);
+    char *lent = pcoll_buffers_lend(&c->buffers, &step);
     const struct pcoll_message message = {.bytes = block_bytes(c, step.send_n),
                                           .content.header = action->header,
-                                          .elements = pcoll_buffers_to_send(&c->buffers, &step),
+                                          .in_place = lent,
+                                          .elements = lent ? lent + sizeof action->header : NULL,
                                           .elements_bytes =
                                               step.send_n * pcoll_type_bytes(c->spec.type)};
     pcoll_mail_send(mail, &c->blocks_to[step.leg], &message, &c->departure);
@@ -106,6 +108,7 @@ static enum pcoll_status open_blocks(struct pcoll_allreduce *c, struct pcoll_par
         p->blocks_in[i].port = port;
         p->blocks_in[i].from = s->senders[i];
         p->blocks_in[i].phantom = c->spec.phantom;
+        p->blocks_in[i].failure = &e->error;
         pcoll_mail_open(e->mail, &p->blocks_in[i]);
     }
     for (int i = 0; i < s->legs_n; i++)

@@ -30,6 +30,9 @@ struct pcoll_message {
     } content;
     const void *elements;  /**< behind the header; NULL where only their size matters */
     size_t elements_bytes; /**< of them */
+    /** NULL, or room for the header directly before the elements. A machine may then send from
+        there without a copy: the sender leaves both alone until the departure is over. */
+    void *in_place;
 };
 
 /** What one actor (application or helper) has sent and asked for. */
@@ -54,6 +57,7 @@ enum pcoll_port {
     PCOLL_PORT_SPARSE,
     PCOLL_PORT_WAKES,
     PCOLL_PORT_PAUSES,
+    PCOLL_PORT_ROLL_CALL,
     PCOLL_PORT_COLLECTIVES, /**< of an engine: this one and those after it */
 };
 
@@ -65,6 +69,8 @@ struct pcoll_inbox {
     bool phantom;                  /**< its messages have no elements */
     struct pcoll_transfer arrival; /**< of the message that is asked for or has come */
     void *machine[2];              /**< the machine's own; zeros until it is opened */
+    /** NULL, or where pcoll_mail_open() may report a lack of memory instead of ending the run. */
+    enum pcoll_status *failure;
 };
 
 /** Where a message goes. */

@@ -1,110 +1,175 @@
 /*
- * Ranks whose applications pause, or have done. Each tells rank 0, whose helper counts them and
- * tells all ranks twice: when the first pauses, and when all do. That is 3 P messages a pause.
+ * Ranks whose applications pause, or have made their last step. The helper of such a rank sends a
+ * request to rank 0, which notifies all ranks (pause_count.h). A pause takes 3 P messages.
+ *
+ * Beginning a pause never blocks, so an application can pause several engines at once.
  */
 #include "sim/pcoll/net/engine_internal.h"
 
-/* What a signal says besides its round, the next one of the rank that pauses or of all. */
-enum pause_value { PAUSE, PAUSE_FOR_GOOD, SOME_PAUSE, ALL_PAUSE, ALL_FOR_GOOD };
-
-static void tell(struct pcoll_mail *mail, int rank, uint32_t round, enum pause_value value)
-{
-    const struct pcoll_address to = {
-        .rank = rank, .port = PCOLL_PORT_PAUSES, .is_for_any = rank == 0};
-    pcoll_send_signal(mail, to, (struct pcoll_signal){round, (uint32_t)value});
-}
-
-static void take_in_news(struct pcoll_engine *e, uint32_t round, enum pause_value value)
-{
-    struct pcoll_core *core = e->collectives[0]->core;
-    pcoll_host_lock(e->host);
-    if (value == SOME_PAUSE) {
-        pcoll_core_some_pause(core);
-    } else {
-        e->is_done = value == ALL_FOR_GOOD;
-        pcoll_core_all_pause(core, round);
-    }
-    pcoll_mark_active(e->collectives[0]);
-    pcoll_host_unlock(e->host);
-}
-
-static void tell_all(struct pcoll_engine *e, uint32_t round, enum pause_value value)
-{
-    for (int rank = 1; rank < e->ranks; rank++)
-        tell(e->helper_mail, rank, round, value);
-    take_in_news(e, round, value);
-}
-
-/* By rank 0. */
-static void count(struct pcoll_engine *e, uint32_t round, enum pause_value value)
-{
-    struct pcoll_pause *p = &e->pause;
-    p->ranks_n++;
-    p->done_n += value == PAUSE_FOR_GOOD;
-    if (round > p->round)
-        p->round = round;
-    if (p->ranks_n == 1)
-        tell_all(e, round, SOME_PAUSE);
-    if (p->ranks_n == e->ranks) {
-        const struct pcoll_pause all = *p;
-        *p = (struct pcoll_pause){0};
-        tell_all(e, all.round, all.done_n == e->ranks ? ALL_FOR_GOOD : ALL_PAUSE);
-    }
-}
-
-void pcoll_take_in_pause(struct pcoll_engine *e, const struct pcoll_signal *signal)
-{
-    const enum pause_value value = (enum pause_value)signal->value;
-    if (value == PAUSE || value == PAUSE_FOR_GOOD)
-        count(e, signal->round, value);
-    else
-        take_in_news(e, signal->round, value);
-}
-
 /* With the lock held. */
-static bool any_pauses(const struct pcoll_engine *e)
+static void pause_cores(struct pcoll_engine *e, enum pcoll_pause_value value)
 {
-    bool any = false;
-    for (int i = 0; i < e->collectives_n; i++)
-        any = any || e->collectives[i]->core->is_paused;
-    return any;
-}
-
-static enum pcoll_status pause(struct pcoll_engine *e, enum pause_value value)
-{
-    pcoll_host_lock(e->host);
     for (int i = 0; i < e->collectives_n; i++) {
         pcoll_core_pause(e->collectives[i]->core);
         pcoll_mark_active(e->collectives[i]);
     }
-    const uint32_t next = e->collectives[0]->core->calls;
-    pcoll_host_unlock(e->host);
-    pcoll_helper_wake(e); /* a round that has waited for this rank may go on */
-    tell(e->mail, 0, next, value);
-    pcoll_begin_wait(e);
+    e->pause.request = (struct pcoll_signal){e->collectives[0]->core->calls, (uint32_t)value};
+    e->pause.is_request_due = true;
+}
+
+/* ---- the helper's side ----------------------------------------------------------------------- */
+
+static void tell(struct pcoll_engine *e, int rank, struct pcoll_signal signal)
+{
+    const struct pcoll_address to = {
+        .rank = rank, .port = PCOLL_PORT_PAUSES, .is_for_any = rank == 0};
+    pcoll_send_signal(e->helper_mail, to, signal);
+}
+
+static void take_in_notice(struct pcoll_engine *e, struct pcoll_signal notice)
+{
     pcoll_host_lock(e->host);
-    while (!e->error && any_pauses(e))
-        pcoll_host_wait(e->host);
-    for (int i = 0; i < e->collectives_n; i++)
-        e->collectives[i]->next_step = e->collectives[i]->core->calls;
-    pcoll_end_wait(e);
-    const enum pcoll_status status = e->error;
+    e->pause.is_final = pcoll_pause_apply(e->collectives[0]->core, notice);
+    pcoll_mark_active(e->collectives[0]);
     pcoll_host_unlock(e->host);
+}
+
+void pcoll_take_in_pause(struct pcoll_engine *e, const struct pcoll_signal *signal)
+{
+    if (e->rank != 0) {
+        take_in_notice(e, *signal);
+        return;
+    }
+    struct pcoll_signal notices[2];
+    const int notices_n = pcoll_pause_count_add(&e->pause.count, e->ranks, *signal, notices);
+    for (int i = 0; i < notices_n; i++) {
+        for (int rank = 1; rank < e->ranks; rank++)
+            tell(e, rank, notices[i]);
+        take_in_notice(e, notices[i]);
+    }
+}
+
+/* @return whether no collective is in a pause or owes the answer to a call */
+static bool is_settled(struct pcoll_engine *e)
+{
+    for (; e->pause.settled_n < e->collectives_n; e->pause.settled_n++) {
+        const struct pcoll_core *core = e->collectives[e->pause.settled_n]->core;
+        if (core->is_paused || core->round < core->calls)
+            return false;
+    }
+    e->pause.settled_n = 0;
+    return true;
+}
+
+/* With the lock held. The other ranks may pause and resume any number of times before they leave,
+   so a rank that is leaving joins each of their pauses. */
+static void continue_leaving(struct pcoll_engine *e)
+{
+    if (!e->pause.is_final) {
+        pause_cores(e, PCOLL_PAUSE_FINAL_REQUEST);
+        e->deadline_s = e->call_deadline_s = pcoll_host_now(e->host) + e->limit_s;
+        return;
+    }
+    for (int i = 0; i < e->collectives_n && !e->error; i++)
+        e->error = pcoll_core_stop(e->collectives[i]->core);
+    e->pause.has_left = true;
+    e->deadline_s = PCOLL_FOREVER;
+    pcoll_host_notify(e->host);
+}
+
+/* @return whether a request was sent, after which the cores may have further actions */
+bool pcoll_act_on_pause(struct pcoll_engine *e)
+{
+    if (!e->may_pause)
+        return false;
+    pcoll_host_lock(e->host);
+    if (e->pause.is_leaving && !e->pause.has_left && !e->error && !e->answers && is_settled(e))
+        continue_leaving(e);
+    const bool is_due = e->pause.is_request_due;
+    const struct pcoll_signal request = e->pause.request;
+    e->pause.is_request_due = false;
+    pcoll_host_unlock(e->host);
+    if (is_due)
+        tell(e, 0, request);
+    return is_due;
+}
+
+/* ---- the application's side ------------------------------------------------------------------ */
+
+bool pcoll_engine_is_paused(const struct pcoll_engine *e)
+{
+    return e->collectives[0]->is_in_pause;
+}
+
+enum pcoll_status pcoll_engine_begin_pause(struct pcoll_engine *e)
+{
+    pcoll_host_lock(e->host);
+    const enum pcoll_status status = e->error;
+    const bool begins = status == PCOLL_OK && !pcoll_engine_is_paused(e);
+    if (begins) {
+        pause_cores(e, PCOLL_PAUSE_REQUEST);
+        for (int i = 0; i < e->collectives_n; i++)
+            e->collectives[i]->is_in_pause = true;
+    }
+    pcoll_host_unlock(e->host);
+    if (begins)
+        pcoll_helper_wake(e);
     return status;
+}
+
+static bool has_closed_pause(const struct pcoll_allreduce *c)
+{
+    return !c->core->is_paused;
 }
 
 enum pcoll_status pcoll_engine_pause(struct pcoll_engine *e)
 {
-    return pause(e, PAUSE);
+    enum pcoll_status status = pcoll_engine_begin_pause(e);
+    pcoll_host_lock(e->host);
+    for (int i = 0; i < e->collectives_n && status == PCOLL_OK; i++) {
+        struct pcoll_allreduce *c = e->collectives[i];
+        status = pcoll_await(c, has_closed_pause);
+        c->next_step = c->core->calls;
+        c->posted = c->next_step - 1;
+    }
+    pcoll_host_unlock(e->host);
+    return status;
 }
 
-/* The others may pause and go on. */
+enum pcoll_status pcoll_engine_pass(struct pcoll_engine *e)
+{
+    for (int i = 0; i < e->collectives_n; i++)
+        e->collectives[i]->posted = e->collectives[i]->next_step++;
+    return pcoll_engine_begin_pause(e);
+}
+
+void pcoll_engine_leave(struct pcoll_engine *e)
+{
+    if (e->pause.is_leaving)
+        return;
+    pcoll_host_lock(e->host);
+    e->pause.is_leaving = true;
+    e->deadline_s = e->call_deadline_s;
+    for (int i = 0; i < e->collectives_n; i++) {
+        struct pcoll_allreduce *c = e->collectives[i];
+        c->spec.result = PCOLL_RESULT_LATEST; /* no call will collect further results */
+        c->is_in_pause = false;
+        pcoll_mark_active(c);
+    }
+    pcoll_host_unlock(e->host);
+    pcoll_helper_wake(e);
+}
+
+static bool has_left(const struct pcoll_allreduce *c)
+{
+    return c->engine->pause.has_left;
+}
+
 enum pcoll_status pcoll_engine_end(struct pcoll_engine *e)
 {
-    enum pcoll_status status = PCOLL_OK;
-    while (!e->is_done && status == PCOLL_OK)
-        status = pause(e, PAUSE_FOR_GOOD);
-    for (int i = 0; i < e->collectives_n && status == PCOLL_OK; i++)
-        status = pcoll_allreduce_stop(e->collectives[i]);
+    pcoll_engine_leave(e);
+    pcoll_host_lock(e->host);
+    const enum pcoll_status status = pcoll_await(e->collectives[0], has_left);
+    pcoll_host_unlock(e->host);
     return status;
 }

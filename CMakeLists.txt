@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(pcollsim VERSION 1.0.0 LANGUAGES C CXX
+project(pcollsim VERSION 1.0.0 LANGUAGES C
         DESCRIPTION "Discrete-event simulator of partial collectives")
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_CURRENT_SOURCE_DIR}/cmake")
@@ -19,16 +19,16 @@ if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Build type" FORCE)
 endif()
 
-find_package(SMPI REQUIRED)
-find_package(GSL REQUIRED)
-find_package(PkgConfig REQUIRED)
-pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)
-pkg_check_modules(MD REQUIRED IMPORTED_TARGET libmd)
-pkg_check_modules(SMARTCOLS REQUIRED IMPORTED_TARGET smartcols)
-pkg_check_modules(ZLIB REQUIRED IMPORTED_TARGET zlib)
-# Headers only, and not warning-clean under our flags.
-find_path(RANDOM123_INCLUDE_DIR Random123/philox.h REQUIRED)
-include(PcsMpis)
+# Installed files find libraries outside the system's directories without LD_LIBRARY_PATH.
+if(NOT DEFINED CMAKE_INSTALL_RPATH_USE_LINK_PATH)
+  set(CMAKE_INSTALL_RPATH_USE_LINK_PATH ON)
+endif()
+
+include(PcsDependencies)
+if(PCS_LIBRARY_ONLY)
+  add_subdirectory(sim)
+  return()
+endif()
 
 # A program finds its data beside itself: here by this link, installed in share/pcollsim.
 file(RELATIVE_PATH way "${PROJECT_BINARY_DIR}" "${PROJECT_SOURCE_DIR}")
@@ -38,12 +38,12 @@ add_subdirectory(sim)
 add_subdirectory(platforms)
 add_subdirectory(workloads)
 add_subdirectory(analysis)
+target_include_directories(pcs_text SYSTEM PUBLIC "${UTHASH_INCLUDE_DIR}")
 
 include(PcsInstall)
 
-if(PCS_BUILD_TESTING)
+if(PCS_WITH_TESTS)
   enable_testing()
-  pkg_check_modules(CRITERION REQUIRED IMPORTED_TARGET criterion)
   include(PcsTesting)
   add_subdirectory(tests)
 endif()

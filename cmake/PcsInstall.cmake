@@ -1,28 +1,30 @@
 # cmake --install, and the Debian package by cpack. The folders are those that sim/version/installed.c
 # looks in: an installation can be moved.
 install(TARGETS pcollsim DESTINATION bin)
-install(TARGETS pcollsim-rank pcollsim-bare DESTINATION libexec/pcollsim)
+if(SMPI_FOUND)
+  install(TARGETS pcollsim-rank pcollsim-bare DESTINATION libexec/pcollsim)
+endif()
 
 install(DIRECTORY workloads/data workloads/paper workloads/scenarios workloads/sweeps
   DESTINATION share/pcollsim/workloads)
 install(PROGRAMS workloads/studies/knee.sh DESTINATION share/pcollsim/workloads/studies)
 install(DIRECTORY platforms/published platforms/specs DESTINATION share/pcollsim/platforms)
 install(DIRECTORY analysis/plots DESTINATION share/pcollsim/analysis)
-install(DIRECTORY examples DESTINATION share/pcollsim)
+install(DIRECTORY examples DESTINATION share/pcollsim PATTERN __pycache__ EXCLUDE)
 install(FILES README.md CHANGELOG.md CITATION.cff NOTICE.md LICENSE DESTINATION share/doc/pcollsim)
 install(DIRECTORY docs DESTINATION share/doc/pcollsim)
 
 # Manual pages are made of what the program says about itself.
-find_program(PCS_HELP2MAN help2man REQUIRED)
-mark_as_advanced(PCS_HELP2MAN)
-set(pages "${PROJECT_BINARY_DIR}/pages")
-add_custom_command(OUTPUT "${pages}/pcollsim.1"
-  COMMAND ${CMAKE_COMMAND} -E rm -rf "${pages}"
-  COMMAND ${CMAKE_COMMAND} -E make_directory "${pages}"
-  COMMAND sh "${PROJECT_SOURCE_DIR}/cmake/manual_pages.sh" "$<TARGET_FILE:pcollsim>" "${pages}"
-  DEPENDS pcollsim cmake/manual_pages.sh VERBATIM COMMENT "Writing manual pages")
-add_custom_target(pages ALL DEPENDS "${pages}/pcollsim.1")
-install(DIRECTORY "${pages}/" DESTINATION share/man/man1)
+if(PCS_HELP2MAN)
+  set(pages "${PROJECT_BINARY_DIR}/pages")
+  add_custom_command(OUTPUT "${pages}/pcollsim.1"
+    COMMAND ${CMAKE_COMMAND} -E rm -rf "${pages}"
+    COMMAND ${CMAKE_COMMAND} -E make_directory "${pages}"
+    COMMAND sh "${PROJECT_SOURCE_DIR}/cmake/manual_pages.sh" "$<TARGET_FILE:pcollsim>" "${pages}"
+    DEPENDS pcollsim cmake/manual_pages.sh VERBATIM COMMENT "Writing manual pages")
+  add_custom_target(pages ALL DEPENDS "${pages}/pcollsim.1")
+  install(DIRECTORY "${pages}/" DESTINATION share/man/man1)
+endif()
 install(FILES sim/cli/completion.sh DESTINATION share/bash-completion/completions RENAME pcollsim)
 # Debian's zsh looks in vendor-completions below /usr, and in site-functions below /usr/local.
 install(CODE [[
@@ -68,7 +70,7 @@ set(CPACK_DEBIAN_PCOLL_PACKAGE_RECOMMENDS "pkgconf | cmake")
 set(control "${PROJECT_BINARY_DIR}/debian")
 file(WRITE "${control}/triggers" "activate-noawait ldconfig\n")
 file(WRITE "${control}/shlibs" "")
-foreach(mpi IN LISTS PCS_MPIS ITEMS smpi)
+foreach(mpi IN LISTS PCS_LIBRARY_MPIS)
   file(APPEND "${control}/shlibs" "libpcoll-${mpi} ${PROJECT_VERSION_MAJOR} libpcoll-dev\n")
 endforeach()
 set(CPACK_DEBIAN_PCOLL_PACKAGE_CONTROL_EXTRA "${control}/triggers;${control}/shlibs")

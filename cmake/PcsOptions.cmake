@@ -1,6 +1,7 @@
 # All options of the build, each with a sentence, and the two targets that carry
 # their flags: pcs_warnings and pcs_sanitizer. Every target of ours links both.
-option(PCS_BUILD_TESTING "Build the tests" ON)
+set(PCS_BUILD_TESTING AUTO CACHE STRING "Build the tests: ON, OFF, or AUTO if their dependencies are found")
+option(PCS_LIBRARY_ONLY "Build only libpcoll, which needs an MPI and the Random123 headers" OFF)
 option(PCS_WERROR "Treat compiler warnings as errors" OFF)
 set(PCS_SANITIZER "" CACHE STRING "Sanitizer to build with: empty, undefined, address or thread")
 

@@ -1,6 +1,7 @@
 /*
- * Least squares by gradients that do not wait for late ranks. docs/library.md says how to build and
- * run it.
+ * Least squares by SGD with momentum, without waiting for stragglers. With the in-order result
+ * every rank applies the same sums in the same order, so all replicas end with identical weights.
+ * docs/library.md says how to build and run it.
  */
 #include <mpi.h>
 #include <pcoll.h>
@@ -40,31 +41,38 @@ static double compute(const double *weights, unsigned *state, double *gradient)
     return loss;
 }
 
-static void update(double *weights, const double *sum, int ranks)
+static void update(double *weights, double *momentum, const double *sum, int ranks)
 {
-    for (int i = 0; i < WEIGHTS; i++)
-        weights[i] -= 0.3 / ranks * sum[i];
+    for (int i = 0; i < WEIGHTS; i++) {
+        momentum[i] = 0.5 * momentum[i] + sum[i] / ranks;
+        weights[i] -= 0.15 * momentum[i];
+    }
 }
 
 int main(int argc, char *argv[])
 {
     int rank, ranks, threads;
-    double weights[WEIGHTS] = {0}, gradient[WEIGHTS], sum[WEIGHTS];
+    double weights[WEIGHTS] = {0}, momentum[WEIGHTS] = {0}, gradient[WEIGHTS], sum[WEIGHTS];
+    const struct pcoll_options options = {
+        .kind = PCOLL_MAJORITY, .staleness_max = 4, .in_order = true};
     struct pcoll *sums;
     struct pcoll_info info = {0};
     MPI_Init_thread(&argc, &argv, MPI_THREAD_MULTIPLE, &threads);
     MPI_Comm_rank(MPI_COMM_WORLD, &rank);
     MPI_Comm_size(MPI_COMM_WORLD, &ranks);
     unsigned state = (unsigned)rank + 1;
-    check(pcoll_open(MPI_COMM_WORLD, WEIGHTS, MPI_DOUBLE, NULL, &sums));
+    check(pcoll_open(MPI_COMM_WORLD, WEIGHTS, MPI_DOUBLE, &options, &sums));
     while (info.next < STEPS) {
         compute(weights, &state, gradient);
         usleep((unsigned)(1000 + 900 * draw(&state))); /* some steps take longer than others */
         check(pcoll_sum(sums, gradient, sum, &info));
-        update(weights, sum, ranks);
+        update(weights, momentum, sum, ranks);
     }
-    check(pcoll_rest(sums, sum)); /* what is still late */
-    update(weights, sum, ranks);
+    do { /* the rounds that this rank has not seen, and the gradients that are still late */
+        check(pcoll_drain(sums, sum, &info));
+        if (info.active + info.late > 0)
+            update(weights, momentum, sum, ranks);
+    } while (info.more);
     if (rank == 0)
         printf("loss %g\n", compute(weights, &state, gradient));
     check(pcoll_close(&sums));

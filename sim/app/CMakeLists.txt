@@ -12,9 +12,11 @@ target_compile_definitions(pcs_simulate PRIVATE PCS_SMPIRUN="${SMPI_SMPIRUN}")
 target_link_libraries(pcs_simulate PUBLIC pcs_app pcs_platforms)
 
 # The program of a rank under SimGrid's SMPI.
-smpi_add_program(pcollsim-rank launch/rank_main.c)
-set_target_properties(pcollsim-rank PROPERTIES LIBRARY_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
-target_link_libraries(pcollsim-rank PRIVATE pcs_app pcs_machine_smpi pcs_warnings pcs_sanitizer)
+if(SMPI_FOUND)
+  smpi_add_program(pcollsim-rank launch/rank_main.c)
+  set_target_properties(pcollsim-rank PROPERTIES LIBRARY_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
+  target_link_libraries(pcollsim-rank PRIVATE pcs_app pcs_machine_smpi pcs_warnings pcs_sanitizer)
+endif()
 
 # Those under other MPIs: a package of their own, which asks for one.
 foreach(mpi IN LISTS PCS_MPIS)
@@ -28,7 +30,9 @@ foreach(mpi IN LISTS PCS_MPIS)
 endforeach()
 
 # SMPI's messages with nothing of ours around them, for `pcollsim bench`.
-smpi_add_program(pcollsim-bare launch/bare.c)
-set_target_properties(pcollsim-bare PROPERTIES LIBRARY_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
-target_include_directories(pcollsim-bare PRIVATE "${PROJECT_SOURCE_DIR}")
-target_link_libraries(pcollsim-bare PRIVATE pcs_warnings pcs_sanitizer)
+if(SMPI_FOUND)
+  smpi_add_program(pcollsim-bare launch/bare.c)
+  set_target_properties(pcollsim-bare PROPERTIES LIBRARY_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
+  target_include_directories(pcollsim-bare PRIVATE "${PROJECT_SOURCE_DIR}")
+  target_link_libraries(pcollsim-bare PRIVATE pcs_warnings pcs_sanitizer)
+endif()

@@ -3,7 +3,7 @@
 #   wrapper  the compiler of that MPI's programs
 function(pcs_add_pcoll mpi target wrapper)
   set(name pcoll-${mpi})
-  add_library(${name}-calls OBJECT pcoll.c rules.c)
+  add_library(${name}-calls OBJECT calls.c close.c errors.c pcoll.c registry.c rules.c ../rules/rule.c)
   target_include_directories(${name}-calls PRIVATE "${PROJECT_SOURCE_DIR}")
   target_link_libraries(${name}-calls PRIVATE ${target} pcs_warnings pcs_sanitizer)
   set(objects $<TARGET_OBJECTS:${name}-calls> $<TARGET_OBJECTS:pcs_machine_${mpi}>
@@ -12,6 +12,8 @@ function(pcs_add_pcoll mpi target wrapper)
   add_library(${name} SHARED ${objects})
   set_target_properties(${name} PROPERTIES VERSION ${PROJECT_VERSION} SOVERSION ${PROJECT_VERSION_MAJOR})
   target_link_libraries(${name} PRIVATE ${target} pcs_sanitizer m)
+  # MPI_Finalize() calls into the library, so dlclose() must not unload it.
+  target_link_options(${name} PRIVATE -Wl,-z,nodelete)
 
   # One object in which hidden names are local.
   set(whole "${CMAKE_CURRENT_BINARY_DIR}/${name}.o")
@@ -21,14 +23,19 @@ function(pcs_add_pcoll mpi target wrapper)
     DEPENDS ${objects} COMMAND_EXPAND_LISTS VERBATIM)
   add_library(${name}-static STATIC "${whole}")
   set_target_properties(${name}-static PROPERTIES LINKER_LANGUAGE C OUTPUT_NAME ${name})
+  foreach(library ${name} ${name}-static)
+    add_dependencies(${library} ${name}-calls pcs_machine_${mpi} pcoll_net pcoll_core pcs_kinds)
+  endforeach()
 
   configure_file(pcoll.pc.in ${name}.pc @ONLY)
   install(TARGETS ${name} ${name}-static DESTINATION lib COMPONENT pcoll)
   install(FILES "${CMAKE_CURRENT_BINARY_DIR}/${name}.pc" DESTINATION lib/pkgconfig COMPONENT pcoll)
 endfunction()
 
-pcs_add_pcoll(smpi SMPI::SMPI smpicc)
-foreach(mpi IN LISTS PCS_MPIS)
+if(SMPI_FOUND)
+  pcs_add_pcoll(smpi SMPI::SMPI smpicc)
+endif()
+foreach(mpi IN LISTS PCS_REAL_MPIS)
   pcs_add_pcoll(${mpi} MPI::${mpi} mpicc)
 endforeach()
 
@@ -42,5 +49,5 @@ add_custom_command(OUTPUT "${manual}"
 add_custom_target(pcoll-manual ALL DEPENDS "${manual}")
 install(FILES pcoll.h DESTINATION include COMPONENT pcoll)
 install(FILES "${manual}" DESTINATION share/man/man3 COMPONENT pcoll)
-install(FILES pcollConfig.cmake "${CMAKE_CURRENT_BINARY_DIR}/pcollConfigVersion.cmake"
+install(FILES pcollConfig.cmake pcollMpiName.cmake "${CMAKE_CURRENT_BINARY_DIR}/pcollConfigVersion.cmake"
   DESTINATION lib/cmake/pcoll COMPONENT pcoll)

@@ -81,8 +81,11 @@ is_comment {
     }
     next
 }
-/^(enum|struct|int|const char)/ { code = ""; is_code = 1 }
+/^(enum|struct|int|const char|static inline)/ { code = ""; is_code = 1 }
 is_code {
+    if (sub(/^static inline /, "")) is_inline = 1
+    else if (is_inline) sub(/^              /, "")
+    if (is_inline && sub(/\)$/, ");")) is_inline = 0
     code = code == "" ? $0 : code "\n" $0
     if (/^[^ ].*;$/ || /\);$/) {
         declare(code, comment)

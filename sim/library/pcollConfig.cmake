@@ -2,23 +2,30 @@
 # the program runs. They are for SimGrid's SMPI if smpicc is the compiler, else for the MPI that
 # find_package(MPI) finds.
 include(CMakeFindDependencyMacro)
-set(pcoll_mpi smpi)
-set(pcoll_depends m)
-if(NOT CMAKE_C_COMPILER MATCHES "smpicc$")
-  find_dependency(MPI COMPONENTS C)
-  list(APPEND pcoll_depends MPI::MPI_C)
-  set(pcoll_mpi mpich)
-  foreach(folder IN LISTS MPI_C_INCLUDE_DIRS)
-    if(EXISTS "${folder}/mpi.h")
-      file(STRINGS "${folder}/mpi.h" pcoll_is_openmpi REGEX "^#define OPEN_MPI ")
-      if(pcoll_is_openmpi)
-        set(pcoll_mpi openmpi)
-      endif()
-    endif()
-  endforeach()
+include("${CMAKE_CURRENT_LIST_DIR}/pcollMpiName.cmake")
+get_filename_component(pcoll_prefix "${CMAKE_CURRENT_LIST_DIR}/../../.." ABSOLUTE)
+
+# A project with both languages may have chosen its MPI for C++ only.
+set(pcoll_language C)
+if(NOT CMAKE_C_COMPILER_LOADED OR (CMAKE_CXX_COMPILER_LOADED AND NOT MPI_C_COMPILER AND
+    (MPI_CXX_COMPILER OR CMAKE_CXX_COMPILER MATCHES "/s?mpi[^/]*$")))
+  set(pcoll_language CXX)
 endif()
 
-get_filename_component(pcoll_prefix "${CMAKE_CURRENT_LIST_DIR}/../../.." ABSOLUTE)
+set(pcoll_mpi smpi)
+set(pcoll_depends m)
+if(NOT CMAKE_${pcoll_language}_COMPILER MATCHES "smpi(cc|cxx)$")
+  find_dependency(Threads)
+  find_dependency(MPI COMPONENTS ${pcoll_language})
+  list(APPEND pcoll_depends MPI::MPI_${pcoll_language} Threads::Threads)
+  pcoll_mpi_name(pcoll_mpi ${pcoll_language} "${pcoll_prefix}/include" MPI::MPI_${pcoll_language})
+endif()
+# In C++ mpi.h may declare the removed C++ bindings, whose library MPI::MPI_C does not link.
+set(pcoll_definitions "")
+if(pcoll_language STREQUAL "C" AND NOT TARGET MPI::MPI_CXX)
+  set(pcoll_definitions OMPI_SKIP_MPICXX)
+endif()
+
 set(pcoll_library "${pcoll_prefix}/lib/libpcoll-${pcoll_mpi}")
 if(NOT EXISTS "${pcoll_library}.so")
   set(pcoll_FOUND FALSE)
@@ -35,6 +42,7 @@ foreach(pair "pcoll SHARED so" "static STATIC a")
     set_target_properties(pcoll::${name} PROPERTIES
       IMPORTED_LOCATION "${pcoll_library}.${suffix}"
       INTERFACE_INCLUDE_DIRECTORIES "${pcoll_prefix}/include"
+      INTERFACE_COMPILE_DEFINITIONS "${pcoll_definitions}"
       INTERFACE_LINK_LIBRARIES "${pcoll_depends}")
   endif()
 endforeach()

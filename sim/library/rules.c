@@ -1,8 +1,6 @@
 #include "sim/library/rules.h"
 
-#include <string.h>
-
-#include "sim/kinds/kinds.h"
+#include "sim/rules/rule.h"
 
 static const enum pcs_kind kinds[] = {[PCOLL_MAJORITY] = PCS_KIND_MAJORITY,
                                       [PCOLL_SOLO] = PCS_KIND_SOLO,
@@ -11,75 +9,66 @@ static const enum pcs_kind kinds[] = {[PCOLL_MAJORITY] = PCS_KIND_MAJORITY,
                                       [PCOLL_SYNC] = PCS_KIND_SYNC};
 #define KINDS_N (sizeof kinds / sizeof *kinds)
 
-static bool says(const struct pcs_kind_row *row, const char *key, const char *what)
+static const enum pcoll_late late_policies[] = {[PCOLL_REPLACE_LATE] = PCOLL_LATE_REPLACE,
+                                                [PCOLL_DROP_LATE] = PCOLL_LATE_DROP,
+                                                [PCOLL_KEEP_LATE] = PCOLL_LATE_ACCUMULATE};
+
+static const int fault_codes[] = {[PCS_RULE_BAD_DRAWN] = PCOLL_ERR_DRAWN,
+                                  [PCS_RULE_BAD_ARRIVALS] = PCOLL_ERR_ARRIVALS,
+                                  [PCS_RULE_BAD_GRACE] = PCOLL_ERR_GRACE,
+                                  [PCS_RULE_BAD_STALENESS] = PCOLL_ERR_STALENESS};
+
+/* An option that is zero leaves the default of the kind. */
+static struct pcs_rule rule_of(const struct pcoll_options *o)
 {
-    char value[PCS_KIND_SETTING_SIZE];
-    return pcs_kind_setting(row, key, value) && strcmp(value, what) == 0;
+    struct pcs_rule rule = pcs_rule_of_kind(kinds[o->kind]);
+    if (o->drawn != 0)
+        rule.drawn = (struct pcs_amount){.n = o->drawn};
+    if (o->arrivals != 0)
+        rule.arrivals = (struct pcs_amount){.n = o->arrivals};
+    if (o->late != PCOLL_ADD_LATE)
+        rule.late = late_policies[o->late];
+    if (o->staleness_max > 0)
+        rule.max_staleness = o->staleness_max;
+    rule.grace_s = o->grace_s;
+    rule.grace_from_first = o->grace_from_first;
+    rule.newest_step = rule.newest_step || o->newest_step;
+    rule.sync_period = o->sync_period;
+    return rule;
 }
 
-/* 0 if the kind does not say it. */
-static struct pcs_amount amount_of(const struct pcs_kind_row *row, const char *key)
+static enum pcoll_result result_of(const struct pcoll_options *o)
 {
-    char value[PCS_KIND_SETTING_SIZE];
-    struct pcs_amount amount = {0};
-    if (pcs_kind_setting(row, key, value))
-        (void)pcs_amount_read(value, &amount);
-    return amount;
-}
-
-static enum pcoll_late late_of(const struct pcs_kind_row *row, enum pcoll_when_late late)
-{
-    if (late == PCOLL_DROP_LATE || says(row, "late", "drop"))
-        return PCOLL_LATE_DROP;
-    return late == PCOLL_REPLACE_LATE ? PCOLL_LATE_REPLACE : PCOLL_LATE_ACCUMULATE;
-}
-
-static enum pcoll_grace grace_of(const struct pcoll_options *o)
-{
-    if (!(o->grace_s > 0))
-        return PCOLL_GRACE_NONE;
-    return o->grace_from_first ? PCOLL_GRACE_FROM_FIRST : PCOLL_GRACE_FROM_ENOUGH;
-}
-
-static int check(const struct pcoll_options *o, int ranks, const struct pcoll_core_settings *core)
-{
-    if (core->drawn_n < 1 || core->drawn_n > ranks)
-        return PCOLL_MISTAKE_DRAWN;
-    if (core->arrivals_n < 1 || core->arrivals_n > core->drawn_n)
-        return PCOLL_MISTAKE_ARRIVALS;
-    /* Written so that a value that is no number is refused, too. */
-    if (o->grace_s != 0 && (!(o->grace_s > 0) || core->arrivals_n == core->drawn_n))
-        return PCOLL_MISTAKE_GRACE;
-    if (!(o->timeout_s >= 0))
-        return PCOLL_MISTAKE_TIMEOUT;
-    if (o->staleness_max > 0 && core->late == PCOLL_LATE_DROP)
-        return PCOLL_MISTAKE_STALENESS;
-    return 0;
+    if (o->in_order)
+        return PCOLL_RESULT_IN_ORDER;
+    return o->newest_sum ? PCOLL_RESULT_LATEST : PCOLL_RESULT_CUMULATIVE;
 }
 
 int pcoll_rules_read(const struct pcoll_options *o, int ranks, size_t count,
                      struct pcoll_spec *spec)
 {
-    if ((size_t)o->kind >= KINDS_N || (unsigned)o->late > PCOLL_DROP_LATE)
-        return PCOLL_MISTAKE_KIND;
-    const struct pcs_kind_row *row = pcs_kind_row(kinds[o->kind]);
-    const struct pcs_amount drawn = amount_of(row, "drawn"), arrivals = amount_of(row, "arrivals");
-    const int drawn_n = o->drawn != 0 ? o->drawn : pcs_amount_of(&drawn, ranks);
-    const bool is_sync = row->start == PCS_START_ALL;
-    *spec = (struct pcoll_spec){
-        .core = {.drawn_n = drawn_n,
-                 .arrivals_n =
-                     o->arrivals != 0 ? o->arrivals : pcs_kind_arrivals(row, &arrivals, drawn_n),
-                 .grace = grace_of(o),
-                 .late = late_of(row, o->late),
-                 /* Not core.waits_for_all: ranks that have done must hear of the others' rounds. */
-                 .sync_period = is_sync ? 1 : o->sync_period,
-                 .max_staleness = o->staleness_max > 0 ? o->staleness_max : PCOLL_UNBOUNDED,
-                 .steps = UINT32_MAX - 1,
-                 .pauses = true},
-        .grace_s = o->grace_s,
-        .count = count,
-        .newest_step = o->newest_step || says(row, "next_step", "newest"),
-        .result = o->newest_sum ? PCOLL_RESULT_LATEST : PCOLL_RESULT_CUMULATIVE};
-    return check(o, ranks, &spec->core);
+    if ((size_t)o->kind >= KINDS_N || (unsigned)o->late > PCOLL_KEEP_LATE)
+        return PCOLL_ERR_KIND;
+    const struct pcs_rule rule = rule_of(o);
+    *spec = (struct pcoll_spec){.grace_s = rule.grace_s,
+                                .count = count,
+                                .newest_step = rule.newest_step,
+                                .result = result_of(o)};
+    const enum pcs_rule_fault fault = pcs_rule_to_core(&rule, ranks, &spec->core);
+    if (fault != PCS_RULE_VALID)
+        return fault_codes[fault];
+    if (o->in_order && (rule.newest_step || o->newest_sum))
+        return PCOLL_ERR_IN_ORDER;
+    /* Written so that a value that is no number is refused, too. */
+    if (!(o->timeout_s >= 0))
+        return PCOLL_ERR_TIMEOUT_OPTION;
+    return o->poll_max_s >= 0 && o->poll_max_s <= 0.1 ? PCOLL_SUCCESS : PCOLL_ERR_POLL;
+}
+
+bool pcoll_rules_wait_for_some(const struct pcoll_core_settings *core, int ranks)
+{
+    const uint32_t lag = pcs_rule_max_lag(core, ranks);
+    const bool never_waits =
+        core->arrivals_n == 1 && core->drawn_n == ranks && lag == PCOLL_UNBOUNDED;
+    return lag > 0 && !never_waits;
 }

@@ -1,11 +1,13 @@
 # What the collectives run on: sim/pcoll/net/host.h and mail.h say what that is. A program links one
 # machine. They are object libraries, because pcoll's calls into them are found only when a program is
 # linked.
-file(GLOB sources CONFIGURE_DEPENDS built_in/*.c built_in/*.cpp)
-add_library(pcs_built_in OBJECT ${sources})
-target_include_directories(pcs_built_in PUBLIC "${PROJECT_SOURCE_DIR}")
-target_link_libraries(pcs_built_in PRIVATE pcs_warnings pcs_sanitizer
-  PUBLIC pcs_platforms boost_context)
+if(NOT PCS_LIBRARY_ONLY)
+  file(GLOB sources CONFIGURE_DEPENDS built_in/*.c built_in/*.cpp)
+  add_library(pcs_built_in OBJECT ${sources})
+  target_include_directories(pcs_built_in PUBLIC "${PROJECT_SOURCE_DIR}")
+  target_link_libraries(pcs_built_in PRIVATE pcs_warnings pcs_sanitizer
+    PUBLIC pcs_platforms Boost::context)
+endif()
 
 # Plain MPI calls, once for each MPI that is there.
 function(pcs_add_mpi_machine mpi target)
@@ -14,7 +16,10 @@ function(pcs_add_mpi_machine mpi target)
   target_link_libraries(pcs_machine_${mpi} PRIVATE pcs_warnings pcs_sanitizer PUBLIC ${target})
 endfunction()
 
-pcs_add_mpi_machine(smpi SMPI::SMPI mpi/finalize_smpi.c mpi/host_smpi.c mpi/phantom_smpi.c mpi/wait_smpi.c)
-foreach(mpi IN LISTS PCS_MPIS)
+if(SMPI_FOUND)
+  pcs_add_mpi_machine(smpi SMPI::SMPI
+    mpi/finalize_smpi.c mpi/host_smpi.c mpi/phantom_smpi.c mpi/wait_smpi.c)
+endif()
+foreach(mpi IN LISTS PCS_REAL_MPIS)
   pcs_add_mpi_machine(${mpi} MPI::${mpi} mpi/host_posix.c mpi/requests_posix.c)
 endforeach()

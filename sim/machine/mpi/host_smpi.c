@@ -258,6 +258,7 @@ static void live(int argc, char *argv[])
     struct pcoll_host *host = sg_actor_self_get_data();
     struct world *world = host->world;
     SMPI_thread_create();
+    sg_actor_daemonize(sg_actor_self()); /* a program that ends after a timeout leaves it behind */
     receive_unasked();
     world->helpers[pcoll_host_rank(host)] = MPI_COMM_SELF;
     sg_barrier_wait(world->everybody);

@@ -25,7 +25,7 @@ static void free_vector(void *vector)
 static bool reserve(struct pcoll_buffers *b, int n)
 {
     while (b->bytes > 0 && b->spares_n < n) {
-        char *memory = malloc(HEADROOM + b->bytes);
+        char *memory = pcoll_payload_allocate(HEADROOM + b->bytes);
         if (!memory)
             return false;
         b->spares[b->spares_n++] = memory + HEADROOM;

@@ -1,5 +1,23 @@
 #include "sim/pcoll/net/payload.h"
 
+#include <stdlib.h>
+#include <sys/mman.h>
+
+#define HUGE_PAGE_BYTES ((size_t)2 << 20)
+
+/* An MPI pins or registers a large message page by page, which huge pages make much cheaper. */
+void *pcoll_payload_allocate(size_t bytes)
+{
+    char *memory = malloc(bytes);
+#ifdef MADV_HUGEPAGE
+    if (memory && bytes >= 2 * HUGE_PAGE_BYTES) {
+        const size_t skipped = -(uintptr_t)memory % HUGE_PAGE_BYTES;
+        madvise(memory + skipped, (bytes - skipped) & -HUGE_PAGE_BYTES, MADV_HUGEPAGE);
+    }
+#endif
+    return memory;
+}
+
 size_t pcoll_type_bytes(enum pcoll_type type)
 {
     return type == PCOLL_FLOAT32 ? 4 : 8;

@@ -6,6 +6,9 @@
 
 #include "sim/pcoll/net/engine.h"
 
+/** malloc() for a vector that messages are sent from. */
+void *pcoll_payload_allocate(size_t bytes);
+
 /** @return bytes of one element */
 size_t pcoll_type_bytes(enum pcoll_type type);
 

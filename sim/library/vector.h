@@ -1,0 +1,53 @@
+/*
+ * An open vector: one engine, with a collective for each bucket. The last bucket is posted first,
+ * as in a backward pass, and decides for the others which steps are in a round (docs/design.md).
+ */
+#ifndef PCOLL_LIBRARY_VECTOR_H
+#define PCOLL_LIBRARY_VECTOR_H
+
+#include "sim/library/pcoll.h"
+#include "sim/pcoll/net/engine.h"
+
+#define PUBLIC __attribute__((visibility("default")))
+
+struct pcoll_bucket {
+    struct pcoll_allreduce *collective;
+    size_t first, count; /* elements of the vector */
+    bool is_posted;      /* of this step */
+};
+
+struct pcoll {
+    struct pcoll_host *host;
+    struct pcoll_engine *engine;
+    struct pcoll_draws *draws; /* alike on all ranks */
+    struct pcoll_bucket *buckets;
+    _Atomic(struct pcoll *) *listed; /* where the registry points to it, or NULL */
+    size_t element_bytes;
+    size_t info_size; /* of the program's struct pcoll_info */
+    double timeout_s;
+    int buckets_n, posted_n;
+    uint32_t rests; /* so far; each has taken a round of its own */
+    bool newest_step, in_order;
+    bool is_finalized; /* by MPI_Finalize(); the program may still hold a pointer to it */
+};
+
+/** At the start of a public function: start its timeout. @return why @p p cannot be used, or 0 */
+static inline int pcoll_begin_call(const struct pcoll *p)
+{
+    if (!p || p->is_finalized)
+        return p ? PCOLL_ERR_NO_MPI : PCOLL_ERR_NULL_SUMS;
+    if (p->timeout_s > 0)
+        pcoll_engine_limit(p->engine, p->timeout_s);
+    return PCOLL_SUCCESS;
+}
+
+/** At the end of a public function: record the cause of a timeout (errors.c). @return @p status */
+int pcoll_end_call(const struct pcoll *p, int status);
+
+/** Begin to close @p p without blocking (close.c). */
+int pcoll_leave(struct pcoll *p);
+
+/** Release everything except the struct itself (close.c). Collective: yes. */
+int pcoll_release(struct pcoll *p);
+
+#endif

@@ -11,7 +11,7 @@ export PKG_CONFIG_PATH="$prefix/lib/pkgconfig" LD_LIBRARY_PATH="$prefix/lib"
 
 # compile MPI FILE PROGRAM [OPTION...]: with the shared library, found by pkg-config
 compile() {
-    wrapper=mpicc.$1
+    wrapper=$PCS_MPICC
     if [ "$1" = smpi ]; then wrapper=smpicc; fi
     flags=$(pkg-config --cflags --libs "pcoll-$1")
     file=$2 program=$3
@@ -33,7 +33,7 @@ loss() {
 compile smpi "$PCS_SOURCE/examples/eager_sgd.c" simulated
 simulated=$(loss simulate ./simulated)
 compile "$mpi" "$PCS_SOURCE/examples/eager_sgd.c" eager_sgd
-compiler="-DMPI_C_COMPILER=mpicc.$mpi"
+compiler="-DMPI_C_COMPILER=$PCS_MPICC"
 if [ "$mpi" = smpi ]; then compiler=-DCMAKE_C_COMPILER=smpicc; fi
 SMPI_PRETEND_CC=1 cmake -S "$PCS_SOURCE/examples" -B with-cmake "$compiler" \
     "-DCMAKE_PREFIX_PATH=$prefix" > log || fail "cmake"
@@ -66,7 +66,7 @@ objdump -h "$prefix/lib/libpcoll-$mpi.a" | awk '$2 ~ /^\.(data|bss)$/ && $3 !~ /
 [ ! -s globals ] || fail "there are mutable globals"
 man -l "$prefix/share/man/man3/pcoll.3" 2> errors > page || fail "man"
 [ ! -s errors ] || fail "errors in the manual page"
-for function in open sum post post_bucket wait rest close error; do
+for function in open sum post post_bucket wait rest drain pause next_step close close_all error version; do
     says page "^ *pcoll_$function\\(\\)\$"
 done
 exit $failed

@@ -1,0 +1,41 @@
+# programs.sh MPI: runs cases.c, old_binary.c and sequences.c with the shared library.
+# PCS_SEQUENCES sets the number of random call sequences, and PCS_FIRST_SEED the first seed.
+set -eu
+mpi=$1
+programs="$PCS_BUILD/tests/library"
+read -ra launcher <<< "$PCS_LAUNCHER -n"
+if [ "$mpi" = smpi ]; then
+    "$PCS_BUILD/pcollsim" platform flat --ranks 12 -o - > platform.xml
+    launcher=("$PCS_SMPIRUN" -platform platform.xml --log=root.thres:warning -np)
+fi
+
+# all_pass RANKS ARGUMENT...: smpirun exits with 0 after a deadlock, so every rank must report.
+all_pass() {
+    local ranks=$1
+    shift
+    if ! "${launcher[@]}" "$@" > out 2> err || [ "$(grep -o passed out | wc -l)" != "$ranks" ] ||
+        grep -q 'Deadlock detected' err; then
+        echo "FAILED: $*"
+        grep '^seed' err | tail -n 1
+        grep -hv '^seed' err out | head -n 40
+        exit 1
+    fi
+}
+
+# run RANKS PROGRAM ARGUMENT...
+run() {
+    all_pass "$1" "$1" "$programs/library_$2-$mpi" "${@:3}"
+}
+
+run 4 cases keep_late in_order misuse two_vectors later_header no_close
+run 3 old_binary
+if [ "$mpi" = smpi ]; then
+    for ranks in 5 6 7 12; do run "$ranks" old_binary; done
+    run 4 cases polling timeout
+    run 4 cases timeout_per_call
+else
+    run 4 cases open_thread open_memory timeout
+    cases="$programs/library_cases-$mpi"
+    all_pass 2 1 "$cases" open_level : -n 1 "$cases" single open_level
+fi
+run 8 sequences "${PCS_FIRST_SEED:-0}" "${PCS_SEQUENCES:-64}"

@@ -14,7 +14,8 @@ static size_t vector_bytes(const struct pcoll_allreduce *c, size_t elements)
 static void charge_work(struct pcoll_allreduce *c, double seconds)
 {
     if (c->driver == PCOLL_DRIVER_HELPER)
-        c->engine->busy_s = c->engine->busy_s + seconds;
+        atomic_store_explicit(&c->engine->busy_s, c->engine->busy_s + seconds,
+                              memory_order_release);
     pcoll_host_charge(c->engine->host, seconds);
 }
 

@@ -155,7 +155,8 @@ static enum pcoll_status take_in(struct pcoll_engine *e, const struct pcoll_sour
 /* @return seconds until the next timer runs out */
 static double until_timer(const struct pcoll_engine *e)
 {
-    const double end_s = fmin(e->deadline_s, e->timer_end_s);
+    const double deadline_s = e->deadline_s, timer_s = e->timer_end_s;
+    const double end_s = timer_s < deadline_s ? timer_s : deadline_s;
     return end_s < PCOLL_FOREVER ? fmax(end_s - pcoll_host_now(e->host), 0) : PCOLL_FOREVER;
 }
 

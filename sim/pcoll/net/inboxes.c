@@ -60,17 +60,10 @@ static void ask_for_block(struct pcoll_allreduce *c, int step, struct pcoll_mail
 void pcoll_block_consumed(struct pcoll_allreduce *c, int step, struct pcoll_mail *mail)
 {
     const struct pcoll_schedule *s = c->schedule;
-    int leg = pcoll_schedule_step(s, step).leg;
-    const int channel = s->legs[leg].channel;
-    pcoll_mail_release(&c->blocks_in[channel]);
+    const struct pcoll_leg *leg = &s->legs[pcoll_schedule_step(s, step).leg];
+    pcoll_mail_release(&c->blocks_in[leg->channel]);
     step++; /* of the same leg, or the first of the next one from this sender */
-    if (step == s->legs[leg].first_step + s->legs[leg].steps_n) {
-        do
-            leg = (leg + 1) % s->legs_n;
-        while (s->legs[leg].channel != channel);
-        step = s->legs[leg].first_step;
-    }
-    ask_for_block(c, step, mail);
+    ask_for_block(c, step < leg->first_step + leg->steps_n ? step : leg->resume_step, mail);
 }
 
 void pcoll_send_block(struct pcoll_allreduce *c, const struct pcoll_action *action,

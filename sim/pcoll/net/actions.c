@@ -96,7 +96,12 @@ static void send_block(struct pcoll_allreduce *c, const struct pcoll_action *act
 static void consume(struct pcoll_allreduce *c, const struct pcoll_action *action)
 {
     const struct pcoll_step step = pcoll_schedule_step(c->schedule, action->step);
-    pcoll_buffers_apply(&c->buffers, &step, c->blocks_in[step.channel].arrival.message->elements);
+    const void *block = c->blocks_in[step.channel].arrival.message->elements;
+    const bool answers_caller = c->driver == PCOLL_DRIVER_APPLICATION && c->out &&
+                                action->round == c->posted &&
+                                action->step == c->schedule->steps_n - 1;
+    if (!answers_caller || !pcoll_buffers_deliver(&c->buffers, &step, block, c->out))
+        pcoll_buffers_apply(&c->buffers, &step, block);
     if (step.op != PCOLL_COPY && step.op != PCOLL_GATHER) /* these stand for receives in place */
         charge_work(c,
                     c->engine->costs.reduce_s_per_byte * (double)vector_bytes(c, step.receive_n));

@@ -169,6 +169,7 @@ static enum pcoll_status complete(struct pcoll_allreduce *c, void *out,
                                   struct pcoll_outcome *outcome)
 {
     if (may_take(c)) {
+        c->out = out;
         enum pcoll_status status = is_answered(c) && !c->spec.newest_step ? PCOLL_OK : drive(c);
         if (status != PCOLL_OK)
             return status;

@@ -153,6 +153,22 @@ void pcoll_buffers_apply(struct pcoll_buffers *b, const struct pcoll_step *step,
         pcoll_payload_add(b->spec->type, range, block, step->receive_n);
 }
 
+bool pcoll_buffers_deliver(struct pcoll_buffers *b, const struct pcoll_step *step,
+                           const void *block, void *out)
+{
+    if (!b->round || b->result || b->oldest || b->spec->result == PCOLL_RESULT_LATEST ||
+        step->op != PCOLL_COPY || step->receive_n == 0)
+        return false;
+    const size_t first = bytes_of(b, step->receive_first),
+                 end = first + bytes_of(b, step->receive_n);
+    memcpy((char *)out + first, block, end - first);
+    memcpy(out, b->round, first);
+    memcpy((char *)out + end, (char *)b->round + end, b->bytes - end);
+    recycle(b, move(&b->round));
+    b->is_delivered = true;
+    return true;
+}
+
 static void add_to_result(struct pcoll_buffers *b, void *sum)
 {
     if (!b->result) {
@@ -181,10 +197,13 @@ void pcoll_buffers_collect(struct pcoll_buffers *b, uint32_t step, void *out,
         *outcome = b->oldest->outcome;
         add_to_result(b, dequeue(b));
     }
-    if (out && b->result)
+    if (b->is_delivered && b->result)
+        pcoll_payload_add(b->spec->type, out, b->result, b->spec->count);
+    else if (out && b->result)
         memcpy(out, b->result, b->bytes);
-    else if (out)
+    else if (out && !b->is_delivered)
         memset(out, 0, b->bytes);
+    b->is_delivered = false;
     if (b->spec->result != PCOLL_RESULT_LATEST)
         recycle(b, move(&b->result));
 }

@@ -30,6 +30,7 @@ struct pcoll_buffers {
     struct pcoll_queued_round *oldest, *newest;
     void *spares[PCOLL_RESERVED_VECTORS];
     int spares_n;
+    bool is_delivered; /**< the caller's buffer already holds the sum of its round */
 };
 
 enum pcoll_status pcoll_buffers_init(struct pcoll_buffers *buffers, const struct pcoll_spec *spec);
@@ -55,6 +56,15 @@ void pcoll_buffers_restore(struct pcoll_buffers *buffers);
 /** Apply the received @p block of @p step to its range. */
 void pcoll_buffers_apply(struct pcoll_buffers *buffers, const struct pcoll_step *step,
                          const void *block);
+
+/**
+ * Instead of applying the last @p step of a round, assemble the sum in the buffer @p out of the
+ * call that waits for it. This saves one copy of the block, which can be half of the vector.
+ *
+ * @return false, without any change, if the sum has to stay in the buffers
+ */
+bool pcoll_buffers_deliver(struct pcoll_buffers *buffers, const struct pcoll_step *step,
+                           const void *block, void *out);
 
 /**
  * The round's vector is complete: it becomes the result, is added to it (cumulative), or is queued

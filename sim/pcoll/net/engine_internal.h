@@ -40,6 +40,7 @@ struct pcoll_allreduce {
     struct pcoll_partition *partitions; /* they own schedule, blocks_in and blocks_to */
     int partitions_n;
 
+    void *out;       /* of the blocking call that drives the round, or NULL */
     uint32_t posted; /* step of the call in progress, or the last one */
     uint32_t next_step;
     bool is_in_pause; /* until the application has collected the round that ends the pause */

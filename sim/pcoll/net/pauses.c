@@ -152,7 +152,8 @@ void pcoll_engine_leave(struct pcoll_engine *e)
     e->deadline_s = e->call_deadline_s;
     for (int i = 0; i < e->collectives_n; i++) {
         struct pcoll_allreduce *c = e->collectives[i];
-        c->spec.result = PCOLL_RESULT_LATEST; /* no call will collect further results */
+        if (c->spec.result == PCOLL_RESULT_IN_ORDER) /* the queue would grow without bound */
+            c->spec.result = PCOLL_RESULT_CUMULATIVE;
         c->is_in_pause = false;
         pcoll_mark_active(c);
     }

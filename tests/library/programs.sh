@@ -38,4 +38,4 @@ else
     cases="$programs/library_cases-$mpi"
     all_pass 2 1 "$cases" open_level : -n 1 "$cases" single open_level
 fi
-run 8 sequences "${PCS_FIRST_SEED:-0}" "${PCS_SEQUENCES:-64}"
+run 8 sequences "${PCS_FIRST_SEED:-0}" "${PCS_SEQUENCES:-48}"

@@ -32,7 +32,7 @@ equal "$(values old/results.csv machine)" 'smpi smpi built-in built-in'
 # The stored runs also count for a file that has dropped output.trace and gained a newer kind.
 cp "$first/scenarios/defaults.yaml" .
 cp -r "$first/sweep-finished" extended
-echo '{scenario: defaults.yaml, vary: {collective.kind: [sync, solo, backup-workers]}}' > w.yaml
+echo '{scenario: defaults.yaml, zip: {collective.kind: [sync, local-sgd], collective.every: [~, 2]}}' > w.yaml
 to_do 1 w.yaml -o extended
 
 # Another machine replaces no stored run.

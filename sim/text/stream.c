@@ -6,6 +6,9 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <iconv.h>
+#include <stdbool.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -14,9 +17,16 @@
 /* Bytes that are unpacked, and handed to stdio, at a time. */
 #define BUFFER_BYTES (1 << 17)
 
-static ssize_t read_some(void *cookie, char *text, size_t size)
+struct stream {
+    gzFile file;
+    bool has_started, is_utf16;
+    iconv_t converter;
+    char pending[4096]; /* UTF-16 that is not converted yet */
+    size_t pending_n;
+};
+
+static ssize_t read_bytes(gzFile file, char *text, size_t size)
 {
-    gzFile file = cookie;
     int error;
 
     errno = 0;
@@ -30,9 +40,47 @@ static ssize_t read_some(void *cookie, char *text, size_t size)
     return -1;
 }
 
+static ssize_t read_utf16(struct stream *stream, char *text, size_t size)
+{
+    const ssize_t n = read_bytes(stream->file, stream->pending + stream->pending_n,
+                                 sizeof stream->pending - stream->pending_n);
+    char *from = stream->pending, *to = text;
+
+    if (n < 0)
+        return -1;
+    stream->pending_n += (size_t)n;
+    iconv(stream->converter, &from, &stream->pending_n, &to, &size);
+    memmove(stream->pending, from, stream->pending_n);
+    errno = EILSEQ;
+    return to > text || stream->pending_n == 0 ? to - text : -1;
+}
+
+/* Excel's "Unicode text" and PowerShell's redirection write UTF-16 with a byte order mark. */
+static ssize_t read_some(void *cookie, char *text, size_t size)
+{
+    struct stream *stream = cookie;
+
+    if (!stream->has_started) {
+        const ssize_t n = read_bytes(stream->file, text, size < 2 ? size : 2);
+        stream->has_started = true;
+        if (n < 2 || (memcmp(text, "\xff\xfe", 2) != 0 && memcmp(text, "\xfe\xff", 2) != 0))
+            return n;
+        stream->converter = iconv_open("UTF-8", *text == '\xff' ? "UTF-16LE" : "UTF-16BE");
+        if ((intptr_t)stream->converter == -1)
+            return -1;
+        stream->is_utf16 = true;
+    }
+    return stream->is_utf16 ? read_utf16(stream, text, size) : read_bytes(stream->file, text, size);
+}
+
 static int close_file(void *cookie)
 {
-    gzclose((gzFile)cookie);
+    struct stream *stream = cookie;
+
+    if (stream->is_utf16)
+        iconv_close(stream->converter);
+    gzclose(stream->file);
+    free(stream);
     return 0;
 }
 
@@ -49,10 +97,14 @@ FILE *pcs_text_open(const char *path)
         return NULL;
     }
     gzbuffer(file, BUFFER_BYTES);
-    FILE *stream = fopencookie(file, "r", functions);
-    if (stream)
-        setvbuf(stream, NULL, _IOFBF, BUFFER_BYTES);
-    else
+    struct stream *cookie = calloc(1, sizeof *cookie);
+    FILE *stream = cookie ? fopencookie(cookie, "r", functions) : NULL;
+    if (!stream) {
+        free(cookie);
         gzclose(file);
+        return NULL;
+    }
+    cookie->file = file;
+    setvbuf(stream, NULL, _IOFBF, BUFFER_BYTES);
     return stream;
 }

@@ -1,5 +1,5 @@
 /*
- * Text files to read, plain or gzip, told apart by their first bytes.
+ * Text files to read, plain or gzip, told apart by their first bytes. UTF-16 becomes UTF-8.
  */
 #ifndef PCS_TEXT_STREAM_H
 #define PCS_TEXT_STREAM_H

@@ -4,6 +4,7 @@
 #ifndef PCS_PLATFORMS_HOSTFILE_H
 #define PCS_PLATFORMS_HOSTFILE_H
 
+#include "sim/text/dictionary.h"
 #include "sim/text/error.h"
 
 struct pcs_hostfile {
@@ -12,12 +13,12 @@ struct pcs_hostfile {
         const char *name;
         int line; /**< in the file, from 1 */
     } * hosts;
-    char *text; /**< that the names are in */
+    struct pcs_dictionary names; /**< holds the names */
 };
 
 /**
- * Read where @p ranks ranks go: a line is HOST or HOST:N, for N ranks; empty lines are skipped.
- * Blocks.
+ * Read where @p ranks ranks go: a line is HOST, or HOST:N, HOST*N or HOST slots=N for N ranks. HOST
+ * may be a Slurm host list. Comments and empty lines are skipped. Blocks.
  *
  * @param hostfile  filled on success; release with pcs_hostfile_fini()
  * @return 0, or -1 with @p error

@@ -1,10 +1,12 @@
 #include "workloads/layers.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "sim/text/array.h"
-#include "sim/text/csv.h"
+#include "sim/text/sheet/sheet.h"
 
 /* Far above any model, and far below where sums or doubles end. */
 #define ELEMENTS_MAX 1000000000000
@@ -74,50 +76,80 @@ enum { NAME, ELEMENTS, READY };
 
 /* The backward pass comes from the last tensor to the first, and ends with the first one's
  * gradient. */
-static int read_tensor(const struct pcs_csv_reader *csv, struct pcs_layers *layers)
+static int read_tensor(const struct pcs_sheet *sheet, size_t row, const int *at,
+                       struct pcs_layers *layers)
 {
     const double most = layers->n > 0 && layers->ready ? layers->ready[layers->n - 1] : 1;
-    const bool has_ready = csv->position[READY] >= 0;
-    uint64_t elements;
+    const bool has_ready = at[READY] >= 0;
+    const double elements = pcs_sheet_number(sheet, row, at[ELEMENTS]);
     double ready = 1;
 
-    if (pcs_csv_read_unsigned(csv, ELEMENTS, ELEMENTS_MAX, &elements) < 0 ||
-        (has_ready && pcs_csv_read_number(csv, READY, &ready) < 0))
+    if (elements != floor(elements))
+        return pcs_sheet_refuse_cell(sheet, row, at[ELEMENTS], "expected a whole number");
+    if (elements < 0 || elements > ELEMENTS_MAX)
+        return pcs_sheet_refuse_cell(sheet, row, at[ELEMENTS], "expected 0 to %.0f",
+                                     (double)ELEMENTS_MAX);
+    if (has_ready && pcs_sheet_read_number(sheet, row, at[READY], &ready) < 0)
         return -1;
-    if (!*pcs_csv_reader_field(csv, NAME))
-        return pcs_csv_reader_refuse(csv, NAME, "expected one");
+    if (pcs_sheet_code(sheet, row, at[NAME]) == 0)
+        return pcs_sheet_refuse_cell(sheet, row, at[NAME], "expected one");
     if (elements == 0)
-        return pcs_csv_reader_refuse(csv, ELEMENTS, "expected 1 or more");
+        return pcs_sheet_refuse_cell(sheet, row, at[ELEMENTS], "expected 1 or more");
     if (layers->n == 0 && ready != 1)
-        return pcs_csv_reader_refuse(csv, READY,
+        return pcs_sheet_refuse_cell(sheet, row, at[READY],
                                      "expected 1 for the first tensor, whose gradient "
                                      "is the last to be there");
     if (ready > most)
-        return pcs_csv_reader_refuse(csv, READY, "expected at most %g, as in the line before",
-                                     most);
-    return pcs_layers_add(layers, elements) < 0 ||
+        return pcs_sheet_refuse_cell(sheet, row, at[READY],
+                                     "expected at most %g, as in the line before", most);
+    return pcs_layers_add(layers, (uint64_t)elements) < 0 ||
                    (has_ready && pcs_layers_add_ready(layers, ready) < 0)
-               ? pcs_csv_reader_refuse_start(csv, "out of memory")
+               ? pcs_sheet_refuse_at(sheet, sheet->end_line, 1, "out of memory")
                : 0;
+}
+
+/* A tensor may be named "mean" or "sum", so other labels than "total" must also hold the sum. */
+static bool is_total(const struct pcs_sheet *sheet, size_t row, const int *at,
+                     const struct pcs_layers *layers)
+{
+    struct pcs_cell_text room;
+
+    return pcs_sheet_is_summary(sheet, row, at[NAME]) &&
+           (strncasecmp(pcs_sheet_text(sheet, row, at[NAME], &room), "total", 5) == 0 ||
+            (layers->n > 1 &&
+             pcs_sheet_number(sheet, row, at[ELEMENTS]) == (double)pcs_layers_elements(layers)));
+}
+
+static int read_tensors(struct pcs_sheet *sheet, struct pcs_layers *layers)
+{
+    static const char *const columns[] = {"name", "elements", "ready"};
+    int at[3];
+
+    if (sheet->columns_n == 0)
+        return pcs_sheet_refuse_at(sheet, sheet->end_line, 1, "empty file, expected a header line");
+    sheet->has_header &= sheet->rows > 0 || sheet->columns_n > 1;
+    int rc = pcs_sheet_find_columns(sheet, columns, 3, 2, 1U << ELEMENTS, at);
+    for (size_t row = 0; rc == 0 && row < sheet->rows; row++) {
+        if (is_total(sheet, row, at, layers))
+            layers->total_line = pcs_sheet_line(sheet, row);
+        else
+            rc = read_tensor(sheet, row, at, layers);
+    }
+    if (rc == 0 && layers->n == 0)
+        return pcs_sheet_refuse_at(sheet, sheet->end_line, 1,
+                                   "no tensors, expected lines of name,elements");
+    return rc;
 }
 
 int pcs_layers_read(FILE *in, const char *name, struct pcs_layers **layers, struct pcs_error *error)
 {
-    static const char *const columns[] = {"name", "elements", "ready"};
-    struct pcs_csv_reader csv;
-    int rc;
+    struct pcs_sheet sheet = {.file = name, .error = error};
 
     *layers = calloc(1, sizeof **layers);
     if (!*layers)
         return pcs_error_set(error, "out of memory");
-    pcs_csv_reader_init(&csv, in, name, columns, 3, error);
-    csv.required_n = 2;
-    csv.may_be_naked = csv.is_foreign = true;
-    while ((rc = pcs_csv_reader_next(&csv)) > 0 && (rc = read_tensor(&csv, *layers)) == 0)
-        continue;
-    if (rc == 0 && (*layers)->n == 0)
-        rc = pcs_csv_reader_refuse_start(&csv, "no tensors, expected lines of name,elements");
-    pcs_csv_reader_fini(&csv);
+    const int rc = pcs_sheet_read(&sheet, in) < 0 ? -1 : read_tensors(&sheet, *layers);
+    pcs_sheet_fini(&sheet);
     if (rc < 0) {
         pcs_layers_destroy(*layers);
         *layers = NULL;

@@ -2,9 +2,10 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <strings.h>
 
 #include "sim/text/array.h"
-#include "sim/text/csv.h"
+#include "sim/text/sheet/sheet.h"
 
 /* Bins may overlap by this part of the narrower one: edges are often rounded. */
 #define OVERLAP_MAX 0.01
@@ -39,55 +40,59 @@ void pcs_delay_table_destroy(struct pcs_delay_table *table)
 enum { LO, HI, COUNT };
 
 /* Put a bin behind the others; until the end, `share` is the count. */
-static int add_bin(const struct pcs_csv_reader *csv, struct pcs_delay_table *table)
+static int add_bin(const struct pcs_sheet *sheet, size_t row, const int *at,
+                   struct pcs_delay_table *table)
 {
     const struct pcs_bin *before = table->n > 0 ? &table->bins[table->n - 1] : NULL;
     struct pcs_bin bin = {0};
 
-    if (pcs_csv_read_number(csv, LO, &bin.lo) < 0 || pcs_csv_read_number(csv, HI, &bin.hi) < 0 ||
-        pcs_csv_read_number(csv, COUNT, &bin.share) < 0)
+    if (pcs_sheet_read_number(sheet, row, at[LO], &bin.lo) < 0 ||
+        pcs_sheet_read_number(sheet, row, at[HI], &bin.hi) < 0 ||
+        pcs_sheet_read_number(sheet, row, at[COUNT], &bin.share) < 0)
         return -1;
     if (!(bin.lo < bin.hi))
-        return pcs_csv_reader_refuse(csv, HI, "expected more than bin_lo");
+        return pcs_sheet_refuse_cell(sheet, row, at[HI], "expected more than bin_lo");
     if (before && bin.lo < before->lo)
-        return pcs_csv_reader_refuse(csv, LO, "expected bins in ascending order");
+        return pcs_sheet_refuse_cell(sheet, row, at[LO], "expected bins in ascending order");
     if (before && bin.lo < before->hi) {
         const double narrower = fmin(bin.hi - bin.lo, before->hi - before->lo);
         if (before->hi - bin.lo > OVERLAP_MAX * narrower)
-            return pcs_csv_reader_refuse(csv, LO,
+            return pcs_sheet_refuse_cell(sheet, row, at[LO],
                                          "expected %g, the end of the bin before, or at most 1 %% "
                                          "of a bin's width less",
                                          before->hi);
         bin.lo = before->hi; /* a rounded edge: the bin is still 99 % as wide */
     }
     if (PCS_GROW(table->bins, table->n) < 0)
-        return pcs_csv_reader_refuse_start(csv, "out of memory");
+        return pcs_sheet_refuse_at(sheet, sheet->end_line, 1, "out of memory");
     table->bins[table->n++] = bin;
     return 0;
 }
 
-static int add_value(const struct pcs_csv_reader *csv, struct pcs_delay_table *table)
+static int add_value(const struct pcs_sheet *sheet, size_t row, const int *at,
+                     struct pcs_delay_table *table)
 {
     double value;
 
-    if (pcs_csv_read_number(csv, 0, &value) < 0)
+    if (pcs_sheet_read_number(sheet, row, at[0], &value) < 0)
         return -1;
     if (PCS_GROW(table->values, table->n) < 0)
-        return pcs_csv_reader_refuse_start(csv, "out of memory");
+        return pcs_sheet_refuse_at(sheet, sheet->end_line, 1, "out of memory");
     table->values[table->n++] = value;
     table->max = fmax(table->max, value);
     return 0;
 }
 
 /* Turn counts into probabilities. */
-static int finish_bins(const struct pcs_csv_reader *csv, struct pcs_delay_table *table)
+static int finish_bins(const struct pcs_sheet *sheet, struct pcs_delay_table *table)
 {
     double sum = 0, below = 0;
 
     for (size_t i = 0; i < table->n; i++)
         sum += table->bins[i].share;
     if (!(sum > 0) || !isfinite(sum))
-        return pcs_csv_reader_refuse_start(csv, "no counts, expected a bin that is not empty");
+        return pcs_sheet_refuse_at(sheet, sheet->end_line, 1,
+                                   "no counts, expected a bin that is not empty");
     for (size_t i = 0; i < table->n; i++) {
         struct pcs_bin *bin = &table->bins[i];
         table->max = bin->share > 0 ? bin->hi : table->max;
@@ -98,39 +103,50 @@ static int finish_bins(const struct pcs_csv_reader *csv, struct pcs_delay_table 
     return 0;
 }
 
-/* The first line tells what the file is. */
-static int read_values(struct pcs_csv_reader *csv, struct pcs_delay_table *table)
+/* A single column holds values whatever its name is. Among several, it is named "value". */
+static bool is_column_of_values(const struct pcs_sheet *sheet)
 {
-    csv->may_be_naked = csv->is_foreign = true;
-    int rc = pcs_csv_reader_line(csv);
-    const bool is_column = rc > 0 && csv->fields_n == 1;
+    bool has_values = false, has_counts = false;
 
-    if (rc <= 0)
-        return rc < 0 ? -1 : pcs_csv_reader_refuse_start(csv, "no values, expected a histogram");
-    csv->is_kept = true;
-    if (is_column) {
-        csv->columns[0] = "value";
-        csv->columns_n = csv->required_n = 1;
+    for (int i = 0; i < sheet->columns_n; i++) {
+        has_values |= strcasecmp(sheet->columns[i].name, "value") == 0;
+        has_counts |= strcasecmp(sheet->columns[i].name, "count") == 0;
     }
-    while (rc >= 0 && (rc = pcs_csv_reader_next(csv)) > 0)
-        rc = is_column ? add_value(csv, table) : add_bin(csv, table);
+    return sheet->columns_n == 1 || (has_values && !has_counts);
+}
+
+static int read_values(struct pcs_sheet *sheet, struct pcs_delay_table *table)
+{
+    static const char *const of_bins[] = {"bin_lo", "bin_hi", "count"}, *const of_values[] = {
+                                                                            "value"};
+    const bool is_column = is_column_of_values(sheet);
+    const int n = is_column ? 1 : 3;
+    int at[3];
+
+    if (sheet->columns_n == 0)
+        return pcs_sheet_refuse_at(sheet, sheet->end_line, 1, "no values, expected a histogram");
+    sheet->has_header &= sheet->columns_n > 1;
+    int rc = pcs_sheet_find_columns(sheet, is_column ? of_values : of_bins, n, n, 0, at);
+    for (size_t row = 0; rc == 0 && row < sheet->rows; row++) {
+        if (sheet->columns_n == 1 || !pcs_sheet_is_summary(sheet, row, 0))
+            rc = is_column ? add_value(sheet, row, at, table) : add_bin(sheet, row, at, table);
+    }
     if (rc == 0 && table->n == 0)
-        return pcs_csv_reader_refuse_start(csv, "no values, expected some below the header");
-    return rc < 0 || is_column ? rc : finish_bins(csv, table);
+        return pcs_sheet_refuse_at(sheet, sheet->end_line, 1,
+                                   "no values, expected some below the header");
+    return rc < 0 || is_column ? rc : finish_bins(sheet, table);
 }
 
 int pcs_delay_table_read(FILE *in, const char *name, struct pcs_delay_table **table,
                          struct pcs_error *error)
 {
-    static const char *const columns[] = {"bin_lo", "bin_hi", "count"};
-    struct pcs_csv_reader csv;
+    struct pcs_sheet sheet = {.file = name, .error = error};
 
     *table = calloc(1, sizeof **table);
     if (!*table)
         return pcs_error_set(error, "out of memory");
-    pcs_csv_reader_init(&csv, in, name, columns, 3, error);
-    const int rc = read_values(&csv, *table);
-    pcs_csv_reader_fini(&csv);
+    const int rc = pcs_sheet_read(&sheet, in) < 0 ? -1 : read_values(&sheet, *table);
+    pcs_sheet_fini(&sheet);
     if (rc < 0) {
         pcs_delay_table_destroy(*table);
         *table = NULL;

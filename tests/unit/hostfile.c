@@ -87,10 +87,20 @@ Test(hostfile, bad_lines)
     refuses("a\nbcd:2x\n", 9, number);
     refuses(":2\n", 9, ":1:1: expected a host's name before the colon");
     refuses("a\nbcd:x\n", 1, number); /* behind the last rank's host, too */
-    refuses("a\nb slots=2\n", 9, ":2:2: expected HOST or HOST:RANKS and nothing else on a line");
-    refuses(" a\n", 9, ":1:1: expected HOST or HOST:RANKS and nothing else on a line");
-    refuses("a\r\n", 9, ":1:2: expected HOST or HOST:RANKS and nothing else on a line");
-    refuses("a\n# b\n", 9, ":2:1: expected HOST or HOST:RANKS and nothing else on a line");
+    refuses("a\nb c\n", 9, ":2:3: expected HOST, HOST:RANKS or HOST slots=RANKS");
+    refuses("a slots=x\n", 9, ":1:9: expected the number of ranks on this host");
+    refuses("n[3-1]\n", 9, ":1:2: expected a host list such as node[01-04,07]");
+    refuses("n[1,2\n", 9, ":1:2: expected a host list such as node[01-04,07]");
+}
+
+Test(hostfile, open_mpi_and_slurm)
+{
+    reads("# two nodes\r\nnode-0 slots=2\r\nnode-1:2 \r\n", 4,
+          "node-0/2 node-0/2 node-1/3 node-1/3 ");
+    reads("\xef\xbb\xbf a\tslots = 1 max_slots=4 # old\rb max-slots=2\r", 3, "a/1 b/2 b/2 ");
+    reads("n[09-10,12], x*2\n", 5, "n09/1 n10/1 n12/1 x/1 x/1 ");
+    reads("r[1-2]n[1-2]\n", 4, "r1n1/1 r1n2/1 r2n1/1 r2n2/1 ");
+    reads("n[0-2000000000][0-2000000000] slots=2\n", 3, "n00/1 n00/1 n01/1 ");
 }
 
 Test(hostfile, too_few)

@@ -87,6 +87,21 @@ Test(layers, files)
     pcs_layers_destroy(layers);
 }
 
+Test(layers, spreadsheet_with_total)
+{
+    struct pcs_layers *layers;
+    struct pcs_error error;
+
+    cr_assert(eq(int,
+                 parse("Model\nName;Elements\nw;12.288\nmean;3\nTotal;12.291\n", &layers, &error),
+                 0),
+              "%s", error.text);
+    cr_expect(eq(sz, layers->n, 2));
+    cr_expect(eq(u64, pcs_layers_elements(layers), 12291));
+    cr_expect(eq(int, layers->total_line, 5));
+    pcs_layers_destroy(layers);
+}
+
 /* Gradients are there from the last tensor to the first. */
 Test(layers, backward_parts)
 {

@@ -51,9 +51,11 @@ Test(tables, bad_values_are_refused)
         {HISTOGRAM "1,\"2,3\n", "2:3: quotes that do not end in this line"},
         {HISTOGRAM "1,2,\"3\"\"\n", "2:5: quotes that do not end in this line"},
         {"1,2\n", "1:4: no column count"},
-        {"bins,of,what\n", "1:1: bin_lo is \"bins\""},
-        {"seconds\n1\n", "1:1: value is \"seconds\""},
-        {"1;2;3\n", "1:1: value is \"1;2;3\""},
+        {"bins,of,what\n", "1:13: no column bin_lo in the header"},
+        {"value\n100\n#DIV/0!\n300\n", "3:1: value is \"#DIV/0!\", expected a number"},
+        {"#N/A\n100\n300\n", "1:1: value is \"#N/A\", expected a number"},
+        {"value\n1,512\n1,403\n", "2:1: value is \"1,512\", which can mean 1.512 or 1512"},
+        {"value\n1 s\n300 ms\n", "1:1: column value has units in its cells"},
         {"\x7f"
          "ELF\n",
          "1:1: control character"},
@@ -95,6 +97,9 @@ Test(tables, what_is_good)
         "count,bin_hi,more,\"bin_lo\"\n3,2,,1\n4,3,x,\"2\"\n", /* by name, quotes */
         "# a\n" HISTOGRAM "# b\n1,2,3\n\n2,3,4\n",
         HISTOGRAM "1,2,3\n1.995,3,4\n", /* edges rounded by less than 1 % of the width */
+        "BIN_LO;BIN_HI;COUNT\n1;2;1,5\n2;3;2\n",
+        "Run 12\n\nBin Lo\tBin Hi\tCount\r1\t2\t900\r2\t3\t1,200\rTotal\t\t2,100\r",
+        "# bin_lo bin_hi count\n1 2 3\n2 3 4\n",
         HISTOGRAM "1,2,1.5\n2,3,2e0\n",
     };
 

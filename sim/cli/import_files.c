@@ -1,17 +1,20 @@
 #include "sim/cli/import_files.h"
 
+#include <string.h>
+
 #include "sim/cli/command.h"
-#include "sim/text/quantity.h"
 
 static const char waiting[] =
-    "all ranks take the same time. These are whole steps, in which everybody\n"
-    "waits for the slowest: from them nobody can tell who is slow, or what waiting\n"
-    "costs. If nobody waits in them, say --times-are-compute. To measure computing\n"
-    "alone in PyTorch, on each rank:\n"
+    "all ranks take the same time. These are whole steps, which include the wait\n"
+    "for the slowest rank, so they do not show which rank is slow. If they include\n"
+    "no waiting, give --times-are-compute. To measure each rank's own time, call\n"
+    "pcoll_torch.record(model, \"times\") after creating the DDP model, or time a\n"
+    "throwaway run without the allreduce:\n"
     "\n"
     "  log = open(f\"times{rank}.csv\", \"w\"); start = time.time()\n"
     "  for step, (x, y) in zip(range(200), loader):\n"
     "      with model.no_sync(): loss_fn(model(x), y).backward()\n"
+    "      optimizer.step(); optimizer.zero_grad()\n"
     "      torch.cuda.synchronize(); now = time.time()\n"
     "      log.write(f\"{rank},{step},{now - start}\\n\"); start = now\n";
 
@@ -28,21 +31,34 @@ void pcs_import_explain_waiting(const struct pcs_import_result *result, FILE *ou
 static int read_options(const struct pcs_usage *usage, const struct pcs_import_values *values,
                         struct pcs_import_options *options)
 {
-    uint64_t first = 0, end = 0;
-
     *options = (struct pcs_import_options){.column = values->column,
+                                           .rank_column = values->rank_column,
+                                           .step_column = values->step_column,
+                                           .has_unit = values->unit,
+                                           .only_ranks = values->only_ranks,
+                                           .is_measured = true,
                                            .times_are_own = values->times_are_compute};
     if (values->unit && !pcs_import_unit(values->unit, &options->unit)) {
         pcs_usage_refuse(usage, "--unit %s; expected s, ms, us or ns", values->unit);
         return -1;
     }
-    if (values->only_ranks && pcs_quantity_range(values->only_ranks, &first, &end)) {
-        pcs_usage_refuse(usage, "--only-ranks %s; expected the first and the last, such as 0-31",
+    if (values->only_ranks && !pcs_import_is_rank_list(values->only_ranks)) {
+        pcs_usage_refuse(usage,
+                         "--only-ranks %s; expected the first and the last, such as 0-31, or a "
+                         "list such as 0-2,4-7",
                          values->only_ranks);
         return -1;
     }
-    options->first_rank = (uint32_t)first;
-    options->end_rank = (uint32_t)end;
+    if (!values->decimal)
+        return 0;
+    if (strcmp(values->decimal, "point") == 0 || strcmp(values->decimal, ".") == 0) {
+        options->decimal = '.';
+    } else if (strcmp(values->decimal, "comma") == 0 || strcmp(values->decimal, ",") == 0) {
+        options->decimal = ',';
+    } else {
+        pcs_usage_refuse(usage, "--decimal %s; expected point or comma", values->decimal);
+        return -1;
+    }
     return 0;
 }
 
@@ -66,5 +82,11 @@ const char *pcs_import_option_given(const struct pcs_import_values *values)
         return "--only-ranks";
     if (values->unit)
         return "--unit";
+    if (values->rank_column)
+        return "--rank-column";
+    if (values->step_column)
+        return "--step-column";
+    if (values->decimal)
+        return "--decimal";
     return values->column ? "--column" : NULL;
 }

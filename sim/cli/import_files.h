@@ -9,24 +9,34 @@
 
 /** Values of the options below; zero-initialised none is given. */
 struct pcs_import_values {
-    const char *column, *unit, *only_ranks;
+    const char *column, *rank_column, *step_column, *unit, *decimal, *only_ranks;
     bool times_are_compute;
 };
 
 /** Rows of a command's table, whose values are in the @p member of its struct @p values. */
 /* clang-format off */
 #define PCS_IMPORT_OPTIONS(values, member)                                                         \
-    {.name = "only-ranks", .argument = "A-B", .type = PCS_OPTION_TEXT,                             \
-     .offset = offsetof(values, member.only_ranks), .help = "take ranks A to B only"},             \
+    {.name = "only-ranks", .argument = "LIST", .type = PCS_OPTION_TEXT,                            \
+     .offset = offsetof(values, member.only_ranks),                                                \
+     .help = "use only these ranks, such as 0-2,4-7"},                                             \
     {.name = "unit", .argument = "s|ms|us|ns", .type = PCS_OPTION_TEXT,                            \
      .offset = offsetof(values, member.unit),                                                      \
-     .help = "of times whose column does not say it; default: s"},                                \
+     .help = "the unit of times whose column names none; default: s"},                             \
     {.name = "column", .argument = "NAME", .type = PCS_OPTION_TEXT,                                \
      .offset = offsetof(values, member.column),                                                    \
-     .help = "the column with the times, or the end of its name; default: found by its name"},    \
+     .help = "the column with each rank's own time, or a sum such as data_ms+compute_ms"},         \
+    {.name = "rank-column", .argument = "NAME", .type = PCS_OPTION_TEXT,                           \
+     .offset = offsetof(values, member.rank_column),                                               \
+     .help = "the column with the rank, or several such as host+gpu; file is the file's name"},    \
+    {.name = "step-column", .argument = "NAME", .type = PCS_OPTION_TEXT,                           \
+     .offset = offsetof(values, member.step_column),                                               \
+     .help = "the column with the step, or two such as epoch+batch; row counts the rows"},         \
+    {.name = "decimal", .argument = "point|comma", .type = PCS_OPTION_TEXT,                        \
+     .offset = offsetof(values, member.decimal),                                                   \
+     .help = "the decimal mark, for numbers such as 1,512 that have two readings"},                \
     {.name = "times-are-compute", .type = PCS_OPTION_FLAG,                                         \
      .offset = offsetof(values, member.times_are_compute),                                         \
-     .help = "they hold no waiting for other ranks, even if all ranks are alike"}
+     .help = "the times include no waiting for other ranks, even if all ranks are alike"}
 /* clang-format on */
 
 /**

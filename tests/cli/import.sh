@@ -121,6 +121,7 @@ call 0 workload import log.csv -o steps.csv
 refused() {
     local pattern=$1
     shift
+    rm -f none.csv
     call 2 workload import "$@" -o none.csv
     says err "$pattern"
     is_empty out
@@ -148,7 +149,7 @@ refused '^log\.csv:1:1: no rows, expected times' log.csv
 refused '--unit min; expected s, ms, us or ns' log.csv --unit min
 refused '--only-ranks 3-1; expected the first and the last' log.csv --only-ranks 3-1
 log 'rank;step;time_us\n0;0;98,5\n1;0;412.500\n'
-refused '^log\.csv:3:5: time_us is "412\.500", expected no decimal commas and points in one file' log.csv
+refused '^log\.csv:3:5: time_us is "412\.500", which can mean 412\.5 or 412500; choose with --decimal' log.csv
 log 'rank,step,time\n0,0,1\n1,0,1\n0,0,2\n'
 refused '^log\.csv:4:1: step 0 of rank 0 is there twice, also in line 2 of log.csv; expected' log.csv
 log 'rank,step,time\n0,0,1\n1,0,1,7\n'
@@ -161,7 +162,7 @@ refused '^/dev/zero:1:1: control character, expected a text file' /dev/zero
 refused ':1:1: line too long, expected at most 64 MiB' <(tr '\0' 1 < /dev/zero)
 log 'rank,step,time\n0,0,1\n1,0\n'
 refused '^log\.csv:3:4: 2 fields, expected 3' log.csv
-log '# rank step time_ms\n0,0,412\n'
+log '# a remark\n0,0,412,7\n'
 refused '^log\.csv:2:1: numbers, expected names of columns before them' log.csv
 log 'rank,step,time\n0,0,1\n1,1,1\n'
 refused '^log\.csv: no step that all 2 ranks have' log.csv
@@ -173,12 +174,13 @@ log 'step,time\n0,1\n'
 refused "^log\.csv:1:1: no column with the rank, and no number in the file's name, expected" log.csv
 log 'rank,elapsed\n0,11\n0,12\n0,23\n0,34\n0,45\n0,56\n0,67\n0,78\n0,89\n'
 refused '^log\.csv: times grow from step to step on all ranks, as a clock does' log.csv
-log '\xff\xfer\0a\0'
+log 'ran\0k'
 refused '^log\.csv:1:4: control character, expected a text file' log.csv
 log 'Start (ns),Duration (ns),CorrId,Device,Name\n1,2,3,A100 (0),gemm\n'
-refused '^log\.csv:1:1: kernels, or sums over a profile, expected' log.csv
-log '{"time": 0.3}\n'
+refused '^log\.csv: kernels from Nsight Systems; expected' log.csv
+log '{"distributedInfo": {}}\n'
 refused '^log\.csv: JSON without traceEvents, expected' log.csv
-refused '^\.: Is a directory, expected a file' .
+mkdir empty
+refused '^empty: no logs or profiles in the directory, expected' empty
 refused '^none: No such file' none
 exit $failed

@@ -1,7 +1,8 @@
 /*
  * Horovod's timeline, written by rank 0: each tensor is a process. In NEGOTIATE_ALLREDUCE there is
  * an event of no length for each rank, named by its number, at the moment when rank 0 heard that
- * the rank's part is ready; then comes ALLREDUCE. Step t has the t-th allreduce of each tensor.
+ * the rank's part is ready; then comes ALLREDUCE. Step t has the t-th allreduce of each gradient.
+ * Metrics and the statistics of SyncBatchNorm are tensors too; see find_gradients().
  */
 #include <ctype.h>
 #include <math.h>
@@ -11,18 +12,28 @@
 #include "sim/text/array.h"
 #include "workloads/import/events.h"
 #include "workloads/import/internal.h"
+#include "workloads/import/names.h"
+
+/* A tensor of at most this size is a metric, if there are larger ones. */
+#define METRIC_ELEMENTS 4
 
 struct tensor {
-    int64_t process;
     int depth;          /* of what has begun and not ended */
     bool is_negotiated; /* what has begun is a negotiation */
     bool is_reduced;    /* or an allreduce */
     uint32_t step;      /* of the next allreduce */
+    double elements;    /* 0: unknown */
+    int element_bytes;
+    double first_tick, last_tick, last_done;
+    double skew_us;       /* how far apart the ranks were, summed over its allreduces */
+    double log_intervals; /* the sum of the logarithms of the times between its allreduces */
+    bool is_named_metric, is_gradient;
+    uint32_t steps_seen, last_seen; /* training steps in which it is reduced */
 };
 
 /* A rank is ready, or the allreduce is done. */
 struct moment {
-    double at_us;
+    double at_us, done_us;
     uint32_t tensor, step;
     int32_t rank; /* DONE */
 };
@@ -30,6 +41,7 @@ struct moment {
 #define DONE (-1)
 
 struct horovod {
+    struct pcs_dictionary processes;
     struct tensor *tensors;
     size_t tensors_n;
     struct moment *moments;
@@ -39,17 +51,15 @@ struct horovod {
     bool is_horovod; /* there was a tensor's allreduce */
 };
 
-/* Events of a tensor come in a row, mostly. */
 static struct tensor *find_tensor(struct horovod *h, int64_t process)
 {
-    for (size_t i = h->tensors_n; i-- > 0;) {
-        if (h->tensors[i].process == process)
-            return &h->tensors[i];
-    }
-    if (PCS_GROW(h->tensors, h->tensors_n) < 0)
+    const int i = pcs_dictionary_add(&h->processes, &process, sizeof process);
+
+    if (i < 0 || ((size_t)i == h->tensors_n && PCS_GROW(h->tensors, h->tensors_n) < 0))
         return NULL;
-    h->tensors[h->tensors_n] = (struct tensor){.process = process};
-    return &h->tensors[h->tensors_n++];
+    if ((size_t)i == h->tensors_n)
+        h->tensors[h->tensors_n++] = (struct tensor){.first_tick = NAN, .last_tick = NAN};
+    return &h->tensors[i];
 }
 
 static bool add_moment(struct horovod *h, const struct tensor *tensor, double at_us, int rank)
@@ -57,7 +67,7 @@ static bool add_moment(struct horovod *h, const struct tensor *tensor, double at
     if (PCS_GROW(h->moments, h->moments_n) < 0)
         return false;
     h->moments[h->moments_n++] =
-        (struct moment){at_us, (uint32_t)(tensor - h->tensors), tensor->step, rank};
+        (struct moment){at_us, at_us, (uint32_t)(tensor - h->tensors), tensor->step, rank};
     return true;
 }
 
@@ -77,8 +87,11 @@ static bool end(struct horovod *h, struct tensor *tensor, double at_us)
         return true;
     tensor->is_reduced = false;
     const bool is_good = add_moment(h, tensor, at_us, DONE);
-    tensor->step++;
-    h->steps = tensor->step > h->steps ? tensor->step : h->steps;
+    if (tensor->step++ > 0)
+        tensor->log_intervals += log(fmax(at_us - tensor->last_done, 1));
+    tensor->skew_us += fmax(tensor->last_tick - tensor->first_tick, 0);
+    tensor->first_tick = tensor->last_tick = NAN;
+    tensor->last_done = at_us;
     return is_good;
 }
 
@@ -87,67 +100,167 @@ static bool take(void *context, const struct pcs_event *event)
     struct horovod *h = context;
     const bool is_tick = event->phase == 'X' && isdigit((unsigned char)event->name[0]);
 
-    if (event->category[0] || (event->phase != 'B' && event->phase != 'E' && !is_tick))
+    if (event->category[0] ||
+        (event->phase != 'B' && event->phase != 'E' && event->phase != 'M' && !is_tick))
         return true;
     struct tensor *tensor = find_tensor(h, event->process);
     if (!tensor)
         return false;
+    if (event->shape_elements > 0) {
+        tensor->elements = event->shape_elements;
+        tensor->element_bytes = event->element_bytes;
+    }
+    if (event->phase == 'M' &&
+        !pcs_log_has_word(event->name, " grad gradient gradients weight bias "))
+        tensor->is_named_metric |=
+            pcs_log_has_word(event->name, " loss acc accuracy metric metrics sync ");
     if (event->phase == 'B')
         begin(h, tensor, event->name);
     if (event->phase == 'E')
         return end(h, tensor, event->start_us);
     if (!is_tick || !tensor->is_negotiated)
         return true;
-    const int rank = atoi(event->name);
+    const int rank = (int)fmin(strtod(event->name, NULL), PCS_IMPORT_RANKS_MAX);
+    tensor->first_tick = fmin(tensor->first_tick, event->start_us);
+    tensor->last_tick = fmax(tensor->last_tick, event->start_us);
     h->ranks = rank >= h->ranks ? rank + 1 : h->ranks;
     return add_moment(h, tensor, event->start_us, rank);
 }
 
-/* Find when the last tensor of each step was ready on each rank, and behind them when all were
- * reduced. Tensors that are not reduced in each step, such as metrics, do not count.
- * @return a row of ranks + 1 for each step, to free(); NULL when there is no memory */
-static double *find_steps(const struct horovod *h)
+/* How much of the run a tensor's usual interval accounts for; little if it comes in bursts. */
+static double coverage(const struct tensor *tensor)
 {
-    const size_t width = (size_t)h->ranks + 1;
-    double *steps = calloc(h->steps * width, sizeof *steps);
-
-    for (size_t i = 0; steps && i < h->moments_n; i++) {
-        const struct moment *moment = &h->moments[i];
-        const size_t column = moment->rank == DONE ? width - 1 : (size_t)moment->rank;
-        if (moment->step < h->steps && h->tensors[moment->tensor].step + 1 >= h->steps)
-            steps[moment->step * width + column] =
-                fmax(steps[moment->step * width + column], moment->at_us);
-    }
-    return steps;
+    return tensor->step < 2 ? 0
+                            : (tensor->step - 1) * exp(tensor->log_intervals / (tensor->step - 1));
 }
 
-static int add_times(const struct horovod *h, const double *steps, const char *file,
+static bool is_likelier_gradient(const struct tensor *a, const struct tensor *b)
+{
+    if ((a->step > 1) != (b->step > 1))
+        return a->step > 1;
+    if (a->is_named_metric != b->is_named_metric)
+        return b->is_named_metric;
+    if (a->elements != b->elements)
+        return a->elements > b->elements;
+    return a->step == b->step ? a->skew_us > b->skew_us : coverage(a) > coverage(b);
+}
+
+/* The largest tensor, or without sizes the most regular one, counts the steps. The other gradients
+ * are reduced as often. A metric that follows them finds the ranks synchronised. */
+static void find_gradients(struct horovod *h)
+{
+    const struct tensor *best = h->tensors;
+
+    for (size_t i = 1; i < h->tensors_n; i++)
+        best = is_likelier_gradient(&h->tensors[i], best) ? &h->tensors[i] : best;
+    for (size_t i = 0; i < h->tensors_n; i++) {
+        struct tensor *t = &h->tensors[i];
+        const bool is_metric =
+            t->is_named_metric ||
+            (t->elements > 0 ? t->elements <= METRIC_ELEMENTS && t->elements < best->elements
+                             : t->skew_us < 0.1 * best->skew_us);
+        t->is_gradient = t == best || (!is_metric && t->step > 0 &&
+                                       labs((long)t->step - (long)best->step) <= 1 &&
+                                       coverage(t) >= 0.4 * coverage(best));
+        if (t->is_gradient && (h->steps == 0 || t->step < h->steps))
+            h->steps = t->step; /* the file may end inside a step */
+    }
+    for (size_t i = h->moments_n; i-- > 0;) {
+        struct tensor *t = &h->tensors[h->moments[i].tensor];
+        t->last_done = h->moments[i].rank == DONE ? h->moments[i].at_us : t->last_done;
+        h->moments[i].done_us = t->last_done;
+    }
+}
+
+/* A rank in a step; an extra one per step holds the ends of the allreduces. */
+struct cell {
+    double first, last; /* gradients */
+    double resumed;     /* the end of the last allreduce of another tensor */
+    double excluded_us;
+};
+
+static void find_steps(const struct horovod *h, struct cell *cells)
+{
+    for (const struct moment *m = h->moments; m < h->moments + h->moments_n; m++) {
+        if (m->step >= h->steps || !h->tensors[m->tensor].is_gradient)
+            continue;
+        struct cell *cell = &cells[m->step * ((size_t)h->ranks + 1) +
+                                   (size_t)(m->rank == DONE ? h->ranks : m->rank)];
+        cell->first = cell->last > 0 ? fmin(cell->first, m->at_us) : m->at_us;
+        cell->last = fmax(cell->last, m->at_us);
+    }
+}
+
+/* @return the first step whose gradients are reduced after @p at_us */
+static uint32_t step_at(const struct horovod *h, const struct cell *cells, double at_us)
+{
+    uint32_t first = 0;
+
+    for (uint32_t end = h->steps; first < end;) {
+        const uint32_t middle = first + (end - first) / 2;
+        if (cells[(middle + 1) * ((size_t)h->ranks + 1) - 1].last < at_us)
+            first = middle + 1;
+        else
+            end = middle;
+    }
+    return first;
+}
+
+/* Waiting for another tensor is no own time. A tensor that few steps have belongs to an evaluation,
+ * and the step starts after it. */
+static void exclude_other_tensors(struct horovod *h, struct cell *cells)
+{
+    for (const struct moment *m = h->moments; m < h->moments + h->moments_n; m++) {
+        struct tensor *tensor = &h->tensors[m->tensor];
+        const uint32_t step = step_at(h, cells, m->done_us);
+        tensor->steps_seen += step != tensor->last_seen;
+        tensor->last_seen = step;
+    }
+    for (const struct moment *m = h->moments; m < h->moments + h->moments_n; m++) {
+        const struct tensor *tensor = &h->tensors[m->tensor];
+        const uint32_t step = step_at(h, cells, m->done_us);
+        if (tensor->is_gradient || m->rank == DONE || step == 0 || step == h->steps)
+            continue;
+        struct cell *row = cells + step * ((size_t)h->ranks + 1), *cell = &row[m->rank];
+        if (m->done_us > (tensor->step > h->steps + 1 ? cell->last : cell->first))
+            continue; /* it overlaps the backward pass */
+        const double from = 2 * tensor->steps_seen < h->steps ? row[-1].last : m->at_us;
+        cell->excluded_us += fmax(m->done_us - fmax(fmax(from, row[-1].last), cell->resumed), 0);
+        cell->resumed = fmax(cell->resumed, m->done_us);
+    }
+}
+
+static int add_times(struct horovod *h, struct cell *cells, const char *file,
                      struct pcs_import *import)
 {
-    const size_t width = (size_t)h->ranks + 1;
-
+    find_steps(h, cells);
+    exclude_other_tensors(h, cells);
     for (uint32_t step = 1; step < h->steps; step++) {
-        const double *ready = steps + step * width, from = ready[-1];
+        const struct cell *row = cells + step * ((size_t)h->ranks + 1);
+        const double from = row[-1].last;
         for (int rank = 0; rank < h->ranks; rank++) {
             char name[16];
-            if (!(ready[rank] > from)) /* its tensors were in the cache */
+            if (!(row[rank].last > from)) /* its tensors were in the cache */
                 continue;
             snprintf(name, sizeof name, "%d", rank);
-            const struct pcs_import_time time = {.step = step,
-                                                 .seconds = (ready[rank] - from) / 1e6,
-                                                 .rank = pcs_import_rank(import, name),
-                                                 .line = 1,
-                                                 .file = file};
-            if (!time.rank || pcs_import_add(import, &time) < 0)
+            const struct pcs_import_time time = {
+                .step = step,
+                .seconds = (row[rank].last - from - row[rank].excluded_us) / 1e6,
+                .rank = pcs_import_rank(import, name),
+                .file = file};
+            if (time.rank < 0 || pcs_import_add(import, &time) < 0)
                 return -1;
         }
-        import->steps_s += (ready[h->ranks] - from) / 1e6;
+        import->steps_s += (row[h->ranks].last - from) / 1e6;
         import->steps_n++;
     }
+    for (const struct tensor *t = h->tensors; t < h->tensors + h->tensors_n; t++)
+        import->result->gradient_bytes +=
+            t->is_gradient ? (uint64_t)t->elements * (uint64_t)t->element_bytes : 0;
     return 0;
 }
 
-static int add_steps(const struct horovod *h, const char *file, struct pcs_import *import)
+static int add_steps(struct horovod *h, const char *file, struct pcs_import *import)
 {
     const size_t before = import->times_n;
 
@@ -155,12 +268,18 @@ static int add_steps(const struct horovod *h, const char *file, struct pcs_impor
         return pcs_import_refuse(import, file,
                                  "neither a PyTorch profile nor a Horovod timeline, expected one "
                                  "of them, or CSV");
+    find_gradients(h);
+    if ((size_t)h->ranks > h->moments_n || h->steps * (size_t)h->ranks > PCS_IMPORT_TIMES_MAX)
+        return pcs_import_refuse(
+            import, file,
+            "%d ranks by %u steps, expected events of every rank and at most %zu times", h->ranks,
+            h->steps, PCS_IMPORT_TIMES_MAX);
     if (h->steps < 2)
         return pcs_import_refuse(import, file,
                                  "a timeline of %u step%s, expected two at least, as the first "
                                  "one's start is not known",
                                  h->steps, h->steps == 1 ? "" : "s");
-    double *steps = find_steps(h);
+    struct cell *steps = calloc(h->steps * ((size_t)h->ranks + 1), sizeof *steps);
     const int rc = steps ? add_times(h, steps, file, import)
                          : pcs_import_refuse(import, file, "out of memory");
     free(steps);
@@ -184,6 +303,7 @@ int pcs_horovod_read(struct pcs_import *import, const char *file, FILE *in)
                        ? add_steps(&h, file, import)
                        : pcs_import_refuse(import, file, "out of memory");
 
+    pcs_dictionary_fini(&h.processes);
     free(h.tensors);
     free(h.moments);
     return rc;

@@ -1,6 +1,8 @@
 #include "workloads/import/import.h"
 
 #include <errno.h>
+#include <limits.h>
+#include <math.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
@@ -41,39 +43,102 @@ void pcs_import_warn(struct pcs_import *import, const char *format, ...)
         import->warnings_n++;
 }
 
-/* Read a file; its first character tells of which kind it is. */
-static int read_file(struct pcs_import *import, const char *file)
+void pcs_import_skip(struct pcs_import *import, struct pcs_import_file *file, const char *why)
 {
-    FILE *in = pcs_text_open(file);
-    int first, rc, lines = 0;
+    import->read_n -= file->is_read;
+    file->is_read = false;
+    if (import->skipped_n++ < FILES_SHOWN)
+        fprintf(import->found, "skipped %.*s\n", (int)strcspn(why, ",;"), why);
+}
 
-    if (!in)
-        return pcs_import_refuse(import, file, "%s", strerror(errno));
-    while ((first = getc(in)) == '\n' || first == '\r' || first == ' ')
-        lines += first == '\n';
-    ungetc(first, in);
-    if (ferror(in))
-        rc = pcs_import_refuse(import, file, "%s, expected a file", strerror(errno));
-    else if (first == '{')
-        rc = pcs_kineto_read(import, file, in);
-    else if (first == '[')
-        rc = pcs_horovod_read(import, file, in);
-    else
-        rc = pcs_csv_log_read(import, file, in, lines);
-    if (first != EOF && ferror(in)) /* whatever was made of what there is */
-        rc = pcs_import_refuse(import, file, "damaged or cut off, expected a whole gzip file");
-    fclose(in);
+static int read_as(struct pcs_import *import, enum pcs_import_format format, const char *file,
+                   FILE *in, struct pcs_sheet *sheet)
+{
+    const bool is_profile = format == PCS_FORMAT_PROFILE;
+
+    if (!is_profile && format != PCS_FORMAT_TIMELINE) {
+        *sheet = (struct pcs_sheet){.file = file, .error = import->error, .is_log = true};
+        return format == PCS_FORMAT_RECORDS ? pcs_records_read(sheet, in)
+                                            : pcs_sheet_read(sheet, in);
+    }
+    const long before = ftell(import->found);
+    const int rc =
+        is_profile ? pcs_kineto_read(import, file, in) : pcs_horovod_read(import, file, in);
+    import->result->source = is_profile ? PCS_SOURCE_PROFILE : PCS_SOURCE_TIMELINE;
+    if (import->profiles_n++ >= FILES_SHOWN)
+        fseek(import->found, before, SEEK_SET);
     return rc;
 }
 
-/* @return the rank with the fewest times */
-static const struct pcs_import_rank *find_fewest(const struct pcs_import *import)
+static int read_file(struct pcs_import *import, struct pcs_import_file *file,
+                     struct pcs_sheet *sheet)
 {
-    const struct pcs_import_rank *fewest = import->ranks[0];
+    FILE *in = pcs_text_open(file->path);
+    const char *problem = NULL;
 
-    for (size_t i = 1; i < import->ranks_n; i++)
-        fewest = import->ranks[i]->times < fewest->times ? import->ranks[i] : fewest;
-    return fewest;
+    if (!in)
+        return pcs_import_refuse(import, file->path, "%s", strerror(errno));
+    const enum pcs_import_format format = pcs_import_find_format(in, &problem);
+    int rc = problem ? pcs_import_refuse(import, file->path, "%s", problem)
+                     : read_as(import, format, file->path, in, sheet);
+    /* A table with an error is never skipped, because it may be the log of a rank. */
+    bool is_foreign = problem || (sheet->file && !pcs_logs_may_hold_times(sheet));
+    if (ferror(in)) { /* whatever was made of what there is */
+        rc = pcs_import_refuse(import, file->path,
+                               "damaged or cut off, expected a whole gzip or UTF-16 file");
+        is_foreign = false;
+    }
+    fclose(in);
+    file->is_read = rc == 0;
+    import->read_n += file->is_read;
+    if (rc == 0 || !is_foreign || !(file->is_optional || format == PCS_FORMAT_ANSWER))
+        return rc;
+    pcs_sheet_fini(sheet);
+    pcs_import_skip(import, file, import->error->text);
+    return 0;
+}
+
+static int finish_profiles(struct pcs_import *import, const struct pcs_sheet *sheets)
+{
+    if (import->profiles_n > FILES_SHOWN)
+        fprintf(import->found, "and %d more files\n", import->profiles_n - FILES_SHOWN);
+    for (int i = 0; i < import->files_n; i++) {
+        if (!sheets[i].file)
+            continue;
+        pcs_import_refuse(import, sheets[i].file,
+                          "a table among profiles, expected files of one kind");
+        if (!import->files[i].is_optional)
+            return -1;
+        pcs_import_skip(import, &import->files[i], import->error->text);
+    }
+    pcs_kineto_correct(import);
+    import->result->step_s = import->steps_s / (double)import->steps_n;
+    if (import->own_s > 0)
+        import->result->backward_share = fmin(fmax(import->backward_s / import->own_s, 0), 1);
+    return pcs_import_collect(import);
+}
+
+static int read_files(struct pcs_import *import)
+{
+    struct pcs_sheet *sheets = calloc((size_t)import->files_n, sizeof *sheets);
+    int rc = 0;
+
+    if (!sheets)
+        return pcs_import_refuse_memory(import);
+    for (int i = 0; i < import->files_n && rc == 0; i++)
+        rc = read_file(import, &import->files[i], &sheets[i]);
+    if (import->read_n == 0)
+        rc = -1; /* with the reason why the last file was skipped */
+    if (rc == 0)
+        rc = import->times_n > 0 ? finish_profiles(import, sheets)
+                                 : pcs_logs_interpret(import, sheets);
+    if (import->skipped_n > FILES_SHOWN)
+        fprintf(import->found, "skipped %d more files without times\n",
+                import->skipped_n - FILES_SHOWN);
+    for (int i = 0; i < import->files_n; i++)
+        pcs_sheet_fini(&sheets[i]);
+    free(sheets);
+    return rc;
 }
 
 static void print_summary(const struct pcs_import *import, const struct pcs_import_result *result)
@@ -83,24 +148,18 @@ static void print_summary(const struct pcs_import *import, const struct pcs_impo
     FILE *out = import->found;
 
     fprintf(out, "%d rank%s", table->ranks, table->ranks == 1 ? "" : "s");
-    if ((size_t)table->ranks < import->ranks_n)
-        fprintf(out, " of %zu", import->ranks_n);
+    if (table->ranks < import->ranks.n)
+        fprintf(out, " of %d", import->ranks.n);
     if (table->ranks > 1)
-        fprintf(out, " (%s to %s)", import->ranks[0]->name, import->ranks[table->ranks - 1]->name);
+        fprintf(out, " (%s to %s)", result->names[0], result->names[table->ranks - 1]);
     fprintf(out, " with %u step%s\n", table->steps, table->steps == 1 ? "" : "s");
-    if (result->left_out > 0)
-        fprintf(out, "left out: %u step%s that not all ranks have; rank %s has the fewest, %zu\n",
-                result->left_out, result->left_out == 1 ? "" : "s", find_fewest(import)->name,
-                find_fewest(import)->times);
     if (result->job_ranks > table->ranks)
-        fprintf(out, "the run has %lld ranks: how the others differ is not known\n",
-                (long long)result->job_ranks);
+        fprintf(out, "the run has %d ranks: how the others differ is not known\n",
+                result->job_ranks);
     fprintf(out, "time in a step: %.4g s on average, %.4g s on the slowest rank", spread.mean_s,
             spread.slowest_s);
-    if (import->steps_n > 0)
-        fprintf(out, ", %.4g s with communication", import->steps_s / (double)import->steps_n);
-    if (import->has_csv && spread.mean_s > 100)
-        fprintf(out, "; if these are not seconds, say --unit ms");
+    if (result->step_s > 0)
+        fprintf(out, ", %.4g s with communication", result->step_s);
     fprintf(
         out,
         "\ntimes differ by %.1f %% from rank to rank, %.1f %% from step to step, and %.1f %% at "
@@ -109,74 +168,39 @@ static void print_summary(const struct pcs_import *import, const struct pcs_impo
     if (result->layers)
         fprintf(out, "%zu buckets with %llu elements\n", result->layers->n,
                 (unsigned long long)pcs_layers_elements(result->layers));
-    if (import->own_s > 0)
-        fprintf(out, "workload.backward_share: %.2f\n", import->backward_s / import->own_s);
+    if (result->gradient_bytes > 0)
+        fprintf(out, "gradient: %llu bytes\n", (unsigned long long)result->gradient_bytes);
+    if (result->sharding != PCS_SHARDING_NONE)
+        fprintf(out, "the gradient is sharded %s\n",
+                result->sharding == PCS_SHARDING_FULL ? "across all replicas (FSDP or ZeRO)"
+                                                      : "inside each replica (hybrid sharding)");
+    if (result->replica_ranks > 1)
+        fprintf(out, "%d consecutive ranks form one replica\n", result->replica_ranks);
+    if (result->backward_share > 0)
+        fprintf(out, "workload.backward_share: %.2f\n", result->backward_share);
 }
 
-/* Keep the ranks that the user wants, by their numbers in the files or, without any, by their
- * places. @return whether all are there */
-static bool choose_ranks(struct pcs_import *import, struct pcs_delay_table *table)
+static int run(struct pcs_import *import, int operands_n, char *const *operands)
 {
-    const uint32_t first = import->options->first_rank, end = import->options->end_rank;
-    const size_t steps = table->steps;
-    int kept = 0;
+    struct pcs_import_result *result = import->result;
+    char directory[PATH_MAX];
+    int rc;
 
-    for (int i = 0; i < table->ranks; i++) {
-        struct pcs_import_rank *rank = import->ranks[i];
-        char *rest;
-        const unsigned long number = strtoul(rank->name, &rest, 10);
-        const unsigned long place = *rest ? (unsigned long)i : number;
-        if (end > 0 && (place < first || place >= end))
-            continue;
-        memmove(table->values + (size_t)kept * steps, table->values + (size_t)i * steps,
-                steps * sizeof *table->values);
-        import->ranks[i] = import->ranks[kept];
-        import->ranks[kept++] = rank;
-    }
-    table->ranks = kept;
-    return end == 0 || (uint32_t)kept == end - first;
-}
-
-/* A column that grows from step to step on all ranks has a clock's time. */
-static bool is_clock(const struct pcs_delay_table *table)
-{
-    const uint32_t last = table->steps - 1;
-
-    for (int rank = 0; rank < table->ranks && last >= 7; rank++) {
-        const double *times = table->values + (size_t)rank * table->steps;
-        for (uint32_t step = 0; step < last; step++) {
-            if (times[step] >= times[step + 1])
-                return false;
-        }
-        if (times[last] < 3 * times[0] && times[last] < 1e9) /* steps that get longer; or a date */
-            return false;
-    }
-    return last >= 7;
-}
-
-static int finish(struct pcs_import *import, struct pcs_import_result *result)
-{
-    pcs_kineto_correct(import);
-    if (pcs_import_arrange(import, result) < 0)
+    if (!import->options->column && pcs_recorded_run_find(operands_n, operands, directory))
+        rc = pcs_recorded_run_read(import, directory);
+    else
+        rc = pcs_import_list_files(import, operands_n, operands) < 0 ? -1 : read_files(import);
+    if (rc < 0 || pcs_import_arrange(import) < 0)
         return -1;
-    if (import->has_csv && is_clock(result->table))
-        return pcs_import_refuse(import, import->times[0].file,
-                                 "times grow from step to step on all ranks, as a clock does, "
-                                 "expected how long each step took");
-    result->holds_waiting = import->has_csv && !import->options->times_are_own &&
-                            pcs_trace_holds_waiting(result->table);
-    if (!choose_ranks(import, result->table))
-        return pcs_error_set(import->error,
-                             "%d of the ranks of --only-ranks are in the files, expected all",
-                             result->table->ranks);
     print_summary(import, result);
-    result->files = calloc(1, sizeof *result->files);
-    result->names = calloc(import->ranks_n + 1, sizeof *result->names);
-    for (int i = 0; result->names && i < result->table->ranks; i++) {
-        result->names[i] = import->ranks[i]->name;
-        import->ranks[i]->name = NULL;
+    result->files = calloc((size_t)import->files_n + 1, sizeof *result->files);
+    for (int i = 0, n = 0; result->files && i < import->files_n; i++) {
+        if (import->files[i].is_read) {
+            result->files[n++] = import->files[i].path;
+            import->files[i].path = NULL;
+        }
     }
-    return result->names ? 0 : pcs_error_set(import->error, "out of memory");
+    return result->files ? 0 : pcs_import_refuse_memory(import);
 }
 
 int pcs_import(const struct pcs_import_options *options, int files_n, char *const *files,
@@ -184,29 +208,19 @@ int pcs_import(const struct pcs_import_options *options, int files_n, char *cons
 {
     struct pcs_import import = {.options = options, .error = error, .result = result};
     size_t length;
-    int rc = 0;
 
-    *result = (struct pcs_import_result){0};
-    result->warnings = calloc(WARNINGS_MAX + 1, sizeof *result->warnings);
+    *result = (struct pcs_import_result){.warnings = calloc(WARNINGS_MAX + 1, sizeof(char *))};
     import.found = open_memstream(&result->found, &length);
-    if (!import.found)
-        return pcs_error_set(error, "out of memory");
-    for (int i = 0; i < files_n && rc == 0; i++) {
-        const long before = ftell(import.found);
-        rc = read_file(&import, files[i]);
-        if (i >= FILES_SHOWN)
-            fseek(import.found, before, SEEK_SET);
-    }
-    if (files_n > FILES_SHOWN)
-        fprintf(import.found, "and %d more files\n", files_n - FILES_SHOWN);
-    if (rc == 0)
-        rc = finish(&import, result);
-    fclose(import.found);
-    for (size_t i = 0; i < import.ranks_n; i++) {
-        free(import.ranks[i]->name);
-        free(import.ranks[i]);
-    }
-    free(import.ranks);
+    const int rc = import.found && result->warnings ? run(&import, files_n, files)
+                                                    : pcs_import_refuse_memory(&import);
+    if (import.found)
+        fclose(import.found);
+    for (int i = 0; i < import.files_n; i++)
+        free(import.files[i].path);
+    free(import.files);
+    pcs_dictionary_fini(&import.ranks);
+    pcs_dictionary_fini(&import.steps);
+    free(import.seconds);
     free(import.times);
     free(import.blocking);
     if (rc < 0)
@@ -214,15 +228,18 @@ int pcs_import(const struct pcs_import_options *options, int files_n, char *cons
     return rc;
 }
 
+static void free_list(char **list)
+{
+    for (char **item = list; item && *item; item++)
+        free(*item);
+    free(list);
+}
+
 void pcs_import_result_fini(struct pcs_import_result *result)
 {
-    for (char **name = result->names; name && *name; name++)
-        free(*name);
-    free(result->names);
-    for (char **line = result->warnings; line && *line; line++)
-        free(*line);
-    free(result->warnings);
-    free(result->files);
+    free_list(result->names);
+    free_list(result->warnings);
+    free_list(result->files);
     free(result->found);
     pcs_delay_table_destroy(result->table);
     pcs_layers_destroy(result->layers);

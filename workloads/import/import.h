@@ -2,7 +2,8 @@
  * The way in: logs and profiles that people have, read into a trace of the time that each rank
  * computes in each step, free of waiting for others.
  *
- * CSV logs, PyTorch profiles and Horovod timelines, plain or gzip, told apart by what is in them.
+ * Logs, recordings of pcoll_torch, PyTorch profiles and Horovod timelines, plain or gzip, told
+ * apart by what is in them.
  */
 #ifndef PCS_WORKLOADS_IMPORT_H
 #define PCS_WORKLOADS_IMPORT_H
@@ -15,11 +16,18 @@
 
 #define PCS_IMPORT_RANKS_MAX 65536
 
+/** Zero-initialised, the options are those for the trace file of a scenario. */
 struct pcs_import_options {
-    const char *column; /**< CSV: name of the column with the times; NULL: found by its name */
-    int unit;           /**< CSV: times whose name has no unit are in 10^unit seconds */
-    bool times_are_own; /**< CSV: they hold no waiting, also when they look as if */
-    uint32_t first_rank, end_rank; /**< take only these, as the files number them; end 0: all */
+    /** Logs: the columns with the times, the ranks and the steps; NULL: found by their names. */
+    const char *column, *rank_column, *step_column;
+    bool has_unit;
+    int unit;           /**< logs: times whose name has no unit are in 10^unit seconds */
+    char decimal;       /**< logs: the decimal mark; 0: found from the numbers */
+    bool times_are_own; /**< logs: they hold no waiting, also when they look as if */
+    /** The times were measured, and the user can give options. Otherwise they may be made up: they
+     * are not tested for waiting, and unnamed columns are always rank, step and seconds. */
+    bool is_measured;
+    const char *only_ranks; /**< such as "0-2,4-7", as the files number them; NULL: all */
 };
 
 enum pcs_import_source {
@@ -64,7 +72,7 @@ struct pcs_import_result {
 };
 
 /**
- * Read files and put them together. Blocks.
+ * Read files and directories and put them together. Blocks.
  *
  * @param result  to release on success
  * @return 0, or -1 with @p error
@@ -73,7 +81,11 @@ int pcs_import(const struct pcs_import_options *options, int files_n, char *cons
                struct pcs_import_result *result, struct pcs_error *error);
 void pcs_import_result_fini(struct pcs_import_result *result);
 
-/** How times differ, as parts of their mean: standard deviations. */
+/** @return whether @p list is valid as `only_ranks` */
+bool pcs_import_is_rank_list(const char *list);
+
+/** How times differ, as parts of their mean: standard deviations. The first two exclude what
+ *  independent variation adds to a mean, and are 0 where that explains them. */
 struct pcs_trace_spread {
     double ranks;     /**< between ranks, each over all steps: a rank that is always slow */
     double steps;     /**< between steps, each over all ranks: what all ranks do together */
@@ -88,9 +100,8 @@ struct pcs_trace_spread {
 struct pcs_trace_spread pcs_trace_spread(const struct pcs_delay_table *table);
 
 /**
- * Whether the times of a trace are those of whole steps in which ranks wait for each other: within
- * a step they differ by less than 5 % of what steps differ, or by less than 1 % of the step; or
- * ranks take the same time all in all. Of a single rank nobody can tell, so it counts as such.
+ * Whether the times of a trace are those of whole steps in which ranks wait for each other
+ * (waiting.c has the tests). Of a single rank nobody can tell, so it counts as such.
  */
 bool pcs_trace_holds_waiting(const struct pcs_delay_table *table);
 

@@ -8,22 +8,31 @@
 
 #include <stdio.h>
 
+#include "sim/text/dictionary.h"
+#include "sim/text/sheet/sheet.h"
 #include "workloads/import/import.h"
 
-struct pcs_import_rank {
-    char *name;   /**< as the files have it */
-    size_t times; /**< of this rank */
-    size_t rows;  /**< CSV without a column of steps: rows so far */
-    uint32_t place;
+/** The most times, ranks by steps, that are imported. */
+#define PCS_IMPORT_TIMES_MAX ((size_t)1 << 27)
+#define PCS_IMPORT_SECONDS_MAX 1e15
+
+/** A time of a rank in a step, from a profile or a timeline. */
+struct pcs_import_time {
+    double step; /**< any numbers that ascend */
+    double seconds;
+    int rank;
+    const char *file;
 };
 
-/** A time of a rank in a step. */
-struct pcs_import_time {
-    double epoch, step; /**< any numbers that ascend */
-    double seconds;
-    struct pcs_import_rank *rank;
-    const char *file;
-    int line;
+/** The key of a step. */
+struct pcs_import_step {
+    double epoch, number;
+};
+
+struct pcs_import_file {
+    char *path;
+    bool is_optional; /**< found in a directory: it is skipped if it holds no times */
+    bool is_read;
 };
 
 /** A collective that a rank's computing waits for inside a step. */
@@ -42,13 +51,17 @@ struct pcs_import {
     struct pcs_import_result *result;
     size_t warnings_n;
     FILE *found; /**< lines for the user */
-    struct pcs_import_time *times;
-    size_t times_n;
-    struct pcs_import_rank **ranks; /**< in the order of their names, rank2 before rank10 */
-    size_t ranks_n;
-    bool has_csv;
+    struct pcs_import_file *files;
+    int files_n, read_n, skipped_n, profiles_n;
+
+    /* What all readers yield. Ranks and steps are numbered in the order of their appearance. */
+    struct pcs_dictionary ranks, steps;
+    double *seconds;    /**< at [rank * steps.n + step]; NAN where the files have no time */
+    bool shows_waiting; /**< other columns of a log show that these times include waiting */
 
     /* Of profiles. */
+    struct pcs_import_time *times;
+    size_t times_n;
     struct pcs_blocking *blocking;
     size_t blocking_n;
     bool has_pipeline;
@@ -57,13 +70,51 @@ struct pcs_import {
     double backward_s, own_s; /**< of steps where both are known */
 };
 
-/** @return the rank with this name, new or not; NULL: there is no memory */
-struct pcs_import_rank *pcs_import_rank(struct pcs_import *import, const char *name);
+/** @return the number of the rank with this name, new or not; or -1 */
+int pcs_import_rank(struct pcs_import *import, const char *name);
+
+/** @return the number of the step, new or not; or -1 */
+int pcs_import_step(struct pcs_import *import, struct pcs_import_step step);
+
+/** @return the numbers of the steps in ascending order of their keys, to free(); or NULL */
+int *pcs_import_order_steps(const struct pcs_import *import);
+
+/** @param known  the number of times that the files hold
+ *  @return NAN for each rank and step, to free(); or NULL with the import's error */
+double *pcs_import_create_grid(struct pcs_import *import, size_t known);
 
 int pcs_import_add(struct pcs_import *import, const struct pcs_import_time *time);
 
-/** Make the trace, of the steps that all ranks have. */
-int pcs_import_arrange(struct pcs_import *import, struct pcs_import_result *result);
+/** Fill `seconds` from the times that were added. */
+int pcs_import_collect(struct pcs_import *import);
+
+/** Make the trace, of the steps that all chosen ranks have, and report what is missing. */
+int pcs_import_arrange(struct pcs_import *import);
+
+/** Report gaps in the numbers of the ranks and of the steps, which are given in order. */
+void pcs_import_report_gaps(struct pcs_import *import, const int *ranks, const int *steps);
+
+/** Replace the directories among the operands by their files. */
+int pcs_import_list_files(struct pcs_import *import, int operands_n, char *const *operands);
+
+/** @return the file, which is added to the import's list; or NULL with the import's error */
+struct pcs_import_file *pcs_import_add_file(struct pcs_import *import, const char *directory,
+                                            const char *name);
+
+/** Report that a file is skipped. @param why  starts with the file's name */
+void pcs_import_skip(struct pcs_import *import, struct pcs_import_file *file, const char *why);
+
+/** @return the name of the first file that was read, for messages about all of them */
+const char *pcs_import_first_file(const struct pcs_import *import);
+
+#define pcs_import_refuse_all(import, ...)                                                         \
+    pcs_import_refuse(import, pcs_import_first_file(import), __VA_ARGS__)
+
+static inline int pcs_import_refuse_memory(const struct pcs_import *import)
+{
+    pcs_error_set(import->error, "out of memory");
+    return -1;
+}
 
 /** Refuse a file as a whole. @return -1 */
 int pcs_import_refuse(struct pcs_import *import, const char *file, const char *format, ...)
@@ -76,9 +127,32 @@ void pcs_import_warn(struct pcs_import *import, const char *format, ...)
 /* ---- readers ----------------------------------------------------------------------------------
  */
 
-/** A row for each rank and step, a column for each rank, a file for each rank, as people,
- *  TensorBoard and wandb write them. @param lines  empty ones, that were read before */
-int pcs_csv_log_read(struct pcs_import *import, const char *file, FILE *in, int lines);
+enum pcs_import_format {
+    PCS_FORMAT_DELIMITED,
+    PCS_FORMAT_RECORDS, /**< JSON Lines, or a JSON array of objects */
+    PCS_FORMAT_PROFILE,
+    PCS_FORMAT_TIMELINE,
+    PCS_FORMAT_ANSWER, /**< compare.csv */
+    PCS_FORMAT_UNREADABLE,
+};
+
+/** Tell the format from the start of a file, which stays unread.
+ *  @param problem  set to what the file is, if it is an answer or unreadable */
+enum pcs_import_format pcs_import_find_format(FILE *in, const char **problem);
+
+/** Read JSON records as the rows of a sheet. */
+int pcs_records_read(struct pcs_sheet *sheet, FILE *in);
+
+/** @return whether a sheet, which may be incomplete, looks like a log with times */
+bool pcs_logs_may_hold_times(const struct pcs_sheet *sheet);
+
+/** Fill `seconds` from logs. @param sheets  one for each file; those not read are zeroed */
+int pcs_logs_interpret(struct pcs_import *import, struct pcs_sheet *sheets);
+
+/** @return whether the operands are a recording of pcoll_torch: its directory, or its files
+ *  @param directory  gets the path, in PATH_MAX bytes */
+bool pcs_recorded_run_find(int operands_n, char *const *operands, char *directory);
+int pcs_recorded_run_read(struct pcs_import *import, const char *directory);
 
 /*
  * Profiles give the own time of a rank, on its own clock:

@@ -6,7 +6,7 @@ void pcs_json_init(struct pcs_json *json, FILE *in)
 {
     json->in = in;
     json->next = json->end = json->buffer;
-    json->length = 0;
+    json->length = json->lines = 0;
 }
 
 /* @return whether there is a character at `next` */
@@ -69,14 +69,14 @@ static void read_word(struct pcs_json *json)
 static bool is_key(struct pcs_json *json)
 {
     while (is_there(json) && (*json->next == ' ' || *json->next == '\n'))
-        json->next++;
+        json->lines += *json->next++ == '\n';
     return is_there(json) && *json->next == ':';
 }
 
 enum pcs_json_token pcs_json_next(struct pcs_json *json)
 {
     while (is_there(json) && is_between(*json->next))
-        json->next++;
+        json->lines += *json->next++ == '\n';
     if (!is_there(json))
         return PCS_JSON_END;
     json->length = 0;

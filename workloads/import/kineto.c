@@ -171,7 +171,7 @@ static const char *analyse(struct pcs_kineto *k)
     return problem;
 }
 
-static void report_job(struct pcs_kineto *k, const char *file, struct pcs_import *import)
+static void report_job(struct pcs_kineto *k, struct pcs_import *import)
 {
     struct pcs_import_result *result = import->result;
 
@@ -190,15 +190,14 @@ static void report_job(struct pcs_kineto *k, const char *file, struct pcs_import
                         "The job reduces gradients, and waits, in every backward pass of a step "
                         "(gradient accumulation). The times are the sums over these passes.");
     if (k->untimed_steps > 0)
-        pcs_import_warn(
-            import, "%s: steps whose times depend on kernels with a zero timestamp are left out.",
-            file);
+        pcs_import_warn(import,
+                        "Steps whose times depend on kernels with a zero timestamp are left out.");
 }
 
 static int add_steps(struct pcs_kineto *k, const struct pcs_events_header *header, const char *file,
                      struct pcs_import *import)
 {
-    struct pcs_import_time time = {.line = 1, .file = file};
+    struct pcs_import_time time = {.file = file};
     const size_t before = import->times_n;
     char rank[PCS_LOG_NAME_SIZE];
 
@@ -214,7 +213,7 @@ static int add_steps(struct pcs_kineto *k, const struct pcs_events_header *heade
     if (problem)
         return pcs_import_refuse(import, file, "%s", problem);
     time.rank = pcs_import_rank(import, rank);
-    if (!time.rank)
+    if (time.rank < 0)
         return -1;
     if (!header->is_whole)
         leave_out_last(k);
@@ -224,7 +223,7 @@ static int add_steps(struct pcs_kineto *k, const struct pcs_events_header *heade
     }
     if (import->times_n == before)
         return refuse_nothing(k, file, import);
-    report_job(k, file, import);
+    report_job(k, import);
     if (header->ranks > import->result->job_ranks && header->ranks <= INT32_MAX)
         import->result->job_ranks = (int)header->ranks;
     fprintf(import->found, "%s: PyTorch profile of rank %s%s%s\n", file, rank,

@@ -7,43 +7,79 @@
 #include "workloads/import/names.h"
 
 #include <ctype.h>
+#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/text/sheet/cell.h"
 #include "workloads/import/import.h"
 
 /* Ranks, and whose number a rank can have. */
-#define RANKS " rank worker process proc replica gpu device node host r "
-#define STEPS " step steps iter iters iteration iterations it batch "
-#define TIMES " time times duration elapsed latency took runtime "
-#define FORWARD " forward fwd fprop fp "
+#define GLOBAL_RANKS " rank worker process proc replica r "
+#define RANKS GLOBAL_RANKS " gpu device cuda node host "
+#define STEPS " step steps iter iters iteration iterations it itr batch "
+#define TIMES " time times timer timers timing timings duration dur elapsed latency took dt "
+#define FORWARD " forward fwd fprop fp fw "
 #define BACKWARD " backward bwd bkwd bprop backprop bp "
 #define COMPUTE " compute computation computing comp own busy "
-#define COMMUNICATION                                                                              \
+#define DATA " data dataload dataloader dataloading loader loading generator "
+#define OPTIMIZER " optimizer optimiser optim opt "
+#define TRANSFER                                                                                   \
     " allreduce reduce reducescatter allgather gather alltoall broadcast comm comms "              \
-    "communication network sync synchronize wait waiting barrier nccl idle stall exposed "
-/* Say nothing: worker_id, global_rank, train/step. */
-#define FILLS " id idx index number num no global train trainer mpi name / "
+    "communication network nccl send recv collective "
+#define WAITING " sync synchronize synchronization wait waiting barrier idle stall exposed blocked "
+#define TIMERS FORWARD BACKWARD COMPUTE DATA OPTIMIZER TRANSFER WAITING
+#define PARTS                                                                                      \
+    " preprocess preprocessing augment augmentation clip clipping zero gc logging scheduler "
+/* Say nothing: worker_id, train/step. */
+#define FILLS " id idx index number num no nr train training trainer mpi name slurm / "
+#define TIME_FILLS                                                                                 \
+    TIMES " t train training trainer perf performance metrics stats per in of pass total wall "    \
+          "clock local / "
 /* A moment, a sum or a figure over several steps, or a time that is not of a step of training. */
 #define OTHERS                                                                                     \
-    " timestamp date start started end finish finished eta remaining cumulative since unix epoch " \
-    "relative epoch eval evaluation val validation test checkpoint save compile init min max std " \
-    "var % "
+    " stamp timestamp ts date start started begin end finish finished eta remaining left "         \
+    "cumulative cum accumulated since unix epoch relative eval evaluation val valid validation "   \
+    "test checkpoint ckpt save compile init setup min max std stddev var avg average mean median " \
+    "ema smooth smoothed running rolling moving p microstep up timeout limit token sample image "  \
+    "slowest fastest "
+#define COUNTED                                                                                    \
+    " it its iters iterations steps batches samples tokens tok toks images img imgs examples "     \
+    "seqs sequences words items frames gb mb gib mib bytes tflop tflops "
+#define NO_TIMES                                                                                   \
+    " throughput speed rate fps ips tflops tflop flops bandwidth mfu lr acc accuracy ppl "         \
+    "perplexity memory mem util utilization % pct percent ratio fraction frac share count calls "  \
+    "size "
 
 /* Words that are all of a name, but for fills; the first that fit are meant. */
 static const struct {
     const char *words;
     enum pcs_log_role role;
 } keys[] = {
-    {" rank ", PCS_LOG_RANK},
-    {" worker process proc replica ", PCS_LOG_RANK},
-    {" local rank ", PCS_LOG_LOCAL_RANK},
-    {" gpu device local gpu ", PCS_LOG_LOCAL_RANK},
-    {" node host hostname machine server instance node rank ", PCS_LOG_NODE},
-    {" epoch ", PCS_LOG_EPOCH},
-    {" step steps ", PCS_LOG_STEP},
-    {" iter iters iteration iterations it timestep ", PCS_LOG_STEP},
-    {" batch ", PCS_LOG_STEP},
+    {" global rank | world rank | rank global | procid | ompi comm world rank |", PCS_LOG_RANK},
+    {" rank | process rank | worker rank | ddp rank | dist rank | hvd rank |", PCS_LOG_RANK},
+    {" dp rank | data parallel rank | dp |", PCS_LOG_RANK},
+    {" worker | process | proc | replica | global worker | gpu rank |", PCS_LOG_RANK},
+    {" local rank | localid |", PCS_LOG_LOCAL_RANK},
+    {" gpu | device | local gpu | global gpu | cuda device | local | slot |", PCS_LOG_LOCAL_RANK},
+    {" pid |", PCS_LOG_LOCAL_RANK},
+    {" node rank | group rank |", PCS_LOG_NODE},
+    {" node | host | hostname | nodename | machine | server | instance | pod |", PCS_LOG_NODE},
+    {" pp rank | pp | pp stage | pipeline rank | pipeline stage | pipeline parallel rank |",
+     PCS_LOG_STAGE},
+    {" tp rank | tp | mp rank | tensor parallel rank |", PCS_LOG_SHARD},
+    {" run | run uuid | dir | job | trial | experiment |", PCS_LOG_RUN},
+    {" epoch |", PCS_LOG_EPOCH},
+    {" global step | global steps | global iter | global iteration |", PCS_LOG_STEP},
+    {" step | steps | current step | current steps | step count |", PCS_LOG_STEP},
+    {" iter | iters | iteration | iterations | it | itr | timestep |", PCS_LOG_STEP},
+    {" batch | update | updates | round |", PCS_LOG_STEP},
+    {" key | metric | metric key | tag | variable |", PCS_LOG_METRIC},
+    {" phase | stage | event | op | operation | section | action | component | type |",
+     PCS_LOG_METRIC},
+    {" value | values | metric value |", PCS_LOG_VALUE},
+    {" unit | units |", PCS_LOG_UNIT},
+    {" mode | split |", PCS_LOG_SPLIT},
 };
 #define KEYS ((int)(sizeof keys / sizeof *keys))
 
@@ -52,12 +88,17 @@ static const struct {
     const char *words;
     enum pcs_log_role role;
 } parts[] = {
-    {" data dataload dataloader loader loading load fetch input ", PCS_LOG_PART},
-    {COMMUNICATION, PCS_LOG_COMMUNICATION},
+    {OTHERS, PCS_LOG_ASIDE},
+    {" no non without excl excluding incl including with minus plus ", PCS_LOG_UNKNOWN},
+    {TRANSFER, PCS_LOG_COMMUNICATION},
+    {DATA " load fetch input io ", PCS_LOG_DATA},
+    {WAITING, PCS_LOG_COMMUNICATION},
+    {FORWARD, PCS_LOG_FORWARD},
+    {BACKWARD " bw ", PCS_LOG_BACKWARD},
+    {OPTIMIZER " update ", PCS_LOG_OPTIMIZER},
+    {PARTS " grad loss log ", PCS_LOG_PART},
     {COMPUTE, PCS_LOG_COMPUTE},
-    {FORWARD BACKWARD " optimizer optimiser optim opt update preprocess augment grad clip loss ",
-     PCS_LOG_PART},
-    {"", PCS_LOG_WHOLE},
+    {"", PCS_LOG_UNKNOWN},
 };
 
 /* ---- words ------------------------------------------------------------------------------------
@@ -118,77 +159,6 @@ static void cut(char *word)
     memmove(word, end, strlen(end) + 1);
 }
 
-/* ---- what a name means ------------------------------------------------------------------------
- */
-
-/* Take "rank 3", "node 1 gpu 0" out of the words, or a number that is all. */
-static void find_about(char *words, char *about)
-{
-    size_t length = 0;
-
-    if (isdigit((unsigned char)words[1]) && !end_of(words)[1]) {
-        strcpy(about, words + 1);
-        about[strlen(about) - 1] = words[1] = '\0';
-    }
-    for (char *word = words; (word = find(word, RANKS)) != NULL;) {
-        char *number = end_of(word);
-        if (!isdigit((unsigned char)number[1])) {
-            word = number;
-            continue;
-        }
-        length += (size_t)sprintf(about + length, "%s%.*s", length > 0 ? " " : "",
-                                  (int)(end_of(number) - number) - 1, number + 1);
-        cut(number);
-        cut(word);
-    }
-}
-
-/* @return the last word that is a unit, or NULL */
-static char *find_unit(char *words, int *exponent)
-{
-    static const struct {
-        const char *names;
-        int exponent;
-    } units[] = {{" s sec secs second seconds ", 0},
-                 {" ms msec msecs millis millisecond milliseconds ", -3},
-                 {" us usec usecs \xc2\xb5s \xce\xbcs micros microsecond microseconds ", -6},
-                 {" ns nsec nsecs nanos nanosecond nanoseconds ", -9}};
-    char *found = NULL;
-
-    for (char *word = words; word[1]; word = end_of(word)) {
-        for (size_t i = 0; i < sizeof units / sizeof *units; i++) {
-            if (is_in(word, units[i].names)) {
-                found = word;
-                *exponent = units[i].exponent;
-            }
-        }
-    }
-    return found;
-}
-
-bool pcs_import_unit(const char *name, int *exponent)
-{
-    char words[PCS_LOG_NAME_SIZE];
-
-    split(name, words);
-    return find_unit(words, exponent) == words && !end_of(words)[1];
-}
-
-static void read_key(const char *words, struct pcs_log_name *name)
-{
-    char rest[PCS_LOG_NAME_SIZE];
-
-    strcpy(rest, words);
-    for (char *word; (word = find(rest, FILLS)) != NULL;)
-        cut(word);
-    for (int i = 0; i < KEYS && rest[1] && name->role == PCS_LOG_OTHER; i++) {
-        if (strstr(keys[i].words, rest)) {
-            name->role = keys[i].role;
-            name->fit = KEYS - i;
-        }
-    }
-}
-
 static bool is_only(const char *words, const char *list)
 {
     while (words[1] && is_in(words, list))
@@ -196,51 +166,206 @@ static bool is_only(const char *words, const char *list)
     return !words[1];
 }
 
-/* @return whether the words before @p end end with this one */
-static bool ends(const char *words, const char *end, const char *word)
+static void cut_all(char *words, const char *list)
 {
-    const size_t length = strlen(word);
-
-    return (size_t)(end - words) >= length && memcmp(end - length, word, length) == 0;
+    while ((words = find(words, list)) != NULL)
+        cut(words);
 }
 
-static void read_time(char *words, struct pcs_log_name *name)
+bool pcs_log_has_word(const char *text, const char *list)
 {
-    char *unit = find_unit(words, &name->unit);
+    char words[PCS_LOG_NAME_SIZE];
+
+    split(text, words);
+    return find(words, list);
+}
+
+/* ---- what a name means ------------------------------------------------------------------------
+ */
+
+/* Move the words before @p end to the origin, unless they say what is measured. */
+static char *take_origin(struct pcs_log_name *name, char *end)
+{
+    memcpy(name->origin, name->words, (size_t)(end - name->words) + 1);
+    if (!strpbrk(name->origin, "0123456789") ||
+        find(name->origin, TIMES OTHERS NO_TIMES " loss top ms s ")) {
+        name->origin[0] = '\0';
+        return end;
+    }
+    memmove(name->words, end, strlen(end) + 1);
+    return name->words;
+}
+
+/* Take "rank 3", "node 1 gpu 0" out of the words, or a number that is all. */
+static void find_about(struct pcs_log_name *name)
+{
+    char *words = name->words, *about = name->about;
+    const bool is_local = strstr(words, " local rank ");
+    size_t length = 0;
+
+    if (isdigit((unsigned char)words[1]) && !end_of(words)[1]) {
+        memcpy(about, words + 1, strlen(words) - 2);
+        words[1] = '\0';
+    }
+    for (char *word = words; (word = find(word, RANKS)) != NULL;) {
+        if (!isdigit((unsigned char)end_of(word)[1])) {
+            word = end_of(word);
+            continue;
+        }
+        word = length == 0 ? take_origin(name, word) : word;
+        char *number = end_of(word);
+        name->is_global |= !is_local && is_in(word, GLOBAL_RANKS);
+        if (length > 0)
+            about[length++] = ' ';
+        for (const char *digit = number + 1; *digit != ' '; digit++)
+            about[length++] = *digit;
+        cut(number);
+        cut(word);
+    }
+}
+
+/* @return the unit that the word names, in seconds, or 0 */
+static double read_unit(const char *word)
+{
+    char text[16];
+    int exponent;
+
+    snprintf(text, sizeof text, "%.*s", (int)(end_of(word) - word) - 1, word + 1);
+    if (pcs_cell_read_unit(text, &exponent))
+        return pow(10, exponent);
+    return is_in(word, " minutes mins ") ? 60 : is_in(word, " hours hrs ") ? 3600 : 0;
+}
+
+bool pcs_import_unit(const char *name, int *exponent)
+{
+    return pcs_cell_read_unit(name, exponent);
+}
+
+double pcs_log_unit_of_title(const char *text)
+{
+    char words[PCS_LOG_NAME_SIZE];
+
+    split(text, words);
+    for (char *word = words; (word = find(word, TIMES " in unit units are ")) != NULL;) {
+        word = end_of(word);
+        if (word[1] && read_unit(word) > 0)
+            return read_unit(word);
+    }
+    return 0;
+}
+
+static void read_key(struct pcs_log_name *name)
+{
+    char rest[PCS_LOG_NAME_SIZE];
+
+    strcpy(rest, name->words);
+    cut_all(rest, FILLS);
+    const size_t length = strlen(rest);
+    for (int i = 0; i < KEYS; i++) {
+        for (const char *key = keys[i].words; *key; key = strchr(key, '|') + 1) {
+            if (strncmp(key, rest, length) == 0 && key[length] == '|') {
+                name->role = keys[i].role;
+                name->fit = KEYS - i;
+                return;
+            }
+        }
+    }
+}
+
+/* Take the last unit out of the words. @return whether it divides, as in samples/s and it_s */
+static bool take_unit(struct pcs_log_name *name)
+{
+    char *unit = NULL;
+    bool divides = false, is_after_count = false, is_after_per = false;
+
+    for (char *word = name->words; word[1]; word = end_of(word)) {
+        if (read_unit(word) > 0) {
+            unit = word;
+            divides = (is_after_count && read_unit(word) >= 1) ||
+                      (is_after_per && !find(name->words, TIMES TIMERS) && !find(word, STEPS));
+        }
+        is_after_per = is_in(word, " / per ");
+        is_after_count = is_in(word, COUNTED) || (is_after_count && is_after_per);
+    }
+    name->unit_s = unit && !divides ? read_unit(unit) : 0;
+    for (char *word = name->words; name->unit_s > 0 && word[1];) {
+        if (read_unit(word) == name->unit_s)
+            cut(word);
+        else
+            word = end_of(word);
+    }
+    return divides;
+}
+
+/* Timers are often named without a unit or the word "time": fwd, all-grads-sync, t_data. */
+static bool is_timer(char *words)
+{
+    return strcmp(words, " h 2 d ") == 0 || (find(words, " t ") && find(words, STEPS " total ")) ||
+           (find(words, TIMERS) &&
+            is_only(words, TIMERS TIME_FILLS " inner step batch load all grad grads gradients "
+                                             "params scatter embedding layernorm microstep "));
+}
+
+static enum pcs_log_role read_time(struct pcs_log_name *name)
+{
+    char *words = name->words;
     size_t i = 0;
 
-    if (unit && !find(words, TIMES) && (ends(words, unit, " /") || ends(words, unit, " per")))
-        return; /* samples/s */
-    name->has_unit = unit != NULL;
-    if (unit)
-        cut(unit);
-    name->is_forward = find(words, FORWARD);
-    name->is_backward = find(words, BACKWARD);
-    if (find(words, OTHERS) ||
-        !(unit || find(words, TIMES) ||
-          is_only(words, FORWARD BACKWARD COMPUTE COMMUNICATION " optimizer optimiser optim ")))
-        return;
+    if (take_unit(name) ||
+        (name->unit_s == 0 && find(words, NO_TIMES) && !(find(words, TIMES) && find(words, " / "))))
+        return PCS_LOG_NO_TIME;
+    if (!(name->unit_s > 0 || find(words, TIMES) || is_timer(words) ||
+          (name->about[0] && !words[1])))
+        return find(words, " loss norm reward score ") ? PCS_LOG_NO_TIME : PCS_LOG_OTHER;
+    if (strstr(words, " train run time ") ||
+        find(words, " % pct percent ratio fraction frac share count "))
+        return PCS_LOG_ASIDE; /* Hugging Face's train_runtime is that of the whole run */
+    if (is_only(words, TIME_FILLS STEPS " run full ") || strstr(words, " end to end ") ||
+        strstr(words, " e 2 e "))
+        return PCS_LOG_WHOLE;
+    if (strstr(words, " p 2 p "))
+        return PCS_LOG_COMMUNICATION;
     while (parts[i].words[0] && !find(words, parts[i].words))
         i++;
-    name->role = parts[i].role;
-    name->fit = find(words, STEPS) ? 3 : is_only(words, TIMES) ? 2 : 1;
-    name->fit -= find(words, " total avg average mean wall ") != NULL;
+    if (parts[i].role == PCS_LOG_FORWARD && find(words, BACKWARD " bw "))
+        return PCS_LOG_COMPUTE;
+    if (parts[i].role == PCS_LOG_COMMUNICATION && find(words, COMPUTE " cuda "))
+        return PCS_LOG_UNKNOWN;
+    if (parts[i].role == PCS_LOG_UNKNOWN &&
+        (strstr(words, " h 2 d ") || strstr(words, " to device ")))
+        return PCS_LOG_PART;
+    return parts[i].role;
 }
 
 struct pcs_log_name pcs_log_name_read(const char *text)
 {
     struct pcs_log_name name = {.role = PCS_LOG_OTHER};
-    char words[PCS_LOG_NAME_SIZE];
 
-    split(text, words);
-    if (!words[1])
+    split(text, name.words);
+    if (!name.words[1])
         return name;
-    find_about(words, name.about);
+    find_about(&name);
     if (!name.about[0])
-        read_key(words, &name);
+        read_key(&name);
     if (name.role == PCS_LOG_OTHER && *text != '_') /* wandb's own: _runtime */
-        read_time(words, &name);
+        name.role = read_time(&name);
+    if (*text == '_') /* and _step, which counts the calls of its log() */
+        name.fit = 1;
     return name;
+}
+
+bool pcs_log_is_duration(enum pcs_log_role role)
+{
+    return role >= PCS_LOG_WHOLE && role <= PCS_LOG_UNKNOWN;
+}
+
+bool pcs_log_name_is_inside(const struct pcs_log_name *inner, const struct pcs_log_name *outer)
+{
+    char more[PCS_LOG_NAME_SIZE], fewer[PCS_LOG_NAME_SIZE];
+
+    cut_all(strcpy(more, inner->words), TIME_FILLS);
+    cut_all(strcpy(fewer, outer->words), TIME_FILLS);
+    return fewer[1] && is_only(fewer, more) && !is_only(more, fewer);
 }
 
 void pcs_log_rank_of_file(const char *file, char rank[PCS_LOG_NAME_SIZE])

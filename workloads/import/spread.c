@@ -8,8 +8,21 @@
 
 #include "workloads/import/import.h"
 
-/* Of fewer steps, totals say nothing. */
-#define STEPS_FOR_TOTALS 20
+/* A variance is reported if independent times would show it less often than this. */
+#define SIGNIFICANCE 0.01
+
+/* @param variance  of @p n means, each over @p others times with the residual variance @p rest
+ * @return the part of it that the residual does not explain */
+static double excess(double variance, double n, double others, double rest)
+{
+    const double expected = rest * (n - 1) / (n * others);
+
+    if (!(expected > 1e-6 * variance))
+        return variance;
+    const double chance =
+        gsl_cdf_fdist_Q(variance / expected, fmin(n - 1, 1e4), fmin((n - 1) * (others - 1), 1e4));
+    return chance < SIGNIFICANCE ? fmax(variance - expected, 0) : 0;
+}
 
 /* Two-way analysis of variance: a time is the mean + its rank's part + its step's part + the rest.
  */
@@ -51,27 +64,13 @@ struct pcs_trace_spread pcs_trace_spread(const struct pcs_delay_table *table)
     }
     if (spread.odd_share > 0)
         spread.odd_share /= (spread.slowest_s - mean) * steps;
-    spread.rest = sqrt(fmax(all - spread.ranks - spread.steps, 0)) / mean;
-    spread.ranks = sqrt(spread.ranks) / mean;
-    spread.steps = sqrt(spread.steps) / mean;
+    if (!(mean > 0))
+        return spread;
+    const double freedom = (ranks - 1) * (steps - 1);
+    const double rest =
+        freedom > 0 ? fmax(all - spread.ranks - spread.steps, 0) * ranks * steps / freedom : 0;
+    spread.rest = sqrt(rest) / mean;
+    spread.ranks = sqrt(excess(spread.ranks, ranks, steps, rest)) / mean;
+    spread.steps = sqrt(excess(spread.steps, steps, ranks, rest)) / mean;
     return spread;
-}
-
-/* Ranks that wait for each other never get apart, however their clocks are read in each step: over
- * n steps they differ by what they differ in one, divided by n. Were they independent, it would be
- * by its root at least. @return whether that happens by chance in less than one of 1,000 traces */
-static bool is_in_step(const struct pcs_delay_table *table, const struct pcs_trace_spread *spread)
-{
-    const double freedom = table->ranks - 1, ratio = spread->ranks / spread->rest;
-
-    return table->steps >= STEPS_FOR_TOTALS &&
-           gsl_cdf_chisq_P(freedom * ratio * ratio * table->steps, freedom) < 1e-3;
-}
-
-bool pcs_trace_holds_waiting(const struct pcs_delay_table *table)
-{
-    const struct pcs_trace_spread spread = pcs_trace_spread(table);
-    const double within = hypot(spread.ranks, spread.rest);
-
-    return !(within >= 0.01) || within < 0.05 * spread.steps || is_in_step(table, &spread);
 }

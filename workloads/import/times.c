@@ -2,7 +2,8 @@
  * Times as files have them, put in the order of a trace: ranks and steps from 0, each rank with all
  * steps.
  */
-#define _GNU_SOURCE /* strverscmp */
+#define _GNU_SOURCE /* strverscmp, qsort_r */
+#include <ctype.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,102 +11,162 @@
 #include "sim/text/array.h"
 #include "workloads/import/internal.h"
 
-#define RANKS_MAX 65536
+/* Files that fill less than one in so many cells of ranks by steps do not share their steps. */
+#define SPARSE_FACTOR 256
+/* Warn when more than this share of the steps is left out. */
+#define LEFT_OUT_SHARE 0.1
 
-struct pcs_import_rank *pcs_import_rank(struct pcs_import *import, const char *name)
+int pcs_import_rank(struct pcs_import *import, const char *name)
 {
-    size_t first = 0, end = import->ranks_n;
-
     while (name[0] == '0' && name[1] && !name[strspn(name, "0123456789")])
         name++; /* 007 is 7 */
-    while (first < end) {
-        const size_t middle = (first + end) / 2;
-        if (strverscmp(import->ranks[middle]->name, name) < 0)
-            first = middle + 1;
-        else
-            end = middle;
-    }
-    if (first < import->ranks_n && strcmp(import->ranks[first]->name, name) == 0)
-        return import->ranks[first];
+    const int rank = pcs_dictionary_add_text(&import->ranks, name);
+    if (rank == PCS_IMPORT_RANKS_MAX)
+        return pcs_import_refuse_all(import, "too many ranks, expected at most %d",
+                                     PCS_IMPORT_RANKS_MAX);
+    return rank < 0 ? pcs_import_refuse_memory(import) : rank;
+}
 
-    struct pcs_import_rank *rank = calloc(1, sizeof *rank);
-    if (!rank || !(rank->name = strdup(name)) || PCS_GROW(import->ranks, import->ranks_n) < 0) {
-        if (rank)
-            free(rank->name);
-        free(rank);
-        pcs_error_set(import->error, "out of memory");
-        return NULL;
-    }
-    memmove(import->ranks + first + 1, import->ranks + first,
-            (import->ranks_n - first) * sizeof(struct pcs_import_rank *));
-    import->ranks[first] = rank;
-    import->ranks_n++;
-    return rank;
+int pcs_import_step(struct pcs_import *import, struct pcs_import_step step)
+{
+    const int number = pcs_dictionary_add(&import->steps, &step, sizeof step);
+
+    return number < 0 ? pcs_import_refuse_memory(import) : number;
 }
 
 int pcs_import_add(struct pcs_import *import, const struct pcs_import_time *time)
 {
     if (PCS_GROW(import->times, import->times_n) < 0)
-        return pcs_error_set(import->error, "out of memory");
+        return pcs_import_refuse_memory(import);
     import->times[import->times_n++] = *time;
-    time->rank->times++;
-    return 0;
+    return pcs_import_step(import, (struct pcs_import_step){0, time->step}) < 0 ? -1 : 0;
+}
+
+double *pcs_import_create_grid(struct pcs_import *import, size_t known)
+{
+    const size_t n = (size_t)import->ranks.n * (size_t)import->steps.n;
+    double *grid = NULL;
+
+    if (n > SPARSE_FACTOR * known)
+        pcs_import_refuse_all(
+            import,
+            "the %d ranks share almost none of the %d steps; expected times of the same steps",
+            import->ranks.n, import->steps.n);
+    else if (n > PCS_IMPORT_TIMES_MAX)
+        pcs_import_refuse_all(import, "%d ranks by %d steps, expected at most %zu times",
+                              import->ranks.n, import->steps.n, PCS_IMPORT_TIMES_MAX);
+    else if (!(grid = calloc(n, sizeof *grid)))
+        pcs_import_refuse_memory(import);
+    for (size_t i = 0; grid && i < n; i++)
+        grid[i] = NAN;
+    return grid;
+}
+
+int pcs_import_collect(struct pcs_import *import)
+{
+    import->seconds = pcs_import_create_grid(import, import->times_n);
+    for (size_t i = 0; import->seconds && i < import->times_n; i++) {
+        const struct pcs_import_time *time = &import->times[i];
+        const struct pcs_import_step key = {0, time->step};
+        const int step = pcs_dictionary_find(&import->steps, &key, sizeof key);
+        double *cell = &import->seconds[time->rank * import->steps.n + step];
+        if (!isnan(*cell))
+            return pcs_import_refuse(
+                import, time->file,
+                "step %.15g of rank %.40s is there twice; expected the files of one run, each once",
+                time->step, (const char *)pcs_dictionary_key(&import->ranks, time->rank));
+        *cell = fmax(time->seconds, 0);
+    }
+    return import->seconds ? 0 : -1;
+}
+
+/* ---- order and choice ---- */
+
+static int compare_steps(const void *a, const void *b, void *steps)
+{
+    const struct pcs_import_step *x = pcs_dictionary_key(steps, *(const int *)a);
+    const struct pcs_import_step *y = pcs_dictionary_key(steps, *(const int *)b);
+
+    return x->epoch != y->epoch ? (x->epoch > y->epoch) - (x->epoch < y->epoch)
+                                : (x->number > y->number) - (x->number < y->number);
+}
+
+static int compare_ranks(const void *a, const void *b, void *ranks)
+{
+    return strverscmp(pcs_dictionary_key(ranks, *(const int *)a),
+                      pcs_dictionary_key(ranks, *(const int *)b));
+}
+
+static int *order(struct pcs_dictionary keys, int (*compare)(const void *, const void *, void *))
+{
+    int *numbers = calloc((size_t)keys.n + 1, sizeof *numbers);
+
+    for (int i = 0; numbers && i < keys.n; i++)
+        numbers[i] = i;
+    if (numbers)
+        qsort_r(numbers, (size_t)keys.n, sizeof *numbers, compare, &keys);
+    return numbers;
+}
+
+int *pcs_import_order_steps(const struct pcs_import *import)
+{
+    return order(import->steps, compare_steps);
+}
+
+/* Read "3" or "4-7". @return the start of the next range, or NULL if this is none */
+static const char *read_range(const char *text, long *first, long *last)
+{
+    char *end;
+
+    text += strspn(text, " ");
+    *first = *last = strtol(text, &end, 10);
+    end += strspn(end, " ");
+    if (*end == '-' && isdigit((unsigned char)end[1 + strspn(end + 1, " ")]))
+        *last = strtol(end + 1, &end, 10);
+    end += strspn(end, " ");
+    if (!isdigit((unsigned char)*text) || *first > *last || *last > INT32_MAX)
+        return NULL;
+    return end + (*end == ',');
+}
+
+bool pcs_import_is_rank_list(const char *list)
+{
+    long first, last;
+
+    do
+        list = read_range(list, &first, &last);
+    while (list && *list);
+    return list;
+}
+
+/* Keep the ranks that the user wants, by their numbers in the files or, without any, by their
+ * places. @return how many these are, or -1 */
+static int choose_ranks(struct pcs_import *import, int *ranks)
+{
+    long first, last, wanted = 0, found = 0;
+    int kept = 0;
+
+    for (int i = 0; i < import->ranks.n; i++) {
+        char *rest;
+        const long number = strtol(pcs_dictionary_key(&import->ranks, ranks[i]), &rest, 10);
+        const long place = *rest ? i : number, before = found;
+        wanted = 0;
+        for (const char *list = import->options->only_ranks;
+             (list = read_range(list, &first, &last));) {
+            wanted += last - first + 1;
+            found += first <= place && place <= last;
+        }
+        if (found > before)
+            ranks[kept++] = ranks[i];
+    }
+    if (kept == 0 || found < wanted)
+        return pcs_error_set(
+            import->error, "%d of the ranks of --only-ranks are in the files, expected all", kept);
+    return kept;
 }
 
 /* ---- the trace --------------------------------------------------------------------------------
  */
-
-static int compare_steps(const struct pcs_import_time *a, const struct pcs_import_time *b)
-{
-    return a->epoch != b->epoch ? (a->epoch > b->epoch) - (a->epoch < b->epoch)
-                                : (a->step > b->step) - (a->step < b->step);
-}
-
-static int compare(const void *a, const void *b)
-{
-    const struct pcs_import_time *x = a, *y = b;
-    const int steps = compare_steps(x, y);
-
-    if (steps != 0)
-        return steps;
-    return x->rank != y->rank
-               ? (x->rank->place > y->rank->place) - (x->rank->place < y->rank->place)
-               : (x->line > y->line) - (x->line < y->line);
-}
-
-static int refuse_double(const struct pcs_import *import, const struct pcs_import_time *time)
-{
-    const struct pcs_import_time *other = time - 1;
-    const struct pcs_source source = {.name = time->file, .has_places = true};
-
-    return pcs_error_at(import->error, (struct pcs_place){&source, time->line, 1},
-                        "step %.15g of rank %.40s is there twice, also in line %d of %.200s; "
-                        "expected it once, or a column epoch where steps start anew",
-                        time->step, time->rank->name, other->line, other->file);
-}
-
-/* Keep the steps that all ranks have. @return how many there are, or -1 */
-static int64_t keep_whole_steps(struct pcs_import *import, struct pcs_import_result *result)
-{
-    struct pcs_import_time *times = import->times;
-    size_t kept = 0;
-    int64_t steps = 0;
-
-    for (size_t i = 0, n; i < import->times_n; i += n) {
-        for (n = 1; i + n < import->times_n && compare_steps(&times[i], &times[i + n]) == 0; n++) {
-            if (times[i + n].rank == times[i + n - 1].rank)
-                return refuse_double(import, &times[i + n]);
-        }
-        if (n == import->ranks_n) {
-            memmove(times + kept, times + i, n * sizeof *times);
-            kept += n;
-            steps++;
-        } else {
-            result->left_out++;
-        }
-    }
-    return steps;
-}
 
 /* To picoseconds: measured times have fewer digits, and so have sums and differences of them. */
 static double rounded(double seconds)
@@ -113,31 +174,121 @@ static double rounded(double seconds)
     return round(seconds * 1e12) / 1e12;
 }
 
-int pcs_import_arrange(struct pcs_import *import, struct pcs_import_result *result)
-{
-    const size_t ranks = import->ranks_n;
+/* Which steps some ranks have. */
+struct coverage {
+    int *ranks_of_step;
+    uint32_t whole, partial;
+    int fewest_rank, fewest;
+};
 
-    if (ranks > RANKS_MAX)
-        return pcs_error_set(import->error, "%zu ranks in the files, expected at most %d", ranks,
-                             RANKS_MAX);
-    for (size_t i = 0; i < ranks; i++)
-        import->ranks[i]->place = (uint32_t)i;
-    qsort(import->times, import->times_n, sizeof *import->times, compare);
-    const int64_t steps = keep_whole_steps(import, result);
-    if (steps < 0)
+static void count_steps(const struct pcs_import *import, const int *ranks, int ranks_n,
+                        struct coverage *coverage)
+{
+    for (int i = 0; i < ranks_n; i++) {
+        const double *seconds = import->seconds + ranks[i] * import->steps.n;
+        int n = 0;
+        for (int step = 0; step < import->steps.n; step++) {
+            coverage->ranks_of_step[step] += !isnan(seconds[step]);
+            n += !isnan(seconds[step]);
+        }
+        if (i == 0 || n < coverage->fewest) {
+            coverage->fewest = n;
+            coverage->fewest_rank = ranks[i];
+        }
+    }
+    for (int step = 0; step < import->steps.n; step++) {
+        coverage->whole += coverage->ranks_of_step[step] == ranks_n;
+        coverage->partial += coverage->ranks_of_step[step] % ranks_n > 0;
+    }
+}
+
+/* Replace the result's table by one of these ranks. It may have no steps. */
+static int make_table(struct pcs_import *import, const int *ranks, int ranks_n, const int *steps,
+                      struct coverage *coverage)
+{
+    *coverage = (struct coverage){.ranks_of_step = calloc((size_t)import->steps.n, sizeof(int))};
+    if (!coverage->ranks_of_step)
+        return pcs_import_refuse_memory(import);
+    count_steps(import, ranks, ranks_n, coverage);
+    pcs_delay_table_destroy(import->result->table);
+    struct pcs_delay_table *table = pcs_delay_table_create_trace(ranks_n, coverage->whole);
+    size_t n = 0;
+    for (int i = 0; table && i < ranks_n; i++) {
+        for (int step = 0; step < import->steps.n; step++) {
+            if (coverage->ranks_of_step[steps[step]] < ranks_n)
+                continue;
+            table->values[n] = rounded(import->seconds[ranks[i] * import->steps.n + steps[step]]);
+            table->max = fmax(table->max, table->values[n++]);
+        }
+    }
+    free(coverage->ranks_of_step);
+    import->result->table = table;
+    if (table && table->max > PCS_IMPORT_SECONDS_MAX)
+        return pcs_import_refuse_all(import, "a step of %g s, expected a duration", table->max);
+    return table ? 0 : pcs_import_refuse_memory(import);
+}
+
+static int report_coverage(struct pcs_import *import, const struct coverage *coverage)
+{
+    const char *fewest = pcs_dictionary_key(&import->ranks, coverage->fewest_rank);
+    const uint32_t partial = coverage->partial, all = coverage->whole + partial;
+
+    if (coverage->whole == 0)
+        return pcs_import_refuse_all(import,
+                                     "no step that all %d ranks have (rank %.80s has %d of %u); "
+                                     "expected times of the same steps",
+                                     import->result->table->ranks, fewest, coverage->fewest, all);
+    import->result->left_out = partial;
+    if (partial > 0)
+        fprintf(import->found,
+                "left out: %u step%s that not all ranks have; rank %s has the fewest, %d\n",
+                partial, partial == 1 ? "" : "s", fewest, coverage->fewest);
+    if (partial > 1 && partial > LEFT_OUT_SHARE * all)
+        pcs_import_warn(import,
+                        "Only %u of %u steps have a time for every rank; the others are left out.",
+                        coverage->whole, all);
+    return 0;
+}
+
+static int arrange(struct pcs_import *import, int *ranks, const int *steps)
+{
+    const struct pcs_import_options *options = import->options;
+    struct pcs_import_result *result = import->result;
+    const bool may_wait =
+        result->source == PCS_SOURCE_LOG && options->is_measured && !options->times_are_own;
+    struct coverage coverage;
+    int n = import->ranks.n;
+
+    pcs_import_report_gaps(import, ranks, steps);
+    if (make_table(import, ranks, n, steps, &coverage) < 0)
         return -1;
-    if (steps == 0)
-        return pcs_error_set(import->error,
-                             "%s: no step that all %zu ranks have; expected times of "
-                             "the same steps",
-                             import->times[0].file, ranks);
-    result->table = pcs_delay_table_create_trace((int)ranks, (uint32_t)steps);
-    if (!result->table)
-        return pcs_error_set(import->error, "out of memory");
-    for (size_t i = 0; i < ranks * (size_t)steps; i++) {
-        const double seconds = rounded(import->times[i].seconds);
-        result->table->values[i % ranks * (size_t)steps + i / ranks] = seconds;
-        result->table->max = fmax(result->table->max, seconds);
+    /* All ranks are tested, unless a rank that is not chosen lacks most steps. */
+    const bool is_tested = !options->only_ranks || coverage.whole > coverage.partial;
+    result->holds_waiting =
+        may_wait && is_tested && coverage.whole > 0 && pcs_trace_holds_waiting(result->table);
+    if (options->only_ranks && ((n = choose_ranks(import, ranks)) < 0 ||
+                                make_table(import, ranks, n, steps, &coverage) < 0))
+        return -1;
+    if (report_coverage(import, &coverage) < 0)
+        return -1;
+    result->holds_waiting |= may_wait && (import->shows_waiting ||
+                                          (!is_tested && pcs_trace_holds_waiting(result->table)));
+    result->names = calloc((size_t)n + 1, sizeof *result->names);
+    for (int i = 0; i < n; i++) {
+        if (!result->names ||
+            !(result->names[i] = strdup(pcs_dictionary_key(&import->ranks, ranks[i]))))
+            return pcs_import_refuse_memory(import);
     }
     return 0;
+}
+
+int pcs_import_arrange(struct pcs_import *import)
+{
+    int *ranks = order(import->ranks, compare_ranks), *steps = pcs_import_order_steps(import);
+    const int rc =
+        ranks && steps ? arrange(import, ranks, steps) : pcs_import_refuse_memory(import);
+
+    free(ranks);
+    free(steps);
+    return rc;
 }

@@ -1,9 +1,11 @@
 /*
  * pcollsim workload import: a trace from logs and profiles.
  */
+#include <ctype.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "analysis/number.h"
 #include "sim/cli/command.h"
@@ -20,9 +22,9 @@ struct options {
 /* clang-format off */
 static const struct pcs_option rows[] = {
     {.name = "output", .letter = 'o', .argument = "FILE", TEXT(output),
-     .help = "the trace, which {distribution: trace, file: FILE} reads; default: stdout"},
+     .help = "write the trace here, for {distribution: trace, file: FILE}; default: stdout"},
     {.name = "layers", .argument = "FILE", TEXT(layers),
-     .help = "write buckets and when they are ready, for collective.layers; from PyTorch profiles"},
+     .help = "write the buckets of a profile or recording here, for collective.layers"},
     PCS_IMPORT_OPTIONS(struct options, import),
     {.name = NULL},
 };
@@ -72,22 +74,64 @@ static void tell(const struct options *values, const struct pcs_import_result *r
     FILE *out = to_stdout ? stderr : stdout;
 
     fputs(result->found, out);
+    fflush(out);
+    for (char **warning = result->warnings; *warning; warning++)
+        fprintf(stderr, "warning: %s\n", *warning);
     if (result->holds_waiting) {
-        fflush(out);
         fputs("warning: ", stderr);
         pcs_import_explain_waiting(result, stderr);
     }
 }
 
+/* `-o times*.csv` makes the shell pass the first log as the output. That log may look like a trace,
+ * but its name differs from that of an input only in a number. */
+static bool is_sibling(const char *a, const char *b)
+{
+    while (*a && (*a == *b || (isdigit((unsigned char)*a) && isdigit((unsigned char)*b)))) {
+        const bool is_number = isdigit((unsigned char)*a);
+        a += is_number ? strspn(a, "0123456789") : 1;
+        b += is_number ? strspn(b, "0123456789") : 1;
+    }
+    return !*a && !*b;
+}
+
+static int check_outputs(const struct options *values, char **files)
+{
+    const char *const *inputs = (const char *const *)files, *command = usage()->name;
+    int n = 0;
+
+    while (inputs[n])
+        n++;
+    if (pcs_output_files_differ(command, values->output, values->layers) != PCS_EXIT_GOOD ||
+        pcs_output_file_check(command, values->output, "^rank,step,seconds\n0,0,", inputs, n) !=
+            PCS_EXIT_GOOD)
+        return PCS_EXIT_BAD;
+    for (int i = 0; i < n && values->output; i++) {
+        struct stat status;
+        if (is_sibling(values->output, inputs[i]) && stat(values->output, &status) == 0 &&
+            S_ISREG(status.st_mode)) {
+            fprintf(stderr,
+                    "%s: this file exists and is named like the input %s, so it is not replaced; "
+                    "expected another name after -o\n",
+                    values->output, inputs[i]);
+            return PCS_EXIT_BAD;
+        }
+    }
+    return pcs_output_file_check(command, values->layers, "^name,elements(,ready)?\nbucket", inputs,
+                                 n);
+}
+
 static int write_all(const struct options *values, const struct pcs_import_result *result)
 {
-    int code = PCS_EXIT_GOOD;
+    int code = check_outputs(values, result->files);
 
+    if (code != PCS_EXIT_GOOD)
+        return code;
     if (values->layers && !result->layers) {
-        fprintf(
-            stderr,
-            "%s: no sizes of buckets in the files; expected PyTorch profiles of 2024 or later\n",
-            values->layers);
+        fprintf(stderr,
+                "%s: no sizes of buckets in the files; expected a recording, or PyTorch profiles "
+                "taken with record_shapes=True\n",
+                values->layers);
         return PCS_EXIT_BAD;
     }
     if (values->layers)
@@ -119,15 +163,13 @@ const struct pcs_command pcs_command_import = {
             .name = "workload import",
             .synopsis = "FILES... [-o steps.csv]",
             .summary = "make a trace of your own logs and profiles",
-            .details = "FILES are CSV logs (a row for each rank and step, a column or a file for "
-                       "each rank, exports\n"
-                       "of TensorBoard and wandb), PyTorch profiles (a .json or .json.gz for each "
-                       "rank), or a\n"
-                       "Horovod timeline. The trace has the time that each rank computes in each "
-                       "step, free of\n"
-                       "waiting for others. Ranks and steps are numbered from 0; steps that not "
-                       "all ranks have are\n"
-                       "left out.",
+            .details =
+                "FILES are logs (delimited text or JSON Lines), PyTorch profiles, a Horovod\n"
+                "timeline, a recording of pcoll_torch, or directories of these. The trace\n"
+                "holds each rank's own time per step, without waiting for other ranks.\n"
+                "Ranks and steps are renumbered from 0, and steps that a rank lacks are left\n"
+                "out. The command prints which columns it used. If a log has two readings,\n"
+                "it names both and the option that chooses.",
             .options = rows,
             .operands_min = 1,
             .operands_max = INT_MAX,

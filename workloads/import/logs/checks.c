@@ -1,0 +1,266 @@
+/*
+ * Checks that what was read are durations: complete, in one unit, no clock, and free of waiting.
+ */
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "workloads/import/logs/sums.h"
+
+/* Fewer rows or steps show no pattern. */
+#define PATTERN_MIN 8
+/* Seconds since 1970 are above this. */
+#define DATE_S 1e9
+/* Longer steps without a unit are probably not in seconds. */
+#define LONG_STEP_S 100
+
+/* A number that was cut has fewer decimals than all others, or is far smaller. */
+static bool looks_cut(const struct pcs_sheet *sheet, int column)
+{
+    const size_t last = sheet->rows - 1;
+    const int decimals = pcs_sheet_decimals(sheet, last, column);
+    const double value = pcs_sheet_number(sheet, last, column);
+    bool is_shorter = decimals >= 0, is_smaller = true;
+
+    for (size_t row = 0; row < last; row++) {
+        const int others = pcs_sheet_decimals(sheet, row, column);
+        is_shorter &= others < 0 || others > decimals;
+        is_smaller &= !(pcs_sheet_number(sheet, row, column) < 3 * value);
+    }
+    /* Where trailing zeros are omitted, one row in ten is a digit shorter. */
+    if (last < 64 && decimals + 1 == pcs_sheet_decimals(sheet, 0, column) && decimals > 1)
+        is_shorter = false;
+    return !isnan(value) && (is_shorter || is_smaller);
+}
+
+void pcs_log_check_end(struct pcs_logs *logs, struct pcs_log *log)
+{
+    struct pcs_sheet *sheet = log->sheet;
+    const struct pcs_log_series *last = &log->series[log->series_n - 1];
+
+    if (sheet->is_unterminated && logs->import->options->is_measured &&
+        sheet->rows >= PATTERN_MIN && last->metric >= 0 && last->column == sheet->columns_n - 1 &&
+        looks_cut(sheet, last->column) &&
+        logs->metrics[last->metric].name.role != PCS_LOG_COMMUNICATION)
+        sheet->cut_line = pcs_sheet_line(sheet, --sheet->rows);
+    if (sheet->cut_line > 0 && logs->cut_n++ == 0)
+        pcs_import_warn(
+            logs->import,
+            "The last line of %s (line %d) is cut off and is left out, like any other such line.",
+            sheet->file, sheet->cut_line);
+    if (sheet->message_line > 0 && logs->with_messages_n++ == 0)
+        fprintf(logs->import->found, "left out: lines of text between the rows, first %s:%d\n",
+                sheet->file, sheet->message_line);
+}
+
+/* A clock or a counter rises in almost every step; it may be reset in each epoch. Made-up times may
+ * rise too, but only slowly. */
+static bool is_clock(const struct pcs_logs *logs, struct pcs_sum sum, const int *order)
+{
+    const struct pcs_import *import = logs->import;
+    double rises = 0, falls = 0, pairs = 0, lowest = INFINITY;
+    bool triples = true;
+
+    for (int rank = 0; rank < import->ranks.n; rank += import->ranks.n / 64 + 1) {
+        double first = NAN, previous = NAN;
+        for (int step = 0; step < import->steps.n; step++) {
+            const double value =
+                pcs_sum_at(logs, sum, (size_t)rank * (size_t)import->steps.n + (size_t)order[step]);
+            if (isnan(value))
+                continue;
+            rises += value > previous;
+            falls += value < previous;
+            pairs += !isnan(previous);
+            lowest = fmin(lowest, value);
+            first = isnan(first) ? value : first;
+            previous = value;
+        }
+        triples &= previous >= 3 * first;
+    }
+    if (!import->options->is_measured || import->options->times_are_own)
+        return import->steps.n >= PATTERN_MIN && rises == pairs && (triples || lowest >= DATE_S);
+    if (lowest >= DATE_S || (import->steps.n >= 4 && rises == pairs && triples))
+        return true;
+    if (import->steps.n < PATTERN_MIN || rises < PATTERN_MIN - 1)
+        return false;
+    return falls == 0 ? 5 * rises > pairs
+                      : rises > 8 * falls && rises + falls == pairs &&
+                            pcs_sum_describe(logs, sum).mean > 3 * lowest;
+}
+
+/* Files of different ranks may name the same time differently. */
+static void merge_if_disjoint(struct pcs_logs *logs, int from, int into)
+{
+    struct pcs_metric *a = &logs->metrics[from], *b = &logs->metrics[into];
+    const size_t steps = (size_t)logs->import->steps.n,
+                 cells = steps * (size_t)logs->import->ranks.n;
+
+    if (a->name.role != b->name.role || a->known == 0 || a->known + b->known > cells ||
+        (a->has_unit != b->has_unit && a->unit_s != b->unit_s))
+        return;
+    for (size_t cell = 0; cell < cells; cell++) {
+        if (!isnan(a->seconds[cell]) && !isnan(b->seconds[cell]))
+            return;
+    }
+    for (size_t cell = 0; cell < cells; cell++)
+        b->seconds[cell] = fmax(a->seconds[cell], b->seconds[cell]);
+    b->known += a->known;
+    pcs_metrics_set_aside(logs, pcs_bit(from), "used where the other name is absent");
+}
+
+static void drop_sparse_metrics(struct pcs_logs *logs)
+{
+    size_t most = 0;
+
+    for (int i = -1; (i = pcs_next_metric(logs->active, i)) >= 0;) {
+        for (int other = i; logs->n > 1 && (other = pcs_next_metric(logs->active, other)) >= 0;)
+            merge_if_disjoint(logs, other, i);
+        most = logs->metrics[i].known > most ? logs->metrics[i].known : most;
+    }
+    for (int i = -1; (i = pcs_next_metric(logs->active, i)) >= 0;) {
+        if (2 * logs->metrics[i].known > most)
+            continue;
+        pcs_metrics_set_aside(logs, pcs_bit(i), "mostly empty");
+        logs->sparse |= pcs_bit(i);
+    }
+}
+
+int pcs_logs_check_metrics(struct pcs_logs *logs)
+{
+    const bool is_chosen = logs->import->options->column;
+    int *order = pcs_import_order_steps(logs->import);
+    struct pcs_sum clock = {0};
+
+    if (!order)
+        return pcs_import_refuse_memory(logs->import);
+    for (int i = 0; i < logs->metrics_n; i++) {
+        logs->active |= pcs_bit(i);
+        if (!is_chosen && logs->metrics[i].known > 0 &&
+            is_clock(logs, pcs_sum_of(pcs_bit(i)), order)) {
+            clock.plus = pcs_bit(i);
+            pcs_metrics_set_aside(logs, clock.plus, "a clock or a counter");
+        }
+    }
+    if (!is_chosen)
+        drop_sparse_metrics(logs);
+    else if (is_clock(logs, logs->own, order))
+        clock = logs->own;
+    free(order);
+    if (!logs->active || (is_chosen && clock.plus))
+        return pcs_import_refuse_all(logs->import,
+                                     "times grow from step to step on all ranks, as a clock does "
+                                     "(%s), expected how long each step took",
+                                     pcs_sum_format(logs, clock).text);
+    return 0;
+}
+
+/* A column that is mostly empty matters if it would have been added or subtracted. */
+static int check_sparse_metrics(struct pcs_logs *logs)
+{
+    const bool is_whole = logs->own.plus & pcs_metrics_with_role(logs, PCS_LOG_WHOLE);
+
+    for (int i = -1; (i = pcs_next_metric(logs->sparse, i)) >= 0;) {
+        const enum pcs_log_role role = logs->metrics[i].name.role;
+        if (is_whole ? role == PCS_LOG_COMMUNICATION
+                     : role >= PCS_LOG_COMPUTE && role <= PCS_LOG_PART)
+            return pcs_import_refuse_all(
+                logs->import,
+                "%s is empty in most steps, which can mean zero or not measured; fill it in, or do "
+                "without it with --column '%s'",
+                logs->metrics[i].title, pcs_sum_format(logs, logs->own).text);
+    }
+    return 0;
+}
+
+static int check_units(struct pcs_logs *logs)
+{
+    const char *bare = NULL, *scaled = NULL;
+
+    for (int i = -1; (i = pcs_next_metric(logs->own.plus | logs->own.minus, i)) >= 0;) {
+        const struct pcs_metric *metric = &logs->metrics[i];
+        bare = metric->has_unit ? bare : metric->title;
+        scaled = metric->unit_s != 1 ? metric->title : scaled;
+        if (metric->name.role == PCS_LOG_NO_TIME)
+            pcs_import_warn(
+                logs->import,
+                "%s is taken as a time, although its name suggests a rate or another quantity.",
+                metric->title);
+    }
+    if (bare && scaled)
+        return pcs_import_refuse_all(
+            logs->import,
+            "%s has no unit, and can be in seconds or in the unit of %s; choose with --unit", bare,
+            scaled);
+    const double mean = bare ? pcs_sum_describe(logs, logs->own).mean : 0;
+    if (mean > LONG_STEP_S)
+        pcs_import_warn(logs->import,
+                        "The times have no unit, and a step takes %.4g s; if these are not "
+                        "seconds, say --unit ms.",
+                        mean);
+    return 0;
+}
+
+/* If a slow phase is not timed, the timed phases wait for it, and the straggler looks fastest. The
+ * signs are an unused data time that levels the step, or a level step beside times whose outliers
+ * are fast ones. */
+static void check_hidden_waiting(struct pcs_logs *logs)
+{
+    const uint64_t data = pcs_metrics_with_role(logs, PCS_LOG_DATA);
+    const int whole =
+        pcs_next_metric(pcs_metrics_with_role(logs, PCS_LOG_WHOLE) & ~logs->own.plus, -1);
+    struct pcs_sum step = {logs->own.plus | data, logs->own.minus};
+
+    if (pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION) || (data & logs->own.plus) ||
+        (!data && whole < 0))
+        return;
+    if (!data) {
+        const struct pcs_sum_figures own = pcs_sum_describe(logs, logs->own);
+        if (!(own.mean - own.lowest > 1.5 * (own.highest - own.mean)) &&
+            pcs_metrics_with_role(logs, PCS_LOG_COMPUTE))
+            return;
+        if (own.highest - own.mean > 1.1 * (own.mean - own.lowest))
+            return;
+        step = pcs_sum_of(pcs_bit(whole));
+    }
+    logs->import->shows_waiting = pcs_sum_is_level(logs, step, logs->own);
+    if (logs->import->shows_waiting)
+        fprintf(logs->import->found,
+                "%s is equal on all ranks and no communication is logged, so %s probably includes "
+                "the wait for the slowest rank\n",
+                pcs_sum_format(logs, step).text, pcs_sum_format(logs, logs->own).text);
+}
+
+int pcs_logs_take_own_time(struct pcs_logs *logs)
+{
+    struct pcs_import *import = logs->import;
+    const int first = pcs_next_metric(logs->own.plus, -1);
+    size_t zeros = 0;
+
+    if (first < 0)
+        return pcs_import_refuse_all(
+            import,
+            "--column names a column that is about no rank; expected a time that each rank has");
+    if (check_sparse_metrics(logs) < 0 || check_units(logs) < 0)
+        return -1;
+    check_hidden_waiting(logs);
+    for (int cell = 0; cell < import->ranks.n * import->steps.n; cell++) {
+        const double seconds = pcs_sum_at(logs, logs->own, (size_t)cell);
+        if (seconds < -1e-12)
+            return pcs_import_refuse_all(
+                import, "%s is negative in step %.15g of rank %.80s, expected a duration",
+                pcs_sum_format(logs, logs->own).text,
+                ((const struct pcs_import_step *)pcs_dictionary_key(&import->steps,
+                                                                    cell % import->steps.n))
+                    ->number,
+                (const char *)pcs_dictionary_key(&import->ranks, cell / import->steps.n));
+        logs->metrics[first].seconds[cell] = fabs(seconds);
+        zeros += seconds == 0;
+    }
+    if (zeros > 0)
+        pcs_import_warn(
+            import, "%zu of the times %s 0 s; a line may be cut off, or a timer may not have run.",
+            zeros, zeros == 1 ? "is" : "are");
+    import->seconds = logs->metrics[first].seconds;
+    logs->metrics[first].seconds = NULL;
+    return 0;
+}

@@ -1,0 +1,81 @@
+/*
+ * Reads the value of --column: a name, or a sum such as data_ms+compute_ms or step_ms-wait_ms.
+ */
+#include <string.h>
+#include <strings.h>
+
+#include "workloads/import/logs/logs.h"
+
+enum match { NONE, SUFFIX, WORDS, ANY_CASE, EXACT };
+
+static enum match match(const char *title, const char *name, const struct pcs_log_name *wanted)
+{
+    const size_t length = strlen(title), suffix = strlen(name);
+
+    if (strcasecmp(title, name) == 0)
+        return strcmp(title, name) == 0 ? EXACT : ANY_CASE;
+    const struct pcs_log_name other = pcs_log_name_read(title);
+    if (strcmp(other.words, wanted->words) == 0 && strcmp(other.about, wanted->about) == 0 &&
+        (wanted->unit_s == 0 || wanted->unit_s == other.unit_s))
+        return WORDS;
+    if (strcmp(name, "seconds") == 0 && strcmp(title, "time") == 0)
+        return SUFFIX; /* the documented name of an unnamed time column */
+    return suffix < length && strcasecmp(title + length - suffix, name) == 0 ? SUFFIX : NONE;
+}
+
+/* @return the title that fits best, or -1. @param rival  set to one that fits as well, or to -1 */
+static int find_title(const struct pcs_logs *logs, const char *text, size_t length, int *rival)
+{
+    char name[PCS_LOG_NAME_SIZE];
+    enum match best = NONE;
+    int found = -1;
+
+    while (length > 0 && text[length - 1] == ' ')
+        length--;
+    snprintf(name, sizeof name, "%.*s", (int)length, text);
+    const struct pcs_log_name wanted = pcs_log_name_read(name);
+    for (int i = 0; i < logs->titles.n && length > 0; i++) {
+        const enum match quality = match(pcs_dictionary_key(&logs->titles, i), name, &wanted);
+        if (quality == NONE || quality < best || (quality < ANY_CASE && strchr(name, '+')))
+            continue;
+        *rival = quality == best ? found : -1;
+        found = i;
+        best = quality;
+    }
+    return found;
+}
+
+int pcs_logs_read_column_option(struct pcs_logs *logs, signed char *signs)
+{
+    const struct pcs_log *log = &logs->logs[0];
+    const char *text = logs->import->options->column;
+
+    for (signed char sign = 1;; text++) {
+        int title = -1, rival = -1;
+        text += strspn(text, " ");
+        size_t length = strlen(text) + 1;
+        while (title < 0 && --length > 0) { /* names may contain hyphens: the longest one wins */
+            if (strchr("+-", text[length]))
+                title = find_title(logs, text, length, &rival);
+        }
+        if (title < 0)
+            return pcs_sheet_refuse_header(log->sheet,
+                                           "no column %.*s, which --column says, apart from the "
+                                           "ranks and steps. The file has: %s",
+                                           (int)strcspn(text, "+"), text,
+                                           pcs_log_list_columns(log).text);
+        const char *name = pcs_dictionary_key(&logs->titles, title);
+        if (rival >= 0)
+            return pcs_sheet_refuse_header(
+                log->sheet, "--column %.*s can mean %s or %s; expected the whole name", (int)length,
+                text, (const char *)pcs_dictionary_key(&logs->titles, rival), name);
+        if (signs[title] != 0)
+            return pcs_sheet_refuse_header(log->sheet, "--column names %s twice, expected it once",
+                                           name);
+        signs[title] = sign;
+        text += length;
+        if (!*text)
+            return 0;
+        sign = *text == '-' ? -1 : 1;
+    }
+}

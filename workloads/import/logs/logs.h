@@ -1,0 +1,153 @@
+/*
+ * From sheets to the own time of each rank and step.
+ *
+ *   roles.c, unnamed.c  give each column a role, from its name and its values
+ *   series.c, metrics.c find the times: in columns, under the keys of rows, or by file names
+ *   sources.c           decides which hosts, runs, files and rank numbers are distinct ranks
+ *   gather.c            fills a grid of ranks by steps for each metric
+ *   own_time.c          decides which metrics add up to the own time
+ *   checks.c            checks the result, and report.c describes it
+ *
+ * Functions that return an int return 0, or -1 with the import's error, unless stated otherwise.
+ */
+#ifndef PCS_WORKLOADS_IMPORT_LOGS_LOGS_H
+#define PCS_WORKLOADS_IMPORT_LOGS_LOGS_H
+
+#include "workloads/import/internal.h"
+#include "workloads/import/names.h"
+
+#define PCS_METRICS_MAX 64
+
+/** What can tell ranks apart, in the order in which it appears in their names. */
+enum pcs_source_part {
+    PCS_BY_RUN,
+    PCS_BY_NODE,
+    PCS_BY_FILE,        /**< the part of the path in which the files differ */
+    PCS_BY_FILE_NUMBER, /**< as in rank3.csv */
+    PCS_BY_STAGE,
+    PCS_BY_RANK,
+    PCS_BY_SHARD,
+    PCS_BY_LOCAL_RANK,
+    PCS_SOURCE_PARTS,
+};
+
+/** Numbers in the dictionary `labels`, where 0 is the empty text. */
+struct pcs_source_labels {
+    int of[PCS_SOURCE_PARTS];
+};
+
+/** The times of one file that have the same labels. */
+struct pcs_log_source {
+    struct pcs_source_labels labels;
+    int log, rank;
+    int metric;            /**< the first one that it has */
+    size_t times;          /**< of that metric */
+    size_t rows, last_row; /**< counts steps where the log has no column for them */
+};
+
+/** A column, or the rows with one key, that holds one quantity. */
+struct pcs_log_series {
+    int column;
+    int title;          /**< the quantity's name, in the dictionary `titles` */
+    int metric;         /**< -1: it is not loaded */
+    int origin, number; /**< labels from its name, as in "dgx1-gpu0 - step_time" */
+    bool is_global;
+    double step; /**< NAN unless the log has a column for each step */
+    double unit_s;
+};
+
+struct pcs_log {
+    struct pcs_sheet *sheet;
+    struct pcs_import_file *file;
+    int keys[PCS_LOG_KEYS];          /**< the column of each role, or -1 */
+    int time_column;                 /**< where columns have no names, otherwise -1 */
+    struct pcs_source_labels labels; /**< from the path */
+    struct pcs_log_series *series;
+    int series_n;
+    struct pcs_dictionary metric_cells; /**< with a key column: the code of each series' key */
+    bool is_unnamed, is_wide, has_step_columns;
+};
+
+struct pcs_metric {
+    const char *title;
+    struct pcs_log_name name;
+    double *seconds; /**< like the import's */
+    size_t known;
+    bool has_unit;
+    double unit_s;
+    const char *why_unused;
+};
+
+/** A sum of metrics, with a bit for each. */
+struct pcs_sum {
+    uint64_t plus, minus;
+};
+
+struct pcs_logs {
+    struct pcs_import *import;
+    struct pcs_log *logs;
+    int n;
+    struct pcs_dictionary labels, titles, source_keys;
+    struct pcs_log_source *sources; /**< one for each of source_keys */
+    struct pcs_metric metrics[PCS_METRICS_MAX];
+    int metrics_n;
+    struct pcs_sum own;
+    uint64_t active;   /**< the metrics that are durations of most steps */
+    uint64_t disjoint; /**< the metrics that are shown to be addends of a longer time */
+    uint64_t sparse;   /**< the metrics that few steps have */
+    bool splits_files, file_names_rank, file_names_host, file_names_run;
+    bool uses_part[PCS_SOURCE_PARTS];
+    size_t times_n;
+    int cut_n, with_messages_n; /**< counts of files */
+};
+
+/** Names for a message, joined by a separator and cut to fit. Starts zeroed. */
+struct pcs_name_list {
+    char text[400];
+};
+void pcs_name_list_add(struct pcs_name_list *list, const char *separator, const char *name);
+
+/** What the values of a column look like. */
+struct pcs_column_survey {
+    int distinct;
+    bool is_counter; /**< whole numbers that fill most of an evenly spaced range */
+    double min, max;
+};
+struct pcs_column_survey pcs_log_survey(const struct pcs_sheet *sheet, int column);
+
+bool pcs_log_is_key(const struct pcs_log *log, int column);
+bool pcs_log_names_ranks(const struct pcs_log *log);
+struct pcs_name_list pcs_log_list_columns(const struct pcs_log *log);
+
+int pcs_log_assign_roles(struct pcs_logs *logs, struct pcs_log *log);
+bool pcs_log_is_unnamed(const struct pcs_log *log);
+int pcs_log_assign_unnamed(struct pcs_logs *logs, struct pcs_log *log);
+int pcs_log_find_series(struct pcs_logs *logs, struct pcs_log *log);
+
+/** Set the sign of each title that --column names. @param signs  zeroed, one for each title */
+int pcs_logs_read_column_option(struct pcs_logs *logs, signed char *signs);
+
+/** Decide which series are loaded, and in which units. */
+int pcs_logs_find_metrics(struct pcs_logs *logs);
+
+/** @return the role of the column that gives this part, or PCS_LOG_OTHER */
+enum pcs_log_role pcs_log_role_of_part(enum pcs_source_part part);
+int pcs_logs_label_files(struct pcs_logs *logs);
+
+/** @return the source of a row's cell in this series, valid until the next call; or NULL */
+struct pcs_log_source *pcs_log_find_source(struct pcs_logs *logs, const struct pcs_log *log,
+                                           size_t row, const struct pcs_log_series *series);
+int pcs_logs_name_ranks(struct pcs_logs *logs);
+int pcs_logs_gather(struct pcs_logs *logs);
+
+void pcs_log_check_end(struct pcs_logs *logs, struct pcs_log *log);
+
+/** Set `active`: leave out clocks, counters and metrics that few steps have. */
+int pcs_logs_check_metrics(struct pcs_logs *logs);
+int pcs_logs_find_own_time(struct pcs_logs *logs);
+
+/** Check the own time, and make it the import's `seconds`. */
+int pcs_logs_take_own_time(struct pcs_logs *logs);
+void pcs_logs_report(const struct pcs_logs *logs);
+
+#endif

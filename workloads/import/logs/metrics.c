@@ -1,0 +1,137 @@
+/*
+ * Decides which series are loaded as metrics, and finds their units.
+ */
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "workloads/import/logs/sums.h"
+
+static double find_title_unit(const struct pcs_sheet *sheet)
+{
+    for (const char *line = sheet->preamble; line && *line; line = strchr(line, '\n') + 1) {
+        if (pcs_log_unit_of_title(line) > 0)
+            return pcs_log_unit_of_title(line);
+    }
+    return 0;
+}
+
+/* A unit in the cells comes first, then one in the name, --unit, a title, and last the second. */
+static int find_unit(struct pcs_logs *logs, struct pcs_log *log, struct pcs_log_series *series,
+                     double title_unit_s)
+{
+    const struct pcs_import_options *options = logs->import->options;
+    struct pcs_metric *metric = &logs->metrics[series->metric];
+    struct pcs_sheet_column *column = &log->sheet->columns[series->column];
+    double unit_s = metric->name.unit_s;
+
+    if (unit_s == 0)
+        unit_s = options->has_unit ? pow(10, options->unit) : title_unit_s;
+    else if (options->has_unit && unit_s != pow(10, options->unit) && logs->titles.n == 1)
+        pcs_import_warn(logs->import, "--unit is ignored, because the name %s has a unit.",
+                        metric->title);
+    if (column->with_unit > 0 && column->with_unit < column->numbers &&
+        unit_s != pow(10, column->unit))
+        return pcs_sheet_refuse_header(
+            log->sheet,
+            "only some cells of %.100s have a unit; expected one in all cells or in none",
+            column->name);
+    if (column->with_unit > 0)
+        unit_s = pow(10, column->unit);
+    metric->has_unit = unit_s > 0 || log->keys[PCS_LOG_UNIT] >= 0;
+    metric->unit_s = series->unit_s = unit_s > 0 ? unit_s : 1;
+    for (int mark = 0; mark < PCS_MARKS && series->unit_s >= 1; mark++) {
+        if (column->readings[mark] == PCS_READ_UNDECIDED) /* no step takes thousands of seconds */
+            column->readings[mark] = PCS_READ_DECIMAL;
+    }
+    return pcs_sheet_check_marks(log->sheet, series->column,
+                                 "choose with --decimal comma or --decimal point");
+}
+
+/* @return the number of the metric, or -1 */
+static int add_metric(struct pcs_logs *logs, const char *title, const struct pcs_log_name *name)
+{
+    for (int i = 0; i < logs->metrics_n; i++) {
+        if (logs->metrics[i].title == title)
+            return i;
+    }
+    if (logs->metrics_n == PCS_METRICS_MAX)
+        return pcs_import_refuse_all(logs->import,
+                                     "more than %d kinds of times; choose among them with --column",
+                                     PCS_METRICS_MAX);
+    logs->metrics[logs->metrics_n] = (struct pcs_metric){.title = title, .name = *name};
+    return logs->metrics_n++;
+}
+
+static struct pcs_log_name read_title(const struct pcs_log *log,
+                                      const struct pcs_log_series *series, const char *title)
+{
+    const struct pcs_sheet_column *column = &log->sheet->columns[series->column];
+    struct pcs_log_name name = pcs_log_name_read(title);
+
+    if (strcmp(name.words, " step ") == 0 && name.role == PCS_LOG_STEP && column->fractions > 0 &&
+        log->keys[PCS_LOG_METRIC] < 0)
+        name.role = PCS_LOG_WHOLE;
+    if (name.role == PCS_LOG_OTHER && column->with_unit > 0 && log->keys[PCS_LOG_METRIC] < 0)
+        name.role = PCS_LOG_UNKNOWN;
+    return name;
+}
+
+/* Dates and labels are no times, whatever their name. A column of numbers that cannot be read is
+ * loaded, so that its first cell is reported. */
+static bool may_hold_durations(const struct pcs_log *log, const struct pcs_log_series *series,
+                               const struct pcs_log_name *name)
+{
+    const struct pcs_sheet_column *column = &log->sheet->columns[series->column];
+
+    return column->numbers > 0 || series->origin + series->number > 0 || log->series_n == 1 ||
+           (name->role != PCS_LOG_WHOLE && name->role != PCS_LOG_UNKNOWN &&
+            (name->unit_s > 0 || strstr(name->words, " time ")));
+}
+
+static int load_series(struct pcs_logs *logs, struct pcs_log *log, const signed char *signs)
+{
+    const double title_unit_s = find_title_unit(log->sheet);
+
+    for (int i = 0; i < log->series_n; i++) {
+        const struct pcs_log_series *series = &log->series[i];
+        log->is_wide =
+            log->is_wide ||
+            (series->origin + series->number > 0 &&
+             (signs[series->title] ||
+              pcs_log_is_duration(
+                  pcs_log_name_read(pcs_dictionary_key(&logs->titles, series->title)).role)));
+    }
+    for (int i = 0; i < log->series_n; i++) {
+        struct pcs_log_series *series = &log->series[i];
+        const char *title = pcs_dictionary_key(&logs->titles, series->title);
+        const struct pcs_log_name name = read_title(log, series, title);
+        bool is_wanted = pcs_log_is_duration(name.role) && may_hold_durations(log, series, &name);
+        if (logs->import->options
+                ->column) /* data loading can still show that the times include waiting */
+            is_wanted = signs[series->title] || (is_wanted && name.role == PCS_LOG_DATA &&
+                                                 log->sheet->columns[series->column].texts == 0);
+        series->metric = -1;
+        if (!is_wanted || log->is_wide != (series->origin + series->number > 0))
+            continue;
+        series->metric = add_metric(logs, title, &name);
+        if (series->metric < 0 || find_unit(logs, log, series, title_unit_s) < 0)
+            return -1;
+        logs->own.plus |= signs[series->title] > 0 ? pcs_bit(series->metric) : 0;
+        logs->own.minus |= signs[series->title] < 0 ? pcs_bit(series->metric) : 0;
+    }
+    return 0;
+}
+
+int pcs_logs_find_metrics(struct pcs_logs *logs)
+{
+    signed char *signs = calloc((size_t)logs->titles.n + 1, sizeof *signs);
+
+    if (!signs)
+        return pcs_import_refuse_memory(logs->import);
+    int rc = logs->import->options->column ? pcs_logs_read_column_option(logs, signs) : 0;
+    for (int i = 0; rc == 0 && i < logs->n; i++)
+        rc = load_series(logs, &logs->logs[i], signs);
+    free(signs);
+    return rc;
+}

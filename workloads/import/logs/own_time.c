@@ -1,0 +1,308 @@
+/*
+ * Decides which metrics add up to a rank's own time: the parts of the step if they are complete,
+ * and otherwise the whole step less its communication.
+ *
+ * Names only propose; two facts about the values decide. Timers that do not overlap add up to the
+ * whole step, and a whole step of a synchronous job is equally long ("level") on all ranks. Where
+ * the values leave two readings that differ materially, the import is refused.
+ */
+#include <math.h>
+
+#include "workloads/import/logs/sums.h"
+
+/* Readings that differ by less than this share of the own time count as the same. */
+#define NEGLIGIBLE 0.02
+/* Warn if this share of a step is in no column, with and without a column of communication. */
+#define UNCOVERED 0.05
+#define UNCOVERED_WITH_TRANSFER 0.25
+
+struct choice {
+    struct pcs_logs *logs;
+    struct pcs_sum own;
+    uint64_t whole, communication;
+    bool is_confirmed; /* the own time and the communication make up the whole step */
+};
+
+static struct pcs_sum plus(struct pcs_sum sum, uint64_t set)
+{
+    return (struct pcs_sum){sum.plus | (set & ~sum.minus), sum.minus & ~set};
+}
+
+static struct pcs_sum minus(struct pcs_sum sum, uint64_t set)
+{
+    return (struct pcs_sum){sum.plus & ~set, sum.minus | (set & ~sum.plus)};
+}
+
+static uint64_t first_of(uint64_t set)
+{
+    return set & (~set + 1);
+}
+
+static int refuse_either(const struct choice *c, const char *cause, struct pcs_sum a,
+                         struct pcs_sum b)
+{
+    return pcs_import_refuse_all(
+        c->logs->import,
+        "%s, so a rank's own time is ambiguous; choose --column '%s' or --column '%s'", cause,
+        pcs_sum_format(c->logs, a).text, pcs_sum_format(c->logs, b).text);
+}
+
+static bool is_negligible(const struct choice *c, uint64_t set)
+{
+    return !(pcs_sum_describe(c->logs, pcs_sum_of(set)).highest >
+             NEGLIGIBLE * pcs_sum_describe(c->logs, c->own).mean);
+}
+
+/* @return whether adding the set to the sum evens out the set's differences between ranks */
+static bool completes(const struct choice *c, struct pcs_sum sum, uint64_t set)
+{
+    return set && pcs_sum_is_level(c->logs, plus(sum, set), pcs_sum_of(set));
+}
+
+/* ---- from parts ---- */
+
+/* Under DDP the backward timer includes the allreduce, whether or not that has its own timer. */
+static int subtract_inner_communication(struct choice *c)
+{
+    const struct pcs_logs *logs = c->logs;
+    const uint64_t open = c->communication & ~logs->disjoint;
+
+    if (!open || completes(c, c->own, c->communication))
+        return 0;
+    if (pcs_sum_fits(logs, open, c->own) && pcs_sum_is_level(logs, c->own, pcs_sum_of(open))) {
+        const struct pcs_sum_figures own = pcs_sum_describe(logs, c->own);
+        if (own.spread > 0.005 * own.mean)
+            return refuse_either(c, "the parts may include the communication", c->own,
+                                 minus(c->own, open));
+        c->own = minus(c->own, open);
+        return 0;
+    }
+    for (int i = -1; (i = pcs_next_metric(open, i)) >= 0;) {
+        for (int part = -1; (part = pcs_next_metric(c->own.plus, part)) >= 0;) {
+            const struct pcs_sum outer = pcs_sum_of(pcs_bit(part));
+            if (pcs_sum_fits(logs, pcs_bit(i), outer) &&
+                (pcs_log_name_is_inside(&logs->metrics[i].name, &logs->metrics[part].name) ||
+                 pcs_sum_follows(logs, outer, pcs_bit(i)) == PCS_INCLUDES))
+                c->own = minus(c->own, pcs_bit(i));
+        }
+    }
+    return 0;
+}
+
+/* A part whose variation appears one to one in a larger part may be counted twice. */
+static int check_hidden_overlap(struct choice *c)
+{
+    const struct pcs_logs *logs = c->logs;
+    const uint64_t compute = pcs_metrics_with_role(logs, PCS_LOG_COMPUTE);
+
+    for (int i = -1;
+         compute && (i = pcs_next_metric(c->own.plus & ~compute & ~logs->disjoint, i)) >= 0;) {
+        const struct pcs_sum without = minus(c->own, pcs_bit(i));
+        if (!pcs_sum_fits(logs, pcs_bit(i), pcs_sum_of(compute)) ||
+            pcs_sum_follows(logs, pcs_sum_of(compute), pcs_bit(i)) != PCS_INCLUDES)
+            continue;
+        if (!completes(c, without, c->communication))
+            return refuse_either(c, "the compute time rises with another part and may include it",
+                                 without, c->own);
+        c->own = without;
+    }
+    for (int role = PCS_LOG_COMPUTE; role <= PCS_LOG_OPTIMIZER; role++) {
+        const uint64_t same =
+            pcs_metrics_with_role(logs, (enum pcs_log_role)role) & c->own.plus & ~logs->disjoint;
+        if (same != first_of(same))
+            return refuse_either(c, "several columns time the same phase and may overlap", c->own,
+                                 minus(c->own, same & ~first_of(same)));
+    }
+    return 0;
+}
+
+static int place_unknown(struct choice *c)
+{
+    const uint64_t unknown = pcs_metrics_with_role(c->logs, PCS_LOG_UNKNOWN) & ~c->own.plus;
+
+    for (int i = -1; (i = pcs_next_metric(unknown, i)) >= 0;) {
+        const struct pcs_sum step = plus(c->own, c->communication);
+        if (c->communication && completes(c, step, pcs_bit(i)))
+            c->own = plus(c->own, pcs_bit(i));
+        else if (!is_negligible(c, pcs_bit(i)) &&
+                 !pcs_sum_is_level(c->logs, step, pcs_sum_of(pcs_bit(i))))
+            return refuse_either(
+                c, "a time of unknown meaning may be part of the others or come on top", c->own,
+                plus(c->own, unknown));
+    }
+    return 0;
+}
+
+/* The rest of the whole step, beyond the parts, is waiting, overhead or work without a timer. */
+static int examine_rest(struct choice *c)
+{
+    struct pcs_logs *logs = c->logs;
+    const struct pcs_sum whole = pcs_sum_of(c->whole), net = minus(whole, c->communication);
+    const struct pcs_sum_figures rest =
+        pcs_sum_describe(logs, minus(whole, plus(c->own, c->communication).plus));
+    const struct pcs_sum_figures own = pcs_sum_describe(logs, c->own);
+    const uint64_t after_loading = c->own.plus & ~pcs_metrics_with_role(logs, PCS_LOG_DATA);
+
+    if (pcs_sum_describe(logs, minus(whole, after_loading)).mean < -NEGLIGIBLE * own.mean)
+        return refuse_either(c, "the parts add up to more than the whole step", c->own, net);
+    if (rest.mean > 0 && rest.highest - rest.mean > NEGLIGIBLE * own.mean &&
+        !pcs_sum_is_level(logs, net, c->own) &&
+        pcs_sum_describe(logs, net).spread > 0.5 * own.spread) {
+        if (!c->communication || !pcs_sum_is_level(logs, whole, net))
+            return refuse_either(c,
+                                 "the parts leave a rest of the step that differs between ranks "
+                                 "and may be work or waiting",
+                                 c->own, net);
+        c->own = net;
+        return 0;
+    }
+    const double share = rest.lowest / pcs_sum_describe(logs, whole).mean;
+    if (share > (c->communication ? UNCOVERED : UNCOVERED_WITH_TRANSFER))
+        pcs_import_warn(logs->import,
+                        "%.0f %% of %s is in no other column on any rank. If this is computation, "
+                        "the imported times are too short.",
+                        100 * share, pcs_sum_format(logs, whole).text);
+    return 0;
+}
+
+/* If some metrics add up to the whole step, the others lie inside them. Only data loading may also
+ * precede the timed step. */
+static int use_addends(struct choice *c)
+{
+    struct pcs_logs *logs = c->logs;
+    const uint64_t candidates = logs->active & ~pcs_metrics_with_role(logs, PCS_LOG_WHOLE);
+    const uint64_t addends = pcs_sum_find_addends(logs, pcs_next_metric(c->whole, -1), candidates);
+    const uint64_t unknown = addends & pcs_metrics_with_role(logs, PCS_LOG_UNKNOWN);
+
+    if (!(addends & c->own.plus))
+        return 0;
+    if (unknown && !(addends & c->communication) && completes(c, c->own, unknown))
+        return refuse_either(c, "a time of unknown meaning may be work or waiting", c->own,
+                             plus(c->own, unknown));
+    for (int i = -1; (i = pcs_next_metric(c->own.plus & ~addends, i)) >= 0;) {
+        const struct pcs_sum work = pcs_sum_of(addends & ~c->communication);
+        if (pcs_sum_fits(logs, pcs_bit(i), work) && !is_negligible(c, pcs_bit(i)) &&
+            (logs->metrics[i].name.role != PCS_LOG_DATA ||
+             pcs_sum_follows(logs, work, pcs_bit(i)) == PCS_INCLUDES))
+            c->own = minus(c->own, pcs_bit(i));
+    }
+    c->own = plus(c->own, unknown);
+    logs->disjoint |= addends;
+    c->is_confirmed = true;
+    return 0;
+}
+
+static int choose_parts(struct choice *c)
+{
+    c->own = pcs_sum_of(pcs_metrics_of_work(c->logs));
+    if ((c->whole && use_addends(c) < 0) || subtract_inner_communication(c) < 0)
+        return -1;
+    if (c->is_confirmed)
+        return 0;
+    for (int i = -1; c->communication && (i = pcs_next_metric(c->own.plus, i)) >= 0;) {
+        if (completes(c, minus(plus(c->own, c->communication), pcs_bit(i)), pcs_bit(i)))
+            c->logs->disjoint |= pcs_bit(i);
+    }
+    if (check_hidden_overlap(c) < 0 || place_unknown(c) < 0)
+        return -1;
+    return c->whole ? examine_rest(c) : 0;
+}
+
+/* ---- from the whole step ---- */
+
+/* Many loops start the step's timer after the batch has arrived, and some stop it before the
+ * allreduce. */
+static int choose_whole(struct choice *c)
+{
+    const struct pcs_logs *logs = c->logs;
+    const struct pcs_sum whole = pcs_sum_of(c->whole);
+    const uint64_t data = pcs_metrics_with_role(logs, PCS_LOG_DATA);
+
+    c->own = whole;
+    if (c->communication && !completes(c, whole, c->communication) &&
+        !completes(c, plus(whole, data), c->communication)) {
+        if (!pcs_sum_fits(logs, c->communication, whole))
+            return refuse_either(c, "more communication than the step is long", whole,
+                                 minus(whole, first_of(c->communication)));
+        c->own = minus(whole, c->communication);
+    }
+    const struct pcs_sum step = plus(c->own, c->communication);
+    if (!data || pcs_sum_is_level(logs, step, pcs_sum_of(data))) {
+        /* Without communication, a level step can also be even computation after uneven loading. */
+        if (data && !pcs_sum_fits(logs, data, whole))
+            c->own = plus(c->own, data);
+        else if (data && !c->communication &&
+                 pcs_sum_describe(logs, whole).spread > 0.005 * pcs_sum_describe(logs, whole).mean)
+            return refuse_either(c, "the step may include data loading and waiting, or neither",
+                                 c->own, plus(c->own, data));
+        return 0;
+    }
+    if (completes(c, step, data) || !pcs_sum_fits(logs, data, c->own))
+        c->own = plus(c->own, data);
+    else if (!is_negligible(c, data) && pcs_sum_follows(logs, c->own, data) == PCS_EXCLUDES)
+        return refuse_either(c, "the step does not rise with the data loading and may exclude it",
+                             c->own, plus(c->own, data));
+    return 0;
+}
+
+static uint64_t find_longest(const struct pcs_logs *logs, uint64_t set)
+{
+    uint64_t longest = first_of(set);
+
+    for (int i = -1; (i = pcs_next_metric(set & ~first_of(set), i)) >= 0;) {
+        if (pcs_sum_describe(logs, (struct pcs_sum){pcs_bit(i), longest}).mean > 0)
+            longest = pcs_bit(i);
+    }
+    return longest;
+}
+
+static int choose(struct choice *c)
+{
+    struct pcs_logs *logs = c->logs;
+    const uint64_t wholes = pcs_metrics_with_role(logs, PCS_LOG_WHOLE),
+                   unknown = pcs_metrics_with_role(logs, PCS_LOG_UNKNOWN);
+
+    c->communication = pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION);
+    c->whole = find_longest(logs, wholes);
+    if (pcs_metrics_with_role(logs, PCS_LOG_COMPUTE) ||
+        (pcs_metrics_with_role(logs, PCS_LOG_FORWARD) &&
+         pcs_metrics_with_role(logs, PCS_LOG_BACKWARD)))
+        return choose_parts(c);
+    if (wholes != c->whole)
+        return refuse_either(c, "several columns time the step, with different values",
+                             pcs_sum_of(first_of(wholes & ~c->whole)), pcs_sum_of(c->whole));
+    if (wholes && !pcs_sum_fits(logs, find_longest(logs, unknown), pcs_sum_of(wholes)))
+        return refuse_either(c, "a time of unknown meaning is longer than the step",
+                             pcs_sum_of(wholes), pcs_sum_of(find_longest(logs, unknown)));
+    if (wholes)
+        return choose_whole(c);
+    c->own = pcs_sum_of(logs->active & ~c->communication);
+    if (!unknown)
+        return pcs_import_refuse_all(
+            logs->import,
+            "only a part of the step is timed (%s); expected the whole step, the compute time, or "
+            "the forward and backward passes. --column takes any column",
+            pcs_sum_format(logs, pcs_sum_of(logs->active)).text);
+    if (completes(c, c->own, c->communication))
+        return 0;
+    if (logs->active != first_of(unknown))
+        return refuse_either(
+            c, "the names do not say how the times relate", pcs_sum_of(find_longest(logs, unknown)),
+            c->own.plus == first_of(unknown) ? minus(c->own, c->communication) : c->own);
+    const struct pcs_name_list title = pcs_sum_format(logs, c->own);
+    if (!pcs_log_has_word(title.text, " step iter iteration batch "))
+        pcs_import_warn(logs->import,
+                        "%s is the only time in the log, and is taken as all the work of a step.",
+                        title.text);
+    return 0;
+}
+
+int pcs_logs_find_own_time(struct pcs_logs *logs)
+{
+    struct choice c = {.logs = logs};
+
+    pcs_metrics_remove_overlaps(logs);
+    const int rc = choose(&c);
+    logs->own = c.own;
+    return rc;
+}

@@ -1,0 +1,80 @@
+/*
+ * Tells the user which columns were used for what, and which time columns were not used.
+ */
+#include "workloads/import/logs/sums.h"
+
+static void print_times(const struct pcs_logs *logs, FILE *out)
+{
+    const struct pcs_log *log = &logs->logs[0];
+    const int first = pcs_next_metric(logs->own.plus, -1);
+
+    fputs(log->sheet->file, out);
+    if (logs->n > 1)
+        fprintf(out, " and %d more file%s", logs->n - 1, logs->n > 2 ? "s" : "");
+    fprintf(out, ": column %s",
+            log->time_column >= 0 ? log->sheet->columns[log->time_column].name
+                                  : pcs_sum_format(logs, logs->own).text);
+    if (first >= 0 && !logs->metrics[first].has_unit)
+        fputs(", in seconds as no name says a unit", out);
+    else if (first >= 0 && logs->metrics[first].name.unit_s == 0 &&
+             logs->metrics[first].unit_s != 1)
+        fprintf(out, ", in units of %g s", logs->metrics[first].unit_s);
+    fputc('\n', out);
+}
+
+static void print_keys(const struct pcs_logs *logs, FILE *out)
+{
+    const struct pcs_log *log = &logs->logs[0];
+    struct pcs_name_list ranks = {0}, steps = {0};
+
+    for (int part = 0; part < PCS_SOURCE_PARTS; part++) {
+        const int column = log->keys[pcs_log_role_of_part((enum pcs_source_part)part)];
+        if (logs->uses_part[part] && column >= 0)
+            pcs_name_list_add(&ranks, " + ", log->sheet->columns[column].name);
+    }
+    fprintf(out, "ranks from %s", ranks.text[0] ? "column " : "");
+    if (log->is_wide)
+        pcs_name_list_add(&ranks, " and ", "the names of the times");
+    if (logs->uses_part[PCS_BY_FILE] || logs->uses_part[PCS_BY_FILE_NUMBER])
+        pcs_name_list_add(&ranks, " and ", "the file names");
+    for (int role = PCS_LOG_EPOCH; role <= PCS_LOG_STEP && log->keys[PCS_LOG_STEP] >= 0; role++) {
+        if (log->keys[role] >= 0)
+            pcs_name_list_add(&steps, " + ", log->sheet->columns[log->keys[role]].name);
+    }
+    fprintf(out, "%s; steps from %s%s\n", ranks.text,
+            steps.text[0]           ? "column "
+            : log->has_step_columns ? "the column names"
+                                    : "the order of the rows",
+            steps.text);
+}
+
+static void print_unused(const struct pcs_logs *logs, FILE *out)
+{
+    struct pcs_name_list unused = {0};
+
+    for (int i = 0; i < logs->titles.n; i++) {
+        const char *title = pcs_dictionary_key(&logs->titles, i), *why = NULL;
+        const enum pcs_log_role role = pcs_log_name_read(title).role;
+        bool is_listed = pcs_log_is_duration(role) || role == PCS_LOG_ASIDE;
+        char entry[PCS_LOG_NAME_SIZE];
+        for (int metric = 0; metric < logs->metrics_n; metric++) {
+            if (logs->metrics[metric].title == title) {
+                is_listed = !((logs->own.plus | logs->own.minus) & pcs_bit(metric));
+                why = logs->metrics[metric].why_unused;
+            }
+        }
+        if (why)
+            snprintf(entry, sizeof entry, "%.60s (%s)", title, why);
+        if (is_listed)
+            pcs_name_list_add(&unused, ", ", why ? entry : title);
+    }
+    if (unused.text[0])
+        fprintf(out, "time columns not used: %s\n", unused.text);
+}
+
+void pcs_logs_report(const struct pcs_logs *logs)
+{
+    print_times(logs, logs->import->found);
+    print_keys(logs, logs->import->found);
+    print_unused(logs, logs->import->found);
+}

@@ -1,0 +1,254 @@
+/*
+ * Finds the series of a log and gives each a title: the name of its quantity, without the rank or
+ * the step that the column is about.
+ */
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/text/array.h"
+#include "workloads/import/logs/logs.h"
+
+/* TensorBoard names a download run-RUN-tag-METRIC.csv. */
+#define TAG "-tag-"
+
+static int append(struct pcs_logs *logs, struct pcs_log *log, struct pcs_log_series series,
+                  const char *title)
+{
+    series.title = pcs_dictionary_add_text(&logs->titles, title);
+    if (series.title < 0 || series.origin < 0 || series.number < 0 ||
+        PCS_GROW(log->series, log->series_n) < 0)
+        return pcs_import_refuse_memory(logs->import);
+    log->series[log->series_n++] = series;
+    return 0;
+}
+
+static const char *unit_suffix(double unit_s)
+{
+    static const char *const suffixes[] = {"_s", "_ms", "_us", "_ns"};
+
+    if (unit_s == 0 || unit_s > 1)
+        return unit_s == 0 ? "" : unit_s == 60 ? "_minutes" : "_hours";
+    return suffixes[lround(-log10(unit_s) / 3)];
+}
+
+/* Join words such as " step time " with underscores. */
+static void join_words(char out[PCS_LOG_NAME_SIZE], const char *words, double unit_s)
+{
+    words += strspn(words, " /");
+    int length = (int)strnlen(words, PCS_LOG_NAME_SIZE - 16);
+    while (length > 0 && strchr(" /", words[length - 1]))
+        length--;
+    snprintf(out, PCS_LOG_NAME_SIZE, "%.*s%s", length ? length : 4, length ? words : "time",
+             unit_suffix(unit_s));
+    for (char *blank = out; (blank = strchr(blank, ' ')) != NULL;)
+        *blank = '_';
+}
+
+/* The name may also say whose times these are: "gpu3 fwd_ms", or W&B's "RUN - METRIC". */
+static int add_named(struct pcs_logs *logs, struct pcs_log *log, int column, const char *text)
+{
+    struct pcs_log_series series = {.column = column, .step = NAN};
+    char title[PCS_LOG_NAME_SIZE], origin[PCS_LOG_NAME_SIZE] = "";
+    const char *metric = text;
+
+    if (log->keys[PCS_LOG_RANK] >= 0 || log->is_unnamed)
+        return append(logs, log, series, text);
+    for (const char *dash; (dash = strstr(metric, " - ")) != NULL;)
+        metric = dash + 3;
+    struct pcs_log_name name = pcs_log_name_read(metric);
+    if (metric > text && !name.words[1]) /* "step time - rank 0", "time - ms" */
+        name = pcs_log_name_read(metric = text);
+    snprintf(title, sizeof title, "%s", metric);
+    if (name.about[0])
+        join_words(title, name.words, name.unit_s);
+    if (name.origin[0])
+        join_words(origin, name.origin, 0);
+    if (metric > text) {
+        snprintf(origin, sizeof origin, "%.*s", (int)(metric - text) - 3, text);
+        if (!name.about[0])
+            name = pcs_log_name_read(origin);
+        if (!name.is_global && strcmp(title, metric) == 0)
+            name.about[0] = '\0'; /* the run's name has the GPU's number already */
+    }
+    series.origin = pcs_dictionary_add_text(&logs->labels, origin);
+    series.number = pcs_dictionary_add_text(&logs->labels, name.about);
+    series.is_global = name.is_global;
+    return append(logs, log, series, title);
+}
+
+/* @return the step that a name such as "3", "step_3" or "step_3_ms" stands for, or NAN */
+static double read_step(const char *text, double *unit_s)
+{
+    const char *number = text + strcspn(text, "0123456789");
+    char before[PCS_LOG_NAME_SIZE], *end;
+    const double step = strtod(number, &end);
+    const struct pcs_log_name after = pcs_log_name_read(end + strspn(end, "_"));
+
+    snprintf(before, sizeof before, "%.*s", (int)(number - text), text);
+    *unit_s = after.unit_s;
+    return end > number && !after.words[1] &&
+                   (number == text || pcs_log_name_read(before).role == PCS_LOG_STEP)
+               ? step
+               : NAN;
+}
+
+static int add_step_columns(struct pcs_logs *logs, struct pcs_log *log)
+{
+    for (int i = 0; i < log->sheet->columns_n; i++) {
+        double unit_s;
+        char title[PCS_LOG_NAME_SIZE];
+        const struct pcs_log_series series = {
+            .column = i, .step = read_step(log->sheet->columns[i].name, &unit_s)};
+        join_words(title, "", unit_s);
+        if (!isnan(series.step) && append(logs, log, series, title) < 0)
+            return -1;
+    }
+    log->has_step_columns = log->series_n > 0;
+    return 0;
+}
+
+/* A long export has a row for each metric, whose name is in the key column. */
+static int add_keyed(struct pcs_logs *logs, struct pcs_log *log, int values)
+{
+    const struct pcs_sheet *sheet = log->sheet;
+    const struct pcs_log_name of_values = pcs_log_name_read(sheet->columns[values].name);
+    const char *suffix = of_values.role == PCS_LOG_VALUE ? ""
+                         : of_values.unit_s > 0          ? unit_suffix(of_values.unit_s)
+                                                         : "_time";
+
+    for (size_t row = 0; row < sheet->rows; row++) {
+        const uint32_t code = pcs_sheet_code(sheet, row, log->keys[PCS_LOG_METRIC]);
+        const int known = pcs_dictionary_add(&log->metric_cells, &code, sizeof code);
+        struct pcs_cell_text room;
+        char text[PCS_LOG_NAME_SIZE];
+        if (known < 0)
+            return pcs_import_refuse_memory(logs->import);
+        if (known < log->series_n)
+            continue;
+        snprintf(text, sizeof text, "%.200s%s",
+                 pcs_sheet_text(sheet, row, log->keys[PCS_LOG_METRIC], &room), suffix);
+        if (add_named(logs, log, values, text) < 0)
+            return -1;
+    }
+    return 0;
+}
+
+/* @return the column that holds the values of all metrics, or -1 */
+static int find_values(const struct pcs_log *log)
+{
+    int found = log->keys[PCS_LOG_VALUE];
+
+    for (int i = 0; log->keys[PCS_LOG_VALUE] < 0 && i < log->sheet->columns_n; i++) {
+        if (log->sheet->columns[i].numbers == 0 ||
+            !pcs_log_is_duration(pcs_log_name_read(log->sheet->columns[i].name).role))
+            continue;
+        if (found >= 0)
+            return -1;
+        found = i;
+    }
+    return found;
+}
+
+/* Values of unknown meaning are seconds per step if TensorBoard's wall time advances by about as
+ * much, and in no step by less. */
+static bool fits_wall_time(const struct pcs_log *log, int column)
+{
+    const struct pcs_sheet *sheet = log->sheet;
+    double sum = 0, wall = 0, excess = 0;
+
+    for (size_t row = 1; row < sheet->rows; row++) {
+        const int step = log->keys[PCS_LOG_STEP];
+        const double value = pcs_sheet_number(sheet, row, column);
+        const double passed =
+            (pcs_sheet_number(sheet, row, 0) - pcs_sheet_number(sheet, row - 1, 0)) /
+            (pcs_sheet_number(sheet, row, step) - pcs_sheet_number(sheet, row - 1, step));
+        sum += value;
+        wall += passed;
+        excess += fmax(value - passed, 0);
+    }
+    return sum > 0.3 * wall && excess < 0.02 * wall;
+}
+
+/* A column named "value" holds what the name of the file says. */
+static int add_values(struct pcs_logs *logs, struct pcs_log *log, int column)
+{
+    const struct pcs_import_options *options = logs->import->options;
+    const char *slash = strrchr(log->sheet->file, '/'),
+               *base = slash ? slash + 1 : log->sheet->file;
+    const char *tag = strstr(base, TAG), *text = tag ? tag + strlen(TAG) : base;
+    const struct pcs_log_series series = {.column = column, .step = NAN};
+    char title[PCS_LOG_NAME_SIZE];
+
+    snprintf(title, sizeof title, "%.*s",
+             (int)(strrchr(text, '.') ? strrchr(text, '.') - text : 200), text);
+    const struct pcs_log_name name = pcs_log_name_read(title);
+    const bool says_nothing = name.role < PCS_LOG_KEYS || (!name.words[1] && name.unit_s == 0);
+    if (options->column && strcasecmp(options->column, log->sheet->columns[column].name) == 0) {
+        snprintf(title, sizeof title, "%.100s%s", options->column, unit_suffix(name.unit_s));
+    } else if (tag || !says_nothing) {
+        join_words(title, !tag && name.role == PCS_LOG_UNKNOWN ? "" : name.words, name.unit_s);
+    } else if (options->has_unit || strcasecmp(log->sheet->columns[0].name, "Wall time") != 0 ||
+               fits_wall_time(log, column)) {
+        strcpy(title, "time");
+        if (!options->has_unit && log->keys[PCS_LOG_UNIT] < 0)
+            pcs_import_warn(
+                logs->import,
+                "No name says what the column %.40s holds; it is taken as the time of a step.",
+                log->sheet->columns[column].name);
+    } else {
+        snprintf(title, sizeof title, "%s", log->sheet->columns[column].name);
+    }
+    return append(logs, log, series, title);
+}
+
+static int add_columns(struct pcs_logs *logs, struct pcs_log *log)
+{
+    const struct pcs_sheet *sheet = log->sheet;
+    const char *chosen = logs->import->options->column;
+    int rc = 0;
+
+    if (log->time_column >= 0)
+        return add_named(logs, log, log->time_column,
+                         chosen && strcmp(chosen, "seconds") != 0
+                             ? sheet->columns[log->time_column].name
+                             : "time");
+    for (int i = 0; rc == 0 && i < sheet->columns_n; i++) {
+        const char *name = sheet->columns[i].name;
+        if (pcs_log_is_key(log, i) ||
+            (log->keys[PCS_LOG_VALUE] >= 0 && strcasecmp(name, "Wall time") == 0))
+            continue;
+        rc = i == log->keys[PCS_LOG_VALUE] ? add_values(logs, log, i)
+                                           : add_named(logs, log, i, name);
+    }
+    return rc;
+}
+
+/* A matrix with numbers on both axes does not say which axis has the ranks. */
+static int check_orientation(const struct pcs_logs *logs, const struct pcs_log *log)
+{
+    const struct pcs_sheet *sheet = log->sheet;
+    const char *last = sheet->columns[sheet->columns_n - 1].name;
+
+    if (log->is_unnamed || log->keys[PCS_LOG_STEP] >= 0 || logs->import->options->step_column ||
+        !*last || last[strspn(last, "0123456789")] || sheet->rows >= (size_t)sheet->columns_n)
+        return 0;
+    return pcs_sheet_refuse_header(
+        sheet, "the %zu rows can be ranks (--rank-column %.100s) or steps (--step-column row)",
+        sheet->rows, sheet->columns[0].name);
+}
+
+int pcs_log_find_series(struct pcs_logs *logs, struct pcs_log *log)
+{
+    const int values = log->keys[PCS_LOG_METRIC] >= 0 ? find_values(log) : -1;
+
+    if (values >= 0)
+        return add_keyed(logs, log, values);
+    log->keys[PCS_LOG_METRIC] = -1;
+    if (!log->is_unnamed && log->keys[PCS_LOG_STEP] < 0 && pcs_log_names_ranks(log) &&
+        add_step_columns(logs, log) < 0)
+        return -1;
+    if (log->has_step_columns || log->sheet->columns_n == 0)
+        return 0;
+    return check_orientation(logs, log) < 0 ? -1 : add_columns(logs, log);
+}

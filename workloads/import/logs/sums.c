@@ -1,0 +1,167 @@
+#include "workloads/import/logs/sums.h"
+
+#include <math.h>
+
+/* Timers that should agree differ by up to this share, through rounding and their own overhead. */
+#define TOLERANCE 0.01
+#define LEVEL_SHARE 0.25
+/* The search for addends tries all subsets of so many metrics, on so many cells. */
+#define ADDENDS_MAX 12
+#define ADDEND_CELLS 1000
+/* Statistics of a large log use evenly spaced steps with about this many cells. */
+#define SAMPLE_CELLS (1 << 18)
+
+static size_t count_cells(const struct pcs_logs *logs)
+{
+    return (size_t)logs->import->ranks.n * (size_t)logs->import->steps.n;
+}
+
+uint64_t pcs_metrics_with_role(const struct pcs_logs *logs, enum pcs_log_role role)
+{
+    uint64_t set = 0;
+
+    for (int i = 0; i < logs->metrics_n; i++)
+        set |= logs->metrics[i].name.role == role ? pcs_bit(i) : 0;
+    return set & logs->active;
+}
+
+double pcs_sum_at(const struct pcs_logs *logs, struct pcs_sum sum, size_t cell)
+{
+    double seconds = 0;
+
+    for (int i = -1; (i = pcs_next_metric(sum.plus, i)) >= 0;)
+        seconds += logs->metrics[i].seconds[cell];
+    for (int i = -1; (i = pcs_next_metric(sum.minus, i)) >= 0;)
+        seconds -= logs->metrics[i].seconds[cell];
+    return seconds;
+}
+
+struct pcs_name_list pcs_sum_format(const struct pcs_logs *logs, struct pcs_sum sum)
+{
+    struct pcs_name_list list = {0};
+
+    for (int i = -1; (i = pcs_next_metric(sum.plus, i)) >= 0;)
+        pcs_name_list_add(&list, " + ", logs->metrics[i].title);
+    for (int i = -1; (i = pcs_next_metric(sum.minus, i)) >= 0;)
+        pcs_name_list_add(&list, " - ", logs->metrics[i].title);
+    return list;
+}
+
+/* @return NAN if a rank lacks the step */
+static double mean_of_step(const struct pcs_logs *logs, struct pcs_sum sum, size_t step)
+{
+    double total = 0;
+
+    for (size_t cell = step; cell < count_cells(logs); cell += (size_t)logs->import->steps.n)
+        total += pcs_sum_at(logs, sum, cell);
+    return total / logs->import->ranks.n;
+}
+
+struct pcs_sum_figures pcs_sum_describe(const struct pcs_logs *logs, struct pcs_sum sum)
+{
+    const size_t steps = (size_t)logs->import->steps.n, cells = count_cells(logs);
+    struct pcs_sum_figures all = {0};
+    double n = 0;
+
+    for (size_t step = 0; step < steps; step += cells / SAMPLE_CELLS | 1) {
+        const double mean = mean_of_step(logs, sum, step);
+        double lowest = mean, highest = mean;
+        if (isnan(mean))
+            continue;
+        for (size_t cell = step; cell < cells; cell += steps) {
+            const double seconds = pcs_sum_at(logs, sum, cell);
+            lowest = fmin(lowest, seconds);
+            highest = fmax(highest, seconds);
+            all.spread += fabs(seconds - mean) / logs->import->ranks.n;
+        }
+        all.mean += mean;
+        all.lowest += lowest;
+        all.highest += highest;
+        n++;
+    }
+    return (struct pcs_sum_figures){all.mean / n, all.lowest / n, all.highest / n, all.spread / n};
+}
+
+bool pcs_sum_fits(const struct pcs_logs *logs, uint64_t inner, struct pcs_sum outer)
+{
+    for (size_t cell = 0; cell < count_cells(logs); cell++) {
+        if (pcs_sum_at(logs, pcs_sum_of(inner), cell) >
+            (1 + 2 * TOLERANCE) * pcs_sum_at(logs, outer, cell))
+            return false;
+    }
+    return true;
+}
+
+bool pcs_sum_is_level(const struct pcs_logs *logs, struct pcs_sum sum, struct pcs_sum reference)
+{
+    return pcs_sum_describe(logs, sum).spread + 1e-12 <
+           LEVEL_SHARE * pcs_sum_describe(logs, reference).spread;
+}
+
+/* The slope of a regression within steps, if its standard error is small enough to tell 0 from 1.
+ */
+enum pcs_inclusion pcs_sum_follows(const struct pcs_logs *logs, struct pcs_sum outer,
+                                   uint64_t inner)
+{
+    const size_t steps = (size_t)logs->import->steps.n, cells = count_cells(logs);
+    double xx = 0, xy = 0, yy = 0, freedom = -1;
+
+    for (size_t step = 0; step < steps; step += cells / SAMPLE_CELLS | 1) {
+        const double x_mean = mean_of_step(logs, pcs_sum_of(inner), step),
+                     y_mean = mean_of_step(logs, outer, step);
+        if (isnan(x_mean + y_mean))
+            continue;
+        for (size_t cell = step; cell < cells; cell += steps) {
+            const double x = pcs_sum_at(logs, pcs_sum_of(inner), cell) - x_mean;
+            const double y = pcs_sum_at(logs, outer, cell) - y_mean;
+            xx += x * x;
+            xy += x * y;
+            yy += y * y;
+        }
+        freedom += logs->import->ranks.n - 1;
+    }
+    const double slope = xy / xx, error = sqrt(fmax(yy - slope * xy, 0) / xx / freedom);
+    if (freedom < 8 || xx < 1e-20 || !(error < 0.12))
+        return PCS_UNCLEAR;
+    if (fabs(slope - 1) < 0.05 + 3 * error)
+        return PCS_INCLUDES;
+    return slope < 0.4 ? PCS_EXCLUDES : PCS_UNCLEAR;
+}
+
+/* @return the mean relative difference, or infinity as soon as it is clearly too large */
+static double mismatch(const struct pcs_logs *logs, int total, uint64_t addends)
+{
+    const size_t cells = count_cells(logs);
+    double sum = 0, n = 0;
+
+    for (size_t cell = 0; cell < cells; cell += cells / ADDEND_CELLS | 1) {
+        const double wanted = logs->metrics[total].seconds[cell];
+        const double difference =
+            fabs(pcs_sum_at(logs, pcs_sum_of(addends), cell) - wanted) / wanted;
+        if (isnan(difference))
+            continue;
+        sum += difference;
+        n++;
+        if (difference > 5 * TOLERANCE)
+            return INFINITY;
+    }
+    return sum / n;
+}
+
+uint64_t pcs_sum_find_addends(const struct pcs_logs *logs, int total, uint64_t candidates)
+{
+    double least = TOLERANCE;
+    uint64_t best = 0;
+
+    candidates &= ~pcs_bit(total);
+    if (__builtin_popcountll(candidates) > ADDENDS_MAX)
+        return mismatch(logs, total, candidates) < least ? candidates : 0;
+    for (uint64_t set = candidates; set; set = (set - 1) & candidates) {
+        const double difference = mismatch(logs, total, set);
+        if (difference < least) {
+            least = difference;
+            best = set;
+        }
+    }
+    return best;
+}

@@ -1,0 +1,133 @@
+/*
+ * Reads JSON records into a sheet: JSON Lines, an array of objects, or such an array inside one
+ * object, like log_history in Hugging Face's trainer_state.json. Nested objects give columns named
+ * outer/inner.
+ */
+#include <limits.h>
+#include <string.h>
+
+#include "workloads/import/internal.h"
+#include "workloads/import/json.h"
+
+#define NAME_SIZE 512
+#define DEPTH_MAX 8
+
+struct records {
+    struct pcs_sheet *sheet;
+    struct pcs_dictionary columns;
+    struct pcs_json json;
+    bool is_wrapped; /* the first object only wraps the records */
+};
+
+static int read_records(struct records *r, int depth);
+
+static int line_of(const struct records *r)
+{
+    return r->json.lines < INT_MAX ? (int)r->json.lines + 1 : INT_MAX;
+}
+
+static int set_value(struct records *r, const char *name)
+{
+    const int column = pcs_dictionary_add_text(&r->columns, name);
+
+    if (column < 0)
+        return pcs_error_set(r->sheet->error, "out of memory");
+    if (column == r->sheet->columns_n && pcs_sheet_add_column(r->sheet, name) < 0)
+        return -1;
+    return pcs_sheet_set(r->sheet, column, r->json.text, 1);
+}
+
+static void clear(struct records *r)
+{
+    const struct pcs_sheet empty = {.file = r->sheet->file,
+                                    .error = r->sheet->error,
+                                    .separator = ',',
+                                    .has_header = true,
+                                    .header_line = 1};
+
+    pcs_sheet_fini(r->sheet);
+    pcs_dictionary_fini(&r->columns);
+    *r->sheet = empty;
+}
+
+static bool wraps_records(const struct records *r, const char *name, int depth)
+{
+    static const char *const names[] = {"log_history", "history", "metrics", "records",
+                                        "rows",        "steps",   "data"};
+
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        if (depth == 0 && r->sheet->rows == 1 && strcmp(name, names[i]) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* Read the rest of an object into the last row. @return 1; 0 if the file ends first; -1 */
+static int read_object(struct records *r, const char *prefix, int depth)
+{
+    enum pcs_json_token token;
+    int rc = 1;
+
+    while (rc > 0 && (token = pcs_json_next(&r->json)) != PCS_JSON_OBJECT_END) {
+        char name[NAME_SIZE];
+        if (token != PCS_JSON_KEY) {
+            const int line = line_of(r);
+            return pcs_json_next(&r->json) == PCS_JSON_END
+                       ? 0
+                       : pcs_sheet_refuse_at(r->sheet, line, 1,
+                                             "a value without a key, expected JSON such as "
+                                             "{\"rank\": 0, \"step\": 0, \"time\": 0.41}");
+        }
+        snprintf(name, sizeof name, "%.250s%s%s", prefix, *prefix ? "/" : "", r->json.text);
+        token = pcs_json_next(&r->json);
+        if (r->is_wrapped && depth == 0) {
+            pcs_json_skip(&r->json, token);
+        } else if (token == PCS_JSON_ARRAY && wraps_records(r, name, depth)) {
+            clear(r);
+            r->is_wrapped = true;
+            rc = read_records(r, 1) < 0 ? -1 : 1;
+        } else if (token == PCS_JSON_OBJECT && depth < DEPTH_MAX) {
+            rc = read_object(r, name, depth + 1);
+        } else {
+            if (token == PCS_JSON_STRING || token == PCS_JSON_WORD)
+                rc = set_value(r, name) < 0 ? -1 : 1;
+            pcs_json_skip(&r->json, token);
+        }
+    }
+    return rc;
+}
+
+static int read_records(struct records *r, int depth)
+{
+    for (;;) {
+        const enum pcs_json_token token = pcs_json_next(&r->json);
+        const int line = line_of(r);
+        if (token == PCS_JSON_END || (depth > 0 && token == PCS_JSON_ARRAY_END))
+            return 0;
+        if (token != PCS_JSON_OBJECT)
+            continue;
+        if (r->is_wrapped && depth == 0)
+            return pcs_sheet_refuse_at(
+                r->sheet, line, 1,
+                "several objects that each hold a list of records, expected one record per line");
+        const int rc = pcs_sheet_add_row(r->sheet, line) < 0 ? -1 : read_object(r, "", depth);
+        if (rc == 0 && !(r->is_wrapped && depth == 0)) {
+            r->sheet->rows--;
+            r->sheet->cut_line = line;
+        }
+        if (rc <= 0)
+            return rc;
+    }
+}
+
+int pcs_records_read(struct pcs_sheet *sheet, FILE *in)
+{
+    struct records r = {.sheet = sheet};
+
+    clear(&r);
+    pcs_json_init(&r.json, in);
+    const int rc = read_records(&r, 0);
+    sheet->end_line = line_of(&r);
+    pcs_dictionary_fini(&r.columns);
+    return rc;
+}

@@ -192,12 +192,17 @@ static double try_separator(struct trial *trial, char separator, struct pcs_shee
         if (!pcs_fields_split(&trial->fields, trial->lines[i].text, separator))
             return -1;
         trial->shapes[i] = find_shape(&trial->fields);
-        if (trial->fields.n > 1 || separator == PCS_NO_SEPARATOR)
-            score += count(trial->shapes[i].numbers) + (trial->fields.n > 1 ? 1e-3 : 1e-6);
     }
     find_typical_row(trial);
     *layout = find_header(trial, separator);
-    if (layout->header >= 0 && trial->shapes[layout->header].n >= trial->width)
+    for (int i = 0; i < trial->n; i++) {
+        const struct shape *shape = &trial->shapes[i];
+        if (shape->n > 1 || separator == PCS_NO_SEPARATOR)
+            score +=
+                (i >= layout->first_row ? count(shape->numbers) : 0) + (shape->n > 1 ? 1e-3 : 1e-6);
+    }
+    const int names = layout->header >= 0 ? trial->shapes[layout->header].n : -1;
+    if (names >= trial->width && (separator != ' ' || names <= trial->width + 1))
         return HEADER_BONUS * score;
     return separator == ' ' || separator == ':' ? 0.9 * score
                                                 : score; /* these also occur in text */

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "sim/text/array.h"
-#include "sim/text/csv.h"
+#include "sim/text/sheet/sheet.h"
 #include "sim/text/stream.h"
 
 /* The limit on steps times ranks, since the table has an offset for each combination. */
@@ -34,50 +34,54 @@ struct rows {
     uint64_t steps, ranks;
 };
 
-static int add_row(const struct pcs_csv_reader *reader, uint64_t elements, struct rows *rows)
+static int add_row(const struct pcs_sheet *sheet, const int *columns, uint64_t elements,
+                   struct rows *rows)
 {
-    uint64_t step, rank, index;
-    double value;
+    const size_t i = rows->n;
+    const double value = pcs_sheet_number(sheet, i, columns[VALUE]);
+    struct row row = {.line = (uint64_t)pcs_sheet_line(sheet, i)};
 
-    if (pcs_csv_read_unsigned(reader, STEP, GRADIENTS_MAX, &step) < 0 ||
-        pcs_csv_read_unsigned(reader, RANK, GRADIENTS_MAX, &rank) < 0 ||
-        pcs_csv_read_unsigned(reader, INDEX, UINT32_MAX, &index) < 0 ||
-        pcs_csv_read_any_number(reader, VALUE, &value) < 0)
-        return -1;
-    if (index >= elements)
-        return pcs_csv_reader_refuse(
-            reader, INDEX, "expected an index below collective.elements, %" PRIu64, elements);
+    for (int key = STEP; key <= INDEX; key++) {
+        const double number = pcs_sheet_number(sheet, i, columns[key]);
+        if (!(number >= 0 && number < UINT32_MAX && number == floor(number)))
+            return pcs_sheet_refuse_cell(sheet, i, columns[key], "expected a whole number from 0");
+        row.key[key] = (uint32_t)number;
+    }
+    if (row.key[INDEX] >= elements)
+        return pcs_sheet_refuse_cell(sheet, i, columns[INDEX],
+                                     "expected an index below collective.elements, %" PRIu64,
+                                     elements);
     if (!(fabs(value) <= FLT_MAX))
-        return pcs_csv_reader_refuse(reader, VALUE, "expected a finite 32-bit number");
-    rows->steps = step < rows->steps ? rows->steps : step + 1;
-    rows->ranks = rank < rows->ranks ? rows->ranks : rank + 1;
+        return pcs_sheet_refuse_cell(sheet, i, columns[VALUE], "expected a finite 32-bit number");
+    row.value = (float)value;
+    rows->steps = row.key[STEP] < rows->steps ? rows->steps : row.key[STEP] + 1;
+    rows->ranks = row.key[RANK] < rows->ranks ? rows->ranks : row.key[RANK] + 1;
     if (rows->steps * rows->ranks > GRADIENTS_MAX)
-        return pcs_csv_reader_refuse_start(reader, "steps times ranks exceeds 100,000,000");
+        return pcs_sheet_refuse_at(sheet, (int)row.line, 1, "steps times ranks exceeds %d",
+                                   GRADIENTS_MAX);
     if (PCS_GROW(rows->at, rows->n) < 0)
-        return pcs_csv_reader_refuse_start(reader, "out of memory");
-    rows->at[rows->n++] =
-        (struct row){{(uint32_t)step, (uint32_t)rank, (uint32_t)index}, (float)value, reader->line};
+        return pcs_error_set(sheet->error, "out of memory");
+    rows->at[rows->n++] = row;
     return 0;
 }
 
 static int read_rows(const char *path, uint64_t elements, struct rows *rows,
                      struct pcs_error *error)
 {
-    static const char *const columns[COLUMNS] = {"step", "rank", "index", "value"};
+    static const char *const names[COLUMNS] = {"step", "rank", "index", "value"};
+    const unsigned whole_columns = 1U << STEP | 1U << RANK | 1U << INDEX;
+    struct pcs_sheet sheet = {.file = path, .error = error};
     FILE *in = pcs_text_open(path);
-    struct pcs_csv_reader reader;
-    int rc;
+    int columns[COLUMNS];
 
     if (!in)
         return pcs_error_set(error, "%.400s: %s", path, strerror(errno));
-    pcs_csv_reader_init(&reader, in, path, columns, COLUMNS, error);
-    reader.separator = 0;
-    reader.is_foreign = reader.may_be_naked = true;
-    while ((rc = pcs_csv_reader_next(&reader)) > 0) {
-        if ((rc = add_row(&reader, elements, rows)) < 0)
-            break;
-    }
-    pcs_csv_reader_fini(&reader);
+    int rc = pcs_sheet_read(&sheet, in);
+    if (rc == 0)
+        rc = pcs_sheet_find_columns(&sheet, names, COLUMNS, COLUMNS, whole_columns, columns);
+    while (rc == 0 && rows->n < sheet.rows)
+        rc = add_row(&sheet, columns, elements, rows);
+    pcs_sheet_fini(&sheet);
     fclose(in);
     return rc;
 }

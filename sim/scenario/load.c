@@ -223,6 +223,17 @@ static int note_changed_defaults(struct pcs_scenario *s, const struct pcs_source
     return tell(s, error->text) < 0 ? pcs_error_set(error, "out of memory") : 0;
 }
 
+static int note_layer_totals(struct pcs_scenario *s, struct pcs_error *error)
+{
+    const struct pcs_layers *layers = s->collective.table;
+
+    if (!layers || layers->total_line == 0)
+        return 0;
+    pcs_error_set(error, "%.400s:%d: note: the row of totals is left out", s->collective.layers,
+                  layers->total_line);
+    return tell(s, error->text) < 0 ? pcs_error_set(error, "out of memory") : 0;
+}
+
 static int read_gradient_file(struct pcs_scenario *s, const struct pcs_node *root,
                               struct pcs_error *error)
 {
@@ -256,7 +267,7 @@ static int read_tree(struct pcs_document *document, struct pcs_node *root,
     }
     if (pcs_scenario_complete(scenario, root, error) < 0 ||
         pcs_scenario_check(scenario, root, error) < 0 ||
-        read_gradient_file(scenario, root, error) < 0 ||
+        read_gradient_file(scenario, root, error) < 0 || note_layer_totals(scenario, error) < 0 ||
         note_changed_defaults(scenario, root->place.source, &defaults, error) < 0)
         return -1;
     return tell_repeated(scenario, error);

@@ -77,6 +77,8 @@ run 0 replayed.yaml
 same sorted result
 run 2 replayed.yaml gradients.skew=2
 says err 'gradients\.skew does not apply; .*no gradients\.file'
+printf '0,0,5,1.512\n0,1,5,-2.125\n' > gradients.csv
+run 0 replayed.yaml
 printf '0,0,5,1\n0,0,1000,1\n' > gradients.csv
 run 2 replayed.yaml
 says err 'gradients\.csv:2:5: index is "1000", expected an index below'

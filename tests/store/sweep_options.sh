@@ -48,6 +48,8 @@ PCOLLSIM_RANK=other to_do 2 w.yaml -o machines --keep-runs
 says err 'built-in does not use PCOLLSIM_RANK'
 equal "$(find machines/runs -name steps.csv | wc -l)" 2
 call 2 sweep w.yaml -o none --machine rounds --set collective.kind=mpi
+call 2 sweep w.yaml -o none --machine smpi --set platform.preset=h100-ndr
+says err 'machine built-in only'
 call 2 sweep w.yaml -o none --set ranks=3
 says err 'the sweep varies ranks'
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/app/launch/smpirun.h"
 #include "sim/cli/command.h"
 #include "sim/cli/words.h"
 
@@ -141,6 +142,13 @@ static int add(struct pcs_plan *plan, const struct pcs_planned_run *model,
     return 0;
 }
 
+static enum pcs_status check_machine(enum pcs_simulator machine,
+                                     const struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    return machine == PCS_ON_SMPI ? pcs_smpirun_check(scenario, error)
+                                  : pcs_simulator_check(machine, scenario, error);
+}
+
 /** Add the runs of a combination, one for each seed. @return an exit code, after a message */
 static int add_seeds(struct pcs_plan *plan, uint64_t index, const enum pcs_simulator *machine,
                      struct pcs_words *told)
@@ -151,7 +159,7 @@ static int add_seeds(struct pcs_plan *plan, uint64_t index, const enum pcs_simul
 
     if (pcs_sweep_scenario(plan->sweep, index, &scenario, &error) < 0)
         return refuse(plan->sweep, index, &error);
-    if (machine && pcs_simulator_check(*machine, &scenario, &error) != PCS_OK) {
+    if (machine && check_machine(*machine, &scenario, &error) != PCS_OK) {
         pcs_scenario_fini(&scenario);
         return refuse(plan->sweep, index, &error);
     }

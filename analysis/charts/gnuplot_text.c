@@ -1,6 +1,7 @@
 /*
- * Between single quotes gnuplot substitutes neither commands in backquotes, nor macros, nor escape
- * sequences.
+ * gnuplot substitutes macros (@) and commands (backquotes) before it parses a line, and mixed
+ * quotes can confuse it about what is inside a string. These characters are therefore written as
+ * octal escapes, which are resolved afterwards.
  */
 #include "analysis/charts/gnuplot_text.h"
 
@@ -11,11 +12,13 @@
 /** @param doubled  the characters that stand for themselves only when written twice */
 static void put_quoted(const char *text, const char *doubled, FILE *out)
 {
-    fputc('\'', out);
+    fputc('"', out);
     while (*text) {
         const int length = pcs_utf8_length(text);
-        if (*text == '\'') /* The scanner misreads doubled quotes next to other quotes. */
-            fputs("' . \"'\" . '", out);
+        if (strchr("@`\\", *text))
+            fprintf(out, "\\%o", (unsigned)*text);
+        else if (*text == '"')
+            fputs("\\\"", out);
         else if (length == 0 || (unsigned char)*text < 0x20 || *text == 0x7f)
             fputc('?', out);
         else
@@ -24,7 +27,7 @@ static void put_quoted(const char *text, const char *doubled, FILE *out)
             fputc(*text, out);
         text += length ? length : 1;
     }
-    fputc('\'', out);
+    fputc('"', out);
 }
 
 void pcs_gnuplot_string(const char *text, FILE *out)

@@ -49,13 +49,23 @@ static bool splits(const struct pcs_classes *classes, const struct pcs_dimension
     return false;
 }
 
+/** Names such as "solo" and gradient sizes can stand without their key; numbers and flags cannot.
+ */
+static bool is_self_explanatory(const struct pcs_dimension *dimension)
+{
+    for (int i = 0; i < dimension->levels_n; i++) {
+        const char *label = dimension->levels[i].label;
+        if (isdigit((unsigned char)*label) || strcmp(label, "true") == 0)
+            return strcmp(dimension->key, "collective.bytes") == 0;
+    }
+    return true;
+}
+
 static void append_label(char label[PCS_LABEL_SIZE], const struct pcs_dimension *by, int group)
 {
     const struct pcs_level *level = &by->levels[by->level_of[group]];
     const char *dot = strrchr(by->name, '.');
-    const bool is_flag = strcmp(level->label, "true") == 0 || strcmp(level->label, "false") == 0;
-    const bool needs_name = !*level->value || is_flag ||
-                            (by->scale != PCS_SCALE_BYTES && isdigit((unsigned char)*level->label));
+    const bool needs_name = !*level->value || !is_self_explanatory(by);
     const size_t length = strlen(label);
 
     if (!*level->value && (length > 0 || strcmp(by->key, KIND) == 0))

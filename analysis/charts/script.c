@@ -11,7 +11,7 @@
 
 #define PANELS_PER_PAGE 12
 #define CHARACTER_WIDTH 8
-#define LINE_HEIGHT 22
+#define LINE_HEIGHT 26
 #define LEGEND_SAMPLE_WIDTH 80
 
 struct page {
@@ -161,7 +161,7 @@ static void size_legend(const struct pcs_chart *chart, struct page *page)
 static struct page plan_page(const struct pcs_chart *chart, FILE *out)
 {
     const int panels = GSL_MIN(chart->layout->panels.n, PANELS_PER_PAGE);
-    struct page page = {.left = 85, .right = 25, .bottom = 62, .top = panels > 1 ? 32 : 8};
+    struct page page = {.left = 115, .right = 25, .bottom = 78, .top = panels > 1 ? 32 : 8};
 
     page.columns = panels == 4 ? 2 : GSL_MIN(panels, 3);
     page.rows = (panels + page.columns - 1) / page.columns;
@@ -189,6 +189,7 @@ void pcs_chart_write_script(const struct pcs_chart *chart, FILE *out)
           "x_of(line) = column(1) == line ? column(2) / x_unit : NaN\n"
           "y_of(field) = column(strlen(strcol(field)) ? field : 3) / y_unit\n"
           "above_floor(y) = y > y_floor ? y : y_floor\n"
+          "set ylabel offset -0.7, 0\n"
           "set format y '%g'\n",
           out);
     put_styles(chart->layout, out);

@@ -32,7 +32,7 @@ base_label(n) = strcol("kind") . ", " . strcol("ranks") . " ranks"
 x_name = "bytes"
 load folder . "series.gp"
 if (series == 0) {
-    print "latency.gp: no row of " . csv . " has the metric " . metric
+    print "latency.gp: no row of " . csv_name . " has the metric " . metric
     exit status 1
 }
 

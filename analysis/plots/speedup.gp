@@ -25,7 +25,7 @@ base_label(n) = strlen(strcol("kind")) ? strcol("kind") : "mixed"
 x_name = axis
 load folder . "series.gp"
 if (series == 0) {
-    print "speedup.gp: no row of " . csv . " has the metric " . metric
+    print "speedup.gp: no row of " . csv_name . " has the metric " . metric
     exit status 1
 }
 of(i, field) = in_series(i) ? column(field) : NaN

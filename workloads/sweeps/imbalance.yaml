@@ -5,6 +5,7 @@ scenario:
   format: 1
   ranks: 32
   steps: 128
+  barrier: false
   platform: {model: aries}
   # Every 16th round waits for all, so that no rank falls behind for ever.
   collective: {kind: majority, bytes: 64KiB, sync_period: 16}

@@ -11,6 +11,7 @@ scenario:
   ranks: 8
   steps: 198
   seed: 1
+  barrier: false
   platform: {model: flat, links: edr}
   collective: {kind: sync, bytes: 64}
   workload:

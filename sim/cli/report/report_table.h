@@ -1,1 +1,0 @@
-#include "sim/cli/report/finding/report_table.h"

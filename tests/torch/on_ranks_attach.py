@@ -31,7 +31,8 @@ def sum_counters(rule, seed):
     """Make uneven steps with three rests. Return the sums in the order of their arrival."""
     rank, ranks, limit = dist.get_rank(), dist.get_world_size(), 40
     jitter = random.Random(100 * seed + rank)
-    model = wrap(Counters(limit * ranks), gradient_as_bucket_view=bool(seed % 2))
+    model = wrap(Counters(limit * ranks), gradient_as_bucket_view=bool(seed % 2),
+                 static_graph=seed % 3 == 1)
     partial = pcoll_torch.attach(model, rule, record="counters")
     sums, step = [], 0
 
@@ -64,6 +65,7 @@ def check_each_gradient_is_summed_once():
         assert_equal_on_all_ranks(sums)
         expected = torch.zeros(sums.shape[1], dtype=torch.float64)
         expected[:steps] = 1
+        assert len(read_rows("counters", rank)) == steps - WARMUP
         if "late=" in rule:
             for row in read_rows("counters", rank):
                 expected[int(row["step"])] = row["taken_round"] >= 0
@@ -197,6 +199,69 @@ def check_rest_handles_irregular_parameters():
         optimizer.step()
     partial.close()
     assert_equal_on_all_ranks(weights(model))
+
+
+def check_accumulation_and_mixed_precision():
+    """PyTorch 1.13 has neither a GradScaler for the CPU nor bfloat16 in gloo."""
+    is_recent = hasattr(torch.amp, "GradScaler")
+    for dtype in (torch.float32, torch.bfloat16) if is_recent else (torch.float32,):
+        scales = is_recent and dtype == torch.float32
+        scaler = torch.amp.GradScaler("cpu") if scales else None
+        model, hold = wrap(network().to(dtype)), hold_last_rank(4, 2)
+        optimizer = torch.optim.Adam(model.parameters(), lr=0.01)
+        partial = pcoll_torch.attach(model, "solo")
+
+        def backward(factor):
+            loss = model(torch.full((8,), dist.get_rank(), dtype=dtype)).square().sum() * factor
+            (scaler.scale(loss) if scales else loss).backward()
+
+        def update():
+            if scales:
+                scaler.step(optimizer)
+                scaler.update()
+            else:
+                optimizer.step()
+            optimizer.zero_grad()
+
+        for step in range(8 + dist.get_rank()):
+            hold["before"](step)
+            with model.no_sync():
+                backward(1)
+            backward(float("inf") if scales and step == 4 else 1)
+            update()
+            hold["after"](step)
+        for _ in partial.rest():
+            update()
+        partial.close()
+        assert_equal_on_all_ranks(weights(model).float())
+        assert not scales or scaler.get_scale() < 2**16
+
+
+def check_failures_inside_a_step_reach_all_ranks():
+    def fail_in_backward(layer, inputs, output):
+        output.register_hook(lambda _: 1 / 0)
+
+    model = wrap(network(WIDE))
+    partial = pcoll_torch.attach(model, "sync")
+    train(model, 4)
+    if dist.get_rank() == 1:  # Its first bucket is already in the round when it fails.
+        model.module[0].register_forward_hook(fail_in_backward)
+    with pytest.raises(ZeroDivisionError if dist.get_rank() == 1 else RuntimeError):
+        train(model, 1)
+    partial.close()
+
+    model = wrap(network())
+    partial = pcoll_torch.attach(model, "majority max_staleness=1")
+    train(model, WARMUP)
+    if dist.get_rank() == 1:  # The other ranks hang in the barrier.
+        partial._rounds._timeout_s = 0.05  # As an argument it would limit the connection setup too.
+        with pytest.raises(RuntimeError, match="no round has completed"):
+            train(model, 3)
+    dist.barrier()
+    if dist.get_rank() != 1:
+        with pytest.raises(RuntimeError, match="has failed"):
+            train(model, 3)
+    partial.close()
 
 
 def check_refusals_name_the_cure():

@@ -1,5 +1,6 @@
 """Access to DistributedDataParallel. All uses of its private attributes are in this file."""
 import functools
+import itertools
 import multiprocessing.util
 from typing import Any, Callable, Optional
 
@@ -111,8 +112,29 @@ def _pcoll_hook(link: _Link, bucket: Bucket) -> Any:
 _pcoll_hook.__annotations__ = {}
 
 
+class _RenumberedBucket:
+    def __init__(self, bucket: Bucket, index: int, is_last: bool) -> None:
+        self._bucket = bucket
+        self.index = lambda: index
+        self.is_last = lambda: is_last
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._bucket, name)
+
+
 def register_hook(model: Model, reduce: Reduce) -> None:
-    model.register_comm_hook(_Link(reduce), _pcoll_hook)
+    # In the first step with static_graph, DDP gives every bucket the index 0.
+    elements_left = sum(each.numel() for each in parameters(model)) if model.static_graph else 0
+    indices = itertools.count()
+
+    def on_bucket(bucket: Bucket) -> Future[torch.Tensor]:
+        nonlocal elements_left
+        if elements_left > 0:
+            elements_left = 0 if bucket.is_last() else elements_left - bucket.buffer().numel()
+            bucket = _RenumberedBucket(bucket, next(indices), elements_left <= 0)
+        return reduce(bucket)
+
+    model.register_comm_hook(_Link(on_bucket), _pcoll_hook)
 
 
 def _sync_buffers(model: Model, link: _Link) -> None:

@@ -18,7 +18,7 @@ def test_compare_reads_a_killed_job(tmp_path):
     assert "sync" in pcollsim("compare", "times", cwd=tmp_path)
     answer = pcollsim("compare", "times", "--measured", "real", "--schedules", "-o", "answer",
                       cwd=tmp_path)
-    assert "real" in answer and "quorum 75%" in answer
-    solo = next(rule for rule in read_rules(tmp_path / "answer") if rule.name == "solo")
-    assert solo.ranks == 4
-    assert any(each.taken_round > each.step for row in solo.schedule.computed for each in row)
+    assert "real: quorum 75%" in answer
+    half = next(rule for rule in read_rules(tmp_path / "answer") if rule.name == "quorum 50%")
+    assert half.ranks == 4
+    assert any(each.taken_round > each.step for row in half.schedule.computed for each in row)

@@ -59,7 +59,7 @@ struct pcs_comparison {
     struct pcs_compare_job job;
     struct pcs_compare_monitor monitor;
     struct pcs_compare_plan plans[PCS_COMPARE_RULES_MAX];
-    uint32_t message_steps; /**< at most so many steps of a log are simulated by messages */
+    uint32_t message_steps; /**< of a variant that are affordable by messages */
     int threads;
 
     /* The variants, in this order. A log counts as one seed. */
@@ -123,6 +123,9 @@ enum pcs_status pcs_compare_plan(struct pcs_comparison *c, struct pcs_error *err
 /** @return how many steps of a variant are simulated */
 uint32_t pcs_compare_steps(const struct pcs_comparison *c, enum pcs_simulator machine,
                            bool is_resample);
+
+/** @return the same for a rule on its own machine, and for a variant that is not a resample */
+uint32_t pcs_compare_rule_steps(const struct pcs_comparison *c, int rule);
 
 /** @return how many steps the validity test simulates */
 uint32_t pcs_compare_test_steps(const struct pcs_comparison *c);

@@ -216,6 +216,7 @@ static void record_timeline(void *context, size_t i, const atomic_bool *stop)
     const struct pcs_compare_observer observer = {
         .step = keep_step, .context = &end, .steps = PCS_TIMELINE_STEPS};
     trial.stop = stop;
+    trial.machine = plan->resample_machine;
     plan->status = steps ? pcs_trial_run_segment(&trial, &segment, &observer, &unused, &plan->error)
                          : pcs_compare_out_of_memory(&plan->error);
     c->answer.rules[i].steps = c->timelines[i > 0] = steps;

@@ -21,7 +21,9 @@
 #define STEPS_MIN 96U
 #define BLOCK_STEPS 32U
 
+/* Processor time for messages: the limit, and the aim where fewer steps are enough. */
 #define AFFORDABLE_S 60
+#define COMFORTABLE_S 15
 #define SMPI_SLOWDOWN 10
 /* Processor time per compute time for drawing it, and for finding slow ranks and causes. */
 #define DRAW_S 100e-9
@@ -38,10 +40,19 @@ uint32_t pcs_compare_steps(const struct pcs_comparison *c, enum pcs_simulator ma
     if (!pcs_compare_is_measured(&c->job))
         return few;
     if (machine != PCS_ON_ROUNDS)
-        return is_resample ? few : MIN(MAX(logged, few), c->message_steps);
+        return is_resample ? few : MAX(MIN(logged, c->message_steps), few);
     const uint32_t repeated = is_resample ? few : MIN(PCS_SEQUENCE_STEPS, RESAMPLE_TIMES / ranks);
     const uint32_t most = (is_resample ? RESAMPLE_TIMES : LOG_TIMES) / ranks;
     return MAX(MIN(MAX(logged, repeated), most), STEPS_MIN);
+}
+
+/* A rule that the rounds machine also covers may take fewer steps; runs.c extends its result. */
+uint32_t pcs_compare_rule_steps(const struct pcs_comparison *c, int rule)
+{
+    const struct pcs_compare_plan *plan = &c->plans[rule];
+    const uint32_t steps = pcs_compare_steps(c, plan->machine, false);
+
+    return plan->machine == plan->resample_machine ? steps : MIN(steps, c->message_steps);
 }
 
 uint32_t pcs_compare_test_steps(const struct pcs_comparison *c)
@@ -85,7 +96,7 @@ static void add_rule(struct needs *needs, const struct pcs_comparison *c, int ru
 {
     const struct pcs_compare_plan *plan = &c->plans[rule];
 
-    add_runs(needs, &c->job, rule, plan->machine, pcs_compare_steps(c, plan->machine, false),
+    add_runs(needs, &c->job, rule, plan->machine, pcs_compare_rule_steps(c, rule),
              c->seeds + c->omits_worst_step);
     add_runs(needs, &c->job, rule, plan->resample_machine,
              pcs_compare_steps(c, plan->resample_machine, true), c->resamples);
@@ -135,11 +146,12 @@ static struct needs find_needs(const struct pcs_comparison *c)
 struct pcs_compare_forecast pcs_compare_fit(struct pcs_comparison *c)
 {
     const double limit = c->monitor.memory.bytes > 0 ? c->monitor.memory.bytes : INFINITY;
-    const uint32_t few = pcs_compare_drawn_steps(&c->job);
+    const bool is_extended = c->plans[0].machine != c->plans[0].resample_machine;
 
     c->message_steps = PCS_SEQUENCE_STEPS;
-    while (c->message_steps > few && find_needs(c).messages_s > AFFORDABLE_S)
-        c->message_steps -= STEPS_MIN;
+    while (c->message_steps > BLOCK_STEPS &&
+           find_needs(c).messages_s > (is_extended ? COMFORTABLE_S : AFFORDABLE_S))
+        c->message_steps -= BLOCK_STEPS;
     const struct needs needs = find_needs(c);
     /* Further threads only take half of the memory that is left, since others need some too. */
     const double fitting = (limit - needs.shared_bytes) / needs.task_bytes / 2;

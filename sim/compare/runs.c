@@ -1,6 +1,7 @@
 /*
  * Runs every rule on every variant of the compute times, one variant after the other.
  */
+#include <math.h>
 #include <stdlib.h>
 
 #include "sim/compare/bounds.h"
@@ -47,6 +48,39 @@ static int find_skipping_rule(const struct pcs_compare_job *job)
     return -1;
 }
 
+static double rescale(double value, double part, double whole)
+{
+    return part > 0 ? value * whole / part : value + whole;
+}
+
+/* Messages covered only a part of the variant. The rounds machine shows how the whole differs from
+ * that part, and its own error cancels in that ratio. */
+static enum pcs_status extend(const struct pcs_comparison *c, struct pcs_trial trial,
+                              uint32_t steps, struct pcs_answer_sample *s, struct pcs_error *error)
+{
+    struct pcs_answer_sample part, whole;
+
+    trial.machine = PCS_ON_ROUNDS;
+    enum pcs_status status = pcs_trial_run(&trial, steps, NULL, &part, error);
+    if (status == PCS_OK)
+        status =
+            pcs_trial_run(&trial, pcs_compare_steps(c, PCS_ON_ROUNDS, false), NULL, &whole, error);
+    if (status != PCS_OK)
+        return status;
+    s->step_s = rescale(s->step_s, part.step_s, whole.step_s);
+    s->computing_s = fmin(rescale(s->computing_s, part.computing_s, whole.computing_s), s->step_s);
+    s->communication_s =
+        fmin(rescale(s->communication_s, part.communication_s, whole.communication_s),
+             s->step_s - s->computing_s);
+    s->never = fmin(fmax(s->never + whole.never - part.never, 0), 1);
+    s->late = fmin(rescale(s->late, part.late, whole.late), 1 - s->never);
+    s->late_steps = fmax(rescale(s->late_steps, part.late_steps, whole.late_steps), s->late);
+    s->on_time = 1 - s->late - s->never;
+    if (s->age_max_steps < whole.age_max_steps)
+        s->age_max_steps = whole.age_max_steps;
+    return PCS_OK;
+}
+
 static void simulate(void *context, size_t i, const atomic_bool *stop)
 {
     const struct turn *turn = context;
@@ -60,9 +94,13 @@ static void simulate(void *context, size_t i, const atomic_bool *stop)
     trial.stop = stop;
     if (is_resample)
         trial.machine = plan->resample_machine;
-    plan->status = pcs_trial_run(&trial, pcs_compare_steps(c, trial.machine, is_resample),
-                                 counts ? c->counted : NULL,
-                                 &pcs_compare_samples(c, (int)i)[turn->number], &plan->error);
+    const uint32_t steps =
+        is_resample ? pcs_compare_steps(c, trial.machine, true) : pcs_compare_rule_steps(c, (int)i);
+    struct pcs_answer_sample *sample = &pcs_compare_samples(c, (int)i)[turn->number];
+    plan->status = pcs_trial_run(&trial, steps, counts ? c->counted : NULL, sample, &plan->error);
+    if (plan->status == PCS_OK && trial.machine != plan->resample_machine &&
+        steps < trial.variant->sequence.pass_steps)
+        plan->status = extend(c, trial, steps, sample, &plan->error);
 }
 
 /* Waiting for all with balanced work, and with the slow ranks repaired. */

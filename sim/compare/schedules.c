@@ -44,12 +44,12 @@ bool pcs_schedules_list(const struct pcs_compare_job *job, const struct pcs_sche
 }
 
 /* The first steps of the job: as many as the comparison simulated, up to one segment. */
-static struct pcs_segment exported_steps(const struct pcs_comparison *c,
-                                         const struct pcs_trial *trial)
+static struct pcs_segment exported_steps(const struct pcs_comparison *c, int rule)
 {
+    const struct pcs_trial trial = pcs_compare_trial(c, rule);
     const uint32_t most = MAX(PCS_COMPARE_SEGMENT_TIMES / (uint32_t)c->job.replicas, 1);
 
-    return pcs_trial_first_steps(trial, MIN(pcs_compare_steps(c, trial->machine, false), most));
+    return pcs_trial_first_steps(&trial, MIN(pcs_compare_rule_steps(c, rule), most));
 }
 
 /* @return how a replay trains under the rule: "gradients", "weights", or "none" if it cannot */
@@ -73,9 +73,8 @@ static int write_index(const void *comparison, FILE *out)
     for (int i = 0; i < c->job.rules_n; i++) {
         const struct pcs_trial trial = pcs_compare_trial(c, i);
         fprintf(out, "%d,%s,%d,%u,%.9g,%s,%u,%s,%s\n", INDEX_FORMAT, c->job.rules[i].name,
-                c->job.replicas, exported_steps(c, &trial).steps,
-                1 + c->answer.rules[i].more_steps.mean, replay_method(trial.rule),
-                pcs_round_steps(&trial.rule->collective),
+                c->job.replicas, exported_steps(c, i).steps, 1 + c->answer.rules[i].more_steps.mean,
+                replay_method(trial.rule), pcs_round_steps(&trial.rule->collective),
                 name_file(&c->job, i, "schedule", "csv").text,
                 name_file(&c->job, i, "scenario", "yaml").text);
     }
@@ -114,7 +113,7 @@ static enum pcs_status export_schedule(const struct pcs_comparison *c, int rule,
                                        struct pcs_error *error)
 {
     const struct pcs_trial trial = pcs_compare_trial(c, rule);
-    const struct pcs_segment segment = exported_steps(c, &trial);
+    const struct pcs_segment segment = exported_steps(c, rule);
     struct schedule schedule = {.ranks = (size_t)c->job.replicas, .steps = segment.steps};
     const struct pcs_compare_observer observer = {
         .step = keep_taken_round, .context = &schedule, .steps = segment.steps};
@@ -166,7 +165,7 @@ static enum pcs_status export_scenario(const struct pcs_comparison *c, int rule,
                                        struct pcs_error *error)
 {
     struct pcs_trial trial = pcs_compare_trial(c, rule);
-    const struct pcs_segment segment = exported_steps(c, &trial);
+    const struct pcs_segment segment = exported_steps(c, rule);
     struct pcs_trial_input input;
 
     trial.machine = PCS_ON_BUILT_IN; /* whose input is a scenario with traces */

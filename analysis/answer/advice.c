@@ -9,6 +9,8 @@
 #define CAUTIOUS_LATE_STEPS 2
 /* A bolder rule displaces a cautious one only with this many times its throughput. */
 #define BOLD_THROUGHPUT 2
+/* Among gains that are this close, the earlier rule of the list wins. */
+#define TIE 0.0005
 
 bool pcs_answer_is_cautious(const struct pcs_answer_rule *rule)
 {
@@ -42,7 +44,7 @@ static int find_fastest(const struct pcs_answer *answer,
 
     for (int i = 1; i < answer->rules_n; i++)
         if (answer->rules[i].role == PCS_ROLE_RULE && (!accepts || accepts(&answer->rules[i])) &&
-            gain_of(answer, i) > gain_of(answer, best))
+            gain_of(answer, i) > gain_of(answer, best) + TIE)
             best = i;
     return best;
 }

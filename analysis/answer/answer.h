@@ -11,6 +11,7 @@
 #include "analysis/answer/slow_ranks.h"
 #include "analysis/html/page.h"
 #include "analysis/html/timelines.h"
+#include "analysis/time_text.h"
 
 #define PCS_ANSWER_TEXT_SIZE 256
 #define PCS_ANSWER_RULES_MAX 33
@@ -159,6 +160,9 @@ void pcs_answer_choose(struct pcs_answer *answer, const struct pcs_slow_ranks *s
 /** For a terminal: 15 lines of 80 columns, plus warnings, real runs and further named rules.
  *  @param is_utf8  else bars are made of # */
 void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out);
+
+/** @return the unit in which a step has three digits, so that a gain of 1 % shows */
+struct pcs_time_unit pcs_answer_time_unit(const struct pcs_answer *answer);
 
 /** What a rule gains, such as "+30 %". */
 void pcs_answer_gain_text(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_TEXT_SIZE]);

@@ -27,6 +27,15 @@ static int put_bar(double part, bool is_utf8, FILE *out)
     return full + (is_utf8 && n % 8 > 0);
 }
 
+struct pcs_time_unit pcs_answer_time_unit(const struct pcs_answer *answer)
+{
+    const double step_s = answer->rules[0].step_s.mean;
+    struct pcs_time_unit unit = pcs_time_unit(step_s);
+
+    unit.digits += step_s / unit.seconds * pow(10, unit.digits) < 100;
+    return unit;
+}
+
 void pcs_answer_gain_text(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_TEXT_SIZE])
 {
     const double percent = round(100 * rule->more_samples.mean);
@@ -57,7 +66,7 @@ static void print_label(const char *label, FILE *out)
 static void print_rule(const struct pcs_answer *answer, int i, double most, bool is_utf8, FILE *out)
 {
     const struct pcs_answer_rule *rule = &answer->rules[i];
-    const struct pcs_time_unit unit = pcs_time_unit(answer->rules[0].step_s.mean);
+    const struct pcs_time_unit unit = pcs_answer_time_unit(answer);
     char step[PCS_TIME_TEXT_SIZE], more[PCS_ANSWER_TEXT_SIZE], late[PCS_ANSWER_TEXT_SIZE];
 
     pcs_answer_gain_text(rule, more);

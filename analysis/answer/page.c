@@ -7,9 +7,6 @@
 #include "analysis/answer/answer.h"
 #include "analysis/time_text.h"
 
-#define WARNING                                                                                    \
-    "p style=\"margin-top: 12px; padding-left: 12px; border-left: 4px solid var(--wait)\""
-
 static const char how_chosen[] =
     "The advice is the first of these that gains 5 %: fixing persistently slow ranks, if that "
     "beats "
@@ -23,7 +20,7 @@ static const char how_chosen[] =
 
 static void put_rules(const struct pcs_answer *answer, FILE *out)
 {
-    const struct pcs_time_unit unit = pcs_time_unit(answer->rules[0].step_s.mean);
+    const struct pcs_time_unit unit = pcs_answer_time_unit(answer);
     char text[PCS_ANSWER_TEXT_SIZE], time[PCS_TIME_TEXT_SIZE];
     double largest = PCS_ANSWER_SCALE_MIN;
 
@@ -53,7 +50,7 @@ static void put_rules(const struct pcs_answer *answer, FILE *out)
     }
     fputs("</table></div>\n", out);
     for (int i = 0; i < answer->warnings_n; i++)
-        pcs_page_element(out, WARNING, "%s", answer->warnings[i]);
+        pcs_page_element(out, "p class=\"warning\"", "%s", answer->warnings[i]);
     pcs_page_element(out, "p class=\"note\"", "%s%s", how_chosen,
                      isnan(answer->rules[0].more_samples.low) ? "" : " Light ends: 95 % interval.");
 }
@@ -110,7 +107,7 @@ static void put_times(const struct pcs_answer *answer, FILE *out)
 
     for (int i = 0; i < answer->rules_n; i++)
         longest_s = fmax(longest_s, answer->rules[i].step_s.mean);
-    const struct pcs_time_unit unit = pcs_time_unit(longest_s);
+    const struct pcs_time_unit unit = pcs_answer_time_unit(answer);
     pcs_page_element(out, "h2", "Waiting for all leaves %ss idle %.0f %% of the time",
                      pcs_answer_unit(answer), fmax(0, 100 * all->waiting_s / all->step_s.mean));
     fputs("<p>Where the time of a step goes: <span class=\"key comp\">computing</span>, <span "

@@ -71,7 +71,7 @@ static void warn_of_input(struct pcs_comparison *c)
     const double step_s = c->answer.rules[0].step_s.mean;
 
     if (gradient && strspn(gradient, "0123456789. ") == strlen(gradient) &&
-        c->job.gradient_bytes < SMALL_GRADIENT_BYTES)
+        c->job.gradient_bytes > 0 && c->job.gradient_bytes < SMALL_GRADIENT_BYTES)
         pcs_words_add(&c->warnings,
                       "--gradient %s means bytes. A unit is probably missing, as in %sMB.",
                       gradient, gradient);

@@ -15,6 +15,8 @@
 #define BYTES_MAX 0x1p40
 #define ELEMENT_BYTES 4
 #define DEFAULT_BUCKETS 16
+/* DDP's smallest bucket. Smaller ones would only add latency to the baseline. */
+#define BUCKET_BYTES_MIN 0x1p20
 #define BACKWARD_SHARE (2.0 / 3)
 /* Buckets are left out if the allreduce takes less than this share of a step. */
 #define NEGLIGIBLE 0.01
@@ -145,13 +147,12 @@ int pcs_compare_choose_buckets(struct pcs_compare_job *job, const struct pcs_sce
 {
     const struct pcs_compare_request *request = job->request;
     const struct pcs_layers *layers = request->measured ? request->measured->layers : NULL;
-    double step_s = 0;
 
     if (request->no_overlap && request->buckets > 1)
         return pcs_error_set(error, "--no-overlap sends the gradient whole; expected no --buckets");
-    if (find_mean_step(job, &step_s, error) < 0)
+    if (find_mean_step(job, &job->mean_step_s, error) < 0)
         return -1;
-    if (pcs_compare_is_measured(job) && !(step_s > 0))
+    if (pcs_compare_is_measured(job) && !(job->mean_step_s > 0))
         return pcs_error_set(error, "%s: all times are 0; expected compute times", request->name);
     job->gradient_bytes = sync->collective.bytes;
     job->allreduce_s = estimate_allreduce(*sync);
@@ -165,8 +166,9 @@ int pcs_compare_choose_buckets(struct pcs_compare_job *job, const struct pcs_sce
         job->buckets = (int)layers->n;
         job->backward_share = find_backward_share(job, sync);
     } else {
-        job->neglects_overlap = job->allreduce_s < NEGLIGIBLE * step_s;
-        job->buckets = job->neglects_overlap ? 1 : DEFAULT_BUCKETS;
+        job->neglects_overlap = job->allreduce_s < NEGLIGIBLE * job->mean_step_s;
+        const double most = fmax((double)job->gradient_bytes / BUCKET_BYTES_MIN, 1);
+        job->buckets = job->neglects_overlap ? 1 : (int)fmin(DEFAULT_BUCKETS, most);
     }
     return 0;
 }

@@ -186,7 +186,10 @@ static int complete_rule(const struct pcs_compare_job *job, struct pcs_compare_r
     if (pcs_global_period(own) > PERIOD_MAX)
         return pcs_error_set(error, "expected a period of at most %d steps", PERIOD_MAX);
     scenario->backward_share = job->backward_share;
-    scenario->skips_times = pcs_compare_replays(job);
+    if (pcs_compare_replays(job)) {
+        scenario->skips_times = true;
+        scenario->compute.parameters[0] = job->mean_step_s; /* a constant, for estimates of cost */
+    }
     if (job->layers && own->buckets > 1 && !has_own_buckets(rule->name))
         return pcs_compare_apply_layers(job, scenario, error);
     return 0;

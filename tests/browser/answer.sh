@@ -13,8 +13,10 @@ answer() {
     pages+=("$1/compare.html" "$3" "quorum 50%\s+$(awk -F, '/^quorum 50%/ { printf "%.1f", 100 * $2 }' "$1/compare.csv")")
 }
 pages=()
-answer gain '1 - log(1 - rand())' '^Not waiting for .* gives \d+.% more steps an hour'
+answer gain '1 - log(1 - rand())' '^Waiting for .* gives \d+.% more samples per hour'
 answer wait '1 + rand() / 20' '^Keep waiting for all: '
 answer fix '(1 + rand() / 20) * (1 + (rank == 5))' '^Fix rank 5'
+answer stages '(1 + rand() / 20) * (1 + (rank >= 8))' '^Even out ranks 8 to 15'
+answer stall '1 + rand() / 20 + 20 * (rank == 5 && step == 9)' '^Letting late ranks skip may give'
 [ $failed = 0 ] || exit 1
 exec /usr/bin/python3 "$PCS_SOURCE/tests/browser/pages.py" "${pages[@]}"

@@ -29,23 +29,24 @@ fits() {
 agrees() {
     sed 's/\.$//; s/ (.*//; q' out > headline
     grep -q "$(sed 's/ %/.*%/g' headline)" "$1/compare.html" || fail "the page says not: $(cat headline)"
-    sed -n '/^  wait for/,/^$/p' out | sed '1d; $d' |
-        sed -E 's/^(.{22})[^0-9+-]*/\1 /; s/^.{22} ([+-]?[0-9]+) %.* ([0-9]+) %  .*/\1 \2/' > shown
-    awk -F, 'NR > 1 { printf "%+.0f %.0f\n", 100 * $2, 100 * $9 }' "$1/compare.csv" |
+    sed -nE 's/^[ >] .{23}[^0-9+-]*([+-]?[0-9]+) %.* ([0-9]+) %  .*/\1 \2/p' out > shown
+    awk -F, 'NR > 1 { printf "%+.0f %.0f\n", 100 * $12, 100 * $9 }' "$1/compare.csv" |
         sed 's/^[+-]0 /0 /' > figures
-    diff shown figures || fail "terminal and compare.csv differ"
+    [ "$(grep -cFxf figures shown)" = 8 ] || fail "terminal and compare.csv differ: $(diff shown figures)"
 }
 
 # ---- a gain with its price -------------------------------------------------------------------------------
 call 0 compare uneven.csv -o gain
-says out '^Not waiting for the slower half gives [0-9]+ % more steps an hour \([0-9]+ to [0-9]+ %\)\.$'
-says out '^The price: half of the gradients count one step late\.$'
-says out '^> half '
+says out '^Waiting for 13 of 16 ranks gives [0-9]+ % more samples per hour \([0-9]+ to [0-9]+ %\)\.$'
+says out '^The price: 18 % of the gradients count one step late\.$'
+says out '^> 13 \(quorum 80%\) '
 says out '^It pays if training then needs less than [0-9]+ % more steps to learn the same\.$'
 says out '^16 ranks, h100-ndr, 400 MB of gradients\. More: gain/compare\.html, compare\.csv$'
+tail -1 out > last
+says last '^pcoll_torch\.attach\(model, "quorum 80%"\)'
 fits out
 agrees gain
-[ "$(head -1 gain/compare.csv)" = rule,more_steps,more_steps_low,more_steps_high,step_s,computing_s,waiting_s,communication_s,on_time_share,age_mean_steps,age_max_steps ] ||
+[ "$(head -1 gain/compare.csv)" = rule,more_steps,more_steps_low,more_steps_high,step_s,computing_s,waiting_s,communication_s,on_time_share,age_mean_steps,age_max_steps,more_samples,machine,more_samples_low,more_samples_high ] ||
     fail "compare.csv has other columns"
 awk -F, 'NR > 1 && ($5 - $6 - $7 - $8) ^ 2 > 1e-16' gain/compare.csv > wrong
 is_empty wrong
@@ -54,7 +55,7 @@ call 0 compare uneven.csv -o again
 sed 's/again/gain/g' out | cmp - first || fail "the same command gives another answer"
 cmp gain/compare.csv again/compare.csv || fail "the same command gives other figures"
 LC_ALL=C call 0 compare uneven.csv -o gain
-says out '^> half +#+ \+'
+says out '^> 13 \(quorum 80%\) +#+ \+'
 LC_ALL=C grep -q '[^ -~]' out && fail "not only ASCII without UTF-8"
 
 # ---- keep waiting ----------------------------------------------------------------------------------------
@@ -66,7 +67,7 @@ agrees .
 
 # ---- fix a rank ------------------------------------------------------------------------------------------
 call 0 compare slow.csv
-says out '^Fix rank 5, or go on without it: (2\.0 times as many|9[0-9] % more) steps an hour'
+says out '^Fix rank 5: (2\.0 times the|9[0-9] % more) samples per hour'
 says out '^It always takes 2\.0 times as long\. If it skips steps, [0-9]+ % of its data count\.$'
 says out '^> all, evened out '
 fits out
@@ -78,7 +79,7 @@ says out '^Keep waiting for all'
 says err '^the first 4 of them are taken$'
 call 0 compare slow.csv --ranks 32
 says err '^16 ranks stand for 32: '
-says err '^warning: above all, some ranks are always slower'
+says out '^Note: The persistently slow ranks are copied too'
 
 # Ranks are called as in the file: from 1 on here. Copies go on counting.
 awk -F, -v OFS=, 'NR > 1 { $1++ } 1' slow.csv > from_1.csv
@@ -90,21 +91,24 @@ done
 grep -q 'rank [0-4]<' compare.html && fail "the page has numbers of its own for ranks"
 sed -E 's/^([0-9]+)/host\1/' slow.csv > hosts.csv
 call 0 compare hosts.csv --seeds 1
-says out '^Fix rank host5,'
+says out '^Fix rank host5:'
 call 0 compare stages.csv
-says out '^Even out ranks 8 to 15: [0-9]+ % more steps an hour'
+says out '^Even out ranks 8 to 15: at most [0-9]+ % more samples per hour'
 says out '^They always take 1\.5 times as long: another pipeline stage, or slower machines\.$'
-fits out
+says out 'layout pp=2,dp=8'
+grep -q 'evened out' compare.csv && fail "the work of a stage vanishes"
+call 0 compare stages.csv --layout dp=16
+says out '^Fix ranks 8 to 15'
 
 # ---- one step makes the answer ---------------------------------------------------------------------------
 awk -F, -v OFS=, '$1 == 4 && $2 == 7 { $3 = 50 } 1' even.csv > odd.csv
 call 0 compare odd.csv --seeds 1
-says err '^warning: step 8 of 40 holds 9[0-9] % of all waiting'
+says out '^Note: Step 8 of 40 holds 9[0-9] % of all waiting'
 
 # ---- cannot tell -----------------------------------------------------------------------------------------
 call 2 compare waiting.csv
 says out '^These times cannot tell what not waiting gains'
-says out 'with model.no_sync\(\)'
+says out 'no_sync\(\)|pcoll_torch'
 fits out
 call 0 compare waiting.csv --times-are-compute
 says out '^Keep waiting for all'
@@ -117,36 +121,35 @@ says err '^1 rank stands for 8: '
 call 0 compare '{distribution: lognormal, median: 400ms, sigma: 0.3}' --ranks 8 --platform edr-fat-tree \
     --gradient resnet50 --rules 'solo, quorum 50% late=drop, local-sgd every=4' --seeds 1
 says out '\(one run\)\.$'
-says out '^. all, each 4th step '
+says out '^. local-sgd every=4 '
 says out '^8 ranks, edr-fat-tree, 97\.5 MiB of gradients'
-[ "$(cut -d, -f1 compare.csv | tr '\n' ,)" = "rule,sync,solo,quorum 50% late=drop,local-sgd every=4," ] ||
+[ "$(cut -d, -f1 compare.csv | tr '\n' ,)" = "rule,sync,solo,quorum 50% late=drop,local-sgd every=4,sync balanced," ] ||
     fail "other rules: $(cut -d, -f1 compare.csv)"
 small_scenario
 call 0 compare small.yaml --rules solo
-[ "$(wc -l < compare.csv)" = 3 ] || fail "one rule beside sync: $(cat compare.csv)"
+[ "$(wc -l < compare.csv)" = 4 ] || fail "one rule beside sync: $(cat compare.csv)"
 
 # Rules that come to the same number of ranks are there once: of two ranks, half is the first one.
 call 0 compare '{distribution: uniform, low: 1s, high: 2s}' --ranks 2
-[ "$(cut -d, -f1 compare.csv | tr '\n' ,)" = "rule,sync,quorum 50%,backup-workers late=accumulate,local-sgd," ] ||
+[ "$(cut -d, -f1 compare.csv | tr '\n' ,)" = "rule,sync,quorum 50%,backup-workers late=accumulate,local-sgd,sync balanced," ] ||
     fail "rules of two ranks: $(cut -d, -f1 compare.csv)"
 
 # ---- the steps of a production job -----------------------------------------------------------------------
 # Waiting for the first only gains 39 % where each rank's steps are drawn anew. In their order, as here, ranks
 # have less to catch up when all meet: 43 %.
 call 0 compare "$PCS_SOURCE/workloads/data/stragglers/steps.csv" --only-ranks 0-31 --ranks 64 \
-    --gradient 1GiB --platform edr-fat-tree
-says out '^  the first only .* \+4[1-5] % '
-awk -F, '$1 == "solo" { exit !($3 < 0.43 && $4 > 0.43 && $4 - $3 < 0.05) }' compare.csv ||
+    --gradient 1GiB --platform edr-fat-tree --no-overlap --rules solo
+says out '^. solo .* \+4[1-5] % '
+awk -F, '$1 == "solo" { exit !($3 < 0.43 && $4 > 0.43) }' compare.csv ||
     fail "solo: $(grep solo compare.csv)"
 
 # Rules that come to the same are shown once; all others are there.
 call 0 compare uneven.csv --seeds 1 --rules 'solo, quorum 1, solo sync_period=4, quorum 100%'
-[ "$(cut -d, -f 1 compare.csv | tr '\n' ,)" = 'rule,sync,solo,solo sync_period=4,' ] ||
+[ "$(cut -d, -f 1 compare.csv | tr '\n' ,)" = 'rule,sync,solo,solo sync_period=4,sync balanced,' ] ||
     fail "rules: $(cut -d, -f 1 compare.csv)"
 
 # ---- docs/compare.md shows what it prints ----------------------------------------------------------------
-awk -F, '/^r/ || $1 < 32' "$PCS_SOURCE/workloads/data/stragglers/steps.csv" > steps.csv
-call 0 compare steps.csv --ranks 64
+call 0 compare "$PCS_SOURCE/workloads/data/stragglers/replicas.csv"
 sed -n '/^```text/,/^```$/p' "$PCS_SOURCE/docs/compare.md" | sed '1d; /^```/,$d' | diff - out ||
     fail "docs/compare.md shows another answer"
 

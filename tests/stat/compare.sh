@@ -20,7 +20,7 @@ END
         cat err
         exit 1
     }
-    awk -F, 'NR > 2 { print $1, $2, $3, $4 }' compare.csv
+    awk -F, 'NR > 2 && !/^sync/ { print $1, $2, $3, $4 }' compare.csv
 }
 
 gains 1000000 1000 > truth

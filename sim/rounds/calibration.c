@@ -233,16 +233,20 @@ bool pcs_rounds_share_calibration(const struct pcs_scenario *a, const struct pcs
     return true;
 }
 
+/* At best, concurrent buckets overlap the helper's work with the network. At worst they leave links
+   idle by delaying each other's partners; this factor is empirical. */
+#define INTERFERENCE_MAX 1.2
+
 struct pcs_durations pcs_calibration_durations(const struct pcs_rounds_calibration *calibration,
                                                int index, enum pcs_pace pace)
 {
     struct pcs_durations d = calibration->durations[index];
     if (pace == PCS_PACE_FASTEST) {
         d.together_s = d.last_s = d.low_s;
-        d.queued_s = fmin(d.queued_s, d.low_s);
+        d.queued_s = fmin(d.queued_s, calibration->in_turn ? d.low_s : fmax(d.link_s, d.low_s / 2));
     } else if (pace == PCS_PACE_SLOWEST) {
         d.together_s = d.last_s = d.high_s;
-        d.queued_s = fmax(d.queued_s, d.high_s);
+        d.queued_s = fmax(d.queued_s, d.high_s) * (calibration->in_turn ? 1 : INTERFERENCE_MAX);
     }
     return d;
 }

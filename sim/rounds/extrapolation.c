@@ -15,6 +15,7 @@ struct pcs_durations pcs_durations_mix(double a_weight, const struct pcs_duratio
     return (struct pcs_durations){.together_s = a_weight * a->together_s + b_weight * b->together_s,
                                   .last_s = a_weight * a->last_s + b_weight * b->last_s,
                                   .queued_s = a_weight * a->queued_s + b_weight * b->queued_s,
+                                  .link_s = a_weight * a->link_s + b_weight * b->link_s,
                                   .low_s = a_weight * a->low_s + b_weight * b->low_s,
                                   .high_s = a_weight * a->high_s + b_weight * b->high_s,
                                   .spread_s = a_weight * a->spread_s + b_weight * b->spread_s};
@@ -83,6 +84,7 @@ static void scale(struct pcs_durations *d, const struct pcs_walk *whole,
                          fmax(more_congestion, 1 / more_congestion) * (has_longer_ring ? 2 : 1);
     *d = pcs_durations_mix(whole->total_s / sample->total_s * more_congestion, d, 0, d);
     d->low_s /= doubt;
+    d->link_s /= doubt;
     d->high_s *= doubt;
 }
 
@@ -90,9 +92,14 @@ static enum pcs_status find_queued(const struct pcs_probe *probe, const struct w
                                    struct pcs_durations *d, struct pcs_error *error)
 {
     const bool in_turn = probed->exchange.spec.in_turn;
-    /* If all ranks end together and buckets take turns, each bucket repeats the first one. */
-    if (probe->buckets == 1 || (in_turn && d->spread_s < 1e-3 * d->together_s))
+    if (probe->buckets == 1)
         return PCS_OK;
+    /* If all ranks end together and buckets take turns, each bucket repeats the first one, except
+       that the helper is already awake. */
+    if (in_turn && d->spread_s < 1e-3 * d->together_s) {
+        d->queued_s = fmax(d->together_s - probed->exchange.costs.notice_s, 0);
+        return PCS_OK;
+    }
     struct walked sample;
     double share;
     const double bottleneck_s = pcs_exchange_bottleneck_s(&probed->exchange, 1, NULL);
@@ -101,6 +108,7 @@ static enum pcs_status find_queued(const struct pcs_probe *probe, const struct w
         return pcs_rounds_out_of_memory(error);
     if (pcs_probe_measure_queue(probe, &sample.exchange, &share, error) != PCS_OK)
         return PCS_FAILED;
+    d->link_s = bottleneck_s;
     d->queued_s = fmax(share * d->together_s, bottleneck_s);
     return PCS_OK;
 }

@@ -11,6 +11,8 @@
 
 /* Lines and gates that rise less than this above the envelope of the others are ignored. */
 #define NEGLIGIBLE_S 1e-7
+/* Buckets that begin closer than this share of their duration stay in step on shared links. */
+#define BATCH_SHARE 0.1
 
 bool pcs_pipeline_init(struct pcs_pipeline *p, const struct pcs_scenario *scenario,
                        const struct pcs_rounds_calibration *calibration, enum pcs_pace pace)
@@ -23,6 +25,8 @@ bool pcs_pipeline_init(struct pcs_pipeline *p, const struct pcs_scenario *scenar
                                .gates = calloc((size_t)c->buckets, sizeof *p->gates)};
     if (!p->stages || !p->gates)
         return false;
+    if (!calibration->in_turn && pace != PCS_PACE_FASTEST)
+        p->batch_share = pace == PCS_PACE_SLOWEST ? 1 : BATCH_SHARE;
     double backward_left = 0;
     for (int bucket = 0; bucket < c->buckets; bucket++) {
         const int j = c->buckets - 1 - bucket;
@@ -95,11 +99,26 @@ static void add_gate(struct pcs_pipeline *p, int stage)
     p->gates[p->gates_n++] = stage;
 }
 
+/* Results are copied out in order, while later buckets are still being reduced. */
+static double find_answer(const struct pcs_pipeline *p, double open_s)
+{
+    const struct pcs_stage *batch = p->stages;
+    double answer_s = batch->end_s + batch->out_left_s;
+    for (const struct pcs_stage *stage = batch + 1; stage < p->stages + p->stages_n; stage++) {
+        const double gap_s =
+            pcs_later(stage->ready_s, open_s) - pcs_later(stage[-1].ready_s, open_s);
+        if (gap_s >= p->batch_share * stage[-1].takes.together_s)
+            batch = stage;
+        answer_s = pcs_later(answer_s, stage->end_s + batch->out_left_s);
+    }
+    return answer_s;
+}
+
 double pcs_pipeline_run(struct pcs_pipeline *p, const struct pcs_contributions *given,
                         bool has_gates)
 {
     const int lines_n = p->stages_n > 1 && given->n > 0 ? prune(given->each, given->n) : 0;
-    double now_s = given->open_s, answer_s = 0;
+    double now_s = given->open_s;
     p->gates_n = 0;
     for (int j = 0; j < p->stages_n; j++) {
         struct pcs_stage *stage = &p->stages[j];
@@ -117,9 +136,21 @@ double pcs_pipeline_run(struct pcs_pipeline *p, const struct pcs_contributions *
         if (ready_s > now_s)
             end_s = pcs_later(end_s, ready_s + stage->takes.last_s);
         now_s = stage->end_s = end_s;
-        answer_s = pcs_later(answer_s, end_s + stage->out_left_s);
     }
-    return answer_s;
+    return find_answer(p, given->open_s);
+}
+
+int pcs_pipeline_hold_up_until(const struct pcs_pipeline *p, struct pcs_readiness *gradient,
+                               int brought, double until_s)
+{
+    for (; brought < p->stages_n; brought++) {
+        const double ready_s = pcs_stage_ready_s(&p->stages[brought], *gradient);
+        if (ready_s > until_s)
+            break;
+        if (brought > 0 && p->gates_n > 0)
+            gradient->last_s += pcs_later(p->stages[brought].turn_s - ready_s, 0);
+    }
+    return brought;
 }
 
 double pcs_pipeline_flush(struct pcs_pipeline *p, double last_call_s)

@@ -39,6 +39,8 @@ struct pcs_pipeline {
     int stages_n;
     struct pcs_stage *stages;
     double in_s, out_s; /**< copying all buckets in, and out */
+    /** Concurrent buckets that begin within this share of a duration end together; 0 if none do. */
+    double batch_share;
     int gates_n;
     int *gates; /**< the stages of the latest round whose turn can hold up a late rank */
 };
@@ -86,5 +88,15 @@ static inline void pcs_pipeline_hold_up(const struct pcs_pipeline *pipeline,
                       gate->turn_s + gate->in_left_s + gradient->backward_s * gate->backward_left);
     }
 }
+
+/**
+ * The same for a gradient that will be dropped. No round waits for it, so one round after another
+ * can hold it up, and it is followed bucket by bucket.
+ *
+ * @param brought  the buckets that the rank has already brought
+ * @return the buckets that it has brought at @p until_s, when the next round takes its part
+ */
+int pcs_pipeline_hold_up_until(const struct pcs_pipeline *pipeline, struct pcs_readiness *gradient,
+                               int brought, double until_s);
 
 #endif

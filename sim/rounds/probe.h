@@ -19,6 +19,7 @@ struct pcs_durations {
     double together_s;    /**< if all ranks begin at the same time */
     double last_s;        /**< after the last arrival, if the others have begun earlier */
     double queued_s;      /**< after the end of the previous bucket, if it is already waiting */
+    double link_s;        /**< the busiest link's time, which concurrent buckets cannot overlap */
     double low_s, high_s; /**< the shortest and the longest time that any rank saw */
     double spread_s;      /**< between the first and the last rank's end, if all begin together */
 };

@@ -82,7 +82,7 @@ static inline bool take_late_calls(struct pcs_rounds_state *m, struct round *r, 
     const enum pcs_late late = m->rule->late;
     bool contributes = false;
     while (call->round < r->number && is_taken(r, call)) {
-        pcs_pipeline_hold_up(&m->pipeline, &call->gradient);
+        pcs_call_hold_up(m, call, r->waits_for_all ? (double)INFINITY : r->take_s);
         const double return_s = pcs_call_return_s(m, call, call->round);
         const bool outlasts_take = return_s > r->take_s && call->round + 1 >= r->needed_end;
         if (late == PCS_LATE_DROP && outlasts_take && call->gradient.last_s > r->take_s)
@@ -243,7 +243,7 @@ static void finish_remaining_calls(struct pcs_rounds_state *m, int rank)
     const int64_t kept = m->rule->flush ? (int64_t)m->rounds_n : PCS_TAKEN_LEFT_OVER;
     struct pcs_call *call = &m->calls[rank];
     while (call->round < m->rounds_n) {
-        pcs_pipeline_hold_up(&m->pipeline, &call->gradient);
+        pcs_call_hold_up(m, call, INFINITY);
         const double return_s = pcs_call_return_s(m, call, call->round);
         const bool is_last = pcs_call_next_round(m, call, return_s) == m->rounds_n;
         const bool is_lost = late == PCS_LATE_DROP || (late == PCS_LATE_REPLACE && !is_last);

@@ -50,11 +50,12 @@ struct pcs_rounds_run {
     /** Receives one row per rank and step and one per round; may be NULL. A row stands for all
      *  buckets: a step arrives with its last bucket, and a round starts with its last bucket. */
     const struct pcs_recorder *recorder;
-    uint32_t recorded_steps;     /**< only steps below this number get rows; 0 means all */
-    bool has_bucket_rows;        /**< the recorder gets a row for each bucket instead */
-    struct pcs_summary *summary; /**< receives the rows that stand for all buckets; may be NULL */
-    double *counted;             /**< [ranks]: share of each rank's steps that count; may be NULL */
-    double *step_end_s;          /**< [steps]: when the round of each step ends; may be NULL */
+    uint32_t recorded_steps; /**< only steps below this number get rows; 0 means all */
+    bool has_bucket_rows;    /**< the recorder gets a row for each bucket instead */
+    struct pcs_summary
+        *summary;       /**< receives each step once, and each bucket's round; may be NULL */
+    double *counted;    /**< [ranks]: share of each rank's steps that count; may be NULL */
+    double *step_end_s; /**< [steps]: when the round of each step ends; may be NULL */
 };
 
 /** The result of a run. Means and shares are over all ranks and steps. */

@@ -106,8 +106,8 @@ void pcs_rounds_report_round(struct pcs_rounds_state *m, struct pcs_round_row ro
     row.bytes = row.messages = PCS_UNKNOWN;
     if (row.round >= m->recorded_steps)
         return;
-    if (m->run->summary && pcs_summary_add_round(m->run->summary, &row) != 0)
-        m->is_out_of_memory = true;
+    for (int bucket = 0; m->run->summary && bucket < m->pipeline.stages_n; bucket++)
+        m->is_out_of_memory |= pcs_summary_add_round(m->run->summary, &row) != 0;
     for (int bucket = 0; bucket < count_rows(m, PCS_FILE_ROUNDS); bucket++) {
         struct pcs_trace_row told = {.file = PCS_FILE_ROUNDS, .round = row};
         told.round.bucket = bucket;

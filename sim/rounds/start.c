@@ -8,7 +8,7 @@ static inline double look_ahead(struct pcs_rounds_state *m, int rank, double lim
 {
     struct pcs_call call = m->calls[rank];
     while (call.round < m->done && call.first_s <= limit_s) {
-        pcs_pipeline_hold_up(&m->pipeline, &call.gradient);
+        pcs_call_hold_up(m, &call, INFINITY);
         const double return_s = pcs_call_return_s(m, &call, call.round);
         call.round = pcs_call_next_round(m, &call, return_s);
         pcs_call_begin(m, rank, &call, return_s);

@@ -19,6 +19,7 @@ struct pcs_call {
     uint32_t round;            /**< that it is meant for */
     uint32_t next_time;        /**< the first step of the work that the rank has not used */
     uint32_t given_end;        /**< the round after that of the rank's previous call */
+    int brought; /**< buckets that are known to be brought, if the gradient will be dropped */
 };
 
 struct pcs_past_round {
@@ -71,10 +72,22 @@ static inline void pcs_call_begin(struct pcs_rounds_state *m, int rank, struct p
         compute_s += work_s + pcs_window_delay_s(&m->window, step, rank);
     }
     call->next_time = step;
+    call->brought = 0;
     call->compute_s = compute_s;
     call->gradient = (struct pcs_readiness){.last_s = now_s + compute_s + m->pipeline.in_s,
                                             .backward_s = m->overlap_share * work_s};
     call->first_s = pcs_stage_ready_s(&m->pipeline.stages[0], call->gradient);
+}
+
+/** Let the latest round hold up a late call, until the next round's take at @p take_s. */
+static inline void pcs_call_hold_up(const struct pcs_rounds_state *m, struct pcs_call *call,
+                                    double take_s)
+{
+    if (m->rule->late == PCS_LATE_DROP)
+        call->brought =
+            pcs_pipeline_hold_up_until(&m->pipeline, &call->gradient, call->brought, take_s);
+    else
+        pcs_pipeline_hold_up(&m->pipeline, &call->gradient);
 }
 
 /** @return when a call returns that waits for the end of @p round */

@@ -6,14 +6,13 @@
 
 #include "sim/rounds/recurrence.h"
 
-#define GAIN_RANGE_MAX 0.03
+#define GAIN_RANGE_MAX 0.02
+/* The range does not see close calls, so a refused gain is widened by this much more. */
+#define REFUSED_MARGIN 0.01
 #define CLOSE_CALLS_MAX 0.05
 
-static const char *find_doubt(const struct pcs_scenario *s, const struct pcs_rounds_totals *totals)
+static const char *find_doubt(const struct pcs_rounds_totals *totals)
 {
-    const struct pcs_collective_spec *c = &s->collective;
-    if (c->buckets > 1 && c->late == PCS_LATE_DROP && !pcs_kind_waits_for_all(c->kind))
-        return "dropped gradients with several buckets are only approximated";
     if (totals->close_calls >= CLOSE_CALLS_MAX)
         return "many ranks arrive so close to the start of a round that single messages decide "
                "which of them are on time";
@@ -40,7 +39,7 @@ enum pcs_status pcs_rounds_bound(const struct pcs_rounds_run *run, struct pcs_ro
         .step_s = calibrated.step_s,
         .step_low_s = fmin(calibrated.step_s, fmin(fast.step_s, slow.step_s)),
         .step_high_s = fmax(calibrated.step_s, fmax(fast.step_s, slow.step_s)),
-        .doubt = find_doubt(run->scenario, &calibrated)};
+        .doubt = find_doubt(&calibrated)};
     return PCS_OK;
 }
 
@@ -56,5 +55,9 @@ struct pcs_rounds_validity pcs_rounds_validate(const struct pcs_rounds_bounds *b
         v.reason = "communication takes much of a step, and its duration depends on the timing "
                    "of single messages";
     v.is_valid = !v.reason;
+    if (!v.is_valid) {
+        v.gain_below += REFUSED_MARGIN;
+        v.gain_above += REFUSED_MARGIN;
+    }
     return v;
 }

@@ -1,0 +1,37 @@
+# The rounds machine through the command line, and the limit on address space.
+set -eu
+# shellcheck source=tests/cli/checks.sh
+. "$PCS_SOURCE/tests/cli/checks.sh"
+rm -rf ./*
+cat > job.yaml << 'END'
+format: 1
+ranks: 16
+steps: 24
+platform: {preset: h100-ndr}
+collective: {kind: quorum, arrivals: 50%, layers: resnet50, overlap: true}
+workload: {compute: {distribution: lognormal, median: 100ms, sigma: 0.4}}
+END
+
+# report checks the order of the rows, and recomputes the summary from them.
+for setting in seed=2 ranks=1 steps=1 replica_gpus=8 collective.flush=true \
+    collective.kind=backup-workers 'collective={kind: local-sgd, bytes: 0}' \
+    'collective={kind: hierarchical-sgd, levels: 2x4/8xall, bytes: 1MB}'; do
+    call 0 run job.yaml --machine rounds --set "$setting" -o result --force
+    says result/manifest.yaml '^machine: rounds'
+    call 0 report result --detail
+done
+
+for setting in barrier=true costs.progress=shared collective.model_sync_period=4 \
+    'collective={kind: wagma, group: 4, bytes: 1MB}' 'collective={kind: oktopk, bytes: 1MB}' \
+    'workload.delay={distribution: noise, period: 10ms, duration: 1ms}'; do
+    call 2 run job.yaml --machine rounds --set "$setting" -o refused
+    says err 'does not cover .*, because .*--machine built-in'
+    [ ! -e refused ] || fail "$setting left a result"
+done
+call 2 run job.yaml --machine rounds --set ranks=1000000 --set steps=10000000 -o refused
+says err 'GiB'
+
+ulimit -v 1000000
+"$PCS_BUILD/pcollsim" run bench --set ranks=4096 -o refused 2> err && fail "ran without stacks"
+says err 'ulimit -v'
+exit "$failed"

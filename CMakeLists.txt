@@ -39,6 +39,9 @@ add_subdirectory(platforms)
 add_subdirectory(workloads)
 add_subdirectory(analysis)
 target_include_directories(pcs_text SYSTEM PUBLIC "${UTHASH_INCLUDE_DIR}")
+if(PCS_LIBICONV)
+  target_link_libraries(pcs_text PRIVATE "${PCS_LIBICONV}")
+endif()
 
 include(PcsInstall)
 

@@ -62,6 +62,9 @@ else()
   pcs_require_module(ZLIB zlib zlib1g-dev)
   find_path(UTHASH_INCLUDE_DIR uthash.h)
   pcs_require(UTHASH_INCLUDE_DIR "the header uthash.h" uthash-dev)
+  # The C library has iconv, and FindIconv stops there. But the include directory of another
+  # dependency may hold the header of GNU libiconv, as conda's does, which needs its own library.
+  find_library(PCS_LIBICONV iconv HINTS ${YAML_LIBRARY_DIRS} ${ZLIB_LIBRARY_DIRS})
 
   find_program(PCS_HELP2MAN help2man)
   mark_as_advanced(PCS_HELP2MAN)

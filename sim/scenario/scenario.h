@@ -79,6 +79,7 @@ struct pcs_collective_spec {
     uint32_t
         model_sync_period; /**< steps from one averaging of the weights to the next; 0 = none */
     bool overlap;          /**< buckets are brought while the backward pass goes on */
+    bool in_turn;          /**< see pcs_buckets_take_turns() */
     bool flush;            /**< one blocking round at the end that takes what is left */
     /** Set by pcs_scaled_scenario() only: `bytes` is one of so many shards of the gradient that
         `bucket_bytes` and `table` describe; 0 = 1. */
@@ -267,6 +268,12 @@ enum pcs_schedule pcs_schedule_of(const struct pcs_collective_spec *collective, 
                                   uint64_t bytes);
 /** The same for a whole gradient; with several buckets that differ: `auto`. */
 enum pcs_schedule pcs_schedule_resolve(const struct pcs_collective_spec *collective, int ranks);
+
+/** @return whether a rank's buckets are reduced one after the other, as by DDP over NCCL */
+static inline bool pcs_buckets_take_turns(const struct pcs_scenario *scenario)
+{
+    return scenario->collective.in_turn || scenario->platform.model == PCS_PLATFORM_GPUS;
+}
 
 /** A part of a gradient. */
 struct pcs_bucket {

@@ -25,7 +25,7 @@ static enum pcoll_status add_bucket(struct pcs_collective *c, int i, const void 
     spec.draw_context = c->simulation->draws;
     spec.observer = pcs_record_observer(c->record, i);
     spec.posted = last > 0;
-    spec.in_turn = s->platform.model == PCS_PLATFORM_GPUS;
+    spec.in_turn = pcs_buckets_take_turns(s);
     if (pcs_kind_has_groups(s->collective.kind)) {
         spec.grouping = &c->simulation->grouping;
         spec.first_weights = first_weights;

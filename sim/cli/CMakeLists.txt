@@ -1,6 +1,23 @@
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.c)
 add_executable(pcollsim ${sources})
 target_include_directories(pcollsim PRIVATE "${PROJECT_SOURCE_DIR}")
-target_link_libraries(pcollsim PRIVATE pcs_simulate pcs_built_in pcoll_core pcs_analysis pcs_scenario pcs_platforms pcs_workloads pcs_version pcs_compat pcs_compare
+target_link_libraries(pcollsim PRIVATE pcs_simulate pcoll_core pcs_analysis pcs_scenario pcs_platforms pcs_workloads pcs_version pcs_compat pcs_compare
   PkgConfig::SMARTCOLS PkgConfig::YAML GSL::gsl pcs_warnings pcs_sanitizer)
 set_target_properties(pcollsim PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
+
+# Each simulated message passes through many small functions of the engine and the machine. The
+# command gets its own copy of them with link-time optimization, which takes the place of the members
+# of the static libraries. Tests link faster without it, and libpcoll stays plain object code.
+include(CheckIPOSupported)
+check_ipo_supported(RESULT has_lto)
+if(has_lto AND CMAKE_C_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU"
+   AND CMAKE_C_COMPILER_VERSION STREQUAL CMAKE_CXX_COMPILER_VERSION AND NOT PCS_SANITIZER)
+  file(GLOB engine CONFIGURE_DEPENDS ../pcoll/core/*.c ../pcoll/net/*.c)
+  add_library(pcs_built_in_lto OBJECT ${engine} $<TARGET_PROPERTY:pcs_built_in,SOURCES>)
+  target_link_libraries(pcs_built_in_lto PUBLIC pcs_built_in PRIVATE pcs_warnings)
+  set_target_properties(pcs_built_in_lto PROPERTIES
+    INTERPROCEDURAL_OPTIMIZATION_RELEASE ON EXPORT_COMPILE_COMMANDS OFF)
+  target_link_libraries(pcollsim PRIVATE pcs_built_in_lto)
+else()
+  target_link_libraries(pcollsim PRIVATE pcs_built_in)
+endif()

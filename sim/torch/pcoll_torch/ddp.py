@@ -1,7 +1,9 @@
 """Access to DistributedDataParallel. All uses of its private attributes are in this file."""
+import atexit
 import functools
 import itertools
 import multiprocessing.util
+import time
 from typing import Any, Callable, Optional
 
 import torch
@@ -135,6 +137,17 @@ def register_hook(model: Model, reduce: Reduce) -> None:
         return reduce(bucket)
 
     model.register_comm_hook(_Link(on_bucket), _pcoll_hook)
+    atexit.unregister(_yield_to_backend_threads)
+    atexit.register(_yield_to_backend_threads)
+
+
+def _yield_to_backend_threads() -> None:
+    """Give the threads of DDP's group time to release the Python objects of their last operation.
+
+    PyTorch aborts if they ask for the GIL after the interpreter has begun to shut down. They cannot
+    be joined while the model exists, and the callbacks of a Python hook make the race more likely.
+    """
+    time.sleep(0.2)
 
 
 def _sync_buffers(model: Model, link: _Link) -> None:

@@ -23,6 +23,16 @@ static bool is_to_jump(struct pcs_kernel *kernel)
     return kernel->shuffle >> 63;
 }
 
+/* With thousands of ranks, each object of an actor misses the cache and the TLB. Asking for them
+   together lets the misses overlap. */
+__attribute__((always_inline)) static inline void prefetch(const struct pcs_actor *actor)
+{
+    __builtin_prefetch(actor->hints.message);
+    __builtin_prefetch(actor->hints.inbox);
+    __builtin_prefetch(actor->hints.departure);
+    pcs_coroutine_prefetch(&actor->coroutine);
+}
+
 void pcs_kernel_wake(struct pcs_kernel *kernel, struct pcs_actor *actor)
 {
     if (actor->is_ready)
@@ -39,7 +49,7 @@ void pcs_kernel_wake(struct pcs_kernel *kernel, struct pcs_actor *actor)
         line->last->next = actor;
     } else {
         line->first = actor;
-        pcs_coroutine_prefetch(&actor->coroutine);
+        prefetch(actor);
     }
     line->last = actor;
 }
@@ -53,7 +63,7 @@ static struct pcs_actor *take_ready(struct pcs_kernel *kernel)
     line->first = actor->next;
     actor->is_ready = false;
     if (actor->next) {
-        pcs_coroutine_prefetch(&actor->next->coroutine);
+        prefetch(actor->next);
         __builtin_prefetch(actor->next->next);
     }
     return actor;

@@ -23,6 +23,10 @@ struct pcs_actor {
     struct pcs_actor *next; /**< in the line of those that are ready */
     bool is_helper;
     bool is_ready;
+    /** Objects that it will probably touch when it goes on. They are only prefetched. */
+    struct pcs_hints {
+        const void *message, *inbox, *departure;
+    } hints;
     struct pcs_coroutine coroutine;
 };
 

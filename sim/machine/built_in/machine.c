@@ -86,7 +86,7 @@ static void add_rank(struct pcs_machine *machine, int rank)
     struct pcoll_host *host = &machine->hosts[rank];
     *host = (struct pcoll_host){.machine = machine,
                                 .common = {.rank = rank, .ranks = machine->settings->ranks},
-                                .place = machine->settings->places[rank],
+
                                 .application.host = host,
                                 .helper.host = host};
     pcs_coroutine_init(&host->application.actor.coroutine, &machine->stacks, (size_t)rank,

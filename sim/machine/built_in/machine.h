@@ -30,7 +30,6 @@ struct pcoll_mail {
 struct pcoll_host {
     struct pcoll_host_common common; /**< first */
     struct pcs_machine *machine;
-    int place; /**< in the network */
     struct pcoll_mail application, helper;
     void (*helper_body)(void *argument);
     void *helper_argument;

@@ -1,5 +1,5 @@
 /*
- * Messages between ranks, with the times of MPI_Send and MPI_Recv under SMPI (docs/design.md).
+ * Messages between ranks, with the times of MPI_Send and MPI_Recv under SMPI (docs/machines.md).
  */
 #include <math.h>
 #include <stdlib.h>
@@ -54,7 +54,8 @@ static const struct pcs_message_costs *costs_of(struct pcs_machine *machine, siz
 static void leave(struct pcs_machine *machine, struct pcs_parcel *parcel)
 {
     const size_t bytes = parcel->message.bytes;
-    const int from = machine->hosts[parcel->from].place, to = machine->hosts[parcel->to].place;
+    const int *places = machine->settings->places;
+    const int from = places[parcel->from], to = places[parcel->to];
     const enum pcs_way way = pcs_network_way(machine->settings->network, from, to);
     parcel->state = PCS_IS_UNDER_WAY;
     pcs_traffic_start(&machine->traffic, &parcel->flow, from, to, (double)(bytes + ENVELOPE_BYTES),
@@ -116,6 +117,7 @@ void pcoll_mail_send(struct pcoll_mail *mail, struct pcoll_address *to,
     struct pcs_machine *machine = host->machine;
     struct pcs_parcel *parcel = pcs_parcel_create(host, to, message);
     const bool is_gone = is_buffered(machine, message);
+    mail->actor.hints = (struct pcs_hints){parcel, to->place, departure};
     if (is_gone)
         pcoll_host_charge(host, costs_of(machine, message->bytes)->send_s);
     if (departure)
@@ -185,6 +187,8 @@ static void complete(struct pcoll_mail *mail, struct pcoll_transfer *transfer)
     struct pcs_machine *machine = mail->host->machine;
     if (transfer->activity != &has_left) {
         transfer->message = &pcs_inbox_first(transfer->activity)->message;
+        mail->actor.hints.message = transfer->message;
+        mail->actor.hints.inbox = transfer;
         if (is_buffered(machine, transfer->message))
             pcoll_host_charge(mail->host, costs_of(machine, transfer->message->bytes)->receive_s);
     }

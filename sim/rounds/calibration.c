@@ -68,7 +68,7 @@ static struct pcs_exchange exchange_of(const struct job *job, int bucket)
                                     .ranks = s->ranks,
                                     .spec = pcs_map_collective(s, bucket),
                                     .costs = pcs_map_costs(s)};
-    exchange.spec.in_turn = s->platform.model == PCS_PLATFORM_GPUS;
+    exchange.spec.in_turn = pcs_buckets_take_turns(s);
     return exchange;
 }
 
@@ -153,7 +153,7 @@ static enum pcs_status calibrate(struct calibrator *c, const struct pcs_rounds_w
                                        : time_buckets(c, result->durations, error);
     if (status != PCS_OK)
         return status;
-    result->in_turn = s->platform.model == PCS_PLATFORM_GPUS;
+    result->in_turn = pcs_buckets_take_turns(s);
     result->hop_s = pcs_map_costs(s).notice_s +
                     pcs_network_message_s(c->job.network, c->job.places[0],
                                           c->job.places[s->ranks / 2], sizeof(struct pcoll_signal));
@@ -219,8 +219,9 @@ bool pcs_rounds_share_calibration(const struct pcs_scenario *a, const struct pcs
 {
     const struct pcs_collective_spec *x = &a->collective, *y = &b->collective;
     if (a->ranks != b->ranks || x->buckets != y->buckets || x->type != y->type ||
-        x->schedule != y->schedule || a->replica_gpus != b->replica_gpus ||
-        x->levels.n != y->levels.n || !have_same_round_costs(a, b))
+        x->schedule != y->schedule || pcs_buckets_take_turns(a) != pcs_buckets_take_turns(b) ||
+        a->replica_gpus != b->replica_gpus || x->levels.n != y->levels.n ||
+        !have_same_round_costs(a, b))
         return false;
     for (int i = 0; i < x->levels.n; i++) {
         if (x->levels.at[i].size != y->levels.at[i].size)

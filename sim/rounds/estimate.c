@@ -12,7 +12,7 @@
 #include "sim/rounds/rounds.h"
 
 /* The built-in machine. A message costs more once the ranks no longer fit into the caches. */
-#define MESSAGE_S 1e-6
+#define MESSAGE_S 1.3e-6
 #define CACHED_RANKS 512.0
 #define COUPLED_FLOW_S 12e-9
 #define COUPLING_EXPONENT 1.2
@@ -22,9 +22,9 @@
 #define STACKS_BYTES (2 * 260 * 1024.0)
 
 /* The round-level model, per rank: a step, the search for the busiest link, and the state. */
-#define WAITING_STEP_S 10e-9
-#define PARTIAL_STEP_S 35e-9
-#define BOTTLENECK_S 3e-6
+#define WAITING_STEP_S 20e-9
+#define PARTIAL_STEP_S 60e-9
+#define BOTTLENECK_S 8e-6
 #define STATE_BYTES 100.0
 #define NETWORK_BYTES 400.0
 
@@ -55,7 +55,7 @@ static double sample_work_s(const struct pcs_scenario *s)
 static double coupling_s(const struct pcs_scenario *s)
 {
     const struct pcs_collective_spec *c = &s->collective;
-    if (c->buckets == 1 || s->platform.model == PCS_PLATFORM_GPUS)
+    if (c->buckets == 1 || pcs_buckets_take_turns(s))
         return 0;
     struct pcs_scenario small = *s;
     small.ranks = s->ranks < PCS_PROBE_RANKS ? s->ranks : PCS_PROBE_RANKS;

@@ -34,6 +34,7 @@ static const char *const gradients[] = {
     "bytes: 400MB",
     "bytes: 14GB",
     "bytes: 100MB, buckets: 3",
+    "bytes: 1GB, buckets: 8, overlap: true, in_turn: true",
     "bytes: 400MB, buckets: 4, overlap: true",
     "bytes: 14GB, buckets: 16, overlap: true",
     "bytes: 1GB, bucket_bytes: 330MB, overlap: true",

@@ -177,6 +177,25 @@ static int find_field(const struct pcs_csv_reader *csv, const char *name)
     return -1;
 }
 
+/** Keys stand before run_id. If the columns were reordered, keys are recognised by their names. */
+static bool is_key_field(const struct pcs_csv_reader *csv, int field)
+{
+    static const char *const top_level[] = {"platform",     "placement",  "barrier",  "warmup",
+                                            "replica_gpus", "collective", "workload", "costs",
+                                            "train",        "gradients"};
+    const char *name = csv->names[field];
+
+    for (size_t i = 0; i < sizeof top_level / sizeof *top_level; i++) {
+        const size_t length = strlen(top_level[i]);
+        if (strncmp(name, top_level[i], length) == 0 && (!name[length] || name[length] == '.'))
+            return true;
+    }
+    if (field >= find_field(csv, "run_id") || !*name || strcmp(name, "machine") == 0)
+        return false;
+    return !pcs_csv_reader_is_asked_for(csv, field) || strcmp(name, "name") == 0 ||
+           strcmp(name, "ranks") == 0 || strcmp(name, "seed") == 0;
+}
+
 /** Take a row of results.csv, in which the keys that a sweep varies stand first, or of summary.csv.
  *  @return 0, or -1 with the error filled */
 static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
@@ -188,14 +207,13 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
     } others[] = {{"name", "name", true},    {"kind", "collective.kind", true},
                   {"ranks", "ranks", true},  {"seed", "seed", true},
                   {"steps", "steps", false}, {"bytes", "collective.bytes", false}};
-    const int run_id = csv->position[pcs_csv_reader_column(csv, "run_id")];
     struct pcs_yaml_keys *keys = &run->scenario;
     int rc = 0;
 
     if (pcs_rows_take(csv, columns, &run->summary) < 0)
         return -1;
-    for (int i = 0; rc == 0 && i < run_id; i++) {
-        if (!pcs_yaml_find(keys, csv->names[i]))
+    for (int i = 0; rc == 0 && i < csv->width; i++) {
+        if (is_key_field(csv, i) && !pcs_yaml_find(keys, csv->names[i]))
             rc = pcs_yaml_keys_add(keys, csv->names[i], pcs_csv_cell_text(csv->fields[i]));
     }
     run->swept_n = run->table ? keys->items_n : 0;

@@ -74,6 +74,15 @@ static void put_legend(const struct pcs_chart *chart, FILE *out)
     }
 }
 
+static bool has_intervals(const struct pcs_chart *chart, int line)
+{
+    for (int i = 0; i < chart->points_n; i++) {
+        if (chart->points[i].line == line && !isnan(chart->points[i].metric->interval.low))
+            return true;
+    }
+    return false;
+}
+
 /** @param first  the first point of a line */
 static void put_line(const struct pcs_chart *chart, const struct pcs_chart_point *first, FILE *out)
 {
@@ -91,8 +100,11 @@ static void put_line(const struct pcs_chart *chart, const struct pcs_chart_point
         fprintf(out, "%.9e / y_unit with lines linestyle %d notitle", first->metric->value, style);
         return;
     }
-    fprintf(out, "csv using (x_of(%d)):(y_of(3)) with %s linestyle %d notitle%s", line,
-            has_bars ? "boxes" : "linespoints", style, next);
+    fprintf(out, "csv using (x_of(%d)):(y_of(3)) with %s linestyle %d notitle", line,
+            has_bars ? "boxes" : "linespoints", style);
+    if (!has_intervals(chart, line))
+        return;
+    fputs(next, out);
     fprintf(out,
             "csv using (x_of(%d)):(y_of(3)):(above_floor(y_of(4))):(y_of(5)) with yerrorbars "
             "linestyle %d "
@@ -187,8 +199,8 @@ void pcs_chart_write_script(const struct pcs_chart *chart, FILE *out)
 {
     fputs("\n# The columns are line, x, value, and the ends of the 95 % confidence interval.\n"
           "x_of(line) = column(1) == line ? column(2) / x_unit : NaN\n"
-          "y_of(field) = column(strlen(strcol(field)) ? field : 3) / y_unit\n"
-          "above_floor(y) = y > y_floor ? y : y_floor\n"
+          "y_of(field) = strlen(strcol(field)) ? column(field) / y_unit : NaN\n"
+          "above_floor(y) = y < y_floor ? y_floor : y\n"
           "set ylabel offset -0.7, 0\n"
           "set format y '%g'\n",
           out);

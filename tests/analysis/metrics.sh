@@ -74,6 +74,12 @@ call 0 report one.csv other.csv --format csv
 says out ',method,collective.bytes,source$'
 grep 'over 2 runs' out && fail "sweeps of different scenarios were averaged"
 
+# The order of the columns does not matter.
+awk -F, '{ for (i = NF; i > 1; i--) printf "%s,", $i; print $1 }' one.csv > reordered.csv
+call 0 report one.csv --format csv -o ordered.csv
+call 0 report reordered.csv --format csv
+cmp -s out ordered.csv || fail "reordered columns give another report"
+
 # Sweeps of both releases.
 for release in 0.1.0 1.0.0; do
     for sweep in half:2 finished:4; do

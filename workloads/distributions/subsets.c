@@ -149,7 +149,7 @@ static bool has_bit(const uint64_t *bitmap, int rank)
 static void make_room(struct pcs_subsets *subsets)
 {
     const size_t bytes = 2 * subsets->capacity * subsets->words * sizeof *subsets->bitmaps;
-    uint64_t *grown = subsets->cache ? realloc(subsets->bitmaps, bytes) : NULL;
+    uint64_t *grown = subsets->cache && bytes > 0 ? realloc(subsets->bitmaps, bytes) : NULL;
 
     if (grown) {
         subsets->bitmaps = grown;

@@ -21,7 +21,7 @@
 static const char report_signature[] =
     "^run_id,name,seed,ranks,kind,bytes,metric,value,"
     "|^(A (step|call) takes|Calls are|Keep [a-z-]+: no other kind|Cannot tell whether"
-    "|[a-z-]+ gives (up to|[0-9])|[0-9]+ runs\\.)"
+    "|No step was measured|[a-z-]+ gives (up to|[0-9])|[0-9]+ runs\\.)"
     ".*\n\n.*(One[ \n]run|Means[ \n]over)"
     "|\nmetric +value +95 % interval|^group +runs "
     "|^<!doctype html>.*<p class=\"subject\">[^<]*[0-9] runs?</p>"

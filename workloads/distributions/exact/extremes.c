@@ -132,6 +132,9 @@ static struct pcs_mixture find_ends(const struct integral *integral)
             add_continuous_ends(mixture, &ends);
     }
     pcs_mixture_finish(&ends);
+    /* The rule evaluates every component at least 15 times per piece. */
+    ends.is_unknown |=
+        15 * (double)ends.points_n * (double)integral->components_n > EVALUATIONS_MAX;
     return ends;
 }
 

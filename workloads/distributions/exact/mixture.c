@@ -10,7 +10,7 @@
 
 /* Larger mixtures would take seconds to evaluate. */
 #define POINTS_MAX (1 << 22)
-#define COMPONENTS_MAX (1 << 15)
+#define COMPONENTS_MAX (1 << 14)
 /* The relative rounding error of a sum of weights, which must not move a quantile across a gap. */
 #define ROUNDING 1e-12
 

@@ -98,6 +98,10 @@ static void say_one(const struct pcs_report *report, struct pcs_report_view *vie
     const struct pcs_metric *idle = pcs_metrics_find(&group->metrics, "idle_fraction");
     char step[PCS_VIEW_TEXT_SIZE], on_time[PCS_VIEW_TEXT_SIZE] = "";
 
+    if (!pcs_metrics_find(&group->metrics, "latency_mean_s")) {
+        snprintf(view->headline, sizeof view->headline, "No step was measured");
+        return;
+    }
     pcs_view_text(pcs_view_value(report, group, PCS_VIEW_STEP).mean, PCS_VIEW_STEP, step);
     say_on_time(report, NULL, on_time);
     snprintf(view->headline, sizeof view->headline, "A step takes %.100s", step);

@@ -9,11 +9,21 @@ if [ "$mpi" = smpi ]; then
     launcher=("$PCS_SMPIRUN" -platform platform.xml --log=root.thres:warning -np)
 fi
 
+# MPICH 4.0 can fail one assertion in MPI_Finalize() if a vector is still open (docs/library.md).
+# Only that race earns another attempt.
+launch() {
+    for _ in 1 2 3; do
+        "${launcher[@]}" "$@" > out 2> err && return 0
+        grep 'Assertion failed in file src/mpi/init/mutex.c' err || break
+    done
+    return 1
+}
+
 # all_pass RANKS ARGUMENT...: smpirun exits with 0 after a deadlock, so every rank must report.
 all_pass() {
     local ranks=$1
     shift
-    if ! "${launcher[@]}" "$@" > out 2> err || [ "$(grep -o passed out | wc -l)" != "$ranks" ] ||
+    if ! launch "$@" || [ "$(grep -o passed out | wc -l)" != "$ranks" ] ||
         grep -q 'Deadlock detected' err; then
         echo "FAILED: $*"
         grep '^seed' err | tail -n 1

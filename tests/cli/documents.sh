@@ -1,6 +1,6 @@
 # Every command of the documents works: their sh blocks are run as they are written, in order, one
 # scratch folder a document. Not here: ./bootstrap.sh and the presets and try.sh, which run this test, the
-# lines for GNU parallel and Slurm, which cli.sweep_hosts and cli.sweep_slurm run, and cpack, which
+# lines for GNU parallel and Slurm, which the tests of tests/cluster run, and cpack, which
 # cli.installed runs: it never ends in a folder that is reached through a link from inside it.
 #
 # Of an installation, by hand: PCS_SOURCE=TREE PCS_BUILD=PREFIX/bin documents.sh README.md

@@ -49,6 +49,8 @@ struct pcs_recorder {
 
     uint32_t steps;                     /**< that each rank ran; written at the end */
     struct pcs_summary_figures figures; /**< likewise */
+    /** Set to a constant phrase if an approximate machine fails its validity test. */
+    const char *doubt;
 };
 
 static inline void pcs_recorder_tell(const struct pcs_recorder *recorder,

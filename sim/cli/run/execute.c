@@ -53,6 +53,12 @@ static enum pcs_status simulate(struct pcs_execution *e, struct pcs_recorder *re
         pcs_error_set(&e->error, "interrupted");
         status = PCS_FAILED;
     }
+    if (status == PCS_OK && recorder->doubt)
+        fprintf(stderr,
+                "pcollsim: warning: the result for %s with %d ranks and seed %llu may be "
+                "inaccurate, because %s; check it with --machine built-in\n",
+                pcs_kind_name(e->scenario->collective.kind), e->scenario->ranks,
+                (unsigned long long)e->scenario->seed, recorder->doubt);
     return status;
 }
 

@@ -35,7 +35,6 @@ void pcs_csv_reader_fini(struct pcs_csv_reader *reader)
     free(reader->names);
     free(reader->fields);
     free(reader->text);
-    free(reader->comment);
 }
 
 /* ---- messages ----------------------------------------------------------------------------- */
@@ -213,7 +212,7 @@ static int read_line(struct pcs_csv_reader *reader)
     reader->text[n] = '\0';
     if (c == EOF && (n == 0 || ferror(reader->in)))
         return end_file(reader);
-    if (c == '\n' || reader->is_foreign)
+    if (c == '\n')
         return 1;
     return pcs_csv_reader_refuse_at(
         reader, reader->text + n,
@@ -224,10 +223,6 @@ int pcs_csv_reader_line(struct pcs_csv_reader *reader)
 {
     const char *first;
 
-    if (reader->is_kept) {
-        reader->is_kept = false;
-        return 1;
-    }
     do {
         const int rc = read_line(reader);
         if (rc <= 0)
@@ -235,10 +230,6 @@ int pcs_csv_reader_line(struct pcs_csv_reader *reader)
         if (reader->line == 1 && strncmp(reader->text, BYTE_ORDER_MARK, 3) == 0)
             memmove(reader->text, reader->text + 3, strlen(reader->text) - 2);
         first = reader->text + strspn(reader->text, " \t\r,;");
-        if (*first == '#' && reader->is_foreign && reader->width == 0) {
-            free(reader->comment);
-            reader->comment = strndup(first + 1, strcspn(first + 1, "\r"));
-        }
     } while (!*first || *first == '#');
     return split(reader);
 }
@@ -287,16 +278,12 @@ int pcs_csv_reader_header(struct pcs_csv_reader *reader)
                       : pcs_csv_reader_refuse_start(reader, "empty file, expected a header line");
     reader->width = reader->fields_n;
     rc = find_columns(reader);
-    reader->is_kept = rc == 0 && reader->may_be_naked;
-    for (int i = 0; reader->is_kept && i < reader->columns_n && i < reader->width; i++)
-        reader->position[i] = i;
     for (int i = 0; i < reader->required_n && rc >= 0; i++) {
         if (reader->columns[i] && reader->position[i] < 0)
-            return pcs_csv_reader_refuse_at(reader, end_of(reader), "no column %s%s",
-                                            reader->columns[i],
-                                            reader->is_kept ? "" : " in the header");
+            return pcs_csv_reader_refuse_at(reader, end_of(reader), "no column %s in the header",
+                                            reader->columns[i]);
     }
-    return rc < 0 ? -1 : reader->is_kept ? 0 : keep_names(reader);
+    return rc < 0 ? -1 : keep_names(reader);
 }
 
 int pcs_csv_reader_next(struct pcs_csv_reader *reader)
@@ -306,7 +293,7 @@ int pcs_csv_reader_next(struct pcs_csv_reader *reader)
     const int rc = pcs_csv_reader_line(reader), n = reader->fields_n, width = reader->width;
     if (rc <= 0)
         return rc;
-    if (n > width && !(reader->is_foreign && !*reader->fields[width]))
+    if (n > width)
         return pcs_csv_reader_refuse_at(reader, reader->fields[width],
                                         "more fields than the header has columns, expected %d",
                                         width);

@@ -1,5 +1,5 @@
 /*
- * Reading CSV line by line: our own files, and those that others wrote.
+ * Reading CSV line by line: our own result files. sheet/sheet.h reads the tables that users bring.
  *
  * Passed over are lines without a value, lines that begin with #, blanks around fields, carriage
  * returns and a byte order mark. Fields may be in quotes. Columns are found by name, so a file may
@@ -24,26 +24,22 @@ struct pcs_csv_reader {
     FILE *in;
     const char *name;
     struct pcs_error *error;
-    char separator;  /**< default: a comma; 0: the one of , ; tab that is most frequent */
-    bool is_foreign; /**< the last line may have no line feed; default: the file was cut off */
+    char separator; /**< default: a comma; 0: the one of , ; tab that is most frequent */
 
     const char *columns[PCS_READ_COLUMNS_MAX]; /**< asked for; NULL: none */
     int columns_n;
-    int required_n;    /**< the columns behind these may be missing: their fields are empty */
-    bool may_be_naked; /**< the header may be missing: then columns stand as they are asked for */
+    int required_n; /**< the columns behind these may be missing: their fields are empty */
     int position[PCS_READ_COLUMNS_MAX]; /**< of each column asked for among the fields, or -1 */
 
     uint64_t line;
     char *text;    /**< of the line just read, in which fields end with zeros */
     char **fields; /**< valid until the next line */
     int fields_n;
-    char **names;  /**< of all columns, once the header is read; NULL: there is none */
-    int width;     /**< how many columns there are */
-    char *comment; /**< foreign files: the last line with # before the header, or NULL */
+    char **names; /**< of all columns, once the header is read; NULL: there is none */
+    int width;    /**< how many columns there are */
 
     size_t text_room;
     int fields_room;
-    bool is_kept; /**< the line just read is the next one, too */
 };
 
 /**

@@ -30,6 +30,21 @@ Test(cells, numbers)
         cr_expect(!pcs_cell_read_number(bad[i], &number), "%s", bad[i]);
 }
 
+Test(cells, long_numbers_are_rounded_as_by_strtod)
+{
+    uint64_t state = 1;
+    int wrong = 0;
+
+    for (int i = 0; i < 100000; i++) {
+        struct pcs_cell_number number;
+        char text[32];
+        state = state * 6364136223846793005U + 1442695040888963407U;
+        snprintf(text, sizeof text, "%d.%0*llu", i % 3, 17, (unsigned long long)(state >> 8));
+        wrong += !pcs_cell_read_number(text, &number) || number.value != strtod(text, NULL);
+    }
+    cr_expect_eq(wrong, 0);
+}
+
 Test(cells, texts_start_no_formula_and_are_read_back)
 {
     static const char *const cases[][2] = {{"=1+1.csv", "'=1+1.csv\n"},

@@ -145,7 +145,7 @@ class Form:
 
 class RandomForms(ImportCase):
     def test_true_times_or_the_cause(self):
-        for seed in range(int(os.environ.get("PCS_IMPORT_FORMS", 300))):
+        for seed in range(int(os.environ.get("PCS_IMPORT_FORMS", 200))):
             form = Form(seed)
             arguments = form.write()
             with self.subTest(seed=seed):

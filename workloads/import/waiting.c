@@ -19,7 +19,7 @@
 #define EQUAL_OF_SPREAD 0.05
 /* The correlation must be below this, and so many standard errors below that of independence. */
 #define CORRELATION_MAX (-0.2)
-#define STANDARD_ERRORS 2.8
+#define STANDARD_ERRORS 2.6
 #define CLIP_DEVIATIONS 3.5
 #define TOTALS_CHANCE 0.002
 #define STEPS_MIN 8

@@ -1,5 +1,6 @@
 #include "sim/text/sheet/cell.h"
 
+#include <float.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,6 +8,7 @@
 
 #define DIGITS "0123456789"
 #define EXACT_DIGITS 15
+#define WORD_DIGITS 19
 #define LENGTH_MAX 400
 
 /* @param list  of texts that each end with | */
@@ -61,11 +63,11 @@ bool pcs_cell_is_ambiguous(uint64_t digits, int decimals)
     return decimals == 3 && digits >= 1000 && digits < 1000000;
 }
 
+static const double powers[] = {1,    1e1,  1e2,  1e3,  1e4,  1e5,  1e6,  1e7,  1e8,  1e9,
+                                1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17, 1e18, 1e19};
+
 double pcs_cell_value(uint64_t digits, int decimals)
 {
-    static const double powers[] = {1,   1e1, 1e2,  1e3,  1e4,  1e5,  1e6,  1e7,
-                                    1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15};
-
     return (double)digits / powers[decimals];
 }
 
@@ -124,13 +126,15 @@ static const char *skip_exponent(const char *text)
     return is_digit(*digits) ? digits + strspn(digits, DIGITS) : text;
 }
 
-static double convert(const char *text, const char *end, char decimal_mark)
+static double convert(const char *text, const char *end, const struct pcs_cell_number *number)
 {
     char plain[LENGTH_MAX + 1];
     size_t n = 0;
 
+    if (number->decimal_mark != ',' && !number->thousands_mark)
+        return strtod(text, NULL);
     for (; text < end; text++) {
-        if (*text == decimal_mark)
+        if (*text == number->decimal_mark)
             plain[n++] = '.';
         else if (is_digit(*text) || strchr("+-eE", *text))
             plain[n++] = *text;
@@ -139,7 +143,41 @@ static double convert(const char *text, const char *end, char decimal_mark)
     return strtod(plain, NULL);
 }
 
-bool pcs_cell_read_number(const char *text, struct pcs_cell_number *number)
+static const char *add_digits(const char *text, uint64_t *digits)
+{
+    uint64_t value = *digits;
+
+    for (; is_digit(*text); text++)
+        value = 10 * value + (uint64_t)(*text - '0');
+    *digits = value;
+    return text;
+}
+
+/* The fast path for digits with at most a decimal point. Python's 17 digits need the precision of a
+ * long double; the result is that of strtod() unless it lies almost halfway between two doubles. */
+static bool read_simple(const char *text, struct pcs_cell_number *number)
+{
+    uint64_t digits = 0;
+    const char *point = add_digits(text, &digits);
+    const char *end = *point == '.' ? add_digits(point + 1, &digits) : point;
+    const long n = end - text - (end > point);
+
+    if (*end || n == 0 || n > WORD_DIGITS)
+        return false;
+    *number = (struct pcs_cell_number){.digits = digits,
+                                       .decimals = (int)(n - (point - text)),
+                                       .decimal_mark = *point,
+                                       .is_plain = n <= EXACT_DIGITS};
+    if (number->is_plain) {
+        number->value = pcs_cell_value(digits, number->decimals);
+        return true;
+    }
+    const long double value = (long double)digits / powers[number->decimals];
+    number->value = (double)(value * (1 - 4 * LDBL_EPSILON));
+    return number->value == (double)(value * (1 + 4 * LDBL_EPSILON));
+}
+
+static bool read_styled(const char *text, struct pcs_cell_number *number)
 {
     const char *start = text + (*text == '-' || *text == '+');
     int digits_n = 0;
@@ -158,6 +196,11 @@ bool pcs_cell_read_number(const char *text, struct pcs_cell_number *number)
         return false;
     number->is_plain = *text != '-' && end == exponent && digits_n <= EXACT_DIGITS;
     number->value = number->is_plain ? pcs_cell_value(number->digits, number->decimals)
-                                     : convert(text, end, number->decimal_mark);
+                                     : convert(text, end, number);
     return isfinite(number->value);
+}
+
+bool pcs_cell_read_number(const char *text, struct pcs_cell_number *number)
+{
+    return read_simple(text, number) || read_styled(text, number);
 }

@@ -30,6 +30,22 @@ static int grow(struct pcs_line_reader *reader)
     return 0;
 }
 
+/* @return the next byte, which stays unread, or EOF */
+static int peek(struct pcs_line_reader *reader)
+{
+    if (reader->next == reader->end) {
+        reader->next = 0;
+        reader->end = fread(reader->block, 1, sizeof reader->block - 1, reader->in);
+        reader->block[reader->end] = '\0';
+    }
+    return reader->end > 0 ? (unsigned char)reader->block[reader->next] : EOF;
+}
+
+static bool is_text(int c)
+{
+    return c >= ' ' ? c != 0x7f : c == '\t';
+}
+
 /* Read up to LF, CRLF or CR, after the @p length bytes in the buffer.
  * @return 1 after a line end, 0 at the end of the file, or -1 */
 static int append_line(struct pcs_line_reader *reader, size_t *length)
@@ -38,19 +54,25 @@ static int append_line(struct pcs_line_reader *reader, size_t *length)
     int c;
 
     reader->lines += reader->lines < INT_MAX;
-    for (;; n++) {
-        if (n >= reader->room && grow(reader) < 0)
-            return -1;
-        c = getc_unlocked(reader->in);
-        if ((c < ' ' && c != '\t') || c == 0x7f)
-            break;
-        reader->buffer[n] = (char)c;
-    }
+    do {
+        const char *start = reader->block + reader->next;
+        size_t run = 0;
+        while (is_text((unsigned char)start[run]))
+            run++;
+        while (n + run >= reader->room) {
+            if (grow(reader) < 0)
+                return -1;
+        }
+        memcpy(reader->buffer + n, start, run);
+        n += run;
+        reader->next += run;
+    } while (is_text(c = peek(reader)));
+    reader->next += c != EOF;
     reader->buffer[n] = '\0';
     *length = n;
     if (c == '\r') {
-        if ((c = getc_unlocked(reader->in)) != '\n')
-            ungetc(c, reader->in);
+        if (peek(reader) == '\n')
+            reader->next++;
         return 1;
     }
     if (c == EOF && ferror(reader->in))
@@ -190,10 +212,33 @@ static bool reserve(struct pcs_fields *fields, size_t size)
     return fields->buffer;
 }
 
+/* The fast path for lines of ASCII without quotes and blanks. @return whether the line is one */
+static bool split_plain(struct pcs_fields *fields, const char *line, size_t length, char separator)
+{
+    char *const start = memcpy(fields->buffer, line, length + 1);
+
+    fields->n = fields->filled = fields->open_quote = 0;
+    fields->end = (int)length + 1;
+    for (char *c = start; fields->n < fields->items_room; *c++ = '\0') {
+        const char *field = c;
+        while ((signed char)*c > '"' && *c != separator)
+            c++;
+        fields->items[fields->n++] = (struct pcs_field){field, (int)(field - start) + 1};
+        fields->filled = c > field ? fields->n : fields->filled;
+        if (*c != separator)
+            return *c == '\0';
+    }
+    return false;
+}
+
 bool pcs_fields_split(struct pcs_fields *fields, const char *line, char separator)
 {
-    if (!reserve(fields, strlen(line) + 2))
+    const size_t length = strlen(line);
+
+    if (!reserve(fields, length + 2))
         return false;
+    if (separator != ' ' && *line != '|' && split_plain(fields, line, length, separator))
+        return true;
     const char *next = line + (separator == '|' && *line == '|');
     char *to = fields->buffer;
     fields->n = fields->filled = fields->open_quote = 0;

@@ -23,6 +23,8 @@ struct pcs_line_reader {
     char *buffer;
     size_t room;
     int lines;
+    char block[1 << 14]; /**< read ahead, and followed by a zero byte */
+    size_t next, end;
 };
 
 /**

@@ -48,11 +48,9 @@ static enum pcs_mark_reading decide(const struct pcs_mark_evidence *column,
     const bool for_thousands = all->is_thousands[mark] || all->is_decimal[other];
     if (for_decimal != for_thousands)
         return for_decimal ? PCS_READ_DECIMAL : PCS_READ_THOUSANDS;
-    if (is_near(column, mean))
-        return PCS_READ_DECIMAL;
     if (separator == ';') /* the separator of countries that write a decimal comma */
         return mark == PCS_MARK_COMMA ? PCS_READ_DECIMAL : PCS_READ_UNDECIDED;
-    return mark == PCS_MARK_POINT ? PCS_READ_DECIMAL : PCS_READ_UNDECIDED;
+    return mark == PCS_MARK_POINT ? PCS_READ_LIKELY_DECIMAL : PCS_READ_UNDECIDED;
 }
 
 struct pooled {
@@ -109,7 +107,7 @@ static bool resolve(struct pooled *pooled, struct pcs_sheet *sheet, char decimal
                 column->readings[mark] = decide(evidence, &pooled->all, mark, sheet->separator);
             has_decimals |=
                 evidence->is_decimal[mark] ||
-                (evidence->open_n[mark] > 0 && column->readings[mark] == PCS_READ_DECIMAL);
+                (evidence->open_n[mark] > 0 && column->readings[mark] != PCS_READ_THOUSANDS);
         }
         if (!has_decimals &&
             evidence->open_n[PCS_MARK_POINT] + evidence->open_n[PCS_MARK_COMMA] > 0)

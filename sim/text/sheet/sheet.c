@@ -115,10 +115,11 @@ static uint32_t encode_number(struct pcs_sheet *sheet, struct pcs_sheet_column *
     }
     add_evidence(&column->evidence, number);
     column->numbers++;
-    column->fractions += number->value != floor(number->value);
-    if (number->value >= 0 && number->value <= DIGITS_MASK &&
-        number->value == floor(number->value) &&
-        (!number->is_plain || number->digits > DIGITS_MASK))
+    const bool is_whole =
+        (number->is_plain && number->decimals == 0) || number->value == floor(number->value);
+    column->fractions += !is_whole;
+    if ((!number->is_plain || number->digits > DIGITS_MASK) && is_whole && number->value >= 0 &&
+        number->value <= DIGITS_MASK)
         return (uint32_t)WITH_POINT << KIND_SHIFT | (uint32_t)number->value;
     if (number->is_plain && number->digits <= DIGITS_MASK)
         return (uint32_t)(number->decimal_mark == ',' ? WITH_COMMA : WITH_POINT) << KIND_SHIFT |

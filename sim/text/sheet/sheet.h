@@ -21,7 +21,12 @@
 enum pcs_mark { PCS_MARK_POINT, PCS_MARK_COMMA, PCS_MARKS };
 
 /** What "1.512" or "1,512" means in a column. */
-enum pcs_mark_reading { PCS_READ_DECIMAL, PCS_READ_THOUSANDS, PCS_READ_UNDECIDED };
+enum pcs_mark_reading {
+    PCS_READ_DECIMAL,
+    PCS_READ_LIKELY_DECIMAL,
+    PCS_READ_THOUSANDS,
+    PCS_READ_UNDECIDED
+};
 
 /** What the numbers of a column show about its marks. */
 struct pcs_mark_evidence {

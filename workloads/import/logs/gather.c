@@ -19,11 +19,13 @@ struct visit {
 struct pass {
     struct pcs_logs *logs;
     int (*take)(struct pass *pass, const struct visit *visit);
-    struct visit repeated; /* a time whose cell was filled already */
+    struct visit repeated;           /* a time whose cell was filled already */
+    struct pcs_import_step last_key; /* consecutive rows often have the same step */
+    int last_step;                   /* its number plus 1, or 0 */
     size_t summaries, validations, missing;
 };
 
-static bool is_summary(const struct pcs_log *log, size_t row)
+bool pcs_log_is_summary(const struct pcs_log *log, size_t row)
 {
     return pcs_sheet_is_summary(log->sheet, row, log->keys[PCS_LOG_RANK]) ||
            pcs_sheet_is_summary(log->sheet, row, log->keys[PCS_LOG_STEP]) ||
@@ -61,7 +63,7 @@ static int read_seconds(struct visit *visit)
 }
 
 /* @return the number of the step, or -1 */
-static int find_step(struct pcs_logs *logs, const struct visit *visit)
+static int find_step(struct pass *pass, const struct visit *visit)
 {
     const struct pcs_log *log = visit->log;
     struct pcs_import_step step = {0, log->has_step_columns ? visit->series->step
@@ -72,7 +74,11 @@ static int find_step(struct pcs_logs *logs, const struct visit *visit)
         return -1;
     if (log->keys[PCS_LOG_EPOCH] >= 0)
         step.epoch = pcs_sheet_number(log->sheet, visit->row, log->keys[PCS_LOG_EPOCH]);
-    return pcs_import_step(logs->import, step);
+    if (pass->last_step == 0 || step.number != pass->last_key.number ||
+        step.epoch != pass->last_key.epoch)
+        pass->last_step = pcs_import_step(pass->logs->import, step) + 1;
+    pass->last_key = step;
+    return pass->last_step - 1;
 }
 
 /* @param visit  keeps the source and the step of the row's previous cell where they still apply */
@@ -97,7 +103,7 @@ static int visit_cell(struct pass *pass, struct visit *visit)
     if (is_missing)
         return 0;
     if (visit->step < 0 || log->keys[PCS_LOG_STEP] < 0)
-        visit->step = find_step(pass->logs, visit);
+        visit->step = find_step(pass, visit);
     return visit->step < 0 || read_seconds(visit) < 0 ? -1 : pass->take(pass, visit);
 }
 
@@ -120,7 +126,7 @@ static int visit_log(struct pass *pass, const struct pcs_log *log)
     for (size_t row = 0; row < log->sheet->rows; row++) {
         struct visit visit = {.log = log, .row = row, .step = -1};
         int i = 0, end = 0;
-        if (has_texts && is_summary(log, row))
+        if (has_texts && pcs_log_is_summary(log, row))
             pass->summaries++;
         else if (is_validation(log, row))
             pass->validations++;
@@ -209,7 +215,7 @@ static bool has_epochs(const struct pcs_log *log)
     for (size_t row = 0; log->keys[PCS_LOG_EPOCH] >= 0 && row < log->sheet->rows; row++) {
         int i = 0, end = 0;
         if (isnan(pcs_sheet_number(log->sheet, row, log->keys[PCS_LOG_EPOCH])) &&
-            !is_summary(log, row))
+            !pcs_log_is_summary(log, row))
             find_range(log, row, &i, &end);
         for (; i < end; i++) {
             if (log->series[i].metric >= 0 &&

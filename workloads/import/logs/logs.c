@@ -30,7 +30,9 @@ bool pcs_logs_may_hold_times(const struct pcs_sheet *sheet)
         if (sheet->has_header &&
             (role == PCS_LOG_STEP || role == PCS_LOG_RANK || role == PCS_LOG_VALUE))
             return true;
-        if (sheet->has_header && pcs_log_is_duration(role) && sheet->rows > 1)
+        if (sheet->has_header &&
+            (pcs_log_is_duration(role) || role == PCS_LOG_NODE || role == PCS_LOG_LOCAL_RANK) &&
+            sheet->rows > 1)
             return true;
         numeric += sheet->columns[i].numbers > sheet->columns[i].texts;
     }

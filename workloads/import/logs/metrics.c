@@ -7,6 +7,9 @@
 
 #include "workloads/import/logs/sums.h"
 
+#define USUAL_STEP_MIN_S 0.01
+#define USUAL_STEP_MAX_S 150
+
 static double find_title_unit(const struct pcs_sheet *sheet)
 {
     for (const char *line = sheet->preamble; line && *line; line = strchr(line, '\n') + 1) {
@@ -14,6 +17,16 @@ static double find_title_unit(const struct pcs_sheet *sheet)
             return pcs_log_unit_of_title(line);
     }
     return 0;
+}
+
+/* The numbers of summary rows need no unit. */
+static bool has_bare_numbers(const struct pcs_log *log, int column)
+{
+    size_t bare = log->sheet->columns[column].numbers - log->sheet->columns[column].with_unit;
+
+    for (size_t row = log->sheet->rows; bare > 0 && row-- > 0;)
+        bare -= pcs_log_is_summary(log, row);
+    return bare > 0;
 }
 
 /* A unit in the cells comes first, then one in the name, --unit, a title, and last the second. */
@@ -30,8 +43,8 @@ static int find_unit(struct pcs_logs *logs, struct pcs_log *log, struct pcs_log_
     else if (options->has_unit && unit_s != pow(10, options->unit) && logs->titles.n == 1)
         pcs_import_warn(logs->import, "--unit is ignored, because the name %s has a unit.",
                         metric->title);
-    if (column->with_unit > 0 && column->with_unit < column->numbers &&
-        unit_s != pow(10, column->unit))
+    if (column->with_unit > 0 && unit_s != pow(10, column->unit) &&
+        has_bare_numbers(log, series->column))
         return pcs_sheet_refuse_header(
             log->sheet,
             "only some cells of %.100s have a unit; expected one in all cells or in none",
@@ -40,12 +53,36 @@ static int find_unit(struct pcs_logs *logs, struct pcs_log *log, struct pcs_log_
         unit_s = pow(10, column->unit);
     metric->has_unit = unit_s > 0 || log->keys[PCS_LOG_UNIT] >= 0;
     metric->unit_s = series->unit_s = unit_s > 0 ? unit_s : 1;
-    for (int mark = 0; mark < PCS_MARKS && series->unit_s >= 1; mark++) {
-        if (column->readings[mark] == PCS_READ_UNDECIDED) /* no step takes thousands of seconds */
-            column->readings[mark] = PCS_READ_DECIMAL;
+    return 0;
+}
+
+/* Where the numbers leave open what "1.512" means, a reading that gives an absurd step is not
+ * assumed. */
+static int settle_marks(struct pcs_log *log)
+{
+    double longest_s = 0;
+
+    for (const struct pcs_log_series *s = log->series; s < log->series + log->series_n; s++) {
+        const struct pcs_mark_evidence *evidence = &log->sheet->columns[s->column].evidence;
+        for (int mark = 0; mark < PCS_MARKS && s->metric >= 0; mark++)
+            longest_s = fmax(longest_s, s->unit_s * evidence->open_sum[mark] /
+                                            fmax(evidence->open_n[mark], 1));
     }
-    return pcs_sheet_check_marks(log->sheet, series->column,
-                                 "choose with --decimal comma or --decimal point");
+    for (const struct pcs_log_series *s = log->series; s < log->series + log->series_n; s++) {
+        enum pcs_mark_reading *readings = log->sheet->columns[s->column].readings;
+        if (s->metric < 0)
+            continue;
+        for (int mark = 0; mark < PCS_MARKS; mark++) {
+            if (readings[mark] == PCS_READ_UNDECIDED && 1000 * longest_s > USUAL_STEP_MAX_S)
+                readings[mark] = PCS_READ_DECIMAL;
+            if (readings[mark] == PCS_READ_LIKELY_DECIMAL && longest_s < USUAL_STEP_MIN_S)
+                readings[mark] = PCS_READ_UNDECIDED;
+        }
+        if (pcs_sheet_check_marks(log->sheet, s->column,
+                                  "choose with --decimal comma or --decimal point") < 0)
+            return -1;
+    }
+    return 0;
 }
 
 /* @return the number of the metric, or -1 */
@@ -120,7 +157,7 @@ static int load_series(struct pcs_logs *logs, struct pcs_log *log, const signed 
         logs->own.plus |= signs[series->title] > 0 ? pcs_bit(series->metric) : 0;
         logs->own.minus |= signs[series->title] < 0 ? pcs_bit(series->metric) : 0;
     }
-    return 0;
+    return log->series ? settle_marks(log) : 0;
 }
 
 int pcs_logs_find_metrics(struct pcs_logs *logs)

@@ -12,6 +12,8 @@
 
 /* Readings that differ by less than this share of the own time count as the same. */
 #define NEGLIGIBLE 0.02
+/* Times are equal on all ranks if their spread is below this share. */
+#define EQUAL 0.005
 /* Warn if this share of a step is in no column, with and without a column of communication. */
 #define UNCOVERED 0.05
 #define UNCOVERED_WITH_TRANSFER 0.25
@@ -71,11 +73,15 @@ static int subtract_inner_communication(struct choice *c)
         return 0;
     if (pcs_sum_fits(logs, open, c->own) && pcs_sum_is_level(logs, c->own, pcs_sum_of(open))) {
         const struct pcs_sum_figures own = pcs_sum_describe(logs, c->own);
-        if (own.spread > 0.005 * own.mean)
-            return refuse_either(c, "the parts may include the communication", c->own,
-                                 minus(c->own, open));
-        c->own = minus(c->own, open);
-        return 0;
+        if (own.spread <= EQUAL * own.mean && !pcs_metrics_with_role(logs, PCS_LOG_COMPUTE)) {
+            c->own = minus(c->own, open);
+            return 0;
+        }
+        if (!c->whole && !is_negligible(c, open))
+            return refuse_either(c,
+                                 "the communication differs between ranks far more than the parts, "
+                                 "which either include it or lack a phase",
+                                 c->own, minus(c->own, open));
     }
     for (int i = -1; (i = pcs_next_metric(open, i)) >= 0;) {
         for (int part = -1; (part = pcs_next_metric(c->own.plus, part)) >= 0;) {
@@ -125,7 +131,7 @@ static int place_unknown(struct choice *c)
         if (c->communication && completes(c, step, pcs_bit(i)))
             c->own = plus(c->own, pcs_bit(i));
         else if (!is_negligible(c, pcs_bit(i)) &&
-                 !pcs_sum_is_level(c->logs, step, pcs_sum_of(pcs_bit(i))))
+                 !(c->communication && pcs_sum_is_level(c->logs, step, pcs_sum_of(pcs_bit(i)))))
             return refuse_either(
                 c, "a time of unknown meaning may be part of the others or come on top", c->own,
                 plus(c->own, unknown));
@@ -205,10 +211,31 @@ static int choose_parts(struct choice *c)
     }
     if (check_hidden_overlap(c) < 0 || place_unknown(c) < 0)
         return -1;
-    return c->whole ? examine_rest(c) : 0;
+    if (c->whole)
+        return examine_rest(c);
+    const struct pcs_sum_figures step = pcs_sum_describe(c->logs, plus(c->own, c->communication));
+    if (c->communication && step.mean - step.lowest > UNCOVERED * step.mean &&
+        step.spread > 1.5 * pcs_sum_describe(c->logs, c->own).spread)
+        pcs_import_warn(c->logs->import,
+                        "The timed phases do not explain why some ranks wait longer than others. A "
+                        "phase without a timer, such as data loading, may hide a straggler.");
+    return 0;
 }
 
 /* ---- from the whole step ---- */
+
+/* @return whether the step becomes more level when the communication is added to it */
+static bool excludes_communication(const struct choice *c, uint64_t data)
+{
+    double without = INFINITY, with = INFINITY;
+
+    for (int adds_data = 0; adds_data < 2; adds_data++) {
+        const struct pcs_sum step = pcs_sum_of(c->whole | (adds_data ? data : 0));
+        without = fmin(without, pcs_sum_describe(c->logs, step).spread);
+        with = fmin(with, pcs_sum_describe(c->logs, plus(step, c->communication)).spread);
+    }
+    return with < 0.5 * without;
+}
 
 /* Many loops start the step's timer after the batch has arrived, and some stop it before the
  * allreduce. */
@@ -219,8 +246,7 @@ static int choose_whole(struct choice *c)
     const uint64_t data = pcs_metrics_with_role(logs, PCS_LOG_DATA);
 
     c->own = whole;
-    if (c->communication && !completes(c, whole, c->communication) &&
-        !completes(c, plus(whole, data), c->communication)) {
+    if (c->communication && !excludes_communication(c, data)) {
         if (!pcs_sum_fits(logs, c->communication, whole))
             return refuse_either(c, "more communication than the step is long", whole,
                                  minus(whole, first_of(c->communication)));
@@ -232,7 +258,7 @@ static int choose_whole(struct choice *c)
         if (data && !pcs_sum_fits(logs, data, whole))
             c->own = plus(c->own, data);
         else if (data && !c->communication &&
-                 pcs_sum_describe(logs, whole).spread > 0.005 * pcs_sum_describe(logs, whole).mean)
+                 pcs_sum_describe(logs, whole).spread > EQUAL * pcs_sum_describe(logs, whole).mean)
             return refuse_either(c, "the step may include data loading and waiting, or neither",
                                  c->own, plus(c->own, data));
         return 0;

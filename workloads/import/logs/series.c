@@ -45,6 +45,21 @@ static void join_words(char out[PCS_LOG_NAME_SIZE], const char *words, double un
         *blank = '_';
 }
 
+/* In a single file without other ranks, time_0 and time_1 are the steps of two ranks. */
+static void read_trailing_rank(const char *text, struct pcs_log_name *name)
+{
+    const size_t length = strcspn(text, "0123456789");
+    char stem[PCS_LOG_NAME_SIZE];
+
+    snprintf(stem, sizeof stem, "%.*s", (int)length, text);
+    const struct pcs_log_name of_stem = pcs_log_name_read(stem);
+    if (text[length] && !text[length + strspn(text + length, "0123456789")] &&
+        (of_stem.role == PCS_LOG_WHOLE || of_stem.role == PCS_LOG_COMPUTE)) {
+        *name = of_stem;
+        snprintf(name->about, sizeof name->about, "%s", text + length);
+    }
+}
+
 /* The name may also say whose times these are: "gpu3 fwd_ms", or W&B's "RUN - METRIC". */
 static int add_named(struct pcs_logs *logs, struct pcs_log *log, int column, const char *text)
 {
@@ -59,6 +74,8 @@ static int add_named(struct pcs_logs *logs, struct pcs_log *log, int column, con
     struct pcs_log_name name = pcs_log_name_read(metric);
     if (metric > text && !name.words[1]) /* "step time - rank 0", "time - ms" */
         name = pcs_log_name_read(metric = text);
+    if (!name.about[0] && logs->n == 1 && !pcs_log_names_ranks(log))
+        read_trailing_rank(metric, &name);
     snprintf(title, sizeof title, "%s", metric);
     if (name.about[0])
         join_words(title, name.words, name.unit_s);

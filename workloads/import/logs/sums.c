@@ -84,7 +84,7 @@ struct pcs_sum_figures pcs_sum_describe(const struct pcs_logs *logs, struct pcs_
 
 bool pcs_sum_fits(const struct pcs_logs *logs, uint64_t inner, struct pcs_sum outer)
 {
-    for (size_t cell = 0; cell < count_cells(logs); cell++) {
+    for (size_t cell = 0; inner && cell < count_cells(logs); cell++) {
         if (pcs_sum_at(logs, pcs_sum_of(inner), cell) >
             (1 + 2 * TOLERANCE) * pcs_sum_at(logs, outer, cell))
             return false;

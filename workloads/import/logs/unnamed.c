@@ -26,7 +26,7 @@ static bool counts_from_start(const struct pcs_sheet *sheet, int column)
 bool pcs_log_is_unnamed(const struct pcs_log *log)
 {
     const struct pcs_sheet *sheet = log->sheet;
-    bool is_numbered = true, has_known_name = false, has_counter = false;
+    bool is_numbered = true, has_key = sheet->columns_n == 1, has_time = false, has_counter = false;
 
     if (!sheet->has_header)
         return true;
@@ -34,13 +34,15 @@ bool pcs_log_is_unnamed(const struct pcs_log *log)
         const char *name = sheet->columns[i].name;
         const struct pcs_log_name read = pcs_log_name_read(name);
         is_numbered &= is_index(sheet, i) || !name[strspn(name, "0123456789")];
-        has_known_name |=
-            read.role >= PCS_LOG_RANK && (read.words[1] || read.unit_s > 0 || read.is_global);
+        has_key |= read.role == PCS_LOG_RANK || read.role == PCS_LOG_STEP ||
+                   (read.about[0] && name[strspn(name, "0123456789")]);
+        has_time |= read.role >= PCS_LOG_VALUE && name[strspn(name, "0123456789")];
     }
     for (int i = 0; is_numbered && i < sheet->columns_n; i++)
         has_counter |= !is_index(sheet, i) &&
                        (sheet->columns_n <= 1 + is_index(sheet, 0) || counts_from_start(sheet, i));
-    return has_counter || (sheet->header_is_comment && !has_known_name);
+    /* A comment that names no key and no quantity is a remark. */
+    return has_counter || (sheet->header_is_comment && !(has_key && has_time));
 }
 
 static int refuse_without_names(const struct pcs_log *log)

@@ -13,6 +13,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 /** Write the bytes to @p path, in the scratch directory of the run. @return @p path */
 static inline char *fuzz_file(char *path, const uint8_t *data, size_t size)
 {
+    remove(path); /* some file systems flush a file that is truncated and rewritten */
     FILE *out = fopen(path, "w");
 
     if (!out || fwrite(data, 1, size, out) != size || fclose(out) != 0)

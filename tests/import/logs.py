@@ -109,6 +109,22 @@ class Times(ImportCase):
             self.gives(truth, timers("compute_ms,step_ms", lambda r: (r.own, r.whole), job))
             self.says(WAITING, timers("data_time,batch_time", lambda r: (r.data, r.whole), job))
 
+    def test_short_names(self):
+        for names in ("load,forward,backward,update", "data,fwd,bwd,step",
+                      "image_load_ms,fwd_ms,bwd_ms,step_ms", "get_batch_ms,fwd_ms,bwd_ms,opt_ms"):
+            self.gives(TRUTH, timers(names, lambda r: (r.data, r.fwd, r.bwd, r.opt)),
+                       "--unit", "ms")
+
+    def test_doubts_are_warnings(self):
+        self.says("warning: comm_ms .* only the transfer",
+                  timers("step_ms,comm_ms", lambda r: (r.whole, 3 * r.opt)))
+        self.says("warning: checkpoint_ms is not counted",
+                  timers("checkpoint_ms,compute_ms", lambda r: (r.data, r.compute)))
+        self.says("warning: .* per epoch",
+                  table("rank,epoch,time_ms", lambda r: (r.rank, r.step, r.own)))
+        self.says("warning: .* every 10 steps",
+                  table("rank,step,time_ms", lambda r: (r.rank, 10 * r.step, r.own)))
+
     def test_work_without_a_timer(self):
         self.gives(TRUTH, timers("fwd_ms,bwd_ms,comm_ms,total_ms",
                                  lambda r: (r.fwd, r.bwd, r.wait, r.whole)))
@@ -134,6 +150,7 @@ class Times(ImportCase):
                     "log.tsv", "\t")
         self.refuses("--decimal", log)
         self.gives(TRUTH, log, "--decimal", "point")
+        self.refuses("--decimal", write(log, pathlib.Path(log).read_text().replace(",", ".")))
 
     def test_rates_and_clocks_are_no_times(self):
         for name in ("it_s samples_per_second tokens/sec/gpu avg_step_time train_runtime "

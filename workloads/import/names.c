@@ -41,7 +41,7 @@
     " stamp timestamp ts date start started begin end finish finished eta remaining left "         \
     "cumulative cum accumulated since unix epoch relative eval evaluation val valid validation "   \
     "test checkpoint ckpt save compile init setup min max std stddev var avg average mean median " \
-    "ema smooth smoothed running rolling moving p microstep up timeout limit token sample image "  \
+    "ema smooth smoothed running rolling moving p microstep up timeout limit "                     \
     "slowest fastest "
 #define COUNTED                                                                                    \
     " it its iters iterations steps batches samples tokens tok toks images img imgs examples "     \
@@ -284,8 +284,9 @@ static bool take_unit(struct pcs_log_name *name)
             divides = (is_after_count && read_unit(word) >= 1) ||
                       (is_after_per && !find(name->words, TIMES TIMERS) && !find(word, STEPS));
         }
+        const bool is_counted = is_in(word, COUNTED) && !(is_after_per && is_in(word, " it "));
         is_after_per = is_in(word, " / per ");
-        is_after_count = is_in(word, COUNTED) || (is_after_count && is_after_per);
+        is_after_count = is_counted || (is_after_count && is_after_per);
     }
     name->unit_s = unit && !divides ? read_unit(unit) : 0;
     for (char *word = name->words; name->unit_s > 0 && word[1];) {
@@ -323,6 +324,11 @@ static enum pcs_log_role read_time(struct pcs_log_name *name)
     if (is_only(words, TIME_FILLS STEPS " run full ") || strstr(words, " end to end ") ||
         strstr(words, " e 2 e "))
         return PCS_LOG_WHOLE;
+    if (find(words, " per / ") &&
+        find(find(words, " per / "), " token sample image example sequence "))
+        return PCS_LOG_ASIDE;
+    if (find(words, " batch ") && is_only(words, TIME_FILLS " batch get next wait waiting for "))
+        return PCS_LOG_DATA;
     if (strstr(words, " p 2 p "))
         return PCS_LOG_COMMUNICATION;
     while (parts[i].words[0] && !find(words, parts[i].words))
@@ -352,6 +358,14 @@ struct pcs_log_name pcs_log_name_read(const char *text)
     if (*text == '_') /* and _step, which counts the calls of its log() */
         name.fit = 1;
     return name;
+}
+
+bool pcs_log_is_bare_pass(const char *text)
+{
+    char words[PCS_LOG_NAME_SIZE];
+
+    split(text, words);
+    return words[1] && is_only(words, FORWARD BACKWARD COMPUTE);
 }
 
 bool pcs_log_is_duration(enum pcs_log_role role)

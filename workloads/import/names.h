@@ -49,6 +49,9 @@ struct pcs_log_name {
 
 struct pcs_log_name pcs_log_name_read(const char *text);
 
+/** @return whether the name is like "forward" or "compute", without a unit or the word time */
+bool pcs_log_is_bare_pass(const char *text);
+
 /** @return whether the role is that of a duration within one step */
 bool pcs_log_is_duration(enum pcs_log_role role);
 

@@ -239,7 +239,8 @@ bool pcs_fields_split(struct pcs_fields *fields, const char *line, char separato
         return false;
     if (separator != ' ' && *line != '|' && split_plain(fields, line, length, separator))
         return true;
-    const char *next = line + (separator == '|' && *line == '|');
+    const char *next = skip_blanks(line, separator);
+    next += separator == '|' && *next == '|'; /* the left border of a Markdown table */
     char *to = fields->buffer;
     fields->n = fields->filled = fields->open_quote = 0;
     fields->end = 1;

@@ -230,6 +230,35 @@ static void check_hidden_waiting(struct pcs_logs *logs)
                 pcs_sum_format(logs, step).text, pcs_sum_format(logs, logs->own).text);
 }
 
+/* Names can suggest that the times are not those of whole steps, where the values cannot tell. */
+static void check_names(struct pcs_logs *logs)
+{
+    const struct pcs_log *log = &logs->logs[0];
+    const char *file =
+        strrchr(log->sheet->file, '/') ? strrchr(log->sheet->file, '/') : log->sheet->file;
+
+    if (log->keys[PCS_LOG_STEP] < 0 && log->keys[PCS_LOG_EPOCH] >= 0 &&
+        pcs_log_survey(log->sheet, log->keys[PCS_LOG_EPOCH]).distinct == logs->import->steps.n)
+        pcs_import_warn(logs->import, "The log has one time per epoch, which is taken as one step. "
+                                      "Such sums hide stragglers that change from step to step.");
+    if (logs->import->options->column)
+        return;
+    if ((log->is_unnamed || log->is_wide || log->has_step_columns) && logs->titles.n == 1 &&
+        pcs_log_has_word(file, " loss losses accuracy throughput speed memory "))
+        pcs_import_warn(
+            logs->import,
+            "The values are taken as times, although the name %s suggests another quantity.",
+            log->sheet->file);
+    for (int i = 0; i < logs->titles.n && (logs->own.plus & pcs_metrics_of_work(logs)); i++) {
+        const char *title = pcs_dictionary_key(&logs->titles, i);
+        if (pcs_log_name_read(title).role == PCS_LOG_ASIDE &&
+            pcs_log_has_word(title, " checkpoint ckpt save "))
+            pcs_import_warn(
+                logs->import,
+                "%s is not counted. If the other ranks wait for it, add it with --column.", title);
+    }
+}
+
 int pcs_logs_take_own_time(struct pcs_logs *logs)
 {
     struct pcs_import *import = logs->import;
@@ -242,6 +271,7 @@ int pcs_logs_take_own_time(struct pcs_logs *logs)
             "--column names a column that is about no rank; expected a time that each rank has");
     if (check_sparse_metrics(logs) < 0 || check_units(logs) < 0)
         return -1;
+    check_names(logs);
     check_hidden_waiting(logs);
     for (int cell = 0; cell < import->ranks.n * import->steps.n; cell++) {
         const double seconds = pcs_sum_at(logs, logs->own, (size_t)cell);

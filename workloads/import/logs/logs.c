@@ -102,7 +102,7 @@ static int check_has_times(const struct pcs_logs *logs, const struct pcs_log *lo
         log->sheet,
         "no column with the time of a step, expected a name such as step_time_ms, or --column "
         "NAME; rates, averages and timestamps do not count. The file has: %s",
-        log->series_n > 0 ? titles.text : pcs_log_list_columns(log).text);
+        log->keys[PCS_LOG_VALUE] >= 0 ? titles.text : pcs_log_list_columns(log).text);
 }
 
 /* Besides files in directories, exports of other metrics (one file per metric) may be skipped. */

@@ -65,7 +65,7 @@ struct pcs_log {
     struct pcs_log_series *series;
     int series_n;
     struct pcs_dictionary metric_cells; /**< with a key column: the code of each series' key */
-    bool is_unnamed, is_wide, has_step_columns;
+    bool is_unnamed, is_wide, has_step_columns, has_bare_timers;
 };
 
 struct pcs_metric {

@@ -16,7 +16,8 @@ static double find_title_unit(const struct pcs_sheet *sheet)
         if (pcs_log_unit_of_title(line) > 0)
             return pcs_log_unit_of_title(line);
     }
-    return 0;
+    return pcs_log_unit_of_title(strrchr(sheet->file, '/') ? strrchr(sheet->file, '/')
+                                                           : sheet->file);
 }
 
 /* The numbers of summary rows need no unit. */
@@ -106,9 +107,17 @@ static struct pcs_log_name read_title(const struct pcs_log *log,
     const struct pcs_sheet_column *column = &log->sheet->columns[series->column];
     struct pcs_log_name name = pcs_log_name_read(title);
 
-    if (strcmp(name.words, " step ") == 0 && name.role == PCS_LOG_STEP && column->fractions > 0 &&
-        log->keys[PCS_LOG_METRIC] < 0)
-        name.role = PCS_LOG_WHOLE;
+    /* Beside "forward" and "backward", other bare words such as "load" and "step" are timers too.
+     */
+    if (log->has_bare_timers && (name.role == PCS_LOG_OTHER || name.role == PCS_LOG_STEP) &&
+        *title != '_') {
+        char timer[PCS_LOG_NAME_SIZE];
+        snprintf(timer, sizeof timer, "%.200s time", title);
+        const enum pcs_log_role role = pcs_log_name_read(timer).role;
+        if (column->fractions > 0 ||
+            (role != PCS_LOG_UNKNOWN && pcs_log_survey(log->sheet, series->column).distinct > 1))
+            name.role = role;
+    }
     if (name.role == PCS_LOG_OTHER && column->with_unit > 0 && log->keys[PCS_LOG_METRIC] < 0)
         name.role = PCS_LOG_UNKNOWN;
     return name;
@@ -132,6 +141,8 @@ static int load_series(struct pcs_logs *logs, struct pcs_log *log, const signed 
 
     for (int i = 0; i < log->series_n; i++) {
         const struct pcs_log_series *series = &log->series[i];
+        log->has_bare_timers |=
+            pcs_log_is_bare_pass(pcs_dictionary_key(&logs->titles, series->title));
         log->is_wide =
             log->is_wide ||
             (series->origin + series->number > 0 &&

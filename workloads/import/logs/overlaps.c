@@ -32,12 +32,16 @@ static void find_optimizer_step(struct pcs_logs *logs)
     const int forward = pcs_next_metric(pcs_metrics_with_role(logs, PCS_LOG_FORWARD), -1);
     const int backward = pcs_next_metric(pcs_metrics_with_role(logs, PCS_LOG_BACKWARD), -1);
 
-    for (int i = -1; forward >= 0 && backward >= 0 &&
-                     (i = pcs_next_metric(pcs_metrics_with_role(logs, PCS_LOG_WHOLE), i)) >= 0;) {
+    const uint64_t passes = forward >= 0 && backward >= 0
+                                ? pcs_bit(forward) | pcs_bit(backward)
+                                : pcs_metrics_with_role(logs, PCS_LOG_COMPUTE);
+    const int first = pcs_next_metric(passes, -1);
+    for (int i = -1;
+         first >= 0 && (i = pcs_next_metric(pcs_metrics_with_role(logs, PCS_LOG_WHOLE), i)) >= 0;) {
         struct pcs_log_name *name = &logs->metrics[i].name;
         if (strstr(name->words, " step ") &&
-            logs->metrics[i].has_unit == logs->metrics[forward].has_unit &&
-            mean_of(logs, pcs_bit(i)) < 0.7 * mean_of(logs, pcs_bit(forward) | pcs_bit(backward))) {
+            logs->metrics[i].has_unit == logs->metrics[first].has_unit &&
+            mean_of(logs, pcs_bit(i)) < 0.5 * mean_of(logs, passes)) {
             name->role = PCS_LOG_OPTIMIZER;
             strcpy(name->words, " optimizer ");
         }
@@ -127,6 +131,8 @@ static void drop_inside_compute(struct pcs_logs *logs)
         pcs_metrics_set_aside(logs, compute.plus, "contains others");
         return;
     }
+    if (!(forward && backward) && !pcs_sum_fits(logs, inside, compute))
+        inside = 0; /* "compute" is the other pass */
     if (forward && backward && pcs_sum_fits(logs, inside | optimizer, compute))
         inside |= optimizer;
     for (int i = -1; (i = pcs_next_metric(pcs_metrics_of_work(logs) & ~compute.plus, i)) >= 0;) {

@@ -237,6 +237,20 @@ static bool excludes_communication(const struct choice *c, uint64_t data)
     return with < 0.5 * without;
 }
 
+/* A timer of the transfer alone leaves the waiting in the step. */
+static void warn_of_pure_transfer(const struct choice *c)
+{
+    const struct pcs_sum communication = pcs_sum_of(c->communication);
+    const struct pcs_sum_figures figures = pcs_sum_describe(c->logs, communication);
+
+    if (figures.mean < 1.25 * figures.lowest &&
+        pcs_sum_is_level(c->logs, pcs_sum_of(c->whole), c->own))
+        pcs_import_warn(c->logs->import,
+                        "%s is almost equal on all ranks. If it times only the transfer, the "
+                        "imported times include waiting and hide stragglers.",
+                        pcs_sum_format(c->logs, communication).text);
+}
+
 /* Many loops start the step's timer after the batch has arrived, and some stop it before the
  * allreduce. */
 static int choose_whole(struct choice *c)
@@ -251,6 +265,7 @@ static int choose_whole(struct choice *c)
             return refuse_either(c, "more communication than the step is long", whole,
                                  minus(whole, first_of(c->communication)));
         c->own = minus(whole, c->communication);
+        warn_of_pure_transfer(c);
     }
     const struct pcs_sum step = plus(c->own, c->communication);
     if (!data || pcs_sum_is_level(logs, step, pcs_sum_of(data))) {

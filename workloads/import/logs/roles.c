@@ -143,6 +143,27 @@ static int break_tie(struct pcs_log *log, enum pcs_log_role role, int column)
     return 0;
 }
 
+/* @return the share of rows whose value is below the previous one */
+static double share_of_falls(const struct pcs_sheet *sheet, int column)
+{
+    double falls = 0;
+
+    for (size_t row = 1; row < sheet->rows; row++)
+        falls += pcs_sheet_number(sheet, row, column) < pcs_sheet_number(sheet, row - 1, column);
+    return falls / (double)sheet->rows;
+}
+
+/* A column that goes up and down is no step if another one ascends.
+ * @return 1 if the values favour this column, -1 if they favour the step found so far, or 0 */
+static int compare_as_steps(const struct pcs_log *log, int column)
+{
+    if (log->keys[PCS_LOG_STEP] < 0)
+        return 0;
+    const double difference =
+        share_of_falls(log->sheet, log->keys[PCS_LOG_STEP]) - share_of_falls(log->sheet, column);
+    return (difference > 0.25) - (difference < -0.25);
+}
+
 static int assign_by_name(const struct pcs_logs *logs, struct pcs_log *log)
 {
     int fits[PCS_LOG_KEYS] = {0};
@@ -153,7 +174,10 @@ static int assign_by_name(const struct pcs_logs *logs, struct pcs_log *log)
         if (role == PCS_LOG_OTHER ||
             (role <= PCS_LOG_LOCAL_RANK && logs->import->options->rank_column))
             continue;
-        if (log->keys[role] < 0 || name.fit > fits[role]) {
+        const int evidence = role == PCS_LOG_STEP ? compare_as_steps(log, i) : 0;
+        if (evidence < 0)
+            continue;
+        if (log->keys[role] < 0 || evidence > 0 || name.fit > fits[role]) {
             log->keys[role] = i;
             fits[role] = name.fit;
         } else if (name.fit == fits[role] && break_tie(log, role, i) < 0) {

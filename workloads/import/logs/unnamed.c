@@ -14,6 +14,12 @@ static bool is_index(const struct pcs_sheet *sheet, int column)
     return column == 0 && strcmp(sheet->columns[0].name, "index") == 0;
 }
 
+/* MLflow's metric files start each line with the milliseconds since 1970. */
+static bool is_date(const struct pcs_sheet *sheet, int column)
+{
+    return column == 0 && sheet->columns_n > 2 && pcs_sheet_number(sheet, 0, column) > 1e9;
+}
+
 static bool counts_from_start(const struct pcs_sheet *sheet, int column)
 {
     if (sheet->columns[column].fractions > 0)
@@ -138,7 +144,7 @@ int pcs_log_assign_unnamed(struct pcs_logs *logs, struct pcs_log *log)
         if (options->column && strcmp(options->column, sheet->columns[i].name) == 0)
             log->time_column = i;
         else if (!pcs_log_is_key(log, i) && !is_index(sheet, i) && n <= COLUMNS_MAX &&
-                 sheet->columns[i].numbers + sheet->columns[i].texts > 0)
+                 sheet->columns[i].numbers + sheet->columns[i].texts > 0 && !is_date(sheet, i))
             columns[n++] = i;
     }
     log->is_unnamed = true;

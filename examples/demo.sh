@@ -15,9 +15,10 @@ run_under_smpirun() {
     heading "Solo against majority allreduce under smpirun: 32 ranks on Cray Aries"
     pcollsim platform aries --ranks 32 -o aries.xml --hostfile aries.hosts
     for kind in solo majority; do
+        [ ! -d $kind ] || continue # An earlier demo has left this result.
         smpirun -np 32 -no-privatize -platform aries.xml -hostfile aries.hosts \
             --log=root.thres:warning "$(pcollsim --rank-program)" microbench \
-            --set collective.kind=$kind -o $kind --force
+            --set collective.kind=$kind -o $kind
     done
     pcollsim report solo majority --baseline majority
 }

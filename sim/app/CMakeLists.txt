@@ -2,18 +2,18 @@
 file(GLOB sources CONFIGURE_DEPENDS rank/*.c results/*.c)
 pcs_add_library(pcs_app ${sources})
 target_link_libraries(pcs_app PUBLIC
-  pcoll_sparse pcs_scenario pcs_train pcs_workloads pcs_analysis pcs_version)
+  pcoll_sparse pcs_scenario pcs_train pcs_workloads pcs_analysis pcs_version pcs_store)
 
 # ... as a function, on the built-in machine, under smpirun or under mpiexec. Who links it links pcs_built_in,
 # too.
 pcs_add_library(pcs_simulate
   launch/child.c launch/launch.c launch/mpiexec.c launch/shell_word.c simulate.c launch/smpirun.c)
 target_compile_definitions(pcs_simulate PRIVATE PCS_SMPIRUN="${SMPI_SMPIRUN}")
-target_link_libraries(pcs_simulate PUBLIC pcs_app pcs_platforms)
+target_link_libraries(pcs_simulate PUBLIC pcs_app pcs_platforms pcs_rounds)
 
 # The program of a rank under SimGrid's SMPI.
 if(SMPI_FOUND)
-  smpi_add_program(pcollsim-rank launch/rank_main.c)
+  smpi_add_program(pcollsim-rank launch/rank_main.c launch/actual_platform.c launch/smpi_command.c)
   set_target_properties(pcollsim-rank PROPERTIES LIBRARY_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
   target_link_libraries(pcollsim-rank PRIVATE pcs_app pcs_machine_smpi pcs_warnings pcs_sanitizer)
 endif()

@@ -2,4 +2,3 @@
 file(GLOB sources CONFIGURE_DEPENDS *.c)
 pcs_add_library(pcs_rounds ${sources})
 target_link_libraries(pcs_rounds PUBLIC pcs_app pcs_platforms)
-target_link_libraries(pcs_simulate PUBLIC pcs_rounds)

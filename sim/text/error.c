@@ -71,7 +71,8 @@ struct pcs_quoted pcs_quote(const char *text)
     size_t shown = strnlen(text, QUOTE_SHOWN + 1);
     const bool is_cut = shown > QUOTE_SHOWN;
 
-    while (is_cut && (shown > QUOTE_SHOWN || ((unsigned char)text[shown] & 0xc0) == 0x80))
+    while (is_cut && shown > 0 &&
+           (shown > QUOTE_SHOWN || ((unsigned char)text[shown] & 0xc0) == 0x80))
         shown--; /* not in the middle of a character */
     snprintf(quoted.text, sizeof quoted.text, "\"%.*s%s\"", (int)shown, text, is_cut ? "..." : "");
     replace_controls(quoted.text);

@@ -248,6 +248,10 @@ class Formats(ImportCase):
                 ("rank 0 step 1 took 0.4\nrank 1 step 1 took 0.5\n", "console output")]:
             self.refuses(name, write("rank0.log", text))
 
+    def test_findings_of_fuzzing(self):
+        self.refuses(":2:5: time is",
+                     write("a.csv", "rank,step,time\n0,0," + "\xa2" * 99, "latin1"))
+
     def test_recording_of_a_killed_job(self):
         manifest = 'format: 1\nrule: "solo"\nranks: 4\ngradient_bytes: 4000\n'
         write("times/recording.yaml", manifest)

@@ -150,6 +150,7 @@ class Times(ImportCase):
                     "log.tsv", "\t")
         self.refuses("--decimal", log)
         self.gives(TRUTH, log, "--decimal", "point")
+        self.refuses("--decimal", write("a.csv", pathlib.Path(log).read_text().replace("\t", ";")))
         self.refuses("--decimal", write(log, pathlib.Path(log).read_text().replace(",", ".")))
 
     def test_rates_and_clocks_are_no_times(self):

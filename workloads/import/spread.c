@@ -10,6 +10,8 @@
 
 /* A variance is reported if independent times would show it less often than this. */
 #define SIGNIFICANCE 0.01
+/* Or if it is this many times the expected one: a tiny log has no power for the test. */
+#define CLEAR_RATIO 10
 
 /* @param variance  of @p n means, each over @p others times with the residual variance @p rest
  * @return the part of it that the residual does not explain */
@@ -21,7 +23,8 @@ static double excess(double variance, double n, double others, double rest)
         return variance;
     const double chance =
         gsl_cdf_fdist_Q(variance / expected, fmin(n - 1, 1e4), fmin((n - 1) * (others - 1), 1e4));
-    return chance < SIGNIFICANCE ? fmax(variance - expected, 0) : 0;
+    return chance < SIGNIFICANCE || variance > CLEAR_RATIO * expected ? fmax(variance - expected, 0)
+                                                                      : 0;
 }
 
 /* Two-way analysis of variance: a time is the mean + its rank's part + its step's part + the rest.

@@ -49,7 +49,7 @@ static enum pcs_mark_reading decide(const struct pcs_mark_evidence *column,
     if (for_decimal != for_thousands)
         return for_decimal ? PCS_READ_DECIMAL : PCS_READ_THOUSANDS;
     if (separator == ';') /* the separator of countries that write a decimal comma */
-        return mark == PCS_MARK_COMMA ? PCS_READ_DECIMAL : PCS_READ_UNDECIDED;
+        return mark == PCS_MARK_COMMA ? PCS_READ_LIKELY_DECIMAL : PCS_READ_UNDECIDED;
     return mark == PCS_MARK_POINT ? PCS_READ_LIKELY_DECIMAL : PCS_READ_UNDECIDED;
 }
 

@@ -111,6 +111,8 @@ static void put_buckets(const struct pcs_compare_job *job, const struct pcs_coll
 {
     if (!find_value(rule, "overlap") && (job->buckets > 0 ? job->buckets > 1 : c->overlap))
         fputs("overlap: true, ", out);
+    if (!find_value(rule, "in_turn") && (job->buckets > 1 || c->in_turn))
+        fputs("in_turn: true, ", out); /* as DDP sends them, on any network */
     if (has_own_buckets(rule))
         return;
     if (job->buckets > 0)
@@ -225,7 +227,8 @@ static bool is_same(const struct pcs_scenario *a, const struct pcs_scenario *b)
            x->late == y->late && x->next_step == y->next_step && x->grace_s == y->grace_s &&
            x->max_staleness == y->max_staleness && a->compute_limit_s == b->compute_limit_s &&
            x->schedule == y->schedule && x->grace_from == y->grace_from &&
-           x->buckets == y->buckets && (x->overlap == y->overlap || x->buckets == 1) &&
+           x->buckets == y->buckets &&
+           ((x->overlap == y->overlap && x->in_turn == y->in_turn) || x->buckets == 1) &&
            x->model_sync_period == y->model_sync_period && x->group == y->group &&
            memcmp(&x->levels, &y->levels, sizeof x->levels) == 0 &&
            (x->sync_period == y->sync_period || pcs_arrivals_n(a) == a->ranks);

@@ -1,5 +1,5 @@
 # Realistic jobs whose right answers are known from the whole job, from an independent recurrence,
-# from a closed form or from the authors of a trace. PCS_COMPARE_ALL=1 adds the expensive cases.
+# from a closed form or from the authors of a trace.
 set -eu
 # shellcheck source=tests/cli/checks.sh
 . "$PCS_SOURCE/tests/cli/checks.sh"
@@ -81,13 +81,13 @@ step 1.25 1.33
 gain local-sgd 11 18
 run even.csv --platform nccl.txt --gradient 14GB --rules local-sgd --no-overlap
 within sync 8 1 0.855 0.945
-run even.csv --platform ethernet-leaf-spine --gradient 14GB --machine rounds
-gain local-sgd 520 540
-if [ -n "${PCS_COMPARE_ALL:-}" ]; then
-    run even.csv --platform ethernet-leaf-spine --gradient 1GB
-    step 2.3 2.5
-    gain local-sgd 85 95
-fi
+# Bound by the network: the first bucket is ready after 0.375 * 1.04 s, and the allreduce takes
+# 1.83 s per GB. The host's copies take 0.2 s per GB, of which only one bucket's share is exposed.
+run even.csv --platform ethernet-leaf-spine --gradient 1GB --rules 'local-sgd, solo' --machine rounds
+step 2.2 2.28
+gain solo 0 4
+run even.csv --platform ethernet-leaf-spine --gradient 14GB --rules local-sgd
+step 25.7 26.7
 
 # ---- copies ----
 while read -r log low high; do

@@ -129,7 +129,8 @@ static double find_backward_share(const struct pcs_compare_job *job,
     const struct pcs_import_result *measured = job->request->measured;
     const int passes = job->layout.micro_batches + job->layout.sizes[PCS_AXIS_PP] - 1;
 
-    if (job->layers && (measured->backward_share > 0 || measured->source == PCS_SOURCE_RECORDING))
+    if (measured && job->layers &&
+        (measured->backward_share > 0 || measured->source == PCS_SOURCE_RECORDING))
         return measured->backward_share;
     return (sync->collective.overlap ? sync->backward_share : BACKWARD_SHARE) / passes;
 }

@@ -110,6 +110,11 @@ for machine in rounds built-in; do
     run long.csv --rules "$half" --machine $machine
     gain "$half" 16 20
 done
+# With steps of 0.5 ms the validity test fails: messages cover 960 steps, and rounds extend them.
+sed 1s/seconds/time_ms/ long.csv > short-steps.csv
+run short-steps.csv --gradient 4KB --rules "$half"
+says compare.csv "^$half,.*,built-in,"
+within "$half" 6 1000 0.54 0.56 # the mean of all 10,000 steps is 0.55 ms
 awk 'BEGIN { for (s = 0; s < 10000; s++) for (r = 0; r < 8; r++)
     print r "," s "," 0.4 + (s * s + r * r * 7) % 19 / 1000 + 4 * (s % 1000 >= 950 && r == int(s / 1000) % 8) }' > stalls.csv
 run stalls.csv --machine rounds

@@ -6,6 +6,7 @@
 #include <criterion/new/assert.h>
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include <gsl/gsl_randist.h>
 
@@ -146,4 +147,23 @@ Test(gains, do_not_depend_on_numbering_start_or_unit)
         }
     }
     pcs_import_result_fini(&production);
+}
+
+Test(sharded_job, gets_its_slow_rank_and_the_bound_but_no_rule)
+{
+    const struct pcs_import_result measured = {.table = draw_log(LOGNORMAL, STEPS, 1, NULL),
+                                               .sharding = PCS_SHARDING_FULL};
+    const struct pcs_compare_request request = {.measured = &measured, .name = "profiles"};
+    struct pcs_comparison c;
+    struct pcs_error error;
+
+    for (int t = 0; t < STEPS; t++)
+        measured.table->values[t] *= 2;
+    cr_assert(eq(int, pcs_compare_init(&c, &request, NULL, &error), PCS_OK), "%s", error.text);
+    cr_assert(eq(int, pcs_compare_run(&c, &error), PCS_OK), "%s", error.text);
+    cr_expect(eq(int, c.answer.rules_n, 3));
+    cr_expect(eq(int, c.answer.rules[2].role, PCS_ROLE_BALANCED));
+    cr_expect(strstr(c.answer.headline, "Fix rank 0") && strstr(c.answer.turns, "FSDP"));
+    pcs_compare_fini(&c);
+    pcs_delay_table_destroy(measured.table);
 }

@@ -3,6 +3,8 @@
 #include "sim/rounds/failure.h"
 #include "sim/text/memory.h"
 
+#define TESTED_ROUNDS 32
+
 /* The summary keeps all latencies, and a result directory keeps the rows of steps. */
 static bool fits_memory(const struct pcs_scenario *s, const struct pcs_recorder *recorder,
                         struct pcs_error *error)
@@ -51,6 +53,23 @@ static enum pcs_status record(struct pcs_rounds_run run, struct pcs_recorder *re
     return status;
 }
 
+/* A single run has no baseline, so the test applies to the range of its own step time. */
+static enum pcs_status test_validity(struct pcs_rounds_run run, struct pcs_recorder *recorder,
+                                     struct pcs_error *error)
+{
+    struct pcs_scenario start = *run.scenario;
+    struct pcs_rounds_bounds bounds;
+    if (start.steps / pcs_round_steps(&start.collective) > TESTED_ROUNDS)
+        start.steps = TESTED_ROUNDS * pcs_round_steps(&start.collective);
+    run.scenario = &start;
+    const enum pcs_status status = pcs_rounds_bound(&run, &bounds, error);
+    if (status == PCS_OK && bounds.step_s > 0) {
+        const struct pcs_rounds_bounds exact = {bounds.step_s, bounds.step_s, bounds.step_s, NULL};
+        recorder->doubt = pcs_rounds_validate(&exact, &bounds).reason;
+    }
+    return status;
+}
+
 enum pcs_status pcs_rounds_machine_simulate(const struct pcs_scenario *scenario,
                                             struct pcs_recorder *recorder, struct pcs_error *error)
 {
@@ -63,6 +82,8 @@ enum pcs_status pcs_rounds_machine_simulate(const struct pcs_scenario *scenario,
         status = pcs_rounds_calibrate(scenario, &work, recorder->stop, &calibration, error);
     const struct pcs_rounds_run run = {
         .scenario = scenario, .calibration = calibration, .work = &work, .stop = recorder->stop};
+    if (status == PCS_OK)
+        status = test_validity(run, recorder, error);
     if (status == PCS_OK)
         status = record(run, recorder, error);
     pcs_rounds_calibration_destroy(calibration);

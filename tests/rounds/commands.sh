@@ -21,6 +21,11 @@ for setting in seed=2 ranks=1 steps=1 replica_gpus=8 collective.flush=true \
     call 0 report result --detail
 done
 
+call 0 run job.yaml --machine rounds -o result --force -q
+grep -q warning err && fail 'a valid run got a warning'
+call 0 run job.yaml --machine rounds --set workload.compute.median=10us -o result --force
+says err 'warning: .* may be inaccurate, because'
+
 for setting in barrier=true costs.progress=shared collective.model_sync_period=4 \
     'collective={kind: wagma, group: 4, bytes: 1MB}' 'collective={kind: oktopk, bytes: 1MB}' \
     'workload.delay={distribution: noise, period: 10ms, duration: 1ms}'; do

@@ -114,7 +114,7 @@ def main() -> None:
         processes.start_processes(run_rank, (body, directory, arguments.blocks), nprocs=RANKS,
                                   start_method="fork")
         if arguments.benchmark == "prediction":
-            measured = [f"--measured={directory / rule}" for rule in ("ddp", *RULES)]
+            measured = [f"--measured={directory / rule}" for rule in RULES]
             subprocess.run(["pcollsim", "compare", str(directory / "ddp"), "--rules",
                             ",".join(RULES), *measured, "-o", str(directory / "answer")],
                            check=True)

@@ -23,11 +23,6 @@ void pcs_machine_print_notes(const char *command, enum pcs_simulator machine)
 {
     static const char *const names[] = {"PCOLLSIM_RANK", "PCOLLSIM_SMPIRUN"};
 
-    if (machine == PCS_ON_ROUNDS)
-        fprintf(stderr,
-                "pcollsim %s: note: the machine rounds is an approximation, and only `pcollsim "
-                "compare` tests its validity; check a small case on built-in\n",
-                command);
     for (size_t i = 0; machine != PCS_ON_SMPI && i < sizeof names / sizeof *names; i++) {
         const char *value = getenv(names[i]);
         if (value && *value)

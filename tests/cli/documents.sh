@@ -43,6 +43,7 @@ for document; do
         fail "$document: $(cat failed)"
         tail -5 err
     }
+    ! grep 'note: .*release 0\.1\.0' err || fail "$document: a scenario does not state its format"
 done
 grep -q '^pcollsim ' ./*.sh || fail "no commands were found"
 [ ! -e validation ] || diff "$PCS_SOURCE/docs/validation.md" validation/page.md ||

@@ -45,6 +45,7 @@ mount -t tmpfs tmpfs "$root/run"
 # The tree as it is, without what was built; a build of the last time stays.
 work="$root/home/user/a folder/pcollsim"
 mkdir -p "$work"
+find "$work" -mindepth 1 -maxdepth 1 ! -name build -exec rm -rf {} +
 (cd "$source" && git -c safe.directory='*' ls-files -z --cached --others --exclude-standard |
     tar --null --files-from - --ignore-failed-read -cf -) | tar -C "$work" -xf -
 

@@ -66,6 +66,8 @@ static int take(void *context, const struct pcs_stored_run *stored)
 
     if (!run && stored->id_without_trace && !(plan->sweep && plan->sweep->has_trace_key))
         run = pcs_plan_find(plan, stored->id_without_trace);
+    if (!run && stored->format == 1)
+        run = pcs_plan_find_former(plan, stored->id);
     for (; run; run = run->twin) {
         if (has_machine(plan, run, stored) && offer(run, stored) < 0)
             return -1;

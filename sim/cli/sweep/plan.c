@@ -7,6 +7,7 @@
 #include "sim/app/launch/smpirun.h"
 #include "sim/cli/command.h"
 #include "sim/cli/words.h"
+#include "sim/compat/stored/sweep_folder.h"
 
 static int out_of_memory(void)
 {
@@ -54,6 +55,14 @@ struct pcs_planned_run *pcs_plan_find(const struct pcs_plan *plan, const char *i
     return run;
 }
 
+struct pcs_planned_run *pcs_plan_find_former(const struct pcs_plan *plan, const char *id)
+{
+    struct pcs_planned_run *run;
+
+    HASH_FIND(former_hh, plan->by_former_id, id, PCS_RUN_ID_LENGTH, run);
+    return run;
+}
+
 const struct pcs_planned_run *pcs_plan_find_stored(const struct pcs_plan *plan, const char *id)
 {
     if (strlen(id) != PCS_RUN_ID_LENGTH)
@@ -63,7 +72,7 @@ const struct pcs_planned_run *pcs_plan_find_stored(const struct pcs_plan *plan, 
         if (strcmp(plan->runs[i].stored.folder, id) == 0)
             run = &plan->runs[i];
     }
-    return run;
+    return run ? run : pcs_plan_find_former(plan, id);
 }
 
 int pcs_plan_find_key(const struct pcs_plan *plan, const char *key)
@@ -121,6 +130,19 @@ static bool is_twin_of(const struct pcs_plan *plan, const struct pcs_planned_run
                (strcmp(pcs_sweep_value(plan->sweep, index, key), "last") == 0);
 }
 
+static int add_former_id(struct pcs_plan *plan, struct pcs_planned_run *run,
+                         const struct pcs_scenario *scenario)
+{
+    struct pcs_scenario former = *scenario;
+
+    if (!pcs_scenario_restore_format_1_schedule(&former))
+        return 0;
+    if (pcs_scenario_run_id(&former, run->former_id) < 0)
+        return -1;
+    HASH_ADD(former_hh, plan->by_former_id, former_id, PCS_RUN_ID_LENGTH, run);
+    return 0;
+}
+
 /** Add a run unless it is there. @return 0, or -1 without memory */
 static int add(struct pcs_plan *plan, const struct pcs_planned_run *model,
                const struct pcs_scenario *scenario)
@@ -139,7 +161,7 @@ static int add(struct pcs_plan *plan, const struct pcs_planned_run *model,
     pcs_plan_append(plan);
     for (int key = 0; key < plan->keys_n; key++)
         run->values[key] = pcs_sweep_value(plan->sweep, run->index, key);
-    return 0;
+    return add_former_id(plan, run, scenario);
 }
 
 static enum pcs_status check_machine(enum pcs_simulator machine,
@@ -209,6 +231,7 @@ int pcs_plan_make(const struct pcs_sweep *sweep, const enum pcs_simulator *machi
 
 void pcs_plan_fini(struct pcs_plan *plan)
 {
+    HASH_CLEAR(former_hh, plan->by_former_id);
     HASH_CLEAR(hh, plan->by_id);
     for (size_t i = 0; i < plan->runs_n; i++)
         free(plan->runs[i].stored.text);

@@ -43,6 +43,10 @@ struct pcs_planned_run {
     struct pcs_run_state stored;
     bool is_selected; /**< this command has to do it */
     UT_hash_handle hh;
+
+    /** Its id in release 1.0.0, if `schedule: auto` resolved differently there; otherwise "". */
+    char former_id[PCS_RUN_ID_LENGTH + 1];
+    UT_hash_handle former_hh;
 };
 
 struct pcs_plan {
@@ -57,6 +61,7 @@ struct pcs_plan {
     size_t double_n;               /**< combinations that are no run of their own */
     uint64_t hash;                 /**< of all ids in their order */
     struct pcs_planned_run *by_id; /**< the runs once more, as uthash has them */
+    struct pcs_planned_run *by_former_id;
 };
 
 /**
@@ -82,7 +87,10 @@ void pcs_plan_print_settings(const struct pcs_sweep *sweep, uint64_t index, FILE
 /** @return the run with an id of PCS_RUN_ID_LENGTH characters, or NULL */
 struct pcs_planned_run *pcs_plan_find(const struct pcs_plan *plan, const char *id);
 
-/** The same for any text, and also by pcs_plan_stored_id(). */
+/** The same by former_id. */
+struct pcs_planned_run *pcs_plan_find_former(const struct pcs_plan *plan, const char *id);
+
+/** The same for any text, by both ids and by pcs_plan_stored_id(). */
 const struct pcs_planned_run *pcs_plan_find_stored(const struct pcs_plan *plan, const char *id);
 
 /** @return the position of a key among those that vary, or -1 */

@@ -36,6 +36,7 @@ struct scenario_file {
     const struct pcs_sweep *sweep;
     uint64_t index;
     const char *first_line;
+    bool is_former; /* print it as release 1.0.0 ran it */
 };
 
 static int print_scenario(const void *context, FILE *out)
@@ -48,6 +49,8 @@ static int print_scenario(const void *context, FILE *out)
         fprintf(stderr, "%s\n", error.text);
         return -2;
     }
+    if (file->is_former)
+        pcs_scenario_restore_format_1_schedule(&scenario);
     fputs(file->first_line, out);
     const int rc = pcs_scenario_print(&scenario, out);
     pcs_scenario_fini(&scenario);
@@ -62,8 +65,9 @@ int pcs_sweep_show_scenario(const struct pcs_plan *plan, const char *id)
         fprintf(stderr, "pcollsim sweep: no run %s; expected an id that --list prints\n", id);
         return PCS_EXIT_BAD;
     }
-    return pcs_output_file_write("sweep", "-", print_scenario,
-                                 &(struct scenario_file){plan->sweep, run->index, ""});
+    return pcs_output_file_write(
+        "sweep", "-", print_scenario,
+        &(struct scenario_file){plan->sweep, run->index, "", strcmp(id, run->former_id) == 0});
 }
 
 static int show_command(const struct pcs_plan *plan, const struct pcs_planned_run *run,
@@ -74,7 +78,7 @@ static int show_command(const struct pcs_plan *plan, const struct pcs_planned_ru
         pcs_path("%s%s", *options->output == '-' ? "./" : "", options->output);
     const struct pcs_path path = pcs_path("%s/scenarios/%s.yaml", folder.text, run->id);
     const struct pcs_path result = pcs_plan_run_folder(plan, run, folder.text);
-    const struct scenario_file file = {plan->sweep, run->index, PCS_SWEEP_SCENARIO_MARK};
+    const struct scenario_file file = {plan->sweep, run->index, PCS_SWEEP_SCENARIO_MARK, false};
 
     if (access(path.text, F_OK) < 0 &&
         pcs_output_file_write("sweep", path.text, print_scenario, &file) != PCS_EXIT_GOOD)

@@ -130,3 +130,11 @@ enum pcs_status pcs_sweep_folder_read(const char *folder, pcs_stored_run_functio
     pcs_error_set(error, "cannot read the runs in %s: %s", folder, strerror(errno));
     return PCS_FAILED;
 }
+
+bool pcs_scenario_restore_format_1_schedule(struct pcs_scenario *scenario)
+{
+    if (!scenario->has_auto_schedule || scenario->collective.schedule != PCS_SCHEDULE_MIXED_RADIX)
+        return false;
+    scenario->collective.schedule = PCS_SCHEDULE_TWO_LEVEL;
+    return true;
+}

@@ -8,6 +8,7 @@
 #ifndef PCS_COMPAT_STORED_SWEEP_FOLDER_H
 #define PCS_COMPAT_STORED_SWEEP_FOLDER_H
 
+#include "sim/scenario/scenario.h"
 #include "sim/store/stored_run.h"
 
 /** The first line of each scenarios/ID.yaml since format 2, which tells it from one of format 0. */
@@ -23,5 +24,9 @@ bool pcs_sweep_folder_is_format_0(const char *folder);
  *  @return as pcs_stored_rows_read() */
 enum pcs_status pcs_sweep_folder_read(const char *folder, pcs_stored_run_function *take,
                                       void *context, struct pcs_error *error);
+
+/** Give a scenario the schedule that `auto` chose in release 1.0.0, which is part of the ids that
+ *  this release stored. @return whether that changed the scenario */
+bool pcs_scenario_restore_format_1_schedule(struct pcs_scenario *scenario);
 
 #endif

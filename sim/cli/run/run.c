@@ -13,9 +13,9 @@
 #include "sim/cli/report/finding/report_table.h"
 #include "sim/cli/run/bracket.h"
 #include "sim/cli/run/estimate.h"
-#include "sim/cli/words.h"
 #include "sim/scenario/cluster.h"
 #include "sim/scenario/sweep.h"
+#include "sim/text/words.h"
 
 struct run {
     struct pcs_option_list set;

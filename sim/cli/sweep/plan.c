@@ -6,8 +6,8 @@
 
 #include "sim/app/launch/smpirun.h"
 #include "sim/cli/command.h"
-#include "sim/cli/words.h"
 #include "sim/compat/stored/sweep_folder.h"
+#include "sim/text/words.h"
 
 static int out_of_memory(void)
 {

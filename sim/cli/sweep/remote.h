@@ -7,7 +7,7 @@
 
 #include "sim/app/launch/child.h"
 #include "sim/cli/sweep/options.h"
-#include "sim/cli/words.h"
+#include "sim/text/words.h"
 
 /** Run the parts over ssh and wait for them. */
 int pcs_sweep_run_on_hosts(const struct pcs_plan *plan, const struct pcs_sweep_options *options);

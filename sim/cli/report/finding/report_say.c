@@ -147,12 +147,12 @@ static void two_digits(double value, char text[32])
     snprintf(text, 32, "%.10g", round(value / last) * last);
 }
 
-/** "30 % more steps an hour", "12 to 62 times as fast". */
+/** "30 % more steps per hour", "12 to 62 times as fast". */
 static void faster_text(const struct range *range, enum pcs_view_figure figure,
                         char text[PCS_VIEW_TEXT_SIZE])
 {
     static const char *const units[2][2] = {
-        {"% faster", "times as fast"}, {"% more steps an hour", "times as many steps an hour"}};
+        {"% faster", "times as fast"}, {"% more steps per hour", "times as many steps per hour"}};
     const bool is_times = range->high >= 2;
     const double low = is_times ? range->low : 100 * (range->low - 1);
     char from[32], to[32];
@@ -210,7 +210,7 @@ static bool say_faster(const struct pcs_report *report, struct pcs_report_view *
         snprintf(view->emphasis, sizeof view->emphasis, "Keep %s", report->baseline);
         snprintf(view->headline, sizeof view->headline,
                  view->figure == PCS_VIEW_STEP
-                     ? "Keep %s: no other kind gives 5 %% more steps an hour"
+                     ? "Keep %s: no other kind gives 5 %% more steps per hour"
                      : "Keep %s: no other kind makes calls 5 %% faster",
                  report->baseline);
         return true;

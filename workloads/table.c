@@ -29,6 +29,7 @@ void pcs_delay_table_destroy(struct pcs_delay_table *table)
 {
     if (!table)
         return;
+    free(table->warnings);
     free(table->bins);
     free(table->values);
     free(table);

@@ -103,6 +103,21 @@ static int read_values(const char *name, struct pcs_delay_table **table, struct 
     return rc;
 }
 
+/** @return the warnings of an import as lines, to free(); NULL if there are none */
+static char *join_warnings(const char *name, char *const *warnings)
+{
+    char *text = NULL;
+    size_t size;
+    FILE *out = warnings && *warnings ? open_memstream(&text, &size) : NULL;
+
+    if (!out)
+        return NULL;
+    for (; *warnings; warnings++)
+        fprintf(out, "%s: warning: %s%s", name, *warnings, warnings[1] ? "\n" : "");
+    fclose(out);
+    return text;
+}
+
 static int read_trace(char *name, struct pcs_delay_table **table, struct pcs_error *error)
 {
     const struct pcs_import_options options = {0};
@@ -111,6 +126,7 @@ static int read_trace(char *name, struct pcs_delay_table **table, struct pcs_err
     if (pcs_import(&options, 1, &name, &result, error) < 0)
         return -1;
     if (result.left_out == 0) {
+        result.table->warnings = join_warnings(name, result.warnings);
         *table = result.table;
         result.table = NULL;
     }

@@ -12,6 +12,7 @@
 #include "sim/scenario/delay_spec.h"
 #include "sim/scenario/key.h"
 #include "workloads/gradient_table.h"
+#include "workloads/table.h"
 
 struct pcs_place pcs_place_of(const struct pcs_node *root, const char *path)
 {
@@ -179,6 +180,15 @@ static int read_key(struct pcs_document *document, struct pcs_node *root, const 
     return node ? pcs_key_read(key, node, scenario, error) : standard ? -1 : 0;
 }
 
+static int note_import_warnings(struct pcs_scenario *s, const struct pcs_delay_spec *model)
+{
+    for (int i = 0; i < model->of_n; i++) {
+        if (note_import_warnings(s, &model->of[i]) < 0)
+            return -1;
+    }
+    return model->table && model->table->warnings ? tell(s, model->table->warnings) : 0;
+}
+
 /* Say which measured times are used more than once. */
 static int tell_repeated(struct pcs_scenario *s, struct pcs_error *error)
 {
@@ -187,7 +197,7 @@ static int tell_repeated(struct pcs_scenario *s, struct pcs_error *error)
     for (int i = 0; i < 2; i++) {
         const char *line =
             pcs_delay_spec_tell(models[i], s->ranks * pcs_drawn_gpus(s), s->steps, error);
-        if (line && tell(s, line) < 0)
+        if ((line && tell(s, line) < 0) || note_import_warnings(s, models[i]) < 0)
             return pcs_error_set(error, "out of memory");
     }
     return 0;

@@ -68,6 +68,11 @@ says err 'no link blue-g0-g2'
 run 2 named.yaml platform.slow_host_names=nid9
 says err 'no rank runs on a host nid9'
 
+# ---- a log as a trace: the importer's warnings reach the user ----
+printf 'rank,step,seconds\n0,0,0.1\n1,0,0.2\n3,0,0.3\n' > gap.csv
+run 0 explicit.yaml 'workload.compute={distribution: trace, file: gap.csv}'
+says err 'gap\.csv: warning: .*2'
+
 # ---- replayed gradients ----
 run 0 replayed.yaml
 mv result sorted

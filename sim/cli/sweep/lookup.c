@@ -47,6 +47,7 @@ static int offer(struct pcs_planned_run *run, const struct pcs_stored_run *store
     offered.format = stored->format;
     offered.is_stale = !stored->data || strcmp(stored->program, pcs_version_text()) != 0;
     offered.is_unchecked = !stored->data;
+    offered.has_former_id = strncmp(stored->id, run->former_id, PCS_RUN_ID_LENGTH) == 0;
     offered.has_folder = stored->folder;
     if ((offered.is_unchecked && state->has_other_data) ||
         (state->text && preference(&offered) < preference(state)))

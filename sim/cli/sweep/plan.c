@@ -92,7 +92,7 @@ struct pcs_path pcs_plan_run_folder(const struct pcs_plan *plan, const struct pc
         run->is_default_machine && !(plan->is_machine_forced && plan->sweep->origin.is_format_0);
 
     if (is_usual || *run->stored.folder)
-        return pcs_path("%s/runs/%s", folder, pcs_plan_stored_id(run));
+        return pcs_path("%s/runs/%s", folder, *run->stored.folder ? run->stored.folder : run->id);
     return pcs_path("%s/runs/%s-%s", folder, run->id, pcs_simulator_name(run->machine));
 }
 

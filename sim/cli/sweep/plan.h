@@ -22,6 +22,7 @@ struct pcs_run_state {
     int format;
     bool is_stale;       /**< another build stored it */
     bool is_unchecked;   /**< it was stored without a digest of its data */
+    bool has_former_id;  /**< it was stored under former_id */
     bool has_folder;     /**< it was read from its result folder */
     bool has_other_data; /**< the run was also stored with data files that have changed since */
     char folder[32];     /**< the name of its result folder in runs/, even if outdated; or "" */
@@ -104,6 +105,8 @@ struct pcs_path pcs_plan_run_folder(const struct pcs_plan *plan, const struct pc
  *  the id of its result folder, although its translated scenario may have another hash. */
 static inline const char *pcs_plan_stored_id(const struct pcs_planned_run *run)
 {
+    if (run->stored.text && run->stored.has_former_id)
+        return run->former_id;
     return *run->stored.folder ? run->stored.folder : run->id;
 }
 

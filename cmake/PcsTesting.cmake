@@ -5,6 +5,9 @@
 set(PCS_FAIL_RE "Deadlock detected;MPI_Abort was called;without calling MPI_Finalize;\
 did not call MPI_Finalize;Sanitizer;runtime error:")
 
+# Timeouts only guard against hangs, so they leave room for slow machines and sanitizers.
+set(PCS_TIMEOUT_FACTOR 3)
+
 # pcs_add_criterion_test(KIND AREA TIMEOUT SECONDS SOURCES s... LIBS l...)
 function(pcs_add_criterion_test kind area)
   cmake_parse_arguments(T "" "TIMEOUT" "SOURCES;LIBS" ${ARGN})
@@ -18,6 +21,7 @@ function(pcs_add_criterion_test kind area)
   if(NOT T_TIMEOUT)
     set(T_TIMEOUT 60)
   endif()
+  math(EXPR T_TIMEOUT "${T_TIMEOUT} * ${PCS_TIMEOUT_FACTOR}")
   add_test(NAME ${kind}.${area} COMMAND ${target} --jobs 1)
   set_tests_properties(${kind}.${area} PROPERTIES
     LABELS ${kind} TIMEOUT ${T_TIMEOUT} FAIL_REGULAR_EXPRESSION "${PCS_FAIL_RE}"
@@ -46,6 +50,7 @@ function(pcs_add_script_test kind area)
   if(NOT T_TIMEOUT)
     set(T_TIMEOUT 120)
   endif()
+  math(EXPR T_TIMEOUT "${T_TIMEOUT} * ${PCS_TIMEOUT_FACTOR}")
   set(work "${CMAKE_CURRENT_BINARY_DIR}/work/${area}")
   file(MAKE_DIRECTORY "${work}")
   add_test(NAME ${kind}.${area}

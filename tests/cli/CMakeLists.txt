@@ -42,3 +42,4 @@ pcs_add_script_test(cli knee TIMEOUT 300)
 pcs_add_script_test(cli documents TIMEOUT 1800)
 pcs_add_script_test(cli bootstrap)
 pcs_add_script_test(cli demo TIMEOUT 600)
+set_tests_properties(cli.documents PROPERTIES COST 200) # Long tests start first.

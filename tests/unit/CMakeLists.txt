@@ -9,7 +9,7 @@ pcs_add_criterion_test(unit orders TIMEOUT 600 SOURCES orders.c orders_of_tokens
   LIBS pcoll_core GSL::gsl PkgConfig::XXHASH)
 set_property(TEST unit.orders APPEND PROPERTY ENVIRONMENT "CRITERION_TEST_PATTERN=orders/*")
 add_test(NAME unit.orders_long COMMAND unit_orders --filter "orders_long/*")
-set_tests_properties(unit.orders_long PROPERTIES LABELS "unit;long" TIMEOUT 600)
+set_tests_properties(unit.orders_long PROPERTIES LABELS "unit;long" TIMEOUT 2400 COST 300)
 pcs_add_criterion_test(unit platforms TIMEOUT 60 SOURCES platforms.c LIBS pcs_platforms)
 pcs_add_criterion_test(unit aries_ways TIMEOUT 60 SOURCES aries_ways.c LIBS pcs_platforms)
 pcs_add_criterion_test(unit hostfile TIMEOUT 60 SOURCES hostfile.c LIBS pcs_platforms)

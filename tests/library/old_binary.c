@@ -2,7 +2,8 @@
  * A program compiled with the header of release 1.0.0. Its structs end at an inaccessible page, so
  * the library crashes if it touches a member that was added later.
  */
-#include "1.0.0/pcoll.h" /* first, so that its include guard hides the current header */
+/* This comes first, so that its include guard hides the current header. */
+#include "../releases/1.0.0/include/pcoll.h"
 
 #include <sys/mman.h>
 

@@ -50,7 +50,7 @@ c++ -std=c++17 -fPIC -shared -o star.so star.cpp
 seq -f 'h%g' 0 3 > hosts
 
 scenario() {
-    printf 'name: mine\nranks: %s\nsteps: 3\ncollective: {kind: solo, bytes: 64KiB}\nplatform: {file: ./%s, hostfile: %s}\n' \
+    printf 'format: 1\nname: mine\nranks: %s\nsteps: 3\ncollective: {kind: solo, bytes: 64KiB}\nplatform: {file: ./%s, hostfile: %s}\n' \
         "$3" "$1" "$2" > mine.yaml
 }
 

@@ -34,7 +34,7 @@ simulate() {
     local code=$1
     shift
     printf '%s\n' "$@" > hosts
-    printf 'ranks: %s\nsteps: 2\ncollective: {kind: solo, bytes: 64KiB}\nplatform: {file: p.xml, hostfile: hosts}\n' $# > s.yaml
+    printf 'format: 1\nranks: %s\nsteps: 2\ncollective: {kind: solo, bytes: 64KiB}\nplatform: {file: p.xml, hostfile: hosts}\n' $# > s.yaml
     rm -rf r
     call "$code" run s.yaml -o r
     [ "$code" = 0 ] || [ ! -e r ] || fail "a refused run left a folder"

@@ -386,7 +386,7 @@ static const struct bad bads[] = {
     {BAD("workload: {delay: {distribution: trace, file: ''}}"),
      "s.yaml:3:47: workload.delay.file: \"\": empty; expected"},
     {BAD("workload: {delay: {distribution: trace, file: s.yaml}}"),
-     "s.yaml:1:1: no column with the time of a step, expected a name such as step_time_ms"},
+     "s.yaml:2:20: more fields than the header has columns, expected 2"},
     {BAD("platform: {preset: h100-ndr, links: edr}"),
      "s.yaml:3:37: platform.links: \"edr\": the model gpus has links of its own; expected gpu"},
     {BAD("platform: {model: flat, links: gpu}"),

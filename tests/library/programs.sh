@@ -46,6 +46,11 @@ if [ "$mpi" = smpi ]; then
 else
     run 4 cases open_thread open_memory timeout
     cases="$programs/library_cases-$mpi"
-    all_pass 2 1 "$cases" open_level : -n 1 "$cases" single open_level
+    # Only rank 1 lacks the thread level. The launcher of Open MPI 5.0 crashes on "A : -n 1 B".
+    cat > mixed_levels.sh << 'END'
+[ "${PMI_RANK:-$OMPI_COMM_WORLD_RANK}" = 0 ] || set -- "$1" single
+exec "$@" open_level
+END
+    all_pass 2 2 sh mixed_levels.sh "$cases"
 fi
 run 8 sequences "${PCS_FIRST_SEED:-0}" "${PCS_SEQUENCES:-48}"

@@ -12,6 +12,11 @@ for directory in "$SOURCE"/tests/releases/[0-9]*; do
     release=$(basename "$directory")
     cp -r "$directory" .
     cp "$SOURCE/tests/releases/same.py" "$release"
+    # SimGrid 4 itself crashes on the fat trees that 0.1.0 wrote; docs/upgrading.md gives this step.
+    if [ "$release" = 0.1.0 ] && pcollsim info versions | grep -Eq 'SimGrid +4'; then
+        sed -i 's|<cluster |<zone id="top" routing="Full">&|; s|</platform>|</zone>&|' \
+            "$release/platforms/tree.xml"
+    fi
     while IFS= read -r line; do
         if (cd "$release" && bash -o pipefail -c "$line") > output 2>&1 < /dev/null; then
             passed=$((passed + 1))

@@ -42,7 +42,7 @@ def test_installs_and_trains(tmp_path, distributions, form):
         cwd=tmp_path)
     python = tmp_path / "env/bin/python"
     run(python, "-m", "pip", "install", "--no-index", "--no-build-isolation", "--no-cache-dir",
-        distributions[form], cwd=tmp_path)
+        "--no-deps", distributions[form], cwd=tmp_path)
     package = next(tmp_path.glob("env/lib/*/site-packages/pcoll_torch"))
     assert (package / "py.typed").exists()
     needed = re.findall(r"NEEDED\s+(\w+)", run("objdump", "-p", "libgate.so", cwd=package))

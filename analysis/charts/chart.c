@@ -63,7 +63,7 @@ static void place_bars(struct pcs_chart *chart)
 }
 
 int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
-                   const struct pcs_layout *layout)
+                   const struct pcs_chart_layout *layout)
 {
     const struct pcs_report *report = layout->report;
     struct pcs_chart_point *points = calloc((size_t)report->groups_n, sizeof *points);
@@ -112,7 +112,7 @@ int pcs_chart_panel_size(const struct pcs_chart *chart, int first)
 
 void pcs_chart_write_data(const struct pcs_chart *chart, FILE *out)
 {
-    const struct pcs_layout *layout = chart->layout;
+    const struct pcs_chart_layout *layout = chart->layout;
     const struct pcs_report *report = layout->report;
 
     fputs("line,x,value,ci_low,ci_high,runs,metric,unit,series,panel", out);

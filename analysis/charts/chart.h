@@ -26,7 +26,7 @@ struct pcs_chart_point {
 
 struct pcs_chart {
     const struct pcs_chart_type *type;
-    const struct pcs_layout *layout;
+    const struct pcs_chart_layout *layout;
     struct pcs_chart_point *points; /**< ordered by panel, series and x */
     int points_n;                   /**< 0 if no group has the metric */
     double bar_width;               /**< 0 if the x axis is numeric */
@@ -34,7 +34,7 @@ struct pcs_chart {
 
 /** @return 0, or -1 when out of memory */
 int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
-                   const struct pcs_layout *layout);
+                   const struct pcs_chart_layout *layout);
 void pcs_chart_fini(struct pcs_chart *chart);
 
 /** @return the number of points in the panel that starts with point @p first */

@@ -138,7 +138,7 @@ static int find_x(const struct dimensions *all, const char *key, struct pcs_erro
 /* ---- series and panels -------------------------------------------------------------------- */
 
 /** Keys whose values follow from earlier keys are left out. @param settings  split by the kind */
-static void assign_keys(struct pcs_layout *layout, const struct dimensions *all, int x,
+static void assign_keys(struct pcs_chart_layout *layout, const struct dimensions *all, int x,
                         struct pcs_classes *settings)
 {
     split(&layout->series, &all->items[0], all->groups_n);
@@ -176,15 +176,15 @@ static bool find_dimensions(struct dimensions *all, const struct pcs_report *rep
     return is_good;
 }
 
-int pcs_layout_init(struct pcs_layout *layout, const struct pcs_report *report, const char *x_key,
-                    struct pcs_error *error)
+int pcs_chart_layout_init(struct pcs_chart_layout *layout, const struct pcs_report *report,
+                          const char *x_key, struct pcs_error *error)
 {
     const int n = report->groups_n;
     struct dimensions all = {.groups_n = n};
     struct pcs_classes settings = {.of = NULL};
     int x = pcs_error_set(error, "out of memory");
 
-    *layout = (struct pcs_layout){.report = report};
+    *layout = (struct pcs_chart_layout){.report = report};
     if (classes_init(&settings, n) && classes_init(&layout->series, n) &&
         classes_init(&layout->panels, n) && find_dimensions(&all, report)) {
         split(&settings, &all.items[0], n);
@@ -203,7 +203,7 @@ int pcs_layout_init(struct pcs_layout *layout, const struct pcs_report *report, 
     return x < 0 ? -1 : 0;
 }
 
-void pcs_layout_fini(struct pcs_layout *layout)
+void pcs_chart_layout_fini(struct pcs_chart_layout *layout)
 {
     pcs_dimension_fini(&layout->x);
     classes_fini(&layout->series);

@@ -14,7 +14,7 @@ struct pcs_classes {
     int n;
 };
 
-struct pcs_layout {
+struct pcs_chart_layout {
     const struct pcs_report *report;
     struct pcs_dimension x;
     struct pcs_classes series, panels;
@@ -26,9 +26,9 @@ struct pcs_layout {
  * @param x_key  the key for the x axis; NULL chooses the numeric key with the most values
  * @return 0, or -1 with the error filled
  */
-int pcs_layout_init(struct pcs_layout *layout, const struct pcs_report *report, const char *x_key,
-                    struct pcs_error *error);
-void pcs_layout_fini(struct pcs_layout *layout);
+int pcs_chart_layout_init(struct pcs_chart_layout *layout, const struct pcs_report *report,
+                          const char *x_key, struct pcs_error *error);
+void pcs_chart_layout_fini(struct pcs_chart_layout *layout);
 
 /** @return the first group of a class */
 int pcs_classes_first(const struct pcs_classes *classes, int number);

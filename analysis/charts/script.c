@@ -24,14 +24,14 @@ struct page {
 
 /* ---- series ------------------------------------------------------------------------------- */
 
-static const char *kind_of(const struct pcs_layout *layout, int series)
+static const char *kind_of(const struct pcs_chart_layout *layout, int series)
 {
     const int group = pcs_classes_first(&layout->series, series);
 
     return pcs_report_common(layout->report, &layout->report->groups[group]).kind;
 }
 
-static const char *label_of(const struct pcs_layout *layout, int series)
+static const char *label_of(const struct pcs_chart_layout *layout, int series)
 {
     return layout->series.labels[pcs_classes_first(&layout->series, series)];
 }
@@ -45,7 +45,7 @@ static bool has_series(const struct pcs_chart *chart, int series)
     return false;
 }
 
-static void put_styles(const struct pcs_layout *layout, FILE *out)
+static void put_styles(const struct pcs_chart_layout *layout, FILE *out)
 {
     fprintf(out, "series = %d\narray series_kind[series]\n", layout->series.n);
     for (int i = 0; i < layout->series.n; i++) {

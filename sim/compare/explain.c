@@ -118,7 +118,7 @@ static void warn_of_machine(struct pcs_comparison *c)
 
 static double mean_of_member(const struct pcs_compare_job *job, int replica, int member)
 {
-    const size_t rank = (size_t)pcs_layout_rank(&job->layout, replica, member);
+    const size_t rank = (size_t)pcs_job_layout_rank(&job->layout, replica, member);
 
     return pcs_step_load_of(&job->measured.work_s[rank * job->measured.steps], job->measured.steps)
         .mean_s;
@@ -132,11 +132,11 @@ static void name_slow_member(struct pcs_comparison *c)
     int replica = 0, worst = 0;
     double most = 0;
 
-    if (c->slow.n == 0 || pcs_layout_members(&job->layout) == 1 || !names)
+    if (c->slow.n == 0 || pcs_job_layout_members(&job->layout) == 1 || !names)
         return;
     while (c->slow.factor[replica] < c->slow.most)
         replica++;
-    for (int member = 0; member < pcs_layout_members(&job->layout); member++) {
+    for (int member = 0; member < pcs_job_layout_members(&job->layout); member++) {
         double others_s = 0;
         for (int r = 0; r < c->slow.ranks; r++)
             if (!(c->slow.factor[r] > 1))
@@ -147,7 +147,7 @@ static void name_slow_member(struct pcs_comparison *c)
     }
     pcs_words_add(&c->warnings,
                   "In replica %d, rank %s takes %.1f times as long as its counterparts.", replica,
-                  names[pcs_layout_rank(&job->layout, replica, worst)], most);
+                  names[pcs_job_layout_rank(&job->layout, replica, worst)], most);
 }
 
 /* ---- assumptions ----------------------------------------------------------------------------- */

@@ -107,7 +107,7 @@ static int find_mean_step(const struct pcs_compare_job *job, double *mean_s,
     struct pcs_rounds_work work;
 
     if (pcs_compare_is_measured(job)) {
-        const int ranks = job->layout.sizes[PCS_AXIS_DP] * pcs_layout_members(&job->layout);
+        const int ranks = job->layout.sizes[PCS_AXIS_DP] * pcs_job_layout_members(&job->layout);
         *mean_s =
             pcs_step_load_of(job->measured.work_s, (size_t)ranks * job->measured.steps).mean_s;
         return 0;

@@ -51,7 +51,7 @@ struct pcs_compare_rule {
 
 struct pcs_compare_job {
     const struct pcs_compare_request *request;
-    struct pcs_layout layout;
+    struct pcs_job_layout layout;
     bool assumes_micro_batches;
     int replicas;                   /**< that are simulated */
     const char *no_rule;            /**< a sentence on why the job can only wait for all; or NULL */
@@ -88,7 +88,7 @@ static inline bool pcs_compare_is_measured(const struct pcs_compare_job *job)
 /** @return whether runs replay a table of times instead of drawing from their own scenario */
 static inline bool pcs_compare_replays(const struct pcs_compare_job *job)
 {
-    return pcs_compare_is_measured(job) || pcs_layout_members(&job->layout) > 1;
+    return pcs_compare_is_measured(job) || pcs_job_layout_members(&job->layout) > 1;
 }
 
 /** @return whether the files tell the real step time of the very job that is simulated */

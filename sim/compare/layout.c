@@ -9,12 +9,12 @@
 
 static const char *const axis_names[PCS_AXES] = {"dp", "pp", "tp", "shard"};
 
-struct pcs_layout pcs_layout_flat(int ranks)
+struct pcs_job_layout pcs_job_layout_flat(int ranks)
 {
-    return (struct pcs_layout){.order = {PCS_AXIS_DP, PCS_AXIS_PP, PCS_AXIS_TP, PCS_AXIS_SHARD},
-                               .sizes = {ranks, 1, 1, 1},
-                               .logged = {ranks, 1, 1, 1},
-                               .micro_batches = 1};
+    return (struct pcs_job_layout){.order = {PCS_AXIS_DP, PCS_AXIS_PP, PCS_AXIS_TP, PCS_AXIS_SHARD},
+                                   .sizes = {ranks, 1, 1, 1},
+                                   .logged = {ranks, 1, 1, 1},
+                                   .micro_batches = 1};
 }
 
 /* Read "NAME=SIZE" and advance @p text. @return the axis, or -1 */
@@ -37,14 +37,14 @@ static int parse_axis(const char **text, long *size)
     return -1;
 }
 
-int pcs_layout_parse(const char *text, struct pcs_layout *layout, struct pcs_error *error)
+int pcs_job_layout_parse(const char *text, struct pcs_job_layout *layout, struct pcs_error *error)
 {
     const struct pcs_quoted quoted = pcs_quote(text);
     bool is_given[PCS_AXES] = {false};
     long gpus = 1, size = 1;
     int n = 0;
 
-    *layout = pcs_layout_flat(1);
+    *layout = pcs_job_layout_flat(1);
     while (*(text += strspn(text, ", "))) {
         const int axis = parse_axis(&text, &size);
         if (axis < 0)
@@ -74,10 +74,10 @@ int pcs_layout_parse(const char *text, struct pcs_layout *layout, struct pcs_err
     return 0;
 }
 
-int pcs_layout_match(struct pcs_layout *layout, int ranks, struct pcs_error *error)
+int pcs_job_layout_match(struct pcs_job_layout *layout, int ranks, struct pcs_error *error)
 {
     const int replicas = layout->sizes[PCS_AXIS_DP];
-    const int gpus = replicas * pcs_layout_replica_gpus(layout);
+    const int gpus = replicas * pcs_job_layout_replica_gpus(layout);
     const int groups = gpus / layout->sizes[PCS_AXIS_TP];
 
     if (ranks != gpus && ranks != groups && ranks != replicas)
@@ -92,18 +92,18 @@ int pcs_layout_match(struct pcs_layout *layout, int ranks, struct pcs_error *err
     return 0;
 }
 
-int pcs_layout_replica_gpus(const struct pcs_layout *layout)
+int pcs_job_layout_replica_gpus(const struct pcs_job_layout *layout)
 {
     return layout->sizes[PCS_AXIS_PP] * layout->sizes[PCS_AXIS_TP] * layout->sizes[PCS_AXIS_SHARD];
 }
 
-int pcs_layout_members(const struct pcs_layout *layout)
+int pcs_job_layout_members(const struct pcs_job_layout *layout)
 {
     return layout->logged[PCS_AXIS_PP] * layout->logged[PCS_AXIS_TP] *
            layout->logged[PCS_AXIS_SHARD];
 }
 
-int pcs_layout_rank(const struct pcs_layout *layout, int replica, int member)
+int pcs_job_layout_rank(const struct pcs_job_layout *layout, int replica, int member)
 {
     const int tp = layout->logged[PCS_AXIS_TP], shards = layout->logged[PCS_AXIS_SHARD];
     const int position[PCS_AXES] = {[PCS_AXIS_DP] = replica,
@@ -117,7 +117,7 @@ int pcs_layout_rank(const struct pcs_layout *layout, int replica, int member)
     return rank;
 }
 
-double pcs_layout_replica_s(const struct pcs_layout *layout, const double *members_s)
+double pcs_job_layout_replica_s(const struct pcs_job_layout *layout, const double *members_s)
 {
     const int stage_size = layout->logged[PCS_AXIS_TP] * layout->logged[PCS_AXIS_SHARD];
     double slowest_s = 0, sum_s = 0;
@@ -132,7 +132,7 @@ double pcs_layout_replica_s(const struct pcs_layout *layout, const double *membe
     return slowest_s + (sum_s - slowest_s) / layout->micro_batches;
 }
 
-double pcs_layout_bubble(const struct pcs_layout *layout)
+double pcs_job_layout_bubble(const struct pcs_job_layout *layout)
 {
     return 1 + (layout->logged[PCS_AXIS_PP] - 1.0) / layout->micro_batches;
 }

@@ -116,7 +116,7 @@ static void add_tables(struct needs *needs, const struct pcs_comparison *c)
     const bool is_measured = pcs_compare_is_measured(job);
     const double steps = is_measured ? job->measured.steps : pcs_compare_drawn_steps(job);
     const double times = steps * job->layout.sizes[PCS_AXIS_DP], log_bytes = times * sizeof(double);
-    const double members = pcs_layout_members(&job->layout);
+    const double members = pcs_job_layout_members(&job->layout);
 
     needs->processor_s += times * ANALYSIS_S;
     needs->shared_bytes = PROGRAM_BYTES + log_bytes; /* the times by rank */

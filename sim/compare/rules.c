@@ -270,7 +270,7 @@ static int add_rules(struct pcs_compare_job *job, const struct pcs_collective_sp
 static int add_real_rules(struct pcs_compare_job *job, const struct pcs_collective_spec *all,
                           struct pcs_error *error)
 {
-    const int ranks = job->replicas * pcs_layout_members(&job->layout);
+    const int ranks = job->replicas * pcs_job_layout_members(&job->layout);
 
     for (int i = 0; i < job->request->real_runs_n; i++) {
         const struct pcs_real_run *run = &job->request->real_runs[i];

@@ -34,10 +34,10 @@ static int allocate(struct pcs_step_log *log, int ranks, uint32_t steps)
 
 /* @param offsets  of each member of each replica in a step of the table */
 static void combine_step(struct pcs_step_log *log, uint32_t step,
-                         const struct pcs_time_table *table, const struct pcs_layout *layout,
+                         const struct pcs_time_table *table, const struct pcs_job_layout *layout,
                          const size_t *offsets, double *members_s)
 {
-    const size_t ranks = (size_t)log->ranks, members = (size_t)pcs_layout_members(layout);
+    const size_t ranks = (size_t)log->ranks, members = (size_t)pcs_job_layout_members(layout);
     struct pcs_log_step *at = &log->at[step];
     double *times_s = &log->times_s[step * ranks], sum_s = 0;
 
@@ -47,25 +47,26 @@ static void combine_step(struct pcs_step_log *log, uint32_t step,
             members_s[m] = table->work_s[i] + (table->delay_s ? table->delay_s[i] : 0);
             sum_s += members_s[m];
         }
-        times_s[r] = members > 1 ? pcs_layout_replica_s(layout, members_s) : members_s[0];
+        times_s[r] = members > 1 ? pcs_job_layout_replica_s(layout, members_s) : members_s[0];
     }
     at->load = pcs_step_load_of(times_s, ranks);
     at->balance = 1;
     if (members > 1 && sum_s > 0)
         at->balance =
-            sum_s / (double)(ranks * members) * pcs_layout_bubble(layout) / at->load.mean_s;
+            sum_s / (double)(ranks * members) * pcs_job_layout_bubble(layout) / at->load.mean_s;
 }
 
 int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *table,
-                      const struct pcs_layout *layout, int ranks)
+                      const struct pcs_job_layout *layout, int ranks)
 {
-    const int members = pcs_layout_members(layout);
+    const int members = pcs_job_layout_members(layout);
     size_t *offsets = calloc((size_t)ranks * (size_t)members, sizeof *offsets);
     double *members_s = calloc((size_t)members, sizeof *members_s);
     const bool has_memory = allocate(log, ranks, table->steps) == 0 && offsets && members_s;
 
     for (int i = 0; has_memory && i < ranks * members; i++)
-        offsets[i] = (size_t)pcs_layout_rank(layout, i / members, i % members) * table->rank_stride;
+        offsets[i] =
+            (size_t)pcs_job_layout_rank(layout, i / members, i % members) * table->rank_stride;
     for (uint32_t t = 0; has_memory && t < log->steps; t++)
         combine_step(log, t, table, layout, offsets, members_s);
     free(offsets);

@@ -49,7 +49,7 @@ struct pcs_step_log {
 
 /** Combine the members of the first @p ranks replicas of @p table. */
 int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *table,
-                      const struct pcs_layout *layout, int ranks);
+                      const struct pcs_job_layout *layout, int ranks);
 
 /** Make a log in which each rank of @p source is faster by its factor. It has no copies yet. */
 int pcs_step_log_init_repaired(struct pcs_step_log *log, const struct pcs_step_log *source,

@@ -30,7 +30,7 @@ const char *pcs_compare_platform_name(const struct pcs_compare_request *request)
 /* ---- replicas -------------------------------------------------------------------------------- */
 
 /* Profiles show how many consecutive ranks form a replica. */
-static void take_profiled_layout(struct pcs_layout *layout,
+static void take_profiled_layout(struct pcs_job_layout *layout,
                                  const struct pcs_import_result *measured)
 {
     const enum pcs_axis axis =
@@ -39,21 +39,21 @@ static void take_profiled_layout(struct pcs_layout *layout,
 
     if (members < 2 || ranks % members != 0)
         return;
-    *layout = pcs_layout_flat(ranks / members);
+    *layout = pcs_job_layout_flat(ranks / members);
     layout->sizes[axis] = layout->logged[axis] = members;
 }
 
 static int read_layout(struct pcs_compare_job *job, int logged_ranks, struct pcs_error *error)
 {
     const struct pcs_compare_request *request = job->request;
-    struct pcs_layout *layout = &job->layout;
+    struct pcs_job_layout *layout = &job->layout;
 
-    *layout = pcs_layout_flat(logged_ranks);
+    *layout = pcs_job_layout_flat(logged_ranks);
     if (request->measured)
         take_profiled_layout(layout, request->measured);
     if (request->layout &&
-        (pcs_layout_parse(request->layout, layout, error) < 0 ||
-         (pcs_compare_is_measured(job) && pcs_layout_match(layout, logged_ranks, error) < 0)))
+        (pcs_job_layout_parse(request->layout, layout, error) < 0 ||
+         (pcs_compare_is_measured(job) && pcs_job_layout_match(layout, logged_ranks, error) < 0)))
         return -1;
     job->assumes_micro_batches = request->micro_batches == 0 && layout->sizes[PCS_AXIS_PP] > 1;
     if (job->assumes_micro_batches)
@@ -66,8 +66,8 @@ static int read_layout(struct pcs_compare_job *job, int logged_ranks, struct pcs
 /* @param ranks  of the job, in the unit of the log; 0: as many as the layout has */
 static int count_replicas(struct pcs_compare_job *job, int ranks, struct pcs_error *error)
 {
-    struct pcs_layout *layout = &job->layout;
-    const int members = pcs_layout_members(layout);
+    struct pcs_job_layout *layout = &job->layout;
+    const int members = pcs_job_layout_members(layout);
 
     if (ranks % members != 0)
         return pcs_error_set(error,
@@ -85,7 +85,7 @@ static int count_replicas(struct pcs_compare_job *job, int ranks, struct pcs_err
                              "a job of one rank waits for nobody; expected --ranks N, from 2 on");
     job->no_rule = layout->sizes[PCS_AXIS_SHARD] > 1 ? sharded : one_replica;
     if (layout->sizes[PCS_AXIS_PP] == 1 && layout->sizes[PCS_AXIS_DP] == 1) {
-        *layout = pcs_layout_flat(members); /* so that its slow ranks are found */
+        *layout = pcs_job_layout_flat(members); /* so that its slow ranks are found */
         job->replicas = members;
     }
     return 0;
@@ -95,7 +95,7 @@ static int count_replicas(struct pcs_compare_job *job, int ranks, struct pcs_err
 static void name_ranks(struct pcs_compare_job *job)
 {
     const struct pcs_import_result *measured = job->request->measured;
-    const bool has_names = measured && pcs_layout_members(&job->layout) == 1;
+    const bool has_names = measured && pcs_job_layout_members(&job->layout) == 1;
     int next = 0;
 
     for (char **name = has_names ? measured->names : NULL; name && *name; name++) {
@@ -133,7 +133,7 @@ static int read_drawn(struct pcs_compare_job *job, struct pcs_error *error)
     if (read_layout(job, RANKS, error) < 0)
         return -1;
     if (ranks == 0 && (request->layout || !request->path))
-        ranks = job->layout.sizes[PCS_AXIS_DP] * pcs_layout_members(&job->layout);
+        ranks = job->layout.sizes[PCS_AXIS_DP] * pcs_job_layout_members(&job->layout);
     if (ranks > 0)
         pcs_words_add(&job->settings, "ranks=%d", ranks);
     if (request->layout)
@@ -177,7 +177,7 @@ static void add_settings(struct pcs_compare_job *job)
 
 static void add_replica_settings(struct pcs_compare_job *job)
 {
-    const int gpus = pcs_layout_replica_gpus(&job->layout);
+    const int gpus = pcs_job_layout_replica_gpus(&job->layout);
 
     pcs_words_add(&job->settings, "ranks=%d", job->replicas);
     if (job->source.train.model != PCS_TRAIN_NONE) {

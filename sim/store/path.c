@@ -8,9 +8,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
-struct pcs_path pcs_path(const char *format, ...)
+struct pcs_file_path pcs_path(const char *format, ...)
 {
-    struct pcs_path path;
+    struct pcs_file_path path;
     va_list arguments;
 
     va_start(arguments, format);

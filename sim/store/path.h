@@ -9,12 +9,12 @@
 #include <stddef.h>
 
 /** A path that does not fit is cut to a length that system calls still reject as too long. */
-struct pcs_path {
+struct pcs_file_path {
     char text[PATH_MAX + 1];
 };
 
 /** Format a path as printf() does. */
-struct pcs_path pcs_path(const char *format, ...) __attribute__((format(printf, 1, 2)));
+struct pcs_file_path pcs_path(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /** Read the start of a file into @p text, which is empty on failure. @return whether it opened */
 bool pcs_path_read_start(const char *path, char *text, size_t size);

@@ -73,7 +73,7 @@ enum pcs_status pcs_stored_folder_read(const char *directory, const char *name,
                                        pcs_stored_run_function *take, void *context,
                                        struct pcs_error *error)
 {
-    const struct pcs_path path = pcs_path("%s/%s/" PCS_MANIFEST, directory, name);
+    const struct pcs_file_path path = pcs_path("%s/%s/" PCS_MANIFEST, directory, name);
     struct pcs_yaml_keys manifest = {.file = NULL};
     const bool is_finished = pcs_yaml_keys_read(path.text, &manifest, error) == 0 &&
                              strcmp(pcs_yaml_text(&manifest, "finished", ""), "true") == 0;

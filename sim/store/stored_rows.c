@@ -142,7 +142,7 @@ static int read_file(void *context, const char *folder, const char *name)
 
     if (!pcs_stored_rows_is_file(name))
         return PCS_OK;
-    const struct pcs_path path = pcs_path("%s/%s", folder, name);
+    const struct pcs_file_path path = pcs_path("%s/%s", folder, name);
     FILE *in = fopen(path.text, "re");
     if (!in)
         return (int)fail(path.text, reader->error);

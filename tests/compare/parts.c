@@ -27,7 +27,7 @@ static void make_sequence(const double *times, int job_ranks, struct pcs_step_lo
                           struct pcs_sequence *sequence)
 {
     const struct pcs_time_table table = {times, NULL, STEPS, 1, STEPS};
-    const struct pcs_layout layout = pcs_layout_flat(RANKS);
+    const struct pcs_job_layout layout = pcs_job_layout_flat(RANKS);
 
     cr_assert(zero(int, pcs_step_log_init(log, &table, &layout, RANKS)));
     cr_assert(zero(int, pcs_step_log_add_copies(log, job_ranks)));
@@ -36,23 +36,24 @@ static void make_sequence(const double *times, int job_ranks, struct pcs_step_lo
 
 Test(layout, numbers_ranks_slowest_varying_first)
 {
-    struct pcs_layout layout;
+    struct pcs_job_layout layout;
     struct pcs_error error;
 
-    cr_assert(zero(int, pcs_layout_parse("PP=2, dp = 3,tp=2", &layout, &error)));
-    cr_expect(eq(int, pcs_layout_rank(&layout, 1, 1), 3));
-    cr_expect(eq(int, pcs_layout_rank(&layout, 1, 2), 8));
+    cr_assert(zero(int, pcs_job_layout_parse("PP=2, dp = 3,tp=2", &layout, &error)));
+    cr_expect(eq(int, pcs_job_layout_rank(&layout, 1, 1), 3));
+    cr_expect(eq(int, pcs_job_layout_rank(&layout, 1, 2), 8));
     layout.micro_batches = 4;
-    cr_expect(epsilon_eq(dbl, pcs_layout_replica_s(&layout, (double[]){1, 2, 5, 3}), 5.5, 1e-12));
-    cr_assert(zero(int, pcs_layout_match(&layout, 6, &error)));
-    cr_expect(eq(int, pcs_layout_rank(&layout, 1, 1), 4));
-    cr_expect(eq(int, pcs_layout_replica_gpus(&layout), 4));
-    cr_expect(eq(int, pcs_layout_match(&layout, 4, &error), -1));
+    cr_expect(
+        epsilon_eq(dbl, pcs_job_layout_replica_s(&layout, (double[]){1, 2, 5, 3}), 5.5, 1e-12));
+    cr_assert(zero(int, pcs_job_layout_match(&layout, 6, &error)));
+    cr_expect(eq(int, pcs_job_layout_rank(&layout, 1, 1), 4));
+    cr_expect(eq(int, pcs_job_layout_replica_gpus(&layout), 4));
+    cr_expect(eq(int, pcs_job_layout_match(&layout, 4, &error), -1));
 
     const char *const bad[] = {
         "", "dp", "dp=0", "dp=2x", "dp=2,dp=2", "dp=2,ep=2", "dp=99999,tp=99999"};
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
-        cr_expect(eq(int, pcs_layout_parse(bad[i], &layout, &error), -1), "%s", bad[i]);
+        cr_expect(eq(int, pcs_job_layout_parse(bad[i], &layout, &error), -1), "%s", bad[i]);
 }
 
 /* There are more copies than steps, and the last copy is incomplete. */

@@ -120,10 +120,10 @@ static int write_texts(const char *folder, const char *name, const char *const *
 
 /* The user's own file is preferred to the copy in the folder, so that runs on one platform have the
    same keys and can be compared. Files that smpirun generated are gone after the run. */
-static struct pcs_path lasting_path(const char *given, const struct pcs_folder *folder,
-                                    const char *copy)
+static struct pcs_file_path lasting_path(const char *given, const struct pcs_folder *folder,
+                                         const char *copy)
 {
-    struct pcs_path path;
+    struct pcs_file_path path;
 
     if (given && !strstr(given, "smpitmp-") && realpath(given, path.text))
         return path;

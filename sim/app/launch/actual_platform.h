@@ -13,7 +13,7 @@ struct pcs_actual_platform {
     const char **hosts;     /**< the host of each rank, filled by the caller */
     const char *difference; /**< what differs from the scenario, for a warning; NULL: nothing */
     struct pcs_scenario recorded; /**< shares the memory of the simulated scenario */
-    struct pcs_path file, hostfile;
+    struct pcs_file_path file, hostfile;
 };
 
 /**

@@ -122,7 +122,7 @@ static void remove_work(const char *work, const char *target)
 {
     static const char *const names[] = {"result", "replaced"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-        const struct pcs_path path = pcs_path("%s/%s", work, names[i]);
+        const struct pcs_file_path path = pcs_path("%s/%s", work, names[i]);
         pcs_result_files_move_others(path.text, target);
         pcs_result_files_remove(path.text);
     }
@@ -132,8 +132,8 @@ static void remove_work(const char *work, const char *target)
 static int remove_leftover(void *context, const char *temporary, const char *name)
 {
     const struct pcs_folder *folder = context;
-    const struct pcs_path path = pcs_path("%s/%s", temporary, name);
-    const struct pcs_path dead = pcs_path("%s-dead", path.text);
+    const struct pcs_file_path path = pcs_path("%s/%s", temporary, name);
+    const struct pcs_file_path dead = pcs_path("%s-dead", path.text);
     if (strncmp(name, "run-", strlen("run-")) != 0)
         return 0;
     /* If a lock has failed silently and that run is alive, the new name keeps it from publishing a
@@ -148,7 +148,7 @@ static int remove_leftover(void *context, const char *temporary, const char *nam
 /* The name of the lock file is the same for all, so only one process at a time makes the folder. */
 static enum pcs_status take_lock(struct pcs_folder *folder, struct pcs_error *error)
 {
-    const struct pcs_path path = pcs_path("%s/lock", folder->temporary);
+    const struct pcs_file_path path = pcs_path("%s/lock", folder->temporary);
     struct stat status;
     for (;;) {
         if (mkdir(folder->temporary, 0777) < 0 &&
@@ -255,7 +255,7 @@ static int sync_files(const char *path)
 /* Afterwards the path of the new folder holds the one that was replaced, if any. */
 static int give_name(const struct pcs_folder *folder)
 {
-    const struct pcs_path replaced = pcs_path("%s/replaced", folder->work);
+    const struct pcs_file_path replaced = pcs_path("%s/replaced", folder->work);
     if (!folder->replaces)
         return rename(folder->path, folder->target);
     if (renameat2(AT_FDCWD, folder->path, AT_FDCWD, folder->target, RENAME_EXCHANGE) == 0)

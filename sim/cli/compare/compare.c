@@ -75,7 +75,7 @@ static char *read_command(void)
 /* What was found in the files, and what becomes of it. */
 static void print_import_summary(const struct pcs_compare_job *job)
 {
-    const int members = pcs_layout_members(&job->layout);
+    const int members = pcs_job_layout_members(&job->layout);
     const int measured = job->layout.sizes[PCS_AXIS_DP] * members, ranks = job->replicas * members;
 
     fputs(job->request->measured->found, stderr);

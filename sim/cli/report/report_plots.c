@@ -149,7 +149,7 @@ static bool write_table(const struct plotting *plotting, const char *name,
     return out && close_file(plotting, out);
 }
 
-static bool plot_charts(struct plotting *plotting, const struct pcs_layout *layout)
+static bool plot_charts(struct plotting *plotting, const struct pcs_chart_layout *layout)
 {
     bool is_good = true, has_speedups = false;
 
@@ -239,7 +239,7 @@ static bool plot_runs(struct plotting *plotting)
 
 /* ---- the directory ------------------------------------------------------------------------ */
 
-static int plot_all(struct plotting *plotting, const struct pcs_layout *layout)
+static int plot_all(struct plotting *plotting, const struct pcs_chart_layout *layout)
 {
     const struct pcs_report *report = plotting->report;
     const bool has_charts = report->runs_n > 1 || !has_own_plots(report->runs);
@@ -260,11 +260,11 @@ int pcs_report_plots(const struct pcs_report *report, const char *path, const ch
                      const struct pcs_signals *signals)
 {
     struct plotting plotting = {.report = report, .signals = signals};
-    struct pcs_layout layout;
+    struct pcs_chart_layout layout;
     struct pcs_error error;
     int code = PCS_EXIT_BAD;
 
-    if (pcs_layout_init(&layout, report, x_key, &error) < 0)
+    if (pcs_chart_layout_init(&layout, report, x_key, &error) < 0)
         fail(error.text);
     else
         code = pcs_plot_directory_open(&plotting.directory, path);
@@ -272,6 +272,6 @@ int pcs_report_plots(const struct pcs_report *report, const char *path, const ch
         code = plot_all(&plotting, &layout);
         pcs_plot_directory_close(&plotting.directory);
     }
-    pcs_layout_fini(&layout);
+    pcs_chart_layout_fini(&layout);
     return code;
 }

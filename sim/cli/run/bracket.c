@@ -21,7 +21,7 @@ struct bracket {
     struct pcs_error errors[RENDERINGS];
 };
 
-struct pcs_path pcs_bracket_folder(const char *folder, size_t run)
+struct pcs_file_path pcs_bracket_folder(const char *folder, size_t run)
 {
     size_t length = strlen(folder);
 
@@ -35,7 +35,7 @@ static void simulate(void *context, size_t i, const atomic_bool *stop)
     struct bracket *bracket = context;
     struct pcs_execution execution = *bracket->how;
     struct pcs_scenario scenario = *execution.scenario;
-    struct pcs_path folder;
+    struct pcs_file_path folder;
 
     scenario.platform.rendering = (enum pcs_platform_rendering)i;
     execution.scenario = &scenario;

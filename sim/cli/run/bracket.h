@@ -12,7 +12,7 @@
 #define PCS_BRACKET_RUNS 2
 
 /** @return FOLDER-spread for run 0 and FOLDER-minimal for run 1 */
-struct pcs_path pcs_bracket_folder(const char *folder, size_t run);
+struct pcs_file_path pcs_bracket_folder(const char *folder, size_t run);
 
 /** Simulate a scenario on both renderings of aries and print their figures side by side. Blocks.
  *  If @p how has a folder, each run writes its pcs_bracket_folder().

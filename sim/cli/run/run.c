@@ -162,7 +162,7 @@ static int run_scenario(struct run *run)
 
     if (pcs_scenario_run_id(&run->scenario, id) < 0)
         return fail("out of memory");
-    const struct pcs_path standard = pcs_path("%s-%s", run->scenario.name, id);
+    const struct pcs_file_path standard = pcs_path("%s-%s", run->scenario.name, id);
     const char *folder = run->output ? run->output : standard.text;
     if (!spares_inputs(run, folder))
         return explain(run);

@@ -78,7 +78,7 @@ static void do_run(void *context, size_t i, const atomic_bool *stop)
 {
     struct job *job = context;
     const char *id = job->ids[i];
-    const struct pcs_path folder = pcs_path("runs/%s", id);
+    const struct pcs_file_path folder = pcs_path("runs/%s", id);
     struct pcs_scenario scenario;
     struct pcs_execution execution = {.scenario = &scenario,
                                       .folder = folder.text,

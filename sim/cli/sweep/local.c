@@ -60,7 +60,7 @@ static bool is_as_planned(const struct pcs_planned_run *run, const struct pcs_sc
 static void run_scenario(struct work *work, const struct pcs_planned_run *run,
                          const struct pcs_scenario *scenario, const atomic_bool *stop)
 {
-    const struct pcs_path folder = pcs_plan_run_folder(work->plan, run, work->options->output);
+    const struct pcs_file_path folder = pcs_plan_run_folder(work->plan, run, work->options->output);
     struct pcs_execution execution = {.scenario = scenario,
                                       .machine = run->machine,
                                       .folder = work->plan->writes_folders ? folder.text : NULL,

@@ -44,7 +44,7 @@ static int tell(const char *folder, const char *what)
 
 int pcs_sweep_lock_open(struct pcs_sweep_lock *lock, const char *folder)
 {
-    const struct pcs_path path = pcs_path("%s/lock", folder);
+    const struct pcs_file_path path = pcs_path("%s/lock", folder);
     /* Another part may be rewriting the file, so it can be empty. */
     const int code = pcs_output_file_check("sweep", path.text,
                                            "^($|[0-9]+ parts of |process [0-9]+ on )", NULL, 0);

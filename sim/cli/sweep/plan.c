@@ -85,8 +85,8 @@ int pcs_plan_find_key(const struct pcs_plan *plan, const char *key)
 }
 
 /* A run on another machine must not replace runs/ID, which release 0.1.0 made under SMPI. */
-struct pcs_path pcs_plan_run_folder(const struct pcs_plan *plan, const struct pcs_planned_run *run,
-                                    const char *folder)
+struct pcs_file_path pcs_plan_run_folder(const struct pcs_plan *plan,
+                                         const struct pcs_planned_run *run, const char *folder)
 {
     const bool is_usual =
         run->is_default_machine && !(plan->is_machine_forced && plan->sweep->origin.is_format_0);

@@ -98,8 +98,8 @@ const struct pcs_planned_run *pcs_plan_find_stored(const struct pcs_plan *plan, 
 int pcs_plan_find_key(const struct pcs_plan *plan, const char *key);
 
 /** @return the path of a run's result folder in the sweep folder @p folder */
-struct pcs_path pcs_plan_run_folder(const struct pcs_plan *plan, const struct pcs_planned_run *run,
-                                    const char *folder);
+struct pcs_file_path pcs_plan_run_folder(const struct pcs_plan *plan,
+                                         const struct pcs_planned_run *run, const char *folder);
 
 /** @return a text that begins with the id that the user sees. A run that release 0.1.0 stored keeps
  *  the id of its result folder, although its translated scenario may have another hash. */

@@ -13,14 +13,14 @@
 /* GNU parallel exits with the number of failed jobs up to this, and with more after an error. */
 #define FAILED_JOBS_MAX 101
 
-static struct pcs_path absolute(const char *path, const char *otherwise)
+static struct pcs_file_path absolute(const char *path, const char *otherwise)
 {
-    struct pcs_path found;
+    struct pcs_file_path found;
 
     return realpath(path, found.text) ? found : pcs_path("%s", otherwise);
 }
 
-struct pcs_path pcs_sweep_program(void)
+struct pcs_file_path pcs_sweep_program(void)
 {
     return absolute("/proc/self/exe", "pcollsim");
 }

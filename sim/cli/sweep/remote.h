@@ -24,7 +24,7 @@ int pcs_sweep_run_on_slurm(const struct pcs_plan *plan, const struct pcs_sweep_o
 /* ---- shared by the engines ---------------------------------------------------------------- */
 
 /** @return the absolute path of this program */
-struct pcs_path pcs_sweep_program(void);
+struct pcs_file_path pcs_sweep_program(void);
 
 /** @return the number of parts: as --chunk says, or else one per run up to @p usual_max */
 int pcs_sweep_count_parts(const struct pcs_plan *plan, uint64_t chunk, int usual_max);

@@ -35,7 +35,7 @@ int pcs_rows_open(struct pcs_rows *rows, const char *folder, struct pcs_sweep_pa
                               .mutex = PTHREAD_MUTEX_INITIALIZER};
     if (!is_locked) {
         gethostname(host, sizeof host);
-        const struct pcs_path shared = rows->path;
+        const struct pcs_file_path shared = rows->path;
         rows->path = pcs_path("%s.%s-%d", shared.text, host, (int)getpid());
     }
     rows->fd = open(rows->path.text, O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0666);

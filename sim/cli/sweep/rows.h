@@ -15,7 +15,7 @@
 
 /** The file of a part that is at work. */
 struct pcs_rows {
-    struct pcs_path path;
+    struct pcs_file_path path;
     int fd;
     pthread_mutex_t mutex;
     atomic_int error; /**< errno of the first row that could not be written; after it none is */

@@ -74,10 +74,10 @@ static int show_command(const struct pcs_plan *plan, const struct pcs_planned_ru
                         const struct pcs_sweep_options *options)
 {
     /* A word that starts with a dash would be taken for an option. */
-    const struct pcs_path folder =
+    const struct pcs_file_path folder =
         pcs_path("%s%s", *options->output == '-' ? "./" : "", options->output);
-    const struct pcs_path path = pcs_path("%s/scenarios/%s.yaml", folder.text, run->id);
-    const struct pcs_path result = pcs_plan_run_folder(plan, run, folder.text);
+    const struct pcs_file_path path = pcs_path("%s/scenarios/%s.yaml", folder.text, run->id);
+    const struct pcs_file_path result = pcs_plan_run_folder(plan, run, folder.text);
     const struct scenario_file file = {plan->sweep, run->index, PCS_SWEEP_SCENARIO_MARK, false};
 
     if (access(path.text, F_OK) < 0 &&

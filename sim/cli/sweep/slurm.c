@@ -134,7 +134,7 @@ static int submit(const struct pcs_plan *plan, const struct pcs_sweep_options *o
 int pcs_sweep_run_on_slurm(const struct pcs_plan *plan, const struct pcs_sweep_options *options,
                            bool *is_running)
 {
-    const struct pcs_path job_file = pcs_path("%s/slurm-job", options->output);
+    const struct pcs_file_path job_file = pcs_path("%s/slurm-job", options->output);
     int code = pcs_output_file_check("sweep", job_file.text, "^[0-9]+\n?$", NULL, 0);
     char text[32];
 

@@ -21,7 +21,7 @@
 #define SIGNATURE "pcollsim sweep format="
 #define HEADER SIGNATURE "%d runs=%zu keys=%d machine_forced=%d"
 
-static struct pcs_path pending_path(const char *folder)
+static struct pcs_file_path pending_path(const char *folder)
 {
     return pcs_path("%s/sweep-pending", folder);
 }
@@ -50,7 +50,7 @@ static int print_plan(const void *context, FILE *out)
 
 int pcs_sweep_mark_unfinished(const struct pcs_plan *plan, const char *folder)
 {
-    const struct pcs_path path = pending_path(folder);
+    const struct pcs_file_path path = pending_path(folder);
     const int code = pcs_output_file_check("sweep", path.text, "^" SIGNATURE, NULL, 0);
 
     return code != PCS_EXIT_GOOD ? code
@@ -170,7 +170,7 @@ static int print_unplanned(const char *folder, FILE *out)
 
 int pcs_sweep_print_unfinished(const char *folder, FILE *out)
 {
-    const struct pcs_path path = pending_path(folder);
+    const struct pcs_file_path path = pending_path(folder);
     struct pcs_plan plan = {.sweep = NULL};
     struct pcs_error error;
     char *text;

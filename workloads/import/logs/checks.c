@@ -91,7 +91,7 @@ static bool is_clock(const struct pcs_logs *logs, struct pcs_sum sum, const int 
 /* Files of different ranks may name the same time differently. */
 static void merge_if_disjoint(struct pcs_logs *logs, int from, int into)
 {
-    struct pcs_metric *a = &logs->metrics[from], *b = &logs->metrics[into];
+    struct pcs_log_metric *a = &logs->metrics[from], *b = &logs->metrics[into];
     const size_t steps = (size_t)logs->import->steps.n,
                  cells = steps * (size_t)logs->import->ranks.n;
 
@@ -177,7 +177,7 @@ static int check_units(struct pcs_logs *logs)
     const char *bare = NULL, *scaled = NULL;
 
     for (int i = -1; (i = pcs_next_metric(logs->own.plus | logs->own.minus, i)) >= 0;) {
-        const struct pcs_metric *metric = &logs->metrics[i];
+        const struct pcs_log_metric *metric = &logs->metrics[i];
         bare = metric->has_unit ? bare : metric->title;
         scaled = metric->unit_s != 1 ? metric->title : scaled;
         if (metric->name.role == PCS_LOG_NO_TIME)

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-void pcs_name_list_add(struct pcs_name_list *list, const char *separator, const char *name)
+void pcs_log_names_add(struct pcs_log_names *list, const char *separator, const char *name)
 {
     const size_t length = strlen(list->text), room = sizeof list->text - length;
 
@@ -12,12 +12,12 @@ void pcs_name_list_add(struct pcs_name_list *list, const char *separator, const 
         strcpy(list->text + sizeof list->text - sizeof "...", "...");
 }
 
-struct pcs_name_list pcs_log_list_columns(const struct pcs_log *log)
+struct pcs_log_names pcs_log_list_columns(const struct pcs_log *log)
 {
-    struct pcs_name_list list = {0};
+    struct pcs_log_names list = {0};
 
     for (int i = 0; i < log->sheet->columns_n; i++)
-        pcs_name_list_add(&list, ", ", log->sheet->columns[i].name);
+        pcs_log_names_add(&list, ", ", log->sheet->columns[i].name);
     return list;
 }
 
@@ -89,12 +89,12 @@ static int open_logs(struct pcs_logs *logs, struct pcs_sheet *sheets)
 static int check_has_times(const struct pcs_logs *logs, const struct pcs_log *log)
 {
     const char *chosen = logs->import->options->column;
-    struct pcs_name_list titles = {0};
+    struct pcs_log_names titles = {0};
 
     for (int i = 0; i < log->series_n; i++) {
         if (log->series[i].metric >= 0)
             return 0;
-        pcs_name_list_add(&titles, ", ", pcs_dictionary_key(&logs->titles, log->series[i].title));
+        pcs_log_names_add(&titles, ", ", pcs_dictionary_key(&logs->titles, log->series[i].title));
     }
     if (chosen)
         return pcs_sheet_refuse_header(log->sheet, "no column %.100s, which --column says", chosen);

@@ -68,7 +68,7 @@ struct pcs_log {
     bool is_unnamed, is_wide, has_step_columns, has_bare_timers;
 };
 
-struct pcs_metric {
+struct pcs_log_metric {
     const char *title;
     struct pcs_log_name name;
     double *seconds; /**< like the import's */
@@ -89,7 +89,7 @@ struct pcs_logs {
     int n;
     struct pcs_dictionary labels, titles, source_keys;
     struct pcs_log_source *sources; /**< one for each of source_keys */
-    struct pcs_metric metrics[PCS_METRICS_MAX];
+    struct pcs_log_metric metrics[PCS_METRICS_MAX];
     int metrics_n;
     struct pcs_sum own;
     uint64_t active;   /**< the metrics that are durations of most steps */
@@ -102,10 +102,10 @@ struct pcs_logs {
 };
 
 /** Names for a message, joined by a separator and cut to fit. Starts zeroed. */
-struct pcs_name_list {
+struct pcs_log_names {
     char text[400];
 };
-void pcs_name_list_add(struct pcs_name_list *list, const char *separator, const char *name);
+void pcs_log_names_add(struct pcs_log_names *list, const char *separator, const char *name);
 
 /** What the values of a column look like. */
 struct pcs_column_survey {
@@ -118,7 +118,7 @@ struct pcs_column_survey pcs_log_survey(const struct pcs_sheet *sheet, int colum
 bool pcs_log_is_key(const struct pcs_log *log, int column);
 bool pcs_log_is_summary(const struct pcs_log *log, size_t row);
 bool pcs_log_names_ranks(const struct pcs_log *log);
-struct pcs_name_list pcs_log_list_columns(const struct pcs_log *log);
+struct pcs_log_names pcs_log_list_columns(const struct pcs_log *log);
 
 int pcs_log_assign_roles(struct pcs_logs *logs, struct pcs_log *log);
 bool pcs_log_is_unnamed(const struct pcs_log *log);

@@ -35,7 +35,7 @@ static int find_unit(struct pcs_logs *logs, struct pcs_log *log, struct pcs_log_
                      double title_unit_s)
 {
     const struct pcs_import_options *options = logs->import->options;
-    struct pcs_metric *metric = &logs->metrics[series->metric];
+    struct pcs_log_metric *metric = &logs->metrics[series->metric];
     struct pcs_sheet_column *column = &log->sheet->columns[series->column];
     double unit_s = metric->name.unit_s;
 
@@ -97,7 +97,7 @@ static int add_metric(struct pcs_logs *logs, const char *title, const struct pcs
         return pcs_import_refuse_all(logs->import,
                                      "more than %d kinds of times; choose among them with --column",
                                      PCS_METRICS_MAX);
-    logs->metrics[logs->metrics_n] = (struct pcs_metric){.title = title, .name = *name};
+    logs->metrics[logs->metrics_n] = (struct pcs_log_metric){.title = title, .name = *name};
     return logs->metrics_n++;
 }
 

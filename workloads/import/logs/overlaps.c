@@ -50,7 +50,7 @@ static void find_optimizer_step(struct pcs_logs *logs)
 
 static bool repeats(const struct pcs_logs *logs, int copy, int original)
 {
-    const struct pcs_metric *a = &logs->metrics[copy], *b = &logs->metrics[original];
+    const struct pcs_log_metric *a = &logs->metrics[copy], *b = &logs->metrics[original];
     const bool is_coarser = a->unit_s != b->unit_s ? a->unit_s > b->unit_s : copy > original;
 
     return (a->name.role == b->name.role ? is_coarser : a->name.role == PCS_LOG_UNKNOWN) &&

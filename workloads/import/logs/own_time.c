@@ -330,7 +330,7 @@ static int choose(struct choice *c)
         return refuse_either(
             c, "the names do not say how the times relate", pcs_sum_of(find_longest(logs, unknown)),
             c->own.plus == first_of(unknown) ? minus(c->own, c->communication) : c->own);
-    const struct pcs_name_list title = pcs_sum_format(logs, c->own);
+    const struct pcs_log_names title = pcs_sum_format(logs, c->own);
     if (!pcs_log_has_word(title.text, " step iter iteration batch "))
         pcs_import_warn(logs->import,
                         "%s is the only time in the log, and is taken as all the work of a step.",

@@ -25,21 +25,21 @@ static void print_times(const struct pcs_logs *logs, FILE *out)
 static void print_keys(const struct pcs_logs *logs, FILE *out)
 {
     const struct pcs_log *log = &logs->logs[0];
-    struct pcs_name_list ranks = {0}, steps = {0};
+    struct pcs_log_names ranks = {0}, steps = {0};
 
     for (int part = 0; part < PCS_SOURCE_PARTS; part++) {
         const int column = log->keys[pcs_log_role_of_part((enum pcs_source_part)part)];
         if (logs->uses_part[part] && column >= 0)
-            pcs_name_list_add(&ranks, " + ", log->sheet->columns[column].name);
+            pcs_log_names_add(&ranks, " + ", log->sheet->columns[column].name);
     }
     fprintf(out, "ranks from %s", ranks.text[0] ? "column " : "");
     if (log->is_wide)
-        pcs_name_list_add(&ranks, " and ", "the names of the times");
+        pcs_log_names_add(&ranks, " and ", "the names of the times");
     if (logs->uses_part[PCS_BY_FILE] || logs->uses_part[PCS_BY_FILE_NUMBER])
-        pcs_name_list_add(&ranks, " and ", "the file names");
+        pcs_log_names_add(&ranks, " and ", "the file names");
     for (int role = PCS_LOG_EPOCH; role <= PCS_LOG_STEP && log->keys[PCS_LOG_STEP] >= 0; role++) {
         if (log->keys[role] >= 0)
-            pcs_name_list_add(&steps, " + ", log->sheet->columns[log->keys[role]].name);
+            pcs_log_names_add(&steps, " + ", log->sheet->columns[log->keys[role]].name);
     }
     fprintf(out, "%s; steps from %s%s\n", ranks.text,
             steps.text[0]           ? "column "
@@ -50,7 +50,7 @@ static void print_keys(const struct pcs_logs *logs, FILE *out)
 
 static void print_unused(const struct pcs_logs *logs, FILE *out)
 {
-    struct pcs_name_list unused = {0};
+    struct pcs_log_names unused = {0};
 
     for (int i = 0; i < logs->titles.n; i++) {
         const char *title = pcs_dictionary_key(&logs->titles, i), *why = NULL;
@@ -66,7 +66,7 @@ static void print_unused(const struct pcs_logs *logs, FILE *out)
         if (why)
             snprintf(entry, sizeof entry, "%.60s (%s)", title, why);
         if (is_listed)
-            pcs_name_list_add(&unused, ", ", why ? entry : title);
+            pcs_log_names_add(&unused, ", ", why ? entry : title);
     }
     if (unused.text[0])
         fprintf(out, "time columns not used: %s\n", unused.text);

@@ -36,14 +36,14 @@ double pcs_sum_at(const struct pcs_logs *logs, struct pcs_sum sum, size_t cell)
     return seconds;
 }
 
-struct pcs_name_list pcs_sum_format(const struct pcs_logs *logs, struct pcs_sum sum)
+struct pcs_log_names pcs_sum_format(const struct pcs_logs *logs, struct pcs_sum sum)
 {
-    struct pcs_name_list list = {0};
+    struct pcs_log_names list = {0};
 
     for (int i = -1; (i = pcs_next_metric(sum.plus, i)) >= 0;)
-        pcs_name_list_add(&list, " + ", logs->metrics[i].title);
+        pcs_log_names_add(&list, " + ", logs->metrics[i].title);
     for (int i = -1; (i = pcs_next_metric(sum.minus, i)) >= 0;)
-        pcs_name_list_add(&list, " - ", logs->metrics[i].title);
+        pcs_log_names_add(&list, " - ", logs->metrics[i].title);
     return list;
 }
 

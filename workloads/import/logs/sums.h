@@ -45,7 +45,7 @@ double pcs_sum_at(const struct pcs_logs *logs, struct pcs_sum sum, size_t cell);
 struct pcs_sum_figures pcs_sum_describe(const struct pcs_logs *logs, struct pcs_sum sum);
 
 /** @return the sum as --column takes it */
-struct pcs_name_list pcs_sum_format(const struct pcs_logs *logs, struct pcs_sum sum);
+struct pcs_log_names pcs_sum_format(const struct pcs_logs *logs, struct pcs_sum sum);
 
 /** @return whether @p inner never exceeds @p outer, apart from rounding */
 bool pcs_sum_fits(const struct pcs_logs *logs, uint64_t inner, struct pcs_sum outer);

@@ -6,7 +6,7 @@
 #include <sha2.h>
 
 #include "sim/scenario/key.h"
-#include "sim/store/path.h"
+#include "sim/text/path.h"
 
 typedef int visit_function(void *context, const char *path);
 

@@ -7,7 +7,7 @@
 #include <sha2.h>
 
 #include "sim/store/data_digest.h"
-#include "sim/store/path.h"
+#include "sim/text/path.h"
 
 #define START_BYTES 8192
 

@@ -7,10 +7,10 @@
 
 #include "analysis/summary.h"
 #include "analysis/yaml_keys.h"
-#include "sim/store/path.h"
 #include "sim/store/result_files.h"
 #include "sim/store/stored_run.h"
 #include "sim/text/csv.h"
+#include "sim/text/path.h"
 
 static const char *find_field(const struct pcs_csv_reader *csv, const char *column)
 {

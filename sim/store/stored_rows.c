@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "sim/scenario/scenario.h"
-#include "sim/store/path.h"
 #include "sim/store/stored_run.h"
+#include "sim/text/path.h"
 #include "sim/version/version.h"
 
 /* summary.csv of format 1 has this many columns without training. */

@@ -1,4 +1,4 @@
-# Text that others wrote, and messages about it. Knows nobody.
+# Files, paths, tables and messages. It depends on no other part.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.c)
 pcs_add_library(pcs_text ${sources})
-target_link_libraries(pcs_text PRIVATE PkgConfig::YAML PkgConfig::ZLIB m)
+target_link_libraries(pcs_text PRIVATE PkgConfig::SMARTCOLS PkgConfig::YAML PkgConfig::ZLIB m)

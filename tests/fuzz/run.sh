@@ -27,6 +27,8 @@ listed() {
 }
 
 flags=(-std=gnu11 -I. -O1 -g '-fsanitize=fuzzer,address,undefined' -fno-sanitize-recover=all)
+read -ra includes < <(pkg-config --cflags smartcols)
+flags+=("${includes[@]}")
 compiler=(clang)
 if command -v ccache > /dev/null; then compiler=(ccache clang); fi
 objects=()
@@ -34,7 +36,7 @@ while read -r source; do
     objects+=("$top/objects/${source//\//_}.o")
     "${compiler[@]}" "${flags[@]}" -c "$source" -o "${objects[-1]}"
 done < <({ echo "$harness"; find sim/text -name '*.c'; listed Sources; } | sort -u)
-read -ra libraries < <(pkg-config --libs gsl zlib yaml-0.1)
+read -ra libraries < <(pkg-config --libs gsl smartcols zlib yaml-0.1)
 clang "${flags[@]}" "${objects[@]}" "${libraries[@]}" -o "$work/fuzzer"
 
 listed Seeds | while read -r seed; do cp "$seed" "$work/corpus/${seed//\//_}"; done

@@ -10,7 +10,7 @@
 #include "sim/app/launch/launch.h"
 #include "sim/app/launch/shell_word.h"
 #include "sim/app/rank/mapping.h"
-#include "sim/store/path.h"
+#include "sim/text/path.h"
 #include "sim/version/installed.h"
 
 #ifndef PCS_SMPIRUN

@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "sim/store/file_lock.h"
-#include "sim/store/path.h"
+#include "sim/text/path.h"
 
 static enum pcs_status fail(struct pcs_error *error, const char *what, const char *path)
 {

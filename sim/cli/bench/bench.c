@@ -9,8 +9,8 @@
 #include "sim/cli/bench/machines.h"
 #include "sim/cli/bench/scaling.h"
 #include "sim/cli/command.h"
-#include "sim/cli/output_file.h"
 #include "sim/scenario/scenario.h"
+#include "sim/text/output_file.h"
 
 #define RANKS_MIN 64
 #define REFUSE(...) pcs_usage_refuse(&pcs_command_bench.usage, __VA_ARGS__)

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sim/cli/command.h"
-#include "sim/cli/text_table.h"
+#include "sim/text/text_table.h"
 
 #define WORDS_MAX 12
 

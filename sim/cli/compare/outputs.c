@@ -6,9 +6,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/cli/output_file.h"
 #include "sim/cli/signals.h"
 #include "sim/compare/schedules.h"
+#include "sim/text/output_file.h"
 
 #define CSV "compare.csv"
 #define PAGE "compare.html"

@@ -6,10 +6,10 @@
 
 #include "platforms/platform.h"
 #include "sim/cli/command.h"
-#include "sim/cli/output_file.h"
 #include "sim/cli/platform/platform_check.h"
 #include "sim/scenario/cluster.h"
 #include "sim/scenario/scenario.h"
+#include "sim/text/output_file.h"
 #include "sim/text/words.h"
 
 /** Of --check: as many as its largest allreduce has. */

@@ -9,12 +9,12 @@
 #include "analysis/report/report.h"
 #include "analysis/timeline_json.h"
 #include "sim/cli/command.h"
-#include "sim/cli/output_file.h"
 #include "sim/cli/report/finding/report_table.h"
 #include "sim/cli/report/report_inputs.h"
 #include "sim/cli/report/report_page.h"
 #include "sim/cli/report/report_plots.h"
 #include "sim/cli/signals.h"
+#include "sim/text/output_file.h"
 #include "sim/text/quantity.h"
 
 /* How the outputs of all releases are recognised. A report may replace one of any format. */

@@ -8,7 +8,7 @@
 #include "sim/cli/batch.h"
 #include "sim/cli/command.h"
 #include "sim/cli/figure_text.h"
-#include "sim/cli/text_table.h"
+#include "sim/text/text_table.h"
 
 /* In the order of enum pcs_platform_rendering. */
 static const char *const headings[] = {"figure", "spread", "minimal", "minimal / spread"};

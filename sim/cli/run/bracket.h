@@ -7,7 +7,7 @@
 #include <stdbool.h>
 
 #include "sim/cli/run/execute.h"
-#include "sim/store/path.h"
+#include "sim/text/path.h"
 
 #define PCS_BRACKET_RUNS 2
 

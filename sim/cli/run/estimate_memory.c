@@ -6,7 +6,7 @@
 
 #include "sim/app/rank/mapping.h"
 #include "sim/cli/run/estimate.h"
-#include "sim/cli/text_table.h"
+#include "sim/text/text_table.h"
 
 #define LATENCY_BYTES 12.0 /* per step of a rank, kept for the quantiles */
 #define RECORD_BYTES 100.0 /* per recent call of a rank */

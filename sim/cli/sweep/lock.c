@@ -10,8 +10,8 @@
 #include <unistd.h>
 
 #include "sim/cli/command.h"
-#include "sim/cli/output_file.h"
 #include "sim/store/file_lock.h"
+#include "sim/text/output_file.h"
 
 enum { TEXT, RESULTS, PARTS }; /* bytes */
 

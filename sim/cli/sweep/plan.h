@@ -13,7 +13,7 @@
 #include "sim/app/simulate.h"
 #include "sim/scenario/sweep.h"
 #include "sim/store/data_digest.h"
-#include "sim/store/path.h"
+#include "sim/text/path.h"
 
 /** What the sweep folder holds for a run. */
 struct pcs_run_state {

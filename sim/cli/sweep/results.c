@@ -6,9 +6,9 @@
 
 #include "analysis/summary.h"
 #include "sim/cli/command.h"
-#include "sim/cli/output_file.h"
-#include "sim/store/path.h"
 #include "sim/text/csv_cell.h"
+#include "sim/text/output_file.h"
+#include "sim/text/path.h"
 
 struct table {
     const struct pcs_plan *plan;

@@ -5,9 +5,9 @@
 #include <unistd.h>
 
 #include "sim/app/launch/shell_word.h"
-#include "sim/cli/output_file.h"
 #include "sim/cli/sweep/remote.h"
 #include "sim/compat/stored/sweep_folder.h"
+#include "sim/text/output_file.h"
 
 static const char *state_name(const struct pcs_run_state *state)
 {

@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "sim/cli/output_file.h"
 #include "sim/cli/sweep/remote.h"
+#include "sim/text/output_file.h"
 
 #define POLL_SECONDS_MAX 30
 

@@ -9,13 +9,13 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "sim/cli/output_file.h"
 #include "sim/cli/sweep/lookup.h"
 #include "sim/cli/sweep/results.h"
 #include "sim/compat/stored/unplanned_rows.h"
-#include "sim/store/path.h"
 #include "sim/store/stored_run.h"
 #include "sim/text/file.h"
+#include "sim/text/output_file.h"
+#include "sim/text/path.h"
 #include "sim/version/version.h"
 
 #define SIGNATURE "pcollsim sweep format="

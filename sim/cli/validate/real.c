@@ -8,7 +8,7 @@
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/figure_text.h"
-#include "sim/cli/text_table.h"
+#include "sim/text/text_table.h"
 
 static const char *const kinds[] = {"solo", "majority", "sync"};
 #define KINDS (sizeof kinds / sizeof *kinds)

@@ -9,12 +9,12 @@
 #include "sim/cli/batch.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
-#include "sim/cli/output_file.h"
 #include "sim/cli/validate/directory.h"
 #include "sim/cli/validate/real.h"
 #include "sim/cli/validate/settings.h"
 #include "sim/cli/validate/verdict.h"
 #include "sim/compat/data_tree.h"
+#include "sim/text/output_file.h"
 
 #define PAGE_SIGNATURE "^# Validation against|\\| (experiment|kind) \\|"
 

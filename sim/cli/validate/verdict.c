@@ -6,8 +6,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/cli/text_table.h"
 #include "sim/text/file.h"
+#include "sim/text/text_table.h"
 
 #define PAGE_BYTES_MAX (1 << 20)
 

@@ -12,9 +12,9 @@
 
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
-#include "sim/cli/output_file.h"
 #include "sim/cli/workload/workload_output.h"
 #include "sim/scenario/delay_spec.h"
+#include "sim/text/output_file.h"
 #include "sim/text/quantity.h"
 #include "workloads/distributions/exact/marginal.h"
 

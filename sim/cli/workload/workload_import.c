@@ -10,7 +10,7 @@
 #include "analysis/number.h"
 #include "sim/cli/command.h"
 #include "sim/cli/import_files.h"
-#include "sim/cli/output_file.h"
+#include "sim/text/output_file.h"
 
 struct options {
     const char *output, *layers;

@@ -8,7 +8,7 @@
 
 #include "analysis/rows.h"
 #include "sim/cli/figure_text.h"
-#include "sim/cli/text_table.h"
+#include "sim/text/text_table.h"
 #include "workloads/distributions/exact/extremes.h"
 #include "workloads/distributions/exact/marginal.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/scenario/scenario.h"
-#include "sim/store/path.h"
+#include "sim/text/path.h"
 
 /* ---- the origin of a folder --------------------------------------------------------------- */
 

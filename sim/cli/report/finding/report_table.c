@@ -12,7 +12,7 @@
 #include "sim/app/launch/shell_word.h"
 #include "sim/cli/figure_text.h"
 #include "sim/cli/report/finding/report_view.h"
-#include "sim/cli/text_table.h"
+#include "sim/text/text_table.h"
 
 #define LINE_MAX_WIDTH 80
 

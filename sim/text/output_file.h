@@ -1,8 +1,8 @@
 /*
  * A file that a command writes: complete or not there at all.
  */
-#ifndef PCS_CLI_OUTPUT_FILE_H
-#define PCS_CLI_OUTPUT_FILE_H
+#ifndef PCS_TEXT_OUTPUT_FILE_H
+#define PCS_TEXT_OUTPUT_FILE_H
 
 #include <stdio.h>
 

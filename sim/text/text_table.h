@@ -1,8 +1,8 @@
 /*
  * A table of texts, for a terminal or as markdown.
  */
-#ifndef PCS_CLI_TEXT_TABLE_H
-#define PCS_CLI_TEXT_TABLE_H
+#ifndef PCS_TEXT_TEXT_TABLE_H
+#define PCS_TEXT_TEXT_TABLE_H
 
 #include <stdbool.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /*
  * Paths that need no allocation, and small helpers for the files in a directory.
  */
-#ifndef PCS_STORE_PATH_H
-#define PCS_STORE_PATH_H
+#ifndef PCS_TEXT_PATH_H
+#define PCS_TEXT_PATH_H
 
 #include <limits.h>
 #include <stdbool.h>

@@ -3,7 +3,7 @@
  * file, such as a pipe or a device, is written to as it is: a rename would replace it.
  */
 #define _GNU_SOURCE /* asprintf */
-#include "sim/cli/output_file.h"
+#include "sim/text/output_file.h"
 
 #include <errno.h>
 #include <stdbool.h>

@@ -2,7 +2,7 @@
  * Tables of libsmartcols, which has no markdown.
  */
 #define _GNU_SOURCE /* vasprintf */
-#include "sim/cli/text_table.h"
+#include "sim/text/text_table.h"
 
 #include <libsmartcols.h>
 #include <stdarg.h>

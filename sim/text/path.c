@@ -1,4 +1,4 @@
-#include "sim/store/path.h"
+#include "sim/text/path.h"
 
 #include <dirent.h>
 #include <errno.h>

@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "sim/cli/command.h"
-#include "sim/cli/output_file.h"
+#include "sim/text/output_file.h"
 
 #define SIGNATURE_BYTES 16384
 

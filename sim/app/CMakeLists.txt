@@ -4,10 +4,13 @@ pcs_add_library(pcs_app ${sources})
 target_link_libraries(pcs_app PUBLIC
   pcoll_sparse pcs_scenario pcs_train pcs_workloads pcs_analysis pcs_version pcs_store)
 
+add_subdirectory(rounds)
+
 # ... as a function, on the built-in machine, under smpirun or under mpiexec. Who links it links pcs_built_in,
 # too.
-pcs_add_library(pcs_simulate
-  launch/child.c launch/launch.c launch/mpiexec.c launch/shell_word.c simulate.c launch/smpirun.c)
+file(GLOB sources CONFIGURE_DEPENDS *.c estimate/*.c)
+pcs_add_library(pcs_simulate ${sources}
+  launch/child.c launch/launch.c launch/mpiexec.c launch/shell_word.c launch/smpirun.c)
 target_compile_definitions(pcs_simulate PRIVATE PCS_SMPIRUN="${SMPI_SMPIRUN}")
 target_link_libraries(pcs_simulate PUBLIC pcs_app pcs_platforms pcs_rounds)
 

@@ -8,8 +8,8 @@
 #include "sim/app/launch/launch.h"
 #include "sim/app/launch/smpirun.h"
 #include "sim/app/rank/simulation.h"
+#include "sim/app/rounds/machine.h"
 #include "sim/machine/built_in.h"
-#include "sim/rounds/machine.h"
 
 /* ---- the built-in machine ---------------------------------------------------------------------
  */

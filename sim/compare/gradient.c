@@ -8,8 +8,8 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include "sim/app/rounds/rounds.h"
 #include "sim/compare/job.h"
-#include "sim/rounds/rounds.h"
 
 #define DEFAULT_BYTES 400e6
 #define BYTES_MAX 0x1p40

@@ -5,8 +5,8 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "sim/app/rounds/estimate.h"
 #include "sim/compare/comparison.h"
-#include "sim/rounds/estimate.h"
 
 #define SEEDS 5
 #define RESAMPLES 5

@@ -6,8 +6,8 @@
 
 #include <criterion/criterion.h>
 
+#include "sim/app/rounds/estimate.h"
 #include "sim/app/simulate.h"
-#include "sim/rounds/estimate.h"
 #include "tests/rounds/jobs.h"
 
 enum { RANKS = 96, STEPS = 64 };

@@ -8,8 +8,8 @@
 #include <gsl/gsl_sort.h>
 #include <gsl/gsl_statistics_double.h>
 
+#include "sim/app/batch.h"
 #include "sim/app/launch/child.h"
-#include "sim/cli/batch.h"
 #include "sim/cli/command.h"
 
 int pcs_timing_add(struct pcs_timing *timing, struct pcs_bench_session *session,

@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/cli/signals.h"
+#include "sim/app/signals.h"
 #include "sim/compare/schedules.h"
 #include "sim/text/output_file.h"
 

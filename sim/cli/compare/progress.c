@@ -3,7 +3,7 @@
 #include <signal.h>
 #include <unistd.h>
 
-#include "sim/cli/batch.h"
+#include "sim/app/batch.h"
 
 /* Work is announced from this processor time on. */
 #define LONG_S 5

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "analysis/summary.h"
+#include "sim/app/batch.h"
 #include "sim/app/simulate.h"
-#include "sim/cli/batch.h"
 #include "sim/cli/command.h"
 #include "sim/cli/figure_text.h"
 #include "sim/text/text_table.h"

@@ -6,7 +6,7 @@
 
 #include <stdbool.h>
 
-#include "sim/cli/run/execute.h"
+#include "sim/app/execute.h"
 #include "sim/text/path.h"
 
 #define PCS_BRACKET_RUNS 2

@@ -4,15 +4,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/app/batch.h"
+#include "sim/app/estimate/estimate.h"
 #include "sim/app/launch/smpirun.h"
 #include "sim/app/results/result_folder.h"
 #include "sim/app/simulate.h"
-#include "sim/cli/batch.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/report/finding/report_table.h"
 #include "sim/cli/run/bracket.h"
-#include "sim/cli/run/estimate.h"
 #include "sim/scenario/cluster.h"
 #include "sim/scenario/sweep.h"
 #include "sim/text/words.h"

@@ -6,7 +6,7 @@
 #include <sys/prctl.h>
 #include <sys/stat.h>
 
-#include "sim/cli/batch.h"
+#include "sim/app/batch.h"
 #include "sim/cli/sweep/options.h"
 #include "sim/cli/sweep/rows.h"
 #include "sim/store/stored_run.h"

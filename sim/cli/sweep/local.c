@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include "sim/cli/batch.h"
-#include "sim/cli/run/estimate.h"
+#include "sim/app/batch.h"
+#include "sim/app/estimate/estimate.h"
 #include "sim/cli/sweep/rows.h"
 
 struct work {

@@ -4,7 +4,7 @@
 #include <limits.h>
 #include <unistd.h>
 
-#include "sim/cli/run/execute.h"
+#include "sim/app/execute.h"
 #include "sim/text/quantity.h"
 
 #define VALUE(member) .offset = offsetof(struct pcs_sweep_options, member)

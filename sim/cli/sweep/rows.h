@@ -10,7 +10,7 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
-#include "sim/cli/run/execute.h"
+#include "sim/app/execute.h"
 #include "sim/cli/sweep/lock.h"
 
 /** The file of a part that is at work. */

@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "sim/app/batch.h"
 #include "sim/app/simulate.h"
-#include "sim/cli/batch.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/figure_text.h"

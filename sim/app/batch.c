@@ -1,0 +1,106 @@
+#define _GNU_SOURCE /* sched_getaffinity */
+#include "sim/app/batch.h"
+
+#include <pthread.h>
+#include <sched.h>
+#include <signal.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "sim/app/signals.h"
+
+#define THREADS_MAX 1024
+
+struct progress {
+    const struct pcs_batch *batch;
+    atomic_size_t next, done;
+    atomic_int at_work; /* threads */
+    atomic_bool stop;
+    pthread_t main;
+};
+
+static void *work(void *argument)
+{
+    struct progress *p = argument;
+    size_t i;
+
+    while (!p->stop && (i = p->next++) < p->batch->n) {
+        p->batch->work(p->batch->context, i, &p->stop);
+        p->done++;
+    }
+    if (--p->at_work == 0)
+        pthread_kill(p->main, SIGALRM);
+    return NULL;
+}
+
+int pcs_processors(void)
+{
+    cpu_set_t set;
+
+    return sched_getaffinity(0, sizeof set, &set) == 0 ? CPU_COUNT(&set) : 1;
+}
+
+static void show(const struct progress *p, double seconds)
+{
+    if (p->batch->what)
+        fprintf(stderr, "\r%zu of %zu %s, %.0f s ", (size_t)p->done, p->batch->n, p->batch->what,
+                seconds);
+    else
+        fprintf(stderr, "\rrunning, %.0f s ", seconds);
+}
+
+/** Wait for SIGALRM from the last thread. @return another signal that has come before, or 0 */
+static int watch(struct progress *p, const sigset_t *held)
+{
+    const bool is_shown = !p->batch->is_quiet && isatty(STDERR_FILENO) != 0;
+    const struct timespec second = {.tv_sec = 1};
+    const time_t begin = time(NULL);
+    int signal = 0, got = 0;
+
+    while (p->at_work > 0 || got != SIGALRM) {
+        if (got > 0 && got != SIGALRM) {
+            signal = got;
+            p->stop = true;
+        }
+        if (is_shown)
+            show(p, difftime(time(NULL), begin));
+        got = sigtimedwait(held, NULL, &second);
+    }
+    if (is_shown)
+        fprintf(stderr, "\r\033[K");
+    return signal;
+}
+
+int pcs_batch_run(const struct pcs_batch *batch)
+{
+    struct progress p = {.batch = batch, .main = pthread_self()};
+    pthread_t threads[THREADS_MAX];
+    struct pcs_signals signals;
+    size_t wanted = batch->threads > 0 ? (size_t)batch->threads : (size_t)pcs_processors();
+    size_t n = 0;
+
+    wanted = wanted < THREADS_MAX ? wanted : THREADS_MAX;
+    wanted = wanted < batch->n ? wanted : batch->n;
+    pcs_signals_hold(&signals);
+    sigaddset(&signals.held, SIGALRM);
+    pthread_sigmask(SIG_BLOCK, &signals.held, NULL);
+    p.at_work = 1; /* this thread, until all have begun */
+    for (; n < wanted; n++) {
+        p.at_work++;
+        if (pthread_create(&threads[n], NULL, work, &p) != 0) {
+            p.at_work--;
+            break;
+        }
+    }
+    if (n == 0)
+        work(&p); /* the system gives us no thread: nobody watches */
+    else if (--p.at_work == 0)
+        raise(SIGALRM);
+    const int signal = watch(&p, &signals.held);
+    for (size_t i = 0; i < n; i++)
+        pthread_join(threads[i], NULL);
+    pcs_signals_release(&signals);
+    return signal;
+}

@@ -1,0 +1,32 @@
+/*
+ * Many pieces of work on all processors, while the main thread watches over signals and time.
+ */
+#ifndef PCS_APP_BATCH_H
+#define PCS_APP_BATCH_H
+
+#include <stdatomic.h>
+#include <stdbool.h>
+#include <stddef.h>
+
+struct pcs_batch {
+    size_t n;         /**< pieces */
+    int threads;      /**< at once; 0: one for each processor that we may use */
+    bool is_quiet;    /**< no line with the progress, also on a terminal */
+    const char *what; /**< they are, for the line with the progress: "runs"; NULL: time alone */
+    /** Do piece @p i; on several threads at once, in any order. Ends soon once @p stop is true. */
+    void (*work)(void *context, size_t i, const atomic_bool *stop);
+    void *context;
+};
+
+/** @return how many we may use */
+int pcs_processors(void);
+
+/**
+ * Blocks until all is done, or until a signal that would end the process: then what is under way is
+ * stopped, and the rest is not begun.
+ *
+ * @return 0, or that signal
+ */
+int pcs_batch_run(const struct pcs_batch *batch);
+
+#endif

@@ -1,0 +1,109 @@
+#include "sim/app/execute.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/app/launch/smpirun.h"
+#include "sim/app/results/result_folder.h"
+#include "sim/app/time_limit.h"
+
+/* A platform file can take 5 KB per rank, so large runs get one only if SMPI needed it. */
+#define PLATFORM_FILE_RANKS_MAX 1024
+
+int pcs_machine_option(const struct pcs_usage *usage, const char *name, enum pcs_simulator *machine)
+{
+    for (*machine = PCS_ON_BUILT_IN; *machine < PCS_SIMULATORS; ++*machine) {
+        if (strcmp(name, pcs_simulator_name(*machine)) == 0)
+            return PCS_EXIT_GOOD;
+    }
+    return pcs_usage_refuse(usage, "--machine %s; expected built-in, smpi, rounds or mpi", name);
+}
+
+void pcs_machine_print_notes(const char *command, enum pcs_simulator machine)
+{
+    static const char *const names[] = {"PCOLLSIM_RANK", "PCOLLSIM_SMPIRUN"};
+
+    for (size_t i = 0; machine != PCS_ON_SMPI && i < sizeof names / sizeof *names; i++) {
+        const char *value = getenv(names[i]);
+        if (value && *value)
+            fprintf(stderr,
+                    "pcollsim %s: note: the machine %s does not use %s; --machine smpi does\n",
+                    command, pcs_simulator_name(machine), names[i]);
+    }
+}
+
+static enum pcs_status simulate(struct pcs_execution *e, struct pcs_recorder *recorder,
+                                const atomic_bool *stop)
+{
+    struct pcs_time_limit limit;
+
+    recorder->stop = pcs_time_limit_start(&limit, e->time_limit_s, stop, &e->error);
+    if (!recorder->stop)
+        return PCS_FAILED;
+    enum pcs_status status = pcs_simulate_on(e->machine, e->scenario, recorder, &e->error);
+    recorder->stop = NULL;
+    if (pcs_time_limit_end(&limit) && status != PCS_OK)
+        pcs_error_set(&e->error, "it took longer than the time limit of %g s", e->time_limit_s);
+    if (*stop) {
+        pcs_error_set(&e->error, "interrupted");
+        status = PCS_FAILED;
+    }
+    if (status == PCS_OK && recorder->doubt)
+        fprintf(stderr,
+                "pcollsim: warning: the result for %s with %d ranks and seed %llu may be "
+                "inaccurate, because %s; check it with --machine built-in\n",
+                pcs_kind_name(e->scenario->collective.kind), e->scenario->ranks,
+                (unsigned long long)e->scenario->seed, recorder->doubt);
+    return status;
+}
+
+/* With these files the run can be repeated by hand under smpirun. */
+static bool wants_platform_files(const struct pcs_execution *e)
+{
+    if (e->machine == PCS_ON_SMPI)
+        return true;
+    return e->machine == PCS_ON_BUILT_IN && !e->is_secondary &&
+           e->scenario->ranks <= PLATFORM_FILE_RANKS_MAX &&
+           !pcs_platform_lack(&e->scenario->platform);
+}
+
+static enum pcs_status publish(struct pcs_execution *e, struct pcs_result_folder *result)
+{
+    char *line = NULL;
+
+    if (wants_platform_files(e) &&
+        pcs_smpirun_write_files(e->scenario, result->folder.path, &e->error) < 0) {
+        if (e->machine == PCS_ON_SMPI)
+            return PCS_FAILED;
+        /* A network may have too many routes for a file. The result is complete without one. */
+        pcs_smpirun_remove_platform(result->folder.path);
+    }
+    if (e->machine == PCS_ON_SMPI)
+        line = pcs_smpirun_line(e->scenario, pcs_program_rank(), "scenario.yaml -o result");
+    result->smpirun = line;
+    result->folder.skips_sync = e->is_secondary && e->scenario->trace == PCS_TRACE_SUMMARY;
+    const int rc = pcs_result_folder_publish(result, pcs_simulator_name(e->machine), &e->error);
+    free(line);
+    return rc < 0 ? PCS_FAILED : PCS_OK;
+}
+
+void pcs_execute(struct pcs_execution *e, const atomic_bool *stop)
+{
+    struct pcs_result_folder result;
+
+    if (!e->folder) {
+        e->status = simulate(e, &e->outcome, stop);
+        return;
+    }
+    e->status = pcs_result_folder_open(&result, e->folder, e->force, e->scenario, &e->error);
+    if (e->status != PCS_OK)
+        return;
+    if (result.folder.is_unlocked && e->warns_of_locks)
+        fprintf(stderr, "pcollsim: " PCS_FOLDER_UNLOCKED_WARNING "\n", e->folder);
+    e->status = simulate(e, &result.recorder, stop);
+    if (e->status == PCS_OK)
+        e->status = publish(e, &result);
+    e->outcome.steps = result.recorder.steps;
+    e->outcome.figures = result.recorder.figures;
+    pcs_result_folder_close(&result);
+}

@@ -1,0 +1,125 @@
+/*
+ * The rates are rounded from the benchmarks of docs/performance.md. Expect an error of a factor of
+ * two or three on other computers and networks.
+ */
+#include "sim/app/rounds/estimate.h"
+
+#include <math.h>
+
+#include "sim/app/rank/mapping.h"
+#include "sim/app/rank/work.h"
+#include "sim/app/rounds/probe.h"
+#include "sim/app/rounds/rounds.h"
+
+/* The built-in machine. A message costs more once the ranks no longer fit into the caches. */
+#define MESSAGE_S 1.3e-6
+#define CACHED_RANKS 512.0
+#define COUPLED_FLOW_S 12e-9
+#define COUPLING_EXPONENT 1.2
+#define COUPLED_BUCKETS_MAX 32
+#define RANK_BYTES 18e3
+#define BUCKET_BYTES 6e3
+#define STACKS_BYTES (2 * 260 * 1024.0)
+
+/* The round-level model, per rank: a step, the search for the busiest link, and the state. */
+#define WAITING_STEP_S 20e-9
+#define PARTIAL_STEP_S 60e-9
+#define BOTTLENECK_S 8e-6
+#define STATE_BYTES 100.0
+#define NETWORK_BYTES 400.0
+
+/* @return blocks that one rank sends for one bucket */
+static double count_blocks(const struct pcs_scenario *scaled, int bucket)
+{
+    const struct pcs_exchange exchange = {.ranks = scaled->ranks,
+                                          .spec = pcs_map_collective(scaled, bucket)};
+    struct pcs_walk walk;
+    return pcs_exchange_walk(&exchange, &walk) ? walk.steps : 2 * log2(scaled->ranks);
+}
+
+/* @return the mean of the first few compute times of rank 0; 0 when there is no memory */
+static double sample_work_s(const struct pcs_scenario *s)
+{
+    enum { STEPS = 8 };
+    struct pcs_work *work = pcs_work_create(s, 0, 1, NULL);
+    double mean_s = 0;
+    for (uint32_t step = 0; work && step < STEPS; step++)
+        mean_s += pcs_work_next(work, step, 0).work_s / STEPS;
+    pcs_work_destroy(work);
+    return mean_s;
+}
+
+/* Without GPUs, buckets that are produced faster than they are sent share links. That couples the
+   flows of all ranks, and every message then changes all their rates.
+   @return the processor time that this adds to each message */
+static double coupling_s(const struct pcs_scenario *s)
+{
+    const struct pcs_collective_spec *c = &s->collective;
+    if (c->buckets == 1 || pcs_buckets_take_turns(s))
+        return 0;
+    struct pcs_scenario small = *s;
+    small.ranks = s->ranks < PCS_PROBE_RANKS ? s->ranks : PCS_PROBE_RANKS;
+    const double backward_s = c->overlap ? s->backward_share * sample_work_s(s) : 0;
+    const double load =
+        backward_s > 0 ? pcs_rounds_allreduce_s(&small) / backward_s : (double)INFINITY;
+    const double share_in_flight = load < 0.5 ? 0 : fmin((load - 0.5) / 2, 1);
+    const double flows = s->ranks * share_in_flight * fmin(c->buckets, COUPLED_BUCKETS_MAX);
+    return COUPLED_FLOW_S * pow(flows, COUPLING_EXPONENT);
+}
+
+static struct pcs_cost price_messages(double messages, double ranks, double buckets)
+{
+    const double memory_bytes = ranks * (RANK_BYTES + BUCKET_BYTES * buckets);
+    return (struct pcs_cost){.messages = messages,
+                             .processor_s =
+                                 messages * MESSAGE_S * (1 + log2(1 + ranks / CACHED_RANKS)),
+                             .memory_bytes = memory_bytes,
+                             .address_bytes = memory_bytes + ranks * STACKS_BYTES};
+}
+
+static struct pcs_cost add_memory(struct pcs_cost estimate, double bytes)
+{
+    estimate.memory_bytes += bytes;
+    estimate.address_bytes += bytes;
+    return estimate;
+}
+
+struct pcs_cost pcs_estimate_built_in(const struct pcs_scenario *scenario)
+{
+    const struct pcs_scenario s = pcs_scaled_scenario(scenario);
+    const struct pcs_collective_spec *c = &s.collective;
+    double per_round = 0;
+    for (int bucket = 0; bucket < c->buckets; bucket++)
+        per_round += count_blocks(&s, bucket) + (c->buckets > 1); /* and the helper's wake-up */
+    if (!pcs_kind_waits_for_all(c->kind)) /* a token, and reports on their way up the tree */
+        per_round += 1 + (pcs_arrivals_n(&s) - 1.0) / s.ranks * log2(pcs_drawn_n(&s)) / 2;
+    const double calls = (double)s.ranks * s.steps;
+    struct pcs_cost cost =
+        price_messages(calls / pcs_round_steps(c) * per_round, s.ranks, c->buckets);
+    cost.processor_s += cost.messages * coupling_s(&s);
+    return add_memory(cost, calls * sizeof(double));
+}
+
+struct pcs_cost pcs_estimate_calibration(const struct pcs_scenario *scenario)
+{
+    const struct pcs_scenario s = pcs_scaled_scenario(scenario);
+    const double ranks = fmin(s.ranks, PCS_PROBE_RANKS);
+    const double buckets = fmin(s.collective.buckets, PCS_PROBE_BUCKETS);
+    const double per_round = fmin(ranks * count_blocks(&s, 0), PCS_PROBE_MESSAGES);
+    struct pcs_cost estimate =
+        price_messages((PCS_PROBE_STEPS + buckets) * per_round, ranks, buckets);
+    estimate.processor_s += s.ranks * BOTTLENECK_S;
+    return add_memory(estimate, s.ranks * NETWORK_BYTES);
+}
+
+struct pcs_cost pcs_estimate_rounds(const struct pcs_scenario *scenario)
+{
+    const struct pcs_scenario *s = scenario;
+    const bool waits = pcs_kind_waits_for_all(s->collective.kind);
+    /* Work that is supplied step by step is kept for as many steps as ranks usually drift apart. */
+    const double kept_steps = fmin(s->steps, 2.0 * pcs_round_steps(&s->collective) + 40);
+    const struct pcs_cost estimate = {.processor_s = (double)s->ranks * s->steps *
+                                                     (waits ? WAITING_STEP_S : PARTIAL_STEP_S)};
+    return add_memory(estimate, s->ranks * (STATE_BYTES + kept_steps * sizeof(double)) +
+                                    s->steps * STATE_BYTES);
+}

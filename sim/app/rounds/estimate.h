@@ -1,0 +1,27 @@
+/*
+ * What a simulation will cost. Estimates come from counts and fixed rates, never from a clock, so
+ * a choice that is based on them is repeatable.
+ */
+#ifndef PCS_APP_ROUNDS_ESTIMATE_H
+#define PCS_APP_ROUNDS_ESTIMATE_H
+
+#include "sim/scenario/scenario.h"
+
+struct pcs_cost {
+    double messages;      /**< simulated one by one */
+    double processor_s;   /**< on one core of a current server */
+    double memory_bytes;  /**< resident, without rows and work tables that the caller keeps */
+    double address_bytes; /**< address space, which `ulimit -v` and `ulimit -d` limit */
+};
+
+/** @return the cost of one run on the built-in machine. With overlapped buckets and no GPUs it
+ *  depends on the typical time of `compute`, and is highest if that is zero. */
+struct pcs_cost pcs_estimate_built_in(const struct pcs_scenario *scenario);
+
+/** @return the cost of one pcs_rounds_calibrate() */
+struct pcs_cost pcs_estimate_calibration(const struct pcs_scenario *scenario);
+
+/** @return the cost of one pcs_rounds_simulate() without rows */
+struct pcs_cost pcs_estimate_rounds(const struct pcs_scenario *scenario);
+
+#endif

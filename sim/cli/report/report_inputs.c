@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/cli/sweep/unfinished.h"
 #include "sim/store/stored_run.h"
+#include "sim/sweep/unfinished.h"
 
 static bool has_file(const char *directory, const char *file)
 {

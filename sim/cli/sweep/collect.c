@@ -3,9 +3,9 @@
 #include <unistd.h>
 
 #include "sim/cli/report/finding/report_table.h"
-#include "sim/cli/sweep/lookup.h"
-#include "sim/cli/sweep/results.h"
-#include "sim/cli/sweep/unfinished.h"
+#include "sim/sweep/lookup.h"
+#include "sim/sweep/results.h"
+#include "sim/sweep/unfinished.h"
 
 struct tally {
     size_t done, missing;

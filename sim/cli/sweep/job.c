@@ -8,8 +8,8 @@
 
 #include "sim/app/batch.h"
 #include "sim/cli/sweep/options.h"
-#include "sim/cli/sweep/rows.h"
 #include "sim/store/stored_run.h"
+#include "sim/sweep/rows.h"
 #include "sim/version/version.h"
 
 struct job {

@@ -5,7 +5,7 @@
 #define PCS_CLI_SWEEP_OPTIONS_H
 
 #include "sim/cli/command.h"
-#include "sim/cli/sweep/lock.h"
+#include "sim/sweep/lock.h"
 
 enum pcs_sweep_engine { PCS_ENGINE_LOCAL, PCS_ENGINE_HOSTS, PCS_ENGINE_SLURM, PCS_ENGINES };
 

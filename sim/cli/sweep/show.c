@@ -5,8 +5,8 @@
 #include <unistd.h>
 
 #include "sim/app/launch/shell_word.h"
-#include "sim/cli/sweep/remote.h"
-#include "sim/compat/stored/sweep_folder.h"
+#include "sim/sweep/remote.h"
+#include "sim/sweep/sweep_folder.h"
 #include "sim/text/output_file.h"
 
 static const char *state_name(const struct pcs_run_state *state)

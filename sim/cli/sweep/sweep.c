@@ -9,13 +9,13 @@
 
 #include "sim/cli/data_files.h"
 #include "sim/cli/sweep/collect.h"
-#include "sim/cli/sweep/local.h"
-#include "sim/cli/sweep/lookup.h"
-#include "sim/cli/sweep/remote.h"
-#include "sim/cli/sweep/results.h"
 #include "sim/cli/sweep/show.h"
-#include "sim/cli/sweep/unfinished.h"
-#include "sim/compat/stored/sweep_folder.h"
+#include "sim/sweep/local.h"
+#include "sim/sweep/lookup.h"
+#include "sim/sweep/remote.h"
+#include "sim/sweep/results.h"
+#include "sim/sweep/sweep_folder.h"
+#include "sim/sweep/unfinished.h"
 #include "sim/version/installed.h"
 
 /* Nobody wants more by intention, and they fit into memory. */

@@ -11,8 +11,8 @@
 #include "sim/app/results/result_folder.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
-#include "sim/cli/validate/tables.h"
 #include "sim/text/output_file.h"
+#include "sim/validate/tables.h"
 
 #define MICROBENCH "microbench"
 

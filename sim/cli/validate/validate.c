@@ -11,10 +11,10 @@
 #include "sim/cli/data_files.h"
 #include "sim/cli/validate/directory.h"
 #include "sim/cli/validate/real.h"
-#include "sim/cli/validate/settings.h"
 #include "sim/cli/validate/verdict.h"
 #include "sim/compat/data_tree.h"
 #include "sim/text/output_file.h"
+#include "sim/validate/settings.h"
 
 #define PAGE_SIGNATURE "^# Validation against|\\| (experiment|kind) \\|"
 

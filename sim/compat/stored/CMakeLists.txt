@@ -1,2 +1,0 @@
-pcs_add_library(pcs_compat_stored sweep_folder.c unplanned_rows.c)
-target_link_libraries(pcs_compat_stored PUBLIC pcs_store)

@@ -1,0 +1,21 @@
+/*
+ * Which stored run counts for each planned one, and which runs remain to be done.
+ *
+ * A stored run counts if it has the same id, machine and data. A finished run is preferred to a
+ * failure, and a run of this build to one of another build.
+ */
+#ifndef PCS_SWEEP_LOOKUP_H
+#define PCS_SWEEP_LOOKUP_H
+
+#include "sim/cli/sweep/options.h"
+
+/** Set `stored` of all runs from a sweep folder. @return an exit code, after a message */
+int pcs_lookup_runs(struct pcs_plan *plan, const char *folder);
+
+/** Set `is_selected` of the runs that this command has to do. @return their number */
+size_t pcs_lookup_select(struct pcs_plan *plan, const struct pcs_sweep_options *options);
+
+/** Report on stderr the kept runs of other builds, unchecked data, and data that has changed. */
+void pcs_lookup_print_notices(const struct pcs_plan *plan);
+
+#endif

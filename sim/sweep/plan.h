@@ -1,0 +1,118 @@
+/*
+ * The runs of a sweep, in order, each once, and what is known of them.
+ *
+ * Two combinations can be the same run: 64KiB and 65536, or a key that the kind does not use. The
+ * first of them stands for both.
+ */
+#ifndef PCS_SWEEP_PLAN_H
+#define PCS_SWEEP_PLAN_H
+
+#include <stdio.h>
+#include <uthash.h>
+
+#include "sim/app/simulate.h"
+#include "sim/scenario/sweep.h"
+#include "sim/store/data_digest.h"
+#include "sim/text/path.h"
+
+/** What the sweep folder holds for a run. */
+struct pcs_run_state {
+    char *text;    /**< fields of its summary.csv, or why it failed; NULL: it is missing; owned */
+    int exit_code; /**< not 0: it failed */
+    int format;
+    bool is_stale;       /**< another build stored it */
+    bool is_unchecked;   /**< it was stored without a digest of its data */
+    bool has_former_id;  /**< it was stored under former_id */
+    bool has_folder;     /**< it was read from its result folder */
+    bool has_other_data; /**< the run was also stored with data files that have changed since */
+    char folder[32];     /**< the name of its result folder in runs/, even if outdated; or "" */
+};
+
+struct pcs_planned_run {
+    char id[PCS_RUN_ID_LENGTH + 1];
+    struct pcs_data_digest data;
+    enum pcs_simulator machine;
+    bool is_default_machine, trains, has_barrier;
+    uint64_t index; /**< of its combination */
+    uint64_t seed;
+    const char **values; /**< of the keys that vary */
+
+    /* Two runs of release 0.1.0 can be one run today. It is done once, but keeps both rows. */
+    struct pcs_planned_run *twin;
+    bool is_twin;
+
+    struct pcs_run_state stored;
+    bool is_selected; /**< this command has to do it */
+    UT_hash_handle hh;
+
+    /** Its id in release 1.0.0, if `schedule: auto` resolved differently there; otherwise "". */
+    char former_id[PCS_RUN_ID_LENGTH + 1];
+    UT_hash_handle former_hh;
+};
+
+struct pcs_plan {
+    const struct pcs_sweep *sweep; /**< NULL if the plan was read from a sweep folder */
+    const char **keys; /**< that vary; the values of all runs follow in the same array */
+    int keys_n;
+    bool is_machine_forced;
+    bool writes_folders; /**< new runs get a result folder */
+    bool needs_folders;  /**< stored runs without one are repeated, too */
+    struct pcs_planned_run *runs;
+    size_t runs_n;
+    size_t double_n;               /**< combinations that are no run of their own */
+    uint64_t hash;                 /**< of all ids in their order */
+    struct pcs_planned_run *by_id; /**< the runs once more, as uthash has them */
+    struct pcs_planned_run *by_former_id;
+};
+
+/**
+ * Load every combination and hash it; so all of them are checked. Blocks.
+ *
+ * @param sweep  borrowed as long as the plan is used
+ * @param machine  for all runs; NULL: the default of each scenario
+ * @param plan   to be released with pcs_plan_fini(), also after a failure
+ * @return an exit code, after a message on stderr unless it is PCS_EXIT_GOOD
+ */
+int pcs_plan_make(const struct pcs_sweep *sweep, const enum pcs_simulator *machine,
+                  struct pcs_plan *plan);
+void pcs_plan_fini(struct pcs_plan *plan);
+
+/** Allocate an empty plan's arrays. @return 0, or -1 without memory */
+int pcs_plan_reserve(struct pcs_plan *plan, size_t runs_n, int keys_n);
+/** Add runs[runs_n], whose id is set; the caller then fills its values. */
+void pcs_plan_append(struct pcs_plan *plan);
+
+/** Print " KEY=VALUE" for each key that varies. */
+void pcs_plan_print_settings(const struct pcs_sweep *sweep, uint64_t index, FILE *out);
+
+/** @return the run with an id of PCS_RUN_ID_LENGTH characters, or NULL */
+struct pcs_planned_run *pcs_plan_find(const struct pcs_plan *plan, const char *id);
+
+/** The same by former_id. */
+struct pcs_planned_run *pcs_plan_find_former(const struct pcs_plan *plan, const char *id);
+
+/** The same for any text, by both ids and by pcs_plan_stored_id(). */
+const struct pcs_planned_run *pcs_plan_find_stored(const struct pcs_plan *plan, const char *id);
+
+/** @return the position of a key among those that vary, or -1 */
+int pcs_plan_find_key(const struct pcs_plan *plan, const char *key);
+
+/** @return the path of a run's result folder in the sweep folder @p folder */
+struct pcs_file_path pcs_plan_run_folder(const struct pcs_plan *plan,
+                                         const struct pcs_planned_run *run, const char *folder);
+
+/** @return a text that begins with the id that the user sees. A run that release 0.1.0 stored keeps
+ *  the id of its result folder, although its translated scenario may have another hash. */
+static inline const char *pcs_plan_stored_id(const struct pcs_planned_run *run)
+{
+    if (run->stored.text && run->stored.has_former_id)
+        return run->former_id;
+    return *run->stored.folder ? run->stored.folder : run->id;
+}
+
+static inline bool pcs_plan_is_done(const struct pcs_planned_run *run)
+{
+    return run->stored.text && run->stored.exit_code == 0;
+}
+
+#endif

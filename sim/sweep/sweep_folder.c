@@ -1,0 +1,140 @@
+#include "sim/sweep/sweep_folder.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/scenario/scenario.h"
+#include "sim/text/path.h"
+
+/* ---- the origin of a folder --------------------------------------------------------------- */
+
+static int is_old_scenario(void *context, const char *directory, const char *name)
+{
+    char start[sizeof PCS_SWEEP_SCENARIO_MARK];
+
+    (void)context;
+    return pcs_stored_run_has_id(name) && strcmp(name + PCS_RUN_ID_LENGTH, ".yaml") == 0 &&
+           pcs_path_read_start(pcs_path("%s/%s", directory, name).text, start, sizeof start) &&
+           strcmp(start, PCS_SWEEP_SCENARIO_MARK) != 0;
+}
+
+static int is_old_result(void *context, const char *directory, const char *name)
+{
+    char start[128];
+
+    (void)context;
+    return pcs_stored_run_has_id(name) &&
+           pcs_path_read_start(pcs_path("%s/%s/manifest.yaml", directory, name).text, start,
+                               sizeof start) &&
+           strstr(start, "\nprogram: '0.1.0");
+}
+
+static int note_format_1(void *has_format_1, const struct pcs_stored_run *run)
+{
+    *(bool *)has_format_1 |= run->format == 1;
+    return 0;
+}
+
+bool pcs_sweep_folder_is_format_0(const char *folder)
+{
+    struct pcs_error ignored; /* pcs_sweep_folder_read() reports it. */
+    bool has_format_1 = false;
+
+    if (pcs_path_visit(pcs_path("%s/scenarios", folder).text, is_old_scenario, NULL) <= 0 &&
+        pcs_path_visit(pcs_path("%s/runs", folder).text, is_old_result, NULL) <= 0)
+        return false;
+    pcs_stored_rows_read(folder, note_format_1, &has_format_1, &ignored);
+    return !has_format_1;
+}
+
+/* ---- its runs ----------------------------------------------------------------------------- */
+
+struct reader {
+    const char *folder;
+    pcs_stored_run_function *take;
+    void *context;
+    struct pcs_error *error;
+};
+
+/* Keys of format 0 are translated when a scenario is loaded, which changes its hash. */
+static int take_with_new_id(const struct reader *reader, struct pcs_stored_run run,
+                            const char *scenario_path)
+{
+    char id[PCS_RUN_ID_LENGTH + 1], id_without_trace[PCS_RUN_ID_LENGTH + 1];
+    struct pcs_scenario scenario;
+    struct pcs_error ignored;
+
+    if (pcs_scenario_load(scenario_path, NULL, 0, &scenario, &ignored) == 0) {
+        if (pcs_scenario_run_id(&scenario, id) == 0)
+            run.id = id;
+        /* Sweep files, the shipped ones included, dropped this key when 1.0.0 ignored it. */
+        scenario.trace = PCS_TRACE_STEPS;
+        if (pcs_scenario_run_id(&scenario, id_without_trace) == 0)
+            run.id_without_trace = id_without_trace;
+        pcs_scenario_fini(&scenario);
+    }
+    return reader->take(reader->context, &run);
+}
+
+static int take_result(void *context, const struct pcs_stored_run *run)
+{
+    const struct reader *reader = context;
+
+    if (run->format > 0)
+        return reader->take(reader->context, run);
+    return take_with_new_id(reader, *run,
+                            pcs_path("%s/runs/%s/scenario.yaml", reader->folder, run->folder).text);
+}
+
+static int read_result(void *context, const char *directory, const char *name)
+{
+    const struct reader *reader = context;
+
+    if (!pcs_stored_run_has_id(name) || strchr(name, '.'))
+        return PCS_OK;
+    return (int)pcs_stored_folder_read(directory, name, take_result, context, reader->error);
+}
+
+/* failed/ID is one line: the exit code, a blank and the reason. */
+static int read_failure(void *context, const char *directory, const char *name)
+{
+    const struct reader *reader = context;
+    struct pcs_stored_run run = {.id = name, .program = "0.1.0", .machine = "smpi"};
+    char line[sizeof reader->error->text], *reason;
+
+    if (!pcs_stored_run_has_id(name) || name[PCS_RUN_ID_LENGTH])
+        return 0;
+    pcs_path_read_start(pcs_path("%s/%s", directory, name).text, line, sizeof line);
+    line[strcspn(line, "\n")] = '\0';
+    run.exit_code = (int)strtol(line, &reason, 10);
+    if (run.exit_code == 0 || *reason != ' ')
+        return 0;
+    run.text = reason + 1;
+    return take_with_new_id(reader, run,
+                            pcs_path("%s/scenarios/%s.yaml", reader->folder, name).text);
+}
+
+enum pcs_status pcs_sweep_folder_read(const char *folder, pcs_stored_run_function *take,
+                                      void *context, struct pcs_error *error)
+{
+    struct reader reader = {folder, take, context, error};
+    int rc = pcs_path_visit(pcs_path("%s/failed", folder).text, read_failure, &reader);
+
+    if (rc == 0)
+        rc = (int)pcs_stored_rows_read(folder, take, context, error);
+    if (rc == 0)
+        rc = pcs_path_visit(pcs_path("%s/runs", folder).text, read_result, &reader);
+    if (rc >= 0)
+        return (enum pcs_status)rc;
+    pcs_error_set(error, "cannot read the runs in %s: %s", folder, strerror(errno));
+    return PCS_FAILED;
+}
+
+bool pcs_scenario_restore_format_1_schedule(struct pcs_scenario *scenario)
+{
+    if (!scenario->has_auto_schedule || scenario->collective.schedule != PCS_SCHEDULE_MIXED_RADIX)
+        return false;
+    scenario->collective.schedule = PCS_SCHEDULE_TWO_LEVEL;
+    return true;
+}

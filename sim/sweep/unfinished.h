@@ -1,0 +1,24 @@
+/*
+ * Sweeps that are interrupted or still running. The file `sweep-pending` lists their runs, so that
+ * the finished ones can be read without the sweep file. It is removed when results.csv is complete.
+ */
+#ifndef PCS_SWEEP_UNFINISHED_H
+#define PCS_SWEEP_UNFINISHED_H
+
+#include <stdbool.h>
+#include <stdio.h>
+
+struct pcs_plan;
+
+/** Record the runs of a sweep before it starts. @return an exit code, after a message */
+int pcs_sweep_mark_unfinished(const struct pcs_plan *plan, const char *folder);
+void pcs_sweep_mark_finished(const char *folder);
+
+/** @return whether @p folder holds a sweep whose results.csv is missing or out of date */
+bool pcs_sweep_is_unfinished(const char *folder);
+
+/** Print the finished runs of such a folder in the form of results.csv, and their number on stderr.
+ *  @return 0, or -1 after a message on stderr */
+int pcs_sweep_print_unfinished(const char *folder, FILE *out);
+
+#endif

@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/report/figure_text.h"
 #include "sim/app/launch/shell_word.h"
 #include "sim/cli/compare/outputs.h"
 #include "sim/cli/compare/progress.h"
-#include "sim/cli/figure_text.h"
 
 #define VALUE(type_, member)                                                                       \
     .type = PCS_OPTION_##type_, .offset = offsetof(struct pcs_compare_values, member)

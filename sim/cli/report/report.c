@@ -7,13 +7,13 @@
 #include <string.h>
 
 #include "analysis/report/report.h"
+#include "analysis/report/report_page.h"
 #include "analysis/timeline_json.h"
 #include "sim/app/signals.h"
 #include "sim/cli/command.h"
-#include "sim/cli/report/finding/report_table.h"
 #include "sim/cli/report/report_inputs.h"
-#include "sim/cli/report/report_page.h"
 #include "sim/cli/report/report_plots.h"
+#include "sim/cli/report/report_table.h"
 #include "sim/text/output_file.h"
 #include "sim/text/quantity.h"
 

@@ -3,11 +3,11 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/report/figure_text.h"
 #include "analysis/summary.h"
 #include "sim/app/batch.h"
 #include "sim/app/simulate.h"
 #include "sim/cli/command.h"
-#include "sim/cli/figure_text.h"
 #include "sim/text/text_table.h"
 
 /* In the order of enum pcs_platform_rendering. */

@@ -11,7 +11,7 @@
 #include "sim/app/simulate.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
-#include "sim/cli/report/finding/report_table.h"
+#include "sim/cli/report/report_table.h"
 #include "sim/cli/run/bracket.h"
 #include "sim/scenario/cluster.h"
 #include "sim/scenario/sweep.h"

@@ -2,7 +2,7 @@
 
 #include <unistd.h>
 
-#include "sim/cli/report/finding/report_table.h"
+#include "sim/cli/report/report_table.h"
 #include "sim/sweep/lookup.h"
 #include "sim/sweep/results.h"
 #include "sim/sweep/unfinished.h"

@@ -3,11 +3,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "analysis/report/figure_text.h"
 #include "sim/app/batch.h"
 #include "sim/app/simulate.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
-#include "sim/cli/figure_text.h"
 #include "sim/text/text_table.h"
 
 static const char *const kinds[] = {"solo", "majority", "sync"};

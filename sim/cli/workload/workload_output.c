@@ -6,8 +6,8 @@
 #include <gsl/gsl_sort_double.h>
 #include <gsl/gsl_statistics_double.h>
 
+#include "analysis/report/figure_text.h"
 #include "analysis/rows.h"
-#include "sim/cli/figure_text.h"
 #include "sim/text/text_table.h"
 #include "workloads/distributions/exact/extremes.h"
 #include "workloads/distributions/exact/marginal.h"

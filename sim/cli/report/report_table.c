@@ -1,7 +1,7 @@
 /*
  * The finding and its table; with details also the figures of each group, one a line.
  */
-#include "sim/cli/report/finding/report_table.h"
+#include "sim/cli/report/report_table.h"
 
 #include <inttypes.h>
 #include <limits.h>
@@ -9,9 +9,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/report/figure_text.h"
+#include "analysis/report/report_view.h"
 #include "sim/app/launch/shell_word.h"
-#include "sim/cli/figure_text.h"
-#include "sim/cli/report/finding/report_view.h"
 #include "sim/text/text_table.h"
 
 #define LINE_MAX_WIDTH 80

@@ -1,8 +1,8 @@
 /*
  * A report as tables for people.
  */
-#ifndef PCS_CLI_REPORT_TABLE_H
-#define PCS_CLI_REPORT_TABLE_H
+#ifndef PCS_CLI_REPORT_REPORT_TABLE_H
+#define PCS_CLI_REPORT_REPORT_TABLE_H
 
 #include <stdio.h>
 

@@ -1,7 +1,7 @@
 /*
  * The table in front: settings in rows; in columns the values of one more key, or several figures.
  */
-#include "sim/cli/report/finding/report_view.h"
+#include "analysis/report/report_view.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -9,8 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/report/figure_text.h"
 #include "analysis/time_text.h"
-#include "sim/cli/figure_text.h"
 
 #define KIND "collective.kind"
 #define BYTES "collective.bytes"

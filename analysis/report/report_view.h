@@ -2,8 +2,8 @@
  * What a report says first: a sentence with its number, and a small table behind it. The terminal
  * and the page print the same.
  */
-#ifndef PCS_CLI_REPORT_VIEW_H
-#define PCS_CLI_REPORT_VIEW_H
+#ifndef PCS_ANALYSIS_REPORT_REPORT_VIEW_H
+#define PCS_ANALYSIS_REPORT_REPORT_VIEW_H
 
 #include "analysis/html/page.h"
 #include "analysis/report/report.h"

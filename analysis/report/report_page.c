@@ -1,7 +1,7 @@
 /*
  * The page of a report: the finding and its table, timelines, and folded all settings and runs.
  */
-#include "sim/cli/report/report_page.h"
+#include "analysis/report/report_page.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "analysis/html/timelines.h"
-#include "sim/cli/figure_text.h"
-#include "sim/cli/report/finding/report_view.h"
+#include "analysis/report/figure_text.h"
+#include "analysis/report/report_view.h"
 
 /* Rows of folded tables; more would make the page large. */
 #define ROWS_MAX 200

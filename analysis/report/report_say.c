@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/cli/report/finding/report_view.h"
+#include "analysis/report/report_view.h"
 #include "sim/kinds/kinds.h"
 
 /* A kind that is faster by less is not worth the trouble. */

@@ -1,8 +1,8 @@
 /*
  * pcollsim report --format html: one file that needs no network.
  */
-#ifndef PCS_CLI_REPORT_PAGE_H
-#define PCS_CLI_REPORT_PAGE_H
+#ifndef PCS_ANALYSIS_REPORT_REPORT_PAGE_H
+#define PCS_ANALYSIS_REPORT_REPORT_PAGE_H
 
 #include <stdio.h>
 

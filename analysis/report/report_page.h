@@ -11,7 +11,7 @@
 /**
  * Write the page. Reads the traces of two runs at most once more. Blocks.
  *
- * @return 0; -1 when writing failed (errno is set); -2 after a message on stderr
+ * @return 0; -1 when writing failed (errno is set)
  */
 int pcs_report_page(const struct pcs_report *report, FILE *out);
 

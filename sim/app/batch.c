@@ -5,9 +5,7 @@
 #include <sched.h>
 #include <signal.h>
 #include <stdbool.h>
-#include <stdio.h>
 #include <time.h>
-#include <unistd.h>
 
 #include "sim/app/signals.h"
 
@@ -42,19 +40,10 @@ int pcs_processors(void)
     return sched_getaffinity(0, sizeof set, &set) == 0 ? CPU_COUNT(&set) : 1;
 }
 
-static void show(const struct progress *p, double seconds)
-{
-    if (p->batch->what)
-        fprintf(stderr, "\r%zu of %zu %s, %.0f s ", (size_t)p->done, p->batch->n, p->batch->what,
-                seconds);
-    else
-        fprintf(stderr, "\rrunning, %.0f s ", seconds);
-}
-
 /** Wait for SIGALRM from the last thread. @return another signal that has come before, or 0 */
 static int watch(struct progress *p, const sigset_t *held)
 {
-    const bool is_shown = !p->batch->is_quiet && isatty(STDERR_FILENO) != 0;
+    const struct pcs_batch_display *display = &p->batch->display;
     const struct timespec second = {.tv_sec = 1};
     const time_t begin = time(NULL);
     int signal = 0, got = 0;
@@ -64,12 +53,12 @@ static int watch(struct progress *p, const sigset_t *held)
             signal = got;
             p->stop = true;
         }
-        if (is_shown)
-            show(p, difftime(time(NULL), begin));
+        if (display->update)
+            display->update(display->context, p->done, p->batch->n, difftime(time(NULL), begin));
         got = sigtimedwait(held, NULL, &second);
     }
-    if (is_shown)
-        fprintf(stderr, "\r\033[K");
+    if (display->end)
+        display->end(display->context);
     return signal;
 }
 

@@ -8,11 +8,18 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+/** Is called on the thread that runs the batch. Zero-initialised, it shows nothing. */
+struct pcs_batch_display {
+    /** Is called about once per second. */
+    void (*update)(const void *context, size_t done, size_t n, double seconds);
+    void (*end)(const void *context);
+    const void *context;
+};
+
 struct pcs_batch {
-    size_t n;         /**< pieces */
-    int threads;      /**< at once; 0: one for each processor that we may use */
-    bool is_quiet;    /**< no line with the progress, also on a terminal */
-    const char *what; /**< they are, for the line with the progress: "runs"; NULL: time alone */
+    size_t n;    /**< pieces */
+    int threads; /**< at once; 0: one for each processor that we may use */
+    struct pcs_batch_display display;
     /** Do piece @p i; on several threads at once, in any order. Ends soon once @p stop is true. */
     void (*work)(void *context, size_t i, const atomic_bool *stop);
     void *context;

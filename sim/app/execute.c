@@ -1,7 +1,6 @@
 #include "sim/app/execute.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/app/launch/smpirun.h"
 #include "sim/app/results/result_folder.h"
@@ -10,25 +9,15 @@
 /* A platform file can take 5 KB per rank, so large runs get one only if SMPI needed it. */
 #define PLATFORM_FILE_RANKS_MAX 1024
 
-int pcs_machine_option(const struct pcs_usage *usage, const char *name, enum pcs_simulator *machine)
-{
-    for (*machine = PCS_ON_BUILT_IN; *machine < PCS_SIMULATORS; ++*machine) {
-        if (strcmp(name, pcs_simulator_name(*machine)) == 0)
-            return PCS_EXIT_GOOD;
-    }
-    return pcs_usage_refuse(usage, "--machine %s; expected built-in, smpi, rounds or mpi", name);
-}
-
-void pcs_machine_print_notes(const char *command, enum pcs_simulator machine)
+void pcs_machine_check_environment(enum pcs_simulator machine, const struct pcs_notices *notices)
 {
     static const char *const names[] = {"PCOLLSIM_RANK", "PCOLLSIM_SMPIRUN"};
 
     for (size_t i = 0; machine != PCS_ON_SMPI && i < sizeof names / sizeof *names; i++) {
         const char *value = getenv(names[i]);
         if (value && *value)
-            fprintf(stderr,
-                    "pcollsim %s: note: the machine %s does not use %s; --machine smpi does\n",
-                    command, pcs_simulator_name(machine), names[i]);
+            pcs_notify(notices, "note: the machine %s does not use %s; --machine smpi does",
+                       pcs_simulator_name(machine), names[i]);
     }
 }
 
@@ -49,11 +38,11 @@ static enum pcs_status simulate(struct pcs_execution *e, struct pcs_recorder *re
         status = PCS_FAILED;
     }
     if (status == PCS_OK && recorder->doubt)
-        fprintf(stderr,
-                "pcollsim: warning: the result for %s with %d ranks and seed %llu may be "
-                "inaccurate, because %s; check it with --machine built-in\n",
-                pcs_kind_name(e->scenario->collective.kind), e->scenario->ranks,
-                (unsigned long long)e->scenario->seed, recorder->doubt);
+        pcs_notify(&e->notices,
+                   "warning: the result for %s with %d ranks and seed %llu may be "
+                   "inaccurate, because %s; check it with --machine built-in",
+                   pcs_kind_name(e->scenario->collective.kind), e->scenario->ranks,
+                   (unsigned long long)e->scenario->seed, recorder->doubt);
     return status;
 }
 
@@ -99,7 +88,7 @@ void pcs_execute(struct pcs_execution *e, const atomic_bool *stop)
     if (e->status != PCS_OK)
         return;
     if (result.folder.is_unlocked && e->warns_of_locks)
-        fprintf(stderr, "pcollsim: " PCS_FOLDER_UNLOCKED_WARNING "\n", e->folder);
+        pcs_notify(&e->notices, PCS_FOLDER_UNLOCKED_WARNING, e->folder);
     e->status = simulate(e, &result.recorder, stop);
     if (e->status == PCS_OK)
         e->status = publish(e, &result);

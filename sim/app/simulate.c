@@ -78,6 +78,15 @@ const char *pcs_simulator_name(enum pcs_simulator simulator)
     return simulators[simulator].name;
 }
 
+enum pcs_simulator pcs_simulator_find(const char *name)
+{
+    enum pcs_simulator machine = PCS_ON_BUILT_IN;
+
+    while (machine < PCS_SIMULATORS && strcmp(name, simulators[machine].name) != 0)
+        machine++;
+    return machine;
+}
+
 enum pcs_simulator pcs_simulator_for(const struct pcs_scenario *scenario)
 {
     return find_lack(scenario) ? PCS_ON_SMPI : PCS_ON_BUILT_IN;

@@ -20,6 +20,9 @@ enum pcs_simulator {
 /** @return its name: "built-in", "smpi", "mpi", "rounds" */
 const char *pcs_simulator_name(enum pcs_simulator simulator);
 
+/** @return the machine of that name, or PCS_SIMULATORS */
+enum pcs_simulator pcs_simulator_find(const char *name);
+
 /** @return the first simulated one that has all that a checked scenario asks for */
 enum pcs_simulator pcs_simulator_for(const struct pcs_scenario *scenario);
 

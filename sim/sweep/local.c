@@ -9,7 +9,7 @@
 #include "sim/sweep/rows.h"
 
 struct work {
-    const struct pcs_sweep_options *options;
+    const struct pcs_sweep_request *request;
     const struct pcs_plan *plan;
     const struct pcs_planned_run **runs;
     struct pcs_rows rows;
@@ -24,7 +24,7 @@ struct work {
 static void execute_within_budget(struct work *work, double estimate,
                                   struct pcs_execution *execution, const atomic_bool *stop)
 {
-    const double budget = (double)work->options->memory_bytes;
+    const double budget = (double)work->request->memory_bytes;
 
     if (estimate > budget) {
         pcs_error_set(&execution->error,
@@ -60,15 +60,16 @@ static bool is_as_planned(const struct pcs_planned_run *run, const struct pcs_sc
 static void run_scenario(struct work *work, const struct pcs_planned_run *run,
                          const struct pcs_scenario *scenario, const atomic_bool *stop)
 {
-    const struct pcs_file_path folder = pcs_plan_run_folder(work->plan, run, work->options->output);
+    const struct pcs_file_path folder = pcs_plan_run_folder(work->plan, run, work->request->folder);
     struct pcs_execution execution = {.scenario = scenario,
                                       .machine = run->machine,
                                       .folder = work->plan->writes_folders ? folder.text : NULL,
                                       .force = true,
                                       .is_secondary = !work->plan->needs_folders,
-                                      .time_limit_s = work->options->time_limit_s};
+                                      .notices = work->request->notices,
+                                      .time_limit_s = work->request->time_limit_s};
 
-    if (work->options->memory_bytes)
+    if (work->request->memory_bytes)
         execute_within_budget(work, pcs_estimate_memory(scenario, run->machine, execution.folder),
                               &execution, stop);
     else
@@ -76,9 +77,9 @@ static void run_scenario(struct work *work, const struct pcs_planned_run *run,
     if (execution.status != PCS_OK && *stop)
         return;
     if (execution.status != PCS_OK && pcs_plan_is_done(run))
-        fprintf(stderr,
-                "pcollsim sweep: run %s keeps its stored result, because repeating it failed: %s\n",
-                run->id, execution.error.text);
+        pcs_notify(&work->request->notices,
+                   "run %s keeps its stored result, because repeating it failed: %s", run->id,
+                   execution.error.text);
     pcs_rows_add(&work->rows, run->id, &run->data, &execution);
 }
 
@@ -92,7 +93,7 @@ static void do_run(void *context, size_t i, const atomic_bool *stop)
     if (work->rows.error || work->has_changed_input)
         return;
     if (pcs_sweep_scenario(work->plan->sweep, run->index, &scenario, &error) < 0) {
-        fprintf(stderr, "%s\n", error.text);
+        pcs_notify_verbatim(&work->request->notices, "%s", error.text);
         work->has_changed_input = true;
         return;
     }
@@ -103,12 +104,12 @@ static void do_run(void *context, size_t i, const atomic_bool *stop)
     pcs_scenario_fini(&scenario);
 }
 
-static int run_batch(struct work *work)
+static enum pcs_status run_batch(struct work *work, int *signal, struct pcs_error *error)
 {
     const struct pcs_plan *plan = work->plan;
-    struct pcs_batch batch = {.threads = (int)work->options->jobs,
-                              .is_quiet = work->options->quiet,
-                              .what = "runs",
+    const struct pcs_notices *notices = &work->request->notices;
+    struct pcs_batch batch = {.threads = (int)work->request->jobs,
+                              .display = work->request->display,
                               .work = do_run,
                               .context = work};
     enum pcs_simulator other_machine = PCS_ON_SMPI;
@@ -119,34 +120,40 @@ static int run_batch(struct work *work)
         if (run->is_selected && run->machine != PCS_ON_SMPI)
             other_machine = run->machine;
     }
-    pcs_machine_print_notes("sweep", other_machine);
-    const int signal = pcs_batch_run(&batch);
-    const bool is_stopped = pcs_rows_close(&work->rows) < 0 || work->has_changed_input;
+    pcs_machine_check_environment(other_machine, notices);
+    *signal = pcs_batch_run(&batch);
+    const bool has_lost_rows = pcs_rows_close(&work->rows, error) != PCS_OK;
+    if (has_lost_rows)
+        pcs_notify(notices, "%s", error->text);
     if (work->has_changed_input)
-        fprintf(stderr, "pcollsim sweep: the scenario or a data file changed during the sweep\n");
-    if (is_stopped || signal)
-        fprintf(stderr, "pcollsim sweep: %s; the same command goes on from here\n",
-                signal ? "interrupted" : "stopped");
-    return signal ? 128 + signal : is_stopped ? PCS_EXIT_FAILED : PCS_EXIT_GOOD;
+        pcs_notify(notices, "the scenario or a data file changed during the sweep");
+    if (has_lost_rows || work->has_changed_input || *signal)
+        return PCS_FAIL(error, "%s; the same command goes on from here",
+                        *signal ? "interrupted" : "stopped");
+    return PCS_OK;
 }
 
-int pcs_sweep_run_local(const struct pcs_plan *plan, const struct pcs_sweep_options *options,
-                        const struct pcs_sweep_lock *lock)
+enum pcs_status pcs_sweep_run_local(const struct pcs_plan *plan,
+                                    const struct pcs_sweep_request *request,
+                                    const struct pcs_sweep_lock *lock, int *signal,
+                                    struct pcs_error *error)
 {
-    struct work work = {.options = options,
+    struct work work = {.request = request,
                         .plan = plan,
                         .runs = calloc(plan->runs_n, sizeof *work.runs),
                         .mutex = PTHREAD_MUTEX_INITIALIZER,
                         .memory_released = PTHREAD_COND_INITIALIZER,
-                        .free_bytes = options->memory_bytes};
-    int code = PCS_EXIT_FAILED;
+                        .free_bytes = request->memory_bytes};
+    enum pcs_status status = PCS_FAILED;
 
     if (plan->writes_folders) /* If this fails, each run reports why. */
-        mkdir(pcs_path("%s/runs", options->output).text, 0777);
+        mkdir(pcs_path("%s/runs", request->folder).text, 0777);
+    *signal = 0;
     if (!work.runs)
-        fprintf(stderr, "pcollsim sweep: out of memory\n");
-    else if (pcs_rows_open(&work.rows, options->output, options->part, lock->is_reliable) == 0)
-        code = run_batch(&work);
+        pcs_error_set(error, "out of memory");
+    else if (pcs_rows_open(&work.rows, request->folder, request->part, lock->is_reliable, error) ==
+             PCS_OK)
+        status = run_batch(&work, signal, error);
     free(work.runs);
-    return code;
+    return status;
 }

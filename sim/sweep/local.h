@@ -4,14 +4,17 @@
 #ifndef PCS_SWEEP_LOCAL_H
 #define PCS_SWEEP_LOCAL_H
 
-#include "sim/cli/sweep/options.h"
+#include "sim/sweep/lock.h"
 
 /**
  * Simulate the selected runs and append a row for each. Blocks.
  *
- * @return an exit code, after a message; PCS_EXIT_GOOD also if runs failed and their rows say so
+ * @param signal  set to the signal that interrupted the runs, or to 0
+ * @return PCS_OK also if runs failed and their rows say so
  */
-int pcs_sweep_run_local(const struct pcs_plan *plan, const struct pcs_sweep_options *options,
-                        const struct pcs_sweep_lock *lock);
+enum pcs_status pcs_sweep_run_local(const struct pcs_plan *plan,
+                                    const struct pcs_sweep_request *request,
+                                    const struct pcs_sweep_lock *lock, int *signal,
+                                    struct pcs_error *error);
 
 #endif

@@ -9,7 +9,6 @@
 #include <inttypes.h>
 #include <unistd.h>
 
-#include "sim/cli/command.h"
 #include "sim/store/file_lock.h"
 #include "sim/text/output_file.h"
 
@@ -32,50 +31,49 @@ static bool join(int fd, bool is_first, const struct pcs_plan *plan, int parts)
     return is_first || strcmp(text, there) == 0;
 }
 
-static int tell(const char *folder, const char *what)
+static enum pcs_status tell(const char *folder, const char *what, struct pcs_error *error)
 {
     if (what && (errno == EAGAIN || errno == EACCES))
-        fprintf(stderr, "pcollsim sweep: %s is at work in %s; expected it to end first\n", what,
-                folder);
-    else
-        fprintf(stderr, "pcollsim sweep: cannot lock %s/lock: %s\n", folder, strerror(errno));
-    return PCS_EXIT_FAILED;
+        return PCS_FAIL(error, "%s is at work in %s; expected it to end first", what, folder);
+    return PCS_FAIL(error, "cannot lock %s/lock: %s", folder, strerror(errno));
 }
 
-int pcs_sweep_lock_open(struct pcs_sweep_lock *lock, const char *folder)
+enum pcs_status pcs_sweep_lock_open(struct pcs_sweep_lock *lock, const char *folder,
+                                    struct pcs_error *error)
 {
     const struct pcs_file_path path = pcs_path("%s/lock", folder);
     /* Another part may be rewriting the file, so it can be empty. */
-    const int code = pcs_output_file_check("sweep", path.text,
-                                           "^($|[0-9]+ parts of |process [0-9]+ on )", NULL, 0);
+    const enum pcs_status status = pcs_output_file_check(
+        path.text, "^($|[0-9]+ parts of |process [0-9]+ on )", NULL, 0, error);
 
-    if (code != PCS_EXIT_GOOD)
-        return code;
+    if (status != PCS_OK)
+        return status;
     *lock = (struct pcs_sweep_lock){.folder = folder,
                                     .fd = open(path.text, O_RDWR | O_CREAT | O_CLOEXEC, 0666)};
-    return lock->fd < 0 ? tell(folder, NULL) : PCS_EXIT_GOOD;
+    return lock->fd < 0 ? tell(folder, NULL, error) : PCS_OK;
 }
 
-int pcs_sweep_lock_part(struct pcs_sweep_lock *lock, const struct pcs_plan *plan,
-                        struct pcs_sweep_part part)
+enum pcs_status pcs_sweep_lock_part(struct pcs_sweep_lock *lock, const struct pcs_plan *plan,
+                                    struct pcs_sweep_part part, const struct pcs_notices *notices,
+                                    struct pcs_error *error)
 {
     const enum pcs_lock_result first = pcs_file_lock(lock->fd, TEXT, PCS_LOCK_TRY);
 
     lock->is_reliable =
         first != PCS_LOCK_UNSUPPORTED && !pcs_file_lock_is_local(lock->fd, PCS_MOUNT_TABLE);
     if (!lock->is_reliable) {
-        fprintf(
-            stderr,
-            "pcollsim sweep: warning: the file system of %s has no shared locks; a part that is "
-            "started twice does its runs twice, and another sweep in this folder is not detected\n",
+        pcs_notify(
+            notices,
+            "warning: the file system of %s has no shared locks; a part that is "
+            "started twice does its runs twice, and another sweep in this folder is not detected",
             lock->folder);
-        return PCS_EXIT_GOOD;
+        return PCS_OK;
     }
     if (!join(lock->fd, first == PCS_LOCK_HELD, plan, part.n))
-        return tell(lock->folder, "another sweep");
+        return tell(lock->folder, "another sweep", error);
     if (pcs_file_lock(lock->fd, PARTS + part.i, PCS_LOCK_TRY) != PCS_LOCK_HELD)
-        return tell(lock->folder, part.n > 1 ? "the same part" : "the same sweep");
-    return PCS_EXIT_GOOD;
+        return tell(lock->folder, part.n > 1 ? "the same part" : "the same sweep", error);
+    return PCS_OK;
 }
 
 /* Without locks two parts may collect at once. Each then renames a complete table into place. */

@@ -76,18 +76,13 @@ static int take(void *context, const struct pcs_stored_run *stored)
     return 0;
 }
 
-int pcs_lookup_runs(struct pcs_plan *plan, const char *folder)
+enum pcs_status pcs_lookup_runs(struct pcs_plan *plan, const char *folder, struct pcs_error *error)
 {
-    struct pcs_error error;
-
     for (size_t i = 0; i < plan->runs_n; i++) {
         free(plan->runs[i].stored.text);
         plan->runs[i].stored = (struct pcs_run_state){.text = NULL};
     }
-    const enum pcs_status status = pcs_sweep_folder_read(folder, take, plan, &error);
-    if (status != PCS_OK)
-        fprintf(stderr, "pcollsim: %s\n", error.text);
-    return (int)status;
+    return pcs_sweep_folder_read(folder, take, plan, error);
 }
 
 /** @return whether the computer caused a failure, not the scenario */
@@ -106,29 +101,29 @@ static bool is_transient(const char *reason)
 }
 
 static bool is_due(const struct pcs_plan *plan, const struct pcs_run_state *state,
-                   const struct pcs_sweep_options *options)
+                   const struct pcs_sweep_request *request)
 {
-    if (!state->text || (state->is_stale && options->redo_stale))
+    if (!state->text || (state->is_stale && request->redo_stale))
         return true;
     if (state->exit_code)
-        return options->retry || is_transient(state->text);
+        return request->retry || is_transient(state->text);
     return plan->needs_folders && !state->has_folder;
 }
 
-size_t pcs_lookup_select(struct pcs_plan *plan, const struct pcs_sweep_options *options)
+size_t pcs_lookup_select(struct pcs_plan *plan, const struct pcs_sweep_request *request)
 {
     size_t n = 0;
 
     for (size_t i = 0; i < plan->runs_n; i++) {
         struct pcs_planned_run *run = &plan->runs[i];
-        run->is_selected = !run->is_twin && pcs_sweep_part_has(options->part, i) &&
-                           is_due(plan, &run->stored, options);
+        run->is_selected = !run->is_twin && pcs_sweep_part_has(request->part, i) &&
+                           is_due(plan, &run->stored, request);
         n += run->is_selected;
     }
     return n;
 }
 
-void pcs_lookup_print_notices(const struct pcs_plan *plan)
+void pcs_lookup_send_notices(const struct pcs_plan *plan, const struct pcs_notices *notices)
 {
     size_t stale = 0, unchecked = 0, with_files = 0, changed = 0;
 
@@ -141,23 +136,23 @@ void pcs_lookup_print_notices(const struct pcs_plan *plan)
         with_files += run->stored.is_unchecked && strcmp(run->data.text, PCS_NO_DATA) != 0;
     }
     if (changed)
-        fprintf(stderr,
-                "pcollsim sweep: the data files of %zu stored runs have changed, so these runs "
-                "count as missing\n",
-                changed);
+        pcs_notify(notices,
+                   "the data files of %zu stored runs have changed, so these runs "
+                   "count as missing",
+                   changed);
     if (stale)
-        fprintf(stderr,
-                "pcollsim sweep: keeping %zu runs of another version or build of pcollsim; "
-                "--redo-stale repeats them\n",
-                stale);
+        pcs_notify(notices,
+                   "keeping %zu runs of another version or build of pcollsim; "
+                   "--redo-stale repeats them",
+                   stale);
     if (with_files)
-        fprintf(stderr,
-                "pcollsim sweep: warning: %zu kept runs have no digest, so their data is "
-                "unchecked; use --redo-stale if a trace or other data file has changed\n",
-                with_files);
+        pcs_notify(notices,
+                   "warning: %zu kept runs have no digest, so their data is "
+                   "unchecked; use --redo-stale if a trace or other data file has changed",
+                   with_files);
     else if (unchecked)
-        fprintf(stderr,
-                "pcollsim sweep: %zu kept runs have no digest and are unchecked, but they read no "
-                "data files\n",
-                unchecked);
+        pcs_notify(notices,
+                   "%zu kept runs have no digest and are unchecked, but they read no "
+                   "data files",
+                   unchecked);
 }

@@ -7,15 +7,15 @@
 #ifndef PCS_SWEEP_LOOKUP_H
 #define PCS_SWEEP_LOOKUP_H
 
-#include "sim/cli/sweep/options.h"
+#include "sim/sweep/plan.h"
 
-/** Set `stored` of all runs from a sweep folder. @return an exit code, after a message */
-int pcs_lookup_runs(struct pcs_plan *plan, const char *folder);
+/** Set `stored` of all runs from a sweep folder. */
+enum pcs_status pcs_lookup_runs(struct pcs_plan *plan, const char *folder, struct pcs_error *error);
 
 /** Set `is_selected` of the runs that this command has to do. @return their number */
-size_t pcs_lookup_select(struct pcs_plan *plan, const struct pcs_sweep_options *options);
+size_t pcs_lookup_select(struct pcs_plan *plan, const struct pcs_sweep_request *request);
 
-/** Report on stderr the kept runs of other builds, unchecked data, and data that has changed. */
-void pcs_lookup_print_notices(const struct pcs_plan *plan);
+/** Report the kept runs of other builds, unchecked data, and data that has changed. */
+void pcs_lookup_send_notices(const struct pcs_plan *plan, const struct pcs_notices *notices);
 
 #endif

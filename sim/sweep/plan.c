@@ -5,43 +5,25 @@
 #include <string.h>
 
 #include "sim/app/launch/smpirun.h"
-#include "sim/cli/command.h"
 #include "sim/sweep/sweep_folder.h"
 #include "sim/text/words.h"
 
-static int out_of_memory(void)
+static enum pcs_status refuse(struct pcs_plan *plan, uint64_t index)
 {
-    fprintf(stderr, "pcollsim sweep: out of memory\n");
-    return PCS_EXIT_FAILED;
+    plan->has_refused = true;
+    plan->refused_index = index;
+    return PCS_BAD_INPUT;
 }
 
-void pcs_plan_print_settings(const struct pcs_sweep *sweep, uint64_t index, FILE *out)
-{
-    for (int key = 0; key < sweep->axes_n; key++)
-        fprintf(out, " %s=%s", pcs_sweep_key(sweep, key), pcs_sweep_value(sweep, index, key));
-}
-
-/** The message of a bad combination, with what it is made of where it is not plain. */
-static int refuse(const struct pcs_sweep *sweep, uint64_t index, const struct pcs_error *error)
-{
-    fprintf(stderr, "%s\n", error->text);
-    if (sweep->axes_n > 0) {
-        fputs("pcollsim sweep: that is the run with", stderr);
-        pcs_plan_print_settings(sweep, index, stderr);
-        fputs("; `exclude` leaves out what cannot be\n", stderr);
-    }
-    return PCS_EXIT_BAD;
-}
-
-/** Print those of @p lines that are not among @p told yet. */
-static void tell_once(char *lines, struct pcs_words *told)
+/** Pass on those of @p lines that are not among @p told yet. */
+static void tell_once(char *lines, struct pcs_words *told, const struct pcs_notices *notices)
 {
     for (char *line; (line = strsep(&lines, "\n")) && *line;) {
         int i = 0;
         while (i < told->items_n && strcmp(told->items[i], line) != 0)
             i++;
         if (i == told->items_n) {
-            fprintf(stderr, "%s\n", line);
+            pcs_notify_verbatim(notices, "%s", line);
             pcs_words_add(told, "%s", line);
         }
     }
@@ -171,21 +153,22 @@ static enum pcs_status check_machine(enum pcs_simulator machine,
                                   : pcs_simulator_check(machine, scenario, error);
 }
 
-/** Add the runs of a combination, one for each seed. @return an exit code, after a message */
-static int add_seeds(struct pcs_plan *plan, uint64_t index, const enum pcs_simulator *machine,
-                     struct pcs_words *told)
+/** Add the runs of a combination, one for each seed. */
+static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t index,
+                                 const struct pcs_sweep_request *request, struct pcs_words *told,
+                                 struct pcs_error *error)
 {
     struct pcs_scenario scenario;
-    struct pcs_error error;
+    const enum pcs_simulator *machine = request->is_machine_forced ? &request->machine : NULL;
     int rc = 0;
 
-    if (pcs_sweep_scenario(plan->sweep, index, &scenario, &error) < 0)
-        return refuse(plan->sweep, index, &error);
-    if (machine && check_machine(*machine, &scenario, &error) != PCS_OK) {
+    if (pcs_sweep_scenario(plan->sweep, index, &scenario, error) < 0)
+        return refuse(plan, index);
+    if (machine && check_machine(*machine, &scenario, error) != PCS_OK) {
         pcs_scenario_fini(&scenario);
-        return refuse(plan->sweep, index, &error);
+        return refuse(plan, index);
     }
-    tell_once(scenario.left_out, told);
+    tell_once(scenario.left_out, told, &request->notices);
     const enum pcs_simulator usual = pcs_simulator_for(&scenario);
     struct pcs_planned_run model = {.data = pcs_data_digest(&scenario),
                                     .machine = machine ? *machine : usual,
@@ -198,35 +181,37 @@ static int add_seeds(struct pcs_plan *plan, uint64_t index, const enum pcs_simul
         pcs_sweep_add_seed(&scenario, 1);
     }
     pcs_scenario_fini(&scenario);
-    return rc < 0 ? out_of_memory() : PCS_EXIT_GOOD;
+    return rc < 0 ? PCS_FAIL(error, "out of memory") : PCS_OK;
 }
 
-int pcs_plan_make(const struct pcs_sweep *sweep, const enum pcs_simulator *machine,
-                  struct pcs_plan *plan)
+enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
+                              const struct pcs_sweep_request *request, struct pcs_plan *plan,
+                              struct pcs_error *error)
 {
     const uint64_t count = sweep->count;
     struct pcs_words told = {0};
-    int code = PCS_EXIT_GOOD;
+    enum pcs_status status = PCS_OK;
 
-    *plan = (struct pcs_plan){
-        .sweep = sweep, .is_machine_forced = machine, .hash = machine ? *machine : 0};
+    *plan = (struct pcs_plan){.sweep = sweep,
+                              .is_machine_forced = request->is_machine_forced,
+                              .hash = request->is_machine_forced ? request->machine : 0,
+                              .needs_folders = request->keep_runs || sweep->origin.is_format_0};
+    plan->writes_folders = plan->needs_folders || sweep->has_trace_key;
     if (pcs_plan_reserve(plan, count, sweep->axes_n) < 0)
-        return out_of_memory();
+        return PCS_FAIL(error, "out of memory");
     for (int key = 0; key < sweep->axes_n; key++)
         plan->keys[key] = pcs_sweep_key(sweep, key);
-    for (uint64_t index = 0; code == PCS_EXIT_GOOD && index < count; index += sweep->repeat) {
+    for (uint64_t index = 0; status == PCS_OK && index < count; index += sweep->repeat) {
         if (!pcs_sweep_is_excluded(sweep, index))
-            code = add_seeds(plan, index, machine, &told);
+            status = add_seeds(plan, index, request, &told, error);
     }
     pcs_words_fini(&told);
-    if (code == PCS_EXIT_GOOD && plan->runs_n == 0) {
-        fprintf(stderr, "pcollsim sweep: every combination is excluded; expected one at least\n");
-        code = PCS_EXIT_BAD;
-    }
-    if (plan->double_n > 0)
-        fprintf(stderr, "pcollsim sweep: %zu combinations are the same run as one before\n",
-                plan->double_n);
-    return code;
+    if (status == PCS_OK && plan->runs_n == 0)
+        return PCS_REFUSE(error, "every combination is excluded; expected one at least");
+    if (status == PCS_OK && plan->double_n > 0)
+        pcs_notify(&request->notices, "%zu combinations are the same run as one before",
+                   plan->double_n);
+    return status;
 }
 
 void pcs_plan_fini(struct pcs_plan *plan)

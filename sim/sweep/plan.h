@@ -10,9 +10,8 @@
 #include <stdio.h>
 #include <uthash.h>
 
-#include "sim/app/simulate.h"
-#include "sim/scenario/sweep.h"
 #include "sim/store/data_digest.h"
+#include "sim/sweep/request.h"
 #include "sim/text/path.h"
 
 /** What the sweep folder holds for a run. */
@@ -63,27 +62,26 @@ struct pcs_plan {
     uint64_t hash;                 /**< of all ids in their order */
     struct pcs_planned_run *by_id; /**< the runs once more, as uthash has them */
     struct pcs_planned_run *by_former_id;
+    bool has_refused; /**< a combination could not be planned */
+    uint64_t refused_index;
 };
 
 /**
  * Load every combination and hash it; so all of them are checked. Blocks.
  *
  * @param sweep  borrowed as long as the plan is used
- * @param machine  for all runs; NULL: the default of each scenario
  * @param plan   to be released with pcs_plan_fini(), also after a failure
- * @return an exit code, after a message on stderr unless it is PCS_EXIT_GOOD
+ * @return PCS_BAD_INPUT if a combination is bad or all are excluded; PCS_FAILED without memory
  */
-int pcs_plan_make(const struct pcs_sweep *sweep, const enum pcs_simulator *machine,
-                  struct pcs_plan *plan);
+enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
+                              const struct pcs_sweep_request *request, struct pcs_plan *plan,
+                              struct pcs_error *error);
 void pcs_plan_fini(struct pcs_plan *plan);
 
 /** Allocate an empty plan's arrays. @return 0, or -1 without memory */
 int pcs_plan_reserve(struct pcs_plan *plan, size_t runs_n, int keys_n);
 /** Add runs[runs_n], whose id is set; the caller then fills its values. */
 void pcs_plan_append(struct pcs_plan *plan);
-
-/** Print " KEY=VALUE" for each key that varies. */
-void pcs_plan_print_settings(const struct pcs_sweep *sweep, uint64_t index, FILE *out);
 
 /** @return the run with an id of PCS_RUN_ID_LENGTH characters, or NULL */
 struct pcs_planned_run *pcs_plan_find(const struct pcs_plan *plan, const char *id);

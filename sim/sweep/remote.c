@@ -25,16 +25,18 @@ struct pcs_file_path pcs_sweep_program(void)
     return absolute("/proc/self/exe", "pcollsim");
 }
 
-int pcs_sweep_count_parts(const struct pcs_plan *plan, uint64_t chunk, int usual_max)
+int pcs_sweep_count_parts(const struct pcs_plan *plan, const struct pcs_sweep_request *request,
+                          int usual_max)
 {
+    const uint64_t chunk = request->chunk;
     const uint64_t wanted = chunk ? (plan->runs_n - 1) / chunk + 1 : plan->runs_n;
     const int most = chunk || usual_max > PARTS_MAX ? PARTS_MAX : usual_max;
 
     if (chunk && wanted > PARTS_MAX)
-        fprintf(stderr,
-                "pcollsim sweep: note: at most %d jobs are started, so each gets more runs than "
-                "--chunk says\n",
-                PARTS_MAX);
+        pcs_notify(&request->notices,
+                   "note: at most %d jobs are started, so each gets more runs than "
+                   "--chunk says",
+                   PARTS_MAX);
     return wanted < (uint64_t)most ? (int)wanted : most;
 }
 
@@ -55,24 +57,26 @@ static void print_quoted(const char *before, const char *value, FILE *out)
     pcs_shell_word_print(value, out);
 }
 
-static void print_options(const struct pcs_sweep_options *o, FILE *out)
+static void print_options(const struct pcs_sweep_request *request, FILE *out)
 {
-    print_quoted(" --output=", o->output, out);
-    print_quoted(" --machine=", o->machine_name, out);
-    print_quoted(" --time-limit=", o->time_limit, out);
-    for (int i = 0; i < o->set.items_n; i++)
-        print_quoted(" --set=", o->set.items[i], out);
-    if (o->jobs)
-        fprintf(out, " --jobs=%" PRIu64, o->jobs);
-    if (o->memory_bytes)
-        fprintf(out, " --memory=%" PRIu64, o->memory_bytes);
-    fprintf(out, " --quiet%s%s%s%s", o->retry ? " --retry" : "",
-            o->redo_stale ? " --redo-stale" : "", o->keep_runs ? " --keep-runs" : "",
-            o->yes ? " --yes" : "");
+    print_quoted(" --output=", request->folder, out);
+    if (request->is_machine_forced)
+        fprintf(out, " --machine=%s", pcs_simulator_name(request->machine));
+    if (request->time_limit_s > 0)
+        fprintf(out, " --time-limit=%.15gs", request->time_limit_s);
+    for (int i = 0; i < request->overrides_n; i++)
+        print_quoted(" --set=", request->overrides[i], out);
+    if (request->jobs)
+        fprintf(out, " --jobs=%" PRIu64, request->jobs);
+    if (request->memory_bytes)
+        fprintf(out, " --memory=%" PRIu64, request->memory_bytes);
+    fprintf(out, " --quiet%s%s%s%s", request->retry ? " --retry" : "",
+            request->redo_stale ? " --redo-stale" : "", request->keep_runs ? " --keep-runs" : "",
+            request->allows_any_size ? " --yes" : "");
 }
 
 void pcs_sweep_add_part_command(struct pcs_words *words, const char *prefix,
-                                const struct pcs_sweep_options *options, const char *variable,
+                                const struct pcs_sweep_request *request, const char *variable,
                                 int parts)
 {
     static const char *const environment[] = {"PCOLLSIM_SMPIRUN", "PCOLLSIM_RANK", "PCOLLSIM_MPI",
@@ -89,8 +93,8 @@ void pcs_sweep_add_part_command(struct pcs_words *words, const char *prefix,
         print_quoted(pcs_path(" && export %s=", environment[i]).text, getenv(environment[i]), out);
     print_quoted(" && exec ", pcs_sweep_program().text, out);
     fprintf(out, " sweep --part \"$%s\"/%d", variable, parts);
-    print_options(options, out);
-    print_quoted(" -- ", options->path, out);
+    print_options(request, out);
+    print_quoted(" -- ", request->path, out);
     if (fclose(out) == 0)
         pcs_words_add(words, "%s%s", prefix, command);
     else
@@ -98,20 +102,21 @@ void pcs_sweep_add_part_command(struct pcs_words *words, const char *prefix,
     free(command);
 }
 
-int pcs_sweep_call(struct pcs_words *words, const char *directory, struct pcs_child_result *result)
+enum pcs_status pcs_sweep_call(struct pcs_words *words, const char *directory,
+                               struct pcs_child_result *result, struct pcs_error *error)
 {
     const struct pcs_child child = {
         .argv = (const char *const *)words->items, .folder = directory, .keeps_stdout = true};
-    int code = PCS_EXIT_FAILED;
+    enum pcs_status status = PCS_FAILED;
 
     if (words->failed)
-        fprintf(stderr, "pcollsim sweep: out of memory\n");
+        pcs_error_set(error, "out of memory");
     else if (pcs_child_run(&child, result) < 0)
-        fprintf(stderr, "pcollsim sweep: cannot run %s: %s\n", words->items[0], strerror(errno));
+        pcs_error_set(error, "cannot run %s: %s", words->items[0], strerror(errno));
     else
-        code = PCS_EXIT_GOOD;
+        status = PCS_OK;
     pcs_words_fini(words);
-    return code;
+    return status;
 }
 
 /* ---- GNU parallel ------------------------------------------------------------------------- */
@@ -129,7 +134,9 @@ static int count_hosts(const char *path)
     return n > 0 ? n : 1;
 }
 
-int pcs_sweep_run_on_hosts(const struct pcs_plan *plan, const struct pcs_sweep_options *options)
+enum pcs_status pcs_sweep_run_on_hosts(const struct pcs_plan *plan,
+                                       const struct pcs_sweep_request *request,
+                                       struct pcs_error *error)
 {
     static const char *const fixed[] = {"PARALLEL_SHELL=/bin/sh",
                                         "setpriv",
@@ -143,30 +150,28 @@ int pcs_sweep_run_on_hosts(const struct pcs_plan *plan, const struct pcs_sweep_o
                                         "PCOLLSIM_PART",
                                         "--sshloginfile"};
     const int parts =
-        pcs_sweep_count_parts(plan, options->chunk, PARTS_PER_HOST * count_hosts(options->hosts));
+        pcs_sweep_count_parts(plan, request, PARTS_PER_HOST * count_hosts(request->hosts));
     struct pcs_words words = {0};
     struct pcs_child_result result;
 
     /* The command travels in a variable, because parallel would expand braces in the user's text.
      */
     pcs_words_add(&words, "env");
-    pcs_sweep_add_part_command(&words, "PCOLLSIM_PART=", options, "1", parts);
+    pcs_sweep_add_part_command(&words, "PCOLLSIM_PART=", request, "1", parts);
     for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++)
         pcs_words_add(&words, "%s", fixed[i]);
-    pcs_words_add(&words, "%s", absolute(options->hosts, options->hosts).text);
+    pcs_words_add(&words, "%s", absolute(request->hosts, request->hosts).text);
     pcs_words_add(&words, "sh -c \"$PCOLLSIM_PART\" sh {}");
     pcs_words_add(&words, ":::");
     for (int i = 1; i <= parts; i++) {
         if (pcs_sweep_part_has_work(plan, (struct pcs_sweep_part){i, parts}))
             pcs_words_add(&words, "%d", i);
     }
-    if (pcs_sweep_call(&words, NULL, &result) != PCS_EXIT_GOOD)
-        return PCS_EXIT_FAILED;
+    if (pcs_sweep_call(&words, NULL, &result, error) != PCS_OK)
+        return PCS_FAILED;
     const bool has_run = result.exit_code >= 0 && result.exit_code <= FAILED_JOBS_MAX;
     if (result.exit_code != 0)
-        fputs(result.messages, stderr);
-    if (!has_run)
-        fprintf(stderr, "pcollsim sweep: GNU parallel (Debian package parallel) failed\n");
+        pcs_notify_verbatim(&request->notices, "%s", result.messages);
     pcs_child_fini(&result);
-    return has_run ? PCS_EXIT_GOOD : PCS_EXIT_FAILED;
+    return has_run ? PCS_OK : PCS_FAIL(error, "GNU parallel (Debian package parallel) failed");
 }

@@ -1,16 +1,18 @@
 /*
  * --engine hosts and --engine slurm: GNU parallel or Slurm starts `pcollsim sweep --part I/N` for
- * each part that has selected runs. Functions that return int return an exit code, after a message.
+ * each part that has selected runs.
  */
 #ifndef PCS_SWEEP_REMOTE_H
 #define PCS_SWEEP_REMOTE_H
 
 #include "sim/app/launch/child.h"
-#include "sim/cli/sweep/options.h"
+#include "sim/sweep/plan.h"
 #include "sim/text/words.h"
 
 /** Run the parts over ssh and wait for them. */
-int pcs_sweep_run_on_hosts(const struct pcs_plan *plan, const struct pcs_sweep_options *options);
+enum pcs_status pcs_sweep_run_on_hosts(const struct pcs_plan *plan,
+                                       const struct pcs_sweep_request *request,
+                                       struct pcs_error *error);
 
 /**
  * Submit the parts as an array job, unless the folder's last job is still queued or running.
@@ -18,8 +20,9 @@ int pcs_sweep_run_on_hosts(const struct pcs_plan *plan, const struct pcs_sweep_o
  *
  * @param is_running  set to whether the job goes on
  */
-int pcs_sweep_run_on_slurm(const struct pcs_plan *plan, const struct pcs_sweep_options *options,
-                           bool *is_running);
+enum pcs_status pcs_sweep_run_on_slurm(const struct pcs_plan *plan,
+                                       const struct pcs_sweep_request *request, bool *is_running,
+                                       struct pcs_error *error);
 
 /* ---- shared by the engines ---------------------------------------------------------------- */
 
@@ -27,17 +30,19 @@ int pcs_sweep_run_on_slurm(const struct pcs_plan *plan, const struct pcs_sweep_o
 struct pcs_file_path pcs_sweep_program(void);
 
 /** @return the number of parts: as --chunk says, or else one per run up to @p usual_max */
-int pcs_sweep_count_parts(const struct pcs_plan *plan, uint64_t chunk, int usual_max);
+int pcs_sweep_count_parts(const struct pcs_plan *plan, const struct pcs_sweep_request *request,
+                          int usual_max);
 
 bool pcs_sweep_part_has_work(const struct pcs_plan *plan, struct pcs_sweep_part part);
 
 /** Append a word: @p prefix and a shell command that runs the part whose number the shell variable
  *  @p variable holds, in the current directory. */
 void pcs_sweep_add_part_command(struct pcs_words *words, const char *prefix,
-                                const struct pcs_sweep_options *options, const char *variable,
+                                const struct pcs_sweep_request *request, const char *variable,
                                 int parts);
 
 /** Run a program, keep its output and release @p words. The caller checks its exit code. */
-int pcs_sweep_call(struct pcs_words *words, const char *directory, struct pcs_child_result *result);
+enum pcs_status pcs_sweep_call(struct pcs_words *words, const char *directory,
+                               struct pcs_child_result *result, struct pcs_error *error);
 
 #endif

@@ -5,7 +5,6 @@
 #include <sys/stat.h>
 
 #include "analysis/summary.h"
-#include "sim/cli/command.h"
 #include "sim/text/csv_cell.h"
 #include "sim/text/output_file.h"
 #include "sim/text/path.h"
@@ -157,38 +156,38 @@ static void write_log(const struct pcs_planned_run *run, const char *folder)
     fclose(out);
 }
 
-static int write_table(const struct pcs_plan *plan, const char *folder, const char *name,
-                       bool has_failed)
+static enum pcs_status write_table(const struct pcs_plan *plan, const char *folder,
+                                   const char *name, bool has_failed, struct pcs_error *error)
 {
     const struct table table = make_table(plan, has_failed);
 
-    return pcs_output_file_write("sweep", pcs_path("%s/%s", folder, name).text, put_table,
-                                 &table) == PCS_EXIT_GOOD
-               ? 0
-               : -1;
+    return pcs_output_file_write(pcs_path("%s/%s", folder, name).text, put_table, &table, error);
 }
 
-int pcs_results_write(const struct pcs_plan *plan, const char *folder)
+enum pcs_status pcs_results_write(const struct pcs_plan *plan, const char *folder,
+                                  struct pcs_error *error)
 {
     for (size_t i = 0; i < plan->runs_n; i++) {
         if (plan->runs[i].stored.exit_code)
             write_log(&plan->runs[i], folder);
     }
-    if (write_table(plan, folder, "failed.csv", true) < 0)
-        return -1;
-    return write_table(plan, folder, "results.csv", false); /* last: then all is there */
+    /* results.csv comes last: then all is there */
+    if (write_table(plan, folder, "failed.csv", true, error) != PCS_OK ||
+        write_table(plan, folder, "results.csv", false, error) != PCS_OK)
+        return PCS_FAILED;
+    return PCS_OK;
 }
 
-int pcs_results_check(const char *folder)
+enum pcs_status pcs_results_check(const char *folder, struct pcs_error *error)
 {
-    const int code =
-        pcs_output_file_check("sweep", pcs_path("%s/results.csv", folder).text,
-                              "^[^\n]*,run_id(\n|,[^\n]*kind,schedule,bytes,)", NULL, 0);
+    const enum pcs_status status =
+        pcs_output_file_check(pcs_path("%s/results.csv", folder).text,
+                              "^[^\n]*,run_id(\n|,[^\n]*kind,schedule,bytes,)", NULL, 0, error);
 
-    if (code != PCS_EXIT_GOOD)
-        return code;
-    return pcs_output_file_check("sweep", pcs_path("%s/failed.csv", folder).text,
-                                 "^[^\n]*,run_id,(exit_code,)?reason", NULL, 0);
+    if (status != PCS_OK)
+        return status;
+    return pcs_output_file_check(pcs_path("%s/failed.csv", folder).text,
+                                 "^[^\n]*,run_id,(exit_code,)?reason", NULL, 0, error);
 }
 
 bool pcs_results_would_lose_rows(const struct pcs_plan *plan, const char *folder)

@@ -9,10 +9,9 @@
 #include "sim/store/stored_run.h"
 #include "sim/version/version.h"
 
-static int fail(const char *what, const char *path)
+static enum pcs_status fail(const struct pcs_rows *rows, struct pcs_error *error)
 {
-    fprintf(stderr, "pcollsim sweep: cannot %s %s: %s\n", what, path, strerror(errno));
-    return -1;
+    return PCS_FAIL(error, "cannot write %s: %s", rows->path.text, strerror(errno));
 }
 
 /** Cut off what is behind the last complete line. */
@@ -26,8 +25,8 @@ static int cut(int fd)
     return ftruncate(fd, end);
 }
 
-int pcs_rows_open(struct pcs_rows *rows, const char *folder, struct pcs_sweep_part part,
-                  bool is_locked)
+enum pcs_status pcs_rows_open(struct pcs_rows *rows, const char *folder, struct pcs_sweep_part part,
+                              bool is_locked, struct pcs_error *error)
 {
     char host[HOST_NAME_MAX + 1] = "";
 
@@ -40,11 +39,11 @@ int pcs_rows_open(struct pcs_rows *rows, const char *folder, struct pcs_sweep_pa
     }
     rows->fd = open(rows->path.text, O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
     if (rows->fd >= 0 && cut(rows->fd) == 0)
-        return 0;
-    fail("write", rows->path.text);
+        return PCS_OK;
+    fail(rows, error);
     if (rows->fd >= 0)
         close(rows->fd);
-    return -1;
+    return PCS_FAILED;
 }
 
 /** The row of summary.csv, to free(); NULL without memory. */
@@ -90,12 +89,12 @@ void pcs_rows_add(struct pcs_rows *rows, const char *id, const struct pcs_data_d
     free(row);
 }
 
-int pcs_rows_close(struct pcs_rows *rows)
+enum pcs_status pcs_rows_close(struct pcs_rows *rows, struct pcs_error *error)
 {
     const bool is_good = fsync(rows->fd) == 0;
 
     if ((close(rows->fd) < 0 || !is_good) && !rows->error)
         rows->error = errno;
     errno = rows->error;
-    return rows->error ? fail("write", rows->path.text) : 0;
+    return rows->error ? fail(rows, error) : PCS_OK;
 }

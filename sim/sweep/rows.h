@@ -26,16 +26,15 @@ struct pcs_rows {
  *
  * @param is_locked  if not, the file's name also has the host and process, so that it has one
  * writer
- * @return 0, or -1 after a message on stderr
  */
-int pcs_rows_open(struct pcs_rows *rows, const char *folder, struct pcs_sweep_part part,
-                  bool is_locked);
+enum pcs_status pcs_rows_open(struct pcs_rows *rows, const char *folder, struct pcs_sweep_part part,
+                              bool is_locked, struct pcs_error *error);
 
 /** Append a line, all of it or nothing. From any thread. */
 void pcs_rows_add(struct pcs_rows *rows, const char *id, const struct pcs_data_digest *data,
                   const struct pcs_execution *execution);
 
-/** Write through to the disk. @return 0, or -1 after a message on stderr when a row was lost */
-int pcs_rows_close(struct pcs_rows *rows);
+/** Write through to the disk. @return PCS_FAILED when a row was lost */
+enum pcs_status pcs_rows_close(struct pcs_rows *rows, struct pcs_error *error);
 
 #endif

@@ -20,6 +20,7 @@
 
 #define SIGNATURE "pcollsim sweep format="
 #define HEADER SIGNATURE "%d runs=%zu keys=%d machine_forced=%d"
+#define NO_RUN "%s: no finished run could be read"
 
 static struct pcs_file_path pending_path(const char *folder)
 {
@@ -48,13 +49,13 @@ static int print_plan(const void *context, FILE *out)
     return 0;
 }
 
-int pcs_sweep_mark_unfinished(const struct pcs_plan *plan, const char *folder)
+enum pcs_status pcs_sweep_mark_unfinished(const struct pcs_plan *plan, const char *folder,
+                                          struct pcs_error *error)
 {
     const struct pcs_file_path path = pending_path(folder);
-    const int code = pcs_output_file_check("sweep", path.text, "^" SIGNATURE, NULL, 0);
+    const enum pcs_status status = pcs_output_file_check(path.text, "^" SIGNATURE, NULL, 0, error);
 
-    return code != PCS_EXIT_GOOD ? code
-                                 : pcs_output_file_write("sweep", path.text, print_plan, plan);
+    return status != PCS_OK ? status : pcs_output_file_write(path.text, print_plan, plan, error);
 }
 
 static bool has_plan(const char *folder)
@@ -104,8 +105,7 @@ static bool parse_run(char *line, struct pcs_plan *plan)
                flags) != 5 ||
         !pcs_stored_run_has_id(run->id))
         return false;
-    while (run->machine < PCS_SIMULATORS && strcmp(machine, pcs_simulator_name(run->machine)) != 0)
-        run->machine++;
+    run->machine = pcs_simulator_find(machine);
     run->is_default_machine = strchr(flags, 'd');
     run->has_barrier = strchr(flags, 'b');
     run->trains = strchr(flags, 't');
@@ -135,57 +135,58 @@ static int parse_plan(const char *path, char *text, struct pcs_plan *plan, struc
                : pcs_error_set(error, "%s is damaged; running the sweep again repairs it", path);
 }
 
-static int print_finished(struct pcs_plan *plan, const char *folder, FILE *out)
+static enum pcs_status print_finished(struct pcs_plan *plan, const char *folder, FILE *out,
+                                      const struct pcs_notices *notices, struct pcs_error *error)
 {
     size_t done = 0;
 
-    if (pcs_lookup_runs(plan, folder) != PCS_EXIT_GOOD)
-        return -1;
+    const enum pcs_status status = pcs_lookup_runs(plan, folder, error);
+    if (status != PCS_OK)
+        return status;
     for (size_t i = 0; i < plan->runs_n; i++)
         done += pcs_plan_is_done(&plan->runs[i]);
-    fprintf(stderr, "%s: the sweep is unfinished; %zu of %zu runs are done\n", folder, done,
-            plan->runs_n);
+    pcs_notify_verbatim(notices, "%s: the sweep is unfinished; %zu of %zu runs are done", folder,
+                        done, plan->runs_n);
     if (access(pcs_path("%s/results.csv", folder).text, F_OK) == 0)
-        fprintf(stderr, "%s/results.csv is from before; give its name to read it instead\n",
-                folder);
+        pcs_notify_verbatim(
+            notices, "%s/results.csv is from before; give its name to read it instead", folder);
     pcs_results_print(plan, out);
-    return done > 0 ? 0 : -1;
+    return done > 0 ? PCS_OK : PCS_REFUSE(error, NO_RUN, folder);
 }
 
-static int print_unplanned(const char *folder, FILE *out)
+static enum pcs_status print_unplanned(const char *folder, FILE *out,
+                                       const struct pcs_notices *notices, struct pcs_error *error)
 {
-    struct pcs_error error;
-    const long done = pcs_unplanned_rows_print(folder, out, &error);
+    const long done = pcs_unplanned_rows_print(folder, out, error);
 
     if (done < 0)
-        fprintf(stderr, "%s\n", error.text);
-    else
-        fprintf(stderr,
-                "%s: warning: the sweep is unfinished, and its %ld finished runs do not record the "
-                "varied keys, so they are listed one by one and not averaged; `pcollsim sweep "
-                "FILE -o DIR --collect` adds the keys\n",
-                folder, done);
-    return done > 0 ? 0 : -1;
+        return PCS_BAD_INPUT;
+    pcs_notify_verbatim(
+        notices,
+        "%s: warning: the sweep is unfinished, and its %ld finished runs do not record the "
+        "varied keys, so they are listed one by one and not averaged; `pcollsim sweep "
+        "FILE -o DIR --collect` adds the keys",
+        folder, done);
+    return done > 0 ? PCS_OK : PCS_REFUSE(error, NO_RUN, folder);
 }
 
-int pcs_sweep_print_unfinished(const char *folder, FILE *out)
+enum pcs_status pcs_sweep_print_unfinished(const char *folder, FILE *out,
+                                           const struct pcs_notices *notices,
+                                           struct pcs_error *error)
 {
     const struct pcs_file_path path = pending_path(folder);
     struct pcs_plan plan = {.sweep = NULL};
-    struct pcs_error error;
     char *text;
     size_t length;
-    int rc = -1;
+    enum pcs_status status = PCS_BAD_INPUT;
 
     if (!has_plan(folder))
-        return print_unplanned(folder, out);
+        return print_unplanned(folder, out, notices, error);
     if (pcs_text_file_read(&(struct pcs_source){.name = path.text}, SIZE_MAX / 4, &text, &length,
-                           &error) < 0 ||
-        parse_plan(path.text, text, &plan, &error) < 0)
-        fprintf(stderr, "%s\n", error.text);
-    else
-        rc = print_finished(&plan, folder, out);
+                           error) == 0 &&
+        parse_plan(path.text, text, &plan, error) == 0)
+        status = print_finished(&plan, folder, out, notices, error);
     pcs_plan_fini(&plan);
     free(text);
-    return rc;
+    return status;
 }

@@ -8,17 +8,23 @@
 #include <stdbool.h>
 #include <stdio.h>
 
+#include "sim/text/error.h"
+#include "sim/text/notice.h"
+
 struct pcs_plan;
 
-/** Record the runs of a sweep before it starts. @return an exit code, after a message */
-int pcs_sweep_mark_unfinished(const struct pcs_plan *plan, const char *folder);
+/** Record the runs of a sweep before it starts. */
+enum pcs_status pcs_sweep_mark_unfinished(const struct pcs_plan *plan, const char *folder,
+                                          struct pcs_error *error);
 void pcs_sweep_mark_finished(const char *folder);
 
 /** @return whether @p folder holds a sweep whose results.csv is missing or out of date */
 bool pcs_sweep_is_unfinished(const char *folder);
 
-/** Print the finished runs of such a folder in the form of results.csv, and their number on stderr.
- *  @return 0, or -1 after a message on stderr */
-int pcs_sweep_print_unfinished(const char *folder, FILE *out);
+/** Print the finished runs of such a folder in the form of results.csv. A notice gives their
+ *  number. It is an error if there are none. */
+enum pcs_status pcs_sweep_print_unfinished(const char *folder, FILE *out,
+                                           const struct pcs_notices *notices,
+                                           struct pcs_error *error);
 
 #endif

@@ -9,7 +9,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/cli/command.h"
 #include "sim/text/output_file.h"
 
 #define SIGNATURE_BYTES 16384
@@ -45,14 +44,15 @@ static const char *check_contents(const char *path, const char *signature)
     return matches ? NULL : "it is not the kind of file that this command writes there";
 }
 
-int pcs_output_file_check(const char *command, const char *path, const char *signature,
-                          const char *const *inputs, int inputs_n)
+enum pcs_status pcs_output_file_check(const char *path, const char *signature,
+                                      const char *const *inputs, int inputs_n,
+                                      struct pcs_error *error)
 {
     const char *reason = NULL;
     struct stat file;
 
     if (!path || is_standard_stream(path) || stat(path, &file) < 0 || !S_ISREG(file.st_mode))
-        return PCS_EXIT_GOOD;
+        return PCS_OK;
     for (int i = 0; i < inputs_n; i++) {
         if (inputs[i] && is_same_file(&file, inputs[i]))
             reason = "it is an input of this command";
@@ -60,11 +60,9 @@ int pcs_output_file_check(const char *command, const char *path, const char *sig
     if (!reason && file.st_size > 0)
         reason = check_contents(path, signature);
     if (!reason)
-        return PCS_EXIT_GOOD;
-    fprintf(stderr,
-            "pcollsim %s: will not replace %s: %s; choose another output or move the file away\n",
-            command, path, reason);
-    return PCS_EXIT_BAD;
+        return PCS_OK;
+    return PCS_REFUSE(error, "will not replace %s: %s; choose another output or move the file away",
+                      path, reason);
 }
 
 /** Compares paths that need not exist yet, by their directories and last components. */
@@ -80,18 +78,17 @@ static bool is_same_entry(const char *first, const char *second)
     return is_same;
 }
 
-int pcs_output_files_differ(const char *command, const char *first, const char *second)
+enum pcs_status pcs_output_files_differ(const char *first, const char *second,
+                                        struct pcs_error *error)
 {
     struct stat file;
 
     if (!first || !second || is_standard_stream(first) || is_standard_stream(second))
-        return PCS_EXIT_GOOD;
+        return PCS_OK;
     const bool collide = stat(first, &file) == 0
                              ? S_ISREG(file.st_mode) && is_same_file(&file, second)
                              : is_same_entry(first, second);
     if (!collide)
-        return PCS_EXIT_GOOD;
-    fprintf(stderr, "pcollsim %s: two outputs would be written to %s; give each its own file\n",
-            command, second);
-    return PCS_EXIT_BAD;
+        return PCS_OK;
+    return PCS_REFUSE(error, "two outputs would be written to %s; give each its own file", second);
 }

@@ -2,7 +2,6 @@
  * Output under a temporary name in the same folder, renamed when it is complete. What is no regular
  * file, such as a pipe or a device, is written to as it is: a rename would replace it.
  */
-#define _GNU_SOURCE /* asprintf */
 #include "sim/text/output_file.h"
 
 #include <errno.h>
@@ -12,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/cli/command.h"
+#include "sim/text/path.h"
 
 static bool is_special(const char *path)
 {
@@ -21,45 +20,45 @@ static bool is_special(const char *path)
     return stat(path, &status) == 0 && !S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode);
 }
 
-/** Have all of it out, also on the disk: a loss of power leaves the old file or this one. */
-static int finish(FILE *out, bool is_file)
+static enum pcs_status cannot_write(const char *path, enum pcs_status status,
+                                    struct pcs_error *error)
 {
-    return !ferror(out) && fflush(out) == 0 && (!is_file || fsync(fileno(out)) == 0) ? 0 : -1;
+    pcs_error_set(error, "cannot write %s: %s", path, strerror(errno ? errno : ENOMEM));
+    return status;
 }
 
-int pcs_output_file_write(const char *command, const char *path,
-                          int (*print)(const void *context, FILE *out), const void *context)
+enum pcs_status pcs_output_stream_write(FILE *out, const char *name, pcs_print_function *print,
+                                        const void *context, struct pcs_error *error)
 {
-    const bool is_stdout = strcmp(path, "-") == 0;
-    const bool is_file = !is_stdout && !is_special(path);
-    /* The file behind a symbolic link is replaced, and the link stays. */
-    char *resolved = is_file ? realpath(path, NULL) : NULL;
-    const char *target = resolved ? resolved : path;
-    char *name = NULL;
-    FILE *out = NULL;
-    int rc = -1;
-
     errno = 0;
-    if (is_stdout)
-        out = stdout;
-    else if (asprintf(&name, is_file ? "%s.tmp-%d" : "%s", target, (int)getpid()) >= 0)
-        out = fopen(name, "we");
-    const bool is_open = out;
-    if (out && (rc = print(context, out)) == 0)
-        rc = finish(out, is_file);
-    int error = errno;
-    if (out && !is_stdout && fclose(out) != 0 && rc == 0) {
-        rc = -1;
-        error = errno;
-    }
-    if (is_file && rc == 0 && (rc = rename(name, target)) < 0)
-        error = errno;
-    if (is_file && rc < 0 && out)
-        unlink(name);
-    free(name);
-    free(resolved);
-    if (rc == -1)
-        fprintf(stderr, "pcollsim %s: cannot write %s: %s\n", command, path,
-                strerror(error ? error : ENOMEM));
-    return rc == 0 ? PCS_EXIT_GOOD : is_open ? PCS_EXIT_FAILED : PCS_EXIT_BAD;
+    const int rc = print(context, out);
+
+    if (rc == 0 && !ferror(out) && fflush(out) == 0)
+        return PCS_OK;
+    return rc == -2 ? PCS_FAILED : cannot_write(name, PCS_FAILED, error);
+}
+
+enum pcs_status pcs_output_file_write(const char *path, pcs_print_function *print,
+                                      const void *context, struct pcs_error *error)
+{
+    const bool is_file = !is_special(path);
+    /* The file behind a symbolic link is replaced, and the link stays. */
+    struct pcs_file_path resolved;
+    const char *target = is_file && realpath(path, resolved.text) ? resolved.text : path;
+    const struct pcs_file_path temporary = pcs_path("%s.tmp-%d", target, (int)getpid());
+    FILE *out = fopen(is_file ? temporary.text : path, "we");
+
+    if (!out)
+        return cannot_write(path, PCS_BAD_INPUT, error);
+    enum pcs_status status = pcs_output_stream_write(out, path, print, context, error);
+    /* A loss of power leaves the old file or this one. */
+    if (status == PCS_OK && is_file && fsync(fileno(out)) < 0)
+        status = cannot_write(path, PCS_FAILED, error);
+    if (fclose(out) != 0 && status == PCS_OK)
+        status = cannot_write(path, PCS_FAILED, error);
+    if (status == PCS_OK && is_file && rename(temporary.text, target) < 0)
+        status = cannot_write(path, PCS_FAILED, error);
+    if (status != PCS_OK && is_file)
+        unlink(temporary.text);
+    return status;
 }

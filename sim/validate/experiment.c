@@ -242,13 +242,13 @@ static int read_runs(struct pcs_experiment *e, const char *path, struct pcs_erro
     return 0;
 }
 
-int pcs_experiment_read(const char *path, uint64_t seeds, struct pcs_experiment *e)
+int pcs_experiment_read(const char *path, uint64_t seeds, struct pcs_experiment *e,
+                        struct pcs_error *error)
 {
     const char *name = strrchr(path, '/') + 1;
     const int length = (int)(strlen(path) - strlen(".yaml"));
     char notes[PATH_MAX], published[PATH_MAX];
     const struct pcs_source source = {.name = notes};
-    struct pcs_error error = {"pcollsim validate: out of memory"};
     size_t size;
 
     snprintf(notes, sizeof notes, "%.*s.md", length, path);
@@ -256,12 +256,12 @@ int pcs_experiment_read(const char *path, uint64_t seeds, struct pcs_experiment 
     *e = (struct pcs_experiment){.name = strndup(name, strlen(name) - strlen(".yaml")),
                                  .stem = strndup(path, (size_t)length),
                                  .seeds = seeds};
-    if (e->name && e->stem && read_runs(e, path, &error) == 0 &&
-        pcs_text_file_read(&source, NOTES_BYTES_MAX, &e->notes, &size, &error) == 0 &&
-        read_published(e, published, &error) == 0)
-        return 0;
-    fprintf(stderr, "%s\n", error.text);
-    return -1;
+    if (!e->name || !e->stem)
+        return pcs_error_set(error, "out of memory");
+    if (read_runs(e, path, error) < 0 ||
+        pcs_text_file_read(&source, NOTES_BYTES_MAX, &e->notes, &size, error) < 0)
+        return -1;
+    return read_published(e, published, error);
 }
 
 void pcs_published_row_fini(struct pcs_published_row *row)

@@ -78,9 +78,10 @@ struct pcs_experiment_list {
  * @param seeds runs of each combination; 0 for as many as NAME.yaml says
  * @param e     stays where it is until pcs_experiment_fini(), which is to be called after failure
  *              too
- * @return 0, or -1 after a message on stderr
+ * @return 0, or -1 with @p error
  */
-int pcs_experiment_read(const char *path, uint64_t seeds, struct pcs_experiment *e);
+int pcs_experiment_read(const char *path, uint64_t seeds, struct pcs_experiment *e,
+                        struct pcs_error *error);
 void pcs_experiment_fini(struct pcs_experiment *e);
 
 void pcs_published_row_fini(struct pcs_published_row *row);

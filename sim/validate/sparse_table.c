@@ -40,21 +40,16 @@ static int print_sweep(const char *path, FILE *out, struct pcs_error *error)
     return rc;
 }
 
-int pcs_validate_print_sparse(const void *experiments, FILE *out)
+int pcs_validate_print_sparse(const struct pcs_experiment *e, FILE *out, struct pcs_error *error)
 {
-    const struct pcs_experiment *e = ((const struct pcs_experiment_list *)experiments)->experiments;
-
     fputs("table,kind,ranks,selected,gathered,words,low,high,bookkeeping,communication_s,select_s,"
           "published_communication_s,published_select_s,published_total_s\n",
           out);
     for (size_t i = 0; i < sizeof sweeps / sizeof *sweeps; i++) {
-        struct pcs_error error;
         char path[PATH_MAX];
         snprintf(path, sizeof path, "%s/%s.yaml", e->stem, sweeps[i]);
-        if (print_sweep(path, out, &error) < 0) {
-            fprintf(stderr, "pcollsim validate: %s\n", error.text);
-            return -2;
-        }
+        if (print_sweep(path, out, error) < 0)
+            return -1;
     }
     for (uint64_t i = 0; i < e->runs_n; i++) {
         if (e->runs[i].is_excluded)

@@ -9,8 +9,8 @@
 #include "sim/cli/bench/machines.h"
 #include "sim/cli/bench/scaling.h"
 #include "sim/cli/command.h"
+#include "sim/cli/output.h"
 #include "sim/scenario/scenario.h"
-#include "sim/text/output_file.h"
 
 #define RANKS_MIN 64
 #define REFUSE(...) pcs_usage_refuse(&pcs_command_bench.usage, __VA_ARGS__)
@@ -127,9 +127,9 @@ static int plan_machines(const struct bench_options *values, struct pcs_bench_ma
     if (values->callgrind)
         bench->counted = (struct pcs_bench_case){.network = "flat", .ranks = 64, .rounds = 11};
     const bool is_refused =
-        pcs_output_file_check("bench", values->csv, "^network,ranks,rounds,bytes,", NULL, 0) ||
-        pcs_output_file_check("bench", values->page, "^# Performance.*pcollsim bench", NULL, 0) ||
-        pcs_output_files_differ("bench", values->csv, values->page);
+        pcs_cli_check_output("bench", values->csv, "^network,ranks,rounds,bytes,", NULL, 0) ||
+        pcs_cli_check_output("bench", values->page, "^# Performance.*pcollsim bench", NULL, 0) ||
+        pcs_cli_check_distinct("bench", values->csv, values->page);
     return is_refused ? PCS_EXIT_BAD : PCS_EXIT_GOOD;
 }
 
@@ -153,9 +153,9 @@ static int run_machines(const struct bench_options *values, struct pcs_bench_ses
         pcs_bench_machines_print(bench, values->markdown && !values->page, stdout) < 0)
         code = PCS_EXIT_FAILED;
     if (code == PCS_EXIT_GOOD && values->csv)
-        code = pcs_output_file_write("bench", values->csv, pcs_bench_machines_print_csv, bench);
+        code = pcs_cli_write("bench", values->csv, pcs_bench_machines_print_csv, bench);
     if (code == PCS_EXIT_GOOD && values->page)
-        code = pcs_output_file_write("bench", values->page, print_page, bench);
+        code = pcs_cli_write("bench", values->page, print_page, bench);
     free(bench);
     return code;
 }

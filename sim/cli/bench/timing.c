@@ -11,6 +11,7 @@
 #include "sim/app/batch.h"
 #include "sim/app/launch/child.h"
 #include "sim/cli/command.h"
+#include "sim/cli/messages.h"
 
 int pcs_timing_add(struct pcs_timing *timing, struct pcs_bench_session *session,
                    const char *const *argv, const atomic_bool *stop)
@@ -35,8 +36,11 @@ int pcs_bench_measure_all(struct pcs_bench_session *session, size_t n,
                           void (*measure)(void *context, size_t i, const atomic_bool *stop),
                           void *context)
 {
-    const struct pcs_batch batch = {
-        .n = n, .threads = 1, .what = "runs", .work = measure, .context = context};
+    const struct pcs_batch batch = {.n = n,
+                                    .threads = 1,
+                                    .display = pcs_cli_progress("runs", false),
+                                    .work = measure,
+                                    .context = context};
     const int signal = pcs_batch_run(&batch);
     if (!signal && !*session->error.text)
         return PCS_EXIT_GOOD;

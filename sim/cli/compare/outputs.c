@@ -7,8 +7,8 @@
 #include <unistd.h>
 
 #include "sim/app/signals.h"
+#include "sim/cli/output.h"
 #include "sim/compare/schedules.h"
-#include "sim/text/output_file.h"
 
 #define CSV "compare.csv"
 #define PAGE "compare.html"
@@ -66,12 +66,12 @@ static bool handle_file(void *context, const char *name, int (*write)(const void
         return false;
     if (write) {
         pcs_signals_hold(&signals);
-        place->code = pcs_output_file_write("compare", path, write, content);
+        place->code = pcs_cli_write("compare", path, write, content);
         pcs_signals_release(&signals);
     } else {
-        place->code = pcs_output_file_check("compare", path, place->signature,
-                                            (const char *const *)place->inputs->items,
-                                            place->inputs->items_n);
+        place->code =
+            pcs_cli_check_output("compare", path, place->signature,
+                                 (const char *const *)place->inputs->items, place->inputs->items_n);
     }
     return place->code == PCS_EXIT_GOOD;
 }

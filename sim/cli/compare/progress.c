@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "sim/app/batch.h"
+#include "sim/cli/messages.h"
 
 /* Work is announced from this processor time on. */
 #define LONG_S 5
@@ -59,11 +60,12 @@ static bool run(void *context, const struct pcs_compare_tasks *tasks)
     if (tasks->sample > 0)
         snprintf(watched.what, sizeof watched.what, "rules in sample %d of %d", tasks->sample,
                  tasks->samples);
-    progress->signal = pcs_batch_run(&(struct pcs_batch){.n = tasks->n,
-                                                         .threads = tasks->threads,
-                                                         .what = watched.what,
-                                                         .work = work,
-                                                         .context = &watched});
+    progress->signal =
+        pcs_batch_run(&(struct pcs_batch){.n = tasks->n,
+                                          .threads = tasks->threads,
+                                          .display = pcs_cli_progress(watched.what, false),
+                                          .work = work,
+                                          .context = &watched});
     return progress->signal == 0;
 }
 

@@ -6,10 +6,10 @@
 
 #include "platforms/platform.h"
 #include "sim/cli/command.h"
+#include "sim/cli/output.h"
 #include "sim/cli/platform/platform_check.h"
 #include "sim/scenario/cluster.h"
 #include "sim/scenario/scenario.h"
-#include "sim/text/output_file.h"
 #include "sim/text/words.h"
 
 /** Of --check: as many as its largest allreduce has. */
@@ -106,10 +106,10 @@ static int check_outputs(const struct platform_options *values, const char *mode
     const char *const inputs[] = {model, scenario->platform.placement_file};
     const int inputs_n = sizeof inputs / sizeof *inputs;
 
-    if (pcs_output_file_check("platform", values->output, PLATFORM_SIGNATURE, inputs, inputs_n) ||
-        pcs_output_file_check("platform", values->hostfile, HOSTS_SIGNATURE, inputs, inputs_n))
+    if (pcs_cli_check_output("platform", values->output, PLATFORM_SIGNATURE, inputs, inputs_n) ||
+        pcs_cli_check_output("platform", values->hostfile, HOSTS_SIGNATURE, inputs, inputs_n))
         return PCS_EXIT_BAD;
-    return pcs_output_files_differ("platform", values->output, values->hostfile);
+    return pcs_cli_check_distinct("platform", values->output, values->hostfile);
 }
 
 static int do_it(const struct platform_options *values, const char *model,
@@ -123,9 +123,9 @@ static int do_it(const struct platform_options *values, const char *model,
         return PCS_EXIT_BAD;
     }
     if (code == PCS_EXIT_GOOD && values->output)
-        code = pcs_output_file_write("platform", values->output, print_platform, scenario);
+        code = pcs_cli_write("platform", values->output, print_platform, scenario);
     if (code == PCS_EXIT_GOOD && values->hostfile)
-        code = pcs_output_file_write("platform", values->hostfile, print_hosts, scenario);
+        code = pcs_cli_write("platform", values->hostfile, print_hosts, scenario);
     if (code == PCS_EXIT_GOOD && values->describe &&
         pcs_platform_describe(&scenario->platform, scenario->ranks, stdout) < 0) {
         fprintf(stderr, "pcollsim platform: cannot write: %s\n", strerror(errno));

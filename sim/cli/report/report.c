@@ -11,10 +11,10 @@
 #include "analysis/timeline_json.h"
 #include "sim/app/signals.h"
 #include "sim/cli/command.h"
+#include "sim/cli/output.h"
 #include "sim/cli/report/report_inputs.h"
 #include "sim/cli/report/report_plots.h"
 #include "sim/cli/report/report_table.h"
-#include "sim/text/output_file.h"
 #include "sim/text/quantity.h"
 
 /* How the outputs of all releases are recognised. A report may replace one of any format. */
@@ -172,10 +172,10 @@ static int write_all(const struct pcs_report *report, const struct format *forma
     if (values->plots)
         code = pcs_report_plots(report, values->plots, values->axis, &signals);
     if (code == PCS_EXIT_GOOD && values->timeline)
-        code = pcs_output_file_write("report", values->timeline, write_timeline, run);
+        code = pcs_cli_write("report", values->timeline, write_timeline, run);
     if (code == PCS_EXIT_GOOD && has_report)
-        code = pcs_output_file_write("report", values->output ? values->output : "-", write_report,
-                                     &(struct written){report, format});
+        code = pcs_cli_write("report", values->output ? values->output : "-", write_report,
+                             &(struct written){report, format});
     pcs_signals_release(&signals);
     return code;
 }
@@ -184,11 +184,11 @@ static bool outputs_are_safe(const struct report_options *values, int paths_n, c
 {
     const char *const *inputs = (const char *const *)paths;
 
-    return pcs_output_file_check("report", values->output, report_signature, inputs, paths_n) ==
+    return pcs_cli_check_output("report", values->output, report_signature, inputs, paths_n) ==
                PCS_EXIT_GOOD &&
-           pcs_output_file_check("report", values->timeline, timeline_signature, inputs, paths_n) ==
+           pcs_cli_check_output("report", values->timeline, timeline_signature, inputs, paths_n) ==
                PCS_EXIT_GOOD &&
-           pcs_output_files_differ("report", values->output, values->timeline) == PCS_EXIT_GOOD;
+           pcs_cli_check_distinct("report", values->output, values->timeline) == PCS_EXIT_GOOD;
 }
 
 static bool read_warmup(const char *text, struct pcs_measure_options *measure)

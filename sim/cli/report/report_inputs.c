@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/cli/messages.h"
 #include "sim/store/stored_run.h"
 #include "sim/sweep/unfinished.h"
 
@@ -95,12 +96,15 @@ static int add_unfinished_sweep(struct pcs_report *report, const char *sweep,
     const int first = report->runs_n;
     char *table = NULL;
     size_t length = 0;
+    const struct pcs_notices notices = pcs_cli_notices("report");
 
+    pcs_error_set(error, "out of memory"); /* This stands if a memory stream fails. */
     FILE *out = open_memstream(&table, &length);
-    const bool is_printed = out && pcs_sweep_print_unfinished(sweep, out) == 0;
+    const bool is_printed =
+        out && pcs_sweep_print_unfinished(sweep, out, &notices, error) == PCS_OK;
     FILE *in = out && fclose(out) == 0 && is_printed ? fmemopen(table, length, "r") : NULL;
-    int rc = in ? pcs_runs_read_stream(in, sweep, false, &report->runs, &report->runs_n, error)
-                : pcs_error_set(error, "%s: no finished run could be read", sweep);
+    int rc =
+        in ? pcs_runs_read_stream(in, sweep, false, &report->runs, &report->runs_n, error) : -1;
     if (in)
         fclose(in);
     free(table);

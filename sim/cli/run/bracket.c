@@ -8,6 +8,7 @@
 #include "sim/app/batch.h"
 #include "sim/app/simulate.h"
 #include "sim/cli/command.h"
+#include "sim/cli/messages.h"
 #include "sim/text/text_table.h"
 
 /* In the order of enum pcs_platform_rendering. */
@@ -82,8 +83,7 @@ int pcs_bracket_run(const struct pcs_execution *how, bool is_quiet)
 {
     struct bracket bracket = {.how = how};
     const struct pcs_batch batch = {.n = RENDERINGS,
-                                    .is_quiet = is_quiet,
-                                    .what = "runs",
+                                    .display = pcs_cli_progress("runs", is_quiet),
                                     .work = simulate,
                                     .context = &bracket};
     const int signal = pcs_batch_run(&batch);

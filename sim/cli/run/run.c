@@ -11,6 +11,8 @@
 #include "sim/app/simulate.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
+#include "sim/cli/messages.h"
+#include "sim/cli/option_values.h"
 #include "sim/cli/report/report_table.h"
 #include "sim/cli/run/bracket.h"
 #include "sim/scenario/cluster.h"
@@ -141,12 +143,15 @@ static bool spares_inputs(struct run *run, const char *folder)
 
 static struct pcs_execution prepare_execution(const struct run *run, const char *folder)
 {
-    pcs_machine_print_notes("run", run->simulator);
+    const struct pcs_notices notices = pcs_cli_notices("run");
+
+    pcs_machine_check_environment(run->simulator, &notices);
     return (struct pcs_execution){.scenario = &run->scenario,
                                   .machine = run->simulator,
                                   .folder = folder,
                                   .force = run->force,
                                   .warns_of_locks = true,
+                                  .notices = notices,
                                   .status = PCS_FAILED};
 }
 
@@ -167,8 +172,11 @@ static int run_scenario(struct run *run)
     if (!spares_inputs(run, folder))
         return explain(run);
     struct pcs_execution execution = prepare_execution(run, folder);
-    const int signal = pcs_batch_run(&(struct pcs_batch){
-        .n = 1, .is_quiet = run->is_quiet, .work = simulate, .context = &execution});
+    const int signal =
+        pcs_batch_run(&(struct pcs_batch){.n = 1,
+                                          .display = pcs_cli_progress(NULL, run->is_quiet),
+                                          .work = simulate,
+                                          .context = &execution});
     run->status = execution.status;
     run->error = execution.error;
     if (signal) {

@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include "sim/cli/messages.h"
 #include "sim/cli/report/report_table.h"
 #include "sim/sweep/lookup.h"
 #include "sim/sweep/results.h"
@@ -33,16 +34,18 @@ static struct tally count_runs(const struct pcs_plan *plan, struct pcs_sweep_par
 static int conclude_incomplete(const struct pcs_plan *plan, const struct pcs_sweep_options *options,
                                const struct tally *tally)
 {
-    const char *folder = options->output;
-    const bool is_part = options->part.n > 1;
+    const char *folder = options->request.folder;
+    const bool is_part = options->request.part.n > 1;
+    struct pcs_error error;
 
     fprintf(stderr, "pcollsim sweep: %zu runs %sare missing\n", tally->missing,
             is_part ? "of other parts " : "");
     if (options->collect && !pcs_results_would_lose_rows(plan, folder)) {
-        if (pcs_sweep_mark_unfinished(plan, folder) == PCS_EXIT_GOOD &&
-            pcs_results_write(plan, folder) == 0)
-            fprintf(stderr, "pcollsim sweep: %zu of %zu runs are in %s/results.csv\n", tally->done,
-                    plan->runs_n, folder);
+        if (pcs_sweep_mark_unfinished(plan, folder, &error) != PCS_OK ||
+            pcs_results_write(plan, folder, &error) != PCS_OK)
+            return pcs_cli_exit_code("sweep", PCS_FAILED, &error);
+        fprintf(stderr, "pcollsim sweep: %zu of %zu runs are in %s/results.csv\n", tally->done,
+                plan->runs_n, folder);
     } else if (access(pcs_path("%s/results.csv", folder).text, F_OK) == 0) {
         fprintf(stderr,
                 "pcollsim sweep: the earlier %s/results.csv stays until this sweep is complete\n",
@@ -54,10 +57,11 @@ static int conclude_incomplete(const struct pcs_plan *plan, const struct pcs_swe
 static int conclude_complete(const struct pcs_plan *plan, const struct pcs_sweep_options *options,
                              const struct tally *tally)
 {
-    const char *folder = options->output;
+    const char *folder = options->request.folder;
+    struct pcs_error error;
 
-    if (pcs_results_write(plan, folder) < 0)
-        return PCS_EXIT_FAILED;
+    if (pcs_results_write(plan, folder, &error) != PCS_OK)
+        return pcs_cli_exit_code("sweep", PCS_FAILED, &error);
     pcs_sweep_mark_finished(folder);
     if (tally->done > 0 && !options->quiet && pcs_report_show("sweep", folder, "results.csv") < 0)
         return PCS_EXIT_FAILED;
@@ -69,11 +73,13 @@ static int conclude_complete(const struct pcs_plan *plan, const struct pcs_sweep
 
 int pcs_sweep_collect(struct pcs_plan *plan, const struct pcs_sweep_options *options)
 {
-    int code = pcs_lookup_runs(plan, options->output);
+    struct pcs_error error;
+    int code =
+        pcs_cli_exit_code("sweep", pcs_lookup_runs(plan, options->request.folder, &error), &error);
 
     if (code != PCS_EXIT_GOOD)
         return code;
-    const struct tally tally = count_runs(plan, options->part);
+    const struct tally tally = count_runs(plan, options->request.part);
     if (tally.failed > 0)
         fprintf(stderr,
                 "pcollsim sweep: %zu runs have failed; --retry does them again; the first: %s\n",

@@ -7,7 +7,8 @@
 #include <sys/stat.h>
 
 #include "sim/app/batch.h"
-#include "sim/cli/sweep/options.h"
+#include "sim/cli/messages.h"
+#include "sim/cli/option_values.h"
 #include "sim/store/stored_run.h"
 #include "sim/sweep/rows.h"
 #include "sim/version/version.h"
@@ -50,12 +51,18 @@ static void store_failure(const struct job *job, const struct pcs_execution *exe
 {
     char id[PCS_RUN_ID_LENGTH + 1];
     struct pcs_rows rows;
+    struct pcs_error error;
 
-    if (pcs_scenario_run_id(execution->scenario, id) < 0 ||
-        pcs_rows_open(&rows, ".", (struct pcs_sweep_part){1, 1}, false) < 0)
+    if (pcs_scenario_run_id(execution->scenario, id) < 0)
         return;
-    pcs_rows_add(&rows, id, &job->data, execution);
-    pcs_rows_close(&rows);
+    enum pcs_status status =
+        pcs_rows_open(&rows, ".", (struct pcs_sweep_part){1, 1}, false, &error);
+    if (status == PCS_OK) {
+        pcs_rows_add(&rows, id, &job->data, execution);
+        status = pcs_rows_close(&rows, &error);
+    }
+    if (status != PCS_OK)
+        pcs_notify(&execution->notices, "%s", error.text);
 }
 
 static void run_unless_done(struct job *job, const char *id, struct pcs_execution *execution,
@@ -67,7 +74,7 @@ static void run_unless_done(struct job *job, const char *id, struct pcs_executio
     execution->status = pcs_stored_folder_read("runs", id, note_stored, job, &execution->error);
     if (execution->status != PCS_OK || job->is_done)
         return;
-    pcs_machine_print_notes("sweep-job", execution->machine);
+    pcs_machine_check_environment(execution->machine, &execution->notices);
     mkdir("runs", 0777);
     pcs_execute(execution, stop);
     if (execution->status != PCS_OK && !*stop)
@@ -84,6 +91,7 @@ static void do_run(void *context, size_t i, const atomic_bool *stop)
                                       .folder = folder.text,
                                       .force = true,
                                       .warns_of_locks = i == 0,
+                                      .notices = pcs_cli_notices("sweep-job"),
                                       .time_limit_s = job->time_limit_s,
                                       .status = PCS_BAD_INPUT};
 
@@ -105,7 +113,7 @@ static int run(void *parsed, int operands_n, char **operands)
     const struct pcs_usage *usage = &pcs_command_sweep_job.usage;
     struct job *job = parsed;
 
-    if (pcs_sweep_time_limit_option(usage, job->time_limit, &job->time_limit_s) != PCS_EXIT_GOOD)
+    if (pcs_time_limit_option(usage, job->time_limit, &job->time_limit_s) != PCS_EXIT_GOOD)
         return PCS_EXIT_BAD;
     for (int i = 0; i < operands_n; i++) {
         if (!pcs_stored_run_has_id(operands[i]) || operands[i][PCS_RUN_ID_LENGTH])
@@ -114,8 +122,8 @@ static int run(void *parsed, int operands_n, char **operands)
     if (job->tied)
         prctl(PR_SET_PDEATHSIG, SIGTERM);
     job->ids = operands;
-    const int signal = pcs_batch_run(&(struct pcs_batch){
-        .n = (size_t)operands_n, .threads = 1, .is_quiet = true, .work = do_run, .context = job});
+    const int signal = pcs_batch_run(
+        &(struct pcs_batch){.n = (size_t)operands_n, .threads = 1, .work = do_run, .context = job});
     return signal ? 128 + signal : job->has_failed ? PCS_EXIT_FAILED : PCS_EXIT_GOOD;
 }
 

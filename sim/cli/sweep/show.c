@@ -5,9 +5,26 @@
 #include <unistd.h>
 
 #include "sim/app/launch/shell_word.h"
+#include "sim/cli/output.h"
 #include "sim/sweep/remote.h"
 #include "sim/sweep/sweep_folder.h"
-#include "sim/text/output_file.h"
+
+static void print_settings(const struct pcs_sweep *sweep, uint64_t index, FILE *out)
+{
+    for (int key = 0; key < sweep->axes_n; key++)
+        fprintf(out, " %s=%s", pcs_sweep_key(sweep, key), pcs_sweep_value(sweep, index, key));
+}
+
+int pcs_sweep_show_refused(const struct pcs_plan *plan, const struct pcs_error *error)
+{
+    fprintf(stderr, "%s\n", error->text);
+    if (plan->keys_n > 0) {
+        fputs("pcollsim sweep: that is the run with", stderr);
+        print_settings(plan->sweep, plan->refused_index, stderr);
+        fputs("; `exclude` leaves out what cannot be\n", stderr);
+    }
+    return PCS_EXIT_BAD;
+}
 
 static const char *state_name(const struct pcs_run_state *state)
 {
@@ -24,7 +41,7 @@ int pcs_sweep_show_list(const struct pcs_plan *plan, bool has_states)
         printf("%.*s", PCS_RUN_ID_LENGTH, pcs_plan_stored_id(run));
         if (has_states)
             printf("  %-7s ", state_name(&run->stored));
-        pcs_plan_print_settings(plan->sweep, run->index, stdout);
+        print_settings(plan->sweep, run->index, stdout);
         if (plan->sweep->repeat > 1)
             printf(" seed=%" PRIu64, run->seed);
         putchar('\n');
@@ -65,7 +82,7 @@ int pcs_sweep_show_scenario(const struct pcs_plan *plan, const char *id)
         fprintf(stderr, "pcollsim sweep: no run %s; expected an id that --list prints\n", id);
         return PCS_EXIT_BAD;
     }
-    return pcs_output_file_write(
+    return pcs_cli_write(
         "sweep", "-", print_scenario,
         &(struct scenario_file){plan->sweep, run->index, "", strcmp(id, run->former_id) == 0});
 }
@@ -75,16 +92,16 @@ static int show_command(const struct pcs_plan *plan, const struct pcs_planned_ru
 {
     /* A word that starts with a dash would be taken for an option. */
     const struct pcs_file_path folder =
-        pcs_path("%s%s", *options->output == '-' ? "./" : "", options->output);
+        pcs_path("%s%s", *options->request.folder == '-' ? "./" : "", options->request.folder);
     const struct pcs_file_path path = pcs_path("%s/scenarios/%s.yaml", folder.text, run->id);
     const struct pcs_file_path result = pcs_plan_run_folder(plan, run, folder.text);
     const struct scenario_file file = {plan->sweep, run->index, PCS_SWEEP_SCENARIO_MARK, false};
 
     if (access(path.text, F_OK) < 0 &&
-        pcs_output_file_write("sweep", path.text, print_scenario, &file) != PCS_EXIT_GOOD)
+        pcs_cli_write("sweep", path.text, print_scenario, &file) != PCS_EXIT_GOOD)
         return PCS_EXIT_FAILED;
     if (options->time_limit)
-        printf("timeout %g ", options->time_limit_s);
+        printf("timeout %g ", options->request.time_limit_s);
     pcs_shell_word_print(pcs_sweep_program().text, stdout);
     fputs(" run ", stdout);
     pcs_shell_word_print(path.text, stdout);
@@ -101,8 +118,8 @@ int pcs_sweep_show_commands(const struct pcs_plan *plan, const struct pcs_sweep_
     int code = PCS_EXIT_GOOD;
 
     /* If these fail, writing the first scenario reports why. */
-    mkdir(pcs_path("%s/scenarios", options->output).text, 0777);
-    mkdir(pcs_path("%s/runs", options->output).text, 0777);
+    mkdir(pcs_path("%s/scenarios", options->request.folder).text, 0777);
+    mkdir(pcs_path("%s/runs", options->request.folder).text, 0777);
     for (size_t i = 0; code == PCS_EXIT_GOOD && i < plan->runs_n; i++) {
         if (plan->runs[i].is_selected)
             code = show_command(plan, &plan->runs[i], options);

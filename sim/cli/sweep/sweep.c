@@ -2,54 +2,63 @@
  * pcollsim sweep: many runs from one file, in one process.
  */
 #include <errno.h>
-#include <inttypes.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/cli/data_files.h"
+#include "sim/cli/messages.h"
 #include "sim/cli/sweep/collect.h"
 #include "sim/cli/sweep/show.h"
 #include "sim/sweep/local.h"
 #include "sim/sweep/lookup.h"
 #include "sim/sweep/remote.h"
 #include "sim/sweep/results.h"
-#include "sim/sweep/sweep_folder.h"
 #include "sim/sweep/unfinished.h"
 #include "sim/version/installed.h"
 
-/* Nobody wants more by intention, and they fit into memory. */
-#define COMBINATIONS_MAX 1000000
+static int exit_code(enum pcs_status status, const struct pcs_error *error)
+{
+    return pcs_cli_exit_code("sweep", status, error);
+}
 
 /* ---- runs -------------------------------------------------------------------------------------
  */
 
-/** Read the folder and select the runs to do. @return an exit code, after a message */
-static int find_work(struct pcs_plan *plan, const struct pcs_sweep_options *options, size_t *n)
+/** Read the folder and select the runs to do. */
+static enum pcs_status find_work(struct pcs_plan *plan, const struct pcs_sweep_options *options,
+                                 size_t *n, struct pcs_error *error)
 {
-    const int code = pcs_lookup_runs(plan, options->output);
+    const struct pcs_sweep_request *request = &options->request;
+    const enum pcs_status status = pcs_lookup_runs(plan, request->folder, error);
 
-    if (code != PCS_EXIT_GOOD)
-        return code;
-    *n = options->collect ? 0 : pcs_lookup_select(plan, options);
-    pcs_lookup_print_notices(plan);
+    if (status != PCS_OK)
+        return status;
+    *n = options->collect ? 0 : pcs_lookup_select(plan, request);
+    pcs_lookup_send_notices(plan, &request->notices);
     if (!options->quiet && !options->collect)
         fprintf(stderr, "pcollsim sweep: %zu runs, %zu to do\n", plan->runs_n, *n);
-    return PCS_EXIT_GOOD;
+    return PCS_OK;
 }
 
 static int do_part(struct pcs_plan *plan, const struct pcs_sweep_options *options,
                    struct pcs_sweep_lock *lock)
 {
+    const struct pcs_sweep_request *request = &options->request;
+    struct pcs_error error;
     size_t n = 0;
-    int code = pcs_sweep_lock_part(lock, plan, options->part);
+    int signal = 0;
+    enum pcs_status status =
+        pcs_sweep_lock_part(lock, plan, request->part, &request->notices, &error);
 
-    if (code == PCS_EXIT_GOOD)
-        code = find_work(plan, options, &n);
-    if (code != PCS_EXIT_GOOD || n == 0)
-        return code;
-    code = pcs_sweep_mark_unfinished(plan, options->output);
-    return code == PCS_EXIT_GOOD ? pcs_sweep_run_local(plan, options, lock) : code;
+    if (status == PCS_OK)
+        status = find_work(plan, options, &n, &error);
+    if (status == PCS_OK && n > 0)
+        status = pcs_sweep_mark_unfinished(plan, request->folder, &error);
+    if (status == PCS_OK && n > 0)
+        status = pcs_sweep_run_local(plan, request, lock, &signal, &error);
+    const int code = exit_code(status, &error);
+    return signal ? 128 + signal : code;
 }
 
 /** Leave the runs to other processes, which lock the folder themselves.
@@ -57,41 +66,45 @@ static int do_part(struct pcs_plan *plan, const struct pcs_sweep_options *option
 static int delegate(struct pcs_plan *plan, const struct pcs_sweep_options *options,
                     bool *is_running)
 {
+    const struct pcs_sweep_request *request = &options->request;
+    struct pcs_error error;
     size_t n = 0;
-    int code = find_work(plan, options, &n);
+    const enum pcs_status status = find_work(plan, options, &n, &error);
 
     *is_running = options->dry_run;
-    if (code != PCS_EXIT_GOOD || n == 0)
-        return code;
+    if (status != PCS_OK || n == 0)
+        return exit_code(status, &error);
     if (options->dry_run)
         return pcs_sweep_show_commands(plan, options);
-    if (options->engine == PCS_ENGINE_HOSTS)
-        return pcs_sweep_run_on_hosts(plan, options);
-    return pcs_sweep_run_on_slurm(plan, options, is_running);
+    if (request->engine == PCS_ENGINE_HOSTS)
+        return exit_code(pcs_sweep_run_on_hosts(plan, request, &error), &error);
+    return exit_code(pcs_sweep_run_on_slurm(plan, request, is_running, &error), &error);
 }
 
-static int open_folder(const struct pcs_sweep_options *options, struct pcs_sweep_lock *lock)
+static enum pcs_status open_folder(const struct pcs_sweep_options *options,
+                                   struct pcs_sweep_lock *lock, struct pcs_error *error)
 {
-    const char *folder = options->output;
+    const char *folder = options->request.folder;
 
-    if (options->collect ? access(folder, R_OK) < 0 : mkdir(folder, 0777) < 0 && errno != EEXIST) {
-        fprintf(stderr, "pcollsim sweep: cannot %s the folder %s: %s\n",
-                options->collect ? "read" : "make", folder, strerror(errno));
-        return PCS_EXIT_BAD;
-    }
-    const int code = pcs_results_check(folder);
-    return code == PCS_EXIT_GOOD ? pcs_sweep_lock_open(lock, folder) : code;
+    if (options->collect && access(folder, R_OK) < 0)
+        return PCS_REFUSE(error, "cannot read the folder %s: %s", folder, strerror(errno));
+    if (mkdir(folder, 0777) < 0 && errno != EEXIST)
+        return PCS_REFUSE(error, "cannot make the folder %s: %s", folder, strerror(errno));
+    const enum pcs_status status = pcs_results_check(folder, error);
+    return status == PCS_OK ? pcs_sweep_lock_open(lock, folder, error) : status;
 }
 
 static int work_in_folder(struct pcs_plan *plan, const struct pcs_sweep_options *options)
 {
     struct pcs_sweep_lock lock;
     bool is_running = false;
-    int code = open_folder(options, &lock);
+    struct pcs_error error;
+    const enum pcs_status status = open_folder(options, &lock, &error);
+    int code;
 
-    if (code != PCS_EXIT_GOOD)
-        return code;
-    if (options->engine == PCS_ENGINE_LOCAL && !options->dry_run && !options->collect)
+    if (status != PCS_OK)
+        return exit_code(status, &error);
+    if (options->request.engine == PCS_ENGINE_LOCAL && !options->dry_run && !options->collect)
         code = do_part(plan, options, &lock);
     else
         code = delegate(plan, options, &is_running);
@@ -109,11 +122,13 @@ static int work_in_folder(struct pcs_plan *plan, const struct pcs_sweep_options 
 
 static int show(struct pcs_plan *plan, const struct pcs_sweep_options *options)
 {
-    const int code = options->output ? pcs_lookup_runs(plan, options->output) : PCS_EXIT_GOOD;
+    const char *folder = options->request.folder;
+    struct pcs_error error;
+    const enum pcs_status status = folder ? pcs_lookup_runs(plan, folder, &error) : PCS_OK;
 
-    if (code != PCS_EXIT_GOOD)
-        return code;
-    return options->list ? pcs_sweep_show_list(plan, options->output)
+    if (status != PCS_OK)
+        return exit_code(status, &error);
+    return options->list ? pcs_sweep_show_list(plan, folder)
                          : pcs_sweep_show_scenario(plan, options->scenario);
 }
 
@@ -127,42 +142,16 @@ static bool is_shipped(const char *path)
     return is_same;
 }
 
-static void choose_defaults(struct pcs_sweep *sweep, const struct pcs_sweep_options *options)
+static int run_sweep(struct pcs_sweep *sweep, const struct pcs_sweep_options *options)
 {
-    static const char old_folder[] = "the existing sweep folder";
-    const bool is_old = options->output && pcs_sweep_folder_is_format_0(options->output);
+    struct pcs_plan plan = {.sweep = NULL};
+    struct pcs_error error;
+    enum pcs_status status = pcs_sweep_request_apply(&options->request, sweep, &error);
 
-    if (is_old || sweep->overrides_n > 0)
-        pcs_sweep_find_origin(sweep, is_old ? old_folder : NULL);
-    /* The key `format` of a shipped sweep came with an upgrade; it is not the user's choice. */
-    if (is_old && sweep->overrides_n == 0 && is_shipped(options->path)) {
-        sweep->origin.is_format_0 = true;
-        sweep->origin.evidence = old_folder;
-    }
-    if (sweep->origin.evidence && sweep->origin.uses_defaults)
-        fprintf(stderr,
-                "%s: note: %s selects the defaults of release 0.1.0 for barrier (true) and "
-                "collective.schedule; add \"format: 1\" for today's defaults, or \"format: 0\" to "
-                "keep these\n",
-                options->path, sweep->origin.evidence);
-}
-
-static int run_sweep(struct pcs_sweep *sweep, struct pcs_sweep_options *options)
-{
-    struct pcs_plan plan;
-
-    if (pcs_sweep_options_merge(options, sweep) != PCS_EXIT_GOOD)
-        return PCS_EXIT_BAD;
-    if (sweep->count > COMBINATIONS_MAX && !options->yes) {
-        fprintf(stderr, "pcollsim sweep: %" PRIu64 " combinations; expected at most %d, or --yes\n",
-                sweep->count, COMBINATIONS_MAX);
-        return PCS_EXIT_BAD;
-    }
-    choose_defaults(sweep, options);
-    int code = pcs_plan_make(sweep, options->machine_name ? &options->machine : NULL, &plan);
-    plan.needs_folders = options->keep_runs || sweep->origin.is_format_0;
-    plan.writes_folders = plan.needs_folders || sweep->has_trace_key;
-    if (code == PCS_EXIT_GOOD)
+    if (status == PCS_OK)
+        status = pcs_plan_make(sweep, &options->request, &plan, &error);
+    int code = plan.has_refused ? pcs_sweep_show_refused(&plan, &error) : exit_code(status, &error);
+    if (status == PCS_OK)
         code = options->list || options->scenario ? show(&plan, options)
                                                   : work_in_folder(&plan, options);
     pcs_plan_fini(&plan);
@@ -182,8 +171,10 @@ static int run(void *parsed, int operands_n, char **operands)
     char *path = pcs_input_file(PCS_SWEEPS, operands[0]);
     if (!path)
         return PCS_EXIT_BAD;
-    options->path = path;
-    if (pcs_sweep_read(&sweep, path, &error) == 0)
+    options->request.path = path;
+    options->request.is_shipped = is_shipped(path);
+    if (pcs_sweep_read(&sweep, path, &error) == 0 &&
+        pcs_sweep_request_complete(&options->request, &sweep, &error) == PCS_OK)
         code = run_sweep(&sweep, options);
     else
         fprintf(stderr, "%s\n", error.text);

@@ -11,7 +11,7 @@
 #include "sim/app/results/result_folder.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
-#include "sim/text/output_file.h"
+#include "sim/cli/output.h"
 #include "sim/validate/tables.h"
 
 #define MICROBENCH "microbench"
@@ -21,6 +21,17 @@ struct file {
     const char *suffix, *signature;
     int (*print)(const void *experiments, FILE *out); /* NULL if gnuplot writes it */
 };
+
+static int print_sparse(const void *experiments, FILE *out)
+{
+    const struct pcs_experiment_list *list = experiments;
+    struct pcs_error error;
+
+    if (pcs_validate_print_sparse(list->experiments, out, &error) == 0)
+        return 0;
+    fprintf(stderr, "pcollsim validate: %s\n", error.text);
+    return -2;
+}
 
 static const struct file figure_files[] = {
     {".csv", "^experiment,case,", pcs_validate_print_figures},
@@ -34,7 +45,7 @@ static const struct file microbench_files[] = {
     {NULL, NULL, NULL},
 };
 static const struct file sparse_files[] = {
-    {".csv", "^table,kind,ranks,", pcs_validate_print_sparse},
+    {".csv", "^table,kind,ranks,", print_sparse},
     {NULL, NULL, NULL},
 };
 
@@ -94,7 +105,7 @@ int pcs_validate_directory_prepare(const struct pcs_validate_directory *director
     for (const struct file *file = files_of(name_of(list)); file->suffix; file++) {
         char path[PATH_MAX];
         if (join(path, directory->path, name_of(list), file->suffix) ||
-            pcs_output_file_check("validate", path, file->signature, NULL, 0))
+            pcs_cli_check_output("validate", path, file->signature, NULL, 0))
             return PCS_EXIT_BAD;
         if (!directory->replaces && access(path, F_OK) == 0) {
             fprintf(stderr, "pcollsim validate: %s exists; --force replaces it\n", path);
@@ -162,7 +173,7 @@ int pcs_validate_directory_write(const struct pcs_validate_directory *directory,
     for (const struct file *file = files; file->print; file++) {
         char path[PATH_MAX];
         if (join(path, directory->path, name_of(list), file->suffix) ||
-            pcs_output_file_write("validate", path, file->print, list))
+            pcs_cli_write("validate", path, file->print, list))
             return PCS_EXIT_FAILED;
     }
     if (files == microbench_files)

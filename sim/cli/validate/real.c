@@ -8,6 +8,7 @@
 #include "sim/app/simulate.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
+#include "sim/cli/messages.h"
 #include "sim/text/text_table.h"
 
 static const char *const kinds[] = {"solo", "majority", "sync"};
@@ -106,8 +107,7 @@ static int run_all(struct run *runs, bool is_quiet)
 {
     const struct pcs_batch batch = {.n = KINDS * MACHINES,
                                     .threads = 1,
-                                    .is_quiet = is_quiet,
-                                    .what = "runs",
+                                    .display = pcs_cli_progress("runs", is_quiet),
                                     .work = work,
                                     .context = runs};
     const int signal = pcs_batch_run(&batch);

@@ -9,11 +9,12 @@
 #include "sim/app/batch.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
+#include "sim/cli/messages.h"
+#include "sim/cli/output.h"
 #include "sim/cli/validate/directory.h"
 #include "sim/cli/validate/real.h"
 #include "sim/cli/validate/verdict.h"
 #include "sim/compat/data_tree.h"
-#include "sim/text/output_file.h"
 #include "sim/validate/settings.h"
 
 #define PAGE_SIGNATURE "^# Validation against|\\| (experiment|kind) \\|"
@@ -75,7 +76,8 @@ static void simulate(void *context, size_t i, const atomic_bool *stop)
 /** @return an exit code, after a message for each run that has failed */
 static int simulate_all(struct pcs_experiment_list *v, bool is_quiet)
 {
-    struct pcs_batch batch = {.is_quiet = is_quiet, .what = "runs", .work = simulate, .context = v};
+    struct pcs_batch batch = {
+        .display = pcs_cli_progress("runs", is_quiet), .work = simulate, .context = v};
     int code = PCS_EXIT_GOOD;
 
     for (int i = 0; i < v->n; i++)
@@ -104,9 +106,8 @@ static int print_results(const struct pcs_experiment_list *v, const struct valid
 
     if (is_text && pcs_validate_print_text(v) < 0)
         return PCS_EXIT_FAILED;
-    return values->page
-               ? pcs_output_file_write("validate", values->page, pcs_validate_print_markdown, v)
-               : PCS_EXIT_GOOD;
+    return values->page ? pcs_cli_write("validate", values->page, pcs_validate_print_markdown, v)
+                        : PCS_EXIT_GOOD;
 }
 
 static int answer(struct pcs_experiment_list *v, const struct validate_options *values,
@@ -119,7 +120,7 @@ static int answer(struct pcs_experiment_list *v, const struct validate_options *
                                                      values->keep_runs};
 
     snprintf(standard, sizeof standard, "validate%s%s", name ? "-" : "", name ? name : "");
-    if (pcs_output_file_check("validate", values->page, PAGE_SIGNATURE, NULL, 0))
+    if (pcs_cli_check_output("validate", values->page, PAGE_SIGNATURE, NULL, 0))
         return PCS_EXIT_BAD;
     /* The printed table does not depend on a directory that nobody asked for. */
     const bool wants_files = is_requested || !values->page || strcmp(values->page, "-") != 0;
@@ -144,8 +145,10 @@ static int read_experiment(const char *path, const struct validate_options *valu
 {
     struct pcs_error error;
 
-    if (pcs_experiment_read(path, values->seeds, e) < 0)
+    if (pcs_experiment_read(path, values->seeds, e, &error) < 0) {
+        fprintf(stderr, "%s\n", error.text);
         return PCS_EXIT_BAD;
+    }
     for (int i = 0; i < values->set.items_n; i++) {
         if (pcs_experiment_set(e, values->set.items[i], &error) < 0)
             return pcs_usage_refuse(&pcs_command_validate.usage, "%s", error.text);

@@ -12,9 +12,9 @@
 
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
+#include "sim/cli/output.h"
 #include "sim/cli/workload/workload_output.h"
 #include "sim/scenario/delay_spec.h"
-#include "sim/text/output_file.h"
 #include "sim/text/quantity.h"
 #include "workloads/distributions/exact/marginal.h"
 
@@ -126,9 +126,8 @@ static bool outputs_are_safe(const struct options *values, const struct pcs_dela
     const char *input = spec->file;
 
     for (int i = 0; i < 3; i++) {
-        if (pcs_output_file_check("workload", paths[i], signatures[i], &input, 1) !=
-                PCS_EXIT_GOOD ||
-            pcs_output_files_differ("workload", paths[i], paths[(i + 1) % 3]) != PCS_EXIT_GOOD)
+        if (pcs_cli_check_output("workload", paths[i], signatures[i], &input, 1) != PCS_EXIT_GOOD ||
+            pcs_cli_check_distinct("workload", paths[i], paths[(i + 1) % 3]) != PCS_EXIT_GOOD)
             return false;
     }
     for (int i = 0; i < spec->of_n; i++) {
@@ -149,19 +148,18 @@ static int write_all(const struct options *values, struct pcs_sample *sample)
     int code = PCS_EXIT_GOOD;
 
     if (values->draws)
-        code = pcs_output_file_write("workload", values->draws, pcs_workload_print_draws, sample);
+        code = pcs_cli_write("workload", values->draws, pcs_workload_print_draws, sample);
     if (code == PCS_EXIT_GOOD && values->histogram)
-        code = pcs_output_file_write("workload", values->histogram, pcs_workload_print_histogram,
-                                     sample);
+        code = pcs_cli_write("workload", values->histogram, pcs_workload_print_histogram, sample);
     if (code != PCS_EXIT_GOOD)
         return code;
     pcs_workload_figures_find(sample, &figures);
     if (values->output)
-        code = pcs_output_file_write("workload", values->output, pcs_workload_print_csv, &figures);
+        code = pcs_cli_write("workload", values->output, pcs_workload_print_csv, &figures);
     if (code != PCS_EXIT_GOOD || is_stdout(values->output) || is_stdout(values->histogram) ||
         is_stdout(values->draws))
         return code;
-    return pcs_output_file_write("workload", "-", pcs_workload_print_table, &figures);
+    return pcs_cli_write("workload", "-", pcs_workload_print_table, &figures);
 }
 
 static int draw_and_write(const struct options *values, struct pcs_sample *sample)

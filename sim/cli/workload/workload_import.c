@@ -10,7 +10,7 @@
 #include "analysis/number.h"
 #include "sim/cli/command.h"
 #include "sim/cli/import_files.h"
-#include "sim/text/output_file.h"
+#include "sim/cli/output.h"
 
 struct options {
     const char *output, *layers;
@@ -102,8 +102,8 @@ static int check_outputs(const struct options *values, char **files)
 
     while (inputs[n])
         n++;
-    if (pcs_output_files_differ(command, values->output, values->layers) != PCS_EXIT_GOOD ||
-        pcs_output_file_check(command, values->output, "^rank,step,seconds\n0,0,", inputs, n) !=
+    if (pcs_cli_check_distinct(command, values->output, values->layers) != PCS_EXIT_GOOD ||
+        pcs_cli_check_output(command, values->output, "^rank,step,seconds\n0,0,", inputs, n) !=
             PCS_EXIT_GOOD)
         return PCS_EXIT_BAD;
     for (int i = 0; i < n && values->output; i++) {
@@ -117,8 +117,8 @@ static int check_outputs(const struct options *values, char **files)
             return PCS_EXIT_BAD;
         }
     }
-    return pcs_output_file_check(command, values->layers, "^name,elements(,ready)?\nbucket", inputs,
-                                 n);
+    return pcs_cli_check_output(command, values->layers, "^name,elements(,ready)?\nbucket", inputs,
+                                n);
 }
 
 static int write_all(const struct options *values, const struct pcs_import_result *result)
@@ -135,10 +135,10 @@ static int write_all(const struct options *values, const struct pcs_import_resul
         return PCS_EXIT_BAD;
     }
     if (values->layers)
-        code = pcs_output_file_write(usage()->name, values->layers, print_layers, result);
+        code = pcs_cli_write(usage()->name, values->layers, print_layers, result);
     if (code == PCS_EXIT_GOOD)
-        code = pcs_output_file_write(usage()->name, values->output ? values->output : "-",
-                                     print_trace, result);
+        code = pcs_cli_write(usage()->name, values->output ? values->output : "-", print_trace,
+                             result);
     if (code == PCS_EXIT_GOOD)
         tell(values, result);
     return code;

@@ -1,0 +1,45 @@
+#include "sim/cli/messages.h"
+
+#include <stdio.h>
+#include <unistd.h>
+
+static void print_message(const void *command, enum pcs_notice_kind kind, const char *text)
+{
+    if (kind == PCS_NOTICE_VERBATIM)
+        fprintf(stderr, "%s\n", text);
+    else
+        fprintf(stderr, "pcollsim %s: %s\n", (const char *)command, text);
+}
+
+int pcs_cli_exit_code(const char *command, enum pcs_status status, const struct pcs_error *error)
+{
+    if (status != PCS_OK)
+        print_message(command, PCS_NOTICE_OWN, error->text);
+    return (int)status;
+}
+
+struct pcs_notices pcs_cli_notices(const char *command)
+{
+    return (struct pcs_notices){print_message, command};
+}
+
+static void print_progress(const void *noun, size_t done, size_t n, double seconds)
+{
+    if (noun)
+        fprintf(stderr, "\r%zu of %zu %s, %.0f s ", done, n, (const char *)noun, seconds);
+    else
+        fprintf(stderr, "\rrunning, %.0f s ", seconds);
+}
+
+static void erase_progress(const void *noun)
+{
+    (void)noun;
+    fputs("\r\033[K", stderr);
+}
+
+struct pcs_batch_display pcs_cli_progress(const char *noun, bool is_quiet)
+{
+    if (is_quiet || !isatty(STDERR_FILENO))
+        return (struct pcs_batch_display){.update = NULL};
+    return (struct pcs_batch_display){print_progress, erase_progress, noun};
+}

@@ -1,0 +1,23 @@
+/*
+ * Prints the errors, notices and progress of the libraries on stderr.
+ */
+#ifndef PCS_CLI_MESSAGES_H
+#define PCS_CLI_MESSAGES_H
+
+#include "sim/app/batch.h"
+#include "sim/text/error.h"
+#include "sim/text/notice.h"
+
+/** Print "pcollsim COMMAND: ERROR" unless @p status is PCS_OK. @return the exit code */
+int pcs_cli_exit_code(const char *command, enum pcs_status status, const struct pcs_error *error);
+
+/** @return a receiver that prints notices; it borrows @p command */
+struct pcs_notices pcs_cli_notices(const char *command);
+
+/**
+ * @param noun  for the pieces of work, such as "runs"; NULL shows only the time; borrowed
+ * @return a display of one line, which stays silent if @p is_quiet or if stderr is not a terminal
+ */
+struct pcs_batch_display pcs_cli_progress(const char *noun, bool is_quiet);
+
+#endif

@@ -7,6 +7,8 @@
 #ifndef PCS_ANALYSIS_ANSWER_ANSWER_H
 #define PCS_ANALYSIS_ANSWER_ANSWER_H
 
+#include <limits.h>
+
 #include "analysis/answer/causes.h"
 #include "analysis/answer/slow_ranks.h"
 #include "analysis/html/page.h"
@@ -83,8 +85,8 @@ struct pcs_answer {
     const char *command; /**< that gives the same answer again; or NULL */
     char **warnings;     /**< sentences that could reverse the advice */
     int warnings_n;
-    char job[4 *
-             PCS_ANSWER_TEXT_SIZE]; /**< the terminal's line on the simulated job and the files */
+    /** The terminal's line on the simulated job, with the paths of the platform and the output. */
+    char job[PCS_ANSWER_TEXT_SIZE + 2 * PATH_MAX];
     struct pcs_answer_check checks[PCS_ANSWER_CHECKS_MAX];
     int checks_n;
     double causes[PCS_CAUSES]; /**< shares of the waiting */

@@ -24,7 +24,7 @@ static int visit_profiles(const char *platform, visit_function *visit, void *con
 {
     const int directory_length = (int)(strrchr(platform, '/') + 1 - platform);
     FILE *in = fopen(platform, "re");
-    char *line = NULL, name[1024];
+    char *line = NULL;
     size_t capacity = 0;
     int rc = 0;
 
@@ -32,10 +32,14 @@ static int visit_profiles(const char *platform, visit_function *visit, void *con
         return 0;
     while (rc == 0 && getline(&line, &capacity, in) > 0) {
         for (const char *at = line; rc == 0 && (at = strstr(at, "file")); at++) {
-            if (sscanf(at, "file = %*1[\"']%1023[^\"']", name) != 1)
+            int start = 0;
+            sscanf(at, "file = %*1[\"']%n", &start);
+            const char *name = at + start;
+            const int name_length = (int)strcspn(name, "\"'");
+            if (start == 0 || name_length == 0)
                 continue;
             const int length = *name == '/' ? 0 : directory_length;
-            rc = visit(context, pcs_path("%.*s%s", length, platform, name).text);
+            rc = visit(context, pcs_path("%.*s%.*s", length, platform, name_length, name).text);
         }
     }
     free(line);

@@ -31,11 +31,6 @@ static const struct result_file {
     {NULL, NULL},
 };
 
-static bool exists(const char *folder, const char *name)
-{
-    return access(pcs_path("%s/%s", folder, name).text, F_OK) == 0;
-}
-
 static bool contains(const char *folder, const char *name, const char *text)
 {
     char start[START_BYTES];
@@ -54,7 +49,8 @@ static bool is_ours(const char *folder, const struct result_file *file)
 {
     /* A host file has no signature. It comes with a platform file, or from a run under SMPI. */
     if (strcmp(file->name, "hosts.txt") == 0)
-        return exists(folder, "platform.xml") || !contains(folder, PCS_MANIFEST, "\nmachine:") ||
+        return pcs_path_has(folder, "platform.xml") ||
+               !contains(folder, PCS_MANIFEST, "\nmachine:") ||
                contains(folder, PCS_MANIFEST, "\nmachine: smpi");
     /* Under plain smpirun it is a copy of whichever file was used. */
     if (strcmp(file->name, "platform.xml") == 0 &&
@@ -66,14 +62,14 @@ static bool is_ours(const char *folder, const struct result_file *file)
 const char *pcs_result_files_find_foreign(const char *folder)
 {
     for (const struct result_file *file = files; file->name; file++) {
-        if (exists(folder, file->name) && !is_ours(folder, file))
+        if (pcs_path_has(folder, file->name) && !is_ours(folder, file))
             return file->name;
     }
     return NULL;
 }
 
 struct input_check {
-    const char *folder;
+    const char *folder, *resolved;
     struct pcs_error *error;
 };
 
@@ -82,7 +78,7 @@ static int check_input(void *context, const char *path)
     const struct input_check *check = context;
 
     for (const struct result_file *file = files; file->name; file++) {
-        if (pcs_path_is_same(path, pcs_path("%s/%s", check->folder, file->name).text))
+        if (pcs_path_is_same(path, pcs_path("%s/%s", check->resolved, file->name).text))
             return pcs_error_set(check->error,
                                  "%s/%s is an input of this run and would be replaced; expected "
                                  "another output folder",
@@ -105,9 +101,11 @@ static bool is_unedited(const char *folder, const char *path)
 int pcs_result_files_check_inputs(const char *folder, const struct pcs_scenario *scenario,
                                   const char *path, bool has_overrides, struct pcs_error *error)
 {
-    struct input_check check = {folder, error};
+    size_t existing;
+    const struct pcs_file_path target = pcs_path_resolve(folder, &existing);
+    struct input_check check = {folder, target.text, error};
 
-    if (path && check_input(&check, path) < 0 && (has_overrides || !is_unedited(folder, path)))
+    if (path && check_input(&check, path) < 0 && (has_overrides || !is_unedited(target.text, path)))
         return -1;
     return pcs_data_files_visit(scenario, check_input, &check);
 }
@@ -125,7 +123,7 @@ static int move_other(void *context, const char *from, const char *name)
         if (strcmp(name, file->name) == 0)
             return 0;
     }
-    if (exists(move->to, name))
+    if (pcs_path_has(move->to, name))
         move->error = EEXIST;
     else if (rename(pcs_path("%s/%s", from, name).text, pcs_path("%s/%s", move->to, name).text) < 0)
         move->error = errno;

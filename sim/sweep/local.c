@@ -2,7 +2,6 @@
 
 #include <math.h>
 #include <stdlib.h>
-#include <sys/stat.h>
 
 #include "sim/app/batch.h"
 #include "sim/app/estimate/estimate.h"
@@ -146,8 +145,6 @@ enum pcs_status pcs_sweep_run_local(const struct pcs_plan *plan,
                         .free_bytes = request->memory_bytes};
     enum pcs_status status = PCS_FAILED;
 
-    if (plan->writes_folders) /* If this fails, each run reports why. */
-        mkdir(pcs_path("%s/runs", request->folder).text, 0777);
     *signal = 0;
     if (!work.runs)
         pcs_error_set(error, "out of memory");

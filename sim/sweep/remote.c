@@ -89,8 +89,12 @@ void pcs_sweep_add_part_command(struct pcs_words *words, const char *prefix,
     if (!out)
         return;
     print_quoted("cd ", absolute(".", ".").text, out);
-    for (size_t i = 0; i < sizeof environment / sizeof *environment; i++)
-        print_quoted(pcs_path(" && export %s=", environment[i]).text, getenv(environment[i]), out);
+    for (size_t i = 0; i < sizeof environment / sizeof *environment; i++) {
+        const char *value = getenv(environment[i]);
+        if (value)
+            fprintf(out, " && export %s", environment[i]);
+        print_quoted("=", value, out);
+    }
     print_quoted(" && exec ", pcs_sweep_program().text, out);
     fprintf(out, " sweep --part \"$%s\"/%d", variable, parts);
     print_options(request, out);

@@ -2,7 +2,6 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
-#include <sys/stat.h>
 
 #include "analysis/summary.h"
 #include "sim/text/csv_cell.h"
@@ -147,9 +146,11 @@ void pcs_results_print(const struct pcs_plan *plan, FILE *out)
 /* A log repeats the reason, so failing to write it loses nothing. Logs of format 0 say more. */
 static void write_log(const struct pcs_planned_run *run, const char *folder)
 {
-    mkdir(pcs_path("%s/logs", folder).text, 0777);
-    FILE *out = fopen(pcs_path("%s/logs/%s.log", folder, run->id).text,
-                      run->stored.format == 0 ? "wxe" : "we");
+    const struct pcs_file_path path = pcs_path("%s/logs/%s.log", folder, run->id);
+    struct pcs_error ignored;
+
+    pcs_path_make_parents(path.text, &ignored);
+    FILE *out = fopen(path.text, run->stored.format == 0 ? "wxe" : "we");
     if (!out)
         return;
     fprintf(out, "%s\n", run->stored.text);

@@ -81,8 +81,8 @@ static int is_row_file(void *context, const char *folder, const char *name)
 
 bool pcs_sweep_is_unfinished(const char *folder)
 {
-    return has_plan(folder) || (access(pcs_path("%s/results.csv", folder).text, F_OK) < 0 &&
-                                pcs_path_visit(folder, is_row_file, NULL) > 0);
+    return has_plan(folder) ||
+           (!pcs_path_has(folder, "results.csv") && pcs_path_visit(folder, is_row_file, NULL) > 0);
 }
 
 /* ---- reading ------------------------------------------------------------------------------ */
@@ -147,7 +147,7 @@ static enum pcs_status print_finished(struct pcs_plan *plan, const char *folder,
         done += pcs_plan_is_done(&plan->runs[i]);
     pcs_notify_verbatim(notices, "%s: the sweep is unfinished; %zu of %zu runs are done", folder,
                         done, plan->runs_n);
-    if (access(pcs_path("%s/results.csv", folder).text, F_OK) == 0)
+    if (pcs_path_has(folder, "results.csv"))
         pcs_notify_verbatim(
             notices, "%s/results.csv is from before; give its name to read it instead", folder);
     pcs_results_print(plan, out);

@@ -4,10 +4,12 @@
  * They quote what others wrote (file names, values), which can be of any length and hold any byte;
  * a message stays one line of readable length nevertheless.
  */
+#define _GNU_SOURCE /* vasprintf */
 #include "sim/text/error.h"
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/text/utf8.h"
@@ -35,12 +37,37 @@ static void replace_controls(char *text)
         *text = is_control(*text) ? '?' : *text;
 }
 
+static size_t start_of_character(const char *text, size_t i)
+{
+    for (int n = 0; n < 3 && ((unsigned char)text[i] & 0xc0) == 0x80; n++)
+        i--;
+    return i;
+}
+
+/* A message that does not fit loses its middle, because the cause usually follows a long path. */
+__attribute__((format(printf, 3, 0))) static void
+write_shortened(char *text, size_t size, const char *format, va_list arguments)
+{
+    const size_t kept = size / 2 - 8; /* bytes at each end */
+    va_list again;
+    char *whole;
+
+    va_copy(again, arguments);
+    const int length = vsnprintf(text, size, format, arguments);
+    if (length >= (int)size && vasprintf(&whole, format, again) >= 0) {
+        snprintf(text, size, "%.*s...%s", (int)start_of_character(whole, kept), whole,
+                 whole + start_of_character(whole, (size_t)length - kept));
+        free(whole);
+    }
+    va_end(again);
+}
+
 int(pcs_error_set)(struct pcs_error *error, const char *format, ...)
 {
     va_list arguments;
 
     va_start(arguments, format);
-    vsnprintf(error->text, sizeof error->text, format, arguments);
+    write_shortened(error->text, sizeof error->text, format, arguments);
     va_end(arguments);
     return -1;
 }
@@ -60,7 +87,7 @@ int(pcs_error_at)(struct pcs_error *error, struct pcs_place place, const char *f
         end += sprintf(end, ":%d:%d", place.line, place.column);
     end += sprintf(end, ": ");
     va_start(arguments, format);
-    vsnprintf(end, (size_t)(limit - end), format, arguments);
+    write_shortened(end, (size_t)(limit - end), format, arguments);
     va_end(arguments);
     return -1;
 }

@@ -2,16 +2,17 @@
  * Checks that keep a command from replacing its own input or a file of another kind.
  */
 #include <errno.h>
-#include <libgen.h>
 #include <regex.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/text/output_file.h"
+#include "sim/text/path.h"
 
 #define SIGNATURE_BYTES 16384
+/* The suffix of the temporary name needs this many bytes. */
+#define SUFFIX_BYTES 16
 
 static bool is_standard_stream(const char *path)
 {
@@ -50,45 +51,47 @@ enum pcs_status pcs_output_file_check(const char *path, const char *signature,
 {
     const char *reason = NULL;
     struct stat file;
+    size_t existing;
 
-    if (!path || is_standard_stream(path) || stat(path, &file) < 0 || !S_ISREG(file.st_mode))
+    if (!path || is_standard_stream(path))
+        return PCS_OK;
+    if (pcs_path_check_length(path, SUFFIX_BYTES, error) < 0)
+        return PCS_BAD_INPUT;
+    const struct pcs_file_path target = pcs_path_resolve(path, &existing);
+    if (stat(target.text, &file) < 0 || !S_ISREG(file.st_mode))
         return PCS_OK;
     for (int i = 0; i < inputs_n; i++) {
         if (inputs[i] && is_same_file(&file, inputs[i]))
             reason = "it is an input of this command";
     }
     if (!reason && file.st_size > 0)
-        reason = check_contents(path, signature);
+        reason = check_contents(target.text, signature);
     if (!reason)
         return PCS_OK;
     return PCS_REFUSE(error, "will not replace %s: %s; choose another output or move the file away",
                       path, reason);
 }
 
-/** Compares paths that need not exist yet, by their directories and last components. */
-static bool is_same_entry(const char *first, const char *second)
+/** Compares paths that need not exist yet. Outputs may share a device or a pipe. */
+static bool collide(const char *first, const char *second)
 {
-    char *a = strdup(first), *b = strdup(second);
-    struct stat directory;
-    const bool is_same = a && b && strcmp(basename(a), basename(b)) == 0 &&
-                         stat(dirname(a), &directory) == 0 && is_same_file(&directory, dirname(b));
+    size_t a_existing, b_existing;
+    struct pcs_file_path a = pcs_path_resolve(first, &a_existing);
+    struct pcs_file_path b = pcs_path_resolve(second, &b_existing);
+    struct stat file;
 
-    free(a);
-    free(b);
-    return is_same;
+    if (strcmp(a.text + a_existing, b.text + b_existing) != 0 ||
+        (stat(a.text, &file) == 0 && !S_ISREG(file.st_mode)))
+        return false;
+    a.text[a_existing] = b.text[b_existing] = '\0';
+    return pcs_path_is_same(a.text, b.text);
 }
 
 enum pcs_status pcs_output_files_differ(const char *first, const char *second,
                                         struct pcs_error *error)
 {
-    struct stat file;
-
-    if (!first || !second || is_standard_stream(first) || is_standard_stream(second))
-        return PCS_OK;
-    const bool collide = stat(first, &file) == 0
-                             ? S_ISREG(file.st_mode) && is_same_file(&file, second)
-                             : is_same_entry(first, second);
-    if (!collide)
+    if (!first || !second || is_standard_stream(first) || is_standard_stream(second) ||
+        !collide(first, second))
         return PCS_OK;
     return PCS_REFUSE(error, "two outputs would be written to %s; give each its own file", second);
 }

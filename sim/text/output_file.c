@@ -41,6 +41,8 @@ enum pcs_status pcs_output_stream_write(FILE *out, const char *name, pcs_print_f
 enum pcs_status pcs_output_file_write(const char *path, pcs_print_function *print,
                                       const void *context, struct pcs_error *error)
 {
+    if (pcs_path_make_parents(path, error) < 0)
+        return PCS_BAD_INPUT;
     const bool is_file = !is_special(path);
     /* The file behind a symbolic link is replaced, and the link stays. */
     struct pcs_file_path resolved;

@@ -12,7 +12,8 @@
 typedef int pcs_print_function(const void *context, FILE *out);
 
 /**
- * Let @p print write @p path. An older file stays until the new one is complete.
+ * Let @p print write @p path, and create the missing directories above it. An older file stays
+ * until the new one is complete.
  *
  * @return PCS_OK; PCS_BAD_INPUT when there can be no such file; PCS_FAILED
  */

@@ -1,13 +1,13 @@
 #include "sim/validate/experiment.h"
 
 #include <errno.h>
-#include <limits.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/text/array.h"
 #include "sim/text/file.h"
+#include "sim/text/path.h"
 
 #define RUNS_MAX 10000
 #define NOTES_BYTES_MAX (1 << 20)
@@ -247,12 +247,11 @@ int pcs_experiment_read(const char *path, uint64_t seeds, struct pcs_experiment 
 {
     const char *name = strrchr(path, '/') + 1;
     const int length = (int)(strlen(path) - strlen(".yaml"));
-    char notes[PATH_MAX], published[PATH_MAX];
-    const struct pcs_source source = {.name = notes};
+    const struct pcs_file_path notes = pcs_path("%.*s.md", length, path);
+    const struct pcs_file_path published = pcs_path("%.*s.csv", length, path);
+    const struct pcs_source source = {.name = notes.text};
     size_t size;
 
-    snprintf(notes, sizeof notes, "%.*s.md", length, path);
-    snprintf(published, sizeof published, "%.*s.csv", length, path);
     *e = (struct pcs_experiment){.name = strndup(name, strlen(name) - strlen(".yaml")),
                                  .stem = strndup(path, (size_t)length),
                                  .seeds = seeds};
@@ -261,7 +260,7 @@ int pcs_experiment_read(const char *path, uint64_t seeds, struct pcs_experiment 
     if (read_runs(e, path, error) < 0 ||
         pcs_text_file_read(&source, NOTES_BYTES_MAX, &e->notes, &size, error) < 0)
         return -1;
-    return read_published(e, published, error);
+    return read_published(e, published.text, error);
 }
 
 void pcs_published_row_fini(struct pcs_published_row *row)

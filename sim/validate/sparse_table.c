@@ -2,9 +2,9 @@
  * ok-topk.csv: the words that the sparse kinds send beside their formulas, and BERT's times by
  * phase.
  */
-#include <limits.h>
 #include <stdlib.h>
 
+#include "sim/text/path.h"
 #include "sim/validate/tables.h"
 
 /* Sweeps beside the experiment's files. A run's `name` goes to the column `table`. */
@@ -46,9 +46,8 @@ int pcs_validate_print_sparse(const struct pcs_experiment *e, FILE *out, struct 
           "published_communication_s,published_select_s,published_total_s\n",
           out);
     for (size_t i = 0; i < sizeof sweeps / sizeof *sweeps; i++) {
-        char path[PATH_MAX];
-        snprintf(path, sizeof path, "%s/%s.yaml", e->stem, sweeps[i]);
-        if (print_sweep(path, out, error) < 0)
+        const struct pcs_file_path path = pcs_path("%s/%s.yaml", e->stem, sweeps[i]);
+        if (print_sweep(path.text, out, error) < 0)
             return -1;
     }
     for (uint64_t i = 0; i < e->runs_n; i++) {

@@ -31,8 +31,8 @@ bad 'expected it only with platform.model: aries' flat --ranks 4 --set platform.
 for ranks in 0 -1 four 1000001 1e3; do
     bad "ranks: \"$ranks\": .*; expected a whole number from 1" aries "--ranks=$ranks" -o x.xml
 done
-call 2 platform aries --ranks 4 -o no/such/x.xml
-says err 'cannot write no/such/x.xml: No such file'
+call 2 platform aries --ranks 4 -o /dev/null/x.xml
+says err 'cannot make the directory /dev/null: Not a directory'
 if [ -c /dev/full ]; then
     code=0
     "$pcollsim" platform aries --ranks 4 -o - > /dev/full 2> err || code=$?

@@ -84,8 +84,8 @@ call 2 report empty
 says err 'empty: no result folder'
 call 2 report nowhere
 says err 'nowhere: No such file or directory'
-call 2 report $good -o nowhere/report.txt
-says err 'nowhere/report.txt: No such file'
+call 2 report $good -o /dev/null/report.txt
+says err 'cannot make the directory /dev/null: Not a directory'
 
 # ---- details ----
 call 0 report $good --format csv --detail

@@ -23,8 +23,8 @@ says err 'timeline: 1 run without traces; expected one with output.trace steps o
 call 2 report solo other --timeline none.json
 says err 'timeline: 2 runs; expected one'
 [ ! -e none.json ] || fail "none.json was written"
-call 2 report solo --timeline /nowhere/x.json
-says err 'cannot write /nowhere/x.json'
+call 2 report solo --timeline /dev/null/x.json
+says err 'cannot make the directory /dev/null: Not a directory'
 
 # The trace of SimGrid: a container for each rank and its helper, and the result is the same.
 call 0 run small.yaml -o untraced --machine smpi

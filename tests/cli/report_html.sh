@@ -40,7 +40,7 @@ call 0 report rounds --format html
 says out '<td>no steps.csv with all steps: no intervals'
 
 # A page that cannot be written leaves nothing.
-call 2 report solo --format html -o /nowhere/x.html
-says err '/nowhere/x.html: No such file or directory'
+call 2 report solo --format html -o /dev/null/x.html
+says err 'cannot make the directory /dev/null: Not a directory'
 
 exit $failed

@@ -73,8 +73,8 @@ bad 'fewer than k ranks' '{distribution: random-k, k: 9, value: 1ms}' --ranks 8
 bad 'not as many amounts as ranks' '{distribution: shifted, amounts: [1ms]}' --ranks 2
 bad 'no such rank' '{distribution: slow-rank, rank: 8, value: 1ms}' --ranks 8
 bad '--samples 0; expected' '{distribution: constant, value: 0}' --samples 0
-call 2 workload '{distribution: constant, value: 0}' -o no/such/file
-says err 'cannot write no/such/file'
+call 2 workload '{distribution: constant, value: 0}' -o /dev/null/file
+says err 'cannot make the directory /dev/null: Not a directory'
 bad 'missing\.yaml' missing.yaml
 bad 'none\.csv": No such file' '{distribution: trace, file: none.csv}'
 

@@ -183,11 +183,11 @@ static void print_summary(const struct pcs_import *import, const struct pcs_impo
 static int run(struct pcs_import *import, int operands_n, char *const *operands)
 {
     struct pcs_import_result *result = import->result;
-    char directory[PATH_MAX];
+    struct pcs_file_path directory;
     int rc;
 
-    if (!import->options->column && pcs_recorded_run_find(operands_n, operands, directory))
-        rc = pcs_recorded_run_read(import, directory);
+    if (!import->options->column && pcs_recorded_run_find(operands_n, operands, &directory))
+        rc = pcs_recorded_run_read(import, directory.text);
     else
         rc = pcs_import_list_files(import, operands_n, operands) < 0 ? -1 : read_files(import);
     if (rc < 0 || pcs_import_arrange(import) < 0)

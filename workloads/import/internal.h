@@ -9,6 +9,7 @@
 #include <stdio.h>
 
 #include "sim/text/dictionary.h"
+#include "sim/text/path.h"
 #include "sim/text/sheet/sheet.h"
 #include "workloads/import/import.h"
 
@@ -150,8 +151,8 @@ bool pcs_logs_may_hold_times(const struct pcs_sheet *sheet);
 int pcs_logs_interpret(struct pcs_import *import, struct pcs_sheet *sheets);
 
 /** @return whether the operands are a recording of pcoll_torch: its directory, or its files
- *  @param directory  gets the path, in PATH_MAX bytes */
-bool pcs_recorded_run_find(int operands_n, char *const *operands, char *directory);
+ *  @param directory  gets the path */
+bool pcs_recorded_run_find(int operands_n, char *const *operands, struct pcs_file_path *directory);
 int pcs_recorded_run_read(struct pcs_import *import, const char *directory);
 
 /*

@@ -26,25 +26,17 @@ struct rank_file {
     int at[COLUMNS];
 };
 
-static bool has_file(const char *directory, const char *name)
-{
-    char path[2 * PATH_MAX];
-
-    snprintf(path, sizeof path, "%s/%s", directory, name);
-    return access(path, F_OK) == 0;
-}
-
-bool pcs_recorded_run_find(int operands_n, char *const *operands, char *directory)
+bool pcs_recorded_run_find(int operands_n, char *const *operands, struct pcs_file_path *directory)
 {
     const char *slash = strrchr(operands[0], '/');
     const size_t length = slash ? (size_t)(slash - operands[0]) + 1 : 0;
     char next_rank[32];
     int ranks = 0;
 
-    snprintf(directory, PATH_MAX, "%s", operands[0]);
-    if (operands_n == 1 && has_file(directory, MANIFEST))
+    *directory = pcs_path("%s", operands[0]);
+    if (operands_n == 1 && pcs_path_has(directory->text, MANIFEST))
         return true;
-    snprintf(directory, PATH_MAX, "%.*s", slash ? (int)length : 1, slash ? operands[0] : ".");
+    *directory = pcs_path("%.*s", slash ? (int)length : 1, slash ? operands[0] : ".");
     for (int i = 0; i < operands_n; i++) {
         if (strncmp(operands[i], operands[0], length) != 0)
             return false;
@@ -57,7 +49,8 @@ bool pcs_recorded_run_find(int operands_n, char *const *operands, char *director
     }
     /* Some of the ranks' files are read as ordinary logs. */
     snprintf(next_rank, sizeof next_rank, "rank-%d.csv", ranks);
-    return has_file(directory, MANIFEST) && (ranks == 0 || !has_file(directory, next_rank));
+    return pcs_path_has(directory->text, MANIFEST) &&
+           (ranks == 0 || !pcs_path_has(directory->text, next_rank));
 }
 
 static const char *add_file(struct pcs_import *import, const char *directory, const char *name)
@@ -235,7 +228,7 @@ int pcs_recorded_run_read(struct pcs_import *import, const char *directory)
     int rc = root ? read_manifest(import, root) : -1;
 
     pcs_document_fini(&document);
-    if (rc < 0 || (has_file(directory, BUCKETS) && read_buckets(import, directory) < 0))
+    if (rc < 0 || (pcs_path_has(directory, BUCKETS) && read_buckets(import, directory) < 0))
         return -1;
     struct rank_file *files = calloc((size_t)import->result->job_ranks, sizeof *files);
     if (!files)

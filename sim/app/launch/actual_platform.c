@@ -177,5 +177,7 @@ int pcs_actual_platform_record(struct pcs_actual_platform *actual,
     result->smpirun = command->line;
     if (actual->difference)
         replace_platform(actual, command->hostfile, result);
-    return rc;
+    if (rc < 0 || pcs_path_check_length(actual->file.text, 0, error) < 0)
+        return -1;
+    return actual->difference ? pcs_path_check_length(actual->hostfile.text, 0, error) : 0;
 }

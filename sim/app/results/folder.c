@@ -13,30 +13,24 @@
 #include "sim/store/file_lock.h"
 #include "sim/text/path.h"
 
+/* Room for ".tmp-run/run-XXXXXX-dead/replaced/" and the name of a result file. */
+#define WORK_NAME_BYTES 64
+
 static enum pcs_status fail(struct pcs_error *error, const char *what, const char *path)
 {
     pcs_error_set(error, "cannot %s %s: %s", what, path, strerror(errno));
     return PCS_FAILED;
 }
 
-static char *join(const char *folder, const char *name)
-{
-    char *path = NULL;
-    return asprintf(&path, "%s/%s", folder, name) < 0 ? NULL : path;
-}
-
 FILE *pcs_file_in(const char *folder, const char *name, const char *mode)
 {
-    char *path = join(folder, name);
-    FILE *file = path ? fopen(path, mode) : NULL;
-    free(path);
-    return file;
+    return fopen(pcs_path("%s/%s", folder, name).text, mode);
 }
 
 char *pcs_temporary_folder(struct pcs_error *error)
 {
     const char *parent = getenv("TMPDIR");
-    char *path = join(parent && *parent ? parent : "/tmp", "pcollsim-XXXXXX");
+    char *path = strdup(pcs_path("%s/pcollsim-XXXXXX", parent && *parent ? parent : "/tmp").text);
     if (path && mkdtemp(path))
         return path;
     fail(error, "make", path ? path : "a temporary folder");
@@ -181,8 +175,10 @@ static enum pcs_status make_work(struct pcs_folder *folder, struct pcs_error *er
         pcs_path_visit(folder->temporary, remove_leftover, folder);
         remove_work(folder->temporary, folder->target); /* where release 1.0.0 worked */
     }
-    folder->work = join(folder->temporary, "run-XXXXXX");
-    folder->path = folder->work && mkdtemp(folder->work) ? join(folder->work, "result") : NULL;
+    folder->work = strdup(pcs_path("%s/run-XXXXXX", folder->temporary).text);
+    folder->path = folder->work && mkdtemp(folder->work)
+                       ? strdup(pcs_path("%s/result", folder->work).text)
+                       : NULL;
     if (!folder->path || mkdir(folder->path, 0777) < 0)
         return fail(error, "make", folder->target);
     return PCS_OK;
@@ -202,7 +198,8 @@ enum pcs_status pcs_folder_open(struct pcs_folder *folder, const char *target, b
         status = fail(error, "make", target);
     else if (length == 0)
         pcs_error_set(error, "the output folder has an empty name");
-    else
+    else if (pcs_path_check_length(folder->target, WORK_NAME_BYTES, error) == 0 &&
+             pcs_path_make_parents(folder->target, error) == 0)
         status = look_at_target(folder, force, error);
     if (status == PCS_OK)
         status = take_lock(folder, error);

@@ -28,7 +28,8 @@ struct pcs_folder {
     "output folder at the same time"
 
 /**
- * Begin a folder. One process at a time makes a folder of that name.
+ * Begin a folder, and create the missing directories above it. One process at a time makes a folder
+ * of that name.
  *
  * @param force  one with a manifest, or an empty one, may be in the way; files that the user
  *               added to it are kept

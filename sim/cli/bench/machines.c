@@ -9,6 +9,7 @@
 #include "sim/app/launch/smpirun.h"
 #include "sim/app/results/folder.h"
 #include "sim/cli/data_files.h"
+#include "sim/text/path.h"
 #include "sim/version/installed.h"
 
 const struct pcs_bench_program_row pcs_bench_programs[PCS_BENCH_PROGRAMS] = {
@@ -132,13 +133,12 @@ static void measure(void *context, size_t i, const atomic_bool *stop)
         t.is_counted || bench->runs_all_programs || pcs_bench_programs[t.program].is_in_table;
     if (!is_wanted || *session->error.text || load(&t, bench->bytes) < 0)
         return;
-    char result[PATH_MAX];
-    snprintf(result, sizeof result, "%s/result", session->directory);
+    const struct pcs_file_path result = pcs_path("%s/result", session->directory);
     if (pcs_smpirun_check(&t.scenario, &session->error) == PCS_OK &&
         pcs_smpirun_write_files(&t.scenario, session->directory, &session->error) == 0 &&
         run_program(&t) == 0)
-        count_messages(&t, result);
-    pcs_folder_remove(result);
+        count_messages(&t, result.text);
+    pcs_folder_remove(result.text);
     pcs_scenario_fini(&t.scenario);
 }
 

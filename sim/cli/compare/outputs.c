@@ -1,14 +1,10 @@
 #include "sim/cli/compare/outputs.h"
 
-#include <errno.h>
-#include <limits.h>
-#include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
 #include "sim/app/signals.h"
+#include "sim/cli/messages.h"
 #include "sim/cli/output.h"
 #include "sim/compare/schedules.h"
+#include "sim/text/path.h"
 
 #define CSV "compare.csv"
 #define PAGE "compare.html"
@@ -24,34 +20,20 @@ struct place {
     int code;
 };
 
-static bool refuse(struct place *place, const char *path, int reason)
-{
-    fprintf(stderr, "pcollsim compare: cannot write to %s: %s\n", path, strerror(reason));
-    place->code = PCS_EXIT_BAD;
-    return false;
-}
-
-static bool make_path(struct place *place, const char *name, char path[PATH_MAX])
+static struct pcs_file_path path_of(const struct place *place, const char *name)
 {
     const char *directory = place->directory && *place->directory ? place->directory : ".";
 
-    return snprintf(path, PATH_MAX, "%s/%s%s", directory, place->prefix, name) < PATH_MAX ||
-           refuse(place, directory, ENAMETOOLONG);
+    return pcs_path("%s/%s%s", directory, place->prefix, name);
 }
 
 static bool make_directories(struct place *place)
 {
-    char path[PATH_MAX];
+    struct pcs_error error;
 
-    if (!make_path(place, "", path))
-        return false;
-    for (char *slash = strchr(path + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
-        *slash = '\0';
-        if (access(path, F_OK) < 0 && mkdir(path, 0777) < 0 && errno != EEXIST)
-            return refuse(place, path, errno);
-        *slash = '/';
-    }
-    return access(path, W_OK | X_OK) == 0 || refuse(place, path, errno);
+    if (pcs_path_make_directory(path_of(place, "").text, &error) < 0)
+        place->code = pcs_cli_exit_code("compare", PCS_BAD_INPUT, &error);
+    return place->code == PCS_EXIT_GOOD;
 }
 
 /* Write a file; without @p write, only check that it may be written. */
@@ -60,17 +42,15 @@ static bool handle_file(void *context, const char *name, int (*write)(const void
 {
     struct place *place = context;
     struct pcs_signals signals;
-    char path[PATH_MAX];
+    const struct pcs_file_path path = path_of(place, name);
 
-    if (!make_path(place, name, path))
-        return false;
     if (write) {
         pcs_signals_hold(&signals);
-        place->code = pcs_cli_write("compare", path, write, content);
+        place->code = pcs_cli_write("compare", path.text, write, content);
         pcs_signals_release(&signals);
     } else {
         place->code =
-            pcs_cli_check_output("compare", path, place->signature,
+            pcs_cli_check_output("compare", path.text, place->signature,
                                  (const char *const *)place->inputs->items, place->inputs->items_n);
     }
     return place->code == PCS_EXIT_GOOD;

@@ -1,6 +1,5 @@
 #include "sim/cli/report/plot_directory.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,26 +8,16 @@
 
 #include <zlib.h>
 
+#include "sim/app/results/folder.h"
 #include "sim/cli/command.h"
+#include "sim/cli/messages.h"
 
 #define LIST ".pcollsim-plots"
-
-struct path {
-    char text[PATH_MAX + NAME_MAX + 2];
-};
 
 /** A line of the list: "CHECKSUM NAME". It is empty for anything but a readable, regular file. */
 struct entry {
     char text[NAME_MAX + 32];
 };
-
-static struct path join(const char *directory, const char *name)
-{
-    struct path path;
-
-    snprintf(path.text, sizeof path.text, "%s/%s", directory, name);
-    return path;
-}
 
 static int cannot_write(const char *path, int code)
 {
@@ -38,22 +27,22 @@ static int cannot_write(const char *path, int code)
 
 int pcs_plot_directory_open(struct pcs_plot_directory *directory, const char *path)
 {
-    *directory = (struct pcs_plot_directory){.path = path, .is_new = mkdir(path, 0777) == 0};
-    if (!directory->is_new && errno != EEXIST)
-        return cannot_write(path, PCS_EXIT_BAD);
-    snprintf(directory->staging, sizeof directory->staging, "%s/.staging-XXXXXX", path);
-    return mkdtemp(directory->staging) ? PCS_EXIT_GOOD : cannot_write(path, PCS_EXIT_BAD);
+    struct pcs_error error;
+
+    *directory = (struct pcs_plot_directory){.path = path,
+                                             .staging = pcs_path("%s/.staging-XXXXXX", path),
+                                             .is_new = access(path, F_OK) < 0};
+    if (pcs_path_make_directory(path, &error) < 0)
+        return pcs_cli_exit_code("report", PCS_BAD_INPUT, &error);
+    return mkdtemp(directory->staging.text) ? PCS_EXIT_GOOD : cannot_write(path, PCS_EXIT_BAD);
 }
 
 FILE *pcs_plot_directory_file(const struct pcs_plot_directory *directory, const char *name,
                               const char *extension, const char *mode)
 {
-    char file[NAME_MAX];
-
-    snprintf(file, sizeof file, "%s.%s", name, extension);
-    FILE *out = fopen(join(directory->staging, file).text, mode);
+    FILE *out = fopen(pcs_path("%s/%s.%s", directory->staging.text, name, extension).text, mode);
     if (!out)
-        cannot_write(join(directory->path, file).text, PCS_EXIT_FAILED);
+        cannot_write(pcs_path("%s/%s.%s", directory->path, name, extension).text, PCS_EXIT_FAILED);
     return out;
 }
 
@@ -61,7 +50,7 @@ FILE *pcs_plot_directory_file(const struct pcs_plot_directory *directory, const 
 
 static struct entry entry_of(const char *directory, const char *name)
 {
-    const struct path path = join(directory, name);
+    const struct pcs_file_path path = pcs_path("%s/%s", directory, name);
     struct entry entry = {""};
     unsigned char block[BUFSIZ];
     unsigned long checksum = 0;
@@ -83,7 +72,7 @@ static struct entry entry_of(const char *directory, const char *name)
 /** @return whether an earlier report wrote this file and nobody has changed it since */
 static bool is_generated(const struct pcs_plot_directory *directory, const char *name)
 {
-    FILE *list = fopen(join(directory->path, LIST).text, "re");
+    FILE *list = fopen(pcs_path("%s/%s", directory->path, LIST).text, "re");
     struct entry line;
     bool is_found = false;
 
@@ -100,31 +89,20 @@ static bool is_generated(const struct pcs_plot_directory *directory, const char 
 
 /* ---- publishing --------------------------------------------------------------------------- */
 
-static int is_visible(const struct dirent *entry)
-{
-    return entry->d_name[0] != '.';
-}
-
 /** Visit the files in @p path until a visit fails. @return an exit code */
-static int for_each_file(const struct pcs_plot_directory *directory, const char *path,
-                         int (*visit)(const struct pcs_plot_directory *directory, const char *name))
+static int for_each_file(struct pcs_plot_directory *directory, const char *path,
+                         int (*visit)(void *directory, const char *path, const char *name))
 {
-    struct dirent **entries = NULL;
-    const int n = scandir(path, &entries, is_visible, alphasort);
-    int code = n < 0 ? cannot_write(path, PCS_EXIT_FAILED) : PCS_EXIT_GOOD;
+    const int code = pcs_path_visit(path, visit, directory);
 
-    for (int i = 0; i < n; i++) {
-        code = code == PCS_EXIT_GOOD ? visit(directory, entries[i]->d_name) : code;
-        free(entries[i]);
-    }
-    free(entries);
-    return code;
+    return code < 0 ? cannot_write(path, PCS_EXIT_FAILED) : code;
 }
 
-static int check_and_list(const struct pcs_plot_directory *directory, const char *name)
+static int check_and_list(void *context, const char *staging, const char *name)
 {
-    const struct entry staged = entry_of(directory->staging, name);
-    const struct path target = join(directory->path, name);
+    const struct pcs_plot_directory *directory = context;
+    const struct entry staged = entry_of(staging, name);
+    const struct pcs_file_path target = pcs_path("%s/%s", directory->path, name);
     struct stat status;
 
     if (lstat(target.text, &status) == 0 && !is_generated(directory, name) &&
@@ -135,7 +113,7 @@ static int check_and_list(const struct pcs_plot_directory *directory, const char
                 target.text);
         return PCS_EXIT_BAD;
     }
-    FILE *list = fopen(join(directory->staging, LIST).text, "ae");
+    FILE *list = fopen(pcs_path("%s/%s", staging, LIST).text, "ae");
     if (list)
         fprintf(list, "%s\n", staged.text);
     return list && fclose(list) == 0 ? PCS_EXIT_GOOD
@@ -143,44 +121,46 @@ static int check_and_list(const struct pcs_plot_directory *directory, const char
 }
 
 /** A plot of other runs would be mistaken for one of this report. */
-static int remove_if_outdated(const struct pcs_plot_directory *directory, const char *name)
+static int remove_if_outdated(void *context, const char *path, const char *name)
 {
-    if (access(join(directory->staging, name).text, F_OK) != 0 && is_generated(directory, name))
-        unlink(join(directory->path, name).text);
+    const struct pcs_plot_directory *directory = context;
+
+    if (access(pcs_path("%s/%s", directory->staging.text, name).text, F_OK) != 0 &&
+        is_generated(directory, name))
+        unlink(pcs_path("%s/%s", path, name).text);
     return PCS_EXIT_GOOD;
 }
 
-static int move_into_place(const struct pcs_plot_directory *directory, const char *name)
+static int move_into_place(void *context, const char *staging, const char *name)
 {
-    const struct path target = join(directory->path, name);
+    const struct pcs_plot_directory *directory = context;
+    const struct pcs_file_path target = pcs_path("%s/%s", directory->path, name);
 
-    if (rename(join(directory->staging, name).text, target.text) < 0)
+    if (rename(pcs_path("%s/%s", staging, name).text, target.text) < 0)
         return cannot_write(target.text, PCS_EXIT_FAILED);
     return PCS_EXIT_GOOD;
 }
 
-int pcs_plot_directory_publish(const struct pcs_plot_directory *directory)
+/** The list is moved last, so that it never names a file that is not in place. */
+static int move_unless_list(void *context, const char *staging, const char *name)
 {
-    int code = for_each_file(directory, directory->staging, check_and_list);
+    return strcmp(name, LIST) == 0 ? PCS_EXIT_GOOD : move_into_place(context, staging, name);
+}
+
+int pcs_plot_directory_publish(struct pcs_plot_directory *directory)
+{
+    int code = for_each_file(directory, directory->staging.text, check_and_list);
 
     if (code == PCS_EXIT_GOOD)
         code = for_each_file(directory, directory->path, remove_if_outdated);
     if (code == PCS_EXIT_GOOD)
-        code = for_each_file(directory, directory->staging, move_into_place);
-    return code == PCS_EXIT_GOOD ? move_into_place(directory, LIST) : code;
-}
-
-static int remove_staged(const struct pcs_plot_directory *directory, const char *name)
-{
-    unlink(join(directory->staging, name).text);
-    return PCS_EXIT_GOOD;
+        code = for_each_file(directory, directory->staging.text, move_unless_list);
+    return code == PCS_EXIT_GOOD ? move_into_place(directory, directory->staging.text, LIST) : code;
 }
 
 void pcs_plot_directory_close(const struct pcs_plot_directory *directory)
 {
-    for_each_file(directory, directory->staging, remove_staged);
-    remove_staged(directory, LIST);
-    rmdir(directory->staging);
+    pcs_folder_remove(directory->staging.text);
     if (directory->is_new)
         rmdir(directory->path); /* This fails, as intended, if the plots were published. */
 }

@@ -8,13 +8,14 @@
 #ifndef PCS_CLI_REPORT_PLOT_DIRECTORY_H
 #define PCS_CLI_REPORT_PLOT_DIRECTORY_H
 
-#include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
 
+#include "sim/text/path.h"
+
 struct pcs_plot_directory {
     const char *path;
-    char staging[PATH_MAX];
+    struct pcs_file_path staging;
     bool is_new;
 };
 
@@ -26,7 +27,7 @@ FILE *pcs_plot_directory_file(const struct pcs_plot_directory *directory, const 
                               const char *extension, const char *mode);
 
 /** Move the staged files into place, or none if one would destroy a file. @return an exit code */
-int pcs_plot_directory_publish(const struct pcs_plot_directory *directory);
+int pcs_plot_directory_publish(struct pcs_plot_directory *directory);
 
 /** Remove whatever was not published. */
 void pcs_plot_directory_close(const struct pcs_plot_directory *directory);

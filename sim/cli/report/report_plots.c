@@ -100,7 +100,7 @@ static bool draw(struct plotting *plotting, const char *name, FILE *script)
     char file[NAME_SIZE + 8];
     const struct pcs_child gnuplot = {
         .argv = (const char *[]){"gnuplot", "--default-settings", file, NULL},
-        .folder = plotting->directory.staging,
+        .folder = plotting->directory.staging.text,
     };
     struct pcs_child_result result;
 

@@ -4,7 +4,6 @@
 #include "sim/cli/report/report_table.h"
 
 #include <inttypes.h>
-#include <limits.h>
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
@@ -12,6 +11,7 @@
 #include "analysis/report/figure_text.h"
 #include "analysis/report/report_view.h"
 #include "sim/app/launch/shell_word.h"
+#include "sim/text/path.h"
 #include "sim/text/text_table.h"
 
 #define LINE_MAX_WIDTH 80
@@ -158,10 +158,9 @@ int pcs_report_show(const char *command, const char *folder, const char *file)
 {
     struct pcs_error error = {"out of memory"};
     struct pcs_report report = {.runs = NULL};
-    char path[PATH_MAX];
 
-    snprintf(path, sizeof path, "%s/%s", folder, file);
-    const int rc = pcs_report_add(&report, path, &error) < 0 ||
+    const struct pcs_file_path path = pcs_path("%s/%s", folder, file);
+    const int rc = pcs_report_add(&report, path.text, &error) < 0 ||
                            pcs_report_finish(&report, &error) < 0 ||
                            pcs_report_print(&report, stdout) < 0
                        ? -1

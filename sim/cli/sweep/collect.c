@@ -1,7 +1,5 @@
 #include "sim/cli/sweep/collect.h"
 
-#include <unistd.h>
-
 #include "sim/cli/messages.h"
 #include "sim/cli/report/report_table.h"
 #include "sim/sweep/lookup.h"
@@ -46,7 +44,7 @@ static int conclude_incomplete(const struct pcs_plan *plan, const struct pcs_swe
             return pcs_cli_exit_code("sweep", PCS_FAILED, &error);
         fprintf(stderr, "pcollsim sweep: %zu of %zu runs are in %s/results.csv\n", tally->done,
                 plan->runs_n, folder);
-    } else if (access(pcs_path("%s/results.csv", folder).text, F_OK) == 0) {
+    } else if (pcs_path_has(folder, "results.csv")) {
         fprintf(stderr,
                 "pcollsim sweep: the earlier %s/results.csv stays until this sweep is complete\n",
                 folder);

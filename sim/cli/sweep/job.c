@@ -4,7 +4,6 @@
  */
 #include <signal.h>
 #include <sys/prctl.h>
-#include <sys/stat.h>
 
 #include "sim/app/batch.h"
 #include "sim/cli/messages.h"
@@ -75,7 +74,6 @@ static void run_unless_done(struct job *job, const char *id, struct pcs_executio
     if (execution->status != PCS_OK || job->is_done)
         return;
     pcs_machine_check_environment(execution->machine, &execution->notices);
-    mkdir("runs", 0777);
     pcs_execute(execution, stop);
     if (execution->status != PCS_OK && !*stop)
         store_failure(job, execution);

@@ -1,7 +1,6 @@
 #include "sim/cli/sweep/show.h"
 
 #include <inttypes.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/app/launch/shell_word.h"
@@ -117,9 +116,6 @@ int pcs_sweep_show_commands(const struct pcs_plan *plan, const struct pcs_sweep_
 {
     int code = PCS_EXIT_GOOD;
 
-    /* If these fail, writing the first scenario reports why. */
-    mkdir(pcs_path("%s/scenarios", options->request.folder).text, 0777);
-    mkdir(pcs_path("%s/runs", options->request.folder).text, 0777);
     for (size_t i = 0; code == PCS_EXIT_GOOD && i < plan->runs_n; i++) {
         if (plan->runs[i].is_selected)
             code = show_command(plan, &plan->runs[i], options);

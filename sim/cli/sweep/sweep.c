@@ -3,7 +3,6 @@
  */
 #include <errno.h>
 #include <stdlib.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/cli/data_files.h"
@@ -88,8 +87,8 @@ static enum pcs_status open_folder(const struct pcs_sweep_options *options,
 
     if (options->collect && access(folder, R_OK) < 0)
         return PCS_REFUSE(error, "cannot read the folder %s: %s", folder, strerror(errno));
-    if (mkdir(folder, 0777) < 0 && errno != EEXIST)
-        return PCS_REFUSE(error, "cannot make the folder %s: %s", folder, strerror(errno));
+    if (pcs_path_make_directory(folder, error) < 0)
+        return PCS_BAD_INPUT;
     const enum pcs_status status = pcs_results_check(folder, error);
     return status == PCS_OK ? pcs_sweep_lock_open(lock, folder, error) : status;
 }

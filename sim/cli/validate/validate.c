@@ -1,7 +1,6 @@
 /*
  * pcollsim validate: published experiments beside ours.
  */
-#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -15,6 +14,7 @@
 #include "sim/cli/validate/real.h"
 #include "sim/cli/validate/verdict.h"
 #include "sim/compat/data_tree.h"
+#include "sim/text/path.h"
 #include "sim/validate/settings.h"
 
 #define PAGE_SIGNATURE "^# Validation against|\\| (experiment|kind) \\|"
@@ -114,12 +114,12 @@ static int answer(struct pcs_experiment_list *v, const struct validate_options *
                   const char *name)
 {
     const bool is_requested = values->output || values->keep_runs;
-    char standard[NAME_MAX];
-    const struct pcs_validate_directory directory = {values->output ? values->output : standard,
-                                                     values->force || !values->output,
-                                                     values->keep_runs};
+    const struct pcs_file_path standard =
+        pcs_path("validate%s%s", name ? "-" : "", name ? name : "");
+    const struct pcs_validate_directory directory = {
+        values->output ? values->output : standard.text, values->force || !values->output,
+        values->keep_runs};
 
-    snprintf(standard, sizeof standard, "validate%s%s", name ? "-" : "", name ? name : "");
     if (pcs_cli_check_output("validate", values->page, PAGE_SIGNATURE, NULL, 0))
         return PCS_EXIT_BAD;
     /* The printed table does not depend on a directory that nobody asked for. */

@@ -1,12 +1,12 @@
 #include "sim/cli/validate/verdict.h"
 
-#include <limits.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "sim/text/file.h"
+#include "sim/text/path.h"
 #include "sim/text/text_table.h"
 
 #define PAGE_BYTES_MAX (1 << 20)
@@ -160,13 +160,14 @@ int pcs_validate_print_text(const struct pcs_experiment_list *list)
 /** Copy a text that lies beside the files of @p e. @return 0, or -1 after a message */
 static int copy_text(const struct pcs_experiment *e, const char *name, bool is_optional, FILE *out)
 {
-    char path[PATH_MAX], *text = NULL;
-    const struct pcs_source source = {.name = path};
+    const struct pcs_file_path path =
+        pcs_path("%.*s%s", (int)(strlen(e->stem) - strlen(e->name)), e->stem, name);
+    const struct pcs_source source = {.name = path.text};
+    char *text = NULL;
     struct pcs_error error;
     size_t length;
 
-    snprintf(path, sizeof path, "%.*s%s", (int)(strlen(e->stem) - strlen(e->name)), e->stem, name);
-    if (is_optional && access(path, F_OK) < 0)
+    if (is_optional && access(path.text, F_OK) < 0)
         return 0;
     if (pcs_text_file_read(&source, PAGE_BYTES_MAX, &text, &length, &error) < 0) {
         fprintf(stderr, "%s\n", error.text);

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
+#include "analysis/manifest.h"
 #include "sim/kinds/kinds.h"
 #include "sim/text/array.h"
 #include "sim/text/csv_cell.h"
@@ -23,17 +23,6 @@ void pcs_run_fini(struct pcs_run *run)
     free(run->loaded);
 }
 
-bool pcs_run_has_file(const struct pcs_run *run, const char *file)
-{
-    char name[PATH_MAX];
-
-    snprintf(name, sizeof name, "%s/%s", run->path, file);
-    if (access(name, F_OK) == 0)
-        return true;
-    snprintf(name, sizeof name, "%s/%s.gz", run->path, file);
-    return access(name, F_OK) == 0;
-}
-
 static void set_machine(struct pcs_run *run, const char *machine)
 {
     run->is_real = strcmp(machine, "mpi") == 0;
@@ -45,22 +34,32 @@ static void set_machine(struct pcs_run *run, const char *machine)
 /** @return 0; 1 when the run has not come to its end; -1 when that is no good */
 static int read_manifest(struct pcs_run *run, bool is_partial_good, struct pcs_error *error)
 {
-    struct pcs_yaml_keys keys = {.file = NULL};
-    char name[PATH_MAX];
+    struct pcs_manifest manifest;
+    const enum pcs_status status = pcs_manifest_read(run->path, &manifest, error);
+    const bool is_finished = manifest.is_finished;
 
-    snprintf(name, sizeof name, "%s/manifest.yaml", run->path);
-    const int rc = pcs_yaml_keys_read(name, &keys, error);
-    const bool is_finished = strcmp(pcs_yaml_text(&keys, "finished", ""), "true") == 0;
-    set_machine(run, pcs_yaml_text(&keys, "machine", ""));
-    pcs_yaml_keys_fini(&keys);
+    set_machine(run, manifest.format > 0 ? manifest.machine : "");
+    pcs_manifest_fini(&manifest);
+    if (status == PCS_BAD_INPUT)
+        return -1;
     if (is_finished || is_partial_good)
         return !is_finished;
-    return rc < 0 && access(name, F_OK) == 0
-               ? -1
-               : pcs_error_set(error,
-                               "%s: no \"finished: true\": the run has not come to its end; "
-                               "--partial accepts it",
-                               name);
+    if (status != PCS_OK && pcs_path_has(run->path, PCS_MANIFEST_YAML))
+        return -1;
+    return pcs_error_set(error,
+                         "%s/%s: no \"finished: true\": the run has not come to its end; "
+                         "--partial accepts it",
+                         run->path, PCS_MANIFEST_YAML);
+}
+
+/** Refuse a folder of a later release before its summary, which may have other columns, is read. */
+static bool is_readable(const char *folder, struct pcs_error *error)
+{
+    struct pcs_manifest manifest;
+    const enum pcs_status status = pcs_manifest_read(folder, &manifest, error);
+
+    pcs_manifest_fini(&manifest);
+    return status != PCS_BAD_INPUT;
 }
 
 /** @return the ranks that a key of `collective` stands for, out of @p all; 0 if it is not set */
@@ -99,10 +98,9 @@ static int read_folder(struct pcs_run *run, struct pcs_yaml_keys *scenario, bool
 {
     const int is_partial = read_manifest(run, is_partial_good, error);
     uint64_t warmup = 0, buckets = 1, ranks = 1;
-    char name[PATH_MAX];
+    const struct pcs_file_path name = pcs_path("%s/" PCS_SCENARIO_YAML, run->path);
 
-    snprintf(name, sizeof name, "%s/scenario.yaml", run->path);
-    if (is_partial < 0 || pcs_yaml_keys_read(name, scenario, error) < 0 ||
+    if (is_partial < 0 || pcs_yaml_keys_read(name.text, scenario, error) < 0 ||
         pcs_yaml_count(scenario, "ranks", 1, INT_MAX, &ranks, error) < 0 ||
         pcs_yaml_count(scenario, "warmup", 0, INT_MAX, &warmup, error) < 0 ||
         pcs_yaml_count(scenario, "collective.buckets", 1, 1 << 16, &buckets, error) < 0)
@@ -133,9 +131,10 @@ int pcs_run_attach_folder(struct pcs_run *run, const char *folder, struct pcs_er
     const int rc = run->path ? read_folder(run, &scenario, true, error)
                              : pcs_error_set(error, "out of memory");
     pcs_yaml_keys_fini(&scenario);
-    if (!pcs_run_has_file(run, "rounds.csv")) /* The row stays valid when traces are deleted. */
+    if (!pcs_result_has_file(run->path,
+                             PCS_ROUNDS_CSV)) /* The row stays valid when traces are deleted. */
         run->has_rounds = false;
-    if (!run->has_rounds || !pcs_run_has_file(run, "steps.csv"))
+    if (!run->has_rounds || !pcs_result_has_file(run->path, PCS_STEPS_CSV))
         run->has_steps = false;
     return rc;
 }
@@ -157,7 +156,7 @@ static int read_without_summary(struct pcs_run *run, struct pcs_error *error)
     summary->name = pcs_yaml_text(scenario, "name", "");
     summary->kind = pcs_yaml_text(scenario, "collective.kind", "");
     run->is_unfinished = true;
-    run->has_rounds &= pcs_run_has_file(run, "rounds.csv");
+    run->has_rounds &= pcs_result_has_file(run->path, PCS_ROUNDS_CSV);
     run->lacks = "unfinished: the metrics cover only the rows that were written";
     const int rc =
         pcs_run_steps_open(run, &trace, error) < 0 ? -1 : pcs_run_load_steps(run, &trace.csv);
@@ -330,13 +329,13 @@ int pcs_runs_read(const char *path, bool is_partial_good, struct pcs_run **runs,
                   struct pcs_error *error)
 {
     struct stat found;
-    char name[PATH_MAX];
 
     const bool is_folder = stat(path, &found) == 0 && S_ISDIR(found.st_mode);
     const struct input input = {path, is_folder, is_partial_good, runs, runs_n, error};
-    snprintf(name, sizeof name, "%s/summary.csv.gz", path);
-    if (access(name, F_OK) != 0)
-        snprintf(name, sizeof name, "%s%s", path, is_folder ? "/summary.csv" : "");
+    if (is_folder && !is_readable(path, error))
+        return -1;
+    const struct pcs_file_path summary = pcs_result_file_path(path, PCS_SUMMARY_CSV);
+    const char *name = is_folder ? summary.text : path;
     FILE *in = pcs_text_open(name);
     if (!in && errno == ENOENT && is_folder && is_partial_good) {
         struct pcs_run *run = append_run(&input);

@@ -7,6 +7,7 @@
 #include <limits.h>
 #include <stdbool.h>
 
+#include "analysis/result_names.h"
 #include "analysis/summary.h"
 #include "analysis/yaml_keys.h"
 
@@ -57,9 +58,6 @@ void pcs_run_fini(struct pcs_run *run);
 /** Give a row of a sweep the traces in its result folder. @return 0, or -1 with the error filled */
 int pcs_run_attach_folder(struct pcs_run *run, const char *folder, struct pcs_error *error);
 
-/** @return whether the run's folder holds this file, plain or compressed */
-bool pcs_run_has_file(const struct pcs_run *run, const char *file);
-
 /** Load the rows of a steps.csv that may be incomplete and in any order, and derive the run's size
  *  from them. @return 0, or -1 with the reader's error filled */
 int pcs_run_load_steps(struct pcs_run *run, struct pcs_csv_reader *csv);
@@ -69,7 +67,7 @@ struct pcs_run_trace {
     const struct pcs_run *run;
     const struct pcs_column *columns;
     FILE *in;
-    char name[PATH_MAX];
+    struct pcs_file_path name;
     struct pcs_csv_reader csv;
     uint64_t rows_n; /**< so far */
 };

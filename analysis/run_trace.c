@@ -15,15 +15,11 @@ static int open_trace(const struct pcs_run *run, const char *file, const struct 
     trace->run = run;
     trace->columns = columns;
     trace->rows_n = 0;
-    snprintf(trace->name, sizeof trace->name, "%s/%s.gz", run->path, file);
-    trace->in = pcs_text_open(trace->name);
-    if (!trace->in) {
-        snprintf(trace->name, sizeof trace->name, "%s/%s", run->path, file);
-        trace->in = pcs_text_open(trace->name);
-    }
+    trace->name = pcs_result_file_path(run->path, file);
+    trace->in = pcs_text_open(trace->name.text);
     if (!trace->in)
-        return pcs_error_set(error, "%s: %s", trace->name, strerror(errno));
-    pcs_rows_reader_init(&trace->csv, trace->in, trace->name, columns, error);
+        return pcs_error_set(error, "%s: %s", trace->name.text, strerror(errno));
+    pcs_rows_reader_init(&trace->csv, trace->in, trace->name.text, columns, error);
     return 0;
 }
 
@@ -34,13 +30,13 @@ int pcs_run_steps_open(const struct pcs_run *run, struct pcs_run_trace *trace,
         *trace = (struct pcs_run_trace){.run = run};
         return 0;
     }
-    return open_trace(run, "steps.csv", pcs_steps_columns, trace, error);
+    return open_trace(run, PCS_STEPS_CSV, pcs_steps_columns, trace, error);
 }
 
 int pcs_run_rounds_open(const struct pcs_run *run, struct pcs_run_trace *trace,
                         struct pcs_error *error)
 {
-    return open_trace(run, "rounds.csv", pcs_rounds_columns, trace, error);
+    return open_trace(run, PCS_ROUNDS_CSV, pcs_rounds_columns, trace, error);
 }
 
 void pcs_run_trace_close(struct pcs_run_trace *trace)

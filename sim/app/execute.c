@@ -68,7 +68,7 @@ static enum pcs_status publish(struct pcs_execution *e, struct pcs_result_folder
         pcs_smpirun_remove_platform(result->folder.path);
     }
     if (e->machine == PCS_ON_SMPI)
-        line = pcs_smpirun_line(e->scenario, pcs_program_rank(), "scenario.yaml -o result");
+        line = pcs_smpirun_line(e->scenario, pcs_program_rank(), PCS_SCENARIO_YAML " -o result");
     result->smpirun = line;
     result->folder.skips_sync = e->is_secondary && e->scenario->trace == PCS_TRACE_SUMMARY;
     const int rc = pcs_result_folder_publish(result, pcs_simulator_name(e->machine), &e->error);

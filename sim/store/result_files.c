@@ -6,66 +6,69 @@
 
 #include <sha2.h>
 
+#include "analysis/manifest.h"
 #include "sim/store/data_digest.h"
 #include "sim/text/path.h"
+#include "sim/text/stream.h"
 
 #define START_BYTES 8192
 
-static const struct result_file {
-    const char *name;
-    const char *signature; /* stands near the start of the file in all releases */
-} files[] = {
-    {PCS_MANIFEST, ""},
-    {"scenario.yaml", ""},
-    {"summary.csv", "run_id"},
-    {"steps.csv", "arrive_s"},
-    {"rounds.csv", "initiator"},
-    /* Readers prefer a compressed trace, so it must not outlive its run. */
-    {"steps.csv.gz", ""},
-    {"rounds.csv.gz", ""},
-    {"model_syncs.csv", "start_s"},
-    {"sparse.csv", "words_sent"},
-    {"training.csv", "weights_norm"},
-    {"platform.xml", "Written by pcollsim"},
-    {"hosts.txt", ""},
-    {NULL, NULL},
-};
-
-static bool contains(const char *folder, const char *name, const char *text)
+static bool has_signature(const char *folder, const struct pcs_result_file *file)
 {
+    FILE *in = pcs_text_open(pcs_path("%s/%s", folder, file->name).text);
     char start[START_BYTES];
 
-    return pcs_path_read_start(pcs_path("%s/%s", folder, name).text, start, sizeof start) &&
-           strstr(start, text);
+    if (!in)
+        return false;
+    start[fread(start, 1, sizeof start - 1, in)] = '\0';
+    fclose(in);
+    return strstr(start, file->signature);
+}
+
+/* A manifest that cannot be read is empty, and so is not ours. */
+static struct pcs_manifest read_manifest(const char *folder)
+{
+    struct pcs_manifest manifest;
+    struct pcs_error ignored;
+
+    pcs_manifest_read(folder, &manifest, &ignored);
+    return manifest;
 }
 
 bool pcs_result_files_have_manifest(const char *folder)
 {
-    return contains(folder, PCS_MANIFEST, "\nsimgrid: '") &&
-           contains(folder, PCS_MANIFEST, "run_id: '");
+    struct pcs_manifest manifest = read_manifest(folder);
+    const bool is_ours = manifest.is_ours;
+
+    pcs_manifest_fini(&manifest);
+    return is_ours;
 }
 
-static bool is_ours(const char *folder, const struct result_file *file)
+static bool is_form_of(const struct pcs_result_file *file, const char *name)
+{
+    return strncmp(file->name, name, strlen(name)) == 0;
+}
+
+static bool is_ours(const char *folder, const struct pcs_manifest *manifest,
+                    const struct pcs_result_file *file)
 {
     /* A host file has no signature. It comes with a platform file, or from a run under SMPI. */
-    if (strcmp(file->name, "hosts.txt") == 0)
-        return pcs_path_has(folder, "platform.xml") ||
-               !contains(folder, PCS_MANIFEST, "\nmachine:") ||
-               contains(folder, PCS_MANIFEST, "\nmachine: smpi");
-    /* Under plain smpirun it is a copy of whichever file was used. */
-    if (strcmp(file->name, "platform.xml") == 0 &&
-        contains(folder, PCS_MANIFEST, "\nplatform_file:"))
-        return true;
-    return contains(folder, file->name, file->signature);
+    if (is_form_of(file, PCS_HOSTS_TXT))
+        return pcs_result_has_file(folder, PCS_PLATFORM_XML) ||
+               strcmp(manifest->machine, "smpi") == 0;
+    return (is_form_of(file, PCS_PLATFORM_XML) && manifest->has_platform_copy) ||
+           has_signature(folder, file);
 }
 
 const char *pcs_result_files_find_foreign(const char *folder)
 {
-    for (const struct result_file *file = files; file->name; file++) {
-        if (pcs_path_has(folder, file->name) && !is_ours(folder, file))
-            return file->name;
-    }
-    return NULL;
+    struct pcs_manifest manifest = read_manifest(folder);
+    const struct pcs_result_file *file = pcs_result_files;
+
+    while (file->name && (!pcs_path_has(folder, file->name) || is_ours(folder, &manifest, file)))
+        file++;
+    pcs_manifest_fini(&manifest);
+    return file->name;
 }
 
 struct input_check {
@@ -77,7 +80,7 @@ static int check_input(void *context, const char *path)
 {
     const struct input_check *check = context;
 
-    for (const struct result_file *file = files; file->name; file++) {
+    for (const struct pcs_result_file *file = pcs_result_files; file->name; file++) {
         if (pcs_path_is_same(path, pcs_path("%s/%s", check->resolved, file->name).text))
             return pcs_error_set(check->error,
                                  "%s/%s is an input of this run and would be replaced; expected "
@@ -95,7 +98,10 @@ static bool is_unedited(const char *folder, const char *path)
     if (!SHA256File(path, hash))
         return false;
     hash[PCS_RUN_ID_LENGTH] = '\0';
-    return contains(folder, PCS_MANIFEST, hash);
+    struct pcs_manifest manifest = read_manifest(folder);
+    const bool is_same = strcmp(manifest.run_id, hash) == 0;
+    pcs_manifest_fini(&manifest);
+    return is_same;
 }
 
 int pcs_result_files_check_inputs(const char *folder, const struct pcs_scenario *scenario,
@@ -119,7 +125,7 @@ static int move_other(void *context, const char *from, const char *name)
 {
     struct move *move = context;
 
-    for (const struct result_file *file = files; file->name; file++) {
+    for (const struct pcs_result_file *file = pcs_result_files; file->name; file++) {
         if (strcmp(name, file->name) == 0)
             return 0;
     }
@@ -142,7 +148,7 @@ int pcs_result_files_move_others(const char *from, const char *to)
 
 void pcs_result_files_remove(const char *folder)
 {
-    for (const struct result_file *file = files; file->name; file++)
+    for (const struct pcs_result_file *file = pcs_result_files; file->name; file++)
         unlink(pcs_path("%s/%s", folder, file->name).text);
     rmdir(folder);
 }

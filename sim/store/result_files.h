@@ -4,11 +4,8 @@
 #ifndef PCS_STORE_RESULT_FILES_H
 #define PCS_STORE_RESULT_FILES_H
 
+#include "analysis/result_names.h"
 #include "sim/scenario/scenario.h"
-
-#define PCS_MANIFEST "manifest.yaml"
-/** The last line of the manifest of a complete result. */
-#define PCS_FINISHED "finished: true"
 
 /** @return whether @p folder has a manifest that some release of pcollsim wrote */
 bool pcs_result_files_have_manifest(const char *folder);

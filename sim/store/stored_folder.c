@@ -5,12 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/manifest.h"
+#include "analysis/result_names.h"
 #include "analysis/summary.h"
-#include "analysis/yaml_keys.h"
-#include "sim/store/result_files.h"
 #include "sim/store/stored_run.h"
 #include "sim/text/csv.h"
 #include "sim/text/path.h"
+#include "sim/text/stream.h"
 
 static const char *find_field(const struct pcs_csv_reader *csv, const char *column)
 {
@@ -45,7 +46,7 @@ static char *read_summary(const char *path)
     static const char *const required[] = {"run_id", "sim_time_s"};
     struct pcs_csv_reader csv;
     struct pcs_error ignored;
-    FILE *in = fopen(path, "re");
+    FILE *in = pcs_text_open(path);
 
     if (!in)
         return NULL;
@@ -56,40 +57,31 @@ static char *read_summary(const char *path)
     return row;
 }
 
-/* Formats 0 and 1 have no number. Format 0 names no machine, because SMPI was the only one. */
-static struct pcs_stored_run describe(const struct pcs_yaml_keys *manifest)
-{
-    const char *unmarked = pcs_yaml_find(manifest, "machine") ? "1" : "0";
-
-    return (struct pcs_stored_run){
-        .id = pcs_yaml_text(manifest, "run_id", ""),
-        .program = pcs_yaml_text(manifest, "program", ""),
-        .format = (int)strtol(pcs_yaml_text(manifest, "format", unmarked), NULL, 10),
-        .machine = pcs_yaml_text(manifest, "machine", "smpi"),
-        .data = pcs_yaml_text(manifest, "data", NULL)};
-}
-
 enum pcs_status pcs_stored_folder_read(const char *directory, const char *name,
                                        pcs_stored_run_function *take, void *context,
                                        struct pcs_error *error)
 {
-    const struct pcs_file_path path = pcs_path("%s/%s/" PCS_MANIFEST, directory, name);
-    struct pcs_yaml_keys manifest = {.file = NULL};
-    const bool is_finished = pcs_yaml_keys_read(path.text, &manifest, error) == 0 &&
-                             strcmp(pcs_yaml_text(&manifest, "finished", ""), "true") == 0;
-    struct pcs_stored_run run = describe(&manifest);
-    enum pcs_status status = pcs_stored_format_check(path.text, run.format, error);
+    const struct pcs_file_path folder = pcs_path("%s/%s", directory, name);
+    struct pcs_manifest manifest;
+    enum pcs_status status = pcs_manifest_read(folder.text, &manifest, error);
     char *row = NULL;
 
-    if (status == PCS_OK && is_finished && pcs_stored_run_has_id(run.id))
-        row = read_summary(pcs_path("%s/%s/summary.csv", directory, name).text);
-    run.text = row;
-    run.folder = name;
+    if (status == PCS_FAILED) /* The run counts as missing. */
+        status = PCS_OK;
+    else if (status == PCS_OK && manifest.is_finished && pcs_stored_run_has_id(manifest.run_id))
+        row = read_summary(pcs_result_file_path(folder.text, PCS_SUMMARY_CSV).text);
+    const struct pcs_stored_run run = {.id = manifest.run_id,
+                                       .program = manifest.program,
+                                       .format = manifest.format,
+                                       .machine = manifest.machine,
+                                       .data = manifest.data,
+                                       .text = row,
+                                       .folder = name};
     if (row && take(context, &run) < 0) {
         pcs_error_set(error, "cannot read %s/%s: %s", directory, name, strerror(errno));
         status = PCS_FAILED;
     }
     free(row);
-    pcs_yaml_keys_fini(&manifest);
+    pcs_manifest_fini(&manifest);
     return status;
 }

@@ -10,7 +10,6 @@
 #include "sim/scenario/scenario.h"
 #include "sim/store/stored_run.h"
 #include "sim/text/path.h"
-#include "sim/version/version.h"
 
 /* summary.csv of format 1 has this many columns without training. */
 #define FIELDS_MIN 26
@@ -23,16 +22,6 @@ bool pcs_stored_run_has_id(const char *text)
 bool pcs_stored_rows_is_file(const char *name)
 {
     return fnmatch("rows-[0-9]*-of-[0-9]*", name, 0) == 0;
-}
-
-enum pcs_status pcs_stored_format_check(const char *path, long format, struct pcs_error *error)
-{
-    if (format <= PCS_STORED_FORMAT)
-        return PCS_OK;
-    pcs_error_set(error,
-                  "%s: a newer release wrote it, in format %ld; pcollsim %s reads formats up to %d",
-                  path, format, pcs_version_number(), PCS_STORED_FORMAT);
-    return PCS_BAD_INPUT;
 }
 
 char *pcs_stored_run_format(const struct pcs_stored_run *run)

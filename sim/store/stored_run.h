@@ -12,6 +12,7 @@
 #include <stdio.h>
 
 #include "sim/text/error.h"
+#include "sim/version/stored_format.h"
 
 /** All texts are borrowed. */
 struct pcs_stored_run {
@@ -50,8 +51,5 @@ enum pcs_status pcs_stored_rows_read(const char *folder, pcs_stored_run_function
 enum pcs_status pcs_stored_folder_read(const char *directory, const char *name,
                                        pcs_stored_run_function *take, void *context,
                                        struct pcs_error *error);
-
-/** Check the format number of the file @p path. @return PCS_OK, or PCS_BAD_INPUT with @p error */
-enum pcs_status pcs_stored_format_check(const char *path, long format, struct pcs_error *error);
 
 #endif

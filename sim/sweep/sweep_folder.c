@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/manifest.h"
+#include "analysis/result_names.h"
 #include "sim/scenario/scenario.h"
 #include "sim/text/path.h"
 
@@ -21,13 +23,16 @@ static int is_old_scenario(void *context, const char *directory, const char *nam
 
 static int is_old_result(void *context, const char *directory, const char *name)
 {
-    char start[128];
+    struct pcs_manifest manifest;
+    struct pcs_error ignored;
 
     (void)context;
-    return pcs_stored_run_has_id(name) &&
-           pcs_path_read_start(pcs_path("%s/%s/manifest.yaml", directory, name).text, start,
-                               sizeof start) &&
-           strstr(start, "\nprogram: '0.1.0");
+    if (!pcs_stored_run_has_id(name))
+        return false;
+    pcs_manifest_read(pcs_path("%s/%s", directory, name).text, &manifest, &ignored);
+    const bool is_old = strncmp(manifest.program, "0.1.0", strlen("0.1.0")) == 0;
+    pcs_manifest_fini(&manifest);
+    return is_old;
 }
 
 static int note_format_1(void *has_format_1, const struct pcs_stored_run *run)
@@ -83,8 +88,8 @@ static int take_result(void *context, const struct pcs_stored_run *run)
 
     if (run->format > 0)
         return reader->take(reader->context, run);
-    return take_with_new_id(reader, *run,
-                            pcs_path("%s/runs/%s/scenario.yaml", reader->folder, run->folder).text);
+    return take_with_new_id(
+        reader, *run, pcs_path("%s/runs/%s/" PCS_SCENARIO_YAML, reader->folder, run->folder).text);
 }
 
 static int read_result(void *context, const char *directory, const char *name)

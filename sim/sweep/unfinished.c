@@ -16,7 +16,6 @@
 #include "sim/text/file.h"
 #include "sim/text/output_file.h"
 #include "sim/text/path.h"
-#include "sim/version/version.h"
 
 #define SIGNATURE "pcollsim sweep format="
 #define HEADER SIGNATURE "%d runs=%zu keys=%d machine_forced=%d"

@@ -4,10 +4,6 @@
 #ifndef PCS_VERSION_VERSION_H
 #define PCS_VERSION_VERSION_H
 
-/** The version of result folders and sweep folders that this program writes. Releases 0.1.0 and
- *  1.0.0 wrote formats 0 and 1, without a mark. Readers refuse a larger number. */
-#define PCS_STORED_FORMAT 2
-
 /** "1.0.0". Constant. */
 const char *pcs_version_number(void);
 

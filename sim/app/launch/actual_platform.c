@@ -138,7 +138,7 @@ static void replace_platform(struct pcs_actual_platform *actual, const char *hos
     const struct pcs_scenario *s = result->scenario;
     const bool is_usable = hostfile && file_has_hosts(hostfile, s->ranks, actual->hosts);
 
-    actual->hostfile = lasting_path(is_usable ? hostfile : NULL, &result->folder, "hosts.txt");
+    actual->hostfile = lasting_path(is_usable ? hostfile : NULL, &result->folder, PCS_HOSTS_TXT);
     actual->recorded = *s;
     actual->recorded.placement = PCS_PLACEMENT_BLOCK;
     actual->recorded.platform.model = PCS_PLATFORM_FILE;
@@ -161,9 +161,9 @@ int pcs_actual_platform_record(struct pcs_actual_platform *actual,
     if (!text)
         return -1;
     const char *xml = strstr(text, "<platform") ? text : NULL;
-    int rc = write_texts(folder, "hosts.txt", actual->hosts, s->ranks, "\n");
+    int rc = write_texts(folder, PCS_HOSTS_TXT, actual->hosts, s->ranks, "\n");
     if (rc == 0 && xml)
-        rc = write_texts(folder, "platform.xml", &xml, 1, "");
+        rc = write_texts(folder, PCS_PLATFORM_XML, &xml, 1, "");
     if (rc < 0)
         pcs_error_set(error, "cannot write %s: %s", result->folder.target, strerror(errno));
     if (!has_platform(s, command->platform, xml))
@@ -172,7 +172,7 @@ int pcs_actual_platform_record(struct pcs_actual_platform *actual,
         actual->difference = "the placement of the ranks";
     free(text);
 
-    actual->file = lasting_path(command->platform, &result->folder, "platform.xml");
+    actual->file = lasting_path(command->platform, &result->folder, PCS_PLATFORM_XML);
     result->platform_file = actual->file.text;
     result->smpirun = command->line;
     if (actual->difference)

@@ -5,12 +5,10 @@
 #ifndef PCS_APP_LAUNCH_H
 #define PCS_APP_LAUNCH_H
 
+#include "analysis/result_names.h"
 #include "sim/app/results/recorder.h"
 #include "sim/app/results/recording.h"
 #include "sim/scenario/scenario.h"
-
-/** In the folder, as the recording is. */
-#define PCS_LAUNCH_SCENARIO "scenario.yaml"
 
 struct pcs_launch {
     const char *launcher; /**< for messages */

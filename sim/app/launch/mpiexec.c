@@ -64,7 +64,7 @@ static char *line_of(const struct pcs_scenario *scenario)
                 mpi->launcher, scenario->ranks);
         pcs_shell_word_print(program, out);
         /* MPICH says on stdout how a rank has died. */
-        fputs(" \"$PWD\"/" PCS_LAUNCH_SCENARIO " \"$PWD\"/" PCS_RECORDING " >&2", out);
+        fputs(" \"$PWD\"/" PCS_SCENARIO_YAML " \"$PWD\"/" PCS_RECORDING " >&2", out);
         if (fclose(out) != 0) {
             free(line);
             line = NULL;
@@ -77,7 +77,7 @@ static char *line_of(const struct pcs_scenario *scenario)
 static int write_files(const struct pcs_scenario *scenario, const char *folder,
                        struct pcs_error *error)
 {
-    return pcs_launch_write_file(scenario, folder, PCS_LAUNCH_SCENARIO, pcs_scenario_print, error);
+    return pcs_launch_write_file(scenario, folder, PCS_SCENARIO_YAML, pcs_scenario_print, error);
 }
 
 /* @return what of a scenario needs ranks that share memory; NULL: nothing */

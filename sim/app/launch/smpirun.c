@@ -70,9 +70,9 @@ static void print_line(const struct pcs_scenario *scenario, const char *program,
     fputs("env GLIBC_TUNABLES=" TUNABLES " ", out);
     print_launcher(out);
     fprintf(out, " -np %d -no-privatize -platform ", scenario->ranks);
-    pcs_shell_word_print(has_model ? "platform.xml" : scenario->platform.file, out);
+    pcs_shell_word_print(has_model ? PCS_PLATFORM_XML : scenario->platform.file, out);
     /* Time is the scenario's, never that of the machine at hand. */
-    fputs(" -hostfile hosts.txt --cfg=smpi/simulate-computation:no", out);
+    fputs(" -hostfile " PCS_HOSTS_TXT " --cfg=smpi/simulate-computation:no", out);
     if (scenario->collective.kind == PCS_KIND_MPI)
         fprintf(out, " --cfg=smpi/allreduce:%s", pcs_smpi_allreduce(scenario));
     if (scenario->collective.payload == PCS_PAYLOAD_PHANTOM &&
@@ -140,18 +140,18 @@ static int write_hostfile(const struct pcs_scenario *scenario, FILE *out)
 int pcs_smpirun_write_files(const struct pcs_scenario *scenario, const char *folder,
                             struct pcs_error *error)
 {
-    if (pcs_launch_write_file(scenario, folder, "scenario.yaml", pcs_scenario_print, error) < 0 ||
-        pcs_launch_write_file(scenario, folder, "hosts.txt", write_hostfile, error) < 0)
+    if (pcs_launch_write_file(scenario, folder, PCS_SCENARIO_YAML, pcs_scenario_print, error) < 0 ||
+        pcs_launch_write_file(scenario, folder, PCS_HOSTS_TXT, write_hostfile, error) < 0)
         return -1;
     return scenario->platform.model == PCS_PLATFORM_FILE
                ? 0
-               : pcs_launch_write_file(scenario, folder, "platform.xml", write_platform, error);
+               : pcs_launch_write_file(scenario, folder, PCS_PLATFORM_XML, write_platform, error);
 }
 
 void pcs_smpirun_remove_platform(const char *folder)
 {
-    remove(pcs_path("%s/platform.xml", folder).text);
-    remove(pcs_path("%s/hosts.txt", folder).text);
+    remove(pcs_path("%s/" PCS_PLATFORM_XML, folder).text);
+    remove(pcs_path("%s/" PCS_HOSTS_TXT, folder).text);
 }
 
 /* ---- a run ------------------------------------------------------------------------------------
@@ -188,7 +188,7 @@ enum pcs_status pcs_smpirun_check(const struct pcs_scenario *scenario, struct pc
 static char *line_of(const struct pcs_scenario *scenario)
 {
     return pcs_smpirun_line(scenario, pcs_program_rank(),
-                            PCS_LAUNCH_SCENARIO " --record " PCS_RECORDING);
+                            PCS_SCENARIO_YAML " --record " PCS_RECORDING);
 }
 
 enum pcs_status pcs_smpirun_simulate(const struct pcs_scenario *scenario,

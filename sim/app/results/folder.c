@@ -86,7 +86,7 @@ static enum pcs_status look_at_target(struct pcs_folder *folder, bool force,
     if (folder->replaces)
         return PCS_OK;
     pcs_error_set(error,
-                  force ? "%s is not a result folder, it has no " PCS_MANIFEST
+                  force ? "%s is not a result folder, it has no " PCS_MANIFEST_YAML
                           " of pcollsim; it is not replaced"
                         : "%s exists already; `pcollsim` with --force replaces a result folder",
                   target);

@@ -8,17 +8,18 @@
 
 #include "sim/text/array.h"
 #include "sim/text/quantity.h"
+#include "sim/version/stored_format.h"
 #include "sim/version/version.h"
 
 static const struct {
     const char *name;
     const struct pcs_column *columns;
 } files[PCS_TRACE_FILES] = {
-    [PCS_FILE_STEPS] = {"steps.csv", pcs_steps_columns},
-    [PCS_FILE_ROUNDS] = {"rounds.csv", pcs_rounds_columns},
-    [PCS_FILE_SYNCS] = {"model_syncs.csv", pcs_syncs_columns},
-    [PCS_FILE_PHASES] = {"sparse.csv", pcs_phases_columns},
-    [PCS_FILE_TRAINING] = {"training.csv", pcs_training_columns},
+    [PCS_FILE_STEPS] = {PCS_STEPS_CSV, pcs_steps_columns},
+    [PCS_FILE_ROUNDS] = {PCS_ROUNDS_CSV, pcs_rounds_columns},
+    [PCS_FILE_SYNCS] = {PCS_MODEL_SYNCS_CSV, pcs_syncs_columns},
+    [PCS_FILE_PHASES] = {PCS_SPARSE_CSV, pcs_phases_columns},
+    [PCS_FILE_TRAINING] = {PCS_TRAINING_CSV, pcs_training_columns},
 };
 
 /* ---- rows -------------------------------------------------------------------------------------
@@ -198,7 +199,7 @@ static void print_manifest(const struct pcs_result_folder *result, const char *r
     if (result->platform_file)
         print_text("platform_file", result->platform_file, out);
     print_text("smpirun", result->smpirun ? result->smpirun : "", out);
-    fputs(PCS_FINISHED "\n", out);
+    fputs("finished: true\n", out);
 }
 
 /* Each GPU of a replica sends one shard, and `auto` chooses by the size of that shard. */
@@ -254,14 +255,14 @@ static int write_rest(struct pcs_result_folder *result, const char *machine)
         errno = result->error;
         return -1;
     }
-    FILE *file = pcs_file_in(path, "scenario.yaml", "w");
+    FILE *file = pcs_file_in(path, PCS_SCENARIO_YAML, "w");
     if (!file || pcs_scenario_print(s, file) != 0 || finish_file(file) != 0)
         return -1;
-    file = pcs_file_in(path, "summary.csv", "w");
+    file = pcs_file_in(path, PCS_SUMMARY_CSV, "w");
     if (!file || pcs_scenario_run_id(s, run_id) != 0 ||
         pcs_result_summary(s, &result->recorder, run_id, file) != 0 || finish_file(file) != 0)
         return -1;
-    file = pcs_file_in(path, PCS_MANIFEST, "w");
+    file = pcs_file_in(path, PCS_MANIFEST_YAML, "w");
     if (!file)
         return -1;
     print_manifest(result, run_id, machine, file);

@@ -85,12 +85,12 @@ static int run_program(struct trial *t)
         return run_smpirun(t, pcs_installed_program("pcollsim-bare"), arguments);
     }
     if (t->is_counted && strcmp(machine, "smpi") == 0)
-        return run_smpirun(t, pcs_program_rank(), "scenario.yaml -o result");
+        return run_smpirun(t, pcs_program_rank(), PCS_SCENARIO_YAML " -o result");
     const char *const argv[] = {"valgrind",
                                 "--tool=callgrind",
                                 t->session->program,
                                 "run",
-                                "scenario.yaml",
+                                PCS_SCENARIO_YAML,
                                 "--machine",
                                 machine,
                                 "-o",

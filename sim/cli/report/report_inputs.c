@@ -6,35 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "sim/cli/messages.h"
-#include "sim/store/stored_run.h"
 #include "sim/sweep/unfinished.h"
-
-static bool has_file(const char *directory, const char *file)
-{
-    char path[PATH_MAX + 32];
-
-    snprintf(path, sizeof path, "%s/%s", directory, file);
-    return access(path, F_OK) == 0;
-}
-
-/** Add a result folder, unless a newer release has written it in a format of its own. */
-static int add_folder(struct pcs_report *report, const char *folder, struct pcs_error *error)
-{
-    struct pcs_yaml_keys manifest;
-    char path[PATH_MAX + 32];
-    uint64_t format = 0;
-
-    snprintf(path, sizeof path, "%s/manifest.yaml", folder);
-    pcs_yaml_keys_read(path, &manifest, error); /* The run's reader reports a bad manifest. */
-    const int rc = pcs_yaml_count(&manifest, "format", 0, INT_MAX, &format, error);
-    pcs_yaml_keys_fini(&manifest);
-    if (rc < 0 || pcs_stored_format_check(path, (int)format, error) != PCS_OK)
-        return -1;
-    return pcs_report_add(report, folder, error);
-}
 
 /** A run that is still being written has a temporary name. */
 static int is_candidate(const struct dirent *entry)
@@ -47,13 +21,14 @@ static int add_folders(struct pcs_report *report, const char *directory, struct 
 {
     struct dirent **entries = NULL;
     const int n = scandir(directory, &entries, is_candidate, versionsort);
-    char path[PATH_MAX];
     int rc = 0;
 
     for (int i = 0; i < n; i++) {
-        snprintf(path, sizeof path, "%.3800s/%s", directory, entries[i]->d_name);
-        if (rc == 0 && has_file(path, "scenario.yaml"))
-            rc = add_folder(report, path, error);
+        const struct pcs_file_path path = pcs_path("%s/%s", directory, entries[i]->d_name);
+        if (rc == 0)
+            rc = pcs_path_check_length(path.text, PCS_RESULT_NAME_BYTES, error);
+        if (rc == 0 && pcs_path_has(path.text, PCS_SCENARIO_YAML))
+            rc = pcs_report_add(report, path.text, error);
         free(entries[i]);
     }
     free(entries);
@@ -65,16 +40,19 @@ static int attach_folders(struct pcs_report *report, int first, const char *swee
                           struct pcs_error *error)
 {
     const struct pcs_measure_options *options = &report->options.measure;
-    char folder[PATH_MAX];
 
     if (!options->has_all_metrics && options->warmup_rule == PCS_WARMUP_OF_RUN)
         return 0;
     for (int i = first; i < report->runs_n; i++) {
         struct pcs_run *run = &report->runs[i];
-        snprintf(folder, sizeof folder, "%s/runs/%s-%s", sweep, run->summary.run_id, run->machine);
-        if (!has_file(folder, "scenario.yaml"))
-            snprintf(folder, sizeof folder, "%s/runs/%s", sweep, run->summary.run_id);
-        if (has_file(folder, "scenario.yaml") && pcs_run_attach_folder(run, folder, error) < 0)
+        struct pcs_file_path folder =
+            pcs_path("%s/runs/%s-%s", sweep, run->summary.run_id, run->machine);
+        if (pcs_path_check_length(folder.text, PCS_RESULT_NAME_BYTES, error) < 0)
+            return -1;
+        if (!pcs_path_has(folder.text, PCS_SCENARIO_YAML))
+            folder = pcs_path("%s/runs/%s", sweep, run->summary.run_id);
+        if (pcs_path_has(folder.text, PCS_SCENARIO_YAML) &&
+            pcs_run_attach_folder(run, folder.text, error) < 0)
             return -1;
     }
     return 0;
@@ -108,7 +86,7 @@ static int add_unfinished_sweep(struct pcs_report *report, const char *sweep,
     if (in)
         fclose(in);
     free(table);
-    if (rc == 0 && !has_file(sweep, "sweep-pending"))
+    if (rc == 0 && !pcs_path_has(sweep, "sweep-pending"))
         rc = keep_runs_apart(report, first, error);
     return rc < 0 ? -1 : attach_folders(report, first, sweep, error);
 }
@@ -116,49 +94,46 @@ static int add_unfinished_sweep(struct pcs_report *report, const char *sweep,
 /** Failed runs would otherwise be missing from means and plots unnoticed. */
 static void mention_failures(const char *sweep)
 {
-    char path[PATH_MAX];
     struct pcs_csv_reader csv;
     struct pcs_error ignored;
     int n = 0;
 
-    snprintf(path, sizeof path, "%s/failed.csv", sweep);
-    FILE *in = fopen(path, "re");
+    const struct pcs_file_path path = pcs_path("%s/failed.csv", sweep);
+    FILE *in = fopen(path.text, "re");
     if (!in)
         return;
-    pcs_csv_reader_init(&csv, in, path, NULL, 0, &ignored);
+    pcs_csv_reader_init(&csv, in, path.text, NULL, 0, &ignored);
     while (pcs_csv_reader_next(&csv) > 0)
         n++;
     pcs_csv_reader_fini(&csv);
     fclose(in);
     if (n > 0)
         fprintf(stderr, "pcollsim report: %d failed run%s not in the report; see %s\n", n,
-                n == 1 ? " is" : "s are", path);
+                n == 1 ? " is" : "s are", path.text);
 }
 
 static int add_directory(struct pcs_report *report, const char *directory, struct pcs_error *error)
 {
     const int first = report->runs_n;
-    char path[PATH_MAX];
 
+    if (pcs_path_check_length(directory, PCS_RESULT_NAME_BYTES, error) < 0)
+        return -1;
     if (pcs_sweep_is_unfinished(directory))
         return add_unfinished_sweep(report, directory, error);
     mention_failures(directory);
-    snprintf(path, sizeof path, "%s/results.csv", directory);
-    if (has_file(directory, "results.csv") && !has_file(directory, "summary.csv"))
-        return pcs_report_add(report, path, error) < 0
+    if (pcs_path_has(directory, "results.csv") && !pcs_result_has_file(directory, PCS_SUMMARY_CSV))
+        return pcs_report_add(report, pcs_path("%s/results.csv", directory).text, error) < 0
                    ? -1
                    : attach_folders(report, first, directory, error);
-    if (has_file(directory, "scenario.yaml"))
-        return add_folder(report, directory, error);
-    snprintf(path, sizeof path, "%s/steps.csv", directory);
-    if (report->options.is_partial_good && has_file(directory, "steps.csv"))
-        return pcs_report_add(report, path, error);
+    if (pcs_path_has(directory, PCS_SCENARIO_YAML))
+        return pcs_report_add(report, directory, error);
+    if (report->options.is_partial_good && pcs_result_has_file(directory, PCS_STEPS_CSV))
+        return pcs_report_add(report, pcs_result_file_path(directory, PCS_STEPS_CSV).text, error);
     if (add_folders(report, directory, error) < 0)
         return -1;
     if (report->runs_n > first)
         return 0;
-    snprintf(path, sizeof path, "%s/runs", directory);
-    if (add_folders(report, path, error) < 0)
+    if (add_folders(report, pcs_path("%s/runs", directory).text, error) < 0)
         return -1;
     if (report->runs_n == first)
         return pcs_error_set(error, "%s: no result folder, expected one, or a folder of them",

@@ -186,7 +186,7 @@ static int run_scenario(struct run *run)
     }
     if (run->status != PCS_OK)
         return explain(run);
-    if (pcs_report_show("run", folder, "summary.csv") < 0)
+    if (pcs_report_show("run", folder, PCS_SUMMARY_CSV) < 0)
         return PCS_EXIT_FAILED;
     if (!run->is_quiet)
         fprintf(stderr, "pcollsim run: the result is in %s\n", folder);
@@ -213,7 +213,8 @@ static int run_dry(struct run *run)
         make_ready(run);
     if (run->status != PCS_OK)
         return explain(run);
-    char *line = pcs_smpirun_line(&run->scenario, pcs_program_rank(), "scenario.yaml -o result");
+    char *line =
+        pcs_smpirun_line(&run->scenario, pcs_program_rank(), PCS_SCENARIO_YAML " -o result");
     if (!line)
         return fail("out of memory");
     puts(line);

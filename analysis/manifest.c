@@ -1,0 +1,37 @@
+#include "analysis/manifest.h"
+
+#include <string.h>
+
+#include "analysis/result_names.h"
+#include "sim/version/stored_format.h"
+
+enum pcs_status pcs_manifest_read(const char *folder, struct pcs_manifest *manifest,
+                                  struct pcs_error *error)
+{
+    const struct pcs_file_path path = pcs_path("%s/" PCS_MANIFEST_YAML, folder);
+    struct pcs_yaml_keys keys;
+    const bool is_read = pcs_yaml_keys_read(path.text, &keys, error) == 0;
+    /* Formats 0 and 1 have no number, and format 0 names no machine. */
+    uint64_t format = pcs_yaml_find(&keys, "machine") ? 1 : 0;
+    const bool is_number = pcs_yaml_count(&keys, "format", 0, INT_MAX, &format, error) == 0;
+
+    *manifest = (struct pcs_manifest){
+        .keys = keys,
+        .run_id = pcs_yaml_text(&keys, "run_id", ""),
+        .program = pcs_yaml_text(&keys, "program", ""),
+        .machine = pcs_yaml_text(&keys, "machine", "smpi"),
+        .data = pcs_yaml_text(&keys, "data", NULL),
+        .format = (int)format,
+        .is_ours = pcs_yaml_find(&keys, "run_id") && pcs_yaml_find(&keys, "program") &&
+                   pcs_yaml_find(&keys, "simgrid"),
+        .is_finished = strcmp(pcs_yaml_text(&keys, "finished", ""), "true") == 0,
+        .has_platform_copy = pcs_yaml_find(&keys, "platform_file")};
+    if (!is_number || pcs_path_check_length(folder, PCS_RESULT_NAME_BYTES, error) < 0)
+        return PCS_BAD_INPUT;
+    return is_read ? pcs_stored_format_check(path.text, manifest->format, error) : PCS_FAILED;
+}
+
+void pcs_manifest_fini(struct pcs_manifest *manifest)
+{
+    pcs_yaml_keys_fini(&manifest->keys);
+}

@@ -1,0 +1,32 @@
+/*
+ * The manifest of a result folder, as any release wrote it.
+ */
+#ifndef PCS_ANALYSIS_MANIFEST_H
+#define PCS_ANALYSIS_MANIFEST_H
+
+#include "analysis/yaml_keys.h"
+
+struct pcs_manifest {
+    struct pcs_yaml_keys keys;    /**< owns the texts */
+    const char *run_id, *program; /**< "" if they are missing */
+    const char *machine;          /**< "smpi" in format 0, which had no other machine */
+    const char *data;             /**< the digest of the data files; NULL if it was not recorded */
+    int format;
+    bool is_ours; /**< pcollsim wrote it, and not another program */
+    bool is_finished;
+    bool has_platform_copy; /**< platform.xml is a copy of the file that was given to smpirun */
+};
+
+/**
+ * Read the manifest of @p folder. Blocks.
+ *
+ * @param manifest  is valid whatever the result, and must be released
+ * @return PCS_OK; PCS_FAILED if it is missing or damaged, as after an interrupted run;
+ *         PCS_BAD_INPUT if the folder must not be read, because its format is unknown or its path
+ *         is too long
+ */
+enum pcs_status pcs_manifest_read(const char *folder, struct pcs_manifest *manifest,
+                                  struct pcs_error *error);
+void pcs_manifest_fini(struct pcs_manifest *manifest);
+
+#endif

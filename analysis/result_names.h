@@ -1,0 +1,40 @@
+/*
+ * The files of a result folder, for everything that writes, reads or replaces one.
+ */
+#ifndef PCS_ANALYSIS_RESULT_NAMES_H
+#define PCS_ANALYSIS_RESULT_NAMES_H
+
+#include "sim/text/path.h"
+
+#define PCS_MANIFEST_YAML "manifest.yaml"
+#define PCS_SCENARIO_YAML "scenario.yaml"
+#define PCS_SUMMARY_CSV "summary.csv"
+#define PCS_STEPS_CSV "steps.csv"
+#define PCS_ROUNDS_CSV "rounds.csv"
+#define PCS_MODEL_SYNCS_CSV "model_syncs.csv"
+#define PCS_SPARSE_CSV "sparse.csv"
+#define PCS_TRAINING_CSV "training.csv"
+#define PCS_PLATFORM_XML "platform.xml"
+#define PCS_HOSTS_TXT "hosts.txt"
+
+/** Users may compress the files with gzip, which appends this to their names. */
+#define PCS_RESULT_COMPRESSED ".gz"
+
+/** Room for a slash and the longest name, compressed. */
+#define PCS_RESULT_NAME_BYTES sizeof(PCS_MODEL_SYNCS_CSV PCS_RESULT_COMPRESSED)
+
+struct pcs_result_file {
+    const char *name;      /**< NULL ends the table */
+    const char *signature; /**< stands near the start of the file in all releases */
+};
+
+/** Every name that belongs to a run, plain and compressed. */
+extern const struct pcs_result_file pcs_result_files[];
+
+/** @return the path from which to read a file: its compressed form if it exists */
+struct pcs_file_path pcs_result_file_path(const char *folder, const char *name);
+
+/** @return whether @p folder holds a file, plain or compressed */
+bool pcs_result_has_file(const char *folder, const char *name);
+
+#endif

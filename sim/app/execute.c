@@ -76,6 +76,32 @@ static enum pcs_status publish(struct pcs_execution *e, struct pcs_result_folder
     return rc < 0 ? PCS_FAILED : PCS_OK;
 }
 
+struct recorder_pair {
+    const struct pcs_recorder *folder, *caller;
+};
+
+static void tell_both(void *context, const struct pcs_trace_row *row)
+{
+    const struct recorder_pair *pair = context;
+
+    pcs_recorder_tell(pair->folder, row);
+    pcs_recorder_tell(pair->caller, row);
+}
+
+static enum pcs_status simulate_into(struct pcs_execution *e, struct pcs_recorder *folder,
+                                     const atomic_bool *stop)
+{
+    struct recorder_pair pair = {folder, &e->outcome};
+    struct pcs_recorder both = {.context = &pair, .row = tell_both};
+
+    for (int i = 0; i < PCS_TRACE_FILES; i++)
+        both.wants[i] = folder->wants[i] || e->outcome.wants[i];
+    const enum pcs_status status = simulate(e, &both, stop);
+    folder->steps = e->outcome.steps = both.steps;
+    folder->figures = e->outcome.figures = both.figures;
+    return status;
+}
+
 void pcs_execute(struct pcs_execution *e, const atomic_bool *stop)
 {
     struct pcs_result_folder result;
@@ -89,10 +115,8 @@ void pcs_execute(struct pcs_execution *e, const atomic_bool *stop)
         return;
     if (result.folder.is_unlocked && e->warns_of_locks)
         pcs_notify(&e->notices, PCS_FOLDER_UNLOCKED_WARNING, e->folder);
-    e->status = simulate(e, &result.recorder, stop);
+    e->status = simulate_into(e, &result.recorder, stop);
     if (e->status == PCS_OK)
         e->status = publish(e, &result);
-    e->outcome.steps = result.recorder.steps;
-    e->outcome.figures = result.recorder.figures;
     pcs_result_folder_close(&result);
 }

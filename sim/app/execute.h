@@ -1,5 +1,6 @@
 /*
- * One simulation with its result folder and time limit, for `run`, `sweep` and `sweep-job`.
+ * One simulation with its result folder and time limit. Every command that writes a result folder
+ * does so here.
  */
 #ifndef PCS_APP_EXECUTE_H
 #define PCS_APP_EXECUTE_H
@@ -18,8 +19,9 @@ struct pcs_execution {
     struct pcs_notices notices;
 
     enum pcs_status status;
-    struct pcs_recorder outcome; /**< its steps and figures, if the status is PCS_OK */
-    struct pcs_error error;      /**< otherwise */
+    struct pcs_error error; /**< if the status is not PCS_OK */
+    /** Gets the steps and figures. It also gets the rows that the caller makes it ask for. */
+    struct pcs_recorder outcome;
 };
 
 /** Simulate, and fill in the outcome. Blocks; fails soon after @p stop becomes true. */

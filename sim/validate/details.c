@@ -127,28 +127,25 @@ static void take_means(struct sums *sums, struct pcs_run_details *details)
         details->sparse[i] /= counted;
 }
 
-enum pcs_status pcs_simulate_with_details(const struct pcs_scenario *scenario,
-                                          const atomic_bool *stop,
-                                          struct pcs_summary_figures *figures,
-                                          struct pcs_run_details *details, struct pcs_error *error)
+void pcs_execute_with_details(struct pcs_execution *execution, const atomic_bool *stop,
+                              struct pcs_run_details *details)
 {
+    const struct pcs_scenario *scenario = execution->scenario;
     struct sums sums = {.scenario = scenario,
                         .initiated = calloc((size_t)scenario->ranks, sizeof *sums.initiated),
                         .steps = calloc(scenario->steps, sizeof *sums.steps)};
-    struct pcs_recorder recorder = {.context = &sums,
-                                    .row = add_row,
-                                    .stop = stop,
-                                    .wants = {[PCS_FILE_ROUNDS] = true, [PCS_FILE_PHASES] = true}};
-    enum pcs_status status = PCS_FAILED;
 
     if (sums.initiated && sums.steps) {
-        status = pcs_simulate(scenario, &recorder, error);
-        *figures = recorder.figures;
+        execution->outcome =
+            (struct pcs_recorder){.context = &sums,
+                                  .row = add_row,
+                                  .wants = {[PCS_FILE_ROUNDS] = true, [PCS_FILE_PHASES] = true}};
+        pcs_execute(execution, stop);
+        execution->outcome.context = NULL;
         take_means(&sums, details);
     } else {
-        pcs_error_set(error, "out of memory");
+        execution->status = PCS_FAIL(&execution->error, "out of memory");
     }
     free(sums.initiated);
     free(sums.steps);
-    return status;
 }

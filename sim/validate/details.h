@@ -4,7 +4,7 @@
 #ifndef PCS_VALIDATE_DETAILS_H
 #define PCS_VALIDATE_DETAILS_H
 
-#include "sim/app/simulate.h"
+#include "sim/app/execute.h"
 
 /** Sparse traffic of one step, in the order of the columns of ok-topk.csv. */
 enum pcs_sparse_figure {
@@ -26,10 +26,8 @@ struct pcs_run_details {
     double sparse[PCS_SPARSE_FIGURES]; /**< without the steps that compute exact thresholds */
 };
 
-/** As pcs_simulate(), with the details. @param stop  may be NULL */
-enum pcs_status pcs_simulate_with_details(const struct pcs_scenario *scenario,
-                                          const atomic_bool *stop,
-                                          struct pcs_summary_figures *figures,
-                                          struct pcs_run_details *details, struct pcs_error *error);
+/** As pcs_execute(), with the details. */
+void pcs_execute_with_details(struct pcs_execution *execution, const atomic_bool *stop,
+                              struct pcs_run_details *details);
 
 #endif

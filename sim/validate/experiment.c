@@ -232,6 +232,7 @@ static int read_runs(struct pcs_experiment *e, const char *path, struct pcs_erro
         return pcs_error_set(error, "%s: too many runs; expected at most %d", path, RUNS_MAX);
     for (uint64_t i = 0; i < n; i++) {
         struct pcs_experiment_run *run = &e->runs[e->runs_n++];
+        run->status = PCS_FAILED; /* It has no figures until it is simulated. */
         run->index = i / e->seeds * e->sweep.repeat;
         run->is_excluded = pcs_sweep_is_excluded(&e->sweep, run->index);
         if (!run->is_excluded &&

@@ -23,15 +23,19 @@ static int print_sweep(const char *path, FILE *out, struct pcs_error *error)
     int rc = pcs_sweep_read(&sweep, path, error);
 
     for (uint64_t i = 0; rc == 0 && i < sweep.count; i++) {
-        struct pcs_summary_figures figures;
+        const atomic_bool never = false;
         struct pcs_run_details details;
         struct pcs_scenario scenario;
         if ((rc = pcs_sweep_scenario(&sweep, i, &scenario, error)) < 0)
             break;
-        if (pcs_simulate_with_details(&scenario, NULL, &figures, &details, error) == PCS_OK) {
+        struct pcs_execution execution = {.scenario = &scenario,
+                                          .machine = pcs_simulator_for(&scenario)};
+        pcs_execute_with_details(&execution, &never, &details);
+        if (execution.status == PCS_OK) {
             print_run(scenario.name, &scenario, &details, out);
             fputs(",,,\n", out);
         } else {
+            *error = execution.error;
             rc = -1;
         }
         pcs_scenario_fini(&scenario);

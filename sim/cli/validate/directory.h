@@ -1,6 +1,6 @@
 /*
- * The directory that `validate` leaves: CSV tables, the micro-benchmark's plot, and on request the
- * result folder of each run. Other files in it are never touched.
+ * The directory that `validate` leaves: CSV tables and the micro-benchmark's plot. Other files in
+ * it are never touched.
  */
 #ifndef PCS_CLI_VALIDATE_DIRECTORY_H
 #define PCS_CLI_VALIDATE_DIRECTORY_H
@@ -10,7 +10,6 @@
 struct pcs_validate_directory {
     const char *path;
     bool replaces; /**< the files of an earlier validation may be replaced */
-    bool keeps_runs;
 };
 
 /** Create the directory and check that writing it destroys nothing. @return an exit code */

@@ -5,7 +5,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/app/batch.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/messages.h"
@@ -15,6 +14,7 @@
 #include "sim/cli/validate/verdict.h"
 #include "sim/compat/data_tree.h"
 #include "sim/text/path.h"
+#include "sim/validate/runs.h"
 #include "sim/validate/settings.h"
 
 #define PAGE_SIGNATURE "^# Validation against|\\| (experiment|kind) \\|"
@@ -50,53 +50,6 @@ static const struct pcs_option options[] = {
 };
 /* clang-format on */
 
-/* ---- the runs ---------------------------------------------------------------------------------
- */
-
-/** @return run number @p i of all experiments */
-static struct pcs_experiment_run *run_at(const struct pcs_experiment_list *v, size_t i)
-{
-    const struct pcs_experiment *e = v->experiments;
-
-    for (; i >= e->runs_n; e++)
-        i -= e->runs_n;
-    return &e->runs[i];
-}
-
-static void simulate(void *context, size_t i, const atomic_bool *stop)
-{
-    struct pcs_experiment_run *run = run_at(context, i);
-
-    if (run->is_excluded)
-        return;
-    run->status =
-        pcs_simulate_with_details(&run->scenario, stop, &run->figures, &run->details, &run->error);
-}
-
-/** @return an exit code, after a message for each run that has failed */
-static int simulate_all(struct pcs_experiment_list *v, bool is_quiet)
-{
-    struct pcs_batch batch = {
-        .display = pcs_cli_progress("runs", is_quiet), .work = simulate, .context = v};
-    int code = PCS_EXIT_GOOD;
-
-    for (int i = 0; i < v->n; i++)
-        batch.n += v->experiments[i].runs_n;
-    const int signal = pcs_batch_run(&batch);
-    if (signal) {
-        fprintf(stderr, "pcollsim validate: interrupted; no result\n");
-        return 128 + signal;
-    }
-    for (size_t i = 0; i < batch.n; i++) {
-        const struct pcs_experiment_run *run = run_at(v, i);
-        if (run->status == PCS_OK)
-            continue;
-        fprintf(stderr, "pcollsim validate: %s: %s\n", run->scenario.name, run->error.text);
-        code = PCS_EXIT_FAILED;
-    }
-    return code;
-}
-
 /* ---- the answer -------------------------------------------------------------------------------
  */
 
@@ -117,8 +70,7 @@ static int answer(struct pcs_experiment_list *v, const struct validate_options *
     const struct pcs_file_path standard =
         pcs_path("validate%s%s", name ? "-" : "", name ? name : "");
     const struct pcs_validate_directory directory = {
-        values->output ? values->output : standard.text, values->force || !values->output,
-        values->keep_runs};
+        values->output ? values->output : standard.text, values->force || !values->output};
 
     if (pcs_cli_check_output("validate", values->page, PAGE_SIGNATURE, NULL, 0))
         return PCS_EXIT_BAD;
@@ -128,11 +80,15 @@ static int answer(struct pcs_experiment_list *v, const struct validate_options *
         wants_files && pcs_validate_directory_prepare(&directory, v) == PCS_EXIT_GOOD;
     if (is_requested && !has_files)
         return PCS_EXIT_BAD;
-    int code = simulate_all(v, values->quiet);
-    if (code > PCS_EXIT_FAILED)
-        return code; /* interrupted */
-    for (int i = 0; i < v->n; i++)
-        pcs_experiment_compare(&v->experiments[i]);
+    const struct pcs_validate_request request = {values->keep_runs ? directory.path : NULL,
+                                                 pcs_cli_notices("validate"),
+                                                 pcs_cli_progress("runs", values->quiet)};
+    struct pcs_error error;
+    int signal;
+    int code =
+        pcs_cli_exit_code("validate", pcs_validate_simulate(v, &request, &signal, &error), &error);
+    if (signal)
+        return 128 + signal;
     const int misses = pcs_validate_report_misses(v);
     const int printed = print_results(v, values);
     if (code == PCS_EXIT_GOOD && has_files)

@@ -10,6 +10,7 @@
 
 #include "sim/app/rounds/rounds.h"
 #include "sim/compare/job.h"
+#include "sim/text/quantity.h"
 
 #define DEFAULT_BYTES 400e6
 #define BYTES_MAX 0x1p40
@@ -23,32 +24,20 @@
 /* This many times are drawn to estimate the length of a step. */
 #define TIMES_DRAWN 4096
 
-static int parse_size(const char *text, double *bytes, struct pcs_error *error)
+static int read_bytes(const char *text, double *bytes, struct pcs_error *error)
 {
-    static const struct {
-        const char *name;
-        double bytes;
-    } units[] = {{"", 1},      {"bytes", 1},    {"KB", 1e3},     {"MB", 1e6},     {"GB", 1e9},
-                 {"TB", 1e12}, {"KiB", 0x1p10}, {"MiB", 0x1p20}, {"GiB", 0x1p30}, {"TiB", 0x1p40}};
-    char *unit;
-    const double number = strtod(text, &unit);
+    struct pcs_typed_size size;
+    const char *problem = pcs_quantity_typed_size(text, &size);
 
-    unit += strspn(unit, " ");
-    if (strcasecmp(unit, "B") == 0) /* 7B is a model of 7 billion parameters */
+    if (problem || (double)size.bytes > BYTES_MAX)
+        return pcs_error_set(
+            error, "--gradient %s: %s; expected a size from 0 to 1TiB, such as 400MB or 97.5MiB",
+            pcs_quote(text).text, problem ? problem : "too large");
+    if (strcasecmp(size.unit, "B") == 0) /* 7B is a model of 7 billion parameters */
         return pcs_error_set(error, "--gradient: B are bytes, not billions of parameters; expected "
                                     "a size such as 14GB, for 7 billion of 2 bytes");
-    for (size_t i = 0; i < sizeof units / sizeof *units; i++) {
-        if (strcasecmp(unit, units[i].name) != 0)
-            continue;
-        *bytes = number * units[i].bytes;
-        return *bytes >= 0 && *bytes <= BYTES_MAX
-                   ? 0
-                   : pcs_error_set(error, "--gradient %s: expected a size from 0 to 1TiB",
-                                   pcs_quote(text).text);
-    }
-    return pcs_error_set(
-        error, "--gradient %s: unknown unit; expected a size such as 400MB, 1.5GB or 97.5MiB",
-        pcs_quote(text).text);
+    *bytes = (double)size.bytes;
+    return 0;
 }
 
 /* "ResNet-50" is resnet50, and "BERT_base" is bert-base. */
@@ -90,7 +79,7 @@ int pcs_compare_set_gradient(struct pcs_compare_job *job, struct pcs_error *erro
     if (text && (!isdigit((unsigned char)text[strspn(text, " -.")]) ||
                  (strchr(text, '.') && access(text, F_OK) == 0)))
         set_layers(job, text);
-    else if (text && parse_size(text, &bytes, error) < 0)
+    else if (text && read_bytes(text, &bytes, error) < 0)
         return -1;
     else if (text || !job->request->path)
         pcs_words_add(&job->settings, "collective.bytes=%.0f",

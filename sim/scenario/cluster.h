@@ -15,7 +15,4 @@
 int pcs_cluster_merge(struct pcs_document *document, struct pcs_node *root,
                       struct pcs_error *error);
 
-/** @return the key of `platform:` that @p name is a value of, "model" or "preset" */
-const char *pcs_cluster_key(const char *name);
-
 #endif

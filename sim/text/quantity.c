@@ -12,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define DIGITS "0123456789"
 #define LENGTH_MAX 100
@@ -123,6 +124,29 @@ const char *pcs_quantity_bytes(const char *text, uint64_t *bytes)
     if (wrong || value > floor(value))
         return wrong ? wrong : "not a whole number of bytes";
     *bytes = (uint64_t)value;
+    return NULL;
+}
+
+const char *pcs_quantity_typed_size(const char *text, struct pcs_typed_size *size)
+{
+    const struct unit *unit = byte_units;
+    char *name;
+    double bytes = strtod(text, &name);
+
+    if (name == text || isnan(bytes))
+        return "not a number";
+    name += strspn(name, " ");
+    while (unit->name && strcasecmp(unit->name, name) != 0 && strcasecmp(name, "bytes") != 0)
+        unit++;
+    if (!unit->name)
+        return "unknown unit";
+    bytes *= pow(10, unit->exponent) * unit->factor;
+    if (bytes < 0 || bytes > PCS_QUANTITY_BYTES_MAX)
+        return bytes < 0 ? "negative" : "too large";
+    *size =
+        (struct pcs_typed_size){.bytes = (uint64_t)round(bytes),
+                                .unit = name,
+                                .looks_like_bits = strspn(name, "KMGT") > 0 && strchr(name, 'b')};
     return NULL;
 }
 

@@ -9,6 +9,7 @@
 #ifndef PCS_SCENARIO_QUANTITY_H
 #define PCS_SCENARIO_QUANTITY_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 /** Upper limit of times and plain numbers: 1e9 seconds are 31 years. */
@@ -26,6 +27,18 @@ const char *pcs_quantity_range(const char *text, uint64_t *first, uint64_t *end)
 
 /** A whole number of bytes: plain, or with B, KB (1000), KiB (1024), ... up to TB and TiB. */
 const char *pcs_quantity_bytes(const char *text, uint64_t *bytes);
+
+struct pcs_typed_size {
+    uint64_t bytes;
+    const char *unit;     /**< as it was typed; points into the text */
+    bool looks_like_bits; /**< the unit is written like Mb, but was read as bytes */
+};
+
+/**
+ * The size in a command-line option. Unlike the other parsers, this one takes any number that
+ * strtod() takes, and the units above or "bytes" in any case. It rounds to whole bytes.
+ */
+const char *pcs_quantity_typed_size(const char *text, struct pcs_typed_size *size);
 
 /** A time: a number with ps, ns, us, ms or s; 0 needs no unit. */
 const char *pcs_quantity_seconds(const char *text, double *seconds);

@@ -9,18 +9,19 @@
 #include "sim/cli/bench/machines.h"
 #include "sim/cli/bench/scaling.h"
 #include "sim/cli/command.h"
+#include "sim/cli/option_values.h"
 #include "sim/cli/output.h"
 #include "sim/scenario/scenario.h"
 
 #define RANKS_MIN 64
 #define REFUSE(...) pcs_usage_refuse(&pcs_command_bench.usage, __VA_ARGS__)
 
-/* The value of --rounds and --bytes if they are not given. */
+/* The value of --rounds if it is not given. */
 #define UNSET UINT64_MAX
 
 struct bench_options {
-    const char *ranks, *suite, *baseline, *csv, *page;
-    uint64_t repetitions, rounds, bytes;
+    const char *ranks, *suite, *baseline, *csv, *page, *bytes;
+    uint64_t repetitions, rounds;
     bool markdown, callgrind;
 };
 
@@ -42,8 +43,7 @@ static const struct pcs_option options[] = {
     {.name = "rounds", .argument = "N", .type = PCS_OPTION_COUNT, VALUE(rounds),
      .standard = UNSET, .least = 2, .most = 1000000,
      .help = "machines: rounds per run; default: 10"},
-    {.name = "bytes", .argument = "N", .type = PCS_OPTION_COUNT, VALUE(bytes),
-     .standard = UNSET, .most = 1 << 24,
+    {.name = "bytes", .argument = "SIZE", .type = PCS_OPTION_TEXT, VALUE(bytes),
      .help = "machines: size of the gradient, a multiple of 4; default: 65536"},
     {.name = "csv", .argument = "FILE", .type = PCS_OPTION_TEXT, VALUE(csv),
      .help = "machines: measure more programs, and write their message rates"},
@@ -67,7 +67,7 @@ static bool is_power_of_two(int n)
 
 static bool has_machine_options(const struct bench_options *values)
 {
-    return values->rounds != UNSET || values->bytes != UNSET || values->csv || values->page ||
+    return values->rounds != UNSET || values->bytes || values->csv || values->page ||
            values->callgrind;
 }
 
@@ -110,7 +110,12 @@ static int plan_machines(const struct bench_options *values, struct pcs_bench_ma
 {
     static const char *const networks[] = {"flat", "aries"};
     struct sizes sizes;
-    bench->bytes = values->bytes == UNSET ? 65536 : (int)values->bytes;
+    uint64_t bytes = 65536;
+    if (pcs_size_option(&pcs_command_bench.usage, "--bytes", values->bytes, &bytes))
+        return PCS_EXIT_BAD;
+    if (bytes > 1 << 24)
+        return REFUSE("--bytes %s: expected at most 16MiB", values->bytes);
+    bench->bytes = (int)bytes;
     bench->runs_all_programs = values->csv;
     if (values->baseline)
         return REFUSE("--baseline needs --suite compare, buckets or messages");

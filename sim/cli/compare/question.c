@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "sim/cli/data_files.h"
+#include "sim/cli/option_values.h"
 
 #define USAGE (&pcs_command_compare.usage)
 
@@ -139,6 +140,7 @@ int pcs_question_read(struct pcs_question *q, const struct pcs_compare_values *v
                                            .seeds = (int)values->seeds,
                                            .no_overlap = values->no_overlap,
                                            .real_runs = q->real_runs}};
+    pcs_size_option_note(USAGE, "--gradient", values->gradient);
     int code = read_platform(q, values);
     if (code == PCS_EXIT_GOOD)
         code = read_workload(q, &values->import, operands_n, operands);

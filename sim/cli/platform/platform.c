@@ -2,13 +2,14 @@
  * pcollsim platform: the SimGrid platform file of a network model, and its host file.
  */
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "platforms/platform.h"
 #include "sim/cli/command.h"
 #include "sim/cli/output.h"
 #include "sim/cli/platform/platform_check.h"
-#include "sim/scenario/cluster.h"
+#include "sim/scenario/cluster_name.h"
 #include "sim/scenario/scenario.h"
 #include "sim/text/words.h"
 
@@ -166,10 +167,27 @@ static int run_benchmark(const struct platform_options *values, const char *path
     return code;
 }
 
+static int run_model(const struct platform_options *values, const char *typed)
+{
+    char *model = pcs_cluster_name(typed);
+    struct pcs_scenario scenario;
+    int code = PCS_EXIT_BAD;
+
+    if (!model) {
+        fputs("pcollsim platform: out of memory\n", stderr);
+        return PCS_EXIT_FAILED;
+    }
+    if (read_scenario(values, model, &scenario) == 0) {
+        code = do_it(values, model, &scenario);
+        pcs_scenario_fini(&scenario);
+    }
+    free(model);
+    return code;
+}
+
 static int run(void *parsed, int operands_n, char **operands)
 {
     const struct platform_options *values = parsed;
-    struct pcs_scenario scenario;
 
     (void)operands_n;
     if ((!values->ranks && !values->check) ||
@@ -182,11 +200,7 @@ static int run(void *parsed, int operands_n, char **operands)
                                 "%s is not the output of a benchmark; expected no "
                                 "--benchmark-ranks or --benchmark-nodes",
                                 operands[0]);
-    if (read_scenario(values, operands[0], &scenario) < 0)
-        return PCS_EXIT_BAD;
-    const int code = do_it(values, operands[0], &scenario);
-    pcs_scenario_fini(&scenario);
-    return code;
+    return run_model(values, operands[0]);
 }
 
 const struct pcs_command pcs_command_platform = {

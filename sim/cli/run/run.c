@@ -15,7 +15,6 @@
 #include "sim/cli/option_values.h"
 #include "sim/cli/report/report_table.h"
 #include "sim/cli/run/bracket.h"
-#include "sim/scenario/cluster.h"
 #include "sim/scenario/sweep.h"
 #include "sim/text/words.h"
 
@@ -104,11 +103,7 @@ static int load(struct run *run, const char *operand)
     run->path = pcs_input_file(PCS_SCENARIOS, operand);
     if (!run->path)
         return PCS_EXIT_BAD;
-    if (run->platform)
-        pcs_words_add(&overrides, "platform={%s: \"%s\"}", pcs_cluster_key(run->platform),
-                      run->platform);
-    for (int i = 0; i < run->set.items_n; i++)
-        pcs_words_add(&overrides, "%s", run->set.items[i]);
+    pcs_override_options(run->platform, &run->set, &overrides);
     pcs_error_set(&run->error, "out of memory");
     if (overrides.failed ||
         pcs_sweep_load_base(run->path, (const char *const *)overrides.items, overrides.items_n,

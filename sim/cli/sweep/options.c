@@ -7,7 +7,6 @@
 
 #include "sim/cli/messages.h"
 #include "sim/cli/option_values.h"
-#include "sim/text/quantity.h"
 
 #define VALUE(member) .offset = offsetof(struct pcs_sweep_options, member)
 #define FLAG(member) .type = PCS_OPTION_FLAG, VALUE(member)
@@ -23,6 +22,8 @@ const struct pcs_option pcs_sweep_option_table[] = {
      .help = "number of parallel runs; default: one per processor"},
     {.name = "set", .argument = "KEY=VALUE", .type = PCS_OPTION_LIST, VALUE(set),
      .help = "override a scenario key in all runs; may be repeated"},
+    {.name = "platform", TEXT("NAME", platform),
+     .help = "use this network model or preset in all runs, as for `pcollsim run`"},
     {.name = "machine", TEXT("NAME", machine_name),
      .help = "built-in, smpi, rounds or mpi, as for `pcollsim run`"},
     {.name = "part", TEXT("I/N", part_text),
@@ -104,8 +105,9 @@ int pcs_sweep_options_check(struct pcs_sweep_options *o)
         return REFUSE("no output folder; expected -o DIR");
     if (!parse_part(o->part_text, &request->part))
         return REFUSE("--part %s: expected I/N, such as 1/8 to 8/8", o->part_text);
-    if (o->memory &&
-        (pcs_quantity_bytes(o->memory, &request->memory_bytes) || request->memory_bytes == 0))
+    if (pcs_size_option(usage, "--memory", o->memory, &request->memory_bytes))
+        return PCS_EXIT_BAD;
+    if (o->memory && request->memory_bytes == 0)
         return REFUSE("--memory %s: expected a size such as 4GiB", o->memory);
     if (pcs_time_limit_option(usage, o->time_limit, &request->time_limit_s) != PCS_EXIT_GOOD ||
         (o->machine_name &&
@@ -115,8 +117,11 @@ int pcs_sweep_options_check(struct pcs_sweep_options *o)
         request->jobs == 0) /* Real runs would disturb each other's times. */
         request->jobs = 1;
     request->is_machine_forced = o->machine_name;
-    request->overrides = o->set.items;
-    request->overrides_n = o->set.items_n;
+    pcs_override_options(o->platform, &o->set, &o->overrides);
+    if (o->overrides.failed)
+        return REFUSE("out of memory");
+    request->overrides = (const char *const *)o->overrides.items;
+    request->overrides_n = o->overrides.items_n;
     request->notices = pcs_cli_notices("sweep");
     request->display = pcs_cli_progress("runs", o->quiet);
     return check_engine(o);

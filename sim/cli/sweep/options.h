@@ -6,12 +6,14 @@
 
 #include "sim/cli/command.h"
 #include "sim/sweep/request.h"
+#include "sim/text/words.h"
 
 struct pcs_sweep_options {
     struct pcs_sweep_request request;
     /* These are translated into the request. */
     struct pcs_option_list set;
-    const char *part_text, *machine_name, *time_limit, *memory, *engine_name;
+    const char *part_text, *machine_name, *time_limit, *memory, *engine_name, *platform;
+    struct pcs_words overrides; /**< which the request borrows; the command releases them */
     /* These select what the command does and prints. */
     const char *scenario;
     bool list, collect, dry_run, quiet;

@@ -157,17 +157,13 @@ static int run_sweep(struct pcs_sweep *sweep, const struct pcs_sweep_options *op
     return code;
 }
 
-static int run(void *parsed, int operands_n, char **operands)
+static int run_file(struct pcs_sweep_options *options, const char *operand)
 {
-    struct pcs_sweep_options *options = parsed;
     struct pcs_sweep sweep;
     struct pcs_error error;
     int code = PCS_EXIT_BAD;
 
-    (void)operands_n;
-    if (pcs_sweep_options_check(options) != PCS_EXIT_GOOD)
-        return PCS_EXIT_BAD;
-    char *path = pcs_input_file(PCS_SWEEPS, operands[0]);
+    char *path = pcs_input_file(PCS_SWEEPS, operand);
     if (!path)
         return PCS_EXIT_BAD;
     options->request.path = path;
@@ -179,6 +175,18 @@ static int run(void *parsed, int operands_n, char **operands)
         fprintf(stderr, "%s\n", error.text);
     pcs_sweep_fini(&sweep);
     free(path);
+    return code;
+}
+
+static int run(void *parsed, int operands_n, char **operands)
+{
+    struct pcs_sweep_options *options = parsed;
+    int code = pcs_sweep_options_check(options);
+
+    (void)operands_n;
+    if (code == PCS_EXIT_GOOD)
+        code = run_file(options, operands[0]);
+    pcs_words_fini(&options->overrides);
     return code;
 }
 

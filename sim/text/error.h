@@ -57,8 +57,9 @@ int pcs_error_at(struct pcs_error *error, struct pcs_place place, const char *fo
     pcs_error_at(error, (struct pcs_place){source, 0, 0}, __VA_ARGS__)
 
 /** Write a message as pcs_error_set() does, and evaluate to PCS_FAILED or to PCS_BAD_INPUT. */
-#define PCS_FAIL(error, ...) ((void)pcs_error_set(error, __VA_ARGS__), PCS_FAILED)
-#define PCS_REFUSE(error, ...) ((void)pcs_error_set(error, __VA_ARGS__), PCS_BAD_INPUT)
+#define PCS_FAIL(error, ...) ((void)pcs_error_set(error, __VA_ARGS__), (enum pcs_status)PCS_FAILED)
+#define PCS_REFUSE(error, ...)                                                                     \
+    ((void)pcs_error_set(error, __VA_ARGS__), (enum pcs_status)PCS_BAD_INPUT)
 
 /** @return whether a text is UTF-8 without line ends and other control characters */
 bool pcs_text_is_line(const char *text);

@@ -1,7 +1,7 @@
 """Checks that includes point one way. Run it in the root of the source tree.
 
 A directory belongs to the nearest part above it. A part may include only the parts listed for it,
-directly or through them.
+directly or through them. Besides, sibling directories must not form a cycle, whatever their parts.
 """
 import graphlib
 import re
@@ -11,7 +11,7 @@ from pathlib import Path
 USES = {
     "sim/text": [],
     "sim/kinds": [],
-    "sim/version": [],
+    "sim/version": ["sim/text"],
     "sim/pcoll": [],
     "sim/compat": ["sim/text"],
     "sim/rules": ["sim/kinds", "sim/pcoll", "sim/text"],
@@ -19,7 +19,7 @@ USES = {
     "workloads": ["sim/text"],
     "workloads/import": ["workloads"],
     "platforms": ["workloads"],
-    "analysis": ["sim/kinds", "sim/text"],
+    "analysis": ["sim/kinds", "sim/version"],
     "sim/train": ["workloads"],
     "sim/machine/mpi": ["sim/pcoll"],
     "sim/machine": ["sim/pcoll", "platforms"],
@@ -27,14 +27,15 @@ USES = {
     "sim/scenario": ["platforms", "sim/compat", "sim/rules", "sim/train", "sim/version",
                      "workloads/import"],
     "sim/store": ["sim/scenario", "analysis"],
-    "sim/compat/stored": ["sim/store"],
     "sim/app/results": ["sim/store"],
     "sim/app/rank": ["sim/app/results"],
     "sim/app/launch": ["sim/app/rank", "sim/machine/mpi"],
-    "sim/rounds": ["sim/app/rank", "sim/machine"],
-    "sim/app": ["sim/app/launch", "sim/rounds"],
+    "sim/app/rounds": ["sim/app/rank", "sim/machine"],
+    "sim/app": ["sim/app/launch", "sim/app/rounds"],
     "sim/compare": ["sim/app"],
-    "sim/cli": ["sim/compare", "sim/compat/stored"],
+    "sim/sweep": ["sim/app"],
+    "sim/validate": ["sim/app"],
+    "sim/cli": ["sim/compare", "sim/sweep", "sim/validate"],
 }
 
 
@@ -42,20 +43,50 @@ def part_of(path):
     return next((str(parent) for parent in Path(path).parents if str(parent) in USES), None)
 
 
-def problems():
+def read_includes():
+    for top in "analysis", "platforms", "sim", "workloads":
+        for source in sorted(Path(top).rglob("*")):
+            if source.suffix not in (".c", ".h", ".cpp"):
+                continue
+            for header in re.findall(r'^#include "(.*/.*)"', source.read_text("utf-8"), re.M):
+                yield str(source), header
+
+
+def forbidden_includes(includes):
     allowed = {}
     for part in graphlib.TopologicalSorter(USES).static_order():  # This fails on a cycle.
         allowed[part] = {part}.union(*(allowed[used] for used in USES[part]))
         if not Path(part).is_dir():
             yield f"there is no directory {part}"
-    for top in "analysis", "platforms", "sim", "workloads":
-        for source in sorted(Path(top).rglob("*")):
-            if source.suffix not in (".c", ".h", ".cpp"):
-                continue
-            part = part_of(source)
-            for header in re.findall(r'^#include "(.*/.*)"', source.read_text("utf-8"), re.M):
-                if part_of(header) not in allowed.get(part, ()):
-                    yield f"{source}: {part} must not include {header}"
+    for source, header in includes:
+        if part_of(header) not in allowed.get(part_of(source), ()):
+            yield f"{source}: {part_of(source)} must not include {header}"
 
 
-sys.exit("\n".join(problems()) or 0)
+def directories_of(path):
+    """From the outside in. sim holds no code, so its directories stand beside the top ones."""
+    return [str(parent) for parent in reversed(Path(path).parents)
+            if str(parent) not in (".", "sim")]
+
+
+def sibling_cycles(includes):
+    graph, examples = graphlib.TopologicalSorter(), {}
+    for source, header in includes:
+        for user, used in zip(directories_of(source), directories_of(header)):
+            if user != used:
+                graph.add(user, used)
+                examples[used, user] = f"{source} includes {header}"
+                break
+    try:
+        graph.prepare()
+    except graphlib.CycleError as error:
+        cycle = error.args[1]
+        yield "a cycle between directories: " + "; ".join(map(examples.get, zip(cycle, cycle[1:])))
+
+
+CHAIN = [("sim/cli/a/deep/x.c", "sim/cli/b/x.h"), ("sim/cli/b/x.c", "sim/cli/c/x.h")]
+assert not any(sibling_cycles(CHAIN))
+assert any(sibling_cycles([*CHAIN, ("sim/cli/c/x.c", "sim/cli/a/x.h")]))
+
+INCLUDES = list(read_includes())
+sys.exit("\n".join([*forbidden_includes(INCLUDES), *sibling_cycles(INCLUDES)]) or 0)

@@ -5,12 +5,13 @@ set -eu
 
 usage() {
     cat << 'END'
-usage: ./bootstrap.sh demo | build | test | test-cluster | --help
+usage: ./bootstrap.sh demo | build | test | test-long | test-cluster | --help
 
   demo          build, run partial collectives under smpirun and in a sweep, and predict the gain of
                 a production training job; the results go to the directory demo
   build         build the program build/pcollsim
   test          build, then run the linters and the tests; installs no service
+  test-long     run the slow checks: static analysis, exhaustive searches and whole experiments
   test-cluster  test sweeps over SSH and Slurm; INSTALLS an SSH server, munge and Slurm
 
 On Debian, missing packages are installed first, as root or with sudo. Elsewhere, without those
@@ -144,11 +145,20 @@ case "$1" in
     test)
         install_packages "$build_packages $test_packages"
         build release
-        build ubsan
-        say "tests under the undefined-behaviour sanitizer"
-        ctest --preset ubsan -j "$(job_count)"
         say "linters and tests"
         ctest --preset release -j "$(job_count)"
+        build sanitizers
+        say "tests under the address and undefined-behaviour sanitizers"
+        ctest --preset sanitizers -j "$(job_count)"
+        ;;
+    test-long)
+        install_packages "$build_packages $test_packages"
+        build release
+        say "the static analyzer and the long tests"
+        ctest --preset release-long -j "$(job_count)"
+        build sanitizers
+        say "long tests under the address and undefined-behaviour sanitizers"
+        ctest --preset sanitizers-long -j "$(job_count)"
         ;;
     test-cluster)
         confirm_services

@@ -3,7 +3,7 @@
 set(PCS_BUILD_TESTING AUTO CACHE STRING "Build the tests: ON, OFF, or AUTO if their dependencies are found")
 option(PCS_LIBRARY_ONLY "Build only libpcoll, which needs an MPI and the Random123 headers" OFF)
 option(PCS_WERROR "Treat compiler warnings as errors" OFF)
-set(PCS_SANITIZER "" CACHE STRING "Sanitizer to build with: empty, undefined, address or thread")
+set(PCS_SANITIZER "" CACHE STRING "Sanitizers to build with, separated by commas: address, undefined, thread")
 
 add_library(pcs_warnings INTERFACE)
 target_compile_options(pcs_warnings INTERFACE

@@ -1,16 +1,67 @@
-# Helpers that declare tests. Names are kind.area[.case]; the kind is also the ctest label.
+# Helpers that declare tests. Names are kind.area[.case]; the ctest labels are the kind, the parts of
+# the product that the test covers, and its tier.
 
 # smpirun of SimGrid 3.32 exits with 0 after a deadlock and after MPI_Abort, and a LeakSanitizer
 # report does not fail a Criterion test: these words in the output fail the test instead.
-set(PCS_FAIL_RE "Deadlock detected;MPI_Abort was called;without calling MPI_Finalize;\
-did not call MPI_Finalize;Sanitizer;runtime error:")
+set(PCS_SMPI_RE "Deadlock detected;MPI_Abort was called;without calling MPI_Finalize;\
+did not call MPI_Finalize")
+set(PCS_SANITIZER_RE "Sanitizer;runtime error:")
 
 # Timeouts only guard against hangs, so they leave room for slow machines and sanitizers.
 set(PCS_TIMEOUT_FACTOR 3)
 
-# pcs_add_criterion_test(KIND AREA TIMEOUT SECONDS SOURCES s... LIBS l...)
+set(PCS_PARTS algorithms bench build compare docs groups import library machine platforms report rounds
+  run scenario sparse store sweep torch train validate workloads)
+
+# Tests of these kinds always run under the sanitizers too.
+set(PCS_SANITIZED_KINDS analysis compare import machine smpi store unit)
+
+# pcs_declare_test(NAME PARTS p... [TIMEOUT SECONDS] [LONG] [SANITIZED] [SANITIZED_LONG]) - the
+# properties of a test that was added. All functions below take the same options.
+#   LONG            it belongs to `./bootstrap.sh test-long`
+#   SANITIZED       it also runs under the sanitizers, whatever its kind
+#   SANITIZED_LONG  it does so only in `./bootstrap.sh test-long`
+function(pcs_declare_test name)
+  cmake_parse_arguments(T "LONG;SANITIZED;SANITIZED_LONG" "TIMEOUT" "PARTS" ${ARGN})
+  set(unknown ${T_PARTS} ${T_UNPARSED_ARGUMENTS})
+  list(REMOVE_ITEM unknown ${PCS_PARTS})
+  if(NOT T_PARTS OR unknown)
+    message(FATAL_ERROR "The test ${name} needs PARTS from this list: ${PCS_PARTS}")
+  endif()
+  string(REGEX MATCH "^[a-z]+" kind ${name})
+  set(labels ${kind} ${T_PARTS})
+  set(tier "")
+  if(T_LONG OR (T_SANITIZED_LONG AND PCS_SANITIZER))
+    list(APPEND labels long)
+    set(tier -long)
+  endif()
+  if(T_SANITIZED OR T_SANITIZED_LONG OR (kind IN_LIST PCS_SANITIZED_KINDS AND NOT T_LONG))
+    list(APPEND labels sanitized${tier})
+  endif()
+  if(NOT T_TIMEOUT)
+    set(T_TIMEOUT 120)
+  endif()
+  math(EXPR seconds "${T_TIMEOUT} * ${PCS_TIMEOUT_FACTOR}")
+  # The cost starts long tests first, so that no core is idle at the end.
+  set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${seconds} COST ${seconds}
+    FAIL_REGULAR_EXPRESSION "${PCS_SANITIZER_RE}")
+  # A sanitizer's own exit code would be 1, which a script may expect from the command.
+  set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT
+    "PCS_BUILD=${PROJECT_BINARY_DIR}" "PCS_SOURCE=${PROJECT_SOURCE_DIR}" "PCS_SANITIZER=${PCS_SANITIZER}"
+    ASAN_OPTIONS=exitcode=86:verify_asan_link_order=0 UBSAN_OPTIONS=exitcode=86)
+endfunction()
+
+# pcs_add_criterion_cases(NAME TARGET PATTERN OPTIONS...) - runs the matching cases of a program.
+function(pcs_add_criterion_cases name target pattern)
+  add_test(NAME ${name} COMMAND ${target} --jobs 1 --filter "${pattern}")
+  pcs_declare_test(${name} ${ARGN})
+  set_property(TEST ${name} APPEND PROPERTY FAIL_REGULAR_EXPRESSION ${PCS_SMPI_RE} "Tested: 0 ")
+  set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT "PCOLLSIM_DATA=${PROJECT_SOURCE_DIR}")
+endfunction()
+
+# pcs_add_criterion_test(KIND AREA OPTIONS... [CASES PATTERN] SOURCES s... LIBS l...)
 function(pcs_add_criterion_test kind area)
-  cmake_parse_arguments(T "" "TIMEOUT" "SOURCES;LIBS" ${ARGN})
+  cmake_parse_arguments(T "" "CASES" "SOURCES;LIBS" CASES "*" ${ARGN})
   set(target ${kind}_${area})
   add_executable(${target} ${T_SOURCES})
   target_include_directories(${target} PRIVATE "${PROJECT_SOURCE_DIR}")
@@ -18,45 +69,37 @@ function(pcs_add_criterion_test kind area)
     PCS_SOURCE_DIR="${PROJECT_SOURCE_DIR}" PCS_BINARY_DIR="${PROJECT_BINARY_DIR}")
   target_link_libraries(${target} PRIVATE ${T_LIBS} PkgConfig::CRITERION pcs_sanitizer)
   target_compile_options(${target} PRIVATE -Wall -Wextra)
-  if(NOT T_TIMEOUT)
-    set(T_TIMEOUT 60)
-  endif()
-  math(EXPR T_TIMEOUT "${T_TIMEOUT} * ${PCS_TIMEOUT_FACTOR}")
-  add_test(NAME ${kind}.${area} COMMAND ${target} --jobs 1)
-  set_tests_properties(${kind}.${area} PROPERTIES
-    LABELS ${kind} TIMEOUT ${T_TIMEOUT} FAIL_REGULAR_EXPRESSION "${PCS_FAIL_RE}"
-    ENVIRONMENT "PCOLLSIM_DATA=${PROJECT_SOURCE_DIR}")
+  pcs_add_criterion_cases(${kind}.${area} ${target} "${T_CASES}" ${T_UNPARSED_ARGUMENTS})
 endfunction()
 
-# pcs_add_ranks_test(AREA [ON_BOTH] [TIMEOUT SECONDS] LIBS l...) - tests/machine/AREA.c, whose ranks run
+# pcs_add_ranks_test(AREA OPTIONS... [ON_BOTH] LIBS l...) - tests/machine/AREA.c, whose ranks run
 # (tests/helpers/ranks.h) on the built-in machine; ON_BOTH: and once more under SMPI, as smpi.AREA.
 function(pcs_add_ranks_test area)
-  cmake_parse_arguments(T "ON_BOTH" "TIMEOUT" "LIBS" ${ARGN})
+  cmake_parse_arguments(T "ON_BOTH" "" "LIBS" ${ARGN})
   set(helpers "${PROJECT_SOURCE_DIR}/tests/helpers")
-  pcs_add_criterion_test(machine ${area} TIMEOUT ${T_TIMEOUT}
+  pcs_add_criterion_test(machine ${area} ${T_UNPARSED_ARGUMENTS}
     SOURCES ${area}.c "${helpers}/shown.c" "${helpers}/ranks.c" LIBS ${T_LIBS} pcs_built_in)
   if(T_ON_BOTH)
-    pcs_add_criterion_test(smpi ${area} TIMEOUT ${T_TIMEOUT}
+    pcs_add_criterion_test(smpi ${area} ${T_UNPARSED_ARGUMENTS}
       SOURCES ${area}.c "${helpers}/shown.c" "${helpers}/ranks_smpi.c" "${helpers}/smpi_world.c"
       LIBS pcs_machine_smpi ${T_LIBS} pcs_platforms)
   endif()
 endfunction()
 
-# pcs_add_script_test(KIND AREA [TIMEOUT SECONDS]) - runs tests/KIND/AREA.sh; the script gets
-# PCS_BUILD and PCS_SOURCE and a scratch folder of its own as working directory. With exit code 77 it
-# says that it cannot run here.
+# pcs_add_script_test(KIND AREA OPTIONS... [COMMAND SCRIPT ARGUMENT...]) - runs tests/KIND/AREA.sh, or
+# that other script; it gets PCS_BUILD and PCS_SOURCE and a scratch folder of its own as working
+# directory. With exit code 77 it says that it cannot run here.
 function(pcs_add_script_test kind area)
-  cmake_parse_arguments(T "" "TIMEOUT" "" ${ARGN})
-  if(NOT T_TIMEOUT)
-    set(T_TIMEOUT 120)
+  cmake_parse_arguments(T "" "" "COMMAND" ${ARGN})
+  if(NOT T_COMMAND)
+    set(T_COMMAND ${area}.sh)
   endif()
-  math(EXPR T_TIMEOUT "${T_TIMEOUT} * ${PCS_TIMEOUT_FACTOR}")
+  list(POP_FRONT T_COMMAND script)
   set(work "${CMAKE_CURRENT_BINARY_DIR}/work/${area}")
   file(MAKE_DIRECTORY "${work}")
   add_test(NAME ${kind}.${area}
-    COMMAND bash "${PROJECT_SOURCE_DIR}/tests/${kind}/${area}.sh"
+    COMMAND bash "${PROJECT_SOURCE_DIR}/tests/${kind}/${script}" ${T_COMMAND}
     WORKING_DIRECTORY "${work}")
-  set_tests_properties(${kind}.${area} PROPERTIES LABELS ${kind} TIMEOUT ${T_TIMEOUT}
-    SKIP_RETURN_CODE 77
-    ENVIRONMENT "PCS_BUILD=${PROJECT_BINARY_DIR};PCS_SOURCE=${PROJECT_SOURCE_DIR}")
+  pcs_declare_test(${kind}.${area} ${T_UNPARSED_ARGUMENTS})
+  set_tests_properties(${kind}.${area} PROPERTIES SKIP_RETURN_CODE 77)
 endfunction()

@@ -1,4 +1,5 @@
-pcs_add_criterion_test(unit exact_workload SOURCES exact_workload.c random_k.c LIBS pcs_scenario)
-pcs_add_script_test(analysis metrics TIMEOUT 600)
-pcs_add_script_test(analysis plots TIMEOUT 900)
-pcs_add_script_test(analysis outputs TIMEOUT 600)
+pcs_add_criterion_test(unit exact_workload PARTS workloads
+  SOURCES exact_workload.c random_k.c LIBS pcs_scenario)
+pcs_add_script_test(analysis metrics PARTS report TIMEOUT 600)
+pcs_add_script_test(analysis plots PARTS report TIMEOUT 900)
+pcs_add_script_test(analysis outputs PARTS workloads report TIMEOUT 600)

@@ -23,6 +23,10 @@ stand_in id 'echo 0'
 bootstrap test
 says out '^called apt-get .*install .*libcriterion-dev'
 ! grep -E 'openssh-server|munge|slurm|parallel|cluster' out || fail "test installs a service"
+says out '^called ctest --preset sanitizers '
+bootstrap test-long
+says out '^called ctest --preset release-long'
+says out '^called ctest --preset sanitizers-long'
 bootstrap test-cluster
 head -1 out > first
 says first 'installs .*openssh-server munge slurm-wlm'

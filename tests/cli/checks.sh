@@ -42,6 +42,11 @@ same() {
     done
 }
 
+# AddressSanitizer reserves terabytes of addresses, so it cannot start under ulimit -v.
+can_limit_addresses() {
+    [[ ${PCS_SANITIZER:-} != *address* ]]
+}
+
 # small.yaml: a run of a moment.
 small_scenario() {
     cat > small.yaml << 'END'

@@ -37,6 +37,7 @@ for document; do
     {
         echo 'trap '\''echo "$BASH_COMMAND" > ../failed'\'' ERR'
         awk '/^```sh$/ { inside = 1; next } /^```/ { inside = 0 } inside' "$PCS_SOURCE/$document" |
+            tee -a commands |
             grep -Ev "$elsewhere" || true
     } > "$name.sh"
     (cd "$name" && bash -eE "../$name.sh" > ../out 2> ../err < /dev/null) || {
@@ -45,7 +46,7 @@ for document; do
     }
     ! grep 'note: .*release 0\.1\.0' err || fail "$document: a scenario does not state its format"
 done
-grep -q '^pcollsim ' ./*.sh || fail "no commands were found"
+[ -s commands ] || fail "no commands were found"
 [ ! -e validation ] || diff "$PCS_SOURCE/docs/validation.md" validation/page.md ||
     fail "docs/validation.md is not what pcollsim validate --markdown writes"
 exit $failed

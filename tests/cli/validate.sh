@@ -83,6 +83,11 @@ call 0 validate stairs --seeds 3 --set workload.delay.step=4ms -o own --keep-run
 says own/stairs.csv '^stairs,4ms,sync,latency ms,,6\.00'
 says own.md '^\| stairs \| 4ms '
 [ "$(ls own/runs | wc -l)" = 6 ] || fail "not 3 seeds of 2 kinds: $(ls own/runs)"
+kept=$(ls -d own/runs/* | head -1)
+call 0 run "$kept/scenario.yaml" -o again
+same "$kept" again
+call 0 validate stairs --seeds 3 --set workload.delay.step=4ms -o unkept
+cmp own/stairs.csv unkept/stairs.csv || fail "--keep-runs changes the figures"
 echo notes > own/notes.md
 call 2 validate stairs -o own
 call 2 validate stairs --markdown=own/notes.md

@@ -1,5 +1,6 @@
-pcs_add_criterion_test(unit compare_parts SOURCES parts.c LIBS pcs_compare pcs_built_in)
-pcs_add_criterion_test(compare statistics TIMEOUT 600
+pcs_add_criterion_test(unit compare_parts PARTS compare SOURCES parts.c LIBS pcs_compare pcs_built_in)
+pcs_add_criterion_test(compare statistics PARTS compare SANITIZED_LONG TIMEOUT 600
   SOURCES statistics.c LIBS pcs_compare pcs_built_in)
-pcs_add_script_test(compare cases TIMEOUT 900)
-pcs_add_script_test(compare options TIMEOUT 600)
+pcs_add_script_test(compare cases PARTS compare TIMEOUT 900)
+pcs_add_script_test(compare options PARTS compare TIMEOUT 600)
+pcs_add_script_test(compare long_log PARTS compare)

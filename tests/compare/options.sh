@@ -62,6 +62,7 @@ says out '^Note: The round-level model is only approximate'
 accept 'a/b/c/compare.html' -o a/b/c --schedules --machine built-in --buckets 2
 accept solo -o a/b/c --schedules --machine built-in --buckets 2
 says a/b/c/schedules/index.csv '^1,solo,8,192,1\.[0-9]+,gradients,1,01-solo-schedule.csv,01-solo-scenario.yaml$'
+near "$(awk -F, '$2 == "solo" { print $5 }' a/b/c/schedules/index.csv)" "(1 + $(cell solo 2 a/b/c/compare.csv))" 1e-8
 call 0 run a/b/c/schedules/01-solo-scenario.yaml -o again
 awk -F, '$3 == 0 { print $1 "," $2 "," $9 }' again/steps.csv | sort > taken
 sed 1d a/b/c/schedules/01-solo-schedule.csv | sort | cmp - taken || fail "the scenario gives another schedule"
@@ -73,7 +74,13 @@ for file in compare.csv compare.html schedules/index.csv; do
     refuse $file own/$file -o own --schedules
     cmp log.csv own/$file || fail "$file was replaced"
 done
-refuse 'cannot write' log.csv -o log.csv/below
+refuse 'cannot make the directory log.csv: Not a directory' log.csv -o log.csv/below
+
+# ---- profiles: a rank reduces only its tensor part of its pipeline stage ----
+for case in dp=8:100 dp=4,tp=2:200 pp=2,dp=4:200 pp=2,dp=2,tp=2:400; do
+    call 0 compare "$PCS_SOURCE"/tests/data/import/profiles/rank*.json.gz --seeds 1 --rules solo --layout "${case%:*}"
+    says out " ${case#*:} MB of gradients"
+done
 
 # ---- recordings ----
 # record DIRECTORY RULE STEP: the log as a recording in which a step takes STEP seconds on average.
@@ -100,7 +107,7 @@ refuse 'expected --ranks 8' plain --measured real --ranks 16
 refuse 'not a recording' plain --measured log.csv
 
 # ---- limits ----
-(
+! can_limit_addresses || (
     ulimit -v 500000
     refuse 'needs about [0-9.]+ GB of memory.*ulimit -v' "$drawn" --ranks 1000000
     exit $failed

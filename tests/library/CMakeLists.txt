@@ -5,10 +5,11 @@ function(pcs_add_library_test name script mpi)
   string(REPLACE ";" " " launcher "${launcher}")
   set(work "${CMAKE_CURRENT_BINARY_DIR}/${name}")
   file(MAKE_DIRECTORY "${work}")
-  set_tests_properties(library.${name} PROPERTIES LABELS library TIMEOUT 300 WORKING_DIRECTORY "${work}"
+  set_tests_properties(library.${name} PROPERTIES WORKING_DIRECTORY "${work}"
     PROCESSORS 2 RESOURCE_LOCK cores
-    ENVIRONMENT "PCS_BUILD=${PROJECT_BINARY_DIR};PCS_SOURCE=${PROJECT_SOURCE_DIR};PCS_SMPIRUN=${SMPI_SMPIRUN};\
+    ENVIRONMENT "PCS_SMPIRUN=${SMPI_SMPIRUN};\
 PCS_LAUNCHER=${launcher};PCS_MPICC=${PCS_MPICC_${mpi}};${PCS_MPIEXEC_ENVIRONMENT}")
+  pcs_declare_test(library.${name} PARTS library TIMEOUT 100)
 endfunction()
 
 # pcs_add_library_program(SOURCE MPI) - a program that uses the shared library as a user's does.
@@ -44,4 +45,4 @@ if(PCS_MPIS)
   list(GET PCS_MPIS -1 mpi)
   pcs_add_library_test(package package ${mpi})
 endif()
-pcs_add_script_test(library crowded_links)
+pcs_add_script_test(library crowded_links PARTS library)

@@ -133,18 +133,18 @@ static void sums(void *argument, struct pcoll_host *host)
             }
 }
 
-#define SUMS(least, most)                                                                          \
-    Test(allreduce, sums_of_##least##_to_##most)                                                   \
+#define SUMS(suite, least, most)                                                                   \
+    Test(suite, sums_of_##least##_to_##most)                                                       \
     {                                                                                              \
         ranks_run_each(least, most, sums, NULL);                                                   \
     }
-SUMS(1, 1)
-SUMS(2, 2)
-SUMS(3, 3)
-SUMS(4, 5)
-SUMS(6, 7)
-SUMS(8, 8)
-SUMS(9, 12)
-SUMS(13, 24)
-SUMS(25, 33)
-SUMS(34, 64)
+SUMS(allreduce, 1, 1)
+SUMS(allreduce, 2, 2)
+SUMS(allreduce, 3, 3)
+SUMS(allreduce, 4, 5)
+SUMS(allreduce, 6, 7)
+SUMS(allreduce, 8, 8)
+SUMS(allreduce, 9, 12)
+SUMS(allreduce_long, 13, 24)
+SUMS(allreduce_long, 25, 33)
+SUMS(allreduce_long, 34, 64)

@@ -2,12 +2,12 @@
 set(libraries pcoll_net pcs_workloads pcs_warnings pcs_sanitizer)
 smpi_add_program(rounds-smpi rounds.c)
 target_link_libraries(rounds-smpi PRIVATE pcs_machine_smpi ${libraries})
-pcs_add_script_test(mpi rounds_smpi)
+pcs_add_script_test(mpi rounds_smpi PARTS machine)
 set_property(TEST mpi.rounds_smpi APPEND PROPERTY ENVIRONMENT "PCS_SMPIRUN=${SMPI_SMPIRUN}")
 
 list(JOIN PCS_MPIS " " mpis)
 foreach(script same_ranks command)
-  pcs_add_script_test(mpi ${script})
+  pcs_add_script_test(mpi ${script} PARTS machine)
   set_property(TEST mpi.${script} APPEND PROPERTY ENVIRONMENT "PCS_MPIS=${mpis}")
 endforeach()
 
@@ -21,8 +21,9 @@ function(pcs_add_mpi_test mpi program ranks)
   set(name mpi.${program}_${mpi}_${ranks})
   add_test(NAME ${name} COMMAND ${PCS_MPIEXEC_${mpi}} ${PCS_MPIEXEC_FLAGS_${mpi}} -n ${ranks}
     $<TARGET_FILE:${program}-${mpi}>)
-  set_tests_properties(${name} PROPERTIES LABELS mpi TIMEOUT 120 PROCESSORS 2 RESOURCE_LOCK cores
+  set_tests_properties(${name} PROPERTIES PROCESSORS 2 RESOURCE_LOCK cores
     ENVIRONMENT "${PCS_MPIEXEC_ENVIRONMENT};${sanitizer}")
+  pcs_declare_test(${name} PARTS machine TIMEOUT 40)
 endfunction()
 
 add_custom_target(real_mpi_tests)

@@ -1,3 +1,3 @@
-pcs_add_script_test(platforms benchmark)
-pcs_add_script_test(platforms outputs)
-pcs_add_script_test(platforms probe)
+pcs_add_script_test(platforms benchmark PARTS platforms SANITIZED)
+pcs_add_script_test(platforms outputs PARTS platforms)
+pcs_add_script_test(platforms probe PARTS platforms)

@@ -1,2 +1,5 @@
-pcs_add_script_test(releases commands TIMEOUT 900)
-pcs_add_script_test(releases scenarios)
+file(GLOB releases CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" [0-9]*)
+foreach(release IN LISTS releases)
+  pcs_add_script_test(releases commands.${release} PARTS store TIMEOUT 900 COMMAND commands.sh ${release})
+endforeach()
+pcs_add_script_test(releases scenarios PARTS scenario SANITIZED)

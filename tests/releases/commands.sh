@@ -1,3 +1,4 @@
+# Usage: commands.sh RELEASE...
 # Scripts and stored data of every release keep working. Each directory here holds files that one
 # release wrote and, in commands.txt, command lines that passed with it. Never edit them to pass.
 set -eu
@@ -8,8 +9,8 @@ export SOURCE=$PCS_SOURCE BUILD=$PCS_BUILD PREFIX PATH=$PCS_BUILD:$PATH LC_ALL=C
 cmake --install "$BUILD" --prefix "$PREFIX" --component pcoll > install.log
 
 passed=0 failed=0
-for directory in "$SOURCE"/tests/releases/[0-9]*; do
-    release=$(basename "$directory")
+for release; do
+    directory=$SOURCE/tests/releases/$release
     cp -r "$directory" .
     cp "$SOURCE/tests/releases/same.py" "$release"
     # SimGrid 4 itself crashes on the fat trees that 0.1.0 wrote; docs/upgrading.md gives this step.

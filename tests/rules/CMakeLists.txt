@@ -1,1 +1,1 @@
-pcs_add_criterion_test(unit rule_spelling SOURCES spelling.c LIBS pcs_rules)
+pcs_add_criterion_test(unit rule_spelling PARTS compare SOURCES spelling.c LIBS pcs_rules)

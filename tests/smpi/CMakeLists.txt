@@ -2,14 +2,14 @@ smpi_add_program(pingpong pingpong.c)
 target_link_libraries(pingpong PRIVATE pcs_warnings)
 add_executable(simgrid_reads simgrid_reads.c)
 target_link_libraries(simgrid_reads PRIVATE SMPI::simgrid pcs_warnings)
-pcs_add_script_test(smpi platform_load TIMEOUT 300)
+pcs_add_script_test(smpi platform_load PARTS platforms SANITIZED_LONG TIMEOUT 300)
 set_property(TEST smpi.platform_load APPEND PROPERTY ENVIRONMENT "PCS_SMPIRUN=${SMPI_SMPIRUN}")
-pcs_add_script_test(smpi user_files)
+pcs_add_script_test(smpi user_files PARTS platforms)
 
-pcs_add_criterion_test(smpi network TIMEOUT 60
+pcs_add_criterion_test(smpi network PARTS platforms TIMEOUT 60
   SOURCES network.c ../helpers/smpi_world.c LIBS pcs_platforms SMPI::simgrid)
-pcs_add_criterion_test(smpi mail TIMEOUT 60
+pcs_add_criterion_test(smpi mail PARTS machine TIMEOUT 60
   SOURCES mail.c ../helpers/smpi_world.c LIBS pcs_machine_smpi pcoll_net pcs_platforms)
-pcs_add_script_test(smpi platform_library)
-pcs_add_script_test(smpi scale)
-pcs_add_script_test(smpi tree_links)
+pcs_add_script_test(smpi platform_library PARTS platforms SANITIZED_LONG)
+pcs_add_script_test(smpi scale PARTS platforms)
+pcs_add_script_test(smpi tree_links PARTS platforms)

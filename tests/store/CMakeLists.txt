@@ -1,7 +1,14 @@
 add_library(no_locks MODULE no_locks.c)
 target_link_libraries(no_locks PRIVATE pcs_warnings)
 
-foreach(name changed_data engines estimate local_tmpdir locks old_sweeps plain_smpirun
-    auto_schedule sweep_options user_files)
-  pcs_add_script_test(store ${name} TIMEOUT 300)
-endforeach()
+pcs_add_script_test(store auto_schedule PARTS sweep TIMEOUT 300)
+pcs_add_script_test(store changed_data PARTS sweep TIMEOUT 300)
+pcs_add_script_test(store engines PARTS sweep TIMEOUT 300)
+pcs_add_script_test(store estimate PARTS run TIMEOUT 300)
+pcs_add_script_test(store local_tmpdir PARTS machine TIMEOUT 300)
+pcs_add_script_test(store locks PARTS run sweep TIMEOUT 300)
+pcs_add_script_test(store old_sweeps PARTS report sweep TIMEOUT 300)
+pcs_add_script_test(store paths PARTS report compare run sweep TIMEOUT 300)
+pcs_add_script_test(store plain_smpirun PARTS run TIMEOUT 300)
+pcs_add_script_test(store sweep_options PARTS sweep TIMEOUT 300)
+pcs_add_script_test(store user_files PARTS run sweep TIMEOUT 300)

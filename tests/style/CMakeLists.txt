@@ -1,10 +1,12 @@
-pcs_add_script_test(style format)
-pcs_add_script_test(style scripts TIMEOUT 600)
-pcs_add_script_test(style clang_tidy TIMEOUT 1800)
-set_tests_properties(style.clang_tidy PROPERTIES PROCESSORS 2)
+pcs_add_script_test(style format PARTS build)
+pcs_add_script_test(style scripts PARTS build TIMEOUT 600)
+pcs_add_script_test(style clang_tidy PARTS build TIMEOUT 600)
+pcs_add_script_test(style analyzer PARTS build LONG TIMEOUT 1800 COMMAND clang_tidy.sh analyzer)
+set_tests_properties(style.clang_tidy style.analyzer PROPERTIES PROCESSORS 2)
 
 foreach(check layers links)
   add_test(NAME style.${check} COMMAND python3 "${CMAKE_CURRENT_SOURCE_DIR}/${check}.py"
     WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(style.${check} PROPERTIES LABELS style)
 endforeach()
+pcs_declare_test(style.layers PARTS build)
+pcs_declare_test(style.links PARTS docs)

@@ -12,6 +12,7 @@ foreach(area attach exits record replay install)
   add_test(NAME torch.${area}
     COMMAND "${PCS_PYTHON}" -B -m pytest -q -p no:cacheprovider
             "${CMAKE_CURRENT_SOURCE_DIR}/test_${area}.py")
-  set_tests_properties(torch.${area} PROPERTIES LABELS torch TIMEOUT 900
-    ENVIRONMENT "PCS_BUILD=${PROJECT_BINARY_DIR};PYTHONPATH=${PROJECT_BINARY_DIR}/python;OMP_NUM_THREADS=1")
+  set_tests_properties(torch.${area} PROPERTIES
+    ENVIRONMENT "PYTHONPATH=${PROJECT_BINARY_DIR}/python;OMP_NUM_THREADS=1")
+  pcs_declare_test(torch.${area} PARTS torch TIMEOUT 300)
 endforeach()

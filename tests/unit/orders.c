@@ -126,7 +126,7 @@ Test(orders, two_ranks)
     every_order(s, true);
 }
 
-Test(orders, three_ranks)
+Test(orders_wide, three_ranks)
 {
     struct draw draw;
     every_order(settings_of(3, 1, 1, 3, &draw), true);
@@ -161,7 +161,7 @@ static void every_order_of_buckets(int ranks, uint32_t steps, bool all_rules)
     every_order(s, all_rules);
 }
 
-Test(orders, two_buckets_of_two_ranks)
+Test(orders_wide, two_buckets_of_two_ranks)
 {
     every_order_of_buckets(2, 3, true);
 }
@@ -204,7 +204,7 @@ Test(orders, reduction_loses_nothing)
     }
 }
 
-Test(orders, bounds_and_closing_round)
+Test(orders_wide, bounds_and_closing_round)
 {
     struct draw draw;
     for (int i = 0; i < 3; i++) {
@@ -267,7 +267,7 @@ static void expect_pauses(struct pcoll_world_settings s)
             (unsigned long long)e.states);
 }
 
-Test(orders, pauses)
+Test(orders_wide, pauses)
 {
     struct draw draw;
     for (int ranks = 1; ranks <= 3; ranks++) {

@@ -44,7 +44,7 @@ static struct exploration broadcast(int ranks, int first, int second, bool first
     return explore_all(&s, everyone_started, false);
 }
 
-Test(orders, broadcast_tells_everyone)
+Test(orders_wide, broadcast_tells_everyone)
 {
     for (int ranks = 2; ranks <= 7; ranks++) {
         for (int first = 0; first < ranks; first++) {

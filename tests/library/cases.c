@@ -141,17 +141,23 @@ static void later_header(int rank)
 /* Two vectors, uneven calls, and only rank 1 closes them. */
 static void no_close(int rank)
 {
+#if defined(MPICH_NUMVERSION) && MPICH_NUMVERSION < 50000000
+    const int n = 1; /* Two helpers can block each other in MPI_Finalize() (docs/library.md). */
+#else
+    const int n = 2;
+#endif
     struct pcoll *sums[] = {open_scalar((struct pcoll_options){0}), NULL};
-    sums[1] = open_scalar((struct pcoll_options){.kind = PCOLL_SYNC});
+    if (n == 2)
+        sums[1] = open_scalar((struct pcoll_options){.kind = PCOLL_SYNC});
     for (int step = 0; step <= rank; step++) {
         sum_of(sums[0], 1);
-        EXPECT(sum_of(sums[1], 1) == (float)(RANKS - step));
+        EXPECT(n == 1 || sum_of(sums[1], 1) == (float)(RANKS - step));
     }
     if (rank == 1)
-        SUCCEEDS(pcoll_close_all(2, sums));
+        SUCCEEDS(pcoll_close_all(n, sums));
     MPI_Finalize();
     EXPECT(rank == 1 || pcoll_rest(sums[0], NULL) == PCOLL_ERR_NO_MPI);
-    SUCCEEDS(pcoll_close_all(2, sums)); /* as a destructor would */
+    SUCCEEDS(pcoll_close_all(n, sums)); /* as a destructor would */
 }
 
 /* Rank 0 exchanges no block with the last rank, and must still name it. On an overloaded machine

@@ -12,6 +12,7 @@
 
 #include "sim/scenario/key.h"
 #include "sim/text/file.h"
+#include "sim/text/path.h"
 #include "sim/text/quantity.h"
 #include "sim/text/stream.h"
 #include "workloads/distribution.h"
@@ -148,7 +149,7 @@ static int read_file(const struct reader *reader, const struct pcs_node *node)
 
     if (!path)
         return refuse(reader, node, wrong);
-    spec->file = realpath(path, NULL);
+    spec->file = pcs_path_absolute(path);
     const int rc = !spec->file || !pcs_text_is_line(spec->file)
                        ? refuse(reader, node, "its folder's name is not a line of UTF-8 text")
                    : spec->distribution == &pcs_trace

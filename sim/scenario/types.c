@@ -13,6 +13,7 @@
 #include "sim/scenario/key.h"
 #include "sim/scenario/names.h"
 #include "sim/text/file.h"
+#include "sim/text/path.h"
 #include "sim/text/quantity.h"
 
 /* Say what is wrong with the value of a key. @return -1 */
@@ -175,7 +176,7 @@ static const char *read_path(const struct pcs_node *node, void *field)
 
     if (!path)
         return wrong;
-    *absolute = realpath(path, NULL);
+    *absolute = pcs_path_absolute(path);
     free(path);
     if (!*absolute)
         return strerror(errno);

@@ -85,6 +85,14 @@ struct pcs_file_path pcs_path_resolve(const char *path, size_t *existing)
     return resolved;
 }
 
+char *pcs_path_absolute(const char *path)
+{
+    char absolute[PATH_MAX];
+
+    /* Under smpirun, the address sanitizer binds a realpath() that cannot allocate its result. */
+    return realpath(path, absolute) ? strdup(absolute) : NULL;
+}
+
 bool pcs_path_read_start(const char *path, char *text, size_t size)
 {
     FILE *in = fopen(path, "re");

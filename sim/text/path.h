@@ -67,4 +67,7 @@ int pcs_path_visit(const char *directory,
                    int (*visit)(void *context, const char *directory, const char *name),
                    void *context);
 
+/** @return the canonical path of an existing file, which the caller frees; or NULL, with errno */
+char *pcs_path_absolute(const char *path);
+
 #endif

@@ -11,10 +11,12 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/text/path.h"
+
 /* The path without links and dots, if there is such a file; else as it is, for the message. */
 static char *tidy(char *path)
 {
-    char *real = path ? realpath(path, NULL) : NULL;
+    char *real = path ? pcs_path_absolute(path) : NULL;
     if (!real)
         return path;
     free(path);

@@ -143,7 +143,7 @@ refuse 'not a line of UTF-8 text' ../in/good.yaml --set workload.compute='{distr
 # Output folders that cannot be.
 refuse 'cannot make .*good.yaml: Not a directory' ../in/good.yaml -o ../in/good.yaml/dir
 refuse 'cannot make .*/proc/pcollsim' ../in/good.yaml -o /proc/pcollsim
-refuse 'cannot make .*good\.yaml/dir' ../in/good.yaml -o ../in/good.yaml/dir
+refuse 'cannot make .*good\.yaml: Not a directory' ../in/good.yaml -o ../in/good.yaml/dir
 refuse 'empty name' ../in/good.yaml -o ''
 refuse 'GiB of memory, and this machine has' ../in/good.yaml --set steps=2000000000 --set ranks=4096
 refuse 'exists already' ../in/good.yaml -o ../in

@@ -95,8 +95,10 @@ says err 'steps\.csv: 1 rank with 2 steps, repeated for more'
         head -n 1000000
     zcat "$data/profiles/rank0.json.gz" | sed 's/.*"traceEvents": \[//'
 } > large.json
-! can_limit_addresses ||
-    (ulimit -v 60000 && call 0 workload import large.json -o large.csv && exit $failed) || failed=1
+(
+    if can_limit_addresses; then ulimit -v 60000; fi
+    call 0 workload import large.json -o large.csv && exit $failed
+) || failed=1
 rm large.json
 call 0 workload import "$data/profiles/rank0.json.gz" -o steps.csv
 cmp steps.csv large.csv || fail "a large profile, other times"

@@ -39,7 +39,7 @@ cmp whole/results.csv full/sweep/results.csv || fail "another results.csv after 
 
 mount -o remount,ro full
 call 1 sweep w.yaml -o full/sweep
-says err 'cannot lock full/sweep/lock: Read-only file system'
+says err 'cannot write to the directory full/sweep: Read-only file system'
 call 2 sweep w.yaml -o full/new
-says err 'cannot make the folder full/new: Read-only file system'
+says err 'cannot make the directory full/new: Read-only file system'
 exit $failed

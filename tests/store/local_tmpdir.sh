@@ -7,6 +7,8 @@ if [ ! -x "$rank" ] || ! command -v mpiexec.mpich > /dev/null; then
     exit 77
 fi
 mkdir other-node
+# MPICH's plugins leak memory.
+export ASAN_OPTIONS=$ASAN_OPTIONS:detect_leaks=0
 launch=(mpiexec.mpich -n 1 "$rank" small.yaml recording :
     -n 1 -wdir "$PWD/other-node" "$rank" small.yaml recording)
 

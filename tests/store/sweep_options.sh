@@ -53,9 +53,9 @@ says err 'machine built-in only'
 call 2 sweep w.yaml -o none --set ranks=3
 says err 'the sweep varies ranks'
 
-# This run would take hours.
+# This run would take hours. Stopped ranks do not free their memory (docs/sweeps.md).
 echo '{scenario: small.yaml, set: {ranks: 256, steps: 100000, collective.schedule: ring}}' > long.yaml
-call 1 sweep long.yaml -o long --time-limit 50ms
+ASAN_OPTIONS=$ASAN_OPTIONS:detect_leaks=0 call 1 sweep long.yaml -o long --time-limit 50ms
 says long/failed.csv 'longer than the time limit of 0.05 s,1,'
 says "long/$(values long/failed.csv log)" 'time limit'
 # Two small runs fit one after the other. The large one is tried again without --retry.

@@ -191,6 +191,7 @@ Test(trace, steps_read_back)
         expect_same_step(&found, &rows[i]);
     }
     cr_expect(eq(int, pcs_rows_next(&reader, pcs_steps_columns, &found), 0));
+    pcs_csv_reader_fini(&reader);
     fclose(in);
     free(text.bytes);
 }
@@ -225,6 +226,7 @@ Test(trace, rounds_read_back)
         cr_expect(eq(i64, found.messages, rows[i].messages));
     }
     cr_expect(eq(int, pcs_rows_next(&reader, pcs_rounds_columns, &found), 0));
+    pcs_csv_reader_fini(&reader);
     fclose(in);
     free(text.bytes);
 }
@@ -252,6 +254,7 @@ Test(trace, columns_are_found_by_name)
     cr_expect(eq(i64, row.bytes, 160));
     cr_expect(eq(i64, row.messages, 6));
     cr_expect(eq(int, pcs_rows_next(&reader, pcs_rounds_columns, &row), 0));
+    pcs_csv_reader_fini(&reader);
     fclose(in);
 }
 
@@ -265,6 +268,7 @@ Test(trace, a_file_without_rows_is_good)
     pcs_rows_reader_init(&reader, in, "t.csv", pcs_steps_columns, &error);
 
     cr_expect(eq(int, pcs_rows_next(&reader, pcs_steps_columns, &row), 0));
+    pcs_csv_reader_fini(&reader);
     fclose(in);
 }
 
@@ -333,5 +337,6 @@ Test(trace, a_million_rows_take_no_memory, .timeout = 50)
     cr_expect(eq(u32, row.step, MILLION / 10 - 1));
     /* a kibibyte for a thousand rows would be 1,000 KiB */
     cr_expect(lt(long, peak_kib() - before_kib, 1000));
+    pcs_csv_reader_fini(&reader);
     fclose(in);
 }

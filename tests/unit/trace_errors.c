@@ -23,6 +23,7 @@ static char *read_steps(FILE *in, const char *name)
     pcs_rows_reader_init(&reader, in, name, pcs_steps_columns, &error);
     while ((rc = pcs_rows_next(&reader, pcs_steps_columns, &row)) > 0)
         ;
+    pcs_csv_reader_fini(&reader);
     fclose(in);
     return rc < 0 ? strdup(error.text) : NULL;
 }
@@ -37,6 +38,7 @@ static char *read_rounds(FILE *in, const char *name)
     pcs_rows_reader_init(&reader, in, name, pcs_rounds_columns, &error);
     while ((rc = pcs_rows_next(&reader, pcs_rounds_columns, &row)) > 0)
         ;
+    pcs_csv_reader_fini(&reader);
     fclose(in);
     return rc < 0 ? strdup(error.text) : NULL;
 }

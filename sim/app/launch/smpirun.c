@@ -22,7 +22,7 @@ char *pcs_program_rank(void)
     const char *path = getenv("PCOLLSIM_RANK");
     if (!path || !*path)
         return pcs_installed_program("pcollsim-rank");
-    char *absolute = realpath(path, NULL); /* it is started elsewhere */
+    char *absolute = pcs_path_absolute(path); /* it is started elsewhere */
     return absolute ? absolute : strdup(path);
 }
 
@@ -58,7 +58,7 @@ static void print_launcher(FILE *out)
     if (!chosen || !*chosen)
         chosen = PCS_SMPIRUN; /* where the build has found it */
     /* It is started in another directory; a name alone is searched for in PATH. */
-    char *absolute = *chosen != '/' && strchr(chosen, '/') ? realpath(chosen, NULL) : NULL;
+    char *absolute = *chosen != '/' && strchr(chosen, '/') ? pcs_path_absolute(chosen) : NULL;
     pcs_shell_word_print(absolute ? absolute : chosen, out);
     free(absolute);
 }

@@ -87,8 +87,10 @@ static enum pcs_status open_folder(const struct pcs_sweep_options *options,
 
     if (options->collect && access(folder, R_OK) < 0)
         return PCS_REFUSE(error, "cannot read the folder %s: %s", folder, strerror(errno));
-    if (pcs_path_make_directory(folder, error) < 0)
+    if (pcs_path_check_length(folder, PCS_PATH_ROOM, error) < 0)
         return PCS_BAD_INPUT;
+    if (pcs_path_make_directory(folder, error) < 0) /* It may exist, and be read-only. */
+        return pcs_path_has(folder, ".") ? PCS_FAILED : PCS_BAD_INPUT;
     const enum pcs_status status = pcs_results_check(folder, error);
     return status == PCS_OK ? pcs_sweep_lock_open(lock, folder, error) : status;
 }

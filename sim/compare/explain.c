@@ -231,6 +231,8 @@ void pcs_compare_explain(struct pcs_comparison *c)
         warn_of_sample(c);
     }
     warn_of_machine(c);
+    for (int i = 0; i < c->job.merged_rules.items_n; i++)
+        pcs_words_add(&c->warnings, "%s", c->job.merged_rules.items[i]);
     explain_times(c);
     explain_communication(c);
     pcs_words_add(&c->assumptions, "Sharding: ZeRO (any stage) or FSDP across all replicas rules "

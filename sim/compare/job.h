@@ -71,6 +71,7 @@ struct pcs_compare_job {
 
     struct pcs_compare_rule rules[PCS_COMPARE_RULES_MAX]; /**< waiting for all is the first */
     int rules_n;
+    struct pcs_words merged_rules; /**< a sentence for each named rule that has no row of its own */
     int real_rules[PCS_COMPARE_REAL_RUNS_MAX]; /**< the rule of each real run */
 };
 

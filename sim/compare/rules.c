@@ -216,22 +216,31 @@ static int read_rule(struct pcs_compare_job *job, const struct pcs_collective_sp
 
 /* ---- the list -------------------------------------------------------------------------------- */
 
+/* @return a shallow copy in which equivalent settings have one spelling */
+static struct pcs_scenario normal_form(const struct pcs_scenario *rule)
+{
+    struct pcs_scenario normal = *rule;
+    struct pcs_collective_spec *c = &normal.collective;
+
+    normal.steps = normal.warmup = 0; /* The comparison chooses them. */
+    c->drawn = (struct pcs_amount){.n = pcs_drawn_n(rule)};
+    c->arrivals = (struct pcs_amount){.n = pcs_arrivals_n(rule)};
+    c->every = pcs_round_steps(c);
+    if (pcs_kind_row(c->kind)->carrier == PCS_CARRIER_ENGINE)
+        c->kind = PCS_KIND_QUORUM; /* These kinds only name values of other keys. */
+    if (c->buckets == 1)
+        c->overlap = c->in_turn = false;
+    if (c->arrivals.n == rule->ranks)
+        c->sync_period = 0;
+    return normal;
+}
+
 /* Whether two rules come to the same: half of two ranks is the first one. */
 static bool is_same(const struct pcs_scenario *a, const struct pcs_scenario *b)
 {
-    const struct pcs_collective_spec *x = &a->collective, *y = &b->collective;
+    const struct pcs_scenario first = normal_form(a), second = normal_form(b);
 
-    return pcs_drawn_n(a) == pcs_drawn_n(b) && pcs_arrivals_n(a) == pcs_arrivals_n(b) &&
-           pcs_kind_row(x->kind)->carrier == pcs_kind_row(y->kind)->carrier &&
-           pcs_round_steps(x) == pcs_round_steps(y) && x->average == y->average &&
-           x->late == y->late && x->next_step == y->next_step && x->grace_s == y->grace_s &&
-           x->max_staleness == y->max_staleness && a->compute_limit_s == b->compute_limit_s &&
-           x->schedule == y->schedule && x->grace_from == y->grace_from &&
-           x->buckets == y->buckets &&
-           ((x->overlap == y->overlap && x->in_turn == y->in_turn) || x->buckets == 1) &&
-           x->model_sync_period == y->model_sync_period && x->group == y->group &&
-           memcmp(&x->levels, &y->levels, sizeof x->levels) == 0 &&
-           (x->sync_period == y->sync_period || pcs_arrivals_n(a) == a->ranks);
+    return !pcs_scenario_difference(&first, &second);
 }
 
 /* @return the number of the rule, or of an earlier one that is the same; -1 with @p error */
@@ -250,6 +259,10 @@ static int add_rule(struct pcs_compare_job *job, const struct pcs_collective_spe
         return pcs_error_set(error, "--rules %s: %s", rule->name, cause.text);
     for (int i = 0; i < job->rules_n; i++) {
         if (is_same(&job->rules[i].scenario, &rule->scenario)) {
+            if (is_named && strcmp(rule->name, job->rules[i].name) != 0)
+                pcs_words_add(&job->merged_rules,
+                              "For this job, \"%s\" is the same rule as \"%s\".", rule->name,
+                              job->rules[i].name);
             pcs_scenario_fini(&rule->scenario);
             return i;
         }

@@ -226,6 +226,7 @@ void pcs_compare_job_fini(struct pcs_compare_job *job)
     pcs_scenario_fini(&job->source);
     pcs_words_fini(&job->settings);
     pcs_words_fini(&job->names);
+    pcs_words_fini(&job->merged_rules);
 }
 
 bool pcs_compare_is_as_measured(const struct pcs_compare_job *job)

@@ -67,6 +67,20 @@ static int refuse(const struct reader *reader, const struct pcs_node *node, cons
 
 /* ---- single values ------------------------------------------------------------------------ */
 
+/* The canonical form writes the count 10 as 1e+01, and run ids depend on that. */
+static const char *read_count(const char *text, double *value)
+{
+    uint64_t count = 0;
+
+    *value = strtod(text, NULL);
+    if (*value >= 10 && *value < 0x1p64 && (double)(uint64_t)*value >= *value &&
+        strcmp(pcs_quantity_print(*value).text, text) == 0)
+        return NULL;
+    const char *wrong = pcs_quantity_count(text, &count);
+    *value = (double)count;
+    return wrong;
+}
+
 static const char *read_number(const struct pcs_delay_parameter *parameter, const char *text,
                                double *value)
 {
@@ -75,8 +89,7 @@ static const char *read_number(const struct pcs_delay_parameter *parameter, cons
 
     switch (parameter->kind) {
     case PCS_PARAMETER_COUNT:
-        wrong = pcs_quantity_count(text, &first);
-        *value = (double)first;
+        wrong = read_count(text, value);
         break;
     case PCS_PARAMETER_RANKS:
         wrong = pcs_quantity_range(text, &first, &end);

@@ -127,7 +127,7 @@ struct pcs_key {
     } special[2];        /* ... and others instead of it */
     const char *derived; /* the default in words, where these do not say it */
     bool is_required;
-    bool is_optional; /* zero means absent, and is not in the canonical form */
+    bool is_optional; /* zero is not in the canonical form, unless pcs_key_has_default() */
     /* The canonical form omits the key when it prints as this text. Every key added after a release
        needs this, is_optional, or a condition that no older scenario meets, so that run ids stay.
      */
@@ -173,6 +173,12 @@ struct pcs_phrase pcs_key_when(const struct pcs_key *key, const struct pcs_scena
 /** @return whether @p kind sets the key, to the value in @p value then */
 bool pcs_key_of_kind(const struct pcs_key *key, enum pcs_kind kind,
                      char value[PCS_KIND_SETTING_SIZE]);
+
+/** @return whether all bytes of the key's field are zero */
+bool pcs_key_is_zero(const struct pcs_key *key, const struct pcs_scenario *scenario);
+
+/** @return whether the table, the kind or the preset of costs sets the key where a file omits it */
+bool pcs_key_has_default(const struct pcs_key *key, const struct pcs_scenario *scenario);
 
 /** Give an integer field another value. */
 void pcs_key_set_integer(const struct pcs_key *key, uint64_t value, struct pcs_scenario *scenario);

@@ -10,15 +10,14 @@
 
 #include "sim/scenario/key.h"
 
-static bool is_printed(const struct pcs_key *key, const struct pcs_scenario *scenario)
+static bool is_printed(const struct pcs_key *key, const struct pcs_scenario *scenario,
+                       enum pcs_printed_form form)
 {
-    const char *field = (const char *)scenario + key->offset;
-    bool is_there = !key->is_optional;
-
-    for (size_t i = 0; i < key->size && !is_there; i++)
-        is_there = field[i];
-    return is_there && pcs_scenario_meets(scenario, key->applies) &&
-           pcs_scenario_meets(scenario, key->is_printed);
+    if (!pcs_scenario_meets(scenario, key->applies) ||
+        !pcs_scenario_meets(scenario, key->is_printed))
+        return false;
+    return !key->is_optional || !pcs_key_is_zero(key, scenario) ||
+           (form == PCS_FORM_CANONICAL && pcs_key_has_default(key, scenario));
 }
 
 /* @return 1 if the key has the value at which it is omitted, 0 if not, -1 when there is no memory
@@ -37,14 +36,14 @@ static int is_omitted(const struct pcs_key *key, const struct pcs_scenario *scen
     return strcmp(value.text, key->omitted_at) == 0;
 }
 
-int pcs_scenario_print(const struct pcs_scenario *scenario, FILE *out)
+static int print_form(const struct pcs_scenario *scenario, enum pcs_printed_form form, FILE *out)
 {
     const char *section = "";
 
     for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
         const char *dot = strchr(key->path, '.');
         const size_t length = dot ? (size_t)(dot + 1 - key->path) : 0;
-        const int omitted = is_printed(key, scenario) ? is_omitted(key, scenario) : 1;
+        const int omitted = is_printed(key, scenario, form) ? is_omitted(key, scenario) : 1;
         if (omitted < 0)
             return -1;
         if (omitted)
@@ -62,19 +61,35 @@ int pcs_scenario_print(const struct pcs_scenario *scenario, FILE *out)
     return -1;
 }
 
-int pcs_scenario_run_id(const struct pcs_scenario *scenario, char id[PCS_RUN_ID_LENGTH + 1])
+int pcs_scenario_print(const struct pcs_scenario *scenario, FILE *out)
 {
-    char digest[SHA256_DIGEST_STRING_LENGTH], *text = NULL;
+    return print_form(scenario, PCS_FORM_CANONICAL, out);
+}
+
+char *pcs_scenario_text(const struct pcs_scenario *scenario, enum pcs_printed_form form)
+{
+    char *text = NULL;
     size_t length = 0;
     FILE *memory = open_memstream(&text, &length);
-    int rc = memory ? pcs_scenario_print(scenario, memory) : -1;
 
-    if (memory && fclose(memory) != 0)
-        rc = -1;
-    if (rc == 0) {
-        SHA256Data((const uint8_t *)text, length, digest);
-        snprintf(id, PCS_RUN_ID_LENGTH + 1, "%.*s", PCS_RUN_ID_LENGTH, digest);
-    }
+    if (!memory)
+        return NULL;
+    const int rc = print_form(scenario, form, memory);
+    if (fclose(memory) == 0 && rc == 0)
+        return text;
     free(text);
-    return rc;
+    return NULL;
+}
+
+int pcs_scenario_run_id(const struct pcs_scenario *scenario, char id[PCS_RUN_ID_LENGTH + 1])
+{
+    char digest[SHA256_DIGEST_STRING_LENGTH];
+    char *text = pcs_scenario_text(scenario, PCS_FORM_CANONICAL);
+
+    if (!text)
+        return -1;
+    SHA256Data((const uint8_t *)text, strlen(text), digest);
+    snprintf(id, PCS_RUN_ID_LENGTH + 1, "%.*s", PCS_RUN_ID_LENGTH, digest);
+    free(text);
+    return 0;
 }

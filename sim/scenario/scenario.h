@@ -200,6 +200,20 @@ void pcs_scenario_fini(struct pcs_scenario *scenario);
 /** Write the canonical form, which loads back to the same scenario. @return 0, or -1 with errno */
 int pcs_scenario_print(const struct pcs_scenario *scenario, FILE *out);
 
+enum pcs_printed_form {
+    PCS_FORM_CANONICAL,
+    /** As releases up to 1.1.0 printed it: without any optional key that is zero, even if its
+       default is not. It serves only to recognise the ids that they stored. */
+    PCS_FORM_WITHOUT_ZEROS
+};
+
+/** @return the printed scenario, to free(); NULL without memory */
+char *pcs_scenario_text(const struct pcs_scenario *scenario, enum pcs_printed_form form);
+
+/** @return the first key of the table whose value differs between two scenarios, or NULL. A key
+ * that could not be compared for lack of memory counts as different. */
+const char *pcs_scenario_difference(const struct pcs_scenario *a, const struct pcs_scenario *b);
+
 /** Hex digits of the hash of the canonical form, and a terminating zero. */
 #define PCS_RUN_ID_LENGTH 16
 /** Write the run id into @p id. @return 0, or -1 when there is no memory */

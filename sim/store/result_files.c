@@ -7,7 +7,7 @@
 #include <sha2.h>
 
 #include "analysis/manifest.h"
-#include "sim/store/data_digest.h"
+#include "sim/scenario/data_digest.h"
 #include "sim/text/path.h"
 #include "sim/text/stream.h"
 

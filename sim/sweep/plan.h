@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <uthash.h>
 
-#include "sim/store/data_digest.h"
+#include "sim/scenario/data_digest.h"
 #include "sim/sweep/request.h"
 #include "sim/text/path.h"
 

@@ -8,8 +8,8 @@
 
 #include "sim/app/results/folder.h"
 #include "sim/app/results/recorder.h"
+#include "sim/scenario/data_digest.h"
 #include "sim/scenario/scenario.h"
-#include "sim/store/data_digest.h"
 
 struct pcs_result_folder {
     struct pcs_recorder recorder; /**< to be given to the simulation */

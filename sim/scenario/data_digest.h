@@ -2,8 +2,8 @@
  * The data files of a scenario: traces, histograms, layer tables, gradients, platform and host
  * files. The run id covers their names only; the digest covers their contents.
  */
-#ifndef PCS_STORE_DATA_DIGEST_H
-#define PCS_STORE_DATA_DIGEST_H
+#ifndef PCS_SCENARIO_DATA_DIGEST_H
+#define PCS_SCENARIO_DATA_DIGEST_H
 
 #include "sim/scenario/scenario.h"
 

@@ -1,4 +1,4 @@
-#include "sim/store/data_digest.h"
+#include "sim/scenario/data_digest.h"
 
 #include <stdlib.h>
 #include <string.h>

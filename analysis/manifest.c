@@ -1,5 +1,6 @@
 #include "analysis/manifest.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "analysis/result_names.h"
@@ -21,6 +22,8 @@ enum pcs_status pcs_manifest_read(const char *folder, struct pcs_manifest *manif
         .program = pcs_yaml_text(&keys, "program", ""),
         .machine = pcs_yaml_text(&keys, "machine", "smpi"),
         .data = pcs_yaml_text(&keys, "data", NULL),
+        .values = pcs_yaml_text(&keys, "data_values", NULL),
+        .content_id = pcs_yaml_text(&keys, "content_id", NULL),
         .format = (int)format,
         .is_ours = pcs_yaml_find(&keys, "run_id") && pcs_yaml_find(&keys, "program") &&
                    pcs_yaml_find(&keys, "simgrid"),
@@ -34,4 +37,23 @@ enum pcs_status pcs_manifest_read(const char *folder, struct pcs_manifest *manif
 void pcs_manifest_fini(struct pcs_manifest *manifest)
 {
     pcs_yaml_keys_fini(&manifest->keys);
+}
+
+static const char *file_text(const struct pcs_manifest *manifest, int file, const char *name)
+{
+    char key[64];
+
+    snprintf(key, sizeof key, "data_files[%d].%s", file, name);
+    return pcs_yaml_text(&manifest->keys, key, "");
+}
+
+struct pcs_manifest_file pcs_manifest_find_file(const struct pcs_manifest *manifest,
+                                                const char *path)
+{
+    for (int i = 0; *file_text(manifest, i, "path"); i++) {
+        if (strcmp(file_text(manifest, i, "path"), path) == 0)
+            return (struct pcs_manifest_file){file_text(manifest, i, "relative"),
+                                              file_text(manifest, i, "sha256")};
+    }
+    return (struct pcs_manifest_file){.relative = NULL};
 }

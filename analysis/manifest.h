@@ -10,7 +10,8 @@ struct pcs_manifest {
     struct pcs_yaml_keys keys;    /**< owns the texts */
     const char *run_id, *program; /**< "" if they are missing */
     const char *machine;          /**< "smpi" in format 0, which had no other machine */
-    const char *data;             /**< the digest of the data files; NULL if it was not recorded */
+    const char *data; /**< the digest of the data files' bytes; NULL if it was not recorded */
+    const char *values, *content_id; /**< NULL without data files, and up to release 1.1.0 */
     int format;
     bool is_ours; /**< pcollsim wrote it, and not another program */
     bool is_finished;
@@ -28,5 +29,14 @@ struct pcs_manifest {
 enum pcs_status pcs_manifest_read(const char *folder, struct pcs_manifest *manifest,
                                   struct pcs_error *error);
 void pcs_manifest_fini(struct pcs_manifest *manifest);
+
+/** A data file as it was when the run was stored. */
+struct pcs_manifest_file {
+    const char *relative; /**< its path from the result folder; NULL if it is not listed */
+    const char *sha256;
+};
+
+struct pcs_manifest_file pcs_manifest_find_file(const struct pcs_manifest *manifest,
+                                                const char *path);
 
 #endif

@@ -39,6 +39,10 @@ static int read_manifest(struct pcs_run *run, bool is_partial_good, struct pcs_e
     const bool is_finished = manifest.is_finished;
 
     set_machine(run, manifest.format > 0 ? manifest.machine : "");
+    if (!run->table) {
+        snprintf(run->data_bytes, PCS_DIGEST_SIZE, "%s", manifest.data ? manifest.data : "");
+        snprintf(run->data_values, PCS_DIGEST_SIZE, "%s", manifest.values ? manifest.values : "");
+    }
     pcs_manifest_fini(&manifest);
     if (status == PCS_BAD_INPUT)
         return -1;
@@ -189,7 +193,8 @@ static bool is_key_field(const struct pcs_csv_reader *csv, int field)
         if (strncmp(name, top_level[i], length) == 0 && (!name[length] || name[length] == '.'))
             return true;
     }
-    if (field >= find_field(csv, "run_id") || !*name || strcmp(name, "machine") == 0)
+    if (field >= find_field(csv, "run_id") || !*name || strcmp(name, "machine") == 0 ||
+        strcmp(name, PCS_DIGEST_COLUMN) == 0)
         return false;
     return !pcs_csv_reader_is_asked_for(csv, field) || strcmp(name, "name") == 0 ||
            strcmp(name, "ranks") == 0 || strcmp(name, "seed") == 0;
@@ -218,6 +223,9 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
     run->swept_n = run->table ? keys->items_n : 0;
     if (run->table && find_field(csv, "machine") >= 0)
         set_machine(run, csv->fields[find_field(csv, "machine")]);
+    if (find_field(csv, PCS_DIGEST_COLUMN) >= 0)
+        snprintf(run->data_values, PCS_DIGEST_SIZE, "%s",
+                 csv->fields[find_field(csv, PCS_DIGEST_COLUMN)]);
     for (size_t i = 0; rc == 0 && i < sizeof others / sizeof *others; i++) {
         const int column = pcs_csv_reader_column(csv, others[i].column);
         const char *field = pcs_csv_cell_text(pcs_csv_reader_field(csv, column));

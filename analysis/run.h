@@ -10,6 +10,10 @@
 #include "analysis/result_names.h"
 #include "analysis/summary.h"
 #include "analysis/yaml_keys.h"
+#include "sim/version/stored_format.h"
+
+/** The column of results.csv with the digest of the values that each run read. */
+#define PCS_DIGEST_COLUMN "data_digest"
 
 struct pcs_run {
     char *path; /**< as given */
@@ -33,6 +37,9 @@ struct pcs_run {
     struct pcs_step_row *loaded;
     size_t loaded_n;
     bool has_gaps; /**< some ranks or steps are missing from them */
+
+    /** The digests of its data files, as in its manifest; "" if they were not stored. */
+    char data_bytes[PCS_DIGEST_SIZE], data_values[PCS_DIGEST_SIZE];
 };
 
 static inline bool pcs_run_has_all_steps(const struct pcs_run *run)

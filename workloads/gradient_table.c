@@ -170,3 +170,10 @@ const struct pcs_gradient_entry *pcs_gradient_table_find(const struct pcs_gradie
     *n = offset[1] - offset[0];
     return table->entries + offset[0];
 }
+
+void pcs_gradient_table_size(const struct pcs_gradient_table *table, uint32_t *steps,
+                             uint32_t *ranks)
+{
+    *steps = (uint32_t)table->steps;
+    *ranks = (uint32_t)table->ranks;
+}

@@ -18,6 +18,9 @@ struct pcs_gradient_table *pcs_gradient_table_read(const char *path, uint64_t el
 
 void pcs_gradient_table_destroy(struct pcs_gradient_table *table);
 
+void pcs_gradient_table_size(const struct pcs_gradient_table *table, uint32_t *steps,
+                             uint32_t *ranks);
+
 /**
  * Look up one gradient. Steps and ranks beyond those of the table wrap around.
  *

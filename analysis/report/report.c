@@ -265,7 +265,8 @@ int pcs_report_finish(struct pcs_report *report, struct pcs_error *error)
     for (int i = 0; rc == 0 && i < report->runs_n; i++)
         rc = pcs_run_measure(&report->runs[i], &report->options.measure, error);
     if (rc == 0 &&
-        (pcs_report_find_varied(report, compares_machines) < 0 ||
+        (pcs_report_unify_paths(report) < 0 ||
+         pcs_report_find_varied(report, compares_machines) < 0 ||
          (report->options.measure.has_all_metrics && pcs_report_fit_latency(report) < 0)))
         return pcs_error_set(error, "out of memory");
     for (int i = 0; rc == 0 && i < report->runs_n; i++) {
@@ -290,6 +291,7 @@ int pcs_report_finish(struct pcs_report *report, struct pcs_error *error)
     }
     if (*report->mixed)
         report->mixed[strlen(report->mixed) - 1] = '\0'; /* the last comma */
+    pcs_report_check_data(report);
     return rc < 0 ? -1 : pcs_report_compare(report, error);
 }
 

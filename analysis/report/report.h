@@ -34,6 +34,7 @@ struct pcs_report {
     int varied_n;
     const char *baseline; /**< kind that the others are compared with; NULL: none */
     char mixed[512]; /**< in what, besides the seed, runs of a group differ, for a reader; or "" */
+    const char *data_warning; /**< why the runs may not be comparable, as sentences; or NULL */
 };
 
 void pcs_report_fini(struct pcs_report *report);
@@ -88,6 +89,13 @@ const char *pcs_report_common_value(const struct pcs_report *report,
  *  @param compares_machines  a scenario was simulated on several machines
  *  @return 0, or -1 when out of memory */
 int pcs_report_find_varied(struct pcs_report *report, bool compares_machines);
+
+/** Give data files that have moved between two runs one path. @return 0, or -1 when out of memory
+ */
+int pcs_report_unify_paths(struct pcs_report *report);
+
+/** Set `data_warning`, after pcs_report_find_varied(). */
+void pcs_report_check_data(struct pcs_report *report);
 
 /** Fill `fits`. @return 0, or -1 when out of memory */
 int pcs_report_fit_latency(struct pcs_report *report);

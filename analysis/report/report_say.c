@@ -282,11 +282,22 @@ bool pcs_report_view_say_figure(const struct pcs_report *report, enum pcs_view_f
     return true;
 }
 
+/* A difference between the runs may come from their data alone, so there is no verdict. */
+static void say_incomparable(const struct pcs_report *report, struct pcs_report_view *view)
+{
+    snprintf(view->emphasis, sizeof view->emphasis, "Cannot tell");
+    snprintf(view->headline, sizeof view->headline, "Cannot tell %s",
+             report->groups_n > 1 ? "which setting is faster" : "how long a step takes");
+    snprintf(view->price, sizeof view->price, "%s", report->data_warning);
+}
+
 void pcs_report_view_say(const struct pcs_report *report, struct pcs_report_view *view)
 {
     int seeds = report->groups[0].members_n;
 
-    if (report->groups_n == 1)
+    if (report->data_warning)
+        say_incomparable(report, view);
+    else if (report->groups_n == 1)
         say_one(report, view);
     else if (!say_faster(report, view))
         say_range(report, view);

@@ -1,12 +1,16 @@
 #include "sim/scenario/data_digest.h"
 
+#include <endian.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include <sha2.h>
 
+#include "platforms/hostfile.h"
 #include "sim/scenario/key.h"
 #include "sim/text/path.h"
+#include "workloads/gradient_table.h"
+#include "workloads/table.h"
 
 typedef int visit_function(void *context, const char *path);
 
@@ -67,10 +71,117 @@ int pcs_data_files_visit(const struct pcs_scenario *scenario, visit_function *vi
     return rc;
 }
 
+/* ---- hashing --------------------------------------------------------------------------------- */
+
 struct hash {
-    SHA2_CTX sha;
+    const struct pcs_scenario *scenario;
+    SHA2_CTX bytes, values;
     int files_n;
 };
+
+/* The byte order is fixed, so that all computers get the same digest. */
+static void hash_count(SHA2_CTX *sha, uint64_t count)
+{
+    const uint64_t ordered = htole64(count);
+
+    SHA256Update(sha, (const uint8_t *)&ordered, sizeof ordered);
+}
+
+/* The last 16 bits are rounded off, because 12.3 ms and 0.0123 s can differ in the very last. */
+static void hash_numbers(SHA2_CTX *sha, const double *numbers, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        uint64_t bits;
+        memcpy(&bits, &numbers[i], sizeof bits);
+        hash_count(sha, (bits + 0x8000) >> 16);
+    }
+}
+
+static void hash_delays(SHA2_CTX *sha, const struct pcs_delay_table *table)
+{
+    const size_t n = table->ranks > 0 ? (size_t)table->ranks * table->steps : table->n;
+
+    hash_count(sha, (uint64_t)table->ranks);
+    hash_count(sha, n);
+    if (!table->bins)
+        hash_numbers(sha, table->values, n);
+    for (size_t i = 0; table->bins && i < n; i++)
+        hash_numbers(sha, (double[]){table->bins[i].lo, table->bins[i].hi, table->bins[i].share},
+                     3);
+}
+
+/* Kinds with groups keep only the size of the gradient, and no table. */
+static void hash_layers(SHA2_CTX *sha, const struct pcs_collective_spec *collective)
+{
+    const struct pcs_layers *layers = collective->table;
+
+    hash_count(sha, collective->bytes / pcs_type_size(collective->type));
+    for (size_t i = 0; layers && i < layers->n; i++)
+        hash_count(sha, layers->starts[i]);
+    if (layers && layers->ready)
+        hash_numbers(sha, layers->ready, layers->n);
+}
+
+static void hash_gradients(SHA2_CTX *sha, const struct pcs_gradient_table *table)
+{
+    uint32_t steps, ranks;
+
+    pcs_gradient_table_size(table, &steps, &ranks);
+    hash_count(sha, ranks);
+    for (uint32_t i = 0; i < steps * ranks; i++) {
+        size_t n;
+        const struct pcs_gradient_entry *entries =
+            pcs_gradient_table_find(table, i / ranks, i % ranks, &n);
+        hash_count(sha, n);
+        for (size_t k = 0; k < n; k++)
+            hash_numbers(sha, (double[]){entries[k].index, (double)entries[k].value}, 2);
+    }
+}
+
+static bool hash_hosts(SHA2_CTX *sha, const char *path, int ranks)
+{
+    struct pcs_hostfile file;
+    struct pcs_error ignored;
+
+    if (pcs_hostfile_read(path, ranks, &file, &ignored) < 0)
+        return false;
+    for (int i = 0; i < ranks; i++)
+        SHA256Update(sha, (const uint8_t *)file.hosts[i].name, strlen(file.hosts[i].name) + 1);
+    pcs_hostfile_fini(&file);
+    return true;
+}
+
+static const struct pcs_delay_table *find_delays(const struct pcs_delay_spec *spec,
+                                                 const char *path)
+{
+    const struct pcs_delay_table *table = spec->file == path ? spec->table : NULL;
+
+    for (int i = 0; !table && i < spec->of_n; i++)
+        table = find_delays(&spec->of[i], path);
+    return table;
+}
+
+/**
+ * @param path  the very pointer that the scenario holds, since one file can serve two keys
+ * @return false if the values are unknown, as in the files that SimGrid reads
+ */
+static bool hash_values(SHA2_CTX *sha, const struct pcs_scenario *s, const char *path)
+{
+    const struct pcs_delay_table *compute = find_delays(&s->compute, path);
+    const struct pcs_delay_table *delays = compute ? compute : find_delays(&s->delay, path);
+
+    if (path == s->platform.hostfile || path == s->platform.placement_file)
+        return hash_hosts(sha, path, s->ranks);
+    if (delays)
+        hash_delays(sha, delays);
+    else if (path == s->collective.layers)
+        hash_layers(sha, &s->collective);
+    else if (path == s->gradients.file)
+        hash_gradients(sha, s->gradients.table);
+    else
+        return false;
+    return true;
+}
 
 static int hash_file(void *context, const char *path)
 {
@@ -78,20 +189,25 @@ static int hash_file(void *context, const char *path)
     char buffer[SHA256_DIGEST_STRING_LENGTH];
     const char *text = SHA256File(path, buffer) ? buffer : "unreadable";
 
-    SHA256Update(&hash->sha, (const uint8_t *)text, strlen(text));
+    SHA256Update(&hash->bytes, (const uint8_t *)text, strlen(text));
+    if (!hash_values(&hash->values, hash->scenario, path))
+        SHA256Update(&hash->values, (const uint8_t *)text, strlen(text));
     hash->files_n++;
     return 0;
 }
 
 struct pcs_data_digest pcs_data_digest(const struct pcs_scenario *scenario)
 {
-    struct pcs_data_digest digest = {PCS_NO_DATA};
-    struct hash hash = {.files_n = 0};
+    struct pcs_data_digest digest = {PCS_NO_DATA, PCS_NO_DATA};
+    struct hash hash = {.scenario = scenario};
     char text[SHA256_DIGEST_STRING_LENGTH];
 
-    SHA256Init(&hash.sha);
+    SHA256Init(&hash.bytes);
+    SHA256Init(&hash.values);
     pcs_data_files_visit(scenario, hash_file, &hash);
-    if (hash.files_n > 0)
-        memcpy(digest.text, SHA256End(&hash.sha, text), sizeof digest.text - 1);
+    if (hash.files_n > 0) {
+        memcpy(digest.bytes, SHA256End(&hash.bytes, text), PCS_DIGEST_SIZE - 1);
+        memcpy(digest.values, SHA256End(&hash.values, text), PCS_DIGEST_SIZE - 1);
+    }
     return digest;
 }

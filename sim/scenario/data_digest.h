@@ -5,20 +5,27 @@
 #ifndef PCS_SCENARIO_DATA_DIGEST_H
 #define PCS_SCENARIO_DATA_DIGEST_H
 
+#include <string.h>
+
 #include "sim/scenario/scenario.h"
+#include "sim/version/stored_format.h"
 
-/** The digest of a scenario that reads no data file. */
-#define PCS_NO_DATA "none"
-
+/** Each member is 16 hexadecimal digits, or PCS_NO_DATA. */
 struct pcs_data_digest {
-    char text[17]; /**< 16 hexadecimal digits, or PCS_NO_DATA */
+    char bytes[PCS_DIGEST_SIZE];  /**< of the files as they are; release 1.1.0 stored only this */
+    char values[PCS_DIGEST_SIZE]; /**< of what was read from them, however they were saved */
 };
+
+static inline bool pcs_data_has_files(const struct pcs_data_digest *digest)
+{
+    return strcmp(digest->bytes, PCS_NO_DATA) != 0;
+}
 
 /** Call @p visit for each data file until it returns nonzero. @return its last value */
 int pcs_data_files_visit(const struct pcs_scenario *scenario,
                          int (*visit)(void *context, const char *path), void *context);
 
-/** Hash the current contents of the data files. Blocks. An unreadable file counts as changed. */
+/** Hash the data of a loaded scenario. Blocks. An unreadable file counts as changed. */
 struct pcs_data_digest pcs_data_digest(const struct pcs_scenario *scenario);
 
 #endif

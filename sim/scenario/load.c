@@ -11,6 +11,7 @@
 #include "sim/scenario/cluster.h"
 #include "sim/scenario/delay_spec.h"
 #include "sim/scenario/key.h"
+#include "sim/scenario/stored.h"
 #include "workloads/gradient_table.h"
 #include "workloads/table.h"
 
@@ -258,7 +259,8 @@ static int read_gradient_file(struct pcs_scenario *s, const struct pcs_node *roo
 }
 
 static int read_tree(struct pcs_document *document, struct pcs_node *root,
-                     struct pcs_scenario *scenario, struct pcs_error *error)
+                     const struct pcs_stored_scenario *stored, struct pcs_scenario *scenario,
+                     struct pcs_error *error)
 {
     struct pcs_compat_defaults defaults;
 
@@ -272,7 +274,10 @@ static int read_tree(struct pcs_document *document, struct pcs_node *root,
     if (pcs_node_at(root, "platform.file") || pcs_node_at(root, "platform.hostfile"))
         scenario->platform.model = PCS_PLATFORM_FILE;
     for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
-        if (read_key(document, root, key, scenario, error) < 0)
+        if (pcs_stored_scenario_omits_zero(stored, root, key) && !pcs_node_at(root, key->path) &&
+            pcs_scenario_meets(scenario, key->applies))
+            memset((char *)scenario + key->offset, 0, key->size);
+        else if (read_key(document, root, key, scenario, error) < 0)
             return -1;
     }
     if (pcs_scenario_complete(scenario, root, error) < 0 ||
@@ -283,14 +288,31 @@ static int read_tree(struct pcs_document *document, struct pcs_node *root,
     return tell_repeated(scenario, error);
 }
 
+static int note_stored_data(struct pcs_stored_scenario *stored, struct pcs_scenario *scenario,
+                            struct pcs_error *error)
+{
+    pcs_stored_scenario_check_data(stored, scenario);
+    int rc = stored->notes.failed ? -1 : 0;
+    for (int i = 0; rc == 0 && i < stored->notes.items_n; i++)
+        rc = tell(scenario, stored->notes.items[i]);
+    return rc < 0 ? pcs_error_set(error, "out of memory") : 0;
+}
+
 /* ---- scenarios ---------------------------------------------------------------------------- */
 
 int pcs_scenario_load_tree(struct pcs_document *document, struct pcs_node *root,
                            struct pcs_scenario *scenario, struct pcs_error *error)
 {
     struct pcs_scenario loaded = {.collective.max_staleness = PCS_NO_STALENESS_BOUND};
+    struct pcs_stored_scenario stored;
+    int rc = pcs_stored_scenario_open(&stored, document, root) < 0
+                 ? pcs_error_set(error, "out of memory")
+                 : read_tree(document, root, &stored, &loaded, error);
 
-    if (read_tree(document, root, &loaded, error) < 0) {
+    if (rc == 0)
+        rc = note_stored_data(&stored, &loaded, error);
+    pcs_stored_scenario_close(&stored);
+    if (rc < 0) {
         pcs_scenario_fini(&loaded);
         return -1;
     }

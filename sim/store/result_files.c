@@ -4,10 +4,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <sha2.h>
-
 #include "analysis/manifest.h"
 #include "sim/scenario/data_digest.h"
+#include "sim/scenario/stored.h"
 #include "sim/text/path.h"
 #include "sim/text/stream.h"
 
@@ -90,16 +89,11 @@ static int check_input(void *context, const char *path)
     return 0;
 }
 
-/* The run id in the manifest is the hash of scenario.yaml as it was written. */
 static bool is_unedited(const char *folder, const char *path)
 {
-    char hash[SHA256_DIGEST_STRING_LENGTH];
-
-    if (!SHA256File(path, hash))
-        return false;
-    hash[PCS_RUN_ID_LENGTH] = '\0';
     struct pcs_manifest manifest = read_manifest(folder);
-    const bool is_same = strcmp(manifest.run_id, hash) == 0;
+    const bool is_same = pcs_stored_scenario_is_unedited(&manifest, path);
+
     pcs_manifest_fini(&manifest);
     return is_same;
 }

@@ -75,6 +75,8 @@ enum pcs_status pcs_stored_folder_read(const char *directory, const char *name,
                                        .format = manifest.format,
                                        .machine = manifest.machine,
                                        .data = manifest.data,
+                                       .values = manifest.values,
+                                       .content_id = manifest.content_id,
                                        .text = row,
                                        .folder = name};
     if (row && take(context, &run) < 0) {

@@ -19,6 +19,16 @@ bool pcs_stored_run_has_id(const char *text)
     return strspn(text, "0123456789abcdef") == PCS_RUN_ID_LENGTH;
 }
 
+/* Bytes suffice for the runs of release 1.1.0, as long as every file that it accepted is still read
+ * as the same values. */
+bool pcs_stored_run_has_other_data(const struct pcs_stored_run *run, const char *bytes,
+                                   const char *content_id)
+{
+    if (run->content_id && *content_id)
+        return strcmp(run->content_id, content_id) != 0;
+    return run->data && strcmp(run->data, bytes) != 0;
+}
+
 bool pcs_stored_rows_is_file(const char *name)
 {
     return fnmatch("rows-[0-9]*-of-[0-9]*", name, 0) == 0;
@@ -36,6 +46,8 @@ char *pcs_stored_run_format(const struct pcs_stored_run *run)
     for (const char *c = run->text; *c; c++)
         fputc((unsigned char)*c < ' ' ? ' ' : *c, out);
     fprintf(out, "\tformat=%d\tmachine=%s\tdata=%s", run->format, run->machine, run->data);
+    if (run->content_id)
+        fprintf(out, "\tvalues=%s\tcontent_id=%s", run->values, run->content_id);
     if (run->exit_code)
         fprintf(out, "\texit_code=%d", run->exit_code);
     fputc('\n', out);
@@ -57,6 +69,10 @@ static void parse_attributes(char *attributes, struct pcs_stored_run *run)
             run->machine = value;
         else if (strcmp(name, "data") == 0)
             run->data = value;
+        else if (strcmp(name, "values") == 0)
+            run->values = value;
+        else if (strcmp(name, "content_id") == 0)
+            run->content_id = value;
         else if (strcmp(name, "exit_code") == 0)
             run->exit_code = (int)strtol(value, NULL, 10);
     }

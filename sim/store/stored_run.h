@@ -21,10 +21,13 @@ struct pcs_stored_run {
     const char *program;          /**< version and commit of the build that made it */
     int format;
     const char *machine; /**< NULL: not recorded, so the scenario's default */
-    const char *data;    /**< digest of its data files; NULL: not recorded */
-    int exit_code;       /**< 0: it finished */
-    const char *text;    /**< the row of summary.csv in today's columns, or why it failed */
-    const char *folder;  /**< name of the result folder that it was read from, or NULL */
+    const char *data;    /**< digest of its data files' bytes; NULL: not recorded */
+    const char *values;  /**< digest of their values; NULL: not recorded, or it has no data files */
+    const char *content_id;   /**< see identity.h; NULL likewise */
+    bool is_content_id_added; /**< it was not stored with the run, but found later */
+    int exit_code;            /**< 0: it finished */
+    const char *text;         /**< the row of summary.csv in today's columns, or why it failed */
+    const char *folder;       /**< name of the result folder that it was read from, or NULL */
 };
 
 /** Receives each run that a reader finds. @return 0, or -1 with errno to stop */
@@ -32,6 +35,10 @@ typedef int pcs_stored_run_function(void *context, const struct pcs_stored_run *
 
 /** @return whether @p text begins with a run id */
 bool pcs_stored_run_has_id(const char *text);
+
+/** @return whether a run is known to have read other data than a run with these hashes would */
+bool pcs_stored_run_has_other_data(const struct pcs_stored_run *run, const char *bytes,
+                                   const char *content_id);
 
 /** @return whether @p name is that of a row file: rows-I-of-N, perhaps with a suffix */
 bool pcs_stored_rows_is_file(const char *name);

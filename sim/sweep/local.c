@@ -53,7 +53,7 @@ static bool is_as_planned(const struct pcs_planned_run *run, const struct pcs_sc
     char id[PCS_RUN_ID_LENGTH + 1];
 
     return pcs_scenario_run_id(scenario, id) == 0 && strcmp(id, run->id) == 0 &&
-           strcmp(pcs_data_digest(scenario).text, run->data.text) == 0;
+           strcmp(pcs_data_digest(scenario).values, run->data.values) == 0;
 }
 
 static void run_scenario(struct work *work, const struct pcs_planned_run *run,

@@ -1,11 +1,13 @@
 #define _GNU_SOURCE /* strsep */
 #include "sim/sweep/plan.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/app/launch/smpirun.h"
 #include "sim/sweep/sweep_folder.h"
+#include "sim/text/array.h"
 #include "sim/text/words.h"
 
 static enum pcs_status refuse(struct pcs_plan *plan, uint64_t index)
@@ -37,12 +39,33 @@ struct pcs_planned_run *pcs_plan_find(const struct pcs_plan *plan, const char *i
     return run;
 }
 
-struct pcs_planned_run *pcs_plan_find_former(const struct pcs_plan *plan, const char *id)
+struct pcs_alias *pcs_plan_find_alias(const struct pcs_plan *plan, enum pcs_alias_kind kind,
+                                      const char *id)
 {
-    struct pcs_planned_run *run;
+    struct pcs_alias *alias = NULL;
 
-    HASH_FIND(former_hh, plan->by_former_id, id, PCS_RUN_ID_LENGTH, run);
-    return run;
+    if (pcs_stored_run_has_id(id))
+        HASH_FIND(hh, plan->aliases[kind], id, PCS_RUN_ID_LENGTH, alias);
+    return alias;
+}
+
+int pcs_plan_add_alias(struct pcs_plan *plan, enum pcs_alias_kind kind, const char *id,
+                       struct pcs_planned_run *run)
+{
+    if (!*id || strcmp(id, run->id) == 0 || run->is_twin)
+        return 0;
+    struct pcs_alias *alias = pcs_plan_find_alias(plan, kind, id);
+    if (!alias) {
+        alias = calloc(1, sizeof *alias);
+        if (!alias)
+            return -1;
+        snprintf(alias->id, sizeof alias->id, "%s", id);
+        HASH_ADD(hh, plan->aliases[kind], id, PCS_RUN_ID_LENGTH, alias);
+    }
+    if (PCS_GROW(alias->runs, alias->runs_n) < 0)
+        return -1;
+    alias->runs[alias->runs_n++] = run;
+    return 0;
 }
 
 const struct pcs_planned_run *pcs_plan_find_stored(const struct pcs_plan *plan, const char *id)
@@ -51,10 +74,14 @@ const struct pcs_planned_run *pcs_plan_find_stored(const struct pcs_plan *plan, 
         return NULL;
     const struct pcs_planned_run *run = pcs_plan_find(plan, id);
     for (size_t i = 0; !run && i < plan->runs_n; i++) {
-        if (strcmp(plan->runs[i].stored.folder, id) == 0)
+        if (strncmp(pcs_plan_stored_id(&plan->runs[i]), id, PCS_RUN_ID_LENGTH) == 0)
             run = &plan->runs[i];
     }
-    return run ? run : pcs_plan_find_former(plan, id);
+    for (enum pcs_alias_kind kind = 0; !run && kind < PCS_ALIAS_KINDS; kind++) {
+        const struct pcs_alias *alias = pcs_plan_find_alias(plan, kind, id);
+        run = alias ? alias->runs[0] : NULL;
+    }
+    return run;
 }
 
 int pcs_plan_find_key(const struct pcs_plan *plan, const char *key)
@@ -112,17 +139,29 @@ static bool is_twin_of(const struct pcs_plan *plan, const struct pcs_planned_run
                (strcmp(pcs_sweep_value(plan->sweep, index, key), "last") == 0);
 }
 
-static int add_former_id(struct pcs_plan *plan, struct pcs_planned_run *run,
-                         const struct pcs_scenario *scenario)
+static int add_aliases(struct pcs_plan *plan, struct pcs_planned_run *run,
+                       const struct pcs_scenario *scenario)
 {
+    const struct pcs_move *move = plan->has_moved ? &plan->move : NULL;
     struct pcs_scenario former = *scenario;
+    char id[PCS_RUN_ID_LENGTH + 1];
 
+    if (pcs_content_id(scenario, &run->data, run->content_id) < 0 ||
+        pcs_plan_add_alias(plan, PCS_ALIAS_CONTENT, run->content_id, run) < 0 ||
+        pcs_former_run_id(scenario, NULL, id) < 0)
+        return -1;
+    /* These machines ran the printed form. If that lost a key, they stored another rule's result.
+     */
+    if (strcmp(id, run->id) != 0 && (run->machine == PCS_ON_SMPI || run->machine == PCS_ON_MPI))
+        return 0;
+    if ((move && pcs_former_run_id(scenario, move, id) < 0) ||
+        pcs_plan_add_alias(plan, PCS_ALIAS_FORMER, id, run) < 0)
+        return -1;
     if (!pcs_scenario_restore_format_1_schedule(&former))
         return 0;
-    if (pcs_scenario_run_id(&former, run->former_id) < 0)
-        return -1;
-    HASH_ADD(former_hh, plan->by_former_id, former_id, PCS_RUN_ID_LENGTH, run);
-    return 0;
+    return pcs_former_run_id(&former, move, id) < 0
+               ? -1
+               : pcs_plan_add_alias(plan, PCS_ALIAS_SCHEDULE, id, run);
 }
 
 /** Add a run unless it is there. @return 0, or -1 without memory */
@@ -143,7 +182,7 @@ static int add(struct pcs_plan *plan, const struct pcs_planned_run *model,
     pcs_plan_append(plan);
     for (int key = 0; key < plan->keys_n; key++)
         run->values[key] = pcs_sweep_value(plan->sweep, run->index, key);
-    return add_former_id(plan, run, scenario);
+    return add_aliases(plan, run, scenario);
 }
 
 static enum pcs_status check_machine(enum pcs_simulator machine,
@@ -184,6 +223,23 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t index,
     return rc < 0 ? PCS_FAIL(error, "out of memory") : PCS_OK;
 }
 
+static enum pcs_status set_move(struct pcs_plan *plan, const struct pcs_sweep_request *request,
+                                struct pcs_error *error)
+{
+    struct pcs_file_path here;
+
+    if (*request->moved_from != '/')
+        return PCS_REFUSE(
+            error,
+            "--moved-from %s; expected the absolute path of the directory that held the sweep file",
+            request->moved_from);
+    if (!realpath(pcs_path_directory(request->path).text, here.text))
+        return PCS_REFUSE(error, "%s: %s", request->path, strerror(errno));
+    plan->move = pcs_move_between(request->moved_from, here.text);
+    plan->has_moved = true;
+    return PCS_OK;
+}
+
 enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
                               const struct pcs_sweep_request *request, struct pcs_plan *plan,
                               struct pcs_error *error)
@@ -201,6 +257,8 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
         return PCS_FAIL(error, "out of memory");
     for (int key = 0; key < sweep->axes_n; key++)
         plan->keys[key] = pcs_sweep_key(sweep, key);
+    if (request->moved_from)
+        status = set_move(plan, request, error);
     for (uint64_t index = 0; status == PCS_OK && index < count; index += sweep->repeat) {
         if (!pcs_sweep_is_excluded(sweep, index))
             status = add_seeds(plan, index, request, &told, error);
@@ -214,9 +272,23 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
     return status;
 }
 
+static void free_aliases(struct pcs_alias *table)
+{
+    struct pcs_alias *alias = table;
+
+    HASH_CLEAR(hh, table);
+    while (alias) {
+        struct pcs_alias *next = alias->hh.next;
+        free(alias->runs);
+        free(alias);
+        alias = next;
+    }
+}
+
 void pcs_plan_fini(struct pcs_plan *plan)
 {
-    HASH_CLEAR(former_hh, plan->by_former_id);
+    for (int kind = 0; kind < PCS_ALIAS_KINDS; kind++)
+        free_aliases(plan->aliases[kind]);
     HASH_CLEAR(hh, plan->by_id);
     for (size_t i = 0; i < plan->runs_n; i++)
         free(plan->runs[i].stored.text);

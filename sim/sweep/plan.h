@@ -10,7 +10,8 @@
 #include <stdio.h>
 #include <uthash.h>
 
-#include "sim/scenario/data_digest.h"
+#include "sim/store/identity.h"
+#include "sim/sweep/content_ids.h"
 #include "sim/sweep/request.h"
 #include "sim/text/path.h"
 
@@ -19,17 +20,36 @@ struct pcs_run_state {
     char *text;    /**< fields of its summary.csv, or why it failed; NULL: it is missing; owned */
     int exit_code; /**< not 0: it failed */
     int format;
-    bool is_stale;       /**< another build stored it */
-    bool is_unchecked;   /**< it was stored without a digest of its data */
-    bool has_former_id;  /**< it was stored under former_id */
-    bool has_folder;     /**< it was read from its result folder */
-    bool has_other_data; /**< the run was also stored with data files that have changed since */
-    char folder[32];     /**< the name of its result folder in runs/, even if outdated; or "" */
+    bool is_stale;           /**< another build stored it */
+    bool is_unchecked;       /**< it was stored without a digest of its data */
+    bool has_own_content_id; /**< it was stored with one, by a release after 1.1.0 */
+    bool has_folder;         /**< it was read from its result folder */
+    bool has_other_data;     /**< the run was also stored with data files that have changed since */
+    char folder[32];         /**< the name of its result folder in runs/, even if outdated; or "" */
+    bool has_alias;          /**< it was stored under another id than that of the planned run */
+    struct pcs_run_label label; /**< begins with the id under which it was stored */
+};
+
+/** The other names under which a run may have been stored. */
+enum pcs_alias_kind {
+    PCS_ALIAS_CONTENT,  /**< its content id */
+    PCS_ALIAS_FORMER,   /**< see pcs_former_run_id() */
+    PCS_ALIAS_SCHEDULE, /**< the same with the schedule that `auto` chose in release 1.0.0 */
+    PCS_ALIAS_KINDS
+};
+
+/** The runs that have one alias. Two copies of a data file give two runs the same content id. */
+struct pcs_alias {
+    char id[PCS_RUN_ID_LENGTH + 1];
+    struct pcs_planned_run **runs;
+    size_t runs_n;
+    UT_hash_handle hh;
 };
 
 struct pcs_planned_run {
     char id[PCS_RUN_ID_LENGTH + 1];
     struct pcs_data_digest data;
+    char content_id[PCS_RUN_ID_LENGTH + 1]; /**< "" without data files */
     enum pcs_simulator machine;
     bool is_default_machine, trains, has_barrier;
     uint64_t index; /**< of its combination */
@@ -43,10 +63,6 @@ struct pcs_planned_run {
     struct pcs_run_state stored;
     bool is_selected; /**< this command has to do it */
     UT_hash_handle hh;
-
-    /** Its id in release 1.0.0, if `schedule: auto` resolved differently there; otherwise "". */
-    char former_id[PCS_RUN_ID_LENGTH + 1];
-    UT_hash_handle former_hh;
 };
 
 struct pcs_plan {
@@ -61,8 +77,11 @@ struct pcs_plan {
     size_t double_n;               /**< combinations that are no run of their own */
     uint64_t hash;                 /**< of all ids in their order */
     struct pcs_planned_run *by_id; /**< the runs once more, as uthash has them */
-    struct pcs_planned_run *by_former_id;
-    bool has_refused; /**< a combination could not be planned */
+    struct pcs_alias *aliases[PCS_ALIAS_KINDS];
+    bool has_moved;
+    struct pcs_move move;  /**< as --moved-from says */
+    size_t unrecognized_n; /**< stored runs of releases up to 1.1.0 that may have moved */
+    bool has_refused;      /**< a combination could not be planned */
     uint64_t refused_index;
 };
 
@@ -86,10 +105,15 @@ void pcs_plan_append(struct pcs_plan *plan);
 /** @return the run with an id of PCS_RUN_ID_LENGTH characters, or NULL */
 struct pcs_planned_run *pcs_plan_find(const struct pcs_plan *plan, const char *id);
 
-/** The same by former_id. */
-struct pcs_planned_run *pcs_plan_find_former(const struct pcs_plan *plan, const char *id);
+/** Give a run an alias, unless that is empty or its id. @return 0, or -1 without memory */
+int pcs_plan_add_alias(struct pcs_plan *plan, enum pcs_alias_kind kind, const char *id,
+                       struct pcs_planned_run *run);
 
-/** The same for any text, by both ids and by pcs_plan_stored_id(). */
+/** @return the runs with this alias, or NULL */
+struct pcs_alias *pcs_plan_find_alias(const struct pcs_plan *plan, enum pcs_alias_kind kind,
+                                      const char *id);
+
+/** @return the run that any text names, as its id, a former id or pcs_plan_stored_id(); or NULL */
 const struct pcs_planned_run *pcs_plan_find_stored(const struct pcs_plan *plan, const char *id);
 
 /** @return the position of a key among those that vary, or -1 */
@@ -103,8 +127,8 @@ struct pcs_file_path pcs_plan_run_folder(const struct pcs_plan *plan,
  *  the id of its result folder, although its translated scenario may have another hash. */
 static inline const char *pcs_plan_stored_id(const struct pcs_planned_run *run)
 {
-    if (run->stored.text && run->stored.has_former_id)
-        return run->former_id;
+    if (run->stored.text && run->stored.has_alias && !run->stored.has_folder)
+        return run->stored.label.text;
     return *run->stored.folder ? run->stored.folder : run->id;
 }
 

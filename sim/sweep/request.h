@@ -29,6 +29,7 @@ struct pcs_sweep_request {
     const char *path; /**< of the sweep file */
     bool is_shipped;  /**< that file comes with the program */
     const char *folder;
+    const char *moved_from; /**< the directory of the sweep file when an older release ran it */
     const char *const *overrides; /**< "KEY=VALUE" for all runs */
     int overrides_n;
     bool is_machine_forced;

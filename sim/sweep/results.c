@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "analysis/run.h"
 #include "analysis/summary.h"
 #include "sim/text/csv_cell.h"
 #include "sim/text/output_file.h"
@@ -11,13 +12,34 @@
 struct table {
     const struct pcs_plan *plan;
     bool has_failed;
-    bool has_barrier, has_seed, has_machine; /* as columns of their own */
+    bool has_barrier, has_seed, has_machine, has_digest; /* as columns of their own */
     struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
 };
 
 static bool varies(const struct pcs_plan *plan, const char *key)
 {
     return pcs_plan_find_key(plan, key) >= 0;
+}
+
+/* A table that mixes known and unknown data must say so even when it is copied elsewhere. */
+static bool needs_digests(const struct pcs_plan *plan)
+{
+    bool has_checked = false, has_unchecked = false;
+
+    for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
+        if (!pcs_plan_is_done(run) || !*run->content_id)
+            continue;
+        has_checked |= !run->stored.is_unchecked;
+        has_unchecked |= run->stored.is_unchecked;
+    }
+    return has_checked && has_unchecked;
+}
+
+static const char *digest_of(const struct pcs_planned_run *run)
+{
+    if (!pcs_data_has_files(&run->data))
+        return PCS_NO_DATA;
+    return run->stored.is_unchecked ? "" : run->data.values;
 }
 
 static struct table make_table(const struct pcs_plan *plan, bool has_failed)
@@ -34,6 +56,7 @@ static struct table make_table(const struct pcs_plan *plan, bool has_failed)
     }
     /* How long a step takes says little then: readers need to know. */
     table.has_barrier = table.has_barrier && !has_failed && !varies(plan, "barrier");
+    table.has_digest = needs_digests(plan);
     pcs_summary_columns(trains, table.columns);
     return table;
 }
@@ -93,7 +116,11 @@ static void put_header(const struct table *table, FILE *out)
         return;
     }
     put_summary(table, NULL, out);
-    fputs(table->has_machine ? ",machine\n" : "\n", out);
+    if (table->has_machine)
+        fputs(",machine", out);
+    if (table->has_digest)
+        fputs("," PCS_DIGEST_COLUMN, out);
+    fputc('\n', out);
 }
 
 static void put_row(const struct table *table, const struct pcs_planned_run *run, FILE *out)
@@ -118,6 +145,8 @@ static void put_row(const struct table *table, const struct pcs_planned_run *run
     put_summary(table, stored->text, out);
     if (table->has_machine)
         fprintf(out, ",%s", pcs_simulator_name(stored->format == 0 ? PCS_ON_SMPI : run->machine));
+    if (table->has_digest)
+        fprintf(out, ",%s", digest_of(run));
     fputc('\n', out);
 }
 

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "sim/app/results/result_folder.h"
+#include "sim/store/identity.h"
 #include "sim/store/stored_run.h"
 #include "sim/version/version.h"
 
@@ -70,14 +71,18 @@ void pcs_rows_add(struct pcs_rows *rows, const char *id, const struct pcs_data_d
 {
     const bool is_done = execution->status == PCS_OK;
     char *row = is_done ? summary_row(execution->scenario, &execution->outcome, id) : NULL;
+    char content_id[PCS_RUN_ID_LENGTH + 1];
+    const bool is_hashed = pcs_content_id(execution->scenario, data, content_id) == 0;
     const struct pcs_stored_run run = {.id = id,
                                        .program = pcs_version_text(),
                                        .format = PCS_STORED_FORMAT,
                                        .machine = pcs_simulator_name(execution->machine),
-                                       .data = data->text,
+                                       .data = data->bytes,
+                                       .values = data->values,
+                                       .content_id = *content_id ? content_id : NULL,
                                        .exit_code = (int)execution->status,
                                        .text = is_done ? row : execution->error.text};
-    char *line = run.text ? pcs_stored_run_format(&run) : NULL;
+    char *line = run.text && is_hashed ? pcs_stored_run_format(&run) : NULL;
 
     pthread_mutex_lock(&rows->mutex);
     if (!rows->error && (!line || dprintf(rows->fd, "%s", line) < 0)) {

@@ -7,6 +7,8 @@
 #include "analysis/manifest.h"
 #include "analysis/result_names.h"
 #include "sim/scenario/scenario.h"
+#include "sim/store/identity.h"
+#include "sim/sweep/content_ids.h"
 #include "sim/text/path.h"
 
 /* ---- the origin of a folder --------------------------------------------------------------- */
@@ -60,10 +62,41 @@ struct reader {
     pcs_stored_run_function *take;
     void *context;
     struct pcs_error *error;
+    struct pcs_content_ids known;
 };
 
+static int take_with_content_id(void *context, const struct pcs_stored_run *stored)
+{
+    const struct reader *reader = context;
+    struct pcs_stored_run run = *stored;
+
+    if (!run.content_id) {
+        run.content_id = pcs_content_ids_find(&reader->known, stored);
+        run.is_content_id_added = run.content_id;
+    }
+    return reader->take(reader->context, &run);
+}
+
+/* Release 1.1.0 stored no content id, but it follows from the scenario if the data is unchanged. */
+static void derive_content_id(struct reader *reader, const struct pcs_stored_run *run,
+                              const char *scenario_path)
+{
+    char id[PCS_RUN_ID_LENGTH + 1];
+    struct pcs_scenario scenario;
+    struct pcs_error ignored;
+
+    if (run->content_id || !run->data || strcmp(run->data, PCS_NO_DATA) == 0 ||
+        pcs_content_ids_find(&reader->known, run) ||
+        pcs_scenario_load(scenario_path, NULL, 0, &scenario, &ignored) < 0)
+        return;
+    const struct pcs_data_digest data = pcs_data_digest(&scenario);
+    if (strcmp(data.bytes, run->data) == 0 && pcs_content_id(&scenario, &data, id) == 0)
+        pcs_content_ids_add(&reader->known, pcs_run_label(run).text, id);
+    pcs_scenario_fini(&scenario);
+}
+
 /* Keys of format 0 are translated when a scenario is loaded, which changes its hash. */
-static int take_with_new_id(const struct reader *reader, struct pcs_stored_run run,
+static int take_with_new_id(struct reader *reader, struct pcs_stored_run run,
                             const char *scenario_path)
 {
     char id[PCS_RUN_ID_LENGTH + 1], id_without_trace[PCS_RUN_ID_LENGTH + 1];
@@ -79,17 +112,19 @@ static int take_with_new_id(const struct reader *reader, struct pcs_stored_run r
             run.id_without_trace = id_without_trace;
         pcs_scenario_fini(&scenario);
     }
-    return reader->take(reader->context, &run);
+    return take_with_content_id(reader, &run);
 }
 
 static int take_result(void *context, const struct pcs_stored_run *run)
 {
-    const struct reader *reader = context;
+    struct reader *reader = context;
+    const struct pcs_file_path scenario =
+        pcs_path("%s/runs/%s/" PCS_SCENARIO_YAML, reader->folder, run->folder);
 
-    if (run->format > 0)
-        return reader->take(reader->context, run);
-    return take_with_new_id(
-        reader, *run, pcs_path("%s/runs/%s/" PCS_SCENARIO_YAML, reader->folder, run->folder).text);
+    if (run->format == 0)
+        return take_with_new_id(reader, *run, scenario.text);
+    derive_content_id(reader, run, scenario.text);
+    return reader->known.ids.failed ? -1 : take_with_content_id(reader, run);
 }
 
 static int read_result(void *context, const char *directory, const char *name)
@@ -104,7 +139,7 @@ static int read_result(void *context, const char *directory, const char *name)
 /* failed/ID is one line: the exit code, a blank and the reason. */
 static int read_failure(void *context, const char *directory, const char *name)
 {
-    const struct reader *reader = context;
+    struct reader *reader = context;
     struct pcs_stored_run run = {.id = name, .program = "0.1.0", .machine = "smpi"};
     char line[sizeof reader->error->text], *reason;
 
@@ -123,13 +158,16 @@ static int read_failure(void *context, const char *directory, const char *name)
 enum pcs_status pcs_sweep_folder_read(const char *folder, pcs_stored_run_function *take,
                                       void *context, struct pcs_error *error)
 {
-    struct reader reader = {folder, take, context, error};
-    int rc = pcs_path_visit(pcs_path("%s/failed", folder).text, read_failure, &reader);
+    struct reader reader = {.folder = folder, .take = take, .context = context, .error = error};
+    int rc = pcs_content_ids_read(&reader.known, folder);
 
     if (rc == 0)
-        rc = (int)pcs_stored_rows_read(folder, take, context, error);
+        rc = pcs_path_visit(pcs_path("%s/failed", folder).text, read_failure, &reader);
+    if (rc == 0)
+        rc = (int)pcs_stored_rows_read(folder, take_with_content_id, &reader, error);
     if (rc == 0)
         rc = pcs_path_visit(pcs_path("%s/runs", folder).text, read_result, &reader);
+    pcs_content_ids_fini(&reader.known);
     if (rc >= 0)
         return (enum pcs_status)rc;
     pcs_error_set(error, "cannot read the runs in %s: %s", folder, strerror(errno));

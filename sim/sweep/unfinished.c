@@ -40,9 +40,11 @@ static int print_plan(const void *context, FILE *out)
     fprintf(out, HEADER, PCS_STORED_FORMAT, plan->runs_n, plan->keys_n, plan->is_machine_forced);
     print_texts(plan->keys, plan->keys_n, out);
     for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
-        fprintf(out, "%s %s %s %" PRIu64 " %c%c%c", run->id, run->data.text,
+        fprintf(out, "%s %s %s %" PRIu64 " %c%c%c", run->id, run->data.bytes,
                 pcs_simulator_name(run->machine), run->seed, run->is_default_machine ? 'd' : '-',
                 run->has_barrier ? 'b' : '-', run->trains ? 't' : '-');
+        if (*run->content_id)
+            fprintf(out, " values=%s content_id=%s", run->data.values, run->content_id);
         print_texts(run->values, plan->keys_n, out);
     }
     return 0;
@@ -100,8 +102,9 @@ static bool parse_run(char *line, struct pcs_plan *plan)
     char machine[16], flags[4];
 
     if (!line ||
-        sscanf(line, "%16s %16s %15s %" SCNu64 " %3s", run->id, run->data.text, machine, &run->seed,
-               flags) != 5 ||
+        sscanf(line, "%16s %16s %15s %" SCNu64 " %3s values=%16s content_id=%16s", run->id,
+               run->data.bytes, machine, &run->seed, flags, run->data.values,
+               run->content_id) < 5 ||
         !pcs_stored_run_has_id(run->id))
         return false;
     run->machine = pcs_simulator_find(machine);
@@ -109,7 +112,8 @@ static bool parse_run(char *line, struct pcs_plan *plan)
     run->has_barrier = strchr(flags, 'b');
     run->trains = strchr(flags, 't');
     pcs_plan_append(plan);
-    return run->machine < PCS_SIMULATORS && parse_texts(line, run->values, plan->keys_n);
+    return pcs_plan_add_alias(plan, PCS_ALIAS_CONTENT, run->content_id, run) == 0 &&
+           run->machine < PCS_SIMULATORS && parse_texts(line, run->values, plan->keys_n);
 }
 
 /** The plan borrows from @p text. @return 0, or -1 with @p error */

@@ -93,6 +93,28 @@ char *pcs_path_absolute(const char *path)
     return realpath(path, absolute) ? strdup(absolute) : NULL;
 }
 
+struct pcs_file_path pcs_path_relative(const char *directory, const char *path)
+{
+    const struct pcs_file_path start = pcs_path("%s/", directory);
+    size_t common = 0;
+
+    for (size_t i = 0; path[i] && path[i] == start.text[i]; i++) {
+        if (path[i] == '/')
+            common = i + 1;
+    }
+    struct pcs_file_path way = pcs_path("%s", path + common);
+    for (const char *c = start.text + common; (c = strchr(c, '/')); c++)
+        way = pcs_path("../%s", way.text);
+    return way;
+}
+
+struct pcs_file_path pcs_path_directory(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+
+    return slash ? pcs_path("%.*s", slash == path ? 1 : (int)(slash - path), path) : pcs_path(".");
+}
+
 bool pcs_path_read_start(const char *path, char *text, size_t size)
 {
     FILE *in = fopen(path, "re");

@@ -70,4 +70,11 @@ int pcs_path_visit(const char *directory,
 /** @return the canonical path of an existing file, which the caller frees; or NULL, with errno */
 char *pcs_path_absolute(const char *path);
 
+/** @return the way from @p directory to @p path; both are canonical, and the directory is not "/"
+ */
+struct pcs_file_path pcs_path_relative(const char *directory, const char *path);
+
+/** @return @p path without its last name; "." if it has only one */
+struct pcs_file_path pcs_path_directory(const char *path);
+
 #endif

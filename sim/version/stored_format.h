@@ -10,6 +10,11 @@
  *  1.0.0 wrote formats 0 and 1, without a mark. Readers refuse a larger number. */
 #define PCS_STORED_FORMAT 2
 
+/** The room for a digest of data files, with its terminating zero. */
+#define PCS_DIGEST_SIZE 17
+/** The digest of a scenario that reads no data file. */
+#define PCS_NO_DATA "none"
+
 /** Check the format number of the file @p path. @return PCS_OK, or PCS_BAD_INPUT with @p error */
 enum pcs_status pcs_stored_format_check(const char *path, long format, struct pcs_error *error);
 

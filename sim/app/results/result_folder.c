@@ -1,15 +1,10 @@
 #include "sim/app/results/result_folder.h"
 
 #include <errno.h>
-#include <math.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/resource.h>
 
 #include "sim/text/array.h"
-#include "sim/text/quantity.h"
-#include "sim/version/stored_format.h"
-#include "sim/version/version.h"
 
 static const struct {
     const char *name;
@@ -144,64 +139,6 @@ void pcs_result_folder_close(struct pcs_result_folder *result)
 /* ---- the end ----------------------------------------------------------------------------------
  */
 
-/* The most memory that a process of the run has had. */
-static long long memory_bytes(void)
-{
-    struct rusage own, children;
-    getrusage(RUSAGE_SELF, &own);
-    getrusage(RUSAGE_CHILDREN, &children);
-    const long kib = own.ru_maxrss > children.ru_maxrss ? own.ru_maxrss : children.ru_maxrss;
-    return 1024LL * kib;
-}
-
-/* Write a text as YAML in single quotes. Bytes that YAML forbids become question marks. */
-static void print_text(const char *key, const char *text, FILE *out)
-{
-    const bool is_line = pcs_text_is_line(text);
-    fprintf(out, "%s: '", key);
-    for (; *text; text++) {
-        if (*text == '\'')
-            fputc('\'', out);
-        fputc(is_line || (*text >= ' ' && *text <= '~') ? *text : '?', out);
-    }
-    fputs("'\n", out);
-}
-
-static void print_speed(const struct pcs_summary_figures *figures, double wall_s, FILE *out)
-{
-    fprintf(out, "sim_time_s: %s\n", pcs_quantity_print(figures->sim_time_s).text);
-    if (isnan(figures->messages))
-        return;
-    fprintf(out, "messages: %.0f\n", figures->messages);
-    fprintf(out, "messages_per_wall_s: %.0f\n", figures->messages / wall_s);
-}
-
-static void print_manifest(const struct pcs_result_folder *result, const char *run_id,
-                           const char *machine, FILE *out)
-{
-    const int scale = result->scenario->platform.scale;
-    struct timespec now;
-    clock_gettime(CLOCK_MONOTONIC, &now);
-    fprintf(out, "run_id: '%s'\n", run_id);
-    fprintf(out, "program: '%s'\n", pcs_version_text());
-    fprintf(out, "simgrid: '%s'\n", pcs_version_simgrid());
-    fprintf(out, "machine: %s\n", machine);
-    if (scale > 1)
-        fprintf(out, "scale: %d  # messages this many times shorter on a network as much slower\n",
-                scale);
-    const double wall_s = (double)(now.tv_sec - result->start.tv_sec) +
-                          1e-9 * (double)(now.tv_nsec - result->start.tv_nsec);
-    fprintf(out, "wall_s: %.3f\n", wall_s);
-    fprintf(out, "memory_bytes: %lld\n", memory_bytes());
-    fprintf(out, "format: %d\n", PCS_STORED_FORMAT);
-    print_text("data", result->data.text, out);
-    print_speed(&result->recorder.figures, wall_s, out);
-    if (result->platform_file)
-        print_text("platform_file", result->platform_file, out);
-    print_text("smpirun", result->smpirun ? result->smpirun : "", out);
-    fputs("finished: true\n", out);
-}
-
 /* Each GPU of a replica sends one shard, and `auto` chooses by the size of that shard. */
 static enum pcs_schedule schedule_used(const struct pcs_scenario *s)
 {
@@ -265,8 +202,8 @@ static int write_rest(struct pcs_result_folder *result, const char *machine)
     file = pcs_file_in(path, PCS_MANIFEST_YAML, "w");
     if (!file)
         return -1;
-    print_manifest(result, run_id, machine, file);
-    return finish_file(file);
+    const int rc = pcs_result_print_manifest(result, run_id, machine, file);
+    return finish_file(file) < 0 ? -1 : rc;
 }
 
 int pcs_result_folder_publish(struct pcs_result_folder *result, const char *machine,

@@ -54,4 +54,8 @@ void pcs_result_folder_close(struct pcs_result_folder *result);
 int pcs_result_summary(const struct pcs_scenario *scenario, const struct pcs_recorder *recorder,
                        const char *run_id, FILE *out);
 
+/** Write the manifest of a run that has ended. @return 0, or -1 with errno */
+int pcs_result_print_manifest(const struct pcs_result_folder *result, const char *run_id,
+                              const char *machine, FILE *out);
+
 #endif

@@ -168,6 +168,8 @@ static int write_all(const struct pcs_report *report, const struct format *forma
                 report->runs_n, report->runs_n == 1 ? " without traces" : "s");
         return PCS_EXIT_BAD;
     }
+    if (report->data_warning && (!has_report || format->write == pcs_report_csv))
+        fprintf(stderr, "pcollsim report: %s\n", report->data_warning);
     pcs_signals_hold(&signals);
     if (values->plots)
         code = pcs_report_plots(report, values->plots, values->axis, &signals);

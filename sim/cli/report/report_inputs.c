@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 
 #include "sim/cli/messages.h"
+#include "sim/sweep/row_digests.h"
 #include "sim/sweep/unfinished.h"
 
 /** A run that is still being written has a temporary name. */
@@ -148,8 +149,15 @@ static int add_directory(struct pcs_report *report, const char *directory, struc
 int pcs_report_add_operand(struct pcs_report *report, const char *path, struct pcs_error *error)
 {
     struct stat status;
+    const bool is_directory = stat(path, &status) == 0 && S_ISDIR(status.st_mode);
+    const int first = report->runs_n;
 
-    if (stat(path, &status) == 0 && S_ISDIR(status.st_mode))
-        return add_directory(report, path, error);
-    return pcs_report_add(report, path, error);
+    if ((is_directory ? add_directory(report, path, error) : pcs_report_add(report, path, error)) <
+        0)
+        return -1;
+    if (!report->runs[first].table)
+        return 0;
+    const struct pcs_file_path parent = pcs_path_directory(path);
+    return pcs_sweep_add_row_digests(is_directory ? path : parent.text, report->runs + first,
+                                     report->runs_n - first, error);
 }

@@ -8,6 +8,7 @@
 #include "sim/app/batch.h"
 #include "sim/cli/messages.h"
 #include "sim/cli/option_values.h"
+#include "sim/store/identity.h"
 #include "sim/store/stored_run.h"
 #include "sim/sweep/rows.h"
 #include "sim/version/version.h"
@@ -19,8 +20,9 @@ struct job {
     char **ids;
     double time_limit_s;
     bool has_failed;
-    struct pcs_data_digest data; /* of the current run */
-    bool is_done;                /* likewise */
+    struct pcs_data_digest data;            /* of the current run */
+    char content_id[PCS_RUN_ID_LENGTH + 1]; /* likewise */
+    bool is_done;                           /* likewise */
 };
 
 #define VALUE(member) .offset = offsetof(struct job, member)
@@ -41,7 +43,7 @@ static int note_stored(void *context, const struct pcs_stored_run *run)
 {
     struct job *job = context;
 
-    job->is_done = (!run->data || strcmp(run->data, job->data.text) == 0) &&
+    job->is_done = !pcs_stored_run_has_other_data(run, job->data.bytes, job->content_id) &&
                    (!job->redo_stale || strcmp(run->program, pcs_version_text()) == 0);
     return 0;
 }
@@ -69,6 +71,10 @@ static void run_unless_done(struct job *job, const char *id, struct pcs_executio
 {
     job->data = pcs_data_digest(execution->scenario);
     job->is_done = false;
+    if (pcs_content_id(execution->scenario, &job->data, job->content_id) < 0) {
+        execution->status = PCS_FAIL(&execution->error, "out of memory");
+        return;
+    }
     execution->machine = pcs_simulator_for(execution->scenario);
     execution->status = pcs_stored_folder_read("runs", id, note_stored, job, &execution->error);
     if (execution->status != PCS_OK || job->is_done)

@@ -83,7 +83,9 @@ int pcs_sweep_show_scenario(const struct pcs_plan *plan, const char *id)
     }
     return pcs_cli_write(
         "sweep", "-", print_scenario,
-        &(struct scenario_file){plan->sweep, run->index, "", strcmp(id, run->former_id) == 0});
+        &(struct scenario_file){plan->sweep, run->index, "",
+                                pcs_plan_find_alias(plan, PCS_ALIAS_SCHEDULE, id) ||
+                                    (run->stored.format == 1 && strcmp(id, run->id) != 0)});
 }
 
 static int show_command(const struct pcs_plan *plan, const struct pcs_planned_run *run,

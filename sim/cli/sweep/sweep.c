@@ -29,8 +29,10 @@ static enum pcs_status find_work(struct pcs_plan *plan, const struct pcs_sweep_o
                                  size_t *n, struct pcs_error *error)
 {
     const struct pcs_sweep_request *request = &options->request;
-    const enum pcs_status status = pcs_lookup_runs(plan, request->folder, error);
+    enum pcs_status status = pcs_lookup_runs(plan, request->folder, error);
 
+    if (status == PCS_OK)
+        status = pcs_lookup_store_content_ids(plan, request->folder, error);
     if (status != PCS_OK)
         return status;
     *n = options->collect ? 0 : pcs_lookup_select(plan, request);

@@ -1,0 +1,148 @@
+#include "sim/scenario/stored.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <sha2.h>
+
+#include "analysis/result_names.h"
+#include "sim/scenario/data_digest.h"
+
+static bool has_hash(const char *path, const char *start)
+{
+    char hash[SHA256_DIGEST_STRING_LENGTH];
+
+    return *start && SHA256File(path, hash) && strncmp(hash, start, strlen(start)) == 0;
+}
+
+/* The run id is the hash of scenario.yaml as it was written. */
+bool pcs_stored_scenario_is_unedited(const struct pcs_manifest *manifest, const char *path)
+{
+    return has_hash(path, manifest->run_id);
+}
+
+/* ---- finding data files ---------------------------------------------------------------------- */
+
+static bool exists(const char *path)
+{
+    return access(path, F_OK) == 0;
+}
+
+/* Look for the longest end of a path, from the result folder upwards. */
+static bool search(const char *folder, const char *path, struct pcs_file_path *found)
+{
+    for (const char *end = path; end; end = strchr(end + 1, '/')) {
+        for (struct pcs_file_path above = pcs_path("%s", folder); above.text[1];
+             above = pcs_path_directory(above.text)) {
+            *found = pcs_path("%s%s", above.text, end);
+            if (exists(found->text))
+                return true;
+        }
+    }
+    return false;
+}
+
+/** @return whether @p found is to be read instead of @p path */
+static bool find_file(struct pcs_stored_scenario *stored, const char *path,
+                      struct pcs_file_path *found)
+{
+    const struct pcs_manifest_file file = pcs_manifest_find_file(&stored->manifest, path);
+
+    /* A copy of a project uses its own file, unless only the original has the stored contents. */
+    if (file.relative) {
+        *found = pcs_path("%s/%s", stored->folder.text, file.relative);
+        if (exists(found->text) && !pcs_path_is_same(found->text, path))
+            return has_hash(found->text, file.sha256) || !has_hash(path, file.sha256);
+    }
+    if (exists(path) || !search(stored->folder.text, path, found))
+        return false;
+    pcs_words_add(&stored->notes, "%s: note: the file is gone, so %s is read instead", path,
+                  found->text);
+    return true;
+}
+
+static int relocate(struct pcs_stored_scenario *stored, struct pcs_document *document,
+                    struct pcs_node *parent)
+{
+    for (struct pcs_node **link = &parent->children; *link; link = &(*link)->next) {
+        struct pcs_node *node = *link;
+        struct pcs_file_path found;
+
+        stored->has_overrides |= node->is_override;
+        if (relocate(stored, document, node) < 0)
+            return -1;
+        if (node->is_override || *node->text != '/' || !find_file(stored, node->text, &found))
+            continue;
+        struct pcs_node *moved =
+            pcs_node_create(document, PCS_NODE_SCALAR, node->place, found.text, strlen(found.text));
+        if (!moved)
+            return -1;
+        moved->key = node->key;
+        moved->next = node->next;
+        *link = moved;
+    }
+    return 0;
+}
+
+int pcs_stored_scenario_open(struct pcs_stored_scenario *stored, struct pcs_document *document,
+                             struct pcs_node *root)
+{
+    const struct pcs_source *source = root->place.source;
+    const char *slash = strrchr(source->name, '/');
+    struct pcs_error ignored; /* Without a manifest, it is an ordinary scenario. */
+
+    *stored = (struct pcs_stored_scenario){.is_unedited = false};
+    if (!source->has_places || strcmp(slash ? slash + 1 : source->name, PCS_SCENARIO_YAML) != 0 ||
+        !realpath(pcs_path_directory(source->name).text, stored->folder.text))
+        return 0;
+    pcs_manifest_read(stored->folder.text, &stored->manifest, &ignored);
+    if (!stored->manifest.is_ours)
+        return 0;
+    stored->is_unedited = pcs_stored_scenario_is_unedited(&stored->manifest, source->name);
+    return relocate(stored, document, root);
+}
+
+void pcs_stored_scenario_close(struct pcs_stored_scenario *stored)
+{
+    pcs_manifest_fini(&stored->manifest);
+    pcs_words_fini(&stored->notes);
+}
+
+/* ---- what the stored run had ----------------------------------------------------------------- */
+
+static bool is_as_stored(const struct pcs_node *root, const char *path)
+{
+    const struct pcs_node *node = pcs_node_at(root, path);
+
+    return node && !node->is_override;
+}
+
+bool pcs_stored_scenario_omits_zero(const struct pcs_stored_scenario *stored,
+                                    const struct pcs_node *root, const struct pcs_key *key)
+{
+    const char *machine = stored->manifest.machine;
+    char section[32];
+
+    /* The ranks of smpi and mpi read the printed form, so their run did have the default. */
+    if (!stored->is_unedited || !key->is_optional || strcmp(machine, "smpi") == 0 ||
+        strcmp(machine, "mpi") == 0)
+        return false;
+    snprintf(section, sizeof section, "%.*s", (int)strcspn(key->path, "."), key->path);
+    return is_as_stored(root, "collective.kind") &&
+           is_as_stored(root, strcmp(section, "costs") == 0 ? "costs.preset" : section);
+}
+
+void pcs_stored_scenario_check_data(struct pcs_stored_scenario *stored,
+                                    const struct pcs_scenario *scenario)
+{
+    const struct pcs_manifest *then = &stored->manifest;
+
+    if (!stored->is_unedited || stored->has_overrides || !then->data)
+        return;
+    const struct pcs_data_digest now = pcs_data_digest(scenario);
+    if (then->values ? strcmp(then->values, now.values) != 0 : strcmp(then->data, now.bytes) != 0)
+        pcs_words_add(&stored->notes,
+                      "%s: warning: a data file has changed since this result was stored, so a new "
+                      "run may differ from it",
+                      stored->folder.text);
+}

@@ -1,0 +1,42 @@
+/*
+ * Loading the scenario.yaml of a result folder. Its manifest tells where the data files are after a
+ * move, and what they held.
+ */
+#ifndef PCS_SCENARIO_STORED_H
+#define PCS_SCENARIO_STORED_H
+
+#include "analysis/manifest.h"
+#include "sim/scenario/key.h"
+#include "sim/text/path.h"
+#include "sim/text/words.h"
+
+struct pcs_stored_scenario {
+    struct pcs_manifest manifest; /**< is_ours is false if the scenario is not a stored one */
+    struct pcs_file_path folder;
+    bool is_unedited, has_overrides;
+    struct pcs_words notes; /**< lines for the user */
+};
+
+/**
+ * If @p root is a stored scenario, point its paths to where the files are now. Blocks.
+ *
+ * @param stored  must be released whatever the result
+ * @return 0, or -1 without memory
+ */
+int pcs_stored_scenario_open(struct pcs_stored_scenario *stored, struct pcs_document *document,
+                             struct pcs_node *root);
+void pcs_stored_scenario_close(struct pcs_stored_scenario *stored);
+
+/** @return whether a missing key was zero in the stored run; see PCS_FORM_WITHOUT_ZEROS */
+bool pcs_stored_scenario_omits_zero(const struct pcs_stored_scenario *stored,
+                                    const struct pcs_node *root, const struct pcs_key *key);
+
+/** Add a note if the loaded scenario has other data than the stored run had. Blocks. */
+void pcs_stored_scenario_check_data(struct pcs_stored_scenario *stored,
+                                    const struct pcs_scenario *scenario);
+
+/** @return whether the file @p path has the bytes of the scenario that was stored with a manifest
+ */
+bool pcs_stored_scenario_is_unedited(const struct pcs_manifest *manifest, const char *path);
+
+#endif

@@ -1,0 +1,34 @@
+/*
+ * The hashes by which a stored run is recognised, besides its run id.
+ *
+ * A run id covers the absolute paths of the data files, so it changes when a project moves. The
+ * content id covers the values in these files instead.
+ */
+#ifndef PCS_STORE_IDENTITY_H
+#define PCS_STORE_IDENTITY_H
+
+#include "sim/scenario/data_digest.h"
+#include "sim/text/path.h"
+
+/** Write the content id, or "" if there are no data files. @return 0, or -1 without memory */
+int pcs_content_id(const struct pcs_scenario *scenario, const struct pcs_data_digest *data,
+                   char id[PCS_RUN_ID_LENGTH + 1]);
+
+/** The directory `from` has become `to`. Both are absolute, and end in a slash. */
+struct pcs_move {
+    struct pcs_file_path from, to;
+};
+
+/** @return the move of the outermost directory that took @p from to @p to, both absolute */
+struct pcs_move pcs_move_between(const char *from, const char *to);
+
+/**
+ * Write the run id that releases up to 1.1.0 gave to a scenario.
+ *
+ * @param move  of the data files since then, or NULL
+ * @return 0, or -1 without memory
+ */
+int pcs_former_run_id(const struct pcs_scenario *scenario, const struct pcs_move *move,
+                      char id[PCS_RUN_ID_LENGTH + 1]);
+
+#endif

@@ -37,4 +37,7 @@ struct pcs_file_path pcs_result_file_path(const char *folder, const char *name);
 /** @return whether @p folder holds a file, plain or compressed */
 bool pcs_result_has_file(const char *folder, const char *name);
 
+/** The column of results.csv with the digest of the values that each run read. */
+#define PCS_DIGEST_COLUMN "data_digest"
+
 #endif

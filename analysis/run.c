@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 
 #include "analysis/manifest.h"
+#include "analysis/saved_table.h"
 #include "sim/kinds/kinds.h"
 #include "sim/text/array.h"
 #include "sim/text/csv_cell.h"
@@ -183,16 +184,10 @@ static int find_field(const struct pcs_csv_reader *csv, const char *name)
 /** Keys stand before run_id. If the columns were reordered, keys are recognised by their names. */
 static bool is_key_field(const struct pcs_csv_reader *csv, int field)
 {
-    static const char *const top_level[] = {"platform",     "placement",  "barrier",  "warmup",
-                                            "replica_gpus", "collective", "workload", "costs",
-                                            "train",        "gradients"};
     const char *name = csv->names[field];
 
-    for (size_t i = 0; i < sizeof top_level / sizeof *top_level; i++) {
-        const size_t length = strlen(top_level[i]);
-        if (strncmp(name, top_level[i], length) == 0 && (!name[length] || name[length] == '.'))
-            return true;
-    }
+    if (pcs_saved_table_is_key(name))
+        return true;
     if (field >= find_field(csv, "run_id") || !*name || strcmp(name, "machine") == 0 ||
         strcmp(name, PCS_DIGEST_COLUMN) == 0)
         return false;
@@ -214,6 +209,8 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
     struct pcs_yaml_keys *keys = &run->scenario;
     int rc = 0;
 
+    if (run->table)
+        pcs_saved_table_restore(csv);
     if (pcs_rows_take(csv, columns, &run->summary) < 0)
         return -1;
     for (int i = 0; rc == 0 && i < csv->width; i++) {
@@ -281,7 +278,8 @@ static int read_summaries(const struct input *input, struct pcs_csv_reader *csv,
     const int first = *input->runs_n;
     int rc = pcs_rows_select(csv, columns);
 
-    while (rc >= 0 && (rc = pcs_csv_reader_next(csv)) > 0) {
+    while (rc >= 0 &&
+           (rc = input->is_folder ? pcs_csv_reader_next(csv) : pcs_saved_table_next(csv)) > 0) {
         if (input->is_folder && *input->runs_n > first)
             return pcs_csv_reader_refuse_start(csv, "a second row, expected one");
         struct pcs_run *run = append_run(input);
@@ -304,6 +302,8 @@ static int read_steps_alone(const struct input *input, struct pcs_csv_reader *cs
 
     if (!run || pcs_rows_select(csv, pcs_steps_columns) < 0)
         return -1;
+    /* A run writes this file row by row, so a missing line end does mean that it was cut off. */
+    csv->is_resaved = csv->has_notes_first = false;
     run->is_unfinished = input->is_partial_good;
     run->lacks = "a steps.csv alone: the kind, the size, the warm-up and the rounds are unknown";
     return pcs_run_load_steps(run, csv);
@@ -316,9 +316,7 @@ static int read_file(const struct input *input, FILE *in, const char *name)
 
     pcs_summary_columns(true, columns);
     pcs_rows_reader_init(&csv, in, name, columns, input->error);
-    if (!input->is_folder)
-        csv.separator = 0; /* A spreadsheet may have saved it. */
-    int rc = pcs_csv_reader_header(&csv);
+    int rc = input->is_folder ? pcs_csv_reader_header(&csv) : pcs_saved_table_header(&csv);
     if (rc == 0)
         rc = !input->is_folder && find_field(&csv, "arrive_s") >= 0
                  ? read_steps_alone(input, &csv)

@@ -12,9 +12,6 @@
 #include "analysis/yaml_keys.h"
 #include "sim/version/stored_format.h"
 
-/** The column of results.csv with the digest of the values that each run read. */
-#define PCS_DIGEST_COLUMN "data_digest"
-
 struct pcs_run {
     char *path; /**< as given */
     char *run_id;

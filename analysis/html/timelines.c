@@ -99,7 +99,7 @@ static double count_steps(const struct pcs_timeline *timeline, int rank, double 
         steps = s->step + fmin(1, (seconds - s->begin_s) / (s->return_s - s->begin_s));
         end_s = s->return_s;
     }
-    return steps * fmax(1, seconds / end_s); /* it goes on like this */
+    return end_s > 0 ? steps * fmax(1, seconds / end_s) : steps; /* it goes on like this */
 }
 
 /* ---- boxes -------------------------------------------------------------------------------- */
@@ -240,6 +240,10 @@ static void draw(FILE *out, const struct pcs_timeline *timelines, int n, char **
 
 void pcs_draw_timelines(FILE *out, const struct pcs_timeline *timelines, int n, char **names)
 {
+    if (!(end_of(timelines, STEPS_NARROW) > 0)) {
+        fputs("<p>The first steps take no time, so there is nothing to draw.</p>\n", out);
+        return;
+    }
     fputs("<p>Some of the ranks: <span class=\"key comp\">computing</span>, <span class=\"key "
           "wait\">waiting</span>, <span class=\"key comm\">communication</span>. The numbers count "
           "each rank&#39;s steps.</p>\n",

@@ -1,5 +1,6 @@
 #include "analysis/measure/measure.h"
 
+#include <float.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,10 +8,20 @@
 #include "analysis/measure/mser.h"
 #include "analysis/measure/trace_metrics.h"
 
-/** Sums may have been taken in a different order. */
-static bool is_near(double found, double expected)
+/** Sums may have been taken in a different order. Besides, a latency of microseconds carries the
+ *  rounding of a clock that may stand at thousands of seconds. */
+static bool is_near(double found, double expected, const struct pcs_run *run)
 {
-    return fabs(found - expected) <= 1e-9 * fmax(fabs(found), fabs(expected));
+    const double clock_s = fmax(run->summary.figures.sim_time_s, 1);
+
+    return fabs(found - expected) <=
+           1e-9 * fmax(fabs(found), fabs(expected)) + 8 * DBL_EPSILON * clock_s;
+}
+
+/** A spreadsheet saves the digits that it shows, which are three in a number such as 5.93E-06. */
+static bool is_rounded(double found, double saved)
+{
+    return fabs(found - saved) <= 5e-3 * fabs(found);
 }
 
 static int check_against_summary(const struct pcs_tally *tally, struct pcs_error *error)
@@ -24,7 +35,10 @@ static int check_against_summary(const struct pcs_tally *tally, struct pcs_error
             continue;
         const double found = pcs_summary_value(&of_traces, column);
         const double stored = pcs_summary_value(&tally->run->summary, column);
-        if (!isnan(found) && !(column->is_optional && isnan(stored)) && !is_near(found, stored))
+        if (tally->run->table && is_rounded(found, stored))
+            continue;
+        if (!isnan(found) && !(column->is_optional && isnan(stored)) &&
+            !is_near(found, stored, tally->run))
             return pcs_error_set(
                 error, "%s: files of two runs: %s is %.17g by the traces, %.17g in summary.csv",
                 tally->run->path, column->name, found, stored);

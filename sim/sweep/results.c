@@ -3,14 +3,18 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "analysis/run.h"
+#include "analysis/result_names.h"
 #include "analysis/summary.h"
+#include "sim/sweep/previous_table.h"
 #include "sim/text/csv_cell.h"
+#include "sim/text/file.h"
 #include "sim/text/output_file.h"
 #include "sim/text/path.h"
 
 struct table {
     const struct pcs_plan *plan;
+    const struct pcs_previous_table *previous; /* or NULL */
+    const int *previous_rows;                  /* of each run */
     bool has_failed;
     bool has_barrier, has_seed, has_machine, has_digest; /* as columns of their own */
     struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
@@ -120,6 +124,8 @@ static void put_header(const struct table *table, FILE *out)
         fputs(",machine", out);
     if (table->has_digest)
         fputs("," PCS_DIGEST_COLUMN, out);
+    if (table->previous)
+        pcs_previous_table_put_names(table->previous, out);
     fputc('\n', out);
 }
 
@@ -147,6 +153,9 @@ static void put_row(const struct table *table, const struct pcs_planned_run *run
         fprintf(out, ",%s", pcs_simulator_name(stored->format == 0 ? PCS_ON_SMPI : run->machine));
     if (table->has_digest)
         fprintf(out, ",%s", digest_of(run));
+    if (table->previous)
+        pcs_previous_table_put_cells(table->previous, table->previous_rows[run - table->plan->runs],
+                                     out);
     fputc('\n', out);
 }
 
@@ -186,34 +195,96 @@ static void write_log(const struct pcs_planned_run *run, const char *folder)
     fclose(out);
 }
 
-static enum pcs_status write_table(const struct pcs_plan *plan, const char *folder,
-                                   const char *name, bool has_failed, struct pcs_error *error)
-{
-    const struct table table = make_table(plan, has_failed);
+struct contents {
+    char *bytes;
+    size_t length;
+};
 
-    return pcs_output_file_write(pcs_path("%s/%s", folder, name).text, put_table, &table, error);
+static int put_contents(const void *context, FILE *out)
+{
+    const struct contents *contents = context;
+
+    return fwrite(contents->bytes, 1, contents->length, out) == contents->length ? 0 : -1;
+}
+
+static enum pcs_status keep_copy(const char *path, const char *folder,
+                                 const struct pcs_notices *notices, struct pcs_error *error)
+{
+    struct contents contents = {NULL, 0};
+    enum pcs_status status = PCS_FAILED;
+    int number = 1;
+
+    while (pcs_path_has(folder, pcs_path("results-before-%d.csv", number).text))
+        number++;
+    const struct pcs_file_path copy = pcs_path("%s/results-before-%d.csv", folder, number);
+    if (pcs_text_file_read(&(struct pcs_source){.name = path}, SIZE_MAX / 4, &contents.bytes,
+                           &contents.length, error) == 0)
+        status = pcs_output_file_write(copy.text, put_contents, &contents, error);
+    free(contents.bytes);
+    if (status == PCS_OK)
+        pcs_notify(notices,
+                   "note: some of your changes to results.csv belong to no run of this sweep; your "
+                   "table is kept as %s",
+                   copy.text);
+    return status;
+}
+
+/** Replace results.csv, and carry the columns that the user added over to the new table. */
+static enum pcs_status write_results(const struct pcs_plan *plan, const char *folder,
+                                     const struct pcs_notices *notices, struct pcs_error *error)
+{
+    const struct pcs_file_path path = pcs_path("%s/results.csv", folder);
+    struct table table = make_table(plan, false);
+    struct pcs_previous_table previous;
+    int *rows = calloc(plan->runs_n + 1, sizeof *rows);
+
+    if (!rows)
+        return PCS_FAIL(error, "out of memory");
+    pcs_previous_table_read(&previous, path.text, plan->keys, plan->keys_n);
+    for (size_t i = 0; i < plan->runs_n; i++) {
+        if (pcs_plan_is_done(&plan->runs[i]))
+            rows[i] = pcs_previous_table_carry(&previous, pcs_plan_stored_id(&plan->runs[i]));
+    }
+    table.previous = &previous;
+    table.previous_rows = rows;
+    enum pcs_status status = pcs_previous_table_has_rest(&previous)
+                                 ? keep_copy(path.text, folder, notices, error)
+                                 : PCS_OK;
+    if (status == PCS_OK)
+        status = pcs_output_file_write(path.text, put_table, &table, error);
+    pcs_previous_table_fini(&previous);
+    free(rows);
+    return status;
 }
 
 enum pcs_status pcs_results_write(const struct pcs_plan *plan, const char *folder,
-                                  struct pcs_error *error)
+                                  const struct pcs_notices *notices, struct pcs_error *error)
 {
+    const struct table failures = make_table(plan, true);
+
     for (size_t i = 0; i < plan->runs_n; i++) {
         if (plan->runs[i].stored.exit_code)
             write_log(&plan->runs[i], folder);
     }
     /* results.csv comes last: then all is there */
-    if (write_table(plan, folder, "failed.csv", true, error) != PCS_OK ||
-        write_table(plan, folder, "results.csv", false, error) != PCS_OK)
+    if (pcs_output_file_write(pcs_path("%s/failed.csv", folder).text, put_table, &failures,
+                              error) != PCS_OK ||
+        write_results(plan, folder, notices, error) != PCS_OK)
         return PCS_FAILED;
     return PCS_OK;
 }
 
 enum pcs_status pcs_results_check(const char *folder, struct pcs_error *error)
 {
-    const enum pcs_status status =
-        pcs_output_file_check(pcs_path("%s/results.csv", folder).text,
-                              "^[^\n]*,run_id(\n|,[^\n]*kind,schedule,bytes,)", NULL, 0, error);
+    const struct pcs_file_path path = pcs_path("%s/results.csv", folder);
+    struct pcs_previous_table previous;
 
+    pcs_previous_table_read(&previous, path.text, NULL, 0);
+    /* Without a finished run, release 0.1.0 wrote no columns after run_id. */
+    const enum pcs_status status =
+        previous.is_ours ? PCS_OK
+                         : pcs_output_file_check(path.text, "^[^\n]*,run_id\n$", NULL, 0, error);
+    pcs_previous_table_fini(&previous);
     if (status != PCS_OK)
         return status;
     return pcs_output_file_check(pcs_path("%s/failed.csv", folder).text,
@@ -222,22 +293,14 @@ enum pcs_status pcs_results_check(const char *folder, struct pcs_error *error)
 
 bool pcs_results_would_lose_rows(const struct pcs_plan *plan, const char *folder)
 {
-    static const char *const columns[] = {"run_id"};
-    FILE *in = fopen(pcs_path("%s/results.csv", folder).text, "re");
-    struct pcs_csv_reader csv;
-    struct pcs_error ignored;
-    int rc;
+    struct pcs_previous_table previous;
+    int kept = 0;
 
-    if (!in)
-        return false;
-    pcs_csv_reader_init(&csv, in, "results.csv", columns, 1, &ignored);
-    while ((rc = pcs_csv_reader_next(&csv)) > 0) {
-        const struct pcs_planned_run *run =
-            pcs_plan_find_stored(plan, pcs_csv_reader_field(&csv, 0));
-        if (!run || !pcs_plan_is_done(run))
-            break;
-    }
-    pcs_csv_reader_fini(&csv);
-    fclose(in);
-    return rc != 0;
+    pcs_previous_table_read(&previous, pcs_path("%s/results.csv", folder).text, NULL, 0);
+    for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++)
+        kept += pcs_plan_is_done(run) &&
+                pcs_previous_table_carry(&previous, pcs_plan_stored_id(run)) >= 0;
+    const bool would_lose = previous.is_ours && (!previous.is_whole || kept < previous.labels.n);
+    pcs_previous_table_fini(&previous);
+    return would_lose;
 }

@@ -8,7 +8,7 @@
 
 /** Write both from the results in the plan. */
 enum pcs_status pcs_results_write(const struct pcs_plan *plan, const char *folder,
-                                  struct pcs_error *error);
+                                  const struct pcs_notices *notices, struct pcs_error *error);
 
 /** Print results.csv with the runs that are done. */
 void pcs_results_print(const struct pcs_plan *plan, FILE *out);

@@ -189,20 +189,47 @@ static bool is_control(int c)
     return (c < 0x20 && c != '\t' && c != '\r') || c == 0x7f;
 }
 
+enum quoting { BEFORE_FIELD, UNQUOTED, QUOTED };
+
+/** Read a character of a resaved file, in which all three kinds of line end become a line feed. */
+static int read_resaved(struct pcs_csv_reader *reader, enum quoting *quoting)
+{
+    int c = getc_unlocked(reader->in);
+
+    if (c == '\r') {
+        const int next = getc_unlocked(reader->in);
+        if (next != '\n')
+            ungetc(next, reader->in);
+        c = '\n';
+    }
+    if (c == '"' &&
+        *quoting != UNQUOTED) /* A doubled quote closes the quotes and opens them again. */
+        *quoting = *quoting == QUOTED ? BEFORE_FIELD : QUOTED;
+    else if (*quoting != QUOTED && c != ' ')
+        *quoting = c == reader->separator || (!reader->separator && strchr(",;\t", c))
+                       ? BEFORE_FIELD
+                       : UNQUOTED;
+    return c;
+}
+
 /** Read the next line, without its line feed. @return 1; 0 at the end; -1 */
 static int read_line(struct pcs_csv_reader *reader)
 {
+    enum quoting quoting = BEFORE_FIELD;
     size_t n = 0;
     int c;
 
-    reader->line++;
+    reader->line += 1 + reader->inner_lines;
+    reader->inner_lines = 0;
     for (;; n++) {
         if (n == reader->text_room && !make_room(reader))
             return pcs_csv_reader_refuse_start(reader, "out of memory");
-        c = getc_unlocked(reader->in);
-        if (c == '\n' || c == EOF)
+        c = reader->is_resaved ? read_resaved(reader, &quoting) : getc_unlocked(reader->in);
+        if ((c == '\n' && quoting != QUOTED) || c == EOF)
             break;
-        if (is_control(c))
+        if (c == '\n')
+            reader->inner_lines++;
+        else if (is_control(c))
             return pcs_csv_reader_refuse_at(reader, reader->text + n,
                                             "control character, expected a text file");
         if (n == LINE_BYTES_MAX)
@@ -212,11 +239,24 @@ static int read_line(struct pcs_csv_reader *reader)
     reader->text[n] = '\0';
     if (c == EOF && (n == 0 || ferror(reader->in)))
         return end_file(reader);
-    if (c == '\n')
+    reader->lacks_line_end = c == EOF;
+    if (c == '\n' || reader->is_resaved)
         return 1;
     return pcs_csv_reader_refuse_at(
         reader, reader->text + n,
         "cut off: the last line has no line feed, expected a complete file");
+}
+
+/* A user's note in the first column may begin with # as well. */
+static bool is_comment(const struct pcs_csv_reader *reader, const char *first)
+{
+    int fields_n = 1;
+
+    if (*first != '#')
+        return false;
+    for (const char *c = reader->text; *c; c++)
+        fields_n += *c == reader->separator;
+    return !reader->has_notes_first || fields_n < reader->width;
 }
 
 int pcs_csv_reader_line(struct pcs_csv_reader *reader)
@@ -230,7 +270,7 @@ int pcs_csv_reader_line(struct pcs_csv_reader *reader)
         if (reader->line == 1 && strncmp(reader->text, BYTE_ORDER_MARK, 3) == 0)
             memmove(reader->text, reader->text + 3, strlen(reader->text) - 2);
         first = reader->text + strspn(reader->text, " \t\r,;");
-    } while (!*first || *first == '#');
+    } while (!*first || is_comment(reader, first));
     return split(reader);
 }
 
@@ -272,12 +312,17 @@ int pcs_csv_reader_header(struct pcs_csv_reader *reader)
 {
     if (reader->width > 0)
         return 0;
-    int rc = pcs_csv_reader_line(reader);
+    const int rc = pcs_csv_reader_line(reader);
     if (rc <= 0)
         return rc < 0 ? -1
                       : pcs_csv_reader_refuse_start(reader, "empty file, expected a header line");
+    return pcs_csv_reader_take_header(reader);
+}
+
+int pcs_csv_reader_take_header(struct pcs_csv_reader *reader)
+{
     reader->width = reader->fields_n;
-    rc = find_columns(reader);
+    const int rc = find_columns(reader);
     for (int i = 0; i < reader->required_n && rc >= 0; i++) {
         if (reader->columns[i] && reader->position[i] < 0)
             return pcs_csv_reader_refuse_at(reader, end_of(reader), "no column %s in the header",
@@ -290,9 +335,14 @@ int pcs_csv_reader_next(struct pcs_csv_reader *reader)
 {
     if (pcs_csv_reader_header(reader) < 0)
         return -1;
-    const int rc = pcs_csv_reader_line(reader), n = reader->fields_n, width = reader->width;
-    if (rc <= 0)
-        return rc;
+    const int rc = pcs_csv_reader_line(reader);
+    return rc <= 0 ? rc : pcs_csv_reader_check_width(reader);
+}
+
+int pcs_csv_reader_check_width(const struct pcs_csv_reader *reader)
+{
+    const int n = reader->fields_n, width = reader->width;
+
     if (n > width)
         return pcs_csv_reader_refuse_at(reader, reader->fields[width],
                                         "more fields than the header has columns, expected %d",
@@ -337,6 +387,11 @@ static int read_digits(const struct pcs_csv_reader *reader, int column, uint64_t
 
     text += *text == '-';
     *value = strtoull(text, &end, 10);
+    if (reader->is_resaved && strcasestr(text, "e+")) { /* as spreadsheets write large numbers */
+        const double number = strtod(text, NULL);
+        if (number >= 0 && number < 0x1p63 && (double)(uint64_t)number >= number)
+            *value = (uint64_t)strtod(text, &end);
+    }
     return isdigit((unsigned char)*text) && !*end
                ? 0
                : pcs_csv_reader_refuse(reader, column, "expected a whole number");

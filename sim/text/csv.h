@@ -25,6 +25,10 @@ struct pcs_csv_reader {
     const char *name;
     struct pcs_error *error;
     char separator; /**< default: a comma; 0: the one of , ; tab that is most frequent */
+    /** A spreadsheet or an editor may have saved the file: a line may end in a carriage return
+     * alone or with the file, and a field in quotes may span lines. */
+    bool is_resaved;
+    bool has_notes_first; /**< a whole row is no comment even if it begins with # */
 
     const char *columns[PCS_READ_COLUMNS_MAX]; /**< asked for; NULL: none */
     int columns_n;
@@ -32,11 +36,14 @@ struct pcs_csv_reader {
     int position[PCS_READ_COLUMNS_MAX]; /**< of each column asked for among the fields, or -1 */
 
     uint64_t line;
-    char *text;    /**< of the line just read, in which fields end with zeros */
-    char **fields; /**< valid until the next line */
+    uint64_t inner_lines; /**< line ends inside the fields of the line just read */
+    char *text;           /**< of the line just read, in which fields end with zeros */
+    char **fields;        /**< valid until the next line */
     int fields_n;
     char **names; /**< of all columns, once the header is read; NULL: there is none */
     int width;    /**< how many columns there are */
+
+    bool lacks_line_end; /**< the line just read ended with the file */
 
     size_t text_room;
     int fields_room;
@@ -60,6 +67,12 @@ int pcs_csv_reader_line(struct pcs_csv_reader *reader);
 /** Read the header alone: until the first line is read, the fields are the names of all columns.
  *  @return 0, or -1 */
 int pcs_csv_reader_header(struct pcs_csv_reader *reader);
+
+/** Take the line just read as the header. @return 0, or -1 */
+int pcs_csv_reader_take_header(struct pcs_csv_reader *reader);
+
+/** Check that the line just read has a field for each column. @return 1, or -1 */
+int pcs_csv_reader_check_width(const struct pcs_csv_reader *reader);
 
 /** Read the next line, which has a field for each column; the first time the header too. Blocks.
  *  @return 1; 0 at the end; -1 */

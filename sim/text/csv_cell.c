@@ -26,13 +26,13 @@ static bool needs_quotes(const char *text)
            (*text && text[strlen(text) - 1] == ' ');
 }
 
-void pcs_csv_cell_write(const char *text, FILE *out)
+static void put_cell(const char *text, bool has_apostrophe, FILE *out)
 {
     const bool is_quoted = needs_quotes(text);
 
     if (is_quoted)
         fputc('"', out);
-    if (needs_apostrophe(text))
+    if (has_apostrophe)
         fputc('\'', out);
     for (; *text; text++) {
         if (*text == '"')
@@ -41,6 +41,16 @@ void pcs_csv_cell_write(const char *text, FILE *out)
     }
     if (is_quoted)
         fputc('"', out);
+}
+
+void pcs_csv_cell_write(const char *text, FILE *out)
+{
+    put_cell(text, needs_apostrophe(text), out);
+}
+
+void pcs_csv_cell_copy(const char *field, FILE *out)
+{
+    put_cell(field, false, out);
 }
 
 const char *pcs_csv_cell_text(const char *field)

@@ -12,6 +12,9 @@
 /** Write @p text as one cell, without a separator, in quotes where RFC 4180 needs them. */
 void pcs_csv_cell_write(const char *text, FILE *out);
 
+/** Write back a cell that the user put into the same table, so that it means what it meant. */
+void pcs_csv_cell_copy(const char *field, FILE *out);
+
 /**
  * Undo the protection of pcs_csv_cell_write().
  *

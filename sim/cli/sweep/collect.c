@@ -40,7 +40,7 @@ static int conclude_incomplete(const struct pcs_plan *plan, const struct pcs_swe
             is_part ? "of other parts " : "");
     if (options->collect && !pcs_results_would_lose_rows(plan, folder)) {
         if (pcs_sweep_mark_unfinished(plan, folder, &error) != PCS_OK ||
-            pcs_results_write(plan, folder, &error) != PCS_OK)
+            pcs_results_write(plan, folder, &options->request.notices, &error) != PCS_OK)
             return pcs_cli_exit_code("sweep", PCS_FAILED, &error);
         fprintf(stderr, "pcollsim sweep: %zu of %zu runs are in %s/results.csv\n", tally->done,
                 plan->runs_n, folder);
@@ -58,7 +58,7 @@ static int conclude_complete(const struct pcs_plan *plan, const struct pcs_sweep
     const char *folder = options->request.folder;
     struct pcs_error error;
 
-    if (pcs_results_write(plan, folder, &error) != PCS_OK)
+    if (pcs_results_write(plan, folder, &options->request.notices, &error) != PCS_OK)
         return pcs_cli_exit_code("sweep", PCS_FAILED, &error);
     pcs_sweep_mark_finished(folder);
     if (tally->done > 0 && !options->quiet && pcs_report_show("sweep", folder, "results.csv") < 0)

@@ -3,7 +3,7 @@
  */
 #include <string.h>
 
-#include "sim/library/vector.h"
+#include "sim/library/registry.h"
 
 static uint32_t next_step(const struct pcoll *p)
 {
@@ -58,7 +58,7 @@ static int begin_posting(const struct pcoll *p, const void *input)
         return status;
     if (!input || is_in_place(input))
         return input ? PCOLL_ERR_IN_PLACE : PCOLL_ERR_NULL_VECTOR;
-    return pcoll_engine_is_paused(p->engine) ? PCOLL_ERR_PAUSED : PCOLL_SUCCESS;
+    return pcoll_engine_is_paused(p->engine) ? PCOLL_ERR_PAUSED : pcoll_registry_note_step(p);
 }
 
 static size_t first_byte(const struct pcoll *p, int bucket)
@@ -165,7 +165,10 @@ PUBLIC int pcoll_pause(struct pcoll *p)
     const int status = pcoll_begin_call(p);
     if (status != PCOLL_SUCCESS)
         return status;
-    return p->posted_n > 0 ? PCOLL_ERR_NOT_WAITED : (int)pcoll_engine_begin_pause(p->engine);
+    if (p->posted_n > 0)
+        return PCOLL_ERR_NOT_WAITED;
+    pcoll_registry_note_rest(p);
+    return (int)pcoll_engine_begin_pause(p->engine);
 }
 
 static int rest(struct pcoll *p, bool one_round, void *sum, struct pcoll_info *info)

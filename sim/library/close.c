@@ -4,7 +4,7 @@
  */
 #include <stdlib.h>
 
-#include "sim/library/vector.h"
+#include "sim/library/registry.h"
 #include "sim/machine/mpi/host.h"
 #include "sim/pcoll/draws.h"
 
@@ -23,8 +23,7 @@ int pcoll_leave(struct pcoll *p)
 
 int pcoll_release(struct pcoll *p)
 {
-    if (p->listed)
-        *p->listed = NULL;
+    pcoll_registry_remove(p);
     const int status = pcoll_engine_finish(p->engine);
     pcs_mpi_host_destroy(p->host);
     pcoll_draws_destroy(p->draws);

@@ -58,9 +58,9 @@ static const struct {
     {PCOLL_ERR_PAUSED, "the vector is paused: call pcoll_rest(), or pcoll_drain() until info.more "
                        "is false, before the next step"},
     {PCOLL_ERR_TWO_VECTORS,
-     "this thread has another vector open and one of the two skips steps (newest_step or "
+     "this thread alternates between two vectors of which one skips steps (newest_step or "
      "PCOLL_BACKUP_WORKERS), so ranks could deadlock: join them into one vector with buckets, or "
-     "set options.independent if no thread alternates between them"},
+     "call pcoll_rest() before changing to the other vector"},
     {PCOLL_ERR_VERSION,
      "the program sets an option that this version of libpcoll does not have: update the library"},
 };

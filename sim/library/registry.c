@@ -4,25 +4,31 @@
  */
 #include "sim/library/registry.h"
 
+#include <pthread.h>
 #include <stdlib.h>
 
 #include "sim/machine/mpi/host.h"
 
-/* Only the thread that owns the list changes its links. Any thread may close a vector. */
-struct entry {
+/* Only the thread that owns the list changes its links. Any thread may use or close a vector. */
+struct pcoll_registry_entry {
     _Atomic(struct pcoll *) vector; /* NULL once it is closed */
     bool waits_for_some, skips_steps;
-    struct entry *next;
+    uint64_t last_post; /* the registry's count of posts at that time; 0 after a rest */
+    pthread_t poster;
+    struct registry *registry;
+    struct pcoll_registry_entry *next;
 };
 
 struct registry {
-    struct entry *oldest;
+    struct pcoll_registry_entry *oldest;
+    uint64_t posts;
+    pthread_mutex_t mutex; /* guards the links and the posts */
 };
 
 static void remove_closed(struct registry *registry)
 {
-    for (struct entry **link = &registry->oldest; *link;) {
-        struct entry *entry = *link;
+    for (struct pcoll_registry_entry **link = &registry->oldest; *link;) {
+        struct pcoll_registry_entry *entry = *link;
         if (entry->vector) {
             link = &entry->next;
         } else {
@@ -35,7 +41,7 @@ static void remove_closed(struct registry *registry)
 /* ---- closing in MPI_Finalize() --------------------------------------------------------------- */
 
 /* A vector that cannot be closed is abandoned, but its helper must stop calling MPI. */
-static void finalize_entry(struct entry *entry, int status)
+static void finalize_entry(struct pcoll_registry_entry *entry, int status)
 {
     struct pcoll *p = entry->vector;
     if (status == PCOLL_SUCCESS)
@@ -48,7 +54,7 @@ static void finalize_entry(struct entry *entry, int status)
 
 static void leave_all(struct registry *registry)
 {
-    for (struct entry *entry = registry->oldest; entry; entry = entry->next) {
+    for (struct pcoll_registry_entry *entry = registry->oldest; entry; entry = entry->next) {
         const int status = pcoll_leave(entry->vector);
         if (status != PCOLL_SUCCESS)
             finalize_entry(entry, status);
@@ -56,7 +62,7 @@ static void leave_all(struct registry *registry)
     remove_closed(registry);
 }
 
-static struct pcoll_engine *engine_of(const struct entry *entry)
+static struct pcoll_engine *engine_of(const struct pcoll_registry_entry *entry)
 {
     const struct pcoll *p = entry->vector;
     return p->engine;
@@ -66,18 +72,18 @@ static void close_with_helpers(void *argument)
 {
     struct registry *registry = argument;
     leave_all(registry);
-    for (struct entry *entry = registry->oldest; entry; entry = entry->next)
+    for (struct pcoll_registry_entry *entry = registry->oldest; entry; entry = entry->next)
         finalize_entry(entry, pcoll_engine_end(engine_of(entry)));
 }
 
 static void close_without_helpers(struct registry *registry)
 {
-    for (const struct entry *entry = registry->oldest; entry; entry = entry->next)
+    for (const struct pcoll_registry_entry *entry = registry->oldest; entry; entry = entry->next)
         pcoll_engine_halt(engine_of(entry));
     leave_all(registry);
-    for (struct entry *entry = registry->oldest; entry; entry = entry->next) {
+    for (struct pcoll_registry_entry *entry = registry->oldest; entry; entry = entry->next) {
         while (pcoll_engine_poll(engine_of(entry)))
-            for (const struct entry *later = entry->next; later; later = later->next)
+            for (const struct pcoll_registry_entry *later = entry->next; later; later = later->next)
                 pcoll_engine_poll(engine_of(later));
         finalize_entry(entry, pcoll_engine_end(engine_of(entry)));
     }
@@ -93,6 +99,7 @@ static int delete_registry(MPI_Comm comm, int key, void *attribute, void *state)
     if (registry->oldest && !pcs_mpi_finalize_with_helpers(close_with_helpers, registry))
         close_without_helpers(registry);
     remove_closed(registry);
+    pthread_mutex_destroy(&registry->mutex);
     free(registry);
     return MPI_SUCCESS;
 }
@@ -111,30 +118,81 @@ static struct registry *own_registry(void)
     if (is_set)
         return registry;
     registry = calloc(1, sizeof(struct registry));
-    if (registry)
-        MPI_Comm_set_attr(MPI_COMM_SELF, key, registry);
+    if (!registry)
+        return NULL;
+    pthread_mutex_init(&((struct registry *)registry)->mutex, NULL);
+    MPI_Comm_set_attr(MPI_COMM_SELF, key, registry);
     return registry;
 }
 
-/* A rank that skips steps of one vector gets ahead in it relative to the other vector. Two ranks
-   can then wait for each other in different vectors. */
 int pcoll_registry_add(struct pcoll *p, bool waits_for_some)
 {
     struct registry *registry = own_registry();
-    if (!registry)
-        return PCOLL_ERR_MEMORY;
-    remove_closed(registry);
-    struct entry **link = &registry->oldest;
-    for (; *link; link = &(*link)->next)
-        if (waits_for_some && (*link)->waits_for_some && (p->newest_step || (*link)->skips_steps))
-            return PCOLL_ERR_TWO_VECTORS;
-    struct entry *entry = calloc(1, sizeof *entry);
+    struct pcoll_registry_entry *entry = registry ? calloc(1, sizeof *entry) : NULL;
     if (!entry)
         return PCOLL_ERR_MEMORY;
     entry->vector = p;
     entry->waits_for_some = waits_for_some;
     entry->skips_steps = p->newest_step;
-    p->listed = &entry->vector;
+    entry->registry = registry;
+    p->listed = entry;
+
+    pthread_mutex_lock(&registry->mutex);
+    remove_closed(registry);
+    struct pcoll_registry_entry **link = &registry->oldest;
+    while (*link)
+        link = &(*link)->next;
     *link = entry;
+    pthread_mutex_unlock(&registry->mutex);
     return PCOLL_SUCCESS;
+}
+
+void pcoll_registry_remove(const struct pcoll *p)
+{
+    if (p->listed)
+        p->listed->vector = NULL;
+}
+
+/* ---- the order of steps ---------------------------------------------------------------------- */
+
+static bool is_in_use_here(const struct pcoll_registry_entry *entry)
+{
+    return entry->vector && entry->last_post > 0 && pthread_equal(entry->poster, pthread_self());
+}
+
+/* A rank that skips steps of one vector gets ahead in it relative to the other vector. If ranks
+   return to the first vector, two of them can then wait for each other in different vectors. */
+static bool alternates(const struct pcoll_registry_entry *entry)
+{
+    for (const struct pcoll_registry_entry *other = entry->registry->oldest; other;
+         other = other->next) {
+        if (other->last_post > entry->last_post && (entry->skips_steps || other->skips_steps) &&
+            is_in_use_here(entry) && is_in_use_here(other))
+            return true;
+    }
+    return false;
+}
+
+int pcoll_registry_note_step(const struct pcoll *p)
+{
+    struct pcoll_registry_entry *entry = p->listed;
+    if (!entry || !entry->waits_for_some || p->posted_n > 0)
+        return PCOLL_SUCCESS;
+    pthread_mutex_lock(&entry->registry->mutex);
+    const bool is_refused = alternates(entry);
+    if (!is_refused) {
+        entry->last_post = ++entry->registry->posts;
+        entry->poster = pthread_self();
+    }
+    pthread_mutex_unlock(&entry->registry->mutex);
+    return is_refused ? PCOLL_ERR_TWO_VECTORS : PCOLL_SUCCESS;
+}
+
+void pcoll_registry_note_rest(const struct pcoll *p)
+{
+    if (!p->listed)
+        return;
+    pthread_mutex_lock(&p->listed->registry->mutex);
+    p->listed->last_post = 0;
+    pthread_mutex_unlock(&p->listed->registry->mutex);
 }

@@ -1,6 +1,6 @@
 /*
- * The vectors that the calling thread has opened. The list serves to refuse combinations that can
- * deadlock, and to close the remaining vectors in MPI_Finalize().
+ * The vectors that the calling thread has opened. The list serves to refuse orders of steps that
+ * can deadlock, and to close the remaining vectors in MPI_Finalize().
  */
 #ifndef PCOLL_LIBRARY_REGISTRY_H
 #define PCOLL_LIBRARY_REGISTRY_H
@@ -11,8 +11,19 @@
  * List @p p until pcoll_release(). Collective: no. Blocks: no.
  *
  * @param waits_for_some  its rounds can wait for some ranks while other ranks fall behind
- * @return PCOLL_ERR_TWO_VECTORS if that holds for two vectors of which one skips steps
  */
 int pcoll_registry_add(struct pcoll *p, bool waits_for_some) PCOLL_MUST_CHECK;
+void pcoll_registry_remove(const struct pcoll *p);
+
+/**
+ * Note that the calling thread posts to @p p.
+ *
+ * @return PCOLL_ERR_TWO_VECTORS if it thereby alternates, without a rest, between two vectors that
+ *         wait for some ranks and of which one skips steps
+ */
+int pcoll_registry_note_step(const struct pcoll *p) PCOLL_MUST_CHECK;
+
+/** Note that this rank has begun a rest, so that no other rank waits for its next step in @p p. */
+void pcoll_registry_note_rest(const struct pcoll *p);
 
 #endif

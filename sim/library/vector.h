@@ -21,7 +21,7 @@ struct pcoll {
     struct pcoll_engine *engine;
     struct pcoll_draws *draws; /* alike on all ranks */
     struct pcoll_bucket *buckets;
-    _Atomic(struct pcoll *) *listed; /* where the registry points to it, or NULL */
+    struct pcoll_registry_entry *listed; /* or NULL */
     size_t element_bytes;
     size_t info_size; /* of the program's struct pcoll_info */
     double timeout_s;

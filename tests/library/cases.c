@@ -105,13 +105,28 @@ static void misuse(int rank)
 static void two_vectors(int rank)
 {
     (void)rank;
-    struct pcoll *sums[4] = {open_scalar((struct pcoll_options){.newest_step = true})};
-    EXPECT(try_open((struct pcoll_options){0}, &sums[1]) == PCOLL_ERR_TWO_VECTORS);
-    sums[1] = open_scalar((struct pcoll_options){.kind = PCOLL_SOLO, .newest_step = true});
-    sums[2] = open_scalar((struct pcoll_options){.kind = PCOLL_SYNC});
-    sums[3] = open_scalar((struct pcoll_options){.independent = true});
-    SUCCEEDS(pcoll_close(&sums[0]));
-    sums[0] = open_scalar((struct pcoll_options){0});
+    struct pcoll *sums[] = {open_scalar((struct pcoll_options){0}), NULL, NULL, NULL, NULL};
+    sums[1] = open_scalar((struct pcoll_options){.kind = PCOLL_BACKUP_WORKERS});
+    sums[2] = open_scalar((struct pcoll_options){.kind = PCOLL_SOLO, .newest_step = true});
+    sums[3] = open_scalar((struct pcoll_options){.kind = PCOLL_SYNC});
+    sums[4] = open_scalar((struct pcoll_options){.independent = true});
+    /* One vector after the other; a rest allows the way back. */
+    for (int epoch = 0; epoch < 2; epoch++) {
+        for (int step = 0; step < 6; step++)
+            sum_of(sums[step / 3], 1);
+        SUCCEEDS(pcoll_rest(sums[1], NULL));
+    }
+    /* Steps that alternate are refused, except with the three harmless vectors. */
+    for (int i = 2; i < 5; i++)
+        sum_of(sums[i], 1);
+    sum_of(sums[0], 1);
+    sum_of(sums[1], 1);
+    for (int i = 2; i < 5; i++)
+        sum_of(sums[i], 1);
+    EXPECT(pcoll_post(sums[0], &(float){1}) == PCOLL_ERR_TWO_VECTORS);
+    SUCCEEDS(pcoll_close(&sums[1]));
+    sum_of(sums[0], 1);
+    sums[1] = sums[4];
     SUCCEEDS(pcoll_close_all(4, sums));
 }
 

@@ -37,6 +37,7 @@ static int read_options(const struct pcs_usage *usage, const struct pcs_import_v
                                            .has_unit = values->unit,
                                            .only_ranks = values->only_ranks,
                                            .is_measured = true,
+                                           .is_for_advice = values->is_for_advice,
                                            .times_are_own = values->times_are_compute};
     if (values->unit && !pcs_import_unit(values->unit, &options->unit)) {
         pcs_usage_refuse(usage, "--unit %s; expected s, ms, us or ns", values->unit);

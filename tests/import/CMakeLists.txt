@@ -4,3 +4,5 @@ foreach(name logs profiles random_forms)
   add_test(NAME import.${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py")
   pcs_declare_test(import.${name} PARTS import TIMEOUT 200)
 endforeach()
+
+pcs_add_script_test(import earlier_readings PARTS import)

@@ -81,3 +81,10 @@ class ImportCase(unittest.TestCase):
 
     def refuses(self, pattern, *arguments):
         self.says(pattern, *arguments, code=2)
+
+    def doubts(self, option, *arguments):
+        """The import warns and names this option, and compare insists on it."""
+        self.says("warning: .*" + option, *arguments)
+        result = pcollsim("compare", *arguments)
+        self.assertEqual(result.returncode, 2, result.stdout)
+        self.assertIn(option, result.stderr)

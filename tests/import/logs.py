@@ -136,7 +136,7 @@ class Times(ImportCase):
 
     def test_two_readings_and_the_option(self):
         log = timers("decode_ms,compute_ms", lambda r: (r.data, r.compute))
-        self.refuses("--column 'compute_ms' or --column 'decode_ms . compute_ms'", log)
+        self.says("warning: decode_ms is not counted.* 'decode_ms . compute_ms'", log)
         self.gives(TRUTH, log, "--column", "decode_ms+compute_ms")
         self.refuses("can mean decode_ms or compute_ms", log, "--column", "_ms")
         self.refuses("no column nope,", log, "--column", "compute_ms+nope")
@@ -148,15 +148,16 @@ class Times(ImportCase):
         self.gives(TRUTH, log, "--column", "t-end - t-start", "--unit", "ms")
         log = table("rank\tstep\ttime_us", lambda r: (r.rank, r.step, f"{r.own},000"), JOB,
                     "log.tsv", "\t")
-        self.refuses("--decimal", log)
+        self.doubts("--decimal", log)
         self.gives(TRUTH, log, "--decimal", "point")
-        self.refuses("--decimal", write("a.csv", pathlib.Path(log).read_text().replace("\t", ";")))
-        self.refuses("--decimal", write(log, pathlib.Path(log).read_text().replace(",", ".")))
+        self.doubts("--decimal", write("a.csv", pathlib.Path(log).read_text().replace("\t", ";")))
+        self.doubts("--decimal", write(log, pathlib.Path(log).read_text().replace(",", ".")))
 
     def test_rates_and_clocks_are_no_times(self):
-        for name in ("it_s samples_per_second tokens/sec/gpu avg_step_time train_runtime "
+        for name in ("it_s samples_per_second tokens/sec/gpu train_runtime "
                      "time_per_token_ms time/tokens_per_sec").split():
             self.refuses("no column with the time", timers(name, lambda r: [r.loss]))
+        self.doubts("--column", timers("avg_step_time", lambda r: [r.loss]))
         self.refuses("clock", timers("time", lambda r: [9000 + r.clock / 1000]))
         self.gives(TRUTH, timers("elapsed_s,duration_ms", lambda r: (r.clock / 1000, r.own)))
 

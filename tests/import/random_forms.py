@@ -150,8 +150,8 @@ class RandomForms(ImportCase):
             arguments = form.write()
             with self.subTest(seed=seed):
                 result = pcollsim("workload", "import", *arguments)
-                if form.is_ambiguous() and result.returncode == 2:
-                    self.assertIn("--decimal", result.stderr)
+                if form.is_ambiguous() and "--decimal" in result.stderr:
+                    self.assertEqual(pcollsim("compare", *arguments).returncode, 2)
                     result = pcollsim("workload", "import", *arguments,
                                       "--decimal", "comma" if form.has_comma else "point")
                 self.check_times(result, own_times(form.job))

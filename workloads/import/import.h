@@ -27,6 +27,9 @@ struct pcs_import_options {
     /** The times were measured, and the user can give options. Otherwise they may be made up: they
      * are not tested for waiting, and unnamed columns are always rank, step and seconds. */
     bool is_measured;
+    /** Advice will rest on the times. A column of averages, and a number such as 1,328, then need
+     * an option; otherwise they are read with a warning. */
+    bool is_for_advice;
     const char *only_ranks; /**< such as "0-2,4-7", as the files number them; NULL: all */
 };
 

@@ -36,13 +36,13 @@
 #define TIME_FILLS                                                                                 \
     TIMES " t train training trainer perf performance metrics stats per in of pass total wall "    \
           "clock local / "
+#define AVERAGES " avg average mean median ema smooth smoothed running rolling moving "
 /* A moment, a sum or a figure over several steps, or a time that is not of a step of training. */
 #define OTHERS                                                                                     \
     " stamp timestamp ts date start started begin end finish finished eta remaining left "         \
     "cumulative cum accumulated since unix epoch relative eval evaluation val valid validation "   \
-    "test checkpoint ckpt save compile init setup min max std stddev var avg average mean median " \
-    "ema smooth smoothed running rolling moving p microstep up timeout limit "                     \
-    "slowest fastest "
+    "test checkpoint ckpt save compile init setup min max std stddev var p microstep up timeout "  \
+    "limit slowest fastest " AVERAGES
 #define COUNTED                                                                                    \
     " it its iters iterations steps batches samples tokens tok toks images img imgs examples "     \
     "seqs sequences words items frames gb mb gib mib bytes tflop tflops "
@@ -398,4 +398,13 @@ void pcs_log_rank_of_file(const char *file, char rank[PCS_LOG_NAME_SIZE])
              : strpbrk(base, "0123456789")   ? base
              : strpbrk(folder, "0123456789") ? folder
                                              : "");
+}
+
+struct pcs_log_name pcs_log_name_read_averaged(const char *text)
+{
+    char words[PCS_LOG_NAME_SIZE];
+
+    split(text, words);
+    cut_all(words, AVERAGES);
+    return pcs_log_name_read(words);
 }

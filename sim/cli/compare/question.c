@@ -38,7 +38,10 @@ static const char *base_name(const char *path)
 static int read_measured(struct pcs_question *q, const struct pcs_import_values *import,
                          int files_n, char **files)
 {
-    const int code = pcs_import_files(USAGE, import, files_n, files, &q->measured);
+    struct pcs_import_values values = *import;
+
+    values.is_for_advice = true;
+    const int code = pcs_import_files(USAGE, &values, files_n, files, &q->measured);
 
     if (code != PCS_EXIT_GOOD)
         return code;

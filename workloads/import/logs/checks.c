@@ -125,21 +125,40 @@ static void drop_sparse_metrics(struct pcs_logs *logs)
     }
 }
 
+/* A scenario's trace may be made up, and grow on purpose. Dates are never durations. */
+static bool keeps_growing_times(struct pcs_logs *logs, struct pcs_sum growing)
+{
+    if (logs->import->options->is_measured ||
+        pcs_logs_cover_step(logs, logs->active & ~growing.plus) ||
+        pcs_sum_describe(logs, growing).lowest >= DATE_S)
+        return false;
+    pcs_import_warn(logs->import,
+                    "%s grows in every step, and is read as durations. If it is a clock, replace "
+                    "its values by their differences.",
+                    pcs_sum_format(logs, growing).text);
+    return true;
+}
+
 int pcs_logs_check_metrics(struct pcs_logs *logs)
 {
     const bool is_chosen = logs->import->options->column;
     int *order = pcs_import_order_steps(logs->import);
     struct pcs_sum clock = {0};
+    uint64_t growing = 0;
 
     if (!order)
         return pcs_import_refuse_memory(logs->import);
     for (int i = 0; i < logs->metrics_n; i++) {
         logs->active |= pcs_bit(i);
         if (!is_chosen && logs->metrics[i].known > 0 &&
-            is_clock(logs, pcs_sum_of(pcs_bit(i)), order)) {
-            clock.plus = pcs_bit(i);
-            pcs_metrics_set_aside(logs, clock.plus, "a clock or a counter");
-        }
+            is_clock(logs, pcs_sum_of(pcs_bit(i)), order))
+            growing |= pcs_bit(i);
+    }
+    for (int i = logs->metrics_n; i-- > 0;) { /* Of several, the first can be kept. */
+        if (!(growing & pcs_bit(i)) || keeps_growing_times(logs, pcs_sum_of(pcs_bit(i))))
+            continue;
+        clock.plus = pcs_bit(i);
+        pcs_metrics_set_aside(logs, clock.plus, "a clock or a counter");
     }
     if (!is_chosen)
         drop_sparse_metrics(logs);

@@ -92,9 +92,10 @@ struct pcs_logs {
     struct pcs_log_metric metrics[PCS_METRICS_MAX];
     int metrics_n;
     struct pcs_sum own;
-    uint64_t active;   /**< the metrics that are durations of most steps */
-    uint64_t disjoint; /**< the metrics that are shown to be addends of a longer time */
-    uint64_t sparse;   /**< the metrics that few steps have */
+    uint64_t active;     /**< the metrics that are durations of most steps */
+    uint64_t disjoint;   /**< the metrics that are shown to be addends of a longer time */
+    uint64_t sparse;     /**< the metrics that few steps have */
+    bool takes_averages; /**< as times, because there are no others */
     bool splits_files, file_names_rank, file_names_host, file_names_run;
     bool uses_part[PCS_SOURCE_PARTS];
     size_t times_n;
@@ -130,6 +131,9 @@ int pcs_logs_read_column_option(struct pcs_logs *logs, signed char *signs);
 
 /** Decide which series are loaded, and in which units. */
 int pcs_logs_find_metrics(struct pcs_logs *logs);
+
+/** @return whether the names of a set of metrics suggest more than a part of a step */
+bool pcs_logs_cover_step(const struct pcs_logs *logs, uint64_t set);
 
 /** @return the role of the column that gives this part, or PCS_LOG_OTHER */
 enum pcs_log_role pcs_log_role_of_part(enum pcs_source_part part);

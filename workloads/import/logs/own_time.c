@@ -122,6 +122,22 @@ static int check_hidden_overlap(struct choice *c)
     return 0;
 }
 
+/* A column that is called the compute time is taken at its word. Single phases are not. */
+static int leave_out_unknown(const struct choice *c, int metric, uint64_t unknown)
+{
+    struct pcs_logs *logs = c->logs;
+
+    if (!(c->own.plus & pcs_metrics_with_role(logs, PCS_LOG_COMPUTE)))
+        return refuse_either(c,
+                             "a time of unknown meaning may be part of the others or come on top",
+                             c->own, plus(c->own, unknown));
+    pcs_import_warn(logs->import,
+                    "%s is not counted. If it is further work, import the log with --column '%s'.",
+                    logs->metrics[metric].title,
+                    pcs_sum_format(logs, plus(c->own, pcs_bit(metric))).text);
+    return 0;
+}
+
 static int place_unknown(struct choice *c)
 {
     const uint64_t unknown = pcs_metrics_with_role(c->logs, PCS_LOG_UNKNOWN) & ~c->own.plus;
@@ -131,10 +147,9 @@ static int place_unknown(struct choice *c)
         if (c->communication && completes(c, step, pcs_bit(i)))
             c->own = plus(c->own, pcs_bit(i));
         else if (!is_negligible(c, pcs_bit(i)) &&
-                 !(c->communication && pcs_sum_is_level(c->logs, step, pcs_sum_of(pcs_bit(i)))))
-            return refuse_either(
-                c, "a time of unknown meaning may be part of the others or come on top", c->own,
-                plus(c->own, unknown));
+                 !(c->communication && pcs_sum_is_level(c->logs, step, pcs_sum_of(pcs_bit(i)))) &&
+                 leave_out_unknown(c, i, unknown) < 0)
+            return -1;
     }
     return 0;
 }
@@ -297,6 +312,25 @@ static uint64_t find_longest(const struct pcs_logs *logs, uint64_t set)
     return longest;
 }
 
+/* The author of a scenario may model a single pass on purpose. */
+static int choose_one_pass(const struct choice *c)
+{
+    struct pcs_logs *logs = c->logs;
+    const uint64_t passes = pcs_metrics_with_role(logs, PCS_LOG_FORWARD) |
+                            pcs_metrics_with_role(logs, PCS_LOG_BACKWARD);
+
+    if (logs->import->options->is_measured || !passes)
+        return pcs_import_refuse_all(
+            logs->import,
+            "only a part of the step is timed (%s); expected the whole step, the compute time, or "
+            "the forward and backward passes. --column takes any column",
+            pcs_sum_format(logs, pcs_sum_of(logs->active)).text);
+    pcs_import_warn(logs->import,
+                    "%s times only a part of a step, and is taken as all of its work.",
+                    pcs_sum_format(logs, c->own).text);
+    return 0;
+}
+
 static int choose(struct choice *c)
 {
     struct pcs_logs *logs = c->logs;
@@ -319,11 +353,7 @@ static int choose(struct choice *c)
         return choose_whole(c);
     c->own = pcs_sum_of(logs->active & ~c->communication);
     if (!unknown)
-        return pcs_import_refuse_all(
-            logs->import,
-            "only a part of the step is timed (%s); expected the whole step, the compute time, or "
-            "the forward and backward passes. --column takes any column",
-            pcs_sum_format(logs, pcs_sum_of(logs->active)).text);
+        return choose_one_pass(c);
     if (completes(c, c->own, c->communication))
         return 0;
     if (logs->active != first_of(unknown))

@@ -64,6 +64,19 @@ static int refuse_without_names(const struct pcs_log *log)
         pcs_log_list_columns(log).text);
 }
 
+/* Times of a few whole seconds look like a counter too. The documented order then holds if the
+ * first two columns can label the rows, and the third can replace neither of them. */
+static bool has_documented_order(const struct pcs_sheet *sheet, const int *columns)
+{
+    const struct pcs_column_survey ranks = pcs_log_survey(sheet, columns[0]),
+                                   steps = pcs_log_survey(sheet, columns[1]);
+    const int times = pcs_log_survey(sheet, columns[2]).distinct;
+
+    return ranks.is_counter && steps.is_counter &&
+           (size_t)ranks.distinct * (size_t)steps.distinct == sheet->rows &&
+           times != ranks.distinct && times != steps.distinct;
+}
+
 /* The time is the only column with fractions, or else the last one that is no counter.
  * @return its place among the @p n columns, or -1 */
 static int find_time(const struct pcs_sheet *sheet, const int *columns, int n)
@@ -78,6 +91,10 @@ static int find_time(const struct pcs_sheet *sheet, const int *columns, int n)
             return -1;
         found = i;
     }
+    const bool can_be_last =
+        found < 0 && n == COLUMNS_MAX && sheet->columns[columns[n - 1]].numbers > 0;
+    if (can_be_last && has_documented_order(sheet, columns))
+        return n - 1;
     for (int i = n; found < 0 && i-- > 0;) {
         if (sheet->columns[columns[i]].numbers == 0)
             continue;
@@ -85,7 +102,7 @@ static int find_time(const struct pcs_sheet *sheet, const int *columns, int n)
         if (sheet->rows <= 4 || (survey.distinct > 1 && !(survey.is_counter && survey.min <= 1)))
             found = i;
     }
-    return found;
+    return found < 0 && can_be_last ? n - 1 : found;
 }
 
 static bool is_usual_job_size(int n)
@@ -155,6 +172,11 @@ int pcs_log_assign_unnamed(struct pcs_logs *logs, struct pcs_log *log)
         if (time < 0 || n > COLUMNS_MAX)
             return refuse_without_names(log);
         log->time_column = columns[time];
+        if (n == COLUMNS_MAX && sheet->rows > 4 && counts_from_start(sheet, log->time_column))
+            pcs_import_warn(logs->import,
+                            "The columns have no names, and the whole numbers of the last are read "
+                            "as the times. For another order, import the log with --rank-column, "
+                            "--step-column and --column.");
         memmove(columns + time, columns + time + 1, (size_t)(--n - time) * sizeof *columns);
     }
     if (n > 2 - (log->keys[PCS_LOG_RANK] >= 0) - (log->keys[PCS_LOG_STEP] >= 0))

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "sim/app/rounds/estimate.h"
+#include "sim/app/estimate/cost.h"
 #include "sim/compare/comparison.h"
 
 #define SEEDS 5

@@ -6,7 +6,7 @@
 
 #include <criterion/criterion.h>
 
-#include "sim/app/rounds/estimate.h"
+#include "sim/app/estimate/cost.h"
 #include "sim/app/simulate.h"
 #include "tests/rounds/jobs.h"
 

@@ -2,7 +2,7 @@
  * The rates are rounded from the benchmarks of docs/performance.md. Expect an error of a factor of
  * two or three on other computers and networks.
  */
-#include "sim/app/rounds/estimate.h"
+#include "sim/app/estimate/cost.h"
 
 #include <math.h>
 

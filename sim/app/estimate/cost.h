@@ -2,8 +2,8 @@
  * What a simulation will cost. Estimates come from counts and fixed rates, never from a clock, so
  * a choice that is based on them is repeatable.
  */
-#ifndef PCS_APP_ROUNDS_ESTIMATE_H
-#define PCS_APP_ROUNDS_ESTIMATE_H
+#ifndef PCS_APP_ESTIMATE_COST_H
+#define PCS_APP_ESTIMATE_COST_H
 
 #include "sim/scenario/scenario.h"
 

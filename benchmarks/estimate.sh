@@ -25,13 +25,23 @@ measure() {
 }
 
 echo 'estimated_MiB measured_MiB  ratio  run'
-measure built-in ranks=8
-measure built-in ranks=4096
-measure built-in ranks=4096 collective.kind=sync
-measure built-in ranks=256 collective.buckets=32
-measure built-in ranks=8 steps=20000 collective.bytes=64
-measure built-in collective.payload=real collective.bytes=256KiB
-measure built-in ranks=16 collective.kind=oktopk collective.bytes=4MiB
-measure smpi ranks=8
-measure smpi ranks=512 collective.bytes=64
-measure rounds ranks=4096 steps=100
+measure built-in ranks=6000 collective.{kind=majority,bytes=256} platform.model=fat-tree
+measure built-in ranks=256 collective.{kind=dense-ovlp,buckets=120,in_turn=true}
+measure built-in ranks=2048 steps=500 collective.kind=diloco output.trace=rounds
+measure built-in ranks=4096 collective.{kind=wagma,group=4}
+measure built-in ranks=8192 steps=4 collective.{kind=hierarchical-sgd,levels=2x8/4xall,bytes=64}
+measure built-in ranks=24 collective.{kind=backup-workers,payload=real,bytes=2MB}
+measure built-in ranks=16 steps=40000 collective.bytes=8 output.trace=summary \
+    'workload.delay={distribution: linear-skew, step: 9ms}'
+for kind in dense topka gaussiank topkdsa gtopk oktopk; do
+    measure built-in ranks=40 steps=4 gradients.values=laplace collective.{kind=$kind,bytes=3MB}
+done
+measure built-in ranks=32 collective.{kind=majority,sparse=topka,late=replace,bytes=500KB,density=3%}
+for kind in sync topka oktopk; do
+    measure built-in ranks=16 steps=6 "collective={kind: $kind}" \
+        train.{model=mlp,hidden=1200,points=256,batch=32,eval_points=16,momentum=0.9}
+done
+measure rounds ranks=500 steps=300 collective.{kind=quorum,arrivals=80%,buckets=8,in_turn=true}
+measure rounds ranks=100000 steps=48 collective.kind=local-sgd platform.preset=a100-hdr output.trace=rounds
+measure rounds ranks=8192 steps=128 collective.{kind=hierarchical-sgd,levels=2x8/4xall}
+measure smpi ranks=1024 collective.bytes=64

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* sched_getaffinity */
 #include "sim/app/batch.h"
 
+#include <math.h>
 #include <pthread.h>
 #include <sched.h>
 #include <signal.h>
@@ -8,6 +9,7 @@
 #include <time.h>
 
 #include "sim/app/signals.h"
+#include "sim/text/memory.h"
 
 #define THREADS_MAX 1024
 
@@ -36,8 +38,10 @@ static void *work(void *argument)
 int pcs_processors(void)
 {
     cpu_set_t set;
+    const int allowed = sched_getaffinity(0, sizeof set, &set) == 0 ? CPU_COUNT(&set) : 1;
 
-    return sched_getaffinity(0, sizeof set, &set) == 0 ? CPU_COUNT(&set) : 1;
+    return (int)fmin(allowed,
+                     ceil(pcs_processor_cgroup_limit("/proc/self/cgroup", "/sys/fs/cgroup")));
 }
 
 /** Wait for SIGALRM from the last thread. @return another signal that has come before, or 0 */

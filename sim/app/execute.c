@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "sim/app/estimate/estimate.h"
 #include "sim/app/launch/smpirun.h"
 #include "sim/app/results/result_folder.h"
 #include "sim/app/time_limit.h"
@@ -31,8 +32,10 @@ static enum pcs_status simulate(struct pcs_execution *e, struct pcs_recorder *re
         return PCS_FAILED;
     enum pcs_status status = pcs_simulate_on(e->machine, e->scenario, recorder, &e->error);
     recorder->stop = NULL;
-    if (pcs_time_limit_end(&limit) && status != PCS_OK)
+    if (pcs_time_limit_end(&limit) && status != PCS_OK) {
         pcs_error_set(&e->error, "it took longer than the time limit of %g s", e->time_limit_s);
+        e->error.failure = PCS_FAILURE_TIME_LIMIT;
+    }
     if (*stop) {
         pcs_error_set(&e->error, "interrupted");
         status = PCS_FAILED;
@@ -106,6 +109,13 @@ void pcs_execute(struct pcs_execution *e, const atomic_bool *stop)
 {
     struct pcs_result_folder result;
 
+    e->status = pcs_simulator_check(e->machine, e->scenario, &e->error);
+    if (e->status == PCS_OK)
+        e->status = pcs_estimate_check_memory(e->scenario, e->machine, e->folder,
+                                              e->memory.source ? e->memory : pcs_memory_available(),
+                                              &e->error);
+    if (e->status != PCS_OK)
+        return;
     if (!e->folder) {
         e->status = simulate(e, &e->outcome, stop);
         return;

@@ -6,6 +6,7 @@
 #define PCS_APP_EXECUTE_H
 
 #include "sim/app/simulate.h"
+#include "sim/text/memory.h"
 #include "sim/text/notice.h"
 
 struct pcs_execution {
@@ -16,6 +17,7 @@ struct pcs_execution {
     bool is_secondary;   /**< a row stores the figures, and the folder is kept cheap */
     bool warns_of_locks; /**< send a notice if the folder cannot be locked */
     double time_limit_s; /**< of real time; 0: none */
+    struct pcs_memory_limit memory; /**< zero: as pcs_memory_available() says */
     struct pcs_notices notices;
 
     enum pcs_status status;

@@ -43,6 +43,8 @@ static enum pcs_status run(struct pcs_simulation *sim, struct pcs_error *error)
         pcs_error_set(error, "platform: %s", strerror(errno));
     else if (pcs_built_in_run(&machine, error->text, sizeof error->text) == 0)
         status = pcs_simulation_finish(sim, error);
+    if (status != PCS_OK)
+        pcs_error_blame(error, errno);
     free(places);
     pcs_network_destroy(network);
     return status;

@@ -5,17 +5,8 @@
 #define PCS_APP_SIMULATE_H
 
 #include "sim/app/results/recorder.h"
+#include "sim/app/results/simulator.h"
 #include "sim/scenario/scenario.h"
-
-/** What carries out a scenario. The simulated ones tell the same; that which covers less stands
- * first. */
-enum pcs_simulator {
-    PCS_ON_BUILT_IN, /**< in this process */
-    PCS_ON_SMPI,     /**< SimGrid's: a child process, started by smpirun; covers everything */
-    PCS_ON_MPI,      /**< MPICH or Open MPI: real processes and real time */
-    PCS_ON_ROUNDS,   /**< in this process: whole rounds instead of messages; an approximation */
-    PCS_SIMULATORS
-};
 
 /** @return its name: "built-in", "smpi", "mpi", "rounds" */
 const char *pcs_simulator_name(enum pcs_simulator simulator);

@@ -43,6 +43,7 @@ const atomic_bool *pcs_time_limit_start(struct pcs_time_limit *limit, double sec
         return &limit->stop;
     sem_destroy(&limit->ended);
     pcs_error_set(error, "cannot start a thread for the time limit: %s", strerror(problem));
+    pcs_error_blame(error, problem);
     return NULL;
 }
 

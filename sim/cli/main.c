@@ -13,6 +13,7 @@
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/scenario/nearest.h"
+#include "sim/text/memory.h"
 #include "sim/version/installed.h"
 #include "sim/version/version.h"
 
@@ -145,6 +146,11 @@ int main(int argc, char **argv)
     gsl_set_error_handler_off();
     /* A file larger than ulimit -f allows is an error with a message, here and in what we start. */
     signal(SIGXFSZ, SIG_IGN);
+    struct pcs_error error;
+    if (pcs_memory_check_environment(&error) < 0) {
+        fprintf(stderr, "pcollsim: %s\n", error.text);
+        return PCS_EXIT_BAD;
+    }
     int code = dispatch(argc, argv);
 
     /* A full disk shows when the last bytes go out. */

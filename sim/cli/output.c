@@ -7,7 +7,7 @@
 int pcs_cli_write(const char *command, const char *path, pcs_print_function *print,
                   const void *context)
 {
-    struct pcs_error error = {""};
+    struct pcs_error error = {.text = ""};
     const enum pcs_status status =
         strcmp(path, "-") == 0 ? pcs_output_stream_write(stdout, path, print, context, &error)
                                : pcs_output_file_write(path, print, context, &error);

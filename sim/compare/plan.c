@@ -24,7 +24,6 @@
 /* Processor time for messages: the limit, and the aim where fewer steps are enough. */
 #define AFFORDABLE_S 60
 #define COMFORTABLE_S 15
-#define SMPI_SLOWDOWN 10
 /* Processor time per compute time for drawing it, and for finding slow ranks and causes. */
 #define DRAW_S 100e-9
 #define ANALYSIS_S 120e-9
@@ -81,8 +80,8 @@ static void add_runs(struct needs *needs, const struct pcs_compare_job *job, int
 
     s.steps = roundup(steps, block) + pcs_compare_warmup_steps(&s);
     const struct pcs_cost cost =
-        machine == PCS_ON_ROUNDS ? pcs_estimate_rounds(&s) : pcs_estimate_built_in(&s);
-    const double seconds = runs * cost.processor_s * (machine == PCS_ON_SMPI ? SMPI_SLOWDOWN : 1);
+        machine == PCS_ON_ROUNDS ? pcs_estimate_rounds(&s) : pcs_estimate_messages(&s, machine);
+    const double seconds = runs * cost.processor_s;
     const double held_steps =
         MIN(s.steps, MAX(4 * block, PCS_COMPARE_SEGMENT_TIMES / (uint32_t)s.ranks));
     const int tables = pcs_compare_replays(job) ? 1 + s.collective.overlap : 0;
@@ -133,8 +132,7 @@ static void add_tables(struct needs *needs, const struct pcs_comparison *c)
 
 static struct needs find_needs(const struct pcs_comparison *c)
 {
-    const char *limit = c->monitor.memory.source;
-    struct needs needs = {.counts_addresses = limit && strstr(limit, "ulimit")};
+    struct needs needs = {.counts_addresses = c->monitor.memory.counts_addresses};
 
     add_tables(&needs, c);
     for (int i = 0; i < c->job.rules_n; i++)

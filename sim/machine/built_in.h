@@ -31,7 +31,7 @@ struct pcs_built_in {
  *
  * @param error  room for a text of @p error_size: why the run ended before its time. A deadlock is
  *               told with who waits for what. What the ranks had allocated is lost then.
- * @return 0 or -1
+ * @return 0; or -1, with errno set to ENOMEM if an allocation failed
  */
 int pcs_built_in_run(const struct pcs_built_in *machine, char *error, size_t error_size);
 

@@ -49,7 +49,7 @@ char *pcs_stored_run_format(const struct pcs_stored_run *run)
     if (run->content_id)
         fprintf(out, "\tvalues=%s\tcontent_id=%s", run->values, run->content_id);
     if (run->exit_code)
-        fprintf(out, "\texit_code=%d", run->exit_code);
+        fprintf(out, "\texit_code=%d\tcause=%s", run->exit_code, pcs_failure_name(run->failure));
     fputc('\n', out);
     if (fclose(out) == 0)
         return line;
@@ -69,6 +69,8 @@ static void parse_attributes(char *attributes, struct pcs_stored_run *run)
             run->machine = value;
         else if (strcmp(name, "data") == 0)
             run->data = value;
+        else if (strcmp(name, "cause") == 0)
+            run->failure = pcs_failure_find(value);
         else if (strcmp(name, "values") == 0)
             run->values = value;
         else if (strcmp(name, "content_id") == 0)
@@ -92,7 +94,7 @@ static bool parse_line(char *line, struct pcs_stored_run *run)
 {
     char *attributes = strstr(line, "\tformat=");
 
-    *run = (struct pcs_stored_run){.format = 1, .exit_code = PCS_FAILED};
+    *run = (struct pcs_stored_run){.format = 1, .exit_code = PCS_FAILED, .failure = PCS_FAILURES};
     if (attributes) {
         *attributes = '\0';
         parse_attributes(attributes + 1, run);
@@ -103,6 +105,8 @@ static bool parse_line(char *line, struct pcs_stored_run *run)
     run->text = line;
     if (!line || !pcs_stored_run_has_id(run->id))
         return false;
+    if (run->failure == PCS_FAILURES) /* Releases up to 1.1.0 stored no cause. */
+        run->failure = strcmp(state, "failed") == 0 ? pcs_failure_guess(line) : PCS_FAILURE_RUN;
     if (strcmp(state, "done") != 0)
         return strcmp(state, "failed") == 0 && run->exit_code != 0;
     run->exit_code = 0;

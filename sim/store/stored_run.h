@@ -26,6 +26,7 @@ struct pcs_stored_run {
     const char *content_id;   /**< see identity.h; NULL likewise */
     bool is_content_id_added; /**< it was not stored with the run, but found later */
     int exit_code;            /**< 0: it finished */
+    enum pcs_failure failure; /**< otherwise, the cause */
     const char *text;         /**< the row of summary.csv in today's columns, or why it failed */
     const char *folder;       /**< name of the result folder that it was read from, or NULL */
 };

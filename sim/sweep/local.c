@@ -1,11 +1,16 @@
 #include "sim/sweep/local.h"
 
+#include <malloc.h>
 #include <math.h>
 #include <stdlib.h>
 
 #include "sim/app/batch.h"
 #include "sim/app/estimate/estimate.h"
 #include "sim/sweep/rows.h"
+
+/* The estimate can be too low by this factor, and exceeding a hard limit kills the whole sweep. */
+#define ESTIMATE_MARGIN 1.5
+#define LARGE_RUN_BYTES 8e6
 
 struct work {
     const struct pcs_sweep_request *request;
@@ -16,33 +21,42 @@ struct work {
 
     pthread_mutex_t mutex;
     pthread_cond_t memory_released;
-    uint64_t free_bytes; /* of the --memory budget */
+    struct pcs_memory_limit limit;   /* of the process */
+    double budget_bytes, used_bytes; /* of the runs that are under way together */
+    int running;
 };
 
-/** Wait until the run fits into the budget beside those under way, and simulate it. */
-static void execute_within_budget(struct work *work, double estimate,
-                                  struct pcs_execution *execution, const atomic_bool *stop)
+/** Wait until the run fits into the budget beside those under way or is alone, and simulate it. */
+static void execute_within_budget(struct work *work, struct pcs_execution *execution,
+                                  const atomic_bool *stop)
 {
-    const double budget = (double)work->request->memory_bytes;
+    const struct pcs_memory_estimate estimate =
+        pcs_estimate_memory(execution->scenario, execution->machine, execution->folder);
+    const double bytes = ceil(estimate.all - estimate.shared);
 
-    if (estimate > budget) {
-        pcs_error_set(&execution->error,
-                      "it needs about %.0f MiB of memory, and --memory allows %.4g MiB",
-                      ceil(estimate / 0x1p20), budget / 0x1p20);
-        execution->status = PCS_FAILED;
+    if (work->request->memory_bytes && estimate.all > work->budget_bytes) {
+        execution->status = PCS_FAIL(
+            &execution->error, "it needs about %.0f MiB of memory, and --memory allows %.4g MiB",
+            ceil(estimate.all / 0x1p20), work->budget_bytes / 0x1p20);
+        execution->error.failure = PCS_FAILURE_MEMORY;
         return;
     }
-    const uint64_t bytes = (uint64_t)estimate;
     pthread_mutex_lock(&work->mutex);
-    while (work->free_bytes < bytes)
+    while (work->running > 0 && work->used_bytes + estimate.all > work->budget_bytes)
         pthread_cond_wait(&work->memory_released, &work->mutex);
-    work->free_bytes -= bytes;
+    work->used_bytes += bytes;
+    work->running++;
     pthread_mutex_unlock(&work->mutex);
 
     pcs_execute(execution, stop);
+#ifdef __GLIBC__
+    if (bytes > LARGE_RUN_BYTES) /* Each thread would otherwise keep the memory of its last run. */
+        malloc_trim(0);
+#endif
 
     pthread_mutex_lock(&work->mutex);
-    work->free_bytes += bytes;
+    work->used_bytes -= bytes;
+    work->running--;
     pthread_cond_broadcast(&work->memory_released);
     pthread_mutex_unlock(&work->mutex);
 }
@@ -64,15 +78,12 @@ static void run_scenario(struct work *work, const struct pcs_planned_run *run,
                                       .machine = run->machine,
                                       .folder = work->plan->writes_folders ? folder.text : NULL,
                                       .force = true,
+                                      .memory = work->limit,
                                       .is_secondary = !work->plan->needs_folders,
                                       .notices = work->request->notices,
                                       .time_limit_s = work->request->time_limit_s};
 
-    if (work->request->memory_bytes)
-        execute_within_budget(work, pcs_estimate_memory(scenario, run->machine, execution.folder),
-                              &execution, stop);
-    else
-        pcs_execute(&execution, stop);
+    execute_within_budget(work, &execution, stop);
     if (execution.status != PCS_OK && *stop)
         return;
     if (execution.status != PCS_OK && pcs_plan_is_done(run))
@@ -137,12 +148,15 @@ enum pcs_status pcs_sweep_run_local(const struct pcs_plan *plan,
                                     const struct pcs_sweep_lock *lock, int *signal,
                                     struct pcs_error *error)
 {
+    const struct pcs_memory_limit limit = pcs_memory_available();
     struct work work = {.request = request,
                         .plan = plan,
                         .runs = calloc(plan->runs_n, sizeof *work.runs),
                         .mutex = PTHREAD_MUTEX_INITIALIZER,
                         .memory_released = PTHREAD_COND_INITIALIZER,
-                        .free_bytes = request->memory_bytes};
+                        .limit = limit,
+                        .budget_bytes = request->memory_bytes ? (double)request->memory_bytes
+                                                              : limit.bytes / ESTIMATE_MARGIN};
     enum pcs_status status = PCS_FAILED;
 
     *signal = 0;

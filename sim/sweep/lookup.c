@@ -45,6 +45,7 @@ static int offer(struct pcs_planned_run *run, const struct pcs_stored_run *store
     }
     struct pcs_run_state offered = *state;
     offered.exit_code = stored->exit_code;
+    offered.failure = stored->failure;
     offered.format = stored->format;
     offered.is_stale = !stored->data || strcmp(stored->program, pcs_version_text()) != 0;
     offered.is_unchecked = !stored->data;
@@ -133,28 +134,13 @@ enum pcs_status pcs_lookup_store_content_ids(const struct pcs_plan *plan, const 
     return status;
 }
 
-/** @return whether the computer caused a failure, not the scenario */
-static bool is_transient(const char *reason)
-{
-    static const char *const causes[] = {
-        "No space left",       "disk is full",           "quota exceeded", "signal 9",
-        "out of memory",       "Cannot allocate",        "MiB of memory",  "memory mappings",
-        "Too many open files", "temporarily unavailable"};
-
-    for (size_t i = 0; i < sizeof causes / sizeof *causes; i++) {
-        if (strstr(reason, causes[i]))
-            return true;
-    }
-    return false;
-}
-
 static bool is_due(const struct pcs_plan *plan, const struct pcs_run_state *state,
                    const struct pcs_sweep_request *request)
 {
     if (!state->text || (state->is_stale && request->redo_stale))
         return true;
     if (state->exit_code)
-        return request->retry || is_transient(state->text);
+        return request->retry || pcs_failure_is_transient(state->failure);
     return plan->needs_folders && !state->has_folder;
 }
 

@@ -19,6 +19,7 @@
 struct pcs_run_state {
     char *text;    /**< fields of its summary.csv, or why it failed; NULL: it is missing; owned */
     int exit_code; /**< not 0: it failed */
+    enum pcs_failure failure;
     int format;
     bool is_stale;           /**< another build stored it */
     bool is_unchecked;       /**< it was stored without a digest of its data */

@@ -79,8 +79,9 @@ void pcs_sweep_add_part_command(struct pcs_words *words, const char *prefix,
                                 const struct pcs_sweep_request *request, const char *variable,
                                 int parts)
 {
-    static const char *const environment[] = {"PCOLLSIM_SMPIRUN", "PCOLLSIM_RANK", "PCOLLSIM_MPI",
-                                              "PCOLLSIM_DATA", "PCOLLSIM_SPECS"};
+    static const char *const environment[] = {"PCOLLSIM_SMPIRUN", "PCOLLSIM_RANK",
+                                              "PCOLLSIM_MPI",     "PCOLLSIM_DATA",
+                                              "PCOLLSIM_SPECS",   "PCOLLSIM_MEMORY"};
     char *command = NULL;
     size_t length;
     FILE *out = open_memstream(&command, &length);

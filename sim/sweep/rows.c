@@ -81,6 +81,7 @@ void pcs_rows_add(struct pcs_rows *rows, const char *id, const struct pcs_data_d
                                        .values = data->values,
                                        .content_id = *content_id ? content_id : NULL,
                                        .exit_code = (int)execution->status,
+                                       .failure = execution->error.failure,
                                        .text = is_done ? row : execution->error.text};
     char *line = run.text && is_hashed ? pcs_stored_run_format(&run) : NULL;
 

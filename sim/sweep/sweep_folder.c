@@ -151,6 +151,7 @@ static int read_failure(void *context, const char *directory, const char *name)
     if (run.exit_code == 0 || *reason != ' ')
         return 0;
     run.text = reason + 1;
+    run.failure = pcs_failure_guess(run.text);
     return take_with_new_id(reader, run,
                             pcs_path("%s/scenarios/%s.yaml", reader->folder, name).text);
 }

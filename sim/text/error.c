@@ -7,6 +7,7 @@
 #define _GNU_SOURCE /* vasprintf */
 #include "sim/text/error.h"
 
+#include <errno.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -64,11 +65,14 @@ write_shortened(char *text, size_t size, const char *format, va_list arguments)
 
 int(pcs_error_set)(struct pcs_error *error, const char *format, ...)
 {
+    const int number = errno;
     va_list arguments;
 
     va_start(arguments, format);
     write_shortened(error->text, sizeof error->text, format, arguments);
     va_end(arguments);
+    error->failure = PCS_FAILURE_RUN;
+    errno = number;
     return -1;
 }
 

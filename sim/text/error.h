@@ -6,6 +6,8 @@
 
 #include <stdbool.h>
 
+#include "sim/text/failure.h"
+
 /** How something has ended: the same numbers as the exit codes of programs. */
 enum pcs_status {
     PCS_OK = 0,
@@ -16,7 +18,15 @@ enum pcs_status {
 /** Where and what is wrong. */
 struct pcs_error {
     char text[1024]; /**< one line, no newline: "FILE:LINE:COLUMN: what, what was expected" */
+    enum pcs_failure failure; /**< writing a message resets it */
 };
+
+/** After writing a message: set the cause from the errno @p number. @return -1, always */
+static inline int pcs_error_blame(struct pcs_error *error, int number)
+{
+    error->failure = pcs_failure_of_errno(number);
+    return -1;
+}
 
 /** Where text came from: a file, or one --set option. */
 struct pcs_source {
@@ -31,7 +41,7 @@ struct pcs_place {
     int column;
 };
 
-/** Write a message that needs no source. @return -1, always */
+/** Write a message that needs no source; errno is kept. @return -1, always */
 int pcs_error_set(struct pcs_error *error, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 

@@ -8,6 +8,9 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "sim/text/path.h"
+#include "sim/text/quantity.h"
+
 #define UNLIMITED ((double)INFINITY)
 
 static double least(double a, double b)
@@ -15,34 +18,48 @@ static double least(double a, double b)
     return a < b ? a : b;
 }
 
-/* A missing file and the word "max" both mean that there is no limit. */
-static double read_limit(const char *path)
+/* A missing file, the word "max" and -1 all mean that there is no limit. */
+static double read_limit(const char *group, const char *file, int word)
 {
-    char text[32];
-    FILE *in = fopen(path, "re");
-    if (!in)
-        return UNLIMITED;
-    const double bytes = fgets(text, sizeof text, in) ? (double)strtoull(text, NULL, 10) : 0;
-    fclose(in);
-    return bytes > 0 ? bytes : UNLIMITED;
+    char text[64];
+
+    pcs_path_read_start(pcs_path("%s/%s", group, file).text, text, sizeof text);
+    const double number = strtod(text + (word > 0 ? strcspn(text, " ") : 0), NULL);
+    return number > 0 ? number : UNLIMITED;
 }
+
+static double read_memory(const char *group)
+{
+    return least(read_limit(group, "memory.max", 0), read_limit(group, "memory.limit_in_bytes", 0));
+}
+
+static double read_processors(const char *group)
+{
+    const double quota =
+        least(read_limit(group, "cpu.max", 0), read_limit(group, "cpu.cfs_quota_us", 0));
+    const double period =
+        least(read_limit(group, "cpu.max", 1), read_limit(group, "cpu.cfs_period_us", 0));
+
+    return isinf(period) ? UNLIMITED : quota / period;
+}
+
+typedef double read_function(const char *group);
 
 /* Slurm limits an ancestor of the process's group, and a container sees its group as the root. */
 static double limit_up_to_root(const char *mount, const char *controller, char *group,
-                               const char *file)
+                               read_function *read_group)
 {
-    double bytes = UNLIMITED;
+    double limit = UNLIMITED;
     for (char *end = group + strlen(group); end; end = strrchr(group, '/')) {
-        char path[PATH_MAX];
         *end = '\0';
-        if (snprintf(path, sizeof path, "%s/%s%s/%s", mount, controller, group, file) < PATH_MAX)
-            bytes = least(bytes, read_limit(path));
+        limit = least(limit, read_group(pcs_path("%s/%s%s", mount, controller, group).text));
     }
-    return bytes;
+    return limit;
 }
 
 /* A line is "ID:CONTROLLERS:GROUP". Version 2 lists no controllers. */
-static double limit_of_line(char *line, const char *mount)
+static double limit_of_line(char *line, const char *mount, const char *controller,
+                            read_function *read_group)
 {
     char *controllers = strchr(line, ':');
     char *group = controllers ? strchr(++controllers, ':') : NULL;
@@ -51,23 +68,34 @@ static double limit_of_line(char *line, const char *mount)
     *group++ = '\0';
     group[strcspn(group, "\n")] = '\0';
     if (!*controllers)
-        return limit_up_to_root(mount, "", group, "memory.max");
-    if (strstr(controllers, "memory"))
-        return limit_up_to_root(mount, "memory", group, "memory.limit_in_bytes");
+        return limit_up_to_root(mount, "", group, read_group);
+    if (strstr(pcs_path(",%s,", controllers).text, pcs_path(",%s,", controller).text))
+        return limit_up_to_root(mount, controller, group, read_group);
     return UNLIMITED;
+}
+
+static double cgroup_limit(const char *membership, const char *mount, const char *controller,
+                           read_function *read_group)
+{
+    char line[PATH_MAX];
+    double limit = UNLIMITED;
+    FILE *in = fopen(membership, "re");
+    if (!in)
+        return limit;
+    while (fgets(line, sizeof line, in))
+        limit = least(limit, limit_of_line(line, mount, controller, read_group));
+    fclose(in);
+    return limit;
 }
 
 double pcs_memory_cgroup_limit(const char *membership, const char *mount)
 {
-    char line[PATH_MAX];
-    double bytes = UNLIMITED;
-    FILE *in = fopen(membership, "re");
-    if (!in)
-        return bytes;
-    while (fgets(line, sizeof line, in))
-        bytes = least(bytes, limit_of_line(line, mount));
-    fclose(in);
-    return bytes;
+    return cgroup_limit(membership, mount, "memory", read_memory);
+}
+
+double pcs_processor_cgroup_limit(const char *membership, const char *mount)
+{
+    return cgroup_limit(membership, mount, "cpu", read_processors);
 }
 
 static double resource_limit(int resource)
@@ -78,14 +106,34 @@ static double resource_limit(int resource)
     return (double)limit.rlim_cur;
 }
 
+/* @return the bytes that the environment sets; 0 if it sets none, and -1 if they cannot be read */
+static double chosen_limit(void)
+{
+    const char *text = getenv("PCOLLSIM_MEMORY");
+    uint64_t bytes = 0;
+
+    return text && *text && pcs_quantity_bytes(text, &bytes) ? -1 : (double)bytes;
+}
+
+int pcs_memory_check_environment(struct pcs_error *error)
+{
+    return chosen_limit() < 0
+               ? pcs_error_set(error,
+                               "PCOLLSIM_MEMORY cannot be read; expected a size such as 8GiB")
+               : 0;
+}
+
 struct pcs_memory_limit pcs_memory_available(void)
 {
+    if (chosen_limit() > 0)
+        return (struct pcs_memory_limit){chosen_limit(), "PCOLLSIM_MEMORY", false};
+
     const double physical = (double)sysconf(_SC_PHYS_PAGES) * (double)sysconf(_SC_PAGESIZE);
     const struct pcs_memory_limit limits[] = {
-        {physical > 0 ? physical : UNLIMITED, "physical memory"},
-        {pcs_memory_cgroup_limit("/proc/self/cgroup", "/sys/fs/cgroup"), "cgroup limit"},
-        {resource_limit(RLIMIT_AS), "ulimit -v"},
-        {resource_limit(RLIMIT_DATA), "ulimit -d"},
+        {physical > 0 ? physical : UNLIMITED, "physical memory", false},
+        {pcs_memory_cgroup_limit("/proc/self/cgroup", "/sys/fs/cgroup"), "cgroup limit", false},
+        {resource_limit(RLIMIT_AS), "ulimit -v", true},
+        {resource_limit(RLIMIT_DATA), "ulimit -d", true},
     };
     struct pcs_memory_limit tightest = limits[0];
     for (size_t i = 1; i < sizeof limits / sizeof *limits; i++) {

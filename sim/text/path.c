@@ -43,7 +43,8 @@ static int make_if_missing(const char *path, struct pcs_error *error)
     const int reason = errno == EEXIST ? ENOTDIR : errno;
     if (stat(path, &status) == 0 && S_ISDIR(status.st_mode))
         return 0;
-    return pcs_error_set(error, "cannot make the directory %s: %s", path, strerror(reason));
+    pcs_error_set(error, "cannot make the directory %s: %s", path, strerror(reason));
+    return pcs_error_blame(error, reason);
 }
 
 int pcs_path_make_parents(const char *path, struct pcs_error *error)

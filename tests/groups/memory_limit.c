@@ -26,3 +26,10 @@ Test(memory_limit, no_limit)
     cr_expect(isinf(pcs_memory_cgroup_limit(TREE "/root", TREE "/job/step")));
     cr_expect(isinf(pcs_memory_cgroup_limit(TREE "/missing", TREE)));
 }
+
+Test(memory_limit, a_quota_limits_the_processors)
+{
+    cr_expect_eq(pcs_processor_cgroup_limit(TREE "/version-2", TREE), 1.5);
+    cr_expect_eq(pcs_processor_cgroup_limit(TREE "/version-1", TREE), 3);
+    cr_expect(isinf(pcs_processor_cgroup_limit(TREE "/root", TREE "/job/step")));
+}

@@ -177,7 +177,8 @@ Test(model, the_estimate_counts_the_messages)
         struct pcs_recorder recorder = {0};
         struct pcs_error error;
         cr_assert(pcs_simulate(&scenario, &recorder, &error) == PCS_OK);
-        const double ratio = pcs_estimate_built_in(&scenario).messages / recorder.figures.messages;
+        const double ratio =
+            pcs_estimate_messages(&scenario, PCS_ON_BUILT_IN).messages / recorder.figures.messages;
         cr_expect(fabs(ratio - 1) < 0.15, "%s: %g", rules[i], ratio);
         pcs_scenario_fini(&scenario);
     }

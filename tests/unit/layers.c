@@ -144,7 +144,7 @@ Test(layers, bad_files)
 
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
         struct pcs_layers *layers = NULL;
-        struct pcs_error error = {""};
+        struct pcs_error error = {.text = ""};
         char message[128];
         snprintf(message, sizeof message, "l.csv:%s", files[i].message);
         cr_expect(eq(int, parse(files[i].text, &layers, &error), -1), "%s", files[i].text);

@@ -58,7 +58,7 @@ Test(runs, a_row_reads_back)
                                         .steps = 4000000000,
                                         .figures = figures};
     struct pcs_run *runs;
-    struct pcs_error error = {"(none)"};
+    struct pcs_error error = {.text = "(none)"};
     struct text text;
 
     text_open(&text);
@@ -89,7 +89,7 @@ Test(runs, rows_of_a_sweep)
                                "\"1ms, 2ms\",8,5,id,n,solo,auto,3,4,,,,,,,,,,,,,,,,,,\n"
                                "2ms,9,6,other,n,solo,auto,3,4,,,,,,,,,,,,,,,,,,\n";
     struct pcs_run *runs;
-    struct pcs_error error = {"(none)"};
+    struct pcs_error error = {.text = "(none)"};
 
     cr_assert(eq(int, read_runs(text, &runs, &error), 2), "%s", error.text);
     const struct pcs_yaml_keys *keys = &runs[0].scenario;
@@ -106,7 +106,7 @@ Test(runs, rows_of_a_sweep)
 Test(runs, empty_figures_read_back)
 {
     struct pcs_run *runs;
-    struct pcs_error error = {"(none)"};
+    struct pcs_error error = {.text = "(none)"};
 
     cr_assert(
         eq(int,
@@ -151,7 +151,7 @@ Test(runs, bad_files_are_refused)
 
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct pcs_run *runs;
-        struct pcs_error error = {"(none)"};
+        struct pcs_error error = {.text = "(none)"};
 
         cr_expect(eq(int, read_runs(cases[i].text, &runs, &error), -1), "accepted: %s",
                   cases[i].text);

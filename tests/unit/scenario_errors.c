@@ -433,7 +433,7 @@ Test(scenario_errors, each_bad_file_is_refused_with_its_place)
 {
     for (size_t i = 0; i < sizeof bads / sizeof *bads; i++) {
         struct pcs_scenario s;
-        struct pcs_error error = {""};
+        struct pcs_error error = {.text = ""};
         int rc = text_load(bads[i].text, NULL, &s, &error);
         expect_error(rc, &error, bads[i].error);
         if (rc == 0)
@@ -492,7 +492,7 @@ Test(scenario_errors, each_bad_override_is_refused)
     for (size_t i = 0; i < sizeof bad_overrides / sizeof *bad_overrides; i++) {
         const char *overrides[] = {bad_overrides[i].override, NULL};
         struct pcs_scenario s;
-        struct pcs_error error = {""};
+        struct pcs_error error = {.text = ""};
         int rc = text_load(bad_overrides[i].text, overrides, &s, &error);
         expect_error(rc, &error, bad_overrides[i].error);
         if (rc == 0)
@@ -512,7 +512,7 @@ Test(scenario_errors, files_of_clusters)
 
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
         struct pcs_scenario s;
-        struct pcs_error error = {""};
+        struct pcs_error error = {.text = ""};
         file_write("c.yaml", files[i].cluster, strlen(files[i].cluster));
         expect_error(text_load(SMALL "platform: {preset: c.yaml}\n", NULL, &s, &error), &error,
                      files[i].error);
@@ -522,7 +522,7 @@ Test(scenario_errors, files_of_clusters)
 static void expect_file_error(const char *path, const char *start)
 {
     struct pcs_scenario s;
-    struct pcs_error error = {""};
+    struct pcs_error error = {.text = ""};
 
     expect_error(pcs_scenario_load(path, NULL, 0, &s, &error), &error, start);
 }

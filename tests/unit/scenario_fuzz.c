@@ -103,7 +103,7 @@ Test(scenario_fuzz, mutants_are_refused_or_printed_right, .timeout = 300)
     gsl_rng_set(rng, 20240229);
     for (int i = 0; i < MUTANTS; i++) {
         struct pcs_scenario s;
-        struct pcs_error error = {""};
+        struct pcs_error error = {.text = ""};
         memset(text, 0, sizeof text);
         memcpy(text, seed_text, strlen(seed_text));
         size_t length = mutate(rng, text, strlen(seed_text));

@@ -64,7 +64,7 @@ Test(tables, bad_values_are_refused)
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
         FILE *in = text_in(bad[i].text);
         struct pcs_delay_table *table;
-        struct pcs_error error = {""};
+        struct pcs_error error = {.text = ""};
         char message[128];
         snprintf(message, sizeof message, "t.csv:%s", bad[i].message);
         cr_expect(eq(int, pcs_delay_table_read(in, "t.csv", &table, &error), -1), "%s",

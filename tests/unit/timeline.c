@@ -73,7 +73,7 @@ static json_t *timeline_of(const struct pcs_run *run)
     size_t size;
     FILE *out = open_memstream(&text, &size);
     json_error_t error;
-    struct pcs_error why = {"(none)"};
+    struct pcs_error why = {.text = "(none)"};
 
     cr_assert(out != NULL && pcs_timeline_json(run, out, &why) == 0, "%s", why.text);
     fclose(out);
@@ -143,7 +143,7 @@ Test(timeline, traces_of_another_run)
 {
     char folder[] = "/tmp/pcs-timeline-XXXXXX";
     struct pcs_run run = two_ranks(folder);
-    struct pcs_error error = {"(none)"};
+    struct pcs_error error = {.text = "(none)"};
     FILE *out = tmpfile();
 
     run.summary.steps = 2;

@@ -6,6 +6,7 @@
 
 #include <math.h>
 
+#include "sim/app/estimate/estimate.h"
 #include "sim/app/rank/mapping.h"
 #include "sim/app/rank/work.h"
 #include "sim/app/rounds/probe.h"
@@ -17,16 +18,20 @@
 #define COUPLED_FLOW_S 12e-9
 #define COUPLING_EXPONENT 1.2
 #define COUPLED_BUCKETS_MAX 32
-#define RANK_BYTES 18e3
-#define BUCKET_BYTES 6e3
 #define STACKS_BYTES (2 * 260 * 1024.0)
 
-/* The round-level model, per rank: a step, the search for the busiest link, and the state. */
+#define SMPI_SLOWDOWN 10
+
+/* A whole run: starting it, summarising a call, and a step's work on each byte of real vectors. */
+#define START_S 1e-3
+#define LAUNCH_S 0.3
+#define CALL_S 0.3e-6
+#define VECTOR_BYTE_S 1e-9
+
+/* The round-level model, per rank: a step, and the search for the busiest link. */
 #define WAITING_STEP_S 20e-9
 #define PARTIAL_STEP_S 60e-9
 #define BOTTLENECK_S 8e-6
-#define STATE_BYTES 100.0
-#define NETWORK_BYTES 400.0
 
 /* @return blocks that one rank sends for one bucket */
 static double count_blocks(const struct pcs_scenario *scaled, int bucket)
@@ -67,14 +72,12 @@ static double coupling_s(const struct pcs_scenario *s)
     return COUPLED_FLOW_S * pow(flows, COUPLING_EXPONENT);
 }
 
-static struct pcs_cost price_messages(double messages, double ranks, double buckets)
+static struct pcs_cost price_messages(double messages, double ranks)
 {
-    const double memory_bytes = ranks * (RANK_BYTES + BUCKET_BYTES * buckets);
     return (struct pcs_cost){.messages = messages,
                              .processor_s =
                                  messages * MESSAGE_S * (1 + log2(1 + ranks / CACHED_RANKS)),
-                             .memory_bytes = memory_bytes,
-                             .address_bytes = memory_bytes + ranks * STACKS_BYTES};
+                             .address_bytes = ranks * STACKS_BYTES};
 }
 
 static struct pcs_cost add_memory(struct pcs_cost estimate, double bytes)
@@ -84,7 +87,8 @@ static struct pcs_cost add_memory(struct pcs_cost estimate, double bytes)
     return estimate;
 }
 
-struct pcs_cost pcs_estimate_built_in(const struct pcs_scenario *scenario)
+struct pcs_cost pcs_estimate_messages(const struct pcs_scenario *scenario,
+                                      enum pcs_simulator machine)
 {
     const struct pcs_scenario s = pcs_scaled_scenario(scenario);
     const struct pcs_collective_spec *c = &s.collective;
@@ -94,10 +98,11 @@ struct pcs_cost pcs_estimate_built_in(const struct pcs_scenario *scenario)
     if (!pcs_kind_waits_for_all(c->kind)) /* a token, and reports on their way up the tree */
         per_round += 1 + (pcs_arrivals_n(&s) - 1.0) / s.ranks * log2(pcs_drawn_n(&s)) / 2;
     const double calls = (double)s.ranks * s.steps;
-    struct pcs_cost cost =
-        price_messages(calls / pcs_round_steps(c) * per_round, s.ranks, c->buckets);
+    struct pcs_cost cost = price_messages(calls / pcs_round_steps(c) * per_round, s.ranks);
     cost.processor_s += cost.messages * coupling_s(&s);
-    return add_memory(cost, calls * sizeof(double));
+    cost.processor_s *= machine == PCS_ON_SMPI ? SMPI_SLOWDOWN : 1;
+    const struct pcs_memory_estimate memory = pcs_estimate_memory(scenario, machine, false);
+    return add_memory(cost, memory.all - memory.shared);
 }
 
 struct pcs_cost pcs_estimate_calibration(const struct pcs_scenario *scenario)
@@ -106,10 +111,9 @@ struct pcs_cost pcs_estimate_calibration(const struct pcs_scenario *scenario)
     const double ranks = fmin(s.ranks, PCS_PROBE_RANKS);
     const double buckets = fmin(s.collective.buckets, PCS_PROBE_BUCKETS);
     const double per_round = fmin(ranks * count_blocks(&s, 0), PCS_PROBE_MESSAGES);
-    struct pcs_cost estimate =
-        price_messages((PCS_PROBE_STEPS + buckets) * per_round, ranks, buckets);
+    struct pcs_cost estimate = price_messages((PCS_PROBE_STEPS + buckets) * per_round, ranks);
     estimate.processor_s += s.ranks * BOTTLENECK_S;
-    return add_memory(estimate, s.ranks * NETWORK_BYTES);
+    return add_memory(estimate, pcs_estimate_calibration_memory(&s));
 }
 
 struct pcs_cost pcs_estimate_rounds(const struct pcs_scenario *scenario)
@@ -120,6 +124,25 @@ struct pcs_cost pcs_estimate_rounds(const struct pcs_scenario *scenario)
     const double kept_steps = fmin(s->steps, 2.0 * pcs_round_steps(&s->collective) + 40);
     const struct pcs_cost estimate = {.processor_s = (double)s->ranks * s->steps *
                                                      (waits ? WAITING_STEP_S : PARTIAL_STEP_S)};
-    return add_memory(estimate, s->ranks * (STATE_BYTES + kept_steps * sizeof(double)) +
-                                    s->steps * STATE_BYTES);
+    return add_memory(estimate,
+                      pcs_estimate_rounds_state(s) + s->ranks * kept_steps * sizeof(double));
+}
+
+double pcs_estimate_run_s(const struct pcs_scenario *s, enum pcs_simulator machine)
+{
+    const double calls = (double)s->ranks * s->steps;
+    const double common_s =
+        (machine == PCS_ON_SMPI ? LAUNCH_S : START_S) + calls * CALL_S +
+        pcs_estimate_memory(s, machine, false).vectors * s->steps * VECTOR_BYTE_S;
+
+    if (machine == PCS_ON_MPI)
+        return INFINITY;
+    if (machine == PCS_ON_ROUNDS)
+        return common_s + pcs_estimate_calibration(s).processor_s +
+               pcs_estimate_rounds(s).processor_s;
+    if (pcs_kind_has_engine(s->collective.kind) && s->platform.model != PCS_PLATFORM_FILE)
+        return common_s + pcs_estimate_messages(s, machine).processor_s;
+    /* At worst, every rank sends to every other one. */
+    return common_s + price_messages(calls * s->ranks, s->ranks).processor_s *
+                          (machine == PCS_ON_SMPI ? SMPI_SLOWDOWN : 1);
 }

@@ -5,6 +5,7 @@
 #ifndef PCS_APP_ESTIMATE_COST_H
 #define PCS_APP_ESTIMATE_COST_H
 
+#include "sim/app/results/simulator.h"
 #include "sim/scenario/scenario.h"
 
 struct pcs_cost {
@@ -14,14 +15,18 @@ struct pcs_cost {
     double address_bytes; /**< address space, which `ulimit -v` and `ulimit -d` limit */
 };
 
-/** @return the cost of one run on the built-in machine. With overlapped buckets and no GPUs it
+/** @return the cost of one run on built-in or smpi. With overlapped buckets and no GPUs it
  *  depends on the typical time of `compute`, and is highest if that is zero. */
-struct pcs_cost pcs_estimate_built_in(const struct pcs_scenario *scenario);
+struct pcs_cost pcs_estimate_messages(const struct pcs_scenario *scenario,
+                                      enum pcs_simulator machine);
 
 /** @return the cost of one pcs_rounds_calibrate() */
 struct pcs_cost pcs_estimate_calibration(const struct pcs_scenario *scenario);
 
 /** @return the cost of one pcs_rounds_simulate() without rows */
 struct pcs_cost pcs_estimate_rounds(const struct pcs_scenario *scenario);
+
+/** @return the order of magnitude of any run's processor time; INFINITY on a real MPI */
+double pcs_estimate_run_s(const struct pcs_scenario *scenario, enum pcs_simulator machine);
 
 #endif

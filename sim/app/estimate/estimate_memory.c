@@ -5,14 +5,23 @@
 #include <math.h>
 
 #include "sim/app/estimate/estimate.h"
+#include "sim/app/estimate/growth.h"
 #include "sim/app/rank/mapping.h"
+#include "sim/app/results/record.h"
+#include "sim/app/rounds/probe.h"
+#include "sim/app/rounds/rounds.h"
 #include "sim/text/text_table.h"
 
-#define LATENCY_BYTES 12.0 /* per step of a rank, kept for the quantiles */
-#define RECORD_BYTES 100.0 /* per recent call of a rank */
-#define RECENT_CALLS 16
-#define ENTRY_BYTES 140.0 /* per element of a sparse gradient, with its residual */
-#define VECTORS 5         /* of a rank with real payloads: its own, the engine's, and in flight */
+/* Arrays grow by doubling. Records are cleared when they grow, whereas rows only leave gaps. */
+#define RECORD_BYTES (1.5 * sizeof(struct pcs_record_row))
+#define ROW_BYTES (1.15 * sizeof(struct pcs_step_row))
+#define VECTORS 3.7        /* of a rank with real payloads: its own, the engine's, and in flight */
+#define GROUP_BYTES 1400.0 /* per rank and way of grouping the ranks */
+
+/* The rounds machine. */
+#define STATE_BYTES 100.0 /* per rank */
+#define ROUND_BYTES 32.0
+#define NETWORK_BYTES 300.0 /* per rank, for finding the busiest link */
 
 static const struct footprint {
     double program, rank, helper;
@@ -21,49 +30,89 @@ static const struct footprint {
     [PCS_ON_BUILT_IN] = {6e6, 10.5e3, 5e3, 350},
     [PCS_ON_SMPI] = {37e6, 85e3, 13.5e3, 1350},
     [PCS_ON_MPI] = {6e6, 20e6, 0, 350},
-    [PCS_ON_ROUNDS] = {10e6, 1e3, 0, 0},
+    [PCS_ON_ROUNDS] = {6e6, 100, 0, 0},
 };
 
 enum item { PROGRAM, RANKS, COLLECTIVES, PAYLOADS, RECORDS, GRADIENTS, TRAINING, ALL, ITEMS };
 
-static double payloads(const struct pcs_scenario *s, enum pcs_simulator machine)
+static double rank_bytes(const struct pcs_scenario *s, enum pcs_simulator machine)
 {
-    const double bytes = (double)s->collective.bytes;
+    const bool has_helper =
+        !pcs_kind_waits_for_all(s->collective.kind) || s->collective.buckets > 1;
 
-    if (pcs_kind_is_sparse(s->collective.kind))
-        return s->collective.kind == PCS_KIND_DENSE ? 4 * bytes * s->ranks : 0;
-    if (s->collective.payload == PCS_PAYLOAD_REAL || machine == PCS_ON_MPI)
-        return VECTORS * bytes * s->ranks;
-    return s->collective.kind == PCS_KIND_MPI ? bytes : 0;
+    return s->ranks * (footprints[machine].rank + (has_helper ? footprints[machine].helper : 0));
 }
 
-static double records(const struct pcs_scenario *s, enum pcs_simulator machine, bool has_folder)
+/* Each round shifts the bits of the rank that form a group, until they are the first ones again. */
+static int count_wagma_groupings(const struct pcs_scenario *s)
 {
-    const double row = has_folder && s->trace == PCS_TRACE_STEPS
-                           ? (double)sizeof(struct pcs_step_row) / s->sample
-                           : 0;
-    const double per_bucket = s->steps * row + fmin(s->steps, RECENT_CALLS) * RECORD_BYTES;
-    const int buckets = machine == PCS_ON_ROUNDS ? 1 : s->collective.buckets;
+    int n = 1;
 
-    return s->ranks * (s->steps * LATENCY_BYTES + buckets * per_bucket);
+    while (s->ranks > 1 && n * ilogb(s->collective.group) % ilogb(s->ranks) != 0)
+        n++;
+    return n;
 }
 
-static double gradients(const struct pcs_scenario *s)
+static double channels(const struct pcs_scenario *s, enum pcs_simulator machine)
 {
-    const double bytes = (double)s->collective.bytes;
+    const struct pcs_collective_spec *c = &s->collective;
+    const double groupings = c->kind == PCS_KIND_WAGMA ? count_wagma_groupings(s) : c->levels.n;
 
-    if (!pcs_kind_is_sparse(s->collective.kind) && s->sparse.partial == PCS_SPARSITY_NONE)
+    return s->ranks * (footprints[machine].channel * c->buckets * log2(2.0 * s->ranks) +
+                       GROUP_BYTES * groupings);
+}
+
+double pcs_estimate_calibration_memory(const struct pcs_scenario *scenario)
+{
+    struct pcs_scenario probe = *scenario;
+
+    probe.ranks = (int)fmin(probe.ranks, PCS_PROBE_RANKS);
+    probe.collective.buckets = (int)fmin(probe.collective.buckets, PCS_PROBE_BUCKETS);
+    return rank_bytes(&probe, PCS_ON_BUILT_IN) + channels(&probe, PCS_ON_BUILT_IN) +
+           scenario->ranks * NETWORK_BYTES;
+}
+
+double pcs_estimate_rounds_state(const struct pcs_scenario *s)
+{
+    return s->ranks * STATE_BYTES + ROUND_BYTES * s->steps / pcs_round_steps(&s->collective);
+}
+
+static double payloads(const struct pcs_scenario *s, enum pcs_simulator machine, double lag)
+{
+    const struct pcs_collective_spec *c = &s->collective;
+    const double queued = c->result == PCS_RESULT_IN_ORDER ? lag : 0;
+
+    if (pcs_kind_is_sparse(c->kind) || s->sparse.partial != PCS_SPARSITY_NONE ||
+        machine == PCS_ON_ROUNDS)
         return 0;
-    if (s->train.model != PCS_TRAIN_NONE) /* Gradient, residual and sum are dense. */
-        return 3 * bytes * s->ranks;
-    const double share = fmin(1, s->sparse.density * fmax(1, s->gradients.support));
-    return s->ranks * share * bytes / sizeof(float) * ENTRY_BYTES;
+    if (c->payload == PCS_PAYLOAD_REAL || machine == PCS_ON_MPI)
+        return (VECTORS + pcs_kind_has_groups(c->kind) + queued) * (double)c->bytes * s->ranks;
+    return c->kind == PCS_KIND_MPI ? (double)c->bytes : 0;
 }
 
-/* Each rank has weights, a gradient, a copy for measuring the drift, and perhaps a velocity. */
+/* The summary keeps a number for each step of a rank and each round of a bucket. A rank keeps the
+ * records of its calls until their round is over, and a result folder keeps all rows of steps. */
+static double records(const struct pcs_scenario *s, enum pcs_simulator machine, bool has_folder,
+                      double lag)
+{
+    const double buckets = s->collective.buckets, steps = s->steps;
+    const double rows = has_folder && s->trace == PCS_TRACE_STEPS ? ceil(steps / s->sample) : 0;
+    const double open_steps = fmin(steps, 1 + pcs_round_steps(&s->collective) + lag);
+    const double kept =
+        steps * (s->ranks + buckets + 1) * sizeof(double) + s->ranks * buckets * rows * ROW_BYTES;
+
+    if (machine == PCS_ON_ROUNDS)
+        return kept + pcs_rounds_work_bytes(s) + pcs_estimate_rounds_state(s);
+    return kept + s->ranks * buckets * open_steps * RECORD_BYTES;
+}
+
+/* Each rank has weights, a gradient, a copy for measuring the drift, and perhaps a velocity and
+   the weights and velocity of the last averaging. */
 static double training(const struct pcs_scenario *s)
 {
-    const double vectors = s->train.momentum > 0 ? 4 : 3;
+    const double vectors = 3 + (s->train.momentum > 0) +
+                           (s->collective.average == PCS_AVERAGE_WEIGHTS) +
+                           (s->collective.outer.momentum > 0);
 
     if (s->train.model == PCS_TRAIN_NONE)
         return 0;
@@ -75,28 +124,55 @@ static void estimate(const struct pcs_scenario *scenario, enum pcs_simulator mac
                      bool has_folder, double bytes[ITEMS])
 {
     const struct pcs_scenario s = pcs_scaled_scenario(scenario);
-    const struct footprint *footprint = &footprints[machine];
-    const bool has_helper = !pcs_kind_waits_for_all(s.collective.kind) || s.collective.buckets > 1;
+    const double lag = machine == PCS_ON_ROUNDS ? 0 : pcs_estimate_lag(&s);
 
-    bytes[PROGRAM] = footprint->program;
-    bytes[RANKS] = s.ranks * (footprint->rank + (has_helper ? footprint->helper : 0));
-    bytes[COLLECTIVES] = footprint->channel * s.ranks * s.collective.buckets * log2(2.0 * s.ranks);
-    bytes[PAYLOADS] = payloads(&s, machine);
-    bytes[RECORDS] = records(&s, machine, has_folder);
-    bytes[GRADIENTS] = gradients(&s);
+    bytes[PROGRAM] = footprints[machine].program;
+    bytes[RANKS] = rank_bytes(&s, machine);
+    bytes[COLLECTIVES] =
+        machine == PCS_ON_ROUNDS ? pcs_estimate_calibration_memory(&s) : channels(&s, machine);
+    bytes[PAYLOADS] = payloads(&s, machine, lag);
+    bytes[RECORDS] = records(&s, machine, has_folder, lag);
+    bytes[GRADIENTS] = s.ranks * pcs_estimate_sparse_bytes(&s);
     bytes[TRAINING] = training(&s);
     bytes[ALL] = 0;
     for (int i = 0; i < ALL; i++)
         bytes[ALL] += bytes[i];
 }
 
-double pcs_estimate_memory(const struct pcs_scenario *scenario, enum pcs_simulator machine,
-                           bool has_folder)
+struct pcs_memory_estimate pcs_estimate_memory(const struct pcs_scenario *scenario,
+                                               enum pcs_simulator machine, bool has_folder)
 {
     double bytes[ITEMS];
 
     estimate(scenario, machine, has_folder, bytes);
-    return bytes[ALL];
+    return (struct pcs_memory_estimate){.all = bytes[ALL],
+                                        .shared = footprints[PCS_ON_BUILT_IN].program,
+                                        .vectors =
+                                            bytes[PAYLOADS] + bytes[GRADIENTS] + bytes[TRAINING]};
+}
+
+enum pcs_status pcs_estimate_check_memory(const struct pcs_scenario *scenario,
+                                          enum pcs_simulator machine, bool has_folder,
+                                          struct pcs_memory_limit limit, struct pcs_error *error)
+{
+    const double unit = limit.bytes < 0x1p30 ? 0x1p20 : 0x1p30;
+    const char *name = limit.bytes < 0x1p30 ? "MiB" : "GiB";
+    double bytes[ITEMS];
+
+    estimate(scenario, machine, has_folder, bytes);
+    /* The ranks of a real MPI may be on other computers. */
+    const double needed = machine == PCS_ON_MPI ? bytes[RECORDS] : bytes[ALL];
+    if (needed <= limit.bytes)
+        return PCS_OK;
+    pcs_error_set(error,
+                  "the run takes about %.1f %s of memory, and this machine has %.1f %s for it "
+                  "(%s); expected a smaller run%s; `pcollsim run --estimate` lists the items",
+                  needed / unit, name, limit.bytes / unit, name, limit.source,
+                  has_folder && scenario->trace == PCS_TRACE_STEPS && bytes[RECORDS] > needed / 2
+                      ? ", or output.trace: rounds"
+                      : "");
+    error->failure = PCS_FAILURE_MEMORY;
+    return PCS_BAD_INPUT;
 }
 
 int pcs_estimate_print_memory(const struct pcs_scenario *scenario, enum pcs_simulator machine,

@@ -13,6 +13,7 @@
 static enum pcs_status fail(struct pcs_error *error, const char *what)
 {
     pcs_error_set(error, "%s: %s", what, strerror(errno));
+    pcs_error_blame(error, errno);
     return PCS_FAILED;
 }
 
@@ -27,8 +28,10 @@ int pcs_launch_write_file(const struct pcs_scenario *scenario, const char *folde
         reason = errno;
         rc = -1;
     }
-    return rc < 0 ? pcs_error_set(error, "cannot write %s/%s: %s", folder, name, strerror(reason))
-                  : 0;
+    if (rc >= 0)
+        return 0;
+    pcs_error_set(error, "cannot write %s/%s: %s", folder, name, strerror(reason));
+    return pcs_error_blame(error, reason);
 }
 
 /* ---- how it ended -----------------------------------------------------------------------------
@@ -73,6 +76,7 @@ static enum pcs_status explain(const char *launcher, const struct pcs_scenario *
     else
         pcs_error_set(error, "%s: no result", launcher);
     add_messages(child->messages, error);
+    error->failure = signal == SIGKILL ? PCS_FAILURE_MEMORY : pcs_failure_guess(child->messages);
     return child->exit_code == PCS_BAD_INPUT || is_refused ? PCS_BAD_INPUT : PCS_FAILED;
 }
 

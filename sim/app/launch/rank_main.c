@@ -19,6 +19,7 @@
 #include <simgrid/host.h>
 #include <xbt/config.h>
 
+#include "sim/app/estimate/estimate.h"
 #include "sim/app/launch/actual_platform.h"
 #include "sim/app/rank/mapping.h"
 #include "sim/app/rank/simulation.h"
@@ -211,8 +212,11 @@ static enum pcs_status create(const struct arguments *arguments, struct shared *
     const struct pcs_scenario sent = pcs_scaled_scenario(s);
     if (check_settings(&sent, &shared->command, error) != 0)
         return PCS_BAD_INPUT;
+    if (arguments->folder &&
+        pcs_estimate_check_memory(s, PCS_ON_SMPI, true, pcs_memory_available(), error) != PCS_OK)
+        return PCS_BAD_INPUT;
     /* Phantom buffers are shared blocks: with another setting SMPI would copy, and free, them as if
-       they were not. */
+          they were not. */
     sg_cfg_set_string("smpi/shared-malloc", "global");
     struct pcs_recorder *recorder = open_result(arguments, shared, error);
     if (!recorder)

@@ -1,32 +1,13 @@
 #include "sim/app/rank/simulation.h"
 
+#include <errno.h>
 #include <stdlib.h>
 
 #include "sim/app/rank/mapping.h"
 #include "sim/app/rank/sparse.h"
-#include "sim/text/memory.h"
 
 /* ---- life -------------------------------------------------------------------------------------
  */
-
-/* The summary keeps all latencies, and whoever wants the rows of steps keeps those. */
-static bool fits_memory(const struct pcs_scenario *s, const struct pcs_recorder *recorder,
-                        struct pcs_error *error)
-{
-    const double row =
-        recorder->wants[PCS_FILE_STEPS] ? (double)sizeof(struct pcs_step_row) / s->sample : 0;
-    const double calls = (double)s->ranks * s->steps * s->collective.buckets;
-    const double data = s->train.model == PCS_TRAIN_NONE ? 0 : pcs_train_data_bytes(&s->train);
-    const double needed = calls * ((double)sizeof(double) + row) + data;
-    const struct pcs_memory_limit limit = pcs_memory_available();
-    if (needed > limit.bytes)
-        pcs_error_set(
-            error,
-            "the run takes %.1f GiB of memory, and this machine has %.1f GiB for it (%s); expected "
-            "fewer steps, ranks or train.points",
-            needed / 0x1p30, limit.bytes / 0x1p30, limit.source);
-    return needed <= limit.bytes;
-}
 
 static bool has_draws(const struct pcs_scenario *s)
 {
@@ -59,8 +40,6 @@ enum pcs_status pcs_simulation_create(const struct pcs_scenario *scenario,
                                       pcs_own_allreduce *own_allreduce,
                                       struct pcs_simulation **simulation, struct pcs_error *error)
 {
-    if (!fits_memory(scenario, recorder, error))
-        return PCS_BAD_INPUT;
     struct pcs_simulation *sim = calloc(1, sizeof *sim);
     if (sim) {
         sim->scenario = scenario;
@@ -76,6 +55,7 @@ enum pcs_status pcs_simulation_create(const struct pcs_scenario *scenario,
     }
     pcs_simulation_destroy(sim);
     pcs_error_set(error, "out of memory");
+    pcs_error_blame(error, ENOMEM);
     return PCS_FAILED;
 }
 
@@ -108,6 +88,7 @@ enum pcs_status pcs_simulation_finish(struct pcs_simulation *sim, struct pcs_err
     const char *why = pcs_totals_finish(sim->totals);
     if (why) {
         pcs_error_set(error, "no result: %s", why);
+        pcs_error_blame(error, errno);
         return PCS_FAILED;
     }
     if (sim->limit)

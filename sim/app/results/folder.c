@@ -19,6 +19,7 @@
 static enum pcs_status fail(struct pcs_error *error, const char *what, const char *path)
 {
     pcs_error_set(error, "cannot %s %s: %s", what, path, strerror(errno));
+    pcs_error_blame(error, errno);
     return PCS_FAILED;
 }
 

@@ -120,6 +120,7 @@ enum pcs_status pcs_result_folder_open(struct pcs_result_folder *result, const c
     if (result->ranks && open_traces(result))
         return PCS_OK;
     pcs_error_set(error, "cannot write %s: %s", path, strerror(errno));
+    pcs_error_blame(error, errno);
     pcs_result_folder_close(result);
     return PCS_FAILED;
 }
@@ -212,5 +213,6 @@ int pcs_result_folder_publish(struct pcs_result_folder *result, const char *mach
     errno = 0;
     if (write_rest(result, machine) == 0)
         return pcs_folder_publish(&result->folder, error);
-    return pcs_error_set(error, "cannot write %s: %s", result->folder.target, strerror(errno));
+    pcs_error_set(error, "cannot write %s: %s", result->folder.target, strerror(errno));
+    return pcs_error_blame(error, errno);
 }

@@ -29,12 +29,19 @@ struct pcs_totals {
     uint32_t syncs_n;
     uint32_t steps; /* that each rank ran */
     const char *error;
+    bool lacks_memory;
 };
 
 static void fail(struct pcs_totals *c, const char *error)
 {
     if (!c->error)
         c->error = error;
+}
+
+static void fail_for_memory(struct pcs_totals *c)
+{
+    c->lacks_memory = true;
+    fail(c, "out of memory");
 }
 
 static bool traffic_is_known(const struct pcs_scenario *scenario)
@@ -92,7 +99,7 @@ static void add_step(struct pcs_totals *c, const struct pcs_record_row *mine, in
     row->bytes_sent = known ? (int64_t)mine->round.bytes : PCS_UNKNOWN;
     row->messages_sent = known ? (int64_t)mine->round.messages : PCS_UNKNOWN;
     if (pcs_summary_add_step(c->summary, row) != 0)
-        fail(c, "out of memory");
+        fail_for_memory(c);
     pcs_recorder_tell(c->recorder, &told);
 }
 
@@ -159,7 +166,7 @@ static void finish_round(struct pcs_totals *c, struct total *total, uint32_t rou
         fail(c, "the collective counted other participants than the ranks recorded");
     pcs_recorder_tell(c->recorder, &(struct pcs_trace_row){.file = PCS_FILE_ROUNDS, .round = *row});
     if (pcs_summary_add_round(c->summary, row) != 0)
-        fail(c, "out of memory");
+        fail_for_memory(c);
 }
 
 /* ---- averagings of the weights ----------------------------------------------------------------
@@ -212,7 +219,7 @@ static void add_first(struct pcs_totals *c, int rank, struct pcs_record *record)
     if (has_round && !*round)
         *round = calloc(1, sizeof **round + (size_t)record->buckets * sizeof *(*round)->totals);
     if (has_round && !*round)
-        fail(c, "out of memory");
+        fail_for_memory(c);
     for (int b = 0; b < record->buckets && !c->error; b++) {
         if (r < record->steps)
             add_step(c, &rows[b], rank, r, b);
@@ -240,6 +247,7 @@ void pcs_totals_add_rest(struct pcs_totals *c, int rank, struct pcs_record *reco
 
 const char *pcs_totals_finish(struct pcs_totals *c)
 {
+    errno = c->lacks_memory ? ENOMEM : 0;
     if (c->error)
         return c->error;
     tell_syncs(c);

@@ -34,7 +34,7 @@ void pcs_totals_add_rest(struct pcs_totals *totals, int rank, struct pcs_record 
  * figures. The run is sound when every round was completed by every rank, and the participation
  * counted by the collective is that of the ranks' own records.
  *
- * @return NULL, or a constant sentence: why there is no result
+ * @return NULL, or a constant sentence: why there is no result. Then errno is ENOMEM or 0.
  */
 const char *pcs_totals_finish(struct pcs_totals *totals);
 

@@ -144,6 +144,7 @@ static enum pcs_status calibrate(struct calibrator *c, const struct pcs_rounds_w
     const struct pcs_scenario *s = &c->job.scenario;
     if (!c->job.places) {
         pcs_error_set(error, "platform: %s", strerror(errno));
+        pcs_error_blame(error, errno);
         return PCS_FAILED;
     }
     if (!read_arrivals(c, work))

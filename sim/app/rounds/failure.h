@@ -12,6 +12,7 @@
 static inline enum pcs_status pcs_rounds_out_of_memory(struct pcs_error *error)
 {
     pcs_error_set(error, "out of memory");
+    error->failure = PCS_FAILURE_MEMORY;
     return PCS_FAILED;
 }
 

@@ -1,28 +1,8 @@
 #include "sim/app/rounds/machine.h"
 
 #include "sim/app/rounds/failure.h"
-#include "sim/text/memory.h"
 
 #define TESTED_ROUNDS 32
-
-/* The summary keeps all latencies, and a result directory keeps the rows of steps. */
-static bool fits_memory(const struct pcs_scenario *s, const struct pcs_recorder *recorder,
-                        struct pcs_error *error)
-{
-    const double rows =
-        recorder->wants[PCS_FILE_STEPS] ? (double)s->collective.buckets / s->sample : 0;
-    const double needed =
-        pcs_rounds_work_bytes(s) +
-        (double)s->ranks * s->steps * (sizeof(double) + rows * sizeof(struct pcs_step_row));
-    const struct pcs_memory_limit limit = pcs_memory_available();
-    if (needed > limit.bytes)
-        pcs_error_set(error,
-                      "the run needs %.1f GiB of memory, but the limit is %.1f GiB (%s); expected "
-                      "fewer steps or ranks%s",
-                      needed / 0x1p30, limit.bytes / 0x1p30, limit.source,
-                      rows > 0 ? ", or output.trace: rounds" : "");
-    return needed <= limit.bytes;
-}
 
 static void write_figures(const struct pcs_scenario *s, struct pcs_summary *summary,
                           struct pcs_recorder *recorder)
@@ -75,8 +55,6 @@ enum pcs_status pcs_rounds_machine_simulate(const struct pcs_scenario *scenario,
 {
     struct pcs_rounds_work work = {.work_s = NULL};
     struct pcs_rounds_calibration *calibration = NULL;
-    if (!fits_memory(scenario, recorder, error))
-        return PCS_BAD_INPUT;
     enum pcs_status status = pcs_rounds_work_draw(scenario, recorder->stop, &work, error);
     if (status == PCS_OK)
         status = pcs_rounds_calibrate(scenario, &work, recorder->stop, &calibration, error);

@@ -1,5 +1,6 @@
 #include "sim/app/rounds/probe.h"
 
+#include <errno.h>
 #include <math.h>
 
 #include "sim/machine/built_in.h"
@@ -85,7 +86,10 @@ static enum pcs_status run_trial(struct trial *t, struct pcs_error *error)
                                          .stop = t->probe->stop};
     for (int round = 0; round < t->rounds_n; round++)
         t->rounds[round].first_return_s = INFINITY;
-    return pcs_built_in_run(&machine, error->text, sizeof error->text) == 0 ? PCS_OK : PCS_FAILED;
+    if (pcs_built_in_run(&machine, error->text, sizeof error->text) == 0)
+        return PCS_OK;
+    pcs_error_blame(error, errno);
+    return PCS_FAILED;
 }
 
 static double duration_s(const struct observed_round *round)

@@ -62,7 +62,7 @@ static int read_scenario(const struct platform_options *values, const char *mode
 {
     static const char text[] = "ranks: 1\ncollective: {kind: sync, bytes: 1GiB}\n";
     struct pcs_words overrides = {0};
-    struct pcs_error error = {"out of memory"};
+    struct pcs_error error = {.text = "out of memory"};
     int rc = -1;
 
     pcs_words_add(&overrides, "ranks=%s", values->ranks ? values->ranks : CHECK_RANKS);

@@ -156,7 +156,7 @@ int pcs_report_print(const struct pcs_report *report, FILE *out)
 
 int pcs_report_show(const char *command, const char *folder, const char *file)
 {
-    struct pcs_error error = {"out of memory"};
+    struct pcs_error error = {.text = "out of memory"};
     struct pcs_report report = {.runs = NULL};
 
     const struct pcs_file_path path = pcs_path("%s/%s", folder, file);

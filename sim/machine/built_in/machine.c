@@ -1,5 +1,6 @@
 #include "sim/machine/built_in/machine.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -118,10 +119,12 @@ int pcs_built_in_run(const struct pcs_built_in *settings, char *error, size_t er
     snprintf(error, error_size, "out of memory"); /* until everything is allocated */
     if (!machine.hosts || pcs_stacks_init(&machine.stacks, actors, error, error_size) != 0) {
         free(machine.hosts);
+        errno = ENOMEM;
         return -1;
     }
     if (pcs_traffic_init(&machine.traffic, settings->network, pcs_mail_arrive) == 0) {
         error[0] = '\0';
+        errno = 0; /* A rank that cannot allocate ends the run before anything else sets it. */
         machine.traffic.kernel.stop = settings->stop;
         machine.traffic.kernel.shuffle = settings->shuffle;
         for (int rank = 0; rank < settings->ranks; rank++)
@@ -134,6 +137,8 @@ int pcs_built_in_run(const struct pcs_built_in *settings, char *error, size_t er
         else if (machine.running > 0 && error[0] == '\0')
             explain_deadlock(&machine);
     }
+    const int reason = errno;
     release(&machine);
+    errno = reason;
     return error[0] == '\0' ? 0 : -1;
 }

@@ -12,7 +12,7 @@
 #include "sim/store/file_lock.h"
 #include "sim/text/output_file.h"
 
-enum { TEXT, RESULTS, PARTS }; /* bytes */
+enum { TEXT, RESULTS, SUBMISSION }; /* bytes; those of parts 1 to N follow */
 
 /** @return whether those at work, if any, do parts of the same */
 static bool join(int fd, bool is_first, const struct pcs_plan *plan, int parts)
@@ -71,7 +71,7 @@ enum pcs_status pcs_sweep_lock_part(struct pcs_sweep_lock *lock, const struct pc
     }
     if (!join(lock->fd, first == PCS_LOCK_HELD, plan, part.n))
         return tell(lock->folder, "another sweep", error);
-    if (pcs_file_lock(lock->fd, PARTS + part.i, PCS_LOCK_TRY) != PCS_LOCK_HELD)
+    if (pcs_file_lock(lock->fd, SUBMISSION + part.i, PCS_LOCK_TRY) != PCS_LOCK_HELD)
         return tell(lock->folder, part.n > 1 ? "the same part" : "the same sweep", error);
     return PCS_OK;
 }
@@ -80,4 +80,9 @@ enum pcs_status pcs_sweep_lock_part(struct pcs_sweep_lock *lock, const struct pc
 void pcs_sweep_lock_results(const struct pcs_sweep_lock *lock)
 {
     pcs_file_lock(lock->fd, RESULTS, PCS_LOCK_WAIT);
+}
+
+void pcs_sweep_lock_submission(const struct pcs_sweep_lock *lock)
+{
+    pcs_file_lock(lock->fd, SUBMISSION, PCS_LOCK_WAIT);
 }

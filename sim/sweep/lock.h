@@ -29,4 +29,7 @@ enum pcs_status pcs_sweep_lock_part(struct pcs_sweep_lock *lock, const struct pc
 /** Wait until no other part collects, and be the one that does. */
 void pcs_sweep_lock_results(const struct pcs_sweep_lock *lock);
 
+/** Wait until no other command is submitting a job for the folder. */
+void pcs_sweep_lock_submission(const struct pcs_sweep_lock *lock);
+
 #endif

@@ -16,11 +16,11 @@ enum pcs_status pcs_sweep_run_on_hosts(const struct pcs_plan *plan,
 
 /**
  * Submit the parts as an array job, unless the folder's last job is still queued or running.
- * With --wait, wait for the job.
+ * It is an error if that job does other work. With --wait, wait for the job.
  *
  * @param is_running  set to whether the job goes on
  */
-enum pcs_status pcs_sweep_run_on_slurm(const struct pcs_plan *plan,
+enum pcs_status pcs_sweep_run_on_slurm(struct pcs_plan *plan,
                                        const struct pcs_sweep_request *request, bool *is_running,
                                        struct pcs_error *error);
 

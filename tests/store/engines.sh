@@ -15,7 +15,9 @@ echo '42;cluster'
 END
 cat > bin/squeue << 'END'
 #!/bin/sh
-cat "$HERE/queue"
+# The job is in a hidden partition of another cluster. The file busy makes one query fail.
+if rm "$HERE/busy" 2> /dev/null; then exit 1; fi
+case "$*" in *--all*--clusters=cluster*) cat "$HERE/queue" ;; esac
 END
 chmod +x bin/*
 export HERE=$PWD PATH=$PWD/bin:$PATH
@@ -26,14 +28,39 @@ to_do 6 "${slurm[@]}"
 for word in array=1-1,3-4%2 partition=p account=mine time=10 mem=1048576K; do
     says submitted "^--$word$"
 done
+touch busy
 to_do 6 "${slurm[@]}"
 says err 'job 42 is still working'
+for other in --set=ranks=3 --keep-runs --machine=smpi; do
+    call 1 sweep "${slurm[@]}" "$other"
+    says err 'job 42 is still working .* another sweep'
+done
 equal "$(grep -c ^--wrap submitted)" 1
 for task in 1 3 4; do
     (cd "$folder" && sed -n 's/^--wrap=//p' ../submitted | SLURM_ARRAY_TASK_ID=$task sh)
 done
 identical reference/results.csv "$folder/results.csv"
 to_do 0 "${slurm[@]}" --wait
+
+# Tiny runs share a job, and long ones do not. Two commands at once submit one job.
+echo '{format: 1, scenario: small.yaml, repeat: 3000}' > many.yaml
+rm submitted
+"$pcollsim" sweep many.yaml -o tiny --engine slurm 2> first &
+to_do 3000 many.yaml -o tiny --engine slurm
+wait $!
+sed -i s/3000/6/ many.yaml
+to_do 6 many.yaml -o long --engine slurm --set={ranks=4096,steps=10000}
+equal "$(grep ^--array submitted | xargs)" '--array=1-1 --array=1-6'
+
+# --wait outlasts a query that fails. This job has ended when sbatch returns.
+cat > bin/sbatch << 'END'
+#!/bin/sh
+printf '%s\n' "$@" | sed -n 's/^--wrap=//p' | SLURM_ARRAY_TASK_ID=1 sh
+touch "$HERE/busy"
+echo 43
+END
+to_do 6 many.yaml -o waited --engine slurm --wait
+says err 'the results are in waited/results.csv'
 
 printf '#!/bin/sh\necho invalid partition >&2\nexit 1\n' > bin/sbatch
 call 1 sweep w.yaml -o refused --engine slurm

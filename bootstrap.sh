@@ -159,6 +159,9 @@ case "$1" in
         build sanitizers
         say "long tests under the address and undefined-behaviour sanitizers"
         ctest --preset sanitizers-long -j "$(job_count)"
+        build ubsan
+        say "long tests of SMPI under the undefined-behaviour sanitizer"
+        ctest --preset ubsan-smpi -j "$(job_count)"
         ;;
     test-cluster)
         confirm_services

@@ -39,7 +39,7 @@ done
 measure built-in ranks=32 collective.{kind=majority,sparse=topka,late=replace,bytes=500KB,density=3%}
 for kind in sync topka oktopk; do
     measure built-in ranks=16 steps=6 "collective={kind: $kind}" \
-        train.{model=mlp,hidden=1200,points=256,batch=32,eval_points=16,momentum=0.9}
+        train.{model=perceptron,hidden=1200,points=256,batch=32,eval_points=16,momentum=0.9}
 done
 measure rounds ranks=500 steps=300 collective.{kind=quorum,arrivals=80%,buckets=8,in_turn=true}
 measure rounds ranks=100000 steps=48 collective.kind=local-sgd platform.preset=a100-hdr output.trace=rounds

@@ -25,6 +25,6 @@ foreach(area sparse sparse_indices sparse_volume sparse_partial)
   target_sources(machine_${area} PRIVATE ../helpers/sparse_ranks.c)
 endforeach()
 pcs_add_criterion_test(machine agreement PARTS machine SANITIZED_LONG TIMEOUT 300
-  SOURCES agreement.c LIBS pcs_simulate pcs_built_in)
+  SOURCES agreement.c facts.c LIBS pcs_simulate pcs_built_in)
 add_dependencies(machine_agreement pcollsim-rank)
 pcs_add_criterion_test(machine gpus PARTS platforms SOURCES gpus.c LIBS pcs_simulate pcs_built_in)

@@ -18,3 +18,10 @@ pcs_add_script_test(store plain_smpirun PARTS run TIMEOUT 300)
 pcs_add_script_test(store spreadsheet PARTS report sweep)
 pcs_add_script_test(store sweep_options PARTS sweep TIMEOUT 300)
 pcs_add_script_test(store user_files PARTS run sweep TIMEOUT 300)
+
+pcs_add_criterion_test(store properties PARTS scenario run report machine SANITIZED_LONG CASES "hundreds/*"
+  SOURCES properties.c random_scenario.c ../machine/facts.c ../unit/scenario_file.c
+  LIBS pcs_simulate pcs_built_in)
+add_dependencies(store_properties pcollsim-rank)
+pcs_add_criterion_cases(store.properties_long store_properties "thousands/*"
+  PARTS scenario run report machine LONG TIMEOUT 600)

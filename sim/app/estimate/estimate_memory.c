@@ -16,7 +16,7 @@
 #define RECORD_BYTES (1.5 * sizeof(struct pcs_record_row))
 #define ROW_BYTES (1.15 * sizeof(struct pcs_step_row))
 #define VECTORS 3.7        /* of a rank with real payloads: its own, the engine's, and in flight */
-#define GROUP_BYTES 1400.0 /* per rank and way of grouping the ranks */
+#define GROUP_BYTES 1400.0 /* per rank and further way of grouping the ranks */
 
 /* The rounds machine. */
 #define STATE_BYTES 100.0 /* per rank */
@@ -43,20 +43,11 @@ static double rank_bytes(const struct pcs_scenario *s, enum pcs_simulator machin
     return s->ranks * (footprints[machine].rank + (has_helper ? footprints[machine].helper : 0));
 }
 
-/* Each round shifts the bits of the rank that form a group, until they are the first ones again. */
-static int count_wagma_groupings(const struct pcs_scenario *s)
-{
-    int n = 1;
-
-    while (s->ranks > 1 && n * ilogb(s->collective.group) % ilogb(s->ranks) != 0)
-        n++;
-    return n;
-}
-
 static double channels(const struct pcs_scenario *s, enum pcs_simulator machine)
 {
     const struct pcs_collective_spec *c = &s->collective;
-    const double groupings = c->kind == PCS_KIND_WAGMA ? count_wagma_groupings(s) : c->levels.n;
+    const struct pcoll_grouping grouping = pcs_grouping_of(c);
+    const int groupings = pcoll_partitions_n(&grouping, s->ranks) - 1;
 
     return s->ranks * (footprints[machine].channel * c->buckets * log2(2.0 * s->ranks) +
                        GROUP_BYTES * groupings);

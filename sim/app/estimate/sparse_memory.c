@@ -7,17 +7,17 @@
 #include "sim/app/estimate/growth.h"
 #include "workloads/gradient_table.h"
 
-#define DRAWN_BYTES 48.0    /* per entry of a gradient, for drawing and selecting */
-#define RESIDUAL_BYTES 16.0 /* an entry, and its copy while the next gradient is added */
-#define GATHERED_BYTES 20.0 /* per entry of all ranks, for gathering and merging */
-#define ROTATED_BYTES 7.0   /* on top, unless the ranks are a power of two */
-#define PARTIAL_BYTES 41.0  /* instead, in the engine's buffers */
-#define SUM_BYTES 12.5      /* per entry of the sum over all ranks */
-#define DENSE_SUM_BYTES 7.0 /* per element, once topkdsa sends the sum as a vector */
-#define DENSE_BYTES 10.0    /* per element, for the kind dense */
-#define PEER_BYTES 100.0    /* per rank that has a region */
-/* Per element in training, where oktopk's residual outgrows its thresholds. */
-#define OVERSHOOT_BYTES 30.0
+#define DRAWN_BYTES 48.0     /* per entry of a gradient, for drawing and selecting */
+#define RESIDUAL_BYTES 16.0  /* an entry, and its copy while the next gradient is added */
+#define GATHERED_BYTES 20.0  /* per entry of all ranks, for gathering and merging */
+#define ROTATED_BYTES 7.0    /* on top, unless the ranks are a power of two */
+#define PARTIAL_BYTES 41.0   /* instead, in the engine's buffers */
+#define SUM_BYTES 12.5       /* per entry of the sum over all ranks */
+#define DENSE_SUM_BYTES 7.0  /* per element, once topkdsa sends the sum as a vector */
+#define DENSE_BYTES 10.0     /* per element, for the kind dense */
+#define PEER_BYTES 100.0     /* per rank that has a region */
+#define TRAINED_BYTES 10.0   /* per element in training, where gradient and residual are dense */
+#define OVERSHOOT_BYTES 10.0 /* on top, as oktopk's residual outgrows its thresholds */
 /* The corrections of nudging: vgg raise a threshold by at most this factor. */
 #define VGG_RAISE 1.486
 #define POINTS 64
@@ -83,8 +83,8 @@ double pcs_estimate_sparse_bytes(const struct pcs_scenario *s)
 
     if (elements < 1 || (!pcs_kind_is_sparse(kind) && s->sparse.partial == PCS_SPARSITY_NONE))
         return 0;
-    if (s->train.model != PCS_TRAIN_NONE) /* The residual is a dense vector. */
-        return elements * (sizeof(float) + (kind == PCS_KIND_OKTOPK ? OVERSHOOT_BYTES : 0)) +
+    if (s->train.model != PCS_TRAIN_NONE)
+        return (TRAINED_BYTES + (kind == PCS_KIND_OKTOPK ? OVERSHOOT_BYTES : 0)) * elements +
                exchange_bytes(s, elements, pcs_sparse_k(s));
     const double support = fmax(count_support(s, elements), 1);
     double selected = kind == PCS_KIND_DENSE ? support : fmin(pcs_sparse_k(s), support);

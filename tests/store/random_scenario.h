@@ -1,0 +1,17 @@
+/*
+ * Small legal scenarios, drawn from the table of keys and the table of distributions. A new key of
+ * a known type is drawn without a change here.
+ */
+#ifndef PCS_TESTS_STORE_RANDOM_SCENARIO_H
+#define PCS_TESTS_STORE_RANDOM_SCENARIO_H
+
+#include "sim/scenario/key.h"
+#include "sim/text/words.h"
+
+/** Write the data files that drawn scenarios name into the current directory. */
+void random_scenario_write_files(void);
+
+/** @param settings  receives the "KEY=VALUE" of which the scenario consists */
+void random_scenario(unsigned seed, struct pcs_scenario *scenario, struct pcs_words *settings);
+
+#endif

@@ -66,28 +66,34 @@ static void restore_case(const struct pcs_csv_reader *csv)
 int pcs_saved_table_header(struct pcs_csv_reader *csv)
 {
     csv->is_resaved = true;
-    /* A title, or the line "sep=;", fills only one cell. */
-    for (int i = 0; i == 0 || (i <= TITLE_LINES_MAX && count_filled(csv) < 2); i++) {
+    csv->separator = 0;
+    int rc = pcs_csv_reader_line(csv);
+    if (rc <= 0)
+        return rc < 0 ? -1 : pcs_csv_reader_refuse_start(csv, "empty file, expected a header line");
+    /* A title, or the line "sep=;", fills only one cell. The error stands if no header follows. */
+    if (count_filled(csv) < 2)
+        pcs_csv_reader_refuse_at(csv, strchr(csv->fields[0], '\0'),
+                                 "no column run_id in the header");
+    for (int i = 0; rc > 0 && count_filled(csv) < 2; i++) {
         csv->separator = 0;
-        const int rc = pcs_csv_reader_line(csv);
-        if (rc < 0)
-            return -1;
-        if (rc == 0)
-            return pcs_csv_reader_refuse_start(csv, i ? "no columns, expected a header line"
-                                                      : "empty file, expected a header line");
+        rc = i < TITLE_LINES_MAX ? pcs_csv_reader_line(csv) : -1;
     }
+    if (rc <= 0)
+        return -1;
     restore_case(csv);
     csv->has_notes_first = pcs_saved_table_is_added(csv->fields[0]);
     return pcs_csv_reader_take_header(csv);
 }
 
-/* Of the columns that can be last, only this one shows whether its value is complete. */
+/* A machine shows whether its name is complete. A number shows only whether it is there. */
 static bool is_cut_off(const struct pcs_csv_reader *csv)
 {
     static const char *const machines[] = {"built-in", "smpi", "mpi", "rounds"};
 
     if (csv->fields_n != csv->width)
         return csv->fields_n < csv->width;
+    if (strcmp(csv->names[csv->width - 1], "sim_time_s") == 0)
+        return !*csv->fields[csv->width - 1];
     for (size_t i = 0; i < sizeof machines / sizeof *machines; i++) {
         if (strcmp(csv->fields[csv->width - 1], machines[i]) == 0)
             return false;
@@ -111,7 +117,7 @@ int pcs_saved_table_next(struct pcs_csv_reader *csv)
         csv->fields[csv->fields_n++] = end;
     if (csv->lacks_line_end && is_cut_off(csv))
         return pcs_csv_reader_refuse_at(
-            csv, end, "cut off: the last row is incomplete, expected a complete file");
+            csv, end, "cut off: the last line has no line feed, expected a complete file");
     return pcs_csv_reader_check_width(csv);
 }
 

@@ -9,22 +9,24 @@ cp sweep/results.csv clean.csv
 call 0 report sweep
 mv out expected
 
-german() { sed -E 's/,/;/g; 2,$s/\./,/g; s/true/WAHR/; s/$/\r/'; }
-quoted_commas() { sed -E '2,$s/([0-9]+)\.([0-9e-]+)/"\1,\2"/g; s/true/TRUE/'; }
-no_line_end() { head -c -1; }
-old_mac() { tr '\n' '\r'; }
-unicode_text() { tr , '\t' | iconv -t UTF-16; }
-titled() { printf 'sep=;\nMy sweep;;;\n' && german; }
-floats() { sed -E '2,$s/,8,/,8.0,/; s/,4096,/,4.096E+03,/'; }
-capitals() { sed '1s/.*/\U&/'; }
-for form in german quoted_commas no_line_end old_mac unicode_text titled floats capitals; do
-    "$form" < clean.csv > sweep/results.csv
+# saved_by COMMAND...: the table after this filter is as good as the clean one.
+saved_by() {
+    "$@" < clean.csv > sweep/results.csv
     call 0 report sweep
-    cmp expected out || fail "the report differs for the form $form"
+    cmp expected out || fail "the report differs after $*"
     call 0 report sweep --detail
     to_do 0 w.yaml -o sweep
     identical clean.csv sweep/results.csv
-done
+}
+german='s/,/;/g; 1!s/\./,/g; s/true/WAHR/; s/$/\r/'
+saved_by sed "$german"
+saved_by sed "$german; 1s/^/sep=;\nMy sweep;;;\n/"
+saved_by sed -E 's/([0-9]+)\.([0-9e-]+)/"\1,\2"/g; s/true/TRUE/'
+saved_by sed 's/,8,/,8.0,/; s/,4096,/,4.096E+03,/'
+saved_by sed '1s/.*/\U&/'
+saved_by head -c -1
+saved_by tr '\n' '\r'
+saved_by sh -c "tr , '\t' | iconv -t UTF-16"
 
 # Rounded figures still belong to the kept traces.
 sed -E 's/(\.0*[0-9]{6})[0-9]+/\1/g' clean.csv > sweep/results.csv

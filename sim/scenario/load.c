@@ -90,15 +90,25 @@ int pcs_scenario_set(struct pcs_document *document, struct pcs_node *root, const
 /* ---- keys --------------------------------------------------------------------------------- */
 
 /* Add a line for the user. @return 0, or -1 when there is no memory */
+static int add_line(char **lines, const char *line)
+{
+    char *longer;
+
+    if (asprintf(&longer, "%s%s\n", *lines ? *lines : "", line) < 0)
+        return -1;
+    free(*lines);
+    *lines = longer;
+    return 0;
+}
+
 static int tell(struct pcs_scenario *scenario, const char *line)
 {
-    char *lines;
+    return add_line(&scenario->left_out, line);
+}
 
-    if (asprintf(&lines, "%s%s\n", scenario->left_out ? scenario->left_out : "", line) < 0)
-        return -1;
-    free(scenario->left_out);
-    scenario->left_out = lines;
-    return 0;
+static int tell_of_data(struct pcs_scenario *scenario, const char *line)
+{
+    return add_line(&scenario->data_notes, line) < 0 ? -1 : tell(scenario, line);
 }
 
 /* Whether an override may be why a key does not apply, or is not there: it gave a key that this one
@@ -187,7 +197,7 @@ static int note_import_warnings(struct pcs_scenario *s, const struct pcs_delay_s
         if (note_import_warnings(s, &model->of[i]) < 0)
             return -1;
     }
-    return model->table && model->table->warnings ? tell(s, model->table->warnings) : 0;
+    return model->table && model->table->warnings ? tell_of_data(s, model->table->warnings) : 0;
 }
 
 /* Say which measured times are used more than once. */
@@ -294,7 +304,7 @@ static int note_stored_data(struct pcs_stored_scenario *stored, struct pcs_scena
     pcs_stored_scenario_check_data(stored, scenario);
     int rc = stored->notes.failed ? -1 : 0;
     for (int i = 0; rc == 0 && i < stored->notes.items_n; i++)
-        rc = tell(scenario, stored->notes.items[i]);
+        rc = tell_of_data(scenario, stored->notes.items[i]);
     return rc < 0 ? pcs_error_set(error, "out of memory") : 0;
 }
 
@@ -346,6 +356,7 @@ void pcs_scenario_fini(struct pcs_scenario *scenario)
 {
     free(scenario->name);
     free(scenario->left_out);
+    free(scenario->data_notes);
     free(scenario->platform.file);
     free(scenario->platform.hostfile);
     free(scenario->platform.placement_file);

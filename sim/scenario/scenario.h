@@ -158,6 +158,7 @@ struct pcs_scenario {
     uint32_t sample; /**< traces have the rows of each such step and round, from 0 on; 1 = all */
     char *left_out;  /**< for the user: a line for each key of the file that does not apply any more
                         because of an override, and for measured times that are repeated; or NULL */
+    char *data_notes;       /**< those of these lines that cast doubt on its data files; or NULL */
     bool has_auto_schedule; /**< the schedule was `auto` before loading resolved it */
     bool is_format_0;       /**< it was loaded with the defaults of release 0.1.0 */
 };

@@ -56,6 +56,13 @@ for edit in 'y/,/;/' 'y/,./;,/' 'y/,/\t/' 'y/,./\t,/'; do
     check 0 2 'If it means 1328, .* --decimal'
     says err --decimal
 done
+# The warning also reaches those who name the log in a scenario or a model.
+call 0 compare run-log.csv/scenario.yaml --rules solo --seeds 1
+says out --decimal
+for operand in run-log.csv/scenario.yaml '{distribution: trace, file: log.csv}'; do
+    call 0 workload "$operand"
+    says err --decimal
+done
 # 987 beside 1,328 shows that the comma separates thousands.
 sed -i '2s/1,.*/987/' log.csv
 call 0 workload import log.csv -o imported.csv

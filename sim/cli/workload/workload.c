@@ -17,6 +17,7 @@
 #include "sim/scenario/delay_spec.h"
 #include "sim/text/quantity.h"
 #include "workloads/distributions/exact/marginal.h"
+#include "workloads/table.h"
 
 #define RANKS_STANDARD 8
 #define SAMPLES_MAX 100000000 /* 800 MB */
@@ -113,6 +114,14 @@ static int check(const struct options *values, struct pcs_sample *sample)
 
 /* ---- output ------------------------------------------------------------------------------- */
 
+static void print_warnings(const struct pcs_delay_spec *model)
+{
+    for (int i = 0; i < model->of_n; i++)
+        print_warnings(&model->of[i]);
+    if (model->table && model->table->warnings)
+        fprintf(stderr, "%s\n", model->table->warnings);
+}
+
 /** Check that no output replaces another, a file of another kind, or a data file of @p spec. */
 static bool outputs_are_safe(const struct options *values, const struct pcs_delay_spec *spec)
 {
@@ -190,6 +199,7 @@ static int describe_model(const struct options *values, const char *text)
     if (pcs_delay_spec_parse(text, &spec, &error) < 0) {
         fprintf(stderr, "%s\n", error.text);
     } else if (outputs_are_safe(values, &spec)) {
+        print_warnings(&spec);
         sample.ranks = ranks_of(&spec) > 0 ? ranks_of(&spec) : least_ranks(&spec);
         sample.work_s = pcs_delay_find(&spec, &pcs_noise) ? NAN : 0;
         code = draw_and_write(values, &sample);
@@ -210,6 +220,8 @@ static int describe_scenario(const struct options *values, const char *path)
         fprintf(stderr, "%s\n", error.text);
         return PCS_EXIT_BAD;
     }
+    if (scenario.data_notes)
+        fputs(scenario.data_notes, stderr);
     struct pcs_sample sample = {.spec = is_compute ? &scenario.compute : &scenario.delay,
                                 .purpose = is_compute ? PCS_PURPOSE_COMPUTE : PCS_PURPOSE_DELAY,
                                 .seed = scenario.seed,

@@ -11,6 +11,7 @@
 #include <gsl/gsl_errno.h>
 
 #include "analysis/report/report_page.h"
+#include "sim/app/estimate/cost.h"
 #include "sim/app/execute.h"
 #include "sim/app/launch/smpirun.h"
 #include "sim/app/results/folder.h"
@@ -188,6 +189,8 @@ static void check_on(enum pcs_simulator machine, const struct pcs_scenario *scen
         (struct pcs_recorder){.context = &t,
                               .row = keep_row,
                               .wants = {[PCS_FILE_STEPS] = true, [PCS_FILE_ROUNDS] = true}};
+    const double estimated_s = pcs_estimate_run_s(scenario, machine);
+    CHECK(&t, estimated_s > 0 && isfinite(estimated_s));
     pcs_execute(&t.execution, &stop);
     if (!has_overflowed(&t.execution) &&
         check(&t, t.execution.status == PCS_OK, t.execution.error.text)) {

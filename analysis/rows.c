@@ -70,6 +70,8 @@ static const char *field_of(enum pcs_column_type type, const void *member,
         return text;
     case PCS_COLUMN_TEXT:
         return *(const char *const *)member;
+    case PCS_COLUMN_LIST:
+        return *(const char *const *)member ? *(const char *const *)member : "";
     case PCS_COLUMN_WORD:
         return member;
     }
@@ -194,6 +196,9 @@ static int take(const struct pcs_csv_reader *reader, int i, const struct pcs_col
     case PCS_COLUMN_TEXT:
         if (!*text)
             return pcs_csv_reader_refuse(reader, i, "expected a name");
+        *(const char **)member = text;
+        break;
+    case PCS_COLUMN_LIST:
         *(const char **)member = text;
         break;
     case PCS_COLUMN_WORD:

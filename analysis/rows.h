@@ -21,6 +21,7 @@ enum pcs_column_type {
     PCS_COLUMN_FIGURE, /**< the same; empty: NAN */
     PCS_COLUMN_LOSS,   /**< double of any sign, or infinite; empty: NAN */
     PCS_COLUMN_TEXT,   /**< const char *, which the reader borrows until the next line */
+    PCS_COLUMN_LIST,   /**< the same, but it may be empty; NULL is written as empty */
     PCS_COLUMN_WORD,   /**< char[]; is not read back */
 };
 
@@ -39,6 +40,7 @@ struct pcs_column {
     /** A file may lack the column; its fields then read as empty. Every column that is added to a
      *  released file must be optional, so that stored results still open. */
     bool is_optional;
+    bool needs_training; /**< only the summary of a run that trains a model has it */
 };
 
 #define PCS_COLUMN(type_, struct_, name_, member_)                                                 \

@@ -64,6 +64,8 @@ struct pcs_summary {
     bool has_steps, has_rounds;
     uint64_t taken_n, staleness_sum, staleness_max; /**< of gradients that were taken */
     uint64_t lost, left_over, skipped;
+    uint64_t measured_n, uncounted_n; /**< rows after the warm-up, and those lost or skipped */
+    struct pcs_sign_counts signs;
     double bytes, messages;         /**< NAN: not counted */
     double end_s;                   /**< latest of all rows; NAN before the first */
     double *sums[SUMS];             /**< at each step behind the warm-up; NULL: not asked for */
@@ -85,7 +87,8 @@ struct pcs_summary *pcs_summary_create(const struct pcs_summary_settings *settin
     summary->end_s = (double)NAN;
     summary->ranks = calloc((size_t)settings->ranks, sizeof *summary->ranks);
     summary->speeds = calloc((size_t)settings->ranks, sizeof *summary->speeds);
-    bool has_memory = summary->ranks && summary->speeds;
+    bool has_memory = summary->ranks && summary->speeds &&
+                      pcs_sign_counts_init(&summary->signs, settings->warmup, settings->steps) == 0;
     if (settings->has_intervals) {
         summary->times_s = calloc((size_t)settings->ranks, sizeof *summary->times_s);
         has_memory &= summary->times_s != NULL;
@@ -106,6 +109,7 @@ void pcs_summary_destroy(struct pcs_summary *summary)
         return;
     for (int i = 0; i < SUMS; i++)
         free(summary->sums[i]);
+    pcs_sign_counts_fini(&summary->signs);
     free(summary->times_s);
     free(summary->latencies.data);
     free(summary->active.data);
@@ -230,10 +234,16 @@ static void add_staleness(struct pcs_summary *summary, struct rank *rank, uint64
 int pcs_summary_add_step(struct pcs_summary *summary, const struct pcs_step_row *row)
 {
     summary->has_steps = true;
+    if (row->step >= summary->settings.warmup) {
+        summary->measured_n++;
+        summary->uncounted_n +=
+            row->taken_round == PCS_TAKEN_SKIPPED || row->taken_round == PCS_TAKEN_LOST;
+    }
     if (row->taken_round == PCS_TAKEN_SKIPPED) {
         summary->skipped++;
         return 0;
     }
+    pcs_sign_counts_add(&summary->signs, row);
     if (row->step >= summary->settings.warmup) {
         struct rank *rank = &summary->ranks[row->rank];
         if (add_times(summary, rank, row) < 0)
@@ -338,6 +348,9 @@ void pcs_summary_figures(struct pcs_summary *summary, uint32_t steps,
         figures->left_over = (double)summary->left_over;
         figures->skipped = (double)summary->skipped;
     }
+    if (summary->measured_n > 0)
+        figures->counted_share = 1 - (double)summary->uncounted_n / (double)summary->measured_n;
+    figures->signs = pcs_sign_counts_result(&summary->signs, summary->settings.ranks, steps);
     if (summary->has_rounds) {
         figures->bytes_sent = summary->bytes;
         figures->messages = summary->messages;

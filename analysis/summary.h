@@ -8,7 +8,7 @@
 #define PCS_ANALYSIS_SUMMARY_H
 
 #include "analysis/metrics.h"
-#include "analysis/trace.h"
+#include "analysis/summary_signs.h"
 
 /** As last measured, by the means over ranks; NAN where nothing was. */
 struct pcs_summary_training {
@@ -30,6 +30,10 @@ struct pcs_summary_figures {
     double bytes_sent, messages;
     double sim_time_s;
     struct pcs_summary_training training; /**< the run's own */
+    double counted_share; /**< of the measured work; from rows alone, it ignores dropped compute */
+    double copy_s, compute_draws;           /**< follow from the scenario */
+    double time_to_target_s, target_missed; /**< of a run that has a target loss */
+    struct pcs_summary_signs signs;         /**< are no columns, so they must stay the last */
 };
 
 /** The row of summary.csv. Its texts are borrowed. */
@@ -40,9 +44,13 @@ struct pcs_summary_row {
     uint64_t bytes; /**< of one gradient */
     uint32_t steps; /**< that each rank ran */
     struct pcs_summary_figures figures;
+    const char *caveats; /**< the names of those that need no baseline; may be NULL */
 };
 
-#define PCS_SUMMARY_COLUMNS (8 + sizeof(struct pcs_summary_figures) / sizeof(double))
+#define PCS_SUMMARY_COLUMNS (9 + offsetof(struct pcs_summary_figures, signs) / sizeof(double))
+
+/** The columns of release 1.1.0. In results.csv, the column `machine` follows these. */
+#define PCS_SUMMARY_COLUMNS_BEFORE_MACHINE 30
 
 /** Copy the columns of summary.csv; figures have a unit. @param trains  whether the run does */
 void pcs_summary_columns(bool trains, struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1]);
@@ -67,7 +75,7 @@ struct pcs_summary_settings {
     void *context;
 };
 
-/** The rows so far. Memory is 8 bytes a step of a rank and 8 a round. */
+/** The rows so far. Memory is 8 bytes a step of a rank and 16 a round. */
 struct pcs_summary;
 
 /** @return an empty summary, owned by the caller, or NULL when there is no memory */

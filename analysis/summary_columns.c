@@ -1,20 +1,19 @@
 /*
  * What stands in summary.csv.
  */
-#include <string.h>
-
 #include "analysis/summary.h"
 
 #define OF_RUN(type, name) PCS_COLUMN(type, pcs_summary_row, #name, name)
-#define COLUMN(is_optional_, type_, name_, member_, unit_, help_)                                  \
+#define COLUMN(is_optional_, trains_, type_, name_, member_, unit_, help_)                         \
     {                                                                                              \
         .name = name_, .type = PCS_COLUMN_##type_,                                                 \
         .offset = offsetof(struct pcs_summary_row, figures.member_), .unit = unit_, .help = help_, \
-        .is_optional = is_optional_                                                                \
+        .is_optional = is_optional_, .needs_training = trains_                                     \
     }
 /* The figures that every release has written for every run. All others are optional. */
-#define FIGURE(...) COLUMN(false, __VA_ARGS__)
-#define OPTIONAL(...) COLUMN(true, __VA_ARGS__)
+#define FIGURE(...) COLUMN(false, false, __VA_ARGS__)
+#define OPTIONAL(...) COLUMN(true, false, __VA_ARGS__)
+#define OF_TRAINING(...) COLUMN(true, true, __VA_ARGS__)
 
 /* clang-format off */
 static const struct pcs_column all[] = {
@@ -45,11 +44,17 @@ static const struct pcs_column all[] = {
     FIGURE(FIGURE, "bytes_sent", bytes_sent, "bytes", "what all ranks have sent"),
     FIGURE(FIGURE, "messages", messages, "messages", "how many messages that were"),
     FIGURE(FIGURE, "sim_time_s", sim_time_s, "s", "when the last rank or round has ended"),
-    /* only of a run that trains */
-    OPTIONAL(LOSS, "loss_final", training.loss, "1", "loss at the end, mean over ranks"),
-    OPTIONAL(LOSS, "weights_distance", training.weights_distance, "1", "distance of weights from their mean at the end, greatest"),
-    OPTIONAL(LOSS, "weights_distance_max", training.weights_distance_max, "1", "... in the whole run"),
-    OPTIONAL(LOSS, "weights_norm", training.weights_norm, "1", "norm of the mean of all weights at the end"),
+    OF_TRAINING(LOSS, "loss_final", training.loss, "1", "loss at the end, mean over ranks"),
+    OF_TRAINING(LOSS, "weights_distance", training.weights_distance, "1", "distance of weights from their mean at the end, greatest"),
+    OF_TRAINING(LOSS, "weights_distance_max", training.weights_distance_max, "1", "... in the whole run"),
+    OF_TRAINING(LOSS, "weights_norm", training.weights_norm, "1", "norm of the mean of all weights at the end"),
+    OPTIONAL(FIGURE, "counted_share", counted_share, "1", "share of the work that is neither lost, skipped nor dropped"),
+    OPTIONAL(FIGURE, "copy_s", copy_s, "s", "time per step of the copies that collective.in_place would skip"),
+    OPTIONAL(FIGURE, "compute_draws", compute_draws, "draws", "independent draws of which a step's compute time is the mean"),
+    OF_TRAINING(FIGURE, "time_to_target_s", time_to_target_s, "s", "time at which the run ended by reaching train.target_loss"),
+    OF_TRAINING(FIGURE, "target_missed", target_missed, "runs", "1 if the run missed that target; for several runs, their number"),
+    {.name = "caveats", .type = PCS_COLUMN_LIST, .is_optional = true,
+     .offset = offsetof(struct pcs_summary_row, caveats)},
     {.name = NULL},
 };
 /* clang-format on */
@@ -58,10 +63,10 @@ _Static_assert(sizeof all / sizeof *all == PCS_SUMMARY_COLUMNS + 1, "a figure ha
 
 void pcs_summary_columns(bool trains, struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1])
 {
-    memcpy(columns, all, sizeof all);
-    if (!trains)
-        columns[PCS_SUMMARY_COLUMNS - sizeof(struct pcs_summary_training) / sizeof(double)].name =
-            NULL;
+    for (size_t i = 0; i <= PCS_SUMMARY_COLUMNS; i++) {
+        if (trains || !all[i].needs_training)
+            *columns++ = all[i];
+    }
 }
 
 int pcs_summary_csv(const struct pcs_summary_row *row, bool trains, FILE *out)

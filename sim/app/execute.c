@@ -102,6 +102,7 @@ static enum pcs_status simulate_into(struct pcs_execution *e, struct pcs_recorde
     const enum pcs_status status = simulate(e, &both, stop);
     folder->steps = e->outcome.steps = both.steps;
     folder->figures = e->outcome.figures = both.figures;
+    folder->doubt = e->outcome.doubt = both.doubt;
     return status;
 }
 

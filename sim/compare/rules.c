@@ -143,6 +143,8 @@ static int load_rule(struct pcs_compare_job *job, const struct pcs_collective_sp
     if (all->schedule != PCS_SCHEDULE_AUTO && all->schedule != PCS_SCHEDULE_TWO_LEVEL &&
         all->schedule != PCS_SCHEDULE_MIXED_RADIX && !find_value(rule->name, "schedule"))
         fprintf(out, "schedule: %s, ", pcs_schedule_name(all->schedule));
+    if (all->in_place && !find_value(rule->name, "in_place"))
+        fputs("in_place: true, ", out);
     if (has_buckets)
         put_buckets(job, all, rule->name, out);
     for (struct pcs_rule_setting s = {0}; pcs_rule_next_setting(rule->name, &s);)

@@ -274,6 +274,10 @@ static const struct pcs_key keys[] = {
     {KEY("collective.in_turn", choice, collective.in_turn), OMITTED_DEFAULT("false"),
      .names = pcs_truths, ONLY(UNGROUPED),
      .help = "whether buckets are reduced one after the other, as they always are on GPU clusters"},
+    {KEY("collective.in_place", choice, collective.in_place), OMITTED_DEFAULT("false"),
+     .names = pcs_truths,
+     .help = "whether a kind that waits for all skips copy_in and copy_out, as MPI_Allreduce does; "
+             "partial kinds always copy"},
     {KEY("collective.model_sync_period", count, collective.model_sync_period), .derived = "0",
      OPTIONAL, .max = INT_MAX, ONLY(UNGROUPED),
      .help = "steps between blocking averages of the ranks' weights; 0 means never"},
@@ -332,6 +336,9 @@ static const struct pcs_key keys[] = {
     {KEY("gradients.movement", part, gradients.movement), .standard = "0", ONLY(SYNTHETIC),
      .help = "fraction of the vector by which positions move per step"},
 
+    {KEY("workload.id", name, workload_id), .derived = "none", OPTIONAL,
+     .help = "name of the job; a report compares runs of one job even if their steps, buckets and "
+             "trace files differ"},
     {KEY("workload.compute", delay, compute), .standard = "{distribution: constant, value: 0s}",
      .help = "compute time, drawn for each rank and step"},
     {KEY("workload.delay", delay, delay), .standard = "{distribution: constant, value: 0s}",

@@ -366,6 +366,7 @@ void pcs_scenario_fini(struct pcs_scenario *scenario)
     pcs_gradient_table_destroy(scenario->gradients.table);
     free(scenario->collective.layers);
     pcs_layers_destroy(scenario->collective.table);
+    free(scenario->workload_id);
     pcs_delay_spec_fini(&scenario->compute);
     pcs_delay_spec_fini(&scenario->delay);
     memset(scenario, 0, sizeof *scenario);

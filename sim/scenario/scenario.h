@@ -11,6 +11,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
+#include "analysis/finding/goodput.h"
 #include "platforms/platform.h"
 #include "sim/kinds/kinds.h"
 #include "sim/pcoll/group/grouping.h"
@@ -80,6 +81,7 @@ struct pcs_collective_spec {
         model_sync_period; /**< steps from one averaging of the weights to the next; 0 = none */
     bool overlap;          /**< buckets are brought while the backward pass goes on */
     bool in_turn;          /**< see pcs_buckets_take_turns() */
+    bool in_place;         /**< see pcs_is_in_place() */
     bool flush;            /**< one blocking round at the end that takes what is left */
     /** Set by pcs_scaled_scenario() only: `bytes` is one of so many shards of the gradient that
         `bucket_bytes` and `table` describe; 0 = 1. */
@@ -126,7 +128,6 @@ struct pcs_costs {
 #define PCS_MPI_BYTES_MAX (INT32_MAX - 4096)
 /** A limit on computing that is found in the first PCS_LIMIT_WARMUP steps. */
 #define PCS_LIMIT_AUTO (-1)
-#define PCS_LIMIT_WARMUP 50
 
 /** Stands before each block of our own collectives, and is not scaled by platform.scale. */
 #define PCS_HEADER_BYTES 16
@@ -148,6 +149,7 @@ struct pcs_scenario {
     struct pcs_delay_spec compute;       /**< base work of a step */
     struct pcs_delay_spec delay;         /**< added to it, per rank and step */
     enum pcs_workload_unit workload_per; /**< whose times these two describe */
+    char *workload_id;                   /**< marks scenarios that describe the same job; or NULL */
     uint32_t compute_parts;              /**< of the base work of a step, drawn one by one; 0 = 1 */
     double compute_limit_s;              /**< 0 = none; PCS_LIMIT_AUTO */
     double backward_share;               /**< part of the base work that is the backward pass */
@@ -289,6 +291,14 @@ enum pcs_schedule pcs_schedule_resolve(const struct pcs_collective_spec *collect
 static inline bool pcs_buckets_take_turns(const struct pcs_scenario *scenario)
 {
     return scenario->collective.in_turn || scenario->platform.model == PCS_PLATFORM_GPUS;
+}
+
+/** @return whether the rounds work in the caller's buffer. Only a kind that waits for all can do
+ *  that, and NCCL's allreduce always does. */
+static inline bool pcs_is_in_place(const struct pcs_scenario *scenario)
+{
+    return pcs_kind_waits_for_all(scenario->collective.kind) &&
+           (scenario->collective.in_place || scenario->platform.model == PCS_PLATFORM_GPUS);
 }
 
 /** A part of a gradient. */

@@ -54,7 +54,7 @@ static char *summary_row(const struct pcs_scenario *scenario, const struct pcs_r
     char *text = NULL, *row = NULL;
     size_t length;
     FILE *memory = open_memstream(&text, &length);
-    int rc = memory ? pcs_result_summary(scenario, recorder, id, memory) : -1;
+    int rc = memory ? pcs_result_summary(scenario, recorder, id, true, memory) : -1;
 
     if (memory && fclose(memory) != 0)
         rc = -1;

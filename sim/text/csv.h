@@ -18,7 +18,7 @@
 
 #include "sim/text/error.h"
 
-#define PCS_READ_COLUMNS_MAX 32 /**< columns that can be asked for */
+#define PCS_READ_COLUMNS_MAX 48 /**< columns that can be asked for */
 
 struct pcs_csv_reader {
     FILE *in;

@@ -52,14 +52,15 @@ struct pcoll_costs pcs_map_costs(const struct pcs_scenario *scenario)
     /* NCCL's own allreduce: a launch, in place. */
     if (is_on_gpu && pcs_map_collective(scenario, 0).core.waits_for_all)
         return (struct pcoll_costs){.round_s = costs->round_s, .blocks_go_on = true};
+    const bool copies = !pcs_is_in_place(scenario);
     return (struct pcoll_costs){.call_s = costs->call_s,
                                 .notice_s = costs->notice_s,
                                 .blocks_go_on = is_on_gpu,
-                                .copy_in_s_per_byte = costs->copy_in_s_per_byte,
+                                .copy_in_s_per_byte = copies ? costs->copy_in_s_per_byte : 0,
                                 .round_s = costs->round_s,
                                 .take_s_per_byte = costs->take_s_per_byte,
                                 .reduce_s_per_byte = costs->reduce_s_per_byte,
-                                .copy_out_s_per_byte = costs->copy_out_s_per_byte};
+                                .copy_out_s_per_byte = copies ? costs->copy_out_s_per_byte : 0};
 }
 
 /* ---- platform.scale ---------------------------------------------------------------------------

@@ -5,6 +5,7 @@
 
 #include "sim/app/rank/mapping.h"
 #include "sim/app/rank/sparse.h"
+#include "sim/app/results/run_finding.h"
 
 /* ---- life -------------------------------------------------------------------------------------
  */
@@ -93,7 +94,10 @@ enum pcs_status pcs_simulation_finish(struct pcs_simulation *sim, struct pcs_err
     }
     if (sim->limit)
         sim->recorder->figures.compute_dropped = pcs_compute_limit_dropped(sim->limit);
-    if (sim->training)
+    if (sim->training) {
         sim->recorder->figures.training = pcs_training_board_figures(sim->training);
+        sim->recorder->figures.signs.first_loss = pcs_training_board_first_loss(sim->training);
+    }
+    pcs_run_complete_figures(sim->scenario, sim->recorder);
     return PCS_OK;
 }

@@ -22,6 +22,7 @@ struct pcs_training_board {
     size_t n;           /* weights of a rank */
     struct slot *first; /* the earliest step that is not complete */
     struct pcs_summary_training figures;
+    double first_loss;
 };
 
 /* ---- life -------------------------------------------------------------------------------------
@@ -138,6 +139,8 @@ static void complete(struct pcs_training_board *board, struct slot *slot)
     const struct drift drift = drift_of(board, slot);
     const double loss = slot->loss_sum / board->scenario->ranks;
     struct pcs_summary_training *figures = &board->figures;
+    if (isnan(figures->loss))
+        board->first_loss = loss;
     figures->loss = loss;
     figures->weights_distance = drift.max;
     figures->weights_distance_max = fmax(figures->weights_distance_max, drift.max); /* not NAN */
@@ -193,4 +196,9 @@ void pcs_training_board_visit(struct pcs_training_board *board, int rank,
 struct pcs_summary_training pcs_training_board_figures(const struct pcs_training_board *board)
 {
     return board->figures;
+}
+
+double pcs_training_board_first_loss(const struct pcs_training_board *board)
+{
+    return board->first_loss;
 }

@@ -56,4 +56,7 @@ void pcs_training_board_visit(struct pcs_training_board *board, int rank,
 /** @return figures of all rows so far; NAN where there is none */
 struct pcs_summary_training pcs_training_board_figures(const struct pcs_training_board *board);
 
+/** @return the mean loss at the first measurement; 0 before it */
+double pcs_training_board_first_loss(const struct pcs_training_board *board);
+
 #endif

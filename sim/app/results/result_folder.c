@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/app/results/run_finding.h"
 #include "sim/text/array.h"
 
 static const struct {
@@ -153,9 +154,10 @@ static enum pcs_schedule schedule_used(const struct pcs_scenario *s)
 }
 
 int pcs_result_summary(const struct pcs_scenario *s, const struct pcs_recorder *recorder,
-                       const char *run_id, FILE *out)
+                       const char *run_id, bool has_all_columns, FILE *out)
 {
     const bool is_sparse = pcs_kind_is_sparse(s->collective.kind);
+    const struct pcs_caveat_text caveats = pcs_caveats_list(pcs_run_caveats(s, recorder));
     const struct pcs_summary_row row = {
         .name = s->name,
         .run_id = run_id,
@@ -168,8 +170,9 @@ int pcs_result_summary(const struct pcs_scenario *s, const struct pcs_recorder *
         .bytes = s->collective.bytes,
         .steps = recorder->steps,
         .figures = recorder->figures,
+        .caveats = caveats.text,
     };
-    return pcs_summary_csv(&row, s->train.model != PCS_TRAIN_NONE, out);
+    return pcs_summary_csv(&row, has_all_columns || s->train.model != PCS_TRAIN_NONE, out);
 }
 
 static int finish_file(FILE *file)
@@ -198,7 +201,8 @@ static int write_rest(struct pcs_result_folder *result, const char *machine)
         return -1;
     file = pcs_file_in(path, PCS_SUMMARY_CSV, "w");
     if (!file || pcs_scenario_run_id(s, run_id) != 0 ||
-        pcs_result_summary(s, &result->recorder, run_id, file) != 0 || finish_file(file) != 0)
+        pcs_result_summary(s, &result->recorder, run_id, false, file) != 0 ||
+        finish_file(file) != 0)
         return -1;
     file = pcs_file_in(path, PCS_MANIFEST_YAML, "w");
     if (!file)

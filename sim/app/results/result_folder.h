@@ -50,9 +50,11 @@ int pcs_result_folder_publish(struct pcs_result_folder *result, const char *mach
 /** Release everything, and what was not published. One of zeros stays so. */
 void pcs_result_folder_close(struct pcs_result_folder *result);
 
-/** Write summary.csv for what a recorder holds after a simulation. @return 0, or -1 with errno */
+/** Write summary.csv for what a recorder holds after a simulation.
+ *  @param has_all_columns  also write those of training if the run trains nothing
+ *  @return 0, or -1 with errno */
 int pcs_result_summary(const struct pcs_scenario *scenario, const struct pcs_recorder *recorder,
-                       const char *run_id, FILE *out);
+                       const char *run_id, bool has_all_columns, FILE *out);
 
 /** Write the manifest of a run that has ended. @return 0, or -1 with errno */
 int pcs_result_print_manifest(const struct pcs_result_folder *result, const char *run_id,

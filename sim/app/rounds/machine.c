@@ -1,5 +1,6 @@
 #include "sim/app/rounds/machine.h"
 
+#include "sim/app/results/run_finding.h"
 #include "sim/app/rounds/failure.h"
 
 #define TESTED_ROUNDS 32
@@ -13,6 +14,7 @@ static void write_figures(const struct pcs_scenario *s, struct pcs_summary *summ
     recorder->figures.lost *= s->collective.buckets;
     recorder->figures.left_over *= s->collective.buckets;
     recorder->figures.skipped *= s->collective.buckets;
+    pcs_run_complete_figures(s, recorder);
 }
 
 static enum pcs_status record(struct pcs_rounds_run run, struct pcs_recorder *recorder,

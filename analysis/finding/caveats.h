@@ -1,0 +1,125 @@
+/*
+ * The reasons not to take a finding at face value. Each caveat is a row of one table: a stable
+ * name, a condition on the evidence below, and sentences that give the cause and the cure.
+ * docs/findings.md lists them for users.
+ */
+#ifndef PCS_ANALYSIS_FINDING_CAVEATS_H
+#define PCS_ANALYSIS_FINDING_CAVEATS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/** In the order in which they are printed. */
+enum pcs_caveat {
+    PCS_CAVEAT_UNEQUAL_DATA,
+    PCS_CAVEAT_UNCHECKED_DATA,
+    PCS_CAVEAT_UNEQUAL_WORK,
+    PCS_CAVEAT_DIVERGED,
+    PCS_CAVEAT_MISSED_TARGET,
+    PCS_CAVEAT_WORSE_LOSS,
+    PCS_CAVEAT_LOST_WORK,
+    PCS_CAVEAT_SLOWEST_RANK,
+    PCS_CAVEAT_GROWING_STALENESS,
+    PCS_CAVEAT_TIES,
+    PCS_CAVEAT_BASELINE_COPIES,
+    PCS_CAVEAT_INVENTED_STRAGGLERS,
+    PCS_CAVEAT_ONE_STEP,
+    PCS_CAVEAT_PIPELINE_STAGES,
+    PCS_CAVEAT_PARTIAL_REPLICAS,
+    PCS_CAVEAT_OTHER_NETWORK,
+    PCS_CAVEAT_SMALL_SAMPLE,
+    PCS_CAVEAT_FEW_RANKS,
+    PCS_CAVEAT_COPIED_SLOW_RANKS,
+    PCS_CAVEAT_APPROXIMATE,
+    PCS_CAVEATS
+};
+
+/** A set of caveats, with one bit for each. */
+typedef uint32_t pcs_caveat_set;
+
+#define PCS_CAVEAT_BIT(caveat) ((pcs_caveat_set)1 << (caveat))
+
+/** The figures of a run, of a group of runs, or of a rule. Zero and NAN mean "not known". */
+struct pcs_outcome {
+    double median_steps_per_s, slowest_steps_per_s;
+    double latency_s;
+    double uncounted_share; /**< of the work; NAN if some work does not count, but not how much */
+    double copy_s;          /**< per step, for copies that collective.in_place would skip */
+    double compute_draws;   /**< independent draws that a step's compute time is the mean of */
+    double loss;
+    int targets_n, missed_n; /**< runs that had a target loss, and those that missed it */
+};
+
+/** What only the scenario and the rows of a run show. A stored run keeps the resulting names. */
+struct pcs_run_signs {
+    bool can_drift;      /**< nothing limits within the run how far a rank falls behind */
+    double early_rounds; /**< the staleness in the first quarter of the run */
+    double late_rounds;  /**< the staleness in its second half */
+    double tied_share;   /**< of the gradients, on time with the same compute time as the last */
+    double excess_share; /**< of the gradients, on time although distinct arrivals would not be */
+    double first_loss;
+    double invented_waiting; /**< see pcs_delay_invented_waiting() */
+    const char *doubt;       /**< why the round-level model may be wrong, after "because" */
+};
+
+/** What `compare` knows of the measured times. */
+struct pcs_log_signs {
+    const char *unit; /**< "rank" or "replica" */
+    int ranks, job_ranks, slow_ranks;
+    int ranks_for_copies; /**< that must be measured to extend a log reliably */
+    uint32_t steps;
+    uint32_t worst_step;
+    double worst_share;         /**< of all waiting, in that step */
+    const char *answer_without; /**< the headline without that step, if it was found */
+    const char *stages_layout;  /**< a layout that the times suggest, or NULL */
+    int flat_ranks;             /**< the size of the layout that denies the stages */
+    int uncovered_replica_ranks;
+    double real_step_s, simulated_step_s;
+    const char *platform;
+};
+
+enum pcs_data_relation { PCS_DATA_SAME, PCS_DATA_UNKNOWN, PCS_DATA_DIFFERENT };
+
+/** Everything is borrowed. Zero-initialised evidence raises no caveat. */
+struct pcs_evidence {
+    const char *name;          /**< of the kind, the rule or the setting */
+    const char *baseline_name; /**< NULL if there is no baseline */
+    struct pcs_outcome outcome, baseline;
+    bool compares_latency; /**< it is a latency benchmark, which has a barrier after each step */
+    enum pcs_data_relation data;
+    pcs_caveat_set stored; /**< were found when the run was simulated */
+    struct pcs_run_signs signs;
+    struct pcs_log_signs log;
+};
+
+enum pcs_caveat_weight {
+    PCS_CAVEAT_SILENT,
+    PCS_CAVEAT_MINOR,    /**< it follows the table */
+    PCS_CAVEAT_DECISIVE, /**< it can reverse a claim, so it stands in the first paragraph */
+    PCS_CAVEAT_VOIDING,  /**< besides, no headline may claim a gain */
+};
+
+struct pcs_caveat_text {
+    char text[640];
+};
+
+const char *pcs_caveat_name(enum pcs_caveat caveat);
+
+enum pcs_caveat_weight pcs_caveat_weigh(enum pcs_caveat caveat,
+                                        const struct pcs_evidence *evidence);
+
+/** @return the sentences of a caveat that is not silent */
+struct pcs_caveat_text pcs_caveat_explain(enum pcs_caveat caveat,
+                                          const struct pcs_evidence *evidence);
+
+/** @return the caveats that have at least the weight @p least */
+pcs_caveat_set pcs_caveats_find(const struct pcs_evidence *evidence, enum pcs_caveat_weight least);
+
+/** @return the names, separated by spaces */
+struct pcs_caveat_text pcs_caveats_list(pcs_caveat_set caveats);
+
+/** Read such a list. Names of a later release are skipped.
+ *  @return whether all names were known */
+bool pcs_caveats_read(const char *list, pcs_caveat_set *caveats);
+
+#endif

@@ -1,0 +1,43 @@
+/*
+ * Goodput: the gradients per second that reach the model. Every gain in a headline of `run`,
+ * `report` and `compare` is a gain in goodput.
+ *
+ * Work does not count if its gradient was lost, its step was skipped, or a compute limit dropped
+ * it. Gradients that are left over at the end, local steps and sparse residuals do count.
+ */
+#ifndef PCS_ANALYSIS_FINDING_GOODPUT_H
+#define PCS_ANALYSIS_FINDING_GOODPUT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/** A smaller gain is not worth the trouble. */
+#define PCS_GAIN_MIN 0.05
+
+/** The steps from which `workload.compute_limit: auto` finds its limit. They drop nothing. */
+#define PCS_LIMIT_WARMUP 50
+
+/** A job ends with its slowest rank, so that rank sets the pace. @return gradients per second */
+static inline double pcs_goodput(int ranks, double slowest_steps_per_s, double counted_share)
+{
+    return ranks * slowest_steps_per_s * counted_share;
+}
+
+/** @return the share of the work that counts, from the shares of the gradients that never count
+ *  and of the computing that was dropped. The second is NAN without a compute limit. */
+static inline double pcs_counted_share(double uncounted_gradients, double dropped_compute)
+{
+    return (1 - uncounted_gradients) * (dropped_compute > 0 ? 1 - dropped_compute : 1);
+}
+
+/** The column compute_dropped leaves out the steps in which an automatic limit is found.
+ *  @return the share of the computing that was dropped in all steps after the warm-up */
+static inline double pcs_dropped_after_warmup(double compute_dropped, uint32_t steps,
+                                              uint32_t warmup, bool has_auto_limit)
+{
+    if (!has_auto_limit || warmup >= PCS_LIMIT_WARMUP || steps <= PCS_LIMIT_WARMUP)
+        return compute_dropped;
+    return compute_dropped * (steps - PCS_LIMIT_WARMUP) / (steps - warmup);
+}
+
+#endif

@@ -1,0 +1,112 @@
+/*
+ * The caveats on how far measured times stand for the job that `compare` simulates.
+ */
+#include <math.h>
+
+#include "analysis/finding/conditions.h"
+
+/* With N measured times, stalls that hit 3 P / N of the steps of P ranks can go unseen. This many
+ * times per simulated rank keep that share at a tenth. */
+#define TIMES_PER_RANK 30.0
+/* The baseline may differ from the measured step by this share. */
+#define STEP_TOLERANCE 0.1
+
+static const char *plural(int n)
+{
+    return n == 1 ? "" : "s";
+}
+
+enum pcs_caveat_weight pcs_check_one_step(const struct pcs_evidence *e, struct pcs_caveat_text *out)
+{
+    const struct pcs_log_signs *log = &e->log;
+
+    if (!log->answer_without)
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out, "Step %u of %u holds %.0f %% of all waiting. Without it the answer is: %s.",
+                   log->worst_step + 1, log->steps, 100 * log->worst_share, log->answer_without);
+    return PCS_CAVEAT_DECISIVE;
+}
+
+enum pcs_caveat_weight pcs_check_pipeline_stages(const struct pcs_evidence *e,
+                                                 struct pcs_caveat_text *out)
+{
+    if (!e->log.stages_layout)
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "The times look like pipeline stages. If they are, these figures do not apply: "
+                   "add an option such as --layout %s --micro-batches M. If not, add --layout "
+                   "dp=%d.",
+                   e->log.stages_layout, e->log.flat_ranks);
+    return PCS_CAVEAT_DECISIVE;
+}
+
+enum pcs_caveat_weight pcs_check_partial_replicas(const struct pcs_evidence *e,
+                                                  struct pcs_caveat_text *out)
+{
+    if (e->log.uncovered_replica_ranks < 2)
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "The profiles show replicas of %d ranks, but do not cover whole replicas. Each "
+                   "rank is taken as a replica, which overstates the gain.",
+                   e->log.uncovered_replica_ranks);
+    return PCS_CAVEAT_DECISIVE;
+}
+
+enum pcs_caveat_weight pcs_check_other_network(const struct pcs_evidence *e,
+                                               struct pcs_caveat_text *out)
+{
+    const struct pcs_log_signs *log = &e->log;
+
+    if (!(log->real_step_s > 0 &&
+          fabs(log->simulated_step_s / log->real_step_s - 1) > STEP_TOLERANCE))
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "A real step took %.3g s, but a simulated one takes %.3g s. Your network "
+                   "probably differs from %s; describe it with --platform.",
+                   log->real_step_s, log->simulated_step_s, log->platform);
+    return PCS_CAVEAT_DECISIVE;
+}
+
+enum pcs_caveat_weight pcs_check_small_sample(const struct pcs_evidence *e,
+                                              struct pcs_caveat_text *out)
+{
+    const struct pcs_log_signs *log = &e->log;
+    const double needed = log->ranks > 0 ? ceil(TIMES_PER_RANK * log->job_ranks / log->ranks) : 0;
+
+    if (log->steps >= needed)
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "The sample is too small for %d %ss: it can miss rare stalls. Measure at least "
+                   "%.0f steps of %d %s%s, not %u.",
+                   log->job_ranks, log->unit, needed, log->ranks, log->unit, plural(log->ranks),
+                   log->steps);
+    return PCS_CAVEAT_DECISIVE;
+}
+
+enum pcs_caveat_weight pcs_check_few_ranks(const struct pcs_evidence *e,
+                                           struct pcs_caveat_text *out)
+{
+    const struct pcs_log_signs *log = &e->log;
+
+    if (log->job_ranks == log->ranks || log->ranks >= log->ranks_for_copies)
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "With %d measured %s%s, slow steps of the whole job cannot be told from "
+                   "stragglers reliably. Measure at least %d.",
+                   log->ranks, log->unit, plural(log->ranks), log->ranks_for_copies);
+    return PCS_CAVEAT_DECISIVE;
+}
+
+enum pcs_caveat_weight pcs_check_copied_slow_ranks(const struct pcs_evidence *e,
+                                                   struct pcs_caveat_text *out)
+{
+    const struct pcs_log_signs *log = &e->log;
+
+    if (log->job_ranks == log->ranks || log->slow_ranks == 0)
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "The persistently slow %ss are copied too: %d in every %d. The log cannot tell "
+                   "whether a larger job has as many.",
+                   log->unit, log->slow_ranks, log->ranks);
+    return PCS_CAVEAT_DECISIVE;
+}

@@ -1,0 +1,250 @@
+/*
+ * The caveats that the figures of a run and of its baseline raise. Comparisons with NAN are false,
+ * so an unknown figure raises none.
+ */
+#include <math.h>
+
+#include "analysis/finding/conditions.h"
+#include "analysis/finding/goodput.h"
+
+/* A loss has diverged if it ends this many times above its first measurement. */
+#define DIVERGED_FACTOR 10
+#define WORSE_LOSS_FACTOR 1.25
+#define LOST_WORK_MIN 0.01
+/* The slowest rank is left behind if it reaches less than this share of the median throughput. */
+#define LEFT_BEHIND 0.8
+/* Staleness that grows like the square root of time is 2.6 times as high in the late window. */
+#define GROWTH_FACTOR 1.5
+#define GROWTH_ROUNDS_MIN 1
+#define TIED_SHARE_MIN 0.1
+/* The copies matter if they make up this part of a gain, and this many points of it. */
+#define COPIES_PART (1.0 / 6)
+#define COPIES_GAIN_MIN 0.03
+#define INVENTED_WAITING_MIN 0.05
+
+static bool is_stored(const struct pcs_evidence *e, enum pcs_caveat caveat)
+{
+    return (e->stored & PCS_CAVEAT_BIT(caveat)) != 0;
+}
+
+/* ---- comparisons that are not fair ----------------------------------------------------------- */
+
+enum pcs_caveat_weight pcs_check_unequal_data(const struct pcs_evidence *e,
+                                              struct pcs_caveat_text *out)
+{
+    if (e->data != PCS_DATA_DIFFERENT)
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out, "The runs read different data, although their settings do not say so. "
+                        "Repeat the runs that were made before a data file changed.");
+    return PCS_CAVEAT_VOIDING;
+}
+
+enum pcs_caveat_weight pcs_check_unchecked_data(const struct pcs_evidence *e,
+                                                struct pcs_caveat_text *out)
+{
+    if (e->data != PCS_DATA_UNKNOWN)
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "The data files may have been read differently, because some runs have no "
+                   "digest of their data. Repeat the older runs; in a sweep, use --redo-stale.");
+    return PCS_CAVEAT_VOIDING;
+}
+
+enum pcs_caveat_weight pcs_check_unequal_work(const struct pcs_evidence *e,
+                                              struct pcs_caveat_text *out)
+{
+    const double own = e->outcome.compute_draws, other = e->baseline.compute_draws;
+
+    if (!e->baseline_name || !(own > 0 && other > 0 && fabs(own - other) > 0))
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "The workloads differ: a step's compute time is the mean of %.0f draw%s with %s "
+                   "and of %.0f with %s, and more draws leave less imbalance. Set "
+                   "workload.compute_parts, so that both have the same.",
+                   own, own > 1 ? "s" : "", e->name, other, e->baseline_name);
+    return PCS_CAVEAT_VOIDING;
+}
+
+enum pcs_caveat_weight pcs_check_baseline_copies(const struct pcs_evidence *e,
+                                                 struct pcs_caveat_text *out)
+{
+    const struct pcs_outcome *own = &e->outcome, *other = &e->baseline;
+
+    if (!e->baseline_name || !(other->copy_s > 0))
+        return PCS_CAVEAT_SILENT;
+    const double own_s = e->compares_latency ? own->latency_s : 1 / own->slowest_steps_per_s;
+    const double other_s = e->compares_latency ? other->latency_s : 1 / other->slowest_steps_per_s;
+    const double counted =
+        e->compares_latency ? 1 : (1 - own->uncounted_share) / (1 - other->uncounted_share);
+    const double gain = counted * other_s / own_s - 1;
+    /* A kind that waits for all would skip its own copies, too. */
+    const double own_copy_s = own->copy_s > 0 ? own->copy_s : 0;
+    const double fair_gain = counted * (other_s - other->copy_s) / (own_s - own_copy_s) - 1;
+    if (!(gain >= PCS_GAIN_MIN && gain - fair_gain >= fmax(COPIES_PART * gain, COPIES_GAIN_MIN)))
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "%s copies the gradient in and out, which MPI_Allreduce does not. Without these "
+                   "copies, %s would gain about %.0f %% instead of %.0f %%. For a fair baseline, "
+                   "set collective.in_place: true in the scenario.",
+                   e->baseline_name, e->name, round(100 * fair_gain) + 0.0, 100 * gain);
+    return fair_gain < fmax(PCS_GAIN_MIN, gain / 2) ? PCS_CAVEAT_DECISIVE : PCS_CAVEAT_MINOR;
+}
+
+/* ---- training -------------------------------------------------------------------------------- */
+
+static bool has_diverged(const struct pcs_evidence *e)
+{
+    return is_stored(e, PCS_CAVEAT_DIVERGED) || isinf(e->outcome.loss) ||
+           (e->signs.first_loss > 0 && e->outcome.loss > DIVERGED_FACTOR * e->signs.first_loss);
+}
+
+enum pcs_caveat_weight pcs_check_diverged(const struct pcs_evidence *e, struct pcs_caveat_text *out)
+{
+    if (!has_diverged(e))
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out, "With %s, training diverged: the loss at the end is ", e->name);
+    if (isinf(e->outcome.loss))
+        pcs_caveat_say(out, "infinite.");
+    else
+        pcs_caveat_say(out, "%.3g.", e->outcome.loss);
+    pcs_caveat_say(out, " Lower train.rate, or bound the staleness with collective.max_staleness.");
+    return PCS_CAVEAT_VOIDING;
+}
+
+enum pcs_caveat_weight pcs_check_missed_target(const struct pcs_evidence *e,
+                                               struct pcs_caveat_text *out)
+{
+    const int missed = e->outcome.missed_n, all = e->outcome.targets_n;
+
+    if (missed == 0)
+        return PCS_CAVEAT_SILENT;
+    if (all == 1)
+        pcs_caveat_say(out, "With %s, the run missed the target loss.", e->name);
+    else
+        pcs_caveat_say(out, "With %s, %d of %d runs missed the target loss%s.", e->name, missed,
+                       all, missed < all ? ", and the time to the target leaves them out" : "");
+    pcs_caveat_say(out, " Run more steps, or raise train.target_loss.");
+    return PCS_CAVEAT_VOIDING;
+}
+
+enum pcs_caveat_weight pcs_check_worse_loss(const struct pcs_evidence *e,
+                                            struct pcs_caveat_text *out)
+{
+    const bool has_reached_target = e->outcome.targets_n > 0 && e->outcome.missed_n == 0;
+
+    if (!e->baseline_name || has_diverged(e) || has_reached_target ||
+        !(e->baseline.loss > 0 && e->outcome.loss > WORSE_LOSS_FACTOR * e->baseline.loss))
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "The loss at the end is %.3g with %s, but %.3g with %s, so faster steps may not "
+                   "train faster. Set train.target_loss to compare the time to the same loss.",
+                   e->outcome.loss, e->name, e->baseline.loss, e->baseline_name);
+    return PCS_CAVEAT_DECISIVE;
+}
+
+/* ---- steps that are not worth a step --------------------------------------------------------- */
+
+enum pcs_caveat_weight pcs_check_lost_work(const struct pcs_evidence *e,
+                                           struct pcs_caveat_text *out)
+{
+    const double share = e->outcome.uncounted_share;
+
+    if (isnan(share)) {
+        pcs_caveat_say(out,
+                       "With %s, some work never counts, and the goodput is unknown, because the "
+                       "release that made these results did not store the share of that work. "
+                       "Repeat the runs; in a sweep, use --redo-stale.",
+                       e->name);
+        return e->compares_latency ? PCS_CAVEAT_DECISIVE : PCS_CAVEAT_VOIDING;
+    }
+    if (share < LOST_WORK_MIN)
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "With %s, %.*f %% of the work never counts, because it is lost, skipped or "
+                   "dropped. Goodput allows for that, but step time and staleness do not. No work "
+                   "is lost with late: accumulate, next_step: own and no compute limit.",
+                   e->name, share > 0.99, 100 * share);
+    return share < PCS_GAIN_MIN ? PCS_CAVEAT_MINOR : PCS_CAVEAT_DECISIVE;
+}
+
+enum pcs_caveat_weight pcs_check_slowest_rank(const struct pcs_evidence *e,
+                                              struct pcs_caveat_text *out)
+{
+    const struct pcs_outcome *own = &e->outcome, *other = &e->baseline;
+    const double median_gain = own->median_steps_per_s / other->median_steps_per_s - 1;
+    const double slowest_gain = own->slowest_steps_per_s / other->slowest_steps_per_s - 1;
+    const bool gains_less = e->baseline_name && median_gain >= PCS_GAIN_MIN &&
+                            median_gain - slowest_gain > fmax(median_gain / 2, PCS_GAIN_MIN);
+
+    if (e->compares_latency ||
+        !(gains_less || own->slowest_steps_per_s < LEFT_BEHIND * own->median_steps_per_s))
+        return PCS_CAVEAT_SILENT;
+    if (e->baseline_name)
+        pcs_caveat_say(out,
+                       "With %s, the median rank runs %.2f times as fast as with %s, but the "
+                       "slowest rank %.2f times.",
+                       e->name, 1 + median_gain, e->baseline_name, 1 + slowest_gain);
+    else
+        pcs_caveat_say(out,
+                       "With %s, a step of the slowest rank takes %.2f times as long as that of "
+                       "the median rank.",
+                       e->name, own->median_steps_per_s / own->slowest_steps_per_s);
+    pcs_caveat_say(out, " The job ends with its slowest rank. Repair that rank, or let it skip "
+                        "steps with collective.next_step: newest.");
+    return PCS_CAVEAT_DECISIVE;
+}
+
+/* ---- figures that depend on accidents of the model ------------------------------------------- */
+
+enum pcs_caveat_weight pcs_check_growing_staleness(const struct pcs_evidence *e,
+                                                   struct pcs_caveat_text *out)
+{
+    const double early = e->signs.early_rounds, late = e->signs.late_rounds;
+
+    if (!is_stored(e, PCS_CAVEAT_GROWING_STALENESS) &&
+        !(e->signs.can_drift && late > fmax(GROWTH_FACTOR * early, early + GROWTH_ROUNDS_MIN)))
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "With %s, staleness grows with the length of the run, because nothing limits "
+                   "how far a rank falls behind. Set collective.sync_period or "
+                   "collective.max_staleness.",
+                   e->name);
+    return PCS_CAVEAT_DECISIVE;
+}
+
+enum pcs_caveat_weight pcs_check_ties(const struct pcs_evidence *e, struct pcs_caveat_text *out)
+{
+    if (!is_stored(e, PCS_CAVEAT_TIES) &&
+        !(e->signs.tied_share >= TIED_SHARE_MIN && e->signs.excess_share >= TIED_SHARE_MIN))
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "With %s, ties decide which gradients are on time: many ranks have exactly the "
+                   "same compute time. Real ranks would be late more often. Use times with jitter, "
+                   "such as a lognormal distribution with sigma: 0.01.",
+                   e->name);
+    return PCS_CAVEAT_DECISIVE;
+}
+
+enum pcs_caveat_weight pcs_check_invented_stragglers(const struct pcs_evidence *e,
+                                                     struct pcs_caveat_text *out)
+{
+    if (!is_stored(e, PCS_CAVEAT_INVENTED_STRAGGLERS) &&
+        !(e->signs.invented_waiting >= INVENTED_WAITING_MIN))
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out, "The trace has fewer ranks than the job, and its shifted copies turn steps "
+                        "that were slow on all ranks into stragglers. That overstates the waiting "
+                        "and the gain. Add copies: aligned to the trace.");
+    return PCS_CAVEAT_DECISIVE;
+}
+
+enum pcs_caveat_weight pcs_check_approximate(const struct pcs_evidence *e,
+                                             struct pcs_caveat_text *out)
+{
+    if (!is_stored(e, PCS_CAVEAT_APPROXIMATE) && !e->signs.doubt)
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out, "The round-level model is only approximate for %s", e->name);
+    if (e->signs.doubt)
+        pcs_caveat_say(out, ", because %s", e->signs.doubt);
+    pcs_caveat_say(out, ". --machine built-in is exact but slower.");
+    return PCS_CAVEAT_DECISIVE;
+}

@@ -1,0 +1,85 @@
+#include "analysis/summary_signs.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <sys/param.h>
+
+/* Compute times are differences of a clock, so equal ones may differ by its rounding. */
+#define TIE_TOLERANCE 1e-5
+/* The jitter of a shorter computation is less than the time that a round takes to start. */
+#define TIE_COMPUTE_MIN_S 1e-4
+
+/** The rounds from `first` up to, but not including, `end`. */
+struct window {
+    int64_t first, end;
+};
+
+static struct window early_window(const struct pcs_sign_counts *counts)
+{
+    return (struct window){counts->warmup, counts->warmup + (counts->steps - counts->warmup) / 4};
+}
+
+static struct window late_window(const struct pcs_sign_counts *counts)
+{
+    return (struct window){counts->warmup + (counts->steps - counts->warmup) / 2, counts->steps};
+}
+
+static uint64_t overlap(struct window a, struct window b)
+{
+    return (uint64_t)MAX(MIN(a.end, b.end) - MAX(a.first, b.first), 0);
+}
+
+int pcs_sign_counts_init(struct pcs_sign_counts *counts, uint32_t warmup, uint32_t steps)
+{
+    *counts = (struct pcs_sign_counts){.warmup = warmup, .steps = steps};
+    counts->ties = calloc((size_t)(steps - warmup) + 1, sizeof *counts->ties);
+    return counts->ties ? 0 : -1;
+}
+
+void pcs_sign_counts_fini(struct pcs_sign_counts *counts)
+{
+    free(counts->ties);
+}
+
+static void add_on_time(struct pcs_step_ties *ties, double compute_s)
+{
+    if (compute_s > (double)ties->longest_s * (1 + TIE_TOLERANCE))
+        *ties = (struct pcs_step_ties){.longest_s = (float)compute_s};
+    ties->ranks += compute_s >= (double)ties->longest_s * (1 - TIE_TOLERANCE);
+}
+
+/* By Little's law, the mean number of a rank's gradients that wait for a round is their mean
+ * staleness. Unlike that mean, it includes the gradients that are still waiting at the end. */
+void pcs_sign_counts_add(struct pcs_sign_counts *counts, const struct pcs_step_row *row)
+{
+    if (row->bucket != 0)
+        return;
+    const struct window waiting = {
+        row->step, row->taken_round == PCS_TAKEN_LEFT_OVER ? counts->steps : row->taken_round};
+    counts->early += overlap(waiting, early_window(counts));
+    counts->late += overlap(waiting, late_window(counts));
+    if (waiting.end == waiting.first && row->step >= counts->warmup && row->step < counts->steps)
+        add_on_time(&counts->ties[row->step - counts->warmup], row->compute_s);
+}
+
+static double mean_rounds(uint64_t sum, struct window window, int ranks)
+{
+    return (double)sum / ranks / (double)(window.end - window.first);
+}
+
+struct pcs_summary_signs pcs_sign_counts_result(const struct pcs_sign_counts *counts, int ranks,
+                                                uint32_t steps)
+{
+    double tied = 0;
+
+    for (uint32_t t = counts->warmup; t < steps; t++) {
+        const struct pcs_step_ties *ties = &counts->ties[t - counts->warmup];
+        if ((double)ties->longest_s >= TIE_COMPUTE_MIN_S)
+            tied += ties->ranks - 1;
+    }
+    return (struct pcs_summary_signs){
+        .early_rounds = mean_rounds(counts->early, early_window(counts), ranks),
+        .late_rounds = mean_rounds(counts->late, late_window(counts), ranks),
+        .tied_share = tied > 0 ? tied / ranks / (steps - counts->warmup) : 0,
+        .first_loss = NAN};
+}

@@ -1,0 +1,37 @@
+/*
+ * What the rows of a run show beyond the columns of summary.csv, for the caveats on staleness.
+ * The results do not depend on the order in which the rows of different ranks are added.
+ */
+#ifndef PCS_ANALYSIS_SUMMARY_SIGNS_H
+#define PCS_ANALYSIS_SUMMARY_SIGNS_H
+
+#include "analysis/trace.h"
+
+/** These are not stored; see struct pcs_run_signs for their meaning. */
+struct pcs_summary_signs {
+    double early_rounds, late_rounds;
+    double tied_share;
+    double first_loss;
+};
+
+struct pcs_sign_counts {
+    uint32_t warmup, steps;
+    uint64_t early, late; /**< the rounds in each window that gradients have spent waiting */
+    struct pcs_step_ties {
+        float longest_s; /**< the longest compute time of a rank that is on time */
+        uint32_t ranks;  /**< that are on time with this compute time */
+    } * ties;            /**< for each measured step */
+};
+
+/** The counts must be released whatever the result. @return 0, or -1 when out of memory */
+int pcs_sign_counts_init(struct pcs_sign_counts *counts, uint32_t warmup, uint32_t steps);
+void pcs_sign_counts_fini(struct pcs_sign_counts *counts);
+
+/** Add a row of a step that was not skipped. */
+void pcs_sign_counts_add(struct pcs_sign_counts *counts, const struct pcs_step_row *row);
+
+/** @param steps  that each rank ran */
+struct pcs_summary_signs pcs_sign_counts_result(const struct pcs_sign_counts *counts, int ranks,
+                                                uint32_t steps);
+
+#endif

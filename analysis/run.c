@@ -1,7 +1,9 @@
 #include "analysis/run.h"
 
 #include <errno.h>
+#include <fnmatch.h>
 #include <limits.h>
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -98,6 +100,28 @@ static void read_quorum(struct pcs_run *run, const struct pcs_yaml_keys *scenari
         run->drawn = run->arrivals = 0;
 }
 
+/* A measured time is cut into equal parts, and the parts of a constant time are equal anyway. */
+static bool draws_each_part(const struct pcs_yaml_keys *scenario)
+{
+    for (int i = 0; i < scenario->items_n; i++) {
+        if (fnmatch("workload.compute.*distribution", scenario->items[i].path, 0) == 0 &&
+            strcmp(scenario->items[i].text, "trace") == 0)
+            return false;
+    }
+    return strcmp(pcs_yaml_text(scenario, "workload.compute.distribution", ""), "constant") != 0;
+}
+
+static void read_work(struct pcs_run *run, const struct pcs_yaml_keys *scenario)
+{
+    const char *parts = pcs_yaml_text(scenario, "workload.compute_parts", "1");
+
+    run->has_auto_limit =
+        strcmp(pcs_yaml_text(scenario, "workload.compute_limit", ""), "auto") == 0;
+    run->planned_steps = (uint32_t)strtoul(pcs_yaml_text(scenario, "steps", "0"), NULL, 10);
+    run->compute_draws = draws_each_part(scenario) ? (uint32_t)strtoul(parts, NULL, 10) : 1;
+    run->target_loss = strtod(pcs_yaml_text(scenario, "train.target_loss", "0"), NULL);
+}
+
 static int read_folder(struct pcs_run *run, struct pcs_yaml_keys *scenario, bool is_partial_good,
                        struct pcs_error *error)
 {
@@ -116,6 +140,7 @@ static int read_folder(struct pcs_run *run, struct pcs_yaml_keys *scenario, bool
     run->buckets = (int)buckets;
     run->summary.ranks = (int)ranks;
     read_quorum(run, scenario, (int)ranks);
+    read_work(run, scenario);
     const char *trace = pcs_yaml_text(scenario, "output.trace", "steps");
     const bool has_all = strcmp(pcs_yaml_text(scenario, "output.sample", "1"), "1") == 0;
     run->has_steps = has_all && strcmp(trace, "steps") == 0;
@@ -242,6 +267,10 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
     run->summary.name = pcs_yaml_text(keys, "name", "");
     run->summary.kind = pcs_yaml_text(keys, "collective.kind", "");
     run->summary.schedule = "";
+    pcs_caveats_read(run->summary.caveats, &run->caveats);
+    run->summary.caveats = NULL;
+    run->has_steps_as_outcome = run->table && !isnan(run->summary.figures.training.loss) &&
+                                find_field(csv, "steps") > find_field(csv, "run_id");
     return 0;
 }
 

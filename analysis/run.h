@@ -6,7 +6,9 @@
 
 #include <limits.h>
 #include <stdbool.h>
+#include <string.h>
 
+#include "analysis/finding/caveats.h"
 #include "analysis/result_names.h"
 #include "analysis/summary.h"
 #include "analysis/yaml_keys.h"
@@ -35,6 +37,15 @@ struct pcs_run {
     size_t loaded_n;
     bool has_gaps; /**< some ranks or steps are missing from them */
 
+    pcs_caveat_set caveats; /**< that were stored with it */
+    /** It is a row that trains, and `steps` was not swept: a target loss may have decided them. */
+    bool has_steps_as_outcome;
+
+    /* From its scenario.yaml, for the figures that the results of earlier releases lack. */
+    bool has_auto_limit;
+    uint32_t planned_steps, compute_draws;
+    double target_loss;
+
     /** The digests of its data files, as in its manifest; "" if they were not stored. */
     char data_bytes[PCS_DIGEST_SIZE], data_values[PCS_DIGEST_SIZE];
 };
@@ -42,6 +53,12 @@ struct pcs_run {
 static inline bool pcs_run_has_all_steps(const struct pcs_run *run)
 {
     return run->has_steps && !run->has_gaps;
+}
+
+/** @return whether a key of the run's scenario is a setting, and not an outcome of the run */
+static inline bool pcs_run_is_setting(const struct pcs_run *run, const char *path)
+{
+    return !run->has_steps_as_outcome || strcmp(path, "steps") != 0;
 }
 
 /**

@@ -4,13 +4,15 @@
 #include <string.h>
 #include <strings.h>
 
+#include "analysis/finding/caveats.h"
+#include "analysis/labels/quantities.h"
 #include "analysis/result_names.h"
 #include "analysis/summary.h"
 
 #define DIGITS "0123456789"
 #define TITLE_LINES_MAX 8
 
-bool pcs_saved_table_is_key(const char *column)
+static bool is_in_scenario(const char *column)
 {
     static const char *const top_level[] = {"platform",     "placement",  "barrier",  "warmup",
                                             "replica_gpus", "collective", "workload", "costs",
@@ -25,6 +27,11 @@ bool pcs_saved_table_is_key(const char *column)
     return false;
 }
 
+bool pcs_saved_table_is_key(const char *column)
+{
+    return is_in_scenario(column) && !pcs_quantities_has_unit(column);
+}
+
 bool pcs_saved_table_is_added(const char *column)
 {
     struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
@@ -34,7 +41,7 @@ bool pcs_saved_table_is_added(const char *column)
         if (strcmp(column, columns[i].name) == 0)
             return false;
     }
-    return !pcs_saved_table_is_key(column) && strcmp(column, "machine") != 0 &&
+    return !is_in_scenario(column) && strcmp(column, "machine") != 0 &&
            strcmp(column, PCS_DIGEST_COLUMN) != 0;
 }
 
@@ -85,7 +92,8 @@ int pcs_saved_table_header(struct pcs_csv_reader *csv)
     return pcs_csv_reader_take_header(csv);
 }
 
-/* A machine shows whether its name is complete. A number shows only whether it is there. */
+/* A machine or a caveat shows whether its name is complete. A number shows only whether it is
+ * there. */
 static bool is_cut_off(const struct pcs_csv_reader *csv)
 {
     static const char *const machines[] = {"built-in", "smpi", "mpi", "rounds"};
@@ -94,6 +102,8 @@ static bool is_cut_off(const struct pcs_csv_reader *csv)
         return csv->fields_n < csv->width;
     if (strcmp(csv->names[csv->width - 1], "sim_time_s") == 0)
         return !*csv->fields[csv->width - 1];
+    if (strcmp(csv->names[csv->width - 1], "caveats") == 0)
+        return !pcs_caveats_read(csv->fields[csv->width - 1], &(pcs_caveat_set){0});
     for (size_t i = 0; i < sizeof machines / sizeof *machines; i++) {
         if (strcmp(csv->fields[csv->width - 1], machines[i]) == 0)
             return false;

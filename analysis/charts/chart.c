@@ -17,6 +17,9 @@ const struct pcs_chart_type pcs_chart_types[] = {
     {"final-loss", "final-loss", "loss_final", "final loss", false},
     {"speedup", "speedup-latency", "speedup_latency", "latency speed-up", true},
     {"speedup-throughput", "speedup-throughput", "speedup_throughput", "throughput speed-up", true},
+    {"goodput", "goodput", "goodput", "goodput", false},
+    {"speedup-goodput", "speedup-goodput", "speedup_goodput", "goodput speed-up", true},
+    {"time-to-target", "time-to-target", "time_to_target_s", "time to the target loss", false},
     {.name = NULL},
 };
 
@@ -118,7 +121,7 @@ void pcs_chart_write_data(const struct pcs_chart *chart, FILE *out)
     fputs("line,x,value,ci_low,ci_high,runs,metric,unit,series,panel", out);
     for (int k = 0; k < report->varied_n; k++)
         pcs_rows_put_text(report->varied[k], out);
-    fputc('\n', out);
+    pcs_report_end_row(report, NULL, out);
     for (int i = 0; i < chart->points_n; i++) {
         const struct pcs_chart_point *point = &chart->points[i];
         const struct pcs_report_group *group = &report->groups[point->group];
@@ -132,7 +135,7 @@ void pcs_chart_write_data(const struct pcs_chart *chart, FILE *out)
         pcs_rows_put_text(layout->panels.labels[point->group], out);
         for (int k = 0; k < report->varied_n; k++)
             pcs_rows_put_text(pcs_report_common_value(report, group, report->varied[k]), out);
-        fputc('\n', out);
+        pcs_report_end_row(report, group, out);
     }
 }
 
@@ -164,12 +167,14 @@ static void write_speedup(const struct pcs_report *report, const struct pcs_repo
     pcs_rows_put_numbers((double[]){metric->interval.low, metric->interval.high, metric->value}, 3,
                          out);
     pcs_report_put_varied(report, group, out);
+    pcs_report_end_row(report, group, out);
 }
 
 int pcs_chart_write_speedups(const struct pcs_report *report, FILE *out)
 {
     fputs("kind,by,candidates,ranks,bytes,metric,ci_low,ci_high,value", out);
     pcs_report_put_varied(report, NULL, out);
+    pcs_report_end_row(report, NULL, out);
     for (int g = 0; g < report->groups_n; g++) {
         for (const struct pcs_chart_type *type = pcs_chart_types; type->name; type++) {
             const struct pcs_metric *metric =

@@ -5,18 +5,12 @@
 #ifndef PCS_ANALYSIS_CHARTS_LAYOUT_H
 #define PCS_ANALYSIS_CHARTS_LAYOUT_H
 
-#include "analysis/charts/dimension.h"
-
-/** The groups of a report, divided into classes that are numbered in order of first appearance. */
-struct pcs_classes {
-    int *of;                        /**< for each group */
-    char (*labels)[PCS_LABEL_SIZE]; /**< of the class, for each group */
-    int n;
-};
+#include "analysis/report/settings.h"
 
 struct pcs_chart_layout {
     const struct pcs_report *report;
-    struct pcs_dimension x;
+    struct pcs_settings settings;
+    struct pcs_dimension x; /**< a copy of one of its keys */
     struct pcs_classes series, panels;
 };
 
@@ -30,7 +24,12 @@ int pcs_chart_layout_init(struct pcs_chart_layout *layout, const struct pcs_repo
                           const char *x_key, struct pcs_error *error);
 void pcs_chart_layout_fini(struct pcs_chart_layout *layout);
 
-/** @return the first group of a class */
-int pcs_classes_first(const struct pcs_classes *classes, int number);
+/** @return whether a key is a parameter that only some kinds have */
+bool pcs_chart_is_of_kind(const struct pcs_dimension *key);
+
+/** Divide classes of groups by a key, and add its values to their labels.
+ *  @return 0, or -1 when out of memory */
+int pcs_chart_split(struct pcs_classes *classes, const struct pcs_settings *settings,
+                    const struct pcs_dimension *by);
 
 #endif

@@ -5,10 +5,8 @@
 #include <gsl/gsl_minmax.h>
 
 #include "analysis/measure/trace_metrics.h"
-#include "sim/text/csv_cell.h"
 
 #define BINS_MAX 64
-#define LOSS_POINTS_MAX 1000
 
 static size_t divide_up(size_t n, size_t by)
 {
@@ -104,26 +102,3 @@ const struct pcs_run_plot pcs_run_plots[] = {
     {"traffic", "ranks", has_traffic, write_ranks},
     {.name = NULL},
 };
-
-size_t pcs_loss_curve_length(const struct pcs_tally *tally)
-{
-    size_t n = 0;
-
-    for (uint32_t step = 0; step < tally->steps; step++)
-        n += isfinite(pcs_tally_at(tally, PCS_SERIES_LOSS, step)) != 0;
-    return n;
-}
-
-void pcs_loss_curve_write(const struct pcs_tally *tally, const char *series, FILE *out)
-{
-    const size_t stride = divide_up(pcs_loss_curve_length(tally), LOSS_POINTS_MAX);
-    size_t seen = 0;
-
-    for (uint32_t step = 0; stride > 0 && step < tally->steps; step++) {
-        const double loss = pcs_tally_at(tally, PCS_SERIES_LOSS, step);
-        if (!isfinite(loss) || seen++ % stride != 0)
-            continue;
-        pcs_csv_cell_write(series, out);
-        end_row((double[]){pcs_tally_at(tally, PCS_SERIES_LOSS_TIME, step), loss}, 2, out);
-    }
-}

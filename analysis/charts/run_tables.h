@@ -16,12 +16,4 @@ struct pcs_run_plot {
 /** All plots of a run; the last has no name. */
 extern const struct pcs_run_plot pcs_run_plots[];
 
-#define PCS_LOSS_HEADER "series,time_s,loss\n"
-
-/** @return the number of steps that have a finite loss */
-size_t pcs_loss_curve_length(const struct pcs_tally *tally);
-
-/** Append a run's loss curve to a table with the header above. */
-void pcs_loss_curve_write(const struct pcs_tally *tally, const char *series, FILE *out);
-
 #endif

@@ -16,6 +16,12 @@
 #define TAIL 0.025
 #define BOOTSTRAP_MIN 30 /* values */
 #define RESAMPLES 999
+/* With more values, Student's t is as good, and the resamples would take over 16 MB. */
+#define BOOTSTRAP_MAX 16384
+/* A resample misses the few values that differ if its error is below this part of the sample's. */
+#define FLAT_ERROR 0.1
+/* The quantiles are reliable with at most this many such resamples, which is 1 %. */
+#define FLAT_MAX 9
 
 struct pcs_interval pcs_interval_none(const char *why)
 {
@@ -35,65 +41,100 @@ static double error_of(const double *values, size_t n)
     return gsl_stats_sd(values, 1, n) / sqrt((double)n);
 }
 
+void pcs_resamples_fini(struct pcs_resamples *resamples)
+{
+    free(resamples->counts);
+    *resamples = (struct pcs_resamples){0};
+}
+
+/** @return false when there is no memory */
+static bool draw_resamples(struct pcs_resamples *resamples, size_t n)
+{
+    if (resamples->counts && resamples->n == n)
+        return true;
+    pcs_resamples_fini(resamples);
+    gsl_rng *rng = gsl_rng_alloc(gsl_rng_mt19937);
+    *resamples = (struct pcs_resamples){n, rng ? calloc(n, RESAMPLES) : NULL};
+    for (size_t i = 0; resamples->counts && i < RESAMPLES * n; i++)
+        resamples->counts[gsl_rng_uniform_int(rng, n) * RESAMPLES + i / n]++;
+    gsl_rng_free(rng);
+    return resamples->counts != NULL;
+}
+
 /**
  * The studentized bootstrap (Efron, Tibshirani: An Introduction to the Bootstrap, 1993, 12.5):
  * (mean - mean of all) / error of resamples stand in for Student's t.
  *
- * @return false when there is no memory
+ * @return false, with the limits untouched, if too many resamples have nearly no error to divide by
  */
-static bool bootstrap(const double *values, size_t n, double *least_t, double *greatest_t)
+static bool bootstrap(const double *values, const struct pcs_resamples *resamples, double *least_t,
+                      double *greatest_t)
 {
-    const double mean = gsl_stats_mean(values, 1, n);
-    double *drawn = malloc(n * sizeof *drawn), t[RESAMPLES];
-    gsl_rng *rng = gsl_rng_alloc(gsl_rng_mt19937);
-    const bool has_memory = drawn && rng;
+    const size_t n = resamples->n;
+    const double mean = gsl_stats_mean(values, 1, n), flat = FLAT_ERROR * error_of(values, n);
+    double sums[RESAMPLES] = {0}, squares[RESAMPLES] = {0}, t[RESAMPLES];
     size_t kept = 0;
 
-    for (int i = 0; has_memory && i < RESAMPLES; i++) {
-        for (size_t j = 0; j < n; j++)
-            drawn[j] = values[gsl_rng_uniform_int(rng, n)];
-        const double error = error_of(drawn, n);
-        if (error > 0)
-            t[kept++] = (gsl_stats_mean(drawn, 1, n) - mean) / error;
+    for (size_t j = 0; j < n; j++) {
+        const unsigned char *counts = &resamples->counts[j * RESAMPLES];
+        const double offset = values[j] - mean;
+        for (size_t i = 0; i < RESAMPLES; i++) {
+            sums[i] += counts[i] * offset;
+            squares[i] += counts[i] * (offset * offset);
+        }
     }
+    for (size_t i = 0; i < RESAMPLES; i++) {
+        const double offset = sums[i] / (double)n;
+        const double error = sqrt((squares[i] - sums[i] * offset) / (double)(n - 1) / (double)n);
+        if (error > flat)
+            t[kept++] = offset / error;
+    }
+    if (RESAMPLES - kept > FLAT_MAX)
+        return false;
     gsl_sort(t, 1, kept);
-    *least_t = kept ? gsl_stats_quantile_from_sorted_data(t, 1, kept, TAIL) : 0;
-    *greatest_t = kept ? gsl_stats_quantile_from_sorted_data(t, 1, kept, 1 - TAIL) : 0;
-    gsl_rng_free(rng);
-    free(drawn);
-    return has_memory;
+    *least_t = gsl_stats_quantile_from_sorted_data(t, 1, kept, TAIL);
+    *greatest_t = gsl_stats_quantile_from_sorted_data(t, 1, kept, 1 - TAIL);
+    return true;
 }
 
-struct pcs_interval pcs_interval_seeds(const double *values, size_t n)
+/** The texts @p before and @p of_what enclose the name of the method. */
+static struct pcs_interval of_mean(const double *values, size_t n, struct pcs_resamples *resamples,
+                                   const char *before, const char *of_what)
 {
+    struct pcs_resamples own = {0};
     struct pcs_interval interval;
-    double least_t, greatest_t;
 
     if (n < 2)
         return pcs_interval_none("one run: no interval");
-    if (n < BOOTSTRAP_MIN) {
-        greatest_t = pcs_student((double)n - 1);
-        least_t = -greatest_t;
-    } else if (!bootstrap(values, n, &least_t, &greatest_t)) {
+    const double mean = gsl_stats_mean(values, 1, n), error = error_of(values, n);
+    double greatest_t = pcs_student((double)n - 1), least_t = -greatest_t;
+    bool is_resampled = n >= BOOTSTRAP_MIN && n <= BOOTSTRAP_MAX && error > 0;
+    resamples = resamples ? resamples : &own;
+    if (is_resampled && !draw_resamples(resamples, n))
         return pcs_interval_none("out of memory");
-    }
-    interval.low = gsl_stats_mean(values, 1, n) - greatest_t * error_of(values, n);
-    interval.high = gsl_stats_mean(values, 1, n) - least_t * error_of(values, n);
-    snprintf(interval.method, sizeof interval.method, "%s over %zu runs",
-             n < BOOTSTRAP_MIN ? "t" : "bootstrap", n);
+    is_resampled = is_resampled && bootstrap(values, resamples, &least_t, &greatest_t);
+    pcs_resamples_fini(&own);
+    interval.low = mean - greatest_t * error;
+    interval.high = mean - least_t * error;
+    snprintf(interval.method, sizeof interval.method, "%s%s%s over %zu runs", before,
+             is_resampled ? "bootstrap" : "t", of_what, n);
     return interval;
 }
 
-struct pcs_interval pcs_interval_ratio(double *ratios, size_t n, double *centre)
+struct pcs_interval pcs_interval_seeds(const double *values, size_t n,
+                                       struct pcs_resamples *resamples)
+{
+    return of_mean(values, n, resamples, "", "");
+}
+
+struct pcs_interval pcs_interval_ratio(double *ratios, size_t n, double *centre,
+                                       struct pcs_resamples *resamples)
 {
     for (size_t i = 0; i < n; i++)
         ratios[i] = log(ratios[i]);
-    struct pcs_interval interval = pcs_interval_seeds(ratios, n);
+    struct pcs_interval interval = of_mean(ratios, n, resamples, "paired ", " of log ratios");
     interval.low = exp(interval.low);
     interval.high = exp(interval.high);
     *centre = exp(gsl_stats_mean(ratios, 1, n));
-    if (n >= 2)
-        snprintf(interval.method, sizeof interval.method, "paired %s of log ratios over %zu runs",
-                 n < BOOTSTRAP_MIN ? "t" : "bootstrap", n);
     return interval;
 }

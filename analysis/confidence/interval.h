@@ -20,11 +20,23 @@ double pcs_student(double degrees);
 
 /* ---- over runs, whose values are independent ------------------------------------------------ */
 
+/** The resamples of the bootstrap. They depend only on the number of values, so a caller with many
+ *  intervals keeps them from call to call. Zero-initialised, there are none yet. */
+struct pcs_resamples {
+    size_t n;
+    unsigned char *counts; /**< how often each value is in each resample; 1 kB per value */
+};
+
+void pcs_resamples_fini(struct pcs_resamples *resamples);
+
 /**
- * Of the mean of @p n independent values: by Student's t below 30 of them, by the studentized
- * bootstrap from there on. The same values give the same interval.
+ * Of the mean of @p n independent values: by Student's t below 30 of them or if nearly all agree,
+ * and otherwise by the studentized bootstrap. The same values give the same interval.
+ *
+ * @param resamples  may be NULL
  */
-struct pcs_interval pcs_interval_seeds(const double *values, size_t n);
+struct pcs_interval pcs_interval_seeds(const double *values, size_t n,
+                                       struct pcs_resamples *resamples);
 
 /**
  * Of the ratio of two means that were measured with the same seeds, by the logarithms of the @p n
@@ -33,7 +45,8 @@ struct pcs_interval pcs_interval_seeds(const double *values, size_t n);
  * @param ratios  all above 0; changed into their logarithms
  * @param centre  set to the geometric mean of the ratios
  */
-struct pcs_interval pcs_interval_ratio(double *ratios, size_t n, double *centre);
+struct pcs_interval pcs_interval_ratio(double *ratios, size_t n, double *centre,
+                                       struct pcs_resamples *resamples);
 
 /* ---- within a run, whose steps depend on each other ----------------------------------------- */
 

@@ -98,7 +98,14 @@ void pcs_page_begin(FILE *out, const struct pcs_page_answer *answer)
     fputs(".\n", out);
     pcs_page_element(out, "span", "%s", answer->price);
     fputs("</h1>\n", out);
+    pcs_page_caveats(out, answer->caveats);
     pcs_page_element(out, "p class=\"certainty\"", "%s", answer->certainty);
+}
+
+void pcs_page_caveats(FILE *out, char **caveats)
+{
+    for (; caveats && *caveats; caveats++)
+        pcs_page_element(out, "p class=\"warning\"", "%s", *caveats);
 }
 
 void pcs_page_end(FILE *out)

@@ -24,10 +24,14 @@ struct pcs_page_answer {
     const char *emphasis;  /**< a part of the headline that is coloured; or "" */
     const char *price;     /**< the second sentence; or "" */
     const char *certainty; /**< how sure it is */
+    char **caveats;        /**< that can reverse the answer; see pcs_page_caveats() */
 };
 
 void pcs_page_begin(FILE *out, const struct pcs_page_answer *answer);
 void pcs_page_end(FILE *out);
+
+/** Write a marked paragraph for each text. @param caveats  ends with NULL, or is NULL */
+void pcs_page_caveats(FILE *out, char **caveats);
 
 /** Write a text as it is. */
 void pcs_page_text(FILE *out, const char *text);

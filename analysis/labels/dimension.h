@@ -1,10 +1,11 @@
 /*
- * A varied key as a plot shows it: its distinct values, their labels, and their numbers.
+ * A varied key as tables and plots show it: its distinct values, their labels, and their numbers.
  */
-#ifndef PCS_ANALYSIS_CHARTS_DIMENSION_H
-#define PCS_ANALYSIS_CHARTS_DIMENSION_H
+#ifndef PCS_ANALYSIS_LABELS_DIMENSION_H
+#define PCS_ANALYSIS_LABELS_DIMENSION_H
 
-#include "analysis/report/report.h"
+#include <stdbool.h>
+#include <stdio.h>
 
 #define PCS_LABEL_SIZE 256
 
@@ -19,7 +20,7 @@ enum pcs_scale {
 
 struct pcs_level {
     const char *value;          /**< as the runs state it; "" where the key is not set */
-    char label[PCS_LABEL_SIZE]; /**< without the part that all values share */
+    char label[PCS_LABEL_SIZE]; /**< short, but different from the label of every other level */
     double number;              /**< in the base unit of the scale; NAN if there is none */
 };
 
@@ -28,16 +29,25 @@ struct pcs_dimension {
     char name[PCS_LABEL_SIZE]; /**< the key, or the one member in which its mappings differ */
     struct pcs_level *levels;  /**< in order of first appearance */
     int levels_n;
-    int *level_of; /**< for each group of the report */
+    int *level_of; /**< for each item, such as a run or a group of runs */
     bool has_unset;
     enum pcs_scale scale;
 };
 
-/** The dimension borrows from @p report and must be released whatever the result.
+/** @return the value of a key for one item; "" where it is not set */
+typedef const char *pcs_item_value(const void *items, int i, const char *key);
+
+/** The dimension borrows the key and the values, and must be released whatever the result.
  *  @return 0, or -1 when out of memory */
-int pcs_dimension_init(struct pcs_dimension *dimension, const struct pcs_report *report,
-                       const char *key);
+int pcs_dimension_init(struct pcs_dimension *dimension, const char *key, const void *items, int n,
+                       pcs_item_value *value_of);
 void pcs_dimension_fini(struct pcs_dimension *dimension);
+
+static inline const struct pcs_level *pcs_dimension_level(const struct pcs_dimension *dimension,
+                                                          int item)
+{
+    return &dimension->levels[dimension->level_of[item]];
+}
 
 /** Write a size exactly, in the largest unit that divides it: "64 KiB", "25 MB". */
 void pcs_label_bytes(double bytes, char label[PCS_LABEL_SIZE]);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/measure/goodput_metric.h"
 #include "analysis/measure/mser.h"
 #include "analysis/measure/trace_metrics.h"
 
@@ -55,8 +56,12 @@ static int read_as_stored(struct pcs_run *run, struct pcs_tally *tally, struct p
         run->summary.figures = tally->figures;
         return rc;
     }
-    if (rc == 0 && run->has_steps)
+    if (rc == 0 && run->has_steps) {
+        tally->figures.counted_share = pcs_run_counted_share(run, tally->figures.counted_share);
         rc = check_against_summary(tally, error);
+        if (rc == 0)
+            run->summary.figures.counted_share = tally->figures.counted_share;
+    }
     if (rc == 0 || !run->is_unfinished)
         return rc;
     pcs_tally_fini(tally);
@@ -115,14 +120,21 @@ static int change_warmup(struct pcs_run *run, const struct pcs_measure_options *
         if (!found)
             run->lacks = "MSER-5 found no steady state, so the run keeps its own warm-up";
     }
-    if (read_with_warmup(tally, run->warmup, error) < 0)
+    pcs_tally_fini(tally);
+    if (pcs_tally_read(run, run->warmup, tally, error) < 0)
         return -1;
     run->warmup = tally->warmup;
     if (tally->warmup == tally->steps)
         run->lacks = "the warm-up covers all steps, so no step is measured";
-    run->summary.figures = tally->figures;
-    run->summary.figures.compute_dropped = stored.compute_dropped;
-    run->summary.figures.training = stored.training;
+    struct pcs_summary_figures *figures = &run->summary.figures;
+    *figures = tally->figures;
+    figures->compute_dropped = stored.compute_dropped;
+    figures->training = stored.training;
+    figures->copy_s = stored.copy_s;
+    figures->compute_draws = stored.compute_draws;
+    figures->time_to_target_s = stored.time_to_target_s;
+    figures->target_missed = stored.target_missed;
+    figures->counted_share = pcs_run_counted_share(run, tally->figures.counted_share);
     return 0;
 }
 
@@ -143,6 +155,8 @@ static void add_summary_metrics(struct pcs_run *run, const struct pcs_tally *tal
             pcs_metrics_add(&run->metrics, column->name, column->unit, value,
                             pcs_interval_none("summary.csv only"));
     }
+    pcs_metrics_add(&run->metrics, "goodput", "gradients/s", pcs_run_goodput(run),
+                    pcs_interval_none("one run: no interval"));
 }
 
 static void add_trace_metrics(struct pcs_run *run, struct pcs_tally *tally, bool has_parts)
@@ -166,8 +180,10 @@ int pcs_run_measure(struct pcs_run *run, const struct pcs_measure_options *optio
 
     if (rc == 0 && run->has_steps && options->warmup_rule != PCS_WARMUP_OF_RUN)
         rc = change_warmup(run, options, &tally, &method, error);
-    if (rc == 0)
+    if (rc == 0) {
+        pcs_run_add_missing_figures(run);
         add_summary_metrics(run, &tally, options->has_parts);
+    }
     if (rc == 0 && options->has_all_metrics) {
         add_trace_metrics(run, &tally, options->has_parts);
         if (run->has_folder || run->has_steps)

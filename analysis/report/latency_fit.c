@@ -9,8 +9,9 @@
 #include <string.h>
 
 #include <gsl/gsl_fit.h>
+#include <gsl/gsl_sort_double.h>
 
-#include "analysis/report/report.h"
+#include "analysis/report/alike.h"
 #include "sim/text/array.h"
 
 /* Two sizes always lie on a line. */
@@ -22,25 +23,34 @@ struct points {
     int sizes;
 };
 
-static bool must_match(const char *key)
+static bool must_match(const struct pcs_run *run, const char *key)
 {
+    (void)run;
     return strcmp(key, "seed") != 0 && strcmp(key, "name") != 0 &&
            strcmp(key, "collective.bytes") != 0 && strcmp(key, "collective.elements") != 0;
 }
 
 static void add_point(struct points *points, const struct pcs_summary_row *summary)
 {
-    const double latency_s = summary->figures.latency_mean_s, bytes = (double)summary->bytes;
-    size_t same = 0;
+    const double latency_s = summary->figures.latency_mean_s;
 
     if (!(latency_s > 0))
         return;
-    while (same < points->n && points->bytes[same] != bytes)
-        same++;
-    points->sizes += same == points->n;
-    points->bytes[points->n] = bytes;
+    points->bytes[points->n] = (double)summary->bytes;
     points->latencies[points->n] = latency_s;
     points->weights[points->n++] = 1 / (latency_s * latency_s);
+}
+
+/** @param sorted  has room for all points */
+static int count_sizes(const struct points *points, double *sorted)
+{
+    int sizes = 0;
+
+    memcpy(sorted, points->bytes, points->n * sizeof *sorted);
+    gsl_sort(sorted, 1, points->n);
+    for (size_t i = 0; i < points->n; i++)
+        sizes += i == 0 || sorted[i] > sorted[i - 1];
+    return sizes;
 }
 
 static struct pcs_interval interval_of(double value, double variance, const struct points *points)
@@ -67,46 +77,37 @@ static void add_line(const struct points *points, struct pcs_metrics *metrics)
                     interval_of(beta, beta_variance * factor, points));
 }
 
-/** Fit the runs that match run @p first, and mark them as used. @param points  empty */
-static int fit_from(struct pcs_report *report, int first, bool *is_used, struct points points)
+/** Move a group into the report's fits if it has enough sizes.
+ *  @param values  has room for four numbers per run */
+static int fit(struct pcs_report *report, struct pcs_report_group *group, double *values)
 {
-    struct pcs_report_group fit = {.members = calloc((size_t)report->runs_n, sizeof(int))};
+    const size_t n = (size_t)group->members_n;
+    struct points points = {.bytes = values, .latencies = values + n, .weights = values + 2 * n};
 
-    if (!fit.members || PCS_GROW(report->fits, report->fits_n) < 0) {
-        free(fit.members);
-        return -1;
-    }
-    for (int i = first; i < report->runs_n; i++) {
-        if (is_used[i] || !pcs_report_is_alike(&report->runs[first], &report->runs[i], must_match))
-            continue;
-        is_used[i] = true;
-        fit.members[fit.members_n++] = i;
-        add_point(&points, &report->runs[i].summary);
-    }
-    if (points.sizes < SIZES_MIN) {
-        free(fit.members);
+    for (int i = 0; i < group->members_n; i++)
+        add_point(&points, &report->runs[group->members[i]].summary);
+    points.sizes = count_sizes(&points, values + 3 * n);
+    if (points.sizes < SIZES_MIN)
         return 0;
-    }
-    add_line(&points, &fit.metrics);
-    report->fits[report->fits_n++] = fit;
-    return fit.metrics.failed ? -1 : 0;
+    add_line(&points, &group->metrics);
+    if (group->metrics.failed || PCS_GROW(report->fits, report->fits_n) < 0)
+        return -1;
+    report->fits[report->fits_n++] = *group;
+    *group = (struct pcs_report_group){.members = NULL};
+    return 0;
 }
 
 int pcs_report_fit_latency(struct pcs_report *report)
 {
-    const size_t n = (size_t)report->runs_n;
+    struct pcs_report_groups alike = {0};
 
     if (pcs_report_common(report, NULL).bytes > 0)
         return 0; /* All runs have the same size. */
-    double *values = calloc(3 * n, sizeof *values);
-    bool *is_used = calloc(n, sizeof *is_used);
-    int rc = values && is_used ? 0 : -1;
-    for (int i = 0; rc == 0 && i < report->runs_n; i++) {
-        const struct points points = {
-            .bytes = values, .latencies = values + n, .weights = values + 2 * n};
-        rc = is_used[i] ? 0 : fit_from(report, i, is_used, points);
-    }
+    double *values = calloc(4 * (size_t)report->runs_n, sizeof *values);
+    int rc = values ? pcs_report_divide(report, must_match, &alike) : -1;
+    for (int i = 0; rc == 0 && i < alike.n; i++)
+        rc = fit(report, &alike.items[i], values);
+    pcs_report_groups_fini(alike);
     free(values);
-    free(is_used);
     return rc;
 }

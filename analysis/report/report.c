@@ -8,26 +8,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <gsl/gsl_cdf.h>
-#include <gsl/gsl_statistics_double.h>
-
-#include "sim/text/array.h"
-
-static void free_groups(struct pcs_report_group *groups, int n)
-{
-    for (int i = 0; i < n; i++) {
-        free(groups[i].members);
-        pcs_metrics_fini(&groups[i].metrics);
-    }
-    free(groups);
-}
+#include "analysis/report/alike.h"
 
 void pcs_report_fini(struct pcs_report *report)
 {
     for (int i = 0; i < report->runs_n; i++)
         pcs_run_fini(&report->runs[i]);
-    free_groups(report->groups, report->groups_n);
-    free_groups(report->fits, report->fits_n);
+    pcs_report_groups_fini((struct pcs_report_groups){report->groups, report->groups_n});
+    pcs_report_groups_fini((struct pcs_report_groups){report->fits, report->fits_n});
+    pcs_quantities_fini(&report->quantities);
+    pcs_resamples_fini(&report->resamples);
+    free(report->pairs);
     free(report->runs);
     free(report->varied);
 }
@@ -53,8 +44,9 @@ static int compare_ids_and_machines(const void *left, const void *right)
     return order != 0 || !*a->machine || !*b->machine ? order : strcmp(a->machine, b->machine);
 }
 
-static bool is_no_seed(const char *path)
+static bool is_no_seed(const struct pcs_run *run, const char *path)
 {
+    (void)run;
     return strcmp(path, "seed") != 0;
 }
 
@@ -63,7 +55,7 @@ static bool is_no_seed(const char *path)
 static bool are_two_settings(const struct pcs_run *a, const struct pcs_run *b)
 {
     return a->table && b->table && strcmp(a->table, b->table) == 0 &&
-           !pcs_report_is_alike(a, b, is_no_seed);
+           !pcs_runs_are_alike(a, b, is_no_seed);
 }
 
 static void keep(void *run)
@@ -124,50 +116,25 @@ const char *pcs_report_key(const struct pcs_run *run, const char *key)
     return text ? text : translate_quorum(&run->scenario, path);
 }
 
-/* Scenarios have their keys in one order. */
-bool pcs_report_is_alike(const struct pcs_run *a, const struct pcs_run *b,
-                         bool (*counts)(const char *path))
+/** @return 0, or -1 without memory */
+static int make_groups(struct pcs_report *report)
 {
-    const struct pcs_yaml_key *one = a->scenario.items, *other = b->scenario.items;
-    const struct pcs_yaml_key *one_end = one + a->scenario.items_n;
-    const struct pcs_yaml_key *other_end = other + b->scenario.items_n;
-
-    for (;; one++, other++) {
-        while (one < one_end && !counts(one->path))
-            one++;
-        while (other < other_end && !counts(other->path))
-            other++;
-        if (one == one_end || other == other_end)
-            return one == one_end && other == other_end;
-        if (strcmp(one->path, other->path) != 0 || strcmp(one->text, other->text) != 0)
-            return false;
-    }
-}
-
-/** Add a run to its group. @return 0, or -1 without memory */
-static int add_to_group(struct pcs_report *report, int number)
-{
-    const struct pcs_run *run = &report->runs[number];
     const char *by = report->options.by;
-    struct pcs_report_group *group = report->groups;
+    struct pcs_report_groups groups = {0};
+    struct pcs_dictionary known = {0};
+    struct pcs_signature signature = {0};
+    int rc = by ? 0 : pcs_report_divide(report, is_no_seed, &groups);
 
-    for (; group < report->groups + report->groups_n; group++) {
-        const struct pcs_run *first = &report->runs[group->members[0]];
-        if (by ? strcmp(first->summary.kind, run->summary.kind) == 0 &&
-                     strcmp(pcs_report_key(first, by), pcs_report_key(run, by)) == 0
-               : pcs_report_is_alike(first, run, is_no_seed))
-            break;
+    for (int i = 0; by && rc == 0 && i < report->runs_n; i++) {
+        pcs_signature_add(&signature, report->runs[i].summary.kind);
+        pcs_signature_add(&signature, pcs_report_key(&report->runs[i], by));
+        rc = pcs_report_groups_add(&groups, pcs_signature_number(&signature, &known), i);
     }
-    if (group == report->groups + report->groups_n) {
-        if (PCS_GROW(report->groups, report->groups_n) < 0)
-            return -1;
-        group = &report->groups[report->groups_n++];
-        *group = (struct pcs_report_group){.members = NULL};
-    }
-    if (PCS_GROW(group->members, group->members_n) < 0)
-        return -1;
-    group->members[group->members_n++] = number;
-    return 0;
+    report->groups = groups.items;
+    report->groups_n = groups.n;
+    pcs_signature_fini(&signature);
+    pcs_dictionary_fini(&known);
+    return rc;
 }
 
 /** Name the keys of @p a that are not so in @p b, each once. @return whether there is one */
@@ -182,6 +149,7 @@ static bool find_differences(const struct pcs_run *a, const struct pcs_run *b, c
 
         if (strcmp(key->path, "seed") == 0 || strcmp(key->path, "name") == 0 ||
             strncmp(key->path, "output.", strlen("output.")) == 0 ||
+            !pcs_run_is_setting(a, key->path) ||
             strcmp(pcs_yaml_text(&b->scenario, key->path, ""), key->text) == 0)
             continue;
         is_found = true;
@@ -191,69 +159,6 @@ static bool find_differences(const struct pcs_run *a, const struct pcs_run *b, c
                      length ? "" : "runs of a group also differ in", name);
     }
     return is_found;
-}
-
-/** Collect a metric's value in each run of a group. @return false if a run lacks it */
-static bool collect(const struct pcs_report *report, const struct pcs_report_group *group,
-                    const char *name, double *values)
-{
-    for (int i = 0; i < group->members_n; i++) {
-        const struct pcs_metric *metric =
-            pcs_metrics_find(&report->runs[group->members[i]].metrics, name);
-        if (!metric)
-            return false;
-        values[i] = metric->value;
-    }
-    return true;
-}
-
-static void pool(struct pcs_report_group *group, const struct pcs_metric *metric,
-                 const double *values)
-{
-    const size_t n = (size_t)group->members_n;
-    const bool is_common = gsl_stats_min(values, 1, n) == gsl_stats_max(values, 1, n);
-
-    if (n == 1 || (metric->pooling == PCS_POOLING_COMMON && is_common))
-        pcs_metrics_add(&group->metrics, metric->name, metric->unit, metric->value,
-                        metric->interval);
-    else if (metric->pooling == PCS_POOLING_MEAN)
-        pcs_metrics_add(&group->metrics, metric->name, metric->unit, gsl_stats_mean(values, 1, n),
-                        group->is_mixed ? pcs_interval_none("runs differ in more than the seed")
-                                        : pcs_interval_seeds(values, n));
-}
-
-/** A sum of independent chi-square statistics has a chi-square distribution again. */
-static void pool_arrival_tests(const struct pcs_report *report, struct pcs_report_group *group,
-                               double *values)
-{
-    const int n = group->members_n;
-    char method[96];
-
-    if (n == 1 || group->is_mixed || !collect(report, group, "arrived_degrees", values))
-        return;
-    const double degrees = n * gsl_stats_mean(values, 1, (size_t)n);
-    collect(report, group, "arrived_chi_square", values);
-    const double statistic = n * gsl_stats_mean(values, 1, (size_t)n);
-    snprintf(method, sizeof method, "chi-square with %.0f degrees over %d runs", degrees, n);
-    pcs_metrics_add(&group->metrics, "arrived_p_value", "1", gsl_cdf_chisq_Q(statistic, degrees),
-                    pcs_interval_none(method));
-}
-
-/** @return 0, or -1 without memory */
-static int make_means(const struct pcs_report *report, struct pcs_report_group *group)
-{
-    const struct pcs_metrics *first = &report->runs[group->members[0]].metrics;
-    double *values = calloc((size_t)group->members_n, sizeof *values);
-
-    if (!values)
-        return -1;
-    for (int i = 0; i < first->items_n; i++) {
-        if (!first->items[i].is_part && collect(report, group, first->items[i].name, values))
-            pool(group, &first->items[i], values);
-    }
-    pool_arrival_tests(report, group, values);
-    free(values);
-    return group->metrics.failed ? -1 : 0;
 }
 
 int pcs_report_finish(struct pcs_report *report, struct pcs_error *error)
@@ -275,9 +180,9 @@ int pcs_report_finish(struct pcs_report *report, struct pcs_error *error)
             return pcs_error_set(error,
                                  "%.400s: its scenario has no key %.100s, expected one to group by",
                                  run->path, by);
-        if (add_to_group(report, i) < 0)
-            return pcs_error_set(error, "out of memory");
     }
+    if (rc == 0 && (make_groups(report) < 0 || pcs_report_check_data(report) < 0))
+        return pcs_error_set(error, "out of memory");
     for (int g = 0; rc == 0 && g < report->groups_n; g++) {
         struct pcs_report_group *group = &report->groups[g];
         const struct pcs_run *first = &report->runs[group->members[0]];
@@ -286,12 +191,11 @@ int pcs_report_finish(struct pcs_report *report, struct pcs_error *error)
             group->is_mixed |= find_differences(first, other, report->mixed);
             group->is_mixed |= find_differences(other, first, report->mixed);
         }
-        if (make_means(report, group) < 0)
+        if (pcs_report_pool(report, group) < 0)
             return pcs_error_set(error, "out of memory");
     }
     if (*report->mixed)
         report->mixed[strlen(report->mixed) - 1] = '\0'; /* the last comma */
-    pcs_report_check_data(report);
     return rc < 0 ? -1 : pcs_report_compare(report, error);
 }
 

@@ -4,6 +4,7 @@
 #ifndef PCS_ANALYSIS_REPORT_H
 #define PCS_ANALYSIS_REPORT_H
 
+#include "analysis/labels/quantities.h"
 #include "analysis/measure/measure.h"
 
 /** Runs that differ in their seed only, or that have the same kind and the same value of a key. */
@@ -15,11 +16,18 @@ struct pcs_report_group {
     char note[256];             /**< why there is no speed-up; "" when there is nothing to say */
 };
 
+/** The run that another is compared with. */
+struct pcs_report_pair {
+    const struct pcs_run *baseline; /**< NULL if there is none */
+    const struct pcs_run *rival;    /**< a second baseline that fits as well, or NULL */
+};
+
 struct pcs_report_options {
     bool is_partial_good; /**< take runs that have not come to their end, too */
     struct pcs_measure_options measure;
     const char *by;       /**< a key to group by, or NULL */
     const char *baseline; /**< a kind to compare with; NULL: one that waits for all, if there */
+    bool has_barrier;     /**< the runs have a barrier, although their rows do not say so */
 };
 
 struct pcs_report {
@@ -34,7 +42,10 @@ struct pcs_report {
     int varied_n;
     const char *baseline; /**< kind that the others are compared with; NULL: none */
     char mixed[512]; /**< in what, besides the seed, runs of a group differ, for a reader; or "" */
-    const char *data_warning; /**< why the runs may not be comparable, as sentences; or NULL */
+    enum pcs_data_relation data;      /**< whether runs that name the same files read the same */
+    struct pcs_report_pair *pairs;    /**< for each run */
+    struct pcs_quantities quantities; /**< the varied times and sizes of each run */
+    struct pcs_resamples resamples;
 };
 
 void pcs_report_fini(struct pcs_report *report);
@@ -51,10 +62,15 @@ int pcs_report_finish(struct pcs_report *report, struct pcs_error *error);
  *  -1 when writing failed (errno is set) */
 int pcs_report_csv(const struct pcs_report *report, FILE *out);
 
-/** End a CSV row with a group's values of the varied keys, except `name` and `ranks`.
+/** Append a group's values of the varied keys to a CSV row, except `name` and `ranks`.
  *  @param group  NULL writes the keys, for the header */
 void pcs_report_put_varied(const struct pcs_report *report, const struct pcs_report_group *group,
                            FILE *out);
+
+/** End a CSV row with a group's varied times and sizes as numbers, and with its caveats.
+ *  @param group  NULL writes the names of these columns, for the header */
+void pcs_report_end_row(const struct pcs_report *report, const struct pcs_report_group *group,
+                        FILE *out);
 
 /** What runs have in common; "", 0 or NULL what they have not. */
 struct pcs_report_common {
@@ -72,9 +88,23 @@ struct pcs_report_common pcs_report_common(const struct pcs_report *report,
  */
 const char *pcs_report_key(const struct pcs_run *run, const char *key);
 
-/** Whether scenarios say the same, of the keys that count. */
-bool pcs_report_is_alike(const struct pcs_run *a, const struct pcs_run *b,
-                         bool (*counts)(const char *path));
+/** @return whether a run is a latency benchmark, in which all ranks meet after each step */
+bool pcs_report_has_barrier(const struct pcs_report *report, const struct pcs_run *run);
+
+/** @return the evidence for the caveats of a group in a finished report; it borrows from that */
+struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
+                                        const struct pcs_report_group *group);
+
+/** @return the caveats of a group that have at least the weight @p least */
+pcs_caveat_set pcs_report_caveats(const struct pcs_report *report,
+                                  const struct pcs_report_group *group,
+                                  enum pcs_caveat_weight least);
+
+/** Fill the metrics of a group with the means over its runs. @return 0, or -1 when out of memory */
+int pcs_report_pool(struct pcs_report *report, struct pcs_report_group *group);
+
+/** Fill `pairs`, once `baseline` is set. @return 0, or -1 when out of memory */
+int pcs_report_pair(struct pcs_report *report);
 
 /** Add the speed-ups of all groups, if there is a baseline. @return 0, or -1 with the error filled
  */
@@ -85,7 +115,8 @@ int pcs_report_compare(struct pcs_report *report, struct pcs_error *error);
 const char *pcs_report_common_value(const struct pcs_report *report,
                                     const struct pcs_report_group *group, const char *key);
 
-/** Fill `varied`. Runs get the keys `machine` and `source` where those tell them apart.
+/** Fill `varied` and `quantities`. Runs get the keys `machine` and `source` where those tell them
+ * apart.
  *  @param compares_machines  a scenario was simulated on several machines
  *  @return 0, or -1 when out of memory */
 int pcs_report_find_varied(struct pcs_report *report, bool compares_machines);
@@ -94,8 +125,8 @@ int pcs_report_find_varied(struct pcs_report *report, bool compares_machines);
  */
 int pcs_report_unify_paths(struct pcs_report *report);
 
-/** Set `data_warning`, after pcs_report_find_varied(). */
-void pcs_report_check_data(struct pcs_report *report);
+/** Set `data`, after pcs_report_find_varied(). @return 0, or -1 when out of memory */
+int pcs_report_check_data(struct pcs_report *report);
 
 /** Fill `fits`. @return 0, or -1 when out of memory */
 int pcs_report_fit_latency(struct pcs_report *report);

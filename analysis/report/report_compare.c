@@ -1,89 +1,48 @@
 /*
  * Speed-up against a baseline: the run of another kind with the same scenario and the same seed.
  */
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/measure/goodput_metric.h"
 #include "analysis/report/report.h"
 
-static bool starts_with(const char *path, const char *section)
+/* A speed-up is the ratio of two speeds. Comparisons with NAN are false. */
+
+static double per_latency(const struct pcs_run *run)
 {
-    return strncmp(path, section, strlen(section)) == 0;
+    return 1 / run->summary.figures.latency_mean_s;
 }
 
-/** Keys that belong to a kind; what the gradient is does not. Some kinds have costs of their own,
- * and gradients that are more than a size. */
-static bool is_of_kind(const char *path)
+static double throughput(const struct pcs_run *run)
 {
-    static const char *const of_gradient[] = {"collective.bytes", "collective.elements",
-                                              "collective.type", "collective.buckets"};
-
-    for (size_t i = 0; i < sizeof of_gradient / sizeof *of_gradient; i++) {
-        if (strcmp(path, of_gradient[i]) == 0)
-            return false;
-    }
-    return starts_with(path, "collective.") || starts_with(path, "costs.") ||
-           starts_with(path, "gradients.");
+    return run->summary.figures.throughput_steps_per_s;
 }
 
-static bool counts(const char *path)
+static double per_time_to_target(const struct pcs_run *run)
 {
-    return !is_of_kind(path) && strcmp(path, "name") != 0 && !starts_with(path, "output.");
+    return 1 / run->summary.figures.time_to_target_s;
 }
 
-/** @return how many keys of their kinds are the same, such as the schedule; -1 when one is not that
- *          both must have the same of */
-static int likeness(const struct pcs_run *a, const struct pcs_run *b)
-{
-    int n = 0;
-
-    for (int i = 0; i < a->scenario.items_n; i++) {
-        const struct pcs_yaml_key *key = &a->scenario.items[i];
-        const char *other =
-            is_of_kind(key->path) ? pcs_yaml_text(&b->scenario, key->path, NULL) : NULL;
-        const bool is_same = other && strcmp(other, key->text) == 0;
-        if (other && !is_same && !starts_with(key->path, "collective."))
-            return -1;
-        n += is_same;
-    }
-    return n;
-}
-
-/** @return the baseline of @p run, that which is most like it, or NULL. @p error is filled when
- * there are two */
-static const struct pcs_run *find_baseline(const struct pcs_report *report,
-                                           const struct pcs_run *run, struct pcs_error *error)
-{
-    const struct pcs_run *found = NULL;
-    int most = -1;
-
-    for (const struct pcs_run *other = report->runs; other < report->runs + report->runs_n;
-         other++) {
-        if (strcmp(other->summary.kind, report->baseline) != 0 ||
-            !pcs_report_is_alike(run, other, counts))
-            continue;
-        const int same = likeness(run, other);
-        if (same >= 0 && same == most)
-            pcs_error_set(error, "%.300s: two baselines: %.300s and %.300s, expected one",
-                          run->path, found->path, other->path);
-        if (same > most) {
-            *error->text = '\0';
-            found = other;
-            most = same;
-        }
-    }
-    return found;
-}
+static const struct {
+    const char *name;
+    double (*speed)(const struct pcs_run *run);
+} speedups[] = {{"speedup_latency", per_latency},
+                {"speedup_throughput", throughput},
+                {"speedup_goodput", pcs_run_goodput},
+                {"speedup_time_to_target", per_time_to_target}};
 
 /** Add a speed-up from the ratios of a group's runs to their baselines. */
-static void add_speedup(struct pcs_report_group *group, const char *name, double *ratios, size_t n)
+static void add_speedup(struct pcs_report *report, struct pcs_report_group *group, const char *name,
+                        double *ratios, size_t n)
 {
     double centre;
 
     if (n == 0)
         return;
-    struct pcs_interval interval = pcs_interval_ratio(ratios, n, &centre);
+    struct pcs_interval interval = pcs_interval_ratio(ratios, n, &centre, &report->resamples);
     if (group->is_mixed)
         interval = pcs_interval_none("runs differ in more than the seed");
     if (interval.low <= 1 && interval.high >= 1) {
@@ -94,40 +53,50 @@ static void add_speedup(struct pcs_report_group *group, const char *name, double
     pcs_metrics_add(&group->metrics, name, "1", centre, interval);
 }
 
-/** Compare each run of a group with its baseline. @return 0, or -1 with the error filled */
-static int compare(const struct pcs_report *report, struct pcs_report_group *group,
-                   struct pcs_error *error)
+/** Compare each run of a group with its baseline. @param ratios  has room for all of them */
+static void compare(struct pcs_report *report, struct pcs_report_group *group, double *ratios)
 {
-    const size_t members_n = (size_t)group->members_n;
-    double *latency = malloc(2 * members_n * sizeof *latency), *speed = latency + members_n;
-    size_t latency_n = 0, speed_n = 0;
+    size_t found = 0;
 
-    if (!latency)
-        return pcs_error_set(error, "out of memory");
-    *error->text = '\0';
-    for (size_t i = 0; i < members_n && !*error->text; i++) {
-        const struct pcs_run *run = &report->runs[group->members[i]];
-        const struct pcs_run *baseline = find_baseline(report, run, error);
-        if (!baseline)
-            continue;
-        const struct pcs_summary_figures *ours = &run->summary.figures;
-        const struct pcs_summary_figures *theirs = &baseline->summary.figures;
-        /* comparisons with NAN are false */
-        if (ours->latency_mean_s > 0 && theirs->latency_mean_s > 0)
-            latency[latency_n++] = theirs->latency_mean_s / ours->latency_mean_s;
-        if (ours->throughput_steps_per_s > 0 && theirs->throughput_steps_per_s > 0)
-            speed[speed_n++] = ours->throughput_steps_per_s / theirs->throughput_steps_per_s;
+    for (size_t s = 0; s < sizeof speedups / sizeof *speedups; s++) {
+        size_t n = 0;
+        for (int i = 0; i < group->members_n; i++) {
+            const struct pcs_run *baseline = report->pairs[group->members[i]].baseline;
+            if (!baseline)
+                continue;
+            ratios[n] =
+                speedups[s].speed(&report->runs[group->members[i]]) / speedups[s].speed(baseline);
+            n += ratios[n] > 0 && isfinite(ratios[n]);
+        }
+        add_speedup(report, group, speedups[s].name, ratios, n);
+        found += n;
     }
-    if (!*error->text) {
-        add_speedup(group, "speedup_latency", latency, latency_n);
-        add_speedup(group, "speedup_throughput", speed, speed_n);
-        if (latency_n == 0 && speed_n == 0 && report->options.baseline)
-            snprintf(group->note, sizeof group->note,
-                     "no run of kind %.60s with the same scenario and seed to compare with",
-                     report->baseline);
-    }
-    free(latency);
-    return *error->text ? -1 : 0;
+    if (found == 0 && report->options.baseline)
+        snprintf(group->note, sizeof group->note,
+                 "no run of kind %.60s with the same scenario and seed to compare with",
+                 report->baseline);
+}
+
+/** A group in which a run has two baselines is compared with none. @return 0, or -1 with the error
+ *  filled */
+static int check_unique(struct pcs_report *report, struct pcs_report_group *group,
+                        struct pcs_error *error)
+{
+    int i = 0;
+
+    while (i < group->members_n && !report->pairs[group->members[i]].rival)
+        i++;
+    if (i == group->members_n)
+        return 0;
+    const struct pcs_report_pair *pair = &report->pairs[group->members[i]];
+    pcs_error_set(error, "%.300s: two baselines: %.300s and %.300s, expected one",
+                  report->runs[group->members[i]].path, pair->baseline->path, pair->rival->path);
+    for (i = 0; i < group->members_n; i++)
+        report->pairs[group->members[i]] = (struct pcs_report_pair){NULL, NULL};
+    snprintf(group->note, sizeof group->note,
+             "no speed-up, because several runs of kind %.60s fit equally well as the baseline",
+             report->baseline);
+    return -1;
 }
 
 static bool has_kind(const struct pcs_report *report, const char *kind)
@@ -150,11 +119,20 @@ int pcs_report_compare(struct pcs_report *report, struct pcs_error *error)
     if (asked && !has_kind(report, asked))
         return pcs_error_set(
             error, "no run of kind %.100s among the folders, expected one to compare with", asked);
-    for (int i = 0; report->baseline && i < report->groups_n; i++) {
+    report->pairs = calloc((size_t)report->runs_n, sizeof *report->pairs);
+    double *ratios = calloc((size_t)report->runs_n, sizeof *ratios);
+    int rc = report->pairs && ratios && (!report->baseline || pcs_report_pair(report) == 0)
+                 ? 0
+                 : pcs_error_set(error, "out of memory");
+    for (int i = 0; rc == 0 && report->baseline && i < report->groups_n; i++) {
         struct pcs_report_group *group = &report->groups[i];
-        if (strcmp(pcs_report_common(report, group).kind, report->baseline) != 0 &&
-            compare(report, group, error) < 0 && asked)
-            return -1;
+        if (strcmp(pcs_report_common(report, group).kind, report->baseline) == 0)
+            continue;
+        if (check_unique(report, group, error) == 0)
+            compare(report, group, ratios);
+        else if (asked)
+            rc = -1;
     }
-    return 0;
+    free(ratios);
+    return rc;
 }

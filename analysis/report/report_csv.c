@@ -23,6 +23,7 @@ struct subject {
     const struct pcs_report_group *group;
     const char *run_id;
     struct pcs_report_common common;
+    struct pcs_caveat_text caveats;
 };
 
 static bool has_fixed_column(const char *key)
@@ -38,7 +39,25 @@ void pcs_report_put_varied(const struct pcs_report *report, const struct pcs_rep
         if (!has_fixed_column(key))
             pcs_rows_put_text(group ? pcs_report_common_value(report, group, key) : key, out);
     }
-    fputc('\n', out);
+}
+
+static void end_row(const struct pcs_report *report, const struct pcs_report_group *group,
+                    const char *caveats, FILE *out)
+{
+    pcs_quantities_put_numbers(&report->quantities, group->members, group->members_n, out);
+    fprintf(out, ",%s\n", caveats);
+}
+
+void pcs_report_end_row(const struct pcs_report *report, const struct pcs_report_group *group,
+                        FILE *out)
+{
+    if (group) {
+        end_row(report, group,
+                pcs_caveats_list(pcs_report_caveats(report, group, PCS_CAVEAT_MINOR)).text, out);
+        return;
+    }
+    pcs_quantities_put_names(&report->quantities, out);
+    fputs(",caveats\n", out);
 }
 
 static void put_count(uint64_t count, bool is_known, FILE *out)
@@ -65,6 +84,7 @@ static void put_row(const struct subject *subject, const char *name,
     pcs_rows_put_text(metric->unit, out);
     pcs_rows_put_text(metric->interval.method, out);
     pcs_report_put_varied(subject->report, subject->group, out);
+    end_row(subject->report, subject->group, subject->caveats.text, out);
 }
 
 static void put_metric(const struct subject *subject, const struct pcs_metric *metric, FILE *out)
@@ -86,7 +106,9 @@ static void put_metric(const struct subject *subject, const struct pcs_metric *m
 static void put_rows(const struct pcs_report *report, const struct pcs_report_group *group,
                      const char *run_id, const char *by, FILE *out)
 {
-    struct subject subject = {report, group, run_id, pcs_report_common(report, group)};
+    struct subject subject = {
+        report, group, run_id, pcs_report_common(report, group),
+        pcs_caveats_list(pcs_report_caveats(report, group, PCS_CAVEAT_MINOR))};
     char name[256];
 
     snprintf(name, sizeof name, "%s%s%s", by ? by : "", by ? "=" : "",
@@ -102,6 +124,7 @@ int pcs_report_csv(const struct pcs_report *report, FILE *out)
 {
     fputs("run_id,name,seed,ranks,kind,bytes,metric,value,ci_low,ci_high,unit,method", out);
     pcs_report_put_varied(report, NULL, out);
+    pcs_report_end_row(report, NULL, out);
     for (int i = 0; i < report->runs_n; i++) {
         const struct pcs_run *run = &report->runs[i];
         const struct pcs_report_group alone = {

@@ -4,10 +4,9 @@
  */
 #include <fnmatch.h>
 #include <string.h>
+#include <sys/param.h>
 
-#include "analysis/report/report.h"
-
-enum relation { SAME, UNKNOWN, DIFFERENT };
+#include "analysis/report/alike.h"
 
 static const char *digest_of(const struct pcs_run *run)
 {
@@ -21,23 +20,24 @@ static bool has_data(const struct pcs_run *run)
 
 /* The digest of values covers only what a run used, such as the first lines of a host file. Equal
  * bytes therefore count too. That holds while all releases with digests read a file alike. */
-static enum relation compare_digests(const struct pcs_run *a, const struct pcs_run *b)
+static enum pcs_data_relation compare_digests(const struct pcs_run *a, const struct pcs_run *b)
 {
     if (*a->data_bytes && strcmp(a->data_bytes, b->data_bytes) == 0)
-        return SAME;
+        return PCS_DATA_SAME;
     if (*a->data_values && *b->data_values)
-        return strcmp(a->data_values, b->data_values) == 0 ? SAME : DIFFERENT;
-    return *a->data_bytes && *b->data_bytes ? DIFFERENT : UNKNOWN;
+        return strcmp(a->data_values, b->data_values) == 0 ? PCS_DATA_SAME : PCS_DATA_DIFFERENT;
+    return *a->data_bytes && *b->data_bytes ? PCS_DATA_DIFFERENT : PCS_DATA_UNKNOWN;
 }
 
-static bool names_file(const char *key)
+static bool names_file(const struct pcs_run *run, const char *key)
 {
+    (void)run;
     return fnmatch("*file", key, 0) == 0 || strcmp(key, "collective.layers") == 0;
 }
 
-static bool names_no_file(const char *key)
+static bool names_no_file(const struct pcs_run *run, const char *key)
 {
-    return !names_file(key);
+    return !names_file(run, key);
 }
 
 /* ---- files that have moved ------------------------------------------------------------------- */
@@ -57,13 +57,14 @@ static const struct pcs_run *find_original(const struct pcs_report *report,
 {
     const struct pcs_run *first = report->runs;
 
-    while (first < run && (first->table || compare_digests(first, run) != SAME))
+    while (first < run && (first->table || compare_digests(first, run) != PCS_DATA_SAME))
         first++;
-    if (pcs_report_is_alike(first, run, names_file))
+    if (pcs_runs_are_alike(first, run, names_file))
         return NULL;
     /* A run that was repeated in the new place would otherwise count as another seed. */
     for (const struct pcs_run *other = first; other < run; other++) {
-        if (compare_digests(other, run) == SAME && pcs_report_is_alike(other, run, names_no_file))
+        if (compare_digests(other, run) == PCS_DATA_SAME &&
+            pcs_runs_are_alike(other, run, names_no_file))
             return NULL;
     }
     return first;
@@ -87,46 +88,85 @@ int pcs_report_unify_paths(struct pcs_report *report)
 /* ---- files that have changed ----------------------------------------------------------------- */
 
 /* A row has only the keys that its sweep varied, and a whole section can be one of them. */
-static bool may_choose_file(const char *key)
+static bool may_choose_file(const struct pcs_run *run, const char *key)
 {
-    return names_file(key) || (strcmp(key, "seed") != 0 && strcmp(key, "name") != 0 &&
-                               fnmatch("collective.*", key, 0) != 0);
+    return names_file(run, key) ||
+           (run->table && strcmp(key, "seed") != 0 && strcmp(key, "name") != 0 &&
+            fnmatch("collective.*", key, 0) != 0);
+}
+
+static bool is_of_same_table(const struct pcs_run *a, const struct pcs_run *b)
+{
+    return a->table && b->table && strcmp(a->table, b->table) == 0;
+}
+
+/* A sweep has checked all digests of its table against the same files. Its rows are adjacent. */
+static enum pcs_data_relation relate_within_tables(const struct pcs_report *report)
+{
+    bool has_known = false, has_unknown = false;
+
+    for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
+        if (run == report->runs || !is_of_same_table(run, run - 1))
+            has_known = has_unknown = false;
+        has_known |= has_data(run);
+        has_unknown |= !*digest_of(run);
+        if (has_known && has_unknown)
+            return PCS_DATA_UNKNOWN;
+    }
+    return PCS_DATA_SAME;
+}
+
+static enum pcs_data_relation relate(const struct pcs_run *known, const struct pcs_run *other)
+{
+    if (!has_data(known) || !known->table != !other->table || is_of_same_table(known, other) ||
+        (*digest_of(other) && !has_data(other)))
+        return PCS_DATA_SAME;
+    return compare_digests(known, other);
+}
+
+static bool has_same_origin(const struct pcs_run *a, const struct pcs_run *b)
+{
+    return (is_of_same_table(a, b) || (!a->table && !b->table)) &&
+           strcmp(a->data_bytes, b->data_bytes) == 0 && strcmp(a->data_values, b->data_values) == 0;
+}
+
+/* The group's first members are replaced by one run of each origin, of which there are few. */
+static enum pcs_data_relation relate_group(const struct pcs_run *runs,
+                                           struct pcs_report_group *group)
+{
+    enum pcs_data_relation worst = PCS_DATA_SAME;
+    int origins = 0;
+
+    for (int i = 0; i < group->members_n; i++) {
+        const struct pcs_run *run = &runs[group->members[i]];
+        int k = 0;
+        for (; k < origins && !has_same_origin(run, &runs[group->members[k]]); k++) {
+            const struct pcs_run *other = &runs[group->members[k]];
+            const enum pcs_data_relation there = relate(run, other), back = relate(other, run);
+            worst = MAX(worst, MAX(there, back));
+        }
+        if (k == origins)
+            group->members[origins++] = group->members[i];
+    }
+    return worst;
 }
 
 /* Data that differs because the scenarios name other files is the subject of the comparison. */
-static enum relation relate(const struct pcs_run *known, const struct pcs_run *other)
+int pcs_report_check_data(struct pcs_report *report)
 {
-    if (!known->table != !other->table || (*digest_of(other) && !has_data(other)))
-        return SAME;
-    /* A sweep has checked all digests of its table against the same files. */
-    if (known->table && strcmp(known->table, other->table) == 0)
-        return has_data(other) ? SAME : UNKNOWN;
-    const enum relation relation = compare_digests(known, other);
-    return relation != SAME &&
-                   pcs_report_is_alike(known, other, known->table ? may_choose_file : names_file)
-               ? relation
-               : SAME;
-}
-
-void pcs_report_check_data(struct pcs_report *report)
-{
-    static const char *const warnings[] = {
-        [UNKNOWN] =
-            "Warning: the data files may have been read differently, because some runs have no "
-            "digest of their data. Repeat the older runs; in a sweep, use --redo-stale.",
-        [DIFFERENT] = "Warning: the runs read different data, although their settings do not say "
-                      "so. Repeat the runs that were made before a data file changed."};
-    const struct pcs_run *end = report->runs + report->runs_n;
-    enum relation worst = SAME;
+    struct pcs_report_groups same_files;
     bool is_uniform = true;
 
-    for (const struct pcs_run *run = report->runs; run < end; run++)
-        is_uniform &= strcmp(digest_of(run), digest_of(report->runs)) == 0;
-    for (const struct pcs_run *run = report->runs; !is_uniform && run < end; run++) {
-        for (const struct pcs_run *other = report->runs; has_data(run) && other < end; other++) {
-            const enum relation relation = relate(run, other);
-            worst = relation > worst ? relation : worst;
-        }
+    for (int i = 0; i < report->runs_n; i++)
+        is_uniform &= strcmp(digest_of(&report->runs[i]), digest_of(report->runs)) == 0;
+    if (is_uniform)
+        return 0;
+    const int rc = pcs_report_divide(report, may_choose_file, &same_files);
+    report->data = relate_within_tables(report);
+    for (int i = 0; i < same_files.n; i++) {
+        const enum pcs_data_relation relation = relate_group(report->runs, &same_files.items[i]);
+        report->data = MAX(report->data, relation);
     }
-    report->data_warning = warnings[worst];
+    pcs_report_groups_fini(same_files);
+    return rc;
 }

@@ -17,6 +17,11 @@
 
 /* ---- bars --------------------------------------------------------------------------------- */
 
+static bool is_plain_number(enum pcs_view_figure figure)
+{
+    return figure == PCS_VIEW_AGE || figure == PCS_VIEW_MISSED;
+}
+
 /** @param longest  value of the longest bar */
 static void put_cell(const struct pcs_report *report, const struct pcs_report_view *view,
                      enum pcs_view_figure figure, double longest,
@@ -27,10 +32,10 @@ static void put_cell(const struct pcs_report *report, const struct pcs_report_vi
     const bool is_best = group == view->best && figure == view->figure;
     char text[PCS_VIEW_TEXT_SIZE];
 
-    pcs_view_text(value.mean, figure, text);
-    if (figure == PCS_VIEW_AGE)
+    pcs_view_cell(report, group, figure, text);
+    if (is_plain_number(figure))
         pcs_page_element(out, PCS_NUMBER, "%s", text);
-    else if (isnan(value.mean))
+    else if (!isfinite(value.mean))
         pcs_page_element(out, "td", "%s", text);
     else
         pcs_page_bar(out, is_best ? PCS_COLOUR_GAIN : PCS_COLOUR_COMPUTING, &value, longest, text);
@@ -46,7 +51,8 @@ static double greatest_in(const struct pcs_report *report, const struct pcs_repo
     for (int c = 0; c < view->columns_n; c++) {
         if (row->groups[c] && view->columns[c].figure == figure) {
             const struct pcs_estimate value = pcs_view_value(report, row->groups[c], figure);
-            greatest = fmax(greatest, fmax(value.mean, value.high)); /* passes over NAN */
+            if (isfinite(value.mean))
+                greatest = fmax(greatest, fmax(value.mean, value.high)); /* passes over NAN */
         }
     }
     return greatest;
@@ -55,7 +61,7 @@ static double greatest_in(const struct pcs_report *report, const struct pcs_repo
 static void put_front(const struct pcs_report *report, const struct pcs_report_view *view,
                       const char *caption, FILE *out)
 {
-    const int rows_n = pcs_view_front_n(view);
+    const int rows_n = view->front_n;
     double longest[PCS_VIEW_COLUMNS_MAX] = {0};
     bool has_scales = false; /* some bars would be too short to be compared with each other */
 
@@ -68,7 +74,7 @@ static void put_front(const struct pcs_report *report, const struct pcs_report_v
     pcs_page_element(out, PCS_HEADING, "%s", view->rows_heading);
     for (int c = 0; c < view->columns_n; c++)
         pcs_page_element(
-            out, view->columns[c].figure == PCS_VIEW_AGE ? PCS_HEADING_OF_NUMBERS : PCS_HEADING,
+            out, is_plain_number(view->columns[c].figure) ? PCS_HEADING_OF_NUMBERS : PCS_HEADING,
             "%s", view->columns[c].heading);
     fputs("<tbody>\n", out);
     for (int i = 0; i < rows_n; i++) {
@@ -81,8 +87,9 @@ static void put_front(const struct pcs_report *report, const struct pcs_report_v
     }
     fputs("</table></div>\n", out);
     if (view->rows_n > rows_n)
-        pcs_page_element(out, "p class=\"note\"", "%d of %d rows; all are below.", rows_n,
-                         view->rows_n);
+        pcs_page_element(out, "p class=\"note\"", "%d of %d rows are shown; %s.", rows_n,
+                         view->rows_n,
+                         report->groups_n > ROWS_MAX ? "--detail shows all" : "all are below");
     if (has_scales)
         pcs_page_element(out, "p class=\"note\"", "Each row has a scale of its own.");
 }
@@ -200,8 +207,7 @@ static void put_timelines(const struct pcs_report *report, const struct pcs_repo
     }
     if (n > 0) {
         pcs_page_element(out, "h2", "%s", heading);
-        const char *barrier = pcs_report_key(&report->runs[0], "barrier");
-        if (barrier && strcmp(barrier, "true") == 0)
+        if (pcs_report_has_barrier(report, &report->runs[0]))
             pcs_page_element(out, "p",
                              "In the gaps ranks meet in a barrier, which is no part of the "
                              "collective.");
@@ -277,12 +283,19 @@ static void put_metric(const struct pcs_report_group *group, const char *name, F
     fputs("</td>\n", out);
 }
 
+static void say_shortened(int n, const char *what, FILE *out)
+{
+    if (n > ROWS_MAX)
+        pcs_page_element(out, "p class=\"note\"",
+                         "The first %d of %d %s are shown; --format csv has all.", ROWS_MAX, n,
+                         what);
+}
+
 static void put_figures(const struct pcs_report *report, const struct pcs_report_view *view,
                         FILE *out)
 {
     const struct pcs_metrics *figures =
         &(view->best ? view->best : &report->groups[0])->metrics; /* with speed-ups */
-    char name[PCS_VIEW_TEXT_SIZE];
 
     pcs_page_fold(out, "All figures");
     pcs_page_table(out, "full", "All figures");
@@ -293,7 +306,7 @@ static void put_figures(const struct pcs_report *report, const struct pcs_report
     fputs("<tbody>\n", out);
     for (int i = 0; i < report->groups_n && i < ROWS_MAX; i++) {
         const struct pcs_report_group *group = &report->groups[i];
-        pcs_view_place(report, view, group, name);
+        const char *name = pcs_view_place(report, view, group);
         pcs_page_row(out, group == view->best,
                      *name ? name : pcs_report_common(report, group).kind);
         pcs_page_element(out, PCS_NUMBER, "%d", group->members_n);
@@ -301,8 +314,9 @@ static void put_figures(const struct pcs_report *report, const struct pcs_report
             put_metric(group, figures->items[f].name, out);
     }
     fputs("</table></div>\n", out);
+    say_shortened(report->groups_n, "settings", out);
     for (int i = 0; i < report->groups_n && i < ROWS_MAX; i++) {
-        pcs_view_place(report, view, &report->groups[i], name);
+        const char *name = pcs_view_place(report, view, &report->groups[i]);
         if (*report->groups[i].note)
             pcs_page_element(out, "p", "%s: %s", name, report->groups[i].note);
     }
@@ -332,7 +346,9 @@ static void put_runs(const struct pcs_report *report, FILE *out)
         pcs_page_element(out, PCS_NUMBER, "%" PRIu64, run->summary.seed);
         pcs_page_element(out, "td", "%s", run->lacks);
     }
-    fputs("</table></div>\n</details>\n", out);
+    fputs("</table></div>\n", out);
+    say_shortened(report->runs_n, "runs", out);
+    fputs("</details>\n", out);
 }
 
 /* ---- the page ----------------------------------------------------------------------------- */
@@ -363,15 +379,19 @@ int pcs_report_page(const struct pcs_report *report, FILE *out)
     struct pcs_report_view view;
     char subject[PCS_VIEW_TEXT_SIZE];
 
-    if (pcs_report_view_make(report, &view) < 0)
+    if (pcs_report_view_make(report, &view) < 0) {
+        pcs_report_view_fini(&view);
         return -1;
+    }
     subject_of(report, subject);
     pcs_page_begin(out, &(struct pcs_page_answer){.subject = subject,
                                                   .headline = view.headline,
                                                   .emphasis = view.emphasis,
                                                   .price = view.price,
-                                                  .certainty = view.certainty});
+                                                  .certainty = view.certainty,
+                                                  .caveats = view.decisive.items});
     put_front(report, &view, view.headline, out);
+    pcs_page_caveats(out, view.minor.items);
     put_timelines(report, &view, out);
     put_prices(report, &view, out);
     put_assumptions(report, out);

@@ -5,11 +5,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/finding/goodput.h"
 #include "analysis/report/report_view.h"
 #include "sim/kinds/kinds.h"
 
 /* A kind that is faster by less is not worth the trouble. */
-#define FASTER_MIN 1.05
+#define FASTER_MIN (1 + PCS_GAIN_MIN)
 /* Letters that two settings may take in a headline. */
 #define PLACES_MAX 60
 
@@ -17,12 +18,14 @@
 struct range {
     double low, high;
     const struct pcs_report_group *lowest, *highest;
+    int n;
 };
 
 static void widen(struct range *range, double value, const struct pcs_report_group *group)
 {
     if (isnan(value))
         return;
+    range->n++;
     if (!range->lowest || value < range->low) {
         range->low = value;
         range->lowest = group;
@@ -47,22 +50,10 @@ static struct range range_of(const struct pcs_report *report, enum pcs_view_figu
     return range;
 }
 
-/** "2.6 to 3.4 ms", or one value where both ends read the same. */
 static void range_text(const struct range *range, enum pcs_view_figure figure,
                        char text[PCS_VIEW_TEXT_SIZE])
 {
-    char low[PCS_VIEW_TEXT_SIZE], high[PCS_VIEW_TEXT_SIZE];
-
-    pcs_view_text(range->low, figure, low);
-    pcs_view_text(range->high, figure, high);
-    char *unit = strchr(low, ' '), *other = strchr(high, ' ');
-    if (strcmp(low, high) == 0) {
-        snprintf(text, PCS_VIEW_TEXT_SIZE, "%s", high);
-        return;
-    }
-    if (unit && other && strcmp(unit, other) == 0)
-        *unit = '\0';
-    snprintf(text, PCS_VIEW_TEXT_SIZE, "%.100s to %.100s", low, high);
+    pcs_view_range_text(range->low, range->high, figure, text);
 }
 
 /** What not waiting costs. @param kind  of the groups that count; NULL: all */
@@ -113,6 +104,13 @@ static void say_one(const struct pcs_report *report, struct pcs_report_view *vie
                  view->emphasis);
     }
     snprintf(view->price, sizeof view->price, "%s", on_time);
+    if (view->figure == PCS_VIEW_TARGET) {
+        pcs_view_text(pcs_view_value(report, group, view->figure).mean, view->figure,
+                      view->emphasis);
+        snprintf(view->headline, sizeof view->headline, "The target loss is reached after %.100s",
+                 view->emphasis);
+        return;
+    }
     const struct pcs_estimate value = pcs_view_value(report, group, PCS_VIEW_STEP);
     if (isnan(value.low))
         return;
@@ -122,17 +120,45 @@ static void say_one(const struct pcs_report *report, struct pcs_report_view *vie
 
 /* ---- a kind against the baseline ---------------------------------------------------------- */
 
-static const struct pcs_metric *speedup_of(const struct pcs_report_view *view,
+/** How a headline words a gain. The step time does not show all that counts, so it has none. */
+struct wording {
+    const char *metric;
+    const char *percent, *times; /* follow the number */
+    const char *no_gain;         /* completes "no other kind" */
+};
+
+static struct wording wording_of(enum pcs_view_figure figure)
+{
+    if (figure == PCS_VIEW_CALL)
+        return (struct wording){"speedup_latency", "% faster", "times as fast",
+                                "makes calls 5 % faster"};
+    if (figure == PCS_VIEW_TARGET)
+        return (struct wording){"speedup_time_to_target", "% faster", "times as fast",
+                                "reaches the target loss 5 % faster"};
+    return (struct wording){"speedup_goodput", "% more goodput", "times as much goodput",
+                            "gives 5 % more goodput"};
+}
+
+static bool is_void(const struct pcs_report *report, const struct pcs_report_group *group)
+{
+    return pcs_report_caveats(report, group, PCS_CAVEAT_VOIDING) != 0;
+}
+
+/** @return NULL without a speed-up, or if a caveat leaves it without meaning */
+static const struct pcs_metric *speedup_of(const struct pcs_report *report,
+                                           const struct pcs_report_view *view,
                                            const struct pcs_report_group *group)
 {
-    return pcs_metrics_find(&group->metrics, view->figure == PCS_VIEW_STEP ? "speedup_throughput"
-                                                                           : "speedup_latency");
+    return is_void(report, group)
+               ? NULL
+               : pcs_metrics_find(&group->metrics, wording_of(view->figure).metric);
 }
 
 /** @return 1 where there is no evidence of a difference; NAN without a speed-up */
-static double speedup(const struct pcs_report_view *view, const struct pcs_report_group *group)
+static double speedup(const struct pcs_report *report, const struct pcs_report_view *view,
+                      const struct pcs_report_group *group)
 {
-    const struct pcs_metric *metric = speedup_of(view, group);
+    const struct pcs_metric *metric = speedup_of(report, view, group);
 
     if (!metric)
         return (double)NAN;
@@ -147,12 +173,10 @@ static void two_digits(double value, char text[32])
     snprintf(text, 32, "%.10g", round(value / last) * last);
 }
 
-/** "30 % more steps per hour", "12 to 62 times as fast". */
+/** "30 % more goodput", "12 to 62 times as fast". */
 static void faster_text(const struct range *range, enum pcs_view_figure figure,
                         char text[PCS_VIEW_TEXT_SIZE])
 {
-    static const char *const units[2][2] = {
-        {"% faster", "times as fast"}, {"% more steps per hour", "times as many steps per hour"}};
     const bool is_times = range->high >= 2;
     const double low = is_times ? range->low : 100 * (range->low - 1);
     char from[32], to[32];
@@ -164,7 +188,17 @@ static void faster_text(const struct range *range, enum pcs_view_figure figure,
              low < 0.5  ? "up"
              : is_range ? from
                         : "",
-             is_range ? " to " : "", to, units[figure == PCS_VIEW_STEP][is_times]);
+             is_range ? " to " : "", to,
+             is_times ? wording_of(figure).times : wording_of(figure).percent);
+}
+
+static void say_cannot_tell(const struct pcs_report *report, struct pcs_report_view *view,
+                            const struct pcs_report_group *group)
+{
+    snprintf(view->emphasis, sizeof view->emphasis, "Cannot tell");
+    snprintf(view->headline, sizeof view->headline,
+             "Cannot tell whether %.50s is faster than %.50s",
+             pcs_report_common(report, group).kind, report->baseline);
 }
 
 /** A kind may look faster although the seeds are too few to show it. @return whether one does */
@@ -173,19 +207,33 @@ static bool say_undecided(const struct pcs_report *report, struct pcs_report_vie
     struct range means = {.low = NAN};
 
     for (int i = 0; i < report->groups_n; i++) {
-        const struct pcs_metric *metric = speedup_of(view, &report->groups[i]);
+        const struct pcs_metric *metric = speedup_of(report, view, &report->groups[i]);
         if (metric)
             widen(&means, metric->value, &report->groups[i]);
     }
     if (means.high < FASTER_MIN)
         return false;
-    snprintf(view->emphasis, sizeof view->emphasis, "Cannot tell");
-    snprintf(view->headline, sizeof view->headline,
-             "Cannot tell whether %.50s is faster than %.50s",
-             pcs_report_common(report, means.highest).kind, report->baseline);
+    say_cannot_tell(report, view, means.highest);
     snprintf(view->price, sizeof view->price,
              "Its speed-up is %.2f, but the 95 %% interval includes 1. Run more seeds or steps.",
              means.high);
+    return true;
+}
+
+/** A kind may look faster although a caveat voids its gain. @return whether one does */
+static bool say_voided(const struct pcs_report *report, struct pcs_report_view *view)
+{
+    const char *name = view->figure == PCS_VIEW_CALL ? "speedup_latency" : "speedup_throughput";
+    struct range seeming = {.low = NAN};
+
+    for (int i = 0; i < report->groups_n; i++) {
+        const struct pcs_metric *metric = pcs_metrics_find(&report->groups[i].metrics, name);
+        if (metric && is_void(report, &report->groups[i]))
+            widen(&seeming, metric->value, &report->groups[i]);
+    }
+    if (seeming.high < FASTER_MIN)
+        return false;
+    say_cannot_tell(report, view, seeming.highest);
     return true;
 }
 
@@ -195,37 +243,35 @@ static bool say_faster(const struct pcs_report *report, struct pcs_report_view *
     struct range all = {.low = NAN}, own = {.low = NAN};
 
     for (int i = 0; i < report->groups_n; i++)
-        widen(&all, speedup(view, &report->groups[i]), &report->groups[i]);
+        widen(&all, speedup(report, view, &report->groups[i]), &report->groups[i]);
+    if (all.high < FASTER_MIN && (say_undecided(report, view) || say_voided(report, view)))
+        return true;
     if (!all.highest)
         return false;
     const char *kind = pcs_report_common(report, all.highest).kind;
     const struct pcs_kind_row *row = pcs_kind_find(kind);
     for (int i = 0; i < report->groups_n; i++) {
         if (strcmp(pcs_report_common(report, &report->groups[i]).kind, kind) == 0)
-            widen(&own, speedup(view, &report->groups[i]), &report->groups[i]);
+            widen(&own, speedup(report, view, &report->groups[i]), &report->groups[i]);
     }
-    if (all.high < FASTER_MIN && say_undecided(report, view))
-        return true;
     if (all.high < FASTER_MIN) {
         snprintf(view->emphasis, sizeof view->emphasis, "Keep %s", report->baseline);
-        snprintf(view->headline, sizeof view->headline,
-                 view->figure == PCS_VIEW_STEP
-                     ? "Keep %s: no other kind gives 5 %% more steps per hour"
-                     : "Keep %s: no other kind makes calls 5 %% faster",
-                 report->baseline);
+        snprintf(view->headline, sizeof view->headline, "Keep %s: no other kind %s",
+                 report->baseline, wording_of(view->figure).no_gain);
         return true;
     }
     view->best = all.highest;
     faster_text(&own, view->figure, view->emphasis);
     const char *than = own.high >= 2 ? "as" : "than";
-    if (view->figure == PCS_VIEW_STEP)
-        snprintf(view->headline, sizeof view->headline, "%.50s gives %.100s %s %.50s", kind,
+    if (view->figure != PCS_VIEW_CALL)
+        snprintf(view->headline, sizeof view->headline, "%.50s %s %.100s %s %.50s", kind,
+                 view->figure == PCS_VIEW_TARGET ? "reaches the target loss" : "gives",
                  view->emphasis, than, report->baseline);
     else
         snprintf(view->headline, sizeof view->headline, "Calls are %.100s with %.50s %s with %.50s",
                  view->emphasis, kind, than, report->baseline);
     say_on_time(report, kind, view->price);
-    const struct pcs_interval *interval = &speedup_of(view, all.highest)->interval;
+    const struct pcs_interval *interval = &speedup_of(report, view, all.highest)->interval;
     char ends[PCS_VIEW_TEXT_SIZE] = "";
     if (own.lowest == own.highest && !isnan(interval->low))
         faster_text(&(struct range){.low = interval->low, .high = interval->high}, view->figure,
@@ -238,29 +284,39 @@ static bool say_faster(const struct pcs_report *report, struct pcs_report_view *
 
 /* ---- several settings --------------------------------------------------------------------- */
 
+static const char *subject_of(enum pcs_view_figure figure)
+{
+    return figure == PCS_VIEW_TARGET    ? "The target loss is reached after"
+           : figure == PCS_VIEW_GOODPUT ? "Goodput is"
+           : figure == PCS_VIEW_CALL    ? "A call takes"
+                                        : "A step takes";
+}
+
 static void say_range(const struct pcs_report *report, struct pcs_report_view *view)
 {
-    const char *what = view->figure == PCS_VIEW_STEP ? "step" : "call";
+    const char *subject = subject_of(view->figure);
     const struct range range = range_of(report, view->figure, NULL);
-    char least[PCS_VIEW_TEXT_SIZE], most[PCS_VIEW_TEXT_SIZE];
 
     if (!range.lowest) {
         snprintf(view->headline, sizeof view->headline, "%d runs", report->runs_n);
         return;
     }
-    view->best = range.lowest;
+    view->best = view->figure == PCS_VIEW_GOODPUT ? range.highest : range.lowest;
     range_text(&range, view->figure, view->emphasis);
-    pcs_view_place(report, view, range.lowest, least);
-    pcs_view_place(report, view, range.highest, most);
-    if (range.high < FASTER_MIN * range.low)
-        snprintf(view->headline, sizeof view->headline, "A %s takes %.80s in all %d settings", what,
-                 view->emphasis, report->groups_n);
+    const char *least = pcs_view_place(report, view, range.lowest);
+    const char *most = pcs_view_place(report, view, range.highest);
+    if (range.high < FASTER_MIN * range.low && range.n == report->groups_n)
+        snprintf(view->headline, sizeof view->headline, "%s %.80s in all %d settings", subject,
+                 view->emphasis, range.n);
+    else if (range.high < FASTER_MIN * range.low)
+        snprintf(view->headline, sizeof view->headline, "%s %.80s in %d of %d settings", subject,
+                 view->emphasis, range.n, report->groups_n);
     else if (strlen(least) + strlen(most) > PLACES_MAX)
-        snprintf(view->headline, sizeof view->headline, "A %s takes %.80s, by the setting", what,
+        snprintf(view->headline, sizeof view->headline, "%s %.80s, by the setting", subject,
                  view->emphasis);
     else {
         snprintf(view->headline, sizeof view->headline,
-                 "A %s takes %.60s: least with %.75s; most with %.75s", what, view->emphasis, least,
+                 "%s %.60s: least with %.60s; most with %.60s", subject, view->emphasis, least,
                  most);
     }
     say_on_time(report, NULL, view->price);
@@ -288,14 +344,13 @@ static void say_incomparable(const struct pcs_report *report, struct pcs_report_
     snprintf(view->emphasis, sizeof view->emphasis, "Cannot tell");
     snprintf(view->headline, sizeof view->headline, "Cannot tell %s",
              report->groups_n > 1 ? "which setting is faster" : "how long a step takes");
-    snprintf(view->price, sizeof view->price, "%s", report->data_warning);
 }
 
 void pcs_report_view_say(const struct pcs_report *report, struct pcs_report_view *view)
 {
     int seeds = report->groups[0].members_n;
 
-    if (report->data_warning)
+    if (report->data != PCS_DATA_SAME)
         say_incomparable(report, view);
     else if (report->groups_n == 1)
         say_one(report, view);

@@ -3,11 +3,12 @@
  */
 #include <string.h>
 
-#include "analysis/report/report.h"
+#include "analysis/report/alike.h"
 #include "sim/text/array.h"
 
-static bool counts_always(const char *key)
+static bool counts_always(const struct pcs_run *run, const char *key)
 {
+    (void)run;
     (void)key;
     return true;
 }
@@ -20,21 +21,27 @@ static const char *source_of(const struct pcs_run *run)
 /**
  * A results.csv holds only the keys that its sweep varied. If two of them have different runs with
  * the same keys and seed, their base scenarios differ, and their runs must not be averaged.
+ *
+ * @return 1 if that is so, 0 if not, or -1 when out of memory
  */
-static bool sources_differ(const struct pcs_report *report)
+static int sources_differ(const struct pcs_report *report)
 {
-    int first_of_source = 0;
+    struct pcs_report_groups alike;
+    bool differ = false;
 
-    for (int i = 1; i < report->runs_n; i++) {
-        const struct pcs_run *run = &report->runs[i];
-        if (strcmp(source_of(run), source_of(run - 1)) != 0)
-            first_of_source = i;
-        for (int j = 0; !run->scenario.file && !run->is_real && j < first_of_source; j++) {
-            if (pcs_report_is_alike(run, &report->runs[j], counts_always))
-                return true;
+    if (strcmp(source_of(report->runs), source_of(&report->runs[report->runs_n - 1])) == 0)
+        return 0;
+    const int rc = pcs_report_divide(report, counts_always, &alike);
+    for (int g = 0; g < alike.n; g++) {
+        const struct pcs_report_group *group = &alike.items[g];
+        for (int i = 1; i < group->members_n; i++) {
+            const struct pcs_run *run = &report->runs[group->members[i]];
+            differ |= !run->scenario.file && !run->is_real &&
+                      strcmp(source_of(run), source_of(&report->runs[group->members[0]])) != 0;
         }
     }
-    return false;
+    pcs_report_groups_fini(alike);
+    return rc < 0 ? -1 : differ;
 }
 
 /** The message-level machines agree, and a sweep may use both, so they count as one. */
@@ -55,10 +62,19 @@ static int add_implicit_keys(struct pcs_report *report, bool compares_machines)
         rc = pcs_yaml_keys_set(&run->scenario, "machine",
                                compares_machines ? run->machine : machine_class(run));
     }
-    const bool has_sources = rc == 0 && sources_differ(report);
+    const int has_sources = rc < 0 ? -1 : sources_differ(report);
+    if (has_sources < 0)
+        return -1;
     for (int i = 0; rc == 0 && has_sources && i < report->runs_n; i++)
         rc = pcs_yaml_keys_set(&report->runs[i].scenario, "source", source_of(&report->runs[i]));
     return rc;
+}
+
+static const char *value_in_run(const void *runs, int i, const char *key)
+{
+    const char *value = pcs_report_key((const struct pcs_run *)runs + i, key);
+
+    return value && strcmp(value, "~") != 0 ? value : "";
 }
 
 const char *pcs_report_common_value(const struct pcs_report *report,
@@ -67,8 +83,7 @@ const char *pcs_report_common_value(const struct pcs_report *report,
     const char *common = NULL;
 
     for (int i = 0; i < (group ? group->members_n : report->runs_n); i++) {
-        const char *value = pcs_report_key(&report->runs[group ? group->members[i] : i], key);
-        value = value && strcmp(value, "~") != 0 ? value : "";
+        const char *value = value_in_run(report->runs, group ? group->members[i] : i, key);
         if (common && strcmp(common, value) != 0)
             return NULL;
         common = value;
@@ -110,6 +125,11 @@ int pcs_report_find_varied(struct pcs_report *report, bool compares_machines)
                 return -1;
             report->varied[report->varied_n++] = run->scenario.items[k].path;
         }
+    }
+    for (int i = 0; i < report->varied_n; i++) {
+        if (pcs_quantities_add(&report->quantities, report->varied[i], report->runs, report->runs_n,
+                               value_in_run) < 0)
+            return -1;
     }
     return 0;
 }

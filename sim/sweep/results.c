@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "analysis/labels/quantities.h"
 #include "analysis/result_names.h"
 #include "analysis/summary.h"
 #include "sim/sweep/previous_table.h"
@@ -17,7 +18,9 @@ struct table {
     const int *previous_rows;                  /* of each run */
     bool has_failed;
     bool has_barrier, has_seed, has_machine, has_digest; /* as columns of their own */
-    struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
+    bool trains;
+    struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1]; /* all that a stored row can have */
+    struct pcs_quantities quantities;
 };
 
 static bool varies(const struct pcs_plan *plan, const char *key)
@@ -50,18 +53,17 @@ static struct table make_table(const struct pcs_plan *plan, bool has_failed)
 {
     struct table table = {
         .plan = plan, .has_failed = has_failed, .has_seed = !varies(plan, "seed")};
-    bool trains = false;
 
     for (size_t i = 0; i < plan->runs_n; i++) {
-        trains = trains || plan->runs[i].trains;
+        table.trains |= plan->runs[i].trains;
         table.has_barrier |= plan->runs[i].has_barrier;
-        /* A table that an earlier release finished keeps its last column. */
+        /* A table that an earlier release finished keeps its last column, and gets no new ones. */
         table.has_machine |= plan->runs[i].stored.format >= 2;
     }
     /* How long a step takes says little then: readers need to know. */
     table.has_barrier = table.has_barrier && !has_failed && !varies(plan, "barrier");
     table.has_digest = needs_digests(plan);
-    pcs_summary_columns(trains, table.columns);
+    pcs_summary_columns(true, table.columns);
     return table;
 }
 
@@ -74,14 +76,15 @@ static void put_field(const char *field, size_t length, FILE *out)
 }
 
 /** Those of summary.csv's fields, or without them its columns, that do not stand before them in the
- *  row. */
-static void put_summary(const struct table *table, const char *fields, FILE *out)
+ *  row. @param is_late  the ones that follow the column `machine`, instead of those before it */
+static void put_summary(const struct table *table, const char *fields, bool is_late, FILE *out)
 {
     for (const struct pcs_column *column = table->columns; column->name; column++) {
         const char *field = fields ? fields : column->name;
         const size_t length = strcspn(field, ",");
-        if (strcmp(column->name, "seed") != 0 && strcmp(column->name, "run_id") != 0 &&
-            !varies(table->plan, column->name)) {
+        if (is_late == (column - table->columns >= PCS_SUMMARY_COLUMNS_BEFORE_MACHINE) &&
+            (table->trains || !column->needs_training) && strcmp(column->name, "seed") != 0 &&
+            strcmp(column->name, "run_id") != 0 && !varies(table->plan, column->name)) {
             fputc(',', out);
             put_field(field, length, out);
         }
@@ -119,11 +122,14 @@ static void put_header(const struct table *table, FILE *out)
         fputs(",reason,exit_code,log\n", out);
         return;
     }
-    put_summary(table, NULL, out);
+    put_summary(table, NULL, false, out);
     if (table->has_machine)
         fputs(",machine", out);
     if (table->has_digest)
         fputs("," PCS_DIGEST_COLUMN, out);
+    pcs_quantities_put_names(&table->quantities, out);
+    if (table->has_machine)
+        put_summary(table, NULL, true, out);
     if (table->previous)
         pcs_previous_table_put_names(table->previous, out);
     fputc('\n', out);
@@ -148,28 +154,41 @@ static void put_row(const struct table *table, const struct pcs_planned_run *run
         fprintf(out, ",%d,logs/%s.log\n", stored->exit_code, run->id);
         return;
     }
-    put_summary(table, stored->text, out);
+    put_summary(table, stored->text, false, out);
     if (table->has_machine)
         fprintf(out, ",%s", pcs_simulator_name(stored->format == 0 ? PCS_ON_SMPI : run->machine));
     if (table->has_digest)
         fprintf(out, ",%s", digest_of(run));
+    pcs_quantities_put_numbers(&table->quantities, &(int){(int)(run - table->plan->runs)}, 1, out);
+    if (table->has_machine)
+        put_summary(table, stored->text, true, out);
     if (table->previous)
         pcs_previous_table_put_cells(table->previous, table->previous_rows[run - table->plan->runs],
                                      out);
     fputc('\n', out);
 }
 
+static const char *value_in_run(const void *plan, int run, const char *key)
+{
+    return ((const struct pcs_plan *)plan)->runs[run].values[pcs_plan_find_key(plan, key)];
+}
+
 static int put_table(const void *context, FILE *out)
 {
-    const struct table *table = context;
-    const struct pcs_plan *plan = table->plan;
+    struct table table = *(const struct table *)context;
+    const struct pcs_plan *plan = table.plan;
+    int rc = 0;
 
-    put_header(table, out);
+    for (int i = 0; rc == 0 && table.has_machine && !table.has_failed && i < plan->keys_n; i++)
+        rc = pcs_quantities_add(&table.quantities, plan->keys[i], plan, (int)plan->runs_n,
+                                value_in_run);
+    put_header(&table, out);
     for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
-        if (run->stored.text && (run->stored.exit_code != 0) == table->has_failed)
-            put_row(table, run, out);
+        if (run->stored.text && (run->stored.exit_code != 0) == table.has_failed)
+            put_row(&table, run, out);
     }
-    return 0;
+    pcs_quantities_fini(&table.quantities);
+    return rc;
 }
 
 void pcs_results_print(const struct pcs_plan *plan, FILE *out)

@@ -127,7 +127,7 @@ static void check_ratio(size_t seeds, unsigned long seed, const char *method, co
     for (int i = 0; i < REPLICATIONS; i++) {
         for (size_t s = 0; s < seeds; s++)
             ratios[s] = 1.5 * exp(gsl_ran_gaussian(rng, 0.1));
-        struct pcs_interval interval = pcs_interval_ratio(ratios, seeds, &centre);
+        struct pcs_interval interval = pcs_interval_ratio(ratios, seeds, &centre, NULL);
         cr_assert(interval.low < centre && centre < interval.high);
         cr_assert_str_eq(interval.method, method);
         held += holds(&interval, 1.5);
@@ -156,7 +156,7 @@ Test(intervals, mean_at_50_seeds, .timeout = 60)
     for (int i = 0; i < REPLICATIONS; i++) {
         for (int s = 0; s < 50; s++)
             values[s] = gsl_ran_exponential(rng, 1);
-        struct pcs_interval interval = pcs_interval_seeds(values, 50);
+        struct pcs_interval interval = pcs_interval_seeds(values, 50, NULL);
         held += holds(&interval, 1);
     }
     expect_coverage(held, REPLICATIONS, "bootstrap of a mean, exponential, 50 seeds");
@@ -246,7 +246,7 @@ Test(intervals, false_alarms)
     for (int i = 0; i < REPLICATIONS; i++) {
         for (int s = 0; s < 10; s++)
             ratios[s] = exp(gsl_ran_gaussian(rng, 0.1));
-        struct pcs_interval interval = pcs_interval_ratio(ratios, 10, &centre);
+        struct pcs_interval interval = pcs_interval_ratio(ratios, 10, &centre, NULL);
         alarms += interval.low > 1 || interval.high < 1;
     }
     printf("false alarms: %.2f %%\n", 100.0 * alarms / REPLICATIONS);

@@ -17,13 +17,13 @@ static void expect_near(double found, double expected, double tolerance)
 Test(confidence, t_by_hand)
 {
     const double values[] = {1, 2, 3, 4, 5};
-    struct pcs_interval interval = pcs_interval_seeds(values, 5);
+    struct pcs_interval interval = pcs_interval_seeds(values, 5, NULL);
 
     /* t of 4 degrees is 2.776445, sd sqrt(2.5) */
     expect_near(interval.low, 3 - 2.776445105 * sqrt(2.5 / 5), 1e-8);
     expect_near(interval.high, 3 + 2.776445105 * sqrt(2.5 / 5), 1e-8);
     cr_expect_str_eq(interval.method, "t over 5 runs");
-    interval = pcs_interval_seeds(values, 1);
+    interval = pcs_interval_seeds(values, 1, NULL);
     cr_expect(isnan(interval.low) && isnan(interval.high));
 }
 
@@ -34,9 +34,9 @@ Test(confidence, methods_by_number_of_seeds)
 
     for (int i = 0; i < 40; i++)
         values[i] = 1 + i % 7;
-    cr_expect_str_eq(pcs_interval_seeds(values, 29).method, "t over 29 runs");
-    cr_expect_str_eq(pcs_interval_seeds(values, 30).method, "bootstrap over 30 runs");
-    cr_expect_str_eq(pcs_interval_ratio(values, 40, &centre).method,
+    cr_expect_str_eq(pcs_interval_seeds(values, 29, NULL).method, "t over 29 runs");
+    cr_expect_str_eq(pcs_interval_seeds(values, 30, NULL).method, "bootstrap over 30 runs");
+    cr_expect_str_eq(pcs_interval_ratio(values, 40, &centre, NULL).method,
                      "paired bootstrap of log ratios over 40 runs");
 }
 
@@ -46,8 +46,8 @@ Test(confidence, the_bootstrap_repeats)
 
     for (int i = 0; i < 50; i++)
         values[i] = sqrt(i);
-    struct pcs_interval first = pcs_interval_seeds(values, 50);
-    struct pcs_interval again = pcs_interval_seeds(values, 50);
+    struct pcs_interval first = pcs_interval_seeds(values, 50, NULL);
+    struct pcs_interval again = pcs_interval_seeds(values, 50, NULL);
 
     cr_expect(first.low < first.high);
     cr_expect(first.low == again.low && first.high == again.high);
@@ -60,11 +60,11 @@ Test(confidence, equal_values_are_sure)
 
     for (int i = 0; i < 200; i++)
         values[i] = 2;
-    cr_expect(pcs_interval_seeds(values, 50).low == 2);
-    cr_expect(pcs_interval_seeds(values, 50).high == 2);
+    cr_expect(pcs_interval_seeds(values, 50, NULL).low == 2);
+    cr_expect(pcs_interval_seeds(values, 50, NULL).high == 2);
     struct pcs_interval interval = pcs_interval_batch_means(values, NULL, 200);
     cr_expect(interval.low == 2 && interval.high == 2);
-    interval = pcs_interval_ratio(values, 5, &centre);
+    interval = pcs_interval_ratio(values, 5, &centre, NULL);
     expect_near(interval.low, 2, 1e-12);
     expect_near(centre, 2, 1e-12);
 }

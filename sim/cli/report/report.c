@@ -20,8 +20,9 @@
 /* How the outputs of all releases are recognised. A report may replace one of any format. */
 static const char report_signature[] =
     "^run_id,name,seed,ranks,kind,bytes,metric,value,"
-    "|^(A (step|call) takes|Calls are|Keep [a-z-]+: no other kind|Cannot tell whether"
-    "|No step was measured|[a-z-]+ gives (up to|[0-9])|[0-9]+ runs\\.)"
+    "|^(A (step|call) takes|Calls are|Keep [a-z-]+: no other kind|Cannot tell |Goodput is"
+    "|The target loss is|No step was measured|[a-z-]+ (gives|reaches the target loss) (up to|[0-9])"
+    "|[0-9]+ runs\\.)"
     ".*\n\n.*(One[ \n]run|Means[ \n]over)"
     "|\nmetric +value +95 % interval|^group +runs "
     "|^<!doctype html>.*<p class=\"subject\">[^<]*[0-9] runs?</p>"
@@ -151,6 +152,16 @@ static int write_timeline(const void *context, FILE *out)
     return -2;
 }
 
+/** The CSV names every caveat. Those that make its figures meaningless are explained, too. */
+static bool lacks_a_verdict(const struct pcs_report *report)
+{
+    for (int i = 0; i < report->groups_n; i++) {
+        if (pcs_report_caveats(report, &report->groups[i], PCS_CAVEAT_VOIDING))
+            return true;
+    }
+    return false;
+}
+
 /** All that is asked for; the report itself when nothing else is, or when it is asked for too. */
 static int write_all(const struct pcs_report *report, const struct format *format,
                      const struct report_options *values)
@@ -168,8 +179,11 @@ static int write_all(const struct pcs_report *report, const struct format *forma
                 report->runs_n, report->runs_n == 1 ? " without traces" : "s");
         return PCS_EXIT_BAD;
     }
-    if (report->data_warning && (!has_report || format->write == pcs_report_csv))
-        fprintf(stderr, "pcollsim report: %s\n", report->data_warning);
+    if ((!has_report || (format->write == pcs_report_csv && lacks_a_verdict(report))) &&
+        pcs_report_warn(report, stderr) < 0) {
+        fputs("pcollsim report: out of memory\n", stderr);
+        return PCS_EXIT_FAILED;
+    }
     pcs_signals_hold(&signals);
     if (values->plots)
         code = pcs_report_plots(report, values->plots, values->axis, &signals);

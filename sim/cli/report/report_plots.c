@@ -2,10 +2,13 @@
 #include "sim/cli/report/report_plots.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "analysis/charts/chart.h"
+#include "analysis/charts/curves.h"
+#include "analysis/charts/gnuplot_text.h"
 #include "analysis/charts/run_tables.h"
 #include "sim/app/launch/child.h"
 #include "sim/cli/command.h"
@@ -21,7 +24,8 @@ struct plotting {
     const struct pcs_report *report;
     const struct pcs_signals *signals;
     struct pcs_plot_directory directory;
-    bool has_loss, lacks_gnuplot;
+    const struct pcs_settings *settings;
+    bool lacks_gnuplot;
 };
 
 static bool fail(const char *message)
@@ -66,9 +70,10 @@ static bool copy_script(const char *name, FILE *out)
     return is_good;
 }
 
-/** @return the script NAME.gp, which starts with the shipped script @p base; or NULL */
+/** @param title  of the plot, or NULL
+ *  @return the script NAME.gp, which starts with the shipped script @p base; or NULL */
 static FILE *begin_script(const struct plotting *plotting, const char *name, const char *data,
-                          const char *base)
+                          const char *base, const char *title)
 {
     FILE *out = pcs_plot_directory_file(&plotting->directory, name, "gp", "we");
 
@@ -79,6 +84,11 @@ static FILE *begin_script(const struct plotting *plotting, const char *name, con
             "directory = ARG0[1:strlen(ARG0) - strlen('%s.gp')]\n"
             "csv = directory . '%s.csv'\nout = directory . '%s'\n\n",
             name, name, data, name);
+    if (title) {
+        fputs("title = ", out);
+        pcs_gnuplot_string(title, out);
+        fputs("\n\n", out);
+    }
     if (copy_script(base, out))
         return out;
     fclose(out);
@@ -132,8 +142,8 @@ static bool plot_chart(struct plotting *plotting, const struct pcs_chart *chart)
     if (!out)
         return false;
     pcs_chart_write_data(chart, out);
-    out =
-        close_file(plotting, out) ? begin_script(plotting, type->name, type->data, "style") : NULL;
+    out = close_file(plotting, out) ? begin_script(plotting, type->name, type->data, "style", NULL)
+                                    : NULL;
     if (out)
         pcs_chart_write_script(chart, out);
     return draw(plotting, type->name, out);
@@ -164,11 +174,42 @@ static bool plot_charts(struct plotting *plotting, const struct pcs_chart_layout
     return is_good && (!has_speedups || write_table(plotting, "speedup", pcs_chart_write_speedups));
 }
 
+static bool plot_curve(struct plotting *plotting, const struct pcs_curves *curves,
+                       enum pcs_curve_type type, const char *name)
+{
+    FILE *out = pcs_plot_directory_file(&plotting->directory, name, "csv", "we");
+
+    if (!out)
+        return false;
+    pcs_curves_write_data(curves, type, out);
+    out = close_file(plotting, out) ? begin_script(plotting, name, name, "style", NULL) : NULL;
+    if (out)
+        pcs_curves_write_script(curves, type, out);
+    return draw(plotting, name, out);
+}
+
+/** @param has_charts  false: the only run has its own plot of staleness */
+static bool plot_curves(struct plotting *plotting, bool has_charts)
+{
+    struct pcs_curves curves;
+    struct pcs_error error;
+    bool is_good = pcs_curves_init(&curves, plotting->report, plotting->settings, &error) == 0 ||
+                   fail(error.text);
+
+    for (enum pcs_curve_type type = 0; is_good && type < PCS_CURVE_TYPES; type++) {
+        const char *name = pcs_curves_name(&curves, type);
+        if (name && (has_charts || type == PCS_CURVE_LOSS))
+            is_good = plot_curve(plotting, &curves, type, name);
+    }
+    pcs_curves_fini(&curves);
+    return is_good;
+}
+
 /* ---- plots of single runs ----------------------------------------------------------------- */
 
-/** @param suffix  of the file names */
+/** @param suffix  of the file names. @param title  names the run; may be NULL */
 static bool plot_table(struct plotting *plotting, const struct pcs_run_plot *plot,
-                       const struct pcs_tally *tally, const char *suffix)
+                       const struct pcs_tally *tally, const char *suffix, const char *title)
 {
     char name[NAME_SIZE], data[NAME_SIZE];
 
@@ -179,22 +220,23 @@ static bool plot_table(struct plotting *plotting, const struct pcs_run_plot *plo
         return false;
     plot->write_data(tally, out);
     return close_file(plotting, out) &&
-           draw(plotting, name, begin_script(plotting, name, data, plot->name));
+           draw(plotting, name, begin_script(plotting, name, data, plot->name, title));
 }
 
-static bool add_loss_curve(struct plotting *plotting, const struct pcs_tally *tally, int number)
+/** "solo, ranks=8, seed 2" */
+static void name_run(const struct plotting *plotting, int number, char title[2 * PCS_LABEL_SIZE])
 {
-    FILE *out = pcs_plot_directory_file(&plotting->directory, "loss", "csv", "ae");
-    char series[NAME_SIZE];
+    const struct pcs_report *report = plotting->report;
+    const struct pcs_summary_row *row = &report->runs[number].summary;
 
-    if (!out)
-        return false;
-    if (!plotting->has_loss)
-        fputs(PCS_LOSS_HEADER, out);
-    plotting->has_loss = true;
-    snprintf(series, sizeof series, "%d:%.40s", number, tally->run->summary.kind);
-    pcs_loss_curve_write(tally, series, out);
-    return close_file(plotting, out);
+    for (int g = 0; g < report->groups_n; g++) {
+        const char *label = plotting->settings->labels[g];
+        for (int i = 0; i < report->groups[g].members_n; i++) {
+            if (report->groups[g].members[i] == number)
+                snprintf(title, 2 * PCS_LABEL_SIZE, "%s, seed %" PRIu64, *label ? label : row->kind,
+                         row->seed);
+        }
+    }
 }
 
 /** @param number  of the run in the report, from 1 */
@@ -202,15 +244,16 @@ static bool plot_run(struct plotting *plotting, const struct pcs_run *run, int n
 {
     struct pcs_tally tally;
     struct pcs_error error;
-    char suffix[16] = "";
+    char suffix[16] = "", title[2 * PCS_LABEL_SIZE] = "";
 
-    if (plotting->report->runs_n > 1)
+    if (plotting->report->runs_n > 1) {
         snprintf(suffix, sizeof suffix, "-%d", number);
+        name_run(plotting, number - 1, title);
+    }
     bool is_good = pcs_tally_read(run, run->warmup, &tally, &error) == 0 || fail(error.text);
     for (const struct pcs_run_plot *plot = pcs_run_plots; is_good && plot->name; plot++)
-        is_good = !plot->applies(&tally) || plot_table(plotting, plot, &tally, suffix);
-    if (is_good && pcs_loss_curve_length(&tally) > 0)
-        is_good = add_loss_curve(plotting, &tally, number);
+        is_good = !plot->applies(&tally) ||
+                  plot_table(plotting, plot, &tally, suffix, *title ? title : NULL);
     pcs_tally_fini(&tally);
     return is_good;
 }
@@ -233,8 +276,7 @@ static bool plot_runs(struct plotting *plotting)
     if (n > RUNS_MAX)
         fprintf(stderr, "pcollsim report: only the first %d of %d runs have plots of their own\n",
                 RUNS_MAX, n);
-    return !plotting->has_loss ||
-           draw(plotting, "loss", begin_script(plotting, "loss", "loss", "loss"));
+    return true;
 }
 
 /* ---- the directory ------------------------------------------------------------------------ */
@@ -245,7 +287,8 @@ static int plot_all(struct plotting *plotting, const struct pcs_chart_layout *la
     const bool has_charts = report->runs_n > 1 || !has_own_plots(report->runs);
 
     if (!write_table(plotting, "report", pcs_report_csv) ||
-        (has_charts && !plot_charts(plotting, layout)) || !plot_runs(plotting))
+        (has_charts && !plot_charts(plotting, layout)) || !plot_curves(plotting, has_charts) ||
+        !plot_runs(plotting))
         return PCS_EXIT_FAILED;
     const int code = pcs_plot_directory_publish(&plotting->directory);
     if (code == PCS_EXIT_GOOD && plotting->lacks_gnuplot)
@@ -259,8 +302,8 @@ static int plot_all(struct plotting *plotting, const struct pcs_chart_layout *la
 int pcs_report_plots(const struct pcs_report *report, const char *path, const char *x_key,
                      const struct pcs_signals *signals)
 {
-    struct plotting plotting = {.report = report, .signals = signals};
     struct pcs_chart_layout layout;
+    struct plotting plotting = {.report = report, .signals = signals, .settings = &layout.settings};
     struct pcs_error error;
     int code = PCS_EXIT_BAD;
 

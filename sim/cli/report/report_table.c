@@ -28,7 +28,7 @@ static void print_heading(const struct pcs_report *report, const struct pcs_repo
         fprintf(out, "\n%s: %d ranks\n", first->path, common.ranks);
         return;
     }
-    pcs_view_place(report, view, group, name);
+    snprintf(name, sizeof name, "%s", pcs_view_place(report, view, group));
     if (!*name) {
         pcs_figure_text((double)common.bytes, "bytes", bytes);
         snprintf(name, sizeof name, "%.100s: %.60s, %d ranks, %.60s", common.name, common.kind,
@@ -44,10 +44,11 @@ static void print_fit_heading(const struct pcs_report *report, const struct pcs_
                               const struct pcs_report_group *fit, FILE *out)
 {
     fputs("\nlatency = alpha + beta * bytes", out);
-    for (int k = 0; k < view->keys_n; k++) {
-        const char *value = pcs_report_common_value(report, fit, view->keys[k]);
+    for (int k = 0; k < view->settings.telling_n; k++) {
+        const char *key = view->settings.telling[k]->key;
+        const char *value = pcs_report_common_value(report, fit, key);
         if (value && *value)
-            fprintf(out, ", %s=%s", view->keys[k], value);
+            fprintf(out, ", %s=%s", key, value);
     }
     fputc('\n', out);
 }
@@ -80,10 +81,7 @@ static void put_row(const struct pcs_report *report, const struct pcs_report_vie
 
     pcs_text_table_put(table, "%s", row->name);
     for (int c = 0; c < view->columns_n; c++) {
-        const enum pcs_view_figure figure = view->columns[c].figure;
-        pcs_view_text(row->groups[c] ? pcs_view_value(report, row->groups[c], figure).mean
-                                     : (double)NAN,
-                      figure, text);
+        pcs_view_cell(report, row->groups[c], view->columns[c].figure, text);
         pcs_text_table_put(table, "%s", text);
     }
 }
@@ -105,6 +103,12 @@ static void print_text(const char *text, FILE *out)
     fputc('\n', out);
 }
 
+static void print_caveats(const struct pcs_words *caveats, FILE *out)
+{
+    for (int i = 0; i < caveats->items_n; i++)
+        print_text(caveats->items[i], out);
+}
+
 static int print_view(const struct pcs_report *report, const struct pcs_report_view *view,
                       FILE *out)
 {
@@ -115,16 +119,21 @@ static int print_view(const struct pcs_report *report, const struct pcs_report_v
     char headline[PCS_VIEW_TEXT_SIZE + 1];
     snprintf(headline, sizeof headline, "%s.", view->headline);
     print_text(headline, out);
-    print_text(view->price, out);
     if (*view->price)
-        fputc('\n', out);
+        print_text(view->price, out);
+    print_caveats(&view->decisive, out);
+    fputc('\n', out);
     for (int c = 0; c < view->columns_n; c++)
         headings[c + 1] = view->columns[c].heading;
-    for (int i = 0; i < pcs_view_front_n(view); i++)
+    for (int i = 0; i < view->front_n; i++)
         put_row(report, view, pcs_view_front(view, i), &table);
     const int rc = pcs_text_table_write(&table, false, out);
+    if (view->front_n < view->rows_n)
+        fprintf(out, "%d of %d rows are shown; `report --detail` and `--format csv` have all.\n",
+                view->front_n, view->rows_n);
     fputc('\n', out);
     print_text(view->certainty, out);
+    print_caveats(&view->minor, out);
     for (int i = 0; i < report->groups_n; i++) {
         const char *note = report->groups[i].note;
         if (*note && (i == 0 || strcmp(note, report->groups[i - 1].note) != 0))
@@ -154,10 +163,21 @@ int pcs_report_print(const struct pcs_report *report, FILE *out)
     return rc;
 }
 
-int pcs_report_show(const char *command, const char *folder, const char *file)
+int pcs_report_warn(const struct pcs_report *report, FILE *out)
+{
+    struct pcs_report_view view;
+    const int rc = pcs_report_view_make(report, &view);
+
+    for (int i = 0; i < view.decisive.items_n; i++)
+        fprintf(out, "pcollsim report: %s\n", view.decisive.items[i]);
+    pcs_report_view_fini(&view);
+    return rc;
+}
+
+int pcs_report_show(const char *command, const char *folder, const char *file, bool has_barrier)
 {
     struct pcs_error error = {.text = "out of memory"};
-    struct pcs_report report = {.runs = NULL};
+    struct pcs_report report = {.options.has_barrier = has_barrier};
 
     const struct pcs_file_path path = pcs_path("%s/%s", folder, file);
     const int rc = pcs_report_add(&report, path.text, &error) < 0 ||

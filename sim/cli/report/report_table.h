@@ -11,11 +11,15 @@
 /** Print the report, for the width of the terminal. @return 0, or -1 when it could not be made */
 int pcs_report_print(const struct pcs_report *report, FILE *out);
 
+/** Print only the caveats that can reverse the finding. @return as above */
+int pcs_report_warn(const struct pcs_report *report, FILE *out);
+
 /**
  * Print a report on FOLDER/summary.csv, or on a sweep's FOLDER/results.csv, to stdout. Blocks.
  *
+ * @param has_barrier  the runs have a barrier, which a summary.csv does not say
  * @return 0, or -1 after a message on stderr
  */
-int pcs_report_show(const char *command, const char *folder, const char *file);
+int pcs_report_show(const char *command, const char *folder, const char *file, bool has_barrier);
 
 #endif

@@ -181,7 +181,7 @@ static int run_scenario(struct run *run)
     }
     if (run->status != PCS_OK)
         return explain(run);
-    if (pcs_report_show("run", folder, PCS_SUMMARY_CSV) < 0)
+    if (pcs_report_show("run", folder, PCS_SUMMARY_CSV, run->scenario.barrier) < 0)
         return PCS_EXIT_FAILED;
     if (!run->is_quiet)
         fprintf(stderr, "pcollsim run: the result is in %s\n", folder);

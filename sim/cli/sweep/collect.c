@@ -61,7 +61,8 @@ static int conclude_complete(const struct pcs_plan *plan, const struct pcs_sweep
     if (pcs_results_write(plan, folder, &options->request.notices, &error) != PCS_OK)
         return pcs_cli_exit_code("sweep", PCS_FAILED, &error);
     pcs_sweep_mark_finished(folder);
-    if (tally->done > 0 && !options->quiet && pcs_report_show("sweep", folder, "results.csv") < 0)
+    if (tally->done > 0 && !options->quiet &&
+        pcs_report_show("sweep", folder, "results.csv", false) < 0)
         return PCS_EXIT_FAILED;
     if (!options->quiet || tally->failed > 0)
         fprintf(stderr, "pcollsim sweep: the results are in %s/results.csv%s\n", folder,

@@ -1,0 +1,42 @@
+/*
+ * The loss curve and the distribution of staleness of each setting, from the traces of its runs.
+ */
+#ifndef PCS_ANALYSIS_CHARTS_CURVES_H
+#define PCS_ANALYSIS_CHARTS_CURVES_H
+
+#include "analysis/report/settings.h"
+
+enum pcs_curve_type { PCS_CURVE_LOSS, PCS_CURVE_STALENESS, PCS_CURVE_TYPES };
+
+struct pcs_curve {
+    /** Loss: the mean time and the mean loss of each evaluation. Staleness: each number of rounds,
+     *  and the gradients that were late by it. */
+    struct pcs_curve_point {
+        double x, y;
+    } * points;
+    size_t points_n;
+    int runs_n;
+};
+
+struct pcs_curves {
+    const struct pcs_report *report;
+    const struct pcs_settings *settings;
+    struct pcs_classes series, panels;
+    struct pcs_curve (*of_group)[PCS_CURVE_TYPES];
+};
+
+/** Read the traces of all runs that have them. Blocks. The curves borrow their arguments, and must
+ *  be released whatever the result. @return 0, or -1 with the error filled */
+int pcs_curves_init(struct pcs_curves *curves, const struct pcs_report *report,
+                    const struct pcs_settings *settings, struct pcs_error *error);
+void pcs_curves_fini(struct pcs_curves *curves);
+
+/** @return the name of a plot's files, or NULL if no setting has such a curve */
+const char *pcs_curves_name(const struct pcs_curves *curves, enum pcs_curve_type type);
+
+void pcs_curves_write_data(const struct pcs_curves *curves, enum pcs_curve_type type, FILE *out);
+
+/** Write commands that need the same definitions as those of pcs_chart_write_script(). */
+void pcs_curves_write_script(const struct pcs_curves *curves, enum pcs_curve_type type, FILE *out);
+
+#endif

@@ -1,0 +1,195 @@
+/*
+ * The data and the gnuplot commands of the curves. The tables stay small however long the runs are.
+ */
+#include <math.h>
+#include <string.h>
+
+#include <gsl/gsl_minmax.h>
+
+#include "analysis/charts/curves.h"
+#include "analysis/charts/gnuplot_text.h"
+#include "analysis/charts/panels.h"
+#include "sim/text/csv_cell.h"
+
+#define LOSS_POINTS_MAX 1000
+#define BINS_MAX 64
+/* The axis of the loss is logarithmic when the losses span more than this factor. */
+#define LOGARITHMIC_SPAN 100
+/* A diverging loss leaves the plot at this many times the greatest first loss. */
+#define LOSS_HEADROOM 10
+
+/* ---- data ------------------------------------------------------------------------------------ */
+
+/* The script loss.gp takes the name of a series for one word. */
+static void begin_row(const struct pcs_curves *curves, int group, FILE *out)
+{
+    const char *label = curves->settings->labels[group];
+    char word[PCS_LABEL_SIZE];
+    size_t n = 0;
+
+    if (!*label)
+        label = pcs_report_common(curves->report, &curves->report->groups[group]).kind;
+    for (; *label; label++) {
+        if (*label != ',')
+            word[n++] = *label == ' ' ? '_' : *label;
+    }
+    word[n] = '\0';
+    pcs_csv_cell_write(n > 0 ? word : "run", out);
+}
+
+static void end_row(const struct pcs_curves *curves, int group, const struct pcs_curve *curve,
+                    FILE *out)
+{
+    fprintf(out, ",%d,%d", group + 1, curve->runs_n);
+    for (int k = 0; k < curves->report->varied_n; k++)
+        pcs_rows_put_text(pcs_report_common_value(curves->report, &curves->report->groups[group],
+                                                  curves->report->varied[k]),
+                          out);
+    pcs_report_end_row(curves->report, &curves->report->groups[group], out);
+}
+
+static void write_loss(const struct pcs_curves *curves, int group, FILE *out)
+{
+    const struct pcs_curve *curve = &curves->of_group[group][PCS_CURVE_LOSS];
+    const size_t stride = (curve->points_n + LOSS_POINTS_MAX - 1) / LOSS_POINTS_MAX;
+
+    /* The last point is always written. */
+    for (size_t i = stride > 0 ? (curve->points_n - 1) % stride : 0; i < curve->points_n;
+         i += stride) {
+        begin_row(curves, group, out);
+        pcs_rows_put_numbers((double[]){curve->points[i].x, curve->points[i].y}, 2, out);
+        end_row(curves, group, curve, out);
+    }
+}
+
+static double count_gradients(const struct pcs_curve *curve, size_t first, size_t end)
+{
+    double gradients = 0;
+
+    for (size_t i = first; i < end; i++)
+        gradients += curve->points[i].y;
+    return gradients;
+}
+
+static void write_staleness(const struct pcs_curves *curves, int group, FILE *out)
+{
+    const struct pcs_curve *curve = &curves->of_group[group][PCS_CURVE_STALENESS];
+    const size_t n = curve->points_n, width = (n + BINS_MAX - 1) / BINS_MAX;
+    const double all = count_gradients(curve, 0, n);
+    double left = all;
+
+    for (size_t low = 0; low < n; low += width) {
+        const size_t end = GSL_MIN(low + width, n);
+        const double gradients = count_gradients(curve, low, end);
+        begin_row(curves, group, out);
+        fprintf(out, ",%zu,%zu", low, end - 1);
+        pcs_rows_put_numbers((double[]){gradients, gradients / all, left / all}, 3, out);
+        end_row(curves, group, curve, out);
+        left -= gradients;
+    }
+}
+
+void pcs_curves_write_data(const struct pcs_curves *curves, enum pcs_curve_type type, FILE *out)
+{
+    const bool is_loss = type == PCS_CURVE_LOSS;
+
+    fprintf(out, "series,%s,line,runs",
+            is_loss ? "time_s,loss" : "low,high,gradients,share,share_from_low");
+    for (int k = 0; k < curves->report->varied_n; k++)
+        pcs_rows_put_text(curves->report->varied[k], out);
+    pcs_report_end_row(curves->report, NULL, out);
+    for (int group = 0; group < curves->report->groups_n; group++)
+        (is_loss ? write_loss : write_staleness)(curves, group, out);
+}
+
+/* ---- axes, which all panels share ------------------------------------------------------------ */
+
+static void put_loss_axes(const struct pcs_curves *curves, FILE *out)
+{
+    double least = INFINITY, greatest = 0, first = 0, end_s = 0;
+
+    for (int group = 0; group < curves->report->groups_n; group++) {
+        const struct pcs_curve *curve = &curves->of_group[group][PCS_CURVE_LOSS];
+        for (size_t i = 0; i < curve->points_n; i++) {
+            least = fmin(least, curve->points[i].y);
+            greatest = fmax(greatest, curve->points[i].y);
+            end_s = fmax(end_s, curve->points[i].x);
+        }
+        first = curve->points_n > 0 ? fmax(first, curve->points[0].y) : first;
+    }
+    greatest = fmin(greatest, LOSS_HEADROOM * first);
+    fprintf(out,
+            "x_of(line) = column('line') == line ? column('time_s') : NaN\n"
+            "y_of(line) = column('loss')\n"
+            "set xlabel 'simulated time (s)'\nset ylabel 'loss, mean over ranks and seeds'\n"
+            "set xrange [0:%g]\n",
+            end_s > 0 ? 1.02 * end_s : 1);
+    if (least > 0 && greatest > LOGARITHMIC_SPAN * least)
+        fprintf(out, "set logscale y 10\nset yrange [%g:%g]\n", least / 2, 1.5 * greatest);
+    else
+        fprintf(out, "set yrange [0:%g]\n", greatest > 0 ? 1.08 * greatest : 1);
+}
+
+static void put_staleness_axes(const struct pcs_curves *curves, FILE *out)
+{
+    double least_share = 0.1;
+    size_t greatest = 1;
+
+    for (int group = 0; group < curves->report->groups_n; group++) {
+        const struct pcs_curve *curve = &curves->of_group[group][PCS_CURVE_STALENESS];
+        const size_t n = curve->points_n;
+        if (n == 0)
+            continue;
+        greatest = GSL_MAX(greatest, n - 1);
+        least_share =
+            fmin(least_share, fmax(curve->points[n - 1].y, 1) / count_gradients(curve, 0, n));
+    }
+    fprintf(out,
+            "x_of(line) = column('line') == line ? column('low') : NaN\n"
+            "y_of(line) = 100 * column('share_from_low')\n"
+            "set xlabel 'staleness (rounds)'\nset ylabel 'at least this stale (%% of gradients)'\n"
+            "set xrange [%g:%g]\nset xtics whole_tics(%zu) * (%zu > 100 ? 2 : 1)\n"
+            "set logscale y 10\nset yrange [%g:150]\n",
+            -0.04 * (double)greatest, 1.04 * (double)greatest, greatest, greatest,
+            50 * least_share);
+}
+
+/* ---- the script ------------------------------------------------------------------------------ */
+
+static void put_panel(const struct pcs_curves *curves, enum pcs_curve_type type, int panel,
+                      FILE *out)
+{
+    const char *style = type == PCS_CURVE_LOSS ? "lines" : "linespoints";
+
+    pcs_panels_put_title(&curves->panels, panel, out);
+    fputs("    plot NaN notitle", out); /* A panel may have no curve. */
+    for (int group = 0; group < curves->report->groups_n; group++) {
+        const size_t n = curves->of_group[group][type].points_n;
+        if (curves->panels.of[group] == panel && n > 0)
+            fprintf(out,
+                    ", \\\n         csv using (x_of(%d)):(y_of(%d)) with %s linestyle %d notitle",
+                    group + 1, group + 1, n == 1 ? "points" : style, curves->series.of[group] + 1);
+    }
+    for (int i = 0; panel % PCS_PANELS_PER_PAGE == 0 && i < curves->series.n; i++) {
+        fprintf(out, ", \\\n         keyentry with %s linestyle %d title ", style, i + 1);
+        pcs_gnuplot_string(pcs_classes_label(&curves->series, i), out);
+    }
+    fputc('\n', out);
+}
+
+void pcs_curves_write_script(const struct pcs_curves *curves, enum pcs_curve_type type, FILE *out)
+{
+    struct pcs_panel_page page = pcs_panels_plan(&curves->panels);
+
+    fputs("\nset ylabel offset -0.7, 0\nset format y '%g'\nset grid xtics\n", out);
+    (type == PCS_CURVE_LOSS ? put_loss_axes : put_staleness_axes)(curves, out);
+    pcs_panels_put_styles(curves->report, &curves->series, out);
+    pcs_panels_put_legend_place(&page, &curves->series, curves->series.n, out);
+    for (int panel = 0; panel < curves->panels.n; panel++) {
+        if (panel % PCS_PANELS_PER_PAGE == 0)
+            pcs_panels_begin_page(&page, 1 + panel / PCS_PANELS_PER_PAGE, out);
+        put_panel(curves, type, panel, out);
+        if ((panel + 1) % PCS_PANELS_PER_PAGE == 0 || panel + 1 == curves->panels.n)
+            pcs_panels_end_page(out);
+    }
+}

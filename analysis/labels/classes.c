@@ -1,0 +1,75 @@
+#include "analysis/labels/classes.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/labels/shorten.h"
+#include "sim/text/dictionary.h"
+
+int pcs_classes_init(struct pcs_classes *classes, int items_n)
+{
+    const size_t n = (size_t)items_n;
+
+    *classes = (struct pcs_classes){.items_n = items_n,
+                                    .n = 1,
+                                    .of = calloc(n, sizeof *classes->of),
+                                    .first = calloc(n, sizeof *classes->first),
+                                    .labels = calloc(n, sizeof *classes->labels)};
+    return classes->of && classes->first && classes->labels ? 0 : -1;
+}
+
+void pcs_classes_fini(struct pcs_classes *classes)
+{
+    free(classes->of);
+    free(classes->first);
+    free(classes->labels);
+    *classes = (struct pcs_classes){0};
+}
+
+bool pcs_classes_differ_in(const struct pcs_classes *classes, const struct pcs_dimension *by)
+{
+    for (int i = 0; i < classes->items_n; i++) {
+        if (by->level_of[i] != by->level_of[classes->first[classes->of[i]]])
+            return true;
+    }
+    return false;
+}
+
+int pcs_classes_split(struct pcs_classes *classes, const struct pcs_dimension *by)
+{
+    struct pcs_dictionary pairs = {0};
+    int number = 0;
+
+    classes->n = 0;
+    for (int i = 0; number >= 0 && i < classes->items_n; i++) {
+        const int pair[] = {classes->of[i], by->level_of[i]};
+        number = classes->of[i] = pcs_dictionary_add(&pairs, pair, sizeof pair);
+        if (number == classes->n)
+            classes->first[classes->n++] = i;
+    }
+    pcs_dictionary_fini(&pairs);
+    return number < 0 ? -1 : 0;
+}
+
+void pcs_classes_append_label(struct pcs_classes *classes, int item, const char *text)
+{
+    char *label = classes->labels[item];
+    const size_t length = strlen(label);
+
+    snprintf(label + length, PCS_LABEL_SIZE - length, "%s%s", length > 0 ? ", " : "", text);
+}
+
+int pcs_classes_finish_labels(struct pcs_classes *classes)
+{
+    char(*labels)[PCS_LABEL_SIZE] = calloc((size_t)classes->n, sizeof *labels);
+
+    if (!labels)
+        return -1;
+    for (int number = 0; number < classes->n; number++)
+        memcpy(labels[number], pcs_classes_label(classes, number), PCS_LABEL_SIZE);
+    const int rc = pcs_labels_number_repeats(labels[0], PCS_LABEL_SIZE, classes->n);
+    for (int i = 0; i < classes->items_n; i++)
+        memcpy(classes->labels[i], labels[classes->of[i]], PCS_LABEL_SIZE);
+    free(labels);
+    return rc;
+}

@@ -1,0 +1,40 @@
+/*
+ * Items that are divided into classes by their values of varied keys.
+ */
+#ifndef PCS_ANALYSIS_LABELS_CLASSES_H
+#define PCS_ANALYSIS_LABELS_CLASSES_H
+
+#include "analysis/labels/dimension.h"
+
+/** The classes are numbered in order of first appearance. */
+struct pcs_classes {
+    int items_n, n;
+    int *of;                        /**< for each item */
+    int *first;                     /**< the first item of each class */
+    char (*labels)[PCS_LABEL_SIZE]; /**< for each item, for the caller to fill */
+};
+
+/** Begin with one class of all items. The classes must be released whatever the result.
+ *  @return 0, or -1 when out of memory */
+int pcs_classes_init(struct pcs_classes *classes, int items_n);
+void pcs_classes_fini(struct pcs_classes *classes);
+
+/** @return whether two items of one class differ in a dimension */
+bool pcs_classes_differ_in(const struct pcs_classes *classes, const struct pcs_dimension *by);
+
+/** Divide each class by a dimension. @return 0, or -1 when out of memory */
+int pcs_classes_split(struct pcs_classes *classes, const struct pcs_dimension *by);
+
+/** Append ", " and @p text to the label of an item. An empty label just becomes the text. */
+void pcs_classes_append_label(struct pcs_classes *classes, int item, const char *text);
+
+/** Give the items of each class one label, which differs from those of the other classes.
+ *  @return 0, or -1 when out of memory */
+int pcs_classes_finish_labels(struct pcs_classes *classes);
+
+static inline const char *pcs_classes_label(const struct pcs_classes *classes, int number)
+{
+    return classes->labels[classes->first[number]];
+}
+
+#endif

@@ -1,0 +1,70 @@
+#include "analysis/labels/quantities.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/rows.h"
+#include "sim/text/array.h"
+
+static const char *const units[PCS_SCALE_RATE + 1] = {
+    [PCS_SCALE_BYTES] = "_B", [PCS_SCALE_SECONDS] = "_s", [PCS_SCALE_RATE] = "_Bps"};
+
+int pcs_quantities_add(struct pcs_quantities *quantities, const char *key, const void *items, int n,
+                       pcs_item_value *value_of)
+{
+    if (PCS_GROW(quantities->columns, quantities->n) < 0)
+        return -1;
+    struct pcs_dimension *column = &quantities->columns[quantities->n];
+    const int rc = pcs_dimension_init(column, key, items, n, value_of);
+    /* A name such as "1ms" is the user's label, not a time. */
+    if (rc == 0 && units[column->scale] && strchr(column->name, '.'))
+        quantities->n++;
+    else
+        pcs_dimension_fini(column);
+    return rc;
+}
+
+void pcs_quantities_fini(struct pcs_quantities *quantities)
+{
+    for (int i = 0; i < quantities->n; i++)
+        pcs_dimension_fini(&quantities->columns[i]);
+    free(quantities->columns);
+    *quantities = (struct pcs_quantities){0};
+}
+
+void pcs_quantities_put_names(const struct pcs_quantities *quantities, FILE *out)
+{
+    char name[PCS_LABEL_SIZE + 8];
+
+    for (int i = 0; i < quantities->n; i++) {
+        const struct pcs_dimension *column = &quantities->columns[i];
+        snprintf(name, sizeof name, "%s%s", column->name, units[column->scale]);
+        pcs_rows_put_text(name, out);
+    }
+}
+
+void pcs_quantities_put_numbers(const struct pcs_quantities *quantities, const int *items, int n,
+                                FILE *out)
+{
+    for (int i = 0; i < quantities->n; i++) {
+        const struct pcs_dimension *column = &quantities->columns[i];
+        double number = pcs_dimension_level(column, items[0])->number;
+        for (int k = 1; k < n; k++) {
+            if (column->level_of[items[k]] != column->level_of[items[0]])
+                number = NAN;
+        }
+        pcs_rows_put_numbers(&number, 1, out);
+    }
+}
+
+bool pcs_quantities_has_unit(const char *column)
+{
+    const char *suffix = strrchr(column, '_');
+
+    for (size_t i = 0; suffix && i < sizeof units / sizeof *units; i++) {
+        if (units[i] && strcmp(suffix, units[i]) == 0)
+            return true;
+    }
+    return false;
+}

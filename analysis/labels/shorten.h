@@ -1,0 +1,21 @@
+/*
+ * Short labels for the values of a varied key. No label loses what tells it from the others.
+ */
+#ifndef PCS_ANALYSIS_LABELS_SHORTEN_H
+#define PCS_ANALYSIS_LABELS_SHORTEN_H
+
+#include "analysis/labels/dimension.h"
+
+/** Label the levels. If their mappings differ in one member only, it becomes the dimension's name.
+ *  @return 0, or -1 when out of memory */
+int pcs_labels_shorten(struct pcs_dimension *dimension);
+
+/**
+ * Append a number to each label that repeats an earlier one.
+ *
+ * @param stride  the distance between two labels, in bytes
+ * @return 0, or -1 when out of memory
+ */
+int pcs_labels_number_repeats(char *labels, size_t stride, int n);
+
+#endif

@@ -1,0 +1,117 @@
+#include "analysis/report/alike.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/text/array.h"
+
+static const struct pcs_yaml_key *
+skip_other_keys(const struct pcs_run *run, const struct pcs_yaml_key *key, pcs_key_filter *counts)
+{
+    for (; key < run->scenario.items + run->scenario.items_n; key++) {
+        if (pcs_run_is_setting(run, key->path) && counts(run, key->path))
+            return key;
+    }
+    return NULL;
+}
+
+/* Scenarios have their keys in one order. */
+bool pcs_runs_are_alike(const struct pcs_run *a, const struct pcs_run *b, pcs_key_filter *counts)
+{
+    const struct pcs_yaml_key *one = skip_other_keys(a, a->scenario.items, counts);
+    const struct pcs_yaml_key *other = skip_other_keys(b, b->scenario.items, counts);
+
+    while (one && other && strcmp(one->path, other->path) == 0 &&
+           strcmp(one->text, other->text) == 0) {
+        one = skip_other_keys(a, one + 1, counts);
+        other = skip_other_keys(b, other + 1, counts);
+    }
+    return !one && !other;
+}
+
+/* ---- signatures ------------------------------------------------------------------------------ */
+
+void pcs_signature_add(struct pcs_signature *signature, const char *text)
+{
+    const size_t size = strlen(text) + 1, needed = signature->size + size;
+
+    if (needed > signature->capacity) {
+        char *larger = realloc(signature->bytes, 2 * needed);
+        if (!larger) {
+            signature->failed = true;
+            return;
+        }
+        signature->bytes = larger;
+        signature->capacity = 2 * needed;
+    }
+    memcpy(signature->bytes + signature->size, text, size);
+    signature->size = needed;
+}
+
+void pcs_signature_add_keys(struct pcs_signature *signature, const struct pcs_run *run,
+                            pcs_key_filter *counts)
+{
+    for (const struct pcs_yaml_key *key = skip_other_keys(run, run->scenario.items, counts); key;
+         key = skip_other_keys(run, key + 1, counts)) {
+        pcs_signature_add(signature, key->path);
+        pcs_signature_add(signature, key->text);
+    }
+}
+
+int pcs_signature_number(struct pcs_signature *signature, struct pcs_dictionary *dictionary)
+{
+    const size_t size = signature->size;
+
+    signature->size = 0;
+    return signature->failed ? -1
+                             : pcs_dictionary_add(dictionary, size ? signature->bytes : "", size);
+}
+
+void pcs_signature_fini(struct pcs_signature *signature)
+{
+    free(signature->bytes);
+}
+
+/* ---- groups ---------------------------------------------------------------------------------- */
+
+int pcs_report_groups_add(struct pcs_report_groups *groups, int number, int run)
+{
+    if (number < 0)
+        return -1;
+    while (number >= groups->n) {
+        if (PCS_GROW(groups->items, groups->n) < 0)
+            return -1;
+        groups->items[groups->n++] = (struct pcs_report_group){.members = NULL};
+    }
+    struct pcs_report_group *group = &groups->items[number];
+    if (PCS_GROW(group->members, group->members_n) < 0)
+        return -1;
+    group->members[group->members_n++] = run;
+    return 0;
+}
+
+int pcs_report_divide(const struct pcs_report *report, pcs_key_filter *counts,
+                      struct pcs_report_groups *groups)
+{
+    struct pcs_dictionary known = {0};
+    struct pcs_signature signature = {0};
+    int rc = 0;
+
+    *groups = (struct pcs_report_groups){0};
+    for (int i = 0; rc == 0 && i < report->runs_n; i++) {
+        pcs_signature_add_keys(&signature, &report->runs[i], counts);
+        rc = pcs_report_groups_add(groups, pcs_signature_number(&signature, &known), i);
+    }
+    pcs_signature_fini(&signature);
+    pcs_dictionary_fini(&known);
+    return rc;
+}
+
+void pcs_report_groups_fini(struct pcs_report_groups groups)
+{
+    for (int i = 0; i < groups.n; i++) {
+        free(groups.items[i].members);
+        pcs_metrics_fini(&groups.items[i].metrics);
+    }
+    free(groups.items);
+}

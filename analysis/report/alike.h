@@ -1,0 +1,51 @@
+/*
+ * Finding the runs whose scenarios agree in some keys, in time that is linear in the runs.
+ */
+#ifndef PCS_ANALYSIS_REPORT_ALIKE_H
+#define PCS_ANALYSIS_REPORT_ALIKE_H
+
+#include "analysis/report/report.h"
+#include "sim/text/dictionary.h"
+
+/** @return whether a key of a run's scenario counts in a comparison */
+typedef bool pcs_key_filter(const struct pcs_run *run, const char *path);
+
+/** @return whether two scenarios agree in the keys that count */
+bool pcs_runs_are_alike(const struct pcs_run *a, const struct pcs_run *b, pcs_key_filter *counts);
+
+/** A sequence of texts that serves as the key of a dictionary. Zero-initialised, it is empty. */
+struct pcs_signature {
+    char *bytes;
+    size_t size, capacity;
+    bool failed;
+};
+
+void pcs_signature_add(struct pcs_signature *signature, const char *text);
+
+/** Add the keys of a run that count, with their values. */
+void pcs_signature_add_keys(struct pcs_signature *signature, const struct pcs_run *run,
+                            pcs_key_filter *counts);
+
+/** Number a signature, and leave it empty for the next one. @return as pcs_dictionary_add() */
+int pcs_signature_number(struct pcs_signature *signature, struct pcs_dictionary *dictionary);
+
+void pcs_signature_fini(struct pcs_signature *signature);
+
+/** A list of groups, which are numbered like the signatures of their runs. */
+struct pcs_report_groups {
+    struct pcs_report_group *items;
+    int n;
+};
+
+/** Add a run to the group with a number, which may be the next one. @return 0, or -1 if that
+ *  number is negative or memory ran out */
+int pcs_report_groups_add(struct pcs_report_groups *groups, int number, int run);
+
+/** Divide the runs into groups that are alike. The groups must be released whatever the result.
+ *  @return 0, or -1 when out of memory */
+int pcs_report_divide(const struct pcs_report *report, pcs_key_filter *counts,
+                      struct pcs_report_groups *groups);
+
+void pcs_report_groups_fini(struct pcs_report_groups groups);
+
+#endif

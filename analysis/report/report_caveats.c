@@ -1,0 +1,65 @@
+/*
+ * The evidence that the runs of a group give for the table of caveats.
+ */
+#include <string.h>
+
+#include "analysis/finding/outcome.h"
+#include "analysis/report/report.h"
+
+/** Chance can raise a caveat in a few of many seeds, so a group needs it in half of its runs.
+ *  A single divergence is a result, though, and so is any caveat among different settings. */
+static pcs_caveat_set find_stored(const struct pcs_report *report,
+                                  const struct pcs_report_group *group)
+{
+    pcs_caveat_set stored = 0;
+
+    for (enum pcs_caveat caveat = 0; caveat < PCS_CAVEATS; caveat++) {
+        int n = 0;
+        for (int i = 0; i < group->members_n; i++)
+            n += (report->runs[group->members[i]].caveats & PCS_CAVEAT_BIT(caveat)) != 0;
+        const bool needs_one = caveat == PCS_CAVEAT_DIVERGED || group->is_mixed;
+        if (needs_one ? n > 0 : 2 * n >= group->members_n)
+            stored |= PCS_CAVEAT_BIT(caveat);
+    }
+    return stored;
+}
+
+struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
+                                        const struct pcs_report_group *group)
+{
+    const struct pcs_run *first = &report->runs[group->members[0]];
+    struct pcs_evidence evidence = {.name = *first->summary.kind ? first->summary.kind : "this run",
+                                    .compares_latency = pcs_report_has_barrier(report, first),
+                                    .data = report->data,
+                                    .stored = find_stored(report, group)};
+    int pairs_n = 0;
+
+    for (int i = 0; i < group->members_n; i++)
+        pairs_n += report->pairs[group->members[i]].baseline != NULL;
+    for (int i = 0; i < group->members_n; i++) {
+        const struct pcs_run *baseline = report->pairs[group->members[i]].baseline;
+        struct pcs_outcome one = pcs_outcome_of(&report->runs[group->members[i]].summary.figures);
+        pcs_outcome_add(&evidence.outcome, &one, group->members_n);
+        if (!baseline)
+            continue;
+        one = pcs_outcome_of(&baseline->summary.figures);
+        pcs_outcome_add(&evidence.baseline, &one, pairs_n);
+        evidence.baseline_name = report->baseline;
+    }
+    return evidence;
+}
+
+pcs_caveat_set pcs_report_caveats(const struct pcs_report *report,
+                                  const struct pcs_report_group *group,
+                                  enum pcs_caveat_weight least)
+{
+    const struct pcs_evidence evidence = pcs_report_evidence(report, group);
+
+    return pcs_caveats_find(&evidence, least);
+}
+
+bool pcs_report_has_barrier(const struct pcs_report *report, const struct pcs_run *run)
+{
+    return report->options.has_barrier ||
+           strcmp(pcs_yaml_text(&run->scenario, "barrier", ""), "true") == 0;
+}

@@ -1,0 +1,142 @@
+#include "analysis/report/settings.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/labels/shorten.h"
+
+/* A network is either a model or a file, so each of the two keys stands in for the other. */
+static const char *value_of(const void *items, int group, const char *key)
+{
+    const struct pcs_report *report = items;
+    const char *value = pcs_report_common_value(report, &report->groups[group], key);
+    const char *other = strcmp(key, "platform.model") == 0  ? "platform.file"
+                        : strcmp(key, "platform.file") == 0 ? "platform.model"
+                                                            : NULL;
+
+    if (value && !*value && other)
+        value = pcs_report_common_value(report, &report->groups[group], other);
+    return value ? value : "";
+}
+
+static int add_key(struct pcs_settings *settings, const struct pcs_report *report, const char *key)
+{
+    for (int i = 0; i < settings->keys_n; i++) {
+        if (strcmp(settings->keys[i].key, key) == 0)
+            return 0;
+    }
+    return pcs_dimension_init(&settings->keys[settings->keys_n++], key, report, report->groups_n,
+                              value_of);
+}
+
+/* The name comes early because it is the user's own label for a setting. The keys of `output` come
+ * last because they change no result. */
+static int find_keys(struct pcs_settings *settings, const struct pcs_report *report)
+{
+    const char *by = report->options.by;
+
+    if (add_key(settings, report, PCS_KIND_KEY) < 0 ||
+        add_key(settings, report, by ? by : "name") < 0)
+        return -1;
+    for (int wants_output = 0; !by && wants_output <= 1; wants_output++) {
+        for (int i = 0; i < report->varied_n; i++) {
+            const char *key = report->varied[i];
+            const bool is_output = strncmp(key, "output.", strlen("output.")) == 0;
+            if (is_output == wants_output && pcs_run_is_setting(report->runs, key) &&
+                add_key(settings, report, key) < 0)
+                return -1;
+        }
+    }
+    return 0;
+}
+
+static int find_telling(struct pcs_settings *settings, struct pcs_classes *classes)
+{
+    for (int i = 0; i < settings->keys_n; i++) {
+        if (!pcs_classes_differ_in(classes, &settings->keys[i]))
+            continue;
+        settings->telling[settings->telling_n++] = &settings->keys[i];
+        if (pcs_classes_split(classes, &settings->keys[i]) < 0)
+            return -1;
+    }
+    return 0;
+}
+
+static void label_groups(const struct pcs_settings *settings, struct pcs_classes *classes)
+{
+    char text[PCS_LABEL_SIZE];
+
+    for (int group = 0; group < classes->items_n; group++) {
+        for (int k = 0; k < settings->telling_n; k++) {
+            pcs_settings_describe(settings, settings->telling[k], group, text);
+            if (*pcs_dimension_level(settings->telling[k], group)->value)
+                pcs_classes_append_label(classes, group, text);
+        }
+        if (!*classes->labels[group] && classes->items_n > 1)
+            pcs_classes_append_label(classes, group, "default");
+    }
+}
+
+int pcs_settings_init(struct pcs_settings *settings, const struct pcs_report *report)
+{
+    const size_t keys_max = (size_t)report->varied_n + 2;
+    struct pcs_classes classes;
+    int rc = pcs_classes_init(&classes, report->groups_n);
+
+    *settings = (struct pcs_settings){.keys = calloc(keys_max, sizeof *settings->keys),
+                                      .telling = calloc(keys_max, sizeof *settings->telling)};
+    if (rc < 0 || !settings->keys || !settings->telling || find_keys(settings, report) < 0 ||
+        find_telling(settings, &classes) < 0) {
+        pcs_classes_fini(&classes);
+        return -1;
+    }
+    label_groups(settings, &classes);
+    settings->labels = classes.labels;
+    classes.labels = NULL;
+    pcs_classes_fini(&classes);
+    return pcs_labels_number_repeats(settings->labels[0], PCS_LABEL_SIZE, report->groups_n);
+}
+
+void pcs_settings_fini(struct pcs_settings *settings)
+{
+    for (int i = 0; i < settings->keys_n; i++)
+        pcs_dimension_fini(&settings->keys[i]);
+    free(settings->keys);
+    free(settings->telling);
+    free(settings->labels);
+    *settings = (struct pcs_settings){0};
+}
+
+static const char *last_word(const char *name)
+{
+    const char *dot = strrchr(name, '.');
+
+    return dot ? dot + 1 : name;
+}
+
+/* Two keys such as workload.compute.mean and workload.delay.mean keep their whole names. */
+const char *pcs_settings_short_name(const struct pcs_settings *settings,
+                                    const struct pcs_dimension *key)
+{
+    for (int k = 0; k < settings->telling_n; k++) {
+        const struct pcs_dimension *other = settings->telling[k];
+        if (other != key && strcmp(last_word(other->name), last_word(key->name)) == 0)
+            return key->name;
+    }
+    return strcmp(key->key, "collective.bytes") == 0 ? "gradient" : last_word(key->name);
+}
+
+void pcs_settings_describe(const struct pcs_settings *settings, const struct pcs_dimension *key,
+                           int group, char text[PCS_LABEL_SIZE])
+{
+    const struct pcs_level *level = pcs_dimension_level(key, group);
+    const char *label = level->label;
+
+    if (*level->value && isalpha((unsigned char)*label) && strcmp(label, "true") != 0 &&
+        strcmp(label, "false") != 0)
+        snprintf(text, PCS_LABEL_SIZE, "%s", label);
+    else
+        snprintf(text, PCS_LABEL_SIZE, "%.60s=%.190s", pcs_settings_short_name(settings, key),
+                 label);
+}

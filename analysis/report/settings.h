@@ -1,0 +1,35 @@
+/*
+ * The keys that tell the groups of a report apart, and a distinct label for each group.
+ */
+#ifndef PCS_ANALYSIS_REPORT_SETTINGS_H
+#define PCS_ANALYSIS_REPORT_SETTINGS_H
+
+#include "analysis/labels/classes.h"
+#include "analysis/report/report.h"
+
+#define PCS_KIND_KEY "collective.kind"
+
+struct pcs_settings {
+    /** The kind, the name or the key of --by, and the other varied keys. The items are groups. */
+    struct pcs_dimension *keys;
+    int keys_n;
+    /** The keys, in that order, whose values do not follow from those before them. */
+    const struct pcs_dimension **telling;
+    int telling_n;
+    char (*labels)[PCS_LABEL_SIZE]; /**< of each group: "solo, ranks=64"; "" for a single group */
+};
+
+/** The settings borrow from the finished report, and must be released whatever the result.
+ *  @return 0, or -1 when out of memory */
+int pcs_settings_init(struct pcs_settings *settings, const struct pcs_report *report);
+void pcs_settings_fini(struct pcs_settings *settings);
+
+/** @return the last word of a key, such as "drawn" of collective.drawn */
+const char *pcs_settings_short_name(const struct pcs_settings *settings,
+                                    const struct pcs_dimension *key);
+
+/** Write a group's value of a key, with the key unless the value is a word: "solo", "ranks=64". */
+void pcs_settings_describe(const struct pcs_settings *settings, const struct pcs_dimension *key,
+                           int group, char text[PCS_LABEL_SIZE]);
+
+#endif

@@ -51,11 +51,11 @@ static void warn_of_sample(struct pcs_comparison *c)
                       log->job_ranks, unit, needed, log->ranks, unit, plural, log->steps);
     if (log->job_ranks == log->ranks)
         return;
-    if (log->ranks < PCS_STEP_LOG_RANKS_FOR_COPIES)
+    if (log->ranks < PCS_COPIES_RANKS_MIN)
         pcs_words_add(&c->warnings,
                       "With %d measured %s%s, slow steps of the whole job cannot be told from "
                       "stragglers reliably. Measure at least %d.",
-                      log->ranks, unit, plural, PCS_STEP_LOG_RANKS_FOR_COPIES);
+                      log->ranks, unit, plural, PCS_COPIES_RANKS_MIN);
     if (c->slow.n > 0)
         pcs_words_add(&c->warnings,
                       "The persistently slow %ss are copied too: %d in every %d. The log cannot "
@@ -174,11 +174,11 @@ static void explain_times(struct pcs_comparison *c)
                       "Further %ss: they repeat the measured deviations from other steps. Steps "
                       "that are slow everywhere, such as checkpoints, stay in place.",
                       unit);
-    if (log->duty_rank >= 0)
+    if (log->copies.duty_rank >= 0)
         pcs_words_add(words,
                       "Recurring pauses: those of %s %s are taken as its own duty, such as saving "
                       "the model, and are not copied.",
-                      unit, c->job.names.items[log->duty_rank]);
+                      unit, c->job.names.items[log->copies.duty_rank]);
     if (c->resamples > 0)
         pcs_words_add(words,
                       "Interval: from %d block resamples of the log. It covers the chance in the "

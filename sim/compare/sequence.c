@@ -4,36 +4,25 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <gsl/gsl_randist.h>
-
 #include "workloads/stream.h"
 
 #define RESAMPLE_BLOCKS 10
 
-/* A copy takes offset_s + scale * (the time in the log's step `source`). With the levels m of the
- * step t and the source u, that is m(t) + (x(u) - m(u)) * min(1, m(t) / m(u)). */
-struct transfer {
-    uint32_t source;
-    double offset_s, scale;
-};
-
-static struct transfer transfer_of(const struct pcs_sequence *s, uint32_t position, uint32_t copy)
+static struct pcs_transfer transfer_of(const struct pcs_sequence *s, uint32_t position,
+                                       uint32_t copy)
 {
-    const uint32_t n = s->pass_steps, index = position % n;
-    const uint32_t source = s->order[(index + s->shifts[position - index + copy % n]) % n];
-    const double here_s = s->log->at[s->order[index]].level_s, there_s = s->log->at[source].level_s;
-
-    return here_s < there_s ? (struct transfer){source, 0, here_s / there_s}
-                            : (struct transfer){source, here_s - there_s, 1};
+    return pcs_copies_transfer(&s->log->copies,
+                               s->order[pcs_shifts_source(&s->shifts, position, copy)],
+                               s->order[position % s->pass_steps]);
 }
 
-static void add_load(struct pcs_step_load *sum, const struct transfer *transfer,
+static void add_load(struct pcs_step_load *sum, const struct pcs_transfer *transfer,
                      const struct pcs_step_load *load, double share)
 {
-    const double slowest_s = transfer->offset_s + transfer->scale * load->slowest_s;
+    const double slowest_s = pcs_transfer_apply(transfer, load->slowest_s);
 
     sum->slowest_s = slowest_s > sum->slowest_s ? slowest_s : sum->slowest_s;
-    sum->mean_s += share * (transfer->offset_s + transfer->scale * load->mean_s);
+    sum->mean_s += share * pcs_transfer_apply(transfer, load->mean_s);
 }
 
 static struct pcs_step_load load_at(const struct pcs_sequence *s, uint32_t position)
@@ -46,12 +35,12 @@ static struct pcs_step_load load_at(const struct pcs_sequence *s, uint32_t posit
     load.mean_s *= share;
     /* There are only pass_steps different shifts, so further copies repeat earlier ones. */
     for (uint32_t copy = 1; copy < whole && copy <= s->pass_steps; copy++) {
-        const struct transfer transfer = transfer_of(s, position, copy);
+        const struct pcs_transfer transfer = transfer_of(s, position, copy);
         const uint32_t equal = (whole - 1 - copy) / s->pass_steps + 1;
         add_load(&load, &transfer, &log->at[transfer.source].copy, equal * share);
     }
     if (log->job_ranks % log->ranks > 0) {
-        const struct transfer transfer = transfer_of(s, position, whole);
+        const struct pcs_transfer transfer = transfer_of(s, position, whole);
         add_load(&load, &transfer, &log->at[transfer.source].last_copy, 1 - whole * share);
     }
     load.mean_s = fmin(load.mean_s, load.slowest_s);
@@ -72,39 +61,26 @@ static void draw_order(struct pcs_sequence *s, const struct pcs_sequence_spec *s
     }
 }
 
-/* Shifts are drawn without replacement, because two copies with one shift would act as one. */
-static void draw_shifts(struct pcs_sequence *s, gsl_rng *rng)
-{
-    const uint32_t n = s->pass_steps;
-
-    for (uint32_t first = 0; n > 1 && first < s->steps; first += n) {
-        for (uint32_t i = 0; i < n; i++)
-            s->shifts[first + i] = i;
-        gsl_ran_shuffle(rng, &s->shifts[first + 1], n - 1, sizeof *s->shifts);
-    }
-}
-
 int pcs_sequence_init(struct pcs_sequence *s, const struct pcs_step_log *log,
                       const struct pcs_sequence_spec *spec)
 {
     const uint32_t n = log->steps - spec->omits_step;
-    const uint32_t steps = n < PCS_SEQUENCE_STEPS ? PCS_SEQUENCE_STEPS / n * n : n;
+    const uint32_t steps = pcs_shifts_steps(n);
 
     *s = (struct pcs_sequence){.log = log,
                                .pass_steps = n,
                                .steps = steps,
                                .order = calloc(n, sizeof *s->order),
-                               .shifts = calloc(steps, sizeof *s->shifts),
                                .loads = calloc(steps, sizeof *s->loads)};
-    gsl_rng *rng = s->order && s->shifts && s->loads
-                       ? pcs_stream_create(spec->seed, PCS_PURPOSE_TRACE_COPIES, 0)
-                       : NULL;
+    gsl_rng *rng =
+        s->order && s->loads ? pcs_stream_create(spec->seed, PCS_PURPOSE_TRACE_COPIES, 0) : NULL;
     if (!rng)
         return -1;
     draw_order(s, spec, rng);
-    if (log->job_ranks > log->ranks)
-        draw_shifts(s, rng);
+    const int rc = log->job_ranks > log->ranks ? pcs_shifts_init(&s->shifts, n, rng) : 0;
     gsl_rng_free(rng);
+    if (rc < 0)
+        return -1;
     for (uint32_t i = 0; i < steps; i++) {
         s->loads[i] = load_at(s, i);
         s->mean.slowest_s += s->loads[i].slowest_s / steps;
@@ -116,7 +92,7 @@ int pcs_sequence_init(struct pcs_sequence *s, const struct pcs_step_log *log,
 void pcs_sequence_fini(struct pcs_sequence *s)
 {
     free(s->order);
-    free(s->shifts);
+    pcs_shifts_fini(&s->shifts);
     free(s->loads);
     *s = (struct pcs_sequence){.log = NULL};
 }
@@ -132,10 +108,10 @@ void pcs_sequence_times(const struct pcs_sequence *s, uint32_t position, double 
     memcpy(times_s, &log->times_s[s->order[position % s->pass_steps] * ranks],
            ranks * sizeof *times_s);
     for (size_t first = ranks; first < all; first += ranks) {
-        const struct transfer transfer = transfer_of(s, position, copy++);
-        const double *source_s = &log->copied_s[transfer.source * ranks];
+        const struct pcs_transfer transfer = transfer_of(s, position, copy++);
+        const double *source_s = &log->copies.times_s[transfer.source * ranks];
         for (size_t r = 0; r < ranks && first + r < all; r++)
-            times_s[first + r] = transfer.offset_s + transfer.scale * source_s[r];
+            times_s[first + r] = pcs_transfer_apply(&transfer, source_s[r]);
     }
     for (size_t first = 0; pauses_s && first < all; first += ranks) {
         for (size_t r = 0; r < ranks && first + r < all; r++) {

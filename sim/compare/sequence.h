@@ -8,7 +8,7 @@
 #include "sim/compare/step_log.h"
 
 /** A short log is repeated up to this many steps, so that it does not matter where it starts. */
-#define PCS_SEQUENCE_STEPS 960
+#define PCS_SEQUENCE_STEPS PCS_COPIES_STEPS
 
 struct pcs_sequence_spec {
     uint64_t seed;
@@ -22,7 +22,7 @@ struct pcs_sequence {
     uint32_t pass_steps;            /**< of one pass through the log */
     uint32_t steps;                 /**< of all passes; positions beyond them wrap around */
     uint32_t *order;                /**< [pass_steps]: the log's step at each position */
-    uint32_t *shifts;               /**< [steps]: in each pass, how far each copy is ahead */
+    struct pcs_shifts shifts;       /**< empty unless there are copies */
     struct pcs_step_load *loads;    /**< [steps], over all ranks of the job */
     struct pcs_step_load mean;      /**< of the loads */
 };

@@ -2,6 +2,7 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include <gsl/gsl_statistics_double.h>
 
@@ -28,7 +29,7 @@ static int allocate(struct pcs_step_log *log, int ranks, uint32_t steps)
                                  .steps = steps,
                                  .times_s = calloc((size_t)ranks * steps, sizeof *log->times_s),
                                  .at = calloc(steps, sizeof *log->at),
-                                 .duty_rank = -1};
+                                 .copies.duty_rank = -1};
     return log->times_s && log->at ? 0 : -1;
 }
 
@@ -86,6 +87,26 @@ int pcs_step_log_init_repaired(struct pcs_step_log *log, const struct pcs_step_l
             log->times_s[t * ranks + r] = source->times_s[t * ranks + r] / factors[r];
         log->at[t].load = pcs_step_load_of(&log->times_s[t * ranks], ranks);
         log->at[t].balance = 1;
+    }
+    return 0;
+}
+
+int pcs_step_log_add_copies(struct pcs_step_log *log, int job_ranks)
+{
+    const size_t ranks = (size_t)log->ranks, bytes = ranks * log->steps * sizeof *log->times_s;
+
+    log->job_ranks = job_ranks;
+    if (job_ranks == log->ranks)
+        return 0;
+    double *times_s = malloc(bytes);
+    if (times_s)
+        memcpy(times_s, log->times_s, bytes);
+    if (pcs_copies_init(&log->copies, times_s, log->ranks, log->steps) < 0)
+        return -1;
+    for (size_t t = 0; t < log->steps; t++) {
+        const double *copied_s = &log->copies.times_s[t * ranks];
+        log->at[t].copy = pcs_step_load_of(copied_s, ranks);
+        log->at[t].last_copy = pcs_step_load_of(copied_s, (size_t)job_ranks % ranks);
     }
     return 0;
 }
@@ -156,7 +177,7 @@ void pcs_step_log_fini(struct pcs_step_log *log)
 {
     free(log->times_s);
     free(log->at);
-    free(log->copied_s);
+    pcs_copies_fini(&log->copies);
     free(log->pause_above_s);
     *log = (struct pcs_step_log){.ranks = 0};
 }

@@ -10,9 +10,7 @@
 #include <stdint.h>
 
 #include "sim/compare/layout.h"
-
-/** With fewer ranks, a step's median cannot separate common from individual slowness. */
-#define PCS_STEP_LOG_RANKS_FOR_COPIES 4
+#include "workloads/copies.h"
 
 /** A borrowed table of times in either order. */
 struct pcs_time_table {
@@ -31,7 +29,6 @@ struct pcs_log_step {
     struct pcs_step_load load;
     double balance; /**< a perfectly balanced step over load.mean_s; below 1 with uneven stages */
     /* Only for copies: */
-    double level_s;                 /**< the time that all ranks have in common */
     struct pcs_step_load copy;      /**< of a whole copy */
     struct pcs_step_load last_copy; /**< of the ranks in the last copy, if that is incomplete */
 };
@@ -40,11 +37,10 @@ struct pcs_step_log {
     int ranks;
     int job_ranks; /**< rank r of the job is a copy of rank r mod `ranks` */
     uint32_t steps;
-    double *times_s;         /**< [step * ranks + rank] */
-    struct pcs_log_step *at; /**< [step] */
-    double *copied_s;        /**< times_s without the duties; NULL unless there are copies */
-    int duty_rank;           /**< a rank whose recurring pauses are not copied, or -1 */
-    double *pause_above_s;   /**< [rank]: time beyond this is a pause; NULL if there is none */
+    double *times_s;          /**< [step * ranks + rank] */
+    struct pcs_log_step *at;  /**< [step] */
+    struct pcs_copies copies; /**< has no times unless the job has more ranks */
+    double *pause_above_s;    /**< [rank]: time beyond this is a pause; NULL if there is none */
 };
 
 /** Combine the members of the first @p ranks replicas of @p table. */

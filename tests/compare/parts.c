@@ -68,7 +68,7 @@ Test(copies, keep_checkpoints_and_duties_in_place)
     for (int i = 0; i < RANKS * STEPS; i++)
         times[i] += 9 * (i % 50 == 7) + 0.6 * (i % 50 == 20 && i / STEPS == 2);
     make_sequence(times, JOB_RANKS, &log, &sequence);
-    cr_expect(eq(int, log.duty_rank, 2));
+    cr_expect(eq(int, log.copies.duty_rank, 2));
     for (uint32_t t = 0; t < sequence.steps; t++) {
         int slow = 0;
         pcs_sequence_times(&sequence, t, job_s, NULL);

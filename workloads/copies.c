@@ -1,18 +1,13 @@
-/*
- * Prepares a log for a larger job without inventing stragglers.
- *
- * A copy of the measured ranks replays their deviations from other steps, but it keeps what all
- * ranks do together (checkpoints, warm-up, long batches) in place. The duty of a single rank, such
- * as saving the model, does not multiply with the size of the job, so it is not copied.
- */
+#include "workloads/copies.h"
+
 #include <math.h>
+#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include <gsl/gsl_cdf.h>
+#include <gsl/gsl_randist.h>
 #include <gsl/gsl_statistics_double.h>
-
-#include "sim/compare/step_log.h"
 
 #define DUTY_PAUSES_MIN 3
 /* Pauses are a duty if chance would concentrate them so on one rank in fewer logs than this. */
@@ -20,7 +15,7 @@
 #define LONG_PAUSE 2.0
 #define SHORT_PAUSE 1.25
 
-static bool is_common_pause(const struct pcs_step_log *log, size_t step, double usual_s)
+static bool is_common_pause(const struct pcs_copies *log, size_t step, double usual_s)
 {
     const size_t ranks = (size_t)log->ranks;
 
@@ -29,14 +24,14 @@ static bool is_common_pause(const struct pcs_step_log *log, size_t step, double 
 
 /* The median of very few ranks is mostly their own noise. Keep only the part of its variation that
  * the correlation between the ranks accounts for. */
-static void shrink_levels(struct pcs_step_log *log, double *scratch)
+static void shrink_levels(struct pcs_copies *log, double *scratch)
 {
     const size_t ranks = (size_t)log->ranks;
     double *first = scratch, *last = scratch + log->steps;
     size_t n = 0;
 
     for (size_t t = 0; t < log->steps; t++)
-        scratch[t] = log->at[t].level_s;
+        scratch[t] = log->levels_s[t];
     const double usual_s = gsl_stats_median(scratch, 1, log->steps);
     for (size_t t = 0; t < log->steps; t++) {
         first[n] = log->times_s[t * ranks];
@@ -48,18 +43,18 @@ static void shrink_levels(struct pcs_step_log *log, double *scratch)
     const double common = 1 - sqrt(fmax(1 - rho, 0) / (1 + (log->ranks - 1) * rho));
     for (size_t t = 0; t < log->steps; t++)
         if (!is_common_pause(log, t, usual_s))
-            log->at[t].level_s = usual_s + common * (log->at[t].level_s - usual_s);
+            log->levels_s[t] = usual_s + common * (log->levels_s[t] - usual_s);
 }
 
-static void find_levels(struct pcs_step_log *log, double *scratch)
+static void find_levels(struct pcs_copies *log, double *scratch)
 {
     const size_t ranks = (size_t)log->ranks;
 
     for (size_t t = 0; t < log->steps; t++) {
         memcpy(scratch, &log->times_s[t * ranks], ranks * sizeof *scratch);
-        log->at[t].level_s = gsl_stats_median(scratch, 1, ranks);
+        log->levels_s[t] = gsl_stats_median(scratch, 1, ranks);
     }
-    if (log->ranks < PCS_STEP_LOG_RANKS_FOR_COPIES)
+    if (log->ranks < PCS_COPIES_RANKS_MIN)
         shrink_levels(log, scratch);
 }
 
@@ -69,21 +64,19 @@ struct rank_habit {
     bool is_pausing;
 };
 
-static void find_ratios(const struct pcs_step_log *log, struct rank_habit *habits, double *scratch)
+static void find_ratios(const struct pcs_copies *log, struct rank_habit *habits, double *scratch)
 {
     const size_t ranks = (size_t)log->ranks;
 
     for (size_t r = 0; r < ranks; r++) {
         for (size_t t = 0; t < log->steps; t++)
-            scratch[t] =
-                log->at[t].level_s > 0 ? log->times_s[t * ranks + r] / log->at[t].level_s : 1;
+            scratch[t] = log->levels_s[t] > 0 ? log->times_s[t * ranks + r] / log->levels_s[t] : 1;
         habits[r].ratio = fmax(gsl_stats_median(scratch, 1, log->steps), 1);
     }
 }
 
 /* Count each rank's times above @p factor times its usual one. @return the count of all ranks */
-static unsigned count_pauses(const struct pcs_step_log *log, struct rank_habit *habits,
-                             double factor)
+static unsigned count_pauses(const struct pcs_copies *log, struct rank_habit *habits, double factor)
 {
     const size_t ranks = (size_t)log->ranks;
     unsigned total = 0;
@@ -94,7 +87,7 @@ static unsigned count_pauses(const struct pcs_step_log *log, struct rank_habit *
         for (size_t r = 0; r < ranks; r++) {
             struct rank_habit *habit = &habits[r];
             const bool is_pause =
-                log->copied_s[t * ranks + r] > factor * habit->ratio * log->at[t].level_s;
+                log->times_s[t * ranks + r] > factor * habit->ratio * log->levels_s[t];
             habit->pauses += is_pause && !habit->is_pausing;
             total += is_pause && !habit->is_pausing;
             habit->is_pausing = is_pause;
@@ -111,7 +104,7 @@ static bool is_duty(unsigned pauses, unsigned total, int ranks, double factor)
            ranks * gsl_cdf_binomial_Q(pauses - 1, 1.0 / ranks, total) < DUTY_CHANCE;
 }
 
-static void remove_duties(struct pcs_step_log *log, struct rank_habit *habits, double factor)
+static void remove_duties(struct pcs_copies *log, struct rank_habit *habits, double factor)
 {
     const size_t ranks = (size_t)log->ranks;
     const unsigned total = count_pauses(log, habits, factor);
@@ -121,36 +114,63 @@ static void remove_duties(struct pcs_step_log *log, struct rank_habit *habits, d
             continue;
         log->duty_rank = (int)r;
         for (size_t t = 0; t < log->steps; t++) {
-            const double usual_s = habits[r].ratio * log->at[t].level_s;
-            if (log->copied_s[t * ranks + r] > factor * usual_s)
-                log->copied_s[t * ranks + r] = usual_s;
+            const double usual_s = habits[r].ratio * log->levels_s[t];
+            if (log->times_s[t * ranks + r] > factor * usual_s)
+                log->times_s[t * ranks + r] = usual_s;
         }
     }
 }
 
-int pcs_step_log_add_copies(struct pcs_step_log *log, int job_ranks)
+int pcs_copies_init(struct pcs_copies *copies, double *times_s, int ranks, uint32_t steps)
 {
-    const size_t ranks = (size_t)log->ranks, bytes = ranks * log->steps * sizeof *log->times_s;
+    double *scratch = calloc((size_t)ranks + 2 * (size_t)steps, sizeof *scratch);
+    struct rank_habit *habits = calloc((size_t)ranks, sizeof *habits);
 
-    log->job_ranks = job_ranks;
-    if (job_ranks == log->ranks)
-        return 0;
-    double *scratch = calloc(ranks + 2 * (size_t)log->steps, sizeof *scratch);
-    struct rank_habit *habits = calloc(ranks, sizeof *habits);
-    log->copied_s = scratch && habits ? malloc(bytes) : NULL;
-    if (log->copied_s) {
-        memcpy(log->copied_s, log->times_s, bytes);
-        find_levels(log, scratch);
-        find_ratios(log, habits, scratch);
-        remove_duties(log, habits, LONG_PAUSE);
-        remove_duties(log, habits, SHORT_PAUSE);
-        for (size_t t = 0; t < log->steps; t++) {
-            log->at[t].copy = pcs_step_load_of(&log->copied_s[t * ranks], ranks);
-            log->at[t].last_copy =
-                pcs_step_load_of(&log->copied_s[t * ranks], (size_t)job_ranks % ranks);
-        }
+    *copies = (struct pcs_copies){.ranks = ranks, .steps = steps, .duty_rank = -1};
+    copies->times_s = times_s;
+    copies->levels_s = calloc(steps, sizeof *copies->levels_s);
+    const bool has_memory = scratch && habits && times_s && copies->levels_s;
+    if (has_memory) {
+        find_levels(copies, scratch);
+        find_ratios(copies, habits, scratch);
+        remove_duties(copies, habits, LONG_PAUSE);
+        remove_duties(copies, habits, SHORT_PAUSE);
     }
     free(scratch);
     free(habits);
-    return log->copied_s ? 0 : -1;
+    return has_memory ? 0 : -1;
+}
+
+void pcs_copies_fini(struct pcs_copies *copies)
+{
+    free(copies->times_s);
+    free(copies->levels_s);
+    *copies = (struct pcs_copies){.duty_rank = -1};
+}
+
+uint32_t pcs_shifts_steps(uint32_t pass_steps)
+{
+    return pass_steps < PCS_COPIES_STEPS ? PCS_COPIES_STEPS / pass_steps * pass_steps : pass_steps;
+}
+
+/* Shifts are drawn without replacement, because two copies with one shift would act as one. */
+int pcs_shifts_init(struct pcs_shifts *shifts, uint32_t pass_steps, gsl_rng *rng)
+{
+    const uint32_t n = pass_steps, steps = pcs_shifts_steps(n);
+
+    *shifts = (struct pcs_shifts){n, steps, calloc(steps, sizeof *shifts->ahead)};
+    if (!shifts->ahead)
+        return -1;
+    for (uint32_t first = 0; n > 1 && first < steps; first += n) {
+        for (uint32_t i = 0; i < n; i++)
+            shifts->ahead[first + i] = i;
+        gsl_ran_shuffle(rng, &shifts->ahead[first + 1], n - 1, sizeof *shifts->ahead);
+    }
+    return 0;
+}
+
+void pcs_shifts_fini(struct pcs_shifts *shifts)
+{
+    free(shifts->ahead);
+    shifts->ahead = NULL;
 }

@@ -54,6 +54,19 @@ const struct pcs_delay_spec *pcs_delay_find(const struct pcs_delay_spec *spec,
     return found;
 }
 
+uint32_t pcs_delay_copied_steps(const struct pcs_delay_spec *spec, int ranks,
+                                enum pcs_copy_method method)
+{
+    const bool matches = (spec->copies == PCS_COPIES_ALIGNED) == (method == PCS_COPIES_ALIGNED);
+    uint32_t steps = matches && pcs_trace_is_extended(spec, ranks) ? spec->table->steps : 0;
+
+    for (int i = 0; i < spec->of_n; i++) {
+        const uint32_t inner = pcs_delay_copied_steps(&spec->of[i], ranks, method);
+        steps = inner > steps ? inner : steps;
+    }
+    return steps;
+}
+
 const char *pcs_parameter_check(const struct pcs_delay_parameter *parameter, double value)
 {
     if (!isfinite(value))
@@ -83,6 +96,8 @@ static const char *check_parameter(const struct pcs_delay_spec *spec, int i)
         return spec->amounts_n < 1 ? "the list is empty" : wrong;
     case PCS_PARAMETER_FILE:
         return spec->table ? NULL : "no data file has been read";
+    case PCS_PARAMETER_COPIES:
+        return NULL;
     case PCS_PARAMETER_MODEL:
     case PCS_PARAMETER_MODELS:
         return spec->of_n < 1 ? "there is no model that it is made of" : NULL;

@@ -20,6 +20,13 @@
 struct pcs_distribution; /* workloads/distribution.h */
 struct pcs_delay_table;  /* a file's contents: workloads/table.h */
 
+/** How a trace is extended to more ranks. */
+enum pcs_copy_method {
+    PCS_COPIES_UNSTATED, /**< shifted, unless the caller chooses; `compare` chooses aligned */
+    PCS_COPIES_SHIFTED,  /**< each copy starts at a random step */
+    PCS_COPIES_ALIGNED,  /**< workloads/copies.h */
+};
+
 /** A delay model as a scenario states it; parameters in the order of the distribution's. */
 struct pcs_delay_spec {
     const struct pcs_distribution *distribution;
@@ -31,6 +38,7 @@ struct pcs_delay_spec {
     char *file;                    /**< name for the reader */
     struct pcs_delay_table *table; /**< what is in the file, read only */
     void *cache; /**< draws that the samplers of all ranks share; thread-safe; may be NULL */
+    enum pcs_copy_method copies;
 };
 
 /** Let the samplers of a spec share the draws that are the same on all ranks. This changes no draw:
@@ -43,6 +51,11 @@ void pcs_delay_spec_fini(struct pcs_delay_spec *spec);
 /** @return the first model with this distribution: @p spec or one that it is made of; or NULL */
 const struct pcs_delay_spec *pcs_delay_find(const struct pcs_delay_spec *spec,
                                             const struct pcs_distribution *distribution);
+
+/** @return the steps of the longest trace in @p spec that a run of @p ranks extends by @p method,
+ *  which is shifted or aligned; 0 if there is none */
+uint32_t pcs_delay_copied_steps(const struct pcs_delay_spec *spec, int ranks,
+                                enum pcs_copy_method method);
 
 /**
  * Check parameters, alone and against each other, and the models that it is made of.

@@ -40,11 +40,12 @@ enum pcs_parameter_kind {
     PCS_PARAMETER_COUNT,  /**< parameters[i]: a whole number */
     PCS_PARAMETER_ORDER,  /**< parameters[i]: 0: sampled, 1: replayed */
     PCS_PARAMETER_RANKS,  /**< parameters[i]: the first rank, parameters[i + 1]: the one behind the
-                               last, 0: all ranks; the last parameter */
+                               last, 0: all ranks; the last one in parameters[] */
     PCS_PARAMETER_TIMES,  /**< amounts: a list of times */
     PCS_PARAMETER_FILE,   /**< file and table */
     PCS_PARAMETER_MODEL,  /**< of: one delay model */
     PCS_PARAMETER_MODELS, /**< of: a list of delay models */
+    PCS_PARAMETER_COPIES, /**< copies: shifted or aligned */
 };
 
 /** One parameter of a distribution, as it stands in a scenario file. */
@@ -132,5 +133,8 @@ double pcs_normal_draw(gsl_rng *rng, double mean, double sd);
 
 /** Trace: measured ranks that are used, all of them unless it says which. */
 int pcs_trace_ranks(const struct pcs_delay_spec *spec);
+
+/** @return whether @p spec itself is a trace that has fewer than @p ranks ranks */
+bool pcs_trace_is_extended(const struct pcs_delay_spec *spec, int ranks);
 
 #endif

@@ -9,6 +9,8 @@
 
 /* Bins may overlap by this part of the narrower one: edges are often rounded. */
 #define OVERLAP_MAX 0.01
+/* Tables are transposed in bands of this many rows, which stay in the processor's cache. */
+#define BAND 8
 
 struct pcs_delay_table *pcs_delay_table_create_trace(int ranks, uint32_t steps)
 {
@@ -188,4 +190,15 @@ double pcs_histogram_quantile(const struct pcs_delay_table *table, double p)
 double pcs_trace_at(const struct pcs_delay_table *table, int rank, uint32_t step)
 {
     return table->values[(size_t)rank * table->steps + step];
+}
+
+double *pcs_times_transpose(const double *times_s, size_t rows, size_t columns)
+{
+    double *transposed_s = malloc(rows * columns * sizeof *transposed_s);
+
+    for (size_t first = 0; transposed_s && first < rows; first += BAND)
+        for (size_t column = 0; column < columns; column++)
+            for (size_t row = first; row < first + BAND && row < rows; row++)
+                transposed_s[column * rows + row] = times_s[row * columns + column];
+    return transposed_s;
 }

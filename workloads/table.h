@@ -52,4 +52,8 @@ double pcs_histogram_quantile(const struct pcs_delay_table *table, double p);
 /** Trace: what @p rank takes in @p step. */
 double pcs_trace_at(const struct pcs_delay_table *table, int rank, uint32_t step);
 
+/** Turn times by rank into times by step, or the reverse.
+ *  @return the times indexed [column * rows + row], to free(); NULL when there is no memory */
+double *pcs_times_transpose(const double *times_s, size_t rows, size_t columns);
+
 #endif

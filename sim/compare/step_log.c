@@ -6,8 +6,8 @@
 
 #include <gsl/gsl_statistics_double.h>
 
-/* Tables are transposed in bands of this many steps, which stay in the processor's cache. */
-#define BAND 8
+#include "workloads/table.h"
+
 /* A rank's quartiles are estimated from at most this many evenly spaced steps. */
 #define STEPS_SAMPLED 509
 
@@ -146,14 +146,7 @@ int pcs_step_log_find_pauses(struct pcs_step_log *log)
 
 double *pcs_step_log_by_rank(const struct pcs_step_log *log)
 {
-    const size_t ranks = (size_t)log->ranks, steps = log->steps;
-    double *times_s = malloc(ranks * steps * sizeof *times_s);
-
-    for (size_t first = 0; times_s && first < steps; first += BAND)
-        for (size_t r = 0; r < ranks; r++)
-            for (size_t t = first; t < first + BAND && t < steps; t++)
-                times_s[r * steps + t] = log->times_s[t * ranks + r];
-    return times_s;
+    return pcs_times_transpose(log->times_s, log->steps, (size_t)log->ranks);
 }
 
 double pcs_step_log_worst_step(const struct pcs_step_log *log, uint32_t *step)

@@ -44,6 +44,8 @@ static const char *expected(const struct pcs_delay_parameter *parameter)
         return "sampled or replayed";
     case PCS_PARAMETER_RANKS:
         return "the first and the last rank, such as 0-31";
+    case PCS_PARAMETER_COPIES:
+        return "shifted or aligned";
     case PCS_PARAMETER_TIMES:
         return "a list of times, such as [50ms, 100ms]";
     case PCS_PARAMETER_FILE:
@@ -104,6 +106,14 @@ static const char *read_number(const struct pcs_delay_parameter *parameter, cons
                                    : pcs_quantity_number(text, value);
     }
     return wrong ? wrong : pcs_parameter_check(parameter, *value);
+}
+
+static int read_copies(const struct reader *reader, const struct pcs_node *node)
+{
+    const bool is_aligned = strcmp(node->text, "aligned") == 0;
+
+    reader->spec->copies = is_aligned ? PCS_COPIES_ALIGNED : PCS_COPIES_SHIFTED;
+    return is_aligned || strcmp(node->text, "shifted") == 0 ? 0 : refuse(reader, node, "unknown");
 }
 
 static int read_values(const char *name, struct pcs_delay_table **table, struct pcs_error *error)
@@ -231,6 +241,8 @@ static int read_parameter(const struct reader *reader, const struct pcs_node *no
         return read_models(reader, node);
     if (kind == PCS_PARAMETER_FILE)
         return read_file(reader, node);
+    if (kind == PCS_PARAMETER_COPIES)
+        return read_copies(reader, node);
     const char *wrong = read_number(reader->parameter, node->text, value);
     return wrong ? refuse(reader, node, wrong) : 0;
 }
@@ -285,7 +297,8 @@ static int read_parameters(const char *path, const struct pcs_node *node,
     for (int i = 0; parameter[i].name; i++) {
         const struct reader reader = {path, &parameter[i], spec, error};
         const struct pcs_node *value = pcs_node_at(node, parameter[i].name);
-        spec->parameters[i] = parameter[i].standard;
+        if (parameter[i].kind != PCS_PARAMETER_COPIES) /* its slot holds the end of the ranks */
+            spec->parameters[i] = parameter[i].standard;
         if (!value && !parameter[i].is_optional)
             return pcs_error_at(error, node->place, "%s.%s is missing; expected %s", path,
                                 parameter[i].name, expected(&parameter[i]));
@@ -350,10 +363,12 @@ const char *pcs_delay_spec_tell(const struct pcs_delay_spec *spec, int ranks, ui
     if (!trace)
         return NULL;
     pcs_error_set(line,
-                  "%s: %d rank%s with %u steps, repeated for more: each copy of the ranks starts "
-                  "at a random step, and the first step follows the last",
+                  "%s: %d rank%s with %u steps, repeated for more: each copy of the ranks %s, "
+                  "and the first step follows the last",
                   trace->file, pcs_trace_ranks(trace), pcs_trace_ranks(trace) == 1 ? "" : "s",
-                  trace->table->steps);
+                  trace->table->steps,
+                  trace->copies == PCS_COPIES_ALIGNED ? "replays their deviations from other steps"
+                                                      : "starts at a random step");
     return line->text;
 }
 
@@ -374,6 +389,9 @@ static void print_parameter(const struct pcs_delay_spec *spec, int i, FILE *out)
         break;
     case PCS_PARAMETER_RANKS:
         fprintf(out, "%.0f-%.0f", value[0], value[1] - 1);
+        break;
+    case PCS_PARAMETER_COPIES:
+        fputs("aligned", out);
         break;
     case PCS_PARAMETER_TIMES:
         for (int k = 0; k < spec->amounts_n; k++)
@@ -406,6 +424,8 @@ void pcs_delay_spec_print(const struct pcs_delay_spec *spec, FILE *out)
             parameter[i].kind == PCS_PARAMETER_RANKS && spec->parameters[i + 1] == 0;
         if (spec->parameters[i] < 0 || is_all) /* an optional one that no number stands for */
             continue;
+        if (parameter[i].kind == PCS_PARAMETER_COPIES && spec->copies != PCS_COPIES_ALIGNED)
+            continue; /* Run ids of earlier releases depend on the omission of the default. */
         fprintf(out, ", %s: ", parameter[i].name);
         print_parameter(spec, i, out);
     }

@@ -80,6 +80,9 @@ static void add_parameter(gsl_rng *rng, const struct pcs_distribution *model,
     case PCS_PARAMETER_ORDER:
         pcs_phrase_add(text, "%s", ONE_OF(rng, "sampled", "replayed"));
         break;
+    case PCS_PARAMETER_COPIES:
+        pcs_phrase_add(text, "%s", ONE_OF(rng, "shifted", "aligned"));
+        break;
     case PCS_PARAMETER_RANKS:
         pcs_phrase_add(text, "%s", ONE_OF(rng, "0-0", "0-1", "1-1"));
         break;

@@ -173,6 +173,9 @@ static int print_parameter(const struct pcs_distribution *row, int i, char *out,
     case PCS_PARAMETER_ORDER:
         value = "replayed";
         break;
+    case PCS_PARAMETER_COPIES:
+        value = "aligned";
+        break;
     case PCS_PARAMETER_RANKS:
         value = "1-3";
         break;

@@ -1,5 +1,6 @@
 /* Measured times of each rank and step, replayed. */
 #include "workloads/distribution.h"
+#include "workloads/distributions/aligned.h"
 #include "workloads/table.h"
 
 int pcs_trace_ranks(const struct pcs_delay_spec *spec)
@@ -7,6 +8,11 @@ int pcs_trace_ranks(const struct pcs_delay_spec *spec)
     const double *p = spec->parameters;
 
     return p[2] > 0 ? (int)(p[2] - p[1]) : spec->table->ranks;
+}
+
+bool pcs_trace_is_extended(const struct pcs_delay_spec *spec, int ranks)
+{
+    return spec->distribution == &pcs_trace && pcs_trace_ranks(spec) < ranks;
 }
 
 static const char *check(const struct pcs_delay_spec *spec, int ranks)
@@ -25,6 +31,10 @@ static bool start(struct pcs_sampler *sampler, struct pcs_sampler_place *place)
 {
     const int copy = place->rank / pcs_trace_ranks(sampler->spec);
 
+    if (sampler->spec->copies == PCS_COPIES_ALIGNED) {
+        sampler->memory.object = copy > 0 ? pcs_aligned_open(sampler->spec, place->seed) : NULL;
+        return copy == 0 || sampler->memory.object;
+    }
     if (copy == 0) /* as measured */
         return true;
     gsl_rng *rng = pcs_stream_create(place->seed, PCS_PURPOSE_TRACE_COPIES, (uint32_t)copy);
@@ -35,13 +45,22 @@ static bool start(struct pcs_sampler *sampler, struct pcs_sampler_place *place)
     return true;
 }
 
+static void end(struct pcs_sampler *sampler)
+{
+    if (sampler->spec->copies == PCS_COPIES_ALIGNED && sampler->memory.object)
+        pcs_aligned_close(sampler->memory.object);
+}
+
 static double draw(struct pcs_sampler *sampler, const struct pcs_delay_step *step)
 {
     const struct pcs_delay_spec *spec = sampler->spec;
-    const int rank = (int)spec->parameters[1] + step->rank % pcs_trace_ranks(spec);
+    const bool is_aligned = spec->copies == PCS_COPIES_ALIGNED;
 
-    return pcs_trace_at(spec->table, rank,
-                        (uint32_t)((sampler->memory.count + step->number) % spec->table->steps));
+    if (is_aligned && sampler->memory.object)
+        return pcs_aligned_time_s(sampler->memory.object, step->rank, step->number);
+    const int rank = (int)spec->parameters[1] + step->rank % pcs_trace_ranks(spec);
+    const uint64_t shift = is_aligned ? 0 : sampler->memory.count;
+    return pcs_trace_at(spec->table, rank, (uint32_t)((shift + step->number) % spec->table->steps));
 }
 
 const struct pcs_distribution pcs_trace = {
@@ -53,9 +72,16 @@ const struct pcs_distribution pcs_trace = {
                    {.name = "ranks",
                     .kind = PCS_PARAMETER_RANKS,
                     .is_optional = true,
-                    .help = "which of its ranks, such as 0-31; default: all"}},
+                    .help = "which of its ranks, such as 0-31; default: all"},
+                   {.name = "copies",
+                    .kind = PCS_PARAMETER_COPIES,
+                    .is_optional = true,
+                    .help = "for more ranks: shifted, or aligned as in compare; default: shifted"}},
     .draw = draw,
     .check = check,
     .ranks = pcs_trace_ranks,
     .start = start,
+    .end = end,
+    .create_cache = pcs_aligned_cache_create,
+    .destroy_cache = pcs_aligned_cache_destroy,
 };

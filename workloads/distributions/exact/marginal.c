@@ -115,7 +115,11 @@ static void add_elementary(struct pcs_mixture *mixture, const struct pcs_delay_s
     } else if (distribution == &pcs_shifted) {
         add_values(mixture, spec->amounts, (size_t)spec->amounts_n, 1);
     } else if (distribution == &pcs_trace) {
-        add_cycle(mixture, spec, context, spec->table->steps);
+        /* The times of an aligned copy depend on the shifts that the seed gives it. */
+        if (spec->copies == PCS_COPIES_ALIGNED && pcs_trace_is_extended(spec, context->rank + 1))
+            mixture->is_unknown = true;
+        else
+            add_cycle(mixture, spec, context, spec->table->steps);
     } else if (!(dependences_of(spec, context->ranks) & PCS_ON_CHANCE)) {
         add_cycle(mixture, spec, context, 1);
     } else {

@@ -4,6 +4,7 @@
 #include <sys/param.h>
 
 #include "sim/compare/input_files.h"
+#include "sim/compare/scenario_traces.h"
 #include "sim/rules/spelling.h"
 #include "workloads/distribution.h"
 
@@ -21,9 +22,19 @@ uint32_t pcs_compare_block_steps(const struct pcs_scenario *rule)
     return roundup(PCS_RULE_SYNC_PERIOD, period);
 }
 
+/* Aligned copies keep the level of each step under every seed, so only further steps can cover the
+ * rest of a trace. */
 uint32_t pcs_compare_drawn_steps(const struct pcs_compare_job *job)
 {
-    return job->replicas > MANY_RANKS ? DRAWN_STEPS / 2 : DRAWN_STEPS;
+    const uint32_t usual = job->replicas > MANY_RANKS ? DRAWN_STEPS / 2 : DRAWN_STEPS;
+    const uint32_t traced = pcs_compare_copied_steps(job, PCS_COPIES_ALIGNED);
+
+    if (traced <= usual)
+        return usual;
+    const uint32_t most =
+        MIN(PCS_SEQUENCE_STEPS, PCS_COMPARE_SEGMENT_TIMES / (uint32_t)job->source.ranks);
+    const uint32_t steps = MIN(traced, most);
+    return MAX(usual, steps - steps % PCS_RULE_SYNC_PERIOD);
 }
 
 struct pcs_scenario pcs_compare_drawn_scenario(const struct pcs_compare_job *job)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/compare/job.h"
+#include "sim/compare/scenario_traces.h"
 #include "workloads/distribution.h"
 
 /* Where the user says nothing. */
@@ -124,6 +125,15 @@ static bool is_plain_trace(const struct pcs_scenario *s)
            s->delay.parameters[0] == 0 && pcs_drawn_gpus(s) == 1;
 }
 
+static int form_replicas(struct pcs_compare_job *job, int logged_ranks, struct pcs_error *error)
+{
+    const struct pcs_compare_request *request = job->request;
+
+    if (read_layout(job, logged_ranks, error) < 0)
+        return -1;
+    return count_replicas(job, request->layout ? request->ranks : job->source.ranks, error);
+}
+
 static int read_drawn(struct pcs_compare_job *job, struct pcs_error *error)
 {
     const struct pcs_compare_request *request = job->request;
@@ -142,12 +152,18 @@ static int read_drawn(struct pcs_compare_job *job, struct pcs_error *error)
         pcs_words_add(&job->settings, "workload.compute=%s", request->distribution);
     if (pcs_compare_load(job, &job->source, error) < 0)
         return -1;
-    const bool is_trace = is_plain_trace(source);
-    if (is_trace)
+    if (is_plain_trace(source)) {
         take_table(job, source->compute.table, (size_t)source->compute.parameters[1]);
-    if (read_layout(job, is_trace ? pcs_trace_ranks(&source->compute) : source->ranks, error) < 0)
-        return -1;
-    return count_replicas(job, request->layout ? request->ranks : source->ranks, error);
+        if (form_replicas(job, pcs_trace_ranks(&source->compute), error) < 0)
+            return -1;
+        if (source->compute.copies != PCS_COPIES_SHIFTED ||
+            job->replicas <= job->layout.sizes[PCS_AXIS_DP])
+            return 0;
+        /* A log has only aligned copies, so shifted ones are drawn. */
+        job->measured = (struct pcs_time_table){.steps = 0};
+    }
+    pcs_compare_align_traces(&job->source);
+    return form_replicas(job, source->ranks, error);
 }
 
 static int read_measured(struct pcs_compare_job *job, struct pcs_error *error)
@@ -215,6 +231,8 @@ int pcs_compare_job_init(struct pcs_compare_job *job, const struct pcs_compare_r
                                : pcs_compare_choose_buckets(job, &sync, error);
     if (rc == 0)
         rc = pcs_compare_read_rules(job, &sync, error);
+    for (int i = 0; i < job->rules_n; i++)
+        pcs_compare_align_traces(&job->rules[i].scenario);
     pcs_scenario_fini(&sync);
     return rc;
 }

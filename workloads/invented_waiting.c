@@ -16,11 +16,13 @@
 #include "workloads/distributions/exact/marginal.h"
 #include "workloads/table.h"
 
-/* The sample holds at least this many steps of the job, and this many steps of copies, both in
- * total and per step of the log. The last limit makes sure that a single stall is seen. */
-#define JOB_STEPS_MIN 256U
+/* The sample has at least this many steps of copies, in total and per step of the log. The second
+ * limit makes sure that a single stall is seen. */
 #define COPY_STEPS_MIN (1U << 16)
 #define COPY_STEPS_PER_STEP 8U
+/* It also has this many steps of the job, as far as they need no more steps of copies than this. */
+#define JOB_STEPS 256U
+#define COPY_STEPS_AFFORDABLE (1U << 21)
 
 /* The time of the slowest rank under each method. */
 struct slowest {
@@ -81,9 +83,11 @@ static struct slowest sample_step(struct estimate *e, uint32_t step)
 /* The mean of the measured ranks is exact; only what the copies add to it is sampled. */
 static struct slowest average_steps(struct estimate *e)
 {
-    const uint32_t n = e->copies.steps;
+    const uint32_t n = MAX(e->copies.steps, 1);
     const size_t copy_steps = MAX(COPY_STEPS_MIN, (size_t)COPY_STEPS_PER_STEP * n);
-    const size_t wanted = MAX(JOB_STEPS_MIN, copy_steps / MAX(e->aligned_n, 1));
+    const size_t copies_n = MAX(e->aligned_n, 1);
+    const size_t job_steps = MIN(JOB_STEPS, COPY_STEPS_AFFORDABLE / copies_n);
+    const size_t wanted = MAX(job_steps, copy_steps / copies_n);
     const size_t samples = wanted < n ? wanted : wanted - wanted % n;
     struct slowest mean = {0, 0};
 

@@ -12,7 +12,7 @@
  * seeds, with the shifted copies in @p spec than it would with aligned ones.
  *
  * In a sum, the slowest times of extended traces add up, and any other model counts with its mean.
- * The result is deterministic, and the cost is linear in the size of the traces and in @p ranks.
+ * The result is deterministic, and the cost is linear in the size of the traces.
  * Thread-safe. GSL's error handler must be turned off.
  *
  * @param ranks  that draw from the model: all GPUs, if each GPU of a replica draws

@@ -18,7 +18,7 @@ static const char *const columns[PCS_PUBLISHED_KEYS] = {
     [PCS_PUBLISHED_USE] = "use",         [PCS_PUBLISHED_WHY] = "why",
     [PCS_PUBLISHED_THAN] = "than",       [PCS_PUBLISHED_ALLOWED] = "allowed",
     [PCS_PUBLISHED_ERROR] = "error",     [PCS_PUBLISHED_COMMUNICATION] = "communication_s",
-    [PCS_PUBLISHED_SELECT] = "select_s",
+    [PCS_PUBLISHED_SELECT] = "select_s", [PCS_PUBLISHED_COUNTS_AS] = "counts_as",
 };
 
 /** What can be compared: factor times a figure of summary.csv, or by that figure. */
@@ -67,6 +67,27 @@ bool pcs_experiment_row_has_run(const struct pcs_experiment *e, const struct pcs
     return find_run(e, row, row->texts[PCS_PUBLISHED_KIND], run) == run;
 }
 
+bool pcs_use_is_tested(const char *use)
+{
+    return strcmp(use, "prediction") == 0 || strcmp(use, "revised") == 0;
+}
+
+static bool is_tested(const struct pcs_published_row *row)
+{
+    return !isnan(row->published) && pcs_use_is_tested(row->texts[PCS_PUBLISHED_USE]);
+}
+
+bool pcs_experiment_run_is_tested(const struct pcs_experiment *e, uint64_t run)
+{
+    for (const struct pcs_published_row *row = e->rows; row < e->rows + e->rows_n; row++) {
+        const char *than = row->texts[PCS_PUBLISHED_THAN];
+        if (is_tested(row) && (pcs_experiment_row_has_run(e, row, run) ||
+                               (*than && find_run(e, row, than, run) == run)))
+            return true;
+    }
+    return false;
+}
+
 static int count_runs(const struct pcs_experiment *e, const struct pcs_published_row *row,
                       const char *kind)
 {
@@ -77,19 +98,21 @@ static int count_runs(const struct pcs_experiment *e, const struct pcs_published
     return n;
 }
 
-static double figure_of(const struct pcs_experiment_run *run, int figure)
+static double figure_of(const struct pcs_experiment_run *run, int figure, bool is_free)
 {
-    const char *start = (const char *)&run->figures + figures[figure].offset;
+    const char *start =
+        (const char *)(is_free ? &run->free_figures : &run->figures) + figures[figure].offset;
     const double value = *(const double *)(const void *)start;
 
-    if (run->status != PCS_OK)
+    if (is_free ? !run->has_free_figures : run->status != PCS_OK)
         return NAN;
     return figures[figure].is_inverse ? figures[figure].factor / value
                                       : figures[figure].factor * value;
 }
 
 /** The mean over the row's runs, of how many times smaller each is if the row says than what. */
-static double mean_of(const struct pcs_experiment *e, const struct pcs_published_row *row)
+static double mean_of(const struct pcs_experiment *e, const struct pcs_published_row *row,
+                      bool is_free)
 {
     const char *kind = row->texts[PCS_PUBLISHED_KIND], *than = row->texts[PCS_PUBLISHED_THAN];
     uint64_t other = 0;
@@ -97,21 +120,42 @@ static double mean_of(const struct pcs_experiment *e, const struct pcs_published
     int n = 0;
 
     for (uint64_t i = 0; (i = find_run(e, row, kind, i)) < e->runs_n; i++, n++) {
-        double value = figure_of(&e->runs[i], row->figure);
+        double value = figure_of(&e->runs[i], row->figure, is_free);
         if (*than) { /* runs of two kinds come in the same order */
             other = find_run(e, row, than, other);
-            value = figure_of(&e->runs[other++], row->figure) / value;
+            value = figure_of(&e->runs[other++], row->figure, is_free) / value;
         }
         sum += value;
     }
     return sum / n;
 }
 
+/** @return the first published row of the measurement to which the published @p row belongs */
+static const struct pcs_published_row *find_first_row(const struct pcs_experiment *e,
+                                                      const struct pcs_published_row *row)
+{
+    const char *name = row->texts[PCS_PUBLISHED_COUNTS_AS];
+
+    for (const struct pcs_published_row *other = e->rows; *name && other < row; other++) {
+        if (!isnan(other->published) && strcmp(other->texts[PCS_PUBLISHED_COUNTS_AS], name) == 0)
+            return other;
+    }
+    return row;
+}
+
 void pcs_experiment_compare(struct pcs_experiment *e)
 {
-    for (int i = 0; i < e->rows_n; i++) {
-        e->rows[i].ours = mean_of(e, &e->rows[i]);
-        e->rows[i].difference = e->rows[i].ours / e->rows[i].published - 1;
+    e->measurements_n = 0;
+    for (struct pcs_published_row *row = e->rows; row < e->rows + e->rows_n; row++) {
+        const struct pcs_published_row *first = find_first_row(e, row);
+        row->ours = mean_of(e, row, false);
+        row->difference = row->ours / row->published - 1;
+        row->free_ours = is_tested(row) ? mean_of(e, row, true) : NAN;
+        row->free_difference = row->free_ours / row->published - 1;
+        if (isnan(row->published))
+            row->measurement = 0;
+        else
+            row->measurement = first == row ? ++e->measurements_n : first->measurement;
     }
 }
 
@@ -130,17 +174,34 @@ static int read_positive(const struct pcs_csv_reader *reader, int column, double
     return *value > 0 ? 0 : pcs_csv_reader_refuse(reader, column, "expected more than 0");
 }
 
+static int check_use(const struct pcs_experiment *e, const struct pcs_csv_reader *reader,
+                     const struct pcs_published_row *row)
+{
+    static const char *const uses[] = {PCS_PUBLISHED_USES};
+    const char *use = row->texts[PCS_PUBLISHED_USE];
+    const char *first_use = find_first_row(e, row)->texts[PCS_PUBLISHED_USE];
+
+    if (strcmp(use, first_use) != 0)
+        return pcs_csv_reader_refuse(reader, PCS_PUBLISHED_USE,
+                                     "expected %s, as in the other rows of its measurement",
+                                     first_use);
+    for (int i = 0; i < COUNT(uses); i++) {
+        if (strcmp(use, uses[i]) == 0)
+            return 0;
+    }
+    return pcs_csv_reader_refuse(reader, PCS_PUBLISHED_USE,
+                                 "expected prediction, revised, implied, input or unsure");
+}
+
 static int check_row(const struct pcs_experiment *e, const struct pcs_csv_reader *reader,
                      const struct pcs_published_row *row)
 {
-    const char *use = row->texts[PCS_PUBLISHED_USE], *than = row->texts[PCS_PUBLISHED_THAN];
+    const char *than = row->texts[PCS_PUBLISHED_THAN];
     const int n = count_runs(e, row, row->texts[PCS_PUBLISHED_KIND]);
     char note[16];
 
-    if (strcmp(use, "input") != 0 && strcmp(use, "prediction") != 0 && strcmp(use, "unsure") != 0 &&
-        strcmp(use, "revised") != 0 && !isnan(row->published))
-        return pcs_csv_reader_refuse(reader, PCS_PUBLISHED_USE,
-                                     "expected input, prediction, revised or unsure");
+    if (!isnan(row->published) && check_use(e, reader, row) < 0)
+        return -1;
     if (n == 0)
         return pcs_csv_reader_refuse(reader, PCS_PUBLISHED_KIND,
                                      "expected a row that fits a run of %s.yaml", e->name);

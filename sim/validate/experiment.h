@@ -30,8 +30,15 @@ enum pcs_published_column {
     PCS_PUBLISHED_ERROR,
     PCS_PUBLISHED_COMMUNICATION,
     PCS_PUBLISHED_SELECT,
+    PCS_PUBLISHED_COUNTS_AS,
     PCS_PUBLISHED_KEYS,
 };
+
+/** The values of the column `use`, from the strongest evidence to the weakest. */
+#define PCS_PUBLISHED_USES "prediction", "revised", "implied", "input", "unsure"
+
+/** @return whether figures of this use test the model, so that they must agree with it */
+bool pcs_use_is_tested(const char *use);
 
 /** A line of NAME.csv. */
 struct pcs_published_row {
@@ -40,6 +47,8 @@ struct pcs_published_row {
     double published;                  /**< NAN: nothing is */
     double allowed;                    /**< difference of a prediction, relative */
     double ours, difference;           /**< likewise; NAN until all runs are done */
+    double free_ours, free_difference; /**< the same with free messages; NAN unless it is tested */
+    int measurement; /**< its number in the experiment, from 1; 0 if nothing is published */
 };
 
 struct pcs_experiment_run {
@@ -50,6 +59,8 @@ struct pcs_experiment_run {
     struct pcs_error error; /**< of a status that is not PCS_OK */
     struct pcs_summary_figures figures;
     struct pcs_run_details details;
+    bool has_free_figures; /**< It was also simulated with free messages. */
+    struct pcs_summary_figures free_figures;
 };
 
 struct pcs_experiment {
@@ -61,6 +72,7 @@ struct pcs_experiment {
     uint64_t runs_n, seeds;
     struct pcs_published_row *rows;
     int rows_n;
+    int measurements_n; /**< set by pcs_experiment_compare() */
 };
 
 struct pcs_experiment_list {
@@ -90,7 +102,11 @@ void pcs_published_row_fini(struct pcs_published_row *row);
 bool pcs_experiment_row_has_run(const struct pcs_experiment *e, const struct pcs_published_row *row,
                                 uint64_t run);
 
-/** Fill `ours` and `difference` of all rows from the runs. */
+/** @return whether a tested figure depends on run number @p run, also as its baseline */
+bool pcs_experiment_run_is_tested(const struct pcs_experiment *e, uint64_t run);
+
+/** Fill our figures and their differences in all rows from the runs, and number the measurements.
+ */
 void pcs_experiment_compare(struct pcs_experiment *e);
 
 #endif

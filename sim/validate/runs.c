@@ -4,11 +4,14 @@
 #include <string.h>
 
 #include "sim/text/array.h"
+#include "sim/validate/free_messages.h"
 
 struct task {
     const struct pcs_experiment *experiment;
     struct pcs_experiment_run *run;
     char id[PCS_RUN_ID_LENGTH + 1];
+    bool wants_free_figures;
+    struct pcs_error free_error; /* why the run has none */
 };
 
 struct work {
@@ -31,6 +34,7 @@ static int add_tasks(struct work *work, const struct pcs_experiment *e)
         struct task task = {.experiment = e, .run = run};
         if (run->is_excluded)
             continue;
+        task.wants_free_figures = pcs_experiment_run_is_tested(e, (uint64_t)(run - e->runs));
         if (pcs_scenario_run_id(&run->scenario, task.id) < 0 ||
             PCS_GROW(work->tasks, work->tasks_n) < 0)
             return -1;
@@ -49,10 +53,19 @@ static bool is_repeat(const struct work *work, const struct task *task)
     return false;
 }
 
+static void repeat_with_free_messages(struct task *task, const atomic_bool *stop)
+{
+    struct pcs_recorder recorder = {.stop = stop};
+
+    task->run->has_free_figures = pcs_simulate_with_free_messages(&task->run->scenario, &recorder,
+                                                                  &task->free_error) == PCS_OK;
+    task->run->free_figures = recorder.figures;
+}
+
 static void do_task(void *context, size_t i, const atomic_bool *stop)
 {
     const struct work *work = context;
-    const struct task *task = &work->tasks[i];
+    struct task *task = &work->tasks[i];
     const char *directory = work->request->directory;
     struct pcs_experiment_run *run = task->run;
     struct pcs_file_path folder;
@@ -72,6 +85,8 @@ static void do_task(void *context, size_t i, const atomic_bool *stop)
     run->status = execution.status;
     run->error = execution.error;
     run->figures = execution.outcome.figures;
+    if (run->status == PCS_OK && task->wants_free_figures)
+        repeat_with_free_messages(task, stop);
 }
 
 static enum pcs_status do_tasks(struct work *work, int *signal, struct pcs_error *error)
@@ -84,6 +99,9 @@ static enum pcs_status do_tasks(struct work *work, int *signal, struct pcs_error
         return PCS_FAIL(error, "interrupted; no result");
     for (size_t i = 0; i < work->tasks_n; i++) {
         const struct pcs_experiment_run *run = work->tasks[i].run;
+        if (run->status == PCS_OK && work->tasks[i].wants_free_figures && !run->has_free_figures)
+            pcs_notify(&work->request->notices, "%s: no result with free messages: %s",
+                       run->scenario.name, work->tasks[i].free_error.text);
         if (run->status == PCS_OK)
             continue;
         pcs_notify(&work->request->notices, "%s: %s", run->scenario.name, run->error.text);

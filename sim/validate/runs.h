@@ -22,7 +22,8 @@ struct pcs_file_path pcs_experiment_directory(const struct pcs_experiment_list *
 
 /**
  * Simulate every run once, and compare the results with the published figures. Blocks. A notice
- * reports each run that fails; the figures that depend on it are NAN.
+ * reports each run that fails; the figures that depend on it are NAN. The runs of tested
+ * figures are repeated with free messages; a failure there gives only a notice.
  *
  * @param signal  set to the signal that interrupted the runs, or to 0
  * @return PCS_OK, or PCS_FAILED with @p error

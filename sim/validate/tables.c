@@ -7,6 +7,7 @@
 
 #include "analysis/number.h"
 #include "sim/text/csv_cell.h"
+#include "sim/validate/measurement.h"
 
 #define LATENCY "latency ms"
 #define ACTIVE "active ranks"
@@ -33,7 +34,27 @@ double pcs_validate_published(const struct pcs_experiment *e, uint64_t run, cons
     return NAN;
 }
 
-static void print_figure(const char *experiment, const struct pcs_published_row *row, FILE *out)
+/** The verdict is that on the row's whole measurement. */
+static void print_verdict(const struct pcs_experiment *e, const struct pcs_published_row *row,
+                          FILE *out)
+{
+    static const char *const truths[] = {[PCS_AGREEMENT_UNKNOWN] = "",
+                                         [PCS_AGREEMENT_WITHIN] = "true",
+                                         [PCS_AGREEMENT_MISSED] = "false"};
+    const double numbers[] = {row->free_ours, row->free_difference};
+
+    if (row->measurement == 0) {
+        fputs(",,,,,\n", out);
+        return;
+    }
+    const struct pcs_measurement measurement = pcs_measurement_judge(e, row->measurement);
+    fprintf(out, ",%d,%s", row->measurement, truths[measurement.ours]);
+    pcs_validate_print_numbers(numbers, sizeof numbers / sizeof *numbers, out);
+    fprintf(out, ",%s\n", pcs_measurement_tests(&measurement));
+}
+
+static void print_figure(const struct pcs_experiment *e, const struct pcs_published_row *row,
+                         FILE *out)
 {
     const char *figure = row->texts[PCS_PUBLISHED_FIGURE];
     const double numbers[] = {row->published, row->ours, row->ours, row->difference};
@@ -42,22 +63,25 @@ static void print_figure(const char *experiment, const struct pcs_published_row 
         figure = "speedup";
     else if (strcmp(figure, "s a step") == 0)
         figure = "step_s";
-    pcs_csv_cell_write(experiment, out);
+    pcs_csv_cell_write(e->name, out);
     fputc(',', out);
     pcs_csv_cell_write(row->texts[PCS_PUBLISHED_CASE], out);
     fprintf(out, ",%s,%s", row->texts[PCS_PUBLISHED_KIND], figure);
     pcs_validate_print_numbers(numbers, sizeof numbers / sizeof *numbers, out);
-    fprintf(out, ",%s\n", isnan(row->published) ? "-" : row->texts[PCS_PUBLISHED_USE]);
+    fprintf(out, ",%s", isnan(row->published) ? "-" : row->texts[PCS_PUBLISHED_USE]);
+    print_verdict(e, row, out);
 }
 
 int pcs_validate_print_figures(const void *experiments, FILE *out)
 {
     const struct pcs_experiment_list *list = experiments;
 
-    fputs("experiment,case,kind,figure,published,low,high,deviation,role\n", out);
+    fputs("experiment,case,kind,figure,published,low,high,deviation,role,measurement,reproduced,"
+          "free_messages,free_deviation,tests\n",
+          out);
     for (const struct pcs_experiment *e = list->experiments; e < list->experiments + list->n; e++) {
         for (int i = 0; i < e->rows_n; i++)
-            print_figure(e->name, &e->rows[i], out);
+            print_figure(e, &e->rows[i], out);
     }
     return 0;
 }

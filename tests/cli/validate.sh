@@ -48,31 +48,31 @@ call 0 info experiments
 says out '^  stairs  +Four ranks, one after the other\.$'
 call 0 validate
 is_empty err
-says out '^2 of 3 predictions are within 10 % of the published figure\.$'
-says out '^The furthest is off by \+50 %: stairs, long, sync\.$'
-says out '^stairs +short +sync +latency ms +1\.5 +1\.50. +\+0\.. prediction +1$'
-says out '^stairs +short +solo +active ranks +1 +1 +\+0\.0 +input'
-says out '^stairs +long +sync +latency ms +2 +3\.00. +\+50\.. prediction +2$'
-says out '^stairs +both +sync +latency ms +2\.25 +2\.25. +\+0\.. prediction +1$'
-says out '^stairs +long +sync +active ranks +- +4 +- *$'
+says out '^- prediction: 2 of 3 '
+says out '^- stairs no\. 3, long, sync \(prediction\): off by \+50\.. %$'
+says out '^stairs +1 +short +sync +latency ms +1\.5 +1\.50. +\+0\.. +\+0\.0 prediction +1$'
+says out '^stairs +2 +short +solo +active ranks +1 +1 +\+0\.0 +- +input'
+says out '^stairs +3 +long +sync +latency ms +2 +3\.00. +\+50\.. +\+50\.0 prediction +2$'
+says out '^stairs +4 +both +sync +latency ms +2\.25 +2\.25. +\+0\.. +\+0\.0 prediction +1$'
+says out '^stairs +- +long +sync +active ranks +- +4 +- +- *$'
 [ "$(tail -5 out)" = "$(printf '%s\n' '' stairs: "$(sed -n 5,7p $paper/stairs.md)")" ] ||
     fail "other notes: $(tail -5 out)"
 call 0 validate --markdown
-says out '^\| stairs \| both \| sync \| latency ms \| 2\.25 \| 2\.25. \| \+0\.. \| prediction \| 1 \|$'
+says out '^\| stairs \| 4 \| both \| sync \| latency ms \| 2\.25 \| 2\.25. \| \+0\.. \| \+0\.0 \| prediction \| 1 \| waiting \|$'
 says out '^Nor is this\.$'
 
 # How many times less than another kind; and a prediction that fails.
 sed -i '3s/.*/both,,solo,active ranks,sync,5,prediction,,1,red/' $paper/stairs.csv
 call 1 validate
 says err 'stairs, both, solo: a prediction is off by -20\.0 %, more than 10 %$'
-says out '^stairs +both +solo +x faster than sync +5 +4 +-20\.0 prediction +1$'
+says out '^stairs +2 +both +solo +x faster than sync +5 +4 +-20\.0 +-20\.0 prediction +1$'
 cp original/* $paper
 
 # Revised figures are counted apart from predictions, but must hold as well.
 sed -i '4s/prediction/revised/' $paper/stairs.csv
 call 0 validate
-says out '^2 of 2 predictions '
-says out '^0 of 1 revised figures'
+says out '^- prediction: 2 of 2 '
+says out '^- revised: 0 of 1$'
 sed -i '4s/,60,/,40,/' $paper/stairs.csv
 call 1 validate
 says err 'a revised figure is off by \+50'
@@ -81,7 +81,7 @@ cp original/* $paper
 # Other settings, and the files that a validation leaves.
 call 0 validate stairs --seeds 3 --set workload.delay.step=4ms -o own --keep-runs --markdown own.md
 says own/stairs.csv '^stairs,4ms,sync,latency ms,,6\.00'
-says own.md '^\| stairs \| 4ms '
+says own.md '^\| stairs \| - \| 4ms '
 [ "$(ls own/runs | wc -l)" = 6 ] || fail "not 3 seeds of 2 kinds: $(ls own/runs)"
 kept=$(ls -d own/runs/* | head -1)
 call 0 run "$kept/scenario.yaml" -o again
@@ -92,7 +92,7 @@ echo notes > own/notes.md
 call 2 validate stairs -o own
 call 2 validate stairs --markdown=own/notes.md
 call 0 validate stairs -o own --force --set workload.delay.step=2ms
-says own/stairs.csv '^stairs,long,sync,latency ms,2,3\.00.*,prediction$'
+says own/stairs.csv '^stairs,long,sync,latency ms,2,3\.00.*,prediction,'
 says own/notes.md '^notes$'
 call 2 validate stairs --set collective.kind=majority
 

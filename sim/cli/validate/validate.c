@@ -192,11 +192,14 @@ const struct pcs_command pcs_command_validate = {
             .summary = "repeat published experiments and print their figures beside ours",
             .details =
                 "Without NAME, all experiments of `pcollsim info experiments` run. Each figure is\n"
-                "labelled: input (a setting was derived from it), prediction (nothing was), "
-                "revised\n"
-                "(the set-up was changed after a miss), or unsure. The exit code is 1 if a "
-                "prediction\n"
-                "or revised figure is further off than its experiment allows.\n"
+                "labelled: input (a setting was derived from it), implied (it follows from "
+                "inputs),\n"
+                "prediction (neither), revised (the set-up was changed after a miss), or unsure.\n"
+                "Rows from one measurement count once. Predictions and revised figures are "
+                "repeated\n"
+                "with free messages, to show whether they test the network model. The exit code "
+                "is\n"
+                "1 if one of them is further off than its experiment allows.\n"
                 "\n"
                 "`pcollsim validate real` runs the micro-benchmark with real processes on this\n"
                 "computer, beside its simulation. It needs MPICH or Open MPI.",

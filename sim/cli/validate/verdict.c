@@ -5,23 +5,13 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/cli/validate/summary.h"
 #include "sim/text/file.h"
 #include "sim/text/path.h"
 #include "sim/text/text_table.h"
+#include "sim/validate/measurement.h"
 
 #define PAGE_BYTES_MAX (1 << 20)
-
-/** The figures of one label. */
-struct tally {
-    int n, near;
-    const struct pcs_published_row *furthest;
-    const char *experiment; /* of the furthest */
-};
-
-static bool is_labelled(const struct pcs_published_row *row, const char *use)
-{
-    return strcmp(row->texts[PCS_PUBLISHED_USE], use) == 0 && !isnan(row->difference);
-}
 
 int pcs_validate_report_misses(const struct pcs_experiment_list *list)
 {
@@ -29,8 +19,9 @@ int pcs_validate_report_misses(const struct pcs_experiment_list *list)
 
     for (const struct pcs_experiment *e = list->experiments; e < list->experiments + list->n; e++) {
         for (const struct pcs_published_row *row = e->rows; row < e->rows + e->rows_n; row++) {
-            const bool is_revised = is_labelled(row, "revised");
-            if (!(is_revised || is_labelled(row, "prediction")) ||
+            const char *use = row->texts[PCS_PUBLISHED_USE];
+            const bool is_revised = strcmp(use, "revised") == 0;
+            if (!pcs_use_is_tested(use) || isnan(row->difference) ||
                 fabs(row->difference) <= row->allowed)
                 continue;
             fprintf(stderr,
@@ -44,49 +35,12 @@ int pcs_validate_report_misses(const struct pcs_experiment_list *list)
     return misses;
 }
 
-static struct tally count(const struct pcs_experiment_list *list, const char *use)
-{
-    struct tally tally = {.n = 0};
-
-    for (const struct pcs_experiment *e = list->experiments; e < list->experiments + list->n; e++) {
-        for (const struct pcs_published_row *row = e->rows; row < e->rows + e->rows_n; row++) {
-            if (!is_labelled(row, use))
-                continue;
-            tally.n++;
-            tally.near += fabs(row->difference) <= PCS_EXPERIMENT_ALLOWED;
-            if (!tally.furthest || fabs(row->difference) > fabs(tally.furthest->difference)) {
-                tally.furthest = row;
-                tally.experiment = e->name;
-            }
-        }
-    }
-    return tally;
-}
-
-static void print_tally(struct tally tally, const char *noun, FILE *out)
-{
-    if (!tally.furthest)
-        return;
-    fprintf(out,
-            "%d of %d %s are within %g %% of the published figure.\n"
-            "The furthest is off by %+.0f %%: %s, %s, %s.\n\n",
-            tally.near, tally.n, noun, 100 * PCS_EXPERIMENT_ALLOWED,
-            100 * tally.furthest->difference, tally.experiment,
-            tally.furthest->texts[PCS_PUBLISHED_CASE], tally.furthest->texts[PCS_PUBLISHED_KIND]);
-}
-
-static void print_summary(const struct pcs_experiment_list *list, FILE *out)
-{
-    print_tally(count(list, "prediction"), "predictions", out);
-    print_tally(count(list, "revised"), "revised figures, which are not predictions,", out);
-}
-
 static void put_number(struct pcs_text_table *table, bool is_difference, double value)
 {
     if (isnan(value))
         pcs_text_table_put(table, "-");
-    else if (is_difference)
-        pcs_text_table_put(table, "%+.1f", value);
+    else if (is_difference) /* Nearer than half of the last digit is +0.0, not -0.0. */
+        pcs_text_table_put(table, "%+.1f", round(1000 * value) / 10 + 0.0);
     else
         pcs_text_table_put(table, "%.4g", value);
 }
@@ -104,30 +58,46 @@ static void put_row(const char *experiment, const struct pcs_published_row *row,
     const char *than = row->texts[PCS_PUBLISHED_THAN];
 
     pcs_text_table_put(table, "%s", experiment);
+    put_number(table, false, row->measurement > 0 ? (double)row->measurement : NAN);
     pcs_text_table_put(table, "%s", row->texts[PCS_PUBLISHED_CASE]);
     pcs_text_table_put(table, "%s", row->texts[PCS_PUBLISHED_KIND]);
     pcs_text_table_put(table, "%s%s",
                        *than ? "x faster than " : label_of(row->texts[PCS_PUBLISHED_FIGURE]), than);
     put_number(table, false, row->published);
     put_number(table, false, row->ours);
-    /* Nearer than half of the last digit is +0.0, not -0.0. */
-    put_number(table, true, round(1000 * row->difference) / 10 + 0.0);
+    put_number(table, true, row->difference);
+    put_number(table, true, row->free_difference);
     pcs_text_table_put(table, "%s", row->texts[PCS_PUBLISHED_USE]);
     pcs_text_table_put(table, "%s", row->texts[PCS_PUBLISHED_WHY]);
 }
 
-/** Rows without a published figure are shown only for a single experiment. */
+static void put_tests(const struct pcs_experiment *e, const struct pcs_published_row *row,
+                      struct pcs_text_table *table)
+{
+    const struct pcs_measurement measurement = pcs_measurement_judge(e, row->measurement);
+
+    pcs_text_table_put(table, "%s", pcs_measurement_tests(&measurement));
+}
+
+/** Rows without a published figure are shown only for a single experiment. The terminal has no room
+ *  for the last column. */
 static int print_table(const struct pcs_experiment_list *v, bool is_markdown, FILE *out)
 {
-    static const char *const headings[] = {"experiment", "case",   "kind",    "figure", "published",
-                                           "ours",       "diff %", "used as", "why"};
-    struct pcs_text_table table = {
-        .headings = headings, .columns_n = sizeof headings / sizeof *headings, .left_n = 4};
+    static const char *const headings[] = {"experiment", "no.",       "case", "kind",
+                                           "figure",     "published", "ours", "diff %",
+                                           "free %",     "used as",   "why",  "tests"};
+    struct pcs_text_table table = {.headings = headings,
+                                   .columns_n =
+                                       (int)(sizeof headings / sizeof *headings) - !is_markdown,
+                                   .left_n = 5};
 
     for (const struct pcs_experiment *e = v->experiments; e < v->experiments + v->n; e++) {
         for (const struct pcs_published_row *row = e->rows; row < e->rows + e->rows_n; row++) {
-            if (v->n == 1 || !isnan(row->published))
-                put_row(e->name, row, &table);
+            if (v->n > 1 && isnan(row->published))
+                continue;
+            put_row(e->name, row, &table);
+            if (is_markdown)
+                put_tests(e, row, &table);
         }
     }
     return pcs_text_table_write(&table, is_markdown, out);
@@ -149,7 +119,7 @@ static void print_notes(const struct pcs_experiment *e)
 
 int pcs_validate_print_text(const struct pcs_experiment_list *list)
 {
-    print_summary(list, stdout);
+    pcs_validate_print_summary(list, stdout);
     if (print_table(list, false, stdout) < 0)
         return -1;
     for (int i = 0; i < list->n; i++)
@@ -185,7 +155,7 @@ int pcs_validate_print_markdown(const void *experiments, FILE *out)
     if (copy_text(list->experiments, "page.md", false, out) < 0)
         return -2;
     fputc('\n', out);
-    print_summary(list, out);
+    pcs_validate_print_summary(list, out);
     if (print_table(list, true, out) < 0)
         return -1;
     for (int i = 0; i < list->n; i++)

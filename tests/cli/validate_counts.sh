@@ -42,6 +42,7 @@ large,10MB,sync,latency ms,,9.64,prediction,,,
 small,8,sync,active ranks,,2,prediction,,,wait
 half met,8,solo,active ranks,,1,prediction,,,half
 half met,8,solo,active ranks,sync,2.5,prediction,25,,half
+half met,8,solo,active ranks,sync,2,prediction,,,half
 large,10MB,mpi,latency ms,,9.64,revised,,,
 too slow,10MB,mpi,latency ms,,1,revised,900,,
 sum,8,sync,active ranks,,2,implied,,,
@@ -57,13 +58,13 @@ cp out terminal
 for file in terminal page.md; do
     sed -i -E 's/off by \+86[0-9.]+ %/off by +860 %/' $file
     has_summary $file << 'END'
-Published measurements reproduced within 10 %, each counted once (8 in 11 rows):
+Published measurements reproduced within 10 %, each counted once (8 in 12 rows):
 - prediction: 2 of 3 (network model tested by 1, only waiting and host costs by 1)
 - revised: 1 of 2 (network model tested by 1, only waiting and host costs by 0)
 - implied: 1 of 1
 - input: 0 of 1
 - unsure: 0 of 1
-- pair no. 3, solo (prediction): off by 0.0 to 20.0 % in 2 rows
+- pair no. 3, solo (prediction): off by 0.0 to 20.0 % in 3 rows
 - pair no. 5, too slow, mpi (revised): off by +860 %, but reproduced with free messages
 - pair no. 7, fit, sync (input): off by -20.0 %
 - pair no. 8, solo (unsure): off by 25.0 to 50.0 % in 2 rows
@@ -79,6 +80,7 @@ diff - <(tail -n +2 validate/pair.csv | cut -d, -f9-11,14) << 'END' || fail "the
 prediction,1,true,waiting
 prediction,2,true,network
 prediction,1,true,waiting
+prediction,3,false,neither
 prediction,3,false,neither
 prediction,3,false,neither
 revised,4,true,network

@@ -4,3 +4,6 @@ pcs_add_criterion_test(compare statistics PARTS compare SANITIZED_LONG TIMEOUT 6
 pcs_add_script_test(compare cases PARTS compare TIMEOUT 900)
 pcs_add_script_test(compare options PARTS compare TIMEOUT 600)
 pcs_add_script_test(compare long_log PARTS compare)
+pcs_add_script_test(compare trace_copies PARTS compare workloads TIMEOUT 300)
+pcs_add_criterion_test(unit trace_copies PARTS compare workloads
+  SOURCES trace_copies.c LIBS pcs_compare pcs_built_in)

@@ -41,11 +41,17 @@ void pcs_sign_counts_fini(struct pcs_sign_counts *counts)
     free(counts->ties);
 }
 
+bool pcs_compute_times_tie(double a_s, double b_s)
+{
+    return b_s >= TIE_COMPUTE_MIN_S && fabs(a_s - b_s) <= TIE_TOLERANCE * b_s;
+}
+
 static void add_on_time(struct pcs_step_ties *ties, double compute_s)
 {
-    if (compute_s > (double)ties->longest_s * (1 + TIE_TOLERANCE))
+    if (pcs_compute_times_tie(compute_s, (double)ties->longest_s))
+        ties->others++;
+    else if (compute_s > (double)ties->longest_s)
         *ties = (struct pcs_step_ties){.longest_s = (float)compute_s};
-    ties->ranks += compute_s >= (double)ties->longest_s * (1 - TIE_TOLERANCE);
 }
 
 /* By Little's law, the mean number of a rank's gradients that wait for a round is their mean
@@ -72,11 +78,8 @@ struct pcs_summary_signs pcs_sign_counts_result(const struct pcs_sign_counts *co
 {
     double tied = 0;
 
-    for (uint32_t t = counts->warmup; t < steps; t++) {
-        const struct pcs_step_ties *ties = &counts->ties[t - counts->warmup];
-        if ((double)ties->longest_s >= TIE_COMPUTE_MIN_S)
-            tied += ties->ranks - 1;
-    }
+    for (uint32_t t = counts->warmup; t < steps; t++)
+        tied += counts->ties[t - counts->warmup].others;
     return (struct pcs_summary_signs){
         .early_rounds = mean_rounds(counts->early, early_window(counts), ranks),
         .late_rounds = mean_rounds(counts->late, late_window(counts), ranks),

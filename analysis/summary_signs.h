@@ -19,9 +19,13 @@ struct pcs_sign_counts {
     uint64_t early, late; /**< the rounds in each window that gradients have spent waiting */
     struct pcs_step_ties {
         float longest_s; /**< the longest compute time of a rank that is on time */
-        uint32_t ranks;  /**< that are on time with this compute time */
+        uint32_t others; /**< the further ranks that are on time with this compute time */
     } * ties;            /**< for each measured step */
 };
+
+/** @return whether two compute times are equal, and so long that real ones would differ by more
+ *  than a round takes to start */
+bool pcs_compute_times_tie(double a_s, double b_s);
 
 /** The counts must be released whatever the result. @return 0, or -1 when out of memory */
 int pcs_sign_counts_init(struct pcs_sign_counts *counts, uint32_t warmup, uint32_t steps);

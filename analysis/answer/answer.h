@@ -11,6 +11,8 @@
 
 #include "analysis/answer/causes.h"
 #include "analysis/answer/slow_ranks.h"
+#include "analysis/finding/caveats.h"
+#include "analysis/finding/goodput.h"
 #include "analysis/html/page.h"
 #include "analysis/html/timelines.h"
 #include "analysis/time_text.h"
@@ -19,8 +21,7 @@
 #define PCS_ANSWER_RULES_MAX 33
 #define PCS_ANSWER_CHECKS_MAX 17
 
-/** A smaller gain is not worth the trouble. */
-#define PCS_ANSWER_GAIN_MIN 0.05
+#define PCS_ANSWER_GAIN_MIN PCS_GAIN_MIN
 /** The part of the greatest gain that a bolder rule needs to be advised. */
 #define PCS_ANSWER_GAIN_PART (2.0 / 3)
 
@@ -67,6 +68,7 @@ struct pcs_answer_rule {
     uint32_t age_max_steps;
     const struct pcs_timeline_step *steps; /**< of a simulation, for a picture; borrowed */
     size_t steps_n;
+    pcs_caveat_set caveats;
 };
 
 /** A real run, to be shown beside its prediction. */
@@ -85,6 +87,7 @@ struct pcs_answer {
     const char *command; /**< that gives the same answer again; or NULL */
     char **warnings;     /**< sentences that could reverse the advice */
     int warnings_n;
+    char **remarks; /**< caveats that follow the table; they end with NULL, or are NULL */
     /** The terminal's line on the simulated job, with the paths of the platform and the output. */
     char job[PCS_ANSWER_TEXT_SIZE + 2 * PATH_MAX];
     struct pcs_answer_check checks[PCS_ANSWER_CHECKS_MAX];

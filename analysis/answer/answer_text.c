@@ -173,6 +173,8 @@ void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out)
     for (int i = 0; i < answer->rules_n; i++)
         if (pcs_answer_shows_row(answer, i))
             print_rule(answer, i, most, is_utf8, out);
+    for (char **remark = answer->remarks; remark && *remark; remark++)
+        print_wrapped("Note: ", *remark, out);
     print_wrapped("", answer->turns, out);
     print_wrapped("", answer->why, out);
     if (answer->checks_n > 0)

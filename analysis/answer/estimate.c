@@ -22,9 +22,11 @@ static struct ratio ratio_of(const struct pcs_answer_runs *runs, int i, enum fig
 {
     const struct pcs_answer_sample *s = &runs->samples[i];
     const double waiting_s = runs->waiting[i].step_s;
+    /* A scenario's own compute limit drops work of the baseline, too. */
+    const double counted = (1 - s->never) / (1 - runs->waiting[i].never);
     const struct ratio ratios[] = {
         [STEPS] = {waiting_s - s->step_s, s->step_s},
-        [SAMPLES] = {waiting_s * (1 - s->never) - s->step_s, s->step_s},
+        [SAMPLES] = {waiting_s * counted - s->step_s, s->step_s},
         [STEP_TIME] = {s->step_s, 1},
         [ON_TIME] = {s->on_time, 1},
         [AGE] = {s->late > 0 ? s->late_steps / (1 - s->never) : 0, 1},

@@ -49,8 +49,7 @@ static void put_rules(const struct pcs_answer *answer, FILE *out)
         pcs_page_element(out, PCS_NUMBER, "%s", text);
     }
     fputs("</table></div>\n", out);
-    for (int i = 0; i < answer->warnings_n; i++)
-        pcs_page_element(out, "p class=\"warning\"", "%s", answer->warnings[i]);
+    pcs_page_caveats(out, answer->remarks);
     pcs_page_element(out, "p class=\"note\"", "%s%s", how_chosen,
                      isnan(answer->rules[0].more_samples.low) ? "" : " Light ends: 95 % interval.");
 }
@@ -261,7 +260,8 @@ void pcs_answer_page(const struct pcs_answer *answer, FILE *out)
                                                   .headline = answer->headline,
                                                   .emphasis = answer->emphasis,
                                                   .price = answer->price,
-                                                  .certainty = certainty});
+                                                  .certainty = certainty,
+                                                  .caveats = answer->warnings});
     put_rules(answer, out);
     if (answer->chosen >= 0 && *answer->rules[answer->chosen].code)
         pcs_page_element(out, "pre", "%s  # not with ZeRO or FSDP",

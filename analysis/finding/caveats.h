@@ -50,16 +50,21 @@ struct pcs_outcome {
     int targets_n, missed_n; /**< runs that had a target loss, and those that missed it */
 };
 
+/** Ties matter if both their share and the excess share below reach this. */
+#define PCS_TIED_SHARE_MIN 0.1
+
 /** What only the scenario and the rows of a run show. A stored run keeps the resulting names. */
 struct pcs_run_signs {
-    bool can_drift;      /**< nothing limits within the run how far a rank falls behind */
+    bool can_drift; /**< nothing limits within the run how far a rank falls behind */
+    uint32_t steps;
     double early_rounds; /**< the staleness in the first quarter of the run */
     double late_rounds;  /**< the staleness in its second half */
     double tied_share;   /**< of the gradients, on time with the same compute time as the last */
     double excess_share; /**< of the gradients, on time although distinct arrivals would not be */
     double first_loss;
-    double invented_waiting; /**< see pcs_delay_invented_waiting() */
-    const char *doubt;       /**< why the round-level model may be wrong, after "because" */
+    double invented_waiting;  /**< see pcs_delay_invented_waiting() */
+    const char *doubt;        /**< why the round-level model may be wrong, after "because" */
+    bool has_wider_intervals; /**< the intervals allow for that doubt */
 };
 
 /** What `compare` knows of the measured times. */

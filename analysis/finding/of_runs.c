@@ -16,11 +16,14 @@
 /* Staleness that grows like the square root of time is 2.6 times as high in the late window. */
 #define GROWTH_FACTOR 1.5
 #define GROWTH_ROUNDS_MIN 1
-#define TIED_SHARE_MIN 0.1
+/* Chance can hide that growth. A staleness above both of these is that of a random walk. */
+#define WALK_ROUNDS_MIN 2.5
+#define WALK_ROUNDS_PER_ROOT_STEP 0.15
 /* The copies matter if they make up this part of a gain, and this many points of it. */
 #define COPIES_PART (1.0 / 6)
 #define COPIES_GAIN_MIN 0.03
-#define INVENTED_WAITING_MIN 0.05
+/* The two methods of copying differ by less on logs of independent ranks. */
+#define INVENTED_WAITING_MIN 0.15
 
 static bool is_stored(const struct pcs_evidence *e, enum pcs_caveat caveat)
 {
@@ -200,9 +203,11 @@ enum pcs_caveat_weight pcs_check_growing_staleness(const struct pcs_evidence *e,
                                                    struct pcs_caveat_text *out)
 {
     const double early = e->signs.early_rounds, late = e->signs.late_rounds;
+    const bool grows =
+        late > fmax(GROWTH_FACTOR * early, early + GROWTH_ROUNDS_MIN) ||
+        late > fmax(WALK_ROUNDS_MIN, WALK_ROUNDS_PER_ROOT_STEP * sqrt(e->signs.steps));
 
-    if (!is_stored(e, PCS_CAVEAT_GROWING_STALENESS) &&
-        !(e->signs.can_drift && late > fmax(GROWTH_FACTOR * early, early + GROWTH_ROUNDS_MIN)))
+    if (!is_stored(e, PCS_CAVEAT_GROWING_STALENESS) && !(e->signs.can_drift && grows))
         return PCS_CAVEAT_SILENT;
     pcs_caveat_say(out,
                    "With %s, staleness grows with the length of the run, because nothing limits "
@@ -215,7 +220,7 @@ enum pcs_caveat_weight pcs_check_growing_staleness(const struct pcs_evidence *e,
 enum pcs_caveat_weight pcs_check_ties(const struct pcs_evidence *e, struct pcs_caveat_text *out)
 {
     if (!is_stored(e, PCS_CAVEAT_TIES) &&
-        !(e->signs.tied_share >= TIED_SHARE_MIN && e->signs.excess_share >= TIED_SHARE_MIN))
+        !(e->signs.tied_share >= PCS_TIED_SHARE_MIN && e->signs.excess_share >= PCS_TIED_SHARE_MIN))
         return PCS_CAVEAT_SILENT;
     pcs_caveat_say(out,
                    "With %s, ties decide which gradients are on time: many ranks have exactly the "
@@ -231,9 +236,10 @@ enum pcs_caveat_weight pcs_check_invented_stragglers(const struct pcs_evidence *
     if (!is_stored(e, PCS_CAVEAT_INVENTED_STRAGGLERS) &&
         !(e->signs.invented_waiting >= INVENTED_WAITING_MIN))
         return PCS_CAVEAT_SILENT;
-    pcs_caveat_say(out, "The trace has fewer ranks than the job, and its shifted copies turn steps "
-                        "that were slow on all ranks into stragglers. That overstates the waiting "
-                        "and the gain. Add copies: aligned to the trace.");
+    pcs_caveat_say(out,
+                   "The trace has fewer ranks than the job, and its shifted copies turn steps "
+                   "that were slow on all ranks into stragglers. That may overstate the waiting "
+                   "and the gain. Add copies: aligned to the trace.");
     return PCS_CAVEAT_DECISIVE;
 }
 
@@ -245,6 +251,7 @@ enum pcs_caveat_weight pcs_check_approximate(const struct pcs_evidence *e,
     pcs_caveat_say(out, "The round-level model is only approximate for %s", e->name);
     if (e->signs.doubt)
         pcs_caveat_say(out, ", because %s", e->signs.doubt);
-    pcs_caveat_say(out, ". --machine built-in is exact but slower.");
+    pcs_caveat_say(out, ". %s--machine built-in is exact but slower.",
+                   e->signs.has_wider_intervals ? "The intervals are widened; " : "The option ");
     return PCS_CAVEAT_DECISIVE;
 }

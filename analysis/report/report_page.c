@@ -97,14 +97,14 @@ static void put_front(const struct pcs_report *report, const struct pcs_report_v
 /** Where columns are values of a key, figures that say what it costs have tables of their own. */
 static void put_prices(const struct pcs_report *report, struct pcs_report_view *view, FILE *out)
 {
-    static const enum pcs_view_figure prices[] = {PCS_VIEW_ON_TIME, PCS_VIEW_LOSS};
+    static const enum pcs_view_figure prices[] = {PCS_VIEW_GOODPUT, PCS_VIEW_ON_TIME,
+                                                  PCS_VIEW_LOSS};
     char heading[PCS_VIEW_TEXT_SIZE];
 
-    for (int i = 0; i < 2 && !view->has_figures; i++) {
+    for (int i = pcs_view_adds_goodput(view) ? 0 : 1; i < 3 && !view->has_figures; i++) {
         if (!pcs_report_view_say_figure(report, prices[i], heading))
             continue;
-        for (int c = 0; c < view->columns_n; c++)
-            view->columns[c].figure = prices[i];
+        pcs_view_show(view, prices[i]);
         pcs_page_element(out, "h2", "%s", heading);
         put_front(report, view, heading, out);
     }

@@ -333,6 +333,8 @@ bool pcs_report_view_say_figure(const struct pcs_report *report, enum pcs_view_f
     range_text(&range, figure, values);
     if (figure == PCS_VIEW_LOSS)
         snprintf(text, PCS_VIEW_TEXT_SIZE, "The loss at the end is %.150s", values);
+    else if (figure == PCS_VIEW_GOODPUT)
+        snprintf(text, PCS_VIEW_TEXT_SIZE, "Goodput is %.150s", values);
     else
         snprintf(text, PCS_VIEW_TEXT_SIZE, "%.150s of the gradients are on time", values);
     return true;

@@ -136,7 +136,7 @@ static bool fill_cells(const struct pcs_report *report, struct pcs_report_view *
         if (rows->first[rows->of[i]] == i)
             name_row(&view->settings, column, i, row);
         pcs_settings_describe(&view->settings, key, i, heading->heading);
-        heading->figure = view->figure;
+        heading->figure = view->figure == PCS_VIEW_GOODPUT ? PCS_VIEW_STEP : view->figure;
     }
     return true;
 }
@@ -206,4 +206,10 @@ const struct pcs_view_row *pcs_view_front(const struct pcs_report_view *view, in
     const int n = view->front_n;
 
     return &view->rows[n > 1 ? (int64_t)i * (view->rows_n - 1) / (n - 1) : 0];
+}
+
+void pcs_view_show(struct pcs_report_view *view, enum pcs_view_figure figure)
+{
+    for (int c = 0; c < view->columns_n; c++)
+        view->columns[c].figure = figure;
 }

@@ -50,6 +50,15 @@ static inline const char *pcs_view_place(const struct pcs_report *report,
     return view->settings.labels[group - report->groups];
 }
 
+/** @return whether a table of step times needs a second one beside it, with the goodput */
+static inline bool pcs_view_adds_goodput(const struct pcs_report_view *view)
+{
+    return view->figure == PCS_VIEW_GOODPUT && !view->has_figures;
+}
+
+/** Let all columns of a table whose columns are the values of a key show another figure. */
+void pcs_view_show(struct pcs_report_view *view, enum pcs_view_figure figure);
+
 /** @return row @p i of those in front, which stand at equal distances */
 const struct pcs_view_row *pcs_view_front(const struct pcs_report_view *view, int i);
 
@@ -59,7 +68,8 @@ void pcs_report_view_say(const struct pcs_report *report, struct pcs_report_view
 /** Word each caveat once, however many groups have it. @return 0, or -1 when out of memory */
 int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_report_view *view);
 
-/** Say between what the share on time lies, or the loss. @return whether groups differ in it */
+/** Say between what the share on time lies, the loss or the goodput.
+ *  @return whether groups differ in it */
 bool pcs_report_view_say_figure(const struct pcs_report *report, enum pcs_view_figure figure,
                                 char text[PCS_VIEW_TEXT_SIZE]);
 

@@ -66,7 +66,8 @@ struct pcs_comparison {
     int seeds, resamples;
     bool omits_worst_step; /**< there is a last variant without that step */
     uint32_t worst_step;
-    double worst_share; /**< of all waiting that the worst step holds */
+    double worst_share;                        /**< of all waiting that the worst step holds */
+    char answer_without[PCS_ANSWER_TEXT_SIZE]; /**< the headline of that variant */
 
     /* The first variant, and what it shows about the ranks. */
     struct pcs_variant first;
@@ -79,7 +80,7 @@ struct pcs_comparison {
     double *counted; /**< of each rank, the share of its steps that count if late ranks skip */
 
     struct pcs_answer answer; /**< borrows from the comparison; lacks subject, job and command */
-    struct pcs_words assumptions, warnings;
+    struct pcs_words assumptions, warnings, remarks;
     struct pcs_timeline_step *timelines[2];
 };
 

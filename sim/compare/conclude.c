@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/compare/comparison.h"
+#include "sim/compare/rule_caveats.h"
 #include "sim/rules/spelling.h"
 
 /* With more groups than this, a slow one that is not the last is more likely a slow node. */
@@ -131,9 +132,7 @@ static void add_answer_without_step(struct pcs_comparison *c)
         reach(&c->answer.rules[i].more_samples, without.rules[i].more_samples.mean);
     }
     pcs_answer_choose(&without, &c->slow, slow_counted(c));
-    pcs_words_add(&c->warnings,
-                  "Step %u of %u holds %.0f %% of all waiting. Without it the answer is: %s.",
-                  c->worst_step + 1, c->first.log.steps, 100 * c->worst_share, without.headline);
+    memcpy(c->answer_without, without.headline, sizeof c->answer_without);
 }
 
 /* ---- the ranks ------------------------------------------------------------------------------- */
@@ -247,13 +246,15 @@ enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error 
     }
     pcs_answer_choose(answer, &c->slow, slow_counted(c));
     add_checks(c);
+    const int rc = pcs_compare_add_caveats(c);
     pcs_compare_explain(c);
-    if (c->assumptions.failed || c->warnings.failed)
+    if (rc < 0 || c->assumptions.failed || c->warnings.failed || c->remarks.failed)
         return pcs_compare_out_of_memory(error);
     answer->assumptions = c->assumptions.items;
     answer->assumptions_n = c->assumptions.items_n;
     answer->warnings = c->warnings.items;
     answer->warnings_n = c->warnings.items_n;
+    answer->remarks = c->remarks.items;
     return pcs_compare_for_each_rule(
         c, (struct pcs_compare_tasks){.work = record_timeline, .context = c}, error);
 }

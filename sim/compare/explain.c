@@ -1,75 +1,34 @@
 /*
- * What an answer rests on, and the warnings that could reverse its advice.
+ * What an answer rests on, and the warnings about its input. The caveats are in rule_caveats.c.
  */
 #include <math.h>
 #include <string.h>
 
 #include "sim/compare/comparison.h"
+#include "sim/compare/scenario_traces.h"
 #include "sim/rules/spelling.h"
 
-/* With N measured times, stalls that hit 3 P / N of the steps of P ranks can go unseen. This many
- * times per simulated rank keep that share at a tenth. */
-#define TIMES_PER_RANK 30.0
 /* A gradient without a unit that is smaller than this probably lacks its unit. */
 #define SMALL_GRADIENT_BYTES 100000
-/* The baseline may differ from the measured step by this share without a warning. */
-#define STEP_TOLERANCE 0.1
 
 /* ---- warnings -------------------------------------------------------------------------------- */
-
-static void warn_of_stages(struct pcs_comparison *c)
-{
-    const int stages = c->stages.n, replicas = stages > 0 ? c->first.log.ranks / stages : 0;
-    char layout[64] = "pp=STAGES,dp=REPLICAS";
-
-    if (stages > 0 && c->stages.is_interleaved)
-        snprintf(layout, sizeof layout, "dp=%d,pp=%d", replicas, stages);
-    else if (stages > 0)
-        snprintf(layout, sizeof layout, "pp=%d,dp=%d", stages, replicas);
-    if (stages > 0 || c->answer.suspects_stages)
-        pcs_words_add(
-            &c->warnings,
-            "The times look like pipeline stages. If they are, these figures do not apply: add an "
-            "option such as --layout %s --micro-batches M. If not, add --layout dp=%d.",
-            layout, c->job.layout.sizes[PCS_AXIS_DP]);
-    if (c->job.assumes_micro_batches)
-        pcs_words_add(&c->warnings,
-                      "%d micro-batches per step are assumed; set them with --micro-batches.",
-                      c->job.layout.micro_batches);
-}
-
-static void warn_of_sample(struct pcs_comparison *c)
-{
-    const struct pcs_step_log *log = &c->first.log;
-    const double needed = ceil(TIMES_PER_RANK * log->job_ranks / log->ranks);
-    const char *unit = pcs_answer_unit(&c->answer), *plural = log->ranks == 1 ? "" : "s";
-
-    if (log->steps < needed)
-        pcs_words_add(&c->warnings,
-                      "The sample is too small for %d %ss: it can miss rare stalls. Measure at "
-                      "least %.0f steps of %d %s%s, not %u.",
-                      log->job_ranks, unit, needed, log->ranks, unit, plural, log->steps);
-    if (log->job_ranks == log->ranks)
-        return;
-    if (log->ranks < PCS_COPIES_RANKS_MIN)
-        pcs_words_add(&c->warnings,
-                      "With %d measured %s%s, slow steps of the whole job cannot be told from "
-                      "stragglers reliably. Measure at least %d.",
-                      log->ranks, unit, plural, PCS_COPIES_RANKS_MIN);
-    if (c->slow.n > 0)
-        pcs_words_add(&c->warnings,
-                      "The persistently slow %ss are copied too: %d in every %d. The log cannot "
-                      "tell whether a larger job has as many.",
-                      unit, c->slow.n, log->ranks);
-}
 
 static void warn_of_input(struct pcs_comparison *c)
 {
     const struct pcs_compare_request *request = c->job.request;
     const struct pcs_import_result *measured = request->measured;
     const char *gradient = request->gradient;
-    const double step_s = c->answer.rules[0].step_s.mean;
 
+    if (c->job.assumes_micro_batches)
+        pcs_words_add(&c->warnings,
+                      "%d micro-batches per step are assumed; set them with --micro-batches.",
+                      c->job.layout.micro_batches);
+    if (c->job.has_parts_of_rule)
+        pcs_words_add(&c->warnings,
+                      "drop-compute draws each step in %u parts, which evens out the ranks. All "
+                      "rules were given this workload; to choose the number of parts, set "
+                      "workload.compute_parts.",
+                      c->job.source.compute_parts);
     if (gradient && strspn(gradient, "0123456789. ") == strlen(gradient) &&
         c->job.gradient_bytes > 0 && c->job.gradient_bytes < SMALL_GRADIENT_BYTES)
         pcs_words_add(&c->warnings,
@@ -83,39 +42,6 @@ static void warn_of_input(struct pcs_comparison *c)
         return;
     for (char **warning = measured->warnings; warning && *warning; warning++)
         pcs_words_add(&c->warnings, "%s", *warning);
-    if (measured->replica_ranks > 1 && !request->layout && !c->answer.has_replicas &&
-        !c->job.no_rule)
-        pcs_words_add(&c->warnings,
-                      "The profiles show replicas of %d ranks, but do not cover whole replicas. "
-                      "Each rank is taken as a replica, which overstates the gain.",
-                      measured->replica_ranks);
-    if (pcs_compare_is_as_measured(&c->job) && !*measured->rule &&
-        fabs(step_s / measured->step_s - 1) > STEP_TOLERANCE)
-        pcs_words_add(&c->warnings,
-                      "A real step took %.3g s, but a simulated one takes %.3g s. Your network "
-                      "probably differs from %s; describe it with --platform.",
-                      measured->step_s, step_s, pcs_compare_platform_name(request));
-}
-
-static void warn_of_machine(struct pcs_comparison *c)
-{
-    int n = 0, named = 0;
-
-    for (int i = 1; i < c->job.rules_n; i++) {
-        if (c->plans[i].machine != PCS_ON_ROUNDS || !c->plans[i].validity.reason)
-            continue;
-        if (n++ == 0 || i == c->answer.chosen)
-            named = i;
-    }
-    if (n > 0)
-        pcs_words_add(&c->warnings,
-                      "The round-level model is only approximate for %s%s, because %s. The "
-                      "intervals are widened; --machine built-in is exact but slower.",
-                      c->job.rules[named].name,
-                      n > 2   ? " and other rules"
-                      : n > 1 ? " and another rule"
-                              : "",
-                      c->plans[named].validity.reason);
 }
 
 static double mean_of_member(const struct pcs_compare_job *job, int replica, int member)
@@ -226,16 +152,13 @@ static void explain_communication(struct pcs_comparison *c)
 
 void pcs_compare_explain(struct pcs_comparison *c)
 {
-    warn_of_stages(c);
     warn_of_input(c);
-    if (pcs_compare_is_measured(&c->job)) {
+    if (pcs_compare_is_measured(&c->job))
         name_slow_member(c);
-        warn_of_sample(c);
-    }
-    warn_of_machine(c);
     for (int i = 0; i < c->job.merged_rules.items_n; i++)
         pcs_words_add(&c->warnings, "%s", c->job.merged_rules.items[i]);
     explain_times(c);
+    pcs_compare_explain_traces(&c->job, c->first.log.steps, &c->assumptions);
     explain_communication(c);
     pcs_words_add(&c->assumptions, "Sharding: ZeRO (any stage) or FSDP across all replicas rules "
                                    "out not waiting, because every step needs every shard.");

@@ -59,7 +59,8 @@ struct pcs_compare_job {
     struct pcs_time_table measured; /**< has no steps if the times are drawn */
     struct pcs_words settings;      /**< that the options make: "key=value" */
     struct pcs_words names;         /**< what the user calls each replica */
-    double mean_step_s;             /**< the mean compute time of a rank */
+    bool has_parts_of_rule; /**< all rules draw their steps in the parts that one of them needs */
+    double mean_step_s;     /**< the mean compute time of a rank */
 
     /* How the gradient is sent. */
     uint64_t gradient_bytes;

@@ -136,7 +136,9 @@ static struct pcs_answer_sample mean_of(const struct gathering *g, double comput
     mean.step_s = (g->end_s - g->begin_s) / steps;
     /* Work that is left out does not count, though its rank's gradient is on time. */
     if (compute_dropped > 0) {
-        mean.never += compute_dropped * mean.on_time;
+        mean.never = 1 - pcs_counted_share(mean.never, compute_dropped);
+        mean.late *= 1 - compute_dropped;
+        mean.late_steps *= 1 - compute_dropped;
         mean.on_time *= 1 - compute_dropped;
     }
     return mean;

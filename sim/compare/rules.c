@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/app/results/run_finding.h"
 #include "sim/compare/job.h"
 #include "sim/rules/spelling.h"
 
@@ -230,6 +231,7 @@ static struct pcs_scenario normal_form(const struct pcs_scenario *rule)
     c->every = pcs_round_steps(c);
     if (pcs_kind_row(c->kind)->carrier == PCS_CARRIER_ENGINE)
         c->kind = PCS_KIND_QUORUM; /* These kinds only name values of other keys. */
+    c->in_place = pcs_is_in_place(rule);
     if (c->buckets == 1)
         c->overlap = c->in_turn = false;
     if (c->arrivals.n == rule->ranks)
@@ -304,6 +306,24 @@ static int add_real_rules(struct pcs_compare_job *job, const struct pcs_collecti
     return 0;
 }
 
+/* A step that is drawn in parts varies less, so no rule may be the only one with parts. */
+static void share_compute_parts(struct pcs_compare_job *job)
+{
+    uint32_t parts = 0;
+
+    for (int i = 1; i < job->rules_n && !pcs_compare_replays(job); i++) {
+        const struct pcs_scenario *rule = &job->rules[i].scenario;
+        if (pcs_run_compute_draws(rule) != pcs_run_compute_draws(&job->rules[0].scenario))
+            parts = rule->compute_parts;
+    }
+    if (parts == 0)
+        return;
+    job->has_parts_of_rule = true;
+    job->source.compute_parts = parts;
+    for (int i = 0; i < job->rules_n; i++)
+        job->rules[i].scenario.compute_parts = parts;
+}
+
 int pcs_compare_read_rules(struct pcs_compare_job *job, const struct pcs_scenario *sync,
                            struct pcs_error *error)
 {
@@ -318,5 +338,8 @@ int pcs_compare_read_rules(struct pcs_compare_job *job, const struct pcs_scenari
         return -1;
     if (!job->no_rule && job->rules_n < 2 && job->request->real_runs_n == 0)
         return pcs_error_set(error, "--rules: that is waiting for all; expected another rule");
-    return add_real_rules(job, all, error);
+    if (add_real_rules(job, all, error) < 0)
+        return -1;
+    share_compute_parts(job);
+    return 0;
 }

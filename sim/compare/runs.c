@@ -6,7 +6,6 @@
 
 #include "sim/compare/bounds.h"
 #include "sim/compare/comparison.h"
-#include "sim/compare/scenario_traces.h"
 
 /* A step that holds more of the waiting than this makes the answer. */
 #define WORST_SHARE 0.5
@@ -207,7 +206,6 @@ enum pcs_status pcs_compare_run(struct pcs_comparison *c, struct pcs_error *erro
         status = run_variant(c, &c->first, 0, error);
     for (int i = 1; status == PCS_OK && i < c->seeds + c->resamples + c->omits_worst_step; i++)
         status = run_further_variant(c, i, error);
-    pcs_compare_explain_traces(&c->job, c->first.log.steps, &c->assumptions);
     return status == PCS_OK ? pcs_compare_conclude(c, error) : status;
 }
 
@@ -221,6 +219,7 @@ void pcs_compare_fini(struct pcs_comparison *c)
     pcs_slow_ranks_fini(&c->slow);
     pcs_words_fini(&c->assumptions);
     pcs_words_fini(&c->warnings);
+    pcs_words_fini(&c->remarks);
     pcs_compare_job_fini(&c->job);
     free(c->times);
     free(c->samples);

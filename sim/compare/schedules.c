@@ -4,8 +4,11 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include <zlib.h>
+
 #define INDEX "index.csv"
 #define INDEX_FORMAT 1
+#define JOB_ID_SIZE 32
 #define NAME_SIZE 128
 #define NAME_RULE_LENGTH 80
 
@@ -160,7 +163,21 @@ static bool write_scenario_files(const struct pcs_compare_job *job, int rule, st
                       &s);
 }
 
-static enum pcs_status export_scenario(const struct pcs_comparison *c, int rule,
+/* The id of a job is the hash of its baseline's scenario and of its first compute times. */
+static int name_job(const struct pcs_comparison *c, char id[JOB_ID_SIZE])
+{
+    const struct pcs_step_log *log = &c->first.log;
+    const size_t bytes = (size_t)log->ranks * log->steps * sizeof *log->times_s;
+    char baseline[PCS_RUN_ID_LENGTH + 1];
+
+    if (pcs_scenario_run_id(&c->job.rules[0].scenario, baseline) < 0)
+        return -1;
+    snprintf(id, JOB_ID_SIZE, "job-%.8s%08lx", baseline,
+             crc32_z(0, (const unsigned char *)log->times_s, bytes));
+    return 0;
+}
+
+static enum pcs_status export_scenario(const struct pcs_comparison *c, int rule, char *job_id,
                                        const struct pcs_schedules_sink *sink,
                                        struct pcs_error *error)
 {
@@ -170,6 +187,9 @@ static enum pcs_status export_scenario(const struct pcs_comparison *c, int rule,
 
     trial.machine = PCS_ON_BUILT_IN; /* whose input is a scenario with traces */
     enum pcs_status status = pcs_trial_input_init(&input, &trial, &segment, error);
+    /* With these two keys, `report` compares the same steps and pairs the same rules as we do. */
+    input.scenario.warmup = pcs_compare_warmup_steps(&input.scenario);
+    input.scenario.workload_id = job_id;
     if (status == PCS_OK && !write_scenario_files(&c->job, rule, input.scenario, sink))
         status = PCS_FAILED;
     pcs_trial_input_fini(&input);
@@ -180,10 +200,13 @@ enum pcs_status pcs_schedules_export(const struct pcs_comparison *c,
                                      const struct pcs_schedules_sink *sink, struct pcs_error *error)
 {
     enum pcs_status status = PCS_OK;
+    char job_id[JOB_ID_SIZE];
 
+    if (name_job(c, job_id) < 0)
+        return pcs_compare_out_of_memory(error);
     *error->text = '\0';
     for (int i = 0; i < c->job.rules_n && status == PCS_OK; i++) {
-        status = export_scenario(c, i, sink, error);
+        status = export_scenario(c, i, job_id, sink, error);
         if (status == PCS_OK)
             status = export_schedule(c, i, sink, error);
     }

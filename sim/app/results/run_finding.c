@@ -5,6 +5,7 @@
 #include "analysis/finding/goodput.h"
 #include "analysis/finding/outcome.h"
 #include "workloads/distribution.h"
+#include "workloads/invented_waiting.h"
 
 double pcs_run_copy_s(const struct pcs_scenario *s)
 {
@@ -40,8 +41,10 @@ double pcs_run_excess_share(const struct pcs_scenario *s, double on_time_share)
 
 double pcs_run_invented_waiting(const struct pcs_scenario *s)
 {
-    (void)s;
-    return 0;
+    struct pcs_delay_spec terms[] = {s->compute, s->delay};
+    const struct pcs_delay_spec sum = {.distribution = &pcs_sum, .of = terms, .of_n = 2};
+
+    return pcs_delay_invented_waiting(&sum, s->ranks * pcs_drawn_gpus(s));
 }
 
 void pcs_run_complete_figures(const struct pcs_scenario *s, struct pcs_recorder *recorder)
@@ -79,6 +82,7 @@ pcs_caveat_set pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_re
         .outcome = pcs_outcome_of(figures),
         .compares_latency = s->barrier,
         .signs = {.can_drift = can_drift(s),
+                  .steps = recorder->steps,
                   .early_rounds = figures->signs.early_rounds,
                   .late_rounds = figures->signs.late_rounds,
                   .tied_share = figures->signs.tied_share,

@@ -207,12 +207,13 @@ static bool plot_curves(struct plotting *plotting, bool has_charts)
 
 /* ---- plots of single runs ----------------------------------------------------------------- */
 
-/** @param suffix  of the file names. @param title  names the run; may be NULL */
+/** @param suffix  of the file names. @param run  names the run in the title; may be "" */
 static bool plot_table(struct plotting *plotting, const struct pcs_run_plot *plot,
-                       const struct pcs_tally *tally, const char *suffix, const char *title)
+                       const struct pcs_tally *tally, const char *suffix, const char *run)
 {
-    char name[NAME_SIZE], data[NAME_SIZE];
+    char name[NAME_SIZE], data[NAME_SIZE], title[3 * PCS_LABEL_SIZE];
 
+    snprintf(title, sizeof title, "%s: %s", plot->name, run);
     snprintf(name, sizeof name, "%s%s", plot->name, suffix);
     snprintf(data, sizeof data, "%s%s", plot->data, suffix);
     FILE *out = pcs_plot_directory_file(&plotting->directory, data, "csv", "we");
@@ -220,7 +221,8 @@ static bool plot_table(struct plotting *plotting, const struct pcs_run_plot *plo
         return false;
     plot->write_data(tally, out);
     return close_file(plotting, out) &&
-           draw(plotting, name, begin_script(plotting, name, data, plot->name, title));
+           draw(plotting, name,
+                begin_script(plotting, name, data, plot->name, *run ? title : NULL));
 }
 
 /** "solo, ranks=8, seed 2" */
@@ -252,8 +254,7 @@ static bool plot_run(struct plotting *plotting, const struct pcs_run *run, int n
     }
     bool is_good = pcs_tally_read(run, run->warmup, &tally, &error) == 0 || fail(error.text);
     for (const struct pcs_run_plot *plot = pcs_run_plots; is_good && plot->name; plot++)
-        is_good = !plot->applies(&tally) ||
-                  plot_table(plotting, plot, &tally, suffix, *title ? title : NULL);
+        is_good = !plot->applies(&tally) || plot_table(plotting, plot, &tally, suffix, title);
     pcs_tally_fini(&tally);
     return is_good;
 }

@@ -109,13 +109,22 @@ static void print_caveats(const struct pcs_words *caveats, FILE *out)
         print_text(caveats->items[i], out);
 }
 
-static int print_view(const struct pcs_report *report, const struct pcs_report_view *view,
-                      FILE *out)
+static int print_table(const struct pcs_report *report, const struct pcs_report_view *view,
+                       FILE *out)
 {
     const char *headings[PCS_VIEW_COLUMNS_MAX + 1] = {view->rows_heading};
     struct pcs_text_table table = {
         .headings = headings, .columns_n = view->columns_n + 1, .left_n = 1};
 
+    for (int c = 0; c < view->columns_n; c++)
+        headings[c + 1] = view->columns[c].heading;
+    for (int i = 0; i < view->front_n; i++)
+        put_row(report, view, pcs_view_front(view, i), &table);
+    return pcs_text_table_write(&table, false, out);
+}
+
+static int print_view(const struct pcs_report *report, struct pcs_report_view *view, FILE *out)
+{
     char headline[PCS_VIEW_TEXT_SIZE + 1];
     snprintf(headline, sizeof headline, "%s.", view->headline);
     print_text(headline, out);
@@ -123,11 +132,12 @@ static int print_view(const struct pcs_report *report, const struct pcs_report_v
         print_text(view->price, out);
     print_caveats(&view->decisive, out);
     fputc('\n', out);
-    for (int c = 0; c < view->columns_n; c++)
-        headings[c + 1] = view->columns[c].heading;
-    for (int i = 0; i < view->front_n; i++)
-        put_row(report, view, pcs_view_front(view, i), &table);
-    const int rc = pcs_text_table_write(&table, false, out);
+    int rc = print_table(report, view, out);
+    if (rc == 0 && pcs_view_adds_goodput(view)) {
+        fputs("\nThose are the steps of the median rank. The goodput is:\n", out);
+        pcs_view_show(view, PCS_VIEW_GOODPUT);
+        rc = print_table(report, view, out);
+    }
     if (view->front_n < view->rows_n)
         fprintf(out, "%d of %d rows are shown; `report --detail` and `--format csv` have all.\n",
                 view->front_n, view->rows_n);

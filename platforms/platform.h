@@ -161,6 +161,13 @@ int pcs_platform_check(const struct pcs_platform_spec *spec, enum pcs_placement 
  */
 const char *pcs_platform_lack(const struct pcs_platform_spec *spec);
 
+/**
+ * The setting of a platform file that selects MPI_Allreduce. Open MPI's decision rules replace
+ * SMPI's default, whose time is linear in the number of ranks. The faster rab_rdb and mvapich2_rs
+ * give wrong results for non-commutative operations. Releases up to 1.1.0 did not write this line.
+ */
+#define PCS_PLATFORM_ALLREDUCE_LINE "    <prop id=\"smpi/allreduce\" value=\"ompi\"/>\n"
+
 /* The spec of the following has passed pcs_platform_check(). */
 
 /**

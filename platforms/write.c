@@ -48,6 +48,7 @@ static void write_settings(const struct pcs_network *network, FILE *out)
             "    <prop id=\"smpi/async-small-thresh\" value=\"%ld\"/>\n"
             "    <prop id=\"smpi/send-is-detached-thresh\" value=\"%ld\"/>\n",
             pcs_network_weight(network), calibration->eager_below, calibration->eager_below);
+    fputs(PCS_PLATFORM_ALLREDUCE_LINE, out);
     write_sections("smpi/os", calibration->send, true, out);
     write_sections("smpi/ois", calibration->send, true, out);
     write_sections("smpi/or", calibration->receive, true, out);

@@ -24,6 +24,19 @@ done
 by_hand aries.xml aries.hosts microbench --set ranks=8 --set steps=2 -o shipped
 says shipped/scenario.yaml '^name: microbench'
 
+# The platform file of an older release is the scenario's too, and kind mpi keeps its times.
+old=$PCS_SOURCE/tests/releases/1.1.0/results/in-order/platform.xml
+lacks "$old" smpi/allreduce
+call 0 platform aries --ranks 4 -o today.xml --hostfile today.hosts
+cp "$old" old.xml
+for file in old today; do
+    smpirun -np 4 -no-privatize -platform $file.xml -hostfile today.hosts --cfg=smpi/allreduce:lr \
+        "$("$pcollsim" --rank-program)" small.yaml --set ranks=4 --set collective.kind=mpi \
+        --set collective.schedule=ring -o $file > out 2> err || fail "smpirun: $(cat err)"
+    lacks err 'pcollsim-rank: warning'
+done
+same old today
+
 # differs WHAT FOLDER: the run warned, and its stored scenario reproduces it.
 differs() {
     says err "warning: the $1 .*differs from the scenario's"
@@ -35,6 +48,9 @@ by_hand aries.xml aries.hosts small.yaml --set platform.model=fat-tree -o mixed
 differs platform mixed
 says mixed/scenario.yaml 'file: .*/aries.xml"$'
 identical aries.xml mixed/platform.xml
+sed 's/value="ompi"/value="rdb"/' aries.xml > edited.xml
+by_hand edited.xml aries.hosts small.yaml -o edited
+differs platform edited
 printf 'nid0:4\nnid1:4\n' > packed.hosts
 by_hand aries.xml packed.hosts small.yaml -o packed
 differs placement packed

@@ -63,6 +63,17 @@ static bool is_same_xml(const char *a, const char *b)
     }
 }
 
+/* Older releases wrote the same file without one setting, which no scenario depends on: kind mpi
+   selects its algorithm on the command line. This removes the setting from @p generated. */
+static bool is_from_older_release(char *generated, const char *xml)
+{
+    char *line = strstr(generated, PCS_PLATFORM_ALLREDUCE_LINE);
+
+    if (line)
+        memset(line, ' ', strlen(PCS_PLATFORM_ALLREDUCE_LINE));
+    return is_same_xml(generated, xml);
+}
+
 /** @param xml  the text of the file @p path; NULL for a platform in a shared library */
 static bool has_platform(const struct pcs_scenario *s, const char *path, const char *xml)
 {
@@ -72,7 +83,9 @@ static bool has_platform(const struct pcs_scenario *s, const char *path, const c
     if (is_file && pcs_path_is_same(s->platform.file, path))
         return true;
     char *expected = is_file ? read_file(s->platform.file, &ignored) : generate(s, true);
-    const bool is_same = xml && expected && is_same_xml(expected, xml);
+    const bool is_same =
+        xml && expected &&
+        (is_same_xml(expected, xml) || (!is_file && is_from_older_release(expected, xml)));
     free(expected);
     return is_same;
 }

@@ -12,6 +12,7 @@
     <prop id="smpi/barrier" value="ompi_bruck"/>
     <prop id="smpi/async-small-thresh" value="1024"/>
     <prop id="smpi/send-is-detached-thresh" value="1024"/>
+    <prop id="smpi/allreduce" value="ompi"/>
     <prop id="smpi/os" value="0:1.5e-07:0;64:1.5e-07:7.36e-10;1023:1.5e-07:0"/>
     <prop id="smpi/ois" value="0:1.5e-07:0;64:1.5e-07:7.36e-10;1023:1.5e-07:0"/>
     <prop id="smpi/or" value="0:2e-07:0;64:2e-07:7.36e-10;1023:2e-07:0"/>

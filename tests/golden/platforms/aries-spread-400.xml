@@ -11,6 +11,7 @@
     <prop id="smpi/barrier" value="ompi_bruck"/>
     <prop id="smpi/async-small-thresh" value="8192"/>
     <prop id="smpi/send-is-detached-thresh" value="8192"/>
+    <prop id="smpi/allreduce" value="ompi"/>
     <prop id="smpi/os" value="0:1.5e-07:0;512:1.5e-07:9.2e-11;8191:1.5e-07:0"/>
     <prop id="smpi/ois" value="0:1.5e-07:0;512:1.5e-07:9.2e-11;8191:1.5e-07:0"/>
     <prop id="smpi/or" value="0:2e-07:0;512:2e-07:9.2e-11;8191:2e-07:0"/>

@@ -11,6 +11,7 @@
     <prop id="smpi/barrier" value="ompi_bruck"/>
     <prop id="smpi/async-small-thresh" value="16384"/>
     <prop id="smpi/send-is-detached-thresh" value="16384"/>
+    <prop id="smpi/allreduce" value="ompi"/>
     <prop id="smpi/os" value="0:3.5e-07:0;128:5e-07:1.45e-10;16383:3.5e-07:0"/>
     <prop id="smpi/ois" value="0:3.5e-07:0;128:5e-07:1.45e-10;16383:3.5e-07:0"/>
     <prop id="smpi/or" value="0:6.5e-07:0;128:8e-07:1.45e-10;16383:6.5e-07:0"/>

@@ -11,6 +11,7 @@
     <prop id="smpi/barrier" value="ompi_bruck"/>
     <prop id="smpi/async-small-thresh" value="16384"/>
     <prop id="smpi/send-is-detached-thresh" value="16384"/>
+    <prop id="smpi/allreduce" value="ompi"/>
     <prop id="smpi/os" value="0:2.5e-07:0;128:4e-07:1.45e-10;16383:2.5e-07:0"/>
     <prop id="smpi/ois" value="0:2.5e-07:0;128:4e-07:1.45e-10;16383:2.5e-07:0"/>
     <prop id="smpi/or" value="0:5e-07:0;128:6.5e-07:1.45e-10;16383:5e-07:0"/>

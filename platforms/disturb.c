@@ -7,9 +7,6 @@
 #include "platforms/model.h"
 #include "workloads/stream.h"
 
-/* A link keeps this much at least: a flow must come to an end. */
-#define SHARE_MAX 0.95
-
 static int take_background(const struct pcs_platform_spec *spec, const struct pcs_link_set *set,
                            int *mb_per_s)
 {
@@ -22,7 +19,7 @@ static int take_background(const struct pcs_platform_spec *spec, const struct pc
 
         if (spec->background_spread > 0)
             share += gsl_ran_gaussian_ziggurat(stream, spec->background_spread);
-        share = share < 0 ? 0 : share > SHARE_MAX ? SHARE_MAX : share;
+        share = share < 0 ? 0 : share > PCS_BACKGROUND_SHARE_MAX ? PCS_BACKGROUND_SHARE_MAX : share;
         mb_per_s[i] = (int)(mb_per_s[i] * (1 - share) + 0.5);
     }
     gsl_rng_free(stream);

@@ -47,7 +47,8 @@ struct pcs_model {
     /** Fill in the layout. @return 0, or -1 with a message, see pcs_platform_check() */
     int (*lay_out)(struct pcs_layout *layout, struct pcs_error *error);
     /** Add the way between two hosts, without their own links, by pcs_route_add(). NULL: all hosts
-     *  hang on one switch. Called for each message. */
+     *  hang on one switch. Called for each message. All senders on one switch (switch_hosts, or
+     * else router) take the same way, which is empty inside that switch. */
     void (*between)(const struct pcs_layout *layout, int from, int to, struct pcs_route *route);
     /** Find a link by a name that gives its position, such as blue-g0-g1. May be NULL.
      *  @return its number in the network, or -1 */

@@ -74,6 +74,9 @@ enum pcs_link_kind {
 
 #define PCS_HOSTS_MAX 1000000
 
+/** Background traffic takes at most this share of a link, so that every flow comes to an end. */
+#define PCS_BACKGROUND_SHARE_MAX 0.95
+
 /** Names of hosts or links. */
 struct pcs_name_list {
     char (*at)[64];

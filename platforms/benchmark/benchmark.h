@@ -10,6 +10,9 @@
 
 #include "sim/text/error.h"
 
+/** The value of platform.ring_nodes in a fitted network. */
+#define PCS_BENCHMARK_RING_NODES 2
+
 #define PCS_BENCHMARK_SIZES_MAX 1024
 
 /** What --benchmark-ranks and --benchmark-nodes say about the measured job; 0 if not given. */

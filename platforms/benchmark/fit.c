@@ -83,8 +83,8 @@ static int write_platform(const struct pcs_benchmark *b, struct pcs_benchmark_fi
     snprintf(fast, sizeof fast, "%gus + %gGBps", 1e6 * FAST_LATENCY_S, FAST_BYTES_PER_S / 1e9);
     snprintf(
         fit->platform, sizeof fit->platform,
-        "{model: gpus, gpus: %d, ranks_per_node: %d, ring_nodes: 2, inside: [%s], between: [%s]}",
-        per_node, per_node, nodes > 1 ? fast : fitted, fitted);
+        "{model: gpus, gpus: %d, ranks_per_node: %d, ring_nodes: %d, inside: [%s], between: [%s]}",
+        per_node, per_node, PCS_BENCHMARK_RING_NODES, nodes > 1 ? fast : fitted, fitted);
     return 0;
 }
 

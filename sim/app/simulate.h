@@ -6,6 +6,7 @@
 
 #include "sim/app/results/recorder.h"
 #include "sim/app/results/simulator.h"
+#include "sim/scenario/network_notes.h"
 #include "sim/scenario/scenario.h"
 
 /** @return its name: "built-in", "smpi", "mpi", "rounds" */
@@ -39,5 +40,10 @@ enum pcs_status pcs_simulate(const struct pcs_scenario *scenario, struct pcs_rec
 /** The same on a machine of the caller's choice. */
 enum pcs_status pcs_simulate_on(enum pcs_simulator simulator, const struct pcs_scenario *scenario,
                                 struct pcs_recorder *recorder, struct pcs_error *error);
+
+static inline enum pcs_network_use pcs_simulator_network_use(enum pcs_simulator simulator)
+{
+    return simulator == PCS_ON_MPI ? PCS_NETWORK_REAL : PCS_NETWORK_SIMULATED;
+}
 
 #endif

@@ -6,6 +6,7 @@
 
 #include "sim/compare/bounds.h"
 #include "sim/compare/comparison.h"
+#include "sim/scenario/network_notes.h"
 
 /* A step that holds more of the waiting than this makes the answer. */
 #define WORST_SHARE 0.5
@@ -161,6 +162,25 @@ static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
 
 /* ---- the comparison -------------------------------------------------------------------------- */
 
+static void add_warning(const void *context, enum pcs_notice_kind kind, const char *text)
+{
+    struct pcs_words *const *warnings = context;
+
+    (void)kind;
+    pcs_words_add(*warnings, "%s.", text);
+}
+
+static void warn_of_network(struct pcs_comparison *c)
+{
+    struct pcs_words *warnings = &c->warnings;
+    struct pcs_network_notes notes = {.notes = NULL};
+
+    for (int i = 0; i < c->job.rules_n; i++)
+        pcs_network_notes_add(&notes, &c->job.rules[i].scenario, PCS_NETWORK_SIMULATED);
+    pcs_network_notes_send(&notes, &(struct pcs_notices){add_warning, &warnings});
+    pcs_network_notes_fini(&notes);
+}
+
 static enum pcs_status prepare(struct pcs_comparison *c, struct pcs_error *error)
 {
     const struct pcs_sequence_spec spec = {.seed = c->job.rules[0].scenario.seed};
@@ -199,6 +219,7 @@ enum pcs_status pcs_compare_run(struct pcs_comparison *c, struct pcs_error *erro
 
     if (c->monitor.announce)
         c->monitor.announce(c->monitor.context, &forecast);
+    warn_of_network(c);
     enum pcs_status status = prepare(c, error);
     if (status == PCS_OK)
         status = pcs_compare_choose_machines(c, error);

@@ -47,7 +47,40 @@ static int merge(struct pcs_document *document, struct pcs_node *root, const str
     return 0;
 }
 
-int pcs_cluster_merge(struct pcs_document *document, struct pcs_node *root, struct pcs_error *error)
+/* Paths and lists of names are skipped, so that the result owns no memory. Wrong values are
+   reported when the scenario's keys are read. */
+static struct pcs_platform_spec read_values(const struct pcs_node *spec)
+{
+    struct pcs_scenario values = {.name = NULL};
+    struct pcs_error ignored;
+
+    for (const struct pcs_node *child = spec->children; child && child->key; child = child->next) {
+        struct pcs_phrase path = {"platform."};
+        pcs_phrase_add(&path, "%s", child->key->text);
+        const struct pcs_key *key = pcs_key_find(path.text);
+        if (key && key->type != &pcs_key_path && key->type != &pcs_key_name_list &&
+            key->type != &pcs_key_cluster)
+            pcs_key_read(key, child, &values, &ignored);
+    }
+    return values.platform;
+}
+
+int pcs_cluster_read_preset(const char *name, struct pcs_platform_spec *values)
+{
+    struct pcs_document document = {NULL};
+    struct pcs_error ignored;
+    char *path = pcs_cluster_preset_file(name);
+    const struct pcs_node *spec = path ? pcs_document_read(&document, path, &ignored) : NULL;
+
+    if (spec)
+        *values = read_values(spec);
+    pcs_document_fini(&document);
+    free(path);
+    return spec ? 0 : -1;
+}
+
+int pcs_cluster_merge(struct pcs_document *document, struct pcs_node *root,
+                      struct pcs_scenario *scenario, struct pcs_error *error)
 {
     const struct pcs_node *preset = pcs_node_at(root, "platform.preset"), *spec = NULL;
     const char *wrong = "unknown";
@@ -64,5 +97,9 @@ int pcs_cluster_merge(struct pcs_document *document, struct pcs_node *root, stru
     else
         spec = pcs_document_read(document, path, error);
     free(path);
-    return spec ? merge(document, root, spec, error) : -1;
+    if (!spec || merge(document, root, spec, error) < 0)
+        return -1;
+    scenario->preset = read_values(spec);
+    scenario->has_named_preset = !is_file;
+    return 0;
 }

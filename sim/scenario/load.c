@@ -276,7 +276,7 @@ static int read_tree(struct pcs_document *document, struct pcs_node *root,
 
     if (pcs_node_expect(root, PCS_NODE_MAPPING,
                         "a mapping with the keys ranks and collective at least", error) < 0 ||
-        pcs_cluster_merge(document, root, error) < 0 ||
+        pcs_cluster_merge(document, root, scenario, error) < 0 ||
         pcs_compat_translate_scenario(document, root, &defaults, error) < 0 ||
         pcs_keys_check_known(root, "", error) < 0)
         return -1;

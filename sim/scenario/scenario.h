@@ -162,7 +162,10 @@ struct pcs_scenario {
                         because of an override, and for measured times that are repeated; or NULL */
     char *data_notes;       /**< those of these lines that cast doubt on its data files; or NULL */
     bool has_auto_schedule; /**< the schedule was `auto` before loading resolved it */
-    bool is_format_0;       /**< it was loaded with the defaults of release 0.1.0 */
+    /** The numbers and words that platform.preset supplies, before the scenario's own keys. */
+    struct pcs_platform_spec preset;
+    bool has_named_preset; /**< platform.preset is a name, and not a spec file of the user's */
+    bool is_format_0;      /**< it was loaded with the defaults of release 0.1.0 */
 };
 
 /**

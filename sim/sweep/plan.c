@@ -195,7 +195,7 @@ static enum pcs_status check_machine(enum pcs_simulator machine,
 /** Add the runs of a combination, one for each seed. */
 static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t index,
                                  const struct pcs_sweep_request *request, struct pcs_words *told,
-                                 struct pcs_error *error)
+                                 struct pcs_network_notes *notes, struct pcs_error *error)
 {
     struct pcs_scenario scenario;
     const enum pcs_simulator *machine = request->is_machine_forced ? &request->machine : NULL;
@@ -217,6 +217,7 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t index,
     for (uint64_t i = 0; rc == 0 && i < plan->sweep->repeat; i++) {
         model.index = index + i;
         rc = add(plan, &model, &scenario);
+        pcs_network_notes_add(notes, &scenario, pcs_simulator_network_use(model.machine));
         pcs_sweep_add_seed(&scenario, 1);
     }
     pcs_scenario_fini(&scenario);
@@ -246,6 +247,7 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
 {
     const uint64_t count = sweep->count;
     struct pcs_words told = {0};
+    struct pcs_network_notes notes = {.notes = NULL};
     enum pcs_status status = PCS_OK;
 
     *plan = (struct pcs_plan){.sweep = sweep,
@@ -261,8 +263,11 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
         status = set_move(plan, request, error);
     for (uint64_t index = 0; status == PCS_OK && index < count; index += sweep->repeat) {
         if (!pcs_sweep_is_excluded(sweep, index))
-            status = add_seeds(plan, index, request, &told, error);
+            status = add_seeds(plan, index, request, &told, &notes, error);
     }
+    if (status == PCS_OK)
+        pcs_network_notes_send(&notes, &request->notices);
+    pcs_network_notes_fini(&notes);
     pcs_words_fini(&told);
     if (status == PCS_OK && plan->runs_n == 0)
         return PCS_REFUSE(error, "every combination is excluded; expected one at least");

@@ -28,6 +28,7 @@
 #include "sim/machine/mpi/host_smpi.h"
 #include "sim/machine/mpi/machine.h"
 #include "sim/pcoll/net/payload.h"
+#include "sim/scenario/network_notes.h"
 #include "sim/scenario/sweep.h"
 #include "sim/version/installed.h"
 
@@ -257,12 +258,22 @@ static void warn_of_platform(const struct shared *shared)
               stderr);
 }
 
+static void print_notice(const void *context, enum pcs_notice_kind kind, const char *text)
+{
+    (void)context;
+    (void)kind;
+    complain(text, PCS_OK);
+}
+
 static int publish(struct shared *shared, struct pcs_error *error)
 {
     if (pcs_actual_platform_record(&shared->platform, &shared->command, &shared->folder, error) < 0)
         return -1;
     if (shared->platform.difference)
         warn_of_platform(shared);
+    else /* Only now is it known that the scenario describes the simulated network. */
+        pcs_network_notes_tell(&shared->scenario, PCS_NETWORK_SIMULATED,
+                               &(struct pcs_notices){.receive = print_notice});
     return pcs_result_folder_publish(&shared->folder, "smpi", error);
 }
 

@@ -7,9 +7,11 @@
 
 #include "platforms/platform.h"
 #include "sim/cli/command.h"
+#include "sim/cli/messages.h"
 #include "sim/cli/output.h"
 #include "sim/cli/platform/platform_check.h"
 #include "sim/scenario/cluster_name.h"
+#include "sim/scenario/network_notes.h"
 #include "sim/scenario/scenario.h"
 #include "sim/text/words.h"
 
@@ -122,6 +124,10 @@ static int do_it(const struct platform_options *values, const char *model,
     if (lack && (values->output || values->hostfile)) {
         pcs_usage_refuse(usage(), "%s has no platform file, since %s", model, lack);
         return PCS_EXIT_BAD;
+    }
+    if (code == PCS_EXIT_GOOD && (values->output || values->hostfile || values->describe)) {
+        const struct pcs_notices notices = pcs_cli_notices("platform");
+        pcs_network_notes_tell(scenario, PCS_NETWORK_EXPORTED, &notices);
     }
     if (code == PCS_EXIT_GOOD && values->output)
         code = pcs_cli_write("platform", values->output, print_platform, scenario);

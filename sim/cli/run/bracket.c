@@ -50,6 +50,19 @@ static void simulate(void *context, size_t i, const atomic_bool *stop)
     bracket->rows[i].figures = execution.outcome.figures;
 }
 
+void pcs_bracket_add_notes(const struct pcs_scenario *scenario, struct pcs_network_notes *notes)
+{
+    struct pcs_scenario rendered = *scenario;
+    struct pcs_error ignored; /* The run reports it. */
+
+    for (size_t i = 0; i < RENDERINGS; i++) {
+        rendered.platform.rendering = (enum pcs_platform_rendering)i;
+        const struct pcs_platform_spec spec = pcs_replica_platform(&rendered);
+        if (pcs_platform_check(&spec, rendered.placement, rendered.ranks, &ignored) == 0)
+            pcs_network_notes_add(notes, &rendered, PCS_NETWORK_SIMULATED);
+    }
+}
+
 static int print(const struct bracket *bracket)
 {
     struct pcs_text_table table = {.headings = headings, .columns_n = 4, .left_n = 1};

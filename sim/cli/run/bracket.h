@@ -7,6 +7,7 @@
 #include <stdbool.h>
 
 #include "sim/app/execute.h"
+#include "sim/scenario/network_notes.h"
 #include "sim/text/path.h"
 
 #define PCS_BRACKET_RUNS 2
@@ -18,5 +19,8 @@ struct pcs_file_path pcs_bracket_folder(const char *folder, size_t run);
  *  If @p how has a folder, each run writes its pcs_bracket_folder().
  *  @return an exit code, after a message */
 int pcs_bracket_run(const struct pcs_execution *how, bool is_quiet);
+
+/** Judge the network keys of a scenario on Aries under both renderings. */
+void pcs_bracket_add_notes(const struct pcs_scenario *scenario, struct pcs_network_notes *notes);
 
 #endif

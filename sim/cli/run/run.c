@@ -15,6 +15,7 @@
 #include "sim/cli/option_values.h"
 #include "sim/cli/report/report_table.h"
 #include "sim/cli/run/bracket.h"
+#include "sim/scenario/network_notes.h"
 #include "sim/scenario/sweep.h"
 #include "sim/text/words.h"
 
@@ -244,12 +245,28 @@ static int run_bracket(struct run *run)
     return pcs_bracket_run(&how, run->is_quiet);
 }
 
+/** With --bracket, a key that affects either rendering is effective. */
+static void tell_of_network(const struct run *run)
+{
+    const struct pcs_notices notices = pcs_cli_notices("run");
+    struct pcs_network_notes notes = {.notes = NULL};
+
+    if (!run->bracket)
+        pcs_network_notes_add(&notes, &run->scenario, pcs_simulator_network_use(run->simulator));
+    else if (run->scenario.platform.model == PCS_PLATFORM_ARIES)
+        pcs_bracket_add_notes(&run->scenario, &notes);
+    pcs_network_notes_send(&notes, &notices);
+    pcs_network_notes_fini(&notes);
+}
+
 static int run(void *parsed, int operands_n, char **operands)
 {
     struct run *run = parsed;
     int code = load(run, operands[0]);
 
     (void)operands_n;
+    if (code == PCS_EXIT_GOOD)
+        tell_of_network(run);
     if (code == PCS_EXIT_GOOD)
         code = run->estimate  ? run_estimate(run)
                : run->bracket ? run_bracket(run)

@@ -229,9 +229,9 @@ static struct pcs_scenario normal_form(const struct pcs_scenario *rule)
     c->drawn = (struct pcs_amount){.n = pcs_drawn_n(rule)};
     c->arrivals = (struct pcs_amount){.n = pcs_arrivals_n(rule)};
     c->every = pcs_round_steps(c);
+    c->in_place &= c->arrivals.n == rule->ranks && rule->platform.model != PCS_PLATFORM_GPUS;
     if (pcs_kind_row(c->kind)->carrier == PCS_CARRIER_ENGINE)
         c->kind = PCS_KIND_QUORUM; /* These kinds only name values of other keys. */
-    c->in_place = pcs_is_in_place(rule);
     if (c->buckets == 1)
         c->overlap = c->in_turn = false;
     if (c->arrivals.n == rule->ranks)

@@ -142,9 +142,10 @@ static char *join_warnings(const char *name, char *const *warnings)
     return text;
 }
 
-static int read_trace(char *name, struct pcs_delay_table **table, struct pcs_error *error)
+static int read_trace(char *name, bool is_delay, struct pcs_delay_table **table,
+                      struct pcs_error *error)
 {
-    const struct pcs_import_options options = {0};
+    const struct pcs_import_options options = {.are_delays = is_delay};
     struct pcs_import_result result;
 
     if (pcs_import(&options, 1, &name, &result, error) < 0)
@@ -176,7 +177,8 @@ static int read_file(const struct reader *reader, const struct pcs_node *node)
     const int rc = !spec->file || !pcs_text_is_line(spec->file)
                        ? refuse(reader, node, "its folder's name is not a line of UTF-8 text")
                    : spec->distribution == &pcs_trace
-                       ? read_trace(path, &spec->table, reader->error)
+                       ? read_trace(path, strstr(reader->path, "workload.delay") != NULL,
+                                    &spec->table, reader->error)
                        : read_values(path, &spec->table, reader->error);
     free(path);
     return rc;

@@ -345,6 +345,8 @@ static const struct pcs_key keys[] = {
      .help = "delay added to the compute time, drawn for each rank and step"},
     {KEY("workload.per", choice, workload_per), OMITTED_DEFAULT("gpu"), .names = pcs_workload_units,
      .help = "whether compute and delay describe single GPUs or whole replicas"},
+    {KEY("workload.skip_times", choice, skips_times), OMITTED_DEFAULT("false"), .names = pcs_truths,
+     .help = "whether a skipped step uses up its times, so that the ranks of a trace stay aligned"},
     {KEY("workload.compute_parts", count, compute_parts), .derived = "1", OPTIONAL, .min = 1,
      .max = 65536,
      .help = "number of micro-batches per step; each takes one draw of compute divided by this "

@@ -153,7 +153,7 @@ struct pcs_scenario {
     uint32_t compute_parts;              /**< of the base work of a step, drawn one by one; 0 = 1 */
     double compute_limit_s;              /**< 0 = none; PCS_LIMIT_AUTO */
     double backward_share;               /**< part of the base work that is the backward pass */
-    /** Not a key. A skipped step uses up its times, so that the ranks of a log stay aligned. */
+    /** A skipped step uses up its times, so that the ranks of a log stay aligned. */
     bool skips_times;
     struct pcs_costs costs;
     enum pcs_trace trace;

@@ -30,6 +30,7 @@ struct pcs_import_options {
     /** Advice will rest on the times. A column of averages, and a number such as 1,328, then need
      * an option; otherwise they are read with a warning. */
     bool is_for_advice;
+    bool are_delays;        /**< they are added to other times, so zeros are usual */
     const char *only_ranks; /**< such as "0-2,4-7", as the files number them; NULL: all */
 };
 

@@ -305,7 +305,7 @@ int pcs_logs_take_own_time(struct pcs_logs *logs)
         logs->metrics[first].seconds[cell] = fabs(seconds);
         zeros += seconds == 0;
     }
-    if (zeros > 0)
+    if (zeros > 0 && !import->options->are_delays)
         pcs_import_warn(
             import, "%zu of the times %s 0 s; a line may be cut off, or a timer may not have run.",
             zeros, zeros == 1 ? "is" : "are");

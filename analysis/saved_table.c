@@ -8,6 +8,7 @@
 #include "analysis/labels/quantities.h"
 #include "analysis/result_names.h"
 #include "analysis/summary.h"
+#include "sim/text/yaml.h"
 
 #define DIGITS "0123456789"
 #define TITLE_LINES_MAX 8
@@ -191,6 +192,7 @@ void pcs_saved_table_restore(const struct pcs_csv_reader *csv)
     const bool is_unclear = has_unclear_marks(csv);
 
     for (int i = 0; i < csv->width; i++) {
+        pcs_yaml_drop_needless_quotes(csv->fields[i]); /* Releases up to 1.1.0 kept them. */
         char *comma = is_unclear ? NULL : find_mark(csv->fields[i], ',');
         if (comma)
             *comma = '.';

@@ -38,8 +38,10 @@ static char *text_of(const struct pcs_node *node)
 
     if (out && !pcs_node_is_null(node))
         pcs_node_print(node, out);
-    if (out && fclose(out) == 0)
+    if (out && fclose(out) == 0) {
+        pcs_yaml_drop_needless_quotes(text);
         return text;
+    }
     free(text);
     return NULL;
 }

@@ -182,6 +182,43 @@ void pcs_yaml_print_quoted(const char *text, FILE *out)
     fputc('"', out);
 }
 
+/** @return the length of a quoted word that needs no quotes, without them; 0 for any other text */
+static size_t plain_length(const char *quoted)
+{
+    static const char word[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_./-%+";
+    const size_t length = strspn(quoted + 1, word);
+
+    if (quoted[1 + length] != '"' || strchr("-%", quoted[1]) ||
+        strncasecmp(quoted, "\"null\"", length + 2) == 0)
+        return 0;
+    return length;
+}
+
+void pcs_yaml_drop_needless_quotes(char *text)
+{
+    char *kept = text;
+    bool is_inside = false;
+
+    if (!strchr("\"{[", *text)) /* Quotes inside a plain scalar belong to it. */
+        return;
+    while (*text) {
+        const size_t length = *text == '"' && !is_inside ? plain_length(text) : 0;
+        if (length > 0) {
+            memmove(kept, text + 1, length);
+            kept += length;
+            text += length + 2;
+            continue;
+        }
+        if (is_inside && *text == '\\' && text[1])
+            *kept++ = *text++;
+        else
+            is_inside ^= *text == '"';
+        *kept++ = *text++;
+    }
+    *kept = '\0';
+}
+
 void pcs_node_print(const struct pcs_node *node, FILE *out)
 {
     const bool is_mapping = node->kind == PCS_NODE_MAPPING;

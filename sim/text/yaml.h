@@ -96,4 +96,7 @@ void pcs_node_print(const struct pcs_node *node, FILE *out);
 /** Write a text in double quotes, as YAML reads it back; it has no control characters. */
 void pcs_yaml_print_quoted(const char *text, FILE *out);
 
+/** Remove the quotes that change nothing from a printed node, so that "solo" is solo. */
+void pcs_yaml_drop_needless_quotes(char *text);
+
 #endif

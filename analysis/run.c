@@ -152,6 +152,21 @@ static int read_folder(struct pcs_run *run, struct pcs_yaml_keys *scenario, bool
     return 0;
 }
 
+/** Where a sweep varies `steps`, a row has the planned number, and only its folder the real one. */
+static int read_steps_made(struct pcs_run *run, struct pcs_error *error)
+{
+    struct pcs_run *stored = NULL;
+    int n = 0;
+    const int rc = pcs_runs_read(run->path, true, &stored, &n, error);
+
+    if (rc == 0)
+        run->summary.steps = stored->summary.steps;
+    while (n > 0)
+        pcs_run_fini(&stored[--n]);
+    free(stored);
+    return rc;
+}
+
 int pcs_run_attach_folder(struct pcs_run *run, const char *folder, struct pcs_error *error)
 {
     struct pcs_yaml_keys scenario = {.file = NULL};
@@ -166,6 +181,8 @@ int pcs_run_attach_folder(struct pcs_run *run, const char *folder, struct pcs_er
         run->has_rounds = false;
     if (!run->has_rounds || !pcs_result_has_file(run->path, PCS_STEPS_CSV))
         run->has_steps = false;
+    if (rc == 0 && run->has_rounds && run->target_loss > 0 && !run->has_steps_as_outcome)
+        return read_steps_made(run, error);
     return rc;
 }
 

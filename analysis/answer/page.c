@@ -252,10 +252,9 @@ void pcs_answer_page(const struct pcs_answer *answer, FILE *out)
         answer->chosen >= 0 && !isnan(answer->rules[answer->chosen].more_samples.low);
     char certainty[3 * PCS_ANSWER_TEXT_SIZE];
 
-    snprintf(certainty, sizeof certainty, "%s%s%s%s%sLearning is not simulated.%s",
+    snprintf(certainty, sizeof certainty, "%s%s%s%s%sLearning is not simulated.",
              has_interval ? "95 % interval: " : "", answer->interval, *answer->interval ? ". " : "",
-             answer->turns, *answer->turns ? " " : "",
-             answer->warnings_n > 0 ? " The notes below the table can change the advice." : "");
+             answer->turns, *answer->turns ? " " : "");
     pcs_page_begin(out, &(struct pcs_page_answer){.subject = answer->subject,
                                                   .headline = answer->headline,
                                                   .emphasis = answer->emphasis,

@@ -14,7 +14,7 @@
 #define LOSS_POINTS_MAX 1000
 #define BINS_MAX 64
 /* The axis of the loss is logarithmic when the losses span more than this factor. */
-#define LOGARITHMIC_SPAN 100
+#define LOGARITHMIC_SPAN 20
 /* A diverging loss leaves the plot at this many times the greatest first loss. */
 #define LOSS_HEADROOM 10
 

@@ -16,7 +16,7 @@ if (csv[1:1] ne "<" && csv[1:1] ne "$") {
 
 # The varied keys precede run_id in a results.csv, and follow the fixed columns in other tables.
 keys = has_column("metric") ? columns : columns[1:has_column("run_id") - 1]
-no_keys = "run_id name seed kind by candidates metric value ci_low ci_high unit method " . x_name
+no_keys = "run_id name seed kind by candidates metric value ci_low ci_high unit method caveats " . x_name
 
 extra_keys = ""
 setting(key) = strlen(strcol(key)) == 0 ? "" : ", " . (key eq "name" ? "" : key . "=") . strcol(key)

@@ -64,13 +64,17 @@ static void put_front(const struct pcs_report *report, const struct pcs_report_v
     const int rows_n = view->front_n;
     double longest[PCS_VIEW_COLUMNS_MAX] = {0};
     bool has_scales = false; /* some bars would be too short to be compared with each other */
+    bool has_long_labels = false;
 
+    for (int c = 0; c < view->columns_n; c++)
+        has_long_labels |= view->columns[c].figure == PCS_VIEW_GOODPUT ||
+                           view->columns[c].figure == PCS_VIEW_TARGET;
     for (int i = 0; i < view->rows_n; i++)
         for (int c = 0; c < view->columns_n; c++)
             longest[c] = fmax(longest[c], greatest_in(report, view, &view->rows[i], c));
     for (int i = 0; i < view->rows_n && !view->has_figures; i++)
         has_scales |= 10 * greatest_in(report, view, &view->rows[i], 0) < longest[0];
-    pcs_page_table(out, "grid", caption);
+    pcs_page_table(out, has_long_labels ? "grid labelled" : "grid", caption);
     pcs_page_element(out, PCS_HEADING, "%s", view->rows_heading);
     for (int c = 0; c < view->columns_n; c++)
         pcs_page_element(

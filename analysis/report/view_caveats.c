@@ -48,7 +48,7 @@ static void add_sentences(const struct pcs_report *report, struct pcs_report_vie
 
 int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_report_view *view)
 {
-    struct finding findings[PCS_CAVEATS] = {{NULL}};
+    struct finding findings[PCS_CAVEATS] = {{.example = NULL}};
 
     for (const struct pcs_report_group *group = report->groups;
          group < report->groups + report->groups_n; group++) {

@@ -152,7 +152,7 @@ static int write_timeline(const void *context, FILE *out)
     return -2;
 }
 
-/** The CSV names every caveat. Those that make its figures meaningless are explained, too. */
+/** The CSV and the data of plots name every caveat. If one voids their figures, it is explained. */
 static bool lacks_a_verdict(const struct pcs_report *report)
 {
     for (int i = 0; i < report->groups_n; i++) {
@@ -179,7 +179,7 @@ static int write_all(const struct pcs_report *report, const struct format *forma
                 report->runs_n, report->runs_n == 1 ? " without traces" : "s");
         return PCS_EXIT_BAD;
     }
-    if ((!has_report || (format->write == pcs_report_csv && lacks_a_verdict(report))) &&
+    if ((!has_report || format->write == pcs_report_csv) && lacks_a_verdict(report) &&
         pcs_report_warn(report, stderr) < 0) {
         fputs("pcollsim report: out of memory\n", stderr);
         return PCS_EXIT_FAILED;

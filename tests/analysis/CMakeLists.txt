@@ -3,3 +3,8 @@ pcs_add_criterion_test(unit exact_workload PARTS workloads
 pcs_add_script_test(analysis metrics PARTS report TIMEOUT 600)
 pcs_add_script_test(analysis plots PARTS report TIMEOUT 900)
 pcs_add_script_test(analysis outputs PARTS workloads report TIMEOUT 600)
+
+foreach(name agreement findings settings)
+  add_test(NAME analysis.${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py")
+  pcs_declare_test(analysis.${name} PARTS report compare SANITIZED_LONG TIMEOUT 600)
+endforeach()

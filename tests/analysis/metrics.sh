@@ -71,7 +71,7 @@ metric latency_alpha 5e-6
 metric latency_beta 1e-9
 says err 'warmup does not apply to 3 of 3 runs'
 call 0 report one.csv other.csv --format csv
-says out ',method,collective.bytes,source$'
+says out ',method,collective.bytes,source,collective.bytes_B,caveats$'
 grep 'over 2 runs' out && fail "sweeps of different scenarios were averaged"
 
 # The order of the columns does not matter.
@@ -105,5 +105,5 @@ printf '%s\n' 'scenario: small.yaml' 'set: {output.trace: steps}' \
 call 0 sweep traced.yaml -o traced --part 1/2
 call 0 report traced --warmup 3 --format csv
 metric warmup 3
-says out ',lag_mean,.*,drop$'
+says out ',lag_mean,.*,drop,lost-work$'
 exit "$failed"

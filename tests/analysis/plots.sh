@@ -47,7 +47,7 @@ done
 shows plots/latency.svg 'gradient size' 'mean latency (ms)' '1 KiB' '1 MiB' sync solo \
     'links = edr' 'links = 10gbe'
 shows plots/throughput.svg 'throughput (steps/s)'
-says plots/report.csv ',method,platform,collective.kind,collective.bytes$'
+says plots/report.csv ',method,platform,collective.kind,collective.bytes,collective.bytes_B,caveats$'
 python3 - << 'END' || fail "the points are not the means over seeds"
 import csv, math
 runs = list(csv.DictReader(open("networks/results.csv")))
@@ -129,5 +129,7 @@ says plots/notes.txt mine
 rm -r quick
 layout "$releases"/0.1.0/results/{train,quorum}
 gnuplot -e "formats='svg'" quick/loss.gp
-shows quick/loss.svg 1:sync
+shows quick/loss.svg sync 'loss, mean over ranks and seeds'
+gnuplot -e "formats='svg'" -c "$scripts/loss.gp" quick/loss.csv alone
+shows alone.svg sync
 exit "$failed"

@@ -46,7 +46,7 @@ tail -1 out > last
 says last '^pcoll_torch\.attach\(model, "quorum 80%"\)'
 fits out
 agrees gain
-[ "$(head -1 gain/compare.csv)" = rule,more_steps,more_steps_low,more_steps_high,step_s,computing_s,waiting_s,communication_s,on_time_share,age_mean_steps,age_max_steps,more_samples,machine,more_samples_low,more_samples_high ] ||
+[ "$(head -1 gain/compare.csv)" = rule,more_steps,more_steps_low,more_steps_high,step_s,computing_s,waiting_s,communication_s,on_time_share,age_mean_steps,age_max_steps,more_samples,machine,more_samples_low,more_samples_high,caveats ] ||
     fail "compare.csv has other columns"
 awk -F, 'NR > 1 && ($5 - $6 - $7 - $8) ^ 2 > 1e-16' gain/compare.csv > wrong
 is_empty wrong

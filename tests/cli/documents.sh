@@ -45,6 +45,9 @@ for document; do
         tail -5 err
     }
     ! grep 'note: .*release 0\.1\.0' err || fail "$document: a scenario does not state its format"
+    case $name in README | tutorial-research | smpirun)
+        ! grep 'Caveat\|no effect on this job' out err || fail "$document: an example misleads" ;;
+    esac
 done
 [ -s commands ] || fail "no commands were found"
 [ ! -e validation ] || diff "$PCS_SOURCE/docs/validation.md" validation/page.md ||

@@ -21,7 +21,7 @@ value() {
 # ---- figures: those of summary.csv, to the last digit ----
 call 0 report $good --format csv
 is_empty err
-[ "$(head -1 out)" = "run_id,name,seed,ranks,kind,bytes,metric,value,ci_low,ci_high,unit,method" ] ||
+[ "$(head -1 out)" = "run_id,name,seed,ranks,kind,bytes,metric,value,ci_low,ci_high,unit,method,caveats" ] ||
     fail "the header of the CSV is another"
 for figure in $(sed '1s/.*,steps,//; s/,/ /g; q' $good/summary.csv); do
     expected=$(awk -F, -v column="$figure" '

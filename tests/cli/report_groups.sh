@@ -49,7 +49,7 @@ near "$(field speedup_latency 10 solo)" "$3" "its upper end"
 # the pairs are by seed: unpaired, the scatter of the latencies would hide the difference
 near "$(field latency_mean_s 8 sync)" 0.002 "the mean of the baseline"
 near "$(field speedup_throughput 8 solo)" 1 "the speed-up of the throughput"
-says out 'speedup_throughput,.*: no evidence of a difference,solo$'
+says out 'speedup_throughput,.*: no evidence of a difference,solo,$'
 # a seed without its pair does not count
 rm -r pairs/sync-2
 call 0 report pairs --baseline sync --format csv

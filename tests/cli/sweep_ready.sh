@@ -37,7 +37,7 @@ reduced quorum 14 'A call takes ' 'drawn +arrivals=1 +arrivals=100%' \
 reduced scale 12 'Calls are ' 'ranks +sync +majority +solo' -e 's/steps: 20/steps: 5/; s/, 32, 64, .*/]/'
 reduced network 24 'Calls are ' 'name +sync +solo' \
     -e 's/ranks: 128/ranks: 16/; s/steps: 20/steps: 3/; s/4MiB/64KiB/; s/\[sync, majority, solo\]/[sync, solo]/'
-reduced imbalance 48 'solo gives up to [0-9]+ % more steps per hour than sync' 'name +sync +solo' \
+reduced imbalance 48 'solo gives up to [0-9]+ % more goodput than sync' 'name +sync +solo' \
     -e 's/ranks: 32/ranks: 4/; s/steps: 128/steps: 32/; s/\[sync, majority, solo\]/[sync, solo]/; s/\[0, 16, 16\]/[0, 16]/; s/k: 4/k: 2/'
 
 # Numbers of the table are means over the rows; a table without rows says so.

@@ -7,4 +7,3 @@ pcs_add_script_test(compare long_log PARTS compare)
 pcs_add_script_test(compare trace_copies PARTS compare workloads TIMEOUT 300)
 pcs_add_criterion_test(unit trace_copies PARTS compare workloads
   SOURCES trace_copies.c LIBS pcs_compare pcs_built_in)
-pcs_add_script_test(compare agreement PARTS compare report TIMEOUT 300)

@@ -87,7 +87,8 @@ for delay in 0s 1ns; do
     near "$gain" 0.19 0.03
     near "$step_s" 0.59 0.02
     says compare.html 'copies: shifted'
-    lacks compare.html 'copies: aligned'
+    lacks compare.html '\(copies: aligned\)'
+    says compare.csv '^sync,.*,invented-stragglers$'
 done
 
 # A stored scenario and a sweep keep the method.

@@ -53,7 +53,7 @@ done
 } > sweep/results.csv
 sed -i 's/repeat: 2/repeat: 3/' w.yaml
 to_do 4 w.yaml -o sweep
-says sweep/results.csv ',machine,tag,note$'
+says sweep/results.csv ',machine,.*,caveats,tag,note$'
 equal "$(sed -n 12,13p sweep/results.csv)" "$(sed -n '9s/$/,"#1","two\nlines, ""quoted"""/p' clean.csv)"
 equal "$(grep -c ',,$' sweep/results.csv)" 11
 cp sweep/results.csv noted.csv

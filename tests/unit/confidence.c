@@ -116,3 +116,19 @@ Test(confidence, how_long_a_run_must_be)
     cr_expect(isnan(pcs_interval_batch_means(values, NULL, 4000).low));
     gsl_rng_free(rng);
 }
+
+/* A third of the resamples miss the only run that differs, and vary by next to nothing. */
+Test(seeds, stay_sensible_when_nearly_all_agree)
+{
+    double values[100];
+    struct pcs_resamples resamples = {0};
+
+    for (int i = 0; i < 100; i++)
+        values[i] = 5e-6 * (1 + 1e-9 * (i % 7));
+    cr_expect_str_eq(pcs_interval_seeds(values, 100, &resamples).method, "bootstrap over 100 runs");
+    values[17] = 105e-6;
+    const struct pcs_interval interval = pcs_interval_seeds(values, 100, &resamples);
+    cr_expect_str_eq(interval.method, "t over 100 runs");
+    cr_expect(fabs(interval.low - 4.016e-6) < 1e-9 && fabs(interval.high - 7.984e-6) < 1e-9);
+    pcs_resamples_fini(&resamples);
+}

@@ -33,11 +33,12 @@ Test(distributions, have_their_names)
                                          {"enter", "leave", "value"},
                                          {"period", "duration", "phase"},
                                          {"file", "unit", "order"},
-                                         {"file", "ranks"},
+                                         {"file", "ranks", "copies"},
                                          {"of"},
                                          {"factor", "of"}};
-    const char *const no_times[] = {"sigma", "shape", "probability", "k",  "rank",   "enter",
-                                    "leave", "file",  "order",       "of", "factor", "ranks"};
+    const char *const no_times[] = {"sigma",  "shape", "probability", "k",     "rank",
+                                    "enter",  "leave", "file",        "order", "of",
+                                    "factor", "ranks", "copies"};
     const struct pcs_distribution *const *all = pcs_distributions();
 
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {

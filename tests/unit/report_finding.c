@@ -68,7 +68,7 @@ Test(finding, names_the_fastest_kind_and_its_price)
     struct pcs_report_view view =
         find(ROWS({"majority", 1, 2.2}, {"sync", 1, 2}, {"solo", 1, 2.6}), false);
 
-    cr_expect(eq(str, view.headline, "solo gives 30 % more steps per hour than sync"));
+    cr_expect(eq(str, view.headline, "solo gives 30 % more goodput than sync"));
     cr_expect(eq(str, view.price, "Gradients on time: 40 %; late on average by 0.6 steps."));
 }
 
@@ -76,7 +76,7 @@ Test(finding, keeps_the_baseline_below_five_percent)
 {
     struct pcs_report_view view = find(ROWS({"sync", 1, 2}, {"solo", 1, 2.08}), false);
 
-    cr_expect(eq(str, view.headline, "Keep sync: no other kind gives 5 % more steps per hour"));
+    cr_expect(eq(str, view.headline, "Keep sync: no other kind gives 5 % more goodput"));
 }
 
 Test(finding, cannot_tell_if_the_seeds_disagree)

@@ -113,7 +113,7 @@ Test(runs, empty_figures_read_back)
            read_runs(SUMMARY_HEADER "n,id,1,2,mpi,auto,3,4,,,,,,,,,,,,,,,,,,\n", &runs, &error), 1),
         "%s", error.text);
     const double *figures = (const double *)&runs->summary.figures;
-    for (size_t i = 0; i < sizeof runs->summary.figures / sizeof *figures; i++)
+    for (size_t i = 0; i < offsetof(struct pcs_summary_figures, signs) / sizeof *figures; i++)
         cr_expect(isnan(figures[i]), "figure %zu is %g", i, figures[i]);
     pcs_run_fini(runs);
     free(runs);

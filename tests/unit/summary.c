@@ -133,7 +133,7 @@ Test(summary, three_ranks)
     pcs_summary_columns(false, columns);
     for (const struct pcs_column *figure = columns; figure->name; figure++) {
         const void *value = (const char *)&row + figure->offset;
-        if (figure->unit && strcmp(figure->name, "compute_dropped") != 0)
+        if (figure->unit && !strstr("compute_dropped copy_s compute_draws", figure->name))
             cr_expect(isnan(*(const double *)value) == 0, "%s", figure->name);
     }
     pcs_summary_destroy(summary);
@@ -231,8 +231,8 @@ Test(summary, one_rank_without_time)
     const struct pcs_summary_row row = row_of(settings.ranks, settings.steps, &figures);
     cr_assert(eq(int, pcs_summary_csv(&row, false, text.out), 0));
     cr_expect(eq(str, text_close(&text),
-                 SUMMARY_HEADER
-                 "run,0123456789abcdef,7,1,solo,ring,64,2,0,0,0,1,0,0,0,0,0,0,,,,,,0,0,0\n"));
+                 WRITTEN_HEADER
+                 "run,0123456789abcdef,7,1,solo,ring,64,2,0,0,0,1,0,0,0,0,0,0,,,,,,0,0,0,1,,,\n"));
     free(text.bytes);
     pcs_summary_destroy(summary);
 }
@@ -284,9 +284,9 @@ Test(summary, without_step_rows)
     const struct pcs_summary_row row = row_of(settings.ranks, settings.steps, &figures);
     cr_assert(eq(int, pcs_summary_csv(&row, false, text.out), 0));
     cr_expect(eq(str, text_close(&text),
-                 SUMMARY_HEADER
+                 WRITTEN_HEADER
                  "run,0123456789abcdef,7,2,solo,ring,64,2,,,,1.5,0.7071067811865476,,,,,,,,,"
-                 ",,30,4,1.5\n"));
+                 ",,30,4,1.5,,,,\n"));
     free(text.bytes);
     pcs_summary_destroy(summary);
 }
@@ -303,7 +303,7 @@ Test(summary, without_rows)
     const struct pcs_summary_row row = row_of(settings.ranks, settings.steps, &figures);
     cr_assert(eq(int, pcs_summary_csv(&row, false, text.out), 0));
     cr_expect(eq(str, text_close(&text),
-                 SUMMARY_HEADER "run,0123456789abcdef,7,2,solo,ring,64,2,,,,,,,,,,,,,,,,,,\n"));
+                 WRITTEN_HEADER "run,0123456789abcdef,7,2,solo,ring,64,2,,,,,,,,,,,,,,,,,,,,,,\n"));
     free(text.bytes);
     pcs_summary_destroy(summary);
     pcs_summary_destroy(NULL);

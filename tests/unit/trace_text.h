@@ -14,11 +14,13 @@
 #define STEP "0,0,0,0.25,0.25,0.5,0,1,0,0,2,80,3,,\n"
 #define ROUNDS_HEADER "round,bucket,initiator,start_s,end_s,active,stale,null,bytes,messages\n"
 #define ROUND "0,0,1,0.25,0.5,2,1,0,160,6\n"
-#define SUMMARY_HEADER                                                                             \
+#define RELEASED_COLUMNS                                                                           \
     "name,run_id,seed,ranks,kind,schedule,bytes,steps,latency_mean_s,latency_p50_s,"               \
     "latency_p99_s,active_mean,active_sd,staleness_mean,staleness_max,lost,left_over,skipped,"     \
     "compute_dropped,throughput_steps_per_s,throughput_fastest,throughput_slowest,"                \
-    "idle_fraction,bytes_sent,messages,sim_time_s\n"
+    "idle_fraction,bytes_sent,messages,sim_time_s"
+#define SUMMARY_HEADER RELEASED_COLUMNS "\n"
+#define WRITTEN_HEADER RELEASED_COLUMNS ",counted_share,copy_s,compute_draws,caveats\n"
 
 /** What is written to `out`; `bytes` is the test's to free() after text_close(). */
 struct text {

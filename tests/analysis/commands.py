@@ -1,0 +1,61 @@
+"""Runs pcollsim in a scratch directory, for the tests of findings."""
+import csv
+import json
+import os
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+PCOLLSIM = Path(os.environ["PCS_BUILD"], "pcollsim")
+SOURCE = Path(os.environ["PCS_SOURCE"])
+
+
+def lognormal(median, sigma):
+    return {"distribution": "lognormal", "median": median, "sigma": sigma}
+
+
+def read(path):
+    with open(path) as file:
+        return list(csv.DictReader(file))
+
+
+def first_paragraph(text):
+    return " ".join(text.split("\n\n")[0].split())
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.addCleanup(os.chdir, os.getcwd())
+        os.chdir(directory.name)
+
+    def pcollsim(self, *arguments):
+        result = subprocess.run([PCOLLSIM, *arguments], text=True, capture_output=True)
+        self.assertEqual(result.returncode, 0, result.stderr)
+        self.errors = result.stderr
+        return result.stdout
+
+    def write(self, name, keys):
+        Path(name).write_text(json.dumps({"format": 1, **keys}))
+        return name
+
+    def sweep(self, scenario, vary, *options, repeat=1, name="sweep"):
+        """Returns the finding."""
+        file = self.write(f"{name}.yaml", {"scenario": {"format": 1, **scenario}, "vary": vary,
+                                           "repeat": repeat})
+        return self.pcollsim("sweep", file, "-o", name, *options)
+
+    def groups(self, metric, *operands):
+        """Returns the rows of one metric for the groups of a report."""
+        text = self.pcollsim("report", *operands, "--format", "csv")
+        return [row for row in csv.DictReader(text.splitlines())
+                if row["metric"] == metric and not row["run_id"]]
+
+    def caveats(self, *operands):
+        return {row["kind"]: row["caveats"].split() for row in self.groups("sim_time_s", *operands)}
+
+    def value(self, metric, kind, *operands):
+        [row] = [row for row in self.groups(metric, *operands) if row["kind"] == kind]
+        return float(row["value"])

@@ -1,0 +1,123 @@
+/*
+ * Each caveat appears just beyond its condition, and stays silent just before it.
+ */
+#include <criterion/criterion.h>
+#include <criterion/new/assert.h>
+#include <math.h>
+#include <string.h>
+
+#include "analysis/finding/caveats.h"
+
+#define PAIR .baseline_name = "sync"
+#define SPEED(median, slowest) .median_steps_per_s = (median), .slowest_steps_per_s = (slowest)
+#define LOG(measured, all) .unit = "rank", .ranks = (measured), .job_ranks = (all)
+
+/* clang-format off */
+static const struct {
+    const char *name;
+    struct pcs_evidence raising, silent;
+} cases[] = {
+    {"unequal-data", {.data = PCS_DATA_DIFFERENT}, {.data = PCS_DATA_SAME}},
+    {"unchecked-data", {.data = PCS_DATA_UNKNOWN}, {.data = PCS_DATA_SAME}},
+    {"unequal-work", {PAIR, .outcome.compute_draws = 12, .baseline.compute_draws = 1},
+                     {PAIR, .outcome.compute_draws = 12, .baseline.compute_draws = NAN}},
+    {"diverged", {.outcome.loss = INFINITY}, {.outcome.loss = NAN}},
+    {"diverged", {.outcome.loss = 21, .signs.first_loss = 2},
+                 {.outcome.loss = 19, .signs.first_loss = 2}},
+    {"missed-target", {.outcome = {.targets_n = 3, .missed_n = 1}}, {.outcome.targets_n = 3}},
+    {"worse-loss", {PAIR, .outcome.loss = 2.6, .baseline.loss = 2},
+                   {PAIR, .outcome.loss = 2.4, .baseline.loss = 2}},
+    {"lost-work", {.outcome.uncounted_share = 0.011}, {.outcome.uncounted_share = 0.009}},
+    {"lost-work", {.outcome.uncounted_share = NAN}, {.outcome.uncounted_share = 0}},
+    {"slowest-rank", {.outcome = {SPEED(10, 7.9)}}, {.outcome = {SPEED(10, 8.1)}}},
+    {"slowest-rank", {PAIR, .outcome = {SPEED(12, 10.9)}, .baseline = {SPEED(10, 10)}},
+                     {PAIR, .outcome = {SPEED(12, 11.1)}, .baseline = {SPEED(10, 10)}}},
+    {"slowest-rank", {.outcome = {SPEED(10, 5)}},
+                     {.outcome = {SPEED(10, 5)}, .compares_latency = true}},
+    {"growing-staleness",
+     {.signs = {.can_drift = true, .steps = 10000, .early_rounds = 4, .late_rounds = 6.1}},
+     {.signs = {.can_drift = true, .steps = 10000, .early_rounds = 4, .late_rounds = 5.9}}},
+    {"growing-staleness",
+     {.signs = {.can_drift = true, .steps = 64, .early_rounds = 3, .late_rounds = 3}},
+     {.signs = {.can_drift = false, .steps = 64, .early_rounds = 3, .late_rounds = 9}}},
+    {"ties", {.signs = {.tied_share = 0.8, .excess_share = 0.11}},
+             {.signs = {.tied_share = 0.8, .excess_share = 0.09}}},
+    {"ties", {.stored = PCS_CAVEAT_BIT(PCS_CAVEAT_TIES)},
+             {.signs = {.tied_share = 0.09, .excess_share = 0.8}}},
+    {"baseline-copies",
+     {PAIR, .outcome = {SPEED(2, 2)}, .baseline = {SPEED(1, 1), .copy_s = 0.09}},
+     {PAIR, .outcome = {SPEED(2, 2)}, .baseline = {SPEED(1, 1), .copy_s = 0.08}}},
+    {"baseline-copies",
+     {PAIR, .compares_latency = true, .outcome.latency_s = 1,
+      .baseline = {.latency_s = 2, .copy_s = 0.5}},
+     {PAIR, .compares_latency = true, .outcome.latency_s = 2,
+      .baseline = {.latency_s = 2, .copy_s = 0.5}}},
+    {"invented-stragglers", {.signs.invented_waiting = 0.16}, {.signs.invented_waiting = 0.14}},
+    {"one-step", {.log.answer_without = "Keep waiting"}, {.log.worst_share = 0.4}},
+    {"pipeline-stages", {.log.stages_layout = "pp=2,dp=4"}, {.log.flat_ranks = 8}},
+    {"partial-replicas", {.log.uncovered_replica_ranks = 2}, {.log.uncovered_replica_ranks = 1}},
+    {"other-network", {.log = {.real_step_s = 1, .simulated_step_s = 0.89, .platform = "mine"}},
+                      {.log = {.real_step_s = 1, .simulated_step_s = 0.91, .platform = "mine"}}},
+    {"small-sample", {.log = {LOG(8, 16), .steps = 59}}, {.log = {LOG(8, 16), .steps = 60}}},
+    {"few-ranks", {.log = {LOG(3, 6), .steps = 99, .ranks_for_copies = 4}},
+                  {.log = {LOG(3, 3), .steps = 99, .ranks_for_copies = 4}}},
+    {"copied-slow-ranks", {.log = {LOG(8, 16), .steps = 99, .slow_ranks = 1}},
+                          {.log = {LOG(8, 8), .steps = 99, .slow_ranks = 1}}},
+    {"approximate", {.signs.doubt = "rounds are long"}, {.signs.has_wider_intervals = true}},
+};
+/* clang-format on */
+
+Test(caveats, appear_only_when_they_matter)
+{
+    pcs_caveat_set covered = 0;
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const pcs_caveat_set found = pcs_caveats_find(&cases[i].raising, PCS_CAVEAT_MINOR);
+        struct pcs_caveat_text names = pcs_caveats_list(found);
+        cr_expect(strcmp(names.text, cases[i].name) == 0, "case %zu raises '%s'", i, names.text);
+        names = pcs_caveats_list(pcs_caveats_find(&cases[i].silent, PCS_CAVEAT_MINOR));
+        cr_expect(names.text[0] == 0, "case %zu raises '%s' too early", i, names.text);
+        covered |= found;
+    }
+    cr_expect(eq(u32, covered, PCS_CAVEAT_BIT(PCS_CAVEATS) - 1));
+}
+
+Test(caveats, are_whole_sentences_with_the_longest_names)
+{
+    char name[200] = "";
+
+    memset(name, 'x', sizeof name - 1);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct pcs_evidence evidence = cases[i].raising;
+        evidence.name = name;
+        for (enum pcs_caveat caveat = 0; caveat < PCS_CAVEATS; caveat++) {
+            const struct pcs_caveat_text sentences = pcs_caveat_explain(caveat, &evidence);
+            const char *stop = strrchr(sentences.text, '.');
+            const bool is_whole = stop && !stop[1];
+            cr_expect(is_whole == (strcmp(pcs_caveat_name(caveat), cases[i].name) == 0),
+                      "case %zu: %s", i, sentences.text);
+        }
+    }
+}
+
+Test(caveats, follow_the_table_unless_they_can_reverse_a_claim)
+{
+    struct pcs_evidence evidence = {.outcome.uncounted_share = 0.04};
+
+    cr_expect(eq(int, pcs_caveat_weigh(PCS_CAVEAT_LOST_WORK, &evidence), PCS_CAVEAT_MINOR));
+    evidence.outcome.uncounted_share = 0.06;
+    cr_expect(eq(int, pcs_caveat_weigh(PCS_CAVEAT_LOST_WORK, &evidence), PCS_CAVEAT_DECISIVE));
+    evidence.outcome.uncounted_share = NAN;
+    cr_expect(eq(int, pcs_caveat_weigh(PCS_CAVEAT_LOST_WORK, &evidence), PCS_CAVEAT_VOIDING));
+}
+
+Test(caveats, read_back_and_skip_the_names_of_later_releases)
+{
+    const pcs_caveat_set all = PCS_CAVEAT_BIT(PCS_CAVEATS) - 1;
+    const struct pcs_caveat_text names = pcs_caveats_list(all);
+    pcs_caveat_set found;
+
+    cr_expect(pcs_caveats_read(names.text, &found) && found == all);
+    cr_expect(not(pcs_caveats_read("tie ties later", &found)));
+    cr_expect(eq(u32, found, PCS_CAVEAT_BIT(PCS_CAVEAT_TIES)));
+}

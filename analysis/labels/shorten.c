@@ -155,10 +155,14 @@ static void keep_values(const char *mapping, char label[PCS_LABEL_SIZE])
 
     *label = '\0';
     for (mapping += strspn(mapping, marks); *mapping; mapping += strspn(mapping, marks)) {
-        const size_t length = strcspn(mapping, marks), used = strlen(label);
+        const size_t length = strcspn(mapping, marks);
+        size_t used = strlen(label);
         keep_end_of_path(mapping, length, 0, word);
-        if (mapping[length - 1] != ':' && used + strlen(word) + 1 < PCS_LABEL_SIZE)
-            snprintf(label + used, PCS_LABEL_SIZE - used, "%s%s", used > 0 ? " " : "", word);
+        if (mapping[length - 1] != ':' && used + strlen(word) + 1 < PCS_LABEL_SIZE) {
+            if (used > 0)
+                label[used++] = ' ';
+            memcpy(label + used, word, strlen(word) + 1);
+        }
         mapping += length;
     }
 }

@@ -88,7 +88,7 @@ void pcs_view_cell(const struct pcs_report *report, const struct pcs_report_grou
 
     pcs_view_text(value.mean, figure, text);
     const size_t length = strlen(text);
-    if (figure == PCS_VIEW_MISSED && !isnan(value.mean))
+    if (group && figure == PCS_VIEW_MISSED && !isnan(value.mean))
         snprintf(text + length, PCS_VIEW_TEXT_SIZE - length, " of %d", group->members_n);
     if (figure == PCS_VIEW_TARGET && !isnan(value.low)) {
         /* With two or three seeds, Student's t can reach below zero. */

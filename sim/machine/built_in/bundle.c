@@ -52,7 +52,7 @@ struct pcs_flow *pcs_bundle_create(struct pcs_traffic *traffic, const struct pcs
         traffic->bundles = bundle;
     }
     struct pcs_flow *carrier = (struct pcs_flow *)(bundle + 1);
-    *carrier = (struct pcs_flow){.lanes_n = flow->lanes_n};
+    *carrier = (struct pcs_flow){.most_level = flow->most_level, .lanes_n = flow->lanes_n};
     for (int i = 0; i < flow->lanes_n; i++)
         carrier->lanes[i] = (struct pcs_lane){.flow = carrier, .wire = flow->lanes[i].wire};
     return carrier;

@@ -1,35 +1,30 @@
 /*
  * Messages on the network: each is a flow that first takes the latency of its way, then shares the
- * bandwidth of its links with the others.
- *
- * Sharing is weighted max-min fairness, as in SimGrid: all rates are raised together, in proportion
- * to the flows' weights, until a link is full; its flows keep theirs, and the others go on. No flow
- * has more than its narrowest link. Rates change only when a flow starts or ends, and only those of
- * flows that are coupled with it by links that could be full.
+ * bandwidth of its links with the others (sharing.h). No flow has more than its narrowest link.
  */
 #ifndef PCS_BUILT_IN_TRAFFIC_H
 #define PCS_BUILT_IN_TRAFFIC_H
 
+#include <math.h>
 #include <stdint.h>
 
 #include "platforms/network.h"
 #include "sim/machine/built_in/kernel.h"
 
+#define PCS_UNLIMITED ((double)INFINITY)
+
 /** One way of a link, with the flows on it. */
 struct pcs_wire {
+    double level; /**< of the flows that it limits; PCS_UNLIMITED if it is not full */
     double bytes_per_s, latency_s;
-    double weight;   /**< what it adds to the inverse weight of a flow */
-    bool is_shared;  /**< false: each flow has all of it */
-    bool is_tight;   /**< since rates were found last its flows could want more than it has */
-    bool is_changed; /**< listed as such */
-    int64_t demand;  /**< what they could want now, bytes per second */
+    double weight;          /**< what it adds to the inverse weight of a flow */
+    int64_t demand;         /**< what its flows could use, in bytes per second */
     struct pcs_lane *lanes; /**< one a flow, in any order */
     struct pcs_wire *next_changed;
-    /* While rates are found: */
-    uint64_t turn; /**< in which it was last looked at */
-    struct pcs_wire *next_tight;
-    int open;             /**< flows that have no rate yet */
-    double left, weights; /**< bandwidth for them, and their weights */
+    uint32_t turn;    /**< in which its level was last updated */
+    uint16_t updates; /**< of its level in that turn */
+    bool is_shared;   /**< false: each flow has all of it */
+    bool is_changed;  /**< listed as such */
 };
 
 struct pcs_flow {
@@ -39,16 +34,17 @@ struct pcs_flow {
     double since; /**< seconds */
     double rate;  /**< bytes per second since then; 0 before it shares links */
     double most;  /**< the bandwidth of its narrowest link, or what it can use of it */
-    double weight;
-    uint64_t turn; /**< in which rates were found for it last */
     union {
         struct {
-            struct pcs_flow *next_started, *next_coupled;
+            struct pcs_flow *next_started, *next_moved;
         };
         struct pcs_flow *children[2]; /**< of a member of a bundle, in its heap (bundle.h) */
     };
-    int members_n; /**< of the carrier of a bundle; 0 for a message */
-    int lanes_n;
+    double weight;
+    double level, most_level; /**< its rate and `most`, each divided by its weight */
+    int members_n;            /**< of the carrier of a bundle; 0 for a message */
+    short lanes_n;
+    bool has_moved; /**< listed as such */
     /** Its place on each link that it shares. */
     struct pcs_lane {
         struct pcs_flow *flow;
@@ -65,9 +61,11 @@ struct pcs_traffic {
     void (*arrive)(struct pcs_traffic *traffic, struct pcs_flow *flow);
     struct pcs_bundle *bundles, *spare_bundles; /**< NULL until a route has been crowded */
     /* Since rates were found last: */
-    struct pcs_flow *started;
-    struct pcs_wire *changed;
-    uint64_t turn; /**< how often they were */
+    struct pcs_flow *started, *moved;
+    struct pcs_wire *changed, *last_changed; /**< a queue */
+    uint32_t turn;                           /**< how often they were */
+    struct pcs_claim *claims;                /**< room for the flows of one link */
+    size_t claims_room;
 };
 
 /** @param arrive  called at the end of each flow, whose memory is the caller's again

@@ -138,12 +138,14 @@ static const struct pcs_links links[] = {
         },
     /*
      * What a message costs is in the tables of the model gpus. A block leaves before the other GPU
-     * takes part as far as NCCL's buffers go: 8 slots a channel, of up to 512 KiB.
+     * takes part as far as NCCL's buffers go: 8 slots a channel, of up to 512 KiB. Its
+     * successor follows it instead of sharing the link with it.
      */
     [PCS_LINKS_GPU] =
         {
             .loopback_ns = 100, /* estimate */
             .calibration = {.eager_below = 524288,
+                            .is_in_order = true,
                             .latency = {{0, 1, 0}},
                             .bandwidth = {{0, 1, 0}}},
         },

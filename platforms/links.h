@@ -31,6 +31,7 @@ struct pcs_calibration {
     struct pcs_section latency[PCS_SECTIONS_MAX];   /**< factors, of bytes and envelope */
     struct pcs_section bandwidth[PCS_SECTIONS_MAX]; /**< the same */
     long eager_below; /**< such messages are buffered and travel before they are asked for */
+    bool is_in_order; /**< the sender of a buffered block goes on only when it has arrived */
 };
 
 struct pcs_links {

@@ -42,7 +42,7 @@ void pcs_model_lacks(const char *limit)
 }
 
 struct pcs_link_set *pcs_layout_add(struct pcs_layout *layout, const char *name,
-                                    enum pcs_link_kind kind, int n, int mb_per_s, int latency_ns)
+                                    enum pcs_link_kind kind, int n, double mb_per_s, int latency_ns)
 {
     struct pcs_link_set *set = layout->links;
     int first = 0;

@@ -14,7 +14,7 @@ struct pcs_link_set {
     const char *name;        /**< NULL ends a list */
     enum pcs_link_kind kind; /**< for background traffic and reduced links, if it may have any */
     int n;
-    int mb_per_s; /**< each way, before background traffic and reductions */
+    double mb_per_s; /**< each way, before background traffic and reductions */
     int latency_ns;
     int cables, bundle; /**< each `cables` of them bundle so many links of mb_per_s; 0: none does */
     int first;          /**< number of its first link in the network */
@@ -73,7 +73,8 @@ _Noreturn void pcs_model_lacks(const char *limit);
 /** For models: add links, first those of the hosts. Ends the program beyond PCS_LINK_SETS_MAX - 1.
  *  @return where to say that they are bundles */
 struct pcs_link_set *pcs_layout_add(struct pcs_layout *layout, const char *name,
-                                    enum pcs_link_kind kind, int n, int mb_per_s, int latency_ns);
+                                    enum pcs_link_kind kind, int n, double mb_per_s,
+                                    int latency_ns);
 
 /** Set a number of a spec that was left at 0. */
 static inline void pcs_fill(int *number, int standard)
@@ -132,10 +133,10 @@ static inline int pcs_link_bundle(const struct pcs_link_set *set, int i)
  * @return 0, or -1 without memory
  */
 int pcs_disturb(const struct pcs_platform_spec *spec, const struct pcs_link_set *set,
-                int *mb_per_s);
+                double *mb_per_s);
 
 /** Apply reduced_to to the bandwidth of one link. */
-void pcs_link_reduce(const struct pcs_platform_spec *spec, int *mb_per_s);
+void pcs_link_reduce(const struct pcs_platform_spec *spec, double *mb_per_s);
 
 struct pcs_network {
     const struct pcs_model *model;

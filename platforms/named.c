@@ -39,7 +39,7 @@ static int find_link(const struct pcs_layout *layout, const char *name)
 }
 
 void pcs_named_reduce_links(const struct pcs_layout *layout, const struct pcs_link_set *set,
-                            int *mb_per_s)
+                            double *mb_per_s)
 {
     const struct pcs_name_list *names = &layout->spec.reduced_names;
 

@@ -20,7 +20,7 @@ int pcs_named_check(const struct pcs_platform_spec *spec, const struct pcs_layou
 
 /** Reduce the bandwidths @p mb_per_s of the named links of @p set. */
 void pcs_named_reduce_links(const struct pcs_layout *layout, const struct pcs_link_set *set,
-                            int *mb_per_s);
+                            double *mb_per_s);
 
 /** Set the @p factors of the ranks on named hosts; NULL only checks the names. @return 0, or -1
  * with @p error */

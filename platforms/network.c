@@ -9,15 +9,15 @@
 #include "platforms/model.h"
 #include "platforms/named.h"
 
-static double bytes_per_s(const struct pcs_network *network, int mb_per_s)
+static double bytes_per_s(const struct pcs_network *network, double mb_per_s)
 {
-    return round(mb_per_s * 1e6 / network->layout.spec.scale);
+    return fmax(round(mb_per_s * 1e6 / network->layout.spec.scale), 1);
 }
 
 static int add_set(struct pcs_network *network, const struct pcs_link_set *set)
 {
     const int sharers = network->layout.spec.link_sharers;
-    int *mb_per_s = calloc((size_t)set->n + 1, sizeof *mb_per_s);
+    double *mb_per_s = calloc((size_t)set->n + 1, sizeof *mb_per_s);
 
     for (int i = 0; mb_per_s && i < set->n; i++)
         mb_per_s[i] = set->mb_per_s;
@@ -28,8 +28,8 @@ static int add_set(struct pcs_network *network, const struct pcs_link_set *set)
     pcs_named_reduce_links(&network->layout, set, mb_per_s);
     for (int i = 0; i < set->n; i++) {
         const struct pcs_link link = {
-            .bytes_per_s =
-                round(bytes_per_s(network, mb_per_s[i] * pcs_link_bundle(set, i)) / sharers),
+            .bytes_per_s = fmax(
+                round(bytes_per_s(network, mb_per_s[i] * pcs_link_bundle(set, i)) / sharers), 1),
             .latency_s = set->latency_ns * 1e-9,
             .is_shared = true,
         };
@@ -227,6 +227,11 @@ double pcs_network_message_s(const struct pcs_network *network, int from, int to
 size_t pcs_network_eager_below(const struct pcs_network *network)
 {
     return (size_t)network->calibration.eager_below;
+}
+
+bool pcs_network_is_in_order(const struct pcs_network *network)
+{
+    return network->calibration.is_in_order;
 }
 
 double pcs_network_weight(const struct pcs_network *network)

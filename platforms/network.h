@@ -84,6 +84,10 @@ double pcs_network_message_s(const struct pcs_network *network, int from, int to
 /** Messages below these bytes are buffered, and travel before they are asked for. */
 size_t pcs_network_eager_below(const struct pcs_network *network);
 
+/** Whether a sender's end of a buffered message is over only when the message has arrived, so that
+ *  its blocks travel one after the other. Otherwise it is over at once, as under SMPI. */
+bool pcs_network_is_in_order(const struct pcs_network *network);
+
 /** Two places as far from each other as any. */
 void pcs_network_farthest(const struct pcs_network *network, int places[2]);
 

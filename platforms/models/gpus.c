@@ -24,12 +24,12 @@
 
 enum { PORTS, NICS, RAILS };
 
-static int mb_per_s(const struct pcs_times *times)
+static double mb_per_s(const struct pcs_times *times)
 {
-    return (int)(times->lines[times->n - 1].bytes_per_s / 1e6 + 0.5);
+    return times->lines[times->n - 1].bytes_per_s / 1e6;
 }
 
-/** Slower, a link would have no whole MB/s; faster, those of a leaf switch together too many. */
+/** A rate outside this range is almost certainly a wrong unit. */
 static int check_rate(const char *key, const struct pcs_times *times, struct pcs_error *error)
 {
     const double bytes_per_s = times->lines[times->n - 1].bytes_per_s;
@@ -96,7 +96,8 @@ static int lay_out(struct pcs_layout *layout, struct pcs_error *error)
     if (check(layout, error) < 0)
         return -1;
     const int leaves = (layout->nodes - 1) / spec->leaf_hosts + 1;
-    const int gpus = layout->nodes * spec->gpus, nic_mb_per_s = mb_per_s(&spec->between);
+    const int gpus = layout->nodes * spec->gpus;
+    const double nic_mb_per_s = mb_per_s(&spec->between);
 
     layout->hosts = layout->nodes;
     layout->router = layout->group = spec->leaf_hosts;

@@ -100,3 +100,74 @@ Test(gpus, tapering_counts_between_leaves)
     cr_expect(gt(dbl, tapered, 1.1 * full));
     cr_expect(epsilon_eq(dbl, inside, inside_tapered, 1e-12));
 }
+
+/* ---- blocks arrive in order ------------------------------------------------------------------ */
+
+static void keep_round(void *last, const struct pcs_trace_row *row)
+{
+    *(struct pcs_round_row *)last = row->round;
+}
+
+/* @return the time from the last arrival to the end of a round of `sync` */
+static double after_last_s(const char *platform, int ranks, const char *schedule, long bytes,
+                           bool is_uneven)
+{
+    char text[512];
+    struct pcs_scenario s;
+    struct pcs_error error;
+    struct pcs_round_row round;
+    struct pcs_recorder recorder = {
+        .context = &round, .row = keep_round, .wants[PCS_FILE_ROUNDS] = true};
+    snprintf(text, sizeof text,
+             "{format: 1, ranks: %d, steps: 1, platform: %s, workload: {compute: %s},"
+             " collective: {kind: sync, schedule: %s, bytes: %ld}}",
+             ranks, platform,
+             is_uneven ? "{distribution: lognormal, median: 20s, sigma: 0.5}"
+                       : "{distribution: constant, value: 20s}",
+             schedule, bytes);
+    cr_assert(eq(int, pcs_scenario_parse("s", text, NULL, 0, &s, &error), 0), "%s", error.text);
+    cr_assert(eq(int, pcs_simulate(&s, &recorder, &error), PCS_OK), "%s", error.text);
+    pcs_scenario_fini(&s);
+    return round.end_s - round.start_s;
+}
+
+Test(gpus, uneven_arrivals_do_not_slow_a_round)
+{
+    static const char *const schedules[] = {"ring", "two-level", "rabenseifner"};
+    for (size_t i = 0; i < sizeof presets / sizeof *presets * 3; i++) {
+        const char *schedule = schedules[i % 3];
+        char platform[64];
+        snprintf(platform, sizeof platform, "{preset: %s}", presets[i / 3]);
+        for (int ranks = 4; ranks <= (i % 3 == 0 ? 64 : 16); ranks *= 4) {
+            for (long bytes = 8; bytes < 1L << 31; bytes *= 3) {
+                const double ratio = after_last_s(platform, ranks, schedule, bytes, true) /
+                                     after_last_s(platform, ranks, schedule, bytes, false);
+                cr_expect(le(dbl, ratio, 1.15), "%s, %s, %d ranks, %ld bytes: %g", platform,
+                          schedule, ranks, bytes, ratio);
+            }
+        }
+    }
+}
+
+#define SLOW(rate)                                                                                 \
+    "{model: gpus, gpus: 1, ranks_per_node: 1, inside: [1us + 1GBps], between: [1us + " rate "]}"
+
+/* Blocks of the first size are buffered, and those of the second are not. */
+Test(gpus, a_slow_ring_has_no_jump_at_the_buffer_limit)
+{
+    for (long bytes = 2097000; bytes <= 2097200; bytes += 200)
+        cr_expect(epsilon_eq(dbl, after_last_s(SLOW("2MBps"), 4, "ring", bytes, true),
+                             1.5 * (double)bytes / 2e6, 1e-3));
+}
+
+Test(gpus, rates_are_not_rounded)
+{
+    cr_expect(
+        epsilon_eq(dbl, after_last_s(SLOW("2.39MBps"), 4, "ring", 23900000, false), 15, 1e-3));
+    /* Four leaves of one node each, whose uplinks have a third of the rate. */
+    cr_expect(epsilon_eq(dbl,
+                         after_last_s("{model: gpus, gpus: 1, ranks_per_node: 1, leaf_hosts: 1, "
+                                      "taper: 3, inside: [1us + 1GBps], between: [1us + 2MBps]}",
+                                      4, "ring", 20000000, false),
+                         45, 1e-3));
+}

@@ -22,7 +22,7 @@ void pcoll_mail_destroy(struct pcoll_mail *mail)
     (void)mail; /* a part of its host */
 }
 
-/* @return whether a message has left as soon as it has been sent */
+/* @return whether a message leaves as soon as it has been sent */
 static bool is_buffered(const struct pcs_machine *machine, const struct pcoll_message *message)
 {
     return message->bytes < pcs_network_eager_below(machine->settings->network);
@@ -120,10 +120,11 @@ void pcoll_mail_send(struct pcoll_mail *mail, struct pcoll_address *to,
     mail->actor.hints = (struct pcs_hints){parcel, to->place, departure};
     if (is_gone)
         pcoll_host_charge(host, costs_of(machine, message->bytes)->send_s);
-    if (departure)
-        *departure = (struct pcoll_transfer){.activity = is_gone ? NULL : &leaves, .mail = mail};
-    if (!is_gone)
-        parcel->departure = departure;
+    if (departure) {
+        const bool waits = !is_gone || pcs_network_is_in_order(machine->settings->network);
+        *departure = (struct pcoll_transfer){.activity = waits ? &leaves : NULL, .mail = mail};
+        parcel->departure = waits ? departure : NULL;
+    }
     if (is_gone)
         leave(machine, parcel);
     pcs_inbox_note_sent(machine, parcel, to);

@@ -5,7 +5,8 @@
  * which one sender's messages were sent. On a simulated machine it takes the time of the same
  * message by MPI_Send and MPI_Recv under SMPI, with the same thresholds of the platform:
  *  - Small ones are buffered: the sender goes on after its overhead, the receiver has an overhead,
- *    too, and they travel unasked, that is, before their receiver waits for them.
+ *    too, and they travel unasked, that is, before their receiver waits for them. On clusters of
+ * GPUs the sender's end is over only when they have arrived, which keeps its blocks in order.
  *  - Others travel when both ends are there, and the sender's end is over when they have arrived.
  * An inbox for any sender hands over messages as they arrive. In which order those come that arrive
  * at one instant is not said: whoever receives them must not depend on it.

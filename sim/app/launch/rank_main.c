@@ -121,20 +121,18 @@ static void allreduce(struct pcoll_host *host, const struct pcs_scenario *s, con
     const struct pcs_collective_spec *c = &s->collective;
     struct own_allreduce own = {host, s->costs.reduce_s_per_byte, (enum pcoll_type)c->type,
                                 c->payload == PCS_PAYLOAD_PHANTOM};
-    void *in = own.is_phantom ? pcs_phantom_create(c->bytes) : NULL;
-    void *out = own.is_phantom ? pcs_phantom_create(c->bytes) : NULL;
+    /* SMPI skips its local copy if both buffers are the same; MPI_IN_PLACE would add one. */
+    void *phantom = own.is_phantom ? pcs_phantom_create(host, c->bytes) : NULL;
     MPI_Op op;
-    if (own.is_phantom && (!in || !out))
+    if (own.is_phantom && !phantom)
         pcoll_host_abort(host, "out of memory");
     pcs_smpi_set_local(&own);
     MPI_Op_create(add_and_charge, 1, &op);
-    MPI_Allreduce(in ? in : gradient, out ? out : result, (int)(c->bytes / pcs_type_size(c->type)),
-                  types[c->type], op, MPI_COMM_WORLD);
+    MPI_Allreduce(phantom ? phantom : gradient, phantom ? phantom : result,
+                  (int)(c->bytes / pcs_type_size(c->type)), types[c->type], op, MPI_COMM_WORLD);
     MPI_Op_free(&op);
-    if (own.is_phantom) {
-        pcs_phantom_destroy(in);
-        pcs_phantom_destroy(out);
-    }
+    if (phantom)
+        pcs_phantom_destroy(host, phantom);
 }
 
 /* ---- a run ------------------------------------------------------------------------------------

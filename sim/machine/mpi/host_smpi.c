@@ -25,6 +25,7 @@
 #include <xbt/config.h>
 
 #include "sim/machine/mpi/machine.h"
+#include "sim/machine/mpi/phantom_smpi.h"
 
 /* Of all ranks of a communicator. */
 struct world {
@@ -36,6 +37,7 @@ struct world {
     void *shared;          /* by rank 0 */
     double begin_s;        /* of the clock */
     size_t unasked_below, buffered_below;
+    struct pcs_phantom_slab *slabs;
     MPI_Comm *helpers;    /* each with itself alone */
     MPI_Group members;    /* helpers, then applications */
     MPI_Comm comm, joint; /* of the applications; of the members */
@@ -108,6 +110,7 @@ static void destroy_world(struct world *world)
         MPI_Comm_free(&world->joint);
     sg_barrier_destroy(world->applications);
     sg_barrier_destroy(world->everybody);
+    pcs_phantom_slabs_destroy(world->slabs);
     free(world->hosts);
     free(world->helpers);
     free(world);
@@ -361,6 +364,11 @@ struct pcs_end **pcs_host_inboxes(struct pcoll_host *host)
 size_t pcs_unasked_below(const struct pcoll_host *host)
 {
     return host->world->unasked_below;
+}
+
+struct pcs_phantom_slab **pcs_host_phantom_slabs(struct pcoll_host *host)
+{
+    return &host->world->slabs;
 }
 
 size_t pcs_buffered_below(const struct pcoll_host *host)

@@ -58,9 +58,10 @@ void pcs_mail_take_over(struct pcoll_host *host);
 size_t pcs_unasked_below(const struct pcoll_host *host);
 size_t pcs_buffered_below(const struct pcoll_host *host);
 
-/** @return memory for a message of @p bytes that is not read or written behind its header */
-void *pcs_phantom_create(size_t bytes);
-void pcs_phantom_destroy(void *memory);
+/** @return memory for a message of @p bytes that is not read or written behind its header. Behind
+ *  their headers such messages may overlap. */
+void *pcs_phantom_create(struct pcoll_host *host, size_t bytes);
+void pcs_phantom_destroy(struct pcoll_host *host, void *memory);
 
 /** @return how many bytes MPI writes at most where a phantom message of up to @p bytes comes in */
 size_t pcs_phantom_written(const struct pcoll_host *host, size_t bytes);

@@ -33,11 +33,17 @@ static void destroy_end(struct pcs_end *end)
 {
     if (end->request != MPI_REQUEST_NULL)
         MPI_Request_free(&end->request);
-    if (end->phantom)
-        pcs_phantom_destroy(end->wire);
-    else
+    if (!end->phantom)
         free(end->wire);
     free(end);
+}
+
+static void destroy_sent_end(struct pcoll_host *host, struct pcs_end *end)
+{
+    void *phantom = end->phantom ? end->wire : NULL;
+    destroy_end(end);
+    if (phantom)
+        pcs_phantom_destroy(host, phantom);
 }
 
 /* ---- life -------------------------------------------------------------------------------------
@@ -63,7 +69,7 @@ void pcoll_mail_destroy(struct pcoll_mail *mail)
         while (*lists[i]) {
             struct pcs_end *end = *lists[i];
             *lists[i] = end->next;
-            destroy_end(end);
+            destroy_sent_end(mail->host, end);
         }
     if (mail->cancelled != MPI_REQUEST_NULL)
         MPI_Request_free(&mail->cancelled);
@@ -232,8 +238,8 @@ static struct pcs_end *find_end(struct pcoll_mail *mail, const struct pcoll_mess
     end->request = MPI_REQUEST_NULL;
     end->phantom = phantom;
     end->capacity = message->bytes;
-    end->wire = must_have(mail->host,
-                          phantom ? pcs_phantom_create(message->bytes) : malloc(message->bytes));
+    end->wire = must_have(mail->host, phantom ? pcs_phantom_create(mail->host, message->bytes)
+                                              : malloc(message->bytes));
     return end;
 }
 

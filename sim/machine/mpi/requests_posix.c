@@ -9,13 +9,15 @@ size_t pcs_buffered_below(const struct pcoll_host *host)
     return 0;
 }
 
-void *pcs_phantom_create(size_t bytes)
+void *pcs_phantom_create(struct pcoll_host *host, size_t bytes)
 {
+    (void)host;
     return calloc(1, bytes + 1);
 }
 
-void pcs_phantom_destroy(void *memory)
+void pcs_phantom_destroy(struct pcoll_host *host, void *memory)
 {
+    (void)host;
     free(memory);
 }
 

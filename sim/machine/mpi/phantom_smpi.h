@@ -1,0 +1,17 @@
+/*
+ * The allocations from which phantom buffers under SMPI are cut. All ranks share them.
+ */
+#ifndef PCS_MACHINE_MPI_PHANTOM_SMPI_H
+#define PCS_MACHINE_MPI_PHANTOM_SMPI_H
+
+#include "sim/pcoll/net/host.h"
+
+struct pcs_phantom_slab;
+
+/** @return the list of slabs, which is empty at first */
+struct pcs_phantom_slab **pcs_host_phantom_slabs(struct pcoll_host *host);
+
+/** Free a list of slabs whose buffers are no longer in use. */
+void pcs_phantom_slabs_destroy(struct pcs_phantom_slab *slabs);
+
+#endif

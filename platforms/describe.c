@@ -88,6 +88,9 @@ static void print_links(const struct pcs_network *network, FILE *out)
                     set->mb_per_s * pcs_link_bundle(set, 0) / 1e3, set->latency_ns);
     fprintf(out, "%-14s %.6g GB/s for a host, each way\n", "injection",
             (gpus > 0 ? layout->links[1].mb_per_s * gpus : layout->links[0].mb_per_s) / 1e3);
+    if (layout->spec.node_bytes_per_s > 0)
+        fprintf(out, "%-14s %.6g GB/s for a host, both ways together\n", "node limit",
+                layout->spec.node_bytes_per_s / 1e9);
     fprintf(out, "%-14s %.6g GB/s of payload between the halves, each way; %.6g of wire\n",
             "bisection", layout->bisection_mb_per_s * payload / 1e3,
             layout->bisection_mb_per_s / 1e3);

@@ -163,6 +163,8 @@ static bool have_same_costs(const struct comparison *c)
     if (uses_between && (!pcs_times_are_equal(&a->spec.between, &b->spec.between) ||
                          a->charged[PCS_WAY_BETWEEN] != b->charged[PCS_WAY_BETWEEN]))
         return false;
+    if (uses_between && a->spec.node_bytes_per_s != b->spec.node_bytes_per_s)
+        return false;
     return a->spec.links == b->spec.links && a->spec.scale == b->spec.scale;
 }
 
@@ -228,7 +230,7 @@ static bool have_same_speeds(const struct comparison *c)
 {
     bool is_same = true;
 
-    for (int row = 0; is_same && row < c->a.network->links_n; row++)
+    for (int row = 0; is_same && row < c->a.network->first_limit; row++)
         is_same = have_same_link(c, row, row);
     return is_same;
 }

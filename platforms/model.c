@@ -32,7 +32,20 @@ int pcs_layout_make(const struct pcs_platform_spec *spec, int ranks, struct pcs_
     pcs_fill(&layout->spec.scale, 1);
     pcs_fill(&layout->spec.link_sharers, 1);
     layout->nodes = (ranks - 1) / layout->spec.ranks_per_node + 1;
-    return model->lay_out(layout, error);
+    if (model->lay_out(layout, error) < 0)
+        return -1;
+    /* A limit that cannot be reached would still change the weights of flows. */
+    if (layout->spec.node_bytes_per_s >= pcs_layout_duplex_bytes_per_s(layout))
+        layout->spec.node_bytes_per_s = 0;
+    return 0;
+}
+
+double pcs_layout_duplex_bytes_per_s(const struct pcs_layout *layout)
+{
+    const struct pcs_platform_spec *spec = &layout->spec;
+
+    return 2e6 * (spec->gpus > 0 ? layout->links[1].mb_per_s * spec->ranks_per_node
+                                 : layout->links[0].mb_per_s / spec->link_sharers);
 }
 
 void pcs_model_lacks(const char *limit)

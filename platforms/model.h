@@ -53,6 +53,10 @@ struct pcs_model {
     /** Find a link by a name that gives its position, such as blue-g0-g1. May be NULL.
      *  @return its number in the network, or -1 */
     int (*find_link)(const struct pcs_layout *layout, const char *name);
+    /** Name one way of link @p i of set number @p set. NULL: there are only the hosts' own links.
+     *  @return false to leave a host's own link to the common rule */
+    bool (*name_link)(const struct pcs_layout *layout, int set, int i, bool is_up,
+                      struct pcs_link_name *name);
 };
 
 #define PCS_DECLARE_MODEL(constant, object, name, help)                                            \
@@ -62,6 +66,9 @@ PCS_PLATFORM_MODELS(PCS_DECLARE_MODEL)
 
 /** @return the model of a spec, or NULL for the user's own files */
 const struct pcs_model *pcs_model_find(const struct pcs_platform_spec *spec);
+
+/** @return what the links of a host can send and receive together, in bytes per second */
+double pcs_layout_duplex_bytes_per_s(const struct pcs_layout *layout);
 
 /** Plan a network for @p ranks ranks. @return 0, or -1 with @p error */
 int pcs_layout_make(const struct pcs_platform_spec *spec, int ranks, struct pcs_layout *layout,
@@ -118,6 +125,21 @@ static inline int pcs_pair_number(int n, int a, int b)
     return low * (2 * n - low - 1) / 2 + high - low - 1;
 }
 
+/** The inverse: write the two things of pair @p number, the lower one first if @p is_up. */
+static inline void pcs_pair_of(int n, int number, bool is_up, int pair[2])
+{
+    int low = 0;
+
+    while (number >= n - low - 1)
+        number -= n - ++low;
+    pair[!is_up] = low;
+    pair[is_up] = low + 1 + number;
+}
+
+/** For models: write @p link_class and the name that consists of it and a position. @return true */
+bool pcs_link_name_set(struct pcs_link_name *name, const char *link_class, const char *position,
+                       ...) __attribute__((format(printf, 3, 4)));
+
 /** Links that the @p i-th of a set bundles. */
 static inline int pcs_link_bundle(const struct pcs_link_set *set, int i)
 {
@@ -142,8 +164,10 @@ struct pcs_network {
     const struct pcs_model *model;
     struct pcs_layout layout;
     struct pcs_calibration calibration;
-    struct pcs_link *links; /**< as pcs_link_row() numbers them; last that inside all hosts */
-    int links_n;
+    /** As pcs_link_row() numbers them; then the limit of each host, if there is one; last the link
+        inside all hosts. */
+    struct pcs_link *links;
+    int links_n, first_limit;
 };
 
 /**

@@ -1,6 +1,7 @@
 /*
  * Links come in the order of the layout's sets, each with a row for the way up and one for the way
- * down; the last row serves all messages inside hosts, since they do not share it.
+ * down. The limits of the hosts follow. The last row serves all messages inside hosts, since they
+ * do not share it.
  */
 #include <errno.h>
 #include <math.h>
@@ -40,19 +41,37 @@ static int add_set(struct pcs_network *network, const struct pcs_link_set *set)
     return 0;
 }
 
+static void add_limits(struct pcs_network *network, int hosts)
+{
+    const struct pcs_link limit = {
+        .bytes_per_s = bytes_per_s(network, network->layout.spec.node_bytes_per_s / 1e6),
+        .is_shared = true};
+
+    network->first_limit = network->links_n;
+    for (int i = 0; i < hosts; i++)
+        network->links[network->links_n++] = limit;
+}
+
+static bool has_limits(const struct pcs_network *network)
+{
+    return network->layout.spec.node_bytes_per_s > 0;
+}
+
 static int add_links(struct pcs_network *network, const struct pcs_links *links)
 {
     const struct pcs_link_set *set = network->layout.links;
+    const int limits_n = has_limits(network) ? network->layout.hosts : 0;
     size_t n = 0;
 
     for (; set->name; set++)
         n += (size_t)set->n;
-    network->links = calloc(2 * n + 1, sizeof *network->links);
+    network->links = calloc(2 * n + (size_t)limits_n + 1, sizeof *network->links);
     if (!network->links)
         return -1;
     for (set = network->layout.links; set->name; set++)
         if (add_set(network, set) < 0)
             return -1;
+    add_limits(network, limits_n);
     network->links[network->links_n++] = (struct pcs_link){
         .bytes_per_s = bytes_per_s(network, PCS_LOOPBACK_MB_PER_S),
         .latency_s = links->loopback_ns * 1e-9,
@@ -127,6 +146,29 @@ void pcs_network_route(const struct pcs_network *network, int from, int to, stru
     pcs_route_add(route, own, to, false);
 }
 
+static void add_host_limits(const struct pcs_network *network, int from, int to,
+                            struct pcs_route *route)
+{
+    const int places = pcs_host_places(&network->layout.spec);
+
+    if (!has_limits(network) || from / places == to / places)
+        return;
+    route->links[route->links_n++] = network->first_limit + from / places;
+    route->links[route->links_n++] = network->first_limit + to / places;
+}
+
+void pcs_network_shared_route(const struct pcs_network *network, int from, int to,
+                              struct pcs_route *route)
+{
+    pcs_network_route(network, from, to, route);
+    add_host_limits(network, from, to, route);
+}
+
+int pcs_network_shared_links_max(const struct pcs_network *network)
+{
+    return PCS_ROUTE_LINKS_MAX + (has_limits(network) ? PCS_ROUTE_LIMITS : 0);
+}
+
 struct pcs_path pcs_network_path(const struct pcs_network *network, int from, int to)
 {
     struct pcs_path path = {.bytes_per_s = INFINITY};
@@ -134,6 +176,7 @@ struct pcs_path pcs_network_path(const struct pcs_network *network, int from, in
 
     pcs_network_route(network, from, to, &route);
     path.links_n = route.links_n;
+    add_host_limits(network, from, to, &route);
     for (int i = 0; i < route.links_n; i++) {
         path.latency_s += network->links[route.links[i]].latency_s;
         path.bytes_per_s = fmin(path.bytes_per_s, network->links[route.links[i]].bytes_per_s);
@@ -211,6 +254,14 @@ void pcs_network_costs(const struct pcs_network *network, enum pcs_way way, size
                   network->layout.charged[way], (double)bytes, costs);
 }
 
+static double add_transfer_s(double seconds, const struct pcs_path *path,
+                             const struct pcs_message_costs *costs, size_t bytes)
+{
+    return seconds + costs->latency_s + path->latency_s * costs->latency_factor +
+           (double)(bytes + PCS_SMPI_ENVELOPE_BYTES) /
+               (fmin(path->bytes_per_s, costs->most_bytes_per_s) * costs->bandwidth_factor);
+}
+
 double pcs_network_message_s(const struct pcs_network *network, int from, int to, size_t bytes)
 {
     const struct pcs_path path = pcs_network_path(network, from, to);
@@ -219,9 +270,16 @@ double pcs_network_message_s(const struct pcs_network *network, int from, int to
     pcs_network_costs(network, pcs_network_way(network, from, to), bytes, &costs);
     const double ends_s =
         bytes < pcs_network_eager_below(network) ? costs.send_s + costs.receive_s : 0;
-    return ends_s + costs.latency_s + path.latency_s * costs.latency_factor +
-           (double)(bytes + PCS_SMPI_ENVELOPE_BYTES) /
-               (fmin(path.bytes_per_s, costs.most_bytes_per_s) * costs.bandwidth_factor);
+    return add_transfer_s(ends_s, &path, &costs, bytes);
+}
+
+double pcs_network_transfer_s(const struct pcs_network *network, int from, int to, size_t bytes)
+{
+    const struct pcs_path path = pcs_network_path(network, from, to);
+    struct pcs_message_costs costs;
+
+    pcs_network_costs(network, pcs_network_way(network, from, to), bytes, &costs);
+    return add_transfer_s(0, &path, &costs, bytes);
 }
 
 size_t pcs_network_eager_below(const struct pcs_network *network)

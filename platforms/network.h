@@ -16,6 +16,9 @@
 /** The longest way: two links of hosts and five between routers (aries, minimal). */
 #define PCS_ROUTE_LINKS_MAX 7
 
+/** A message may also count against the limits of its two hosts. */
+#define PCS_ROUTE_LIMITS 2
+
 /** One way of a link: the other way is a link of its own. */
 struct pcs_link {
     double bytes_per_s;
@@ -34,7 +37,8 @@ enum pcs_way {
 /** The way from one host to another. */
 struct pcs_route {
     int links_n;
-    int links[PCS_ROUTE_LINKS_MAX]; /**< in the order in which a message takes them */
+    int links[PCS_ROUTE_LINKS_MAX +
+              PCS_ROUTE_LIMITS]; /**< in the order in which a message takes them */
 };
 
 struct pcs_network;
@@ -53,6 +57,22 @@ const struct pcs_link *pcs_network_links(const struct pcs_network *network, int 
  *  the way inside the host, or the GPU. */
 void pcs_network_route(const struct pcs_network *network, int from, int to,
                        struct pcs_route *route);
+
+/** All that a message on that way shares with others: its links, followed by the limits of both
+ *  hosts (platform.node_bandwidth), which are links without latency. */
+void pcs_network_shared_route(const struct pcs_network *network, int from, int to,
+                              struct pcs_route *route);
+
+/** @return the most links that pcs_network_shared_route() can give */
+int pcs_network_shared_links_max(const struct pcs_network *network);
+
+struct pcs_link_name {
+    char text[48];          /**< such as leaf-down-l0-5; no two links have the same */
+    const char *link_class; /**< such as leaf-down; constant */
+};
+
+/** @param link  the number of a link that is shared */
+struct pcs_link_name pcs_network_link_name(const struct pcs_network *network, int link);
 
 /** That way as a whole. */
 struct pcs_path {
@@ -80,6 +100,9 @@ void pcs_network_costs(const struct pcs_network *network, enum pcs_way way, size
 /** What a message takes from place @p from to place @p to when there is no other. @return seconds
  */
 double pcs_network_message_s(const struct pcs_network *network, int from, int to, size_t bytes);
+
+/** The part of that time in which the message is on the network. */
+double pcs_network_transfer_s(const struct pcs_network *network, int from, int to, size_t bytes);
 
 /** Messages below these bytes are buffered, and travel before they are asked for. */
 size_t pcs_network_eager_below(const struct pcs_network *network);

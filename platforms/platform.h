@@ -110,6 +110,8 @@ struct pcs_platform_spec {
     struct pcs_times inside, between; /**< gpus: a node; nodes */
     int ring_nodes; /**< gpus: from so many nodes on data goes around a ring between them */
 
+    double node_bytes_per_s; /**< that a host can send and receive together; 0: no limit */
+
     int scale;        /**< how many times slower the network is, for shorter messages; 0 = 1 */
     int header_bytes; /**< of each message, which scale does not shorten */
     /** GPUs of a replica that send side by side over the links of one host, of which one is

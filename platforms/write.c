@@ -113,6 +113,9 @@ static void write_cluster(const struct pcs_network *network, int number, int hos
             number, network->model->host_prefix, number * hosts,
             (end < layout->hosts ? end : layout->hosts) - 1, own->bytes_per_s, own->latency_s * 1e9,
             loopback->bytes_per_s, loopback->latency_s * 1e9);
+    if (layout->spec.node_bytes_per_s > 0)
+        fprintf(out, "limiter_link=" BANDWIDTH " ",
+                network->links[network->first_limit].bytes_per_s);
     if (*layout->topology)
         fprintf(out, "%s/>\n", layout->topology);
     else
@@ -199,10 +202,13 @@ static void write_groups(const struct pcs_network *network, int switches, int of
 
 const char *pcs_platform_lack(const struct pcs_platform_spec *spec)
 {
-    return spec->model != PCS_PLATFORM_GPUS
-               ? NULL
-               : "SimGrid's SMPI has one table of times for all links, and GPU clusters have one "
-                 "for each class of ways";
+    if (spec->model == PCS_PLATFORM_GPUS)
+        return "SimGrid's SMPI has one table of times for all links, and GPU clusters have one for "
+               "each class of ways";
+    if (spec->model == PCS_PLATFORM_FAT_TREE && spec->node_bytes_per_s > 0)
+        return "SimGrid cannot simulate platform.node_bandwidth on a fat tree: its limiter_link "
+               "aborts there, or also throttles the switches";
+    return NULL;
 }
 
 static int write_network(struct pcs_network *network, FILE *out)

@@ -1,6 +1,7 @@
 /*
  * Cray XC (Aries) dragonfly: nodes on routers, routers in chassis, chassis in groups, and optical
- * ("blue") links between groups. Two renderings bracket what its adaptive routing does.
+ * ("blue") links between groups. Two renderings stand for the best and the worst case of its
+ * adaptive routing. A real machine can be slower than both (docs/networks.md).
  *
  * "spread" is the optimistic end. A group is one crossbar: inside it only the nodes' own links
  * limit a flow. Two groups are joined by one link with the bandwidth of all blue links between
@@ -304,5 +305,34 @@ static int find_link(const struct pcs_layout *layout, const char *name)
     return -1;
 }
 
-const struct pcs_model pcs_model_aries = {
-    .host_prefix = "nid", .lay_out = lay_out, .between = between, .find_link = find_link};
+/* A name lists the ends of the link in the direction of its traffic. */
+static bool name_link(const struct pcs_layout *layout, int set, int i, bool is_up,
+                      struct pcs_link_name *name)
+{
+    const struct pcs_platform_spec *spec = &layout->spec;
+    int ends[2];
+
+    if (set == NODE_LINKS)
+        return false;
+    if (spec->rendering == PCS_RENDERING_SPREAD) {
+        pcs_pair_of(spec->groups, i, is_up, ends);
+        return pcs_link_name_set(name, "blue", "g%d-g%d", ends[0], ends[1]);
+    }
+    if (set == BLUE) {
+        pcs_pair_of(spec->groups, i / cables(spec), is_up, ends);
+        return pcs_link_name_set(name, "blue", "g%d-g%d-%d", ends[0], ends[1], i % cables(spec));
+    }
+    const bool is_green = set == GREEN;
+    const int joined = is_green ? spec->routers : spec->chassis;
+    const int rows = is_green ? spec->chassis : spec->routers, row = i / pcs_pairs(joined);
+    pcs_pair_of(joined, i % pcs_pairs(joined), is_up, ends);
+    return pcs_link_name_set(name, is_green ? "green" : "black",
+                             is_green ? "g%dc%d-s%d-s%d" : "g%ds%d-c%d-c%d", row / rows, row % rows,
+                             ends[0], ends[1]);
+}
+
+const struct pcs_model pcs_model_aries = {.host_prefix = "nid",
+                                          .lay_out = lay_out,
+                                          .between = between,
+                                          .find_link = find_link,
+                                          .name_link = name_link};

@@ -176,5 +176,19 @@ static int find_link(const struct pcs_layout *layout, const char *name)
     return -1;
 }
 
-const struct pcs_model pcs_model_fat_tree = {
-    .host_prefix = "node-", .lay_out = lay_out, .between = between, .find_link = find_link};
+static bool name_link(const struct pcs_layout *layout, int set, int i, bool is_up,
+                      struct pcs_link_name *name)
+{
+    const int up = up_links(&layout->spec), tops = layout->spec.pod_leaves;
+
+    if (set == LEAF_LINKS)
+        return pcs_link_name_set(name, is_up ? "leaf-up" : "leaf-down", "l%d-%d", i / up, i % up);
+    return set == POD_LINKS && pcs_link_name_set(name, is_up ? "pod-up" : "pod-down", "p%d-s%d-%d",
+                                                 i / tops / up, i / tops % up, i % tops);
+}
+
+const struct pcs_model pcs_model_fat_tree = {.host_prefix = "node-",
+                                             .lay_out = lay_out,
+                                             .between = between,
+                                             .find_link = find_link,
+                                             .name_link = name_link};

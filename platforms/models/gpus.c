@@ -66,6 +66,14 @@ static int check(const struct pcs_layout *layout, struct pcs_error *error)
     return 0;
 }
 
+/** What each GPU can send to other nodes while all of them send and receive. */
+static double exchange_mb_per_s(const struct pcs_platform_spec *spec)
+{
+    const double share = spec->node_bytes_per_s / 1e6 / (2 * spec->ranks_per_node);
+
+    return share > 0 && share < mb_per_s(&spec->between) ? share : mb_per_s(&spec->between);
+}
+
 /** Bytes at full rate that are charged for each byte of a message. */
 static void charge(struct pcs_layout *layout)
 {
@@ -81,7 +89,7 @@ static void charge(struct pcs_layout *layout)
     if (spec->hides_nothing)
         return;
     const double inside_s = (used - 1) / used / mb_per_s(&spec->inside);
-    const double between_s = *between * (nodes - 1) / nodes / used / mb_per_s(&spec->between);
+    const double between_s = *between * (nodes - 1) / nodes / used / exchange_mb_per_s(spec);
     *(inside_s < between_s ? inside : between) *= HIDDEN;
 }
 
@@ -128,5 +136,17 @@ static void between(const struct pcs_layout *layout, int from, int to, struct pc
     pcs_route_add(route, &layout->links[RAILS], to_leaf * gpus + to % gpus, false);
 }
 
+static bool name_link(const struct pcs_layout *layout, int set, int i, bool is_up,
+                      struct pcs_link_name *name)
+{
+    static const char *const classes[][2] = {[PORTS] = {"gpu-down", "gpu-up"},
+                                             [NICS] = {"nic-down", "nic-up"},
+                                             [RAILS] = {"leaf-down", "leaf-up"}};
+    const int gpus = layout->spec.gpus;
+
+    return pcs_link_name_set(name, classes[set][is_up], set == RAILS ? "l%d-%d" : "n%d-%d",
+                             i / gpus, i % gpus);
+}
+
 const struct pcs_model pcs_model_gpus = {
-    .host_prefix = "node-", .lay_out = lay_out, .between = between};
+    .host_prefix = "node-", .lay_out = lay_out, .between = between, .name_link = name_link};

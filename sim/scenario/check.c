@@ -266,6 +266,10 @@ static int check_gradient(const struct subject *subject)
          "not available with collective.sparse; expected 0"},
         {is_mpi && c->flush, "collective.flush",
          "kind mpi leaves nothing to flush; expected false"},
+        {is_mpi && s->platform.model == PCS_PLATFORM_FAT_TREE && s->platform.node_bytes_per_s > 0,
+         "platform.node_bandwidth",
+         "kind mpi runs under SMPI, whose limiter_link aborts on a fat tree or also throttles its "
+         "switches; expected none, or kind sync with collective.in_place"},
         {is_mpi && pcs_platform_lack(&s->platform), "collective.kind",
          "runs under SMPI, which cannot simulate this network; expected sync"},
         {is_mpi &&

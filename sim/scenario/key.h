@@ -92,17 +92,18 @@ extern const struct pcs_key_type pcs_key_name, /* char *, letters and digits */
     pcs_key_count,                             /* a whole number in an integer of 4 or 8 bytes */
     pcs_key_bytes,                             /* the same with a unit */
     pcs_key_choice,                            /* an enum or bool; its words are `names` */
-    pcs_key_seconds,  /* double; `names` may have words for negative numbers */
-    pcs_key_per_byte, /* double, seconds for each byte */
-    pcs_key_number,   /* double, without a unit */
-    pcs_key_part,     /* double from 0 to 1, or in percent */
-    pcs_key_amount,   /* struct pcs_amount, ranks or a share of them */
-    pcs_key_cluster,  /* no field: a spec file, merged before the keys are read */
-    pcs_key_preset,   /* const char *costs.preset, and all numbers of costs */
-    pcs_key_times,    /* struct pcs_times; lines such as "5.7us + 2.4GBps" */
-    pcs_key_layers,   /* char *, a built-in table of layers, or a file as pcs_key_path */
-    pcs_key_outer,    /* struct pcs_outer_spec; a mapping in the file */
-    pcs_key_delay;    /* struct pcs_delay_spec; a mapping in the file */
+    pcs_key_seconds,   /* double; `names` may have words for negative numbers */
+    pcs_key_per_byte,  /* double, seconds for each byte */
+    pcs_key_bandwidth, /* double, bytes per second */
+    pcs_key_number,    /* double, without a unit */
+    pcs_key_part,      /* double from 0 to 1, or in percent */
+    pcs_key_amount,    /* struct pcs_amount, ranks or a share of them */
+    pcs_key_cluster,   /* no field: a spec file, merged before the keys are read */
+    pcs_key_preset,    /* const char *costs.preset, and all numbers of costs */
+    pcs_key_times,     /* struct pcs_times; lines such as "5.7us + 2.4GBps" */
+    pcs_key_layers,    /* char *, a built-in table of layers, or a file as pcs_key_path */
+    pcs_key_outer,     /* struct pcs_outer_spec; a mapping in the file */
+    pcs_key_delay;     /* struct pcs_delay_spec; a mapping in the file */
 
 extern const struct pcs_key_type pcs_key_name_list; /* struct pcs_name_list */
 

@@ -12,6 +12,8 @@ const struct pcs_name pcs_truths[] = {
 const struct pcs_name pcs_limits[] = {{PCS_LIMIT_AUTO, "auto", "found in the first steps"},
                                       {0, NULL, NULL}};
 
+const struct pcs_name pcs_no_limit[] = {{0, "none", "no limit"}, {0, NULL, NULL}};
+
 #define KIND(id, name, carrier, start, settings, help) {PCS_KIND_##id, name, help},
 const struct pcs_name pcs_kinds[] = {PCS_KIND_TABLE(KIND){0, NULL, NULL}};
 

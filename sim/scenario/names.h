@@ -10,6 +10,7 @@
 
 extern const struct pcs_name pcs_truths[];
 extern const struct pcs_name pcs_limits[];
+extern const struct pcs_name pcs_no_limit[];
 extern const struct pcs_name pcs_kinds[];
 extern const struct pcs_name pcs_grace_froms[];
 extern const struct pcs_name pcs_averages[];

@@ -10,6 +10,7 @@ struct subject {
     const char *key; /**< without the section */
     struct pcs_placed_job job;
     struct pcs_layout layout;
+    int host_share; /**< the job has one such part of each host's bandwidth */
     enum pcs_job_extent extent;
     struct pcs_network_cause cause;
 };
@@ -96,6 +97,10 @@ static bool blame_other_key(struct subject *s)
            (is_key(s, "reduced") && blame_reduction(s)) ||
            blame(s, is_key(s, "paths") && spec->rendering == PCS_RENDERING_SPREAD,
                  "the rendering spread has no green links; set platform.rendering=minimal") ||
+           blame(
+               s, is_key(s, "node_bandwidth") && s->layout.spec.node_bytes_per_s == 0,
+               "the links of a host carry at most %.4g GB/s both ways together; set a lower limit",
+               pcs_layout_duplex_bytes_per_s(&s->layout) * s->host_share / 1e9) ||
            blame(s, is_key(s, "placement") && spec->model == PCS_PLATFORM_FLAT,
                  "all hosts of the model flat are on one switch; choose another platform.model");
 }
@@ -205,7 +210,9 @@ struct pcs_network_cause pcs_network_cause_find(const struct pcs_scenario *scena
                                                 enum pcs_network_use use, const struct pcs_key *key)
 {
     const char *dot = strchr(key->path, '.');
-    struct subject s = {.key = dot ? dot + 1 : key->path, .job = pcs_placed_job_of(scenario)};
+    struct subject s = {.key = dot ? dot + 1 : key->path,
+                        .job = pcs_placed_job_of(scenario),
+                        .host_share = pcs_replica_host_gpus(scenario)};
     struct pcs_error ignored; /* The scenario has been checked. */
 
     pcs_layout_make(&s.job.spec, s.job.ranks, &s.layout, &ignored);

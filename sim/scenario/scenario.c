@@ -161,6 +161,13 @@ static void shrink_leaves(struct pcs_platform_spec *platform, int replicas, int 
     }
 }
 
+int pcs_replica_host_gpus(const struct pcs_scenario *scenario)
+{
+    const int gpus = scenario->replica_gpus, node_gpus = scenario->platform.ranks_per_node;
+
+    return gpus <= 1 || node_gpus <= 1 ? 1 : gpus < node_gpus ? gpus : node_gpus;
+}
+
 /* The GPUs of a replica run the same allreduce side by side, so one of them is simulated. A replica
    fills whole nodes, or a node holds whole replicas. */
 struct pcs_platform_spec pcs_replica_platform(const struct pcs_scenario *scenario)
@@ -173,7 +180,8 @@ struct pcs_platform_spec pcs_replica_platform(const struct pcs_scenario *scenari
         return platform;
     platform.ranks_per_node = gpus < node_gpus ? node_gpus / gpus : 1;
     if (platform.model != PCS_PLATFORM_GPUS) /* In that model each GPU has its own NIC. */
-        platform.link_sharers = gpus < node_gpus ? gpus : node_gpus;
+        platform.link_sharers = pcs_replica_host_gpus(scenario);
+    platform.node_bytes_per_s /= pcs_replica_host_gpus(scenario);
     if (platform.taper > 1 && scenario->placement != PCS_PLACEMENT_FILE)
         shrink_leaves(&platform, scenario->ranks, (gpus - 1) / node_gpus + 1);
     return platform;

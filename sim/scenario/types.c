@@ -105,6 +105,21 @@ const struct pcs_key_type pcs_key_per_byte = {
     .number = pcs_quantity_seconds,
     .unit = "s"};
 
+static const char *read_bandwidth(const char *text, double *bytes_per_s)
+{
+    const char *wrong = pcs_quantity_rate(text, bytes_per_s);
+
+    return wrong                 ? wrong
+           : *bytes_per_s < 1e6  ? "too small"
+           : *bytes_per_s > 1e14 ? "too large"
+                                 : NULL;
+}
+
+const struct pcs_key_type pcs_key_bandwidth = {.allowed = "a data rate from 1MBps to 100TBps",
+                                               .example = "13.2GBps or 100Gbps",
+                                               .number = read_bandwidth,
+                                               .unit = "Bps"};
+
 const struct pcs_key_type pcs_key_number = {
     .allowed = "a plain number", .number = pcs_quantity_number, .unit = ""};
 

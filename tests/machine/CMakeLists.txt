@@ -28,3 +28,7 @@ pcs_add_criterion_test(machine agreement PARTS machine SANITIZED_LONG TIMEOUT 30
   SOURCES agreement.c facts.c LIBS pcs_simulate pcs_built_in)
 add_dependencies(machine_agreement pcollsim-rank)
 pcs_add_criterion_test(machine gpus PARTS platforms SOURCES gpus.c LIBS pcs_simulate pcs_built_in)
+pcs_add_criterion_test(machine sharing PARTS machine SANITIZED_LONG
+  SOURCES sharing.c LIBS pcs_built_in GSL::gsl)
+pcs_add_criterion_test(machine node_limit PARTS platforms
+  SOURCES node_limit.c LIBS pcs_simulate pcs_built_in)

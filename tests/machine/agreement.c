@@ -149,6 +149,10 @@ static const struct chosen near[] = {
     {32, 10, "kind: solo, bytes: 1MiB", "platform: {model: fat-tree, reduced: leaf-up, reduced_links: 1, reduced_to: 0.3}\n" EXPONENTIAL},
     {12, 20, "kind: solo, bytes: 64KiB", "platform: {slow_hosts: 3, slow_factor: 2}\n" EQUAL},
     {12, 10, "kind: solo, bytes: 16MiB", "platform: {scale: 64}\n" EXPONENTIAL},
+    {20, 10, "kind: solo, bytes: 1MiB", "platform: {preset: archer-like}\nplacement: random\n" EXPONENTIAL},
+    {18, 10, "kind: majority, bytes: 1MiB", "platform: {model: flat, ranks_per_node: 2, node_bandwidth: 12GBps}\n" EXPONENTIAL},
+    {24, 10, "kind: sync, bytes: 4MiB", "platform: {rendering: minimal, groups: 3, chassis: 2, routers: 2, nodes: 2, node_bandwidth: 8GBps}\n" SHORT},
+    {12, 10, "kind: solo, bytes: 16MiB", "platform: {scale: 64, node_bandwidth: 9GBps}\n" EXPONENTIAL},
     /* training */
     {8, 20, "kind: solo", "train: {model: softmax}\n" EXPONENTIAL},
     {5, 20, "kind: majority, model_sync_period: 6", "train: {model: perceptron, dimensions: 16}\n" SHORT},

@@ -149,9 +149,10 @@ static const char *draw_word(gsl_rng *rng, const struct pcs_key *key)
 
 static void add_setting(gsl_rng *rng, const struct pcs_key *key, struct pcs_words *settings)
 {
-    const char *unit = key->type == &pcs_key_per_byte  ? "ns"
-                       : key->type == &pcs_key_seconds ? ONE_OF(rng, "us", "ms")
-                                                       : "";
+    const char *unit = key->type == &pcs_key_per_byte    ? "ns"
+                       : key->type == &pcs_key_bandwidth ? "GBps"
+                       : key->type == &pcs_key_seconds   ? ONE_OF(rng, "us", "ms")
+                                                         : "";
     struct pcs_phrase value = {""};
 
     if (key->type == &pcs_key_delay)

@@ -1,4 +1,4 @@
-# Does it hold on another network? Both renderings of Aries, which bracket what adaptive routing does,
+# Does it hold on another network? Both renderings of Aries, with ideal and with minimal routing,
 # and fat trees of 128 ranks with full, half and a quarter of the bandwidth above the leaves.
 #
 scenario:

@@ -93,7 +93,7 @@ static void load_links(const struct pcs_exchange *x, const struct pcoll_schedule
         struct pcs_message_costs costs;
         struct pcs_route route;
         pcs_network_costs(x->network, pcs_network_way(x->network, from, to), bytes, &costs);
-        pcs_network_route(x->network, from, to, &route);
+        pcs_network_shared_route(x->network, from, to, &route);
         for (int hop = 0; hop < route.links_n; hop++)
             loads[route.links[hop]] += leg->steps_n * (double)bytes / costs.bandwidth_factor;
     }

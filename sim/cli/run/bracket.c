@@ -88,7 +88,8 @@ static int print(const struct bracket *bracket)
         else
             pcs_text_table_put(&table, "-");
     }
-    puts("The real network is between both: trust what holds in both columns.\n");
+    puts("The renderings differ only in their routing, and a real network can be slower than both\n"
+         "(docs/networks.md). Distrust a conclusion that holds in one column only.\n");
     return pcs_text_table_write(&table, false, stdout) < 0 ? PCS_EXIT_FAILED : PCS_EXIT_GOOD;
 }
 

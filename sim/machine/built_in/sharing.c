@@ -109,8 +109,12 @@ static void set_level(struct pcs_traffic *traffic, struct pcs_flow *flow, double
     if (flow->has_moved)
         return;
     flow->has_moved = true;
-    flow->next_moved = traffic->moved;
-    traffic->moved = flow;
+    flow->next_moved = NULL;
+    if (traffic->moved)
+        traffic->last_moved->next_moved = flow;
+    else
+        traffic->moved = flow;
+    traffic->last_moved = flow;
 }
 
 static bool make_room(struct pcs_traffic *traffic)

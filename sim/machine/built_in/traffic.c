@@ -23,7 +23,8 @@ int pcs_traffic_init(struct pcs_traffic *traffic, const struct pcs_network *netw
         .kernel = {.settle = pcs_sharing_settle},
         .network = network,
         .wires = calloc((size_t)n, sizeof *traffic->wires),
-        .flow_bytes = sizeof(struct pcs_flow) + PCS_ROUTE_LINKS_MAX * sizeof(struct pcs_lane),
+        .flow_bytes = sizeof(struct pcs_flow) +
+                      (size_t)pcs_network_shared_links_max(network) * sizeof(struct pcs_lane),
         .arrive = arrive,
     };
     if (!traffic->wires)
@@ -128,7 +129,7 @@ void pcs_traffic_start(struct pcs_traffic *traffic, struct pcs_flow *flow, int f
                        double bytes, const struct pcs_message_costs *costs)
 {
     struct pcs_route route;
-    pcs_network_route(traffic->network, from, to, &route);
+    pcs_network_shared_route(traffic->network, from, to, &route);
     double latency_s = 0, weight = 0;
     *flow = (struct pcs_flow){.event = {.happen = share},
                               .left = bytes / costs->bandwidth_factor,

@@ -61,7 +61,8 @@ struct pcs_traffic {
     void (*arrive)(struct pcs_traffic *traffic, struct pcs_flow *flow);
     struct pcs_bundle *bundles, *spare_bundles; /**< NULL until a route has been crowded */
     /* Since rates were found last: */
-    struct pcs_flow *started, *moved;
+    struct pcs_flow *started;
+    struct pcs_flow *moved, *last_moved;     /**< whose level has changed, in that order */
     struct pcs_wire *changed, *last_changed; /**< a queue */
     uint32_t turn;                           /**< how often they were */
     struct pcs_claim *claims;                /**< room for the flows of one link */

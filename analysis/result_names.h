@@ -14,6 +14,9 @@
 #define PCS_MODEL_SYNCS_CSV "model_syncs.csv"
 #define PCS_SPARSE_CSV "sparse.csv"
 #define PCS_TRAINING_CSV "training.csv"
+#define PCS_MESSAGES_CSV "messages.csv"
+#define PCS_LINKS_CSV "links.csv"
+#define PCS_BREAKDOWN_CSV "breakdown.csv"
 #define PCS_PLATFORM_XML "platform.xml"
 #define PCS_HOSTS_TXT "hosts.txt"
 

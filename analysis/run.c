@@ -145,6 +145,8 @@ static int read_folder(struct pcs_run *run, struct pcs_yaml_keys *scenario, bool
     const bool has_all = strcmp(pcs_yaml_text(scenario, "output.sample", "1"), "1") == 0;
     run->has_steps = has_all && strcmp(trace, "steps") == 0;
     run->has_rounds = has_all && strcmp(trace, "summary") != 0;
+    run->has_messages = strcmp(pcs_yaml_text(scenario, "output.messages", ""), "true") == 0 &&
+                        !is_partial && pcs_result_has_file(run->path, PCS_MESSAGES_CSV);
     if (is_partial)
         run->lacks = "unfinished: the figures of its summary.csv";
     else if (!run->has_steps && !run->table)

@@ -23,6 +23,7 @@ struct pcs_run {
     int buckets;
     bool is_real;               /**< not simulated: the same run again has other figures */
     bool has_steps, has_rounds; /**< there are steps.csv and rounds.csv with all rows */
+    bool has_messages;          /**< there is a messages.csv */
     const char *lacks;          /**< what the folder does not hold, for a reader; "" */
     struct pcs_metrics metrics; /**< empty before pcs_run_measure() */
 
@@ -99,6 +100,9 @@ int pcs_run_steps_open(const struct pcs_run *run, struct pcs_run_trace *trace,
                        struct pcs_error *error);
 int pcs_run_rounds_open(const struct pcs_run *run, struct pcs_run_trace *trace,
                         struct pcs_error *error);
+/** The same for any file of rows in a folder, to be read with pcs_rows_next(). */
+int pcs_run_trace_open(const char *folder, const char *file, const struct pcs_column *columns,
+                       struct pcs_run_trace *trace, struct pcs_error *error);
 void pcs_run_trace_close(struct pcs_run_trace *trace);
 
 /** Read the next row. What is not of this run is refused. Blocks. @return 1; 0 at the end; -1 */

@@ -9,13 +9,12 @@
 #include "analysis/run.h"
 #include "sim/text/stream.h"
 
-static int open_trace(const struct pcs_run *run, const char *file, const struct pcs_column *columns,
-                      struct pcs_run_trace *trace, struct pcs_error *error)
+int pcs_run_trace_open(const char *folder, const char *file, const struct pcs_column *columns,
+                       struct pcs_run_trace *trace, struct pcs_error *error)
 {
-    trace->run = run;
     trace->columns = columns;
     trace->rows_n = 0;
-    trace->name = pcs_result_file_path(run->path, file);
+    trace->name = pcs_result_file_path(folder, file);
     trace->in = pcs_text_open(trace->name.text);
     if (!trace->in)
         return pcs_error_set(error, "%s: %s", trace->name.text, strerror(errno));
@@ -30,13 +29,15 @@ int pcs_run_steps_open(const struct pcs_run *run, struct pcs_run_trace *trace,
         *trace = (struct pcs_run_trace){.run = run};
         return 0;
     }
-    return open_trace(run, PCS_STEPS_CSV, pcs_steps_columns, trace, error);
+    trace->run = run;
+    return pcs_run_trace_open(run->path, PCS_STEPS_CSV, pcs_steps_columns, trace, error);
 }
 
 int pcs_run_rounds_open(const struct pcs_run *run, struct pcs_run_trace *trace,
                         struct pcs_error *error)
 {
-    return open_trace(run, PCS_ROUNDS_CSV, pcs_rounds_columns, trace, error);
+    trace->run = run;
+    return pcs_run_trace_open(run->path, PCS_ROUNDS_CSV, pcs_rounds_columns, trace, error);
 }
 
 void pcs_run_trace_close(struct pcs_run_trace *trace)

@@ -3,7 +3,7 @@
  *
  * There are three processes: the ranks and their helpers, whose threads are ranks times buckets,
  * since calls of different buckets can overlap; and the rounds, whose threads are buckets. Rounds,
- * which may overlap each other, are asynchronous events.
+ * which may overlap each other, are asynchronous events. So are the messages, in a fourth process.
  */
 #include "analysis/timeline_json.h"
 
@@ -15,7 +15,7 @@
 #include "analysis/round_table.h"
 #include "sim/text/utf8.h"
 
-enum { RANKS, ROUNDS, HELPERS };
+enum { RANKS, ROUNDS, HELPERS, MESSAGES };
 
 /** Microseconds, rounded to nanoseconds: spans that follow each other still do. */
 static double rounded(double time_s)
@@ -105,6 +105,55 @@ static int put_steps(const struct pcs_run *run, struct pcs_round_table *rounds, 
     return rc;
 }
 
+/** Write the inside of a JSON string. Bytes that are not UTF-8 become question marks. */
+static void put_text(const char *text, FILE *out)
+{
+    while (*text) {
+        const int length = pcs_utf8_length(text);
+        if (length == 0)
+            fputc('?', out);
+        else if ((unsigned char)*text < 0x20 || *text == '"' || *text == '\\')
+            fprintf(out, "\\u%04x", (unsigned)*text);
+        else
+            fwrite(text, 1, (size_t)length, out);
+        text += length ? length : 1;
+    }
+}
+
+/** Viewers put the asynchronous events of one name on one track, so the name is the sender's. */
+static void put_message(const struct pcs_message_row *row, uint64_t id, FILE *out)
+{
+    for (int is_end = 0; is_end <= 1; is_end++) {
+        fprintf(out,
+                ",\n{\"ph\":\"%c\",\"cat\":\"message\",\"pid\":%d,\"tid\":%d,\"id\":\"m%" PRIu64
+                "\",\"name\":\"from rank %d\",\"ts\":%.3f",
+                is_end ? 'e' : 'b', MESSAGES, row->sender, id, row->sender,
+                rounded(is_end ? row->end_s : row->start_s));
+        if (!is_end) {
+            fprintf(out,
+                    ",\"args\":{\"receiver\":%d,\"round\":%" PRIu32
+                    ",\"bucket\":%d,\"bytes\":%" PRIu64 ",\"alone_us\":%.3f,\"kind\":\"",
+                    row->receiver, row->round, row->bucket, row->bytes, rounded(row->alone_s));
+            put_text(row->kind, out);
+            fputs("\"}", out);
+        }
+        fputc('}', out);
+    }
+}
+
+static int put_messages(const struct pcs_run *run, FILE *out, struct pcs_error *error)
+{
+    struct pcs_run_trace trace;
+    struct pcs_message_row row;
+    int rc = pcs_run_trace_open(run->path, PCS_MESSAGES_CSV, pcs_messages_columns, &trace, error);
+
+    name_process(out, MESSAGES, "messages");
+    while (rc >= 0 && (rc = pcs_rows_next(&trace.csv, trace.columns, &row)) > 0)
+        put_message(&row, trace.rows_n++, out);
+    pcs_run_trace_close(&trace);
+    return rc;
+}
+
 static void put_rounds(const struct pcs_run *run, const struct pcs_round_table *rounds, FILE *out)
 {
     for (int bucket = 0; bucket < run->buckets; bucket++)
@@ -119,21 +168,6 @@ static void put_rounds(const struct pcs_run *run, const struct pcs_round_table *
                     is_end ? 'e' : 'b', ROUNDS, row.bucket, row.bucket, row.round, row.round,
                     rounded(is_end ? row.end_s : row.start_s), row.initiator, row.active, row.stale,
                     row.null);
-    }
-}
-
-/** Write the inside of a JSON string. Bytes that are not UTF-8 become question marks. */
-static void put_text(const char *text, FILE *out)
-{
-    while (*text) {
-        const int length = pcs_utf8_length(text);
-        if (length == 0)
-            fputc('?', out);
-        else if ((unsigned char)*text < 0x20 || *text == '"' || *text == '\\')
-            fprintf(out, "\\u%04x", (unsigned)*text);
-        else
-            fwrite(text, 1, (size_t)length, out);
-        text += length ? length : 1;
     }
 }
 
@@ -153,6 +187,8 @@ int pcs_timeline_json(const struct pcs_run *run, FILE *out, struct pcs_error *er
     put_rounds(run, &rounds, out);
     if (rc == 0 && run->has_steps)
         rc = put_steps(run, &rounds, out, error);
+    if (rc == 0 && run->has_messages)
+        rc = put_messages(run, out, error);
     pcs_round_table_fini(&rounds);
     if (rc < 0)
         return -1;

@@ -77,4 +77,37 @@ const struct pcs_column pcs_training_columns[] = {
     PCS_COLUMN(LOSS, pcs_training_row, "weights_norm", norm),
     {.name = NULL},
 };
+
+const struct pcs_column pcs_messages_columns[] = {
+    PCS_COLUMN(WHOLE, pcs_message_row, "round", round),
+    PCS_COLUMN(INT, pcs_message_row, "sender", sender),
+    PCS_COLUMN(INT, pcs_message_row, "receiver", receiver),
+    PCS_COLUMN(LONG, pcs_message_row, "bytes", bytes),
+    PCS_COLUMN(TIME, pcs_message_row, "start_s", start_s),
+    PCS_COLUMN(TIME, pcs_message_row, "end_s", end_s),
+    PCS_COLUMN(TIME, pcs_message_row, "alone_s", alone_s),
+    PCS_COLUMN(INT, pcs_message_row, "bucket", bucket),
+    PCS_COLUMN(TEXT, pcs_message_row, "kind", kind),
+    {.name = NULL},
+};
+
+const struct pcs_column pcs_links_columns[] = {
+    PCS_COLUMN(TEXT, pcs_link_load_row, "link", link),
+    PCS_COLUMN(TEXT, pcs_link_load_row, "class", link_class),
+    PCS_COLUMN(LONG, pcs_link_load_row, "bytes", bytes),
+    PCS_COLUMN(INT, pcs_link_load_row, "peak_flows", peak_flows),
+    PCS_COLUMN(TIME, pcs_link_load_row, "load_s", load_s),
+    {.name = NULL},
+};
+
+const struct pcs_column pcs_breakdown_columns[] = {
+    PCS_COLUMN(WHOLE, pcs_breakdown_row, "round", round),
+    PCS_COLUMN(INT, pcs_breakdown_row, "rank", rank),
+    PCS_COLUMN(TIME, pcs_breakdown_row, "first_call_s", first_call_s),
+    PCS_COLUMN(TIME, pcs_breakdown_row, "waiting_s", parts_s[PCS_SPENT_WAITING]),
+    PCS_COLUMN(TIME, pcs_breakdown_row, "host_s", parts_s[PCS_SPENT_HOST]),
+    PCS_COLUMN(TIME, pcs_breakdown_row, "transfer_s", parts_s[PCS_SPENT_TRANSFER]),
+    PCS_COLUMN(TIME, pcs_breakdown_row, "contention_s", parts_s[PCS_SPENT_CONTENTION]),
+    {.name = NULL},
+};
 /* clang-format on */

@@ -75,8 +75,44 @@ struct pcs_training_row {
     double norm;                        /**< of that mean */
 };
 
+/** A row of messages.csv. */
+struct pcs_message_row {
+    uint32_t round;
+    int sender, receiver;
+    uint64_t bytes;
+    double start_s, end_s; /**< on the network, without the overheads at its ends */
+    double alone_s;        /**< what it would take if there were no other message */
+    int bucket;
+    const char *kind; /**< block, token, report or model-sync */
+};
+
+/** A row of links.csv: one direction of a link over the whole run. */
+struct pcs_link_load_row {
+    const char *link, *link_class;
+    uint64_t bytes;
+    int peak_flows;
+    double load_s; /**< what its messages would take at its full rate */
+};
+
+enum pcs_round_part {
+    PCS_SPENT_WAITING,
+    PCS_SPENT_HOST,
+    PCS_SPENT_TRANSFER,
+    PCS_SPENT_CONTENTION,
+    PCS_ROUND_PARTS
+};
+
+/** A row of breakdown.csv: the critical path of a round, with all its buckets. */
+struct pcs_breakdown_row {
+    uint32_t round;
+    int rank; /**< that received the last block */
+    double first_call_s;
+    double parts_s[PCS_ROUND_PARTS];
+};
+
 /** Their columns. */
 extern const struct pcs_column pcs_steps_columns[], pcs_rounds_columns[], pcs_syncs_columns[],
-    pcs_phases_columns[], pcs_training_columns[];
+    pcs_phases_columns[], pcs_training_columns[], pcs_messages_columns[], pcs_links_columns[],
+    pcs_breakdown_columns[];
 
 #endif

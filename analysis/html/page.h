@@ -16,6 +16,7 @@
 #define PCS_COLOUR_COMPUTING "comp"
 #define PCS_COLOUR_WAITING "wait"
 #define PCS_COLOUR_COMMUNICATION "comm"
+#define PCS_COLOUR_CONTENTION "cont"
 
 /** What a page says first. */
 struct pcs_page_answer {

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "analysis/report/alike.h"
+#include "sim/text/array.h"
 
 void pcs_report_fini(struct pcs_report *report)
 {
@@ -18,6 +19,7 @@ void pcs_report_fini(struct pcs_report *report)
     pcs_report_groups_fini((struct pcs_report_groups){report->fits, report->fits_n});
     pcs_quantities_fini(&report->quantities);
     pcs_resamples_fini(&report->resamples);
+    free(report->congested);
     free(report->pairs);
     free(report->runs);
     free(report->varied);
@@ -161,6 +163,25 @@ static bool find_differences(const struct pcs_run *a, const struct pcs_run *b, c
     return is_found;
 }
 
+/* The runs of a group have the same output keys, so it is enough to look at the first. */
+static int read_congestion(struct pcs_report *report, int g, struct pcs_error *error)
+{
+    const struct pcs_report_group *group = &report->groups[g];
+    struct pcs_congestion congestion = {.runs_n = 0};
+
+    for (int i = 0; i < group->members_n && (i == 0 || congestion.runs_n > 0); i++) {
+        if (pcs_congestion_add(&congestion, &report->runs[group->members[i]],
+                               &report->options.measure, error) < 0)
+            return -1;
+    }
+    if (congestion.runs_n == 0)
+        return 0;
+    if (PCS_GROW(report->congested, report->congested_n) < 0)
+        return pcs_error_set(error, "out of memory");
+    report->congested[report->congested_n++] = (struct pcs_group_congestion){g, congestion};
+    return 0;
+}
+
 int pcs_report_finish(struct pcs_report *report, struct pcs_error *error)
 {
     const char *by = report->options.by;
@@ -193,6 +214,7 @@ int pcs_report_finish(struct pcs_report *report, struct pcs_error *error)
         }
         if (pcs_report_pool(report, group) < 0)
             return pcs_error_set(error, "out of memory");
+        rc = read_congestion(report, g, error);
     }
     if (*report->mixed)
         report->mixed[strlen(report->mixed) - 1] = '\0'; /* the last comma */

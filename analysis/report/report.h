@@ -4,6 +4,7 @@
 #ifndef PCS_ANALYSIS_REPORT_H
 #define PCS_ANALYSIS_REPORT_H
 
+#include "analysis/congestion/congestion.h"
 #include "analysis/labels/quantities.h"
 #include "analysis/measure/measure.h"
 
@@ -46,6 +47,12 @@ struct pcs_report {
     struct pcs_report_pair *pairs;    /**< for each run */
     struct pcs_quantities quantities; /**< the varied times and sizes of each run */
     struct pcs_resamples resamples;
+    /** The groups whose runs recorded their messages. */
+    struct pcs_group_congestion {
+        int group;
+        struct pcs_congestion congestion;
+    } * congested;
+    int congested_n;
 };
 
 void pcs_report_fini(struct pcs_report *report);

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "analysis/html/timelines.h"
+#include "analysis/report/congestion_view.h"
 #include "analysis/report/figure_text.h"
 #include "analysis/report/report_view.h"
 
@@ -381,6 +382,7 @@ static void subject_of(const struct pcs_report *report, char text[PCS_VIEW_TEXT_
 int pcs_report_page(const struct pcs_report *report, FILE *out)
 {
     struct pcs_report_view view;
+    struct pcs_congestion_view congestion;
     char subject[PCS_VIEW_TEXT_SIZE];
 
     if (pcs_report_view_make(report, &view) < 0) {
@@ -397,6 +399,8 @@ int pcs_report_page(const struct pcs_report *report, FILE *out)
     put_front(report, &view, view.headline, out);
     pcs_page_caveats(out, view.minor.items);
     put_timelines(report, &view, out);
+    if (pcs_congestion_view_make(report, &view, &congestion))
+        pcs_congestion_view_page(&congestion, out);
     put_prices(report, &view, out);
     put_assumptions(report, out);
     put_figures(report, &view, out);

@@ -12,7 +12,7 @@ target_link_libraries(pcs_estimate PUBLIC pcs_rounds)
 
 # ... as a function, on the built-in machine, under smpirun or under mpiexec. Who links it links pcs_built_in,
 # too.
-file(GLOB sources CONFIGURE_DEPENDS *.c)
+file(GLOB sources CONFIGURE_DEPENDS *.c messages/*.c)
 pcs_add_library(pcs_simulate ${sources}
   launch/child.c launch/launch.c launch/mpiexec.c launch/shell_word.c launch/smpirun.c)
 target_compile_definitions(pcs_simulate PRIVATE PCS_SMPIRUN="${SMPI_SMPIRUN}")
@@ -20,7 +20,8 @@ target_link_libraries(pcs_simulate PUBLIC pcs_app pcs_platforms pcs_estimate)
 
 # The program of a rank under SimGrid's SMPI.
 if(SMPI_FOUND)
-  smpi_add_program(pcollsim-rank launch/rank_main.c launch/actual_platform.c launch/smpi_command.c)
+  smpi_add_program(pcollsim-rank launch/rank_main.c launch/actual_platform.c launch/rank_progress.c
+    launch/smpi_command.c)
   set_target_properties(pcollsim-rank PROPERTIES LIBRARY_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
   target_link_libraries(pcollsim-rank PRIVATE pcs_estimate pcs_machine_smpi pcs_warnings pcs_sanitizer)
 endif()

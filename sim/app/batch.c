@@ -12,6 +12,7 @@
 #include "sim/text/memory.h"
 
 #define THREADS_MAX 1024
+#define SHARE_UNITS 0x1p60
 
 struct progress {
     const struct pcs_batch *batch;
@@ -35,6 +36,25 @@ static void *work(void *argument)
     return NULL;
 }
 
+void pcs_batch_share_add(struct pcs_batch_share *share, double more)
+{
+    share->units += (uint64_t)(more * SHARE_UNITS);
+}
+
+static void show(const struct progress *p, double seconds, struct pcs_progress_status *status)
+{
+    const struct pcs_batch *batch = p->batch;
+
+    *status = (struct pcs_progress_status){
+        .done = p->done,
+        .n = batch->n,
+        .share = batch->share ? (double)batch->share->units / SHARE_UNITS : 0,
+        .seconds = seconds,
+        .shown_s = status->seconds};
+    if (batch->display.update)
+        batch->display.update(batch->display.context, status);
+}
+
 int pcs_processors(void)
 {
     cpu_set_t set;
@@ -50,6 +70,7 @@ static int watch(struct progress *p, const sigset_t *held)
     const struct pcs_batch_display *display = &p->batch->display;
     const struct timespec second = {.tv_sec = 1};
     const time_t begin = time(NULL);
+    struct pcs_progress_status status = {.seconds = 0};
     int signal = 0, got = 0;
 
     while (p->at_work > 0 || got != SIGALRM) {
@@ -57,8 +78,7 @@ static int watch(struct progress *p, const sigset_t *held)
             signal = got;
             p->stop = true;
         }
-        if (display->update)
-            display->update(display->context, p->done, p->batch->n, difftime(time(NULL), begin));
+        show(p, difftime(time(NULL), begin), &status);
         got = sigtimedwait(held, NULL, &second);
     }
     if (display->end)

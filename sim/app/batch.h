@@ -7,19 +7,30 @@
 #include <stdatomic.h>
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
+
+#include "sim/text/progress_line.h"
 
 /** Is called on the thread that runs the batch. Zero-initialised, it shows nothing. */
 struct pcs_batch_display {
     /** Is called about once per second. */
-    void (*update)(const void *context, size_t done, size_t n, double seconds);
+    void (*update)(const void *context, const struct pcs_progress_status *status);
     void (*end)(const void *context);
     const void *context;
 };
+
+/** The share of a batch that is done, to which the threads add. It starts at zero. */
+struct pcs_batch_share {
+    _Atomic uint64_t units;
+};
+
+void pcs_batch_share_add(struct pcs_batch_share *share, double more);
 
 struct pcs_batch {
     size_t n;    /**< pieces */
     int threads; /**< at once; 0: one for each processor that we may use */
     struct pcs_batch_display display;
+    const struct pcs_batch_share *share; /**< NULL: no remaining time is shown */
     /** Do piece @p i; on several threads at once, in any order. Ends soon once @p stop is true. */
     void (*work)(void *context, size_t i, const atomic_bool *stop);
     void *context;

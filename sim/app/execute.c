@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "sim/app/estimate/blocks.h"
 #include "sim/app/estimate/estimate.h"
 #include "sim/app/launch/smpirun.h"
 #include "sim/app/results/result_folder.h"
@@ -9,6 +10,9 @@
 
 /* A platform file can take 5 KB per rank, so large runs get one only if SMPI needed it. */
 #define PLATFORM_FILE_RANKS_MAX 1024
+
+#define MESSAGE_ROW_BYTES 85
+#define LARGE_FILE_BYTES 1e9
 
 void pcs_machine_check_environment(enum pcs_simulator machine, const struct pcs_notices *notices)
 {
@@ -22,6 +26,34 @@ void pcs_machine_check_environment(enum pcs_simulator machine, const struct pcs_
     }
 }
 
+struct watched_run {
+    const struct pcs_execution *execution;
+    double share; /* of the run, as far as it has been added to that of the batch */
+};
+
+static void advance(void *context, double share)
+{
+    struct watched_run *run = context;
+
+    pcs_batch_share_add(run->execution->share, run->execution->weight * (share - run->share));
+    run->share = share;
+}
+
+static enum pcs_status simulate_watched(struct pcs_execution *e, struct pcs_recorder *recorder)
+{
+    struct watched_run run = {.execution = e};
+    struct pcs_run_progress progress = {.tell = advance, .context = &run, .scenario = e->scenario};
+
+    if (e->share) {
+        progress.expected_blocks = pcs_estimate_blocks(e->scenario);
+        recorder->progress = &progress;
+    }
+    const enum pcs_status status = pcs_simulate_on(e->machine, e->scenario, recorder, &e->error);
+    pcs_progress_set(recorder->progress, 1);
+    recorder->progress = NULL;
+    return status;
+}
+
 static enum pcs_status simulate(struct pcs_execution *e, struct pcs_recorder *recorder,
                                 const atomic_bool *stop)
 {
@@ -30,7 +62,7 @@ static enum pcs_status simulate(struct pcs_execution *e, struct pcs_recorder *re
     recorder->stop = pcs_time_limit_start(&limit, e->time_limit_s, stop, &e->error);
     if (!recorder->stop)
         return PCS_FAILED;
-    enum pcs_status status = pcs_simulate_on(e->machine, e->scenario, recorder, &e->error);
+    enum pcs_status status = simulate_watched(e, recorder);
     recorder->stop = NULL;
     if (pcs_time_limit_end(&limit) && status != PCS_OK) {
         pcs_error_set(&e->error, "it took longer than the time limit of %g s", e->time_limit_s);
@@ -106,6 +138,17 @@ static enum pcs_status simulate_into(struct pcs_execution *e, struct pcs_recorde
     return status;
 }
 
+static void warn_of_messages(const struct pcs_execution *e)
+{
+    const double bytes = MESSAGE_ROW_BYTES * pcs_estimate_blocks(e->scenario) / e->scenario->sample;
+
+    if (bytes >= LARGE_FILE_BYTES)
+        pcs_notify(&e->notices,
+                   "note: " PCS_MESSAGES_CSV
+                   " will take about %.2g GB; output.sample or fewer steps make it smaller",
+                   bytes / 1e9);
+}
+
 void pcs_execute(struct pcs_execution *e, const atomic_bool *stop)
 {
     struct pcs_result_folder result;
@@ -126,6 +169,8 @@ void pcs_execute(struct pcs_execution *e, const atomic_bool *stop)
         return;
     if (result.folder.is_unlocked && e->warns_of_locks)
         pcs_notify(&e->notices, PCS_FOLDER_UNLOCKED_WARNING, e->folder);
+    if (e->scenario->has_messages)
+        warn_of_messages(e);
     e->status = simulate_into(e, &result.recorder, stop);
     if (e->status == PCS_OK)
         e->status = publish(e, &result);

@@ -5,6 +5,7 @@
 #ifndef PCS_APP_EXECUTE_H
 #define PCS_APP_EXECUTE_H
 
+#include "sim/app/batch.h"
 #include "sim/app/simulate.h"
 #include "sim/text/memory.h"
 #include "sim/text/notice.h"
@@ -19,6 +20,8 @@ struct pcs_execution {
     double time_limit_s; /**< of real time; 0: none */
     struct pcs_memory_limit memory; /**< zero: as pcs_memory_available() says */
     struct pcs_notices notices;
+    struct pcs_batch_share *share; /**< of a batch, which grows as the run goes on; or NULL */
+    double weight;                 /**< what the whole run adds to that share */
 
     enum pcs_status status;
     struct pcs_error error; /**< if the status is not PCS_OK */

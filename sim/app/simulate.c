@@ -7,6 +7,7 @@
 #include "platforms/network.h"
 #include "sim/app/launch/launch.h"
 #include "sim/app/launch/smpirun.h"
+#include "sim/app/messages/message_log.h"
 #include "sim/app/rank/simulation.h"
 #include "sim/app/rounds/machine.h"
 #include "sim/machine/built_in.h"
@@ -27,6 +28,27 @@ static void run_rank(void *simulation, struct pcoll_host *host)
     pcs_simulation_rank(simulation, host);
 }
 
+static enum pcs_status run_placed(struct pcs_simulation *sim, struct pcs_built_in machine,
+                                  struct pcs_error *error)
+{
+    struct pcs_message_log *log = NULL;
+    if (sim->scenario->has_messages && sim->recorder->row) {
+        log = pcs_message_log_create(sim, machine.network, machine.places);
+        if (!log)
+            return PCS_FAIL(error, "out of memory");
+        machine.observer = pcs_message_log_observer(log);
+    }
+    enum pcs_status status = pcs_built_in_run(&machine, error->text, sizeof error->text) == 0
+                                 ? pcs_simulation_finish(sim, error)
+                                 : PCS_FAILED;
+    if (status == PCS_OK && log && !pcs_message_log_finish(log)) {
+        status = PCS_FAIL(error, "out of memory");
+        errno = ENOMEM;
+    }
+    pcs_message_log_destroy(log);
+    return status;
+}
+
 static enum pcs_status run(struct pcs_simulation *sim, struct pcs_error *error)
 {
     const struct pcs_scenario *s = &sim->scaled;
@@ -38,11 +60,8 @@ static enum pcs_status run(struct pcs_simulation *sim, struct pcs_error *error)
                                          .body = run_rank,
                                          .argument = sim,
                                          .stop = sim->recorder->stop};
-    enum pcs_status status = PCS_FAILED;
-    if (!places)
-        pcs_error_set(error, "platform: %s", strerror(errno));
-    else if (pcs_built_in_run(&machine, error->text, sizeof error->text) == 0)
-        status = pcs_simulation_finish(sim, error);
+    const enum pcs_status status =
+        places ? run_placed(sim, machine, error) : PCS_FAIL(error, "platform: %s", strerror(errno));
     if (status != PCS_OK)
         pcs_error_blame(error, errno);
     free(places);
@@ -101,6 +120,8 @@ enum pcs_status pcs_simulator_check(enum pcs_simulator simulator,
         pcs_error_set(error, "%s needs the machine smpi", find_lack(scenario));
         return PCS_BAD_INPUT;
     }
+    if (simulator != PCS_ON_BUILT_IN && scenario->has_messages)
+        return PCS_REFUSE(error, PCS_MESSAGES_REFUSAL, pcs_simulator_name(simulator));
     if (simulator == PCS_ON_ROUNDS && pcs_rounds_find_unsupported(scenario)) {
         pcs_error_set(error, "the rounds machine does not cover %s; use --machine %s",
                       pcs_rounds_find_unsupported(scenario),

@@ -23,23 +23,21 @@ struct pcs_notices pcs_cli_notices(const char *command)
     return (struct pcs_notices){print_message, command};
 }
 
-static void print_progress(const void *noun, size_t done, size_t n, double seconds)
+static void print_progress(const void *noun, const struct pcs_progress_status *status)
 {
-    if (noun)
-        fprintf(stderr, "\r%zu of %zu %s, %.0f s ", done, n, (const char *)noun, seconds);
-    else
-        fprintf(stderr, "\rrunning, %.0f s ", seconds);
+    pcs_progress_line_write(status, noun, isatty(STDERR_FILENO), stderr);
 }
 
 static void erase_progress(const void *noun)
 {
     (void)noun;
-    fputs("\r\033[K", stderr);
+    if (isatty(STDERR_FILENO))
+        pcs_progress_line_erase(stderr);
 }
 
 struct pcs_batch_display pcs_cli_progress(const char *noun, bool is_quiet)
 {
-    if (is_quiet || !isatty(STDERR_FILENO))
+    if (is_quiet)
         return (struct pcs_batch_display){.update = NULL};
     return (struct pcs_batch_display){print_progress, erase_progress, noun};
 }

@@ -15,8 +15,8 @@ int pcs_cli_exit_code(const char *command, enum pcs_status status, const struct 
 struct pcs_notices pcs_cli_notices(const char *command);
 
 /**
- * @param noun  for the pieces of work, such as "runs"; NULL shows only the time; borrowed
- * @return a display of one line, which stays silent if @p is_quiet or if stderr is not a terminal
+ * @param noun  for the pieces of work, such as "runs"; NULL for a single one; borrowed
+ * @return a display for a terminal or a log, which stays silent if @p is_quiet
  */
 struct pcs_batch_display pcs_cli_progress(const char *noun, bool is_quiet);
 

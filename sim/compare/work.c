@@ -186,6 +186,7 @@ static void add_settings(struct pcs_compare_job *job)
         pcs_words_add(&job->settings, "platform=%s",
                       request->platform ? request->platform : "{preset: " PCS_COMPARE_PLATFORM "}");
     pcs_words_add(&job->settings, "barrier=false");
+    pcs_words_add(&job->settings, "output.messages=false");
     pcs_words_add(&job->settings, "steps=%d", STEPS_READ);
     pcs_words_add(&job->settings, "warmup=0");
     pcs_words_add(&job->settings, "collective.kind=sync");

@@ -11,6 +11,7 @@
 #include <stdatomic.h>
 
 #include "platforms/network.h"
+#include "sim/machine/observer.h"
 #include "sim/pcoll/net/host.h"
 
 struct pcs_built_in {
@@ -20,7 +21,8 @@ struct pcs_built_in {
     /** The program of each rank. */
     void (*body)(void *argument, struct pcoll_host *host);
     void *argument;
-    const atomic_bool *stop; /**< ends the run once it is true; or NULL; borrowed */
+    const atomic_bool *stop;             /**< ends the run once it is true; or NULL; borrowed */
+    const struct pcs_observer *observer; /**< or NULL; borrowed */
     /** For tests: unless it is 0, actors that can go on at one instant do so in an order drawn by
         it. Results do not depend on that. */
     uint64_t shuffle;

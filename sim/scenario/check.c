@@ -264,6 +264,12 @@ static int check_gradient(const struct subject *subject)
          "collective.sparse selects from a whole gradient; expected false"},
         {c->model_sync_period > 0 && is_sparse, "collective.model_sync_period",
          "not available with collective.sparse; expected 0"},
+        {is_mpi && s->has_messages, "output.messages",
+         "kind mpi runs under SMPI, which does not show its messages; expected false, or kind sync "
+         "with collective.in_place"},
+        {s->platform.model == PCS_PLATFORM_FILE && s->has_messages, "output.messages",
+         "platform.file runs under SMPI, which does not show its messages; expected false, or a "
+         "platform.model"},
         {is_mpi && c->flush, "collective.flush",
          "kind mpi leaves nothing to flush; expected false"},
         {is_mpi && s->platform.model == PCS_PLATFORM_FAT_TREE && s->platform.node_bytes_per_s > 0,

@@ -407,6 +407,9 @@ static const struct pcs_key keys[] = {
     {KEY("output.sample", count, sample), .standard = "1", .min = 1, .max = INT_MAX,
      .is_printed = PCS_IF_SAMPLE,
      .help = "traces keep every n-th step and round; the summary covers all of them"},
+    {KEY("output.messages", choice, has_messages), OMITTED_DEFAULT("false"), .names = pcs_truths,
+     .help = "whether to record every message, the load of each link and what each round spent its "
+             "time on; built-in machine only"},
     {.path = NULL},
 };
 /* clang-format on */

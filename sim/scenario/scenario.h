@@ -157,9 +157,10 @@ struct pcs_scenario {
     bool skips_times;
     struct pcs_costs costs;
     enum pcs_trace trace;
-    uint32_t sample; /**< traces have the rows of each such step and round, from 0 on; 1 = all */
-    char *left_out;  /**< for the user: a line for each key of the file that does not apply any more
-                        because of an override, and for measured times that are repeated; or NULL */
+    uint32_t sample;   /**< traces have the rows of each such step and round, from 0 on; 1 = all */
+    bool has_messages; /**< the result has messages.csv, links.csv and breakdown.csv */
+    char *left_out; /**< for the user: a line for each key of the file that does not apply any more
+                       because of an override, and for measured times that are repeated; or NULL */
     char *data_notes;       /**< those of these lines that cast doubt on its data files; or NULL */
     bool has_auto_schedule; /**< the schedule was `auto` before loading resolved it */
     /** The numbers and words that platform.preset supplies, before the scenario's own keys. */

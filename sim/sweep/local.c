@@ -18,6 +18,8 @@ struct work {
     const struct pcs_planned_run **runs;
     struct pcs_rows rows;
     atomic_bool has_changed_input;
+    struct pcs_batch_share share;
+    double weight; /* of all selected runs */
 
     pthread_mutex_t mutex;
     pthread_cond_t memory_released;
@@ -81,6 +83,8 @@ static void run_scenario(struct work *work, const struct pcs_planned_run *run,
                                       .memory = work->limit,
                                       .is_secondary = !work->plan->needs_folders,
                                       .notices = work->request->notices,
+                                      .share = &work->share,
+                                      .weight = run->weight / work->weight,
                                       .time_limit_s = work->request->time_limit_s};
 
     execute_within_budget(work, &execution, stop);
@@ -120,14 +124,17 @@ static enum pcs_status run_batch(struct work *work, int *signal, struct pcs_erro
     const struct pcs_notices *notices = &work->request->notices;
     struct pcs_batch batch = {.threads = (int)work->request->jobs,
                               .display = work->request->display,
+                              .share = &work->share,
                               .work = do_run,
                               .context = work};
     enum pcs_simulator other_machine = PCS_ON_SMPI;
 
     for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
-        if (run->is_selected)
-            work->runs[batch.n++] = run;
-        if (run->is_selected && run->machine != PCS_ON_SMPI)
+        if (!run->is_selected)
+            continue;
+        work->runs[batch.n++] = run;
+        work->weight += run->weight;
+        if (run->machine != PCS_ON_SMPI)
             other_machine = run->machine;
     }
     pcs_machine_check_environment(other_machine, notices);

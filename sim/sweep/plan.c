@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/app/estimate/cost.h"
 #include "sim/app/launch/smpirun.h"
 #include "sim/sweep/sweep_folder.h"
 #include "sim/text/array.h"
@@ -207,6 +208,7 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t index,
         pcs_scenario_fini(&scenario);
         return refuse(plan, index);
     }
+    plan->writes_folders |= scenario.has_messages;
     tell_once(scenario.left_out, told, &request->notices);
     const enum pcs_simulator usual = pcs_simulator_for(&scenario);
     struct pcs_planned_run model = {.data = pcs_data_digest(&scenario),
@@ -214,6 +216,7 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t index,
                                     .is_default_machine = !machine || *machine == usual,
                                     .trains = scenario.train.model != PCS_TRAIN_NONE,
                                     .has_barrier = scenario.barrier};
+    model.weight = pcs_estimate_weight(&scenario, model.machine);
     for (uint64_t i = 0; rc == 0 && i < plan->sweep->repeat; i++) {
         model.index = index + i;
         rc = add(plan, &model, &scenario);

@@ -55,6 +55,7 @@ struct pcs_planned_run {
     bool is_default_machine, trains, has_barrier;
     uint64_t index; /**< of its combination */
     uint64_t seed;
+    double weight;       /**< its rough cost, for the display of progress */
     const char **values; /**< of the keys that vary */
 
     /* Two runs of release 0.1.0 can be one run today. It is done once, but keeps both rows. */

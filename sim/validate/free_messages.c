@@ -30,8 +30,12 @@ static enum pcs_status run_built_in(struct pcs_simulation *simulation, struct pc
                                                .between = times};
     struct pcs_network *network = pcs_network_create(&one_node, ranks);
     int *places = network ? pcs_placement_places(&one_node, PCS_PLACEMENT_BLOCK, ranks) : NULL;
-    const struct pcs_built_in machine = {
-        ranks, network, places, run_rank, simulation, simulation->recorder->stop, 0};
+    const struct pcs_built_in machine = {.ranks = ranks,
+                                         .network = network,
+                                         .places = places,
+                                         .body = run_rank,
+                                         .argument = simulation,
+                                         .stop = simulation->recorder->stop};
     enum pcs_status status = places ? PCS_FAILED : PCS_FAIL(error, "out of memory");
 
     if (places && pcs_built_in_run(&machine, error->text, sizeof error->text) == 0)

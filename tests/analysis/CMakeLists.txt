@@ -4,7 +4,7 @@ pcs_add_script_test(analysis metrics PARTS report TIMEOUT 600)
 pcs_add_script_test(analysis plots PARTS report TIMEOUT 900)
 pcs_add_script_test(analysis outputs PARTS workloads report TIMEOUT 600)
 
-foreach(name agreement findings settings)
+foreach(name agreement findings messages settings)
   add_test(NAME analysis.${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py")
   pcs_declare_test(analysis.${name} PARTS report compare SANITIZED_LONG TIMEOUT 600)
 endforeach()

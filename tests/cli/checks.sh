@@ -13,6 +13,7 @@ call() {
     local expected=$1 code=0
     shift
     "$pcollsim" "$@" > out 2> err || code=$?
+    sed -i '/^progress: /d' err # Whether these lines appear depends on the speed of the computer.
     [ $code = "$expected" ] || {
         fail "pcollsim $*: exit code $code, expected $expected"
         head -5 out err

@@ -59,7 +59,7 @@ static struct fact fact_of(const struct pcs_trace_row *row)
                               bits(t->loss_max), bits(t->distance_mean), bits(t->distance_max),
                               bits(t->norm)},
                              {t->time_s}};
-    case PCS_TRACE_FILES:
+    default:
         break;
     }
     cr_fatal("a row of no trace");

@@ -107,6 +107,17 @@ printf '# OSU MPI Allreduce Latency Test\n# Size Avg Latency(us)\n16777216 2310\
 call 0 platform osu.txt --ranks 16 --benchmark-ranks 16 --benchmark-nodes 4 --describe
 notices 0
 
+check 'platform.node_bandwidth has no effect.*at most 20.4 GB/s' 'node_bandwidth: 21GBps'
+check 'platform.node_bandwidth has no effect.*one host' 'node_bandwidth: 9GBps, ranks_per_node: 64'
+check '' 'node_bandwidth: 20GBps'
+check '' 'preset: archer-like, node_bandwidth: none'
+call 2 platform '{model: fat-tree, node_bandwidth: 9GBps}' --ranks 16 -o limited.xml
+says err 'platform.node_bandwidth on a fat tree: its limiter_link aborts'
+call 2 run job.yaml --set 'platform={model: fat-tree, node_bandwidth: 9GBps}' --machine smpi
+says err 'limiter_link'
+call 2 run job.yaml --set platform.node_bandwidth=0GBps
+says err 'too small; expected a data rate'
+
 call 0 compare '{distribution: lognormal, median: 100ms, sigma: 0.2}' --ranks 8 --gradient 1MB --rules solo --platform mine.yaml
 equal "$(cat out err | grep -c 'platform.taper has no effect')" 1
 

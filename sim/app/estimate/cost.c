@@ -6,6 +6,7 @@
 
 #include <math.h>
 
+#include "sim/app/estimate/blocks.h"
 #include "sim/app/estimate/estimate.h"
 #include "sim/app/rank/mapping.h"
 #include "sim/app/rank/work.h"
@@ -32,15 +33,6 @@
 #define WAITING_STEP_S 20e-9
 #define PARTIAL_STEP_S 60e-9
 #define BOTTLENECK_S 8e-6
-
-/* @return blocks that one rank sends for one bucket */
-static double count_blocks(const struct pcs_scenario *scaled, int bucket)
-{
-    const struct pcs_exchange exchange = {.ranks = scaled->ranks,
-                                          .spec = pcs_map_collective(scaled, bucket)};
-    struct pcs_walk walk;
-    return pcs_exchange_walk(&exchange, &walk) ? walk.steps : 2 * log2(scaled->ranks);
-}
 
 /* @return the mean of the first few compute times of rank 0; 0 when there is no memory */
 static double sample_work_s(const struct pcs_scenario *s)
@@ -94,7 +86,8 @@ struct pcs_cost pcs_estimate_messages(const struct pcs_scenario *scenario,
     const struct pcs_collective_spec *c = &s.collective;
     double per_round = 0;
     for (int bucket = 0; bucket < c->buckets; bucket++)
-        per_round += count_blocks(&s, bucket) + (c->buckets > 1); /* and the helper's wake-up */
+        per_round += pcs_estimate_bucket_blocks(&s, bucket) +
+                     (c->buckets > 1);    /* and the helper's wake-up */
     if (!pcs_kind_waits_for_all(c->kind)) /* a token, and reports on their way up the tree */
         per_round += 1 + (pcs_arrivals_n(&s) - 1.0) / s.ranks * log2(pcs_drawn_n(&s)) / 2;
     const double calls = (double)s.ranks * s.steps;
@@ -105,12 +98,24 @@ struct pcs_cost pcs_estimate_messages(const struct pcs_scenario *scenario,
     return add_memory(cost, memory.all - memory.shared);
 }
 
+double pcs_estimate_weight(const struct pcs_scenario *s, enum pcs_simulator machine)
+{
+    const struct pcs_collective_spec *c = &s->collective;
+    const double calls = (double)s->ranks * s->steps * c->buckets;
+    const double blocks = c->schedule == PCS_SCHEDULE_RING ? 2.0 * s->ranks : 2 * log2(s->ranks);
+    const double messages_s =
+        price_messages(calls / pcs_round_steps(c) * blocks, s->ranks).processor_s;
+    if (machine == PCS_ON_SMPI)
+        return LAUNCH_S + SMPI_SLOWDOWN * messages_s;
+    return START_S + calls * CALL_S + (machine == PCS_ON_BUILT_IN ? messages_s : 0);
+}
+
 struct pcs_cost pcs_estimate_calibration(const struct pcs_scenario *scenario)
 {
     const struct pcs_scenario s = pcs_scaled_scenario(scenario);
     const double ranks = fmin(s.ranks, PCS_PROBE_RANKS);
     const double buckets = fmin(s.collective.buckets, PCS_PROBE_BUCKETS);
-    const double per_round = fmin(ranks * count_blocks(&s, 0), PCS_PROBE_MESSAGES);
+    const double per_round = fmin(ranks * pcs_estimate_bucket_blocks(&s, 0), PCS_PROBE_MESSAGES);
     struct pcs_cost estimate = price_messages((PCS_PROBE_STEPS + buckets) * per_round, ranks);
     estimate.processor_s += s.ranks * BOTTLENECK_S;
     return add_memory(estimate, pcs_estimate_calibration_memory(&s));

@@ -20,6 +20,9 @@ struct pcs_cost {
 struct pcs_cost pcs_estimate_messages(const struct pcs_scenario *scenario,
                                       enum pcs_simulator machine);
 
+/** @return a run's rough share of the time of a sweep, in any unit. It takes no time to compute. */
+double pcs_estimate_weight(const struct pcs_scenario *scenario, enum pcs_simulator machine);
+
 /** @return the cost of one pcs_rounds_calibrate() */
 struct pcs_cost pcs_estimate_calibration(const struct pcs_scenario *scenario);
 

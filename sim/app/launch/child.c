@@ -63,6 +63,8 @@ static int wait_for(const struct pcs_child *child, pid_t pid, struct rusage *use
            (ended < 0 && errno == EINTR)) {
         if (child->stop && *child->stop)
             kill(-pid, SIGKILL);
+        if (child->poll)
+            child->poll(child->context);
         if (child->stop)
             nanosleep(&while_it_runs, NULL);
     }

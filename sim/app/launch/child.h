@@ -8,11 +8,13 @@
 #include <stdbool.h>
 
 struct pcs_child {
-    const char *const *argv; /**< ended by NULL; argv[0] is searched for in PATH */
-    const char *folder;      /**< its working directory; NULL: ours */
-    const atomic_bool *stop; /**< once it is true, the child and all that it started are killed,
-                                also by another thread's word; or NULL */
-    bool keeps_stdout;       /**< its stdout goes to the messages, too */
+    const char *const *argv;     /**< ended by NULL; argv[0] is searched for in PATH */
+    const char *folder;          /**< its working directory; NULL: ours */
+    const atomic_bool *stop;     /**< once it is true, the child and all that it started are killed,
+                                    also by another thread's word; or NULL */
+    void (*poll)(void *context); /**< or NULL; is called often while a child with `stop` runs */
+    void *context;
+    bool keeps_stdout; /**< its stdout goes to the messages, too */
 };
 
 struct pcs_child_result {

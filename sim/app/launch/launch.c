@@ -5,6 +5,7 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "sim/app/launch/child.h"
 #include "sim/app/results/folder.h"
@@ -95,6 +96,21 @@ static struct pcs_scenario wanted(const struct pcs_scenario *scenario,
     return copy;
 }
 
+struct watched_child {
+    const char *folder;
+    struct pcs_run_progress *progress;
+    time_t polled;
+};
+
+static void poll_progress(void *context)
+{
+    struct watched_child *watched = context;
+    const time_t now = time(NULL);
+    if (watched->progress && now != watched->polled)
+        pcs_progress_set(watched->progress, pcs_recording_share(watched->folder));
+    watched->polled = now;
+}
+
 static enum pcs_status run_line(const char *launcher, const struct pcs_scenario *scenario,
                                 const char *line, const char *folder, struct pcs_recorder *recorder,
                                 struct pcs_error *error)
@@ -104,8 +120,15 @@ static enum pcs_status run_line(const char *launcher, const struct pcs_scenario 
     const char *const argv[] = {"setpriv", "--pdeathsig", "KILL",
                                 "sh",      "-c",          "unset TMPDIR; eval \"exec $1\"",
                                 launcher,  line,          NULL};
-    const struct pcs_child child = {.argv = argv, .folder = folder, .stop = recorder->stop};
+    struct watched_child watched = {.folder = folder, .progress = recorder->progress};
+    const struct pcs_child child = {.argv = argv,
+                                    .folder = folder,
+                                    .stop = recorder->stop,
+                                    .poll = poll_progress,
+                                    .context = &watched};
     struct pcs_child_result result;
+    if (recorder->progress)
+        pcs_recording_ask_for_share(folder);
     if (pcs_child_run(&child, &result) < 0)
         return fail(error, launcher);
     enum pcs_status status = PCS_OK;

@@ -19,8 +19,10 @@
 #include <simgrid/host.h>
 #include <xbt/config.h>
 
+#include "sim/app/estimate/blocks.h"
 #include "sim/app/estimate/estimate.h"
 #include "sim/app/launch/actual_platform.h"
+#include "sim/app/launch/rank_progress.h"
 #include "sim/app/rank/mapping.h"
 #include "sim/app/rank/simulation.h"
 #include "sim/app/results/recording.h"
@@ -143,6 +145,7 @@ struct shared {
     struct pcs_scenario scenario;
     struct pcs_result_folder folder; /* with zeros: what happens is recorded instead */
     struct pcs_recording recording;
+    struct pcs_rank_progress display;
     struct pcs_simulation *simulation;
     struct pcs_smpi_command command;
     struct pcs_actual_platform platform;
@@ -164,13 +167,17 @@ static void destroy(struct shared *shared)
 static struct pcs_recorder *open_result(const struct arguments *arguments, struct shared *shared,
                                         struct pcs_error *error)
 {
-    if (arguments->folder)
-        return pcs_result_folder_open(&shared->folder, arguments->folder, false, &shared->scenario,
-                                      error) == PCS_OK
-                   ? &shared->folder.recorder
-                   : NULL;
-    if (pcs_recording_begin(&shared->recording, arguments->recording, shared->scenario.trace) == 0)
+    if (arguments->folder) {
+        if (pcs_result_folder_open(&shared->folder, arguments->folder, false, &shared->scenario,
+                                   error) != PCS_OK)
+            return NULL;
+        pcs_rank_progress_start(&shared->display, &shared->scenario, &shared->folder.recorder);
+        return &shared->folder.recorder;
+    }
+    if (pcs_recording_begin(&shared->recording, arguments->recording, &shared->scenario) == 0) {
+        shared->recording.progress.expected_blocks = pcs_estimate_blocks(&shared->scenario);
         return &shared->recording.recorder;
+    }
     pcs_error_set(error, "%s: %s", arguments->recording, strerror(errno));
     return NULL;
 }
@@ -208,6 +215,8 @@ static enum pcs_status create(const struct arguments *arguments, struct shared *
                       arguments->scenario, s->ranks, ranks, s->ranks);
         return PCS_BAD_INPUT;
     }
+    if (s->has_messages)
+        return PCS_REFUSE(error, PCS_MESSAGES_REFUSAL, "smpi");
     const struct pcs_scenario sent = pcs_scaled_scenario(s);
     if (check_settings(&sent, &shared->command, error) != 0)
         return PCS_BAD_INPUT;
@@ -278,6 +287,7 @@ static int publish(struct shared *shared, struct pcs_error *error)
 static enum pcs_status write_result(struct shared *shared)
 {
     struct pcs_error error;
+    pcs_rank_progress_end(&shared->display);
     enum pcs_status status = pcs_simulation_finish(shared->simulation, &error);
     if (status == PCS_OK && (shared->recording.out ? pcs_recording_end(&shared->recording, &error)
                                                    : publish(shared, &error)) != 0)

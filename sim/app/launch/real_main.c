@@ -128,7 +128,7 @@ static enum pcs_status run(const struct pcs_scenario *scenario, struct pcoll_hos
     struct pcs_simulation *simulation;
     struct pcs_record record;
     struct pcs_error error;
-    if (is_first && pcs_recording_begin(&recording, path, scenario->trace) != 0)
+    if (is_first && pcs_recording_begin(&recording, path, scenario) != 0)
         pcoll_host_abort(host, strerror(errno));
     enum pcs_status status =
         pcs_simulation_create(scenario, &recording.recorder, allreduce, &simulation, &error);

@@ -10,6 +10,7 @@
 #include "sim/app/launch/launch.h"
 #include "sim/app/launch/shell_word.h"
 #include "sim/app/rank/mapping.h"
+#include "sim/app/results/simulator.h"
 #include "sim/text/path.h"
 #include "sim/version/installed.h"
 
@@ -168,6 +169,8 @@ enum pcs_status pcs_smpirun_check(const struct pcs_scenario *scenario, struct pc
                              "runs everything but collective.kind: mpi and platform.file");
         return PCS_BAD_INPUT;
     }
+    if (scenario->has_messages)
+        return PCS_REFUSE(error, PCS_MESSAGES_REFUSAL, "smpi");
     if (lack) {
         pcs_error_set(error, "platform: it runs on the machine built-in only, since %s", lack);
         return PCS_BAD_INPUT;

@@ -99,12 +99,21 @@ static void *part_of(const struct pcs_collective *c, int bucket, void *result)
     return result ? (char *)result + first_byte(c, bucket) : NULL;
 }
 
+static void announce_call(const struct pcs_collective *c, uint32_t round)
+{
+    const struct pcs_simulation *sim = c->simulation;
+    const struct pcoll_host *host = c->record->host;
+    if (sim->called && pcs_record_has_round(c->record, round))
+        sim->called(sim->called_context, pcoll_host_rank(host), round, pcoll_host_now(host));
+}
+
 static void record_arrival(struct pcs_collective *c, uint32_t step, int bucket, double compute_s)
 {
     struct pcs_step_row *call = pcs_record_call(c->record, step, bucket);
     call->compute_s = compute_s;
     call->arrive_s = pcoll_host_now(c->record->host);
     call->lag = c->record->of_bucket[bucket].completed - step / c->record->every;
+    announce_call(c, step);
 }
 
 static void record_return(struct pcs_collective *c, uint32_t step, int bucket,
@@ -235,6 +244,7 @@ enum pcoll_status pcs_collective_flush(struct pcs_collective *c, void *result,
     for (int i = last; i >= 0 && status == PCOLL_OK; i--) {
         struct pcoll_outcome one;
         pcs_record_call(c->record, c->record->steps, i)->arrive_s = pcoll_host_now(c->record->host);
+        announce_call(c, c->record->steps);
         status = c->sparse ? pcs_sparse_flush(c->sparse, &one)
                            : pcoll_allreduce_flush(c->buckets[i], part_of(c, i, result), &one);
         if (status == PCOLL_OK)

@@ -31,6 +31,10 @@ struct pcs_simulation {
     struct pcs_training_board *training; /* NULL when nothing is trained */
     struct pcs_sparse_board *sparse;     /* NULL but for sparse kinds */
     double *slowdowns;                   /* of each rank's host; NULL: all are alike */
+
+    /** Whoever brings the machine may ask to be told when a rank calls a round, or one bucket. */
+    void (*called)(void *context, int rank, uint32_t round, double now_s);
+    void *called_context;
 };
 
 /**

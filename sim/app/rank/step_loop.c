@@ -178,6 +178,10 @@ static enum pcoll_status do_step(struct run *run, uint32_t step, uint32_t *next)
         return status;
     *next = pcs_collective_next_step(&run->collective, step, &outcome);
     pcs_totals_add(run->simulation->totals, run->rank, run->record, *next);
+    /* A rank in a process of its own stands for all ranks. */
+    pcs_progress_add_steps(run->simulation->recorder->progress,
+                           (uint64_t)(*next - step) *
+                               (run->record->is_kept ? (uint64_t)run->scenario->ranks : 1));
     return PCOLL_OK;
 }
 
@@ -224,6 +228,8 @@ void pcs_step_loop(const struct pcs_simulation *simulation, struct pcoll_host *h
                       .record = record,
                       .rank = rank};
     enum pcoll_status status = pcs_record_init(record, simulation->scenario, host, is_alone);
+    if (status == PCOLL_OK && !is_alone) /* A real helper is another thread. */
+        pcs_record_count_blocks(record, simulation->recorder->progress);
     if (status == PCOLL_OK)
         status = set_up(&run);
     if (status == PCOLL_OK)

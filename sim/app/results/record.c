@@ -58,6 +58,12 @@ void pcs_record_fini(struct pcs_record *record)
     record->syncs = NULL;
 }
 
+void pcs_record_count_blocks(struct pcs_record *record, struct pcs_run_progress *progress)
+{
+    for (int b = 0; b < record->buckets; b++)
+        record->of_bucket[b].progress = progress;
+}
+
 /* Observers cannot fail, and a run without its records is worth nothing: it ends here. */
 void pcs_record_grow(struct pcs_record *record, uint32_t round)
 {
@@ -160,6 +166,8 @@ static void sent(void *context, uint32_t round, size_t bytes)
                          "a message was sent for another round than the one in progress");
     of->bytes += pcs_record_meant(of->scale, bytes);
     of->messages++;
+    if (bytes >= PCS_HEADER_BYTES)
+        pcs_progress_add_block(of->progress);
 }
 
 static void completed(void *context, uint32_t round, uint32_t fresh, uint32_t stale)

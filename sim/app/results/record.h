@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "analysis/trace.h"
+#include "sim/app/results/progress.h"
 #include "sim/pcoll/net/engine.h"
 #include "sim/pcoll/net/host.h"
 #include "sim/scenario/scenario.h"
@@ -47,6 +48,7 @@ struct pcs_record_bucket {
     uint32_t messages;
     uint64_t bytes;
     uint64_t scale; /**< a copy of the record's, which would be a cache miss per message */
+    struct pcs_run_progress *progress; /**< or NULL */
 };
 
 struct pcs_record {
@@ -77,6 +79,9 @@ enum pcoll_status pcs_record_init(struct pcs_record *record, const struct pcs_sc
                                   struct pcoll_host *host, bool is_kept) PCOLL_MUST_CHECK;
 void pcs_record_fini(struct pcs_record *record);
 
+/** Count the blocks that the rank sends in @p progress, which is borrowed and may be NULL. */
+void pcs_record_count_blocks(struct pcs_record *record, struct pcs_run_progress *progress);
+
 /** @return how often the weights are averaged in a whole run */
 uint32_t pcs_model_syncs_n(const struct pcs_scenario *scenario);
 
@@ -88,11 +93,17 @@ void pcs_record_visit(struct pcs_record *record,
 /** @return what a message of @p bytes stands for, with platform.scale @p scale */
 uint64_t pcs_record_meant(uint64_t scale, size_t bytes);
 
+/** @return the number that results give to a collective's @p round: that of its last step */
+static inline uint32_t pcs_round_number(uint32_t steps, uint32_t steps_per_round, uint32_t round)
+{
+    const uint64_t number = ((uint64_t)round + 1) * steps_per_round - 1;
+    return number < steps ? (uint32_t)number : steps;
+}
+
 /** @return the number, in the record, of round number @p round of a collective */
 static inline uint32_t pcs_record_number(const struct pcs_record *record, uint32_t round)
 {
-    const uint64_t number = ((uint64_t)round + 1) * record->every - 1;
-    return number < record->steps ? (uint32_t)number : record->steps;
+    return pcs_round_number(record->steps, record->every, round);
 }
 
 /** @return whether there is a round of the number @p step */

@@ -10,6 +10,7 @@
 
 #include "analysis/summary.h"
 #include "analysis/trace.h"
+#include "sim/app/results/progress.h"
 
 /** The traces of a run; a result folder has a file for each. */
 enum pcs_trace_file {
@@ -18,6 +19,10 @@ enum pcs_trace_file {
     PCS_FILE_SYNCS,
     PCS_FILE_PHASES,
     PCS_FILE_TRAINING,
+    /* Only the built-in machine has these, and only with output.messages. */
+    PCS_FILE_MESSAGES,
+    PCS_FILE_LINKS,
+    PCS_FILE_BREAKDOWN,
     PCS_TRACE_FILES
 };
 
@@ -30,6 +35,9 @@ struct pcs_trace_row {
         struct pcs_sync_row sync;
         struct pcs_phase_row phase;
         struct pcs_training_row training;
+        struct pcs_message_row message;
+        struct pcs_link_load_row link;
+        struct pcs_breakdown_row breakdown;
     };
 };
 
@@ -46,6 +54,7 @@ struct pcs_recorder {
 
     /** Ends the simulation, which fails, once it is true; or NULL. Another thread may set it. */
     const atomic_bool *stop;
+    struct pcs_run_progress *progress; /**< or NULL */
 
     uint32_t steps;                     /**< that each rank ran; written at the end */
     struct pcs_summary_figures figures; /**< likewise */

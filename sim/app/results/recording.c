@@ -1,9 +1,15 @@
 #include "sim/app/results/recording.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/app/results/folder.h"
+#include "sim/text/path.h"
+
+/* Appended to the name of a recording, for the file that holds the share that is done. */
+#define SHARE_SUFFIX "-share"
 
 /* Stands behind the rows, after one of no trace. */
 struct end {
@@ -17,10 +23,44 @@ static void put(void *recording, const struct pcs_trace_row *row)
     fwrite(row, sizeof *row, 1, ((struct pcs_recording *)recording)->out);
 }
 
-int pcs_recording_begin(struct pcs_recording *recording, const char *path, enum pcs_trace trace)
+/* Progress is only displayed, so a failure to pass it on is ignored. */
+static void put_share(void *recording, double share)
 {
-    *recording = (struct pcs_recording){.recorder = {.context = recording, .row = put},
-                                        .out = fopen(path, "wxe")};
+    const ssize_t written =
+        pwrite(((struct pcs_recording *)recording)->progress_file, &share, sizeof share, 0);
+    (void)written;
+}
+
+void pcs_recording_ask_for_share(const char *folder)
+{
+    FILE *file = pcs_file_in(folder, PCS_RECORDING SHARE_SUFFIX, "we");
+    if (file)
+        fclose(file);
+}
+
+double pcs_recording_share(const char *folder)
+{
+    FILE *in = pcs_file_in(folder, PCS_RECORDING SHARE_SUFFIX, "re");
+    double share = 0;
+    if (!in)
+        return 0;
+    const bool is_read = fread(&share, sizeof share, 1, in) == 1;
+    fclose(in);
+    return is_read && share > 0 && share <= 1 ? share : 0;
+}
+
+int pcs_recording_begin(struct pcs_recording *recording, const char *path,
+                        const struct pcs_scenario *scenario)
+{
+    const enum pcs_trace trace = scenario->trace;
+    const int progress_file = open(pcs_path("%s" SHARE_SUFFIX, path).text, O_WRONLY | O_CLOEXEC);
+    *recording = (struct pcs_recording){
+        .recorder = {.context = recording, .row = put},
+        .out = fopen(path, "wxe"),
+        .progress = {.tell = put_share, .context = recording, .scenario = scenario},
+        .progress_file = progress_file};
+    if (progress_file >= 0)
+        recording->recorder.progress = &recording->progress;
     for (int i = 0; i < PCS_TRACE_FILES; i++)
         recording->recorder.wants[i] =
             trace == PCS_TRACE_STEPS || (trace == PCS_TRACE_ROUNDS && i != PCS_FILE_STEPS);
@@ -31,6 +71,8 @@ int pcs_recording_end(struct pcs_recording *recording, struct pcs_error *error)
 {
     const struct end end = {.steps = recording->recorder.steps,
                             .figures = recording->recorder.figures};
+    if (recording->recorder.progress)
+        close(recording->progress_file);
     errno = 0;
     put(recording, &(struct pcs_trace_row){.file = PCS_TRACE_FILES});
     fwrite(&end, sizeof end, 1, recording->out);

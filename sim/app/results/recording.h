@@ -15,17 +15,26 @@
 struct pcs_recording {
     struct pcs_recorder recorder; /**< to be given to the simulation; the rest is the recording's */
     FILE *out;
+    struct pcs_run_progress progress;
+    int progress_file; /**< a descriptor; valid if the recorder has the progress */
 };
 
 /**
  * Begin a recording.
  *
  * @param recording  stays where it is until the end
- * @param trace      the rows that are recorded, each of them: with `steps` all, with `rounds` all
- * but those of steps
+ * @param scenario   borrowed. Its output.trace selects the rows: with `steps` all, with `rounds`
+ * all but those of steps
  * @return 0; -1 with errno
  */
-int pcs_recording_begin(struct pcs_recording *recording, const char *path, enum pcs_trace trace);
+int pcs_recording_begin(struct pcs_recording *recording, const char *path,
+                        const struct pcs_scenario *scenario);
+
+/** Ask the recording that will begin in @p folder to show how far its simulation has come. */
+void pcs_recording_ask_for_share(const char *folder);
+
+/** @return that share, or 0 if it is not known yet */
+double pcs_recording_share(const char *folder);
 
 /** After a simulation: add the figures, which are the end mark. @return 0; -1 with @p error filled
  */

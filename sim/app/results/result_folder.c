@@ -16,6 +16,9 @@ static const struct {
     [PCS_FILE_SYNCS] = {PCS_MODEL_SYNCS_CSV, pcs_syncs_columns},
     [PCS_FILE_PHASES] = {PCS_SPARSE_CSV, pcs_phases_columns},
     [PCS_FILE_TRAINING] = {PCS_TRAINING_CSV, pcs_training_columns},
+    [PCS_FILE_MESSAGES] = {PCS_MESSAGES_CSV, pcs_messages_columns},
+    [PCS_FILE_LINKS] = {PCS_LINKS_CSV, pcs_links_columns},
+    [PCS_FILE_BREAKDOWN] = {PCS_BREAKDOWN_CSV, pcs_breakdown_columns},
 };
 
 /* ---- rows -------------------------------------------------------------------------------------
@@ -45,6 +48,8 @@ static bool is_wanted(const struct pcs_result_folder *result, const struct pcs_t
         return is_sampled(result, row->step.step);
     if (row->file == PCS_FILE_ROUNDS)
         return is_sampled(result, row->round.round);
+    if (row->file == PCS_FILE_MESSAGES)
+        return is_sampled(result, row->message.round);
     if (row->file == PCS_FILE_PHASES) /* each rank's, or those of all ranks */
         return is_sampled(result, row->phase.step) &&
                (row->phase.rank == PCS_ALL_RANKS) == !result->traces[PCS_FILE_STEPS];
@@ -96,6 +101,7 @@ static bool open_traces(struct pcs_result_folder *result)
     wants[PCS_FILE_SYNCS] = has_rounds && s->collective.model_sync_period > 0;
     wants[PCS_FILE_PHASES] = has_rounds && pcs_kind_is_sparse(s->collective.kind);
     wants[PCS_FILE_TRAINING] = has_rounds && s->train.model != PCS_TRAIN_NONE;
+    wants[PCS_FILE_MESSAGES] = wants[PCS_FILE_LINKS] = wants[PCS_FILE_BREAKDOWN] = s->has_messages;
     for (int i = 0; i < PCS_TRACE_FILES; i++) {
         if (!wants[i])
             continue;

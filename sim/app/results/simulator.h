@@ -14,4 +14,9 @@ enum pcs_simulator {
     PCS_SIMULATORS
 };
 
+/** For every machine but the built-in one, whose name is the argument. */
+#define PCS_MESSAGES_REFUSAL                                                                       \
+    "output.messages: the machine %s does not show single messages; expected false, or the "       \
+    "machine built-in"
+
 #endif

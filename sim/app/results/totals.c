@@ -27,7 +27,9 @@ struct pcs_totals {
     struct round **rounds;      /* NULL: nobody has told anything, or all have */
     struct pcs_sync_row *syncs; /* averagings of the weights */
     uint32_t syncs_n;
-    uint32_t steps; /* that each rank ran */
+    uint32_t steps;                                                   /* that each rank ran */
+    void (*finished)(void *context, const struct pcs_round_row *row); /* or NULL */
+    void *finished_context;
     const char *error;
     bool lacks_memory;
 };
@@ -80,6 +82,14 @@ void pcs_totals_destroy(struct pcs_totals *c)
     pcs_summary_destroy(c->summary);
     free(c->syncs);
     free(c);
+}
+
+void pcs_totals_forward_rounds(struct pcs_totals *c,
+                               void (*finished)(void *context, const struct pcs_round_row *row),
+                               void *context)
+{
+    c->finished = finished;
+    c->finished_context = context;
 }
 
 /* ---- steps ------------------------------------------------------------------------------------
@@ -165,6 +175,8 @@ static void finish_round(struct pcs_totals *c, struct total *total, uint32_t rou
     if (row->active * size != total->fresh_sum || row->stale * size != total->stale_sum)
         fail(c, "the collective counted other participants than the ranks recorded");
     pcs_recorder_tell(c->recorder, &(struct pcs_trace_row){.file = PCS_FILE_ROUNDS, .round = *row});
+    if (c->finished)
+        c->finished(c->finished_context, row);
     if (pcs_summary_add_round(c->summary, row) != 0)
         fail_for_memory(c);
 }

@@ -19,6 +19,11 @@ struct pcs_totals *pcs_totals_create(const struct pcs_scenario *scenario,
                                      struct pcs_recorder *recorder);
 void pcs_totals_destroy(struct pcs_totals *totals);
 
+/** Also give each row of rounds.csv to @p finished, whatever the recorder wants. */
+void pcs_totals_forward_rounds(struct pcs_totals *totals,
+                               void (*finished)(void *context, const struct pcs_round_row *row),
+                               void *context);
+
 /**
  * Hand over what is settled of @p rank's first @p steps steps, and release it.
  *

@@ -92,6 +92,8 @@ static enum pcs_status run_rounds(struct pcs_rounds_state *m, struct pcs_error *
             return PCS_FAILED;
         pcs_rounds_advance(m);
         release_used_work(m);
+        if (m->run->recorder)
+            pcs_progress_add_steps(m->run->recorder->progress, (uint64_t)m->ranks * m->every);
     }
     pcs_rounds_finish(m);
     return check(m, error);

@@ -8,14 +8,10 @@
 
 /* Work is announced from this processor time on. */
 #define LONG_S 5
-/* If stderr is not a terminal, it gets a line of progress at most this often. */
-#define LINE_PERIOD_S 10
 
 struct watched_tasks {
-    const struct pcs_compare_tasks *tasks;
     struct pcs_compare_progress *progress;
-    char what[64];
-    atomic_size_t done;
+    struct pcs_batch_display display;
 };
 
 static void announce(void *context, const struct pcs_compare_forecast *forecast)
@@ -36,36 +32,37 @@ static void announce(void *context, const struct pcs_compare_forecast *forecast)
                 forecast->message_rules);
 }
 
-static void work(void *context, size_t i, const atomic_bool *stop)
+/* The time is that of the whole comparison, which runs many batches. */
+static void show(const void *context, const struct pcs_progress_status *of_batch)
 {
-    struct watched_tasks *watched = context;
-    struct pcs_compare_progress *progress = watched->progress;
+    const struct watched_tasks *watched = context;
+    struct pcs_progress_status status = *of_batch;
 
-    watched->tasks->work(watched->tasks->context, i, stop);
-    const size_t done = ++watched->done;
-    const time_t now = time(NULL);
-    if (progress->announced_s > 0 && !*stop && !isatty(STDERR_FILENO) &&
-        now - progress->last_line >= LINE_PERIOD_S) {
-        progress->last_line = now;
-        fprintf(stderr, "%zu of %zu %s, %.0f s\n", done, watched->tasks->n, watched->what,
-                difftime(now, progress->begin));
-    }
+    status.shown_s = watched->progress->shown_s;
+    status.seconds = watched->progress->shown_s = difftime(time(NULL), watched->progress->begin);
+    watched->display.update(watched->display.context, &status);
+}
+
+static void hide(const void *context)
+{
+    const struct watched_tasks *watched = context;
+
+    watched->display.end(watched->display.context);
 }
 
 static bool run(void *context, const struct pcs_compare_tasks *tasks)
 {
     struct pcs_compare_progress *progress = context;
-    struct watched_tasks watched = {.tasks = tasks, .progress = progress, .what = "short runs"};
+    char what[64] = "short runs";
 
     if (tasks->sample > 0)
-        snprintf(watched.what, sizeof watched.what, "rules in sample %d of %d", tasks->sample,
-                 tasks->samples);
-    progress->signal =
-        pcs_batch_run(&(struct pcs_batch){.n = tasks->n,
-                                          .threads = tasks->threads,
-                                          .display = pcs_cli_progress(watched.what, false),
-                                          .work = work,
-                                          .context = &watched});
+        snprintf(what, sizeof what, "rules in sample %d of %d", tasks->sample, tasks->samples);
+    const struct watched_tasks watched = {progress, pcs_cli_progress(what, false)};
+    progress->signal = pcs_batch_run(&(struct pcs_batch){.n = tasks->n,
+                                                         .threads = tasks->threads,
+                                                         .display = {show, hide, &watched},
+                                                         .work = tasks->work,
+                                                         .context = tasks->context});
     return progress->signal == 0;
 }
 
@@ -87,7 +84,7 @@ struct pcs_compare_monitor pcs_compare_progress_start(struct pcs_compare_progres
     for (size_t i = 0; i < sizeof signals / sizeof *signals; i++)
         if (signal(signals[i], end_at_once) == SIG_IGN)
             signal(signals[i], SIG_IGN);
-    *progress = (struct pcs_compare_progress){.begin = time(NULL), .last_line = time(NULL)};
+    *progress = (struct pcs_compare_progress){.begin = time(NULL)};
     return (struct pcs_compare_monitor){.context = progress,
                                         .run = run,
                                         .announce = announce,

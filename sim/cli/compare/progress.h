@@ -13,7 +13,7 @@ struct pcs_compare_progress {
     int signal;         /**< that interrupted the tasks, or 0 */
     double announced_s; /**< the processor time that was announced, or 0 */
     time_t begin;
-    _Atomic time_t last_line;
+    double shown_s; /**< when progress was last shown, from the beginning */
 };
 
 /** Install the signal handlers. @return a monitor that borrows @p progress */

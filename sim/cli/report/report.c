@@ -142,14 +142,30 @@ static int write_report(const void *context, FILE *out)
     return written->format->write(written->report, out);
 }
 
-static int write_timeline(const void *context, FILE *out)
+struct timeline {
+    const struct pcs_run *run;
+    bool *has_bad_input; /**< messages.csv is first read here */
+};
+
+static int print_timeline(const void *context, FILE *out)
 {
+    const struct timeline *timeline = context;
     struct pcs_error error;
 
-    if (pcs_timeline_json(context, out, &error) == 0)
+    if (pcs_timeline_json(timeline->run, out, &error) == 0)
         return 0;
+    *timeline->has_bad_input = !ferror(out);
     fprintf(stderr, "pcollsim report: %s\n", error.text);
     return -2;
+}
+
+static int write_timeline(const struct pcs_run *run, const char *path)
+{
+    bool has_bad_input = false;
+    const int code =
+        pcs_cli_write("report", path, print_timeline, &(struct timeline){run, &has_bad_input});
+
+    return has_bad_input ? PCS_EXIT_BAD : code;
 }
 
 /** The CSV and the data of plots name every caveat. If one voids their figures, it is explained. */
@@ -172,10 +188,11 @@ static int write_all(const struct pcs_report *report, const struct format *forma
     struct pcs_signals signals;
     int code = PCS_EXIT_GOOD;
 
-    if (values->timeline && (report->runs_n != 1 || !(run->has_rounds || run->has_steps))) {
+    if (values->timeline &&
+        (report->runs_n != 1 || !(run->has_rounds || run->has_steps || run->has_messages))) {
         fprintf(stderr,
                 "pcollsim report: --timeline: %d run%s; expected one with output.trace steps or "
-                "rounds\n",
+                "rounds, or with output.messages\n",
                 report->runs_n, report->runs_n == 1 ? " without traces" : "s");
         return PCS_EXIT_BAD;
     }
@@ -188,7 +205,7 @@ static int write_all(const struct pcs_report *report, const struct format *forma
     if (values->plots)
         code = pcs_report_plots(report, values->plots, values->axis, &signals);
     if (code == PCS_EXIT_GOOD && values->timeline)
-        code = pcs_cli_write("report", values->timeline, write_timeline, run);
+        code = write_timeline(run, values->timeline);
     if (code == PCS_EXIT_GOOD && has_report)
         code = pcs_cli_write("report", values->output ? values->output : "-", write_report,
                              &(struct written){report, format});

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/report/congestion_view.h"
 #include "analysis/report/figure_text.h"
 #include "analysis/report/report_view.h"
 #include "sim/app/launch/shell_word.h"
@@ -154,6 +155,67 @@ static int print_view(const struct pcs_report *report, struct pcs_report_view *v
     return rc;
 }
 
+/* ---- why rounds were slow ----------------------------------------------------------------- */
+
+static void put_time(struct pcs_text_table *table, double seconds)
+{
+    char text[PCS_FIGURE_TEXT_SIZE] = "0";
+
+    if (seconds > 0)
+        pcs_figure_text(seconds, "s", text);
+    pcs_text_table_put(table, "%s", text);
+}
+
+static int print_round_parts(const struct pcs_congestion_view *view, FILE *out)
+{
+    const char *const headings[] = {view->rows_heading, "Waiting",    "Host costs",
+                                    "Transfer",         "Contention", "Sum"};
+    struct pcs_text_table table = {
+        .headings = headings, .columns_n = PCS_ROUND_PARTS + 2, .left_n = 1};
+
+    for (int i = 0; i < view->rows_n; i++) {
+        pcs_text_table_put(&table, "%s", view->rows[i].name);
+        for (int part = 0; part < PCS_ROUND_PARTS; part++)
+            put_time(&table, view->rows[i].round.parts_s[part]);
+        put_time(&table, pcs_breakdown_total_s(&view->rows[i].round));
+    }
+    return pcs_text_table_write(&table, false, out);
+}
+
+static int print_busiest_links(const struct pcs_congestion_view *view, FILE *out)
+{
+    struct pcs_text_table table = {
+        .headings = view->link_headings, .columns_n = PCS_CONGESTION_LINK_COLUMNS, .left_n = 2};
+
+    fputc('\n', out);
+    print_text(view->links_heading, out);
+    for (int i = 0; i < view->links_n; i++)
+        for (int c = 0; c < PCS_CONGESTION_LINK_COLUMNS; c++)
+            pcs_text_table_put(&table, "%s", view->links[i].cells[c]);
+    return pcs_text_table_write(&table, false, out);
+}
+
+static int print_congestion(const struct pcs_report *report,
+                            const struct pcs_report_view *of_report, FILE *out)
+{
+    struct pcs_congestion_view view;
+    char text[sizeof view.heading + sizeof view.summary + 2];
+
+    if (!pcs_congestion_view_make(report, of_report, &view))
+        return 0;
+    fputc('\n', out);
+    snprintf(text, sizeof text, "%s. %s", view.heading, view.summary);
+    print_text(text, out);
+    if (print_round_parts(&view, out) < 0 ||
+        (view.links_n > 0 && print_busiest_links(&view, out) < 0))
+        return -1;
+    if (*view.note)
+        print_text(view.note, out);
+    return 0;
+}
+
+/* ---- the report --------------------------------------------------------------------------- */
+
 int pcs_report_print(const struct pcs_report *report, FILE *out)
 {
     struct pcs_report_view view;
@@ -161,6 +223,8 @@ int pcs_report_print(const struct pcs_report *report, FILE *out)
 
     if (rc == 0)
         rc = print_view(report, &view, out);
+    if (rc == 0)
+        rc = print_congestion(report, &view, out);
     for (int i = 0; rc == 0 && report->options.measure.has_parts && i < report->groups_n; i++) {
         print_heading(report, &view, &report->groups[i], out);
         rc = print_group(&report->groups[i], out);

@@ -17,6 +17,7 @@ static const char *const headings[] = {"figure", "spread", "minimal", "minimal /
 
 struct bracket {
     const struct pcs_execution *how;
+    struct pcs_batch_share share;
     struct pcs_summary_row rows[RENDERINGS];
     enum pcs_status status[RENDERINGS];
     struct pcs_error errors[RENDERINGS];
@@ -40,6 +41,8 @@ static void simulate(void *context, size_t i, const atomic_bool *stop)
 
     scenario.platform.rendering = (enum pcs_platform_rendering)i;
     execution.scenario = &scenario;
+    execution.share = &bracket->share;
+    execution.weight = 1.0 / RENDERINGS;
     if (execution.folder) {
         folder = pcs_bracket_folder(execution.folder, i);
         execution.folder = folder.text;
@@ -98,6 +101,7 @@ int pcs_bracket_run(const struct pcs_execution *how, bool is_quiet)
     struct bracket bracket = {.how = how};
     const struct pcs_batch batch = {.n = RENDERINGS,
                                     .display = pcs_cli_progress("runs", is_quiet),
+                                    .share = &bracket.share,
                                     .work = simulate,
                                     .context = &bracket};
     const int signal = pcs_batch_run(&batch);

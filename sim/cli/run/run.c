@@ -168,9 +168,13 @@ static int run_scenario(struct run *run)
     if (!spares_inputs(run, folder))
         return explain(run);
     struct pcs_execution execution = prepare_execution(run, folder);
+    struct pcs_batch_share share = {0};
+    execution.share = &share;
+    execution.weight = 1;
     const int signal =
         pcs_batch_run(&(struct pcs_batch){.n = 1,
                                           .display = pcs_cli_progress(NULL, run->is_quiet),
+                                          .share = &share,
                                           .work = simulate,
                                           .context = &execution});
     run->status = execution.status;

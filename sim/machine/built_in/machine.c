@@ -9,6 +9,8 @@ void pcs_machine_wait(struct pcoll_mail *mail, enum pcs_reason reason)
 {
     mail->reason = reason;
     pcs_kernel_pause(&mail->host->machine->traffic.kernel);
+    if (reason != PCS_WAITS_FOR_MAIL && mail->host->machine->settings->observer)
+        pcs_observe_resumption(mail, NULL);
 }
 
 void pcs_machine_wake(struct pcoll_mail *mail, enum pcs_reason reason)

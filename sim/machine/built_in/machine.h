@@ -85,7 +85,7 @@ struct pcs_parcel {
     struct pcs_parcel *next;   /**< in an inbox, among unclaimed ones, or among those not in use */
     struct pcoll_inbox *inbox; /**< NULL when it is in none */
     struct pcoll_transfer *departure; /**< NULL when nobody waits for that */
-    struct pcs_flow flow;             /**< last: its lanes follow */
+    struct pcs_flow flow;             /**< last: its lanes follow, and then the observer's note */
 };
 
 /** @return a parcel with a copy of @p message, not on its way; without memory the run ends */
@@ -95,6 +95,9 @@ void pcs_parcel_release(struct pcs_machine *machine, struct pcs_parcel *parcel);
 
 /** @return the parcel of a flow */
 struct pcs_parcel *pcs_parcel_of(struct pcs_flow *flow);
+
+/** @return the observer's note in a parcel */
+void *pcs_parcel_note(const struct pcs_machine *machine, struct pcs_parcel *parcel);
 
 /** Release the memory of all parcels, which are not in use any more. */
 void pcs_parcels_fini(struct pcs_machine *machine);
@@ -113,6 +116,14 @@ void pcs_inbox_note_sent(struct pcs_machine *machine, struct pcs_parcel *parcel,
                          struct pcoll_address *to);
 /** It has arrived: likewise. */
 void pcs_inbox_note_arrived(struct pcs_machine *machine, struct pcs_parcel *parcel);
+
+/* ---- events for the observer, if there is one (observe.c) -------------------------------------
+ */
+
+void pcs_observe_leaving(struct pcs_machine *machine, struct pcs_parcel *parcel);
+void pcs_observe_arrival(struct pcs_machine *machine, struct pcs_parcel *parcel);
+/** @param cause  the message that ends the wait, or NULL */
+void pcs_observe_resumption(struct pcoll_mail *mail, struct pcs_parcel *cause);
 
 /* ---- all of it ----------------------------------------------------------------------------------
  */

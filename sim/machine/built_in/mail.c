@@ -58,12 +58,17 @@ static void leave(struct pcs_machine *machine, struct pcs_parcel *parcel)
     const int from = places[parcel->from], to = places[parcel->to];
     const enum pcs_way way = pcs_network_way(machine->settings->network, from, to);
     parcel->state = PCS_IS_UNDER_WAY;
+    if (machine->settings->observer)
+        pcs_observe_leaving(machine, parcel);
     pcs_traffic_start(&machine->traffic, &parcel->flow, from, to, (double)(bytes + ENVELOPE_BYTES),
                       costs_on(machine, way, bytes));
 }
 
-static void announce_end(const struct pcoll_transfer *transfer)
+static void announce_end(const struct pcs_machine *machine, const struct pcoll_transfer *transfer,
+                         struct pcs_parcel *parcel)
 {
+    if (machine->settings->observer && transfer->mail->reason == PCS_WAITS_FOR_MAIL)
+        pcs_observe_resumption(transfer->mail, parcel);
     pcoll_transfer_changed(transfer);
     pcs_machine_wake(transfer->mail, PCS_WAITS_FOR_MAIL);
 }
@@ -77,7 +82,7 @@ static void see_to_first(struct pcs_machine *machine, const struct pcoll_inbox *
     if (first->state == PCS_WAITS_TO_BE_ASKED_FOR)
         leave(machine, first);
     else if (first->state == PCS_HAS_ARRIVED)
-        announce_end(&inbox->arrival);
+        announce_end(machine, &inbox->arrival, first);
 }
 
 static void note_barrier(struct pcs_machine *machine, struct pcs_parcel *parcel)
@@ -92,9 +97,11 @@ void pcs_mail_arrive(struct pcs_traffic *traffic, struct pcs_flow *flow)
     struct pcs_machine *machine = (struct pcs_machine *)traffic;
     struct pcs_parcel *parcel = pcs_parcel_of(flow);
     parcel->state = PCS_HAS_ARRIVED;
+    if (machine->settings->observer)
+        pcs_observe_arrival(machine, parcel);
     if (parcel->departure) {
         parcel->departure->activity = &has_left;
-        announce_end(parcel->departure);
+        announce_end(machine, parcel->departure, parcel);
     }
     if (parcel->port == PCS_OF_BARRIER)
         note_barrier(machine, parcel);
@@ -180,6 +187,8 @@ static void wait_until(struct pcoll_mail *mail, double end_s)
     }
     mail->reason = PCS_WAITS_FOR_MAIL;
     pcs_kernel_sleep(&mail->host->machine->traffic.kernel, end_s - pcoll_host_now(mail->host));
+    if (mail->reason == PCS_WAITS_FOR_MAIL && mail->host->machine->settings->observer)
+        pcs_observe_resumption(mail, NULL); /* The time is up. */
     mail->reason = PCS_WAITS_NOT;
 }
 

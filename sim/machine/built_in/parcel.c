@@ -12,11 +12,22 @@ struct pcs_slab {
     _Alignas(CACHE_LINE) char parcels[64 * 1024];
 };
 
+static size_t note_offset(const struct pcs_machine *machine)
+{
+    return offsetof(struct pcs_parcel, flow) + machine->traffic.flow_bytes;
+}
+
+void *pcs_parcel_note(const struct pcs_machine *machine, struct pcs_parcel *parcel)
+{
+    return (char *)parcel + note_offset(machine);
+}
+
 /* @return parcel number @p i of the slab, NULL after the last */
 static struct pcs_parcel *parcel_at(const struct pcs_machine *machine, struct pcs_slab *slab,
                                     size_t i)
 {
-    const size_t bytes = offsetof(struct pcs_parcel, flow) + machine->traffic.flow_bytes;
+    const struct pcs_observer *observer = machine->settings->observer;
+    const size_t bytes = note_offset(machine) + (observer ? observer->note_bytes : 0);
     const size_t stride = (bytes + CACHE_LINE - 1) / CACHE_LINE * CACHE_LINE;
     return (i + 1) * stride <= sizeof slab->parcels ? (void *)(slab->parcels + i * stride) : NULL;
 }

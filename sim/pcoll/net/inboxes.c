@@ -10,11 +10,9 @@
 #include "sim/pcoll/net/engine_internal.h"
 #include "sim/pcoll/net/payload.h"
 
-enum port_kind { PORT_BLOCKS, PORT_TOKENS, PORT_REPORTS, PORT_KINDS };
-
-static int port_of(const struct pcoll_allreduce *c, enum port_kind kind)
+static int port_of(const struct pcoll_allreduce *c, enum pcoll_port_kind kind)
 {
-    return PCOLL_PORT_COLLECTIVES + c->number * PORT_KINDS + (int)kind;
+    return PCOLL_PORT_COLLECTIVES + c->number * PCOLL_PORT_KINDS + (int)kind;
 }
 
 static size_t block_bytes(const struct pcoll_allreduce *c, size_t elements)
@@ -116,14 +114,15 @@ enum pcoll_status pcoll_inboxes_open(struct pcoll_allreduce *c)
 {
     struct pcoll_engine *e = c->engine;
     for (int i = 0; i < c->partitions_n; i++)
-        if (open_blocks(c, &c->partitions[i], port_of(c, PORT_BLOCKS) + i * PORT_KINDS) != PCOLL_OK)
+        if (open_blocks(c, &c->partitions[i],
+                        port_of(c, PCOLL_PORT_BLOCKS) + i * PCOLL_PORT_KINDS) != PCOLL_OK)
             return PCOLL_EMEMORY;
     pcoll_partitions_select(c);
     if (pcoll_core_tells(&c->spec.core))
-        pcoll_open_signals(e, &c->tokens_in, port_of(c, PORT_TOKENS), PCOLL_ANY_RANK,
+        pcoll_open_signals(e, &c->tokens_in, port_of(c, PCOLL_PORT_TOKENS), PCOLL_ANY_RANK,
                            sizeof(struct pcoll_signal));
     if (pcoll_core_reports(&c->spec.core))
-        pcoll_open_signals(e, &c->reports_in, port_of(c, PORT_REPORTS), PCOLL_ANY_RANK,
+        pcoll_open_signals(e, &c->reports_in, port_of(c, PCOLL_PORT_REPORTS), PCOLL_ANY_RANK,
                            sizeof(struct pcoll_signal));
     return PCOLL_OK;
 }

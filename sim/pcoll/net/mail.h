@@ -62,6 +62,10 @@ enum pcoll_port {
     PCOLL_PORT_COLLECTIVES, /**< of an engine: this one and those after it */
 };
 
+/** Each collective has one port of each kind, in this order. One with groups is alone in its
+ * engine, and takes the ports of further collectives for the blocks of its other partitions. */
+enum pcoll_port_kind { PCOLL_PORT_BLOCKS, PCOLL_PORT_TOKENS, PCOLL_PORT_REPORTS, PCOLL_PORT_KINDS };
+
 /** Where messages of one kind come in. */
 struct pcoll_inbox {
     int port;                      /**< the same on all ranks, >= 0 */

@@ -1,0 +1,40 @@
+/*
+ * The part of a report that says why rounds were slow, in words and cells for the terminal and the
+ * page.
+ */
+#ifndef PCS_ANALYSIS_REPORT_CONGESTION_VIEW_H
+#define PCS_ANALYSIS_REPORT_CONGESTION_VIEW_H
+
+#include "analysis/report/report_view.h"
+
+#define PCS_CONGESTION_ROWS_MAX 12
+#define PCS_CONGESTION_LINK_COLUMNS 5
+
+struct pcs_congestion_view {
+    char heading[PCS_VIEW_TEXT_SIZE], summary[2 * PCS_VIEW_TEXT_SIZE],
+        links_heading[2 * PCS_VIEW_TEXT_SIZE];
+    char note[PCS_VIEW_TEXT_SIZE]; /**< on what is not shown; or "" */
+    const char *rows_heading;
+    /** The mean and the slowest round of a single setting, or the mean round of each setting. */
+    struct pcs_congestion_row {
+        char name[PCS_VIEW_TEXT_SIZE];
+        struct pcs_breakdown_row round;
+    } rows[PCS_CONGESTION_ROWS_MAX];
+    int rows_n;
+    /** The busiest links of a single setting, or the busiest link of each setting. */
+    struct pcs_congestion_link {
+        char cells[PCS_CONGESTION_LINK_COLUMNS][PCS_VIEW_TEXT_SIZE];
+    } links[PCS_CONGESTION_ROWS_MAX];
+    int links_n;
+    const char *link_headings[PCS_CONGESTION_LINK_COLUMNS];
+};
+
+/** @return whether any run of the report recorded its messages; only then is @p view filled */
+bool pcs_congestion_view_make(const struct pcs_report *report,
+                              const struct pcs_report_view *of_report,
+                              struct pcs_congestion_view *view);
+
+/** Write it as a part of a page. */
+void pcs_congestion_view_page(const struct pcs_congestion_view *view, FILE *out);
+
+#endif

@@ -1,0 +1,25 @@
+#include "sim/app/estimate/blocks.h"
+
+#include <math.h>
+
+#include "sim/app/rank/mapping.h"
+#include "sim/app/rounds/walk.h"
+
+double pcs_estimate_bucket_blocks(const struct pcs_scenario *scaled, int bucket)
+{
+    const struct pcs_exchange exchange = {.ranks = scaled->ranks,
+                                          .spec = pcs_map_collective(scaled, bucket)};
+    struct pcs_walk walk;
+    return pcs_exchange_walk(&exchange, &walk) ? walk.steps : 2 * log2(scaled->ranks);
+}
+
+double pcs_estimate_blocks(const struct pcs_scenario *scenario)
+{
+    const struct pcs_scenario s = pcs_scaled_scenario(scenario);
+    double per_round = 0;
+    if (!pcs_kind_has_engine(s.collective.kind))
+        return 0;
+    for (int bucket = 0; bucket < s.collective.buckets; bucket++)
+        per_round += pcs_estimate_bucket_blocks(&s, bucket);
+    return (double)s.ranks * s.steps / pcs_round_steps(&s.collective) * per_round;
+}

@@ -8,6 +8,9 @@
 #include "sim/text/error.h"
 #include "sim/text/notice.h"
 
+/** The words before the time that a long comparison announces. */
+#define PCS_COMPARE_ANNOUNCEMENT "This will take about "
+
 /** Print "pcollsim COMMAND: ERROR" unless @p status is PCS_OK. @return the exit code */
 int pcs_cli_exit_code(const char *command, enum pcs_status status, const struct pcs_error *error);
 

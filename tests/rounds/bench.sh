@@ -5,6 +5,8 @@ set -eu
 rm -rf ./*
 call 0 bench --suite compare --ranks 256 --repetitions 1 --baseline "$PCS_BUILD/pcollsim"
 says out '^5 seeds +256 +[0-9.]+ s +[0-9]+ +[0-9.]+ s +[0-9.]+ '
+call 0 bench --suite congestion --ranks 64 --repetitions 1
+says out '^tree, solo, ResNet-50 +64 +[0-9.]+ s +[0-9]+$'
 call 2 bench --suite nothing
 call 2 bench --suite messages --ranks 8
 call 2 bench --suite messages --baseline missing
@@ -17,6 +19,9 @@ call 2 bench --markdown notes.txt
 says notes.txt '^my notes$'
 
 [ -e "$PCS_BUILD/pcollsim-bare" ] || exit "$failed"
+call 0 bench --suite smpi --ranks 64 --repetitions 1
+# The ranks' phantom gradients overlap, so the resident size stays far below 64 times 100 MB.
+awk '/^mpi, 100 MB/ { found = $NF < 1000 } END { exit !found }' out || fail "resident size: $(cat out)"
 call 0 bench --ranks 4 --rounds 3 --bytes 64 --repetitions 1 --csv rates.csv --markdown page.md
 says page.md '^\| aries \| solo \| 4 \|'
 # Each of 4 ranks sends 2 messages in each of 3 rounds, and a broadcast takes 3 more.

@@ -8,6 +8,7 @@
 
 #include "sim/app/estimate/blocks.h"
 #include "sim/app/estimate/estimate.h"
+#include "sim/app/estimate/oversubscription.h"
 #include "sim/app/rank/mapping.h"
 #include "sim/app/rank/work.h"
 #include "sim/app/rounds/probe.h"
@@ -16,9 +17,11 @@
 /* The built-in machine. A message costs more once the ranks no longer fit into the caches. */
 #define MESSAGE_S 1.3e-6
 #define CACHED_RANKS 512.0
-#define COUPLED_FLOW_S 12e-9
-#define COUPLING_EXPONENT 1.2
-#define COUPLED_BUCKETS_MAX 32
+#define SHARING_FLOW_S 0.6e-6 /* per further flow on a full link, with SHARING_RANKS ranks */
+#define SHARING_RANKS 256.0
+#define SHARING_EXPONENT 0.25
+#define SHARING_FLOWS_MAX 64 /* Beyond these, flows mostly join bundles. */
+#define SHARING_BUCKETS_MAX 16
 #define STACKS_BYTES (2 * 260 * 1024.0)
 
 #define SMPI_SLOWDOWN 10
@@ -46,22 +49,30 @@ static double sample_work_s(const struct pcs_scenario *s)
     return mean_s;
 }
 
-/* Without GPUs, buckets that are produced faster than they are sent share links. That couples the
-   flows of all ranks, and every message then changes all their rates.
-   @return the processor time that this adds to each message */
-static double coupling_s(const struct pcs_scenario *s)
+/* Without GPUs, buckets that are produced faster than they are sent travel at the same time. */
+static double concurrent_buckets(const struct pcs_scenario *s, double oversubscription)
 {
     const struct pcs_collective_spec *c = &s->collective;
     if (c->buckets == 1 || pcs_buckets_take_turns(s))
-        return 0;
+        return 1;
     struct pcs_scenario small = *s;
     small.ranks = s->ranks < PCS_PROBE_RANKS ? s->ranks : PCS_PROBE_RANKS;
     const double backward_s = c->overlap ? s->backward_share * sample_work_s(s) : 0;
-    const double load =
-        backward_s > 0 ? pcs_rounds_allreduce_s(&small) / backward_s : (double)INFINITY;
+    const double load = backward_s > 0
+                            ? oversubscription * pcs_rounds_allreduce_s(&small) / backward_s
+                            : (double)INFINITY;
     const double share_in_flight = load < 0.5 ? 0 : fmin((load - 0.5) / 2, 1);
-    const double flows = s->ranks * share_in_flight * fmin(c->buckets, COUPLED_BUCKETS_MAX);
-    return COUPLED_FLOW_S * pow(flows, COUPLING_EXPONENT);
+    return 1 + share_in_flight * (fmin(c->buckets, SHARING_BUCKETS_MAX) - 1);
+}
+
+/* A message changes the rates of all flows on its full links, and through them those of others.
+   @return the processor time that this adds to each message */
+static double sharing_s(const struct pcs_scenario *s)
+{
+    const double oversubscription = pcs_estimate_oversubscription(s);
+    const double flows =
+        fmin(oversubscription * concurrent_buckets(s, oversubscription), SHARING_FLOWS_MAX);
+    return SHARING_FLOW_S * (flows - 1) * pow(s->ranks / SHARING_RANKS, SHARING_EXPONENT);
 }
 
 static struct pcs_cost price_messages(double messages, double ranks)
@@ -92,7 +103,7 @@ struct pcs_cost pcs_estimate_messages(const struct pcs_scenario *scenario,
         per_round += 1 + (pcs_arrivals_n(&s) - 1.0) / s.ranks * log2(pcs_drawn_n(&s)) / 2;
     const double calls = (double)s.ranks * s.steps;
     struct pcs_cost cost = price_messages(calls / pcs_round_steps(c) * per_round, s.ranks);
-    cost.processor_s += cost.messages * coupling_s(&s);
+    cost.processor_s += cost.messages * sharing_s(&s);
     cost.processor_s *= machine == PCS_ON_SMPI ? SMPI_SLOWDOWN : 1;
     const struct pcs_memory_estimate memory = pcs_estimate_memory(scenario, machine, false);
     return add_memory(cost, memory.all - memory.shared);

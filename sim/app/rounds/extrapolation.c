@@ -6,7 +6,7 @@
 
 /* A probe of half the size is preferred if its shape is closer by this share of the duration. */
 #define HALF_SIZE_PENALTY 0.1
-/* Buckets that share links cost the built-in machine time that is quadratic in the ranks. */
+/* Buckets that share links cost the built-in machine several times as much per message. */
 #define SHARED_QUEUE_RANKS 64
 
 struct pcs_durations pcs_durations_mix(double a_weight, const struct pcs_durations *a,

@@ -30,7 +30,7 @@ struct bench_options {
 /* clang-format off */
 static const struct pcs_option options[] = {
     {.name = "suite", .argument = "NAME", .type = PCS_OPTION_TEXT, VALUE(suite),
-     .help = "machines, compare, buckets or messages; default: machines"},
+     .help = "machines, compare, buckets, messages, congestion or smpi; default: machines"},
     {.name = "ranks", .argument = "N|LIST", .type = PCS_OPTION_TEXT, VALUE(ranks),
      .help = "the largest size to measure; for machines also a list of powers of two"},
     {.name = "repetitions", .argument = "N", .type = PCS_OPTION_COUNT, VALUE(repetitions),
@@ -118,7 +118,7 @@ static int plan_machines(const struct bench_options *values, struct pcs_bench_ma
     bench->bytes = (int)bytes;
     bench->runs_all_programs = values->csv;
     if (values->baseline)
-        return REFUSE("--baseline needs --suite compare, buckets or messages");
+        return REFUSE("--baseline needs --suite compare, buckets, messages, congestion or smpi");
     if (bench->bytes % 4 != 0)
         return REFUSE("--bytes %d: expected a multiple of 4", bench->bytes);
     if (!choose_sizes(values, &sizes))
@@ -171,8 +171,9 @@ static int run_scaling(const struct bench_options *values, struct pcs_bench_sess
         .suite = values->suite, .ranks_max = PCS_RANKS_MAX, .is_markdown = values->markdown};
     struct sizes sizes = {.ranks = {PCS_RANKS_MAX}};
     if (!pcs_bench_scaling_has_cases(&request))
-        return REFUSE("--suite \"%s\": expected machines, compare, buckets or messages",
-                      values->suite);
+        return REFUSE(
+            "--suite \"%s\": expected machines, compare, buckets, messages, congestion or smpi",
+            values->suite);
     if (has_machine_options(values))
         return REFUSE("--rounds, --bytes, --csv, --page and --callgrind need --suite machines");
     if (values->ranks && (!read_sizes(values->ranks, &sizes) || sizes.n > 1))
@@ -223,10 +224,12 @@ const struct pcs_command pcs_command_bench = {
             .summary = "measure the simulator's own processor time and memory",
             .details =
                 "Runs each case as a process of its own and prints medians. The suites are:\n"
-                "  machines  the built-in machine beside SMPI, with 64, 256 and 1024 ranks\n"
-                "  compare   pcollsim compare with 256 to 131072 ranks\n"
-                "  buckets   few and many buckets, by messages and by rounds\n"
-                "  messages  recursive doubling on the built-in machine, 1024 and 4096 ranks\n"
+                "  machines    the built-in machine beside SMPI, with 64, 256 and 1024 ranks\n"
+                "  compare     pcollsim compare with 256 to 131072 ranks\n"
+                "  buckets     few and many buckets, by messages and by rounds\n"
+                "  messages    recursive doubling on the built-in machine, 1024 and 4096 ranks\n"
+                "  congestion  messages that share links, on a tapered fat tree and on Aries\n"
+                "  smpi        gradients of 100 MB under SMPI\n"
                 "With an option that is marked \"machines\", --ranks N measures only that size.",
             .options = options,
             .operands_max = 1,

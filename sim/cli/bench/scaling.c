@@ -1,7 +1,9 @@
 #include "sim/cli/bench/scaling.h"
 
+#include <errno.h>
 #include <string.h>
 
+#include "sim/app/results/folder.h"
 #include "sim/cli/command.h"
 #include "sim/text/text_table.h"
 
@@ -23,6 +25,24 @@
         "--set=collective={kind: quorum, arrivals: 50%, schedule: auto, bytes: 400MB, overlap: "   \
         "true, buckets: " #n "}"
 #define DOUBLING(kind) "--set=collective.kind=" kind, "--set=collective.bytes=512"
+#define LARGE(file, ranks, steps, ...)                                                             \
+    ranks,                                                                                         \
+    {                                                                                              \
+        "run", file, "--force", "--set=ranks=" #ranks, "--set=steps=" #steps, __VA_ARGS__          \
+    }
+#define RESNET "--set=collective.layers=resnet50", "--set=collective.overlap=true"
+
+/* The jobs with large gradients are written for each session, since other builds do not ship them.
+ */
+#define LARGE_JOB                                                                                  \
+    "format: 1\nranks: 256\nsteps: 4\nworkload: {compute: " WORK "}\noutput: {trace: summary}\n"
+static const struct {
+    const char *name, *text;
+} files[] = {
+    {"aries.yaml", LARGE_JOB "platform: {model: aries}\ncollective: {kind: solo, bytes: 100MB}\n"},
+    {"tree.yaml", LARGE_JOB "platform: {model: fat-tree, taper: 4}\nplacement: random\n"
+                            "collective: {kind: majority, bytes: 100MB}\n"},
+};
 
 /* NOLINTBEGIN(bugprone-suspicious-missing-comma): the macros join options with their values. */
 static const struct command {
@@ -49,6 +69,21 @@ static const struct command {
     {"messages", "solo, 40 steps", true, RUN(1024, 40, DOUBLING("solo"))},
     {"messages", "sync, 10 steps", true, RUN(4096, 10, DOUBLING("sync"))},
     {"messages", "solo, 10 steps", true, RUN(4096, 10, DOUBLING("solo"))},
+    {"congestion", "tree, majority, 4 buckets", true,
+     LARGE("tree.yaml", 1024, 1, "--set=collective.buckets=4", "--set=collective.overlap=true")},
+    {"congestion", "tree, majority", true, LARGE("tree.yaml", 4096, 1, NULL)},
+    {"congestion", "tree, solo, ResNet-50", true,
+     LARGE("tree.yaml", 64, 1, "--set=collective.kind=solo", RESNET)},
+    {"congestion", "aries, solo, ResNet-50", true, LARGE("aries.yaml", 256, 1, RESNET)},
+    {"congestion", "tree, majority, ring", true,
+     LARGE("tree.yaml", 1024, 1, "--set=collective.schedule=ring")},
+    {"congestion",
+     "tree, compare",
+     false,
+     1024,
+     {"compare", "tree.yaml", "--ranks=1024", "--seeds=1", "--rules=solo, majority"}},
+    {"smpi", "mpi, 100 MB, 4 steps", true, LARGE("aries.yaml", 64, 4, "--set=collective.kind=mpi")},
+    {"smpi", "solo, 100 MB, 1 step", true, LARGE("aries.yaml", 1024, 1, "--machine=smpi")},
 };
 /* NOLINTEND(bugprone-suspicious-missing-comma) */
 #define COMMANDS (sizeof commands / sizeof *commands)
@@ -82,11 +117,14 @@ static void run_command(struct suite *suite, struct row *row, bool is_baseline,
 {
     const char *argv[WORDS_MAX + 4] = {is_baseline ? suite->request->baseline
                                                    : suite->session->program};
+    char output[32];
     int n = 1;
+    snprintf(output, sizeof output, "%s-%s", is_baseline ? "baseline" : "result",
+             row->command->words[0]);
     for (const char *const *word = row->command->words; *word; word++)
         argv[n++] = *word;
     argv[n++] = "-o";
-    argv[n] = is_baseline ? "baseline" : "result";
+    argv[n] = output;
     if (!*suite->session->error.text)
         pcs_timing_add(is_baseline ? &row->baseline : &row->own, suite->session, argv, stop);
 }
@@ -100,10 +138,16 @@ static void measure(void *context, size_t i, const atomic_bool *stop)
         run_command(suite, row, true, stop);
 }
 
+static void put_memory(const struct pcs_timing *timing, struct pcs_text_table *table)
+{
+    pcs_text_table_put(table, "%.0f",
+                       pcs_bench_spread_of(timing->memory_bytes, timing->n).median / 0x1p20);
+}
+
 static void put_baseline(const struct row *row, struct pcs_text_table *table)
 {
     if (row->baseline.n == 0) {
-        for (int column = 0; column < 3; column++)
+        for (int column = 0; column < 4; column++)
             pcs_text_table_put(table, "-");
         return;
     }
@@ -112,26 +156,51 @@ static void put_baseline(const struct row *row, struct pcs_text_table *table)
                        pcs_bench_spread_of(row->baseline.cpu_s, row->baseline.n).median);
     pcs_text_table_put(table, "%.3g", times.median);
     pcs_text_table_put(table, "%.*f-%.*f", PCS_TWO_DIGITS(times.low), PCS_TWO_DIGITS(times.high));
+    put_memory(&row->baseline, table);
 }
 
 static int print_table(const struct suite *suite)
 {
-    static const char *const headings[] = {"case",     "ranks",   "time", "MiB",
-                                           "baseline", "speedup", "range"};
+    static const char *const headings[] = {"case",     "ranks",   "time",  "MiB",
+                                           "baseline", "speedup", "range", "baseline MiB"};
     struct pcs_text_table table = {
-        .headings = headings, .columns_n = suite->request->baseline ? 7 : 4, .left_n = 1};
+        .headings = headings, .columns_n = suite->request->baseline ? 8 : 4, .left_n = 1};
     for (const struct row *row = suite->rows; row < suite->rows + suite->n; row++) {
         const struct pcs_timing *own = &row->own;
         pcs_text_table_put(&table, "%s", row->command->name);
         pcs_text_table_put(&table, "%d", row->command->ranks);
         pcs_text_table_put(&table, "%.3g s", pcs_bench_spread_of(own->cpu_s, own->n).median);
-        pcs_text_table_put(&table, "%.0f",
-                           pcs_bench_spread_of(own->memory_bytes, own->n).median / 0x1p20);
+        put_memory(own, &table);
         if (suite->request->baseline)
             put_baseline(row, &table);
     }
     return pcs_text_table_write(&table, suite->request->is_markdown, stdout) < 0 ? PCS_EXIT_FAILED
                                                                                  : PCS_EXIT_GOOD;
+}
+
+static void print_announcements(const struct suite *suite)
+{
+    for (const struct row *row = suite->rows; row < suite->rows + suite->n; row++) {
+        const struct pcs_timing *own = &row->own;
+        if (own->announced_s > 0)
+            printf("\n%s, %d ranks: it announced %.0f s and took %.2f times as long.\n",
+                   row->command->name, row->command->ranks, own->announced_s,
+                   pcs_bench_spread_of(own->cpu_s, own->n).median / own->announced_s);
+    }
+}
+
+static int write_files(const char *directory)
+{
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+        FILE *out = pcs_file_in(directory, files[i].name, "we");
+        const bool is_written = out && fputs(files[i].text, out) >= 0;
+        if ((out && fclose(out) != 0) || !is_written) {
+            fprintf(stderr, "pcollsim bench: cannot write %s/%s: %s\n", directory, files[i].name,
+                    strerror(errno));
+            return PCS_EXIT_FAILED;
+        }
+    }
+    return PCS_EXIT_GOOD;
 }
 
 int pcs_bench_scaling_run(const struct pcs_bench_scaling *request,
@@ -142,7 +211,12 @@ int pcs_bench_scaling_run(const struct pcs_bench_scaling *request,
         if (is_selected(request, &commands[i]))
             suite.rows[suite.n++].command = &commands[i];
     }
-    const int code =
-        pcs_bench_measure_all(session, suite.n * session->repetitions, measure, &suite);
-    return code == PCS_EXIT_GOOD ? print_table(&suite) : code;
+    int code = write_files(session->directory);
+    if (code == PCS_EXIT_GOOD)
+        code = pcs_bench_measure_all(session, suite.n * session->repetitions, measure, &suite);
+    if (code == PCS_EXIT_GOOD)
+        code = print_table(&suite);
+    if (code == PCS_EXIT_GOOD)
+        print_announcements(&suite);
+    return code;
 }

@@ -13,6 +13,18 @@
 #include "sim/cli/command.h"
 #include "sim/cli/messages.h"
 
+static double find_announced_s(const char *messages)
+{
+    double seconds = 0;
+    while ((messages = strstr(messages, PCS_COMPARE_ANNOUNCEMENT))) {
+        char *unit;
+        seconds = strtod(messages + strlen(PCS_COMPARE_ANNOUNCEMENT), &unit);
+        seconds *= strncmp(unit, " min", 4) == 0 ? 60 : 1;
+        messages = unit;
+    }
+    return seconds;
+}
+
 int pcs_timing_add(struct pcs_timing *timing, struct pcs_bench_session *session,
                    const char *const *argv, const atomic_bool *stop)
 {
@@ -23,6 +35,7 @@ int pcs_timing_add(struct pcs_timing *timing, struct pcs_bench_session *session,
         return pcs_error_set(&session->error, "cannot run %s: %s", argv[0], strerror(errno));
     const char *count = strstr(result.messages, collected);
     timing->instructions = count ? strtod(count + strlen(collected), NULL) : (double)NAN;
+    timing->announced_s = find_announced_s(result.messages);
     timing->cpu_s[timing->n] = result.cpu_s;
     timing->memory_bytes[timing->n++] = result.memory;
     const int rc = result.exit_code == 0

@@ -20,6 +20,7 @@ struct pcs_timing {
     size_t n;
     double cpu_s[PCS_BENCH_REPETITIONS_MAX], memory_bytes[PCS_BENCH_REPETITIONS_MAX];
     double instructions; /**< of the last repetition, if it ran under callgrind */
+    double announced_s;  /**< the processor time that `compare` announced last, or 0 */
 };
 
 struct pcs_bench_session {

@@ -24,7 +24,8 @@ static void announce(void *context, const struct pcs_compare_forecast *forecast)
         return;
     progress->announced_s = seconds;
     fprintf(stderr,
-            "This will take about %.0f %s of processor time on %d core%s, and %.0f MB of memory.\n",
+            PCS_COMPARE_ANNOUNCEMENT
+            "%.0f %s of processor time on %d core%s, and %.0f MB of memory.\n",
             in_minutes ? seconds / 60 : seconds, in_minutes ? "min" : "s", forecast->threads,
             forecast->threads == 1 ? "" : "s", forecast->memory_bytes / 1e6);
     if (forecast->message_rules > 0)

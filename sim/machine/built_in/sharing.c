@@ -167,18 +167,19 @@ static double find_level(const struct pcs_claim *claims, size_t n, double bytes_
     }
 }
 
-static double count_update(struct pcs_traffic *traffic, struct pcs_wire *wire, double tolerance)
+/* Count an update of the link. @return the tolerance for it */
+static double count_update(const struct pcs_traffic *traffic, struct pcs_wire *wire)
 {
     wire->updates = wire->turn == traffic->turn ? wire->updates + 1 : 1;
     wire->turn = traffic->turn;
     return wire->updates < UPDATES_PER_DOUBLING
-               ? tolerance
-               : ldexp(tolerance, wire->updates / UPDATES_PER_DOUBLING);
+               ? LEVEL_TOLERANCE
+               : ldexp(LEVEL_TOLERANCE, wire->updates / UPDATES_PER_DOUBLING);
 }
 
 static void update_link(struct pcs_traffic *traffic, struct pcs_wire *wire)
 {
-    const double same = 1 + count_update(traffic, wire, LEVEL_TOLERANCE);
+    const double same = 1 + count_update(traffic, wire);
     const size_t n = gather_claims(traffic, wire);
     const struct pcs_claim *claims = traffic->claims;
     wire->level = find_level(claims, n, wire->bytes_per_s);
@@ -210,9 +211,9 @@ static void set_rate(struct pcs_traffic *traffic, struct pcs_flow *flow, double 
     pcs_kernel_schedule(&traffic->kernel, &flow->event, flow->left / rate);
 }
 
-void pcs_sharing_settle(struct pcs_kernel *kernel)
+/* Inlined, its many registers would be saved at every instant of an uncongested run. */
+__attribute__((noinline)) static void update_levels(struct pcs_traffic *traffic)
 {
-    struct pcs_traffic *traffic = (struct pcs_traffic *)kernel;
     traffic->turn++;
     for (struct pcs_flow *flow = traffic->started; flow; flow = flow->next_started)
         set_level(traffic, flow, limit_of(flow));
@@ -228,4 +229,20 @@ void pcs_sharing_settle(struct pcs_kernel *kernel)
                  flow->level < flow->most_level ? flow->weight * flow->level : flow->most);
     }
     traffic->started = traffic->moved = NULL;
+}
+
+void pcs_sharing_settle(struct pcs_kernel *kernel)
+{
+    struct pcs_traffic *traffic = (struct pcs_traffic *)kernel;
+    if (traffic->changed) {
+        update_levels(traffic);
+        return;
+    }
+    /* No new flow is on a link that could be full. */
+    for (struct pcs_flow *flow = traffic->started; flow; flow = flow->next_started) {
+        flow->level = flow->most_level;
+        flow->rate = flow->most;
+        pcs_kernel_schedule(kernel, &flow->event, flow->left / flow->rate);
+    }
+    traffic->started = NULL;
 }

@@ -63,3 +63,6 @@ foreach(page README.md ${pages})
     pcs_add_script_test(cli documents.${name} ${options} TIMEOUT 600 COMMAND documents.sh ${page})
   endif()
 endforeach()
+
+add_test(NAME cli.progress COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/progress.py")
+pcs_declare_test(cli.progress PARTS run sweep)

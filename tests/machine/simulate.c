@@ -59,7 +59,7 @@ static void take_row(void *context, const struct pcs_trace_row *row)
     case PCS_FILE_TRAINING:
         heap->measurements_n++;
         break;
-    case PCS_TRACE_FILES:
+    default:
         cr_fail("a row of no trace");
     }
 }

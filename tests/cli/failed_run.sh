@@ -61,6 +61,15 @@ start() {
     [ -n "$group" ] || fail "there is no simulation"
 }
 
+# A process that was killed takes a moment to disappear.
+simulation_ends() {
+    for _ in $(seq 100); do
+        [ -z "$(processes '[0-9]+' "$group")" ] && return
+        sleep 0.1
+    done
+    fail "$1: the simulation goes on"
+}
+
 # Told to end: the simulation is killed, nothing is left, and the exit code says so.
 for signal in INT TERM; do
     PCOLLSIM_RANK=$rank PCS_TEST_FAILURE=hang start
@@ -70,7 +79,7 @@ for signal in INT TERM; do
     expected=$((128 + $(kill -l $signal)))
     [ $code = $expected ] || fail "SIG$signal: exit code $code, expected $expected"
     says err 'interrupted'
-    [ -z "$(processes '[0-9]+' "$group")" ] || fail "SIG$signal: the simulation goes on"
+    simulation_ends "SIG$signal"
     nothing_left "SIG$signal"
 done
 
@@ -83,11 +92,7 @@ for how in '' --force --dry-run; do
 done
 kill -KILL $pid
 wait $pid || true
-for _ in $(seq 100); do
-    [ -z "$(processes '[0-9]+' "$group")" ] && break
-    sleep 0.1
-done
-[ -z "$(processes '[0-9]+' "$group")" ] || fail "SIGKILL: the simulation goes on"
+simulation_ends SIGKILL
 [ "$(ls -d result*)" = result.tmp-run ] || fail "SIGKILL: left $(ls -d result*)"
 call 0 run small.yaml -o result
 [ "$(ls -d result*)" = result ] || fail "the next run left $(ls -d result*)"

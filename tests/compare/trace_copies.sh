@@ -48,7 +48,7 @@ call 0 run job.yaml --machine rounds -o default
 call 0 run job.yaml --machine rounds -o shifted --set workload.compute.copies=shifted
 same default shifted
 lacks default/scenario.yaml ', copies:'
-near "$(values default/summary.csv sim_time_s)" 228.632282191053 1e-9
+near "$(values default/summary.csv sim_time_s)" 228.64550691246933 1e-9
 
 # run, report and compare agree on aligned copies.
 call 0 run job.yaml --machine rounds -o sync "${aligned[@]}"

@@ -37,6 +37,7 @@ static const struct choice {
     {"platform.inside", "[1us + 30GBps]", "g"},
     {"platform.between", "[4us + 3GBps]", "g"},
     {"platform.ring_nodes", "2|4", "g"},
+    {"platform.node_bandwidth", "2GBps|15GBps|1TBps", NULL},
     {"platform.background", "green|black|blue|leaf-up|pod-up", "at"},
     {"platform.background_share", "0.9", "atf"},
     {"platform.background_spread", "0.2", "at"},

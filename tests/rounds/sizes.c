@@ -58,11 +58,12 @@ Test(sizes, a_ring_is_kept_where_it_beats_a_fold)
     cr_expect(round_s(PCS_ON_BUILT_IN, 31, large) < 1.1 * round_s(PCS_ON_BUILT_IN, 32, large));
 }
 
-/* Stored scenarios name this schedule; release 1.0.0 took 5.47 ms for the same round. */
+/* Stored scenarios name this schedule. Its ring between 31 nodes has 60 steps of 28.83 us, and the
+   launch and the exchanges inside the nodes add 0.126 ms. */
 Test(sizes, an_explicit_two_level_schedule_keeps_its_long_ring)
 {
     const double seconds = round_s(PCS_ON_BUILT_IN, 31, "kind=sync bytes=100MB schedule=two-level");
-    cr_expect(fabs(seconds - 5.47e-3) < 1e-5, "%g", seconds);
+    cr_expect(fabs(seconds - 1.856e-3) < 1e-5, "%g", seconds);
 }
 
 Test(sizes, probes_of_fewer_ranks_carry_over)

@@ -63,7 +63,7 @@ static void describe_one(const struct pcs_congestion *c, struct pcs_congestion_v
     summarize(&view->rows[0].round, view);
     if (c->runs_n > 1)
         snprintf(seed, sizeof seed, " of seed %" PRIu64, c->first_seed);
-    snprintf(name, sizeof name, "slowest: %" PRIu32 "%s", c->slowest.round, seed);
+    snprintf(name, sizeof name, "slowest (%" PRIu32 "%s)", c->slowest.round, seed);
     if (c->rounds_n > 1)
         add_row(view, name, c->slowest);
     snprintf(view->links_heading, sizeof view->links_heading,

@@ -61,7 +61,8 @@ class ClosedForms(MessagesCase):
             self.run_with(TREE, f"platform.taper={taper}")
             [row] = read("run/breakdown.csv")
             self.assert_near(row["transfer_s"], 6 * N / EDR)
-            self.assertAlmostEqual(float(row["contention_s"]), 2 * (taper - 1) * N / EDR, delta=1e-6)
+            contention = 2 * (taper - 1) * N / EDR
+            self.assertAlmostEqual(float(row["contention_s"]), contention, delta=1e-6)
             self.assertEqual(total([row], "waiting_s") + total([row], "host_s"), 0)
             uplinks = [row for row in read("run/links.csv") if row["class"] == "leaf-up"]
             self.assertEqual({row["peak_flows"] for row in uplinks}, {str(taper)})
@@ -94,7 +95,8 @@ class ClosedForms(MessagesCase):
         self.assert_near(row["contention_s"], 6 * N / EDR, 0.01)
 
     def test_the_limit_of_a_node_is_a_link(self):
-        self.assertIn("node-limit-0", self.run_with(TREE, "ranks=2", "platform.node_bandwidth=5GBps"))
+        text = self.run_with(TREE, "ranks=2", "platform.node_bandwidth=5GBps")
+        self.assertIn("node-limit-0", text)
         limit = next(row for row in read("run/links.csv") if row["class"] == "node-limit")
         self.assertEqual((int(limit["bytes"]), limit["peak_flows"]), (2 * (N + HEADER), "2"))
 
@@ -184,7 +186,8 @@ class Consistency(MessagesCase):
                         "collective": {"kind": "topkdsa", "elements": 20000}}
             self.run_with(scenario, folder="plain")
             self.run_with(scenario, f"platform.reduced_names=[{name}]", "platform.reduced_to=0.5")
-            slower = {row["link"] for row, plain in zip(read("run/links.csv"), read("plain/links.csv"))
+            pairs = zip(read("run/links.csv"), read("plain/links.csv"))
+            slower = {row["link"] for row, plain in pairs
                       if float(row["load_s"]) > 1.5 * float(plain["load_s"])}
             self.assertEqual(slower, {name, back})
 
@@ -206,7 +209,7 @@ class Reports(MessagesCase):
         self.pcollsim("report", "run", "--timeline", "t.json")
         events = [event for event in json.loads(Path("t.json").read_text())["traceEvents"]
                   if event.get("cat") == "message"]
-        self.assertEqual(Counter(event["ph"] for event in events), {"b": 3 * 64 * 6, "e": 3 * 64 * 6})
+        self.assertEqual(Counter(event["ph"] for event in events), dict.fromkeys("be", 3 * 64 * 6))
         self.assertEqual(events[0]["args"]["bytes"], N + HEADER)
 
     def test_a_sweep_keeps_the_files_and_has_a_row_for_each_setting(self):

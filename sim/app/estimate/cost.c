@@ -70,8 +70,10 @@ static double concurrent_buckets(const struct pcs_scenario *s, double oversubscr
 static double sharing_s(const struct pcs_scenario *s)
 {
     const double oversubscription = pcs_estimate_oversubscription(s);
-    const double flows =
-        fmin(oversubscription * concurrent_buckets(s, oversubscription), SHARING_FLOWS_MAX);
+    /* Ranks that share a link couple far parts of the network, so each costs twice as much as a
+     * bucket. */
+    const double flows = fmin((2 * oversubscription - 1) * concurrent_buckets(s, oversubscription),
+                              SHARING_FLOWS_MAX);
     return SHARING_FLOW_S * (flows - 1) * pow(s->ranks / SHARING_RANKS, SHARING_EXPONENT);
 }
 

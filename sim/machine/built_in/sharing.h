@@ -5,8 +5,7 @@
  * The level of a flow is its rate divided by its weight. Each link keeps the level at which it is
  * full, and a flow has the lowest level of its links, or its own limit. A link on which something
  * has changed recomputes its level from the limits that its flows have elsewhere, and passes the
- * change on only through flows whose level has moved. This is the distributed algorithm of Charny,
- * Clark and Jain ("Congestion control with explicit rate indication", 1995), run to its end.
+ * change on only through flows whose level has moved.
  */
 #ifndef PCS_BUILT_IN_SHARING_H
 #define PCS_BUILT_IN_SHARING_H

@@ -10,9 +10,10 @@
 struct slot {
     uint32_t step;
     int notes_n;
-    double time_s, loss_sum, loss_min, loss_max;
+    double time_s, loss_min, loss_max;
     double *weights;   /* ranks x n */
     struct slot *next; /* later steps */
+    double losses[];   /* of each rank */
 };
 
 struct pcs_training_board {
@@ -80,7 +81,8 @@ static struct slot *slot_of(struct pcs_training_board *board, uint32_t step)
         at = &(*at)->next;
     if (*at && (*at)->step == step)
         return *at;
-    struct slot *slot = calloc(1, sizeof *slot);
+    struct slot *slot =
+        calloc(1, sizeof *slot + (size_t)board->scenario->ranks * sizeof *slot->losses);
     if (!slot)
         return NULL;
     slot->weights = calloc((size_t)board->scenario->ranks * board->n, sizeof *slot->weights);
@@ -134,10 +136,19 @@ static struct drift drift_of(const struct pcs_training_board *board, struct slot
     return drift;
 }
 
+/* The sum is in the order of ranks, so that its rounding does not depend on who reported first. */
+static double mean_loss(const struct slot *slot, int ranks)
+{
+    double sum = 0;
+    for (int rank = 0; rank < ranks; rank++)
+        sum += slot->losses[rank];
+    return sum / ranks;
+}
+
 static void complete(struct pcs_training_board *board, struct slot *slot)
 {
     const struct drift drift = drift_of(board, slot);
-    const double loss = slot->loss_sum / board->scenario->ranks;
+    const double loss = mean_loss(slot, board->scenario->ranks);
     struct pcs_summary_training *figures = &board->figures;
     if (isnan(figures->loss))
         board->first_loss = loss;
@@ -165,7 +176,7 @@ enum pcoll_status pcs_training_board_note(struct pcs_training_board *board,
         return PCOLL_EMEMORY;
     memcpy(slot->weights + (size_t)note->rank * board->n, note->weights,
            board->n * sizeof *slot->weights);
-    slot->loss_sum += note->loss;
+    slot->losses[note->rank] = note->loss;
     slot->loss_min = fmin(slot->loss_min, note->loss);
     slot->loss_max = fmax(slot->loss_max, note->loss);
     slot->time_s = fmax(slot->time_s, note->time_s);
@@ -187,7 +198,7 @@ void pcs_training_board_visit(struct pcs_training_board *board, int rank,
         const struct pcs_training_note note = {.rank = rank,
                                                .step = slot->step,
                                                .time_s = slot->time_s,
-                                               .loss = slot->loss_sum,
+                                               .loss = slot->losses[rank],
                                                .weights = slot->weights + (size_t)rank * board->n};
         tell(context, &note);
     }

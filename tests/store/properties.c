@@ -155,6 +155,18 @@ static bool has_tie_on_shared_host(const struct trial *t)
     return false;
 }
 
+/* That page also lists this one: all events of such a job tie. */
+static bool has_only_free_work(const struct trial *t)
+{
+    const struct pcs_costs *costs = &t->execution.scenario->costs;
+
+    for (const struct pcs_step_row *call = t->calls; call < t->calls + t->calls_n; call++) {
+        if (call->compute_s > 0)
+            return false;
+    }
+    return costs->call_s == 0 && costs->notice_s == 0;
+}
+
 static void check_agreement(const struct trial *t)
 {
     const struct pcs_scenario *s = t->execution.scenario;
@@ -163,7 +175,8 @@ static void check_agreement(const struct trial *t)
     if (pcs_smpirun_check(s, &error) != PCS_OK)
         return;
     const double apart_s = distance_of(PCS_ON_BUILT_IN, s, PCS_ON_SMPI, s);
-    CHECK(t, apart_s <= NEAR_S || (isfinite(apart_s) && has_tie_on_shared_host(t)));
+    CHECK(t, apart_s <= NEAR_S ||
+                 (isfinite(apart_s) && (has_tie_on_shared_host(t) || has_only_free_work(t))));
 }
 
 /* Tails this heavy exceed the range of a float, and the run then has to fail. */

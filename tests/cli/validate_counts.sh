@@ -131,7 +131,7 @@ Published measurements reproduced within 10 %, each counted once (47 in 56 rows)
 - input: 18 of 18
 - unsure: 1 of 3
 - cifar10 no. 2, solo (unsure): off by 24.6 to 123.6 % in 4 rows
-- hierarchical no. 1, 2x8/4x32/8x64, hierarchical-sgd (prediction): off by -12.4 %
+- hierarchical no. 1, 2x8/4x32/8x64, hierarchical-sgd (prediction): off by -12.5 %
 - hyperplane no. 3, 200ms, majority (unsure): off by -41.3 %
 - microbench no. 7, 32 KiB, majority (prediction): off by -16.1 %
 - ok-topk no. 3, BERT, topkdsa (revised): off by -11.9 %

@@ -177,8 +177,8 @@ static void normalize(const struct setup *setup, char *world, int rank)
 {
     struct pcoll_core *core = core_of(setup, world, rank);
     (void)pcoll_core_collect(core);
-    core->fresh = core->first_fresh = core->last_fresh = 0;
-    core->stale = core->first_stale = core->last_stale = 0;
+    core->fresh = core->last_fresh = 0;
+    core->stale = core->last_stale = 0;
     core->own_fresh = core->last_own_fresh = core->start.initiated = false;
     for (uint32_t round = 0; round < core->round; round++)
         rank_of(setup, world, rank)->tokens[round] = 0;

@@ -189,10 +189,9 @@ struct pcoll_core {
 
     /* The data part. */
     int step;
-    bool block_left;                   /**< the block of `step` has been sent */
-    bool own_fresh;                    /**< own part: the gradient of this round */
-    uint32_t fresh, stale;             /**< ranks in what this rank holds now */
-    uint32_t first_fresh, first_stale; /**< ... and held when the ring began */
+    bool block_left;       /**< the block of `step` has been sent */
+    bool own_fresh;        /**< own part: the gradient of this round */
+    uint32_t fresh, stale; /**< ranks in the first block that this rank holds now */
 
     /* Of the newest completed round. */
     uint32_t last_fresh, last_stale;

@@ -50,8 +50,8 @@ static void take(struct pcoll_core *core, struct pcoll_action *action)
         core->start.initiated = core->decided_initiated;
     core->is_decided = false;
     core->own_fresh = holds && core->pending_end == core->round + 1;
-    core->fresh = core->first_fresh = core->own_fresh;
-    core->stale = core->first_stale = holds && !core->own_fresh;
+    core->fresh = core->own_fresh;
+    core->stale = holds && !core->own_fresh;
     core->pending_first = core->pending_end;
     core->phase = PCOLL_PHASE_SENDING;
     core->step = 0;
@@ -75,29 +75,17 @@ static bool begin_step(struct pcoll_core *core, struct pcoll_action *action)
     return true;
 }
 
-/* Ranks in what this rank holds once the block of @p step is applied. */
-static void count_ranks(struct pcoll_core *core, enum pcoll_step_op op,
+/* Every block ends as the sum over the same ranks, so it is enough to follow the first block. An
+   allgather brings other ranks with every block. */
+static void count_ranks(struct pcoll_core *core, const struct pcoll_step *step,
                         const struct pcoll_header *header)
 {
-    switch (op) {
-    case PCOLL_REDUCE: /* may be a ring's first step */
-    case PCOLL_GATHER:
-        core->first_fresh = core->fresh;
-        core->first_stale = core->stale;
-        core->fresh += header->fresh;
-        core->stale += header->stale;
-        break;
-    case PCOLL_REDUCE_OWN:
-        core->fresh = header->fresh + core->first_fresh;
-        core->stale = header->stale + core->first_stale;
-        break;
-    case PCOLL_COPY:
-        core->fresh = header->fresh;
-        core->stale = header->stale;
-        break;
-    case PCOLL_NOTHING:
-        break;
-    }
+    if (!step->receives_first_block && step->op != PCOLL_GATHER)
+        return;
+    if (step->op == PCOLL_COPY)
+        core->fresh = core->stale = 0;
+    core->fresh += header->fresh;
+    core->stale += header->stale;
 }
 
 static bool step_is_over(const struct pcoll_core *core)
@@ -121,7 +109,7 @@ static bool end_step(struct pcoll_core *core, struct pcoll_action *action)
     action->kind = PCOLL_CONSUME;
     action->step = core->step;
     action->header = landing->header;
-    count_ranks(core, step.op, &landing->header);
+    count_ranks(core, &step, &landing->header);
     landing->full = false;
     landing->consumed++;
     core->step++;

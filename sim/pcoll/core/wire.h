@@ -12,8 +12,8 @@
 struct pcoll_header {
     uint32_t round;
     uint32_t number; /**< of this block among those of its sender, receiver and round */
-    uint32_t fresh;  /**< ranks in this block whose gradient of this very step is in it */
-    uint32_t stale;  /**< ranks in this block with older gradients only */
+    uint32_t fresh;  /**< ranks in the sender's first block with their gradient of this very step */
+    uint32_t stale;  /**< ranks in that block with older gradients only */
 };
 
 /** An activation token or a report: 8 bytes. */

@@ -17,7 +17,7 @@
 #include "sim/pcoll/core/core.h"
 #include "sim/pcoll/group/grouping.h"
 #include "sim/pcoll/net/host.h"
-#include "sim/pcoll/schedule/schedule.h"
+#include "sim/pcoll/schedule/table.h"
 #include "sim/pcoll/status.h"
 
 enum pcoll_type { PCOLL_FLOAT32, PCOLL_FLOAT64, PCOLL_INT64 };
@@ -70,6 +70,9 @@ struct pcoll_spec {
     struct pcoll_allreduce *leader;
     double grace_s; /**< if core.grace says that there is one */
     enum pcoll_schedule_kind schedule;
+    /** Takes the place of `schedule` unless it is NULL; not with groups. Borrowed until the finish.
+     */
+    const struct pcoll_schedule_table *table;
     int node_ranks; /**< ranks on each node, one after the other, for that schedule; 0: not known */
     size_t count;   /**< elements of a gradient, >= 0 */
     enum pcoll_type type;
@@ -96,6 +99,16 @@ struct pcoll_spec {
     void *draw_context;
     struct pcoll_observer observer;
 };
+
+/** Build the schedule of @p rank for the rounds that span all @p ranks: pcoll_schedule_create(). */
+static inline enum pcoll_status pcoll_spec_schedule(const struct pcoll_spec *spec, int rank,
+                                                    int ranks, struct pcoll_schedule **schedule)
+{
+    const struct pcoll_schedule_of of = {
+        .rank = rank, .ranks = ranks, .node_ranks = spec->node_ranks, .count = spec->count};
+    return spec->table ? pcoll_schedule_from_table(spec->table, &of, schedule)
+                       : pcoll_schedule_create(spec->schedule, &of, schedule);
+}
 
 struct pcoll_engine;
 

@@ -35,7 +35,7 @@ struct pcoll_allreduce {
 
     struct pcoll_inbox tokens_in, reports_in;
     struct pcoll_inbox *blocks_in;      /* one a channel */
-    struct pcoll_address *blocks_to;    /* one a leg */
+    struct pcoll_address *blocks_to;    /* one per receiver */
     struct pcoll_transfer departure;    /* of the block being sent */
     struct pcoll_partition *partitions; /* they own schedule, blocks_in and blocks_to */
     int partitions_n;

@@ -75,7 +75,8 @@ void pcoll_send_block(struct pcoll_allreduce *c, const struct pcoll_action *acti
                                           .elements = lent ? lent + sizeof action->header : NULL,
                                           .elements_bytes =
                                               step.send_n * pcoll_type_bytes(c->spec.type)};
-    pcoll_mail_send(mail, &c->blocks_to[step.leg], &message, &c->departure);
+    pcoll_mail_send(mail, &c->blocks_to[c->schedule->legs[step.leg].receiver], &message,
+                    &c->departure);
 }
 
 /* ---- all of a collective --------------------------------------------------------------------- */
@@ -85,11 +86,13 @@ static enum pcoll_status open_blocks(struct pcoll_allreduce *c, struct pcoll_par
     const struct pcoll_schedule *s = p->schedule;
     struct pcoll_engine *e = c->engine;
     p->blocks_in = calloc((size_t)s->channels_n + 1, sizeof *p->blocks_in);
-    p->blocks_to = calloc((size_t)s->legs_n + 1, sizeof *p->blocks_to);
+    p->blocks_to = calloc((size_t)s->receivers_n + 1, sizeof *p->blocks_to);
     if (!p->blocks_in || !p->blocks_to)
         return PCOLL_EMEMORY;
     for (int i = 0; i < s->legs_n; i++)
-        p->blocks_to[i] = (struct pcoll_address){.rank = s->legs[i].send_to, .port = port};
+        if (s->legs[i].receiver >= 0)
+            p->blocks_to[s->legs[i].receiver] =
+                (struct pcoll_address){.rank = s->legs[i].send_to, .port = port};
     for (int i = 0; i < s->steps_n; i++) {
         const struct pcoll_step step = pcoll_schedule_step(s, i);
         if (step.channel >= 0 && block_bytes(c, step.receive_n) > p->blocks_in[step.channel].most)
@@ -131,7 +134,8 @@ void pcoll_inboxes_close(struct pcoll_allreduce *c)
 {
     for (int n = 0; n < c->partitions_n; n++) {
         struct pcoll_partition *p = &c->partitions[n];
-        for (int i = 0; p->blocks_in && i < p->schedule->channels_n; i++)
+        /* A machine finds the inbox that was opened last most quickly. */
+        for (int i = p->schedule->channels_n - 1; p->blocks_in && i >= 0; i--)
             pcoll_mail_close(&p->blocks_in[i]);
         free(p->blocks_in);
         free(p->blocks_to);

@@ -21,8 +21,10 @@ enum pcoll_status pcoll_partitions_create(struct pcoll_allreduce *c, size_t *cor
     *core_bytes = sizeof *c->core;
     for (; c->partitions_n < n; c->partitions_n++) {
         struct pcoll_schedule **schedule = &c->partitions[c->partitions_n].schedule;
-        const enum pcoll_status status = pcoll_group_schedule_create(
-            spec->schedule, &of, spec->grouping, c->partitions_n, schedule);
+        const enum pcoll_status status =
+            spec->grouping ? pcoll_group_schedule_create(spec->schedule, &of, spec->grouping,
+                                                         c->partitions_n, schedule)
+                           : pcoll_spec_schedule(spec, of.rank, of.ranks, schedule);
         if (status != PCOLL_OK)
             return status;
         if (pcoll_core_size(*schedule) > *core_bytes)

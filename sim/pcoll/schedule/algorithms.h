@@ -14,7 +14,16 @@
 typedef int pcoll_schedule_builder(const struct pcoll_schedule_of *of, struct pcoll_leg *legs,
                                    int *blocks);
 
-pcoll_schedule_builder pcoll_recursive_doubling_build, pcoll_ring_build, pcoll_rabenseifner_build,
-    pcoll_two_level_build, pcoll_mixed_radix_build, pcoll_allgather_build;
+#define PCOLL_SCHEDULE_BUILDER(id, builder, name, summary) pcoll_##builder##_build,
+pcoll_schedule_builder PCOLL_SCHEDULES(PCOLL_SCHEDULE_BUILDER) pcoll_allgather_build;
+#undef PCOLL_SCHEDULE_BUILDER
+
+/** Make the schedule of @p of->rank from a copy of its legs, as a builder writes them. */
+enum pcoll_status pcoll_schedule_of_legs(const struct pcoll_schedule_of *of,
+                                         const struct pcoll_leg *legs, int legs_n, int blocks,
+                                         struct pcoll_schedule **schedule) PCOLL_MUST_CHECK;
+
+/** Cut a vector of @p count elements into the blocks of @p schedule. */
+void pcoll_schedule_set_count(struct pcoll_schedule *schedule, size_t count);
 
 #endif

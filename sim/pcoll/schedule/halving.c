@@ -9,7 +9,7 @@ static int rank_of(const struct pcoll_group *group, int member)
     return group->first + member * group->stride;
 }
 
-static void halve(struct pcoll_way *way, int partner, bool keeps_lower)
+void pcoll_halve(struct pcoll_way *way, int partner, bool keeps_lower)
 {
     const int middle = way->held.first + (way->held.end - way->held.first) / 2;
     const struct pcoll_span lower = {way->held.first, middle}, upper = {middle, way->held.end};
@@ -28,7 +28,7 @@ void pcoll_halve_with_fold(const struct pcoll_group *group, struct pcoll_way *wa
         pcoll_fold_in(&fold, rank_of(group, fold.partner), way->held, way->legs + way->legs_n);
     for (int level = 0; fold.core_rank != PCOLL_NOBODY && level < fold.core_log2; level++) {
         const int partner = fold.core_rank ^ (1 << level);
-        halve(way, rank_of(group, pcoll_fold_rank(&fold, partner)), fold.core_rank < partner);
+        pcoll_halve(way, rank_of(group, pcoll_fold_rank(&fold, partner)), fold.core_rank < partner);
     }
 }
 
@@ -43,7 +43,7 @@ void pcoll_halve_with_ring(const struct pcoll_group *group, struct pcoll_way *wa
 {
     int n = group->n, me = group->me, distance = 1;
     for (; n % 2 == 0; n /= 2, me /= 2, distance *= 2)
-        halve(way, rank_of(group, group->me ^ distance), me % 2 == 0);
+        pcoll_halve(way, rank_of(group, group->me ^ distance), me % 2 == 0);
     if (n == 1)
         return;
     const struct pcoll_span around = way->held;
@@ -56,8 +56,7 @@ void pcoll_halve_with_ring(const struct pcoll_group *group, struct pcoll_way *wa
                                                   .receive = part_of(around, n, me - 1),
                                                   .op = PCOLL_REDUCE,
                                                   .steps_n = n - 1,
-                                                  .around = around,
-                                                  .next_op = PCOLL_REDUCE_OWN};
+                                                  .around = around};
 }
 
 /* Sums go back to where their parts came from; those of a ring go on around it. */
@@ -76,7 +75,6 @@ static struct pcoll_leg back(const struct pcoll_leg *leg)
         back.receive = leg->send;
     }
     back.op = back.receive_from == PCOLL_NOBODY ? PCOLL_NOTHING : PCOLL_COPY;
-    back.next_op = PCOLL_COPY;
     return back;
 }
 

@@ -23,6 +23,9 @@ struct pcoll_way {
     struct pcoll_span held;
 };
 
+/** Add one exchange with @p partner, which leaves this rank one half of what it holds. */
+void pcoll_halve(struct pcoll_way *way, int partner, bool keeps_lower);
+
 /** By halving, the ranks beyond a power of two folded (fold.h). Cuts what is held into that power.
  */
 void pcoll_halve_with_fold(const struct pcoll_group *group, struct pcoll_way *way);

@@ -22,8 +22,7 @@ static struct pcoll_leg around(int rank, int ranks, int first, enum pcoll_step_o
                               .receive = block(first - 1, ranks),
                               .op = op,
                               .steps_n = ranks - 1,
-                              .around = {0, ranks},
-                              .next_op = op};
+                              .around = {0, ranks}};
 }
 
 int pcoll_ring_build(const struct pcoll_schedule_of *of, struct pcoll_leg *legs, int *blocks)
@@ -31,7 +30,7 @@ int pcoll_ring_build(const struct pcoll_schedule_of *of, struct pcoll_leg *legs,
     *blocks = of->ranks;
     if (of->ranks == 1)
         return 0;
-    legs[0] = around(of->rank, of->ranks, of->rank, PCOLL_REDUCE_OWN);
+    legs[0] = around(of->rank, of->ranks, of->rank, PCOLL_REDUCE);
     legs[1] = around(of->rank, of->ranks, of->rank + 1, PCOLL_COPY);
     return 2;
 }

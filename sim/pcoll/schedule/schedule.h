@@ -12,29 +12,39 @@
 #ifndef PCOLL_SCHEDULE_SCHEDULE_H
 #define PCOLL_SCHEDULE_SCHEDULE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "sim/pcoll/status.h"
 
 #define PCOLL_NOBODY (-1)
 
+/* The built-in schedules: constant, builder (algorithms.h), name and summary. */
+/* clang-format off */
+#define PCOLL_SCHEDULES(ROW)                                                                       \
+    ROW(RECURSIVE_DOUBLING, recursive_doubling, "recursive-doubling",                              \
+        "fewest messages; all bytes in each")                                                      \
+    ROW(RING, ring, "ring", "fewest bytes; 2(P-1) rounds")                                         \
+    ROW(RABENSEIFNER, rabenseifner, "rabenseifner", "reduce-scatter by halving, then allgather")   \
+    ROW(TWO_LEVEL, two_level, "two-level", "rabenseifner inside each node, then between nodes")    \
+    ROW(MIXED_RADIX, mixed_radix, "mixed-radix",                                                   \
+        "two-level with short rings instead of a long one")                                        \
+    ROW(SWING, swing, "swing", "rabenseifner with nearer partners, in alternating directions")
+/* clang-format on */
+
+#define PCOLL_SCHEDULE_MEMBER(id, builder, name, summary) PCOLL_##id,
 enum pcoll_schedule_kind {
-    PCOLL_RECURSIVE_DOUBLING,
-    PCOLL_RING,
-    PCOLL_RABENSEIFNER,
-    PCOLL_TWO_LEVEL,
-    PCOLL_MIXED_RADIX,
-    PCOLL_SCHEDULE_LAST, /**< of those that sum */
-    PCOLL_ALLGATHER,     /**< no sum: block r of the vector is rank r's part */
+    PCOLL_SCHEDULES(PCOLL_SCHEDULE_MEMBER) PCOLL_SCHEDULE_LAST, /**< of those that sum */
+    PCOLL_ALLGATHER, /**< no sum: block r of the vector is rank r's part */
 };
+#undef PCOLL_SCHEDULE_MEMBER
 
 /** What a received block does to the range it is meant for. */
 enum pcoll_step_op {
-    PCOLL_NOTHING,    /**< nothing is received */
-    PCOLL_REDUCE,     /**< added to a partial sum of this rank and others */
-    PCOLL_REDUCE_OWN, /**< added to a range that holds what this rank had when the ring began */
-    PCOLL_COPY,       /**< replaces the range by the full sum */
-    PCOLL_GATHER,     /**< other ranks' parts, of a range that holds nothing yet */
+    PCOLL_NOTHING, /**< nothing is received */
+    PCOLL_REDUCE,  /**< added to the range */
+    PCOLL_COPY,    /**< replaces the range */
+    PCOLL_GATHER,  /**< other ranks' parts, of a range that holds nothing yet */
 };
 
 /** One step of one rank. Ranges are in elements. */
@@ -44,7 +54,8 @@ struct pcoll_step {
     size_t send_first, send_n;
     size_t receive_first, receive_n;
     enum pcoll_step_op op;
-    int leg;     /**< that it belongs to */
+    bool receives_first_block; /**< also if that block has no elements */
+    int leg;                   /**< that it belongs to */
     int channel; /**< index of receive_from in the schedule's senders; -1 if nothing is received */
     int send_number;    /**< blocks sent to the same rank in earlier steps of a round */
     int receive_number; /**< blocks received from the same rank in earlier steps of a round */
@@ -68,17 +79,18 @@ struct pcoll_leg {
     int send_to; /**< a rank, or PCOLL_NOBODY */
     int receive_from;
     struct pcoll_span send, receive; /**< of the first step */
-    enum pcoll_step_op op;           /**< of the first step */
+    enum pcoll_step_op op;
     /* Of a ring only: each step sends what the one before has received. */
     int steps_n;              /**< 0: one step, no ring */
     struct pcoll_span around; /**< all blocks of the ring: the one before the first is the last */
-    enum pcoll_step_op next_op;
     /* Not the builders' business: */
     int first_step, channel, send_number, receive_number; /**< see struct pcoll_step */
     int resume_step; /**< the first step of the next leg on this channel, also of the next round */
+    int receiver;    /**< the number of send_to among the ranks that this one sends to */
 };
 
-/** Room for the longest list: a fold and 30 halvings, rings inside and between, and back. */
+/** Room for the longest list of a built-in schedule: a fold and 30 halvings, rings inside and
+ *  between, and back. Longer algorithms are written as tables (table.h). */
 #define PCOLL_LEGS_MAX 72
 
 struct pcoll_schedule {
@@ -90,9 +102,11 @@ struct pcoll_schedule {
     int longer_n;   /**< ... and the number of first blocks that have one more */
     int legs_n;
     struct pcoll_leg *legs;
-    int channels_n; /**< number of different ranks that send blocks to this one */
-    int *senders;   /**< channels_n ranks; blocks of one sender come in the order of the steps */
-    int *blocks_n;  /**< channels_n numbers of blocks that come from each in a round */
+    int channels_n;   /**< number of different ranks that send blocks to this one */
+    int *senders;     /**< channels_n ranks; blocks of one sender come in the order of the steps */
+    int *blocks_n;    /**< channels_n numbers of blocks that come from each in a round */
+    int receivers_n;  /**< number of different ranks that this one sends blocks to */
+    bool is_of_table; /**< the three arrays are borrowed from a table */
 };
 
 /** Whose schedule of what. */
@@ -101,6 +115,9 @@ struct pcoll_schedule_of {
     int node_ranks; /**< ranks 0 to node_ranks - 1 are on one node, and so on; 0: not known */
     size_t count;
 };
+
+/** @return the built-in schedule of this name, or PCOLL_SCHEDULE_LAST */
+enum pcoll_schedule_kind pcoll_schedule_find(const char *name);
 
 /** @return what is fast for vectors of @p count elements and @p bytes when nothing is known of the
  *  network: it takes few steps or sends few bytes */
@@ -159,7 +176,8 @@ pcoll_schedule_step(const struct pcoll_schedule *s, int step)
                                .send_n = pcoll_schedule_offset(s, send.end) - send_first,
                                .receive_first = receive_first,
                                .receive_n = pcoll_schedule_offset(s, receive.end) - receive_first,
-                               .op = n > 0 ? leg->next_op : leg->op,
+                               .op = leg->op,
+                               .receives_first_block = receive.first == 0 && receive.end > 0,
                                .leg = i,
                                .channel = leg->channel,
                                .send_number = leg->send_number + n,

@@ -150,7 +150,8 @@ static int add_row(struct reading *r, const struct pcs_line *line)
                                    sheet->columns_n);
     if (fields->n < r->required && sheet->is_log && line->is_unterminated)
         return remember(&sheet->cut_line, line);
-    if (fields->n < r->required && !(sheet->is_log && pcs_cell_is_summary(fields->items[0].text)))
+    if (fields->n < r->required && !sheet->has_short_rows &&
+        !(sheet->is_log && pcs_cell_is_summary(fields->items[0].text)))
         return pcs_sheet_refuse_at(sheet, line->number, fields->end,
                                    "%d field%s, expected %d as in the header", fields->n,
                                    fields->n == 1 ? "" : "s", r->required);

@@ -78,6 +78,9 @@ int pcs_sheet_add_row(struct pcs_sheet *sheet, int line)
     if (sheet->cells_n > PCS_SHEET_CELLS_MAX || sheet->rows > PCS_SHEET_CELLS_MAX)
         return pcs_sheet_refuse_at(sheet, line, 1, "too many cells, expected at most %zu",
                                    PCS_SHEET_CELLS_MAX);
+    if (sheet->rows_max > 0 && sheet->rows == sheet->rows_max)
+        return pcs_sheet_refuse_at(sheet, line, 1, "too many rows, expected at most %zu",
+                                   sheet->rows_max);
     if (!last || (size_t)(line - last->line) != sheet->rows - last->row) {
         if (PCS_GROW(sheet->lines, sheet->lines_n) < 0)
             return refuse_memory(sheet);

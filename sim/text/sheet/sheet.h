@@ -54,6 +54,8 @@ struct pcs_sheet {
     const char *file;
     struct pcs_error *error;
     bool is_log; /**< tolerate messages between the rows, and a last line that was cut off */
+    bool has_short_rows; /**< a row may omit the empty cells at its end */
+    size_t rows_max;     /**< reading stops with an error at the row after these; 0: no limit */
 
     struct pcs_sheet_column *columns;
     int columns_n;

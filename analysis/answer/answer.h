@@ -53,6 +53,7 @@ struct pcs_answer_rule {
     const char *machine; /**< that simulated the rule */
     bool is_named;       /**< the user named the rule, so the answer calls it by that name */
     bool averages_weights;
+    bool has_only_groups;             /**< no round spans all ranks */
     char code[PCS_ANSWER_TEXT_SIZE];  /**< the line of Python that applies the rule; or "" */
     int arrivals;                     /**< ranks that a round waits for, on average */
     bool skips;                       /**< late ranks skip steps */

@@ -126,6 +126,8 @@ static void say_price(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_T
             rule->every);
     else if (rule->every > 1)
         put(text, "The price: a batch that is %u times as large.", rule->every);
+    else if (rule->averages_weights && rule->has_only_groups)
+        put(text, "The price: the ranks' weights always differ, since only groups average them.");
     else if (rule->averages_weights)
         put(text, "The price: the ranks' weights differ until all ranks average them.");
     else if (rule->never > 0 && !isnan(rule->late_by_steps))

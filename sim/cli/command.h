@@ -72,6 +72,7 @@ extern const struct pcs_command pcs_command_sweep;
 extern const struct pcs_command pcs_command_sweep_job;
 extern const struct pcs_command pcs_command_report;
 extern const struct pcs_command pcs_command_platform;
+extern const struct pcs_command pcs_command_schedule;
 extern const struct pcs_command pcs_command_workload;
 extern const struct pcs_command pcs_command_import;
 extern const struct pcs_command pcs_command_validate;

@@ -25,6 +25,7 @@ static const struct pcs_command *const commands[] = {
     &pcs_command_sweep_job,
     &pcs_command_report,
     &pcs_command_platform,
+    &pcs_command_schedule,
     &pcs_command_workload,
     &pcs_command_import,
     &pcs_command_validate,

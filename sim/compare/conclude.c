@@ -25,11 +25,14 @@ static void put_levels(const struct pcs_scenario *s, FILE *out)
     fputs("]), warmup_steps=0)", out);
 }
 
-/* PyTorch's averagers and pcoll_torch work on DDP, whose replicas are single GPUs. */
+/* PyTorch's averagers and pcoll_torch work on DDP, whose replicas are single GPUs. They cannot run
+   the algorithm of a table. */
 static void write_code(const struct pcs_compare_rule *rule, char code[PCS_ANSWER_TEXT_SIZE])
 {
     const struct pcs_scenario *s = &rule->scenario;
-    FILE *out = s->replica_gpus > 1 ? NULL : fmemopen(code, PCS_ANSWER_TEXT_SIZE - 1, "w");
+    FILE *out = s->replica_gpus > 1 || s->collective.schedule_file
+                    ? NULL
+                    : fmemopen(code, PCS_ANSWER_TEXT_SIZE - 1, "w");
     char why[PCS_RULE_MESSAGE_SIZE];
     struct pcs_rule parsed;
 
@@ -54,14 +57,16 @@ static struct pcs_answer_rule describe_rule(const struct pcs_comparison *c, int 
 
     /* Of the drawn ranks k have arrived: so many of all, on average. */
     const double arrivals = (double)pcs_arrivals_n(s) * (s->ranks + 1) / (pcs_drawn_n(s) + 1);
-    struct pcs_answer_rule row = {.name = rule->name,
-                                  .is_named = rule->is_named,
-                                  .machine = pcs_simulator_name(c->plans[i].machine),
-                                  .arrivals = (int)lround(arrivals),
-                                  .skips = s->collective.next_step == PCS_NEXT_STEP_NEWEST,
-                                  .averages_weights =
-                                      has_groups || s->collective.average == PCS_AVERAGE_WEIGHTS,
-                                  .every = has_groups ? 1 : pcs_round_steps(&s->collective)};
+    struct pcs_answer_rule row = {
+        .name = rule->name,
+        .is_named = rule->is_named,
+        .machine = pcs_simulator_name(c->plans[i].machine),
+        .arrivals = (int)lround(arrivals),
+        .skips = s->collective.next_step == PCS_NEXT_STEP_NEWEST,
+        .averages_weights = has_groups || s->collective.average == PCS_AVERAGE_WEIGHTS,
+        .has_only_groups =
+            has_groups && pcs_global_period(&s->collective) == 0 && s->collective.group < s->ranks,
+        .every = has_groups ? 1 : pcs_round_steps(&s->collective)};
     write_code(rule, row.code);
     return row;
 }

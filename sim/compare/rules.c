@@ -8,6 +8,7 @@
 #include "sim/app/results/run_finding.h"
 #include "sim/compare/job.h"
 #include "sim/rules/spelling.h"
+#include "sim/text/yaml.h"
 
 #define PERIOD_MAX 100000
 
@@ -126,6 +127,26 @@ static void put_buckets(const struct pcs_compare_job *job, const struct pcs_coll
         fprintf(out, "buckets: %d, ", c->buckets);
 }
 
+/* The job's algorithm, unless the rule names one. A table cannot serve the groups of a rule. */
+static void put_schedule(const struct pcs_collective_spec *all, const char *rule, FILE *out)
+{
+    char kind[PCS_ANSWER_TEXT_SIZE];
+
+    if (find_value(rule, "schedule") || find_value(rule, "schedule_file"))
+        return;
+    const char *name = find_value(rule, "kind");
+    snprintf(kind, sizeof kind, "%.*s", name ? (int)strcspn(name, " ") : 0, name ? name : "");
+    const struct pcs_kind_row *row = pcs_kind_find(kind);
+    if (all->schedule_file && row && row->carrier != PCS_CARRIER_GROUPS) {
+        fputs("schedule_file: ", out);
+        pcs_yaml_print_quoted(all->schedule_file, out);
+        fputs(", ", out);
+    } else if (all->schedule != PCS_SCHEDULE_AUTO && all->schedule != PCS_SCHEDULE_TWO_LEVEL &&
+               all->schedule != PCS_SCHEDULE_MIXED_RADIX) {
+        fprintf(out, "schedule: %s, ", pcs_schedule_name(all->schedule));
+    }
+}
+
 static int load_rule(struct pcs_compare_job *job, const struct pcs_collective_spec *all,
                      struct pcs_compare_rule *rule, bool has_buckets, struct pcs_error *error)
 {
@@ -141,9 +162,7 @@ static int load_rule(struct pcs_compare_job *job, const struct pcs_collective_sp
     FILE *out = open_memstream(&keys, &size);
     if (!out)
         return pcs_error_set(error, "out of memory");
-    if (all->schedule != PCS_SCHEDULE_AUTO && all->schedule != PCS_SCHEDULE_TWO_LEVEL &&
-        all->schedule != PCS_SCHEDULE_MIXED_RADIX && !find_value(rule->name, "schedule"))
-        fprintf(out, "schedule: %s, ", pcs_schedule_name(all->schedule));
+    put_schedule(all, rule->name, out);
     if (all->in_place && !find_value(rule->name, "in_place"))
         fputs("in_place: true, ", out);
     if (has_buckets)

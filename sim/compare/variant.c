@@ -167,7 +167,8 @@ enum pcs_status pcs_trial_input_init(struct pcs_trial_input *input, const struct
     s->seed = trial->variant->spec.seed + ((uint64_t)segment->first << 32);
     s->steps = roundup(segment->steps + pcs_compare_warmup_steps(s), every);
     /* The last round waits for all, or the gradients that are under way would count as lost. */
-    if (pcs_global_period(&s->collective) == 0 && s->collective.next_step == PCS_NEXT_STEP_OWN)
+    if (!pcs_kind_waits_for_all(s->collective.kind) && pcs_global_period(&s->collective) == 0 &&
+        s->collective.next_step == PCS_NEXT_STEP_OWN)
         s->collective.sync_period = s->steps;
     return input->work.work_s || fill_tables(input, trial, segment)
                ? PCS_OK

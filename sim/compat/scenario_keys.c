@@ -74,7 +74,8 @@ static int choose_defaults(const struct tree *tree, struct pcs_compat_defaults *
     const char *marker = pcs_compat_find_format_0_key(root);
     const char *schedule = pcs_compat_format_0_schedule(root);
     const bool lacks_barrier = !pcs_node_at(root, "barrier");
-    const bool lacks_schedule = schedule && !pcs_node_at(root, "collective.schedule");
+    const bool lacks_schedule = schedule && !pcs_node_at(root, "collective.schedule") &&
+                                !pcs_node_at(root, "collective.schedule_file");
 
     *defaults = (struct pcs_compat_defaults){.old_schedule = schedule};
     if (format && strcmp(format->text, "0") != 0 && strcmp(format->text, "1") != 0)

@@ -72,7 +72,9 @@ enum pcs_start {
         "the first rank to arrive starts an average of the weights inside rotating groups")        \
     ROW(HIERARCHICAL_SGD, "hierarchical-sgd", GROUPS, ALL,                                         \
         "drawn: 100%; arrivals: 100%; average: weights",                                           \
-        "small groups average their weights often, and larger groups less often")
+        "small groups average their weights often, and larger groups less often")                   \
+    ROW(GOSSIP, "gossip", GROUPS, ALL, "drawn: 100%; arrivals: 100%; average: weights",            \
+        "each rank averages its weights with one partner, who changes in every step")
 /* clang-format on */
 
 #define PCS_KIND_MEMBER(id, name, carrier, start, settings, help) PCS_KIND_##id,

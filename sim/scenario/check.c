@@ -234,6 +234,27 @@ static int check_rounds(const struct subject *subject)
     return check(subject, rules);
 }
 
+static int check_schedule_file(const struct subject *subject)
+{
+    const struct pcs_scenario *s = subject->scenario;
+    const enum pcs_kind kind = s->collective.kind;
+    const char *path = "collective.schedule_file";
+    const struct rule rules[] = {
+        {kind == PCS_KIND_MPI, path,
+         "kind mpi runs an algorithm of the MPI library; expected kind sync, with "
+         "collective.in_place to skip its copies"},
+        {pcs_kind_has_groups(kind), path,
+         "a table spans all ranks, and this kind averages inside groups; expected "
+         "collective.schedule, or a kind without groups"},
+        {pcs_scenario_meets(s, PCS_IF_SPARSE), path,
+         "a table sums dense vectors, and sparse collectives have their own algorithms; expected "
+         "a dense kind such as sync, without collective.sparse"},
+        {.path = NULL},
+    };
+
+    return s->collective.schedule_file ? check(subject, rules) : 0;
+}
+
 /* ---- gradients ---------------------------------------------------------------------------- */
 
 static int check_gradient(const struct subject *subject)
@@ -278,9 +299,8 @@ static int check_gradient(const struct subject *subject)
          "switches; expected none, or kind sync with collective.in_place"},
         {is_mpi && pcs_platform_lack(&s->platform), "collective.kind",
          "runs under SMPI, which cannot simulate this network; expected sync"},
-        {is_mpi &&
-             (c->schedule == PCS_SCHEDULE_TWO_LEVEL || c->schedule == PCS_SCHEDULE_MIXED_RADIX),
-         "collective.schedule", "SMPI does not have it; expected another one with kind mpi"},
+        {is_mpi && !pcs_smpi_allreduce(s), "collective.schedule",
+         "SMPI does not have it; expected another one with kind mpi"},
         {is_mpi && c->schedule == PCS_SCHEDULE_RING && ranks > 1 && elements < ranks,
          "collective.schedule",
          "SMPI takes another algorithm for fewer elements than ranks; expected more elements"},
@@ -315,7 +335,8 @@ static int check_work(const struct subject *subject)
          "not available with workload.compute_limit; expected none"},
         {is_auto && s->steps <= PCS_LIMIT_WARMUP, "steps",
          "compute_limit: auto is found in the first 50; expected at least 51"},
-        {is_auto && (!pcs_kind_waits_for_all(s->collective.kind) || s->collective.levels.n > 1),
+        {is_auto && (!pcs_kind_waits_for_all(s->collective.kind) || s->collective.levels.n > 1 ||
+                     pcs_kind_rotates_groups(s->collective.kind)),
          "workload.compute_limit",
          "needs the times of all ranks; expected a time, or a kind that waits for all"},
         {.path = NULL},
@@ -344,8 +365,8 @@ int pcs_scenario_check(const struct pcs_scenario *scenario, const struct pcs_nod
 
     return check_training(&subject) < 0 || check_network(&subject) < 0 ||
                    check_limits(&subject) < 0 || check_groups(&subject) < 0 ||
-                   check_rounds(&subject) < 0 || check_gradient(&subject) < 0 ||
-                   check_work(&subject) < 0 ||
+                   check_rounds(&subject) < 0 || check_schedule_file(&subject) < 0 ||
+                   check_gradient(&subject) < 0 || check_work(&subject) < 0 ||
                    check_delays(&subject, "workload.compute", &scenario->compute) < 0 ||
                    check_delays(&subject, "workload.delay", &scenario->delay) < 0
                ? -1

@@ -69,7 +69,8 @@ static enum pcs_schedule choose_gpu_schedule(const struct pcs_scenario *s)
 /* Where `auto` is the same for all buckets. */
 static void choose_schedule(struct pcs_scenario *scenario)
 {
-    scenario->has_auto_schedule = scenario->collective.schedule == PCS_SCHEDULE_AUTO;
+    scenario->has_auto_schedule =
+        scenario->collective.schedule == PCS_SCHEDULE_AUTO && !scenario->collective.schedule_file;
     if (!scenario->has_auto_schedule)
         return;
     if (scenario->sparse.partial != PCS_SPARSITY_NONE)

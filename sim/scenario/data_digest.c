@@ -138,6 +138,25 @@ static void hash_gradients(SHA2_CTX *sha, const struct pcs_gradient_table *table
     }
 }
 
+/* The order in which a file interleaves the rows of different ranks has no meaning. */
+static void hash_schedule(SHA2_CTX *sha, const struct pcoll_schedule_table *table)
+{
+    for (int rank = 0; rank < table->ranks; rank++) {
+        const struct pcoll_schedule *schedule = table->of_rank[rank];
+        hash_count(sha, (uint64_t)schedule->legs_n);
+        for (int i = 0; i < schedule->legs_n; i++) {
+            const struct pcoll_leg *leg = &schedule->legs[i];
+            const int cells[] = {leg->send_to,         leg->send.first,    leg->send.end,
+                                 leg->receive_from,    leg->receive.first, leg->receive.end,
+                                 leg->op == PCOLL_COPY};
+            uint32_t ordered[sizeof cells / sizeof *cells];
+            for (size_t k = 0; k < sizeof cells / sizeof *cells; k++)
+                ordered[k] = htole32((uint32_t)cells[k]);
+            SHA256Update(sha, (const uint8_t *)ordered, sizeof ordered);
+        }
+    }
+}
+
 static bool hash_hosts(SHA2_CTX *sha, const char *path, int ranks)
 {
     struct pcs_hostfile file;
@@ -176,6 +195,8 @@ static bool hash_values(SHA2_CTX *sha, const struct pcs_scenario *s, const char 
         hash_delays(sha, delays);
     else if (path == s->collective.layers)
         hash_layers(sha, &s->collective);
+    else if (path == s->collective.schedule_file)
+        hash_schedule(sha, s->collective.schedule_table);
     else if (path == s->gradients.file)
         hash_gradients(sha, s->gradients.table);
     else

@@ -1,6 +1,6 @@
 /*
- * The data files of a scenario: traces, histograms, layer tables, gradients, platform and host
- * files. The run id covers their names only; the digest covers their contents.
+ * The data files of a scenario: traces, histograms, layer tables, gradients, schedules, platform
+ * and host files. The run id covers their names only; the digest covers their contents.
  */
 #ifndef PCS_SCENARIO_DATA_DIGEST_H
 #define PCS_SCENARIO_DATA_DIGEST_H

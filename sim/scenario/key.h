@@ -32,7 +32,8 @@ enum pcs_condition {
     PCS_IF_BLOCKING,       /**< they do, and the engine carries them out */
     PCS_IF_ENGINE,
     PCS_IF_UNGROUPED, /**< the engine runs the rounds, and each spans all ranks */
-    PCS_IF_WAGMA,
+    PCS_IF_ROTATING_GROUPS,
+    PCS_IF_NAMED_SCHEDULE, /**< it has no schedule_file */
     PCS_IF_LEVELS,
     PCS_IF_SYNC_PERIOD, /**< the kind can have one */
     PCS_IF_BUCKETS,     /**< likewise */
@@ -137,6 +138,7 @@ struct pcs_key {
     const struct pcs_name *names; /* choice, seconds */
     double min, max;              /* of numbers; max 0: no limit */
     bool is_positive;             /* a number of more than 0 */
+    bool has_ranks_mark;          /* a path in which {ranks} stands for the number of ranks */
 
     enum pcs_condition applies;
     bool decides; /* whether others apply; they stand below it */

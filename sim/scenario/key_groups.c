@@ -82,6 +82,8 @@ void pcs_groups_complete(struct pcs_scenario *scenario)
         while (c->group * c->group < scenario->ranks)
             c->group *= 2;
     }
+    if (c->kind == PCS_KIND_GOSSIP && c->group == 0)
+        c->group = scenario->ranks > 1 ? 2 : 1;
     for (int i = 0; i < c->levels.n; i++) {
         if (c->levels.at[i].size == ALL_RANKS)
             c->levels.at[i].size = scenario->ranks;
@@ -97,7 +99,7 @@ struct pcoll_grouping pcs_grouping_of(const struct pcs_collective_spec *collecti
     const struct pcs_levels *levels = &collective->levels;
     struct pcoll_grouping grouping = {.kind = PCOLL_GROUPING_NONE};
 
-    if (collective->kind == PCS_KIND_WAGMA) {
+    if (pcs_kind_rotates_groups(collective->kind)) {
         grouping.kind = PCOLL_GROUPING_ROTATING;
         grouping.size = collective->group;
         grouping.global_period = collective->sync_period;
@@ -125,13 +127,15 @@ uint32_t pcs_global_period(const struct pcs_collective_spec *collective)
 {
     if (collective->kind == PCS_KIND_HIERARCHICAL_SGD)
         return collective->levels.at[collective->levels.n - 1].period;
+    if (pcs_kind_rotates_groups(collective->kind))
+        return collective->sync_period;
     return pcs_kind_waits_for_all(collective->kind) ? pcs_round_steps(collective)
                                                     : collective->sync_period;
 }
 
 /* ---- whether the groups fit --------------------------------------------------------------- */
 
-static bool is_power_of_two(int n, struct pcs_phrase *why)
+static bool is_power_of_two(int n, enum pcs_kind kind, struct pcs_phrase *why)
 {
     int below = 1;
 
@@ -139,23 +143,23 @@ static bool is_power_of_two(int n, struct pcs_phrase *why)
         below *= 2;
     if (below == n)
         return true;
-    pcs_phrase_add(why, "wagma needs a power of two; expected %d", below);
+    pcs_phrase_add(why, "%s needs a power of two; expected %d", pcs_kind_name(kind), below);
     if (2 * below <= PCS_RANKS_MAX)
         pcs_phrase_add(why, " or %d", 2 * below);
     return false;
 }
 
-static const char *find_wagma_misfit(const struct pcs_scenario *s, struct pcs_phrase *why)
+static const char *find_rotation_misfit(const struct pcs_scenario *s, struct pcs_phrase *why)
 {
     const int group = s->collective.group;
 
-    if (!is_power_of_two(s->ranks, why))
+    if (!is_power_of_two(s->ranks, s->collective.kind, why))
         return "ranks";
     if (group > s->ranks)
         pcs_phrase_add(why, "more than ranks; expected at most %d", s->ranks);
     else if (group == 1 && s->ranks > 1)
         pcs_phrase_add(why, "a group of one rank averages nothing; expected at least 2");
-    else if (is_power_of_two(group, why))
+    else if (is_power_of_two(group, s->collective.kind, why))
         return NULL;
     return "collective.group";
 }
@@ -245,7 +249,7 @@ static const char *find_levels_misfit(const struct pcs_scenario *s, struct pcs_p
 
 const char *pcs_groups_find_misfit(const struct pcs_scenario *scenario, struct pcs_phrase *why)
 {
-    if (scenario->collective.kind == PCS_KIND_WAGMA)
-        return find_wagma_misfit(scenario, why);
+    if (pcs_kind_rotates_groups(scenario->collective.kind))
+        return find_rotation_misfit(scenario, why);
     return scenario->collective.levels.n > 0 ? find_levels_misfit(scenario, why) : NULL;
 }

@@ -12,6 +12,7 @@
 #include "sim/scenario/delay_spec.h"
 #include "sim/scenario/key.h"
 #include "sim/scenario/stored.h"
+#include "sim/schedule_file/schedule_file.h"
 #include "workloads/gradient_table.h"
 #include "workloads/table.h"
 
@@ -165,6 +166,18 @@ static int check_excluded(const struct pcs_key *key, const struct pcs_node *node
     return 0;
 }
 
+static int read_given(struct pcs_document *document, const struct pcs_key *key,
+                      const struct pcs_node *node, struct pcs_scenario *scenario,
+                      struct pcs_error *error)
+{
+    if (key->has_ranks_mark && strstr(node->text, PCS_SCHEDULE_RANKS_MARK)) {
+        const struct pcs_file_path name = pcs_schedule_file_name(node->text, scenario->ranks);
+        node =
+            pcs_node_create(document, PCS_NODE_SCALAR, node->place, name.text, strlen(name.text));
+    }
+    return node ? pcs_key_read(key, node, scenario, error) : pcs_error_set(error, "out of memory");
+}
+
 static int read_key(struct pcs_document *document, struct pcs_node *root, const struct pcs_key *key,
                     struct pcs_scenario *scenario, struct pcs_error *error)
 {
@@ -178,7 +191,7 @@ static int read_key(struct pcs_document *document, struct pcs_node *root, const 
     if (node && applies)
         return check_excluded(key, node, root, error) < 0
                    ? -1
-                   : pcs_key_read(key, node, scenario, error);
+                   : read_given(document, key, node, scenario, error);
     for (int i = 0; i < 2 && key->special[i].value; i++)
         standard =
             pcs_scenario_meets(scenario, key->special[i].when) ? key->special[i].value : standard;
@@ -268,6 +281,16 @@ static int read_gradient_file(struct pcs_scenario *s, const struct pcs_node *roo
     return s->gradients.table ? 0 : -1;
 }
 
+static int read_schedule_file(struct pcs_scenario *s, struct pcs_error *error)
+{
+    struct pcs_collective_spec *c = &s->collective;
+
+    if (!c->schedule_file)
+        return 0;
+    c->schedule_table = pcs_schedule_file_read(c->schedule_file, s->ranks, error);
+    return c->schedule_table ? 0 : -1;
+}
+
 static int read_tree(struct pcs_document *document, struct pcs_node *root,
                      const struct pcs_stored_scenario *stored, struct pcs_scenario *scenario,
                      struct pcs_error *error)
@@ -291,7 +314,7 @@ static int read_tree(struct pcs_document *document, struct pcs_node *root,
             return -1;
     }
     if (pcs_scenario_complete(scenario, root, error) < 0 ||
-        pcs_scenario_check(scenario, root, error) < 0 ||
+        pcs_scenario_check(scenario, root, error) < 0 || read_schedule_file(scenario, error) < 0 ||
         read_gradient_file(scenario, root, error) < 0 || note_layer_totals(scenario, error) < 0 ||
         note_changed_defaults(scenario, root->place.source, &defaults, error) < 0)
         return -1;
@@ -366,6 +389,8 @@ void pcs_scenario_fini(struct pcs_scenario *scenario)
     pcs_gradient_table_destroy(scenario->gradients.table);
     free(scenario->collective.layers);
     pcs_layers_destroy(scenario->collective.table);
+    free(scenario->collective.schedule_file);
+    pcoll_schedule_table_destroy(scenario->collective.schedule_table);
     free(scenario->workload_id);
     pcs_delay_spec_fini(&scenario->compute);
     pcs_delay_spec_fini(&scenario->delay);

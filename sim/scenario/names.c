@@ -36,12 +36,9 @@ const struct pcs_name pcs_next_steps[] = {
     {0, NULL, NULL},
 };
 
+#define SCHEDULE_NAME(id, builder, name, summary) {PCS_SCHEDULE_##id, name, summary},
 const struct pcs_name pcs_schedules[] = {
-    {PCS_SCHEDULE_RECURSIVE_DOUBLING, "recursive-doubling", "fewest messages; all bytes in each"},
-    {PCS_SCHEDULE_RING, "ring", "fewest bytes; 2(P-1) rounds"},
-    {PCS_SCHEDULE_RABENSEIFNER, "rabenseifner", "reduce-scatter by halving, then allgather"},
-    {PCS_SCHEDULE_TWO_LEVEL, "two-level", "rabenseifner inside each node, then between nodes"},
-    {PCS_SCHEDULE_MIXED_RADIX, "mixed-radix", "two-level with short rings instead of a long one"},
+    PCOLL_SCHEDULES(SCHEDULE_NAME) /* Each row ends with a comma. */
     {PCS_SCHEDULE_AUTO, "auto",
      "two-level or mixed-radix on GPUs; else recursive-doubling below 16 KiB, then rabenseifner"},
     {0, NULL, NULL},

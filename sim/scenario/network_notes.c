@@ -333,6 +333,17 @@ static void note_limited_share(struct trial *t)
     note_adjustment(t, &(struct pcs_phrase){"platform.background_share"}, &rest);
 }
 
+static void note_library_algorithm(struct trial *t)
+{
+    if (t->use == PCS_NETWORK_REAL && t->scenario->collective.kind == PCS_KIND_MPI &&
+        !t->scenario->has_auto_schedule)
+        note_adjustment(
+            t, &(struct pcs_phrase){"collective.schedule"},
+            &(struct pcs_phrase){"has no effect on kind mpi, because a real MPI library "
+                                 "chooses its own algorithm; use kind sync to run a "
+                                 "named schedule"});
+}
+
 /* ---- scenarios ------------------------------------------------------------------------------- */
 
 /** @return everything but the seed that a verdict depends on, to free(); NULL without memory */
@@ -371,6 +382,7 @@ void pcs_network_notes_add(struct pcs_network_notes *notes, const struct pcs_sce
     struct trial t = {.notes = notes, .scenario = scenario, .use = use, .bare = *scenario};
     size_t size = 0;
 
+    note_library_algorithm(&t);
     if (scenario->platform.model != PCS_PLATFORM_FILE)
         find_keys(&t);
     char *id = t.keys_n > 0 ? identify(&t, &size) : NULL;

@@ -79,14 +79,12 @@ const char *pcs_smpi_allreduce(const struct pcs_scenario *scenario)
     case PCS_SCHEDULE_RING:
         return "lr";
     case PCS_SCHEDULE_RABENSEIFNER:
-    case PCS_SCHEDULE_TWO_LEVEL:
-    case PCS_SCHEDULE_MIXED_RADIX:
         return "rab_rdb";
     case PCS_SCHEDULE_RECURSIVE_DOUBLING:
-    case PCS_SCHEDULE_AUTO:
-        break;
+        return "rdb";
+    default:
+        return NULL;
     }
-    return "rdb";
 }
 
 static uint64_t divide_up(uint64_t dividend, uint64_t divisor)

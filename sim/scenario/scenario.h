@@ -15,20 +15,16 @@
 #include "platforms/platform.h"
 #include "sim/kinds/kinds.h"
 #include "sim/pcoll/group/grouping.h"
+#include "sim/pcoll/schedule/table.h"
 #include "sim/text/error.h"
 #include "sim/train/spec.h"
 #include "workloads/delay.h"
 #include "workloads/gradients.h"
 #include "workloads/layers.h"
 
-enum pcs_schedule {
-    PCS_SCHEDULE_RECURSIVE_DOUBLING,
-    PCS_SCHEDULE_RING,
-    PCS_SCHEDULE_RABENSEIFNER,
-    PCS_SCHEDULE_TWO_LEVEL,
-    PCS_SCHEDULE_MIXED_RADIX,
-    PCS_SCHEDULE_AUTO
-};
+#define PCS_SCHEDULE_MEMBER(id, builder, name, summary) PCS_SCHEDULE_##id = PCOLL_##id,
+enum pcs_schedule { PCOLL_SCHEDULES(PCS_SCHEDULE_MEMBER) PCS_SCHEDULE_AUTO };
+#undef PCS_SCHEDULE_MEMBER
 enum pcs_type { PCS_FLOAT32, PCS_FLOAT64, PCS_INT64 };
 enum pcs_payload { PCS_PAYLOAD_PHANTOM, PCS_PAYLOAD_REAL };
 enum pcs_late { PCS_LATE_ACCUMULATE, PCS_LATE_REPLACE, PCS_LATE_DROP };
@@ -61,11 +57,13 @@ struct pcs_collective_spec {
     enum pcs_grace_from grace_from;
     enum pcs_next_step next_step; /**< of a rank that is late */
     uint32_t every;               /**< steps from one round to the next; 0 = 1 */
-    int group;                    /**< wagma: ranks per group */
+    int group;                    /**< wagma and gossip: ranks per group */
     struct pcs_levels levels;     /**< hierarchical-sgd; `every` is the first period */
     enum pcs_average average;
     struct pcs_outer_spec outer;
-    enum pcs_schedule schedule;
+    enum pcs_schedule schedule; /**< `auto` and without effect if there is a schedule_file */
+    char *schedule_file;        /**< or NULL */
+    struct pcoll_schedule_table *schedule_table; /**< of that file; owned */
     uint64_t bytes; /**< size of one gradient; a multiple of the type's size */
     enum pcs_type type;
     enum pcs_payload payload;
@@ -239,6 +237,11 @@ static inline bool pcs_kind_has_groups(enum pcs_kind kind)
 {
     return pcs_kind_row(kind)->carrier == PCS_CARRIER_GROUPS;
 }
+/** @return whether its groups change from round to round */
+static inline bool pcs_kind_rotates_groups(enum pcs_kind kind)
+{
+    return kind == PCS_KIND_WAGMA || kind == PCS_KIND_GOSSIP;
+}
 /** @return whether the engine carries out its rounds */
 static inline bool pcs_kind_has_engine(enum pcs_kind kind)
 {
@@ -282,7 +285,7 @@ bool pcs_step_is_blocking(const struct pcs_scenario *scenario, uint32_t step);
 const char *pcs_schedule_name(enum pcs_schedule schedule);
 /**
  * SMPI's algorithm that stands for the scenario's schedule when its kind is mpi: the value of
- * --cfg=smpi/allreduce. Constant.
+ * --cfg=smpi/allreduce. Constant; NULL if SMPI has no such algorithm.
  */
 const char *pcs_smpi_allreduce(const struct pcs_scenario *scenario);
 /** Bytes of one element. */

@@ -41,6 +41,11 @@ void random_scenario_write_files(void)
         {"empirical.csv", "bin_lo,bin_hi,count\n1,2,5\n2,7,1\n"},
         {"layers.csv", "name,elements\na,160\nb,48\nc,1000\n"},
         {"gradients.file", "step,rank,index,value\n0,0,1,0.5\n0,1,3,-2\n"},
+        {"collective.schedule_file", /* for the four ranks that most scenarios keep */
+         "rank,send_to,send_first,send_end,receive_from,receive_first,receive_end,op\n"
+         "0,1,0,1,1,0,1,reduce\n1,0,0,1,0,0,1,reduce\n2,3,0,1,3,0,1,reduce\n3,2,0,1,2,0,1,reduce\n"
+         "0,3,0,1,3,0,1,reduce\n1,2,0,1,2,0,1,reduce\n2,1,0,1,1,0,1,reduce\n3,0,0,1,0,0,1,"
+         "reduce\n"},
         {"platform.placement_file", "nid[0-15]\n"},
         {"platform.hostfile", "h[0-15]\n"},
         {"platform.file",

@@ -428,8 +428,8 @@ static const struct left_out left_outs[] = {
      "s.yaml:3:12: workload.backward_share is left out: it applies only with collective.overlap: "
      "true\n"
      "s.yaml:4:9: costs.round is left out: it applies only with collective.kind: sync, solo, "
-     "majority, quorum, backup-workers, dense-ovlp, drop-compute, local-sgd, diloco, wagma or "
-     "hierarchical-sgd\n"},
+     "majority, quorum, backup-workers, dense-ovlp, drop-compute, local-sgd, diloco, wagma, "
+     "hierarchical-sgd or gossip\n"},
     /* The kind is not all that these depend on. */
     {"ranks: 4\ncollective: {kind: solo, bytes: 64, late: replace, sparse: topka, density: 2%}\n",
      "collective.sparse=none",

@@ -171,7 +171,7 @@ static const struct bad bads[] = {
     {COLLECTIVE("kind: foo, bytes: 4"),
      "s.yaml:2:20: collective.kind: \"foo\": unknown; expected mpi, sync, solo, majority, quorum, "
      "backup-workers, dense-ovlp, drop-compute, local-sgd, diloco, dense, topka, topkdsa, gtopk, "
-     "gaussiank, oktopk, wagma or hierarchical-sgd"},
+     "gaussiank, oktopk, wagma, hierarchical-sgd or gossip"},
     {COLLECTIVE("kind: group, bytes: 4"),
      "s.yaml:2:20: collective.kind: \"group\": unknown; expected mpi, sync, solo, majority"},
     {COLLECTIVE("kind: mpi, bytes: 4, model_sync_period: 5"),

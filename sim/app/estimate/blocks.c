@@ -7,9 +7,13 @@
 
 double pcs_estimate_bucket_blocks(const struct pcs_scenario *scaled, int bucket)
 {
-    const struct pcs_exchange exchange = {.ranks = scaled->ranks,
+    const struct pcs_collective_spec *c = &scaled->collective;
+    const struct pcs_exchange exchange = {.ranks =
+                                              c->kind == PCS_KIND_GOSSIP ? c->group : scaled->ranks,
                                           .spec = pcs_map_collective(scaled, bucket)};
     struct pcs_walk walk;
+    if (c->schedule_table)
+        return (double)c->schedule_table->load.steps / scaled->ranks;
     return pcs_exchange_walk(&exchange, &walk) ? walk.steps : 2 * log2(scaled->ranks);
 }
 

@@ -56,7 +56,7 @@ static double concurrent_buckets(const struct pcs_scenario *s, double oversubscr
     if (c->buckets == 1 || pcs_buckets_take_turns(s))
         return 1;
     struct pcs_scenario small = *s;
-    small.ranks = s->ranks < PCS_PROBE_RANKS ? s->ranks : PCS_PROBE_RANKS;
+    small.ranks = s->ranks < PCS_PROBE_RANKS || c->schedule_table ? s->ranks : PCS_PROBE_RANKS;
     const double backward_s = c->overlap ? s->backward_share * sample_work_s(s) : 0;
     const double load = backward_s > 0
                             ? oversubscription * pcs_rounds_allreduce_s(&small) / backward_s
@@ -115,7 +115,9 @@ double pcs_estimate_weight(const struct pcs_scenario *s, enum pcs_simulator mach
 {
     const struct pcs_collective_spec *c = &s->collective;
     const double calls = (double)s->ranks * s->steps * c->buckets;
-    const double blocks = c->schedule == PCS_SCHEDULE_RING ? 2.0 * s->ranks : 2 * log2(s->ranks);
+    const double blocks = c->schedule_table                  ? pcs_estimate_bucket_blocks(s, 0)
+                          : c->schedule == PCS_SCHEDULE_RING ? 2.0 * s->ranks
+                                                             : 2 * log2(s->ranks);
     const double messages_s =
         price_messages(calls / pcs_round_steps(c) * blocks, s->ranks).processor_s;
     if (machine == PCS_ON_SMPI)
@@ -126,9 +128,12 @@ double pcs_estimate_weight(const struct pcs_scenario *s, enum pcs_simulator mach
 struct pcs_cost pcs_estimate_calibration(const struct pcs_scenario *scenario)
 {
     const struct pcs_scenario s = pcs_scaled_scenario(scenario);
-    const double ranks = fmin(s.ranks, PCS_PROBE_RANKS);
+    const struct pcoll_schedule_table *table = s.collective.schedule_table;
+    const double ranks = table ? s.ranks : fmin(s.ranks, PCS_PROBE_RANKS);
     const double buckets = fmin(s.collective.buckets, PCS_PROBE_BUCKETS);
-    const double per_round = fmin(ranks * pcs_estimate_bucket_blocks(&s, 0), PCS_PROBE_MESSAGES);
+    const double per_round =
+        table ? (double)table->load.steps
+              : fmin(ranks * pcs_estimate_bucket_blocks(&s, 0), PCS_PROBE_MESSAGES);
     struct pcs_cost estimate = price_messages((PCS_PROBE_STEPS + buckets) * per_round, ranks);
     estimate.processor_s += s.ranks * BOTTLENECK_S;
     return add_memory(estimate, pcs_estimate_calibration_memory(&s));

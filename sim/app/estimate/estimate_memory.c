@@ -17,6 +17,7 @@
 #define ROW_BYTES (1.15 * sizeof(struct pcs_step_row))
 #define VECTORS 3.7        /* of a rank with real payloads: its own, the engine's, and in flight */
 #define GROUP_BYTES 1400.0 /* per rank and further way of grouping the ranks */
+#define TABLE_ROW_BYTES 130.0 /* of a schedule file, at the peak while it is checked */
 
 /* The rounds machine. */
 #define STATE_BYTES 100.0 /* per rank */
@@ -48,16 +49,21 @@ static double channels(const struct pcs_scenario *s, enum pcs_simulator machine)
     const struct pcs_collective_spec *c = &s->collective;
     const struct pcoll_grouping grouping = pcs_grouping_of(c);
     const int groupings = pcoll_partitions_n(&grouping, s->ranks) - 1;
+    const struct pcoll_schedule_table *table = c->schedule_table;
+    const double senders =
+        table ? 1 + (double)table->load.senders / s->ranks : log2(2.0 * s->ranks);
 
-    return s->ranks * (footprints[machine].channel * c->buckets * log2(2.0 * s->ranks) +
-                       GROUP_BYTES * groupings);
+    return s->ranks *
+               (footprints[machine].channel * c->buckets * senders + GROUP_BYTES * groupings) +
+           (table ? TABLE_ROW_BYTES * (double)table->load.steps : 0);
 }
 
 double pcs_estimate_calibration_memory(const struct pcs_scenario *scenario)
 {
     struct pcs_scenario probe = *scenario;
 
-    probe.ranks = (int)fmin(probe.ranks, PCS_PROBE_RANKS);
+    if (!probe.collective.schedule_table)
+        probe.ranks = (int)fmin(probe.ranks, PCS_PROBE_RANKS);
     probe.collective.buckets = (int)fmin(probe.collective.buckets, PCS_PROBE_BUCKETS);
     return rank_bytes(&probe, PCS_ON_BUILT_IN) + channels(&probe, PCS_ON_BUILT_IN) +
            scenario->ranks * NETWORK_BYTES;

@@ -31,10 +31,8 @@ static int count_bucket(const struct pcoll_spec *spec, int ranks, struct traffic
 {
     *traffic = (struct traffic){0, 0};
     for (int rank = 0; rank < ranks; rank++) {
-        const struct pcoll_schedule_of of = {
-            .rank = rank, .ranks = ranks, .node_ranks = spec->node_ranks, .count = spec->count};
         struct pcoll_schedule *schedule;
-        if (pcoll_schedule_create(spec->schedule, &of, &schedule) != PCOLL_OK)
+        if (pcoll_spec_schedule(spec, rank, ranks, &schedule) != PCOLL_OK)
             return -1;
         add_schedule(schedule, traffic);
         pcoll_schedule_destroy(schedule);

@@ -120,5 +120,6 @@ enum pcs_status pcs_mpiexec_run(const struct pcs_scenario *scenario, struct pcs_
 {
     static const struct pcs_launch launch = {"mpiexec", line_of, write_files};
     enum pcs_status status = check(scenario, error);
+    recorder->is_real = true;
     return status == PCS_OK ? pcs_launch(&launch, scenario, recorder, error) : status;
 }

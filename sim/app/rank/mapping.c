@@ -6,7 +6,6 @@
 
 /* A scenario's words stand in the order of the library's; PCS_SCHEDULE_AUTO has been resolved. */
 _Static_assert(PCS_INT64 == (int)PCOLL_INT64, "types");
-_Static_assert(PCS_SCHEDULE_MIXED_RADIX == (int)PCOLL_MIXED_RADIX, "schedules");
 _Static_assert(PCS_LATE_DROP == (int)PCOLL_LATE_DROP, "late gradients");
 _Static_assert(PCS_RESULT_IN_ORDER == (int)PCOLL_RESULT_IN_ORDER, "results");
 
@@ -36,6 +35,7 @@ struct pcoll_spec pcs_map_collective(const struct pcs_scenario *scenario, int bu
         .grace_s = c->grace_s,
         .schedule = (enum pcoll_schedule_kind)pcs_schedule_of(c, scenario->ranks,
                                                               elements * pcs_type_size(c->type)),
+        .table = c->schedule_table,
         .node_ranks = scenario->platform.ranks_per_node,
         .count = elements,
         .type = (enum pcoll_type)c->type,

@@ -60,6 +60,7 @@ struct pcs_recorder {
     struct pcs_summary_figures figures; /**< likewise */
     /** Set to a constant phrase if an approximate machine fails its validity test. */
     const char *doubt;
+    bool is_real; /**< set by the machine mpi, whose library chooses the algorithm of kind mpi */
 };
 
 static inline void pcs_recorder_tell(const struct pcs_recorder *recorder,

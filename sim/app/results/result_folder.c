@@ -159,18 +159,26 @@ static enum pcs_schedule schedule_used(const struct pcs_scenario *s)
     return pcs_schedule_resolve(&shard, s->ranks);
 }
 
+static const char *name_algorithm(const struct pcs_scenario *s, const struct pcs_recorder *recorder)
+{
+    if (pcs_kind_is_sparse(s->collective.kind))
+        return "none";
+    if (s->sparse.partial != PCS_SPARSITY_NONE)
+        return "allgather";
+    if (s->collective.kind == PCS_KIND_MPI && recorder->is_real)
+        return "library";
+    return s->collective.schedule_file ? "file" : pcs_schedule_name(schedule_used(s));
+}
+
 int pcs_result_summary(const struct pcs_scenario *s, const struct pcs_recorder *recorder,
                        const char *run_id, bool has_all_columns, FILE *out)
 {
-    const bool is_sparse = pcs_kind_is_sparse(s->collective.kind);
     const struct pcs_caveat_text caveats = pcs_caveats_list(pcs_run_caveats(s, recorder));
     const struct pcs_summary_row row = {
         .name = s->name,
         .run_id = run_id,
         .kind = pcs_kind_name(s->collective.kind),
-        .schedule = is_sparse                                ? "none"
-                    : s->sparse.partial != PCS_SPARSITY_NONE ? "allgather"
-                                                             : pcs_schedule_name(schedule_used(s)),
+        .schedule = name_algorithm(s, recorder),
         .seed = s->seed,
         .ranks = s->ranks,
         .bytes = s->collective.bytes,

@@ -50,9 +50,10 @@ static bool read_arrivals(struct calibrator *c, const struct pcs_rounds_work *wo
     const struct pcs_scenario *s = &c->job.scenario;
     struct pcs_window window;
     c->probe.steps = s->steps < PCS_PROBE_STEPS ? (int)s->steps : PCS_PROBE_STEPS;
+    const int probed = s->collective.schedule_table ? s->ranks : PCS_PROBE_RANKS;
     const bool has_memory = pcs_window_init(&window, work, s->ranks, PCS_PROBE_STEPS);
     for (int step = 0; has_memory && step < c->probe.steps; step++) {
-        for (int rank = 0; rank < s->ranks && rank < PCS_PROBE_RANKS; rank++)
+        for (int rank = 0; rank < s->ranks && rank < probed; rank++)
             c->probe.compute_s[step][rank] =
                 fmin(pcs_window_compute_s(&window, (uint32_t)step, rank), PCOLL_CLOCK_MAX_S / 10);
     }
@@ -216,11 +217,19 @@ static bool have_same_round_costs(const struct pcs_scenario *a, const struct pcs
            x.take_s_per_byte == y.take_s_per_byte && x.reduce_s_per_byte == y.reduce_s_per_byte;
 }
 
+static bool have_same_schedule(const struct pcs_collective_spec *x,
+                               const struct pcs_collective_spec *y)
+{
+    if (x->schedule_file && y->schedule_file)
+        return strcmp(x->schedule_file, y->schedule_file) == 0;
+    return !x->schedule_file && !y->schedule_file && x->schedule == y->schedule;
+}
+
 bool pcs_rounds_share_calibration(const struct pcs_scenario *a, const struct pcs_scenario *b)
 {
     const struct pcs_collective_spec *x = &a->collective, *y = &b->collective;
     if (a->ranks != b->ranks || x->buckets != y->buckets || x->type != y->type ||
-        x->schedule != y->schedule || pcs_buckets_take_turns(a) != pcs_buckets_take_turns(b) ||
+        !have_same_schedule(x, y) || pcs_buckets_take_turns(a) != pcs_buckets_take_turns(b) ||
         a->replica_gpus != b->replica_gpus || x->levels.n != y->levels.n ||
         !have_same_round_costs(a, b))
         return false;

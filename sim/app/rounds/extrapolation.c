@@ -49,7 +49,7 @@ static bool choose_sample(const struct walked *whole, int ranks_max, struct walk
 {
     struct walked candidate = *sample = *whole;
     double best = INFINITY;
-    if (can_probe(whole, ranks_max))
+    if (whole->exchange.spec.table || can_probe(whole, ranks_max))
         return true;
     for (int ranks = 2; ranks < whole->exchange.ranks && ranks <= ranks_max; ranks++) {
         candidate.exchange.ranks = ranks;

@@ -55,6 +55,7 @@ static void run_rank(void *trial, struct pcoll_host *host)
                                              .max_staleness = PCOLL_UNBOUNDED,
                                              .steps = (uint32_t)t->rounds_n},
                                     .schedule = of_job->schedule,
+                                    .table = of_job->table,
                                     .node_ranks = of_job->node_ranks,
                                     .count = of_job->count,
                                     .type = of_job->type,

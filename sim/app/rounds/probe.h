@@ -5,12 +5,14 @@
 #define PCS_APP_ROUNDS_PROBE_H
 
 #include "sim/app/rounds/walk.h"
+#include "sim/schedule_file/schedule_file.h"
 
 /** The most rounds that are probed with the job's own spread of arrivals. */
 #define PCS_PROBE_STEPS 3
 /** The most buckets that are posted at once to see how they queue. */
 #define PCS_PROBE_BUCKETS 4
-/** Larger jobs are probed on their first ranks, within both of these limits. */
+/** Larger jobs are probed on their first ranks, within both of these limits. A table is for one
+ *  number of ranks, so it is always probed whole. */
 #define PCS_PROBE_RANKS 1024
 #define PCS_PROBE_MESSAGES 140000
 
@@ -24,14 +26,16 @@ struct pcs_durations {
     double spread_s;      /**< between the first and the last rank's end, if all begin together */
 };
 
+_Static_assert(PCS_PROBE_RANKS <= PCS_SCHEDULE_RANKS_MAX, "room for the ranks of any probe");
+
 struct pcs_probe {
     int buckets; /**< of the whole gradient */
     int steps;   /**< of `compute_s`; at least 1 */
-    double compute_s[PCS_PROBE_STEPS][PCS_PROBE_RANKS];
+    double compute_s[PCS_PROBE_STEPS][PCS_SCHEDULE_RANKS_MAX];
     const atomic_bool *stop;
 };
 
-/** Measure one bucket alone, on at most PCS_PROBE_RANKS ranks; `queued_s` is set to `together_s`.
+/** Measure one bucket alone, within the limits above; `queued_s` is set to `together_s`.
  *  Blocks; fills @p error on failure. */
 enum pcs_status pcs_probe_measure(const struct pcs_probe *probe,
                                   const struct pcs_exchange *exchange,

@@ -9,10 +9,8 @@
 /* @return NULL when there is no memory */
 static struct pcoll_schedule *create_schedule(const struct pcs_exchange *x, int rank)
 {
-    const struct pcoll_schedule_of of = {
-        .rank = rank, .ranks = x->ranks, .node_ranks = x->spec.node_ranks, .count = x->spec.count};
     struct pcoll_schedule *schedule;
-    return pcoll_schedule_create(x->spec.schedule, &of, &schedule) == PCOLL_OK ? schedule : NULL;
+    return pcoll_spec_schedule(&x->spec, rank, x->ranks, &schedule) == PCOLL_OK ? schedule : NULL;
 }
 
 static size_t bytes_of(const struct pcs_exchange *x, size_t elements)
@@ -69,9 +67,11 @@ static int find_longest_rank(const struct pcoll_schedule *of_rank_0)
 
 bool pcs_exchange_walk(const struct pcs_exchange *exchange, struct pcs_walk *walk)
 {
+    const struct pcoll_schedule_table *table = exchange->spec.table;
     struct pcoll_schedule *first = create_schedule(exchange, 0);
     struct pcoll_schedule *longest =
-        first ? create_schedule(exchange, find_longest_rank(first)) : NULL;
+        first ? create_schedule(exchange, table ? table->busiest_rank : find_longest_rank(first))
+              : NULL;
     pcoll_schedule_destroy(first);
     if (!longest)
         return false;

@@ -13,6 +13,8 @@ SAME_NUMBER(PCOLL_ERR_THREADS, PCOLL_ETHREADS);
 SAME_NUMBER(PCOLL_ERR_HELPER, PCOLL_EHOST);
 SAME_NUMBER(PCOLL_ERR_TIMEOUT, PCOLL_ETIMEOUT);
 
+#define SCHEDULE_NAME(id, builder, name, summary) name ", "
+
 static const struct {
     int code;
     const char *text;
@@ -63,6 +65,8 @@ static const struct {
      "call pcoll_rest() before changing to the other vector"},
     {PCOLL_ERR_VERSION,
      "the program sets an option that this version of libpcoll does not have: update the library"},
+    {PCOLL_ERR_SCHEDULE,
+     "options.schedule is unknown: expected NULL, " PCOLL_SCHEDULES(SCHEDULE_NAME) "or auto"},
 };
 
 #define TIMEOUT_TEXT_SIZE 256

@@ -18,7 +18,7 @@
 
 /* A later option in the padding at the end would be read uninitialized from today's programs. */
 _Static_assert(sizeof(struct pcoll_options) ==
-                   offsetof(struct pcoll_options, poll_max_s) + sizeof(double),
+                   offsetof(struct pcoll_options, schedule) + sizeof(const char *),
                "struct pcoll_options must end without padding");
 
 PUBLIC int pcoll_version(void)
@@ -92,6 +92,7 @@ static uint64_t digest_of(const struct pcoll_spec *s, const struct pcoll_options
                                grace,
                                s->newest_step,
                                s->result,
+                               s->schedule,
                                o->buckets > 1 ? (uint64_t)o->buckets : 1,
                                o->seed};
     for (size_t i = 0; i < sizeof values / sizeof *values; i++)
@@ -115,6 +116,7 @@ static int agree(struct pcoll_host *host, int mistake, uint64_t digest)
 static int add_buckets(struct pcoll *p, struct pcoll_spec spec, const struct pcoll_options *o)
 {
     const size_t count = spec.count;
+    const bool is_auto = spec.schedule == PCOLL_RULES_AUTO_SCHEDULE;
     size_t end = 0;
     for (int i = 0; i < p->buckets_n; i++) {
         p->buckets[i].first = end;
@@ -124,8 +126,9 @@ static int add_buckets(struct pcoll *p, struct pcoll_spec spec, const struct pco
     int status = PCOLL_OK;
     for (int i = p->buckets_n - 1; i >= 0 && status == PCOLL_OK; i--) {
         spec.count = p->buckets[i].count;
-        spec.schedule = pcoll_schedule_choose(pcoll_host_ranks(p->host), spec.count,
-                                              spec.count * p->element_bytes);
+        if (is_auto)
+            spec.schedule = pcoll_schedule_choose(pcoll_host_ranks(p->host), spec.count,
+                                                  spec.count * p->element_bytes);
         status = pcoll_engine_add(p->engine, &spec, &p->buckets[i].collective);
         spec.leader = p->buckets[p->buckets_n - 1].collective;
     }
@@ -179,6 +182,22 @@ static int copy_options(const struct pcoll_options *options, size_t size,
     return PCOLL_SUCCESS;
 }
 
+/* Collective. @return the ranks on each node, if all nodes have equally many consecutive ones; else
+ * 0 */
+static int count_node_ranks(MPI_Comm comm, struct pcoll_host *host)
+{
+    const int rank = pcoll_host_rank(host);
+    MPI_Comm node;
+    int size, first;
+    MPI_Comm_split_type(comm, MPI_COMM_TYPE_SHARED, rank, MPI_INFO_NULL, &node);
+    MPI_Comm_size(node, &size);
+    MPI_Allreduce(&rank, &first, 1, MPI_INT, MPI_MIN, node);
+    MPI_Comm_free(&node);
+    return agree(host, first == rank - rank % size ? 0 : PCOLL_ERR_DIFFERENT, (uint64_t)size) == 0
+               ? size
+               : 0;
+}
+
 /* Takes over @p host, also on failure. */
 static int start(struct pcoll_host *host, struct pcoll_spec *spec, const struct pcoll_options *o,
                  struct pcoll **sums)
@@ -224,6 +243,8 @@ PUBLIC int pcoll_open_sized(MPI_Comm comm, size_t count, MPI_Datatype type,
         pcs_mpi_host_destroy(host);
         return status;
     }
+    if (spec.schedule == PCOLL_TWO_LEVEL || spec.schedule == PCOLL_MIXED_RADIX)
+        spec.node_ranks = count_node_ranks(comm, host);
     status = start(host, &spec, &o, sums);
     if (status == PCOLL_SUCCESS)
         (*sums)->info_size = info_size;

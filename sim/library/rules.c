@@ -1,5 +1,7 @@
 #include "sim/library/rules.h"
 
+#include <string.h>
+
 #include "sim/rules/rule.h"
 
 static const enum pcs_kind kinds[] = {[PCOLL_MAJORITY] = PCS_KIND_MAJORITY,
@@ -54,6 +56,10 @@ int pcoll_rules_read(const struct pcoll_options *o, int ranks, size_t count,
                                 .count = count,
                                 .newest_step = rule.newest_step,
                                 .result = result_of(o)};
+    const bool is_named = o->schedule && strcmp(o->schedule, "auto") != 0;
+    spec->schedule = is_named ? pcoll_schedule_find(o->schedule) : PCOLL_RULES_AUTO_SCHEDULE;
+    if (is_named && spec->schedule == PCOLL_SCHEDULE_LAST)
+        return PCOLL_ERR_SCHEDULE;
     const enum pcs_rule_fault fault = pcs_rule_to_core(&rule, ranks, &spec->core);
     if (fault != PCS_RULE_VALID)
         return fault_codes[fault];

@@ -7,6 +7,9 @@
 #include "sim/library/pcoll.h"
 #include "sim/pcoll/net/engine.h"
 
+/** In place of a schedule: each bucket gets the one that suits its size. */
+#define PCOLL_RULES_AUTO_SCHEDULE PCOLL_SCHEDULE_LAST
+
 /**
  * Pure.
  *

@@ -1,5 +1,6 @@
 /*
- * baseline BYTES: prints the microseconds that MPI_Allreduce and PCOLL_SYNC take without delays.
+ * baseline BYTES [SCHEDULE]: prints the microseconds that MPI_Allreduce and PCOLL_SYNC take without
+ * delays.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -35,12 +36,13 @@ static double measure_us(struct pcoll *sums, const float *input, float *sum, int
 
 int main(int argc, char *argv[])
 {
-    const struct pcoll_options options = {.kind = PCOLL_SYNC};
     struct pcoll *sums = NULL;
     int threads, rank;
 
     MPI_Init_thread(&argc, &argv, MPI_THREAD_MULTIPLE, &threads);
     MPI_Comm_rank(MPI_COMM_WORLD, &rank);
+    const struct pcoll_options options = {.kind = PCOLL_SYNC,
+                                          .schedule = argc > 2 ? argv[2] : NULL};
     const int count = atoi(argv[1]) / (int)sizeof(float);
     float *input = calloc(2 * (size_t)count, sizeof *input);
     require(input != NULL);

@@ -18,3 +18,18 @@ done
 
 # The user's own choice overrides the file.
 check aries 15 16 --cfg=smpi/allreduce:default
+
+# A named schedule takes the time that the simulator gives for it, on nodes of three ranks each.
+keys=(--set platform.ranks_per_node=3)
+"$PCS_BUILD/pcollsim" platform flat --ranks 15 "${keys[@]}" -o - --hostfile hosts.txt > platform.xml
+echo '{format: 1, ranks: 15, steps: 3, platform: {model: flat}, costs: {preset: ideal},
+    collective: {kind: sync, bytes: 16MiB}}' > job.yaml
+for schedule in recursive-doubling ring rabenseifner two-level; do
+    "$PCS_SMPIRUN" -np 15 -platform platform.xml -hostfile hosts.txt --log=root.thres:warning \
+        "$PCS_BUILD/tests/library/library_baseline-smpi" 16777216 $schedule > out
+    "$PCS_BUILD/pcollsim" run job.yaml "${keys[@]}" --set collective.schedule=$schedule -o result --force -q
+    simulated_us=$(awk -F, 'NR == 1 { while ($++at != "sim_time_s"); } NR == 2 { print $at / 3 * 1e6 }' \
+        result/summary.csv)
+    echo "$schedule: $(cat out), simulated $simulated_us"
+    awk -v us="$simulated_us" '{ ratio = $2 / us } END { exit !(ratio > 0.99 && ratio < 1.01) }' out
+done

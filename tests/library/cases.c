@@ -102,6 +102,34 @@ static void misuse(int rank)
     SUCCEEDS(pcoll_close(&sums));
 }
 
+/* Each schedule sums exactly, in buckets that are shorter and longer than the number of ranks. */
+static void schedules(int rank)
+{
+    static const char *const names[] = {"auto",  "recursive-doubling", "ring",       "rabenseifner",
+                                        "swing", "two-level",          "mixed-radix"};
+    enum { COUNT = 40 };
+    struct pcoll *sums = NULL;
+    for (size_t k = 0; k < sizeof names / sizeof *names; k++) {
+        const struct pcoll_options options = {.kind = PCOLL_SOLO,
+                                              .buckets = 2,
+                                              .bucket_counts = (const size_t[]){3, COUNT - 3},
+                                              .schedule = names[k]};
+        float sum[COUNT], rest[COUNT];
+        for (int i = 0; i < COUNT; i++)
+            sum[i] = (float)(i << rank);
+        SUCCEEDS(pcoll_open(MPI_COMM_WORLD, COUNT, MPI_FLOAT, &options, &sums));
+        SUCCEEDS(pcoll_sum(sums, MPI_IN_PLACE, sum, NULL));
+        SUCCEEDS(pcoll_rest(sums, rest));
+        for (int i = 0; i < COUNT; i++)
+            EXPECT(sum[i] + rest[i] == (float)(i * ((1 << RANKS) - 1)));
+        SUCCEEDS(pcoll_close(&sums));
+    }
+    EXPECT(try_open((struct pcoll_options){.schedule = "tree"}, &sums) == PCOLL_ERR_SCHEDULE);
+    EXPECT(strstr(pcoll_error(PCOLL_ERR_SCHEDULE), "ring") != NULL);
+    EXPECT(try_open((struct pcoll_options){.schedule = rank == 1 ? "ring" : NULL}, &sums) ==
+           PCOLL_ERR_DIFFERENT);
+}
+
 static void two_vectors(int rank)
 {
     (void)rank;
@@ -282,6 +310,7 @@ static void run(const char *name, int rank)
         {"keep_late", keep_late},
         {"in_order", in_order},
         {"misuse", misuse},
+        {"schedules", schedules},
         {"two_vectors", two_vectors},
         {"later_header", later_header},
         {"no_close", no_close},

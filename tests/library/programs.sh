@@ -37,7 +37,7 @@ run() {
     all_pass "$1" "$1" "$programs/library_$2-$mpi" "${@:3}"
 }
 
-run 4 cases keep_late in_order misuse two_vectors later_header no_close
+run 4 cases keep_late in_order misuse schedules two_vectors later_header no_close
 run 3 old_binary
 if [ "$mpi" = smpi ]; then
     for ranks in 5 6 7 12; do run "$ranks" old_binary; done

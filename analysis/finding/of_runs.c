@@ -192,8 +192,9 @@ enum pcs_caveat_weight pcs_check_slowest_rank(const struct pcs_evidence *e,
                        "With %s, a step of the slowest rank takes %.2f times as long as that of "
                        "the median rank.",
                        e->name, own->median_steps_per_s / own->slowest_steps_per_s);
-    pcs_caveat_say(out, " The job ends with its slowest rank. Repair that rank, or let it skip "
-                        "steps with collective.next_step: newest.");
+    pcs_caveat_say(out,
+                   " The job ends with its slowest rank. Repair that rank, or let it skip "
+                   "steps with collective.next_step: newest, under a kind such as solo or quorum.");
     return PCS_CAVEAT_DECISIVE;
 }
 

@@ -52,7 +52,8 @@ static bool is_path(const struct pcs_dimension *dimension, const char *value)
     const char *name = dimension->name;
 
     return *value == '/' || fnmatch("*file", name, 0) == 0 || fnmatch("*layers", name, 0) == 0 ||
-           fnmatch("*preset", name, 0) == 0 || strcmp(name, "source") == 0;
+           fnmatch("*preset", name, 0) == 0 || fnmatch("*schedule", name, 0) == 0 ||
+           strcmp(name, "source") == 0;
 }
 
 /** Keep the name of the file and @p directories above it. */

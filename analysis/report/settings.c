@@ -6,14 +6,25 @@
 
 #include "analysis/labels/shorten.h"
 
-/* A network is either a model or a file, so each of the two keys stands in for the other. */
+/* A network is either a model or a file, and a schedule is either built in or a file.
+   @return the key that stands in for @p key, or NULL */
+static const char *alternative_of(const char *key)
+{
+    static const char *const pairs[] = {"platform.model", "platform.file", "collective.schedule",
+                                        "collective.schedule_file"};
+
+    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+        if (strcmp(key, pairs[i]) == 0)
+            return pairs[i ^ 1];
+    }
+    return NULL;
+}
+
 static const char *value_of(const void *items, int group, const char *key)
 {
     const struct pcs_report *report = items;
     const char *value = pcs_report_common_value(report, &report->groups[group], key);
-    const char *other = strcmp(key, "platform.model") == 0  ? "platform.file"
-                        : strcmp(key, "platform.file") == 0 ? "platform.model"
-                                                            : NULL;
+    const char *other = alternative_of(key);
 
     if (value && !*value && other)
         value = pcs_report_common_value(report, &report->groups[group], other);

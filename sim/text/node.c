@@ -182,14 +182,15 @@ void pcs_yaml_print_quoted(const char *text, FILE *out)
     fputc('"', out);
 }
 
-/** @return the length of a quoted word that needs no quotes, without them; 0 for any other text */
-static size_t plain_length(const char *quoted)
+/** @param is_alone  it is not inside a list or mapping, so braces after its start need no quotes
+ *  @return the length of a quoted word that needs no quotes, without them; 0 for any other text */
+static size_t plain_length(const char *quoted, bool is_alone)
 {
     static const char word[] =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_./-%+";
-    const size_t length = strspn(quoted + 1, word);
+        "{}abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_./-%+";
+    const size_t length = strspn(quoted + 1, is_alone ? word : word + strlen("{}"));
 
-    if (quoted[1 + length] != '"' || strchr("-%", quoted[1]) ||
+    if (quoted[1 + length] != '"' || strchr("-%{}", quoted[1]) ||
         strncasecmp(quoted, "\"null\"", length + 2) == 0)
         return 0;
     return length;
@@ -197,13 +198,14 @@ static size_t plain_length(const char *quoted)
 
 void pcs_yaml_drop_needless_quotes(char *text)
 {
+    const bool is_alone = *text == '"';
     char *kept = text;
     bool is_inside = false;
 
     if (!strchr("\"{[", *text)) /* Quotes inside a plain scalar belong to it. */
         return;
     while (*text) {
-        const size_t length = *text == '"' && !is_inside ? plain_length(text) : 0;
+        const size_t length = *text == '"' && !is_inside ? plain_length(text, is_alone) : 0;
         if (length > 0) {
             memmove(kept, text + 1, length);
             kept += length;

@@ -145,10 +145,13 @@ static int print_view(const struct pcs_report *report, struct pcs_report_view *v
     fputc('\n', out);
     print_text(view->certainty, out);
     print_caveats(&view->minor, out);
+    const char *printed = "";
     for (int i = 0; i < report->groups_n; i++) {
         const char *note = report->groups[i].note;
-        if (*note && (i == 0 || strcmp(note, report->groups[i - 1].note) != 0))
+        if (*note && strcmp(note, printed) != 0) {
             fprintf(out, "- %s\n", note);
+            printed = note;
+        }
     }
     if (*report->mixed)
         fprintf(out, "- %s\n", report->mixed);

@@ -7,7 +7,8 @@ endif()
 
 install(DIRECTORY workloads/data workloads/paper workloads/scenarios workloads/sweeps
   DESTINATION share/pcollsim/workloads)
-install(PROGRAMS workloads/studies/knee.sh DESTINATION share/pcollsim/workloads/studies)
+install(PROGRAMS workloads/studies/baselines.py workloads/studies/knee.sh
+  DESTINATION share/pcollsim/workloads/studies)
 install(DIRECTORY platforms/published platforms/specs DESTINATION share/pcollsim/platforms)
 install(DIRECTORY analysis/plots DESTINATION share/pcollsim/analysis)
 install(DIRECTORY examples DESTINATION share/pcollsim PATTERN __pycache__ EXCLUDE)

@@ -52,4 +52,6 @@ done
 [ -s commands ] || fail "no commands were found"
 [ ! -e validation ] || diff "$PCS_SOURCE/docs/validation.md" validation/page.md ||
     fail "docs/validation.md is not what pcollsim validate --markdown writes"
+[ ! -e studies ] || ! grep -vxFf "$PCS_SOURCE/docs/studies.md" studies/baselines.md ||
+    fail "docs/studies.md lacks these rows of the sweep baselines"
 exit $failed

@@ -1,0 +1,12 @@
+# Schedule tables: their checker, and the commands that use them.
+pcs_add_criterion_test(machine schedule_tables PARTS algorithms TIMEOUT 300
+  SOURCES built_in.c mutants.c scratch.c ../helpers/ranks.c ../helpers/shown.c
+  LIBS pcs_schedule_file pcoll_net pcs_built_in GSL::gsl)
+
+list(JOIN PCS_MPIS " " mpis)
+foreach(name algorithms files uses)
+  add_test(NAME schedules.${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py")
+  pcs_declare_test(schedules.${name} PARTS algorithms scenario SANITIZED_LONG TIMEOUT 300)
+  set_property(TEST schedules.${name} APPEND PROPERTY ENVIRONMENT
+    "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/analysis" "PCS_MPIS=${mpis}" "PCS_SMPIRUN=${SMPI_SMPIRUN}")
+endforeach()

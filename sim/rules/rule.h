@@ -17,6 +17,7 @@ struct pcs_rule {
     bool grace_from_first;
     enum pcoll_late late;
     bool newest_step;       /**< a late rank skips the steps that it has missed */
+    bool holds_buckets;     /**< overlap=false: a rank arrives with its last bucket */
     uint32_t sync_period;   /**< 0 for none */
     uint32_t max_staleness; /**< in rounds, or PCOLL_UNBOUNDED */
 };

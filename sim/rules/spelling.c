@@ -74,6 +74,12 @@ static bool read_late(const char *value, struct pcs_rule *rule)
     return true;
 }
 
+static bool read_overlap(const char *value, struct pcs_rule *rule)
+{
+    rule->holds_buckets = strcmp(value, "false") == 0;
+    return rule->holds_buckets || strcmp(value, "true") == 0;
+}
+
 static bool read_rounds(const char *value, uint32_t *rounds)
 {
     uint64_t count = 0;
@@ -109,6 +115,7 @@ static const struct key {
     {"late", read_late, "accumulate, replace or drop", false},
     {"sync_period", read_sync_period, "a whole number of rounds", false},
     {"max_staleness", read_max_staleness, "a whole number of rounds", false},
+    {"overlap", read_overlap, "true or false", false},
     {"next_step", NULL, "own", false},
     {"result", NULL, "in-order", false},
 };
@@ -134,8 +141,8 @@ static const char *apply(const struct pcs_rule_setting *setting, unsigned *seen,
     if (*seen == 0 && key != &keys[0])
         return "the kind first: sync, solo, majority or quorum";
     if (!key)
-        return "one of the keys arrivals, drawn, grace, grace_from, late, sync_period and "
-               "max_staleness";
+        return "one of the keys arrivals, drawn, grace, grace_from, late, sync_period, "
+               "max_staleness and overlap";
     const unsigned bit = 1U << (key - keys);
     if (*seen & bit)
         return "each key once, and no spaces within a setting";

@@ -110,6 +110,11 @@ bool pcoll_gate_is_sync(const struct pcoll_gate *gate)
     return gate->rule.kind == PCS_KIND_SYNC;
 }
 
+bool pcoll_gate_holds_buckets(const struct pcoll_gate *gate)
+{
+    return gate->rule.holds_buckets;
+}
+
 bool pcoll_gate_waits_for_all(const struct pcoll_gate *gate, uint32_t round)
 {
     return pcoll_gate_max_lag(gate) == 0 || pcoll_core_is_blocking(gate->core, round);

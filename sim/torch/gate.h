@@ -39,6 +39,8 @@ uint32_t pcoll_gate_max_lag(const struct pcoll_gate *gate);
 double pcoll_gate_grace_s(const struct pcoll_gate *gate);
 /** @return whether the rule's kind is sync */
 bool pcoll_gate_is_sync(const struct pcoll_gate *gate);
+/** @return whether a rank arrives with its last bucket instead of its first */
+bool pcoll_gate_holds_buckets(const struct pcoll_gate *gate);
 /** @return whether the rule makes @p round wait for all ranks */
 bool pcoll_gate_waits_for_all(const struct pcoll_gate *gate, uint32_t round);
 

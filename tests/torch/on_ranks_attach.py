@@ -59,7 +59,8 @@ def check_each_gradient_is_summed_once():
     rank, rules = dist.get_rank(), ["sync", "solo", "majority", "quorum 50% max_staleness=1"]
     if dist.get_world_size() > 1:
         rules += ["quorum 75% sync_period=5", "quorum 2 drawn=3 grace=3ms",
-                  "solo grace=3ms grace_from=first", "solo late=drop", "solo late=replace"]
+                  "solo grace=3ms grace_from=first", "solo late=drop", "solo late=replace",
+                  "quorum 50% overlap=false"]
     for seed, rule in enumerate(rules * REPEATS):
         sums, steps = sum_counters(rule, seed)
         assert_equal_on_all_ranks(sums)
@@ -288,6 +289,17 @@ def check_refusals_name_the_cure():
             pcoll_torch.attach(model, rule)
     with pytest.raises(ValueError, match="CUDA device"):
         pcoll_torch.attach(wrap(network()), "solo", backend="nccl")
+
+
+def check_warns_only_if_nccl_is_left_unasked():
+    for job, options, expected in [("nccl", {}, 1), ("nccl", {"backend": "gloo"}, 0),
+                                   ("cpu:gloo,cuda:nccl", {}, 0), ("gloo", {}, 0)]:
+        model = wrap(network())
+        with pytest.MonkeyPatch.context() as patch, warnings.catch_warnings(record=True) as caught:
+            warnings.simplefilter("always")
+            patch.setattr(dist, "get_backend", lambda group: job)
+            pcoll_torch.attach(model, "solo", **options).close()
+        assert sum("uses NCCL" in str(each.message) for each in caught) == expected
 
 
 def check_warns_of_a_rule_that_equals_sync():

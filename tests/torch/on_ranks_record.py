@@ -124,6 +124,21 @@ def check_only_a_recording_is_replaced():
         foreign.write_text(before)  # It now looks like a file of an earlier, larger job.
     pcoll_torch.record(wrap(network()), "again").close()
     assert not read_rows("again", dist.get_rank()) and not foreign.exists()
+    assert Path("again/earlier-1", own.name).read_text() == before
+    assert Path("again/earlier-1/rank-9.csv").exists()
+    assert Path("again/earlier-1/recording.yaml").exists()
+
+
+def check_two_models_cannot_share_a_directory():
+    model = wrap(network(WIDE))
+    recorder = pcoll_torch.record(model, "shared")
+    with pytest.raises(OSError, match="another job or model is recording"):
+        pcoll_torch.record(wrap(network()), "shared")
+    train(model, 6)
+    recorder.close()
+    rows = read_rows("shared", dist.get_rank())
+    assert len(rows) == 3 and all(0 < row["first_bucket_s"] < row["compute_s"] for row in rows)
+    assert f"run: {rows[0]['run']:.0f}\n" in Path("shared/recording.yaml").read_text()
 
 
 def record_a_rule_and_a_killed_job():

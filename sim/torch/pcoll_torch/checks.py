@@ -29,6 +29,15 @@ def check_model(model: ddp.Model, gate: Gate, backend: str) -> None:
         raise ValueError(cause)
 
 
+def choose_backend(model: ddp.Model, backend: Optional[str]) -> str:
+    """Return the backend of the sums. Warn if the default takes them away from NCCL."""
+    if backend is None and ddp.backend(model) == "nccl":
+        warnings.warn("this job uses NCCL, but attach() sums its gradients over gloo, through host "
+                      "memory, which can cost more than the rule gains. Pass backend='gloo' to "
+                      "confirm this, or backend='nccl', which has never run on a GPU", stacklevel=3)
+    return "gloo" if backend is None else backend
+
+
 def find_own_collective(model: ddp.Model) -> Optional[str]:
     """Describe a collective that the model itself runs in every step, and its cure."""
     if any(isinstance(module, torch.nn.SyncBatchNorm) for module in model.modules()):

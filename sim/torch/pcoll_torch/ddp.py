@@ -2,6 +2,7 @@
 import atexit
 import functools
 import itertools
+import json
 import multiprocessing.util
 import time
 from typing import Any, Callable, Optional
@@ -20,6 +21,7 @@ Reduce = Callable[[Bucket], Future[torch.Tensor]]
 
 # DDP rebuilds its buckets before the second step, or before the third with static_graph.
 WARMUP_STEPS = 3
+_USUAL_TIMEOUT_S = 1800
 
 
 def unwrap(model: torch.nn.Module) -> Model:
@@ -79,12 +81,43 @@ def count_collectives(model: Model) -> int:
         return 0
 
 
+def backend(model: Model) -> str:
+    """Return the backend that reduces the model's gradients without a hook."""
+    name = str(dist.get_backend(model.process_group)).lower()
+    if name == "undefined":  # init_process_group() without a backend
+        name = "cpu:gloo,cuda:nccl"
+    by_device = dict(part.split(":", 1) for part in name.split(",") if ":" in part)
+    return by_device.get(model.device.type, name)
+
+
+def timeout_s(model: Model) -> float:
+    """Return the timeout of the model's group, or PyTorch's default if the group hides it."""
+    group = model.process_group
+    try:
+        if hasattr(group, "_get_backend"):
+            group = group._get_backend(model.device)
+        group = getattr(group, "wrapped_pg", group)  # TORCH_DISTRIBUTED_DEBUG=DETAIL wraps it.
+        return float(group.options._timeout.total_seconds())
+    except (AttributeError, RuntimeError):
+        return _USUAL_TIMEOUT_S
+
+
 def gather(model: Model, value: int) -> list[int]:
     """Return the `value` of every rank. This is collective."""
     own = torch.tensor([value], dtype=torch.int64, device=model.device)
     values = [torch.empty_like(own) for _ in range(model.process_group.size())]
     dist.all_gather(values, own, group=model.process_group)
     return [int(each) for each in values]
+
+
+def gather_json(model: Model, value: Any) -> list[Any]:
+    """Return the `value` of every rank, as JSON carries it. This is collective."""
+    text = json.dumps(value).encode()
+    own = torch.tensor(list(text.ljust(max(gather(model, len(text))))), dtype=torch.uint8,
+                       device=model.device)
+    texts = [torch.empty_like(own) for _ in range(model.process_group.size())]
+    dist.all_gather(texts, own, group=model.process_group)
+    return [json.loads(bytes(each.tolist())) for each in texts]
 
 
 def allreduce(model: Model, bucket: Bucket) -> Future[torch.Tensor]:

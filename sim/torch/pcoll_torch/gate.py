@@ -41,6 +41,7 @@ def _load() -> ctypes.PyDLL:
         "max_lag": (c_uint32, c_void_p),
         "grace_s": (c_double, c_void_p),
         "is_sync": (c_bool, c_void_p),
+        "holds_buckets": (c_bool, c_void_p),
         "waits_for_all": (c_bool, c_void_p, c_uint32),
         "call": (c_int, c_void_p, c_uint32),
         "pause": (None, c_void_p),
@@ -70,6 +71,7 @@ class Gate:
         self.max_lag: int = self._library.pcoll_gate_max_lag(self._handle)
         self.grace_s: float = self._library.pcoll_gate_grace_s(self._handle)
         self.is_sync: bool = self._library.pcoll_gate_is_sync(self._handle)
+        self.holds_buckets: bool = self._library.pcoll_gate_holds_buckets(self._handle)
 
     def __del__(self) -> None:
         if self._handle:

@@ -9,12 +9,12 @@ from typing import Iterator, NamedTuple, Optional
 import torch
 from torch.futures import Future
 
-from . import checks, ddp, devices
+from . import checks, ddp, devices, hosts
 from .files import PathLike
 from .gate import Gate
 from .recorder import Recorder
 from .recording import Call
-from .rounds import Rounds
+from .rounds import Patience, Rounds
 
 # With Python's default of 5 ms, each hop of a round waits that long for a busy rank's GIL.
 _SWITCH_INTERVAL_S = 0.0005
@@ -30,7 +30,7 @@ class _Slot(NamedTuple):
 
 
 def attach(model: torch.nn.Module, rule: str, record: Optional[PathLike] = None, *,
-           backend: str = "gloo", timeout_s: float = 1800) -> "PartialAllreduce":
+           backend: Optional[str] = None, timeout_s: Optional[float] = None) -> "PartialAllreduce":
     """Average the gradients of a DDP model with a partial allreduce. Call this on all ranks.
 
     Step t of every rank receives the sum of round t, so the replicas keep identical weights under
@@ -40,16 +40,18 @@ def attach(model: torch.nn.Module, rule: str, record: Optional[PathLike] = None,
         model: a DistributedDataParallel model without a communication hook.
         rule: as in `pcollsim compare`, for example "quorum 75% max_staleness=2".
         record: a directory in which to record the run, for `pcollsim compare --measured`.
-        backend: "gloo", or "nccl" to opt in to a path that has never run on a GPU.
-        timeout_s: how long a step waits for its round before it raises RuntimeError.
+        backend: "gloo", which is the default, or "nccl" for a path that has never run on a GPU.
+        timeout_s: how long a step waits for its round before it raises RuntimeError. By default
+            the timeout of the model's process group applies to each step of the slowest rank.
     """
     wrapper = ddp.unwrap(model)
     if not isinstance(rule, str):
         raise TypeError(f"rule {rule!r}: expected a string such as 'quorum 75%'")
-    if not 0 < timeout_s < math.inf:
+    if timeout_s is not None and not 0 < timeout_s < math.inf:
         raise ValueError(f"timeout_s {timeout_s!r}: expected a positive number of seconds")
     rule = " ".join(rule.split())
     gate = Gate(rule, ddp.dist.get_rank(), ddp.dist.get_world_size())
+    backend = checks.choose_backend(wrapper, backend)
     checks.check_model(wrapper, gate, backend)
     device = devices.select({each.device for each in ddp.parameters(wrapper)})
     if len(set(ddp.gather(wrapper, zlib.crc32(f"{rule} {backend} {record is None}".encode())))) > 1:
@@ -60,10 +62,14 @@ def attach(model: torch.nn.Module, rule: str, record: Optional[PathLike] = None,
         warnings.warn("partial rounds over NCCL have never run on a GPU, and any other NCCL call "
                       "during a step can deadlock with them; log over a gloo group", stacklevel=2)
 
+    where = hosts.gather(wrapper)
+    hosts.check_reachable(where)
+    patience = Patience(timeout_s or ddp.timeout_s(wrapper), is_per_step=timeout_s is None)
+
     recorder = None if record is None else Recorder(wrapper, device, record, rule, backend)
     name = f"pcoll-{ddp.gather(wrapper, secrets.randbits(63))[0]}"
-    return PartialAllreduce(wrapper, device, gate, Rounds(gate, device, name, backend, timeout_s),
-                            recorder)
+    rounds = Rounds(gate, device, name, backend, patience, [host.name for host in where])
+    return PartialAllreduce(wrapper, device, gate, rounds, recorder)
 
 
 class PartialAllreduce:
@@ -76,6 +82,7 @@ class PartialAllreduce:
         self._warmup_left = ddp.WARMUP_STEPS
         self._slots: list[_Slot] = []
         self._futures: list[Future[torch.Tensor]] = []
+        self._held: list[torch.Tensor] = []  # buckets that are ready but not yet contributed
         self._call: Optional[Call] = None
         self._is_resting = self._is_closed = False
         self._watch = checks.CollectiveWatch(
@@ -188,9 +195,13 @@ class PartialAllreduce:
         if (index != len(self._futures)
                 or self._rounds.layout[index] != (buffer.numel(), buffer.dtype)):
             raise RuntimeError("DDP has changed its buckets, or a backward pass was interrupted")
-        if index == 0:
-            self._call = self._rounds.begin_step()
-        self._rounds.add_bucket(buffer)
+        self._held.append(buffer)
+        if bucket.is_last() or not self._gate.holds_buckets:
+            if len(self._held) == index + 1:
+                self._call = self._rounds.begin_step()
+            for held in self._held:
+                self._rounds.add_bucket(held)
+            self._held = []
         future = self._device.future()
         self._futures.append(future)
         if bucket.is_last():

@@ -6,24 +6,25 @@ passes under no_sync(). There is no forward hook, which would disturb deepcopy a
 """
 import collections
 import functools
-import socket
+import secrets
 import statistics
 import warnings
-import zlib
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, Callable, Optional
+from typing import Any, Callable, Optional, TypeVar
 
 import torch
 from torch.futures import Future
 
-from . import checks, ddp, devices
+from . import checks, ddp, devices, hosts
 from .devices import Mark
 from .files import PathLike
-from .recording import LEFT_OVER, Call, Writer
+from .recording import LEFT_OVER, RUN_IDS, Call, EarlierRecording, Writer
 
 _PLAIN_DDP = "ddp"
 _BUCKET_SAMPLES = 256  # the number of steps over which the buckets' ready times are measured
+
+_Result = TypeVar("_Result")
 
 
 @dataclass
@@ -42,7 +43,7 @@ def record(model: torch.nn.Module, directory: PathLike, *,
 
     Args:
         model: a DistributedDataParallel model without a communication hook.
-        directory: where to write; an earlier recording in it is replaced.
+        directory: where to write; an earlier recording in it moves to a subdirectory.
         hook: your own communication hook, if you use one, since DDP takes only one.
         state: the first argument of `hook`.
     """
@@ -51,8 +52,8 @@ def record(model: torch.nn.Module, directory: PathLike, *,
     if wrapper.process_group.size() != ddp.dist.get_world_size():
         warnings.warn("DDP runs on a subgroup; waiting for ranks outside it is recorded as this "
                       "rank's own time", stacklevel=2)
-    backend = str(ddp.dist.get_backend(wrapper.process_group))
-    recorder = Recorder(wrapper, device, directory, _PLAIN_DDP, backend)
+    recorder = Recorder(wrapper, device, directory, _PLAIN_DDP, ddp.backend(wrapper),
+                        has_own_hook=hook is not None)
     reduce = functools.partial(hook, state) if hook else functools.partial(ddp.allreduce, wrapper)
 
     def on_bucket(bucket: ddp.Bucket) -> Future[torch.Tensor]:
@@ -71,38 +72,57 @@ def record(model: torch.nn.Module, directory: PathLike, *,
     return recorder
 
 
-def _open_on_all_ranks(model: ddp.Model, directory: Path) -> Writer:
-    """Begin the recording only if every rank can write its files; otherwise raise on all."""
+def _on_all_ranks(model: ddp.Model, directory: Path, action: Callable[[], _Result]) -> _Result:
+    """Run `action` and wait for all ranks. If it fails on any rank, raise on all of them."""
     try:
-        writer = Writer(directory, model.process_group.rank(), model.process_group.size())
-    except OSError:
-        ddp.gather(model, True)
+        result = action()
+    except OSError as error:
+        ddp.gather_json(model, str(error))
         raise
-    failed = ddp.gather(model, False)
-    if any(failed):
-        writer.close()
-        raise OSError(f"rank {failed.index(True)} cannot record to {directory}; see its error")
-    writer.begin()
-    return writer
+    for rank, problem in enumerate(ddp.gather_json(model, None)):
+        if problem is not None:
+            if isinstance(result, Writer):
+                result.close()
+            raise OSError(f"rank {rank} cannot record to {directory}: {problem}")
+    return result
+
+
+def _open(model: ddp.Model, directory: Path, where: list[hosts.Host]) -> Writer:
+    """Begin a recording. The hosts may share the directory, or each may have its own."""
+    rank = model.process_group.rank()
+    places = ddp.gather_json(model, [*where[rank], str(directory)])
+    is_first_here = places.index(places[rank]) == rank
+    earlier = _on_all_ranks(model, directory,
+                            lambda: EarlierRecording(directory) if is_first_here else None)
+    if number := max(ddp.gather(model, earlier.free_number if earlier else 0)):
+        target = directory / f"earlier-{number}"
+        _on_all_ranks(model, directory, lambda: earlier.move_aside(target) if earlier else None)
+        if rank == 0:
+            warnings.warn(f"the earlier recording in {directory} was moved to {target}")
+    run = ddp.gather(model, secrets.choice(RUN_IDS))[0]
+    return _on_all_ranks(model, directory, lambda: Writer(directory, rank, run))
 
 
 class Recorder:
     """The handle that record() returns. Only close() is meant for the training loop."""
 
     def __init__(self, model: ddp.Model, device: devices.Device, directory: PathLike, rule: str,
-                 backend: str) -> None:
+                 backend: str, has_own_hook: bool = False) -> None:
         self._model, self._device = model, device
-        self._writer = _open_on_all_ranks(model, Path(directory).expanduser().absolute())
+        where = hosts.gather(model)
+        self._writer = _open(model, Path(directory).expanduser().absolute(), where)
         self._is_first_rank = model.process_group.rank() == 0
         self._manifest: dict[str, object] = {
             "rule": rule,
             "ranks": model.process_group.size(),
             "gradient_bytes": sum(_size_in_bytes(each) for each in ddp.parameters(model)),
             "warmup_steps": ddp.WARMUP_STEPS,
-            "hosts": len(set(ddp.gather(model, zlib.crc32(socket.gethostname().encode())))),
+            "hosts": hosts.count(where),
             "device": device.torch_device.type,
             "backend": backend,
             "torch": str(torch.__version__),
+            "gradient_bits": 8 * max(ddp.parameters(model), key=torch.numel).element_size(),
+            "own_hook": has_own_hook,
         }
         if self._is_first_rank:
             self._writer.write_manifest(self._manifest)
@@ -194,7 +214,8 @@ class Recorder:
             own_round = step.call.round + ddp.WARMUP_STEPS
             taken = LEFT_OVER if step.call.taken_round is None else step.call.taken_round
             taken += ddp.WARMUP_STEPS if taken >= 0 else 0
-        self._writer.write_step(self._next_number, own_s, wait_s, own_round, taken)
+        first_bucket_s = max(own_s - between(step.ready[0], step.ready[-1]), 0)
+        self._writer.write_step(self._next_number, own_s, wait_s, own_round, taken, first_bucket_s)
         if self._is_first_rank and len(self._leads) < _BUCKET_SAMPLES and own_s > 0:
             self._leads.append([between(mark, step.ready[-1]) / own_s for mark in step.ready])
             if len(self._leads) & (len(self._leads) - 1) == 0:  # after 1, 2, 4, ... steps

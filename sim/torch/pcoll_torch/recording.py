@@ -1,20 +1,24 @@
 """The files of a recording directory, as specified in docs/pytorch-files.md."""
+import contextlib
 import fcntl
 import json
+import os
 import re
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Optional, Sequence
+from typing import IO, Optional, Sequence
 
 from .files import check_replaceable, write_atomically
 
 FORMAT = 1
 MANIFEST = "recording.yaml"
 DROPPED, LEFT_OVER, SKIPPED = -1, -2, -3  # special values of taken_round
+RUN_IDS = range(10**8, 10**9)  # A spreadsheet keeps all digits of such a number.
 
 _BUCKETS = "buckets.csv"
 _BUCKETS_HEADER = "name,elements,ready\n"
-_STEPS_HEADER = "rank,step,compute_s,wait_s,round,taken_round\n"
+_FIRST_COLUMNS = "rank,step,compute_s,wait_s,round,taken_round"
+_STEPS_HEADER = f"{_FIRST_COLUMNS},first_bucket_s,run\n"
 
 
 @dataclass
@@ -29,52 +33,64 @@ def steps_path(directory: Path, rank: int) -> Path:
     return directory / f"rank-{rank}.csv"
 
 
-class Writer:
-    """Writes one rank's files. An earlier recording is left intact until begin() is called."""
+def _lock(file: IO[bytes], mode: int) -> None:
+    """Unlike lockf(), flock() also conflicts with a second recorder in the same process."""
+    try:
+        fcntl.flock(file, mode | fcntl.LOCK_NB)
+    except (BlockingIOError, PermissionError):
+        raise FileExistsError(f"another job or model is recording to {file.name}; give each one a "
+                              "directory of its own") from None
+    except OSError:
+        pass  # Some cluster file systems have no locks.
 
-    def __init__(self, directory: Path, rank: int, ranks: int) -> None:
-        self._directory, self._rank = directory, rank
-        self._obsolete: list[Path] = []
+
+class EarlierRecording:
+    """The files that a directory holds from an earlier run. Finding them changes nothing."""
+
+    def __init__(self, directory: Path) -> None:
+        self._directory = directory
         directory.mkdir(parents=True, exist_ok=True)
-        if rank == 0:
-            self._check_shared_files(ranks)
-        path = steps_path(directory, rank)
-        check_replaceable(path, _STEPS_HEADER)
+        check_replaceable(directory / MANIFEST, "\nwarmup_steps: ")
+        check_replaceable(directory / _BUCKETS, f"{_BUCKETS_HEADER}bucket")
+        names = os.listdir(directory)
+        self._names = [name for name in names if re.fullmatch(r"rank-\d+\.csv", name)]
+        for name in self._names:
+            check_replaceable(directory / name, _FIRST_COLUMNS)
+            with (directory / name).open("rb") as file:
+                _lock(file, fcntl.LOCK_SH)
+        self._names += [name for name in (_BUCKETS, MANIFEST) if name in names]
+        matches = filter(None, (re.fullmatch(r"earlier-(\d+)", name) for name in names))
+        last = max((int(match[1]) for match in matches), default=0)
+        self.free_number = last + 1 if self._names else 0
+
+    def move_aside(self, target: Path) -> None:
+        for name in self._names:
+            target.mkdir(exist_ok=True)
+            with contextlib.suppress(FileNotFoundError):  # Another host may share the directory.
+                (self._directory / name).rename(target / name)
+
+
+class Writer:
+    """Writes one rank's files into a directory that holds no recording."""
+
+    def __init__(self, directory: Path, rank: int, run: int) -> None:
+        self._directory, self._rank, self._run = directory, rank, run
         # Each row is one write, so a killed job keeps the rows that it has produced.
-        self._file = path.open("ab", buffering=0)
-        try:
-            fcntl.lockf(self._file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except (BlockingIOError, PermissionError):
-            self._file.close()
-            raise FileExistsError(f"another process is recording to {path}; give each job or DDP "
-                                  "group a directory of its own") from None
-        except OSError:
-            pass  # Some cluster file systems have no locks.
-
-    def _check_shared_files(self, ranks: int) -> None:
-        check_replaceable(self._directory / MANIFEST, "\nwarmup_steps: ")
-        check_replaceable(self._directory / _BUCKETS, f"{_BUCKETS_HEADER}bucket")
-        self._obsolete.append(self._directory / _BUCKETS)
-        for path in self._directory.iterdir():
-            match = re.fullmatch(r"rank-(\d+)\.csv", path.name)
-            if match and int(match[1]) >= ranks:
-                check_replaceable(path, _STEPS_HEADER)
-                self._obsolete.append(path)
-
-    def begin(self) -> None:
-        for path in self._obsolete:
-            path.unlink(missing_ok=True)
-        self._file.truncate(0)
+        self._file = steps_path(directory, rank).open("xb", buffering=0)
+        _lock(self._file, fcntl.LOCK_EX)
+        # A data loader's worker must not hold the lock after its rank has been killed.
+        os.register_at_fork(after_in_child=self._file.close)
         self._file.write(_STEPS_HEADER.encode())
 
     def write_step(self, step: int, compute_s: float, wait_s: float, own_round: int,
-                   taken_round: int) -> None:
+                   taken_round: int, first_bucket_s: float) -> None:
         self._file.write(f"{self._rank},{step},{compute_s:.6f},{wait_s:.6f},{own_round},"
-                         f"{taken_round}\n".encode())
+                         f"{taken_round},{first_bucket_s:.6f},{self._run}\n".encode())
 
     def write_manifest(self, values: dict[str, object]) -> None:
         lines = [f"{key}: {json.dumps(value)}\n" for key, value in values.items()]
-        write_atomically(self._directory / MANIFEST, f"format: {FORMAT}\n" + "".join(lines))
+        write_atomically(self._directory / MANIFEST,
+                         f"format: {FORMAT}\n{''.join(lines)}run: {self._run}\n")
 
     def write_buckets(self, sizes: Sequence[int], ready: Sequence[float]) -> None:
         """Write a layer file from sizes in bytes, given in the order of the backward pass."""

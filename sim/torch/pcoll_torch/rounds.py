@@ -10,17 +10,26 @@ import collections
 import threading
 import time
 from dataclasses import dataclass, field
-from typing import Iterator, Optional
+from typing import Iterator, NamedTuple, Optional
 
 import torch
 
-from . import transport
+from . import culprit, transport
+from .culprit import Activity, Cause, RollCall, Verdict
 from .devices import Device, Mark
 from .gate import TIMER, Deposit, Gate, Signal
 from .recording import DROPPED, Call
 
 Buckets = list[torch.Tensor]
 _MAX_SPARE = 2
+
+
+class Patience(NamedTuple):
+    """How long a step waits for its round."""
+
+    timeout_s: float
+    # The limit applies to each step of the slowest rank, which may be many steps behind.
+    is_per_step: bool
 
 
 @dataclass
@@ -37,12 +46,13 @@ class _Contribution:
 class Rounds:
     """The rounds of one rank. Creating it is collective."""
 
-    def __init__(self, gate: Gate, device: Device, name: str, backend: str,
-                 timeout_s: float) -> None:
+    def __init__(self, gate: Gate, device: Device, name: str, backend: str, patience: Patience,
+                 host_names: list[str]) -> None:
         self.layout: list[tuple[int, torch.dtype]] = []  # Set this before any round can start.
         self.next_step = 0
         self.max_queued = 0
-        self._gate, self._device, self._timeout_s = gate, device, timeout_s
+        self._gate, self._device, self._host_names = gate, device, host_names
+        self._timeout_s, self._is_timeout_per_step = patience
 
         # The step in progress, which only the training loop uses.
         self._filling: Optional[_Contribution] = None
@@ -55,11 +65,17 @@ class Rounds:
         self._spare: list[Buckets] = []
         self._timer: Optional[tuple[float, Signal]] = None
         self._started = self._completed = 0
-        self._departed: Optional[int] = None
+        self._activity = Activity(False, time.monotonic())
+        self._roll_call: Optional[RollCall] = None
+        self._verdict: Optional[Verdict] = None
         self._error: Optional[Exception] = None
 
-        self._group = transport.create_group(f"{name}/data", backend, timeout_s)
-        self._signals = transport.Signals(f"{name}/signals", self._on_signal, self._on_departure)
+        # The other two groups wait longer, so a failure to connect must show in this one.
+        probe = transport.create_group(f"{name}/probe", "gloo", self._timeout_s)
+        steps = gate.max_lag + 2 if self._is_timeout_per_step else 1
+        self._group = transport.create_group(f"{name}/data", backend, steps * self._timeout_s)
+        self._signals = transport.Signals(f"{name}/signals", self._on_signal, self._on_verdict)
+        del probe
         self._signals.start()
         self._helper = transport.start_thread(self._run_rounds)
 
@@ -121,7 +137,7 @@ class Rounds:
     def close(self) -> None:
         """Leave. Ranks that are behind already hold every sum that this rank has received."""
         self._fail(RuntimeError("the partial allreduce is closed"))
-        self._signals.close()
+        self._signals.close(self._verdict or Verdict(self._gate.rank, Cause.LEFT))
         transport.abort_group(self._group)
         self._helper.join(transport.SHUTDOWN_TIMEOUT_S)
         if not self._helper.is_alive():
@@ -151,26 +167,22 @@ class Rounds:
 
     def _next_sum(self) -> _Contribution:
         with self._changed:
-            self._changed.wait_for(lambda: self._sums or self._has_ended(), self._timeout_s)
-            if not self._sums:
-                raise RuntimeError(f"pcoll_torch: {self._describe_failure()}") from self._error
+            self._activity = Activity(True, time.monotonic())
+            try:
+                self._wait_for_sum()
+            finally:
+                self._activity = Activity(False, time.monotonic())
             result = self._sums.popleft()
         if result.buckets and not result.is_borrowed:
             self._in_use.append(result.buckets)
         return result
 
     def _has_ended(self) -> bool:
+        if self._verdict and self._verdict.cause is not Cause.LEFT:
+            return True
         # A rank may leave after its last round while that round is still running here.
         is_idle = self._started == self._completed
-        return self._error is not None or (self._departed is not None and is_idle)
-
-    def _describe_failure(self) -> str:
-        if self._departed is not None:
-            return (f"rank {self._departed} has failed or exited; if the ranks make different "
-                    "numbers of steps, all must end with `for _ in partial.rest(): ...`")
-        if self._error:
-            return f"a round has failed, possibly because another rank has: {self._error}"
-        return f"no round has completed for {self._timeout_s:g} s (timeout_s); a rank may hang"
+        return self._error is not None or (self._verdict is not None and is_idle)
 
     def _allocate(self) -> Buckets:
         with self._changed:
@@ -186,6 +198,59 @@ class Rounds:
             self._spare = (self._spare + self._in_use)[:_MAX_SPARE]
             self._in_use = []
 
+    # ---- failures -------------------------------------------------------------------------------
+
+    def _wait_for_sum(self) -> None:
+        left_s = self._timeout_s
+        while True:
+            self._changed.wait_for(lambda: self._sums or self._has_ended(), left_s)
+            if self._sums:
+                return
+            if self._verdict:
+                prefix = "" if self._verdict.cause is Cause.LEFT else "the job has failed: "
+                raise self._failure(prefix, self._verdict) from self._error
+            answers = self._call_roll()
+            if self._sums or self._verdict:
+                continue
+            left_s = self._timeout_s - answers.standstill_s()
+            if not (self._is_timeout_per_step and left_s > 0 and answers.is_complete()
+                    and not self._error):
+                raise self._announce(answers) from self._error
+
+    def _call_roll(self) -> RollCall:
+        own = self._activity.to_answer(self._gate.rank)
+        answers = self._roll_call = RollCall(own, self._gate.ranks)
+        self._signals.broadcast(Signal(culprit.CALL, self._gate.rank, 0))
+        self._changed.wait_for(lambda: answers.is_complete() or self._verdict or self._sums,
+                               culprit.ANSWER_TIME_S)
+        return answers
+
+    def _announce(self, answers: RollCall) -> RuntimeError:
+        if self._error and answers.is_complete() and answers.standstill_s() < self._timeout_s / 2:
+            return RuntimeError(f"pcoll_torch: a round has failed: {self._error}")  # no timeout
+        self._verdict = answers.judge()
+        self._signals.broadcast(self._verdict.to_signal())
+        return self._failure("a round has failed: " if self._error else
+                             f"no round has completed for {self._timeout_s:g} s (timeout_s): ",
+                             self._verdict)
+
+    def _failure(self, prefix: str, verdict: Verdict) -> RuntimeError:
+        return RuntimeError(f"pcoll_torch: {prefix}{verdict.describe(self._host_names)}")
+
+    def _on_roll_signal(self, signal: Signal) -> None:
+        if signal.kind == culprit.CALL:
+            self._signals.send(signal.round, self._activity.to_answer(self._gate.rank))
+        elif signal.kind == culprit.VERDICT:
+            self._on_verdict(Verdict(signal.round, Cause(signal.value)))
+        elif self._roll_call:
+            self._roll_call.note(signal)
+            self._changed.notify_all()
+
+    def _on_verdict(self, verdict: Verdict) -> None:
+        with self._changed:
+            self._verdict = self._verdict or verdict
+            self._changed.notify_all()
+
     # ---- signals --------------------------------------------------------------------------------
 
     def _send_due_signals(self) -> None:
@@ -194,22 +259,20 @@ class Rounds:
                 self._timer = (time.monotonic() + self._gate.grace_s, signal)
             elif peer == self._gate.rank:
                 self._gate.receive(signal)
-            elif self._departed is None and self._error is None:
+            elif self._verdict is None and self._error is None:
                 self._signals.send(peer, signal)
         self._changed.notify_all()
 
     def _on_signal(self, signal: Signal) -> None:
         try:
             with self._changed:
+                if signal.kind < 0:
+                    self._on_roll_signal(signal)
+                    return
                 self._gate.receive(signal)
                 self._send_due_signals()
         except RuntimeError as error:
             self._fail(error)
-
-    def _on_departure(self, rank: int) -> None:
-        with self._changed:
-            self._departed = rank
-            self._changed.notify_all()
 
     def _fail(self, error: Exception) -> None:
         with self._changed:

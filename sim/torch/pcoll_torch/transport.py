@@ -11,20 +11,30 @@ from typing import Any, Callable
 
 import torch
 
+from .culprit import Cause, Verdict
 from .ddp import dist
 from .gate import Signal
+from .hosts import INTERFACE_HINT
 
 _SIGNAL_TAG, _DEPARTURE_TAG, _UNUSED_TAG = range(3)
 _STOP = Signal(-1, 0, 0)
 _IDLE_TIMEOUT_S = 365 * 86400  # No signal arrives during an evaluation, however long it takes.
 SHUTDOWN_TIMEOUT_S = 10
+_SHUTDOWN_WITH_SILENT_RANK_S = 1
 
 
 def create_group(name: str, backend: str, timeout_s: float) -> Any:
     """Create a group of all ranks. This is collective, and `name` must be new to the job."""
     store = dist.PrefixStore(name, dist.distributed_c10d._get_default_store())
     group_type = dist.ProcessGroupNCCL if backend == "nccl" else dist.ProcessGroupGloo
-    return group_type(store, dist.get_rank(), dist.get_world_size(), timedelta(seconds=timeout_s))
+    timeout = timedelta(seconds=min(timeout_s, _IDLE_TIMEOUT_S))
+    try:
+        return group_type(store, dist.get_rank(), dist.get_world_size(), timeout)
+    except RuntimeError as error:
+        if backend == "nccl":
+            raise
+        raise RuntimeError("pcoll_torch: gloo cannot connect the ranks; if all of them are alive, "
+                           f"{INTERFACE_HINT}") from error
 
 
 def abort_group(group: Any) -> None:
@@ -47,6 +57,11 @@ def _message(*values: int) -> list[torch.Tensor]:
     return [torch.tensor(values, dtype=torch.int64, device="cpu")]
 
 
+def _shutdown_timeout_s(reason: Verdict) -> float:
+    is_ring_broken = reason.cause in (Cause.SILENT, Cause.ISOLATED)
+    return _SHUTDOWN_WITH_SILENT_RANK_S if is_ring_broken else SHUTDOWN_TIMEOUT_S
+
+
 class Signals:
     """Delivers signals to `on_signal` until a rank leaves, and then calls `on_departure`.
 
@@ -57,7 +72,7 @@ class Signals:
     """
 
     def __init__(self, name: str, on_signal: Callable[[Signal], None],
-                 on_departure: Callable[[int], None]) -> None:
+                 on_departure: Callable[[Verdict], None]) -> None:
         self._group = create_group(name, "gloo", _IDLE_TIMEOUT_S)
         self._rank: int = self._group.rank()
         self._ranks: int = self._group.size()
@@ -77,12 +92,17 @@ class Signals:
         with contextlib.suppress(RuntimeError):  # The ring reports a peer that has left.
             self._sends.put(self._group.send(_message(*signal), peer, _SIGNAL_TAG))
 
-    def close(self) -> None:
+    def broadcast(self, signal: Signal) -> None:
+        for peer in range(self._ranks):
+            if peer != self._rank:
+                self.send(peer, signal)
+
+    def close(self, reason: Verdict) -> None:
         """Leave. This waits for the other ranks' threads, but not for their training loops."""
         if self._threads:
             watcher, sender, listener = self._threads
-            self._announce(self._rank)
-            watcher.join(SHUTDOWN_TIMEOUT_S)
+            self._announce(reason)
+            watcher.join(_shutdown_timeout_s(reason))
             abort_group(self._group)
             self._sends.put(None)
             watcher.join(SHUTDOWN_TIMEOUT_S)
@@ -112,17 +132,19 @@ class Signals:
 
     def _watch(self) -> None:
         predecessor = (self._rank - 1) % self._ranks
-        departed = _message(predecessor)
+        message = _message(predecessor, Cause.LEFT)
         with contextlib.suppress(RuntimeError):
-            self._group.recv(departed, predecessor, _DEPARTURE_TAG).wait()
-        self._on_departure(int(departed[0]))
-        self._announce(int(departed[0]))
+            self._group.recv(message, predecessor, _DEPARTURE_TAG).wait()
+        rank, cause = message[0].tolist()
+        reason = Verdict(rank, Cause(cause))
+        self._on_departure(reason)
+        self._announce(reason)
 
-    def _announce(self, departed: int) -> None:
+    def _announce(self, reason: Verdict) -> None:
         successor = (self._rank + 1) % self._ranks
-        timeout = timedelta(seconds=SHUTDOWN_TIMEOUT_S)
+        timeout = timedelta(seconds=_shutdown_timeout_s(reason))
         with self._announcement, contextlib.suppress(RuntimeError):
             if not self._has_announced:
                 self._has_announced = True
                 self._group.send(_message(*_STOP), successor, _SIGNAL_TAG).wait(timeout)
-                self._group.send(_message(departed), successor, _DEPARTURE_TAG).wait(timeout)
+                self._group.send(_message(*reason), successor, _DEPARTURE_TAG).wait(timeout)

@@ -183,13 +183,14 @@ static void print_summary(const struct pcs_import *import, const struct pcs_impo
 static int run(struct pcs_import *import, int operands_n, char *const *operands)
 {
     struct pcs_import_result *result = import->result;
-    struct pcs_file_path directory;
+    struct pcs_recording_files recording = {.ranks.items = NULL};
     int rc;
 
-    if (!import->options->column && pcs_recorded_run_find(operands_n, operands, &directory))
-        rc = pcs_recorded_run_read(import, directory.text);
+    if (!import->options->column && pcs_recording_files_find(operands_n, operands, &recording))
+        rc = pcs_recorded_run_read(import, &recording);
     else
         rc = pcs_import_list_files(import, operands_n, operands) < 0 ? -1 : read_files(import);
+    pcs_recording_files_fini(&recording);
     if (rc < 0 || pcs_import_arrange(import) < 0)
         return -1;
     print_summary(import, result);
@@ -221,6 +222,7 @@ int pcs_import(const struct pcs_import_options *options, int files_n, char *cons
     pcs_dictionary_fini(&import.ranks);
     pcs_dictionary_fini(&import.steps);
     free(import.seconds);
+    free(import.backward_shares);
     free(import.times);
     free(import.blocking);
     if (rc < 0)
@@ -241,6 +243,7 @@ void pcs_import_result_fini(struct pcs_import_result *result)
     free_list(result->warnings);
     free_list(result->files);
     free(result->found);
+    free(result->backward_shares);
     pcs_delay_table_destroy(result->table);
     pcs_layers_destroy(result->layers);
     *result = (struct pcs_import_result){0};

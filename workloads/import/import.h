@@ -70,9 +70,15 @@ struct pcs_import_result {
     int replica_ranks; /**< profiles: ranks that form one replica; 0 or 1: each rank is a replica */
 
     /* Recordings only. */
-    double wait_s;  /**< mean time per step that a rank was blocked in communication */
-    double on_time; /**< share of gradients that counted in the round of their own step */
-    char rule[256]; /**< as given to pcoll_torch.attach(); empty for plain DDP */
+    double wait_s;     /**< mean time per step that a rank was blocked in communication */
+    double on_time;    /**< share of gradients that counted in the round of their own step */
+    char rule[256];    /**< as given to pcoll_torch.attach(); empty for plain DDP */
+    int hosts;         /**< 0: unknown */
+    int gradient_bits; /**< of one element; 0: unknown */
+    bool uses_nccl, uses_gloo, is_on_cpu;
+    /** The share of each time in `table` that follows the step's first bucket, in the same order;
+     * or NULL if it was not recorded. */
+    double *backward_shares;
 };
 
 /**

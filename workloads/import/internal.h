@@ -11,6 +11,7 @@
 #include "sim/text/dictionary.h"
 #include "sim/text/path.h"
 #include "sim/text/sheet/sheet.h"
+#include "sim/text/words.h"
 #include "workloads/import/import.h"
 
 /** The most times, ranks by steps, that are imported. */
@@ -57,8 +58,9 @@ struct pcs_import {
 
     /* What all readers yield. Ranks and steps are numbered in the order of their appearance. */
     struct pcs_dictionary ranks, steps;
-    double *seconds;    /**< at [rank * steps.n + step]; NAN where the files have no time */
-    bool shows_waiting; /**< other columns of a log show that these times include waiting */
+    double *seconds;         /**< at [rank * steps.n + step]; NAN where the files have no time */
+    double *backward_shares; /**< in the same order; NULL unless a recording has them */
+    bool shows_waiting;      /**< other columns of a log show that these times include waiting */
 
     /* Of profiles. */
     struct pcs_import_time *times;
@@ -150,10 +152,24 @@ bool pcs_logs_may_hold_times(const struct pcs_sheet *sheet);
 /** Fill `seconds` from logs. @param sheets  one for each file; those not read are zeroed */
 int pcs_logs_interpret(struct pcs_import *import, struct pcs_sheet *sheets);
 
-/** @return whether the operands are a recording of pcoll_torch: its directory, or its files
- *  @param directory  gets the path */
-bool pcs_recorded_run_find(int operands_n, char *const *operands, struct pcs_file_path *directory);
-int pcs_recorded_run_read(struct pcs_import *import, const char *directory);
+#define PCS_RECORDING_MANIFEST "recording.yaml"
+#define PCS_RECORDING_BUCKETS "buckets.csv"
+
+/** Paths of the files of a recording, which may lie in a directory for each host. */
+struct pcs_recording_files {
+    struct pcs_words manifests, ranks;
+};
+
+/** @param files  must be released whatever the result
+ *  @return whether the operands are a recording of pcoll_torch: its directories, or its files */
+bool pcs_recording_files_find(int operands_n, char *const *operands,
+                              struct pcs_recording_files *files);
+void pcs_recording_files_fini(struct pcs_recording_files *files);
+
+/** @return N if @p path ends with the name rank-N.csv, otherwise -1 */
+int pcs_recording_rank_of(const char *path);
+
+int pcs_recorded_run_read(struct pcs_import *import, const struct pcs_recording_files *files);
 
 /*
  * Profiles give the own time of a rank, on its own clock:

@@ -1,5 +1,5 @@
 /*
- * Reads the directory that pcoll_torch records: recording.yaml, buckets.csv and rank-N.csv.
+ * Reads the files that pcoll_torch records: recording.yaml, buckets.csv and rank-N.csv.
  * docs/pytorch-files.md defines the format. After a killed job the ranks' files differ in length,
  * and a last line without a line feed is incomplete.
  */
@@ -15,47 +15,20 @@
 #include "sim/text/yaml.h"
 #include "workloads/import/internal.h"
 
-#define MANIFEST "recording.yaml"
-#define BUCKETS "buckets.csv"
 #define FORMAT 1
+#define MANIFEST_SIZE 4096
 
-enum { STEP, COMPUTE, WAIT, ROUND, TAKEN_ROUND, COLUMNS };
+enum { STEP, COMPUTE, WAIT, ROUND, TAKEN_ROUND, FIRST_BUCKET, RUN, COLUMNS };
 
 struct rank_file {
+    const char *path; /* borrowed */
     struct pcs_sheet sheet;
     int at[COLUMNS];
 };
 
-bool pcs_recorded_run_find(int operands_n, char *const *operands, struct pcs_file_path *directory)
+static const char *add_file(struct pcs_import *import, const char *path)
 {
-    const char *slash = strrchr(operands[0], '/');
-    const size_t length = slash ? (size_t)(slash - operands[0]) + 1 : 0;
-    char next_rank[32];
-    int ranks = 0;
-
-    *directory = pcs_path("%s", operands[0]);
-    if (operands_n == 1 && pcs_path_has(directory->text, MANIFEST))
-        return true;
-    *directory = pcs_path("%.*s", slash ? (int)length : 1, slash ? operands[0] : ".");
-    for (int i = 0; i < operands_n; i++) {
-        if (strncmp(operands[i], operands[0], length) != 0)
-            return false;
-        const char *name = operands[i] + length;
-        if (strncmp(name, "rank-", 5) == 0)
-            ranks++;
-        else if (strcmp(name, MANIFEST) != 0 && strcmp(name, BUCKETS) != 0 &&
-                 (operands_n == 1 || strncmp(name, "compare.", 8) != 0))
-            return false;
-    }
-    /* Some of the ranks' files are read as ordinary logs. */
-    snprintf(next_rank, sizeof next_rank, "rank-%d.csv", ranks);
-    return pcs_path_has(directory->text, MANIFEST) &&
-           (ranks == 0 || !pcs_path_has(directory->text, next_rank));
-}
-
-static const char *add_file(struct pcs_import *import, const char *directory, const char *name)
-{
-    struct pcs_import_file *file = pcs_import_add_file(import, directory, name);
+    struct pcs_import_file *file = pcs_import_add_file(import, "", path);
 
     if (!file)
         return NULL;
@@ -84,10 +57,10 @@ static const char *text_at(const struct pcs_node *root, const char *key)
     return node && node->kind == PCS_NODE_SCALAR ? node->text : "";
 }
 
-static int read_manifest(struct pcs_import *import, const struct pcs_node *root)
+static int read_manifest(struct pcs_import *import, const struct pcs_node *root, double *run)
 {
     struct pcs_import_result *result = import->result;
-    double format, ranks, bytes;
+    double format, ranks, bytes, hosts, bits;
 
     if (pcs_node_expect(root, PCS_NODE_MAPPING, "the keys of a recording", import->error) < 0 ||
         read_number(root, "format", 1, INT_MAX, &format, import->error) < 0)
@@ -99,11 +72,27 @@ static int read_manifest(struct pcs_import *import, const struct pcs_node *root)
             format, FORMAT);
     if (read_number(root, "ranks", 1, PCS_IMPORT_RANKS_MAX, &ranks, import->error) < 0 ||
         read_number(root, "gradient_bytes", 0, 1e15, &bytes, import->error) < 0 ||
+        read_number(root, "hosts", 0, ranks, &hosts, import->error) < 0 ||
+        read_number(root, "gradient_bits", 0, 128, &bits, import->error) < 0 ||
+        read_number(root, "run", 0, 1e15, run, import->error) < 0 ||
         read_number(root, "backward_share", 0, 1, &result->backward_share, import->error) < 0)
         return -1;
     result->source = PCS_SOURCE_RECORDING;
     result->job_ranks = (int)ranks;
     result->gradient_bytes = (uint64_t)bytes;
+    result->hosts = (int)hosts;
+    result->gradient_bits = (int)bits;
+    result->is_on_cpu = strcmp(text_at(root, "device"), "cpu") == 0;
+    /* Release 1.1.0 wrote the group's backends for all devices, or "undefined" for the defaults. */
+    const char *backend = text_at(root, "backend");
+    const bool is_default = strcmp(backend, "undefined") == 0;
+    result->uses_nccl = strcmp(backend, "nccl") == 0 ||
+                        (!result->is_on_cpu && (is_default || strstr(backend, "nccl")));
+    result->uses_gloo = !result->uses_nccl && (is_default || strstr(backend, "gloo"));
+    if (strcmp(text_at(root, "own_hook"), "true") == 0)
+        pcs_import_warn(import,
+                        "The job has its own communication hook, which attach() would "
+                        "replace. If it compresses gradients, a rule gains less than shown.");
     if (strcmp(text_at(root, "rule"), "ddp") != 0)
         snprintf(result->rule, sizeof result->rule, "%s", text_at(root, "rule"));
     if (strcmp(text_at(root, "other_collectives"), "true") == 0)
@@ -115,7 +104,7 @@ static int read_manifest(struct pcs_import *import, const struct pcs_node *root)
 
 static int read_buckets(struct pcs_import *import, const char *directory)
 {
-    const char *path = add_file(import, directory, BUCKETS);
+    const char *path = add_file(import, pcs_path("%s/" PCS_RECORDING_BUCKETS, directory).text);
     FILE *in = path ? pcs_text_open(path) : NULL;
 
     if (!in)
@@ -125,25 +114,49 @@ static int read_buckets(struct pcs_import *import, const char *directory)
     return rc;
 }
 
-static int read_rank(struct pcs_import *import, const char *directory, int rank,
-                     struct rank_file *file)
+/* Give each rank its file. Release 1.1.0 ignored files of ranks that the job does not have. */
+static int assign_files(struct pcs_import *import, const struct pcs_words *paths,
+                        const char *directory, struct rank_file *files)
 {
-    static const char *const names[] = {"step", "compute_s", "wait_s", "round", "taken_round"};
+    const int ranks = import->result->job_ranks;
+
+    for (int i = 0; i < paths->items_n; i++) {
+        const int rank = pcs_recording_rank_of(paths->items[i]);
+        if (rank < 0 || rank >= ranks)
+            continue;
+        if (files[rank].path && !pcs_path_is_same(files[rank].path, paths->items[i]))
+            return pcs_import_refuse(
+                import, paths->items[i],
+                "rank %d is also in %s; expected the files of one run, each once", rank,
+                files[rank].path);
+        files[rank].path = paths->items[i];
+    }
+    for (int rank = 0; rank < ranks; rank++)
+        if (!files[rank].path)
+            return pcs_import_refuse(
+                import, pcs_path("%s/rank-%d.csv", directory, rank).text,
+                "%s; expected a file for each of the %d ranks. Without a shared "
+                "file system, name the directories of all hosts, or copy the "
+                "files of all hosts into one directory",
+                strerror(ENOENT), ranks);
+    return 0;
+}
+
+static int read_rank(struct pcs_import *import, int rank, struct rank_file *file)
+{
+    static const char *const names[] = {"step",        "compute_s",      "wait_s", "round",
+                                        "taken_round", "first_bucket_s", "run"};
     struct pcs_sheet *sheet = &file->sheet;
     char name[32];
 
-    snprintf(name, sizeof name, "rank-%d.csv", rank);
     *sheet = (struct pcs_sheet){
-        .file = add_file(import, directory, name), .error = import->error, .is_log = true};
+        .file = add_file(import, file->path), .error = import->error, .is_log = true};
     snprintf(name, sizeof name, "%d", rank);
     if (!sheet->file || pcs_import_rank(import, name) < 0)
         return -1;
     FILE *in = pcs_text_open(sheet->file);
     if (!in)
-        return pcs_import_refuse(import, sheet->file,
-                                 "%s; expected a file for each of the %d ranks. Without a shared "
-                                 "file system, copy the files of all hosts into one directory",
-                                 strerror(errno), import->result->job_ranks);
+        return pcs_import_refuse(import, sheet->file, "%s", strerror(errno));
     const int rc = pcs_sheet_read(sheet, in);
     fclose(in);
     if (rc < 0)
@@ -153,7 +166,38 @@ static int read_rank(struct pcs_import *import, const char *directory, int rank,
         return pcs_import_refuse(
             import, sheet->file,
             "no steps were recorded; expected a job that runs beyond the warm-up steps");
-    return pcs_sheet_find_columns(sheet, names, COLUMNS, COLUMNS, 0, file->at);
+    return pcs_sheet_find_columns(sheet, names, COLUMNS, FIRST_BUCKET, 1U << RUN, file->at);
+}
+
+/* @param run  of the manifest; 0 if that was written by release 1.1.0, whose files have no run */
+static int check_run(struct pcs_import *import, const struct rank_file *file,
+                     const struct rank_file *first, double run)
+{
+    const struct pcs_sheet *sheet = &file->sheet;
+
+    if (file->at[RUN] < 0 && first->at[RUN] >= 0)
+        return pcs_import_refuse(import, sheet->file,
+                                 "has no column run, unlike %s, so it is from another run; "
+                                 "expected the files of one run",
+                                 first->sheet.file);
+    for (size_t row = 0; file->at[RUN] >= 0 && row < sheet->rows; row++)
+        if (pcs_sheet_number(sheet, row, file->at[RUN]) != run)
+            return pcs_sheet_refuse_cell(sheet, row, file->at[RUN],
+                                         "but " PCS_RECORDING_MANIFEST " describes another run; "
+                                         "expected the files of one run");
+    return 0;
+}
+
+static int take_backward_share(struct pcs_import *import, const struct rank_file *file, size_t row,
+                               int cell)
+{
+    const double compute_s = import->seconds[cell];
+    double first_s;
+
+    if (pcs_sheet_read_number(&file->sheet, row, file->at[FIRST_BUCKET], &first_s) < 0)
+        return -1;
+    import->backward_shares[cell] = compute_s > first_s ? 1 - first_s / compute_s : 0;
+    return 0;
 }
 
 /* The first call finds the steps; the second, with a grid, takes the times. */
@@ -174,8 +218,12 @@ static int take_times(struct pcs_import *import, const struct rank_file *file, i
         const int step = pcs_import_step(import, (struct pcs_import_step){0, values[STEP]});
         if (step < 0)
             return -1;
-        if (import->seconds)
-            import->seconds[rank * import->steps.n + step] = values[COMPUTE];
+        if (!import->seconds)
+            continue;
+        const int cell = rank * import->steps.n + step;
+        import->seconds[cell] = values[COMPUTE];
+        if (import->backward_shares && take_backward_share(import, file, row, cell) < 0)
+            return -1;
     }
     return 0;
 }
@@ -197,19 +245,28 @@ static void add_means(struct pcs_import_result *result, const struct rank_file *
     result->on_time = fmin(result->on_time + on_time / n, 1);
 }
 
-static int read_ranks(struct pcs_import *import, const char *directory, struct rank_file *files)
+static int read_ranks(struct pcs_import *import, const char *directory, double run,
+                      struct rank_file *files)
 {
     struct pcs_import_result *result = import->result;
+    const struct rank_file *identified = files;
     size_t fewest = SIZE_MAX, rows = 0;
+    bool has_first_buckets = result->layers && result->layers->n > 1;
 
     for (int rank = 0; rank < result->job_ranks; rank++) {
-        if (read_rank(import, directory, rank, &files[rank]) < 0 ||
-            take_times(import, &files[rank], rank) < 0)
+        if (read_rank(import, rank, &files[rank]) < 0 || take_times(import, &files[rank], rank) < 0)
             return -1;
         fewest = files[rank].sheet.rows < fewest ? files[rank].sheet.rows : fewest;
         rows += files[rank].sheet.rows;
+        has_first_buckets &= files[rank].at[FIRST_BUCKET] >= 0;
+        identified = identified->at[RUN] < 0 ? &files[rank] : identified;
     }
+    for (int rank = 0; rank < result->job_ranks; rank++)
+        if (check_run(import, &files[rank], identified, run) < 0)
+            return -1;
     import->seconds = pcs_import_create_grid(import, rows);
+    if (has_first_buckets && !(import->backward_shares = pcs_import_create_grid(import, rows)))
+        return -1;
     for (int rank = 0; rank < result->job_ranks; rank++) {
         if (!import->seconds || take_times(import, &files[rank], rank) < 0)
             return -1;
@@ -220,20 +277,45 @@ static int read_ranks(struct pcs_import *import, const char *directory, struct r
     return 0;
 }
 
-int pcs_recorded_run_read(struct pcs_import *import, const char *directory)
+/* Users may have copied the manifest to every host. */
+static bool has_same_text(const char *first, const char *second)
 {
+    char texts[2][MANIFEST_SIZE];
+
+    return pcs_path_read_start(first, texts[0], MANIFEST_SIZE) &&
+           pcs_path_read_start(second, texts[1], MANIFEST_SIZE) && strcmp(texts[0], texts[1]) == 0;
+}
+
+int pcs_recorded_run_read(struct pcs_import *import, const struct pcs_recording_files *found)
+{
+    const struct pcs_words *manifests = &found->manifests;
+    const struct pcs_file_path directory = pcs_path_directory(manifests->items[0]);
     struct pcs_document document = {0};
-    const char *path = add_file(import, directory, MANIFEST);
+    double run = 0;
+
+    if (manifests->failed || found->ranks.failed)
+        return pcs_import_refuse_memory(import);
+    const char *path = add_file(import, manifests->items[0]);
     const struct pcs_node *root = path ? pcs_document_read(&document, path, import->error) : NULL;
-    int rc = root ? read_manifest(import, root) : -1;
+    int rc = root ? read_manifest(import, root, &run) : -1;
 
     pcs_document_fini(&document);
-    if (rc < 0 || (pcs_path_has(directory, BUCKETS) && read_buckets(import, directory) < 0))
+    if (rc < 0)
+        return -1;
+    for (int i = 1; i < manifests->items_n; i++)
+        if (!has_same_text(path, manifests->items[i]))
+            return pcs_import_refuse(import, manifests->items[i],
+                                     "describes another run than %s; expected the files of one run",
+                                     path);
+    if (pcs_path_has(directory.text, PCS_RECORDING_BUCKETS) &&
+        read_buckets(import, directory.text) < 0)
         return -1;
     struct rank_file *files = calloc((size_t)import->result->job_ranks, sizeof *files);
     if (!files)
         return pcs_import_refuse_memory(import);
-    rc = read_ranks(import, directory, files);
+    rc = assign_files(import, &found->ranks, directory.text, files);
+    if (rc == 0)
+        rc = read_ranks(import, directory.text, run, files);
     for (int rank = 0; rank < import->result->job_ranks; rank++)
         pcs_sheet_fini(&files[rank].sheet);
     free(files);

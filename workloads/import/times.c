@@ -212,12 +212,19 @@ static int make_table(struct pcs_import *import, const int *ranks, int ranks_n, 
     count_steps(import, ranks, ranks_n, coverage);
     pcs_delay_table_destroy(import->result->table);
     struct pcs_delay_table *table = pcs_delay_table_create_trace(ranks_n, coverage->whole);
+    free(import->result->backward_shares);
+    double *shares = import->result->backward_shares =
+        import->backward_shares ? calloc((size_t)ranks_n * coverage->whole + 1, sizeof *shares)
+                                : NULL;
     size_t n = 0;
     for (int i = 0; table && i < ranks_n; i++) {
         for (int step = 0; step < import->steps.n; step++) {
             if (coverage->ranks_of_step[steps[step]] < ranks_n)
                 continue;
-            table->values[n] = rounded(import->seconds[ranks[i] * import->steps.n + steps[step]]);
+            const int cell = ranks[i] * import->steps.n + steps[step];
+            if (shares)
+                shares[n] = import->backward_shares[cell];
+            table->values[n] = rounded(import->seconds[cell]);
             table->max = fmax(table->max, table->values[n++]);
         }
     }
@@ -225,7 +232,7 @@ static int make_table(struct pcs_import *import, const int *ranks, int ranks_n, 
     import->result->table = table;
     if (table && table->max > PCS_IMPORT_SECONDS_MAX)
         return pcs_import_refuse_all(import, "a step of %g s, expected a duration", table->max);
-    return table ? 0 : pcs_import_refuse_memory(import);
+    return table && (shares || !import->backward_shares) ? 0 : pcs_import_refuse_memory(import);
 }
 
 static int report_coverage(struct pcs_import *import, const struct coverage *coverage)

@@ -9,6 +9,7 @@
 #include "sim/app/launch/launch.h"
 #include "sim/app/launch/shell_word.h"
 #include "sim/app/rank/mapping.h"
+#include "sim/app/results/recording.h"
 #include "sim/version/installed.h"
 
 /* Those that the program was built with. */
@@ -50,7 +51,7 @@ static const struct mpi *find_mpi(void)
 }
 
 /* Open MPI refuses to be started by root; here it starts nothing but a program of ours. */
-static char *line_of(const struct pcs_scenario *scenario)
+static char *line_with(const struct pcs_scenario *scenario, const char *files)
 {
     const struct mpi *mpi = find_mpi();
     char *program = mpi ? find_program(mpi) : NULL;
@@ -63,8 +64,7 @@ static char *line_of(const struct pcs_scenario *scenario)
                 "env OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 %s -wdir / -n %d ",
                 mpi->launcher, scenario->ranks);
         pcs_shell_word_print(program, out);
-        /* MPICH says on stdout how a rank has died. */
-        fputs(" \"$PWD\"/" PCS_SCENARIO_YAML " \"$PWD\"/" PCS_RECORDING " >&2", out);
+        fputs(files, out);
         if (fclose(out) != 0) {
             free(line);
             line = NULL;
@@ -72,6 +72,19 @@ static char *line_of(const struct pcs_scenario *scenario)
     }
     free(program);
     return line;
+}
+
+/* MPICH says on stdout how a rank has died. */
+static char *line_of(const struct pcs_scenario *scenario)
+{
+    return line_with(scenario, " \"$PWD\"/" PCS_SCENARIO_YAML " \"$PWD\"/" PCS_RECORDING " >&2");
+}
+
+/* The launcher carries both files for a rank 0 that cannot see our temporary directory. */
+static char *relaying_line_of(const struct pcs_scenario *scenario)
+{
+    return line_with(scenario, " /dev/stdin " PCS_RECORDING_TO_OUTPUT " <" PCS_SCENARIO_YAML
+                               " >" PCS_RECORDING);
 }
 
 static int write_files(const struct pcs_scenario *scenario, const char *folder,
@@ -119,7 +132,13 @@ enum pcs_status pcs_mpiexec_run(const struct pcs_scenario *scenario, struct pcs_
                                 struct pcs_error *error)
 {
     static const struct pcs_launch launch = {"mpiexec", line_of, write_files};
+    static const struct pcs_launch relaying = {"mpiexec", relaying_line_of, write_files};
     enum pcs_status status = check(scenario, error);
     recorder->is_real = true;
-    return status == PCS_OK ? pcs_launch(&launch, scenario, recorder, error) : status;
+    if (status != PCS_OK)
+        return status;
+    status = pcs_launch(&launch, scenario, recorder, error);
+    return status != PCS_OK && strstr(error->text, "/" PCS_SCENARIO_YAML ": cannot read")
+               ? pcs_launch(&relaying, scenario, recorder, error)
+               : status;
 }

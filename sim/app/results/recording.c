@@ -56,7 +56,8 @@ int pcs_recording_begin(struct pcs_recording *recording, const char *path,
     const int progress_file = open(pcs_path("%s" SHARE_SUFFIX, path).text, O_WRONLY | O_CLOEXEC);
     *recording = (struct pcs_recording){
         .recorder = {.context = recording, .row = put},
-        .out = fopen(path, "wxe"),
+        .out = strcmp(path, PCS_RECORDING_TO_OUTPUT) == 0 ? fdopen(dup(STDOUT_FILENO), "w")
+                                                          : fopen(path, "wxe"),
         .progress = {.tell = put_share, .context = recording, .scenario = scenario},
         .progress_file = progress_file};
     if (progress_file >= 0)

@@ -11,6 +11,8 @@
 
 /** Its name, in the folder where the processes meet. */
 #define PCS_RECORDING "recording"
+/** The path that stands for standard output. */
+#define PCS_RECORDING_TO_OUTPUT "-"
 
 struct pcs_recording {
     struct pcs_recorder recorder; /**< to be given to the simulation; the rest is the recording's */

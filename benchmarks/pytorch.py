@@ -116,8 +116,8 @@ def main() -> None:
         if arguments.benchmark == "prediction":
             measured = [f"--measured={directory / rule}" for rule in RULES]
             subprocess.run(["pcollsim", "compare", str(directory / "ddp"), "--rules",
-                            ",".join(RULES), *measured, "-o", str(directory / "answer")],
-                           check=True)
+                            ",".join(RULES), *measured, "--platform", "h100-ndr", "-o",
+                            str(directory / "answer")], check=True)
 
 
 if __name__ == "__main__":

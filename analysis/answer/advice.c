@@ -43,7 +43,7 @@ static int find_fastest(const struct pcs_answer *answer,
     int best = -1;
 
     for (int i = 1; i < answer->rules_n; i++)
-        if (answer->rules[i].role == PCS_ROLE_RULE && (!accepts || accepts(&answer->rules[i])) &&
+        if (pcs_answer_may_advise(&answer->rules[i]) && (!accepts || accepts(&answer->rules[i])) &&
             gain_of(answer, i) > gain_of(answer, best) + TIE)
             best = i;
     return best;
@@ -60,7 +60,7 @@ static int find_freshest(const struct pcs_answer *answer, double gain_min)
     int best = -1;
 
     for (int i = 1; i < answer->rules_n; i++)
-        if (answer->rules[i].role == PCS_ROLE_RULE && gain_of(answer, i) >= gain_min &&
+        if (pcs_answer_may_advise(&answer->rules[i]) && gain_of(answer, i) >= gain_min &&
             (best < 0 || answer->rules[i].on_time.mean > answer->rules[best].on_time.mean))
             best = i;
     return best;

@@ -18,7 +18,8 @@
 #include "analysis/time_text.h"
 
 #define PCS_ANSWER_TEXT_SIZE 256
-#define PCS_ANSWER_RULES_MAX 33
+#define PCS_ANSWER_CODE_SIZE 768
+#define PCS_ANSWER_RULES_MAX 45
 #define PCS_ANSWER_CHECKS_MAX 17
 
 #define PCS_ANSWER_GAIN_MIN PCS_GAIN_MIN
@@ -43,6 +44,7 @@ enum pcs_answer_role {
     PCS_ROLE_RULE,     /**< a simulated rule */
     PCS_ROLE_EVENED,   /**< waiting for all, with the persistently slow ranks repaired */
     PCS_ROLE_BALANCED, /**< waiting for all, with the same work spread evenly */
+    PCS_ROLE_HALVED,   /**< waiting for all, with gradients of 16 instead of 32 bits */
 };
 
 /** What one rule for not waiting gives. */
@@ -50,11 +52,14 @@ struct pcs_answer_rule {
     const char *name;                    /**< exact, for the table of all figures: "quorum 80%" */
     char wait_for[PCS_ANSWER_TEXT_SIZE]; /**< in words: "all 64", "52", "half", "the first only" */
     enum pcs_answer_role role;
+    int plain;           /**< the row to which this one adds settings; 0 if it is no such row */
+    bool is_superseded;  /**< another configuration of the rule would be advised instead */
     const char *machine; /**< that simulated the rule */
     bool is_named;       /**< the user named the rule, so the answer calls it by that name */
     bool averages_weights;
     bool has_only_groups;             /**< no round spans all ranks */
-    char code[PCS_ANSWER_TEXT_SIZE];  /**< the line of Python that applies the rule; or "" */
+    char code[PCS_ANSWER_CODE_SIZE];  /**< the lines of Python that apply the rule; or "" */
+    double memory_bytes;              /**< that this code can take on a rank; 0 if unknown */
     int arrivals;                     /**< ranks that a round waits for, on average */
     bool skips;                       /**< late ranks skip steps */
     uint32_t every;                   /**< steps from one round to the next */
@@ -93,8 +98,10 @@ struct pcs_answer {
     char job[PCS_ANSWER_TEXT_SIZE + 2 * PATH_MAX];
     struct pcs_answer_check checks[PCS_ANSWER_CHECKS_MAX];
     int checks_n;
-    double causes[PCS_CAUSES]; /**< shares of the waiting */
-    const char *no_rule;       /**< a sentence on why the job can use no rule; or NULL */
+    double causes[PCS_CAUSES];        /**< shares of the lost time */
+    char doubt[PCS_ANSWER_TEXT_SIZE]; /**< a sentence that precedes the headline; or "" */
+    const char *runner;               /**< a sentence on what can run the advised rule; or NULL */
+    const char *no_rule;              /**< a sentence on why the job can use no rule; or NULL */
     bool suspects_stages; /**< the slow ranks may be a pipeline stage, whose work cannot vanish */
     bool has_replicas;    /**< each of the `ranks` is a replica of several GPUs */
     int ranks;
@@ -135,6 +142,17 @@ void pcs_answer_estimate(const struct pcs_answer_runs *runs, struct pcs_answer_r
 /** @return whether most gradients are on time, the others barely late, and none is lost */
 bool pcs_answer_is_cautious(const struct pcs_answer_rule *rule);
 
+static inline bool pcs_answer_may_advise(const struct pcs_answer_rule *rule)
+{
+    return rule->role == PCS_ROLE_RULE && !rule->is_superseded;
+}
+
+/** @return whether row @p i is reported at all; of the configurations only the advised one is */
+static inline bool pcs_answer_lists_row(const struct pcs_answer *answer, int i)
+{
+    return answer->rules[i].plain == 0 || i == answer->chosen;
+}
+
 /** @return the first row with @p role, or -1 */
 int pcs_answer_find_row(const struct pcs_answer *answer, enum pcs_answer_role role);
 
@@ -150,6 +168,9 @@ static inline const char *pcs_answer_unit(const struct pcs_answer *answer)
     return answer->has_replicas ? "replica" : "rank";
 }
 
+/** @return the row that the front table shows in the place of row @p i, or -1 for none */
+int pcs_answer_row_at(const struct pcs_answer *answer, int i);
+
 /** @return whether row @p i is in the front table, which has room for eight default rows */
 bool pcs_answer_shows_row(const struct pcs_answer *answer, int i);
 
@@ -163,7 +184,7 @@ bool pcs_answer_shows_row(const struct pcs_answer *answer, int i);
 void pcs_answer_choose(struct pcs_answer *answer, const struct pcs_slow_ranks *slow,
                        double slow_counted);
 
-/** For a terminal: 15 lines of 80 columns, plus warnings, real runs and further named rules.
+/** For a terminal: 15 lines of 80 columns, plus notes, code, real runs and further named rules.
  *  @param is_utf8  else bars are made of # */
 void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out);
 

@@ -80,24 +80,42 @@ static void print_rule(const struct pcs_answer *answer, int i, double most, bool
             pcs_time_text(&unit, rule->step_s.mean, step), 100 * rule->on_time.mean, late);
 }
 
+static int find_place_of_advice(const struct pcs_answer *answer)
+{
+    const int plain = answer->chosen > 0 ? answer->rules[answer->chosen].plain : 0;
+
+    return plain > 0 ? plain : answer->chosen;
+}
+
 static double priority_of(const struct pcs_answer *answer, int i)
 {
     const struct pcs_answer_rule *rule = &answer->rules[i];
-    const bool is_needed =
-        i == 0 || i == answer->chosen || rule->is_named || rule->role != PCS_ROLE_RULE;
+    const bool is_needed = i == 0 || i == find_place_of_advice(answer) || rule->is_named ||
+                           rule->role != PCS_ROLE_RULE;
 
+    if (rule->plain > 0)
+        return -INFINITY;
     return is_needed ? INFINITY : rule->more_samples.mean;
 }
 
 /* Rules that gain least give way to the others. */
-bool pcs_answer_shows_row(const struct pcs_answer *answer, int i)
+int pcs_answer_row_at(const struct pcs_answer *answer, int i)
 {
     const double own = priority_of(answer, i);
     int before = 0;
 
+    if (i == find_place_of_advice(answer))
+        return answer->chosen;
+    if (answer->rules[i].plain > 0)
+        return -1;
     for (int k = 0; k < answer->rules_n; k++)
         before += priority_of(answer, k) > own || (priority_of(answer, k) == own && k < i);
-    return isinf(own) || before < ROWS_MAX;
+    return isinf(own) || before < ROWS_MAX ? i : -1;
+}
+
+bool pcs_answer_shows_row(const struct pcs_answer *answer, int i)
+{
+    return i == answer->chosen || pcs_answer_row_at(answer, i) == i;
 }
 
 /* Print a paragraph, breaking lines between words but not before a percent sign. */
@@ -163,16 +181,18 @@ void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out)
 {
     double most = PCS_ANSWER_SCALE_MIN;
 
+    print_wrapped("", answer->doubt, out);
     print_headline(answer, out);
     print_wrapped("", answer->price, out);
     for (int i = 0; i < answer->warnings_n; i++)
         print_wrapped("Note: ", answer->warnings[i], out);
     fputs("  wait for               more samples per hour      step  on time  late by\n", out);
     for (int i = 0; i < answer->rules_n; i++)
-        most = fmax(most, answer->rules[i].more_samples.mean);
+        if (pcs_answer_lists_row(answer, i))
+            most = fmax(most, answer->rules[i].more_samples.mean);
     for (int i = 0; i < answer->rules_n; i++)
-        if (pcs_answer_shows_row(answer, i))
-            print_rule(answer, i, most, is_utf8, out);
+        if (pcs_answer_row_at(answer, i) >= 0)
+            print_rule(answer, pcs_answer_row_at(answer, i), most, is_utf8, out);
     for (char **remark = answer->remarks; remark && *remark; remark++)
         print_wrapped("Note: ", *remark, out);
     print_wrapped("", answer->turns, out);
@@ -180,6 +200,8 @@ void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out)
     if (answer->checks_n > 0)
         print_checks(answer, out);
     print_wrapped("", answer->job, out);
+    if (answer->runner)
+        print_wrapped("", answer->runner, out);
     if (answer->chosen >= 0)
         print_code(&answer->rules[answer->chosen], out);
 }

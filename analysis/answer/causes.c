@@ -30,6 +30,10 @@ const struct pcs_cause_text pcs_cause_texts[PCS_CAUSES] = {
                           "imbalance inside replicas",
                           "Move layers from the heaviest pipeline stage to the others, and give "
                           "the GPUs of a replica equal work. No rule removes this waiting."},
+    [PCS_CAUSE_NETWORK] =
+        {"network", "speed up the allreduce", "the network",
+         "Send 16-bit gradients, as PyTorch's bf16_compress_hook does, accumulate "
+         "gradients over several batches, or use faster links."},
 };
 
 enum pcs_cause pcs_causes_largest(const double shares[PCS_CAUSES])
@@ -132,6 +136,6 @@ int pcs_causes_split(const double *times, int ranks, uint32_t steps, double shar
     shares[PCS_CAUSE_SLOW_RANKS] = fmax(waiting[0] - waiting[1], 0) * scale;
     shares[PCS_CAUSE_PAUSES] = (waiting[1] - waiting[2]) * scale;
     shares[PCS_CAUSE_VARIATION] = waiting[2] * scale;
-    shares[PCS_CAUSE_INSIDE] = 0;
+    shares[PCS_CAUSE_INSIDE] = shares[PCS_CAUSE_NETWORK] = 0;
     return 0;
 }

@@ -7,6 +7,7 @@
 #ifndef PCS_ANALYSIS_ANSWER_CAUSES_H
 #define PCS_ANALYSIS_ANSWER_CAUSES_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 enum pcs_cause {
@@ -14,6 +15,7 @@ enum pcs_cause {
     PCS_CAUSE_PAUSES,     /**< times more than five standard deviations above the usual */
     PCS_CAUSE_VARIATION,  /**< ordinary variation from step to step */
     PCS_CAUSE_INSIDE,     /**< imbalance between the GPUs of one replica; set by the caller */
+    PCS_CAUSE_NETWORK,    /**< communication that nothing hides; set by the caller */
     PCS_CAUSES
 };
 
@@ -26,6 +28,12 @@ int pcs_causes_split(const double *times, int ranks, uint32_t steps, double shar
 
 /** @return the cause with the greatest share */
 enum pcs_cause pcs_causes_largest(const double shares[PCS_CAUSES]);
+
+/** @return whether an answer names @p cause; those that the caller sets only appear if present */
+static inline bool pcs_causes_name(const double shares[PCS_CAUSES], int cause)
+{
+    return cause < PCS_CAUSE_INSIDE || shares[cause] > 0;
+}
 
 /** How an answer describes a cause and its usual cure, briefly and in full. */
 struct pcs_cause_text {

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "analysis/answer/answer.h"
+#include "analysis/report/figure_text.h"
 
 /* Ranks that wait for less of a step are equally fast. */
 #define EVEN 0.05
@@ -37,6 +38,10 @@ static void name_rule(struct pcs_answer *answer, int i)
 
     if (*text)
         return;
+    if (rule->plain > 0) {
+        put(text, "%s", answer->rules[rule->plain].wait_for);
+        return;
+    }
     if (rule->is_named)
         put(text, "%s", rule->name);
     else if (rule->every > 1)
@@ -143,6 +148,17 @@ static void say_price(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_T
             rule->late_by_steps);
 }
 
+static void add_memory(const struct pcs_answer_rule *rule, char price[PCS_ANSWER_TEXT_SIZE])
+{
+    const size_t length = strlen(price);
+    char memory[PCS_FIGURE_TEXT_SIZE];
+
+    if (!(rule->memory_bytes > 0))
+        return;
+    pcs_figure_rough_bytes(rule->memory_bytes, memory);
+    snprintf(price + length, PCS_ANSWER_TEXT_SIZE - length, " Memory: up to %s.", memory);
+}
+
 static void say_gain(struct pcs_answer *answer)
 {
     const struct pcs_answer_rule *rule = &answer->rules[answer->chosen];
@@ -154,6 +170,7 @@ static void say_gain(struct pcs_answer *answer)
     put_gain(rule->more_samples.mean, answer->emphasis);
     put(answer->headline, "%s %s %s", deed, is_cautious ? "gives" : "may give", answer->emphasis);
     say_price(rule, answer->price);
+    add_memory(rule, answer->price);
     if (more >= 1)
         put(steps, "%.1f times the steps", 1 + more);
     else
@@ -172,7 +189,7 @@ static void say_alternative(struct pcs_answer *answer)
     double high = 0;
 
     for (int i = 1; i < answer->rules_n; i++)
-        if (answer->rules[i].role == PCS_ROLE_RULE)
+        if (pcs_answer_may_advise(&answer->rules[i]))
             high = fmax(high, answer->rules[i].more_samples.high);
     if (high >= 1.5 * PCS_ANSWER_GAIN_MIN) {
         put(answer->turns, "This is uncertain: the interval of one rule reaches a gain of %.0f %%.",
@@ -313,7 +330,7 @@ static void say_causes(struct pcs_answer *answer)
     int length = 0;
 
     for (int i = 0; i < PCS_CAUSES; i++)
-        if (i != PCS_CAUSE_INSIDE || answer->causes[i] > 0)
+        if (pcs_causes_name(answer->causes, i))
             length += snprintf(shares + length, sizeof shares - (size_t)length, "%s%.0f %% %s",
                                i > 0 ? ", " : "", 100 * answer->causes[i], pcs_cause_texts[i].name);
     if (answer->causes[largest] > 0)

@@ -25,8 +25,9 @@ static void put_rules(const struct pcs_answer *answer, FILE *out)
     double largest = PCS_ANSWER_SCALE_MIN;
 
     for (int i = 0; i < answer->rules_n; i++)
-        largest = fmax(largest, fmax(answer->rules[i].more_samples.mean,
-                                     answer->rules[i].more_samples.high)); /* passes over NAN */
+        if (pcs_answer_lists_row(answer, i))
+            largest = fmax(largest, fmax(answer->rules[i].more_samples.mean,
+                                         answer->rules[i].more_samples.high)); /* passes over NAN */
     pcs_page_table(out, "bars", "Gain and price of not waiting");
     pcs_page_element(out, PCS_HEADING, "Wait for");
     pcs_page_element(out, PCS_HEADING, "More samples per hour");
@@ -34,10 +35,11 @@ static void put_rules(const struct pcs_answer *answer, FILE *out)
     pcs_page_element(out, PCS_HEADING, "Gradients on time");
     pcs_page_element(out, PCS_HEADING_OF_NUMBERS, "The others, late by");
     fputs("<tbody>\n", out);
-    for (int i = 0; i < answer->rules_n; i++) {
-        const struct pcs_answer_rule *rule = &answer->rules[i];
-        if (!pcs_answer_shows_row(answer, i))
+    for (int place = 0; place < answer->rules_n; place++) {
+        const int i = pcs_answer_row_at(answer, place);
+        if (i < 0)
             continue;
+        const struct pcs_answer_rule *rule = &answer->rules[i];
         pcs_page_row(out, i == answer->chosen, rule->wait_for);
         pcs_answer_gain_text(rule, text);
         pcs_page_bar(out, PCS_COLOUR_GAIN, &rule->more_samples, largest, text);
@@ -118,11 +120,12 @@ static void put_times(const struct pcs_answer *answer, FILE *out)
     pcs_page_element(out, PCS_HEADING, "A step, in %s", unit.plural);
     pcs_page_element(out, PCS_HEADING_OF_NUMBERS, "Sum");
     fputs("<tbody>\n", out);
-    for (int i = 0; i < answer->rules_n; i++) {
+    for (int place = 0; place < answer->rules_n; place++) {
+        const int i = pcs_answer_row_at(answer, place);
+        if (i < 0)
+            continue;
         const struct pcs_answer_rule *rule = &answer->rules[i];
         const double parts[] = {rule->computing_s, rule->waiting_s, rule->communication_s};
-        if (!pcs_answer_shows_row(answer, i))
-            continue;
         pcs_page_row(out, i == answer->chosen, rule->wait_for);
         fputs("<td><div class=\"stack\">", out);
         for (int k = 0; k < 3; k++)
@@ -152,7 +155,7 @@ static void put_causes(const struct pcs_answer *answer, FILE *out)
     fputs("<tbody>\n", out);
     for (int i = 0; i < PCS_CAUSES; i++) {
         char text[PCS_ANSWER_TEXT_SIZE];
-        if (i == PCS_CAUSE_INSIDE && !(answer->causes[i] > 0))
+        if (!pcs_causes_name(answer->causes, i))
             continue;
         pcs_page_row(out, false, pcs_cause_texts[i].long_name);
         snprintf(text, sizeof text, "%.0f %%", 100 * answer->causes[i]);
@@ -232,6 +235,8 @@ static void put_figures(const struct pcs_answer *answer, FILE *out)
     for (int i = 0; i < answer->rules_n; i++) {
         const struct pcs_answer_rule *rule = &answer->rules[i];
         const double parts[] = {rule->computing_s, rule->waiting_s, rule->communication_s};
+        if (!pcs_answer_lists_row(answer, i))
+            continue;
         pcs_page_row(out, i == answer->chosen, rule->name);
         put_estimate(&rule->more_samples, 0.01, 1, out);
         put_estimate(&rule->more_steps, 0.01, 1, out);
@@ -250,18 +255,22 @@ void pcs_answer_page(const struct pcs_answer *answer, FILE *out)
 {
     const bool has_interval =
         answer->chosen >= 0 && !isnan(answer->rules[answer->chosen].more_samples.low);
-    char certainty[3 * PCS_ANSWER_TEXT_SIZE];
+    char certainty[3 * PCS_ANSWER_TEXT_SIZE], headline[2 * PCS_ANSWER_TEXT_SIZE];
 
+    snprintf(headline, sizeof headline, "%s%s%s", answer->doubt, *answer->doubt ? " " : "",
+             answer->headline);
     snprintf(certainty, sizeof certainty, "%s%s%s%s%sLearning is not simulated.",
              has_interval ? "95 % interval: " : "", answer->interval, *answer->interval ? ". " : "",
              answer->turns, *answer->turns ? " " : "");
     pcs_page_begin(out, &(struct pcs_page_answer){.subject = answer->subject,
-                                                  .headline = answer->headline,
+                                                  .headline = headline,
                                                   .emphasis = answer->emphasis,
                                                   .price = answer->price,
                                                   .certainty = certainty,
                                                   .caveats = answer->warnings});
     put_rules(answer, out);
+    if (answer->runner)
+        pcs_page_element(out, "p class=\"warning\"", "%s", answer->runner);
     if (answer->chosen >= 0 && *answer->rules[answer->chosen].code)
         pcs_page_element(out, "pre", "%s  # not with ZeRO or FSDP",
                          answer->rules[answer->chosen].code);

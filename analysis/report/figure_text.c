@@ -48,6 +48,17 @@ void pcs_figure_text(double value, const char *unit, char text[PCS_FIGURE_TEXT_S
              scale.unit);
 }
 
+void pcs_figure_rough_bytes(double bytes, char text[PCS_FIGURE_TEXT_SIZE])
+{
+    static const struct scale scales[] = {
+        {1e12, 1e12, "TB"}, {1e9, 1e9, "GB"}, {1e6, 1e6, "MB"}, {1e3, 1e3, "kB"}, {0, 1, "B"}};
+    const struct scale *scale = scales;
+
+    while (bytes < 0.9995 * scale->above)
+        scale++;
+    snprintf(text, PCS_FIGURE_TEXT_SIZE, "%.3g %s", bytes / scale->one, scale->unit);
+}
+
 void pcs_figure_range(double low, double high, double value, const char *unit,
                       char text[PCS_FIGURE_TEXT_SIZE])
 {

@@ -9,6 +9,9 @@
 /** Write @p value of @p unit: "s", "bytes", "1" for a share or ratio, or any other. */
 void pcs_figure_text(double value, const char *unit, char text[PCS_FIGURE_TEXT_SIZE]);
 
+/** Write a size that is only an estimate, with three digits and a decimal unit. */
+void pcs_figure_rough_bytes(double bytes, char text[PCS_FIGURE_TEXT_SIZE]);
+
 /** Write "LOW to HIGH UNIT", both in the unit that suits @p value. */
 void pcs_figure_range(double low, double high, double value, const char *unit,
                       char text[PCS_FIGURE_TEXT_SIZE]);

@@ -1,14 +1,18 @@
 /*
  * A comparison: the same work under several rules, on the same cluster.
  *
- * The job is read first (job.h). Then the effort is planned (plan.c), the validity test picks a
- * machine for each rule (machines.c), every rule runs on every variant of the compute times
- * (runs.c), and an answer is found in what came out (conclude.c, explain.c).
+ * A recording is reproduced first (recorded_network.h), and the job is read (job.h). Then the
+ * effort is planned (plan.c), the validity test picks a machine for each rule (machines.c), and
+ * every rule runs on every variant of the compute times (runs.c). The promising rules run again as
+ * they would be advised (configure.c), and an answer is found in what came out (conclude.c,
+ * explain.c, explain_delivery.c).
  */
 #ifndef PCS_COMPARE_COMPARISON_H
 #define PCS_COMPARE_COMPARISON_H
 
 #include "analysis/answer/stages.h"
+#include "sim/compare/delivery.h"
+#include "sim/compare/recorded_network.h"
 #include "sim/compare/variant.h"
 #include "sim/text/memory.h"
 
@@ -56,11 +60,16 @@ struct pcs_compare_plan {
 };
 
 struct pcs_comparison {
+    struct pcs_compare_request request; /**< as given, but with the fitted network */
+    struct pcs_recorded_network network;
     struct pcs_compare_job job;
     struct pcs_compare_monitor monitor;
     struct pcs_compare_plan plans[PCS_COMPARE_RULES_MAX];
     uint32_t message_steps; /**< of a variant that are affordable by messages */
     int threads;
+    int simulated_n;  /**< the first rules, whose samples are complete */
+    int plain_advice; /**< the rule that would be advised if none were configured; or -1 */
+    int unbounded;    /**< the advised rule without its max_staleness; or 0 */
 
     /* The variants, in this order. A log counts as one seed. */
     int seeds, resamples;
@@ -85,8 +94,8 @@ struct pcs_comparison {
 };
 
 /**
- * Check a request and plan the work, but simulate nothing. Blocks. The comparison borrows the
- * request, must not be moved, and must be released whatever the result.
+ * Check a request and plan the work, and reproduce a measured job. Blocks. The comparison borrows
+ * what the request borrows, must not be moved, and must be released whatever the result.
  *
  * @param monitor  is copied; may be NULL
  */
@@ -102,7 +111,10 @@ void pcs_compare_fini(struct pcs_comparison *c);
 
 /* ---- between the files of this directory ----------------------------------------------------- */
 
-/** @return a row's sample for each variant. After the rules come evened out, and then balanced. */
+/** The rows of samples that follow those of the rules. */
+enum { PCS_SAMPLES_EVENED = PCS_COMPARE_RULES_MAX, PCS_SAMPLES_BALANCED, PCS_SAMPLE_ROWS };
+
+/** @return a row's sample for each variant */
 static inline struct pcs_answer_sample *pcs_compare_samples(const struct pcs_comparison *c, int row)
 {
     return &c->samples[row * (c->seeds + c->resamples + 1)];
@@ -121,6 +133,9 @@ static inline struct pcs_trial pcs_compare_trial(const struct pcs_comparison *c,
  */
 enum pcs_status pcs_compare_plan(struct pcs_comparison *c, struct pcs_error *error);
 
+/** Choose such a machine for one rule. @return 0, or -1 with @p error */
+int pcs_compare_plan_rule(struct pcs_comparison *c, int rule, struct pcs_error *error);
+
 /** @return how many steps of a variant are simulated */
 uint32_t pcs_compare_steps(const struct pcs_comparison *c, enum pcs_simulator machine,
                            bool is_resample);
@@ -137,13 +152,36 @@ struct pcs_compare_forecast pcs_compare_fit(struct pcs_comparison *c);
 /** Calibrate the rounds machine, test its validity, and move rules to messages if affordable. */
 enum pcs_status pcs_compare_choose_machines(struct pcs_comparison *c, struct pcs_error *error);
 
+/** Do the same for rules that were added later. They follow the baseline's machine if they must. */
+enum pcs_status pcs_compare_choose_further_machines(struct pcs_comparison *c,
+                                                    struct pcs_error *error);
+
+/** Simulate the rules that were added later on all variants. */
+enum pcs_status pcs_compare_run_new_rules(struct pcs_comparison *c, struct pcs_error *error);
+
 /** Run a task for each rule; it leaves its status in the rule's plan. @return the first failure */
 enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_compare_tasks tasks,
                                           struct pcs_error *error);
+
+/** Begin the answer with what the ranks and the rules that are simulated so far show. */
+enum pcs_status pcs_compare_begin_answer(struct pcs_comparison *c, struct pcs_error *error);
+
+/** @param omits_step  whether to take the variant without the worst step instead of all others */
+void pcs_compare_fill_rows(const struct pcs_comparison *c, bool omits_step,
+                           struct pcs_answer *answer);
+
+/** Simulate the rules that could be advised with the settings that they would get. */
+enum pcs_status pcs_compare_configure(struct pcs_comparison *c, struct pcs_error *error);
 
 enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error *error);
 
 /** Add the assumptions and the warnings of a concluded comparison. */
 void pcs_compare_explain(struct pcs_comparison *c);
+
+/** Add what a real job needs in order to get the gain, and what could undo it. */
+void pcs_compare_explain_delivery(struct pcs_comparison *c);
+
+/** @return whether gloo would be noticeably slower than the simulated network */
+bool pcs_compare_needs_nccl(const struct pcs_comparison *c);
 
 #endif

@@ -7,47 +7,14 @@
 
 #include "sim/compare/comparison.h"
 #include "sim/compare/rule_caveats.h"
-#include "sim/rules/spelling.h"
 
 /* With more groups than this, a slow one that is not the last is more likely a slow node. */
 #define FEW_STAGES 4
+/* The network is named as a cause from these shares of a step and of the lost time on. */
+#define NETWORK_STEP_SHARE 0.01
+#define NETWORK_LOST_SHARE 0.05
 
 /* ---- rows ------------------------------------------------------------------------------------ */
-
-static void put_levels(const struct pcs_scenario *s, FILE *out)
-{
-    const struct pcs_levels *levels = &s->collective.levels;
-
-    fputs("HierarchicalModelAverager(period_group_size_dict=OrderedDict([", out);
-    for (int i = 0; i < levels->n; i++)
-        fprintf(out, "%s(%u, %d)", i > 0 ? ", " : "", levels->at[i].period,
-                pcs_group_size(s, levels->at[i].period - 1));
-    fputs("]), warmup_steps=0)", out);
-}
-
-/* PyTorch's averagers and pcoll_torch work on DDP, whose replicas are single GPUs. They cannot run
-   the algorithm of a table. */
-static void write_code(const struct pcs_compare_rule *rule, char code[PCS_ANSWER_TEXT_SIZE])
-{
-    const struct pcs_scenario *s = &rule->scenario;
-    FILE *out = s->replica_gpus > 1 || s->collective.schedule_file
-                    ? NULL
-                    : fmemopen(code, PCS_ANSWER_TEXT_SIZE - 1, "w");
-    char why[PCS_RULE_MESSAGE_SIZE];
-    struct pcs_rule parsed;
-
-    if (!out)
-        return;
-    if (s->collective.levels.n > 0)
-        put_levels(s, out);
-    else if (s->collective.kind == PCS_KIND_LOCAL_SGD &&
-             s->collective.average == PCS_AVERAGE_WEIGHTS)
-        fprintf(out, "PeriodicModelAverager(period=%u, warmup_steps=0)",
-                pcs_round_steps(&s->collective));
-    else if (pcs_rule_parse(rule->name, s->ranks, &parsed, why) == 0)
-        fprintf(out, "pcoll_torch.attach(model, \"%s\")", rule->name);
-    fclose(out);
-}
 
 static struct pcs_answer_rule describe_rule(const struct pcs_comparison *c, int i)
 {
@@ -59,6 +26,9 @@ static struct pcs_answer_rule describe_rule(const struct pcs_comparison *c, int 
     const double arrivals = (double)pcs_arrivals_n(s) * (s->ranks + 1) / (pcs_drawn_n(s) + 1);
     struct pcs_answer_rule row = {
         .name = rule->name,
+        .role = rule->is_halved ? PCS_ROLE_HALVED : PCS_ROLE_RULE,
+        .plain = rule->plain,
+        .is_superseded = rule->is_superseded,
         .is_named = rule->is_named,
         .machine = pcs_simulator_name(c->plans[i].machine),
         .arrivals = (int)lround(arrivals),
@@ -67,12 +37,15 @@ static struct pcs_answer_rule describe_rule(const struct pcs_comparison *c, int 
         .has_only_groups =
             has_groups && pcs_global_period(&s->collective) == 0 && s->collective.group < s->ranks,
         .every = has_groups ? 1 : pcs_round_steps(&s->collective)};
-    write_code(rule, row.code);
+    if (rule->is_halved)
+        snprintf(row.wait_for, sizeof row.wait_for, "all, 16-bit gradients");
+    else
+        pcs_compare_write_code(&c->job, i, pcs_compare_needs_nccl(c), &row);
     return row;
 }
 
-/* @param omits_step  whether to take the variant without the worst step instead of all others */
-static void fill_rows(const struct pcs_comparison *c, bool omits_step, struct pcs_answer *answer)
+void pcs_compare_fill_rows(const struct pcs_comparison *c, bool omits_step,
+                           struct pcs_answer *answer)
 {
     const int first = omits_step ? c->seeds + c->resamples : 0, rules_n = c->job.rules_n;
     const char *machine = pcs_simulator_name(c->plans[0].machine);
@@ -87,7 +60,8 @@ static void fill_rows(const struct pcs_comparison *c, bool omits_step, struct pc
 
     answer->rules_n = 0;
     for (int i = 0; i < rules_n + 2; i++) {
-        const struct pcs_answer_runs runs = {.samples = pcs_compare_samples(c, i) + first,
+        const int samples = i < rules_n ? i : PCS_SAMPLES_EVENED + i - rules_n;
+        const struct pcs_answer_runs runs = {.samples = pcs_compare_samples(c, samples) + first,
                                              .waiting = pcs_compare_samples(c, 0) + first,
                                              .seeds = c->seeds,
                                              .resamples = omits_step ? 0 : c->resamples};
@@ -131,7 +105,7 @@ static void add_answer_without_step(struct pcs_comparison *c)
 {
     struct pcs_answer without = c->answer;
 
-    fill_rows(c, true, &without);
+    pcs_compare_fill_rows(c, true, &without);
     for (int i = 0; i < without.rules_n; i++) {
         reach(&c->answer.rules[i].more_steps, without.rules[i].more_steps.mean);
         reach(&c->answer.rules[i].more_samples, without.rules[i].more_samples.mean);
@@ -159,6 +133,21 @@ static int find_stages(struct pcs_comparison *c)
     return 0;
 }
 
+/* The network costs what a step takes beyond its slowest rank. @param inside_s  per step */
+static void add_network_cause(struct pcs_comparison *c, double inside_s)
+{
+    const struct pcs_step_load *mean = &c->first.sequence.mean;
+    const double step_s = pcs_compare_samples(c, 0)->step_s;
+    const double network_s =
+        fmin(step_s - mean->slowest_s, pcs_compare_samples(c, 0)->communication_s);
+    const double share = network_s / (network_s + mean->slowest_s - mean->mean_s + inside_s);
+
+    if (network_s < NETWORK_STEP_SHARE * step_s || share < NETWORK_LOST_SHARE)
+        return;
+    for (int i = 0; i < PCS_CAUSES; i++)
+        c->answer.causes[i] = i == PCS_CAUSE_NETWORK ? share : (1 - share) * c->answer.causes[i];
+}
+
 static int find_causes(struct pcs_comparison *c)
 {
     const struct pcs_step_log *log = &c->first.log;
@@ -173,6 +162,7 @@ static int find_causes(struct pcs_comparison *c)
     for (int i = 0; inside_s > 0 && i < PCS_CAUSES; i++)
         shares[i] =
             (i == PCS_CAUSE_INSIDE ? inside_s : shares[i] * between_s) / (between_s + inside_s);
+    add_network_cause(c, inside_s / log->steps);
     return 0;
 }
 
@@ -227,7 +217,7 @@ static void record_timeline(void *context, size_t i, const atomic_bool *stop)
     c->answer.rules[i].steps_n = steps ? (size_t)(end - steps) : 0;
 }
 
-enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error *error)
+enum pcs_status pcs_compare_begin_answer(struct pcs_comparison *c, struct pcs_error *error)
 {
     struct pcs_answer *answer = &c->answer;
 
@@ -240,7 +230,15 @@ enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error 
                                   .times_steps = c->first.log.steps};
     if (find_stages(c) < 0 || find_causes(c) < 0)
         return pcs_compare_out_of_memory(error);
-    fill_rows(c, false, answer);
+    pcs_compare_fill_rows(c, false, answer);
+    return PCS_OK;
+}
+
+enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error *error)
+{
+    struct pcs_answer *answer = &c->answer;
+
+    pcs_compare_fill_rows(c, false, answer);
     if (c->omits_worst_step)
         add_answer_without_step(c);
     for (int i = 1; i < c->job.rules_n; i++) {
@@ -248,11 +246,14 @@ enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error 
             widen(&answer->rules[i].more_steps, &c->plans[i].validity);
             widen(&answer->rules[i].more_samples, &c->plans[i].validity);
         }
+        pcs_recorded_network_widen(&c->network, &answer->rules[i].more_steps);
+        pcs_recorded_network_widen(&c->network, &answer->rules[i].more_samples);
     }
     pcs_answer_choose(answer, &c->slow, slow_counted(c));
     add_checks(c);
     const int rc = pcs_compare_add_caveats(c);
     pcs_compare_explain(c);
+    pcs_compare_explain_delivery(c);
     if (rc < 0 || c->assumptions.failed || c->warnings.failed || c->remarks.failed)
         return pcs_compare_out_of_memory(error);
     answer->assumptions = c->assumptions.items;

@@ -108,8 +108,11 @@ static void explain_times(struct pcs_comparison *c)
     if (c->resamples > 0)
         pcs_words_add(words,
                       "Interval: from %d block resamples of the log. It covers the chance in the "
-                      "measured steps, but not the errors of the network model.",
-                      c->resamples);
+                      "measured steps, %s.",
+                      c->resamples,
+                      pcs_recorded_network_is_fitted(&c->network)
+                          ? "and is widened for the error of the fitted network"
+                          : "but not the errors of the network model");
     else if (c->seeds > 1)
         pcs_words_add(words,
                       "Interval: of the mean over %d simulations of %u steps. It does not cover "
@@ -140,10 +143,14 @@ static void explain_communication(struct pcs_comparison *c)
                       sync->collective.buckets, c->job.layers ? "measured buckets" : "buckets",
                       100 * sync->backward_share);
     else
-        pcs_words_add(
-            words, "Communication: begins when the whole gradient is ready, under every rule.%s",
-            c->job.neglects_overlap ? " It takes less than 1 % of a step, so overlap is left out."
-                                    : "");
+        pcs_words_add(words,
+                      "Communication: begins when the whole gradient is ready, under every rule.");
+    if (pcs_compare_overlaps(sync) && pcs_compare_is_measured(&c->job))
+        pcs_words_add(words, "Stalls: %s.",
+                      pcs_compare_knows_stalls(&c->job)
+                          ? "lie before or inside the backward pass, as recorded for each step"
+                          : "are taken to come before the backward pass, since the times do not "
+                            "tell. A rule with overlap=false does not depend on that");
     pcs_words_add(
         words, sync->platform.model == PCS_PLATFORM_GPUS
                    ? "Not waiting: its overhead on GPUs is an estimate that has not been measured."

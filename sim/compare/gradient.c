@@ -19,8 +19,8 @@
 /* DDP's smallest bucket. Smaller ones would only add latency to the baseline. */
 #define BUCKET_BYTES_MIN 0x1p20
 #define BACKWARD_SHARE (2.0 / 3)
-/* Buckets are left out if the allreduce takes less than this share of a step. */
-#define NEGLIGIBLE 0.01
+/* What gloo sends per rank on a fast network, in bytes per second (its issue 248). */
+#define GLOO_RATE 1.1e9
 /* This many times are drawn to estimate the length of a step. */
 #define TIMES_DRAWN 4096
 
@@ -124,6 +124,11 @@ static double find_backward_share(const struct pcs_compare_job *job,
     return (sync->collective.overlap ? sync->backward_share : BACKWARD_SHARE) / passes;
 }
 
+double pcs_compare_gloo_s(double bytes)
+{
+    return 2 * bytes / GLOO_RATE;
+}
+
 static double estimate_allreduce(struct pcs_scenario whole)
 {
     whole.collective.table = NULL;
@@ -156,9 +161,8 @@ int pcs_compare_choose_buckets(struct pcs_compare_job *job, const struct pcs_sce
         job->buckets = (int)layers->n;
         job->backward_share = find_backward_share(job, sync);
     } else {
-        job->neglects_overlap = job->allreduce_s < NEGLIGIBLE * job->mean_step_s;
         const double most = fmax((double)job->gradient_bytes / BUCKET_BYTES_MIN, 1);
-        job->buckets = job->neglects_overlap ? 1 : (int)fmin(DEFAULT_BUCKETS, most);
+        job->buckets = (int)fmin(DEFAULT_BUCKETS, most);
     }
     return 0;
 }

@@ -2,35 +2,12 @@
  * The validity test decides which machine answers: rounds where the test passes; otherwise messages
  * if they are affordable; otherwise rounds with a widened interval.
  */
-#include <stdlib.h>
-
 #include "sim/compare/comparison.h"
-
-/* Find the steps whose waiting is most like that of the whole log. */
-static enum pcs_status find_typical_steps(const struct pcs_comparison *c,
-                                          const struct pcs_trial *trial,
-                                          struct pcs_segment *segment, struct pcs_error *error)
-{
-    size_t n;
-
-    *segment = pcs_trial_first_steps(trial, pcs_compare_test_steps(c));
-    if (!pcs_compare_replays(&c->job))
-        return PCS_OK;
-    const struct pcs_segment_limits limits = {.block_steps = segment->steps};
-    struct pcs_segment *chosen = pcs_segments_choose(&c->first.sequence, &limits, &n);
-    if (!chosen)
-        return pcs_compare_out_of_memory(error);
-    *segment = chosen[0];
-    free(chosen);
-    return PCS_OK;
-}
 
 static enum pcs_status calibrate(struct pcs_comparison *c, int rule, struct pcs_error *error)
 {
     struct pcs_compare_plan *plan = &c->plans[rule];
     const struct pcs_trial trial = pcs_compare_trial(c, rule);
-    struct pcs_trial_input input;
-    struct pcs_segment segment;
 
     for (int i = 0; i < rule; i++) {
         if (c->plans[i].calibration &&
@@ -39,14 +16,9 @@ static enum pcs_status calibrate(struct pcs_comparison *c, int rule, struct pcs_
             return PCS_OK;
         }
     }
-    if (find_typical_steps(c, &trial, &segment, error) != PCS_OK)
-        return PCS_FAILED;
-    enum pcs_status status = pcs_trial_input_init(&input, &trial, &segment, error);
-    if (status == PCS_OK)
-        status =
-            pcs_rounds_calibrate(&input.scenario, &input.work, NULL, &plan->calibration, error);
+    const enum pcs_status status =
+        pcs_trial_calibrate(&trial, pcs_compare_test_steps(c), &plan->calibration, error);
     plan->owns_calibration = status == PCS_OK;
-    pcs_trial_input_fini(&input);
     return status;
 }
 
@@ -70,10 +42,13 @@ static void test_validity(void *context, size_t i, const atomic_bool *stop)
     struct pcs_rounds_bounds sync_bounds, rule_bounds;
     struct pcs_segment segment;
 
-    if (i == 0 || plan->machine != PCS_ON_ROUNDS)
+    if (i == 0 || (int)i < c->simulated_n || plan->machine != PCS_ON_ROUNDS ||
+        c->job.rules[i].is_halved)
         return;
     sync.stop = rule.stop = stop;
-    plan->status = find_typical_steps(c, &rule, &segment, &plan->error);
+    sync.machine = PCS_ON_ROUNDS; /* It may have moved to messages before this rule was added. */
+    plan->status =
+        pcs_trial_find_typical_steps(&rule, pcs_compare_test_steps(c), &segment, &plan->error);
     if (plan->status == PCS_OK)
         plan->status = bound(&sync, &segment, &sync_bounds, &plan->error);
     if (plan->status == PCS_OK)
@@ -90,19 +65,38 @@ static void move_doubtful_rules(struct pcs_comparison *c, enum pcs_simulator mac
             c->plans[i].machine = machine;
 }
 
-enum pcs_status pcs_compare_choose_machines(struct pcs_comparison *c, struct pcs_error *error)
+static enum pcs_status test_new_rules(struct pcs_comparison *c, struct pcs_error *error)
 {
     enum pcs_status status = PCS_OK;
+
+    for (int i = c->simulated_n; i < c->job.rules_n && status == PCS_OK; i++)
+        if (c->plans[i].machine == PCS_ON_ROUNDS)
+            status = calibrate(c, i, error);
+    if (status != PCS_OK)
+        return status;
+    return pcs_compare_for_each_rule(
+        c, (struct pcs_compare_tasks){.work = test_validity, .context = c}, error);
+}
+
+enum pcs_status pcs_compare_choose_further_machines(struct pcs_comparison *c,
+                                                    struct pcs_error *error)
+{
+    if (c->plans[0].resample_machine != PCS_ON_ROUNDS)
+        return PCS_OK;
+    const enum pcs_status status = test_new_rules(c, error);
+    for (int i = c->simulated_n; i < c->job.rules_n; i++)
+        if (c->plans[i].validity.reason || c->job.rules[i].is_halved)
+            c->plans[i].machine = c->plans[0].machine;
+    return status;
+}
+
+enum pcs_status pcs_compare_choose_machines(struct pcs_comparison *c, struct pcs_error *error)
+{
     bool wants_messages = false;
 
     if (c->plans[0].machine != PCS_ON_ROUNDS)
         return PCS_OK;
-    for (int i = 0; i < c->job.rules_n && status == PCS_OK; i++)
-        if (c->plans[i].machine == PCS_ON_ROUNDS)
-            status = calibrate(c, i, error);
-    if (status == PCS_OK)
-        status = pcs_compare_for_each_rule(
-            c, (struct pcs_compare_tasks){.work = test_validity, .context = c}, error);
+    const enum pcs_status status = test_new_rules(c, error);
     for (int i = 1; i < c->job.rules_n; i++)
         wants_messages |= c->plans[i].validity.reason || c->plans[i].machine != PCS_ON_ROUNDS;
     if (status != PCS_OK || !wants_messages || c->job.request->machine)

@@ -137,6 +137,13 @@ static struct needs find_needs(const struct pcs_comparison *c)
     add_tables(&needs, c);
     for (int i = 0; i < c->job.rules_n; i++)
         add_rule(&needs, c, i);
+    /* One rule is usually simulated in two more configurations, of which one has a single bucket.
+     */
+    if (c->job.rules_n > 1 && pcs_compare_is_configurable(&c->job, 1)) {
+        struct needs further = {.counts_addresses = needs.counts_addresses};
+        add_rule(&further, c, 1);
+        needs.processor_s += further.processor_s;
+    }
     needs.task_bytes += needs.counts_addresses ? THREAD_ADDRESS_BYTES : 0;
     return needs;
 }
@@ -180,7 +187,7 @@ static const char *find_unsupported(const struct pcs_compare_job *job,
     return reason ? reason : pcs_rounds_find_unsupported(&job->rules[0].scenario);
 }
 
-static int choose_machine(struct pcs_comparison *c, int i, struct pcs_error *error)
+int pcs_compare_plan_rule(struct pcs_comparison *c, int i, struct pcs_error *error)
 {
     static const enum pcs_simulator machines[] = {PCS_ON_ROUNDS, PCS_ON_BUILT_IN, PCS_ON_SMPI};
     const struct pcs_compare_rule *rule = &c->job.rules[i];
@@ -224,7 +231,7 @@ static void count_variants(struct pcs_comparison *c)
 enum pcs_status pcs_compare_plan(struct pcs_comparison *c, struct pcs_error *error)
 {
     for (int i = 0; i < c->job.rules_n; i++)
-        if (choose_machine(c, i, error) < 0)
+        if (pcs_compare_plan_rule(c, i, error) < 0)
             return PCS_BAD_INPUT;
     count_variants(c);
     const struct pcs_compare_forecast forecast = pcs_compare_fit(c);

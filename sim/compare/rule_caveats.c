@@ -44,7 +44,8 @@ static struct pcs_log_signs describe_log(const struct pcs_comparison *c, char la
                                   .answer_without = c->omits_worst_step ? c->answer_without : NULL,
                                   .stages_layout = suggest_layout(c, layout),
                                   .flat_ranks = c->job.layout.sizes[PCS_AXIS_DP],
-                                  .simulated_step_s = c->answer.rules[0].step_s.mean,
+                                  .real_step_s = c->network.real_step_s,
+                                  .simulated_step_s = c->network.simulated_step_s,
                                   .platform = pcs_compare_platform_name(request)};
 
     if (pcs_compare_is_measured(&c->job)) {
@@ -53,8 +54,6 @@ static struct pcs_log_signs describe_log(const struct pcs_comparison *c, char la
     }
     if (measured && !request->layout && !c->answer.has_replicas && !c->job.no_rule)
         signs.uncovered_replica_ranks = measured->replica_ranks;
-    if (measured && pcs_compare_is_as_measured(&c->job) && !*measured->rule)
-        signs.real_step_s = measured->step_s;
     return signs;
 }
 
@@ -123,6 +122,8 @@ static enum pcs_caveat_weight weigh(const struct pcs_answer *answer, int row,
     /* The gains of the table allow for lost work, and the price of the advice names it. */
     if (caveat == PCS_CAVEAT_LOST_WORK)
         return PCS_CAVEAT_SILENT;
+    if (!pcs_answer_lists_row(answer, row))
+        return PCS_CAVEAT_SILENT;
     /* An approximate rule may have lost against the advised one by its error. */
     if (row == 0 || row == answer->chosen || caveat == PCS_CAVEAT_APPROXIMATE)
         return weight;
@@ -171,7 +172,8 @@ int pcs_compare_add_caveats(struct pcs_comparison *c)
     for (int i = 0; i < PCS_ANSWER_RULES_MAX; i++) {
         rows[i] = of_job;
         rows[i].name = c->answer.rules[i].name;
-        if (i > 0 && i < c->job.rules_n && add_rule(c, i, &rows[i]) < 0)
+        if (i > 0 && i < c->job.rules_n && !c->job.rules[i].is_halved &&
+            add_rule(c, i, &rows[i]) < 0)
             return -1;
         c->answer.rules[i].caveats = pcs_caveats_find(&rows[i], PCS_CAVEAT_MINOR);
     }

@@ -6,7 +6,8 @@
 #include <string.h>
 
 #include "sim/app/results/run_finding.h"
-#include "sim/compare/job.h"
+#include "sim/compare/delivery.h"
+#include "sim/compare/scenario_traces.h"
 #include "sim/rules/spelling.h"
 #include "sim/text/yaml.h"
 
@@ -210,6 +211,9 @@ static int complete_rule(const struct pcs_compare_job *job, struct pcs_compare_r
     if (pcs_global_period(own) > PERIOD_MAX)
         return pcs_error_set(error, "expected a period of at most %d steps", PERIOD_MAX);
     scenario->backward_share = job->backward_share;
+    if (pcs_kind_row(own->kind)->carrier == PCS_CARRIER_ENGINE)
+        scenario->costs.round_s +=
+            own->buckets > 1 ? job->request->overhead.bucket_s : job->request->overhead.whole_s;
     if (pcs_compare_replays(job)) {
         scenario->skips_times = true;
         scenario->compute.parameters[0] = job->mean_step_s; /* a constant, for estimates of cost */
@@ -273,9 +277,9 @@ static int add_rule(struct pcs_compare_job *job, const struct pcs_collective_spe
     struct pcs_compare_rule *rule = &job->rules[job->rules_n];
     struct pcs_error cause;
 
-    if (job->rules_n == PCS_COMPARE_RULES_MAX)
+    if (job->rules_n == PCS_COMPARE_LISTED_RULES_MAX)
         return pcs_error_set(error, "too many --rules; expected at most %d",
-                             PCS_COMPARE_RULES_MAX - 1);
+                             PCS_COMPARE_LISTED_RULES_MAX - 1);
     if (normalize(text, strcspn(text, ",;"), rule->name, error) < 0)
         return -1;
     if (read_rule(job, all, rule, &cause) < 0)
@@ -361,4 +365,59 @@ int pcs_compare_read_rules(struct pcs_compare_job *job, const struct pcs_scenari
         return -1;
     share_compute_parts(job);
     return 0;
+}
+
+/* ---- rules that are added once the others are simulated -------------------------------------- */
+
+void pcs_compare_name_configuration(const char *plain, struct pcs_rule_settings settings,
+                                    char name[PCS_ANSWER_TEXT_SIZE])
+{
+    char bound[PCS_ANSWER_TEXT_SIZE / 4] = "";
+
+    if (settings.is_bounded)
+        snprintf(bound, sizeof bound, " sync_period=%d max_staleness=%d", PCS_RULE_SYNC_PERIOD,
+                 PCS_COMPARE_STALENESS);
+    snprintf(name, PCS_ANSWER_TEXT_SIZE, "%.128s%s%s", plain, bound,
+             settings.holds_buckets ? " overlap=false" : "");
+}
+
+/* @param rule  has the name by which it is read */
+static int append(struct pcs_compare_job *job, const struct pcs_collective_spec *all,
+                  const struct pcs_compare_rule *rule, struct pcs_error *error)
+{
+    if (job->rules_n == PCS_COMPARE_RULES_MAX)
+        return pcs_error_set(error, "too many rules; expected at most %d", PCS_COMPARE_RULES_MAX);
+    struct pcs_compare_rule *added = &job->rules[job->rules_n];
+    *added = *rule;
+    if (read_rule(job, all, added, error) < 0)
+        return -1;
+    added->scenario.compute_parts = job->rules[0].scenario.compute_parts;
+    pcs_compare_align_traces(&added->scenario);
+    return job->rules_n++;
+}
+
+int pcs_compare_add_configuration(struct pcs_compare_job *job, int plain,
+                                  struct pcs_rule_settings settings, struct pcs_error *error)
+{
+    struct pcs_compare_rule rule = {.plain = plain};
+
+    pcs_compare_name_configuration(job->rules[plain].name, settings, rule.name);
+    for (int i = 0; i < job->rules_n; i++)
+        if (strcmp(job->rules[i].name, rule.name) == 0)
+            return i;
+    return append(job, &job->sync.collective, &rule, error);
+}
+
+int pcs_compare_add_halved(struct pcs_compare_job *job, struct pcs_error *error)
+{
+    struct pcs_collective_spec half = job->sync.collective;
+    const size_t size = pcs_type_size(half.type);
+
+    half.bytes = (half.bytes / size + 1) / 2 * size;
+    half.bucket_bytes = (half.bucket_bytes / size + 1) / 2 * size;
+    const int rule =
+        append(job, &half, &(struct pcs_compare_rule){.name = "sync", .is_halved = true}, error);
+    if (rule >= 0)
+        snprintf(job->rules[rule].name, PCS_ANSWER_TEXT_SIZE, "sync 16-bit");
+    return rule;
 }

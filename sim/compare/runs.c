@@ -91,6 +91,8 @@ static void simulate(void *context, size_t i, const atomic_bool *stop)
     const bool is_resample = turn->variant->spec.is_resampled;
     const bool counts = turn->number == 0 && (int)i == find_skipping_rule(&c->job);
 
+    if ((int)i < c->simulated_n)
+        return;
     trial.variant = turn->variant;
     trial.stop = stop;
     if (is_resample)
@@ -107,7 +109,7 @@ static void simulate(void *context, size_t i, const atomic_bool *stop)
 /* Waiting for all with balanced work, and with the slow ranks repaired. */
 static int add_bounds(struct pcs_comparison *c, const struct pcs_variant *variant, int number)
 {
-    const int evened = c->job.rules_n, balanced = evened + 1;
+    const int evened = PCS_SAMPLES_EVENED, balanced = PCS_SAMPLES_BALANCED;
     const struct pcs_sync_model model =
         pcs_sync_model_fit(&c->job.rules[0].scenario, &variant->sequence,
                            pcs_compare_samples(c, 0)[number].step_s, c->job.allreduce_s);
@@ -138,8 +140,9 @@ static enum pcs_status run_variant(struct pcs_comparison *c, const struct pcs_va
         .work = simulate, .context = &turn, .sample = number + 1};
     const enum pcs_status status = pcs_compare_for_each_rule(c, tasks, error);
 
-    return status == PCS_OK && add_bounds(c, variant, number) < 0 ? pcs_compare_out_of_memory(error)
-                                                                  : status;
+    return status == PCS_OK && c->simulated_n == 0 && add_bounds(c, variant, number) < 0
+               ? pcs_compare_out_of_memory(error)
+               : status;
 }
 
 static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
@@ -160,6 +163,24 @@ static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
     return status;
 }
 
+static enum pcs_status run_variants(struct pcs_comparison *c, struct pcs_error *error)
+{
+    enum pcs_status status = run_variant(c, &c->first, 0, error);
+
+    for (int i = 1; status == PCS_OK && i < c->seeds + c->resamples + c->omits_worst_step; i++)
+        status = run_further_variant(c, i, error);
+    c->simulated_n = c->job.rules_n;
+    return status;
+}
+
+enum pcs_status pcs_compare_run_new_rules(struct pcs_comparison *c, struct pcs_error *error)
+{
+    if (c->simulated_n == c->job.rules_n)
+        return PCS_OK;
+    const enum pcs_status status = pcs_compare_choose_further_machines(c, error);
+    return status == PCS_OK ? run_variants(c, error) : status;
+}
+
 /* ---- the comparison -------------------------------------------------------------------------- */
 
 static void add_warning(const void *context, enum pcs_notice_kind kind, const char *text)
@@ -175,6 +196,8 @@ static void warn_of_network(struct pcs_comparison *c)
     struct pcs_words *warnings = &c->warnings;
     struct pcs_network_notes notes = {.notes = NULL};
 
+    if (pcs_recorded_network_is_fitted(&c->network))
+        return;
     for (int i = 0; i < c->job.rules_n; i++)
         pcs_network_notes_add(&notes, &c->job.rules[i].scenario, PCS_NETWORK_SIMULATED);
     pcs_network_notes_send(&notes, &(struct pcs_notices){add_warning, &warnings});
@@ -194,23 +217,44 @@ static enum pcs_status prepare(struct pcs_comparison *c, struct pcs_error *error
     c->times = pcs_step_log_by_rank(log);
     c->counted = calloc((size_t)c->job.replicas, sizeof *c->counted);
     c->samples =
-        calloc(((size_t)c->job.rules_n + 2) * ((size_t)c->seeds + (size_t)c->resamples + 1),
-               sizeof *c->samples);
+        calloc(PCS_SAMPLE_ROWS * ((size_t)c->seeds + (size_t)c->resamples + 1), sizeof *c->samples);
     if (!c->times || !c->counted || !c->samples ||
         pcs_slow_ranks_find(c->times, log->ranks, log->steps, &c->slow) < 0)
         return pcs_compare_out_of_memory(error);
     return PCS_OK;
 }
 
+/* A fixed cost does not tell what fewer bytes would save. */
+static bool is_network_bound(const struct pcs_comparison *c)
+{
+    const struct pcs_import_result *measured = c->request.measured;
+    const struct pcs_answer_rule *sync = &c->answer.rules[0];
+
+    return pcs_causes_largest(c->answer.causes) == PCS_CAUSE_NETWORK &&
+           sync->communication_s >= PCS_ANSWER_GAIN_MIN * sync->step_s.mean &&
+           c->network.source != PCS_NETWORK_FIXED_COST &&
+           !(measured && measured->gradient_bits == 16);
+}
+
+static enum pcs_status run_halved(struct pcs_comparison *c, struct pcs_error *error)
+{
+    const int rule = pcs_compare_add_halved(&c->job, error);
+
+    return rule < 0 || pcs_compare_plan_rule(c, rule, error) < 0
+               ? PCS_FAILED
+               : pcs_compare_run_new_rules(c, error);
+}
+
 enum pcs_status pcs_compare_init(struct pcs_comparison *c,
                                  const struct pcs_compare_request *request,
                                  const struct pcs_compare_monitor *monitor, struct pcs_error *error)
 {
-    *c = (struct pcs_comparison){.threads = 1};
+    *c = (struct pcs_comparison){.request = *request, .threads = 1};
     if (monitor)
         c->monitor = *monitor;
-    return pcs_compare_job_init(&c->job, request, error) < 0 ? PCS_BAD_INPUT
-                                                             : pcs_compare_plan(c, error);
+    pcs_recorded_network_find(&c->network, &c->request);
+    return pcs_compare_job_init(&c->job, &c->request, error) < 0 ? PCS_BAD_INPUT
+                                                                 : pcs_compare_plan(c, error);
 }
 
 enum pcs_status pcs_compare_run(struct pcs_comparison *c, struct pcs_error *error)
@@ -224,9 +268,13 @@ enum pcs_status pcs_compare_run(struct pcs_comparison *c, struct pcs_error *erro
     if (status == PCS_OK)
         status = pcs_compare_choose_machines(c, error);
     if (status == PCS_OK)
-        status = run_variant(c, &c->first, 0, error);
-    for (int i = 1; status == PCS_OK && i < c->seeds + c->resamples + c->omits_worst_step; i++)
-        status = run_further_variant(c, i, error);
+        status = run_variants(c, error);
+    if (status == PCS_OK)
+        status = pcs_compare_begin_answer(c, error);
+    if (status == PCS_OK)
+        status = pcs_compare_configure(c, error);
+    if (status == PCS_OK && is_network_bound(c))
+        status = run_halved(c, error);
     return status == PCS_OK ? pcs_compare_conclude(c, error) : status;
 }
 

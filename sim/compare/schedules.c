@@ -17,20 +17,29 @@ struct file_name {
 };
 
 /* "02-quorum-80-schedule.csv". The number keeps the names of similar rules apart. */
-static struct file_name name_file(const struct pcs_compare_job *job, int rule, const char *purpose,
-                                  const char *extension)
+static struct file_name name_numbered_file(int number, const char *rule, const char *purpose,
+                                           const char *extension)
 {
     struct file_name name;
-    size_t n = (size_t)snprintf(name.text, NAME_SIZE, "%02d-", rule);
+    size_t n = (size_t)snprintf(name.text, NAME_SIZE, "%02d-", number);
 
-    for (const char *c = job->rules[rule].name; *c && n < NAME_RULE_LENGTH; c++)
+    for (const char *c = rule; *c && n < NAME_RULE_LENGTH; c++)
         if (*c != '%')
             name.text[n++] = isalnum((unsigned char)*c) ? *c : '-';
     snprintf(name.text + n, NAME_SIZE - n, "-%s.%s", purpose, extension);
     return name;
 }
 
-bool pcs_schedules_list(const struct pcs_compare_job *job, const struct pcs_schedules_sink *sink)
+/* A configuration has the number of its plain rule. */
+static struct file_name name_file(const struct pcs_compare_job *job, int rule, const char *purpose,
+                                  const char *extension)
+{
+    const int plain = job->rules[rule].plain;
+
+    return name_numbered_file(plain > 0 ? plain : rule, job->rules[rule].name, purpose, extension);
+}
+
+static bool list_files(int number, const char *rule, const struct pcs_schedules_sink *sink)
 {
     static const char *const files[][2] = {{"scenario", "yaml"},
                                            {"schedule", "csv"},
@@ -38,12 +47,37 @@ bool pcs_schedules_list(const struct pcs_compare_job *job, const struct pcs_sche
                                            {"pauses", "csv"},
                                            {"buckets", "csv"}};
 
-    for (int rule = 0; rule < job->rules_n; rule++)
-        for (size_t i = 0; i < sizeof files / sizeof *files; i++)
-            if (!sink->file(sink->context, name_file(job, rule, files[i][0], files[i][1]).text,
-                            NULL, NULL))
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+        if (!sink->file(sink->context,
+                        name_numbered_file(number, rule, files[i][0], files[i][1]).text, NULL,
+                        NULL))
+            return false;
+    return true;
+}
+
+bool pcs_schedules_list(const struct pcs_compare_job *job, const struct pcs_schedules_sink *sink)
+{
+    /* It is not known yet which configuration will be advised. */
+    static const struct pcs_rule_settings settings[] = {{false, true}, {true, false}, {true, true}};
+    char name[PCS_ANSWER_TEXT_SIZE];
+
+    for (int rule = 0; rule < job->rules_n; rule++) {
+        if (!list_files(rule, job->rules[rule].name, sink))
+            return false;
+        for (size_t i = 0;
+             i < sizeof settings / sizeof *settings && pcs_compare_is_configurable(job, rule);
+             i++) {
+            pcs_compare_name_configuration(job->rules[rule].name, settings[i], name);
+            if (!list_files(rule, name, sink))
                 return false;
+        }
+    }
     return sink->file(sink->context, INDEX, NULL, NULL);
+}
+
+static bool is_exported(const struct pcs_comparison *c, int rule)
+{
+    return pcs_answer_lists_row(&c->answer, rule) && !c->job.rules[rule].is_halved;
 }
 
 /* The first steps of the job: as many as the comparison simulated, up to one segment. */
@@ -75,6 +109,8 @@ static int write_index(const void *comparison, FILE *out)
     fputs("format,rule,ranks,steps,speedup,method,every,schedule,scenario\n", out);
     for (int i = 0; i < c->job.rules_n; i++) {
         const struct pcs_trial trial = pcs_compare_trial(c, i);
+        if (!is_exported(c, i))
+            continue;
         fprintf(out, "%d,%s,%d,%u,%.9g,%s,%u,%s,%s\n", INDEX_FORMAT, c->job.rules[i].name,
                 c->job.replicas, exported_steps(c, i).steps, 1 + c->answer.rules[i].more_steps.mean,
                 replay_method(trial.rule), pcs_round_steps(&trial.rule->collective),
@@ -206,6 +242,8 @@ enum pcs_status pcs_schedules_export(const struct pcs_comparison *c,
         return pcs_compare_out_of_memory(error);
     *error->text = '\0';
     for (int i = 0; i < c->job.rules_n && status == PCS_OK; i++) {
+        if (!is_exported(c, i))
+            continue;
         status = export_scenario(c, i, job_id, sink, error);
         if (status == PCS_OK)
             status = export_schedule(c, i, sink, error);

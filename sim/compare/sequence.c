@@ -97,6 +97,25 @@ void pcs_sequence_fini(struct pcs_sequence *s)
     *s = (struct pcs_sequence){.log = NULL};
 }
 
+/* A copy takes the share of the step whose time it repeats. */
+static void split_as_recorded(const struct pcs_sequence *s, uint32_t position, double *times_s,
+                              double *before_s)
+{
+    const struct pcs_step_log *log = s->log;
+    const size_t ranks = (size_t)log->ranks, all = (size_t)log->job_ranks;
+
+    for (size_t first = 0; first < all; first += ranks) {
+        const uint32_t step = first == 0
+                                  ? s->order[position % s->pass_steps]
+                                  : transfer_of(s, position, (uint32_t)(first / ranks)).source;
+        for (size_t r = 0; r < ranks && first + r < all; r++) {
+            const double backward_s = times_s[first + r] * log->backward_shares[step * ranks + r];
+            before_s[first + r] = times_s[first + r] - backward_s;
+            times_s[first + r] = backward_s;
+        }
+    }
+}
+
 void pcs_sequence_times(const struct pcs_sequence *s, uint32_t position, double *times_s,
                         double *pauses_s)
 {
@@ -112,6 +131,10 @@ void pcs_sequence_times(const struct pcs_sequence *s, uint32_t position, double 
         const double *source_s = &log->copies.times_s[transfer.source * ranks];
         for (size_t r = 0; r < ranks && first + r < all; r++)
             times_s[first + r] = pcs_transfer_apply(&transfer, source_s[r]);
+    }
+    if (pauses_s && log->backward_shares) {
+        split_as_recorded(s, position, times_s, pauses_s);
+        return;
     }
     for (size_t first = 0; pauses_s && first < all; first += ranks) {
         for (size_t r = 0; r < ranks && first + r < all; r++) {

@@ -36,7 +36,8 @@ void pcs_sequence_fini(struct pcs_sequence *sequence);
  * Write the time of each rank of the job at @p position.
  *
  * @param pauses_s  if not NULL, receives the part of each time that is a pause, which @p times_s
- *                  then leaves out; the log must have pauses
+ *                  then leaves out; the log must have pauses. If it has backward shares instead,
+ *                  this is all the time before the first bucket.
  */
 void pcs_sequence_times(const struct pcs_sequence *sequence, uint32_t position, double *times_s,
                         double *pauses_s);

@@ -57,13 +57,28 @@ static void combine_step(struct pcs_step_log *log, uint32_t step,
             sum_s / (double)(ranks * members) * pcs_job_layout_bubble(layout) / at->load.mean_s;
 }
 
+static int copy_backward_shares(struct pcs_step_log *log, const struct pcs_time_table *table)
+{
+    const size_t ranks = (size_t)log->ranks;
+
+    if (!table->backward_shares)
+        return 0;
+    log->backward_shares = calloc(ranks * log->steps, sizeof *log->backward_shares);
+    for (size_t t = 0; log->backward_shares && t < log->steps; t++)
+        for (size_t r = 0; r < ranks; r++)
+            log->backward_shares[t * ranks + r] =
+                (float)table->backward_shares[r * table->rank_stride + t * table->step_stride];
+    return log->backward_shares ? 0 : -1;
+}
+
 int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *table,
                       const struct pcs_job_layout *layout, int ranks)
 {
     const int members = pcs_job_layout_members(layout);
     size_t *offsets = calloc((size_t)ranks * (size_t)members, sizeof *offsets);
     double *members_s = calloc((size_t)members, sizeof *members_s);
-    const bool has_memory = allocate(log, ranks, table->steps) == 0 && offsets && members_s;
+    const bool has_memory = allocate(log, ranks, table->steps) == 0 && offsets && members_s &&
+                            copy_backward_shares(log, table) == 0;
 
     for (int i = 0; has_memory && i < ranks * members; i++)
         offsets[i] =
@@ -172,5 +187,6 @@ void pcs_step_log_fini(struct pcs_step_log *log)
     free(log->at);
     pcs_copies_fini(&log->copies);
     free(log->pause_above_s);
+    free(log->backward_shares);
     *log = (struct pcs_step_log){.ranks = 0};
 }

@@ -18,6 +18,7 @@ struct pcs_time_table {
     const double *delay_s; /**< is added; may be NULL */
     size_t rank_stride, step_stride;
     uint32_t steps;
+    const double *backward_shares; /**< of each time that follows the first bucket; may be NULL */
 };
 
 /** One step of some ranks. */
@@ -41,6 +42,7 @@ struct pcs_step_log {
     struct pcs_log_step *at;  /**< [step] */
     struct pcs_copies copies; /**< has no times unless the job has more ranks */
     double *pause_above_s;    /**< [rank]: time beyond this is a pause; NULL if there is none */
+    float *backward_shares;   /**< as in the table, ordered like times_s; NULL if unknown */
 };
 
 /** Combine the members of the first @p ranks replicas of @p table. */

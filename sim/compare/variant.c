@@ -54,11 +54,6 @@ struct pcs_scenario pcs_compare_drawn_scenario(const struct pcs_compare_job *job
 
 /* ---- variants -------------------------------------------------------------------------------- */
 
-static bool overlaps(const struct pcs_scenario *rule)
-{
-    return rule->collective.overlap && rule->collective.buckets > 1;
-}
-
 static enum pcs_status make_log(struct pcs_variant *variant, const struct pcs_compare_job *job,
                                 struct pcs_error *error)
 {
@@ -134,8 +129,11 @@ static bool fill_tables(struct pcs_trial_input *input, const struct pcs_trial *t
     struct pcs_scenario *s = &input->scenario;
     const size_t ranks = (size_t)s->ranks, bytes = ranks * s->steps * sizeof(double);
     const uint32_t warmup = pcs_compare_warmup_steps(s);
-    const bool has_pauses = sequence->log->pause_above_s && overlaps(s) && s->compute_parts == 0;
+    const bool has_pauses = (sequence->log->pause_above_s || sequence->log->backward_shares) &&
+                            pcs_compare_overlaps(s) && s->compute_parts == 0;
 
+    if (has_pauses && sequence->log->backward_shares)
+        s->backward_share = 1; /* All the rest of a step goes into the table of pauses. */
     input->times = input->pauses = (struct pcs_delay_table){.ranks = s->ranks, .steps = s->steps};
     double *times_s = input->times.values = malloc(bytes);
     double *pauses_s = input->pauses.values = has_pauses ? malloc(bytes) : NULL;
@@ -182,6 +180,39 @@ void pcs_trial_input_fini(struct pcs_trial_input *input)
 }
 
 /* ---- runs ------------------------------------------------------------------------------------ */
+
+enum pcs_status pcs_trial_find_typical_steps(const struct pcs_trial *trial, uint32_t steps,
+                                             struct pcs_segment *segment, struct pcs_error *error)
+{
+    size_t n;
+
+    *segment = pcs_trial_first_steps(trial, steps);
+    if (trial->variant->drawn.work_s)
+        return PCS_OK;
+    const struct pcs_segment_limits limits = {.block_steps = segment->steps};
+    struct pcs_segment *chosen = pcs_segments_choose(&trial->variant->sequence, &limits, &n);
+    if (!chosen)
+        return pcs_compare_out_of_memory(error);
+    *segment = chosen[0];
+    free(chosen);
+    return PCS_OK;
+}
+
+enum pcs_status pcs_trial_calibrate(const struct pcs_trial *trial, uint32_t steps,
+                                    struct pcs_rounds_calibration **calibration,
+                                    struct pcs_error *error)
+{
+    struct pcs_trial_input input;
+    struct pcs_segment segment;
+
+    if (pcs_trial_find_typical_steps(trial, steps, &segment, error) != PCS_OK)
+        return PCS_FAILED;
+    enum pcs_status status = pcs_trial_input_init(&input, trial, &segment, error);
+    if (status == PCS_OK)
+        status = pcs_rounds_calibrate(&input.scenario, &input.work, NULL, calibration, error);
+    pcs_trial_input_fini(&input);
+    return status;
+}
 
 enum pcs_status pcs_trial_run_segment(const struct pcs_trial *trial,
                                       const struct pcs_segment *segment,

@@ -23,7 +23,7 @@ static const char one_replica[] =
 
 const char *pcs_compare_platform_name(const struct pcs_compare_request *request)
 {
-    if (request->platform)
+    if (request->platform_name || request->platform)
         return request->platform_name ? request->platform_name : request->platform;
     return request->path ? "the scenario's platform" : PCS_COMPARE_PLATFORM;
 }
@@ -171,9 +171,11 @@ static int read_measured(struct pcs_compare_job *job, struct pcs_error *error)
     const struct pcs_delay_table *table = job->request->measured->table;
 
     take_table(job, table, 0);
-    return read_layout(job, table->ranks, error) < 0
-               ? -1
-               : count_replicas(job, job->request->ranks, error);
+    if (read_layout(job, table->ranks, error) < 0)
+        return -1;
+    if (pcs_job_layout_members(&job->layout) == 1)
+        job->measured.backward_shares = job->request->measured->backward_shares;
+    return count_replicas(job, job->request->ranks, error);
 }
 
 /* ---- the job --------------------------------------------------------------------------------- */
@@ -190,6 +192,8 @@ static void add_settings(struct pcs_compare_job *job)
     pcs_words_add(&job->settings, "steps=%d", STEPS_READ);
     pcs_words_add(&job->settings, "warmup=0");
     pcs_words_add(&job->settings, "collective.kind=sync");
+    if (request->uses_ring)
+        pcs_words_add(&job->settings, "collective.schedule=ring");
 }
 
 static void add_replica_settings(struct pcs_compare_job *job)
@@ -215,7 +219,7 @@ static void add_replica_settings(struct pcs_compare_job *job)
 int pcs_compare_job_init(struct pcs_compare_job *job, const struct pcs_compare_request *request,
                          struct pcs_error *error)
 {
-    struct pcs_scenario sync;
+    struct pcs_scenario *sync = &job->sync;
 
     *job = (struct pcs_compare_job){.request = request};
     add_settings(job);
@@ -225,16 +229,15 @@ int pcs_compare_job_init(struct pcs_compare_job *job, const struct pcs_compare_r
         (!request->measured && read_drawn(job, error) < 0))
         return -1;
     add_replica_settings(job);
-    if (pcs_compare_load(job, &sync, error) < 0)
+    if (pcs_compare_load(job, sync, error) < 0)
         return -1;
     name_ranks(job);
     int rc = job->names.failed ? pcs_error_set(error, "out of memory")
-                               : pcs_compare_choose_buckets(job, &sync, error);
+                               : pcs_compare_choose_buckets(job, sync, error);
     if (rc == 0)
-        rc = pcs_compare_read_rules(job, &sync, error);
+        rc = pcs_compare_read_rules(job, sync, error);
     for (int i = 0; i < job->rules_n; i++)
         pcs_compare_align_traces(&job->rules[i].scenario);
-    pcs_scenario_fini(&sync);
     return rc;
 }
 
@@ -243,6 +246,7 @@ void pcs_compare_job_fini(struct pcs_compare_job *job)
     for (int i = 0; i < job->rules_n; i++)
         pcs_scenario_fini(&job->rules[i].scenario);
     pcs_scenario_fini(&job->source);
+    pcs_scenario_fini(&job->sync);
     pcs_words_fini(&job->settings);
     pcs_words_fini(&job->names);
     pcs_words_fini(&job->merged_rules);

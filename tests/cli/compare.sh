@@ -20,9 +20,11 @@ trace() {
 }
 for what in uneven even slow stages waiting; do trace $what 16 > $what.csv; done
 
-# fits FILE: at most 15 lines of 80 columns.
+# fits FILE: at most 16 lines of 80 columns; only the line of Python may be wider.
 fits() {
-    awk '{ if (length($0) > 80) exit 1 } END { exit NR > 15 }' "$1" || fail "$1 does not fit: $(cat "$1")"
+    sed -E 's/█|▏|▎|▍|▌|▋|▊|▉/#/g' "$1" |
+        awk 'length($0) > 80 && !/^pcoll_torch/ { wide = 1 } END { exit wide || NR > 16 }' ||
+        fail "$1 does not fit: $(cat "$1")"
 }
 
 # agrees FOLDER: numbers of the terminal's rows are those of compare.csv, and the page has the headline.
@@ -38,15 +40,15 @@ agrees() {
 # ---- a gain with its price -------------------------------------------------------------------------------
 call 0 compare uneven.csv -o gain
 says out '^Waiting for 13 of 16 ranks gives [0-9]+ % more samples per hour \([0-9]+ to [0-9]+ %\)\.$'
-says out '^The price: 18 % of the gradients count one step late\.$'
+says out '^The price: 18 % of the gradients count one step late\. Memory: up to 2 GB\.$'
 says out '^> 13 \(quorum 80%\) '
 says out '^It pays if training then needs less than [0-9]+ % more steps to learn the same\.$'
 says out '^16 ranks, h100-ndr, 400 MB of gradients\. More: gain/compare\.html, compare\.csv$'
 tail -1 out > last
-says last '^pcoll_torch\.attach\(model, "quorum 80%"\)'
+says last '^pcoll_torch\.attach\(model, "quorum 80% sync_period=32 max_staleness=2 overlap=false", backend="nccl"\)'
 fits out
 agrees gain
-[ "$(head -1 gain/compare.csv)" = rule,more_steps,more_steps_low,more_steps_high,step_s,computing_s,waiting_s,communication_s,on_time_share,age_mean_steps,age_max_steps,more_samples,machine,more_samples_low,more_samples_high,caveats ] ||
+[ "$(head -1 gain/compare.csv)" = rule,more_steps,more_steps_low,more_steps_high,step_s,computing_s,waiting_s,communication_s,on_time_share,age_mean_steps,age_max_steps,more_samples,machine,more_samples_low,more_samples_high,caveats,role ] ||
     fail "compare.csv has other columns"
 awk -F, 'NR > 1 && ($5 - $6 - $7 - $8) ^ 2 > 1e-16' gain/compare.csv > wrong
 is_empty wrong
@@ -131,7 +133,7 @@ call 0 compare small.yaml --rules solo
 
 # Rules that come to the same number of ranks are there once: of two ranks, half is the first one.
 call 0 compare '{distribution: uniform, low: 1s, high: 2s}' --ranks 2
-[ "$(cut -d, -f1 compare.csv | tr '\n' ,)" = "rule,sync,quorum 50%,backup-workers late=accumulate,local-sgd,sync balanced," ] ||
+[ "$(grep -v ',advised$' compare.csv | cut -d, -f1 | tr '\n' ,)" = "rule,sync,quorum 50%,backup-workers late=accumulate,local-sgd,sync balanced," ] ||
     fail "rules of two ranks: $(cut -d, -f1 compare.csv)"
 
 # ---- the steps of a production job -----------------------------------------------------------------------

@@ -9,8 +9,8 @@ PATH=$PCS_BUILD:$PATH sh "$PCS_SOURCE/examples/demo.sh" demo > out 2> err || fai
 says demo/solo/manifest.yaml '^machine: .?smpi'
 headline=$(grep -m1 'more samples per hour (' out)
 grep -qF "$headline" "$PCS_SOURCE/README.md" || fail "the README does not say: $headline"
-says out '^  all 32 .* 9\.13 s'
-says out '^  half .*\+23 %'
+says out '^  all 32 .* 9\.12 s'
+says out '^  half .*\+22 %'
 for file in compare.{html,csv} microbench.{txt,csv,png,svg} microbench/{results.csv,latency.png} \
     plots/latency.png; do
     [ -s "demo/$file" ] || fail "demo/$file is missing"

@@ -24,14 +24,15 @@ gain() { within "$1" 12 100 "$2" "$3"; }
 step() { within sync 5 1 "$1" "$2"; }
 
 # ---- replicas ----
-run "$data/replicas.csv" --seeds 20
+# The independent recurrence sends a small gradient whole, hence --no-overlap here and below.
+run "$data/replicas.csv" --seeds 20 --no-overlap
 step 9.12 9.14
 gain "$half" 22 24
 within "$half" 3 100 18 21
 within "$half" 4 100 25 28
 gain 'sync balanced' 30 32
 says out '^> 26 \(quorum 80%\)'
-run "$data/replicas.csv" --ranks 64
+run "$data/replicas.csv" --ranks 64 --no-overlap
 gain "$half" 26 28
 # The authors give 2.21 s and 18 %, 46.6 s and 97 %, 9.11 s and 54 %.
 run "$data/compute-ST.csv" --layout pp=4,dp=2 --micro-batches 4
@@ -124,7 +125,7 @@ says answer 'Step 61 of 100 .* Without it the answer is: Keep waiting for all'
 within 'backup-workers late=accumulate' 3 100 -1 1
 
 # ---- samples, and cures without stale gradients ----
-run uneven.csv --rules 'backup-workers 50%, drop-compute'
+run uneven.csv --rules 'backup-workers 50%, drop-compute' --no-overlap
 gain 'backup-workers 50%' -41 -39
 within 'backup-workers 50%' 2 100 20 22
 gain drop-compute 21 23

@@ -27,7 +27,7 @@ accept 'h100-ndr, 500 MB of' --gradient .5GB --platform h100
 accept 'a100-hdr, 97.5 MiB of' --gradient ResNet50 --platform a100_hdr
 accept '97.49 MiB of' --gradient '97.49 MiB'
 accept 'PeriodicModelAverager\(period=64,' --rules 'Local_SGD every = 64'
-accept 'attach\(model, "quorum 75% grace=5ms"\)' --rules 'quorum 75 % grace=5 ms '
+accept 'attach\(model, "quorum 75% grace=5ms", backend="nccl"\)' --rules 'quorum 75 % grace=5 ms '
 accept ' majority .* solo max_staleness=1 .* solo max_staleness=2 ' \
     --rules 'majority, solo max_staleness=1, solo max_staleness=2'
 near "$(cell 'solo max_staleness=2' 2)" "$(cell 'solo max_staleness=2' 12)" 1e-12

@@ -59,8 +59,8 @@ static void *count_differences(void *context)
     enum { FIRST = 2, USED = 5, ALL = 203, STEPS = 1100 };
     struct replay *replay = context;
     const size_t n = replay->trace->table->steps;
-    const struct pcs_time_table table = {replay->trace->table->values + FIRST * n, NULL, n, 1,
-                                         (uint32_t)n};
+    const struct pcs_time_table table = {
+        replay->trace->table->values + FIRST * n, NULL, n, 1, (uint32_t)n, NULL};
     const struct pcs_job_layout layout = pcs_job_layout_flat(USED);
     struct pcs_delay_spec part = *replay->trace;
     struct pcs_step_log log;

@@ -88,7 +88,7 @@ for delay in 0s 1ns; do
     near "$step_s" 0.59 0.02
     says compare.html 'copies: shifted'
     lacks compare.html '\(copies: aligned\)'
-    says compare.csv '^sync,.*,invented-stragglers$'
+    says compare.csv '^sync,.*,invented-stragglers,baseline$'
 done
 
 # A stored scenario and a sweep keep the method.

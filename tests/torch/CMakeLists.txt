@@ -8,7 +8,7 @@ target_link_libraries(torch_print_train_set PRIVATE pcs_scenario pcs_warnings pc
 if(PCS_SANITIZER)
   return()
 endif()
-foreach(area attach exits record replay install)
+foreach(area attach exits lines record replay install)
   add_test(NAME torch.${area}
     COMMAND "${PCS_PYTHON}" -B -m pytest -q -p no:cacheprovider
             "${CMAKE_CURRENT_SOURCE_DIR}/test_${area}.py")

@@ -25,7 +25,7 @@ static const struct pcs_option options[] = {
     {.name = "micro-batches", .argument = "M", COUNT(micro_batches, 1000000),
      .help = "micro-batches per step; default: 1, or 4 per pipeline stage"},
     {.name = "platform", .argument = "NAME|FILE", VALUE(TEXT, platform),
-     .help = "cluster: one of `pcollsim info presets`, a spec file, or the output of all_reduce_perf or osu_allreduce; default: h100-ndr"},
+     .help = "cluster: one of `pcollsim info presets`, a spec file, or the output of all_reduce_perf or osu_allreduce; default: fitted to a recording, otherwise h100-ndr"},
     {.name = "benchmark-ranks", .argument = "N", COUNT(benchmark_ranks, PCS_RANKS_MAX),
      .help = "number of ranks on which osu_allreduce ran"},
     {.name = "benchmark-nodes", .argument = "N", COUNT(benchmark_nodes, PCS_RANKS_MAX),

@@ -53,6 +53,13 @@ static int read_measured(struct pcs_question *q, const struct pcs_import_values 
         return PCS_EXIT_BAD;
     }
     add_inputs(q, &q->measured);
+    q->request.whole = &q->measured;
+    if (values.only_ranks && q->measured.source == PCS_SOURCE_RECORDING) {
+        values.only_ranks = NULL;
+        if (pcs_import_files(USAGE, &values, files_n, files, &q->whole) != PCS_EXIT_GOOD)
+            return PCS_EXIT_BAD;
+        q->request.whole = &q->whole;
+    }
     const int length = snprintf(q->name, sizeof q->name, "%.200s", base_name(files[0]));
     if (files_n > 1)
         snprintf(q->name + length, sizeof q->name - (size_t)length, " and %d more", files_n - 1);
@@ -164,6 +171,7 @@ void pcs_question_fini(struct pcs_question *q)
 {
     if (q->request.measured)
         pcs_import_result_fini(&q->measured);
+    pcs_import_result_fini(&q->whole);
     pcs_platform_option_fini(&q->platform);
     pcs_words_fini(&q->inputs);
     pcs_words_fini(&q->warnings);

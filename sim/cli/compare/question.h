@@ -23,6 +23,7 @@ struct pcs_question {
     struct pcs_words inputs; /**< paths of the files that were read */
     struct pcs_words warnings;
     struct pcs_import_result measured;
+    struct pcs_import_result whole; /**< all ranks of a recording, if only some are chosen */
     struct pcs_platform_option platform;
     struct pcs_real_run real_runs[PCS_COMPARE_REAL_RUNS_MAX];
     char name[PCS_ANSWER_TEXT_SIZE];

@@ -26,7 +26,7 @@ libboost-context-dev librandom123-dev
 gnuplot-nox fonts-dejavu-core"
 
 # Unit tests; linters; real MPIs; pages in a browser; PyTorch and its packaging; the Debian package.
-test_packages="libcriterion-dev libjansson-dev libxxhash-dev make procps
+test_packages="libcriterion-dev libjansson-dev libxxhash-dev make procps iproute2
 clang-format clang-tidy shellcheck flake8 mypy
 mpich libmpich-dev openmpi-bin libopenmpi-dev
 chromium chromium-driver python3-selenium

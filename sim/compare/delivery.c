@@ -137,6 +137,6 @@ const char *pcs_compare_name_runner(const struct pcs_compare_job *job, int rule)
                                 s->compute_limit_s == 0 && s->sparse.partial == PCS_SPARSITY_NONE;
 
     return suits_libpcoll
-               ? "attach() cannot run this rule, but libpcoll can, in a program with MPI."
-               : "attach() and libpcoll cannot run this rule; pcollsim only simulates it.";
+               ? "No PyTorch code runs this rule, but libpcoll can, in a program with MPI."
+               : "No PyTorch code or library runs this rule; pcollsim only simulates it.";
 }

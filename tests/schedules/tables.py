@@ -1,7 +1,9 @@
 """What the tests of schedule tables share."""
+import os
 import subprocess
 import sys
 from pathlib import Path
+from unittest import mock
 
 from commands import PCOLLSIM, SOURCE, Case, read
 
@@ -42,7 +44,11 @@ class TableCase(Case):
     def simulate(self, scenario, *options, **collective):
         """Returns the summary of a run, whose folder is `result`."""
         scenario = {**scenario, "collective": {**scenario["collective"], **collective}}
-        self.pcollsim("run", self.write("job.yaml", scenario), "-o", "result", "--force", *options)
+        # Real MPI libraries leak memory in the plugins that they load.
+        leaks = {"LSAN_OPTIONS": "detect_leaks=0"} if "mpi" in options else {}
+        with mock.patch.dict(os.environ, leaks):
+            self.pcollsim("run", self.write("job.yaml", scenario), "-o", "result", "--force",
+                          *options)
         return read("result/summary.csv")[0]
 
     def seconds(self, scenario, *options, **collective):

@@ -57,7 +57,7 @@ static int parse_in_c_locale(const char *text, int ranks, struct pcs_rule *rule,
     return rc;
 }
 
-struct pcoll_gate *pcoll_gate_create(const char *rule, int rank, int ranks,
+struct pcoll_gate *pcoll_gate_create(const char *rule, int rank, int ranks, uint32_t rounds_before,
                                      char message[PCS_RULE_MESSAGE_SIZE])
 {
     struct pcs_rule parsed;
@@ -66,6 +66,7 @@ struct pcoll_gate *pcoll_gate_create(const char *rule, int rank, int ranks,
     if (parse_in_c_locale(rule, ranks, &parsed, message) < 0)
         return NULL;
     (void)pcs_rule_to_core(&parsed, ranks, &settings);
+    settings.rounds_before = rounds_before;
 
     struct pcoll_gate *gate = calloc(1, sizeof *gate);
     if (gate) {

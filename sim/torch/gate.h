@@ -28,8 +28,9 @@ struct pcoll_gate;
 
 #pragma GCC visibility push(default)
 
-/** @return a gate that the caller owns, or NULL with the cause in @p message */
-struct pcoll_gate *pcoll_gate_create(const char *rule, int rank, int ranks,
+/** @param rounds_before  the steps before the gate's round 0, which count for sync_period
+ *  @return a gate that the caller owns, or NULL with the cause in @p message */
+struct pcoll_gate *pcoll_gate_create(const char *rule, int rank, int ranks, uint32_t rounds_before,
                                      char message[PCS_RULE_MESSAGE_SIZE]);
 /** NULL is allowed. */
 void pcoll_gate_destroy(struct pcoll_gate *gate);

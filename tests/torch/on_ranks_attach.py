@@ -323,7 +323,7 @@ def check_warns_of_a_collective_in_every_step():
         partial.close()
         count = sum("waited_for_all" in str(each.message) for each in caught)
         assert count == (always and dist.get_rank() == 0)
-    assert logged == [0, 1, 2, 6, 10, 14]
+    assert logged == [0, 1, 2, 3, 7, 11]
 
 
 def check_misuse_of_rest_is_an_error():

@@ -36,7 +36,7 @@ bool pcoll_core_is_blocking(const struct pcoll_core *core, uint32_t round)
 {
     const struct pcoll_core_settings *s = &core->settings;
     return s->waits_for_all || round >= s->steps ||
-           (s->sync_period > 0 && (round + 1) % s->sync_period == 0) ||
+           (s->sync_period > 0 && (round + 1 + s->rounds_before) % s->sync_period == 0) ||
            round + 1 == core->closing_end;
 }
 

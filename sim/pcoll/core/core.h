@@ -55,6 +55,7 @@ struct pcoll_core_settings {
     enum pcoll_grace grace;
     enum pcoll_late late;
     uint32_t sync_period;   /**< every sync_period-th round waits for all; 0 = none do */
+    uint32_t rounds_before; /**< rounds that ran without this core and count for sync_period */
     uint32_t max_staleness; /**< rounds; PCOLL_UNBOUNDED = no bound; with drop: PCOLL_UNBOUNDED */
     uint32_t steps;         /**< calls that bring a gradient; as many rounds */
     bool flush;             /**< one more round, which waits for all and takes what is left */

@@ -31,8 +31,8 @@ class Verdict(NamedTuple):
     rank: int
     cause: Cause
 
-    def describe(self, host_names: list[str]) -> str:
-        rank = f"rank {self.rank} on {host_names[self.rank]}"
+    def describe(self, rank_names: list[str]) -> str:
+        rank = rank_names[self.rank]
         return {
             Cause.LEFT: f"{rank} has failed or exited; if the ranks make different numbers of "
                         "steps, all must end with `for _ in partial.rest(): ...`",

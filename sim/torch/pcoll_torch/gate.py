@@ -36,7 +36,7 @@ def _load() -> ctypes.PyDLL:
                           "reinstall pcoll-torch with pip's --no-cache-dir")
     library = ctypes.PyDLL(str(path))  # Releasing the GIL would take longer than the calls do.
     signatures: dict[str, tuple[Any, ...]] = {
-        "create": (c_void_p, c_char_p, c_int, c_int, c_char_p),
+        "create": (c_void_p, c_char_p, c_int, c_int, c_uint32, c_char_p),
         "destroy": (None, c_void_p),
         "max_lag": (c_uint32, c_void_p),
         "grace_s": (c_double, c_void_p),
@@ -60,11 +60,12 @@ def _load() -> ctypes.PyDLL:
 class Gate:
     """Decides on one rank when rounds start. The owner serializes all calls."""
 
-    def __init__(self, rule: str, rank: int, ranks: int) -> None:
+    def __init__(self, rule: str, rank: int, ranks: int, rounds_before: int = 0) -> None:
         self._handle = None
         self._library = _load()
         message = ctypes.create_string_buffer(_MESSAGE_SIZE)
-        self._handle = self._library.pcoll_gate_create(rule.encode(), rank, ranks, message)
+        self._handle = self._library.pcoll_gate_create(rule.encode(), rank, ranks, rounds_before,
+                                                       message)
         if not self._handle:
             raise ValueError(f"rule {rule!r}: {message.value.decode(errors='replace')}")
         self.rank, self.ranks = rank, ranks

@@ -9,7 +9,9 @@ from typing import Iterator, NamedTuple, Optional
 import torch
 from torch.futures import Future
 
-from . import checks, ddp, devices, hosts
+from . import devices, hosts
+from . import preconditions as checks
+from .adapters import ddp
 from .files import PathLike
 from .gate import Gate
 from .recorder import Recorder
@@ -50,7 +52,7 @@ def attach(model: torch.nn.Module, rule: str, record: Optional[PathLike] = None,
     if timeout_s is not None and not 0 < timeout_s < math.inf:
         raise ValueError(f"timeout_s {timeout_s!r}: expected a positive number of seconds")
     rule = " ".join(rule.split())
-    gate = Gate(rule, ddp.dist.get_rank(), ddp.dist.get_world_size())
+    gate = Gate(rule, ddp.dist.get_rank(), ddp.dist.get_world_size(), ddp.WARMUP_STEPS)
     backend = checks.choose_backend(wrapper, backend)
     checks.check_model(wrapper, gate, backend)
     device = devices.select({each.device for each in ddp.parameters(wrapper)})
@@ -68,7 +70,8 @@ def attach(model: torch.nn.Module, rule: str, record: Optional[PathLike] = None,
 
     recorder = None if record is None else Recorder(wrapper, device, record, rule, backend)
     name = f"pcoll-{ddp.gather(wrapper, secrets.randbits(63))[0]}"
-    rounds = Rounds(gate, device, name, backend, patience, [host.name for host in where])
+    rounds = Rounds(gate, device, name, backend, patience,
+                    [f"rank {rank} on {host.name}" for rank, host in enumerate(where)])
     return PartialAllreduce(wrapper, device, gate, rounds, recorder)
 
 

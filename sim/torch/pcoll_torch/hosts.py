@@ -5,7 +5,7 @@ import socket
 from pathlib import Path
 from typing import NamedTuple
 
-from . import ddp
+from .adapters import ddp
 
 INTERFACE_HINT = ("set GLOO_SOCKET_IFNAME to the network interface that joins the hosts, as in "
                   "GLOO_SOCKET_IFNAME=eth0, on every rank")

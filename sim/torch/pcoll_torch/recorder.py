@@ -16,7 +16,9 @@ from typing import Any, Callable, Optional, TypeVar
 import torch
 from torch.futures import Future
 
-from . import checks, ddp, devices, hosts
+from . import devices, hosts
+from . import preconditions as checks
+from .adapters import ddp
 from .devices import Mark
 from .files import PathLike
 from .recording import LEFT_OVER, RUN_IDS, Call, EarlierRecording, Writer

@@ -44,14 +44,17 @@ class _Contribution:
 
 
 class Rounds:
-    """The rounds of one rank. Creating it is collective."""
+    """The rounds of one rank. Creating it is collective among the ranks of the gate.
+
+    Those ranks may be a part of the job. `rank_names` says how messages name each of them.
+    """
 
     def __init__(self, gate: Gate, device: Device, name: str, backend: str, patience: Patience,
-                 host_names: list[str]) -> None:
+                 rank_names: list[str]) -> None:
         self.layout: list[tuple[int, torch.dtype]] = []  # Set this before any round can start.
         self.next_step = 0
         self.max_queued = 0
-        self._gate, self._device, self._host_names = gate, device, host_names
+        self._gate, self._device, self._rank_names = gate, device, rank_names
         self._timeout_s, self._is_timeout_per_step = patience
 
         # The step in progress, which only the training loop uses.
@@ -71,10 +74,11 @@ class Rounds:
         self._error: Optional[Exception] = None
 
         # The other two groups wait longer, so a failure to connect must show in this one.
-        probe = transport.create_group(f"{name}/probe", "gloo", self._timeout_s)
+        probe = transport.create_group(f"{name}/probe", "gloo", self._timeout_s, gate)
         steps = gate.max_lag + 2 if self._is_timeout_per_step else 1
-        self._group = transport.create_group(f"{name}/data", backend, steps * self._timeout_s)
-        self._signals = transport.Signals(f"{name}/signals", self._on_signal, self._on_verdict)
+        self._group = transport.create_group(f"{name}/data", backend, steps * self._timeout_s, gate)
+        self._signals = transport.Signals(f"{name}/signals", gate, self._on_signal,
+                                          self._on_verdict)
         del probe
         self._signals.start()
         self._helper = transport.start_thread(self._run_rounds)
@@ -235,7 +239,7 @@ class Rounds:
                              self._verdict)
 
     def _failure(self, prefix: str, verdict: Verdict) -> RuntimeError:
-        return RuntimeError(f"pcoll_torch: {prefix}{verdict.describe(self._host_names)}")
+        return RuntimeError(f"pcoll_torch: {prefix}{verdict.describe(self._rank_names)}")
 
     def _on_roll_signal(self, signal: Signal) -> None:
         if signal.kind == culprit.CALL:

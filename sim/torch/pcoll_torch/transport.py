@@ -11,9 +11,9 @@ from typing import Any, Callable
 
 import torch
 
+from .adapters.c10d import default_store, dist
 from .culprit import Cause, Verdict
-from .ddp import dist
-from .gate import Signal
+from .gate import Gate, Signal
 from .hosts import INTERFACE_HINT
 
 _SIGNAL_TAG, _DEPARTURE_TAG, _UNUSED_TAG = range(3)
@@ -23,13 +23,13 @@ SHUTDOWN_TIMEOUT_S = 10
 _SHUTDOWN_WITH_SILENT_RANK_S = 1
 
 
-def create_group(name: str, backend: str, timeout_s: float) -> Any:
-    """Create a group of all ranks. This is collective, and `name` must be new to the job."""
-    store = dist.PrefixStore(name, dist.distributed_c10d._get_default_store())
+def create_group(name: str, backend: str, timeout_s: float, gate: Gate) -> Any:
+    """Create a group of the gate's ranks. This is collective, and `name` must be new to the job."""
+    store = dist.PrefixStore(name, default_store())
     group_type = dist.ProcessGroupNCCL if backend == "nccl" else dist.ProcessGroupGloo
     timeout = timedelta(seconds=min(timeout_s, _IDLE_TIMEOUT_S))
     try:
-        return group_type(store, dist.get_rank(), dist.get_world_size(), timeout)
+        return group_type(store, gate.rank, gate.ranks, timeout)
     except RuntimeError as error:
         if backend == "nccl":
             raise
@@ -71,9 +71,9 @@ class Signals:
     down would abort the process.
     """
 
-    def __init__(self, name: str, on_signal: Callable[[Signal], None],
+    def __init__(self, name: str, gate: Gate, on_signal: Callable[[Signal], None],
                  on_departure: Callable[[Verdict], None]) -> None:
-        self._group = create_group(name, "gloo", _IDLE_TIMEOUT_S)
+        self._group = create_group(name, "gloo", _IDLE_TIMEOUT_S, gate)
         self._rank: int = self._group.rank()
         self._ranks: int = self._group.size()
         self._on_signal, self._on_departure = on_signal, on_departure

@@ -4,7 +4,7 @@ from typing import Optional
 
 import torch
 
-from . import ddp
+from .adapters import ddp
 from .gate import Gate
 
 _LARGE_QUEUE_BYTES = 4 << 30

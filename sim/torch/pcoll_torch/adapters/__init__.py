@@ -1,0 +1,1 @@
+"""One module per framework. Only these modules may use a framework's private names."""

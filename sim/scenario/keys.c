@@ -41,6 +41,9 @@ static const struct pcs_key keys[] = {
     {KEY("barrier", choice, barrier), .standard = "false", .names = pcs_truths,
      .help = "whether all ranks wait for each other between steps, as in micro-benchmarks; this "
              "hides the throughput gain of partial collectives"},
+    {KEY("barrier_steps", step_list, barrier_steps), .derived = "none", OPTIONAL,
+     .help = "steps, counted from 0, before which all ranks wait for each other, as a training "
+             "loop does that logs a global mean"},
 
     {.path = "platform.preset", .type = &pcs_key_cluster, .derived = "none",
      .is_printed = PCS_NEVER,

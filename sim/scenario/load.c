@@ -380,6 +380,7 @@ void pcs_scenario_fini(struct pcs_scenario *scenario)
     free(scenario->name);
     free(scenario->left_out);
     free(scenario->data_notes);
+    free(scenario->barrier_steps.at);
     free(scenario->platform.file);
     free(scenario->platform.hostfile);
     free(scenario->platform.placement_file);

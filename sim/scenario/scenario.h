@@ -130,6 +130,11 @@ struct pcs_costs {
 /** Stands before each block of our own collectives, and is not scaled by platform.scale. */
 #define PCS_HEADER_BYTES 16
 
+struct pcs_step_list {
+    uint32_t *at; /**< ascending */
+    size_t n;
+};
+
 struct pcs_scenario {
     char *name;
     int ranks;
@@ -138,6 +143,8 @@ struct pcs_scenario {
     uint64_t seed;
     uint32_t warmup; /**< first steps that do not enter summary.csv */
     bool barrier;    /**< between steps */
+    /** Begin with a barrier also if `barrier` is false. */
+    struct pcs_step_list barrier_steps;
     struct pcs_platform_spec platform;
     enum pcs_placement placement;
     struct pcs_train_spec train; /**< model none: nothing is trained */
@@ -282,6 +289,8 @@ uint32_t pcs_sparse_k(const struct pcs_scenario *scenario);
 uint64_t pcs_training_elements(const struct pcs_scenario *scenario);
 /** @return whether the round of @p step waits for every rank's call */
 bool pcs_step_is_blocking(const struct pcs_scenario *scenario, uint32_t step);
+/** @return whether all ranks wait for each other before they begin @p step */
+bool pcs_step_has_barrier(const struct pcs_scenario *scenario, uint32_t step);
 const char *pcs_schedule_name(enum pcs_schedule schedule);
 /**
  * SMPI's algorithm that stands for the scenario's schedule when its kind is mpi: the value of

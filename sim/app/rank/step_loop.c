@@ -145,7 +145,7 @@ static enum pcoll_status pass(struct run *run, uint32_t step, double seconds)
 static enum pcoll_status do_step(struct run *run, uint32_t step, uint32_t *next)
 {
     struct pcoll_outcome outcome = {.newest_round = step};
-    if (run->scenario->barrier)
+    if (pcs_step_has_barrier(run->scenario, step))
         pcoll_engine_barrier(run->collective.engine);
     const double begin_s = pcoll_host_now(run->host);
     const struct pcs_step_work drawn = pcs_work_next(run->work, step, begin_s);

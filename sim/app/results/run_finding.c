@@ -66,13 +66,25 @@ static bool is_limit(int64_t rounds, uint32_t steps)
     return rounds > 0 && rounds <= steps / 2;
 }
 
+static uint32_t longest_without_barrier(const struct pcs_scenario *s)
+{
+    const struct pcs_step_list *barriers = &s->barrier_steps;
+    uint32_t longest = 0, previous = 0;
+
+    for (size_t i = 0; i < barriers->n && barriers->at[i] < s->steps; i++) {
+        longest = barriers->at[i] - previous > longest ? barriers->at[i] - previous : longest;
+        previous = barriers->at[i];
+    }
+    return s->steps - previous > longest ? s->steps - previous : longest;
+}
+
 static bool can_drift(const struct pcs_scenario *s)
 {
     const struct pcs_collective_spec *c = &s->collective;
 
     return !pcs_kind_waits_for_all(c->kind) && !s->barrier && c->next_step == PCS_NEXT_STEP_OWN &&
            !is_limit(c->sync_period, s->steps) && !is_limit(c->model_sync_period, s->steps) &&
-           !is_limit(c->max_staleness, s->steps);
+           !is_limit(c->max_staleness, s->steps) && !is_limit(longest_without_barrier(s), s->steps);
 }
 
 pcs_caveat_set pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_recorder *recorder)

@@ -4,6 +4,7 @@
  */
 #include "sim/app/rounds/round.h"
 
+#include "sim/app/rounds/barriers.h"
 #include "sim/app/rounds/rows.h"
 #include "sim/app/rounds/start.h"
 
@@ -231,6 +232,7 @@ static void run_groups(struct pcs_rounds_state *m)
 
 void pcs_rounds_advance(struct pcs_rounds_state *m)
 {
+    pcs_rounds_pass_barriers(m);
     if (m->rule->levels.n > 0)
         run_groups(m);
     else

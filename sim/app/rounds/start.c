@@ -7,12 +7,8 @@
 static inline double look_ahead(struct pcs_rounds_state *m, int rank, double limit_s)
 {
     struct pcs_call call = m->calls[rank];
-    while (call.round < m->done && call.first_s <= limit_s) {
-        pcs_call_hold_up(m, &call, INFINITY);
-        const double return_s = pcs_call_return_s(m, &call, call.round);
-        call.round = pcs_call_next_round(m, &call, return_s);
-        pcs_call_begin(m, rank, &call, return_s);
-    }
+    while (call.round < m->done && call.first_s <= limit_s)
+        pcs_call_pass(m, rank, &call);
     return call.first_s;
 }
 

@@ -44,6 +44,9 @@ struct pcs_rounds_state {
     struct pcs_call *calls;    /**< of each rank */
     struct pcs_past_round *rounds;
     uint32_t done; /**< rounds that have ended */
+    /* The work for this round begins with the latest barrier, which ends at this time. */
+    uint32_t barrier_round;
+    double barrier_s;
 
     /* Scratch space with an entry for each rank. */
     double *arrivals_s;
@@ -60,6 +63,8 @@ struct pcs_rounds_state {
 static inline void pcs_call_begin(struct pcs_rounds_state *m, int rank, struct pcs_call *call,
                                   double now_s)
 {
+    if (call->round == m->barrier_round)
+        now_s = pcs_later(now_s, m->barrier_s);
     call->begin_s = now_s;
     if (call->round >= m->rounds_n) {
         call->first_s = INFINITY;
@@ -105,6 +110,15 @@ static inline uint32_t pcs_call_next_round(const struct pcs_rounds_state *m,
     while (m->skips_steps && next < m->done && m->rounds[next].answer_s <= return_s)
         next++;
     return next;
+}
+
+/** Replace a copy of a late call by the rank's next one, as if the next round waited for that. */
+static inline void pcs_call_pass(struct pcs_rounds_state *m, int rank, struct pcs_call *call)
+{
+    pcs_call_hold_up(m, call, INFINITY);
+    const double return_s = pcs_call_return_s(m, call, call->round);
+    call->round = pcs_call_next_round(m, call, return_s);
+    pcs_call_begin(m, rank, call, return_s);
 }
 
 #endif

@@ -102,8 +102,10 @@ struct pcs_answer {
     char doubt[PCS_ANSWER_TEXT_SIZE]; /**< a sentence that precedes the headline; or "" */
     const char *runner;               /**< a sentence on what can run the advised rule; or NULL */
     const char *no_rule;              /**< a sentence on why the job can use no rule; or NULL */
-    bool suspects_stages; /**< the slow ranks may be a pipeline stage, whose work cannot vanish */
-    bool has_replicas;    /**< each of the `ranks` is a replica of several GPUs */
+    bool has_hybrid_code;             /**< the rows' code is for a job with hybrid sharding */
+    bool gains_by_removal; /**< a rule would gain more if the loop had no collectives of its own */
+    bool suspects_stages;  /**< the slow ranks may be a pipeline stage, whose work cannot vanish */
+    bool has_replicas;     /**< each of the `ranks` is a replica of several GPUs */
     int ranks;
     char **names;        /**< what the user calls each rank: "3" */
     const double *times; /**< compute time of rank r in step t at [r * steps + t] */
@@ -166,6 +168,12 @@ int pcs_answer_advise(const struct pcs_answer *answer);
 static inline const char *pcs_answer_unit(const struct pcs_answer *answer)
 {
     return answer->has_replicas ? "replica" : "rank";
+}
+
+/** @return the comment that follows the code of the advised rule */
+static inline const char *pcs_answer_code_comment(const struct pcs_answer *answer)
+{
+    return answer->has_hybrid_code ? "experimental with hybrid sharding" : "not with ZeRO or FSDP";
 }
 
 /** @return the row that the front table shows in the place of row @p i, or -1 for none */

@@ -169,10 +169,12 @@ static void print_checks(const struct pcs_answer *answer, FILE *out)
     }
 }
 
-static void print_code(const struct pcs_answer_rule *rule, FILE *out)
+static void print_code(const struct pcs_answer *answer, FILE *out)
 {
+    const struct pcs_answer_rule *rule = &answer->rules[answer->chosen];
+
     if (*rule->code)
-        fprintf(out, "%s  # not with ZeRO or FSDP\n", rule->code);
+        fprintf(out, "%s  # %s\n", rule->code, pcs_answer_code_comment(answer));
     else if (rule->role == PCS_ROLE_RULE)
         fputs("ZeRO or FSDP across all replicas rules out not waiting.\n", out);
 }
@@ -203,5 +205,5 @@ void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out)
     if (answer->runner)
         print_wrapped("", answer->runner, out);
     if (answer->chosen >= 0)
-        print_code(&answer->rules[answer->chosen], out);
+        print_code(answer, out);
 }

@@ -213,6 +213,13 @@ static void say_keep_waiting(struct pcs_answer *answer, double best)
         put(answer->price, "%s", answer->no_rule);
         return;
     }
+    if (answer->gains_by_removal) {
+        put(answer->headline, "%s: a gain requires removing the loop's other collectives",
+            answer->emphasis);
+        put(answer->price, "With the loop as it is, not waiting gains %s.",
+            best < 0.005 ? "nothing" : "less than 5 %");
+        return;
+    }
     if (best < 0.005)
         put(answer->headline, "%s: not waiting gains nothing", answer->emphasis);
     else if (best < PCS_ANSWER_GAIN_MIN - 0.005)

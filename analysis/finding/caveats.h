@@ -31,6 +31,7 @@ enum pcs_caveat {
     PCS_CAVEAT_FEW_RANKS,
     PCS_CAVEAT_COPIED_SLOW_RANKS,
     PCS_CAVEAT_APPROXIMATE,
+    PCS_CAVEAT_LOOP_COLLECTIVES,
     PCS_CAVEATS
 };
 
@@ -81,6 +82,10 @@ struct pcs_log_signs {
     int uncovered_replica_ranks;
     double real_step_s, simulated_step_s;
     const char *platform;
+    /** Where and how often the loop's own collectives join the ranks; NULL if they never do. */
+    const char *collective_sites;
+    int collective_sites_n;
+    const char *after_removal; /**< a clause on the greater gain without them, or NULL */
 };
 
 enum pcs_data_relation { PCS_DATA_SAME, PCS_DATA_UNKNOWN, PCS_DATA_DIFFERENT };
@@ -105,7 +110,7 @@ enum pcs_caveat_weight {
 };
 
 struct pcs_caveat_text {
-    char text[640];
+    char text[1024];
 };
 
 const char *pcs_caveat_name(enum pcs_caveat caveat);

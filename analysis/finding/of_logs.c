@@ -110,3 +110,22 @@ enum pcs_caveat_weight pcs_check_copied_slow_ranks(const struct pcs_evidence *e,
                    log->unit, log->slow_ranks, log->ranks);
     return PCS_CAVEAT_DECISIVE;
 }
+
+enum pcs_caveat_weight pcs_check_loop_collectives(const struct pcs_evidence *e,
+                                                  struct pcs_caveat_text *out)
+{
+    const struct pcs_log_signs *log = &e->log;
+    const bool is_one = log->collective_sites_n <= 1;
+
+    if (!log->collective_sites)
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "All %ss wait for each other in %s of the loop: %s. The figures include that.",
+                   log->unit, is_one ? "a collective" : "collectives", log->collective_sites);
+    if (!log->after_removal) {
+        pcs_caveat_say(out, " Removing %s would gain little.", is_one ? "it" : "them");
+        return PCS_CAVEAT_MINOR;
+    }
+    pcs_caveat_say(out, " Without %s, %s.", is_one ? "it" : "them", log->after_removal);
+    return PCS_CAVEAT_DECISIVE;
+}

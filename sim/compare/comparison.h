@@ -4,8 +4,8 @@
  * A recording is reproduced first (recorded_network.h), and the job is read (job.h). Then the
  * effort is planned (plan.c), the validity test picks a machine for each rule (machines.c), and
  * every rule runs on every variant of the compute times (runs.c). The promising rules run again as
- * they would be advised (configure.c), and an answer is found in what came out (conclude.c,
- * explain.c, explain_delivery.c).
+ * they would be advised (configure.c), and once more without the loop's own collectives
+ * (removal.c). An answer is found in what came out (conclude.c, explain.c, explain_delivery.c).
  */
 #ifndef PCS_COMPARE_COMPARISON_H
 #define PCS_COMPARE_COMPARISON_H
@@ -77,6 +77,8 @@ struct pcs_comparison {
     uint32_t worst_step;
     double worst_share;                        /**< of all waiting that the worst step holds */
     char answer_without[PCS_ANSWER_TEXT_SIZE]; /**< the headline of that variant */
+    /** The headline without the loop's collectives, as a clause; "" if that gains no more. */
+    char after_removal[PCS_ANSWER_TEXT_SIZE];
 
     /* The first variant, and what it shows about the ranks. */
     struct pcs_variant first;
@@ -172,6 +174,9 @@ void pcs_compare_fill_rows(const struct pcs_comparison *c, bool omits_step,
 
 /** Simulate the rules that could be advised with the settings that they would get. */
 enum pcs_status pcs_compare_configure(struct pcs_comparison *c, struct pcs_error *error);
+
+/** Find what removing the collectives of the measured loop would gain, if it has any. */
+enum pcs_status pcs_compare_try_removal(struct pcs_comparison *c, struct pcs_error *error);
 
 enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error *error);
 

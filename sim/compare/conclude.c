@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/compare/comparison.h"
+#include "sim/compare/loop_costs.h"
 #include "sim/compare/rule_caveats.h"
 
 /* With more groups than this, a slow one that is not the last is more likely a slow node. */
@@ -121,7 +122,7 @@ static int find_stages(struct pcs_comparison *c)
     const struct pcs_import_result *measured = c->job.request->measured;
     const struct pcs_stages *stages = &c->stages;
 
-    /* A layout settles the question, and a recording is of plain DDP. */
+    /* A layout settles the question, and a recording has its own. */
     if (!pcs_compare_is_measured(&c->job) || c->job.request->layout || c->answer.has_replicas ||
         (measured && measured->source == PCS_SOURCE_RECORDING))
         return 0;
@@ -139,7 +140,8 @@ static void add_network_cause(struct pcs_comparison *c, double inside_s)
     const struct pcs_step_load *mean = &c->first.sequence.mean;
     const double step_s = pcs_compare_samples(c, 0)->step_s;
     const double network_s =
-        fmin(step_s - mean->slowest_s, pcs_compare_samples(c, 0)->communication_s);
+        fmin(step_s - mean->slowest_s, pcs_compare_samples(c, 0)->communication_s) -
+        pcs_loop_cost_s(&c->job);
     const double share = network_s / (network_s + mean->slowest_s - mean->mean_s + inside_s);
 
     if (network_s < NETWORK_STEP_SHARE * step_s || share < NETWORK_LOST_SHARE)
@@ -223,6 +225,7 @@ enum pcs_status pcs_compare_begin_answer(struct pcs_comparison *c, struct pcs_er
 
     *answer = (struct pcs_answer){.ranks = c->job.replicas,
                                   .has_replicas = c->job.rules[0].scenario.replica_gpus > 1,
+                                  .has_hybrid_code = pcs_compare_is_recorded_hsdp(&c->job),
                                   .no_rule = c->job.no_rule,
                                   .names = c->job.names.items,
                                   .times = c->times,

@@ -35,4 +35,10 @@ void pcs_compare_write_code(const struct pcs_compare_job *job, int rule, bool ne
 /** @return a sentence on what can run a rule that has no code */
 const char *pcs_compare_name_runner(const struct pcs_compare_job *job, int rule);
 
+/** @return whether only pcoll_torch.attach() can apply a rule, as with a trainer or HSDP */
+bool pcs_compare_needs_attach(const struct pcs_compare_job *job);
+
+/** @return the size of the gradient that a rank holds under pcoll_torch */
+double pcs_compare_rank_bytes(const struct pcs_compare_job *job);
+
 #endif

@@ -23,6 +23,10 @@ static void warn_of_input(struct pcs_comparison *c)
         pcs_words_add(&c->warnings,
                       "%d micro-batches per step are assumed; set them with --micro-batches.",
                       c->job.layout.micro_batches);
+    if (c->job.lacks_layout && !c->job.no_rule)
+        pcs_words_add(&c->warnings,
+                      "Several ranks form one replica, but it is not known which. Each rank is "
+                      "taken as a replica, so these figures do not apply; give --layout.");
     if (c->job.has_parts_of_rule)
         pcs_words_add(&c->warnings,
                       "drop-compute draws each step in %u parts, which evens out the ranks. All "
@@ -47,9 +51,11 @@ static void warn_of_input(struct pcs_comparison *c)
 static double mean_of_member(const struct pcs_compare_job *job, int replica, int member)
 {
     const size_t rank = (size_t)pcs_job_layout_rank(&job->layout, replica, member);
+    const double *waits_s = job->request->measured->replica_waits_s;
 
     return pcs_step_load_of(&job->measured.work_s[rank * job->measured.steps], job->measured.steps)
-        .mean_s;
+               .mean_s -
+           (waits_s ? waits_s[rank] : 0);
 }
 
 /* Name the rank that is furthest behind its counterparts in the healthy replicas. */
@@ -167,6 +173,10 @@ void pcs_compare_explain(struct pcs_comparison *c)
     explain_times(c);
     pcs_compare_explain_traces(&c->job, c->first.log.steps, &c->assumptions);
     explain_communication(c);
+    if (pcs_compare_has_barriers(&c->job))
+        pcs_words_add(&c->assumptions,
+                      "The loop's collectives: are barriers between the measured steps in which "
+                      "they ran. They hold ranks back, but do not make late gradients fresh.");
     pcs_words_add(&c->assumptions, "Sharding: ZeRO (any stage) or FSDP across all replicas rules "
                                    "out not waiting, because every step needs every shard.");
     pcs_words_add(&c->assumptions,

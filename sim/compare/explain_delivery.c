@@ -13,6 +13,8 @@
 #define MUCH_MORE 0.05
 /* The gain needs NCCL if gloo would lengthen a step by more than this share. */
 #define GLOO_SHARE_MAX 0.01
+/* The collectives of a trainer are mentioned from this share of a step on. */
+#define REMOVED_SHARE_MIN 0.02
 
 #define ASK_FOR_BENCHMARK "give all_reduce_perf's benchmark output as --platform."
 
@@ -26,7 +28,7 @@ bool pcs_compare_needs_nccl(const struct pcs_comparison *c)
         return false;
     if (measured && measured->is_on_cpu && c->network.source != PCS_NETWORK_OUTGROWN)
         return false;
-    return pcs_compare_gloo_s((double)c->job.gradient_bytes) - allreduce_s >
+    return pcs_compare_gloo_s(pcs_compare_rank_bytes(&c->job)) - allreduce_s >
            GLOO_SHARE_MAX * c->job.mean_step_s;
 }
 
@@ -114,6 +116,18 @@ static void explain_displaced_rule(struct pcs_comparison *c)
             100 * c->answer.rules[configured].more_samples.mean);
 }
 
+static void explain_trainer(struct pcs_comparison *c)
+{
+    const struct pcs_import_result *measured = c->job.request->measured;
+    const double share = measured ? measured->loop.removed_s / c->answer.rules[0].step_s.mean : 0;
+
+    if (share >= REMOVED_SHARE_MIN)
+        pcs_words_add(&c->remarks,
+                      "The gain includes the %.0f %% of a step that the trainer spends in "
+                      "collectives which attach() removes.",
+                      100 * share);
+}
+
 static void explain_advised_rule(struct pcs_comparison *c)
 {
     const int chosen = c->answer.chosen;
@@ -125,6 +139,7 @@ static void explain_advised_rule(struct pcs_comparison *c)
     if (!pcs_compare_is_attachable(&c->job, chosen))
         return;
     explain_bound(c);
+    explain_trainer(c);
     if (pcs_compare_overlaps(&c->job.rules[chosen].scenario) && c->first.log.pause_above_s &&
         !pcs_compare_knows_stalls(&c->job))
         pcs_words_add(&c->remarks, "The gain assumes that stalls come before the backward pass. "

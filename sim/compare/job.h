@@ -50,6 +50,7 @@ struct pcs_compare_request {
     bool no_overlap;
     bool uses_ring; /**< as gloo does; this and the overhead come from a recording */
     struct pcs_compare_overhead overhead;
+    bool removes_collectives;    /**< the rules run without those of the measured loop */
     const char *const *warnings; /**< further sentences for the answer; the list ends with NULL */
     const struct pcs_real_run *real_runs;
     int real_runs_n;
@@ -76,6 +77,7 @@ struct pcs_compare_job {
     const struct pcs_compare_request *request;
     struct pcs_job_layout layout;
     bool assumes_micro_batches;
+    bool lacks_layout;              /**< a recorded job has larger replicas, but unknown ones */
     int replicas;                   /**< that are simulated */
     const char *no_rule;            /**< a sentence on why the job can only wait for all; or NULL */
     struct pcs_scenario source;     /**< times that are not measured are drawn from this scenario */
@@ -114,6 +116,21 @@ static inline bool pcs_compare_is_measured(const struct pcs_compare_job *job)
 static inline bool pcs_compare_replays(const struct pcs_compare_job *job)
 {
     return pcs_compare_is_measured(job) || pcs_job_layout_members(&job->layout) > 1;
+}
+
+/** @return whether collectives of the measured loop hold back rules that the job could use */
+static inline bool pcs_compare_has_barriers(const struct pcs_compare_job *job)
+{
+    return job->measured.barriers && !job->no_rule;
+}
+
+/** @return whether the job was recorded under FSDP2 with hybrid sharding */
+static inline bool pcs_compare_is_recorded_hsdp(const struct pcs_compare_job *job)
+{
+    const struct pcs_import_result *measured = job->request->measured;
+
+    return measured && measured->source == PCS_SOURCE_RECORDING &&
+           measured->sharding == PCS_SHARDING_HYBRID;
 }
 
 static inline bool pcs_compare_overlaps(const struct pcs_scenario *rule)

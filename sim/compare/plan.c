@@ -96,7 +96,7 @@ static void add_rule(struct needs *needs, const struct pcs_comparison *c, int ru
     const struct pcs_compare_plan *plan = &c->plans[rule];
 
     add_runs(needs, &c->job, rule, plan->machine, pcs_compare_rule_steps(c, rule),
-             c->seeds + c->omits_worst_step);
+             c->seeds + c->omits_worst_step + pcs_compare_has_barriers(&c->job));
     add_runs(needs, &c->job, rule, plan->resample_machine,
              pcs_compare_steps(c, plan->resample_machine, true), c->resamples);
     if (plan->resample_machine != PCS_ON_ROUNDS)
@@ -123,6 +123,9 @@ static void add_tables(struct needs *needs, const struct pcs_comparison *c)
     if (is_measured) {
         needs->shared_bytes +=
             log_bytes * (members + (job->replicas > job->layout.sizes[PCS_AXIS_DP] ? 4 : 2));
+        if (pcs_compare_has_barriers(job)) /* The comparison without them has tables of its own. */
+            needs->shared_bytes +=
+                log_bytes * (job->replicas > job->layout.sizes[PCS_AXIS_DP] ? 5 : 3);
     } else {
         const struct pcs_scenario source = pcs_compare_drawn_scenario(job);
         needs->processor_s += c->seeds * times * members * DRAW_S;

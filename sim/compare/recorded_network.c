@@ -8,6 +8,7 @@
 #include <gsl/gsl_roots.h>
 
 #include "analysis/report/figure_text.h"
+#include "sim/compare/loop_costs.h"
 #include "sim/compare/variant.h"
 
 /* The time of a smaller gradient is mostly latency, which says nothing about a rate. */
@@ -63,7 +64,7 @@ static double simulate_rule(const struct pcs_compare_job *job, const struct pcs_
     if (calibration)
         pcs_rounds_calibration_destroy(calibration);
     pcs_variant_fini(&variant);
-    return status == PCS_OK ? sample.step_s : NAN;
+    return status == PCS_OK ? sample.step_s + pcs_loop_cost_s(job) : NAN;
 }
 
 /* @return the step of the job as it was measured, on the network of @p request; NAN on failure */
@@ -173,6 +174,7 @@ static void fit_rate(struct fit *fit)
 
     fit->host_gpus = MIN(howmany(whole->job_ranks, whole->hosts), HOST_GPUS_MAX);
     fit->request->uses_ring = whole->uses_gloo && fit->host_gpus == 1 && !fit->request->layout &&
+                              !whole->has_subgroups && whole->sharding != PCS_SHARDING_HYBRID &&
                               MAX(whole->job_ranks, fit->request->ranks) <= RING_RANKS_MAX;
     /* At this rate the allreduce alone takes longer than the recorded step. */
     const double slowest = 2 * whole->step_s * fit->host_gpus / (double)whole->gradient_bytes;

@@ -13,6 +13,7 @@
 /* Ties are counted in at most this many evenly spaced steps. */
 #define STEPS_SAMPLED 32U
 #define LAYOUT_SIZE 64
+#define SITES_SIZE (PCS_LOOP_SITES_KEPT * (PCS_LOOP_SITE_SIZE + 48) + 32)
 
 /* ---- the job --------------------------------------------------------------------------------- */
 
@@ -55,6 +56,38 @@ static struct pcs_log_signs describe_log(const struct pcs_comparison *c, char la
     if (measured && !request->layout && !c->answer.has_replicas && !c->job.no_rule)
         signs.uncovered_replica_ranks = measured->replica_ranks;
     return signs;
+}
+
+/* The counts of a killed job can lag behind its rows, so a single site takes the count of these. */
+static void describe_sites(const struct pcs_import_result *measured, char text[SITES_SIZE])
+{
+    const struct pcs_loop_collectives *loop = &measured->loop;
+    size_t length = 0;
+
+    if (loop->sites_n <= 1) {
+        snprintf(text, SITES_SIZE, "%s (%u of %u steps)",
+                 loop->sites_n > 0 ? loop->sites[0].name : "its place was not recorded",
+                 loop->synchronized_steps, measured->table->steps);
+        return;
+    }
+    for (int i = 0; i < loop->sites_n && i < PCS_LOOP_SITES_KEPT; i++)
+        length += (size_t)snprintf(text + length, SITES_SIZE - length, "%s%s (%u of %u steps)",
+                                   i > 0 ? ", " : "", loop->sites[i].name, loop->sites[i].steps,
+                                   loop->counted_steps);
+    if (loop->sites_n > PCS_LOOP_SITES_KEPT)
+        snprintf(text + length, SITES_SIZE - length, " and %d more",
+                 loop->sites_n - PCS_LOOP_SITES_KEPT);
+}
+
+static void add_loop(const struct pcs_comparison *c, char sites[SITES_SIZE],
+                     struct pcs_log_signs *signs)
+{
+    if (!pcs_compare_has_barriers(&c->job))
+        return;
+    describe_sites(c->job.request->measured, sites);
+    signs->collective_sites = sites;
+    signs->collective_sites_n = c->job.request->measured->loop.sites_n;
+    signs->after_removal = *c->after_removal ? c->after_removal : NULL;
 }
 
 /* ---- a rule ---------------------------------------------------------------------------------- */
@@ -163,12 +196,13 @@ static void word_caveat(struct pcs_comparison *c, enum pcs_caveat caveat,
 int pcs_compare_add_caveats(struct pcs_comparison *c)
 {
     struct pcs_evidence rows[PCS_ANSWER_RULES_MAX];
-    char layout[LAYOUT_SIZE];
+    char layout[LAYOUT_SIZE], sites[SITES_SIZE];
     const bool has_shifted_copies = pcs_compare_copied_steps(&c->job, PCS_COPIES_SHIFTED) > 0;
-    const struct pcs_evidence of_job = {
+    struct pcs_evidence of_job = {
         .signs.invented_waiting = has_shifted_copies ? pcs_run_invented_waiting(&c->job.source) : 0,
         .log = describe_log(c, layout)};
 
+    add_loop(c, sites, &of_job.log);
     for (int i = 0; i < PCS_ANSWER_RULES_MAX; i++) {
         rows[i] = of_job;
         rows[i].name = c->answer.rules[i].name;

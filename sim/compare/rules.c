@@ -16,8 +16,9 @@
 static const char cautious_rules[] = "quorum 96%, quorum 80%";
 /* Of 4 ranks, 80 % are all. Of fewer ranks, half already is all but one. */
 static const char cautious_rules_of_4[] = "quorum 75%";
-static const char bolder_rules[] =
-    "quorum 50%, quorum 20%, solo, backup-workers late=accumulate, local-sgd";
+static const char bolder_rules[] = "quorum 50%, quorum 20%, solo";
+/* Without attach() a trainer keeps its own collectives, and nothing else runs hybrid sharding. */
+static const char rules_of_plain_loops[] = "backup-workers late=accumulate, local-sgd";
 
 /* Settings are made of options: the user has not written them, so they are no place to show. */
 static void remove_setting(struct pcs_error *error)
@@ -347,17 +348,26 @@ static void share_compute_parts(struct pcs_compare_job *job)
         job->rules[i].scenario.compute_parts = parts;
 }
 
+static int add_default_rules(struct pcs_compare_job *job, const struct pcs_collective_spec *all,
+                             struct pcs_error *error)
+{
+    const char *cautious = job->replicas == 4 ? cautious_rules_of_4 : cautious_rules;
+
+    if (add_rules(job, all, cautious, error) < 0 || add_rules(job, all, bolder_rules, error) < 0)
+        return -1;
+    return pcs_compare_needs_attach(job) ? 0 : add_rules(job, all, rules_of_plain_loops, error);
+}
+
 int pcs_compare_read_rules(struct pcs_compare_job *job, const struct pcs_scenario *sync,
                            struct pcs_error *error)
 {
     const struct pcs_collective_spec *all = &sync->collective;
     const char *named = job->request->rules;
-    const char *cautious = job->replicas == 4 ? cautious_rules_of_4 : cautious_rules;
 
     if (add_rule(job, all, "sync", false, error) < 0)
         return -1;
-    if (!job->no_rule && (add_rules(job, all, named ? named : cautious, error) < 0 ||
-                          (!named && add_rules(job, all, bolder_rules, error) < 0)))
+    if (!job->no_rule &&
+        (named ? add_rules(job, all, named, error) : add_default_rules(job, all, error)) < 0)
         return -1;
     if (!job->no_rule && job->rules_n < 2 && job->request->real_runs_n == 0)
         return pcs_error_set(error, "--rules: that is waiting for all; expected another rule");

@@ -6,6 +6,7 @@
 
 #include "sim/compare/bounds.h"
 #include "sim/compare/comparison.h"
+#include "sim/compare/loop_costs.h"
 #include "sim/scenario/network_notes.h"
 
 /* A step that holds more of the waiting than this makes the answer. */
@@ -132,6 +133,19 @@ static int add_bounds(struct pcs_comparison *c, const struct pcs_variant *varian
     return rc;
 }
 
+static void charge_new_samples(struct pcs_comparison *c, int number)
+{
+    struct pcs_answer_sample *waiting = &pcs_compare_samples(c, 0)[number];
+
+    if (c->simulated_n == 0) {
+        pcs_loop_charge_waiting(&c->job, waiting);
+        pcs_loop_charge_waiting(&c->job, &pcs_compare_samples(c, PCS_SAMPLES_EVENED)[number]);
+        pcs_loop_charge_waiting(&c->job, &pcs_compare_samples(c, PCS_SAMPLES_BALANCED)[number]);
+    }
+    for (int i = c->simulated_n > 0 ? c->simulated_n : 1; i < c->job.rules_n; i++)
+        pcs_loop_charge_rule(&c->job, i, waiting, &pcs_compare_samples(c, i)[number]);
+}
+
 static enum pcs_status run_variant(struct pcs_comparison *c, const struct pcs_variant *variant,
                                    int number, struct pcs_error *error)
 {
@@ -140,9 +154,12 @@ static enum pcs_status run_variant(struct pcs_comparison *c, const struct pcs_va
         .work = simulate, .context = &turn, .sample = number + 1};
     const enum pcs_status status = pcs_compare_for_each_rule(c, tasks, error);
 
-    return status == PCS_OK && c->simulated_n == 0 && add_bounds(c, variant, number) < 0
-               ? pcs_compare_out_of_memory(error)
-               : status;
+    if (status != PCS_OK)
+        return status;
+    if (c->simulated_n == 0 && add_bounds(c, variant, number) < 0)
+        return pcs_compare_out_of_memory(error);
+    charge_new_samples(c, number);
+    return PCS_OK;
 }
 
 static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
@@ -231,7 +248,8 @@ static bool is_network_bound(const struct pcs_comparison *c)
     const struct pcs_answer_rule *sync = &c->answer.rules[0];
 
     return pcs_causes_largest(c->answer.causes) == PCS_CAUSE_NETWORK &&
-           sync->communication_s >= PCS_ANSWER_GAIN_MIN * sync->step_s.mean &&
+           sync->communication_s - pcs_loop_cost_s(&c->job) >=
+               PCS_ANSWER_GAIN_MIN * sync->step_s.mean &&
            c->network.source != PCS_NETWORK_FIXED_COST &&
            !(measured && measured->gradient_bits == 16);
 }
@@ -275,6 +293,8 @@ enum pcs_status pcs_compare_run(struct pcs_comparison *c, struct pcs_error *erro
         status = pcs_compare_configure(c, error);
     if (status == PCS_OK && is_network_bound(c))
         status = run_halved(c, error);
+    if (status == PCS_OK)
+        status = pcs_compare_try_removal(c, error);
     return status == PCS_OK ? pcs_compare_conclude(c, error) : status;
 }
 

@@ -145,6 +145,11 @@ void pcs_sequence_times(const struct pcs_sequence *s, uint32_t position, double 
     }
 }
 
+bool pcs_sequence_has_barrier(const struct pcs_sequence *s, uint32_t position)
+{
+    return s->log->barriers && s->log->barriers[s->order[position % s->steps % s->pass_steps]];
+}
+
 double pcs_sequence_balanced_s(const struct pcs_sequence *s, uint32_t position)
 {
     return s->loads[position].mean_s * s->log->at[s->order[position % s->pass_steps]].balance;

@@ -42,6 +42,9 @@ void pcs_sequence_fini(struct pcs_sequence *sequence);
 void pcs_sequence_times(const struct pcs_sequence *sequence, uint32_t position, double *times_s,
                         double *pauses_s);
 
+/** @return whether the step at @p position begins with a barrier */
+bool pcs_sequence_has_barrier(const struct pcs_sequence *sequence, uint32_t position);
+
 /** @return how long each rank would compute at @p position if the work were spread evenly */
 double pcs_sequence_balanced_s(const struct pcs_sequence *sequence, uint32_t position);
 

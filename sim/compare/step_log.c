@@ -57,17 +57,30 @@ static void combine_step(struct pcs_step_log *log, uint32_t step,
             sum_s / (double)(ranks * members) * pcs_job_layout_bubble(layout) / at->load.mean_s;
 }
 
-static int copy_backward_shares(struct pcs_step_log *log, const struct pcs_time_table *table)
+/* A replica's first bucket is ready when that of its last member is. */
+static void combine_backward_shares(struct pcs_step_log *log, uint32_t step,
+                                    const struct pcs_time_table *table, size_t members,
+                                    const size_t *offsets)
 {
     const size_t ranks = (size_t)log->ranks;
 
+    for (size_t r = 0; r < ranks; r++) {
+        double share = 1;
+        for (size_t m = 0; m < members; m++) {
+            const size_t i = step * table->step_stride + *offsets++;
+            const double whole_s = log->times_s[step * ranks + r];
+            const double part = members > 1 && whole_s > 0 ? table->work_s[i] / whole_s : 1;
+            share = fmin(share, part * table->backward_shares[i] + (1 - part));
+        }
+        log->backward_shares[step * ranks + r] = (float)share;
+    }
+}
+
+static int allocate_backward_shares(struct pcs_step_log *log, const struct pcs_time_table *table)
+{
     if (!table->backward_shares)
         return 0;
-    log->backward_shares = calloc(ranks * log->steps, sizeof *log->backward_shares);
-    for (size_t t = 0; log->backward_shares && t < log->steps; t++)
-        for (size_t r = 0; r < ranks; r++)
-            log->backward_shares[t * ranks + r] =
-                (float)table->backward_shares[r * table->rank_stride + t * table->step_stride];
+    log->backward_shares = calloc((size_t)log->ranks * log->steps, sizeof *log->backward_shares);
     return log->backward_shares ? 0 : -1;
 }
 
@@ -78,13 +91,17 @@ int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *tab
     size_t *offsets = calloc((size_t)ranks * (size_t)members, sizeof *offsets);
     double *members_s = calloc((size_t)members, sizeof *members_s);
     const bool has_memory = allocate(log, ranks, table->steps) == 0 && offsets && members_s &&
-                            copy_backward_shares(log, table) == 0;
+                            allocate_backward_shares(log, table) == 0;
 
+    log->barriers = table->barriers;
     for (int i = 0; has_memory && i < ranks * members; i++)
         offsets[i] =
             (size_t)pcs_job_layout_rank(layout, i / members, i % members) * table->rank_stride;
-    for (uint32_t t = 0; has_memory && t < log->steps; t++)
+    for (uint32_t t = 0; has_memory && t < log->steps; t++) {
         combine_step(log, t, table, layout, offsets, members_s);
+        if (log->backward_shares)
+            combine_backward_shares(log, t, table, (size_t)members, offsets);
+    }
     free(offsets);
     free(members_s);
     return has_memory ? 0 : -1;

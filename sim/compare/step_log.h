@@ -9,8 +9,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "sim/compare/layout.h"
 #include "workloads/copies.h"
+#include "workloads/layout.h"
 
 /** A borrowed table of times in either order. */
 struct pcs_time_table {
@@ -19,6 +19,7 @@ struct pcs_time_table {
     size_t rank_stride, step_stride;
     uint32_t steps;
     const double *backward_shares; /**< of each time that follows the first bucket; may be NULL */
+    const bool *barriers;          /**< [step]: it begins with a barrier; may be NULL */
 };
 
 /** One step of some ranks. */
@@ -43,6 +44,7 @@ struct pcs_step_log {
     struct pcs_copies copies; /**< has no times unless the job has more ranks */
     double *pause_above_s;    /**< [rank]: time beyond this is a pause; NULL if there is none */
     float *backward_shares;   /**< as in the table, ordered like times_s; NULL if unknown */
+    const bool *barriers;     /**< borrowed from the table */
 };
 
 /** Combine the members of the first @p ranks replicas of @p table. */

@@ -150,6 +150,29 @@ static bool fill_tables(struct pcs_trial_input *input, const struct pcs_trial *t
     return true;
 }
 
+/* A rule whose every step waits for all needs none. */
+static bool list_barriers(struct pcs_trial_input *input, const struct pcs_sequence *sequence,
+                          const struct pcs_segment *segment)
+{
+    struct pcs_scenario *s = &input->scenario;
+    const uint32_t warmup = pcs_compare_warmup_steps(s);
+    const bool always_waits = pcs_kind_waits_for_all(s->collective.kind) &&
+                              !pcs_kind_has_groups(s->collective.kind) &&
+                              pcs_round_steps(&s->collective) == 1;
+    size_t n = 0;
+
+    if (!sequence->log->barriers || always_waits)
+        return true;
+    input->barrier_steps = calloc(s->steps, sizeof *input->barrier_steps);
+    for (uint32_t t = 0; input->barrier_steps && t < s->steps; t++)
+        if (pcs_sequence_has_barrier(sequence,
+                                     t < warmup ? t : pcs_segment_position(segment, t - warmup)))
+            input->barrier_steps[n++] = t;
+    if (n > 0)
+        s->barrier_steps = (struct pcs_step_list){input->barrier_steps, n};
+    return input->barrier_steps;
+}
+
 enum pcs_status pcs_trial_input_init(struct pcs_trial_input *input, const struct pcs_trial *trial,
                                      const struct pcs_segment *segment, struct pcs_error *error)
 {
@@ -168,7 +191,8 @@ enum pcs_status pcs_trial_input_init(struct pcs_trial_input *input, const struct
     if (!pcs_kind_waits_for_all(s->collective.kind) && pcs_global_period(&s->collective) == 0 &&
         s->collective.next_step == PCS_NEXT_STEP_OWN)
         s->collective.sync_period = s->steps;
-    return input->work.work_s || fill_tables(input, trial, segment)
+    return (input->work.work_s || fill_tables(input, trial, segment)) &&
+                   list_barriers(input, &trial->variant->sequence, segment)
                ? PCS_OK
                : pcs_compare_out_of_memory(error);
 }
@@ -177,6 +201,7 @@ void pcs_trial_input_fini(struct pcs_trial_input *input)
 {
     free(input->times.values);
     free(input->pauses.values);
+    free(input->barrier_steps);
 }
 
 /* ---- runs ------------------------------------------------------------------------------------ */

@@ -34,6 +34,7 @@ struct pcs_trial_input {
     struct pcs_scenario scenario;
     struct pcs_rounds_work work;
     struct pcs_delay_table times, pauses;
+    uint32_t *barrier_steps;
 };
 
 /** @return how many steps of a rule make a block: at least 32, and all ranks meet at its end */

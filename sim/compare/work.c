@@ -18,6 +18,11 @@
 
 static const char sharded[] =
     "ZeRO or FSDP across all ranks rules out not waiting: every shard is needed.";
+static const char sharded_by_fsdp[] =
+    "FSDP across all ranks rules out not waiting: every shard is needed. Hybrid sharding (HSDP) "
+    "would allow it.";
+static const char sharded_optimizer[] = "The sharded optimizer rules out not waiting: every step "
+                                        "needs every rank's part of the update.";
 static const char one_replica[] =
     "The job is a single replica, whose GPUs all need each other in every step.";
 
@@ -44,16 +49,28 @@ static void take_profiled_layout(struct pcs_job_layout *layout,
     layout->sizes[axis] = layout->logged[axis] = members;
 }
 
+/* The ranks of plain FSDP stay apart, so that a slow one is found. @return NULL if none applies */
+static const char *find_recorded_layout(const struct pcs_import_result *measured)
+{
+    return measured && *measured->layout && measured->sharding != PCS_SHARDING_FULL &&
+                   measured->table->ranks == measured->job_ranks
+               ? measured->layout
+               : NULL;
+}
+
 static int read_layout(struct pcs_compare_job *job, int logged_ranks, struct pcs_error *error)
 {
     const struct pcs_compare_request *request = job->request;
+    const char *text = request->layout ? request->layout : find_recorded_layout(request->measured);
     struct pcs_job_layout *layout = &job->layout;
 
+    job->lacks_layout = !text && request->measured &&
+                        (request->measured->has_subgroups || pcs_compare_is_recorded_hsdp(job));
     *layout = pcs_job_layout_flat(logged_ranks);
     if (request->measured)
         take_profiled_layout(layout, request->measured);
-    if (request->layout &&
-        (pcs_job_layout_parse(request->layout, layout, error) < 0 ||
+    if (text &&
+        (pcs_job_layout_parse(text, layout, error) < 0 ||
          (pcs_compare_is_measured(job) && pcs_job_layout_match(layout, logged_ranks, error) < 0)))
         return -1;
     job->assumes_micro_batches = request->micro_batches == 0 && layout->sizes[PCS_AXIS_PP] > 1;
@@ -62,6 +79,14 @@ static int read_layout(struct pcs_compare_job *job, int logged_ranks, struct pcs
     else if (request->micro_batches > 0)
         layout->micro_batches = request->micro_batches;
     return 0;
+}
+
+/* @return why the measured job can only wait for all, or NULL */
+static const char *find_obstacle(const struct pcs_import_result *measured)
+{
+    if (measured && measured->sharding == PCS_SHARDING_FULL)
+        return measured->source == PCS_SOURCE_RECORDING ? sharded_by_fsdp : sharded;
+    return measured && measured->has_sharded_optimizer ? sharded_optimizer : NULL;
 }
 
 /* @param ranks  of the job, in the unit of the log; 0: as many as the layout has */
@@ -77,14 +102,14 @@ static int count_replicas(struct pcs_compare_job *job, int ranks, struct pcs_err
     job->replicas = ranks > 0 ? ranks / members : layout->sizes[PCS_AXIS_DP];
     if (!pcs_compare_is_measured(job))
         layout->sizes[PCS_AXIS_DP] = layout->logged[PCS_AXIS_DP] = job->replicas;
-    if (job->request->measured && job->request->measured->sharding == PCS_SHARDING_FULL)
-        job->no_rule = sharded;
+    job->no_rule = find_obstacle(job->request->measured);
     if (job->replicas > 1)
         return 0;
     if (members == 1)
         return pcs_error_set(error,
                              "a job of one rank waits for nobody; expected --ranks N, from 2 on");
-    job->no_rule = layout->sizes[PCS_AXIS_SHARD] > 1 ? sharded : one_replica;
+    if (!job->no_rule)
+        job->no_rule = layout->sizes[PCS_AXIS_SHARD] > 1 ? sharded : one_replica;
     if (layout->sizes[PCS_AXIS_PP] == 1 && layout->sizes[PCS_AXIS_DP] == 1) {
         *layout = pcs_job_layout_flat(members); /* so that its slow ranks are found */
         job->replicas = members;
@@ -173,8 +198,10 @@ static int read_measured(struct pcs_compare_job *job, struct pcs_error *error)
     take_table(job, table, 0);
     if (read_layout(job, table->ranks, error) < 0)
         return -1;
-    if (pcs_job_layout_members(&job->layout) == 1)
+    if (pcs_job_layout_members(&job->layout) == 1 || pcs_compare_is_recorded_hsdp(job))
         job->measured.backward_shares = job->request->measured->backward_shares;
+    if (!job->request->removes_collectives)
+        job->measured.barriers = job->request->measured->loop.barriers;
     return count_replicas(job, job->request->ranks, error);
 }
 

@@ -176,6 +176,13 @@ static void print_summary(const struct pcs_import *import, const struct pcs_impo
                                                       : "inside each replica (hybrid sharding)");
     if (result->replica_ranks > 1)
         fprintf(out, "%d consecutive ranks form one replica\n", result->replica_ranks);
+    if (*result->layout)
+        fprintf(out, "layout: %s\n", result->layout);
+    if (result->has_sharded_optimizer)
+        fputs("the optimizer is sharded\n", out);
+    if (result->loop.barriers && result->sharding != PCS_SHARDING_FULL)
+        fprintf(out, "other collectives join the replicas in %u of the steps\n",
+                result->loop.synchronized_steps);
     if (result->backward_share > 0)
         fprintf(out, "workload.backward_share: %.2f\n", result->backward_share);
 }
@@ -223,6 +230,9 @@ int pcs_import(const struct pcs_import_options *options, int files_n, char *cons
     pcs_dictionary_fini(&import.steps);
     free(import.seconds);
     free(import.backward_shares);
+    free(import.collective_s);
+    free(import.synchronized);
+    free(import.replica_waits_s);
     free(import.times);
     free(import.blocking);
     if (rc < 0)
@@ -244,6 +254,8 @@ void pcs_import_result_fini(struct pcs_import_result *result)
     free_list(result->files);
     free(result->found);
     free(result->backward_shares);
+    free(result->replica_waits_s);
+    free(result->loop.barriers);
     pcs_delay_table_destroy(result->table);
     pcs_layers_destroy(result->layers);
     *result = (struct pcs_import_result){0};

@@ -41,11 +41,37 @@ enum pcs_import_source {
     PCS_SOURCE_RECORDING, /**< written by pcoll_torch */
 };
 
-/** How a profiled job shards its gradients. */
+/** How a profiled or recorded job shards its gradients. */
 enum pcs_import_sharding {
     PCS_SHARDING_NONE,   /**< not at all, or the files do not say */
     PCS_SHARDING_FULL,   /**< FSDP or ZeRO across all replicas: no rule can be used */
     PCS_SHARDING_HYBRID, /**< inside groups of `replica_ranks`, with an allreduce between them */
+};
+
+#define PCS_LOOP_SITES_KEPT 3
+#define PCS_LOOP_SITE_SIZE 128
+
+/** A place in the training loop that runs a collective. */
+struct pcs_loop_site {
+    char name[PCS_LOOP_SITE_SIZE]; /**< the user's text; a long one loses its beginning */
+    uint32_t steps;                /**< in which it ran */
+};
+
+/** The collectives that join the replicas besides the sum of the gradients. */
+struct pcs_loop_collectives {
+    struct pcs_loop_site sites[PCS_LOOP_SITES_KEPT]; /**< the most frequent first */
+    int sites_n;                                     /**< also counts those that are not kept */
+    uint32_t counted_steps;                          /**< of which the sites' steps are a part */
+    uint32_t synchronized_steps;                     /**< of the table's steps */
+    /** For each step of the table, whether it in effect begins with a barrier; NULL if none does.
+     */
+    bool *barriers;
+    /** The share of the steps whose barrier leaves no time for a round to hide behind a straggler.
+     */
+    double exposing_share;
+    /** The mean time that collectives add to a step: those that stay under a rule, and those that
+     * pcoll_torch.attach(trainer) removes. */
+    double kept_s, removed_s;
 };
 
 struct pcs_import_result {
@@ -68,6 +94,8 @@ struct pcs_import_result {
     int job_ranks;           /**< ranks of the job, which may exceed those read; 0: unknown */
     enum pcs_import_sharding sharding;
     int replica_ranks; /**< profiles: ranks that form one replica; 0 or 1: each rank is a replica */
+    bool has_sharded_optimizer;
+    struct pcs_loop_collectives loop;
 
     /* Recordings only. */
     double wait_s;     /**< mean time per step that a rank was blocked in communication */
@@ -79,6 +107,12 @@ struct pcs_import_result {
     /** The share of each time in `table` that follows the step's first bucket, in the same order;
      * or NULL if it was not recorded. */
     double *backward_shares;
+    bool has_trainer;   /**< the loop is that of Hugging Face's or Lightning's trainer */
+    bool has_subgroups; /**< DDP runs on a subgroup, or beside tensor parallelism */
+    char layout[64];    /**< valid for pcs_job_layout_parse() and all ranks of the job; or "" */
+    /** Of each rank in `table`, the mean part of its times that it waited inside its replica; or
+     * NULL. */
+    double *replica_waits_s;
 };
 
 /**

@@ -24,6 +24,8 @@ struct pcs_import_time {
     double seconds;
     int rank;
     const char *file;
+    double collective_s; /**< see pcs_import */
+    bool is_synchronized;
 };
 
 /** The key of a step. */
@@ -45,6 +47,7 @@ struct pcs_blocking {
     uint32_t number;          /**< in the step */
     double length_s;          /**< of the rank's kernel: the last rank to come has the shortest */
     double idle_s;            /**< part of it in which nothing was computed */
+    bool joins_replicas;
 };
 
 struct pcs_import {
@@ -60,6 +63,10 @@ struct pcs_import {
     struct pcs_dictionary ranks, steps;
     double *seconds;         /**< at [rank * steps.n + step]; NAN where the files have no time */
     double *backward_shares; /**< in the same order; NULL unless a recording has them */
+    /** In the same order, or NULL: the time in other collectives that join the replicas, which
+     * `seconds` leaves out, and whether one of them stays under a rule (1 or 0). */
+    double *collective_s, *synchronized;
+    double *replica_waits_s; /**< likewise: the part of `seconds` spent waiting inside a replica */
     bool shows_waiting;      /**< other columns of a log show that these times include waiting */
 
     /* Of profiles. */
@@ -93,6 +100,15 @@ int pcs_import_collect(struct pcs_import *import);
 
 /** Make the trace, of the steps that all chosen ranks have, and report what is missing. */
 int pcs_import_arrange(struct pcs_import *import);
+
+/** @return whether all these ranks have a time in @p step */
+bool pcs_import_has_step(const struct pcs_import *import, const int *ranks, int ranks_n, int step);
+
+/** Count a site of the loop's collectives, which must be new. */
+void pcs_loop_add_site(struct pcs_loop_collectives *loop, const char *name, uint32_t steps);
+
+/** Complete the result's `loop` for its table, which has these ranks and some of these steps. */
+int pcs_import_find_barriers(struct pcs_import *import, const int *ranks, const int *steps);
 
 /** Report gaps in the numbers of the ranks and of the steps, which are given in order. */
 void pcs_import_report_gaps(struct pcs_import *import, const int *ranks, const int *steps);
@@ -168,6 +184,11 @@ void pcs_recording_files_fini(struct pcs_recording_files *files);
 
 /** @return N if @p path ends with the name rank-N.csv, otherwise -1 */
 int pcs_recording_rank_of(const char *path);
+
+struct pcs_node;
+
+/** Read the keys of a manifest that describe the kind of job and its loop. */
+int pcs_recorded_job_read(struct pcs_import *import, const struct pcs_node *manifest);
 
 int pcs_recorded_run_read(struct pcs_import *import, const struct pcs_recording_files *files);
 

@@ -16,9 +16,23 @@
 #include "workloads/import/internal.h"
 
 #define FORMAT 1
-#define MANIFEST_SIZE 4096
+/* Clocks and rounding can make a part of a time exceed the whole by this share and this time. */
+#define EXCESS_SHARE 0.01
+#define EXCESS_S 1e-3
 
-enum { STEP, COMPUTE, WAIT, ROUND, TAKEN_ROUND, FIRST_BUCKET, RUN, COLUMNS };
+enum {
+    STEP,
+    COMPUTE,
+    WAIT,
+    ROUND,
+    TAKEN_ROUND,
+    FIRST_BUCKET,
+    RUN,
+    SYNCHRONIZED,
+    REPLICA_WAIT,
+    COLLECTIVE,
+    COLUMNS
+};
 
 struct rank_file {
     const char *path; /* borrowed */
@@ -95,11 +109,7 @@ static int read_manifest(struct pcs_import *import, const struct pcs_node *root,
                         "replace. If it compresses gradients, a rule gains less than shown.");
     if (strcmp(text_at(root, "rule"), "ddp") != 0)
         snprintf(result->rule, sizeof result->rule, "%s", text_at(root, "rule"));
-    if (strcmp(text_at(root, "other_collectives"), "true") == 0)
-        pcs_import_warn(
-            import, "The training loop runs a collective of its own in every step. If that comes "
-                    "before backward(), the recorded times include waiting and hide stragglers.");
-    return 0;
+    return pcs_recorded_job_read(import, root);
 }
 
 static int read_buckets(struct pcs_import *import, const char *directory)
@@ -144,8 +154,9 @@ static int assign_files(struct pcs_import *import, const struct pcs_words *paths
 
 static int read_rank(struct pcs_import *import, int rank, struct rank_file *file)
 {
-    static const char *const names[] = {"step",        "compute_s",      "wait_s", "round",
-                                        "taken_round", "first_bucket_s", "run"};
+    static const char *const names[] = {
+        "step",           "compute_s", "wait_s",       "round",          "taken_round",
+        "first_bucket_s", "run",       "synchronized", "replica_wait_s", "collective_s"};
     struct pcs_sheet *sheet = &file->sheet;
     char name[32];
 
@@ -200,6 +211,39 @@ static int take_backward_share(struct pcs_import *import, const struct rank_file
     return 0;
 }
 
+/* Read a column that is a part of another one. @param grid  NULL if the column is missing */
+static int take_part(const struct rank_file *file, size_t row, int part, int whole, double *grid,
+                     int cell)
+{
+    const double whole_s = pcs_sheet_number(&file->sheet, row, file->at[whole]);
+
+    if (!grid)
+        return 0;
+    if (pcs_sheet_read_number(&file->sheet, row, file->at[part], &grid[cell]) < 0)
+        return -1;
+    if (grid[cell] > (1 + EXCESS_SHARE) * whole_s + EXCESS_S)
+        return pcs_sheet_refuse_cell(&file->sheet, row, file->at[part],
+                                     "expected a part of %s, which is %g",
+                                     file->sheet.columns[file->at[whole]].name, whole_s);
+    grid[cell] = fmin(grid[cell], whole_s);
+    return 0;
+}
+
+static int take_collectives(struct pcs_import *import, const struct rank_file *file, size_t row,
+                            int cell)
+{
+    if (import->synchronized) {
+        const double flag = pcs_sheet_number(&file->sheet, row, file->at[SYNCHRONIZED]);
+        if (flag != 0 && flag != 1)
+            return pcs_sheet_refuse_cell(&file->sheet, row, file->at[SYNCHRONIZED],
+                                         "expected 0 or 1");
+        import->synchronized[cell] = flag;
+    }
+    if (take_part(file, row, REPLICA_WAIT, COMPUTE, import->replica_waits_s, cell) < 0)
+        return -1;
+    return take_part(file, row, COLLECTIVE, WAIT, import->collective_s, cell);
+}
+
 /* The first call finds the steps; the second, with a grid, takes the times. */
 static int take_times(struct pcs_import *import, const struct rank_file *file, int rank)
 {
@@ -224,6 +268,8 @@ static int take_times(struct pcs_import *import, const struct rank_file *file, i
         import->seconds[cell] = values[COMPUTE];
         if (import->backward_shares && take_backward_share(import, file, row, cell) < 0)
             return -1;
+        if (take_collectives(import, file, row, cell) < 0)
+            return -1;
     }
     return 0;
 }
@@ -243,6 +289,35 @@ static void add_means(struct pcs_import_result *result, const struct rank_file *
                    pcs_sheet_number(sheet, row, file->at[TAKEN_ROUND]);
     }
     result->on_time = fmin(result->on_time + on_time / n, 1);
+}
+
+/* Create the grid of a column that either all files have, or none. */
+static int create_optional_grid(struct pcs_import *import, const struct rank_file *files,
+                                int column, size_t rows, double **grid)
+{
+    const struct rank_file *with = NULL, *without = NULL;
+
+    for (int rank = import->result->job_ranks - 1; rank >= 0; rank--)
+        *(files[rank].at[column] >= 0 ? &with : &without) = &files[rank];
+    if (!with)
+        return 0;
+    if (without)
+        return pcs_sheet_refuse_header(&without->sheet,
+                                       "no column %s, unlike %s; expected the same columns for "
+                                       "all ranks",
+                                       with->sheet.columns[with->at[column]].name,
+                                       with->sheet.file);
+    *grid = pcs_import_create_grid(import, rows);
+    return *grid ? 0 : -1;
+}
+
+/* The counts are those of rank 0, whose file can end earlier after a kill. */
+static void limit_sites(struct pcs_loop_collectives *loop, size_t rows)
+{
+    loop->counted_steps = (uint32_t)rows;
+    for (int i = 0; i < PCS_LOOP_SITES_KEPT; i++)
+        if (loop->sites[i].steps > loop->counted_steps)
+            loop->sites[i].steps = loop->counted_steps;
 }
 
 static int read_ranks(struct pcs_import *import, const char *directory, double run,
@@ -267,6 +342,11 @@ static int read_ranks(struct pcs_import *import, const char *directory, double r
     import->seconds = pcs_import_create_grid(import, rows);
     if (has_first_buckets && !(import->backward_shares = pcs_import_create_grid(import, rows)))
         return -1;
+    if (create_optional_grid(import, files, SYNCHRONIZED, rows, &import->synchronized) < 0 ||
+        create_optional_grid(import, files, REPLICA_WAIT, rows, &import->replica_waits_s) < 0 ||
+        create_optional_grid(import, files, COLLECTIVE, rows, &import->collective_s) < 0)
+        return -1;
+    limit_sites(&result->loop, files[0].sheet.rows);
     for (int rank = 0; rank < result->job_ranks; rank++) {
         if (!import->seconds || take_times(import, &files[rank], rank) < 0)
             return -1;
@@ -280,10 +360,16 @@ static int read_ranks(struct pcs_import *import, const char *directory, double r
 /* Users may have copied the manifest to every host. */
 static bool has_same_text(const char *first, const char *second)
 {
-    char texts[2][MANIFEST_SIZE];
+    FILE *a = pcs_text_open(first), *b = a ? pcs_text_open(second) : NULL;
+    bool is_same = b;
 
-    return pcs_path_read_start(first, texts[0], MANIFEST_SIZE) &&
-           pcs_path_read_start(second, texts[1], MANIFEST_SIZE) && strcmp(texts[0], texts[1]) == 0;
+    for (int c = 0; is_same && c != EOF;)
+        is_same = (c = getc(a)) == getc(b);
+    if (a)
+        fclose(a);
+    if (b)
+        fclose(b);
+    return is_same;
 }
 
 int pcs_recorded_run_read(struct pcs_import *import, const struct pcs_recording_files *found)

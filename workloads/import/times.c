@@ -174,6 +174,14 @@ static double rounded(double seconds)
     return round(seconds * 1e12) / 1e12;
 }
 
+bool pcs_import_has_step(const struct pcs_import *import, const int *ranks, int ranks_n, int step)
+{
+    for (int i = 0; i < ranks_n; i++)
+        if (isnan(import->seconds[ranks[i] * import->steps.n + step]))
+            return false;
+    return true;
+}
+
 /* Which steps some ranks have. */
 struct coverage {
     int *ranks_of_step;
@@ -257,6 +265,22 @@ static int report_coverage(struct pcs_import *import, const struct coverage *cov
     return 0;
 }
 
+static int average_replica_waits(struct pcs_import *import, const int *ranks, int ranks_n)
+{
+    if (!import->replica_waits_s)
+        return 0;
+    double *means_s = import->result->replica_waits_s = calloc((size_t)ranks_n, sizeof *means_s);
+    if (!means_s)
+        return pcs_import_refuse_memory(import);
+    for (int step = 0; step < import->steps.n; step++) {
+        const bool is_whole = pcs_import_has_step(import, ranks, ranks_n, step);
+        for (int i = 0; is_whole && i < ranks_n; i++)
+            means_s[i] += import->replica_waits_s[ranks[i] * import->steps.n + step] /
+                          import->result->table->steps;
+    }
+    return 0;
+}
+
 static int arrange(struct pcs_import *import, int *ranks, const int *steps)
 {
     const struct pcs_import_options *options = import->options;
@@ -276,7 +300,8 @@ static int arrange(struct pcs_import *import, int *ranks, const int *steps)
     if (options->only_ranks && ((n = choose_ranks(import, ranks)) < 0 ||
                                 make_table(import, ranks, n, steps, &coverage) < 0))
         return -1;
-    if (report_coverage(import, &coverage) < 0)
+    if (report_coverage(import, &coverage) < 0 || average_replica_waits(import, ranks, n) < 0 ||
+        pcs_import_find_barriers(import, ranks, steps) < 0)
         return -1;
     result->holds_waiting |= may_wait && (import->shows_waiting ||
                                           (!is_tested && pcs_trace_holds_waiting(result->table)));

@@ -1,8 +1,8 @@
 /*
  * How the GPUs of a job form replicas, and how long a replica computes.
  */
-#ifndef PCS_COMPARE_LAYOUT_H
-#define PCS_COMPARE_LAYOUT_H
+#ifndef PCS_WORKLOADS_LAYOUT_H
+#define PCS_WORKLOADS_LAYOUT_H
 
 #include "sim/text/error.h"
 

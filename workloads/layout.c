@@ -1,4 +1,4 @@
-#include "sim/compare/layout.h"
+#include "workloads/layout.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -179,7 +179,7 @@ const char *pcs_compare_name_runner(const struct pcs_compare_job *job, int rule)
                                 s->compute_limit_s == 0 && s->sparse.partial == PCS_SPARSITY_NONE;
 
     if (has_subgroups(job))
-        return "There is no line to add: pcoll_torch.attach() refuses DDP on a subgroup and "
+        return "There is no line to add: pcoll_torch refuses DDP on a subgroup and "
                "tensor parallelism, so this job cannot get the gain with it.";
     if (needs_averager(c) && pcs_compare_needs_attach(job))
         return "There is no code to add: PyTorch's model averagers need a plain loop over DDP, "

@@ -26,7 +26,8 @@ static void draw_times(double times[RANKS * STEPS], uint64_t seed)
 static void make_sequence(const double *times, int job_ranks, struct pcs_step_log *log,
                           struct pcs_sequence *sequence)
 {
-    const struct pcs_time_table table = {times, NULL, STEPS, 1, STEPS, NULL};
+    const struct pcs_time_table table = {
+        .work_s = times, .rank_stride = STEPS, .step_stride = 1, .steps = STEPS};
     const struct pcs_job_layout layout = pcs_job_layout_flat(RANKS);
 
     cr_assert(zero(int, pcs_step_log_init(log, &table, &layout, RANKS)));

@@ -100,11 +100,21 @@ class GpuJob:
             self.wait(*GROUPS)
             if is_local:
                 self.end_profiler_step()
-        self.add(RANKS, "user_annotation", "Optimizer.step#SGD.step", self.host + 1, 2)
+        optimizer = "ZeroRedundancyOptimizer" if "zero" in self.traits else "SGD"
+        self.add(RANKS, "user_annotation", f"Optimizer.step#{optimizer}.step", self.host + 1, 2)
         self.compute([OPTIMIZER_US] * 4)
         if "loss" in self.traits:
             self.reduce("AllReduce", "all", 1)
             self.wait("all")
+        if "norm" in self.traits:
+            self.reduce("AllReduce", "inner", 1)
+            self.wait("inner")
+        if "logs" in self.traits and step % 2 == 1:
+            if "stacks" in self.traits:
+                for depth, name in enumerate(["train.py(7): main", "train.py(41): log",
+                                              "torch/distributed/c10d_logger.py(78): wrapper"]):
+                    self.add(RANKS, "python_function", name, self.host + depth / 2, 4 - depth)
+            self.reduce("AllGather", "outer" if "hybrid" in self.traits else "all", 1)
         self.end_profiler_step()
 
     def write(self, steps=5, buckets=4):
@@ -148,6 +158,27 @@ class Profiles(ImportCase):
         self.refuses("CUDA graph", GpuJob("graph", "old").write())
         self.refuses("hybrid sharding", GpuJob("hybrid", "old").write())
         self.refuses("which collectives", GpuJob("amd", "old").write())
+
+    def test_collectives_that_join_replicas_are_named(self):
+        for traits, site in [
+                ("loss", r"all_reduce after the backward pass \(4 of 4 steps"),
+                ("logs", r"all_gather after the backward pass \(2 of 4 steps"),
+                ("logs stacks", r"all_gather after the backward pass, from train.py\(41\): log "),
+                ("loss logs", r"all_reduce .*4 of 4 steps\), all_gather .*2 of 4 steps"),
+                ("hybrid norm logs", r"all_gather after the backward pass \(2 of 4 steps"),
+                ("hybrid norm loss", r"all_reduce after the backward pass \(4 of 4 steps"),
+                ("hybrid norm", None), ("", None)]:
+            with self.subTest(traits):
+                answer = pcollsim("compare", GpuJob(*traits.split()).write()).stdout
+                self.assertIn("wait for  ", answer)
+                if site:
+                    self.assertRegex(" ".join(answer.split()), "of the loop: " + site)
+                else:
+                    self.assertNotIn("of the loop", answer)
+
+    def test_a_sharded_optimizer_rules_out_not_waiting(self):
+        answer = pcollsim("compare", GpuJob("zero").write()).stdout
+        self.assertIn("The sharded optimizer rules out not waiting", answer)
 
     def test_known_faults(self):
         truth = {(0, step): s for step, s in enumerate([0.116, 0.134, 0.131, 0.128])}

@@ -64,6 +64,8 @@ static const struct {
     {"copied-slow-ranks", {.log = {LOG(8, 16), .steps = 99, .slow_ranks = 1}},
                           {.log = {LOG(8, 8), .steps = 99, .slow_ranks = 1}}},
     {"approximate", {.signs.doubt = "rounds are long"}, {.signs.has_wider_intervals = true}},
+    {"loop-collectives", {.log = {.unit = "rank", .collective_sites = "a.py:1 (2 of 9 steps)"}},
+                         {.log = {.unit = "rank", .collective_sites_n = 1}}},
 };
 /* clang-format on */
 

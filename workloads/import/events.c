@@ -109,6 +109,8 @@ static void take_value(const struct pcs_json *json, const char *key, struct pcs_
         event->length_us = fmax(read_number(json->text), 0);
     else if (strcmp(key, "pid") == 0)
         event->process = strtoll(json->text, NULL, 10);
+    else if (strcmp(key, "tid") == 0)
+        event->thread = strtoll(json->text, NULL, 10);
     else if (strcmp(key, "correlation") == 0)
         event->correlation = (uint32_t)strtoul(json->text, NULL, 10);
     else

@@ -23,7 +23,7 @@ struct pcs_event {
     char category[24];
     char name[PCS_JSON_TEXT_MAX + 1];
     double start_us, length_us;
-    int64_t process;
+    int64_t process, thread;
     uint32_t correlation;
     double elements;       /**< of a collective */
     double shape_elements; /**< of the first input tensor */

@@ -50,11 +50,14 @@ static bool take_annotation(struct pcs_kineto *k, const struct pcs_event *event)
     if (starts(event->name, "DistributedDataParallel.forward"))
         return PCS_KINETO_ADD(k, forwards, (struct pcs_kineto_span){step.start, end});
     if (starts(event->name, "ProfilerStep#")) {
+        k->loop_thread = event->thread;
         step.number = (double)strtoll(strchr(event->name, '#') + 1, NULL, 10);
         return PCS_KINETO_ADD(k, steps, step);
     }
     if (!starts(event->name, "Optimizer.step#"))
         return true;
+    k->loop_thread = event->thread;
+    k->has_sharded_optimizer |= strstr(event->name, "#ZeroRedundancyOptimizer") != NULL;
     if (!k->optimizer[0])
         snprintf(k->optimizer, sizeof k->optimizer, "%.63s", event->name);
     return strncmp(k->optimizer, event->name, sizeof k->optimizer - 1) != 0 ||
@@ -70,6 +73,8 @@ static bool take(void *context, const struct pcs_event *event)
         return true;
     if (strcasecmp(category, "kernel") == 0 || starts(category, "gpu_mem"))
         return take_device_work(k, event);
+    if (strcmp(category, "python_function") == 0)
+        return pcs_kineto_take_frame(k, event);
     if (strcmp(category, "cuda_runtime") == 0 || strcmp(category, "cuda_driver") == 0 ||
         strcmp(category, "Runtime") == 0)
         return (!strstr(name, "Launch") && !strstr(name, "Mem")) ||
@@ -85,7 +90,7 @@ static bool take(void *context, const struct pcs_event *event)
  */
 
 /* Add the own time of a step, which begins at the end of the one before. */
-static bool add_step(const struct pcs_kineto *k, const struct pcs_kineto_step *step,
+static bool add_step(struct pcs_kineto *k, const struct pcs_kineto_step *step,
                      struct pcs_import_time time, struct pcs_import *import)
 {
     const struct pcs_kineto_step *before = step - 1;
@@ -178,6 +183,7 @@ static void report_job(struct pcs_kineto *k, struct pcs_import *import)
     if (!result->layers)
         result->layers = pcs_kineto_buckets(k, &result->gradient_bytes);
     result->sharding = k->sharding;
+    result->has_sharded_optimizer |= k->has_sharded_optimizer;
     if (k->replica_ranks == k->replica_span && k->replica_ranks <= PCS_IMPORT_RANKS_MAX)
         result->replica_ranks = (int)k->replica_ranks;
     else if (k->has_model_parallelism)
@@ -224,6 +230,7 @@ static int add_steps(struct pcs_kineto *k, const struct pcs_events_header *heade
     if (import->times_n == before)
         return refuse_nothing(k, file, import);
     report_job(k, import);
+    pcs_kineto_report_sites(k, import->times_n - before, &import->result->loop);
     if (header->ranks > import->result->job_ranks && header->ranks <= INT32_MAX)
         import->result->job_ranks = (int)header->ranks;
     fprintf(import->found, "%s: PyTorch profile of rank %s%s%s\n", file, rank,
@@ -258,5 +265,9 @@ int pcs_kineto_read(struct pcs_import *import, const char *file, FILE *in)
     free(k.forwards);
     free(k.stalls);
     free(k.untimed);
+    free(k.frames);
+    free(k.sites);
+    pcs_dictionary_fini(&k.functions);
+    pcs_dictionary_fini(&k.site_names);
     return rc;
 }

@@ -38,6 +38,7 @@ struct pcs_kineto_collective {
     int element_bytes; /* 0: not known */
     struct pcs_process_group group;
     enum pcs_kineto_operation operation;
+    const char *name; /* of the operation, for the user; a constant */
     bool is_named;    /* the operation comes from metadata, not from the kernel's name */
     bool is_in_graph; /* launched as part of a CUDA graph */
     bool is_gradient;
@@ -66,6 +67,19 @@ struct pcs_kineto_busy {
     double start, end, before;
 };
 
+/* A call of one of the user's Python functions. */
+struct pcs_kineto_frame {
+    double start, end;
+    int64_t thread;
+    int function; /* in `functions` */
+};
+
+/* How often a place runs a collective that joins the replicas. */
+struct pcs_kineto_site {
+    uint32_t steps;
+    double last_step;
+};
+
 struct pcs_kineto {
     struct pcs_kineto_launch *launches;
     struct pcs_kineto_kernel *kernels;
@@ -80,7 +94,18 @@ struct pcs_kineto {
     size_t calls_n, gloo_n, forwards_n, stalls_n, untimed_n;
     char optimizer[64]; /* name of the first one: a step may have several */
 
+    /* Of a profile with stacks. */
+    struct pcs_kineto_frame *frames;
+    size_t frames_n;
+    struct pcs_dictionary functions;
+    int64_t loop_thread;
+
     /* Findings. */
+    struct pcs_dictionary site_names;
+    struct pcs_kineto_site *sites; /* in the order of their names */
+    size_t sites_n;
+    struct pcs_process_group between_replicas; /* in which the gradients are summed */
+    bool has_sharded_optimizer;
     bool calls_nccl, is_gloo, has_model_parallelism;
     bool has_several_passes; /* a step reduces gradients in more than one backward pass */
     enum pcs_import_sharding sharding;
@@ -138,7 +163,21 @@ struct pcs_layers *pcs_kineto_buckets(struct pcs_kineto *k, uint64_t *bytes);
 
 /** Find the collectives between the gradients of two steps, which the time added last has waited
  *  for. @return whether there is memory */
-bool pcs_kineto_find_blocking(const struct pcs_kineto *k, const struct pcs_kineto_step *before,
+bool pcs_kineto_find_blocking(struct pcs_kineto *k, const struct pcs_kineto_step *before,
                               const struct pcs_kineto_step *step, struct pcs_import *import);
+
+/** Keep a call of a Python function if it is the user's. @return whether there is memory */
+bool pcs_kineto_take_frame(struct pcs_kineto *k, const struct pcs_event *event);
+
+/** @return whether a collective has ranks of more than one replica */
+bool pcs_kineto_joins_replicas(const struct pcs_kineto *k, const struct pcs_kineto_collective *c);
+
+/** Count such a collective for the place that runs it. @return whether there is memory */
+bool pcs_kineto_count_site(struct pcs_kineto *k, const struct pcs_kineto_collective *c,
+                           const struct pcs_kineto_step *step);
+
+/** Report the places that were counted in so many steps, unless another rank has done that. */
+void pcs_kineto_report_sites(const struct pcs_kineto *k, size_t steps,
+                             struct pcs_loop_collectives *loop);
 
 #endif

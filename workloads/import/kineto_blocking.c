@@ -39,7 +39,7 @@ static bool is_asynchronous(const struct pcs_kineto *k, size_t i)
            c[1].launch < c->end;
 }
 
-bool pcs_kineto_find_blocking(const struct pcs_kineto *k, const struct pcs_kineto_step *before,
+bool pcs_kineto_find_blocking(struct pcs_kineto *k, const struct pcs_kineto_step *before,
                               const struct pcs_kineto_step *step, struct pcs_import *import)
 {
     struct pcs_blocking item = {.time = import->times_n - 1, .step = step->number};
@@ -61,7 +61,10 @@ bool pcs_kineto_find_blocking(const struct pcs_kineto *k, const struct pcs_kinet
             import->has_pipeline = true;
             continue;
         }
-        if (PCS_GROW(import->blocking, import->blocking_n) < 0)
+        item.joins_replicas = pcs_kineto_joins_replicas(k, c);
+        import->times[item.time].is_synchronized |= item.joins_replicas;
+        if ((item.joins_replicas && !pcs_kineto_count_site(k, c, step)) ||
+            PCS_GROW(import->blocking, import->blocking_n) < 0)
             return false;
         import->blocking[import->blocking_n++] = item;
         item.number++;
@@ -86,8 +89,12 @@ static void take_out(struct pcs_import *import, const struct pcs_blocking *items
 
     for (size_t i = 0; i < n; i++)
         shortest = fmin(shortest, items[i].length_s);
-    for (size_t i = 0; i < n; i++)
-        import->times[items[i].time].seconds -= fmin(items[i].length_s - shortest, items[i].idle_s);
+    for (size_t i = 0; i < n; i++) {
+        struct pcs_import_time *time = &import->times[items[i].time];
+        const double waiting_s = fmin(items[i].length_s - shortest, items[i].idle_s);
+        time->seconds -= waiting_s;
+        time->collective_s += items[i].joins_replicas ? waiting_s : 0;
+    }
 }
 
 void pcs_kineto_correct(struct pcs_import *import)

@@ -14,21 +14,40 @@
 /* At most these calls enclose a launch: c10d::allreduce_, record_param_comms, nccl:all_reduce. */
 #define NESTED_CALLS 3
 
-static enum pcs_kineto_operation read_operation(const char *name)
+static void keep_letters(const char *name, char letters[PCS_JSON_TEXT_MAX + 1])
 {
-    char letters[PCS_JSON_TEXT_MAX + 1];
     size_t n = 0;
 
-    for (; *name && n + 1 < sizeof letters; name++) {
+    for (; *name && n < PCS_JSON_TEXT_MAX; name++) {
         if (isalpha((unsigned char)*name))
             letters[n++] = (char)tolower((unsigned char)*name);
     }
     letters[n] = '\0';
+}
+
+/* @return the function of torch.distributed */
+static const char *name_operation(const char *letters)
+{
+    static const char *const names[][2] = {
+        {"barrier", "barrier"},      {"reducescatter", "reduce_scatter"},
+        {"allreduce", "all_reduce"}, {"allgather", "all_gather"},
+        {"alltoall", "all_to_all"},  {"broadcast", "broadcast"},
+        {"gather", "gather"},        {"scatter", "scatter"},
+        {"reduce", "reduce"}};
+
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        if (strstr(letters, names[i][0]))
+            return names[i][1];
+    return "an unnamed operation";
+}
+
+static enum pcs_kineto_operation read_operation(const char *letters)
+{
     if (strstr(letters, "reducescatter"))
         return PCS_KINETO_REDUCE_SCATTER;
     if (strstr(letters, "allreduce") && !strstr(letters, "barrier"))
         return PCS_KINETO_ALLREDUCE;
-    if (n == 0 || strstr(letters, "generic") || strstr(letters, "sendrecv") ||
+    if (!*letters || strstr(letters, "generic") || strstr(letters, "sendrecv") ||
         strstr(letters, "paramcomms"))
         return PCS_KINETO_UNKNOWN;
     return strstr(letters, "send") || strstr(letters, "recv") ? PCS_KINETO_POINT_TO_POINT
@@ -37,11 +56,15 @@ static enum pcs_kineto_operation read_operation(const char *name)
 
 struct pcs_kineto_collective pcs_kineto_describe(const struct pcs_event *event)
 {
+    char letters[PCS_JSON_TEXT_MAX + 1];
+
+    keep_letters(event->collective[0] ? event->collective : event->name, letters);
     struct pcs_kineto_collective collective = {
         .launch = event->correlation,
         .start = event->start_us,
         .end = event->start_us + event->length_us,
-        .operation = read_operation(event->collective[0] ? event->collective : event->name),
+        .operation = read_operation(letters),
+        .name = name_operation(letters),
         .is_named = event->collective[0] != '\0',
         .elements = event->elements > 0 ? event->elements : event->shape_elements,
         .element_bytes = event->element_bytes,
@@ -56,6 +79,7 @@ static void complete(struct pcs_kineto_collective *collective,
 {
     if (!collective->is_named && call->operation != PCS_KINETO_UNKNOWN) {
         collective->operation = call->operation;
+        collective->name = call->name;
         collective->is_named = true;
     }
     if (collective->elements == 0)
@@ -78,9 +102,31 @@ void pcs_kineto_complete_from_calls(struct pcs_kineto *k)
     }
 }
 
-/* Gloo's worker threads start the operations of one kind in the order of the calls. */
-static void pair_with_calls(struct pcs_kineto *k, enum pcs_kineto_operation operation)
+/* Gloo runs a reduce-scatter as one or several allreduces, unless the profile shows otherwise. */
+static bool has_own_scatters(const struct pcs_kineto *k)
 {
+    for (size_t i = 0; i < k->gloo_n; i++) {
+        if (k->gloo[i].operation == PCS_KINETO_REDUCE_SCATTER)
+            return true;
+    }
+    return false;
+}
+
+static void pair(struct pcs_kineto_collective *work, const struct pcs_kineto_collective *call)
+{
+    work->launch = call->start;
+    /* The first tensor of a call for a reduce-scatter is only the rank's shard. */
+    if (call->elements > 0 && call->operation == work->operation)
+        work->elements = call->elements;
+    work->operation = call->operation;
+    work->name = call->name;
+}
+
+/* Gloo's worker threads start the operations of one kind in the order of the calls. */
+static void pair_with_calls(struct pcs_kineto *k, enum pcs_kineto_operation operation,
+                            bool runs_scatters)
+{
+    const struct pcs_kineto_collective *scatter = NULL; /* if it was paired last */
     size_t next = 0;
 
     for (size_t i = 0; i < k->gloo_n; i++) {
@@ -89,16 +135,20 @@ static void pair_with_calls(struct pcs_kineto *k, enum pcs_kineto_operation oper
             continue;
         /* An unpaired call of an earlier step has lost its event. */
         const struct pcs_kineto_step *step = pcs_kineto_step_at(k, work->start);
-        while (next < k->calls_n &&
-               (k->calls[next].operation != operation || k->calls[next].is_named ||
-                (step && k->calls[next].start < step->start)))
-            next++;
-        if (next == k->calls_n || k->calls[next].start > work->start)
-            continue;
-        const struct pcs_kineto_collective *call = &k->calls[next++];
-        work->launch = call->start;
-        if (call->elements > 0)
-            work->elements = call->elements;
+        for (; next < k->calls_n; next++) {
+            const struct pcs_kineto_collective *call = &k->calls[next];
+            if ((call->operation == operation ||
+                 (runs_scatters && call->operation == PCS_KINETO_REDUCE_SCATTER)) &&
+                !call->is_named && !(step && call->start < step->start))
+                break;
+        }
+        if (next < k->calls_n && k->calls[next].start <= work->start) {
+            const struct pcs_kineto_collective *call = &k->calls[next++];
+            scatter = call->operation != operation ? call : NULL;
+            pair(work, call);
+        } else if (scatter && step && scatter->start >= step->start) {
+            pair(work, scatter);
+        }
     }
 }
 
@@ -106,8 +156,9 @@ bool pcs_kineto_use_gloo(struct pcs_kineto *k)
 {
     for (size_t i = 0; i < k->gloo_n; i++)
         k->gloo[i].launch = k->gloo[i].start;
-    pair_with_calls(k, PCS_KINETO_ALLREDUCE);
-    pair_with_calls(k, PCS_KINETO_REDUCE_SCATTER);
+    const bool has_scatters = has_own_scatters(k);
+    pair_with_calls(k, PCS_KINETO_REDUCE_SCATTER, false);
+    pair_with_calls(k, PCS_KINETO_ALLREDUCE, !has_scatters);
     k->is_gloo = true;
     for (size_t i = 0; i < k->gloo_n; i++) {
         if (!PCS_KINETO_ADD(k, collectives, k->gloo[i]))

@@ -16,6 +16,11 @@
 #define METRIC_ELEMENTS 4
 #define GROUPS_MAX 32
 
+#define ALTERNATING                                                                                \
+    "reduce-scatters alternate with allreduces (hybrid sharding or sequence parallelism), but "    \
+    "the "                                                                                         \
+    "profile names no process groups; expected "
+
 /* The large reductions of one process group. */
 struct usage {
     struct pcs_process_group group;
@@ -192,9 +197,8 @@ const char *pcs_kineto_find_gradients(struct pcs_kineto *k)
                "that also reduces gradients between replicas";
     if (scattered && scattered->group.id == 0 &&
         2 * scattered->reductions > 3 * scattered->scatters)
-        return "reduce-scatters alternate with allreduces (hybrid sharding or sequence "
-               "parallelism), but the profile names no process groups; expected a profile of a "
-               "newer PyTorch";
+        return k->is_gloo ? ALTERNATING "a recording by pcoll_torch.record(), since gloo names none"
+                          : ALTERNATING "a profile of a newer PyTorch";
     if (scattered && summed && 2 * summed->reductions < scattered->scatters &&
         summed->reductions <= k->steps_n)
         summed = NULL; /* one allreduce per step, such as that of tied embeddings */
@@ -205,6 +209,8 @@ const char *pcs_kineto_find_gradients(struct pcs_kineto *k)
     }
     if (scattered && summed)
         extend_replica(k, &scattered->group);
+    if (summed || scattered)
+        k->between_replicas = summed ? summed->group : scattered->group;
     if (scattered)
         k->sharding = summed ? PCS_SHARDING_HYBRID : PCS_SHARDING_FULL;
     return mark_gradients(k, scattered, summed);

@@ -149,6 +149,7 @@ bool pcs_kineto_arrange(struct pcs_kineto *k)
     SORT(k, kernels, launch);
     for (size_t i = 0; i < k->kernels_n; i++)
         k->kernels[i].end = latest = fmax(latest, k->kernels[i].end);
+    SORT(k, frames, start);
     SORT(k, forwards, start);
     SORT(k, backwards, start);
     for (size_t i = 1; i < k->backwards_n; i++) /* autograd functions can be nested */

@@ -64,18 +64,30 @@ double *pcs_import_create_grid(struct pcs_import *import, size_t known)
 
 int pcs_import_collect(struct pcs_import *import)
 {
+    bool is_synchronized = false;
+
+    for (size_t i = 0; i < import->times_n; i++)
+        is_synchronized |= import->times[i].is_synchronized;
+    if (is_synchronized &&
+        (!(import->collective_s = pcs_import_create_grid(import, import->times_n)) ||
+         !(import->synchronized = pcs_import_create_grid(import, import->times_n))))
+        return -1;
     import->seconds = pcs_import_create_grid(import, import->times_n);
     for (size_t i = 0; import->seconds && i < import->times_n; i++) {
         const struct pcs_import_time *time = &import->times[i];
         const struct pcs_import_step key = {0, time->step};
         const int step = pcs_dictionary_find(&import->steps, &key, sizeof key);
-        double *cell = &import->seconds[time->rank * import->steps.n + step];
-        if (!isnan(*cell))
+        const int cell = time->rank * import->steps.n + step;
+        if (!isnan(import->seconds[cell]))
             return pcs_import_refuse(
                 import, time->file,
                 "step %.15g of rank %.40s is there twice; expected the files of one run, each once",
                 time->step, (const char *)pcs_dictionary_key(&import->ranks, time->rank));
-        *cell = fmax(time->seconds, 0);
+        import->seconds[cell] = fmax(time->seconds, 0);
+        if (is_synchronized) {
+            import->collective_s[cell] = time->collective_s;
+            import->synchronized[cell] = time->is_synchronized;
+        }
     }
     return import->seconds ? 0 : -1;
 }

@@ -13,6 +13,7 @@ from .gate import Signal
 # These kinds of signal do not reach the gate. The field `round` holds a rank in each of them.
 CALL, ANSWER, VERDICT = -2, -3, -4
 ANSWER_TIME_S = 3
+UNKNOWN_ROUNDS = -1
 
 
 class Cause(enum.IntEnum):
@@ -30,6 +31,7 @@ class Verdict(NamedTuple):
 
     rank: int
     cause: Cause
+    rounds: int = UNKNOWN_ROUNDS  # how many rounds a rank had completed when it called close()
 
     def describe(self, rank_names: list[str]) -> str:
         rank = rank_names[self.rank]

@@ -83,6 +83,7 @@ def select(devices: set[torch.device]) -> Device:
         raise ValueError(f"the parameters are on {names}; expected the CPU or one CUDA device")
     if device.type == "cpu":
         return Device(device)
-    warnings.warn("the CUDA path of pcoll_torch has never run on a GPU; check its results against "
-                  "plain DDP before you rely on them", stacklevel=3)
+    warnings.warn("the CUDA path of pcoll_torch has never run on a GPU; before you rely on it, run "
+                  "`python -m pcoll_torch.check` on your GPUs, as in `torchrun --nproc_per_node 8 "
+                  "-m pcoll_torch.check`", stacklevel=3)
     return _Cuda(device)

@@ -5,23 +5,27 @@ thread runs the rounds, even while the loop is elsewhere. As in the simulator, t
 decides which round takes a gradient, and that round reduces each bucket as soon as it is ready.
 
 A gradient that is on time is reduced in the caller's tensors. Only a late one is copied.
+
+On a GPU the loop receives a sum once its round is launched, with its stream ordered after that
+round, so the host runs ahead as under DDP. The loop's next call confirms that the round succeeded.
 """
 import collections
-import threading
 import time
 from dataclasses import dataclass, field
 from typing import Iterator, NamedTuple, Optional
 
 import torch
 
-from . import culprit, transport
-from .culprit import Activity, Cause, RollCall, Verdict
+from . import descriptors, transport
+from .data_group import DataGroup, Work
 from .devices import Device, Mark
 from .gate import TIMER, Deposit, Gate, Signal
 from .recording import DROPPED, Call
+from .supervisor import Supervisor
 
 Buckets = list[torch.Tensor]
 _MAX_SPARE = 2
+_GROUPS = 3  # Each has a connection to every other rank, and a few descriptors of its own.
 
 
 class Patience(NamedTuple):
@@ -41,6 +45,7 @@ class _Contribution:
     calls: list[Call] = field(default_factory=list)
     ready: list[Mark] = field(default_factory=list)  # one mark per bucket that is filled
     is_closing: bool = False
+    pending_until: Optional[Mark] = None  # the end of a round that the device is still running
 
 
 class Rounds:
@@ -55,38 +60,38 @@ class Rounds:
         self.next_step = 0
         self.max_queued = 0
         self._gate, self._device, self._rank_names = gate, device, rank_names
-        self._timeout_s, self._is_timeout_per_step = patience
+        self._timeout_s = patience.timeout_s
 
         # The step in progress, which only the training loop uses.
         self._filling: Optional[_Contribution] = None
         self._earlier: Optional[Buckets] = None  # late gradients to be added to this step's
         self._in_use: list[Buckets] = []  # tensors that are free once the next step begins
 
-        self._changed = threading.Condition()  # guards the gate and everything below
         self._pending: Optional[_Contribution] = None
         self._sums: collections.deque[_Contribution] = collections.deque()
         self._spare: list[Buckets] = []
         self._timer: Optional[tuple[float, Signal]] = None
-        self._started = self._completed = 0
-        self._activity = Activity(False, time.monotonic())
-        self._roll_call: Optional[RollCall] = None
-        self._verdict: Optional[Verdict] = None
-        self._error: Optional[Exception] = None
 
+        self._descriptors = descriptors.Reservation(_GROUPS * (gate.ranks + 4))
         # The other two groups wait longer, so a failure to connect must show in this one.
         probe = transport.create_group(f"{name}/probe", "gloo", self._timeout_s, gate)
-        steps = gate.max_lag + 2 if self._is_timeout_per_step else 1
-        self._group = transport.create_group(f"{name}/data", backend, steps * self._timeout_s, gate)
-        self._signals = transport.Signals(f"{name}/signals", gate, self._on_signal,
-                                          self._on_verdict)
+        steps = gate.max_lag + 2 if patience.is_per_step else 1
+        self._group = DataGroup(f"{name}/data", backend, steps * self._timeout_s, gate)
+        self._supervisor = Supervisor(f"{name}/signals", gate, self._group, rank_names,
+                                      patience.is_per_step, self._on_signal)
         del probe
-        self._signals.start()
+        # This guards the gate, the supervisor, and the members from _pending to _timer.
+        self._changed = self._supervisor.changed
+        self._supervisor.start()
         self._helper = transport.start_thread(self._run_rounds)
 
     # ---- the training loop ----------------------------------------------------------------------
 
     def begin_step(self) -> Call:
-        """Announce a gradient whose first bucket is ready."""
+        """Announce a gradient whose first bucket is ready once the current stream is idle.
+
+        All uses of the previous step's sum must be ordered before the end of that stream.
+        """
         self._recycle()
         with self._changed:
             call = Call(self.next_step)
@@ -112,13 +117,14 @@ class Rounds:
             self._changed.notify_all()
 
     def finish_step(self) -> Buckets:
-        """Wait for the sum of this step's round, which is valid until the next step begins."""
+        """Return this round's sum, for use on the current stream until the next step begins."""
         self._filling = self._earlier = None
-        return self._next_sum().buckets
+        return self._next_sum(may_run_ahead=True).buckets
 
     def rest(self) -> Iterator[Buckets]:
         """Yield the sum of each further round, until all ranks rest and no gradient is left."""
         with self._changed:
+            self._supervisor.confirm()
             self._gate.pause()
             self._send_due_signals()
         while True:
@@ -126,7 +132,7 @@ class Rounds:
             with self._changed:
                 self.next_step += 1
                 self._changed.notify_all()
-            result = self._next_sum()
+            result = self._next_sum(may_run_ahead=False)
             if result.buckets:
                 yield result.buckets
             if result.is_closing:
@@ -134,20 +140,33 @@ class Rounds:
 
     def count_ranks(self, condition: bool) -> int:
         """Count the ranks on which `condition` holds. Collective; no round may run beside it."""
+        with self._changed:
+            self._supervisor.check_running()
         count = torch.tensor([int(condition)], device=self._device.torch_device)
-        self._group.allreduce([count]).wait()
-        return int(count)
+        work = self._group.allreduce(count)
+        work.wait()
+        total = int(count)
+        self._group.check([work])
+        return total
 
     def close(self) -> None:
-        """Leave. Ranks that are behind already hold every sum that this rank has received."""
-        self._fail(RuntimeError("the partial allreduce is closed"))
-        self._signals.close(self._verdict or Verdict(self._gate.rank, Cause.LEFT))
-        transport.abort_group(self._group)
-        self._helper.join(transport.SHUTDOWN_TIMEOUT_S)
-        if not self._helper.is_alive():
-            self._group = self._pending = None
-            self._sums.clear()
-            self._spare.clear()
+        """Leave. Ranks that are behind already hold every sum that this rank has received.
+
+        On a GPU this waits for the last step's round. If that round has failed and no other call
+        has reported it, this raises RuntimeError after it has released everything.
+        """
+        try:
+            with self._changed:
+                self._supervisor.confirm()
+        finally:
+            self._supervisor.close()
+            self._helper.join(transport.SHUTDOWN_TIMEOUT_S)
+            if not self._helper.is_alive():
+                self._pending = None
+                self._sums.clear()
+                self._spare.clear()
+                self._group.release()
+            self._descriptors.release()
 
     def _deposit(self, call: Call, deposit: Deposit) -> None:
         if deposit is Deposit.DROP:
@@ -160,7 +179,7 @@ class Rounds:
         elif previous:
             previous.calls[0].taken_round = DROPPED
 
-        if self._started > call.round:
+        if self._supervisor.started > call.round:
             buckets = previous.buckets if previous else self._allocate()
             self._pending = _Contribution(buckets, calls=calls)
         else:
@@ -169,24 +188,20 @@ class Rounds:
                 self._in_use.append(previous.buckets)
         self._filling = self._pending
 
-    def _next_sum(self) -> _Contribution:
+    def _next_sum(self, may_run_ahead: bool) -> _Contribution:
+        def has_sum() -> bool:
+            return bool(self._sums) and (self._sums[0].pending_until is None
+                                         or (may_run_ahead and not self._supervisor.has_ended()))
+
         with self._changed:
-            self._activity = Activity(True, time.monotonic())
-            try:
-                self._wait_for_sum()
-            finally:
-                self._activity = Activity(False, time.monotonic())
+            self._supervisor.wait(has_sum, self._timeout_s)
             result = self._sums.popleft()
+            if result.pending_until is not None:
+                self._device.run_after(result.pending_until)
+                self._supervisor.guard(self._timeout_s)
         if result.buckets and not result.is_borrowed:
             self._in_use.append(result.buckets)
         return result
-
-    def _has_ended(self) -> bool:
-        if self._verdict and self._verdict.cause is not Cause.LEFT:
-            return True
-        # A rank may leave after its last round while that round is still running here.
-        is_idle = self._started == self._completed
-        return self._error is not None or (self._verdict is not None and is_idle)
 
     def _allocate(self) -> Buckets:
         with self._changed:
@@ -196,64 +211,13 @@ class Rounds:
                 for size, dtype in self.layout]
 
     def _recycle(self) -> None:
+        with self._changed:
+            self._supervisor.confirm()
         # On a GPU this also delays the rank's arrival until its first bucket really is ready.
         self._device.synchronize()
         with self._changed:
             self._spare = (self._spare + self._in_use)[:_MAX_SPARE]
             self._in_use = []
-
-    # ---- failures -------------------------------------------------------------------------------
-
-    def _wait_for_sum(self) -> None:
-        left_s = self._timeout_s
-        while True:
-            self._changed.wait_for(lambda: self._sums or self._has_ended(), left_s)
-            if self._sums:
-                return
-            if self._verdict:
-                prefix = "" if self._verdict.cause is Cause.LEFT else "the job has failed: "
-                raise self._failure(prefix, self._verdict) from self._error
-            answers = self._call_roll()
-            if self._sums or self._verdict:
-                continue
-            left_s = self._timeout_s - answers.standstill_s()
-            if not (self._is_timeout_per_step and left_s > 0 and answers.is_complete()
-                    and not self._error):
-                raise self._announce(answers) from self._error
-
-    def _call_roll(self) -> RollCall:
-        own = self._activity.to_answer(self._gate.rank)
-        answers = self._roll_call = RollCall(own, self._gate.ranks)
-        self._signals.broadcast(Signal(culprit.CALL, self._gate.rank, 0))
-        self._changed.wait_for(lambda: answers.is_complete() or self._verdict or self._sums,
-                               culprit.ANSWER_TIME_S)
-        return answers
-
-    def _announce(self, answers: RollCall) -> RuntimeError:
-        if self._error and answers.is_complete() and answers.standstill_s() < self._timeout_s / 2:
-            return RuntimeError(f"pcoll_torch: a round has failed: {self._error}")  # no timeout
-        self._verdict = answers.judge()
-        self._signals.broadcast(self._verdict.to_signal())
-        return self._failure("a round has failed: " if self._error else
-                             f"no round has completed for {self._timeout_s:g} s (timeout_s): ",
-                             self._verdict)
-
-    def _failure(self, prefix: str, verdict: Verdict) -> RuntimeError:
-        return RuntimeError(f"pcoll_torch: {prefix}{verdict.describe(self._rank_names)}")
-
-    def _on_roll_signal(self, signal: Signal) -> None:
-        if signal.kind == culprit.CALL:
-            self._signals.send(signal.round, self._activity.to_answer(self._gate.rank))
-        elif signal.kind == culprit.VERDICT:
-            self._on_verdict(Verdict(signal.round, Cause(signal.value)))
-        elif self._roll_call:
-            self._roll_call.note(signal)
-            self._changed.notify_all()
-
-    def _on_verdict(self, verdict: Verdict) -> None:
-        with self._changed:
-            self._verdict = self._verdict or verdict
-            self._changed.notify_all()
 
     # ---- signals --------------------------------------------------------------------------------
 
@@ -263,25 +227,16 @@ class Rounds:
                 self._timer = (time.monotonic() + self._gate.grace_s, signal)
             elif peer == self._gate.rank:
                 self._gate.receive(signal)
-            elif self._verdict is None and self._error is None:
-                self._signals.send(peer, signal)
+            else:
+                self._supervisor.send(peer, signal)
         self._changed.notify_all()
 
     def _on_signal(self, signal: Signal) -> None:
         try:
-            with self._changed:
-                if signal.kind < 0:
-                    self._on_roll_signal(signal)
-                    return
-                self._gate.receive(signal)
-                self._send_due_signals()
+            self._gate.receive(signal)
+            self._send_due_signals()
         except RuntimeError as error:
-            self._fail(error)
-
-    def _fail(self, error: Exception) -> None:
-        with self._changed:
-            self._error = self._error or error
-            self._changed.notify_all()
+            self._supervisor.fail(error)
 
     # ---- the helper thread ----------------------------------------------------------------------
 
@@ -289,16 +244,15 @@ class Rounds:
         try:
             with self._device.own_stream():
                 while contribution := self._wait_for_start():
-                    self._reduce(contribution)
-                    self._publish(contribution)
+                    self._publish(contribution, self._launch(contribution))
         except Exception as error:  # The training loop raises it.
-            self._fail(error)
+            self._supervisor.fail(error)
 
     def _wait_for_start(self) -> Optional[_Contribution]:
         with self._changed:
-            while not self._has_ended():
+            while not self._supervisor.has_ended():
                 # The rule bounds the queue of a rank that trains. This bounds it in rest() too.
-                has_room = self._started - self.next_step < self._gate.max_lag
+                has_room = self._supervisor.started - self.next_step < self._gate.max_lag
                 if has_room and self._gate.take():
                     return self._take()
                 self._wait_for_event()
@@ -319,36 +273,49 @@ class Rounds:
         contribution, self._pending = self._pending or _Contribution([]), None
         contribution.is_closing = self._gate.is_closing()
         for call in contribution.calls:
-            call.taken_round = self._started
-        self._started += 1
-        self.max_queued = max(self.max_queued, self._started - self.next_step)
+            call.taken_round = self._supervisor.started
+        self._supervisor.started += 1
+        self.max_queued = max(self.max_queued, self._supervisor.started - self.next_step)
         return contribution
 
-    def _reduce(self, contribution: _Contribution) -> None:
+    def _launch(self, contribution: _Contribution) -> list[Work]:
+        """Order the helper's stream after the round. Only NCCL returns before it is complete."""
         # An empty closing round gives no sum, because even zeros move an optimizer with momentum.
         if contribution.is_closing and self.count_ranks(bool(contribution.calls)) == 0:
-            return
+            return []
         if not contribution.calls:
             contribution.buckets = self._allocate()
-        works = [self._group.allreduce([self._wait_for_bucket(contribution, index)])
+        works = [self._group.allreduce(self._wait_for_bucket(contribution, index))
                  for index in range(len(self.layout))]
         for work in works:
             work.wait()
-        self._device.synchronize()
+        return works
 
     def _wait_for_bucket(self, contribution: _Contribution, index: int) -> torch.Tensor:
         if not contribution.calls:
             return contribution.buckets[index].zero_()
         with self._changed:
-            self._changed.wait_for(lambda: len(contribution.ready) > index or self._error)
-            if self._error:
-                raise self._error
+            self._changed.wait_for(lambda: len(contribution.ready) > index
+                                   or self._supervisor.has_ended())
+            if self._supervisor.has_ended():
+                raise RuntimeError("the round was abandoned")
         self._device.run_after(contribution.ready[index])
         return contribution.buckets[index]
 
-    def _publish(self, contribution: _Contribution) -> None:
+    def _publish(self, contribution: _Contribution, works: list[Work]) -> None:
+        end = self._device.mark()
+        is_running = not self._device.has_reached(end)
+        if is_running:
+            with self._changed:
+                contribution.pending_until = end
+                self._sums.append(contribution)
+                self._changed.notify_all()
+            self._device.synchronize()
+        self._group.check(works)
         with self._changed:
+            self._supervisor.complete_round()
             self._gate.publish()
-            self._sums.append(contribution)
-            self._completed += 1
+            contribution.pending_until = None
+            if not is_running:
+                self._sums.append(contribution)
             self._send_due_signals()

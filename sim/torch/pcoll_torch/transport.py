@@ -132,11 +132,11 @@ class Signals:
 
     def _watch(self) -> None:
         predecessor = (self._rank - 1) % self._ranks
-        message = _message(predecessor, Cause.LEFT)
+        message = _message(*Verdict(predecessor, Cause.LEFT))
         with contextlib.suppress(RuntimeError):
             self._group.recv(message, predecessor, _DEPARTURE_TAG).wait()
-        rank, cause = message[0].tolist()
-        reason = Verdict(rank, Cause(cause))
+        rank, cause, rounds = message[0].tolist()
+        reason = Verdict(rank, Cause(cause), rounds)
         self._on_departure(reason)
         self._announce(reason)
 

@@ -1,0 +1,59 @@
+"""The private group that computes the sums, and how gloo and NCCL differ in failing and ending."""
+import contextlib
+from typing import Any
+
+import torch
+
+from . import transport
+from .gate import Gate
+
+Work = Any
+# At its own timeout NCCL's watchdog ends the process, so the roll call must come first.
+_NCCL_EXTRA_TIME_S = 30
+
+
+class DataGroup:
+    """A group of the gate's ranks. Creating it is collective."""
+
+    def __init__(self, name: str, backend: str, timeout_s: float, gate: Gate) -> None:
+        # Within a host, a kernel of NCCL waits for a dead peer until it is aborted.
+        self.reports_dead_peers = backend != "nccl"
+        self._is_nccl = backend == "nccl"
+        self._is_aborted = False
+        timeout_s += _NCCL_EXTRA_TIME_S if self._is_nccl else 0
+        self._group = transport.create_group(name, backend, timeout_s, gate)
+
+    def allreduce(self, tensor: torch.Tensor) -> Work:
+        """Start a sum. With NCCL, wait() on the result only orders the current stream after it."""
+        return self._group.allreduce([tensor])
+
+    def check(self, works: list[Work]) -> None:
+        """Raise RuntimeError if one of these works, which the device has finished, has failed."""
+        if self._is_nccl:  # With gloo, the first wait() has raised.
+            for work in works:
+                # NCCL has no is_success(). The first call fetches an error, the second raises it.
+                work.is_completed()
+                work.wait()
+            if self._is_aborted:  # An aborted kernel ends like any other, and sets no error.
+                raise RuntimeError("the allreduce was aborted")
+
+    def shut_down(self) -> None:
+        """Deliver what the peers still need of finished sums. This may wait for the peers."""
+        if self._is_nccl and hasattr(self._group, "shutdown"):
+            with contextlib.suppress(RuntimeError):
+                self._group.shutdown()
+
+    def abort(self) -> None:
+        """End the running operations, whose tensors then hold incomplete sums."""
+        if not self._is_aborted:
+            self._is_aborted = True
+            transport.abort_group(self._group)
+
+    def disconnect(self) -> None:
+        """Close gloo's connections, so that a peer that still uses them fails at once."""
+        if not self._is_nccl:
+            self.abort()
+
+    def release(self) -> None:
+        """Free the group's threads and descriptors. No other thread may be using it."""
+        self._group = None

@@ -1,0 +1,107 @@
+"""Stand-ins for NCCL and for gloo's handling of CUDA tensors, on top of stand_in_cuda.py.
+
+The behaviour is that of ProcessGroupNCCL.cpp in recent versions of PyTorch. A collective runs on
+the group's own stream, and wait() only orders the current stream after it. A dead peer is never
+reported. After abort() the kernels end with incomplete sums, and their works show no error.
+"""
+import functools
+import threading
+from unittest import mock
+
+import torch
+import torch.distributed as dist
+
+import pcoll_torch
+from pcoll_torch import data_group, transport
+from stand_in_cuda import Event, Stream, is_on_device
+
+_Gloo = dist.ProcessGroupGloo
+
+
+class Work:
+    def __init__(self, group, tensor):
+        self._group, self._tensor, self._error = group, tensor, None
+        self._end = Event().record(group.stream)
+
+    def is_completed(self):
+        self._error = self._error or self._group.asynchronous_error
+        return bool(self._error) or self._end.query()
+
+    def is_success(self):
+        raise NotImplementedError("WorkNCCL::isSuccess() is deprecated")
+
+    def wait(self):
+        torch.cuda.current_stream().wait_event(self._end)
+        if not is_on_device(self._tensor):  # Reading an integer does not wait for the stream.
+            self._end.synchronize()
+        if self._error:
+            raise self._error
+        return True
+
+
+class Nccl:
+    """`endings` lists the calls of shutdown() and abort(). A test may set `asynchronous_error`."""
+
+    def __init__(self, store, rank, ranks, timeout):
+        self.stream, self.endings, self.asynchronous_error = Stream(), [], None
+        self._gloo = _Gloo(store, rank, ranks, timeout)
+        self._aborted = threading.Event()
+
+    def allreduce(self, tensors):
+        if self.endings:
+            raise RuntimeError("NCCL communicator was aborted")
+        self.stream.wait_event(Event().record())
+        self.stream.put(functools.partial(self._sum, tensors[0]))
+        return Work(self, tensors[0])
+
+    def shutdown(self):
+        self.endings.append("shutdown")
+        self.stream.synchronize()
+
+    def abort(self):
+        self.endings.append("abort")
+        self._aborted.set()
+        transport.abort_group(self._gloo)
+
+    def _sum(self, tensor):
+        if self._aborted.is_set():
+            return
+        # The gloo of PyTorch 1.13 has no bfloat16.
+        total = tensor.to(torch.float32 if tensor.dtype == torch.bfloat16 else tensor.dtype,
+                          copy=True)
+        try:
+            self._gloo.allreduce([total]).wait()
+        except RuntimeError:
+            self._aborted.wait()
+        else:
+            tensor.data.copy_(total)
+
+
+class _GlooOnDevice(_Gloo):
+    """Reads a tensor when the current stream has produced it. Its wait() blocks the host."""
+
+    def allreduce(self, tensors):
+        torch.cuda.current_stream().synchronize()
+        return super().allreduce(tensors)
+
+
+def install():
+    """Let attach() use the stand-ins. Return the list to which each new Nccl is added."""
+    groups, attach, initialize = [], pcoll_torch.attach, data_group.DataGroup.__init__
+
+    def create_nccl(*arguments):
+        groups.append(Nccl(*arguments))
+        return groups[-1]
+
+    def attach_with_stand_in(*arguments, backend, **options):
+        def initialize_group(self, name, _, *others):
+            with mock.patch.object(dist, "ProcessGroupGloo", _GlooOnDevice):
+                initialize(self, name, backend, *others)
+
+        # attach() refuses NCCL for parameters that really are on the CPU.
+        with mock.patch.object(data_group.DataGroup, "__init__", initialize_group):
+            return attach(*arguments, backend="gloo", **options)
+
+    dist.ProcessGroupNCCL = create_nccl
+    pcoll_torch.attach = attach_with_stand_in
+    return groups

@@ -58,7 +58,12 @@ static void explain_network(struct pcs_comparison *c)
     /* An assumption about the network matters most when it is extrapolated. */
     struct pcs_words *words = is_larger ? &c->warnings : &c->remarks;
 
-    if (network->source == PCS_NETWORK_OUTGROWN)
+    if (network->lacks_rule)
+        pcs_words_add(&c->warnings,
+                      "The recording's rule \"%s\" cannot be simulated, so the network is neither "
+                      "fitted to the recording nor checked against it.",
+                      whole->rule);
+    else if (network->source == PCS_NETWORK_OUTGROWN)
         pcs_words_add(&c->warnings,
                       "The recorded gradient is too small to show the network for this one, so "
                       "the default " PCS_COMPARE_PLATFORM " is assumed; " ASK_FOR_BENCHMARK);

@@ -249,7 +249,8 @@ void pcs_recorded_network_find(struct pcs_recorded_network *network,
     else
         network->simulated_step_s = simulate_measured(request);
     if (isnan(network->simulated_step_s)) {
-        *network = (struct pcs_recorded_network){.source = PCS_NETWORK_GIVEN};
+        *network =
+            (struct pcs_recorded_network){.source = PCS_NETWORK_GIVEN, .lacks_rule = *whole->rule};
     } else if (pcs_recorded_network_is_fitted(network)) {
         *request = fitted;
         request->platform_name = network->name;

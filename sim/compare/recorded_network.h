@@ -18,6 +18,7 @@ struct pcs_recorded_network {
     enum pcs_network_source source;
     double host_bytes_per_s; /**< the fitted rate */
     bool is_bound;           /**< communication was hidden, so the links may be much faster */
+    bool lacks_rule;         /**< the rule of the recording could not be simulated */
     double exposed_share;    /**< of the recorded step that the fit had to explain */
     /** The measured job, and its simulation on the network in use; 0 if that was not simulated. */
     double real_step_s, simulated_step_s;

@@ -92,6 +92,12 @@ class BadInput(Case):
                 self.refuses(rf"recording.yaml:\d+:\d+: {key}.*{cause}",
                              write_loop(f"times{number}", SLOW_RANK, **{key: value}))
 
+    def test_an_unknown_rule_does_not_end_the_fit_in_silence(self):
+        for name, rule in ("known", "DDP"), ("unknown", "ddp."):
+            self.compare(write_loop(name, SLOW_RANK, rule=rule))
+            self.assertEqual('"ddp." cannot be simulated' in self.text, name == "unknown")
+            self.assertEqual("and a fitted" in self.text, name == "known")
+
     def test_columns(self):
         file = Path(write_loop("times", SLOW_RANK), "rank-1.csv")
         rows = [line.split(",") for line in file.read_text().splitlines()]

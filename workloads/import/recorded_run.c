@@ -8,6 +8,7 @@
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #include "sim/text/csv.h"
@@ -107,7 +108,7 @@ static int read_manifest(struct pcs_import *import, const struct pcs_node *root,
         pcs_import_warn(import,
                         "The job has its own communication hook, which attach() would "
                         "replace. If it compresses gradients, a rule gains less than shown.");
-    if (strcmp(text_at(root, "rule"), "ddp") != 0)
+    if (strcasecmp(text_at(root, "rule"), "ddp") != 0)
         snprintf(result->rule, sizeof result->rule, "%s", text_at(root, "rule"));
     return pcs_recorded_job_read(import, root);
 }

@@ -101,6 +101,11 @@ uint32_t pcoll_gate_max_lag(const struct pcoll_gate *gate)
     return pcs_rule_max_lag(&gate->core->settings, gate->schedule.ranks);
 }
 
+uint32_t pcoll_gate_sync_period(const struct pcoll_gate *gate)
+{
+    return gate->core->settings.sync_period;
+}
+
 double pcoll_gate_grace_s(const struct pcoll_gate *gate)
 {
     return gate->rule.grace_s;

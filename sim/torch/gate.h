@@ -37,6 +37,8 @@ void pcoll_gate_destroy(struct pcoll_gate *gate);
 
 /** @return pcs_rule_max_lag(), which is finite for every rule that can be spelled */
 uint32_t pcoll_gate_max_lag(const struct pcoll_gate *gate);
+/** @return the distance between the rounds that wait for all ranks, or 0 if there are none */
+uint32_t pcoll_gate_sync_period(const struct pcoll_gate *gate);
 double pcoll_gate_grace_s(const struct pcoll_gate *gate);
 /** @return whether the rule's kind is sync */
 bool pcoll_gate_is_sync(const struct pcoll_gate *gate);

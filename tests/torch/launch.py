@@ -44,6 +44,14 @@ def assert_passed(output, check, ranks):
     assert output.count(f"passed {check}\n") == ranks, output
 
 
+def run_checks(script, ranks, directory):
+    """Run all checks of a script in one launch."""
+    code, output = launch(script, ranks, directory, *checks_of(script))
+    for check in checks_of(script):
+        assert_passed(output, check, ranks)
+    assert code == 0, output
+
+
 def pcollsim(*arguments, cwd):
     result = subprocess.run([Path(os.environ["PCS_BUILD"], "pcollsim"), *arguments], cwd=cwd,
                             capture_output=True, text=True)

@@ -266,11 +266,11 @@ def check_failures_inside_a_step_reach_all_ranks():
 
 
 def check_refusals_name_the_cure():
-    class FSDPModule(torch.nn.Module):
+    class FullyShardedDataParallel(torch.nn.Module):
         pass
 
     hooked, synchronized = wrap(network()), wrap(network(), broadcast_buffers=False)
-    pcoll_torch.record(hooked, "hooked").close()
+    recorder = pcoll_torch.record(hooked, "hooked")
     synchronized.module[1] = torch.nn.SyncBatchNorm(16)  # DDP itself rejects it on a CPU.
     groups = [dist.new_group([rank]) for rank in range(dist.get_world_size())]
     for model, rule, cure in [
@@ -281,7 +281,7 @@ def check_refusals_name_the_cure():
         (wrap(network(), process_group=groups[dist.get_rank()]), "solo", "over all ranks"),
         (hooked, "solo", "record=directory"),
         (network(), "solo", "expected a DistributedDataParallel"),
-        (FSDPModule(), "solo", "FSDP and HSDP"),
+        (FullyShardedDataParallel(), "solo", "its successor"),
         (wrap(network()), "local-sgd", "expected sync, solo, majority or quorum"),
         (wrap(network()), "solo" if dist.get_rank() else "majority", "the same rule"),
     ]:
@@ -289,6 +289,7 @@ def check_refusals_name_the_cure():
             pcoll_torch.attach(model, rule)
     with pytest.raises(ValueError, match="CUDA device"):
         pcoll_torch.attach(wrap(network()), "solo", backend="nccl")
+    recorder.close()
 
 
 def check_warns_only_if_nccl_is_left_unasked():

@@ -94,18 +94,6 @@ def check_join_records_only_real_steps():
     assert len(read_rows("join", dist.get_rank())) == 5 + dist.get_rank() - WARMUP
 
 
-def check_warns_only_of_the_users_collectives():
-    for logs in (False, True):
-        model = wrap(network(norm=torch.nn.BatchNorm1d), find_unused_parameters=not logs)
-        recorder = pcoll_torch.record(model, "logs")
-        with warnings.catch_warnings(record=True) as caught:
-            warnings.simplefilter("always")
-            train(model, 12, before=lambda step: logs and dist.all_reduce(torch.zeros(1)))
-        recorder.close()
-        count = sum("hides the stragglers" in str(each.message) for each in caught)
-        assert count == (logs and dist.get_rank() == 0)
-
-
 def check_only_a_recording_is_replaced():
     model = wrap(network())
     recorder = pcoll_torch.record(model, "again")

@@ -2,8 +2,10 @@
 import csv
 import faulthandler
 import itertools
+import json
 import os
 import sys
+import threading
 import time
 from pathlib import Path
 
@@ -24,6 +26,9 @@ def main(functions):
         rank = _fork(ranks)
         dist.init_process_group("gloo", store=dist.FileStore("rendezvous", ranks), rank=rank,
                                 world_size=ranks)
+        # The trainers read these, but find the group already connected.
+        os.environ.update(RANK=str(rank), LOCAL_RANK=str(rank), LOCAL_WORLD_SIZE=str(ranks),
+                          MASTER_ADDR="127.0.0.1", MASTER_PORT="0")
     for name in sys.argv[1:]:
         faulthandler.dump_traceback_later(int(os.environ.get("PCS_HANG_S", 400)), exit=True)
         functions[name]()
@@ -103,3 +108,34 @@ def assert_equal_on_all_ranks(tensor):
 def read_rows(directory, rank):
     with open(f"{directory}/rank-{rank}.csv") as file:
         return [{key: float(value) for key, value in row.items()} for row in csv.DictReader(file)]
+
+
+def read_manifest(directory):
+    lines = Path(directory, "recording.yaml").read_text().splitlines()
+    return {key: json.loads(value) for key, value in (line.split(": ", 1) for line in lines)}
+
+
+class Clock:
+    """Replaces the recorder's clock by one that only the test advances, so that times are exact."""
+
+    def __init__(self, patch):
+        self.now = 0
+        patch.setattr(time, "perf_counter", lambda: self.now)
+
+    def advance(self, seconds):
+        self.now += seconds
+
+
+class WaitingClock(Clock):
+    """Also advances while the main thread is inside one of torch.distributed's collectives."""
+
+    def __init__(self, patch, seconds):
+        super().__init__(patch)
+        work_type = torch._C._distributed_c10d.Work
+        wait = work_type.wait
+
+        def slow_wait(*arguments):
+            self.advance(seconds * (threading.current_thread() is threading.main_thread()))
+            return wait(*arguments)
+
+        patch.setattr(work_type, "wait", slow_wait)

@@ -39,6 +39,7 @@ def _load() -> ctypes.PyDLL:
         "create": (c_void_p, c_char_p, c_int, c_int, c_uint32, c_char_p),
         "destroy": (None, c_void_p),
         "max_lag": (c_uint32, c_void_p),
+        "sync_period": (c_uint32, c_void_p),
         "grace_s": (c_double, c_void_p),
         "is_sync": (c_bool, c_void_p),
         "holds_buckets": (c_bool, c_void_p),
@@ -70,6 +71,7 @@ class Gate:
             raise ValueError(f"rule {rule!r}: {message.value.decode(errors='replace')}")
         self.rank, self.ranks = rank, ranks
         self.max_lag: int = self._library.pcoll_gate_max_lag(self._handle)
+        self.sync_period: int = self._library.pcoll_gate_sync_period(self._handle)
         self.grace_s: float = self._library.pcoll_gate_grace_s(self._handle)
         self.is_sync: bool = self._library.pcoll_gate_is_sync(self._handle)
         self.holds_buckets: bool = self._library.pcoll_gate_holds_buckets(self._handle)

@@ -1,5 +1,6 @@
-"""attach(): a DDP communication hook that does not wait for stragglers."""
-import math
+"""A communication hook that does not wait for stragglers."""
+import contextlib
+import functools
 import secrets
 import sys
 import warnings
@@ -9,9 +10,13 @@ from typing import Iterator, NamedTuple, Optional
 import torch
 from torch.futures import Future
 
-from . import devices, hosts
-from . import preconditions as checks
-from .adapters import ddp
+from . import devices, hosts, preconditions
+from .adapters import c10d
+from .adapters.job import WARMUP_STEPS, Bucket, Job
+from .adapters.trainer import Loop
+from .collectives import Collectives
+from .discards import DiscardWatch
+from .exits import at_exit
 from .files import PathLike
 from .gate import Gate
 from .recorder import Recorder
@@ -22,78 +27,71 @@ from .rounds import Patience, Rounds
 _SWITCH_INTERVAL_S = 0.0005
 
 
-class _Slot(NamedTuple):
-    """The position of a parameter's gradient in the buckets."""
+class Request(NamedTuple):
+    """The arguments of attach()."""
 
-    parameter: torch.Tensor
-    bucket: int
-    offset: int
-    stride: tuple[int, ...]
+    rule: str
+    record: Optional[PathLike]
+    backend: Optional[str]
+    timeout_s: Optional[float]
 
 
-def attach(model: torch.nn.Module, rule: str, record: Optional[PathLike] = None, *,
-           backend: Optional[str] = None, timeout_s: Optional[float] = None) -> "PartialAllreduce":
-    """Average the gradients of a DDP model with a partial allreduce. Call this on all ranks.
-
-    Step t of every rank receives the sum of round t, so the replicas keep identical weights under
-    any optimizer. By default a gradient that misses its round is added to a later one.
-
-    Args:
-        model: a DistributedDataParallel model without a communication hook.
-        rule: as in `pcollsim compare`, for example "quorum 75% max_staleness=2".
-        record: a directory in which to record the run, for `pcollsim compare --measured`.
-        backend: "gloo", which is the default, or "nccl" for a path that has never run on a GPU.
-        timeout_s: how long a step waits for its round before it raises RuntimeError. By default
-            the timeout of the model's process group applies to each step of the slowest rank.
-    """
-    wrapper = ddp.unwrap(model)
-    if not isinstance(rule, str):
-        raise TypeError(f"rule {rule!r}: expected a string such as 'quorum 75%'")
-    if timeout_s is not None and not 0 < timeout_s < math.inf:
-        raise ValueError(f"timeout_s {timeout_s!r}: expected a positive number of seconds")
-    rule = " ".join(rule.split())
-    gate = Gate(rule, ddp.dist.get_rank(), ddp.dist.get_world_size(), ddp.WARMUP_STEPS)
-    backend = checks.choose_backend(wrapper, backend)
-    checks.check_model(wrapper, gate, backend)
-    device = devices.select({each.device for each in ddp.parameters(wrapper)})
-    if len(set(ddp.gather(wrapper, zlib.crc32(f"{rule} {backend} {record is None}".encode())))) > 1:
+def start_rule(request: Request, job: Job, loop: Loop) -> "PartialAllreduce":
+    """Check the job, connect its ranks and register the hook. This is collective."""
+    rule, record, backend, timeout_s = request
+    job.check_partial()
+    assert job.replicas
+    gate = Gate(rule, job.replicas.rank(), job.replicas.size(), WARMUP_STEPS)
+    backend = preconditions.choose_backend(job, backend)
+    preconditions.check_job(job, gate, backend)
+    device = devices.select({each.device for each in job.parameters()})
+    if len(set(job.team.gather(zlib.crc32(f"{rule} {backend} {record is None}".encode())))) > 1:
         raise ValueError("the ranks passed different arguments to attach(); give all of them the "
                          "same rule, backend and record")
-    checks.warn_about_rule(wrapper, gate, rule)
-    if backend == "nccl":
-        warnings.warn("partial rounds over NCCL have never run on a GPU, and any other NCCL call "
-                      "during a step can deadlock with them; log over a gloo group", stacklevel=2)
+    preconditions.warn_about_job(job, gate, rule, backend)
 
-    where = hosts.gather(wrapper)
+    where = hosts.gather(job.team)
     hosts.check_reachable(where)
-    patience = Patience(timeout_s or ddp.timeout_s(wrapper), is_per_step=timeout_s is None)
-
-    recorder = None if record is None else Recorder(wrapper, device, record, rule, backend)
-    name = f"pcoll-{ddp.gather(wrapper, secrets.randbits(63))[0]}"
-    rounds = Rounds(gate, device, name, backend, patience,
-                    [f"rank {rank} on {host.name}" for rank, host in enumerate(where)])
-    return PartialAllreduce(wrapper, device, gate, rounds, recorder)
+    patience = Patience(timeout_s or c10d.timeout_s(*job.team), is_per_step=timeout_s is None)
+    members = c10d.members(job.replicas)
+    name = f"pcoll-{job.team.gather(secrets.randbits(63))[members[0]]}"
+    with contextlib.ExitStack() as on_error:
+        on_error.callback(job.changes.restore)
+        collectives = Collectives(job, loop)
+        recorder = None
+        if record is not None:
+            recorder = Recorder(job, device, collectives, record,
+                                {"rule": rule, "backend": backend, "trainer": loop.trainer})
+            on_error.callback(recorder.close)
+        rounds = Rounds(gate, device, name, backend, patience,
+                        [f"rank {rank} on {where[rank].name}" for rank in members])
+        on_error.callback(rounds.close)
+        watch = preconditions.LoopWatch(job.team.rank == 0, gate, backend)
+        partial = PartialAllreduce(job, device, gate, rounds, collectives, watch, recorder)
+        on_error.pop_all()
+    return partial
 
 
 class PartialAllreduce:
     """The handle that attach() returns. A loop with equal steps on all ranks can ignore it."""
 
-    def __init__(self, model: ddp.Model, device: devices.Device, gate: Gate, rounds: Rounds,
+    def __init__(self, job: Job, device: devices.Device, gate: Gate, rounds: Rounds,
+                 collectives: Collectives, watch: preconditions.LoopWatch,
                  recorder: Optional[Recorder]) -> None:
-        self._model, self._device, self._gate, self._rounds = model, device, gate, rounds
-        self._recorder = recorder
-        self._warmup_left = ddp.WARMUP_STEPS
-        self._slots: list[_Slot] = []
+        self._job, self._device, self._gate, self._rounds = job, device, gate, rounds
+        self._collectives, self._watch, self._recorder = collectives, watch, recorder
+        self._discards = DiscardWatch(job) if gate.max_lag > 0 else None
+        self._warmup_left = WARMUP_STEPS
         self._futures: list[Future[torch.Tensor]] = []
         self._held: list[torch.Tensor] = []  # buckets that are ready but not yet contributed
         self._call: Optional[Call] = None
         self._is_resting = self._is_closed = False
-        self._watch = checks.CollectiveWatch(
-            model, "Waiting for it removes the gain of the rule, and gradients are still late. "
-            "Run it only `if partial.waited_for_all:`, where partial is the result of attach().")
-        ddp.register_hook(model, self._on_bucket)
+        self._follows_full_round = True
+        self._is_period_missing = gate.max_lag > 0 and gate.sync_period == 0
+        job.register_hook(self._on_bucket, collectives, is_partial=True)
+        job.changes.on_restore(functools.partial(sys.setswitchinterval, sys.getswitchinterval()))
         sys.setswitchinterval(min(sys.getswitchinterval(), _SWITCH_INTERVAL_S))
-        self._close_once = ddp.at_exit(self._release)
+        self._leave_once = at_exit(self._leave)
 
     @property
     def waited_for_all(self) -> bool:
@@ -101,7 +99,12 @@ class PartialAllreduce:
 
         A collective of your own, for logging or a checkpoint, costs no waiting after such a step.
         """
-        return self._call is None or self._gate.waits_for_all(self._call.round)
+        if self._is_period_missing:
+            self._is_period_missing = False
+            warnings.warn(f"waited_for_all is never true after the first {WARMUP_STEPS} steps, "
+                          "because the rule has no sync_period, so the code that it guards will "
+                          "not run; add a setting such as sync_period=32", stacklevel=2)
+        return self._has_waited_for_all()
 
     @property
     def max_queued(self) -> int:
@@ -119,81 +122,91 @@ class PartialAllreduce:
         """
         self._check_usable()
         if self._warmup_left:
-            ddp.join_bucket_rebuild(self._model)
+            self._job.rest_in_warmup()
             self._check_even_warmup(is_resting=True)
             return iter(())
-        if cause := checks.find_own_collective(self._model):  # attach() allows these under sync.
+        if cause := self._job.find_own_collective():  # attach() allows these under sync.
             warnings.warn(f"rest() will hang if the inputs are uneven: {cause}", stacklevel=2)
         self._is_resting = True
         return self._apply_remaining_sums()
 
     def close(self) -> None:
-        """Stop the threads and complete the recording. This also happens at exit."""
-        self._close_once()
+        """Stop the threads, complete the recording, and let the model wait for all ranks again.
 
-    def _release(self) -> None:
+        This also happens at exit.
+        """
+        self._leave_once()
+        self._job.changes.restore()
+
+    def _leave(self) -> None:
         self._is_closed = True
         self._rounds.close()
         if self._recorder:
-            self._recorder.close()
+            self._recorder.stop()
+
+    def _has_waited_for_all(self) -> bool:
+        return self._call is None or self._gate.waits_for_all(self._call.round)
 
     def _apply_remaining_sums(self) -> Iterator[None]:
-        start = self._device.mark()
-        for buckets in self._rounds.rest():
-            for parameter, bucket, offset, stride in self._slots:
-                parameter.grad = buckets[bucket].as_strided(parameter.shape, stride, offset)
-            yield
-            for slot in self._slots:
-                slot.parameter.grad = None
+        if self._discards:
+            self._discards.forget()
+        with self._collectives.for_gradient():
+            yield from self._job.apply_sums(self._rounds.rest())
         self._is_resting, self._call = False, None
-        if self._recorder:
-            self._recorder.count_as_waiting(start)
 
     def _check_usable(self) -> None:
         if self._is_closed:
-            raise RuntimeError("the partial allreduce is closed; wrap the module in a new DDP")
+            raise RuntimeError("the partial allreduce is closed, or an earlier step has failed")
         if self._is_resting:
             raise RuntimeError("rest() was not iterated to its end; write "
                                "`for _ in partial.rest(): optimizer.step()`")
-        if ddp.uses_join(self._model):
+        if self._job.uses_join():
             raise RuntimeError("Join does not work with a partial allreduce; for uneven inputs "
                                "end with `for _ in partial.rest(): optimizer.step()`")
 
     def _check_even_warmup(self, is_resting: bool) -> None:
         if self._rounds.count_ranks(is_resting) not in (0, self._gate.ranks):
-            raise RuntimeError(f"every rank must make the first {ddp.WARMUP_STEPS} steps, in which "
+            raise RuntimeError(f"every rank must make the first {WARMUP_STEPS} steps, in which "
                                "DDP arranges its buckets, but only some ranks have called rest()")
 
-    def _on_bucket(self, bucket: ddp.Bucket) -> Future[torch.Tensor]:
+    def _on_bucket(self, bucket: Bucket) -> Future[torch.Tensor]:
         try:
             self._check_usable()
+            if bucket.index() == 0:
+                self._check_loop()
             reduce = self._warm_up if self._warmup_left else self._reduce
-            if not self._recorder:
-                return reduce(bucket)
-            future = self._recorder.time_bucket(bucket, reduce)
+            with self._collectives.reducing():
+                future = (self._recorder.time_bucket(bucket, reduce) if self._recorder
+                          else reduce(bucket))
             if bucket.is_last():
-                self._recorder.end_step(self._call)
+                self._end_step()
             return future
         except BaseException:
-            self.close()  # The other ranks must learn of the failure even if the loop catches it.
+            self._leave_once()  # The other ranks must learn of it even if the loop catches it.
             raise
 
-    def _warm_up(self, bucket: ddp.Bucket) -> Future[torch.Tensor]:
+    def _check_loop(self) -> None:
+        self._follows_full_round = self._has_waited_for_all()
+        if self._discards:
+            self._discards.check()
+
+    def _end_step(self) -> None:
+        calls = self._collectives.end_step()
+        self._watch.check_step(calls, self._follows_full_round)
+        if self._recorder:
+            self._recorder.end_step(self._call, calls.joining)
+
+    def _warm_up(self, bucket: Bucket) -> Future[torch.Tensor]:
         """Run a plain allreduce and learn the layout of the buckets."""
         if bucket.index() == 0:
             self._check_even_warmup(is_resting=False)
-            self._slots, self._rounds.layout = [], []
+            self._rounds.layout = []
         self._rounds.layout.append((bucket.buffer().numel(), bucket.buffer().dtype))
-        offset = 0
-        for parameter in bucket.parameters():
-            if parameter.grad is not None:  # An unused parameter gets no gradient in rest() either.
-                stride = tuple(parameter.grad.stride())
-                self._slots.append(_Slot(parameter, bucket.index(), offset, stride))
-            offset += parameter.numel()
+        self._job.learn_bucket(bucket)
         self._warmup_left -= bucket.is_last()
-        return ddp.allreduce(self._model, bucket)
+        return self._job.allreduce(bucket)
 
-    def _reduce(self, bucket: ddp.Bucket) -> Future[torch.Tensor]:
+    def _reduce(self, bucket: Bucket) -> Future[torch.Tensor]:
         buffer, index = bucket.buffer().detach(), bucket.index()
         if (index != len(self._futures)
                 or self._rounds.layout[index] != (buffer.numel(), buffer.dtype)):
@@ -208,10 +221,11 @@ class PartialAllreduce:
         future = self._device.future()
         self._futures.append(future)
         if bucket.is_last():
-            if self._gate.max_lag > 0:
-                self._watch.check_step()
             # DDP would wait next anyway. Waiting here lets errors and Ctrl-C reach backward().
-            for waiting, result in zip(self._futures, self._rounds.finish_step()):
+            sums = self._rounds.finish_step()
+            if self._discards:
+                self._discards.note_sum(sums)
+            for waiting, result in zip(self._futures, sums):
                 waiting.set_result(result)
             self._futures = []
         return future

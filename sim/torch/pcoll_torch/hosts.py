@@ -5,7 +5,7 @@ import socket
 from pathlib import Path
 from typing import NamedTuple
 
-from .adapters import ddp
+from .adapters.c10d import Team
 
 INTERFACE_HINT = ("set GLOO_SOCKET_IFNAME to the network interface that joins the hosts, as in "
                   "GLOO_SOCKET_IFNAME=eth0, on every rank")
@@ -19,11 +19,11 @@ class Host(NamedTuple):
     announces_loopback: bool
 
 
-def gather(model: ddp.Model) -> list[Host]:
+def gather(team: Team) -> list[Host]:
     """Return the host of every rank. This is collective."""
     name = socket.gethostname()
     own = Host(name, _identify_network() or name, _announces_loopback(name))
-    return [Host(*each) for each in ddp.gather_json(model, own)]
+    return [Host(*each) for each in team.gather_json(own)]
 
 
 def count(hosts: list[Host]) -> int:

@@ -6,7 +6,7 @@ import os
 import re
 from dataclasses import dataclass
 from pathlib import Path
-from typing import IO, Optional, Sequence
+from typing import IO, NamedTuple, Optional, Sequence
 
 from .files import check_replaceable, write_atomically
 
@@ -18,7 +18,7 @@ RUN_IDS = range(10**8, 10**9)  # A spreadsheet keeps all digits of such a number
 _BUCKETS = "buckets.csv"
 _BUCKETS_HEADER = "name,elements,ready\n"
 _FIRST_COLUMNS = "rank,step,compute_s,wait_s,round,taken_round"
-_STEPS_HEADER = f"{_FIRST_COLUMNS},first_bucket_s,run\n"
+_STEPS_HEADER = f"{_FIRST_COLUMNS},first_bucket_s,run,synchronized,replica_wait_s,collective_s\n"
 
 
 @dataclass
@@ -29,8 +29,39 @@ class Call:
     taken_round: Optional[int] = None
 
 
+class Row(NamedTuple):
+    """A step of one rank. The fields are the columns of the same names."""
+
+    step: int
+    compute_s: float
+    wait_s: float
+    round: int
+    taken_round: int
+    first_bucket_s: float
+    synchronized: bool
+    replica_wait_s: float
+    collective_s: float
+
+
+def spell_layout(replica_of: list[int]) -> Optional[str]:
+    """Return the value of --layout that puts each rank into its replica, if there is one."""
+    ranks, replicas = range(len(replica_of)), max(replica_of) + 1
+    shards = len(replica_of) // replicas
+    if replica_of == [rank // shards for rank in ranks]:
+        return f"dp={replicas}" + (f",shard={shards}" if shards > 1 else "")
+    if replica_of == [rank % replicas for rank in ranks]:
+        return f"shard={shards},dp={replicas}"
+    return None
+
+
 def steps_path(directory: Path, rank: int) -> Path:
     return directory / f"rank-{rank}.csv"
+
+
+def _to_yaml(value: object) -> str:
+    """YAML reads JSON, except for the pairs of escapes that JSON uses for rare characters."""
+    text = json.dumps(value, ensure_ascii=False)
+    return "".join(each if each.isprintable() else "?" for each in text)
 
 
 def _lock(file: IO[bytes], mode: int) -> None:
@@ -82,13 +113,14 @@ class Writer:
         os.register_at_fork(after_in_child=self._file.close)
         self._file.write(_STEPS_HEADER.encode())
 
-    def write_step(self, step: int, compute_s: float, wait_s: float, own_round: int,
-                   taken_round: int, first_bucket_s: float) -> None:
-        self._file.write(f"{self._rank},{step},{compute_s:.6f},{wait_s:.6f},{own_round},"
-                         f"{taken_round},{first_bucket_s:.6f},{self._run}\n".encode())
+    def write_step(self, row: Row) -> None:
+        self._file.write(f"{self._rank},{row.step},{row.compute_s:.6f},{row.wait_s:.6f},"
+                         f"{row.round},{row.taken_round},{row.first_bucket_s:.6f},{self._run},"
+                         f"{row.synchronized:d},{row.replica_wait_s:.6f},"
+                         f"{row.collective_s:.6f}\n".encode())
 
     def write_manifest(self, values: dict[str, object]) -> None:
-        lines = [f"{key}: {json.dumps(value)}\n" for key, value in values.items()]
+        lines = [f"{key}: {_to_yaml(value)}\n" for key, value in values.items()]
         write_atomically(self._directory / MANIFEST,
                          f"format: {FORMAT}\n{''.join(lines)}run: {self._run}\n")
 

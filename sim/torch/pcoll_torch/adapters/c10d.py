@@ -1,5 +1,6 @@
 """The adapter of torch.distributed's process groups."""
-from typing import Any
+import json
+from typing import Any, NamedTuple
 
 import torch
 import torch.distributed
@@ -43,3 +44,34 @@ def timeout_s(group: Group, device: torch.device) -> float:
         return float(group.options._timeout.total_seconds())
     except (AttributeError, RuntimeError):
         return _USUAL_TIMEOUT_S
+
+
+class Team(NamedTuple):
+    """The ranks that call record() or attach() together. Its exchanges are collective."""
+
+    group: Group
+    device: torch.device
+
+    @property
+    def rank(self) -> int:
+        return int(self.group.rank())
+
+    @property
+    def size(self) -> int:
+        return int(self.group.size())
+
+    def gather(self, value: int) -> list[int]:
+        """Return the `value` of every rank."""
+        return [each[0] for each in self._gather([value], torch.int64)]
+
+    def gather_json(self, value: Any) -> list[Any]:
+        """Return the `value` of every rank, as JSON carries it."""
+        text = json.dumps(value).encode()
+        padded = list(text.ljust(max(self.gather(len(text)))))
+        return [json.loads(bytes(each)) for each in self._gather(padded, torch.uint8)]
+
+    def _gather(self, values: list[int], dtype: torch.dtype) -> list[list[int]]:
+        own = torch.tensor(values, dtype=dtype, device=self.device)
+        results = [torch.empty_like(own) for _ in range(self.size)]
+        dist.all_gather(results, own, group=self.group)
+        return [each.tolist() for each in results]

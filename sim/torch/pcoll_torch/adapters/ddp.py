@@ -1,131 +1,36 @@
-"""Access to DistributedDataParallel. All uses of its private attributes are in this file."""
+"""The adapter of DistributedDataParallel."""
 import atexit
+import contextlib
 import functools
+import gc
 import itertools
-import json
-import multiprocessing.util
 import time
-from typing import Any, Callable, Optional
+from typing import Any, Callable, Iterator, NamedTuple, Optional
 
 import torch
-import torch.distributed
 from torch.futures import Future
 from torch.nn.parallel import DistributedDataParallel
 
-# PyTorch's annotations for these are incomplete and differ between the supported versions.
-dist: Any = torch.distributed
+from . import autograd
+from .c10d import Team, dist
+from .job import Bucket, Buckets, Job, Reduce, Waits
+from .private import Changes, require
+
+# PyTorch's annotations of the class are incomplete and differ between the supported versions.
 Model = Any
-Bucket = Any
 
-Reduce = Callable[[Bucket], Future[torch.Tensor]]
-
-# DDP rebuilds its buckets before the second step, or before the third with static_graph.
-WARMUP_STEPS = 3
-_USUAL_TIMEOUT_S = 1800
+# The names under which a recording lists DDP's own collectives.
+BUFFER_BROADCAST = "DDP's broadcast_buffers"
+UNUSED_SEARCH = "DDP's find_unused_parameters"
 
 
-def unwrap(model: torch.nn.Module) -> Model:
-    """Return the DDP wrapper, which may be inside the result of torch.compile()."""
-    inner: Any = getattr(model, "_orig_mod", model)
-    if any(base.__name__ in ("FullyShardedDataParallel", "FSDPModule")
-           for base in type(inner).__mro__):
-        raise TypeError("FSDP and HSDP are not supported, because their all-gathers make the ranks "
-                        "wait in every step; use DistributedDataParallel")
-    if not isinstance(inner, DistributedDataParallel):
-        raise TypeError(f"expected a DistributedDataParallel model, got {type(inner).__name__}; "
-                        "call this after `model = DistributedDataParallel(model)`")
-    _check_hook_is_usable(inner)
-    return inner
+class _Slot(NamedTuple):
+    """The position of a parameter's gradient in the buckets."""
 
-
-def _check_hook_is_usable(model: Model) -> None:
-    if getattr(model, "_use_python_reducer", False):
-        raise ValueError("the Python reducer does not reduce buckets; set "
-                         "torch._dynamo.config.optimize_ddp = True")
-    if getattr(model, "_delay_all_reduce_params", None):
-        raise ValueError("delay_all_reduce_named_params bypasses communication hooks; remove it")
-    if model._get_ddp_logging_data().get("comm_hook"):
-        raise ValueError("the model already has a communication hook, and DDP takes only one; use "
-                         "record(model, directory, hook=...) to record your own hook, or "
-                         "attach(model, rule, record=directory) to record a rule")
-
-
-def parameters(model: Model) -> list[torch.Tensor]:
-    """Return the parameters whose gradients DDP reduces."""
-    return [parameter for name, parameter in model.module.named_parameters()
-            if parameter.requires_grad and name not in model.parameters_to_ignore]
-
-
-def broadcasts_buffers(model: Model) -> bool:
-    return bool(model.broadcast_buffers and model.modules_buffers)
-
-
-def searches_unused_parameters(model: Model) -> bool:
-    return bool(model.find_unused_parameters and not model.static_graph)
-
-
-def uses_join(model: Model) -> bool:
-    return bool(model._join_config.enable)
-
-
-def join_bucket_rebuild(model: Model) -> None:
-    """Take part in the broadcast with which other ranks may begin their next forward pass."""
-    model.reducer._rebuild_buckets()
-
-
-def count_collectives(model: Model) -> int:
-    """Return how many operations the model's group has run, or 0 if it does not count them."""
-    try:
-        return int(model.process_group._get_sequence_number_for_group())
-    except (AttributeError, RuntimeError):
-        return 0
-
-
-def backend(model: Model) -> str:
-    """Return the backend that reduces the model's gradients without a hook."""
-    name = str(dist.get_backend(model.process_group)).lower()
-    if name == "undefined":  # init_process_group() without a backend
-        name = "cpu:gloo,cuda:nccl"
-    by_device = dict(part.split(":", 1) for part in name.split(",") if ":" in part)
-    return by_device.get(model.device.type, name)
-
-
-def timeout_s(model: Model) -> float:
-    """Return the timeout of the model's group, or PyTorch's default if the group hides it."""
-    group = model.process_group
-    try:
-        if hasattr(group, "_get_backend"):
-            group = group._get_backend(model.device)
-        group = getattr(group, "wrapped_pg", group)  # TORCH_DISTRIBUTED_DEBUG=DETAIL wraps it.
-        return float(group.options._timeout.total_seconds())
-    except (AttributeError, RuntimeError):
-        return _USUAL_TIMEOUT_S
-
-
-def gather(model: Model, value: int) -> list[int]:
-    """Return the `value` of every rank. This is collective."""
-    own = torch.tensor([value], dtype=torch.int64, device=model.device)
-    values = [torch.empty_like(own) for _ in range(model.process_group.size())]
-    dist.all_gather(values, own, group=model.process_group)
-    return [int(each) for each in values]
-
-
-def gather_json(model: Model, value: Any) -> list[Any]:
-    """Return the `value` of every rank, as JSON carries it. This is collective."""
-    text = json.dumps(value).encode()
-    own = torch.tensor(list(text.ljust(max(gather(model, len(text))))), dtype=torch.uint8,
-                       device=model.device)
-    texts = [torch.empty_like(own) for _ in range(model.process_group.size())]
-    dist.all_gather(texts, own, group=model.process_group)
-    return [json.loads(bytes(each.tolist())) for each in texts]
-
-
-def allreduce(model: Model, bucket: Bucket) -> Future[torch.Tensor]:
-    """Average a bucket with the arithmetic that DDP uses when it has no hook."""
-    group = model.process_group
-    work = group.allreduce([bucket.buffer().mul_(1 / group.size())])
-    result: Future[torch.Tensor] = work.get_future().then(lambda done: done.value()[0])
-    return result
+    parameter: torch.Tensor
+    bucket: int
+    offset: int
+    stride: tuple[int, ...]
 
 
 class _Link:
@@ -133,10 +38,164 @@ class _Link:
 
     def __init__(self, callback: Optional[Callable[[Any], Any]] = None) -> None:
         self.callback = callback
+        self.is_partial = self.is_free = False
 
     def __reduce__(self) -> tuple[Any, ...]:
         return _Link, ()
 
+
+class DdpJob(Job):
+    """A DistributedDataParallel model."""
+
+    kind = "ddp"
+
+    def __init__(self, model: Model) -> None:
+        super().__init__()
+        _check_hook_is_usable(model)
+        self._model = model
+        self._slots: list[_Slot] = []
+        self.team = Team(model.process_group, model.device)
+        self.replicas = model.process_group
+        self.has_subgroups = self.team.size != dist.get_world_size()
+        self.after_close: Optional[Reduce] = None  # the user's own hook
+
+    def parameters(self) -> list[torch.Tensor]:
+        return _parameters(self._model)
+
+    def size_in_bytes(self, bucket: Bucket) -> int:
+        tensor = bucket.buffer()
+        if tensor.is_sparse:  # values() refuses a tensor that is not coalesced.
+            tensor = require(tensor, "_values", "measure a sparse gradient")()
+        return int(tensor.numel() * tensor.element_size())
+
+    def allreduce(self, bucket: Bucket) -> Future[torch.Tensor]:
+        group = self._model.process_group
+        work = group.allreduce([bucket.buffer().mul_(1 / group.size())])
+        result: Future[torch.Tensor] = work.get_future().then(lambda done: done.value()[0])
+        return result
+
+    def uses_join(self) -> bool:
+        return bool(require(self._model, "_join_config.enable", "see whether Join is in use"))
+
+    def register_hook(self, reduce: Reduce, waits: Waits, is_partial: bool) -> None:
+        model, steps = self._model, itertools.count()
+        _time_buffer_broadcast(model, BUFFER_BROADCAST, waits, self.changes)
+
+        def on_bucket(bucket: Bucket) -> Future[torch.Tensor]:
+            if bucket.index() == 0 and _searches_unused_parameters(model):
+                with waits.in_collective(UNUSED_SEARCH):
+                    pass  # DDP waits for it together with the last bucket.
+            if bucket.is_last() and next(steps) == 1:  # All models of the loop exist by now.
+                _time_other_models(model, waits, self.changes)
+            return reduce(bucket)
+
+        link = getattr(model, "pcoll_link", None)
+        if link is None or not link.is_free:
+            link = model.pcoll_link = _Link()
+            model.register_comm_hook(link, _pcoll_hook)
+        link.callback = _renumber(model, on_bucket)
+        link.is_partial, link.is_free = is_partial, False
+        self.changes.on_restore(functools.partial(self._release, link))
+        atexit.unregister(_yield_to_backend_threads)
+        atexit.register(_yield_to_backend_threads)
+
+    def _release(self, link: _Link) -> None:
+        """DDP cannot remove a hook, so it now does what DDP would do without pcoll_torch."""
+        link.callback = self.after_close or self.allreduce
+        link.is_partial, link.is_free = False, self.after_close is None
+
+    def check_partial(self) -> None:
+        if self.has_subgroups:
+            raise ValueError("DDP runs on a subgroup, as with pipeline or tensor parallelism, and "
+                             "the parts of a replica would disagree on which gradients are late; "
+                             "use DDP over all ranks")
+        embeddings = (torch.nn.Embedding, torch.nn.EmbeddingBag)
+        if any(isinstance(module, embeddings) and module.sparse and module.weight.requires_grad
+               for module in self._model.modules()):
+            raise ValueError("sparse gradients are not supported; create embeddings with "
+                             "sparse=False")
+
+    def find_own_collective(self) -> Optional[str]:
+        model = self._model
+        if any(isinstance(module, torch.nn.SyncBatchNorm) for module in model.modules()):
+            return "SyncBatchNorm waits for all ranks in every step; use BatchNorm or GroupNorm"
+        if _broadcasts_buffers(model):
+            has_new_name = hasattr(model, "forward_sync_buffers")
+            return ("DDP broadcasts the model's buffers in every forward pass, which makes the "
+                    "ranks wait for each other; give DDP broadcast_buffers=False"
+                    + (" or its successor forward_sync_buffers=False" if has_new_name else ""))
+        if _searches_unused_parameters(model):
+            return ("with find_unused_parameters=True every backward pass waits for all ranks; set "
+                    "it to False, and pass static_graph=True if the same parameters are always "
+                    "unused")
+        return None
+
+    def watch_passes(self, callback: Callable[[], None], changes: Changes) -> None:
+        _hook_parameters(self._model, callback, changes)
+
+    def learn_bucket(self, bucket: Bucket) -> None:
+        if bucket.index() == 0:
+            self._slots = []
+        offset = 0
+        for parameter in bucket.parameters():
+            if parameter.grad is not None:  # An unused parameter gets no gradient in rest() either.
+                stride = tuple(parameter.grad.stride())
+                self._slots.append(_Slot(parameter, bucket.index(), offset, stride))
+            offset += parameter.numel()
+
+    def rest_in_warmup(self) -> None:
+        require(self._model, "reducer._rebuild_buckets", "join DDP's broadcast of its buckets")()
+
+    def apply_sums(self, sums: Iterator[Buckets]) -> Iterator[None]:
+        for buckets in sums:
+            for parameter, bucket, offset, stride in self._slots:
+                parameter.grad = buckets[bucket].as_strided(parameter.shape, stride, offset)
+            yield
+            for slot in self._slots:
+                slot.parameter.grad = None
+
+
+def stop_buffer_broadcast(model: Any, changes: Changes) -> None:
+    """Turn the broadcast off in a trainer's DDP model, which has already copied the buffers."""
+    model = autograd.uncompiled(model)
+    if isinstance(model, DistributedDataParallel) and _broadcasts_buffers(model):
+        model.broadcast_buffers = False
+        changes.on_restore(lambda: setattr(model, "broadcast_buffers", True))
+
+
+def _check_hook_is_usable(model: Model) -> None:
+    # Versions that lack these two attributes also lack the features.
+    if getattr(model, "_use_python_reducer", False):
+        raise ValueError("the Python reducer does not reduce buckets; set "
+                         "torch._dynamo.config.optimize_ddp = True")
+    if getattr(model, "_delay_all_reduce_params", None):
+        raise ValueError("delay_all_reduce_named_params bypasses communication hooks; remove it")
+    settings = require(model, "_get_ddp_logging_data", "find another communication hook")()
+    if settings.get("comm_hook") and not getattr(model, "pcoll_link", _Link()).is_free:
+        raise ValueError("the model already has a communication hook, and DDP takes only one; use "
+                         "record(model, directory, hook=...) to record your own hook, or "
+                         "attach(model, rule, record=directory) to record a rule")
+
+
+def _parameters(model: Model) -> list[torch.Tensor]:
+    return [parameter for name, parameter in model.module.named_parameters()
+            if parameter.requires_grad and name not in model.parameters_to_ignore]
+
+
+def _hook_parameters(model: Model, callback: Callable[[], None], changes: Changes) -> None:
+    for parameter in _parameters(model):
+        changes.on_restore(parameter.register_hook(lambda gradient: callback()).remove)
+
+
+def _broadcasts_buffers(model: Model) -> bool:
+    return bool(model.broadcast_buffers and model.modules_buffers)
+
+
+def _searches_unused_parameters(model: Model) -> bool:
+    return bool(model.find_unused_parameters and not model.static_graph)
+
+
+# ---- the communication hook ---------------------------------------------------------------------
 
 def _pcoll_hook(link: _Link, bucket: Bucket) -> Any:
     assert link.callback
@@ -157,9 +216,9 @@ class _RenumberedBucket:
         return getattr(self._bucket, name)
 
 
-def register_hook(model: Model, reduce: Reduce) -> None:
-    # In the first step with static_graph, DDP gives every bucket the index 0.
-    elements_left = sum(each.numel() for each in parameters(model)) if model.static_graph else 0
+def _renumber(model: Model, reduce: Reduce) -> Reduce:
+    """In the first step with static_graph, DDP gives every bucket the index 0."""
+    elements_left = sum(each.numel() for each in _parameters(model)) if model.static_graph else 0
     indices = itertools.count()
 
     def on_bucket(bucket: Bucket) -> Future[torch.Tensor]:
@@ -169,9 +228,7 @@ def register_hook(model: Model, reduce: Reduce) -> None:
             bucket = _RenumberedBucket(bucket, next(indices), elements_left <= 0)
         return reduce(bucket)
 
-    model.register_comm_hook(_Link(on_bucket), _pcoll_hook)
-    atexit.unregister(_yield_to_backend_threads)
-    atexit.register(_yield_to_backend_threads)
+    return on_bucket
 
 
 def _yield_to_backend_threads() -> None:
@@ -183,6 +240,8 @@ def _yield_to_backend_threads() -> None:
     time.sleep(0.2)
 
 
+# ---- collectives that DDP starts in C++, where they cannot be intercepted -----------------------
+
 def _sync_buffers(model: Model, link: _Link) -> None:
     broadcast = functools.partial(type(model)._sync_buffers, model)
     if link.callback:
@@ -191,19 +250,54 @@ def _sync_buffers(model: Model, link: _Link) -> None:
         broadcast()
 
 
-def wrap_buffer_broadcast(model: Model, wrapper: Callable[[Callable[[], None]], None]) -> None:
-    """Make each forward pass call wrapper(broadcast) in place of the broadcast of its buffers."""
-    # torch.compile() would trace the wrapper and warn about its clock.
-    keep_eager = getattr(torch, "_disable_dynamo", lambda function: function)
-    link = _Link(keep_eager(lambda broadcast: wrapper(broadcast)))  # It rejects bound methods.
-    model._sync_buffers = functools.partial(_sync_buffers, model, link)
+def _time_buffer_broadcast(model: Model, site: str, waits: Waits, changes: Changes) -> None:
+    def run_timed(broadcast: Callable[[], None]) -> None:
+        with waits.in_collective(site):
+            broadcast()
+
+    if _broadcasts_buffers(model):
+        require(model, "_sync_buffers", "time DDP's broadcast of buffers")
+        link = _Link(autograd.keep_eager(run_timed))
+        changes.set(model, "_sync_buffers", functools.partial(_sync_buffers, model, link))
 
 
-def at_exit(action: Callable[[], None]) -> Callable[[], Any]:
-    """Run `action` once: when the result is called, or else when this process exits.
+def _time_other_models(model: Model, waits: Waits, changes: Changes) -> None:
+    """PyTorch keeps no list of DDP models, so this asks the garbage collector."""
+    classes = [DistributedDataParallel]
+    for each in classes:
+        classes += each.__subclasses__()
+    for other in gc.get_referrers(*classes):
+        if (type(other) in classes and other is not model and "reducer" in vars(other)
+                and other.process_group.size() > 1):
+            _time_other_model(other, waits, changes)
 
-    Unlike atexit, this works in a rank that multiprocessing has forked, and does nothing in the
-    rank's own children, such as data loader workers.
-    """
-    finalize: Callable[[], Any] = multiprocessing.util.Finalize(None, action, exitpriority=0)
-    return finalize
+
+def _after_forward(link: _Link, model: Model, *arguments: Any) -> None:
+    if link.callback:
+        link.callback(model)
+
+
+def _time_other_model(model: Model, waits: Waits, changes: Changes) -> None:
+    """DDP waits for its sums in a callback at the end of the backward pass; surround that."""
+    name = f"another DDP model ({type(model.module).__name__})"
+    waiting, will_reduce = contextlib.ExitStack(), False
+
+    def on_forward(model: Model) -> None:
+        nonlocal will_reduce
+        will_reduce |= (torch.is_grad_enabled() and model.require_backward_grad_sync
+                        and not getattr(model, "pcoll_link", _Link()).is_partial)
+
+    def on_gradient() -> None:
+        nonlocal will_reduce
+        if will_reduce:
+            will_reduce = False
+            autograd.after_backward(begin_waiting)
+
+    def begin_waiting() -> None:
+        waiting.enter_context(waits.in_collective(f"the allreduce of {name}"))
+        autograd.after_backward(waiting.close)
+
+    hook = functools.partial(_after_forward, _Link(autograd.keep_eager(on_forward)))
+    changes.on_restore(model.register_forward_hook(hook).remove)
+    _hook_parameters(model, on_gradient, changes)
+    _time_buffer_broadcast(model, f"broadcast_buffers of {name}", waits, changes)

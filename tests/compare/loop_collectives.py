@@ -59,9 +59,10 @@ class Loop(Case):
 
     def test_no_rank_runs_ahead_of_a_stall_that_precedes_the_collective(self):
         saves = range(3, 160, 10)
-        times = [[0.3 + 2 * (step in saves and rank == step // 10 % 4) + 0.001 * rank
+        times = [[0.3 + 2 * (step - rank in saves and rank < 2) + 0.001 * rank
                   for rank in range(4)] for step in ALWAYS]
-        self.compare(write_loop("times", times, saves, early_s=lambda seconds: seconds - 0.3),
+        joins = range(3, 160, 5)  # They separate the stalls of rank 0 from those of rank 1.
+        self.compare(write_loop("times", times, joins, early_s=lambda seconds: seconds - 0.3),
                      "--rules", "solo")
         self.assertAlmostEqual(self.figure("solo"), 0, delta=0.01)
 

@@ -1,3 +1,5 @@
 # The CUDA path on a stand-in, and the self-check.
-pcs_add_torch_test(gpu)
-pcs_add_torch_test(gpu CURRENT)
+foreach(area gpu check)
+  pcs_add_torch_test(${area})
+  pcs_add_torch_test(${area} CURRENT)
+endforeach()

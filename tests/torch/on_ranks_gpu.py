@@ -121,13 +121,13 @@ def check_each_gradient_is_applied_once():
 
 
 def check_the_host_runs_ahead_of_the_backward_pass():
-    job, releases = Job("sync"), []
-    for _ in range(2):
-        job.step(lambda: releases.append(job.stream.hold()))  # A host that waits would hang here.
-        end = stand_in_cuda.Event().record()
-        assert not end.query()
-        releases.pop()()
-    assert job.finish() == 0
+    for rule in ("sync", "solo grace=1000s"):
+        job, releases = Job(rule), []
+        for _ in range(2):
+            job.step(lambda: releases.append(job.stream.hold()))  # A host that waits would hang.
+            assert not stand_in_cuda.Event().record().query()
+            releases.pop()()
+        assert job.finish() == 0
 
 
 def step_ahead_of_the_sum(job):

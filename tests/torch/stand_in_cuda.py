@@ -1,8 +1,8 @@
 """A stand-in for CUDA's streams and events, on which the unchanged class _Cuda runs.
 
 A stream is a thread with a queue, and the tensors of floating-point type count as device memory.
-The usual operations that write into such a tensor are queued on the current stream. Any other
-operation that reads one waits for that stream first, as item() does on a GPU.
+The operations on them that a step needs are queued on the current stream. Any other operation that
+reads one waits for that stream first, as item() does on a GPU.
 
 The caching allocator and the stream handling of CUDA futures have no counterpart here.
 """
@@ -21,6 +21,7 @@ from torch.utils._pytree import tree_flatten, tree_map
 from pcoll_torch import devices
 
 _QUEUED = {"add", "add_", "copy_", "div", "div_", "fill_", "mm", "mul", "mul_", "sub_", "zero_"}
+_QUEUED_WITH_RESULT = {"clone", "linalg_vector_norm", "stack", "_to_copy"}
 _READ_NO_DATA = {"detach", "empty_like", "new_empty", "new_empty_strided", "ones_like",
                  "zeros_like", "_reshape_alias", "_unsafe_view"}
 
@@ -141,10 +142,14 @@ class _Asynchronous(TorchDispatchMode):
         is_view = not schema.is_mutable and any(each.alias_info for each in schema.returns)
         if is_view or name in _READ_NO_DATA or not any(map(is_on_device, tree_flatten(args)[0])):
             return operator(*args, **kwargs)
-        if name == "clone":
-            return _queue(torch.ops.aten.copy_.default, (torch.empty_like(args[0]), args[0]), {})
         if name in _QUEUED and schema.is_mutable:
-            return _queue(operator, args, kwargs)
+            _queue(operator, args, kwargs)
+            return kwargs.get("out", args[0])
+        if name in _QUEUED_WITH_RESULT:
+            result = operator(*args, **kwargs)  # It has the right shape, but stale values.
+            _queue(lambda target, *rest, **named: target.copy_(operator(*rest, **named)),
+                   (result, *args), kwargs)
+            return result
         torch.cuda.current_stream().synchronize()
         return operator(*args, **kwargs)
 
@@ -154,7 +159,6 @@ def _queue(operator, args, kwargs):
     positional, named = tree_map(lambda each: each.data if torch.is_tensor(each) else each,
                                  (args, kwargs))
     torch.cuda.current_stream().put(lambda: operator(*positional, **named))
-    return kwargs.get("out", args[0])
 
 
 def install():

@@ -3,19 +3,23 @@
 The behaviour is that of ProcessGroupNCCL.cpp in recent versions of PyTorch. A collective runs on
 the group's own stream, and wait() only orders the current stream after it. A dead peer is never
 reported. After abort() the kernels end with incomplete sums, and their works show no error.
+
+The ranks exchange their tensors through files in the working directory. Gloo would not do, because
+an operation that is running in it sometimes misses an abort.
 """
 import functools
+import itertools
+import secrets
 import threading
+from pathlib import Path
 from unittest import mock
 
 import torch
 import torch.distributed as dist
 
 import pcoll_torch
-from pcoll_torch import data_group, transport
+from pcoll_torch import data_group
 from stand_in_cuda import Event, Stream, is_on_device
-
-_Gloo = dist.ProcessGroupGloo
 
 
 class Work:
@@ -44,7 +48,10 @@ class Nccl:
 
     def __init__(self, store, rank, ranks, timeout):
         self.stream, self.endings, self.asynchronous_error = Stream(), [], None
-        self._gloo = _Gloo(store, rank, ranks, timeout)
+        if rank == 0:
+            store.set("name", secrets.token_hex(8))
+        self._name, self._rank, self._ranks = store.get("name").decode(), rank, ranks
+        self._numbers = itertools.count()
         self._aborted = threading.Event()
 
     def allreduce(self, tensors):
@@ -61,23 +68,25 @@ class Nccl:
     def abort(self):
         self.endings.append("abort")
         self._aborted.set()
-        transport.abort_group(self._gloo)
 
     def _sum(self, tensor):
+        number, draft = next(self._numbers), self._path("draft", self._rank)
         if self._aborted.is_set():
             return
-        # The gloo of PyTorch 1.13 has no bfloat16.
-        total = tensor.to(torch.float32 if tensor.dtype == torch.bfloat16 else tensor.dtype,
-                          copy=True)
-        try:
-            self._gloo.allreduce([total]).wait()
-        except RuntimeError:
-            self._aborted.wait()
-        else:
-            tensor.data.copy_(total)
+        torch.save(tensor.data.clone(), draft)
+        draft.rename(self._path(number, self._rank))
+        paths = [self._path(number, rank) for rank in range(self._ranks)]
+        while not all(map(Path.exists, paths)):
+            if self._aborted.wait(0.001):
+                return
+        tensor.data.copy_(sum(map(torch.load, paths)))
+        self._path(number - 1, self._rank).unlink(missing_ok=True)  # All ranks have read it.
+
+    def _path(self, number, rank):
+        return Path(f"nccl-{self._name}-{number}-{rank}.pt")
 
 
-class _GlooOnDevice(_Gloo):
+class _GlooOnDevice(dist.ProcessGroupGloo):
     """Reads a tensor when the current stream has produced it. Its wait() blocks the host."""
 
     def allreduce(self, tensors):

@@ -11,7 +11,8 @@ usage: ./bootstrap.sh demo | build | test | test-long | test-cluster | --help
                 a production training job; the results go to the directory demo
   build         build the program build/pcollsim
   test          build, then run the linters and the tests; installs no service
-  test-long     run the slow checks: static analysis, exhaustive searches and whole experiments
+  test-long     run the slow checks: static analysis, exhaustive searches, whole experiments, and
+                the current PyTorch with its trainers, from PCS_PYTHON or else from conda-forge
   test-cluster  test sweeps over SSH and Slurm; INSTALLS an SSH server, munge and Slurm
 
 On Debian, missing packages are installed first, as root or with sudo. Elsewhere, without those

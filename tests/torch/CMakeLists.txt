@@ -8,11 +8,36 @@ target_link_libraries(torch_print_train_set PRIVATE pcs_scenario pcs_warnings pc
 if(PCS_SANITIZER)
   return()
 endif()
-foreach(area attach exits lines record replay install)
-  add_test(NAME torch.${area}
-    COMMAND "${PCS_PYTHON}" -B -m pytest -q -p no:cacheprovider
-            "${CMAKE_CURRENT_SOURCE_DIR}/test_${area}.py")
-  set_tests_properties(torch.${area} PROPERTIES
+
+set(current_python bash "${CMAKE_CURRENT_SOURCE_DIR}/current_python.sh")
+add_test(NAME torch.current COMMAND ${current_python} --prepare)
+pcs_declare_test(torch.current PARTS torch TIMEOUT 900 LONG)
+set_tests_properties(torch.current PROPERTIES FIXTURES_SETUP current_python)
+
+# pcs_add_torch_test(AREA [CURRENT]) - runs test_AREA.py with Debian's PyTorch, or with CURRENT as a
+# long test with the current PyTorch and the trainers.
+function(pcs_add_torch_test area)
+  set(name torch.${area})
+  set(python "${PCS_PYTHON}")
+  if(ARGN STREQUAL CURRENT)
+    set(name torch.current.${area})
+    set(python ${current_python})
+    set(tier LONG)
+  endif()
+  add_test(NAME ${name}
+    COMMAND ${python} -B -m pytest -q -p no:cacheprovider "${CMAKE_CURRENT_SOURCE_DIR}/test_${area}.py")
+  set_tests_properties(${name} PROPERTIES
     ENVIRONMENT "PYTHONPATH=${PROJECT_BINARY_DIR}/python;OMP_NUM_THREADS=1")
-  pcs_declare_test(torch.${area} PARTS torch TIMEOUT 300)
+  pcs_declare_test(${name} PARTS torch TIMEOUT 300 ${tier})
+  if(tier)
+    set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED current_python)
+  endif()
+endfunction()
+
+foreach(area attach containment exits lines loop record replay install)
+  pcs_add_torch_test(${area})
 endforeach()
+foreach(area attach frameworks loop manual record)
+  pcs_add_torch_test(${area} CURRENT)
+endforeach()
+include(gpu.cmake)

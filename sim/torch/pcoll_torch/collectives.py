@@ -99,8 +99,9 @@ class Collectives:
         return State.IN_REPLICA if self._job.replicas else State.WAITING
 
     def _during(self, state: State) -> ContextManager[Any]:
-        # A collective on another stream overlaps with the loop's work.
-        if self.timeline is None or self._current_stream() != self._stream:
+        # A wait on another thread or stream overlaps with the loop's work.
+        if (self.timeline is None or threading.get_ident() not in self._threads
+                or self._current_stream() != self._stream):
             return contextlib.nullcontext()
         return self.timeline.during(state)
 

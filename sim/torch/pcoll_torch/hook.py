@@ -133,16 +133,20 @@ class PartialAllreduce:
     def close(self) -> None:
         """Stop the threads, complete the recording, and let the model wait for all ranks again.
 
-        This also happens at exit.
+        This also happens at exit. On a GPU it raises RuntimeError if the last round has failed.
         """
-        self._leave_once()
-        self._job.changes.restore()
+        try:
+            self._leave_once()
+        finally:
+            self._job.changes.restore()
 
     def _leave(self) -> None:
         self._is_closed = True
-        self._rounds.close()
-        if self._recorder:
-            self._recorder.stop()
+        try:
+            self._rounds.close()
+        finally:
+            if self._recorder:
+                self._recorder.stop()
 
     def _has_waited_for_all(self) -> bool:
         return self._call is None or self._gate.waits_for_all(self._call.round)

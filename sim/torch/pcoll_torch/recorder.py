@@ -28,6 +28,7 @@ from .timeline import Point, State, Timeline, measure
 
 _PLAIN_DDP = "ddp"
 _BUCKET_SAMPLES = 256  # the number of steps over which the buckets' ready times are measured
+_MAX_SITES = 64  # pcollsim refuses a mapping with hundreds of keys.
 
 
 @dataclass
@@ -188,15 +189,13 @@ class Recorder:
         self._rows += 1
         has_new_site = not step.sites <= self._site_counts.keys()
         self._site_counts.update(step.sites)
-        if len(self._leads) < _BUCKET_SAMPLES and ready_s[-1] > 0:
+        if len(self._leads) < _BUCKET_SAMPLES:
             self._sizes = step.sizes
-            self._leads.append([1 - each / ready_s[-1] for each in ready_s])
+            self._leads.append([1 - each / ready_s[-1] if ready_s[-1] else 0 for each in ready_s])
         if has_new_site or self._rows & (self._rows - 1) == 0:  # after 1, 2, 4, ... steps
             self._write_summary()
 
     def _write_summary(self) -> None:
-        if not self._leads:
-            return
         leads = [statistics.median(samples) for samples in zip(*self._leads)]
         self._writer.write_buckets(self._sizes,
                                    [1 - lead / leads[0] if lead else 1 for lead in leads])
@@ -206,7 +205,7 @@ class Recorder:
             "backward_share": round(min(leads[0], 1), 4),
             "other_collectives": self._rows in self._site_counts.values(),
             "sharded_optimizer": self._collectives.has_sharded_optimizer,
-            "collectives": dict(self._site_counts.most_common()),
+            "collectives": dict(self._site_counts.most_common(_MAX_SITES)),
         })
 
     def _finish(self) -> None:

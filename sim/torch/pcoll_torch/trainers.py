@@ -66,6 +66,8 @@ class TrainerHandle:
     def end_run(self) -> None:
         """The trainer has finished or failed. Only its callback calls this."""
         running, self._running = self._running, None
-        if running:
-            running.close()
-        self._run_changes.restore()
+        try:
+            if running:
+                running.close()
+        finally:
+            self._run_changes.restore()

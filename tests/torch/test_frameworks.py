@@ -1,0 +1,16 @@
+"""Trainer, Lightning and FSDP2 on real ranks. These need a current PyTorch."""
+from launch import pcollsim, run_checks
+
+
+def test_huggingface(tmp_path):
+    run_checks("on_ranks_huggingface.py", 2, tmp_path)
+
+
+def test_lightning(tmp_path):
+    run_checks("on_ranks_lightning.py", 3, tmp_path)
+
+
+def test_fsdp(tmp_path):
+    run_checks("on_ranks_fsdp.py", 4, tmp_path)
+    answer = pcollsim("compare", "fsdp", cwd=tmp_path)  # The test's clock makes its times exact.
+    assert "rank 3" in answer.lower() and "attach(" not in answer

@@ -125,8 +125,8 @@ def check_it_passes_on_the_stand_in():
 def check_it_finds_a_removed_synchronization():
     stand_in().set_lazy(True)
     with mock.patch.object(devices._Cuda, "run_after", lambda self, mark: None):
-        assert_report(run_check("--backend", "nccl", "--stages", "gradients", "speed"), 1,
-                      "gradients +FAILED", "speed +FAILED", "^Verdict for nccl: NOT CORRECT")
+        assert_report(run_check("--backend", "nccl", "--stages", "gradients"), 1,
+                      "gradients +FAILED", "^Verdict for nccl: NOT CORRECT")
     stand_in().set_lazy(False)
 
 

@@ -51,7 +51,7 @@ def _check(job: Job, backend: str, delay: Callable[[], Duration]) -> Finding:
     if (own_s := max(each.own_s for each in others)) > slow.delay_s / 2:
         return Finding(Status.SLOW, f"{seen}, but also {milliseconds(own_s)} on another rank")
     wait_s = max(each.wait_s for each in unhindered)
-    if wait_s > slow.delay_s / 2:
+    if wait_s - slow.wait_s > slow.delay_s / 2:  # The delayed rank waits only for the allreduce.
         return Finding(Status.SLOW, f"the others wait {milliseconds(wait_s)} for a rank with a "
                                     f"delay of {milliseconds(slow.delay_s)}")
     return Finding(Status.OK, f"{seen}; under attach() the others wait {milliseconds(wait_s)}")

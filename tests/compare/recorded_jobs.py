@@ -61,12 +61,13 @@ class Lines(Case):
             self.assertNotIn("attach(", self.text)
 
     def test_subgroups_get_no_line(self):
-        for number, layout in enumerate(["dp=4,tp=2", "pp=2,dp=4", None]):
+        for number, layout in enumerate(["dp=4,tp=2", "pp=2,dp=4", "dp=8", None]):
             self.compare(write_loop(f"times{number}", draw_stalls(8, 96), subgroups=True,
                                     layout=layout))
             self.assertIn("pcoll_torch refuses DDP on a subgroup", self.text)
             self.assertNotRegex(self.text, r"attach\(|PostLocalSGD")
             self.assertEqual("give --layout" in self.text, layout is None)
+            self.assertEqual("Only one group of DDP" in self.text, layout == "dp=8")
 
     def test_the_slow_rank_of_a_replica_is_named(self):
         self.compare(write_loop("times", SLOW_RANK, **{**HSDP, "layout": "dp=2,shard=2"}))

@@ -157,6 +157,24 @@ def check_a_sharded_optimizer_is_recognized():
         assert read_manifest(f"optimizer-{number}")["sharded_optimizer"] == (number < 2)
 
 
+def check_a_subgroup_is_recorded_alone():
+    group, rest = dist.new_group([0, 1]), dist.new_group([0, 2])
+    if dist.get_rank() < 2:
+        model = wrap(network(), process_group=group)
+        with pytest.warns(UserWarning, match="only that group is recorded"):
+            recorder = pcoll_torch.record(model, "subgroup")
+    for step in range(5):
+        if dist.get_rank() != 1:  # This joins no two ranks of the recorded group.
+            dist.barrier(rest)
+        if dist.get_rank() < 2:
+            train(model, 1)
+    if dist.get_rank() < 2:
+        recorder.close()
+    assert read_sites("subgroup") == {}
+    manifest = read_manifest("subgroup")
+    assert (manifest["ranks"], manifest["subgroups"], manifest["layout"]) == (2, True, "dp=2")
+
+
 def check_attach_names_a_periodic_collective():
     for rule, expected in [("solo", 1), ("solo sync_period=5", 0), ("sync", 0)]:
         def log(step):

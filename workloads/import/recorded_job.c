@@ -94,6 +94,9 @@ static int read_layout(struct pcs_import *import, const struct pcs_node *manifes
         return pcs_error_at(import->error, node->place,
                             "layout %s has %d ranks; expected the %d ranks of the recording",
                             pcs_quote(node->text).text, ranks, result->job_ranks);
+    if (result->has_subgroups && pcs_job_layout_replica_gpus(&layout) == 1)
+        pcs_import_warn(import, "Only one group of DDP was recorded. Ranks are numbered within it, "
+                                "and a slow one may be waiting for another part of its replica.");
     snprintf(result->layout, sizeof result->layout, "%s", node->text);
     return 0;
 }

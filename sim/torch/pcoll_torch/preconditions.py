@@ -80,6 +80,6 @@ class LoopWatch:
                 self._costly.add(site)
                 warnings.warn(f"the collective at {site} made the replicas wait for each other in "
                               f"{self._counts[site]} of {self._steps} steps, which takes away from "
-                              "the rule's gain while gradients are still late. Remove it, or run "
-                              "it only `if partial.waited_for_all:`, where partial is the result "
-                              "of attach()")
+                              "the rule's gain while gradients are still late. Make its period a "
+                              "multiple of the rule's sync_period, or run it only `if "
+                              "partial.waited_for_all:`, where partial is the result of attach()")

@@ -2,7 +2,7 @@
 
     export PYTHONPATH=build/python PATH="build:$PATH"
     python benchmarks/frameworks.py gains      # about eight minutes
-    python benchmarks/frameworks.py overhead   # about three minutes
+    python benchmarks/frameworks.py overhead   # about four minutes
 
 It needs the versions of PyTorch and of the trainers that docs/pytorch-frameworks.md lists. Each job
 is recorded, `pcollsim compare` is asked without options, and the job runs again with the same
@@ -29,7 +29,7 @@ import pcoll_torch
 
 STEPS, WARMUP = 128, 3
 USUAL_S, SLOW_S, SLOW_SHARE = 0.12, 0.72, 0.2
-OVERHEAD_STEP_S, BLOCK_STEPS, BLOCKS = 0.1, 10, 31
+OVERHEAD_STEP_S, BLOCK_STEPS, BLOCKS = 0.1, 14, 23
 
 
 def start_ranks(ranks: int, directory: Path, body: Callable[[], None]) -> None:
@@ -97,7 +97,8 @@ def measure_overhead(name: str, model: torch.nn.Module, collectives: int) -> Non
 
     def time_block() -> float:
         train(model, Run(WARMUP + BLOCK_STEPS + 1, before_step, lambda target: None))
-        return (ends[-1] - ends[-1 - BLOCK_STEPS]) / BLOCK_STEPS
+        last = ends[-1 - BLOCK_STEPS:]  # The median leaves out the first steps' manifests.
+        return statistics.median(end - start for start, end in zip(last, last[1:]))
 
     ends: list[float] = []
     samples = []

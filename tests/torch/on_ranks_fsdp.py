@@ -92,13 +92,13 @@ def check_waiting_is_separated_from_own_time():
 
 
 def check_collectives_of_dtensor_are_timed_and_named():
-    mesh, model, is_waiting = make_mesh(4), wrap(network()), []
+    mesh, model = make_mesh(4), wrap(network())
     redispatch = torch._ops.OpOverload.redispatch
 
-    def wait_slowly(operator, *arguments):
-        is_waiting.append("wait_tensor" in operator.__name__)
-        clock.advance(100 * (is_waiting[-2:] == [False, True]))  # A repeated wait does not block.
-        return redispatch(operator, *arguments)
+    def wait_slowly(operator, keys, *arguments):
+        is_backend = not keys.has(torch._C.DispatchKey.BackendSelect)
+        clock.advance(100 * (is_backend and "wait_tensor" in operator.__name__))
+        return redispatch(operator, keys, *arguments)
 
     def log(step):
         clock.advance(1)

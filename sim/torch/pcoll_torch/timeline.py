@@ -1,8 +1,7 @@
 """Divides a step's time into the rank's own work and its kinds of waiting."""
 import collections
-import contextlib
 import enum
-from typing import Iterator, NamedTuple, Optional
+from typing import NamedTuple, Optional
 
 from .devices import Device, Mark
 
@@ -38,14 +37,19 @@ class Timeline:
         self._state = State.WORKING
         self._points = [Point(None, self._state)]
 
-    @contextlib.contextmanager
-    def during(self, state: State) -> Iterator[None]:
+    def enter(self, state: State) -> State:
+        """Begin a nested state. Return the state to which change() must go back."""
         before = self._state
-        self._change(max(state, before))
-        try:
-            yield
-        finally:
-            self._change(before)
+        if state > before:
+            self.change(state)
+        return before
+
+    def change(self, state: State) -> None:
+        if state is not self._state:
+            self._state = state
+            self._points.append(Point(self._device.mark(), state))
+            if len(self._points) == _MAX_POINTS:
+                self._fold()
 
     def note_bucket(self) -> None:
         self._points.append(Point(self._device.mark(), self._state, is_bucket=True))
@@ -57,13 +61,6 @@ class Timeline:
     def end_step(self) -> list[Point]:
         points, self._points = self._points, [Point(None, self._state)]
         return points
-
-    def _change(self, state: State) -> None:
-        if state is not self._state:
-            self._state = state
-            self._points.append(Point(self._device.mark(), state))
-            if len(self._points) == _MAX_POINTS:
-                self._fold()
 
     def _fold(self) -> None:
         start, first, *rest = self._points
@@ -81,8 +78,11 @@ def measure(device: Device, start: Mark, points: list[Point]) -> list[Seconds]:
     for previous, point in zip(points, points[1:]):
         # The loop can go on before the previous step's last sum, which is `start`, has arrived.
         now_s = max(device.seconds_between(start, point.mark), reached_s)
-        for state, seconds in (previous.folded or {previous.state: now_s - reached_s}).items():
-            totals[state] += seconds
+        if previous.folded:
+            for state, seconds in previous.folded.items():
+                totals[state] += seconds
+        else:
+            totals[previous.state] += now_s - reached_s
         reached_s = now_s
         if point.is_bucket:
             results.append(collections.defaultdict(float, totals))

@@ -11,7 +11,6 @@ from typing import Any, Callable, ContextManager, Iterator, Optional
 import torch
 from torch.futures import Future
 
-from . import autograd
 from .c10d import Group, Team, dist, members
 from .job import WARMUP_STEPS, Bucket, Buckets, Job, Reduce, Waits
 from .private import Changes, require
@@ -131,7 +130,7 @@ class FsdpJob(Job):
 
     def _wrap(self, owner: object, name: str, wrapper: Callable[..., Any]) -> None:
         method = require(owner, name, _PURPOSE)
-        self.changes.set(owner, name, autograd.keep_eager(functools.partial(wrapper, method)))
+        self.changes.set(owner, name, functools.partial(wrapper, method))
 
     def _reduce_unit(self, unit: Unit, post_backward: Callable[..., None], *arguments: Any) -> None:
         parameters = _parameters(unit)

@@ -70,16 +70,17 @@ def check_record_and_sync_change_no_bit():
 
 
 def check_waiting_is_separated_from_own_time():
-    """A step has five all-gathers, three reduce-scatters and, under HSDP, three allreduces."""
+    """A step has at least six all-gathers and reduce-scatters and, under HSDP, three allreduces."""
+    own_s = 3000 if dist.get_rank() == 3 else 1000
     for shape, kind, layout in [((2, 2), "hsdp", "dp=2,shard=2"), ((4,), "fsdp", "dp=1,shard=4")]:
         model = shard(network(), make_mesh(*shape))
         with pytest.MonkeyPatch.context() as patch:
             clock = WaitingClock(patch, 100)
             recorder = pcoll_torch.record(model, kind)
-            train(model, 6, before=lambda step: clock.advance(1 + dist.get_rank()))
+            train(model, 16, before=lambda step: clock.advance(own_s))
             recorder.close()
         for row in read_rows(kind, dist.get_rank()):
-            assert row["compute_s"] - row["replica_wait_s"] == 1 + dist.get_rank()
+            assert row["compute_s"] - row["replica_wait_s"] == own_s
             assert not row["synchronized"] and row["collective_s"] == 0
             if kind == "hsdp":
                 assert row["replica_wait_s"] >= 600 and row["wait_s"] == 300

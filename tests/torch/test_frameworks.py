@@ -13,4 +13,4 @@ def test_lightning(tmp_path):
 def test_fsdp(tmp_path):
     run_checks("on_ranks_fsdp.py", 4, tmp_path)
     answer = pcollsim("compare", "fsdp", cwd=tmp_path)  # The test's clock makes its times exact.
-    assert "rank 3" in answer.lower() and "attach(" not in answer
+    assert "Fix rank 3" in answer and "attach(" not in answer

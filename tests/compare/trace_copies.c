@@ -60,7 +60,7 @@ static void *count_differences(void *context)
     struct replay *replay = context;
     const size_t n = replay->trace->table->steps;
     const struct pcs_time_table table = {
-        replay->trace->table->values + FIRST * n, NULL, n, 1, (uint32_t)n, NULL};
+        replay->trace->table->values + FIRST * n, NULL, n, 1, (uint32_t)n, NULL, NULL};
     const struct pcs_job_layout layout = pcs_job_layout_flat(USED);
     struct pcs_delay_spec part = *replay->trace;
     struct pcs_step_log log;

@@ -137,6 +137,7 @@ static const char *draw_word(gsl_rng *rng, const struct pcs_key *key)
                     {&pcs_key_layers, {"layers.csv"}},
                     {&pcs_key_outer, {"{rate: 1}", "{rate: 0.3, momentum: 0.5}"}},
                     {&pcs_key_levels, {"2xall", "1x2/4xall", "2x2/4xall"}},
+                    {&pcs_key_step_list, {"3", "[0, 1, 2]", "[2, 5, 7, 1000]"}},
                     {&pcs_key_name_list, {"[nid0]", "[nid1, nid2]", "[blue-g0-g1]"}}};
     int n = 0;
 
@@ -210,18 +211,30 @@ static bool load(const struct pcs_words *settings, struct pcs_scenario *scenario
     return true;
 }
 
+static bool is_drawn_last(const struct pcs_key *key)
+{
+    return key->type == &pcs_key_step_list;
+}
+
 /* The loader decides what is legal. Every other attempt also sets some of the following keys. */
 static void try_key(gsl_rng *rng, const struct pcs_key *key, struct pcs_scenario *scenario,
                     struct pcs_words *settings)
 {
     const int before = settings->items_n;
+    const struct pcs_key *neighbours[NEIGHBOURS];
+    int neighbours_n = 0;
 
+    for (const struct pcs_key *next = key + 1;
+         !is_drawn_last(key) && next->path && neighbours_n < NEIGHBOURS; next++) {
+        if (!is_drawn_last(next))
+            neighbours[neighbours_n++] = next;
+    }
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
         add_setting(rng, key, settings);
         add_companions(settings);
-        for (int i = 1; attempt % 2 && i <= NEIGHBOURS && key[i].path; i++) {
-            if (!key[i].decides && below(rng, 3))
-                add_setting(rng, &key[i], settings);
+        for (int i = 0; attempt % 2 && i < neighbours_n; i++) {
+            if (!neighbours[i]->decides && below(rng, 3))
+                add_setting(rng, neighbours[i], settings);
         }
         if (load(settings, scenario))
             return;
@@ -249,9 +262,13 @@ void random_scenario(unsigned seed, struct pcs_scenario *scenario, struct pcs_wo
     *settings = (struct pcs_words){.items = NULL};
     pcs_words_add(settings, "collective.bytes=4000");
     cr_assert(load(settings, scenario));
-    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
-        if (pcs_scenario_meets(scenario, key->applies) && below(rng, rarity(key, scenario)) == 0)
-            try_key(rng, key, scenario, settings);
+    /* Barriers come last, so that a seed has the same scenario with them and without them. */
+    for (int is_last = 0; is_last < 2; is_last++) {
+        for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+            if (is_drawn_last(key) == is_last && pcs_scenario_meets(scenario, key->applies) &&
+                below(rng, rarity(key, scenario)) == 0)
+                try_key(rng, key, scenario, settings);
+        }
     }
     gsl_rng_free(rng);
 }

@@ -13,6 +13,7 @@ from torch.distributed.optim import ZeroRedundancyOptimizer
 import pcoll_torch
 from pcoll_torch import timeline
 from pcoll_torch.adapters import c10d
+from pcoll_torch.collectives import Collectives
 from ranks import (WARMUP, Clock, Events, WaitingClock, batch_loss, main, network, read_manifest,
                    read_rows, train, weights, wrap)
 
@@ -75,6 +76,30 @@ def check_waiting_in_collectives_is_not_own_time():
         (101, 0, 0, 0), (111, 200, 200, 1), (101, 0, 0, 0), (201, 100, 100, 1)]
     assert read_sites("logged") == {sites["even"]: 2, sites["once"]: 1, sites["handed over"]: 1}
     assert not read_manifest("logged")["sharded_optimizer"]
+
+
+def check_only_waits_on_the_loops_streams_are_subtracted():
+    """As under Lightning, the hook runs on another stream than the rest of the loop."""
+    current = "loop"
+
+    def switch(name):
+        nonlocal current
+        current = name
+
+    def log(step):
+        for name in ("loop", "copying"):
+            switch(name)
+            dist.barrier()
+        switch("hook")
+
+    model = wrap(network())
+    with pytest.MonkeyPatch.context() as patch:
+        clock = WaitingClock(patch, 100)
+        patch.setattr(Collectives, "_current_stream", lambda self: current)
+        recorder = pcoll_torch.record(model, "streams")
+        train(model, 5, before=log, after=lambda step: clock.advance(1))
+        recorder.close()
+    assert columns("streams", "compute_s", "collective_s") == [(101, 100)] * 2
 
 
 def check_a_long_evaluation_takes_no_memory():

@@ -63,13 +63,14 @@ class Collectives:
         # Other threads, such as one that writes a checkpoint, do not hold up the loop.
         self._threads = {threading.get_ident()}
         self._gpu = job.team.device if job.team.device.type == "cuda" else None
-        self._stream = self._gpu and torch.cuda.current_stream(self._gpu)
+        self._streams = {self._current_stream()}
         calls.observe(self._on_call, job.changes)
 
     def reducing(self) -> ContextManager[Any]:
         """Within a communication hook, every collective belongs to the gradient's allreduce."""
-        self._threads.add(threading.get_ident())  # A GPU's backward pass has a thread of its own.
-        self._stream = self._gpu and torch.cuda.current_stream(self._gpu)
+        # A GPU's backward pass has a thread of its own, and DDP's hook may have its own stream.
+        self._threads.add(threading.get_ident())
+        self._streams.add(self._current_stream())
         return _Stretch(self, State.WORKING, is_job_code=True)
 
     def end_step(self) -> StepCalls:
@@ -90,8 +91,8 @@ class Collectives:
 
     def own_timeline(self) -> Optional[Timeline]:
         """Return None on another thread or stream, where a wait overlaps with the loop's work."""
-        if self.timeline is None or threading.get_ident() not in self._threads or (
-                self._gpu and torch.cuda.current_stream(self._gpu) != self._stream):
+        if (self.timeline is None or threading.get_ident() not in self._threads
+                or self._current_stream() not in self._streams):
             return None
         return self.timeline
 
@@ -118,6 +119,9 @@ class Collectives:
             self._calls.joining.add(site)
         if facts.uses_nccl:
             self._calls.nccl.add(site)
+
+    def _current_stream(self) -> object:
+        return self._gpu and torch.cuda.current_stream(self._gpu)
 
     def _describe(self, group: c10d.Group) -> _GroupFacts:
         if group not in self._groups:

@@ -28,6 +28,7 @@ enum pcs_purpose {
     PCS_PURPOSE_TRAIN_ORDER = 10,    /**< order of the points (rank = epoch) */
     PCS_PURPOSE_TRACE_COPIES = 11,   /**< step from which a copy of measured ranks starts (rank =
                                           number of the copy); one for all traces of a run */
+    PCS_PURPOSE_ROUNDING = 12, /**< the noise that breaks the ties of a rounded log (rank 0) */
 
     PCS_PURPOSE_PLACEMENT = 16,  /**< hosts of a random placement (rank 0) */
     PCS_PURPOSE_BACKGROUND = 17, /**< other jobs' share of links (rank = kind of link) */

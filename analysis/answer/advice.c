@@ -9,6 +9,8 @@
 #define CAUTIOUS_LATE_STEPS 2
 /* A bolder rule displaces a cautious one only with this many times its throughput. */
 #define BOLD_THROUGHPUT 2
+/* A repair that gains this much is advised whatever the rules gain, since nothing is late. */
+#define REPAIR_GAIN_DECISIVE 0.1
 /* Among gains that are this close, the earlier rule of the list wins. */
 #define TIE 0.0005
 
@@ -54,6 +56,11 @@ double pcs_answer_greatest_gain(const struct pcs_answer *answer)
     return gain_of(answer, find_fastest(answer, NULL));
 }
 
+double pcs_answer_lossless_gain(const struct pcs_answer *answer)
+{
+    return gain_of(answer, find_fastest(answer, loses_nothing));
+}
+
 /* @return the rule with most gradients on time among those that gain enough, or -1 */
 static int find_freshest(const struct pcs_answer *answer, double gain_min)
 {
@@ -66,20 +73,31 @@ static int find_freshest(const struct pcs_answer *answer, double gain_min)
     return best;
 }
 
-int pcs_answer_advise(const struct pcs_answer *answer)
+static int advise_rule(const struct pcs_answer *answer)
 {
-    const int balanced = pcs_answer_find_row(answer, PCS_ROLE_BALANCED);
-    const int evened = pcs_answer_find_row(answer, PCS_ROLE_EVENED);
     const int cautious = find_fastest(answer, pcs_answer_is_cautious);
     const double bold_min = PCS_ANSWER_GAIN_PART * pcs_answer_greatest_gain(answer);
-    const int repair = answer->suspects_stages ? balanced : evened;
 
-    if (gain_of(answer, repair) >= PCS_ANSWER_GAIN_MIN &&
-        gain_of(answer, repair) > gain_of(answer, find_fastest(answer, loses_nothing)))
-        return repair;
     if (gain_of(answer, cautious) < PCS_ANSWER_GAIN_MIN)
         return find_freshest(answer, fmax(bold_min, PCS_ANSWER_GAIN_MIN));
     const double displacing = BOLD_THROUGHPUT * (1 + gain_of(answer, cautious)) - 1;
     const int bold = find_freshest(answer, fmax(bold_min, displacing));
     return bold >= 0 ? bold : cautious;
+}
+
+int pcs_answer_advise(const struct pcs_answer *answer)
+{
+    const int rule = advise_rule(answer);
+    const int repair =
+        pcs_answer_find_row(answer, answer->suspects_stages ? PCS_ROLE_BALANCED : PCS_ROLE_EVENED);
+    const double gain = gain_of(answer, repair), lossless = pcs_answer_lossless_gain(answer);
+
+    if (gain < PCS_ANSWER_GAIN_MIN)
+        return rule;
+    /* Balancing also removes ordinary variation, so its gain is not that of the slow ranks alone.
+     */
+    if (answer->suspects_stages)
+        return gain > lossless ? repair : rule;
+    const double needed = PCS_ANSWER_GAIN_PART * fmin(lossless, gain_of(answer, rule));
+    return gain >= fmin(needed, REPAIR_GAIN_DECISIVE) ? repair : rule;
 }

@@ -10,7 +10,7 @@
 #include <limits.h>
 
 #include "analysis/answer/causes.h"
-#include "analysis/answer/slow_ranks.h"
+#include "analysis/culprits/slow_ranks.h"
 #include "analysis/finding/caveats.h"
 #include "analysis/finding/goodput.h"
 #include "analysis/html/page.h"
@@ -23,7 +23,7 @@
 #define PCS_ANSWER_CHECKS_MAX 17
 
 #define PCS_ANSWER_GAIN_MIN PCS_GAIN_MIN
-/** The part of the greatest gain that a bolder rule needs to be advised. */
+/** The part of a greater gain that a fresher rule or a repair needs to be advised instead. */
 #define PCS_ANSWER_GAIN_PART (2.0 / 3)
 
 /** Greatest number of simulations of a rule. */
@@ -42,7 +42,7 @@ struct pcs_answer_sample {
 
 enum pcs_answer_role {
     PCS_ROLE_RULE,     /**< a simulated rule */
-    PCS_ROLE_EVENED,   /**< waiting for all, with the persistently slow ranks repaired */
+    PCS_ROLE_EVENED,   /**< waiting for all, with the slow ranks repaired */
     PCS_ROLE_BALANCED, /**< waiting for all, with the same work spread evenly */
     PCS_ROLE_HALVED,   /**< waiting for all, with gradients of 16 instead of 32 bits */
 };
@@ -111,7 +111,9 @@ struct pcs_answer {
     const double *times; /**< compute time of rank r in step t at [r * steps + t] */
     int times_ranks;     /**< fewer than all where the others are copies */
     uint32_t times_steps;
-    /** Waiting for all is the first. The evened-out row goes when it is not the answer. */
+    uint32_t timeline_step; /**< of these times, the one with which the rules' pictures begin */
+    double repair_gain;     /**< of repairing the slow ranks, also if they may be a stage; or 0 */
+    /** Waiting for all is the first. The evened-out row goes if it gains too little. */
     struct pcs_answer_rule rules[PCS_ANSWER_RULES_MAX];
     int rules_n;
 
@@ -122,6 +124,7 @@ struct pcs_answer {
     char interval[PCS_ANSWER_TEXT_SIZE]; /**< of the headline's number: "29 to 31 %"; or "" */
     char price[PCS_ANSWER_TEXT_SIZE];    /**< the second sentence */
     char turns[PCS_ANSWER_TEXT_SIZE];    /**< when the answer turns round; or "" */
+    char repair[2 * PCS_ANSWER_TEXT_SIZE]; /**< on a repair that is not the advice; or "" */
     char why[PCS_ANSWER_TEXT_SIZE]; /**< the causes of the waiting and a cure, in one line; or "" */
     char slowest[PCS_ANSWER_TEXT_SIZE];     /**< "The slowest rank is another one each time" */
     char slowest_why[PCS_ANSWER_TEXT_SIZE]; /**< the figures behind it */
@@ -161,6 +164,9 @@ int pcs_answer_find_row(const struct pcs_answer *answer, enum pcs_answer_role ro
 /** @return the greatest gain in samples of any simulated rule, at least 0 */
 double pcs_answer_greatest_gain(const struct pcs_answer *answer);
 
+/** @return the same among the rules under which every gradient counts */
+double pcs_answer_lossless_gain(const struct pcs_answer *answer);
+
 /** @return the row to advise, or -1 to keep waiting for all */
 int pcs_answer_advise(const struct pcs_answer *answer);
 
@@ -185,7 +191,7 @@ bool pcs_answer_shows_row(const struct pcs_answer *answer, int i);
 /**
  * Name the rules, choose one, and write the sentences.
  *
- * @param slow          ranks that are always slow, among those whose times are known
+ * @param slow          the slow ranks, among those whose times are known
  * @param slow_counted  share of their gradients that count where late ranks skip steps; NAN: there
  *                      is no such rule
  */

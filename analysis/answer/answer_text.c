@@ -186,6 +186,7 @@ void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out)
     print_wrapped("", answer->doubt, out);
     print_headline(answer, out);
     print_wrapped("", answer->price, out);
+    print_wrapped("", answer->repair, out);
     for (int i = 0; i < answer->warnings_n; i++)
         print_wrapped("Note: ", answer->warnings[i], out);
     fputs("  wait for               more samples per hour      step  on time  late by\n", out);

@@ -17,7 +17,7 @@
 
 const struct pcs_cause_text pcs_cause_texts[PCS_CAUSES] = {
     [PCS_CAUSE_SLOW_RANKS] =
-        {"slow ranks", "repair slow ranks", "persistently slow ranks",
+        {"slow ranks", "repair slow ranks", "slow ranks",
          "Repair or replace their hardware, check their data loading, or give them less work."},
     [PCS_CAUSE_PAUSES] = {"pauses", "pause together", "rare pauses",
                           "Let all ranks pause in the same step, as with planned garbage "

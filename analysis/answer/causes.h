@@ -11,7 +11,7 @@
 #include <stdint.h>
 
 enum pcs_cause {
-    PCS_CAUSE_SLOW_RANKS, /**< persistent differences between ranks */
+    PCS_CAUSE_SLOW_RANKS, /**< differences between ranks that exceed chance */
     PCS_CAUSE_PAUSES,     /**< times more than five standard deviations above the usual */
     PCS_CAUSE_VARIATION,  /**< ordinary variation from step to step */
     PCS_CAUSE_INSIDE,     /**< imbalance between the GPUs of one replica; set by the caller */

@@ -2,34 +2,17 @@
  * Which sentences answer the question. The page states by which rules they are chosen.
  */
 #include <math.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/answer/answer.h"
+#include "analysis/answer/wording.h"
+#include "analysis/culprits/slow_text.h"
 #include "analysis/report/figure_text.h"
 
 /* Ranks that wait for less of a step are equally fast. */
 #define EVEN 0.05
 
-__attribute__((format(printf, 2, 3))) static void put(char text[PCS_ANSWER_TEXT_SIZE],
-                                                      const char *format, ...)
-{
-    va_list arguments;
-
-    va_start(arguments, format);
-    vsnprintf(text, PCS_ANSWER_TEXT_SIZE, format, arguments);
-    va_end(arguments);
-}
-
 /* ---- what a rule is called ---------------------------------------------------------------- */
-
-static const char *ordinal(uint32_t n)
-{
-    static const char *const endings[] = {"th", "st", "nd", "rd"};
-
-    return n / 10 % 10 == 1 || n % 10 > 3 ? "th" : endings[n % 10];
-}
 
 static void name_rule(struct pcs_answer *answer, int i)
 {
@@ -39,26 +22,26 @@ static void name_rule(struct pcs_answer *answer, int i)
     if (*text)
         return;
     if (rule->plain > 0) {
-        put(text, "%s", answer->rules[rule->plain].wait_for);
+        pcs_answer_put(text, "%s", answer->rules[rule->plain].wait_for);
         return;
     }
     if (rule->is_named)
-        put(text, "%s", rule->name);
+        pcs_answer_put(text, "%s", rule->name);
     else if (rule->every > 1)
-        put(text, "all, every %u%s step", rule->every, ordinal(rule->every));
+        pcs_answer_put(text, "all, every %u%s step", rule->every, pcs_ordinal_ending(rule->every));
     else if (rule->arrivals == answer->ranks)
-        put(text, "all %d", answer->ranks);
+        pcs_answer_put(text, "all %d", answer->ranks);
     else if (rule->skips)
-        put(text, "%d, others skip", rule->arrivals);
+        pcs_answer_put(text, "%d, others skip", rule->arrivals);
     else if (rule->arrivals == 1)
-        put(text, "the first only");
+        pcs_answer_put(text, "the first only");
     else if (2 * rule->arrivals == answer->ranks)
-        put(text, "half");
+        pcs_answer_put(text, "half");
     else
-        put(text, "%d (%s)", rule->arrivals, rule->name);
+        pcs_answer_put(text, "%d (%s)", rule->arrivals, rule->name);
     for (int k = 0; k < i; k++)
         if (strcmp(answer->rules[k].wait_for, text) == 0)
-            put(text, "%s", rule->name);
+            pcs_answer_put(text, "%s", rule->name);
 }
 
 /** What one does by a rule, as the subject of a sentence. */
@@ -68,28 +51,21 @@ static void put_deed(const struct pcs_answer *answer, char text[PCS_ANSWER_TEXT_
     const char *unit = pcs_answer_unit(answer);
 
     if (rule->is_named)
-        put(text, "The rule %.160s", rule->name);
+        pcs_answer_put(text, "The rule %.160s", rule->name);
     else if (rule->every > 1)
-        put(text, "Averaging every %u%s step", rule->every, ordinal(rule->every));
+        pcs_answer_put(text, "Averaging every %u%s step", rule->every,
+                       pcs_ordinal_ending(rule->every));
     else if (rule->skips)
-        put(text, "Letting late %ss skip", unit);
+        pcs_answer_put(text, "Letting late %ss skip", unit);
     else if (rule->arrivals == 1)
-        put(text, "Waiting for the first %s", unit);
+        pcs_answer_put(text, "Waiting for the first %s", unit);
     else if (2 * rule->arrivals == answer->ranks)
-        put(text, "Waiting for half the %ss", unit);
+        pcs_answer_put(text, "Waiting for half the %ss", unit);
     else
-        put(text, "Waiting for %d of %d %ss", rule->arrivals, answer->ranks, unit);
+        pcs_answer_put(text, "Waiting for %d of %d %ss", rule->arrivals, answer->ranks, unit);
 }
 
 /* ---- numbers in sentences ----------------------------------------------------------------- */
-
-static void put_gain(double more, char text[PCS_ANSWER_TEXT_SIZE])
-{
-    if (more >= 1)
-        put(text, "%.1f times the samples per hour", 1 + more);
-    else
-        put(text, "%.0f %% more samples per hour", 100 * more);
-}
 
 static void put_interval(const struct pcs_estimate *more, char text[PCS_ANSWER_TEXT_SIZE])
 {
@@ -100,21 +76,21 @@ static void put_interval(const struct pcs_estimate *more, char text[PCS_ANSWER_T
     snprintf(low, sizeof low, "%.*f", is_times, is_times + factor * more->low);
     snprintf(high, sizeof high, "%.*f", is_times, is_times + factor * more->high);
     if (isnan(more->low))
-        put(text, "one run");
+        pcs_answer_put(text, "one run");
     else if (strcmp(low, high) == 0) /* nearer than what is printed */
-        put(text, "%s %s", low, is_times ? "times" : "%");
+        pcs_answer_put(text, "%s %s", low, is_times ? "times" : "%");
     else
-        put(text, "%s to %s %s", low, high, is_times ? "times" : "%");
+        pcs_answer_put(text, "%s to %s %s", low, high, is_times ? "times" : "%");
 }
 
 static void put_share(double share, char text[PCS_ANSWER_TEXT_SIZE])
 {
     if (fabs(share - 0.5) < 0.05)
-        put(text, "half");
+        pcs_answer_put(text, "half");
     else if (share < 0.01)
-        put(text, "less than 1 %%");
+        pcs_answer_put(text, "less than 1 %%");
     else
-        put(text, "%.0f %%", 100 * share);
+        pcs_answer_put(text, "%.0f %%", 100 * share);
 }
 
 /* ---- the sentences ------------------------------------------------------------------------ */
@@ -127,25 +103,28 @@ static void say_price(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_T
     put_share(late, late_share);
     put_share(rule->never, never_share);
     if (rule->every > 1 && rule->averages_weights)
-        put(text, "The price: ranks learn alone for %u steps. Accumulating gradients is as fast.",
+        pcs_answer_put(
+            text, "The price: ranks learn alone for %u steps. Accumulating gradients is as fast.",
             rule->every);
     else if (rule->every > 1)
-        put(text, "The price: a batch that is %u times as large.", rule->every);
+        pcs_answer_put(text, "The price: a batch that is %u times as large.", rule->every);
     else if (rule->averages_weights && rule->has_only_groups)
-        put(text, "The price: the ranks' weights always differ, since only groups average them.");
+        pcs_answer_put(
+            text, "The price: the ranks' weights always differ, since only groups average them.");
     else if (rule->averages_weights)
-        put(text, "The price: the ranks' weights differ until all ranks average them.");
+        pcs_answer_put(text, "The price: the ranks' weights differ until all ranks average them.");
     else if (rule->never > 0 && !isnan(rule->late_by_steps))
-        put(text, "The price: %s of the gradients count late, %s never.", late_share, never_share);
+        pcs_answer_put(text, "The price: %s of the gradients count late, %s never.", late_share,
+                       never_share);
     else if (rule->never > 0)
-        put(text, "The price: %s of the gradients never count.", never_share);
+        pcs_answer_put(text, "The price: %s of the gradients never count.", never_share);
     else if (isnan(rule->late_by_steps))
-        put(text, "All gradients count on time.");
+        pcs_answer_put(text, "All gradients count on time.");
     else if (fabs(rule->late_by_steps - 1) < 0.25)
-        put(text, "The price: %s of the gradients count one step late.", late_share);
+        pcs_answer_put(text, "The price: %s of the gradients count one step late.", late_share);
     else
-        put(text, "The price: %s of the gradients count late, by %.1f steps.", late_share,
-            rule->late_by_steps);
+        pcs_answer_put(text, "The price: %s of the gradients count late, by %.1f steps.",
+                       late_share, rule->late_by_steps);
 }
 
 static void add_memory(const struct pcs_answer_rule *rule, char price[PCS_ANSWER_TEXT_SIZE])
@@ -167,18 +146,19 @@ static void say_gain(struct pcs_answer *answer)
     char deed[PCS_ANSWER_TEXT_SIZE], steps[PCS_ANSWER_TEXT_SIZE];
 
     put_deed(answer, deed);
-    put_gain(rule->more_samples.mean, answer->emphasis);
-    put(answer->headline, "%s %s %s", deed, is_cautious ? "gives" : "may give", answer->emphasis);
+    pcs_answer_put_gain(rule->more_samples.mean, answer->emphasis);
+    pcs_answer_put(answer->headline, "%s %s %s", deed, is_cautious ? "gives" : "may give",
+                   answer->emphasis);
     say_price(rule, answer->price);
     add_memory(rule, answer->price);
     if (more >= 1)
-        put(steps, "%.1f times the steps", 1 + more);
+        pcs_answer_put(steps, "%.1f times the steps", 1 + more);
     else
-        put(steps, "%.0f %% more steps", 100 * more);
-    put(answer->turns,
-        is_cautious ? "It pays if training then needs less than %s to learn the same."
-                    : "The gain depends on how the model learns: it is gone at %s.",
-        steps);
+        pcs_answer_put(steps, "%.0f %% more steps", 100 * more);
+    pcs_answer_put(answer->turns,
+                   is_cautious ? "It pays if training then needs less than %s to learn the same."
+                               : "The gain depends on how the model learns: it is gone at %s.",
+                   steps);
 }
 
 /* The sentence beside "keep waiting": what would help instead, or how uncertain the advice is. */
@@ -192,11 +172,12 @@ static void say_alternative(struct pcs_answer *answer)
         if (pcs_answer_may_advise(&answer->rules[i]))
             high = fmax(high, answer->rules[i].more_samples.high);
     if (high >= 1.5 * PCS_ANSWER_GAIN_MIN) {
-        put(answer->turns, "This is uncertain: the interval of one rule reaches a gain of %.0f %%.",
-            100 * high);
+        pcs_answer_put(answer->turns,
+                       "This is uncertain: the interval of one rule reaches a gain of %.0f %%.",
+                       100 * high);
     } else if (balanced >= 0 && answer->rules[balanced].more_samples.mean >= PCS_ANSWER_GAIN_MIN) {
-        put_gain(answer->rules[balanced].more_samples.mean, gain);
-        put(answer->turns, "Balancing the work would give up to %s.", gain);
+        pcs_answer_put_gain(answer->rules[balanced].more_samples.mean, gain);
+        pcs_answer_put(answer->turns, "Balancing the work would give up to %s.", gain);
     }
 }
 
@@ -206,128 +187,33 @@ static void say_keep_waiting(struct pcs_answer *answer, double best)
     const struct pcs_answer_rule *all = &answer->rules[0];
     const double waiting = fmax(all->waiting_s, 0) / all->step_s.mean;
 
-    put(answer->emphasis, "Keep waiting for all");
+    pcs_answer_put(answer->emphasis, "Keep waiting for all");
     say_alternative(answer);
     if (answer->no_rule) {
-        put(answer->headline, "%s: this job can use no other rule", answer->emphasis);
-        put(answer->price, "%s", answer->no_rule);
+        pcs_answer_put(answer->headline, "%s: this job can use no other rule", answer->emphasis);
+        pcs_answer_put(answer->price, "%s", answer->no_rule);
         return;
     }
     if (answer->gains_by_removal) {
-        put(answer->headline, "%s: a gain requires removing the loop's other collectives",
-            answer->emphasis);
-        put(answer->price, "With the loop as it is, not waiting gains %s.",
-            best < 0.005 ? "nothing" : "less than 5 %");
+        pcs_answer_put(answer->headline,
+                       "%s: a gain requires removing the loop's other collectives",
+                       answer->emphasis);
+        pcs_answer_put(answer->price, "With the loop as it is, not waiting gains %s.",
+                       best < 0.005 ? "nothing" : "less than 5 %");
         return;
     }
     if (best < 0.005)
-        put(answer->headline, "%s: not waiting gains nothing", answer->emphasis);
+        pcs_answer_put(answer->headline, "%s: not waiting gains nothing", answer->emphasis);
     else if (best < PCS_ANSWER_GAIN_MIN - 0.005)
-        put(answer->headline, "%s: not waiting gains %.0f %% at most", answer->emphasis,
-            100 * best);
+        pcs_answer_put(answer->headline, "%s: not waiting gains %.0f %% at most", answer->emphasis,
+                       100 * best);
     else /* would be rounded up to what is enough */
-        put(answer->headline, "%s: not waiting gains less than 5 %%", answer->emphasis);
-    put(answer->price,
-        waiting < EVEN ? "The %ss are equally fast: they wait for each other %.0f %% of the time."
+        pcs_answer_put(answer->headline, "%s: not waiting gains less than 5 %%", answer->emphasis);
+    pcs_answer_put(answer->price,
+                   waiting < EVEN
+                       ? "The %ss are equally fast: they wait for each other %.0f %% of the time."
                        : "The %ss wait for each other %.0f %% of the time, but no rule gains much.",
-        pcs_answer_unit(answer), 100 * waiting);
-}
-
-/* "2.6", or "1.6 to 2.6" if the slow ranks differ. */
-static void put_factor(const struct pcs_slow_ranks *slow, char text[PCS_ANSWER_TEXT_SIZE])
-{
-    if (slow->most > 1.15 * slow->least)
-        put(text, "%.1f to %.1f", slow->least, slow->most);
-    else
-        put(text, "%.*f", slow->times < 1.2 ? 2 : 1, slow->times);
-}
-
-/** @param counted  share of the slow ranks' gradients that count if they are left behind */
-static void say_fix(struct pcs_answer *answer, const struct pcs_slow_ranks *slow, const char *names,
-                    double counted)
-{
-    const double gain = answer->rules[answer->chosen].more_samples.mean;
-    const bool is_one = slow->n == 1;
-    char factor[PCS_ANSWER_TEXT_SIZE];
-    bool can_skip = false;
-
-    put_gain(gain, answer->emphasis);
-    put_factor(slow, factor);
-    put(answer->turns, "%s", answer->no_rule ? answer->no_rule : "");
-    if (answer->suspects_stages) {
-        put(answer->headline, "Even out %s: at most %s", names, answer->emphasis);
-        put(answer->price,
-            "They always take %s times as long: another pipeline stage, or slower machines.",
-            factor);
-        return;
-    }
-    for (int i = 1; i < answer->rules_n; i++)
-        can_skip |= answer->rules[i].skips &&
-                    answer->rules[i].more_steps.mean >= PCS_ANSWER_GAIN_PART * gain;
-    put(answer->headline, "Fix %s: %s", names, answer->emphasis);
-    if (!can_skip)
-        put(answer->price, "%s %s times as long as the others.",
-            is_one ? "It always takes" : "They always take", factor);
-    else
-        put(answer->price,
-            is_one
-                ? "It always takes %s times as long. If it skips steps, %.0f %% of its data count."
-                : "They take %s times as long. If they skip steps, %.0f %% of their data count.",
-            factor, 100 * counted);
-}
-
-/** @return in how many steps @p rank is slower than all others */
-static uint32_t count_slowest(const struct pcs_answer *answer, int rank)
-{
-    const uint32_t steps = answer->times_steps;
-    uint32_t n = 0;
-
-    for (uint32_t t = 0; t < steps; t++) {
-        int other = 0;
-        while (other < answer->times_ranks &&
-               (other == rank ||
-                answer->times[(size_t)other * steps + t] < answer->times[(size_t)rank * steps + t]))
-            other++;
-        n += other == answer->times_ranks;
-    }
-    return n;
-}
-
-static void say_slowest(struct pcs_answer *answer, const struct pcs_slow_ranks *slow,
-                        const char *names)
-{
-    uint32_t most = 0;
-    int slowest = 0;
-
-    for (int rank = 0; rank < answer->times_ranks; rank++) {
-        const uint32_t n = count_slowest(answer, rank);
-        slowest = n > most ? rank : slowest;
-        most = n > most ? n : most;
-    }
-    if (slow->n > 0) {
-        char factor[PCS_ANSWER_TEXT_SIZE];
-        put_factor(slow, factor);
-        put(answer->slowest, "%c%s always %s %s times as long as the others", names[0] - 32,
-            names + 1, slow->n == 1 ? "takes" : "take", factor);
-        put(answer->slowest_why,
-            "In 9 of 10 steps at least, %s longer than the median of the others.%s",
-            slow->n == 1 ? "it takes" : "each of them takes",
-            answer->suspects_stages ? " That is another stage of a pipeline, or slower machines."
-                                    : "");
-    } else if (most == 0) {
-        put(answer->slowest, "The ranks are equally fast");
-        put(answer->slowest_why, "No rank is slower than all others in any step.");
-    } else if (2 * most > answer->times_steps) {
-        put(answer->slowest, "%s %s is the slowest in %u of %u steps",
-            answer->has_replicas ? "Replica" : "Rank", answer->names[slowest], most,
-            answer->times_steps);
-        put(answer->slowest_why, "In the other steps another rank is slower, or as slow.");
-    } else {
-        put(answer->slowest, "The slowest %s changes from step to step", pcs_answer_unit(answer));
-        put(answer->slowest_why,
-            "No rank is the slowest in more than %u of %u steps: there is no single one to repair.",
-            most, answer->times_steps);
-    }
+                   pcs_answer_unit(answer), 100 * waiting);
 }
 
 static void say_causes(struct pcs_answer *answer)
@@ -341,30 +227,28 @@ static void say_causes(struct pcs_answer *answer)
             length += snprintf(shares + length, sizeof shares - (size_t)length, "%s%.0f %% %s",
                                i > 0 ? ", " : "", 100 * answer->causes[i], pcs_cause_texts[i].name);
     if (answer->causes[largest] > 0)
-        put(answer->why, "Waiting: %s. Cure: %s.", shares, pcs_cause_texts[largest].cure);
+        pcs_answer_put(answer->why, "Waiting: %s. Cure: %s.", shares,
+                       pcs_cause_texts[largest].cure);
 }
 
 void pcs_answer_choose(struct pcs_answer *answer, const struct pcs_slow_ranks *slow,
                        double slow_counted)
 {
     const int evened = pcs_answer_find_row(answer, PCS_ROLE_EVENED);
-    char names[PCS_ANSWER_TEXT_SIZE / 2] = "";
 
-    if (evened >= 0 && pcs_answer_advise(answer) != evened)
+    if (evened >= 0 && answer->rules[evened].more_samples.mean < PCS_ANSWER_GAIN_MIN)
         memmove(&answer->rules[evened], &answer->rules[evened + 1],
                 (size_t)(--answer->rules_n - evened) * sizeof *answer->rules);
     for (int i = 0; i < answer->rules_n; i++)
         name_rule(answer, i);
-    if (slow->n > 0)
-        pcs_slow_ranks_names(slow, pcs_answer_unit(answer), answer->names, names, sizeof names);
     answer->chosen = pcs_answer_advise(answer);
     if (answer->chosen < 0)
         say_keep_waiting(answer, pcs_answer_greatest_gain(answer));
     else if (answer->rules[answer->chosen].role == PCS_ROLE_RULE)
         say_gain(answer);
     else
-        say_fix(answer, slow, names, slow_counted);
-    say_slowest(answer, slow, names);
+        pcs_answer_say_repair(answer, slow, slow_counted);
+    pcs_answer_say_slowest(answer, slow);
     say_causes(answer);
     if (answer->chosen >= 0)
         put_interval(&answer->rules[answer->chosen].more_samples, answer->interval);

@@ -8,13 +8,12 @@
 #include "analysis/time_text.h"
 
 static const char how_chosen[] =
-    "The advice is the first of these that gains 5 %: fixing persistently slow ranks, if that "
-    "beats "
-    "every rule that loses nothing; the fastest cautious rule (75 % of gradients on time, the "
-    "others "
-    "at most two steps late, none lost), unless a bolder rule has twice its throughput; the bolder "
-    "rule with most gradients on time among those with two thirds of the greatest gain. The row "
-    "\"all, balanced\" is the bound for spreading the same work evenly.";
+    "The advice is the first of these that gains 5 %: fixing slow ranks, if that gains 10 % or "
+    "two thirds of the advisable rule's gain; the fastest cautious rule (75 % of gradients on "
+    "time, the others at most two "
+    "steps late, none lost), unless a bolder rule has twice its throughput; the bolder rule with "
+    "most gradients on time among those with two thirds of the greatest gain. The row \"all, "
+    "balanced\" is the bound for spreading the same work evenly.";
 
 /* ---- gain and price ----------------------------------------------------------------------- */
 
@@ -181,6 +180,8 @@ static void put_timelines(const struct pcs_answer *answer, FILE *out)
     pcs_page_element(out, "h2",
                      "Why: the slowest %s of a step computes %.0f %% longer than the average one",
                      pcs_answer_unit(answer), fmax(0, 100 * all->waiting_s / all->computing_s));
+    pcs_page_element(out, "p", "The picture begins with step %u of %u.", answer->timeline_step + 1,
+                     answer->times_steps);
     pcs_draw_timelines(out, timelines, rules[1] != all && rules[1]->steps_n > 0 ? 2 : 1,
                        answer->names);
 }
@@ -268,6 +269,8 @@ void pcs_answer_page(const struct pcs_answer *answer, FILE *out)
                                                   .price = answer->price,
                                                   .certainty = certainty,
                                                   .caveats = answer->warnings});
+    if (*answer->repair)
+        pcs_page_element(out, "p", "%s", answer->repair);
     put_rules(answer, out);
     if (answer->runner)
         pcs_page_element(out, "p class=\"warning\"", "%s", answer->runner);

@@ -28,6 +28,7 @@ static const struct {
     [PCS_CAVEAT_OTHER_NETWORK]       = {"other-network",       pcs_check_other_network},
     [PCS_CAVEAT_SMALL_SAMPLE]        = {"small-sample",        pcs_check_small_sample},
     [PCS_CAVEAT_FEW_RANKS]           = {"few-ranks",           pcs_check_few_ranks},
+    [PCS_CAVEAT_FEW_NODES]           = {"few-nodes",           pcs_check_few_nodes},
     [PCS_CAVEAT_COPIED_SLOW_RANKS]   = {"copied-slow-ranks",   pcs_check_copied_slow_ranks},
     [PCS_CAVEAT_APPROXIMATE]         = {"approximate",         pcs_check_approximate},
     [PCS_CAVEAT_LOOP_COLLECTIVES]    = {"loop-collectives",    pcs_check_loop_collectives},

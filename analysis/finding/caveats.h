@@ -29,6 +29,7 @@ enum pcs_caveat {
     PCS_CAVEAT_OTHER_NETWORK,
     PCS_CAVEAT_SMALL_SAMPLE,
     PCS_CAVEAT_FEW_RANKS,
+    PCS_CAVEAT_FEW_NODES,
     PCS_CAVEAT_COPIED_SLOW_RANKS,
     PCS_CAVEAT_APPROXIMATE,
     PCS_CAVEAT_LOOP_COLLECTIVES,
@@ -73,6 +74,10 @@ struct pcs_log_signs {
     const char *unit; /**< "rank" or "replica" */
     int ranks, job_ranks, slow_ranks;
     int ranks_for_copies; /**< that must be measured to extend a log reliably */
+    int few_nodes;        /**< that were measured, if they are too few for their copies; or 0 */
+    int nodes_for_copies;
+    /** The headline if the steps that are slow everywhere are a node's stalls; NULL if alike. */
+    const char *answer_with_node_stalls;
     uint32_t steps;
     uint32_t worst_step;
     double worst_share;         /**< of all waiting, in that step */

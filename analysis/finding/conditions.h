@@ -25,7 +25,7 @@ pcs_caveat_condition pcs_check_unequal_data, pcs_check_unchecked_data, pcs_check
 
 /* of_logs.c: how far measured times stand for the job. */
 pcs_caveat_condition pcs_check_one_step, pcs_check_pipeline_stages, pcs_check_partial_replicas,
-    pcs_check_other_network, pcs_check_small_sample, pcs_check_few_ranks,
+    pcs_check_other_network, pcs_check_small_sample, pcs_check_few_ranks, pcs_check_few_nodes,
     pcs_check_copied_slow_ranks, pcs_check_loop_collectives;
 
 #endif

@@ -97,6 +97,24 @@ enum pcs_caveat_weight pcs_check_few_ranks(const struct pcs_evidence *e,
     return PCS_CAVEAT_DECISIVE;
 }
 
+enum pcs_caveat_weight pcs_check_few_nodes(const struct pcs_evidence *e,
+                                           struct pcs_caveat_text *out)
+{
+    const struct pcs_log_signs *log = &e->log;
+
+    if (log->few_nodes == 0)
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "With %d measured node%s, a stall of one node cannot be told from one of the "
+                   "whole job. Measure at least %d nodes.",
+                   log->few_nodes, plural(log->few_nodes), log->nodes_for_copies);
+    if (!log->answer_with_node_stalls)
+        return PCS_CAVEAT_MINOR;
+    pcs_caveat_say(out, " If each node stalls on its own, the answer is: %s.",
+                   log->answer_with_node_stalls);
+    return PCS_CAVEAT_DECISIVE;
+}
+
 enum pcs_caveat_weight pcs_check_copied_slow_ranks(const struct pcs_evidence *e,
                                                    struct pcs_caveat_text *out)
 {
@@ -105,7 +123,7 @@ enum pcs_caveat_weight pcs_check_copied_slow_ranks(const struct pcs_evidence *e,
     if (log->job_ranks == log->ranks || log->slow_ranks == 0)
         return PCS_CAVEAT_SILENT;
     pcs_caveat_say(out,
-                   "The persistently slow %ss are copied too: %d in every %d. The log cannot tell "
+                   "The slow %ss are copied too: %d in every %d. The log cannot tell "
                    "whether a larger job has as many.",
                    log->unit, log->slow_ranks, log->ranks);
     return PCS_CAVEAT_DECISIVE;

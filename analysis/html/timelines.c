@@ -8,7 +8,7 @@
 #include "analysis/time_text.h"
 
 #define RANKS 8
-#define STEPS_WIDE 4
+#define STEPS_WIDE PCS_TIMELINE_DRAWN_STEPS
 #define STEPS_NARROW 3
 #define TITLE_HEIGHT 25
 #define AXIS_HEIGHT 24

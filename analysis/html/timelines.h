@@ -10,6 +10,8 @@
 
 /** How many steps of each rank are enough for a picture. */
 #define PCS_TIMELINE_STEPS 16
+/** How many steps of the first run a wide picture shows. */
+#define PCS_TIMELINE_DRAWN_STEPS 4
 
 /** A step of a rank: it computes until it arrives, and returns when it has the sum. */
 struct pcs_timeline_step {

@@ -2,16 +2,18 @@
  * A comparison: the same work under several rules, on the same cluster.
  *
  * A recording is reproduced first (recorded_network.h), and the job is read (job.h). Then the
- * effort is planned (plan.c), the validity test picks a machine for each rule (machines.c), and
- * every rule runs on every variant of the compute times (runs.c). The promising rules run again as
- * they would be advised (configure.c), and once more without the loop's own collectives
- * (removal.c). An answer is found in what came out (conclude.c, explain.c, explain_delivery.c).
+ * effort is planned (plan.c), the slow ranks are found (diagnose.c), the validity test picks a
+ * machine for each rule (machines.c), and every rule runs on every variant of the compute times
+ * (runs.c). The promising rules run again as they would be advised (configure.c), and once more
+ * without the loop's own collectives (removal.c). An answer is found in what came out (conclude.c,
+ * explain.c, explain_delivery.c).
  */
 #ifndef PCS_COMPARE_COMPARISON_H
 #define PCS_COMPARE_COMPARISON_H
 
-#include "analysis/answer/stages.h"
+#include "analysis/culprits/stages.h"
 #include "sim/compare/delivery.h"
+#include "sim/compare/nodes.h"
 #include "sim/compare/recorded_network.h"
 #include "sim/compare/variant.h"
 #include "sim/text/memory.h"
@@ -59,6 +61,20 @@ struct pcs_compare_plan {
     struct pcs_error error;
 };
 
+/** Other readings of a log. Each is a further variant, whose result the intervals reach. */
+enum pcs_alternative {
+    PCS_WITHOUT_WORST_STEP, /**< one step makes the answer */
+    PCS_WITH_NODE_STALLS,   /**< of few nodes, a step that is slow everywhere may be a node's */
+    PCS_ALTERNATIVES,
+    PCS_AS_MEASURED = -1
+};
+
+struct pcs_compare_alternative {
+    bool is_simulated;
+    char headline[PCS_ANSWER_TEXT_SIZE];
+    bool matters; /**< it changes the advice or its gain */
+};
+
 struct pcs_comparison {
     struct pcs_compare_request request; /**< as given, but with the fitted network */
     struct pcs_recorded_network network;
@@ -73,10 +89,9 @@ struct pcs_comparison {
 
     /* The variants, in this order. A log counts as one seed. */
     int seeds, resamples;
-    bool omits_worst_step; /**< there is a last variant without that step */
+    struct pcs_compare_alternative alternatives[PCS_ALTERNATIVES];
     uint32_t worst_step;
-    double worst_share;                        /**< of all waiting that the worst step holds */
-    char answer_without[PCS_ANSWER_TEXT_SIZE]; /**< the headline of that variant */
+    double worst_share; /**< of all waiting that the worst step holds */
     /** The headline without the loop's collectives, as a clause; "" if that gains no more. */
     char after_removal[PCS_ANSWER_TEXT_SIZE];
 
@@ -85,6 +100,8 @@ struct pcs_comparison {
     double *times; /**< of its log, at [rank * steps + step] */
     struct pcs_slow_ranks slow;
     struct pcs_stages stages;
+    bool suspects_stages;
+    double causes[PCS_CAUSES];    /**< of the waiting between replicas */
     struct pcs_step_log repaired; /**< the latest log without its slow ranks */
 
     struct pcs_answer_sample *samples; /**< see pcs_compare_samples() */
@@ -119,7 +136,13 @@ enum { PCS_SAMPLES_EVENED = PCS_COMPARE_RULES_MAX, PCS_SAMPLES_BALANCED, PCS_SAM
 /** @return a row's sample for each variant */
 static inline struct pcs_answer_sample *pcs_compare_samples(const struct pcs_comparison *c, int row)
 {
-    return &c->samples[row * (c->seeds + c->resamples + 1)];
+    return &c->samples[row * (c->seeds + c->resamples + PCS_ALTERNATIVES)];
+}
+
+static inline int pcs_compare_count_alternatives(const struct pcs_comparison *c)
+{
+    return c->alternatives[PCS_WITHOUT_WORST_STEP].is_simulated +
+           c->alternatives[PCS_WITH_NODE_STALLS].is_simulated;
 }
 
 /** @return a rule on the first variant and on its own machine */
@@ -165,11 +188,18 @@ enum pcs_status pcs_compare_run_new_rules(struct pcs_comparison *c, struct pcs_e
 enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_compare_tasks tasks,
                                           struct pcs_error *error);
 
-/** Begin the answer with what the ranks and the rules that are simulated so far show. */
-enum pcs_status pcs_compare_begin_answer(struct pcs_comparison *c, struct pcs_error *error);
+/** Find the slow ranks, stages and causes in the first variant. @return 0, or -1 without memory */
+int pcs_compare_diagnose(struct pcs_comparison *c);
 
-/** @param omits_step  whether to take the variant without the worst step instead of all others */
-void pcs_compare_fill_rows(const struct pcs_comparison *c, bool omits_step,
+/** Set `repaired` from a log of the job. @return 0, or -1 without memory */
+int pcs_compare_repair(struct pcs_comparison *c, const struct pcs_step_log *log);
+
+/** Begin the answer with what the ranks and the rules that are simulated so far show. */
+void pcs_compare_begin_answer(struct pcs_comparison *c);
+
+/** @param reading  an alternative whose variant is taken instead of all others, or PCS_AS_MEASURED
+ */
+void pcs_compare_fill_rows(const struct pcs_comparison *c, enum pcs_alternative reading,
                            struct pcs_answer *answer);
 
 /** Simulate the rules that could be advised with the settings that they would get. */
@@ -179,6 +209,9 @@ enum pcs_status pcs_compare_configure(struct pcs_comparison *c, struct pcs_error
 enum pcs_status pcs_compare_try_removal(struct pcs_comparison *c, struct pcs_error *error);
 
 enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error *error);
+
+/** Give the baseline and the advised rule of a concluded comparison their pictures. */
+enum pcs_status pcs_compare_record_timelines(struct pcs_comparison *c, struct pcs_error *error);
 
 /** Add the assumptions and the warnings of a concluded comparison. */
 void pcs_compare_explain(struct pcs_comparison *c);

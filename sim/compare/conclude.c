@@ -2,15 +2,14 @@
  * From the simulations to the answer.
  */
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/compare/comparison.h"
 #include "sim/compare/loop_costs.h"
 #include "sim/compare/rule_caveats.h"
 
-/* With more groups than this, a slow one that is not the last is more likely a slow node. */
-#define FEW_STAGES 4
+/* An alternative matters if it changes the advised row's gain by this much. */
+#define GAIN_DIFFERENCE 0.02
 /* The network is named as a cause from these shares of a step and of the lost time on. */
 #define NETWORK_STEP_SHARE 0.01
 #define NETWORK_LOST_SHARE 0.05
@@ -45,10 +44,12 @@ static struct pcs_answer_rule describe_rule(const struct pcs_comparison *c, int 
     return row;
 }
 
-void pcs_compare_fill_rows(const struct pcs_comparison *c, bool omits_step,
+void pcs_compare_fill_rows(const struct pcs_comparison *c, enum pcs_alternative reading,
                            struct pcs_answer *answer)
 {
-    const int first = omits_step ? c->seeds + c->resamples : 0, rules_n = c->job.rules_n;
+    const bool is_alternative = reading != PCS_AS_MEASURED;
+    const int first = is_alternative ? c->seeds + c->resamples + reading : 0;
+    const int rules_n = c->job.rules_n;
     const char *machine = pcs_simulator_name(c->plans[0].machine);
     const struct pcs_answer_rule bounds[] = {{.name = "sync evened out",
                                               .wait_for = "all, evened out",
@@ -65,12 +66,16 @@ void pcs_compare_fill_rows(const struct pcs_comparison *c, bool omits_step,
         const struct pcs_answer_runs runs = {.samples = pcs_compare_samples(c, samples) + first,
                                              .waiting = pcs_compare_samples(c, 0) + first,
                                              .seeds = c->seeds,
-                                             .resamples = omits_step ? 0 : c->resamples};
-        if (i == rules_n && (c->slow.n == 0 || answer->suspects_stages))
+                                             .resamples = is_alternative ? 0 : c->resamples};
+        if (i == rules_n && c->slow.n == 0)
             continue;
         struct pcs_answer_rule *row = &answer->rules[answer->rules_n++];
         *row = i < rules_n ? describe_rule(c, i) : bounds[i - rules_n];
         pcs_answer_estimate(&runs, row);
+        if (i == rules_n) {
+            answer->repair_gain = row->more_samples.mean;
+            answer->rules_n -= answer->suspects_stages; /* A stage's work cannot vanish. */
+        }
     }
 }
 
@@ -79,8 +84,8 @@ static double slow_counted(const struct pcs_comparison *c)
 {
     double sum = 0;
 
-    for (int r = 0; r < c->slow.ranks; r++)
-        sum += c->slow.factor[r] > 1 ? c->counted[r] / c->slow.n : 0;
+    for (size_t r = 0; r < c->slow.ranks; r++)
+        sum += pcs_slow_ranks_culprit_of(&c->slow, r) ? c->counted[r] / (double)c->slow.n : 0;
     return sum;
 }
 
@@ -101,38 +106,27 @@ static void reach(struct pcs_estimate *gain, double value)
     gain->high = fmax(gain->high, value);
 }
 
-/* One step makes the answer: give the answer without it too, and let the intervals reach it. */
-static void add_answer_without_step(struct pcs_comparison *c)
+/* Give the answer of an alternative too, and let the intervals reach it. */
+static void add_alternative(struct pcs_comparison *c, enum pcs_alternative reading)
 {
-    struct pcs_answer without = c->answer;
+    struct pcs_compare_alternative *alternative = &c->alternatives[reading];
+    struct pcs_answer other = c->answer;
 
-    pcs_compare_fill_rows(c, true, &without);
-    for (int i = 0; i < without.rules_n; i++) {
-        reach(&c->answer.rules[i].more_steps, without.rules[i].more_steps.mean);
-        reach(&c->answer.rules[i].more_samples, without.rules[i].more_samples.mean);
+    pcs_compare_fill_rows(c, reading, &other);
+    for (int i = 0; i < other.rules_n; i++) {
+        reach(&c->answer.rules[i].more_steps, other.rules[i].more_steps.mean);
+        reach(&c->answer.rules[i].more_samples, other.rules[i].more_samples.mean);
     }
-    pcs_answer_choose(&without, &c->slow, slow_counted(c));
-    memcpy(c->answer_without, without.headline, sizeof c->answer_without);
+    const int advised = pcs_answer_advise(&c->answer);
+    alternative->matters =
+        pcs_answer_advise(&other) != advised ||
+        (advised >= 0 && fabs(other.rules[advised].more_samples.mean -
+                              c->answer.rules[advised].more_samples.mean) >= GAIN_DIFFERENCE);
+    pcs_answer_choose(&other, &c->slow, slow_counted(c));
+    memcpy(alternative->headline, other.headline, sizeof alternative->headline);
 }
 
-/* ---- the ranks ------------------------------------------------------------------------------- */
-
-static int find_stages(struct pcs_comparison *c)
-{
-    const struct pcs_import_result *measured = c->job.request->measured;
-    const struct pcs_stages *stages = &c->stages;
-
-    /* A layout settles the question, and a recording has its own. */
-    if (!pcs_compare_is_measured(&c->job) || c->job.request->layout || c->answer.has_replicas ||
-        (measured && measured->source == PCS_SOURCE_RECORDING))
-        return 0;
-    if (pcs_stages_find(c->times, c->first.log.ranks, c->first.log.steps, &c->stages) < 0)
-        return -1;
-    const bool is_typical = stages->n > 0 && !stages->has_outlier &&
-                            (stages->n <= FEW_STAGES || stages->heaviest == stages->n - 1);
-    c->answer.suspects_stages = pcs_slow_ranks_are_group(&c->slow) || (is_typical && c->slow.n > 1);
-    return 0;
-}
+/* ---- causes and real runs -------------------------------------------------------------------- */
 
 /* The network costs what a step takes beyond its slowest rank. @param inside_s  per step */
 static void add_network_cause(struct pcs_comparison *c, double inside_s)
@@ -150,13 +144,12 @@ static void add_network_cause(struct pcs_comparison *c, double inside_s)
         c->answer.causes[i] = i == PCS_CAUSE_NETWORK ? share : (1 - share) * c->answer.causes[i];
 }
 
-static int find_causes(struct pcs_comparison *c)
+static void complete_causes(struct pcs_comparison *c)
 {
     const struct pcs_step_log *log = &c->first.log;
     double *shares = c->answer.causes, between_s = 0, inside_s = 0;
 
-    if (pcs_causes_split(c->times, log->ranks, log->steps, shares) < 0)
-        return -1;
+    memcpy(shares, c->causes, sizeof c->causes);
     for (const struct pcs_log_step *at = log->at; at < log->at + log->steps; at++) {
         between_s += at->load.slowest_s - at->load.mean_s;
         inside_s += at->balance < 1 - 1e-9 ? at->load.mean_s * (1 - at->balance) : 0;
@@ -165,7 +158,6 @@ static int find_causes(struct pcs_comparison *c)
         shares[i] =
             (i == PCS_CAUSE_INSIDE ? inside_s : shares[i] * between_s) / (between_s + inside_s);
     add_network_cause(c, inside_s / log->steps);
-    return 0;
 }
 
 static void add_checks(struct pcs_comparison *c)
@@ -185,65 +177,33 @@ static void add_checks(struct pcs_comparison *c)
     }
 }
 
-/* ---- pictures -------------------------------------------------------------------------------- */
+/* ---- the answer ------------------------------------------------------------------------------ */
 
-static void keep_step(void *context, const struct pcs_timeline_step *step, int64_t taken_round)
-{
-    struct pcs_timeline_step **end = context;
-
-    if (taken_round != PCS_TAKEN_SKIPPED)
-        *(*end)++ = *step;
-}
-
-/* Simulate the first steps again, for the baseline and for the advised rule only. */
-static void record_timeline(void *context, size_t i, const atomic_bool *stop)
-{
-    struct pcs_comparison *c = context;
-    struct pcs_compare_plan *plan = &c->plans[i];
-    struct pcs_trial trial = pcs_compare_trial(c, (int)i);
-    const struct pcs_segment segment = pcs_trial_first_steps(&trial, PCS_TIMELINE_STEPS);
-    struct pcs_answer_sample unused;
-
-    if (i > 0 && ((int)i != c->answer.chosen || pcs_compare_warmup_steps(trial.rule) > 0))
-        return;
-    struct pcs_timeline_step *steps = calloc((size_t)c->job.replicas * PCS_TIMELINE_STEPS,
-                                             sizeof *steps),
-                             *end = steps;
-    const struct pcs_compare_observer observer = {
-        .step = keep_step, .context = &end, .steps = PCS_TIMELINE_STEPS};
-    trial.stop = stop;
-    trial.machine = plan->resample_machine;
-    plan->status = steps ? pcs_trial_run_segment(&trial, &segment, &observer, &unused, &plan->error)
-                         : pcs_compare_out_of_memory(&plan->error);
-    c->answer.rules[i].steps = c->timelines[i > 0] = steps;
-    c->answer.rules[i].steps_n = steps ? (size_t)(end - steps) : 0;
-}
-
-enum pcs_status pcs_compare_begin_answer(struct pcs_comparison *c, struct pcs_error *error)
+void pcs_compare_begin_answer(struct pcs_comparison *c)
 {
     struct pcs_answer *answer = &c->answer;
 
     *answer = (struct pcs_answer){.ranks = c->job.replicas,
                                   .has_replicas = c->job.rules[0].scenario.replica_gpus > 1,
                                   .has_hybrid_code = pcs_compare_is_recorded_hsdp(&c->job),
+                                  .suspects_stages = c->suspects_stages,
                                   .no_rule = c->job.no_rule,
                                   .names = c->job.names.items,
                                   .times = c->times,
                                   .times_ranks = c->first.log.ranks,
                                   .times_steps = c->first.log.steps};
-    if (find_stages(c) < 0 || find_causes(c) < 0)
-        return pcs_compare_out_of_memory(error);
-    pcs_compare_fill_rows(c, false, answer);
-    return PCS_OK;
+    complete_causes(c);
+    pcs_compare_fill_rows(c, PCS_AS_MEASURED, answer);
 }
 
 enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error *error)
 {
     struct pcs_answer *answer = &c->answer;
 
-    pcs_compare_fill_rows(c, false, answer);
-    if (c->omits_worst_step)
-        add_answer_without_step(c);
+    pcs_compare_fill_rows(c, PCS_AS_MEASURED, answer);
+    for (enum pcs_alternative reading = 0; reading < PCS_ALTERNATIVES; reading++)
+        if (c->alternatives[reading].is_simulated)
+            add_alternative(c, reading);
     for (int i = 1; i < c->job.rules_n; i++) {
         if (c->plans[i].machine == PCS_ON_ROUNDS && c->plans[i].validity.reason) {
             widen(&answer->rules[i].more_steps, &c->plans[i].validity);
@@ -264,6 +224,5 @@ enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error 
     answer->warnings = c->warnings.items;
     answer->warnings_n = c->warnings.items_n;
     answer->remarks = c->remarks.items;
-    return pcs_compare_for_each_rule(
-        c, (struct pcs_compare_tasks){.work = record_timeline, .context = c}, error);
+    return pcs_compare_record_timelines(c, error);
 }

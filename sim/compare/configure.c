@@ -29,7 +29,7 @@ static enum pcs_status simulate_configuration(struct pcs_comparison *c, int plai
         return PCS_FAILED;
     const enum pcs_status status = pcs_compare_run_new_rules(c, error);
     if (status == PCS_OK)
-        pcs_compare_fill_rows(c, false, &c->answer);
+        pcs_compare_fill_rows(c, PCS_AS_MEASURED, &c->answer);
     return status;
 }
 
@@ -66,7 +66,7 @@ static enum pcs_status configure(struct pcs_comparison *c, int plain, bool *hold
     rules[plain].configured = best;
     rules[plain].gains_by_holding = is_holding_faster;
     *holding_wins |= is_holding_faster;
-    pcs_compare_fill_rows(c, false, &c->answer);
+    pcs_compare_fill_rows(c, PCS_AS_MEASURED, &c->answer);
     return PCS_OK;
 }
 

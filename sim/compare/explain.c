@@ -62,26 +62,28 @@ static double mean_of_member(const struct pcs_compare_job *job, int replica, int
 static void name_slow_member(struct pcs_comparison *c)
 {
     const struct pcs_compare_job *job = &c->job;
+    const struct pcs_slow_ranks *slow = &c->slow;
     char **names = job->request->measured ? job->request->measured->names : NULL;
-    int replica = 0, worst = 0;
+    int worst = 0;
     double most = 0;
 
-    if (c->slow.n == 0 || pcs_job_layout_members(&job->layout) == 1 || !names)
+    if (slow->n == 0 || pcs_job_layout_members(&job->layout) == 1 || !names)
         return;
-    while (c->slow.factor[replica] < c->slow.most)
-        replica++;
+    const struct pcs_culprit *culprit = pcs_slow_ranks_worst(slow);
+    const int replica = (int)culprit->first;
     for (int member = 0; member < pcs_job_layout_members(&job->layout); member++) {
         double others_s = 0;
-        for (int r = 0; r < c->slow.ranks; r++)
-            if (!(c->slow.factor[r] > 1))
-                others_s += mean_of_member(job, r, member) / (c->slow.ranks - c->slow.n);
+        for (size_t r = 0; r < slow->ranks; r++)
+            if (!pcs_slow_ranks_culprit_of(slow, r))
+                others_s += mean_of_member(job, (int)r, member) / (double)(slow->ranks - slow->n);
         const double factor = mean_of_member(job, replica, member) / others_s;
         worst = factor > most ? member : worst;
         most = fmax(most, factor);
     }
     pcs_words_add(&c->warnings,
-                  "In replica %d, rank %s takes %.1f times as long as its counterparts.", replica,
-                  names[pcs_job_layout_rank(&job->layout, replica, worst)], most);
+                  "In replica %d, rank %s takes %.1f times as long as its counterparts%s.", replica,
+                  names[pcs_job_layout_rank(&job->layout, replica, worst)], most,
+                  pcs_slow_ranks_is_steady(slow, culprit) ? "" : ", on average over all steps");
 }
 
 /* ---- assumptions ----------------------------------------------------------------------------- */
@@ -101,6 +103,10 @@ static void explain_times(struct pcs_comparison *c)
     else
         pcs_words_add(words, "Step times: %s %s.", request->path ? "as in" : "drawn from",
                       request->name);
+    if (log->rounding_s > 0)
+        pcs_words_add(words,
+                      "Rounding: many ranks have exactly the same time. Noise of at most 5 %% "
+                      "of the last digit decides which of them arrives first.");
     if (log->job_ranks > log->ranks)
         pcs_words_add(words,
                       "Further %ss: they repeat the measured deviations from other steps. Steps "

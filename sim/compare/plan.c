@@ -96,7 +96,7 @@ static void add_rule(struct needs *needs, const struct pcs_comparison *c, int ru
     const struct pcs_compare_plan *plan = &c->plans[rule];
 
     add_runs(needs, &c->job, rule, plan->machine, pcs_compare_rule_steps(c, rule),
-             c->seeds + c->omits_worst_step + pcs_compare_has_barriers(&c->job));
+             c->seeds + pcs_compare_count_alternatives(c) + pcs_compare_has_barriers(&c->job));
     add_runs(needs, &c->job, rule, plan->resample_machine,
              pcs_compare_steps(c, plan->resample_machine, true), c->resamples);
     if (plan->resample_machine != PCS_ON_ROUNDS)
@@ -227,6 +227,7 @@ static void count_variants(struct pcs_comparison *c)
     for (int i = 0; i < c->job.rules_n; i++)
         is_cheap &= c->plans[i].resample_machine == PCS_ON_ROUNDS;
     c->seeds = 1;
+    c->alternatives[PCS_WITH_NODE_STALLS].is_simulated = pcs_compare_few_nodes(&c->job) > 0;
     if (wanted != 1 && c->job.measured.steps > 1)
         c->resamples = wanted > 0 ? wanted : is_cheap ? RESAMPLES_OF_SMALL_LOG : RESAMPLES;
 }

@@ -31,23 +31,39 @@ static const char *suggest_layout(const struct pcs_comparison *c, char layout[LA
     return layout;
 }
 
+/* A rank that is slow only through its duty is healthy in the copies. */
+static int count_copied_slow_ranks(const struct pcs_comparison *c)
+{
+    const int duty_rank = c->first.log.copies.duty_rank;
+    const struct pcs_culprit *culprit =
+        duty_rank >= 0 ? pcs_slow_ranks_culprit_of(&c->slow, (size_t)duty_rank) : NULL;
+
+    return (int)c->slow.n - (culprit && !pcs_slow_ranks_is_steady(&c->slow, culprit));
+}
+
 static struct pcs_log_signs describe_log(const struct pcs_comparison *c, char layout[LAYOUT_SIZE])
 {
     const struct pcs_compare_request *request = c->job.request;
     const struct pcs_import_result *measured = request->measured;
     const struct pcs_step_log *log = &c->first.log;
-    struct pcs_log_signs signs = {.unit = pcs_answer_unit(&c->answer),
-                                  .ranks_for_copies = PCS_COPIES_RANKS_MIN,
-                                  .slow_ranks = c->slow.n,
-                                  .steps = log->steps,
-                                  .worst_step = c->worst_step,
-                                  .worst_share = c->worst_share,
-                                  .answer_without = c->omits_worst_step ? c->answer_without : NULL,
-                                  .stages_layout = suggest_layout(c, layout),
-                                  .flat_ranks = c->job.layout.sizes[PCS_AXIS_DP],
-                                  .real_step_s = c->network.real_step_s,
-                                  .simulated_step_s = c->network.simulated_step_s,
-                                  .platform = pcs_compare_platform_name(request)};
+    const struct pcs_compare_alternative *without = &c->alternatives[PCS_WITHOUT_WORST_STEP];
+    const struct pcs_compare_alternative *stalls = &c->alternatives[PCS_WITH_NODE_STALLS];
+    struct pcs_log_signs signs = {
+        .unit = pcs_answer_unit(&c->answer),
+        .ranks_for_copies = PCS_COPIES_RANKS_MIN,
+        .slow_ranks = count_copied_slow_ranks(c),
+        .few_nodes = pcs_compare_few_nodes(&c->job),
+        .nodes_for_copies = PCS_COMPARE_NODES_MIN,
+        .answer_with_node_stalls = stalls->matters ? stalls->headline : NULL,
+        .steps = log->steps,
+        .worst_step = c->worst_step,
+        .worst_share = c->worst_share,
+        .answer_without = without->is_simulated ? without->headline : NULL,
+        .stages_layout = suggest_layout(c, layout),
+        .flat_ranks = c->job.layout.sizes[PCS_AXIS_DP],
+        .real_step_s = c->network.real_step_s,
+        .simulated_step_s = c->network.simulated_step_s,
+        .platform = pcs_compare_platform_name(request)};
 
     if (pcs_compare_is_measured(&c->job)) {
         signs.ranks = log->ranks;

@@ -3,6 +3,7 @@
  */
 #include <math.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "sim/compare/bounds.h"
 #include "sim/compare/comparison.h"
@@ -18,7 +19,7 @@ enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_c
 {
     tasks.n = (size_t)c->job.rules_n;
     tasks.threads = c->threads;
-    tasks.samples = c->seeds + c->resamples + c->omits_worst_step;
+    tasks.samples = c->seeds + c->resamples + pcs_compare_count_alternatives(c);
     for (size_t i = 0; !c->monitor.run && i < tasks.n; i++)
         tasks.work(tasks.context, i, NULL);
     if (c->monitor.run && !c->monitor.run(c->monitor.context, &tasks)) {
@@ -120,12 +121,8 @@ static int add_bounds(struct pcs_comparison *c, const struct pcs_variant *varian
         pcs_sync_model_predict(&model, &variant->sequence, true);
     if (c->slow.n == 0)
         return 0;
-    if (number < c->seeds) {
-        pcs_step_log_fini(&c->repaired);
-        if (pcs_step_log_init_repaired(&c->repaired, &variant->log, c->slow.factor) < 0 ||
-            pcs_step_log_add_copies(&c->repaired, c->job.replicas) < 0)
-            return -1;
-    }
+    if (number > 0 && number < c->seeds && pcs_compare_repair(c, &variant->log) < 0)
+        return -1;
     const int rc = pcs_sequence_init(&repaired, &c->repaired, &variant->spec);
     if (rc == 0)
         pcs_compare_samples(c, evened)[number] = pcs_sync_model_predict(&model, &repaired, false);
@@ -150,8 +147,8 @@ static enum pcs_status run_variant(struct pcs_comparison *c, const struct pcs_va
                                    int number, struct pcs_error *error)
 {
     struct turn turn = {c, variant, number};
-    const struct pcs_compare_tasks tasks = {
-        .work = simulate, .context = &turn, .sample = number + 1};
+    const int sample = MIN(number + 1, c->seeds + c->resamples + pcs_compare_count_alternatives(c));
+    const struct pcs_compare_tasks tasks = {.work = simulate, .context = &turn, .sample = sample};
     const enum pcs_status status = pcs_compare_for_each_rule(c, tasks, error);
 
     if (status != PCS_OK)
@@ -165,11 +162,13 @@ static enum pcs_status run_variant(struct pcs_comparison *c, const struct pcs_va
 static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
                                            struct pcs_error *error)
 {
-    const bool is_seed = number < c->seeds, is_last = number == c->seeds + c->resamples;
+    const int reading = number - c->seeds - c->resamples;
+    const bool is_seed = number < c->seeds;
     const struct pcs_sequence_spec spec = {.seed = c->first.spec.seed + (uint64_t)number,
-                                           .is_resampled = !is_seed && !is_last,
-                                           .omits_step = is_last,
-                                           .omitted_step = c->worst_step};
+                                           .is_resampled = !is_seed && reading < 0,
+                                           .omits_step = reading == PCS_WITHOUT_WORST_STEP,
+                                           .omitted_step = c->worst_step,
+                                           .shifts_levels = reading == PCS_WITH_NODE_STALLS};
     struct pcs_variant variant;
     enum pcs_status status =
         pcs_variant_init(&variant, &c->job, is_seed ? NULL : &c->first.log, &spec, error);
@@ -183,9 +182,11 @@ static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
 static enum pcs_status run_variants(struct pcs_comparison *c, struct pcs_error *error)
 {
     enum pcs_status status = run_variant(c, &c->first, 0, error);
+    const int samples = c->seeds + c->resamples;
 
-    for (int i = 1; status == PCS_OK && i < c->seeds + c->resamples + c->omits_worst_step; i++)
-        status = run_further_variant(c, i, error);
+    for (int i = 1; status == PCS_OK && i < samples + PCS_ALTERNATIVES; i++)
+        if (i < samples || c->alternatives[i - samples].is_simulated)
+            status = run_further_variant(c, i, error);
     c->simulated_n = c->job.rules_n;
     return status;
 }
@@ -230,13 +231,14 @@ static enum pcs_status prepare(struct pcs_comparison *c, struct pcs_error *error
     if (status != PCS_OK)
         return status;
     c->worst_share = pcs_step_log_worst_step(log, &c->worst_step);
-    c->omits_worst_step = c->job.measured.steps >= WORST_STEPS_MIN && c->worst_share > WORST_SHARE;
+    c->alternatives[PCS_WITHOUT_WORST_STEP].is_simulated =
+        c->job.measured.steps >= WORST_STEPS_MIN && c->worst_share > WORST_SHARE;
     c->times = pcs_step_log_by_rank(log);
     c->counted = calloc((size_t)c->job.replicas, sizeof *c->counted);
     c->samples =
-        calloc(PCS_SAMPLE_ROWS * ((size_t)c->seeds + (size_t)c->resamples + 1), sizeof *c->samples);
-    if (!c->times || !c->counted || !c->samples ||
-        pcs_slow_ranks_find(c->times, log->ranks, log->steps, &c->slow) < 0)
+        calloc(PCS_SAMPLE_ROWS * ((size_t)c->seeds + (size_t)c->resamples + PCS_ALTERNATIVES),
+               sizeof *c->samples);
+    if (!c->times || !c->counted || !c->samples || pcs_compare_diagnose(c) < 0)
         return pcs_compare_out_of_memory(error);
     return PCS_OK;
 }
@@ -287,10 +289,10 @@ enum pcs_status pcs_compare_run(struct pcs_comparison *c, struct pcs_error *erro
         status = pcs_compare_choose_machines(c, error);
     if (status == PCS_OK)
         status = run_variants(c, error);
-    if (status == PCS_OK)
-        status = pcs_compare_begin_answer(c, error);
-    if (status == PCS_OK)
-        status = pcs_compare_configure(c, error);
+    if (status != PCS_OK)
+        return status;
+    pcs_compare_begin_answer(c);
+    status = pcs_compare_configure(c, error);
     if (status == PCS_OK && is_network_bound(c))
         status = run_halved(c, error);
     if (status == PCS_OK)

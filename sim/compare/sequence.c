@@ -11,9 +11,10 @@
 static struct pcs_transfer transfer_of(const struct pcs_sequence *s, uint32_t position,
                                        uint32_t copy)
 {
-    return pcs_copies_transfer(&s->log->copies,
-                               s->order[pcs_shifts_source(&s->shifts, position, copy)],
-                               s->order[position % s->pass_steps]);
+    const uint32_t source = s->order[pcs_shifts_source(&s->shifts, position, copy)];
+
+    return pcs_copies_transfer(&s->log->copies, source,
+                               s->shifts_levels ? source : s->order[position % s->pass_steps]);
 }
 
 static void add_load(struct pcs_step_load *sum, const struct pcs_transfer *transfer,
@@ -70,6 +71,7 @@ int pcs_sequence_init(struct pcs_sequence *s, const struct pcs_step_log *log,
     *s = (struct pcs_sequence){.log = log,
                                .pass_steps = n,
                                .steps = steps,
+                               .shifts_levels = spec->shifts_levels,
                                .order = calloc(n, sizeof *s->order),
                                .loads = calloc(steps, sizeof *s->loads)};
     gsl_rng *rng =

@@ -15,6 +15,7 @@ struct pcs_sequence_spec {
     bool is_resampled; /**< joins ten random blocks, each a tenth of the log */
     bool omits_step;
     uint32_t omitted_step;
+    bool shifts_levels; /**< a copy also shifts what the measured ranks did together */
 };
 
 struct pcs_sequence {
@@ -23,8 +24,9 @@ struct pcs_sequence {
     uint32_t steps;                 /**< of all passes; positions beyond them wrap around */
     uint32_t *order;                /**< [pass_steps]: the log's step at each position */
     struct pcs_shifts shifts;       /**< empty unless there are copies */
-    struct pcs_step_load *loads;    /**< [steps], over all ranks of the job */
-    struct pcs_step_load mean;      /**< of the loads */
+    bool shifts_levels;
+    struct pcs_step_load *loads; /**< [steps], over all ranks of the job */
+    struct pcs_step_load mean;   /**< of the loads */
 };
 
 /** @return 0, or -1 when there is no memory; in both cases the sequence must be released */

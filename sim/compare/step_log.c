@@ -22,14 +22,14 @@ struct pcs_step_load pcs_step_load_of(const double *times_s, size_t n)
     return (struct pcs_step_load){slowest_s, n > 0 ? fmin(sum_s / (double)n, slowest_s) : 0};
 }
 
-static int allocate(struct pcs_step_log *log, int ranks, uint32_t steps)
+static int allocate(struct pcs_step_log *log, double *times_s, int ranks, uint32_t steps)
 {
     *log = (struct pcs_step_log){.ranks = ranks,
                                  .job_ranks = ranks,
                                  .steps = steps,
-                                 .times_s = calloc((size_t)ranks * steps, sizeof *log->times_s),
                                  .at = calloc(steps, sizeof *log->at),
                                  .copies.duty_rank = -1};
+    log->times_s = times_s;
     return log->times_s && log->at ? 0 : -1;
 }
 
@@ -90,8 +90,9 @@ int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *tab
     const int members = pcs_job_layout_members(layout);
     size_t *offsets = calloc((size_t)ranks * (size_t)members, sizeof *offsets);
     double *members_s = calloc((size_t)members, sizeof *members_s);
-    const bool has_memory = allocate(log, ranks, table->steps) == 0 && offsets && members_s &&
-                            allocate_backward_shares(log, table) == 0;
+    double *times_s = calloc((size_t)ranks * table->steps, sizeof *times_s);
+    const bool has_memory = allocate(log, times_s, ranks, table->steps) == 0 && offsets &&
+                            members_s && allocate_backward_shares(log, table) == 0;
 
     log->barriers = table->barriers;
     for (int i = 0; has_memory && i < ranks * members; i++)
@@ -107,17 +108,12 @@ int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *tab
     return has_memory ? 0 : -1;
 }
 
-int pcs_step_log_init_repaired(struct pcs_step_log *log, const struct pcs_step_log *source,
-                               const double *factors)
+int pcs_step_log_init_times(struct pcs_step_log *log, double *times_s, int ranks, uint32_t steps)
 {
-    const size_t ranks = (size_t)source->ranks;
-
-    if (allocate(log, source->ranks, source->steps) < 0)
+    if (allocate(log, times_s, ranks, steps) < 0)
         return -1;
-    for (size_t t = 0; t < log->steps; t++) {
-        for (size_t r = 0; r < ranks; r++)
-            log->times_s[t * ranks + r] = source->times_s[t * ranks + r] / factors[r];
-        log->at[t].load = pcs_step_load_of(&log->times_s[t * ranks], ranks);
+    for (size_t t = 0; t < steps; t++) {
+        log->at[t].load = pcs_step_load_of(&times_s[t * (size_t)ranks], (size_t)ranks);
         log->at[t].balance = 1;
     }
     return 0;

@@ -45,15 +45,16 @@ struct pcs_step_log {
     double *pause_above_s;    /**< [rank]: time beyond this is a pause; NULL if there is none */
     float *backward_shares;   /**< as in the table, ordered like times_s; NULL if unknown */
     const bool *barriers;     /**< borrowed from the table */
+    double rounding_s;        /**< the last digit, if ties were broken (rounding.h); or 0 */
 };
 
 /** Combine the members of the first @p ranks replicas of @p table. */
 int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *table,
                       const struct pcs_job_layout *layout, int ranks);
 
-/** Make a log in which each rank of @p source is faster by its factor. It has no copies yet. */
-int pcs_step_log_init_repaired(struct pcs_step_log *log, const struct pcs_step_log *source,
-                               const double *factors);
+/** @param times_s  [step * ranks + rank], from malloc(), which the log takes over; or NULL if that
+ *                  allocation failed */
+int pcs_step_log_init_times(struct pcs_step_log *log, double *times_s, int ranks, uint32_t steps);
 
 /** Let the log stand for @p job_ranks ranks, which are at least as many as it has. */
 int pcs_step_log_add_copies(struct pcs_step_log *log, int job_ranks);

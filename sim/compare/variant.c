@@ -4,6 +4,7 @@
 #include <sys/param.h>
 
 #include "sim/compare/input_files.h"
+#include "sim/compare/rounding.h"
 #include "sim/compare/scenario_traces.h"
 #include "sim/rules/spelling.h"
 #include "workloads/distribution.h"
@@ -58,6 +59,7 @@ static enum pcs_status make_log(struct pcs_variant *variant, const struct pcs_co
                                 struct pcs_error *error)
 {
     const int ranks = MIN(job->replicas, job->layout.sizes[PCS_AXIS_DP]);
+    const bool is_log = job->request->measured && job->request->measured->source == PCS_SOURCE_LOG;
     struct pcs_time_table table = job->measured;
     struct pcs_step_log *log = &variant->log;
 
@@ -74,6 +76,7 @@ static enum pcs_status make_log(struct pcs_variant *variant, const struct pcs_co
                                         .steps = pcs_compare_drawn_steps(job)};
     }
     if (pcs_step_log_init(log, &table, &job->layout, ranks) < 0 ||
+        (is_log && pcs_step_log_break_ties(log) < 0) ||
         pcs_step_log_add_copies(log, job->replicas) < 0)
         return pcs_compare_out_of_memory(error);
     if (!pcs_compare_replays(job))
@@ -173,6 +176,14 @@ static bool list_barriers(struct pcs_trial_input *input, const struct pcs_sequen
     return input->barrier_steps;
 }
 
+static void skip_drawn_times(struct pcs_rounds_work *work, size_t n)
+{
+    if (work->work_s)
+        work->work_s += n;
+    if (work->delay_s)
+        work->delay_s += n;
+}
+
 enum pcs_status pcs_trial_input_init(struct pcs_trial_input *input, const struct pcs_trial *trial,
                                      const struct pcs_segment *segment, struct pcs_error *error)
 {
@@ -185,6 +196,7 @@ enum pcs_status pcs_trial_input_init(struct pcs_trial_input *input, const struct
                                               .stop = trial->stop},
                                       .scenario = *trial->rule, /* shares what it points to */
                                       .work = trial->variant->drawn};
+    skip_drawn_times(&input->work, (size_t)segment->first * (size_t)s->ranks);
     s->seed = trial->variant->spec.seed + ((uint64_t)segment->first << 32);
     s->steps = roundup(segment->steps + pcs_compare_warmup_steps(s), every);
     /* The last round waits for all, or the gradients that are under way would count as lost. */

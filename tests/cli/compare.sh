@@ -81,13 +81,13 @@ says out '^Keep waiting for all'
 says err '^the first 4 of them are taken$'
 call 0 compare slow.csv --ranks 32
 says err '^16 ranks stand for 32: '
-says out '^Note: The persistently slow ranks are copied too'
+says out '^Note: The slow ranks are copied too'
 
 # Ranks are called as in the file: from 1 on here. Copies go on counting.
 awk -F, -v OFS=, 'NR > 1 { $1++ } 1' slow.csv > from_1.csv
 call 0 compare from_1.csv --only-ranks 5-8 --ranks 6 --seeds 1
 says out '^Fix rank 6'
-for name in 'Rank 6 always' 'rank 5<' 'rank 9<' '>7<'; do
+for name in 'Rank 6 is slow throughout' 'rank 5<' 'rank 9<' '>7<'; do
     grep -q "$name" compare.html || fail "the page does not say $name"
 done
 grep -q 'rank [0-4]<' compare.html && fail "the page has numbers of its own for ranks"

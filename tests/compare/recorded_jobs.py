@@ -1,11 +1,10 @@
 """The printed line matches the recorded kind of job, and bad descriptions of it are refused."""
 import shutil
-import subprocess
 import unittest
 from pathlib import Path
 
 from loops import draw_stalls, write_loop
-from recordings import Case, commands
+from recordings import Case
 
 TIMES = draw_stalls(steps=96)
 SLOW_RANK = [[0.3 + 0.3 * (rank == 3) + 0.001 * ((rank + step) % 5) for rank in range(4)]
@@ -75,12 +74,6 @@ class Lines(Case):
 
 
 class BadInput(Case):
-    def refuses(self, pattern, *operands):
-        result = subprocess.run([commands.PCOLLSIM, "compare", *operands], text=True,
-                                capture_output=True)
-        self.assertEqual(result.returncode, 2, result.stdout)
-        self.assertRegex(result.stderr, pattern)
-
     def test_keys(self):
         for number, (key, value, cause) in enumerate([
                 ("job", "zero", "expected ddp, hsdp or fsdp"), ("job", ["ddp"], "a list"),
@@ -90,8 +83,8 @@ class BadInput(Case):
                 ("collectives", ["a.py:1"], "expected a mapping"),
                 *(("collectives", {"a.py:1": n}, "whole number") for n in (-1, 0.5, "x", 1e99))]):
             with self.subTest((key, value)):
-                self.refuses(rf"recording.yaml:\d+:\d+: {key}.*{cause}",
-                             write_loop(f"times{number}", SLOW_RANK, **{key: value}))
+                self.assert_refused(rf"recording.yaml:\d+:\d+: {key}.*{cause}",
+                                    write_loop(f"times{number}", SLOW_RANK, **{key: value}))
 
     def test_an_unknown_rule_does_not_end_the_fit_in_silence(self):
         for name, rule in ("known", "DDP"), ("unknown", "ddp."):
@@ -110,9 +103,9 @@ class BadInput(Case):
             changed[4][rows[0].index(column)] = value
             file.write_text("".join(",".join(row) + "\n" for row in changed))
             with self.subTest((column, value)):
-                self.refuses(rf"rank-1.csv:5:\d+: .*{column}.*{cause}", "times")
+                self.assert_refused(rf"rank-1.csv:5:\d+: .*{column}.*{cause}", "times")
         file.write_text("".join(",".join(row[:-1]) + "\n" for row in rows))
-        self.refuses(r"rank-1.csv:1:1: no column collective_s, unlike .*rank-0.csv", "times")
+        self.assert_refused(r"rank-1.csv:1:1: no column collective_s, unlike .*rank-0.csv", "times")
 
     def test_long_manifests_are_compared_to_their_end(self):
         write_loop("a", SLOW_RANK, [1], collectives={f"{'x' * 50}.py:{n}": 1 for n in range(200)})
@@ -121,7 +114,7 @@ class BadInput(Case):
         manifest = Path(shutil.copy("a/recording.yaml", "b"))
         self.compare("a", "b")
         manifest.write_text(manifest.read_text().replace("py:199", "py:1199"))
-        self.refuses("describes another run", "a", "b")
+        self.assert_refused("describes another run", "a", "b")
 
 
 if __name__ == "__main__":

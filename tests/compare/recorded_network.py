@@ -1,7 +1,6 @@
 """compare takes the network from a recording, and reads the recordings of real clusters."""
 import re
 import shutil
-import subprocess
 import unittest
 from pathlib import Path
 
@@ -102,12 +101,6 @@ class Files(Case):
         for name in "recording.yaml", "buckets.csv":
             shutil.copy(f"whole/{name}", "hosts/h0/times")
         write_recording("other", TIMES, 1_200_000, 5e6, run=987654321)
-
-    def assert_refused(self, pattern, *operands):
-        result = subprocess.run([commands.PCOLLSIM, "compare", *operands], text=True,
-                                capture_output=True)
-        self.assertEqual(result.returncode, 2, result.stdout)
-        self.assertRegex(result.stderr, pattern)
 
     def test_the_directories_of_all_hosts_are_read_together(self):
         shutil.copytree("other", "hosts/h1/times/earlier-1")

@@ -1,5 +1,6 @@
 """Makes recordings and logs whose true network is known, and reads answers."""
 import random
+import subprocess
 import sys
 from pathlib import Path
 
@@ -57,6 +58,12 @@ class Case(commands.Case):
         self.rows = {row["rule"]: row for row in commands.read("compare.csv")}
         self.advised = next((name for name, row in self.rows.items() if row["role"] == "advised"),
                             None)
+
+    def assert_refused(self, pattern, *operands):
+        result = subprocess.run([commands.PCOLLSIM, "compare", *operands], text=True,
+                                capture_output=True)
+        self.assertEqual(result.returncode, 2, result.stdout)
+        self.assertRegex(result.stderr, pattern)
 
     def figure(self, rule, column="more_steps"):
         return float(self.rows[rule][column])

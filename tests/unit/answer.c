@@ -10,85 +10,9 @@
 #include "analysis/answer/answer.h"
 
 #define RANKS 16
-#define STEPS 40
 
 static char *ranks[RANKS] = {"0", "1", "2",  "3",  "4",  "5",  "6",  "7",
                              "8", "9", "10", "11", "12", "13", "14", "15"};
-
-/* ---- ranks that are always slow --------------------------------------------------------------
- */
-
-/* Ranks from @p first to before @p end take @p factor times as long; all differ by 10 % from step
- * to step, in an order of their own. */
-static struct pcs_slow_ranks find_slow(int first, int end, double factor)
-{
-    double times[RANKS * STEPS];
-    struct pcs_slow_ranks slow;
-
-    for (int r = 0; r < RANKS; r++)
-        for (int t = 0; t < STEPS; t++)
-            times[r * STEPS + t] = (1 + 0.1 * ((7 * r + 11 * t * (r + 1)) % 17) / 16) *
-                                   (r >= first && r < end ? factor : 1);
-    cr_assert(eq(int, pcs_slow_ranks_find(times, RANKS, STEPS, &slow), 0));
-    return slow;
-}
-
-static void expect_slow(int first, int end, double factor, const char *names, bool is_group)
-{
-    struct pcs_slow_ranks slow = find_slow(first, end, factor);
-    char found[64];
-
-    pcs_slow_ranks_names(&slow, "rank", ranks, found, sizeof found);
-    cr_expect(eq(int, slow.n, end - first));
-    cr_expect(epsilon_eq(dbl, slow.times, factor, 0.06));
-    cr_expect(eq(str, found, (char *)names));
-    cr_expect(eq(int, pcs_slow_ranks_are_group(&slow), is_group));
-    pcs_slow_ranks_fini(&slow);
-}
-
-Test(slow_ranks, are_found_and_named)
-{
-    expect_slow(3, 4, 2.2, "rank 3", false);
-    expect_slow(14, 16, 1.5, "ranks 14 and 15", false);
-    expect_slow(8, 16, 1.5, "ranks 8 to 15", true); /* half of all: another stage */
-    expect_slow(0, 4, 3, "ranks 0 to 3", true);
-}
-
-Test(slow_ranks, are_none_when_ranks_take_turns)
-{
-    struct pcs_slow_ranks slow = find_slow(0, 0, 1);
-
-    cr_expect(eq(int, slow.n, 0));
-    pcs_slow_ranks_fini(&slow);
-}
-
-/* Rank 2 takes three times as long, but in one of 5 steps, when it is the fastest. */
-Test(slow_ranks, are_slow_in_9_of_10_steps)
-{
-    double times[4 * STEPS];
-    struct pcs_slow_ranks slow;
-
-    for (int r = 0; r < 4; r++)
-        for (int t = 0; t < STEPS; t++)
-            times[r * STEPS + t] = r != 2 ? 1 + 0.01 * ((r + t) % 4) : t % 5 == 0 ? 0.5 : 3;
-    cr_assert(eq(int, pcs_slow_ranks_find(times, 4, STEPS, &slow), 0));
-    cr_expect(eq(int, slow.n, 0));
-    pcs_slow_ranks_fini(&slow);
-}
-
-Test(slow_ranks, leave_out_a_slightly_slow_rank)
-{
-    const double factors[] = {2.6, 1.14, 1, 1};
-    double times[4 * STEPS];
-    struct pcs_slow_ranks slow;
-
-    for (int i = 0; i < 4 * STEPS; i++)
-        times[i] = factors[i / STEPS];
-    cr_assert(eq(int, pcs_slow_ranks_find(times, 4, STEPS, &slow), 0));
-    cr_expect(eq(int, slow.n, 1));
-    cr_expect(epsilon_eq(dbl, slow.times, 2.6, 1e-9));
-    pcs_slow_ranks_fini(&slow);
-}
 
 /* ---- figures ---------------------------------------------------------------------------------
  */
@@ -143,8 +67,13 @@ struct made_rule {
 static struct pcs_answer answer_of(const struct made_rule *rules, int n, int slow_n)
 {
     static const double times[RANKS] = {1};
-    double factors[RANKS] = {[0] = slow_n > 0 ? 2 : 1};
-    struct pcs_slow_ranks slow = {.ranks = RANKS, .n = slow_n, .factor = factors, .times = 2};
+    struct pcs_culprit culprit = {
+        .ranks = 1, .is_slow = (bool[]){true}, .slow_steps = 1, .factor = 2};
+    const struct pcs_slow_ranks slow = {.ranks = RANKS,
+                                        .steps = 1,
+                                        .n = (size_t)slow_n,
+                                        .culprits = &culprit,
+                                        .culprits_n = (size_t)slow_n};
     struct pcs_answer answer = {.rules_n = n + 1,
                                 .ranks = RANKS,
                                 .names = ranks,
@@ -223,7 +152,7 @@ Test(answer, is_to_keep_waiting_below_5_percent)
            "Waiting for the first rank may give 5 % more samples per hour");
 }
 
-Test(answer, is_to_fix_a_rank_if_that_gains_more)
+Test(answer, is_to_fix_a_rank_if_that_gains_enough)
 {
     struct made_rule rules[] = {{8, 0.2, 0.5, false}, {15, 1.1, 0.9, true}, {RANKS, 1.2, 1, false}};
 
@@ -232,9 +161,13 @@ Test(answer, is_to_fix_a_rank_if_that_gains_more)
     expect(answer_of(rules, 3, 1), 3, "Fix rank 0: 2.2 times the samples per hour");
     rules[1].more = 0.1; /* skipping does not help: two ranks are slow, say */
     expect(answer_of(rules, 3, 1), 3, "Fix rank 0: 2.2 times the samples per hour");
-    rules[2].more = 0.1; /* it is slow, but others are slower now and then */
+    rules[2].more = 0.1;
+    expect(answer_of(rules, 3, 1), 3, "Fix rank 0: 10 % more samples per hour");
+    rules[2].more = 0.09; /* it is slow, but others are slower now and then */
     expect(answer_of(rules, 3, 1), 1,
            "Waiting for half the ranks may give 20 % more samples per hour");
+    rules[0].more = 0.13;
+    expect(answer_of(rules, 3, 1), 3, "Fix rank 0: 9 % more samples per hour");
 }
 
 /* ---- output ----------------------------------------------------------------------------------

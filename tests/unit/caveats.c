@@ -61,6 +61,8 @@ static const struct {
     {"small-sample", {.log = {LOG(8, 16), .steps = 59}}, {.log = {LOG(8, 16), .steps = 60}}},
     {"few-ranks", {.log = {LOG(3, 6), .steps = 99, .ranks_for_copies = 4}},
                   {.log = {LOG(3, 3), .steps = 99, .ranks_for_copies = 4}}},
+    {"few-nodes",         {.log = {LOG(8, 16), .steps = 99, .few_nodes = 1}},
+                          {.log = {LOG(8, 16), .steps = 99}}},
     {"copied-slow-ranks", {.log = {LOG(8, 16), .steps = 99, .slow_ranks = 1}},
                           {.log = {LOG(8, 8), .steps = 99, .slow_ranks = 1}}},
     {"approximate", {.signs.doubt = "rounds are long"}, {.signs.has_wider_intervals = true}},

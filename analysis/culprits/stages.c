@@ -1,4 +1,4 @@
-#include "analysis/answer/stages.h"
+#include "analysis/culprits/stages.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -1,0 +1,190 @@
+/*
+ * The sentences of an answer on the slow ranks and their repair.
+ */
+#include <ctype.h>
+#include <string.h>
+
+#include "analysis/answer/wording.h"
+#include "analysis/culprits/slow_text.h"
+
+static struct pcs_rank_names names_of(const struct pcs_answer *answer)
+{
+    return (struct pcs_rank_names){pcs_answer_unit(answer), answer->names};
+}
+
+static struct pcs_slow_text name_culprits(const struct pcs_answer *answer,
+                                          const struct pcs_slow_ranks *slow)
+{
+    const struct pcs_rank_names names = names_of(answer);
+
+    return pcs_slow_text_names(slow, &names);
+}
+
+static struct pcs_slow_text describe_culprits(const struct pcs_answer *answer,
+                                              const struct pcs_slow_ranks *slow)
+{
+    const struct pcs_rank_names names = names_of(answer);
+
+    return pcs_slow_text_describe(slow, &names);
+}
+
+/* ---- the advice ------------------------------------------------------------------------------ */
+
+static bool does_skipping_help(const struct pcs_answer *answer, double gain)
+{
+    for (int i = 1; i < answer->rules_n; i++)
+        if (answer->rules[i].skips &&
+            answer->rules[i].more_steps.mean >= PCS_ANSWER_GAIN_PART * gain)
+            return true;
+    return false;
+}
+
+static void say_stage(struct pcs_answer *answer, const struct pcs_slow_ranks *slow)
+{
+    pcs_answer_put(answer->headline, "Even out %.120s: at most %s",
+                   name_culprits(answer, slow).text, answer->emphasis);
+    pcs_answer_put(answer->price,
+                   "They always take %s times as long: another pipeline stage, or slower machines.",
+                   pcs_slow_text_factor(slow).text);
+}
+
+void pcs_answer_say_repair(struct pcs_answer *answer, const struct pcs_slow_ranks *slow,
+                           double counted)
+{
+    const double gain = answer->rules[answer->chosen].more_samples.mean;
+    const struct pcs_slow_text description = describe_culprits(answer, slow);
+
+    pcs_answer_put_gain(gain, answer->emphasis);
+    if (answer->no_rule)
+        pcs_answer_put(answer->turns, "%s", answer->no_rule);
+    else if (pcs_answer_lossless_gain(answer) >= gain + PCS_ANSWER_GAIN_MIN)
+        pcs_answer_put(answer->turns, "A rule gains more, but makes gradients late. Measure again "
+                                      "after the repair.");
+    if (answer->suspects_stages) {
+        say_stage(answer, slow);
+        return;
+    }
+    pcs_answer_put(answer->headline, "Fix %.120s%s: %s", name_culprits(answer, slow).text,
+                   answer->has_replicas ? "" : pcs_slow_text_node(slow), answer->emphasis);
+    if (pcs_slow_ranks_count_steady(slow) == slow->n && does_skipping_help(answer, gain))
+        pcs_answer_put(answer->price,
+                       slow->n == 1 ? "%s If it skips steps, %.0f %% of its data count."
+                                    : "%s If they skip steps, %.0f %% of their data count.",
+                       description.text, 100 * counted);
+    else
+        pcs_answer_put(answer->price, "%s", description.text);
+}
+
+static void say_other_repair(struct pcs_answer *answer, const struct pcs_slow_ranks *slow)
+{
+    char gain[PCS_ANSWER_TEXT_SIZE];
+
+    pcs_answer_put_gain(answer->repair_gain, gain);
+    if (answer->suspects_stages)
+        pcs_answer_put(answer->repair, "If %.120s are slower machines, their repair gives %s.",
+                       name_culprits(answer, slow).text, gain);
+    else
+        pcs_answer_put(answer->repair, "Fixing %.120s gives %s without late gradients.",
+                       name_culprits(answer, slow).text, gain);
+    if (!answer->suspects_stages)
+        snprintf(answer->repair + strlen(answer->repair),
+                 sizeof answer->repair - strlen(answer->repair), " %s",
+                 describe_culprits(answer, slow).text);
+}
+
+/* ---- the slowest ranks ----------------------------------------------------------------------- */
+
+/* @return the rank that is slower than all others in @p step, or -1
+ * @param waiting_s  is set to the step's slowest time minus its mean time */
+static int find_slowest(const struct pcs_answer *answer, uint32_t step, double *waiting_s)
+{
+    double slowest_s = -1, sum_s = 0;
+    int slowest = -1;
+
+    for (int rank = 0; rank < answer->times_ranks; rank++) {
+        const double time_s = answer->times[(size_t)rank * answer->times_steps + step];
+        sum_s += time_s;
+        if (time_s >= slowest_s)
+            slowest = time_s > slowest_s ? rank : -1;
+        slowest_s = time_s > slowest_s ? time_s : slowest_s;
+    }
+    *waiting_s = slowest_s - sum_s / answer->times_ranks;
+    return slowest;
+}
+
+/* A rank for which most of the time is waited wins a majority vote that is weighted by time.
+ * @return that rank if there is one, and else any rank that is ever the slowest, or -1 */
+static int vote(const struct pcs_answer *answer)
+{
+    double lead_s = 0, waiting_s;
+    int leader = -1;
+
+    for (uint32_t t = 0; t < answer->times_steps; t++) {
+        const int slowest = find_slowest(answer, t, &waiting_s);
+        if (slowest < 0)
+            continue;
+        lead_s += slowest == leader ? waiting_s : -waiting_s;
+        if (lead_s < 0) {
+            leader = slowest;
+            lead_s = -lead_s;
+        }
+    }
+    return leader;
+}
+
+static double find_waiting_share(const struct pcs_answer *answer, int rank)
+{
+    double own_s = 0, all_s = 0, waiting_s;
+
+    for (uint32_t t = 0; t < answer->times_steps; t++) {
+        own_s += find_slowest(answer, t, &waiting_s) == rank ? waiting_s : 0;
+        all_s += waiting_s;
+    }
+    return own_s / all_s;
+}
+
+static void say_no_culprit(struct pcs_answer *answer)
+{
+    const char *unit = pcs_answer_unit(answer);
+    const int leader = vote(answer);
+
+    if (leader < 0) {
+        pcs_answer_put(answer->slowest, "The ranks are equally fast");
+        pcs_answer_put(answer->slowest_why, "No rank is slower than all others in any step.");
+        return;
+    }
+    const double share = find_waiting_share(answer, leader);
+    if (share > 0.5) {
+        pcs_answer_put(answer->slowest, "No repair can be advised");
+        pcs_answer_put(
+            answer->slowest_why,
+            "The steps in which %s %.60s is the slowest hold %.0f %% of the waiting. But "
+            "either chance can explain that, or a repair would gain less than %.0f %%.",
+            unit, answer->names[leader], 100 * share, 100 * PCS_REPAIR_GAIN_MIN);
+        return;
+    }
+    pcs_answer_put(answer->slowest, "The slowest %s changes from step to step", unit);
+    pcs_answer_put(
+        answer->slowest_why,
+        "In these %u steps, no repair of a %s or node gains %.0f %% and more than chance.",
+        answer->times_steps, unit, 100 * PCS_REPAIR_GAIN_MIN);
+}
+
+void pcs_answer_say_slowest(struct pcs_answer *answer, const struct pcs_slow_ranks *slow)
+{
+    if (slow->n == 0) {
+        say_no_culprit(answer);
+        return;
+    }
+    const struct pcs_slow_text names = name_culprits(answer, slow);
+    const bool is_steady = pcs_slow_ranks_count_steady(slow) == slow->n;
+    pcs_answer_put(answer->slowest, "%c%.120s %s slow %s", toupper((unsigned char)*names.text),
+                   names.text + 1, slow->n == 1 ? "is" : "are",
+                   is_steady ? "throughout" : "part of the time");
+    pcs_answer_put(
+        answer->slowest_why, "%s%s", describe_culprits(answer, slow).text,
+        answer->suspects_stages ? " That is another stage of a pipeline, or slower machines." : "");
+    if (answer->repair_gain >= PCS_ANSWER_GAIN_MIN &&
+        (answer->chosen < 0 || answer->rules[answer->chosen].role != PCS_ROLE_EVENED))
+        say_other_repair(answer, slow);
+}

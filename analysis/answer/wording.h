@@ -1,0 +1,24 @@
+/*
+ * Between the files that write the sentences of an answer.
+ */
+#ifndef PCS_ANALYSIS_ANSWER_WORDING_H
+#define PCS_ANALYSIS_ANSWER_WORDING_H
+
+#include "analysis/answer/answer.h"
+
+/** Write as much as fits. */
+void pcs_answer_put(char text[PCS_ANSWER_TEXT_SIZE], const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/** Write "30 % more samples per hour". */
+void pcs_answer_put_gain(double more, char text[PCS_ANSWER_TEXT_SIZE]);
+
+/** Write the headline and the price of an answer that advises a repair.
+ *  @param counted  as slow_counted of pcs_answer_choose() */
+void pcs_answer_say_repair(struct pcs_answer *answer, const struct pcs_slow_ranks *slow,
+                           double counted);
+
+/** Write what the page says about the slowest ranks, and name a repair that is not the advice. */
+void pcs_answer_say_slowest(struct pcs_answer *answer, const struct pcs_slow_ranks *slow);
+
+#endif

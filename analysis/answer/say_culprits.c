@@ -164,10 +164,10 @@ static void say_no_culprit(struct pcs_answer *answer)
         return;
     }
     pcs_answer_put(answer->slowest, "The slowest %s changes from step to step", unit);
-    pcs_answer_put(
-        answer->slowest_why,
-        "In these %u steps, no repair of a %s or node gains %.0f %% and more than chance.",
-        answer->times_steps, unit, 100 * PCS_REPAIR_GAIN_MIN);
+    pcs_answer_put(answer->slowest_why,
+                   "In these %u steps, chance explains the differences between the %ss, or a "
+                   "repair would gain less than %.0f %%.",
+                   answer->times_steps, unit, 100 * PCS_REPAIR_GAIN_MIN);
 }
 
 void pcs_answer_say_slowest(struct pcs_answer *answer, const struct pcs_slow_ranks *slow)

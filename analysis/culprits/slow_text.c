@@ -210,6 +210,11 @@ struct pcs_slow_text pcs_slow_text_describe(const struct pcs_slow_ranks *slow,
             pcs_slow_text_factor(slow).text);
         return out;
     }
+    if (slow->culprits_n > 1 && pcs_slow_ranks_count_steady(slow) == slow->n) {
+        add(&out, "They take %s times as long in nearly every step.",
+            pcs_slow_text_factor(slow).text);
+        return out;
+    }
     out = describe_one(slow, worst, names);
     for (size_t i = 0; slow->culprits_n <= CULPRITS_DESCRIBED && i < slow->culprits_n; i++) {
         const struct pcs_slow_text next = describe_one(slow, &slow->culprits[i], names);

@@ -80,7 +80,8 @@ int pcs_spells_find(const double *ratios, size_t steps, bool *is_slow)
         find_path(logs, steps, fmax(slowdown, SLOWDOWN_MIN), deviation, scratch, is_slow);
         slowdown = log(fmax(pcs_spells_quantile(ratios, steps, is_slow, 0.5, scratch), 1));
     }
-    leave_out_healthy_steps(logs, steps, fmin(slowdown / 2, slowdown - HEALTHY_DEVIATIONS * deviation), is_slow);
+    leave_out_healthy_steps(logs, steps,
+                            fmin(slowdown / 2, slowdown - HEALTHY_DEVIATIONS * deviation), is_slow);
     free(logs);
     return 0;
 }

@@ -44,7 +44,7 @@ static int find_stages(struct pcs_comparison *c, const double *repaired_s)
         return -1;
     const bool is_typical = stages->n > 0 && !stages->has_outlier &&
                             (stages->n <= FEW_STAGES || stages->heaviest == stages->n - 1);
-    c->suspects_stages = pcs_slow_ranks_are_group(&c->slow) || (is_typical && steady > 1);
+    c->suspects_stages = pcs_slow_ranks_are_group(&c->slow) || (is_typical && steady > 0);
     return 0;
 }
 

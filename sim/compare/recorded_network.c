@@ -4,11 +4,9 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#include <gsl/gsl_errno.h>
-#include <gsl/gsl_roots.h>
-
 #include "analysis/report/figure_text.h"
 #include "sim/compare/loop_costs.h"
+#include "sim/compare/root.h"
 #include "sim/compare/variant.h"
 
 /* The time of a smaller gradient is mostly latency, which says nothing about a rate. */
@@ -28,7 +26,6 @@
 #define VISIBLE_SHARE 0.002
 /* The fit ends when it has explained all but this share of the exposed time. */
 #define RESIDUAL_SHARE 0.002
-#define ITERATIONS_MAX 24
 /* A trial simulates about this many compute times, and at least STEPS_MIN steps. */
 #define TRIAL_TIMES (1U << 18)
 #define STEPS_MIN 96U
@@ -143,25 +140,14 @@ static double excess_s(double unknown, void *context)
  * @return the time by which the recorded step exceeds the fastest one */
 static double solve(struct fit *fit, double least, double most, double visible_share)
 {
-    gsl_function function = {excess_s, fit};
     const double real_s = fit->network->real_step_s;
 
     fit->last_unknown = NAN;
     fit->target_s = 0;
     const double fastest_s = excess_s(least, fit);
     fit->target_s = fmax(real_s, (1 + visible_share) * fastest_s);
-    const double exposed_s = fit->target_s - fastest_s;
-    gsl_root_fsolver *solver = exposed_s > 0 && excess_s(most, fit) > 0
-                                   ? gsl_root_fsolver_alloc(gsl_root_fsolver_brent)
-                                   : NULL;
-    int rc = solver ? gsl_root_fsolver_set(solver, &function, least, most) : GSL_FAILURE;
-
-    for (int i = 0; i < ITERATIONS_MAX && rc == GSL_SUCCESS; i++) {
-        rc = gsl_root_fsolver_iterate(solver);
-        if (fabs(excess_s(gsl_root_fsolver_root(solver), fit)) < RESIDUAL_SHARE * exposed_s)
-            break;
-    }
-    gsl_root_fsolver_free(solver);
+    pcs_root_find((gsl_function){excess_s, fit}, least, most,
+                  RESIDUAL_SHARE * (fit->target_s - fastest_s));
     fit->network->exposed_share = fmax(real_s - fastest_s, 0) / real_s;
     return fmax(real_s - fastest_s, 0);
 }

@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/scenario/cluster_file.h"
 #include "sim/scenario/cluster_name.h"
 #include "sim/scenario/key.h"
 #include "sim/text/file.h"
@@ -87,13 +88,17 @@ int pcs_cluster_merge(struct pcs_document *document, struct pcs_node *root,
 
     if (!preset || preset->kind != PCS_NODE_SCALAR || !preset->text[0])
         return 0; /* a wrong type is reported with all others */
-    const char *name = preset->text, *dot = strrchr(name, '.');
-    const bool is_file =
-        strchr(name, '/') || (dot && (strcmp(dot, ".yaml") == 0 || strcmp(dot, ".yml") == 0));
+    const char *name = preset->text;
+    const bool is_file = strchr(name, '/') || pcs_cluster_has_spec_extension(name);
     char *path = is_file ? pcs_text_file_find(preset->place.source, name, &wrong)
                          : pcs_cluster_preset_file(name);
     if (!path || access(path, R_OK) < 0)
         report_unknown(preset, wrong, error);
+    else if (pcs_cluster_is_other_file(path))
+        pcs_error_at(error, preset->place,
+                     "platform.preset: %s: not a spec file; expected keys such as model. For the "
+                     "output of a benchmark, `pcollsim platform FILE --check` prints these keys",
+                     pcs_quote(name).text);
     else
         spec = pcs_document_read(document, path, error);
     free(path);

@@ -10,7 +10,9 @@
 
 bool pcs_benchmark_is_file(const char *path)
 {
-    static const char *const marks[] = {"algbw", "# nThread", "# OSU", "Avg Latency"};
+    static const char *const marks[] = {"algbw",          "# nThread",    "# OSU",
+                                        "Avg Latency",    "Latency(us)",  "t_avg[usec]",
+                                        "# Benchmarking", "MPI Benchmark"};
     const char *extension = strrchr(path, '.');
     bool is_found = false;
     struct stat status;

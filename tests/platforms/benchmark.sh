@@ -2,34 +2,13 @@
 set -eu
 # shellcheck source=tests/cli/checks.sh
 . "$PCS_SOURCE/tests/cli/checks.sh"
+# shellcheck source=tests/platforms/benchmark_output.sh
+. "$PCS_SOURCE/tests/platforms/benchmark_output.sh"
 rm -rf ./*
 
 # nccl RANKS PER_NODE [BUS_FACTOR]: 150 us of latency and a bus bandwidth of 30 GB/s in place.
 nccl() {
-    awk -v n="$1" -v g="$2" -v bus="${3:-2}" 'BEGIN {
-        for (r = 0; r < n; r++)
-            printf "#  Rank %2d Group  0 Pid %6d on n%d device %2d [0x07] GPU\n", r, r, r / g, r % g
-        print "#  size count type redop root time algbw busbw #wrong time algbw busbw #wrong"
-        f = bus * (n - 1) / n
-        for (size = 8; size <= 2 ^ 32; size *= 2) {
-            t = 150 + f * size / 30e3
-            a = size / t / 1e3
-            printf "%12.0f %12.0f float sum -1 %.1f %.2f %.2f 0 %.1f %.2f %.2f 0\n",
-                size, size / 4, 2 * t, a / 2, f * a / 2, t, a, f * a
-        }
-    }'
-}
-
-# fits_within PERCENT
-fits_within() {
-    awk -v limit="$1" '$1 == "worst:" { ok = $2 * $2 <= limit * limit } END { exit !ok }' out ||
-        fail "the fit is not within $1 %: $(cat out)"
-}
-
-# refuses FILE PATTERN [OPTION...]
-refuses() {
-    call 2 platform "$1" --check "${@:3}"
-    says err "$2"
+    curve 150 "$(awk -v n="$1" 'BEGIN { print 15 * n / (n - 1) }')" 3 32 | as_nccl "$@"
 }
 
 for job in "8 8" "16 8" "24 8" "40 4" "4 1" "128 8" "32 8"; do
@@ -68,11 +47,7 @@ refuses nccl.txt 'lists 32 ranks' --benchmark-ranks 16
 nccl 8 8 > one-node.txt
 refuses one-node.txt 'cannot tell .* single node' --ranks 16
 
-awk 'BEGIN {
-    print "# OSU MPI Allreduce Latency Test v7.3\n# Datatype: MPI_INT.\n# Size  Avg Latency(us)"
-    for (size = 4; size <= 2 ^ 20; size *= 2)
-        printf "%-10d%20.2f\n", size, 60 + size / 2e3
-}' > osu.txt
+curve 60 2 2 20 | as_osu > osu.txt
 refuses osu.txt 'give --benchmark-ranks and --benchmark-nodes'
 call 0 platform osu.txt --check --benchmark-ranks 16 --benchmark-nodes 4
 says out '60 us \+ size / 2 GB/s'

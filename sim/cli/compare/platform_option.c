@@ -5,14 +5,13 @@
 #include <strings.h>
 #include <sys/stat.h>
 
+#include "sim/scenario/cluster_file.h"
 #include "sim/scenario/cluster_name.h"
 
 static int read_benchmark(const char *path, struct pcs_benchmark_job job,
                           struct pcs_platform_option *option, struct pcs_error *error)
 {
-    struct pcs_benchmark benchmark;
-
-    if (pcs_benchmark_load(path, job, &benchmark, &option->fit, error) < 0)
+    if (pcs_benchmark_load(path, job, &option->benchmark, &option->fit, error) < 0)
         return -1;
     option->name = strdup(path);
     option->yaml = strdup(option->fit.platform);
@@ -22,7 +21,7 @@ static int read_benchmark(const char *path, struct pcs_benchmark_job job,
 static int read_name(const char *text, struct pcs_platform_option *option, struct pcs_error *error)
 {
     static const char expected[] =
-        "expected a preset, a YAML spec file, or the output of all_reduce_perf or osu_allreduce";
+        "expected a preset, a YAML spec file, or the output of " PCS_BENCHMARK_TOOLS;
     const char *dot = strrchr(text, '.');
     struct stat status;
     const bool is_file = strpbrk(text, "./") && stat(text, &status) == 0;
@@ -34,8 +33,8 @@ static int read_name(const char *text, struct pcs_platform_option *option, struc
                              text, expected);
     if (strpbrk(text, "./") && !is_file)
         return pcs_error_set(error, "--platform %s: no such file; %s", text, expected);
-    if (is_file && !strchr(text, '/') && dot && strcmp(dot, ".yaml") != 0 &&
-        strcmp(dot, ".yml") != 0)
+    if (is_file && (pcs_cluster_is_other_file(text) ||
+                    (!strchr(text, '/') && !pcs_cluster_has_spec_extension(text))))
         return pcs_error_set(error, "--platform %s: unknown kind of file; %s", text, expected);
     option->name = pcs_cluster_name(text);
     option->yaml = pcs_cluster_yaml(text);

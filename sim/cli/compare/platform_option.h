@@ -10,7 +10,8 @@ struct pcs_platform_option {
     char *yaml; /**< the section `platform` of a scenario */
     char *name; /**< for the reader */
     bool is_benchmark;
-    struct pcs_benchmark_fit fit;
+    struct pcs_benchmark benchmark;
+    struct pcs_benchmark_fit fit; /**< borrows the benchmark, so the option must not be moved */
 };
 
 /** Blocks. @param option  zeroed; to be released whatever the result. @return 0, or -1 with @p

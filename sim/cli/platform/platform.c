@@ -9,7 +9,10 @@
 #include "sim/cli/command.h"
 #include "sim/cli/messages.h"
 #include "sim/cli/output.h"
+#include "sim/cli/platform/benchmark_check.h"
 #include "sim/cli/platform/platform_check.h"
+#include "sim/compare/benchmark_ranges.h"
+#include "sim/scenario/cluster_file.h"
 #include "sim/scenario/cluster_name.h"
 #include "sim/scenario/network_notes.h"
 #include "sim/scenario/scenario.h"
@@ -46,9 +49,9 @@ static const struct pcs_option options[] = {
     {.name = "check", .type = PCS_OPTION_FLAG, VALUE(check),
      .help = "compare the model with published measurements, or with the benchmark given as MODEL"},
     {.name = "benchmark-ranks", .argument = "N", .type = PCS_OPTION_COUNT, VALUE(benchmark_ranks),
-     .least = 2, .most = PCS_RANKS_MAX, .help = "number of ranks on which osu_allreduce ran"},
+     .least = 2, .most = PCS_RANKS_MAX, .help = "number of ranks on which the benchmark ran, if its output does not say"},
     {.name = "benchmark-nodes", .argument = "N", .type = PCS_OPTION_COUNT, VALUE(benchmark_nodes),
-     .least = 1, .most = PCS_RANKS_MAX, .help = "number of nodes on which osu_allreduce ran"},
+     .least = 1, .most = PCS_RANKS_MAX, .help = "number of nodes on which the benchmark ran, if its output does not say"},
     {.name = NULL},
 };
 /* clang-format on */
@@ -143,6 +146,25 @@ static int do_it(const struct platform_options *values, const char *model,
     return code;
 }
 
+/** Does what the options ask for, except --check, on the platform that suits the job. */
+static int export_fitted(const struct platform_options *values, const struct pcs_benchmark_fit *fit,
+                         int ranks)
+{
+    char platform[PCS_BENCHMARK_PLATFORM_SIZE];
+    struct pcs_scenario scenario;
+    struct pcs_error error;
+
+    if (pcs_benchmark_usual_platform(fit, ranks, platform, &error) < 0) {
+        fprintf(stderr, "pcollsim platform: %s\n", error.text);
+        return PCS_EXIT_FAILED;
+    }
+    if (read_scenario(values, platform, &scenario) < 0)
+        return PCS_EXIT_BAD;
+    const int code = do_it(values, fit->benchmark->name, &scenario);
+    pcs_scenario_fini(&scenario);
+    return code;
+}
+
 /** Handles a MODEL that is the output of a benchmark. */
 static int run_benchmark(const struct platform_options *values, const char *path)
 {
@@ -153,24 +175,27 @@ static int run_benchmark(const struct platform_options *values, const char *path
     struct pcs_benchmark_fit fit;
     struct pcs_scenario scenario;
     struct pcs_error error;
-    char ranks[16];
+    char measured_ranks[16];
 
     if (pcs_benchmark_load(path, job, &benchmark, &fit, &error) < 0) {
         fprintf(stderr, "%s\n", error.text);
         return PCS_EXIT_BAD;
     }
-    snprintf(ranks, sizeof ranks, "%d", benchmark.job.ranks);
-    fitted.ranks = values->ranks ? values->ranks : ranks;
+    snprintf(measured_ranks, sizeof measured_ranks, "%d", benchmark.job.ranks);
+    fitted.ranks = values->ranks ? values->ranks : measured_ranks;
     fitted.check = false;
     if (read_scenario(&fitted, fit.platform, &scenario) < 0)
         return PCS_EXIT_BAD;
-    int code = pcs_benchmark_check_size(&fit, scenario.ranks, &error) < 0
-                   ? pcs_usage_refuse(usage(), "%s", error.text)
-                   : do_it(&fitted, path, &scenario);
-    if (code == PCS_EXIT_GOOD && values->check)
-        code = pcs_platform_check_benchmark(&scenario, &benchmark, &fit);
+    const int ranks = scenario.ranks;
     pcs_scenario_fini(&scenario);
-    return code;
+    if (pcs_benchmark_check_size(&fit, ranks, &error) < 0)
+        return pcs_usage_refuse(usage(), "%s", error.text);
+    const int code = values->output || values->hostfile || values->describe
+                         ? export_fitted(&fitted, &fit, ranks)
+                         : PCS_EXIT_GOOD;
+    return code == PCS_EXIT_GOOD && values->check
+               ? pcs_platform_check_benchmark(&fit, ranks, &values->set)
+               : code;
 }
 
 static int run_model(const struct platform_options *values, const char *typed)
@@ -201,6 +226,11 @@ static int run(void *parsed, int operands_n, char **operands)
         return pcs_usage_refuse(usage(), "--%s is missing", values->ranks ? "output" : "ranks");
     if (pcs_benchmark_is_file(operands[0]))
         return run_benchmark(values, operands[0]);
+    if (strpbrk(operands[0], "./") && pcs_cluster_is_other_file(operands[0]))
+        return pcs_usage_refuse(usage(),
+                                "%s: unknown kind of file; expected a YAML spec file, or the "
+                                "output of " PCS_BENCHMARK_TOOLS,
+                                operands[0]);
     if (values->benchmark_ranks || values->benchmark_nodes)
         return pcs_usage_refuse(usage(),
                                 "%s is not the output of a benchmark; expected no "
@@ -220,7 +250,7 @@ const struct pcs_command pcs_command_platform = {
                        "  a preset such as daint-like (see `pcollsim info presets`);\n"
                        "  a spec file with the keys of `platform:`, named *.yaml or with a slash;\n"
                        "  those keys themselves, such as '{model: fat-tree, taper: 2}';\n"
-                       "  a file with the output of all_reduce_perf or osu_allreduce.",
+                       "  a file with the output of " PCS_BENCHMARK_TOOLS ".",
             .options = options,
             .operands_min = 1,
             .operands_max = 1,

@@ -158,36 +158,3 @@ int pcs_platform_check_run(const struct pcs_scenario *scenario, const char *name
     free(path);
     return code;
 }
-
-int pcs_platform_check_benchmark(const struct pcs_scenario *scenario,
-                                 const struct pcs_benchmark *benchmark,
-                                 const struct pcs_benchmark_fit *fit)
-{
-    double worst = 0;
-
-    printf("%s, %d ranks on %d node%s: an allreduce takes %.0f us + size / %.3g GB/s.\n%s"
-           "\nplatform: %s\n\n%12s %14s %14s %10s\n",
-           benchmark->tool, benchmark->job.ranks, benchmark->job.nodes,
-           benchmark->job.nodes == 1 ? "" : "s", 1e6 * fit->latency_s, fit->bytes_per_s / 1e9,
-           fit->warnings, fit->platform, "bytes", "measured", "simulated", "deviation");
-    for (int i = 0; i < benchmark->points_n; i++) {
-        const struct pcs_benchmark_point *point = &benchmark->points[i];
-        const uint64_t bytes =
-            point->bytes - point->bytes % pcs_type_size(scenario->collective.type);
-        struct pcs_error error;
-        if (point->bytes < fit->from_bytes)
-            continue;
-        const double seconds = simulate_allreduce(scenario, benchmark->job.ranks, bytes, &error);
-        if (seconds == 0) {
-            fprintf(stderr, "pcollsim platform: %s\n", error.text);
-            return PCS_EXIT_FAILED;
-        }
-        const double deviation = 100 * (seconds / point->seconds - 1);
-        printf("%12" PRIu64 " %11.1f us %11.1f us %+8.1f %%\n", point->bytes, 1e6 * point->seconds,
-               1e6 * seconds, deviation);
-        worst = fabs(deviation) > fabs(worst) ? deviation : worst;
-    }
-    printf("\nworst: %+.1f %%. The model was fitted to these sizes; smaller ones are not used.\n",
-           worst);
-    return PCS_EXIT_GOOD;
-}

@@ -4,7 +4,6 @@
 #ifndef PCS_CLI_PLATFORM_CHECK_H
 #define PCS_CLI_PLATFORM_CHECK_H
 
-#include "platforms/benchmark/benchmark.h"
 #include "sim/scenario/scenario.h"
 
 /**
@@ -17,11 +16,5 @@
  * @return an exit code, after a message if it is not 0
  */
 int pcs_platform_check_run(const struct pcs_scenario *scenario, const char *name);
-
-/** Print a fit, and simulate each fitted size of the benchmark on @p scenario's platform. Blocks.
- *  @return as above */
-int pcs_platform_check_benchmark(const struct pcs_scenario *scenario,
-                                 const struct pcs_benchmark *benchmark,
-                                 const struct pcs_benchmark_fit *fit);
 
 #endif

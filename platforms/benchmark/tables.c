@@ -1,0 +1,45 @@
+#include "platforms/benchmark/tables.h"
+
+#include <stdlib.h>
+
+#include "sim/text/array.h"
+
+int pcs_benchmark_begin_table(struct pcs_benchmark_tables *t, const char *tool)
+{
+    if (PCS_GROW(t->tables, t->tables_n) < 0)
+        return pcs_error_set(t->error, "out of memory");
+    t->tables[t->tables_n++] =
+        (struct pcs_benchmark_table){.tool = tool, .line = t->place.line, .missing_rank = -1};
+    return 0;
+}
+
+int pcs_benchmark_add_row(struct pcs_benchmark_tables *t, double bytes, double microseconds)
+{
+    if (bytes == 0)
+        return 0;
+    if (!(bytes <= 0x1p40) || microseconds < 1e-3 || microseconds > 1e12)
+        return pcs_error_at(t->error, t->place,
+                            "%g bytes in %g us; expected at most 1 TiB and a positive time", bytes,
+                            microseconds);
+    if (PCS_GROW(t->rows, t->rows_n) < 0)
+        return pcs_error_set(t->error, "out of memory");
+    t->rows[t->rows_n++] = (struct pcs_benchmark_row){.bytes = (uint64_t)bytes,
+                                                      .seconds = 1e-6 * microseconds,
+                                                      .table = t->tables_n - 1,
+                                                      .line = t->place.line};
+    pcs_benchmark_last_table(t)->rows_n++;
+    return 0;
+}
+
+void pcs_benchmark_reject_table(struct pcs_benchmark_tables *t, const struct pcs_error *reason)
+{
+    pcs_benchmark_last_table(t)->is_rejected = true;
+    if (!t->rejection.text[0])
+        t->rejection = *reason;
+}
+
+void pcs_benchmark_tables_fini(struct pcs_benchmark_tables *t)
+{
+    free(t->tables);
+    free(t->rows);
+}

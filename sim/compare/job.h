@@ -1,11 +1,13 @@
 /*
  * The description of a training job, and the scenarios that follow from it: the same work on the
- * same cluster under several rules. Reading a job simulates nothing.
+ * same cluster under several rules. Reading a job simulates nothing but the allreduces of a
+ * benchmark.
  */
 #ifndef PCS_COMPARE_JOB_H
 #define PCS_COMPARE_JOB_H
 
 #include "analysis/answer/answer.h"
+#include "sim/compare/benchmark_links.h"
 #include "sim/compare/step_log.h"
 #include "sim/scenario/scenario.h"
 #include "sim/text/words.h"
@@ -50,6 +52,8 @@ struct pcs_compare_request {
     bool no_overlap;
     bool uses_ring; /**< as gloo does; this and the overhead come from a recording */
     struct pcs_compare_overhead overhead;
+    /** The links of `platform` are fitted to this benchmark; or NULL. */
+    const struct pcs_benchmark_fit *benchmark;
     bool removes_collectives;    /**< the rules run without those of the measured loop */
     const char *const *warnings; /**< further sentences for the answer; the list ends with NULL */
     const struct pcs_real_run *real_runs;
@@ -94,6 +98,7 @@ struct pcs_compare_job {
     int buckets;        /**< overlapped; 0: as the scenario file says */
     const struct pcs_layers *layers; /**< measured buckets, or NULL; borrowed */
     double backward_share;           /**< of a step that can overlap */
+    struct pcs_benchmark_links links;
 
     struct pcs_compare_rule rules[PCS_COMPARE_RULES_MAX]; /**< waiting for all is the first */
     int rules_n;

@@ -235,7 +235,9 @@ static int read_rule(struct pcs_compare_job *job, const struct pcs_collective_sp
         if (load_rule(job, all, rule, true, error) < 0)
             return -1;
     }
-    if (complete_rule(job, rule, error) == 0)
+    if (complete_rule(job, rule, error) == 0 &&
+        pcs_benchmark_links_apply(&job->links, job->request->benchmark, &rule->scenario, error) ==
+            0)
         return 0;
     pcs_scenario_fini(&rule->scenario);
     return -1;

@@ -256,7 +256,8 @@ int pcs_compare_job_init(struct pcs_compare_job *job, const struct pcs_compare_r
         (!request->measured && read_drawn(job, error) < 0))
         return -1;
     add_replica_settings(job);
-    if (pcs_compare_load(job, sync, error) < 0)
+    if (pcs_compare_load(job, sync, error) < 0 ||
+        pcs_benchmark_links_apply(&job->links, request->benchmark, sync, error) < 0)
         return -1;
     name_ranks(job);
     int rc = job->names.failed ? pcs_error_set(error, "out of memory")
@@ -274,6 +275,7 @@ void pcs_compare_job_fini(struct pcs_compare_job *job)
         pcs_scenario_fini(&job->rules[i].scenario);
     pcs_scenario_fini(&job->source);
     pcs_scenario_fini(&job->sync);
+    pcs_benchmark_links_fini(&job->links);
     pcs_words_fini(&job->settings);
     pcs_words_fini(&job->names);
     pcs_words_fini(&job->merged_rules);

@@ -74,6 +74,7 @@ static double simulate_measured(const struct pcs_compare_request *request)
         .measured = whole,
         .name = request->name,
         .platform = request->platform,
+        .benchmark = request->benchmark,
         .uses_ring = request->uses_ring,
         .overhead = request->overhead,
         .gradient = whole->gradient_bytes > 0 ? NULL : request->gradient,

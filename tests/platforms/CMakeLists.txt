@@ -1,4 +1,6 @@
 pcs_add_script_test(platforms benchmark PARTS platforms SANITIZED)
+pcs_add_script_test(platforms benchmark_forms PARTS platforms SANITIZED)
+pcs_add_script_test(platforms benchmark_fit PARTS platforms compare)
 pcs_add_script_test(platforms outputs PARTS platforms)
 pcs_add_script_test(platforms probe PARTS platforms)
 pcs_add_script_test(platforms notices PARTS platforms SANITIZED)

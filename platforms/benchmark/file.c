@@ -10,9 +10,8 @@
 
 bool pcs_benchmark_is_file(const char *path)
 {
-    static const char *const marks[] = {"algbw",          "# nThread",    "# OSU",
-                                        "Avg Latency",    "Latency(us)",  "t_avg[usec]",
-                                        "# Benchmarking", "MPI Benchmark"};
+    static const char *const marks[] = {"algbw",       "# nThread",   "# OSU",
+                                        "Avg Latency", "Latency(us)", "#repetitions"};
     const char *extension = strrchr(path, '.');
     bool is_found = false;
     struct stat status;

@@ -157,7 +157,7 @@ for file in job.log ./job.log ./empty; do
 done
 call 2 run microbench --platform ./nccl.txt
 says err 'not a spec file.*pcollsim platform FILE --check'
-printf '# My cluster\nmodel: flat\n' > spec
+printf '# Benchmarking cluster\nmodel: flat\n' > spec
 call 0 platform ./spec --ranks 4 --describe
 echo 'taper: [' >> spec
 call 2 platform ./spec --ranks 4 --describe

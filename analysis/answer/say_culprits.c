@@ -2,7 +2,6 @@
  * The sentences of an answer on the slow ranks and their repair.
  */
 #include <ctype.h>
-#include <string.h>
 
 #include "analysis/answer/wording.h"
 #include "analysis/culprits/slow_text.h"
@@ -75,21 +74,25 @@ void pcs_answer_say_repair(struct pcs_answer *answer, const struct pcs_slow_rank
         pcs_answer_put(answer->price, "%s", description.text);
 }
 
+/* Name a repair that is not the advice, if it matters. */
 static void say_other_repair(struct pcs_answer *answer, const struct pcs_slow_ranks *slow)
 {
+    const struct pcs_slow_text names = name_culprits(answer, slow);
+    const struct pcs_slow_text description = describe_culprits(answer, slow);
+    const bool gains = answer->repair_gain >= PCS_ANSWER_GAIN_MIN;
     char gain[PCS_ANSWER_TEXT_SIZE];
 
     pcs_answer_put_gain(answer->repair_gain, gain);
-    if (answer->suspects_stages)
-        pcs_answer_put(answer->repair, "If %.120s are slower machines, their repair gives %s.",
-                       name_culprits(answer, slow).text, gain);
-    else
-        pcs_answer_put(answer->repair, "Fixing %.120s gives %s without late gradients.",
-                       name_culprits(answer, slow).text, gain);
-    if (!answer->suspects_stages)
-        snprintf(answer->repair + strlen(answer->repair),
-                 sizeof answer->repair - strlen(answer->repair), " %s",
-                 describe_culprits(answer, slow).text);
+    if (gains && answer->suspects_stages)
+        snprintf(answer->repair, sizeof answer->repair,
+                 "If %.120s are slower machines, their repair gives %.60s.", names.text, gain);
+    else if (gains)
+        snprintf(answer->repair, sizeof answer->repair,
+                 "Fixing %.120s gives %.60s without late gradients. %s", names.text, gain,
+                 description.text);
+    else if (slow->set_pace && !answer->suspects_stages && !answer->no_rule)
+        snprintf(answer->repair, sizeof answer->repair,
+                 "Fixing %.120s would let the rules gain more. %s", names.text, description.text);
 }
 
 /* ---- the slowest ranks ----------------------------------------------------------------------- */
@@ -184,7 +187,6 @@ void pcs_answer_say_slowest(struct pcs_answer *answer, const struct pcs_slow_ran
     pcs_answer_put(
         answer->slowest_why, "%s%s", describe_culprits(answer, slow).text,
         answer->suspects_stages ? " That is another stage of a pipeline, or slower machines." : "");
-    if (answer->repair_gain >= PCS_ANSWER_GAIN_MIN &&
-        (answer->chosen < 0 || answer->rules[answer->chosen].role != PCS_ROLE_EVENED))
+    if (answer->chosen < 0 || answer->rules[answer->chosen].role != PCS_ROLE_EVENED)
         say_other_repair(answer, slow);
 }

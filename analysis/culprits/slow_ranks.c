@@ -16,6 +16,7 @@
 /* Consecutive ranks are one culprit if their surpluses differ by less than this factor. */
 #define ALIKE 2
 #define STEADY_SHARE 0.9
+#define PACE_GAIN_MIN 0.1
 
 /* ---- from suspects to culprits --------------------------------------------------------------- */
 
@@ -98,8 +99,19 @@ static double sum_slowest_s(const struct pcs_step_times *times, const double *re
     return sum_s;
 }
 
+/* @return the total time of the slowest rank. @param totals_s  has room for the ranks */
+static double find_pace_s(const struct pcs_step_times *times, const double *at_s, double *totals_s)
+{
+    memset(totals_s, 0, times->ranks * sizeof *totals_s);
+    for (size_t t = 0; t < times->steps; t++)
+        for (size_t r = 0; r < times->ranks; r++)
+            totals_s[r] += at_s[t * times->ranks + r];
+    return gsl_stats_max(totals_s, 1, times->ranks);
+}
+
+/* @param surplus_s  is overwritten */
 static int choose_culprits(struct pcs_slow_ranks *slow, const struct pcs_step_times *times,
-                           const double *surplus_s)
+                           double *surplus_s)
 {
     const double first_tier_s = gsl_stats_max(surplus_s, 1, slow->ranks) / 2;
     double last_tier_s = ldexp(first_tier_s, 1 - TIERS), tier_s = first_tier_s;
@@ -124,8 +136,10 @@ static int choose_culprits(struct pcs_slow_ranks *slow, const struct pcs_step_ti
             return -1;
         least_s = sum_slowest_s(times, repaired_s, surplus_s, tier_s);
     }
+    const double pace_s = find_pace_s(times, times->at, surplus_s);
+    slow->set_pace = pace_s >= (1 + PACE_GAIN_MIN) * find_pace_s(times, repaired_s, surplus_s);
     free(repaired_s);
-    if (measured_s < (1 + PCS_REPAIR_GAIN_MIN) * least_s)
+    if (!slow->set_pace && measured_s < (1 + PCS_REPAIR_GAIN_MIN) * least_s)
         forget_culprits(slow);
     return 0;
 }

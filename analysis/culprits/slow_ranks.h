@@ -7,7 +7,8 @@
 
 #include "analysis/culprits/repair.h"
 
-/** Nobody is named unless the repair makes waiting for all faster by this share. */
+/** Nobody is named unless the repair makes waiting for all faster by this share, or they set the
+ *  pace. */
 #define PCS_REPAIR_GAIN_MIN 0.03
 
 struct pcs_slow_ranks {
@@ -16,6 +17,9 @@ struct pcs_slow_ranks {
     size_t n;                     /**< slow ranks; at most half of all */
     struct pcs_culprit *culprits; /**< in the order of their ranks; owned */
     size_t culprits_n;
+    /** The repair would make even a job that never waits much faster, which ends with its slowest
+     *  rank. Among many noisy ranks, waiting for all may hardly notice that. */
+    bool set_pace;
     bool *slow_steps; /**< the memory of the culprits' steps; owned */
 };
 

@@ -73,6 +73,11 @@ class Answers(Case):
         self.assertIn("Fixing rank 5", self.page)
         self.assertIn("sync evened out", self.rows)
 
+    def test_a_rank_that_only_holds_the_rules_back(self):
+        self.answer(slow_down(draw_times(256, 96, 0.5, 0.15), 1.3, lambda rank, step: rank == 7))
+        self.assertNotIn("sync evened out", self.rows)
+        self.assertIn("Fixing rank 7 would let the rules gain more. It always takes 1.3", self.text)
+
     def test_a_node_that_is_always_slow_may_be_a_stage(self):
         self.answer(slow_down(EVEN, 1.5, lambda rank, step: rank >= 24))
         self.assertRegex(self.lines[0], "^Even out ranks 24 to 31: at most 37 %")

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/number.h"
+#include "analysis/saved_cells.h"
 #include "sim/text/csv_cell.h"
 
 double pcs_known_or_nan(int64_t count)
@@ -220,5 +221,9 @@ int pcs_rows_next(struct pcs_csv_reader *reader, const struct pcs_column *column
 {
     const int rc = pcs_rows_read_header(reader, columns) < 0 ? -1 : pcs_csv_reader_next(reader);
 
+    /* pcollsim writes neither quotes nor other separators, but a spreadsheet does. */
+    if (rc > 0 && (reader->has_quotes || reader->separator != ',') &&
+        pcs_saved_cells_restore(reader, columns) < 0)
+        return -1;
     return rc > 0 && pcs_rows_take(reader, columns, row) < 0 ? -1 : rc;
 }

@@ -10,6 +10,8 @@
 #include <sys/stat.h>
 
 #include "analysis/manifest.h"
+#include "analysis/saved_cells.h"
+#include "analysis/saved_notes.h"
 #include "analysis/saved_table.h"
 #include "sim/kinds/kinds.h"
 #include "sim/text/array.h"
@@ -215,30 +217,6 @@ static int read_without_summary(struct pcs_run *run, struct pcs_error *error)
 
 /* ---- figures ------------------------------------------------------------------------------ */
 
-/** @return the position of a column in the header, or -1 */
-static int find_field(const struct pcs_csv_reader *csv, const char *name)
-{
-    for (int i = 0; i < csv->width; i++) {
-        if (strcmp(csv->names[i], name) == 0)
-            return i;
-    }
-    return -1;
-}
-
-/** Keys stand before run_id. If the columns were reordered, keys are recognised by their names. */
-static bool is_key_field(const struct pcs_csv_reader *csv, int field)
-{
-    const char *name = csv->names[field];
-
-    if (pcs_saved_table_is_key(name))
-        return true;
-    if (field >= find_field(csv, "run_id") || !*name || strcmp(name, "machine") == 0 ||
-        strcmp(name, PCS_DIGEST_COLUMN) == 0)
-        return false;
-    return !pcs_csv_reader_is_asked_for(csv, field) || strcmp(name, "name") == 0 ||
-           strcmp(name, "ranks") == 0 || strcmp(name, "seed") == 0;
-}
-
 /** Take a row of results.csv, in which the keys that a sweep varies stand first, or of summary.csv.
  *  @return 0, or -1 with the error filled */
 static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
@@ -253,20 +231,20 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
     struct pcs_yaml_keys *keys = &run->scenario;
     int rc = 0;
 
-    if (run->table)
-        pcs_saved_table_restore(csv);
-    if (pcs_rows_take(csv, columns, &run->summary) < 0)
+    if (pcs_saved_cells_restore(csv, columns) < 0 || pcs_rows_take(csv, columns, &run->summary) < 0)
         return -1;
     for (int i = 0; rc == 0 && i < csv->width; i++) {
-        if (is_key_field(csv, i) && !pcs_yaml_find(keys, csv->names[i]))
-            rc = pcs_yaml_keys_add(keys, csv->names[i], pcs_csv_cell_text(csv->fields[i]));
+        struct pcs_saved_value room;
+        if (run->table && pcs_saved_table_holds_key(csv, i) && !pcs_yaml_find(keys, csv->names[i]))
+            rc = pcs_yaml_keys_add(keys, csv->names[i],
+                                   pcs_saved_cells_value(csv->fields[i], &room));
     }
     run->swept_n = run->table ? keys->items_n : 0;
-    if (run->table && find_field(csv, "machine") >= 0)
-        set_machine(run, csv->fields[find_field(csv, "machine")]);
-    if (find_field(csv, PCS_DIGEST_COLUMN) >= 0)
+    if (run->table && pcs_csv_reader_find(csv, "machine") >= 0)
+        set_machine(run, csv->fields[pcs_csv_reader_find(csv, "machine")]);
+    if (pcs_csv_reader_find(csv, PCS_DIGEST_COLUMN) >= 0)
         snprintf(run->data_values, PCS_DIGEST_SIZE, "%s",
-                 csv->fields[find_field(csv, PCS_DIGEST_COLUMN)]);
+                 csv->fields[pcs_csv_reader_find(csv, PCS_DIGEST_COLUMN)]);
     for (size_t i = 0; rc == 0 && i < sizeof others / sizeof *others; i++) {
         const int column = pcs_csv_reader_column(csv, others[i].column);
         const char *field = pcs_csv_cell_text(pcs_csv_reader_field(csv, column));
@@ -288,8 +266,9 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
     run->summary.schedule = "";
     pcs_caveats_read(run->summary.caveats, &run->caveats);
     run->summary.caveats = NULL;
-    run->has_steps_as_outcome = run->table && !isnan(run->summary.figures.training.loss) &&
-                                find_field(csv, "steps") > find_field(csv, "run_id");
+    run->has_steps_as_outcome =
+        run->table && !isnan(run->summary.figures.training.loss) &&
+        pcs_csv_reader_find(csv, "steps") > pcs_csv_reader_find(csv, "run_id");
     return 0;
 }
 
@@ -324,10 +303,10 @@ static int read_summaries(const struct input *input, struct pcs_csv_reader *csv,
                           const struct pcs_column *columns)
 {
     const int first = *input->runs_n;
+    struct pcs_saved_rows rows = {0};
     int rc = pcs_rows_select(csv, columns);
 
-    while (rc >= 0 &&
-           (rc = input->is_folder ? pcs_csv_reader_next(csv) : pcs_saved_table_next(csv)) > 0) {
+    while (rc >= 0 && (rc = pcs_saved_table_next(csv, &rows)) > 0) {
         if (input->is_folder && *input->runs_n > first)
             return pcs_csv_reader_refuse_start(csv, "a second row, expected one");
         struct pcs_run *run = append_run(input);
@@ -341,6 +320,9 @@ static int read_summaries(const struct input *input, struct pcs_csv_reader *csv,
     }
     if (rc == 0 && *input->runs_n == first)
         return pcs_csv_reader_refuse_start(csv, "no run, expected one");
+    if (rc == 0 && !input->is_folder &&
+        pcs_saved_notes_drop(csv, *input->runs + first, *input->runs_n - first) < 0)
+        return pcs_error_set(input->error, "out of memory");
     return rc;
 }
 
@@ -364,9 +346,9 @@ static int read_file(const struct input *input, FILE *in, const char *name)
 
     pcs_summary_columns(true, columns);
     pcs_rows_reader_init(&csv, in, name, columns, input->error);
-    int rc = input->is_folder ? pcs_csv_reader_header(&csv) : pcs_saved_table_header(&csv);
+    int rc = pcs_saved_table_header(&csv);
     if (rc == 0)
-        rc = !input->is_folder && find_field(&csv, "arrive_s") >= 0
+        rc = !input->is_folder && pcs_csv_reader_find(&csv, "arrive_s") >= 0
                  ? read_steps_alone(input, &csv)
                  : read_summaries(input, &csv, columns);
     pcs_csv_reader_fini(&csv);

@@ -19,6 +19,7 @@ int pcs_run_trace_open(const char *folder, const char *file, const struct pcs_co
     if (!trace->in)
         return pcs_error_set(error, "%s: %s", trace->name.text, strerror(errno));
     pcs_rows_reader_init(&trace->csv, trace->in, trace->name.text, columns, error);
+    trace->csv.separator = 0; /* A spreadsheet may have saved the file. */
     return 0;
 }
 

@@ -2,22 +2,21 @@
 
 #include <ctype.h>
 #include <string.h>
-#include <strings.h>
 
 #include "analysis/finding/caveats.h"
 #include "analysis/labels/quantities.h"
 #include "analysis/result_names.h"
 #include "analysis/summary.h"
-#include "sim/text/yaml.h"
 
-#define DIGITS "0123456789"
+/* A figure that is not round is written with at least so many digits. */
+#define FULL_DIGITS 15
 #define TITLE_LINES_MAX 8
 
 static bool is_in_scenario(const char *column)
 {
-    static const char *const top_level[] = {"platform",     "placement",  "barrier",  "warmup",
-                                            "replica_gpus", "collective", "workload", "costs",
-                                            "train",        "gradients",  "output",   "format"};
+    static const char *const top_level[] = {
+        "platform", "placement", "barrier", "barrier_steps", "warmup", "replica_gpus", "collective",
+        "workload", "costs",     "train",   "gradients",     "output", "format"};
 
     for (size_t i = 0; i < sizeof top_level / sizeof *top_level; i++) {
         const size_t length = strlen(top_level[i]);
@@ -46,7 +45,21 @@ bool pcs_saved_table_is_added(const char *column)
            strcmp(column, PCS_DIGEST_COLUMN) != 0;
 }
 
-/* ---- lines ----------------------------------------------------------------------------------- */
+/* Keys stand before run_id. If the columns were reordered, keys are recognised by their names. */
+bool pcs_saved_table_holds_key(const struct pcs_csv_reader *csv, int field)
+{
+    const char *name = csv->names[field];
+
+    if (pcs_saved_table_is_key(name))
+        return true;
+    if (field >= pcs_csv_reader_find(csv, "run_id") || !*name || strcmp(name, "machine") == 0 ||
+        strcmp(name, PCS_DIGEST_COLUMN) == 0)
+        return false;
+    return pcs_saved_table_is_added(name) || strcmp(name, "name") == 0 ||
+           strcmp(name, "ranks") == 0 || strcmp(name, "seed") == 0;
+}
+
+/* ---- header ---------------------------------------------------------------------------------- */
 
 static int count_filled(const struct pcs_csv_reader *csv)
 {
@@ -83,6 +96,7 @@ int pcs_saved_table_header(struct pcs_csv_reader *csv)
         pcs_csv_reader_refuse_at(csv, strchr(csv->fields[0], '\0'),
                                  "no column run_id in the header");
     for (int i = 0; rc > 0 && count_filled(csv) < 2; i++) {
+        csv->has_remarks |= strncmp(csv->fields[0], "sep=", 4) != 0;
         csv->separator = 0;
         rc = i < TITLE_LINES_MAX ? pcs_csv_reader_line(csv) : -1;
     }
@@ -93,26 +107,81 @@ int pcs_saved_table_header(struct pcs_csv_reader *csv)
     return pcs_csv_reader_take_header(csv);
 }
 
-/* A machine or a caveat shows whether its name is complete. A number shows only whether it is
- * there. */
-static bool is_cut_off(const struct pcs_csv_reader *csv)
+/* ---- rows ------------------------------------------------------------------------------------ */
+
+/* @return the last column that pcollsim wrote, or 0 */
+static int find_last_own(const struct pcs_csv_reader *csv)
+{
+    int field = csv->width - 1;
+
+    while (field > 0 && pcs_saved_table_is_added(csv->names[field]))
+        field--;
+    return field;
+}
+
+/* @return the digits before the exponent, without leading zeros; 1 for zero */
+static int count_digits(const char *cell)
+{
+    int n = 0;
+
+    for (const char *c = cell + strspn(cell, "-0.,"); *c && !isalpha((unsigned char)*c); c++)
+        n += isdigit((unsigned char)*c) != 0;
+    return n == 0 && *cell == '0' ? 1 : n;
+}
+
+static void remember(struct pcs_saved_rows *rows, const char *cell)
+{
+    const int digits = count_digits(cell);
+
+    if (rows->n++ == 0 || digits < rows->least_digits)
+        rows->least_digits = digits;
+    rows->has_fraction |= strpbrk(cell, ".,") != NULL;
+    rows->has_no_exponent |= !strpbrk(cell, "eE");
+}
+
+/* A number has no end mark, so it is compared with the numbers above it. */
+static bool is_number_cut(const struct pcs_saved_rows *rows, const char *cell)
+{
+    const char *exponent = strpbrk(cell, "eE");
+    const int digits = count_digits(cell);
+
+    if (exponent) /* pcollsim and spreadsheets write a sign and at least two digits. */
+        return strlen(exponent) < strlen("e-05");
+    if (rows->n == 0)
+        return 2 * digits <= FULL_DIGITS;
+    if (!rows->has_no_exponent)
+        return true;
+    return digits < rows->least_digits && (!rows->has_fraction || 2 * digits <= rows->least_digits);
+}
+
+static bool is_machine(const char *cell)
 {
     static const char *const machines[] = {"built-in", "smpi", "mpi", "rounds"};
 
-    if (csv->fields_n != csv->width)
-        return csv->fields_n < csv->width;
-    if (strcmp(csv->names[csv->width - 1], "sim_time_s") == 0)
-        return !*csv->fields[csv->width - 1];
-    if (strcmp(csv->names[csv->width - 1], "caveats") == 0)
-        return !pcs_caveats_read(csv->fields[csv->width - 1], &(pcs_caveat_set){0});
     for (size_t i = 0; i < sizeof machines / sizeof *machines; i++) {
-        if (strcmp(csv->fields[csv->width - 1], machines[i]) == 0)
-            return false;
+        if (strcmp(cell, machines[i]) == 0)
+            return true;
     }
-    return strcmp(csv->names[csv->width - 1], "machine") == 0;
+    return false;
 }
 
-int pcs_saved_table_next(struct pcs_csv_reader *csv)
+/* @param last_own  the last column that pcollsim wrote */
+static bool is_cut_off(const struct pcs_csv_reader *csv, const struct pcs_saved_rows *rows,
+                       int last_own)
+{
+    if (csv->fields_n != last_own + 1)
+        return csv->fields_n <= last_own;
+    const char *name = csv->names[last_own], *cell = csv->fields[last_own];
+    if (strcmp(name, "machine") == 0)
+        return !is_machine(cell);
+    if (strcmp(name, "caveats") == 0)
+        return strcmp(cell, "NA") != 0 && !pcs_caveats_read(cell, &(pcs_caveat_set){0});
+    if (csv->fields_n < csv->width && rows->n > 0 && !rows->has_short_row)
+        return true;
+    return !cell[strspn(cell, "0123456789.,eE+-")] && is_number_cut(rows, cell);
+}
+
+int pcs_saved_table_next(struct pcs_csv_reader *csv, struct pcs_saved_rows *rows)
 {
     int rc;
 
@@ -121,84 +190,19 @@ int pcs_saved_table_next(struct pcs_csv_reader *csv)
     while (rc > 0 && count_filled(csv) == 0);
     if (rc <= 0)
         return rc;
+    const int last_own = rows->n > 0 ? rows->last_own : find_last_own(csv);
     char *end = strchr(csv->fields[csv->fields_n - 1], '\0');
-    while (csv->fields_n > csv->width && !*csv->fields[csv->fields_n - 1])
-        csv->fields_n--;
-    while (csv->fields_n < csv->width && pcs_saved_table_is_added(csv->names[csv->fields_n]))
-        csv->fields[csv->fields_n++] = end;
-    if (csv->lacks_line_end && is_cut_off(csv))
+    if (csv->lacks_line_end && is_cut_off(csv, rows, last_own))
         return pcs_csv_reader_refuse_at(
             csv, end, "cut off: the last line has no line feed, expected a complete file");
-    return pcs_csv_reader_check_width(csv);
-}
-
-/* ---- cells ----------------------------------------------------------------------------------- */
-
-/** @return where a number, perhaps with an exponent or in percent, has the decimal mark @p mark */
-static char *find_mark(char *cell, char mark)
-{
-    char *found = cell + strspn(cell, "-" DIGITS);
-
-    if (found == cell || *found != mark || !found[1])
-        return NULL;
-    return found[1 + strspn(found + 1, DIGITS "eE+-%")] ? NULL : found;
-}
-
-static void restore_truth(char *cell)
-{
-    static const char *const words[][2] = {
-        {"true", "false"}, {"wahr", "falsch"}, {"verdadero", "falso"}};
-
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
-        for (int k = 0; k < 2; k++) {
-            if (strcasecmp(cell, words[i][k]) == 0)
-                memcpy(cell, words[0][k], strlen(words[0][k]) + 1);
-        }
-    }
-}
-
-/* Three zeros stay, and are refused in a whole number, because 4.000 may mean four thousand. */
-static void drop_zero_decimals(char *cell)
-{
-    char *point = find_mark(cell, '.');
-
-    if (point && !point[1 + strspn(point + 1, "0")] && strcmp(point, ".000") != 0)
-        *point = '\0';
-}
-
-static bool is_figure(const struct pcs_csv_reader *csv, int field)
-{
-    return pcs_csv_reader_is_asked_for(csv, field) && strcmp(csv->names[field], "name") != 0;
-}
-
-/* A row with both marks may separate thousands. Its commas then stay, so that it is refused. */
-static bool has_unclear_marks(const struct pcs_csv_reader *csv)
-{
-    bool has_point = false, has_group = false;
-
-    for (int i = 0; i < csv->width; i++) {
-        char *cell = csv->fields[i];
-        const char *point = find_mark(cell, '.'), *mark = point ? point : find_mark(cell, ',');
-        if (!mark || !is_figure(csv, i))
-            continue;
-        has_point |= point && !strpbrk(cell, "eE");
-        has_group |= *cell != '0' && mark - cell <= 3 && strlen(mark) == strlen(",000");
-    }
-    return has_point && has_group;
-}
-
-void pcs_saved_table_restore(const struct pcs_csv_reader *csv)
-{
-    const bool is_unclear = has_unclear_marks(csv);
-
-    for (int i = 0; i < csv->width; i++) {
-        pcs_yaml_drop_needless_quotes(csv->fields[i]); /* Releases up to 1.1.0 kept them. */
-        char *comma = is_unclear ? NULL : find_mark(csv->fields[i], ',');
-        if (comma)
-            *comma = '.';
-        if (is_figure(csv, i))
-            drop_zero_decimals(csv->fields[i]);
-        else if (pcs_saved_table_is_key(csv->names[i]))
-            restore_truth(csv->fields[i]);
-    }
+    while (csv->fields_n > csv->width && !*csv->fields[csv->fields_n - 1])
+        csv->fields_n--;
+    rows->has_short_row |= csv->fields_n < csv->width;
+    while (csv->fields_n > last_own && csv->fields_n < csv->width)
+        csv->fields[csv->fields_n++] = end;
+    if (pcs_csv_reader_check_width(csv) < 0)
+        return -1;
+    rows->last_own = last_own;
+    remember(rows, csv->fields[last_own]);
+    return 1;
 }

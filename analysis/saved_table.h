@@ -1,24 +1,39 @@
 /*
- * A results.csv as users keep it: a spreadsheet may have saved it, with columns of their own.
+ * The lines of a results.csv or summary.csv as users keep it: a spreadsheet may have saved it, with
+ * columns of their own. saved_cells.h restores the cells.
  */
 #ifndef PCS_ANALYSIS_SAVED_TABLE_H
 #define PCS_ANALYSIS_SAVED_TABLE_H
 
 #include "sim/text/csv.h"
 
+/** What the rows so far show about the end of a complete row. It starts zeroed. */
+struct pcs_saved_rows {
+    size_t n;
+    bool has_short_row; /**< a row omitted the empty cells at its end */
+    int last_own; /**< the last column that pcollsim wrote, which the other members describe */
+    int least_digits;
+    bool has_fraction, has_no_exponent;
+};
+
 /** Read the header, which may follow a title. @return 0, or -1 with the reader's error */
 int pcs_saved_table_header(struct pcs_csv_reader *csv);
 
-/** Read a row. Empty cells of the user's may be missing at its end. @return 1; 0 at the end; -1 */
-int pcs_saved_table_next(struct pcs_csv_reader *csv);
-
-/** Give the numbers and truth values of the row just read the form in which pcollsim wrote them. */
-void pcs_saved_table_restore(const struct pcs_csv_reader *csv);
+/**
+ * Read a row. Empty cells of the user's may be missing at its end. A last row without a line end is
+ * refused if its cells, or the rows before it, show that it was cut off.
+ *
+ * @return 1; 0 at the end; -1
+ */
+int pcs_saved_table_next(struct pcs_csv_reader *csv, struct pcs_saved_rows *rows);
 
 /** @return whether a column is named like a scenario key that summary.csv does not repeat */
 bool pcs_saved_table_is_key(const char *column);
 
 /** @return whether pcollsim writes no column of this name */
 bool pcs_saved_table_is_added(const char *column);
+
+/** @return whether a column of the table may hold a setting of its runs */
+bool pcs_saved_table_holds_key(const struct pcs_csv_reader *csv, int field);
 
 #endif

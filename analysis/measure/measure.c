@@ -25,6 +25,19 @@ static bool is_rounded(double found, double saved)
     return fabs(found - saved) <= 5e-3 * fabs(found);
 }
 
+/** A summary.csv may be that of another run, so only the same digits count as rounding there. */
+static bool has_same_digits(double found, double saved)
+{
+    char text[32];
+
+    for (int digits = 3; digits < 10; digits++) {
+        snprintf(text, sizeof text, "%.*g", digits, found);
+        if (fabs(strtod(text, NULL) - saved) <= DBL_EPSILON * fabs(saved))
+            return true;
+    }
+    return false;
+}
+
 static int check_against_summary(const struct pcs_tally *tally, struct pcs_error *error)
 {
     const struct pcs_summary_row of_traces = {.figures = tally->figures};
@@ -36,7 +49,7 @@ static int check_against_summary(const struct pcs_tally *tally, struct pcs_error
             continue;
         const double found = pcs_summary_value(&of_traces, column);
         const double stored = pcs_summary_value(&tally->run->summary, column);
-        if (tally->run->table && is_rounded(found, stored))
+        if (tally->run->table ? is_rounded(found, stored) : has_same_digits(found, stored))
             continue;
         if (!isnan(found) && !(column->is_optional && isnan(stored)) &&
             !is_near(found, stored, tally->run))

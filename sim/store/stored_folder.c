@@ -7,51 +7,59 @@
 
 #include "analysis/manifest.h"
 #include "analysis/result_names.h"
+#include "analysis/saved_cells.h"
+#include "analysis/saved_table.h"
 #include "analysis/summary.h"
 #include "sim/store/stored_run.h"
-#include "sim/text/csv.h"
 #include "sim/text/path.h"
 #include "sim/text/stream.h"
 
-static const char *find_field(const struct pcs_csv_reader *csv, const char *column)
-{
-    for (int i = 0; i < csv->width; i++) {
-        if (strcmp(csv->names[i], column) == 0)
-            return csv->fields[i];
-    }
-    return "";
-}
-
 static char *join_fields(const struct pcs_csv_reader *csv)
 {
-    struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
     char *row = NULL;
     size_t length;
     FILE *out = open_memstream(&row, &length);
 
     if (!out)
         return NULL;
-    pcs_summary_columns(true, columns);
-    for (int i = 0; columns[i].name; i++)
-        fprintf(out, "%s%s", i ? "," : "", find_field(csv, columns[i].name));
+    for (int i = 0; i < csv->columns_n; i++)
+        fprintf(out, "%s%s", i ? "," : "", pcs_csv_reader_field(csv, i));
     if (fclose(out) == 0)
         return row;
     free(row);
     return NULL;
 }
 
+/** A spreadsheet may have saved the file. @return whether its row is valid and can be joined */
+static bool read_row(struct pcs_csv_reader *csv, const struct pcs_column *columns)
+{
+    struct pcs_saved_rows rows = {0};
+    struct pcs_summary_row summary;
+
+    if (pcs_saved_table_header(csv) < 0 || pcs_rows_select(csv, columns) < 0 ||
+        pcs_saved_table_next(csv, &rows) <= 0 || pcs_saved_cells_restore(csv, columns) < 0 ||
+        pcs_rows_take(csv, columns, &summary) < 0)
+        return false;
+    for (int i = 0; i < csv->columns_n; i++) {
+        if (strpbrk(pcs_csv_reader_field(csv, i), ",\n"))
+            return false;
+    }
+    return true;
+}
+
 /** @return the row of a summary.csv in today's columns, to free(); NULL if there is none */
 static char *read_summary(const char *path)
 {
-    static const char *const required[] = {"run_id", "sim_time_s"};
+    struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
     struct pcs_csv_reader csv;
     struct pcs_error ignored;
     FILE *in = pcs_text_open(path);
 
     if (!in)
         return NULL;
-    pcs_csv_reader_init(&csv, in, path, required, 2, &ignored);
-    char *row = pcs_csv_reader_next(&csv) > 0 ? join_fields(&csv) : NULL;
+    pcs_summary_columns(true, columns);
+    pcs_rows_reader_init(&csv, in, path, columns, &ignored);
+    char *row = read_row(&csv, columns) ? join_fields(&csv) : NULL;
     pcs_csv_reader_fini(&csv);
     fclose(in);
     return row;

@@ -12,22 +12,39 @@
 struct pcs_previous_table {
     bool is_ours;                 /**< it has the header of a results.csv */
     bool is_whole;                /**< all of it was read */
+    bool has_other_changes;       /**< the user wrote something outside the added columns */
     struct pcs_words added;       /**< the names of the user's columns */
+    bool *is_used;                /**< of each of them: it has a name or a value */
     struct pcs_dictionary labels; /**< of each row: its run id, and a number if that repeats */
     struct pcs_words cells;       /**< the user's, row by row */
-    bool *is_carried;             /**< of each row: its cells were written to the new table */
+    struct pcs_words settings;    /**< the name and the values of the varied keys, row by row */
+    int keys_n;
+    bool *has_dropped_cell; /**< of each row: it has a value in a column that the new table lacks */
+    bool *is_carried;       /**< of each row: its cells were written to the new table */
+};
+
+/** What the new table holds. */
+struct pcs_next_table {
+    const char *const *keys; /**< that the sweep varies */
+    int keys_n;
+    const char *header; /**< its columns, each between two commas */
 };
 
 /** Read as much of the file as possible. Blocks.
- *  @param keys  that the sweep varies, wherever the user has moved their columns */
+ *  @param next  NULL if only the rows are of interest */
 void pcs_previous_table_read(struct pcs_previous_table *table, const char *path,
-                             const char *const *keys, int keys_n);
+                             const struct pcs_next_table *next);
 void pcs_previous_table_fini(struct pcs_previous_table *table);
 
 /** @return the first row of this run that is not carried yet, which it then is; or -1 */
 int pcs_previous_table_carry(struct pcs_previous_table *table, const char *run_id);
 
-/** @return whether something that the user wrote may be in no carried row */
+/** Note whether a carried row loses a cell, or a text that the user put in place of a setting.
+ *  @param summary  the run's row of summary.csv, which starts with its name */
+void pcs_previous_table_check_settings(struct pcs_previous_table *table, int row,
+                                       const char *summary, const char *const *values);
+
+/** @return whether something that the user wrote may be missing from the new table */
 bool pcs_previous_table_has_rest(const struct pcs_previous_table *table);
 
 /** Write the names of the user's columns, each after a comma. */

@@ -242,10 +242,41 @@ static enum pcs_status keep_copy(const char *path, const char *folder,
     free(contents.bytes);
     if (status == PCS_OK)
         pcs_notify(notices,
-                   "note: some of your changes to results.csv belong to no run of this sweep; your "
-                   "table is kept as %s",
+                   "note: the new results.csv has no place for some of what you wrote in the old "
+                   "one; your table is kept as %s",
                    copy.text);
     return status;
+}
+
+/** Read the previous table, and find the row of each run in it. @return whether there is memory */
+static bool match_previous(const struct table *table, const char *path,
+                           struct pcs_previous_table *previous, int *rows)
+{
+    const struct pcs_plan *plan = table->plan;
+    char *header = NULL;
+    size_t length = 0;
+    FILE *out = open_memstream(&header, &length);
+
+    if (!out)
+        return false;
+    fputc(',', out);
+    put_header(table, out);
+    const bool has_memory = fclose(out) == 0 && length > 0;
+    if (has_memory) {
+        header[length - 1] = ',';
+        pcs_previous_table_read(previous, path,
+                                &(struct pcs_next_table){plan->keys, plan->keys_n, header});
+    }
+    free(header);
+    for (size_t i = 0; has_memory && i < plan->runs_n; i++) {
+        const struct pcs_planned_run *run = &plan->runs[i];
+        rows[i] = pcs_plan_is_done(run)
+                      ? pcs_previous_table_carry(previous, pcs_plan_stored_id(run))
+                      : -1;
+        if (rows[i] >= 0)
+            pcs_previous_table_check_settings(previous, rows[i], run->stored.text, run->values);
+    }
+    return has_memory;
 }
 
 /** Replace results.csv, and carry the columns that the user added over to the new table. */
@@ -257,12 +288,9 @@ static enum pcs_status write_results(const struct pcs_plan *plan, const char *fo
     struct pcs_previous_table previous;
     int *rows = calloc(plan->runs_n + 1, sizeof *rows);
 
-    if (!rows)
+    if (!rows || !match_previous(&table, path.text, &previous, rows)) {
+        free(rows);
         return PCS_FAIL(error, "out of memory");
-    pcs_previous_table_read(&previous, path.text, plan->keys, plan->keys_n);
-    for (size_t i = 0; i < plan->runs_n; i++) {
-        if (pcs_plan_is_done(&plan->runs[i]))
-            rows[i] = pcs_previous_table_carry(&previous, pcs_plan_stored_id(&plan->runs[i]));
     }
     table.previous = &previous;
     table.previous_rows = rows;
@@ -298,7 +326,7 @@ enum pcs_status pcs_results_check(const char *folder, struct pcs_error *error)
     const struct pcs_file_path path = pcs_path("%s/results.csv", folder);
     struct pcs_previous_table previous;
 
-    pcs_previous_table_read(&previous, path.text, NULL, 0);
+    pcs_previous_table_read(&previous, path.text, NULL);
     /* Without a finished run, release 0.1.0 wrote no columns after run_id. */
     const enum pcs_status status =
         previous.is_ours ? PCS_OK
@@ -315,7 +343,7 @@ bool pcs_results_would_lose_rows(const struct pcs_plan *plan, const char *folder
     struct pcs_previous_table previous;
     int kept = 0;
 
-    pcs_previous_table_read(&previous, pcs_path("%s/results.csv", folder).text, NULL, 0);
+    pcs_previous_table_read(&previous, pcs_path("%s/results.csv", folder).text, NULL);
     for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++)
         kept += pcs_plan_is_done(run) &&
                 pcs_previous_table_carry(&previous, pcs_plan_stored_id(run)) >= 0;

@@ -154,6 +154,15 @@ int pcs_csv_reader_check_width(const struct pcs_csv_reader *reader)
     return 1;
 }
 
+int pcs_csv_reader_find(const struct pcs_csv_reader *reader, const char *name)
+{
+    for (int i = 0; i < reader->width; i++) {
+        if (strcmp(reader->names[i], name) == 0)
+            return i;
+    }
+    return -1;
+}
+
 bool pcs_csv_reader_is_asked_for(const struct pcs_csv_reader *reader, int field)
 {
     for (int i = 0; i < reader->columns_n; i++) {

@@ -44,6 +44,8 @@ struct pcs_csv_reader {
     int width;    /**< how many columns there are */
 
     bool lacks_line_end; /**< the line just read ended with the file */
+    bool has_quotes;     /**< a field of the line just read was in quotes */
+    bool has_remarks;    /**< a comment or a title has been skipped */
 
     size_t text_room;
     int fields_room;
@@ -77,6 +79,9 @@ int pcs_csv_reader_check_width(const struct pcs_csv_reader *reader);
 /** Read the next line, which has a field for each column; the first time the header too. Blocks.
  *  @return 1; 0 at the end; -1 */
 int pcs_csv_reader_next(struct pcs_csv_reader *reader);
+
+/** @return the position of the first column with this name in the header, or -1 */
+int pcs_csv_reader_find(const struct pcs_csv_reader *reader, const char *name);
 
 /** @return whether the field number @p field of a line is of a column that was asked for */
 bool pcs_csv_reader_is_asked_for(const struct pcs_csv_reader *reader, int field);

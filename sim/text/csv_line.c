@@ -60,6 +60,7 @@ static int split(struct pcs_csv_reader *reader)
 
     if (!reader->separator)
         reader->separator = find_separator(start);
+    reader->has_quotes = false;
     for (reader->fields_n = 0; !is_last; reader->fields_n++) {
         while (is_blank(reader, *start))
             start++;
@@ -72,6 +73,7 @@ static int split(struct pcs_csv_reader *reader)
             reader->fields_room = room;
         }
         reader->fields[reader->fields_n] = start;
+        reader->has_quotes |= *start == '"';
         char *end = *start == '"' ? unquote(start) : start;
         if (!end)
             return pcs_csv_reader_refuse_at(
@@ -189,15 +191,16 @@ static bool is_comment(const struct pcs_csv_reader *reader, const char *first)
 
 int pcs_csv_reader_line(struct pcs_csv_reader *reader)
 {
-    const char *first;
-
-    do {
+    for (;;) {
         const int rc = read_line(reader);
         if (rc <= 0)
             return rc;
         if (reader->line == 1 && strncmp(reader->text, BYTE_ORDER_MARK, 3) == 0)
             memmove(reader->text, reader->text + 3, strlen(reader->text) - 2);
-        first = reader->text + strspn(reader->text, " \t\r,;");
-    } while (!*first || is_comment(reader, first));
-    return split(reader);
+        const char *first = reader->text + strspn(reader->text, " \t\r,;");
+        if (is_comment(reader, first))
+            reader->has_remarks = true;
+        else if (*first)
+            return split(reader);
+    }
 }

@@ -17,16 +17,57 @@ saved_by() {
     call 0 report sweep --detail
     to_do 0 w.yaml -o sweep
     identical clean.csv sweep/results.csv
+    [ ! -e sweep/results-before-1.csv ] || fail "a copy was made after $*"
 }
 german='s/,/;/g; 1!s/\./,/g; s/true/WAHR/; s/$/\r/'
 saved_by sed "$german"
-saved_by sed "$german; 1s/^/sep=;\nMy sweep;;;\n/"
+saved_by sed "$german; 1s/^/sep=;\n/"
 saved_by sed -E 's/([0-9]+)\.([0-9e-]+)/"\1,\2"/g; s/true/TRUE/'
 saved_by sed 's/,8,/,8.0,/; s/,4096,/,4.096E+03,/'
 saved_by sed '1s/.*/\U&/'
 saved_by head -c -1
+saved_by sed -E "$german; s/([0-9],[0-9]+)e-/\1E-/g; s/;0,1;/;1,00E-01;/; s/WAHR/VRAI/"
+saved_by sed '1s/^/\xef\xbb\xbf/; s/$/,,/; $s/$/\n,,,\n"",""/'
+saved_by sed '1!s/,,/,NA,/g; 1!s/,$/,NA/'
 saved_by tr '\n' '\r'
 saved_by sh -c "tr , '\t' | iconv -t UTF-16"
+
+# A column of notes changes no finding, wherever it stands. A column that labels groups does.
+# noted PLACE NAME EXPRESSION
+noted() {
+    awk -v name="$2" '{ cell = NR == 1 ? name : '"$3"'; print '"$1"' }' clean.csv > noted.csv
+    call 0 report noted.csv
+}
+call 0 report clean.csv
+grep -v '^More' out > finding
+noted 'cell "," $0' note 'NR == 2 ? "odd" : ""'
+equal "$(grep -v '^More' out)" "$(cat finding)"
+noted 'cell "," $0' 'Unnamed: 0' NR
+equal "$(grep -v '^More' out)" "$(cat finding)"
+noted '$0 "," cell' costs NR
+equal "$(grep -v '^More' out)" "$(cat finding)"
+noted 'cell "," $0' site 'NR % 2 ? "east" : "west"'
+says out 'east'
+
+# The files of a result folder may be saved by a spreadsheet too.
+cp -r sweep/runs/"$(values clean.csv run_id | cut -d' ' -f1)" one
+call 0 report one --detail
+mv out expected-one
+cp -r one clean-one
+for edit in "$german" 's/([0-9]+)\.([0-9e-]+)/"\1,\2"/g'; do
+    for file in summary steps rounds; do
+        sed -E "$edit" "clean-one/$file.csv" > "one/$file.csv"
+    done
+    call 0 report one --detail
+    identical expected-one out
+done
+awk -F, -v OFS=, 'NR == 2 { $9 = sprintf("%.2E", $9) } 1' clean-one/summary.csv > one/summary.csv
+call 0 report one
+cp -r sweep folders
+rm folders/rows-*
+sed -i -E 's/([0-9]+)\.([0-9e-]+)/"\1,\2"/g' folders/runs/*/summary.csv
+to_do 0 w.yaml -o folders
+identical clean.csv folders/results.csv
 
 # Rounded figures still belong to the kept traces.
 sed -E 's/(\.0*[0-9]{6})[0-9]+/\1/g' clean.csv > sweep/results.csv
@@ -39,10 +80,37 @@ for edit in '2s/,4096,/,4.000,/' '2s/,4096,/,"4,096",/'; do
     call 2 report bad.csv
     says err 'bad.csv:2:.*bytes'
 done
+sed -E '2s/,[0-9.]+,built-in/,920.122.182,built-in/' clean.csv > bad.csv
+call 2 report bad.csv
+says err 'bad.csv:2:.*sim_time_s.*misread the decimal points'
 for bytes in 3 40; do
     head -c "-$bytes" clean.csv > bad.csv
     call 2 report bad.csv
     says err 'bad.csv:9:.*cut off'
+done
+
+# The tables of releases 0.1.0 and 1.0.0 end with a number, which the rows above show to be cut off.
+sed 's/,machine.*//; s/,built-in.*//' clean.csv > old.csv
+sed '1s/$/,note/; 1!s/$/,/' old.csv > old-noted.csv
+sed -E '1!s/,[^,]*$/,1.2345678e-05/' old.csv > old-tiny.csv
+for cut in 0:1:old 2:12:old 0:1:old-noted 2:3:old-noted 0:1:old-tiny 2:2:old-tiny 2:5:old-tiny; do
+    IFS=: read -r code bytes file <<< "$cut"
+    head -c "-$bytes" "$file.csv" > bad.csv
+    call "$code" report bad.csv
+    [ "$code" = 0 ] || says err 'bad.csv:9:.*cut off'
+done
+
+# Whatever else the user wrote is kept in a copy: a title, a comment, a row of totals, a remark in
+# place of a figure, another name, another label of a setting, and columns that are named like ours.
+for edit in '1s/^/My sweep,,\n/' '4s/^/# odd\n/' '$p; $s/[^,]*//g; $s/^/mean/' '2s/,4096,/,wrong,/' \
+    '2s/,small,/,best,/' '2s/^sync/baseline/' '1s/^/platform,/; 1!s/^/ours,/' \
+    '1s/$/,loss_final/; 1!s/$/,0.5/' '3s/$/,remark/'; do
+    sed "$edit" clean.csv | tee edited.csv > sweep/results.csv
+    to_do 0 w.yaml -o sweep
+    says err 'kept as sweep/results-before-1.csv'
+    identical edited.csv sweep/results-before-1.csv
+    identical clean.csv sweep/results.csv
+    rm -f sweep/results-before-1.csv
 done
 
 # Notes follow their runs, although the user has sorted the rows and the sweep has grown.

@@ -7,9 +7,11 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "analysis/saved_table.h"
 #include "sim/cli/messages.h"
 #include "sim/sweep/row_digests.h"
 #include "sim/sweep/unfinished.h"
+#include "sim/text/stream.h"
 
 /** A run that is still being written has a temporary name. */
 static int is_candidate(const struct dirent *entry)
@@ -100,12 +102,14 @@ static void mention_failures(const char *sweep)
     int n = 0;
 
     const struct pcs_file_path path = pcs_path("%s/failed.csv", sweep);
-    FILE *in = fopen(path.text, "re");
+    FILE *in = pcs_text_open(path.text);
     if (!in)
         return;
     pcs_csv_reader_init(&csv, in, path.text, NULL, 0, &ignored);
-    while (pcs_csv_reader_next(&csv) > 0)
-        n++;
+    if (pcs_saved_table_header(&csv) == 0) {
+        while (pcs_csv_reader_line(&csv) > 0)
+            n++;
+    }
     pcs_csv_reader_fini(&csv);
     fclose(in);
     if (n > 0)

@@ -1,0 +1,96 @@
+#include "analysis/saved_notes.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/saved_table.h"
+#include "sim/text/dictionary.h"
+
+/* @return 1 if some cell of the column is empty or all of them differ; otherwise 0, or -1 */
+static int looks_like_notes(const struct pcs_run *runs, int runs_n, const char *column)
+{
+    struct pcs_dictionary cells = {0};
+    int rc = 0;
+
+    for (int i = 0; rc >= 0 && i < runs_n; i++)
+        rc = pcs_dictionary_add_text(&cells, pcs_yaml_text(&runs[i].scenario, column, ""));
+    if (rc >= 0)
+        rc = cells.n == runs_n || pcs_dictionary_find(&cells, "", 0) >= 0;
+    pcs_dictionary_fini(&cells);
+    return rc;
+}
+
+static int add_other_keys(struct pcs_dictionary *settings, const struct pcs_yaml_keys *keys,
+                          const char *column)
+{
+    char *text = NULL;
+    size_t length = 0;
+    FILE *out = open_memstream(&text, &length);
+
+    for (int i = 0; out && i < keys->items_n; i++) {
+        if (strcmp(keys->items[i].path, column) != 0)
+            fprintf(out, "%s\x1f", keys->items[i].text);
+    }
+    const int rc = out && fclose(out) == 0 ? pcs_dictionary_add(settings, text, length) : -1;
+    free(text);
+    return rc;
+}
+
+/* @return 1 if all runs differ in the keys other than the column; otherwise 0, or -1 */
+static int differ_without(const struct pcs_run *runs, int runs_n, const char *column)
+{
+    struct pcs_dictionary settings = {0};
+    int rc = 0;
+
+    for (int i = 0; rc >= 0 && i < runs_n; i++)
+        rc = add_other_keys(&settings, &runs[i].scenario, column);
+    if (rc >= 0)
+        rc = settings.n == runs_n;
+    pcs_dictionary_fini(&settings);
+    return rc;
+}
+
+static void remove_key(struct pcs_run *run, const char *column)
+{
+    struct pcs_yaml_keys *keys = &run->scenario;
+    const struct pcs_yaml_key *key = pcs_yaml_find(keys, column);
+
+    if (!key)
+        return;
+    const int i = (int)(key - keys->items);
+    free(key->path);
+    free(key->text);
+    keys->items_n--;
+    memmove(&keys->items[i], &keys->items[i + 1], (size_t)(keys->items_n - i) * sizeof *key);
+    run->swept_n -= i < run->swept_n;
+}
+
+static int drop_column(struct pcs_run *runs, int runs_n, const char *column)
+{
+    int rc = looks_like_notes(runs, runs_n, column);
+
+    if (rc > 0)
+        rc = differ_without(runs, runs_n, column);
+    for (int i = 0; rc > 0 && i < runs_n; i++)
+        remove_key(&runs[i], column);
+    return rc < 0 ? -1 : 0;
+}
+
+/* The user's column may be named like a section, such as `costs`, if it stands behind run_id. */
+static bool may_hold_notes(const struct pcs_csv_reader *csv, int field)
+{
+    const char *name = csv->names[field];
+
+    return pcs_saved_table_holds_key(csv, field) &&
+           (pcs_saved_table_is_added(name) || (field > pcs_csv_reader_find(csv, "run_id") &&
+                                               pcs_saved_table_is_key(name) && !strchr(name, '.')));
+}
+
+int pcs_saved_notes_drop(const struct pcs_csv_reader *csv, struct pcs_run *runs, int runs_n)
+{
+    for (int i = 0; i < csv->width; i++) {
+        if (may_hold_notes(csv, i) && drop_column(runs, runs_n, csv->names[i]) < 0)
+            return -1;
+    }
+    return 0;
+}

@@ -4,13 +4,16 @@
 #include <math.h>
 
 #include "analysis/answer/answer.h"
+#include "analysis/html/labels.h"
 #include "analysis/time_text.h"
 
 /* More would make the page large, and say no more: then each n-th one is drawn. */
 #define DOTS_MAX 3000
 #define SLOWEST_MAX 500
 #define TOP 26
-#define LINE_HEIGHT 17
+#define MARGIN_GAP 8
+/* From the first line of one mean's label to that of the other. */
+#define MEANS_DISTANCE (2 * PCS_LABEL_LINE_HEIGHT + 2)
 
 struct plot {
     const struct pcs_answer *answer;
@@ -18,6 +21,9 @@ struct plot {
     double left, right, bottom; /**< of the area with dots */
     double low_s, high_s;       /**< times at its bottom and top */
     double mean_s, slowest_s;   /**< mean of all, and of the slowest of each step */
+    double mark_s;              /**< between two marks of the time axis */
+    int first_mark, last_mark;  /**< in multiples of mark_s */
+    struct pcs_time_unit unit;  /**< of the marks */
 };
 
 static double x_of(const struct plot *plot, int rank, uint32_t step)
@@ -112,27 +118,73 @@ static void draw_line(FILE *out, const struct plot *plot, double time_s, const c
             y_of(plot, time_s), plot->right);
 }
 
-static void draw_axes(FILE *out, struct plot *plot)
+static const char *slowest_label(const struct plot *plot)
 {
-    const double step = pcs_nice_step(plot->high_s - plot->low_s, 6);
-    const struct pcs_time_unit unit = pcs_time_unit_of_marks(plot->high_s, step);
-    const int first = (int)floor(plot->low_s / step), last = (int)ceil(plot->high_s / step);
-    const int ranks = plot->answer->times_ranks;
-    const int ranks_step = (int)fmax(1, pcs_nice_step(ranks, plot->is_narrow ? 4 : 10));
+    return plot->is_narrow ? "slowest" : "slowest of a step";
+}
+
+static struct pcs_label mean_label(const struct plot *plot, double mean_s)
+{
+    const struct pcs_time_unit unit = pcs_time_unit(plot->slowest_s);
+    char text[PCS_TIME_TEXT_SIZE];
+    struct pcs_label label;
+
+    snprintf(label.text, sizeof label.text, "%s%s", plot->is_narrow ? "" : "mean ",
+             pcs_time_text(&unit, mean_s, text));
+    return label;
+}
+
+/** Extend the time axis to whole marks, and leave room for the labels on both sides. */
+static void lay_out(struct plot *plot)
+{
     char text[PCS_TIME_TEXT_SIZE];
 
-    plot->low_s = first * step;
-    plot->high_s = last * step;
-    for (int i = first; i <= last; i++) {
-        draw_line(out, plot, i * step, "across");
-        pcs_drawing_text(out, plot->left - 8, y_of(plot, i * step) + 4, "small end", "%s",
-                         pcs_time_text(&unit, i * step, text));
+    plot->mark_s = pcs_nice_step(plot->high_s - plot->low_s, 6);
+    plot->unit = pcs_time_unit_of_marks(plot->high_s, plot->mark_s);
+    plot->first_mark = (int)floor(plot->low_s / plot->mark_s);
+    plot->last_mark = (int)ceil(plot->high_s / plot->mark_s);
+    plot->low_s = plot->first_mark * plot->mark_s;
+    plot->high_s = plot->last_mark * plot->mark_s;
+    pcs_time_text(&plot->unit, plot->high_s, text);
+    plot->left = fmax(plot->left, pcs_label_width(text, "small") + MARGIN_GAP);
+    const double means = fmax(pcs_label_width(slowest_label(plot), "strong"),
+                              pcs_label_width(mean_label(plot, plot->slowest_s).text, ""));
+    const int width = plot->is_narrow ? PCS_DRAWING_NARROW : PCS_DRAWING_WIDE;
+    plot->right = fmin(plot->right, width - means - MARGIN_GAP);
+}
+
+static void draw_time_axis(FILE *out, const struct plot *plot)
+{
+    char text[PCS_TIME_TEXT_SIZE];
+
+    for (int i = plot->first_mark; i <= plot->last_mark; i++) {
+        const double time_s = i * plot->mark_s;
+        draw_line(out, plot, time_s, "across");
+        pcs_drawing_text(out, plot->left - MARGIN_GAP, y_of(plot, time_s) + 4, "small end", "%s",
+                         pcs_time_text(&plot->unit, time_s, text));
     }
-    for (int rank = 0; rank < ranks; rank += ranks_step)
-        pcs_drawing_text(out, x_of(plot, rank, plot->answer->times_steps / 2), plot->bottom + 18,
-                         "small middle", "%.12s", plot->answer->names[rank]);
-    pcs_drawing_text(out, 0, 13, "small", "computing time of a step");
-    pcs_drawing_text(out, plot->right, plot->bottom + 32, "small end", "%s",
+    pcs_drawing_text(out, 1, 13, "small", "computing time of a step");
+}
+
+static struct pcs_label name_of(const struct plot *plot, int rank)
+{
+    return pcs_label_fit(plot->answer->names[rank], "small", plot->is_narrow ? 72 : 140);
+}
+
+static void draw_rank_axis(FILE *out, const struct plot *plot)
+{
+    const int ranks = plot->answer->times_ranks;
+    struct pcs_label_row row = {.y = plot->bottom + 18, .right = plot->right + MARGIN_GAP};
+    const double widest = fmax(pcs_label_width(name_of(plot, 0).text, "small"),
+                               pcs_label_width(name_of(plot, ranks - 1).text, "small"));
+    const double fitting = (plot->right - plot->left) / (widest + 2 * MARGIN_GAP);
+    const int labels = (int)fmax(1, fmin(fitting, plot->is_narrow ? 4 : 10));
+    const int step = (int)fmax(1, pcs_nice_step(ranks, labels));
+
+    for (int rank = 0; rank < ranks; rank += step)
+        pcs_label_row_add(out, &row, x_of(plot, rank, plot->answer->times_steps / 2),
+                          name_of(plot, rank).text);
+    pcs_drawing_text(out, plot->right, plot->bottom + 34, "small end", "%s",
                      pcs_answer_unit(plot->answer));
 }
 
@@ -140,13 +192,21 @@ static void draw_axes(FILE *out, struct plot *plot)
 static void draw_mean(FILE *out, const struct plot *plot, double mean_s, double y,
                       const char *style, const char *what)
 {
-    const struct pcs_time_unit unit = pcs_time_unit(plot->slowest_s);
-    char text[PCS_TIME_TEXT_SIZE];
-
     draw_line(out, plot, mean_s, style);
-    pcs_drawing_text(out, plot->right + 6, y, "strong", "%s", what);
-    pcs_drawing_text(out, plot->right + 6, y + LINE_HEIGHT, "", "%s%s",
-                     plot->is_narrow ? "" : "mean ", pcs_time_text(&unit, mean_s, text));
+    pcs_drawing_text(out, plot->right + MARGIN_GAP, y, "strong", "%s", what);
+    pcs_drawing_text(out, plot->right + MARGIN_GAP, y + PCS_LABEL_LINE_HEIGHT, "", "%s",
+                     mean_label(plot, mean_s).text);
+}
+
+/** The two labels keep their distance, and stay above the bottom of the drawing. */
+static void draw_means(FILE *out, const struct plot *plot)
+{
+    const double lowest = plot->bottom + 10;
+    const double y = fmin(y_of(plot, plot->slowest_s) - 3, lowest - MEANS_DISTANCE);
+
+    draw_mean(out, plot, plot->slowest_s, y, "line slowest", slowest_label(plot));
+    draw_mean(out, plot, plot->mean_s, fmax(y_of(plot, plot->mean_s) - 3, y + MEANS_DISTANCE),
+              "line", plot->is_narrow ? "all" : "all ranks");
 }
 
 static void draw(FILE *out, const struct pcs_answer *answer, bool is_narrow)
@@ -158,17 +218,15 @@ static void draw(FILE *out, const struct pcs_answer *answer, bool is_narrow)
                         .bottom = is_narrow ? 266 : 296};
 
     measure(&plot);
+    lay_out(&plot);
     pcs_drawing_begin(
-        out, is_narrow, (int)plot.bottom + 38,
+        out, is_narrow, (int)plot.bottom + 40,
         "Computing time of each rank and step, with the means of all ranks and of the "
         "slowest of each step");
-    draw_axes(out, &plot);
+    draw_time_axis(out, &plot);
+    draw_rank_axis(out, &plot);
     draw_dots(out, &plot);
-    const double y = y_of(&plot, plot.slowest_s) - 3;
-    draw_mean(out, &plot, plot.slowest_s, y, "line slowest",
-              is_narrow ? "slowest" : "slowest of a step");
-    draw_mean(out, &plot, plot.mean_s, fmax(y_of(&plot, plot.mean_s) - 3, y + 2.2 * LINE_HEIGHT),
-              "line", is_narrow ? "all" : "all ranks");
+    draw_means(out, &plot);
     fputs("</svg>\n", out);
 }
 

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/html/labels.h"
 #include "analysis/html/page.h"
 #include "analysis/time_text.h"
 
@@ -13,6 +14,7 @@
 #define TITLE_HEIGHT 25
 #define AXIS_HEIGHT 24
 #define TITLE_SIZE 256
+#define NAME_GAP 8
 
 /** Where things are in a drawing. */
 struct layout {
@@ -144,17 +146,19 @@ static bool is_slowest(const struct pcs_timeline *timeline, const struct pcs_tim
     return has_others;
 }
 
-/** A name that is too long for the picture loses its beginning: "…-17:3". */
-static void draw_name(FILE *out, const struct layout *layout, const char *name, int y)
+static struct pcs_label name_of(const struct layout *layout, char **names, int lane)
 {
-    const bool has_word = !layout->is_narrow && isdigit((unsigned char)*name);
-    const size_t room = layout->is_narrow || has_word ? 6 : 11, length = strlen(name);
+    const int rank = layout->ranks[lane];
+    const double room = layout->is_narrow ? 72 : 180;
+    struct pcs_label label;
 
-    name += length > room ? length - room + 1 : 0;
-    while ((*name & 0xc0) == 0x80) /* inside a character */
-        name++;
-    pcs_drawing_text(out, layout->left - 8, y, "small end", "%s%s%s", has_word ? "rank " : "",
-                     length > room ? "\xe2\x80\xa6" : "", name);
+    if (names && !isdigit((unsigned char)*names[rank]))
+        return pcs_label_fit(names[rank], "small", room);
+    snprintf(label.text, sizeof label.text, "%d", rank);
+    const struct pcs_label number = pcs_label_fit(names ? names[rank] : label.text, "small", room);
+    snprintf(label.text, sizeof label.text, "%s%.120s", layout->is_narrow ? "" : "rank ",
+             number.text);
+    return label;
 }
 
 /** Names of the ranks, the numbers of their steps, and whom all waited for. */
@@ -164,18 +168,18 @@ static void draw_words(FILE *out, const struct layout *layout, const struct pcs_
     char number[16];
 
     top += layout->box - 4;
-    for (int lane = 0; lane < layout->ranks_n; lane++) {
-        snprintf(number, sizeof number, "%d", layout->ranks[lane]);
-        draw_name(out, layout, names ? names[layout->ranks[lane]] : number,
-                  top + lane * layout->lane);
-    }
+    for (int lane = 0; lane < layout->ranks_n; lane++)
+        pcs_drawing_text(out, layout->left - NAME_GAP, top + lane * layout->lane, "small end", "%s",
+                         name_of(layout, names, lane).text);
     for (size_t i = 0; i < timeline->steps_n; i++) {
         const struct pcs_timeline_step *s = &timeline->steps[i];
         const double left = x_of(layout, s->begin_s), right = x_of(layout, s->arrive_s);
         const int lane = lane_of(layout, s->rank), y = top + lane * layout->lane;
-        if (lane >= 0 && right - left > 20)
-            pcs_drawing_text(out, left + 4, y, "in", "%u", s->step + 1);
-        if (lane >= 0 && right - left > 75 && is_slowest(timeline, s))
+        snprintf(number, sizeof number, "%u", s->step + 1);
+        const double room = right - left - pcs_label_width(number, "in") - 10;
+        if (lane >= 0 && room > 0)
+            pcs_drawing_text(out, left + 4, y, "in", "%s", number);
+        if (lane >= 0 && room > pcs_label_width("slowest", "in strong") && is_slowest(timeline, s))
             pcs_drawing_text(out, right - 5, y, "in strong end", "slowest");
     }
 }
@@ -184,13 +188,13 @@ static void draw_axis(FILE *out, const struct layout *layout, int y)
 {
     const double step = pcs_nice_step(layout->seconds, layout->is_narrow ? 4 : 6);
     const struct pcs_time_unit unit = pcs_time_unit_of_marks(layout->seconds, step);
+    struct pcs_label_row row = {.y = y + 18, .right = layout->left + layout->width};
     char text[PCS_TIME_TEXT_SIZE];
 
     for (int i = 0; i * step < 0.97 * layout->seconds; i++) {
         const double x = x_of(layout, i * step);
         fprintf(out, "<path class=\"tick\" d=\"M%.0f %dv5\"/>\n", x, y);
-        pcs_drawing_text(out, x, y + 18, "small middle", "%s",
-                         pcs_time_text(&unit, i * step, text));
+        pcs_label_row_add(out, &row, x, pcs_time_text(&unit, i * step, text));
     }
 }
 
@@ -207,34 +211,53 @@ static void put_title(const struct layout *layout, const struct pcs_timeline *ti
 
     for (int lane = 0; lane < layout->ranks_n; lane++)
         steps += count_steps(timeline, layout->ranks[lane], layout->seconds) / layout->ranks_n;
-    snprintf(title, TITLE_SIZE, "%.150s: %.2g steps in %s", timeline->title, steps,
-             pcs_time_text(&unit, layout->seconds, text));
+    snprintf(title, TITLE_SIZE, "%.150s: %.*g steps in %s", timeline->title, steps < 99 ? 2 : 9,
+             steps < 99 ? steps : round(steps), pcs_time_text(&unit, layout->seconds, text));
+}
+
+static double find_left(const struct layout *layout, char **names)
+{
+    double left = layout->is_narrow ? 36 : 74;
+
+    for (int lane = 0; lane < layout->ranks_n; lane++)
+        left = fmax(left, pcs_label_width(name_of(layout, names, lane).text, "small") + NAME_GAP);
+    return left;
+}
+
+static int title_height(const char *title, int width)
+{
+    return TITLE_HEIGHT +
+           (pcs_label_count_lines(title, "strong", width) - 1) * PCS_LABEL_LINE_HEIGHT;
 }
 
 static void draw(FILE *out, const struct pcs_timeline *timelines, int n, char **names,
                  bool is_narrow)
 {
     struct layout layout = {.is_narrow = is_narrow,
-                            .left = is_narrow ? 36 : 74,
                             .lane = is_narrow ? 18 : 21,
                             .box = is_narrow ? 15 : 17,
                             .seconds = end_of(timelines, is_narrow ? STEPS_NARROW : STEPS_WIDE)};
     char titles[2][TITLE_SIZE], label[2 * TITLE_SIZE + 2];
+    const int width = (is_narrow ? PCS_DRAWING_NARROW : PCS_DRAWING_WIDE) - 2;
+    int height = 0;
 
-    layout.width = (is_narrow ? PCS_DRAWING_NARROW : PCS_DRAWING_WIDE) - layout.left - 2;
     choose_ranks(timelines, &layout);
-    const int height = TITLE_HEIGHT + layout.ranks_n * layout.lane + 10;
-    for (int i = 0; i < n; i++)
-        put_title(&layout, &timelines[i], titles[i]);
-    snprintf(label, sizeof label, "%s%s%s", titles[0], n > 1 ? "; " : "", n > 1 ? titles[1] : "");
-    pcs_drawing_begin(out, is_narrow, n * height + AXIS_HEIGHT, label);
+    layout.left = find_left(&layout, names);
+    layout.width = width - layout.left;
+    const int lanes_height = layout.ranks_n * layout.lane + 10;
     for (int i = 0; i < n; i++) {
-        const int top = i * height + TITLE_HEIGHT;
-        pcs_drawing_text(out, 0, top - 9, "strong", "%s", titles[i]);
+        put_title(&layout, &timelines[i], titles[i]);
+        height += title_height(titles[i], width) + lanes_height;
+    }
+    snprintf(label, sizeof label, "%s%s%s", titles[0], n > 1 ? "; " : "", n > 1 ? titles[1] : "");
+    pcs_drawing_begin(out, is_narrow, height + AXIS_HEIGHT, label);
+    for (int i = 0, top = 0; i < n; i++, top += lanes_height) {
+        pcs_label_draw_lines(out, titles[i], "strong", width, top + TITLE_HEIGHT - 9);
+        top += title_height(titles[i], width);
         draw_boxes(out, &layout, &timelines[i], top);
         draw_words(out, &layout, &timelines[i], names, top);
     }
-    draw_axis(out, &layout, n * height - 6);
+    draw_axis(out, &layout, height - 6);
     fputs("</svg>\n", out);
 }
 

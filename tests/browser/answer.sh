@@ -18,5 +18,19 @@ answer wait '1 + rand() / 20' '^Keep waiting for all: '
 answer fix '(1 + rand() / 20) * (1 + (rank == 5))' '^Fix rank 5'
 answer stages '(1 + rand() / 20) * (1 + (rank >= 8))' '^Even out ranks 8 to 15'
 answer stall '1 + rand() / 20 + 20 * (rank == 5 && step == 9)' '^Letting late ranks skip may give'
+
+# extreme NAME RANK EXPRESSION OPTION...: a page whose labels need unusually much room.
+extreme() {
+    awk 'BEGIN { srand(1); print "rank,step,seconds"
+        for (step = 0; step < 12; step++)
+            for (rank = 0; rank < 6; rank++) print '"$2"' "," step "," '"$3"' }' > "$1.csv"
+    call 0 compare "$1.csv" -o "$1" "${@:4}"
+    pages+=("$1/compare.html")
+}
+pages+=(--)
+extreme names '"gpu-node-WWW-計算.cluster.example.org-" rank' '0.4 + 0.4 * rand()' \
+    --rules 'quorum 50% max_staleness=2 sync_period=16 grace=12.5ms schedule=recursive-doubling'
+extreme days 'rank * 100000' '40000 + 9000 * rand() + 900000 * (rank == 2 && step == 9)'
+extreme nanoseconds rank '1e-7 * (1 + rand() / 9 + 300 * (rank == 3))' --gradient 8
 [ $failed = 0 ] || exit 1
 exec /usr/bin/python3 "$PCS_SOURCE/tests/browser/pages.py" "${pages[@]}"

@@ -1,6 +1,7 @@
 """Opens pages in headless Chromium: wide, narrow, light, dark and on paper.
 
 Arguments: for each page its file, a pattern for its headline, and one for its folded figures.
+After "--" come pages of which only the labels are checked.
 Exits with 1 after a line for each failure."""
 
 import pathlib
@@ -8,6 +9,8 @@ import re
 import sys
 
 from selenium import webdriver
+
+import labels
 
 failures = []
 
@@ -144,6 +147,11 @@ def check_folded(browser, name, figures):
     check(closed == 0, f"{name}: {closed} parts are folded on paper")
 
 
+def check_labels(browser, name):
+    faults = labels.find_faults(browser)
+    check(not faults, f"{name}: " + "\n    ".join(faults[:12]))
+
+
 def check_page(browser, file, headline, figures):
     path = pathlib.Path(file).resolve()
     check(path.stat().st_size < 200000, f"{file}: {path.stat().st_size} bytes")
@@ -163,15 +171,20 @@ def check_page(browser, file, headline, figures):
     check_answer(browser, f"{file}, narrow", headline, 4)
     check_drawings(browser, file, "narrow")
     check_contrast(browser, f"{file}, narrow")
+    check_labels(browser, file)
     messages = [entry["message"] for entry in browser.get_log("browser")]
     check(not messages, f"{file}: console: {messages[:5]}")
 
 
 def main():
+    end = (sys.argv + ["--"]).index("--")
     browser = open_browser()
     try:
-        for i in range(1, len(sys.argv), 3):
+        for i in range(1, end, 3):
             check_page(browser, *sys.argv[i:i + 3])
+        for file in sys.argv[end + 1:]:
+            browser.get(pathlib.Path(file).resolve().as_uri())
+            check_labels(browser, file)
     finally:
         browser.quit()
     return 1 if failures else 0

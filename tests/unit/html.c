@@ -8,6 +8,7 @@
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>
 
+#include "analysis/html/labels.h"
 #include "analysis/html/page.h"
 #include "analysis/html/timelines.h"
 #include "analysis/time_text.h"
@@ -153,4 +154,18 @@ Test(html, timelines_count_steps)
         slowest_n++;
     cr_expect(eq(int, slowest_n, 4), "rank 1, twice, above; wide and narrow");
     free(written.text);
+}
+
+Test(html, shortened_names_keep_their_numbers)
+{
+    static const char *const cases[][2] = {{"node17", "node17"},
+                                           {"node17.cluster.example.org", "node17…"},
+                                           {"node7.cluster.example.org:3", "node7…3"},
+                                           {"1234567890123456", "…0123456"},
+                                           {"a-name-without-any-number", "…-number"}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct pcs_label label = pcs_label_fit(cases[i][0], "small", 74);
+        cr_expect(eq(str, label.text, (char *)cases[i][1]));
+    }
 }

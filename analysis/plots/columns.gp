@@ -1,4 +1,24 @@
 # Reads the header of the file `csv`. Other scripts load this one; it makes no plot.
+
+# gnuplot would read "0,5" as 0, and strcol() ends a quoted field at its first comma, which would make
+# {model: fat-tree, taper: 2} and {model: fat-tree, taper: 4} equal. awk therefore splits the lines at
+# the separator of the header, turns decimal commas into points and other commas into semicolons, and
+# drops quotes and empty rows.
+plain = 'NR == 1 { sub(/^\357\273\277/, ""); separator = /,/ ? "," : /;/ ? ";" : "\t" } ' \
+    . '{ sub(/\r$/, ""); parts = split($0, part, "\""); row = ""; ' \
+    . 'for (i = 1; i <= parts; i++) { if (i % 2) gsub(separator, "\001", part[i]); row = row part[i] } ' \
+    . 'cells = split(row, cell, "\001"); row = ""; ' \
+    . 'for (i = 1; i <= cells; i++) { ' \
+    . 'gsub(/,/, cell[i] ~ /^-?[0-9]+,[0-9]+([eE][-+]?[0-9]+)?$/ ? "." : ";", cell[i]); ' \
+    . 'row = row (i > 1 ? "," : "") cell[i] } ' \
+    . 'if (row ~ /[^,]/) print row }'
+escaped(text) = !strstrt(text, "'") ? text \
+    : text[1:strstrt(text, "'")] . "\\''" . escaped(text[strstrt(text, "'") + 1:*])
+csv_name = csv
+if (csv[1:1] ne "<" && csv[1:1] ne "$") {
+    csv = "< LC_ALL=C awk '" . plain . "' < '" . escaped(csv) . "'"
+}
+
 unset datafile
 set datafile separator "\n"
 header = ""

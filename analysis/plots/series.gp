@@ -4,16 +4,6 @@
 # They define x_name (the column of the x axis), is_wanted(0) (whether the current row counts) and
 # base_label(0). This script defines `series`, series_label[i], line style i and in_series(i).
 
-# strcol() ends a quoted field at its first comma, which would make {model: fat-tree, taper: 2} and
-# {model: fat-tree, taper: 4} equal. awk turns such commas into semicolons.
-escaped(text) = !strstrt(text, "'") ? text \
-    : text[1:strstrt(text, "'")] . "\\''" . escaped(text[strstrt(text, "'") + 1:*])
-unquote = '{ for (i = 2; i <= NF; i += 2) gsub(/,/, ";", $i); print }'
-csv_name = csv
-if (csv[1:1] ne "<" && csv[1:1] ne "$") {
-    csv = "< awk -F '\"' -v OFS= '" . unquote . "' < '" . escaped(csv) . "'"
-}
-
 # The varied keys precede run_id in a results.csv, and follow the fixed columns in other tables.
 keys = has_column("metric") ? columns : columns[1:has_column("run_id") - 1]
 no_keys = "run_id name seed kind by candidates metric value ci_low ci_high unit method caveats " . x_name

@@ -70,6 +70,19 @@ for csv in "it's here.csv" plots/report.csv; do
     gnuplot -e "formats='svg'" -c "$scripts/latency.gp" "$csv" alone
     shows alone.svg {sync,solo}', 4 ranks, platform={model: flat; links: '{edr,10gbe}'}'
 done
+# They draw the same after a spreadsheet has saved the table.
+gnuplot -e "formats='svg'" -c "$scripts/latency.gp" networks/results.csv clean
+for separator in ',' ';'; do
+    python3 - "$separator" > saved.csv << 'END'
+import csv, sys
+print("\ufeff", end="")
+rows = [[cell.replace(".", ",") if cell[:1].isdigit() else cell for cell in row]
+        for row in csv.reader(open("networks/results.csv"))]
+csv.writer(sys.stdout, delimiter=sys.argv[1]).writerows(rows + [[""] * len(rows[0])])
+END
+    gnuplot -e "formats='svg'" -c "$scripts/latency.gp" saved.csv saved
+    cmp clean.svg saved.svg || fail "the plot differs with decimal commas and the separator $separator"
+done
 gnuplot -e "formats='svg'; axis='bytes'" -c "$scripts/speedup.gp" plots/speedup.csv alone
 shows alone.svg 'solo, platform={model: flat; links: edr}'
 for name in imbalance microbench network scale quorum; do

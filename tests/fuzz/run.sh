@@ -26,7 +26,7 @@ listed() {
     done | xargs -r -I{} find {} -type f
 }
 
-flags=(-std=gnu11 -I. -O1 -g '-fsanitize=fuzzer,address,undefined' -fno-sanitize-recover=all)
+flags=(-I. -O1 -g '-fsanitize=fuzzer,address,undefined' -fno-sanitize-recover=all)
 read -ra includes < <(pkg-config --cflags smartcols)
 flags+=("${includes[@]}")
 compiler=(clang)
@@ -34,7 +34,9 @@ if command -v ccache > /dev/null; then compiler=(ccache clang); fi
 objects=()
 while read -r source; do
     objects+=("$top/objects/${source//\//_}.o")
-    "${compiler[@]}" "${flags[@]}" -c "$source" -o "${objects[-1]}"
+    standard=gnu11
+    if [[ $source = *.cpp ]]; then standard=c++17; fi
+    "${compiler[@]}" -std=$standard "${flags[@]}" -c "$source" -o "${objects[-1]}"
 done < <({ echo "$harness"; find sim/text -name '*.c'; listed Sources; } | sort -u)
 read -ra libraries < <(pkg-config --libs gsl smartcols zlib yaml-0.1)
 clang "${flags[@]}" "${objects[@]}" "${libraries[@]}" -o "$work/fuzzer"

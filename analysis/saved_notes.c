@@ -6,6 +6,9 @@
 #include "analysis/saved_table.h"
 #include "sim/text/dictionary.h"
 
+/* In fewer rows, the values of a setting often all differ too. */
+#define DISTINCT_ROWS_MIN 4
+
 /* @return 1 if some cell of the column is empty or all of them differ; otherwise 0, or -1 */
 static int looks_like_notes(const struct pcs_run *runs, int runs_n, const char *column)
 {
@@ -15,7 +18,8 @@ static int looks_like_notes(const struct pcs_run *runs, int runs_n, const char *
     for (int i = 0; rc >= 0 && i < runs_n; i++)
         rc = pcs_dictionary_add_text(&cells, pcs_yaml_text(&runs[i].scenario, column, ""));
     if (rc >= 0)
-        rc = cells.n == runs_n || pcs_dictionary_find(&cells, "", 0) >= 0;
+        rc = (cells.n == runs_n && runs_n >= DISTINCT_ROWS_MIN) ||
+             pcs_dictionary_find(&cells, "", 0) >= 0;
     pcs_dictionary_fini(&cells);
     return rc;
 }

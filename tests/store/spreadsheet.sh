@@ -1,4 +1,5 @@
 # A results.csv that a spreadsheet saved gives the same report, and keeps the user's columns.
+# shellcheck disable=SC2016 # The dollar signs belong to sed and awk.
 # shellcheck source=tests/store/common.sh
 . "$PCS_SOURCE/tests/store/common.sh"
 
@@ -31,6 +32,12 @@ saved_by sed '1s/^/\xef\xbb\xbf/; s/$/,,/; $s/$/\n,,,\n"",""/'
 saved_by sed '1!s/,,/,NA,/g; 1!s/,$/,NA/'
 saved_by tr '\n' '\r'
 saved_by sh -c "tr , '\t' | iconv -t UTF-16"
+
+# Two tables of release 1.1.0: one with decimal commas, and one without its last line end.
+for file in "$PCS_SOURCE"/tests/store/spreadsheet/results-{comma,no-line-end}.csv; do
+    call 0 report "$file"
+    says out '^solo gives up to 19 % more goodput than sync'
+done
 
 # A column of notes changes no finding, wherever it stands. A column that labels groups does.
 # noted PLACE NAME EXPRESSION

@@ -8,8 +8,6 @@
 #include "analysis/result_names.h"
 #include "analysis/summary.h"
 
-/* A figure that is not round is written with at least so many digits. */
-#define FULL_DIGITS 15
 #define TITLE_LINES_MAX 8
 
 static bool is_in_scenario(const char *column)
@@ -147,9 +145,7 @@ static bool is_number_cut(const struct pcs_saved_rows *rows, const char *cell)
 
     if (exponent) /* pcollsim and spreadsheets write a sign and at least two digits. */
         return strlen(exponent) < strlen("e-05");
-    if (rows->n == 0)
-        return 2 * digits <= FULL_DIGITS;
-    if (!rows->has_no_exponent)
+    if (!rows->has_no_exponent) /* This also refuses a first row, which nothing confirms. */
         return true;
     return digits < rows->least_digits && (!rows->has_fraction || 2 * digits <= rows->least_digits);
 }

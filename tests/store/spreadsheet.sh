@@ -107,6 +107,10 @@ for cut in 0:1:old 2:12:old 0:1:old-noted 2:3:old-noted 0:1:old-tiny 2:2:old-tin
     [ "$code" = 0 ] || says err 'bad.csv:9:.*cut off'
 done
 
+head -n 2 old-tiny.csv | head -c -5 > bad.csv
+call 2 report bad.csv
+says err 'bad.csv:2:.*cut off'
+
 # Whatever else the user wrote is kept in a copy: a title, a comment, a row of totals, a remark in
 # place of a figure, another name, another label of a setting, and columns that are named like ours.
 for edit in '1s/^/My sweep,,\n/' '4s/^/# odd\n/' '$p; $s/[^,]*//g; $s/^/mean/' '2s/,4096,/,wrong,/' \

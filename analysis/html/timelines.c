@@ -264,7 +264,7 @@ static void draw(FILE *out, const struct pcs_timeline *timelines, int n, char **
 void pcs_draw_timelines(FILE *out, const struct pcs_timeline *timelines, int n, char **names)
 {
     if (!(end_of(timelines, STEPS_NARROW) > 0)) {
-        fputs("<p>The first steps take no time, so there is nothing to draw.</p>\n", out);
+        fputs("<p>These steps take no time, so there is nothing to draw.</p>\n", out);
         return;
     }
     fputs("<p>Some of the ranks: <span class=\"key comp\">computing</span>, <span class=\"key "

@@ -1,5 +1,5 @@
 /*
- * What a few ranks do in the first steps of runs, as a picture on a page.
+ * What a few ranks do in a few steps of runs, as a picture on a page.
  */
 #ifndef PCS_ANALYSIS_HTML_TIMELINES_H
 #define PCS_ANALYSIS_HTML_TIMELINES_H

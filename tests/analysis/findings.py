@@ -172,13 +172,16 @@ class Staleness(Case):
         self.assertEqual([row["caveats"] for row in read("sweep/results.csv")],
                          ["", "ties", "ties", "", "", ""])
 
-    def test_compare_finds_the_ties_of_a_rounded_log(self):
+    def test_compare_finds_the_ties_of_a_rounded_trace(self):
+        Path("job.yaml").write_text(json.dumps({
+            "ranks": 16, "collective": {"bytes": 4096},
+            "workload": {"compute": {"distribution": "trace", "file": "log.csv"}}}))
         for digits, caveats in (1, "ties"), (6, ""):
             generator = random.Random(1)
             times = [generator.gauss(1.2, 0.015) + (generator.random() < 0.01) for _ in range(3200)]
             Path("log.csv").write_text("rank,step,compute_s\n" + "".join(
                 f"{i % 16},{i // 16},{time:.{digits}f}\n" for i, time in enumerate(times)))
-            text = self.pcollsim("compare", "log.csv", "--rules", "solo", "--seeds", "1")
+            text = self.pcollsim("compare", "job.yaml", "--rules", "solo", "--seeds", "1")
             self.assertEqual([row["caveats"] for row in read("compare.csv")][:2], ["", caveats])
             self.assertEqual("ties decide" in " ".join(text.split()), caveats == "ties")
 

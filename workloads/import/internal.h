@@ -50,6 +50,13 @@ struct pcs_blocking {
     bool joins_replicas;
 };
 
+/** What the columns of a log show about the waiting in its own times. */
+enum pcs_subtraction {
+    PCS_WAITING_UNKNOWN,
+    PCS_WAITING_PROBABLY_SUBTRACTED,
+    PCS_WAITING_SUBTRACTED, /**< or timed separately */
+};
+
 struct pcs_import {
     const struct pcs_import_options *options;
     struct pcs_error *error;
@@ -68,6 +75,8 @@ struct pcs_import {
     double *collective_s, *synchronized;
     double *replica_waits_s; /**< likewise: the part of `seconds` spent waiting inside a replica */
     bool shows_waiting;      /**< other columns of a log show that these times include waiting */
+    enum pcs_subtraction subtraction;
+    char clue[320]; /**< a sentence on what other columns show if the times hold waiting; or "" */
 
     /* Of profiles. */
     struct pcs_import_time *times;

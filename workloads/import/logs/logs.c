@@ -163,6 +163,7 @@ int pcs_logs_interpret(struct pcs_import *import, struct pcs_sheet *sheets)
         free(logs.metrics[i].seconds);
     free(logs.logs);
     free(logs.sources);
+    free(logs.step_order);
     pcs_dictionary_fini(&logs.labels);
     pcs_dictionary_fini(&logs.titles);
     pcs_dictionary_fini(&logs.source_keys);

@@ -4,28 +4,57 @@
 
 #include "sim/cli/command.h"
 
-static const char waiting[] =
+#define LINE_WIDTH 79
+
+static const char whole_steps[] =
     "all ranks take the same time. These are whole steps, which include the wait\n"
-    "for the slowest rank, so they do not show which rank is slow. If they include\n"
-    "no waiting, give --times-are-compute. To measure each rank's own time, call\n"
-    "pcoll_torch.record(model, \"times\") after creating the DDP model, or time a\n"
-    "throwaway run without the allreduce:\n"
+    "for the slowest rank";
+
+static const char late_timer[] =
+    "the slowest ranks take the same time, so their times include waiting.\n";
+
+/* The barrier keeps the ranks in step, so that a common stall falls into the same step on all. */
+static const char how_to_measure[] =
+    "If the times include no waiting, give --times-are-compute. To measure each\n"
+    "rank's own time, call pcoll_torch.record(model, \"times\") after creating the DDP\n"
+    "model, or time a throwaway run without the allreduce:\n"
     "\n"
     "  log = open(f\"times{rank}.csv\", \"w\"); start = time.time()\n"
     "  for step, (x, y) in zip(range(200), loader):\n"
     "      with model.no_sync(): loss_fn(model(x), y).backward()\n"
-    "      optimizer.step(); optimizer.zero_grad()\n"
-    "      torch.cuda.synchronize(); now = time.time()\n"
-    "      log.write(f\"{rank},{step},{now - start}\\n\"); start = now\n";
+    "      optimizer.step(); optimizer.zero_grad(); torch.cuda.synchronize()\n"
+    "      log.write(f\"{rank},{step},{time.time() - start}\\n\")\n"
+    "      dist.barrier(); start = time.time()  # keeps the ranks in step, untimed\n";
 
 static const char waiting_alone[] =
     "one rank only. If these are whole steps, they hold the wait for the slowest\n"
     "rank; and how the others differ from it is not known. Expected times of all\n"
     "ranks.\n";
 
+static void print_wrapped(const char *text, FILE *out)
+{
+    while (*text) {
+        size_t length = strlen(text);
+        for (size_t i = LINE_WIDTH; length > LINE_WIDTH && i > 0; i--)
+            length = text[i] == ' ' ? i : length;
+        fprintf(out, "%.*s\n", (int)length, text);
+        text += length + (text[length] == ' ');
+    }
+}
+
 void pcs_import_explain_waiting(const struct pcs_import_result *result, FILE *out)
 {
-    fputs(result->table->ranks == 1 ? waiting_alone : waiting, out);
+    if (result->table->ranks == 1) {
+        fputs(waiting_alone, out);
+        return;
+    }
+    if (result->has_late_timer)
+        fputs(late_timer, out);
+    else
+        fprintf(out, "%s%s.\n", whole_steps,
+                *result->suspect ? "" : ", so they do not show which rank is slow");
+    print_wrapped(result->suspect, out);
+    fputs(how_to_measure, out);
 }
 
 static int read_options(const struct pcs_usage *usage, const struct pcs_import_values *values,

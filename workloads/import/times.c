@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "sim/text/array.h"
-#include "workloads/import/internal.h"
+#include "workloads/import/suspects.h"
 
 /* Files that fill less than one in so many cells of ranks by steps do not share their steps. */
 #define SPARSE_FACTOR 256
@@ -293,12 +293,54 @@ static int average_replica_waits(struct pcs_import *import, const int *ranks, in
     return 0;
 }
 
+static bool has_late_timer(struct pcs_import *import, const int *ranks)
+{
+    struct pcs_import_result *result = import->result;
+    struct pcs_outliers tally;
+
+    if (pcs_outliers_init(&tally, result->table->ranks) &&
+        pcs_trace_has_late_timer(result->table, &tally)) {
+        const struct pcs_suspects late = pcs_outliers_find_suspects(&tally, import, ranks);
+        result->has_late_timer = !import->shows_waiting;
+        snprintf(result->suspect, sizeof result->suspect,
+                 "The suspect%s %s, whose times are about %s shorter: the timer probably misses a "
+                 "slow phase, such as data loading.",
+                 late.n > 1 ? "s are" : " is", late.text,
+                 pcs_import_format_duration(late.mean_s).text);
+    }
+    pcs_outliers_fini(&tally);
+    return *result->suspect;
+}
+
+/* Test the result's table, which has these ranks. A scenario's trace may be made up with equal
+ * ranks, so it only gets a warning, and only if it points to a straggler. */
+static void test_for_waiting(struct pcs_import *import, const int *ranks)
+{
+    const struct pcs_import_options *options = import->options;
+    struct pcs_import_result *result = import->result;
+
+    if (result->source != PCS_SOURCE_LOG || options->times_are_own || options->are_delays ||
+        result->table->steps == 0 || import->subtraction == PCS_WAITING_SUBTRACTED)
+        return;
+    if (!has_late_timer(import, ranks) && !import->shows_waiting &&
+        !(options->is_measured && pcs_trace_holds_waiting(result->table)))
+        return;
+    if (*import->clue)
+        snprintf(result->suspect, sizeof result->suspect, "%s", import->clue);
+    if (import->subtraction == PCS_WAITING_PROBABLY_SUBTRACTED && !*result->suspect)
+        pcs_import_warn(import, "The ranks are almost equal without their communication. If its "
+                                "timer covers only the transfer, the times hide stragglers.");
+    else if (options->is_measured)
+        result->holds_waiting = true;
+    else if (*result->suspect)
+        pcs_import_warn(import, "The times seem to include the wait for the slowest rank. %s",
+                        result->suspect);
+}
+
 static int arrange(struct pcs_import *import, int *ranks, const int *steps)
 {
     const struct pcs_import_options *options = import->options;
     struct pcs_import_result *result = import->result;
-    const bool may_wait =
-        result->source == PCS_SOURCE_LOG && options->is_measured && !options->times_are_own;
     struct coverage coverage;
     int n = import->ranks.n;
 
@@ -307,16 +349,16 @@ static int arrange(struct pcs_import *import, int *ranks, const int *steps)
         return -1;
     /* All ranks are tested, unless a rank that is not chosen lacks most steps. */
     const bool is_tested = !options->only_ranks || coverage.whole > coverage.partial;
-    result->holds_waiting =
-        may_wait && is_tested && coverage.whole > 0 && pcs_trace_holds_waiting(result->table);
+    if (is_tested)
+        test_for_waiting(import, ranks);
     if (options->only_ranks && ((n = choose_ranks(import, ranks)) < 0 ||
                                 make_table(import, ranks, n, steps, &coverage) < 0))
         return -1;
     if (report_coverage(import, &coverage) < 0 || average_replica_waits(import, ranks, n) < 0 ||
         pcs_import_find_barriers(import, ranks, steps) < 0)
         return -1;
-    result->holds_waiting |= may_wait && (import->shows_waiting ||
-                                          (!is_tested && pcs_trace_holds_waiting(result->table)));
+    if (!is_tested)
+        test_for_waiting(import, ranks);
     result->names = calloc((size_t)n + 1, sizeof *result->names);
     for (int i = 0; i < n; i++) {
         if (!result->names ||

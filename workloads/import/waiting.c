@@ -4,7 +4,8 @@
  * Ranks that wait for each other differ only in when they read their clocks. Either these
  * differences are tiny, or they cancel: a step that is too long on one rank is followed by one that
  * is too short, which gives a correlation of -0.5 at lag 1. Medians and clipping keep checkpoints,
- * warm-up and pauses from deciding the tests.
+ * warm-up and pauses from deciding the tests. Small differences are no sign of waiting if the steps
+ * vary no more than independent ranks explain, because whole steps all vary with the slowest rank.
  */
 #include <math.h>
 #include <stdlib.h>
@@ -17,6 +18,11 @@
 /* Ranks count as equal below this share of a step, or of the spread between steps. */
 #define EQUAL_OF_STEP 0.01
 #define EQUAL_OF_SPREAD 0.05
+/* Even ranks count as independent if they differ by at least this share of a step, in a log of so
+ * many steps, and their common variance is below this share of their own. */
+#define INDEPENDENT_OF_STEP 0.003
+#define INDEPENDENT_STEPS_MIN 20
+#define COMMON_VARIANCE_MAX 0.25
 /* The correlation must be below this, and so many standard errors below that of independence. */
 #define CORRELATION_MAX (-0.2)
 #define STANDARD_ERRORS 2.6
@@ -87,6 +93,40 @@ static double spread_between(struct sample *s)
            exp(-STANDARD_ERRORS / sqrt((double)s->steps));
 }
 
+/* @return the mean of values that are not negative, without the influence of outliers */
+static double clipped_mean(double *values, size_t n)
+{
+    const double limit =
+        CLIP_DEVIATIONS * CLIP_DEVIATIONS * gsl_stats_select(values, 1, n, 2 * n / 3);
+    double sum = 0;
+
+    for (size_t i = 0; i < n; i++)
+        sum += fmin(values[i], limit);
+    return sum / (double)n;
+}
+
+static bool are_independent(struct sample *s)
+{
+    double *means = s->work + s->steps;
+
+    if (s->steps < INDEPENDENT_STEPS_MIN)
+        return false;
+    for (size_t step = 0; step < s->steps; step++) {
+        means[step] =
+            s->medians[step] * (1 + gsl_stats_mean(s->deviations + step, s->steps, s->ranks));
+        s->work[step] = s->spreads[step];
+    }
+    const double within = clipped_mean(s->work, s->steps),
+                 center = gsl_stats_median(means, 1, s->steps);
+    for (size_t step = 0; step < s->steps; step++)
+        s->work[step] = pow(means[step] / center - 1, 2);
+    /* Independent ranks give within / ranks, which a short log can exceed by chance. */
+    const double chance = 1 + STANDARD_ERRORS * sqrt(2 / (double)s->steps);
+    return sqrt(within) >= INDEPENDENT_OF_STEP &&
+           clipped_mean(s->work, s->steps) <
+               (chance / (double)s->ranks + COMMON_VARIANCE_MAX) * within;
+}
+
 static void subtract(double *values, size_t stride, size_t n, double amount)
 {
     for (size_t i = 0; i < n; i++)
@@ -147,7 +187,7 @@ bool pcs_trace_holds_waiting(const struct pcs_delay_table *table)
 
     if (table->ranks < 2)
         return true;
-    s.deviations = calloc((s.ranks + 3) * s.steps + s.ranks, sizeof *s.deviations);
+    s.deviations = calloc((s.ranks + 4) * s.steps + s.ranks, sizeof *s.deviations);
     if (!s.deviations)
         return are_equal(table);
     s.medians = s.deviations + s.ranks * s.steps;
@@ -155,9 +195,10 @@ bool pcs_trace_holds_waiting(const struct pcs_delay_table *table)
     s.work = s.spreads + s.steps;
     fill(&s, table);
     const double within = spread_within(&s);
-    const bool holds_waiting = (within < EQUAL_OF_STEP && are_equal(table)) ||
-                               within < EQUAL_OF_SPREAD * spread_between(&s) ||
-                               (s.steps >= STEPS_MIN && differences_cancel(&s));
+    const bool holds_waiting =
+        (within < EQUAL_OF_STEP && are_equal(table) && !are_independent(&s)) ||
+        within < EQUAL_OF_SPREAD * spread_between(&s) ||
+        (s.steps >= STEPS_MIN && differences_cancel(&s));
     free(s.deviations);
     return holds_waiting;
 }

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "workloads/import/logs/sums.h"
+#include "workloads/import/logs/blocking.h"
 
 /* Fewer rows or steps show no pattern. */
 #define PATTERN_MIN 8
@@ -13,6 +13,8 @@
 #define DATE_S 1e9
 /* Longer steps without a unit are probably not in seconds. */
 #define LONG_STEP_S 100
+
+#define EMPTY_METRIC "%s is empty in most steps, which can mean zero or not measured; fill it in"
 
 /* A number that was cut has fewer decimals than all others, or is far smaller. */
 static bool looks_cut(const struct pcs_sheet *sheet, int column)
@@ -142,7 +144,7 @@ static bool keeps_growing_times(struct pcs_logs *logs, struct pcs_sum growing)
 int pcs_logs_check_metrics(struct pcs_logs *logs)
 {
     const bool is_chosen = logs->import->options->column;
-    int *order = pcs_import_order_steps(logs->import);
+    const int *order = logs->step_order = pcs_import_order_steps(logs->import);
     struct pcs_sum clock = {0};
     uint64_t growing = 0;
 
@@ -164,7 +166,6 @@ int pcs_logs_check_metrics(struct pcs_logs *logs)
         drop_sparse_metrics(logs);
     else if (is_clock(logs, logs->own, order))
         clock = logs->own;
-    free(order);
     if (!logs->active || (is_chosen && clock.plus))
         return pcs_import_refuse_all(logs->import,
                                      "times grow from step to step on all ranks, as a clock does "
@@ -180,13 +181,14 @@ static int check_sparse_metrics(struct pcs_logs *logs)
 
     for (int i = -1; (i = pcs_next_metric(logs->sparse, i)) >= 0;) {
         const enum pcs_log_role role = logs->metrics[i].name.role;
-        if (is_whole ? role == PCS_LOG_COMMUNICATION
-                     : role >= PCS_LOG_COMPUTE && role <= PCS_LOG_PART)
-            return pcs_import_refuse_all(
-                logs->import,
-                "%s is empty in most steps, which can mean zero or not measured; fill it in, or do "
-                "without it with --column '%s'",
-                logs->metrics[i].title, pcs_sum_format(logs, logs->own).text);
+        if (is_whole ? role != PCS_LOG_COMMUNICATION
+                     : role < PCS_LOG_COMPUTE || role > PCS_LOG_PART)
+            continue;
+        if (pcs_logs_disprove(logs, logs->own))
+            return pcs_import_refuse_all(logs->import, EMPTY_METRIC, logs->metrics[i].title);
+        return pcs_import_refuse_all(logs->import,
+                                     EMPTY_METRIC ", or do without it with --column '%s'",
+                                     logs->metrics[i].title, pcs_sum_format(logs, logs->own).text);
     }
     return 0;
 }
@@ -228,8 +230,10 @@ static void check_hidden_waiting(struct pcs_logs *logs)
     const int whole =
         pcs_next_metric(pcs_metrics_with_role(logs, PCS_LOG_WHOLE) & ~logs->own.plus, -1);
     struct pcs_sum step = {logs->own.plus | data, logs->own.minus};
+    const uint64_t used =
+        logs->import->options->column ? logs->own.plus | logs->own.minus : logs->active;
 
-    if (pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION) || (data & logs->own.plus) ||
+    if ((pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION) & used) || (data & logs->own.plus) ||
         (!data && whole < 0))
         return;
     if (!data) {
@@ -292,6 +296,7 @@ int pcs_logs_take_own_time(struct pcs_logs *logs)
         return -1;
     check_names(logs);
     check_hidden_waiting(logs);
+    pcs_logs_check_reading(logs);
     for (int cell = 0; cell < import->ranks.n * import->steps.n; cell++) {
         const double seconds = pcs_sum_at(logs, logs->own, (size_t)cell);
         if (seconds < -1e-12)
@@ -311,5 +316,5 @@ int pcs_logs_take_own_time(struct pcs_logs *logs)
             zeros, zeros == 1 ? "is" : "are");
     import->seconds = logs->metrics[first].seconds;
     logs->metrics[first].seconds = NULL;
-    return 0;
+    return logs->arrivals ? pcs_blocking_add_untimed_work(logs) : 0;
 }

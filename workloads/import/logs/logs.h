@@ -6,6 +6,7 @@
  *   sources.c           decides which hosts, runs, files and rank numbers are distinct ranks
  *   gather.c            fills a grid of ranks by steps for each metric
  *   own_time.c          decides which metrics add up to the own time
+ *   readings.c          judges such a sum by the other metrics, above all the blocking times
  *   checks.c            checks the result, and report.c describes it
  *
  * Functions that return an int return 0, or -1 with the import's error, unless stated otherwise.
@@ -95,6 +96,8 @@ struct pcs_logs {
     uint64_t active;     /**< the metrics that are durations of most steps */
     uint64_t disjoint;   /**< the metrics that are shown to be addends of a longer time */
     uint64_t sparse;     /**< the metrics that few steps have */
+    uint64_t arrivals;   /**< blocking times that reveal work without a timer, which is added */
+    int *step_order;     /**< from pcs_import_order_steps() */
     bool takes_averages; /**< as times, because there are no others */
     bool splits_files, file_names_rank, file_names_host, file_names_run;
     bool uses_part[PCS_SOURCE_PARTS];
@@ -129,6 +132,11 @@ int pcs_log_find_series(struct pcs_logs *logs, struct pcs_log *log);
 /** Set the sign of each title that --column names. @param signs  zeroed, one for each title */
 int pcs_logs_read_column_option(struct pcs_logs *logs, signed char *signs);
 
+/** @return whether a series that --column does not name is loaded to check the chosen times */
+bool pcs_log_checks_column_option(const struct pcs_logs *logs, const struct pcs_log *log,
+                                  const struct pcs_log_series *series, enum pcs_log_role role,
+                                  const signed char *signs);
+
 /** Decide which series are loaded, and in which units. */
 int pcs_logs_find_metrics(struct pcs_logs *logs);
 
@@ -150,6 +158,19 @@ void pcs_log_check_end(struct pcs_logs *logs, struct pcs_log *log);
 /** Set `active`: leave out clocks, counters and metrics that few steps have. */
 int pcs_logs_check_metrics(struct pcs_logs *logs);
 int pcs_logs_find_own_time(struct pcs_logs *logs);
+
+/** @return the first metric of @p set whose values are blocking times beside @p work, or 0 */
+uint64_t pcs_logs_find_blocking(const struct pcs_logs *logs, struct pcs_sum work, uint64_t set);
+
+/** @return whether the values show that @p sum includes waiting, lacks work or is no duration */
+bool pcs_logs_disprove(const struct pcs_logs *logs, struct pcs_sum sum);
+
+/** Refuse a log with two readings, and suggest those that its values do not disprove. */
+int pcs_logs_refuse_readings(const struct pcs_logs *logs, const char *cause, struct pcs_sum a,
+                             struct pcs_sum b);
+
+/** Compare the own time with the blocking times and the data loading, and set `arrivals`. */
+void pcs_logs_check_reading(struct pcs_logs *logs);
 
 /** Check the own time, and make it the import's `seconds`. */
 int pcs_logs_take_own_time(struct pcs_logs *logs);

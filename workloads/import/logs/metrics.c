@@ -185,10 +185,10 @@ static int load_series(struct pcs_logs *logs, struct pcs_log *log, const signed 
         if (logs->takes_averages && name.role == PCS_LOG_ASIDE)
             name = read_average(logs, title);
         bool is_wanted = pcs_log_is_duration(name.role) && may_hold_durations(log, series, &name);
-        if (logs->import->options
-                ->column) /* data loading can still show that the times include waiting */
-            is_wanted = signs[series->title] || (is_wanted && name.role == PCS_LOG_DATA &&
-                                                 log->sheet->columns[series->column].texts == 0);
+        if (logs->import->options->column)
+            is_wanted =
+                signs[series->title] ||
+                (is_wanted && pcs_log_checks_column_option(logs, log, series, name.role, signs));
         series->metric = -1;
         if (!is_wanted || log->is_wide != (series->origin + series->number > 0))
             continue;

@@ -8,7 +8,7 @@
  */
 #include <math.h>
 
-#include "workloads/import/logs/sums.h"
+#include "workloads/import/logs/blocking.h"
 
 /* Readings that differ by less than this share of the own time count as the same. */
 #define NEGLIGIBLE 0.02
@@ -43,10 +43,7 @@ static uint64_t first_of(uint64_t set)
 static int refuse_either(const struct choice *c, const char *cause, struct pcs_sum a,
                          struct pcs_sum b)
 {
-    return pcs_import_refuse_all(
-        c->logs->import,
-        "%s, so a rank's own time is ambiguous; choose --column '%s' or --column '%s'", cause,
-        pcs_sum_format(c->logs, a).text, pcs_sum_format(c->logs, b).text);
+    return pcs_logs_refuse_readings(c->logs, cause, a, b);
 }
 
 static bool is_negligible(const struct choice *c, uint64_t set)
@@ -61,6 +58,24 @@ static bool completes(const struct choice *c, struct pcs_sum sum, uint64_t set)
     return set && pcs_sum_is_level(c->logs, plus(sum, set), pcs_sum_of(set));
 }
 
+/* Where ranks arrive later than a sum explains, it either lacks a phase or includes the blocking
+ * times. @return PCS_UNCLEAR also if no rank is late */
+static enum pcs_inclusion includes_blocking(const struct choice *c, struct pcs_sum sum,
+                                            uint64_t blocked)
+{
+    if (!pcs_sum_fits(c->logs, blocked, sum))
+        return PCS_UNCLEAR;
+    const struct pcs_blocking_evidence with = pcs_blocking_examine(c->logs, sum, blocked),
+                                       without = pcs_blocking_examine(c->logs, minus(sum, blocked),
+                                                                      blocked);
+    const enum pcs_inclusion inclusion = with.shows_untimed_work ? with.inclusion : PCS_UNCLEAR;
+    /* A timer that starts after the slow phase is as much shorter as its rank is blocked less. */
+    if (without.shows_untimed_work &&
+        (inclusion != PCS_EXCLUDES || without.late.mean_s > 0.3 * with.late.mean_s))
+        return PCS_INCLUDES;
+    return inclusion;
+}
+
 /* ---- from parts ---- */
 
 /* Under DDP the backward timer includes the allreduce, whether or not that has its own timer. */
@@ -70,6 +85,11 @@ static int subtract_inner_communication(struct choice *c)
     const uint64_t open = c->communication & ~logs->disjoint;
 
     if (!open || completes(c, c->own, c->communication))
+        return 0;
+    const enum pcs_inclusion inclusion = includes_blocking(c, c->own, open);
+    if (inclusion == PCS_INCLUDES)
+        c->own = minus(c->own, open);
+    if (inclusion != PCS_UNCLEAR)
         return 0;
     if (pcs_sum_fits(logs, open, c->own) && pcs_sum_is_level(logs, c->own, pcs_sum_of(open))) {
         const struct pcs_sum_figures own = pcs_sum_describe(logs, c->own);
@@ -126,15 +146,26 @@ static int check_hidden_overlap(struct choice *c)
 static int leave_out_unknown(const struct choice *c, int metric, uint64_t unknown)
 {
     struct pcs_logs *logs = c->logs;
+    const bool has_compute = c->own.plus & pcs_metrics_with_role(logs, PCS_LOG_COMPUTE);
 
-    if (!(c->own.plus & pcs_metrics_with_role(logs, PCS_LOG_COMPUTE)))
+    if (c->whole && !c->communication &&
+        pcs_blocking_examine(logs, c->own, pcs_bit(metric)).shows_untimed_work && !has_compute)
+        return refuse_either(c, "a time of unknown meaning may be work or waiting",
+                             plus(c->own, unknown), minus(pcs_sum_of(c->whole), pcs_bit(metric)));
+    if (!has_compute)
         return refuse_either(c,
                              "a time of unknown meaning may be part of the others or come on top",
                              c->own, plus(c->own, unknown));
-    pcs_import_warn(logs->import,
-                    "%s is not counted. If it is further work, import the log with --column '%s'.",
-                    logs->metrics[metric].title,
-                    pcs_sum_format(logs, plus(c->own, pcs_bit(metric))).text);
+    const struct pcs_sum with = plus(c->own, pcs_bit(metric));
+    if (pcs_logs_disprove(logs, with))
+        pcs_import_warn(logs->import,
+                        "%s is not counted. If it holds further work, time that work by itself.",
+                        logs->metrics[metric].title);
+    else
+        pcs_import_warn(
+            logs->import,
+            "%s is not counted. If it is further work, import the log with --column '%s'.",
+            logs->metrics[metric].title, pcs_sum_format(logs, with).text);
     return 0;
 }
 
@@ -166,6 +197,10 @@ static int examine_rest(struct choice *c)
 
     if (pcs_sum_describe(logs, minus(whole, after_loading)).mean < -NEGLIGIBLE * own.mean)
         return refuse_either(c, "the parts add up to more than the whole step", c->own, net);
+    if (pcs_blocking_examine(logs, c->own, c->communication).shows_untimed_work) {
+        c->own = net;
+        return 0;
+    }
     if (rest.mean > 0 && rest.highest - rest.mean > NEGLIGIBLE * own.mean &&
         !pcs_sum_is_level(logs, net, c->own) &&
         pcs_sum_describe(logs, net).spread > 0.5 * own.spread) {
@@ -230,7 +265,8 @@ static int choose_parts(struct choice *c)
         return examine_rest(c);
     const struct pcs_sum_figures step = pcs_sum_describe(c->logs, plus(c->own, c->communication));
     if (c->communication && step.mean - step.lowest > UNCOVERED * step.mean &&
-        step.spread > 1.5 * pcs_sum_describe(c->logs, c->own).spread)
+        step.spread > 1.5 * pcs_sum_describe(c->logs, c->own).spread &&
+        !pcs_blocking_examine(c->logs, c->own, c->communication).shows_untimed_work)
         pcs_import_warn(c->logs->import,
                         "The timed phases do not explain why some ranks wait longer than others. A "
                         "phase without a timer, such as data loading, may hide a straggler.");
@@ -249,21 +285,10 @@ static bool excludes_communication(const struct choice *c, uint64_t data)
         without = fmin(without, pcs_sum_describe(c->logs, step).spread);
         with = fmin(with, pcs_sum_describe(c->logs, plus(step, c->communication)).spread);
     }
-    return with < 0.5 * without;
-}
-
-/* A timer of the transfer alone leaves the waiting in the step. */
-static void warn_of_pure_transfer(const struct choice *c)
-{
-    const struct pcs_sum communication = pcs_sum_of(c->communication);
-    const struct pcs_sum_figures figures = pcs_sum_describe(c->logs, communication);
-
-    if (figures.mean < 1.25 * figures.lowest &&
-        pcs_sum_is_level(c->logs, pcs_sum_of(c->whole), c->own))
-        pcs_import_warn(c->logs->import,
-                        "%s is almost equal on all ranks. If it times only the transfer, the "
-                        "imported times include waiting and hide stragglers.",
-                        pcs_sum_format(c->logs, communication).text);
+    const struct pcs_blocking_evidence evidence =
+        pcs_blocking_examine(c->logs, pcs_sum_of(c->whole), c->communication);
+    return with < 0.5 * without ||
+           (evidence.shows_untimed_work && evidence.inclusion == PCS_EXCLUDES);
 }
 
 /* Many loops start the step's timer after the batch has arrived, and some stop it before the
@@ -280,7 +305,6 @@ static int choose_whole(struct choice *c)
             return refuse_either(c, "more communication than the step is long", whole,
                                  minus(whole, first_of(c->communication)));
         c->own = minus(whole, c->communication);
-        warn_of_pure_transfer(c);
     }
     const struct pcs_sum step = plus(c->own, c->communication);
     if (!data || pcs_sum_is_level(logs, step, pcs_sum_of(data))) {
@@ -288,14 +312,17 @@ static int choose_whole(struct choice *c)
         if (data && !pcs_sum_fits(logs, data, whole))
             c->own = plus(c->own, data);
         else if (data && !c->communication &&
-                 pcs_sum_describe(logs, whole).spread > EQUAL * pcs_sum_describe(logs, whole).mean)
+                 pcs_sum_describe(logs, whole).spread >
+                     EQUAL * pcs_sum_describe(logs, whole).mean &&
+                 !pcs_sum_holds_waiting(logs, whole))
             return refuse_either(c, "the step may include data loading and waiting, or neither",
                                  c->own, plus(c->own, data));
         return 0;
     }
     if (completes(c, step, data) || !pcs_sum_fits(logs, data, c->own))
         c->own = plus(c->own, data);
-    else if (!is_negligible(c, data) && pcs_sum_follows(logs, c->own, data) == PCS_EXCLUDES)
+    else if (!is_negligible(c, data) && pcs_sum_follows(logs, c->own, data) == PCS_EXCLUDES &&
+             (c->communication || !pcs_sum_holds_waiting(logs, whole)))
         return refuse_either(c, "the step does not rise with the data loading and may exclude it",
                              c->own, plus(c->own, data));
     return 0;
@@ -329,6 +356,25 @@ static int choose_one_pass(const struct choice *c)
                     "%s times only a part of a step, and is taken as all of its work.",
                     pcs_sum_format(logs, c->own).text);
     return 0;
+}
+
+/* Where no name says communication, the values of a time of unknown meaning can show it. */
+static void recognise_blocking(struct pcs_logs *logs)
+{
+    const uint64_t work = pcs_metrics_of_work(logs);
+
+    if (!pcs_logs_cover_step(logs, work) || pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION))
+        return;
+    const int metric =
+        pcs_next_metric(pcs_logs_find_blocking(logs, pcs_sum_of(work),
+                                               pcs_metrics_with_role(logs, PCS_LOG_UNKNOWN)),
+                        -1);
+    if (metric < 0)
+        return;
+    logs->metrics[metric].name.role = PCS_LOG_COMMUNICATION;
+    fprintf(logs->import->found,
+            "%s is longer where a rank works less, so it is taken as waiting\n",
+            logs->metrics[metric].title);
 }
 
 static int choose(struct choice *c)
@@ -373,6 +419,7 @@ int pcs_logs_find_own_time(struct pcs_logs *logs)
     struct choice c = {.logs = logs};
 
     pcs_metrics_remove_overlaps(logs);
+    recognise_blocking(logs);
     const int rc = choose(&c);
     logs->own = c.own;
     return rc;

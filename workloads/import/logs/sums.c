@@ -1,6 +1,9 @@
 #include "workloads/import/logs/sums.h"
 
 #include <math.h>
+#include <stdlib.h>
+
+#include "workloads/import/suspects.h"
 
 /* Timers that should agree differ by up to this share, through rounding and their own overhead. */
 #define TOLERANCE 0.01
@@ -10,6 +13,10 @@
 #define ADDEND_CELLS 1000
 /* Statistics of a large log use evenly spaced steps with about this many cells. */
 #define SAMPLE_CELLS (1 << 18)
+/* A sample that is copied has about so many cells, but at least so many steps, in runs. */
+#define COPIED_CELLS (1 << 15)
+#define COPIED_STEPS_MIN 128
+#define RUN_STEPS 8
 
 static size_t count_cells(const struct pcs_logs *logs)
 {
@@ -70,8 +77,8 @@ struct pcs_sum_figures pcs_sum_describe(const struct pcs_logs *logs, struct pcs_
             continue;
         for (size_t cell = step; cell < cells; cell += steps) {
             const double seconds = pcs_sum_at(logs, sum, cell);
-            lowest = fmin(lowest, seconds);
-            highest = fmax(highest, seconds);
+            lowest = seconds < lowest ? seconds : lowest;
+            highest = seconds > highest ? seconds : highest;
             all.spread += fabs(seconds - mean) / logs->import->ranks.n;
         }
         all.mean += mean;
@@ -80,6 +87,44 @@ struct pcs_sum_figures pcs_sum_describe(const struct pcs_logs *logs, struct pcs_
         n++;
     }
     return (struct pcs_sum_figures){all.mean / n, all.lowest / n, all.highest / n, all.spread / n};
+}
+
+struct pcs_delay_table *pcs_sum_sample(const struct pcs_logs *logs, struct pcs_sum sum,
+                                       uint64_t needed)
+{
+    const size_t steps = (size_t)logs->import->steps.n, ranks = (size_t)logs->import->ranks.n;
+    const size_t most = (size_t)fmax(COPIED_CELLS / (double)ranks, COPIED_STEPS_MIN);
+    const size_t wanted = steps < most ? steps : most;
+    size_t *chosen = calloc(wanted + 1, sizeof *chosen), n = 0;
+
+    if (!chosen)
+        return NULL;
+    for (size_t i = 0; i < wanted; i++) {
+        chosen[n] = (size_t)logs->step_order[(i - i % RUN_STEPS) * steps / wanted + i % RUN_STEPS];
+        if (!isnan(mean_of_step(logs, pcs_sum_of(needed), chosen[n])))
+            n++;
+    }
+    struct pcs_delay_table *table = pcs_delay_table_create_trace((int)ranks, (uint32_t)n);
+    for (size_t rank = 0; table && rank < ranks; rank++) {
+        for (size_t i = 0; i < n; i++)
+            table->values[rank * n + i] = pcs_sum_at(logs, sum, rank * steps + chosen[i]);
+    }
+    free(chosen);
+    return table;
+}
+
+bool pcs_sum_holds_waiting(const struct pcs_logs *logs, struct pcs_sum sum)
+{
+    struct pcs_delay_table *table = pcs_sum_sample(logs, sum, sum.plus | sum.minus);
+    struct pcs_outliers tally = {0};
+    const bool holds_waiting =
+        table && table->ranks > 1 && table->steps >= RUN_STEPS &&
+        (pcs_trace_holds_waiting(table) ||
+         (pcs_outliers_init(&tally, table->ranks) && pcs_trace_has_late_timer(table, &tally)));
+
+    pcs_outliers_fini(&tally);
+    pcs_delay_table_destroy(table);
+    return holds_waiting;
 }
 
 bool pcs_sum_fits(const struct pcs_logs *logs, uint64_t inner, struct pcs_sum outer)

@@ -44,6 +44,18 @@ void pcs_metrics_remove_overlaps(struct pcs_logs *logs);
 double pcs_sum_at(const struct pcs_logs *logs, struct pcs_sum sum, size_t cell);
 struct pcs_sum_figures pcs_sum_describe(const struct pcs_logs *logs, struct pcs_sum sum);
 
+/**
+ * Copy a sum into a trace: all of a small log, and runs of consecutive steps of a large one.
+ *
+ * @param needed  steps in which a rank lacks one of these metrics are left out
+ * @return a trace for pcs_delay_table_destroy(), which may have no steps; NULL without memory
+ */
+struct pcs_delay_table *pcs_sum_sample(const struct pcs_logs *logs, struct pcs_sum sum,
+                                       uint64_t needed);
+
+/** @return whether the values of a sum show that it includes the wait for the slowest rank */
+bool pcs_sum_holds_waiting(const struct pcs_logs *logs, struct pcs_sum sum);
+
 /** @return the sum as --column takes it */
 struct pcs_log_names pcs_sum_format(const struct pcs_logs *logs, struct pcs_sum sum);
 

@@ -1,0 +1,36 @@
+/*
+ * What the times for which ranks were blocked show about the other columns of a log.
+ *
+ * All ranks leave an allreduce together, so the rank that is blocked least arrived last, and the
+ * differences between blocking times are the differences between own times.
+ */
+#ifndef PCS_WORKLOADS_IMPORT_LOGS_BLOCKING_H
+#define PCS_WORKLOADS_IMPORT_LOGS_BLOCKING_H
+
+#include "workloads/import/logs/sums.h"
+#include "workloads/import/suspects.h"
+
+/** A log that is too short to show anything gives false and PCS_UNCLEAR. */
+struct pcs_blocking_evidence {
+    /** The last rank is blocked for a steady time, that of the transfer, and the others are not. */
+    bool has_steady_transfer;
+    /** A rank is blocked for as much longer as its work is shorter. */
+    bool offsets_work;
+    /** Beside the blocking times, the work varies on each rank by itself, as own times do. */
+    bool leaves_own_times;
+    /** Some ranks arrive later than their work explains. */
+    bool shows_untimed_work;
+    struct pcs_suspects late; /**< those ranks */
+    /** Whether the work includes the blocking times. */
+    enum pcs_inclusion inclusion;
+};
+
+/** @param work  a reading of the own time  @param blocked  metrics that may be blocking times */
+struct pcs_blocking_evidence pcs_blocking_examine(const struct pcs_logs *logs, struct pcs_sum work,
+                                                  uint64_t blocked);
+
+/** Replace each of the import's `seconds` by that of the step's first rank to arrive, plus the time
+ *  by which `arrivals` shows that the rank arrived later. */
+int pcs_blocking_add_untimed_work(const struct pcs_logs *logs);
+
+#endif

@@ -1,0 +1,93 @@
+#include "workloads/import/suspects.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <gsl/gsl_cdf.h>
+
+/* The chance that any rank is named although all are equally likely to stand out. */
+#define SIGNIFICANCE 0.002
+#define STEPS_MIN 4
+#define NAMES_SHOWN 4
+
+bool pcs_outliers_init(struct pcs_outliers *tally, int ranks)
+{
+    *tally = (struct pcs_outliers){calloc((size_t)ranks, sizeof *tally->ranks), ranks, 0};
+    return tally->ranks;
+}
+
+void pcs_outliers_fini(struct pcs_outliers *tally)
+{
+    free(tally->ranks);
+    tally->ranks = NULL;
+}
+
+/* @param share  of the tally's steps, in which an average rank stands out */
+static bool exceeds_chance(const struct pcs_outliers *tally, double steps, double share)
+{
+    if (steps <= share * tally->steps)
+        return false;
+    if (steps == tally->steps) /* Standing out every time is enough, also in a short log. */
+        return steps >= STEPS_MIN;
+    return gsl_cdf_binomial_Q((unsigned)steps - 1, share, (unsigned)tally->steps) * tally->ranks_n <
+           SIGNIFICANCE;
+}
+
+static void format_names(struct pcs_suspects *suspects, const char *const *names)
+{
+    const int shown = suspects->n <= NAMES_SHOWN ? suspects->n : NAMES_SHOWN - 1;
+    char *text = suspects->text;
+    const size_t size = sizeof suspects->text;
+
+    snprintf(text, size, "%s", shown == 0 ? "a changing rank" : shown == 1 ? "rank" : "ranks");
+    for (int i = 0; i < shown; i++) {
+        const char *separator = i == 0 ? " " : i + 1 == suspects->n ? " and " : ", ";
+        snprintf(text + strlen(text), size - strlen(text), "%s%.24s", separator, names[i]);
+    }
+    if (shown < suspects->n)
+        snprintf(text + strlen(text), size - strlen(text), " and %d more", suspects->n - shown);
+}
+
+struct pcs_suspects pcs_outliers_find_suspects(const struct pcs_outliers *tally,
+                                               const struct pcs_import *import, const int *ranks)
+{
+    struct pcs_rank_tally all = {0}, named = {0};
+    struct pcs_suspects suspects = {0};
+    const char *names[NAMES_SHOWN] = {NULL};
+    double most_s = 0;
+
+    for (int i = 0; i < tally->ranks_n; i++) {
+        all.steps += tally->ranks[i].steps;
+        all.seconds += tally->ranks[i].seconds;
+        most_s = fmax(most_s, tally->ranks[i].seconds);
+    }
+    for (int i = 0; i < tally->ranks_n; i++) {
+        const struct pcs_rank_tally *rank = &tally->ranks[i];
+        if (rank->seconds < 0.2 * most_s ||
+            !exceeds_chance(tally, rank->steps, all.steps / tally->steps / tally->ranks_n))
+            continue;
+        if (suspects.n < NAMES_SHOWN)
+            names[suspects.n] = pcs_dictionary_key(&import->ranks, ranks ? ranks[i] : i);
+        suspects.n++;
+        named.steps += rank->steps;
+        named.seconds += rank->seconds;
+    }
+    suspects.mean_s = suspects.n > 0 ? named.seconds / named.steps : all.seconds / all.steps;
+    format_names(&suspects, names);
+    return suspects;
+}
+
+struct pcs_duration_text pcs_import_format_duration(double seconds)
+{
+    struct pcs_duration_text duration;
+    const double digit_s = seconds >= 0.01 ? pow(10, floor(log10(seconds)) - 1) : 0.001;
+    const double rounded_s = seconds < 0.001 ? seconds : round(seconds / digit_s) * digit_s;
+
+    if (rounded_s < 0.9995)
+        snprintf(duration.text, sizeof duration.text, "%.*g ms", seconds < 0.001 ? 1 : 3,
+                 1000 * rounded_s);
+    else
+        snprintf(duration.text, sizeof duration.text, "%.6g s", rounded_s);
+    return duration;
+}

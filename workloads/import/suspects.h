@@ -1,0 +1,53 @@
+/*
+ * Names the ranks that stand out in more steps than chance explains.
+ */
+#ifndef PCS_WORKLOADS_IMPORT_SUSPECTS_H
+#define PCS_WORKLOADS_IMPORT_SUSPECTS_H
+
+#include "workloads/import/internal.h"
+
+/** How often each rank stood out, and by how much. */
+struct pcs_outliers {
+    struct pcs_rank_tally {
+        double steps, seconds;
+    } * ranks;
+    int ranks_n;
+    double steps; /**< in which any rank stood out */
+};
+
+struct pcs_suspects {
+    int n;          /**< 0 if the rank that stands out changes from step to step */
+    char text[120]; /**< "rank 3", "ranks 1, 2, 5 and 4 more", or "a changing rank" */
+    double mean_s;  /**< by which they stood out, in the steps in which they did */
+};
+
+/** @return false when there is no memory; otherwise release the tally with pcs_outliers_fini() */
+bool pcs_outliers_init(struct pcs_outliers *tally, int ranks);
+void pcs_outliers_fini(struct pcs_outliers *tally);
+
+static inline void pcs_outliers_add(struct pcs_outliers *tally, int rank, double seconds)
+{
+    tally->ranks[rank].steps++;
+    tally->ranks[rank].seconds += seconds;
+}
+
+/** @param ranks  the import's number of each rank in the tally; NULL if they are the same */
+struct pcs_suspects pcs_outliers_find_suspects(const struct pcs_outliers *tally,
+                                               const struct pcs_import *import, const int *ranks);
+
+struct pcs_duration_text {
+    char text[32];
+};
+
+/** @return a time with at most two significant digits, such as "4 ms", "180 ms" or "1.5 s" */
+struct pcs_duration_text pcs_import_format_duration(double seconds);
+
+/**
+ * Test whether the timer of a trace misses a slow phase but includes the wait for that phase
+ * (late_timer.c). The straggler then has the shortest time.
+ *
+ * @param tally  zeroed; counts the steps in which each rank is far faster than the slowest ranks
+ */
+bool pcs_trace_has_late_timer(const struct pcs_delay_table *table, struct pcs_outliers *tally);
+
+#endif

@@ -124,6 +124,9 @@ class RandomEvidence(ImportCase):
             result = pcollsim("workload", "import", log, "--column", "compute")
             self.assertRegex(result.stderr, f"warning: .* that {job.names()} arrives? about")
             self.assertLess(max(read_trace(result.stdout).values()), 0.38)
+            log = job.write(compute="compute", data="data")
+            result = pcollsim("workload", "import", log, "--column", "compute")
+            self.assertRegex(result.stderr, f"warning: .* that {job.names()} loads? for about")
         self.for_each_job("column", check)
 
     def test_late_timer_names_the_suspect(self):

@@ -27,7 +27,9 @@
 #define VARIATION_OF_STEP 0.003
 /* Ranks within this share of a step agree as closely as those of whole steps. */
 #define EQUAL_OF_STEP 0.01
-/* A large log is sampled in runs of consecutive steps. */
+/* A large log is sampled in runs of consecutive steps. The extremes of a step are those of all
+ * ranks, and its other figures those of a sample. */
+#define SAMPLE_RANKS 128
 #define SAMPLE_CELLS (1 << 16)
 #define SAMPLE_STEPS_MIN 128
 #define SAMPLE_STEPS_MAX 2048
@@ -45,7 +47,7 @@ struct step {
 struct sample {
     const struct pcs_delay_table *table;
     struct step *steps;
-    size_t n;
+    size_t n, ranks;
     double *work;
 };
 
@@ -60,21 +62,31 @@ static double time_at(const struct pcs_delay_table *table, size_t rank, uint32_t
     return table->values[rank * table->steps + step];
 }
 
+static void find_extremes(const struct sample *s)
+{
+    for (size_t rank = 0; rank < (size_t)s->table->ranks; rank++) {
+        for (struct step *step = s->steps; step < s->steps + s->n; step++) {
+            const double seconds = time_at(s->table, rank, step->number);
+            step->lowest = rank == 0 || seconds < step->lowest ? seconds : step->lowest;
+            step->highest = seconds > step->highest ? seconds : step->highest;
+        }
+    }
+}
+
 static void measure_step(const struct sample *s, struct step *step, size_t group)
 {
-    const size_t ranks = (size_t)s->table->ranks;
+    const size_t ranks = s->ranks, all = (size_t)s->table->ranks;
 
-    for (size_t rank = 0; rank < ranks; rank++)
-        s->work[rank] = time_at(s->table, rank, step->number);
+    /* The offset keeps the sample from having the same GPU of every node. */
+    for (size_t i = 0; i < ranks; i++)
+        s->work[i] = time_at(s->table, i * all / ranks + i % (all / ranks), step->number);
     const double level = gsl_stats_select(s->work, 1, ranks, ranks - group);
     const double low_level =
         2 * group <= ranks ? gsl_stats_select(s->work, 1, ranks - group, group - 1) : level;
-    *step = (struct step){step->number, level, level, level, 0, 0, false};
-    for (size_t rank = 0; rank < ranks; rank++) {
-        const double seconds = s->work[rank], above = seconds > level ? seconds - level : 0,
+    *step = (struct step){step->number, step->lowest, level, step->highest, 0, 0, false};
+    for (size_t i = 0; i < ranks; i++) {
+        const double seconds = s->work[i], above = seconds > level ? seconds - level : 0,
                      below = seconds < low_level ? low_level - seconds : 0;
-        step->lowest = seconds < step->lowest ? seconds : step->lowest;
-        step->highest = seconds > step->highest ? seconds : step->highest;
         step->disagreement += above * above;
         step->low_disagreement += below * below;
     }
@@ -157,7 +169,7 @@ static bool is_short(const struct step *step, const struct moments *m, double se
 
 /* A group that is no majority could also be a slow node. It counts only if its ranks agree far more
  * closely than the fastest ranks do. */
-static bool group_waits(struct sample *s, size_t group, struct pcs_outliers *tally)
+static bool group_waits(struct sample *s, size_t group, struct pcs_outliers *outliers)
 {
     const size_t ranks = (size_t)s->table->ranks;
     size_t short_steps = 0;
@@ -169,20 +181,21 @@ static bool group_waits(struct sample *s, size_t group, struct pcs_outliers *tal
     for (size_t i = 0; i < s->n; i++)
         short_steps += is_short(&s->steps[i], &m, s->steps[i].lowest);
     if (m.n < STEPS_MIN || short_steps < SHORT_STEPS_MIN || short_steps <= 2 * pauses ||
-        (2 * group <= ranks && 16 * m.disagreement >= m.low_disagreement) || !varies_with_delay(&m))
+        (2 * group <= s->ranks && 16 * m.disagreement >= m.low_disagreement) ||
+        !varies_with_delay(&m))
         return false;
-    tally->steps = (double)short_steps;
+    outliers->steps = (double)short_steps;
     for (const struct step *step = s->steps; step < s->steps + s->n; step++) {
         for (size_t rank = 0; rank < ranks; rank++) {
             const double seconds = time_at(s->table, rank, step->number);
             if (is_short(step, &m, seconds))
-                pcs_outliers_add(tally, (int)rank, step->level - seconds);
+                pcs_outliers_add(outliers, (int)rank, step->level - seconds);
         }
     }
     return true;
 }
 
-bool pcs_trace_has_late_timer(const struct pcs_delay_table *table, struct pcs_outliers *tally)
+bool pcs_trace_has_late_timer(const struct pcs_delay_table *table, struct pcs_outliers *outliers)
 {
     const size_t ranks = (size_t)table->ranks;
 
@@ -192,14 +205,20 @@ bool pcs_trace_has_late_timer(const struct pcs_delay_table *table, struct pcs_ou
     const size_t first = table->steps > STEPS_MIN, steps = table->steps - first;
     const size_t most =
         (size_t)fmin(fmax(SAMPLE_CELLS / (double)ranks, SAMPLE_STEPS_MIN), SAMPLE_STEPS_MAX);
-    struct sample s = {.table = table, .n = steps < most ? steps : most};
+    struct sample s = {.table = table,
+                       .n = steps < most ? steps : most,
+                       .ranks = ranks < SAMPLE_RANKS ? ranks : SAMPLE_RANKS};
     s.steps = calloc(s.n, sizeof *s.steps);
-    s.work = calloc(ranks + s.n, sizeof *s.work);
-    for (size_t i = 0; s.steps && i < s.n; i++)
-        s.steps[i].number = (uint32_t)(first + (i - i % RUN_STEPS) * steps / s.n + i % RUN_STEPS);
-    const bool is_late = s.steps && s.work &&
-                         (group_waits(&s, ranks / 2 + 1, tally) ||
-                          (ranks >= 4 && group_waits(&s, ranks < 12 ? 2 : ranks / 4, tally)));
+    s.work = calloc(s.ranks + s.n, sizeof *s.work);
+    bool is_late = false;
+    if (s.steps && s.work) {
+        for (size_t i = 0; i < s.n; i++)
+            s.steps[i].number =
+                (uint32_t)(first + (i - i % RUN_STEPS) * steps / s.n + i % RUN_STEPS);
+        find_extremes(&s);
+        is_late = group_waits(&s, s.ranks / 2 + 1, outliers) ||
+                  (ranks >= 4 && group_waits(&s, ranks < 12 ? 2 : s.ranks / 4, outliers));
+    }
     free(s.steps);
     free(s.work);
     return is_late;

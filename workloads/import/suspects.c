@@ -11,26 +11,27 @@
 #define STEPS_MIN 4
 #define NAMES_SHOWN 4
 
-bool pcs_outliers_init(struct pcs_outliers *tally, int ranks)
+bool pcs_outliers_init(struct pcs_outliers *outliers, int ranks)
 {
-    *tally = (struct pcs_outliers){calloc((size_t)ranks, sizeof *tally->ranks), ranks, 0};
-    return tally->ranks;
+    *outliers = (struct pcs_outliers){calloc((size_t)ranks, sizeof *outliers->ranks), ranks, 0};
+    return outliers->ranks;
 }
 
-void pcs_outliers_fini(struct pcs_outliers *tally)
+void pcs_outliers_fini(struct pcs_outliers *outliers)
 {
-    free(tally->ranks);
-    tally->ranks = NULL;
+    free(outliers->ranks);
+    outliers->ranks = NULL;
 }
 
-/* @param share  of the tally's steps, in which an average rank stands out */
-static bool exceeds_chance(const struct pcs_outliers *tally, double steps, double share)
+/* @param share  of the counted steps, in which an average rank stands out */
+static bool exceeds_chance(const struct pcs_outliers *outliers, double steps, double share)
 {
-    if (steps <= share * tally->steps)
+    if (steps <= share * outliers->steps)
         return false;
-    if (steps == tally->steps) /* Standing out every time is enough, also in a short log. */
+    if (steps == outliers->steps) /* Standing out every time is enough, also in a short log. */
         return steps >= STEPS_MIN;
-    return gsl_cdf_binomial_Q((unsigned)steps - 1, share, (unsigned)tally->steps) * tally->ranks_n <
+    return gsl_cdf_binomial_Q((unsigned)steps - 1, share, (unsigned)outliers->steps) *
+               outliers->ranks_n <
            SIGNIFICANCE;
 }
 
@@ -49,23 +50,23 @@ static void format_names(struct pcs_suspects *suspects, const char *const *names
         snprintf(text + strlen(text), size - strlen(text), " and %d more", suspects->n - shown);
 }
 
-struct pcs_suspects pcs_outliers_find_suspects(const struct pcs_outliers *tally,
+struct pcs_suspects pcs_outliers_find_suspects(const struct pcs_outliers *outliers,
                                                const struct pcs_import *import, const int *ranks)
 {
-    struct pcs_rank_tally all = {0}, named = {0};
+    struct pcs_rank_outliers all = {0}, named = {0};
     struct pcs_suspects suspects = {0};
     const char *names[NAMES_SHOWN] = {NULL};
     double most_s = 0;
 
-    for (int i = 0; i < tally->ranks_n; i++) {
-        all.steps += tally->ranks[i].steps;
-        all.seconds += tally->ranks[i].seconds;
-        most_s = fmax(most_s, tally->ranks[i].seconds);
+    for (int i = 0; i < outliers->ranks_n; i++) {
+        all.steps += outliers->ranks[i].steps;
+        all.seconds += outliers->ranks[i].seconds;
+        most_s = fmax(most_s, outliers->ranks[i].seconds);
     }
-    for (int i = 0; i < tally->ranks_n; i++) {
-        const struct pcs_rank_tally *rank = &tally->ranks[i];
+    for (int i = 0; i < outliers->ranks_n; i++) {
+        const struct pcs_rank_outliers *rank = &outliers->ranks[i];
         if (rank->seconds < 0.2 * most_s ||
-            !exceeds_chance(tally, rank->steps, all.steps / tally->steps / tally->ranks_n))
+            !exceeds_chance(outliers, rank->steps, all.steps / outliers->steps / outliers->ranks_n))
             continue;
         if (suspects.n < NAMES_SHOWN)
             names[suspects.n] = pcs_dictionary_key(&import->ranks, ranks ? ranks[i] : i);

@@ -8,7 +8,7 @@
 
 /** How often each rank stood out, and by how much. */
 struct pcs_outliers {
-    struct pcs_rank_tally {
+    struct pcs_rank_outliers {
         double steps, seconds;
     } * ranks;
     int ranks_n;
@@ -21,18 +21,18 @@ struct pcs_suspects {
     double mean_s;  /**< by which they stood out, in the steps in which they did */
 };
 
-/** @return false when there is no memory; otherwise release the tally with pcs_outliers_fini() */
-bool pcs_outliers_init(struct pcs_outliers *tally, int ranks);
-void pcs_outliers_fini(struct pcs_outliers *tally);
+/** @return false when there is no memory; otherwise release them with pcs_outliers_fini() */
+bool pcs_outliers_init(struct pcs_outliers *outliers, int ranks);
+void pcs_outliers_fini(struct pcs_outliers *outliers);
 
-static inline void pcs_outliers_add(struct pcs_outliers *tally, int rank, double seconds)
+static inline void pcs_outliers_add(struct pcs_outliers *outliers, int rank, double seconds)
 {
-    tally->ranks[rank].steps++;
-    tally->ranks[rank].seconds += seconds;
+    outliers->ranks[rank].steps++;
+    outliers->ranks[rank].seconds += seconds;
 }
 
-/** @param ranks  the import's number of each rank in the tally; NULL if they are the same */
-struct pcs_suspects pcs_outliers_find_suspects(const struct pcs_outliers *tally,
+/** @param ranks  the import's number of each counted rank; NULL if they are the same */
+struct pcs_suspects pcs_outliers_find_suspects(const struct pcs_outliers *outliers,
                                                const struct pcs_import *import, const int *ranks);
 
 struct pcs_duration_text {
@@ -46,8 +46,8 @@ struct pcs_duration_text pcs_import_format_duration(double seconds);
  * Test whether the timer of a trace misses a slow phase but includes the wait for that phase
  * (late_timer.c). The straggler then has the shortest time.
  *
- * @param tally  zeroed; counts the steps in which each rank is far faster than the slowest ranks
+ * @param outliers  zeroed; counts the steps in which each rank is far faster than the slowest ranks
  */
-bool pcs_trace_has_late_timer(const struct pcs_delay_table *table, struct pcs_outliers *tally);
+bool pcs_trace_has_late_timer(const struct pcs_delay_table *table, struct pcs_outliers *outliers);
 
 #endif

@@ -296,11 +296,11 @@ static int average_replica_waits(struct pcs_import *import, const int *ranks, in
 static bool has_late_timer(struct pcs_import *import, const int *ranks)
 {
     struct pcs_import_result *result = import->result;
-    struct pcs_outliers tally;
+    struct pcs_outliers outliers;
 
-    if (pcs_outliers_init(&tally, result->table->ranks) &&
-        pcs_trace_has_late_timer(result->table, &tally)) {
-        const struct pcs_suspects late = pcs_outliers_find_suspects(&tally, import, ranks);
+    if (pcs_outliers_init(&outliers, result->table->ranks) &&
+        pcs_trace_has_late_timer(result->table, &outliers)) {
+        const struct pcs_suspects late = pcs_outliers_find_suspects(&outliers, import, ranks);
         result->has_late_timer = !import->shows_waiting;
         snprintf(result->suspect, sizeof result->suspect,
                  "The suspect%s %s, whose times are about %s shorter: the timer probably misses a "
@@ -308,7 +308,7 @@ static bool has_late_timer(struct pcs_import *import, const int *ranks)
                  late.n > 1 ? "s are" : " is", late.text,
                  pcs_import_format_duration(late.mean_s).text);
     }
-    pcs_outliers_fini(&tally);
+    pcs_outliers_fini(&outliers);
     return *result->suspect;
 }
 

@@ -200,7 +200,7 @@ static bool was_timed_before(const struct sample *s, int rank, uint32_t step, do
 }
 
 /* @return whether the least busy rank of a step lacks much time, and was blocked that much less */
-static bool tally_untimed_work(const struct sample *s, struct pcs_outliers *tally)
+static bool count_untimed_work(const struct sample *s, struct pcs_outliers *outliers)
 {
     const double step_s = s->mean[BUSY];
     double weights = 0, explained_weights = 0, explained_s = 0;
@@ -217,14 +217,14 @@ static bool tally_untimed_work(const struct sample *s, struct pcs_outliers *tall
             continue;
         explained_weights += weight;
         explained_s += missing_s;
-        tally->steps++;
+        outliers->steps++;
         for (int rank = 0; rank < s->ranks; rank++) {
             const double busy_s = value_at(s, BUSY, rank, i);
             if (step->mean[BUSY] - busy_s > 0.3 * missing_s)
-                pcs_outliers_add(tally, rank, step->highest[BUSY] - busy_s);
+                pcs_outliers_add(outliers, rank, step->highest[BUSY] - busy_s);
         }
     }
-    return tally->steps > 1 && explained_s > UNTIMED_OF_ALL * step_s * s->n &&
+    return outliers->steps > 1 && explained_s > UNTIMED_OF_ALL * step_s * s->n &&
            explained_weights > 0.7 * weights;
 }
 
@@ -267,26 +267,26 @@ static void examine(const struct sample *s, const struct pcs_import *import,
     const struct regression steps = regress_steps(s), residuals = regress_residuals(s),
                             early = regress_early_ranks(s);
     const double work_variance = residuals.xx / residuals.freedom;
-    struct pcs_outliers tally;
+    struct pcs_outliers outliers;
 
     evidence->has_steady_transfer = has_steady_transfer(s, &steps, &residuals);
     evidence->offsets_work = offsets_work(&residuals, &early);
     evidence->leaves_own_times = evidence->offsets_work &&
                                  steps.yy / steps.freedom < (0.25 + 1.0 / s->ranks) * work_variance;
     evidence->inclusion = find_inclusion(s, &steps, &residuals, &early);
-    if (!pcs_outliers_init(&tally, s->ranks))
+    if (!pcs_outliers_init(&outliers, s->ranks))
         return;
-    if (tally_untimed_work(s, &tally)) {
-        evidence->late = pcs_outliers_find_suspects(&tally, import, NULL);
-        const bool has_outliers = has_low_outliers(s),
+    if (count_untimed_work(s, &outliers)) {
+        evidence->late = pcs_outliers_find_suspects(&outliers, import, NULL);
+        const bool stands_out = has_low_outliers(s),
                    is_persistent = evidence->late.n > 0 && compare_slope(&residuals, -0.5) <= 0;
         /* A noisy timer of the transfer alone shows none of the first three signs. */
         evidence->shows_untimed_work =
             (evidence->has_steady_transfer ||
-             (s->n >= UNSTEADY_STEPS_MIN && (has_outliers || is_persistent))) &&
-            (has_outliers || !deviations_cancel(s));
+             (s->n >= UNSTEADY_STEPS_MIN && (stands_out || is_persistent))) &&
+            (stands_out || !deviations_cancel(s));
     }
-    pcs_outliers_fini(&tally);
+    pcs_outliers_fini(&outliers);
 }
 
 struct pcs_blocking_evidence pcs_blocking_examine(const struct pcs_logs *logs, struct pcs_sum work,
@@ -312,6 +312,23 @@ struct pcs_blocking_evidence pcs_blocking_examine(const struct pcs_logs *logs, s
     pcs_delay_table_destroy(s.work);
     pcs_delay_table_destroy(s.blocked);
     return evidence;
+}
+
+enum pcs_inclusion pcs_sum_includes_blocking(const struct pcs_logs *logs, struct pcs_sum sum,
+                                             uint64_t blocked)
+{
+    if (!pcs_sum_fits(logs, blocked, sum))
+        return PCS_UNCLEAR;
+    const struct pcs_blocking_evidence with = pcs_blocking_examine(logs, sum, blocked),
+                                       without = pcs_blocking_examine(
+                                           logs, (struct pcs_sum){sum.plus, sum.minus | blocked},
+                                           blocked);
+    const enum pcs_inclusion inclusion = with.shows_untimed_work ? with.inclusion : PCS_UNCLEAR;
+    /* A timer that starts after the slow phase is as much shorter as its rank is blocked less. */
+    if (without.shows_untimed_work &&
+        (inclusion != PCS_EXCLUDES || without.late.mean_s > 0.3 * with.late.mean_s))
+        return PCS_INCLUDES;
+    return inclusion;
 }
 
 int pcs_blocking_add_untimed_work(const struct pcs_logs *logs)

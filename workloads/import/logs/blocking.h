@@ -29,6 +29,11 @@ struct pcs_blocking_evidence {
 struct pcs_blocking_evidence pcs_blocking_examine(const struct pcs_logs *logs, struct pcs_sum work,
                                                   uint64_t blocked);
 
+/** Where ranks arrive later than a sum explains, it either lacks a phase or includes the blocking
+ *  times. @return PCS_UNCLEAR also if no rank is late */
+enum pcs_inclusion pcs_sum_includes_blocking(const struct pcs_logs *logs, struct pcs_sum sum,
+                                             uint64_t blocked);
+
 /** Replace each of the import's `seconds` by that of the step's first rank to arrive, plus the time
  *  by which `arrivals` shows that the rank arrived later. */
 int pcs_blocking_add_untimed_work(const struct pcs_logs *logs);

@@ -159,8 +159,8 @@ void pcs_log_check_end(struct pcs_logs *logs, struct pcs_log *log);
 int pcs_logs_check_metrics(struct pcs_logs *logs);
 int pcs_logs_find_own_time(struct pcs_logs *logs);
 
-/** @return the first metric of @p set whose values are blocking times beside @p work, or 0 */
-uint64_t pcs_logs_find_blocking(const struct pcs_logs *logs, struct pcs_sum work, uint64_t set);
+/** Where no name says communication, give that role to an unknown time whose values show it. */
+void pcs_logs_recognise_blocking(struct pcs_logs *logs);
 
 /** @return whether the values show that @p sum includes waiting, lacks work or is no duration */
 bool pcs_logs_disprove(const struct pcs_logs *logs, struct pcs_sum sum);

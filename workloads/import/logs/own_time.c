@@ -58,24 +58,6 @@ static bool completes(const struct choice *c, struct pcs_sum sum, uint64_t set)
     return set && pcs_sum_is_level(c->logs, plus(sum, set), pcs_sum_of(set));
 }
 
-/* Where ranks arrive later than a sum explains, it either lacks a phase or includes the blocking
- * times. @return PCS_UNCLEAR also if no rank is late */
-static enum pcs_inclusion includes_blocking(const struct choice *c, struct pcs_sum sum,
-                                            uint64_t blocked)
-{
-    if (!pcs_sum_fits(c->logs, blocked, sum))
-        return PCS_UNCLEAR;
-    const struct pcs_blocking_evidence with = pcs_blocking_examine(c->logs, sum, blocked),
-                                       without = pcs_blocking_examine(c->logs, minus(sum, blocked),
-                                                                      blocked);
-    const enum pcs_inclusion inclusion = with.shows_untimed_work ? with.inclusion : PCS_UNCLEAR;
-    /* A timer that starts after the slow phase is as much shorter as its rank is blocked less. */
-    if (without.shows_untimed_work &&
-        (inclusion != PCS_EXCLUDES || without.late.mean_s > 0.3 * with.late.mean_s))
-        return PCS_INCLUDES;
-    return inclusion;
-}
-
 /* ---- from parts ---- */
 
 /* Under DDP the backward timer includes the allreduce, whether or not that has its own timer. */
@@ -86,7 +68,7 @@ static int subtract_inner_communication(struct choice *c)
 
     if (!open || completes(c, c->own, c->communication))
         return 0;
-    const enum pcs_inclusion inclusion = includes_blocking(c, c->own, open);
+    const enum pcs_inclusion inclusion = pcs_sum_includes_blocking(logs, c->own, open);
     if (inclusion == PCS_INCLUDES)
         c->own = minus(c->own, open);
     if (inclusion != PCS_UNCLEAR)
@@ -148,8 +130,8 @@ static int leave_out_unknown(const struct choice *c, int metric, uint64_t unknow
     struct pcs_logs *logs = c->logs;
     const bool has_compute = c->own.plus & pcs_metrics_with_role(logs, PCS_LOG_COMPUTE);
 
-    if (c->whole && !c->communication &&
-        pcs_blocking_examine(logs, c->own, pcs_bit(metric)).shows_untimed_work && !has_compute)
+    if (!has_compute && c->whole && !c->communication &&
+        pcs_blocking_examine(logs, c->own, pcs_bit(metric)).shows_untimed_work)
         return refuse_either(c, "a time of unknown meaning may be work or waiting",
                              plus(c->own, unknown), minus(pcs_sum_of(c->whole), pcs_bit(metric)));
     if (!has_compute)
@@ -358,25 +340,6 @@ static int choose_one_pass(const struct choice *c)
     return 0;
 }
 
-/* Where no name says communication, the values of a time of unknown meaning can show it. */
-static void recognise_blocking(struct pcs_logs *logs)
-{
-    const uint64_t work = pcs_metrics_of_work(logs);
-
-    if (!pcs_logs_cover_step(logs, work) || pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION))
-        return;
-    const int metric =
-        pcs_next_metric(pcs_logs_find_blocking(logs, pcs_sum_of(work),
-                                               pcs_metrics_with_role(logs, PCS_LOG_UNKNOWN)),
-                        -1);
-    if (metric < 0)
-        return;
-    logs->metrics[metric].name.role = PCS_LOG_COMMUNICATION;
-    fprintf(logs->import->found,
-            "%s is longer where a rank works less, so it is taken as waiting\n",
-            logs->metrics[metric].title);
-}
-
 static int choose(struct choice *c)
 {
     struct pcs_logs *logs = c->logs;
@@ -419,7 +382,7 @@ int pcs_logs_find_own_time(struct pcs_logs *logs)
     struct choice c = {.logs = logs};
 
     pcs_metrics_remove_overlaps(logs);
-    recognise_blocking(logs);
+    pcs_logs_recognise_blocking(logs);
     const int rc = choose(&c);
     logs->own = c.own;
     return rc;

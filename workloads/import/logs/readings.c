@@ -3,20 +3,20 @@
  * --column, and after it has been chosen.
  */
 #include <math.h>
-#include <stdlib.h>
 
 #include "workloads/import/logs/blocking.h"
 
 /* Data loading that differs by more than this share of the own time can hide a straggler. */
 #define UNEVEN_LOADING 0.03
-/* Whole steps differ between ranks by less than this share. */
-#define EQUAL_OF_STEP 0.01
+/* Whole steps differ from their mean over the ranks by less than this share, on average. */
+#define EQUAL_OF_STEP 0.005
 /* Communication below this multiple of the last rank's may be the transfer alone. */
 #define TRANSFER_ONLY 1.25
 
 #define COMPLETE_TIMERS "the whole step and the time blocked in communication"
 
-uint64_t pcs_logs_find_blocking(const struct pcs_logs *logs, struct pcs_sum work, uint64_t set)
+/* @return the first metric of the set whose values are blocking times beside the work, or 0 */
+static uint64_t find_blocking(const struct pcs_logs *logs, struct pcs_sum work, uint64_t set)
 {
     for (int i = -1; (i = pcs_next_metric(set, i)) >= 0;) {
         const struct pcs_blocking_evidence evidence = pcs_blocking_examine(logs, work, pcs_bit(i));
@@ -27,6 +27,22 @@ uint64_t pcs_logs_find_blocking(const struct pcs_logs *logs, struct pcs_sum work
             return pcs_bit(i);
     }
     return 0;
+}
+
+void pcs_logs_recognise_blocking(struct pcs_logs *logs)
+{
+    const uint64_t work = pcs_metrics_of_work(logs);
+
+    if (!pcs_logs_cover_step(logs, work) || pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION))
+        return;
+    const int metric = pcs_next_metric(
+        find_blocking(logs, pcs_sum_of(work), pcs_metrics_with_role(logs, PCS_LOG_UNKNOWN)), -1);
+    if (metric < 0)
+        return;
+    logs->metrics[metric].name.role = PCS_LOG_COMMUNICATION;
+    fprintf(logs->import->found,
+            "%s is longer where a rank works less, so it is taken as waiting\n",
+            logs->metrics[metric].title);
 }
 
 /* ---- suggestions ---- */
@@ -90,11 +106,11 @@ static struct pcs_suspects find_slow_loaders(const struct pcs_logs *logs, double
     const double limit_s = UNEVEN_LOADING * pcs_sum_describe(logs, logs->own).mean;
     struct pcs_delay_table *table = pcs_sum_sample(logs, pcs_sum_of(data & (~data + 1)), data);
     struct pcs_suspects suspects = {0};
-    struct pcs_outliers tally = {0};
+    struct pcs_outliers outliers = {0};
     double others = 0, longest_s = 0;
 
     *others_s = 0;
-    if (table && pcs_outliers_init(&tally, table->ranks)) {
+    if (table && pcs_outliers_init(&outliers, table->ranks)) {
         for (uint32_t step = 0; step < table->steps; step++) {
             double lowest = INFINITY, highest = 0;
             for (int rank = 0; rank < table->ranks; rank++) {
@@ -102,20 +118,20 @@ static struct pcs_suspects find_slow_loaders(const struct pcs_logs *logs, double
                 highest = fmax(highest, pcs_trace_at(table, rank, step));
             }
             const double slow_s = lowest + fmax(limit_s, 0.3 * (highest - lowest));
-            tally.steps += highest > slow_s;
+            outliers.steps += highest > slow_s;
             longest_s += highest > slow_s ? highest - lowest : 0;
             for (int rank = 0; rank < table->ranks; rank++) {
                 const double seconds = pcs_trace_at(table, rank, step);
                 if (seconds > slow_s)
-                    pcs_outliers_add(&tally, rank, seconds);
+                    pcs_outliers_add(&outliers, rank, seconds);
                 else
                     *others_s += (seconds - *others_s) / ++others;
             }
         }
         if (longest_s > limit_s / 2 * table->steps)
-            suspects = pcs_outliers_find_suspects(&tally, logs->import, NULL);
+            suspects = pcs_outliers_find_suspects(&outliers, logs->import, NULL);
     }
-    pcs_outliers_fini(&tally);
+    pcs_outliers_fini(&outliers);
     pcs_delay_table_destroy(table);
     return suspects;
 }
@@ -137,10 +153,12 @@ static void examine_loading(struct pcs_logs *logs)
              slow.n > 1 ? "" : "s", pcs_import_format_duration(slow.mean_s).text,
              pcs_import_format_duration(others_s).text);
     snprintf(import->clue, sizeof import->clue, "The log does show that %s.", fact);
-    if ((data & logs->own.plus) || !pcs_sum_is_level(logs, logs->own, pcs_sum_of(data)))
+    if ((data & logs->own.plus) || (!pcs_sum_is_level(logs, logs->own, pcs_sum_of(data)) &&
+                                    pcs_sum_follows(logs, logs->own, data) != PCS_EXCLUDES))
         return;
     const struct pcs_sum_figures own = pcs_sum_describe(logs, logs->own);
-    if (own.spread <= EQUAL_OF_STEP * own.mean / 2 && !logs->own.minus &&
+    /* An even step beside uneven loading either includes the wait for it or lacks it. */
+    if (own.spread <= EQUAL_OF_STEP * own.mean && !logs->own.minus &&
         !(logs->own.plus & ~pcs_metrics_with_role(logs, PCS_LOG_WHOLE)))
         import->shows_waiting = true;
     else if (import->options->column && !pcs_sum_holds_waiting(logs, logs->own))
@@ -156,7 +174,7 @@ static void offer_subtraction(struct pcs_logs *logs)
     for (int i = -1; (i = pcs_next_metric(unknown, i)) >= 0;) {
         const struct pcs_sum net = {logs->own.plus, pcs_bit(i)};
         if (!pcs_sum_fits(logs, net.minus, logs->own) || !pcs_sum_holds_waiting(logs, logs->own) ||
-            !pcs_logs_find_blocking(logs, net, net.minus))
+            !find_blocking(logs, net, net.minus))
             continue;
         snprintf(logs->import->clue, sizeof logs->import->clue,
                  "If %.60s is the time blocked in communication, give --column '%.160s'.",
@@ -220,9 +238,8 @@ static uint64_t check_column_option(struct pcs_logs *logs)
     }
     if (own.minus)
         return subtracted;
-    const uint64_t set = communication & ~own.plus
-                             ? communication & ~own.plus
-                             : pcs_logs_find_blocking(logs, own, unknown & ~own.plus);
+    const uint64_t set = communication & ~own.plus ? communication & ~own.plus
+                                                   : find_blocking(logs, own, unknown & ~own.plus);
     for (int i = -1; (i = pcs_next_metric(set, i)) >= 0;) {
         if (set == pcs_bit(i) || pcs_blocking_examine(logs, own, pcs_bit(i)).shows_untimed_work)
             return pcs_bit(i);

@@ -116,13 +116,13 @@ struct pcs_delay_table *pcs_sum_sample(const struct pcs_logs *logs, struct pcs_s
 bool pcs_sum_holds_waiting(const struct pcs_logs *logs, struct pcs_sum sum)
 {
     struct pcs_delay_table *table = pcs_sum_sample(logs, sum, sum.plus | sum.minus);
-    struct pcs_outliers tally = {0};
+    struct pcs_outliers outliers = {0};
     const bool holds_waiting =
         table && table->ranks > 1 && table->steps >= RUN_STEPS &&
-        (pcs_trace_holds_waiting(table) ||
-         (pcs_outliers_init(&tally, table->ranks) && pcs_trace_has_late_timer(table, &tally)));
+        (pcs_trace_holds_waiting(table) || (pcs_outliers_init(&outliers, table->ranks) &&
+                                            pcs_trace_has_late_timer(table, &outliers)));
 
-    pcs_outliers_fini(&tally);
+    pcs_outliers_fini(&outliers);
     pcs_delay_table_destroy(table);
     return holds_waiting;
 }

@@ -151,7 +151,7 @@ int pcs_slow_ranks_find(const struct pcs_step_times *times, size_t node_ranks,
 
     *slow = (struct pcs_slow_ranks){
         .ranks = times->ranks, .steps = times->steps, .node_ranks = node_ranks};
-    const int rc = surplus_s && pcs_suspects_find(times, node_ranks, surplus_s) == 0
+    const int rc = surplus_s && pcs_excess_find_suspects(times, node_ranks, surplus_s) == 0
                        ? choose_culprits(slow, times, surplus_s)
                        : -1;
     free(surplus_s);

@@ -144,7 +144,8 @@ static int run_test(const struct test *test, double *found_s)
     return rc;
 }
 
-int pcs_suspects_find(const struct pcs_step_times *times, size_t node_ranks, double *surplus_s)
+int pcs_excess_find_suspects(const struct pcs_step_times *times, size_t node_ranks,
+                             double *surplus_s)
 {
     const size_t sizes[] = {1, node_ranks > 0 ? node_ranks : PCS_NODE_RANKS_USUAL,
                             PCS_NODE_RANKS_SMALL};

@@ -16,6 +16,7 @@
  *                    usual one. The ranks of a suspected node get the same value.
  * @return 0, or -1 when there is no memory
  */
-int pcs_suspects_find(const struct pcs_step_times *times, size_t node_ranks, double *surplus_s);
+int pcs_excess_find_suspects(const struct pcs_step_times *times, size_t node_ranks,
+                             double *surplus_s);
 
 #endif

@@ -1,5 +1,6 @@
 """A finding gives the right gain or its caveat, and a healthy job gets no caveat."""
 import csv
+import json
 import random
 import unittest
 from pathlib import Path

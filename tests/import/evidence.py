@@ -35,8 +35,9 @@ class Stragglers(ImportCase):
         self.gives(RIGHT, LOGS / "no-loader.csv", says=LATE, tolerance=0.007)
         self.gives(RIGHT, LOGS / "two-timers.csv", says=LATE, tolerance=0.007)
         self.gives(RIGHT, LOGS / "ar.csv", says="column iteration_ms - ar_ms")
+        # With a random time of another rank in its place, the steps of right.csv gain 58.7 %.
         for name in "no-loader", "two-timers", "ar":
-            self.assertRegex(compare(LOGS / f"{name}.csv")[1], "^Fix rank 3.*? 5[6-8] %")
+            self.assertRegex(compare(LOGS / f"{name}.csv")[1], "^Fix rank 3.*? 59 %")
 
     def test_whole_steps_name_the_suspect(self):
         for name, clue in [
@@ -60,7 +61,7 @@ class Stragglers(ImportCase):
         self.assertIn("rank 3 loads for about 190 ms", describe("loader-only.csv"))
         self.assertNotIn("warning", describe("healthy.csv") + describe("ar.csv"))
         model = f"{{distribution: trace, file: {LOGS / 'two-timers.csv'}}}"
-        self.assertRegex(compare(model, "--ranks", 4)[1], "^Fix rank 3.*? 5[6-8] %")
+        self.assertRegex(compare(model, "--ranks", 4)[1], "^Fix rank 3.*? 59 %")
 
     def test_column_option_is_obeyed_with_a_warning(self):
         log = LOGS / "two-timers.csv"

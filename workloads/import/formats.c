@@ -3,38 +3,57 @@
  */
 #define _GNU_SOURCE /* memmem */
 #include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "workloads/import/console/console.h"
 #include "workloads/import/internal.h"
 
 #define HEAD_BYTES 16384
+/* Console output may start with this many bytes of messages. */
+#define MESSAGE_BYTES_MAX (16 << 20)
 #define AS_TABLE "; expected CSV or JSON Lines with the time of each rank and step"
+
+enum place {
+    AT_START,
+    ANYWHERE,
+    WITHOUT_TIMES, /* anywhere, unless the file also has lines with labelled times */
+};
 
 static const struct {
     const char *mark;
-    bool is_at_start;
+    enum place place;
     const char *problem;
 } unreadable[] = {
-    {"PK\3\4", true, "an Excel workbook or a zip archive; expected a sheet saved as CSV"},
-    {"\xd0\xcf\x11\xe0", true, "an Excel workbook; expected a sheet saved as CSV"},
-    {"PAR1", true, "a Parquet file" AS_TABLE},
-    {"SQLite format", true, "an SQLite database" AS_TABLE},
-    {"\x93NUMPY", true, "a NumPy array; expected text, as numpy.savetxt() writes it"},
-    {":W&B", true, "a run file of Weights & Biases; expected its export as CSV"},
-    {"\x28\xb5\x2f\xfd", true, "compressed with zstd; expected plain text or gzip"},
-    {"\3757zXZ", true, "compressed with xz; expected plain text or gzip"},
-    {"BZh9", true, "compressed with bzip2; expected plain text or gzip"},
-    {"brain.Event:", false,
+    {"PK\3\4", AT_START, "an Excel workbook or a zip archive; expected a sheet saved as CSV"},
+    {"\xd0\xcf\x11\xe0", AT_START, "an Excel workbook; expected a sheet saved as CSV"},
+    {"PAR1", AT_START, "a Parquet file" AS_TABLE},
+    {"SQLite format", AT_START, "an SQLite database" AS_TABLE},
+    {"\x93NUMPY", AT_START, "a NumPy array; expected text, as numpy.savetxt() writes it"},
+    {":W&B", AT_START, "a run file of Weights & Biases; expected its export as CSV"},
+    {"\x28\xb5\x2f\xfd", AT_START, "compressed with zstd; expected plain text or gzip"},
+    {"\3757zXZ", AT_START, "compressed with xz; expected plain text or gzip"},
+    {"BZh9", AT_START, "compressed with bzip2; expected plain text or gzip"},
+    {"brain.Event:", ANYWHERE,
      "an event file of TensorBoard; expected its download as CSV, one per rank"},
-    {"elapsed time per iteration (ms):", false,
+    {"elapsed time per iteration (ms):", ANYWHERE,
      "console output of Megatron, which has whole steps of one rank only" AS_TABLE},
-    {"] time (ms) | ", false, "console output of DeepSpeed's timers" AS_TABLE},
-    {"{'loss': ", false,
+    {"] time (ms) | ", ANYWHERE, "console output of DeepSpeed's timers" AS_TABLE},
+    {"{'loss': ", WITHOUT_TIMES,
      "console output with Python dictionaries, as Hugging Face's Trainer prints it" AS_TABLE},
-    {"%|\xe2\x96", false, "console output with progress bars, whose rates are smoothed" AS_TABLE},
-    {",CorrId,", false,
+    {"%|\xe2\x96", WITHOUT_TIMES,
+     "console output with progress bars, whose rates are smoothed" AS_TABLE},
+    {",CorrId,", ANYWHERE,
      "kernels from Nsight Systems; expected times of steps, or a PyTorch profile"},
-    {"non_compute_time(us)", false, "sums over a profile; expected the PyTorch profile itself"},
+    {"non_compute_time(us)", ANYWHERE, "sums over a profile; expected the PyTorch profile itself"},
+};
+
+/* The start of a file. */
+struct head {
+    FILE *in;
+    char *text; /* followed by a zero byte */
+    size_t length;
+    bool is_whole;
 };
 
 static const char *skip_space(const char *text)
@@ -68,9 +87,61 @@ static bool is_console_output(const char *text)
     return 3 * labelled > 2 * lines;
 }
 
-static enum pcs_import_format classify(const char *head, size_t length, const char **problem)
+static const char *find_mark(const struct head *head, bool has_times)
 {
-    const char *start = find_start(head), *second = *start ? skip_space(start + 1) : start;
+    const size_t length = head->length < HEAD_BYTES ? head->length : HEAD_BYTES;
+
+    for (size_t i = 0; i < sizeof unreadable / sizeof *unreadable; i++) {
+        const char *found =
+            memmem(head->text, length, unreadable[i].mark, strlen(unreadable[i].mark));
+        if (found &&
+            (unreadable[i].place == AT_START ? found == head->text
+                                             : unreadable[i].place == ANYWHERE || !has_times))
+            return unreadable[i].problem;
+    }
+    return NULL;
+}
+
+/* @return whether there is memory */
+static bool extend(struct head *head, size_t size)
+{
+    char *text = realloc(head->text, size + 1);
+
+    if (!text)
+        return false;
+    head->text = text;
+    head->length += fread(text + head->length, 1, size - head->length, head->in);
+    head->is_whole = head->length < size;
+    text[head->length] = '\0';
+    return true;
+}
+
+/* Options that name columns by their numbers ask for a table of the words in each line. */
+static bool has_labelled_times(struct head *head, const struct pcs_import_options *options)
+{
+    enum pcs_console_verdict verdict;
+
+    if (options->column && !options->column[strspn(options->column, "0123456789+- ")])
+        return false;
+    do
+        verdict = pcs_console_detect(head->text, head->length, options->column);
+    while (verdict == PCS_CONSOLE_UNDECIDED && !head->is_whole &&
+           head->length < MESSAGE_BYTES_MAX && extend(head, 4 * head->length));
+    return verdict == PCS_CONSOLE_YES;
+}
+
+/* A line such as "[0] step 3" or "[1,0]<stdout>:" also starts with a bracket and a number. */
+static bool is_bare_list(const char *start)
+{
+    const char *end = start + 1 + strspn(start + 1, "0123456789.eE+-, \t\r\n");
+
+    return *start == '[' && strchr(start, ',') && (!*end || (*end == ']' && !*skip_space(end + 1)));
+}
+
+static enum pcs_import_format classify(struct head *head, const struct pcs_import_options *options,
+                                       const char **problem)
+{
+    const char *start = find_start(head->text), *second = *start ? skip_space(start + 1) : start;
 
     if (*start == '{' &&
         (strstr(start, "\"traceEvents\"") || strstr(start, "\"deviceProperties\"") ||
@@ -78,38 +149,41 @@ static enum pcs_import_format classify(const char *head, size_t length, const ch
         return PCS_FORMAT_PROFILE;
     if (*start == '[' && *second == '{')
         return strstr(start, "\"ph\"") ? PCS_FORMAT_TIMELINE : PCS_FORMAT_RECORDS;
-    if (*start == '{' && (*second == '"' || *second == '}'))
+    if ((*start == '{' && (*second == '"' || *second == '}')) || is_bare_list(start))
         return PCS_FORMAT_RECORDS;
     if (strncmp(start, "rule,", 5) == 0 && strstr(start, "\nsync,")) {
         *problem = "an earlier answer of pcollsim compare; expected measured times";
         return PCS_FORMAT_ANSWER;
     }
-    for (size_t i = 0; i < sizeof unreadable / sizeof *unreadable && !*problem; i++) {
-        const char *found = memmem(head, length, unreadable[i].mark, strlen(unreadable[i].mark));
-        if (found && (found == head || !unreadable[i].is_at_start))
-            *problem = unreadable[i].problem;
+    const bool is_dictionary = *start == '{', is_arrays = *start == '[' && *second == '[';
+    const bool has_labels = is_console_output(start);
+    *problem = find_mark(head, false);
+    if (!(*problem && find_mark(head, true)) && has_labelled_times(head, options)) {
+        *problem = NULL;
+        return PCS_FORMAT_CONSOLE;
     }
-    if (!*problem && (*start == '{' || (*start == '[' && *second == '[')))
-        *problem = *start == '{' ? "dictionaries whose keys lack double quotes" AS_TABLE
+    if (!*problem && (is_dictionary || is_arrays))
+        *problem = is_dictionary ? "dictionaries whose keys lack double quotes" AS_TABLE
                                  : "JSON arrays without column names" AS_TABLE;
-    if (!*problem && is_console_output(start))
-        *problem = "console output with labelled numbers" AS_TABLE;
-    return *problem ? PCS_FORMAT_UNREADABLE : PCS_FORMAT_DELIMITED;
+    if (*problem)
+        return PCS_FORMAT_UNREADABLE;
+    return has_labels ? PCS_FORMAT_CONSOLE : PCS_FORMAT_DELIMITED;
 }
 
-enum pcs_import_format pcs_import_find_format(FILE *in, const char **problem)
+enum pcs_import_format pcs_import_find_format(FILE *in, const struct pcs_import_options *options,
+                                              const char **problem)
 {
-    char head[HEAD_BYTES + 1];
-    const size_t length = fread(head, 1, HEAD_BYTES, in);
+    struct head head = {.in = in};
+    bool has_memory = extend(&head, HEAD_BYTES);
 
-    head[length] = '\0';
     *problem = NULL;
+    const enum pcs_import_format format =
+        has_memory ? classify(&head, options, problem) : PCS_FORMAT_UNREADABLE;
     /* A pipe cannot be rewound, but glibc takes back any number of bytes. */
-    for (size_t i = length; i-- > 0;) {
-        if (ungetc((unsigned char)head[i], in) == EOF) {
-            *problem = "out of memory";
-            return PCS_FORMAT_UNREADABLE;
-        }
-    }
-    return classify(head, length, problem);
+    for (size_t i = head.length; has_memory && i-- > 0;)
+        has_memory = ungetc((unsigned char)head.text[i], in) != EOF;
+    free(head.text);
+    if (!has_memory)
+        *problem = "out of memory";
+    return has_memory ? format : PCS_FORMAT_UNREADABLE;
 }

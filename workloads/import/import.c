@@ -1,17 +1,14 @@
 #include "workloads/import/import.h"
 
-#include <errno.h>
 #include <limits.h>
 #include <math.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/stream.h"
 #include "workloads/import/internal.h"
 
-/* Of more files than this the user is told in one line. */
-#define FILES_SHOWN 4
+#define NOTES_MAX 8
 #define WARNINGS_MAX 32
 
 int pcs_import_refuse(struct pcs_import *import, const char *file, const char *format, ...)
@@ -43,65 +40,34 @@ void pcs_import_warn(struct pcs_import *import, const char *format, ...)
         import->warnings_n++;
 }
 
+void pcs_import_note(struct pcs_import *import, const char *format, ...)
+{
+    const int known = import->notes.n;
+    struct pcs_error what;
+    va_list arguments;
+
+    if (known == NOTES_MAX)
+        return;
+    va_start(arguments, format);
+    vsnprintf(what.text, sizeof what.text, format, arguments);
+    va_end(arguments);
+    if (pcs_dictionary_add_text(&import->notes, what.text) == known)
+        fprintf(import->found, "%s%s\n", what.text,
+                known + 1 == NOTES_MAX ? "; and possibly more" : "");
+}
+
 void pcs_import_skip(struct pcs_import *import, struct pcs_import_file *file, const char *why)
 {
     import->read_n -= file->is_read;
     file->is_read = false;
-    if (import->skipped_n++ < FILES_SHOWN)
+    if (import->skipped_n++ < PCS_IMPORT_FILES_SHOWN)
         fprintf(import->found, "skipped %.*s\n", (int)strcspn(why, ",;"), why);
-}
-
-static int read_as(struct pcs_import *import, enum pcs_import_format format, const char *file,
-                   FILE *in, struct pcs_sheet *sheet)
-{
-    const bool is_profile = format == PCS_FORMAT_PROFILE;
-
-    if (!is_profile && format != PCS_FORMAT_TIMELINE) {
-        *sheet = (struct pcs_sheet){.file = file, .error = import->error, .is_log = true};
-        return format == PCS_FORMAT_RECORDS ? pcs_records_read(sheet, in)
-                                            : pcs_sheet_read(sheet, in);
-    }
-    const long before = ftell(import->found);
-    const int rc =
-        is_profile ? pcs_kineto_read(import, file, in) : pcs_horovod_read(import, file, in);
-    import->result->source = is_profile ? PCS_SOURCE_PROFILE : PCS_SOURCE_TIMELINE;
-    if (import->profiles_n++ >= FILES_SHOWN)
-        fseek(import->found, before, SEEK_SET);
-    return rc;
-}
-
-static int read_file(struct pcs_import *import, struct pcs_import_file *file,
-                     struct pcs_sheet *sheet)
-{
-    FILE *in = pcs_text_open(file->path);
-    const char *problem = NULL;
-
-    if (!in)
-        return pcs_import_refuse(import, file->path, "%s", strerror(errno));
-    const enum pcs_import_format format = pcs_import_find_format(in, &problem);
-    int rc = problem ? pcs_import_refuse(import, file->path, "%s", problem)
-                     : read_as(import, format, file->path, in, sheet);
-    /* A table with an error is never skipped, because it may be the log of a rank. */
-    bool is_foreign = problem || (sheet->file && !pcs_logs_may_hold_times(sheet));
-    if (ferror(in)) { /* whatever was made of what there is */
-        rc = pcs_import_refuse(import, file->path,
-                               "damaged or cut off, expected a whole gzip or UTF-16 file");
-        is_foreign = false;
-    }
-    fclose(in);
-    file->is_read = rc == 0;
-    import->read_n += file->is_read;
-    if (rc == 0 || !is_foreign || !(file->is_optional || format == PCS_FORMAT_ANSWER))
-        return rc;
-    pcs_sheet_fini(sheet);
-    pcs_import_skip(import, file, import->error->text);
-    return 0;
 }
 
 static int finish_profiles(struct pcs_import *import, const struct pcs_sheet *sheets)
 {
-    if (import->profiles_n > FILES_SHOWN)
-        fprintf(import->found, "and %d more files\n", import->profiles_n - FILES_SHOWN);
+    if (import->profiles_n > PCS_IMPORT_FILES_SHOWN)
+        fprintf(import->found, "and %d more files\n", import->profiles_n - PCS_IMPORT_FILES_SHOWN);
     for (int i = 0; i < import->files_n; i++) {
         if (!sheets[i].file)
             continue;
@@ -121,20 +87,18 @@ static int finish_profiles(struct pcs_import *import, const struct pcs_sheet *sh
 static int read_files(struct pcs_import *import)
 {
     struct pcs_sheet *sheets = calloc((size_t)import->files_n, sizeof *sheets);
-    int rc = 0;
 
     if (!sheets)
         return pcs_import_refuse_memory(import);
-    for (int i = 0; i < import->files_n && rc == 0; i++)
-        rc = read_file(import, &import->files[i], &sheets[i]);
+    int rc = pcs_import_read_files(import, sheets);
     if (import->read_n == 0)
         rc = -1; /* with the reason why the last file was skipped */
     if (rc == 0)
         rc = import->times_n > 0 ? finish_profiles(import, sheets)
                                  : pcs_logs_interpret(import, sheets);
-    if (import->skipped_n > FILES_SHOWN)
+    if (import->skipped_n > PCS_IMPORT_FILES_SHOWN)
         fprintf(import->found, "skipped %d more files without times\n",
-                import->skipped_n - FILES_SHOWN);
+                import->skipped_n - PCS_IMPORT_FILES_SHOWN);
     for (int i = 0; i < import->files_n; i++)
         pcs_sheet_fini(&sheets[i]);
     free(sheets);
@@ -223,8 +187,12 @@ int pcs_import(const struct pcs_import_options *options, int files_n, char *cons
                                                     : pcs_import_refuse_memory(&import);
     if (import.found)
         fclose(import.found);
-    for (int i = 0; i < import.files_n; i++)
+    for (int i = 0; i < import.files_n; i++) {
         free(import.files[i].path);
+        free(import.files[i].metric);
+        free(import.files[i].rank_path);
+    }
+    pcs_dictionary_fini(&import.notes);
     free(import.files);
     pcs_dictionary_fini(&import.ranks);
     pcs_dictionary_fini(&import.steps);

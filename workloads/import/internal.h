@@ -17,6 +17,8 @@
 /** The most times, ranks by steps, that are imported. */
 #define PCS_IMPORT_TIMES_MAX ((size_t)1 << 27)
 #define PCS_IMPORT_SECONDS_MAX 1e15
+/** Of more files than this the user is told in one line. */
+#define PCS_IMPORT_FILES_SHOWN 4
 
 /** A time of a rank in a step, from a profile or a timeline. */
 struct pcs_import_time {
@@ -33,8 +35,24 @@ struct pcs_import_step {
     double epoch, number;
 };
 
+enum pcs_import_format {
+    PCS_FORMAT_DELIMITED,
+    PCS_FORMAT_RECORDS, /**< JSON Lines, or a JSON array of objects */
+    PCS_FORMAT_LISTS,   /**< JSON with lists of times; its start looks like that of records */
+    PCS_FORMAT_CONSOLE,
+    PCS_FORMAT_PROFILE,
+    PCS_FORMAT_TIMELINE,
+    PCS_FORMAT_ANSWER, /**< compare.csv */
+    PCS_FORMAT_UNREADABLE,
+};
+
 struct pcs_import_file {
     char *path;
+    /** Of a file that holds one metric of one rank: the metric's name, and the path without that
+     * name. Otherwise both are NULL. */
+    char *metric, *rank_path;
+    enum pcs_import_format format;
+    bool is_deferred; /**< it is read only if no file of a better format has times */
     bool is_optional; /**< found in a directory: it is skipped if it holds no times */
     bool is_read;
 };
@@ -65,6 +83,7 @@ struct pcs_import {
     FILE *found; /**< lines for the user */
     struct pcs_import_file *files;
     int files_n, read_n, skipped_n, profiles_n;
+    struct pcs_dictionary notes; /**< that pcs_import_note() has printed */
 
     /* What all readers yield. Ranks and steps are numbered in the order of their appearance. */
     struct pcs_dictionary ranks, steps;
@@ -148,6 +167,10 @@ static inline int pcs_import_refuse_memory(const struct pcs_import *import)
 int pcs_import_refuse(struct pcs_import *import, const char *file, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
+/** Add a line to `found`, unless it is there already or there are many such lines. */
+void pcs_import_note(struct pcs_import *import, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
 /** Add a warning to the result, unless it is there already. */
 void pcs_import_warn(struct pcs_import *import, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
@@ -155,21 +178,24 @@ void pcs_import_warn(struct pcs_import *import, const char *format, ...)
 /* ---- readers ----------------------------------------------------------------------------------
  */
 
-enum pcs_import_format {
-    PCS_FORMAT_DELIMITED,
-    PCS_FORMAT_RECORDS, /**< JSON Lines, or a JSON array of objects */
-    PCS_FORMAT_PROFILE,
-    PCS_FORMAT_TIMELINE,
-    PCS_FORMAT_ANSWER, /**< compare.csv */
-    PCS_FORMAT_UNREADABLE,
-};
-
 /** Tell the format from the start of a file, which stays unread.
  *  @param problem  set to what the file is, if it is an answer or unreadable */
-enum pcs_import_format pcs_import_find_format(FILE *in, const char **problem);
+enum pcs_import_format pcs_import_find_format(FILE *in, const struct pcs_import_options *options,
+                                              const char **problem);
 
-/** Read JSON records as the rows of a sheet. */
-int pcs_records_read(struct pcs_sheet *sheet, FILE *in);
+/** Read all files of the import's list. @param sheets  zeroed, one for each file; logs fill theirs
+ */
+int pcs_import_read_files(struct pcs_import *import, struct pcs_sheet *sheets);
+
+struct pcs_lists;
+
+/** Read JSON records as the rows of a sheet.
+ *  @param lists  gets the file's lists of numbers, unless the records are those of single steps */
+int pcs_records_read(struct pcs_sheet *sheet, FILE *in, struct pcs_lists *lists);
+
+/** Set `metric` and `rank_path` of the files without a header whose names give a metric, and skip
+ *  those whose metric is no time. */
+int pcs_metric_files_find(struct pcs_import *import, struct pcs_sheet *sheets);
 
 /** @return whether a sheet, which may be incomplete, looks like a log with times */
 bool pcs_logs_may_hold_times(const struct pcs_sheet *sheet);

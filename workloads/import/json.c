@@ -114,8 +114,7 @@ void pcs_json_skip(struct pcs_json *json, enum pcs_json_token token)
     int depth = 0;
 
     for (;;) {
-        depth += token == PCS_JSON_OBJECT || token == PCS_JSON_ARRAY;
-        depth -= token == PCS_JSON_OBJECT_END || token == PCS_JSON_ARRAY_END;
+        depth += pcs_json_depth_change(token);
         if (depth <= 0 || token == PCS_JSON_END)
             return;
         token = pcs_json_next(json);

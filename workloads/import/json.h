@@ -40,6 +40,13 @@ void pcs_json_init(struct pcs_json *json, FILE *in);
 
 enum pcs_json_token pcs_json_next(struct pcs_json *json);
 
+/** @return 1 if the token opens an object or an array, -1 if it closes one, and otherwise 0 */
+static inline int pcs_json_depth_change(enum pcs_json_token token)
+{
+    return (token == PCS_JSON_OBJECT || token == PCS_JSON_ARRAY) -
+           (token == PCS_JSON_OBJECT_END || token == PCS_JSON_ARRAY_END);
+}
+
 /** Read over the rest of a value of which @p token was the beginning. */
 void pcs_json_skip(struct pcs_json *json, enum pcs_json_token token);
 

@@ -373,6 +373,34 @@ bool pcs_log_is_duration(enum pcs_log_role role)
     return role >= PCS_LOG_WHOLE && role <= PCS_LOG_UNKNOWN;
 }
 
+bool pcs_log_option_may_name(const char *option, const char *text)
+{
+    char wanted[PCS_LOG_NAME_SIZE], words[PCS_LOG_NAME_SIZE];
+
+    if (!option)
+        return false;
+    split(option, wanted);
+    split(text, words);
+    if (!words[1] || !wanted[1])
+        return false;
+    if (strstr(wanted, words) || strstr(words, wanted))
+        return true;
+    return strpbrk(option, "+-") && strstr(wanted, pcs_log_name_read(text).words);
+}
+
+enum pcs_log_role pcs_log_role_as_timer(const char *text)
+{
+    char timer[PCS_LOG_NAME_SIZE];
+
+    snprintf(timer, sizeof timer, "%.200s time", text);
+    return pcs_log_name_read(timer).role;
+}
+
+bool pcs_log_is_plain_time(const char *text)
+{
+    return is_only(pcs_log_name_read(text).words, TIMES " value values ");
+}
+
 bool pcs_log_name_is_inside(const struct pcs_log_name *inner, const struct pcs_log_name *outer)
 {
     char more[PCS_LOG_NAME_SIZE], fewer[PCS_LOG_NAME_SIZE];

@@ -61,6 +61,16 @@ bool pcs_log_is_duration(enum pcs_log_role role);
 /** @return whether @p text has one of the words in @p list, which is written as " a b c " */
 bool pcs_log_has_word(const char *text, const char *list);
 
+/** @param option  the value of --column, or NULL
+ *  @return whether the option has the words of @p text, or is the end of them */
+bool pcs_log_option_may_name(const char *option, const char *text);
+
+/** @return the role that a word such as "load" or "resnet" gives to a time */
+enum pcs_log_role pcs_log_role_as_timer(const char *text);
+
+/** @return whether the text says no more than that it is a time, as "times_ms" does */
+bool pcs_log_is_plain_time(const char *text);
+
 /** @return whether @p inner names a part of @p outer, as bwd_inner does of bwd */
 bool pcs_log_name_is_inside(const struct pcs_log_name *inner, const struct pcs_log_name *outer);
 

@@ -8,6 +8,8 @@
 
 #include "workloads/import/internal.h"
 #include "workloads/import/json.h"
+#include "workloads/import/lists/lists.h"
+#include "workloads/import/names.h"
 
 #define NAME_SIZE 512
 #define DEPTH_MAX 8
@@ -16,6 +18,8 @@ struct records {
     struct pcs_sheet *sheet;
     struct pcs_dictionary columns;
     struct pcs_json json;
+    struct pcs_lists *lists; /* NULL once the records have turned out to be those of steps */
+    size_t rows_to_examine;
     bool is_wrapped; /* the first object only wraps the records */
 };
 
@@ -24,6 +28,57 @@ static int read_records(struct records *r, int depth);
 static int line_of(const struct records *r)
 {
     return r->json.lines < INT_MAX ? (int)r->json.lines + 1 : INT_MAX;
+}
+
+static enum pcs_json_token next_token(struct records *r)
+{
+    const enum pcs_json_token token = pcs_json_next(&r->json);
+
+    if (r->lists)
+        pcs_lists_add_token(r->lists, token, r->json.text, line_of(r));
+    return token;
+}
+
+static void skip_value(struct records *r, enum pcs_json_token token)
+{
+    for (int depth = 0; token != PCS_JSON_END; token = next_token(r)) {
+        depth += pcs_json_depth_change(token);
+        if (depth <= 0)
+            return;
+    }
+}
+
+static bool repeats_a_value(const struct pcs_sheet *sheet, int column)
+{
+    struct pcs_dictionary seen = {0};
+    size_t row = 0;
+
+    for (; row < sheet->rows; row++) {
+        const uint32_t code = pcs_sheet_code(sheet, row, column);
+        if (pcs_dictionary_add(&seen, &code, sizeof code) != (int)row)
+            break;
+    }
+    pcs_dictionary_fini(&seen);
+    return row < sheet->rows;
+}
+
+/* If a rank has several records with a time, these are its steps, and their lists are details. */
+static void examine_records(struct records *r)
+{
+    const struct pcs_sheet *sheet = r->sheet;
+    int rank = -1;
+
+    r->lists->records_n = sheet->rows;
+    for (int i = 0; i < sheet->columns_n; i++) {
+        const enum pcs_log_role role = pcs_log_name_read(sheet->columns[i].name).role;
+        r->lists->has_timed_records |=
+            (pcs_log_is_duration(role) || role == PCS_LOG_VALUE) && sheet->columns[i].numbers > 0;
+        rank = role == PCS_LOG_RANK || (role == PCS_LOG_LOCAL_RANK && rank < 0) ? i : rank;
+    }
+    if (r->lists->has_timed_records && sheet->rows > 1 && repeats_a_value(sheet, rank)) {
+        pcs_lists_fini(r->lists);
+        r->lists = NULL;
+    }
 }
 
 static int set_value(struct records *r, const char *name)
@@ -68,20 +123,20 @@ static int read_object(struct records *r, const char *prefix, int depth)
     enum pcs_json_token token;
     int rc = 1;
 
-    while (rc > 0 && (token = pcs_json_next(&r->json)) != PCS_JSON_OBJECT_END) {
+    while (rc > 0 && (token = next_token(r)) != PCS_JSON_OBJECT_END) {
         char name[NAME_SIZE];
         if (token != PCS_JSON_KEY) {
             const int line = line_of(r);
-            return pcs_json_next(&r->json) == PCS_JSON_END
+            return next_token(r) == PCS_JSON_END
                        ? 0
                        : pcs_sheet_refuse_at(r->sheet, line, 1,
                                              "a value without a key, expected JSON such as "
                                              "{\"rank\": 0, \"step\": 0, \"time\": 0.41}");
         }
         snprintf(name, sizeof name, "%.250s%s%s", prefix, *prefix ? "/" : "", r->json.text);
-        token = pcs_json_next(&r->json);
+        token = next_token(r);
         if (r->is_wrapped && depth == 0) {
-            pcs_json_skip(&r->json, token);
+            skip_value(r, token);
         } else if (token == PCS_JSON_ARRAY && wraps_records(r, name, depth)) {
             clear(r);
             r->is_wrapped = true;
@@ -91,7 +146,7 @@ static int read_object(struct records *r, const char *prefix, int depth)
         } else {
             if (token == PCS_JSON_STRING || token == PCS_JSON_WORD)
                 rc = set_value(r, name) < 0 ? -1 : 1;
-            pcs_json_skip(&r->json, token);
+            skip_value(r, token);
         }
     }
     return rc;
@@ -100,12 +155,16 @@ static int read_object(struct records *r, const char *prefix, int depth)
 static int read_records(struct records *r, int depth)
 {
     for (;;) {
-        const enum pcs_json_token token = pcs_json_next(&r->json);
+        const enum pcs_json_token token = next_token(r);
         const int line = line_of(r);
         if (token == PCS_JSON_END || (depth > 0 && token == PCS_JSON_ARRAY_END))
             return 0;
         if (token != PCS_JSON_OBJECT)
             continue;
+        if (r->is_wrapped && depth == 0 && r->sheet->rows == 0) {
+            skip_value(r, token); /* the first object had a list of numbers, not of records */
+            continue;
+        }
         if (r->is_wrapped && depth == 0)
             return pcs_sheet_refuse_at(
                 r->sheet, line, 1,
@@ -117,17 +176,23 @@ static int read_records(struct records *r, int depth)
         }
         if (rc <= 0)
             return rc;
+        if (r->lists && r->sheet->rows == r->rows_to_examine) {
+            r->rows_to_examine *= 8;
+            examine_records(r);
+        }
     }
 }
 
-int pcs_records_read(struct pcs_sheet *sheet, FILE *in)
+int pcs_records_read(struct pcs_sheet *sheet, FILE *in, struct pcs_lists *lists)
 {
-    struct records r = {.sheet = sheet};
+    struct records r = {.sheet = sheet, .lists = lists, .rows_to_examine = 2};
 
     clear(&r);
     pcs_json_init(&r.json, in);
     const int rc = read_records(&r, 0);
     sheet->end_line = line_of(&r);
+    if (r.lists && r.lists->n > 0)
+        examine_records(&r);
     pcs_dictionary_fini(&r.columns);
     return rc;
 }

@@ -130,6 +130,7 @@ static uint32_t encode_number(struct pcs_sheet *sheet, struct pcs_sheet_column *
     if (PCS_GROW(sheet->long_numbers, sheet->long_numbers_n) < 0)
         return 0;
     sheet->long_numbers[sheet->long_numbers_n] = number->value;
+    column->negatives += number->value < 0;
     return (uint32_t)LONG_NUMBER << KIND_SHIFT | (uint32_t)sheet->long_numbers_n++;
 }
 

@@ -38,8 +38,9 @@ struct pcs_mark_evidence {
 struct pcs_sheet_column {
     char *name;
     size_t numbers, fractions, texts; /**< counts of cells; fractions are numbers too */
-    size_t with_unit;                 /**< numbers that are followed by a unit of time */
-    int unit; /**< these are all converted to 10^unit seconds, the unit of the first */
+    size_t negatives;
+    size_t with_unit; /**< numbers that are followed by a unit of time */
+    int unit;         /**< these are all converted to 10^unit seconds, the unit of the first */
     enum pcs_mark_reading readings[PCS_MARKS];
     struct pcs_mark_evidence evidence;
 

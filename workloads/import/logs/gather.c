@@ -7,6 +7,8 @@
 #include "sim/text/sheet/cell.h"
 #include "workloads/import/logs/logs.h"
 
+#define SUMMARY_WORDS " epoch end final summary total mean average avg "
+
 struct visit {
     const struct pcs_log *log;
     size_t row;
@@ -22,10 +24,34 @@ struct pass {
     struct visit repeated;           /* a time whose cell was filled already */
     struct pcs_import_step last_key; /* consecutive rows often have the same step */
     int last_step;                   /* its number plus 1, or 0 */
-    size_t summaries, validations, missing;
+    size_t summaries, validations, missing, stepless;
+    struct visit first_stepless;
 };
 
-bool pcs_log_is_summary(const struct pcs_log *log, size_t row)
+/* Rows without a step number are summaries only if the numbered rows are the majority. */
+static bool has_stepless_rows(const struct pcs_log *log)
+{
+    if (log->keys[PCS_LOG_STEP] < 0)
+        return false;
+    const struct pcs_sheet_column *steps = &log->sheet->columns[log->keys[PCS_LOG_STEP]];
+    const size_t numbered = steps->numbers - steps->negatives;
+    return numbered < log->sheet->rows && 2 * numbered > log->sheet->rows;
+}
+
+/* The step is -1, empty, or a word. A text with digits is a damaged number, which is refused. */
+static bool is_stepless(const struct pcs_log *log, size_t row)
+{
+    const double step = pcs_sheet_number(log->sheet, row, log->keys[PCS_LOG_STEP]);
+    struct pcs_cell_text room;
+
+    if (!isnan(step))
+        return step == -1;
+    const char *text = pcs_sheet_text(log->sheet, row, log->keys[PCS_LOG_STEP], &room);
+    return !pcs_cell_is_error(text) &&
+           (!strpbrk(text, "0123456789") || pcs_log_has_word(text, SUMMARY_WORDS));
+}
+
+static bool has_summary_label(const struct pcs_log *log, size_t row)
 {
     return pcs_sheet_is_summary(log->sheet, row, log->keys[PCS_LOG_RANK]) ||
            pcs_sheet_is_summary(log->sheet, row, log->keys[PCS_LOG_STEP]) ||
@@ -33,6 +59,11 @@ bool pcs_log_is_summary(const struct pcs_log *log, size_t row)
             (log->sheet->columns[0].numbers > 0 || pcs_log_is_key(log, 0) ||
              row + 1 == log->sheet->rows) &&
             pcs_sheet_is_summary(log->sheet, row, 0));
+}
+
+bool pcs_log_is_summary(const struct pcs_log *log, size_t row)
+{
+    return has_summary_label(log, row) || (has_stepless_rows(log) && is_stepless(log, row));
 }
 
 static bool is_validation(const struct pcs_log *log, size_t row)
@@ -119,19 +150,36 @@ static void find_range(const struct pcs_log *log, size_t row, int *first, int *e
     }
 }
 
+/* A rank whose rows all lack their steps must be noticed, so the rank is registered. */
+static int skip_stepless(struct pass *pass, const struct visit *visit)
+{
+    const struct pcs_log *log = visit->log;
+    bool names_rank = !log->is_wide && pcs_log_names_ranks(log);
+
+    if (pass->stepless++ == 0)
+        pass->first_stepless = *visit;
+    for (int role = PCS_LOG_RUN; role <= PCS_LOG_LOCAL_RANK; role++) {
+        const int column = log->keys[role];
+        names_rank &= column < 0 || pcs_sheet_number(log->sheet, visit->row, column) >= 0;
+    }
+    return names_rank && !pcs_log_find_source(pass->logs, log, visit->row, log->series) ? -1 : 0;
+}
+
 static int visit_log(struct pass *pass, const struct pcs_log *log)
 {
-    const bool has_texts = log->sheet->texts.n > 0;
+    const bool has_texts = log->sheet->texts.n > 0, has_stepless = has_stepless_rows(log);
 
     for (size_t row = 0; row < log->sheet->rows; row++) {
         struct visit visit = {.log = log, .row = row, .step = -1};
         int i = 0, end = 0;
-        if (has_texts && pcs_log_is_summary(log, row))
+        if (has_texts && has_summary_label(log, row))
             pass->summaries++;
         else if (is_validation(log, row))
             pass->validations++;
-        else
+        else if (!has_stepless || !is_stepless(log, row))
             find_range(log, row, &i, &end);
+        else if (skip_stepless(pass, &visit) < 0)
+            return -1;
         for (; i < end; i++) {
             visit.series = &log->series[i];
             if (visit.series->metric >= 0 && visit_cell(pass, &visit) < 0)
@@ -234,6 +282,11 @@ static void report_rows(const struct pass *pass)
     if (pass->summaries > 0)
         fprintf(out, "left out: %zu summary row%s, such as Total or mean\n", pass->summaries,
                 pass->summaries == 1 ? "" : "s");
+    if (pass->stepless > 0)
+        fprintf(out, "left out: %zu summary row%s whose step is -1, empty or a word, first %s:%d\n",
+                pass->stepless, pass->stepless == 1 ? "" : "s",
+                pass->first_stepless.log->sheet->file,
+                pcs_sheet_line(pass->first_stepless.log->sheet, pass->first_stepless.row));
     if (pass->validations > 0)
         fprintf(out, "left out: %zu row%s of validation\n", pass->validations,
                 pass->validations == 1 ? "" : "s");

@@ -130,7 +130,7 @@ static int interpret(struct pcs_logs *logs, struct pcs_sheet *sheets)
 
     if (!logs->logs || pcs_dictionary_add_text(&logs->labels, "") < 0)
         return pcs_import_refuse_memory(logs->import);
-    if (open_logs(logs, sheets) < 0)
+    if (pcs_metric_files_find(logs->import, sheets) < 0 || open_logs(logs, sheets) < 0)
         return -1;
     sheets->error = logs->import->error; /* the first file may have been skipped */
     if (pcs_sheet_resolve_marks(sheets, logs->import->files_n, options->decimal) < 0)

@@ -127,9 +127,7 @@ static struct pcs_log_name read_title(const struct pcs_log *log,
      */
     if (log->has_bare_timers && (name.role == PCS_LOG_OTHER || name.role == PCS_LOG_STEP) &&
         *title != '_') {
-        char timer[PCS_LOG_NAME_SIZE];
-        snprintf(timer, sizeof timer, "%.200s time", title);
-        const enum pcs_log_role role = pcs_log_name_read(timer).role;
+        const enum pcs_log_role role = pcs_log_role_as_timer(title);
         if (column->fractions > 0 ||
             (role != PCS_LOG_UNKNOWN && pcs_log_survey(log->sheet, series->column).distinct > 1))
             name.role = role;

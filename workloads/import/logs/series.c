@@ -225,6 +225,13 @@ static int add_columns(struct pcs_logs *logs, struct pcs_log *log)
     const char *chosen = logs->import->options->column;
     int rc = 0;
 
+    if (log->time_column >= 0 && log->file->metric) {
+        const int column = log->time_column;
+        log->time_column = -1; /* it has a name now */
+        return pcs_sheet_rename(log->sheet, column, log->file->metric) < 0
+                   ? -1
+                   : add_named(logs, log, column, log->file->metric);
+    }
     if (log->time_column >= 0)
         return add_named(logs, log, log->time_column,
                          chosen && strcmp(chosen, "seconds") != 0

@@ -21,6 +21,12 @@
 
 /* ---- paths ---- */
 
+/* The files of one rank's metrics have the same path once the metric is taken out. */
+static const char *path_of(const struct pcs_log *log)
+{
+    return log->file->rank_path ? log->file->rank_path : log->sheet->file;
+}
+
 /* The rest of a TensorBoard download's name is the metric, unless it has the rank. */
 static size_t path_length(const char *path)
 {
@@ -38,19 +44,19 @@ static bool splits_word(const char *at)
 /* Find the lengths of the start and the end that all paths share, in whole words. */
 static void find_common(const struct pcs_logs *logs, size_t *start, size_t *end)
 {
-    const char *first = logs->logs[0].sheet->file;
+    const char *first = path_of(logs->logs);
     const size_t first_length = path_length(first);
 
     *start = *end = first_length;
     for (int i = 0; i < 2 * logs->n; i++) { /* a later path can shorten them into a word */
-        const char *path = logs->logs[i % logs->n].sheet->file;
+        const char *path = path_of(&logs->logs[i % logs->n]);
         const size_t length = path_length(path);
         while (*start > 0 &&
                (*start > length || strncmp(path, first, *start) != 0 || splits_word(path + *start)))
             --*start;
     }
     for (int i = 0; i < 2 * logs->n; i++) {
-        const char *path = logs->logs[i % logs->n].sheet->file;
+        const char *path = path_of(&logs->logs[i % logs->n]);
         const size_t length = path_length(path);
         while (*end > 0 && (*start + *end >= length ||
                             strncmp(path + length - *end, first + first_length - *end, *end) != 0 ||
@@ -65,10 +71,10 @@ int pcs_logs_label_files(struct pcs_logs *logs)
 
     find_common(logs, &start, &end);
     size_t directory = start;
-    while (directory > 0 && logs->logs[0].sheet->file[directory - 1] != '/')
+    while (directory > 0 && path_of(logs->logs)[directory - 1] != '/')
         directory--;
     for (struct pcs_log *log = logs->logs; log < logs->logs + logs->n; log++) {
-        const char *path = log->sheet->file;
+        const char *path = path_of(log);
         struct pcs_log_name name = pcs_log_name_read(path + directory);
         if (logs->n == 1 && !name.about[0])
             pcs_log_rank_of_file(path, name.about);

@@ -1,0 +1,98 @@
+/*
+ * The labelled values in one line of console output, such as "[rank3]: step 10/100 | time: 412 ms".
+ *
+ *   vocabulary.c  decides what the words before a value mean
+ *   prefixes.c    reads what launchers add to a line, and labels.c finds its values
+ *   detect.c      tells console output from a table
+ *   lines.c       collects the lines with times, and console.c makes a table of them
+ */
+#ifndef PCS_WORKLOADS_IMPORT_CONSOLE_LABELS_H
+#define PCS_WORKLOADS_IMPORT_CONSOLE_LABELS_H
+
+#include <stddef.h>
+
+#include "sim/text/dictionary.h"
+#include "workloads/import/names.h"
+
+#define PCS_PHRASE_SIZE 96
+#define PCS_VALUE_SIZE 48
+
+/** The same words can mean different things: "step 3" is a key, and "step 3 ms" is a time. */
+enum pcs_value_kind { PCS_VALUE_WHOLE, PCS_VALUE_FRACTION, PCS_VALUE_TIME, PCS_VALUE_TEXT };
+
+/** The name of a column. */
+struct pcs_label {
+    const char *name;
+    enum pcs_log_role role;
+    bool is_key;    /**< it says whose times these are, or of which step */
+    bool is_time;   /**< a duration, or named by --column */
+    bool is_chosen; /**< by --column */
+    bool has_unit;
+};
+
+/** The words before a value. */
+struct pcs_phrase {
+    int number; /**< distinct for each spelling and kind of value */
+    int label;
+    bool is_validation; /**< as in "eval step" */
+};
+
+/** Set `column`, and zero the rest. */
+struct pcs_vocabulary {
+    const char *column; /**< the value of --column, or NULL */
+    struct pcs_dictionary spellings, names;
+    struct pcs_phrase *phrases; /**< one for each spelling */
+    struct pcs_label *labels;   /**< one for each name */
+};
+
+/** @param words  separated by single blanks, and shorter than PCS_PHRASE_SIZE
+ *  @return whether there is memory */
+bool pcs_vocabulary_find(struct pcs_vocabulary *vocabulary, const char *words,
+                         enum pcs_value_kind kind, struct pcs_phrase *phrase);
+void pcs_vocabulary_fini(struct pcs_vocabulary *vocabulary);
+
+/** @param list  of words that each have a blank on both sides
+ *  @return whether the list has the word, ignoring case */
+bool pcs_is_listed_word(const char *word, size_t length, const char *list);
+
+#define PCS_VALIDATION_WORDS " val valid validate validation validating eval evaluation test "
+/** These may be written without a blank before their number, as in rank3 and worker-3. */
+#define PCS_NUMBERED_WORDS                                                                         \
+    " rank r local_rank global_rank worker proc process gpu node step iter epoch "
+
+/** Positions in a line; NULL where it has no such prefix. */
+struct pcs_console_prefix {
+    const char *task;       /**< the number that srun, Open MPI or MPICH prints */
+    const char *local_rank; /**< the number that torchrun prints */
+    const char *host;       /**< the name that pdsh prints, if its length is not 0 */
+    size_t host_length;
+    const char *end; /**< where the script's own text starts */
+};
+
+struct pcs_console_prefix pcs_console_find_prefix(const char *text);
+
+struct pcs_labelled_value {
+    struct pcs_phrase phrase;
+    char text[PCS_VALUE_SIZE]; /**< with its unit, if that is one of time */
+    int offset;                /**< in the line, from 1 */
+};
+
+/** Starts zeroed, and can be reused for many lines. In the end, free() `values`. */
+struct pcs_labelled_line {
+    struct pcs_labelled_value *values;
+    int n, room;
+    bool has_sign;      /**< a label ends with = or : */
+    bool is_validation; /**< the line is marked as in "[eval] step 3" */
+    bool ends_in_value; /**< the last value may have been cut off with the line */
+    int reversed;       /**< the offset of a time that comes before its label, or 0 */
+};
+
+/** Remove colour codes and other control characters, in place. */
+void pcs_console_clean(char *text);
+
+/** @param text  a clean line, without its end
+ *  @return whether there is memory */
+bool pcs_labelled_line_read(struct pcs_labelled_line *line, struct pcs_vocabulary *vocabulary,
+                            const char *text);
+
+#endif

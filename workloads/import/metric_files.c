@@ -1,0 +1,226 @@
+/*
+ * Finds logs that consist of a file without a header for each rank and metric, such as
+ * r0-comptime.log, comm_rank0.txt or forward/0.txt.
+ *
+ * A path is cut into words and numbers. The numbers, with the words that belong to them, name the
+ * rank, and the other words name the metric. The names are used only if a rank has files of
+ * different kinds of metric, because a file name alone says little about what was timed.
+ */
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/text/array.h"
+#include "workloads/import/internal.h"
+#include "workloads/import/names.h"
+
+#define EXTENSIONS " csv tsv tab psv txt dat log out gz "
+
+struct word {
+    size_t uses;  /* the files whose paths have it */
+    int last_use; /* the last of these, counted from 1 */
+    enum pcs_log_role role;
+    bool is_time; /* it is a unit, or a word such as "time" */
+    bool is_extension;
+};
+
+struct search {
+    struct pcs_import *import;
+    const struct pcs_sheet *sheets;
+    size_t files_n, directory; /* the length of the directory that has all candidates */
+    struct pcs_dictionary spellings;
+    struct word *words;
+};
+
+static bool is_candidate(const struct pcs_sheet *sheet)
+{
+    return sheet->file && (!sheet->has_header || sheet->header_is_comment) &&
+           pcs_logs_may_hold_times(sheet);
+}
+
+/* The digit of h2d or p2p is no number. */
+static size_t word_length(const char *text)
+{
+    size_t n = 0;
+
+    while (isalpha((unsigned char)text[n]) &&
+           !(n > 0 && isupper((unsigned char)text[n]) && islower((unsigned char)text[n - 1])))
+        n++;
+    return n == 1 && text[1] == '2' && strchr("hdp", *text) && text[2] && strchr("hdp", text[2]) &&
+                   !isalnum((unsigned char)text[3])
+               ? 3
+               : n;
+}
+
+/* @return NULL when there is no memory */
+static struct word *find_word(struct search *s, const char *text, size_t length)
+{
+    const int known = s->spellings.n;
+
+    if (PCS_GROW(s->words, known) < 0)
+        return NULL;
+    const int i = pcs_dictionary_add(&s->spellings, text, length);
+    if (i == known) {
+        const char *word = pcs_dictionary_key(&s->spellings, i);
+        s->words[i] = (struct word){.role = pcs_log_role_as_timer(word),
+                                    .is_time = pcs_log_is_plain_time(word),
+                                    .is_extension = pcs_log_has_word(word, EXTENSIONS)};
+    }
+    return i < 0 ? NULL : &s->words[i];
+}
+
+static bool count_words(struct search *s, int file)
+{
+    for (const char *c = s->sheets[file].file + s->directory; *c;) {
+        const size_t length = word_length(c);
+        struct word *word = length > 0 ? find_word(s, c, length) : NULL;
+        if (length > 0 && !word)
+            return false;
+        if (word && word->last_use != file + 1) {
+            word->uses++;
+            word->last_use = file + 1;
+        }
+        c += length > 0 ? length : 1;
+    }
+    return true;
+}
+
+/* A word in all paths, such as the name of the job, belongs to the metric only if it is a timer. */
+static bool names_metric(const struct search *s, const struct word *word, const char *end)
+{
+    const bool is_timer = word->role >= PCS_LOG_WHOLE && word->role <= PCS_LOG_COMMUNICATION;
+
+    if (word->is_time)
+        return true;
+    if (word->uses == s->files_n)
+        return is_timer && word->role != PCS_LOG_PART && word->role != PCS_LOG_WHOLE;
+    return word->role != PCS_LOG_UNKNOWN || !isdigit((unsigned char)*end);
+}
+
+/* @return whether there is memory */
+static bool split_path(struct search *s, struct pcs_import_file *file)
+{
+    char metric[PCS_LOG_NAME_SIZE] = "", *rank = file->rank_path = strdup(file->path);
+
+    if (!rank)
+        return false;
+    rank += s->directory;
+    for (const char *c = file->path + s->directory; *c;) {
+        const size_t length = word_length(c), used = strlen(metric);
+        const struct word *word = length > 0 ? find_word(s, c, length) : NULL;
+        const bool is_extension = word && word->is_extension && c > file->path && c[-1] == '.';
+        if (word && !is_extension && names_metric(s, word, c + length)) {
+            snprintf(metric + used, sizeof metric - 8 - used, "%s%.*s", used > 0 ? "_" : "",
+                     (int)length, c);
+        } else if (word && !is_extension) {
+            rank = (char *)memcpy(rank, c, length) + length;
+        } else if (isdigit((unsigned char)*c) ||
+                   (!word && rank > file->rank_path && isalnum((unsigned char)rank[-1]))) {
+            *rank++ = isdigit((unsigned char)*c) || *c == '/' ? *c : '-';
+        }
+        c += length > 0 ? length : 1;
+    }
+    while (rank > file->rank_path + s->directory && !isalnum((unsigned char)rank[-1]))
+        rank--;
+    *rank = '\0';
+    const enum pcs_log_role role = pcs_log_name_read(metric).role;
+    const enum pcs_log_role as_timer = pcs_log_role_as_timer(metric);
+    if ((role == PCS_LOG_OTHER || role == PCS_LOG_STEP) && as_timer != PCS_LOG_UNKNOWN &&
+        (role == PCS_LOG_OTHER || s->sheets[file - s->import->files].columns[0].fractions > 0 ||
+         s->sheets[file - s->import->files].columns_n > 1))
+        strcat(metric, *metric ? "_time" : "time");
+    return (file->metric = strdup(metric)) != NULL;
+}
+
+/* @return 1 if a rank has files of two kinds, of which one is a known time; 0; -1 without memory */
+static int have_several_metrics(const struct search *s)
+{
+    struct pcs_dictionary ranks = {0};
+    enum pcs_log_role *roles = calloc(s->files_n, sizeof *roles);
+    int found = roles ? 0 : -1;
+
+    for (int i = 0; i < s->import->files_n && found == 0; i++) {
+        const struct pcs_import_file *file = &s->import->files[i];
+        if (!file->metric)
+            continue;
+        const int known = ranks.n, rank = pcs_dictionary_add_text(&ranks, file->rank_path);
+        const enum pcs_log_role role = pcs_log_name_read(file->metric).role;
+        if (rank < 0)
+            found = -1;
+        else if (rank == known)
+            roles[rank] = role;
+        else if (role != roles[rank])
+            found = (pcs_log_is_duration(role) && role != PCS_LOG_UNKNOWN) ||
+                    (pcs_log_is_duration(roles[rank]) && roles[rank] != PCS_LOG_UNKNOWN);
+    }
+    pcs_dictionary_fini(&ranks);
+    free(roles);
+    return found;
+}
+
+static void find_candidates(struct search *s)
+{
+    const char *first = NULL;
+
+    for (int i = 0; i < s->import->files_n; i++) {
+        if (!is_candidate(&s->sheets[i]))
+            continue;
+        const char *path = s->sheets[i].file;
+        if (s->files_n++ == 0) {
+            first = path;
+            s->directory = strlen(path);
+        }
+        while (s->directory > 0 &&
+               (first[s->directory - 1] != '/' || strncmp(path, first, s->directory) != 0))
+            s->directory--;
+    }
+}
+
+/* @return as have_several_metrics() */
+static int name_files(struct search *s)
+{
+    for (int i = 0; i < s->import->files_n; i++) {
+        if (is_candidate(&s->sheets[i]) && !count_words(s, i))
+            return -1;
+    }
+    for (int i = 0; i < s->import->files_n; i++) {
+        if (is_candidate(&s->sheets[i]) && !split_path(s, &s->import->files[i]))
+            return -1;
+    }
+    return have_several_metrics(s);
+}
+
+static void skip_if_no_time(struct pcs_import *import, struct pcs_import_file *file,
+                            struct pcs_sheet *sheet)
+{
+    if (pcs_log_is_duration(pcs_log_name_read(file->metric).role) ||
+        pcs_log_option_may_name(import->options->column, file->metric))
+        return;
+    pcs_import_refuse(import, file->path, "its name is not that of a time in a step");
+    pcs_import_skip(import, file, import->error->text);
+    pcs_sheet_fini(sheet);
+}
+
+int pcs_metric_files_find(struct pcs_import *import, struct pcs_sheet *sheets)
+{
+    const struct pcs_import_options *options = import->options;
+    struct search s = {.import = import, .sheets = sheets};
+
+    if (options->rank_column && pcs_log_has_word(options->rank_column, " file "))
+        return 0;
+    find_candidates(&s);
+    const int found = s.files_n > 1 ? name_files(&s) : 0;
+    pcs_dictionary_fini(&s.spellings);
+    free(s.words);
+    for (int i = 0; i < import->files_n; i++) {
+        struct pcs_import_file *file = &import->files[i];
+        if (found > 0 && file->metric) {
+            skip_if_no_time(import, file, &sheets[i]);
+        } else {
+            free(file->metric);
+            free(file->rank_path);
+            file->metric = file->rank_path = NULL;
+        }
+    }
+    return found < 0 ? pcs_import_refuse_memory(import) : 0;
+}

@@ -13,6 +13,7 @@
 
 #define NAME_SIZE 512
 #define DEPTH_MAX 8
+#define RANK_ROLES (PCS_LOG_LOCAL_RANK - PCS_LOG_RUN + 1)
 
 struct records {
     struct pcs_sheet *sheet;
@@ -48,34 +49,45 @@ static void skip_value(struct records *r, enum pcs_json_token token)
     }
 }
 
-static bool repeats_a_value(const struct pcs_sheet *sheet, int column)
+/* @param columns  that together name the rank; -1 where there is none */
+static bool repeats_a_rank(const struct pcs_sheet *sheet, const int columns[RANK_ROLES])
 {
     struct pcs_dictionary seen = {0};
     size_t row = 0;
 
     for (; row < sheet->rows; row++) {
-        const uint32_t code = pcs_sheet_code(sheet, row, column);
-        if (pcs_dictionary_add(&seen, &code, sizeof code) != (int)row)
+        uint32_t codes[RANK_ROLES];
+        for (int i = 0; i < RANK_ROLES; i++)
+            codes[i] = pcs_sheet_code(sheet, row, columns[i]);
+        if (pcs_dictionary_add(&seen, codes, sizeof codes) != (int)row)
             break;
     }
     pcs_dictionary_fini(&seen);
     return row < sheet->rows;
 }
 
-/* If a rank has several records with a time, these are its steps, and their lists are details. */
+/* If a rank has several records with a time or a step, these are its steps, and their lists are
+ * details. */
 static void examine_records(struct records *r)
 {
     const struct pcs_sheet *sheet = r->sheet;
-    int rank = -1;
+    int ranks[RANK_ROLES];
 
-    r->lists->records_n = sheet->rows;
+    memset(ranks, -1, sizeof ranks);
     for (int i = 0; i < sheet->columns_n; i++) {
-        const enum pcs_log_role role = pcs_log_name_read(sheet->columns[i].name).role;
+        const struct pcs_sheet_column *column = &sheet->columns[i];
+        const enum pcs_log_role role = pcs_log_name_read(column->name).role;
         r->lists->has_timed_records |=
-            (pcs_log_is_duration(role) || role == PCS_LOG_VALUE) && sheet->columns[i].numbers > 0;
-        rank = role == PCS_LOG_RANK || (role == PCS_LOG_LOCAL_RANK && rank < 0) ? i : rank;
+            (pcs_log_is_duration(role) || role == PCS_LOG_VALUE) && column->numbers > 0;
+        r->lists->has_other_columns |=
+            sheet->rows > 1 && (role == PCS_LOG_OTHER || role >= PCS_LOG_KEYS);
+        r->lists->has_step |=
+            role == PCS_LOG_STEP && !pcs_log_has_word(column->name, " steps batch ");
+        if (role >= PCS_LOG_RUN && role <= PCS_LOG_LOCAL_RANK)
+            ranks[role - PCS_LOG_RUN] = i;
     }
-    if (r->lists->has_timed_records && sheet->rows > 1 && repeats_a_value(sheet, rank)) {
+    if ((r->lists->has_timed_records || r->lists->has_step) && sheet->rows > 1 &&
+        repeats_a_rank(sheet, ranks)) {
         pcs_lists_fini(r->lists);
         r->lists = NULL;
     }

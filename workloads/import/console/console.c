@@ -25,6 +25,7 @@ struct table {
     int *counts;  /* of each shape */
     int *columns; /* of each label: its column plus 1, or 0 */
     int *rows;    /* of each label: the last row that has it, counted from 1 */
+    bool has_steps, repeats_steps, uses_epochs;
     struct pcs_dictionary keys;
     int *ends; /* for each of the keys, the last record that has them */
 };
@@ -72,7 +73,7 @@ static int choose_records(struct table *t)
         with_step += records[i].has_step;
         t->counts[records[i].shape]++;
     }
-    const bool needs_step = with_step > (n - 1) / KEY_SHARE;
+    const bool needs_step = t->has_steps = with_step > (n - 1) / KEY_SHARE;
     for (int i = 0; i < n; i++) {
         if (records[i].has_step != needs_step)
             continue;
@@ -102,9 +103,10 @@ static int choose_records(struct table *t)
 static int find_keys(struct table *t, int record)
 {
     const struct pcs_console_cell *cells = cells_of(t, record);
-    char keys[PCS_CONSOLE_LABELS_MAX * (sizeof cells->label + PCS_VALUE_SIZE)];
-    size_t length = 0;
+    char keys[PCS_CONSOLE_LABELS_MAX * (sizeof cells->label + PCS_VALUE_SIZE) + sizeof(int)];
+    size_t length = t->uses_epochs ? sizeof(int) : 0;
 
+    memcpy(keys, &t->lines.records[record].epoch, sizeof(int));
     for (int i = 0; i < t->lines.records[record].n; i++) {
         if (!label_of(t, &cells[i])->is_key)
             continue;
@@ -138,6 +140,8 @@ static int join_records(struct table *t)
 {
     struct pcs_console_record *records = t->lines.records;
 
+    pcs_dictionary_fini(&t->keys);
+    memset(t->rows, 0, (size_t)t->lines.vocabulary.names.n * sizeof *t->rows);
     for (int i = 0; i < t->lines.records_n; i++) {
         if (records[i].row == LEFT_OUT)
             continue;
@@ -150,9 +154,35 @@ static int join_records(struct table *t)
             records[i].row = records[t->ends[keys]].row;
             records[t->ends[keys]].next = i;
         }
+        t->repeats_steps |= t->has_steps && keys < known && records[i].row == i;
         t->ends[keys] = i;
     }
     return 0;
+}
+
+/* Steps may start anew in each epoch, although only a line before them names the epoch. */
+static bool needs_announced_epochs(const struct table *t)
+{
+    const int last = t->lines.records_n - 1;
+
+    for (int record = 0; record <= last; record++) {
+        for (int i = 0; t->lines.records[record].row != LEFT_OUT && i < t->lines.records[record].n;
+             i++) {
+            if (label_of(t, &cells_of(t, record)[i])->role == PCS_LOG_EPOCH)
+                return false;
+        }
+    }
+    return t->lines.records[last].epoch > t->lines.records[0].epoch;
+}
+
+static int set_epoch(struct table *t, int epoch)
+{
+    char text[16];
+
+    snprintf(text, sizeof text, "%d", epoch);
+    if (t->sheet->columns_n == 0 && pcs_sheet_add_column(t->sheet, "epoch") < 0)
+        return -1;
+    return pcs_sheet_set(t->sheet, 0, text, 1);
 }
 
 /* Half of the columns are reserved for keys and times. */
@@ -186,7 +216,8 @@ static int add_rows(struct table *t)
             continue;
         if (t->sheet->rows == 0)
             t->sheet->header_line = records[row].line;
-        if (pcs_sheet_add_row(t->sheet, records[row].line) < 0)
+        if (pcs_sheet_add_row(t->sheet, records[row].line) < 0 ||
+            (t->uses_epochs && set_epoch(t, records[row].epoch) < 0))
             return -1;
         for (int record = row; record >= 0; record = records[record].next) {
             for (int i = 0; i < records[record].n; i++) {
@@ -211,7 +242,16 @@ static int make_table(struct table *t)
     t->rows = calloc((size_t)t->lines.vocabulary.names.n, sizeof *t->rows);
     if (!t->counts || !t->columns || !t->rows)
         return refuse_memory(t);
-    return choose_records(t) < 0 || join_records(t) < 0 ? -1 : add_rows(t);
+    if (choose_records(t) < 0 || join_records(t) < 0)
+        return -1;
+    t->uses_epochs = t->repeats_steps && needs_announced_epochs(t);
+    if ((t->uses_epochs && join_records(t) < 0) || add_rows(t) < 0)
+        return -1;
+    /* A number that starts each line and never repeats is not that of a task. */
+    if (!t->has_steps && t->keys.n >= PATTERN_MIN && (size_t)t->keys.n == t->sheet->rows &&
+        strcmp(t->sheet->columns[0].name, PCS_TASK_LABEL) == 0)
+        return pcs_sheet_rename(t->sheet, 0, "step");
+    return 0;
 }
 
 int pcs_console_read(struct pcs_sheet *sheet, FILE *in, const char *column)

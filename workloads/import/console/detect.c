@@ -62,10 +62,13 @@ static void count_line(struct census *census, const char *text)
     bool has_time = false, has_step = false, has_key = false;
 
     census->lines++;
-    if (count_numbers(text, ",;\t|") == 2 || !strpbrk(text, " \t=")) {
-        census->rows += count_numbers(text, ",;\t|:~^") > 0;
-        if (count_numbers(text, ",;\t|:~^") == 2 || !strpbrk(text, ",;|") || !strchr(text, ':'))
-            return;
+    if (count_numbers(text, ",;\t|") == 2) {
+        census->rows++;
+        return;
+    }
+    if (!strpbrk(text, " \t=") && !(strchr(text, ':') && strpbrk(text, ",;|"))) {
+        census->rows += count_numbers(text, ",;|:~^") > 0;
+        return;
     }
     if (!pcs_labelled_line_read(&census->line, &census->vocabulary, text))
         return;

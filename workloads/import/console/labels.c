@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "sim/text/array.h"
-#include "sim/text/sheet/cell.h"
 
 #define DIGITS "0123456789"
 #define LEVELS " debug info warn warning error critical "
@@ -21,67 +20,9 @@ struct scan {
     const char *start, *first_word, *next;
     char words[PCS_PHRASE_SIZE];
     size_t length;
-    char unit[8]; /* of a heading such as "times (ms):" */
+    char unit[PCS_UNIT_SIZE]; /* of a heading such as "times (ms):" */
     bool is_out_of_memory;
 };
-
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
-/* Of UTF-8, only the two spellings of the prefix micro count as letters. */
-static bool is_letter(char c)
-{
-    return ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || c == '_' || c == '\xc2' || c == '\xb5' ||
-           c == '\xce' || c == '\xbc';
-}
-
-static const char *skip_blanks(const char *text)
-{
-    while (*text == ' ' || *text == '\t')
-        text++;
-    return text;
-}
-
-static bool starts_number(const char *text)
-{
-    text += *text == '-' || *text == '+';
-    return is_digit(text[*text == '.']);
-}
-
-static const char *end_of_word(const char *text)
-{
-    while (is_letter(*text) || is_digit(*text) ||
-           ((*text == '-' || *text == '.' || *text == '/') &&
-            (is_letter(text[1]) || is_digit(text[1]))))
-        text++;
-    return text;
-}
-
-/* Dates and times of day are taken whole, so that no part of them passes for a number. */
-static const char *end_of_number(const char *text)
-{
-    for (text++; is_digit(*text) || *text == '.' || *text == ',' || *text == ':' || *text == '-' ||
-                 *text == '+' || *text == 'e' || *text == 'E';
-         text++) {
-        if (!is_digit(*text) &&
-            !((*text | 0x20) == 'e' ? starts_number(text + 1) : is_digit(text[1])))
-            break;
-    }
-    return text;
-}
-
-static bool is_time_unit(const char *word, size_t length)
-{
-    char text[16] = "";
-    int exponent;
-
-    if (length == 0 || length >= sizeof text)
-        return false;
-    memcpy(text, word, length);
-    return pcs_cell_read_unit(text, &exponent);
-}
 
 /* ---- labels ---- */
 
@@ -130,8 +71,6 @@ static void add_word(struct scan *s, const char *word, size_t length)
 static void drop_words(struct scan *s)
 {
     s->line->is_validation |= pcs_is_listed_word(s->words, s->length, PCS_VALIDATION_WORDS);
-    if (s->length > 0 && s->words[s->length - 1] == ')')
-        sscanf(strrchr(s->words, '('), "(%7[^)]", s->unit);
     clear_words(s);
 }
 
@@ -166,101 +105,136 @@ static size_t cut_joined_line(const struct scan *s, const char *word, size_t len
 {
     size_t first = 0;
 
-    while (first < PCS_PHRASE_SIZE && is_letter(s->first_word[first]))
+    while (first < PCS_PHRASE_SIZE && pcs_is_letter(s->first_word[first]))
         first++;
     return first > 1 && first <= length && memcmp(word + length - first, s->first_word, first) == 0
                ? length - first
                : length;
 }
 
-/* Pass the unit after a number. @return the end of the number with a unit that must be kept */
-static const char *read_unit(struct scan *s, const char *end, bool is_key, bool *is_time)
+/* Pass the unit after a number, and keep it if it is one of time.
+ * @return the end of the number, with a unit of any other kind */
+static const char *read_unit(struct scan *s, const char *end, bool is_whole, bool is_key,
+                             char unit[PCS_UNIT_SIZE])
 {
-    const char *word = end + (*end == ' '), *stop = word;
+    const char *word = pcs_skip_blanks(end), *stop = word;
 
+    s->next = is_key ? NULL : pcs_read_bracketed_unit(word, unit);
+    if (s->next)
+        return end;
     s->next = end;
-    while (is_letter(*stop))
+    while (pcs_is_letter(*stop))
         stop++;
     const size_t length = cut_joined_line(s, word, (size_t)(stop - word));
-    const char *after = word + length < stop ? word + length : end_of_word(word);
-    const char *follower = skip_blanks(after);
+    const char *after = word + length < stop ? word + length : pcs_end_of_word(word);
+    const char *follower = pcs_skip_blanks(after);
+    const bool is_time = (after == word + length || *stop == '/') && pcs_is_time_unit(word, length);
     const bool is_rate = after - word > 2 && after[-2] == '/' && after[-1] == 's';
-    const bool is_label =
-        *follower == '=' || *follower == ':' ||
-        ((is_key || *stop == '/' || !is_time_unit(word, length)) && starts_number(follower));
-    if (length == 0 || (word > end && is_label))
+    const bool is_label = *follower == '=' || *follower == ':' ||
+                          ((is_key || *stop == '/' || !is_time) && pcs_starts_number(follower));
+    const bool is_minutes = !is_key && strncmp(word, "min ", 4) == 0 && is_whole;
+    if (length == 0 || (word > end && is_label && !is_minutes))
         return end;
-    *is_time = is_time_unit(word, length) && (after == word + length || *stop == '/');
-    if (word > end && !*is_time && !is_rate &&
+    if (word > end && !is_time && !is_rate &&
         !pcs_is_listed_word(word, (size_t)(after - word), OTHER_UNITS))
         return end;
     s->next = after;
-    return *is_time ? word + length : after;
-}
-
-/* @return the end of a whole number such as 12 or 1,200 */
-static const char *end_of_count(const char *text)
-{
-    text += *text == '-';
-    text += strspn(text, DIGITS);
-    while (*text == ',' && strspn(text + 1, DIGITS) == 3)
-        text += 4;
-    return text;
+    if (is_time)
+        snprintf(unit, PCS_UNIT_SIZE, "%.*s", (int)length, word);
+    return is_time ? end : after;
 }
 
 /* Of "10/100", only the first number counts. */
 static void add_count(struct scan *s, struct pcs_phrase phrase, const char *text, const char *end)
 {
     struct pcs_labelled_value *value = add_value(s, phrase, text, end);
-    const char *slash = skip_blanks(end);
+    const char *slash = pcs_skip_blanks(end);
 
     for (char *comma; value && (comma = strchr(value->text, ',')) != NULL;)
         memmove(comma, comma + 1, strlen(comma));
-    s->next = *slash == '/' && is_digit(*skip_blanks(slash + 1))
-                  ? end_of_count(skip_blanks(slash + 1))
+    s->next = *slash == '/' && pcs_is_digit(*pcs_skip_blanks(slash + 1))
+                  ? pcs_end_of_count(pcs_skip_blanks(slash + 1))
                   : end;
 }
 
 /* As in "300 ms compute, 4 ms data". */
 static bool is_before_label(struct scan *s)
 {
-    const char *word = skip_blanks(s->next), *end = end_of_word(word);
+    const char *word = pcs_skip_blanks(s->next), *end = pcs_end_of_word(word);
     char text[PCS_PHRASE_SIZE];
 
     snprintf(text, sizeof text, "%.*s", (int)(end - word), word);
-    return is_letter(*word) && *end != '=' && *end != ':' &&
+    return pcs_is_letter(*word) && *end != '=' && *end != ':' &&
            label_of(s, look_up(s, text, PCS_VALUE_WHOLE)).is_time;
+}
+
+/* In "time for step 3: 0.41", the first words label the second number.
+ * @return whether the words and the number at `next` are of this kind */
+static bool read_inner_key(struct scan *s, const char *count)
+{
+    const char *sign = pcs_skip_blanks(count);
+    char *last = strrchr(s->words, ' '), label[PCS_PHRASE_SIZE];
+
+    if (!last || (*sign != ':' && *sign != '=') || !pcs_starts_number(pcs_skip_blanks(sign + 1)))
+        return false;
+    const struct pcs_phrase key = look_up(s, last + 1, PCS_VALUE_WHOLE);
+    snprintf(label, sizeof label, "%.*s", (int)(last - s->words), s->words);
+    last = strrchr(label, ' ');
+    if (last && pcs_is_listed_word(last + 1, strlen(last + 1), " for of on at in "))
+        *last = '\0';
+    if (!label_of(s, key).is_key || !label_of(s, look_up(s, label, PCS_VALUE_FRACTION)).is_time)
+        return false;
+    add_count(s, key, s->next, count);
+    add_word(s, label, strlen(label));
+    s->next = sign + 1;
+    return true;
+}
+
+/* A number without a label counts only with a unit of time. It does not if it follows a time, like
+ * the average in "time 0.41 s (0.43 s)", or if it is the clock in "[12.5s] step 3". */
+static bool is_bare_time(struct scan *s, const char *text)
+{
+    const char *before = text;
+
+    while (before > s->start && before[-1] == ' ')
+        before--;
+    if (s->line->reversed == 0 && is_before_label(s))
+        s->line->reversed = (int)(text - s->start) + 1;
+    return !last_label(s).is_time && before != s->first_word + (*s->first_word == '[');
 }
 
 static void read_number(struct scan *s)
 {
-    const char *text = s->next, *count = end_of_count(text), *number = end_of_number(text);
-    const bool is_whole = count > text && !(*count == '.' && is_digit(count[1])) &&
+    const char *text = s->next, *count = pcs_end_of_count(text), *number = pcs_end_of_number(text);
+    const bool is_whole = count > text && !(*count == '.' && pcs_is_digit(count[1])) &&
                           !((*count == ',' || *count == 'e') && number > count);
+    char unit[PCS_UNIT_SIZE] = "";
 
+    if (is_whole && read_inner_key(s, count))
+        return;
     if (s->length == 0 && is_whole && *count == '/' && last_label(s).role == PCS_LOG_EPOCH)
         add_word(s, "step", 4); /* "Epoch: [3][10/100]" */
     const struct pcs_phrase as_whole = is_whole && s->length > 0
                                            ? look_up(s, s->words, PCS_VALUE_WHOLE)
                                            : (struct pcs_phrase){.label = -1};
     const bool is_key = label_of(s, as_whole).is_key;
-    bool is_time = false;
-    const char *end = read_unit(s, is_key ? count : number, is_key, &is_time);
-    if (is_key && end == count) {
+    const char *end = read_unit(s, is_key ? count : number, is_whole, is_key, unit);
+    if (is_key && end == count && !*unit) {
         add_count(s, as_whole, text, end);
         return;
     }
-    if (s->length == 0 && is_time && s->line->reversed == 0 && is_before_label(s))
-        s->line->reversed = (int)(text - s->start) + 1;
-    if (s->length == 0 && (!is_time || last_label(s).is_time))
-        return; /* such as the average in "time 0.41 (0.43)" */
-    const struct pcs_phrase phrase = is_time    ? look_up(s, s->words, PCS_VALUE_TIME)
+    if (s->length == 0 && !(*unit && is_bare_time(s, text)))
+        return;
+    const struct pcs_phrase phrase = *unit      ? look_up(s, s->words, PCS_VALUE_TIME)
                                      : is_whole ? as_whole
                                                 : look_up(s, s->words, PCS_VALUE_FRACTION);
     struct pcs_labelled_value *value = add_value(s, phrase, text, end);
-    if (value && *s->unit && end == number && label_of(s, phrase).is_time &&
-        !label_of(s, phrase).has_unit)
-        strncat(value->text, s->unit, sizeof value->text - strlen(value->text) - 1);
+    const bool takes_heading =
+        !*unit && end == number && label_of(s, phrase).is_time && !label_of(s, phrase).has_unit;
+    s->line->ends_in_value = !*s->next;
+    if (value)
+        strncat(value->text, takes_heading ? s->unit : unit,
+                sizeof value->text - strlen(value->text) - 1);
 }
 
 /* Texts are values only of keys, as in "host: dgx1", or after an equals sign. */
@@ -269,11 +243,12 @@ static bool read_text(struct scan *s, const char *text, char sign)
     const struct pcs_phrase phrase = look_up(s, s->words, PCS_VALUE_TEXT);
     const struct pcs_label label = label_of(s, phrase);
     const bool is_key = label.is_key && label.role != PCS_LOG_STEP && label.role != PCS_LOG_EPOCH;
-    const char *end = end_of_word(text);
+    const char *end = pcs_end_of_word(text);
 
-    if (*end == ':' && is_digit(end[1])) /* cuda:0 */
+    if (*end == ':' && pcs_is_digit(end[1])) /* cuda:0 */
         end += 1 + strspn(end + 1, DIGITS);
-    if (sign != '=' && (!is_key || *end == ':' || *end == '=' || starts_number(skip_blanks(end))))
+    if (sign != '=' &&
+        (!is_key || *end == ':' || *end == '=' || pcs_starts_number(pcs_skip_blanks(end))))
         return false;
     if (is_key)
         add_value(s, phrase, text, end);
@@ -285,43 +260,44 @@ static bool read_text(struct scan *s, const char *text, char sign)
 /* The place in the source code that a logger prints: "train.py:88" or "main:train_step:88 - ". */
 static bool is_source_line(const struct scan *s, const char *word, const char *end)
 {
-    if (*end != ':' || !is_digit(end[1]))
+    if (*end != ':' || !pcs_is_digit(end[1]))
         return false;
     return (end - word > 3 && memcmp(end - 3, ".py", 3) == 0) ||
-           (word > s->start && word[-1] == ':' && strncmp(end_of_count(end + 1), " - ", 3) == 0);
+           (word > s->start && word[-1] == ':' &&
+            strncmp(pcs_end_of_count(end + 1), " - ", 3) == 0);
 }
 
 /* Read what follows a word: a unit in brackets, a sign, and the punctuation before a value. */
 static void read_after_word(struct scan *s)
 {
-    const char *next = skip_blanks(s->next + (*s->next == '"' || *s->next == '\''));
+    const char *next = pcs_skip_blanks(s->next + (*s->next == '"' || *s->next == '\''));
+    char unit[PCS_UNIT_SIZE];
+    const char *after_unit = pcs_read_bracketed_unit(next, unit);
 
-    if (*next == '(' || *next == '[') {
-        const char *end = end_of_word(next + 1);
-        char unit[20];
-        if ((*end == ')' || *end == ']') && is_time_unit(next + 1, (size_t)(end - next - 1))) {
-            add_word(
-                s, unit,
-                (size_t)snprintf(unit, sizeof unit, "(%.*s)", (int)(end - next - 1), next + 1));
-            s->next = end + 1;
-            next = skip_blanks(s->next);
-        }
+    if (after_unit) {
+        add_word(s, unit, strlen(unit));
+        s->next = after_unit;
+        next = pcs_skip_blanks(after_unit);
     }
     const char sign = *next == '=' || *next == ':' ? *next : '\0';
-    const char *value = skip_blanks(next + (sign != '\0'));
+    const char *value = pcs_skip_blanks(next + (sign != '\0'));
     value += strncmp(value, "tensor(", 7) == 0        ? 7
              : strncmp(value, "np.float64(", 11) == 0 ? 11
                                                       : 0;
     if (*value == '[' || *value == '#' || (sign && (*value == '"' || *value == '\'')))
-        value = skip_blanks(value + 1);
-    if (starts_number(value)) {
+        value = pcs_skip_blanks(value + 1);
+    if (pcs_starts_number(value)) {
         s->line->has_sign |= sign != '\0';
         s->next = value;
         read_number(s);
-    } else if (pcs_is_listed_word(value, (size_t)(end_of_word(value) - value), NO_NUMBERS)) {
-        s->next = end_of_word(value);
+    } else if (pcs_is_listed_word(value, (size_t)(pcs_end_of_word(value) - value), NO_NUMBERS)) {
+        s->next = pcs_end_of_word(value);
         add_value(s, look_up(s, s->words, PCS_VALUE_FRACTION), value, s->next);
-    } else if (sign && !(is_letter(*value) && read_text(s, value, sign))) {
+    } else if (sign && !(pcs_is_letter(*value) && read_text(s, value, sign))) {
+        drop_words(s);
+    }
+    if (after_unit && !pcs_starts_number(value)) {
+        strcpy(s->unit, unit);
         drop_words(s);
     }
 }
@@ -330,22 +306,23 @@ static void read_word(struct scan *s)
 {
     const char *word = s->next, *end = word;
 
-    while (is_letter(*end))
+    while (pcs_is_letter(*end))
         end++;
     const char *number = end + (*end == '-');
     const size_t stem = (size_t)(end - word) - (end[-1] == '_');
-    if (is_digit(*number) && pcs_is_listed_word(word, stem, PCS_NUMBERED_WORDS)) {
+    if (pcs_is_digit(*number) && pcs_is_listed_word(word, stem, PCS_NUMBERED_WORDS)) {
         drop_words(s);
         add_word(s, stem == 1 ? "rank" : word, stem == 1 ? 4 : stem);
-        add_count(s, look_up(s, s->words, PCS_VALUE_WHOLE), number, end_of_count(number));
+        add_count(s, look_up(s, s->words, PCS_VALUE_WHOLE), number, pcs_end_of_count(number));
         return;
     }
-    s->next = end = end_of_word(word);
+    s->next = end = pcs_end_of_word(word);
     if (is_source_line(s, word, end) || pcs_is_listed_word(word, (size_t)(end - word), LEVELS)) {
         drop_words(s);
         return;
     }
-    if (pcs_is_listed_word(word, (size_t)(end - word), " cuda ") && *end == ':' && is_digit(end[1]))
+    if (pcs_is_listed_word(word, (size_t)(end - word), " cuda ") && *end == ':' &&
+        pcs_is_digit(end[1]))
         add_word(s, "device", 6);
     else
         add_word(s, word, (size_t)(end - word));
@@ -372,7 +349,7 @@ static void add_task(struct scan *s, const char *task)
         const enum pcs_log_role role = label_of(s, line->values[i].phrase).role;
         has_rank |= role == PCS_LOG_RANK || role == PCS_LOG_LOCAL_RANK;
     }
-    add_prefix(s, has_rank ? "node_rank" : "procid", task);
+    add_prefix(s, has_rank ? "node_rank" : PCS_TASK_LABEL, task);
     line->ends_in_value = ends_in_value;
     if (line->n > n) {
         const struct pcs_labelled_value value = line->values[n];
@@ -388,19 +365,20 @@ bool pcs_labelled_line_read(struct pcs_labelled_line *line, struct pcs_vocabular
     struct scan s = {.line = line, .vocabulary = vocabulary, .start = text, .next = prefix.end};
 
     *line = (struct pcs_labelled_line){.values = line->values, .room = line->room};
-    s.first_word = skip_blanks(prefix.end);
+    s.first_word = pcs_skip_blanks(prefix.end);
     if (prefix.host_length > 0)
         add_value(&s, look_up(&s, "host", PCS_VALUE_TEXT), prefix.host,
                   prefix.host + prefix.host_length);
     add_prefix(&s, "local_rank", prefix.local_rank);
-    while (*(s.next = skip_blanks(s.next)) && !s.is_out_of_memory) {
-        if (starts_number(s.next)) {
+    while (*(s.next = pcs_skip_blanks(s.next)) && !s.is_out_of_memory) {
+        if (pcs_starts_number(s.next)) {
             read_number(&s);
-        } else if (is_letter(*s.next)) {
+        } else if (pcs_is_letter(*s.next)) {
             read_word(&s);
         } else {
+            const char *end = pcs_read_bracketed_unit(s.next, s.unit);
             drop_words(&s);
-            s.next++;
+            s.next = end ? end : s.next + 1;
         }
     }
     add_task(&s, prefix.task);

@@ -12,6 +12,7 @@
 #include <stddef.h>
 
 #include "sim/text/dictionary.h"
+#include "workloads/import/console/tokens.h"
 #include "workloads/import/names.h"
 
 #define PCS_PHRASE_SIZE 96
@@ -51,14 +52,13 @@ bool pcs_vocabulary_find(struct pcs_vocabulary *vocabulary, const char *words,
                          enum pcs_value_kind kind, struct pcs_phrase *phrase);
 void pcs_vocabulary_fini(struct pcs_vocabulary *vocabulary);
 
-/** @param list  of words that each have a blank on both sides
- *  @return whether the list has the word, ignoring case */
-bool pcs_is_listed_word(const char *word, size_t length, const char *list);
-
 #define PCS_VALIDATION_WORDS " val valid validate validation validating eval evaluation test "
 /** These may be written without a blank before their number, as in rank3 and worker-3. */
 #define PCS_NUMBERED_WORDS                                                                         \
     " rank r local_rank global_rank worker proc process gpu node step iter epoch "
+
+/** The label of a task's number, in a line that names no rank. */
+#define PCS_TASK_LABEL "procid"
 
 /** Positions in a line; NULL where it has no such prefix. */
 struct pcs_console_prefix {

@@ -24,6 +24,8 @@ struct reading {
     struct pcs_labelled_line line;
     const struct pcs_labelled_value *values[RECORD_VALUES_MAX]; /* of the open record */
     int n;
+    int epochs;
+    char epoch[PCS_VALUE_SIZE]; /* the last one that was announced */
 };
 
 static int refuse_memory(const struct reading *r)
@@ -85,7 +87,8 @@ static int add_cell(struct reading *r, const struct pcs_labelled_value *value, s
 static int close_record(struct reading *r, size_t *position)
 {
     struct pcs_console_lines *lines = r->lines;
-    struct pcs_console_record record = {.first = lines->cells_n, .n = r->n, .line = r->number};
+    struct pcs_console_record record = {
+        .first = lines->cells_n, .n = r->n, .line = r->number, .epoch = r->epochs};
     int shape[RECORD_VALUES_MAX] = {0};
 
     for (int i = 0; i < r->n; i++) {
@@ -175,6 +178,16 @@ static bool has_step(const struct reading *r)
     return false;
 }
 
+static void note_epoch(struct reading *r)
+{
+    for (int i = 0; i < r->n && !has_step(r); i++) {
+        if (label_of(r, i)->role == PCS_LOG_EPOCH && strcmp(r->values[i]->text, r->epoch) != 0) {
+            strcpy(r->epoch, r->values[i]->text);
+            r->epochs += r->epochs < INT_MAX;
+        }
+    }
+}
+
 /* A last line without its end is complete if earlier lines have the same labels, and if its last
  * time is not shorter than in all of them. */
 static bool is_last_record_cut(const struct reading *r)
@@ -200,7 +213,11 @@ static int check_last_line(struct reading *r, int records_before)
 
     if (fflush(r->texts) != 0)
         return refuse_memory(r);
-    if (lines->records_n > records_before ? is_last_record_cut(r) : has_step(r)) {
+    const bool starts_like_record =
+        r->n > 0 && lines->records_n > 0 &&
+        r->values[0]->phrase.label ==
+            lines->cells[lines->records[lines->records_n - 1].first].label;
+    if (lines->records_n > records_before ? is_last_record_cut(r) : starts_like_record) {
         r->sheet->cut_line = r->number;
         lines->records_n -= lines->records_n > records_before;
     }
@@ -220,6 +237,7 @@ static int read_lines(struct reading *r)
         const int rc = r->line.is_validation ? 0 : add_records(r, &position);
         if (rc < 0 || (rc > 0 && has_step(r)))
             return -1;
+        note_epoch(r);
         if (r->is_unterminated && check_last_line(r, before) < 0)
             return -1;
         if (lines->records_n == before && r->text[strspn(r->text, " \t")] &&

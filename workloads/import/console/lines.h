@@ -21,6 +21,7 @@ struct pcs_console_record {
     size_t first; /**< of its cells */
     int n, line;
     int shape; /**< equal for records with the same words before their values */
+    int epoch; /**< how many lines such as "Epoch 2/5" have announced another epoch before it */
     bool has_step, has_rank;
     int row, next; /**< for console.c: the record that starts its row, and the row's next one */
 };

@@ -64,7 +64,7 @@ static size_t find_host(const char *text)
 struct pcs_console_prefix pcs_console_find_prefix(const char *text)
 {
     static const char *const tasks[] = {
-        "#: ", "[#,#]<stdout>:", "[#,#]<stderr>:", "[#]<stdout>:", "[#]<stderr>:", "[#] ", "[#]: "};
+        "#: ", "[#,#]<stdout>:", "[#,#]<stderr>:", "[#]<stdout>:", "[#]<stderr>:", "[#]:", "[#]"};
     struct pcs_console_prefix prefix = {0};
 
     text += strncmp(text, BYTE_ORDER_MARK, 3) == 0 ? 3 : 0;

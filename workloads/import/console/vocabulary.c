@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "sim/text/array.h"
 #include "workloads/import/console/labels.h"
@@ -15,15 +14,6 @@
 #define CONNECTIVES VERBS " in is was after done finished completed complete "
 /* After other words these are totals, as in "warmup steps 100". */
 #define TOTALS " steps iters iterations updates "
-
-bool pcs_is_listed_word(const char *word, size_t length, const char *list)
-{
-    for (; list[1]; list = strchr(list + 1, ' ')) {
-        if (length > 0 && strncasecmp(list + 1, word, length) == 0 && list[1 + length] == ' ')
-            return true;
-    }
-    return false;
-}
 
 static enum pcs_log_role role_of(const char *words)
 {

@@ -40,7 +40,8 @@ struct pcs_lists {
     int n, objects_n;
     char *pool;
     size_t pool_n, pool_room;
-    size_t records_n;
+    bool has_step;          /**< and the number of a step */
+    bool has_other_columns; /**< there are several records, with more than ranks and steps */
     bool has_timed_records; /**< the records have a time of their own, beside the lists */
     bool is_out_of_memory;
 

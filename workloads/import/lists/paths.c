@@ -8,6 +8,7 @@
 #include "workloads/import/lists/lists.h"
 
 #define DIGITS "0123456789"
+#define WRAPPERS " result results history ranks rank workers "
 
 static void append(char *text, size_t size, const char *separator, const char *more)
 {
@@ -61,10 +62,12 @@ static bool take_number(const char *key, struct pcs_list_meaning *meaning)
     return true;
 }
 
-/* "data" and "results" only wrap a step_time, but they are all that is known about a "time". */
+/* "data" and "resnet" only wrap a step_time, but they are all that is known about a "time". */
 static bool is_wrapper(const char *key, const char *leaf, bool is_above_owner)
 {
-    if (!is_above_owner && pcs_log_is_plain_time(leaf))
+    if (pcs_log_is_plain_time(key) && pcs_log_name_read(key).unit_s == 0)
+        return pcs_log_is_duration(pcs_log_name_read(leaf).role);
+    if (!is_above_owner && pcs_log_is_plain_time(leaf) && !pcs_log_has_word(key, WRAPPERS))
         return false;
     return strcmp(key, "data") == 0 ||
            (pcs_log_role_as_timer(key) == PCS_LOG_UNKNOWN && pcs_log_name_read(key).unit_s == 0);
@@ -84,7 +87,7 @@ static void find_name(const char *path, size_t owner_length, const char *column,
     }
     n -= n > 1 && pcs_log_name_read(keys[n - 1]).role == PCS_LOG_VALUE;
     for (int i = 0; i < n; i++) {
-        if (i + 1 == n || (column && strchr(column, '/')) || strcmp(keys[n - 1], "s") == 0 ||
+        if (i + 1 == n || (column && strchr(column, '/')) ||
             !is_wrapper(keys[i], keys[n - 1], (size_t)(keys[i] - copy) < owner_length))
             append(meaning->name, sizeof meaning->name, "/", keys[i]);
     }
@@ -126,11 +129,11 @@ bool pcs_lists_are_wanted(const struct pcs_lists *lists, const struct pcs_import
         if (lists->items[i].n < 2)
             continue;
         pcs_list_find_meaning(lists, i, options->column, &meaning);
-        /* Beside a time of the record, a list of an unknown kind may be about its layers. */
-        if (meaning.is_time && (!lists->has_timed_records || options->column ||
+        /* Beside the time of one step, a list of an unknown kind may be about its layers. */
+        if (meaning.is_time && (!(lists->has_timed_records && lists->has_step) || options->column ||
                                 (meaning.role >= PCS_LOG_WHOLE && meaning.role <= PCS_LOG_FORWARD)))
             return true;
-        if (takes_any && !lists->has_timed_records && lists->records_n <= 1)
+        if (takes_any && !lists->has_timed_records && !lists->has_other_columns)
             return true;
     }
     return lists->is_out_of_memory;

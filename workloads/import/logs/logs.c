@@ -112,7 +112,8 @@ static int drop_logs_without_times(struct pcs_logs *logs)
 
     for (int i = 0; i < logs->n; i++) {
         struct pcs_log *log = &logs->logs[i];
-        const bool is_optional = log->file->is_optional || strstr(log->file->path, "-tag-");
+        const bool is_optional =
+            log->file->is_optional || log->file->metric || strstr(log->file->path, "-tag-");
         if (rc == 0 && (rc = check_has_times(logs, log)) < 0 && is_optional) {
             skip(logs->import, log);
             rc = 0;

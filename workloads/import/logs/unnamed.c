@@ -56,7 +56,8 @@ static int refuse_without_names(const struct pcs_log *log)
     if (!pcs_logs_may_hold_times(log->sheet) && log->sheet->columns[0].texts > 0)
         return pcs_sheet_refuse_header(log->sheet,
                                        "text without a header, such as console output; expected a "
-                                       "table with columns such as rank,step,step_time_ms");
+                                       "table with columns such as rank,step,step_time_ms, or "
+                                       "lines such as \"rank 0 step 3 time: 412 ms\"");
     return pcs_sheet_refuse_header(
         log->sheet,
         "numbers, expected names of columns before them, such as rank,step,step_time_ms; or choose "
@@ -165,6 +166,8 @@ int pcs_log_assign_unnamed(struct pcs_logs *logs, struct pcs_log *log)
             columns[n++] = i;
     }
     log->is_unnamed = true;
+    if (log->file->metric && n == 1 && log->time_column < 0)
+        log->time_column = columns[--n]; /* even if it is constant, as the straggler's wait is */
     if (options->column && options->rank_column && options->step_column)
         return 0;
     if (log->time_column < 0) {

@@ -74,7 +74,7 @@ static bool is_console_output(const char *text)
 {
     int lines = 0, labelled = 0, labels = 0, cells = 0;
 
-    for (const char *c = text; *c; c++) {
+    for (const char *c = text; *c && c < text + HEAD_BYTES; c++) {
         if (isalpha((unsigned char)*c) && (c[1] == '=' || (c[1] == ':' && c[2] == ' ')))
             labels += isdigit((unsigned char)c[2 + (c[2] == ' ')]) != 0;
         cells += strchr(",;\t", *c) && isdigit((unsigned char)c[1 + (c[1] == ' ' || c[1] == '"')]);
@@ -92,11 +92,10 @@ static const char *find_mark(const struct head *head, bool has_times)
     const size_t length = head->length < HEAD_BYTES ? head->length : HEAD_BYTES;
 
     for (size_t i = 0; i < sizeof unreadable / sizeof *unreadable; i++) {
-        const char *found =
-            memmem(head->text, length, unreadable[i].mark, strlen(unreadable[i].mark));
-        if (found &&
-            (unreadable[i].place == AT_START ? found == head->text
-                                             : unreadable[i].place == ANYWHERE || !has_times))
+        const size_t size = strlen(unreadable[i].mark);
+        const size_t searched = unreadable[i].place == AT_START && size < length ? size : length;
+        if (!(has_times && unreadable[i].place == WITHOUT_TIMES) &&
+            memmem(head->text, searched, unreadable[i].mark, size))
             return unreadable[i].problem;
     }
     return NULL;
@@ -117,17 +116,18 @@ static bool extend(struct head *head, size_t size)
 }
 
 /* Options that name columns by their numbers ask for a table of the words in each line. */
-static bool has_labelled_times(struct head *head, const struct pcs_import_options *options)
+static enum pcs_console_verdict find_labelled_times(struct head *head,
+                                                    const struct pcs_import_options *options)
 {
     enum pcs_console_verdict verdict;
 
     if (options->column && !options->column[strspn(options->column, "0123456789+- ")])
-        return false;
+        return PCS_CONSOLE_NO;
     do
-        verdict = pcs_console_detect(head->text, head->length, options->column);
+        verdict = pcs_console_detect(head->text, head->length, head->is_whole, options->column);
     while (verdict == PCS_CONSOLE_UNDECIDED && !head->is_whole &&
            head->length < MESSAGE_BYTES_MAX && extend(head, 4 * head->length));
-    return verdict == PCS_CONSOLE_YES;
+    return verdict;
 }
 
 /* A line such as "[0] step 3" or "[1,0]<stdout>:" also starts with a bracket and a number. */
@@ -156,9 +156,10 @@ static enum pcs_import_format classify(struct head *head, const struct pcs_impor
         return PCS_FORMAT_ANSWER;
     }
     const bool is_dictionary = *start == '{', is_arrays = *start == '[' && *second == '[';
-    const bool has_labels = is_console_output(start);
     *problem = find_mark(head, false);
-    if (!(*problem && find_mark(head, true)) && has_labelled_times(head, options)) {
+    const enum pcs_console_verdict verdict =
+        *problem && find_mark(head, true) ? PCS_CONSOLE_NO : find_labelled_times(head, options);
+    if (verdict == PCS_CONSOLE_YES) {
         *problem = NULL;
         return PCS_FORMAT_CONSOLE;
     }
@@ -167,7 +168,9 @@ static enum pcs_import_format classify(struct head *head, const struct pcs_impor
                                  : "JSON arrays without column names" AS_TABLE;
     if (*problem)
         return PCS_FORMAT_UNREADABLE;
-    return has_labels ? PCS_FORMAT_CONSOLE : PCS_FORMAT_DELIMITED;
+    return verdict != PCS_CONSOLE_TABLE && is_console_output(find_start(head->text))
+               ? PCS_FORMAT_CONSOLE
+               : PCS_FORMAT_DELIMITED;
 }
 
 enum pcs_import_format pcs_import_find_format(FILE *in, const struct pcs_import_options *options,

@@ -1,5 +1,5 @@
 /*
- * Finds logs that consist of a file without a header for each rank and metric, such as
+ * Finds logs that consist of a file for each rank and metric, without a telling header, such as
  * r0-comptime.log, comm_rank0.txt or forward/0.txt.
  *
  * A path is cut into words and numbers. The numbers, with the words that belong to them, name the
@@ -14,6 +14,7 @@
 #include "workloads/import/internal.h"
 #include "workloads/import/names.h"
 
+#define DIGITS "0123456789"
 #define EXTENSIONS " csv tsv tab psv txt dat log out gz "
 
 struct word {
@@ -32,10 +33,24 @@ struct search {
     struct word *words;
 };
 
+static bool has_no_names(const struct pcs_sheet *sheet)
+{
+    return sheet->file && (!sheet->has_header || sheet->header_is_comment);
+}
+
+/* A header such as "step,time_ms" does not say which time it is. */
+static bool has_plain_header(const struct pcs_sheet *sheet)
+{
+    if (!sheet->has_header || sheet->columns_n == 0 || sheet->columns_n > 2)
+        return false;
+    const char *last = sheet->columns[sheet->columns_n - 1].name;
+    return pcs_log_name_read(last).role == PCS_LOG_WHOLE && pcs_log_is_plain_time(last) &&
+           !strpbrk(last, DIGITS);
+}
+
 static bool is_candidate(const struct pcs_sheet *sheet)
 {
-    return sheet->file && (!sheet->has_header || sheet->header_is_comment) &&
-           pcs_logs_may_hold_times(sheet);
+    return (has_no_names(sheet) || has_plain_header(sheet)) && pcs_logs_may_hold_times(sheet);
 }
 
 /* The digit of h2d or p2p is no number. */
@@ -97,21 +112,38 @@ static bool names_metric(const struct search *s, const struct word *word, const 
     return word->role != PCS_LOG_UNKNOWN || !isdigit((unsigned char)*end);
 }
 
-/* @return whether there is memory */
-static bool split_path(struct search *s, struct pcs_import_file *file)
+/* In a file's name, a bare word such as "load" is a timer, and so is "step" unless it counts. */
+static char *name_metric(const char *words, const struct pcs_sheet *sheet)
 {
-    char metric[PCS_LOG_NAME_SIZE] = "", *rank = file->rank_path = strdup(file->path);
+    const enum pcs_log_role role = pcs_log_name_read(words).role;
+    const bool may_count = sheet->columns_n == 1 && sheet->columns[0].fractions == 0;
+    const bool is_timer = (role == PCS_LOG_OTHER || (role == PCS_LOG_STEP && !may_count)) &&
+                          pcs_log_role_as_timer(words) != PCS_LOG_UNKNOWN;
+    char name[PCS_LOG_NAME_SIZE];
+
+    snprintf(name, sizeof name, "%.200s%s%s", words, is_timer && *words ? "_" : "",
+             is_timer ? "time" : "");
+    return strdup(name);
+}
+
+/* @return whether there is memory */
+static bool split_path(struct search *s, struct pcs_import_file *file,
+                       const struct pcs_sheet *sheet)
+{
+    char words[PCS_LOG_NAME_SIZE] = "", *rank = file->rank_path = strdup(file->path);
+    const char *own = NULL; /* the words from the first one that not all paths have */
 
     if (!rank)
         return false;
     rank += s->directory;
     for (const char *c = file->path + s->directory; *c;) {
-        const size_t length = word_length(c), used = strlen(metric);
+        const size_t length = word_length(c), used = strlen(words);
         const struct word *word = length > 0 ? find_word(s, c, length) : NULL;
         const bool is_extension = word && word->is_extension && c > file->path && c[-1] == '.';
         if (word && !is_extension && names_metric(s, word, c + length)) {
-            snprintf(metric + used, sizeof metric - 8 - used, "%s%.*s", used > 0 ? "_" : "",
-                     (int)length, c);
+            own = !own && word->uses < s->files_n ? words + used : own;
+            snprintf(words + used, sizeof words - used, "%s%.*s", used > 0 ? "_" : "", (int)length,
+                     c);
         } else if (word && !is_extension) {
             rank = (char *)memcpy(rank, c, length) + length;
         } else if (isdigit((unsigned char)*c) ||
@@ -123,13 +155,10 @@ static bool split_path(struct search *s, struct pcs_import_file *file)
     while (rank > file->rank_path + s->directory && !isalnum((unsigned char)rank[-1]))
         rank--;
     *rank = '\0';
-    const enum pcs_log_role role = pcs_log_name_read(metric).role;
-    const enum pcs_log_role as_timer = pcs_log_role_as_timer(metric);
-    if ((role == PCS_LOG_OTHER || role == PCS_LOG_STEP) && as_timer != PCS_LOG_UNKNOWN &&
-        (role == PCS_LOG_OTHER || s->sheets[file - s->import->files].columns[0].fractions > 0 ||
-         s->sheets[file - s->import->files].columns_n > 1))
-        strcat(metric, *metric ? "_time" : "time");
-    return (file->metric = strdup(metric)) != NULL;
+    /* timing_rank0_loss.txt holds losses, unlike rank0_loss_time.txt. */
+    own = own ? own + (*own == '_') : words;
+    file->metric = name_metric(pcs_log_name_read(own).role == PCS_LOG_NO_TIME ? own : words, sheet);
+    return file->metric;
 }
 
 /* @return 1 if a rank has files of two kinds, of which one is a known time; 0; -1 without memory */
@@ -158,6 +187,31 @@ static int have_several_metrics(const struct search *s)
     return found;
 }
 
+static bool differ_in_words(const char *a, const char *b)
+{
+    for (;; a++, b++) {
+        a += strspn(a, DIGITS);
+        b += strspn(b, DIGITS);
+        if (*a != *b || !*a)
+            return *a != *b;
+    }
+}
+
+/* The usual case of one file for each rank needs no closer look. */
+static bool may_name_metrics(const struct pcs_import *import, const struct pcs_sheet *sheets)
+{
+    const char *first = NULL;
+
+    for (int i = 0; i < import->files_n; i++) {
+        if (!sheets[i].file || (sheets[i].columns_n > 2 && !has_no_names(&sheets[i])))
+            continue;
+        first = first ? first : sheets[i].file;
+        if (differ_in_words(first, sheets[i].file))
+            return true;
+    }
+    return false;
+}
+
 static void find_candidates(struct search *s)
 {
     const char *first = NULL;
@@ -184,21 +238,53 @@ static int name_files(struct search *s)
             return -1;
     }
     for (int i = 0; i < s->import->files_n; i++) {
-        if (is_candidate(&s->sheets[i]) && !split_path(s, &s->import->files[i]))
+        if (is_candidate(&s->sheets[i]) && !split_path(s, &s->import->files[i], &s->sheets[i]))
             return -1;
     }
     return have_several_metrics(s);
 }
 
-static void skip_if_no_time(struct pcs_import *import, struct pcs_import_file *file,
-                            struct pcs_sheet *sheet)
+/* Two names for one phase may also be the files of two hosts, as in a/compute0 and b/compute0. */
+static int check_phases(struct pcs_import *import)
 {
-    if (pcs_log_is_duration(pcs_log_name_read(file->metric).role) ||
-        pcs_log_option_may_name(import->options->column, file->metric))
-        return;
-    pcs_import_refuse(import, file->path, "its name is not that of a time in a step");
-    pcs_import_skip(import, file, import->error->text);
-    pcs_sheet_fini(sheet);
+    const struct pcs_import_file *first[PCS_LOG_PART] = {NULL};
+
+    for (const struct pcs_import_file *file = import->files; file < import->files + import->files_n;
+         file++) {
+        const struct pcs_log_name name = pcs_log_name_read(file->metric ? file->metric : "");
+        if (name.role < PCS_LOG_COMPUTE || name.role >= PCS_LOG_PART)
+            continue;
+        const struct pcs_import_file *other = first[name.role] =
+            first[name.role] ? first[name.role] : file;
+        const struct pcs_log_name of_other = pcs_log_name_read(other->metric);
+        if (strcmp(name.words, of_other.words) != 0 && !pcs_log_name_is_inside(&name, &of_other) &&
+            !pcs_log_name_is_inside(&of_other, &name))
+            return pcs_import_refuse(
+                import, file->path,
+                "its name gives the same phase as %.200s; expected a number for "
+                "each host, or --column '%s + %s' for two parts of the phase",
+                other->path, other->metric, file->metric);
+    }
+    return 0;
+}
+
+/* A header is renamed here. Without one, the column of times is not known until later. */
+static int apply_name(struct pcs_import *import, struct pcs_import_file *file,
+                      struct pcs_sheet *sheet)
+{
+    char name[PCS_LOG_NAME_SIZE];
+
+    if (!pcs_log_is_duration(pcs_log_name_read(file->metric).role) &&
+        !pcs_log_option_may_name(import->options->column, file->metric)) {
+        pcs_import_refuse(import, file->path, "its name is not that of a time in a step");
+        pcs_import_skip(import, file, import->error->text);
+        pcs_sheet_fini(sheet);
+    }
+    if (!has_plain_header(sheet))
+        return 0;
+    snprintf(name, sizeof name, "%.200s_%.40s", file->metric,
+             sheet->columns[sheet->columns_n - 1].name);
+    return pcs_sheet_rename(sheet, sheet->columns_n - 1, name);
 }
 
 int pcs_metric_files_find(struct pcs_import *import, struct pcs_sheet *sheets)
@@ -206,17 +292,20 @@ int pcs_metric_files_find(struct pcs_import *import, struct pcs_sheet *sheets)
     const struct pcs_import_options *options = import->options;
     struct search s = {.import = import, .sheets = sheets};
 
-    if (options->rank_column && pcs_log_has_word(options->rank_column, " file "))
+    if ((options->rank_column && pcs_log_has_word(options->rank_column, " file ")) ||
+        !may_name_metrics(import, sheets))
         return 0;
     find_candidates(&s);
     const int found = s.files_n > 1 ? name_files(&s) : 0;
     pcs_dictionary_fini(&s.spellings);
     free(s.words);
+    if (found > 0 && !options->column && check_phases(import) < 0)
+        return -1;
     for (int i = 0; i < import->files_n; i++) {
         struct pcs_import_file *file = &import->files[i];
-        if (found > 0 && file->metric) {
-            skip_if_no_time(import, file, &sheets[i]);
-        } else {
+        if (found > 0 && file->metric && apply_name(import, file, &sheets[i]) < 0)
+            return -1;
+        if (found <= 0) {
             free(file->metric);
             free(file->rank_path);
             file->metric = file->rank_path = NULL;

@@ -122,16 +122,14 @@ static bool is_numbered_column(const char *name)
 /* Unlike pcs_logs_may_hold_times(), this is not satisfied by a table of steps and losses. */
 static bool has_time_column(const struct pcs_import *import, const struct pcs_sheet *sheet)
 {
-    const char *chosen = import->options->column;
-
     if (!sheet->has_header || sheet->header_is_comment)
         return pcs_logs_may_hold_times(sheet);
     for (int i = 0; i < sheet->columns_n; i++) {
         const char *name = sheet->columns[i].name;
         const enum pcs_log_role role = pcs_log_name_read(name).role;
-        if (chosen ? pcs_log_option_may_name(chosen, name)
-                   : (pcs_log_is_duration(role) || sheet->columns[i].with_unit > 0) &&
-                         pcs_logs_may_hold_times(sheet))
+        if (pcs_log_option_may_name(import->options->column, name) ||
+            ((pcs_log_is_duration(role) || sheet->columns[i].with_unit > 0) &&
+             pcs_logs_may_hold_times(sheet)))
             return true;
         if (sheet->rows > 1 &&
             (role == PCS_LOG_VALUE || pcs_log_is_duration(pcs_log_name_read_averaged(name).role) ||

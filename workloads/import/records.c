@@ -145,7 +145,10 @@ static int read_object(struct records *r, const char *prefix, int depth)
                                              "a value without a key, expected JSON such as "
                                              "{\"rank\": 0, \"step\": 0, \"time\": 0.41}");
         }
-        snprintf(name, sizeof name, "%.250s%s%s", prefix, *prefix ? "/" : "", r->json.text);
+        if (*prefix)
+            snprintf(name, sizeof name, "%.250s/%s", prefix, r->json.text);
+        else
+            strcpy(name, r->json.text);
         token = next_token(r);
         if (r->is_wrapped && depth == 0) {
             skip_value(r, token);
@@ -188,8 +191,8 @@ static int read_records(struct records *r, int depth)
         }
         if (rc <= 0)
             return rc;
-        if (r->lists && r->sheet->rows == r->rows_to_examine) {
-            r->rows_to_examine *= 8;
+        if (r->lists && r->lists->n > 0 && r->sheet->rows >= r->rows_to_examine) {
+            r->rows_to_examine = 4 * r->sheet->rows;
             examine_records(r);
         }
     }

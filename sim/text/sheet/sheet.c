@@ -215,6 +215,8 @@ double pcs_sheet_number(const struct pcs_sheet *sheet, size_t row, int column)
 {
     const uint32_t code = pcs_sheet_code(sheet, row, column);
 
+    if (code >> DECIMALS_SHIFT == (uint32_t)WITH_POINT << (KIND_SHIFT - DECIMALS_SHIFT))
+        return code & DIGITS_MASK; /* the fast path for ranks and steps */
     if (code >> KIND_SHIFT == TEXT)
         return NAN;
     if (code >> KIND_SHIFT == LONG_NUMBER)

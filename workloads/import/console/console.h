@@ -7,6 +7,7 @@
 #include "sim/text/sheet/sheet.h"
 
 enum pcs_console_verdict {
+    PCS_CONSOLE_TABLE, /**< the text starts with the rows of a table */
     PCS_CONSOLE_NO,
     PCS_CONSOLE_YES,
     PCS_CONSOLE_UNDECIDED, /**< the text consists of messages, and the times may follow it */
@@ -15,10 +16,12 @@ enum pcs_console_verdict {
 /**
  * Tell from the start of a file whether it is console output with times.
  *
- * @param text    followed by a zero byte
- * @param column  the value of --column, or NULL
+ * @param text      followed by a zero byte
+ * @param is_whole  the text is the whole file
+ * @param column    the value of --column, or NULL
  */
-enum pcs_console_verdict pcs_console_detect(const char *text, size_t length, const char *column);
+enum pcs_console_verdict pcs_console_detect(const char *text, size_t length, bool is_whole,
+                                            const char *column);
 
 /** Read console output into a sheet, with a column for each label and a row for each rank and step.
  *  Blocks.

@@ -81,6 +81,7 @@ struct pcs_labelled_value {
 struct pcs_labelled_line {
     struct pcs_labelled_value *values;
     int n, room;
+    int unlabelled;     /**< numbers without a label, apart from dates and times of day */
     bool has_sign;      /**< a label ends with = or : */
     bool is_validation; /**< the line is marked as in "[eval] step 3" */
     bool ends_in_value; /**< the last value may have been cut off with the line */

@@ -3,6 +3,7 @@
  * the quantity, and the others only wrap it.
  */
 #include <string.h>
+#include <strings.h>
 
 #include "sim/text/sheet/cell.h"
 #include "workloads/import/lists/lists.h"
@@ -45,12 +46,14 @@ static void find_keys(const struct pcs_lists *lists, int object, struct pcs_list
 /* @return whether the key names a rank, an epoch or a position, and nothing else */
 static bool take_number(const char *key, struct pcs_list_meaning *meaning)
 {
-    const char *digits = key + (*key == PCS_LISTS_POSITION);
+    const bool is_epoch = strncasecmp(key, "epoch", 5) == 0;
+    const char *digits =
+        is_epoch ? key + 5 + strspn(key + 5, " _-") : key + (*key == PCS_LISTS_POSITION);
 
     if (!strpbrk(key, DIGITS))
         return false;
     if (!digits[strspn(digits, DIGITS)]) {
-        meaning->is_position |= digits > key;
+        meaning->is_position |= *key == PCS_LISTS_POSITION;
         append(meaning->number, sizeof meaning->number, ":", digits);
         return true;
     }

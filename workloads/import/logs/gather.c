@@ -66,13 +66,19 @@ bool pcs_log_is_summary(const struct pcs_log *log, size_t row)
     return has_summary_label(log, row) || (has_stepless_rows(log) && is_stepless(log, row));
 }
 
-static bool is_validation(const struct pcs_log *log, size_t row)
+/* @param training  the code of the last label that was not one of validation */
+static bool is_validation(const struct pcs_log *log, size_t row, uint32_t *training)
 {
+    const uint32_t code = pcs_sheet_code(log->sheet, row, log->keys[PCS_LOG_SPLIT]);
     struct pcs_cell_text room;
 
-    return log->keys[PCS_LOG_SPLIT] >= 0 &&
-           pcs_log_has_word(pcs_sheet_text(log->sheet, row, log->keys[PCS_LOG_SPLIT], &room),
-                            " val valid validate validation eval evaluation test dev ");
+    if (code == *training)
+        return false;
+    if (pcs_log_has_word(pcs_sheet_text(log->sheet, row, log->keys[PCS_LOG_SPLIT], &room),
+                         " val valid validate validation eval evaluation test dev "))
+        return true;
+    *training = code;
+    return false;
 }
 
 static int read_seconds(struct visit *visit)
@@ -168,13 +174,14 @@ static int skip_stepless(struct pass *pass, const struct visit *visit)
 static int visit_log(struct pass *pass, const struct pcs_log *log)
 {
     const bool has_texts = log->sheet->texts.n > 0, has_stepless = has_stepless_rows(log);
+    uint32_t training = 0;
 
     for (size_t row = 0; row < log->sheet->rows; row++) {
         struct visit visit = {.log = log, .row = row, .step = -1};
         int i = 0, end = 0;
         if (has_texts && has_summary_label(log, row))
             pass->summaries++;
-        else if (is_validation(log, row))
+        else if (log->keys[PCS_LOG_SPLIT] >= 0 && is_validation(log, row, &training))
             pass->validations++;
         else if (!has_stepless || !is_stepless(log, row))
             find_range(log, row, &i, &end);

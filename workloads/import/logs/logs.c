@@ -26,12 +26,11 @@ bool pcs_logs_may_hold_times(const struct pcs_sheet *sheet)
     int numeric = 0;
 
     for (int i = 0; i < sheet->columns_n; i++) {
-        const enum pcs_log_role role = pcs_log_name_read(sheet->columns[i].name).role;
-        if (sheet->has_header &&
-            (role == PCS_LOG_STEP || role == PCS_LOG_RANK || role == PCS_LOG_VALUE))
+        const enum pcs_log_role role =
+            sheet->has_header ? pcs_log_name_read(sheet->columns[i].name).role : PCS_LOG_OTHER;
+        if (role == PCS_LOG_STEP || role == PCS_LOG_RANK || role == PCS_LOG_VALUE)
             return true;
-        if (sheet->has_header &&
-            (pcs_log_is_duration(role) || role == PCS_LOG_NODE || role == PCS_LOG_LOCAL_RANK) &&
+        if ((pcs_log_is_duration(role) || role == PCS_LOG_NODE || role == PCS_LOG_LOCAL_RANK) &&
             sheet->rows > 1)
             return true;
         numeric += sheet->columns[i].numbers > sheet->columns[i].texts;

@@ -143,7 +143,97 @@ class Form:
         return self.rng.choice([files, ["logs"]]) + options
 
 
+class OtherForm(Form):
+    """The same jobs and names as console output, JSON lists, a file for each rank and metric, or a
+    table with summary rows."""
+
+    def __init__(self, seed):
+        super().__init__(seed)
+        self.kind = self.rng.choice([self.console, self.console, self.lists, self.metric_files,
+                                     self.summaries])
+        self.shape = self.rng.choice(["long", "files"])
+        self.style = self.rng.choice(["plain", "fixed", "exponent"])
+        self.is_json = self.kind == self.lists
+        self.has_comma = self.has_comma and self.kind == self.summaries
+        if self.kind in (self.lists, self.metric_files) and self.unit_in == "cell":
+            self.unit_in = "name"
+        self.ranks = [[r for r in self.job if r.rank == rank]
+                      for rank in range(self.job[-1].rank + 1)]
+
+    def console(self):
+        rng = self.rng
+        sign, separator = rng.choice(["=", ": ", " ", " = "]), rng.choice([" | ", ", ", " ", "\t"])
+        logger = rng.choice(["", "", "2025-01-02 10:00:01,123 - INFO - ", "[10:00:01] INFO:root:"])
+        launcher = rng.choice([None, None, "[rank{}]:", "{:2}: ", "[1,{}]<stdout>:", "[Rank {}] "])
+        colour, total = rng.choice(["", "\033[1;32m"]), rng.choice(["", "/9000"])
+        blank, is_split = rng.choice(["", " "]), rng.random() < 0.2
+        files = {}
+        for r in rng.sample(self.job, len(self.job)):
+            keys = self.rank(r) if self.shape == "long" and not launcher else {}
+            keys[self.spell(self.names["step"])] = f"{r.step + self.first_step}{total}"
+            lines = files.setdefault(f"log{r.rank}.out" if self.shape == "files" else "log.out", [])
+            times = [(name, text.replace(" ", blank)) for name, text in self.times(r).items()]
+            others = [item for item in self.others(r).items() if " " not in item[1]]
+            for values in [[time] for time in times] if is_split else [others + times]:
+                line = separator.join(f"{k}{sign}{v}" for k, v in [*keys.items(), *values])
+                prefix = (launcher or "").format(r.rank) + colour + logger
+                lines.append(prefix + line + (colour and "\033[0m"))
+                if rng.random() < 0.05:
+                    lines.append(rng.choice(["Saved 2 files in 1.5 s", "NCCL INFO Ring 00 : 0 1"]))
+        end = rng.choice(["\n", "\r\n"])
+        return {name: end.join(lines) + end for name, lines in files.items()}
+
+    def lists(self):
+        rng = self.rng
+        wrapper, indent = rng.choice([None, "results", "timings"]), rng.choice([None, 2])
+        beside = rng.choice([{}, {"seed": 1, "total_time": 99.5}, {"epoch_times": [9.5, 9.1]}])
+        objects = []
+        for records in self.ranks:
+            lists = {name: [self.times(r)[name] for r in records]
+                     for name in self.times(records[0])}
+            losses = {"loss": [r.loss for r in records[::rng.choice([1, 5])]]}
+            objects.append(beside | losses | ({wrapper: lists} if wrapper else lists))
+        if self.shape == "files":
+            return {f"rank{rank}.json": json.dumps(value, indent=indent)
+                    for rank, value in enumerate(objects)}
+        key = rng.choice([None, "rank_{}"] + ["{}"] * (len(self.ranks) < len(self.ranks[0])))
+        return {"log.json": json.dumps(
+            {key.format(rank): value for rank, value in enumerate(objects)} if key else
+            [value | self.rank(records[0]) for value, records in zip(objects, self.ranks)],
+            indent=indent)}
+
+    def metric_files(self):
+        path = self.rng.choice(["r{0}-{1}.log", "{1}_rank{0}.txt", "{1}/{0}.csv", "r{0}/{1}.txt"])
+        files = {}
+        for r in self.job:
+            for name, text in (self.times(r) | {"loss": r.loss}).items():
+                files.setdefault(path.format(r.rank, name), []).append(f"{text}\n")
+        return {name: "".join(lines) for name, lines in files.items()}
+
+    def summaries(self):
+        step, mark = self.spell(self.names["step"]), self.rng.choice([-1, "", "end", "epoch_mean"])
+        mark = -1 if mark == "" and self.separator in " |" else mark
+        files = {}
+        for name, rows in self.tables().items():
+            summaries = [row | {step: mark} for key, row in rows.items() if key[1] % 10 == 9]
+            files[name + ".txt"] = self.text(list(rows.values()) + summaries)
+        return files
+
+    def write(self):
+        encoding = self.rng.choice(["utf-8"] * 4 + ["utf-8-sig", "utf-16"])
+        files = [write("logs/" + name, text, encoding) for name, text in self.kind().items()]
+        options = ["--unit", self.unit] if self.unit_in == "option" else []
+        return self.rng.choice([files, ["logs"]]) + options
+
+
 class RandomForms(ImportCase):
+    def test_other_forms(self):
+        for seed in range(int(os.environ.get("PCS_IMPORT_FORMS", 200))):
+            form = OtherForm(seed)
+            with self.subTest(seed=seed, kind=form.kind.__name__):
+                self.check_times(pcollsim("workload", "import", *form.write()), own_times(form.job))
+            shutil.rmtree("logs")
+
     def test_true_times_or_the_cause(self):
         for seed in range(int(os.environ.get("PCS_IMPORT_FORMS", 200))):
             form = Form(seed)

@@ -1,8 +1,9 @@
-// Fuzzes the readers of delimited text: logs, histograms, layer files and host files.
+// Fuzzes the readers of text: tables, console output, histograms, layer files and host files.
 //
-// Sources: workloads/import/*.c workloads/import/logs/*.c workloads/table.c workloads/layer*.c
+// Sources: workloads/import/*.c workloads/import/*/*.c workloads/table.c workloads/lay*.c
 // Sources: platforms/hostfile.c
 // Seeds: tests/data/import/csv tests/data/import/faults/*.?sv tests/data/import/faults/*.txt
+// Seeds: tests/fuzz/seeds/*.log tests/fuzz/seeds/*.csv
 #include <string.h>
 
 #include "platforms/hostfile.h"

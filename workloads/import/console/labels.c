@@ -223,7 +223,7 @@ static void read_number(struct scan *s)
         add_count(s, as_whole, text, end);
         return;
     }
-    s->line->unlabelled += s->length == 0 && strcspn(text, ":-/ \t") >= (size_t)(number - text);
+    s->line->unlabelled += s->length == 0 && (number == count || *count == '.' || *count == ',');
     if (s->length == 0 && !(*unit && is_bare_time(s, text)))
         return;
     const struct pcs_phrase phrase = *unit      ? look_up(s, s->words, PCS_VALUE_TIME)

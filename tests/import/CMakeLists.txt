@@ -1,6 +1,6 @@
 pcs_add_criterion_test(unit import PARTS import SOURCES cells.c statistics.c LIBS pcs_workloads)
 
-foreach(name evidence logs profiles random_evidence random_forms)
+foreach(name evidence forms logs profiles random_evidence random_forms)
   add_test(NAME import.${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py")
   pcs_declare_test(import.${name} PARTS import TIMEOUT 200)
 endforeach()

@@ -246,8 +246,8 @@ class Formats(ImportCase):
                 (" iteration 1/ 9 | elapsed time per iteration (ms): 412.5 |\n", "Megatron"),
                 ("[INFO] [Rank 0] time (ms) | fwd: 1.5 | bwd: 3.1\n", "DeepSpeed"),
                 ("{'loss': 1.5, 'epoch': 0.1}\n", "Hugging Face"),
-                ("rank=0 step=1 time=0.4\n", "console output"),
-                ("rank 0 step 1 took 0.4\nrank 1 step 1 took 0.5\n", "console output")]:
+                ("rank=0 step=1 loss=0.4\n", "console output"),
+                ("rank 0 step 1 loss 0.4\nrank 1 step 1 loss 0.5\n", "console output")]:
             self.refuses(name, write("rank0.log", text))
 
     def test_findings_of_fuzzing(self):

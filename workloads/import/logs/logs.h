@@ -90,6 +90,7 @@ struct pcs_logs {
     int n;
     struct pcs_dictionary labels, titles, source_keys;
     struct pcs_log_source *sources; /**< one for each of source_keys */
+    int last_source;                /**< the one that was found last */
     struct pcs_log_metric metrics[PCS_METRICS_MAX];
     int metrics_n;
     struct pcs_sum own;

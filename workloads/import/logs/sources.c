@@ -167,9 +167,20 @@ struct pcs_log_source *pcs_log_find_source(struct pcs_logs *logs, const struct p
         const double number = pcs_sheet_number(log->sheet, row, log->keys[role]);
         key[n++] = isnan(number) ? -0.5 - pcs_sheet_code(log->sheet, row, log->keys[role]) : number;
     }
+    /* Rows are usually sorted by rank or by step, so the source is the last one or its successor.
+     */
+    for (int i = logs->last_source; i < known && i <= logs->last_source + 1; i++) {
+        if (logs->sources[i].log == log - logs->logs &&
+            memcmp(pcs_dictionary_key(&logs->source_keys, i), key, n * sizeof *key) == 0) {
+            logs->last_source = i;
+            return &logs->sources[i];
+        }
+    }
     const int i = pcs_dictionary_add(&logs->source_keys, key, n * sizeof *key);
     if (i < 0)
         pcs_import_refuse_memory(logs->import);
+    else
+        logs->last_source = i;
     return i < 0 || (i == known && add_source(logs, log, row, series) < 0) ? NULL
                                                                            : &logs->sources[i];
 }

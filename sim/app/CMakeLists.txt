@@ -16,7 +16,7 @@ file(GLOB sources CONFIGURE_DEPENDS *.c messages/*.c)
 pcs_add_library(pcs_simulate ${sources}
   launch/child.c launch/launch.c launch/mpiexec.c launch/shell_word.c launch/smpirun.c)
 target_compile_definitions(pcs_simulate PRIVATE PCS_SMPIRUN="${SMPI_SMPIRUN}")
-target_link_libraries(pcs_simulate PUBLIC pcs_app pcs_platforms pcs_estimate)
+target_link_libraries(pcs_simulate PUBLIC pcs_app pcs_platforms pcs_estimate Threads::Threads)
 
 # The program of a rank under SimGrid's SMPI.
 if(SMPI_FOUND)

@@ -1,4 +1,3 @@
-#define _GNU_SOURCE /* sem_clockwait */
 #include "sim/app/time_limit.h"
 
 #include <math.h>
@@ -20,14 +19,32 @@ static void *watch(void *argument)
 {
     struct pcs_time_limit *limit = argument;
 
-    while (!*limit->interrupt && now_s() < limit->deadline_s) {
+    pthread_mutex_lock(&limit->mutex);
+    while (!limit->has_ended && !*limit->interrupt && now_s() < limit->deadline_s) {
         const double until_s = fmin(now_s() + POLL_S, limit->deadline_s);
         const struct timespec until = {(time_t)until_s, (long)(1e9 * (until_s - floor(until_s)))};
-        if (sem_clockwait(&limit->ended, CLOCK_MONOTONIC, &until) == 0)
-            return NULL;
+        pthread_cond_timedwait(&limit->ended, &limit->mutex, &until);
     }
-    limit->stop = true;
+    limit->stop = !limit->has_ended;
+    pthread_mutex_unlock(&limit->mutex);
     return NULL;
+}
+
+static void init_signal(struct pcs_time_limit *limit)
+{
+    pthread_condattr_t attributes;
+
+    pthread_mutex_init(&limit->mutex, NULL);
+    pthread_condattr_init(&attributes);
+    pthread_condattr_setclock(&attributes, CLOCK_MONOTONIC);
+    pthread_cond_init(&limit->ended, &attributes);
+    pthread_condattr_destroy(&attributes);
+}
+
+static void fini_signal(struct pcs_time_limit *limit)
+{
+    pthread_cond_destroy(&limit->ended);
+    pthread_mutex_destroy(&limit->mutex);
 }
 
 const atomic_bool *pcs_time_limit_start(struct pcs_time_limit *limit, double seconds,
@@ -37,11 +54,11 @@ const atomic_bool *pcs_time_limit_start(struct pcs_time_limit *limit, double sec
     if (seconds == 0)
         return interrupt;
     limit->deadline_s = now_s() + seconds;
-    sem_init(&limit->ended, 0, 0);
+    init_signal(limit);
     const int problem = pthread_create(&limit->thread, NULL, watch, limit);
     if (!problem)
         return &limit->stop;
-    sem_destroy(&limit->ended);
+    fini_signal(limit);
     pcs_error_set(error, "cannot start a thread for the time limit: %s", strerror(problem));
     pcs_error_blame(error, problem);
     return NULL;
@@ -51,8 +68,11 @@ bool pcs_time_limit_end(struct pcs_time_limit *limit)
 {
     if (limit->deadline_s == 0)
         return false;
-    sem_post(&limit->ended);
+    pthread_mutex_lock(&limit->mutex);
+    limit->has_ended = true;
+    pthread_cond_signal(&limit->ended);
+    pthread_mutex_unlock(&limit->mutex);
     pthread_join(limit->thread, NULL);
-    sem_destroy(&limit->ended);
+    fini_signal(limit);
     return limit->stop && !*limit->interrupt;
 }

@@ -5,7 +5,6 @@
 #define PCS_APP_TIME_LIMIT_H
 
 #include <pthread.h>
-#include <semaphore.h>
 #include <stdatomic.h>
 
 #include "sim/text/error.h"
@@ -15,7 +14,9 @@ struct pcs_time_limit {
     const atomic_bool *interrupt;
     atomic_bool stop;
     pthread_t thread;
-    sem_t ended;
+    pthread_mutex_t mutex;
+    pthread_cond_t ended;
+    bool has_ended; /**< the simulation is over; guarded by the mutex */
 };
 
 /**

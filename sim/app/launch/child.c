@@ -6,9 +6,11 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdbool.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -17,8 +19,59 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "sim/text/path.h"
+
 /* How often a child that may be stopped is looked at. */
 #define LOOK_NS 2000000
+
+#if defined(__GLIBC__) && __GLIBC__ == 2 && __GLIBC_MINOR__ < 29
+/* env would report a missing program only by its exit code. */
+static bool is_missing(const char *program)
+{
+    const char *search = getenv("PATH");
+
+    for (const char *next = search; next && !strchr(program, '/');) {
+        const int length = (int)strcspn(next, ":");
+        const struct pcs_file_path path =
+            length > 0 ? pcs_path("%.*s/%s", length, next, program) : pcs_path("%s", program);
+        if (access(path.text, X_OK) == 0)
+            return false;
+        next = next[length] ? next + length + 1 : NULL;
+    }
+    return search && (!strchr(program, '/') || (*program == '/' && access(program, F_OK) < 0));
+}
+
+/* Before glibc 2.29, posix_spawn() cannot change the directory, so env does. */
+static int spawn_in(const char *directory, pid_t *pid, posix_spawn_file_actions_t *actions,
+                    const posix_spawnattr_t *attributes, char *const *arguments)
+{
+    char env[] = "/usr/bin/env", option[sizeof "--chdir=" + PATH_MAX];
+    size_t n = 0;
+
+    if (is_missing(arguments[0]))
+        return ENOENT;
+    while (arguments[n])
+        n++;
+    char **all = calloc(n + 3, sizeof *all);
+    if (!all)
+        return ENOMEM;
+    snprintf(option, sizeof option, "--chdir=%s", directory);
+    all[0] = env;
+    all[1] = option;
+    memcpy(&all[2], arguments, n * sizeof *all);
+    const int error = posix_spawn(pid, env, actions, attributes, all, environ);
+    free(all);
+    return error;
+}
+#else
+static int spawn_in(const char *directory, pid_t *pid, posix_spawn_file_actions_t *actions,
+                    const posix_spawnattr_t *attributes, char *const *arguments)
+{
+    const int error = posix_spawn_file_actions_addchdir_np(actions, directory);
+
+    return error ? error : posix_spawnp(pid, arguments[0], actions, attributes, arguments, environ);
+}
+#endif
 
 /** Start the child. @return 0 or an errno */
 static int start(const struct pcs_child *child, int messages, pid_t *pid)
@@ -45,8 +98,8 @@ static int start(const struct pcs_child *child, int messages, pid_t *pid)
     if (!error && child->keeps_stdout)
         error = posix_spawn_file_actions_adddup2(&actions, messages, STDOUT_FILENO);
     if (!error && child->folder)
-        error = posix_spawn_file_actions_addchdir_np(&actions, child->folder);
-    if (!error)
+        error = spawn_in(child->folder, pid, &actions, &attributes, arguments);
+    else if (!error)
         error = posix_spawnp(pid, child->argv[0], &actions, &attributes, arguments, environ);
     posix_spawn_file_actions_destroy(&actions);
     posix_spawnattr_destroy(&attributes);

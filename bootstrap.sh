@@ -5,11 +5,13 @@ set -eu
 
 usage() {
     cat << 'END'
-usage: ./bootstrap.sh demo | build | test | test-long | test-cluster | --help
+usage: ./bootstrap.sh demo | build | wheel | test | test-long | test-cluster | --help
 
   demo          build, run partial collectives under smpirun and in a sweep, and predict the gain of
                 a production training job; the results go to the directory demo
   build         build the program build/pcollsim
+  wheel         write a wheel with the program and the Python package to dist; needs micromamba,
+                mamba or conda
   test          build, then run the linters and the tests; installs no service
   test-long     run the slow checks: static analysis, exhaustive searches, whole experiments, and
                 the current PyTorch with its trainers, from PCS_PYTHON or else from conda-forge
@@ -137,6 +139,11 @@ case "$1" in
         install_packages "$build_packages"
         build program
         say "build/pcollsim is ready; see build/pcollsim --help"
+        ;;
+    wheel)
+        install_packages "cmake make git uthash-dev librandom123-dev"
+        PCS_JOBS=$(job_count) bash cmake/wheel.sh build/wheel dist
+        say "install it with: pip install $(echo dist/*manylinux*.whl)"
         ;;
     demo)
         install_packages "$build_packages"

@@ -1,16 +1,24 @@
 """Builds the C part of pcoll_torch; the rest of the configuration is in pyproject.toml.
 
 The library uses neither Python's nor PyTorch's C interface, so one wheel serves all versions.
+
+cmake/wheel.sh sets PCS_PROGRAM_PREFIX to an installation of pcollsim, which then goes into the
+package of that name. Such a build fails if any part is missing.
 """
+import os
 import re
+import shutil
 from glob import glob
 from pathlib import Path
 
 from setuptools import Extension, setup  # type: ignore
 from setuptools.command.build_ext import build_ext  # type: ignore
+from setuptools.command.build_py import build_py  # type: ignore
 
 SOURCES = ["sim/torch/gate.c", "sim/rules/*.c", "sim/kinds/kinds.c", "sim/text/quantity.c",
            "sim/pcoll/pause_count.c", "sim/pcoll/core/*.c", "sim/pcoll/schedule/*.c"]
+PROGRAM_PREFIX = os.environ.get("PCS_PROGRAM_PREFIX")
+PROGRAM_DIRECTORIES = ["bin", "share/pcollsim", "share/doc", "notices"]
 
 
 class BuildPlainLibrary(build_ext):  # type: ignore
@@ -20,6 +28,15 @@ class BuildPlainLibrary(build_ext):  # type: ignore
         return fullname.replace(".", "/") + ".so"
 
 
+class BuildWithProgram(build_py):  # type: ignore
+    """Adds the program, its data and the notices of its libraries, if there is a program."""
+
+    def run(self) -> None:
+        super().run()
+        for name in PROGRAM_DIRECTORIES if PROGRAM_PREFIX else []:
+            shutil.copytree(f"{PROGRAM_PREFIX}/{name}", Path(self.build_lib, "pcollsim", name))
+
+
 def project_version() -> str:
     text = Path("CMakeLists.txt").read_text(encoding="utf-8")
     return str(re.findall(r"project\(pcollsim VERSION (\S+)", text)[0])
@@ -27,7 +44,7 @@ def project_version() -> str:
 
 setup(
     version=project_version(),
-    cmdclass={"build_ext": BuildPlainLibrary},
+    cmdclass={"build_ext": BuildPlainLibrary, "build_py": BuildWithProgram},
     options={"bdist_wheel": {"py_limited_api": "cp39"},
              "build": {"build_base": "build/pip", "force": True}},
     ext_modules=[Extension(
@@ -36,6 +53,6 @@ setup(
         include_dirs=["."],
         libraries=["m"],
         extra_compile_args=["-std=gnu11", "-fvisibility=hidden", "-g0"],
-        optional=True,  # Without a compiler, record() and replay() still work.
+        optional=not PROGRAM_PREFIX,  # Without a compiler, record() and replay() still work.
     )],
 )

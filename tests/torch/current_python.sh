@@ -8,16 +8,9 @@ python=${PCS_PYTHON:-$environment/bin/python}
 if [ "$1" != --prepare ]; then
     exec "$python" "$@"
 fi
-if [ -z "${PCS_PYTHON:-}" ] && ! grep -qsxF "$packages" "$environment/pcs-packages"; then
-    if ! installer=$(type -P micromamba || type -P mamba || type -P conda); then
-        echo "Install micromamba, mamba or conda, or set PCS_PYTHON to a Python with: $packages" >&2
-        exit 1
-    fi
-    rm -rf "$environment"
+if [ -z "${PCS_PYTHON:-}" ]; then
     # shellcheck disable=SC2086 # a list of words
-    "$installer" create --yes --quiet --prefix "$environment" --override-channels \
-        --channel conda-forge $packages
-    echo "$packages" > "$environment/pcs-packages"
+    bash "$PCS_SOURCE/cmake/conda_environment.sh" "$environment" $packages
 fi
 "$python" - << 'END'
 from importlib.metadata import version

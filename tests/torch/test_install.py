@@ -36,6 +36,17 @@ def distributions(tmp_path_factory):
             "git": f"git+{tree.as_uri()}"}
 
 
+def check_launcher(scripts):
+    """These forms lack the program. The command says so, and does not hide an installed one."""
+    def launch(*path):
+        return subprocess.run([scripts / "pcollsim", "--version"], capture_output=True, text=True,
+                              env={"PATH": os.pathsep.join(map(str, path))})
+
+    alone = launch(scripts)
+    assert alone.returncode == 1 and "./bootstrap.sh wheel" in alone.stderr
+    assert launch(scripts, os.environ["PCS_BUILD"]).stdout.startswith("pcollsim ")
+
+
 @pytest.mark.parametrize("form", ["wheel", "sdist", "git"])
 def test_installs_and_trains(tmp_path, distributions, form):
     run(sys.executable, "-m", "venv", "--system-site-packages", "--without-pip", "env",
@@ -47,6 +58,7 @@ def test_installs_and_trains(tmp_path, distributions, form):
     assert (package / "py.typed").exists()
     needed = re.findall(r"NEEDED\s+(\w+)", run("objdump", "-p", "libgate.so", cwd=package))
     assert "libc" in needed and set(needed) <= {"libc", "libm", "ld"}
+    check_launcher(tmp_path / "env/bin")
     shutil.copy(SOURCE / "examples/eager_sgd.py", tmp_path)
     assert "solo: " in run(python, "eager_sgd.py", "train", "--ranks=2", "--steps=6", "--rule=solo",
                            "--record=real", cwd=tmp_path)

@@ -1,0 +1,61 @@
+# wheel.sh WORK OUTPUT builds a wheel with pcoll_torch and the program pcollsim in the directory OUTPUT.
+#
+# The compiler and the libraries come from conda-forge, whose sysroot has glibc 2.28, so the wheel does
+# not depend on the system that built it. WORK keeps them for the next build.
+set -eu
+source=$(cd "$(dirname "$0")/.." && pwd)
+mkdir -p "$1" "$2"
+work=$(cd "$1" && pwd)
+output=$(cd "$2" && pwd)
+environment=$work/environment
+processor=$(uname -m)
+subdir=linux-${processor/x86_64/64}
+platform=manylinux_2_28_$processor
+
+# copy_header NAME: conda-forge lacks the two header libraries, and the compiler ignores /usr/include.
+copy_header() {
+    for directory in ~/.local/include /usr/local/include /usr/include; do
+        if [ -e "$directory/$1" ]; then
+            cp -RLp "$directory/$1" "$environment/include"
+            return
+        fi
+    done
+    echo "wheel.sh: $1 is not in ~/.local/include or /usr/include; see docs/installing.md" >&2
+    exit 1
+}
+
+# GCC 11 is the oldest one that builds the program.
+bash "$source/cmake/conda_environment.sh" "$environment" "gcc_$subdir=11" "gxx_$subdir=11" \
+    "sysroot_$subdir=2.28" gsl libboost-devel yaml libmd util-linux zlib pkg-config \
+    auditwheel patchelf python-build setuptools wheel
+copy_header Random123
+copy_header uthash.h
+export PATH="$environment/bin:$PATH" PKG_CONFIG_LIBDIR="$environment/lib/pkgconfig"
+export CC=$processor-conda-linux-gnu-gcc CXX=$processor-conda-linux-gnu-g++
+# An older glibc declares fewer functions, and a pointer that an undeclared one returns would be cut.
+export CFLAGS=-Werror=implicit-function-declaration
+unset CXXFLAGS CPPFLAGS LDFLAGS PKG_CONFIG_PATH PYTHONPATH
+
+# auditwheel bundles the shared libraries, but it would leave zlib and the C++ library to the system,
+# and the shared GSL would bring all of OpenBLAS. These three are therefore linked statically.
+cmake -S "$source" -B "$work/build" --log-level=WARNING -D CMAKE_BUILD_TYPE=Release \
+    -D PCS_BUILD_TESTING=OFF -D PCS_HELP2MAN=OFF -D CMAKE_PREFIX_PATH="$environment" \
+    -D CMAKE_DISABLE_FIND_PACKAGE_SMPI=ON -D CMAKE_DISABLE_FIND_PACKAGE_MPI=ON \
+    -D CMAKE_C_FLAGS="$CFLAGS" -D CMAKE_EXE_LINKER_FLAGS="-static-libstdc++ -static-libgcc" \
+    -D GSL_ROOT_DIR="$environment" -D GSL_LIBRARY="$environment/lib/libgsl.a" \
+    -D GSL_CBLAS_LIBRARY="$environment/lib/libgslcblas.a" \
+    -D pkgcfg_lib_ZLIB_z="$environment/lib/libz.a"
+cmake --build "$work/build" -j "${PCS_JOBS:-2}"
+rm -rf "$work/program" "$work/plain"
+cmake --install "$work/build" --prefix "$work/program" --strip > /dev/null
+python "$source/cmake/wheel_notices.py" write "$environment" "$work/program/notices"
+
+PCS_PROGRAM_PREFIX=$work/program LDSHARED="$CC -shared" CFLAGS="$CFLAGS -O2" \
+    python -m build --no-isolation --outdir "$work/plain" "$source" > "$work/build.log" 2>&1 || {
+    cat "$work/build.log" >&2
+    exit 1
+}
+# This fails if any part needs more than the platform guarantees.
+auditwheel repair --plat "$platform" --only-plat --wheel-dir "$work/plain/repaired" "$work"/plain/*.whl
+python "$source/cmake/wheel_notices.py" check "$work"/plain/repaired/*.whl
+cp "$work"/plain/repaired/*.whl "$output"

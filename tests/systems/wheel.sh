@@ -1,0 +1,62 @@
+# The program builds against glibc 2.28, and the wheel works alone: without PyTorch, without the
+# program's libraries, and without the directory in which it was built.
+set -eu
+# shellcheck source=tests/cli/checks.sh
+. "$PCS_SOURCE/tests/cli/checks.sh"
+rm -rf ./*
+work=$PCS_BUILD/wheel
+bash "$PCS_SOURCE/cmake/wheel.sh" "$work" dist > build.log 2>&1 || {
+    tail -40 build.log
+    exit 1
+}
+wheel=$(echo dist/*-abi3-manylinux_2_28_*.whl)
+/usr/bin/python3 -m venv "an environment"
+"an environment/bin/pip" install --quiet --no-index --no-deps --no-cache-dir "$wheel"
+built=$pcollsim
+pcollsim="$PWD/an environment/bin/pcollsim"
+packages=$(echo "$PWD/an environment"/lib/*/site-packages)
+
+# ---- what it needs ----
+for file in pcollsim/bin/pcollsim pcoll_torch/libgate.so; do
+    ldd "$packages/$file" | grep '=>' | grep -vF "$packages" > libraries
+    ! grep -vE 'lib(c|m|rt|dl|pthread|stdc\+\+|gcc_s)\.so' libraries ||
+        fail "$file needs these libraries of the system"
+    ! grep -F "$work" libraries || fail "$file uses the directory in which it was built"
+    newest=$(objdump -T "$packages/$file" | grep -oE 'GLIBC_2\.[0-9]+' | cut -d. -f2 | sort -n | tail -1)
+    [ "$newest" -le 28 ] || fail "$file needs glibc 2.$newest"
+done
+says "$packages/pcollsim/notices/libgsl.txt" 'GNU GENERAL PUBLIC LICENSE'
+says "$packages/pcollsim/notices/uthash.txt" 'Troy D. Hanson'
+
+# ---- what it does ----
+call 0 --python-path
+[ -f "$(cat out)/pcoll_torch/libgate.so" ] || fail "--python-path names $(cat out)"
+call 0 --data
+log=$(cat out)/workloads/data/stragglers/replicas.csv
+call 0 compare "$log" -o answer
+"$built" compare "$log" -o built > /dev/null 2>&1
+cmp answer/compare.csv built/compare.csv || fail "the wheel gives other figures than the build"
+small_scenario
+call 0 run small.yaml -o result
+call 0 sweep first -o sweep --time-limit 600s
+call 0 report sweep --plots plots
+compgen -G 'plots/*.png' > /dev/null || fail "gnuplot did not run in the directory of the plots"
+PATH=/nonexistent "$pcollsim" report sweep --plots scripts > out 2> err || fail "$(cat err)"
+says err 'gnuplot'
+call 2 run small.yaml --machine smpi -o smpi
+says err 'SimGrid'
+
+# ---- a missing part fails the build ----
+for name in setup.py pyproject.toml CMakeLists.txt LICENSE docs sim; do
+    mkdir -p tree && cp -R "$PCS_SOURCE/$name" tree
+done
+# builds PREFIX COMPILER
+builds() {
+    rm -rf tree/build
+    PCS_PROGRAM_PREFIX=$1 CC=$2 LDSHARED="$2 -shared" "$work/environment/bin/python" -m build \
+        --wheel --no-isolation --outdir partial tree > partial.log 2>&1
+}
+! builds "$work/program" false || fail "a wheel without libgate.so was built"
+! builds "$PWD/nowhere" cc || fail "a wheel without the program was built"
+builds "$work/program" cc || fail "the copied tree does not build: $(tail partial.log)"
+exit $failed

@@ -6,11 +6,9 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdbool.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -25,7 +23,7 @@
 #define LOOK_NS 2000000
 
 #if defined(__GLIBC__) && __GLIBC__ == 2 && __GLIBC_MINOR__ < 29
-/* env would report a missing program only by its exit code. */
+/* A shell would report a missing program only by its exit code. */
 static bool is_missing(const char *program)
 {
     const char *search = getenv("PATH");
@@ -41,25 +39,25 @@ static bool is_missing(const char *program)
     return search && (!strchr(program, '/') || (*program == '/' && access(program, F_OK) < 0));
 }
 
-/* Before glibc 2.29, posix_spawn() cannot change the directory, so env does. */
+/* Before glibc 2.29, posix_spawn() cannot change the directory, so a shell does. */
 static int spawn_in(const char *directory, pid_t *pid, posix_spawn_file_actions_t *actions,
                     const posix_spawnattr_t *attributes, char *const *arguments)
 {
-    char env[] = "/usr/bin/env", option[sizeof "--chdir=" + PATH_MAX];
+    const char *const shell[] = {"/bin/sh", "-c", "CDPATH= cd -P -- \"$0\" && exec \"$@\"",
+                                 directory};
+    const size_t shell_n = sizeof shell / sizeof *shell;
     size_t n = 0;
 
     if (is_missing(arguments[0]))
         return ENOENT;
     while (arguments[n])
         n++;
-    char **all = calloc(n + 3, sizeof *all);
+    char **all = calloc(shell_n + n + 1, sizeof *all);
     if (!all)
         return ENOMEM;
-    snprintf(option, sizeof option, "--chdir=%s", directory);
-    all[0] = env;
-    all[1] = option;
-    memcpy(&all[2], arguments, n * sizeof *all);
-    const int error = posix_spawn(pid, env, actions, attributes, all, environ);
+    memcpy(all, shell, sizeof shell);
+    memcpy(&all[shell_n], arguments, n * sizeof *all);
+    const int error = posix_spawn(pid, shell[0], actions, attributes, all, environ);
     free(all);
     return error;
 }

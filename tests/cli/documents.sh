@@ -30,8 +30,8 @@ for document; do
     if [ "$name" = compare ]; then
         awk -F, '/^r/ || $1 < 32' "$PCS_SOURCE/workloads/data/stragglers/steps.csv" > compare/steps.csv
     fi
-    if [ "$name" = README ]; then
-        awk -F, '/^[0-9]/ && $1 < 32 { print > "README/times" $1 ".csv" }' \
+    if [ "$name" = importing ]; then
+        awk -F, '/^[0-9]/ && $1 < 32 { print > "importing/times" $1 ".csv" }' \
             "$PCS_SOURCE/workloads/data/stragglers/steps.csv"
     fi
     {

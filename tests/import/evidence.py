@@ -13,7 +13,7 @@ from importing import DATA, ImportCase, pcollsim, read_trace, write
 
 LOGS = DATA / "untimed"
 RIGHT = read_trace((LOGS / "right.csv").read_text())
-README = DATA.parents[2] / "README.md"
+MANUAL = DATA.parents[2] / "docs/importing.md"
 LATE = "warning: .*allreduce_ms shows that rank 3 arrives about 190 ms later"
 
 
@@ -146,7 +146,7 @@ class MeasuringLoops(ImportCase):
         self.assertEqual({line.split(",")[2] for line in lines}, {"1"})
 
     def test_each_step_ends_with_an_untimed_barrier(self):
-        self.run_loop(re.search("(?s)```python\n(with open.*?)```", README.read_text())[1])
+        self.run_loop(re.search("(?s)```python\n(with open.*?)```", MANUAL.read_text())[1])
         refusal = pcollsim("compare", LOGS / "late-timer.csv").stdout
         self.run_loop(textwrap.dedent(refusal.split("\n\n")[1]))
 

@@ -140,7 +140,7 @@ static void check_report(const struct trial *t)
     pcs_report_fini(&report);
 }
 
-/* docs/machines.md lists this case among those whose times may differ. */
+/* docs/internals.md lists this case among those whose times may differ. */
 static bool has_tie_on_shared_host(const struct trial *t)
 {
     const int sharing = t->execution.scenario->platform.ranks_per_node;

@@ -46,7 +46,7 @@ pcs_add_script_test(cli bootstrap PARTS build)
 pcs_add_script_test(cli demo PARTS compare docs TIMEOUT 600)
 
 # Each page with commands is a test. The long pages repeat whole experiments.
-set(long_pages sparse studies training validation)
+set(long_pages sparse studies training tutorial-training validation)
 file(GLOB pages CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/docs/*.md")
 foreach(page README.md ${pages})
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/${page}")

@@ -3,7 +3,7 @@ pcs_add_criterion_test(compare statistics PARTS compare SANITIZED_LONG TIMEOUT 6
   SOURCES statistics.c LIBS pcs_compare pcs_built_in)
 pcs_add_criterion_test(compare culprits PARTS compare SANITIZED_LONG TIMEOUT 600
   SOURCES culprits.c random_jobs.c LIBS pcs_compare pcs_built_in)
-pcs_add_script_test(compare cases PARTS compare TIMEOUT 900)
+pcs_add_script_test(compare cases PARTS compare SANITIZED_LONG TIMEOUT 900)
 pcs_add_script_test(compare options PARTS compare TIMEOUT 600)
 pcs_add_script_test(compare long_log PARTS compare)
 pcs_add_script_test(compare trace_copies PARTS compare workloads TIMEOUT 300)

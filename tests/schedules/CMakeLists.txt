@@ -1,5 +1,5 @@
 # Schedule tables: their checker, and the commands that use them.
-pcs_add_criterion_test(machine schedule_tables PARTS algorithms TIMEOUT 300
+pcs_add_criterion_test(machine schedule_tables PARTS algorithms SANITIZED_LONG TIMEOUT 300
   SOURCES built_in.c mutants.c scratch.c ../helpers/ranks.c ../helpers/shown.c
   LIBS pcs_schedule_file pcoll_net pcs_built_in GSL::gsl)
 

@@ -14,11 +14,12 @@ add_test(NAME torch.current COMMAND ${current_python} --prepare)
 pcs_declare_test(torch.current PARTS torch TIMEOUT 900 LONG)
 set_tests_properties(torch.current PROPERTIES FIXTURES_SETUP current_python)
 
-# pcs_add_torch_test(AREA [CURRENT]) - runs test_AREA.py with Debian's PyTorch, or with CURRENT as a
-# long test with the current PyTorch and the trainers.
+# pcs_add_torch_test(AREA [LONG | CURRENT]) - runs test_AREA.py with Debian's PyTorch, or with CURRENT
+# as a long test with the current PyTorch and the trainers.
 function(pcs_add_torch_test area)
   set(name torch.${area})
   set(python "${PCS_PYTHON}")
+  set(tier ${ARGN})
   if(ARGN STREQUAL CURRENT)
     set(name torch.current.${area})
     set(python ${current_python})
@@ -29,14 +30,15 @@ function(pcs_add_torch_test area)
   set_tests_properties(${name} PROPERTIES
     ENVIRONMENT "PYTHONPATH=${PROJECT_BINARY_DIR}/python;OMP_NUM_THREADS=1")
   pcs_declare_test(${name} PARTS torch TIMEOUT 300 ${tier})
-  if(tier)
+  if(ARGN STREQUAL CURRENT)
     set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED current_python)
   endif()
 endfunction()
 
-foreach(area attach containment exits lines loop record replay install)
+foreach(area attach containment exits lines loop record replay)
   pcs_add_torch_test(${area})
 endforeach()
+pcs_add_torch_test(install LONG)
 foreach(area attach frameworks loop manual record)
   pcs_add_torch_test(${area} CURRENT)
 endforeach()

@@ -1,5 +1,5 @@
 /*
- * The direct interface of the round-level model: supplied work, outputs, validity and estimates.
+ * The direct interface of the round-level model: outputs, validity and estimates.
  */
 #include <math.h>
 #include <string.h>
@@ -24,7 +24,6 @@ struct fixture {
     struct pcs_rounds_calibration *calibration;
     struct pcs_rounds_run run;
     struct pcs_error error;
-    uint32_t supplied;
 };
 
 static void set_up(struct fixture *f, const char *rule)
@@ -49,31 +48,6 @@ static struct pcs_rounds_totals simulate(struct fixture *f)
     struct pcs_rounds_totals totals = {0};
     cr_assert(pcs_rounds_simulate(&f->run, &totals, &f->error) == PCS_OK, "%s", f->error.text);
     return totals;
-}
-
-static void supply(void *context, uint32_t step, double *work_s)
-{
-    struct fixture *f = context;
-    cr_assert(step == f->supplied && step < STEPS, "steps are asked for once and in order");
-    f->supplied++;
-    memcpy(work_s, f->work.work_s + step * RANKS, RANKS * sizeof *work_s);
-}
-
-Test(model, supplied_work_gives_the_result_of_its_table)
-{
-    const char *const rules[] = {"kind=solo", "kind=backup-workers arrivals=30%", "kind=local-sgd"};
-    for (size_t i = 0; i < sizeof rules / sizeof *rules; i++) {
-        struct fixture f;
-        set_up(&f, rules[i]);
-        const struct pcs_rounds_totals of_table = simulate(&f);
-        f.run.work = &(struct pcs_rounds_work){.fill = supply, .context = &f};
-        const struct pcs_rounds_totals supplied = simulate(&f);
-        cr_expect(supplied.step_s == of_table.step_s &&
-                      supplied.computing_s == of_table.computing_s &&
-                      supplied.late_steps == of_table.late_steps,
-                  "%s", rules[i]);
-        tear_down(&f);
-    }
 }
 
 Test(model, sync_takes_the_slowest_rank_plus_the_allreduce)

@@ -139,16 +139,15 @@ struct pcs_cost pcs_estimate_calibration(const struct pcs_scenario *scenario)
     return add_memory(estimate, pcs_estimate_calibration_memory(&s));
 }
 
-struct pcs_cost pcs_estimate_rounds(const struct pcs_scenario *scenario)
+struct pcs_cost pcs_estimate_rounds(const struct pcs_scenario *s)
 {
-    const struct pcs_scenario *s = scenario;
     const bool waits = pcs_kind_waits_for_all(s->collective.kind);
-    /* Work that is supplied step by step is kept for as many steps as ranks usually drift apart. */
-    const double kept_steps = fmin(s->steps, 2.0 * pcs_round_steps(&s->collective) + 40);
+    /* The state is small, so the estimate has a margin of some steps of work per rank. */
+    const double margin_steps = fmin(s->steps, 2.0 * pcs_round_steps(&s->collective) + 40);
     const struct pcs_cost estimate = {.processor_s = (double)s->ranks * s->steps *
                                                      (waits ? WAITING_STEP_S : PARTIAL_STEP_S)};
     return add_memory(estimate,
-                      pcs_estimate_rounds_state(s) + s->ranks * kept_steps * sizeof(double));
+                      pcs_estimate_rounds_state(s) + s->ranks * margin_steps * sizeof(double));
 }
 
 double pcs_estimate_run_s(const struct pcs_scenario *s, enum pcs_simulator machine)

@@ -51,10 +51,11 @@ void pcs_rounds_pass_barriers(struct pcs_rounds_state *m)
     if (pcs_step_has_barrier(s, first))
         pass_first_barrier(m);
     for (uint32_t step = first; step + 1 < first + m->every; step++) {
-        for (int rank = 0; rank < m->ranks; rank++)
-            done_s[rank] = (step > first ? done_s[rank] : 0) +
-                           pcs_window_work_s(&m->window, step, rank) +
-                           pcs_window_delay_s(&m->window, step, rank);
+        for (int rank = 0; rank < m->ranks; rank++) {
+            const size_t index = pcs_work_index(m, step, rank);
+            done_s[rank] = (step > first ? done_s[rank] : 0) + m->work.work_s[index] +
+                           pcs_rounds_work_delay_s(&m->work, index);
+        }
         if (pcs_step_has_barrier(s, step + 1))
             pass_inner_barrier(m, done_s);
     }

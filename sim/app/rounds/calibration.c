@@ -12,7 +12,6 @@
 #include "sim/app/rank/mapping.h"
 #include "sim/app/rounds/extrapolation.h"
 #include "sim/app/rounds/failure.h"
-#include "sim/app/rounds/window.h"
 #include "sim/pcoll/core/wire.h"
 
 /* A scenario as the ranks run it, placed on its network. */
@@ -44,21 +43,17 @@ static void release_job(struct job *job)
     free(job->places);
 }
 
-/* @return whether there was memory */
-static bool read_arrivals(struct calibrator *c, const struct pcs_rounds_work *work)
+static void read_arrivals(struct calibrator *c, const struct pcs_rounds_work *work)
 {
     const struct pcs_scenario *s = &c->job.scenario;
-    struct pcs_window window;
     c->probe.steps = s->steps < PCS_PROBE_STEPS ? (int)s->steps : PCS_PROBE_STEPS;
     const int probed = s->collective.schedule_table ? s->ranks : PCS_PROBE_RANKS;
-    const bool has_memory = pcs_window_init(&window, work, s->ranks, PCS_PROBE_STEPS);
-    for (int step = 0; has_memory && step < c->probe.steps; step++) {
-        for (int rank = 0; rank < s->ranks && rank < probed; rank++)
+    for (int step = 0; step < c->probe.steps; step++) {
+        size_t index = (size_t)step * (size_t)s->ranks;
+        for (int rank = 0; rank < s->ranks && rank < probed; rank++, index++)
             c->probe.compute_s[step][rank] =
-                fmin(pcs_window_compute_s(&window, (uint32_t)step, rank), PCOLL_CLOCK_MAX_S / 10);
+                fmin(pcs_rounds_work_compute_s(work, index), PCOLL_CLOCK_MAX_S / 10);
     }
-    pcs_window_fini(&window);
-    return has_memory && !window.is_out_of_memory;
 }
 
 static struct pcs_exchange exchange_of(const struct job *job, int bucket)
@@ -148,8 +143,7 @@ static enum pcs_status calibrate(struct calibrator *c, const struct pcs_rounds_w
         pcs_error_blame(error, errno);
         return PCS_FAILED;
     }
-    if (!read_arrivals(c, work))
-        return pcs_rounds_out_of_memory(error);
+    read_arrivals(c, work);
     const enum pcs_status status = s->collective.levels.n > 0
                                        ? time_levels(c, result->durations, error)
                                        : time_buckets(c, result->durations, error);

@@ -5,9 +5,6 @@
 #include "sim/app/rounds/failure.h"
 #include "sim/app/rounds/round.h"
 
-/* Finding the slowest rank takes a pass over all ranks, so it is not done in every round. */
-#define RELEASE_PERIOD_STEPS 8
-
 static struct pcs_rounds_state describe(const struct pcs_rounds_run *run, enum pcs_pace pace)
 {
     const struct pcs_scenario *s = run->scenario;
@@ -29,6 +26,7 @@ static struct pcs_rounds_state describe(const struct pcs_rounds_run *run, enum p
         .overlap_share = c->overlap && c->buckets > 1 ? s->backward_share : 0,
         .report_s = pcs_arrivals_n(s) > 1 ? hop_s * log2(pcs_drawn_n(s)) / 2 : 0,
         .token_s = hop_s * log2(s->ranks) / 2,
+        .work = *run->work,
         .horizon_s = INFINITY,
         .recorded_steps = run->recorder || run->summary ? recorded_steps : 0};
 }
@@ -47,14 +45,12 @@ static bool allocate(struct pcs_rounds_state *m)
         m->draws = pcoll_draws_create(s->seed, m->ranks, m->drawn_n);
     return m->calls && m->rounds && m->arrivals_s && m->gradients && m->waiting &&
            (m->draws || m->drawn_n == m->ranks) &&
-           pcs_window_init(&m->window, m->run->work, m->ranks, s->steps) &&
            pcs_pipeline_init(&m->pipeline, s, m->run->calibration, m->pace);
 }
 
 static void release(struct pcs_rounds_state *m)
 {
     pcs_pipeline_fini(&m->pipeline);
-    pcs_window_fini(&m->window);
     pcoll_draws_destroy(m->draws);
     free(m->calls);
     free(m->rounds);
@@ -63,19 +59,9 @@ static void release(struct pcs_rounds_state *m)
     free(m->waiting);
 }
 
-static void release_used_work(struct pcs_rounds_state *m)
-{
-    if (!m->window.steps || m->done * m->every % RELEASE_PERIOD_STEPS >= m->every)
-        return;
-    uint32_t slowest = UINT32_MAX;
-    for (int rank = 0; rank < m->ranks; rank++)
-        slowest = m->calls[rank].next_time < slowest ? m->calls[rank].next_time : slowest;
-    m->window.unused_end = slowest - m->every;
-}
-
 static enum pcs_status check(const struct pcs_rounds_state *m, struct pcs_error *error)
 {
-    if (m->is_out_of_memory || m->window.is_out_of_memory)
+    if (m->is_out_of_memory)
         return pcs_rounds_out_of_memory(error);
     return pcs_rounds_poll_stop(m->run->stop, error);
 }
@@ -91,7 +77,6 @@ static enum pcs_status run_rounds(struct pcs_rounds_state *m, struct pcs_error *
         if (check(m, error) != PCS_OK)
             return PCS_FAILED;
         pcs_rounds_advance(m);
-        release_used_work(m);
         if (m->run->recorder)
             pcs_progress_add_steps(m->run->recorder->progress, (uint64_t)m->ranks * m->every);
     }

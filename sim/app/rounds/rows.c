@@ -63,8 +63,8 @@ static void report_local_steps(struct pcs_rounds_state *m, const struct pcs_call
     row->arrive_s = call->begin_s;
     for (uint32_t i = 0; i < m->every; i++) {
         row->step = call->round * m->every + i;
-        row->compute_s =
-            pcs_window_compute_s(&m->window, call->next_time - m->every + i, row->rank);
+        row->compute_s = pcs_rounds_work_compute_s(
+            &m->work, pcs_work_index(m, call->next_time - m->every + i, row->rank));
         row->return_s = row->arrive_s += row->compute_s;
         if (i + 1 < m->every)
             report_step(m, *row, 0);

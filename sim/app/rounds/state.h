@@ -8,7 +8,7 @@
 #include <math.h>
 
 #include "sim/app/rounds/pipeline.h"
-#include "sim/app/rounds/window.h"
+#include "sim/app/rounds/work.h"
 #include "sim/pcoll/draws.h"
 
 /** One call of the collective, with the steps that lead up to it. */
@@ -38,7 +38,7 @@ struct pcs_rounds_state {
     double overlap_share;     /**< of a step's work, during which buckets are produced */
     double report_s, token_s; /**< to count the arrivals; to tell the average rank */
 
-    struct pcs_window window;
+    struct pcs_rounds_work work; /**< borrows the tables of the run */
     struct pcs_pipeline pipeline;
     struct pcoll_draws *draws; /**< NULL if all ranks are drawn */
     struct pcs_call *calls;    /**< of each rank */
@@ -59,8 +59,14 @@ struct pcs_rounds_state {
     bool is_out_of_memory;
 };
 
+/** @return where the tables of the work have the times of @p rank in @p step */
+static inline size_t pcs_work_index(const struct pcs_rounds_state *m, uint32_t step, int rank)
+{
+    return step * (size_t)m->ranks + (size_t)rank;
+}
+
 /** Begin the work that leads up to the call for `call->round`. */
-static inline void pcs_call_begin(struct pcs_rounds_state *m, int rank, struct pcs_call *call,
+static inline void pcs_call_begin(const struct pcs_rounds_state *m, int rank, struct pcs_call *call,
                                   double now_s)
 {
     if (call->round == m->barrier_round)
@@ -73,8 +79,9 @@ static inline void pcs_call_begin(struct pcs_rounds_state *m, int rank, struct p
     double work_s = 0, compute_s = 0;
     uint32_t step = m->skips_times ? call->round * m->every : call->next_time;
     for (const uint32_t end = step + m->every; step < end; step++) {
-        work_s = pcs_window_work_s(&m->window, step, rank);
-        compute_s += work_s + pcs_window_delay_s(&m->window, step, rank);
+        const size_t index = pcs_work_index(m, step, rank);
+        work_s = m->work.work_s[index];
+        compute_s += pcs_rounds_work_compute_s(&m->work, index);
     }
     call->next_time = step;
     call->brought = 0;
@@ -113,7 +120,7 @@ static inline uint32_t pcs_call_next_round(const struct pcs_rounds_state *m,
 }
 
 /** Replace a copy of a late call by the rank's next one, as if the next round waited for that. */
-static inline void pcs_call_pass(struct pcs_rounds_state *m, int rank, struct pcs_call *call)
+static inline void pcs_call_pass(const struct pcs_rounds_state *m, int rank, struct pcs_call *call)
 {
     pcs_call_hold_up(m, call, INFINITY);
     const double return_s = pcs_call_return_s(m, call, call->round);

@@ -8,24 +8,31 @@
 
 #include "sim/scenario/scenario.h"
 
-/** Compute times in seconds, finite and not negative: a whole table, or one step at a time. */
+/** Compute times in seconds, finite and not negative. */
 struct pcs_rounds_work {
-    /** The table, indexed [step * ranks + rank], with at least the run's steps; or NULL. */
+    /** The table, indexed [step * ranks + rank], with at least the run's steps. */
     const double *work_s;
     /** Injected delays in the same layout, which precede the forward pass; NULL if none. */
     const double *delay_s;
 
-    /** Used without a table: writes the time of every rank in @p step. Each run asks for steps 0,
-     *  1, 2, ... once and in order, on its own thread, and keeps only those that it still needs. */
-    void (*fill)(void *context, uint32_t step, double *work_s);
-    void *context;
-
     /** If true, a rank that skips steps also skips their times, so that all ranks stay aligned
-     *  with a measured log. If false, it uses its next unused time, as on the other machines. */
+     *  with a measured log. If false, the scenario's workload.skip_times decides. */
     bool skips_times;
 
     void *owned; /**< memory that pcs_rounds_work_fini() releases; may be NULL */
 };
+
+/** @return the injected delay at @p index of the table */
+static inline double pcs_rounds_work_delay_s(const struct pcs_rounds_work *work, size_t index)
+{
+    return work->delay_s ? work->delay_s[index] : 0;
+}
+
+/** @return the work and the delay at @p index together */
+static inline double pcs_rounds_work_compute_s(const struct pcs_rounds_work *work, size_t index)
+{
+    return work->work_s[index] + pcs_rounds_work_delay_s(work, index);
+}
 
 /**
  * Draw the table of a scenario from the same random streams as the other machines. The table can

@@ -73,16 +73,14 @@ Test(model, sync_takes_the_slowest_rank_plus_the_allreduce)
 Test(model, optional_outputs_add_up_to_the_totals)
 {
     struct fixture f;
-    double counted[RANKS], ends_s[STEPS], mean = 0;
+    double counted[RANKS], mean = 0;
     set_up(&f, "kind=backup-workers arrivals=75%");
     f.run.counted = counted;
-    f.run.step_end_s = ends_s;
     const struct pcs_rounds_totals totals = simulate(&f);
     for (int rank = 0; rank < RANKS; rank++)
         mean += counted[rank] / RANKS;
     cr_expect(totals.on_time >= 0.75 && totals.on_time < 0.751);
     cr_expect(fabs(mean + totals.never - 1) < 1e-12);
-    cr_expect(ends_s[STEPS - 1] == totals.step_s * STEPS);
     tear_down(&f);
 }
 
@@ -128,7 +126,7 @@ static const char *refusal(const char *text, const char *rule)
     pcs_scenario_fini(&sync);
     pcs_scenario_fini(&other);
     const struct pcs_rounds_validity validity = pcs_rounds_validate(&of_sync, &of_other);
-    return validity.is_valid ? "" : validity.reason;
+    return validity.reason ? validity.reason : "";
 }
 
 Test(model, the_validity_test_refuses_the_known_weaknesses)

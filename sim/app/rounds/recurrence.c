@@ -102,15 +102,6 @@ static struct pcs_rounds_totals find_totals(const struct pcs_rounds_state *m)
                                       .close_calls = sums->close_calls / n};
 }
 
-static void write_optional_outputs(const struct pcs_rounds_state *m)
-{
-    const struct pcs_rounds_run *run = m->run;
-    for (int rank = 0; run->counted && rank < m->ranks; rank++)
-        run->counted[rank] /= m->rounds_n;
-    for (uint32_t step = 0; run->step_end_s && step < run->scenario->steps; step++)
-        run->step_end_s[step] = m->rounds[step / m->every].end_s;
-}
-
 enum pcs_status pcs_recurrence_run(const struct pcs_rounds_run *run, enum pcs_pace pace,
                                    struct pcs_rounds_totals *totals, struct pcs_error *error)
 {
@@ -124,7 +115,8 @@ enum pcs_status pcs_recurrence_run(const struct pcs_rounds_run *run, enum pcs_pa
         allocate(&state) ? run_rounds(&state, error) : pcs_rounds_out_of_memory(error);
     if (status == PCS_OK) {
         *totals = find_totals(&state);
-        write_optional_outputs(&state);
+        for (int rank = 0; run->counted && rank < state.ranks; rank++)
+            run->counted[rank] /= state.rounds_n;
     }
     release(&state);
     return status;

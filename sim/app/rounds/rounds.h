@@ -53,9 +53,8 @@ struct pcs_rounds_run {
     uint32_t recorded_steps; /**< only steps below this number get rows; 0 means all */
     bool has_bucket_rows;    /**< the recorder gets a row for each bucket instead */
     struct pcs_summary
-        *summary;       /**< receives each step once, and each bucket's round; may be NULL */
-    double *counted;    /**< [ranks]: share of each rank's steps that count; may be NULL */
-    double *step_end_s; /**< [steps]: when the round of each step ends; may be NULL */
+        *summary;    /**< receives each step once, and each bucket's round; may be NULL */
+    double *counted; /**< [ranks]: share of each rank's steps that count; may be NULL */
 };
 
 /** The result of a run. Means and shares are over all ranks and steps. */
@@ -88,7 +87,6 @@ enum pcs_status pcs_rounds_bound(const struct pcs_rounds_run *run, struct pcs_ro
 
 /** The outcome of the validity test. A gain of 0.01 is one percentage point. */
 struct pcs_rounds_validity {
-    bool is_valid;
     const char *reason; /**< a constant phrase that completes "because ..."; NULL if valid */
     double gain_below, gain_above; /**< by how much to widen the gain's interval; not negative */
 };

@@ -1,9 +1,11 @@
 #include "sim/app/rounds/rows.h"
 
+#include "sim/app/results/record.h"
+
 /* Rows number a round by its last step, and the closing round by the number of steps. */
 static uint32_t step_of(const struct pcs_rounds_state *m, uint32_t round)
 {
-    return round < m->rounds_n ? (round + 1) * m->every - 1 : m->rounds_n * m->every;
+    return pcs_round_number(m->run->scenario->steps, m->every, round);
 }
 
 /* @return how many rounds have ended at @p time_s, given that @p at_least have */

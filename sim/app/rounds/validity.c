@@ -54,8 +54,7 @@ struct pcs_rounds_validity pcs_rounds_validate(const struct pcs_rounds_bounds *b
     if (!(v.gain_below + v.gain_above < GAIN_RANGE_MAX))
         v.reason = "communication takes much of a step, and its duration depends on the timing "
                    "of single messages";
-    v.is_valid = !v.reason;
-    if (!v.is_valid) {
+    if (v.reason) {
         v.gain_below += REFUSED_MARGIN;
         v.gain_above += REFUSED_MARGIN;
     }

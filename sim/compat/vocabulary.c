@@ -95,15 +95,6 @@ const char *pcs_compat_find_format_0_key(const struct pcs_node *root)
     return marker->path;
 }
 
-bool pcs_compat_is_format_0_key(const char *path)
-{
-    const struct marker *marker = markers;
-
-    while (marker->path && (marker->value || strcmp(marker->path, path) != 0))
-        marker++;
-    return marker->path;
-}
-
 const char *pcs_compat_format_0_schedule(const struct pcs_node *root)
 {
     if (!has_value(root, "collective.kind", DENSE_KINDS))

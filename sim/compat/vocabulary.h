@@ -12,9 +12,6 @@ bool pcs_compat_fits_format_0(const struct pcs_node *root);
 /** @return a key of the scenario that 0.1.0 accepted and 1.0.0 refused, or NULL */
 const char *pcs_compat_find_format_0_key(const struct pcs_node *root);
 
-/** @return whether @p path is such a key, whatever its value */
-bool pcs_compat_is_format_0_key(const char *path);
-
 /** @return the default schedule of 0.1.0 for the scenario's kind; NULL if the kind had none */
 const char *pcs_compat_format_0_schedule(const struct pcs_node *root);
 

@@ -1,7 +1,5 @@
 #include "sim/app/results/run_finding.h"
 
-#include <math.h>
-
 #include "analysis/finding/goodput.h"
 #include "analysis/finding/outcome.h"
 #include "workloads/distribution.h"

@@ -15,17 +15,12 @@
     {                                                                                              \
         "compare", WORK, "--ranks=" #ranks, "--seeds=" #seeds                                      \
     }
-#define RUN(ranks, steps, ...)                                                                     \
-    ranks,                                                                                         \
-    {                                                                                              \
-        "run", "bench", "--force", "--set=ranks=" #ranks, "--set=steps=" #steps, __VA_ARGS__       \
-    }
 #define BUCKETS(preset, n)                                                                         \
     "--set=platform={preset: " preset "}", "--set=workload.compute=" WORK,                         \
         "--set=collective={kind: quorum, arrivals: 50%, schedule: auto, bytes: 400MB, overlap: "   \
         "true, buckets: " #n "}"
 #define DOUBLING(kind) "--set=collective.kind=" kind, "--set=collective.bytes=512"
-#define LARGE(file, ranks, steps, ...)                                                             \
+#define RUN(file, ranks, steps, ...)                                                               \
     ranks,                                                                                         \
     {                                                                                              \
         "run", file, "--force", "--set=ranks=" #ranks, "--set=steps=" #steps, __VA_ARGS__          \
@@ -55,35 +50,37 @@ static const struct command {
     {"compare", "5 seeds", true, COMPARE(1024, 5)},
     {"compare", "5 seeds", false, COMPARE(16384, 5)},
     {"compare", "1 seed", false, COMPARE(131072, 1)},
-    {"buckets", "built-in, h100-ndr, 32 buckets", true, RUN(16, 10, BUCKETS("h100-ndr", 32))},
-    {"buckets", "built-in, h100-ndr, 256 buckets", true, RUN(16, 10, BUCKETS("h100-ndr", 256))},
+    {"buckets", "built-in, h100-ndr, 32 buckets", true,
+     RUN("bench", 16, 10, BUCKETS("h100-ndr", 32))},
+    {"buckets", "built-in, h100-ndr, 256 buckets", true,
+     RUN("bench", 16, 10, BUCKETS("h100-ndr", 256))},
     {"buckets", "built-in, edr-fat-tree, 32 buckets", true,
-     RUN(16, 10, BUCKETS("edr-fat-tree", 32))},
+     RUN("bench", 16, 10, BUCKETS("edr-fat-tree", 32))},
     {"buckets", "built-in, edr-fat-tree, 256 buckets", true,
-     RUN(16, 10, BUCKETS("edr-fat-tree", 256))},
+     RUN("bench", 16, 10, BUCKETS("edr-fat-tree", 256))},
     {"buckets", "rounds, h100-ndr, 1 bucket", false,
-     RUN(1024, 1000, BUCKETS("h100-ndr", 1), "--machine=rounds")},
+     RUN("bench", 1024, 1000, BUCKETS("h100-ndr", 1), "--machine=rounds")},
     {"buckets", "rounds, h100-ndr, 500 buckets", false,
-     RUN(1024, 1000, BUCKETS("h100-ndr", 500), "--machine=rounds")},
-    {"messages", "sync, 40 steps", true, RUN(1024, 40, DOUBLING("sync"))},
-    {"messages", "solo, 40 steps", true, RUN(1024, 40, DOUBLING("solo"))},
-    {"messages", "sync, 10 steps", true, RUN(4096, 10, DOUBLING("sync"))},
-    {"messages", "solo, 10 steps", true, RUN(4096, 10, DOUBLING("solo"))},
+     RUN("bench", 1024, 1000, BUCKETS("h100-ndr", 500), "--machine=rounds")},
+    {"messages", "sync, 40 steps", true, RUN("bench", 1024, 40, DOUBLING("sync"))},
+    {"messages", "solo, 40 steps", true, RUN("bench", 1024, 40, DOUBLING("solo"))},
+    {"messages", "sync, 10 steps", true, RUN("bench", 4096, 10, DOUBLING("sync"))},
+    {"messages", "solo, 10 steps", true, RUN("bench", 4096, 10, DOUBLING("solo"))},
     {"congestion", "tree, majority, 4 buckets", true,
-     LARGE("tree.yaml", 1024, 1, "--set=collective.buckets=4", "--set=collective.overlap=true")},
-    {"congestion", "tree, majority", true, LARGE("tree.yaml", 4096, 1, NULL)},
+     RUN("tree.yaml", 1024, 1, "--set=collective.buckets=4", "--set=collective.overlap=true")},
+    {"congestion", "tree, majority", true, RUN("tree.yaml", 4096, 1, NULL)},
     {"congestion", "tree, solo, ResNet-50", true,
-     LARGE("tree.yaml", 64, 1, "--set=collective.kind=solo", RESNET)},
-    {"congestion", "aries, solo, ResNet-50", true, LARGE("aries.yaml", 256, 1, RESNET)},
+     RUN("tree.yaml", 64, 1, "--set=collective.kind=solo", RESNET)},
+    {"congestion", "aries, solo, ResNet-50", true, RUN("aries.yaml", 256, 1, RESNET)},
     {"congestion", "tree, majority, ring", true,
-     LARGE("tree.yaml", 1024, 1, "--set=collective.schedule=ring")},
+     RUN("tree.yaml", 1024, 1, "--set=collective.schedule=ring")},
     {"congestion",
      "tree, compare",
      false,
      1024,
      {"compare", "tree.yaml", "--ranks=1024", "--seeds=1", "--rules=solo, majority"}},
-    {"smpi", "mpi, 100 MB, 4 steps", true, LARGE("aries.yaml", 64, 4, "--set=collective.kind=mpi")},
-    {"smpi", "solo, 100 MB, 1 step", true, LARGE("aries.yaml", 1024, 1, "--machine=smpi")},
+    {"smpi", "mpi, 100 MB, 4 steps", true, RUN("aries.yaml", 64, 4, "--set=collective.kind=mpi")},
+    {"smpi", "solo, 100 MB, 1 step", true, RUN("aries.yaml", 1024, 1, "--machine=smpi")},
 };
 /* NOLINTEND(bugprone-suspicious-missing-comma) */
 #define COMMANDS (sizeof commands / sizeof *commands)

@@ -2,7 +2,6 @@
  * pcollsim run: a scenario in, a result folder out.
  */
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/app/batch.h"
 #include "sim/app/estimate/estimate.h"

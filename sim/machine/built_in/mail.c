@@ -4,10 +4,9 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "platforms/links.h"
 #include "sim/machine/built_in/machine.h"
 #include "sim/pcoll/net/wait_set.h"
-
-#define ENVELOPE_BYTES 16 /* that SMPI adds to each message */
 
 /* What pcoll_transfer.activity is: of an arrival its inbox, of a departure one of these. */
 static char leaves, has_left;
@@ -60,8 +59,8 @@ static void leave(struct pcs_machine *machine, struct pcs_parcel *parcel)
     parcel->state = PCS_IS_UNDER_WAY;
     if (machine->settings->observer)
         pcs_observe_leaving(machine, parcel);
-    pcs_traffic_start(&machine->traffic, &parcel->flow, from, to, (double)(bytes + ENVELOPE_BYTES),
-                      costs_on(machine, way, bytes));
+    pcs_traffic_start(&machine->traffic, &parcel->flow, from, to,
+                      (double)(bytes + PCS_SMPI_ENVELOPE_BYTES), costs_on(machine, way, bytes));
 }
 
 static void announce_end(const struct pcs_machine *machine, const struct pcoll_transfer *transfer,

@@ -166,6 +166,18 @@ int pcs_replica_host_gpus(const struct pcs_scenario *scenario)
     return gpus <= 1 || node_gpus <= 1 ? 1 : gpus < node_gpus ? gpus : node_gpus;
 }
 
+struct pcs_collective_spec pcs_replica_collective(const struct pcs_scenario *scenario)
+{
+    struct pcs_collective_spec shard = scenario->collective;
+    const size_t size = pcs_type_size(shard.type);
+
+    if (scenario->replica_gpus > 1) {
+        shard.bytes = divide_up(shard.bytes / size, (uint64_t)scenario->replica_gpus) * size;
+        shard.shards = scenario->replica_gpus;
+    }
+    return shard;
+}
+
 /* The GPUs of a replica run the same allreduce side by side, so one of them is simulated. A replica
    fills whole nodes, or a node holds whole replicas. */
 struct pcs_platform_spec pcs_replica_platform(const struct pcs_scenario *scenario)

@@ -81,7 +81,7 @@ struct pcs_collective_spec {
     bool in_turn;          /**< see pcs_buckets_take_turns() */
     bool in_place;         /**< see pcs_is_in_place() */
     bool flush;            /**< one blocking round at the end that takes what is left */
-    /** Set by pcs_scaled_scenario() only: `bytes` is one of so many shards of the gradient that
+    /** Set by pcs_replica_collective() only: `bytes` is one of so many shards of the gradient that
         `bucket_bytes` and `table` describe; 0 = 1. */
     int shards;
 };
@@ -281,6 +281,8 @@ static inline int pcs_drawn_gpus(const struct pcs_scenario *scenario)
 }
 /** @return the network as one GPU of each replica sees it; shares the scenario's strings */
 struct pcs_platform_spec pcs_replica_platform(const struct pcs_scenario *scenario);
+/** @return the collective as one GPU of each replica runs it, on its shard of the gradient */
+struct pcs_collective_spec pcs_replica_collective(const struct pcs_scenario *scenario);
 /** @return how many GPUs of a replica share one host */
 int pcs_replica_host_gpus(const struct pcs_scenario *scenario);
 /** @return k of a sparse kind: elements that each rank shall send, at most those of a gradient */

@@ -106,11 +106,8 @@ struct pcs_scenario pcs_scaled_scenario(const struct pcs_scenario *scenario)
     struct pcs_scenario shard = *scenario;
 
     if (scenario->replica_gpus > 1 && scenario->collective.shards == 0) {
-        const uint64_t gpus = (uint64_t)scenario->replica_gpus;
-        const size_t size = pcs_type_size(scenario->collective.type);
         shard.platform = pcs_replica_platform(scenario);
-        shard.collective.bytes = (scenario->collective.bytes / size + gpus - 1) / gpus * size;
-        shard.collective.shards = scenario->replica_gpus;
+        shard.collective = pcs_replica_collective(scenario);
     }
     return shorten_messages(&shard);
 }

@@ -150,12 +150,7 @@ void pcs_result_folder_close(struct pcs_result_folder *result)
 /* Each GPU of a replica sends one shard, and `auto` chooses by the size of that shard. */
 static enum pcs_schedule schedule_used(const struct pcs_scenario *s)
 {
-    struct pcs_collective_spec shard = s->collective;
-    if (s->replica_gpus > 1) {
-        const uint64_t size = pcs_type_size(shard.type), gpus = (uint64_t)s->replica_gpus;
-        shard.shards = s->replica_gpus;
-        shard.bytes = (shard.bytes / size + gpus - 1) / gpus * size;
-    }
+    const struct pcs_collective_spec shard = pcs_replica_collective(s);
     return pcs_schedule_resolve(&shard, s->ranks);
 }
 

@@ -8,10 +8,10 @@
 
 #include "sim/cli/command.h"
 #include "sim/cli/messages.h"
+#include "sim/cli/option_values.h"
 #include "sim/scenario/key.h"
 #include "sim/scenario/names.h"
 #include "sim/schedule_file/schedule_file.h"
-#include "sim/text/quantity.h"
 #include "sim/text/text_table.h"
 
 #define DEFAULT_BYTES "16MiB"
@@ -133,13 +133,11 @@ static int run(void *parsed, int operands_n, char **operands)
 {
     const struct schedule_options *values = parsed;
     const enum pcoll_schedule_kind kind = pcoll_schedule_find(operands[0]);
-    uint64_t bytes;
-    const char *wrong = pcs_quantity_bytes(values->bytes ? values->bytes : DEFAULT_BYTES, &bytes);
+    uint64_t bytes = 0;
 
     (void)operands_n;
-    if (wrong)
-        return pcs_usage_refuse(usage(), "--bytes %s: %s; expected a size such as " DEFAULT_BYTES,
-                                pcs_quote(values->bytes).text, wrong);
+    if (pcs_size_option(usage(), "--bytes", values->bytes ? values->bytes : DEFAULT_BYTES, &bytes))
+        return PCS_EXIT_BAD;
     return kind == PCOLL_SCHEDULE_LAST ? check_file(values, operands[0], bytes)
                                        : print_built_in(values, kind, bytes);
 }

@@ -18,8 +18,9 @@ enum pcs_simulator pcs_simulator_find(const char *name);
 /** @return the first simulated one that has all that a checked scenario asks for */
 enum pcs_simulator pcs_simulator_for(const struct pcs_scenario *scenario);
 
-/** @return PCS_BAD_INPUT, with the reason, if the built-in or the rounds machine does not cover the
- *  scenario. The other machines report their limits when they are started. */
+/** @return PCS_BAD_INPUT, with the reason, if the machine does not cover the scenario. Of the
+ * limits of smpi and mpi this checks only output.messages; they report the others when they start.
+ */
 enum pcs_status pcs_simulator_check(enum pcs_simulator simulator,
                                     const struct pcs_scenario *scenario, struct pcs_error *error);
 

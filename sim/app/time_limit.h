@@ -21,8 +21,8 @@ struct pcs_time_limit {
 
 /**
  * @param seconds  from now; 0 means no limit
- * @return a flag that becomes true when the time is over or @p interrupt is true; NULL with @p
- * error
+ * @return a flag that becomes true when the time is over or @p interrupt is true;
+ *         NULL with @p error
  */
 const atomic_bool *pcs_time_limit_start(struct pcs_time_limit *limit, double seconds,
                                         const atomic_bool *interrupt, struct pcs_error *error);

@@ -182,8 +182,8 @@ static int copy_options(const struct pcoll_options *options, size_t size,
     return PCOLL_SUCCESS;
 }
 
-/* Collective. @return the ranks on each node, if all nodes have equally many consecutive ones; else
- * 0 */
+/* Collective.
+   @return the ranks on each node if all nodes have equally many consecutive ones, and 0 if not */
 static int count_node_ranks(MPI_Comm comm, struct pcoll_host *host)
 {
     const int rank = pcoll_host_rank(host);

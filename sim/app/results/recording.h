@@ -25,8 +25,8 @@ struct pcs_recording {
  * Begin a recording.
  *
  * @param recording  stays where it is until the end
- * @param scenario   borrowed. Its output.trace selects the rows: with `steps` all, with `rounds`
- * all but those of steps
+ * @param scenario   borrowed. Its output.trace selects the rows: all with `steps`, and all but
+ *                   those of steps with `rounds`
  * @return 0; -1 with errno
  */
 int pcs_recording_begin(struct pcs_recording *recording, const char *path,

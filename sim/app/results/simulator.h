@@ -4,11 +4,10 @@
 #ifndef PCS_APP_RESULTS_SIMULATOR_H
 #define PCS_APP_RESULTS_SIMULATOR_H
 
-/** What carries out a scenario. The simulated ones tell the same; that which covers less stands
- * first. */
+/** What runs a scenario. The first two simulate every message, and give the same results. */
 enum pcs_simulator {
     PCS_ON_BUILT_IN, /**< in this process */
-    PCS_ON_SMPI,     /**< SimGrid's: a child process, started by smpirun; covers everything */
+    PCS_ON_SMPI,     /**< SimGrid's: a child process, started by smpirun */
     PCS_ON_MPI,      /**< MPICH or Open MPI: real processes and real time */
     PCS_ON_ROUNDS,   /**< in this process: whole rounds instead of messages; an approximation */
     PCS_SIMULATORS

@@ -14,8 +14,12 @@ struct pcs_platform_option {
     struct pcs_benchmark_fit fit; /**< borrows the benchmark, so the option must not be moved */
 };
 
-/** Blocks. @param option  zeroed; to be released whatever the result. @return 0, or -1 with @p
- * error */
+/**
+ * Read the value @p text, which may be NULL. Blocks.
+ *
+ * @param option  zeroed; to be released whatever the result
+ * @return 0, or -1 with @p error
+ */
 int pcs_platform_option_read(const char *text, struct pcs_benchmark_job job,
                              struct pcs_platform_option *option, struct pcs_error *error);
 void pcs_platform_option_fini(struct pcs_platform_option *option);

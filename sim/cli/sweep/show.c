@@ -20,7 +20,7 @@ int pcs_sweep_show_refused(const struct pcs_plan *plan, const struct pcs_error *
     if (plan->keys_n > 0) {
         fputs("pcollsim sweep: that is the run with", stderr);
         print_settings(plan->sweep, plan->refused_index, stderr);
-        fputs("; `exclude` leaves out what cannot be\n", stderr);
+        fputs("; list it under `exclude` to skip it\n", stderr);
     }
     return PCS_EXIT_BAD;
 }

@@ -117,7 +117,7 @@ static void print_figures(void)
 static void print_versions(void)
 {
     printf("  %-14s%s\n", "pcollsim", pcs_version_text());
-    printf("  %-14s%s\n", "SimGrid", pcs_version_simgrid());
+    printf("  %-14s%s\n", "SimGrid", *pcs_version_simgrid() ? pcs_version_simgrid() : "none");
     printf("  %-14s%s\n", "GSL", gsl_version);
     printf("  %-14s%s\n", "libyaml", yaml_get_version_string());
 }

@@ -81,7 +81,9 @@ static int print_rank_program(void)
 
     if (path && access(path, R_OK) == 0)
         return print_path(path);
-    fprintf(stderr, "pcollsim: cannot find pcollsim-rank, which is built only with SimGrid: %s\n",
+    fprintf(stderr,
+            "pcollsim: cannot find pcollsim-rank: %s. It exists only if pcollsim is built from "
+            "source with SimGrid (docs/installing.md), and not in the wheel\n",
             strerror(errno));
     free(path);
     return PCS_EXIT_FAILED;

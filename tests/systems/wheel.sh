@@ -44,7 +44,9 @@ compgen -G 'plots/*.png' > /dev/null || fail "gnuplot did not run in the directo
 PATH=/nonexistent "$pcollsim" report sweep --plots scripts > out 2> err || fail "$(cat err)"
 says err 'gnuplot'
 call 2 run small.yaml --machine smpi -o smpi
-says err 'SimGrid'
+says err 'needs SimGrid.*from source'
+call 2 run small.yaml --machine mpi -o mpi
+says err 'needs MPICH or Open MPI.*from source'
 
 # ---- a missing part fails the build ----
 for name in setup.py pyproject.toml CMakeLists.txt LICENSE docs sim; do

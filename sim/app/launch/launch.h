@@ -10,6 +10,12 @@
 #include "sim/app/results/recording.h"
 #include "sim/scenario/scenario.h"
 
+/** For messages about a missing machine. It suits those who built the program and those who did
+ * not. */
+#define PCS_BUILD_ADVICE(packages)                                                                 \
+    "The wheel never has this machine. To get it, install " packages                               \
+    ", and then build pcollsim from source (docs/installing.md)"
+
 struct pcs_launch {
     const char *launcher; /**< for messages */
     /** @return the line for a shell that starts it, to free(); NULL when there is no memory */

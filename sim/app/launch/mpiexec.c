@@ -103,6 +103,30 @@ static const char *find_lack(const struct pcs_scenario *s)
     return s->compute_limit_s != 0 ? "workload.compute_limit" : NULL;
 }
 
+static void explain_missing_mpi(struct pcs_error *error)
+{
+    const char *wanted = getenv("PCOLLSIM_MPI");
+    const struct mpi *mpi = mpis;
+    while (mpi->name && wanted && *wanted && strcmp(wanted, mpi->name) != 0)
+        mpi++;
+    if (!mpis->name)
+        pcs_error_set(
+            error,
+            "the machine mpi needs MPICH or Open MPI, and this pcollsim was built without them. %s",
+            PCS_BUILD_ADVICE(
+                "one of them (Debian: mpich and libmpich-dev, or openmpi-bin and libopenmpi-dev)"));
+    else if (!mpi->name)
+        pcs_error_set(error,
+                      "PCOLLSIM_MPI is %s, but the machine mpi needs MPICH or Open MPI; expected "
+                      "mpich or openmpi, whichever this pcollsim was built with, or no value",
+                      pcs_quote(wanted).text);
+    else
+        pcs_error_set(error,
+                      "the machine mpi needs the program pcollsim-rank-%s, which is not installed "
+                      "(Debian package pcollsim-mpi)",
+                      mpi->name);
+}
+
 static enum pcs_status check(const struct pcs_scenario *scenario, struct pcs_error *error)
 {
     const char *lack = find_lack(scenario);
@@ -118,11 +142,7 @@ static enum pcs_status check(const struct pcs_scenario *scenario, struct pcs_err
                       " bytes in one part; the machine mpi sends at most %d",
                       bytes, PCS_MPI_BYTES_MAX);
     else if (!find_mpi())
-        pcs_error_set(
-            error,
-            "the machine mpi needs MPICH or Open MPI: install mpich and libmpich-dev, or "
-            "openmpi-bin and libopenmpi-dev, and build again; PCOLLSIM_MPI is mpich, openmpi or "
-            "empty");
+        explain_missing_mpi(error);
     else
         return PCS_OK;
     return PCS_BAD_INPUT;

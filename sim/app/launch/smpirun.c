@@ -164,9 +164,11 @@ enum pcs_status pcs_smpirun_check(const struct pcs_scenario *scenario, struct pc
     const struct pcs_scenario sent = pcs_scaled_scenario(scenario);
     const uint64_t bytes = pcs_bucket_bytes_max(&sent.collective);
     if (sizeof PCS_SMPIRUN == 1) {
-        pcs_error_set(error, "the machine smpi needs SimGrid, and this pcollsim was built without "
-                             "it: install libsimgrid-dev and build again. The machine built-in "
-                             "runs everything but collective.kind: mpi and platform.file");
+        pcs_error_set(
+            error,
+            "the machine smpi needs SimGrid, and this pcollsim was built without it. %s. The "
+            "machine built-in runs everything but collective.kind: mpi and platform.file",
+            PCS_BUILD_ADVICE("SimGrid (Debian: libsimgrid-dev)"));
         return PCS_BAD_INPUT;
     }
     if (scenario->has_messages)

@@ -300,6 +300,7 @@ const struct pcs_command pcs_command_run = {
                 "  rounds                  simulates whole rounds, which is faster for large jobs\n"
                 "  mpi                     runs real processes that sleep for the compute times;\n"
                 "                          the scenario's network and costs are ignored\n"
+                "smpi and mpi need a build with SimGrid or an MPI; the wheel has neither.\n"
                 "\n"
                 "Environment:\n"
                 "  PCOLLSIM_SMPIRUN        smpi: the launcher to use instead of smpirun\n"

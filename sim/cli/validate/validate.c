@@ -201,7 +201,7 @@ const struct pcs_command pcs_command_validate = {
                 "1 if one of them is further off than its experiment allows.\n"
                 "\n"
                 "`pcollsim validate real` runs the micro-benchmark with real processes on this\n"
-                "computer, beside its simulation. It needs MPICH or Open MPI.",
+                "computer, beside its simulation. It needs a build with MPICH or Open MPI.",
             .options = options,
             .operands_min = 0,
             .operands_max = 2,

@@ -28,13 +28,13 @@ struct pcs_import_values {
      .help = "the column with each rank's own time, or a sum such as data_ms+compute_ms"},         \
     {.name = "rank-column", .argument = "NAME", .type = PCS_OPTION_TEXT,                           \
      .offset = offsetof(values, member.rank_column),                                               \
-     .help = "the column with the rank, or several such as host+gpu; file is the file's name"},    \
+     .help = "the column with the rank, or several such as host+gpu; `file` uses the file name"},   \
     {.name = "step-column", .argument = "NAME", .type = PCS_OPTION_TEXT,                           \
      .offset = offsetof(values, member.step_column),                                               \
-     .help = "the column with the step, or two such as epoch+batch; row counts the rows"},         \
+     .help = "the column with the step, or two such as epoch+batch; `row` numbers the rows"},      \
     {.name = "decimal", .argument = "point|comma", .type = PCS_OPTION_TEXT,                        \
      .offset = offsetof(values, member.decimal),                                                   \
-     .help = "the decimal mark, for numbers such as 1,512 that have two readings"},                \
+     .help = "the decimal mark, for ambiguous numbers such as 1,512"},                             \
     {.name = "times-are-compute", .type = PCS_OPTION_FLAG,                                         \
      .offset = offsetof(values, member.times_are_compute),                                         \
      .help = "the times include no waiting for other ranks, even if all ranks are alike"}

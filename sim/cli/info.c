@@ -130,13 +130,13 @@ static const struct section {
 } sections[] = {
     {"keys", "every key of a scenario file", print_keys, NULL},
     {"distributions", "delay models, for workload.compute and workload.delay", print_distributions, NULL},
-    {"costs", "presets of what the host does, for costs.preset", print_costs, NULL},
+    {"costs", "times of the host's work, for costs.preset", print_costs, NULL},
     {"presets", "clusters, for --platform", NULL, PCS_PRESETS},
     {"figures", "figures of summary.csv and of reports, with their units", print_figures, NULL},
     {"scenarios", "scenarios that `pcollsim run` knows by name", NULL, PCS_SCENARIOS},
     {"sweeps", "sweeps that `pcollsim sweep` knows by name", NULL, PCS_SWEEPS},
     {"experiments", "published experiments that `pcollsim validate` repeats", NULL, PCS_PAPERS},
-    {"versions", "of the program and its libraries", print_versions, NULL},
+    {"versions", "versions of the program and its libraries", print_versions, NULL},
     {NULL, NULL, NULL, NULL},
 };
 /* clang-format on */
@@ -170,7 +170,7 @@ const struct pcs_command pcs_command_info = {
         {
             .name = "info",
             .synopsis = "[SECTION | KEY]",
-            .summary = "keys of scenarios and their values, presets, files that come along",
+            .summary = "describe the scenario keys, the presets and the shipped files",
             .details = "Without an argument it lists the sections.",
             .operands_max = 1,
         },

@@ -50,7 +50,7 @@ static int print_help(void)
         "  pcollsim compare '{distribution: lognormal, median: 400ms, sigma: 0.2}'\n"
         "  pcollsim run microbench --machine smpi\n"
         "\nOptions:\n"
-        "  -h, --help          print this help, or that of the command before it\n"
+        "  -h, --help          print this help; after a command, print that command's help\n"
         "  -V, --version       print the version\n"
         "      --data          print the directory of the shipped scenarios, data and plot "
         "scripts\n"

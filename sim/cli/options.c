@@ -17,7 +17,7 @@
 #define HELP_COLUMN 26
 
 static const struct pcs_option help = {
-    .name = "help", .letter = 'h', .help = "print this and exit"};
+    .name = "help", .letter = 'h', .help = "print this help and exit"};
 
 static void print_option(const struct pcs_option *option)
 {

@@ -38,35 +38,35 @@ enum pcs_start {
     ROW(MAJORITY, "majority", ENGINE, SOME, "drawn: 1; arrivals: 1",                               \
         "one rank, drawn for each round, starts it")                                               \
     ROW(QUORUM, "quorum", ENGINE, GIVEN, "drawn: 100%",                                            \
-        "a round starts when `arrivals` of `drawn` ranks are there")                               \
+        "a round starts when `arrivals` of `drawn` ranks have arrived")                               \
     ROW(BACKUP_WORKERS, "backup-workers", ENGINE, SPARE,                                           \
         "drawn: 100%; arrivals: 96%; late: drop; next_step: newest",                               \
-        "all but a few ranks start a round; the late ones go on with the newest step")             \
+        "a round waits for all but a few ranks, which skip to the newest step")             \
     ROW(DENSE_OVLP, "dense-ovlp", ENGINE, ALL,                                                     \
         "drawn: 100%; arrivals: 100%; overlap: true",                      \
         "sync, with its buckets overlapped with the backward pass")                                \
     ROW(DROP_COMPUTE, "drop-compute", ENGINE, ALL,                                                 \
         "drawn: 100%; arrivals: 100%; workload.compute_parts: 12; workload.compute_limit: auto",   \
-        "sync, but what a rank has not computed in time is left out")                              \
+        "sync, but a rank drops the micro-batches that exceed a time limit")                              \
     ROW(LOCAL_SGD, "local-sgd", ENGINE, ALL,                                                       \
         "drawn: 100%; arrivals: 100%; every: 8; average: weights",                                 \
         "ranks train alone and average their weights every few steps")                             \
     ROW(DILOCO, "diloco", ENGINE, ALL,                                                             \
         "drawn: 100%; arrivals: 100%; every: 500; average: weights; "                              \
         "outer: {rate: 0.7, momentum: 0.9}",                                                       \
-        "local-sgd, with an optimizer for the mean of what the weights have changed")              \
+        "local-sgd, with an outer optimizer that applies the mean weight change")              \
     ROW(DENSE, "dense", SPARSE, ALL, "drawn: 100%; arrivals: 100%",                                \
-        "all elements, as the sparse kinds carry it out: no helper")                               \
+        "baseline of the sparse kinds: a blocking allreduce of all elements")                               \
     ROW(TOPKA, "topka", SPARSE, ALL, "drawn: 100%; arrivals: 100%",                                \
-        "each rank's top-k to all ranks, summed there")                                            \
+        "all ranks gather each rank's k largest elements and sum them")                                            \
     ROW(TOPKDSA, "topkdsa", SPARSE, ALL, "drawn: 100%; arrivals: 100%",                            \
-        "top-k summed by region, then gathered, sparse or dense")                                  \
+        "each rank sums the top-k elements of one region; all gather the sums")                                  \
     ROW(GTOPK, "gtopk", SPARSE, ALL, "drawn: 100%; arrivals: 100%",                                \
-        "top-k reduced by a tree that keeps k at each node")                                       \
+        "a tree sums the top-k elements and keeps the k largest at each node")                                       \
     ROW(GAUSSIANK, "gaussiank", SPARSE, ALL, "drawn: 100%; arrivals: 100%",                        \
-        "as topka, with a threshold from a fitted normal law")                                     \
+        "topka, with a threshold estimated from a fitted normal distribution")                                     \
     ROW(OKTOPK, "oktopk", SPARSE, ALL, "drawn: 100%; arrivals: 100%",                              \
-        "top-k summed by balanced region, the global top-k gathered")                              \
+        "top-k elements are summed in balanced regions; all gather the global top-k")                              \
     ROW(WAGMA, "wagma", GROUPS, SOME,                                                              \
         "drawn: 100%; arrivals: 1; average: weights; sync_period: 10",                             \
         "the first rank to arrive starts an average of the weights inside rotating groups")        \

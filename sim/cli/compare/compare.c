@@ -19,7 +19,7 @@
 /* clang-format off */
 static const struct pcs_option options[] = {
     {.name = "ranks", .argument = "N", COUNT(ranks, PCS_RANKS_MAX),
-     .help = "size of the job, in the unit of the log; default: as measured, otherwise 64"},
+     .help = "size of the job, counted like the ranks of the log; default: as measured, otherwise 64"},
     {.name = "layout", .argument = "AXES", VALUE(TEXT, layout),
      .help = "how the measured GPUs are numbered, slowest-varying first, such as pp=2,dp=32,tp=2; dp counts replicas, and pp, tp and shard lie inside one"},
     {.name = "micro-batches", .argument = "M", COUNT(micro_batches, 1000000),
@@ -170,7 +170,7 @@ const struct pcs_command pcs_command_compare = {
         {
             .name = "compare",
             .synopsis = "WORKLOAD... [--ranks N] [--platform NAME] [--gradient SIZE]",
-            .summary = "what not waiting for the slowest ranks gains, and what it costs",
+            .summary = "predict the gain and the cost of not waiting for the slowest ranks",
             .details =
                 "Predicts the throughput of a training job under rules that do not wait for\n"
                 "stragglers, advises one of them, and writes compare.html and compare.csv.\n"

@@ -136,7 +136,7 @@ const struct pcs_command pcs_command_sweep_job = {
         {
             .name = "sweep-job",
             .synopsis = "ID...",
-            .summary = "run single runs of the sweep folder that is the current directory",
+            .summary = "execute single runs of the sweep in the current directory",
             .details =
                 "Each ID names a file scenarios/ID.yaml, which `pcollsim sweep --dry-run` writes.\n"
                 "The result goes to runs/ID, unless it is there already. The command prints\n"

@@ -44,7 +44,7 @@ static const struct pcs_option options[] = {
     {.name = "keep-runs", .type = PCS_OPTION_FLAG, VALUE(keep_runs),
      .help = "also write the result folder of each run to DIR/runs"},
     {.name = "quiet", .letter = 'q', .type = PCS_OPTION_FLAG, VALUE(quiet),
-     .help = "no progress on stderr"},
+     .help = "print no progress on stderr"},
     {.name = NULL},
 };
 /* clang-format on */

@@ -34,7 +34,7 @@ struct options {
 static const struct pcs_option options[] = {
     {.name = "ranks", .argument = "P", .type = PCS_OPTION_COUNT,
      .offset = offsetof(struct options, ranks), .least = 1, .most = PCS_RANKS_MAX,
-     .help = "number of ranks; default: that of the scenario, the trace or the amounts, or 8"},
+     .help = "number of ranks; default: as in the scenario or the model, otherwise 8"},
     {.name = "samples", .argument = "N", .type = PCS_OPTION_COUNT,
      .offset = offsetof(struct options, samples), .standard = 100000, .least = 1,
      .most = SAMPLES_MAX, .help = "total number of draws, rounded up to whole steps"},

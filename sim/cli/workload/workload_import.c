@@ -162,14 +162,14 @@ const struct pcs_command pcs_command_import = {
         {
             .name = "workload import",
             .synopsis = "FILES... [-o steps.csv]",
-            .summary = "make a trace of your own logs and profiles",
+            .summary = "convert your logs and profiles into a trace of compute times",
             .details =
                 "FILES are logs (delimited text or JSON Lines), PyTorch profiles, a Horovod\n"
                 "timeline, a recording of pcoll_torch, or directories of these. The trace\n"
                 "holds each rank's own time per step, without waiting for other ranks.\n"
                 "Ranks and steps are renumbered from 0, and steps that a rank lacks are left\n"
-                "out. The command prints which columns it used. If a log has two readings,\n"
-                "it names both and the option that chooses.",
+                "out. The command prints which columns it used. If a log is ambiguous,\n"
+                "it names both readings and the option that selects one.",
             .options = rows,
             .operands_min = 1,
             .operands_max = INT_MAX,

@@ -15,18 +15,18 @@ const struct pcs_name pcs_platform_models[] = {
 const struct pcs_name pcs_platform_renderings[] = {
     {PCS_RENDERING_SPREAD, "spread",
      "a group is a crossbar, all optical links of a pair of groups act as one: the optimistic "
-     "picture of adaptive routing"},
+     "model of adaptive routing"},
     {PCS_RENDERING_MINIMAL, "minimal",
-     "each router and link, one minimal path for each pair of nodes: the pessimistic picture"},
+     "each router and link, one minimal path for each pair of nodes: the pessimistic model"},
     {0, NULL, NULL},
 };
 
 const struct pcs_name pcs_placements[] = {
     {PCS_PLACEMENT_BLOCK, "block", "rank i on the i-th host"},
     {PCS_PLACEMENT_ROUTERS, "round-robin-routers",
-     "the next rank on the next router (leaf switch), and round again"},
+     "consecutive ranks on consecutive routers or leaf switches, cyclically"},
     {PCS_PLACEMENT_GROUPS, "round-robin-groups",
-     "the next rank in the next group (pod; leaf switch of a two-level tree), and round again"},
+     "consecutive ranks in consecutive groups, pods or leaves of a two-level tree, cyclically"},
     {PCS_PLACEMENT_RANDOM, "random", "hosts drawn by the scenario's seed"},
     {PCS_PLACEMENT_FILE, "file", "a host file for the model: platform.placement_file"},
     {0, NULL, NULL},
@@ -39,7 +39,7 @@ const struct pcs_name pcs_link_classes[] = {
     {PCS_LINKS_10GBE, "10gbe", "10 Gigabit Ethernet with RoCE: 1.25 GB/s, about 2 us for 8 bytes"},
     {PCS_LINKS_100GBE, "100gbe",
      "100 Gigabit Ethernet with RoCE: 12.5 GB/s, about 1.6 us for 8 bytes"},
-    {PCS_LINKS_GPU, "gpu", "the model gpus: as its keys inside and between say"},
+    {PCS_LINKS_GPU, "gpu", "for the model gpus: set by platform.inside and platform.between"},
     {0, NULL, NULL},
 };
 

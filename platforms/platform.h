@@ -19,7 +19,7 @@
     OF(ARIES, aries, "aries", "Cray XC dragonfly: groups of 384 nodes joined by optical links")    \
     OF(FAT_TREE, fat_tree, "fat-tree",                                                             \
        "fat tree of two or three levels, full bisection or tapered, static routing")               \
-    OF(FLAT, flat, "flat", "one switch: no congestion but on the hosts' own links")                \
+    OF(FLAT, flat, "flat", "one switch; only the hosts' own links can be congested")               \
     OF(GPUS, gpus, "gpus", "nodes of several GPUs: fast links inside, rails between them")
 
 enum pcs_platform_model {

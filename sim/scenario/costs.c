@@ -12,7 +12,7 @@
 static const struct pcs_costs_preset presets[] = {
     {
         .costs = {.preset = "ideal"},
-        .help = "the host does everything in no time",
+        .help = "the host's work takes no time",
         .source = "a bound, not a machine: all numbers are zero",
     },
     {
@@ -57,7 +57,7 @@ static const struct pcs_costs_preset presets[] = {
                   .copy_out_s_per_byte = GPU_COPY,
                   .scan_s_per_element = GPU_SCAN,
                   .select_s_per_element = GPU_SELECT},
-        .help = "estimate: a helper that launches its work on the GPU; nobody has measured one",
+        .help = "a helper that launches its work on the GPU; estimated, not measured",
         .source = "no partial collective on GPUs has been published. A launch that is waited for "
                   "takes 10 us and one that is queued 2.7 us (CSCS, A100); memory is read and "
                   "written at 80 % of an H100's 3.35 TB/s; sums are part of the network's times; "

@@ -9,8 +9,8 @@
 const struct pcs_name pcs_truths[] = {
     {false, "false", "no"}, {true, "true", "yes"}, {0, NULL, NULL}};
 
-const struct pcs_name pcs_limits[] = {{PCS_LIMIT_AUTO, "auto", "found in the first steps"},
-                                      {0, NULL, NULL}};
+const struct pcs_name pcs_limits[] = {
+    {PCS_LIMIT_AUTO, "auto", "chosen from the times of the first steps"}, {0, NULL, NULL}};
 
 const struct pcs_name pcs_no_limit[] = {{0, "none", "no limit"}, {0, NULL, NULL}};
 
@@ -18,21 +18,23 @@ const struct pcs_name pcs_no_limit[] = {{0, "none", "no limit"}, {0, NULL, NULL}
 const struct pcs_name pcs_kinds[] = {PCS_KIND_TABLE(KIND){0, NULL, NULL}};
 
 const struct pcs_name pcs_grace_froms[] = {
-    {PCS_GRACE_FROM_ENOUGH, "enough", "when `arrivals` ranks are there"},
-    {PCS_GRACE_FROM_FIRST, "first", "when the first rank is there"},
+    {PCS_GRACE_FROM_ENOUGH, "enough", "when `arrivals` ranks have arrived"},
+    {PCS_GRACE_FROM_FIRST, "first", "when the first rank has arrived"},
     {0, NULL, NULL},
 };
 
 const struct pcs_name pcs_averages[] = {
-    {PCS_AVERAGE_GRADIENTS, "gradients", "of all steps since the last round; then one update"},
-    {PCS_AVERAGE_WEIGHTS, "weights", "each rank has updated its own in each step"},
+    {PCS_AVERAGE_GRADIENTS, "gradients",
+     "a round averages the gradients of its steps, followed by one update"},
+    {PCS_AVERAGE_WEIGHTS, "weights",
+     "each rank updates its weights in every step, and a round averages them"},
     {0, NULL, NULL},
 };
 
 const struct pcs_name pcs_next_steps[] = {
-    {PCS_NEXT_STEP_OWN, "own", "the one after its last"},
+    {PCS_NEXT_STEP_OWN, "own", "the step after its own last one"},
     {PCS_NEXT_STEP_NEWEST, "newest",
-     "the one that the others are at; what lies between is skipped"},
+     "the step that the other ranks have reached; it skips those in between"},
     {0, NULL, NULL},
 };
 
@@ -58,9 +60,9 @@ const struct pcs_name pcs_payloads[] = {
 };
 
 const struct pcs_name pcs_late_policies[] = {
-    {PCS_LATE_ACCUMULATE, "accumulate", "added to what the next round sends"},
+    {PCS_LATE_ACCUMULATE, "accumulate", "added to the rank's contribution to the next round"},
     {PCS_LATE_REPLACE, "replace", "only the newest is kept"},
-    {PCS_LATE_DROP, "drop", "lost"},
+    {PCS_LATE_DROP, "drop", "discarded"},
     {0, NULL, NULL},
 };
 
@@ -78,7 +80,8 @@ const struct pcs_name pcs_workload_units[] = {
 };
 
 const struct pcs_name pcs_traces[] = {
-    {PCS_TRACE_STEPS, "steps", "a row for each rank and step, and the two below"},
+    {PCS_TRACE_STEPS, "steps",
+     "a row for each rank and step, a row for each round, and the summary"},
     {PCS_TRACE_ROUNDS, "rounds", "a row for each round, and the summary"},
     {PCS_TRACE_SUMMARY, "summary", "one row for the run"},
     {0, NULL, NULL},
@@ -97,7 +100,7 @@ const struct pcs_name pcs_sparsities[] = {
 };
 
 const struct pcs_name pcs_nudgings[] = {
-    {PCS_NUDGING_NONE, "none", "thresholds stay as they were found"},
+    {PCS_NUDGING_NONE, "none", "thresholds are not adjusted"},
     {PCS_NUDGING_VGG, "vgg", "as the published code does for VGG-16"},
     {PCS_NUDGING_LSTM, "lstm", "as the published code does for LSTM"},
     {PCS_NUDGING_BERT, "bert", "as the published code does for BERT"},
@@ -105,8 +108,9 @@ const struct pcs_name pcs_nudgings[] = {
 };
 
 const struct pcs_name pcs_gradient_value_models[] = {
-    {PCS_GRADIENT_NORMAL, "normal", "the standard normal law"},
-    {PCS_GRADIENT_LAPLACE, "laplace", "exponential to both sides"},
+    {PCS_GRADIENT_NORMAL, "normal", "the standard normal distribution"},
+    {PCS_GRADIENT_LAPLACE, "laplace",
+     "the Laplace distribution, with exponential tails on both sides"},
     {PCS_GRADIENT_STUDENT_T, "student-t", "heavy tails, set by gradients.freedom"},
     {0, NULL, NULL},
 };
@@ -121,7 +125,7 @@ const struct pcs_name pcs_train_models[] = {
 
 const struct pcs_name pcs_train_activations[] = {
     {PCS_TRAIN_TANH, "tanh", "hyperbolic tangent"},
-    {PCS_TRAIN_RELU, "relu", "0 below 0"},
+    {PCS_TRAIN_RELU, "relu", "rectified linear unit: max(0, x)"},
     {0, NULL, NULL},
 };
 

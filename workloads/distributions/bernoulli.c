@@ -11,7 +11,9 @@ static double draw(struct pcs_sampler *sampler, const struct pcs_delay_step *ste
 const struct pcs_distribution pcs_bernoulli = {
     .name = "bernoulli",
     .help = "a fixed time with some probability, otherwise nothing",
-    .parameters = {{.name = "probability", .help = "of the time", .max = 1},
+    .parameters = {{.name = "probability",
+                    .help = "probability of the time in each step",
+                    .max = 1},
                    {.name = "value", .is_time = true, .help = "the time"}},
     .draw = draw,
 };

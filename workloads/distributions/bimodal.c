@@ -16,10 +16,10 @@ static double draw(struct pcs_sampler *sampler, const struct pcs_delay_step *ste
 
 const struct pcs_distribution pcs_bimodal = {
     .name = "bimodal",
-    .help = "a fast or a slow mode, each normal, given that it is not negative",
+    .help = "a fast or a slow mode, each normal and truncated at 0",
     .parameters = {{.name = "low", .is_time = true, .help = "mean of the fast mode"},
                    {.name = "high", .is_time = true, .help = "mean of the slow mode, at least low"},
-                   {.name = "probability", .help = "of the slow mode", .max = 1},
+                   {.name = "probability", .help = "probability of the slow mode", .max = 1},
                    {.name = "sd",
                     .is_time = true,
                     .is_optional = true,

@@ -8,9 +8,9 @@ static double draw(struct pcs_sampler *sampler, const struct pcs_delay_step *ste
 
 const struct pcs_distribution pcs_linear_skew = {
     .name = "linear-skew",
-    .help = "rank i takes i times the step, at every step",
+    .help = "rank i always takes i times `step`",
     .parameters = {{.name = "step",
                     .is_time = true,
-                    .help = "what each rank takes more than the one before it"}},
+                    .help = "difference between consecutive ranks"}},
     .draw = draw,
 };

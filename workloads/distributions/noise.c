@@ -39,14 +39,14 @@ static double draw(struct pcs_sampler *sampler, const struct pcs_delay_step *ste
 
 const struct pcs_distribution pcs_noise = {
     .name = "noise",
-    .help = "periodic interruptions by the operating system that the work meets",
+    .help = "periodic interruptions of the work by the operating system",
     .parameters = {{.name = "period",
                     .is_time = true,
                     .is_positive = true,
-                    .help = "from the start of one interruption to that of the next"},
+                    .help = "time between the starts of two interruptions"},
                    {.name = "duration",
                     .is_time = true,
-                    .help = "of an interruption, less than period"},
+                    .help = "length of an interruption, less than period"},
                    {.name = "phase",
                     .is_time = true,
                     .is_optional = true,

@@ -21,7 +21,7 @@ static double draw(struct pcs_sampler *sampler, const struct pcs_delay_step *ste
 
 const struct pcs_distribution pcs_normal = {
     .name = "normal",
-    .help = "normal, given that it is not negative",
+    .help = "normal, truncated at 0",
     .parameters = {{.name = "mean",
                     .is_time = true,
                     .help = "mean before negative times are excluded"},

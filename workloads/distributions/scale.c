@@ -8,8 +8,8 @@ static double draw(struct pcs_sampler *sampler, const struct pcs_delay_step *ste
 
 const struct pcs_distribution pcs_scale = {
     .name = "scale",
-    .help = "another model, multiplied",
-    .parameters = {{.name = "factor", .help = "what it is multiplied by"},
+    .help = "another model, multiplied by a factor",
+    .parameters = {{.name = "factor", .help = "the multiplier"},
                    {.name = "of", .kind = PCS_PARAMETER_MODEL, .help = "the model"}},
     .draw = draw,
 };

@@ -21,7 +21,7 @@ static double draw(struct pcs_sampler *sampler, const struct pcs_delay_step *ste
 
 const struct pcs_distribution pcs_shifted = {
     .name = "shifted",
-    .help = "fixed times, one for each rank, handed on by one rank after each step",
+    .help = "one fixed time per rank; the times move on by one rank after each step",
     .parameters = {{.name = "amounts",
                     .is_time = true,
                     .kind = PCS_PARAMETER_TIMES,

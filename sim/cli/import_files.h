@@ -28,7 +28,7 @@ struct pcs_import_values {
      .help = "the column with each rank's own time, or a sum such as data_ms+compute_ms"},         \
     {.name = "rank-column", .argument = "NAME", .type = PCS_OPTION_TEXT,                           \
      .offset = offsetof(values, member.rank_column),                                               \
-     .help = "the column with the rank, or several such as host+gpu; `file` uses the file name"},   \
+     .help = "the column with the rank, or several such as host+gpu; `file` is the file name"},    \
     {.name = "step-column", .argument = "NAME", .type = PCS_OPTION_TEXT,                           \
      .offset = offsetof(values, member.step_column),                                               \
      .help = "the column with the step, or two such as epoch+batch; `row` numbers the rows"},      \

@@ -38,41 +38,41 @@ enum pcs_start {
     ROW(MAJORITY, "majority", ENGINE, SOME, "drawn: 1; arrivals: 1",                               \
         "one rank, drawn for each round, starts it")                                               \
     ROW(QUORUM, "quorum", ENGINE, GIVEN, "drawn: 100%",                                            \
-        "a round starts when `arrivals` of `drawn` ranks have arrived")                               \
+        "a round starts when `arrivals` of `drawn` ranks have arrived")                            \
     ROW(BACKUP_WORKERS, "backup-workers", ENGINE, SPARE,                                           \
         "drawn: 100%; arrivals: 96%; late: drop; next_step: newest",                               \
-        "a round waits for all but a few ranks, which skip to the newest step")             \
+        "a round waits for all but a few ranks, which skip to the newest step")                    \
     ROW(DENSE_OVLP, "dense-ovlp", ENGINE, ALL,                                                     \
-        "drawn: 100%; arrivals: 100%; overlap: true",                      \
+        "drawn: 100%; arrivals: 100%; overlap: true",                                              \
         "sync, with its buckets overlapped with the backward pass")                                \
     ROW(DROP_COMPUTE, "drop-compute", ENGINE, ALL,                                                 \
         "drawn: 100%; arrivals: 100%; workload.compute_parts: 12; workload.compute_limit: auto",   \
-        "sync, but a rank drops the micro-batches that exceed a time limit")                              \
+        "sync, but a rank drops the micro-batches that exceed a time limit")                       \
     ROW(LOCAL_SGD, "local-sgd", ENGINE, ALL,                                                       \
         "drawn: 100%; arrivals: 100%; every: 8; average: weights",                                 \
         "ranks train alone and average their weights every few steps")                             \
     ROW(DILOCO, "diloco", ENGINE, ALL,                                                             \
         "drawn: 100%; arrivals: 100%; every: 500; average: weights; "                              \
         "outer: {rate: 0.7, momentum: 0.9}",                                                       \
-        "local-sgd, with an outer optimizer that applies the mean weight change")              \
+        "local-sgd, with an outer optimizer that applies the mean weight change")                  \
     ROW(DENSE, "dense", SPARSE, ALL, "drawn: 100%; arrivals: 100%",                                \
-        "baseline of the sparse kinds: a blocking allreduce of all elements")                               \
+        "baseline of the sparse kinds: a blocking allreduce of all elements")                      \
     ROW(TOPKA, "topka", SPARSE, ALL, "drawn: 100%; arrivals: 100%",                                \
-        "all ranks gather each rank's k largest elements and sum them")                                            \
+        "all ranks gather each rank's k largest elements and sum them")                            \
     ROW(TOPKDSA, "topkdsa", SPARSE, ALL, "drawn: 100%; arrivals: 100%",                            \
-        "each rank sums the top-k elements of one region; all gather the sums")                                  \
+        "each rank sums the top-k elements of one region; all gather the sums")                    \
     ROW(GTOPK, "gtopk", SPARSE, ALL, "drawn: 100%; arrivals: 100%",                                \
-        "a tree sums the top-k elements and keeps the k largest at each node")                                       \
+        "a tree sums the top-k elements and keeps the k largest at each node")                     \
     ROW(GAUSSIANK, "gaussiank", SPARSE, ALL, "drawn: 100%; arrivals: 100%",                        \
-        "topka, with a threshold estimated from a fitted normal distribution")                                     \
+        "topka, with a threshold estimated from a fitted normal distribution")                     \
     ROW(OKTOPK, "oktopk", SPARSE, ALL, "drawn: 100%; arrivals: 100%",                              \
-        "top-k elements are summed in balanced regions; all gather the global top-k")                              \
+        "top-k elements are summed in balanced regions; all gather the global top-k")              \
     ROW(WAGMA, "wagma", GROUPS, SOME,                                                              \
         "drawn: 100%; arrivals: 1; average: weights; sync_period: 10",                             \
         "the first rank to arrive starts an average of the weights inside rotating groups")        \
     ROW(HIERARCHICAL_SGD, "hierarchical-sgd", GROUPS, ALL,                                         \
         "drawn: 100%; arrivals: 100%; average: weights",                                           \
-        "small groups average their weights often, and larger groups less often")                   \
+        "small groups average their weights often, and larger groups less often")                  \
     ROW(GOSSIP, "gossip", GROUPS, ALL, "drawn: 100%; arrivals: 100%; average: weights",            \
         "each rank averages its weights with one partner, who changes in every step")
 /* clang-format on */

@@ -10,10 +10,9 @@
 #include "sim/app/results/recording.h"
 #include "sim/scenario/scenario.h"
 
-/** For messages about a missing machine. It suits those who built the program and those who did
- * not. */
+/** The end of a message about a missing machine, also for users who never built the program. */
 #define PCS_BUILD_ADVICE(packages)                                                                 \
-    "The wheel never has this machine. To get it, install " packages                               \
+    "The Python wheel never has this machine. To get it, install " packages                        \
     ", and then build pcollsim from source (docs/installing.md)"
 
 struct pcs_launch {

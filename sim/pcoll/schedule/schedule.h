@@ -23,8 +23,8 @@
 /* clang-format off */
 #define PCOLL_SCHEDULES(ROW)                                                                       \
     ROW(RECURSIVE_DOUBLING, recursive_doubling, "recursive-doubling",                              \
-        "fewest messages, each with the whole vector")                                                      \
-    ROW(RING, ring, "ring", "fewest bytes, in 2(P-1) steps")                                         \
+        "fewest messages, each with the whole vector")                                             \
+    ROW(RING, ring, "ring", "fewest bytes, in 2(P-1) steps")                                       \
     ROW(RABENSEIFNER, rabenseifner, "rabenseifner", "reduce-scatter by halving, then allgather")   \
     ROW(TWO_LEVEL, two_level, "two-level", "rabenseifner inside each node, then between nodes")    \
     ROW(MIXED_RADIX, mixed_radix, "mixed-radix",                                                   \

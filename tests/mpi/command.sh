@@ -7,6 +7,9 @@ small_scenario
 
 call 2 run small.yaml --machine mpi --set collective.kind=oktopk -o x
 says err '^a sparse collective.kind: only on the simulated machines built-in and smpi$'
+call 2 run small.yaml --machine mpi -o x \
+    --set 'collective={kind: solo, bytes: 4KiB, sparse: topka, late: replace}'
+says err '^collective.sparse: only on the simulated machines'
 PCOLLSIM_MPI=another call 2 run small.yaml --machine mpi -o x
 says err 'needs MPICH or Open MPI'
 [ -n "$PCS_MPIS" ] || exit 77

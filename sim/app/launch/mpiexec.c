@@ -99,7 +99,7 @@ static const char *find_lack(const struct pcs_scenario *s)
     if (pcs_kind_is_sparse(s->collective.kind))
         return "a sparse collective.kind";
     if (s->sparse.partial != PCS_SPARSITY_NONE)
-        return "sparse.partial";
+        return "collective.sparse";
     return s->compute_limit_s != 0 ? "workload.compute_limit" : NULL;
 }
 

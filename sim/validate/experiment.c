@@ -343,4 +343,5 @@ void pcs_experiment_fini(struct pcs_experiment *e)
     free(e->name);
     free(e->stem);
     pcs_sweep_fini(&e->sweep);
+    pcs_words_fini(&e->overrides);
 }

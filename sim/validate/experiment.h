@@ -14,6 +14,7 @@
 #include "sim/app/simulate.h"
 #include "sim/scenario/sweep.h"
 #include "sim/text/csv.h"
+#include "sim/text/words.h"
 #include "sim/validate/details.h"
 
 /** Columns of NAME.csv; behind them those that are called like a key that varies. */
@@ -67,8 +68,9 @@ struct pcs_experiment {
     char *name, *notes;
     char *stem; /**< the path of its files without the extension */
     struct pcs_sweep sweep;
-    struct pcs_experiment_run
-        *runs; /**< in the sweep's order; the seeds of a combination are adjacent */
+    struct pcs_words overrides; /**< of pcs_experiment_set(); the sweep borrows them */
+    /** In the sweep's order; the seeds of a combination are adjacent. */
+    struct pcs_experiment_run *runs;
     uint64_t runs_n, seeds;
     struct pcs_published_row *rows;
     int rows_n;

@@ -61,42 +61,28 @@ static bool follows_kind(const struct pcs_experiment *e, int key)
     return true;
 }
 
-static int override(struct pcs_scenario *scenario, const char *setting, struct pcs_error *error)
-{
-    struct pcs_scenario changed;
-    char *text = NULL;
-    size_t size;
-    FILE *out = open_memstream(&text, &size);
-    int rc = out ? pcs_scenario_print(scenario, out) : -1;
-
-    if ((out && fclose(out) != 0) || rc < 0) {
-        free(text);
-        return pcs_error_set(error, "out of memory");
-    }
-    rc = pcs_scenario_parse(scenario->name, text, &setting, 1, &changed, error);
-    free(text);
-    if (rc == 0) {
-        pcs_scenario_fini(scenario);
-        *scenario = changed;
-    }
-    return rc;
-}
-
+/* The runs are loaded again from the sweep file, because a loaded scenario has already expanded its
+   presets and derived values, which an override would not reach. */
 static int override_runs(struct pcs_experiment *e, const char *setting, struct pcs_error *error)
 {
+    pcs_words_add(&e->overrides, "%s", setting);
+    if (e->overrides.failed)
+        return pcs_error_set(error, "out of memory");
+    e->sweep.overrides = (const char *const *)e->overrides.items;
+    e->sweep.overrides_n = e->overrides.items_n;
     for (uint64_t i = 0; i < e->runs_n; i++) {
-        struct pcs_scenario *scenario = &e->runs[i].scenario;
-        const enum pcs_kind kind = scenario->collective.kind;
-        if (e->runs[i].is_excluded)
+        struct pcs_experiment_run *run = &e->runs[i];
+        const enum pcs_kind kind = run->scenario.collective.kind;
+        if (run->is_excluded)
             continue;
-        if (override(scenario, setting, error) < 0)
+        pcs_scenario_fini(&run->scenario);
+        if (pcs_sweep_scenario(&e->sweep, run->index, &run->scenario, error) < 0)
             return -1;
-        if (scenario->collective.kind != kind)
+        if (run->scenario.collective.kind != kind)
             return pcs_error_set(
                 error, "--set %.200s: an experiment compares its own kinds; expected another key",
                 setting);
-        if (strncmp(setting, "seed=", strlen("seed=")) == 0)
-            pcs_sweep_add_seed(scenario, i % e->seeds);
+        pcs_sweep_add_seed(&run->scenario, i % e->seeds);
     }
     return 0;
 }

@@ -95,6 +95,12 @@ call 0 validate stairs -o own --force --set workload.delay.step=2ms
 says own/stairs.csv '^stairs,long,sync,latency ms,2,3\.00.*,prediction,'
 says own/notes.md '^notes$'
 call 2 validate stairs --set collective.kind=majority
+# A preset brings its values with it, and later settings keep the earlier ones and the seeds.
+call 0 validate stairs --set costs.preset=fflib-daint --set seed=7 -o preset --keep-runs
+[ "$(grep -lx '  call: 0.00024s' preset/runs/*/scenario.yaml | wc -l)" = 8 ] ||
+    fail "--set costs.preset does not change the costs"
+[ "$(grep -h '^seed:' preset/runs/*/scenario.yaml | sort -u | xargs)" = 'seed: 7 seed: 8' ] ||
+    fail "not the seeds 7 and 8"
 
 # ---- what is refused, with its place ------------------------------------------------------------------
 # refuses PATTERN SED [FILE]

@@ -303,7 +303,6 @@ static int read_tree(struct pcs_document *document, struct pcs_node *root,
         pcs_compat_translate_scenario(document, root, &defaults, error) < 0 ||
         pcs_keys_check_known(root, "", error) < 0)
         return -1;
-    scenario->is_format_0 = defaults.is_format_0;
     if (pcs_node_at(root, "platform.file") || pcs_node_at(root, "platform.hostfile"))
         scenario->platform.model = PCS_PLATFORM_FILE;
     for (const struct pcs_key *key = pcs_keys(); key->path; key++) {

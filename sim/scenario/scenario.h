@@ -171,7 +171,6 @@ struct pcs_scenario {
     /** The numbers and words that platform.preset supplies, before the scenario's own keys. */
     struct pcs_platform_spec preset;
     bool has_named_preset; /**< platform.preset is a name, and not a spec file of the user's */
-    bool is_format_0;      /**< it was loaded with the defaults of release 0.1.0 */
 };
 
 /**

@@ -92,7 +92,6 @@ static int choose_defaults(const struct tree *tree, struct pcs_compat_defaults *
         defaults->is_schedule_unclear = may_be_old && lacks_schedule;
         return 0;
     }
-    defaults->is_format_0 = true;
     if (!format && (lacks_barrier || lacks_schedule))
         defaults->implied_by = marker;
     if (lacks_barrier && put_text(tree, "barrier", "true", root) < 0)

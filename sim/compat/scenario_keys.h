@@ -11,7 +11,6 @@
 struct pcs_compat_defaults {
     /** The scenario has no `format`, lacks the key, and may have been written for 0.1.0. */
     bool is_barrier_unclear, is_schedule_unclear;
-    bool is_format_0;         /**< the defaults of 0.1.0 apply */
     const char *old_schedule; /**< the default of 0.1.0 for the scenario's kind */
     const char *implied_by;   /**< the key that implied a default of 0.1.0, or NULL */
 };

@@ -240,11 +240,7 @@ static int note_changed_defaults(struct pcs_scenario *s, const struct pcs_source
     if (!source->has_places || s->ranks == 1)
         return 0;
     if (defaults->implied_by)
-        pcs_error_in(error, source,
-                     "note: %s selects the defaults of release 0.1.0 for barrier (true) and "
-                     "collective.schedule; add \"format: 1\" for today's defaults, or "
-                     "\"format: 0\" to keep these",
-                     defaults->implied_by);
+        pcs_error_in(error, source, PCS_FORMAT_0_NOTE, defaults->implied_by);
     else if (barrier_differs || schedule_differs)
         pcs_error_in(error, source,
                      "note: using %s%s%s, unlike release 0.1.0; add \"format: 1\" to confirm "

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/scenario/load.h"
 #include "sim/sweep/sweep_folder.h"
 #include "sim/text/quantity.h"
 
@@ -85,12 +86,8 @@ static void choose_defaults(struct pcs_sweep *sweep, const struct pcs_sweep_requ
         sweep->origin.evidence = old_folder;
     }
     if (sweep->origin.evidence && sweep->origin.uses_defaults)
-        pcs_notify_verbatim(
-            &request->notices,
-            "%s: note: %s selects the defaults of release 0.1.0 for barrier (true) and "
-            "collective.schedule; add \"format: 1\" for today's defaults, or \"format: 0\" to "
-            "keep these",
-            request->path, sweep->origin.evidence);
+        pcs_notify_verbatim(&request->notices, "%s: " PCS_FORMAT_0_NOTE, request->path,
+                            sweep->origin.evidence);
 }
 
 enum pcs_status pcs_sweep_request_apply(const struct pcs_sweep_request *request,

@@ -6,6 +6,7 @@
 
 #include "sim/scenario/names.h"
 #include "sim/text/path.h"
+#include "sim/text/yaml.h"
 #include "sim/version/installed.h"
 
 #define EXTENSION ".yaml"
@@ -111,11 +112,13 @@ char *pcs_cluster_yaml(const char *typed)
     FILE *out = name ? open_memstream(&yaml, &size) : NULL;
 
     if (out) {
-        fprintf(out, "{%s: \"", pcs_cluster_key(name));
-        for (const char *c = name; *c; c++)
-            fprintf(out, "%s%c", strchr("\"\\", *c) ? "\\" : "", *c);
-        fputs("\"}", out);
-        fclose(out);
+        fprintf(out, "{%s: ", pcs_cluster_key(name));
+        pcs_yaml_print_quoted(name, out);
+        fputc('}', out);
+        if (fclose(out) != 0) {
+            free(yaml);
+            yaml = NULL;
+        }
     }
     free(name);
     return yaml;

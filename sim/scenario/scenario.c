@@ -47,10 +47,8 @@ enum pcs_schedule pcs_schedule_of(const struct pcs_collective_spec *collective, 
 {
     if (collective->schedule != PCS_SCHEDULE_AUTO)
         return collective->schedule;
-    return pcoll_schedule_choose(ranks, bytes / pcs_type_size(collective->type), bytes) ==
-                   PCOLL_RABENSEIFNER
-               ? PCS_SCHEDULE_RABENSEIFNER
-               : PCS_SCHEDULE_RECURSIVE_DOUBLING;
+    return (enum pcs_schedule)pcoll_schedule_choose(ranks, bytes / pcs_type_size(collective->type),
+                                                    bytes);
 }
 
 enum pcs_schedule pcs_schedule_resolve(const struct pcs_collective_spec *collective, int ranks)

@@ -31,13 +31,10 @@ static bool is_same_file(const struct stat *file, const char *path)
 static const char *check_contents(const char *path, const char *signature)
 {
     char start[SIGNATURE_BYTES + 1];
-    FILE *in = fopen(path, "re");
     regex_t pattern;
 
-    if (!in)
+    if (!pcs_path_read_start(path, start, sizeof start))
         return strerror(errno);
-    start[fread(start, 1, SIGNATURE_BYTES, in)] = '\0';
-    fclose(in);
     if (regcomp(&pattern, signature, REG_EXTENDED | REG_NOSUB) != 0)
         return "its contents could not be checked";
     const bool matches = regexec(&pattern, start, 0, NULL, 0) == 0;

@@ -51,7 +51,8 @@ int pcs_path_make_directory(const char *path, struct pcs_error *error);
  */
 struct pcs_file_path pcs_path_resolve(const char *path, size_t *existing);
 
-/** Read the start of a file into @p text, which is empty on failure. @return whether it opened */
+/** Read the start of a file into @p text, which is empty on failure.
+ *  @return whether it opened; if not, errno says why */
 bool pcs_path_read_start(const char *path, char *text, size_t size);
 
 /** @return whether both paths exist and lead to the same file */
@@ -70,8 +71,7 @@ int pcs_path_visit(const char *directory,
 /** @return the canonical path of an existing file, which the caller frees; or NULL, with errno */
 char *pcs_path_absolute(const char *path);
 
-/** @return the way from @p directory to @p path; both are canonical, and the directory is not "/"
- */
+/** @return @p path relative to @p directory; both are canonical, and the directory is not "/" */
 struct pcs_file_path pcs_path_relative(const char *directory, const char *path);
 
 /** @return @p path without its last name; "." if it has only one */

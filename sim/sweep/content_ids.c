@@ -19,7 +19,7 @@ struct pcs_run_label pcs_run_label(const struct pcs_stored_run *run)
 
 void pcs_content_ids_add(struct pcs_content_ids *known, const char *label, const char *id)
 {
-    const int number = pcs_dictionary_add(&known->labels, label, strlen(label));
+    const int number = pcs_dictionary_add_text(&known->labels, label);
 
     known->ids.failed |= number < 0;
     if (number == known->ids.items_n)

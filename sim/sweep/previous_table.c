@@ -119,7 +119,7 @@ static int add_row(struct reading *r)
         add_setting(r, r->next->keys[i]);
     return table->cells.failed || table->settings.failed
                ? -1
-               : pcs_dictionary_add(&table->labels, label.text, strlen(label.text));
+               : pcs_dictionary_add_text(&table->labels, label.text);
 }
 
 static bool read_rows(struct reading *r)

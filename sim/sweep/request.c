@@ -7,7 +7,7 @@
 #include "sim/sweep/sweep_folder.h"
 #include "sim/text/quantity.h"
 
-/* Nobody wants more by intention, and they fit into memory. */
+/* A larger sweep is probably a mistake, and its plan may not fit into memory. */
 #define COMBINATIONS_MAX 1000000
 
 /** Take one key of the sweep file's `slurm`, unless its option is given. @return 0, or -1 */

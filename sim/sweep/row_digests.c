@@ -54,7 +54,7 @@ int pcs_sweep_add_row_digests(const char *folder, struct pcs_run *runs, int runs
     while (strcmp(columns[table.time_column].name, "sim_time_s") != 0)
         table.time_column++;
     for (int i = 0; number >= 0 && i < runs_n; i++) {
-        number = pcs_dictionary_add(&table.ids, runs[i].run_id, strlen(runs[i].run_id));
+        number = pcs_dictionary_add_text(&table.ids, runs[i].run_id);
         if (number >= 0)
             table.matches[number] =
                 (struct match){runs[i].summary.figures.sim_time_s, INFINITY, "", ""};

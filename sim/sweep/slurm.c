@@ -15,7 +15,7 @@
 #include "sim/sweep/slurm_job.h"
 
 #define POLL_SECONDS_MAX 30
-/* A busy controller lets single queries time out. So many may fail in a row. */
+/* A busy controller lets single queries time out. The command gives up after this many in a row. */
 #define ATTEMPTS_BEFORE_SUBMITTING 4
 #define ATTEMPTS_WHILE_WAITING 10
 /* A part gets about this much work per processor, so that it is worth scheduling. */
@@ -88,7 +88,7 @@ static enum pcs_status query(const struct pcs_slurm_job *job, unsigned attempts,
 /** @return how many parts the selected runs are worth. No run counts for more than a part. */
 static int count_useful_parts(const struct pcs_plan *plan, uint64_t processors)
 {
-    uint64_t estimated = UINT64_MAX; /* the combination that run_s is of */
+    uint64_t estimated = UINT64_MAX; /* the combination for which run_s was estimated */
     double run_s = PART_S, sum_s = 0;
 
     for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {

@@ -171,8 +171,7 @@ enum pcs_status pcs_sweep_folder_read(const char *folder, pcs_stored_run_functio
     pcs_content_ids_fini(&reader.known);
     if (rc >= 0)
         return (enum pcs_status)rc;
-    pcs_error_set(error, "cannot read the runs in %s: %s", folder, strerror(errno));
-    return PCS_FAILED;
+    return PCS_FAIL(error, "cannot read the runs in %s: %s", folder, strerror(errno));
 }
 
 bool pcs_scenario_restore_format_1_schedule(struct pcs_scenario *scenario)

@@ -10,7 +10,7 @@ struct subject {
     const char *key; /**< without the section */
     struct pcs_placed_job job;
     struct pcs_layout layout;
-    int host_share; /**< the job has one such part of each host's bandwidth */
+    int host_share; /**< GPUs of a replica that share a host; the simulated one gets its part */
     enum pcs_job_extent extent;
     struct pcs_network_cause cause;
 };

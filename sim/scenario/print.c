@@ -1,6 +1,7 @@
 /*
- * The canonical form: every key that applies, in the order of the table, values in their shortest
- * exact form. The run id is a hash of these bytes, so they depend on the scenario only.
+ * The canonical form: the keys that apply, unless their row omits them, in the order of the table,
+ * values in their shortest exact form. The run id is a hash of these bytes, so they depend on the
+ * scenario only.
  */
 #include <errno.h>
 #include <stdlib.h>

@@ -2,7 +2,7 @@
  * A scenario: everything that a run depends on, besides the program's version.
  *
  * Loaded from YAML (design: docs/scenario-format.md), checked completely, printed canonically:
- * the same scenario always prints the same bytes, with every key written out.
+ * the same scenario always prints the same bytes.
  */
 #ifndef PCS_SCENARIO_SCENARIO_H
 #define PCS_SCENARIO_SCENARIO_H
@@ -143,7 +143,7 @@ struct pcs_scenario {
     uint64_t seed;
     uint32_t warmup; /**< first steps that do not enter summary.csv */
     bool barrier;    /**< between steps */
-    /** Begin with a barrier also if `barrier` is false. */
+    /** These steps begin with a barrier even if `barrier` is false. */
     struct pcs_step_list barrier_steps;
     struct pcs_platform_spec platform;
     enum pcs_placement placement;
@@ -164,8 +164,9 @@ struct pcs_scenario {
     enum pcs_trace trace;
     uint32_t sample;   /**< traces have the rows of each such step and round, from 0 on; 1 = all */
     bool has_messages; /**< the result has messages.csv, links.csv and breakdown.csv */
-    char *left_out; /**< for the user: a line for each key of the file that does not apply any more
-                       because of an override, and for measured times that are repeated; or NULL */
+    /** Lines for the user, or NULL: keys that an override made inapplicable, defaults that differ
+        between releases, and notes on data files. */
+    char *left_out;
     char *data_notes;       /**< those of these lines that cast doubt on its data files; or NULL */
     bool has_auto_schedule; /**< the schedule was `auto` before loading resolved it */
     /** The numbers and words that platform.preset supplies, before the scenario's own keys. */

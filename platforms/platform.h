@@ -54,6 +54,10 @@ enum pcs_link_class {
 
 #define PCS_TIMES_MAX 4
 
+/** The full rates that the model `gpus` allows. */
+#define PCS_GPUS_BYTES_PER_S_MIN 1e6
+#define PCS_GPUS_BYTES_PER_S_MAX 2e12
+
 /** How long messages take on one class of way: for each size the least of its lines. */
 struct pcs_times {
     int n;

@@ -23,10 +23,6 @@
 /** DDP's smallest bucket. Smaller sizes are noisy and rarely matter, so they are not judged. */
 #define PCS_BENCHMARK_BUCKET_BYTES_MIN (UINT64_C(1) << 20)
 
-/** The rates that the model `gpus` allows. */
-#define PCS_BENCHMARK_BYTES_PER_S_MIN 1e6
-#define PCS_BENCHMARK_BYTES_PER_S_MAX 2e12
-
 /** The part of an allreduce's latency that the simulation spends in calls and inside the nodes. */
 #define PCS_BENCHMARK_HOST_LATENCY_S 16e-6
 

@@ -56,7 +56,7 @@ void pcs_benchmark_write_platform(const struct pcs_benchmark *b, struct pcs_time
     snprintf(fitted, sizeof fitted, "%.2fus + %.5gGBps", 1e6 * link.latency_s,
              link.bytes_per_s / 1e9);
     snprintf(fast, sizeof fast, "%gus + %gGBps", 1e6 * FAST_LATENCY_S,
-             PCS_BENCHMARK_BYTES_PER_S_MAX / 1e9);
+             PCS_GPUS_BYTES_PER_S_MAX / 1e9);
     snprintf(
         platform, PCS_BENCHMARK_PLATFORM_SIZE,
         "{model: gpus, gpus: %d, ranks_per_node: %d, ring_nodes: %d, inside: [%s], between: [%s]}",
@@ -72,7 +72,7 @@ static int guess_link(const struct pcs_benchmark *b, struct pcs_benchmark_fit *f
     const double rate = nodes > 1 ? bus_bytes_per_s / per_node : bus_bytes_per_s;
     const double hops = 2 * log2(nodes > 1 ? nodes : ranks);
 
-    if (!(rate >= PCS_BENCHMARK_BYTES_PER_S_MIN && rate <= PCS_BENCHMARK_BYTES_PER_S_MAX))
+    if (!(rate >= PCS_GPUS_BYTES_PER_S_MIN && rate <= PCS_GPUS_BYTES_PER_S_MAX))
         return pcs_error_set(error,
                              "%.400s: the times imply links of %.3g GB/s; expected 0.001 to 2000",
                              b->name, rate / 1e9);

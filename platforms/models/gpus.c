@@ -34,7 +34,7 @@ static int check_rate(const char *key, const struct pcs_times *times, struct pcs
 {
     const double bytes_per_s = times->lines[times->n - 1].bytes_per_s;
 
-    return bytes_per_s >= 1e6 && bytes_per_s <= 2e12
+    return bytes_per_s >= PCS_GPUS_BYTES_PER_S_MIN && bytes_per_s <= PCS_GPUS_BYTES_PER_S_MAX
                ? 0
                : pcs_error_set(error, "%s: %g GB/s in the last line; expected 0.001 to 2000", key,
                                bytes_per_s / 1e9);

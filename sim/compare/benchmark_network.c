@@ -180,7 +180,7 @@ static double excess_by_rate(double s_per_byte, void *search)
     struct search *s = search;
 
     s->link.bytes_per_s =
-        fmin(fmax(1 / s_per_byte, PCS_BENCHMARK_BYTES_PER_S_MIN), PCS_BENCHMARK_BYTES_PER_S_MAX);
+        fmin(fmax(1 / s_per_byte, PCS_GPUS_BYTES_PER_S_MIN), PCS_GPUS_BYTES_PER_S_MAX);
     return excess_s(s);
 }
 
@@ -213,7 +213,7 @@ static void search_link(struct search *s, struct pcs_time start, bool is_latency
     if (is_latency_bound)
         pcs_root_find(by_latency, 0, s->goal_s, tolerance_s);
     if (fabs(excess_s(s)) > tolerance_s)
-        pcs_root_find(by_rate, 1 / PCS_BENCHMARK_BYTES_PER_S_MAX, 1 / PCS_BENCHMARK_BYTES_PER_S_MIN,
+        pcs_root_find(by_rate, 1 / PCS_GPUS_BYTES_PER_S_MAX, 1 / PCS_GPUS_BYTES_PER_S_MIN,
                       tolerance_s);
     if (fabs(excess_s(s)) > tolerance_s)
         pcs_root_find(by_latency, 0, s->goal_s, tolerance_s);

@@ -13,9 +13,6 @@
 #define RATE_BYTES_MIN (128 << 10)
 /* One rate cannot separate latency from bandwidth, so it holds only for similar sizes. */
 #define GROWTH_MAX 4
-/* The limits of the model gpus, in bytes per second. */
-#define RATE_MIN 1e6
-#define RATE_MAX 2e12
 #define HOST_GPUS_MAX 1024
 /* Gloo sums around a ring, which is too costly to simulate for more ranks than this. */
 #define RING_RANKS_MAX 64
@@ -112,7 +109,8 @@ static void describe_links(struct fit *fit, double s_per_byte)
 {
     const bool uses_nccl = fit->request->whole->uses_nccl;
     struct pcs_recorded_network *network = fit->network;
-    const double rate = fmin(fmax(round(1 / s_per_byte), RATE_MIN), RATE_MAX);
+    const double rate =
+        fmin(fmax(round(1 / s_per_byte), PCS_GPUS_BYTES_PER_S_MIN), PCS_GPUS_BYTES_PER_S_MAX);
 
     snprintf(network->platform, sizeof network->platform,
              "{model: gpus, gpus: %d, inside: [%s], between: [%s + %.0fBps]}", fit->host_gpus,
@@ -165,7 +163,9 @@ static void fit_rate(struct fit *fit)
                               MAX(whole->job_ranks, fit->request->ranks) <= RING_RANKS_MAX;
     /* At this rate the allreduce alone takes longer than the recorded step. */
     const double slowest = 2 * whole->step_s * fit->host_gpus / (double)whole->gradient_bytes;
-    solve(fit, 1 / RATE_MAX, fmin(fmax(slowest, 2 / RATE_MAX), 1 / RATE_MIN), VISIBLE_SHARE);
+    const double fastest = 1 / PCS_GPUS_BYTES_PER_S_MAX;
+    solve(fit, fastest, fmin(fmax(slowest, 2 * fastest), 1 / PCS_GPUS_BYTES_PER_S_MIN),
+          VISIBLE_SHARE);
     network->is_bound = network->exposed_share < HIDDEN_SHARE;
     pcs_figure_rough_bytes(network->host_bytes_per_s, rate);
     snprintf(network->name, sizeof network->name, "fitted %.40s/s per host", rate);

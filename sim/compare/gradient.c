@@ -112,9 +112,9 @@ static int find_mean_step(const struct pcs_compare_job *job, double *mean_s,
 }
 
 /* Only the backward pass of the last micro-batch overlaps. A measured share accounts for that. */
-static double find_backward_share(const struct pcs_compare_job *job,
-                                  const struct pcs_scenario *sync)
+static double find_backward_share(const struct pcs_compare_job *job)
 {
+    const struct pcs_scenario *sync = &job->sync;
     const struct pcs_import_result *measured = job->request->measured;
     const int passes = job->layout.micro_batches + job->layout.sizes[PCS_AXIS_PP] - 1;
 
@@ -137,8 +137,7 @@ static double estimate_allreduce(struct pcs_scenario whole)
     return pcs_rounds_allreduce_s(&whole);
 }
 
-int pcs_compare_choose_buckets(struct pcs_compare_job *job, const struct pcs_scenario *sync,
-                               struct pcs_error *error)
+int pcs_compare_choose_buckets(struct pcs_compare_job *job, struct pcs_error *error)
 {
     const struct pcs_compare_request *request = job->request;
     const struct pcs_layers *layers = request->measured ? request->measured->layers : NULL;
@@ -149,9 +148,9 @@ int pcs_compare_choose_buckets(struct pcs_compare_job *job, const struct pcs_sce
         return -1;
     if (pcs_compare_is_measured(job) && !(job->mean_step_s > 0))
         return pcs_error_set(error, "%s: all times are 0; expected compute times", request->name);
-    job->gradient_bytes = sync->collective.bytes;
-    job->allreduce_s = estimate_allreduce(*sync);
-    job->backward_share = find_backward_share(job, sync);
+    job->gradient_bytes = job->sync.collective.bytes;
+    job->allreduce_s = estimate_allreduce(job->sync);
+    job->backward_share = find_backward_share(job);
     job->buckets = request->no_overlap ? 1 : request->buckets;
     if (job->buckets > 0 || request->path)
         return 0;
@@ -159,7 +158,7 @@ int pcs_compare_choose_buckets(struct pcs_compare_job *job, const struct pcs_sce
         pcs_layers_elements(layers) > 0) {
         job->layers = layers;
         job->buckets = (int)layers->n;
-        job->backward_share = find_backward_share(job, sync);
+        job->backward_share = find_backward_share(job);
     } else {
         const double most = fmax((double)job->gradient_bytes / BUCKET_BYTES_MIN, 1);
         job->buckets = (int)fmin(DEFAULT_BUCKETS, most);

@@ -274,8 +274,8 @@ static bool is_same(const struct pcs_scenario *a, const struct pcs_scenario *b)
 }
 
 /* @return the number of the rule, or of an earlier one that is the same; -1 with @p error */
-static int add_rule(struct pcs_compare_job *job, const struct pcs_collective_spec *all,
-                    const char *text, bool is_named, struct pcs_error *error)
+static int add_rule(struct pcs_compare_job *job, const char *text, bool is_named,
+                    struct pcs_error *error)
 {
     struct pcs_compare_rule *rule = &job->rules[job->rules_n];
     struct pcs_error cause;
@@ -285,7 +285,7 @@ static int add_rule(struct pcs_compare_job *job, const struct pcs_collective_spe
                              PCS_COMPARE_LISTED_RULES_MAX - 1);
     if (normalize(text, strcspn(text, ",;"), rule->name, error) < 0)
         return -1;
-    if (read_rule(job, all, rule, &cause) < 0)
+    if (read_rule(job, &job->sync.collective, rule, &cause) < 0)
         return pcs_error_set(error, "--rules %s: %s", rule->name, cause.text);
     for (int i = 0; i < job->rules_n; i++) {
         if (is_same(&job->rules[i].scenario, &rule->scenario)) {
@@ -301,17 +301,15 @@ static int add_rule(struct pcs_compare_job *job, const struct pcs_collective_spe
     return job->rules_n++;
 }
 
-static int add_rules(struct pcs_compare_job *job, const struct pcs_collective_spec *all,
-                     const char *list, struct pcs_error *error)
+static int add_rules(struct pcs_compare_job *job, const char *list, struct pcs_error *error)
 {
     for (; *(list += strspn(list, ",; \t\r\n")); list += strcspn(list, ",;"))
-        if (add_rule(job, all, list, job->request->rules != NULL, error) < 0)
+        if (add_rule(job, list, job->request->rules != NULL, error) < 0)
             return -1;
     return 0;
 }
 
-static int add_real_rules(struct pcs_compare_job *job, const struct pcs_collective_spec *all,
-                          struct pcs_error *error)
+static int add_real_rules(struct pcs_compare_job *job, struct pcs_error *error)
 {
     const int ranks = job->replicas * pcs_job_layout_members(&job->layout);
 
@@ -322,7 +320,7 @@ static int add_real_rules(struct pcs_compare_job *job, const struct pcs_collecti
                                  "--measured %s: the run had %d ranks, but the prediction is for "
                                  "%d; expected --ranks %d",
                                  run->name, run->ranks, ranks, run->ranks);
-        job->real_rules[i] = *run->rule ? add_rule(job, all, run->rule, true, error) : 0;
+        job->real_rules[i] = *run->rule ? add_rule(job, run->rule, true, error) : 0;
         if (job->real_rules[i] < 0)
             return -1;
         if (job->real_rules[i] > 0 && job->no_rule)
@@ -350,30 +348,26 @@ static void share_compute_parts(struct pcs_compare_job *job)
         job->rules[i].scenario.compute_parts = parts;
 }
 
-static int add_default_rules(struct pcs_compare_job *job, const struct pcs_collective_spec *all,
-                             struct pcs_error *error)
+static int add_default_rules(struct pcs_compare_job *job, struct pcs_error *error)
 {
     const char *cautious = job->replicas == 4 ? cautious_rules_of_4 : cautious_rules;
 
-    if (add_rules(job, all, cautious, error) < 0 || add_rules(job, all, bolder_rules, error) < 0)
+    if (add_rules(job, cautious, error) < 0 || add_rules(job, bolder_rules, error) < 0)
         return -1;
-    return pcs_compare_needs_attach(job) ? 0 : add_rules(job, all, rules_of_plain_loops, error);
+    return pcs_compare_needs_attach(job) ? 0 : add_rules(job, rules_of_plain_loops, error);
 }
 
-int pcs_compare_read_rules(struct pcs_compare_job *job, const struct pcs_scenario *sync,
-                           struct pcs_error *error)
+int pcs_compare_read_rules(struct pcs_compare_job *job, struct pcs_error *error)
 {
-    const struct pcs_collective_spec *all = &sync->collective;
     const char *named = job->request->rules;
 
-    if (add_rule(job, all, "sync", false, error) < 0)
+    if (add_rule(job, "sync", false, error) < 0)
         return -1;
-    if (!job->no_rule &&
-        (named ? add_rules(job, all, named, error) : add_default_rules(job, all, error)) < 0)
+    if (!job->no_rule && (named ? add_rules(job, named, error) : add_default_rules(job, error)) < 0)
         return -1;
     if (!job->no_rule && job->rules_n < 2 && job->request->real_runs_n == 0)
         return pcs_error_set(error, "--rules: that is waiting for all; expected another rule");
-    if (add_real_rules(job, all, error) < 0)
+    if (add_real_rules(job, error) < 0)
         return -1;
     share_compute_parts(job);
     return 0;

@@ -261,9 +261,9 @@ int pcs_compare_job_init(struct pcs_compare_job *job, const struct pcs_compare_r
         return -1;
     name_ranks(job);
     int rc = job->names.failed ? pcs_error_set(error, "out of memory")
-                               : pcs_compare_choose_buckets(job, sync, error);
+                               : pcs_compare_choose_buckets(job, error);
     if (rc == 0)
-        rc = pcs_compare_read_rules(job, sync, error);
+        rc = pcs_compare_read_rules(job, error);
     for (int i = 0; i < job->rules_n; i++)
         pcs_compare_align_traces(&job->rules[i].scenario);
     return rc;

@@ -150,7 +150,7 @@ static void explain_communication(struct pcs_comparison *c)
     pcs_words_add(
         words, "Network: %s, with no other jobs on it. Congestion is simulated, packets are not.",
         pcs_compare_platform_name(c->job.request));
-    if (sync->collective.overlap && sync->collective.buckets > 1)
+    if (pcs_compare_overlaps(sync))
         pcs_words_add(words,
                       "Communication: %d %s overlap with the last %.0f %% of a step, without "
                       "slowing it. The averaging of weights does not overlap.",

@@ -8,6 +8,7 @@
 #include "sim/compare/scenario_traces.h"
 #include "sim/rules/spelling.h"
 #include "workloads/distribution.h"
+#include "workloads/table.h"
 
 /* The mean of many ranks settles in fewer steps. */
 #define DRAWN_STEPS 192U
@@ -116,13 +117,21 @@ struct pcs_segment pcs_trial_first_steps(const struct pcs_trial *trial, uint32_t
 /* Turn a table by step into a trace, which the message-level machines read rank by rank. */
 static bool make_trace(struct pcs_delay_table *table, struct pcs_delay_spec *spec)
 {
-    const struct pcs_step_log by_step = {
-        .ranks = table->ranks, .steps = table->steps, .times_s = table->values};
+    double *by_step = table->values;
 
-    table->values = pcs_step_log_by_rank(&by_step);
-    free(by_step.times_s);
+    table->values = pcs_times_transpose(by_step, table->steps, (size_t)table->ranks);
+    free(by_step);
     *spec = (struct pcs_delay_spec){.distribution = &pcs_trace, .table = table};
     return table->values;
+}
+
+/* @return the position in the sequence of a run's @p step; warm-up steps precede the segment */
+static uint32_t position_of(const struct pcs_scenario *run, const struct pcs_segment *segment,
+                            uint32_t step)
+{
+    const uint32_t warmup = pcs_compare_warmup_steps(run);
+
+    return step < warmup ? step : pcs_segment_position(segment, step - warmup);
 }
 
 static bool fill_tables(struct pcs_trial_input *input, const struct pcs_trial *trial,
@@ -131,7 +140,6 @@ static bool fill_tables(struct pcs_trial_input *input, const struct pcs_trial *t
     const struct pcs_sequence *sequence = &trial->variant->sequence;
     struct pcs_scenario *s = &input->scenario;
     const size_t ranks = (size_t)s->ranks, bytes = ranks * s->steps * sizeof(double);
-    const uint32_t warmup = pcs_compare_warmup_steps(s);
     const bool has_pauses = (sequence->log->pause_above_s || sequence->log->backward_shares) &&
                             pcs_compare_overlaps(s) && s->compute_parts == 0;
 
@@ -143,8 +151,8 @@ static bool fill_tables(struct pcs_trial_input *input, const struct pcs_trial *t
     if (!times_s || (has_pauses && !pauses_s))
         return false;
     for (uint32_t t = 0; t < s->steps; t++)
-        pcs_sequence_times(sequence, t < warmup ? t : pcs_segment_position(segment, t - warmup),
-                           &times_s[t * ranks], has_pauses ? &pauses_s[t * ranks] : NULL);
+        pcs_sequence_times(sequence, position_of(s, segment, t), &times_s[t * ranks],
+                           has_pauses ? &pauses_s[t * ranks] : NULL);
     if (trial->machine != PCS_ON_ROUNDS)
         return make_trace(&input->times, &s->compute) &&
                (!has_pauses || make_trace(&input->pauses, &s->delay));
@@ -153,12 +161,11 @@ static bool fill_tables(struct pcs_trial_input *input, const struct pcs_trial *t
     return true;
 }
 
-/* A rule whose every step waits for all needs none. */
+/* A rule that waits for all in every step needs no barriers. */
 static bool list_barriers(struct pcs_trial_input *input, const struct pcs_sequence *sequence,
                           const struct pcs_segment *segment)
 {
     struct pcs_scenario *s = &input->scenario;
-    const uint32_t warmup = pcs_compare_warmup_steps(s);
     const bool always_waits = pcs_kind_waits_for_all(s->collective.kind) &&
                               !pcs_kind_has_groups(s->collective.kind) &&
                               pcs_round_steps(&s->collective) == 1;
@@ -168,8 +175,7 @@ static bool list_barriers(struct pcs_trial_input *input, const struct pcs_sequen
         return true;
     input->barrier_steps = calloc(s->steps, sizeof *input->barrier_steps);
     for (uint32_t t = 0; input->barrier_steps && t < s->steps; t++)
-        if (pcs_sequence_has_barrier(sequence,
-                                     t < warmup ? t : pcs_segment_position(segment, t - warmup)))
+        if (pcs_sequence_has_barrier(sequence, position_of(s, segment, t)))
             input->barrier_steps[n++] = t;
     if (n > 0)
         s->barrier_steps = (struct pcs_step_list){input->barrier_steps, n};

@@ -181,7 +181,7 @@ enum pcs_status pcs_compare_choose_machines(struct pcs_comparison *c, struct pcs
 enum pcs_status pcs_compare_choose_further_machines(struct pcs_comparison *c,
                                                     struct pcs_error *error);
 
-/** Simulate the rules that were added later on all variants. */
+/** Plan the rules that were added later, and simulate them on all variants. */
 enum pcs_status pcs_compare_run_new_rules(struct pcs_comparison *c, struct pcs_error *error);
 
 /** Run a task for each rule; it leaves its status in the rule's plan. @return the first failure */

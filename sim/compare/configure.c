@@ -25,7 +25,7 @@ static enum pcs_status simulate_configuration(struct pcs_comparison *c, int plai
                                               struct pcs_error *error)
 {
     *rule = pcs_compare_add_configuration(&c->job, plain, settings, error);
-    if (*rule < 0 || (*rule >= c->simulated_n && pcs_compare_plan_rule(c, *rule, error) < 0))
+    if (*rule < 0)
         return PCS_FAILED;
     const enum pcs_status status = pcs_compare_run_new_rules(c, error);
     if (status == PCS_OK)

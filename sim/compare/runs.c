@@ -195,6 +195,9 @@ enum pcs_status pcs_compare_run_new_rules(struct pcs_comparison *c, struct pcs_e
 {
     if (c->simulated_n == c->job.rules_n)
         return PCS_OK;
+    for (int i = c->simulated_n; i < c->job.rules_n; i++)
+        if (pcs_compare_plan_rule(c, i, error) < 0)
+            return PCS_FAILED;
     const enum pcs_status status = pcs_compare_choose_further_machines(c, error);
     return status == PCS_OK ? run_variants(c, error) : status;
 }
@@ -258,11 +261,8 @@ static bool is_network_bound(const struct pcs_comparison *c)
 
 static enum pcs_status run_halved(struct pcs_comparison *c, struct pcs_error *error)
 {
-    const int rule = pcs_compare_add_halved(&c->job, error);
-
-    return rule < 0 || pcs_compare_plan_rule(c, rule, error) < 0
-               ? PCS_FAILED
-               : pcs_compare_run_new_rules(c, error);
+    return pcs_compare_add_halved(&c->job, error) < 0 ? PCS_FAILED
+                                                      : pcs_compare_run_new_rules(c, error);
 }
 
 enum pcs_status pcs_compare_init(struct pcs_comparison *c,

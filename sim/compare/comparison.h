@@ -6,7 +6,7 @@
  * machine for each rule (machines.c), and every rule runs on every variant of the compute times
  * (runs.c). The promising rules run again as they would be advised (configure.c), and once more
  * without the loop's own collectives (removal.c). An answer is found in what came out (conclude.c,
- * explain.c, explain_delivery.c).
+ * rule_caveats.c, explain.c, explain_delivery.c, timeline.c).
  */
 #ifndef PCS_COMPARE_COMPARISON_H
 #define PCS_COMPARE_COMPARISON_H
@@ -181,6 +181,9 @@ enum pcs_status pcs_compare_choose_machines(struct pcs_comparison *c, struct pcs
 enum pcs_status pcs_compare_choose_further_machines(struct pcs_comparison *c,
                                                     struct pcs_error *error);
 
+/** Simulate the rules from simulated_n on, whose machines are chosen, on all variants. */
+enum pcs_status pcs_compare_run_variants(struct pcs_comparison *c, struct pcs_error *error);
+
 /** Plan the rules that were added later, and simulate them on all variants. */
 enum pcs_status pcs_compare_run_new_rules(struct pcs_comparison *c, struct pcs_error *error);
 
@@ -212,6 +215,10 @@ enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error 
 
 /** Give the baseline and the advised rule of a concluded comparison their pictures. */
 enum pcs_status pcs_compare_record_timelines(struct pcs_comparison *c, struct pcs_error *error);
+
+/** Name the caveats of each row of a chosen answer, and word those that its reader needs.
+ *  @return 0, or -1 when out of memory */
+int pcs_compare_add_caveats(struct pcs_comparison *c);
 
 /** Add the assumptions and the warnings of a concluded comparison. */
 void pcs_compare_explain(struct pcs_comparison *c);

@@ -6,7 +6,6 @@
 
 #include "sim/compare/comparison.h"
 #include "sim/compare/loop_costs.h"
-#include "sim/compare/rule_caveats.h"
 
 /* An alternative matters if it changes the advised row's gain by this much. */
 #define GAIN_DIFFERENCE 0.02

@@ -1,5 +1,6 @@
-#include "sim/compare/rule_caveats.h"
-
+/*
+ * The caveats of a comparison: the evidence of each row, for the table in analysis/finding.
+ */
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +9,7 @@
 #include <gsl/gsl_statistics_double.h>
 
 #include "sim/app/results/run_finding.h"
+#include "sim/compare/comparison.h"
 #include "sim/compare/scenario_traces.h"
 
 /* Ties are counted in at most this many evenly spaced steps. */

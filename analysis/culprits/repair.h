@@ -20,10 +20,9 @@ struct pcs_culprit {
     /* What a repair finds: */
     bool *is_slow; /**< [step]; the caller provides it */
     size_t slow_steps;
-    bool
-        has_pattern; /**< it is like the others once one factor or time is taken from those steps */
-    double factor;   /**< how many times as long as the others it takes in those steps */
-    double excess_s; /**< the time that the repair takes from one of its ranks, in all steps */
+    bool has_pattern; /**< removing one factor or time from those steps repairs it */
+    double factor;    /**< how many times as long as the others it takes in those steps */
+    double excess_s;  /**< the time that the repair takes from one of its ranks, in all steps */
 };
 
 /** @param culprits  in the order of their ranks; at least one rank is not among them

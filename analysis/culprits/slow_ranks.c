@@ -46,12 +46,6 @@ static size_t measure_run(const struct pcs_slow_ranks *slow, const double *surpl
     return end - first >= MIN(node, PCS_NODE_RANKS_SMALL) ? end - first : 1;
 }
 
-static void forget_culprits(struct pcs_slow_ranks *slow)
-{
-    pcs_slow_ranks_fini(slow);
-    slow->n = slow->culprits_n = 0;
-}
-
 /* Give each culprit room for its steps. @return that memory, or NULL */
 static bool *allocate_steps(struct pcs_culprit *culprits, size_t n, size_t steps)
 {
@@ -66,7 +60,7 @@ static bool *allocate_steps(struct pcs_culprit *culprits, size_t n, size_t steps
 static double *take_culprits(struct pcs_slow_ranks *slow, const struct pcs_step_times *times,
                              const double *surplus_s, double least_s)
 {
-    forget_culprits(slow);
+    pcs_slow_ranks_fini(slow);
     slow->culprits = calloc(slow->ranks, sizeof *slow->culprits);
     if (!slow->culprits)
         return NULL;
@@ -140,7 +134,7 @@ static int choose_culprits(struct pcs_slow_ranks *slow, const struct pcs_step_ti
     slow->set_pace = pace_s >= (1 + PACE_GAIN_MIN) * find_pace_s(times, repaired_s, surplus_s);
     free(repaired_s);
     if (!slow->set_pace && measured_s < (1 + PCS_REPAIR_GAIN_MIN) * least_s)
-        forget_culprits(slow);
+        pcs_slow_ranks_fini(slow);
     return 0;
 }
 
@@ -164,6 +158,7 @@ void pcs_slow_ranks_fini(struct pcs_slow_ranks *slow)
     free(slow->slow_steps);
     slow->culprits = NULL;
     slow->slow_steps = NULL;
+    slow->n = slow->culprits_n = 0;
 }
 
 double *pcs_slow_ranks_repair(const struct pcs_slow_ranks *slow, const struct pcs_step_times *times)

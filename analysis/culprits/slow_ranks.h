@@ -27,6 +27,8 @@ struct pcs_slow_ranks {
  *  @return 0, or -1 when there is no memory; in both cases the result must be released */
 int pcs_slow_ranks_find(const struct pcs_step_times *times, size_t node_ranks,
                         struct pcs_slow_ranks *slow);
+
+/** Release the culprits, so that no rank is slow. */
 void pcs_slow_ranks_fini(struct pcs_slow_ranks *slow);
 
 /** Repair the slow ranks in these or in other times of the same job. @return as pcs_repair() */

@@ -144,8 +144,9 @@ static void add_spells(struct pcs_slow_text *out, const struct spell_list *list,
     }
 }
 
-struct pcs_slow_text pcs_slow_text_steps(const struct pcs_slow_ranks *slow,
-                                         const struct pcs_culprit *culprit)
+/* @return such as "from step 121 of 400 on", or "in every 100th step"; steps count from 1 */
+static struct pcs_slow_text describe_steps(const struct pcs_slow_ranks *slow,
+                                           const struct pcs_culprit *culprit)
 {
     const struct spell_list list = list_spells(culprit->is_slow, slow->steps);
     struct pcs_slow_text out = {""};
@@ -195,7 +196,7 @@ static struct pcs_slow_text describe_one(const struct pcs_slow_ranks *slow,
     }
     add(&out, is_one ? " takes " : " take ");
     add_factor(&out, culprit->factor);
-    add(&out, " times as long %s.", pcs_slow_text_steps(slow, culprit).text);
+    add(&out, " times as long %s.", describe_steps(slow, culprit).text);
     return out;
 }
 

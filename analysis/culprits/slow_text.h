@@ -28,10 +28,6 @@ const char *pcs_slow_text_node(const struct pcs_slow_ranks *slow);
 /** @return "2.6", or "1.6 to 2.6" if the slow ranks differ */
 struct pcs_slow_text pcs_slow_text_factor(const struct pcs_slow_ranks *slow);
 
-/** @return such as "from step 121 of 400 on", or "in every 100th step"; steps count from 1 */
-struct pcs_slow_text pcs_slow_text_steps(const struct pcs_slow_ranks *slow,
-                                         const struct pcs_culprit *culprit);
-
 /** @return sentences on how slow they are and when, such as "It always takes 2.0 times as long." */
 struct pcs_slow_text pcs_slow_text_describe(const struct pcs_slow_ranks *slow,
                                             const struct pcs_rank_names *names);

@@ -13,9 +13,7 @@ int pcs_mpi_begin_table(struct pcs_mpi_reader *r, struct pcs_mpi_header header,
         return -1;
     pcs_benchmark_last_table(t)->job.ranks = r->processes;
     r->table = t->tables_n;
-    r->prefix_words = header.prefix_words;
-    r->time_column = header.time_column;
-    r->columns = header.columns;
+    r->header = header;
     r->last_bytes = 0;
     return 0;
 }
@@ -30,26 +28,26 @@ static bool is_size(const struct pcs_benchmark_line *line, int i)
 static bool has_time(const struct pcs_mpi_reader *r, const struct pcs_benchmark_line *line,
                      int first)
 {
-    const int time = first + r->time_column;
+    const int time = first + r->header.time_column;
 
     for (int i = first + 1; i <= time; i++)
         if (isnan(pcs_benchmark_number(line, i)))
             return false;
     return pcs_benchmark_has_decimals(line, time) ||
-           (line->words_n - first <= r->columns && !pcs_benchmark_is_cut(line, time));
+           (line->words_n - first <= r->header.columns && !pcs_benchmark_is_cut(line, time));
 }
 
 /** Some prefixes vary in their number of words. The next size then shows where the row begins. */
 static int find_first_column(const struct pcs_mpi_reader *r, const struct pcs_benchmark_line *line)
 {
-    const int first = line->words_n - r->columns;
+    const int first = line->words_n - r->header.columns;
     const bool is_next_row =
         first > 0 && is_size(line, first) && has_time(r, line, first) &&
-        pcs_benchmark_has_decimals(line, first + r->time_column) &&
-        (r->last_bytes == 0 ? r->prefix_words > 0
+        pcs_benchmark_has_decimals(line, first + r->header.time_column) &&
+        (r->last_bytes == 0 ? r->header.prefix_words > 0
                             : pcs_benchmark_integer(line, first) == 2 * r->last_bytes);
 
-    return is_next_row ? first : r->prefix_words;
+    return is_next_row ? first : r->header.prefix_words;
 }
 
 int pcs_mpi_read_row(struct pcs_mpi_reader *r, const struct pcs_benchmark_line *line,
@@ -67,5 +65,5 @@ int pcs_mpi_read_row(struct pcs_mpi_reader *r, const struct pcs_benchmark_line *
     }
     r->last_bytes = pcs_benchmark_integer(line, first);
     return pcs_benchmark_add_row(t, r->last_bytes,
-                                 pcs_benchmark_number(line, first + r->time_column));
+                                 pcs_benchmark_number(line, first + r->header.time_column));
 }

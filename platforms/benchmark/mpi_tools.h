@@ -8,21 +8,21 @@
 #include "platforms/benchmark/line.h"
 #include "platforms/benchmark/tables.h"
 
+/** What a line means for a table of these tools. */
+struct pcs_mpi_header {
+    const char *tool;         /**< NULL if the line is not a header of allreduce times */
+    int prefix_words;         /**< that stand before the header */
+    int time_column, columns; /**< The size is column 0. */
+};
+
 /** Zero-initialised, the reader waits for a header. */
 struct pcs_mpi_reader {
     bool is_in_other_test; /**< the last title named another benchmark */
     int processes;         /**< that the last title stated, or 0 */
 
-    int table;                /**< the number of tables when its own began; 0 outside a table */
-    int prefix_words;         /**< that stood before the header */
-    int time_column, columns; /**< The size is column 0. */
+    int table;                    /**< the number of tables when its own began; 0 outside a table */
+    struct pcs_mpi_header header; /**< of that table */
     double last_bytes;
-};
-
-/** What a line means for a table of these tools. */
-struct pcs_mpi_header {
-    const char *tool; /**< NULL if the line is no header of allreduce times */
-    int prefix_words, time_column, columns;
 };
 
 /** Follow the titles of one tool. @return the header that the line is, if any */

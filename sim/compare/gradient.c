@@ -166,20 +166,19 @@ int pcs_compare_choose_buckets(struct pcs_compare_job *job, struct pcs_error *er
     return 0;
 }
 
-int pcs_compare_apply_layers(const struct pcs_compare_job *job, struct pcs_scenario *scenario,
+int pcs_compare_apply_layers(const struct pcs_layers *layers, struct pcs_scenario *scenario,
                              struct pcs_error *error)
 {
-    const struct pcs_layers *measured = job->layers;
     struct pcs_collective_spec *c = &scenario->collective;
     const size_t size = pcs_type_size(c->type);
-    const double scale = (double)c->bytes / (double)(size * pcs_layers_elements(measured));
+    const double scale = (double)c->bytes / (double)(size * pcs_layers_elements(layers));
 
     c->table = calloc(1, sizeof *c->table);
     bool has_memory = c->table;
-    for (size_t i = 0; has_memory && i < measured->n; i++) {
-        const double elements = scale * (double)(measured->starts[i + 1] - measured->starts[i]);
+    for (size_t i = 0; has_memory && i < layers->n; i++) {
+        const double elements = scale * (double)(layers->starts[i + 1] - layers->starts[i]);
         has_memory = pcs_layers_add(c->table, (uint64_t)fmax(round(elements), 1)) == 0 &&
-                     (!measured->ready || pcs_layers_add_ready(c->table, measured->ready[i]) == 0);
+                     (!layers->ready || pcs_layers_add_ready(c->table, layers->ready[i]) == 0);
     }
     if (!has_memory)
         return pcs_error_set(error, "out of memory");

@@ -172,8 +172,8 @@ int pcs_compare_load(const struct pcs_compare_job *job, struct pcs_scenario *sce
 int pcs_compare_set_gradient(struct pcs_compare_job *job, struct pcs_error *error);
 /** Decide how the gradient is sent. */
 int pcs_compare_choose_buckets(struct pcs_compare_job *job, struct pcs_error *error);
-/** Give a rule's scenario the job's measured buckets, scaled to its gradient. */
-int pcs_compare_apply_layers(const struct pcs_compare_job *job, struct pcs_scenario *scenario,
+/** Give a rule's scenario one bucket for each of @p layers, scaled to its gradient. */
+int pcs_compare_apply_layers(const struct pcs_layers *layers, struct pcs_scenario *scenario,
                              struct pcs_error *error);
 int pcs_compare_read_rules(struct pcs_compare_job *job, struct pcs_error *error);
 

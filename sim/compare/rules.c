@@ -219,8 +219,10 @@ static int complete_rule(const struct pcs_compare_job *job, struct pcs_compare_r
         scenario->skips_times = true;
         scenario->compute.parameters[0] = job->mean_step_s; /* a constant, for estimates of cost */
     }
-    if (job->layers && own->buckets > 1 && !has_own_buckets(rule->name))
-        return pcs_compare_apply_layers(job, scenario, error);
+    const struct pcs_layers *layers =
+        rule->is_halved && job->buckets == 0 ? job->sync.collective.table : job->layers;
+    if (layers && own->buckets > 1 && !has_own_buckets(rule->name))
+        return pcs_compare_apply_layers(layers, scenario, error);
     return 0;
 }
 
@@ -421,6 +423,7 @@ int pcs_compare_add_halved(struct pcs_compare_job *job, struct pcs_error *error)
 
     half.bytes = (half.bytes / size + 1) / 2 * size;
     half.bucket_bytes = (half.bucket_bytes / size + 1) / 2 * size;
+    half.layers = NULL; /* They would set the full size, so complete_rule() scales their table. */
     const int rule =
         append(job, &half, &(struct pcs_compare_rule){.name = "sync", .is_halved = true}, error);
     if (rule >= 0)

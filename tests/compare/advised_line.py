@@ -98,6 +98,18 @@ class Network(Case):
         self.compare(*job, "220MB")
         self.assertAlmostEqual(self.figure("sync", "step_s") / halved_s, 1, delta=0.01)
 
+    def test_the_layers_of_a_scenario_are_halved(self):
+        for name, unit in ("whole", 2_000_000), ("half", 1_000_000):
+            Path(f"{name}.csv").write_text(f"name,elements\na,{40 * unit}\nb,{15 * unit}\n")
+            Path(f"{name}.yaml").write_text(
+                "ranks: 8\nsteps: 10\nplatform: {preset: ethernet-leaf-spine}\n"
+                f"collective: {{kind: sync, layers: {name}.csv, overlap: true}}\n"
+                "workload: {compute: {distribution: lognormal, median: 500ms, sigma: 0.05}}\n")
+        self.compare("whole.yaml", "--rules", "solo", "--seeds", 1)
+        halved_s = self.figure("sync 16-bit", "step_s")
+        self.compare("half.yaml", "--rules", "solo", "--seeds", 1)
+        self.assertAlmostEqual(self.figure("sync", "step_s") / halved_s, 1, delta=0.01)
+
     def test_16_bits_are_not_halved_again(self):
         self.compare(write_recording("times", draw_times(4, 96, 0.5, 0.05), 4_000_000, 8e6,
                                      gradient_bits=16))

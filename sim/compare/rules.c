@@ -109,6 +109,13 @@ static bool has_own_buckets(const char *rule)
 
 /* ---- its scenario ---------------------------------------------------------------------------- */
 
+static void put_path(const char *key, const char *path, FILE *out)
+{
+    fprintf(out, "%s: ", key);
+    pcs_yaml_print_quoted(path, out);
+    fputs(", ", out);
+}
+
 /* How a gradient is cut and sent, unless the rule says so itself. */
 static void put_buckets(const struct pcs_compare_job *job, const struct pcs_collective_spec *c,
                         const char *rule, FILE *out)
@@ -122,7 +129,7 @@ static void put_buckets(const struct pcs_compare_job *job, const struct pcs_coll
     if (job->buckets > 0)
         fprintf(out, "buckets: %d, ", job->buckets);
     else if (c->layers)
-        fprintf(out, "layers: \"%s\", ", c->layers);
+        put_path("layers", c->layers, out);
     else if (c->bucket_bytes > 0)
         fprintf(out, "bucket_bytes: %llu, ", (unsigned long long)c->bucket_bytes);
     else
@@ -139,14 +146,11 @@ static void put_schedule(const struct pcs_collective_spec *all, const char *rule
     const char *name = find_value(rule, "kind");
     snprintf(kind, sizeof kind, "%.*s", name ? (int)strcspn(name, " ") : 0, name ? name : "");
     const struct pcs_kind_row *row = pcs_kind_find(kind);
-    if (all->schedule_file && row && row->carrier != PCS_CARRIER_GROUPS) {
-        fputs("schedule_file: ", out);
-        pcs_yaml_print_quoted(all->schedule_file, out);
-        fputs(", ", out);
-    } else if (all->schedule != PCS_SCHEDULE_AUTO && all->schedule != PCS_SCHEDULE_TWO_LEVEL &&
-               all->schedule != PCS_SCHEDULE_MIXED_RADIX) {
+    if (all->schedule_file && row && row->carrier != PCS_CARRIER_GROUPS)
+        put_path("schedule_file", all->schedule_file, out);
+    else if (all->schedule != PCS_SCHEDULE_AUTO && all->schedule != PCS_SCHEDULE_TWO_LEVEL &&
+             all->schedule != PCS_SCHEDULE_MIXED_RADIX)
         fprintf(out, "schedule: %s, ", pcs_schedule_name(all->schedule));
-    }
 }
 
 static int load_rule(struct pcs_compare_job *job, const struct pcs_collective_spec *all,

@@ -75,6 +75,10 @@ for file in compare.csv compare.html schedules/index.csv; do
     cmp log.csv own/$file || fail "$file was replaced"
 done
 refuse 'cannot make the directory log.csv: Not a directory' log.csv -o log.csv/below
+mkdir 'a "job"'
+printf 'name,elements\na,1000\nb,500\n' > 'a "job"/layers.csv'
+echo "{ranks: 4, steps: 10, collective: {kind: sync, layers: layers.csv}, workload: {compute: $drawn}}" > 'a "job"/s.yaml'
+call 0 compare 'a "job"/s.yaml' --seeds 1 --rules solo
 
 # ---- profiles: a rank reduces only its tensor part of its pipeline stage ----
 for case in dp=8:100 dp=4,tp=2:200 pp=2,dp=4:200 pp=2,dp=2,tp=2:400; do

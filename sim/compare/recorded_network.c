@@ -61,8 +61,10 @@ static double simulate_rule(const struct pcs_compare_job *job, const struct pcs_
     return status == PCS_OK ? sample.step_s + pcs_loop_cost_s(job) : NAN;
 }
 
-/* @return the step of the job as it was measured, on the network of @p request; NAN on failure */
-static double simulate_measured(const struct pcs_compare_request *request)
+/* Set simulated_step_s for the job as it was measured, on the network of @p request, or to NAN on
+ * failure. Also set is_sent_whole. */
+static void simulate_measured(const struct pcs_compare_request *request,
+                              struct pcs_recorded_network *network)
 {
     const struct pcs_import_result *whole = request->whole;
     struct pcs_real_run run = {.name = request->name, .ranks = whole->table->ranks};
@@ -82,16 +84,18 @@ static double simulate_measured(const struct pcs_compare_request *request)
         .real_runs_n = 1};
     struct pcs_compare_job *job = malloc(sizeof *job);
     struct pcs_error error;
-    double step_s = NAN;
 
+    network->simulated_step_s = NAN;
     if (!job)
-        return NAN;
+        return;
     snprintf(run.rule, sizeof run.rule, "%s", whole->rule);
-    if (pcs_compare_job_init(job, &measured, &error) == 0)
-        step_s = simulate_rule(job, &job->rules[job->real_rules[0]].scenario, &error);
+    if (pcs_compare_job_init(job, &measured, &error) == 0) {
+        const struct pcs_scenario *rule = &job->rules[job->real_rules[0]].scenario;
+        network->is_sent_whole = rule->collective.buckets == 1;
+        network->simulated_step_s = simulate_rule(job, rule, &error);
+    }
     pcs_compare_job_fini(job);
     free(job);
-    return step_s;
 }
 
 /* ---- the fit --------------------------------------------------------------------------------- */
@@ -128,7 +132,7 @@ static double excess_s(double unknown, void *context)
             describe_links(fit, unknown);
         else
             fit->request->overhead.bucket_s = fit->request->overhead.whole_s = unknown;
-        fit->network->simulated_step_s = simulate_measured(fit->request);
+        simulate_measured(fit->request, fit->network);
         fit->last_unknown = unknown;
     }
     return fit->network->simulated_step_s - fit->target_s;
@@ -179,11 +183,16 @@ static void fit_fixed_cost(struct fit *fit)
     const double buckets = whole->layers ? (double)whole->layers->n : 1;
     char cost[PCS_FIGURE_TEXT_SIZE];
 
-    /* Sent whole, a gradient also exposes what the backward pass hid. With NCCL the platform
-     * accounts for that. */
-    const double hidden_s =
-        whole->uses_nccl ? 0 : pcs_compare_gloo_s((double)whole->gradient_bytes);
-    overhead->whole_s = fmin(buckets * overhead->bucket_s, unexplained_s + hidden_s);
+    if (fit->network->is_sent_whole) {
+        /* The fit has found the cost of all buckets together. */
+        overhead->bucket_s = overhead->whole_s / buckets;
+    } else {
+        /* Sent whole, a gradient also exposes what the backward pass hid. With NCCL the platform
+         * accounts for that. */
+        const double hidden_s =
+            whole->uses_nccl ? 0 : pcs_compare_gloo_s((double)whole->gradient_bytes);
+        overhead->whole_s = fmin(buckets * overhead->bucket_s, unexplained_s + hidden_s);
+    }
     pcs_figure_text(overhead->bucket_s, "s", cost);
     snprintf(fit->network->name, sizeof fit->network->name,
              PCS_COMPARE_PLATFORM " and a fitted %s per round", cost);
@@ -234,7 +243,7 @@ void pcs_recorded_network_find(struct pcs_recorded_network *network,
     else if (network->source == PCS_NETWORK_FIXED_COST)
         fit_fixed_cost(&fit);
     else
-        network->simulated_step_s = simulate_measured(request);
+        simulate_measured(request, network);
     if (isnan(network->simulated_step_s)) {
         *network =
             (struct pcs_recorded_network){.source = PCS_NETWORK_GIVEN, .lacks_rule = *whole->rule};

@@ -85,6 +85,14 @@ class Limits(Case):
                      "quorum 75% overlap=false")
         self.assertLess(self.figure("quorum 75% overlap=false"), 0.02)
 
+    def test_the_cost_of_a_whole_gradient_is_not_charged_to_each_bucket(self):
+        rule = "quorum 75% overlap=false"
+        even = draw_times(4, 96, 0.5, 0.01)
+        self.compare(write_recording("times", even, 200_000_000, 1e12, fixed_s=0.2, hosts=1,
+                                     rule=rule), "--rules", rule)
+        self.assertAlmostEqual(self.figure(rule, "step_s"), 0.705, delta=0.01)
+        self.assertLess(self.figure("sync", "step_s"), 0.705)
+
     def test_a_step_that_no_network_explains_is_doubted(self):
         self.compare(write_recording("times", TIMES, 400_000, 1e5))
         self.assertIn("Doubtful", self.lines[0])

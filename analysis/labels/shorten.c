@@ -10,10 +10,9 @@
 /* A number that tells two labels apart needs this much room. */
 #define NUMBER_SIZE 16
 
-/** Set the label of a level. The labels of a greater @p detail are longer.
+/** Write the label of a value. The labels of a greater @p detail are longer.
  *  @return false if this label has all the detail that there is */
-typedef bool abbreviation(const struct pcs_dimension *dimension, struct pcs_level *level,
-                          int detail);
+typedef bool abbreviation(const char *value, int detail, char label[PCS_LABEL_SIZE]);
 
 /** @return 1 if all labels differ, 0 if two are equal, or -1 when out of memory */
 static int are_distinct(const struct pcs_dimension *dimension)
@@ -28,8 +27,9 @@ static int are_distinct(const struct pcs_dimension *dimension)
     return number < 0 ? -1 : i == dimension->levels_n;
 }
 
-/** Give all levels the least detail that tells them apart. */
-static int abbreviate(struct pcs_dimension *dimension, abbreviation *make_label)
+/** Give all levels the least detail that tells them apart.
+ *  @param head  the number of characters to skip at the start of each value */
+static int abbreviate(struct pcs_dimension *dimension, size_t head, abbreviation *make_label)
 {
     int distinct = 0;
     bool has_more = true;
@@ -37,8 +37,9 @@ static int abbreviate(struct pcs_dimension *dimension, abbreviation *make_label)
     for (int detail = 0; distinct == 0 && has_more; detail++) {
         has_more = false;
         for (int i = 0; i < dimension->levels_n; i++) {
-            if (*dimension->levels[i].value)
-                has_more |= make_label(dimension, &dimension->levels[i], detail);
+            struct pcs_level *level = &dimension->levels[i];
+            if (*level->value)
+                has_more |= make_label(level->value + head, detail, level->label);
         }
         distinct = are_distinct(dimension);
     }
@@ -47,11 +48,9 @@ static int abbreviate(struct pcs_dimension *dimension, abbreviation *make_label)
 
 /* ---- paths ----------------------------------------------------------------------------------- */
 
-static bool is_path(const struct pcs_dimension *dimension, const char *value)
+static bool holds_paths(const char *name)
 {
-    const char *name = dimension->name;
-
-    return *value == '/' || fnmatch("*file", name, 0) == 0 || fnmatch("*layers", name, 0) == 0 ||
+    return fnmatch("*file", name, 0) == 0 || fnmatch("*layers", name, 0) == 0 ||
            fnmatch("*preset", name, 0) == 0 || fnmatch("*schedule", name, 0) == 0 ||
            strcmp(name, "source") == 0;
 }
@@ -68,12 +67,16 @@ static bool keep_end_of_path(const char *path, size_t length, int directories,
     return start > 0;
 }
 
-static bool abbreviate_path(const struct pcs_dimension *dimension, struct pcs_level *level,
-                            int detail)
+static bool abbreviate_path(const char *path, int detail, char label[PCS_LABEL_SIZE])
 {
-    if (is_path(dimension, level->value))
-        return keep_end_of_path(level->value, strlen(level->value), detail, level->label);
-    snprintf(level->label, sizeof level->label, "%s", level->value);
+    return keep_end_of_path(path, strlen(path), detail, label);
+}
+
+static bool abbreviate_if_absolute(const char *value, int detail, char label[PCS_LABEL_SIZE])
+{
+    if (*value == '/')
+        return abbreviate_path(value, detail, label);
+    snprintf(label, PCS_LABEL_SIZE, "%s", value);
     return false;
 }
 
@@ -100,8 +103,8 @@ static bool all_share(const struct pcs_dimension *dimension, const char *model,
     return true;
 }
 
-/** Drop the members that all mappings share. */
-static void keep_differing_members(struct pcs_dimension *dimension, const char *model)
+/** Drop the members that all mappings share. @return the characters dropped at the start */
+static size_t keep_differing_members(struct pcs_dimension *dimension, const char *model)
 {
     const size_t length = strlen(model);
     struct margins shared = {0, 0};
@@ -123,6 +126,7 @@ static void keep_differing_members(struct pcs_dimension *dimension, const char *
                      (int)(strlen(level->value) - shared.head - shared.tail),
                      level->value + shared.head);
     }
+    return shared.head;
 }
 
 /** If mappings differ in one member only, as "mean: 1ms" and "mean: 2ms", it becomes the name. */
@@ -168,40 +172,39 @@ static void keep_values(const char *mapping, char label[PCS_LABEL_SIZE])
     }
 }
 
-static bool abbreviate_distribution(const struct pcs_dimension *dimension, struct pcs_level *level,
-                                    int detail)
+static bool abbreviate_distribution(const char *mapping, int detail, char label[PCS_LABEL_SIZE])
 {
-    const char *name = strstr(level->value, DISTRIBUTION);
+    const char *name = strstr(mapping, DISTRIBUTION);
 
-    (void)dimension;
     if (detail == 0 && name) {
         name += strlen(DISTRIBUTION);
-        snprintf(level->label, sizeof level->label, "%.*s", (int)strcspn(name, ",}"), name);
+        snprintf(label, PCS_LABEL_SIZE, "%.*s", (int)strcspn(name, ",}"), name);
     } else if (detail <= 1) {
-        keep_values(level->value, level->label);
+        keep_values(mapping, label);
     } else {
-        snprintf(level->label, sizeof level->label, "%s", level->value);
+        snprintf(label, PCS_LABEL_SIZE, "%s", mapping);
     }
     return detail <= 1;
 }
 
-static bool abbreviate_file_member(const struct pcs_dimension *dimension, struct pcs_level *level,
-                                   int detail)
+/** @param members  the rest of a mapping, from the member that names the file */
+static bool abbreviate_file_member(const char *members, int detail, char label[PCS_LABEL_SIZE])
 {
-    const char *path = strstr(level->value, "file: ") + strlen("file: ");
+    const char *path = strstr(members, "file: ") + strlen("file: ");
 
-    (void)dimension;
-    return keep_end_of_path(path, strcspn(path, ",}"), detail, level->label);
+    return keep_end_of_path(path, strcspn(path, ",}"), detail, label);
 }
 
 static int label_mappings(struct pcs_dimension *dimension, const struct pcs_level *model)
 {
-    keep_differing_members(dimension, model->value);
+    const size_t head = keep_differing_members(dimension, model->value);
+
     if (name_member(dimension, model->label))
         return fnmatch("*.file", dimension->name, 0) == 0
-                   ? abbreviate(dimension, abbreviate_file_member)
+                   ? abbreviate(dimension, head, abbreviate_file_member)
                    : 0;
-    return strstr(model->label, DISTRIBUTION) ? abbreviate(dimension, abbreviate_distribution) : 0;
+    return strstr(model->label, DISTRIBUTION) ? abbreviate(dimension, 0, abbreviate_distribution)
+                                              : 0;
 }
 
 /* ---- all labels ------------------------------------------------------------------------------ */
@@ -217,8 +220,10 @@ int pcs_labels_shorten(struct pcs_dimension *dimension)
         else
             snprintf(level->label, sizeof level->label, "default");
     }
-    return model && *model->value == '{' ? label_mappings(dimension, model)
-                                         : abbreviate(dimension, abbreviate_path);
+    if (model && *model->value == '{')
+        return label_mappings(dimension, model);
+    return abbreviate(dimension, 0,
+                      holds_paths(dimension->name) ? abbreviate_path : abbreviate_if_absolute);
 }
 
 int pcs_labels_number_repeats(char *labels, size_t stride, int n)

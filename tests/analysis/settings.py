@@ -29,6 +29,15 @@ class Labels(Case):
         self.assertCountEqual(row_names(self.pcollsim("report", "sweep/runs")), files)
         self.assertIn(">before/steps.csv<", self.pcollsim("report", "sweep", "--format", "html"))
 
+    def test_mappings_are_named_by_the_file_in_which_they_differ(self):
+        for name, seconds in ("work.csv", 0.5), ("short.csv", 0.1), ("long.csv", 0.3):
+            Path(name).write_text("rank,step,seconds\n" + "".join(
+                f"{rank},{step},{seconds}\n" for rank in range(4) for step in range(12)))
+        delays = ["short.csv", "long.csv"]
+        workloads = [{"compute": {"distribution": "trace", "file": "work.csv"},
+                      "delay": {"distribution": "trace", "file": delay}} for delay in delays]
+        self.assertEqual(row_names(self.sweep(JOB, {"workload": workloads, **KINDS})), delays)
+
     def test_sizes_that_round_alike(self):
         text = self.sweep(JOB, {"collective.bytes": [2 ** 24, 2 ** 24 + 4], **KINDS})
         self.assertEqual(row_names(text), ["16 MiB", "16777220 B"])

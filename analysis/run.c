@@ -116,9 +116,10 @@ static bool draws_each_part(const struct pcs_yaml_keys *scenario)
 static void read_work(struct pcs_run *run, const struct pcs_yaml_keys *scenario)
 {
     const char *parts = pcs_yaml_text(scenario, "workload.compute_parts", "1");
+    const char *limit = pcs_yaml_text(scenario, "workload.compute_limit", "");
 
-    run->has_auto_limit =
-        strcmp(pcs_yaml_text(scenario, "workload.compute_limit", ""), "auto") == 0;
+    run->has_auto_limit = strcmp(limit, "auto") == 0;
+    run->has_limit = run->has_auto_limit || strtod(limit, NULL) > 0;
     run->planned_steps = (uint32_t)strtoul(pcs_yaml_text(scenario, "steps", "0"), NULL, 10);
     run->compute_draws = draws_each_part(scenario) ? (uint32_t)strtoul(parts, NULL, 10) : 1;
     run->target_loss = strtod(pcs_yaml_text(scenario, "train.target_loss", "0"), NULL);

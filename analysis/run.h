@@ -43,7 +43,7 @@ struct pcs_run {
     bool has_steps_as_outcome;
 
     /* From its scenario.yaml, for the figures that the results of earlier releases lack. */
-    bool has_auto_limit;
+    bool has_limit, has_auto_limit;
     uint32_t planned_steps, compute_draws;
     double target_loss;
 

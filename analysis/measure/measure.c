@@ -67,6 +67,8 @@ static int read_as_stored(struct pcs_run *run, struct pcs_tally *tally, struct p
 
     if (run->loaded) {
         run->summary.figures = tally->figures;
+        run->summary.figures.counted_share =
+            pcs_run_counted_share(run, tally->figures.counted_share);
         return rc;
     }
     if (rc == 0 && run->has_steps) {

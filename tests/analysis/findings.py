@@ -87,6 +87,14 @@ class Goodput(Case):
         self.assertAlmostEqual(self.value("counted_share", "drop-compute", "run", "--warmup", "50"),
                                1 - dropped)
 
+    def test_traces_alone_give_no_goodput_under_a_compute_limit(self):
+        self.write("job.yaml", job())
+        for kind in "sync", "drop-compute":
+            self.pcollsim("run", "job.yaml", "--set", f"collective.kind={kind}", "-o", kind)
+            Path(kind, "summary.csv").unlink()
+        rows = self.groups("goodput", "sync", "drop-compute", "--partial")
+        self.assertEqual([row["kind"] for row in rows], ["sync"])
+
     def test_old_rows_have_a_goodput_only_if_they_determine_it(self):
         self.sweep(job(late="drop", sync_period=16, buckets=2), KINDS)
         drop_new_columns("sweep/results.csv", "old.csv")

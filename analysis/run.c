@@ -178,11 +178,12 @@ int pcs_run_attach_folder(struct pcs_run *run, const char *folder, struct pcs_er
 
     free(run->path);
     run->path = strdup(folder);
-    const int rc = run->path ? read_folder(run, &scenario, true, error)
-                             : pcs_error_set(error, "out of memory");
+    if (!run->path)
+        return pcs_error_set(error, "out of memory");
+    const int rc = read_folder(run, &scenario, true, error);
     pcs_yaml_keys_fini(&scenario);
-    if (!pcs_result_has_file(run->path,
-                             PCS_ROUNDS_CSV)) /* The row stays valid when traces are deleted. */
+    /* The row stays valid when traces are deleted. */
+    if (!pcs_result_has_file(run->path, PCS_ROUNDS_CSV))
         run->has_rounds = false;
     if (!run->has_rounds || !pcs_result_has_file(run->path, PCS_STEPS_CSV))
         run->has_steps = false;

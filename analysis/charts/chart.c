@@ -2,7 +2,6 @@
 
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/text/csv_cell.h"
 
@@ -82,7 +81,7 @@ int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
                 .group = g,
                 .panel = layout->panels.of[g],
                 .series = layout->series.of[g],
-                .x = layout->x.levels[layout->x.level_of[g]].number,
+                .x = pcs_dimension_level(&layout->x, g)->number,
                 .metric = metric,
             };
     }
@@ -113,15 +112,23 @@ int pcs_chart_panel_size(const struct pcs_chart *chart, int first)
 
 /* ---- data --------------------------------------------------------------------------------- */
 
+void pcs_chart_end_row(const struct pcs_report *report, const struct pcs_report_group *group,
+                       FILE *out)
+{
+    for (int k = 0; k < report->varied_n; k++) {
+        const char *key = report->varied[k];
+        pcs_rows_put_text(group ? pcs_report_common_value(report, group, key) : key, out);
+    }
+    pcs_report_end_row(report, group, out);
+}
+
 void pcs_chart_write_data(const struct pcs_chart *chart, FILE *out)
 {
     const struct pcs_chart_layout *layout = chart->layout;
     const struct pcs_report *report = layout->report;
 
     fputs("line,x,value,ci_low,ci_high,runs,metric,unit,series,panel", out);
-    for (int k = 0; k < report->varied_n; k++)
-        pcs_rows_put_text(report->varied[k], out);
-    pcs_report_end_row(report, NULL, out);
+    pcs_chart_end_row(report, NULL, out);
     for (int i = 0; i < chart->points_n; i++) {
         const struct pcs_chart_point *point = &chart->points[i];
         const struct pcs_report_group *group = &report->groups[point->group];
@@ -133,9 +140,7 @@ void pcs_chart_write_data(const struct pcs_chart *chart, FILE *out)
         fprintf(out, ",%d,%s,%s", group->members_n, metric->name, metric->unit);
         pcs_rows_put_text(layout->series.labels[point->group], out);
         pcs_rows_put_text(layout->panels.labels[point->group], out);
-        for (int k = 0; k < report->varied_n; k++)
-            pcs_rows_put_text(pcs_report_common_value(report, group, report->varied[k]), out);
-        pcs_report_end_row(report, group, out);
+        pcs_chart_end_row(report, group, out);
     }
 }
 

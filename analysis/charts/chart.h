@@ -40,6 +40,11 @@ void pcs_chart_fini(struct pcs_chart *chart);
 /** @return the number of points in the panel that starts with point @p first */
 int pcs_chart_panel_size(const struct pcs_chart *chart, int first);
 
+/** End a row of a plot's data with a group's varied keys, their numbers and its caveats.
+ *  @param group  NULL writes the names of these columns, for the header */
+void pcs_chart_end_row(const struct pcs_report *report, const struct pcs_report_group *group,
+                       FILE *out);
+
 void pcs_chart_write_data(const struct pcs_chart *chart, FILE *out);
 
 /** Write the commands for a chart that has points. They need the definitions of

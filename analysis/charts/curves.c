@@ -2,7 +2,6 @@
 
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "analysis/charts/layout.h"
 #include "analysis/measure/tally.h"
@@ -94,7 +93,8 @@ static void average_loss(struct pcs_curve *loss)
 
 /* ---- lines and panels ------------------------------------------------------------------------ */
 
-/* The kind and the keys that only some kinds have give the lines, and the others give panels. */
+/* The kind and the keys that only some kinds have give the lines, and the others give panels. If
+ * there is only one kind, the first key gives lines too. */
 static int lay_out(struct pcs_curves *curves)
 {
     const struct pcs_settings *settings = curves->settings;

@@ -2,10 +2,10 @@
  * The data and the gnuplot commands of the curves. The tables stay small however long the runs are.
  */
 #include <math.h>
-#include <string.h>
 
 #include <gsl/gsl_minmax.h>
 
+#include "analysis/charts/chart.h"
 #include "analysis/charts/curves.h"
 #include "analysis/charts/gnuplot_text.h"
 #include "analysis/charts/panels.h"
@@ -41,11 +41,7 @@ static void end_row(const struct pcs_curves *curves, int group, const struct pcs
                     FILE *out)
 {
     fprintf(out, ",%d,%d", group + 1, curve->runs_n);
-    for (int k = 0; k < curves->report->varied_n; k++)
-        pcs_rows_put_text(pcs_report_common_value(curves->report, &curves->report->groups[group],
-                                                  curves->report->varied[k]),
-                          out);
-    pcs_report_end_row(curves->report, &curves->report->groups[group], out);
+    pcs_chart_end_row(curves->report, &curves->report->groups[group], out);
 }
 
 static void write_loss(const struct pcs_curves *curves, int group, FILE *out)
@@ -95,9 +91,7 @@ void pcs_curves_write_data(const struct pcs_curves *curves, enum pcs_curve_type 
 
     fprintf(out, "series,%s,line,runs",
             is_loss ? "time_s,loss" : "low,high,gradients,share,share_from_low");
-    for (int k = 0; k < curves->report->varied_n; k++)
-        pcs_rows_put_text(curves->report->varied[k], out);
-    pcs_report_end_row(curves->report, NULL, out);
+    pcs_chart_end_row(curves->report, NULL, out);
     for (int group = 0; group < curves->report->groups_n; group++)
         (is_loss ? write_loss : write_staleness)(curves, group, out);
 }

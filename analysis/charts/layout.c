@@ -1,7 +1,6 @@
 #include "analysis/charts/layout.h"
 
 #include <ctype.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* A key with more values than there are colours gets panels instead of series. */

@@ -2,7 +2,6 @@
  * The gnuplot commands of a chart: pages of panels under one legend.
  */
 #include <math.h>
-#include <string.h>
 
 #include <gsl/gsl_minmax.h>
 
@@ -27,8 +26,8 @@ static void put_legend(const struct pcs_chart *chart, FILE *out)
     for (int i = 0; i < chart->layout->series.n; i++) {
         if (!has_series(chart, i))
             continue;
-        const struct pcs_dimension *x = &chart->layout->x;
-        const bool is_level = isnan(x->levels[x->level_of[chart->layout->series.first[i]]].number);
+        const int group = chart->layout->series.first[i];
+        const bool is_level = isnan(pcs_dimension_level(&chart->layout->x, group)->number);
         fprintf(out, ", \\\n         keyentry with %s linestyle %d title ",
                 chart->bar_width > 0 ? "boxes"
                 : is_level           ? "lines"

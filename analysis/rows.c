@@ -144,7 +144,8 @@ int pcs_rows_select(struct pcs_csv_reader *reader, const struct pcs_column *colu
     return 0;
 }
 
-int pcs_rows_read_header(struct pcs_csv_reader *reader, const struct pcs_column *columns)
+/** Read the header, unless it has been read, and check that only optional columns are missing. */
+static int read_header(struct pcs_csv_reader *reader, const struct pcs_column *columns)
 {
     if (reader->width > 0)
         return 0;
@@ -219,7 +220,7 @@ int pcs_rows_take(const struct pcs_csv_reader *reader, const struct pcs_column *
 
 int pcs_rows_next(struct pcs_csv_reader *reader, const struct pcs_column *columns, void *row)
 {
-    const int rc = pcs_rows_read_header(reader, columns) < 0 ? -1 : pcs_csv_reader_next(reader);
+    const int rc = read_header(reader, columns) < 0 ? -1 : pcs_csv_reader_next(reader);
 
     /* pcollsim writes neither quotes nor other separators, but a spreadsheet does. */
     if (rc > 0 && (reader->has_quotes || reader->separator != ',') &&

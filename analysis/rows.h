@@ -66,10 +66,6 @@ void pcs_rows_reader_init(struct pcs_csv_reader *reader, FILE *in, const char *n
  *  filled when a required column is missing */
 int pcs_rows_select(struct pcs_csv_reader *reader, const struct pcs_column *columns);
 
-/** Read the header, unless it has been read, and check that only optional columns are missing.
- *  @return 0, or -1 with the error filled */
-int pcs_rows_read_header(struct pcs_csv_reader *reader, const struct pcs_column *columns);
-
 /** Read the next row. Blocks. @return 1; 0 at the end; -1 with the error filled */
 int pcs_rows_next(struct pcs_csv_reader *reader, const struct pcs_column *columns, void *row);
 

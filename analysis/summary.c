@@ -266,8 +266,8 @@ int pcs_summary_add_round(struct pcs_summary *summary, const struct pcs_round_ro
             return -1;
         add_to(summary, row->round, ACTIVE, row->active, ROUNDS, 1);
     }
-    summary->bytes += row->bytes == PCS_UNKNOWN ? (double)NAN : (double)row->bytes;
-    summary->messages += row->messages == PCS_UNKNOWN ? (double)NAN : (double)row->messages;
+    summary->bytes += pcs_known_or_nan(row->bytes);
+    summary->messages += pcs_known_or_nan(row->messages);
     summary->has_rounds = true;
     summary->end_s = fmax(summary->end_s, row->end_s);
     return 0;

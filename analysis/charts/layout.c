@@ -32,7 +32,7 @@ static void append_label(struct pcs_classes *classes, const struct pcs_settings 
     snprintf(text, sizeof text, "%.60s%s%.150s",
              needs_name ? pcs_settings_short_name(settings, by) : "", needs_name ? " = " : "",
              level->label);
-    pcs_classes_append_label(classes, group, text);
+    pcs_label_append(classes->labels[group], text);
 }
 
 bool pcs_chart_is_of_kind(const struct pcs_dimension *key)

@@ -51,14 +51,6 @@ int pcs_classes_split(struct pcs_classes *classes, const struct pcs_dimension *b
     return number < 0 ? -1 : 0;
 }
 
-void pcs_classes_append_label(struct pcs_classes *classes, int item, const char *text)
-{
-    char *label = classes->labels[item];
-    const size_t length = strlen(label);
-
-    snprintf(label + length, PCS_LABEL_SIZE - length, "%s%s", length > 0 ? ", " : "", text);
-}
-
 int pcs_classes_finish_labels(struct pcs_classes *classes)
 {
     char(*labels)[PCS_LABEL_SIZE] = calloc((size_t)classes->n, sizeof *labels);

@@ -25,9 +25,6 @@ bool pcs_classes_differ_in(const struct pcs_classes *classes, const struct pcs_d
 /** Divide each class by a dimension. @return 0, or -1 when out of memory */
 int pcs_classes_split(struct pcs_classes *classes, const struct pcs_dimension *by);
 
-/** Append ", " and @p text to the label of an item. An empty label just becomes the text. */
-void pcs_classes_append_label(struct pcs_classes *classes, int item, const char *text);
-
 /** Give the items of each class one label, which differs from those of the other classes.
  *  @return 0, or -1 when out of memory */
 int pcs_classes_finish_labels(struct pcs_classes *classes);

@@ -25,6 +25,13 @@ static int find_levels(struct pcs_dimension *dimension, const void *items, int n
     return level < 0 ? -1 : 0;
 }
 
+void pcs_label_append(char label[PCS_LABEL_SIZE], const char *text)
+{
+    const size_t length = strlen(label);
+
+    snprintf(label + length, PCS_LABEL_SIZE - length, "%s%s", length > 0 ? ", " : "", text);
+}
+
 void pcs_label_bytes(double bytes, char label[PCS_LABEL_SIZE])
 {
     static const struct {

@@ -49,6 +49,9 @@ static inline const struct pcs_level *pcs_dimension_level(const struct pcs_dimen
     return &dimension->levels[dimension->level_of[item]];
 }
 
+/** Append ", " and @p text to a label. An empty label just becomes the text. */
+void pcs_label_append(char label[PCS_LABEL_SIZE], const char *text);
+
 /** Write a size exactly, in the largest unit that divides it: "64 KiB", "25 MB". */
 void pcs_label_bytes(double bytes, char label[PCS_LABEL_SIZE]);
 

@@ -29,6 +29,11 @@ bool pcs_runs_are_alike(const struct pcs_run *a, const struct pcs_run *b, pcs_ke
     return !one && !other;
 }
 
+bool pcs_runs_share_table(const struct pcs_run *a, const struct pcs_run *b)
+{
+    return a->table && b->table && strcmp(a->table, b->table) == 0;
+}
+
 /* ---- signatures ------------------------------------------------------------------------------ */
 
 void pcs_signature_add(struct pcs_signature *signature, const char *text)

@@ -13,6 +13,9 @@ typedef bool pcs_key_filter(const struct pcs_run *run, const char *path);
 /** @return whether two scenarios agree in the keys that count */
 bool pcs_runs_are_alike(const struct pcs_run *a, const struct pcs_run *b, pcs_key_filter *counts);
 
+/** @return whether two runs are rows of the same results.csv */
+bool pcs_runs_share_table(const struct pcs_run *a, const struct pcs_run *b);
+
 /** A sequence of texts that serves as the key of a dictionary. Zero-initialised, it is empty. */
 struct pcs_signature {
     char *bytes;

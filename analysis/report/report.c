@@ -56,8 +56,7 @@ static bool is_no_seed(const struct pcs_run *run, const char *path)
  */
 static bool are_two_settings(const struct pcs_run *a, const struct pcs_run *b)
 {
-    return a->table && b->table && strcmp(a->table, b->table) == 0 &&
-           !pcs_runs_are_alike(a, b, is_no_seed);
+    return pcs_runs_share_table(a, b) && !pcs_runs_are_alike(a, b, is_no_seed);
 }
 
 static void keep(void *run)

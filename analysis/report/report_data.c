@@ -95,18 +95,13 @@ static bool may_choose_file(const struct pcs_run *run, const char *key)
             fnmatch("collective.*", key, 0) != 0);
 }
 
-static bool is_of_same_table(const struct pcs_run *a, const struct pcs_run *b)
-{
-    return a->table && b->table && strcmp(a->table, b->table) == 0;
-}
-
 /* A sweep has checked all digests of its table against the same files. Its rows are adjacent. */
 static enum pcs_data_relation relate_within_tables(const struct pcs_report *report)
 {
     bool has_known = false, has_unknown = false;
 
     for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
-        if (run == report->runs || !is_of_same_table(run, run - 1))
+        if (run == report->runs || !pcs_runs_share_table(run, run - 1))
             has_known = has_unknown = false;
         has_known |= has_data(run);
         has_unknown |= !*digest_of(run);
@@ -118,7 +113,7 @@ static enum pcs_data_relation relate_within_tables(const struct pcs_report *repo
 
 static enum pcs_data_relation relate(const struct pcs_run *known, const struct pcs_run *other)
 {
-    if (!has_data(known) || !known->table != !other->table || is_of_same_table(known, other) ||
+    if (!has_data(known) || !known->table != !other->table || pcs_runs_share_table(known, other) ||
         (*digest_of(other) && !has_data(other)))
         return PCS_DATA_SAME;
     return compare_digests(known, other);
@@ -126,7 +121,7 @@ static enum pcs_data_relation relate(const struct pcs_run *known, const struct p
 
 static bool has_same_origin(const struct pcs_run *a, const struct pcs_run *b)
 {
-    return (is_of_same_table(a, b) || (!a->table && !b->table)) &&
+    return (pcs_runs_share_table(a, b) || (!a->table && !b->table)) &&
            strcmp(a->data_bytes, b->data_bytes) == 0 && strcmp(a->data_values, b->data_values) == 0;
 }
 

@@ -28,8 +28,7 @@ static void put_cell(const struct pcs_report *report, const struct pcs_report_vi
                      enum pcs_view_figure figure, double longest,
                      const struct pcs_report_group *group, FILE *out)
 {
-    const struct pcs_estimate value =
-        group ? pcs_view_value(report, group, figure) : (struct pcs_estimate){NAN, NAN, NAN};
+    const struct pcs_estimate value = pcs_view_value(report, group, figure);
     const bool is_best = group == view->best && figure == view->figure;
     char text[PCS_VIEW_TEXT_SIZE];
 

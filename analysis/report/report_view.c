@@ -76,13 +76,6 @@ static void add_figures(const struct pcs_report *report, struct pcs_report_view 
 
 /* ---- rows and columns --------------------------------------------------------------------- */
 
-static void append(char text[PCS_VIEW_TEXT_SIZE], const char *more)
-{
-    const size_t length = strlen(text);
-
-    snprintf(text + length, PCS_VIEW_TEXT_SIZE - length, "%s%s", length ? ", " : "", more);
-}
-
 /** Name a row by a group's values of all keys but that of the columns. */
 static void name_row(const struct pcs_settings *settings, int column, int group,
                      struct pcs_view_row *row)
@@ -90,7 +83,7 @@ static void name_row(const struct pcs_settings *settings, int column, int group,
     for (int k = 0; k < settings->telling_n; k++) {
         const struct pcs_level *level = pcs_dimension_level(settings->telling[k], group);
         if (k != column)
-            append(row->name, *level->value ? level->label : "-");
+            pcs_label_append(row->name, *level->value ? level->label : "-");
     }
 }
 
@@ -102,7 +95,8 @@ static void begin_table(const struct pcs_report *report, struct pcs_report_view 
     view->rows_heading[0] = '\0';
     for (int k = 0; k < settings->telling_n; k++) {
         if (k != column)
-            append(view->rows_heading, pcs_settings_short_name(settings, settings->telling[k]));
+            pcs_label_append(view->rows_heading,
+                             pcs_settings_short_name(settings, settings->telling[k]));
     }
 }
 

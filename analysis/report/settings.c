@@ -82,10 +82,10 @@ static void label_groups(const struct pcs_settings *settings, struct pcs_classes
         for (int k = 0; k < settings->telling_n; k++) {
             pcs_settings_describe(settings, settings->telling[k], group, text);
             if (*pcs_dimension_level(settings->telling[k], group)->value)
-                pcs_classes_append_label(classes, group, text);
+                pcs_label_append(classes->labels[group], text);
         }
         if (!*classes->labels[group] && classes->items_n > 1)
-            pcs_classes_append_label(classes, group, "default");
+            pcs_label_append(classes->labels[group], "default");
     }
 }
 

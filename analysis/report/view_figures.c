@@ -27,6 +27,8 @@ struct pcs_estimate pcs_view_value(const struct pcs_report *report,
                                    const struct pcs_report_group *group,
                                    enum pcs_view_figure figure)
 {
+    if (!group)
+        return (struct pcs_estimate){NAN, NAN, NAN};
     const struct pcs_metric *metric = pcs_metrics_find(&group->metrics, figures[figure].metric);
     const double ranks = pcs_report_common(report, group).ranks;
 
@@ -82,8 +84,7 @@ void pcs_view_range_text(double low, double high, enum pcs_view_figure figure,
 void pcs_view_cell(const struct pcs_report *report, const struct pcs_report_group *group,
                    enum pcs_view_figure figure, char text[PCS_VIEW_TEXT_SIZE])
 {
-    const struct pcs_estimate value =
-        group ? pcs_view_value(report, group, figure) : (struct pcs_estimate){NAN, NAN, NAN};
+    const struct pcs_estimate value = pcs_view_value(report, group, figure);
     char interval[PCS_VIEW_TEXT_SIZE];
 
     pcs_view_text(value.mean, figure, text);

@@ -7,7 +7,8 @@
 #include "analysis/html/page.h"
 #include "analysis/report/report.h"
 
-#define PCS_VIEW_TEXT_SIZE 256
+/** The names of rows and the headings of columns are labels, so the sizes must agree. */
+#define PCS_VIEW_TEXT_SIZE PCS_LABEL_SIZE
 
 enum pcs_view_figure {
     PCS_VIEW_STEP,    /**< seconds that a step takes */
@@ -23,7 +24,7 @@ enum pcs_view_figure {
 
 const char *pcs_view_heading(enum pcs_view_figure figure);
 
-/** @return NAN when the group has no such figure */
+/** @return NAN when the group has no such figure, or is NULL */
 struct pcs_estimate pcs_view_value(const struct pcs_report *report,
                                    const struct pcs_report_group *group,
                                    enum pcs_view_figure figure);

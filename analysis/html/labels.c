@@ -55,8 +55,8 @@ double pcs_label_width(const char *text, const char *style)
     return ceil(width * font_size(style)) + 1; /* Positions are rounded. */
 }
 
-/* Replace the longest part without digits by an ellipsis. @return whether that shortened the text
- */
+/** Replace the longest part without digits by an ellipsis.
+ *  @return whether that shortened the text */
 static bool drop_words(char *text)
 {
     char *longest = text;
@@ -92,18 +92,13 @@ struct pcs_label pcs_label_fit(const char *name, const char *style, double room)
     }
 }
 
-static bool is_before_unit(const char *space)
-{
-    return strchr(DIGITS, space[-1]) && strcspn(space + 1, " ") <= 2;
-}
-
 /* @return the bytes of the first line, which ends before a space if it has one */
 static size_t find_line_end(const char *text, const char *style, double room)
 {
     size_t end = 0, space = 0;
 
     for (double width = 0; text[end]; end += character_length(text + end)) {
-        if (text[end] == ' ' && end > 0 && !is_before_unit(text + end))
+        if (text[end] == ' ' && end > 0 && !pcs_page_is_before_unit(text, text + end))
             space = end;
         width += character_width(text + end) * font_size(style);
         if (width > room && end > 0)

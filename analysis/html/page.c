@@ -16,8 +16,7 @@ static const unsigned char head[] = {
 
 /* ---- texts -------------------------------------------------------------------------------- */
 
-/** @return whether the space at @p space is between a number and its unit: no line ends there */
-static bool is_before_unit(const char *text, const char *space)
+bool pcs_page_is_before_unit(const char *text, const char *space)
 {
     static const char *const units[] = {"%",  "s",  "ms",  "us",  "ns",  "B",
                                         "MB", "GB", "KiB", "MiB", "GiB", "TiB"};
@@ -41,7 +40,7 @@ static void put_text(FILE *out, const char *text, size_t size)
             fputs("\xef\xbf\xbd", out); /* U+FFFD stands for what is no text */
         else if (strchr("&<>\"'", *c))
             fprintf(out, "&#%d;", *c);
-        else if (is_before_unit(text, c))
+        else if (pcs_page_is_before_unit(text, c))
             fputs("&nbsp;", out);
         else
             fwrite(c, 1, (size_t)length, out);

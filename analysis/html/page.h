@@ -34,6 +34,10 @@ void pcs_page_end(FILE *out);
 /** Write a marked paragraph for each text. @param caveats  ends with NULL, or is NULL */
 void pcs_page_caveats(FILE *out, char **caveats);
 
+/** @return whether @p space is a space of @p text between a number and its unit, where no line may
+ * end */
+bool pcs_page_is_before_unit(const char *text, const char *space);
+
 /** Write a text as it is. */
 void pcs_page_text(FILE *out, const char *text);
 

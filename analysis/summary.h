@@ -33,7 +33,7 @@ struct pcs_summary_figures {
     double counted_share; /**< of the measured work; from rows alone, it ignores dropped compute */
     double copy_s, compute_draws;           /**< follow from the scenario */
     double time_to_target_s, target_missed; /**< of a run that has a target loss */
-    struct pcs_summary_signs signs;         /**< are no columns, so they must stay the last */
+    struct pcs_summary_signs signs;         /**< has no columns, so it must stay last */
 };
 
 /** The row of summary.csv. Its texts are borrowed. */

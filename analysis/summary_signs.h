@@ -7,7 +7,7 @@
 
 #include "analysis/trace.h"
 
-/** These are not stored; see struct pcs_run_signs for their meaning. */
+/** These are not stored. struct pcs_run_signs in finding/caveats.h explains them. */
 struct pcs_summary_signs {
     double early_rounds, late_rounds;
     double tied_share;

@@ -162,7 +162,7 @@ static bool find_differences(const struct pcs_run *a, const struct pcs_run *b, c
     return is_found;
 }
 
-/* The runs of a group have the same output keys, so it is enough to look at the first. */
+/* Unless --by made the group, its runs have the same output keys, so the first run decides. */
 static int read_congestion(struct pcs_report *report, int g, struct pcs_error *error)
 {
     const struct pcs_report_group *group = &report->groups[g];

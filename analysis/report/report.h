@@ -122,10 +122,13 @@ int pcs_report_compare(struct pcs_report *report, struct pcs_error *error);
 const char *pcs_report_common_value(const struct pcs_report *report,
                                     const struct pcs_report_group *group, const char *key);
 
-/** Fill `varied` and `quantities`. Runs get the keys `machine` and `source` where those tell them
+/**
+ * Fill `varied` and `quantities`. Runs get the keys `machine` and `source` where those tell them
  * apart.
- *  @param compares_machines  a scenario was simulated on several machines
- *  @return 0, or -1 when out of memory */
+ *
+ * @param compares_machines  a scenario was simulated on several machines
+ * @return 0, or -1 when out of memory
+ */
 int pcs_report_find_varied(struct pcs_report *report, bool compares_machines);
 
 /** Give data files that have moved between two runs one path. @return 0, or -1 when out of memory

@@ -11,7 +11,7 @@
 /**
  * Write the page. Reads the traces of two runs at most once more. Blocks.
  *
- * @return 0; -1 when writing failed (errno is set)
+ * @return 0, or -1 when out of memory; the caller checks the stream with ferror()
  */
 int pcs_report_page(const struct pcs_report *report, FILE *out);
 

@@ -120,7 +120,7 @@ static void say_one(const struct pcs_report *report, struct pcs_report_view *vie
 
 /* ---- a kind against the baseline ---------------------------------------------------------- */
 
-/** How a headline words a gain. The step time does not show all that counts, so it has none. */
+/** How a headline words a gain. A table of step times has a headline on goodput. */
 struct wording {
     const char *metric;
     const char *percent, *times; /* follow the number */

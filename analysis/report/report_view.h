@@ -68,7 +68,7 @@ void pcs_report_view_say(const struct pcs_report *report, struct pcs_report_view
 /** Word each caveat once, however many groups have it. @return 0, or -1 when out of memory */
 int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_report_view *view);
 
-/** Say between what the share on time lies, the loss or the goodput.
+/** Write a heading with the range of the on-time share, the loss or the goodput.
  *  @return whether groups differ in it */
 bool pcs_report_view_say_figure(const struct pcs_report *report, enum pcs_view_figure figure,
                                 char text[PCS_VIEW_TEXT_SIZE]);

@@ -1,6 +1,5 @@
 #include "workloads/import/import.h"
 
-#include <limits.h>
 #include <math.h>
 #include <stdarg.h>
 #include <stdlib.h>

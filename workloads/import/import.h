@@ -139,10 +139,6 @@ struct pcs_trace_spread {
     double rest;      /**< what changes from step to step on each rank by itself */
     double mean_s;    /**< of all times */
     double slowest_s; /**< mean of the slowest rank's time in each step */
-    /** Number of the step in which ranks wait longest, and its share of all waiting: above a half
-     * it is no usual one, such as a first step or a checkpoint. */
-    uint32_t odd_step;
-    double odd_share;
 };
 struct pcs_trace_spread pcs_trace_spread(const struct pcs_delay_table *table);
 

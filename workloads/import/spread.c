@@ -57,16 +57,9 @@ struct pcs_trace_spread pcs_trace_spread(const struct pcs_delay_table *table)
             sum += pcs_trace_at(table, rank, step) - mean;
             slowest = fmax(slowest, pcs_trace_at(table, rank, step));
         }
-        const double waiting = slowest - mean - sum / ranks;
-        if (waiting > spread.odd_share) {
-            spread.odd_share = waiting;
-            spread.odd_step = step;
-        }
         spread.steps += sum / ranks * (sum / ranks) / steps;
         spread.slowest_s += slowest / steps;
     }
-    if (spread.odd_share > 0)
-        spread.odd_share /= (spread.slowest_s - mean) * steps;
     if (!(mean > 0))
         return spread;
     const double freedom = (ranks - 1) * (steps - 1);

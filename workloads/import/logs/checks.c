@@ -2,7 +2,6 @@
  * Checks that what was read are durations: complete, in one unit, no clock, and free of waiting.
  */
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "workloads/import/logs/blocking.h"
@@ -57,9 +56,10 @@ void pcs_log_check_end(struct pcs_logs *logs, struct pcs_log *log)
 
 /* A clock or a counter rises in almost every step; it may be reset in each epoch. Made-up times may
  * rise too, but only slowly. */
-static bool is_clock(const struct pcs_logs *logs, struct pcs_sum sum, const int *order)
+static bool is_clock(const struct pcs_logs *logs, struct pcs_sum sum)
 {
     const struct pcs_import *import = logs->import;
+    const int *order = logs->step_order;
     double rises = 0, falls = 0, pairs = 0, lowest = INFINITY;
     bool triples = true;
 
@@ -144,16 +144,15 @@ static bool keeps_growing_times(struct pcs_logs *logs, struct pcs_sum growing)
 int pcs_logs_check_metrics(struct pcs_logs *logs)
 {
     const bool is_chosen = logs->import->options->column;
-    const int *order = logs->step_order = pcs_import_order_steps(logs->import);
     struct pcs_sum clock = {0};
     uint64_t growing = 0;
 
-    if (!order)
+    logs->step_order = pcs_import_order_steps(logs->import);
+    if (!logs->step_order)
         return pcs_import_refuse_memory(logs->import);
     for (int i = 0; i < logs->metrics_n; i++) {
         logs->active |= pcs_bit(i);
-        if (!is_chosen && logs->metrics[i].known > 0 &&
-            is_clock(logs, pcs_sum_of(pcs_bit(i)), order))
+        if (!is_chosen && logs->metrics[i].known > 0 && is_clock(logs, pcs_sum_of(pcs_bit(i))))
             growing |= pcs_bit(i);
     }
     for (int i = logs->metrics_n; i-- > 0;) { /* Of several, the first can be kept. */
@@ -164,7 +163,7 @@ int pcs_logs_check_metrics(struct pcs_logs *logs)
     }
     if (!is_chosen)
         drop_sparse_metrics(logs);
-    else if (is_clock(logs, logs->own, order))
+    else if (is_clock(logs, logs->own))
         clock = logs->own;
     if (!logs->active || (is_chosen && clock.plus))
         return pcs_import_refuse_all(logs->import,

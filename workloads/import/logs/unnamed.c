@@ -2,7 +2,6 @@
  * Assigns roles to columns that have no names, from their values alone. The documented order is
  * rank, step, time; the values can show another one.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "workloads/import/logs/logs.h"

@@ -250,6 +250,10 @@ class Formats(ImportCase):
                 ("rank 0 step 1 loss 0.4\nrank 1 step 1 loss 0.5\n", "console output")]:
             self.refuses(name, write("rank0.log", text))
 
+    def test_comments_fill_the_part_that_shows_the_format(self):
+        self.gives(TRUTH, table("# a remark\n" * 2000 + "rank,step,time_ms",
+                                lambda r: (r.rank, r.step, r.own)))
+
     def test_findings_of_fuzzing(self):
         self.refuses(":2:5: time is",
                      write("a.csv", "rank,step,time\n0,0," + "\xa2" * 99, "latin1"))

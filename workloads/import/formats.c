@@ -133,9 +133,10 @@ static enum pcs_console_verdict find_labelled_times(struct head *head,
 /* A line such as "[0] step 3" or "[1,0]<stdout>:" also starts with a bracket and a number. */
 static bool is_bare_list(const char *start)
 {
+    if (*start != '[')
+        return false;
     const char *end = start + 1 + strspn(start + 1, "0123456789.eE+-, \t\r\n");
-
-    return *start == '[' && strchr(start, ',') && (!*end || (*end == ']' && !*skip_space(end + 1)));
+    return strchr(start, ',') && (!*end || (*end == ']' && !*skip_space(end + 1)));
 }
 
 static enum pcs_import_format classify(struct head *head, const struct pcs_import_options *options,

@@ -81,11 +81,11 @@ static struct pcs_labelled_value *add_value(struct scan *s, struct pcs_phrase ph
     struct pcs_labelled_line *line = s->line;
 
     clear_words(s);
-    if (s->is_out_of_memory ||
-        (line->n == line->room && PCS_GROW(line->values, line->room++) < 0)) {
+    if (s->is_out_of_memory || (line->n == line->room && PCS_GROW(line->values, line->room) < 0)) {
         s->is_out_of_memory = true;
         return NULL;
     }
+    line->room += line->n == line->room;
     struct pcs_labelled_value *value = &line->values[line->n++];
     *value = (struct pcs_labelled_value){.phrase = phrase, .offset = (int)(text - s->start) + 1};
     if (end - text < PCS_VALUE_SIZE)

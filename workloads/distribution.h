@@ -134,6 +134,9 @@ double pcs_normal_draw(gsl_rng *rng, double mean, double sd);
 /** Trace: measured ranks that are used, all of them unless it says which. */
 int pcs_trace_ranks(const struct pcs_delay_spec *spec);
 
+/** Trace: the times of these ranks, rank after rank. */
+const double *pcs_trace_times(const struct pcs_delay_spec *spec);
+
 /** @return whether @p spec itself is a trace that has fewer than @p ranks ranks */
 bool pcs_trace_is_extended(const struct pcs_delay_spec *spec, int ranks);
 

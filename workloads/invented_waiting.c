@@ -49,7 +49,7 @@ static void find_slowest_copies(struct estimate *e, const struct pcs_delay_spec 
     const uint32_t n = e->copies.steps;
     const size_t measured = (size_t)e->copies.ranks, copies_n = (size_t)(ranks - 1) / measured;
     const size_t last = copies_n < n ? (size_t)ranks - copies_n * measured : measured;
-    const double *first_s = &trace->table->values[(size_t)trace->parameters[1] * n];
+    const double *first_s = pcs_trace_times(trace);
 
     for (size_t t = 0; t < n; t++) {
         const double *copied_s = &e->copies.times_s[t * measured];
@@ -129,9 +129,7 @@ static double mean_of(const struct pcs_delay_spec *spec, int ranks)
 {
     if (spec->distribution != &pcs_trace)
         return fmax(pcs_marginal_moments(spec, ranks, 0).mean, 0); /* 0 if it is unknown */
-    const size_t steps = spec->table->steps;
-    return gsl_stats_mean(&spec->table->values[(size_t)spec->parameters[1] * steps], 1,
-                          (size_t)ranks * steps);
+    return gsl_stats_mean(pcs_trace_times(spec), 1, (size_t)ranks * spec->table->steps);
 }
 
 static struct slowest slowest_of(const struct pcs_delay_spec *spec, int ranks)

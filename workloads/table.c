@@ -187,11 +187,6 @@ double pcs_histogram_quantile(const struct pcs_delay_table *table, double p)
     return fmin(fmax(bin->lo + part * (bin->hi - bin->lo), bin->lo), bin->hi);
 }
 
-double pcs_trace_at(const struct pcs_delay_table *table, int rank, uint32_t step)
-{
-    return table->values[(size_t)rank * table->steps + step];
-}
-
 double *pcs_times_transpose(const double *times_s, size_t rows, size_t columns)
 {
     double *transposed_s = malloc(rows * columns * sizeof *transposed_s);

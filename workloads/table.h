@@ -50,7 +50,10 @@ void pcs_delay_table_destroy(struct pcs_delay_table *table);
 double pcs_histogram_quantile(const struct pcs_delay_table *table, double p);
 
 /** Trace: what @p rank takes in @p step. */
-double pcs_trace_at(const struct pcs_delay_table *table, int rank, uint32_t step);
+static inline double pcs_trace_at(const struct pcs_delay_table *table, int rank, uint32_t step)
+{
+    return table->values[(size_t)rank * table->steps + step];
+}
 
 /** Turn times by rank into times by step, or the reverse.
  *  @return the times indexed [column * rows + row], to free(); NULL when there is no memory */

@@ -25,10 +25,9 @@ struct pcs_aligned {
 int pcs_copies_init_trace(struct pcs_copies *copies, const struct pcs_delay_spec *trace)
 {
     const size_t ranks = (size_t)pcs_trace_ranks(trace), steps = trace->table->steps;
-    const double *by_rank_s = &trace->table->values[(size_t)trace->parameters[1] * steps];
 
-    return pcs_copies_init(copies, pcs_times_transpose(by_rank_s, ranks, steps), (int)ranks,
-                           (uint32_t)steps);
+    return pcs_copies_init(copies, pcs_times_transpose(pcs_trace_times(trace), ranks, steps),
+                           (int)ranks, (uint32_t)steps);
 }
 
 void *pcs_aligned_cache_create(void)

@@ -10,6 +10,11 @@ int pcs_trace_ranks(const struct pcs_delay_spec *spec)
     return p[2] > 0 ? (int)(p[2] - p[1]) : spec->table->ranks;
 }
 
+const double *pcs_trace_times(const struct pcs_delay_spec *spec)
+{
+    return &spec->table->values[(size_t)spec->parameters[1] * spec->table->steps];
+}
+
 bool pcs_trace_is_extended(const struct pcs_delay_spec *spec, int ranks)
 {
     return spec->distribution == &pcs_trace && pcs_trace_ranks(spec) < ranks;

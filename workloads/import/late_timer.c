@@ -57,16 +57,11 @@ struct moments {
     double disagreement, low_disagreement;
 };
 
-static double time_at(const struct pcs_delay_table *table, size_t rank, uint32_t step)
-{
-    return table->values[rank * table->steps + step];
-}
-
 static void find_extremes(const struct sample *s)
 {
-    for (size_t rank = 0; rank < (size_t)s->table->ranks; rank++) {
+    for (int rank = 0; rank < s->table->ranks; rank++) {
         for (struct step *step = s->steps; step < s->steps + s->n; step++) {
-            const double seconds = time_at(s->table, rank, step->number);
+            const double seconds = pcs_trace_at(s->table, rank, step->number);
             step->lowest = rank == 0 || seconds < step->lowest ? seconds : step->lowest;
             step->highest = seconds > step->highest ? seconds : step->highest;
         }
@@ -79,7 +74,8 @@ static void measure_step(const struct sample *s, struct step *step, size_t group
 
     /* The offset keeps the sample from having the same GPU of every node. */
     for (size_t i = 0; i < ranks; i++)
-        s->work[i] = time_at(s->table, i * all / ranks + i % (all / ranks), step->number);
+        s->work[i] =
+            pcs_trace_at(s->table, (int)(i * all / ranks + i % (all / ranks)), step->number);
     const double level = gsl_stats_select(s->work, 1, ranks, ranks - group);
     const double low_level =
         2 * group <= ranks ? gsl_stats_select(s->work, 1, ranks - group, group - 1) : level;
@@ -171,7 +167,6 @@ static bool is_short(const struct step *step, const struct moments *m, double se
  * closely than the fastest ranks do. */
 static bool group_waits(struct sample *s, size_t group, struct pcs_outliers *outliers)
 {
-    const size_t ranks = (size_t)s->table->ranks;
     size_t short_steps = 0;
 
     for (size_t i = 0; i < s->n; i++)
@@ -186,10 +181,10 @@ static bool group_waits(struct sample *s, size_t group, struct pcs_outliers *out
         return false;
     outliers->steps = (double)short_steps;
     for (const struct step *step = s->steps; step < s->steps + s->n; step++) {
-        for (size_t rank = 0; rank < ranks; rank++) {
-            const double seconds = time_at(s->table, rank, step->number);
+        for (int rank = 0; rank < s->table->ranks; rank++) {
+            const double seconds = pcs_trace_at(s->table, rank, step->number);
             if (is_short(step, &m, seconds))
-                pcs_outliers_add(outliers, (int)rank, step->level - seconds);
+                pcs_outliers_add(outliers, rank, step->level - seconds);
         }
     }
     return true;

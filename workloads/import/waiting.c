@@ -48,7 +48,7 @@ static bool are_equal(const struct pcs_delay_table *table)
     for (uint32_t step = table->steps >= STEPS_MIN; step < table->steps; step++) {
         double sum = 0, squares = 0, slowest = 0;
         for (int rank = 0; rank < table->ranks; rank++) {
-            const double seconds = table->values[(size_t)rank * table->steps + step];
+            const double seconds = pcs_trace_at(table, rank, step);
             sum += seconds;
             squares += seconds * seconds;
             slowest = seconds > slowest ? seconds : slowest;

@@ -117,6 +117,15 @@ int pcs_import_step(struct pcs_import *import, struct pcs_import_step step);
 /** @return the numbers of the steps in ascending order of their keys, to free(); or NULL */
 int *pcs_import_order_steps(const struct pcs_import *import);
 
+/** @return the position of the step @p i of a sample, which takes @p sampled of @p steps steps in
+ *  evenly spaced runs of consecutive steps */
+static inline size_t pcs_import_sampled_step(size_t i, size_t sampled, size_t steps)
+{
+    const size_t run = 8;
+
+    return (i - i % run) * steps / sampled + i % run;
+}
+
 /** @param known  the number of times that the files hold
  *  @return NAN for each rank and step, to free(); or NULL with the import's error */
 double *pcs_import_create_grid(struct pcs_import *import, size_t known);

@@ -33,7 +33,6 @@
 #define SAMPLE_CELLS (1 << 16)
 #define SAMPLE_STEPS_MIN 128
 #define SAMPLE_STEPS_MAX 2048
-#define RUN_STEPS 8
 
 /* One step, of which some number of the slowest ranks form a group. */
 struct step {
@@ -208,8 +207,7 @@ bool pcs_trace_has_late_timer(const struct pcs_delay_table *table, struct pcs_ou
     bool is_late = false;
     if (s.steps && s.work) {
         for (size_t i = 0; i < s.n; i++)
-            s.steps[i].number =
-                (uint32_t)(first + (i - i % RUN_STEPS) * steps / s.n + i % RUN_STEPS);
+            s.steps[i].number = (uint32_t)(first + pcs_import_sampled_step(i, s.n, steps));
         find_extremes(&s);
         is_late = group_waits(&s, s.ranks / 2 + 1, outliers) ||
                   (ranks >= 4 && group_waits(&s, ranks < 12 ? 2 : s.ranks / 4, outliers));

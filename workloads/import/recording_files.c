@@ -31,6 +31,11 @@ static bool is_directory(const char *path)
     return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
 }
 
+static struct pcs_file_path join(const char *directory, const char *name)
+{
+    return pcs_path("%s%s%s", directory, directory[strlen(directory) - 1] == '/' ? "" : "/", name);
+}
+
 static int count_files(const struct pcs_recording_files *files)
 {
     return files->manifests.items_n + files->ranks.items_n;
@@ -45,8 +50,7 @@ struct search {
 static int take_file(void *context, const char *directory, const char *name)
 {
     struct search *search = context;
-    const bool has_slash = directory[strlen(directory) - 1] == '/';
-    const struct pcs_file_path path = pcs_path("%s%s%s", directory, has_slash ? "" : "/", name);
+    const struct pcs_file_path path = join(directory, name);
 
     if (strcmp(name, PCS_RECORDING_MANIFEST) == 0)
         pcs_words_add(&search->files->manifests, "%s", path.text);
@@ -62,8 +66,7 @@ static void search_directory(struct pcs_recording_files *files, const char *dire
 static int enter(void *context, const char *directory, const char *name)
 {
     const struct search *search = context;
-    const bool has_slash = directory[strlen(directory) - 1] == '/';
-    const struct pcs_file_path path = pcs_path("%s%s%s", directory, has_slash ? "" : "/", name);
+    const struct pcs_file_path path = join(directory, name);
 
     if (*name != '.' && strncmp(name, "earlier-", strlen("earlier-")) != 0 &&
         is_directory(path.text))

@@ -12,8 +12,6 @@
 
 /* Readings that differ by less than this share of the own time count as the same. */
 #define NEGLIGIBLE 0.02
-/* Times are equal on all ranks if their spread is below this share. */
-#define EQUAL 0.005
 /* Warn if this share of a step is in no column, with and without a column of communication. */
 #define UNCOVERED 0.05
 #define UNCOVERED_WITH_TRANSFER 0.25
@@ -75,7 +73,8 @@ static int subtract_inner_communication(struct choice *c)
         return 0;
     if (pcs_sum_fits(logs, open, c->own) && pcs_sum_is_level(logs, c->own, pcs_sum_of(open))) {
         const struct pcs_sum_figures own = pcs_sum_describe(logs, c->own);
-        if (own.spread <= EQUAL * own.mean && !pcs_metrics_with_role(logs, PCS_LOG_COMPUTE)) {
+        if (own.spread <= PCS_WHOLE_STEP_SPREAD * own.mean &&
+            !pcs_metrics_with_role(logs, PCS_LOG_COMPUTE)) {
             c->own = minus(c->own, open);
             return 0;
         }
@@ -295,7 +294,7 @@ static int choose_whole(struct choice *c)
             c->own = plus(c->own, data);
         else if (data && !c->communication &&
                  pcs_sum_describe(logs, whole).spread >
-                     EQUAL * pcs_sum_describe(logs, whole).mean &&
+                     PCS_WHOLE_STEP_SPREAD * pcs_sum_describe(logs, whole).mean &&
                  !pcs_sum_holds_waiting(logs, whole))
             return refuse_either(c, "the step may include data loading and waiting, or neither",
                                  c->own, plus(c->own, data));
@@ -348,9 +347,7 @@ static int choose(struct choice *c)
 
     c->communication = pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION);
     c->whole = find_longest(logs, wholes);
-    if (pcs_metrics_with_role(logs, PCS_LOG_COMPUTE) ||
-        (pcs_metrics_with_role(logs, PCS_LOG_FORWARD) &&
-         pcs_metrics_with_role(logs, PCS_LOG_BACKWARD)))
+    if (pcs_logs_cover_step(logs, pcs_metrics_of_work(logs)))
         return choose_parts(c);
     if (wholes != c->whole)
         return refuse_either(c, "several columns time the step, with different values",

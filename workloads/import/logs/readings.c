@@ -8,8 +8,6 @@
 
 /* Data loading that differs by more than this share of the own time can hide a straggler. */
 #define UNEVEN_LOADING 0.03
-/* Whole steps differ from their mean over the ranks by less than this share, on average. */
-#define EQUAL_OF_STEP 0.005
 /* Communication below this multiple of the last rank's may be the transfer alone. */
 #define TRANSFER_ONLY 1.25
 
@@ -158,7 +156,7 @@ static void examine_loading(struct pcs_logs *logs)
         return;
     const struct pcs_sum_figures own = pcs_sum_describe(logs, logs->own);
     /* An even step beside uneven loading either includes the wait for it or lacks it. */
-    if (own.spread <= EQUAL_OF_STEP * own.mean && !logs->own.minus &&
+    if (own.spread <= PCS_WHOLE_STEP_SPREAD * own.mean && !logs->own.minus &&
         !(logs->own.plus & ~pcs_metrics_with_role(logs, PCS_LOG_WHOLE)))
         import->shows_waiting = true;
     else if (import->options->column && !pcs_sum_holds_waiting(logs, logs->own))

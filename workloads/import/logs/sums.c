@@ -13,10 +13,11 @@
 #define ADDEND_CELLS 1000
 /* Statistics of a large log use evenly spaced steps with about this many cells. */
 #define SAMPLE_CELLS (1 << 18)
-/* A sample that is copied has about so many cells, but at least so many steps, in runs. */
+/* A sample that is copied has about so many cells, but at least so many steps. */
 #define COPIED_CELLS (1 << 15)
 #define COPIED_STEPS_MIN 128
-#define RUN_STEPS 8
+/* Fewer steps do not show whether a sum includes waiting. */
+#define WAITING_STEPS_MIN 8
 
 static size_t count_cells(const struct pcs_logs *logs)
 {
@@ -100,7 +101,7 @@ struct pcs_delay_table *pcs_sum_sample(const struct pcs_logs *logs, struct pcs_s
     if (!chosen)
         return NULL;
     for (size_t i = 0; i < wanted; i++) {
-        chosen[n] = (size_t)logs->step_order[(i - i % RUN_STEPS) * steps / wanted + i % RUN_STEPS];
+        chosen[n] = (size_t)logs->step_order[pcs_import_sampled_step(i, wanted, steps)];
         if (!isnan(mean_of_step(logs, pcs_sum_of(needed), chosen[n])))
             n++;
     }
@@ -118,7 +119,7 @@ bool pcs_sum_holds_waiting(const struct pcs_logs *logs, struct pcs_sum sum)
     struct pcs_delay_table *table = pcs_sum_sample(logs, sum, sum.plus | sum.minus);
     struct pcs_outliers outliers = {0};
     const bool holds_waiting =
-        table && table->ranks > 1 && table->steps >= RUN_STEPS &&
+        table && table->ranks > 1 && table->steps >= WAITING_STEPS_MIN &&
         (pcs_trace_holds_waiting(table) || (pcs_outliers_init(&outliers, table->ranks) &&
                                             pcs_trace_has_late_timer(table, &outliers)));
 

@@ -24,6 +24,9 @@ static inline struct pcs_sum pcs_sum_of(uint64_t set)
     return (struct pcs_sum){set, 0};
 }
 
+/** Whole steps differ from their mean over the ranks by less than this share, on average. */
+#define PCS_WHOLE_STEP_SPREAD 0.005
+
 /** Figures over the ranks of a step, averaged over the steps. */
 struct pcs_sum_figures {
     double mean, lowest, highest;

@@ -134,6 +134,12 @@ class Times(ImportCase):
                      timers("fwd_ms,bwd_ms,total_ms", lambda r: (r.fwd, r.bwd, r.own)))
         self.refuses("only a part", timers("fwd_ms,data_ms", lambda r: (r.fwd, r.data)))
 
+    def test_blocking_times_that_add_work_are_not_listed_as_unused(self):
+        result = pcollsim("workload", "import",
+                          timers("compute_ms,wait_ms", lambda r: (r.compute, r.wait)))
+        self.assertIn("wait_ms shows that rank 3 arrives", result.stderr)
+        self.assertNotIn("not used", result.stderr)
+
     def test_two_readings_and_the_option(self):
         log = timers("decode_ms,compute_ms", lambda r: (r.data, r.compute))
         self.says("warning: decode_ms is not counted.* 'decode_ms . compute_ms'", log)

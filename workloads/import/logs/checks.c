@@ -244,12 +244,13 @@ static void check_hidden_waiting(struct pcs_logs *logs)
             return;
         step = pcs_sum_of(pcs_bit(whole));
     }
-    logs->import->shows_waiting = pcs_sum_is_level(logs, step, logs->own);
-    if (logs->import->shows_waiting)
-        fprintf(logs->import->found,
-                "%s is equal on all ranks and no communication is logged, so %s probably includes "
-                "the wait for the slowest rank\n",
-                pcs_sum_format(logs, step).text, pcs_sum_format(logs, logs->own).text);
+    if (!pcs_sum_is_level(logs, step, logs->own))
+        return;
+    logs->import->shows_waiting = true;
+    fprintf(logs->import->found,
+            "%s is equal on all ranks and no communication is logged, so %s probably includes "
+            "the wait for the slowest rank\n",
+            pcs_sum_format(logs, step).text, pcs_sum_format(logs, logs->own).text);
 }
 
 /* Names can suggest that the times are not those of whole steps, where the values cannot tell. */
@@ -281,21 +282,26 @@ static void check_names(struct pcs_logs *logs)
     }
 }
 
+int pcs_logs_check_own_time(struct pcs_logs *logs)
+{
+    if (!logs->own.plus)
+        return pcs_import_refuse_all(
+            logs->import,
+            "--column names a column that is about no rank; expected a time that each rank has");
+    if (check_sparse_metrics(logs) < 0 || check_units(logs) < 0)
+        return -1;
+    check_names(logs);
+    pcs_logs_check_reading(logs);
+    return 0;
+}
+
 int pcs_logs_take_own_time(struct pcs_logs *logs)
 {
     struct pcs_import *import = logs->import;
     const int first = pcs_next_metric(logs->own.plus, -1);
     size_t zeros = 0;
 
-    if (first < 0)
-        return pcs_import_refuse_all(
-            import,
-            "--column names a column that is about no rank; expected a time that each rank has");
-    if (check_sparse_metrics(logs) < 0 || check_units(logs) < 0)
-        return -1;
-    check_names(logs);
     check_hidden_waiting(logs);
-    pcs_logs_check_reading(logs);
     for (int cell = 0; cell < import->ranks.n * import->steps.n; cell++) {
         const double seconds = pcs_sum_at(logs, logs->own, (size_t)cell);
         if (seconds < -1e-12)

@@ -145,7 +145,8 @@ static int interpret(struct pcs_logs *logs, struct pcs_sheet *sheets)
     for (int i = 0; i < logs->n; i++)
         pcs_log_check_end(logs, &logs->logs[i]);
     if (pcs_logs_label_files(logs) < 0 || pcs_logs_gather(logs) < 0 ||
-        pcs_logs_check_metrics(logs) < 0 || (!options->column && pcs_logs_find_own_time(logs) < 0))
+        pcs_logs_check_metrics(logs) < 0 ||
+        (!options->column && pcs_logs_find_own_time(logs) < 0) || pcs_logs_check_own_time(logs) < 0)
         return -1;
     pcs_logs_report(logs);
     return pcs_logs_take_own_time(logs);

@@ -173,8 +173,11 @@ int pcs_logs_refuse_readings(const struct pcs_logs *logs, const char *cause, str
 /** Compare the own time with the blocking times and the data loading, and set `arrivals`. */
 void pcs_logs_check_reading(struct pcs_logs *logs);
 
-/** Check the own time, and make it the import's `seconds`. */
-int pcs_logs_take_own_time(struct pcs_logs *logs);
+/** Check that the metrics of the own time are complete and have one unit, and check the reading. */
+int pcs_logs_check_own_time(struct pcs_logs *logs);
 void pcs_logs_report(const struct pcs_logs *logs);
+
+/** Check the values of the own time, and make them the import's `seconds`. */
+int pcs_logs_take_own_time(struct pcs_logs *logs);
 
 #endif

@@ -14,10 +14,9 @@ static void print_times(const struct pcs_logs *logs, FILE *out)
     fprintf(out, ": column %s",
             log->time_column >= 0 ? log->sheet->columns[log->time_column].name
                                   : pcs_sum_format(logs, logs->own).text);
-    if (first >= 0 && !logs->metrics[first].has_unit)
+    if (!logs->metrics[first].has_unit)
         fputs(", in seconds as no name says a unit", out);
-    else if (first >= 0 && logs->metrics[first].name.unit_s == 0 &&
-             logs->metrics[first].unit_s != 1)
+    else if (logs->metrics[first].name.unit_s == 0 && logs->metrics[first].unit_s != 1)
         fprintf(out, ", in units of %g s", logs->metrics[first].unit_s);
     fputc('\n', out);
 }
@@ -50,6 +49,7 @@ static void print_keys(const struct pcs_logs *logs, FILE *out)
 
 static void print_unused(const struct pcs_logs *logs, FILE *out)
 {
+    const uint64_t used = logs->own.plus | logs->own.minus | logs->arrivals;
     struct pcs_log_names unused = {0};
 
     for (int i = 0; i < logs->titles.n; i++) {
@@ -59,7 +59,7 @@ static void print_unused(const struct pcs_logs *logs, FILE *out)
         char entry[PCS_LOG_NAME_SIZE];
         for (int metric = 0; metric < logs->metrics_n; metric++) {
             if (logs->metrics[metric].title == title) {
-                is_listed = !((logs->own.plus | logs->own.minus) & pcs_bit(metric));
+                is_listed = !(used & pcs_bit(metric));
                 why = logs->metrics[metric].why_unused;
             }
         }

@@ -140,6 +140,14 @@ class Times(ImportCase):
         self.assertIn("wait_ms shows that rank 3 arrives", result.stderr)
         self.assertNotIn("not used", result.stderr)
 
+    def test_blocking_times_without_a_unit_add_no_work(self):
+        log = timers("compute_ms,wait_time", lambda r: (r.own, r.wait))
+        self.gives(TRUTH, log, says="warning: wait_time has no unit.* --unit")
+        self.gives(TRUTH, log, "--unit", "ms")
+        log = timers("compute_ms,wait_time", lambda r: (r.compute, r.wait / 1000))
+        self.says("warning: wait_time has no unit.* rank 3 arrives", log)
+        self.gives(TRUTH, log, "--unit", "s", says="warning: wait_time shows", tolerance=0.015)
+
     def test_two_readings_and_the_option(self):
         log = timers("decode_ms,compute_ms", lambda r: (r.data, r.compute))
         self.says("warning: decode_ms is not counted.* 'decode_ms . compute_ms'", log)

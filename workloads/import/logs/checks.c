@@ -194,24 +194,23 @@ static int check_sparse_metrics(struct pcs_logs *logs)
 
 static int check_units(struct pcs_logs *logs)
 {
-    const char *bare = NULL, *scaled = NULL;
+    const uint64_t used = logs->own.plus | logs->own.minus;
+    const struct pcs_metric_units units = pcs_metrics_find_units(logs, used);
 
-    for (int i = -1; (i = pcs_next_metric(logs->own.plus | logs->own.minus, i)) >= 0;) {
+    for (int i = -1; (i = pcs_next_metric(used, i)) >= 0;) {
         const struct pcs_log_metric *metric = &logs->metrics[i];
-        bare = metric->has_unit ? bare : metric->title;
-        scaled = metric->unit_s != 1 ? metric->title : scaled;
         if (metric->name.role == PCS_LOG_NO_TIME)
             pcs_import_warn(
                 logs->import,
                 "%s is taken as a time, although its name suggests a rate or another quantity.",
                 metric->title);
     }
-    if (bare && scaled)
+    if (units.bare && units.scaled)
         return pcs_import_refuse_all(
             logs->import,
-            "%s has no unit, and can be in seconds or in the unit of %s; choose with --unit", bare,
-            scaled);
-    const double mean = bare ? pcs_sum_describe(logs, logs->own).mean : 0;
+            "%s has no unit, and can be in seconds or in the unit of %s; choose with --unit",
+            units.bare, units.scaled);
+    const double mean = units.bare ? pcs_sum_describe(logs, logs->own).mean : 0;
     if (mean > LONG_STEP_S)
         pcs_import_warn(logs->import,
                         "The times have no unit, and a step takes %.4g s; if these are not "

@@ -203,7 +203,19 @@ static void report_untimed_work(struct pcs_logs *logs, const struct pcs_suspects
                                 uint64_t blocked)
 {
     const bool is_chosen = logs->import->options->column;
+    const struct pcs_metric_units units =
+        pcs_metrics_find_units(logs, logs->own.plus | logs->own.minus | blocked);
 
+    /* Milliseconds that are read as seconds would show work without a timer in any log. */
+    if (units.bare && units.scaled) {
+        pcs_import_warn(
+            logs->import,
+            "%s has no unit, unlike %s. If it is in seconds, %s arrive%s about %s later "
+            "than the imported times show; import the log with --unit.",
+            units.bare, units.scaled, late->text, late->n > 1 ? "" : "s",
+            pcs_import_format_duration(late->mean_s).text);
+        return;
+    }
     pcs_import_warn(logs->import, "%s shows that %s arrive%s about %s later than %s explains. %s",
                     pcs_sum_format(logs, pcs_sum_of(blocked)).text, late->text,
                     late->n > 1 ? "" : "s", pcs_import_format_duration(late->mean_s).text,

@@ -41,6 +41,14 @@ uint64_t pcs_metrics_with_role(const struct pcs_logs *logs, enum pcs_log_role ro
 /** @return the active metrics that are known parts of the own time */
 uint64_t pcs_metrics_of_work(const struct pcs_logs *logs);
 
+/** Titles of metrics, or NULL. If a set has both kinds, the unit of the bare one is unclear. */
+struct pcs_metric_units {
+    const char *bare;   /**< has no unit, and is read as seconds */
+    const char *scaled; /**< has another unit than the second */
+};
+
+struct pcs_metric_units pcs_metrics_find_units(const struct pcs_logs *logs, uint64_t set);
+
 void pcs_metrics_set_aside(struct pcs_logs *logs, uint64_t set, const char *why);
 void pcs_metrics_remove_overlaps(struct pcs_logs *logs);
 

@@ -27,7 +27,9 @@ static int parse_axis(const char **text, long *size)
     if (*equals != '=')
         return -1;
     *size = strtol(equals + 1, &end, 10);
-    for (int axis = 0; axis<PCS_AXES && * size> 0 && strchr(", ", *end); axis++) {
+    if (*size <= 0 || !strchr(", ", *end))
+        return -1;
+    for (int axis = 0; axis < PCS_AXES; axis++) {
         if (strlen(axis_names[axis]) == length &&
             strncasecmp(*text, axis_names[axis], length) == 0) {
             *text = end;

@@ -26,8 +26,8 @@ enum pcs_purpose {
     PCS_PURPOSE_TRAIN_POINTS = 8,    /**< the data (rank 0; 1: those not trained on) */
     PCS_PURPOSE_TRAIN_WEIGHTS = 9,   /**< weights that training starts from (rank 0) */
     PCS_PURPOSE_TRAIN_ORDER = 10,    /**< order of the points (rank = epoch) */
-    PCS_PURPOSE_TRACE_COPIES = 11,   /**< step from which a copy of measured ranks starts (rank =
-                                          number of the copy); one for all traces of a run */
+    PCS_PURPOSE_TRACE_COPIES = 11,   /**< the shifts of copies of measured ranks (rank = number of
+                                          the copy; 0 if aligned); one for all traces of a run */
     PCS_PURPOSE_ROUNDING = 12, /**< the noise that breaks the ties of a rounded log (rank 0) */
 
     PCS_PURPOSE_PLACEMENT = 16,  /**< hosts of a random placement (rank 0) */

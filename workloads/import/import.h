@@ -35,7 +35,7 @@ struct pcs_import_options {
 };
 
 enum pcs_import_source {
-    PCS_SOURCE_LOG,       /**< delimited text or JSON Lines */
+    PCS_SOURCE_LOG,       /**< a table, JSON or console output */
     PCS_SOURCE_PROFILE,   /**< PyTorch profiles */
     PCS_SOURCE_TIMELINE,  /**< a Horovod timeline */
     PCS_SOURCE_RECORDING, /**< written by pcoll_torch */

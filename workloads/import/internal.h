@@ -192,8 +192,8 @@ void pcs_import_warn(struct pcs_import *import, const char *format, ...)
 enum pcs_import_format pcs_import_find_format(FILE *in, const struct pcs_import_options *options,
                                               const char **problem);
 
-/** Read all files of the import's list. @param sheets  zeroed, one for each file; logs fill theirs
- */
+/** Read all files of the import's list.
+ *  @param sheets  zeroed, one for each file; a file that is a log fills its sheet */
 int pcs_import_read_files(struct pcs_import *import, struct pcs_sheet *sheets);
 
 struct pcs_lists;

@@ -18,8 +18,7 @@
 
 #define ALTERNATING                                                                                \
     "reduce-scatters alternate with allreduces (hybrid sharding or sequence parallelism), but "    \
-    "the "                                                                                         \
-    "profile names no process groups; expected "
+    "the profile names no process groups; expected "
 
 /* The large reductions of one process group. */
 struct usage {

@@ -124,7 +124,7 @@ static int read_buckets(struct pcs_import *import, const char *directory)
     return rc;
 }
 
-/* Give each rank its file. Release 1.1.0 ignored files of ranks that the job does not have. */
+/* Give each rank its file. Files of ranks that the job does not have are ignored. */
 static int assign_files(struct pcs_import *import, const struct pcs_words *paths,
                         const char *directory, struct rank_file *files)
 {

@@ -3,11 +3,14 @@
  *
  *   roles.c, unnamed.c  give each column a role, from its name and its values
  *   series.c, metrics.c find the times: in columns, under the keys of rows, or by file names
+ *   column_option.c     finds the times that --column names
  *   sources.c           decides which hosts, runs, files and rank numbers are distinct ranks
  *   gather.c            fills a grid of ranks by steps for each metric
+ *   overlaps.c          removes the metrics that others contain or repeat
  *   own_time.c          decides which metrics add up to the own time
  *   readings.c          judges such a sum by the other metrics, above all the blocking times
  *   checks.c            checks the result, and report.c describes it
+ *   sums.c, blocking.c  compute the statistics on which these decisions rest
  *
  * Functions that return an int return 0, or -1 with the import's error, unless stated otherwise.
  */

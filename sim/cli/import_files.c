@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/cli/command.h"
+#include "sim/text/sheet/cell.h"
 
 #define LINE_WIDTH 79
 
@@ -68,7 +69,7 @@ static int read_options(const struct pcs_usage *usage, const struct pcs_import_v
                                            .is_measured = true,
                                            .is_for_advice = values->is_for_advice,
                                            .times_are_own = values->times_are_compute};
-    if (values->unit && !pcs_import_unit(values->unit, &options->unit)) {
+    if (values->unit && !pcs_cell_read_unit(values->unit, &options->unit)) {
         pcs_usage_refuse(usage, "--unit %s; expected s, ms, us or ns", values->unit);
         return -1;
     }

@@ -148,7 +148,4 @@ struct pcs_trace_spread pcs_trace_spread(const struct pcs_delay_table *table);
  */
 bool pcs_trace_holds_waiting(const struct pcs_delay_table *table);
 
-/** Read s, ms, us, ns and their longer names. @return whether it is one; 10^exponent seconds */
-bool pcs_import_unit(const char *name, int *exponent);
-
 #endif

@@ -12,7 +12,6 @@
 #include <string.h>
 
 #include "sim/text/sheet/cell.h"
-#include "workloads/import/import.h"
 
 /* Ranks, and whose number a rank can have. */
 #define GLOBAL_RANKS " rank worker process proc replica r "
@@ -234,11 +233,6 @@ static double read_unit(const char *word)
     if (pcs_cell_read_unit(text, &exponent))
         return pow(10, exponent);
     return is_in(word, " minutes mins ") ? 60 : is_in(word, " hours hrs ") ? 3600 : 0;
-}
-
-bool pcs_import_unit(const char *name, int *exponent)
-{
-    return pcs_cell_read_unit(name, exponent);
 }
 
 double pcs_log_unit_of_title(const char *text)

@@ -1,4 +1,4 @@
-"""Runs pcollsim in a scratch directory, for the tests of findings."""
+"""Runs pcollsim in a scratch directory, for the tests of reports, compare and schedules."""
 import csv
 import json
 import os
@@ -36,6 +36,16 @@ class Case(unittest.TestCase):
         self.assertEqual(result.returncode, 0, result.stderr)
         self.errors = result.stderr
         return result.stdout
+
+    def refused(self, *arguments):
+        """Returns the message with which pcollsim refuses the arguments as bad input."""
+        result = subprocess.run([PCOLLSIM, *arguments], text=True, capture_output=True)
+        self.assertEqual((result.returncode, result.stdout), (2, ""), result.stderr)
+        return result.stderr
+
+    def assert_near(self, actual, expected, tolerance=1e-3):
+        """The tolerance is relative."""
+        self.assertAlmostEqual(float(actual), expected, delta=tolerance * expected)
 
     def write(self, name, keys):
         Path(name).write_text(json.dumps({"format": 1, **keys}))

@@ -3,12 +3,11 @@ import gzip
 import json
 import math
 import shutil
-import subprocess
 import unittest
 from collections import Counter
 from pathlib import Path
 
-from commands import PCOLLSIM, Case, lognormal, read
+from commands import Case, lognormal, read
 
 N = 16 << 20
 HEADER = 16
@@ -31,14 +30,6 @@ class MessagesCase(Case):
         options = [word for setting in settings for word in ("--set", setting)]
         return self.pcollsim("run", self.write("job.yaml", scenario), *options, "-o", folder,
                              "--force")
-
-    def refused(self, *arguments):
-        result = subprocess.run([PCOLLSIM, *arguments], text=True, capture_output=True)
-        self.assertEqual(result.returncode, 2, result.stderr)
-        return result.stderr
-
-    def assert_near(self, value, expected, tolerance=1e-3):
-        self.assertAlmostEqual(float(value) / expected, 1, delta=tolerance)
 
 
 class ClosedForms(MessagesCase):

@@ -1,7 +1,6 @@
 """The figures hold for the loop as it is, and the answer names what a removal would gain."""
 import random
 import re
-import subprocess
 import unittest
 from pathlib import Path
 
@@ -88,10 +87,8 @@ class Loop(Case):
     def test_barrier_steps_must_ascend(self):
         for steps in [4, 4], [4, 2], [-1], ["x"], [[1]]:
             file = self.write("bad.yaml", {"ranks": 2, "barrier_steps": steps})
-            result = subprocess.run([commands.PCOLLSIM, "run", file], text=True,
-                                    capture_output=True)
-            self.assertEqual(result.returncode, 2)
-            self.assertRegex(result.stderr, r"bad.yaml:1:\d+: barrier_steps: .*ascending list")
+            self.assertRegex(self.refused("run", file),
+                             r"bad.yaml:1:\d+: barrier_steps: .*ascending list")
 
     def test_the_fit_leaves_out_the_collectives(self):
         rates = []

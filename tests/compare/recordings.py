@@ -1,6 +1,5 @@
 """Makes recordings and logs whose true network is known, and reads answers."""
 import random
-import subprocess
 import sys
 from pathlib import Path
 
@@ -60,10 +59,7 @@ class Case(commands.Case):
                             None)
 
     def assert_refused(self, pattern, *operands):
-        result = subprocess.run([commands.PCOLLSIM, "compare", *operands], text=True,
-                                capture_output=True)
-        self.assertEqual(result.returncode, 2, result.stdout)
-        self.assertRegex(result.stderr, pattern)
+        self.assertRegex(self.refused("compare", *operands), pattern)
 
     def figure(self, rule, column="more_steps"):
         return float(self.rows[rule][column])

@@ -5,7 +5,7 @@ import sys
 from pathlib import Path
 from unittest import mock
 
-from commands import PCOLLSIM, SOURCE, Case, read
+from commands import SOURCE, Case, read
 
 HEADER = "rank,send_to,send_first,send_end,receive_from,receive_first,receive_end,op"
 IDEAL = {"preset": "ideal"}
@@ -54,10 +54,5 @@ class TableCase(Case):
     def seconds(self, scenario, *options, **collective):
         return float(self.simulate(scenario, *options, **collective)["sim_time_s"])
 
-    def assert_near(self, actual, expected, tolerance):
-        self.assertAlmostEqual(actual, expected, delta=tolerance * expected)
-
     def assert_refused(self, pattern, *arguments):
-        result = subprocess.run([PCOLLSIM, *arguments], text=True, capture_output=True)
-        self.assertEqual((result.returncode, result.stdout), (2, ""), result.stderr)
-        self.assertRegex(result.stderr, pattern)
+        self.assertRegex(self.refused(*arguments), pattern)

@@ -25,6 +25,5 @@ echo '{format: 1, ranks: 8, steps: 9600, platform: {preset: h100-ndr}, output: {
 call 0 run whole.yaml -o sync
 call 0 run whole.yaml -o solo --set collective.kind=solo --set collective.sync_period=32
 truth="$(values sync/summary.csv sim_time_s) / $(values solo/summary.csv sim_time_s) - 1"
-awk "BEGIN { print $gain, $truth; exit ($gain - ($truth)) ^ 2 > 0.005 ^ 2 }" ||
-    fail "the gain is more than half a point from that of the whole log"
+near "$gain" "$truth" 0.005
 exit "$failed"

@@ -1,8 +1,6 @@
 # Options of compare as people type them, its machines, its files and its limits.
-set -eu
-# shellcheck source=tests/cli/checks.sh
-. "$PCS_SOURCE/tests/cli/checks.sh"
-rm -rf ./*
+# shellcheck source=tests/store/common.sh
+. "$PCS_SOURCE/tests/store/common.sh"
 awk -F, '/^r/ || /^[0-7],/' "$PCS_SOURCE/workloads/data/stragglers/replicas.csv" > log.csv
 drawn='{distribution: lognormal, median: 400ms, sigma: 0.2}'
 
@@ -18,7 +16,6 @@ refuse() {
 }
 # cell RULE COLUMN [FILE]
 cell() { awk -F, -v rule="$1" -v column="$2" '$1 == rule { print $column }' "${3:-compare.csv}"; }
-near() { awk "BEGIN { exit ($1 - $2) ^ 2 > $3 ^ 2 }" || fail "$1 is not within $3 of $2"; }
 
 # ---- spellings ----
 accept 'unit is probably missing.* 400 B of' --gradient 400

@@ -29,12 +29,6 @@ trace='distribution: trace, file: log.csv'
 aligned=(--set workload.compute.copies=aligned)
 quorum=(--set collective.kind=quorum --set collective.arrivals=80% --set collective.sync_period=32)
 
-# near ACTUAL EXPECTED TOLERANCE: all three are expressions of awk.
-near() {
-    awk "BEGIN { exit !((($1) - ($2)) ^ 2 <= ($3) ^ 2) }" ||
-        fail "line ${BASH_LINENO[0]}: got $1, expected $2 within $3"
-}
-
 # compare_with WORKLOAD [OPTION]...: sets gain and step_s from the job with that workload.
 compare_with() {
     { sed '/^workload/,$d' job.yaml && echo "workload: {$1}"; } > other.yaml

@@ -1,5 +1,6 @@
 # On our platform files, MPI_Allreduce in a user's program is about as fast as PCOLL_SYNC.
-set -eu
+# shellcheck source=tests/store/common.sh
+. "$PCS_SOURCE/tests/store/common.sh"
 
 # check NETWORK LEAST MOST [OPTION...]: bounds the ratio of the two times for 1 MiB on 32 ranks.
 check() {
@@ -28,8 +29,8 @@ for schedule in recursive-doubling ring rabenseifner two-level; do
     "$PCS_SMPIRUN" -np 15 -platform platform.xml -hostfile hosts.txt --log=root.thres:warning \
         "$PCS_BUILD/tests/library/library_baseline-smpi" 16777216 $schedule > out
     "$PCS_BUILD/pcollsim" run job.yaml "${keys[@]}" --set collective.schedule=$schedule -o result --force -q
-    simulated_us=$(awk -F, 'NR == 1 { while ($++at != "sim_time_s"); } NR == 2 { print $at / 3 * 1e6 }' \
-        result/summary.csv)
-    echo "$schedule: $(cat out), simulated $simulated_us"
-    awk -v us="$simulated_us" '{ ratio = $2 / us } END { exit !(ratio > 0.99 && ratio < 1.01) }' out
+    read -r _ sync_us < out
+    echo "$schedule: $sync_us us"
+    near "$sync_us / ($(values result/summary.csv sim_time_s) / 3 * 1e6)" 1 0.01
 done
+exit "$failed"

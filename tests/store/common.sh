@@ -1,4 +1,5 @@
-# Sourced by the tests of stored results. Each starts in an empty directory with small.yaml.
+# Sourced by the tests of stored results, and by others that need these checks. Each starts in an
+# empty directory with small.yaml.
 set -eu
 # shellcheck source=tests/cli/checks.sh
 . "$PCS_SOURCE/tests/cli/checks.sh"
@@ -19,6 +20,12 @@ lacks() {
 # equal ACTUAL EXPECTED
 equal() {
     [ "$1" = "$2" ] || fail "line ${BASH_LINENO[0]}: got '$1', expected '$2'"
+}
+
+# near ACTUAL EXPECTED TOLERANCE: all three are expressions of awk.
+near() {
+    awk "BEGIN { exit !((($1) - ($2)) ^ 2 <= ($3) ^ 2) }" ||
+        fail "line ${BASH_LINENO[0]}: got $1, expected $2 within $3"
 }
 
 identical() {

@@ -3,6 +3,7 @@
  * flow is at its own limit or has the highest level on a full link. Only the max-min fair rates
  * meet both conditions.
  */
+#include <math.h>
 #include <stdlib.h>
 
 #include <criterion/criterion.h>
@@ -10,6 +11,7 @@
 #include <gsl/gsl_rng.h>
 
 #include "sim/machine/built_in/sharing.h"
+#include "tests/helpers/below.h"
 
 #define NETWORKS 300
 #define FLOWS 400
@@ -26,11 +28,6 @@ struct trial {
         size_t bytes;
     } starts[FLOWS];
 };
-
-static int below(gsl_rng *rng, int n)
-{
-    return (int)gsl_rng_uniform_int(rng, (unsigned long)n);
-}
 
 static struct pcs_platform_spec draw_tree(gsl_rng *rng)
 {

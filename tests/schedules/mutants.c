@@ -9,6 +9,7 @@
 #include <gsl/gsl_rng.h>
 
 #include "sim/pcoll/net/engine.h"
+#include "tests/helpers/below.h"
 #include "tests/helpers/ranks.h"
 #include "tests/schedules/scratch.h"
 
@@ -19,11 +20,6 @@ struct draft {
     int rows_n[RANKS_MAX];
     struct pcoll_leg rows[RANKS_MAX][ROWS_MAX];
 };
-
-static int below(gsl_rng *rng, int n)
-{
-    return (int)gsl_rng_uniform_int(rng, (unsigned long)n);
-}
 
 /* ---- correct tables -------------------------------------------------------------------------- */
 

@@ -9,6 +9,7 @@
 
 #include "sim/scenario/costs.h"
 #include "sim/scenario/key_groups.h"
+#include "tests/helpers/below.h"
 #include "tests/unit/scenario_file.h"
 #include "workloads/distribution.h"
 
@@ -19,11 +20,6 @@
 #define NEIGHBOURS 3
 
 #define ONE_OF(rng, ...) one_of(rng, (const char *const[]){__VA_ARGS__, NULL})
-
-static int below(gsl_rng *rng, int n)
-{
-    return (int)gsl_rng_uniform_int(rng, (unsigned long)n);
-}
 
 static const char *one_of(gsl_rng *rng, const char *const *words)
 {

@@ -12,7 +12,6 @@ BUILD = Path(os.environ["PCS_BUILD"])
 JOB = ("{format: 1, ranks: 64, steps: 5000000, collective: {kind: solo, bytes: 1MB},"
        " workload: {compute: {distribution: exponential, mean: 1ms}}, output: {trace: summary}}")
 FORECAST = r"\d+ s, \d+ % done, about [\d.]+ (s|min|h) remaining"
-needs_smpi = unittest.skipUnless((BUILD / "pcollsim-rank").exists(), "built without SimGrid")
 
 
 class Progress(unittest.TestCase):
@@ -59,11 +58,9 @@ class Progress(unittest.TestCase):
         text = self.watch(self.pcollsim("run job.yaml"), "\n", is_terminal=False)
         self.assertRegex(text, f"^progress: running, {FORECAST}\n$")
 
-    @needs_smpi
     def test_smpi_passes_its_progress_on(self):
         self.watch(self.pcollsim("run job.yaml --machine smpi"), FORECAST)
 
-    @needs_smpi
     def test_a_run_under_plain_smpirun(self):
         subprocess.run(self.pcollsim("platform aries --ranks 64 -o p.xml --hostfile hosts"),
                        cwd=self.directory, check=True)

@@ -121,7 +121,6 @@ says err 'too small; expected a data rate'
 call 0 compare '{distribution: lognormal, median: 100ms, sigma: 0.2}' --ranks 8 --gradient 1MB --rules solo --platform mine.yaml
 equal "$(cat out err | grep -c 'platform.taper has no effect')" 1
 
-[ -f "$PCS_BUILD/pcollsim-rank" ] || exit "$failed"
 by_hand() {
     smpirun -np 16 -no-privatize -platform tree.xml -hostfile tree.hosts "$PCS_BUILD/pcollsim-rank" \
         job.yaml --set ranks=16 --set collective.bytes=1KiB --set platform.model=fat-tree "$@" > out 2> err

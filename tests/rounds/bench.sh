@@ -18,7 +18,6 @@ call 2 bench --csv notes.txt
 call 2 bench --markdown notes.txt
 says notes.txt '^my notes$'
 
-[ -e "$PCS_BUILD/pcollsim-bare" ] || exit "$failed"
 call 0 bench --suite smpi --ranks 64 --repetitions 1
 # The ranks' phantom gradients overlap, so the resident size stays far below 64 times 100 MB.
 awk '/^mpi, 100 MB/ { found = $NF < 1000 } END { exit !found }' out || fail "resident size: $(cat out)"

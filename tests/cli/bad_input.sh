@@ -141,7 +141,6 @@ ln -s "$latin/t.csv" ../in/t.csv
 refuse 'not a line of UTF-8 text' ../in/good.yaml --set workload.compute='{distribution: trace, file: ../in/t.csv}'
 
 # Output folders that cannot be.
-refuse 'cannot make .*good.yaml: Not a directory' ../in/good.yaml -o ../in/good.yaml/dir
 refuse 'cannot make .*/proc/pcollsim' ../in/good.yaml -o /proc/pcollsim
 refuse 'cannot make .*good\.yaml: Not a directory' ../in/good.yaml -o ../in/good.yaml/dir
 refuse 'empty name' ../in/good.yaml -o ''

@@ -3,8 +3,6 @@ pcs_add_criterion_test(unit workloads PARTS workloads
   SOURCES workloads.c distributions.c LIBS pcs_workloads)
 pcs_add_criterion_test(unit draws PARTS algorithms SOURCES draws.c LIBS pcoll_core pcs_workloads)
 pcs_add_criterion_test(unit schedule PARTS algorithms SOURCES schedule.c LIBS pcoll_core)
-pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET libxxhash)
-pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson)
 pcs_add_criterion_test(unit orders PARTS algorithms SANITIZED_LONG TIMEOUT 600 CASES "orders/*"
   SOURCES orders.c orders_of_tokens.c explore.c
   ../helpers/memory.c ../helpers/memory_pauses.c ../helpers/memory_ranks.c ../helpers/memory_tables.c

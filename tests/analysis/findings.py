@@ -59,7 +59,9 @@ class Goodput(Case):
             text = self.sweep(scenario, {**KINDS, "collective.buckets": [1, 4]},
                               "--machine", machine, name=machine)
             self.assertRegex(first_paragraph(text), r"^Keep sync.*\(lost-work\).* 94 % of the work")
-            for row in self.groups("speedup_goodput", machine):
+            rows = self.groups("speedup_goodput", machine)
+            self.assertEqual(len(rows), 2)
+            for row in rows:
                 self.assertAlmostEqual(float(row["value"]), 0.09, delta=0.005)
 
     def test_skipped_steps_do_not_count(self):
@@ -227,7 +229,9 @@ class Training(Case):
         text = self.sweep(scenario, {**KINDS, "steps": [148, 640]}, "--keep-runs", repeat=6)
         self.assertIn("(missed-target)", first_paragraph(text))
         runs = read("sweep/results.csv")
-        for row in self.groups("target_missed", "sweep"):
+        groups = self.groups("target_missed", "sweep")
+        self.assertEqual(len(groups), 4)
+        for row in groups:
             missed = sum(float(run["loss_final"]) > 1.2 for run in runs
                          if (run["kind"], run["steps"]) == (row["kind"], row["steps"]))
             self.assertEqual(int(row["value"]), missed)

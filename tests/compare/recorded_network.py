@@ -62,8 +62,8 @@ class ShapedLinks(Case):
 class Limits(Case):
     def test_a_known_rate_is_found(self):
         self.compare(write_recording("times", TIMES, 200_000_000, 1e9))
-        rate = float(re.search(r"fitted ([\d.]+) ([MG])B/s", self.text)[1])
-        self.assertAlmostEqual(rate if rate < 10 else rate / 1000, 1, delta=0.05)
+        rate, prefix = re.search(r"fitted ([\d.]+) ([MG])B/s", self.text).groups()
+        self.assert_near(float(rate) * {"M": 1e6, "G": 1e9}[prefix], 1e9, 0.05)
         self.assertNotIn("benchmark", self.text)
         self.assertNotIn("backend", self.lines[-1])
 

@@ -209,6 +209,8 @@ Test(ineffective, the_jobs_draw_every_network_key)
         bool is_covered = strncmp(key->path, "platform.", strlen("platform.")) != 0;
         for (size_t i = 0; i < CHOICES_N; i++)
             is_covered |= strcmp(choices[i].key, key->path) == 0;
-        cr_expect(is_covered || strstr(whole, key->path), "%s is not drawn", key->path);
+        struct pcs_phrase word = {""};
+        pcs_phrase_add(&word, " %s ", key->path);
+        cr_expect(is_covered || strstr(whole, word.text), "%s is not drawn", key->path);
     }
 }

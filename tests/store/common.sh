@@ -14,6 +14,7 @@ to_do() {
 
 # lacks FILE PATTERN
 lacks() {
+    [ -f "$1" ] || fail "line ${BASH_LINENO[0]}: $1 is missing"
     if grep -E -- "$2" "$1"; then fail "$1 matches: $2"; fi
 }
 

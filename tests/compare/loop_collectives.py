@@ -139,7 +139,7 @@ class Names(Case):
         self.assertNotIn("requires", self.text)
         self.assertRegex(self.text, "all, balanced.*Removing it would gain little")
 
-    def test_only_an_untimed_collective_gets_the_old_warning(self):
+    def test_only_an_untimed_collective_may_hide_stragglers(self):
         for name, sites in ("timed", {}), ("untimed", None):
             self.compare(write_loop(name, TIMES, collectives=sites, other_collectives=True))
             self.assertEqual("hide stragglers" in self.text, sites is None)

@@ -10,7 +10,7 @@ import pcoll_torch
 from pcoll_torch import descriptors, devices
 from pcoll_torch.gate import Gate
 from pcoll_torch.rounds import Patience, Rounds
-from ranks import main, network, train, wrap
+from ranks import WARMUP, main, network, train, wrap
 
 
 def soft_limit():
@@ -67,8 +67,8 @@ def check_a_low_hard_limit_is_named():
 def check_a_missing_peer_ends_the_connection_attempt():
     if dist.get_rank() == 0:
         with pytest.raises(RuntimeError, match="GLOO_SOCKET_IFNAME"):
-            Rounds(Gate("solo", 0, 2), devices.Device(torch.device("cpu")), "alone", "gloo",
-                   Patience(0.2, is_per_step=True), ["rank 0", "rank 1"])
+            Rounds(Gate("solo", 0, 2, WARMUP), devices.Device(torch.device("cpu")), "alone",
+                   "gloo", Patience(0.2, is_per_step=True), ["rank 0", "rank 1"])
     dist.barrier()
 
 

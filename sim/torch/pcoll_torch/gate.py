@@ -61,7 +61,7 @@ def _load() -> ctypes.PyDLL:
 class Gate:
     """Decides on one rank when rounds start. The owner serializes all calls."""
 
-    def __init__(self, rule: str, rank: int, ranks: int, rounds_before: int = 0) -> None:
+    def __init__(self, rule: str, rank: int, ranks: int, rounds_before: int) -> None:
         self._handle = None
         self._library = _load()
         message = ctypes.create_string_buffer(_MESSAGE_SIZE)

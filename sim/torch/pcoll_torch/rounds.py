@@ -17,13 +17,13 @@ from typing import Iterator, NamedTuple, Optional
 import torch
 
 from . import descriptors, transport
+from .adapters.job import Buckets
 from .data_group import DataGroup, Work
 from .devices import Device, Mark
 from .gate import TIMER, Deposit, Gate, Signal
 from .recording import DROPPED, Call
 from .supervisor import Supervisor
 
-Buckets = list[torch.Tensor]
 _MAX_SPARE = 2
 _GROUPS = 3  # Each has a connection to every other rank, and a few descriptors of its own.
 
@@ -59,8 +59,7 @@ class Rounds:
         self.layout: list[tuple[int, torch.dtype]] = []  # Set this before any round can start.
         self.next_step = 0
         self.max_queued = 0
-        self._gate, self._device, self._rank_names = gate, device, rank_names
-        self._timeout_s = patience.timeout_s
+        self._gate, self._device, self._timeout_s = gate, device, patience.timeout_s
 
         # The step in progress, which only the training loop uses.
         self._filling: Optional[_Contribution] = None

@@ -63,7 +63,6 @@ class FsdpJob(Job):
 
     def __init__(self, model: torch.nn.Module) -> None:
         super().__init__()
-        self._model = model
         self._states = list(dict.fromkeys(require(module, "_get_fsdp_state", _PURPOSE)()
                                           for module in model.modules() if is_sharded(module)))
         self._units = [unit for state in self._states

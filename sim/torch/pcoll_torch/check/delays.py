@@ -10,6 +10,7 @@ import torch
 
 import pcoll_torch
 
+from ..adapters.job import WARMUP_STEPS
 from . import model as models
 from .job import Job
 from .machines import Duration
@@ -63,8 +64,8 @@ def _run(job: Job, delay: Callable[[], Duration],
     model, delays = models.with_two_buckets(job), []
     with tempfile.TemporaryDirectory(prefix="pcoll-check-") as directory:
         handle = start(model, directory)
-        for step in range(models.WARMUP_STEPS + _STEPS):
-            if job.rank == job.ranks - 1 and step >= models.WARMUP_STEPS:
+        for step in range(WARMUP_STEPS + _STEPS):
+            if job.rank == job.ranks - 1 and step >= WARMUP_STEPS:
                 delays.append(delay())
             model(lambda number, gradient: None).backward()
             models.update(model)

@@ -5,11 +5,12 @@ import torch
 
 import pcoll_torch
 
+from ..adapters.job import WARMUP_STEPS
 from . import model as models
 from .job import Job
 from .report import Finding, Status, milliseconds
 
-_LAST_STEP = models.WARMUP_STEPS + 1
+_LAST_STEP = WARMUP_STEPS + 1
 _TOLERATED_S = 10
 
 

@@ -6,7 +6,6 @@ from torch.nn.parallel import DistributedDataParallel
 
 from .job import Job
 
-WARMUP_STEPS = 3  # attach() runs these as plain allreduces, and record() leaves them out.
 _FIRST_BUCKET_BYTES = 2**20
 
 # The backward pass calls this with the number of a layer and its zeroed gradient, last layer first.

@@ -10,6 +10,7 @@ from torch.nn.parallel import DistributedDataParallel
 
 import pcoll_torch
 
+from ..adapters.job import WARMUP_STEPS
 from . import model as models
 from .job import Job
 from .report import Finding, Status, milliseconds, size
@@ -45,7 +46,7 @@ def _compare(job: Job, backend: str, loading_s: float) -> Finding:
 def _time(job: Job, backend: Optional[str], gradient_bytes: float,
           loading_s: float) -> tuple[float, bool]:
     """Return the slowest rank's median step time, and whether this rank's weights are right."""
-    machine, steps = job.machine, models.WARMUP_STEPS + _STEPS + 1
+    machine, steps = job.machine, WARMUP_STEPS + _STEPS + 1
     sizes = [math.ceil(gradient_bytes / 4 / _LAYERS)] * _LAYERS
     model = DistributedDataParallel(models.Layers(job, sizes))
     partial = pcoll_torch.attach(model, "sync", backend=backend) if backend else None
@@ -64,7 +65,7 @@ def _time(job: Job, backend: Optional[str], gradient_bytes: float,
         models.update(model)
     if partial:
         partial.close()
-    measured = starts[models.WARMUP_STEPS:]
+    measured = starts[WARMUP_STEPS:]
     step_s = statistics.median(end - start for start, end in zip(measured, measured[1:]))
     expected = -steps * (job.ranks + 1) / 2
     is_right = all(math.isclose(float(extreme), expected, rel_tol=1e-4)

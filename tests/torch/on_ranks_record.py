@@ -120,8 +120,10 @@ def check_only_a_recording_is_replaced():
 def check_two_models_cannot_share_a_directory():
     model = wrap(network(WIDE))
     recorder = pcoll_torch.record(model, "shared")
+    second = wrap(network())
     with pytest.raises(OSError, match="another job or model is recording"):
-        pcoll_torch.record(wrap(network()), "shared")
+        pcoll_torch.record(second, "shared", hook=allreduce_hook)
+    pcoll_torch.record(second, "unshared", hook=allreduce_hook).close()
     train(model, 6)
     recorder.close()
     rows = read_rows("shared", dist.get_rank())

@@ -45,14 +45,12 @@ def start_recording(directory: PathLike, hook: Optional[Reduce], job: Job,
     """Record a job that waits for all ranks. This is collective."""
     device = devices.select({job.team.device, *(each.device for each in job.parameters()
                                                 if isinstance(job, DdpJob))})
-    if isinstance(job, DdpJob):
-        job.after_close = hook
-        if job.has_subgroups:
-            warnings.warn("DDP runs on a subgroup, so only that group is recorded, and its own "
-                          "times include the waiting for the other parts of a tensor-parallel "
-                          "replica", stacklevel=3)
-    elif hook:
+    if hook and not isinstance(job, DdpJob):
         raise ValueError("hook= is for DDP's communication hooks, which FSDP does not have")
+    if job.has_subgroups and isinstance(job, DdpJob):
+        warnings.warn("DDP runs on a subgroup, so only that group is recorded, and its own times "
+                      "include the waiting for the other parts of a tensor-parallel replica",
+                      stacklevel=3)
     reduce = hook or job.allreduce
 
     def on_bucket(bucket: Bucket) -> Future[torch.Tensor]:
@@ -77,6 +75,8 @@ def start_recording(directory: PathLike, hook: Optional[Reduce], job: Job,
     except BaseException:
         job.changes.restore()
         raise
+    if isinstance(job, DdpJob):  # After a failure, the model must be free for another attempt.
+        job.after_close = hook
     return recorder
 
 

@@ -1,6 +1,9 @@
 """Checks of how attach() starts: its descriptors, its connections and the warning about GPUs."""
 import os
 import resource
+import warnings
+from types import SimpleNamespace
+from unittest import mock
 
 import pytest
 import torch
@@ -8,6 +11,7 @@ import torch.distributed as dist
 
 import pcoll_torch
 from pcoll_torch import descriptors, devices
+from pcoll_torch.adapters.ddp import DdpJob
 from pcoll_torch.gate import Gate
 from pcoll_torch.rounds import Patience, Rounds
 from ranks import WARMUP, main, network, train, wrap
@@ -73,8 +77,11 @@ def check_a_missing_peer_ends_the_connection_attempt():
 
 
 def check_the_warning_points_to_the_self_check():
-    with pytest.warns(UserWarning, match="never run on a GPU.*python -m pcoll_torch.check"):
-        devices.select({torch.device("cuda", 0)})
+    on_gpu = [SimpleNamespace(device=torch.device("cuda", 0))]
+    with warnings.catch_warnings(), mock.patch.object(DdpJob, "parameters", lambda job: on_gpu):
+        warnings.filterwarnings("error", module=__name__)  # It must name the caller's line.
+        with pytest.raises(UserWarning, match="never run on a GPU.*python -m pcoll_torch.check"):
+            pcoll_torch.attach(wrap(network()), "solo")
 
 
 if __name__ == "__main__":

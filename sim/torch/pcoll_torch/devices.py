@@ -85,5 +85,5 @@ def select(devices: set[torch.device]) -> Device:
         return Device(device)
     warnings.warn("the CUDA path of pcoll_torch has never run on a GPU; before you rely on it, run "
                   "`python -m pcoll_torch.check` on your GPUs, as in `torchrun --nproc_per_node 8 "
-                  "-m pcoll_torch.check`", stacklevel=3)
+                  "-m pcoll_torch.check`", stacklevel=4)
     return _Cuda(device)

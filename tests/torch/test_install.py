@@ -40,11 +40,15 @@ def check_launcher(scripts):
     """These forms lack the program. The command says so, and does not hide an installed one."""
     def launch(*path):
         return subprocess.run([scripts / "pcollsim", "--version"], capture_output=True, text=True,
-                              env={"PATH": os.pathsep.join(map(str, path))})
+                              env={"PATH": os.pathsep.join(map(str, path))}, timeout=120)
 
-    alone = launch(scripts)
+    shims = scripts.with_name("shims")  # as with pyenv
+    shims.mkdir()
+    (shims / "pcollsim").write_text(f"#!/bin/sh\nexec '{scripts}/pcollsim' \"$@\"\n")
+    (shims / "pcollsim").chmod(0o755)
+    alone = launch(scripts, shims)
     assert alone.returncode == 1 and "./bootstrap.sh wheel" in alone.stderr
-    assert launch(scripts, os.environ["PCS_BUILD"]).stdout.startswith("pcollsim ")
+    assert launch(scripts, shims, os.environ["PCS_BUILD"]).stdout.startswith("pcollsim ")
 
 
 @pytest.mark.parametrize("form", ["wheel", "sdist", "git"])

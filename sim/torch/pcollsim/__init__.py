@@ -14,17 +14,17 @@ To get the command, run `./bootstrap.sh wheel` in a checkout of pcollsim, and th
 """
 
 
-def is_launcher(path: Path) -> bool:
-    """Whether a file is the script that pip writes for this package, in any environment."""
+def is_compiled(path: Path) -> bool:
+    """A script could lead back to this launcher, as pip's script and a shim of pyenv do."""
     with path.open("rb") as file:
-        return b"from pcollsim import main" in file.read(1024)
+        return file.read(4) == b"\x7fELF"
 
 
 def find_program() -> Optional[Path]:
     """The bundled program, or else one in PATH, which the launcher must not hide."""
     for directory in PACKAGE / "bin", *map(Path, os.get_exec_path()):
         path = directory / "pcollsim"
-        if path.is_file() and os.access(path, os.R_OK | os.X_OK) and not is_launcher(path):
+        if path.is_file() and os.access(path, os.R_OK | os.X_OK) and is_compiled(path):
             return path
     return None
 

@@ -13,8 +13,8 @@ HERE = Path(__file__).parent
 PCOLLSIM = Path(os.environ["PCS_BUILD"], "pcollsim")
 
 
-def on_bed(directory, script, *arguments, mbit=20):
-    subprocess.run(["bash", HERE / "bed.sh", "4", str(mbit), sys.executable, "-B", HERE / script,
+def on_bed(directory, script, *arguments):
+    subprocess.run(["bash", HERE / "bed.sh", "4", "20", sys.executable, "-B", HERE / script,
                     *arguments], cwd=directory, check=True, timeout=300)
 
 

@@ -8,6 +8,7 @@ import sys
 from pathlib import Path
 
 HERE = Path(__file__).parent
+SOURCE = HERE.parents[1]
 USES_TORCHRUN = bool(os.environ.get("PCS_TORCHRUN"))
 
 
@@ -21,23 +22,29 @@ def checks_of(script):
     return re.findall(r"^def (check_\w+)", (HERE / script).read_text(), re.MULTILINE)
 
 
-def launch(script, ranks, directory, *checks):
-    """Run the named functions of `script` on all ranks. Return the exit code and the output."""
-    command = [sys.executable]
-    if USES_TORCHRUN:
-        command += ["-m", "torch.distributed.run", f"--nproc_per_node={ranks}",
-                    "--master_addr=127.0.0.1", f"--master_port={free_port()}"]
-    environment = dict(os.environ, WORLD_SIZE=str(ranks), GLOO_SOCKET_IFNAME="lo",
-                       OMP_NUM_THREADS="1", PYTHONDONTWRITEBYTECODE="1")
-    with subprocess.Popen([*command, HERE / script, *checks], cwd=directory, env=environment,
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-                          start_new_session=True) as job:
+def torchrun(*arguments):
+    return [sys.executable, "-m", "torch.distributed.run", "--master_addr=127.0.0.1",
+            f"--master_port={free_port()}", *arguments]
+
+
+def run_job(command, directory, **variables):
+    """Return the exit code and the output of a command. A timeout ends all of its processes."""
+    environment = dict(os.environ, GLOO_SOCKET_IFNAME="lo", OMP_NUM_THREADS="1",
+                       PYTHONDONTWRITEBYTECODE="1", **variables)
+    with subprocess.Popen(command, cwd=directory, env=environment, stdout=subprocess.PIPE,
+                          stderr=subprocess.STDOUT, text=True, start_new_session=True) as job:
         try:
             output, _ = job.communicate(timeout=800)
         except BaseException:
             os.killpg(job.pid, signal.SIGTERM)
             raise
     return job.returncode, output
+
+
+def launch(script, ranks, directory, *checks):
+    """Run the named functions of `script` on all ranks. Return the exit code and the output."""
+    starter = torchrun(f"--nproc_per_node={ranks}") if USES_TORCHRUN else [sys.executable]
+    return run_job([*starter, HERE / script, *checks], directory, WORLD_SIZE=str(ranks))
 
 
 def assert_passed(output, check, ranks):

@@ -14,7 +14,7 @@ import torch.distributed as dist
 from torch.distributed.algorithms.ddp_comm_hooks.default_hooks import allreduce_hook
 
 import pcoll_torch
-from ranks import WARMUP, WIDE, batch_loss, main, network, read_rows, train, weights, wrap
+from ranks import WARMUP, WIDE, Clock, batch_loss, main, network, read_rows, train, weights, wrap
 
 
 def check_training_is_unchanged_and_buckets_are_listed():
@@ -35,29 +35,22 @@ def check_training_is_unchanged_and_buckets_are_listed():
 
 
 def check_own_time_excludes_waiting():
-    """A clock that only the test advances makes the expected times exact."""
-    now = 0
-
-    def advance(seconds):
-        nonlocal now
-        now += seconds
-
     def slow_allreduce(state, bucket):
-        advance(100 * bucket.is_last())
+        clock.advance(100 * bucket.is_last())
         return allreduce_hook(state, bucket)
 
     model = wrap(network(norm=torch.nn.BatchNorm1d))
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(time, "perf_counter", lambda: now)
-        patch.setattr(model, "_sync_module_buffers", lambda rank: advance(1000))
+        clock = Clock(patch)
+        patch.setattr(model, "_sync_module_buffers", lambda rank: clock.advance(1000))
         recorder = pcoll_torch.record(model, "clock", hook=slow_allreduce)
         for step in range(6):
-            advance(step)  # loading
+            clock.advance(step)  # loading
             with model.no_sync():
                 batch_loss(model, 0, step).backward()
-            advance(10)  # a second micro-batch
+            clock.advance(10)  # a second micro-batch
             batch_loss(model, 1, step).backward()
-            advance(0.5)  # the optimizer
+            clock.advance(0.5)  # the optimizer
         recorder.close()
     times = [(row["compute_s"], row["wait_s"]) for row in read_rows("clock", dist.get_rank())]
     assert times == [(13.5, 1100), (14.5, 1100), (15.5, 1100)]

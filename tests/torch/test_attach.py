@@ -1,16 +1,13 @@
 """attach() on real ranks. The checks are in on_ranks_attach.py and share one launch."""
 import pytest
 
-from launch import assert_passed, checks_of, launch
+from launch import assert_passed, launch, run_checks
 
 SCRIPT = "on_ranks_attach.py"
 
 
 def test_four_ranks(tmp_path):
-    code, output = launch(SCRIPT, 4, tmp_path, *checks_of(SCRIPT))
-    for check in checks_of(SCRIPT):
-        assert_passed(output, check, 4)
-    assert code == 0, output
+    run_checks(SCRIPT, 4, tmp_path)
 
 
 @pytest.mark.parametrize("ranks", [1, 5])

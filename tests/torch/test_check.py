@@ -2,14 +2,12 @@
 import os
 import re
 import shlex
-import signal
-import subprocess
 import sys
 
 import pytest
 import torch
 
-from launch import HERE, USES_TORCHRUN, assert_passed, checks_of, free_port, launch
+from launch import SOURCE, USES_TORCHRUN, assert_passed, checks_of, launch, run_job, torchrun
 from pcoll_torch.check import __main__ as entry
 
 SCRIPT = "on_ranks_check.py"
@@ -59,18 +57,9 @@ def test_bad_usage(monkeypatch, capsys, variables, arguments, message):
 
 @pytest.mark.skipif(IS_OLD, reason="this torchrun fails on Python 3.11, and there is no FSDP2")
 def test_the_documented_command(tmp_path):
-    manual = (HERE.parents[1] / "docs/pytorch-gpus.md").read_text()
+    manual = (SOURCE / "docs/pytorch-gpus.md").read_text()
     words = shlex.split(re.search(r"^\$ torchrun (.*--device cpu.*)$", manual, re.MULTILINE)[1])
-    command = [sys.executable, "-m", "torch.distributed.run", "--master_addr=127.0.0.1",
-               f"--master_port={free_port()}", *words, "--deadline", "10min"]
-    with subprocess.Popen(command, cwd=tmp_path, env=dict(os.environ, GLOO_SOCKET_IFNAME="lo"),
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-                          start_new_session=True) as job:
-        try:
-            output, _ = job.communicate(timeout=800)
-        except BaseException:
-            os.killpg(job.pid, signal.SIGTERM)
-            raise
-    assert job.returncode == 0 and "Verdict for gloo: correct" in output, output
+    code, output = run_job(torchrun(*words, "--deadline", "10min"), tmp_path)
+    assert code == 0 and "Verdict for gloo: correct" in output, output
     assert re.findall(r"^  (\S+) +skipped", output, re.MULTILINE) == ["device-delay"], output
     assert re.search("hsdp +ok +2 replicas of 2 shards", output), output

@@ -3,9 +3,9 @@ import ast
 import subprocess
 import sys
 
-from launch import HERE
+from launch import SOURCE
 
-PACKAGE = HERE.parent.parent / "sim/torch/pcoll_torch"
+PACKAGE = SOURCE / "sim/torch/pcoll_torch"
 NAMED_TUPLE_METHODS = {"_replace", "_asdict", "_fields"}
 
 

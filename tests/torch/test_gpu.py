@@ -1,5 +1,5 @@
 """The CUDA path on a stand-in, and how attach() starts. Each script's checks share one launch."""
-from launch import USES_TORCHRUN, assert_passed, checks_of, launch
+from launch import USES_TORCHRUN, assert_passed, checks_of, launch, run_checks
 
 
 def test_stand_in(tmp_path):
@@ -16,8 +16,4 @@ def test_stand_in(tmp_path):
 
 
 def test_starting(tmp_path):
-    script = "on_ranks_starting.py"
-    code, output = launch(script, 2, tmp_path, *checks_of(script))
-    for check in checks_of(script):
-        assert_passed(output, check, 2)
-    assert code == 0, output
+    run_checks("on_ranks_starting.py", 2, tmp_path)

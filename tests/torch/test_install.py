@@ -7,9 +7,7 @@ import sys
 
 import pytest
 
-from launch import HERE
-
-SOURCE = HERE.parent.parent
+from launch import SOURCE
 
 
 def run(*command, cwd):

@@ -1,9 +1,8 @@
 """Each shape of code that `pcollsim compare` prints runs on real ranks."""
 import json
 
-from launch import assert_passed, checks_of, launch, pcollsim
+from launch import pcollsim, run_checks
 
-SCRIPT = "on_ranks_lines.py"
 JOB = ["compare", "{distribution: lognormal, median: 400ms, sigma: 0.35}", "--ranks", "4"]
 SHAPES = {
     "plain": (["--gradient", "1MB"], '(model, "quorum 75%")'),
@@ -23,7 +22,4 @@ def test_printed_code(tmp_path):
         lines[name] = "\n".join(answer[start:])
         assert expected in lines[name]
     (tmp_path / "lines.json").write_text(json.dumps(lines))
-    code, output = launch(SCRIPT, 4, tmp_path, *checks_of(SCRIPT))
-    for check in checks_of(SCRIPT):
-        assert_passed(output, check, 4)
-    assert code == 0, output
+    run_checks("on_ranks_lines.py", 4, tmp_path)

@@ -1,15 +1,12 @@
 """record() on real ranks, and its files on their way through pcollsim compare."""
-from launch import assert_passed, checks_of, launch, pcollsim
+from launch import launch, pcollsim, run_checks
 from pcoll_torch.schedules import read_rules
 
 SCRIPT = "on_ranks_record.py"
 
 
 def test_three_ranks(tmp_path):
-    code, output = launch(SCRIPT, 3, tmp_path, *checks_of(SCRIPT))
-    for check in checks_of(SCRIPT):
-        assert_passed(output, check, 3)
-    assert code == 0, output
+    run_checks(SCRIPT, 3, tmp_path)
 
 
 def test_compare_reads_a_killed_job(tmp_path):

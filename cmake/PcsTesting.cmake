@@ -16,6 +16,9 @@ set(PCS_PARTS algorithms bench build compare docs groups import library machine 
 # Tests of these kinds always run under the sanitizers too.
 set(PCS_SANITIZED_KINDS analysis compare import machine smpi store unit)
 
+# Debian installs python3-torch for /usr/bin/python3, which need not be the first one in PATH.
+find_program(PCS_PYTHON python3 HINTS /usr/bin DOC "The Python that runs the tests of pcoll_torch")
+
 # pcs_declare_test(NAME PARTS p... [TIMEOUT SECONDS] [LONG] [SANITIZED] [SANITIZED_LONG]) - the
 # properties of a test that was added. All functions below take the same options.
 #   LONG            it belongs to `./bootstrap.sh test-long`

@@ -3,7 +3,6 @@
 if(PCS_SANITIZER)
   return()
 endif()
-find_program(PCS_PYTHON python3 HINTS /usr/bin DOC "The Python that runs the tests of pcoll_torch")
 
 add_test(NAME hosts.pytorch COMMAND "${PCS_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/test_pytorch.py")
 set_tests_properties(hosts.pytorch PROPERTIES SKIP_RETURN_CODE 77

@@ -1,6 +1,3 @@
-# Debian installs python3-torch for /usr/bin/python3, which need not be the first one in PATH.
-find_program(PCS_PYTHON python3 HINTS /usr/bin DOC "The Python that runs the tests of pcoll_torch")
-
 add_executable(torch_print_train_set print_train_set.c)
 target_link_libraries(torch_print_train_set PRIVATE pcs_scenario pcs_warnings pcs_sanitizer)
 
@@ -35,11 +32,10 @@ function(pcs_add_torch_test area)
   endif()
 endfunction()
 
-foreach(area attach containment exits lines loop record replay)
+foreach(area attach check containment exits gpu lines loop record replay)
   pcs_add_torch_test(${area})
 endforeach()
 pcs_add_torch_test(install LONG)
-foreach(area attach frameworks loop manual record)
+foreach(area attach check frameworks gpu loop manual record)
   pcs_add_torch_test(${area} CURRENT)
 endforeach()
-include(gpu.cmake)

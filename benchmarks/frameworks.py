@@ -9,13 +9,11 @@ is recorded, `pcollsim compare` is asked without options, and the job runs again
 sleeps and the printed line.
 """
 import argparse
-import csv
 import functools
 import logging
 import os
 import random
 import statistics
-import subprocess
 import tempfile
 import time
 import warnings
@@ -23,6 +21,7 @@ from pathlib import Path
 from typing import Any, Callable
 
 import torch
+from advice import ask_compare
 from framework_jobs import JOBS, Run, dist, make_ddp, make_hsdp, train
 
 import pcoll_torch
@@ -73,18 +72,12 @@ def measure(name: str, line: str, seed: int, directory: Path) -> float:
 
 def measure_gain(name: str, seed: int, directory: Path) -> None:
     plain_s = measure(name, f"pcoll_torch.record({JOBS[name].target}, 'times')", seed, directory)
-    answer = subprocess.run(["pcollsim", "compare", str(directory / "times"), "-o", str(directory)],
-                            check=True, capture_output=True, text=True).stdout.splitlines()
-    if not answer[-1].startswith("pcoll_torch."):
-        print(f"| {name} | {answer[0]} | | |", flush=True)
+    advice = ask_compare(directory)
+    if not advice.code.startswith("pcoll_torch."):
+        print(f"| {name} | {advice.headline} | | |", flush=True)
         return
-    with (directory / "compare.csv").open() as file:
-        advised = next(row for row in csv.DictReader(file) if row["role"] == "advised")
-    promised, low, high = (100 * float(advised[f"more_steps{end}"])
-                           for end in ("", "_low", "_high"))
-    real = 100 * (plain_s / measure(name, answer[-1], seed, directory) - 1)
-    print(f"| {name} | `{advised['rule']}` | {promised:.1f} % ({low:.0f} to {high:.0f}) "
-          f"| {real:.1f} % |", flush=True)
+    real = 100 * (plain_s / measure(name, advice.code, seed, directory) - 1)
+    print(f"| {name} | {advice.cells} | {real:.1f} % |", flush=True)
 
 
 def measure_overhead(name: str, model: torch.nn.Module, collectives: int) -> None:

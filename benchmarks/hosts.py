@@ -7,7 +7,6 @@ Each job is recorded, `pcollsim compare` is asked without options, and the job r
 same sleeps and the printed code.
 """
 import argparse
-import csv
 import json
 import os
 import statistics
@@ -17,10 +16,11 @@ import tempfile
 from pathlib import Path
 from typing import NamedTuple, Optional
 
+from advice import ask_compare
+
 BED = Path(__file__).resolve().parents[1] / "tests" / "hosts"
 MEDIAN_S = 0.2
 PAYLOAD_SHARE = 1448 / 1514  # of an Ethernet frame
-CODE_STARTS = ("pcoll_torch.", "from torch.")
 
 
 class Job(NamedTuple):
@@ -56,21 +56,14 @@ def measure_step(job: Job, seed: int, code: str, directory: Path) -> float:
 def run_job(job: Job, seed: int, directory: Path) -> Optional[float]:
     """Print the job's row. Return the error of the real speedup, or None if no code is advised."""
     plain_s = measure_step(job, seed, "pcoll_torch.record(model, 'times')", directory)
-    lines = subprocess.run(["pcollsim", "compare", str(directory / "times"), "-o", str(directory)],
-                           check=True, capture_output=True, text=True).stdout.splitlines()
-    start = next((i for i, line in enumerate(lines) if line.startswith(CODE_STARTS)), None)
+    advice = ask_compare(directory)
     label = f"| {job.hosts} | {100 * job.communication:.0f} % | {job.stalls} |"
-    if start is None:
-        print(f"{label} {lines[0]} | | | |", flush=True)
+    if not advice.code:
+        print(f"{label} {advice.headline} | | | |", flush=True)
         return None
-    with (directory / "compare.csv").open() as file:
-        advised = next(row for row in csv.DictReader(file) if row["role"] == "advised")
-    promised, low, high = (100 * float(advised[f"more_steps{end}"])
-                           for end in ("", "_low", "_high"))
-    real = 100 * (plain_s / measure_step(job, seed, "\n".join(lines[start:]), directory) - 1)
-    error = (100 + real) / (100 + promised) - 1
-    print(f"{label} `{advised['rule']}` | {promised:.1f} % ({low:.0f} to {high:.0f}) "
-          f"| {real:.1f} % | {100 * error:+.1f} % |", flush=True)
+    real = 100 * (plain_s / measure_step(job, seed, advice.code, directory) - 1)
+    error = (100 + real) / (100 + advice.gain) - 1
+    print(f"{label} {advice.cells} | {real:.1f} % | {100 * error:+.1f} % |", flush=True)
     return error
 
 

@@ -1,4 +1,4 @@
-"""Builds the C part of pcoll_torch; the rest of the configuration is in pyproject.toml.
+"""Builds the C part of pcoll_torch; most of the configuration is in pyproject.toml.
 
 The library uses neither Python's nor PyTorch's C interface, so one wheel serves all versions.
 
@@ -44,6 +44,7 @@ def project_version() -> str:
 
 setup(
     version=project_version(),
+    license="GPL-3.0-or-later",
     cmdclass={"build_ext": BuildPlainLibrary, "build_py": BuildWithProgram},
     options={"bdist_wheel": {"py_limited_api": "cp39"},
              "build": {"build_base": "build/pip", "force": True}},

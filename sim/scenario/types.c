@@ -100,7 +100,7 @@ const struct pcs_key_type pcs_key_seconds = {.allowed = "a time with its unit (p
                                              .unit = "s"};
 
 const struct pcs_key_type pcs_key_per_byte = {
-    .allowed = "a time for each byte with its unit (ps, ns, us, ms, s)",
+    .allowed = "a time per byte or element, with its unit (ps, ns, us, ms, s)",
     .example = "0.25ns",
     .number = pcs_quantity_seconds,
     .unit = "s"};

@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "sim/text/file.h"
+#include "sim/text/utf8.h"
 
 #define FILE_BYTES_MAX ((size_t)1 << 28)
 #define NAME_SIZE 257
@@ -162,7 +163,7 @@ static int read_lines(struct pcs_hostfile *hostfile, char *text, const struct pc
     struct reading r = {
         .hostfile = hostfile, .ranks = ranks, .place.source = source, .error = error};
 
-    for (char *line = text + (strncmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0); *line;) {
+    for (char *line = text + pcs_utf8_mark_length(text); *line;) {
         char *end = line + strcspn(line, "\r\n");
         char *next = end + (strncmp(end, "\r\n", 2) == 0 ? 2 : *end != '\0');
         *end = '\0';

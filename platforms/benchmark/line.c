@@ -4,17 +4,18 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/text/utf8.h"
+
 #define DIGITS "0123456789"
 #define BLANKS " \t\r\n"
 #define PUNCTUATION "#:;|[]<>(){}\"\\"
-#define BYTE_ORDER_MARK "\xEF\xBB\xBF"
 #define NO_BREAK_SPACE "\xC2\xA0"
 
 /** @return the length of what an editor, a terminal or a web page has added at @p text, or 0 */
 static size_t measure_decoration(const char *text)
 {
-    if (strncmp(text, BYTE_ORDER_MARK, strlen(BYTE_ORDER_MARK)) == 0)
-        return strlen(BYTE_ORDER_MARK);
+    if (pcs_utf8_mark_length(text) > 0)
+        return pcs_utf8_mark_length(text);
     if (strncmp(text, NO_BREAK_SPACE, strlen(NO_BREAK_SPACE)) == 0)
         return strlen(NO_BREAK_SPACE);
     if (text[0] != '\033' || text[1] != '[')

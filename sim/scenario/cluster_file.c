@@ -5,8 +5,7 @@
 
 #include "sim/scenario/key.h"
 #include "sim/text/stream.h"
-
-#define BYTE_ORDER_MARK "\xEF\xBB\xBF"
+#include "sim/text/utf8.h"
 
 bool pcs_cluster_has_spec_extension(const char *name)
 {
@@ -17,7 +16,7 @@ bool pcs_cluster_has_spec_extension(const char *name)
 
 static bool begins_with_key(const char *line)
 {
-    const char *name = line + strspn(line, BYTE_ORDER_MARK " \t{\"'-");
+    const char *name = line + strspn(line, PCS_BYTE_ORDER_MARK " \t{\"'-");
     const size_t length = strcspn(name, " \t\"':");
     struct pcs_phrase path = {"platform."};
 

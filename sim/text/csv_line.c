@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "sim/text/csv.h"
+#include "sim/text/utf8.h"
 
-#define BYTE_ORDER_MARK "\xef\xbb\xbf"
 /* Bytes: far above any file with a column for each rank, and far below all memory. */
 #define LINE_BYTES_MAX ((size_t)64 << 20)
 
@@ -195,7 +195,7 @@ int pcs_csv_reader_line(struct pcs_csv_reader *reader)
         const int rc = read_line(reader);
         if (rc <= 0)
             return rc;
-        if (reader->line == 1 && strncmp(reader->text, BYTE_ORDER_MARK, 3) == 0)
+        if (reader->line == 1 && pcs_utf8_mark_length(reader->text) > 0)
             memmove(reader->text, reader->text + 3, strlen(reader->text) - 2);
         const char *first = reader->text + strspn(reader->text, " \t\r,;");
         if (is_comment(reader, first))

@@ -7,8 +7,8 @@
 
 #include "sim/text/array.h"
 #include "sim/text/sheet/cell.h"
+#include "sim/text/utf8.h"
 
-#define BYTE_ORDER_MARK "\xef\xbb\xbf"
 #define NO_BREAK_SPACE "\xc2\xa0"
 #define LINE_BYTES_MAX ((size_t)64 << 20)
 /* A quoted cell that spans more lines than this has lost its closing quote. */
@@ -111,7 +111,7 @@ int pcs_line_read(struct pcs_line_reader *reader, struct pcs_line *line)
         const int number = reader->lines;
         if (rc < 0 || (rc == 0 && length == 0))
             return rc;
-        const size_t skip = strncmp(reader->buffer, BYTE_ORDER_MARK, 3) == 0 ? 3 : 0;
+        const size_t skip = pcs_utf8_mark_length(reader->buffer);
         for (int i = 0; rc > 0 && i < QUOTED_LINES_MAX && ends_inside_quotes(reader->buffer + skip);
              i++) {
             reader->buffer[length++] = ' ';

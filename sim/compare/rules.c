@@ -216,7 +216,7 @@ static int complete_rule(const struct pcs_compare_job *job, struct pcs_compare_r
     if (pcs_global_period(own) > PERIOD_MAX)
         return pcs_error_set(error, "expected a period of at most %d steps", PERIOD_MAX);
     scenario->backward_share = job->backward_share;
-    if (pcs_kind_row(own->kind)->carrier == PCS_CARRIER_ENGINE)
+    if (pcs_kind_row(own->kind)->carrier != PCS_CARRIER_LIBRARY)
         scenario->costs.round_s +=
             own->buckets > 1 ? job->request->overhead.bucket_s : job->request->overhead.whole_s;
     if (pcs_compare_replays(job)) {

@@ -93,6 +93,14 @@ class Limits(Case):
         self.assertAlmostEqual(self.figure(rule, "step_s"), 0.705, delta=0.01)
         self.assertLess(self.figure("sync", "step_s"), 0.705)
 
+    def test_groups_pay_the_fixed_cost_too(self):
+        local, one_level = "local-sgd every=2", "hierarchical-sgd levels=2xall"
+        even = draw_times(4, 96, 0.5, 0.01)
+        self.compare(write_recording("times", even, 200_000_000, 1e12, fixed_s=0.2, hosts=1),
+                     "--rules", f"{local}, {one_level}")
+        self.assertGreater(self.figure(local, "step_s"), 0.59)
+        self.assert_near(self.figure(one_level, "step_s"), self.figure(local, "step_s"), 0.01)
+
     def test_a_step_that_no_network_explains_is_doubted(self):
         self.compare(write_recording("times", TIMES, 400_000, 1e5))
         self.assertIn("Doubtful", self.lines[0])

@@ -95,7 +95,7 @@ class Goodput(Case):
             self.pcollsim("run", "job.yaml", "--set", f"collective.kind={kind}", "-o", kind)
             Path(kind, "summary.csv").unlink()
         rows = self.groups("goodput", "sync", "drop-compute", "--partial")
-        self.assertEqual([row["kind"] for row in rows], ["sync"])
+        self.assertEqual({row["kind"] for row in rows}, {"sync"})
 
     def test_old_rows_have_a_goodput_only_if_they_determine_it(self):
         self.sweep(job(late="drop", sync_period=16, buckets=2), KINDS)

@@ -144,6 +144,8 @@ class Times(ImportCase):
         log = timers("compute_ms,wait_time", lambda r: (r.own, r.wait))
         self.gives(TRUTH, log, says="warning: wait_time has no unit.* --unit")
         self.gives(TRUTH, log, "--unit", "ms")
+        log = timers("compute_s,wait_time", lambda r: (r.own / 1000, r.wait))
+        self.gives(TRUTH, log, says="warning: wait_time has no unit, unlike compute_s")
         log = timers("compute_ms,wait_time", lambda r: (r.compute, r.wait / 1000))
         self.says("warning: wait_time has no unit.* rank 3 arrives", log)
         self.gives(TRUTH, log, "--unit", "s", says="warning: wait_time shows", tolerance=0.015)

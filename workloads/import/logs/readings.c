@@ -8,6 +8,8 @@
 
 /* Data loading that differs by more than this share of the own time can hide a straggler. */
 #define UNEVEN_LOADING 0.03
+/* Work without a timer of more than this multiple of the timed work suggests a wrong unit. */
+#define UNTIMED_FACTOR_MAX 3
 /* Communication below this multiple of the last rank's may be the transfer alone. */
 #define TRANSFER_ONLY 1.25
 
@@ -205,15 +207,17 @@ static void report_untimed_work(struct pcs_logs *logs, const struct pcs_suspects
     const bool is_chosen = logs->import->options->column;
     const struct pcs_metric_units units =
         pcs_metrics_find_units(logs, logs->own.plus | logs->own.minus | blocked);
+    const bool is_implausible =
+        late->mean_s > UNTIMED_FACTOR_MAX * pcs_sum_describe(logs, logs->own).mean;
 
     /* Milliseconds that are read as seconds would show work without a timer in any log. */
-    if (units.bare && units.scaled) {
+    if (units.bare && (units.scaled || (units.stated && is_implausible))) {
         pcs_import_warn(
             logs->import,
             "%s has no unit, unlike %s. If it is in seconds, %s arrive%s about %s later "
             "than the imported times show; import the log with --unit.",
-            units.bare, units.scaled, late->text, late->n > 1 ? "" : "s",
-            pcs_import_format_duration(late->mean_s).text);
+            units.bare, units.scaled ? units.scaled : units.stated, late->text,
+            late->n > 1 ? "" : "s", pcs_import_format_duration(late->mean_s).text);
         return;
     }
     pcs_import_warn(logs->import, "%s shows that %s arrive%s about %s later than %s explains. %s",

@@ -35,11 +35,12 @@ uint64_t pcs_metrics_with_role(const struct pcs_logs *logs, enum pcs_log_role ro
 
 struct pcs_metric_units pcs_metrics_find_units(const struct pcs_logs *logs, uint64_t set)
 {
-    struct pcs_metric_units units = {NULL, NULL};
+    struct pcs_metric_units units = {NULL, NULL, NULL};
 
     for (int i = -1; (i = pcs_next_metric(set, i)) >= 0;) {
         const struct pcs_log_metric *metric = &logs->metrics[i];
         units.bare = metric->has_unit ? units.bare : metric->title;
+        units.stated = metric->has_unit ? metric->title : units.stated;
         units.scaled = metric->unit_s != 1 ? metric->title : units.scaled;
     }
     return units;

@@ -41,9 +41,10 @@ uint64_t pcs_metrics_with_role(const struct pcs_logs *logs, enum pcs_log_role ro
 /** @return the active metrics that are known parts of the own time */
 uint64_t pcs_metrics_of_work(const struct pcs_logs *logs);
 
-/** Titles of metrics, or NULL. If a set has both kinds, the unit of the bare one is unclear. */
+/** Titles of metrics, or NULL. Beside a scaled metric, the unit of a bare one is unclear. */
 struct pcs_metric_units {
     const char *bare;   /**< has no unit, and is read as seconds */
+    const char *stated; /**< has a unit */
     const char *scaled; /**< has another unit than the second */
 };
 

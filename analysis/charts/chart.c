@@ -14,10 +14,10 @@ const struct pcs_chart_type pcs_chart_types[] = {
     {"staleness", "staleness", "staleness_mean", "mean staleness", false},
     {"active", "active", "active_mean", "on time per round", false},
     {"final-loss", "final-loss", "loss_final", "final loss", false},
-    {"speedup", "speedup-latency", "speedup_latency", "latency speed-up", true},
-    {"speedup-throughput", "speedup-throughput", "speedup_throughput", "throughput speed-up", true},
+    {"speedup", "speedup-latency", "speedup_latency", "latency speedup", true},
+    {"speedup-throughput", "speedup-throughput", "speedup_throughput", "throughput speedup", true},
     {"goodput", "goodput", "goodput", "goodput", false},
-    {"speedup-goodput", "speedup-goodput", "speedup_goodput", "goodput speed-up", true},
+    {"speedup-goodput", "speedup-goodput", "speedup_goodput", "goodput speedup", true},
     {"time-to-target", "time-to-target", "time_to_target_s", "time to the target loss", false},
     {.name = NULL},
 };

@@ -42,7 +42,7 @@ do for [format in formats] {
         unset key
         if (i == 1) {
             set key at screen 0.5, 0.985 center top horizontal maxrows 1 noenhanced samplen 3
-            set ylabel "speed-up over sync"
+            set ylabel "speedup over sync"
         } else {
             unset ylabel
         }

@@ -17,7 +17,7 @@ load folder . "style.gp"
 load folder . "columns.gp"
 
 if (!exists("metric")) metric = "speedup_latency"
-if (!exists("title")) title = "Speed-up over the baseline"
+if (!exists("title")) title = "Speedup over the baseline"
 if (!exists("axis")) axis = "ranks"
 
 is_wanted(n) = strcol("metric") eq metric && strlen(strcol("value")) > 0
@@ -36,7 +36,7 @@ set title title
 if (!exists("label")) label = axis eq "bytes" ? "size of the gradient" : axis
 stats csv using (is_wanted(0) && strlen(strcol(axis)) ? column(axis) : NaN) name "at" nooutput
 set xlabel label noenhanced
-set ylabel "speed-up (1 = as the baseline)"
+set ylabel "speedup (1 = as the baseline)"
 if (at_min > 0) set logscale x 2
 if (axis eq "bytes") {
     set xtics () nomirror out

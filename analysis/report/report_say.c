@@ -215,7 +215,7 @@ static bool say_undecided(const struct pcs_report *report, struct pcs_report_vie
         return false;
     say_cannot_tell(report, view, means.highest);
     snprintf(view->price, sizeof view->price,
-             "Its speed-up is %.2f, but the 95 %% interval includes 1. Run more seeds or steps.",
+             "Its speedup is %.2f, but the 95 %% interval includes 1. Run more seeds or steps.",
              means.high);
     return true;
 }

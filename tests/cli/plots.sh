@@ -35,7 +35,7 @@ plot() {
 
 plot latency report.csv latency 'latency (ms)' 'size of the gradient' '64 B' '4 MiB' \
     'solo, 32 ranks' 'sync, 64 ranks'
-plot speedup report.csv speedup 'speed-up (1 = as the baseline)' 'a_b&lt;c' '> 128<'
+plot speedup report.csv speedup 'speedup (1 = as the baseline)' 'a_b&lt;c' '> 128<'
 plot loss 'solo.csv sync.csv' loss 'simulated time (s)' '>sync.csv<'
 
 # A line and marks for each of the two series.

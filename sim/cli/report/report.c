@@ -47,7 +47,7 @@ static const struct pcs_option options[] = {
     {.name = "by", .argument = "KEY", .type = PCS_OPTION_TEXT, VALUE(by),
      .help = "average the runs that share their kind and this key; default: average over seeds only"},
     {.name = "baseline", .argument = "KIND", .type = PCS_OPTION_TEXT, VALUE(baseline),
-     .help = "compute speed-ups over this kind, paired by seed; default: sync or mpi"},
+     .help = "compute speedups over this kind, paired by seed; default: sync or mpi"},
     {.name = "detail", .type = PCS_OPTION_FLAG, VALUE(detail),
      .help = "show all metrics; in CSV, also per rank, step and round"},
     {.name = "partial", .type = PCS_OPTION_FLAG, VALUE(partial),

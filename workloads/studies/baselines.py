@@ -48,7 +48,8 @@ def main() -> int:
             for run in csv.DictReader(file):
                 jobs[tuple(run[key] for key in JOB_KEYS)][run["platform"]].append(run)
         rows = [["fixed" if "slow-rank" in straggler else "changing", delay, size,
-                 *(cell for runs in networks.values() for cell in describe(runs))]
+                 *(cell for name in sorted(networks, key=lambda name: "aries" not in name)
+                   for cell in describe(networks[name]))]
                 for (straggler, delay, size), networks in jobs.items()]
     except (OSError, KeyError, ValueError) as error:
         print(f"{sys.argv[1]}: {error}; expected the complete results of the sweep baselines",

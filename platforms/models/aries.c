@@ -275,8 +275,14 @@ static void between(const struct pcs_layout *layout, int from, int to, struct pc
     add_inside(layout, b, at, end, route);
 }
 
-static bool is_ordered_pair(const int *pair, int n)
+/* Both directions name the same link. @return whether the ends differ and are below @p n */
+static bool order_pair(int *pair, int n)
 {
+    if (pair[0] > pair[1]) {
+        const int first = pair[1];
+        pair[1] = pair[0];
+        pair[0] = first;
+    }
     return pair[0] < pair[1] && pair[1] < n;
 }
 
@@ -287,19 +293,19 @@ static int find_link(const struct pcs_layout *layout, const char *name)
     int n[4];
 
     if (spec->rendering == PCS_RENDERING_SPREAD) {
-        if (pcs_name_matches(name, "blue-g#-g#", n) && is_ordered_pair(n, spec->groups))
+        if (pcs_name_matches(name, "blue-g#-g#", n) && order_pair(n, spec->groups))
             return sets[BUNDLES].first + pcs_pair_number(spec->groups, n[0], n[1]);
         return -1;
     }
     if (pcs_name_matches(name, "green-g#c#-s#-s#", n) && n[0] < spec->groups &&
-        n[1] < spec->chassis && is_ordered_pair(n + 2, spec->routers))
+        n[1] < spec->chassis && order_pair(n + 2, spec->routers))
         return sets[GREEN].first + (n[0] * spec->chassis + n[1]) * pcs_pairs(spec->routers) +
                pcs_pair_number(spec->routers, n[2], n[3]);
     if (pcs_name_matches(name, "black-g#s#-c#-c#", n) && n[0] < spec->groups &&
-        n[1] < spec->routers && is_ordered_pair(n + 2, spec->chassis))
+        n[1] < spec->routers && order_pair(n + 2, spec->chassis))
         return sets[BLACK].first + (n[0] * spec->routers + n[1]) * pcs_pairs(spec->chassis) +
                pcs_pair_number(spec->chassis, n[2], n[3]);
-    if (pcs_name_matches(name, "blue-g#-g#-#", n) && is_ordered_pair(n, spec->groups) &&
+    if (pcs_name_matches(name, "blue-g#-g#-#", n) && order_pair(n, spec->groups) &&
         n[2] < cables(spec))
         return sets[BLUE].first + pcs_pair_number(spec->groups, n[0], n[1]) * cables(spec) + n[2];
     return -1;

@@ -160,17 +160,25 @@ static void between(const struct pcs_layout *layout, int from, int to, struct pc
     pcs_route_add(route, &layout->links[LEAF_LINKS], to_leaf * up + spine, false);
 }
 
+/* Both directions name the same link. */
+static bool matches_either(const char *name, const char *up, const char *down, int *numbers)
+{
+    return pcs_name_matches(name, up, numbers) || pcs_name_matches(name, down, numbers);
+}
+
 static int find_link(const struct pcs_layout *layout, const char *name)
 {
     const struct pcs_platform_spec *spec = &layout->spec;
     const int up = up_links(spec), leaves = layout->hosts / spec->leaf_hosts;
     int n[3];
 
-    if (pcs_name_matches(name, "node-link-#", n) && n[0] < layout->hosts)
+    if ((pcs_name_matches(name, "node-link-#", n) ||
+         matches_either(name, "node-up-#", "node-down-#", n)) &&
+        n[0] < layout->hosts)
         return layout->links[HOST_LINKS].first + n[0];
-    if (pcs_name_matches(name, "leaf-up-l#-#", n) && n[0] < leaves && n[1] < up)
+    if (matches_either(name, "leaf-up-l#-#", "leaf-down-l#-#", n) && n[0] < leaves && n[1] < up)
         return layout->links[LEAF_LINKS].first + n[0] * up + n[1];
-    if (spec->levels == 3 && pcs_name_matches(name, "pod-up-p#-s#-#", n) &&
+    if (spec->levels == 3 && matches_either(name, "pod-up-p#-s#-#", "pod-down-p#-s#-#", n) &&
         n[0] < leaves / spec->pod_leaves && n[1] < up && n[2] < spec->pod_leaves)
         return layout->links[POD_LINKS].first + (n[0] * up + n[1]) * spec->pod_leaves + n[2];
     return -1;

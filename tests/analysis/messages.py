@@ -172,15 +172,17 @@ class Consistency(MessagesCase):
                 (small, "blue-g1-g2-1", "blue-g2-g1-1"), (tree, "leaf-up-l2-3", "leaf-down-l2-3"),
                 (small, "green-g1c2-s0-s2", "green-g1c2-s2-s0"),
                 (small, "black-g2s1-c1-c2", "black-g2s1-c2-c1"),
-                (tree, "pod-up-p1-s2-1", "pod-down-p1-s2-1")):
+                (tree, "pod-up-p1-s2-1", "pod-down-p1-s2-1"), (tree, "node-up-7", "node-down-7")):
             scenario = {**TREE, "ranks": 27, "platform": platform,
                         "collective": {"kind": "topkdsa", "elements": 20000}}
             self.run_with(scenario, folder="plain")
-            self.run_with(scenario, f"platform.reduced_names=[{name}]", "platform.reduced_to=0.5")
-            pairs = zip(read("run/links.csv"), read("plain/links.csv"))
-            slower = {row["link"] for row, plain in pairs
-                      if float(row["load_s"]) > 1.5 * float(plain["load_s"])}
-            self.assertEqual(slower, {name, back})
+            for given in name, back:
+                self.run_with(scenario, f"platform.reduced_names=[{given}]",
+                              "platform.reduced_to=0.5")
+                pairs = zip(read("run/links.csv"), read("plain/links.csv"))
+                slower = {row["link"] for row, plain in pairs
+                          if float(row["load_s"]) > 1.5 * float(plain["load_s"])}
+                self.assertEqual(slower, {name, back})
 
     def test_sampling_thins_out_only_the_messages(self):
         self.run_with(TREE, "ranks=4", "steps=6", "output.sample=3")

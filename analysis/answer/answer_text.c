@@ -169,6 +169,24 @@ static void print_checks(const struct pcs_answer *answer, FILE *out)
     }
 }
 
+static void print_real_gains(const struct pcs_answer *answer, FILE *out)
+{
+    const double all_s = answer->rules[0].step_s.mean;
+    char text[PCS_ANSWER_TEXT_SIZE];
+
+    for (int i = 0; i < answer->checks_n; i++) {
+        const struct pcs_answer_check *check = &answer->checks[i];
+        if (check->rule == 0)
+            continue;
+        snprintf(
+            text, sizeof text,
+            "Gain of %.100s over the first row: %+.1f %% steps per hour (predicted: %+.1f %%).",
+            check->name, 100 * (all_s / check->step_s - 1),
+            100 * (all_s / answer->rules[check->rule].step_s.mean - 1));
+        print_wrapped("", text, out);
+    }
+}
+
 static void print_code(const struct pcs_answer *answer, FILE *out)
 {
     const struct pcs_answer_rule *rule = &answer->rules[answer->chosen];
@@ -202,6 +220,7 @@ void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out)
     print_wrapped("", answer->why, out);
     if (answer->checks_n > 0)
         print_checks(answer, out);
+    print_real_gains(answer, out);
     print_wrapped("", answer->job, out);
     if (answer->runner)
         print_wrapped("", answer->runner, out);

@@ -102,6 +102,9 @@ call 0 compare plain --measured real --schedules
 says out ' 8 MB of gradients'
 says out '^Note: A real step took 12 s'
 says out "^  real: quorum 75% +7\.50 s +$(printf %.2f "$(cell 'quorum 75%' 5)") s"
+read -r real predicted < <(sed -nE 's/^Gain of real .*: (\S+) % steps .*: (\S+) %\)\.$/\1 \2/p' out)
+near "$real" "100 * ($(cell sync 5) / 7.5 - 1)" 0.1
+near "$predicted" "100 * ($(cell sync 5) / $(cell 'quorum 75%' 5) - 1)" 0.1
 says compare.html '2 measured buckets'
 call 0 run schedules/00-sync-scenario.yaml -o with-buckets --machine rounds
 refuse 'expected --ranks 8' plain --measured real --ranks 16

@@ -12,6 +12,8 @@ if grep -rl --exclude-dir=doc -e "$PCS_SOURCE" 'a [new] prefix'; then fail "thes
 pcollsim="$PWD/a [new] prefix/bin/pcollsim"
 call 0 --data
 [ "$(cat out)" = "$PWD/a [new] prefix/share/pcollsim" ] || fail "the data is in $(cat out)"
+(cd 'a [new] prefix/share/doc/pcollsim' && python3 "$PCS_SOURCE/tests/style/links.py") ||
+    fail "the installed manual has broken links"
 
 # Programs, presets, published values, workloads, plots.
 small_scenario

@@ -95,7 +95,9 @@ class HuggingFaceAdapter(Adapter):
         if arguments.average_tokens_across_devices:
             self._changes.set(arguments, _TOKEN_AVERAGE, False)
             changed.append(f"{_TOKEN_AVERAGE}=False: each rank averages the loss over its own "
-                           "tokens, so tokens in shorter batches weigh more")
+                           "tokens, so tokens in shorter batches weigh more; for a model that "
+                           "ignores num_items_in_batch, the loss and the gradients also become "
+                           "smaller by the number of ranks")
         if (uses_ddp and arguments.ddp_find_unused_parameters is None
                 and handler.find_unused_parameters):
             self._changes.set(handler, "find_unused_parameters", False)

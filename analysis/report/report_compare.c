@@ -94,7 +94,8 @@ static int check_unique(struct pcs_report *report, struct pcs_report_group *grou
     for (i = 0; i < group->members_n; i++)
         report->pairs[group->members[i]] = (struct pcs_report_pair){NULL, NULL};
     snprintf(group->note, sizeof group->note,
-             "no speedup, because several runs of kind %.60s fit equally well as the baseline",
+             "no speedup, because several runs of kind %.60s fit equally well as the baseline; "
+             "give both kinds the same schedule and other keys",
              report->baseline);
     return -1;
 }

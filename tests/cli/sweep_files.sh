@@ -67,7 +67,7 @@ refused 'scenari: small.yaml' '^bad\.yaml:1:1: unknown key "scenari"'
 refused '{scenario: small.yaml, vary: {seed: []}}' '^bad\.yaml:1:[0-9]+: an empty list'
 refused '{scenario: small.yaml, vary: {ranks: [8, 0]}}' '^bad\.yaml:1:[0-9]+: ranks: "0": too small'
 refused '{scenario: small.yaml, vary: {collective.kind: [quorum]}}' 'arrivals is missing'
-says err 'that is the run with collective.kind=quorum; `exclude` leaves out'
+says err 'that is the run with collective.kind=quorum; list it under `exclude`'
 refused '{scenario: small.yaml, vary: {seed: [1]}, exclude: [{seed: 1}]}' 'every combination is excluded'
 refused '{scenario: small.yaml, vary: {ranks: [8, 9]}, repeat: 1000000}' \
     '2000000 combinations; expected at most 1000000'

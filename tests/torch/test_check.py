@@ -57,6 +57,12 @@ def test_bad_usage(monkeypatch, capsys, variables, arguments, message):
 
 @pytest.mark.skipif(IS_OLD, reason="this torchrun fails on Python 3.11, and there is no FSDP2")
 def test_the_documented_command(tmp_path):
+    try:
+        torch.distributed.TCPStore("127.0.0.1", 0, 1, True)
+    except RuntimeError as error:
+        if "libuv" not in str(error):
+            raise
+        pytest.skip("torchrun needs libuv, which Debian 13's PyTorch lacks")
     manual = (SOURCE / "docs/pytorch-gpus.md").read_text()
     words = shlex.split(re.search(r"^\$ torchrun (.*--device cpu.*)$", manual, re.MULTILINE)[1])
     code, output = run_job(torchrun(*words, "--deadline", "10min"), tmp_path)

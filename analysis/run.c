@@ -120,6 +120,7 @@ static void read_work(struct pcs_run *run, const struct pcs_yaml_keys *scenario)
 
     run->has_auto_limit = strcmp(limit, "auto") == 0;
     run->has_limit = run->has_auto_limit || strtod(limit, NULL) > 0;
+    run->has_residuals = strcmp(pcs_yaml_text(scenario, "collective.sparse", "none"), "none") != 0;
     run->planned_steps = (uint32_t)strtoul(pcs_yaml_text(scenario, "steps", "0"), NULL, 10);
     run->compute_draws = draws_each_part(scenario) ? (uint32_t)strtoul(parts, NULL, 10) : 1;
     run->target_loss = strtod(pcs_yaml_text(scenario, "train.target_loss", "0"), NULL);
@@ -265,6 +266,7 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
     run->summary.run_id = run->run_id;
     run->summary.name = pcs_yaml_text(keys, "name", "");
     run->summary.kind = pcs_yaml_text(keys, "collective.kind", "");
+    run->has_residuals = strcmp(run->summary.schedule, "allgather") == 0;
     run->summary.schedule = "";
     pcs_caveats_read(run->summary.caveats, &run->caveats);
     run->summary.caveats = NULL;

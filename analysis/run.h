@@ -44,6 +44,7 @@ struct pcs_run {
 
     /* From its scenario.yaml, for the figures that the results of earlier releases lack. */
     bool has_limit, has_auto_limit;
+    bool has_residuals; /**< it has collective.sparse, which the column `schedule` also shows */
     uint32_t planned_steps, compute_draws;
     double target_loss;
 

@@ -237,7 +237,8 @@ int pcs_summary_add_step(struct pcs_summary *summary, const struct pcs_step_row 
     if (row->step >= summary->settings.warmup) {
         summary->measured_n++;
         summary->uncounted_n +=
-            row->taken_round == PCS_TAKEN_SKIPPED || row->taken_round == PCS_TAKEN_LOST;
+            row->taken_round == PCS_TAKEN_SKIPPED ||
+            (row->taken_round == PCS_TAKEN_LOST && !summary->settings.has_residuals);
     }
     if (row->taken_round == PCS_TAKEN_SKIPPED) {
         summary->skipped++;

@@ -70,6 +70,7 @@ struct pcs_summary_settings {
     uint32_t warmup;    /**< steps and rounds below do not enter means, quantiles and throughput */
     bool has_intervals; /**< takes 60 bytes a step, and 160 a rank */
     bool is_incomplete; /**< ranks may lack their first or last steps */
+    bool has_residuals; /**< a replaced gradient stays in its rank's residual, so it counts */
     /** Called with the latency of each measured step of each rank; may be NULL. */
     void (*on_latency)(void *context, int rank, uint32_t step, double latency_s);
     void *context;

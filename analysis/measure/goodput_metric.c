@@ -25,7 +25,8 @@ double pcs_run_counted_share(const struct pcs_run *run, double counted_gradients
 static double find_counted_gradients(const struct pcs_run *run)
 {
     const struct pcs_summary_row *row = &run->summary;
-    const double uncounted = row->figures.lost + fmax(row->figures.skipped, 0);
+    const double uncounted =
+        (run->has_residuals ? 0 : row->figures.lost) + fmax(row->figures.skipped, 0);
     const double buckets =
         run->has_folder ? run->buckets
                         : strtod(pcs_yaml_text(&run->scenario, "collective.buckets", ""), NULL);

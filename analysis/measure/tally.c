@@ -139,6 +139,7 @@ static void allocate(struct pcs_tally *tally)
         .warmup = tally->warmup,
         .has_intervals = true,
         .is_incomplete = !pcs_run_has_all_steps(run),
+        .has_residuals = run->has_residuals,
         .on_latency = add_latency,
         .context = tally,
     });

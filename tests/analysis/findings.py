@@ -106,6 +106,23 @@ class Goodput(Case):
         self.assertIn("goodput is unknown", self.errors)
         self.assertEqual(self.caveats("old.csv")["solo"], ["lost-work"])
 
+    def test_late_sparse_gradients_stay_in_the_residual(self):
+        scenario = job(sparse="topka", late="replace", sync_period=16)
+        self.sweep(scenario, KINDS)
+        self.pcollsim("run", self.write("job.yaml", scenario), "--set", "collective.kind=solo",
+                      "-o", "run")
+        run = read("run/summary.csv")[0]
+        self.assertGreater(float(run["lost"]), 0)
+        drop_new_columns("sweep/results.csv", "old.csv")
+        for results in "run", "sweep", "old.csv":
+            self.assert_near(self.value("goodput", "solo", results),
+                             16 * float(run["throughput_slowest"]))
+            self.assertNotIn("lost-work", self.caveats(results)["solo"])
+        self.pcollsim("compare", "job.yaml", "--seeds", "1", "--rules",
+                      "solo sparse=topka late=replace")
+        rule = read("compare.csv")[1]
+        self.assertAlmostEqual(float(rule["more_samples"]), float(rule["more_steps"]))
+
     def test_an_old_folder_determines_its_goodput(self):
         scenario = {**job(late="drop", sync_period=16, buckets=2), "warmup": 0}
         self.pcollsim("run", self.write("job.yaml", scenario), "--set", "collective.kind=solo",

@@ -63,7 +63,10 @@ struct pcs_totals *pcs_totals_create(const struct pcs_scenario *scenario,
     c->scenario = scenario;
     c->recorder = recorder;
     c->summary = pcs_summary_create(&(struct pcs_summary_settings){
-        .ranks = scenario->ranks, .steps = scenario->steps, .warmup = scenario->warmup});
+        .ranks = scenario->ranks,
+        .steps = scenario->steps,
+        .warmup = scenario->warmup,
+        .has_residuals = scenario->sparse.partial != PCS_SPARSITY_NONE});
     c->rounds = calloc((size_t)scenario->steps + 1, sizeof *c->rounds); /* and the closing one */
     c->syncs = calloc((size_t)pcs_model_syncs_n(scenario) + 1, sizeof *c->syncs);
     if (c->summary && c->rounds && c->syncs)

@@ -11,11 +11,8 @@ if [ -z "${PCS_BED_HOSTS:-}" ]; then
     exit
 fi
 
-export OMPI_MCA_orte_default_hostfile=/run/hostfile OMPI_MCA_orte_tmpdir_base=/run \
-    OMPI_MCA_plm_rsh_agent="$here/on_host.sh" OMPI_MCA_plm_rsh_no_tree_spawn=1 \
-    OMPI_MCA_pml=ob1 OMPI_MCA_btl=tcp,self OMPI_MCA_hwloc_base_binding_policy=none \
-    OMPI_MCA_rtc=^hwloc OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 \
-    PCOLLSIM_MPI=openmpi
+# shellcheck source=tests/hosts/open_mpi.sh
+. "$here/open_mpi.sh"
 
 fail() {
     echo "FAILED: $*" >&2

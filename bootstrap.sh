@@ -162,7 +162,7 @@ case "$1" in
     test-long)
         install_packages "$build_packages $test_packages"
         build release
-        say "the static analyzer and the long tests"
+        say "the static analyzer, mypy and the long tests"
         ctest --preset release-long -j "$(job_count)"
         build sanitizers
         say "long tests under the address and undefined-behaviour sanitizers"

@@ -75,13 +75,17 @@ function(pcs_add_criterion_test kind area)
   pcs_add_criterion_cases(${kind}.${area} ${target} "${T_CASES}" ${T_UNPARSED_ARGUMENTS})
 endfunction()
 
-# pcs_add_ranks_test(AREA OPTIONS... [ON_BOTH] LIBS l...) - tests/machine/AREA.c, whose ranks run
-# (tests/helpers/ranks.h) on the built-in machine; ON_BOTH: and once more under SMPI, as smpi.AREA.
+# pcs_add_ranks_test(AREA OPTIONS... [ON_BOTH [LONG_ON_SMPI]] LIBS l...) - tests/machine/AREA.c, whose
+# ranks run (tests/helpers/ranks.h) on the built-in machine; ON_BOTH: and once more under SMPI, as
+# smpi.AREA, which LONG_ON_SMPI makes a long test.
 function(pcs_add_ranks_test area)
-  cmake_parse_arguments(T "ON_BOTH" "" "LIBS" ${ARGN})
+  cmake_parse_arguments(T "ON_BOTH;LONG_ON_SMPI" "" "LIBS" ${ARGN})
   set(helpers "${PROJECT_SOURCE_DIR}/tests/helpers")
   pcs_add_criterion_test(machine ${area} ${T_UNPARSED_ARGUMENTS}
     SOURCES ${area}.c "${helpers}/shown.c" "${helpers}/ranks.c" LIBS ${T_LIBS} pcs_built_in)
+  if(T_LONG_ON_SMPI)
+    list(APPEND T_UNPARSED_ARGUMENTS LONG)
+  endif()
   if(T_ON_BOTH)
     pcs_add_criterion_test(smpi ${area} ${T_UNPARSED_ARGUMENTS}
       SOURCES ${area}.c "${helpers}/shown.c" "${helpers}/ranks_smpi.c" "${helpers}/smpi_world.c"

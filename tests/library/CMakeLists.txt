@@ -6,9 +6,12 @@ function(pcs_add_library_test name script mpi)
   set(work "${CMAKE_CURRENT_BINARY_DIR}/${name}")
   file(MAKE_DIRECTORY "${work}")
   set_tests_properties(library.${name} PROPERTIES WORKING_DIRECTORY "${work}"
-    PROCESSORS 2 RESOURCE_LOCK cores
     ENVIRONMENT "PCS_SMPIRUN=${SMPI_SMPIRUN};\
 PCS_LAUNCHER=${launcher};PCS_MPICC=${PCS_MPICC_${mpi}};${PCS_MPIEXEC_ENVIRONMENT}")
+  # Real ranks poll, so they need the cores for themselves.
+  if(NOT mpi STREQUAL smpi AND NOT script STREQUAL package)
+    set_tests_properties(library.${name} PROPERTIES PROCESSORS 2 RESOURCE_LOCK cores)
+  endif()
   pcs_declare_test(library.${name} PARTS library TIMEOUT 100)
 endfunction()
 

@@ -10,9 +10,12 @@ foreach(kind machine smpi)
   pcs_add_criterion_cases(${kind}.allreduce_long ${kind}_allreduce "allreduce_long/*"
     PARTS algorithms LONG SANITIZED TIMEOUT 600)
 endforeach()
-pcs_add_ranks_test(conservation PARTS algorithms SANITIZED_LONG ON_BOTH TIMEOUT 300 LIBS pcoll_net pcs_workloads)
-pcs_add_ranks_test(pauses PARTS algorithms SANITIZED_LONG ON_BOTH TIMEOUT 120 LIBS pcoll_net pcs_workloads)
-pcs_add_ranks_test(buckets PARTS algorithms SANITIZED_LONG ON_BOTH TIMEOUT 120 LIBS pcs_app)
+pcs_add_ranks_test(conservation PARTS algorithms SANITIZED_LONG ON_BOTH LONG_ON_SMPI TIMEOUT 300
+  LIBS pcoll_net pcs_workloads)
+pcs_add_ranks_test(pauses PARTS algorithms SANITIZED_LONG ON_BOTH LONG_ON_SMPI TIMEOUT 120
+  LIBS pcoll_net pcs_workloads)
+pcs_add_ranks_test(buckets PARTS algorithms SANITIZED_LONG ON_BOTH LONG_ON_SMPI TIMEOUT 120
+  LIBS pcs_app)
 pcs_add_criterion_test(machine simulate PARTS machine SOURCES simulate.c LIBS pcs_simulate pcs_built_in)
 add_dependencies(machine_simulate pcollsim-rank)
 add_executable(machine_at_once at_once.c)
@@ -27,7 +30,8 @@ endforeach()
 pcs_add_criterion_test(machine agreement PARTS machine SANITIZED_LONG TIMEOUT 300
   SOURCES agreement.c facts.c LIBS pcs_simulate pcs_built_in)
 add_dependencies(machine_agreement pcollsim-rank)
-pcs_add_criterion_test(machine gpus PARTS platforms SOURCES gpus.c LIBS pcs_simulate pcs_built_in)
+pcs_add_criterion_test(machine gpus PARTS platforms SANITIZED_LONG
+  SOURCES gpus.c LIBS pcs_simulate pcs_built_in)
 pcs_add_criterion_test(machine sharing PARTS machine SANITIZED_LONG
   SOURCES sharing.c LIBS pcs_built_in GSL::gsl)
 pcs_add_criterion_test(machine node_limit PARTS platforms

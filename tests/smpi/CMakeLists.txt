@@ -2,7 +2,7 @@ smpi_add_program(pingpong pingpong.c)
 target_link_libraries(pingpong PRIVATE pcs_warnings)
 add_executable(simgrid_reads simgrid_reads.c)
 target_link_libraries(simgrid_reads PRIVATE SMPI::simgrid pcs_warnings)
-pcs_add_script_test(smpi platform_load PARTS platforms SANITIZED_LONG TIMEOUT 300)
+pcs_add_script_test(smpi platform_load PARTS platforms LONG SANITIZED_LONG TIMEOUT 300)
 set_property(TEST smpi.platform_load APPEND PROPERTY ENVIRONMENT "PCS_SMPIRUN=${SMPI_SMPIRUN}")
 pcs_add_script_test(smpi user_files PARTS platforms)
 # SimGrid crashes on one of the files, and the test checks how that is explained.

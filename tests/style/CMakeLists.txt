@@ -1,5 +1,6 @@
 pcs_add_script_test(style format PARTS build)
 pcs_add_script_test(style scripts PARTS build TIMEOUT 600)
+pcs_add_script_test(style types PARTS build LONG TIMEOUT 600)
 pcs_add_script_test(style clang_tidy PARTS build TIMEOUT 600)
 pcs_add_script_test(style analyzer PARTS build LONG TIMEOUT 1800 COMMAND clang_tidy.sh analyzer)
 set_tests_properties(style.clang_tidy style.analyzer PROPERTIES PROCESSORS 2)

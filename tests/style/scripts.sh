@@ -1,4 +1,4 @@
-# Runs ShellCheck and flake8 on scripts and tests, and mypy on Python code other than tests.
+# Runs ShellCheck and flake8 on scripts and tests.
 set -eu
 cd "$PCS_SOURCE"
 . tests/style/linted_files.sh
@@ -6,7 +6,4 @@ failed=0
 
 linted_files '*.sh' | xargs shellcheck --shell=bash --external-sources || failed=1
 linted_files '*.py' | xargs flake8 || failed=1
-linted_files '*.py' | grep -v '^tests/' |
-    xargs mypy --cache-dir "$PCS_BUILD/mypy" --disallow-untyped-defs --disallow-incomplete-defs \
-        --ignore-missing-imports || failed=1
 exit "$failed"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/result_names.h"
-#include "sim/version/stored_format.h"
+#include "sim/base/version/stored_format.h"
 
 enum pcs_status pcs_manifest_read(const char *folder, struct pcs_manifest *manifest,
                                   struct pcs_error *error)

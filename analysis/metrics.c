@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 void pcs_metrics_fini(struct pcs_metrics *metrics)
 {

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 int pcs_round_table_read(const struct pcs_run *run, struct pcs_round_table *table,
                          struct pcs_error *error)

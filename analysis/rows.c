@@ -7,7 +7,7 @@
 
 #include "analysis/number.h"
 #include "analysis/saved_cells.h"
-#include "sim/text/csv_cell.h"
+#include "sim/base/text/csv_cell.h"
 
 double pcs_known_or_nan(int64_t count)
 {

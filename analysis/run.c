@@ -13,10 +13,10 @@
 #include "analysis/saved_cells.h"
 #include "analysis/saved_notes.h"
 #include "analysis/saved_table.h"
+#include "sim/base/text/array.h"
+#include "sim/base/text/csv_cell.h"
+#include "sim/base/text/stream.h"
 #include "sim/kinds/kinds.h"
-#include "sim/text/array.h"
-#include "sim/text/csv_cell.h"
-#include "sim/text/stream.h"
 
 void pcs_run_fini(struct pcs_run *run)
 {

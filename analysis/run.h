@@ -12,7 +12,7 @@
 #include "analysis/result_names.h"
 #include "analysis/summary.h"
 #include "analysis/yaml_keys.h"
-#include "sim/version/stored_format.h"
+#include "sim/base/version/stored_format.h"
 
 struct pcs_run {
     char *path; /**< as given */

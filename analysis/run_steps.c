@@ -8,7 +8,7 @@
 #include <gsl/gsl_minmax.h>
 
 #include "analysis/run.h"
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 /* Arrays are sized by the largest numbers in the file. Larger ones indicate a damaged file. */
 #define RANKS_MAX (1 << 20)

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "analysis/run.h"
-#include "sim/text/stream.h"
+#include "sim/base/text/stream.h"
 
 int pcs_run_trace_open(const char *folder, const char *file, const struct pcs_column *columns,
                        struct pcs_run_trace *trace, struct pcs_error *error)

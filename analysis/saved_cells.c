@@ -3,9 +3,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/text/csv_cell.h"
-#include "sim/text/sheet/cell.h"
-#include "sim/text/yaml.h"
+#include "sim/base/text/csv_cell.h"
+#include "sim/base/text/sheet/cell.h"
+#include "sim/base/text/yaml.h"
 
 /* ---- the columns of a run -------------------------------------------------------------------- */
 

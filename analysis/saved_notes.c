@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/saved_table.h"
-#include "sim/text/dictionary.h"
+#include "sim/base/text/dictionary.h"
 
 /* In fewer rows, the values of a setting often all differ too. */
 #define DISTINCT_ROWS_MIN 4

@@ -12,7 +12,7 @@
 #include <gsl/gsl_sort_double.h>
 #include <gsl/gsl_statistics_double.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 /** Values, growing. */
 struct values {

@@ -13,7 +13,7 @@
 #include <string.h>
 
 #include "analysis/round_table.h"
-#include "sim/text/utf8.h"
+#include "sim/base/text/utf8.h"
 
 enum { RANKS, ROUNDS, HELPERS, MESSAGES };
 

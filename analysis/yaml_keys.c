@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/array.h"
-#include "sim/text/yaml.h"
+#include "sim/base/text/array.h"
+#include "sim/base/text/yaml.h"
 
 int pcs_yaml_keys_add(struct pcs_yaml_keys *keys, const char *path, const char *text)
 {

@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-#include "sim/text/error.h"
+#include "sim/base/text/error.h"
 
 struct pcs_yaml_key {
     char *path, *text;

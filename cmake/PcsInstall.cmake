@@ -1,4 +1,4 @@
-# cmake --install, and the Debian package by cpack. The folders are those that sim/version/installed.c
+# cmake --install, and the Debian package by cpack. The folders are those that sim/base/version/installed.c
 # looks in: an installation can be moved.
 install(TARGETS pcollsim DESTINATION bin)
 if(SMPI_FOUND)

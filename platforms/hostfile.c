@@ -7,8 +7,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/text/file.h"
-#include "sim/text/utf8.h"
+#include "sim/base/text/file.h"
+#include "sim/base/text/utf8.h"
 
 #define FILE_BYTES_MAX ((size_t)1 << 28)
 #define NAME_SIZE 257

@@ -4,8 +4,8 @@
 #ifndef PCS_PLATFORMS_HOSTFILE_H
 #define PCS_PLATFORMS_HOSTFILE_H
 
-#include "sim/text/dictionary.h"
-#include "sim/text/error.h"
+#include "sim/base/text/dictionary.h"
+#include "sim/base/text/error.h"
 
 struct pcs_hostfile {
     /** One for each rank. */

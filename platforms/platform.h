@@ -9,7 +9,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "sim/text/error.h"
+#include "sim/base/text/error.h"
 
 /**
  * All network models: PCS_PLATFORM_..., the object pcs_model_... in a file of platforms/models, the

@@ -4,7 +4,7 @@
 #ifndef PCS_WORKLOADS_GRADIENT_TABLE_H
 #define PCS_WORKLOADS_GRADIENT_TABLE_H
 
-#include "sim/text/error.h"
+#include "sim/base/text/error.h"
 #include "workloads/gradients.h"
 
 /**

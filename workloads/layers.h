@@ -8,7 +8,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "sim/text/error.h"
+#include "sim/base/text/error.h"
 
 /** Tensor i has the elements starts[i] to starts[i + 1] - 1 of the gradient. */
 struct pcs_layers {

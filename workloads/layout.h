@@ -4,7 +4,7 @@
 #ifndef PCS_WORKLOADS_LAYOUT_H
 #define PCS_WORKLOADS_LAYOUT_H
 
-#include "sim/text/error.h"
+#include "sim/base/text/error.h"
 
 enum pcs_axis { PCS_AXIS_DP, PCS_AXIS_PP, PCS_AXIS_TP, PCS_AXIS_SHARD, PCS_AXES };
 

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "sim/text/array.h"
-#include "sim/text/sheet/sheet.h"
+#include "sim/base/text/array.h"
+#include "sim/base/text/sheet/sheet.h"
 
 /* Bins may overlap by this part of the narrower one: edges are often rounded. */
 #define OVERLAP_MAX 0.01

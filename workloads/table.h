@@ -10,7 +10,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "sim/text/error.h"
+#include "sim/base/text/error.h"
 
 /** A bin of a histogram; values in it are equally likely. */
 struct pcs_bin {

@@ -3,7 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "sim/text/csv_cell.h"
+#include "sim/base/text/csv_cell.h"
 
 /* The bars of one value fill this share of the distance between two values. */
 #define CLUSTER_WIDTH 0.8

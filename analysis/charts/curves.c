@@ -5,7 +5,7 @@
 
 #include "analysis/charts/layout.h"
 #include "analysis/measure/tally.h"
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 /* With more values than this, even the first key gets panels instead of lines. */
 #define SERIES_MAX 14

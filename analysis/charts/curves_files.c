@@ -9,7 +9,7 @@
 #include "analysis/charts/curves.h"
 #include "analysis/charts/gnuplot_text.h"
 #include "analysis/charts/panels.h"
-#include "sim/text/csv_cell.h"
+#include "sim/base/text/csv_cell.h"
 
 #define LOSS_POINTS_MAX 1000
 #define BINS_MAX 64

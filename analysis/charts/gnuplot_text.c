@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#include "sim/text/utf8.h"
+#include "sim/base/text/utf8.h"
 
 /** @param doubled  the characters that stand for themselves only when written twice */
 static void put_quoted(const char *text, const char *doubled, FILE *out)

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/html/page.h"
-#include "sim/text/utf8.h"
+#include "sim/base/text/utf8.h"
 
 #define ELLIPSIS "\xe2\x80\xa6"
 #define ELLIPSIS_BYTES (sizeof ELLIPSIS - 1)

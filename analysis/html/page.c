@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/utf8.h"
+#include "sim/base/text/utf8.h"
 
 /* The same on all pages: style and script. */
 static const unsigned char head[] = {

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/labels/shorten.h"
-#include "sim/text/dictionary.h"
+#include "sim/base/text/dictionary.h"
 
 int pcs_classes_init(struct pcs_classes *classes, int items_n)
 {

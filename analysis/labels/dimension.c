@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "analysis/labels/shorten.h"
-#include "sim/text/dictionary.h"
-#include "sim/text/quantity.h"
+#include "sim/base/text/dictionary.h"
+#include "sim/base/text/quantity.h"
 
 static int find_levels(struct pcs_dimension *dimension, const void *items, int n,
                        pcs_item_value *value_of)

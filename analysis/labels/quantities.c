@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "analysis/rows.h"
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 static const char *const units[PCS_SCALE_RATE + 1] = {
     [PCS_SCALE_BYTES] = "_B", [PCS_SCALE_SECONDS] = "_s", [PCS_SCALE_RATE] = "_Bps"};

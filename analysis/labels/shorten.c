@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/dictionary.h"
+#include "sim/base/text/dictionary.h"
 
 #define DISTRIBUTION "distribution: "
 /* A number that tells two labels apart needs this much room. */

@@ -5,7 +5,7 @@
 
 #include <gsl/gsl_minmax.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 bool pcs_tally_is_measured(const struct pcs_tally *tally, uint32_t step)
 {

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 static const struct pcs_yaml_key *
 skip_other_keys(const struct pcs_run *run, const struct pcs_yaml_key *key, pcs_key_filter *counts)

@@ -5,7 +5,7 @@
 #define PCS_ANALYSIS_REPORT_ALIKE_H
 
 #include "analysis/report/report.h"
-#include "sim/text/dictionary.h"
+#include "sim/base/text/dictionary.h"
 
 /** @return whether a key of a run's scenario counts in a comparison */
 typedef bool pcs_key_filter(const struct pcs_run *run, const char *path);

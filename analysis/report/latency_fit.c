@@ -12,7 +12,7 @@
 #include <gsl/gsl_sort_double.h>
 
 #include "analysis/report/alike.h"
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 /* Two sizes always lie on a line. */
 #define SIZES_MIN 3

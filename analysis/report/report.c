@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "analysis/report/alike.h"
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 void pcs_report_fini(struct pcs_report *report)
 {

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "analysis/report/report.h"
-#include "sim/text/csv_cell.h"
+#include "sim/base/text/csv_cell.h"
 
 /** Metrics that also have a row under a name without their unit, by the start of their name. */
 static const struct {

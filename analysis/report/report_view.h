@@ -7,7 +7,7 @@
 
 #include "analysis/report/settings.h"
 #include "analysis/report/view_figures.h"
-#include "sim/text/words.h"
+#include "sim/base/text/words.h"
 
 #define PCS_VIEW_COLUMNS_MAX 6
 #define PCS_VIEW_FRONT_MAX 8

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/report/alike.h"
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 static bool counts_always(const struct pcs_run *run, const char *key)
 {

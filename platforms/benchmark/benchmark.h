@@ -10,7 +10,7 @@
 #include <stdio.h>
 
 #include "platforms/platform.h"
-#include "sim/text/error.h"
+#include "sim/base/text/error.h"
 
 #define PCS_BENCHMARK_TOOLS "all_reduce_perf, osu_allreduce or IMB-MPI1"
 

@@ -7,7 +7,7 @@
 
 #include "platforms/benchmark/line.h"
 #include "platforms/benchmark/tables.h"
-#include "sim/text/dictionary.h"
+#include "sim/base/text/dictionary.h"
 
 /** Zero-initialised, the list is empty. */
 struct pcs_benchmark_devices {

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/utf8.h"
+#include "sim/base/text/utf8.h"
 
 #define DIGITS "0123456789"
 #define BLANKS " \t\r\n"

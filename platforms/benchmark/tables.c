@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 int pcs_benchmark_begin_table(struct pcs_benchmark_tables *t, const char *tool)
 {

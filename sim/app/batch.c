@@ -9,7 +9,7 @@
 #include <time.h>
 
 #include "sim/app/signals.h"
-#include "sim/text/memory.h"
+#include "sim/base/text/memory.h"
 
 #define THREADS_MAX 1024
 #define SHARE_UNITS 0x1p60

@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "sim/text/progress_line.h"
+#include "sim/base/text/progress_line.h"
 
 /** Is called on the thread that runs the batch. Zero-initialised, it shows nothing. */
 struct pcs_batch_display {

@@ -7,8 +7,8 @@
 
 #include "sim/app/batch.h"
 #include "sim/app/simulate.h"
-#include "sim/text/memory.h"
-#include "sim/text/notice.h"
+#include "sim/base/text/memory.h"
+#include "sim/base/text/notice.h"
 
 struct pcs_execution {
     const struct pcs_scenario *scenario;

@@ -7,7 +7,7 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
-#include "sim/text/error.h"
+#include "sim/base/text/error.h"
 
 struct pcs_time_limit {
     double deadline_s; /**< on the monotonic clock; 0: there is no limit and no thread */

@@ -11,8 +11,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/base/version/installed.h"
 #include "sim/scenario/nearest.h"
-#include "sim/version/installed.h"
 
 #define EXTENSION ".yaml"
 

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
+#include "sim/base/text/sheet/cell.h"
 #include "sim/cli/command.h"
-#include "sim/text/sheet/cell.h"
 
 #define LINE_WIDTH 79
 

@@ -8,11 +8,11 @@
 
 #include "analysis/summary.h"
 #include "platforms/platform.h"
+#include "sim/base/version/version.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/scenario/costs.h"
 #include "sim/scenario/key.h"
-#include "sim/version/version.h"
 #include "workloads/distribution.h"
 
 /* ---- keys -------------------------------------------------------------------------------------

@@ -10,12 +10,12 @@
 #include <gsl/gsl_errno.h>
 
 #include "sim/app/launch/smpirun.h"
+#include "sim/base/text/memory.h"
+#include "sim/base/version/installed.h"
+#include "sim/base/version/version.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/scenario/nearest.h"
-#include "sim/text/memory.h"
-#include "sim/version/installed.h"
-#include "sim/version/version.h"
 
 /* clang-format off */
 static const struct pcs_command *const commands[] = {

@@ -5,8 +5,8 @@
 #define PCS_CLI_MESSAGES_H
 
 #include "sim/app/batch.h"
-#include "sim/text/error.h"
-#include "sim/text/notice.h"
+#include "sim/base/text/error.h"
+#include "sim/base/text/notice.h"
 
 /** The words before the time that a long comparison announces. */
 #define PCS_COMPARE_ANNOUNCEMENT "This will take about "

@@ -3,8 +3,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "sim/base/text/quantity.h"
 #include "sim/scenario/cluster_name.h"
-#include "sim/text/quantity.h"
 
 int pcs_machine_option(const struct pcs_usage *usage, const char *name, enum pcs_simulator *machine)
 {

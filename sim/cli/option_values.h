@@ -6,8 +6,8 @@
 #define PCS_CLI_OPTION_VALUES_H
 
 #include "sim/app/simulate.h"
+#include "sim/base/text/words.h"
 #include "sim/cli/command.h"
-#include "sim/text/words.h"
 
 /** Read the argument of --machine. */
 int pcs_machine_option(const struct pcs_usage *usage, const char *name,

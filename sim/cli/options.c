@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/array.h"
+#include "sim/base/text/quantity.h"
 #include "sim/cli/command.h"
 #include "sim/compat/arguments.h"
-#include "sim/text/array.h"
-#include "sim/text/quantity.h"
 
 #define OPTIONS_MAX 64
 #define FIRST_ROW 1000 /* beyond all letters */

@@ -6,13 +6,13 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/text/text_table.h"
 #include "sim/cli/command.h"
 #include "sim/cli/messages.h"
 #include "sim/cli/option_values.h"
 #include "sim/scenario/key.h"
 #include "sim/scenario/names.h"
 #include "sim/schedule_file/schedule_file.h"
-#include "sim/text/text_table.h"
 
 #define DEFAULT_BYTES "16MiB"
 

@@ -5,7 +5,7 @@
 #include <sys/param.h>
 
 #include "analysis/report/figure_text.h"
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 /* ---- what a rule sends ----------------------------------------------------------------------- */
 

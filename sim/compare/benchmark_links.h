@@ -5,8 +5,8 @@
 #ifndef PCS_COMPARE_BENCHMARK_LINKS_H
 #define PCS_COMPARE_BENCHMARK_LINKS_H
 
+#include "sim/base/text/words.h"
 #include "sim/compare/benchmark_network.h"
-#include "sim/text/words.h"
 
 /** The fits that a job has needed so far. Zero-initialised, there are none. */
 struct pcs_benchmark_links {

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 /* A range ends before a size that is missed by more than this share, which is well clear of a
  * warning. */

@@ -12,11 +12,11 @@
 #define PCS_COMPARE_COMPARISON_H
 
 #include "analysis/culprits/stages.h"
+#include "sim/base/text/memory.h"
 #include "sim/compare/delivery.h"
 #include "sim/compare/nodes.h"
 #include "sim/compare/recorded_network.h"
 #include "sim/compare/variant.h"
-#include "sim/text/memory.h"
 
 /** What a comparison will take. It is estimated from counts, so it is repeatable. */
 struct pcs_compare_forecast {

@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 #include "sim/app/rounds/rounds.h"
+#include "sim/base/text/quantity.h"
 #include "sim/compare/job.h"
-#include "sim/text/quantity.h"
 
 #define DEFAULT_BYTES 400e6
 #define BYTES_MAX 0x1p40

@@ -5,8 +5,8 @@
 #ifndef PCS_COMPARE_INPUT_FILES_H
 #define PCS_COMPARE_INPUT_FILES_H
 
+#include "sim/base/text/words.h"
 #include "sim/scenario/scenario.h"
-#include "sim/text/words.h"
 
 /** The first line of these files and of exported scenarios, by which they are recognised. */
 #define PCS_COMPARE_FILE_MARK "# Written by pcollsim compare"

@@ -7,10 +7,10 @@
 #define PCS_COMPARE_JOB_H
 
 #include "analysis/answer/answer.h"
+#include "sim/base/text/words.h"
 #include "sim/compare/benchmark_links.h"
 #include "sim/compare/step_log.h"
 #include "sim/scenario/scenario.h"
-#include "sim/text/words.h"
 #include "workloads/import/import.h"
 
 #define PCS_COMPARE_PLATFORM "h100-ndr"

@@ -6,10 +6,10 @@
 #include <string.h>
 
 #include "sim/app/results/run_finding.h"
+#include "sim/base/text/yaml.h"
 #include "sim/compare/delivery.h"
 #include "sim/compare/scenario_traces.h"
 #include "sim/rules/spelling.h"
-#include "sim/text/yaml.h"
 
 #define PERIOD_MAX 100000
 

@@ -1,7 +1,7 @@
 #include "sim/compat/data_tree.h"
 
-#include "sim/text/path.h"
-#include "sim/text/yaml.h"
+#include "sim/base/text/path.h"
+#include "sim/base/text/yaml.h"
 
 bool pcs_compat_is_format_0_tree(const char *directory)
 {

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/text/quantity.h"
+#include "sim/base/text/quantity.h"
 
 #define BLANKS " \t\r\n"
 #define VALUE_SIZE 64

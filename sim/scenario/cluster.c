@@ -9,10 +9,10 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/text/file.h"
 #include "sim/scenario/cluster_file.h"
 #include "sim/scenario/cluster_name.h"
 #include "sim/scenario/key.h"
-#include "sim/text/file.h"
 
 static int report_unknown(const struct pcs_node *preset, const char *wrong, struct pcs_error *error)
 {

@@ -4,8 +4,8 @@
 #ifndef PCS_SCENARIO_CLUSTER_H
 #define PCS_SCENARIO_CLUSTER_H
 
+#include "sim/base/text/yaml.h"
 #include "sim/scenario/scenario.h"
-#include "sim/text/yaml.h"
 
 /**
  * If the scenario below @p root has a `platform.preset`, add the keys of that file to its

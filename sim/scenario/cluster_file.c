@@ -3,9 +3,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "sim/base/text/stream.h"
+#include "sim/base/text/utf8.h"
 #include "sim/scenario/key.h"
-#include "sim/text/stream.h"
-#include "sim/text/utf8.h"
 
 bool pcs_cluster_has_spec_extension(const char *name)
 {

@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/path.h"
+#include "sim/base/text/yaml.h"
+#include "sim/base/version/installed.h"
 #include "sim/scenario/names.h"
-#include "sim/text/path.h"
-#include "sim/text/yaml.h"
-#include "sim/version/installed.h"
 
 #define EXTENSION ".yaml"
 

@@ -6,7 +6,7 @@
 #ifndef PCS_SCENARIO_CLUSTER_NAME_H
 #define PCS_SCENARIO_CLUSTER_NAME_H
 
-#include "sim/text/words.h"
+#include "sim/base/text/words.h"
 
 /** Append the names of all presets: those in $PCOLLSIM_SPECS if it is set, or the shipped ones. */
 void pcs_cluster_list_presets(struct pcs_words *names);

@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/stream.h"
 #include "sim/scenario/key.h"
 #include "sim/scenario/key_groups.h"
 #include "sim/scenario/load.h"
-#include "sim/text/stream.h"
 
 /* The name of a scenario that has none: its file's, with only the characters a name may have. */
 static char *name_of(const char *path)

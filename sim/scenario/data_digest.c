@@ -7,8 +7,8 @@
 #include <sha2.h>
 
 #include "platforms/hostfile.h"
+#include "sim/base/text/path.h"
 #include "sim/scenario/key.h"
-#include "sim/text/path.h"
 #include "workloads/gradient_table.h"
 #include "workloads/table.h"
 

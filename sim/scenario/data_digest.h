@@ -7,8 +7,8 @@
 
 #include <string.h>
 
+#include "sim/base/version/stored_format.h"
 #include "sim/scenario/scenario.h"
-#include "sim/version/stored_format.h"
 
 /** Each member is 16 hexadecimal digits, or PCS_NO_DATA. */
 struct pcs_data_digest {

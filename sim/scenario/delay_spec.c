@@ -10,11 +10,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/file.h"
+#include "sim/base/text/path.h"
+#include "sim/base/text/quantity.h"
+#include "sim/base/text/stream.h"
 #include "sim/scenario/key.h"
-#include "sim/text/file.h"
-#include "sim/text/path.h"
-#include "sim/text/quantity.h"
-#include "sim/text/stream.h"
 #include "workloads/distribution.h"
 #include "workloads/import/import.h"
 #include "workloads/table.h"

@@ -4,8 +4,8 @@
 #ifndef PCS_SCENARIO_DELAY_SPEC_H
 #define PCS_SCENARIO_DELAY_SPEC_H
 
+#include "sim/base/text/yaml.h"
 #include "sim/scenario/scenario.h"
-#include "sim/text/yaml.h"
 
 /**
  * Read a delay model, a mapping with `distribution` and its parameters, and the files it names.

@@ -9,8 +9,8 @@
 
 #include <stddef.h>
 
+#include "sim/base/text/yaml.h"
 #include "sim/scenario/scenario.h"
-#include "sim/text/yaml.h"
 
 /** What a scenario says of itself by the keys above the one in question. */
 enum pcs_condition {

@@ -4,8 +4,8 @@
 #ifndef PCS_SCENARIO_LOAD_H
 #define PCS_SCENARIO_LOAD_H
 
+#include "sim/base/text/yaml.h"
 #include "sim/scenario/scenario.h"
-#include "sim/text/yaml.h"
 
 /** The format of the note for a file without the key `format`; %s names what implied format 0. */
 #define PCS_FORMAT_0_NOTE                                                                          \

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/array.h"
 #include "sim/scenario/key.h"
-#include "sim/text/array.h"
 
 static const char *add_name(const struct pcs_node *node, void *field)
 {

@@ -9,11 +9,11 @@
 
 #include "platforms/benchmark/benchmark.h"
 #include "platforms/model.h"
+#include "sim/base/text/array.h"
 #include "sim/scenario/cluster.h"
 #include "sim/scenario/cluster_name.h"
 #include "sim/scenario/names.h"
 #include "sim/scenario/network_causes.h"
-#include "sim/text/array.h"
 
 #define KEYS_MAX 64
 

@@ -7,9 +7,9 @@
 #ifndef PCS_SCENARIO_NETWORK_NOTES_H
 #define PCS_SCENARIO_NETWORK_NOTES_H
 
+#include "sim/base/text/dictionary.h"
+#include "sim/base/text/notice.h"
 #include "sim/scenario/scenario.h"
-#include "sim/text/dictionary.h"
-#include "sim/text/notice.h"
 
 /** What a command does with the network of a scenario. */
 enum pcs_network_use {

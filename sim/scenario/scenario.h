@@ -13,10 +13,10 @@
 
 #include "analysis/finding/goodput.h"
 #include "platforms/platform.h"
+#include "sim/base/text/error.h"
 #include "sim/kinds/kinds.h"
 #include "sim/pcoll/group/grouping.h"
 #include "sim/pcoll/schedule/table.h"
-#include "sim/text/error.h"
 #include "sim/train/spec.h"
 #include "workloads/delay.h"
 #include "workloads/gradients.h"

@@ -3,8 +3,8 @@
  */
 #include <stdlib.h>
 
+#include "sim/base/text/array.h"
 #include "sim/scenario/key.h"
-#include "sim/text/array.h"
 
 static const char *add_step(const struct pcs_node *node, void *field)
 {

@@ -6,9 +6,9 @@
 #define PCS_SCENARIO_STORED_H
 
 #include "analysis/manifest.h"
+#include "sim/base/text/path.h"
+#include "sim/base/text/words.h"
 #include "sim/scenario/key.h"
-#include "sim/text/path.h"
-#include "sim/text/words.h"
 
 struct pcs_stored_scenario {
     struct pcs_manifest manifest; /**< is_ours is false if the scenario is not a stored one */

@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/array.h"
+#include "sim/base/text/file.h"
+#include "sim/base/text/quantity.h"
 #include "sim/scenario/sweep_range.h"
-#include "sim/text/array.h"
-#include "sim/text/file.h"
-#include "sim/text/quantity.h"
 
 #define REPEAT_MAX 1000000
 

@@ -6,8 +6,8 @@
 #ifndef PCS_SCENARIO_SWEEP_H
 #define PCS_SCENARIO_SWEEP_H
 
+#include "sim/base/text/yaml.h"
 #include "sim/scenario/scenario.h"
-#include "sim/text/yaml.h"
 
 /** Which release a sweep was written for. That decides two defaults of its scenarios. */
 struct pcs_sweep_origin {

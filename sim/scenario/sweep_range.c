@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/quantity.h"
+#include "sim/base/text/quantity.h"
 
 #define VALUES_MAX 1000000
 /* The share of a step by which rounding may miss the end of a range. */

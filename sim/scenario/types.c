@@ -8,13 +8,13 @@
 #include <string.h>
 #include <strings.h>
 
+#include "sim/base/text/file.h"
+#include "sim/base/text/path.h"
+#include "sim/base/text/quantity.h"
 #include "sim/scenario/costs.h"
 #include "sim/scenario/delay_spec.h"
 #include "sim/scenario/key.h"
 #include "sim/scenario/names.h"
-#include "sim/text/file.h"
-#include "sim/text/path.h"
-#include "sim/text/quantity.h"
 
 /* Say what is wrong with the value of a key. @return -1 */
 static int refuse(const struct pcs_key *key, const struct pcs_node *node, const char *wrong,

@@ -8,9 +8,9 @@
 #include <strings.h>
 #include <sys/param.h>
 
+#include "sim/base/text/sheet/sheet.h"
+#include "sim/base/text/stream.h"
 #include "sim/schedule_file/rows.h"
-#include "sim/text/sheet/sheet.h"
-#include "sim/text/stream.h"
 
 /* A message has three adjacent columns: the peer, the first block and the end. */
 enum column { RANK, SEND, RECEIVE = SEND + 3, OP = RECEIVE + 3, COLUMNS };

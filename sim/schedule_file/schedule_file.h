@@ -7,8 +7,8 @@
 
 #include <stdio.h>
 
+#include "sim/base/text/path.h"
 #include "sim/pcoll/schedule/table.h"
-#include "sim/text/path.h"
 
 #define PCS_SCHEDULE_HEADER                                                                        \
     "rank,send_to,send_first,send_end,receive_from,receive_first,receive_end,op"

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 static int append(struct pcs_terms *terms, struct pcs_term term)
 {

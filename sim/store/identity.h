@@ -7,8 +7,8 @@
 #ifndef PCS_STORE_IDENTITY_H
 #define PCS_STORE_IDENTITY_H
 
+#include "sim/base/text/path.h"
 #include "sim/scenario/data_digest.h"
-#include "sim/text/path.h"
 
 /** Write the content id, or "" if there are no data files. @return 0, or -1 without memory */
 int pcs_content_id(const struct pcs_scenario *scenario, const struct pcs_data_digest *data,

@@ -5,10 +5,10 @@
 #include <unistd.h>
 
 #include "analysis/manifest.h"
+#include "sim/base/text/path.h"
+#include "sim/base/text/stream.h"
 #include "sim/scenario/data_digest.h"
 #include "sim/scenario/stored.h"
-#include "sim/text/path.h"
-#include "sim/text/stream.h"
 
 #define START_BYTES 8192
 

@@ -10,9 +10,9 @@
 #include "analysis/saved_cells.h"
 #include "analysis/saved_table.h"
 #include "analysis/summary.h"
+#include "sim/base/text/path.h"
+#include "sim/base/text/stream.h"
 #include "sim/store/stored_run.h"
-#include "sim/text/path.h"
-#include "sim/text/stream.h"
 
 static char *join_fields(const struct pcs_csv_reader *csv)
 {

@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/path.h"
 #include "sim/scenario/scenario.h"
 #include "sim/store/stored_run.h"
-#include "sim/text/path.h"
 
 /* summary.csv of format 1 has this many columns without training. */
 #define FIELDS_MIN 26

@@ -12,8 +12,8 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "sim/text/error.h"
-#include "sim/version/stored_format.h"
+#include "sim/base/text/error.h"
+#include "sim/base/version/stored_format.h"
 
 /** All texts are borrowed. */
 struct pcs_stored_run {

@@ -7,9 +7,9 @@
 #ifndef PCS_SWEEP_CONTENT_IDS_H
 #define PCS_SWEEP_CONTENT_IDS_H
 
+#include "sim/base/text/dictionary.h"
+#include "sim/base/text/words.h"
 #include "sim/store/stored_run.h"
-#include "sim/text/dictionary.h"
-#include "sim/text/words.h"
 
 /** "ID MACHINE DATA", with a dash for what was not recorded. */
 struct pcs_run_label {

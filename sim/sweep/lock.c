@@ -9,8 +9,8 @@
 #include <inttypes.h>
 #include <unistd.h>
 
+#include "sim/base/text/output_file.h"
 #include "sim/store/file_lock.h"
-#include "sim/text/output_file.h"
 
 enum { TEXT, RESULTS, SUBMISSION }; /* bytes; those of parts 1 to N follow */
 

@@ -3,8 +3,8 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "sim/base/version/version.h"
 #include "sim/sweep/sweep_folder.h"
-#include "sim/version/version.h"
 
 static bool has_machine(const struct pcs_plan *plan, const struct pcs_planned_run *run,
                         const struct pcs_stored_run *stored)

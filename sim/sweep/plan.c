@@ -7,9 +7,9 @@
 
 #include "sim/app/estimate/cost.h"
 #include "sim/app/launch/smpirun.h"
+#include "sim/base/text/array.h"
+#include "sim/base/text/words.h"
 #include "sim/sweep/sweep_folder.h"
-#include "sim/text/array.h"
-#include "sim/text/words.h"
 
 static enum pcs_status refuse(struct pcs_plan *plan, uint64_t index)
 {

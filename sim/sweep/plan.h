@@ -10,10 +10,10 @@
 #include <stdio.h>
 #include <uthash.h>
 
+#include "sim/base/text/path.h"
 #include "sim/store/identity.h"
 #include "sim/sweep/content_ids.h"
 #include "sim/sweep/request.h"
-#include "sim/text/path.h"
 
 /** What the sweep folder holds for a run. */
 struct pcs_run_state {

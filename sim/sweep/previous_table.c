@@ -8,11 +8,11 @@
 #include "analysis/saved_cells.h"
 #include "analysis/saved_table.h"
 #include "analysis/summary.h"
+#include "sim/base/text/array.h"
+#include "sim/base/text/csv_cell.h"
+#include "sim/base/text/sheet/cell.h"
+#include "sim/base/text/stream.h"
 #include "sim/store/stored_run.h"
-#include "sim/text/array.h"
-#include "sim/text/csv_cell.h"
-#include "sim/text/sheet/cell.h"
-#include "sim/text/stream.h"
 
 /* What becomes of a column of the previous table. */
 enum fate {

@@ -6,8 +6,8 @@
 
 #include <stdio.h>
 
-#include "sim/text/dictionary.h"
-#include "sim/text/words.h"
+#include "sim/base/text/dictionary.h"
+#include "sim/base/text/words.h"
 
 struct pcs_previous_table {
     bool is_ours;                 /**< it has the header of a results.csv */

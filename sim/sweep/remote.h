@@ -6,8 +6,8 @@
 #define PCS_SWEEP_REMOTE_H
 
 #include "sim/app/launch/child.h"
+#include "sim/base/text/words.h"
 #include "sim/sweep/plan.h"
-#include "sim/text/words.h"
 
 /** Run the parts over ssh and wait for them. */
 enum pcs_status pcs_sweep_run_on_hosts(const struct pcs_plan *plan,

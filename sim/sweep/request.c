@@ -3,9 +3,9 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "sim/base/text/quantity.h"
 #include "sim/scenario/load.h"
 #include "sim/sweep/sweep_folder.h"
-#include "sim/text/quantity.h"
 
 /* A larger sweep is probably a mistake, and its plan may not fit into memory. */
 #define COMBINATIONS_MAX 1000000

@@ -8,8 +8,8 @@
 
 #include "sim/app/batch.h"
 #include "sim/app/simulate.h"
+#include "sim/base/text/notice.h"
 #include "sim/scenario/sweep.h"
-#include "sim/text/notice.h"
 
 /** The I-th part of N: of each N runs in order, the I-th. */
 struct pcs_sweep_part {

@@ -6,11 +6,11 @@
 #include "analysis/labels/quantities.h"
 #include "analysis/result_names.h"
 #include "analysis/summary.h"
+#include "sim/base/text/csv_cell.h"
+#include "sim/base/text/file.h"
+#include "sim/base/text/output_file.h"
+#include "sim/base/text/path.h"
 #include "sim/sweep/previous_table.h"
-#include "sim/text/csv_cell.h"
-#include "sim/text/file.h"
-#include "sim/text/output_file.h"
-#include "sim/text/path.h"
 
 struct table {
     const struct pcs_plan *plan;

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/dictionary.h"
 #include "sim/sweep/sweep_folder.h"
-#include "sim/text/dictionary.h"
 
 struct table {
     struct pcs_dictionary ids;

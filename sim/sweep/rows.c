@@ -6,9 +6,9 @@
 #include <unistd.h>
 
 #include "sim/app/results/result_folder.h"
+#include "sim/base/version/version.h"
 #include "sim/store/identity.h"
 #include "sim/store/stored_run.h"
-#include "sim/version/version.h"
 
 static enum pcs_status fail(const struct pcs_rows *rows, struct pcs_error *error)
 {

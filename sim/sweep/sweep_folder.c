@@ -6,10 +6,10 @@
 
 #include "analysis/manifest.h"
 #include "analysis/result_names.h"
+#include "sim/base/text/path.h"
 #include "sim/scenario/scenario.h"
 #include "sim/store/identity.h"
 #include "sim/sweep/content_ids.h"
-#include "sim/text/path.h"
 
 /* ---- the origin of a folder --------------------------------------------------------------- */
 

@@ -9,13 +9,13 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "sim/base/text/file.h"
+#include "sim/base/text/output_file.h"
+#include "sim/base/text/path.h"
 #include "sim/store/stored_run.h"
 #include "sim/sweep/lookup.h"
 #include "sim/sweep/results.h"
 #include "sim/sweep/unplanned_rows.h"
-#include "sim/text/file.h"
-#include "sim/text/output_file.h"
-#include "sim/text/path.h"
 
 #define SIGNATURE "pcollsim sweep format="
 #define HEADER SIGNATURE "%d runs=%zu keys=%d machine_forced=%d"

@@ -8,8 +8,8 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "sim/text/error.h"
-#include "sim/text/notice.h"
+#include "sim/base/text/error.h"
+#include "sim/base/text/notice.h"
 
 struct pcs_plan;
 

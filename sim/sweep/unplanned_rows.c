@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "analysis/summary.h"
+#include "sim/base/text/array.h"
 #include "sim/store/stored_run.h"
-#include "sim/text/array.h"
 
 struct rows {
     struct row {

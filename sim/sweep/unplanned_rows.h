@@ -6,7 +6,7 @@
 
 #include <stdio.h>
 
-#include "sim/text/error.h"
+#include "sim/base/text/error.h"
 
 /**
  * Print the finished rows of a sweep folder as CSV with the columns of summary.csv, each run once.

@@ -12,9 +12,9 @@
 
 #include "analysis/summary.h"
 #include "sim/app/simulate.h"
+#include "sim/base/text/csv.h"
+#include "sim/base/text/words.h"
 #include "sim/scenario/sweep.h"
-#include "sim/text/csv.h"
-#include "sim/text/words.h"
 #include "sim/validate/details.h"
 
 /** Columns of NAME.csv; behind them those that are called like a key that varies. */

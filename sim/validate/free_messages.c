@@ -5,8 +5,8 @@
 #include "sim/app/launch/launch.h"
 #include "sim/app/rank/simulation.h"
 #include "sim/app/results/folder.h"
+#include "sim/base/text/path.h"
 #include "sim/machine/built_in.h"
-#include "sim/text/path.h"
 
 #define BYTES_PER_S 2e12
 

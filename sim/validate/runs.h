@@ -5,7 +5,7 @@
 #define PCS_VALIDATE_RUNS_H
 
 #include "sim/app/batch.h"
-#include "sim/text/path.h"
+#include "sim/base/text/path.h"
 #include "sim/validate/experiment.h"
 
 struct pcs_validate_request {

@@ -5,8 +5,8 @@
 #ifndef PCS_TESTS_STORE_RANDOM_SCENARIO_H
 #define PCS_TESTS_STORE_RANDOM_SCENARIO_H
 
+#include "sim/base/text/words.h"
 #include "sim/scenario/key.h"
-#include "sim/text/words.h"
 
 /** Write the data files that drawn scenarios name into the current directory. */
 void random_scenario_write_files(void);

@@ -12,7 +12,7 @@
 #include "analysis/html/page.h"
 #include "analysis/html/timelines.h"
 #include "analysis/time_text.h"
-#include "sim/text/utf8.h"
+#include "sim/base/text/utf8.h"
 
 /** What is written, to free(). */
 struct written {

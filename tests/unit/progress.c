@@ -7,7 +7,7 @@
 #include <criterion/new/assert.h>
 
 #include "sim/app/results/progress.h"
-#include "sim/text/progress_line.h"
+#include "sim/base/text/progress_line.h"
 
 struct line {
     char text[256];

@@ -1,7 +1,7 @@
 /*
  * Numbers with units: what they mean, what is refused, and that printing reads back.
  */
-#include "sim/text/quantity.h"
+#include "sim/base/text/quantity.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -4,9 +4,9 @@
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>
 
+#include "sim/base/version/version.h"
 #include "sim/store/stored_run.h"
 #include "sim/sweep/lookup.h"
-#include "sim/version/version.h"
 #include "tests/unit/scenario_file.h"
 
 #define BASE "scenario: {format: 1, ranks: 4, collective: {kind: solo, bytes: 64}}\n"

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 #include "workloads/import/internal.h"
 #include "workloads/import/names.h"
 

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/utf8.h"
+#include "sim/base/text/utf8.h"
 #include "workloads/import/console/console.h"
 #include "workloads/import/internal.h"
 

@@ -10,7 +10,7 @@
 
 #include <stdbool.h>
 
-#include "sim/text/error.h"
+#include "sim/base/text/error.h"
 #include "workloads/layers.h"
 #include "workloads/table.h"
 

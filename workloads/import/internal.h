@@ -8,10 +8,10 @@
 
 #include <stdio.h>
 
-#include "sim/text/dictionary.h"
-#include "sim/text/path.h"
-#include "sim/text/sheet/sheet.h"
-#include "sim/text/words.h"
+#include "sim/base/text/dictionary.h"
+#include "sim/base/text/path.h"
+#include "sim/base/text/sheet/sheet.h"
+#include "sim/base/text/words.h"
 #include "workloads/import/import.h"
 
 /** The most times, ranks by steps, that are imported. */

@@ -7,7 +7,7 @@
 
 #include <stddef.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 #include "workloads/import/events.h"
 #include "workloads/import/internal.h"
 

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 #include "workloads/import/internal.h"
 #include "workloads/import/names.h"
 

@@ -6,8 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/text/csv.h"
-#include "sim/text/yaml.h"
+#include "sim/base/text/csv.h"
+#include "sim/base/text/yaml.h"
 #include "workloads/import/internal.h"
 #include "workloads/layout.h"
 

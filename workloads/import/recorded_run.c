@@ -10,9 +10,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/text/csv.h"
-#include "sim/text/stream.h"
-#include "sim/text/yaml.h"
+#include "sim/base/text/csv.h"
+#include "sim/base/text/stream.h"
+#include "sim/base/text/yaml.h"
 #include "workloads/import/internal.h"
 
 #define FORMAT 1

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 #include "workloads/import/suspects.h"
 
 /* Files that fill less than one in so many cells of ranks by steps do not share their steps. */

@@ -5,8 +5,8 @@
 #define PCS_APP_ESTIMATE_ESTIMATE_H
 
 #include "sim/app/results/simulator.h"
+#include "sim/base/text/memory.h"
 #include "sim/scenario/scenario.h"
-#include "sim/text/memory.h"
 
 /** The peak resident memory of a run, in bytes. */
 struct pcs_memory_estimate {

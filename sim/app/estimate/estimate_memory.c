@@ -10,7 +10,7 @@
 #include "sim/app/results/record.h"
 #include "sim/app/rounds/probe.h"
 #include "sim/app/rounds/rounds.h"
-#include "sim/text/text_table.h"
+#include "sim/base/text/text_table.h"
 
 /* Arrays grow by doubling. Records are cleared when they grow, whereas rows only leave gaps. */
 #define RECORD_BYTES (1.5 * sizeof(struct pcs_record_row))

@@ -7,7 +7,7 @@
 
 #include "platforms/hostfile.h"
 #include "sim/app/rank/mapping.h"
-#include "sim/text/file.h"
+#include "sim/base/text/file.h"
 
 #define PLATFORM_BYTES_MAX ((size_t)1 << 32)
 

@@ -7,7 +7,7 @@
 
 #include "sim/app/launch/smpi_command.h"
 #include "sim/app/results/result_folder.h"
-#include "sim/text/path.h"
+#include "sim/base/text/path.h"
 
 struct pcs_actual_platform {
     const char **hosts;     /**< the host of each rank, filled by the caller */

@@ -10,7 +10,7 @@
 #include "sim/app/launch/shell_word.h"
 #include "sim/app/rank/mapping.h"
 #include "sim/app/results/recording.h"
-#include "sim/version/installed.h"
+#include "sim/base/version/installed.h"
 
 /* Those that the program was built with. */
 static const struct mpi {

@@ -27,12 +27,12 @@
 #include "sim/app/rank/simulation.h"
 #include "sim/app/results/recording.h"
 #include "sim/app/results/result_folder.h"
+#include "sim/base/version/installed.h"
 #include "sim/machine/mpi/host_smpi.h"
 #include "sim/machine/mpi/machine.h"
 #include "sim/pcoll/net/payload.h"
 #include "sim/scenario/network_notes.h"
 #include "sim/scenario/sweep.h"
-#include "sim/version/installed.h"
 
 #define OVERRIDES_MAX 64
 

@@ -3,7 +3,7 @@
 #include <unistd.h>
 
 #include "sim/app/estimate/blocks.h"
-#include "sim/text/progress_line.h"
+#include "sim/base/text/progress_line.h"
 
 static void show(void *context, double share)
 {

@@ -17,8 +17,8 @@
 
 #include "sim/app/rank/simulation.h"
 #include "sim/app/results/recording.h"
+#include "sim/base/text/file.h"
 #include "sim/machine/mpi/host.h"
-#include "sim/text/file.h"
 
 #define SCENARIO_BYTES_MAX (1 << 26)
 

@@ -11,8 +11,8 @@
 #include "sim/app/launch/shell_word.h"
 #include "sim/app/rank/mapping.h"
 #include "sim/app/results/simulator.h"
-#include "sim/text/path.h"
-#include "sim/version/installed.h"
+#include "sim/base/text/path.h"
+#include "sim/base/version/installed.h"
 
 #ifndef PCS_SMPIRUN
 #define PCS_SMPIRUN "" /* a build without SimGrid */

@@ -10,8 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/base/text/path.h"
 #include "sim/store/file_lock.h"
-#include "sim/text/path.h"
 
 /* Room for ".tmp-run/run-XXXXXX-dead/replaced/" and the name of a result file. */
 #define WORK_NAME_BYTES 64

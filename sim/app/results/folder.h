@@ -8,8 +8,8 @@
 #include <stdbool.h>
 #include <stdio.h>
 
+#include "sim/base/text/error.h"
 #include "sim/store/result_files.h"
-#include "sim/text/error.h"
 
 struct pcs_folder {
     char *path;       /**< to write to: what becomes the folder */

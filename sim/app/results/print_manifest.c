@@ -8,9 +8,9 @@
 #include <sha2.h>
 
 #include "sim/app/results/result_folder.h"
+#include "sim/base/text/quantity.h"
+#include "sim/base/version/version.h"
 #include "sim/store/identity.h"
-#include "sim/text/quantity.h"
-#include "sim/version/version.h"
 
 /* The most memory that a process of the run has had. */
 static long long memory_bytes(void)

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "sim/app/results/folder.h"
-#include "sim/text/path.h"
+#include "sim/base/text/path.h"
 
 /* Appended to the name of a recording, for the file that holds the share that is done. */
 #define SHARE_SUFFIX "-share"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/app/results/run_finding.h"
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 static const struct {
     const char *name;

@@ -7,7 +7,7 @@
 #include <stdatomic.h>
 #include <stdbool.h>
 
-#include "sim/text/error.h"
+#include "sim/base/text/error.h"
 
 static inline enum pcs_status pcs_rounds_out_of_memory(struct pcs_error *error)
 {

@@ -8,9 +8,9 @@
 #include "analysis/run.h"
 #include "sim/app/launch/smpirun.h"
 #include "sim/app/results/folder.h"
+#include "sim/base/text/path.h"
+#include "sim/base/version/installed.h"
 #include "sim/cli/data_files.h"
-#include "sim/text/path.h"
-#include "sim/version/installed.h"
 
 const struct pcs_bench_program_row pcs_bench_programs[PCS_BENCH_PROGRAMS] = {
     {"bare SMPI", "sync", NULL, PCS_BENCH_START_BARE, true},

@@ -3,8 +3,8 @@
  */
 #include <math.h>
 
+#include "sim/base/text/text_table.h"
 #include "sim/cli/bench/machines.h"
-#include "sim/text/text_table.h"
 
 /* Processor time below this cannot be told from the noise of starting a process. */
 #define SHORTEST_S 0.02

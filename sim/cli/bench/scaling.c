@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "sim/app/results/folder.h"
+#include "sim/base/text/text_table.h"
 #include "sim/cli/command.h"
-#include "sim/text/text_table.h"
 
 #define WORDS_MAX 12
 

@@ -8,7 +8,7 @@
 #include <stdatomic.h>
 #include <stddef.h>
 
-#include "sim/text/error.h"
+#include "sim/base/text/error.h"
 
 #define PCS_BENCH_REPETITIONS_MAX 99
 

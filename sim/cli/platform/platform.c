@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "platforms/platform.h"
+#include "sim/base/text/words.h"
 #include "sim/cli/command.h"
 #include "sim/cli/messages.h"
 #include "sim/cli/output.h"
@@ -16,7 +17,6 @@
 #include "sim/scenario/cluster_name.h"
 #include "sim/scenario/network_notes.h"
 #include "sim/scenario/scenario.h"
-#include "sim/text/words.h"
 
 /** Of --check: as many as its largest allreduce has. */
 #define CHECK_RANKS "64"

@@ -12,8 +12,8 @@
 #include "analysis/report/figure_text.h"
 #include "analysis/report/report_view.h"
 #include "sim/app/launch/shell_word.h"
-#include "sim/text/path.h"
-#include "sim/text/text_table.h"
+#include "sim/base/text/path.h"
+#include "sim/base/text/text_table.h"
 
 #define LINE_MAX_WIDTH 80
 

@@ -7,9 +7,9 @@
 #include "analysis/summary.h"
 #include "sim/app/batch.h"
 #include "sim/app/simulate.h"
+#include "sim/base/text/text_table.h"
 #include "sim/cli/command.h"
 #include "sim/cli/messages.h"
-#include "sim/text/text_table.h"
 
 /* In the order of enum pcs_platform_rendering. */
 static const char *const headings[] = {"figure", "spread", "minimal", "minimal / spread"};

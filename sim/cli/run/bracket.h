@@ -7,8 +7,8 @@
 #include <stdbool.h>
 
 #include "sim/app/execute.h"
+#include "sim/base/text/path.h"
 #include "sim/scenario/network_notes.h"
-#include "sim/text/path.h"
 
 #define PCS_BRACKET_RUNS 2
 

@@ -8,6 +8,7 @@
 #include "sim/app/launch/smpirun.h"
 #include "sim/app/results/result_folder.h"
 #include "sim/app/simulate.h"
+#include "sim/base/text/words.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/messages.h"
@@ -16,7 +17,6 @@
 #include "sim/cli/run/bracket.h"
 #include "sim/scenario/network_notes.h"
 #include "sim/scenario/sweep.h"
-#include "sim/text/words.h"
 
 struct run {
     struct pcs_option_list set;

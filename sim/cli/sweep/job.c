@@ -6,12 +6,12 @@
 #include <sys/prctl.h>
 
 #include "sim/app/batch.h"
+#include "sim/base/version/version.h"
 #include "sim/cli/messages.h"
 #include "sim/cli/option_values.h"
 #include "sim/store/identity.h"
 #include "sim/store/stored_run.h"
 #include "sim/sweep/rows.h"
-#include "sim/version/version.h"
 
 struct job {
     const char *time_limit;

@@ -4,9 +4,9 @@
 #ifndef PCS_CLI_SWEEP_OPTIONS_H
 #define PCS_CLI_SWEEP_OPTIONS_H
 
+#include "sim/base/text/words.h"
 #include "sim/cli/command.h"
 #include "sim/sweep/request.h"
-#include "sim/text/words.h"
 
 struct pcs_sweep_options {
     struct pcs_sweep_request request;

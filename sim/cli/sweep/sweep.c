@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "sim/base/version/installed.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/messages.h"
 #include "sim/cli/sweep/collect.h"
@@ -14,7 +15,6 @@
 #include "sim/sweep/remote.h"
 #include "sim/sweep/results.h"
 #include "sim/sweep/unfinished.h"
-#include "sim/version/installed.h"
 
 static int exit_code(enum pcs_status status, const struct pcs_error *error)
 {

@@ -6,10 +6,10 @@
 #include "analysis/report/figure_text.h"
 #include "sim/app/batch.h"
 #include "sim/app/simulate.h"
+#include "sim/base/text/text_table.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/messages.h"
-#include "sim/text/text_table.h"
 
 static const char *const kinds[] = {"solo", "majority", "sync"};
 #define KINDS (sizeof kinds / sizeof *kinds)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/path.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/messages.h"
@@ -12,7 +13,6 @@
 #include "sim/cli/validate/real.h"
 #include "sim/cli/validate/verdict.h"
 #include "sim/compat/data_tree.h"
-#include "sim/text/path.h"
 #include "sim/validate/runs.h"
 #include "sim/validate/settings.h"
 

@@ -5,10 +5,10 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/text/file.h"
+#include "sim/base/text/path.h"
+#include "sim/base/text/text_table.h"
 #include "sim/cli/validate/summary.h"
-#include "sim/text/file.h"
-#include "sim/text/path.h"
-#include "sim/text/text_table.h"
 #include "sim/validate/measurement.h"
 
 #define PAGE_BYTES_MAX (1 << 20)

@@ -10,12 +10,12 @@
 
 #include <gsl/gsl_minmax.h>
 
+#include "sim/base/text/quantity.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/output.h"
 #include "sim/cli/workload/workload_output.h"
 #include "sim/scenario/delay_spec.h"
-#include "sim/text/quantity.h"
 #include "workloads/distributions/exact/marginal.h"
 #include "workloads/table.h"
 

@@ -8,7 +8,7 @@
 
 #include "analysis/report/figure_text.h"
 #include "analysis/rows.h"
-#include "sim/text/text_table.h"
+#include "sim/base/text/text_table.h"
 #include "workloads/distributions/exact/extremes.h"
 #include "workloads/distributions/exact/marginal.h"
 

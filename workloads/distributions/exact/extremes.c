@@ -14,7 +14,7 @@
 #include <gsl/gsl_integration.h>
 #include <gsl/gsl_statistics_double.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 #include "workloads/distributions/exact/marginal.h"
 #include "workloads/table.h"
 

@@ -6,7 +6,7 @@
 
 #include <gsl/gsl_pow_int.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 /* Larger mixtures would take seconds to evaluate. */
 #define POINTS_MAX (1 << 22)

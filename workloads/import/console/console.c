@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 #include "workloads/import/console/lines.h"
 
 /* A key is expected in all lines if at least one line in so many has it. */

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 #define DIGITS "0123456789"
 #define LEVELS " debug info warn warning error critical "

@@ -11,7 +11,7 @@
 
 #include <stddef.h>
 
-#include "sim/text/dictionary.h"
+#include "sim/base/text/dictionary.h"
 #include "workloads/import/console/tokens.h"
 #include "workloads/import/names.h"
 

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 
 #define LINE_BYTES_MAX (1 << 20)
 #define RECORD_VALUES_MAX PCS_CONSOLE_LABELS_MAX

@@ -5,7 +5,7 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "sim/text/utf8.h"
+#include "sim/base/text/utf8.h"
 #include "workloads/import/console/labels.h"
 
 #define DIGITS "0123456789"

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 #include "workloads/import/console/labels.h"
 
 #define NAME_SIZE (PCS_PHRASE_SIZE + 8)

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 #include "workloads/import/logs/logs.h"
 
 /* TensorBoard names a download run-RUN-tag-METRIC.csv. */

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/text/array.h"
+#include "sim/base/text/array.h"
 #include "workloads/import/logs/logs.h"
 
 #define SOURCES_MAX (4 * PCS_IMPORT_RANKS_MAX)

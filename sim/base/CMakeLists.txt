@@ -1,0 +1,2 @@
+# What every other part may use.
+pcs_add_subdirectories()

@@ -1,0 +1,111 @@
+/*
+ * Messages about bad input.
+ *
+ * They quote what others wrote (file names, values), which can be of any length and hold any byte;
+ * a message stays one line of readable length nevertheless.
+ */
+#define _GNU_SOURCE /* vasprintf */
+#include "sim/base/text/error.h"
+
+#include <errno.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text/utf8.h"
+
+/* Bytes of a source's name that are shown: the end of a path matters more. */
+#define NAME_SHOWN 400
+/* Bytes of a value that are shown. */
+#define QUOTE_SHOWN 60
+
+static bool is_control(char c)
+{
+    return (unsigned char)c < 0x20 || c == 0x7f;
+}
+
+bool pcs_text_is_line(const char *text)
+{
+    while (!is_control(*text) && pcs_utf8_length(text) > 0)
+        text += pcs_utf8_length(text);
+    return !*text;
+}
+
+static void replace_controls(char *text)
+{
+    for (; *text; text++)
+        *text = is_control(*text) ? '?' : *text;
+}
+
+static size_t start_of_character(const char *text, size_t i)
+{
+    for (int n = 0; n < 3 && ((unsigned char)text[i] & 0xc0) == 0x80; n++)
+        i--;
+    return i;
+}
+
+/* A message that does not fit loses its middle, because the cause usually follows a long path. */
+__attribute__((format(printf, 3, 0))) static void
+write_shortened(char *text, size_t size, const char *format, va_list arguments)
+{
+    const size_t kept = size / 2 - 8; /* bytes at each end */
+    va_list again;
+    char *whole;
+
+    va_copy(again, arguments);
+    const int length = vsnprintf(text, size, format, arguments);
+    if (length >= (int)size && vasprintf(&whole, format, again) >= 0) {
+        snprintf(text, size, "%.*s...%s", (int)start_of_character(whole, kept), whole,
+                 whole + start_of_character(whole, (size_t)length - kept));
+        free(whole);
+    }
+    va_end(again);
+}
+
+int(pcs_error_set)(struct pcs_error *error, const char *format, ...)
+{
+    const int number = errno;
+    va_list arguments;
+
+    va_start(arguments, format);
+    write_shortened(error->text, sizeof error->text, format, arguments);
+    va_end(arguments);
+    error->failure = PCS_FAILURE_RUN;
+    errno = number;
+    return -1;
+}
+
+int(pcs_error_at)(struct pcs_error *error, struct pcs_place place, const char *format, ...)
+{
+    const char *name = place.source->name;
+    const size_t length = strlen(name);
+    const bool is_cut = length > NAME_SHOWN;
+    va_list arguments;
+
+    pcs_error_set(error, "%s%s", is_cut ? "..." : "", name + (is_cut ? length - NAME_SHOWN : 0));
+    replace_controls(error->text);
+    char *end = error->text + strlen(error->text);
+    const char *limit = error->text + sizeof error->text;
+    if (place.line > 0 && place.source->has_places)
+        end += sprintf(end, ":%d:%d", place.line, place.column);
+    end += sprintf(end, ": ");
+    va_start(arguments, format);
+    write_shortened(end, (size_t)(limit - end), format, arguments);
+    va_end(arguments);
+    return -1;
+}
+
+struct pcs_quoted pcs_quote(const char *text)
+{
+    struct pcs_quoted quoted;
+    size_t shown = strnlen(text, QUOTE_SHOWN + 1);
+    const bool is_cut = shown > QUOTE_SHOWN;
+
+    while (is_cut && shown > 0 &&
+           (shown > QUOTE_SHOWN || ((unsigned char)text[shown] & 0xc0) == 0x80))
+        shown--; /* not in the middle of a character */
+    snprintf(quoted.text, sizeof quoted.text, "\"%.*s%s\"", (int)shown, text, is_cut ? "..." : "");
+    replace_controls(quoted.text);
+    return quoted;
+}

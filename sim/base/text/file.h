@@ -1,0 +1,30 @@
+/*
+ * Text files that somebody else wrote.
+ */
+#ifndef PCS_TEXT_FILE_H
+#define PCS_TEXT_FILE_H
+
+#include <stddef.h>
+
+#include "sim/base/text/error.h"
+
+/**
+ * Read all of a file of at most @p bytes_max bytes. Blocks.
+ *
+ * @param source  its name is the path of the file
+ * @param text    set to memory of the caller's to free(), with a zero after its @p length bytes
+ * @return 0, or -1 with @p error
+ */
+int pcs_text_file_read(const struct pcs_source *source, size_t bytes_max, char **text,
+                       size_t *length, struct pcs_error *error);
+
+/**
+ * Find the file that @p name stands for in a text: relative names are relative to the folder of the
+ * text's file, or to the current one.
+ *
+ * @param wrong  set to what is wrong, or to NULL
+ * @return its path, to free(), if it is a file that can be read; otherwise NULL
+ */
+char *pcs_text_file_find(const struct pcs_source *source, const char *name, const char **wrong);
+
+#endif

@@ -1,0 +1,49 @@
+/*
+ * A file that a command writes: complete or not there at all.
+ */
+#ifndef PCS_TEXT_OUTPUT_FILE_H
+#define PCS_TEXT_OUTPUT_FILE_H
+
+#include <stdio.h>
+
+#include "sim/base/text/error.h"
+
+/** @return 0; -1 with errno; -2 if it has reported the cause itself, and no error is to be set */
+typedef int pcs_print_function(const void *context, FILE *out);
+
+/**
+ * Let @p print write @p path, and create the missing directories above it. An older file stays
+ * until the new one is complete.
+ *
+ * @return PCS_OK; PCS_BAD_INPUT when there can be no such file; PCS_FAILED
+ */
+enum pcs_status pcs_output_file_write(const char *path, pcs_print_function *print,
+                                      const void *context, struct pcs_error *error);
+
+/** Let @p print write to an open stream, which messages call @p name, and flush the stream. */
+enum pcs_status pcs_output_stream_write(FILE *out, const char *name, pcs_print_function *print,
+                                        const void *context, struct pcs_error *error);
+
+/**
+ * Check that writing @p path destroys nothing of the user's.
+ * Commands call this for every output before they start to work.
+ *
+ * An existing, non-empty regular file may be replaced only if it is none of the inputs (under any
+ * name or link) and is of the kind that the command writes.
+ *
+ * @param path       NULL and "-" always pass
+ * @param signature  a POSIX extended regular expression that matches within the first 16 KiB of
+ *                   this kind of file, as any release wrote it; ^ is the start of the file
+ * @param inputs     the paths that the command reads; NULL entries are skipped, and "-" is stdin
+ * @return PCS_OK, or PCS_BAD_INPUT with @p error
+ */
+enum pcs_status pcs_output_file_check(const char *path, const char *signature,
+                                      const char *const *inputs, int inputs_n,
+                                      struct pcs_error *error);
+
+/** Check that two outputs of one command, which may be NULL, are not the same file. @return as
+ *  above */
+enum pcs_status pcs_output_files_differ(const char *first, const char *second,
+                                        struct pcs_error *error);
+
+#endif

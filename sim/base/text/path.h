@@ -1,0 +1,80 @@
+/*
+ * Paths that need no allocation, and small helpers for the files in a directory.
+ */
+#ifndef PCS_TEXT_PATH_H
+#define PCS_TEXT_PATH_H
+
+#include <limits.h>
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "sim/base/text/error.h"
+
+/**
+ * A path that does not fit keeps PATH_MAX bytes. That is one too many for every system call and for
+ * pcs_path_check_length(), so it never names another file.
+ */
+struct pcs_file_path {
+    char text[PATH_MAX + 1];
+};
+
+/** Format a path as printf() does. */
+struct pcs_file_path pcs_path(const char *format, ...) __attribute__((format(printf, 1, 2)));
+
+/** Room for the names that pcollsim appends to the path of a directory in which it writes. */
+#define PCS_PATH_ROOM 128
+
+/**
+ * Check a path before its files are searched for, since a name that overflows would look like a
+ * missing file.
+ *
+ * @param room  bytes that will be appended
+ * @return 0, or -1 with @p error
+ */
+int pcs_path_check_length(const char *path, size_t room, struct pcs_error *error);
+
+/** @return whether @p directory has an entry @p name */
+bool pcs_path_has(const char *directory, const char *name);
+
+/** Create the missing directories above @p path. @return 0, or -1 with @p error */
+int pcs_path_make_parents(const char *path, struct pcs_error *error);
+
+/** Create a directory and its parents if they are missing, and check that files can be written in
+ *  it. @return 0, or -1 with @p error */
+int pcs_path_make_directory(const char *path, struct pcs_error *error);
+
+/**
+ * Find where @p path will lead once its missing directories are created: "new/../log.csv" is
+ * "./log.csv".
+ *
+ * @param existing  set to the length of the part of the result that exists already
+ */
+struct pcs_file_path pcs_path_resolve(const char *path, size_t *existing);
+
+/** Read the start of a file into @p text, which is empty on failure.
+ *  @return whether it opened; if not, errno says why */
+bool pcs_path_read_start(const char *path, char *text, size_t size);
+
+/** @return whether both paths exist and lead to the same file */
+bool pcs_path_is_same(const char *first, const char *second);
+
+/**
+ * Call @p visit for each entry of a directory, in alphabetical order, until it returns nonzero.
+ * The callback may remove entries. A directory that does not exist has no entries.
+ *
+ * @return the last value of the callback, or -1 with errno if the directory cannot be read
+ */
+int pcs_path_visit(const char *directory,
+                   int (*visit)(void *context, const char *directory, const char *name),
+                   void *context);
+
+/** @return the canonical path of an existing file, which the caller frees; or NULL, with errno */
+char *pcs_path_absolute(const char *path);
+
+/** @return @p path relative to @p directory; both are canonical, and the directory is not "/" */
+struct pcs_file_path pcs_path_relative(const char *directory, const char *path);
+
+/** @return @p path without its last name; "." if it has only one */
+struct pcs_file_path pcs_path_directory(const char *path);
+
+#endif

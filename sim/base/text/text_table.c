@@ -1,0 +1,66 @@
+/*
+ * Tables of libsmartcols, which has no markdown.
+ */
+#define _GNU_SOURCE /* vasprintf */
+#include "sim/base/text/text_table.h"
+
+#include <libsmartcols.h>
+#include <stdarg.h>
+#include <stdlib.h>
+
+static void begin(struct pcs_text_table *table)
+{
+    table->rows = scols_new_table();
+    for (int i = 0; i < table->columns_n; i++)
+        scols_table_new_column(table->rows, table->headings[i], 0,
+                               i < table->left_n ? 0 : SCOLS_FL_RIGHT);
+}
+
+void pcs_text_table_put(struct pcs_text_table *table, const char *format, ...)
+{
+    const int column = table->cells_n++ % table->columns_n;
+    char *text = NULL;
+    va_list arguments;
+
+    if (!table->rows)
+        begin(table);
+    if (column == 0)
+        table->row = scols_table_new_line(table->rows, NULL);
+    va_start(arguments, format);
+    const int length = vasprintf(&text, format, arguments);
+    va_end(arguments);
+    if (length < 0 || scols_line_refer_data(table->row, (size_t)column, text) < 0)
+        table->is_short = true;
+}
+
+static void print_markdown(const struct pcs_text_table *table, FILE *out)
+{
+    for (int i = 0; i < table->columns_n; i++)
+        fprintf(out, "| %s ", table->headings[i]);
+    fputs("|\n", out);
+    for (int i = 0; i < table->columns_n; i++)
+        fputs(i < table->left_n ? "|---" : "|--:", out);
+    fputs("|\n", out);
+    for (size_t row = 0; row < scols_table_get_nlines(table->rows); row++) {
+        struct libscols_line *line = scols_table_get_line(table->rows, row);
+        for (size_t i = 0; i < (size_t)table->columns_n; i++)
+            fprintf(out, "| %s ", scols_cell_get_data(scols_line_get_cell(line, i)));
+        fputs("|\n", out);
+    }
+}
+
+int pcs_text_table_write(struct pcs_text_table *table, bool is_markdown, FILE *out)
+{
+    int rc = table->is_short ? -1 : 0;
+
+    if (!table->rows)
+        begin(table);
+    if (rc == 0 && is_markdown) {
+        print_markdown(table, out);
+    } else if (rc == 0) {
+        scols_table_set_stream(table->rows, out);
+        rc = scols_print_table(table->rows);
+    }
+    scols_unref_table(table->rows);
+    return rc < 0 ? -1 : 0;
+}

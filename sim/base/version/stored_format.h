@@ -1,0 +1,21 @@
+/*
+ * The format number of stored results.
+ */
+#ifndef PCS_VERSION_STORED_FORMAT_H
+#define PCS_VERSION_STORED_FORMAT_H
+
+#include "sim/base/text/error.h"
+
+/** The version of result folders and sweep folders that this program writes. Releases 0.1.0 and
+ *  1.0.0 wrote formats 0 and 1, without a mark. Readers refuse a larger number. */
+#define PCS_STORED_FORMAT 2
+
+/** The room for a digest of data files, with its terminating zero. */
+#define PCS_DIGEST_SIZE 17
+/** The digest of a scenario that reads no data file. */
+#define PCS_NO_DATA "none"
+
+/** Check the format number of the file @p path. @return PCS_OK, or PCS_BAD_INPUT with @p error */
+enum pcs_status pcs_stored_format_check(const char *path, long format, struct pcs_error *error);
+
+#endif

@@ -9,7 +9,7 @@
 #include "sim/base/text/array.h"
 #include "sim/base/text/quantity.h"
 #include "sim/cli/command.h"
-#include "sim/compat/arguments.h"
+#include "sim/scenario/compat/arguments.h"
 
 #define OPTIONS_MAX 64
 #define FIRST_ROW 1000 /* beyond all letters */

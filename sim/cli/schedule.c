@@ -12,7 +12,7 @@
 #include "sim/cli/option_values.h"
 #include "sim/scenario/key.h"
 #include "sim/scenario/names.h"
-#include "sim/schedule_file/schedule_file.h"
+#include "sim/scenario/schedule_file/schedule_file.h"
 
 #define DEFAULT_BYTES "16MiB"
 

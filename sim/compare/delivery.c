@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "sim/rules/spelling.h"
+#include "sim/kinds/rules/spelling.h"
 
 /* pcoll_torch warns of a larger queue. */
 #define QUEUE_BYTES_MAX 0x1p32

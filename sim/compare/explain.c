@@ -6,7 +6,7 @@
 
 #include "sim/compare/comparison.h"
 #include "sim/compare/scenario_traces.h"
-#include "sim/rules/spelling.h"
+#include "sim/kinds/rules/spelling.h"
 
 /* A gradient without a unit that is smaller than this probably lacks its unit. */
 #define SMALL_GRADIENT_BYTES 100000

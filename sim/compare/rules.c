@@ -9,7 +9,7 @@
 #include "sim/base/text/yaml.h"
 #include "sim/compare/delivery.h"
 #include "sim/compare/scenario_traces.h"
-#include "sim/rules/spelling.h"
+#include "sim/kinds/rules/spelling.h"
 
 #define PERIOD_MAX 100000
 

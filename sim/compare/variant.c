@@ -6,7 +6,7 @@
 #include "sim/compare/input_files.h"
 #include "sim/compare/rounding.h"
 #include "sim/compare/scenario_traces.h"
-#include "sim/rules/spelling.h"
+#include "sim/kinds/rules/spelling.h"
 #include "workloads/distribution.h"
 #include "workloads/table.h"
 

@@ -1,2 +1,4 @@
 pcs_add_library(pcs_kinds kinds.c)
 target_link_libraries(pcs_kinds PUBLIC m)
+
+add_subdirectory(rules)

@@ -3,7 +3,8 @@
 #   wrapper  the compiler of that MPI's programs
 function(pcs_add_pcoll mpi target wrapper)
   set(name pcoll-${mpi})
-  add_library(${name}-calls OBJECT calls.c close.c errors.c pcoll.c registry.c rules.c ../rules/rule.c)
+  add_library(${name}-calls OBJECT calls.c close.c errors.c pcoll.c registry.c rules.c
+    "${PROJECT_SOURCE_DIR}/sim/kinds/rules/rule.c")
   target_include_directories(${name}-calls PRIVATE "${PROJECT_SOURCE_DIR}")
   target_link_libraries(${name}-calls PRIVATE ${target} pcs_warnings pcs_sanitizer)
   set(objects $<TARGET_OBJECTS:${name}-calls> $<TARGET_OBJECTS:pcs_machine_${mpi}>

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "sim/rules/rule.h"
+#include "sim/kinds/rules/rule.h"
 
 static const enum pcs_kind kinds[] = {[PCOLL_MAJORITY] = PCS_KIND_MAJORITY,
                                       [PCOLL_SOLO] = PCS_KIND_SOLO,

@@ -7,12 +7,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/compat/scenario_keys.h"
 #include "sim/scenario/cluster.h"
+#include "sim/scenario/compat/scenario_keys.h"
 #include "sim/scenario/delay_spec.h"
 #include "sim/scenario/key.h"
+#include "sim/scenario/schedule_file/schedule_file.h"
 #include "sim/scenario/stored.h"
-#include "sim/schedule_file/schedule_file.h"
 #include "workloads/gradient_table.h"
 #include "workloads/table.h"
 

@@ -17,10 +17,10 @@
 #include "sim/kinds/kinds.h"
 #include "sim/pcoll/group/grouping.h"
 #include "sim/pcoll/schedule/table.h"
-#include "sim/train/spec.h"
 #include "workloads/delay.h"
 #include "workloads/gradients.h"
 #include "workloads/layers.h"
+#include "workloads/train/spec.h"
 
 #define PCS_SCHEDULE_MEMBER(id, builder, name, summary) PCS_SCHEDULE_##id = PCOLL_##id,
 enum pcs_schedule { PCOLL_SCHEDULES(PCS_SCHEDULE_MEMBER) PCS_SCHEDULE_AUTO };

@@ -3,7 +3,7 @@
  */
 #include <string.h>
 
-#include "sim/compat/vocabulary.h"
+#include "sim/scenario/compat/vocabulary.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/sweep.h"
 

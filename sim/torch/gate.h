@@ -8,7 +8,7 @@
 #ifndef PCOLL_TORCH_GATE_H
 #define PCOLL_TORCH_GATE_H
 
-#include "sim/rules/spelling.h"
+#include "sim/kinds/rules/spelling.h"
 
 enum pcoll_gate_signal_kind {
     PCOLL_GATE_TIMER, /**< to be passed back to this gate after the grace time */

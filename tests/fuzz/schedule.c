@@ -1,11 +1,11 @@
 // Fuzzes the reader and the checker of schedule tables. A refusal must name the file. An accepted
 // table is executed with numbers, independently of the checker, and must compute the sum.
 //
-// Sources: sim/schedule_file/*.c sim/pcoll/schedule/*.c
+// Sources: sim/scenario/schedule_file/*.c sim/pcoll/schedule/*.c
 // Seeds: tests/fuzz/schedule-seeds
 #include <string.h>
 
-#include "sim/schedule_file/schedule_file.h"
+#include "sim/scenario/schedule_file/schedule_file.h"
 #include "tests/fuzz/fuzz.h"
 
 /* Larger tables are read and checked, but not executed. */

@@ -4,9 +4,9 @@
 #include <math.h>
 #include <string.h>
 
-#include "sim/train/optimizer.h"
-#include "sim/train/train_set.h"
 #include "tests/groups/run.h"
+#include "workloads/train/optimizer.h"
+#include "workloads/train/train_set.h"
 
 Test(gossip, a_rank_waits_for_its_partner_only)
 {

@@ -1,9 +1,9 @@
 /*
  * Training under WAGMA and with the in-order result.
  */
-#include "sim/train/optimizer.h"
-#include "sim/train/train_set.h"
 #include "tests/groups/run.h"
+#include "workloads/train/optimizer.h"
+#include "workloads/train/train_set.h"
 
 enum { RANKS = 8, STEPS = 30, WEIGHTS = 23 };
 

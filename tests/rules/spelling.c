@@ -1,7 +1,7 @@
 /*
  * Rule spellings and the core settings that they produce.
  */
-#include "sim/rules/spelling.h"
+#include "sim/kinds/rules/spelling.h"
 
 #include <criterion/criterion.h>
 #include <string.h>

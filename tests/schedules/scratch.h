@@ -4,7 +4,7 @@
 #ifndef TESTS_SCHEDULES_SCRATCH_H
 #define TESTS_SCHEDULES_SCRATCH_H
 
-#include "sim/schedule_file/schedule_file.h"
+#include "sim/scenario/schedule_file/schedule_file.h"
 
 /** @return an empty file for writing a table */
 FILE *scratch_create(void);

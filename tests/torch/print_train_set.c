@@ -6,8 +6,8 @@
 #include <stdlib.h>
 
 #include "sim/scenario/scenario.h"
-#include "sim/train/points.h"
-#include "sim/train/train_set.h"
+#include "workloads/train/points.h"
+#include "workloads/train/train_set.h"
 
 static int print_points(const struct pcs_scenario *scenario, enum pcs_train_part part,
                         const char *label)

@@ -9,10 +9,10 @@
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>
 
-#include "sim/train/model.h"
-#include "sim/train/optimizer.h"
-#include "sim/train/points.h"
-#include "sim/train/train_set.h"
+#include "workloads/train/model.h"
+#include "workloads/train/optimizer.h"
+#include "workloads/train/points.h"
+#include "workloads/train/train_set.h"
 
 static struct pcs_train_spec spec_of(enum pcs_train_model_kind model)
 {

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/train/optimizer.h"
+#include "workloads/train/optimizer.h"
 
 struct pcs_training {
     const struct pcs_scenario *scenario;

@@ -9,7 +9,7 @@
 #include "sim/app/results/recorder.h"
 #include "sim/pcoll/status.h"
 #include "sim/scenario/scenario.h"
-#include "sim/train/train_set.h"
+#include "workloads/train/train_set.h"
 
 struct pcs_training_board;
 

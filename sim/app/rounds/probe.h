@@ -5,7 +5,7 @@
 #define PCS_APP_ROUNDS_PROBE_H
 
 #include "sim/app/rounds/walk.h"
-#include "sim/schedule_file/schedule_file.h"
+#include "sim/scenario/schedule_file/schedule_file.h"
 
 /** The most rounds that are probed with the job's own spread of arrivals. */
 #define PCS_PROBE_STEPS 3

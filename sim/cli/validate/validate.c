@@ -12,7 +12,7 @@
 #include "sim/cli/validate/directory.h"
 #include "sim/cli/validate/real.h"
 #include "sim/cli/validate/verdict.h"
-#include "sim/compat/data_tree.h"
+#include "sim/scenario/compat/data_tree.h"
 #include "sim/validate/runs.h"
 #include "sim/validate/settings.h"
 

@@ -3,7 +3,7 @@
  *
  * A table is not changed once it is complete. The schedules of all ranks and buckets borrow its
  * legs, so they need little memory of their own. Nothing here checks that the legs compute a sum;
- * sim/schedule_file does that.
+ * sim/scenario/schedule_file does that.
  */
 #ifndef PCOLL_SCHEDULE_TABLE_H
 #define PCOLL_SCHEDULE_TABLE_H

@@ -6,7 +6,7 @@
 
 #include <gsl/gsl_rng.h>
 
-#include "sim/train/spec.h"
+#include "workloads/train/spec.h"
 
 struct pcs_train_points {
     size_t n, dimensions;

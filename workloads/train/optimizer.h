@@ -5,7 +5,7 @@
 #ifndef PCS_TRAIN_OPTIMIZER_H
 #define PCS_TRAIN_OPTIMIZER_H
 
-#include "sim/train/spec.h"
+#include "workloads/train/spec.h"
 
 /** @return the rate of @p step: rate * decay^(step / decay_every) */
 double pcs_train_rate(const struct pcs_train_spec *spec, uint32_t step);

@@ -1,8 +1,8 @@
-#include "sim/compat/scenario_keys.h"
+#include "sim/scenario/compat/scenario_keys.h"
 
 #include <string.h>
 
-#include "sim/compat/vocabulary.h"
+#include "sim/scenario/compat/vocabulary.h"
 
 #define FORMAT "format"
 #define CANDIDATES "collective.candidates"

@@ -1,7 +1,7 @@
 /*
  * See train_set.h for the laws.
  */
-#include "sim/train/points.h"
+#include "workloads/train/points.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -1,10 +1,10 @@
-#include "sim/train/model.h"
+#include "workloads/train/model.h"
 
 #include <math.h>
 
 #include <gsl/gsl_blas.h>
 
-#include "sim/train/points.h"
+#include "workloads/train/points.h"
 
 const struct pcs_train_model *pcs_train_model(enum pcs_train_model_kind kind)
 {

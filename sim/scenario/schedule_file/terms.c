@@ -1,4 +1,4 @@
-#include "sim/schedule_file/terms.h"
+#include "sim/scenario/schedule_file/terms.h"
 
 #include <stdlib.h>
 #include <sys/param.h>

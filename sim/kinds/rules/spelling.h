@@ -5,7 +5,7 @@
 #ifndef PCS_RULES_SPELLING_H
 #define PCS_RULES_SPELLING_H
 
-#include "sim/rules/rule.h"
+#include "sim/kinds/rules/rule.h"
 
 /** The sync_period of a partial rule that sets no bound, so that no rank falls far behind. */
 #define PCS_RULE_SYNC_PERIOD 32

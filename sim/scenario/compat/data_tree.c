@@ -1,4 +1,4 @@
-#include "sim/compat/data_tree.h"
+#include "sim/scenario/compat/data_tree.h"
 
 #include "sim/base/text/path.h"
 #include "sim/base/text/yaml.h"

@@ -1,5 +1,5 @@
 #define _GNU_SOURCE /* asprintf */
-#include "sim/compat/arguments.h"
+#include "sim/scenario/compat/arguments.h"
 
 #include <stdbool.h>
 #include <stdio.h>

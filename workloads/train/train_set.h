@@ -14,7 +14,7 @@
 #ifndef PCS_TRAIN_TRAIN_SET_H
 #define PCS_TRAIN_TRAIN_SET_H
 
-#include "sim/train/spec.h"
+#include "workloads/train/spec.h"
 
 struct pcs_train_set;
 

@@ -4,7 +4,7 @@
  */
 #include <stdlib.h>
 
-#include "sim/schedule_file/rows.h"
+#include "sim/scenario/schedule_file/rows.h"
 
 /* For each sender and receiver, a list of the sending rows that have no partner yet. A link is the
    index of a row plus one, so that zeroed memory holds empty lists. */

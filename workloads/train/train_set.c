@@ -1,13 +1,13 @@
-#include "sim/train/train_set.h"
+#include "workloads/train/train_set.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include <gsl/gsl_randist.h>
 
-#include "sim/train/model.h"
-#include "sim/train/points.h"
 #include "workloads/stream.h"
+#include "workloads/train/model.h"
+#include "workloads/train/points.h"
 
 /* Late ranks are in the epoch before: the orders of two epochs are kept. */
 #define ORDERS 2

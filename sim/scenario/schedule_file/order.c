@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/schedule_file/rows.h"
+#include "sim/scenario/schedule_file/rows.h"
 
 /* A message names only so many ranks of a cycle. */
 #define SHOWN_WAITS 4

@@ -1,4 +1,4 @@
-#include "sim/rules/rule.h"
+#include "sim/kinds/rules/rule.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
  */
 #include <errno.h>
 
-#include "sim/schedule_file/schedule_file.h"
+#include "sim/scenario/schedule_file/schedule_file.h"
 
 static void print_message(int peer, struct pcoll_span span, FILE *out)
 {

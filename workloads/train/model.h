@@ -8,7 +8,7 @@
 #include <gsl/gsl_matrix.h>
 #include <gsl/gsl_rng.h>
 
-#include "sim/train/spec.h"
+#include "workloads/train/spec.h"
 
 /** Rows that a model is given at once: so many that the overhead of a call is small. */
 #define PCS_TRAIN_ROWS_MAX 256

@@ -1,9 +1,9 @@
-#include "sim/schedule_file/schedule_file.h"
+#include "sim/scenario/schedule_file/schedule_file.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/schedule_file/rows.h"
+#include "sim/scenario/schedule_file/rows.h"
 
 struct pcs_file_path pcs_schedule_file_name(const char *name, int ranks)
 {

@@ -1,4 +1,4 @@
-#include "sim/train/optimizer.h"
+#include "workloads/train/optimizer.h"
 
 #include <math.h>
 

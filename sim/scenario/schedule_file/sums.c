@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/schedule_file/rows.h"
-#include "sim/schedule_file/terms.h"
+#include "sim/scenario/schedule_file/rows.h"
+#include "sim/scenario/schedule_file/terms.h"
 
 struct execution {
     const struct pcs_schedule_rows *rows;

@@ -1,4 +1,4 @@
-#include "sim/rules/spelling.h"
+#include "sim/kinds/rules/spelling.h"
 
 #include <limits.h>
 #include <stdio.h>

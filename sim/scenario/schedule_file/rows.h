@@ -6,7 +6,7 @@
 #ifndef PCS_SCHEDULE_FILE_ROWS_H
 #define PCS_SCHEDULE_FILE_ROWS_H
 
-#include "sim/schedule_file/schedule_file.h"
+#include "sim/scenario/schedule_file/schedule_file.h"
 
 #define PCS_NO_ROW (-1)
 

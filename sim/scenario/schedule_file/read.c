@@ -10,7 +10,7 @@
 
 #include "sim/base/text/sheet/sheet.h"
 #include "sim/base/text/stream.h"
-#include "sim/schedule_file/rows.h"
+#include "sim/scenario/schedule_file/rows.h"
 
 /* A message has three adjacent columns: the peer, the first block and the end. */
 enum column { RANK, SEND, RECEIVE = SEND + 3, OP = RECEIVE + 3, COLUMNS };

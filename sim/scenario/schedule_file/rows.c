@@ -1,4 +1,4 @@
-#include "sim/schedule_file/rows.h"
+#include "sim/scenario/schedule_file/rows.h"
 
 #include <stdarg.h>
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-#include "sim/compat/vocabulary.h"
+#include "sim/scenario/compat/vocabulary.h"
 
 #include <string.h>
 

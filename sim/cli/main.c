@@ -9,12 +9,12 @@
 
 #include <gsl/gsl_errno.h>
 
-#include "sim/app/launch/smpirun.h"
 #include "sim/base/text/memory.h"
 #include "sim/base/version/installed.h"
 #include "sim/base/version/version.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
+#include "sim/run/launch/smpirun.h"
 #include "sim/scenario/nearest.h"
 
 /* clang-format off */

@@ -4,9 +4,9 @@
 #ifndef PCS_CLI_MESSAGES_H
 #define PCS_CLI_MESSAGES_H
 
-#include "sim/app/batch.h"
 #include "sim/base/text/error.h"
 #include "sim/base/text/notice.h"
+#include "sim/run/batch.h"
 
 /** The words before the time that a long comparison announces. */
 #define PCS_COMPARE_ANNOUNCEMENT "This will take about "

@@ -5,9 +5,9 @@
 #ifndef PCS_CLI_OPTION_VALUES_H
 #define PCS_CLI_OPTION_VALUES_H
 
-#include "sim/app/simulate.h"
 #include "sim/base/text/words.h"
 #include "sim/cli/command.h"
+#include "sim/run/simulate.h"
 
 /** Read the argument of --machine. */
 int pcs_machine_option(const struct pcs_usage *usage, const char *name,

@@ -8,10 +8,10 @@
 #include <math.h>
 #include <sys/param.h>
 
-#include "sim/app/rounds/rounds.h"
-#include "sim/app/simulate.h"
 #include "sim/base/text/words.h"
 #include "sim/compare/root.h"
+#include "sim/run/rounds/rounds.h"
+#include "sim/run/simulate.h"
 
 #define ELEMENT_BYTES 4
 /* Larger jobs run on the rounds machine, which simulates the messages of only a part of them. */

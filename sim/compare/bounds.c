@@ -2,7 +2,7 @@
 
 #include <math.h>
 
-#include "sim/app/rank/work.h"
+#include "sim/run/rank/work.h"
 
 #define BISECTIONS 40
 #define TAIL_BUCKETS 3

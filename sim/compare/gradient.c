@@ -8,9 +8,9 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "sim/app/rounds/rounds.h"
 #include "sim/base/text/quantity.h"
 #include "sim/compare/job.h"
+#include "sim/run/rounds/rounds.h"
 
 #define DEFAULT_BYTES 400e6
 #define BYTES_MAX 0x1p40

@@ -5,8 +5,8 @@
 #define PCS_COMPARE_MEASURE_H
 
 #include "analysis/answer/answer.h"
-#include "sim/app/rounds/rounds.h"
-#include "sim/app/simulate.h"
+#include "sim/run/rounds/rounds.h"
+#include "sim/run/simulate.h"
 
 /** Optional outputs of a simulation; zero-initialised, none is wanted. */
 struct pcs_compare_observer {

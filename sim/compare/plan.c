@@ -5,8 +5,8 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "sim/app/estimate/cost.h"
 #include "sim/compare/comparison.h"
+#include "sim/run/estimate/cost.h"
 
 #define SEEDS 5
 #define RESAMPLES 5

@@ -8,9 +8,9 @@
 
 #include <gsl/gsl_statistics_double.h>
 
-#include "sim/app/results/run_finding.h"
 #include "sim/compare/comparison.h"
 #include "sim/compare/scenario_traces.h"
+#include "sim/run/results/run_finding.h"
 
 /* Ties are counted in at most this many evenly spaced steps. */
 #define STEPS_SAMPLED 32U

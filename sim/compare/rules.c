@@ -5,11 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/app/results/run_finding.h"
 #include "sim/base/text/yaml.h"
 #include "sim/compare/delivery.h"
 #include "sim/compare/scenario_traces.h"
 #include "sim/kinds/rules/spelling.h"
+#include "sim/run/results/run_finding.h"
 
 #define PERIOD_MAX 100000
 

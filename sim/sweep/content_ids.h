@@ -9,7 +9,7 @@
 
 #include "sim/base/text/dictionary.h"
 #include "sim/base/text/words.h"
-#include "sim/store/stored_run.h"
+#include "sim/run/store/stored_run.h"
 
 /** "ID MACHINE DATA", with a dash for what was not recorded. */
 struct pcs_run_label {

@@ -4,8 +4,8 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "sim/app/batch.h"
-#include "sim/app/estimate/estimate.h"
+#include "sim/run/batch.h"
+#include "sim/run/estimate/estimate.h"
 #include "sim/sweep/rows.h"
 
 /* The estimate can be too low by this factor, and exceeding a hard limit kills the whole sweep. */

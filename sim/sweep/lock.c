@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "sim/base/text/output_file.h"
-#include "sim/store/file_lock.h"
+#include "sim/run/store/file_lock.h"
 
 enum { TEXT, RESULTS, SUBMISSION }; /* bytes; those of parts 1 to N follow */
 

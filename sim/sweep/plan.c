@@ -5,10 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/app/estimate/cost.h"
-#include "sim/app/launch/smpirun.h"
 #include "sim/base/text/array.h"
 #include "sim/base/text/words.h"
+#include "sim/run/estimate/cost.h"
+#include "sim/run/launch/smpirun.h"
 #include "sim/sweep/sweep_folder.h"
 
 static enum pcs_status refuse(struct pcs_plan *plan, uint64_t index)

@@ -11,7 +11,7 @@
 #include <uthash.h>
 
 #include "sim/base/text/path.h"
-#include "sim/store/identity.h"
+#include "sim/run/store/identity.h"
 #include "sim/sweep/content_ids.h"
 #include "sim/sweep/request.h"
 

@@ -12,7 +12,7 @@
 #include "sim/base/text/csv_cell.h"
 #include "sim/base/text/sheet/cell.h"
 #include "sim/base/text/stream.h"
-#include "sim/store/stored_run.h"
+#include "sim/run/store/stored_run.h"
 
 /* What becomes of a column of the previous table. */
 enum fate {

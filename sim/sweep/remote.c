@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "sim/app/launch/shell_word.h"
+#include "sim/run/launch/shell_word.h"
 
 /* Slurm accepts array indices up to 1,000 unless a site raises MaxArraySize. */
 #define PARTS_MAX 1000

@@ -5,8 +5,8 @@
 #ifndef PCS_SWEEP_REMOTE_H
 #define PCS_SWEEP_REMOTE_H
 
-#include "sim/app/launch/child.h"
 #include "sim/base/text/words.h"
+#include "sim/run/launch/child.h"
 #include "sim/sweep/plan.h"
 
 /** Run the parts over ssh and wait for them. */

@@ -6,9 +6,9 @@
 #ifndef PCS_SWEEP_REQUEST_H
 #define PCS_SWEEP_REQUEST_H
 
-#include "sim/app/batch.h"
-#include "sim/app/simulate.h"
 #include "sim/base/text/notice.h"
+#include "sim/run/batch.h"
+#include "sim/run/simulate.h"
 #include "sim/scenario/sweep.h"
 
 /** The I-th part of N: of each N runs in order, the I-th. */

@@ -5,10 +5,10 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "sim/app/results/result_folder.h"
 #include "sim/base/version/version.h"
-#include "sim/store/identity.h"
-#include "sim/store/stored_run.h"
+#include "sim/run/results/result_folder.h"
+#include "sim/run/store/identity.h"
+#include "sim/run/store/stored_run.h"
 
 static enum pcs_status fail(const struct pcs_rows *rows, struct pcs_error *error)
 {

@@ -1,7 +1,7 @@
 /*
  * The row files of a sweep's folder: a line for each run that has ended, appended at that moment.
  *
- * Each part writes a file of its own, rows-I-of-N, and reads all. sim/store/stored_run.h
+ * Each part writes a file of its own, rows-I-of-N, and reads all. sim/run/store/stored_run.h
  * describes the lines.
  */
 #ifndef PCS_SWEEP_ROWS_H
@@ -10,7 +10,7 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
-#include "sim/app/execute.h"
+#include "sim/run/execute.h"
 #include "sim/sweep/lock.h"
 
 /** The file of a part that is at work. */

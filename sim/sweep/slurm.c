@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "sim/app/estimate/cost.h"
+#include "sim/run/estimate/cost.h"
 #include "sim/sweep/lock.h"
 #include "sim/sweep/lookup.h"
 #include "sim/sweep/remote.h"

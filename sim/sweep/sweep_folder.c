@@ -7,8 +7,8 @@
 #include "analysis/manifest.h"
 #include "analysis/result_names.h"
 #include "sim/base/text/path.h"
+#include "sim/run/store/identity.h"
 #include "sim/scenario/scenario.h"
-#include "sim/store/identity.h"
 #include "sim/sweep/content_ids.h"
 
 /* ---- the origin of a folder --------------------------------------------------------------- */

@@ -8,8 +8,8 @@
 #ifndef PCS_SWEEP_SWEEP_FOLDER_H
 #define PCS_SWEEP_SWEEP_FOLDER_H
 
+#include "sim/run/store/stored_run.h"
 #include "sim/scenario/scenario.h"
-#include "sim/store/stored_run.h"
 
 /** The first line of each scenarios/ID.yaml since format 2, which tells it from one of format 0. */
 #define PCS_SWEEP_SCENARIO_MARK "# One run of a pcollsim sweep.\n"

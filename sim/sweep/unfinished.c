@@ -12,7 +12,7 @@
 #include "sim/base/text/file.h"
 #include "sim/base/text/output_file.h"
 #include "sim/base/text/path.h"
-#include "sim/store/stored_run.h"
+#include "sim/run/store/stored_run.h"
 #include "sim/sweep/lookup.h"
 #include "sim/sweep/results.h"
 #include "sim/sweep/unplanned_rows.h"

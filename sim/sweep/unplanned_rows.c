@@ -5,7 +5,7 @@
 
 #include "analysis/summary.h"
 #include "sim/base/text/array.h"
-#include "sim/store/stored_run.h"
+#include "sim/run/store/stored_run.h"
 
 struct rows {
     struct row {

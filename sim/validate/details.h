@@ -4,7 +4,7 @@
 #ifndef PCS_VALIDATE_DETAILS_H
 #define PCS_VALIDATE_DETAILS_H
 
-#include "sim/app/execute.h"
+#include "sim/run/execute.h"
 
 /** Sparse traffic of one step, in the order of the columns of ok-topk.csv. */
 enum pcs_sparse_figure {

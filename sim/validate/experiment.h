@@ -11,9 +11,9 @@
 #define PCS_VALIDATE_EXPERIMENT_H
 
 #include "analysis/summary.h"
-#include "sim/app/simulate.h"
 #include "sim/base/text/csv.h"
 #include "sim/base/text/words.h"
+#include "sim/run/simulate.h"
 #include "sim/scenario/sweep.h"
 #include "sim/validate/details.h"
 

@@ -2,11 +2,11 @@
 
 #include <stdlib.h>
 
-#include "sim/app/launch/launch.h"
-#include "sim/app/rank/simulation.h"
-#include "sim/app/results/folder.h"
 #include "sim/base/text/path.h"
 #include "sim/machine/built_in.h"
+#include "sim/run/launch/launch.h"
+#include "sim/run/rank/simulation.h"
+#include "sim/run/results/folder.h"
 
 #define BYTES_PER_S 2e12
 

@@ -4,7 +4,7 @@
 #ifndef PCS_VALIDATE_FREE_MESSAGES_H
 #define PCS_VALIDATE_FREE_MESSAGES_H
 
-#include "sim/app/simulate.h"
+#include "sim/run/simulate.h"
 
 /**
  * As pcs_simulate(), but on one switch with links of 2,000 GB/s, the fastest that a model accepts,

@@ -4,8 +4,8 @@
 #ifndef PCS_VALIDATE_RUNS_H
 #define PCS_VALIDATE_RUNS_H
 
-#include "sim/app/batch.h"
 #include "sim/base/text/path.h"
+#include "sim/run/batch.h"
 #include "sim/validate/experiment.h"
 
 struct pcs_validate_request {

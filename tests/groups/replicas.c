@@ -1,8 +1,8 @@
 /*
  * Ranks that are replicas of several GPUs.
  */
-#include "sim/app/rank/mapping.h"
-#include "sim/app/rank/work.h"
+#include "sim/run/rank/mapping.h"
+#include "sim/run/rank/work.h"
 #include "tests/groups/run.h"
 
 #define RING                                                                                       \

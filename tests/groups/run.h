@@ -6,7 +6,7 @@
 
 #include <criterion/criterion.h>
 
-#include "sim/app/simulate.h"
+#include "sim/run/simulate.h"
 
 struct run {
     struct pcs_scenario scenario;

@@ -5,8 +5,8 @@
  * weights after the step, and the step's gradient at each unit vector and at zero. The gradient of
  * a linear model is affine in the weights, so these values determine it.
  */
-#include "sim/app/rank/training_board.h"
-#include "sim/app/simulate.h"
+#include "sim/run/rank/training_board.h"
+#include "sim/run/simulate.h"
 
 enum { RANKS = 4, WEIGHTS = 5 };
 

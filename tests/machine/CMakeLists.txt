@@ -15,7 +15,7 @@ pcs_add_ranks_test(conservation PARTS algorithms SANITIZED_LONG ON_BOTH LONG_ON_
 pcs_add_ranks_test(pauses PARTS algorithms SANITIZED_LONG ON_BOTH LONG_ON_SMPI TIMEOUT 120
   LIBS pcoll_net pcs_workloads)
 pcs_add_ranks_test(buckets PARTS algorithms SANITIZED_LONG ON_BOTH LONG_ON_SMPI TIMEOUT 120
-  LIBS pcs_app)
+  LIBS pcs_run)
 pcs_add_criterion_test(machine simulate PARTS machine SOURCES simulate.c LIBS pcs_simulate pcs_built_in)
 add_dependencies(machine_simulate pcollsim-rank)
 add_executable(machine_at_once at_once.c)

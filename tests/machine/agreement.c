@@ -12,9 +12,9 @@
 #include <criterion/new/assert.h>
 #include <gsl/gsl_errno.h>
 
-#include "sim/app/rank/simulation.h"
-#include "sim/app/simulate.h"
 #include "sim/machine/built_in.h"
+#include "sim/run/rank/simulation.h"
+#include "sim/run/simulate.h"
 #include "tests/machine/facts.h"
 
 #define DRAWN 12 /* scenarios, unless PCS_AGREEMENT says more */

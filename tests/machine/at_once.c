@@ -9,7 +9,7 @@
 
 #include <gsl/gsl_errno.h>
 
-#include "sim/app/simulate.h"
+#include "sim/run/simulate.h"
 
 #define TURNS 3
 

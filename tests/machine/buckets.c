@@ -9,7 +9,7 @@
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>
 
-#include "sim/app/rank/collective.h"
+#include "sim/run/rank/collective.h"
 #include "tests/helpers/ranks.h"
 #include "workloads/delay.h"
 

@@ -4,7 +4,7 @@
 #ifndef PCS_TESTS_MACHINE_FACTS_H
 #define PCS_TESTS_MACHINE_FACTS_H
 
-#include "sim/app/simulate.h"
+#include "sim/run/simulate.h"
 
 #define ROUNDING_S 1e-15
 #define NEAR_S (2e-9 + ROUNDING_S) /* a block may leave before or after another bucket's */

@@ -8,7 +8,7 @@
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>
 
-#include "sim/app/simulate.h"
+#include "sim/run/simulate.h"
 #include "sim/scenario/names.h"
 
 static struct pcs_summary_figures simulate(const char *text)

@@ -9,9 +9,9 @@
 #include <criterion/new/assert.h>
 #include <gsl/gsl_randist.h>
 
-#include "sim/app/simulate.h"
 #include "sim/machine/built_in.h"
 #include "sim/pcoll/net/mail.h"
+#include "sim/run/simulate.h"
 
 static struct pcs_scenario parse(const char *platform, int ranks, const char *rest)
 {

@@ -7,7 +7,7 @@
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>
 
-#include "sim/app/simulate.h"
+#include "sim/run/simulate.h"
 
 #define RANKS 5
 #define STEPS 40

@@ -6,7 +6,7 @@
 #include <criterion/criterion.h>
 #include <gsl/gsl_errno.h>
 
-#include "sim/app/simulate.h"
+#include "sim/run/simulate.h"
 
 struct pcs_scenario load_job(const char *text, const char *rule)
 {

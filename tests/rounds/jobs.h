@@ -4,7 +4,7 @@
 #ifndef PCS_TESTS_ROUNDS_JOBS_H
 #define PCS_TESTS_ROUNDS_JOBS_H
 
-#include "sim/app/rounds/rounds.h"
+#include "sim/run/rounds/rounds.h"
 
 /** @param rule  keys of `collective`, such as "kind=quorum arrivals=50%" */
 struct pcs_scenario load_job(const char *text, const char *rule);

@@ -6,8 +6,8 @@
 
 #include <criterion/criterion.h>
 
-#include "sim/app/estimate/cost.h"
-#include "sim/app/simulate.h"
+#include "sim/run/estimate/cost.h"
+#include "sim/run/simulate.h"
 #include "tests/rounds/jobs.h"
 
 enum { RANKS = 96, STEPS = 64 };

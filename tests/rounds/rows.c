@@ -7,7 +7,7 @@
 
 #include <criterion/criterion.h>
 
-#include "sim/app/simulate.h"
+#include "sim/run/simulate.h"
 #include "tests/rounds/jobs.h"
 
 enum { RANKS = 8, STEPS = 24, BUCKETS = 3 };

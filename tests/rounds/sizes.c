@@ -7,7 +7,7 @@
 
 #include <criterion/criterion.h>
 
-#include "sim/app/simulate.h"
+#include "sim/run/simulate.h"
 #include "tests/rounds/jobs.h"
 
 static void note_round(void *longest_s, const struct pcs_trace_row *row)

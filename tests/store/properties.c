@@ -11,12 +11,12 @@
 #include <gsl/gsl_errno.h>
 
 #include "analysis/report/report_page.h"
-#include "sim/app/estimate/cost.h"
-#include "sim/app/execute.h"
-#include "sim/app/launch/smpirun.h"
-#include "sim/app/results/folder.h"
 #include "sim/base/text/array.h"
 #include "sim/base/text/dictionary.h"
+#include "sim/run/estimate/cost.h"
+#include "sim/run/execute.h"
+#include "sim/run/launch/smpirun.h"
+#include "sim/run/results/folder.h"
 #include "tests/machine/facts.h"
 #include "tests/store/random_scenario.h"
 #include "tests/unit/scenario_file.h"

@@ -6,8 +6,8 @@
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>
 
-#include "sim/app/results/progress.h"
 #include "sim/base/text/progress_line.h"
+#include "sim/run/results/progress.h"
 
 struct line {
     char text[256];

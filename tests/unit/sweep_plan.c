@@ -5,7 +5,7 @@
 #include <criterion/new/assert.h>
 
 #include "sim/base/version/version.h"
-#include "sim/store/stored_run.h"
+#include "sim/run/store/stored_run.h"
 #include "sim/sweep/lookup.h"
 #include "tests/unit/scenario_file.h"
 

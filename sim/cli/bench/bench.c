@@ -5,12 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/app/results/folder.h"
 #include "sim/cli/bench/machines.h"
 #include "sim/cli/bench/scaling.h"
 #include "sim/cli/command.h"
 #include "sim/cli/option_values.h"
 #include "sim/cli/output.h"
+#include "sim/run/results/folder.h"
 #include "sim/scenario/scenario.h"
 
 #define RANKS_MIN 64

@@ -6,11 +6,11 @@
 #include <string.h>
 
 #include "analysis/run.h"
-#include "sim/app/launch/smpirun.h"
-#include "sim/app/results/folder.h"
 #include "sim/base/text/path.h"
 #include "sim/base/version/installed.h"
 #include "sim/cli/data_files.h"
+#include "sim/run/launch/smpirun.h"
+#include "sim/run/results/folder.h"
 
 const struct pcs_bench_program_row pcs_bench_programs[PCS_BENCH_PROGRAMS] = {
     {"bare SMPI", "sync", NULL, PCS_BENCH_START_BARE, true},

@@ -3,9 +3,9 @@
 #include <errno.h>
 #include <string.h>
 
-#include "sim/app/results/folder.h"
 #include "sim/base/text/text_table.h"
 #include "sim/cli/command.h"
+#include "sim/run/results/folder.h"
 
 #define WORDS_MAX 12
 

@@ -8,10 +8,10 @@
 #include <gsl/gsl_sort.h>
 #include <gsl/gsl_statistics_double.h>
 
-#include "sim/app/batch.h"
-#include "sim/app/launch/child.h"
 #include "sim/cli/command.h"
 #include "sim/cli/messages.h"
+#include "sim/run/batch.h"
+#include "sim/run/launch/child.h"
 
 static double find_announced_s(const char *messages)
 {

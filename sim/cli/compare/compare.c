@@ -8,9 +8,9 @@
 #include <string.h>
 
 #include "analysis/report/figure_text.h"
-#include "sim/app/launch/shell_word.h"
 #include "sim/cli/compare/outputs.h"
 #include "sim/cli/compare/progress.h"
+#include "sim/run/launch/shell_word.h"
 
 #define VALUE(type_, member)                                                                       \
     .type = PCS_OPTION_##type_, .offset = offsetof(struct pcs_compare_values, member)

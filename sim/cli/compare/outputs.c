@@ -1,10 +1,10 @@
 #include "sim/cli/compare/outputs.h"
 
-#include "sim/app/signals.h"
 #include "sim/base/text/path.h"
 #include "sim/cli/messages.h"
 #include "sim/cli/output.h"
 #include "sim/compare/schedules.h"
+#include "sim/run/signals.h"
 
 #define CSV "compare.csv"
 #define PAGE "compare.html"

@@ -3,8 +3,8 @@
 #include <signal.h>
 #include <unistd.h>
 
-#include "sim/app/batch.h"
 #include "sim/cli/messages.h"
+#include "sim/run/batch.h"
 
 /* Work is announced from this processor time on. */
 #define LONG_S 5

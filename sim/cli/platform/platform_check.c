@@ -7,10 +7,10 @@
 #include <string.h>
 
 #include "platforms/network.h"
-#include "sim/app/simulate.h"
 #include "sim/base/text/csv.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
+#include "sim/run/simulate.h"
 
 enum column { LINKS, BENCHMARK, PAIR, RANKS, BYTES, VALUE, UNIT, DATE, SOURCE, COLUMNS };
 

@@ -8,9 +8,9 @@
 
 #include <zlib.h>
 
-#include "sim/app/results/folder.h"
 #include "sim/cli/command.h"
 #include "sim/cli/messages.h"
+#include "sim/run/results/folder.h"
 
 #define LIST ".pcollsim-plots"
 

@@ -9,13 +9,13 @@
 #include "analysis/report/report.h"
 #include "analysis/report/report_page.h"
 #include "analysis/timeline_json.h"
-#include "sim/app/signals.h"
 #include "sim/base/text/quantity.h"
 #include "sim/cli/command.h"
 #include "sim/cli/output.h"
 #include "sim/cli/report/report_inputs.h"
 #include "sim/cli/report/report_plots.h"
 #include "sim/cli/report/report_table.h"
+#include "sim/run/signals.h"
 
 /* How the outputs of all releases are recognised. A report may replace one of any format. */
 static const char report_signature[] =

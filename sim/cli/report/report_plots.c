@@ -10,10 +10,10 @@
 #include "analysis/charts/curves.h"
 #include "analysis/charts/gnuplot_text.h"
 #include "analysis/charts/run_tables.h"
-#include "sim/app/launch/child.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/report/plot_directory.h"
+#include "sim/run/launch/child.h"
 
 /* Runs that get plots of their own. More would be hundreds of files. */
 #define RUNS_MAX 16

@@ -5,7 +5,7 @@
 #define PCS_CLI_REPORT_REPORT_PLOTS_H
 
 #include "analysis/report/report.h"
-#include "sim/app/signals.h"
+#include "sim/run/signals.h"
 
 /**
  * Write all plots of a finished report into the directory @p path.

@@ -11,9 +11,9 @@
 #include "analysis/report/congestion_view.h"
 #include "analysis/report/figure_text.h"
 #include "analysis/report/report_view.h"
-#include "sim/app/launch/shell_word.h"
 #include "sim/base/text/path.h"
 #include "sim/base/text/text_table.h"
+#include "sim/run/launch/shell_word.h"
 
 #define LINE_MAX_WIDTH 80
 

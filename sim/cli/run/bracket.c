@@ -5,11 +5,11 @@
 
 #include "analysis/report/figure_text.h"
 #include "analysis/summary.h"
-#include "sim/app/batch.h"
-#include "sim/app/simulate.h"
 #include "sim/base/text/text_table.h"
 #include "sim/cli/command.h"
 #include "sim/cli/messages.h"
+#include "sim/run/batch.h"
+#include "sim/run/simulate.h"
 
 /* In the order of enum pcs_platform_rendering. */
 static const char *const headings[] = {"figure", "spread", "minimal", "minimal / spread"};

@@ -6,8 +6,8 @@
 
 #include <stdbool.h>
 
-#include "sim/app/execute.h"
 #include "sim/base/text/path.h"
+#include "sim/run/execute.h"
 #include "sim/scenario/network_notes.h"
 
 #define PCS_BRACKET_RUNS 2

@@ -3,11 +3,6 @@
  */
 #include <stdlib.h>
 
-#include "sim/app/batch.h"
-#include "sim/app/estimate/estimate.h"
-#include "sim/app/launch/smpirun.h"
-#include "sim/app/results/result_folder.h"
-#include "sim/app/simulate.h"
 #include "sim/base/text/words.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
@@ -15,6 +10,11 @@
 #include "sim/cli/option_values.h"
 #include "sim/cli/report/report_table.h"
 #include "sim/cli/run/bracket.h"
+#include "sim/run/batch.h"
+#include "sim/run/estimate/estimate.h"
+#include "sim/run/launch/smpirun.h"
+#include "sim/run/results/result_folder.h"
+#include "sim/run/simulate.h"
 #include "sim/scenario/network_notes.h"
 #include "sim/scenario/sweep.h"
 

@@ -5,12 +5,12 @@
 #include <signal.h>
 #include <sys/prctl.h>
 
-#include "sim/app/batch.h"
 #include "sim/base/version/version.h"
 #include "sim/cli/messages.h"
 #include "sim/cli/option_values.h"
-#include "sim/store/identity.h"
-#include "sim/store/stored_run.h"
+#include "sim/run/batch.h"
+#include "sim/run/store/identity.h"
+#include "sim/run/store/stored_run.h"
 #include "sim/sweep/rows.h"
 
 struct job {

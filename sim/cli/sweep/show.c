@@ -3,8 +3,8 @@
 #include <inttypes.h>
 #include <unistd.h>
 
-#include "sim/app/launch/shell_word.h"
 #include "sim/cli/output.h"
+#include "sim/run/launch/shell_word.h"
 #include "sim/sweep/remote.h"
 #include "sim/sweep/sweep_folder.h"
 

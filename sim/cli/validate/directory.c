@@ -4,11 +4,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/app/launch/child.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/messages.h"
 #include "sim/cli/output.h"
+#include "sim/run/launch/child.h"
 #include "sim/validate/runs.h"
 #include "sim/validate/tables.h"
 

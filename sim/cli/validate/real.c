@@ -4,12 +4,12 @@
 #include <stdlib.h>
 
 #include "analysis/report/figure_text.h"
-#include "sim/app/batch.h"
-#include "sim/app/simulate.h"
 #include "sim/base/text/text_table.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/messages.h"
+#include "sim/run/batch.h"
+#include "sim/run/simulate.h"
 
 static const char *const kinds[] = {"solo", "majority", "sync"};
 #define KINDS (sizeof kinds / sizeof *kinds)

@@ -1,0 +1,170 @@
+/*
+ * The rates are rounded from the benchmarks of docs/performance.md. Expect an error of a factor of
+ * two or three on other computers and networks.
+ */
+#include "sim/run/estimate/cost.h"
+
+#include <math.h>
+
+#include "sim/run/estimate/blocks.h"
+#include "sim/run/estimate/estimate.h"
+#include "sim/run/estimate/oversubscription.h"
+#include "sim/run/rank/mapping.h"
+#include "sim/run/rank/work.h"
+#include "sim/run/rounds/probe.h"
+#include "sim/run/rounds/rounds.h"
+
+/* The built-in machine. A message costs more once the ranks no longer fit into the caches. */
+#define MESSAGE_S 1.3e-6
+#define CACHED_RANKS 512.0
+#define SHARING_FLOW_S 0.6e-6 /* per further flow on a full link, with SHARING_RANKS ranks */
+#define SHARING_RANKS 256.0
+#define SHARING_EXPONENT 0.25
+#define SHARING_FLOWS_MAX 64 /* Beyond these, flows mostly join bundles. */
+#define SHARING_BUCKETS_MAX 16
+#define STACKS_BYTES (2 * 260 * 1024.0)
+
+#define SMPI_SLOWDOWN 10
+
+/* A whole run: starting it, summarising a call, and a step's work on each byte of real vectors. */
+#define START_S 1e-3
+#define LAUNCH_S 0.3
+#define CALL_S 0.3e-6
+#define VECTOR_BYTE_S 1e-9
+
+/* The round-level model, per rank: a step, and the search for the busiest link. */
+#define WAITING_STEP_S 20e-9
+#define PARTIAL_STEP_S 60e-9
+#define BOTTLENECK_S 8e-6
+
+/* @return the mean of the first few compute times of rank 0; 0 when there is no memory */
+static double sample_work_s(const struct pcs_scenario *s)
+{
+    enum { STEPS = 8 };
+    struct pcs_work *work = pcs_work_create(s, 0, 1, NULL);
+    double mean_s = 0;
+    for (uint32_t step = 0; work && step < STEPS; step++)
+        mean_s += pcs_work_next(work, step, 0).work_s / STEPS;
+    pcs_work_destroy(work);
+    return mean_s;
+}
+
+/* Without GPUs, buckets that are produced faster than they are sent travel at the same time. */
+static double concurrent_buckets(const struct pcs_scenario *s, double oversubscription)
+{
+    const struct pcs_collective_spec *c = &s->collective;
+    if (c->buckets == 1 || pcs_buckets_take_turns(s))
+        return 1;
+    struct pcs_scenario small = *s;
+    small.ranks = s->ranks < PCS_PROBE_RANKS || c->schedule_table ? s->ranks : PCS_PROBE_RANKS;
+    const double backward_s = c->overlap ? s->backward_share * sample_work_s(s) : 0;
+    const double load = backward_s > 0
+                            ? oversubscription * pcs_rounds_allreduce_s(&small) / backward_s
+                            : (double)INFINITY;
+    const double share_in_flight = load < 0.5 ? 0 : fmin((load - 0.5) / 2, 1);
+    return 1 + share_in_flight * (fmin(c->buckets, SHARING_BUCKETS_MAX) - 1);
+}
+
+/* A message changes the rates of all flows on its full links, and through them those of others.
+   @return the processor time that this adds to each message */
+static double sharing_s(const struct pcs_scenario *s)
+{
+    const double oversubscription = pcs_estimate_oversubscription(s);
+    /* Ranks that share a link couple far parts of the network, so each costs twice as much as a
+     * bucket. */
+    const double flows = fmin((2 * oversubscription - 1) * concurrent_buckets(s, oversubscription),
+                              SHARING_FLOWS_MAX);
+    return SHARING_FLOW_S * (flows - 1) * pow(s->ranks / SHARING_RANKS, SHARING_EXPONENT);
+}
+
+static struct pcs_cost price_messages(double messages, double ranks)
+{
+    return (struct pcs_cost){.messages = messages,
+                             .processor_s =
+                                 messages * MESSAGE_S * (1 + log2(1 + ranks / CACHED_RANKS)),
+                             .address_bytes = ranks * STACKS_BYTES};
+}
+
+static struct pcs_cost add_memory(struct pcs_cost estimate, double bytes)
+{
+    estimate.memory_bytes += bytes;
+    estimate.address_bytes += bytes;
+    return estimate;
+}
+
+struct pcs_cost pcs_estimate_messages(const struct pcs_scenario *scenario,
+                                      enum pcs_simulator machine)
+{
+    const struct pcs_scenario s = pcs_scaled_scenario(scenario);
+    const struct pcs_collective_spec *c = &s.collective;
+    double per_round = 0;
+    for (int bucket = 0; bucket < c->buckets; bucket++)
+        per_round += pcs_estimate_bucket_blocks(&s, bucket) +
+                     (c->buckets > 1);    /* and the helper's wake-up */
+    if (!pcs_kind_waits_for_all(c->kind)) /* a token, and reports on their way up the tree */
+        per_round += 1 + (pcs_arrivals_n(&s) - 1.0) / s.ranks * log2(pcs_drawn_n(&s)) / 2;
+    const double calls = (double)s.ranks * s.steps;
+    struct pcs_cost cost = price_messages(calls / pcs_round_steps(c) * per_round, s.ranks);
+    cost.processor_s += cost.messages * sharing_s(&s);
+    cost.processor_s *= machine == PCS_ON_SMPI ? SMPI_SLOWDOWN : 1;
+    const struct pcs_memory_estimate memory = pcs_estimate_memory(scenario, machine, false);
+    return add_memory(cost, memory.all - memory.shared);
+}
+
+double pcs_estimate_weight(const struct pcs_scenario *s, enum pcs_simulator machine)
+{
+    const struct pcs_collective_spec *c = &s->collective;
+    const double calls = (double)s->ranks * s->steps * c->buckets;
+    const double blocks = c->schedule_table                  ? pcs_estimate_bucket_blocks(s, 0)
+                          : c->schedule == PCS_SCHEDULE_RING ? 2.0 * s->ranks
+                                                             : 2 * log2(s->ranks);
+    const double messages_s =
+        price_messages(calls / pcs_round_steps(c) * blocks, s->ranks).processor_s;
+    if (machine == PCS_ON_SMPI)
+        return LAUNCH_S + SMPI_SLOWDOWN * messages_s;
+    return START_S + calls * CALL_S + (machine == PCS_ON_BUILT_IN ? messages_s : 0);
+}
+
+struct pcs_cost pcs_estimate_calibration(const struct pcs_scenario *scenario)
+{
+    const struct pcs_scenario s = pcs_scaled_scenario(scenario);
+    const struct pcoll_schedule_table *table = s.collective.schedule_table;
+    const double ranks = table ? s.ranks : fmin(s.ranks, PCS_PROBE_RANKS);
+    const double buckets = fmin(s.collective.buckets, PCS_PROBE_BUCKETS);
+    const double per_round =
+        table ? (double)table->load.steps
+              : fmin(ranks * pcs_estimate_bucket_blocks(&s, 0), PCS_PROBE_MESSAGES);
+    struct pcs_cost estimate = price_messages((PCS_PROBE_STEPS + buckets) * per_round, ranks);
+    estimate.processor_s += s.ranks * BOTTLENECK_S;
+    return add_memory(estimate, pcs_estimate_calibration_memory(&s));
+}
+
+struct pcs_cost pcs_estimate_rounds(const struct pcs_scenario *s)
+{
+    const bool waits = pcs_kind_waits_for_all(s->collective.kind);
+    /* The state is small, so the estimate has a margin of some steps of work per rank. */
+    const double margin_steps = fmin(s->steps, 2.0 * pcs_round_steps(&s->collective) + 40);
+    const struct pcs_cost estimate = {.processor_s = (double)s->ranks * s->steps *
+                                                     (waits ? WAITING_STEP_S : PARTIAL_STEP_S)};
+    return add_memory(estimate,
+                      pcs_estimate_rounds_state(s) + s->ranks * margin_steps * sizeof(double));
+}
+
+double pcs_estimate_run_s(const struct pcs_scenario *s, enum pcs_simulator machine)
+{
+    const double calls = (double)s->ranks * s->steps;
+    const double common_s =
+        (machine == PCS_ON_SMPI ? LAUNCH_S : START_S) + calls * CALL_S +
+        pcs_estimate_memory(s, machine, false).vectors * s->steps * VECTOR_BYTE_S;
+
+    if (machine == PCS_ON_MPI)
+        return INFINITY;
+    if (machine == PCS_ON_ROUNDS)
+        return common_s + pcs_estimate_calibration(s).processor_s +
+               pcs_estimate_rounds(s).processor_s;
+    if (pcs_kind_has_engine(s->collective.kind) && s->platform.model != PCS_PLATFORM_FILE)
+        return common_s + pcs_estimate_messages(s, machine).processor_s;
+    /* At worst, every rank sends to every other one. */
+    return common_s + price_messages(calls * s->ranks, s->ranks).processor_s *
+                          (machine == PCS_ON_SMPI ? SMPI_SLOWDOWN : 1);
+}

@@ -1,0 +1,40 @@
+/*
+ * The memory and the traffic of a run, estimated without running it.
+ */
+#ifndef PCS_RUN_ESTIMATE_ESTIMATE_H
+#define PCS_RUN_ESTIMATE_ESTIMATE_H
+
+#include "sim/base/text/memory.h"
+#include "sim/run/results/simulator.h"
+#include "sim/scenario/scenario.h"
+
+/** The peak resident memory of a run, in bytes. */
+struct pcs_memory_estimate {
+    double all;
+    double shared;  /**< the part that several runs in one process need only once */
+    double vectors; /**< the part that holds gradients, weights and training data */
+};
+
+/** @param has_folder  whether the run writes a result folder, for which it keeps its rows */
+struct pcs_memory_estimate pcs_estimate_memory(const struct pcs_scenario *scenario,
+                                               enum pcs_simulator machine, bool has_folder);
+
+/** @return the bytes of the state of pcs_rounds_simulate(), without work, summary and rows */
+double pcs_estimate_rounds_state(const struct pcs_scenario *scenario);
+
+/** @return the bytes that pcs_rounds_calibrate() needs */
+double pcs_estimate_calibration_memory(const struct pcs_scenario *scenario);
+
+/** @return PCS_OK if the run fits into @p limit; otherwise PCS_BAD_INPUT with @p error */
+enum pcs_status pcs_estimate_check_memory(const struct pcs_scenario *scenario,
+                                          enum pcs_simulator machine, bool has_folder,
+                                          struct pcs_memory_limit limit, struct pcs_error *error);
+
+/** Print that memory by item. @return 0, or -1 when there is no memory */
+int pcs_estimate_print_memory(const struct pcs_scenario *scenario, enum pcs_simulator machine,
+                              FILE *out);
+
+/** Print bounds of `messages` and `bytes_sent` of the run's summary. @return as above */
+int pcs_estimate_print_traffic(const struct pcs_scenario *scenario, FILE *out);
+
+#endif

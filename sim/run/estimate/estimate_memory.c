@@ -1,0 +1,194 @@
+/*
+ * The constants are fitted to the peak resident memory of runs on x86-64 with SimGrid 3.32.
+ * benchmarks/estimate.sh compares them with the program at hand.
+ */
+#include <math.h>
+
+#include "sim/base/text/text_table.h"
+#include "sim/run/estimate/estimate.h"
+#include "sim/run/estimate/growth.h"
+#include "sim/run/rank/mapping.h"
+#include "sim/run/results/record.h"
+#include "sim/run/rounds/probe.h"
+#include "sim/run/rounds/rounds.h"
+
+/* Arrays grow by doubling. Records are cleared when they grow, whereas rows only leave gaps. */
+#define RECORD_BYTES (1.5 * sizeof(struct pcs_record_row))
+#define ROW_BYTES (1.15 * sizeof(struct pcs_step_row))
+#define VECTORS 3.7        /* of a rank with real payloads: its own, the engine's, and in flight */
+#define GROUP_BYTES 1400.0 /* per rank and further way of grouping the ranks */
+#define TABLE_ROW_BYTES 130.0 /* of a schedule file, at the peak while it is checked */
+
+/* The rounds machine. */
+#define STATE_BYTES 100.0 /* per rank */
+#define ROUND_BYTES 32.0
+#define NETWORK_BYTES 300.0 /* per rank, for finding the busiest link */
+
+static const struct footprint {
+    double program, rank, helper;
+    double channel; /* per rank, bucket and doubling of the ranks */
+} footprints[PCS_SIMULATORS] = {
+    [PCS_ON_BUILT_IN] = {6e6, 10.5e3, 5e3, 350},
+    [PCS_ON_SMPI] = {37e6, 85e3, 13.5e3, 1350},
+    [PCS_ON_MPI] = {6e6, 20e6, 0, 350},
+    [PCS_ON_ROUNDS] = {6e6, 100, 0, 0},
+};
+
+enum item { PROGRAM, RANKS, COLLECTIVES, PAYLOADS, RECORDS, GRADIENTS, TRAINING, ALL, ITEMS };
+
+static double rank_bytes(const struct pcs_scenario *s, enum pcs_simulator machine)
+{
+    const bool has_helper =
+        !pcs_kind_waits_for_all(s->collective.kind) || s->collective.buckets > 1;
+
+    return s->ranks * (footprints[machine].rank + (has_helper ? footprints[machine].helper : 0));
+}
+
+static double channels(const struct pcs_scenario *s, enum pcs_simulator machine)
+{
+    const struct pcs_collective_spec *c = &s->collective;
+    const struct pcoll_grouping grouping = pcs_grouping_of(c);
+    const int groupings = pcoll_partitions_n(&grouping, s->ranks) - 1;
+    const struct pcoll_schedule_table *table = c->schedule_table;
+    const double senders =
+        table ? 1 + (double)table->load.senders / s->ranks : log2(2.0 * s->ranks);
+
+    return s->ranks *
+               (footprints[machine].channel * c->buckets * senders + GROUP_BYTES * groupings) +
+           (table ? TABLE_ROW_BYTES * (double)table->load.steps : 0);
+}
+
+double pcs_estimate_calibration_memory(const struct pcs_scenario *scenario)
+{
+    struct pcs_scenario probe = *scenario;
+
+    if (!probe.collective.schedule_table)
+        probe.ranks = (int)fmin(probe.ranks, PCS_PROBE_RANKS);
+    probe.collective.buckets = (int)fmin(probe.collective.buckets, PCS_PROBE_BUCKETS);
+    return rank_bytes(&probe, PCS_ON_BUILT_IN) + channels(&probe, PCS_ON_BUILT_IN) +
+           scenario->ranks * NETWORK_BYTES;
+}
+
+double pcs_estimate_rounds_state(const struct pcs_scenario *s)
+{
+    return s->ranks * STATE_BYTES + ROUND_BYTES * s->steps / pcs_round_steps(&s->collective);
+}
+
+static double payloads(const struct pcs_scenario *s, enum pcs_simulator machine, double lag)
+{
+    const struct pcs_collective_spec *c = &s->collective;
+    const double queued = c->result == PCS_RESULT_IN_ORDER ? lag : 0;
+
+    if (pcs_kind_is_sparse(c->kind) || s->sparse.partial != PCS_SPARSITY_NONE ||
+        machine == PCS_ON_ROUNDS)
+        return 0;
+    if (c->payload == PCS_PAYLOAD_REAL || machine == PCS_ON_MPI)
+        return (VECTORS + pcs_kind_has_groups(c->kind) + queued) * (double)c->bytes * s->ranks;
+    return c->kind == PCS_KIND_MPI ? (double)c->bytes : 0;
+}
+
+/* The summary keeps a number for each step of a rank and each round of a bucket. A rank keeps the
+ * records of its calls until their round is over, and a result folder keeps all rows of steps. */
+static double records(const struct pcs_scenario *s, enum pcs_simulator machine, bool has_folder,
+                      double lag)
+{
+    const double buckets = s->collective.buckets, steps = s->steps;
+    const double rows = has_folder && s->trace == PCS_TRACE_STEPS ? ceil(steps / s->sample) : 0;
+    const double open_steps = fmin(steps, 1 + pcs_round_steps(&s->collective) + lag);
+    const double kept =
+        steps * (s->ranks + buckets + 1) * sizeof(double) + s->ranks * buckets * rows * ROW_BYTES;
+
+    if (machine == PCS_ON_ROUNDS)
+        return kept + pcs_rounds_work_bytes(s) + pcs_estimate_rounds_state(s);
+    return kept + s->ranks * buckets * open_steps * RECORD_BYTES;
+}
+
+/* Each rank has weights, a gradient, a copy for measuring the drift, and perhaps a velocity and
+   the weights and velocity of the last averaging. */
+static double training(const struct pcs_scenario *s)
+{
+    const double vectors = 3 + (s->train.momentum > 0) +
+                           (s->collective.average == PCS_AVERAGE_WEIGHTS) +
+                           (s->collective.outer.momentum > 0);
+
+    if (s->train.model == PCS_TRAIN_NONE)
+        return 0;
+    return pcs_train_data_bytes(&s->train) +
+           s->ranks * vectors * (double)pcs_train_elements(&s->train) * sizeof(double);
+}
+
+static void estimate(const struct pcs_scenario *scenario, enum pcs_simulator machine,
+                     bool has_folder, double bytes[ITEMS])
+{
+    const struct pcs_scenario s = pcs_scaled_scenario(scenario);
+    const double lag = machine == PCS_ON_ROUNDS ? 0 : pcs_estimate_lag(&s);
+
+    bytes[PROGRAM] = footprints[machine].program;
+    bytes[RANKS] = rank_bytes(&s, machine);
+    bytes[COLLECTIVES] =
+        machine == PCS_ON_ROUNDS ? pcs_estimate_calibration_memory(&s) : channels(&s, machine);
+    bytes[PAYLOADS] = payloads(&s, machine, lag);
+    bytes[RECORDS] = records(&s, machine, has_folder, lag);
+    bytes[GRADIENTS] = s.ranks * pcs_estimate_sparse_bytes(&s);
+    bytes[TRAINING] = training(&s);
+    bytes[ALL] = 0;
+    for (int i = 0; i < ALL; i++)
+        bytes[ALL] += bytes[i];
+}
+
+struct pcs_memory_estimate pcs_estimate_memory(const struct pcs_scenario *scenario,
+                                               enum pcs_simulator machine, bool has_folder)
+{
+    double bytes[ITEMS];
+
+    estimate(scenario, machine, has_folder, bytes);
+    return (struct pcs_memory_estimate){.all = bytes[ALL],
+                                        .shared = footprints[PCS_ON_BUILT_IN].program,
+                                        .vectors =
+                                            bytes[PAYLOADS] + bytes[GRADIENTS] + bytes[TRAINING]};
+}
+
+enum pcs_status pcs_estimate_check_memory(const struct pcs_scenario *scenario,
+                                          enum pcs_simulator machine, bool has_folder,
+                                          struct pcs_memory_limit limit, struct pcs_error *error)
+{
+    const double unit = limit.bytes < 0x1p30 ? 0x1p20 : 0x1p30;
+    const char *name = limit.bytes < 0x1p30 ? "MiB" : "GiB";
+    double bytes[ITEMS];
+
+    estimate(scenario, machine, has_folder, bytes);
+    /* The ranks of a real MPI may be on other computers. */
+    const double needed = machine == PCS_ON_MPI ? bytes[RECORDS] : bytes[ALL];
+    if (needed <= limit.bytes)
+        return PCS_OK;
+    pcs_error_set(error,
+                  "the run takes about %.1f %s of memory, and this machine has %.1f %s for it "
+                  "(%s); expected a smaller run%s; `pcollsim run --estimate` lists the items",
+                  needed / unit, name, limit.bytes / unit, name, limit.source,
+                  has_folder && scenario->trace == PCS_TRACE_STEPS && bytes[RECORDS] > needed / 2
+                      ? ", or output.trace: rounds"
+                      : "");
+    error->failure = PCS_FAILURE_MEMORY;
+    return PCS_BAD_INPUT;
+}
+
+int pcs_estimate_print_memory(const struct pcs_scenario *scenario, enum pcs_simulator machine,
+                              FILE *out)
+{
+    static const char *const names[ITEMS] = {
+        "program",          "ranks and helpers", "inboxes",          "vectors and blocks",
+        "calls and rounds", "sparse gradients",  "data and weights", "all"};
+    static const char *const headings[] = {"memory", "MiB", "KiB/rank"};
+    struct pcs_text_table table = {.headings = headings, .columns_n = 3, .left_n = 1};
+    double bytes[ITEMS];
+
+    estimate(scenario, machine, true, bytes);
+    for (int i = 0; i < ITEMS; i++) {
+        if (bytes[i] == 0)
+            continue;
+        pcs_text_table_put(&table, "%s", names[i]);
+        pcs_text_table_put(&table, "%.1f", bytes[i] / 0x1p20);
+        pcs_text_table_put(&table, "%.1f", bytes[i] / 0x1p10 / scenario->ranks);
+    }
+    return pcs_text_table_write(&table, false, out);
+}

@@ -1,0 +1,99 @@
+/*
+ * The memory of sparse collectives. The numbers of entries follow from the algorithms, and the
+ * bytes per entry are fitted; see estimate_memory.c.
+ */
+#include <math.h>
+
+#include "sim/run/estimate/growth.h"
+#include "workloads/gradient_table.h"
+
+#define DRAWN_BYTES 48.0     /* per entry of a gradient, for drawing and selecting */
+#define RESIDUAL_BYTES 16.0  /* an entry, and its copy while the next gradient is added */
+#define GATHERED_BYTES 20.0  /* per entry of all ranks, for gathering and merging */
+#define ROTATED_BYTES 7.0    /* on top, unless the ranks are a power of two */
+#define PARTIAL_BYTES 41.0   /* instead, in the engine's buffers */
+#define SUM_BYTES 12.5       /* per entry of the sum over all ranks */
+#define DENSE_SUM_BYTES 7.0  /* per element, once topkdsa sends the sum as a vector */
+#define DENSE_BYTES 10.0     /* per element, for the kind dense */
+#define PEER_BYTES 100.0     /* per rank that has a region */
+#define TRAINED_BYTES 10.0   /* per element in training, where gradient and residual are dense */
+#define OVERSHOOT_BYTES 10.0 /* on top, as oktopk's residual outgrows its thresholds */
+/* The corrections of nudging: vgg raise a threshold by at most this factor. */
+#define VGG_RAISE 1.486
+#define POINTS 64
+
+/** @return the entries of one gradient */
+static double count_support(const struct pcs_scenario *s, double elements)
+{
+    size_t n;
+
+    if (!s->gradients.table)
+        return fmin(elements, s->gradients.support * s->sparse.density * elements);
+    pcs_gradient_table_find(s->gradients.table, 0, 0, &n);
+    return (double)n;
+}
+
+/* gaussiank derives its threshold from the variance. A synthetic gradient has only its largest
+   elements, so its variance is small, and many more than k elements reach the threshold. */
+static double count_gaussian(const struct pcs_scenario *s, double elements, double support)
+{
+    const struct pcs_gradient_spec normal = {.values = PCS_GRADIENT_NORMAL};
+    const double share = support / elements;
+    double magnitudes[POINTS], variance = 0, selected = 0;
+
+    for (int i = 0; i < POINTS; i++) {
+        magnitudes[i] = pcs_gradient_quantile(&s->gradients, share * (i + 0.5) / POINTS);
+        variance += magnitudes[i] * magnitudes[i] * share / POINTS;
+    }
+    const double threshold = sqrt(variance) * pcs_gradient_quantile(&normal, s->sparse.density) *
+                             (s->sparse.nudging == PCS_NUDGING_VGG ? VGG_RAISE : 1);
+    for (int i = 0; i < POINTS; i++)
+        selected += magnitudes[i] >= threshold ? support / POINTS : 0;
+    return fmax(selected, pcs_sparse_k(s));
+}
+
+/** @return how many of the elements are hit by so many random positions */
+static double count_distinct(double elements, double draws)
+{
+    return -elements * expm1(-draws / elements);
+}
+
+static double exchange_bytes(const struct pcs_scenario *s, double elements, double selected)
+{
+    const double ranks = s->ranks, overlap = s->gradients.overlap;
+    const double sum = count_distinct(elements, selected * (overlap + (1 - overlap) * ranks));
+    const enum pcs_kind kind = s->collective.kind;
+
+    if (s->sparse.partial != PCS_SPARSITY_NONE)
+        return PARTIAL_BYTES * ranks * selected;
+    if (kind == PCS_KIND_TOPKA || kind == PCS_KIND_GAUSSIANK)
+        return (GATHERED_BYTES + (s->ranks & (s->ranks - 1) ? ROTATED_BYTES : 0)) * ranks *
+               selected;
+    if (kind == PCS_KIND_TOPKDSA)
+        return fmin(SUM_BYTES * sum, DENSE_SUM_BYTES * elements) + PEER_BYTES * ranks;
+    if (kind == PCS_KIND_OKTOPK)
+        return SUM_BYTES * sum + PEER_BYTES * ranks;
+    return kind == PCS_KIND_DENSE ? DENSE_BYTES * elements : GATHERED_BYTES * selected;
+}
+
+double pcs_estimate_sparse_bytes(const struct pcs_scenario *s)
+{
+    const enum pcs_kind kind = s->collective.kind;
+    const double elements = (double)s->collective.bytes / sizeof(float);
+
+    if (elements < 1 || (!pcs_kind_is_sparse(kind) && s->sparse.partial == PCS_SPARSITY_NONE))
+        return 0;
+    if (s->train.model != PCS_TRAIN_NONE)
+        return (TRAINED_BYTES + (kind == PCS_KIND_OKTOPK ? OVERSHOOT_BYTES : 0)) * elements +
+               exchange_bytes(s, elements, pcs_sparse_k(s));
+    const double support = fmax(count_support(s, elements), 1);
+    double selected = kind == PCS_KIND_DENSE ? support : fmin(pcs_sparse_k(s), support);
+    if (kind == PCS_KIND_GAUSSIANK && selected > 0)
+        selected = count_gaussian(s, elements, support);
+    /* What a rank does not select accumulates, in new positions unless gradients are replayed. */
+    const double draws = s->gradients.table ? 0 : (s->steps - 1.0) * support;
+    const double residual =
+        fmin(elements, support + (1 - selected / support) * count_distinct(elements, draws));
+    return DRAWN_BYTES * support + RESIDUAL_BYTES * residual +
+           exchange_bytes(s, elements, selected);
+}

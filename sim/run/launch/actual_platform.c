@@ -1,0 +1,196 @@
+#include "sim/run/launch/actual_platform.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "platforms/hostfile.h"
+#include "sim/base/text/file.h"
+#include "sim/run/rank/mapping.h"
+
+#define PLATFORM_BYTES_MAX ((size_t)1 << 32)
+
+/* ---- comparing with the scenario ---------------------------------------------------------- */
+
+static char *read_file(const char *path, struct pcs_error *error)
+{
+    char *text = NULL;
+    size_t length;
+
+    pcs_text_file_read(&(struct pcs_source){.name = path}, PLATFORM_BYTES_MAX, &text, &length,
+                       error);
+    return text;
+}
+
+/** @return the platform file, or else the host file, of a model, to free(); NULL if it has none */
+static char *generate(const struct pcs_scenario *s, bool is_platform)
+{
+    const struct pcs_scenario scaled = pcs_scaled_scenario(s);
+    char *text = NULL;
+    size_t length;
+    FILE *out = pcs_platform_lack(&s->platform) ? NULL : open_memstream(&text, &length);
+
+    if (!out)
+        return NULL;
+    const int rc = is_platform
+                       ? pcs_platform_write(&scaled.platform, s->ranks, out)
+                       : pcs_platform_write_hostfile(&scaled.platform, s->placement, s->ranks, out);
+    if (fclose(out) == 0 && rc == 0)
+        return text;
+    free(text);
+    return NULL;
+}
+
+static const char *skip_blanks_and_comments(const char *xml)
+{
+    for (const char *end;; xml = end + strlen("-->")) {
+        while (isspace((unsigned char)*xml))
+            xml++;
+        end = strncmp(xml, "<!--", strlen("<!--")) == 0 ? strstr(xml, "-->") : NULL;
+        if (!end)
+            return xml;
+    }
+}
+
+static bool is_same_xml(const char *a, const char *b)
+{
+    for (;; a++, b++) {
+        a = skip_blanks_and_comments(a);
+        b = skip_blanks_and_comments(b);
+        if (*a != *b || !*a)
+            return *a == *b;
+    }
+}
+
+/* Older releases wrote the same file without one setting, which no scenario depends on: kind mpi
+   selects its algorithm on the command line. This removes the setting from @p generated. */
+static bool is_from_older_release(char *generated, const char *xml)
+{
+    char *line = strstr(generated, PCS_PLATFORM_ALLREDUCE_LINE);
+
+    if (line)
+        memset(line, ' ', strlen(PCS_PLATFORM_ALLREDUCE_LINE));
+    return is_same_xml(generated, xml);
+}
+
+/** @param xml  the text of the file @p path; NULL for a platform in a shared library */
+static bool has_platform(const struct pcs_scenario *s, const char *path, const char *xml)
+{
+    const bool is_file = s->platform.model == PCS_PLATFORM_FILE;
+    struct pcs_error ignored;
+
+    if (is_file && pcs_path_is_same(s->platform.file, path))
+        return true;
+    char *expected = is_file ? read_file(s->platform.file, &ignored) : generate(s, true);
+    const bool is_same =
+        xml && expected &&
+        (is_same_xml(expected, xml) || (!is_file && is_from_older_release(expected, xml)));
+    free(expected);
+    return is_same;
+}
+
+static bool file_has_hosts(const char *path, int ranks, const char *const *hosts)
+{
+    struct pcs_hostfile file;
+    struct pcs_error ignored;
+    int rank = 0;
+
+    if (pcs_hostfile_read(path, ranks, &file, &ignored) < 0)
+        return false;
+    while (rank < ranks && strcmp(file.hosts[rank].name, hosts[rank]) == 0)
+        rank++;
+    pcs_hostfile_fini(&file);
+    return rank == ranks;
+}
+
+static bool has_hosts(const struct pcs_scenario *s, const char *const *hosts)
+{
+    if (s->platform.model == PCS_PLATFORM_FILE)
+        return file_has_hosts(s->platform.hostfile, s->ranks, hosts);
+    char *expected = generate(s, false), *rest = expected;
+    int rank = 0;
+    while (rest && rank < s->ranks && strcmp(strsep(&rest, "\n"), hosts[rank]) == 0)
+        rank++;
+    free(expected);
+    return rank == s->ranks;
+}
+
+/* ---- recording ---------------------------------------------------------------------------- */
+
+static int write_texts(const char *folder, const char *name, const char *const *texts, int texts_n,
+                       const char *end)
+{
+    FILE *out = pcs_file_in(folder, name, "we");
+
+    if (!out)
+        return -1;
+    for (int i = 0; i < texts_n; i++)
+        fprintf(out, "%s%s", texts[i], end);
+    const bool has_failed = ferror(out);
+    return fclose(out) != 0 || has_failed ? -1 : 0;
+}
+
+/* The user's own file is preferred to the copy in the folder, so that runs on one platform have the
+   same keys and can be compared. Files that smpirun generated are gone after the run. */
+static struct pcs_file_path lasting_path(const char *given, const struct pcs_folder *folder,
+                                         const char *copy)
+{
+    struct pcs_file_path path;
+
+    if (given && !strstr(given, "smpitmp-") && realpath(given, path.text))
+        return path;
+    if (*folder->target != '/' && realpath(".", path.text))
+        return pcs_path("%s/%s/%s", path.text, folder->target, copy);
+    return pcs_path("%s/%s", folder->target, copy);
+}
+
+static void replace_platform(struct pcs_actual_platform *actual, const char *hostfile,
+                             struct pcs_result_folder *result)
+{
+    const struct pcs_scenario *s = result->scenario;
+    const bool is_usable = hostfile && file_has_hosts(hostfile, s->ranks, actual->hosts);
+
+    actual->hostfile = lasting_path(is_usable ? hostfile : NULL, &result->folder, PCS_HOSTS_TXT);
+    actual->recorded = *s;
+    actual->recorded.placement = PCS_PLACEMENT_BLOCK;
+    actual->recorded.platform.model = PCS_PLATFORM_FILE;
+    actual->recorded.platform.file = actual->file.text;
+    actual->recorded.platform.hostfile = actual->hostfile.text;
+    result->scenario = &actual->recorded;
+    result->data = pcs_data_digest(&actual->recorded);
+}
+
+int pcs_actual_platform_record(struct pcs_actual_platform *actual,
+                               const struct pcs_smpi_command *command,
+                               struct pcs_result_folder *result, struct pcs_error *error)
+{
+    const struct pcs_scenario *s = result->scenario;
+    const char *folder = result->folder.path;
+
+    if (!command->platform)
+        return pcs_error_set(error, "cannot find the platform file in /proc/self/cmdline");
+    char *text = read_file(command->platform, error);
+    if (!text)
+        return -1;
+    const char *xml = strstr(text, "<platform") ? text : NULL;
+    int rc = write_texts(folder, PCS_HOSTS_TXT, actual->hosts, s->ranks, "\n");
+    if (rc == 0 && xml)
+        rc = write_texts(folder, PCS_PLATFORM_XML, &xml, 1, "");
+    if (rc < 0)
+        pcs_error_set(error, "cannot write %s: %s", result->folder.target, strerror(errno));
+    if (!has_platform(s, command->platform, xml))
+        actual->difference = "the platform file";
+    else if (!has_hosts(s, actual->hosts))
+        actual->difference = "the placement of the ranks";
+    free(text);
+
+    actual->file = lasting_path(command->platform, &result->folder, PCS_PLATFORM_XML);
+    result->platform_file = actual->file.text;
+    result->smpirun = command->line;
+    if (actual->difference)
+        replace_platform(actual, command->hostfile, result);
+    if (rc < 0 || pcs_path_check_length(actual->file.text, 0, error) < 0)
+        return -1;
+    return actual->difference ? pcs_path_check_length(actual->hostfile.text, 0, error) : 0;
+}

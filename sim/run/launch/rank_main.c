@@ -1,0 +1,336 @@
+/*
+ * pcollsim-rank: the program that smpirun starts on every rank.
+ *
+ *   smpirun -np P -no-privatize -platform X.xml -hostfile H pcollsim-rank SCENARIO -o DIR
+ *
+ * With --record FILE instead of -o it leaves a recording, for the process that has started smpirun.
+ * All ranks live in one process and share its memory, so nothing here is global.
+ */
+#include <errno.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <unistd.h>
+
+#include <gsl/gsl_errno.h>
+#include <mpi.h>
+#include <simgrid/host.h>
+#include <xbt/config.h>
+
+#include "sim/base/version/installed.h"
+#include "sim/machine/mpi/host_smpi.h"
+#include "sim/machine/mpi/machine.h"
+#include "sim/pcoll/net/payload.h"
+#include "sim/run/estimate/blocks.h"
+#include "sim/run/estimate/estimate.h"
+#include "sim/run/launch/actual_platform.h"
+#include "sim/run/launch/rank_progress.h"
+#include "sim/run/rank/mapping.h"
+#include "sim/run/rank/simulation.h"
+#include "sim/run/results/recording.h"
+#include "sim/run/results/result_folder.h"
+#include "sim/scenario/network_notes.h"
+#include "sim/scenario/sweep.h"
+
+#define OVERRIDES_MAX 64
+
+struct arguments {
+    const char *scenario;
+    const char *folder, *recording; /* one of them */
+    const char *overrides[OVERRIDES_MAX];
+    int overrides_n;
+};
+
+/* getopt() has global state, which the ranks would share. */
+static bool parse(int argc, char *argv[], struct arguments *arguments)
+{
+    *arguments = (struct arguments){.scenario = NULL};
+    for (int i = 1; i < argc; i++) {
+        const char *option = i + 1 < argc ? argv[i] : "";
+        if (strcmp(option, "-o") == 0 || strcmp(option, "--output") == 0)
+            arguments->folder = argv[++i];
+        else if (strcmp(option, "--record") == 0)
+            arguments->recording = argv[++i];
+        else if (strcmp(option, "--set") == 0 && arguments->overrides_n < OVERRIDES_MAX)
+            arguments->overrides[arguments->overrides_n++] = argv[++i];
+        else if (!arguments->scenario)
+            arguments->scenario = argv[i];
+        else
+            return false;
+    }
+    return arguments->scenario && !arguments->folder != !arguments->recording;
+}
+
+static enum pcs_status complain(const char *text, enum pcs_status status)
+{
+    fprintf(stderr, "pcollsim-rank: %s\n", text);
+    return status;
+}
+
+/* Under other settings results would not be what they claim. @return 0; -1 with the error filled */
+static int check_settings(const struct pcs_scenario *scenario,
+                          const struct pcs_smpi_command *command, struct pcs_error *error)
+{
+    if (sg_cfg_get_boolean("smpi/simulate-computation")) {
+        pcs_error_set(
+            error, "computation would be simulated at the speed of this machine, so results would "
+                   "not repeat; give smpirun --cfg=smpi/simulate-computation:no");
+        return -1;
+    }
+    if (scenario->collective.kind != PCS_KIND_MPI || !command->line)
+        return 0;
+    const char *word = pcs_smpi_allreduce(scenario);
+    if (!command->allreduce || strcmp(command->allreduce, word) != 0) {
+        pcs_error_set(
+            error,
+            "kind mpi with schedule %s is another algorithm of SMPI than it would use; give "
+            "smpirun --cfg=smpi/allreduce:%s",
+            pcs_schedule_name(pcs_schedule_resolve(&scenario->collective, scenario->ranks)), word);
+        return -1;
+    }
+    return 0;
+}
+
+/* ---- kind mpi ---------------------------------------------------------------------------------
+ */
+
+struct own_allreduce {
+    struct pcoll_host *host;
+    double reduce_s_per_byte;
+    enum pcoll_type type;
+    bool is_phantom;
+};
+
+/* SMPI's own operators take no time. */
+static void add_and_charge(void *in, void *inout, int *count, MPI_Datatype *datatype)
+{
+    (void)datatype;
+    const struct own_allreduce *own = pcs_smpi_local();
+    const size_t n = (size_t)*count;
+    if (!own->is_phantom)
+        pcoll_payload_add(own->type, inout, in, n);
+    pcoll_host_charge(own->host,
+                      own->reduce_s_per_byte * (double)(n * pcoll_type_bytes(own->type)));
+}
+
+static void allreduce(struct pcoll_host *host, const struct pcs_scenario *s, const void *gradient,
+                      void *result)
+{
+    const MPI_Datatype types[] = {
+        [PCS_FLOAT32] = MPI_FLOAT, [PCS_FLOAT64] = MPI_DOUBLE, [PCS_INT64] = MPI_INT64_T};
+    const struct pcs_collective_spec *c = &s->collective;
+    struct own_allreduce own = {host, s->costs.reduce_s_per_byte, (enum pcoll_type)c->type,
+                                c->payload == PCS_PAYLOAD_PHANTOM};
+    /* SMPI skips its local copy if both buffers are the same; MPI_IN_PLACE would add one. */
+    void *phantom = own.is_phantom ? pcs_phantom_create(host, c->bytes) : NULL;
+    MPI_Op op;
+    if (own.is_phantom && !phantom)
+        pcoll_host_abort(host, "out of memory");
+    pcs_smpi_set_local(&own);
+    MPI_Op_create(add_and_charge, 1, &op);
+    MPI_Allreduce(phantom ? phantom : gradient, phantom ? phantom : result,
+                  (int)(c->bytes / pcs_type_size(c->type)), types[c->type], op, MPI_COMM_WORLD);
+    MPI_Op_free(&op);
+    if (phantom)
+        pcs_phantom_destroy(host, phantom);
+}
+
+/* ---- a run ------------------------------------------------------------------------------------
+ */
+
+/* What the ranks share, which live in one process. */
+struct shared {
+    struct pcs_scenario scenario;
+    struct pcs_result_folder folder; /* with zeros: what happens is recorded instead */
+    struct pcs_recording recording;
+    struct pcs_rank_progress display;
+    struct pcs_simulation *simulation;
+    struct pcs_smpi_command command;
+    struct pcs_actual_platform platform;
+    enum pcs_status status; /* with another one than PCS_OK there is nothing to run */
+    int ranks_left;         /* that are not through */
+};
+
+static void destroy(struct shared *shared)
+{
+    pcs_simulation_destroy(shared->simulation);
+    pcs_result_folder_close(&shared->folder);
+    pcs_scenario_fini(&shared->scenario);
+    pcs_smpi_command_fini(&shared->command);
+    free(shared->platform.hosts);
+    free(shared);
+}
+
+/* @return where what happens goes; NULL after an error */
+static struct pcs_recorder *open_result(const struct arguments *arguments, struct shared *shared,
+                                        struct pcs_error *error)
+{
+    if (arguments->folder) {
+        if (pcs_result_folder_open(&shared->folder, arguments->folder, false, &shared->scenario,
+                                   error) != PCS_OK)
+            return NULL;
+        pcs_rank_progress_start(&shared->display, &shared->scenario, &shared->folder.recorder);
+        return &shared->folder.recorder;
+    }
+    if (pcs_recording_begin(&shared->recording, arguments->recording, &shared->scenario) == 0) {
+        shared->recording.progress.expected_blocks = pcs_estimate_blocks(&shared->scenario);
+        return &shared->recording.recorder;
+    }
+    pcs_error_set(error, "%s: %s", arguments->recording, strerror(errno));
+    return NULL;
+}
+
+/* Presets, and scenarios that are given by name, are installed beside this program. */
+static int load(const struct arguments *arguments, struct shared *shared, struct pcs_error *error)
+{
+    char *data =
+        shared->command.program ? pcs_installed_data_of_rank(shared->command.program) : NULL;
+    const char *path = arguments->scenario;
+    if (data)
+        setenv("PCOLLSIM_DATA", data, 0);
+    free(data);
+    char *shipped = pcs_installed_data(pcs_path("workloads/scenarios/%s.yaml", path).text);
+    if (shipped && access(path, F_OK) < 0 && access(shipped, F_OK) == 0)
+        path = shipped;
+    bool is_sweep;
+    const int rc = pcs_sweep_load_base(path, arguments->overrides, arguments->overrides_n,
+                                       &shared->scenario, &is_sweep, error);
+    free(shipped);
+    if (rc == 0 && arguments->folder && shared->scenario.left_out)
+        fputs(shared->scenario.left_out, stderr);
+    return rc;
+}
+
+static enum pcs_status create(const struct arguments *arguments, struct shared *shared,
+                              struct pcs_error *error)
+{
+    const int ranks = shared->ranks_left;
+    struct pcs_scenario *s = &shared->scenario;
+    if (load(arguments, shared, error) != 0)
+        return PCS_BAD_INPUT;
+    if (s->ranks != ranks) {
+        pcs_error_set(error, "%s: ranks is %d, but smpirun started %d (give -np %d)",
+                      arguments->scenario, s->ranks, ranks, s->ranks);
+        return PCS_BAD_INPUT;
+    }
+    if (s->has_messages)
+        return PCS_REFUSE(error, PCS_MESSAGES_REFUSAL, "smpi");
+    const struct pcs_scenario sent = pcs_scaled_scenario(s);
+    if (check_settings(&sent, &shared->command, error) != 0)
+        return PCS_BAD_INPUT;
+    if (arguments->folder &&
+        pcs_estimate_check_memory(s, PCS_ON_SMPI, true, pcs_memory_available(), error) != PCS_OK)
+        return PCS_BAD_INPUT;
+    /* Phantom buffers are shared blocks: with another setting SMPI would copy, and free, them as if
+          they were not. */
+    sg_cfg_set_string("smpi/shared-malloc", "global");
+    struct pcs_recorder *recorder = open_result(arguments, shared, error);
+    if (!recorder)
+        return PCS_BAD_INPUT;
+    if (shared->folder.folder.is_unlocked)
+        fprintf(stderr, "pcollsim-rank: " PCS_FOLDER_UNLOCKED_WARNING "\n", arguments->folder);
+    return pcs_simulation_create(s, recorder, allreduce, &shared->simulation, error);
+}
+
+/* On rank 0. */
+static struct shared *prepare(const struct arguments *arguments, struct pcoll_host *host)
+{
+    struct pcs_error error;
+    struct shared *shared = calloc(1, sizeof *shared);
+    const char **hosts = calloc((size_t)pcoll_host_ranks(host), sizeof *hosts);
+    if (!shared || !hosts)
+        pcoll_host_abort(host, "out of memory");
+    shared->platform.hosts = hosts;
+    pcs_smpi_command_read(&shared->command);
+    shared->ranks_left = pcoll_host_ranks(host);
+    shared->status = create(arguments, shared, &error);
+    if (shared->status != PCS_OK)
+        complain(error.text, shared->status);
+    return shared;
+}
+
+static void warn_of_platform(const struct shared *shared)
+{
+    const struct pcs_platform_spec *own = &shared->scenario.platform;
+    fprintf(stderr,
+            "pcollsim-rank: warning: %s given to smpirun differs from the scenario's; the result "
+            "is stored with platform.file %s and platform.hostfile %s\n",
+            shared->platform.difference, shared->platform.file.text,
+            shared->platform.hostfile.text);
+    if (own->scale > 1 || own->slow_hosts > 0 || own->ranks_per_node > 1)
+        fputs("pcollsim-rank: warning: the ranks still used the scenario's platform.scale, "
+              "slow_hosts and ranks_per_node, which the stored scenario cannot name\n",
+              stderr);
+}
+
+static void print_notice(const void *context, enum pcs_notice_kind kind, const char *text)
+{
+    (void)context;
+    (void)kind;
+    complain(text, PCS_OK);
+}
+
+static int publish(struct shared *shared, struct pcs_error *error)
+{
+    if (pcs_actual_platform_record(&shared->platform, &shared->command, &shared->folder, error) < 0)
+        return -1;
+    if (shared->platform.difference)
+        warn_of_platform(shared);
+    else /* Only now is it known that the scenario describes the simulated network. */
+        pcs_network_notes_tell(&shared->scenario, PCS_NETWORK_SIMULATED,
+                               &(struct pcs_notices){.receive = print_notice});
+    return pcs_result_folder_publish(&shared->folder, "smpi", error);
+}
+
+static enum pcs_status write_result(struct shared *shared)
+{
+    struct pcs_error error;
+    pcs_rank_progress_end(&shared->display);
+    enum pcs_status status = pcs_simulation_finish(shared->simulation, &error);
+    if (status == PCS_OK && (shared->recording.out ? pcs_recording_end(&shared->recording, &error)
+                                                   : publish(shared, &error)) != 0)
+        status = PCS_FAILED;
+    destroy(shared); /* a full disk has room for the message then */
+    return status == PCS_OK ? status : complain(error.text, status);
+}
+
+/* Who waits for whom is no message, which would take time: the ranks count those that are left. */
+static enum pcs_status run_scenario(struct pcoll_host *host, const struct arguments *arguments)
+{
+    struct shared *shared = pcoll_host_rank(host) == 0 ? prepare(arguments, host) : NULL;
+    shared = pcs_smpi_share(host, shared);
+    shared->platform.hosts[pcoll_host_rank(host)] = sg_host_self_get_name();
+    const enum pcs_status status = shared->status;
+    if (status == PCS_OK)
+        pcs_simulation_rank(shared->simulation, host);
+    if (--shared->ranks_left > 0)
+        return status;
+    if (status == PCS_OK)
+        return write_result(shared);
+    destroy(shared);
+    return status;
+}
+
+__attribute__((visibility("default"))) int main(int argc, char *argv[]);
+
+int main(int argc, char *argv[])
+{
+    /* smpirun is a shell script: killed, it would leave us running. */
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    MPI_Init(&argc, &argv);
+    gsl_set_error_handler_off(); /* GSL would abort; its results are checked instead */
+    struct pcoll_host *host = NULL;
+    struct arguments arguments;
+    enum pcs_status status = PCS_BAD_INPUT;
+    if (pcs_mpi_host_create(MPI_COMM_WORLD, &host) != PCOLL_OK)
+        status = complain("out of memory", PCS_FAILED);
+    else if (parse(argc, argv, &arguments))
+        status = run_scenario(host, &arguments);
+    else if (pcoll_host_rank(host) == 0) /* only one speaks */
+        complain("usage: smpirun ... pcollsim-rank SCENARIO -o DIR [--set KEY=VALUE]...", status);
+    pcs_mpi_host_destroy(host);
+    MPI_Finalize();
+    return (int)status;
+}

@@ -1,0 +1,12 @@
+/*
+ * Lines that a reader can paste into a shell.
+ */
+#ifndef PCS_RUN_SHELL_WORD_H
+#define PCS_RUN_SHELL_WORD_H
+
+#include <stdio.h>
+
+/** Write a text as one word of a shell, in quotes only where it needs them. */
+void pcs_shell_word_print(const char *text, FILE *out);
+
+#endif

@@ -1,0 +1,51 @@
+#include "sim/run/launch/smpi_command.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text/file.h"
+
+#define LINE_BYTES_MAX (1 << 22)
+
+static void take_setting(const char *word, const char *prefix, const char **value)
+{
+    const size_t length = strlen(prefix);
+
+    if (strncmp(word, prefix, length) == 0 && word[length])
+        *value = word + length;
+}
+
+/* The words are: smpimain PROGRAM OPTION... PLATFORM ARGUMENT... */
+static void take_word(struct pcs_smpi_command *command, const char *word)
+{
+    if (!command->program)
+        command->program = word;
+    else if (!command->platform && *word != '-')
+        command->platform = word;
+    take_setting(word, "--cfg=smpi/hostfile:", &command->hostfile);
+    take_setting(word, "--cfg=smpi/allreduce:", &command->allreduce);
+}
+
+void pcs_smpi_command_read(struct pcs_smpi_command *command)
+{
+    const struct pcs_source source = {.name = "/proc/self/cmdline"};
+    struct pcs_error ignored;
+    size_t length;
+
+    *command = (struct pcs_smpi_command){.line = NULL};
+    if (pcs_text_file_read(&source, LINE_BYTES_MAX, &command->words, &length, &ignored) < 0)
+        return;
+    command->line = calloc(1, length + 1);
+    for (size_t i = 0; command->line && i + 1 < length; i++) {
+        command->line[i] = command->words[i] ? command->words[i] : ' ';
+        if (!command->words[i])
+            take_word(command, command->words + i + 1);
+    }
+}
+
+void pcs_smpi_command_fini(struct pcs_smpi_command *command)
+{
+    free(command->line);
+    free(command->words);
+    *command = (struct pcs_smpi_command){.line = NULL};
+}

@@ -1,0 +1,21 @@
+/*
+ * The command line that smpirun built for the simulation. SimGrid's C interface cannot tell which
+ * platform file it loaded, or the value of a text setting.
+ */
+#ifndef PCS_RUN_LAUNCH_SMPI_COMMAND_H
+#define PCS_RUN_LAUNCH_SMPI_COMMAND_H
+
+struct pcs_smpi_command {
+    char *line;           /**< all words, separated by blanks; NULL if they cannot be read */
+    const char *program;  /**< the rank program; this and the following may be NULL */
+    const char *platform; /**< the platform file */
+    const char *hostfile;
+    const char *allreduce; /**< the value of --cfg=smpi/allreduce */
+    char *words;           /**< the memory of these texts */
+};
+
+/** Read the command line of this process. Release it with pcs_smpi_command_fini(). */
+void pcs_smpi_command_read(struct pcs_smpi_command *command);
+void pcs_smpi_command_fini(struct pcs_smpi_command *command);
+
+#endif

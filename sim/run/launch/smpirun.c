@@ -1,0 +1,210 @@
+#include "sim/run/launch/smpirun.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "platforms/hostfile.h"
+#include "platforms/user_files.h"
+#include "sim/base/text/path.h"
+#include "sim/base/version/installed.h"
+#include "sim/run/launch/launch.h"
+#include "sim/run/launch/shell_word.h"
+#include "sim/run/rank/mapping.h"
+#include "sim/run/results/simulator.h"
+
+#ifndef PCS_SMPIRUN
+#define PCS_SMPIRUN "" /* a build without SimGrid */
+#endif
+
+char *pcs_program_rank(void)
+{
+    const char *path = getenv("PCOLLSIM_RANK");
+    if (!path || !*path)
+        return pcs_installed_program("pcollsim-rank");
+    char *absolute = pcs_path_absolute(path); /* it is started elsewhere */
+    return absolute ? absolute : strdup(path);
+}
+
+/* ---- the line ---------------------------------------------------------------------------------
+ */
+
+/* A rank's program and its helper need little of it; SMPI's default of 8 MiB a stack adds up. */
+#define STACK_KIB 256
+
+/* SimGrid's objects of many ranks are spread over the heap: with large pages a run takes a quarter
+ * less processor time, and some less if freed objects stay at hand. Stacks are mapped one by one,
+ * or their unused parts would take memory. */
+#define TUNABLES                                                                                   \
+    "glibc.malloc.hugetlb=1:glibc.malloc.mmap_threshold=200000:glibc.malloc.tcache_count=2000"
+
+/* SMPI maps phantom buffers in pieces of 1 MiB, and a process may have 65,530 mappings: larger
+ * buffers get larger pieces. The surplus is for their alignment. */
+#define BLOCK_STANDARD (UINT64_C(1) << 20)
+#define BLOCK_SURPLUS 65536
+
+static uint64_t block_size(const struct pcs_scenario *scenario)
+{
+    const uint64_t bytes = pcs_bucket_bytes_max(&scenario->collective);
+    uint64_t size = BLOCK_STANDARD;
+    while (bytes > BLOCK_STANDARD && size < bytes + BLOCK_SURPLUS)
+        size *= 2;
+    return size;
+}
+
+static void print_launcher(FILE *out)
+{
+    const char *chosen = getenv("PCOLLSIM_SMPIRUN");
+    if (!chosen || !*chosen)
+        chosen = PCS_SMPIRUN; /* where the build has found it */
+    /* It is started in another directory; a name alone is searched for in PATH. */
+    char *absolute = *chosen != '/' && strchr(chosen, '/') ? pcs_path_absolute(chosen) : NULL;
+    pcs_shell_word_print(absolute ? absolute : chosen, out);
+    free(absolute);
+}
+
+static void print_line(const struct pcs_scenario *scenario, const char *program,
+                       const char *arguments, FILE *out)
+{
+    const bool has_model = scenario->platform.model != PCS_PLATFORM_FILE;
+    fputs("env GLIBC_TUNABLES=" TUNABLES " ", out);
+    print_launcher(out);
+    fprintf(out, " -np %d -no-privatize -platform ", scenario->ranks);
+    pcs_shell_word_print(has_model ? PCS_PLATFORM_XML : scenario->platform.file, out);
+    /* Time is the scenario's, never that of the machine at hand. */
+    fputs(" -hostfile " PCS_HOSTS_TXT " --cfg=smpi/simulate-computation:no", out);
+    if (scenario->collective.kind == PCS_KIND_MPI)
+        fprintf(out, " --cfg=smpi/allreduce:%s", pcs_smpi_allreduce(scenario));
+    if (scenario->collective.payload == PCS_PAYLOAD_PHANTOM &&
+        block_size(scenario) != BLOCK_STANDARD)
+        fprintf(out, " --cfg=smpi/shared-malloc-blocksize:%" PRIu64, block_size(scenario));
+    /* Warnings, the list of blocked ranks after a deadlock, which is of level info, but not a line
+       for each rank that has failed; and texts alone. */
+    fprintf(out,
+            " --cfg=contexts/stack-size:%d --log=root.thres:warning --log=ker_engine.thres:info"
+            " --log=smpi_kernel.thres:error --log=root.fmt:%%m%%n ",
+            STACK_KIB);
+    pcs_shell_word_print(program, out);
+    fprintf(out, " %s", arguments);
+}
+
+char *pcs_smpirun_line(const struct pcs_scenario *scenario, char *program, const char *arguments)
+{
+    char *line = NULL;
+    size_t length;
+    FILE *out = program ? open_memstream(&line, &length) : NULL;
+    if (out) {
+        const struct pcs_scenario sent = pcs_scaled_scenario(scenario);
+        print_line(&sent, program, arguments, out);
+        if (fclose(out) != 0) {
+            free(line);
+            line = NULL;
+        }
+    }
+    free(program);
+    return line;
+}
+
+/* ---- the files --------------------------------------------------------------------------------
+ */
+
+static int write_platform(const struct pcs_scenario *scenario, FILE *out)
+{
+    const struct pcs_scenario scaled = pcs_scaled_scenario(scenario);
+    return pcs_platform_write(&scaled.platform, scenario->ranks, out);
+}
+
+/* The user's host file is copied, a line for each rank: smpirun splits its path at blanks. */
+static int copy_hostfile(const struct pcs_scenario *scenario, FILE *out)
+{
+    struct pcs_hostfile hostfile;
+    struct pcs_error error;
+    if (pcs_hostfile_read(scenario->platform.hostfile, scenario->ranks, &hostfile, &error) < 0) {
+        errno = EIO; /* it was good when it was checked, a moment ago */
+        return -1;
+    }
+    for (int rank = 0; rank < scenario->ranks; rank++)
+        fprintf(out, "%s\n", hostfile.hosts[rank].name);
+    pcs_hostfile_fini(&hostfile);
+    return ferror(out) ? -1 : 0;
+}
+
+static int write_hostfile(const struct pcs_scenario *scenario, FILE *out)
+{
+    if (scenario->platform.model == PCS_PLATFORM_FILE)
+        return copy_hostfile(scenario, out);
+    const struct pcs_scenario scaled = pcs_scaled_scenario(scenario);
+    return pcs_platform_write_hostfile(&scaled.platform, scenario->placement, scenario->ranks, out);
+}
+
+int pcs_smpirun_write_files(const struct pcs_scenario *scenario, const char *folder,
+                            struct pcs_error *error)
+{
+    if (pcs_launch_write_file(scenario, folder, PCS_SCENARIO_YAML, pcs_scenario_print, error) < 0 ||
+        pcs_launch_write_file(scenario, folder, PCS_HOSTS_TXT, write_hostfile, error) < 0)
+        return -1;
+    return scenario->platform.model == PCS_PLATFORM_FILE
+               ? 0
+               : pcs_launch_write_file(scenario, folder, PCS_PLATFORM_XML, write_platform, error);
+}
+
+void pcs_smpirun_remove_platform(const char *folder)
+{
+    remove(pcs_path("%s/" PCS_PLATFORM_XML, folder).text);
+    remove(pcs_path("%s/" PCS_HOSTS_TXT, folder).text);
+}
+
+/* ---- a run ------------------------------------------------------------------------------------
+ */
+
+enum pcs_status pcs_smpirun_check(const struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    const char *lack = pcs_platform_lack(&scenario->platform);
+    const struct pcs_scenario sent = pcs_scaled_scenario(scenario);
+    const uint64_t bytes = pcs_bucket_bytes_max(&sent.collective);
+    if (sizeof PCS_SMPIRUN == 1) {
+        pcs_error_set(
+            error,
+            "the machine smpi needs SimGrid, and this pcollsim was built without it. %s. The "
+            "machine built-in runs everything but collective.kind: mpi and platform.file",
+            PCS_BUILD_ADVICE("SimGrid (Debian: libsimgrid-dev)"));
+        return PCS_BAD_INPUT;
+    }
+    if (scenario->has_messages)
+        return PCS_REFUSE(error, PCS_MESSAGES_REFUSAL, "smpi");
+    if (lack) {
+        pcs_error_set(error, "platform: it runs on the machine built-in only, since %s", lack);
+        return PCS_BAD_INPUT;
+    }
+    if (bytes > PCS_MPI_BYTES_MAX) {
+        pcs_error_set(error,
+                      "collective.bytes: %" PRIu64
+                      " bytes in one part; the machine smpi sends at most %d",
+                      bytes, PCS_MPI_BYTES_MAX);
+        return PCS_BAD_INPUT;
+    }
+    if (scenario->platform.model == PCS_PLATFORM_FILE &&
+        pcs_user_files_check(&scenario->platform, scenario->ranks, error) < 0)
+        return PCS_BAD_INPUT;
+    return PCS_OK;
+}
+
+static char *line_of(const struct pcs_scenario *scenario)
+{
+    return pcs_smpirun_line(scenario, pcs_program_rank(),
+                            PCS_SCENARIO_YAML " --record " PCS_RECORDING);
+}
+
+enum pcs_status pcs_smpirun_simulate(const struct pcs_scenario *scenario,
+                                     struct pcs_recorder *recorder, struct pcs_error *error)
+{
+    static const struct pcs_launch launch = {"smpirun", line_of, pcs_smpirun_write_files};
+    enum pcs_status status = pcs_smpirun_check(scenario, error);
+    if (status != PCS_OK)
+        return status;
+    status = pcs_launch(&launch, scenario, recorder, error);
+    if (status == PCS_BAD_INPUT && scenario->platform.model == PCS_PLATFORM_FILE)
+        pcs_user_files_add_place(&scenario->platform, error);
+    return status;
+}

@@ -1,0 +1,147 @@
+#include "sim/run/messages/critical_path.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#include "sim/machine/observer.h"
+#include "sim/run/rank/mapping.h"
+
+struct actor {
+    struct pcs_chain chain;
+    double resumed_s;
+};
+
+/* A round from its first call until all ranks have completed it. */
+struct round {
+    double first_call_s;
+    struct pcs_chain last; /* of the latest block */
+    int last_rank;
+    double end_s, copy_out_s; /* of the buckets that are finished so far */
+};
+
+struct pcs_critical_paths {
+    const struct pcs_scenario *scaled;
+    const struct pcs_recorder *recorder;
+    double copy_out_s_per_byte;
+    struct actor *actors;
+    struct round **rounds; /* NULL for those that are not under way */
+};
+
+struct pcs_critical_paths *pcs_critical_paths_create(const struct pcs_scenario *scaled,
+                                                     const struct pcs_recorder *recorder)
+{
+    struct pcs_critical_paths *paths = malloc(sizeof *paths);
+    if (!paths)
+        return NULL;
+    const bool is_dense =
+        pcs_kind_has_engine(scaled->collective.kind) && scaled->sparse.partial == PCS_SPARSITY_NONE;
+    *paths = (struct pcs_critical_paths){
+        .scaled = scaled,
+        .recorder = recorder,
+        .copy_out_s_per_byte = is_dense ? pcs_map_costs(scaled).copy_out_s_per_byte : 0,
+        .actors = calloc((size_t)scaled->ranks, PCS_ACTORS_PER_RANK * sizeof *paths->actors),
+        .rounds =
+            calloc((size_t)scaled->steps + 1, sizeof(struct round *))}; /* and the closing one */
+    if (paths->actors && paths->rounds)
+        return paths;
+    pcs_critical_paths_destroy(paths);
+    return NULL;
+}
+
+void pcs_critical_paths_destroy(struct pcs_critical_paths *paths)
+{
+    if (!paths)
+        return;
+    for (size_t r = 0; paths->rounds && r <= paths->scaled->steps; r++)
+        free(paths->rounds[r]);
+    free(paths->rounds);
+    free(paths->actors);
+    free(paths);
+}
+
+/* ---- chains ---------------------------------------------------------------------------------- */
+
+static struct pcs_chain begin_chain(int64_t round, double begin_s)
+{
+    return (struct pcs_chain){.round = round, .begin_s = begin_s};
+}
+
+void pcs_critical_paths_resume(struct pcs_critical_paths *paths, int actor,
+                               const struct pcs_chain *cause, double now_s)
+{
+    paths->actors[actor] = (struct actor){cause ? *cause : begin_chain(PCS_NO_ROUND, now_s), now_s};
+}
+
+struct pcs_chain pcs_critical_paths_send(struct pcs_critical_paths *paths, int actor, int64_t round,
+                                         double now_s)
+{
+    if (actor == PCS_NO_ACTOR)
+        return begin_chain(round, now_s);
+    struct actor *sender = &paths->actors[actor];
+    if (sender->chain.round == PCS_NO_ROUND)
+        sender->chain.round = round;
+    else if (round != PCS_NO_ROUND && round != sender->chain.round)
+        sender->chain =
+            begin_chain(round, sender->resumed_s); /* It has waited for another round. */
+    return sender->chain;
+}
+
+/* ---- rounds ---------------------------------------------------------------------------------- */
+
+bool pcs_critical_paths_call(struct pcs_critical_paths *paths, int rank, uint32_t round,
+                             double now_s)
+{
+    pcs_critical_paths_resume(paths, pcs_actor_number(rank, false), NULL, now_s);
+    if (paths->rounds[round])
+        return true;
+    paths->rounds[round] = malloc(sizeof **paths->rounds);
+    if (paths->rounds[round])
+        *paths->rounds[round] = (struct round){
+            .first_call_s = now_s, .last = begin_chain(round, now_s), .last_rank = rank};
+    return paths->rounds[round];
+}
+
+void pcs_critical_paths_deliver(struct pcs_critical_paths *paths, const struct pcs_chain *chain,
+                                int rank)
+{
+    struct round *round = paths->rounds[chain->round];
+    if (!round)
+        return;
+    round->last = *chain;
+    round->last_rank = rank;
+}
+
+static struct pcs_breakdown_row divide(const struct round *round, uint32_t number)
+{
+    const struct pcs_chain *chain = &round->last;
+    const double begin_s = fmax(chain->begin_s, round->first_call_s);
+    const double host_s = round->end_s - begin_s - chain->transfer_s - chain->contention_s;
+    return (struct pcs_breakdown_row){
+        .round = number,
+        .rank = round->last_rank,
+        .first_call_s = round->first_call_s,
+        .parts_s = {[PCS_SPENT_WAITING] = begin_s - round->first_call_s,
+                    [PCS_SPENT_HOST] = host_s < PCOLL_LEAST_CHARGE_S ? 0 : host_s,
+                    [PCS_SPENT_TRANSFER] = chain->transfer_s,
+                    [PCS_SPENT_CONTENTION] = chain->contention_s}};
+}
+
+/* A rank copies its buckets out from the last to the first, so the copies of all lower buckets come
+   after the end of this one. Rows come in rising order of buckets. */
+void pcs_critical_paths_finish(struct pcs_critical_paths *paths, const struct pcs_round_row *row)
+{
+    const struct pcs_collective_spec *c = &paths->scaled->collective;
+    struct round *round = paths->rounds[row->round];
+    if (!round)
+        return;
+    round->copy_out_s += paths->copy_out_s_per_byte *
+                         (double)(pcs_bucket_of(c, row->bucket).elements * pcs_type_size(c->type));
+    round->end_s = fmax(round->end_s, row->end_s + round->copy_out_s);
+    if (row->bucket < c->buckets - 1)
+        return;
+    pcs_recorder_tell(paths->recorder,
+                      &(struct pcs_trace_row){.file = PCS_FILE_BREAKDOWN,
+                                              .breakdown = divide(round, row->round)});
+    free(round);
+    paths->rounds[row->round] = NULL;
+}

@@ -1,0 +1,202 @@
+#include "sim/run/messages/message_log.h"
+
+#include <stdlib.h>
+
+#include "sim/run/messages/critical_path.h"
+#include "sim/run/messages/link_loads.h"
+
+/* A shorter delay is below the resolution of the machine's clock, and is no contention. */
+#define RESOLUTION_S 1e-9
+
+struct pcs_message_log {
+    struct pcs_observer observer;
+    const struct pcs_simulation *simulation;
+    const struct pcs_network *network;
+    const int *places;
+    uint32_t
+        *latest_calls; /* the round of each rank; messages of sparse kinds do not name theirs */
+    struct pcs_link_loads loads;
+    struct pcs_critical_paths *paths;
+    bool lacks_memory;
+};
+
+enum role {
+    ROLE_NONE, /* a message of a barrier, or a rank's own to its helper */
+    ROLE_BLOCK,
+    ROLE_TOKEN,
+    ROLE_REPORT,
+    ROLE_MODEL_SYNC,
+};
+
+/* What travels with a message. */
+struct note {
+    enum role role;
+    struct pcs_message_row row;
+    struct pcs_chain chain;
+};
+
+/* ---- what a message is for ------------------------------------------------------------------- */
+
+/* The engine has the buckets from the last to the first, and then the averaging of the weights. */
+static enum role identify_in_engine(const struct pcs_scenario *s,
+                                    const struct pcs_observed_message *m,
+                                    struct pcs_message_row *row)
+{
+    static const enum role roles[PCOLL_PORT_KINDS] = {[PCOLL_PORT_BLOCKS] = ROLE_BLOCK,
+                                                      [PCOLL_PORT_TOKENS] = ROLE_TOKEN,
+                                                      [PCOLL_PORT_REPORTS] = ROLE_REPORT};
+    const struct pcs_collective_spec *c = &s->collective;
+    const int port = m->port - PCOLL_PORT_COLLECTIVES;
+    const int collective = pcs_kind_has_groups(c->kind) ? 0 : port / PCOLL_PORT_KINDS;
+    const enum role role = roles[port % PCOLL_PORT_KINDS];
+    const uint32_t round =
+        role == ROLE_BLOCK ? m->message->content.header.round : m->message->content.signal.round;
+
+    row->bytes = pcs_record_meant((uint64_t)s->platform.scale, m->message->bytes);
+    if (collective == c->buckets) {
+        row->round = pcs_round_number(s->steps, c->model_sync_period, round);
+        return ROLE_MODEL_SYNC;
+    }
+    row->round = pcs_round_number(s->steps, pcs_round_steps(c), round);
+    row->bucket = c->buckets - 1 - collective;
+    return role;
+}
+
+static enum role identify(const struct pcs_message_log *log, const struct pcs_observed_message *m,
+                          struct pcs_message_row *row)
+{
+    const struct pcs_scenario *s = &log->simulation->scaled;
+
+    if (m->port >= PCOLL_PORT_COLLECTIVES)
+        return identify_in_engine(s, m, row);
+    if (m->port != PCOLL_PORT_SPARSE)
+        return ROLE_NONE;
+    row->round = log->latest_calls[m->from];
+    row->bytes = m->message->bytes * (uint64_t)(s->platform.scale > 1 ? s->platform.scale : 1);
+    return ROLE_BLOCK;
+}
+
+static bool is_of_round(enum role role)
+{
+    return role != ROLE_NONE && role != ROLE_MODEL_SYNC;
+}
+
+/* ---- events ---------------------------------------------------------------------------------- */
+
+static void leaves(void *context, const struct pcs_observed_message *m, int actor, double now_s)
+{
+    static const char *const kinds[] = {[ROLE_BLOCK] = "block",
+                                        [ROLE_TOKEN] = "token",
+                                        [ROLE_REPORT] = "report",
+                                        [ROLE_MODEL_SYNC] = "model-sync"};
+    struct pcs_message_log *log = context;
+    struct note *note = m->note;
+    struct pcs_message_row *row = &note->row;
+    const int from = log->places[m->from], to = log->places[m->to];
+
+    *row = (struct pcs_message_row){.sender = m->from, .receiver = m->to, .start_s = now_s};
+    note->role = identify(log, m, row);
+    note->chain = pcs_critical_paths_send(
+        log->paths, actor, is_of_round(note->role) ? (int64_t)row->round : PCS_NO_ROUND, now_s);
+    if (note->role == ROLE_NONE)
+        return;
+    row->kind = kinds[note->role];
+    row->alone_s = pcs_network_transfer_s(log->network, from, to, m->message->bytes);
+    pcs_link_loads_start(&log->loads, from, to, m->message->bytes, row->bytes);
+}
+
+static void extend_chain(struct pcs_chain *chain, const struct pcs_message_row *row)
+{
+    const double duration_s = row->end_s - row->start_s;
+    const double delay_s = duration_s - row->alone_s < RESOLUTION_S ? 0 : duration_s - row->alone_s;
+    chain->transfer_s += duration_s - delay_s;
+    chain->contention_s += delay_s;
+}
+
+static void arrives(void *context, const struct pcs_observed_message *m, double now_s)
+{
+    struct pcs_message_log *log = context;
+    struct note *note = m->note;
+
+    if (note->role == ROLE_NONE)
+        return;
+    note->row.end_s = now_s;
+    pcs_link_loads_end(&log->loads, log->places[m->from], log->places[m->to]);
+    pcs_recorder_tell(log->simulation->recorder,
+                      &(struct pcs_trace_row){.file = PCS_FILE_MESSAGES, .message = note->row});
+    if (note->role == ROLE_MODEL_SYNC)
+        note->chain = (struct pcs_chain){.round = PCS_NO_ROUND, .begin_s = now_s};
+    else
+        extend_chain(&note->chain, &note->row);
+    if (note->role == ROLE_BLOCK)
+        pcs_critical_paths_deliver(log->paths, &note->chain, m->to);
+}
+
+static void resumes(void *context, int actor, const void *cause, double now_s)
+{
+    struct pcs_message_log *log = context;
+    const struct note *note = cause;
+    pcs_critical_paths_resume(log->paths, actor, note ? &note->chain : NULL, now_s);
+}
+
+static void called(void *context, int rank, uint32_t round, double now_s)
+{
+    struct pcs_message_log *log = context;
+    log->latest_calls[rank] = round;
+    log->lacks_memory |= !pcs_critical_paths_call(log->paths, rank, round, now_s);
+}
+
+static void finished(void *paths, const struct pcs_round_row *row)
+{
+    pcs_critical_paths_finish(paths, row);
+}
+
+/* ---- life ------------------------------------------------------------------------------------ */
+
+struct pcs_message_log *pcs_message_log_create(struct pcs_simulation *simulation,
+                                               const struct pcs_network *network, const int *places)
+{
+    struct pcs_message_log *log = malloc(sizeof *log);
+    if (!log)
+        return NULL;
+    *log = (struct pcs_message_log){
+        .observer = {.context = log,
+                     .note_bytes = sizeof(struct note),
+                     .leaves = leaves,
+                     .arrives = arrives,
+                     .resumes = resumes},
+        .simulation = simulation,
+        .network = network,
+        .places = places,
+        .latest_calls = calloc((size_t)simulation->scaled.ranks, sizeof *log->latest_calls),
+        .paths = pcs_critical_paths_create(&simulation->scaled, simulation->recorder)};
+    if (!pcs_link_loads_init(&log->loads, network) || !log->latest_calls || !log->paths) {
+        pcs_message_log_destroy(log);
+        return NULL;
+    }
+    simulation->called = called;
+    simulation->called_context = log;
+    pcs_totals_forward_rounds(simulation->totals, finished, log->paths);
+    return log;
+}
+
+void pcs_message_log_destroy(struct pcs_message_log *log)
+{
+    if (!log)
+        return;
+    pcs_link_loads_fini(&log->loads);
+    pcs_critical_paths_destroy(log->paths);
+    free(log->latest_calls);
+    free(log);
+}
+
+const struct pcs_observer *pcs_message_log_observer(const struct pcs_message_log *log)
+{
+    return &log->observer;
+}
+
+bool pcs_message_log_finish(struct pcs_message_log *log)
+{
+    pcs_link_loads_tell(&log->loads, log->simulation->recorder);
+    return !log->lacks_memory;
+}

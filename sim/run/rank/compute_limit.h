@@ -1,0 +1,33 @@
+/*
+ * A limit on the computing of a step (DropCompute): what a rank has not done by then is left out.
+ *
+ * N. Giladi et al., DropCompute, 2023. Shared by all ranks of a simulation, as what they tell each
+ * other once is: that takes no simulated time.
+ */
+#ifndef PCS_RUN_COMPUTE_LIMIT_H
+#define PCS_RUN_COMPUTE_LIMIT_H
+
+#include "sim/scenario/scenario.h"
+
+struct pcs_compute_limit;
+
+/** @return NULL when there is no memory */
+struct pcs_compute_limit *pcs_compute_limit_create(const struct pcs_scenario *scenario);
+/** NULL is allowed. */
+void pcs_compute_limit_destroy(struct pcs_compute_limit *limit);
+
+/**
+ * Cut the work of a step. A limit that has to be found first is known to a rank that begins step
+ * PCS_LIMIT_WARMUP, when all ranks have ended the one before.
+ *
+ * @param begin_s  when the step begins
+ * @param ends_s   when each part of its work ends, from then on; ascending
+ * @return seconds of the last part's end by which the work is shorter
+ */
+double pcs_compute_limit_cut(struct pcs_compute_limit *limit, int rank, uint32_t step,
+                             double begin_s, const double *ends_s);
+
+/** @return the share of parts that was left out, of the steps that count; NAN without any */
+double pcs_compute_limit_dropped(const struct pcs_compute_limit *limit);
+
+#endif

@@ -1,0 +1,103 @@
+#include "sim/run/rank/simulation.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include "sim/run/rank/mapping.h"
+#include "sim/run/rank/sparse.h"
+#include "sim/run/results/run_finding.h"
+
+/* ---- life -------------------------------------------------------------------------------------
+ */
+
+static bool has_draws(const struct pcs_scenario *s)
+{
+    if (!pcs_kind_has_engine(s->collective.kind))
+        return false;
+    const struct pcoll_spec spec = pcs_map_collective(s, 0);
+    return pcoll_core_draws(&spec.core, s->ranks);
+}
+
+/* What only some scenarios need. @return whether there was memory */
+static bool create_parts(struct pcs_simulation *sim)
+{
+    const struct pcs_scenario *s = sim->scenario;
+    if (pcs_kind_is_sparse(s->collective.kind) &&
+        !(sim->sparse = pcs_sparse_board_create(&sim->scaled, sim->recorder)))
+        return false;
+    if (s->train.model != PCS_TRAIN_NONE &&
+        !(sim->training = pcs_training_board_create(s, sim->recorder)))
+        return false;
+    if (s->compute_limit_s != 0 && !(sim->limit = pcs_compute_limit_create(s)))
+        return false;
+    if (has_draws(s) && !(sim->draws = pcoll_draws_create(s->seed, s->ranks, pcs_drawn_n(s))))
+        return false;
+    return (s->platform.slow_hosts == 0 && s->platform.slow_host_names.n == 0) ||
+           (sim->slowdowns = pcs_platform_slowdowns(&sim->scaled.platform, s->placement, s->ranks));
+}
+
+enum pcs_status pcs_simulation_create(const struct pcs_scenario *scenario,
+                                      struct pcs_recorder *recorder,
+                                      pcs_own_allreduce *own_allreduce,
+                                      struct pcs_simulation **simulation, struct pcs_error *error)
+{
+    struct pcs_simulation *sim = calloc(1, sizeof *sim);
+    if (sim) {
+        sim->scenario = scenario;
+        sim->scaled = pcs_scaled_scenario(scenario);
+        sim->grouping = pcs_grouping_of(&scenario->collective);
+        sim->recorder = recorder;
+        sim->own_allreduce = own_allreduce;
+        sim->totals = pcs_totals_create(scenario, recorder);
+        if (sim->totals && create_parts(sim)) {
+            *simulation = sim;
+            return PCS_OK;
+        }
+    }
+    pcs_simulation_destroy(sim);
+    pcs_error_set(error, "out of memory");
+    pcs_error_blame(error, ENOMEM);
+    return PCS_FAILED;
+}
+
+void pcs_simulation_destroy(struct pcs_simulation *sim)
+{
+    if (!sim)
+        return;
+    free(sim->slowdowns);
+    pcs_sparse_board_destroy(sim->sparse);
+    pcs_training_board_destroy(sim->training);
+    pcs_compute_limit_destroy(sim->limit);
+    pcoll_draws_destroy(sim->draws);
+    pcs_totals_destroy(sim->totals);
+    free(sim);
+}
+
+/* ---- a run ------------------------------------------------------------------------------------
+ */
+
+void pcs_simulation_rank(struct pcs_simulation *sim, struct pcoll_host *host)
+{
+    struct pcs_record record;
+    pcs_step_loop(sim, host, false, &record);
+    pcs_totals_add_rest(sim->totals, pcoll_host_rank(host), &record);
+    pcs_record_fini(&record);
+}
+
+enum pcs_status pcs_simulation_finish(struct pcs_simulation *sim, struct pcs_error *error)
+{
+    const char *why = pcs_totals_finish(sim->totals);
+    if (why) {
+        pcs_error_set(error, "no result: %s", why);
+        pcs_error_blame(error, errno);
+        return PCS_FAILED;
+    }
+    if (sim->limit)
+        sim->recorder->figures.compute_dropped = pcs_compute_limit_dropped(sim->limit);
+    if (sim->training) {
+        sim->recorder->figures.training = pcs_training_board_figures(sim->training);
+        sim->recorder->figures.signs.first_loss = pcs_training_board_first_loss(sim->training);
+    }
+    pcs_run_complete_figures(sim->scenario, sim->recorder);
+    return PCS_OK;
+}

@@ -1,0 +1,358 @@
+#include "sim/run/rank/sparse.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/pcoll/sparse/partial.h"
+#include "sim/pcoll/sparse/residual.h"
+#include "sim/run/rank/mapping.h"
+#include "workloads/gradients.h"
+
+_Static_assert(sizeof(struct pcoll_entry) == sizeof(struct pcs_gradient_entry),
+               "entries are copied as they are");
+
+/* ---- the board ----------------------------------------------------------------------------------
+ */
+
+/*
+ * Where the ranks put down what a call sent and took. Its costs are maxima over ranks of each
+ * communication round, so no rank can tell them alone. Nothing is sent for it, which would take
+ * simulated time.
+ *
+ * As a rule all are at one step. Where there is nothing to send nobody waits for others.
+ */
+struct pcs_sparse_board {
+    const struct pcs_scenario *scenario;
+    const struct pcs_recorder *recorder;
+    struct notes *first; /* of the earliest step that not all ranks are through with */
+};
+
+struct notes {
+    uint32_t step;
+    int n;
+    uint64_t checksum;          /* of the sum */
+    size_t rounds_n;            /* of communication */
+    uint64_t *costs;            /* words of each round: the most of any rank */
+    struct pcs_phase_row *rows; /* of each rank, then of all ranks: one for each phase; those
+                                   without a name stay out */
+    struct notes *next;         /* of the step after */
+};
+
+struct pcs_sparse_board *pcs_sparse_board_create(const struct pcs_scenario *scenario,
+                                                 const struct pcs_recorder *recorder)
+{
+    struct pcs_sparse_board *board = calloc(1, sizeof *board);
+    if (board)
+        *board = (struct pcs_sparse_board){.scenario = scenario, .recorder = recorder};
+    return board;
+}
+
+static void remove_first(struct pcs_sparse_board *board)
+{
+    struct notes *notes = board->first;
+    board->first = notes->next;
+    free(notes->costs);
+    free(notes->rows);
+    free(notes);
+}
+
+void pcs_sparse_board_destroy(struct pcs_sparse_board *board)
+{
+    while (board && board->first)
+        remove_first(board);
+    free(board);
+}
+
+/* Those of a step, new ones if need be; without memory NULL, or parts of them are. */
+static struct notes *find_notes(struct pcs_sparse_board *board, uint32_t step, size_t rounds_n)
+{
+    struct notes **at = &board->first;
+    while (*at && (*at)->step != step)
+        at = &(*at)->next;
+    if (*at)
+        return *at;
+    struct notes *notes = *at = malloc(sizeof *notes);
+    const size_t rows_n = ((size_t)board->scenario->ranks + 1) * PCOLL_PHASES;
+    if (notes)
+        *notes = (struct notes){.step = step,
+                                .rounds_n = rounds_n,
+                                .costs = calloc(rounds_n + 1, sizeof *notes->costs),
+                                .rows = calloc(rows_n, sizeof *notes->rows)};
+    return notes;
+}
+
+/* What a word stands for: platform.scale, or 1 in phases of bookkeeping. */
+static uint64_t scale_of(const struct pcs_sparse_board *board, enum pcoll_phase phase)
+{
+    const bool is_bookkeeping = phase == PCOLL_PHASE_SIZES || phase == PCOLL_PHASE_BOUNDARIES;
+    const int scale = board->scenario->platform.scale;
+    return is_bookkeeping || scale < 1 ? 1 : (uint64_t)scale;
+}
+
+static void set_name(struct pcs_phase_row *row, enum pcoll_phase phase)
+{
+    snprintf(row->phase, sizeof row->phase, "%s", pcoll_phase_name(phase));
+}
+
+/* One rank's rows, and what its rounds cost. */
+static void fill_rows(const struct pcs_sparse_board *board, struct notes *notes,
+                      const struct pcoll_account *account, struct pcs_phase_row *rows)
+{
+    for (size_t i = 0; i < account->rounds_n; i++) {
+        const struct pcoll_account_round *round = &account->rounds[i];
+        const uint64_t scale = scale_of(board, round->phase);
+        const uint64_t most = round->sent > round->received ? round->sent : round->received;
+        struct pcs_phase_row *row = &rows[round->phase];
+        row->sent += scale * round->sent;
+        row->received += scale * round->received;
+        row->messages += round->messages;
+        set_name(row, round->phase);
+        if (scale * most > notes->costs[i])
+            notes->costs[i] = scale * most;
+    }
+    for (int phase = 0; phase < PCOLL_PHASES; phase++) {
+        rows[phase].seconds = account->seconds[phase];
+        if (rows[phase].seconds > 0)
+            set_name(&rows[phase], (enum pcoll_phase)phase);
+    }
+}
+
+static void add_row(struct pcs_phase_row *sum, const struct pcs_phase_row *row)
+{
+    if (row->phase[0])
+        memcpy(sum->phase, row->phase, sizeof sum->phase);
+    sum->sent += row->sent;
+    sum->received += row->received;
+    sum->messages += row->messages;
+    sum->seconds = fmax(sum->seconds, row->seconds);
+    sum->selected += row->selected;
+    sum->region += row->region;
+    sum->region_max = row->region > sum->region_max ? row->region : sum->region_max;
+}
+
+/* All ranks have told; the last one's @p account has the rounds' phases, which all have. */
+static void tell(const struct pcs_sparse_board *board, const struct pcoll_account *account,
+                 uint64_t gathered)
+{
+    const struct notes *notes = board->first;
+    const int ranks = board->scenario->ranks;
+    const struct pcs_phase_row *totals = &notes->rows[ranks * PCOLL_PHASES];
+    const uint64_t k = pcs_sparse_k(board->scenario) * scale_of(board, PCOLL_PHASE_REDUCE);
+    uint64_t costs[PCOLL_PHASES] = {0};
+    for (size_t i = 0; i < notes->rounds_n; i++)
+        costs[account->rounds[i].phase] += notes->costs[i];
+    for (int i = 0; i < (ranks + 1) * PCOLL_PHASES; i++) {
+        struct pcs_trace_row row = {.file = PCS_FILE_PHASES, .phase = notes->rows[i]};
+        if (!row.phase.phase[0])
+            continue;
+        row.phase.step = notes->step;
+        row.phase.rank = i / PCOLL_PHASES < ranks ? i / PCOLL_PHASES : PCS_ALL_RANKS;
+        row.phase.cost = costs[i % PCOLL_PHASES];
+        row.phase.gathered = gathered;
+        row.phase.k = k;
+        row.phase.region_max = totals->region_max;
+        pcs_recorder_tell(board->recorder, &row);
+    }
+}
+
+/* FNV-1a over the words of a sum: ranks whose sums differ are found out. */
+static uint64_t checksum(const struct pcoll_sparse_view *sum)
+{
+    uint64_t hash = UINT64_C(0xcbf29ce484222325);
+    for (size_t i = 0; i < sum->stored; i++) {
+        const float value = pcoll_view_value(sum, i);
+        uint32_t bits;
+        memcpy(&bits, &value, sizeof bits);
+        hash = (hash ^ bits) * UINT64_C(0x100000001b3);
+        hash = (hash ^ pcoll_view_index(sum, i)) * UINT64_C(0x100000001b3);
+    }
+    return hash;
+}
+
+static void record_traffic(struct pcs_record *record, uint32_t step,
+                           const struct pcs_phase_row *rows)
+{
+    uint64_t words = 0;
+    uint32_t messages = 0;
+    for (int phase = 0; phase < PCOLL_PHASES; phase++) {
+        words += rows[phase].sent;
+        messages += rows[phase].messages;
+    }
+    pcs_record_blocking(record, step, PCOLL_WORD_BYTES * words, messages);
+}
+
+static enum pcoll_status note(struct pcs_sparse_board *board, struct pcs_record *record,
+                              uint32_t step, const struct pcoll_sparse_result *result)
+{
+    const struct pcoll_account *account = &result->account;
+    const size_t ranks = (size_t)board->scenario->ranks;
+    const uint64_t scale = scale_of(board, PCOLL_PHASE_REDUCE);
+    const uint64_t sum = checksum(&result->sum);
+    struct notes *notes = find_notes(board, step, account->rounds_n);
+    if (!notes || !notes->costs || !notes->rows)
+        return PCOLL_EMEMORY;
+    if (notes->n++ == 0)
+        notes->checksum = sum;
+    if (notes->checksum != sum || notes->rounds_n != account->rounds_n)
+        return PCOLL_EPROTOCOL;
+    struct pcs_phase_row *rows = &notes->rows[pcoll_host_rank(record->host) * PCOLL_PHASES];
+    fill_rows(board, notes, account, rows);
+    record_traffic(record, step, rows);
+    for (int phase = 0; phase < PCOLL_PHASES; phase++) {
+        rows[phase].selected = scale * result->selected;
+        rows[phase].region = scale * result->region;
+        add_row(&notes->rows[ranks * PCOLL_PHASES + (size_t)phase], &rows[phase]);
+    }
+    if (notes->n < board->scenario->ranks)
+        return PCOLL_OK;
+    /* Ranks note their steps in order, so that this is the first. */
+    if (board->recorder->wants[PCS_FILE_PHASES])
+        tell(board, account, scale * result->sum.stored);
+    remove_first(board);
+    return PCOLL_OK;
+}
+
+/* ---- a rank -------------------------------------------------------------------------------------
+ */
+
+struct pcs_sparse {
+    const struct pcs_simulation *simulation;
+    const struct pcs_scenario *scenario; /* as it is carried out */
+    struct pcs_record *record;
+    struct pcs_gradients *gradients; /* NULL when a model is trained: then they are dense */
+    struct pcoll_entries gradient;
+    struct pcoll_sparse *collective; /* of the sparse kinds, as is the residual */
+    struct pcoll_residual residual;
+    struct pcoll_partial *partial; /* of the others */
+};
+
+static uint32_t elements_of(const struct pcs_scenario *s)
+{
+    return (uint32_t)(s->collective.bytes / sizeof(float));
+}
+
+static struct pcoll_sparse_costs map_costs(const struct pcs_costs *costs)
+{
+    return (struct pcoll_sparse_costs){.scan_s_per_element = costs->scan_s_per_element,
+                                       .select_s_per_element = costs->select_s_per_element,
+                                       .reduce_s_per_byte = costs->reduce_s_per_byte,
+                                       .staging_s_per_byte = costs->staging_s_per_byte,
+                                       .sort_s_per_entry = costs->sort_s_per_entry,
+                                       .residual_s_per_element = costs->residual_s_per_element,
+                                       .search_s_per_entry = costs->search_s_per_entry,
+                                       .region_s = costs->region_s,
+                                       .region_copy_s_per_byte = costs->region_copy_s_per_byte};
+}
+
+static struct pcoll_sparse_spec map_spec(const struct pcs_scenario *s)
+{
+    return (struct pcoll_sparse_spec){
+        .kind = (enum pcoll_sparse_kind)(s->collective.kind - PCS_KIND_DENSE),
+        .n = elements_of(s),
+        .k = pcs_sparse_k(s),
+        .costs = map_costs(&s->costs),
+        .adaptation = (enum pcoll_adaptation)s->sparse.nudging,
+        .threshold_period = s->sparse.tau_prime,
+        .region_period = s->sparse.tau,
+        .repartition = s->sparse.repartition,
+        .balancing = s->sparse.balancing,
+        .bucket = s->sparse.in_flight};
+}
+
+_Static_assert(PCS_KIND_OKTOPK - PCS_KIND_DENSE == (int)PCOLL_OKTOPK, "kinds in the same order");
+_Static_assert(PCS_NUDGING_BERT == (int)PCOLL_ADAPT_BERT, "constants in the same order");
+
+static enum pcoll_status create_partial(struct pcs_sparse *sparse, struct pcoll_engine *engine)
+{
+    const struct pcs_scenario *s = sparse->scenario;
+    const struct pcoll_partial_spec spec = {.core = pcs_map_collective(s, 0).core,
+                                            .n = elements_of(s),
+                                            .k = pcs_sparse_k(s),
+                                            .costs = map_costs(&s->costs),
+                                            .draw = pcoll_draws_role,
+                                            .draw_context = sparse->simulation->draws,
+                                            .observer = pcs_record_observer(sparse->record, 0)};
+    return pcoll_partial_create(engine, sparse->record->host, &spec, &sparse->partial);
+}
+
+enum pcoll_status pcs_sparse_create(const struct pcs_simulation *simulation,
+                                    struct pcs_record *record, struct pcoll_engine *engine,
+                                    struct pcs_sparse **created)
+{
+    const struct pcs_scenario *s = &simulation->scaled;
+    const bool is_trained = s->train.model != PCS_TRAIN_NONE;
+    struct pcs_sparse *sparse = calloc(1, sizeof *sparse);
+    *created = sparse;
+    if (!sparse)
+        return PCOLL_EMEMORY;
+    sparse->simulation = simulation;
+    sparse->scenario = s;
+    sparse->record = record;
+    if (!is_trained)
+        sparse->gradients =
+            pcs_gradients_create(&s->gradients, s->seed, pcoll_host_rank(record->host), s->ranks,
+                                 elements_of(s), pcs_sparse_k(s));
+    if (!is_trained && !sparse->gradients)
+        return PCOLL_EMEMORY;
+    if (!pcs_kind_is_sparse(s->collective.kind))
+        return create_partial(sparse, engine);
+    const struct pcoll_sparse_spec spec = map_spec(s);
+    pcoll_residual_init(&sparse->residual, record->host, spec.n, is_trained);
+    sparse->collective = pcoll_sparse_create(record->host, &spec);
+    return PCOLL_OK;
+}
+
+void pcs_sparse_destroy(struct pcs_sparse *sparse)
+{
+    if (!sparse)
+        return;
+    pcoll_sparse_destroy(sparse->collective);
+    pcoll_partial_destroy(sparse->partial);
+    pcoll_residual_fini(&sparse->residual);
+    pcs_gradients_destroy(sparse->gradients);
+    free(sparse->gradient.at);
+    free(sparse);
+}
+
+/* ---- a call -----------------------------------------------------------------------------------
+ */
+
+/* The model's gradient, or the next one that is drawn. */
+static struct pcoll_sparse_view next_gradient(struct pcs_sparse *sparse, const float *dense)
+{
+    const uint32_t elements = elements_of(sparse->scenario);
+    if (!sparse->gradients)
+        return pcoll_view_of_dense(dense, elements);
+    size_t n;
+    const struct pcs_gradient_entry *drawn = pcs_gradients_next(sparse->gradients, &n);
+    struct pcoll_entry *entries = pcoll_room(sparse->record->host, &sparse->gradient, n);
+    memcpy(entries, drawn, n * sizeof *entries);
+    return pcoll_view_of_entries(entries, n, elements);
+}
+
+enum pcoll_status pcs_sparse_call(struct pcs_sparse *sparse, uint32_t step, const void *gradient,
+                                  void *sum, struct pcoll_outcome *outcome)
+{
+    struct pcoll_sparse_view view = next_gradient(sparse, gradient);
+    struct pcoll_sparse_result result;
+    if (sparse->partial)
+        return pcoll_partial_call(sparse->partial, &view, &result.sum, outcome);
+    pcoll_residual_add(&sparse->residual, 1, &view);
+    pcoll_host_charge(sparse->record->host, sparse->scenario->costs.call_s);
+    view = pcoll_residual_view(&sparse->residual);
+    enum pcoll_status status = pcoll_sparse_call(sparse->collective, &view, &result);
+    if (status != PCOLL_OK)
+        return status;
+    if (!sparse->gradients)
+        pcoll_view_copy(&result.sum, sum);
+    pcoll_residual_settle(&sparse->residual, &result);
+    return note(sparse->simulation->sparse, sparse->record, step, &result);
+}
+
+enum pcoll_status pcs_sparse_flush(struct pcs_sparse *sparse, struct pcoll_outcome *outcome)
+{
+    struct pcoll_sparse_view sum;
+    return pcoll_partial_flush(sparse->partial, &sum, outcome);
+}

@@ -1,0 +1,108 @@
+/*
+ * Writing manifest.yaml. analysis/manifest.c reads it.
+ */
+#include <math.h>
+#include <stdlib.h>
+#include <sys/resource.h>
+
+#include <sha2.h>
+
+#include "sim/base/text/quantity.h"
+#include "sim/base/version/version.h"
+#include "sim/run/results/result_folder.h"
+#include "sim/run/store/identity.h"
+
+/* The most memory that a process of the run has had. */
+static long long memory_bytes(void)
+{
+    struct rusage own, children;
+    getrusage(RUSAGE_SELF, &own);
+    getrusage(RUSAGE_CHILDREN, &children);
+    const long kib = own.ru_maxrss > children.ru_maxrss ? own.ru_maxrss : children.ru_maxrss;
+    return 1024LL * kib;
+}
+
+/* Write a text as YAML in single quotes. Bytes that YAML forbids become question marks. */
+static void print_text(const char *key, const char *text, FILE *out)
+{
+    const bool is_line = pcs_text_is_line(text);
+    fprintf(out, "%s: '", key);
+    for (; *text; text++) {
+        if (*text == '\'')
+            fputc('\'', out);
+        fputc(is_line || (*text >= ' ' && *text <= '~') ? *text : '?', out);
+    }
+    fputs("'\n", out);
+}
+
+static void print_speed(const struct pcs_summary_figures *figures, double wall_s, FILE *out)
+{
+    fprintf(out, "sim_time_s: %s\n", pcs_quantity_print(figures->sim_time_s).text);
+    if (isnan(figures->messages))
+        return;
+    fprintf(out, "messages: %.0f\n", figures->messages);
+    fprintf(out, "messages_per_wall_s: %.0f\n", figures->messages / wall_s);
+}
+
+struct file_list {
+    const char *folder;
+    FILE *out;
+};
+
+static int print_file(void *context, const char *path)
+{
+    const struct file_list *list = context;
+    char hash[SHA256_DIGEST_STRING_LENGTH];
+
+    print_text("  - path", path, list->out);
+    print_text("    relative", pcs_path_relative(list->folder, path).text, list->out);
+    print_text("    sha256", SHA256File(path, hash) ? hash : "", list->out);
+    return 0;
+}
+
+/* With these keys, the run and its data files are recognised after the project has moved. */
+static int print_data(const struct pcs_result_folder *result, FILE *out)
+{
+    const char *target = result->folder.target, *slash = strrchr(target, '/');
+    char content_id[PCS_RUN_ID_LENGTH + 1];
+    struct pcs_file_path parent;
+
+    if (pcs_content_id(result->scenario, &result->data, content_id) < 0 ||
+        !realpath(pcs_path_directory(target).text, parent.text))
+        return -1;
+    const struct pcs_file_path folder = pcs_path("%s/%s", parent.text, slash ? slash + 1 : target);
+    print_text("data_values", result->data.values, out);
+    print_text("content_id", content_id, out);
+    fputs("data_files:\n", out);
+    return pcs_data_files_visit(result->scenario, print_file,
+                                &(struct file_list){folder.text, out});
+}
+
+int pcs_result_print_manifest(const struct pcs_result_folder *result, const char *run_id,
+                              const char *machine, FILE *out)
+{
+    const int scale = result->scenario->platform.scale;
+    struct timespec now;
+    clock_gettime(CLOCK_MONOTONIC, &now);
+    fprintf(out, "run_id: '%s'\n", run_id);
+    fprintf(out, "program: '%s'\n", pcs_version_text());
+    fprintf(out, "simgrid: '%s'\n", pcs_version_simgrid());
+    fprintf(out, "machine: %s\n", machine);
+    if (scale > 1)
+        fprintf(out, "scale: %d  # messages this many times shorter on a network as much slower\n",
+                scale);
+    const double wall_s = (double)(now.tv_sec - result->start.tv_sec) +
+                          1e-9 * (double)(now.tv_nsec - result->start.tv_nsec);
+    fprintf(out, "wall_s: %.3f\n", wall_s);
+    fprintf(out, "memory_bytes: %lld\n", memory_bytes());
+    fprintf(out, "format: %d\n", PCS_STORED_FORMAT);
+    print_text("data", result->data.bytes, out);
+    print_speed(&result->recorder.figures, wall_s, out);
+    if (result->platform_file)
+        print_text("platform_file", result->platform_file, out);
+    print_text("smpirun", result->smpirun ? result->smpirun : "", out);
+    if (pcs_data_has_files(&result->data) && print_data(result, out) < 0)
+        return -1;
+    fputs("finished: true\n", out);
+    return 0;
+}

@@ -1,0 +1,107 @@
+#include "sim/run/results/recording.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/text/path.h"
+#include "sim/run/results/folder.h"
+
+/* Appended to the name of a recording, for the file that holds the share that is done. */
+#define SHARE_SUFFIX "-share"
+
+/* Stands behind the rows, after one of no trace. */
+struct end {
+    uint32_t steps;
+    struct pcs_summary_figures figures;
+};
+
+/* A failure stays with the file until the end. */
+static void put(void *recording, const struct pcs_trace_row *row)
+{
+    fwrite(row, sizeof *row, 1, ((struct pcs_recording *)recording)->out);
+}
+
+/* Progress is only displayed, so a failure to pass it on is ignored. */
+static void put_share(void *recording, double share)
+{
+    const ssize_t written =
+        pwrite(((struct pcs_recording *)recording)->progress_file, &share, sizeof share, 0);
+    (void)written;
+}
+
+void pcs_recording_ask_for_share(const char *folder)
+{
+    FILE *file = pcs_file_in(folder, PCS_RECORDING SHARE_SUFFIX, "we");
+    if (file)
+        fclose(file);
+}
+
+double pcs_recording_share(const char *folder)
+{
+    FILE *in = pcs_file_in(folder, PCS_RECORDING SHARE_SUFFIX, "re");
+    double share = 0;
+    if (!in)
+        return 0;
+    const bool is_read = fread(&share, sizeof share, 1, in) == 1;
+    fclose(in);
+    return is_read && share > 0 && share <= 1 ? share : 0;
+}
+
+int pcs_recording_begin(struct pcs_recording *recording, const char *path,
+                        const struct pcs_scenario *scenario)
+{
+    const enum pcs_trace trace = scenario->trace;
+    const int progress_file = open(pcs_path("%s" SHARE_SUFFIX, path).text, O_WRONLY | O_CLOEXEC);
+    *recording = (struct pcs_recording){
+        .recorder = {.context = recording, .row = put},
+        .out = strcmp(path, PCS_RECORDING_TO_OUTPUT) == 0 ? fdopen(dup(STDOUT_FILENO), "w")
+                                                          : fopen(path, "wxe"),
+        .progress = {.tell = put_share, .context = recording, .scenario = scenario},
+        .progress_file = progress_file};
+    if (progress_file >= 0)
+        recording->recorder.progress = &recording->progress;
+    for (int i = 0; i < PCS_TRACE_FILES; i++)
+        recording->recorder.wants[i] =
+            trace == PCS_TRACE_STEPS || (trace == PCS_TRACE_ROUNDS && i != PCS_FILE_STEPS);
+    return recording->out ? 0 : -1;
+}
+
+int pcs_recording_end(struct pcs_recording *recording, struct pcs_error *error)
+{
+    const struct end end = {.steps = recording->recorder.steps,
+                            .figures = recording->recorder.figures};
+    if (recording->recorder.progress)
+        close(recording->progress_file);
+    errno = 0;
+    put(recording, &(struct pcs_trace_row){.file = PCS_TRACE_FILES});
+    fwrite(&end, sizeof end, 1, recording->out);
+    const bool is_lost = ferror(recording->out);
+    if (fclose(recording->out) == 0 && !is_lost)
+        return 0;
+    return pcs_error_set(error, "cannot write the recording: %s",
+                         strerror(errno ? errno : EIO)); /* rows were lost before */
+}
+
+int pcs_recording_play(const char *folder, struct pcs_recorder *recorder)
+{
+    FILE *in = pcs_file_in(folder, PCS_RECORDING, "re");
+    struct pcs_trace_row row;
+    struct end end;
+    bool is_whole = false;
+    if (!in)
+        return -1;
+    while (!is_whole && fread(&row, sizeof row, 1, in) == 1) {
+        if (row.file < PCS_TRACE_FILES)
+            pcs_recorder_tell(recorder, &row);
+        else if (fread(&end, sizeof end, 1, in) == 1)
+            is_whole = true;
+    }
+    fclose(in);
+    if (!is_whole)
+        return -1;
+    recorder->steps = end.steps;
+    recorder->figures = end.figures;
+    return 0;
+}

@@ -1,0 +1,105 @@
+#include "sim/run/results/run_finding.h"
+
+#include "analysis/finding/goodput.h"
+#include "analysis/finding/outcome.h"
+#include "workloads/distribution.h"
+#include "workloads/invented_waiting.h"
+
+double pcs_run_copy_s(const struct pcs_scenario *s)
+{
+    const struct pcs_collective_spec *c = &s->collective;
+
+    if (!pcs_kind_has_engine(c->kind) || !pcs_kind_waits_for_all(c->kind) || pcs_is_in_place(s) ||
+        s->sparse.partial != PCS_SPARSITY_NONE)
+        return 0;
+    return (double)c->bytes / s->replica_gpus / pcs_round_steps(c) *
+           (s->costs.copy_in_s_per_byte + s->costs.copy_out_s_per_byte);
+}
+
+/* A measured time is cut into equal parts, and the parts of a constant time are equal anyway. */
+uint32_t pcs_run_compute_draws(const struct pcs_scenario *s)
+{
+    const bool is_even =
+        s->compute.distribution == &pcs_constant || pcs_delay_find(&s->compute, &pcs_trace);
+
+    return is_even || s->compute_parts == 0 ? 1 : s->compute_parts;
+}
+
+/* When k of m drawn ranks have arrived, so have k (P + 1) / (m + 1) of all ranks, on average. */
+double pcs_run_excess_share(const struct pcs_scenario *s, double on_time_share)
+{
+    const struct pcs_collective_spec *c = &s->collective;
+
+    if (pcs_kind_waits_for_all(c->kind) || c->grace_s > 0 || c->max_staleness == 0)
+        return 0;
+    const double arrived = pcs_arrivals_n(s) * (s->ranks + 1.0) / (pcs_drawn_n(s) + 1) / s->ranks;
+    const double blocking = c->sync_period > 0 ? 1.0 / c->sync_period : 0;
+    return on_time_share - blocking - (1 - blocking) * arrived;
+}
+
+double pcs_run_invented_waiting(const struct pcs_scenario *s)
+{
+    struct pcs_delay_spec terms[] = {s->compute, s->delay};
+    const struct pcs_delay_spec sum = {.distribution = &pcs_sum, .of = terms, .of_n = 2};
+
+    return pcs_delay_invented_waiting(&sum, s->ranks * pcs_drawn_gpus(s));
+}
+
+void pcs_run_complete_figures(const struct pcs_scenario *s, struct pcs_recorder *recorder)
+{
+    struct pcs_summary_figures *figures = &recorder->figures;
+
+    figures->counted_share =
+        pcs_counted_share(1 - figures->counted_share,
+                          pcs_dropped_after_warmup(figures->compute_dropped, recorder->steps,
+                                                   s->warmup, s->compute_limit_s < 0));
+    figures->copy_s = pcs_run_copy_s(s);
+    figures->compute_draws = pcs_run_compute_draws(s);
+    pcs_outcome_set_target(figures, s->train.target_loss, recorder->steps < s->steps);
+}
+
+/* A limit that does not fit into the run twice leaves it without a steady state. */
+static bool is_limit(int64_t rounds, uint32_t steps)
+{
+    return rounds > 0 && rounds <= steps / 2;
+}
+
+static uint32_t longest_without_barrier(const struct pcs_scenario *s)
+{
+    const struct pcs_step_list *barriers = &s->barrier_steps;
+    uint32_t longest = 0, previous = 0;
+
+    for (size_t i = 0; i < barriers->n && barriers->at[i] < s->steps; i++) {
+        longest = barriers->at[i] - previous > longest ? barriers->at[i] - previous : longest;
+        previous = barriers->at[i];
+    }
+    return s->steps - previous > longest ? s->steps - previous : longest;
+}
+
+static bool can_drift(const struct pcs_scenario *s)
+{
+    const struct pcs_collective_spec *c = &s->collective;
+
+    return !pcs_kind_waits_for_all(c->kind) && !s->barrier && c->next_step == PCS_NEXT_STEP_OWN &&
+           !is_limit(c->sync_period, s->steps) && !is_limit(c->model_sync_period, s->steps) &&
+           !is_limit(c->max_staleness, s->steps) && !is_limit(longest_without_barrier(s), s->steps);
+}
+
+pcs_caveat_set pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_recorder *recorder)
+{
+    const struct pcs_summary_figures *figures = &recorder->figures;
+    const struct pcs_evidence evidence = {
+        .outcome = pcs_outcome_of(figures),
+        .compares_latency = s->barrier,
+        .signs = {.can_drift = can_drift(s),
+                  .steps = recorder->steps,
+                  .early_rounds = figures->signs.early_rounds,
+                  .late_rounds = figures->signs.late_rounds,
+                  .tied_share = figures->signs.tied_share,
+                  .excess_share = pcs_run_excess_share(s, figures->active_mean / s->ranks),
+                  .first_loss = figures->signs.first_loss,
+                  .invented_waiting = pcs_run_invented_waiting(s),
+                  .doubt = recorder->doubt}};
+
+    return pcs_caveats_find(&evidence, PCS_CAVEAT_MINOR);
+}

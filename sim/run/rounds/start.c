@@ -1,0 +1,82 @@
+#include "sim/run/rounds/start.h"
+
+#include <gsl/gsl_statistics_double.h>
+
+/* A rank that is behind works through its steps as if the round waited for it.
+   @return when it calls for the next round, or any time after @p limit_s if that is later */
+static inline double look_ahead(struct pcs_rounds_state *m, int rank, double limit_s)
+{
+    struct pcs_call call = m->calls[rank];
+    while (call.round < m->done && call.first_s <= limit_s)
+        pcs_call_pass(m, rank, &call);
+    return call.first_s;
+}
+
+/* Write the arrival of each drawn rank. If enough ranks are up to date, they bound the start, and
+   the others need not be followed beyond that bound however far behind they are. */
+static void list_arrivals(struct pcs_rounds_state *m, const int *drawn)
+{
+    int current_n = 0, behind_n = 0;
+    for (int i = 0; i < m->drawn_n; i++) {
+        const int rank = drawn ? drawn[i] : i;
+        const bool is_current = m->calls[rank].round == m->done;
+        m->arrivals_s[current_n] = m->calls[rank].first_s;
+        m->waiting[behind_n] = rank;
+        current_n += is_current;
+        behind_n += !is_current;
+    }
+    double limit_s = current_n < m->arrivals_n ? (double)INFINITY : 0;
+    for (int i = 0; i < current_n && i < m->arrivals_n; i++)
+        limit_s = pcs_later(limit_s, m->arrivals_s[i]);
+    limit_s += m->rule->grace_s;
+    for (int i = 0; i < behind_n; i++)
+        m->arrivals_s[current_n + i] = look_ahead(m, m->waiting[i], limit_s);
+}
+
+static int find_rank_arriving_at(struct pcs_rounds_state *m, const int *drawn, double time_s)
+{
+    int i = 0;
+    while (i + 1 < m->drawn_n && look_ahead(m, drawn ? drawn[i] : i, time_s) != time_s)
+        i++;
+    return drawn ? drawn[i] : i;
+}
+
+/* Select the k-th earliest of n times, counted from 0, and overwrite them. A histogram narrows the
+   choice to one bin first, which avoids most of the mispredicted branches of a selection. */
+static double select_time(double *times_s, int n, int k, double first_s, double last_s)
+{
+    enum { BINS = 256 };
+    const double bins_per_s = (BINS - 1) / (last_s - first_s);
+    if (n >= BINS / 4 && isfinite(bins_per_s)) {
+        int counts[BINS] = {0}, bin = 0, kept = 0;
+        for (int i = 0; i < n; i++)
+            counts[(int)((times_s[i] - first_s) * bins_per_s)]++;
+        while (k >= counts[bin])
+            k -= counts[bin++];
+        for (int i = 0; i < n; i++) {
+            if ((int)((times_s[i] - first_s) * bins_per_s) == bin)
+                times_s[kept++] = times_s[i];
+        }
+        n = kept;
+    }
+    return gsl_stats_select(times_s, 1, (size_t)n, (size_t)k);
+}
+
+struct pcs_round_start pcs_rounds_find_start(struct pcs_rounds_state *m)
+{
+    const int *drawn = m->draws ? pcoll_draws_ranks(m->draws, m->done) : NULL;
+    double first_s = INFINITY, all_s = 0;
+    list_arrivals(m, drawn);
+    for (int i = 0; i < m->drawn_n; i++) {
+        first_s = pcs_earlier(first_s, m->arrivals_s[i]);
+        all_s = pcs_later(all_s, m->arrivals_s[i]);
+    }
+    const double enough_s = m->arrivals_n == 1 ? first_s
+                                               : select_time(m->arrivals_s, m->drawn_n,
+                                                             m->arrivals_n - 1, first_s, all_s);
+    const double grace_end_s =
+        (m->rule->grace_from == PCS_GRACE_FROM_FIRST ? first_s : enough_s) + m->rule->grace_s;
+    return (struct pcs_round_start){
+        .time_s = pcs_later(enough_s, pcs_earlier(grace_end_s, all_s)) + m->report_s,
+        .initiator = m->done < m->recorded_steps ? find_rank_arriving_at(m, drawn, enough_s) : 0};
+}

@@ -1,0 +1,17 @@
+/*
+ * When a round starts that does not wait for all ranks.
+ */
+#ifndef PCS_RUN_ROUNDS_START_H
+#define PCS_RUN_ROUNDS_START_H
+
+#include "sim/run/rounds/state.h"
+
+struct pcs_round_start {
+    double time_s;
+    int initiator; /**< the drawn rank whose arrival was the k-th; only found if rows are wanted */
+};
+
+/** @return when k of the m drawn ranks have called for the next round, and any grace has passed */
+struct pcs_round_start pcs_rounds_find_start(struct pcs_rounds_state *state);
+
+#endif

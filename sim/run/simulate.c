@@ -1,0 +1,145 @@
+#include "sim/run/simulate.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "platforms/network.h"
+#include "sim/machine/built_in.h"
+#include "sim/run/launch/launch.h"
+#include "sim/run/launch/smpirun.h"
+#include "sim/run/messages/message_log.h"
+#include "sim/run/rank/simulation.h"
+#include "sim/run/rounds/machine.h"
+
+/* ---- the built-in machine ---------------------------------------------------------------------
+ */
+
+/* @return what the built-in machine lacks for a scenario; NULL: nothing */
+static const char *find_lack(const struct pcs_scenario *s)
+{
+    if (s->collective.kind == PCS_KIND_MPI)
+        return "collective.kind: mpi";
+    return s->platform.model == PCS_PLATFORM_FILE ? "platform: a file of its own" : NULL;
+}
+
+static void run_rank(void *simulation, struct pcoll_host *host)
+{
+    pcs_simulation_rank(simulation, host);
+}
+
+static enum pcs_status run_placed(struct pcs_simulation *sim, struct pcs_built_in machine,
+                                  struct pcs_error *error)
+{
+    struct pcs_message_log *log = NULL;
+    if (sim->scenario->has_messages && sim->recorder->row) {
+        log = pcs_message_log_create(sim, machine.network, machine.places);
+        if (!log)
+            return PCS_FAIL(error, "out of memory");
+        machine.observer = pcs_message_log_observer(log);
+    }
+    enum pcs_status status = pcs_built_in_run(&machine, error->text, sizeof error->text) == 0
+                                 ? pcs_simulation_finish(sim, error)
+                                 : PCS_FAILED;
+    if (status == PCS_OK && log && !pcs_message_log_finish(log)) {
+        status = PCS_FAIL(error, "out of memory");
+        errno = ENOMEM;
+    }
+    pcs_message_log_destroy(log);
+    return status;
+}
+
+static enum pcs_status run(struct pcs_simulation *sim, struct pcs_error *error)
+{
+    const struct pcs_scenario *s = &sim->scaled;
+    struct pcs_network *network = pcs_network_create(&s->platform, s->ranks);
+    int *places = network ? pcs_placement_places(&s->platform, s->placement, s->ranks) : NULL;
+    const struct pcs_built_in machine = {.ranks = s->ranks,
+                                         .network = network,
+                                         .places = places,
+                                         .body = run_rank,
+                                         .argument = sim,
+                                         .stop = sim->recorder->stop};
+    const enum pcs_status status =
+        places ? run_placed(sim, machine, error) : PCS_FAIL(error, "platform: %s", strerror(errno));
+    if (status != PCS_OK)
+        pcs_error_blame(error, errno);
+    free(places);
+    pcs_network_destroy(network);
+    return status;
+}
+
+static enum pcs_status simulate_here(const struct pcs_scenario *scenario,
+                                     struct pcs_recorder *recorder, struct pcs_error *error)
+{
+    struct pcs_simulation *sim = NULL;
+    enum pcs_status status = pcs_simulation_create(scenario, recorder, NULL, &sim, error);
+    if (status == PCS_OK)
+        status = run(sim, error);
+    pcs_simulation_destroy(sim);
+    return status;
+}
+
+/* ---- all machines -----------------------------------------------------------------------------
+ */
+
+static const struct {
+    const char *name;
+    enum pcs_status (*simulate)(const struct pcs_scenario *scenario, struct pcs_recorder *recorder,
+                                struct pcs_error *error);
+} simulators[PCS_SIMULATORS] = {
+    [PCS_ON_BUILT_IN] = {"built-in", simulate_here},
+    [PCS_ON_SMPI] = {"smpi", pcs_smpirun_simulate},
+    [PCS_ON_MPI] = {"mpi", pcs_mpiexec_run},
+    [PCS_ON_ROUNDS] = {"rounds", pcs_rounds_machine_simulate},
+};
+
+const char *pcs_simulator_name(enum pcs_simulator simulator)
+{
+    return simulators[simulator].name;
+}
+
+enum pcs_simulator pcs_simulator_find(const char *name)
+{
+    enum pcs_simulator machine = PCS_ON_BUILT_IN;
+
+    while (machine < PCS_SIMULATORS && strcmp(name, simulators[machine].name) != 0)
+        machine++;
+    return machine;
+}
+
+enum pcs_simulator pcs_simulator_for(const struct pcs_scenario *scenario)
+{
+    return find_lack(scenario) ? PCS_ON_SMPI : PCS_ON_BUILT_IN;
+}
+
+enum pcs_status pcs_simulator_check(enum pcs_simulator simulator,
+                                    const struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    if (simulator == PCS_ON_BUILT_IN && find_lack(scenario)) {
+        pcs_error_set(error, "%s needs the machine smpi", find_lack(scenario));
+        return PCS_BAD_INPUT;
+    }
+    if (simulator != PCS_ON_BUILT_IN && scenario->has_messages)
+        return PCS_REFUSE(error, PCS_MESSAGES_REFUSAL, pcs_simulator_name(simulator));
+    if (simulator == PCS_ON_ROUNDS && pcs_rounds_find_unsupported(scenario)) {
+        pcs_error_set(error, "the rounds machine does not cover %s; use --machine %s",
+                      pcs_rounds_find_unsupported(scenario),
+                      pcs_simulator_name(pcs_simulator_for(scenario)));
+        return PCS_BAD_INPUT;
+    }
+    return PCS_OK;
+}
+
+enum pcs_status pcs_simulate_on(enum pcs_simulator simulator, const struct pcs_scenario *scenario,
+                                struct pcs_recorder *recorder, struct pcs_error *error)
+{
+    const enum pcs_status status = pcs_simulator_check(simulator, scenario, error);
+    return status == PCS_OK ? simulators[simulator].simulate(scenario, recorder, error) : status;
+}
+
+enum pcs_status pcs_simulate(const struct pcs_scenario *scenario, struct pcs_recorder *recorder,
+                             struct pcs_error *error)
+{
+    return pcs_simulate_on(pcs_simulator_for(scenario), scenario, recorder, error);
+}

@@ -1,0 +1,97 @@
+/*
+ * A result folder as a stored run. Columns are found by name, so every release's folder is read.
+ */
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/manifest.h"
+#include "analysis/result_names.h"
+#include "analysis/saved_cells.h"
+#include "analysis/saved_table.h"
+#include "analysis/summary.h"
+#include "sim/base/text/path.h"
+#include "sim/base/text/stream.h"
+#include "sim/run/store/stored_run.h"
+
+static char *join_fields(const struct pcs_csv_reader *csv)
+{
+    char *row = NULL;
+    size_t length;
+    FILE *out = open_memstream(&row, &length);
+
+    if (!out)
+        return NULL;
+    for (int i = 0; i < csv->columns_n; i++)
+        fprintf(out, "%s%s", i ? "," : "", pcs_csv_reader_field(csv, i));
+    if (fclose(out) == 0)
+        return row;
+    free(row);
+    return NULL;
+}
+
+/** A spreadsheet may have saved the file. @return whether its row is valid and can be joined */
+static bool read_row(struct pcs_csv_reader *csv, const struct pcs_column *columns)
+{
+    struct pcs_saved_rows rows = {0};
+    struct pcs_summary_row summary;
+
+    if (pcs_saved_table_header(csv) < 0 || pcs_rows_select(csv, columns) < 0 ||
+        pcs_saved_table_next(csv, &rows) <= 0 || pcs_saved_cells_restore(csv, columns) < 0 ||
+        pcs_rows_take(csv, columns, &summary) < 0)
+        return false;
+    for (int i = 0; i < csv->columns_n; i++) {
+        if (strpbrk(pcs_csv_reader_field(csv, i), ",\n"))
+            return false;
+    }
+    return true;
+}
+
+/** @return the row of a summary.csv in today's columns, to free(); NULL if there is none */
+static char *read_summary(const char *path)
+{
+    struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
+    struct pcs_csv_reader csv;
+    struct pcs_error ignored;
+    FILE *in = pcs_text_open(path);
+
+    if (!in)
+        return NULL;
+    pcs_summary_columns(true, columns);
+    pcs_rows_reader_init(&csv, in, path, columns, &ignored);
+    char *row = read_row(&csv, columns) ? join_fields(&csv) : NULL;
+    pcs_csv_reader_fini(&csv);
+    fclose(in);
+    return row;
+}
+
+enum pcs_status pcs_stored_folder_read(const char *directory, const char *name,
+                                       pcs_stored_run_function *take, void *context,
+                                       struct pcs_error *error)
+{
+    const struct pcs_file_path folder = pcs_path("%s/%s", directory, name);
+    struct pcs_manifest manifest;
+    enum pcs_status status = pcs_manifest_read(folder.text, &manifest, error);
+    char *row = NULL;
+
+    if (status == PCS_FAILED) /* The run counts as missing. */
+        status = PCS_OK;
+    else if (status == PCS_OK && manifest.is_finished && pcs_stored_run_has_id(manifest.run_id))
+        row = read_summary(pcs_result_file_path(folder.text, PCS_SUMMARY_CSV).text);
+    const struct pcs_stored_run run = {.id = manifest.run_id,
+                                       .program = manifest.program,
+                                       .format = manifest.format,
+                                       .machine = manifest.machine,
+                                       .data = manifest.data,
+                                       .values = manifest.values,
+                                       .content_id = manifest.content_id,
+                                       .text = row,
+                                       .folder = name};
+    if (row && take(context, &run) < 0) {
+        pcs_error_set(error, "cannot read %s/%s: %s", directory, name, strerror(errno));
+        status = PCS_FAILED;
+    }
+    free(row);
+    pcs_manifest_fini(&manifest);
+    return status;
+}

@@ -1,0 +1,170 @@
+/*
+ * The lines of row files.
+ */
+#define _GNU_SOURCE /* strsep */
+#include <errno.h>
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text/path.h"
+#include "sim/run/store/stored_run.h"
+#include "sim/scenario/scenario.h"
+
+/* summary.csv of format 1 has this many columns without training. */
+#define FIELDS_MIN 26
+
+bool pcs_stored_run_has_id(const char *text)
+{
+    return strspn(text, "0123456789abcdef") == PCS_RUN_ID_LENGTH;
+}
+
+/* Bytes suffice for the runs of release 1.1.0, as long as every file that it accepted is still read
+ * as the same values. */
+bool pcs_stored_run_has_other_data(const struct pcs_stored_run *run, const char *bytes,
+                                   const char *content_id)
+{
+    if (run->content_id && *content_id)
+        return strcmp(run->content_id, content_id) != 0;
+    return run->data && strcmp(run->data, bytes) != 0;
+}
+
+bool pcs_stored_rows_is_file(const char *name)
+{
+    return fnmatch("rows-[0-9]*-of-[0-9]*", name, 0) == 0;
+}
+
+char *pcs_stored_run_format(const struct pcs_stored_run *run)
+{
+    char *line = NULL;
+    size_t length;
+    FILE *out = open_memstream(&line, &length);
+
+    if (!out)
+        return NULL;
+    fprintf(out, "%s,%s,%s,", run->id, run->program, run->exit_code ? "failed" : "done");
+    for (const char *c = run->text; *c; c++)
+        fputc((unsigned char)*c < ' ' ? ' ' : *c, out);
+    fprintf(out, "\tformat=%d\tmachine=%s\tdata=%s", run->format, run->machine, run->data);
+    if (run->content_id)
+        fprintf(out, "\tvalues=%s\tcontent_id=%s", run->values, run->content_id);
+    if (run->exit_code)
+        fprintf(out, "\texit_code=%d\tcause=%s", run->exit_code, pcs_failure_name(run->failure));
+    fputc('\n', out);
+    if (fclose(out) == 0)
+        return line;
+    free(line);
+    return NULL;
+}
+
+static void parse_attributes(char *attributes, struct pcs_stored_run *run)
+{
+    for (char *value; (value = strsep(&attributes, "\t"));) {
+        const char *name = strsep(&value, "=");
+        if (!value)
+            continue;
+        if (strcmp(name, "format") == 0)
+            run->format = (int)strtol(value, NULL, 10);
+        else if (strcmp(name, "machine") == 0)
+            run->machine = value;
+        else if (strcmp(name, "data") == 0)
+            run->data = value;
+        else if (strcmp(name, "cause") == 0)
+            run->failure = pcs_failure_find(value);
+        else if (strcmp(name, "values") == 0)
+            run->values = value;
+        else if (strcmp(name, "content_id") == 0)
+            run->content_id = value;
+        else if (strcmp(name, "exit_code") == 0)
+            run->exit_code = (int)strtol(value, NULL, 10);
+    }
+}
+
+static int count_fields(const char *text)
+{
+    int n = 1;
+
+    for (; *text; text++)
+        n += *text == ',';
+    return n;
+}
+
+/** Split @p line in place. The format is set in any case. @return whether it is a whole run */
+static bool parse_line(char *line, struct pcs_stored_run *run)
+{
+    char *attributes = strstr(line, "\tformat=");
+
+    *run = (struct pcs_stored_run){.format = 1, .exit_code = PCS_FAILED, .failure = PCS_FAILURES};
+    if (attributes) {
+        *attributes = '\0';
+        parse_attributes(attributes + 1, run);
+    }
+    run->id = strsep(&line, ",");
+    run->program = strsep(&line, ",");
+    const char *state = strsep(&line, ",");
+    run->text = line;
+    if (!line || !pcs_stored_run_has_id(run->id))
+        return false;
+    if (run->failure == PCS_FAILURES) /* Releases up to 1.1.0 stored no cause. */
+        run->failure = strcmp(state, "failed") == 0 ? pcs_failure_guess(line) : PCS_FAILURE_RUN;
+    if (strcmp(state, "done") != 0)
+        return strcmp(state, "failed") == 0 && run->exit_code != 0;
+    run->exit_code = 0;
+    return count_fields(line) >= FIELDS_MIN;
+}
+
+struct reader {
+    pcs_stored_run_function *take;
+    void *context;
+    struct pcs_error *error;
+};
+
+static enum pcs_status fail(const char *path, struct pcs_error *error)
+{
+    pcs_error_set(error, "cannot read %s: %s", path, strerror(errno));
+    return PCS_FAILED;
+}
+
+static enum pcs_status read_lines(const struct reader *reader, const char *path, FILE *in)
+{
+    enum pcs_status status = PCS_OK;
+    char *line = NULL;
+    size_t capacity = 0;
+
+    while (status == PCS_OK && getline(&line, &capacity, in) > 0) {
+        struct pcs_stored_run run;
+        if (!strchr(line, '\n')) /* It was cut off, or has zeros after a power failure. */
+            continue;
+        line[strcspn(line, "\r\n")] = '\0';
+        const bool is_whole = parse_line(line, &run);
+        status = pcs_stored_format_check(path, run.format, reader->error);
+        if (status == PCS_OK && is_whole && reader->take(reader->context, &run) < 0)
+            status = fail(path, reader->error);
+    }
+    free(line);
+    return ferror(in) ? fail(path, reader->error) : status;
+}
+
+static int read_file(void *context, const char *folder, const char *name)
+{
+    const struct reader *reader = context;
+
+    if (!pcs_stored_rows_is_file(name))
+        return PCS_OK;
+    const struct pcs_file_path path = pcs_path("%s/%s", folder, name);
+    FILE *in = fopen(path.text, "re");
+    if (!in)
+        return (int)fail(path.text, reader->error);
+    const enum pcs_status status = read_lines(reader, path.text, in);
+    fclose(in);
+    return (int)status;
+}
+
+enum pcs_status pcs_stored_rows_read(const char *folder, pcs_stored_run_function *take,
+                                     void *context, struct pcs_error *error)
+{
+    struct reader reader = {take, context, error};
+    const int rc = pcs_path_visit(folder, read_file, &reader);
+
+    return rc < 0 ? fail(folder, error) : (enum pcs_status)rc;
+}

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "analysis/culprits/slow_text.h"
-#include "sim/compare/comparison.h"
+#include "sim/studies/compare/comparison.h"
 #include "tests/compare/random_jobs.h"
 
 #define GAIN_MIN 0.1

@@ -8,7 +8,7 @@
 
 #include <gsl/gsl_randist.h>
 
-#include "sim/compare/comparison.h"
+#include "sim/studies/compare/comparison.h"
 
 #define RANKS 8
 #define STEPS 400

@@ -10,7 +10,7 @@
 
 #include <gsl/gsl_randist.h>
 
-#include "sim/compare/comparison.h"
+#include "sim/studies/compare/comparison.h"
 
 #define RANKS 16
 #define STEPS 200

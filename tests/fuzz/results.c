@@ -5,14 +5,14 @@
 // Sources: analysis/manifest.c analysis/metrics.c analysis/number.cpp analysis/result_names.c
 // Sources: analysis/trace.c analysis/yaml_keys.c analysis/confidence/interval.c
 // Sources: analysis/finding/c*.c analysis/finding/of_*.c analysis/labels/*.c sim/kinds/*.c
-// Sources: sim/run/store/stored_rows.c sim/sweep/previous_table.c sim/base/version/stored_format.c
-// Seeds: tests/fuzz/results-seeds
+// Sources: sim/run/store/stored_rows.c sim/studies/sweep/previous_table.c
+// sim/base/version/stored_format.c Seeds: tests/fuzz/results-seeds
 #include <math.h>
 #include <string.h>
 
 #include "analysis/run.h"
 #include "sim/base/version/version.h"
-#include "sim/sweep/previous_table.h"
+#include "sim/studies/sweep/previous_table.h"
 #include "tests/fuzz/fuzz.h"
 
 #define FILE_NAME "results.csv"

@@ -35,10 +35,10 @@ USES = {
     "sim/run/launch": ["sim/run/estimate", "sim/machine/mpi"],
     "sim/run/messages": ["sim/run/rank", "sim/machine"],
     "sim/run": ["sim/run/launch", "sim/run/messages", "sim/run/rounds"],
-    "sim/compare": ["sim/run"],
-    "sim/sweep": ["sim/run"],
-    "sim/validate": ["sim/run"],
-    "sim/cli": ["sim/compare", "sim/sweep", "sim/validate"],
+    "sim/studies/compare": ["sim/run"],
+    "sim/studies/sweep": ["sim/run"],
+    "sim/studies/validate": ["sim/run"],
+    "sim/cli": ["sim/studies/compare", "sim/studies/sweep", "sim/studies/validate"],
 }
 
 

@@ -6,7 +6,7 @@
 
 #include "sim/base/version/version.h"
 #include "sim/run/store/stored_run.h"
-#include "sim/sweep/lookup.h"
+#include "sim/studies/sweep/lookup.h"
 #include "tests/unit/scenario_file.h"
 
 #define BASE "scenario: {format: 1, ranks: 4, collective: {kind: solo, bytes: 64}}\n"

@@ -3,8 +3,8 @@
 #include "sim/base/text/path.h"
 #include "sim/cli/messages.h"
 #include "sim/cli/output.h"
-#include "sim/compare/schedules.h"
 #include "sim/run/signals.h"
+#include "sim/studies/compare/schedules.h"
 
 #define CSV "compare.csv"
 #define PAGE "compare.html"

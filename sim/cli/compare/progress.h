@@ -7,7 +7,7 @@
 
 #include <time.h>
 
-#include "sim/compare/comparison.h"
+#include "sim/studies/compare/comparison.h"
 
 struct pcs_compare_progress {
     int signal;         /**< that interrupted the tasks, or 0 */

@@ -12,11 +12,11 @@
 #include "sim/cli/output.h"
 #include "sim/cli/platform/benchmark_check.h"
 #include "sim/cli/platform/platform_check.h"
-#include "sim/compare/benchmark_ranges.h"
 #include "sim/scenario/cluster_file.h"
 #include "sim/scenario/cluster_name.h"
 #include "sim/scenario/network_notes.h"
 #include "sim/scenario/scenario.h"
+#include "sim/studies/compare/benchmark_ranges.h"
 
 /** Of --check: as many as its largest allreduce has. */
 #define CHECK_RANKS "64"

@@ -9,8 +9,8 @@
 #include "analysis/saved_table.h"
 #include "sim/base/text/stream.h"
 #include "sim/cli/messages.h"
-#include "sim/sweep/row_digests.h"
-#include "sim/sweep/unfinished.h"
+#include "sim/studies/sweep/row_digests.h"
+#include "sim/studies/sweep/unfinished.h"
 
 /** A run that is still being written has a temporary name. */
 static int is_candidate(const struct dirent *entry)

@@ -11,7 +11,7 @@
 #include "sim/run/batch.h"
 #include "sim/run/store/identity.h"
 #include "sim/run/store/stored_run.h"
-#include "sim/sweep/rows.h"
+#include "sim/studies/sweep/rows.h"
 
 struct job {
     const char *time_limit;

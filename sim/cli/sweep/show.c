@@ -5,8 +5,8 @@
 
 #include "sim/cli/output.h"
 #include "sim/run/launch/shell_word.h"
-#include "sim/sweep/remote.h"
-#include "sim/sweep/sweep_folder.h"
+#include "sim/studies/sweep/remote.h"
+#include "sim/studies/sweep/sweep_folder.h"
 
 static void print_settings(const struct pcs_sweep *sweep, uint64_t index, FILE *out)
 {

@@ -10,11 +10,11 @@
 #include "sim/cli/messages.h"
 #include "sim/cli/sweep/collect.h"
 #include "sim/cli/sweep/show.h"
-#include "sim/sweep/local.h"
-#include "sim/sweep/lookup.h"
-#include "sim/sweep/remote.h"
-#include "sim/sweep/results.h"
-#include "sim/sweep/unfinished.h"
+#include "sim/studies/sweep/local.h"
+#include "sim/studies/sweep/lookup.h"
+#include "sim/studies/sweep/remote.h"
+#include "sim/studies/sweep/results.h"
+#include "sim/studies/sweep/unfinished.h"
 
 static int exit_code(enum pcs_status status, const struct pcs_error *error)
 {

@@ -13,8 +13,8 @@
 #include "sim/cli/validate/real.h"
 #include "sim/cli/validate/verdict.h"
 #include "sim/scenario/compat/data_tree.h"
-#include "sim/validate/runs.h"
-#include "sim/validate/settings.h"
+#include "sim/studies/validate/runs.h"
+#include "sim/studies/validate/settings.h"
 
 #define PAGE_SIGNATURE "^# Validation against|\\| (experiment|kind) \\|"
 

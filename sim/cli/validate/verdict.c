@@ -9,7 +9,7 @@
 #include "sim/base/text/path.h"
 #include "sim/base/text/text_table.h"
 #include "sim/cli/validate/summary.h"
-#include "sim/validate/measurement.h"
+#include "sim/studies/validate/measurement.h"
 
 #define PAGE_BYTES_MAX (1 << 20)
 

@@ -1,0 +1,2 @@
+# Questions that take many runs.
+pcs_add_subdirectories()

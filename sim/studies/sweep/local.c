@@ -1,0 +1,177 @@
+#include "sim/studies/sweep/local.h"
+
+#include <malloc.h>
+#include <math.h>
+#include <stdlib.h>
+
+#include "sim/run/batch.h"
+#include "sim/run/estimate/estimate.h"
+#include "sim/studies/sweep/rows.h"
+
+/* The estimate can be too low by this factor, and exceeding a hard limit kills the whole sweep. */
+#define ESTIMATE_MARGIN 1.5
+#define LARGE_RUN_BYTES 8e6
+
+struct work {
+    const struct pcs_sweep_request *request;
+    const struct pcs_plan *plan;
+    const struct pcs_planned_run **runs;
+    struct pcs_rows rows;
+    atomic_bool has_changed_input;
+    struct pcs_batch_share share;
+    double weight; /* of all selected runs */
+
+    pthread_mutex_t mutex;
+    pthread_cond_t memory_released;
+    struct pcs_memory_limit limit;   /* of the process */
+    double budget_bytes, used_bytes; /* of the runs that are under way together */
+    int running;
+};
+
+/** Wait until the run fits into the budget beside those under way or is alone, and simulate it. */
+static void execute_within_budget(struct work *work, struct pcs_execution *execution,
+                                  const atomic_bool *stop)
+{
+    const struct pcs_memory_estimate estimate =
+        pcs_estimate_memory(execution->scenario, execution->machine, execution->folder);
+    const double bytes = ceil(estimate.all - estimate.shared);
+
+    if (work->request->memory_bytes && estimate.all > work->budget_bytes) {
+        execution->status = PCS_FAIL(
+            &execution->error, "it needs about %.0f MiB of memory, and --memory allows %.4g MiB",
+            ceil(estimate.all / 0x1p20), work->budget_bytes / 0x1p20);
+        execution->error.failure = PCS_FAILURE_MEMORY;
+        return;
+    }
+    pthread_mutex_lock(&work->mutex);
+    while (work->running > 0 && work->used_bytes + estimate.all > work->budget_bytes)
+        pthread_cond_wait(&work->memory_released, &work->mutex);
+    work->used_bytes += bytes;
+    work->running++;
+    pthread_mutex_unlock(&work->mutex);
+
+    pcs_execute(execution, stop);
+#ifdef __GLIBC__
+    if (bytes > LARGE_RUN_BYTES) /* Each thread would otherwise keep the memory of its last run. */
+        malloc_trim(0);
+#endif
+
+    pthread_mutex_lock(&work->mutex);
+    work->used_bytes -= bytes;
+    work->running--;
+    pthread_cond_broadcast(&work->memory_released);
+    pthread_mutex_unlock(&work->mutex);
+}
+
+/* Files are read again for each run, and the user may have edited them since the sweep began. */
+static bool is_as_planned(const struct pcs_planned_run *run, const struct pcs_scenario *scenario)
+{
+    char id[PCS_RUN_ID_LENGTH + 1];
+
+    return pcs_scenario_run_id(scenario, id) == 0 && strcmp(id, run->id) == 0 &&
+           strcmp(pcs_data_digest(scenario).values, run->data.values) == 0;
+}
+
+static void run_scenario(struct work *work, const struct pcs_planned_run *run,
+                         const struct pcs_scenario *scenario, const atomic_bool *stop)
+{
+    const struct pcs_file_path folder = pcs_plan_run_folder(work->plan, run, work->request->folder);
+    struct pcs_execution execution = {.scenario = scenario,
+                                      .machine = run->machine,
+                                      .folder = work->plan->writes_folders ? folder.text : NULL,
+                                      .force = true,
+                                      .memory = work->limit,
+                                      .is_secondary = !work->plan->needs_folders,
+                                      .notices = work->request->notices,
+                                      .share = &work->share,
+                                      .weight = run->weight / work->weight,
+                                      .time_limit_s = work->request->time_limit_s};
+
+    execute_within_budget(work, &execution, stop);
+    if (execution.status != PCS_OK && *stop)
+        return;
+    if (execution.status != PCS_OK && pcs_plan_is_done(run))
+        pcs_notify(&work->request->notices,
+                   "run %s keeps its stored result, because repeating it failed: %s", run->id,
+                   execution.error.text);
+    pcs_rows_add(&work->rows, run->id, &run->data, &execution);
+}
+
+static void do_run(void *context, size_t i, const atomic_bool *stop)
+{
+    struct work *work = context;
+    const struct pcs_planned_run *run = work->runs[i];
+    struct pcs_scenario scenario;
+    struct pcs_error error;
+
+    if (work->rows.error || work->has_changed_input)
+        return;
+    if (pcs_sweep_scenario(work->plan->sweep, run->index, &scenario, &error) < 0) {
+        pcs_notify_verbatim(&work->request->notices, "%s", error.text);
+        work->has_changed_input = true;
+        return;
+    }
+    if (is_as_planned(run, &scenario))
+        run_scenario(work, run, &scenario, stop);
+    else
+        work->has_changed_input = true;
+    pcs_scenario_fini(&scenario);
+}
+
+static enum pcs_status run_batch(struct work *work, int *signal, struct pcs_error *error)
+{
+    const struct pcs_plan *plan = work->plan;
+    const struct pcs_notices *notices = &work->request->notices;
+    struct pcs_batch batch = {.threads = (int)work->request->jobs,
+                              .display = work->request->display,
+                              .share = &work->share,
+                              .work = do_run,
+                              .context = work};
+    enum pcs_simulator other_machine = PCS_ON_SMPI;
+
+    for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
+        if (!run->is_selected)
+            continue;
+        work->runs[batch.n++] = run;
+        work->weight += run->weight;
+        if (run->machine != PCS_ON_SMPI)
+            other_machine = run->machine;
+    }
+    pcs_machine_check_environment(other_machine, notices);
+    *signal = pcs_batch_run(&batch);
+    const bool has_lost_rows = pcs_rows_close(&work->rows, error) != PCS_OK;
+    if (has_lost_rows)
+        pcs_notify(notices, "%s", error->text);
+    if (work->has_changed_input)
+        pcs_notify(notices, "the scenario or a data file changed during the sweep");
+    if (has_lost_rows || work->has_changed_input || *signal)
+        return PCS_FAIL(error, "%s; the same command goes on from here",
+                        *signal ? "interrupted" : "stopped");
+    return PCS_OK;
+}
+
+enum pcs_status pcs_sweep_run_local(const struct pcs_plan *plan,
+                                    const struct pcs_sweep_request *request,
+                                    const struct pcs_sweep_lock *lock, int *signal,
+                                    struct pcs_error *error)
+{
+    const struct pcs_memory_limit limit = pcs_memory_available();
+    struct work work = {.request = request,
+                        .plan = plan,
+                        .runs = calloc(plan->runs_n, sizeof *work.runs),
+                        .mutex = PTHREAD_MUTEX_INITIALIZER,
+                        .memory_released = PTHREAD_COND_INITIALIZER,
+                        .limit = limit,
+                        .budget_bytes = request->memory_bytes ? (double)request->memory_bytes
+                                                              : limit.bytes / ESTIMATE_MARGIN};
+    enum pcs_status status = PCS_FAILED;
+
+    *signal = 0;
+    if (!work.runs)
+        pcs_error_set(error, "out of memory");
+    else if (pcs_rows_open(&work.rows, request->folder, request->part, lock->is_reliable, error) ==
+             PCS_OK)
+        status = run_batch(&work, signal, error);
+    free(work.runs);
+    return status;
+}

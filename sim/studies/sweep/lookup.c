@@ -1,0 +1,198 @@
+#include "sim/studies/sweep/lookup.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include "sim/base/version/version.h"
+#include "sim/studies/sweep/sweep_folder.h"
+
+static bool has_machine(const struct pcs_plan *plan, const struct pcs_planned_run *run,
+                        const struct pcs_stored_run *stored)
+{
+    if (!stored->machine)
+        return run->is_default_machine;
+    if (stored->format == 0 && !plan->is_machine_forced) /* SMPI was the default then. */
+        return true;
+    return strcmp(stored->machine, pcs_simulator_name(run->machine)) == 0;
+}
+
+/** A run without a digest predates those with one: if their data is out of date, so is its own. */
+static void drop_if_outdated(struct pcs_run_state *state)
+{
+    if (!state->has_other_data || !state->is_unchecked)
+        return;
+    free(state->text);
+    state->text = NULL;
+    state->exit_code = 0;
+    state->is_unchecked = state->is_stale = state->has_folder = false;
+}
+
+static int preference(const struct pcs_run_state *state)
+{
+    return 4 * (state->exit_code == 0) + 2 * !state->is_stale + !state->is_unchecked;
+}
+
+static int offer(struct pcs_planned_run *run, const struct pcs_stored_run *stored, bool is_alias)
+{
+    struct pcs_run_state *state = &run->stored;
+
+    if (stored->folder)
+        snprintf(state->folder, sizeof state->folder, "%s", stored->folder);
+    if (pcs_stored_run_has_other_data(stored, run->data.bytes, run->content_id)) {
+        state->has_other_data = true;
+        drop_if_outdated(state);
+        return 0;
+    }
+    struct pcs_run_state offered = *state;
+    offered.exit_code = stored->exit_code;
+    offered.failure = stored->failure;
+    offered.format = stored->format;
+    offered.is_stale = !stored->data || strcmp(stored->program, pcs_version_text()) != 0;
+    offered.is_unchecked = !stored->data;
+    offered.has_alias = is_alias;
+    offered.label = pcs_run_label(stored);
+    offered.has_own_content_id = stored->content_id && !stored->is_content_id_added;
+    offered.has_folder = stored->folder;
+    if ((offered.is_unchecked && state->has_other_data) ||
+        (state->text && preference(&offered) < preference(state)))
+        return 0;
+    offered.text = strdup(stored->text);
+    if (!offered.text)
+        return -1;
+    free(state->text);
+    *state = offered;
+    return 0;
+}
+
+static int offer_to_twins(const struct pcs_plan *plan, struct pcs_planned_run *run,
+                          const struct pcs_stored_run *stored, bool is_alias)
+{
+    for (; run; run = run->twin) {
+        if (has_machine(plan, run, stored) && offer(run, stored, is_alias) < 0)
+            return -1;
+    }
+    return 0;
+}
+
+static const struct pcs_alias *find_alias(const struct pcs_plan *plan,
+                                          const struct pcs_stored_run *stored)
+{
+    const struct pcs_alias *alias = pcs_plan_find_alias(plan, PCS_ALIAS_FORMER, stored->id);
+
+    if (!alias && stored->format == 1)
+        alias = pcs_plan_find_alias(plan, PCS_ALIAS_SCHEDULE, stored->id);
+    if (!alias && stored->content_id)
+        alias = pcs_plan_find_alias(plan, PCS_ALIAS_CONTENT, stored->content_id);
+    return alias;
+}
+
+static int take(void *context, const struct pcs_stored_run *stored)
+{
+    struct pcs_plan *plan = context;
+    struct pcs_planned_run *run = pcs_plan_find(plan, stored->id);
+
+    if (!run && stored->id_without_trace && !(plan->sweep && plan->sweep->has_trace_key))
+        run = pcs_plan_find(plan, stored->id_without_trace);
+    if (run)
+        return offer_to_twins(plan, run, stored, false);
+    const struct pcs_alias *alias = find_alias(plan, stored);
+    if (!alias && !stored->content_id && (!stored->data || strcmp(stored->data, PCS_NO_DATA) != 0))
+        plan->unrecognized_n++;
+    for (size_t i = 0; alias && i < alias->runs_n; i++) {
+        if (offer_to_twins(plan, alias->runs[i], stored, true) < 0)
+            return -1;
+    }
+    return 0;
+}
+
+enum pcs_status pcs_lookup_runs(struct pcs_plan *plan, const char *folder, struct pcs_error *error)
+{
+    for (size_t i = 0; i < plan->runs_n; i++) {
+        free(plan->runs[i].stored.text);
+        plan->runs[i].stored = (struct pcs_run_state){.text = NULL};
+    }
+    plan->unrecognized_n = 0;
+    return pcs_sweep_folder_read(folder, take, plan, error);
+}
+
+enum pcs_status pcs_lookup_store_content_ids(const struct pcs_plan *plan, const char *folder,
+                                             struct pcs_error *error)
+{
+    struct pcs_content_ids known;
+    enum pcs_status status = PCS_OK;
+
+    if (pcs_content_ids_read(&known, folder) < 0)
+        status = PCS_FAIL(error, "cannot read the runs in %s: %s", folder, strerror(errno));
+    const int known_n = known.labels.n;
+    for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
+        if (run->stored.text && *run->content_id && !run->stored.has_own_content_id)
+            pcs_content_ids_add(&known, run->stored.label.text, run->content_id);
+    }
+    if (status == PCS_OK && known.labels.n > known_n)
+        status = pcs_content_ids_write(&known, folder, error);
+    pcs_content_ids_fini(&known);
+    return status;
+}
+
+static bool is_due(const struct pcs_plan *plan, const struct pcs_run_state *state,
+                   const struct pcs_sweep_request *request)
+{
+    if (!state->text || (state->is_stale && request->redo_stale))
+        return true;
+    if (state->exit_code)
+        return request->retry || pcs_failure_is_transient(state->failure);
+    return plan->needs_folders && !state->has_folder;
+}
+
+size_t pcs_lookup_select(struct pcs_plan *plan, const struct pcs_sweep_request *request)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < plan->runs_n; i++) {
+        struct pcs_planned_run *run = &plan->runs[i];
+        run->is_selected = !run->is_twin && pcs_sweep_part_has(request->part, i) &&
+                           is_due(plan, &run->stored, request);
+        n += run->is_selected;
+    }
+    return n;
+}
+
+void pcs_lookup_send_notices(const struct pcs_plan *plan, const struct pcs_notices *notices)
+{
+    size_t stale = 0, unchecked = 0, with_files = 0, changed = 0, missing_with_files = 0;
+
+    for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
+        changed += !run->stored.text && run->stored.has_other_data;
+        missing_with_files += !run->stored.text && pcs_data_has_files(&run->data);
+        if (run->is_selected || run->is_twin)
+            continue;
+        stale += run->stored.is_stale;
+        unchecked += run->stored.is_unchecked;
+        with_files += run->stored.is_unchecked && pcs_data_has_files(&run->data);
+    }
+    if (missing_with_files && plan->unrecognized_n)
+        pcs_notify(notices,
+                   "note: %zu runs of an older release do not match this sweep; if the project has "
+                   "moved, --moved-from OLD_DIRECTORY finds them",
+                   plan->unrecognized_n);
+    if (changed)
+        pcs_notify(notices,
+                   "the data files of %zu stored runs have changed, so these runs "
+                   "count as missing",
+                   changed);
+    if (stale)
+        pcs_notify(notices,
+                   "keeping %zu runs of another version or build of pcollsim; "
+                   "--redo-stale repeats them",
+                   stale);
+    if (with_files)
+        pcs_notify(notices,
+                   "warning: %zu kept runs have no digest, so their data is "
+                   "unchecked; use --redo-stale if a trace or other data file has changed",
+                   with_files);
+    else if (unchecked)
+        pcs_notify(notices,
+                   "%zu kept runs have no digest and are unchecked, but they read no "
+                   "data files",
+                   unchecked);
+}

@@ -1,0 +1,306 @@
+#define _GNU_SOURCE /* strsep */
+#include "sim/studies/sweep/plan.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text/array.h"
+#include "sim/base/text/words.h"
+#include "sim/run/estimate/cost.h"
+#include "sim/run/launch/smpirun.h"
+#include "sim/studies/sweep/sweep_folder.h"
+
+static enum pcs_status refuse(struct pcs_plan *plan, uint64_t index)
+{
+    plan->has_refused = true;
+    plan->refused_index = index;
+    return PCS_BAD_INPUT;
+}
+
+/** Pass on those of @p lines that are not among @p told yet. */
+static void tell_once(char *lines, struct pcs_words *told, const struct pcs_notices *notices)
+{
+    for (char *line; (line = strsep(&lines, "\n")) && *line;) {
+        int i = 0;
+        while (i < told->items_n && strcmp(told->items[i], line) != 0)
+            i++;
+        if (i == told->items_n) {
+            pcs_notify_verbatim(notices, "%s", line);
+            pcs_words_add(told, "%s", line);
+        }
+    }
+}
+
+struct pcs_planned_run *pcs_plan_find(const struct pcs_plan *plan, const char *id)
+{
+    struct pcs_planned_run *run;
+
+    HASH_FIND(hh, plan->by_id, id, PCS_RUN_ID_LENGTH, run);
+    return run;
+}
+
+struct pcs_alias *pcs_plan_find_alias(const struct pcs_plan *plan, enum pcs_alias_kind kind,
+                                      const char *id)
+{
+    struct pcs_alias *alias = NULL;
+
+    if (pcs_stored_run_has_id(id))
+        HASH_FIND(hh, plan->aliases[kind], id, PCS_RUN_ID_LENGTH, alias);
+    return alias;
+}
+
+int pcs_plan_add_alias(struct pcs_plan *plan, enum pcs_alias_kind kind, const char *id,
+                       struct pcs_planned_run *run)
+{
+    if (!*id || strcmp(id, run->id) == 0 || run->is_twin)
+        return 0;
+    struct pcs_alias *alias = pcs_plan_find_alias(plan, kind, id);
+    if (!alias) {
+        alias = calloc(1, sizeof *alias);
+        if (!alias)
+            return -1;
+        snprintf(alias->id, sizeof alias->id, "%s", id);
+        HASH_ADD(hh, plan->aliases[kind], id, PCS_RUN_ID_LENGTH, alias);
+    }
+    if (PCS_GROW(alias->runs, alias->runs_n) < 0)
+        return -1;
+    alias->runs[alias->runs_n++] = run;
+    return 0;
+}
+
+const struct pcs_planned_run *pcs_plan_find_stored(const struct pcs_plan *plan, const char *id)
+{
+    if (strlen(id) != PCS_RUN_ID_LENGTH)
+        return NULL;
+    const struct pcs_planned_run *run = pcs_plan_find(plan, id);
+    for (size_t i = 0; !run && i < plan->runs_n; i++) {
+        if (strncmp(pcs_plan_stored_id(&plan->runs[i]), id, PCS_RUN_ID_LENGTH) == 0)
+            run = &plan->runs[i];
+    }
+    for (enum pcs_alias_kind kind = 0; !run && kind < PCS_ALIAS_KINDS; kind++) {
+        const struct pcs_alias *alias = pcs_plan_find_alias(plan, kind, id);
+        run = alias ? alias->runs[0] : NULL;
+    }
+    return run;
+}
+
+int pcs_plan_find_key(const struct pcs_plan *plan, const char *key)
+{
+    int i = plan->keys_n - 1;
+
+    while (i >= 0 && strcmp(plan->keys[i], key) != 0)
+        i--;
+    return i;
+}
+
+/* A run on another machine must not replace runs/ID, which release 0.1.0 made under SMPI. */
+struct pcs_file_path pcs_plan_run_folder(const struct pcs_plan *plan,
+                                         const struct pcs_planned_run *run, const char *folder)
+{
+    const bool is_usual =
+        run->is_default_machine && !(plan->is_machine_forced && plan->sweep->origin.is_format_0);
+
+    if (is_usual || *run->stored.folder)
+        return pcs_path("%s/runs/%s", folder, *run->stored.folder ? run->stored.folder : run->id);
+    return pcs_path("%s/runs/%s-%s", folder, run->id, pcs_simulator_name(run->machine));
+}
+
+int pcs_plan_reserve(struct pcs_plan *plan, size_t runs_n, int keys_n)
+{
+    plan->runs =
+        calloc(runs_n, sizeof *plan->runs); /* the hash wants them to stay in their place */
+    plan->keys = calloc(runs_n + 1, (size_t)keys_n * sizeof *plan->keys);
+    plan->keys_n = keys_n;
+    return plan->runs && plan->keys ? 0 : -1;
+}
+
+void pcs_plan_append(struct pcs_plan *plan)
+{
+    struct pcs_planned_run *run = &plan->runs[plan->runs_n++];
+    struct pcs_planned_run *first = pcs_plan_find(plan, run->id);
+
+    run->values = plan->keys + plan->runs_n * (size_t)plan->keys_n;
+    run->is_twin = first;
+    if (first)
+        first->twin = run;
+    else
+        HASH_ADD(hh, plan->by_id, id, PCS_RUN_ID_LENGTH, run);
+    plan->hash = 31 * plan->hash + strtoull(run->id, NULL, 16);
+}
+
+/* With a single candidate, the triggers first and last are translated to the same quorum. */
+static bool is_twin_of(const struct pcs_plan *plan, const struct pcs_planned_run *first,
+                       uint64_t index)
+{
+    const int key = pcs_plan_find_key(plan, "collective.trigger");
+
+    return key >= 0 && !first->twin &&
+           (strcmp(first->values[key], "last") == 0) !=
+               (strcmp(pcs_sweep_value(plan->sweep, index, key), "last") == 0);
+}
+
+static int add_aliases(struct pcs_plan *plan, struct pcs_planned_run *run,
+                       const struct pcs_scenario *scenario)
+{
+    const struct pcs_move *move = plan->has_moved ? &plan->move : NULL;
+    struct pcs_scenario former = *scenario;
+    char id[PCS_RUN_ID_LENGTH + 1];
+
+    if (pcs_content_id(scenario, &run->data, run->content_id) < 0 ||
+        pcs_plan_add_alias(plan, PCS_ALIAS_CONTENT, run->content_id, run) < 0 ||
+        pcs_former_run_id(scenario, NULL, id) < 0)
+        return -1;
+    /* These machines ran the printed form. If that lost a key, they stored another rule's result.
+     */
+    if (strcmp(id, run->id) != 0 && (run->machine == PCS_ON_SMPI || run->machine == PCS_ON_MPI))
+        return 0;
+    if ((move && pcs_former_run_id(scenario, move, id) < 0) ||
+        pcs_plan_add_alias(plan, PCS_ALIAS_FORMER, id, run) < 0)
+        return -1;
+    if (!pcs_scenario_restore_format_1_schedule(&former))
+        return 0;
+    return pcs_former_run_id(&former, move, id) < 0
+               ? -1
+               : pcs_plan_add_alias(plan, PCS_ALIAS_SCHEDULE, id, run);
+}
+
+/** Add a run unless it is there. @return 0, or -1 without memory */
+static int add(struct pcs_plan *plan, const struct pcs_planned_run *model,
+               const struct pcs_scenario *scenario)
+{
+    struct pcs_planned_run *run = &plan->runs[plan->runs_n];
+
+    *run = *model;
+    run->seed = scenario->seed;
+    if (pcs_scenario_run_id(scenario, run->id) < 0)
+        return -1;
+    const struct pcs_planned_run *first = pcs_plan_find(plan, run->id);
+    if (first && !is_twin_of(plan, first, run->index)) {
+        plan->double_n++;
+        return 0;
+    }
+    pcs_plan_append(plan);
+    for (int key = 0; key < plan->keys_n; key++)
+        run->values[key] = pcs_sweep_value(plan->sweep, run->index, key);
+    return add_aliases(plan, run, scenario);
+}
+
+static enum pcs_status check_machine(enum pcs_simulator machine,
+                                     const struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    return machine == PCS_ON_SMPI ? pcs_smpirun_check(scenario, error)
+                                  : pcs_simulator_check(machine, scenario, error);
+}
+
+/** Add the runs of a combination, one for each seed. */
+static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t index,
+                                 const struct pcs_sweep_request *request, struct pcs_words *told,
+                                 struct pcs_network_notes *notes, struct pcs_error *error)
+{
+    struct pcs_scenario scenario;
+    const enum pcs_simulator *machine = request->is_machine_forced ? &request->machine : NULL;
+    int rc = 0;
+
+    if (pcs_sweep_scenario(plan->sweep, index, &scenario, error) < 0)
+        return refuse(plan, index);
+    if (machine && check_machine(*machine, &scenario, error) != PCS_OK) {
+        pcs_scenario_fini(&scenario);
+        return refuse(plan, index);
+    }
+    plan->writes_folders |= scenario.has_messages;
+    tell_once(scenario.left_out, told, &request->notices);
+    const enum pcs_simulator usual = pcs_simulator_for(&scenario);
+    struct pcs_planned_run model = {.data = pcs_data_digest(&scenario),
+                                    .machine = machine ? *machine : usual,
+                                    .is_default_machine = !machine || *machine == usual,
+                                    .trains = scenario.train.model != PCS_TRAIN_NONE,
+                                    .has_barrier = scenario.barrier};
+    model.weight = pcs_estimate_weight(&scenario, model.machine);
+    for (uint64_t i = 0; rc == 0 && i < plan->sweep->repeat; i++) {
+        model.index = index + i;
+        rc = add(plan, &model, &scenario);
+        pcs_network_notes_add(notes, &scenario, pcs_simulator_network_use(model.machine));
+        pcs_sweep_add_seed(&scenario, 1);
+    }
+    pcs_scenario_fini(&scenario);
+    return rc < 0 ? PCS_FAIL(error, "out of memory") : PCS_OK;
+}
+
+static enum pcs_status set_move(struct pcs_plan *plan, const struct pcs_sweep_request *request,
+                                struct pcs_error *error)
+{
+    struct pcs_file_path here;
+
+    if (*request->moved_from != '/')
+        return PCS_REFUSE(
+            error,
+            "--moved-from %s; expected the absolute path of the directory that held the sweep file",
+            request->moved_from);
+    if (!realpath(pcs_path_directory(request->path).text, here.text))
+        return PCS_REFUSE(error, "%s: %s", request->path, strerror(errno));
+    plan->move = pcs_move_between(request->moved_from, here.text);
+    plan->has_moved = true;
+    return PCS_OK;
+}
+
+enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
+                              const struct pcs_sweep_request *request, struct pcs_plan *plan,
+                              struct pcs_error *error)
+{
+    const uint64_t count = sweep->count;
+    struct pcs_words told = {0};
+    struct pcs_network_notes notes = {.notes = NULL};
+    enum pcs_status status = PCS_OK;
+
+    *plan = (struct pcs_plan){.sweep = sweep,
+                              .is_machine_forced = request->is_machine_forced,
+                              .hash = request->is_machine_forced ? request->machine : 0,
+                              .needs_folders = request->keep_runs || sweep->origin.is_format_0};
+    plan->writes_folders = plan->needs_folders || sweep->has_trace_key;
+    if (pcs_plan_reserve(plan, count, sweep->axes_n) < 0)
+        return PCS_FAIL(error, "out of memory");
+    for (int key = 0; key < sweep->axes_n; key++)
+        plan->keys[key] = pcs_sweep_key(sweep, key);
+    if (request->moved_from)
+        status = set_move(plan, request, error);
+    for (uint64_t index = 0; status == PCS_OK && index < count; index += sweep->repeat) {
+        if (!pcs_sweep_is_excluded(sweep, index))
+            status = add_seeds(plan, index, request, &told, &notes, error);
+    }
+    if (status == PCS_OK)
+        pcs_network_notes_send(&notes, &request->notices);
+    pcs_network_notes_fini(&notes);
+    pcs_words_fini(&told);
+    if (status == PCS_OK && plan->runs_n == 0)
+        return PCS_REFUSE(error, "every combination is excluded; expected one at least");
+    if (status == PCS_OK && plan->double_n > 0)
+        pcs_notify(&request->notices, "%zu combinations are the same run as one before",
+                   plan->double_n);
+    return status;
+}
+
+static void free_aliases(struct pcs_alias *table)
+{
+    struct pcs_alias *alias = table;
+
+    HASH_CLEAR(hh, table);
+    while (alias) {
+        struct pcs_alias *next = alias->hh.next;
+        free(alias->runs);
+        free(alias);
+        alias = next;
+    }
+}
+
+void pcs_plan_fini(struct pcs_plan *plan)
+{
+    for (int kind = 0; kind < PCS_ALIAS_KINDS; kind++)
+        free_aliases(plan->aliases[kind]);
+    HASH_CLEAR(hh, plan->by_id);
+    for (size_t i = 0; i < plan->runs_n; i++)
+        free(plan->runs[i].stored.text);
+    free(plan->keys);
+    free(plan->runs);
+    *plan = (struct pcs_plan){0};
+}

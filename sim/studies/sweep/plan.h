@@ -1,0 +1,142 @@
+/*
+ * The runs of a sweep, in order, each once, and what is known of them.
+ *
+ * Two combinations can be the same run: 64KiB and 65536, or a key that the kind does not use. The
+ * first of them stands for both.
+ */
+#ifndef PCS_SWEEP_PLAN_H
+#define PCS_SWEEP_PLAN_H
+
+#include <stdio.h>
+#include <uthash.h>
+
+#include "sim/base/text/path.h"
+#include "sim/run/store/identity.h"
+#include "sim/studies/sweep/content_ids.h"
+#include "sim/studies/sweep/request.h"
+
+/** What the sweep folder holds for a run. */
+struct pcs_run_state {
+    char *text;    /**< fields of its summary.csv, or why it failed; NULL: it is missing; owned */
+    int exit_code; /**< not 0: it failed */
+    enum pcs_failure failure;
+    int format;
+    bool is_stale;           /**< another build stored it */
+    bool is_unchecked;       /**< it was stored without a digest of its data */
+    bool has_own_content_id; /**< it was stored with one, by a release after 1.1.0 */
+    bool has_folder;         /**< it was read from its result folder */
+    bool has_other_data;     /**< the run was also stored with data files that have changed since */
+    char folder[32];         /**< the name of its result folder in runs/, even if outdated; or "" */
+    bool has_alias;          /**< it was stored under another id than that of the planned run */
+    struct pcs_run_label label; /**< begins with the id under which it was stored */
+};
+
+/** The other names under which a run may have been stored. */
+enum pcs_alias_kind {
+    PCS_ALIAS_CONTENT,  /**< its content id */
+    PCS_ALIAS_FORMER,   /**< see pcs_former_run_id() */
+    PCS_ALIAS_SCHEDULE, /**< the same with the schedule that `auto` chose in release 1.0.0 */
+    PCS_ALIAS_KINDS
+};
+
+/** The runs that have one alias. Two copies of a data file give two runs the same content id. */
+struct pcs_alias {
+    char id[PCS_RUN_ID_LENGTH + 1];
+    struct pcs_planned_run **runs;
+    size_t runs_n;
+    UT_hash_handle hh;
+};
+
+struct pcs_planned_run {
+    char id[PCS_RUN_ID_LENGTH + 1];
+    struct pcs_data_digest data;
+    char content_id[PCS_RUN_ID_LENGTH + 1]; /**< "" without data files */
+    enum pcs_simulator machine;
+    bool is_default_machine, trains, has_barrier;
+    uint64_t index; /**< of its combination */
+    uint64_t seed;
+    double weight;       /**< its rough cost, for the display of progress */
+    const char **values; /**< of the keys that vary */
+
+    /* Two runs of release 0.1.0 can be one run today. It is done once, but keeps both rows. */
+    struct pcs_planned_run *twin;
+    bool is_twin;
+
+    struct pcs_run_state stored;
+    bool is_selected; /**< this command has to do it */
+    UT_hash_handle hh;
+};
+
+struct pcs_plan {
+    const struct pcs_sweep *sweep; /**< NULL if the plan was read from a sweep folder */
+    const char **keys; /**< that vary; the values of all runs follow in the same array */
+    int keys_n;
+    bool is_machine_forced;
+    bool writes_folders; /**< new runs get a result folder */
+    bool needs_folders;  /**< stored runs without one are repeated, too */
+    struct pcs_planned_run *runs;
+    size_t runs_n;
+    size_t double_n;               /**< combinations that are no run of their own */
+    uint64_t hash;                 /**< of all ids in their order */
+    struct pcs_planned_run *by_id; /**< the runs once more, as uthash has them */
+    struct pcs_alias *aliases[PCS_ALIAS_KINDS];
+    bool has_moved;
+    struct pcs_move move;  /**< as --moved-from says */
+    size_t unrecognized_n; /**< stored runs of releases up to 1.1.0 that may have moved */
+    bool has_refused;      /**< a combination could not be planned */
+    uint64_t refused_index;
+};
+
+/**
+ * Load every combination and hash it; so all of them are checked. Blocks.
+ *
+ * @param sweep  borrowed as long as the plan is used
+ * @param plan   to be released with pcs_plan_fini(), also after a failure
+ * @return PCS_BAD_INPUT if a combination is bad or all are excluded; PCS_FAILED without memory
+ */
+enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
+                              const struct pcs_sweep_request *request, struct pcs_plan *plan,
+                              struct pcs_error *error);
+void pcs_plan_fini(struct pcs_plan *plan);
+
+/** Allocate an empty plan's arrays. @return 0, or -1 without memory */
+int pcs_plan_reserve(struct pcs_plan *plan, size_t runs_n, int keys_n);
+/** Add runs[runs_n], whose id is set; the caller then fills its values. */
+void pcs_plan_append(struct pcs_plan *plan);
+
+/** @return the run with an id of PCS_RUN_ID_LENGTH characters, or NULL */
+struct pcs_planned_run *pcs_plan_find(const struct pcs_plan *plan, const char *id);
+
+/** Give a run an alias, unless that is empty or its id. @return 0, or -1 without memory */
+int pcs_plan_add_alias(struct pcs_plan *plan, enum pcs_alias_kind kind, const char *id,
+                       struct pcs_planned_run *run);
+
+/** @return the runs with this alias, or NULL */
+struct pcs_alias *pcs_plan_find_alias(const struct pcs_plan *plan, enum pcs_alias_kind kind,
+                                      const char *id);
+
+/** @return the run that any text names, as its id, a former id or pcs_plan_stored_id(); or NULL */
+const struct pcs_planned_run *pcs_plan_find_stored(const struct pcs_plan *plan, const char *id);
+
+/** @return the position of a key among those that vary, or -1 */
+int pcs_plan_find_key(const struct pcs_plan *plan, const char *key);
+
+/** @return the path of a run's result folder in the sweep folder @p folder */
+struct pcs_file_path pcs_plan_run_folder(const struct pcs_plan *plan,
+                                         const struct pcs_planned_run *run, const char *folder);
+
+/** @return a text that begins with the id that the user sees. A run that release 0.1.0 stored keeps
+ *  the id of its result folder, although its translated scenario may have another hash. */
+static inline const char *pcs_plan_stored_id(const struct pcs_planned_run *run)
+{
+    if (run->stored.text && run->stored.has_alias && !run->stored.has_folder)
+        return run->stored.label.text;
+    return *run->stored.folder ? run->stored.folder : run->id;
+}
+
+static inline bool pcs_plan_is_done(const struct pcs_planned_run *run)
+{
+    return run->stored.text && run->stored.exit_code == 0;
+}
+
+#endif

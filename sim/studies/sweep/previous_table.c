@@ -1,0 +1,248 @@
+#include "sim/studies/sweep/previous_table.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "analysis/result_names.h"
+#include "analysis/saved_cells.h"
+#include "analysis/saved_table.h"
+#include "analysis/summary.h"
+#include "sim/base/text/array.h"
+#include "sim/base/text/csv_cell.h"
+#include "sim/base/text/sheet/cell.h"
+#include "sim/base/text/stream.h"
+#include "sim/run/store/stored_run.h"
+
+/* What becomes of a column of the previous table. */
+enum fate {
+    REWRITTEN, /* pcollsim wrote it */
+    CARRIED,   /* the user added it */
+    DROPPED    /* the new table lacks it, and either of them may have written it */
+};
+
+struct reading {
+    struct pcs_previous_table *table;
+    const struct pcs_next_table *next;
+    struct pcs_csv_reader csv;
+    struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
+    bool has_all_columns; /* that a report needs */
+    enum fate *fates;
+};
+
+struct label {
+    char text[32];
+};
+
+static struct label label_of(const char *run_id, int repeat)
+{
+    struct label label;
+
+    snprintf(label.text, sizeof label.text, repeat ? "%.16s %d" : "%.16s", run_id, repeat);
+    return label;
+}
+
+static int find_row(const struct pcs_previous_table *table, struct label label)
+{
+    return pcs_dictionary_find(&table->labels, label.text, strlen(label.text));
+}
+
+/* ---- reading --------------------------------------------------------------------------------- */
+
+static bool is_in_header(const char *header, const char *name)
+{
+    const size_t length = strlen(name);
+
+    for (const char *comma = header; length > 0 && (comma = strchr(comma, ',')); comma++) {
+        if (strncmp(comma + 1, name, length) == 0 && comma[1 + length] == ',')
+            return true;
+    }
+    return false;
+}
+
+/* Varied keys stand before run_id, so a column such as "costs" behind it is the user's. */
+static enum fate find_fate(const struct reading *r, int field)
+{
+    const char *name = r->csv.names[field];
+    const bool is_key = pcs_saved_table_is_key(name);
+
+    if (is_in_header(r->next->header, name) || strcmp(name, "barrier") == 0 ||
+        strcmp(name, PCS_DIGEST_COLUMN) == 0)
+        return REWRITTEN;
+    if (pcs_saved_table_is_added(name) ||
+        (is_key && field > pcs_csv_reader_find(&r->csv, "run_id")))
+        return CARRIED;
+    return strchr(name, '.') ? REWRITTEN : DROPPED;
+}
+
+static void add_setting(struct reading *r, const char *column)
+{
+    const int field = pcs_csv_reader_find(&r->csv, column);
+    struct pcs_saved_value room;
+
+    pcs_words_add(&r->table->settings, "%s",
+                  field < 0 ? "" : pcs_saved_cells_value(r->csv.fields[field], &room));
+}
+
+/* A row of totals has no run id, and a remark in place of a figure is no number. */
+static bool is_row_of_run(const struct reading *r, const char *run_id)
+{
+    struct pcs_summary_row summary;
+
+    return pcs_stored_run_has_id(run_id) &&
+           (!r->has_all_columns || (pcs_saved_cells_restore(&r->csv, r->columns) == 0 &&
+                                    pcs_rows_take(&r->csv, r->columns, &summary) == 0));
+}
+
+static int add_row(struct reading *r)
+{
+    struct pcs_previous_table *table = r->table;
+    const char *run_id = r->csv.fields[pcs_csv_reader_find(&r->csv, "run_id")];
+    struct label label = label_of(run_id, 0);
+    bool has_dropped = false;
+
+    for (int repeat = 1; find_row(table, label) >= 0; repeat++)
+        label = label_of(run_id, repeat);
+    for (int i = 0, added = 0; i < r->csv.width; i++) {
+        has_dropped |= r->fates[i] == DROPPED && *r->csv.fields[i];
+        if (r->fates[i] != CARRIED)
+            continue;
+        pcs_words_add(&table->cells, "%s", r->csv.fields[i]);
+        table->is_used[added++] |= *r->csv.fields[i] != '\0';
+    }
+    table->has_other_changes |= !is_row_of_run(r, run_id);
+    if (PCS_GROW(table->has_dropped_cell, table->labels.n) < 0)
+        return -1;
+    table->has_dropped_cell[table->labels.n] = has_dropped;
+    add_setting(r, "name");
+    for (int i = 0; i < table->keys_n; i++)
+        add_setting(r, r->next->keys[i]);
+    return table->cells.failed || table->settings.failed
+               ? -1
+               : pcs_dictionary_add_text(&table->labels, label.text);
+}
+
+static bool read_rows(struct reading *r)
+{
+    struct pcs_previous_table *table = r->table;
+    struct pcs_saved_rows rows = {0};
+    int rc = 0;
+
+    r->fates = calloc((size_t)r->csv.width, sizeof *r->fates);
+    table->is_used = calloc((size_t)r->csv.width, sizeof *table->is_used);
+    if (!r->fates || !table->is_used)
+        return false;
+    for (int i = 0; i < r->csv.width; i++) {
+        r->fates[i] = find_fate(r, i);
+        if (r->fates[i] != CARRIED)
+            continue;
+        table->is_used[table->added.items_n] = *r->csv.names[i] != '\0';
+        pcs_words_add(&table->added, "%s", r->csv.names[i]);
+    }
+    pcs_summary_columns(true, r->columns);
+    r->has_all_columns = pcs_rows_select(&r->csv, r->columns) == 0;
+    while (rc >= 0 && !table->added.failed && (rc = pcs_saved_table_next(&r->csv, &rows)) > 0)
+        rc = add_row(r);
+    table->has_other_changes |= r->csv.has_remarks;
+    table->is_carried = calloc((size_t)table->labels.n + 1, sizeof *table->is_carried);
+    return rc == 0 && table->is_carried && !table->added.failed;
+}
+
+void pcs_previous_table_read(struct pcs_previous_table *table, const char *path,
+                             const struct pcs_next_table *next)
+{
+    static const char *const required[] = {"run_id", "kind", "schedule", "bytes"};
+    static const struct pcs_next_table nothing = {.header = ""};
+    struct reading r = {.table = table, .next = next ? next : &nothing};
+    struct pcs_error ignored;
+    FILE *in = pcs_text_open(path);
+
+    *table = (struct pcs_previous_table){.keys_n = r.next->keys_n};
+    if (!in)
+        return;
+    pcs_csv_reader_init(&r.csv, in, path, required, sizeof required / sizeof *required, &ignored);
+    table->is_ours = pcs_saved_table_header(&r.csv) == 0;
+    table->is_whole = table->is_ours && read_rows(&r);
+    pcs_csv_reader_fini(&r.csv);
+    free(r.fates);
+    fclose(in);
+}
+
+void pcs_previous_table_fini(struct pcs_previous_table *table)
+{
+    pcs_words_fini(&table->added);
+    pcs_dictionary_fini(&table->labels);
+    pcs_words_fini(&table->cells);
+    pcs_words_fini(&table->settings);
+    free(table->is_used);
+    free(table->has_dropped_cell);
+    free(table->is_carried);
+}
+
+/* ---- carrying -------------------------------------------------------------------------------- */
+
+int pcs_previous_table_carry(struct pcs_previous_table *table, const char *run_id)
+{
+    for (int repeat = 0, row;
+         table->is_carried && (row = find_row(table, label_of(run_id, repeat))) >= 0; repeat++) {
+        if (!table->is_carried[row]) {
+            table->is_carried[row] = true;
+            return row;
+        }
+    }
+    return -1;
+}
+
+/* A spreadsheet may write a number in another way, and a truth value in other letters. */
+static bool is_replaced(const char *saved, const char *value, size_t length)
+{
+    struct pcs_cell_number number;
+    char text[32];
+
+    snprintf(text, sizeof text, "%.*s", (int)strcspn(saved, "%"), saved);
+    return *saved && length > 0 && !pcs_cell_read_number(text, &number) &&
+           (strlen(saved) != length || strncasecmp(saved, value, length) != 0);
+}
+
+void pcs_previous_table_check_settings(struct pcs_previous_table *table, int row,
+                                       const char *summary, const char *const *values)
+{
+    char *const *saved = &table->settings.items[(size_t)row * (size_t)(table->keys_n + 1)];
+
+    table->has_other_changes |=
+        table->has_dropped_cell[row] || is_replaced(saved[0], summary, strcspn(summary, ","));
+    for (int i = 0; i < table->keys_n; i++)
+        table->has_other_changes |= is_replaced(saved[1 + i], values[i], strlen(values[i]));
+}
+
+bool pcs_previous_table_has_rest(const struct pcs_previous_table *table)
+{
+    if (!table->is_whole || table->has_other_changes)
+        return table->is_ours;
+    for (int i = 0; i < table->cells.items_n; i++) {
+        if (*table->cells.items[i] && !table->is_carried[i / table->added.items_n])
+            return true;
+    }
+    return false;
+}
+
+void pcs_previous_table_put_names(const struct pcs_previous_table *table, FILE *out)
+{
+    for (int i = 0; i < table->added.items_n; i++) {
+        if (!table->is_used[i])
+            continue;
+        fputc(',', out);
+        pcs_csv_cell_copy(table->added.items[i], out);
+    }
+}
+
+void pcs_previous_table_put_cells(const struct pcs_previous_table *table, int row, FILE *out)
+{
+    for (int i = 0; i < table->added.items_n; i++) {
+        if (!table->is_used[i])
+            continue;
+        fputc(',', out);
+        if (row >= 0)
+            pcs_csv_cell_copy(table->cells.items[row * table->added.items_n + i], out);
+    }
+}

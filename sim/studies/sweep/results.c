@@ -1,0 +1,353 @@
+#include "sim/studies/sweep/results.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "analysis/labels/quantities.h"
+#include "analysis/result_names.h"
+#include "analysis/summary.h"
+#include "sim/base/text/csv_cell.h"
+#include "sim/base/text/file.h"
+#include "sim/base/text/output_file.h"
+#include "sim/base/text/path.h"
+#include "sim/studies/sweep/previous_table.h"
+
+struct table {
+    const struct pcs_plan *plan;
+    const struct pcs_previous_table *previous; /* or NULL */
+    const int *previous_rows;                  /* of each run */
+    bool has_failed;
+    bool has_barrier, has_seed, has_machine, has_digest; /* as columns of their own */
+    bool trains;
+    struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1]; /* all that a stored row can have */
+    struct pcs_quantities quantities;
+};
+
+static bool varies(const struct pcs_plan *plan, const char *key)
+{
+    return pcs_plan_find_key(plan, key) >= 0;
+}
+
+/* A table that mixes known and unknown data must say so even when it is copied elsewhere. */
+static bool needs_digests(const struct pcs_plan *plan)
+{
+    bool has_checked = false, has_unchecked = false;
+
+    for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
+        if (!pcs_plan_is_done(run) || !*run->content_id)
+            continue;
+        has_checked |= !run->stored.is_unchecked;
+        has_unchecked |= run->stored.is_unchecked;
+    }
+    return has_checked && has_unchecked;
+}
+
+static const char *digest_of(const struct pcs_planned_run *run)
+{
+    if (!pcs_data_has_files(&run->data))
+        return PCS_NO_DATA;
+    return run->stored.is_unchecked ? "" : run->data.values;
+}
+
+static struct table make_table(const struct pcs_plan *plan, bool has_failed)
+{
+    struct table table = {
+        .plan = plan, .has_failed = has_failed, .has_seed = !varies(plan, "seed")};
+
+    for (size_t i = 0; i < plan->runs_n; i++) {
+        table.trains |= plan->runs[i].trains;
+        table.has_barrier |= plan->runs[i].has_barrier;
+        /* A table that an earlier release finished keeps its last column, and gets no new ones. */
+        table.has_machine |= plan->runs[i].stored.format >= 2;
+    }
+    /* How long a step takes says little then: readers need to know. */
+    table.has_barrier = table.has_barrier && !has_failed && !varies(plan, "barrier");
+    table.has_digest = needs_digests(plan);
+    pcs_summary_columns(true, table.columns);
+    return table;
+}
+
+static void put_field(const char *field, size_t length, FILE *out)
+{
+    char text[256];
+
+    snprintf(text, sizeof text, "%.*s", (int)length, field);
+    pcs_csv_cell_write(text, out);
+}
+
+/** Those of summary.csv's fields, or without them its columns, that do not stand before them in the
+ *  row. @param is_late  the ones that follow the column `machine`, instead of those before it */
+static void put_summary(const struct table *table, const char *fields, bool is_late, FILE *out)
+{
+    for (const struct pcs_column *column = table->columns; column->name; column++) {
+        const char *field = fields ? fields : column->name;
+        const size_t length = strcspn(field, ",");
+        if (is_late == (column - table->columns >= PCS_SUMMARY_COLUMNS_BEFORE_MACHINE) &&
+            (table->trains || !column->needs_training) && strcmp(column->name, "seed") != 0 &&
+            strcmp(column->name, "run_id") != 0 && !varies(table->plan, column->name)) {
+            fputc(',', out);
+            put_field(field, length, out);
+        }
+        fields = fields ? fields + length + (fields[length] != '\0') : NULL;
+    }
+}
+
+/** The value of a key that varies. Where it is left to the scenario, the summary may know it:
+ * readers need `ranks`. */
+static void put_value(const struct table *table, const struct pcs_planned_run *run, int axis,
+                      FILE *out)
+{
+    const struct pcs_column *column = table->columns;
+    const char *value = run->values[axis], *field = run->stored.text;
+
+    pcs_csv_cell_write(value, out);
+    for (; !*value && !table->has_failed && column->name; column++) {
+        const size_t length = strcspn(field, ",");
+        if (strcmp(column->name, table->plan->keys[axis]) == 0)
+            put_field(field, length, out);
+        field += length + (field[length] != '\0');
+    }
+}
+
+static void put_header(const struct table *table, FILE *out)
+{
+    for (int i = 0; i < table->plan->keys_n; i++) {
+        pcs_csv_cell_write(table->plan->keys[i], out);
+        fputc(',', out);
+    }
+    if (table->has_barrier)
+        fputs("barrier,", out);
+    fputs(table->has_seed ? "seed,run_id" : "run_id", out);
+    if (table->has_failed) {
+        fputs(",reason,exit_code,log\n", out);
+        return;
+    }
+    put_summary(table, NULL, false, out);
+    if (table->has_machine)
+        fputs(",machine", out);
+    if (table->has_digest)
+        fputs("," PCS_DIGEST_COLUMN, out);
+    pcs_quantities_put_names(&table->quantities, out);
+    if (table->has_machine)
+        put_summary(table, NULL, true, out);
+    if (table->previous)
+        pcs_previous_table_put_names(table->previous, out);
+    fputc('\n', out);
+}
+
+static void put_row(const struct table *table, const struct pcs_planned_run *run, FILE *out)
+{
+    const struct pcs_run_state *stored = &run->stored;
+
+    for (int i = 0; i < table->plan->keys_n; i++) {
+        put_value(table, run, i, out);
+        fputc(',', out);
+    }
+    if (table->has_barrier)
+        fputs(run->has_barrier ? "true," : "false,", out);
+    if (table->has_seed)
+        fprintf(out, "%" PRIu64 ",", run->seed);
+    fprintf(out, "%.*s", PCS_RUN_ID_LENGTH, pcs_plan_stored_id(run));
+    if (table->has_failed) {
+        fputc(',', out);
+        pcs_csv_cell_write(stored->text, out);
+        fprintf(out, ",%d,logs/%s.log\n", stored->exit_code, run->id);
+        return;
+    }
+    put_summary(table, stored->text, false, out);
+    if (table->has_machine)
+        fprintf(out, ",%s", pcs_simulator_name(stored->format == 0 ? PCS_ON_SMPI : run->machine));
+    if (table->has_digest)
+        fprintf(out, ",%s", digest_of(run));
+    pcs_quantities_put_numbers(&table->quantities, &(int){(int)(run - table->plan->runs)}, 1, out);
+    if (table->has_machine)
+        put_summary(table, stored->text, true, out);
+    if (table->previous)
+        pcs_previous_table_put_cells(table->previous, table->previous_rows[run - table->plan->runs],
+                                     out);
+    fputc('\n', out);
+}
+
+static const char *value_in_run(const void *plan, int run, const char *key)
+{
+    return ((const struct pcs_plan *)plan)->runs[run].values[pcs_plan_find_key(plan, key)];
+}
+
+static int put_table(const void *context, FILE *out)
+{
+    struct table table = *(const struct table *)context;
+    const struct pcs_plan *plan = table.plan;
+    int rc = 0;
+
+    for (int i = 0; rc == 0 && table.has_machine && !table.has_failed && i < plan->keys_n; i++)
+        rc = pcs_quantities_add(&table.quantities, plan->keys[i], plan, (int)plan->runs_n,
+                                value_in_run);
+    put_header(&table, out);
+    for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
+        if (run->stored.text && (run->stored.exit_code != 0) == table.has_failed)
+            put_row(&table, run, out);
+    }
+    pcs_quantities_fini(&table.quantities);
+    return rc;
+}
+
+void pcs_results_print(const struct pcs_plan *plan, FILE *out)
+{
+    const struct table table = make_table(plan, false);
+
+    put_table(&table, out);
+}
+
+/* ---- the files ---------------------------------------------------------------------------- */
+
+/* A log repeats the reason, so failing to write it loses nothing. Logs of format 0 say more. */
+static void write_log(const struct pcs_planned_run *run, const char *folder)
+{
+    const struct pcs_file_path path = pcs_path("%s/logs/%s.log", folder, run->id);
+    struct pcs_error ignored;
+
+    pcs_path_make_parents(path.text, &ignored);
+    FILE *out = fopen(path.text, run->stored.format == 0 ? "wxe" : "we");
+    if (!out)
+        return;
+    fprintf(out, "%s\n", run->stored.text);
+    fclose(out);
+}
+
+struct contents {
+    char *bytes;
+    size_t length;
+};
+
+static int put_contents(const void *context, FILE *out)
+{
+    const struct contents *contents = context;
+
+    return fwrite(contents->bytes, 1, contents->length, out) == contents->length ? 0 : -1;
+}
+
+static enum pcs_status keep_copy(const char *path, const char *folder,
+                                 const struct pcs_notices *notices, struct pcs_error *error)
+{
+    struct contents contents = {NULL, 0};
+    enum pcs_status status = PCS_FAILED;
+    int number = 1;
+
+    while (pcs_path_has(folder, pcs_path("results-before-%d.csv", number).text))
+        number++;
+    const struct pcs_file_path copy = pcs_path("%s/results-before-%d.csv", folder, number);
+    if (pcs_text_file_read(&(struct pcs_source){.name = path}, SIZE_MAX / 4, &contents.bytes,
+                           &contents.length, error) == 0)
+        status = pcs_output_file_write(copy.text, put_contents, &contents, error);
+    free(contents.bytes);
+    if (status == PCS_OK)
+        pcs_notify(notices,
+                   "note: the new results.csv has no place for some of what you wrote in the old "
+                   "one; your table is kept as %s",
+                   copy.text);
+    return status;
+}
+
+/** Read the previous table, and find the row of each run in it. @return whether there is memory */
+static bool match_previous(const struct table *table, const char *path,
+                           struct pcs_previous_table *previous, int *rows)
+{
+    const struct pcs_plan *plan = table->plan;
+    char *header = NULL;
+    size_t length = 0;
+    FILE *out = open_memstream(&header, &length);
+
+    if (!out)
+        return false;
+    fputc(',', out);
+    put_header(table, out);
+    const bool has_memory = fclose(out) == 0 && length > 0;
+    if (has_memory) {
+        header[length - 1] = ',';
+        pcs_previous_table_read(previous, path,
+                                &(struct pcs_next_table){plan->keys, plan->keys_n, header});
+    }
+    free(header);
+    for (size_t i = 0; has_memory && i < plan->runs_n; i++) {
+        const struct pcs_planned_run *run = &plan->runs[i];
+        rows[i] = pcs_plan_is_done(run)
+                      ? pcs_previous_table_carry(previous, pcs_plan_stored_id(run))
+                      : -1;
+        if (rows[i] >= 0)
+            pcs_previous_table_check_settings(previous, rows[i], run->stored.text, run->values);
+    }
+    return has_memory;
+}
+
+/** Replace results.csv, and carry the columns that the user added over to the new table. */
+static enum pcs_status write_results(const struct pcs_plan *plan, const char *folder,
+                                     const struct pcs_notices *notices, struct pcs_error *error)
+{
+    const struct pcs_file_path path = pcs_path("%s/results.csv", folder);
+    struct table table = make_table(plan, false);
+    struct pcs_previous_table previous;
+    int *rows = calloc(plan->runs_n + 1, sizeof *rows);
+
+    if (!rows || !match_previous(&table, path.text, &previous, rows)) {
+        free(rows);
+        return PCS_FAIL(error, "out of memory");
+    }
+    table.previous = &previous;
+    table.previous_rows = rows;
+    enum pcs_status status = pcs_previous_table_has_rest(&previous)
+                                 ? keep_copy(path.text, folder, notices, error)
+                                 : PCS_OK;
+    if (status == PCS_OK)
+        status = pcs_output_file_write(path.text, put_table, &table, error);
+    pcs_previous_table_fini(&previous);
+    free(rows);
+    return status;
+}
+
+enum pcs_status pcs_results_write(const struct pcs_plan *plan, const char *folder,
+                                  const struct pcs_notices *notices, struct pcs_error *error)
+{
+    const struct table failures = make_table(plan, true);
+
+    for (size_t i = 0; i < plan->runs_n; i++) {
+        if (plan->runs[i].stored.exit_code)
+            write_log(&plan->runs[i], folder);
+    }
+    /* results.csv comes last: then all is there */
+    if (pcs_output_file_write(pcs_path("%s/failed.csv", folder).text, put_table, &failures,
+                              error) != PCS_OK ||
+        write_results(plan, folder, notices, error) != PCS_OK)
+        return PCS_FAILED;
+    return PCS_OK;
+}
+
+enum pcs_status pcs_results_check(const char *folder, struct pcs_error *error)
+{
+    const struct pcs_file_path path = pcs_path("%s/results.csv", folder);
+    struct pcs_previous_table previous;
+
+    pcs_previous_table_read(&previous, path.text, NULL);
+    /* Without a finished run, release 0.1.0 wrote no columns after run_id. */
+    const enum pcs_status status =
+        previous.is_ours ? PCS_OK
+                         : pcs_output_file_check(path.text, "^[^\n]*,run_id\n$", NULL, 0, error);
+    pcs_previous_table_fini(&previous);
+    if (status != PCS_OK)
+        return status;
+    return pcs_output_file_check(pcs_path("%s/failed.csv", folder).text,
+                                 "^[^\n]*,run_id,(exit_code,)?reason", NULL, 0, error);
+}
+
+bool pcs_results_would_lose_rows(const struct pcs_plan *plan, const char *folder)
+{
+    struct pcs_previous_table previous;
+    int kept = 0;
+
+    pcs_previous_table_read(&previous, pcs_path("%s/results.csv", folder).text, NULL);
+    for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++)
+        kept += pcs_plan_is_done(run) &&
+                pcs_previous_table_carry(&previous, pcs_plan_stored_id(run)) >= 0;
+    const bool would_lose = previous.is_ours && (!previous.is_whole || kept < previous.labels.n);
+    pcs_previous_table_fini(&previous);
+    return would_lose;
+}

@@ -1,0 +1,22 @@
+/*
+ * results.csv and failed.csv of a sweep.
+ */
+#ifndef PCS_SWEEP_RESULTS_H
+#define PCS_SWEEP_RESULTS_H
+
+#include "sim/studies/sweep/plan.h"
+
+/** Write both from the results in the plan. */
+enum pcs_status pcs_results_write(const struct pcs_plan *plan, const char *folder,
+                                  const struct pcs_notices *notices, struct pcs_error *error);
+
+/** Print results.csv with the runs that are done. */
+void pcs_results_print(const struct pcs_plan *plan, FILE *out);
+
+/** Check that neither name belongs to a file of another kind. */
+enum pcs_status pcs_results_check(const char *folder, struct pcs_error *error);
+
+/** @return whether the folder's results.csv has a run that is not done in the plan */
+bool pcs_results_would_lose_rows(const struct pcs_plan *plan, const char *folder);
+
+#endif

@@ -1,0 +1,73 @@
+#include "sim/studies/sweep/row_digests.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text/dictionary.h"
+#include "sim/studies/sweep/sweep_folder.h"
+
+struct table {
+    struct pcs_dictionary ids;
+    struct match {
+        double sim_time_s, distance_s;
+        char data[PCS_DIGEST_SIZE], values[PCS_DIGEST_SIZE];
+    } * matches; /* for each id */
+    int time_column;
+};
+
+static double number_at(const char *fields, int column)
+{
+    for (; fields && column > 0; column--)
+        fields = strchr(fields + 1, ',');
+    return fields ? strtod(fields + 1, NULL) : (double)NAN;
+}
+
+/* A run is stored again whenever its data changes. Its time shows which one is in the table. */
+static int take(void *context, const struct pcs_stored_run *run)
+{
+    const struct table *table = context;
+    const int i =
+        pcs_dictionary_find(&table->ids, run->folder ? run->folder : run->id, PCS_RUN_ID_LENGTH);
+
+    if (i < 0 || run->exit_code)
+        return 0;
+    struct match *match = &table->matches[i];
+    const double distance_s = fabs(number_at(run->text, table->time_column) - match->sim_time_s);
+    if (distance_s < match->distance_s || (run->data && distance_s <= match->distance_s)) {
+        match->distance_s = distance_s;
+        snprintf(match->data, sizeof match->data, "%s", run->data ? run->data : "");
+        snprintf(match->values, sizeof match->values, "%s", run->values ? run->values : "");
+    }
+    return 0;
+}
+
+int pcs_sweep_add_row_digests(const char *folder, struct pcs_run *runs, int runs_n,
+                              struct pcs_error *error)
+{
+    struct table table = {.matches = calloc((size_t)runs_n, sizeof *table.matches)};
+    struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
+    struct pcs_error ignored; /* The digests of rows that cannot be read stay unknown. */
+    int number = table.matches ? 0 : -1;
+
+    pcs_summary_columns(true, columns);
+    while (strcmp(columns[table.time_column].name, "sim_time_s") != 0)
+        table.time_column++;
+    for (int i = 0; number >= 0 && i < runs_n; i++) {
+        number = pcs_dictionary_add_text(&table.ids, runs[i].run_id);
+        if (number >= 0)
+            table.matches[number] =
+                (struct match){runs[i].summary.figures.sim_time_s, INFINITY, "", ""};
+    }
+    if (number >= 0)
+        pcs_sweep_folder_read(folder, take, &table, &ignored);
+    for (int i = 0; number >= 0 && i < runs_n; i++) {
+        number = pcs_dictionary_find(&table.ids, runs[i].run_id, strlen(runs[i].run_id));
+        memcpy(runs[i].data_bytes, table.matches[number].data, PCS_DIGEST_SIZE);
+        if (!*runs[i].data_values)
+            memcpy(runs[i].data_values, table.matches[number].values, PCS_DIGEST_SIZE);
+    }
+    pcs_dictionary_fini(&table.ids);
+    free(table.matches);
+    return number < 0 ? pcs_error_set(error, "out of memory") : 0;
+}

@@ -1,0 +1,195 @@
+/*
+ * `sweep-pending` has a header line and a line for each run. Tabs precede the varied keys and their
+ * values, which contain no control characters.
+ */
+#define _GNU_SOURCE /* strsep */
+#include "sim/studies/sweep/unfinished.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "sim/base/text/file.h"
+#include "sim/base/text/output_file.h"
+#include "sim/base/text/path.h"
+#include "sim/run/store/stored_run.h"
+#include "sim/studies/sweep/lookup.h"
+#include "sim/studies/sweep/results.h"
+#include "sim/studies/sweep/unplanned_rows.h"
+
+#define SIGNATURE "pcollsim sweep format="
+#define HEADER SIGNATURE "%d runs=%zu keys=%d machine_forced=%d"
+#define NO_RUN "%s: no finished run could be read"
+
+static struct pcs_file_path pending_path(const char *folder)
+{
+    return pcs_path("%s/sweep-pending", folder);
+}
+
+static void print_texts(const char *const *texts, int n, FILE *out)
+{
+    for (int i = 0; i < n; i++)
+        fprintf(out, "\t%s", texts[i]);
+    fputc('\n', out);
+}
+
+static int print_plan(const void *context, FILE *out)
+{
+    const struct pcs_plan *plan = context;
+
+    fprintf(out, HEADER, PCS_STORED_FORMAT, plan->runs_n, plan->keys_n, plan->is_machine_forced);
+    print_texts(plan->keys, plan->keys_n, out);
+    for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
+        fprintf(out, "%s %s %s %" PRIu64 " %c%c%c", run->id, run->data.bytes,
+                pcs_simulator_name(run->machine), run->seed, run->is_default_machine ? 'd' : '-',
+                run->has_barrier ? 'b' : '-', run->trains ? 't' : '-');
+        if (*run->content_id)
+            fprintf(out, " values=%s content_id=%s", run->data.values, run->content_id);
+        print_texts(run->values, plan->keys_n, out);
+    }
+    return 0;
+}
+
+enum pcs_status pcs_sweep_mark_unfinished(const struct pcs_plan *plan, const char *folder,
+                                          struct pcs_error *error)
+{
+    const struct pcs_file_path path = pending_path(folder);
+    const enum pcs_status status = pcs_output_file_check(path.text, "^" SIGNATURE, NULL, 0, error);
+
+    return status != PCS_OK ? status : pcs_output_file_write(path.text, print_plan, plan, error);
+}
+
+static bool has_plan(const char *folder)
+{
+    char start[sizeof SIGNATURE];
+
+    pcs_path_read_start(pending_path(folder).text, start, sizeof start);
+    return strcmp(start, SIGNATURE) == 0;
+}
+
+void pcs_sweep_mark_finished(const char *folder)
+{
+    if (has_plan(folder))
+        unlink(pending_path(folder).text);
+}
+
+static int is_row_file(void *context, const char *folder, const char *name)
+{
+    (void)context;
+    (void)folder;
+    return pcs_stored_rows_is_file(name);
+}
+
+bool pcs_sweep_is_unfinished(const char *folder)
+{
+    return has_plan(folder) ||
+           (!pcs_path_has(folder, "results.csv") && pcs_path_visit(folder, is_row_file, NULL) > 0);
+}
+
+/* ---- reading ------------------------------------------------------------------------------ */
+
+static bool parse_texts(char *line, const char **texts, int n)
+{
+    strsep(&line, "\t");
+    for (int i = 0; i < n; i++)
+        texts[i] = strsep(&line, "\t");
+    return !line && (n == 0 || texts[n - 1]);
+}
+
+static bool parse_run(char *line, struct pcs_plan *plan)
+{
+    struct pcs_planned_run *run = &plan->runs[plan->runs_n];
+    char machine[16], flags[4];
+
+    if (!line ||
+        sscanf(line, "%16s %16s %15s %" SCNu64 " %3s values=%16s content_id=%16s", run->id,
+               run->data.bytes, machine, &run->seed, flags, run->data.values,
+               run->content_id) < 5 ||
+        !pcs_stored_run_has_id(run->id))
+        return false;
+    run->machine = pcs_simulator_find(machine);
+    run->is_default_machine = strchr(flags, 'd');
+    run->has_barrier = strchr(flags, 'b');
+    run->trains = strchr(flags, 't');
+    pcs_plan_append(plan);
+    return pcs_plan_add_alias(plan, PCS_ALIAS_CONTENT, run->content_id, run) == 0 &&
+           run->machine < PCS_SIMULATORS && parse_texts(line, run->values, plan->keys_n);
+}
+
+/** The plan borrows from @p text. @return 0, or -1 with @p error */
+static int parse_plan(const char *path, char *text, struct pcs_plan *plan, struct pcs_error *error)
+{
+    const size_t length = strlen(text);
+    char *header = strsep(&text, "\n");
+    int format = 0, keys_n = 0, is_forced = 0;
+    size_t runs_n = 0;
+    bool is_good = sscanf(header, HEADER, &format, &runs_n, &keys_n, &is_forced) == 4;
+
+    if (pcs_stored_format_check(path, format, error) != PCS_OK)
+        return -1;
+    plan->is_machine_forced = is_forced;
+    is_good = is_good && runs_n < length && (size_t)keys_n < length &&
+              pcs_plan_reserve(plan, runs_n, keys_n) == 0 &&
+              parse_texts(header, plan->keys, keys_n);
+    while (is_good && plan->runs_n < runs_n)
+        is_good = parse_run(strsep(&text, "\n"), plan);
+    return is_good
+               ? 0
+               : pcs_error_set(error, "%s is damaged; running the sweep again repairs it", path);
+}
+
+static enum pcs_status print_finished(struct pcs_plan *plan, const char *folder, FILE *out,
+                                      const struct pcs_notices *notices, struct pcs_error *error)
+{
+    size_t done = 0;
+
+    const enum pcs_status status = pcs_lookup_runs(plan, folder, error);
+    if (status != PCS_OK)
+        return status;
+    for (size_t i = 0; i < plan->runs_n; i++)
+        done += pcs_plan_is_done(&plan->runs[i]);
+    pcs_notify_verbatim(notices, "%s: the sweep is unfinished; %zu of %zu runs are done", folder,
+                        done, plan->runs_n);
+    if (pcs_path_has(folder, "results.csv"))
+        pcs_notify_verbatim(
+            notices, "%s/results.csv is from before; give its name to read it instead", folder);
+    pcs_results_print(plan, out);
+    return done > 0 ? PCS_OK : PCS_REFUSE(error, NO_RUN, folder);
+}
+
+static enum pcs_status print_unplanned(const char *folder, FILE *out,
+                                       const struct pcs_notices *notices, struct pcs_error *error)
+{
+    const long done = pcs_unplanned_rows_print(folder, out, error);
+
+    if (done < 0)
+        return PCS_BAD_INPUT;
+    pcs_notify_verbatim(
+        notices,
+        "%s: warning: the sweep is unfinished, and its %ld finished runs do not record the "
+        "varied keys, so they are listed one by one and not averaged; `pcollsim sweep "
+        "FILE -o DIR --collect` adds the keys",
+        folder, done);
+    return done > 0 ? PCS_OK : PCS_REFUSE(error, NO_RUN, folder);
+}
+
+enum pcs_status pcs_sweep_print_unfinished(const char *folder, FILE *out,
+                                           const struct pcs_notices *notices,
+                                           struct pcs_error *error)
+{
+    const struct pcs_file_path path = pending_path(folder);
+    struct pcs_plan plan = {.sweep = NULL};
+    char *text;
+    size_t length;
+    enum pcs_status status = PCS_BAD_INPUT;
+
+    if (!has_plan(folder))
+        return print_unplanned(folder, out, notices, error);
+    if (pcs_text_file_read(&(struct pcs_source){.name = path.text}, SIZE_MAX / 4, &text, &length,
+                           error) == 0 &&
+        parse_plan(path.text, text, &plan, error) == 0)
+        status = print_finished(&plan, folder, out, notices, error);
+    pcs_plan_fini(&plan);
+    free(text);
+    return status;
+}

@@ -1,7 +1,7 @@
 /*
  * The allreduce times of the user's own cluster, from the output of nccl-tests, rccl-tests, the OSU
- * Micro-Benchmarks or the Intel MPI Benchmarks. sim/studies/compare/benchmark_network.h finds the
- * links with which a simulation takes these times. docs/networks.md describes the fit and its
+ * Micro-Benchmarks or the Intel MPI Benchmarks. sim/studies/compare/fit/benchmark_network.h finds
+ * the links with which a simulation takes these times. docs/networks.md describes the fit and its
  * limits.
  */
 #ifndef PCS_PLATFORMS_BENCHMARK_H

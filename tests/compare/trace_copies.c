@@ -10,7 +10,7 @@
 #include <gsl/gsl_randist.h>
 #include <gsl/gsl_statistics_double.h>
 
-#include "sim/studies/compare/sequence.h"
+#include "sim/studies/compare/steps/sequence.h"
 #include "workloads/distribution.h"
 #include "workloads/distributions/sample.h"
 #include "workloads/invented_waiting.h"

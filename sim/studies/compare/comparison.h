@@ -13,10 +13,10 @@
 
 #include "analysis/culprits/stages.h"
 #include "sim/base/text/memory.h"
-#include "sim/studies/compare/delivery.h"
-#include "sim/studies/compare/nodes.h"
-#include "sim/studies/compare/recorded_network.h"
-#include "sim/studies/compare/variant.h"
+#include "sim/studies/compare/job/delivery.h"
+#include "sim/studies/compare/job/nodes.h"
+#include "sim/studies/compare/trials/recorded_network.h"
+#include "sim/studies/compare/trials/variant.h"
 
 /** What a comparison will take. It is estimated from counts, so it is repeatable. */
 struct pcs_compare_forecast {

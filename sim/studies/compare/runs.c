@@ -4,9 +4,9 @@
 #include <math.h>
 #include <sys/param.h>
 
-#include "sim/studies/compare/bounds.h"
 #include "sim/studies/compare/comparison.h"
-#include "sim/studies/compare/loop_costs.h"
+#include "sim/studies/compare/job/loop_costs.h"
+#include "sim/studies/compare/steps/bounds.h"
 
 enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_compare_tasks tasks,
                                           struct pcs_error *error)

@@ -6,7 +6,7 @@
 #define PCS_COMPARE_SCHEDULES_H
 
 #include "sim/studies/compare/comparison.h"
-#include "sim/studies/compare/input_files.h"
+#include "sim/studies/compare/trials/input_files.h"
 
 /** A regular expression that matches the start of every exported file. */
 #define PCS_SCHEDULES_SIGNATURE                                                                    \

@@ -1,0 +1,158 @@
+#include "sim/studies/compare/steps/sequence.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "workloads/stream.h"
+
+#define RESAMPLE_BLOCKS 10
+
+static struct pcs_transfer transfer_of(const struct pcs_sequence *s, uint32_t position,
+                                       uint32_t copy)
+{
+    const uint32_t source = s->order[pcs_shifts_source(&s->shifts, position, copy)];
+
+    return pcs_copies_transfer(&s->log->copies, source,
+                               s->shifts_levels ? source : s->order[position % s->pass_steps]);
+}
+
+static void add_load(struct pcs_step_load *sum, const struct pcs_transfer *transfer,
+                     const struct pcs_step_load *load, double share)
+{
+    const double slowest_s = pcs_transfer_apply(transfer, load->slowest_s);
+
+    sum->slowest_s = slowest_s > sum->slowest_s ? slowest_s : sum->slowest_s;
+    sum->mean_s += share * pcs_transfer_apply(transfer, load->mean_s);
+}
+
+static struct pcs_step_load load_at(const struct pcs_sequence *s, uint32_t position)
+{
+    const struct pcs_step_log *log = s->log;
+    const uint32_t whole = (uint32_t)(log->job_ranks / log->ranks);
+    const double share = (double)log->ranks / log->job_ranks;
+    struct pcs_step_load load = log->at[s->order[position % s->pass_steps]].load;
+
+    load.mean_s *= share;
+    /* There are only pass_steps different shifts, so further copies repeat earlier ones. */
+    for (uint32_t copy = 1; copy < whole && copy <= s->pass_steps; copy++) {
+        const struct pcs_transfer transfer = transfer_of(s, position, copy);
+        const uint32_t equal = (whole - 1 - copy) / s->pass_steps + 1;
+        add_load(&load, &transfer, &log->at[transfer.source].copy, equal * share);
+    }
+    if (log->job_ranks % log->ranks > 0) {
+        const struct pcs_transfer transfer = transfer_of(s, position, whole);
+        add_load(&load, &transfer, &log->at[transfer.source].last_copy, 1 - whole * share);
+    }
+    load.mean_s = fmin(load.mean_s, load.slowest_s);
+    return load;
+}
+
+static void draw_order(struct pcs_sequence *s, const struct pcs_sequence_spec *spec, gsl_rng *rng)
+{
+    const uint32_t n = s->pass_steps;
+    uint32_t i = 0;
+
+    for (uint64_t block = 1; block <= RESAMPLE_BLOCKS; block++) {
+        const uint32_t shift = spec->is_resampled ? (uint32_t)gsl_rng_uniform_int(rng, n) : 0;
+        for (; i < block * n / RESAMPLE_BLOCKS; i++) {
+            const uint32_t step = (i + shift) % n;
+            s->order[i] = step + (spec->omits_step && step >= spec->omitted_step);
+        }
+    }
+}
+
+int pcs_sequence_init(struct pcs_sequence *s, const struct pcs_step_log *log,
+                      const struct pcs_sequence_spec *spec)
+{
+    const uint32_t n = log->steps - spec->omits_step;
+    const uint32_t steps = pcs_shifts_steps(n);
+
+    *s = (struct pcs_sequence){.log = log,
+                               .pass_steps = n,
+                               .steps = steps,
+                               .shifts_levels = spec->shifts_levels,
+                               .order = calloc(n, sizeof *s->order),
+                               .loads = calloc(steps, sizeof *s->loads)};
+    gsl_rng *rng =
+        s->order && s->loads ? pcs_stream_create(spec->seed, PCS_PURPOSE_TRACE_COPIES, 0) : NULL;
+    if (!rng)
+        return -1;
+    draw_order(s, spec, rng);
+    const int rc = log->job_ranks > log->ranks ? pcs_shifts_init(&s->shifts, n, rng) : 0;
+    gsl_rng_free(rng);
+    if (rc < 0)
+        return -1;
+    for (uint32_t i = 0; i < steps; i++) {
+        s->loads[i] = load_at(s, i);
+        s->mean.slowest_s += s->loads[i].slowest_s / steps;
+        s->mean.mean_s += s->loads[i].mean_s / steps;
+    }
+    return 0;
+}
+
+void pcs_sequence_fini(struct pcs_sequence *s)
+{
+    free(s->order);
+    pcs_shifts_fini(&s->shifts);
+    free(s->loads);
+    *s = (struct pcs_sequence){.log = NULL};
+}
+
+/* A copy takes the share of the step whose time it repeats. */
+static void split_as_recorded(const struct pcs_sequence *s, uint32_t position, double *times_s,
+                              double *before_s)
+{
+    const struct pcs_step_log *log = s->log;
+    const size_t ranks = (size_t)log->ranks, all = (size_t)log->job_ranks;
+
+    for (size_t first = 0; first < all; first += ranks) {
+        const uint32_t step = first == 0
+                                  ? s->order[position % s->pass_steps]
+                                  : transfer_of(s, position, (uint32_t)(first / ranks)).source;
+        for (size_t r = 0; r < ranks && first + r < all; r++) {
+            const double backward_s = times_s[first + r] * log->backward_shares[step * ranks + r];
+            before_s[first + r] = times_s[first + r] - backward_s;
+            times_s[first + r] = backward_s;
+        }
+    }
+}
+
+void pcs_sequence_times(const struct pcs_sequence *s, uint32_t position, double *times_s,
+                        double *pauses_s)
+{
+    const struct pcs_step_log *log = s->log;
+    const size_t ranks = (size_t)log->ranks, all = (size_t)log->job_ranks;
+    uint32_t copy = 1;
+
+    position %= s->steps;
+    memcpy(times_s, &log->times_s[s->order[position % s->pass_steps] * ranks],
+           ranks * sizeof *times_s);
+    for (size_t first = ranks; first < all; first += ranks) {
+        const struct pcs_transfer transfer = transfer_of(s, position, copy++);
+        const double *source_s = &log->copies.times_s[transfer.source * ranks];
+        for (size_t r = 0; r < ranks && first + r < all; r++)
+            times_s[first + r] = pcs_transfer_apply(&transfer, source_s[r]);
+    }
+    if (pauses_s && log->backward_shares) {
+        split_as_recorded(s, position, times_s, pauses_s);
+        return;
+    }
+    for (size_t first = 0; pauses_s && first < all; first += ranks) {
+        for (size_t r = 0; r < ranks && first + r < all; r++) {
+            const double excess_s = times_s[first + r] - log->pause_above_s[r];
+            pauses_s[first + r] = excess_s > 0 ? excess_s : 0;
+            times_s[first + r] -= pauses_s[first + r];
+        }
+    }
+}
+
+bool pcs_sequence_has_barrier(const struct pcs_sequence *s, uint32_t position)
+{
+    return s->log->barriers && s->log->barriers[s->order[position % s->steps % s->pass_steps]];
+}
+
+double pcs_sequence_balanced_s(const struct pcs_sequence *s, uint32_t position)
+{
+    return s->loads[position].mean_s * s->log->at[s->order[position % s->pass_steps]].balance;
+}

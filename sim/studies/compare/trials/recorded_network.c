@@ -1,0 +1,265 @@
+#include "sim/studies/compare/trials/recorded_network.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <sys/param.h>
+
+#include "analysis/report/figure_text.h"
+#include "sim/studies/compare/fit/root.h"
+#include "sim/studies/compare/job/loop_costs.h"
+#include "sim/studies/compare/trials/variant.h"
+
+/* The time of a smaller gradient is mostly latency, which says nothing about a rate. */
+#define RATE_BYTES_MIN (128 << 10)
+/* One rate cannot separate latency from bandwidth, so it holds only for similar sizes. */
+#define GROWTH_MAX 4
+#define HOST_GPUS_MAX 1024
+/* Gloo sums around a ring, which is too costly to simulate for more ranks than this. */
+#define RING_RANKS_MAX 64
+
+/* A recording that exposes less of a step than this only bounds the rate. */
+#define HIDDEN_SHARE 0.03
+/* If nothing is exposed, the bound is the rate that lengthens a step by this share. */
+#define VISIBLE_SHARE 0.002
+/* The fit ends when it has explained all but this share of the exposed time. */
+#define RESIDUAL_SHARE 0.002
+/* A trial simulates about this many compute times, and at least STEPS_MIN steps. */
+#define TRIAL_TIMES (1U << 18)
+#define STEPS_MIN 96U
+
+/* Errors of a speedup on shaped links (docs/compare-method.md): a constant part, and parts of the
+ * exposed share. Real rounds start less promptly than simulated ones, so most errors are losses. */
+#define ERROR_BASE 0.01
+#define ERROR_BELOW 0.12
+#define ERROR_ABOVE 0.04
+
+/* ---- the measured job ------------------------------------------------------------------------ */
+
+static double simulate_rule(const struct pcs_compare_job *job, const struct pcs_scenario *rule,
+                            struct pcs_error *error)
+{
+    const uint32_t steps =
+        MAX(MIN(job->measured.steps, TRIAL_TIMES / (uint32_t)job->replicas), STEPS_MIN);
+    struct pcs_rounds_calibration *calibration = NULL;
+    struct pcs_answer_sample sample = {.step_s = NAN};
+    struct pcs_variant variant;
+    struct pcs_trial trial = {.rule = rule,
+                              .variant = &variant,
+                              .machine = pcs_rounds_find_unsupported(rule) ? pcs_simulator_for(rule)
+                                                                           : PCS_ON_ROUNDS};
+    enum pcs_status status = pcs_variant_init(
+        &variant, job, NULL, &(struct pcs_sequence_spec){.seed = rule->seed}, error);
+
+    if (status == PCS_OK && trial.machine == PCS_ON_ROUNDS)
+        status = pcs_trial_calibrate(&trial, STEPS_MIN, &calibration, error);
+    trial.calibration = calibration;
+    if (status == PCS_OK)
+        status = pcs_trial_run(&trial, steps, NULL, &sample, error);
+    if (calibration)
+        pcs_rounds_calibration_destroy(calibration);
+    pcs_variant_fini(&variant);
+    return status == PCS_OK ? sample.step_s + pcs_loop_cost_s(job) : NAN;
+}
+
+/* Set simulated_step_s for the job as it was measured, on the network of @p request, or to NAN on
+ * failure. Also set is_sent_whole. */
+static void simulate_measured(const struct pcs_compare_request *request,
+                              struct pcs_recorded_network *network)
+{
+    const struct pcs_import_result *whole = request->whole;
+    struct pcs_real_run run = {.name = request->name, .ranks = whole->table->ranks};
+    const bool has_all_ranks = whole == request->measured;
+    const struct pcs_compare_request measured = {
+        .measured = whole,
+        .name = request->name,
+        .platform = request->platform,
+        .benchmark = request->benchmark,
+        .uses_ring = request->uses_ring,
+        .overhead = request->overhead,
+        .gradient = whole->gradient_bytes > 0 ? NULL : request->gradient,
+        .layout = has_all_ranks ? request->layout : NULL,
+        .micro_batches = has_all_ranks ? request->micro_batches : 0,
+        .rules = "", /* The real run supplies the rule. */
+        .real_runs = &run,
+        .real_runs_n = 1};
+    struct pcs_compare_job *job = malloc(sizeof *job);
+    struct pcs_error error;
+
+    network->simulated_step_s = NAN;
+    if (!job)
+        return;
+    snprintf(run.rule, sizeof run.rule, "%s", whole->rule);
+    if (pcs_compare_job_init(job, &measured, &error) == 0) {
+        const struct pcs_scenario *rule = &job->rules[job->real_rules[0]].scenario;
+        network->is_sent_whole = rule->collective.buckets == 1;
+        network->simulated_step_s = simulate_rule(job, rule, &error);
+    }
+    pcs_compare_job_fini(job);
+    free(job);
+}
+
+/* ---- the fit --------------------------------------------------------------------------------- */
+
+/* The one unknown is a time, per byte or per bucket, so a step grows with it almost linearly. */
+struct fit {
+    struct pcs_recorded_network *network;
+    struct pcs_compare_request *request;
+    int host_gpus;
+    double target_s;
+    double last_unknown; /* whose step is in network->simulated_step_s */
+};
+
+static void describe_links(struct fit *fit, double s_per_byte)
+{
+    const bool uses_nccl = fit->request->whole->uses_nccl;
+    struct pcs_recorded_network *network = fit->network;
+    const double rate =
+        fmin(fmax(round(1 / s_per_byte), PCS_GPUS_BYTES_PER_S_MIN), PCS_GPUS_BYTES_PER_S_MAX);
+
+    snprintf(network->platform, sizeof network->platform,
+             "{model: gpus, gpus: %d, inside: [%s], between: [%s + %.0fBps]}", fit->host_gpus,
+             uses_nccl ? "5us + 300GBps" : "1us + 2000GBps", uses_nccl ? "6us" : "50us", rate);
+    network->host_bytes_per_s = rate * fit->host_gpus;
+    fit->request->platform = network->platform;
+}
+
+static double excess_s(double unknown, void *context)
+{
+    struct fit *fit = context;
+
+    if (unknown != fit->last_unknown) {
+        if (fit->network->source == PCS_NETWORK_LINK_RATE)
+            describe_links(fit, unknown);
+        else
+            fit->request->overhead.bucket_s = fit->request->overhead.whole_s = unknown;
+        simulate_measured(fit->request, fit->network);
+        fit->last_unknown = unknown;
+    }
+    return fit->network->simulated_step_s - fit->target_s;
+}
+
+/* Leave the request at the root, or at the end of the range that is nearer to it.
+ * @param visible_share  the least share of a step that the unknown must add
+ * @return the time by which the recorded step exceeds the fastest one */
+static double solve(struct fit *fit, double least, double most, double visible_share)
+{
+    const double real_s = fit->network->real_step_s;
+
+    fit->last_unknown = NAN;
+    fit->target_s = 0;
+    const double fastest_s = excess_s(least, fit);
+    fit->target_s = fmax(real_s, (1 + visible_share) * fastest_s);
+    pcs_root_find((gsl_function){excess_s, fit}, least, most,
+                  RESIDUAL_SHARE * (fit->target_s - fastest_s));
+    fit->network->exposed_share = fmax(real_s - fastest_s, 0) / real_s;
+    return fmax(real_s - fastest_s, 0);
+}
+
+static void fit_rate(struct fit *fit)
+{
+    struct pcs_recorded_network *network = fit->network;
+    const struct pcs_import_result *whole = fit->request->whole;
+    char rate[PCS_FIGURE_TEXT_SIZE];
+
+    fit->host_gpus = MIN(howmany(whole->job_ranks, whole->hosts), HOST_GPUS_MAX);
+    fit->request->uses_ring = whole->uses_gloo && fit->host_gpus == 1 && !fit->request->layout &&
+                              !whole->has_subgroups && whole->sharding != PCS_SHARDING_HYBRID &&
+                              MAX(whole->job_ranks, fit->request->ranks) <= RING_RANKS_MAX;
+    /* At this rate the allreduce alone takes longer than the recorded step. */
+    const double slowest = 2 * whole->step_s * fit->host_gpus / (double)whole->gradient_bytes;
+    const double fastest = 1 / PCS_GPUS_BYTES_PER_S_MAX;
+    solve(fit, fastest, fmin(fmax(slowest, 2 * fastest), 1 / PCS_GPUS_BYTES_PER_S_MIN),
+          VISIBLE_SHARE);
+    network->is_bound = network->exposed_share < HIDDEN_SHARE;
+    pcs_figure_rough_bytes(network->host_bytes_per_s, rate);
+    snprintf(network->name, sizeof network->name, "fitted %.40s/s per host", rate);
+}
+
+static void fit_fixed_cost(struct fit *fit)
+{
+    const struct pcs_import_result *whole = fit->request->whole;
+    struct pcs_compare_overhead *overhead = &fit->request->overhead;
+    const double unexplained_s = solve(fit, 0, 2 * whole->step_s, 0);
+    const double buckets = whole->layers ? (double)whole->layers->n : 1;
+    char cost[PCS_FIGURE_TEXT_SIZE];
+
+    if (fit->network->is_sent_whole) {
+        /* The fit has found the cost of all buckets together. */
+        overhead->bucket_s = overhead->whole_s / buckets;
+    } else {
+        /* Sent whole, a gradient also exposes what the backward pass hid. With NCCL the platform
+         * accounts for that. */
+        const double hidden_s =
+            whole->uses_nccl ? 0 : pcs_compare_gloo_s((double)whole->gradient_bytes);
+        overhead->whole_s = fmin(buckets * overhead->bucket_s, unexplained_s + hidden_s);
+    }
+    pcs_figure_text(overhead->bucket_s, "s", cost);
+    snprintf(fit->network->name, sizeof fit->network->name,
+             PCS_COMPARE_PLATFORM " and a fitted %s per round", cost);
+}
+
+/* @return whether the job that is asked about has a far larger gradient than the recorded one */
+static bool outgrows_recording(const struct pcs_compare_request *request)
+{
+    struct pcs_compare_job *job = request->gradient ? malloc(sizeof *job) : NULL;
+    struct pcs_error error;
+
+    if (!job)
+        return false;
+    const bool outgrows = pcs_compare_job_init(job, request, &error) == 0 &&
+                          (double)job->gradient_bytes / job->rules[0].scenario.replica_gpus >
+                              GROWTH_MAX * (double)request->whole->gradient_bytes;
+    pcs_compare_job_fini(job);
+    free(job);
+    return outgrows;
+}
+
+static enum pcs_network_source choose_source(const struct pcs_compare_request *request)
+{
+    const struct pcs_import_result *whole = request->whole;
+
+    if (request->platform || whole->hosts == 0) /* Only recordings tell their hosts. */
+        return PCS_NETWORK_GIVEN;
+    if (outgrows_recording(request))
+        return PCS_NETWORK_OUTGROWN;
+    return whole->hosts > 1 && whole->gradient_bytes >= RATE_BYTES_MIN ? PCS_NETWORK_LINK_RATE
+                                                                       : PCS_NETWORK_FIXED_COST;
+}
+
+void pcs_recorded_network_find(struct pcs_recorded_network *network,
+                               struct pcs_compare_request *request)
+{
+    const struct pcs_import_result *whole = request->whole;
+    struct pcs_compare_request fitted = *request;
+    struct fit fit = {.network = network, .request = &fitted};
+
+    *network = (struct pcs_recorded_network){.source = PCS_NETWORK_GIVEN};
+    if (!whole || !(whole->step_s > 0) || whole->job_ranks > whole->table->ranks)
+        return;
+    network->source = choose_source(request);
+    network->real_step_s = whole->step_s;
+    if (network->source == PCS_NETWORK_LINK_RATE)
+        fit_rate(&fit);
+    else if (network->source == PCS_NETWORK_FIXED_COST)
+        fit_fixed_cost(&fit);
+    else
+        simulate_measured(request, network);
+    if (isnan(network->simulated_step_s)) {
+        *network =
+            (struct pcs_recorded_network){.source = PCS_NETWORK_GIVEN, .lacks_rule = *whole->rule};
+    } else if (pcs_recorded_network_is_fitted(network)) {
+        *request = fitted;
+        request->platform_name = network->name;
+    }
+}
+
+void pcs_recorded_network_widen(const struct pcs_recorded_network *network,
+                                struct pcs_estimate *gain)
+{
+    const double speedup = 1 + gain->mean, share = network->exposed_share;
+
+    if (!pcs_recorded_network_is_fitted(network) || isnan(gain->low))
+        return;
+    gain->low = fmax(gain->low - speedup * (ERROR_BASE + ERROR_BELOW * share), -1);
+    gain->high += speedup * (ERROR_BASE + ERROR_ABOVE * share);
+}

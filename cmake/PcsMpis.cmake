@@ -6,7 +6,7 @@
 #   PCS_MPIEXEC_mpich ...   the launcher, and the flags with which it starts more ranks than there are
 #                           cores, each with a helper: PCS_MPIEXEC_FLAGS_mpich ...
 #   PCS_COMPILER_WRAPS_MPI  the C compiler itself links an MPI, so that no other one can be used
-include("${PROJECT_SOURCE_DIR}/sim/library/pcollMpiName.cmake")
+include("${PROJECT_SOURCE_DIR}/sim/bindings/mpi/pcollMpiName.cmake")
 find_package(Threads REQUIRED)
 set(PCS_REAL_MPIS "")
 set(PCS_MPIS "")
@@ -34,7 +34,7 @@ endmacro()
 set(named_wrapper "${MPI_C_COMPILER}")
 find_package(MPI QUIET COMPONENTS C)
 if(MPI_C_FOUND)
-  pcoll_mpi_name(name C "${PROJECT_SOURCE_DIR}/sim/library" MPI::MPI_C)
+  pcoll_mpi_name(name C "${PROJECT_SOURCE_DIR}/sim/bindings/mpi" MPI::MPI_C)
   if(NOT name OR name STREQUAL "smpi")
     message(FATAL_ERROR "Cannot build libpcoll for ${MPI_C_COMPILER}. Use the mpicc of a real MPI; "
       "SimGrid is found without its wrapper.")

@@ -11,7 +11,7 @@ pcs_declare_test(hosts.pytorch PARTS torch LONG TIMEOUT 600)
 
 if("openmpi" IN_LIST PCS_MPIS)
   add_executable(hosts_example "${PROJECT_SOURCE_DIR}/examples/eager_sgd.c")
-  target_include_directories(hosts_example PRIVATE "${PROJECT_SOURCE_DIR}/sim/library")
+  target_include_directories(hosts_example PRIVATE "${PROJECT_SOURCE_DIR}/sim/bindings/mpi")
   target_link_libraries(hosts_example PRIVATE pcoll-openmpi MPI::openmpi)
   add_test(NAME hosts.library COMMAND bash "${CMAKE_CURRENT_SOURCE_DIR}/library.sh")
   set_tests_properties(hosts.library PROPERTIES SKIP_RETURN_CODE 77 PROCESSORS 2 RESOURCE_LOCK cores

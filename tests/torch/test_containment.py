@@ -5,7 +5,7 @@ import sys
 
 from launch import SOURCE
 
-PACKAGE = SOURCE / "sim/torch/pcoll_torch"
+PACKAGE = SOURCE / "sim/bindings/python/pcoll_torch"
 NAMED_TUPLE_METHODS = {"_replace", "_asdict", "_fields"}
 
 

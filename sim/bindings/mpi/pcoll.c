@@ -2,14 +2,14 @@
  * Opening a vector. The ranks agree on the outcome of each stage, so a failure on one rank never
  * leaves the others waiting.
  */
-#include "sim/library/pcoll.h"
+#include "sim/bindings/mpi/pcoll.h"
 
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/library/registry.h"
-#include "sim/library/rules.h"
+#include "sim/bindings/mpi/registry.h"
+#include "sim/bindings/mpi/rules.h"
 #include "sim/machine/mpi/host.h"
 #include "sim/pcoll/draws.h"
 #include "sim/pcoll/net/payload.h"

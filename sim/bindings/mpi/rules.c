@@ -1,4 +1,4 @@
-#include "sim/library/rules.h"
+#include "sim/bindings/mpi/rules.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
  */
 #include <stdlib.h>
 
-#include "sim/library/registry.h"
+#include "sim/bindings/mpi/registry.h"
 #include "sim/machine/mpi/host.h"
 #include "sim/pcoll/draws.h"
 

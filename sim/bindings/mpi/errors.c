@@ -3,7 +3,7 @@
  */
 #include <stdio.h>
 
-#include "sim/library/vector.h"
+#include "sim/bindings/mpi/vector.h"
 
 #define SAME_NUMBER(code, status) _Static_assert((int)(code) == (int)(status), #code)
 SAME_NUMBER(PCOLL_ERR_MEMORY, PCOLL_EMEMORY);

@@ -2,7 +2,7 @@
  * The list is an attribute of MPI_COMM_SELF. It thus belongs to one rank even under SMPI, where all
  * ranks share a thread, and MPI_Finalize() calls its delete callback first of all.
  */
-#include "sim/library/registry.h"
+#include "sim/bindings/mpi/registry.h"
 
 #include <pthread.h>
 #include <stdlib.h>

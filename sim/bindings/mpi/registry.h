@@ -5,7 +5,7 @@
 #ifndef PCOLL_LIBRARY_REGISTRY_H
 #define PCOLL_LIBRARY_REGISTRY_H
 
-#include "sim/library/vector.h"
+#include "sim/bindings/mpi/vector.h"
 
 /**
  * List @p p until pcoll_release(). Collective: no. Blocks: no.

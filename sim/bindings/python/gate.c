@@ -1,4 +1,4 @@
-#include "sim/torch/gate.h"
+#include "sim/bindings/python/gate.h"
 
 #include <locale.h>
 #include <stdio.h>

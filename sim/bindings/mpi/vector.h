@@ -5,7 +5,7 @@
 #ifndef PCOLL_LIBRARY_VECTOR_H
 #define PCOLL_LIBRARY_VECTOR_H
 
-#include "sim/library/pcoll.h"
+#include "sim/bindings/mpi/pcoll.h"
 #include "sim/pcoll/net/engine.h"
 
 #define PUBLIC __attribute__((visibility("default")))

@@ -4,7 +4,7 @@
 #ifndef PCOLL_LIBRARY_RULES_H
 #define PCOLL_LIBRARY_RULES_H
 
-#include "sim/library/pcoll.h"
+#include "sim/bindings/mpi/pcoll.h"
 #include "sim/pcoll/net/engine.h"
 
 /** In place of a schedule: each bucket gets the one that suits its size. */

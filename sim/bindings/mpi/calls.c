@@ -3,7 +3,7 @@
  */
 #include <string.h>
 
-#include "sim/library/registry.h"
+#include "sim/bindings/mpi/registry.h"
 
 static uint32_t next_step(const struct pcoll *p)
 {

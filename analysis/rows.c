@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "analysis/number.h"
-#include "analysis/saved_cells.h"
+#include "analysis/results/saved_cells.h"
 #include "sim/base/text/csv_cell.h"
 
 double pcs_known_or_nan(int64_t count)

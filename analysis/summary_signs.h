@@ -5,7 +5,7 @@
 #ifndef PCS_ANALYSIS_SUMMARY_SIGNS_H
 #define PCS_ANALYSIS_SUMMARY_SIGNS_H
 
-#include "analysis/trace.h"
+#include "analysis/results/trace.h"
 
 /** These are not stored. struct pcs_run_signs in finding/caveats.h explains them. */
 struct pcs_summary_signs {

@@ -12,7 +12,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/round_table.h"
+#include "analysis/results/round_table.h"
 #include "sim/base/text/utf8.h"
 
 enum { RANKS, ROUNDS, HELPERS, MESSAGES };

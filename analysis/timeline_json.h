@@ -7,7 +7,7 @@
 #ifndef PCS_ANALYSIS_TIMELINE_JSON_H
 #define PCS_ANALYSIS_TIMELINE_JSON_H
 
-#include "analysis/run.h"
+#include "analysis/results/run.h"
 
 /** Write the timeline of the traces that the run has, event by event. Blocks. @return 0; -1 with
  * the error filled, also when writing failed */

@@ -5,7 +5,7 @@
 #define PCS_ANALYSIS_CONGESTION_CONGESTION_H
 
 #include "analysis/measure/measure.h"
-#include "analysis/trace.h"
+#include "analysis/results/trace.h"
 
 #define PCS_BUSY_LINKS_MAX 8
 

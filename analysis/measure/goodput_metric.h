@@ -4,7 +4,7 @@
 #ifndef PCS_ANALYSIS_MEASURE_GOODPUT_METRIC_H
 #define PCS_ANALYSIS_MEASURE_GOODPUT_METRIC_H
 
-#include "analysis/run.h"
+#include "analysis/results/run.h"
 
 /** @return the share of a run's measured work that counts, given that share of its gradients; NAN
  *  if the run's results do not determine it */

@@ -4,7 +4,7 @@
 #ifndef PCS_ANALYSIS_MEASURE_MEASURE_H
 #define PCS_ANALYSIS_MEASURE_MEASURE_H
 
-#include "analysis/run.h"
+#include "analysis/results/run.h"
 
 /** How the number of warm-up steps is chosen. */
 enum pcs_warmup_rule { PCS_WARMUP_OF_RUN, PCS_WARMUP_GIVEN, PCS_WARMUP_MSER5 };

@@ -5,7 +5,7 @@
 #ifndef PCS_ANALYSIS_MEASURE_TALLY_H
 #define PCS_ANALYSIS_MEASURE_TALLY_H
 
-#include "analysis/round_table.h"
+#include "analysis/results/round_table.h"
 
 /** A mean for each step of the run, as a sum and a count. */
 struct pcs_series {

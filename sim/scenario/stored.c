@@ -5,7 +5,7 @@
 
 #include <sha2.h>
 
-#include "analysis/result_names.h"
+#include "analysis/results/result_names.h"
 #include "sim/scenario/data_digest.h"
 
 static bool has_hash(const char *path, const char *start)

@@ -5,7 +5,7 @@
 #ifndef PCS_SCENARIO_STORED_H
 #define PCS_SCENARIO_STORED_H
 
-#include "analysis/manifest.h"
+#include "analysis/results/manifest.h"
 #include "sim/base/text/path.h"
 #include "sim/base/text/words.h"
 #include "sim/scenario/key.h"

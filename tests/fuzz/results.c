@@ -1,16 +1,16 @@
 // Fuzzes the two readers of a results.csv: that of a report, and that of a repeated sweep. A report
 // gets valid runs or an error that names the file. A sweep must be able to write the user's cells.
 //
-// Sources: analysis/run*.c analysis/rows.c analysis/saved_*.c analysis/summary_columns.c
-// Sources: analysis/manifest.c analysis/metrics.c analysis/number.cpp analysis/result_names.c
-// Sources: analysis/trace.c analysis/yaml_keys.c analysis/confidence/interval.c
+// Sources: analysis/results/*.c analysis/rows.c analysis/summary_columns.c
+// Sources: analysis/metrics.c analysis/number.cpp analysis/confidence/interval.c
 // Sources: analysis/finding/c*.c analysis/finding/of_*.c analysis/labels/*.c sim/kinds/*.c
 // Sources: sim/run/store/stored_rows.c sim/studies/sweep/previous_table.c
-// sim/base/version/stored_format.c Seeds: tests/fuzz/results-seeds
+// Sources: sim/base/version/stored_format.c
+// Seeds: tests/fuzz/results-seeds
 #include <math.h>
 #include <string.h>
 
-#include "analysis/run.h"
+#include "analysis/results/run.h"
 #include "sim/base/version/version.h"
 #include "sim/studies/sweep/previous_table.h"
 #include "tests/fuzz/fuzz.h"

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "analysis/run.h"
+#include "analysis/results/run.h"
 #include "tests/unit/trace_text.h"
 
 /** Read a text as a file of runs. @return how many, in @p runs; -1 with the error filled */

@@ -14,7 +14,7 @@
 #include <sys/resource.h>
 
 #include "analysis/number.h"
-#include "analysis/trace.h"
+#include "analysis/results/trace.h"
 #include "tests/unit/trace_text.h"
 
 static const struct pcs_step_row late_step = {

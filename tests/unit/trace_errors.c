@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/trace.h"
+#include "analysis/results/trace.h"
 #include "tests/unit/trace_text.h"
 
 /** Read until the end or an error. @return the error, to free(); NULL if there is none */

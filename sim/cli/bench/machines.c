@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/run.h"
+#include "analysis/results/run.h"
 #include "sim/base/text/path.h"
 #include "sim/base/version/installed.h"
 #include "sim/cli/data_files.h"

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include "analysis/saved_table.h"
+#include "analysis/results/saved_table.h"
 #include "sim/base/text/stream.h"
 #include "sim/cli/messages.h"
 #include "sim/studies/sweep/row_digests.h"

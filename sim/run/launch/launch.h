@@ -5,7 +5,7 @@
 #ifndef PCS_RUN_LAUNCH_H
 #define PCS_RUN_LAUNCH_H
 
-#include "analysis/result_names.h"
+#include "analysis/results/result_names.h"
 #include "sim/run/results/recorder.h"
 #include "sim/run/results/recording.h"
 #include "sim/scenario/scenario.h"

@@ -1,5 +1,5 @@
 /*
- * Writing manifest.yaml. analysis/manifest.c reads it.
+ * Writing manifest.yaml. analysis/results/manifest.c reads it.
  */
 #include <math.h>
 #include <stdlib.h>

@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "analysis/trace.h"
+#include "analysis/results/trace.h"
 #include "sim/pcoll/net/engine.h"
 #include "sim/pcoll/net/host.h"
 #include "sim/run/results/progress.h"

@@ -8,8 +8,8 @@
 
 #include <stdatomic.h>
 
+#include "analysis/results/trace.h"
 #include "analysis/summary.h"
-#include "analysis/trace.h"
 #include "sim/run/results/progress.h"
 
 /** The traces of a run; a result folder has a file for each. */

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/trace.h"
+#include "analysis/results/trace.h"
 
 /* What the ranks have told of one round and bucket so far. */
 struct total {

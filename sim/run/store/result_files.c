@@ -4,7 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "analysis/manifest.h"
+#include "analysis/results/manifest.h"
 #include "sim/base/text/path.h"
 #include "sim/base/text/stream.h"
 #include "sim/scenario/data_digest.h"

@@ -5,10 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/manifest.h"
-#include "analysis/result_names.h"
-#include "analysis/saved_cells.h"
-#include "analysis/saved_table.h"
+#include "analysis/results/manifest.h"
+#include "analysis/results/result_names.h"
+#include "analysis/results/saved_cells.h"
+#include "analysis/results/saved_table.h"
 #include "analysis/summary.h"
 #include "sim/base/text/path.h"
 #include "sim/base/text/stream.h"

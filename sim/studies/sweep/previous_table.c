@@ -4,9 +4,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "analysis/result_names.h"
-#include "analysis/saved_cells.h"
-#include "analysis/saved_table.h"
+#include "analysis/results/result_names.h"
+#include "analysis/results/saved_cells.h"
+#include "analysis/results/saved_table.h"
 #include "analysis/summary.h"
 #include "sim/base/text/array.h"
 #include "sim/base/text/csv_cell.h"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "analysis/labels/quantities.h"
-#include "analysis/result_names.h"
+#include "analysis/results/result_names.h"
 #include "analysis/summary.h"
 #include "sim/base/text/csv_cell.h"
 #include "sim/base/text/file.h"

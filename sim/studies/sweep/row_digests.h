@@ -4,7 +4,7 @@
 #ifndef PCS_SWEEP_ROW_DIGESTS_H
 #define PCS_SWEEP_ROW_DIGESTS_H
 
-#include "analysis/run.h"
+#include "analysis/results/run.h"
 
 /** Set the digests of the runs that were read from the table of the sweep folder @p folder.
  *  Blocks. @return 0, or -1 with @p error */

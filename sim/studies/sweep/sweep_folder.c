@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/manifest.h"
-#include "analysis/result_names.h"
+#include "analysis/results/manifest.h"
+#include "analysis/results/result_names.h"
 #include "sim/base/text/path.h"
 #include "sim/run/store/identity.h"
 #include "sim/scenario/scenario.h"

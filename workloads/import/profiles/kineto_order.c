@@ -5,7 +5,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "workloads/import/kineto.h"
+#include "workloads/import/profiles/kineto.h"
 
 static int compare(const void *a, const void *b, void *member)
 {

@@ -1,4 +1,4 @@
-#include "analysis/round_table.h"
+#include "analysis/results/round_table.h"
 
 #include <stdlib.h>
 

@@ -10,9 +10,9 @@
 #include <string.h>
 
 #include "sim/base/text/array.h"
-#include "workloads/import/events.h"
 #include "workloads/import/internal.h"
 #include "workloads/import/names.h"
+#include "workloads/import/profiles/events.h"
 
 /* A tensor of at most this size is a metric, if there are larger ones. */
 #define METRIC_ELEMENTS 4

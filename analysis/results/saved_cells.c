@@ -1,4 +1,4 @@
-#include "analysis/saved_cells.h"
+#include "analysis/results/saved_cells.h"
 
 #include <string.h>
 #include <strings.h>

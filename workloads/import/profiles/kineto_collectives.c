@@ -9,7 +9,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "workloads/import/kineto.h"
+#include "workloads/import/profiles/kineto.h"
 
 /* At most these calls enclose a launch: c10d::allreduce_, record_param_comms, nccl:all_reduce. */
 #define NESTED_CALLS 3

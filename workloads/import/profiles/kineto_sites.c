@@ -5,7 +5,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "workloads/import/kineto.h"
+#include "workloads/import/profiles/kineto.h"
 
 #define NAME_SIZE (PCS_JSON_TEXT_MAX + 64)
 

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "analysis/run.h"
+#include "analysis/results/run.h"
 #include "sim/base/text/stream.h"
 
 int pcs_run_trace_open(const char *folder, const char *file, const struct pcs_column *columns,

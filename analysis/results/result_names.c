@@ -1,4 +1,4 @@
-#include "analysis/result_names.h"
+#include "analysis/results/result_names.h"
 
 #include <unistd.h>
 

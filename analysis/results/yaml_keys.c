@@ -1,5 +1,5 @@
 #define _GNU_SOURCE /* asprintf */
-#include "analysis/yaml_keys.h"
+#include "analysis/results/yaml_keys.h"
 
 #include <stdio.h>
 

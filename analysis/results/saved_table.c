@@ -1,11 +1,11 @@
-#include "analysis/saved_table.h"
+#include "analysis/results/saved_table.h"
 
 #include <ctype.h>
 #include <string.h>
 
 #include "analysis/finding/caveats.h"
 #include "analysis/labels/quantities.h"
-#include "analysis/result_names.h"
+#include "analysis/results/result_names.h"
 #include "analysis/summary.h"
 
 #define TITLE_LINES_MAX 8

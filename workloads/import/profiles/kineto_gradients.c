@@ -8,7 +8,7 @@
  */
 #include <math.h>
 
-#include "workloads/import/kineto.h"
+#include "workloads/import/profiles/kineto.h"
 
 /* A reduction below this share of the largest one is a metric or a statistic. */
 #define SMALL_SHARE 1e-3

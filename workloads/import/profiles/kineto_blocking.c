@@ -5,7 +5,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "workloads/import/kineto.h"
+#include "workloads/import/profiles/kineto.h"
 
 /* Warn if more than this share of the times may be waiting that cannot be subtracted. */
 #define UNMATCHED_SHARE 0.05

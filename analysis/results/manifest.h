@@ -4,7 +4,7 @@
 #ifndef PCS_ANALYSIS_MANIFEST_H
 #define PCS_ANALYSIS_MANIFEST_H
 
-#include "analysis/yaml_keys.h"
+#include "analysis/results/yaml_keys.h"
 
 struct pcs_manifest {
     struct pcs_yaml_keys keys;    /**< owns the texts */

@@ -1,9 +1,9 @@
-#include "analysis/saved_notes.h"
+#include "analysis/results/saved_notes.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/saved_table.h"
+#include "analysis/results/saved_table.h"
 #include "sim/base/text/dictionary.h"
 
 /* In fewer rows, the values of a setting often all differ too. */

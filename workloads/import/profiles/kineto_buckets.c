@@ -4,7 +4,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "workloads/import/kineto.h"
+#include "workloads/import/profiles/kineto.h"
 
 /* Put the collectives on gradients of a step into @p found. @return how many there are */
 static size_t find_gradients(const struct pcs_kineto *k, const struct pcs_kineto_step *step,

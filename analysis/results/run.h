@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "analysis/finding/caveats.h"
-#include "analysis/result_names.h"
+#include "analysis/results/result_names.h"
+#include "analysis/results/yaml_keys.h"
 #include "analysis/summary.h"
-#include "analysis/yaml_keys.h"
 #include "sim/base/version/stored_format.h"
 
 struct pcs_run {

@@ -1,7 +1,7 @@
 /*
  * The files of a run, column by column.
  */
-#include "analysis/trace.h"
+#include "analysis/results/trace.h"
 
 /* clang-format off */
 const struct pcs_column pcs_steps_columns[] = {

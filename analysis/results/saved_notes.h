@@ -4,7 +4,7 @@
 #ifndef PCS_ANALYSIS_SAVED_NOTES_H
 #define PCS_ANALYSIS_SAVED_NOTES_H
 
-#include "analysis/run.h"
+#include "analysis/results/run.h"
 
 /**
  * Remove the user's notes from the keys of a table's runs. A column holds notes if some of its

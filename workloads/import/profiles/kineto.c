@@ -8,9 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "workloads/import/events.h"
-#include "workloads/import/kineto.h"
 #include "workloads/import/names.h"
+#include "workloads/import/profiles/events.h"
+#include "workloads/import/profiles/kineto.h"
 
 /* ---- events -----------------------------------------------------------------------------------
  */

@@ -1,4 +1,4 @@
-#include "analysis/run.h"
+#include "analysis/results/run.h"
 
 #include <errno.h>
 #include <fnmatch.h>
@@ -9,10 +9,10 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "analysis/manifest.h"
-#include "analysis/saved_cells.h"
-#include "analysis/saved_notes.h"
-#include "analysis/saved_table.h"
+#include "analysis/results/manifest.h"
+#include "analysis/results/saved_cells.h"
+#include "analysis/results/saved_notes.h"
+#include "analysis/results/saved_table.h"
 #include "sim/base/text/array.h"
 #include "sim/base/text/csv_cell.h"
 #include "sim/base/text/stream.h"

@@ -7,7 +7,7 @@
 
 #include <gsl/gsl_minmax.h>
 
-#include "analysis/run.h"
+#include "analysis/results/run.h"
 #include "sim/base/text/array.h"
 
 /* Arrays are sized by the largest numbers in the file. Larger ones indicate a damaged file. */

@@ -4,7 +4,7 @@
  */
 #include <math.h>
 
-#include "workloads/import/kineto.h"
+#include "workloads/import/profiles/kineto.h"
 
 /* Shorter gaps between kernels are launch latency. */
 #define STALL_MIN_US 200.0

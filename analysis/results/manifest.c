@@ -1,9 +1,9 @@
-#include "analysis/manifest.h"
+#include "analysis/results/manifest.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "analysis/result_names.h"
+#include "analysis/results/result_names.h"
 #include "sim/base/version/stored_format.h"
 
 enum pcs_status pcs_manifest_read(const char *folder, struct pcs_manifest *manifest,

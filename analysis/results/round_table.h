@@ -4,7 +4,7 @@
 #ifndef PCS_ANALYSIS_ROUND_TABLE_H
 #define PCS_ANALYSIS_ROUND_TABLE_H
 
-#include "analysis/run.h"
+#include "analysis/results/run.h"
 
 /** What a rank contributed to a round: nothing, only older gradients, or that step's gradient. */
 enum pcs_contribution { PCS_GAVE_NULL, PCS_GAVE_STALE, PCS_GAVE_FRESH, PCS_CONTRIBUTIONS };

@@ -1,5 +1,5 @@
 #define _GNU_SOURCE /* strcasestr */
-#include "workloads/import/events.h"
+#include "workloads/import/profiles/events.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -8,8 +8,8 @@
 #include <stddef.h>
 
 #include "sim/base/text/array.h"
-#include "workloads/import/events.h"
 #include "workloads/import/internal.h"
+#include "workloads/import/profiles/events.h"
 
 /* At least this share of the kernels that a step has launched must be in the file. */
 #define PCS_KINETO_COMPLETE 0.95

@@ -15,8 +15,9 @@ from setuptools import Extension, setup  # type: ignore
 from setuptools.command.build_ext import build_ext  # type: ignore
 from setuptools.command.build_py import build_py  # type: ignore
 
-SOURCES = ["sim/bindings/python/gate.c", "sim/kinds/rules/*.c", "sim/kinds/kinds.c", "sim/base/text/quantity.c",
-           "sim/pcoll/pause_count.c", "sim/pcoll/core/*.c", "sim/pcoll/schedule/*.c"]
+SOURCES = ["sim/bindings/python/gate.c", "sim/kinds/rules/*.c", "sim/kinds/kinds.c",
+           "sim/base/text/quantity.c", "sim/pcoll/pause_count.c", "sim/pcoll/core/*.c",
+           "sim/pcoll/schedule/*.c"]
 PROGRAM_PREFIX = os.environ.get("PCS_PROGRAM_PREFIX")
 PROGRAM_DIRECTORIES = ["bin", "share/pcollsim", "share/doc", "notices"]
 

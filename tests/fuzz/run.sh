@@ -5,8 +5,8 @@
 # default for ten minutes. It needs the packages clang and libclang-rt-dev.
 #
 # Comment lines of the harness list files, as patterns relative to the source tree: "Sources:" are
-# compiled with it, in addition to sim/base/text, and "Seeds:" start the corpus. The corpus and any
-# failing input (crash-*) stay in $FUZZ_DIR/NAME, by default build/fuzz/NAME.
+# compiled with it, in addition to sim/base/text, and "Seeds:" start the corpus. The corpus and
+# any failing input (crash-*) stay in $FUZZ_DIR/NAME, by default build/fuzz/NAME.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 name=${1:-}

@@ -1,4 +1,4 @@
-"""Binding of sim/bindings/python/gate.h, which documents each function. The protocol itself is in C."""
+"""Binding of ../gate.h, which documents each function. The protocol itself is in C."""
 import ctypes
 import enum
 from ctypes import c_bool, c_char_p, c_double, c_int, c_uint32, c_void_p

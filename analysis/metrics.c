@@ -16,6 +16,7 @@ void pcs_metrics_fini(struct pcs_metrics *metrics)
 void pcs_metrics_add(struct pcs_metrics *metrics, const char *name, const char *unit, double value,
                      struct pcs_interval interval)
 {
+    metrics->failed |= interval.failed;
     if (isnan(value))
         return;
     if (PCS_GROW(metrics->items, metrics->items_n) < 0) {

@@ -50,7 +50,7 @@ static int read_file(const struct pcs_layout *layout, int ranks, int *of_rank,
     if (!layout->spec.placement_file)
         return pcs_error_set(error, "placement_file: missing; expected the name of a host file");
     if (pcs_hostfile_read(layout->spec.placement_file, ranks, &hostfile, &wrong) < 0)
-        return pcs_error_set(error, "placement_file: %.900s", wrong.text);
+        return pcs_error_set(error, "placement_file: %s", wrong.text);
     int rank = 0;
     for (; rank < ranks; rank++) {
         const char *host = hostfile.hosts[rank].name;
@@ -60,10 +60,10 @@ static int read_file(const struct pcs_layout *layout, int ranks, int *of_rank,
             break;
     }
     if (rank < ranks)
-        pcs_error_set(
-            error, "placement_file: line %d: the model has no host '%.60s'; expected %s0 to %s%d",
-            hostfile.hosts[rank].line, hostfile.hosts[rank].name, prefix, prefix,
-            layout->hosts - 1);
+        pcs_error_set(error,
+                      "placement_file: line %d: the model has no host '%s'; expected %s0 to %s%d",
+                      hostfile.hosts[rank].line, hostfile.hosts[rank].name, prefix, prefix,
+                      layout->hosts - 1);
     pcs_hostfile_fini(&hostfile);
     return rank < ranks ? -1 : 0;
 }
@@ -82,8 +82,9 @@ int *pcs_placement_hosts(const struct pcs_layout *layout, enum pcs_placement pla
         rc = read_file(layout, ranks, of_rank, error);
     } else if (rc == 0) {
         deal(hosts, layout->hosts, unit);
-        if (placement == PCS_PLACEMENT_RANDOM)
-            rc = shuffle(layout->spec.seed, PCS_PURPOSE_PLACEMENT, hosts, layout->hosts);
+        if (placement == PCS_PLACEMENT_RANDOM &&
+            shuffle(layout->spec.seed, PCS_PURPOSE_PLACEMENT, hosts, layout->hosts) < 0)
+            rc = pcs_error_set(error, "out of memory");
         for (int rank = 0; rank < ranks; rank++)
             of_rank[rank] = hosts[rank / layout->spec.ranks_per_node];
     }
@@ -103,7 +104,8 @@ static int *place(const struct pcs_platform_spec *spec, enum pcs_placement place
                      ? NULL
                      : pcs_placement_hosts(layout, placement, ranks, &error);
 
-    errno = hosts ? errno : EINVAL;
+    if (!hosts)
+        errno = error.failure == PCS_FAILURE_MEMORY ? ENOMEM : EINVAL;
     return hosts;
 }
 

@@ -89,8 +89,7 @@ static int check_line(char *line, struct pcs_error *error)
         *equals = *end = '\0';
         const struct rule *rule = find_rule(strcmp(name, "value") == 0 ? setting : name);
         if (rule && !is_good(value, rule))
-            return pcs_error_set(error, "%s: '%.60s'; expected %s", rule->name, value,
-                                 rule->expected);
+            return pcs_error_set(error, "%s: '%s'; expected %s", rule->name, value, rule->expected);
         setting = strcmp(name, "id") == 0 ? value : "";
         line = end + 1;
     }
@@ -109,7 +108,9 @@ static int check_platform(const char *path, struct pcs_error *error)
         return pcs_error_set(error, "%s: %s", path, strerror(errno));
     for (int number = 1; rc == 0 && getline(&line, &size, in) >= 0; number++)
         if (check_line(line, &wrong) < 0)
-            rc = pcs_error_set(error, "%s:%d: %.900s", path, number, wrong.text);
+            rc = pcs_error_set(error, "%s:%d: %s", path, number, wrong.text);
+    if (rc == 0 && !feof(in))
+        rc = pcs_error_set(error, "%s: %s", path, strerror(errno));
     free(line);
     fclose(in);
     return rc;
@@ -161,7 +162,7 @@ void pcs_user_files_add_place(const struct pcs_platform_spec *spec, struct pcs_e
         line = *word ? find_line(path, word) : 0;
     }
     if (line)
-        pcs_error_set(error, "%s:%d: %.900s", path, line, said.text);
+        pcs_error_set(error, "%s:%d: %s", path, line, said.text);
     else
-        pcs_error_set(error, "%s: %.900s", path, said.text);
+        pcs_error_set(error, "%s: %s", path, said.text);
 }

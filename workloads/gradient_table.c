@@ -75,7 +75,7 @@ static int read_rows(const char *path, uint64_t elements, struct rows *rows,
     int columns[COLUMNS];
 
     if (!in)
-        return pcs_error_set(error, "%.400s: %s", path, strerror(errno));
+        return pcs_error_set(error, "%s: %s", path, strerror(errno));
     int rc = pcs_sheet_read(&sheet, in);
     if (rc == 0)
         rc = pcs_sheet_find_columns(&sheet, names, COLUMNS, COLUMNS, whole_columns, columns);
@@ -100,13 +100,12 @@ static int compare_rows(const void *first, const void *second)
 static int sort_rows(const char *path, struct rows *rows, struct pcs_error *error)
 {
     if (rows->n == 0)
-        return pcs_error_set(error, "%.400s: no rows; expected step,rank,index,value", path);
+        return pcs_error_set(error, "%s: no rows; expected step,rank,index,value", path);
     qsort(rows->at, rows->n, sizeof *rows->at, compare_rows);
     for (size_t i = 1; i < rows->n; i++) {
         if (compare_rows(&rows->at[i - 1], &rows->at[i]) == 0)
             return pcs_error_set(error,
-                                 "%.400s:%" PRIu64
-                                 ": the same step, rank and index as in line %" PRIu64
+                                 "%s:%" PRIu64 ": the same step, rank and index as in line %" PRIu64
                                  "; expected each element once",
                                  path, rows->at[i].line, rows->at[i - 1].line);
     }
@@ -146,7 +145,7 @@ struct pcs_gradient_table *pcs_gradient_table_read(const char *path, uint64_t el
     if (read_rows(path, elements, &rows, error) == 0 && sort_rows(path, &rows, error) == 0) {
         table = make_table(&rows);
         if (!table)
-            pcs_error_set(error, "%.400s: out of memory", path);
+            pcs_error_set(error, "%s: out of memory", path);
     }
     free(rows.at);
     return table;

@@ -127,9 +127,12 @@ static struct slowest slowest_of_trace(const struct pcs_delay_spec *trace, int r
 /* The ranks of a trace are averaged directly, because its exact distribution sorts all times. */
 static double mean_of(const struct pcs_delay_spec *spec, int ranks)
 {
-    if (spec->distribution != &pcs_trace)
-        return fmax(pcs_marginal_moments(spec, ranks, 0).mean, 0); /* 0 if it is unknown */
-    return gsl_stats_mean(pcs_trace_times(spec), 1, (size_t)ranks * spec->table->steps);
+    bool lacks_memory = false;
+
+    if (spec->distribution == &pcs_trace)
+        return gsl_stats_mean(pcs_trace_times(spec), 1, (size_t)ranks * spec->table->steps);
+    const double mean_s = pcs_marginal_moments(spec, ranks, 0, &lacks_memory).mean;
+    return lacks_memory ? (double)NAN : fmax(mean_s, 0); /* 0 if it is unknown */
 }
 
 static struct slowest slowest_of(const struct pcs_delay_spec *spec, int ranks)

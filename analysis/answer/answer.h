@@ -7,8 +7,6 @@
 #ifndef PCS_ANALYSIS_ANSWER_ANSWER_H
 #define PCS_ANALYSIS_ANSWER_ANSWER_H
 
-#include <limits.h>
-
 #include "analysis/answer/causes.h"
 #include "analysis/culprits/slow_ranks.h"
 #include "analysis/finding/caveats.h"
@@ -16,7 +14,9 @@
 #include "analysis/html/page.h"
 #include "analysis/html/timelines.h"
 #include "analysis/time_text.h"
+#include "sim/base/text/growing_string.h"
 
+/** Of a rule's name, which is refused if it is longer, and of texts that hold no other name. */
 #define PCS_ANSWER_TEXT_SIZE 256
 #define PCS_ANSWER_CODE_SIZE 768
 #define PCS_ANSWER_RULES_MAX 45
@@ -84,18 +84,18 @@ struct pcs_answer_check {
     double step_s, on_time;
 };
 
-/** What it points to is borrowed. */
+/** It owns its strings, and borrows everything else that it points to. */
 struct pcs_answer {
     /* What is known: */
-    char subject[PCS_ANSWER_TEXT_SIZE]; /**< "steps.csv · 64 ranks · 1 GiB gradient · ..." */
-    char **assumptions;                 /**< each "WHAT: the rest" */
+    struct pcs_string subject; /**< "steps.csv · 64 ranks · 1 GiB gradient · ..." */
+    char **assumptions;        /**< each "WHAT: the rest" */
     int assumptions_n;
     const char *command; /**< that gives the same answer again; or NULL */
     char **warnings;     /**< sentences that could reverse the advice */
     int warnings_n;
     char **remarks; /**< caveats that follow the table; they end with NULL, or are NULL */
     /** The terminal's line on the simulated job, with the paths of the platform and the output. */
-    char job[PCS_ANSWER_TEXT_SIZE + 2 * PATH_MAX];
+    struct pcs_string job;
     struct pcs_answer_check checks[PCS_ANSWER_CHECKS_MAX];
     int checks_n;
     double causes[PCS_CAUSES];        /**< shares of the lost time */
@@ -119,15 +119,15 @@ struct pcs_answer {
 
     /* What pcs_answer_choose() finds: */
     int chosen;                          /**< rule that the headline speaks of; -1: none */
-    char headline[PCS_ANSWER_TEXT_SIZE]; /**< "Waiting only for the first rank gives 5 % more..." */
+    struct pcs_string headline;          /**< "Waiting only for the first rank gives 5 % more..." */
     char emphasis[PCS_ANSWER_TEXT_SIZE]; /**< the part of the headline that a page colours */
     char interval[PCS_ANSWER_TEXT_SIZE]; /**< of the headline's number: "29 to 31 %"; or "" */
-    char price[PCS_ANSWER_TEXT_SIZE];    /**< the second sentence */
+    struct pcs_string price;             /**< the second sentence */
     char turns[PCS_ANSWER_TEXT_SIZE];    /**< when the answer turns round; or "" */
-    char repair[2 * PCS_ANSWER_TEXT_SIZE]; /**< on a repair that is not the advice; or "" */
+    struct pcs_string repair;            /**< on a repair that is not the advice; or "" */
     char why[PCS_ANSWER_TEXT_SIZE]; /**< the causes of the waiting and a cure, in one line; or "" */
-    char slowest[PCS_ANSWER_TEXT_SIZE];     /**< "The slowest rank is another one each time" */
-    char slowest_why[PCS_ANSWER_TEXT_SIZE]; /**< the figures behind it */
+    struct pcs_string slowest;      /**< "The slowest rank is another one each time" */
+    struct pcs_string slowest_why;  /**< the figures behind it */
 };
 
 /** The simulations of a rule: either several seeds, or one log followed by its resamples. */
@@ -194,9 +194,12 @@ bool pcs_answer_shows_row(const struct pcs_answer *answer, int i);
  * @param slow          the slow ranks, among those whose times are known
  * @param slow_counted  share of their gradients that count where late ranks skip steps; NAN: there
  *                      is no such rule
+ * @return 0, or -1 when out of memory
  */
-void pcs_answer_choose(struct pcs_answer *answer, const struct pcs_slow_ranks *slow,
-                       double slow_counted);
+int pcs_answer_choose(struct pcs_answer *answer, const struct pcs_slow_ranks *slow,
+                      double slow_counted);
+
+void pcs_answer_fini(struct pcs_answer *answer);
 
 /** For a terminal: 15 lines of 80 columns, plus notes, code, real runs and further named rules.
  *  @param is_utf8  else bars are made of # */

@@ -140,51 +140,55 @@ static void print_wrapped(const char *prefix, const char *text, FILE *out)
 
 static void print_headline(const struct pcs_answer *answer, FILE *out)
 {
+    const char *headline = pcs_string_text(&answer->headline);
+
     if (!*answer->interval)
-        fprintf(out, "%s.\n", answer->headline);
-    else if (strlen(answer->headline) + strlen(answer->interval) + strlen(" ().") <= COLUMNS)
-        fprintf(out, "%s (%s).\n", answer->headline, answer->interval);
+        fprintf(out, "%s.\n", headline);
+    else if (strlen(headline) + strlen(answer->interval) + strlen(" ().") <= COLUMNS)
+        fprintf(out, "%s (%s).\n", headline, answer->interval);
     else
-        fprintf(out, "%s\n  (%s).\n", answer->headline, answer->interval);
+        fprintf(out, "%s\n  (%s).\n", headline, answer->interval);
 }
 
 static void print_checks(const struct pcs_answer *answer, FILE *out)
 {
     struct pcs_time_unit unit = pcs_time_unit(answer->rules[0].step_s.mean);
-    char real[PCS_TIME_TEXT_SIZE], predicted[PCS_TIME_TEXT_SIZE], label[PCS_ANSWER_TEXT_SIZE];
+    char real[PCS_TIME_TEXT_SIZE], predicted[PCS_TIME_TEXT_SIZE];
+    struct pcs_string label = {0};
 
     unit.digits++;
     fputs("  real run                     step  predicted  throughput  on time  predicted\n", out);
     for (int i = 0; i < answer->checks_n; i++) {
         const struct pcs_answer_check *check = &answer->checks[i];
         const struct pcs_answer_rule *rule = &answer->rules[check->rule];
-        snprintf(label, sizeof label, "%s: %s", check->name, rule->name);
+        pcs_string_set(&label, "%s: %s", check->name, rule->name);
         fputs("  ", out);
-        print_label(label, out);
+        print_label(pcs_string_text(&label), out);
         fprintf(out, "%10s %10s %+9.1f %% %6.0f %% %8.0f %%\n",
                 pcs_time_text(&unit, check->step_s, real),
                 pcs_time_text(&unit, rule->step_s.mean, predicted),
                 100 * (rule->step_s.mean / check->step_s - 1), 100 * check->on_time,
                 100 * rule->on_time.mean);
     }
+    pcs_string_fini_written(&label, out);
 }
 
 static void print_real_gains(const struct pcs_answer *answer, FILE *out)
 {
     const double all_s = answer->rules[0].step_s.mean;
-    char text[PCS_ANSWER_TEXT_SIZE];
+    struct pcs_string text = {0};
 
     for (int i = 0; i < answer->checks_n; i++) {
         const struct pcs_answer_check *check = &answer->checks[i];
         if (check->rule == 0)
             continue;
-        snprintf(
-            text, sizeof text,
-            "Gain of %.100s over the first row: %+.1f %% steps per hour (predicted: %+.1f %%).",
+        pcs_string_set(
+            &text, "Gain of %s over the first row: %+.1f %% steps per hour (predicted: %+.1f %%).",
             check->name, 100 * (all_s / check->step_s - 1),
             100 * (all_s / answer->rules[check->rule].step_s.mean - 1));
-        print_wrapped("", text, out);
+        print_wrapped("", pcs_string_text(&text), out);
     }
+    pcs_string_fini_written(&text, out);
 }
 
 static void print_code(const struct pcs_answer *answer, FILE *out)
@@ -203,8 +207,8 @@ void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out)
 
     print_wrapped("", answer->doubt, out);
     print_headline(answer, out);
-    print_wrapped("", answer->price, out);
-    print_wrapped("", answer->repair, out);
+    print_wrapped("", pcs_string_text(&answer->price), out);
+    print_wrapped("", pcs_string_text(&answer->repair), out);
     for (int i = 0; i < answer->warnings_n; i++)
         print_wrapped("Note: ", answer->warnings[i], out);
     fputs("  wait for               more samples per hour      step  on time  late by\n", out);
@@ -221,7 +225,7 @@ void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out)
     if (answer->checks_n > 0)
         print_checks(answer, out);
     print_real_gains(answer, out);
-    print_wrapped("", answer->job, out);
+    print_wrapped("", pcs_string_text(&answer->job), out);
     if (answer->runner)
         print_wrapped("", answer->runner, out);
     if (answer->chosen >= 0)

@@ -45,24 +45,24 @@ static void name_rule(struct pcs_answer *answer, int i)
 }
 
 /** What one does by a rule, as the subject of a sentence. */
-static void put_deed(const struct pcs_answer *answer, char text[PCS_ANSWER_TEXT_SIZE])
+static void add_deed(const struct pcs_answer *answer, struct pcs_string *text)
 {
     const struct pcs_answer_rule *rule = &answer->rules[answer->chosen];
     const char *unit = pcs_answer_unit(answer);
 
     if (rule->is_named)
-        pcs_answer_put(text, "The rule %.160s", rule->name);
+        pcs_string_add(text, "The rule %s", rule->name);
     else if (rule->every > 1)
-        pcs_answer_put(text, "Averaging every %u%s step", rule->every,
+        pcs_string_add(text, "Averaging every %u%s step", rule->every,
                        pcs_ordinal_ending(rule->every));
     else if (rule->skips)
-        pcs_answer_put(text, "Letting late %ss skip", unit);
+        pcs_string_add(text, "Letting late %ss skip", unit);
     else if (rule->arrivals == 1)
-        pcs_answer_put(text, "Waiting for the first %s", unit);
+        pcs_string_add(text, "Waiting for the first %s", unit);
     else if (2 * rule->arrivals == answer->ranks)
-        pcs_answer_put(text, "Waiting for half the %ss", unit);
+        pcs_string_add(text, "Waiting for half the %ss", unit);
     else
-        pcs_answer_put(text, "Waiting for %d of %d %ss", rule->arrivals, answer->ranks, unit);
+        pcs_string_add(text, "Waiting for %d of %d %ss", rule->arrivals, answer->ranks, unit);
 }
 
 /* ---- numbers in sentences ----------------------------------------------------------------- */
@@ -95,7 +95,7 @@ static void put_share(double share, char text[PCS_ANSWER_TEXT_SIZE])
 
 /* ---- the sentences ------------------------------------------------------------------------ */
 
-static void say_price(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_TEXT_SIZE])
+static void say_price(const struct pcs_answer_rule *rule, struct pcs_string *text)
 {
     const double late = 1 - rule->on_time.mean - rule->never;
     char late_share[PCS_ANSWER_TEXT_SIZE], never_share[PCS_ANSWER_TEXT_SIZE];
@@ -103,39 +103,38 @@ static void say_price(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_T
     put_share(late, late_share);
     put_share(rule->never, never_share);
     if (rule->every > 1 && rule->averages_weights)
-        pcs_answer_put(
+        pcs_string_add(
             text, "The price: ranks learn alone for %u steps. Accumulating gradients is as fast.",
             rule->every);
     else if (rule->every > 1)
-        pcs_answer_put(text, "The price: a batch that is %u times as large.", rule->every);
+        pcs_string_add(text, "The price: a batch that is %u times as large.", rule->every);
     else if (rule->averages_weights && rule->has_only_groups)
-        pcs_answer_put(
+        pcs_string_add(
             text, "The price: the ranks' weights always differ, since only groups average them.");
     else if (rule->averages_weights)
-        pcs_answer_put(text, "The price: the ranks' weights differ until all ranks average them.");
+        pcs_string_add(text, "The price: the ranks' weights differ until all ranks average them.");
     else if (rule->never > 0 && !isnan(rule->late_by_steps))
-        pcs_answer_put(text, "The price: %s of the gradients count late, %s never.", late_share,
+        pcs_string_add(text, "The price: %s of the gradients count late, %s never.", late_share,
                        never_share);
     else if (rule->never > 0)
-        pcs_answer_put(text, "The price: %s of the gradients never count.", never_share);
+        pcs_string_add(text, "The price: %s of the gradients never count.", never_share);
     else if (isnan(rule->late_by_steps))
-        pcs_answer_put(text, "All gradients count on time.");
+        pcs_string_add(text, "All gradients count on time.");
     else if (fabs(rule->late_by_steps - 1) < 0.25)
-        pcs_answer_put(text, "The price: %s of the gradients count one step late.", late_share);
+        pcs_string_add(text, "The price: %s of the gradients count one step late.", late_share);
     else
-        pcs_answer_put(text, "The price: %s of the gradients count late, by %.1f steps.",
+        pcs_string_add(text, "The price: %s of the gradients count late, by %.1f steps.",
                        late_share, rule->late_by_steps);
 }
 
-static void add_memory(const struct pcs_answer_rule *rule, char price[PCS_ANSWER_TEXT_SIZE])
+static void add_memory(const struct pcs_answer_rule *rule, struct pcs_string *price)
 {
-    const size_t length = strlen(price);
     char memory[PCS_FIGURE_TEXT_SIZE];
 
     if (!(rule->memory_bytes > 0))
         return;
     pcs_figure_rough_bytes(rule->memory_bytes, memory);
-    snprintf(price + length, PCS_ANSWER_TEXT_SIZE - length, " Memory: up to %s.", memory);
+    pcs_string_add(price, " Memory: up to %s.", memory);
 }
 
 static void say_gain(struct pcs_answer *answer)
@@ -143,14 +142,14 @@ static void say_gain(struct pcs_answer *answer)
     const struct pcs_answer_rule *rule = &answer->rules[answer->chosen];
     const bool is_cautious = pcs_answer_is_cautious(rule);
     const double more = rule->more_steps.mean;
-    char deed[PCS_ANSWER_TEXT_SIZE], steps[PCS_ANSWER_TEXT_SIZE];
+    char steps[PCS_ANSWER_TEXT_SIZE];
 
-    put_deed(answer, deed);
+    add_deed(answer, &answer->headline);
     pcs_answer_put_gain(rule->more_samples.mean, answer->emphasis);
-    pcs_answer_put(answer->headline, "%s %s %s", deed, is_cautious ? "gives" : "may give",
+    pcs_string_add(&answer->headline, " %s %s", is_cautious ? "gives" : "may give",
                    answer->emphasis);
-    say_price(rule, answer->price);
-    add_memory(rule, answer->price);
+    say_price(rule, &answer->price);
+    add_memory(rule, &answer->price);
     if (more >= 1)
         pcs_answer_put(steps, "%.1f times the steps", 1 + more);
     else
@@ -190,26 +189,26 @@ static void say_keep_waiting(struct pcs_answer *answer, double best)
     pcs_answer_put(answer->emphasis, "Keep waiting for all");
     say_alternative(answer);
     if (answer->no_rule) {
-        pcs_answer_put(answer->headline, "%s: this job can use no other rule", answer->emphasis);
-        pcs_answer_put(answer->price, "%s", answer->no_rule);
+        pcs_string_add(&answer->headline, "%s: this job can use no other rule", answer->emphasis);
+        pcs_string_add(&answer->price, "%s", answer->no_rule);
         return;
     }
     if (answer->gains_by_removal) {
-        pcs_answer_put(answer->headline,
+        pcs_string_add(&answer->headline,
                        "%s: a gain requires removing the loop's other collectives",
                        answer->emphasis);
-        pcs_answer_put(answer->price, "With the loop as it is, not waiting gains %s.",
+        pcs_string_add(&answer->price, "With the loop as it is, not waiting gains %s.",
                        best < 0.005 ? "nothing" : "less than 5 %");
         return;
     }
     if (best < 0.005)
-        pcs_answer_put(answer->headline, "%s: not waiting gains nothing", answer->emphasis);
+        pcs_string_add(&answer->headline, "%s: not waiting gains nothing", answer->emphasis);
     else if (best < PCS_ANSWER_GAIN_MIN - 0.005)
-        pcs_answer_put(answer->headline, "%s: not waiting gains %.0f %% at most", answer->emphasis,
+        pcs_string_add(&answer->headline, "%s: not waiting gains %.0f %% at most", answer->emphasis,
                        100 * best);
     else /* would be rounded up to what is enough */
-        pcs_answer_put(answer->headline, "%s: not waiting gains less than 5 %%", answer->emphasis);
-    pcs_answer_put(answer->price,
+        pcs_string_add(&answer->headline, "%s: not waiting gains less than 5 %%", answer->emphasis);
+    pcs_string_add(&answer->price,
                    waiting < EVEN
                        ? "The %ss are equally fast: they wait for each other %.0f %% of the time."
                        : "The %ss wait for each other %.0f %% of the time, but no rule gains much.",
@@ -231,8 +230,8 @@ static void say_causes(struct pcs_answer *answer)
                        pcs_cause_texts[largest].cure);
 }
 
-void pcs_answer_choose(struct pcs_answer *answer, const struct pcs_slow_ranks *slow,
-                       double slow_counted)
+int pcs_answer_choose(struct pcs_answer *answer, const struct pcs_slow_ranks *slow,
+                      double slow_counted)
 {
     const int evened = pcs_answer_find_row(answer, PCS_ROLE_EVENED);
 
@@ -252,4 +251,19 @@ void pcs_answer_choose(struct pcs_answer *answer, const struct pcs_slow_ranks *s
     say_causes(answer);
     if (answer->chosen >= 0)
         put_interval(&answer->rules[answer->chosen].more_samples, answer->interval);
+    return answer->headline.failed || answer->price.failed || answer->repair.failed ||
+                   answer->slowest.failed || answer->slowest_why.failed
+               ? -1
+               : 0;
+}
+
+void pcs_answer_fini(struct pcs_answer *answer)
+{
+    pcs_string_fini(&answer->subject);
+    pcs_string_fini(&answer->job);
+    pcs_string_fini(&answer->headline);
+    pcs_string_fini(&answer->price);
+    pcs_string_fini(&answer->repair);
+    pcs_string_fini(&answer->slowest);
+    pcs_string_fini(&answer->slowest_why);
 }

@@ -168,7 +168,8 @@ static void draw_time_axis(FILE *out, const struct plot *plot)
 
 static struct pcs_label name_of(const struct plot *plot, int rank)
 {
-    return pcs_label_fit(plot->answer->names[rank], "small", plot->is_narrow ? 72 : 140);
+    return pcs_label_fit_among(plot->answer->names, plot->answer->times_ranks, rank, "small",
+                               plot->is_narrow ? 72 : 140);
 }
 
 static void draw_rank_axis(FILE *out, const struct plot *plot)

@@ -256,21 +256,23 @@ void pcs_answer_page(const struct pcs_answer *answer, FILE *out)
 {
     const bool has_interval =
         answer->chosen >= 0 && !isnan(answer->rules[answer->chosen].more_samples.low);
-    char certainty[3 * PCS_ANSWER_TEXT_SIZE], headline[2 * PCS_ANSWER_TEXT_SIZE];
+    char certainty[3 * PCS_ANSWER_TEXT_SIZE];
+    struct pcs_string headline = {0};
 
-    snprintf(headline, sizeof headline, "%s%s%s", answer->doubt, *answer->doubt ? " " : "",
-             answer->headline);
+    pcs_string_add(&headline, "%s%s%s", answer->doubt, *answer->doubt ? " " : "",
+                   pcs_string_text(&answer->headline));
     snprintf(certainty, sizeof certainty, "%s%s%s%s%sLearning is not simulated.",
              has_interval ? "95 % interval: " : "", answer->interval, *answer->interval ? ". " : "",
              answer->turns, *answer->turns ? " " : "");
-    pcs_page_begin(out, &(struct pcs_page_answer){.subject = answer->subject,
-                                                  .headline = headline,
+    pcs_page_begin(out, &(struct pcs_page_answer){.subject = pcs_string_text(&answer->subject),
+                                                  .headline = pcs_string_text(&headline),
                                                   .emphasis = answer->emphasis,
-                                                  .price = answer->price,
+                                                  .price = pcs_string_text(&answer->price),
                                                   .certainty = certainty,
                                                   .caveats = answer->warnings});
-    if (*answer->repair)
-        pcs_page_element(out, "p", "%s", answer->repair);
+    pcs_string_fini_written(&headline, out);
+    if (answer->repair.length > 0)
+        pcs_page_element(out, "p", "%s", pcs_string_text(&answer->repair));
     put_rules(answer, out);
     if (answer->runner)
         pcs_page_element(out, "p class=\"warning\"", "%s", answer->runner);
@@ -283,8 +285,8 @@ void pcs_answer_page(const struct pcs_answer *answer, FILE *out)
     if (*answer->why)
         put_causes(answer, out);
     put_timelines(answer, out);
-    pcs_page_element(out, "h2", "%s", answer->slowest);
-    pcs_page_element(out, "p", "%s", answer->slowest_why);
+    pcs_page_element(out, "h2", "%s", pcs_string_text(&answer->slowest));
+    pcs_page_element(out, "p", "%s", pcs_string_text(&answer->slowest_why));
     pcs_draw_times(out, answer);
     put_assumptions(answer, out);
     put_figures(answer, out);

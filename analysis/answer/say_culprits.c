@@ -11,20 +11,20 @@ static struct pcs_rank_names names_of(const struct pcs_answer *answer)
     return (struct pcs_rank_names){pcs_answer_unit(answer), answer->names};
 }
 
-static struct pcs_slow_text name_culprits(const struct pcs_answer *answer,
-                                          const struct pcs_slow_ranks *slow)
+static void add_culprits(struct pcs_string *out, const struct pcs_answer *answer,
+                         const struct pcs_slow_ranks *slow)
 {
     const struct pcs_rank_names names = names_of(answer);
 
-    return pcs_slow_text_names(slow, &names);
+    pcs_slow_text_add_names(out, slow, &names);
 }
 
-static struct pcs_slow_text describe_culprits(const struct pcs_answer *answer,
-                                              const struct pcs_slow_ranks *slow)
+static void describe_culprits(struct pcs_string *out, const struct pcs_answer *answer,
+                              const struct pcs_slow_ranks *slow)
 {
     const struct pcs_rank_names names = names_of(answer);
 
-    return pcs_slow_text_describe(slow, &names);
+    pcs_slow_text_describe(out, slow, &names);
 }
 
 /* ---- the advice ------------------------------------------------------------------------------ */
@@ -40,18 +40,18 @@ static bool does_skipping_help(const struct pcs_answer *answer, double gain)
 
 static void say_stage(struct pcs_answer *answer, const struct pcs_slow_ranks *slow)
 {
-    pcs_answer_put(answer->headline, "Even out %.120s: at most %s",
-                   name_culprits(answer, slow).text, answer->emphasis);
-    pcs_answer_put(answer->price,
-                   "They always take %s times as long: another pipeline stage, or slower machines.",
-                   pcs_slow_text_factor(slow).text);
+    pcs_string_add(&answer->headline, "Even out ");
+    add_culprits(&answer->headline, answer, slow);
+    pcs_string_add(&answer->headline, ": at most %s", answer->emphasis);
+    pcs_string_add(&answer->price, "They always take ");
+    pcs_slow_text_add_factor(&answer->price, slow);
+    pcs_string_add(&answer->price, " times as long: another pipeline stage, or slower machines.");
 }
 
 void pcs_answer_say_repair(struct pcs_answer *answer, const struct pcs_slow_ranks *slow,
                            double counted)
 {
     const double gain = answer->rules[answer->chosen].more_samples.mean;
-    const struct pcs_slow_text description = describe_culprits(answer, slow);
 
     pcs_answer_put_gain(gain, answer->emphasis);
     if (answer->no_rule)
@@ -63,36 +63,39 @@ void pcs_answer_say_repair(struct pcs_answer *answer, const struct pcs_slow_rank
         say_stage(answer, slow);
         return;
     }
-    pcs_answer_put(answer->headline, "Fix %.120s%s: %s", name_culprits(answer, slow).text,
+    pcs_string_add(&answer->headline, "Fix ");
+    add_culprits(&answer->headline, answer, slow);
+    pcs_string_add(&answer->headline, "%s: %s",
                    answer->has_replicas ? "" : pcs_slow_text_node(slow), answer->emphasis);
+    describe_culprits(&answer->price, answer, slow);
     if (pcs_slow_ranks_count_steady(slow) == slow->n && does_skipping_help(answer, gain))
-        pcs_answer_put(answer->price,
-                       slow->n == 1 ? "%s If it skips steps, %.0f %% of its data count."
-                                    : "%s If they skip steps, %.0f %% of their data count.",
-                       description.text, 100 * counted);
-    else
-        pcs_answer_put(answer->price, "%s", description.text);
+        pcs_string_add(&answer->price,
+                       slow->n == 1 ? " If it skips steps, %.0f %% of its data count."
+                                    : " If they skip steps, %.0f %% of their data count.",
+                       100 * counted);
 }
 
 /* Name a repair that is not the advice, if it matters. */
 static void say_other_repair(struct pcs_answer *answer, const struct pcs_slow_ranks *slow)
 {
-    const struct pcs_slow_text names = name_culprits(answer, slow);
-    const struct pcs_slow_text description = describe_culprits(answer, slow);
     const bool gains = answer->repair_gain >= PCS_ANSWER_GAIN_MIN;
+    struct pcs_string *out = &answer->repair;
     char gain[PCS_ANSWER_TEXT_SIZE];
 
+    if (!gains && (!slow->set_pace || answer->suspects_stages || answer->no_rule))
+        return;
     pcs_answer_put_gain(answer->repair_gain, gain);
-    if (gains && answer->suspects_stages)
-        snprintf(answer->repair, sizeof answer->repair,
-                 "If %.120s are slower machines, their repair gives %.60s.", names.text, gain);
-    else if (gains)
-        snprintf(answer->repair, sizeof answer->repair,
-                 "Fixing %.120s gives %.60s without late gradients. %s", names.text, gain,
-                 description.text);
-    else if (slow->set_pace && !answer->suspects_stages && !answer->no_rule)
-        snprintf(answer->repair, sizeof answer->repair,
-                 "Fixing %.120s would let the rules gain more. %s", names.text, description.text);
+    pcs_string_add(out, answer->suspects_stages ? "If " : "Fixing ");
+    add_culprits(out, answer, slow);
+    if (answer->suspects_stages) {
+        pcs_string_add(out, " are slower machines, their repair gives %s.", gain);
+        return;
+    }
+    if (gains)
+        pcs_string_add(out, " gives %s without late gradients. ", gain);
+    else
+        pcs_string_add(out, " would let the rules gain more. ");
+    describe_culprits(out, answer, slow);
 }
 
 /* ---- the slowest ranks ----------------------------------------------------------------------- */
@@ -152,22 +155,21 @@ static void say_no_culprit(struct pcs_answer *answer)
     const int leader = vote(answer);
 
     if (leader < 0) {
-        pcs_answer_put(answer->slowest, "The ranks are equally fast");
-        pcs_answer_put(answer->slowest_why, "No rank is slower than all others in any step.");
+        pcs_string_add(&answer->slowest, "The ranks are equally fast");
+        pcs_string_add(&answer->slowest_why, "No rank is slower than all others in any step.");
         return;
     }
     const double share = find_waiting_share(answer, leader);
     if (share > 0.5) {
-        pcs_answer_put(answer->slowest, "No repair can be advised");
-        pcs_answer_put(
-            answer->slowest_why,
-            "The steps in which %s %.60s is the slowest hold %.0f %% of the waiting. But "
-            "either chance can explain that, or a repair would gain less than %.0f %%.",
-            unit, answer->names[leader], 100 * share, 100 * PCS_REPAIR_GAIN_MIN);
+        pcs_string_add(&answer->slowest, "No repair can be advised");
+        pcs_string_add(&answer->slowest_why,
+                       "The steps in which %s %s is the slowest hold %.0f %% of the waiting. But "
+                       "either chance can explain that, or a repair would gain less than %.0f %%.",
+                       unit, answer->names[leader], 100 * share, 100 * PCS_REPAIR_GAIN_MIN);
         return;
     }
-    pcs_answer_put(answer->slowest, "The slowest %s changes from step to step", unit);
-    pcs_answer_put(answer->slowest_why,
+    pcs_string_add(&answer->slowest, "The slowest %s changes from step to step", unit);
+    pcs_string_add(&answer->slowest_why,
                    "In these %u steps, chance explains the differences between the %ss, or a "
                    "repair would gain less than %.0f %%.",
                    answer->times_steps, unit, 100 * PCS_REPAIR_GAIN_MIN);
@@ -179,14 +181,15 @@ void pcs_answer_say_slowest(struct pcs_answer *answer, const struct pcs_slow_ran
         say_no_culprit(answer);
         return;
     }
-    const struct pcs_slow_text names = name_culprits(answer, slow);
     const bool is_steady = pcs_slow_ranks_count_steady(slow) == slow->n;
-    pcs_answer_put(answer->slowest, "%c%.120s %s slow %s", toupper((unsigned char)*names.text),
-                   names.text + 1, slow->n == 1 ? "is" : "are",
-                   is_steady ? "throughout" : "part of the time");
-    pcs_answer_put(
-        answer->slowest_why, "%s%s", describe_culprits(answer, slow).text,
-        answer->suspects_stages ? " That is another stage of a pipeline, or slower machines." : "");
+    add_culprits(&answer->slowest, answer, slow);
+    const char *names = pcs_string_text(&answer->slowest);
+    pcs_string_set(&answer->slowest, "%c%s %s slow %s", toupper((unsigned char)*names), names + 1,
+                   slow->n == 1 ? "is" : "are", is_steady ? "throughout" : "part of the time");
+    describe_culprits(&answer->slowest_why, answer, slow);
+    if (answer->suspects_stages)
+        pcs_string_add(&answer->slowest_why,
+                       " That is another stage of a pipeline, or slower machines.");
     if (answer->chosen < 0 || answer->rules[answer->chosen].role != PCS_ROLE_EVENED)
         say_other_repair(answer, slow);
 }

@@ -6,7 +6,7 @@
 
 #include "analysis/answer/answer.h"
 
-/** Write as much as fits. */
+/** Write a text that holds only numbers, our own words and at most the name of a rule. */
 void pcs_answer_put(char text[PCS_ANSWER_TEXT_SIZE], const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 

@@ -29,12 +29,13 @@ static struct unit time_unit(double largest_s)
 
 static void put_label(char axis, const char *text, struct unit unit, FILE *out)
 {
-    char label[PCS_LABEL_SIZE + 32];
+    struct pcs_string label = {0};
 
-    snprintf(label, sizeof label, "%s%s%s%s", text, *unit.name ? " (" : "", unit.name,
-             *unit.name ? ")" : "");
+    pcs_string_add(&label, "%s%s%s%s", text, *unit.name ? " (" : "", unit.name,
+                   *unit.name ? ")" : "");
     fprintf(out, "%c_unit = %g; set %clabel ", axis, unit.size, axis);
-    pcs_gnuplot_string(label, out);
+    pcs_gnuplot_string(pcs_string_text(&label), out);
+    pcs_string_fini_written(&label, out);
     fputc('\n', out);
 }
 
@@ -60,8 +61,8 @@ static void put_x_label(const struct pcs_dimension *x, struct unit unit, FILE *o
         {"every", "steps per round"},
     };
     static const char section[] = "collective.";
-    const char *key = x->name + (strstr(x->name, section) == x->name ? strlen(section) : 0);
-    const char *label = x->name;
+    const char *label = pcs_string_text(&x->name);
+    const char *key = label + (strstr(label, section) == label ? strlen(section) : 0);
 
     for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
         label = strcmp(key, labels[i].key) == 0 ? labels[i].label : label;
@@ -82,8 +83,8 @@ static int put_named_x(const struct pcs_dimension *x, int width, FILE *out)
     put_x_label(x, (struct unit){1, ""}, out);
     fprintf(out, "set xrange [0.4:%d.6]\nset xtics scale 0 ()\n", x->levels_n);
     for (int i = 0; i < x->levels_n; i++) {
-        put_tic(x->levels[i].label, i + 1, out);
-        longest = GSL_MAX(longest, (int)strlen(x->levels[i].label));
+        put_tic(pcs_string_text(&x->levels[i].label), i + 1, out);
+        longest = GSL_MAX(longest, (int)x->levels[i].label.length);
     }
     if ((longest + 1) * x->levels_n <= width)
         return 0;
@@ -145,21 +146,22 @@ static void put_value_tics(const struct pcs_dimension *x, const struct numeric_a
                            struct unit unit, int width, FILE *out)
 {
     double free_from = -INFINITY, value = next_value(x, -INFINITY);
-    char label[PCS_LABEL_SIZE];
+    struct pcs_string label = {0};
 
     fputs("set xtics ()\nset grid xtics\n", out);
     while (!isnan(value)) {
         if (x->scale == PCS_SCALE_BYTES)
-            pcs_label_bytes(value, label);
+            pcs_label_bytes(value, &label);
         else
-            snprintf(label, sizeof label, "%.9g", value / unit.size);
-        const double centre = width * place_of(axis, value), half = (double)strlen(label) / 2;
+            pcs_string_set(&label, "%.9g", value / unit.size);
+        const double centre = width * place_of(axis, value), half = (double)label.length / 2;
         if (!(centre - half < free_from)) {
-            put_tic(label, value / unit.size, out);
+            put_tic(pcs_string_text(&label), value / unit.size, out);
             free_from = centre + half + 1;
         }
         value = next_value(x, value);
     }
+    pcs_string_fini_written(&label, out);
 }
 
 int pcs_axes_write_x(const struct pcs_chart *chart, int width, FILE *out)
@@ -224,19 +226,19 @@ void pcs_axes_write_y(const struct pcs_chart *chart, const struct pcs_chart_poin
     struct extent extent =
         panels_are_alike(chart) ? extent_of(chart->points, chart->points_n) : extent_of(points, n);
     struct unit unit = {1, strcmp(points->metric->unit, "1") == 0 ? "" : points->metric->unit};
-    char label[PCS_LABEL_SIZE];
+    struct pcs_string label = {0};
 
-    snprintf(label, sizeof label, "%s", chart->type->label);
+    pcs_string_set(&label, "%s", chart->type->label);
     if (strcmp(unit.name, "s") == 0)
         unit = time_unit(extent.high);
     if (chart->type->is_speedup) {
-        snprintf(label, sizeof label, "%s over %s", chart->type->label,
-                 chart->layout->report->baseline);
+        pcs_string_set(&label, "%s over %s", chart->type->label, chart->layout->report->baseline);
         unit.name = "×";
         extent = (struct extent){fmin(extent.low, 1), fmax(extent.high, 1), fmax(extent.top, 1)};
     }
     fputs("    ", out);
-    put_label('y', label, unit, out);
+    put_label('y', pcs_string_text(&label), unit, out);
+    pcs_string_fini_written(&label, out);
     const double low = extent.low / unit.size, top = extent.top / unit.size;
     if (extent.low > 0 && extent.high > LOGARITHMIC_SPAN * extent.low)
         fprintf(out, "    set yrange [%g:%g]; set logscale y 10; y_floor = %g\n", low / 2,

@@ -23,18 +23,17 @@
 /* The script loss.gp takes the name of a series for one word. */
 static void begin_row(const struct pcs_curves *curves, int group, FILE *out)
 {
-    const char *label = curves->settings->labels[group];
-    char word[PCS_LABEL_SIZE];
-    size_t n = 0;
+    const char *label = pcs_string_text(&curves->settings->labels[group]);
+    struct pcs_string word = {0};
 
     if (!*label)
         label = pcs_report_common(curves->report, &curves->report->groups[group]).kind;
     for (; *label; label++) {
         if (*label != ',')
-            word[n++] = *label == ' ' ? '_' : *label;
+            pcs_string_add(&word, "%c", *label == ' ' ? '_' : *label);
     }
-    word[n] = '\0';
-    pcs_csv_cell_write(n > 0 ? word : "run", out);
+    pcs_csv_cell_write(word.length > 0 ? pcs_string_text(&word) : "run", out);
+    pcs_string_fini_written(&word, out);
 }
 
 static void end_row(const struct pcs_curves *curves, int group, const struct pcs_curve *curve,

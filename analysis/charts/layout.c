@@ -13,7 +13,7 @@
 static bool is_self_explanatory(const struct pcs_dimension *dimension)
 {
     for (int i = 0; i < dimension->levels_n; i++) {
-        const char *label = dimension->levels[i].label;
+        const char *label = pcs_string_text(&dimension->levels[i].label);
         if (isdigit((unsigned char)*label) || strcmp(label, "true") == 0)
             return strcmp(dimension->key, "collective.bytes") == 0;
     }
@@ -24,15 +24,14 @@ static void append_label(struct pcs_classes *classes, const struct pcs_settings 
                          const struct pcs_dimension *by, bool needs_name, int group)
 {
     const struct pcs_level *level = pcs_dimension_level(by, group);
-    char text[PCS_LABEL_SIZE];
+    struct pcs_string *label = &classes->labels[group];
 
-    if (!*level->value && (*classes->labels[group] || strcmp(by->key, PCS_KIND_KEY) == 0))
+    if (!*level->value && (label->length > 0 || strcmp(by->key, PCS_KIND_KEY) == 0))
         return;
     needs_name |= !*level->value;
-    snprintf(text, sizeof text, "%.60s%s%.150s",
-             needs_name ? pcs_settings_short_name(settings, by) : "", needs_name ? " = " : "",
-             level->label);
-    pcs_label_append(classes->labels[group], text);
+    pcs_string_add(label, "%s%s%s%s", pcs_string_separator(label, ", "),
+                   needs_name ? pcs_settings_short_name(settings, by) : "", needs_name ? " = " : "",
+                   pcs_string_text(&level->label));
 }
 
 bool pcs_chart_is_of_kind(const struct pcs_dimension *key)
@@ -89,20 +88,24 @@ static int choose_x(const struct pcs_settings *all, const struct pcs_classes *ki
 /** @return the dimension of a key, which may omit "collective."; or -1 with the error filled */
 static int find_x(const struct pcs_settings *all, const char *key, struct pcs_error *error)
 {
-    char full[PCS_LABEL_SIZE], known[800] = "";
+    static const char section[] = "collective.";
+    struct pcs_string known = {0};
 
-    snprintf(full, sizeof full, "collective.%.200s", key);
     for (int i = 0; i < all->keys_n; i++) {
         const char *candidate = all->keys[i].key;
-        const size_t length = strlen(known);
-        if (strcmp(candidate, key) == 0 || strcmp(candidate, full) == 0)
+        if (strcmp(candidate, key) == 0 || (strstr(candidate, section) == candidate &&
+                                            strcmp(candidate + strlen(section), key) == 0))
             return i;
-        if (all->keys[i].levels_n > 1)
-            snprintf(known + length, sizeof known - length, "%s%s",
-                     length ? ", " : "; expected one of ", candidate);
     }
-    return pcs_error_set(error, "cannot plot against %s: the runs do not vary this key%s",
-                         pcs_quote(key).text, known);
+    for (int i = 0; i < all->keys_n; i++) {
+        if (all->keys[i].levels_n > 1)
+            pcs_string_add(&known, "%s%s", known.length > 0 ? ", " : "; expected one of ",
+                           all->keys[i].key);
+    }
+    pcs_error_set(error, "cannot plot against %s: the runs do not vary this key%s",
+                  pcs_quote(key).text, pcs_string_text(&known));
+    pcs_string_fini(&known);
+    return -1;
 }
 
 /* ---- series and panels -------------------------------------------------------------------- */

@@ -57,7 +57,7 @@ struct pcs_interval pcs_interval_quantile(const struct pcs_sorted batches[PCS_BA
     const double n = PCS_BATCHES;
     const double tail = gsl_cdf_ugaussian_P(-sqrt(n / (n - 1)) * pcs_student(n - 1));
     double quantiles[RESAMPLES];
-    struct pcs_interval interval;
+    struct pcs_interval interval = {.failed = false};
 
     for (int b = 0; b < PCS_BATCHES; b++) {
         if (batches[b].n == 0)
@@ -65,7 +65,7 @@ struct pcs_interval pcs_interval_quantile(const struct pcs_sorted batches[PCS_BA
     }
     gsl_rng *rng = gsl_rng_alloc(gsl_rng_mt19937);
     if (!rng)
-        return pcs_interval_none("out of memory");
+        return pcs_interval_failed();
     gsl_rng_set(rng, SEED);
     for (int i = 0; i < RESAMPLES; i++)
         quantiles[i] = resample_quantile(batches, all, q, rng);

@@ -62,7 +62,7 @@ struct pcs_interval pcs_interval_speed(enum pcs_centre average, double steps_per
     double squares = 0;
 
     if (!speeds)
-        return pcs_interval_none("out of memory");
+        return pcs_interval_failed();
     for (int cut = 0; cut < CUTS; cut++)
         squares += pow((step_time(average, times_s, ranks, steps, cut, false, speeds) -
                         step_time(average, times_s, ranks, steps, cut, true, speeds)) /

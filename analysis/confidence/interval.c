@@ -102,7 +102,7 @@ static struct pcs_interval of_mean(const double *values, size_t n, struct pcs_re
                                    const char *before, const char *of_what)
 {
     struct pcs_resamples own = {0};
-    struct pcs_interval interval;
+    struct pcs_interval interval = {.failed = false};
 
     if (n < 2)
         return pcs_interval_none("one run: no interval");
@@ -111,7 +111,7 @@ static struct pcs_interval of_mean(const double *values, size_t n, struct pcs_re
     bool is_resampled = n >= BOOTSTRAP_MIN && n <= BOOTSTRAP_MAX && error > 0;
     resamples = resamples ? resamples : &own;
     if (is_resampled && !draw_resamples(resamples, n))
-        return pcs_interval_none("out of memory");
+        return pcs_interval_failed();
     is_resampled = is_resampled && bootstrap(values, resamples, &least_t, &greatest_t);
     pcs_resamples_fini(&own);
     interval.low = mean - greatest_t * error;

@@ -2,9 +2,6 @@
 
 #include <ctype.h>
 #include <math.h>
-#include <stdarg.h>
-#include <stdio.h>
-#include <string.h>
 
 #include "analysis/culprits/suspects.h"
 
@@ -12,18 +9,6 @@
 #define CULPRITS_DESCRIBED 3
 /* Factors that differ by less than this are given as one. */
 #define FACTORS_ALIKE 1.15
-
-/* Append as much as fits. */
-__attribute__((format(printf, 2, 3))) static void add(struct pcs_slow_text *out, const char *format,
-                                                      ...)
-{
-    const size_t length = strlen(out->text);
-    va_list arguments;
-
-    va_start(arguments, format);
-    vsnprintf(out->text + length, sizeof out->text - length, format, arguments);
-    va_end(arguments);
-}
 
 const char *pcs_ordinal_ending(size_t n)
 {
@@ -42,33 +27,31 @@ static const char *separator(size_t i, size_t n)
 
 /* ---- who ------------------------------------------------------------------------------------- */
 
-static void add_ranks(struct pcs_slow_text *out, size_t first, size_t n, char **names)
+static void add_ranks(struct pcs_string *out, size_t first, size_t n, char **names)
 {
-    add(out, "%s", names[first]);
+    pcs_string_add(out, "%s", names[first]);
     if (n > 1)
-        add(out, " %s %s", n == 2 ? "and" : "to", names[first + n - 1]);
+        pcs_string_add(out, " %s %s", n == 2 ? "and" : "to", names[first + n - 1]);
 }
 
-struct pcs_slow_text pcs_slow_text_names(const struct pcs_slow_ranks *slow,
-                                         const struct pcs_rank_names *names)
+void pcs_slow_text_add_names(struct pcs_string *out, const struct pcs_slow_ranks *slow,
+                             const struct pcs_rank_names *names)
 {
     const size_t n = slow->culprits_n, listed = n > CULPRITS_DESCRIBED ? 2 : n;
-    struct pcs_slow_text out = {""};
     size_t left = slow->n;
 
-    add(&out, "%s%s ", names->unit, slow->n == 1 ? "" : "s");
+    pcs_string_add(out, "%s%s ", names->unit, slow->n == 1 ? "" : "s");
     if (pcs_slow_ranks_are_consecutive(slow)) {
-        add_ranks(&out, slow->culprits[0].first, slow->n, names->names);
-        return out;
+        add_ranks(out, slow->culprits[0].first, slow->n, names->names);
+        return;
     }
     for (size_t i = 0; i < listed; i++) {
-        add(&out, "%s", separator(i, n));
-        add_ranks(&out, slow->culprits[i].first, slow->culprits[i].ranks, names->names);
+        pcs_string_add(out, "%s", separator(i, n));
+        add_ranks(out, slow->culprits[i].first, slow->culprits[i].ranks, names->names);
         left -= slow->culprits[i].ranks;
     }
     if (left > 0)
-        add(&out, " and %zu more", left);
-    return out;
+        pcs_string_add(out, " and %zu more", left);
 }
 
 const char *pcs_slow_text_node(const struct pcs_slow_ranks *slow)
@@ -84,14 +67,13 @@ const char *pcs_slow_text_node(const struct pcs_slow_ranks *slow)
 
 /* ---- how slow -------------------------------------------------------------------------------- */
 
-static void add_factor(struct pcs_slow_text *out, double factor)
+static void add_factor(struct pcs_string *out, double factor)
 {
-    add(out, "%.*f", (factor < 1.2) + (factor < 10), factor);
+    pcs_string_add(out, "%.*f", (factor < 1.2) + (factor < 10), factor);
 }
 
-struct pcs_slow_text pcs_slow_text_factor(const struct pcs_slow_ranks *slow)
+void pcs_slow_text_add_factor(struct pcs_string *out, const struct pcs_slow_ranks *slow)
 {
-    struct pcs_slow_text out = {""};
     double least = INFINITY, most = 0, mean = 0;
 
     for (size_t i = 0; i < slow->culprits_n; i++) {
@@ -101,10 +83,9 @@ struct pcs_slow_text pcs_slow_text_factor(const struct pcs_slow_ranks *slow)
         mean += culprit->factor * (double)culprit->ranks / (double)slow->n;
     }
     if (most > FACTORS_ALIKE * least)
-        add(&out, "%.1f to %.1f", least, most);
+        pcs_string_add(out, "%.1f to %.1f", least, most);
     else
-        add_factor(&out, mean);
-    return out;
+        add_factor(out, mean);
 }
 
 /* ---- when ------------------------------------------------------------------------------------ */
@@ -135,39 +116,37 @@ static struct spell_list list_spells(const bool *is_slow, size_t steps)
     return list;
 }
 
-static void add_spells(struct pcs_slow_text *out, const struct spell_list *list, size_t n)
+static void add_spells(struct pcs_string *out, const struct spell_list *list, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
-        add(out, "%s%zu", separator(i, n), list->at[i].first);
+        pcs_string_add(out, "%s%zu", separator(i, n), list->at[i].first);
         if (list->at[i].last > list->at[i].first)
-            add(out, " to %zu", list->at[i].last);
+            pcs_string_add(out, " to %zu", list->at[i].last);
     }
 }
 
-/* @return such as "from step 121 of 400 on", or "in every 100th step"; steps count from 1 */
-static struct pcs_slow_text describe_steps(const struct pcs_slow_ranks *slow,
-                                           const struct pcs_culprit *culprit)
+/* Append "from step 121 of 400 on" or "in every 100th step". Steps count from 1. */
+static void describe_steps(struct pcs_string *out, const struct pcs_slow_ranks *slow,
+                           const struct pcs_culprit *culprit)
 {
     const struct spell_list list = list_spells(culprit->is_slow, slow->steps);
-    struct pcs_slow_text out = {""};
 
     if (culprit->slow_steps == slow->steps) {
-        add(&out, "in every step");
+        pcs_string_add(out, "in every step");
     } else if (list.n == 1 && list.at[0].last == slow->steps) {
-        add(&out, "from step %zu of %zu on", list.at[0].first, slow->steps);
+        pcs_string_add(out, "from step %zu of %zu on", list.at[0].first, slow->steps);
     } else if (list.n > 2 && list.n == culprit->slow_steps && list.period > 0 &&
                (list.n + 1) * list.period >= slow->steps) {
-        add(&out, "in every %zu%s step from step %zu on", list.period,
-            pcs_ordinal_ending(list.period), list.at[0].first);
+        pcs_string_add(out, "in every %zu%s step from step %zu on", list.period,
+                       pcs_ordinal_ending(list.period), list.at[0].first);
     } else if (list.n > 0 && list.n <= SPELLS_LISTED) {
-        add(&out, "in step%s ", culprit->slow_steps == 1 ? "" : "s");
-        add_spells(&out, &list, list.n);
-        add(&out, " of %zu", slow->steps);
+        pcs_string_add(out, "in step%s ", culprit->slow_steps == 1 ? "" : "s");
+        add_spells(out, &list, list.n);
+        pcs_string_add(out, " of %zu", slow->steps);
     } else {
-        add(&out, "in %zu of %zu steps, first in ", culprit->slow_steps, slow->steps);
-        add_spells(&out, &list, list.n > 0 ? SPELLS_LISTED - 1 : 0);
+        pcs_string_add(out, "in %zu of %zu steps, first in ", culprit->slow_steps, slow->steps);
+        add_spells(out, &list, list.n > 0 ? SPELLS_LISTED - 1 : 0);
     }
-    return out;
 }
 
 /* ---- sentences ------------------------------------------------------------------------------- */
@@ -180,48 +159,47 @@ static bool are_always_slow(const struct pcs_slow_ranks *slow)
     return true;
 }
 
-static struct pcs_slow_text describe_one(const struct pcs_slow_ranks *slow,
-                                         const struct pcs_culprit *culprit,
-                                         const struct pcs_rank_names *names)
+static void describe_one(struct pcs_string *out, const struct pcs_slow_ranks *slow,
+                         const struct pcs_culprit *culprit, const struct pcs_rank_names *names)
 {
     const bool is_one = culprit->ranks == 1;
-    struct pcs_slow_text out = {""};
 
     if (slow->culprits_n == 1) {
-        add(&out, is_one ? "It" : "They");
+        pcs_string_add(out, is_one ? "It" : "They");
     } else {
-        add(&out, "%c%s%s ", toupper((unsigned char)*names->unit), names->unit + 1,
-            is_one ? "" : "s");
-        add_ranks(&out, culprit->first, culprit->ranks, names->names);
+        pcs_string_add(out, "%c%s%s ", toupper((unsigned char)*names->unit), names->unit + 1,
+                       is_one ? "" : "s");
+        add_ranks(out, culprit->first, culprit->ranks, names->names);
     }
-    add(&out, is_one ? " takes " : " take ");
-    add_factor(&out, culprit->factor);
-    add(&out, " times as long %s.", describe_steps(slow, culprit).text);
-    return out;
+    pcs_string_add(out, is_one ? " takes " : " take ");
+    add_factor(out, culprit->factor);
+    pcs_string_add(out, " times as long ");
+    describe_steps(out, slow, culprit);
+    pcs_string_add(out, ".");
 }
 
-struct pcs_slow_text pcs_slow_text_describe(const struct pcs_slow_ranks *slow,
-                                            const struct pcs_rank_names *names)
+void pcs_slow_text_describe(struct pcs_string *out, const struct pcs_slow_ranks *slow,
+                            const struct pcs_rank_names *names)
 {
     const struct pcs_culprit *worst = pcs_slow_ranks_worst(slow);
-    struct pcs_slow_text out = {""};
 
     if (are_always_slow(slow)) {
-        add(&out, "%s %s times as long.", slow->n == 1 ? "It always takes" : "They always take",
-            pcs_slow_text_factor(slow).text);
-        return out;
+        pcs_string_add(out, slow->n == 1 ? "It always takes " : "They always take ");
+        pcs_slow_text_add_factor(out, slow);
+        pcs_string_add(out, " times as long.");
+        return;
     }
     if (slow->culprits_n > 1 && pcs_slow_ranks_count_steady(slow) == slow->n) {
-        add(&out, "They take %s times as long in nearly every step.",
-            pcs_slow_text_factor(slow).text);
-        return out;
+        pcs_string_add(out, "They take ");
+        pcs_slow_text_add_factor(out, slow);
+        pcs_string_add(out, " times as long in nearly every step.");
+        return;
     }
-    out = describe_one(slow, worst, names);
+    describe_one(out, slow, worst, names);
     for (size_t i = 0; slow->culprits_n <= CULPRITS_DESCRIBED && i < slow->culprits_n; i++) {
-        const struct pcs_slow_text next = describe_one(slow, &slow->culprits[i], names);
-        if (&slow->culprits[i] != worst &&
-            strlen(out.text) + strlen(next.text) + 1 < sizeof out.text)
-            add(&out, " %s", next.text);
+        if (&slow->culprits[i] == worst)
+            continue;
+        pcs_string_add(out, " ");
+        describe_one(out, slow, &slow->culprits[i], names);
     }
-    return out;
 }

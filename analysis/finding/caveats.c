@@ -47,13 +47,10 @@ enum pcs_caveat_weight pcs_caveat_weigh(enum pcs_caveat caveat, const struct pcs
     return table[caveat].condition(evidence, NULL);
 }
 
-struct pcs_caveat_text pcs_caveat_explain(enum pcs_caveat caveat,
-                                          const struct pcs_evidence *evidence)
+void pcs_caveat_explain(enum pcs_caveat caveat, const struct pcs_evidence *evidence,
+                        struct pcs_string *out)
 {
-    struct pcs_caveat_text sentences = {""};
-
-    table[caveat].condition(evidence, &sentences);
-    return sentences;
+    table[caveat].condition(evidence, out);
 }
 
 pcs_caveat_set pcs_caveats_find(const struct pcs_evidence *evidence, enum pcs_caveat_weight least)

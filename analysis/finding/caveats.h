@@ -9,6 +9,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "sim/base/text/growing_string.h"
+
 /** In the order in which they are printed. */
 enum pcs_caveat {
     PCS_CAVEAT_UNEQUAL_DATA,
@@ -114,6 +116,7 @@ enum pcs_caveat_weight {
     PCS_CAVEAT_VOIDING,  /**< besides, no headline may claim a gain */
 };
 
+/** The names of caveats. */
 struct pcs_caveat_text {
     char text[1024];
 };
@@ -123,9 +126,9 @@ const char *pcs_caveat_name(enum pcs_caveat caveat);
 enum pcs_caveat_weight pcs_caveat_weigh(enum pcs_caveat caveat,
                                         const struct pcs_evidence *evidence);
 
-/** @return the sentences of a caveat that is not silent */
-struct pcs_caveat_text pcs_caveat_explain(enum pcs_caveat caveat,
-                                          const struct pcs_evidence *evidence);
+/** Append the sentences of a caveat that is not silent. */
+void pcs_caveat_explain(enum pcs_caveat caveat, const struct pcs_evidence *evidence,
+                        struct pcs_string *out);
 
 /** @return the caveats that have at least the weight @p least */
 pcs_caveat_set pcs_caveats_find(const struct pcs_evidence *evidence, enum pcs_caveat_weight least);

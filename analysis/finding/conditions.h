@@ -11,10 +11,10 @@
 
 /** @param out  is NULL if only the weight is wanted */
 typedef enum pcs_caveat_weight pcs_caveat_condition(const struct pcs_evidence *evidence,
-                                                    struct pcs_caveat_text *out);
+                                                    struct pcs_string *out);
 
 /** Append sentences like printf() does, unless @p out is NULL. */
-void pcs_caveat_say(struct pcs_caveat_text *out, const char *format, ...)
+void pcs_caveat_say(struct pcs_string *out, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* of_runs.c: what the figures of a run and of its baseline show. */

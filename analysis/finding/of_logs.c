@@ -16,7 +16,7 @@ static const char *plural(int n)
     return n == 1 ? "" : "s";
 }
 
-enum pcs_caveat_weight pcs_check_one_step(const struct pcs_evidence *e, struct pcs_caveat_text *out)
+enum pcs_caveat_weight pcs_check_one_step(const struct pcs_evidence *e, struct pcs_string *out)
 {
     const struct pcs_log_signs *log = &e->log;
 
@@ -28,7 +28,7 @@ enum pcs_caveat_weight pcs_check_one_step(const struct pcs_evidence *e, struct p
 }
 
 enum pcs_caveat_weight pcs_check_pipeline_stages(const struct pcs_evidence *e,
-                                                 struct pcs_caveat_text *out)
+                                                 struct pcs_string *out)
 {
     if (!e->log.stages_layout)
         return PCS_CAVEAT_SILENT;
@@ -41,7 +41,7 @@ enum pcs_caveat_weight pcs_check_pipeline_stages(const struct pcs_evidence *e,
 }
 
 enum pcs_caveat_weight pcs_check_partial_replicas(const struct pcs_evidence *e,
-                                                  struct pcs_caveat_text *out)
+                                                  struct pcs_string *out)
 {
     if (e->log.uncovered_replica_ranks < 2)
         return PCS_CAVEAT_SILENT;
@@ -52,8 +52,7 @@ enum pcs_caveat_weight pcs_check_partial_replicas(const struct pcs_evidence *e,
     return PCS_CAVEAT_DECISIVE;
 }
 
-enum pcs_caveat_weight pcs_check_other_network(const struct pcs_evidence *e,
-                                               struct pcs_caveat_text *out)
+enum pcs_caveat_weight pcs_check_other_network(const struct pcs_evidence *e, struct pcs_string *out)
 {
     const struct pcs_log_signs *log = &e->log;
 
@@ -67,8 +66,7 @@ enum pcs_caveat_weight pcs_check_other_network(const struct pcs_evidence *e,
     return PCS_CAVEAT_DECISIVE;
 }
 
-enum pcs_caveat_weight pcs_check_small_sample(const struct pcs_evidence *e,
-                                              struct pcs_caveat_text *out)
+enum pcs_caveat_weight pcs_check_small_sample(const struct pcs_evidence *e, struct pcs_string *out)
 {
     const struct pcs_log_signs *log = &e->log;
     const double needed = log->ranks > 0 ? ceil(TIMES_PER_RANK * log->job_ranks / log->ranks) : 0;
@@ -83,8 +81,7 @@ enum pcs_caveat_weight pcs_check_small_sample(const struct pcs_evidence *e,
     return PCS_CAVEAT_DECISIVE;
 }
 
-enum pcs_caveat_weight pcs_check_few_ranks(const struct pcs_evidence *e,
-                                           struct pcs_caveat_text *out)
+enum pcs_caveat_weight pcs_check_few_ranks(const struct pcs_evidence *e, struct pcs_string *out)
 {
     const struct pcs_log_signs *log = &e->log;
 
@@ -97,8 +94,7 @@ enum pcs_caveat_weight pcs_check_few_ranks(const struct pcs_evidence *e,
     return PCS_CAVEAT_DECISIVE;
 }
 
-enum pcs_caveat_weight pcs_check_few_nodes(const struct pcs_evidence *e,
-                                           struct pcs_caveat_text *out)
+enum pcs_caveat_weight pcs_check_few_nodes(const struct pcs_evidence *e, struct pcs_string *out)
 {
     const struct pcs_log_signs *log = &e->log;
 
@@ -116,7 +112,7 @@ enum pcs_caveat_weight pcs_check_few_nodes(const struct pcs_evidence *e,
 }
 
 enum pcs_caveat_weight pcs_check_copied_slow_ranks(const struct pcs_evidence *e,
-                                                   struct pcs_caveat_text *out)
+                                                   struct pcs_string *out)
 {
     const struct pcs_log_signs *log = &e->log;
 
@@ -130,7 +126,7 @@ enum pcs_caveat_weight pcs_check_copied_slow_ranks(const struct pcs_evidence *e,
 }
 
 enum pcs_caveat_weight pcs_check_loop_collectives(const struct pcs_evidence *e,
-                                                  struct pcs_caveat_text *out)
+                                                  struct pcs_string *out)
 {
     const struct pcs_log_signs *log = &e->log;
     const bool is_one = log->collective_sites_n <= 1;

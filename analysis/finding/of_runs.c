@@ -32,8 +32,7 @@ static bool is_stored(const struct pcs_evidence *e, enum pcs_caveat caveat)
 
 /* ---- comparisons that are not fair ----------------------------------------------------------- */
 
-enum pcs_caveat_weight pcs_check_unequal_data(const struct pcs_evidence *e,
-                                              struct pcs_caveat_text *out)
+enum pcs_caveat_weight pcs_check_unequal_data(const struct pcs_evidence *e, struct pcs_string *out)
 {
     if (e->data != PCS_DATA_DIFFERENT)
         return PCS_CAVEAT_SILENT;
@@ -43,7 +42,7 @@ enum pcs_caveat_weight pcs_check_unequal_data(const struct pcs_evidence *e,
 }
 
 enum pcs_caveat_weight pcs_check_unchecked_data(const struct pcs_evidence *e,
-                                                struct pcs_caveat_text *out)
+                                                struct pcs_string *out)
 {
     if (e->data != PCS_DATA_UNKNOWN)
         return PCS_CAVEAT_SILENT;
@@ -53,8 +52,7 @@ enum pcs_caveat_weight pcs_check_unchecked_data(const struct pcs_evidence *e,
     return PCS_CAVEAT_VOIDING;
 }
 
-enum pcs_caveat_weight pcs_check_unequal_work(const struct pcs_evidence *e,
-                                              struct pcs_caveat_text *out)
+enum pcs_caveat_weight pcs_check_unequal_work(const struct pcs_evidence *e, struct pcs_string *out)
 {
     const double own = e->outcome.compute_draws, other = e->baseline.compute_draws;
 
@@ -69,7 +67,7 @@ enum pcs_caveat_weight pcs_check_unequal_work(const struct pcs_evidence *e,
 }
 
 enum pcs_caveat_weight pcs_check_baseline_copies(const struct pcs_evidence *e,
-                                                 struct pcs_caveat_text *out)
+                                                 struct pcs_string *out)
 {
     const struct pcs_outcome *own = &e->outcome, *other = &e->baseline;
 
@@ -101,7 +99,7 @@ static bool has_diverged(const struct pcs_evidence *e)
            (e->signs.first_loss > 0 && e->outcome.loss > DIVERGED_FACTOR * e->signs.first_loss);
 }
 
-enum pcs_caveat_weight pcs_check_diverged(const struct pcs_evidence *e, struct pcs_caveat_text *out)
+enum pcs_caveat_weight pcs_check_diverged(const struct pcs_evidence *e, struct pcs_string *out)
 {
     if (!has_diverged(e))
         return PCS_CAVEAT_SILENT;
@@ -114,8 +112,7 @@ enum pcs_caveat_weight pcs_check_diverged(const struct pcs_evidence *e, struct p
     return PCS_CAVEAT_VOIDING;
 }
 
-enum pcs_caveat_weight pcs_check_missed_target(const struct pcs_evidence *e,
-                                               struct pcs_caveat_text *out)
+enum pcs_caveat_weight pcs_check_missed_target(const struct pcs_evidence *e, struct pcs_string *out)
 {
     const int missed = e->outcome.missed_n, all = e->outcome.targets_n;
 
@@ -130,8 +127,7 @@ enum pcs_caveat_weight pcs_check_missed_target(const struct pcs_evidence *e,
     return PCS_CAVEAT_VOIDING;
 }
 
-enum pcs_caveat_weight pcs_check_worse_loss(const struct pcs_evidence *e,
-                                            struct pcs_caveat_text *out)
+enum pcs_caveat_weight pcs_check_worse_loss(const struct pcs_evidence *e, struct pcs_string *out)
 {
     const bool has_reached_target = e->outcome.targets_n > 0 && e->outcome.missed_n == 0;
 
@@ -147,8 +143,7 @@ enum pcs_caveat_weight pcs_check_worse_loss(const struct pcs_evidence *e,
 
 /* ---- steps that are not worth a step --------------------------------------------------------- */
 
-enum pcs_caveat_weight pcs_check_lost_work(const struct pcs_evidence *e,
-                                           struct pcs_caveat_text *out)
+enum pcs_caveat_weight pcs_check_lost_work(const struct pcs_evidence *e, struct pcs_string *out)
 {
     const double share = e->outcome.uncounted_share;
 
@@ -170,8 +165,7 @@ enum pcs_caveat_weight pcs_check_lost_work(const struct pcs_evidence *e,
     return share < PCS_GAIN_MIN ? PCS_CAVEAT_MINOR : PCS_CAVEAT_DECISIVE;
 }
 
-enum pcs_caveat_weight pcs_check_slowest_rank(const struct pcs_evidence *e,
-                                              struct pcs_caveat_text *out)
+enum pcs_caveat_weight pcs_check_slowest_rank(const struct pcs_evidence *e, struct pcs_string *out)
 {
     const struct pcs_outcome *own = &e->outcome, *other = &e->baseline;
     const double median_gain = own->median_steps_per_s / other->median_steps_per_s - 1;
@@ -201,7 +195,7 @@ enum pcs_caveat_weight pcs_check_slowest_rank(const struct pcs_evidence *e,
 /* ---- figures that depend on accidents of the model ------------------------------------------- */
 
 enum pcs_caveat_weight pcs_check_growing_staleness(const struct pcs_evidence *e,
-                                                   struct pcs_caveat_text *out)
+                                                   struct pcs_string *out)
 {
     const double early = e->signs.early_rounds, late = e->signs.late_rounds;
     const bool grows =
@@ -218,7 +212,7 @@ enum pcs_caveat_weight pcs_check_growing_staleness(const struct pcs_evidence *e,
     return PCS_CAVEAT_DECISIVE;
 }
 
-enum pcs_caveat_weight pcs_check_ties(const struct pcs_evidence *e, struct pcs_caveat_text *out)
+enum pcs_caveat_weight pcs_check_ties(const struct pcs_evidence *e, struct pcs_string *out)
 {
     if (!is_stored(e, PCS_CAVEAT_TIES) &&
         !(e->signs.tied_share >= PCS_TIED_SHARE_MIN && e->signs.excess_share >= PCS_TIED_SHARE_MIN))
@@ -232,7 +226,7 @@ enum pcs_caveat_weight pcs_check_ties(const struct pcs_evidence *e, struct pcs_c
 }
 
 enum pcs_caveat_weight pcs_check_invented_stragglers(const struct pcs_evidence *e,
-                                                     struct pcs_caveat_text *out)
+                                                     struct pcs_string *out)
 {
     if (!is_stored(e, PCS_CAVEAT_INVENTED_STRAGGLERS) &&
         !(e->signs.invented_waiting >= INVENTED_WAITING_MIN))
@@ -244,8 +238,7 @@ enum pcs_caveat_weight pcs_check_invented_stragglers(const struct pcs_evidence *
     return PCS_CAVEAT_DECISIVE;
 }
 
-enum pcs_caveat_weight pcs_check_approximate(const struct pcs_evidence *e,
-                                             struct pcs_caveat_text *out)
+enum pcs_caveat_weight pcs_check_approximate(const struct pcs_evidence *e, struct pcs_string *out)
 {
     if (!is_stored(e, PCS_CAVEAT_APPROXIMATE) && !e->signs.doubt)
         return PCS_CAVEAT_SILENT;

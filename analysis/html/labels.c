@@ -11,6 +11,8 @@
 #define DIGITS "0123456789"
 #define BOLD_FACTOR 1.15
 #define ROW_GAP 6
+/* No drawing has room for a longer label. */
+#define FITTED_BYTES_MAX 120
 
 /* A byte that is no UTF-8 is shown as one replacement character. */
 static size_t character_length(const char *text)
@@ -81,15 +83,37 @@ struct pcs_label pcs_label_fit(const char *name, const char *style, double room)
 {
     struct pcs_label label;
     char text[1024];
+    const char *start = name;
 
-    snprintf(text, sizeof text, "%s", name);
+    while (strlen(start) + ELLIPSIS_BYTES >= sizeof text)
+        start += character_length(start);
+    stpcpy(stpcpy(text, start > name ? ELLIPSIS : ""), start);
     while (pcs_label_width(text, style) > room && drop_words(text))
         continue;
     for (const char *rest = text;; rest += character_length(rest)) {
-        snprintf(label.text, sizeof label.text, "%s%.120s", rest > text ? ELLIPSIS : "", rest);
-        if (!*rest || (strlen(rest) <= 120 && pcs_label_width(label.text, style) <= room))
+        if (strlen(rest) > FITTED_BYTES_MAX)
+            continue;
+        stpcpy(stpcpy(label.text, rest > text ? ELLIPSIS : ""), rest);
+        if (!*rest || pcs_label_width(label.text, style) <= room)
             return label;
     }
+}
+
+struct pcs_label pcs_label_fit_among(char *const *names, int n, int i, const char *style,
+                                     double room)
+{
+    struct pcs_label label = pcs_label_fit(names[i], style, room);
+    char number[16];
+
+    for (int other = 0; other < n && strcmp(label.text, names[i]) != 0; other++) {
+        if (other == i || strcmp(pcs_label_fit(names[other], style, room).text, label.text) != 0)
+            continue;
+        snprintf(number, sizeof number, " #%d", i);
+        label = pcs_label_fit(names[i], style, room - pcs_label_width(number, style));
+        stpcpy(label.text + strlen(label.text), number);
+        break;
+    }
+    return label;
 }
 
 /* @return the bytes of the first line, which ends before a space if it has one */

@@ -12,7 +12,7 @@
 #define PCS_LABEL_LINE_HEIGHT 18
 
 struct pcs_label {
-    char text[128];
+    char text[160];
 };
 
 double pcs_label_width(const char *text, const char *style);
@@ -20,6 +20,11 @@ double pcs_label_width(const char *text, const char *style);
 /** Shorten a name to at most @p room. Names usually differ in their numbers, so it loses its words
  *  first and then its beginning: "node17.example.org:3" becomes "node17…3". */
 struct pcs_label pcs_label_fit(const char *name, const char *style, double room);
+
+/** Shorten name @p i of @p n likewise. If another of them would then read the same, the label ends
+ *  with " #" and @p i. */
+struct pcs_label pcs_label_fit_among(char *const *names, int n, int i, const char *style,
+                                     double room);
 
 /** @return into how many lines pcs_label_draw_lines() breaks the text */
 int pcs_label_count_lines(const char *text, const char *style, double room);

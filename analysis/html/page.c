@@ -1,12 +1,11 @@
-#define _GNU_SOURCE /* vasprintf */
 #include "analysis/html/page.h"
 
 #include <ctype.h>
 #include <math.h>
 #include <stdarg.h>
-#include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/growing_string.h"
 #include "sim/base/text/utf8.h"
 
 /* The same on all pages: style and script. */
@@ -56,14 +55,13 @@ void pcs_page_text(FILE *out, const char *text)
 __attribute__((format(printf, 3, 0))) static void put_element(FILE *out, const char *tag,
                                                               const char *format, va_list arguments)
 {
-    char *text;
+    struct pcs_string text = {0};
 
-    if (vasprintf(&text, format, arguments) < 0)
-        return;
+    pcs_string_add_list(&text, format, arguments);
     fprintf(out, "<%s>", tag);
-    pcs_page_text(out, text);
+    pcs_page_text(out, pcs_string_text(&text));
     fprintf(out, "</%.*s>\n", (int)strcspn(tag, " "), tag);
-    free(text);
+    pcs_string_fini_written(&text, out);
 }
 
 void pcs_page_element(FILE *out, const char *tag, const char *format, ...)

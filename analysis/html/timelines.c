@@ -7,13 +7,13 @@
 #include "analysis/html/labels.h"
 #include "analysis/html/page.h"
 #include "analysis/time_text.h"
+#include "sim/base/text/growing_string.h"
 
 #define RANKS 8
 #define STEPS_WIDE PCS_TIMELINE_DRAWN_STEPS
 #define STEPS_NARROW 3
 #define TITLE_HEIGHT 25
 #define AXIS_HEIGHT 24
-#define TITLE_SIZE 256
 #define NAME_GAP 8
 
 /** Where things are in a drawing. */
@@ -24,6 +24,8 @@ struct layout {
     double seconds;     /**< that the width stands for */
     int ranks[RANKS];   /**< from top to bottom */
     int ranks_n;
+    int all_ranks_n;
+    struct pcs_label names[RANKS]; /**< of the ranks that are drawn */
 };
 
 static double x_of(const struct layout *layout, double time_s)
@@ -71,6 +73,7 @@ static void choose_ranks(const struct pcs_timeline *timeline, struct layout *lay
         if (last)
             add_rank(layout, last->rank);
     }
+    layout->all_ranks_n = ranks;
     const int wanted = ranks < RANKS ? ranks : RANKS;
     for (int i = 0; layout->ranks_n < wanted; i++)
         add_rank(layout, (int)((long long)ranks * (2 * i + 1) / (2 * wanted) + i / wanted) % ranks);
@@ -150,27 +153,27 @@ static struct pcs_label name_of(const struct layout *layout, char **names, int l
 {
     const int rank = layout->ranks[lane];
     const double room = layout->is_narrow ? 72 : 180;
+    const bool has_word = !layout->is_narrow && (!names || isdigit((unsigned char)*names[rank]));
     struct pcs_label label;
+    char *end = stpcpy(label.text, has_word ? "rank " : "");
 
-    if (names && !isdigit((unsigned char)*names[rank]))
-        return pcs_label_fit(names[rank], "small", room);
-    snprintf(label.text, sizeof label.text, "%d", rank);
-    const struct pcs_label number = pcs_label_fit(names ? names[rank] : label.text, "small", room);
-    snprintf(label.text, sizeof label.text, "%s%.120s", layout->is_narrow ? "" : "rank ",
-             number.text);
+    if (names)
+        stpcpy(end, pcs_label_fit_among(names, layout->all_ranks_n, rank, "small", room).text);
+    else
+        sprintf(end, "%d", rank);
     return label;
 }
 
 /** Names of the ranks, the numbers of their steps, and whom all waited for. */
 static void draw_words(FILE *out, const struct layout *layout, const struct pcs_timeline *timeline,
-                       char **names, int top)
+                       int top)
 {
     char number[16];
 
     top += layout->box - 4;
     for (int lane = 0; lane < layout->ranks_n; lane++)
         pcs_drawing_text(out, layout->left - NAME_GAP, top + lane * layout->lane, "small end", "%s",
-                         name_of(layout, names, lane).text);
+                         layout->names[lane].text);
     for (size_t i = 0; i < timeline->steps_n; i++) {
         const struct pcs_timeline_step *s = &timeline->steps[i];
         const double left = x_of(layout, s->begin_s), right = x_of(layout, s->arrive_s);
@@ -202,7 +205,7 @@ static void draw_axis(FILE *out, const struct layout *layout, int y)
 
 /** Such as "Wait for half: 5.3 steps in 26 s". */
 static void put_title(const struct layout *layout, const struct pcs_timeline *timeline,
-                      char title[TITLE_SIZE])
+                      struct pcs_string *title)
 {
     /* two digits, as in a sentence */
     const struct pcs_time_unit unit = pcs_time_unit_of_marks(layout->seconds, layout->seconds / 10);
@@ -211,16 +214,16 @@ static void put_title(const struct layout *layout, const struct pcs_timeline *ti
 
     for (int lane = 0; lane < layout->ranks_n; lane++)
         steps += count_steps(timeline, layout->ranks[lane], layout->seconds) / layout->ranks_n;
-    snprintf(title, TITLE_SIZE, "%.150s: %.*g steps in %s", timeline->title, steps < 99 ? 2 : 9,
-             steps < 99 ? steps : round(steps), pcs_time_text(&unit, layout->seconds, text));
+    pcs_string_add(title, "%s: %.*g steps in %s", timeline->title, steps < 99 ? 2 : 9,
+                   steps < 99 ? steps : round(steps), pcs_time_text(&unit, layout->seconds, text));
 }
 
-static double find_left(const struct layout *layout, char **names)
+static double find_left(const struct layout *layout)
 {
     double left = layout->is_narrow ? 36 : 74;
 
     for (int lane = 0; lane < layout->ranks_n; lane++)
-        left = fmax(left, pcs_label_width(name_of(layout, names, lane).text, "small") + NAME_GAP);
+        left = fmax(left, pcs_label_width(layout->names[lane].text, "small") + NAME_GAP);
     return left;
 }
 
@@ -237,25 +240,30 @@ static void draw(FILE *out, const struct pcs_timeline *timelines, int n, char **
                             .lane = is_narrow ? 18 : 21,
                             .box = is_narrow ? 15 : 17,
                             .seconds = end_of(timelines, is_narrow ? STEPS_NARROW : STEPS_WIDE)};
-    char titles[2][TITLE_SIZE], label[2 * TITLE_SIZE + 2];
+    struct pcs_string titles[2] = {{0}}, label = {0};
     const int width = (is_narrow ? PCS_DRAWING_NARROW : PCS_DRAWING_WIDE) - 2;
     int height = 0;
 
     choose_ranks(timelines, &layout);
-    layout.left = find_left(&layout, names);
+    for (int lane = 0; lane < layout.ranks_n; lane++)
+        layout.names[lane] = name_of(&layout, names, lane);
+    layout.left = find_left(&layout);
     layout.width = width - layout.left;
     const int lanes_height = layout.ranks_n * layout.lane + 10;
     for (int i = 0; i < n; i++) {
-        put_title(&layout, &timelines[i], titles[i]);
-        height += title_height(titles[i], width) + lanes_height;
+        put_title(&layout, &timelines[i], &titles[i]);
+        pcs_string_add(&label, "%s%s", i > 0 ? "; " : "", pcs_string_text(&titles[i]));
+        height += title_height(pcs_string_text(&titles[i]), width) + lanes_height;
     }
-    snprintf(label, sizeof label, "%s%s%s", titles[0], n > 1 ? "; " : "", n > 1 ? titles[1] : "");
-    pcs_drawing_begin(out, is_narrow, height + AXIS_HEIGHT, label);
+    pcs_drawing_begin(out, is_narrow, height + AXIS_HEIGHT, pcs_string_text(&label));
+    pcs_string_fini_written(&label, out);
     for (int i = 0, top = 0; i < n; i++, top += lanes_height) {
-        pcs_label_draw_lines(out, titles[i], "strong", width, top + TITLE_HEIGHT - 9);
-        top += title_height(titles[i], width);
+        pcs_label_draw_lines(out, pcs_string_text(&titles[i]), "strong", width,
+                             top + TITLE_HEIGHT - 9);
+        top += title_height(pcs_string_text(&titles[i]), width);
+        pcs_string_fini_written(&titles[i], out);
         draw_boxes(out, &layout, &timelines[i], top);
-        draw_words(out, &layout, &timelines[i], names, top);
+        draw_words(out, &layout, &timelines[i], top);
     }
     draw_axis(out, &layout, height - 6);
     fputs("</svg>\n", out);

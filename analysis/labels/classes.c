@@ -1,7 +1,6 @@
 #include "analysis/labels/classes.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "analysis/labels/shorten.h"
 #include "sim/base/text/dictionary.h"
@@ -20,6 +19,8 @@ int pcs_classes_init(struct pcs_classes *classes, int items_n)
 
 void pcs_classes_fini(struct pcs_classes *classes)
 {
+    for (int i = 0; classes->labels && i < classes->items_n; i++)
+        pcs_string_fini(&classes->labels[i]);
     free(classes->of);
     free(classes->first);
     free(classes->labels);
@@ -53,15 +54,21 @@ int pcs_classes_split(struct pcs_classes *classes, const struct pcs_dimension *b
 
 int pcs_classes_finish_labels(struct pcs_classes *classes)
 {
-    char(*labels)[PCS_LABEL_SIZE] = calloc((size_t)classes->n, sizeof *labels);
+    struct pcs_string *labels = calloc((size_t)classes->n, sizeof *labels);
 
     if (!labels)
         return -1;
+    for (int number = 0; number < classes->n; number++) {
+        labels[number] = classes->labels[classes->first[number]];
+        classes->labels[classes->first[number]] = (struct pcs_string){0};
+    }
+    int rc = pcs_labels_number_repeats(labels, sizeof *labels, classes->n);
+    for (int i = 0; i < classes->items_n; i++) {
+        pcs_string_set(&classes->labels[i], "%s", pcs_string_text(&labels[classes->of[i]]));
+        rc = classes->labels[i].failed ? -1 : rc;
+    }
     for (int number = 0; number < classes->n; number++)
-        memcpy(labels[number], pcs_classes_label(classes, number), PCS_LABEL_SIZE);
-    const int rc = pcs_labels_number_repeats(labels[0], PCS_LABEL_SIZE, classes->n);
-    for (int i = 0; i < classes->items_n; i++)
-        memcpy(classes->labels[i], labels[classes->of[i]], PCS_LABEL_SIZE);
+        pcs_string_fini(&labels[number]);
     free(labels);
     return rc;
 }

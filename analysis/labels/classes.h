@@ -9,9 +9,9 @@
 /** The classes are numbered in order of first appearance. */
 struct pcs_classes {
     int items_n, n;
-    int *of;                        /**< for each item */
-    int *first;                     /**< the first item of each class */
-    char (*labels)[PCS_LABEL_SIZE]; /**< for each item, for the caller to fill */
+    int *of;                   /**< for each item */
+    int *first;                /**< the first item of each class */
+    struct pcs_string *labels; /**< for each item, for the caller to fill */
 };
 
 /** Begin with one class of all items. The classes must be released whatever the result.
@@ -31,7 +31,7 @@ int pcs_classes_finish_labels(struct pcs_classes *classes);
 
 static inline const char *pcs_classes_label(const struct pcs_classes *classes, int number)
 {
-    return classes->labels[classes->first[number]];
+    return pcs_string_text(&classes->labels[classes->first[number]]);
 }
 
 #endif

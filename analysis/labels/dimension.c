@@ -25,14 +25,12 @@ static int find_levels(struct pcs_dimension *dimension, const void *items, int n
     return level < 0 ? -1 : 0;
 }
 
-void pcs_label_append(char label[PCS_LABEL_SIZE], const char *text)
+void pcs_label_append(struct pcs_string *label, const char *text)
 {
-    const size_t length = strlen(label);
-
-    snprintf(label + length, PCS_LABEL_SIZE - length, "%s%s", length > 0 ? ", " : "", text);
+    pcs_string_add(label, "%s%s", pcs_string_separator(label, ", "), text);
 }
 
-void pcs_label_bytes(double bytes, char label[PCS_LABEL_SIZE])
+void pcs_label_bytes(double bytes, struct pcs_string *label)
 {
     static const struct {
         double bytes;
@@ -43,7 +41,7 @@ void pcs_label_bytes(double bytes, char label[PCS_LABEL_SIZE])
 
     while (i + 1 < sizeof units / sizeof *units && (bytes < 1 || fmod(bytes, units[i].bytes) > 0))
         i++;
-    snprintf(label, PCS_LABEL_SIZE, "%.0f %s", bytes / units[i].bytes, units[i].name);
+    pcs_string_set(label, "%.0f %s", bytes / units[i].bytes, units[i].name);
 }
 
 /* ---- numbers ------------------------------------------------------------------------------ */
@@ -79,7 +77,7 @@ static bool fits_scale(struct pcs_dimension *dimension, enum pcs_scale scale)
     for (int i = 0; i < dimension->levels_n; i++) {
         struct pcs_level *level = &dimension->levels[i];
         level->number = NAN;
-        if (*level->value && !read_number(level->label, scale, &level->number))
+        if (*level->value && !read_number(pcs_string_text(&level->label), scale, &level->number))
             return false;
     }
     return true;
@@ -87,7 +85,8 @@ static bool fits_scale(struct pcs_dimension *dimension, enum pcs_scale scale)
 
 static enum pcs_scale find_scale(struct pcs_dimension *dimension)
 {
-    const int first = strstr(dimension->name, "bytes") ? PCS_SCALE_BYTES : PCS_SCALE_PLAIN;
+    const int first =
+        strstr(pcs_string_text(&dimension->name), "bytes") ? PCS_SCALE_BYTES : PCS_SCALE_PLAIN;
 
     if (strcmp(dimension->key, "run_id") == 0 || (dimension->has_unset && dimension->levels_n == 1))
         return PCS_SCALE_NAMES;
@@ -104,21 +103,25 @@ int pcs_dimension_init(struct pcs_dimension *dimension, const char *key, const v
     *dimension = (struct pcs_dimension){.key = key,
                                         .levels = calloc((size_t)n + 1, sizeof(struct pcs_level)),
                                         .level_of = calloc((size_t)n + 1, sizeof(int))};
-    snprintf(dimension->name, sizeof dimension->name, "%s", key);
+    pcs_string_add(&dimension->name, "%s", key);
     if (!dimension->levels || !dimension->level_of ||
-        find_levels(dimension, items, n, value_of) < 0 || pcs_labels_shorten(dimension) < 0)
+        find_levels(dimension, items, n, value_of) < 0 || pcs_labels_shorten(dimension) < 0 ||
+        dimension->name.failed)
         return -1;
     dimension->scale = find_scale(dimension);
     for (int i = 0; dimension->scale == PCS_SCALE_BYTES && i < dimension->levels_n; i++) {
         if (*dimension->levels[i].value)
-            pcs_label_bytes(dimension->levels[i].number, dimension->levels[i].label);
+            pcs_label_bytes(dimension->levels[i].number, &dimension->levels[i].label);
     }
-    return pcs_labels_number_repeats(dimension->levels->label, sizeof *dimension->levels,
+    return pcs_labels_number_repeats(&dimension->levels->label, sizeof *dimension->levels,
                                      dimension->levels_n);
 }
 
 void pcs_dimension_fini(struct pcs_dimension *dimension)
 {
+    for (int i = 0; i < dimension->levels_n; i++)
+        pcs_string_fini(&dimension->levels[i].label);
+    pcs_string_fini(&dimension->name);
     free(dimension->levels);
     free(dimension->level_of);
 }

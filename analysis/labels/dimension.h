@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#define PCS_LABEL_SIZE 256
+#include "sim/base/text/growing_string.h"
 
 enum pcs_scale {
     PCS_SCALE_NAMES,
@@ -19,15 +19,15 @@ enum pcs_scale {
 };
 
 struct pcs_level {
-    const char *value;          /**< as the runs state it; "" where the key is not set */
-    char label[PCS_LABEL_SIZE]; /**< short, but different from the label of every other level */
-    double number;              /**< in the base unit of the scale; NAN if there is none */
+    const char *value;       /**< as the runs state it; "" where the key is not set */
+    struct pcs_string label; /**< short, but different from the label of every other level */
+    double number;           /**< in the base unit of the scale; NAN if there is none */
 };
 
 struct pcs_dimension {
     const char *key;
-    char name[PCS_LABEL_SIZE]; /**< the key, or the one member in which its mappings differ */
-    struct pcs_level *levels;  /**< in order of first appearance */
+    struct pcs_string name;   /**< the key, or the one member in which its mappings differ */
+    struct pcs_level *levels; /**< in order of first appearance */
     int levels_n;
     int *level_of; /**< for each item, such as a run or a group of runs */
     bool has_unset;
@@ -50,9 +50,9 @@ static inline const struct pcs_level *pcs_dimension_level(const struct pcs_dimen
 }
 
 /** Append ", " and @p text to a label. An empty label just becomes the text. */
-void pcs_label_append(char label[PCS_LABEL_SIZE], const char *text);
+void pcs_label_append(struct pcs_string *label, const char *text);
 
-/** Write a size exactly, in the largest unit that divides it: "64 KiB", "25 MB". */
-void pcs_label_bytes(double bytes, char label[PCS_LABEL_SIZE]);
+/** Set a label to a size, in the largest unit that divides it exactly: "64 KiB", "25 MB". */
+void pcs_label_bytes(double bytes, struct pcs_string *label);
 
 #endif

@@ -18,7 +18,7 @@ int pcs_quantities_add(struct pcs_quantities *quantities, const char *key, const
     struct pcs_dimension *column = &quantities->columns[quantities->n];
     const int rc = pcs_dimension_init(column, key, items, n, value_of);
     /* A name such as "1ms" is the user's label, not a time. */
-    if (rc == 0 && units[column->scale] && strchr(column->name, '.'))
+    if (rc == 0 && units[column->scale] && strchr(pcs_string_text(&column->name), '.'))
         quantities->n++;
     else
         pcs_dimension_fini(column);
@@ -35,13 +35,14 @@ void pcs_quantities_fini(struct pcs_quantities *quantities)
 
 void pcs_quantities_put_names(const struct pcs_quantities *quantities, FILE *out)
 {
-    char name[PCS_LABEL_SIZE + 8];
+    struct pcs_string name = {0};
 
     for (int i = 0; i < quantities->n; i++) {
         const struct pcs_dimension *column = &quantities->columns[i];
-        snprintf(name, sizeof name, "%s%s", column->name, units[column->scale]);
-        pcs_rows_put_text(name, out);
+        pcs_string_set(&name, "%s%s", pcs_string_text(&column->name), units[column->scale]);
+        pcs_rows_put_text(pcs_string_text(&name), out);
     }
+    pcs_string_fini_written(&name, out);
 }
 
 void pcs_quantities_put_numbers(const struct pcs_quantities *quantities, const int *items, int n,

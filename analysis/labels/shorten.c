@@ -7,12 +7,10 @@
 #include "sim/base/text/dictionary.h"
 
 #define DISTRIBUTION "distribution: "
-/* A number that tells two labels apart needs this much room. */
-#define NUMBER_SIZE 16
 
 /** Write the label of a value. The labels of a greater @p detail are longer.
  *  @return false if this label has all the detail that there is */
-typedef bool abbreviation(const char *value, int detail, char label[PCS_LABEL_SIZE]);
+typedef bool abbreviation(const char *value, int detail, struct pcs_string *label);
 
 /** @return 1 if all labels differ, 0 if two are equal, or -1 when out of memory */
 static int are_distinct(const struct pcs_dimension *dimension)
@@ -21,7 +19,8 @@ static int are_distinct(const struct pcs_dimension *dimension)
     int number = 0, i = 0;
 
     while (i < dimension->levels_n &&
-           (number = pcs_dictionary_add_text(&labels, dimension->levels[i].label)) == i)
+           (number = pcs_dictionary_add_text(&labels,
+                                             pcs_string_text(&dimension->levels[i].label))) == i)
         i++;
     pcs_dictionary_fini(&labels);
     return number < 0 ? -1 : i == dimension->levels_n;
@@ -39,7 +38,7 @@ static int abbreviate(struct pcs_dimension *dimension, size_t head, abbreviation
         for (int i = 0; i < dimension->levels_n; i++) {
             struct pcs_level *level = &dimension->levels[i];
             if (*level->value)
-                has_more |= make_label(level->value + head, detail, level->label);
+                has_more |= make_label(level->value + head, detail, &level->label);
         }
         distinct = are_distinct(dimension);
     }
@@ -55,28 +54,35 @@ static bool holds_paths(const char *name)
            strcmp(name, "source") == 0;
 }
 
-/** Keep the name of the file and @p directories above it. */
-static bool keep_end_of_path(const char *path, size_t length, int directories,
-                             char label[PCS_LABEL_SIZE])
+/** @return where the name of the file and @p directories above it begin */
+static size_t find_end_of_path(const char *path, size_t length, int directories)
 {
     size_t start = length;
 
     while (start > 0 && (path[start - 1] != '/' || directories-- > 0))
         start--;
-    snprintf(label, PCS_LABEL_SIZE, "%.*s", (int)(length - start), path + start);
+    return start;
+}
+
+static bool keep_end_of_path(const char *path, size_t length, int directories,
+                             struct pcs_string *label)
+{
+    const size_t start = find_end_of_path(path, length, directories);
+
+    pcs_string_set(label, "%.*s", (int)(length - start), path + start);
     return start > 0;
 }
 
-static bool abbreviate_path(const char *path, int detail, char label[PCS_LABEL_SIZE])
+static bool abbreviate_path(const char *path, int detail, struct pcs_string *label)
 {
     return keep_end_of_path(path, strlen(path), detail, label);
 }
 
-static bool abbreviate_if_absolute(const char *value, int detail, char label[PCS_LABEL_SIZE])
+static bool abbreviate_if_absolute(const char *value, int detail, struct pcs_string *label)
 {
     if (*value == '/')
         return abbreviate_path(value, detail, label);
-    snprintf(label, PCS_LABEL_SIZE, "%s", value);
+    pcs_string_set(label, "%s", value);
     return false;
 }
 
@@ -122,9 +128,9 @@ static size_t keep_differing_members(struct pcs_dimension *dimension, const char
     for (int i = 0; i < dimension->levels_n; i++) {
         struct pcs_level *level = &dimension->levels[i];
         if (*level->value)
-            snprintf(level->label, sizeof level->label, "%.*s",
-                     (int)(strlen(level->value) - shared.head - shared.tail),
-                     level->value + shared.head);
+            pcs_string_set(&level->label, "%.*s",
+                           (int)(strlen(level->value) - shared.head - shared.tail),
+                           level->value + shared.head);
     }
     return shared.head;
 }
@@ -137,58 +143,52 @@ static bool name_member(struct pcs_dimension *dimension, const char *model_label
     if (strncmp(model_label + length, ": ", 2) != 0)
         return false;
     for (int i = 0; i < dimension->levels_n; i++) {
-        const struct pcs_level *level = &dimension->levels[i];
-        if (*level->value &&
-            (strncmp(level->label, model_label, length + 2) != 0 || strpbrk(level->label, ",{")))
+        const char *label = pcs_string_text(&dimension->levels[i].label);
+        if (*dimension->levels[i].value &&
+            (strncmp(label, model_label, length + 2) != 0 || strpbrk(label, ",{")))
             return false;
     }
-    snprintf(dimension->name, sizeof dimension->name, "%.100s.%.*s", dimension->key, (int)length,
-             model_label);
+    pcs_string_add(&dimension->name, ".%.*s", (int)length, model_label);
     for (int i = 0; i < dimension->levels_n; i++) {
-        char *label = dimension->levels[i].label;
+        struct pcs_string *label = &dimension->levels[i].label;
         if (*dimension->levels[i].value)
-            memmove(label, label + length + 2, strlen(label + length + 2) + 1);
+            pcs_string_set(label, "%s", pcs_string_text(label) + length + 2);
     }
     return true;
 }
 
 /** "{distribution: uniform, low: 0s, high: 2ms}" becomes "uniform 0s 2ms". */
-static void keep_values(const char *mapping, char label[PCS_LABEL_SIZE])
+static void keep_values(const char *mapping, struct pcs_string *label)
 {
     static const char marks[] = "{}[], ";
-    char word[PCS_LABEL_SIZE];
 
-    *label = '\0';
+    pcs_string_set(label, "%s", "");
     for (mapping += strspn(mapping, marks); *mapping; mapping += strspn(mapping, marks)) {
-        const size_t length = strcspn(mapping, marks);
-        size_t used = strlen(label);
-        keep_end_of_path(mapping, length, 0, word);
-        if (mapping[length - 1] != ':' && used + strlen(word) + 1 < PCS_LABEL_SIZE) {
-            if (used > 0)
-                label[used++] = ' ';
-            memcpy(label + used, word, strlen(word) + 1);
-        }
+        const size_t length = strcspn(mapping, marks), start = find_end_of_path(mapping, length, 0);
+        if (mapping[length - 1] != ':')
+            pcs_string_add(label, "%s%.*s", pcs_string_separator(label, " "), (int)(length - start),
+                           mapping + start);
         mapping += length;
     }
 }
 
-static bool abbreviate_distribution(const char *mapping, int detail, char label[PCS_LABEL_SIZE])
+static bool abbreviate_distribution(const char *mapping, int detail, struct pcs_string *label)
 {
     const char *name = strstr(mapping, DISTRIBUTION);
 
     if (detail == 0 && name) {
         name += strlen(DISTRIBUTION);
-        snprintf(label, PCS_LABEL_SIZE, "%.*s", (int)strcspn(name, ",}"), name);
+        pcs_string_set(label, "%.*s", (int)strcspn(name, ",}"), name);
     } else if (detail <= 1) {
         keep_values(mapping, label);
     } else {
-        snprintf(label, PCS_LABEL_SIZE, "%s", mapping);
+        pcs_string_set(label, "%s", mapping);
     }
     return detail <= 1;
 }
 
 /** @param members  the rest of a mapping, from the member that names the file */
-static bool abbreviate_file_member(const char *members, int detail, char label[PCS_LABEL_SIZE])
+static bool abbreviate_file_member(const char *members, int detail, struct pcs_string *label)
 {
     const char *path = strstr(members, "file: ") + strlen("file: ");
 
@@ -199,12 +199,13 @@ static int label_mappings(struct pcs_dimension *dimension, const struct pcs_leve
 {
     const size_t head = keep_differing_members(dimension, model->value);
 
-    if (name_member(dimension, model->label))
-        return fnmatch("*.file", dimension->name, 0) == 0
+    if (name_member(dimension, pcs_string_text(&model->label)))
+        return fnmatch("*.file", pcs_string_text(&dimension->name), 0) == 0
                    ? abbreviate(dimension, head, abbreviate_file_member)
                    : 0;
-    return strstr(model->label, DISTRIBUTION) ? abbreviate(dimension, 0, abbreviate_distribution)
-                                              : 0;
+    return strstr(pcs_string_text(&model->label), DISTRIBUTION)
+               ? abbreviate(dimension, 0, abbreviate_distribution)
+               : 0;
 }
 
 /* ---- all labels ------------------------------------------------------------------------------ */
@@ -218,25 +219,25 @@ int pcs_labels_shorten(struct pcs_dimension *dimension)
         if (*level->value)
             model = level;
         else
-            snprintf(level->label, sizeof level->label, "default");
+            pcs_string_set(&level->label, "default");
     }
     if (model && *model->value == '{')
         return label_mappings(dimension, model);
     return abbreviate(dimension, 0,
-                      holds_paths(dimension->name) ? abbreviate_path : abbreviate_if_absolute);
+                      holds_paths(pcs_string_text(&dimension->name)) ? abbreviate_path
+                                                                     : abbreviate_if_absolute);
 }
 
-int pcs_labels_number_repeats(char *labels, size_t stride, int n)
+int pcs_labels_number_repeats(struct pcs_string *labels, size_t stride, int n)
 {
     struct pcs_dictionary seen = {0};
     int number = 0;
 
     for (int i = 0; number >= 0 && i < n; i++) {
-        char *label = labels + (size_t)i * stride;
-        const size_t length = strnlen(label, PCS_LABEL_SIZE - NUMBER_SIZE);
-        if (pcs_dictionary_find(&seen, label, strlen(label)) >= 0)
-            snprintf(label + length, NUMBER_SIZE, " #%d", i + 1);
-        number = pcs_dictionary_add(&seen, label, strlen(label));
+        struct pcs_string *label = (struct pcs_string *)((char *)labels + (size_t)i * stride);
+        if (pcs_dictionary_find(&seen, pcs_string_text(label), strlen(pcs_string_text(label))) >= 0)
+            pcs_string_add(label, " #%d", i + 1);
+        number = label->failed ? -1 : pcs_dictionary_add_text(&seen, pcs_string_text(label));
     }
     pcs_dictionary_fini(&seen);
     return number < 0 ? -1 : 0;

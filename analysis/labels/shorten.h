@@ -14,8 +14,8 @@ int pcs_labels_shorten(struct pcs_dimension *dimension);
  * Append a number to each label that repeats an earlier one.
  *
  * @param stride  the distance between two labels, in bytes
- * @return 0, or -1 when out of memory
+ * @return 0, or -1 when out of memory, also if a label has failed before
  */
-int pcs_labels_number_repeats(char *labels, size_t stride, int n);
+int pcs_labels_number_repeats(struct pcs_string *labels, size_t stride, int n);
 
 #endif

@@ -1,10 +1,10 @@
 #include "analysis/measure/goodput_metric.h"
 
 #include <math.h>
-#include <stdlib.h>
 
 #include "analysis/finding/goodput.h"
 #include "analysis/finding/outcome.h"
+#include "analysis/results/scenario_values.h"
 
 double pcs_run_counted_share(const struct pcs_run *run, double counted_gradients)
 {
@@ -28,8 +28,7 @@ static double find_counted_gradients(const struct pcs_run *run)
     const double uncounted =
         (run->has_residuals ? 0 : row->figures.lost) + fmax(row->figures.skipped, 0);
     const double buckets =
-        run->has_folder ? run->buckets
-                        : strtod(pcs_yaml_text(&run->scenario, "collective.buckets", ""), NULL);
+        run->has_folder ? run->buckets : pcs_run_number(run, "collective.buckets");
 
     if (uncounted == 0)
         return 1;

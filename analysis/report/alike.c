@@ -117,6 +117,7 @@ void pcs_report_groups_fini(struct pcs_report_groups groups)
     for (int i = 0; i < groups.n; i++) {
         free(groups.items[i].members);
         pcs_metrics_fini(&groups.items[i].metrics);
+        pcs_string_fini(&groups.items[i].note);
     }
     free(groups.items);
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "analysis/report/alike.h"
+#include "analysis/results/scenario_values.h"
 
 /* One shared key outweighs all the keys that are not shared. */
 #define SHARED_KEY_SCORE 1000
@@ -54,9 +55,9 @@ static bool may_differ_in_one_job(const struct pcs_run *run, const char *path)
     if (!scenario->file || !pcs_yaml_find(scenario, "workload.id"))
         return false;
     return is_one_of(path, keys) ||
-           strcmp(pcs_yaml_text(scenario, "workload.delay.distribution", ""), "trace") == 0 ||
-           (strcmp(pcs_yaml_text(scenario, "workload.delay.distribution", ""), "constant") == 0 &&
-            strcmp(pcs_yaml_text(scenario, "workload.delay.value", ""), "0s") == 0);
+           pcs_run_word_is(run, "workload.delay.distribution", "trace") == PCS_TRUTH_YES ||
+           (pcs_run_word_is(run, "workload.delay.distribution", "constant") == PCS_TRUTH_YES &&
+            pcs_run_seconds(run, "workload.delay.value") == 0);
 }
 
 static bool is_of_job(const struct pcs_run *run, const char *path)

@@ -2,8 +2,6 @@
 
 #include <inttypes.h>
 
-#include "analysis/report/figure_text.h"
-
 _Static_assert(PCS_BUSY_LINKS_MAX <= PCS_CONGESTION_ROWS_MAX, "a row for each busy link");
 
 #define ROUND_SPAN                                                                                 \
@@ -15,13 +13,13 @@ _Static_assert(PCS_BUSY_LINKS_MAX <= PCS_CONGESTION_ROWS_MAX, "a row for each bu
 static void add_link(struct pcs_congestion_view *view, const char *first, const char *second,
                      const struct pcs_busy_link *link)
 {
-    char(*cells)[PCS_VIEW_TEXT_SIZE] = view->links[view->links_n++].cells;
+    struct pcs_congestion_link *row = &view->links[view->links_n++];
 
-    snprintf(cells[0], PCS_VIEW_TEXT_SIZE, "%s", first);
-    snprintf(cells[1], PCS_VIEW_TEXT_SIZE, "%s", second);
-    pcs_figure_text(link->bytes, "bytes", cells[2]);
-    pcs_figure_text(link->load_s, "s", cells[3]);
-    snprintf(cells[4], PCS_VIEW_TEXT_SIZE, "%d", link->peak_flows);
+    *row = (struct pcs_congestion_link){
+        .cells = {first, second, row->figures[0], row->figures[1], row->figures[2]}};
+    pcs_figure_text(link->bytes, "bytes", row->figures[0]);
+    pcs_figure_text(link->load_s, "s", row->figures[1]);
+    snprintf(row->figures[2], sizeof row->figures[2], "%d", link->peak_flows);
 }
 
 static void add_row(struct pcs_congestion_view *view, const char *name,
@@ -29,7 +27,7 @@ static void add_row(struct pcs_congestion_view *view, const char *name,
 {
     struct pcs_congestion_row *row = &view->rows[view->rows_n++];
 
-    snprintf(row->name, sizeof row->name, "%s", name);
+    row->name = name;
     row->round = round;
 }
 
@@ -56,16 +54,17 @@ static void summarize(const struct pcs_breakdown_row *mean, struct pcs_congestio
 
 static void describe_one(const struct pcs_congestion *c, struct pcs_congestion_view *view)
 {
-    char name[PCS_VIEW_TEXT_SIZE], seed[64] = "";
+    char seed[64] = "";
 
     view->rows_heading = "Round";
     add_row(view, "mean", pcs_congestion_mean(c));
     summarize(&view->rows[0].round, view);
     if (c->runs_n > 1)
         snprintf(seed, sizeof seed, " of seed %" PRIu64, c->first_seed);
-    snprintf(name, sizeof name, "slowest (%" PRIu32 "%s)", c->slowest.round, seed);
+    snprintf(view->slowest_name, sizeof view->slowest_name, "slowest (%" PRIu32 "%s)",
+             c->slowest.round, seed);
     if (c->rounds_n > 1)
-        add_row(view, name, c->slowest);
+        add_row(view, view->slowest_name, c->slowest);
     snprintf(view->links_heading, sizeof view->links_heading,
              "These are the busiest links%s, and the busiest of each other class. " LOAD_MEANING,
              seed);

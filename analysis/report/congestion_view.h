@@ -5,25 +5,29 @@
 #ifndef PCS_ANALYSIS_REPORT_CONGESTION_VIEW_H
 #define PCS_ANALYSIS_REPORT_CONGESTION_VIEW_H
 
+#include "analysis/report/figure_text.h"
 #include "analysis/report/report_view.h"
 
 #define PCS_CONGESTION_ROWS_MAX 12
 #define PCS_CONGESTION_LINK_COLUMNS 5
 
+/** It borrows names from the report and its view, and must not be moved. */
 struct pcs_congestion_view {
     char heading[PCS_VIEW_TEXT_SIZE], summary[2 * PCS_VIEW_TEXT_SIZE],
         links_heading[2 * PCS_VIEW_TEXT_SIZE];
     char note[PCS_VIEW_TEXT_SIZE]; /**< on what is not shown; or "" */
+    char slowest_name[PCS_VIEW_TEXT_SIZE];
     const char *rows_heading;
     /** The mean and the slowest round of a single setting, or the mean round of each setting. */
     struct pcs_congestion_row {
-        char name[PCS_VIEW_TEXT_SIZE];
+        const char *name;
         struct pcs_breakdown_row round;
     } rows[PCS_CONGESTION_ROWS_MAX];
     int rows_n;
     /** The busiest links of a single setting, or the busiest link of each setting. */
     struct pcs_congestion_link {
-        char cells[PCS_CONGESTION_LINK_COLUMNS][PCS_VIEW_TEXT_SIZE];
+        const char *cells[PCS_CONGESTION_LINK_COLUMNS];
+        char figures[3][PCS_FIGURE_TEXT_SIZE]; /**< the texts of the last cells */
     } links[PCS_CONGESTION_ROWS_MAX];
     int links_n;
     const char *link_headings[PCS_CONGESTION_LINK_COLUMNS];

@@ -19,6 +19,7 @@ void pcs_report_fini(struct pcs_report *report)
     pcs_report_groups_fini((struct pcs_report_groups){report->fits, report->fits_n});
     pcs_quantities_fini(&report->quantities);
     pcs_resamples_fini(&report->resamples);
+    pcs_string_fini(&report->mixed);
     free(report->congested);
     free(report->pairs);
     free(report->runs);
@@ -75,7 +76,7 @@ static int check_new(const struct pcs_report *report, int (*compare)(const void 
          run++) {
         struct pcs_run **found = run->is_real || !run->run_id ? NULL : tsearch(run, &ids, compare);
         if (found && *found != run && !are_two_settings(*found, run))
-            rc = pcs_error_set(error, "%.400s: the same run as %.400s (%s), expected each run once",
+            rc = pcs_error_set(error, "%s: the same run as %s (%s), expected each run once",
                                run->path, (*found)->path, run->run_id);
     }
     tdestroy(ids, keep);
@@ -111,8 +112,9 @@ const char *pcs_report_key(const struct pcs_run *run, const char *key)
 
     if (text)
         return text;
-    snprintf(path, sizeof path, "%s%.100s", strstr(key, "collective.") == key ? "" : "collective.",
-             key);
+    const char *section = strstr(key, "collective.") == key ? "" : "collective.";
+    if (snprintf(path, sizeof path, "%s%s", section, key) >= (int)sizeof path)
+        return NULL; /* No key of that section is so long. */
     text = pcs_yaml_text(&run->scenario, path, NULL);
     return text ? text : translate_quorum(&run->scenario, path);
 }
@@ -138,15 +140,15 @@ static int make_groups(struct pcs_report *report)
     return rc;
 }
 
-/** Name the keys of @p a that are not so in @p b, each once. @return whether there is one */
-static bool find_differences(const struct pcs_run *a, const struct pcs_run *b, char mixed[512])
+/** Collect the keys of @p a that are not so in @p b. @return 1 if there is one, 0, or -1 when out
+ * of memory */
+static int find_differences(const struct pcs_run *a, const struct pcs_run *b,
+                            struct pcs_dictionary *keys)
 {
     bool is_found = false;
 
     for (int i = 0; i < a->scenario.items_n; i++) {
         const struct pcs_yaml_key *key = &a->scenario.items[i];
-        const size_t length = strlen(mixed);
-        char name[128];
 
         if (strcmp(key->path, "seed") == 0 || strcmp(key->path, "name") == 0 ||
             strncmp(key->path, "output.", strlen("output.")) == 0 ||
@@ -154,12 +156,34 @@ static bool find_differences(const struct pcs_run *a, const struct pcs_run *b, c
             strcmp(pcs_yaml_text(&b->scenario, key->path, ""), key->text) == 0)
             continue;
         is_found = true;
-        snprintf(name, sizeof name, " %s,", key->path);
-        if (!strstr(mixed, name))
-            snprintf(mixed + length, 512 - length, "%s%s",
-                     length ? "" : "runs of a group also differ in", name);
+        if (pcs_dictionary_add_text(keys, key->path) < 0)
+            return -1;
     }
     return is_found;
+}
+
+/** Find the groups in which --by has put different settings. @return 0, or -1 when out of memory */
+static int find_mixed_groups(struct pcs_report *report)
+{
+    struct pcs_dictionary keys = {0};
+    int rc = 0;
+
+    for (int g = 0; g < report->groups_n; g++) {
+        struct pcs_report_group *group = &report->groups[g];
+        const struct pcs_run *first = &report->runs[group->members[0]];
+        for (int i = 1; i < group->members_n; i++) {
+            const struct pcs_run *other = &report->runs[group->members[i]];
+            const int forth = find_differences(first, other, &keys);
+            const int back = find_differences(other, first, &keys);
+            group->is_mixed |= forth > 0 || back > 0;
+            rc = forth < 0 || back < 0 ? -1 : rc;
+        }
+    }
+    for (int i = 0; i < keys.n; i++)
+        pcs_string_add(&report->mixed, "%s %s", i > 0 ? "," : "runs of a group also differ in",
+                       (const char *)pcs_dictionary_key(&keys, i));
+    pcs_dictionary_fini(&keys);
+    return report->mixed.failed ? -1 : rc;
 }
 
 /* Unless --by made the group, its runs have the same output keys, so the first run decides. */
@@ -197,26 +221,17 @@ int pcs_report_finish(struct pcs_report *report, struct pcs_error *error)
     for (int i = 0; rc == 0 && i < report->runs_n; i++) {
         struct pcs_run *run = &report->runs[i];
         if (by && !pcs_report_key(run, by))
-            return pcs_error_set(error,
-                                 "%.400s: its scenario has no key %.100s, expected one to group by",
+            return pcs_error_set(error, "%s: its scenario has no key %s, expected one to group by",
                                  run->path, by);
     }
-    if (rc == 0 && (make_groups(report) < 0 || pcs_report_check_data(report) < 0))
+    if (rc == 0 && (make_groups(report) < 0 || pcs_report_check_data(report) < 0 ||
+                    (by && find_mixed_groups(report) < 0)))
         return pcs_error_set(error, "out of memory");
     for (int g = 0; rc == 0 && g < report->groups_n; g++) {
-        struct pcs_report_group *group = &report->groups[g];
-        const struct pcs_run *first = &report->runs[group->members[0]];
-        for (int i = 1; by && i < group->members_n; i++) {
-            const struct pcs_run *other = &report->runs[group->members[i]];
-            group->is_mixed |= find_differences(first, other, report->mixed);
-            group->is_mixed |= find_differences(other, first, report->mixed);
-        }
-        if (pcs_report_pool(report, group) < 0)
+        if (pcs_report_pool(report, &report->groups[g]) < 0)
             return pcs_error_set(error, "out of memory");
         rc = read_congestion(report, g, error);
     }
-    if (*report->mixed)
-        report->mixed[strlen(report->mixed) - 1] = '\0'; /* the last comma */
     return rc < 0 ? -1 : pcs_report_compare(report, error);
 }
 

@@ -14,7 +14,7 @@ struct pcs_report_group {
     int members_n;              /**< at least 1 */
     bool is_mixed;              /**< they differ in more than the seed: no interval covers that */
     struct pcs_metrics metrics; /**< means over the runs, and speed-up against the baseline */
-    char note[256];             /**< why there is no speed-up; "" when there is nothing to say */
+    struct pcs_string note;     /**< why there is no speed-up; "" when there is nothing to say */
 };
 
 /** The run that another is compared with. */
@@ -41,10 +41,10 @@ struct pcs_report {
     int fits_n;
     const char **varied; /**< the keys that were swept or differ between runs, except the seed */
     int varied_n;
-    const char *baseline; /**< kind that the others are compared with; NULL: none */
-    char mixed[512]; /**< in what, besides the seed, runs of a group differ, for a reader; or "" */
-    enum pcs_data_relation data;      /**< whether runs that name the same files read the same */
-    struct pcs_report_pair *pairs;    /**< for each run */
+    const char *baseline;          /**< kind that the others are compared with; NULL: none */
+    struct pcs_string mixed;       /**< in what, besides the seed, runs of a group differ; or "" */
+    enum pcs_data_relation data;   /**< whether runs that name the same files read the same */
+    struct pcs_report_pair *pairs; /**< for each run */
     struct pcs_quantities quantities; /**< the varied times and sizes of each run */
     struct pcs_resamples resamples;
     /** The groups whose runs recorded their messages. */

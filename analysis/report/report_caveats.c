@@ -1,10 +1,9 @@
 /*
  * The evidence that the runs of a group give for the table of caveats.
  */
-#include <string.h>
-
 #include "analysis/finding/outcome.h"
 #include "analysis/report/report.h"
+#include "analysis/results/scenario_values.h"
 
 /** Chance can raise a caveat in a few of many seeds, so a group needs it in half of its runs.
  *  A single divergence is a result, though, and so is any caveat among different settings. */
@@ -60,6 +59,5 @@ pcs_caveat_set pcs_report_caveats(const struct pcs_report *report,
 
 bool pcs_report_has_barrier(const struct pcs_report *report, const struct pcs_run *run)
 {
-    return report->options.has_barrier ||
-           strcmp(pcs_yaml_text(&run->scenario, "barrier", ""), "true") == 0;
+    return report->options.has_barrier || pcs_run_flag(run, "barrier") == PCS_TRUTH_YES;
 }

@@ -72,9 +72,9 @@ static void compare(struct pcs_report *report, struct pcs_report_group *group, d
         found += n;
     }
     if (found == 0 && report->options.baseline)
-        snprintf(group->note, sizeof group->note,
-                 "no run of kind %.60s with the same scenario and seed to compare with",
-                 report->baseline);
+        pcs_string_set(&group->note,
+                       "no run of kind %s with the same scenario and seed to compare with",
+                       report->baseline);
 }
 
 /** A group in which a run has two baselines is compared with none. @return 0, or -1 with the error
@@ -89,14 +89,14 @@ static int check_unique(struct pcs_report *report, struct pcs_report_group *grou
     if (i == group->members_n)
         return 0;
     const struct pcs_report_pair *pair = &report->pairs[group->members[i]];
-    pcs_error_set(error, "%.300s: two baselines: %.300s and %.300s, expected one",
+    pcs_error_set(error, "%s: two baselines: %s and %s, expected one",
                   report->runs[group->members[i]].path, pair->baseline->path, pair->rival->path);
     for (i = 0; i < group->members_n; i++)
         report->pairs[group->members[i]] = (struct pcs_report_pair){NULL, NULL};
-    snprintf(group->note, sizeof group->note,
-             "no speedup, because several runs of kind %.60s fit equally well as the baseline; "
-             "give both kinds the same schedule and other keys",
-             report->baseline);
+    pcs_string_set(&group->note,
+                   "no speedup, because several runs of kind %s fit equally well as the baseline; "
+                   "give both kinds the same schedule and other keys",
+                   report->baseline);
     return -1;
 }
 
@@ -119,7 +119,7 @@ int pcs_report_compare(struct pcs_report *report, struct pcs_error *error)
                                                   : NULL;
     if (asked && !has_kind(report, asked))
         return pcs_error_set(
-            error, "no run of kind %.100s among the folders, expected one to compare with", asked);
+            error, "no run of kind %s among the folders, expected one to compare with", asked);
     report->pairs = calloc((size_t)report->runs_n, sizeof *report->pairs);
     double *ratios = calloc((size_t)report->runs_n, sizeof *ratios);
     int rc = report->pairs && ratios && (!report->baseline || pcs_report_pair(report) == 0)
@@ -133,6 +133,8 @@ int pcs_report_compare(struct pcs_report *report, struct pcs_error *error)
             compare(report, group, ratios);
         else if (asked)
             rc = -1;
+        if (group->note.failed || group->metrics.failed)
+            rc = pcs_error_set(error, "out of memory");
     }
     free(ratios);
     return rc;

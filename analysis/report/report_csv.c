@@ -109,15 +109,16 @@ static void put_rows(const struct pcs_report *report, const struct pcs_report_gr
     struct subject subject = {
         report, group, run_id, pcs_report_common(report, group),
         pcs_caveats_list(pcs_report_caveats(report, group, PCS_CAVEAT_MINOR))};
-    char name[256];
+    struct pcs_string name = {0};
 
-    snprintf(name, sizeof name, "%s%s%s", by ? by : "", by ? "=" : "",
-             by ? pcs_report_key(&report->runs[group->members[0]], by) : subject.common.name);
-    for (char *c = name; *c; c++) /* Scripts split the fixed columns at commas. */
+    pcs_string_add(&name, "%s%s%s", by ? by : "", by ? "=" : "",
+                   by ? pcs_report_key(&report->runs[group->members[0]], by) : subject.common.name);
+    for (char *c = name.bytes; c && *c; c++) /* Scripts split the fixed columns at commas. */
         *c = strchr(",\"", *c) || (unsigned char)*c < 0x20 || *c == 0x7f ? '_' : *c;
-    subject.common.name = name;
+    subject.common.name = pcs_string_text(&name);
     for (int i = 0; i < group->metrics.items_n; i++)
         put_metric(&subject, &group->metrics.items[i], out);
+    pcs_string_fini_written(&name, out);
 }
 
 int pcs_report_csv(const struct pcs_report *report, FILE *out)

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "analysis/html/timelines.h"
+#include "analysis/report/assumptions.h"
 #include "analysis/report/congestion_view.h"
 #include "analysis/report/figure_text.h"
 #include "analysis/report/report_view.h"
@@ -75,15 +76,15 @@ static void put_front(const struct pcs_report *report, const struct pcs_report_v
     for (int i = 0; i < view->rows_n && !view->has_figures; i++)
         has_scales |= 10 * greatest_in(report, view, &view->rows[i], 0) < longest[0];
     pcs_page_table(out, has_long_labels ? "grid labelled" : "grid", caption);
-    pcs_page_element(out, PCS_HEADING, "%s", view->rows_heading);
+    pcs_page_element(out, PCS_HEADING, "%s", pcs_string_text(&view->rows_heading));
     for (int c = 0; c < view->columns_n; c++)
         pcs_page_element(
             out, is_plain_number(view->columns[c].figure) ? PCS_HEADING_OF_NUMBERS : PCS_HEADING,
-            "%s", view->columns[c].heading);
+            "%s", pcs_string_text(&view->columns[c].heading));
     fputs("<tbody>\n", out);
     for (int i = 0; i < rows_n; i++) {
         const struct pcs_view_row *row = pcs_view_front(view, i);
-        pcs_page_row(out, false, row->name);
+        pcs_page_row(out, false, pcs_string_text(&row->name));
         for (int c = 0; c < view->columns_n; c++)
             put_cell(report, view, view->columns[c].figure,
                      has_scales ? greatest_in(report, view, row, c) : longest[c], row->groups[c],
@@ -103,15 +104,16 @@ static void put_prices(const struct pcs_report *report, struct pcs_report_view *
 {
     static const enum pcs_view_figure prices[] = {PCS_VIEW_GOODPUT, PCS_VIEW_ON_TIME,
                                                   PCS_VIEW_LOSS};
-    char heading[PCS_VIEW_TEXT_SIZE];
+    struct pcs_string heading = {0};
 
     for (int i = pcs_view_adds_goodput(view) ? 0 : 1; i < 3 && !view->has_figures; i++) {
-        if (!pcs_report_view_say_figure(report, prices[i], heading))
+        if (!pcs_report_view_say_figure(report, prices[i], &heading))
             continue;
         pcs_view_show(view, prices[i]);
-        pcs_page_element(out, "h2", "%s", heading);
-        put_front(report, view, heading, out);
+        pcs_page_element(out, "h2", "%s", pcs_string_text(&heading));
+        put_front(report, view, pcs_string_text(&heading), out);
     }
+    pcs_string_fini_written(&heading, out);
 }
 
 /* ---- timelines ---------------------------------------------------------------------------- */
@@ -133,9 +135,11 @@ static const struct pcs_report_group *baseline_of(const struct pcs_report *repor
     return NULL;
 }
 
-/** Read the first steps of a group's first run. @return them, to free(); NULL: there are none */
+/** Read the first steps of a group's first run. @return them, to free(); NULL: there are none, or
+ * @p error says why they cannot be read */
 static struct pcs_timeline_step *read_steps(const struct pcs_report *report,
-                                            const struct pcs_report_group *group, size_t *steps_n)
+                                            const struct pcs_report_group *group, size_t *steps_n,
+                                            struct pcs_error *error)
 {
     const struct pcs_run *run = &report->runs[group->members[0]];
     double starts_s[PCS_TIMELINE_STEPS] = {0}, start_s = INFINITY;
@@ -143,11 +147,10 @@ static struct pcs_timeline_step *read_steps(const struct pcs_report *report,
     struct pcs_run_trace trace;
     struct pcs_round_row round;
     struct pcs_step_row row;
-    struct pcs_error error; /* these files have been read without one */
     size_t n = 0;
 
     if (!pcs_run_has_all_steps(run) || !run->has_rounds ||
-        pcs_run_rounds_open(run, &trace, &error) < 0)
+        pcs_run_rounds_open(run, &trace, error) < 0)
         return NULL;
     while (pcs_run_next_round(&trace, &round) > 0 && round.round < PCS_TIMELINE_STEPS) {
         if (round.bucket == 0)
@@ -155,7 +158,9 @@ static struct pcs_timeline_step *read_steps(const struct pcs_report *report,
     }
     pcs_run_trace_close(&trace);
     steps = calloc((size_t)run->summary.ranks, PCS_TIMELINE_STEPS * sizeof *steps);
-    if (!steps || pcs_run_steps_open(run, &trace, &error) < 0) {
+    if (!steps)
+        pcs_error_set(error, "out of memory");
+    if (!steps || pcs_run_steps_open(run, &trace, error) < 0) {
         free(steps);
         return NULL;
     }
@@ -182,20 +187,23 @@ static struct pcs_timeline_step *read_steps(const struct pcs_report *report,
     return steps;
 }
 
-/** Of the baseline, and of what the headline speaks of. */
-static void put_timelines(const struct pcs_report *report, const struct pcs_report_view *view,
-                          FILE *out)
+/** Of the baseline, and of what the headline speaks of. @return 0, or -1 when out of memory */
+static int put_timelines(const struct pcs_report *report, const struct pcs_report_view *view,
+                         FILE *out)
 {
     const struct pcs_report_group *groups[] = {baseline_of(report, view),
                                                view->best ? view->best : &report->groups[0]};
     struct pcs_timeline_step *steps[2] = {NULL, NULL};
     struct pcs_timeline timelines[2];
-    char heading[2 * PCS_VIEW_TEXT_SIZE] = "Ranks wait and communicate";
+    struct pcs_error error = {
+        .failure = PCS_FAILURE_RUN}; /* The files were good when they were first read. */
+    struct pcs_string shares = {0};
     int n = 0;
 
-    for (int i = groups[0] && groups[0] != groups[1] ? 0 : 1; i < 2; i++) {
+    for (int i = groups[0] && groups[0] != groups[1] ? 0 : 1;
+         i < 2 && error.failure != PCS_FAILURE_MEMORY; i++) {
         struct pcs_timeline *timeline = &timelines[n];
-        steps[n] = read_steps(report, groups[i], &timeline->steps_n);
+        steps[n] = read_steps(report, groups[i], &timeline->steps_n, &error);
         if (!steps[n])
             continue;
         timeline->steps = steps[n];
@@ -204,68 +212,38 @@ static void put_timelines(const struct pcs_report *report, const struct pcs_repo
             pcs_metrics_find(&report->runs[groups[i]->members[0]].metrics, "idle_fraction");
         char share[PCS_VIEW_TEXT_SIZE];
         pcs_view_text(idle ? idle->value : (double)NAN, PCS_VIEW_ON_TIME, share);
-        const size_t length = strlen(heading);
-        snprintf(heading + length, sizeof heading - length, "%s %.60s%s with %.60s", n ? "," : "",
-                 share, n ? "" : " of the time", timeline->title);
+        pcs_string_add(&shares, "%s %s%s with %s", n ? "," : "", share, n ? "" : " of the time",
+                       timeline->title);
         n++;
     }
     if (n > 0) {
-        pcs_page_element(out, "h2", "%s", heading);
+        pcs_page_element(out, "h2", "Ranks wait and communicate%s", pcs_string_text(&shares));
         if (pcs_report_has_barrier(report, &report->runs[0]))
             pcs_page_element(out, "p",
                              "In the gaps ranks meet in a barrier, which is no part of the "
                              "collective.");
         pcs_draw_timelines(out, timelines, n, NULL);
     }
+    pcs_string_fini_written(&shares, out);
     free(steps[0]);
     free(steps[1]);
+    return error.failure == PCS_FAILURE_MEMORY ? -1 : 0;
 }
 
 /* ---- what it rests on --------------------------------------------------------------------- */
 
-/** Write what a helper on a GPU is taken to cost in a run; nothing where there are no GPUs. */
-static void assume(const struct pcs_run *run, char text[4 * PCS_VIEW_TEXT_SIZE])
+/** @return 0, or -1 when out of memory */
+static int put_assumptions(const struct pcs_report *report, FILE *out)
 {
-    static const struct {
-        const char *key;
-        double times;
-        const char *what;
-    } costs[] = {{"costs.call", 1, "for a call"},
-                 {"costs.notice", 1, "to notice one"},
-                 {"costs.round", 1, "to launch a round"},
-                 {"costs.copy_in", 1e9, "to copy a gigabyte of gradients in"},
-                 {"costs.copy_out", 1e9, "to copy one of results out"}};
-    char cost[PCS_FIGURE_TEXT_SIZE];
+    struct pcs_dictionary paragraphs = {0};
+    const int rc = pcs_report_find_assumptions(report, &paragraphs);
 
-    text[0] = '\0';
-    if (strcmp(pcs_yaml_text(&run->scenario, "platform.model", ""), "gpus") != 0)
-        return;
-    for (size_t i = 0, length = 0; i < sizeof costs / sizeof *costs; i++) {
-        pcs_figure_text(strtod(pcs_yaml_text(&run->scenario, costs[i].key, "0"), NULL) *
-                            costs[i].times,
-                        "s", cost);
-        length += (size_t)snprintf(text + length, 4 * PCS_VIEW_TEXT_SIZE - length, "%s%s %s",
-                                   i > 0 ? ", " : "", cost, costs[i].what);
-    }
-}
-
-/** Each once. */
-static void put_assumptions(const struct pcs_report *report, FILE *out)
-{
-    char last[4 * PCS_VIEW_TEXT_SIZE] = "", text[4 * PCS_VIEW_TEXT_SIZE];
-
-    for (int i = 0; i < report->runs_n; i++) {
-        assume(&report->runs[i], text);
-        if (!*text || strcmp(text, last) == 0)
-            continue;
-        if (!*last)
-            pcs_page_element(out, "h2", "What this rests on");
-        pcs_page_element(out, "p",
-                         "Nobody has measured what a partial collective costs on GPUs. A helper is "
-                         "assumed to take %s.",
-                         text);
-        strcpy(last, text);
-    }
+    if (paragraphs.n > 0)
+        pcs_page_element(out, "h2", "What this rests on");
+    for (int i = 0; i < paragraphs.n; i++)
+        pcs_page_element(out, "p", "%s", (const char *)pcs_dictionary_key(&paragraphs, i));
+    pcs_dictionary_fini(&paragraphs);
+    return rc;
 }
 
 /* ---- folded ------------------------------------------------------------------------------- */
@@ -321,11 +299,11 @@ static void put_figures(const struct pcs_report *report, const struct pcs_report
     say_shortened(report->groups_n, "settings", out);
     for (int i = 0; i < report->groups_n && i < ROWS_MAX; i++) {
         const char *name = pcs_view_place(report, view, &report->groups[i]);
-        if (*report->groups[i].note)
-            pcs_page_element(out, "p", "%s: %s", name, report->groups[i].note);
+        if (report->groups[i].note.length > 0)
+            pcs_page_element(out, "p", "%s: %s", name, pcs_string_text(&report->groups[i].note));
     }
-    if (*report->mixed)
-        pcs_page_element(out, "p", "%s", report->mixed);
+    if (report->mixed.length > 0)
+        pcs_page_element(out, "p", "%s", pcs_string_text(&report->mixed));
     pcs_page_element(out, "p class=\"note\"",
                      "In small letters: 95 %% intervals. What each figure is: pcollsim info "
                      "figures.");
@@ -358,7 +336,7 @@ static void put_runs(const struct pcs_report *report, FILE *out)
 /* ---- the page ----------------------------------------------------------------------------- */
 
 /** What all runs have in common. */
-static void subject_of(const struct pcs_report *report, char text[PCS_VIEW_TEXT_SIZE])
+static void subject_of(const struct pcs_report *report, struct pcs_string *text)
 {
     const struct pcs_report_common common = pcs_report_common(report, NULL);
     char ranks[64] = "", bytes[PCS_FIGURE_TEXT_SIZE] = "", runs[64];
@@ -369,12 +347,9 @@ static void subject_of(const struct pcs_report *report, char text[PCS_VIEW_TEXT_
         pcs_figure_text((double)common.bytes, "bytes", bytes);
     snprintf(runs, sizeof runs, "%d run%s", report->runs_n, report->runs_n == 1 ? "" : "s");
     const char *const parts[] = {common.name, common.kind, ranks, bytes, runs};
-    text[0] = '\0';
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
-        const size_t length = strlen(text);
         if (*parts[i])
-            snprintf(text + length, PCS_VIEW_TEXT_SIZE - length, "%s%.100s", length ? " · " : "",
-                     parts[i]);
+            pcs_string_add(text, "%s%s", pcs_string_separator(text, " · "), parts[i]);
     }
 }
 
@@ -382,29 +357,30 @@ int pcs_report_page(const struct pcs_report *report, FILE *out)
 {
     struct pcs_report_view view;
     struct pcs_congestion_view congestion;
-    char subject[PCS_VIEW_TEXT_SIZE];
+    struct pcs_string subject = {0};
 
     if (pcs_report_view_make(report, &view) < 0) {
         pcs_report_view_fini(&view);
         return -1;
     }
-    subject_of(report, subject);
-    pcs_page_begin(out, &(struct pcs_page_answer){.subject = subject,
-                                                  .headline = view.headline,
-                                                  .emphasis = view.emphasis,
-                                                  .price = view.price,
-                                                  .certainty = view.certainty,
+    subject_of(report, &subject);
+    pcs_page_begin(out, &(struct pcs_page_answer){.subject = pcs_string_text(&subject),
+                                                  .headline = pcs_string_text(&view.headline),
+                                                  .emphasis = pcs_string_text(&view.emphasis),
+                                                  .price = pcs_string_text(&view.price),
+                                                  .certainty = pcs_string_text(&view.certainty),
                                                   .caveats = view.decisive.items});
-    put_front(report, &view, view.headline, out);
+    pcs_string_fini_written(&subject, out);
+    put_front(report, &view, pcs_string_text(&view.headline), out);
     pcs_page_caveats(out, view.minor.items);
-    put_timelines(report, &view, out);
+    int rc = put_timelines(report, &view, out);
     if (pcs_congestion_view_make(report, &view, &congestion))
         pcs_congestion_view_page(&congestion, out);
     put_prices(report, &view, out);
-    put_assumptions(report, out);
+    rc = put_assumptions(report, out) < 0 ? -1 : rc;
     put_figures(report, &view, out);
     put_runs(report, out);
     pcs_page_end(out);
     pcs_report_view_fini(&view);
-    return 0;
+    return rc;
 }

@@ -57,8 +57,7 @@ static void range_text(const struct range *range, enum pcs_view_figure figure,
 }
 
 /** What not waiting costs. @param kind  of the groups that count; NULL: all */
-static void say_on_time(const struct pcs_report *report, const char *kind,
-                        char text[PCS_VIEW_TEXT_SIZE])
+static void say_on_time(const struct pcs_report *report, const char *kind, struct pcs_string *text)
 {
     const struct range on_time = range_of(report, PCS_VIEW_ON_TIME, kind);
     const struct range age = range_of(report, PCS_VIEW_AGE, kind);
@@ -69,16 +68,15 @@ static void say_on_time(const struct pcs_report *report, const char *kind,
     if (!on_time.lowest)
         return;
     if (on_time.low > 0.9995 && age.high >= 0.05) /* Rounds are held only every few steps. */
-        snprintf(text, PCS_VIEW_TEXT_SIZE,
-                 "No rank misses a round; gradients wait for the next round for %.80s on average.",
-                 ages);
+        pcs_string_set(
+            text, "No rank misses a round; gradients wait for the next round for %s on average.",
+            ages);
     else if (on_time.low > 0.9995)
-        snprintf(text, PCS_VIEW_TEXT_SIZE, "All gradients are on time.");
+        pcs_string_set(text, "All gradients are on time.");
     else if (!age.lowest)
-        snprintf(text, PCS_VIEW_TEXT_SIZE, "Gradients on time: %.80s.", shares);
+        pcs_string_set(text, "Gradients on time: %s.", shares);
     else
-        snprintf(text, PCS_VIEW_TEXT_SIZE, "Gradients on time: %.80s; late on average by %.80s.",
-                 shares, ages);
+        pcs_string_set(text, "Gradients on time: %s; late on average by %s.", shares, ages);
 }
 
 /* ---- one setting -------------------------------------------------------------------------- */
@@ -87,35 +85,32 @@ static void say_one(const struct pcs_report *report, struct pcs_report_view *vie
 {
     const struct pcs_report_group *group = &report->groups[0];
     const struct pcs_metric *idle = pcs_metrics_find(&group->metrics, "idle_fraction");
-    char step[PCS_VIEW_TEXT_SIZE], on_time[PCS_VIEW_TEXT_SIZE] = "";
+    char step[PCS_VIEW_TEXT_SIZE], figure[PCS_VIEW_TEXT_SIZE];
 
     if (!pcs_metrics_find(&group->metrics, "latency_mean_s")) {
-        snprintf(view->headline, sizeof view->headline, "No step was measured");
+        pcs_string_set(&view->headline, "No step was measured");
         return;
     }
     pcs_view_text(pcs_view_value(report, group, PCS_VIEW_STEP).mean, PCS_VIEW_STEP, step);
-    say_on_time(report, NULL, on_time);
-    snprintf(view->headline, sizeof view->headline, "A step takes %.100s", step);
-    snprintf(view->emphasis, sizeof view->emphasis, "%s", step);
+    say_on_time(report, NULL, &view->price);
+    pcs_string_set(&view->headline, "A step takes %s", step);
+    pcs_string_set(&view->emphasis, "%s", step);
     if (idle) {
-        pcs_view_text(idle->value, PCS_VIEW_ON_TIME, view->emphasis);
-        snprintf(view->headline, sizeof view->headline,
-                 "A step takes %.80s, of which ranks wait and communicate %.80s", step,
-                 view->emphasis);
+        pcs_view_text(idle->value, PCS_VIEW_ON_TIME, figure);
+        pcs_string_set(&view->emphasis, "%s", figure);
+        pcs_string_add(&view->headline, ", of which ranks wait and communicate %s", figure);
     }
-    snprintf(view->price, sizeof view->price, "%s", on_time);
     if (view->figure == PCS_VIEW_TARGET) {
-        pcs_view_text(pcs_view_value(report, group, view->figure).mean, view->figure,
-                      view->emphasis);
-        snprintf(view->headline, sizeof view->headline, "The target loss is reached after %.100s",
-                 view->emphasis);
+        pcs_view_text(pcs_view_value(report, group, view->figure).mean, view->figure, figure);
+        pcs_string_set(&view->emphasis, "%s", figure);
+        pcs_string_set(&view->headline, "The target loss is reached after %s", figure);
         return;
     }
     const struct pcs_estimate value = pcs_view_value(report, group, PCS_VIEW_STEP);
     if (isnan(value.low))
         return;
     range_text(&(struct range){.low = value.low, .high = value.high}, PCS_VIEW_STEP, step);
-    snprintf(view->certainty, sizeof view->certainty, "95 %% interval of a step: %.80s. ", step);
+    pcs_string_set(&view->certainty, "95 %% interval of a step: %s. ", step);
 }
 
 /* ---- a kind against the baseline ---------------------------------------------------------- */
@@ -195,10 +190,9 @@ static void faster_text(const struct range *range, enum pcs_view_figure figure,
 static void say_cannot_tell(const struct pcs_report *report, struct pcs_report_view *view,
                             const struct pcs_report_group *group)
 {
-    snprintf(view->emphasis, sizeof view->emphasis, "Cannot tell");
-    snprintf(view->headline, sizeof view->headline,
-             "Cannot tell whether %.50s is faster than %.50s",
-             pcs_report_common(report, group).kind, report->baseline);
+    pcs_string_set(&view->emphasis, "Cannot tell");
+    pcs_string_set(&view->headline, "Cannot tell whether %s is faster than %s",
+                   pcs_report_common(report, group).kind, report->baseline);
 }
 
 /** A kind may look faster although the seeds are too few to show it. @return whether one does */
@@ -214,9 +208,10 @@ static bool say_undecided(const struct pcs_report *report, struct pcs_report_vie
     if (means.high < FASTER_MIN)
         return false;
     say_cannot_tell(report, view, means.highest);
-    snprintf(view->price, sizeof view->price,
-             "Its speedup is %.2f, but the 95 %% interval includes 1. Run more seeds or steps.",
-             means.high);
+    pcs_string_set(
+        &view->price,
+        "Its speedup is %.2f, but the 95 %% interval includes 1. Run more seeds or steps.",
+        means.high);
     return true;
 }
 
@@ -255,30 +250,32 @@ static bool say_faster(const struct pcs_report *report, struct pcs_report_view *
             widen(&own, speedup(report, view, &report->groups[i]), &report->groups[i]);
     }
     if (all.high < FASTER_MIN) {
-        snprintf(view->emphasis, sizeof view->emphasis, "Keep %s", report->baseline);
-        snprintf(view->headline, sizeof view->headline, "Keep %s: no other kind %s",
-                 report->baseline, wording_of(view->figure).no_gain);
+        pcs_string_set(&view->emphasis, "Keep %s", report->baseline);
+        pcs_string_set(&view->headline, "Keep %s: no other kind %s", report->baseline,
+                       wording_of(view->figure).no_gain);
         return true;
     }
     view->best = all.highest;
-    faster_text(&own, view->figure, view->emphasis);
+    char gain[PCS_VIEW_TEXT_SIZE];
+    faster_text(&own, view->figure, gain);
+    pcs_string_set(&view->emphasis, "%s", gain);
     const char *than = own.high >= 2 ? "as" : "than";
     if (view->figure != PCS_VIEW_CALL)
-        snprintf(view->headline, sizeof view->headline, "%.50s %s %.100s %s %.50s", kind,
-                 view->figure == PCS_VIEW_TARGET ? "reaches the target loss" : "gives",
-                 view->emphasis, than, report->baseline);
+        pcs_string_set(&view->headline, "%s %s %s %s %s", kind,
+                       view->figure == PCS_VIEW_TARGET ? "reaches the target loss" : "gives", gain,
+                       than, report->baseline);
     else
-        snprintf(view->headline, sizeof view->headline, "Calls are %.100s with %.50s %s with %.50s",
-                 view->emphasis, kind, than, report->baseline);
-    say_on_time(report, kind, view->price);
+        pcs_string_set(&view->headline, "Calls are %s with %s %s with %s", gain, kind, than,
+                       report->baseline);
+    say_on_time(report, kind, &view->price);
     const struct pcs_interval *interval = &speedup_of(report, view, all.highest)->interval;
     char ends[PCS_VIEW_TEXT_SIZE] = "";
     if (own.lowest == own.highest && !isnan(interval->low))
         faster_text(&(struct range){.low = interval->low, .high = interval->high}, view->figure,
                     ends);
-    snprintf(view->certainty, sizeof view->certainty, "%s%.60s%s%.30s%s%.120s%s",
-             *ends ? "95 % interval: " : "", ends, *ends ? ". " : "", row ? kind : "",
-             row ? ": " : "", row ? row->help : "", row ? ". " : "");
+    pcs_string_set(&view->certainty, "%s%s%s%s%s%s%s", *ends ? "95 % interval: " : "", ends,
+                   *ends ? ". " : "", row ? kind : "", row ? ": " : "", row ? row->help : "",
+                   row ? ". " : "");
     return true;
 }
 
@@ -298,32 +295,31 @@ static void say_range(const struct pcs_report *report, struct pcs_report_view *v
     const struct range range = range_of(report, view->figure, NULL);
 
     if (!range.lowest) {
-        snprintf(view->headline, sizeof view->headline, "%d runs", report->runs_n);
+        pcs_string_set(&view->headline, "%d runs", report->runs_n);
         return;
     }
     view->best = view->figure == PCS_VIEW_GOODPUT ? range.highest : range.lowest;
-    range_text(&range, view->figure, view->emphasis);
+    char values[PCS_VIEW_TEXT_SIZE];
+    range_text(&range, view->figure, values);
+    pcs_string_set(&view->emphasis, "%s", values);
     const char *least = pcs_view_place(report, view, range.lowest);
     const char *most = pcs_view_place(report, view, range.highest);
     if (range.high < FASTER_MIN * range.low && range.n == report->groups_n)
-        snprintf(view->headline, sizeof view->headline, "%s %.80s in all %d settings", subject,
-                 view->emphasis, range.n);
+        pcs_string_set(&view->headline, "%s %s in all %d settings", subject, values, range.n);
     else if (range.high < FASTER_MIN * range.low)
-        snprintf(view->headline, sizeof view->headline, "%s %.80s in %d of %d settings", subject,
-                 view->emphasis, range.n, report->groups_n);
+        pcs_string_set(&view->headline, "%s %s in %d of %d settings", subject, values, range.n,
+                       report->groups_n);
     else if (strlen(least) + strlen(most) > PLACES_MAX)
-        snprintf(view->headline, sizeof view->headline, "%s %.80s, by the setting", subject,
-                 view->emphasis);
+        pcs_string_set(&view->headline, "%s %s, by the setting", subject, values);
     else {
-        snprintf(view->headline, sizeof view->headline,
-                 "%s %.60s: least with %.60s; most with %.60s", subject, view->emphasis, least,
-                 most);
+        pcs_string_set(&view->headline, "%s %s: least with %s; most with %s", subject, values,
+                       least, most);
     }
-    say_on_time(report, NULL, view->price);
+    say_on_time(report, NULL, &view->price);
 }
 
 bool pcs_report_view_say_figure(const struct pcs_report *report, enum pcs_view_figure figure,
-                                char text[PCS_VIEW_TEXT_SIZE])
+                                struct pcs_string *text)
 {
     const struct range range = range_of(report, figure, NULL);
     char values[PCS_VIEW_TEXT_SIZE];
@@ -332,20 +328,20 @@ bool pcs_report_view_say_figure(const struct pcs_report *report, enum pcs_view_f
         return false;
     range_text(&range, figure, values);
     if (figure == PCS_VIEW_LOSS)
-        snprintf(text, PCS_VIEW_TEXT_SIZE, "The loss at the end is %.150s", values);
+        pcs_string_set(text, "The loss at the end is %s", values);
     else if (figure == PCS_VIEW_GOODPUT)
-        snprintf(text, PCS_VIEW_TEXT_SIZE, "Goodput is %.150s", values);
+        pcs_string_set(text, "Goodput is %s", values);
     else
-        snprintf(text, PCS_VIEW_TEXT_SIZE, "%.150s of the gradients are on time", values);
+        pcs_string_set(text, "%s of the gradients are on time", values);
     return true;
 }
 
 /* A difference between the runs may come from their data alone, so there is no verdict. */
 static void say_incomparable(const struct pcs_report *report, struct pcs_report_view *view)
 {
-    snprintf(view->emphasis, sizeof view->emphasis, "Cannot tell");
-    snprintf(view->headline, sizeof view->headline, "Cannot tell %s",
-             report->groups_n > 1 ? "which setting is faster" : "how long a step takes");
+    pcs_string_set(&view->emphasis, "Cannot tell");
+    pcs_string_set(&view->headline, "Cannot tell %s",
+                   report->groups_n > 1 ? "which setting is faster" : "how long a step takes");
 }
 
 void pcs_report_view_say(const struct pcs_report *report, struct pcs_report_view *view)
@@ -360,11 +356,9 @@ void pcs_report_view_say(const struct pcs_report *report, struct pcs_report_view
         say_range(report, view);
     for (int i = 1; i < report->groups_n; i++)
         seeds = report->groups[i].members_n < seeds ? report->groups[i].members_n : seeds;
-    const size_t length = strlen(view->certainty);
     if (seeds > 1)
-        snprintf(view->certainty + length, sizeof view->certainty - length, "Means over %d%s runs.",
-                 seeds, report->runs_n > seeds * report->groups_n ? " or more" : "");
+        pcs_string_add(&view->certainty, "Means over %d%s runs.", seeds,
+                       report->runs_n > seeds * report->groups_n ? " or more" : "");
     else
-        snprintf(view->certainty + length, sizeof view->certainty - length, "One run%s.",
-                 report->groups_n > 1 ? " of each" : "");
+        pcs_string_add(&view->certainty, "One run%s.", report->groups_n > 1 ? " of each" : "");
 }

@@ -65,7 +65,7 @@ static void add_figures(const struct pcs_report *report, struct pcs_report_view 
         if (!is_shown(figure, view->figure) || !has_figure(report, figure))
             continue;
         struct pcs_view_column *column = &view->columns[view->columns_n++];
-        snprintf(column->heading, sizeof column->heading, "%s", pcs_view_heading(figure));
+        pcs_string_set(&column->heading, "%s", pcs_view_heading(figure));
         column->figure = figure;
     }
     for (int i = 0; i < view->rows_n; i++) {
@@ -83,26 +83,37 @@ static void name_row(const struct pcs_settings *settings, int column, int group,
     for (int k = 0; k < settings->telling_n; k++) {
         const struct pcs_level *level = pcs_dimension_level(settings->telling[k], group);
         if (k != column)
-            pcs_label_append(row->name, *level->value ? level->label : "-");
+            pcs_label_append(&row->name, *level->value ? pcs_string_text(&level->label) : "-");
     }
 }
 
-static void begin_table(const struct pcs_report *report, struct pcs_report_view *view, int column)
+static void clear_table(struct pcs_report_view *view)
+{
+    for (int i = 0; i < view->rows_n; i++) {
+        pcs_string_fini(&view->rows[i].name);
+        view->rows[i] = (struct pcs_view_row){.name = {0}};
+    }
+    for (int c = 0; c < PCS_VIEW_COLUMNS_MAX; c++)
+        pcs_string_fini(&view->columns[c].heading);
+    pcs_string_fini(&view->rows_heading);
+    view->rows_n = 0;
+}
+
+static void begin_table(struct pcs_report_view *view, int column)
 {
     const struct pcs_settings *settings = &view->settings;
 
-    memset(view->rows, 0, (size_t)report->groups_n * sizeof *view->rows);
-    view->rows_heading[0] = '\0';
+    clear_table(view);
     for (int k = 0; k < settings->telling_n; k++) {
         if (k != column)
-            pcs_label_append(view->rows_heading,
+            pcs_label_append(&view->rows_heading,
                              pcs_settings_short_name(settings, settings->telling[k]));
     }
 }
 
 static void fill_list(const struct pcs_report *report, struct pcs_report_view *view)
 {
-    begin_table(report, view, NO_COLUMN);
+    begin_table(view, NO_COLUMN);
     view->has_figures = true;
     view->rows_n = report->groups_n;
     for (int i = 0; i < report->groups_n; i++) {
@@ -118,7 +129,7 @@ static bool fill_cells(const struct pcs_report *report, struct pcs_report_view *
 {
     const struct pcs_dimension *key = view->settings.telling[column];
 
-    begin_table(report, view, column);
+    begin_table(view, column);
     view->rows_n = rows->n;
     view->columns_n = key->levels_n;
     for (int i = 0; i < report->groups_n; i++) {
@@ -129,7 +140,8 @@ static bool fill_cells(const struct pcs_report *report, struct pcs_report_view *
         row->groups[key->level_of[i]] = &report->groups[i];
         if (rows->first[rows->of[i]] == i)
             name_row(&view->settings, column, i, row);
-        pcs_settings_describe(&view->settings, key, i, heading->heading);
+        if (heading->heading.length == 0)
+            pcs_settings_describe(&view->settings, key, i, &heading->heading);
         heading->figure = view->figure == PCS_VIEW_GOODPUT ? PCS_VIEW_STEP : view->figure;
     }
     return true;
@@ -172,7 +184,17 @@ static int fill_table(const struct pcs_report *report, struct pcs_report_view *v
     view->front_n = view->rows_n < PCS_VIEW_FRONT_MAX || report->options.measure.has_parts
                         ? view->rows_n
                         : PCS_VIEW_FRONT_MAX;
-    return pcs_labels_number_repeats(view->rows->name, sizeof *view->rows, view->rows_n);
+    return pcs_labels_number_repeats(&view->rows->name, sizeof *view->rows, view->rows_n);
+}
+
+static bool has_lost_text(const struct pcs_report_view *view)
+{
+    bool failed = view->headline.failed || view->emphasis.failed || view->price.failed ||
+                  view->certainty.failed || view->rows_heading.failed;
+
+    for (int c = 0; c < view->columns_n; c++)
+        failed |= view->columns[c].heading.failed;
+    return failed;
 }
 
 int pcs_report_view_make(const struct pcs_report *report, struct pcs_report_view *view)
@@ -183,7 +205,7 @@ int pcs_report_view_make(const struct pcs_report *report, struct pcs_report_view
         fill_table(report, view) < 0)
         return -1;
     pcs_report_view_say(report, view);
-    return pcs_report_view_add_caveats(report, view);
+    return has_lost_text(view) ? -1 : pcs_report_view_add_caveats(report, view);
 }
 
 void pcs_report_view_fini(struct pcs_report_view *view)
@@ -191,6 +213,11 @@ void pcs_report_view_fini(struct pcs_report_view *view)
     pcs_settings_fini(&view->settings);
     pcs_words_fini(&view->decisive);
     pcs_words_fini(&view->minor);
+    pcs_string_fini(&view->headline);
+    pcs_string_fini(&view->emphasis);
+    pcs_string_fini(&view->price);
+    pcs_string_fini(&view->certainty);
+    clear_table(view);
     free(view->rows);
     view->rows = NULL;
 }

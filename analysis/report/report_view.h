@@ -13,12 +13,12 @@
 #define PCS_VIEW_FRONT_MAX 8
 
 struct pcs_view_column {
-    char heading[PCS_VIEW_TEXT_SIZE];
+    struct pcs_string heading;
     enum pcs_view_figure figure;
 };
 
 struct pcs_view_row {
-    char name[PCS_VIEW_TEXT_SIZE];
+    struct pcs_string name;
     const struct pcs_report_group *groups[PCS_VIEW_COLUMNS_MAX]; /**< of each column, or NULL */
 };
 
@@ -26,10 +26,9 @@ struct pcs_report_view {
     struct pcs_settings settings;
     enum pcs_view_figure figure;         /**< that tells most of these runs */
     const struct pcs_report_group *best; /**< that the headline speaks of; NULL: none */
-    char headline[PCS_VIEW_TEXT_SIZE], emphasis[PCS_VIEW_TEXT_SIZE], price[PCS_VIEW_TEXT_SIZE],
-        certainty[PCS_VIEW_TEXT_SIZE];
+    struct pcs_string headline, emphasis, price, certainty;
     struct pcs_words decisive, minor; /**< the caveats before and after the table */
-    char rows_heading[PCS_VIEW_TEXT_SIZE];
+    struct pcs_string rows_heading;
     struct pcs_view_column columns[PCS_VIEW_COLUMNS_MAX];
     int columns_n;
     bool has_figures; /**< columns are figures, not values of a key */
@@ -47,7 +46,7 @@ static inline const char *pcs_view_place(const struct pcs_report *report,
                                          const struct pcs_report_view *view,
                                          const struct pcs_report_group *group)
 {
-    return view->settings.labels[group - report->groups];
+    return pcs_string_text(&view->settings.labels[group - report->groups]);
 }
 
 /** @return whether a table of step times needs a second one beside it, with the goodput */
@@ -71,6 +70,6 @@ int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_repo
 /** Write a heading with the range of the on-time share, the loss or the goodput.
  *  @return whether groups differ in it */
 bool pcs_report_view_say_figure(const struct pcs_report *report, enum pcs_view_figure figure,
-                                char text[PCS_VIEW_TEXT_SIZE]);
+                                struct pcs_string *text);
 
 #endif

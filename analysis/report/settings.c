@@ -76,16 +76,16 @@ static int find_telling(struct pcs_settings *settings, struct pcs_classes *class
 
 static void label_groups(const struct pcs_settings *settings, struct pcs_classes *classes)
 {
-    char text[PCS_LABEL_SIZE];
-
     for (int group = 0; group < classes->items_n; group++) {
+        struct pcs_string *label = &classes->labels[group];
         for (int k = 0; k < settings->telling_n; k++) {
-            pcs_settings_describe(settings, settings->telling[k], group, text);
-            if (*pcs_dimension_level(settings->telling[k], group)->value)
-                pcs_label_append(classes->labels[group], text);
+            if (!*pcs_dimension_level(settings->telling[k], group)->value)
+                continue;
+            pcs_string_add(label, "%s", pcs_string_separator(label, ", "));
+            pcs_settings_describe(settings, settings->telling[k], group, label);
         }
-        if (!*classes->labels[group] && classes->items_n > 1)
-            pcs_label_append(classes->labels[group], "default");
+        if (label->length == 0 && classes->items_n > 1)
+            pcs_string_add(label, "default");
     }
 }
 
@@ -104,23 +104,28 @@ int pcs_settings_init(struct pcs_settings *settings, const struct pcs_report *re
     }
     label_groups(settings, &classes);
     settings->labels = classes.labels;
+    settings->labels_n = classes.items_n;
     classes.labels = NULL;
     pcs_classes_fini(&classes);
-    return pcs_labels_number_repeats(settings->labels[0], PCS_LABEL_SIZE, report->groups_n);
+    return pcs_labels_number_repeats(settings->labels, sizeof *settings->labels,
+                                     settings->labels_n);
 }
 
 void pcs_settings_fini(struct pcs_settings *settings)
 {
     for (int i = 0; i < settings->keys_n; i++)
         pcs_dimension_fini(&settings->keys[i]);
+    for (int i = 0; i < settings->labels_n; i++)
+        pcs_string_fini(&settings->labels[i]);
     free(settings->keys);
     free(settings->telling);
     free(settings->labels);
     *settings = (struct pcs_settings){0};
 }
 
-static const char *last_word(const char *name)
+static const char *last_word(const struct pcs_dimension *key)
 {
+    const char *name = pcs_string_text(&key->name);
     const char *dot = strrchr(name, '.');
 
     return dot ? dot + 1 : name;
@@ -132,22 +137,21 @@ const char *pcs_settings_short_name(const struct pcs_settings *settings,
 {
     for (int k = 0; k < settings->telling_n; k++) {
         const struct pcs_dimension *other = settings->telling[k];
-        if (other != key && strcmp(last_word(other->name), last_word(key->name)) == 0)
-            return key->name;
+        if (other != key && strcmp(last_word(other), last_word(key)) == 0)
+            return pcs_string_text(&key->name);
     }
-    return strcmp(key->key, "collective.bytes") == 0 ? "gradient" : last_word(key->name);
+    return strcmp(key->key, "collective.bytes") == 0 ? "gradient" : last_word(key);
 }
 
 void pcs_settings_describe(const struct pcs_settings *settings, const struct pcs_dimension *key,
-                           int group, char text[PCS_LABEL_SIZE])
+                           int group, struct pcs_string *text)
 {
     const struct pcs_level *level = pcs_dimension_level(key, group);
-    const char *label = level->label;
+    const char *label = pcs_string_text(&level->label);
 
     if (*level->value && isalpha((unsigned char)*label) && strcmp(label, "true") != 0 &&
         strcmp(label, "false") != 0)
-        snprintf(text, PCS_LABEL_SIZE, "%s", label);
+        pcs_string_add(text, "%s", label);
     else
-        snprintf(text, PCS_LABEL_SIZE, "%.60s=%.190s", pcs_settings_short_name(settings, key),
-                 label);
+        pcs_string_add(text, "%s=%s", pcs_settings_short_name(settings, key), label);
 }

@@ -16,7 +16,8 @@ struct pcs_settings {
     /** The keys, in that order, whose values do not follow from those before them. */
     const struct pcs_dimension **telling;
     int telling_n;
-    char (*labels)[PCS_LABEL_SIZE]; /**< of each group: "solo, ranks=64"; "" for a single group */
+    struct pcs_string *labels; /**< of each group: "solo, ranks=64"; "" for a single group */
+    int labels_n;
 };
 
 /** The settings borrow from the finished report, and must be released whatever the result.
@@ -28,8 +29,8 @@ void pcs_settings_fini(struct pcs_settings *settings);
 const char *pcs_settings_short_name(const struct pcs_settings *settings,
                                     const struct pcs_dimension *key);
 
-/** Write a group's value of a key, with the key unless the value is a word: "solo", "ranks=64". */
+/** Append a group's value of a key, with the key unless the value is a word: "solo", "ranks=64". */
 void pcs_settings_describe(const struct pcs_settings *settings, const struct pcs_dimension *key,
-                           int group, char text[PCS_LABEL_SIZE]);
+                           int group, struct pcs_string *text);
 
 #endif

@@ -15,7 +15,7 @@ struct finding {
 /** Write "solo", or "solo (ranks=64)" if the kind does not tell the groups apart. */
 static void name_group(const struct pcs_report *report, const struct pcs_report_view *view,
                        const struct pcs_report_group *group, const char *kind,
-                       char name[2 * PCS_LABEL_SIZE])
+                       struct pcs_string *name)
 {
     const char *place = pcs_view_place(report, view, group);
 
@@ -24,26 +24,29 @@ static void name_group(const struct pcs_report *report, const struct pcs_report_
         place += strspn(place, ", ");
     }
     if (*place)
-        snprintf(name, 2 * PCS_LABEL_SIZE, "%.60s (%.120s)", kind, place);
+        pcs_string_add(name, "%s (%s)", kind, place);
     else
-        snprintf(name, 2 * PCS_LABEL_SIZE, "%s", kind);
+        pcs_string_add(name, "%s", kind);
 }
 
-static void add_sentences(const struct pcs_report *report, struct pcs_report_view *view,
-                          enum pcs_caveat caveat, const struct finding *finding)
+/** @return 0, or -1 when out of memory */
+static int add_sentences(const struct pcs_report *report, struct pcs_report_view *view,
+                         enum pcs_caveat caveat, const struct finding *finding)
 {
     struct pcs_evidence evidence = pcs_report_evidence(report, finding->example);
-    const int others = finding->groups_n - 1;
-    char name[2 * PCS_LABEL_SIZE], more[64] = "";
+    struct pcs_string name = {0}, sentences = {0};
 
-    name_group(report, view, finding->example, evidence.name, name);
-    evidence.name = name;
-    const struct pcs_caveat_text sentences = pcs_caveat_explain(caveat, &evidence);
-    if (others > 0 && (strstr(sentences.text, name) || finding->groups_n < report->groups_n))
-        snprintf(more, sizeof more, " This applies to %d of %d settings.", finding->groups_n,
-                 report->groups_n);
+    name_group(report, view, finding->example, evidence.name, &name);
+    evidence.name = pcs_string_text(&name);
+    pcs_caveat_explain(caveat, &evidence, &sentences);
+    if (finding->groups_n > 1 && (strstr(pcs_string_text(&sentences), evidence.name) ||
+                                  finding->groups_n < report->groups_n))
+        pcs_string_add(&sentences, " This applies to %d of %d settings.", finding->groups_n,
+                       report->groups_n);
     pcs_words_add(finding->weight >= PCS_CAVEAT_DECISIVE ? &view->decisive : &view->minor,
-                  "Caveat (%s): %s%s", pcs_caveat_name(caveat), sentences.text, more);
+                  "Caveat (%s): %s", pcs_caveat_name(caveat), pcs_string_text(&sentences));
+    const int rc = pcs_string_fini(&name);
+    return pcs_string_fini(&sentences) < 0 ? -1 : rc;
 }
 
 int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_report_view *view)
@@ -66,8 +69,8 @@ int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_repo
         }
     }
     for (enum pcs_caveat caveat = 0; caveat < PCS_CAVEATS; caveat++) {
-        if (findings[caveat].example)
-            add_sentences(report, view, caveat, &findings[caveat]);
+        if (findings[caveat].example && add_sentences(report, view, caveat, &findings[caveat]) < 0)
+            return -1;
     }
     return view->decisive.failed || view->minor.failed ? -1 : 0;
 }

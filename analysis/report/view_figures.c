@@ -78,7 +78,7 @@ void pcs_view_range_text(double low, double high, enum pcs_view_figure figure,
     }
     if (unit && other && strcmp(unit, other) == 0)
         *unit = '\0';
-    snprintf(text, PCS_VIEW_TEXT_SIZE, "%.100s to %.100s", from, to);
+    stpcpy(stpcpy(stpcpy(text, from), " to "), to);
 }
 
 void pcs_view_cell(const struct pcs_report *report, const struct pcs_report_group *group,
@@ -97,7 +97,7 @@ void pcs_view_cell(const struct pcs_report *report, const struct pcs_report_grou
             pcs_view_range_text(value.low, value.high, figure, interval);
         else
             pcs_view_text(value.high, figure, interval);
-        snprintf(text + length, PCS_VIEW_TEXT_SIZE - length, " (%s%.100s)",
+        snprintf(text + length, PCS_VIEW_TEXT_SIZE - length, " (%s%s)",
                  value.low > 0 ? "" : "0 to ", interval);
     }
 }

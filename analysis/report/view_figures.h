@@ -7,8 +7,8 @@
 #include "analysis/html/page.h"
 #include "analysis/report/report.h"
 
-/** The names of rows and the headings of columns are labels, so the sizes must agree. */
-#define PCS_VIEW_TEXT_SIZE PCS_LABEL_SIZE
+/** Of texts that hold only figures and our own words. */
+#define PCS_VIEW_TEXT_SIZE 256
 
 enum pcs_view_figure {
     PCS_VIEW_STEP,    /**< seconds that a step takes */

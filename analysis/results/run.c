@@ -13,6 +13,7 @@
 #include "analysis/results/saved_cells.h"
 #include "analysis/results/saved_notes.h"
 #include "analysis/results/saved_table.h"
+#include "analysis/results/scenario_values.h"
 #include "sim/base/text/array.h"
 #include "sim/base/text/csv_cell.h"
 #include "sim/base/text/stream.h"
@@ -22,6 +23,7 @@ void pcs_run_fini(struct pcs_run *run)
 {
     pcs_metrics_fini(&run->metrics);
     pcs_yaml_keys_fini(&run->scenario);
+    pcs_shared_keys_release(run->stored);
     free(run->run_id);
     free(run->path);
     free(run->table);
@@ -72,30 +74,29 @@ static bool is_readable(const char *folder, struct pcs_error *error)
 }
 
 /** @return the ranks that a key of `collective` stands for, out of @p all; 0 if it is not set */
-static int read_amount(const struct pcs_yaml_keys *scenario, const char *key, int all)
+static int read_amount(const struct pcs_run *run, const char *key, int all)
 {
-    const struct pcs_kind_row *kind = pcs_kind_find(pcs_yaml_text(scenario, "collective.kind", ""));
+    const char *name = pcs_run_word(run, "collective.kind");
+    const struct pcs_kind_row *kind = name ? pcs_kind_find(name) : NULL;
     char path[64], of_kind[PCS_KIND_SETTING_SIZE];
-    struct pcs_amount amount;
 
     snprintf(path, sizeof path, "collective.%s", key);
-    const bool has_default = kind && pcs_kind_setting(kind, key, of_kind);
-    const char *text = pcs_yaml_text(scenario, path, has_default ? of_kind : "");
-    return pcs_amount_read(text, &amount) ? pcs_amount_of(&amount, all) : 0;
+    return pcs_run_amount(run, path, kind && pcs_kind_setting(kind, key, of_kind) ? of_kind : NULL,
+                          all);
 }
 
 /** Find the quorum, unless something else also decides when a round starts. */
 static void read_quorum(struct pcs_run *run, const struct pcs_yaml_keys *scenario, int ranks)
 {
-    const int candidates = read_amount(scenario, "candidates", ranks); /* stored by 0.1.0 */
-    const bool is_last = strcmp(pcs_yaml_text(scenario, "collective.trigger", ""), "last") == 0;
+    const int candidates = read_amount(run, "candidates", ranks); /* stored by 0.1.0 */
+    const bool is_last = pcs_run_word_is(run, "collective.trigger", "last") == PCS_TRUTH_YES;
 
-    if (strtod(pcs_yaml_text(scenario, "collective.grace", "0"), NULL) > 0 ||
-        strcmp(pcs_yaml_text(scenario, "collective.next_step", ""), "newest") == 0 ||
+    if (pcs_run_seconds(run, "collective.grace") > 0 ||
+        pcs_run_word_is(run, "collective.next_step", "newest") == PCS_TRUTH_YES ||
         pcs_yaml_find(scenario, "collective.group") || pcs_yaml_find(scenario, "collective.levels"))
         return;
-    run->drawn = candidates ? candidates : read_amount(scenario, "drawn", ranks);
-    run->arrivals = !candidates ? read_amount(scenario, "arrivals", run->drawn)
+    run->drawn = candidates ? candidates : read_amount(run, "drawn", ranks);
+    run->arrivals = !candidates ? read_amount(run, "arrivals", run->drawn)
                     : is_last   ? candidates
                                 : 1;
     if (run->arrivals < 1 || run->arrivals > run->drawn || run->drawn > ranks)
@@ -113,17 +114,17 @@ static bool draws_each_part(const struct pcs_yaml_keys *scenario)
     return strcmp(pcs_yaml_text(scenario, "workload.compute.distribution", ""), "constant") != 0;
 }
 
+/* A scenario.yaml omits only keys that have no effect. fmax() passes over NAN. */
 static void read_work(struct pcs_run *run, const struct pcs_yaml_keys *scenario)
 {
-    const char *parts = pcs_yaml_text(scenario, "workload.compute_parts", "1");
-    const char *limit = pcs_yaml_text(scenario, "workload.compute_limit", "");
+    const double parts = fmax(pcs_run_number(run, "workload.compute_parts"), 1);
 
-    run->has_auto_limit = strcmp(limit, "auto") == 0;
-    run->has_limit = run->has_auto_limit || strtod(limit, NULL) > 0;
-    run->has_residuals = strcmp(pcs_yaml_text(scenario, "collective.sparse", "none"), "none") != 0;
-    run->planned_steps = (uint32_t)strtoul(pcs_yaml_text(scenario, "steps", "0"), NULL, 10);
-    run->compute_draws = draws_each_part(scenario) ? (uint32_t)strtoul(parts, NULL, 10) : 1;
-    run->target_loss = strtod(pcs_yaml_text(scenario, "train.target_loss", "0"), NULL);
+    run->has_auto_limit = pcs_run_word_is(run, "workload.compute_limit", "auto") == PCS_TRUTH_YES;
+    run->has_limit = run->has_auto_limit || pcs_run_seconds(run, "workload.compute_limit") > 0;
+    run->has_residuals = pcs_run_word_is(run, "collective.sparse", "none") == PCS_TRUTH_NO;
+    run->planned_steps = (uint32_t)fmin(fmax(pcs_run_number(run, "steps"), 0), UINT32_MAX);
+    run->compute_draws = draws_each_part(scenario) ? (uint32_t)fmin(parts, UINT32_MAX) : 1;
+    run->target_loss = fmax(pcs_run_number(run, "train.target_loss"), 0);
 }
 
 static int read_folder(struct pcs_run *run, struct pcs_yaml_keys *scenario, bool is_partial_good,
@@ -145,12 +146,11 @@ static int read_folder(struct pcs_run *run, struct pcs_yaml_keys *scenario, bool
     run->summary.ranks = (int)ranks;
     read_quorum(run, scenario, (int)ranks);
     read_work(run, scenario);
-    const char *trace = pcs_yaml_text(scenario, "output.trace", "steps");
-    const bool has_all = strcmp(pcs_yaml_text(scenario, "output.sample", "1"), "1") == 0;
-    run->has_steps = has_all && strcmp(trace, "steps") == 0;
-    run->has_rounds = has_all && strcmp(trace, "summary") != 0;
-    run->has_messages = strcmp(pcs_yaml_text(scenario, "output.messages", ""), "true") == 0 &&
-                        !is_partial && pcs_result_has_file(run->path, PCS_MESSAGES_CSV);
+    const bool has_all = !(pcs_run_number(run, "output.sample") > 1);
+    run->has_steps = has_all && pcs_run_word_is(run, "output.trace", "steps") != PCS_TRUTH_NO;
+    run->has_rounds = has_all && pcs_run_word_is(run, "output.trace", "summary") != PCS_TRUTH_YES;
+    run->has_messages = pcs_run_flag(run, "output.messages") == PCS_TRUTH_YES && !is_partial &&
+                        pcs_result_has_file(run->path, PCS_MESSAGES_CSV);
     if (is_partial)
         run->lacks = "unfinished: the figures of its summary.csv";
     else if (!run->has_steps && !run->table)
@@ -173,16 +173,28 @@ static int read_steps_made(struct pcs_run *run, struct pcs_error *error)
     return rc;
 }
 
+static bool renew_stored(struct pcs_run *run)
+{
+    pcs_shared_keys_release(run->stored);
+    run->stored = pcs_shared_keys_create();
+    return run->stored;
+}
+
+int pcs_run_attach_scenario(struct pcs_run *run, const char *folder, struct pcs_error *error)
+{
+    if (!renew_stored(run))
+        return pcs_error_set(error, "out of memory");
+    return pcs_yaml_keys_read(pcs_path("%s/" PCS_SCENARIO_YAML, folder).text, &run->stored->keys,
+                              error);
+}
+
 int pcs_run_attach_folder(struct pcs_run *run, const char *folder, struct pcs_error *error)
 {
-    struct pcs_yaml_keys scenario = {.file = NULL};
-
     free(run->path);
     run->path = strdup(folder);
-    if (!run->path)
+    if (!run->path || !renew_stored(run))
         return pcs_error_set(error, "out of memory");
-    const int rc = read_folder(run, &scenario, true, error);
-    pcs_yaml_keys_fini(&scenario);
+    const int rc = read_folder(run, &run->stored->keys, true, error);
     /* The row stays valid when traces are deleted. */
     if (!pcs_result_has_file(run->path, PCS_ROUNDS_CSV))
         run->has_rounds = false;

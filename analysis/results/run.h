@@ -10,14 +10,17 @@
 
 #include "analysis/finding/caveats.h"
 #include "analysis/results/result_names.h"
-#include "analysis/results/yaml_keys.h"
+#include "analysis/results/shared_keys.h"
 #include "analysis/summary.h"
 #include "sim/base/version/stored_format.h"
 
 struct pcs_run {
     char *path; /**< as given */
     char *run_id;
-    struct pcs_yaml_keys scenario;  /**< of a row of results.csv: what is known of it */
+    struct pcs_yaml_keys scenario; /**< of a row of results.csv: what is known of it */
+    /** Of a row: the keys that its result folder or its sweep folder stores besides; or NULL. They
+     * do not tell settings apart. Read values with analysis/results/scenario_values.h. */
+    struct pcs_shared_keys *stored;
     struct pcs_summary_row summary; /**< its texts are the run's */
     uint32_t warmup;
     int buckets;
@@ -80,6 +83,9 @@ void pcs_run_fini(struct pcs_run *run);
 
 /** Give a row of a sweep the traces in its result folder. @return 0, or -1 with the error filled */
 int pcs_run_attach_folder(struct pcs_run *run, const char *folder, struct pcs_error *error);
+
+/** Give a row only the scenario in its result folder. @return 0, or -1 with the error filled */
+int pcs_run_attach_scenario(struct pcs_run *run, const char *folder, struct pcs_error *error);
 
 /** Load the rows of a steps.csv that may be incomplete and in any order, and derive the run's size
  *  from them. @return 0, or -1 with the reader's error filled */

@@ -5,6 +5,7 @@
 
 #include "analysis/results/saved_table.h"
 #include "sim/base/text/dictionary.h"
+#include "sim/base/text/memory_stream.h"
 
 /* In fewer rows, the values of a setting often all differ too. */
 #define DISTINCT_ROWS_MIN 4
@@ -29,7 +30,7 @@ static int add_other_keys(struct pcs_dictionary *settings, const struct pcs_yaml
 {
     char *text = NULL;
     size_t length = 0;
-    FILE *out = open_memstream(&text, &length);
+    FILE *out = pcs_memory_stream_open(&text, &length);
 
     for (int i = 0; out && i < keys->items_n; i++) {
         if (strcmp(keys->items[i].path, column) != 0)

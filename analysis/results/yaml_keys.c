@@ -15,9 +15,14 @@ int pcs_yaml_keys_add(struct pcs_yaml_keys *keys, const char *path, const char *
 {
     if (PCS_GROW(keys->items, keys->items_n) < 0)
         return -1;
-    struct pcs_yaml_key *key = &keys->items[keys->items_n++];
-    *key = (struct pcs_yaml_key){.path = strdup(path), .text = strdup(text)};
-    return key->path && key->text ? 0 : -1;
+    const struct pcs_yaml_key key = {.path = strdup(path), .text = strdup(text)};
+    if (!key.path || !key.text) {
+        free(key.path);
+        free(key.text);
+        return -1;
+    }
+    keys->items[keys->items_n++] = key;
+    return 0;
 }
 
 int pcs_yaml_keys_set(struct pcs_yaml_keys *keys, const char *path, const char *text)
@@ -47,21 +52,41 @@ static int flatten(const struct pcs_node *node, const char *path, struct pcs_yam
         char *below = NULL;
         rc = child->key ? asprintf(&below, "%s%s%s", path, *path ? "." : "", child->key->text)
                         : asprintf(&below, "%s[%d]", path, i++);
-        rc = rc < 0 ? -1 : flatten(child, below, keys);
+        if (rc < 0)
+            return -1;
+        rc = flatten(child, below, keys);
         free(below);
     }
+    return rc;
+}
+
+/** @param root  NULL if the document could not be read */
+static int take_document(const struct pcs_node *root, const char *name, struct pcs_yaml_keys *keys,
+                         struct pcs_error *error)
+{
+    int rc = root ? pcs_node_expect(root, PCS_NODE_MAPPING, "keys", error) : -1;
+
+    *keys = (struct pcs_yaml_keys){.file = strdup(name)};
+    if (rc == 0 && (!keys->file || flatten(root, "", keys) < 0))
+        rc = pcs_error_set(error, "out of memory");
     return rc;
 }
 
 int pcs_yaml_keys_read(const char *file, struct pcs_yaml_keys *keys, struct pcs_error *error)
 {
     struct pcs_document document = {NULL};
-    const struct pcs_node *root = pcs_document_read(&document, file, error);
-    int rc = root ? pcs_node_expect(root, PCS_NODE_MAPPING, "keys", error) : -1;
+    const int rc = take_document(pcs_document_read(&document, file, error), file, keys, error);
 
-    *keys = (struct pcs_yaml_keys){.file = strdup(file)};
-    if (rc == 0 && (!keys->file || flatten(root, "", keys) < 0))
-        rc = pcs_error_set(error, "out of memory");
+    pcs_document_fini(&document);
+    return rc;
+}
+
+int pcs_yaml_keys_parse(const char *text, struct pcs_yaml_keys *keys, struct pcs_error *error)
+{
+    struct pcs_document document = {NULL};
+    const int rc =
+        take_document(pcs_document_parse(&document, "keys", text, error), "keys", keys, error);
+
     pcs_document_fini(&document);
     return rc;
 }

@@ -28,6 +28,8 @@ struct pcs_yaml_keys {
  * @return 0, or -1 with the error filled
  */
 int pcs_yaml_keys_read(const char *file, struct pcs_yaml_keys *keys, struct pcs_error *error);
+/** The same from a text. */
+int pcs_yaml_keys_parse(const char *text, struct pcs_yaml_keys *keys, struct pcs_error *error);
 void pcs_yaml_keys_fini(struct pcs_yaml_keys *keys);
 
 /** Append a key; both texts are copied. @return 0, or -1 when there is no memory */

@@ -20,13 +20,15 @@ bool pcs_benchmark_is_file(const char *path)
     /* A spec file may quote a benchmark in its comments. */
     if (extension && (strcmp(extension, ".yaml") == 0 || strcmp(extension, ".yml") == 0))
         return false;
+    errno = 0;
     FILE *in = stat(path, &status) == 0 && S_ISREG(status.st_mode) ? pcs_text_open(path) : NULL;
-    if (!in)
-        return false;
+    if (!in) /* Without memory to tell, reading it gives the error. */
+        return errno == ENOMEM;
     while (!is_found && fgets(line, sizeof line, in)) {
         for (size_t i = 0; i < sizeof marks / sizeof *marks; i++)
             is_found = is_found || strstr(line, marks[i]);
     }
+    is_found = is_found || (ferror(in) && errno == ENOMEM);
     fclose(in);
     return is_found;
 }
@@ -38,7 +40,7 @@ int pcs_benchmark_load(const char *path, struct pcs_benchmark_job job,
     FILE *in = pcs_text_open(path);
 
     if (!in)
-        return pcs_error_set(error, "%.400s: cannot read: %s", path, strerror(errno));
+        return pcs_error_set(error, "%s: cannot read: %s", path, strerror(errno));
     const int rc = pcs_benchmark_read(in, path, job, benchmark, error);
     fclose(in);
     return rc < 0 ? -1 : pcs_benchmark_fit(benchmark, fit, error);

@@ -74,7 +74,7 @@ static int guess_link(const struct pcs_benchmark *b, struct pcs_benchmark_fit *f
 
     if (!(rate >= PCS_GPUS_BYTES_PER_S_MIN && rate <= PCS_GPUS_BYTES_PER_S_MAX))
         return pcs_error_set(error,
-                             "%.400s: the times imply links of %.3g GB/s; expected 0.001 to 2000",
+                             "%s: the times imply links of %.3g GB/s; expected 0.001 to 2000",
                              b->name, rate / 1e9);
     fit->link = (struct pcs_time){
         fmax((fit->line.latency_s - PCS_BENCHMARK_HOST_LATENCY_S) / hops, FAST_LATENCY_S), rate};
@@ -91,7 +91,7 @@ int pcs_benchmark_fit(const struct pcs_benchmark *b, struct pcs_benchmark_fit *f
     if (largest < MIB)
         return pcs_error_set(
             error,
-            "%.400s: no size reaches 1 MiB, so the bandwidth is unknown; measure with "
+            "%s: no size reaches 1 MiB, so the bandwidth is unknown; measure with "
             "all_reduce_perf -b 8 -e 1G -f 2, osu_allreduce -m 268435456 or IMB-MPI1 -msglog 28",
             b->name);
     *fit = (struct pcs_benchmark_fit){.benchmark = b,

@@ -64,7 +64,7 @@ int pcs_benchmark_read(FILE *in, const char *name, struct pcs_benchmark_job job,
         r.tables.place.line++;
         rc = read_lines(&r, text);
     }
-    if (rc == 0 && ferror(in))
+    if (rc == 0 && !feof(in))
         rc = pcs_error_in(error, &source, "cannot read: %s", strerror(errno));
     if (rc == 0) {
         pcs_nccl_end_table(&r.nccl, &r.tables);

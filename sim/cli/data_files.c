@@ -70,6 +70,15 @@ static void refuse(const char *folder, const char *operand)
     globfree(&found);
 }
 
+static char *copy_path(const char *path)
+{
+    char *copy = strdup(path);
+
+    if (!copy)
+        perror("pcollsim");
+    return copy;
+}
+
 char *pcs_input_file(const char *folder, const char *operand)
 {
     const size_t length = strlen(operand);
@@ -81,11 +90,11 @@ char *pcs_input_file(const char *folder, const char *operand)
 
     /* A folder of this name is the result of an earlier run. */
     if (!is_name || (stat(operand, &status) == 0 && !S_ISDIR(status.st_mode)))
-        return strdup(operand);
+        return copy_path(operand);
     if (pcs_shipped_files(folder, operand, &found) < 0)
         return NULL;
     if (found.gl_pathc == 1)
-        path = strdup(found.gl_pathv[0]);
+        path = copy_path(found.gl_pathv[0]);
     else
         refuse(folder, operand);
     globfree(&found);

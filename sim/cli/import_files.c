@@ -53,8 +53,8 @@ void pcs_import_explain_waiting(const struct pcs_import_result *result, FILE *ou
         fputs(late_timer, out);
     else
         fprintf(out, "%s%s.\n", whole_steps,
-                *result->suspect ? "" : ", so they do not show which rank is slow");
-    print_wrapped(result->suspect, out);
+                result->suspect.length > 0 ? "" : ", so they do not show which rank is slow");
+    print_wrapped(pcs_string_text(&result->suspect), out);
     fputs(how_to_measure, out);
 }
 
@@ -104,7 +104,7 @@ int pcs_import_files(const struct pcs_usage *usage, const struct pcs_import_valu
     if (pcs_import(&options, files_n, files, result, &error) == 0)
         return PCS_EXIT_GOOD;
     fprintf(stderr, "%s\n", error.text);
-    return PCS_EXIT_BAD;
+    return error.failure == PCS_FAILURE_MEMORY ? PCS_EXIT_FAILED : PCS_EXIT_BAD;
 }
 
 const char *pcs_import_option_given(const struct pcs_import_values *values)

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/text/array.h"
+#include "sim/base/text/error.h"
 #include "sim/base/text/quantity.h"
 #include "sim/cli/command.h"
 #include "sim/scenario/compat/arguments.h"
@@ -66,6 +67,12 @@ int pcs_usage_refuse(const struct pcs_usage *usage, const char *format, ...)
     fputc('\n', stderr);
     print_line(usage, stderr);
     return PCS_EXIT_BAD;
+}
+
+static int fail_without_memory(void)
+{
+    fputs("pcollsim: out of memory" PCS_MEMORY_REMEDY "\n", stderr);
+    return PCS_EXIT_FAILED;
 }
 
 static void *value_of(const struct pcs_option *option, void *values)
@@ -143,7 +150,10 @@ static int parse(const struct pcs_usage *usage, int argc, char **argv, void *val
             option++;
         if (code >= FIRST_ROW)
             option += code - FIRST_ROW;
-        if (set_value(option, value_of(option, values), optarg) < 0)
+        const int rc = set_value(option, value_of(option, values), optarg);
+        if (rc < 0 && option->type == PCS_OPTION_LIST)
+            return fail_without_memory();
+        if (rc < 0)
             return pcs_usage_refuse(usage, "--%s %s; expected a whole number from %llu to %llu",
                                     option->name, optarg, (unsigned long long)option->least,
                                     (unsigned long long)option->most);
@@ -170,8 +180,7 @@ int pcs_command_call(const struct pcs_command *command, int argc, char **argv)
     if (pcs_compat_translate_arguments(usage->name, argc, argv, &arguments) < 0 || !values) {
         pcs_compat_arguments_fini(&arguments);
         free(values);
-        fprintf(stderr, "pcollsim: out of memory\n");
-        return PCS_EXIT_FAILED;
+        return fail_without_memory();
     }
     for (const struct pcs_option *option = usage->options; option && option->name; option++) {
         if (option->type == PCS_OPTION_COUNT)

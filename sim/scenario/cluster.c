@@ -92,7 +92,9 @@ int pcs_cluster_merge(struct pcs_document *document, struct pcs_node *root,
     const bool is_file = strchr(name, '/') || pcs_cluster_has_spec_extension(name);
     char *path = is_file ? pcs_text_file_find(preset->place.source, name, &wrong)
                          : pcs_cluster_preset_file(name);
-    if (!path || access(path, R_OK) < 0)
+    if (!path && !is_file)
+        pcs_error_set(error, "out of memory");
+    else if (!path || access(path, R_OK) < 0)
         report_unknown(preset, wrong, error);
     else if (pcs_cluster_is_other_file(path))
         pcs_error_at(error, preset->place,

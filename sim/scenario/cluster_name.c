@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/memory_stream.h"
 #include "sim/base/text/path.h"
 #include "sim/base/text/yaml.h"
 #include "sim/base/version/installed.h"
@@ -24,8 +25,7 @@ void pcs_cluster_list_presets(struct pcs_words *names)
     char *folder = specs_folder();
     glob_t found = {0};
 
-    if (folder)
-        pcs_installed_yaml(folder, "*", &found);
+    names->failed |= !folder || pcs_installed_yaml(folder, "*", &found) < 0;
     for (size_t i = 0; i < found.gl_pathc; i++) {
         const char *file = strrchr(found.gl_pathv[i], '/') + 1;
         pcs_words_add(names, "%.*s", (int)(strlen(file) - strlen(EXTENSION)), file);
@@ -109,7 +109,7 @@ char *pcs_cluster_yaml(const char *typed)
 {
     char *name = pcs_cluster_name(typed), *yaml = NULL;
     size_t size;
-    FILE *out = name ? open_memstream(&yaml, &size) : NULL;
+    FILE *out = name ? pcs_memory_stream_open(&yaml, &size) : NULL;
 
     if (out) {
         fprintf(out, "{%s: ", pcs_cluster_key(name));

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "sim/base/text/file.h"
+#include "sim/base/text/memory_stream.h"
 #include "sim/base/text/path.h"
 #include "sim/base/text/quantity.h"
 #include "sim/base/text/stream.h"
@@ -121,7 +122,7 @@ static int read_values(const char *name, struct pcs_delay_table **table, struct 
     FILE *in = pcs_text_open(name);
 
     if (!in)
-        return pcs_error_set(error, "%.400s: %s", name, strerror(errno));
+        return pcs_error_set(error, "%s: %s", name, strerror(errno));
     const int rc = pcs_delay_table_read(in, name, table, error);
     fclose(in);
     return rc;
@@ -132,7 +133,7 @@ static char *join_warnings(const char *name, char *const *warnings)
 {
     char *text = NULL;
     size_t size;
-    FILE *out = warnings && *warnings ? open_memstream(&text, &size) : NULL;
+    FILE *out = warnings && *warnings ? pcs_memory_stream_open(&text, &size) : NULL;
 
     if (!out)
         return NULL;
@@ -159,7 +160,7 @@ static int read_trace(char *name, bool is_delay, struct pcs_delay_table **table,
     pcs_import_result_fini(&result);
     return left_out == 0 ? 0
                          : pcs_error_set(error,
-                                         "%.400s: %u step%s not there for all ranks, expected "
+                                         "%s: %u step%s not there for all ranks, expected "
                                          "each step of each rank, as `pcollsim workload import` "
                                          "writes them",
                                          name, left_out, left_out == 1 ? " is" : "s are");

@@ -15,7 +15,9 @@ void pcs_phrase_add(struct pcs_phrase *phrase, const char *format, ...)
     va_list arguments;
 
     va_start(arguments, format);
-    vsnprintf(phrase->text + length, sizeof phrase->text - length, format, arguments);
+    if (vsnprintf(phrase->text + length, sizeof phrase->text - length, format, arguments) >=
+        (int)(sizeof phrase->text - length))
+        stpcpy(phrase->text + sizeof phrase->text - sizeof "...", "...");
     va_end(arguments);
 }
 

@@ -56,7 +56,7 @@ enum pcs_condition {
 
 bool pcs_scenario_meets(const struct pcs_scenario *scenario, enum pcs_condition condition);
 
-/** Words for a message or for help. */
+/** Words for a message or for help. A phrase that is too long ends with "...". */
 struct pcs_phrase {
     char text[512];
 };

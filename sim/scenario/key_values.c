@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/memory_stream.h"
 #include "sim/scenario/costs.h"
 #include "sim/scenario/key.h"
 
@@ -47,7 +48,7 @@ static char *print_value(const struct pcs_key *key, const struct pcs_scenario *s
 {
     char *text = NULL;
     size_t length;
-    FILE *out = open_memstream(&text, &length);
+    FILE *out = pcs_memory_stream_open(&text, &length);
 
     if (!out)
         return NULL;

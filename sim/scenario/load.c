@@ -259,7 +259,7 @@ static int note_layer_totals(struct pcs_scenario *s, struct pcs_error *error)
 
     if (!layers || layers->total_line == 0)
         return 0;
-    pcs_error_set(error, "%.400s:%d: note: the row of totals is left out", s->collective.layers,
+    pcs_error_set(error, "%s:%d: note: the row of totals is left out", s->collective.layers,
                   layers->total_line);
     return tell(s, error->text) < 0 ? pcs_error_set(error, "out of memory") : 0;
 }

@@ -10,6 +10,7 @@
 #include "platforms/benchmark/benchmark.h"
 #include "platforms/model.h"
 #include "sim/base/text/array.h"
+#include "sim/base/text/memory_stream.h"
 #include "sim/scenario/cluster.h"
 #include "sim/scenario/cluster_name.h"
 #include "sim/scenario/names.h"
@@ -358,7 +359,7 @@ static char *identify(const struct trial *t, size_t *size)
                            s->has_named_preset,
                            s->platform.hides_nothing};
     char *id = NULL;
-    FILE *out = open_memstream(&id, size);
+    FILE *out = pcs_memory_stream_open(&id, size);
 
     if (!out)
         return NULL;

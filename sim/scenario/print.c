@@ -9,6 +9,7 @@
 
 #include <sha2.h>
 
+#include "sim/base/text/memory_stream.h"
 #include "sim/scenario/key.h"
 
 static bool is_printed(const struct pcs_key *key, const struct pcs_scenario *scenario,
@@ -71,7 +72,7 @@ char *pcs_scenario_text(const struct pcs_scenario *scenario, enum pcs_printed_fo
 {
     char *text = NULL;
     size_t length = 0;
-    FILE *memory = open_memstream(&text, &length);
+    FILE *memory = pcs_memory_stream_open(&text, &length);
 
     if (!memory)
         return NULL;

@@ -8,6 +8,7 @@
 
 #include "sim/base/text/array.h"
 #include "sim/base/text/file.h"
+#include "sim/base/text/memory_stream.h"
 #include "sim/base/text/quantity.h"
 #include "sim/scenario/sweep_range.h"
 
@@ -34,7 +35,7 @@ static char *text_of(const struct pcs_node *node)
 {
     char *text = NULL;
     size_t length = 0;
-    FILE *out = open_memstream(&text, &length);
+    FILE *out = pcs_memory_stream_open(&text, &length);
 
     if (out && !pcs_node_is_null(node))
         pcs_node_print(node, out);

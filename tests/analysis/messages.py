@@ -63,6 +63,24 @@ class ClosedForms(MessagesCase):
                 duration = float(message["end_s"]) - float(message["start_s"])
                 self.assert_near(duration, float(message["alone_s"]) * (taper if crosses else 1))
 
+    def test_every_bucket_is_copied_out(self):
+        """The buckets share the links and end together, so no copy hides behind a transfer."""
+        for buckets in 2, 4:
+            self.run_with(TREE, "ranks=4", f"collective.buckets={buckets}", "costs.copy_out=2ns")
+            [row] = read("run/breakdown.csv")
+            self.assert_near(row["host_s"], N * 2e-9)
+
+    def test_the_mean_round_leaves_out_the_warm_up(self):
+        late_s = [0.5, 0.3, 0.01, 0.03]
+        Path("late.csv").write_text("rank,step,seconds\n" + "".join(
+            f"{rank},{step},{seconds * (rank == 3)}\n"
+            for rank in range(4) for step, seconds in enumerate(late_s)))
+        self.run_with(TREE, "ranks=4", "steps=4", "warmup=2",
+                      "workload.delay={distribution: trace, file: late.csv}")
+        text = " ".join(self.pcollsim("report", "run").split())
+        self.assertIn(f"A round takes {1000 * (0.02 + 2 * N / EDR):.4g} ms", text)
+        self.assertRegex(text, r"slowest \(3\) 30 ms")
+
     def test_waiting_and_host_costs(self):
         late = "workload.delay={distribution: linear-skew, step: 10ms}"
         costs = "costs={preset: ideal, copy_in: 1ns, reduce: 0.5ns, copy_out: 2ns}"

@@ -32,9 +32,12 @@ static bool names_the_faulty(const struct pcs_comparison *c, const struct random
     for (size_t r = 0; r < job->ranks; r++)
         if (job->is_faulty[r] != (pcs_slow_ranks_culprit_of(&c->slow, r) != NULL))
             return false;
-    const struct pcs_slow_text names =
-        pcs_slow_text_names(&c->slow, &(struct pcs_rank_names){"rank", c->answer.names});
-    return strstr(c->answer.headline, names.text) || strstr(c->answer.repair, names.text);
+    struct pcs_string names = {0};
+    pcs_slow_text_add_names(&names, &c->slow, &(struct pcs_rank_names){"rank", c->answer.names});
+    const bool is_named = strstr(pcs_string_text(&c->answer.headline), names.bytes) ||
+                          strstr(pcs_string_text(&c->answer.repair), names.bytes);
+    pcs_string_fini(&names);
+    return is_named;
 }
 
 static struct verdict judge(const struct random_job *job, const double *times_s)

@@ -109,13 +109,22 @@ class Loop(Case):
         self.assertIn("4 % of a step that the trainer spends in collectives", self.text)
         self.assertEqual(self.rows[QUORUM]["caveats"], "")
 
+    def test_a_rule_that_attach_cannot_run_keeps_the_collectives_of_a_trainer(self):
+        rule = "backup-workers 3"
+        self.compare(write_loop("free", TIMES), "--rules", rule)
+        free_s = self.figure(rule, "step_s")
+        self.compare(write_loop("times", TIMES, cost_s=0.05, trainer="transformers"),
+                     "--rules", rule)
+        self.assertNotIn("attach(trainer, ", self.text)
+        self.assertAlmostEqual(self.figure(rule, "step_s"), free_s + 0.05, delta=1e-4)
+
 
 class Names(Case):
     def test_the_three_most_frequent_sites_are_named(self):
         sites = {"a.py:1": 2, "/" + "ü" * 300 + "/b.py:2": 32, "c.py:3": 1, "<b>%s&.py:4": 16,
                  "DDP's broadcast_buffers": 8, "never.py:5": 0}
         self.compare(write_loop("times", TIMES, FIFTH, collectives=sites))
-        self.assertRegex(self.text, r": \.\.\.ü+/b.py:2 \(32 of 160 steps\), <b>%s&.py:4 \(16 of "
+        self.assertRegex(self.text, r": /ü{300}/b.py:2 \(32 of 160 steps\), <b>%s&.py:4 \(16 of "
                                     r"160 steps\), DDP's broadcast_buffers \(8 of 160 steps\) and "
                                     "2 more. .* Without them, waiting")
         self.assertIn("&#60;b&#62;%s&#38;.py:4", Path("compare.html").read_text("utf-8"))

@@ -163,7 +163,8 @@ Test(sharded_job, gets_its_slow_rank_and_the_bound_but_no_rule)
     cr_assert(eq(int, pcs_compare_run(&c, &error), PCS_OK), "%s", error.text);
     cr_expect(eq(int, c.answer.rules_n, 3));
     cr_expect(eq(int, c.answer.rules[2].role, PCS_ROLE_BALANCED));
-    cr_expect(strstr(c.answer.headline, "Fix rank 0") && strstr(c.answer.turns, "FSDP"));
+    cr_expect(strstr(pcs_string_text(&c.answer.headline), "Fix rank 0") &&
+              strstr(c.answer.turns, "FSDP"));
     pcs_compare_fini(&c);
     pcs_delay_table_destroy(measured.table);
 }

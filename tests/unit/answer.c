@@ -99,15 +99,16 @@ static struct pcs_answer answer_of(const struct made_rule *rules, int n, int slo
             .late_by_steps = rule.on_time < 1 ? 1 : NAN,
         };
     }
-    pcs_answer_choose(&answer, &slow, 0.4);
+    cr_assert(zero(int, pcs_answer_choose(&answer, &slow, 0.4)));
     return answer;
 }
 
 static void expect(struct pcs_answer answer, int chosen, const char *headline)
 {
     cr_expect(eq(int, answer.chosen, chosen));
-    cr_expect(eq(str, answer.headline, (char *)headline));
-    cr_expect(ne(ptr, strstr(answer.headline, answer.emphasis), NULL));
+    cr_expect(eq(str, answer.headline.bytes, (char *)headline));
+    cr_expect(ne(ptr, strstr(answer.headline.bytes, answer.emphasis), NULL));
+    pcs_answer_fini(&answer);
 }
 
 /* The freshest of those with two thirds of the greatest gain, 0.4: 0.26 is less, 0.27 is more. */
@@ -117,7 +118,7 @@ Test(answer, is_a_gain_with_its_price)
         {11, 0.26, 0.7, false}, {8, 0.27, 0.5, false}, {1, 0.40, 0.1, false}};
     struct pcs_answer answer = answer_of(rules, 3, 0);
 
-    cr_expect(eq(str, answer.price, "The price: half of the gradients count one step late."));
+    cr_expect(eq(str, answer.price.bytes, "The price: half of the gradients count one step late."));
     cr_expect(eq(str, answer.interval, "26 to 28 %"));
     expect(answer, 2, "Waiting for half the ranks may give 27 % more samples per hour");
 }
@@ -138,6 +139,7 @@ Test(answer, is_the_best_cautious_rule_unless_a_bolder_one_doubles_it)
     cr_expect(eq(int, pcs_answer_advise(&answer), 1));
     answer.rules[1].never = 0.001;
     cr_expect(eq(int, pcs_answer_advise(&answer), 3));
+    pcs_answer_fini(&answer);
 }
 
 Test(answer, is_to_keep_waiting_below_5_percent)
@@ -215,6 +217,7 @@ Test(answer, fits_a_terminal)
         struct pcs_answer answer = answer_of(rules, 9, slow_n);
         expect_fits(&answer, true);
         expect_fits(&answer, false);
+        pcs_answer_fini(&answer);
     }
 }
 

@@ -88,20 +88,36 @@ Test(caveats, appear_only_when_they_matter)
 
 Test(caveats, are_whole_sentences_with_the_longest_names)
 {
-    char name[200] = "";
+    char name[5000] = "";
 
     memset(name, 'x', sizeof name - 1);
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct pcs_evidence evidence = cases[i].raising;
         evidence.name = name;
         for (enum pcs_caveat caveat = 0; caveat < PCS_CAVEATS; caveat++) {
-            const struct pcs_caveat_text sentences = pcs_caveat_explain(caveat, &evidence);
-            const char *stop = strrchr(sentences.text, '.');
+            struct pcs_string sentences = {0};
+            pcs_caveat_explain(caveat, &evidence, &sentences);
+            const char *stop = strrchr(pcs_string_text(&sentences), '.');
             const bool is_whole = stop && !stop[1];
             cr_expect(is_whole == (strcmp(pcs_caveat_name(caveat), cases[i].name) == 0),
-                      "case %zu: %s", i, sentences.text);
+                      "case %zu: %s", i, pcs_string_text(&sentences));
+            pcs_string_fini(&sentences);
         }
     }
+}
+
+/* Without their copies, the steps take 1 - 0.4 and 0.5 - 0.1 s, and 0.6 / 0.4 is 1.5. */
+Test(caveats, take_the_copies_from_both_kinds_for_the_fair_gain)
+{
+    const struct pcs_evidence evidence = {PAIR, .name = "local-sgd",
+                                          .outcome = {SPEED(2, 2), .copy_s = 0.1},
+                                          .baseline = {SPEED(1, 1), .copy_s = 0.4}};
+    struct pcs_string sentences = {0};
+
+    pcs_caveat_explain(PCS_CAVEAT_BASELINE_COPIES, &evidence, &sentences);
+    cr_expect(strstr(pcs_string_text(&sentences), "about 50 % instead of 100 %") != NULL, "%s",
+              pcs_string_text(&sentences));
+    pcs_string_fini(&sentences);
 }
 
 Test(caveats, follow_the_table_unless_they_can_reverse_a_claim)

@@ -24,11 +24,16 @@ static void print_row(const struct row *row, int number, bool has_barrier, FILE 
             waits ? 10 : 4, waits ? 0 : 0.6, rate, rate, rate, 100 / rate);
 }
 
-/** @param rows  end with a row of zeros. @return a view of which only the texts are valid */
-static struct pcs_report_view find(const struct row *rows, bool has_barrier)
+struct finding {
+    char headline[256], price[256], certainty[256];
+};
+
+/** @param rows  end with a row of zeros */
+static struct finding find(const struct row *rows, bool has_barrier)
 {
     struct pcs_report report = {.runs = NULL};
     struct pcs_report_view view;
+    struct finding finding;
     struct pcs_error error;
     FILE *table = tmpfile();
 
@@ -45,17 +50,20 @@ static struct pcs_report_view find(const struct row *rows, bool has_barrier)
         "%s", error.text);
     cr_assert(zero(int, pcs_report_finish(&report, &error)), "%s", error.text);
     cr_assert(zero(int, pcs_report_view_make(&report, &view)));
+    snprintf(finding.headline, sizeof finding.headline, "%s", pcs_string_text(&view.headline));
+    snprintf(finding.price, sizeof finding.price, "%s", pcs_string_text(&view.price));
+    snprintf(finding.certainty, sizeof finding.certainty, "%s", pcs_string_text(&view.certainty));
     pcs_report_view_fini(&view);
     pcs_report_fini(&report);
     fclose(table);
-    return view;
+    return finding;
 }
 
 #define ROWS(...) ((const struct row[]){__VA_ARGS__, {NULL, 0, 0}})
 
 Test(finding, describes_a_single_run)
 {
-    struct pcs_report_view view = find(ROWS({"sync", 1, 2}), false);
+    struct finding view = find(ROWS({"sync", 1, 2}), false);
 
     cr_expect(
         eq(str, view.headline, "A step takes 500 ms, of which ranks wait and communicate 25 %"));
@@ -65,8 +73,7 @@ Test(finding, describes_a_single_run)
 
 Test(finding, names_the_fastest_kind_and_its_price)
 {
-    struct pcs_report_view view =
-        find(ROWS({"majority", 1, 2.2}, {"sync", 1, 2}, {"solo", 1, 2.6}), false);
+    struct finding view = find(ROWS({"majority", 1, 2.2}, {"sync", 1, 2}, {"solo", 1, 2.6}), false);
 
     cr_expect(eq(str, view.headline, "solo gives 30 % more goodput than sync"));
     cr_expect(eq(str, view.price, "Gradients on time: 40 %; late on average by 0.6 steps."));
@@ -74,14 +81,14 @@ Test(finding, names_the_fastest_kind_and_its_price)
 
 Test(finding, keeps_the_baseline_below_five_percent)
 {
-    struct pcs_report_view view = find(ROWS({"sync", 1, 2}, {"solo", 1, 2.08}), false);
+    struct finding view = find(ROWS({"sync", 1, 2}, {"solo", 1, 2.08}), false);
 
     cr_expect(eq(str, view.headline, "Keep sync: no other kind gives 5 % more goodput"));
 }
 
 Test(finding, cannot_tell_if_the_seeds_disagree)
 {
-    struct pcs_report_view view =
+    struct finding view =
         find(ROWS({"sync", 1, 2}, {"sync", 2, 2}, {"solo", 1, 1.9}, {"solo", 2, 3}), false);
 
     cr_expect(eq(str, view.headline, "Cannot tell whether solo is faster than sync"));
@@ -89,7 +96,7 @@ Test(finding, cannot_tell_if_the_seeds_disagree)
 
 Test(finding, compares_latencies_if_a_barrier_ends_each_step)
 {
-    struct pcs_report_view view = find(ROWS({"sync", 1, 2}, {"solo", 1, 2}), true);
+    struct finding view = find(ROWS({"sync", 1, 2}, {"solo", 1, 2}), true);
 
     cr_expect(eq(str, view.headline, "Calls are 3 times as fast with solo as with sync"));
 }

@@ -104,7 +104,8 @@ static const struct bad bads[] = {
     {BAD("name: ''"), "s.yaml:3:7: name: \"\": empty"},
     {BAD("name: null"), "s.yaml:3:7: name: no value"},
     {BAD("name: a2345678901234567890123456789012345678901234567890123456789012345"),
-     "s.yaml:3:7: name: \"a23456789012345678901234567890123456789012345678901234567890...\": too"},
+     "s.yaml:3:7: name: \"a2345678901234567890123456789012345678901234567890123456789012345\": "
+     "too"},
     {BAD("placement: scatter"),
      "s.yaml:3:12: placement: \"scatter\": unknown; expected block, round-robin-routers, "
      "round-robin-groups, random or file"},

@@ -36,10 +36,13 @@ static void expect_slow(struct expectation expected)
     cr_assert(zero(int, pcs_slow_ranks_find(&times, 0, &slow)));
     cr_assert(eq(int, slow.n > 0, expected.names != NULL), "%s", expected.names);
     if (expected.names) {
-        struct pcs_slow_text who = pcs_slow_text_names(&slow, &names);
-        struct pcs_slow_text how = pcs_slow_text_describe(&slow, &names);
-        cr_expect(eq(str, who.text, (char *)expected.names));
-        cr_expect(eq(str, how.text, (char *)expected.description));
+        struct pcs_string who = {0}, how = {0};
+        pcs_slow_text_add_names(&who, &slow, &names);
+        pcs_slow_text_describe(&how, &slow, &names);
+        cr_expect(eq(str, who.bytes, (char *)expected.names));
+        cr_expect(eq(str, how.bytes, (char *)expected.description));
+        pcs_string_fini(&who);
+        pcs_string_fini(&how);
     }
     cr_expect(eq(int, pcs_slow_ranks_are_group(&slow), expected.is_group));
     pcs_slow_ranks_fini(&slow);

@@ -18,7 +18,7 @@ struct numbered {
 };
 
 struct gaps {
-    char list[512];
+    struct pcs_string list;
     int n;
     long ranks;
 };
@@ -44,7 +44,6 @@ static bool are_siblings(const struct numbered *a, const struct numbered *b)
 
 static void add_gap(struct gaps *gaps, const struct numbered *sibling, long first, long last)
 {
-    const size_t length = strlen(gaps->list);
     char end[32] = "";
 
     if (first > last)
@@ -53,8 +52,8 @@ static void add_gap(struct gaps *gaps, const struct numbered *sibling, long firs
     if (last > first)
         snprintf(end, sizeof end, "-%ld", last);
     if (gaps->n++ < GAPS_SHOWN)
-        snprintf(gaps->list + length, sizeof gaps->list - length, "%s%.*s%ld%s",
-                 length > 0 ? ", " : "", sibling->prefix, sibling->name, first, end);
+        pcs_string_add(&gaps->list, "%s%.*s%ld%s", pcs_string_separator(&gaps->list, ", "),
+                       sibling->prefix, sibling->name, first, end);
 }
 
 /* Every host is expected to have the same local ranks. */
@@ -93,7 +92,8 @@ static void report_ranks(struct pcs_import *import, const int *ranks)
     if (gaps.n > 0)
         pcs_import_warn(
             import, "The times of rank%s %s%s are missing, so a straggler there cannot be seen.",
-            gaps.ranks > 1 ? "s" : "", gaps.list, gaps.n > GAPS_SHOWN ? " and others" : "");
+            gaps.ranks > 1 ? "s" : "", pcs_import_keep(import, &gaps.list),
+            gaps.n > GAPS_SHOWN ? " and others" : "");
 }
 
 /* @return the distance of a step from the one before it, or NAN at the start of an epoch */

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/memory_stream.h"
 #include "workloads/import/internal.h"
 
 #define NOTES_MAX 8
@@ -17,42 +18,54 @@ int pcs_import_refuse(struct pcs_import *import, const char *file, const char *f
     va_list arguments;
 
     va_start(arguments, format);
-    vsnprintf(what.text, sizeof what.text, format, arguments);
+    pcs_error_set_list(&what, format, arguments);
     va_end(arguments);
     return pcs_error_in(import->error, &source, "%s", what.text);
+}
+
+const char *pcs_import_keep(struct pcs_import *import, struct pcs_string *string)
+{
+    pcs_words_add(&import->texts, "%s", pcs_string_text(string));
+    import->lacks_memory |= pcs_string_fini(string) < 0 || import->texts.failed;
+    return import->lacks_memory ? "" : import->texts.items[import->texts.items_n - 1];
 }
 
 void pcs_import_warn(struct pcs_import *import, const char *format, ...)
 {
     char **warnings = import->result->warnings;
-    struct pcs_error what;
+    struct pcs_string what = {0};
     va_list arguments;
+    size_t i = 0;
 
     va_start(arguments, format);
-    vsnprintf(what.text, sizeof what.text, format, arguments);
+    pcs_string_add_list(&what, format, arguments);
     va_end(arguments);
-    for (size_t i = 0; i < import->warnings_n; i++) {
-        if (strcmp(warnings[i], what.text) == 0)
-            return;
+    while (i < import->warnings_n && strcmp(warnings[i], pcs_string_text(&what)) != 0)
+        i++;
+    if (i == import->warnings_n && i < WARNINGS_MAX) {
+        warnings[i] = strdup(pcs_string_text(&what));
+        import->warnings_n += warnings[i] != NULL;
+        import->lacks_memory |= !warnings[i];
     }
-    if (import->warnings_n < WARNINGS_MAX && (warnings[import->warnings_n] = strdup(what.text)))
-        import->warnings_n++;
+    import->lacks_memory |= pcs_string_fini(&what) < 0;
 }
 
 void pcs_import_note(struct pcs_import *import, const char *format, ...)
 {
     const int known = import->notes.n;
-    struct pcs_error what;
+    struct pcs_string what = {0};
     va_list arguments;
 
     if (known == NOTES_MAX)
         return;
     va_start(arguments, format);
-    vsnprintf(what.text, sizeof what.text, format, arguments);
+    pcs_string_add_list(&what, format, arguments);
     va_end(arguments);
-    if (pcs_dictionary_add_text(&import->notes, what.text) == known)
-        fprintf(import->found, "%s%s\n", what.text,
+    const int number = pcs_dictionary_add_text(&import->notes, pcs_string_text(&what));
+    if (number == known)
+        fprintf(import->found, "%s%s\n", pcs_string_text(&what),
                 known + 1 == NOTES_MAX ? "; and possibly more" : "");
+    import->lacks_memory |= pcs_string_fini(&what) < 0 || number < 0;
 }
 
 void pcs_import_skip(struct pcs_import *import, struct pcs_import_file *file, const char *why)
@@ -160,6 +173,7 @@ static int run(struct pcs_import *import, int operands_n, char *const *operands)
         rc = pcs_recorded_run_read(import, &recording);
     else
         rc = pcs_import_list_files(import, operands_n, operands) < 0 ? -1 : read_files(import);
+    import->lacks_memory |= recording.manifests.failed || recording.ranks.failed;
     pcs_recording_files_fini(&recording);
     if (rc < 0 || pcs_import_arrange(import) < 0)
         return -1;
@@ -181,11 +195,17 @@ int pcs_import(const struct pcs_import_options *options, int files_n, char *cons
     size_t length;
 
     *result = (struct pcs_import_result){.warnings = calloc(WARNINGS_MAX + 1, sizeof(char *))};
-    import.found = open_memstream(&result->found, &length);
-    const int rc = import.found && result->warnings ? run(&import, files_n, files)
-                                                    : pcs_import_refuse_memory(&import);
-    if (import.found)
-        fclose(import.found);
+    import.found = pcs_memory_stream_open(&result->found, &length);
+    int rc = import.found && result->warnings ? run(&import, files_n, files)
+                                              : pcs_import_refuse_memory(&import);
+    if (import.found && fclose(import.found) != 0)
+        import.lacks_memory = true;
+    for (int i = 0; i < PCS_LOOP_SITES_KEPT; i++)
+        import.lacks_memory |= result->loop.sites[i].name.failed;
+    if (pcs_string_fini(&import.clue) < 0 || result->suspect.failed || import.lacks_memory ||
+        (rc < 0 && error->failure == PCS_FAILURE_MEMORY))
+        rc = pcs_error_set(error, "%s: out of memory", files[0]);
+    pcs_words_fini(&import.texts);
     for (int i = 0; i < import.files_n; i++) {
         free(import.files[i].path);
         free(import.files[i].metric);
@@ -219,6 +239,9 @@ void pcs_import_result_fini(struct pcs_import_result *result)
     free_list(result->names);
     free_list(result->warnings);
     free_list(result->files);
+    pcs_string_fini(&result->suspect);
+    for (int i = 0; i < PCS_LOOP_SITES_KEPT; i++)
+        pcs_string_fini(&result->loop.sites[i].name);
     free(result->found);
     free(result->backward_shares);
     free(result->replica_waits_s);

@@ -11,6 +11,7 @@
 #include <stdbool.h>
 
 #include "sim/base/text/error.h"
+#include "sim/base/text/growing_string.h"
 #include "workloads/layers.h"
 #include "workloads/table.h"
 
@@ -49,12 +50,11 @@ enum pcs_import_sharding {
 };
 
 #define PCS_LOOP_SITES_KEPT 3
-#define PCS_LOOP_SITE_SIZE 128
 
 /** A place in the training loop that runs a collective. */
 struct pcs_loop_site {
-    char name[PCS_LOOP_SITE_SIZE]; /**< the user's text; a long one loses its beginning */
-    uint32_t steps;                /**< in which it ran */
+    struct pcs_string name; /**< the user's text */
+    uint32_t steps;         /**< in which it ran */
 };
 
 /** The collectives that join the replicas besides the sum of the gradients. */
@@ -80,7 +80,7 @@ struct pcs_import_result {
     struct pcs_layers *layers;     /**< parts of the gradient and when they are ready, or NULL */
     bool holds_waiting; /**< ranks are so alike that they must have waited for each other */
     /** If it holds waiting: a sentence on the straggler that the log still points to, or "". */
-    char suspect[320];
+    struct pcs_string suspect;
     bool has_late_timer; /**< the only sign of waiting is that the slowest ranks agree */
     uint32_t left_out;   /**< steps that not all ranks have */
     char *found;         /**< lines for the user: what was found, what was left out */
@@ -145,7 +145,9 @@ struct pcs_trace_spread pcs_trace_spread(const struct pcs_delay_table *table);
 /**
  * Whether the times of a trace are those of whole steps in which ranks wait for each other
  * (waiting.c has the tests). Of a single rank nobody can tell, so it counts as such.
+ *
+ * @param lacks_memory  is set if the answer means nothing for that reason
  */
-bool pcs_trace_holds_waiting(const struct pcs_delay_table *table);
+bool pcs_trace_holds_waiting(const struct pcs_delay_table *table, bool *lacks_memory);
 
 #endif

@@ -95,7 +95,11 @@ struct pcs_import {
     double *replica_waits_s; /**< likewise: the part of `seconds` spent waiting inside a replica */
     bool shows_waiting;      /**< other columns of a log show that these times include waiting */
     enum pcs_subtraction subtraction;
-    char clue[320]; /**< a sentence on what other columns show if the times hold waiting; or "" */
+    /** A sentence on what other columns show if the times hold waiting; or "". */
+    struct pcs_string clue;
+    struct pcs_words texts; /**< of pcs_import_keep() */
+    /** An allocation has failed, so neither a result nor a refusal can be trusted. */
+    bool lacks_memory;
 
     /* Of profiles. */
     struct pcs_import_time *times;
@@ -166,8 +170,9 @@ const char *pcs_import_first_file(const struct pcs_import *import);
 #define pcs_import_refuse_all(import, ...)                                                         \
     pcs_import_refuse(import, pcs_import_first_file(import), __VA_ARGS__)
 
-static inline int pcs_import_refuse_memory(const struct pcs_import *import)
+static inline int pcs_import_refuse_memory(struct pcs_import *import)
 {
+    import->lacks_memory = true;
     pcs_error_set(import->error, "out of memory");
     return -1;
 }
@@ -179,6 +184,9 @@ int pcs_import_refuse(struct pcs_import *import, const char *file, const char *f
 /** Add a line to `found`, unless it is there already or there are many such lines. */
 void pcs_import_note(struct pcs_import *import, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+
+/** Release a string, but keep its text until the import ends. @return that text */
+const char *pcs_import_keep(struct pcs_import *import, struct pcs_string *string);
 
 /** Add a warning to the result, unless it is there already. */
 void pcs_import_warn(struct pcs_import *import, const char *format, ...)

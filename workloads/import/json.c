@@ -27,10 +27,12 @@ static inline bool is_between(char c)
 static void keep(struct pcs_json *json, const char *first, size_t length)
 {
     const size_t room = PCS_JSON_TEXT_MAX - json->length;
+    const size_t kept = length < room ? length : room;
 
-    length = length < room ? length : room;
-    memcpy(json->text + json->length, first, length);
-    json->length += length;
+    memcpy(json->text + json->length, first, kept);
+    json->length += kept;
+    if (kept < length)
+        memset(json->text + PCS_JSON_TEXT_MAX - 3, '.', 3);
 }
 
 /* Behind the first quote. Escapes are kept as they are written. */

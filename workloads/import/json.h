@@ -28,10 +28,11 @@ enum pcs_json_token {
 
 struct pcs_json {
     FILE *in;
-    const char *next, *end;           /**< what of the buffer is not read yet */
-    char text[PCS_JSON_TEXT_MAX + 1]; /**< of the last key, string or word; its beginning if long */
-    size_t lines;                     /**< line ends passed so far */
-    size_t length;                    /**< of text */
+    const char *next, *end; /**< what of the buffer is not read yet */
+    /** Of the last key, string or word. A longer one is cut, and ends with "...". */
+    char text[PCS_JSON_TEXT_MAX + 1];
+    size_t lines;  /**< line ends passed so far */
+    size_t length; /**< of text */
     char buffer[PCS_JSON_BUFFER];
 };
 

@@ -189,7 +189,8 @@ static bool group_waits(struct sample *s, size_t group, struct pcs_outliers *out
     return true;
 }
 
-bool pcs_trace_has_late_timer(const struct pcs_delay_table *table, struct pcs_outliers *outliers)
+bool pcs_trace_has_late_timer(struct pcs_import *import, const struct pcs_delay_table *table,
+                              struct pcs_outliers *outliers)
 {
     const size_t ranks = (size_t)table->ranks;
 
@@ -205,6 +206,7 @@ bool pcs_trace_has_late_timer(const struct pcs_delay_table *table, struct pcs_ou
     s.steps = calloc(s.n, sizeof *s.steps);
     s.work = calloc(s.ranks + s.n, sizeof *s.work);
     bool is_late = false;
+    import->lacks_memory |= !s.steps || !s.work;
     if (s.steps && s.work) {
         for (size_t i = 0; i < s.n; i++)
             s.steps[i].number = (uint32_t)(first + pcs_import_sampled_step(i, s.n, steps));

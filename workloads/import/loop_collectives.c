@@ -8,31 +8,20 @@
 
 #include "workloads/import/internal.h"
 
-/* The end of a path tells more than its beginning. */
-static void copy_end(char to[PCS_LOOP_SITE_SIZE], const char *name)
-{
-    const size_t length = strlen(name);
-    const bool fits = length < PCS_LOOP_SITE_SIZE;
-
-    if (!fits)
-        name += length - (PCS_LOOP_SITE_SIZE - sizeof "...");
-    while (!fits && (*name & 0xc0) == 0x80) /* inside a character of UTF-8 */
-        name++;
-    snprintf(to, PCS_LOOP_SITE_SIZE, "%s%s", fits ? "" : "...", name);
-}
-
 void pcs_loop_add_site(struct pcs_loop_collectives *loop, const char *name, uint32_t steps)
 {
     int place = loop->sites_n < PCS_LOOP_SITES_KEPT ? loop->sites_n : PCS_LOOP_SITES_KEPT;
 
+    if (place == PCS_LOOP_SITES_KEPT && loop->sites[place - 1].steps < steps)
+        pcs_string_fini(&loop->sites[place - 1].name);
     loop->sites_n++;
     for (; place > 0 && loop->sites[place - 1].steps < steps; place--)
         if (place < PCS_LOOP_SITES_KEPT)
             loop->sites[place] = loop->sites[place - 1];
     if (place == PCS_LOOP_SITES_KEPT)
         return;
-    copy_end(loop->sites[place].name, name);
-    loop->sites[place].steps = steps;
+    loop->sites[place] = (struct pcs_loop_site){.steps = steps};
+    pcs_string_add(&loop->sites[place].name, "%s", name);
 }
 
 struct step {

@@ -121,7 +121,7 @@ static char *name_metric(const char *words, const struct pcs_sheet *sheet)
                           pcs_log_role_as_timer(words) != PCS_LOG_UNKNOWN;
     char name[PCS_LOG_NAME_SIZE];
 
-    snprintf(name, sizeof name, "%.200s%s%s", words, is_timer && *words ? "_" : "",
+    snprintf(name, sizeof name, "%s%s%s", words, is_timer && *words ? "_" : "",
              is_timer ? "time" : "");
     return strdup(name);
 }
@@ -259,11 +259,10 @@ static int check_phases(struct pcs_import *import)
         const struct pcs_log_name of_other = pcs_log_name_read(other->metric);
         if (strcmp(name.words, of_other.words) != 0 && !pcs_log_name_is_inside(&name, &of_other) &&
             !pcs_log_name_is_inside(&of_other, &name))
-            return pcs_import_refuse(
-                import, file->path,
-                "its name gives the same phase as %.200s; expected a number for "
-                "each host, or --column '%s + %s' for two parts of the phase",
-                other->path, other->metric, file->metric);
+            return pcs_import_refuse(import, file->path,
+                                     "its name gives the same phase as %s; expected a number for "
+                                     "each host, or --column '%s + %s' for two parts of the phase",
+                                     other->path, other->metric, file->metric);
     }
     return 0;
 }
@@ -282,8 +281,7 @@ static int apply_name(struct pcs_import *import, struct pcs_import_file *file,
     }
     if (!has_plain_header(sheet))
         return 0;
-    snprintf(name, sizeof name, "%.200s_%.40s", file->metric,
-             sheet->columns[sheet->columns_n - 1].name);
+    snprintf(name, sizeof name, "%s_%s", file->metric, sheet->columns[sheet->columns_n - 1].name);
     return pcs_sheet_rename(sheet, sheet->columns_n - 1, name);
 }
 

@@ -386,7 +386,7 @@ enum pcs_log_role pcs_log_role_as_timer(const char *text)
 {
     char timer[PCS_LOG_NAME_SIZE];
 
-    snprintf(timer, sizeof timer, "%.200s time", text);
+    snprintf(timer, sizeof timer, "%s time", text);
     return pcs_log_name_read(timer).role;
 }
 

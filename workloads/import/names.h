@@ -35,7 +35,8 @@ enum pcs_log_role {
     PCS_LOG_NO_TIME,       /**< certainly no time: a rate, a loss */
 };
 
-#define PCS_LOG_NAME_SIZE 256
+/** Room for the words of the longest name of a file or a host, and for those of a metric. */
+#define PCS_LOG_NAME_SIZE 1024
 
 struct pcs_log_name {
     enum pcs_log_role role;

@@ -93,7 +93,12 @@ static int read_file(struct pcs_import *import, struct pcs_import_file *file,
     enum outcome outcome = problem ? FOREIGN : read_as(import, file, in, sheet);
     if (problem)
         pcs_import_refuse(import, file->path, "%s", problem);
+    if ((outcome == FOREIGN || outcome == REFUSED) && import->error->failure == PCS_FAILURE_MEMORY)
+        import->lacks_memory = true;
     if (ferror(in) && outcome != DEFERRED) { /* whatever was made of what there is */
+        while (fgetc(in) != EOF)             /* Meeting the error again sets errno. */
+            continue;
+        import->lacks_memory |= errno == ENOMEM;
         pcs_import_refuse(import, file->path,
                           "damaged or cut off, expected a whole gzip or UTF-16 file");
         outcome = REFUSED;

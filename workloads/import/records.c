@@ -11,7 +11,7 @@
 #include "workloads/import/lists/lists.h"
 #include "workloads/import/names.h"
 
-#define NAME_SIZE 512
+#define NAME_SIZE 1024
 #define DEPTH_MAX 8
 #define RANK_ROLES (PCS_LOG_LOCAL_RANK - PCS_LOG_RUN + 1)
 
@@ -146,7 +146,7 @@ static int read_object(struct records *r, const char *prefix, int depth)
                                              "{\"rank\": 0, \"step\": 0, \"time\": 0.41}");
         }
         if (*prefix)
-            snprintf(name, sizeof name, "%.250s/%s", prefix, r->json.text);
+            snprintf(name, sizeof name, "%s/%s", prefix, r->json.text);
         else
             strcpy(name, r->json.text);
         token = next_token(r);

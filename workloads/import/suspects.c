@@ -2,7 +2,6 @@
 
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include <gsl/gsl_cdf.h>
 
@@ -11,9 +10,10 @@
 #define STEPS_MIN 4
 #define NAMES_SHOWN 4
 
-bool pcs_outliers_init(struct pcs_outliers *outliers, int ranks)
+bool pcs_outliers_init(struct pcs_outliers *outliers, struct pcs_import *import, int ranks)
 {
     *outliers = (struct pcs_outliers){calloc((size_t)ranks, sizeof *outliers->ranks), ranks, 0};
+    import->lacks_memory |= !outliers->ranks;
     return outliers->ranks;
 }
 
@@ -35,23 +35,24 @@ static bool exceeds_chance(const struct pcs_outliers *outliers, double steps, do
            SIGNIFICANCE;
 }
 
-static void format_names(struct pcs_suspects *suspects, const char *const *names)
+static void format_names(struct pcs_import *import, struct pcs_suspects *suspects,
+                         const char *const *names)
 {
     const int shown = suspects->n <= NAMES_SHOWN ? suspects->n : NAMES_SHOWN - 1;
-    char *text = suspects->text;
-    const size_t size = sizeof suspects->text;
+    struct pcs_string text = {0};
 
-    snprintf(text, size, "%s", shown == 0 ? "a changing rank" : shown == 1 ? "rank" : "ranks");
+    pcs_string_add(&text, "%s", shown == 0 ? "a changing rank" : shown == 1 ? "rank" : "ranks");
     for (int i = 0; i < shown; i++) {
         const char *separator = i == 0 ? " " : i + 1 == suspects->n ? " and " : ", ";
-        snprintf(text + strlen(text), size - strlen(text), "%s%.24s", separator, names[i]);
+        pcs_string_add(&text, "%s%s", separator, names[i]);
     }
     if (shown < suspects->n)
-        snprintf(text + strlen(text), size - strlen(text), " and %d more", suspects->n - shown);
+        pcs_string_add(&text, " and %d more", suspects->n - shown);
+    suspects->text = pcs_import_keep(import, &text);
 }
 
 struct pcs_suspects pcs_outliers_find_suspects(const struct pcs_outliers *outliers,
-                                               const struct pcs_import *import, const int *ranks)
+                                               struct pcs_import *import, const int *ranks)
 {
     struct pcs_rank_outliers all = {0}, named = {0};
     struct pcs_suspects suspects = {0};
@@ -75,7 +76,7 @@ struct pcs_suspects pcs_outliers_find_suspects(const struct pcs_outliers *outlie
         named.seconds += rank->seconds;
     }
     suspects.mean_s = suspects.n > 0 ? named.seconds / named.steps : all.seconds / all.steps;
-    format_names(&suspects, names);
+    format_names(import, &suspects, names);
     return suspects;
 }
 

@@ -16,13 +16,15 @@ struct pcs_outliers {
 };
 
 struct pcs_suspects {
-    int n;          /**< 0 if the rank that stands out changes from step to step */
-    char text[120]; /**< "rank 3", "ranks 1, 2, 5 and 4 more", or "a changing rank" */
-    double mean_s;  /**< by which they stood out, in the steps in which they did */
+    int n; /**< 0 if the rank that stands out changes from step to step */
+           /** "rank 3", "ranks 1, 2, 5 and 4 more", or "a changing rank"; kept by the import. */
+    const char *text;
+    double mean_s; /**< by which they stood out, in the steps in which they did */
 };
 
-/** @return false when there is no memory; otherwise release them with pcs_outliers_fini() */
-bool pcs_outliers_init(struct pcs_outliers *outliers, int ranks);
+/** Release them with pcs_outliers_fini(). @return false when there is no memory, which makes the
+ * import fail */
+bool pcs_outliers_init(struct pcs_outliers *outliers, struct pcs_import *import, int ranks);
 void pcs_outliers_fini(struct pcs_outliers *outliers);
 
 static inline void pcs_outliers_add(struct pcs_outliers *outliers, int rank, double seconds)
@@ -33,7 +35,7 @@ static inline void pcs_outliers_add(struct pcs_outliers *outliers, int rank, dou
 
 /** @param ranks  the import's number of each counted rank; NULL if they are the same */
 struct pcs_suspects pcs_outliers_find_suspects(const struct pcs_outliers *outliers,
-                                               const struct pcs_import *import, const int *ranks);
+                                               struct pcs_import *import, const int *ranks);
 
 struct pcs_duration_text {
     char text[32];
@@ -48,6 +50,7 @@ struct pcs_duration_text pcs_import_format_duration(double seconds);
  *
  * @param outliers  zeroed; counts the steps in which each rank is far faster than the slowest ranks
  */
-bool pcs_trace_has_late_timer(const struct pcs_delay_table *table, struct pcs_outliers *outliers);
+bool pcs_trace_has_late_timer(struct pcs_import *import, const struct pcs_delay_table *table,
+                              struct pcs_outliers *outliers);
 
 #endif

@@ -81,7 +81,7 @@ int pcs_import_collect(struct pcs_import *import)
         if (!isnan(import->seconds[cell]))
             return pcs_import_refuse(
                 import, time->file,
-                "step %.15g of rank %.40s is there twice; expected the files of one run, each once",
+                "step %.15g of rank %s is there twice; expected the files of one run, each once",
                 time->step, (const char *)pcs_dictionary_key(&import->ranks, time->rank));
         import->seconds[cell] = fmax(time->seconds, 0);
         if (is_synchronized) {
@@ -262,7 +262,7 @@ static int report_coverage(struct pcs_import *import, const struct coverage *cov
 
     if (coverage->whole == 0)
         return pcs_import_refuse_all(import,
-                                     "no step that all %d ranks have (rank %.80s has %d of %u); "
+                                     "no step that all %d ranks have (rank %s has %d of %u); "
                                      "expected times of the same steps",
                                      import->result->table->ranks, fewest, coverage->fewest, all);
     import->result->left_out = partial;
@@ -298,18 +298,18 @@ static bool has_late_timer(struct pcs_import *import, const int *ranks)
     struct pcs_import_result *result = import->result;
     struct pcs_outliers outliers;
 
-    if (pcs_outliers_init(&outliers, result->table->ranks) &&
-        pcs_trace_has_late_timer(result->table, &outliers)) {
+    if (pcs_outliers_init(&outliers, import, result->table->ranks) &&
+        pcs_trace_has_late_timer(import, result->table, &outliers)) {
         const struct pcs_suspects late = pcs_outliers_find_suspects(&outliers, import, ranks);
         result->has_late_timer = !import->shows_waiting;
-        snprintf(result->suspect, sizeof result->suspect,
-                 "The suspect%s %s, whose times are about %s shorter: the timer probably misses a "
-                 "slow phase, such as data loading.",
-                 late.n > 1 ? "s are" : " is", late.text,
-                 pcs_import_format_duration(late.mean_s).text);
+        pcs_string_set(
+            &result->suspect,
+            "The suspect%s %s, whose times are about %s shorter: the timer probably misses a "
+            "slow phase, such as data loading.",
+            late.n > 1 ? "s are" : " is", late.text, pcs_import_format_duration(late.mean_s).text);
     }
     pcs_outliers_fini(&outliers);
-    return *result->suspect;
+    return result->suspect.length > 0;
 }
 
 /* Test the result's table, which has these ranks. A scenario's trace may be made up with equal
@@ -323,18 +323,18 @@ static void test_for_waiting(struct pcs_import *import, const int *ranks)
         result->table->steps == 0 || import->subtraction == PCS_WAITING_SUBTRACTED)
         return;
     if (!has_late_timer(import, ranks) && !import->shows_waiting &&
-        !(options->is_measured && pcs_trace_holds_waiting(result->table)))
+        !(options->is_measured && pcs_trace_holds_waiting(result->table, &import->lacks_memory)))
         return;
-    if (*import->clue)
-        snprintf(result->suspect, sizeof result->suspect, "%s", import->clue);
-    if (import->subtraction == PCS_WAITING_PROBABLY_SUBTRACTED && !*result->suspect)
+    if (import->clue.length > 0)
+        pcs_string_set(&result->suspect, "%s", pcs_string_text(&import->clue));
+    if (import->subtraction == PCS_WAITING_PROBABLY_SUBTRACTED && result->suspect.length == 0)
         pcs_import_warn(import, "The ranks are almost equal without their communication. If its "
                                 "timer covers only the transfer, the times hide stragglers.");
     else if (options->is_measured)
         result->holds_waiting = true;
-    else if (*result->suspect)
+    else if (result->suspect.length > 0)
         pcs_import_warn(import, "The times seem to include the wait for the slowest rank. %s",
-                        result->suspect);
+                        pcs_string_text(&result->suspect));
 }
 
 static int arrange(struct pcs_import *import, int *ranks, const int *steps)

@@ -180,7 +180,7 @@ static bool differences_cancel(struct sample *s)
             gsl_cdf_chisq_P((ranks - 1) * steps * offsets / variances, ranks - 1) < TOTALS_CHANCE);
 }
 
-bool pcs_trace_holds_waiting(const struct pcs_delay_table *table)
+bool pcs_trace_holds_waiting(const struct pcs_delay_table *table, bool *lacks_memory)
 {
     struct sample s = {.ranks = table->ranks < SAMPLE_RANKS ? (size_t)table->ranks : SAMPLE_RANKS,
                        .steps = table->steps < SAMPLE_STEPS ? table->steps : SAMPLE_STEPS};
@@ -188,8 +188,9 @@ bool pcs_trace_holds_waiting(const struct pcs_delay_table *table)
     if (table->ranks < 2)
         return true;
     s.deviations = calloc((s.ranks + 4) * s.steps + s.ranks, sizeof *s.deviations);
+    *lacks_memory |= !s.deviations;
     if (!s.deviations)
-        return are_equal(table);
+        return false;
     s.medians = s.deviations + s.ranks * s.steps;
     s.spreads = s.medians + s.steps;
     s.work = s.spreads + s.steps;

@@ -42,7 +42,7 @@ int pcs_csv_reader_refuse_at(const struct pcs_csv_reader *reader, const char *at
     for (const char *c = reader->text; c < at; c++)
         place.column += (*c & 0xc0) != 0x80; /* others go on with a character of UTF-8 */
     va_start(arguments, format);
-    vsnprintf(what.text, sizeof what.text, format, arguments);
+    pcs_error_set_list(&what, format, arguments);
     va_end(arguments);
     return pcs_error_at(reader->error, place, "%s", what.text);
 }
@@ -59,7 +59,7 @@ int pcs_csv_reader_refuse(const struct pcs_csv_reader *reader, int column, const
     va_list arguments;
 
     va_start(arguments, format);
-    vsnprintf(what.text, sizeof what.text, format, arguments);
+    pcs_error_set_list(&what, format, arguments);
     va_end(arguments);
     return pcs_csv_reader_refuse_at(reader, reader->position[column] < 0 ? reader->text : text,
                                     "%s is %s, %s", reader->columns[column],

@@ -17,8 +17,10 @@
 
 /* Bytes of a source's name that are shown: the end of a path matters more. */
 #define NAME_SHOWN 400
-/* Bytes of a value that are shown. */
-#define QUOTE_SHOWN 60
+/* The longest name of a file or a host is quoted whole. */
+#define QUOTE_WHOLE 255
+/* Of a longer value, so many bytes are shown at each end. */
+#define QUOTE_END 30
 
 static bool is_control(char c)
 {
@@ -55,6 +57,8 @@ write_shortened(char *text, size_t size, const char *format, va_list arguments)
 
     va_copy(again, arguments);
     const int length = vsnprintf(text, size, format, arguments);
+    if (length >= (int)size)
+        stpcpy(text + start_of_character(text, size - sizeof "..."), "...");
     if (length >= (int)size && vasprintf(&whole, format, again) >= 0) {
         snprintf(text, size, "%.*s...%s", (int)start_of_character(whole, kept), whole,
                  whole + start_of_character(whole, (size_t)length - kept));
@@ -63,16 +67,40 @@ write_shortened(char *text, size_t size, const char *format, va_list arguments)
     va_end(again);
 }
 
-int(pcs_error_set)(struct pcs_error *error, const char *format, ...)
+static bool ends_with(const char *text, const char *end)
+{
+    return strlen(text) >= strlen(end) && strcmp(text + strlen(text) - strlen(end), end) == 0;
+}
+
+/* Many readers pass a failed allocation on as a phrase, and callers put a place before it. */
+static void find_cause(struct pcs_error *error)
+{
+    const size_t length = strlen(error->text);
+    const bool is_new =
+        ends_with(error->text, "out of memory") || ends_with(error->text, strerror(ENOMEM));
+
+    error->failure =
+        is_new || ends_with(error->text, PCS_MEMORY_REMEDY) ? PCS_FAILURE_MEMORY : PCS_FAILURE_RUN;
+    if (is_new && length + sizeof PCS_MEMORY_REMEDY <= sizeof error->text)
+        stpcpy(error->text + length, PCS_MEMORY_REMEDY);
+}
+
+void pcs_error_set_list(struct pcs_error *error, const char *format, va_list arguments)
 {
     const int number = errno;
+
+    write_shortened(error->text, sizeof error->text, format, arguments);
+    find_cause(error);
+    errno = number;
+}
+
+int(pcs_error_set)(struct pcs_error *error, const char *format, ...)
+{
     va_list arguments;
 
     va_start(arguments, format);
-    write_shortened(error->text, sizeof error->text, format, arguments);
+    pcs_error_set_list(error, format, arguments);
     va_end(arguments);
-    error->failure = PCS_FAILURE_RUN;
-    errno = number;
     return -1;
 }
 
@@ -93,19 +121,21 @@ int(pcs_error_at)(struct pcs_error *error, struct pcs_place place, const char *f
     va_start(arguments, format);
     write_shortened(end, (size_t)(limit - end), format, arguments);
     va_end(arguments);
+    find_cause(error);
     return -1;
 }
 
 struct pcs_quoted pcs_quote(const char *text)
 {
     struct pcs_quoted quoted;
-    size_t shown = strnlen(text, QUOTE_SHOWN + 1);
-    const bool is_cut = shown > QUOTE_SHOWN;
+    const size_t length = strlen(text);
 
-    while (is_cut && shown > 0 &&
-           (shown > QUOTE_SHOWN || ((unsigned char)text[shown] & 0xc0) == 0x80))
-        shown--; /* not in the middle of a character */
-    snprintf(quoted.text, sizeof quoted.text, "\"%.*s%s\"", (int)shown, text, is_cut ? "..." : "");
+    if (length <= QUOTE_WHOLE)
+        snprintf(quoted.text, sizeof quoted.text, "\"%s\"", text);
+    else
+        snprintf(quoted.text, sizeof quoted.text, "\"%.*s...%s\"",
+                 (int)start_of_character(text, QUOTE_END), text,
+                 text + start_of_character(text, length - QUOTE_END));
     replace_controls(quoted.text);
     return quoted;
 }

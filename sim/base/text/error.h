@@ -4,6 +4,7 @@
 #ifndef PCS_TEXT_ERROR_H
 #define PCS_TEXT_ERROR_H
 
+#include <stdarg.h>
 #include <stdbool.h>
 
 #include "sim/base/text/failure.h"
@@ -15,7 +16,7 @@ enum pcs_status {
     PCS_BAD_INPUT = 2, /**< nothing was tried */
 };
 
-/** Where and what is wrong. */
+/** Where and what is wrong. In a message that is too long, "..." takes the place of the middle. */
 struct pcs_error {
     char text[1024]; /**< one line, no newline: "FILE:LINE:COLUMN: what, what was expected" */
     enum pcs_failure failure; /**< writing a message resets it */
@@ -24,7 +25,8 @@ struct pcs_error {
 /** After writing a message: set the cause from the errno @p number. @return -1, always */
 static inline int pcs_error_blame(struct pcs_error *error, int number)
 {
-    error->failure = pcs_failure_of_errno(number);
+    if (error->failure != PCS_FAILURE_MEMORY)
+        error->failure = pcs_failure_of_errno(number);
     return -1;
 }
 
@@ -41,11 +43,20 @@ struct pcs_place {
     int column;
 };
 
+/** Any message that ends with "out of memory" or the text of ENOMEM gets this remedy and the cause
+ * PCS_FAILURE_MEMORY. */
+#define PCS_MEMORY_REMEDY                                                                          \
+    "; raise the memory limit of the job or the shell (ulimit -v), or use a smaller input"
+
 /** Write a message that needs no source; errno is kept. @return -1, always */
 int pcs_error_set(struct pcs_error *error, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/** Write "SOURCE:LINE:COLUMN: message" into @p error, cut to its size. @return -1, always */
+/** The same for a function that has variable arguments itself. */
+void pcs_error_set_list(struct pcs_error *error, const char *format, va_list arguments)
+    __attribute__((format(printf, 2, 0)));
+
+/** Write "SOURCE:LINE:COLUMN: message" into @p error. @return -1, always */
 int pcs_error_at(struct pcs_error *error, struct pcs_place place, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
@@ -74,9 +85,10 @@ int pcs_error_at(struct pcs_error *error, struct pcs_place place, const char *fo
 /** @return whether a text is UTF-8 without line ends and other control characters */
 bool pcs_text_is_line(const char *text);
 
-/** A piece of the user's text, fit for a message: quoted, on one line, not too long. */
+/** A piece of the user's text, fit for a message: quoted and on one line. In a long one, "..."
+ * takes the place of the middle, because names tend to differ at their ends. */
 struct pcs_quoted {
-    char text[128];
+    char text[272];
 };
 
 struct pcs_quoted pcs_quote(const char *text);

@@ -32,7 +32,9 @@ int pcs_text_file_read(const struct pcs_source *source, size_t bytes_max, char *
             *length += fread(grown + *length, 1, room - *length, file);
         is_good = is_good && !ferror(file);
     }
-    if (!is_good)
+    if (!is_good && errno == ENOMEM)
+        pcs_error_in(error, source, "out of memory");
+    else if (!is_good)
         pcs_error_in(error, source, "cannot read: %s; expected a readable file", strerror(errno));
     else if (*length > bytes_max)
         pcs_error_in(error, source, "too large; expected a file of at most %zu bytes", bytes_max);

@@ -2,6 +2,7 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -118,14 +119,15 @@ struct pcs_file_path pcs_path_directory(const char *path)
 
 bool pcs_path_read_start(const char *path, char *text, size_t size)
 {
-    FILE *in = fopen(path, "re");
+    const int fd = open(path, O_RDONLY | O_CLOEXEC); /* Unlike fopen(), this needs no memory. */
+    size_t length = 0;
 
-    text[0] = '\0';
-    if (!in)
-        return false;
-    text[fread(text, 1, size - 1, in)] = '\0';
-    fclose(in);
-    return true;
+    for (ssize_t n = 1; fd >= 0 && n > 0 && length + 1 < size; length += n > 0 ? (size_t)n : 0)
+        n = read(fd, text + length, size - 1 - length);
+    text[length] = '\0';
+    if (fd >= 0)
+        close(fd);
+    return fd >= 0;
 }
 
 bool pcs_path_is_same(const char *first, const char *second)

@@ -45,7 +45,7 @@ void pcs_progress_line_write(const struct pcs_progress_status *status, const cha
     if (!is_terminal && count_lines(status->seconds) <= count_lines(status->shown_s))
         return;
     if (noun)
-        snprintf(pieces, sizeof pieces, "%zu of %zu %.64s", status->done, status->n, noun);
+        snprintf(pieces, sizeof pieces, "%zu of %zu %s", status->done, status->n, noun);
     if (share > 0 && share < 1 && status->seconds >= FORECAST_FROM_S)
         snprintf(forecast, sizeof forecast, ", %.0f %% done, about %s remaining",
                  floor(100 * share), duration_of(ceil(status->seconds * (1 - share) / share)).text);

@@ -36,7 +36,7 @@ static ssize_t read_bytes(gzFile file, char *text, size_t size)
         return n;
     if (error == Z_OK || error == Z_STREAM_END)
         return 0;
-    errno = error == Z_ERRNO && errno ? errno : EBADMSG;
+    errno = error == Z_ERRNO && errno ? errno : error == Z_MEM_ERROR ? ENOMEM : EBADMSG;
     return -1;
 }
 

@@ -4,6 +4,7 @@
 #define _GNU_SOURCE /* vasprintf */
 #include "sim/base/text/text_table.h"
 
+#include <errno.h>
 #include <libsmartcols.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -12,8 +13,9 @@ static void begin(struct pcs_text_table *table)
 {
     table->rows = scols_new_table();
     for (int i = 0; i < table->columns_n; i++)
-        scols_table_new_column(table->rows, table->headings[i], 0,
-                               i < table->left_n ? 0 : SCOLS_FL_RIGHT);
+        table->is_short |=
+            !table->rows || !scols_table_new_column(table->rows, table->headings[i], 0,
+                                                    i < table->left_n ? 0 : SCOLS_FL_RIGHT);
 }
 
 void pcs_text_table_put(struct pcs_text_table *table, const char *format, ...)
@@ -51,16 +53,18 @@ static void print_markdown(const struct pcs_text_table *table, FILE *out)
 
 int pcs_text_table_write(struct pcs_text_table *table, bool is_markdown, FILE *out)
 {
-    int rc = table->is_short ? -1 : 0;
-
     if (!table->rows)
         begin(table);
+    int rc = table->is_short ? -1 : 0;
     if (rc == 0 && is_markdown) {
         print_markdown(table, out);
     } else if (rc == 0) {
         scols_table_set_stream(table->rows, out);
-        rc = scols_print_table(table->rows);
+        errno = 0; /* The library goes on after some failed allocations. */
+        rc = scols_print_table(table->rows) < 0 || errno == ENOMEM ? -1 : 0;
     }
     scols_unref_table(table->rows);
-    return rc < 0 ? -1 : 0;
+    if (table->is_short)
+        errno = ENOMEM;
+    return rc;
 }

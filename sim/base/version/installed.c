@@ -5,12 +5,15 @@
 #define _GNU_SOURCE /* asprintf */
 #include "sim/base/version/installed.h"
 
+#include <errno.h>
 #include <limits.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/text/memory_stream.h"
 #include "sim/base/text/path.h"
 
 /* The path without links and dots, if there is such a file; else as it is, for the message. */
@@ -70,16 +73,20 @@ char *pcs_installed_data_of_rank(const char *program)
     return join(directory, "../../share/pcollsim", "");
 }
 
-void pcs_installed_yaml(const char *folder, const char *name, glob_t *found)
+int pcs_installed_yaml(const char *folder, const char *name, glob_t *found)
 {
     char *pattern = NULL;
     size_t size;
-    FILE *out = open_memstream(&pattern, &size);
+    FILE *out = pcs_memory_stream_open(&pattern, &size);
 
     memset(found, 0, sizeof *found);
     for (; out && *folder; folder++) /* its path is no pattern */
         fprintf(out, strchr("*?[\\", *folder) ? "\\%c" : "%c", *folder);
-    if (out && fprintf(out, "/%s.yaml", name) > 0 && fclose(out) == 0)
-        glob(pattern, 0, NULL, found);
+    if (out)
+        fprintf(out, "/%s.yaml", name);
+    errno = 0; /* glob() takes a directory that it cannot open for an empty one. */
+    const bool has_memory =
+        out && fclose(out) == 0 && (glob(pattern, 0, NULL, found) == 0 || errno != ENOMEM);
     free(pattern);
+    return has_memory ? 0 : -1;
 }

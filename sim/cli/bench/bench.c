@@ -147,7 +147,7 @@ static int run_machines(const struct bench_options *values, struct pcs_bench_ses
 {
     struct pcs_bench_machines *bench = calloc(1, sizeof *bench);
     if (!bench) {
-        fprintf(stderr, "pcollsim bench: out of memory\n");
+        fprintf(stderr, "pcollsim bench: out of memory" PCS_MEMORY_REMEDY "\n");
         return PCS_EXIT_FAILED;
     }
     bench->session = session;

@@ -40,7 +40,7 @@ int pcs_timing_add(struct pcs_timing *timing, struct pcs_bench_session *session,
     timing->memory_bytes[timing->n++] = result.memory;
     const int rc = result.exit_code == 0
                        ? 0
-                       : pcs_error_set(&session->error, "no result: %.400s", result.messages);
+                       : pcs_error_set(&session->error, "no result: %s", result.messages);
     pcs_child_fini(&result);
     return rc;
 }

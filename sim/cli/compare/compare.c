@@ -1,6 +1,7 @@
 /*
  * pcollsim compare: measured times in, an answer out.
  */
+#include <errno.h>
 #include <langinfo.h>
 #include <limits.h>
 #include <locale.h>
@@ -8,8 +9,10 @@
 #include <string.h>
 
 #include "analysis/report/figure_text.h"
+#include "sim/base/text/memory_stream.h"
 #include "sim/cli/compare/outputs.h"
 #include "sim/cli/compare/progress.h"
+#include "sim/cli/messages.h"
 #include "sim/run/launch/shell_word.h"
 
 #define VALUE(type_, member)                                                                       \
@@ -53,23 +56,26 @@ static const struct pcs_option options[] = {
 };
 /* clang-format on */
 
-/* What gives the same answer again. @return NULL if the system does not tell */
-static char *read_command(void)
+/* Find what gives the same answer again. It stays NULL if the system does not tell.
+ * @return whether there was memory */
+static bool read_command(char **command)
 {
     FILE *in = fopen("/proc/self/cmdline", "re");
-    char *command = NULL, *word = NULL;
+    char *word = NULL;
     size_t size, room = 0;
-    FILE *out = in ? open_memstream(&command, &size) : NULL;
 
+    if (!in)
+        return errno != ENOMEM;
+    FILE *out = pcs_memory_stream_open(command, &size);
     for (int i = 0; out && getdelim(&word, &room, '\0', in) > 0; i++) {
         if (i > 0)
             fputc(' ', out);
         pcs_shell_word_print(i > 0 ? word : "pcollsim", out);
     }
+    const bool is_whole = feof(in);
     free(word);
-    if (in)
-        fclose(in);
-    return out && fclose(out) == 0 ? command : NULL;
+    fclose(in);
+    return out && fclose(out) == 0 && is_whole;
 }
 
 /* What was found in the files, and what becomes of it. */
@@ -100,11 +106,10 @@ static void describe_job(const struct pcs_compare_job *job, const char *director
                  job->rules[0].scenario.replica_gpus);
     else
         snprintf(size, sizeof size, "%d ranks", job->replicas);
-    snprintf(answer->subject, sizeof answer->subject, "%.70s · %s · %.20s gradient · %.50s",
-             job->request->name, size, gradient, platform);
-    snprintf(answer->job, sizeof answer->job,
-             "%s, %s, %s of gradients. More: %s%scompare.html, compare.csv", size, platform,
-             gradient, directory ? directory : "", directory ? "/" : "");
+    pcs_string_add(&answer->subject, "%s · %s · %s gradient · %s", job->request->name, size,
+                   gradient, platform);
+    pcs_string_add(&answer->job, "%s, %s, %s of gradients. More: %s%scompare.html, compare.csv",
+                   size, platform, gradient, directory ? directory : "", directory ? "/" : "");
 }
 
 /* Everything that can be refused is refused here, before the work starts. */
@@ -135,9 +140,13 @@ static int answer_question(struct pcs_comparison *c, const struct pcs_compare_va
         fprintf(stderr, "pcollsim compare: %s\n", error.text);
         return (int)status;
     }
-    char *command = read_command();
-    c->answer.command = command;
+    char *command = NULL;
     describe_job(&c->job, values->output, &c->answer);
+    if (!read_command(&command) || c->answer.subject.failed || c->answer.job.failed) {
+        free(command);
+        return pcs_cli_exit_code("compare", pcs_compare_out_of_memory(&error), &error);
+    }
+    c->answer.command = command;
     const int code = pcs_compare_write_outputs(values, c);
     pcs_answer_print(&c->answer, strcmp(nl_langinfo(CODESET), "UTF-8") == 0, stdout);
     free(command);

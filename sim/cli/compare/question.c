@@ -60,9 +60,9 @@ static int read_measured(struct pcs_question *q, const struct pcs_import_values 
             return PCS_EXIT_BAD;
         q->request.whole = &q->whole;
     }
-    const int length = snprintf(q->name, sizeof q->name, "%.200s", base_name(files[0]));
+    pcs_string_add(&q->name, "%s", base_name(files[0]));
     if (files_n > 1)
-        snprintf(q->name + length, sizeof q->name - (size_t)length, " and %d more", files_n - 1);
+        pcs_string_add(&q->name, " and %d more", files_n - 1);
     return PCS_EXIT_GOOD;
 }
 
@@ -77,7 +77,7 @@ static int read_workload(struct pcs_question *q, const struct pcs_import_values 
     if (operands_n > 1 || option)
         return pcs_usage_refuse(USAGE, "%s: no measured times; expected it alone, without %s",
                                 operands[0], option ? option : "other files");
-    snprintf(q->name, sizeof q->name, "%s", operands[0]);
+    pcs_string_add(&q->name, "%s", operands[0]);
     if (is_distribution)
         q->request.distribution = operands[0];
     else
@@ -140,8 +140,7 @@ static int read_platform(struct pcs_question *q, const struct pcs_compare_values
 int pcs_question_read(struct pcs_question *q, const struct pcs_compare_values *values,
                       int operands_n, char **operands)
 {
-    *q = (struct pcs_question){.request = {.name = q->name,
-                                           .gradient = values->gradient,
+    *q = (struct pcs_question){.request = {.gradient = values->gradient,
                                            .rules = values->rules,
                                            .layout = values->layout,
                                            .machine = values->machine,
@@ -157,14 +156,15 @@ int pcs_question_read(struct pcs_question *q, const struct pcs_compare_values *v
         code = read_workload(q, &values->import, operands_n, operands);
     for (int i = 0; i < values->measured.items_n && code == PCS_EXIT_GOOD; i++)
         code = read_real_run(q, values->measured.items[i]);
+    q->request.name = pcs_string_text(&q->name);
     q->request.warnings = (const char *const *)q->warnings.items;
     if (q->path)
         pcs_words_add(&q->inputs, "%s", q->path);
     if (values->gradient)
         pcs_words_add(&q->inputs, "%s", values->gradient);
-    if (!q->inputs.failed && !q->warnings.failed)
+    if (!q->inputs.failed && !q->warnings.failed && !q->name.failed)
         return code;
-    fputs("pcollsim compare: out of memory\n", stderr);
+    fputs("pcollsim compare: out of memory" PCS_MEMORY_REMEDY "\n", stderr);
     return PCS_EXIT_FAILED;
 }
 
@@ -176,5 +176,6 @@ void pcs_question_fini(struct pcs_question *q)
     pcs_platform_option_fini(&q->platform);
     pcs_words_fini(&q->inputs);
     pcs_words_fini(&q->warnings);
+    pcs_string_fini(&q->name);
     free(q->path);
 }

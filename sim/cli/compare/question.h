@@ -26,7 +26,7 @@ struct pcs_question {
     struct pcs_import_result whole; /**< all ranks of a recording, if only some are chosen */
     struct pcs_platform_option platform;
     struct pcs_real_run real_runs[PCS_COMPARE_REAL_RUNS_MAX];
-    char name[PCS_ANSWER_TEXT_SIZE];
+    struct pcs_string name;
     char *path;
 };
 

@@ -67,7 +67,7 @@ static int read_scenario(const struct platform_options *values, const char *mode
 {
     static const char text[] = "ranks: 1\ncollective: {kind: sync, bytes: 1GiB}\n";
     struct pcs_words overrides = {0};
-    struct pcs_error error = {.text = "out of memory"};
+    struct pcs_error error = {.text = "out of memory" PCS_MEMORY_REMEDY};
     int rc = -1;
 
     pcs_words_add(&overrides, "ranks=%s", values->ranks ? values->ranks : CHECK_RANKS);
@@ -205,7 +205,7 @@ static int run_model(const struct platform_options *values, const char *typed)
     int code = PCS_EXIT_BAD;
 
     if (!model) {
-        fputs("pcollsim platform: out of memory\n", stderr);
+        fputs("pcollsim platform: out of memory" PCS_MEMORY_REMEDY "\n", stderr);
         return PCS_EXIT_FAILED;
     }
     if (read_scenario(values, model, &scenario) == 0) {

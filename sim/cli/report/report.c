@@ -108,8 +108,8 @@ static void print_notices(const struct pcs_report *report)
                 "pcollsim report: --warmup does not apply to %d of %d runs, which have no complete "
                 "steps.csv; run them with the key `warmup`, or with output.trace: steps\n",
                 without_steps, report->runs_n);
-    if (*report->mixed)
-        fprintf(stderr, "pcollsim report: %s\n", report->mixed);
+    if (report->mixed.length > 0)
+        fprintf(stderr, "pcollsim report: %s\n", pcs_string_text(&report->mixed));
 }
 
 /** Read all runs, and what follows from them. @return 0, or -1 with a message printed */
@@ -198,7 +198,7 @@ static int write_all(const struct pcs_report *report, const struct format *forma
     }
     if ((!has_report || format->write == pcs_report_csv) && lacks_a_verdict(report) &&
         pcs_report_warn(report, stderr) < 0) {
-        fputs("pcollsim report: out of memory\n", stderr);
+        fputs("pcollsim report: out of memory" PCS_MEMORY_REMEDY "\n", stderr);
         return PCS_EXIT_FAILED;
     }
     pcs_signals_hold(&signals);

@@ -2,11 +2,14 @@
 #include "sim/cli/report/report_inputs.h"
 
 #include <dirent.h>
+#include <errno.h>
 #include <fnmatch.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 
 #include "analysis/results/saved_table.h"
+#include "analysis/results/sweep_clusters.h"
+#include "sim/base/text/memory_stream.h"
 #include "sim/base/text/stream.h"
 #include "sim/cli/messages.h"
 #include "sim/studies/sweep/row_digests.h"
@@ -23,7 +26,7 @@ static int add_folders(struct pcs_report *report, const char *directory, struct 
 {
     struct dirent **entries = NULL;
     const int n = scandir(directory, &entries, is_candidate, versionsort);
-    int rc = 0;
+    int rc = n < 0 && errno == ENOMEM ? pcs_error_set(error, "out of memory") : 0;
 
     for (int i = 0; i < n; i++) {
         const struct pcs_file_path path = pcs_path("%s/%s", directory, entries[i]->d_name);
@@ -79,7 +82,7 @@ static int add_unfinished_sweep(struct pcs_report *report, const char *sweep,
     const struct pcs_notices notices = pcs_cli_notices("report");
 
     pcs_error_set(error, "out of memory"); /* This stands if a memory stream fails. */
-    FILE *out = open_memstream(&table, &length);
+    FILE *out = pcs_memory_stream_open(&table, &length);
     const bool is_printed =
         out && pcs_sweep_print_unfinished(sweep, out, &notices, error) == PCS_OK;
     FILE *in = out && fclose(out) == 0 && is_printed ? fmemopen(table, length, "r") : NULL;
@@ -161,6 +164,13 @@ int pcs_report_add_operand(struct pcs_report *report, const char *path, struct p
     if (!report->runs[first].table)
         return 0;
     const struct pcs_file_path parent = pcs_path_directory(path);
-    return pcs_sweep_add_row_digests(is_directory ? path : parent.text, report->runs + first,
-                                     report->runs_n - first, error);
+    const char *folder = is_directory ? path : parent.text;
+    struct pcs_run *rows = report->runs + first;
+    const int rows_n = report->runs_n - first;
+    if (rows_n == 1 && pcs_path_has(folder, PCS_SCENARIO_YAML) &&
+        pcs_path_is_same(path, pcs_result_file_path(folder, PCS_SUMMARY_CSV).text))
+        return pcs_run_attach_scenario(rows, folder, error);
+    if (pcs_sweep_clusters_read(folder, rows, rows_n, error) < 0)
+        return -1;
+    return pcs_sweep_add_row_digests(folder, rows, rows_n, error);
 }

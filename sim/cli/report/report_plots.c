@@ -166,7 +166,7 @@ static bool plot_charts(struct plotting *plotting, const struct pcs_chart_layout
     for (const struct pcs_chart_type *type = pcs_chart_types; is_good && type->name; type++) {
         struct pcs_chart chart;
         if (pcs_chart_init(&chart, type, layout) < 0)
-            return fail("out of memory");
+            return fail("out of memory" PCS_MEMORY_REMEDY);
         is_good = chart.points_n == 0 || plot_chart(plotting, &chart);
         has_speedups |= chart.points_n > 0 && type->is_speedup;
         pcs_chart_fini(&chart);
@@ -211,32 +211,37 @@ static bool plot_curves(struct plotting *plotting, bool has_charts)
 static bool plot_table(struct plotting *plotting, const struct pcs_run_plot *plot,
                        const struct pcs_tally *tally, const char *suffix, const char *run)
 {
-    char name[NAME_SIZE], data[NAME_SIZE], title[3 * PCS_LABEL_SIZE];
+    char name[NAME_SIZE], data[NAME_SIZE];
+    struct pcs_string title = {0};
 
-    snprintf(title, sizeof title, "%s: %s", plot->name, run);
     snprintf(name, sizeof name, "%s%s", plot->name, suffix);
     snprintf(data, sizeof data, "%s%s", plot->data, suffix);
     FILE *out = pcs_plot_directory_file(&plotting->directory, data, "csv", "we");
     if (!out)
         return false;
     plot->write_data(tally, out);
-    return close_file(plotting, out) &&
-           draw(plotting, name,
-                begin_script(plotting, name, data, plot->name, *run ? title : NULL));
+    if (!close_file(plotting, out))
+        return false;
+    pcs_string_add(&title, "%s: %s", plot->name, run);
+    const bool is_good = title.failed ? fail("out of memory" PCS_MEMORY_REMEDY)
+                                      : draw(plotting, name,
+                                             begin_script(plotting, name, data, plot->name,
+                                                          *run ? pcs_string_text(&title) : NULL));
+    pcs_string_fini(&title);
+    return is_good;
 }
 
 /** "solo, ranks=8, seed 2" */
-static void name_run(const struct plotting *plotting, int number, char title[2 * PCS_LABEL_SIZE])
+static void name_run(const struct plotting *plotting, int number, struct pcs_string *title)
 {
     const struct pcs_report *report = plotting->report;
     const struct pcs_summary_row *row = &report->runs[number].summary;
 
     for (int g = 0; g < report->groups_n; g++) {
-        const char *label = plotting->settings->labels[g];
+        const char *label = pcs_string_text(&plotting->settings->labels[g]);
         for (int i = 0; i < report->groups[g].members_n; i++) {
             if (report->groups[g].members[i] == number)
-                snprintf(title, 2 * PCS_LABEL_SIZE, "%s, seed %" PRIu64, *label ? label : row->kind,
-                         row->seed);
+                pcs_string_set(title, "%s, seed %" PRIu64, *label ? label : row->kind, row->seed);
         }
     }
 }
@@ -246,17 +251,19 @@ static bool plot_run(struct plotting *plotting, const struct pcs_run *run, int n
 {
     struct pcs_tally tally;
     struct pcs_error error;
-    char suffix[16] = "", title[2 * PCS_LABEL_SIZE] = "";
+    char suffix[16] = "";
+    struct pcs_string title = {0};
 
     if (plotting->report->runs_n > 1) {
         snprintf(suffix, sizeof suffix, "-%d", number);
-        name_run(plotting, number - 1, title);
+        name_run(plotting, number - 1, &title);
     }
     bool is_good = pcs_tally_read(run, run->warmup, &tally, &error) == 0 || fail(error.text);
     for (const struct pcs_run_plot *plot = pcs_run_plots; is_good && plot->name; plot++)
-        is_good = !plot->applies(&tally) || plot_table(plotting, plot, &tally, suffix, title);
+        is_good = !plot->applies(&tally) ||
+                  plot_table(plotting, plot, &tally, suffix, pcs_string_text(&title));
     pcs_tally_fini(&tally);
-    return is_good;
+    return (pcs_string_fini(&title) == 0 || fail("out of memory" PCS_MEMORY_REMEDY)) && is_good;
 }
 
 static bool has_own_plots(const struct pcs_run *run)

@@ -23,22 +23,22 @@ static void print_heading(const struct pcs_report *report, const struct pcs_repo
 {
     const struct pcs_report_common common = pcs_report_common(report, group);
     const struct pcs_run *first = &report->runs[group->members[0]];
-    char name[PCS_VIEW_TEXT_SIZE], bytes[PCS_FIGURE_TEXT_SIZE];
+    const char *place = pcs_view_place(report, view, group);
+    char bytes[PCS_FIGURE_TEXT_SIZE];
 
     if (!*common.kind) { /* a steps.csv alone */
         fprintf(out, "\n%s: %d ranks\n", first->path, common.ranks);
         return;
     }
-    snprintf(name, sizeof name, "%s", pcs_view_place(report, view, group));
-    if (!*name) {
-        pcs_figure_text((double)common.bytes, "bytes", bytes);
-        snprintf(name, sizeof name, "%.100s: %.60s, %d ranks, %.60s", common.name, common.kind,
-                 common.ranks, bytes);
-    }
-    if (group->members_n > 1)
-        fprintf(out, "\n%s: means over %d runs\n", name, group->members_n);
+    pcs_figure_text((double)common.bytes, "bytes", bytes);
+    if (*place)
+        fprintf(out, "\n%s", place);
     else
-        fprintf(out, "\n%s, seed %" PRIu64 " (%s)\n", name, first->summary.seed, first->path);
+        fprintf(out, "\n%s: %s, %d ranks, %s", common.name, common.kind, common.ranks, bytes);
+    if (group->members_n > 1)
+        fprintf(out, ": means over %d runs\n", group->members_n);
+    else
+        fprintf(out, ", seed %" PRIu64 " (%s)\n", first->summary.seed, first->path);
 }
 
 static void print_fit_heading(const struct pcs_report *report, const struct pcs_report_view *view,
@@ -80,7 +80,7 @@ static void put_row(const struct pcs_report *report, const struct pcs_report_vie
 {
     char text[PCS_VIEW_TEXT_SIZE];
 
-    pcs_text_table_put(table, "%s", row->name);
+    pcs_text_table_put(table, "%s", pcs_string_text(&row->name));
     for (int c = 0; c < view->columns_n; c++) {
         pcs_view_cell(report, row->groups[c], view->columns[c].figure, text);
         pcs_text_table_put(table, "%s", text);
@@ -113,12 +113,12 @@ static void print_caveats(const struct pcs_words *caveats, FILE *out)
 static int print_table(const struct pcs_report *report, const struct pcs_report_view *view,
                        FILE *out)
 {
-    const char *headings[PCS_VIEW_COLUMNS_MAX + 1] = {view->rows_heading};
+    const char *headings[PCS_VIEW_COLUMNS_MAX + 1] = {pcs_string_text(&view->rows_heading)};
     struct pcs_text_table table = {
         .headings = headings, .columns_n = view->columns_n + 1, .left_n = 1};
 
     for (int c = 0; c < view->columns_n; c++)
-        headings[c + 1] = view->columns[c].heading;
+        headings[c + 1] = pcs_string_text(&view->columns[c].heading);
     for (int i = 0; i < view->front_n; i++)
         put_row(report, view, pcs_view_front(view, i), &table);
     return pcs_text_table_write(&table, false, out);
@@ -126,11 +126,13 @@ static int print_table(const struct pcs_report *report, const struct pcs_report_
 
 static int print_view(const struct pcs_report *report, struct pcs_report_view *view, FILE *out)
 {
-    char headline[PCS_VIEW_TEXT_SIZE + 1];
-    snprintf(headline, sizeof headline, "%s.", view->headline);
-    print_text(headline, out);
-    if (*view->price)
-        print_text(view->price, out);
+    struct pcs_string headline = {0};
+
+    pcs_string_add(&headline, "%s.", pcs_string_text(&view->headline));
+    print_text(pcs_string_text(&headline), out);
+    pcs_string_fini_written(&headline, out);
+    if (view->price.length > 0)
+        print_text(pcs_string_text(&view->price), out);
     print_caveats(&view->decisive, out);
     fputc('\n', out);
     int rc = print_table(report, view, out);
@@ -143,18 +145,18 @@ static int print_view(const struct pcs_report *report, struct pcs_report_view *v
         fprintf(out, "%d of %d rows are shown; `report --detail` and `--format csv` have all.\n",
                 view->front_n, view->rows_n);
     fputc('\n', out);
-    print_text(view->certainty, out);
+    print_text(pcs_string_text(&view->certainty), out);
     print_caveats(&view->minor, out);
     const char *printed = "";
     for (int i = 0; i < report->groups_n; i++) {
-        const char *note = report->groups[i].note;
+        const char *note = pcs_string_text(&report->groups[i].note);
         if (*note && strcmp(note, printed) != 0) {
             fprintf(out, "- %s\n", note);
             printed = note;
         }
     }
-    if (*report->mixed)
-        fprintf(out, "- %s\n", report->mixed);
+    if (report->mixed.length > 0)
+        fprintf(out, "- %s\n", pcs_string_text(&report->mixed));
     return rc;
 }
 
@@ -253,7 +255,7 @@ int pcs_report_warn(const struct pcs_report *report, FILE *out)
 
 int pcs_report_show(const char *command, const char *folder, const char *file, bool has_barrier)
 {
-    struct pcs_error error = {.text = "out of memory"};
+    struct pcs_error error = {.text = "out of memory" PCS_MEMORY_REMEDY};
     struct pcs_report report = {.options.has_barrier = has_barrier};
 
     const struct pcs_file_path path = pcs_path("%s/%s", folder, file);

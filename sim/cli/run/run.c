@@ -161,7 +161,7 @@ static int run_scenario(struct run *run)
     char id[PCS_RUN_ID_LENGTH + 1];
 
     if (pcs_scenario_run_id(&run->scenario, id) < 0)
-        return fail("out of memory");
+        return fail("out of memory" PCS_MEMORY_REMEDY);
     const struct pcs_file_path standard = pcs_path("%s-%s", run->scenario.name, id);
     const char *folder = run->output ? run->output : standard.text;
     if (!spares_inputs(run, folder))
@@ -215,7 +215,7 @@ static int run_dry(struct run *run)
     char *line =
         pcs_smpirun_line(&run->scenario, pcs_program_rank(), PCS_SCENARIO_YAML " -o result");
     if (!line)
-        return fail("out of memory");
+        return fail("out of memory" PCS_MEMORY_REMEDY);
     puts(line);
     free(line);
     return PCS_EXIT_GOOD;
@@ -224,10 +224,11 @@ static int run_dry(struct run *run)
 static int run_estimate(const struct run *run)
 {
     if (pcs_estimate_print_memory(&run->scenario, run->simulator, stdout) < 0)
-        return fail("out of memory");
+        return fail("out of memory" PCS_MEMORY_REMEDY);
     printf("\nmachine: %s\n", pcs_simulator_name(run->simulator));
-    return pcs_estimate_print_traffic(&run->scenario, stdout) < 0 ? fail("out of memory")
-                                                                  : PCS_EXIT_GOOD;
+    return pcs_estimate_print_traffic(&run->scenario, stdout) < 0
+               ? fail("out of memory" PCS_MEMORY_REMEDY)
+               : PCS_EXIT_GOOD;
 }
 
 static int run_bracket(struct run *run)

@@ -63,7 +63,7 @@ static int print(const struct run *runs)
 
     printf("%d processes on %d cores; rank i comes i ms late to each step.\n\n", ranks, cores_n);
     if (print_table(runs) < 0) {
-        fprintf(stderr, "pcollsim validate: out of memory\n");
+        fprintf(stderr, "pcollsim validate: out of memory" PCS_MEMORY_REMEDY "\n");
         return PCS_EXIT_FAILED;
     }
     puts("\nComparable: which ranks are on time, and how long they wait for each other. Both are\n"

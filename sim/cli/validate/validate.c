@@ -122,7 +122,7 @@ static int validate(const struct validate_options *values, const char *name)
         return PCS_EXIT_BAD;
     v.experiments = calloc(found.gl_pathc + 1, sizeof *v.experiments);
     if (!v.experiments) {
-        fprintf(stderr, "pcollsim validate: out of memory\n");
+        fprintf(stderr, "pcollsim validate: out of memory" PCS_MEMORY_REMEDY "\n");
         code = PCS_EXIT_FAILED;
     } else if (found.gl_pathc == 0) {
         code = pcs_usage_refuse(&pcs_command_validate.usage,

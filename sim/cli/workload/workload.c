@@ -151,6 +151,12 @@ static bool is_stdout(const char *path)
     return path && strcmp(path, "-") == 0;
 }
 
+static int fail_without_memory(void)
+{
+    fputs("pcollsim workload: out of memory" PCS_MEMORY_REMEDY "\n", stderr);
+    return PCS_EXIT_FAILED;
+}
+
 static int write_all(const struct options *values, struct pcs_sample *sample)
 {
     struct pcs_workload_figures figures;
@@ -162,7 +168,8 @@ static int write_all(const struct options *values, struct pcs_sample *sample)
         code = pcs_cli_write("workload", values->histogram, pcs_workload_print_histogram, sample);
     if (code != PCS_EXIT_GOOD)
         return code;
-    pcs_workload_figures_find(sample, &figures);
+    if (!pcs_workload_figures_find(sample, &figures))
+        return fail_without_memory();
     if (values->output)
         code = pcs_cli_write("workload", values->output, pcs_workload_print_csv, &figures);
     if (code != PCS_EXIT_GOOD || is_stdout(values->output) || is_stdout(values->histogram) ||
@@ -175,10 +182,8 @@ static int draw_and_write(const struct options *values, struct pcs_sample *sampl
 {
     int code = check(values, sample);
 
-    if (code == PCS_EXIT_GOOD && pcs_sample_draw(sample, values->samples) < 0) {
-        fprintf(stderr, "pcollsim workload: out of memory\n");
-        code = PCS_EXIT_FAILED;
-    }
+    if (code == PCS_EXIT_GOOD && pcs_sample_draw(sample, values->samples) < 0)
+        code = fail_without_memory();
     if (code == PCS_EXIT_GOOD)
         code = write_all(values, sample);
     free(sample->draws);
@@ -226,8 +231,10 @@ static int describe_scenario(const struct options *values, const char *path)
                                 .purpose = is_compute ? PCS_PURPOSE_COMPUTE : PCS_PURPOSE_DELAY,
                                 .seed = scenario.seed,
                                 .ranks = scenario.ranks};
+    bool lacks_memory = false;
     if (!is_compute && pcs_delay_find(sample.spec, &pcs_noise))
-        sample.work_s = pcs_marginal_moments(&scenario.compute, scenario.ranks, 0).mean;
+        sample.work_s =
+            pcs_marginal_moments(&scenario.compute, scenario.ranks, 0, &lacks_memory).mean;
     if (!values->of && sample.spec->distribution == &pcs_constant &&
         scenario.compute.distribution != &pcs_constant)
         fputs("pcollsim workload: workload.delay is constant; --of compute describes "
@@ -235,7 +242,9 @@ static int describe_scenario(const struct options *values, const char *path)
               stderr);
     const bool is_safe =
         outputs_are_safe(values, &scenario.compute) && outputs_are_safe(values, &scenario.delay);
-    const int code = is_safe ? draw_and_write(values, &sample) : PCS_EXIT_BAD;
+    const int code = lacks_memory ? fail_without_memory()
+                     : is_safe    ? draw_and_write(values, &sample)
+                                  : PCS_EXIT_BAD;
     pcs_scenario_fini(&scenario);
     return code;
 }

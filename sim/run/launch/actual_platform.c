@@ -7,6 +7,7 @@
 
 #include "platforms/hostfile.h"
 #include "sim/base/text/file.h"
+#include "sim/base/text/memory_stream.h"
 #include "sim/run/rank/mapping.h"
 
 #define PLATFORM_BYTES_MAX ((size_t)1 << 32)
@@ -29,7 +30,7 @@ static char *generate(const struct pcs_scenario *s, bool is_platform)
     const struct pcs_scenario scaled = pcs_scaled_scenario(s);
     char *text = NULL;
     size_t length;
-    FILE *out = pcs_platform_lack(&s->platform) ? NULL : open_memstream(&text, &length);
+    FILE *out = pcs_platform_lack(&s->platform) ? NULL : pcs_memory_stream_open(&text, &length);
 
     if (!out)
         return NULL;

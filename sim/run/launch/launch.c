@@ -7,6 +7,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "sim/base/text/growing_string.h"
 #include "sim/run/launch/child.h"
 #include "sim/run/results/folder.h"
 #include "sim/run/results/recording.h"
@@ -42,19 +43,28 @@ int pcs_launch_write_file(const struct pcs_scenario *scenario, const char *folde
    backtraces of SimGrid. */
 static void add_messages(const char *messages, struct pcs_error *error)
 {
-    size_t n = strlen(error->text);
+    const enum pcs_failure failure = error->failure;
+    struct pcs_string text = {0};
     const char *between = ": ";
-    while (*messages && n < sizeof error->text) {
+
+    pcs_string_add(&text, "%s", error->text);
+    while (*messages) {
         const size_t length = strcspn(messages, "\n");
         if (memmem(messages, length, "acktrace", 8))
-            return;
+            break;
+        if (text.length >= sizeof error->text) {
+            pcs_string_add(&text, "; ...");
+            break;
+        }
         if (strspn(messages, "-=") < length) {
-            n += (size_t)snprintf(error->text + n, sizeof error->text - n, "%s%.*s", between,
-                                  (int)length, messages);
+            pcs_string_add(&text, "%s%.*s", between, (int)length, messages);
             between = "; ";
         }
         messages += length + (messages[length] == '\n');
     }
+    pcs_error_set(error, "%s", pcs_string_text(&text));
+    error->failure = failure;
+    pcs_string_fini(&text);
 }
 
 /* smpirun is a shell script: a signal that has ended the simulation is in its exit code. It ends

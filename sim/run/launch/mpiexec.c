@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/text/memory_stream.h"
 #include "sim/base/version/installed.h"
 #include "sim/run/launch/launch.h"
 #include "sim/run/launch/shell_word.h"
@@ -57,7 +58,7 @@ static char *line_with(const struct pcs_scenario *scenario, const char *files)
     char *program = mpi ? find_program(mpi) : NULL;
     char *line = NULL;
     size_t length;
-    FILE *out = program ? open_memstream(&line, &length) : NULL;
+    FILE *out = program ? pcs_memory_stream_open(&line, &length) : NULL;
     if (out) {
         /* Only rank 0 needs the temporary directory, which other nodes may not have. */
         fprintf(out,

@@ -7,6 +7,7 @@
 
 #include "platforms/hostfile.h"
 #include "platforms/user_files.h"
+#include "sim/base/text/memory_stream.h"
 #include "sim/base/text/path.h"
 #include "sim/base/version/installed.h"
 #include "sim/run/launch/launch.h"
@@ -93,7 +94,7 @@ char *pcs_smpirun_line(const struct pcs_scenario *scenario, char *program, const
 {
     char *line = NULL;
     size_t length;
-    FILE *out = program ? open_memstream(&line, &length) : NULL;
+    FILE *out = program ? pcs_memory_stream_open(&line, &length) : NULL;
     if (out) {
         const struct pcs_scenario sent = pcs_scaled_scenario(scenario);
         print_line(&sent, program, arguments, out);

@@ -168,7 +168,11 @@ static const char *name_algorithm(const struct pcs_scenario *s, const struct pcs
 int pcs_result_summary(const struct pcs_scenario *s, const struct pcs_recorder *recorder,
                        const char *run_id, bool has_all_columns, FILE *out)
 {
-    const struct pcs_caveat_text caveats = pcs_caveats_list(pcs_run_caveats(s, recorder));
+    pcs_caveat_set found;
+
+    if (pcs_run_caveats(s, recorder, &found) < 0)
+        return -1;
+    const struct pcs_caveat_text caveats = pcs_caveats_list(found);
     const struct pcs_summary_row row = {
         .name = s->name,
         .run_id = run_id,

@@ -1,5 +1,7 @@
 #include "sim/run/results/run_finding.h"
 
+#include <math.h>
+
 #include "analysis/finding/goodput.h"
 #include "analysis/finding/outcome.h"
 #include "workloads/distribution.h"
@@ -85,7 +87,8 @@ static bool can_drift(const struct pcs_scenario *s)
            !is_limit(c->max_staleness, s->steps) && !is_limit(longest_without_barrier(s), s->steps);
 }
 
-pcs_caveat_set pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_recorder *recorder)
+int pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_recorder *recorder,
+                    pcs_caveat_set *caveats)
 {
     const struct pcs_summary_figures *figures = &recorder->figures;
     const struct pcs_evidence evidence = {
@@ -101,5 +104,6 @@ pcs_caveat_set pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_re
                   .invented_waiting = pcs_run_invented_waiting(s),
                   .doubt = recorder->doubt}};
 
-    return pcs_caveats_find(&evidence, PCS_CAVEAT_MINOR);
+    *caveats = pcs_caveats_find(&evidence, PCS_CAVEAT_MINOR);
+    return isnan(evidence.signs.invented_waiting) ? -1 : 0;
 }

@@ -24,8 +24,8 @@ double pcs_run_invented_waiting(const struct pcs_scenario *scenario);
 /** Fill the figures of a finished simulation that follow from its scenario. */
 void pcs_run_complete_figures(const struct pcs_scenario *scenario, struct pcs_recorder *recorder);
 
-/** @return the caveats of a finished run that need no baseline */
-pcs_caveat_set pcs_run_caveats(const struct pcs_scenario *scenario,
-                               const struct pcs_recorder *recorder);
+/** Find the caveats of a finished run that need no baseline. @return 0, or -1 when out of memory */
+int pcs_run_caveats(const struct pcs_scenario *scenario, const struct pcs_recorder *recorder,
+                    pcs_caveat_set *caveats);
 
 #endif

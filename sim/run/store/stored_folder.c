@@ -10,6 +10,7 @@
 #include "analysis/results/saved_cells.h"
 #include "analysis/results/saved_table.h"
 #include "analysis/summary.h"
+#include "sim/base/text/memory_stream.h"
 #include "sim/base/text/path.h"
 #include "sim/base/text/stream.h"
 #include "sim/run/store/stored_run.h"
@@ -18,7 +19,7 @@ static char *join_fields(const struct pcs_csv_reader *csv)
 {
     char *row = NULL;
     size_t length;
-    FILE *out = open_memstream(&row, &length);
+    FILE *out = pcs_memory_stream_open(&row, &length);
 
     if (!out)
         return NULL;

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/memory_stream.h"
 #include "sim/base/text/path.h"
 #include "sim/run/store/stored_run.h"
 #include "sim/scenario/scenario.h"
@@ -38,7 +39,7 @@ char *pcs_stored_run_format(const struct pcs_stored_run *run)
 {
     char *line = NULL;
     size_t length;
-    FILE *out = open_memstream(&line, &length);
+    FILE *out = pcs_memory_stream_open(&line, &length);
 
     if (!out)
         return NULL;
@@ -142,7 +143,7 @@ static enum pcs_status read_lines(const struct reader *reader, const char *path,
             status = fail(path, reader->error);
     }
     free(line);
-    return ferror(in) ? fail(path, reader->error) : status;
+    return status == PCS_OK && !feof(in) ? fail(path, reader->error) : status;
 }
 
 static int read_file(void *context, const char *folder, const char *name)

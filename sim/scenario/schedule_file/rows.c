@@ -11,7 +11,7 @@ int pcs_schedule_rows_refuse(const struct pcs_schedule_rows *rows, int line, con
     va_list arguments;
 
     va_start(arguments, format);
-    vsnprintf(cause.text, sizeof cause.text, format, arguments);
+    pcs_error_set_list(&cause, format, arguments);
     va_end(arguments);
     return pcs_error_at(rows->error, (struct pcs_place){&source, line, line > 0}, "%s", cause.text);
 }

@@ -78,8 +78,11 @@ enum pcs_status pcs_compare_init(struct pcs_comparison *c,
     if (monitor)
         c->monitor = *monitor;
     pcs_recorded_network_find(&c->network, &c->request);
-    return pcs_compare_job_init(&c->job, &c->request, error) < 0 ? PCS_BAD_INPUT
-                                                                 : pcs_compare_plan(c, error);
+    if (c->network.lacks_memory)
+        return pcs_compare_out_of_memory(error);
+    if (pcs_compare_job_init(&c->job, &c->request, error) < 0)
+        return error->failure == PCS_FAILURE_MEMORY ? PCS_FAILED : PCS_BAD_INPUT;
+    return pcs_compare_plan(c, error);
 }
 
 enum pcs_status pcs_compare_run(struct pcs_comparison *c, struct pcs_error *error)
@@ -113,6 +116,10 @@ void pcs_compare_fini(struct pcs_comparison *c)
     pcs_variant_fini(&c->first);
     pcs_step_log_fini(&c->repaired);
     pcs_slow_ranks_fini(&c->slow);
+    for (int i = 0; i < PCS_ALTERNATIVES; i++)
+        pcs_string_fini(&c->alternatives[i].headline);
+    pcs_string_fini(&c->after_removal);
+    pcs_answer_fini(&c->answer);
     pcs_words_fini(&c->assumptions);
     pcs_words_fini(&c->warnings);
     pcs_words_fini(&c->remarks);

@@ -71,7 +71,7 @@ enum pcs_alternative {
 
 struct pcs_compare_alternative {
     bool is_simulated;
-    char headline[PCS_ANSWER_TEXT_SIZE];
+    struct pcs_string headline;
     bool matters; /**< it changes the advice or its gain */
 };
 
@@ -93,7 +93,7 @@ struct pcs_comparison {
     uint32_t worst_step;
     double worst_share; /**< of all waiting that the worst step holds */
     /** The headline without the loop's collectives, as a clause; "" if that gains no more. */
-    char after_removal[PCS_ANSWER_TEXT_SIZE];
+    struct pcs_string after_removal;
 
     /* The first variant, and what it shows about the ranks. */
     struct pcs_variant first;

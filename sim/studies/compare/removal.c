@@ -29,8 +29,8 @@ static void take_advice(struct pcs_comparison *c, const struct pcs_answer *freed
     if (!is_more_cautious &&
         advised_gain(freed, freed->chosen) < advised_gain(&c->answer, advised) + WORTHWHILE)
         return;
-    snprintf(c->after_removal, sizeof c->after_removal, "%c%s", tolower(*freed->headline),
-             freed->headline + 1);
+    const char *headline = pcs_string_text(&freed->headline);
+    pcs_string_set(&c->after_removal, "%c%s", tolower(*headline), headline + 1);
     c->answer.gains_by_removal = true;
 }
 

@@ -64,11 +64,16 @@ static void execute_within_budget(struct work *work, struct pcs_execution *execu
 }
 
 /* Files are read again for each run, and the user may have edited them since the sweep began. */
-static bool is_as_planned(const struct pcs_planned_run *run, const struct pcs_scenario *scenario)
+static bool is_as_planned(const struct work *work, const struct pcs_planned_run *run,
+                          const struct pcs_scenario *scenario)
 {
     char id[PCS_RUN_ID_LENGTH + 1];
 
-    return pcs_scenario_run_id(scenario, id) == 0 && strcmp(id, run->id) == 0 &&
+    if (pcs_scenario_run_id(scenario, id) < 0) {
+        pcs_notify(&work->request->notices, "out of memory" PCS_MEMORY_REMEDY);
+        return false;
+    }
+    return strcmp(id, run->id) == 0 &&
            strcmp(pcs_data_digest(scenario).values, run->data.values) == 0;
 }
 
@@ -111,7 +116,7 @@ static void do_run(void *context, size_t i, const atomic_bool *stop)
         work->has_changed_input = true;
         return;
     }
-    if (is_as_planned(run, &scenario))
+    if (is_as_planned(work, run, &scenario))
         run_scenario(work, run, &scenario, stop);
     else
         work->has_changed_input = true;

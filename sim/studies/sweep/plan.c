@@ -9,6 +9,7 @@
 #include "sim/base/text/words.h"
 #include "sim/run/estimate/cost.h"
 #include "sim/run/launch/smpirun.h"
+#include "sim/studies/sweep/clusters.h"
 #include "sim/studies/sweep/sweep_folder.h"
 
 static enum pcs_status refuse(struct pcs_plan *plan, uint64_t index)
@@ -62,6 +63,10 @@ int pcs_plan_add_alias(struct pcs_plan *plan, enum pcs_alias_kind kind, const ch
             return -1;
         snprintf(alias->id, sizeof alias->id, "%s", id);
         HASH_ADD(hh, plan->aliases[kind], id, PCS_RUN_ID_LENGTH, alias);
+        if (!alias->hh.tbl) {
+            free(alias);
+            return -1;
+        }
     }
     if (PCS_GROW(alias->runs, alias->runs_n) < 0)
         return -1;
@@ -115,7 +120,7 @@ int pcs_plan_reserve(struct pcs_plan *plan, size_t runs_n, int keys_n)
     return plan->runs && plan->keys ? 0 : -1;
 }
 
-void pcs_plan_append(struct pcs_plan *plan)
+int pcs_plan_append(struct pcs_plan *plan)
 {
     struct pcs_planned_run *run = &plan->runs[plan->runs_n++];
     struct pcs_planned_run *first = pcs_plan_find(plan, run->id);
@@ -127,6 +132,7 @@ void pcs_plan_append(struct pcs_plan *plan)
     else
         HASH_ADD(hh, plan->by_id, id, PCS_RUN_ID_LENGTH, run);
     plan->hash = 31 * plan->hash + strtoull(run->id, NULL, 16);
+    return first || run->hh.tbl ? 0 : -1;
 }
 
 /* With a single candidate, the triggers first and last are translated to the same quorum. */
@@ -180,7 +186,8 @@ static int add(struct pcs_plan *plan, const struct pcs_planned_run *model,
         plan->double_n++;
         return 0;
     }
-    pcs_plan_append(plan);
+    if (pcs_plan_append(plan) < 0)
+        return -1;
     for (int key = 0; key < plan->keys_n; key++)
         run->values[key] = pcs_sweep_value(plan->sweep, run->index, key);
     return add_aliases(plan, run, scenario);
@@ -200,7 +207,6 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t index,
 {
     struct pcs_scenario scenario;
     const enum pcs_simulator *machine = request->is_machine_forced ? &request->machine : NULL;
-    int rc = 0;
 
     if (pcs_sweep_scenario(plan->sweep, index, &scenario, error) < 0)
         return refuse(plan, index);
@@ -216,6 +222,8 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t index,
                                     .is_default_machine = !machine || *machine == usual,
                                     .trains = scenario.train.model != PCS_TRAIN_NONE,
                                     .has_barrier = scenario.barrier};
+    model.cluster = pcs_plan_add_cluster(plan, &scenario);
+    int rc = model.cluster < 0 ? -1 : 0;
     model.weight = pcs_estimate_weight(&scenario, model.machine);
     for (uint64_t i = 0; rc == 0 && i < plan->sweep->repeat; i++) {
         model.index = index + i;
@@ -295,6 +303,7 @@ static void free_aliases(struct pcs_alias *table)
 
 void pcs_plan_fini(struct pcs_plan *plan)
 {
+    pcs_dictionary_fini(&plan->clusters);
     for (int kind = 0; kind < PCS_ALIAS_KINDS; kind++)
         free_aliases(plan->aliases[kind]);
     HASH_CLEAR(hh, plan->by_id);

@@ -7,9 +7,11 @@
 #ifndef PCS_SWEEP_PLAN_H
 #define PCS_SWEEP_PLAN_H
 
+#define HASH_NONFATAL_OOM 1 /* A failed addition leaves hh.tbl NULL, and does not exit. */
 #include <stdio.h>
 #include <uthash.h>
 
+#include "sim/base/text/dictionary.h"
 #include "sim/base/text/path.h"
 #include "sim/run/store/identity.h"
 #include "sim/studies/sweep/content_ids.h"
@@ -53,6 +55,7 @@ struct pcs_planned_run {
     char content_id[PCS_RUN_ID_LENGTH + 1]; /**< "" without data files */
     enum pcs_simulator machine;
     bool is_default_machine, trains, has_barrier;
+    int cluster;    /**< its number in the plan */
     uint64_t index; /**< of its combination */
     uint64_t seed;
     double weight;       /**< its rough cost, for the display of progress */
@@ -80,6 +83,7 @@ struct pcs_plan {
     uint64_t hash;                 /**< of all ids in their order */
     struct pcs_planned_run *by_id; /**< the runs once more, as uthash has them */
     struct pcs_alias *aliases[PCS_ALIAS_KINDS];
+    struct pcs_dictionary clusters; /**< the distinct texts of clusters.h */
     bool has_moved;
     struct pcs_move move;  /**< as --moved-from says */
     size_t unrecognized_n; /**< stored runs of releases up to 1.1.0 that may have moved */
@@ -101,8 +105,8 @@ void pcs_plan_fini(struct pcs_plan *plan);
 
 /** Allocate an empty plan's arrays. @return 0, or -1 without memory */
 int pcs_plan_reserve(struct pcs_plan *plan, size_t runs_n, int keys_n);
-/** Add runs[runs_n], whose id is set; the caller then fills its values. */
-void pcs_plan_append(struct pcs_plan *plan);
+/** Add runs[runs_n], whose id is set; the caller then fills its values. @return as above */
+int pcs_plan_append(struct pcs_plan *plan);
 
 /** @return the run with an id of PCS_RUN_ID_LENGTH characters, or NULL */
 struct pcs_planned_run *pcs_plan_find(const struct pcs_plan *plan, const char *id);

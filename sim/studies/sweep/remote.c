@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "sim/base/text/memory_stream.h"
 #include "sim/run/launch/shell_word.h"
 
 /* Slurm accepts array indices up to 1,000 unless a site raises MaxArraySize. */
@@ -84,7 +85,7 @@ void pcs_sweep_add_part_command(struct pcs_words *words, const char *prefix,
                                               "PCOLLSIM_SPECS",   "PCOLLSIM_MEMORY"};
     char *command = NULL;
     size_t length;
-    FILE *out = open_memstream(&command, &length);
+    FILE *out = pcs_memory_stream_open(&command, &length);
 
     words->failed |= !out;
     if (!out)

@@ -8,8 +8,10 @@
 #include "analysis/summary.h"
 #include "sim/base/text/csv_cell.h"
 #include "sim/base/text/file.h"
+#include "sim/base/text/memory_stream.h"
 #include "sim/base/text/output_file.h"
 #include "sim/base/text/path.h"
+#include "sim/studies/sweep/clusters.h"
 #include "sim/studies/sweep/previous_table.h"
 
 struct table {
@@ -255,7 +257,7 @@ static bool match_previous(const struct table *table, const char *path,
     const struct pcs_plan *plan = table->plan;
     char *header = NULL;
     size_t length = 0;
-    FILE *out = open_memstream(&header, &length);
+    FILE *out = pcs_memory_stream_open(&header, &length);
 
     if (!out)
         return false;
@@ -316,6 +318,7 @@ enum pcs_status pcs_results_write(const struct pcs_plan *plan, const char *folde
     /* results.csv comes last: then all is there */
     if (pcs_output_file_write(pcs_path("%s/failed.csv", folder).text, put_table, &failures,
                               error) != PCS_OK ||
+        pcs_plan_write_clusters(plan, folder, error) != PCS_OK ||
         write_results(plan, folder, notices, error) != PCS_OK)
         return PCS_FAILED;
     return PCS_OK;

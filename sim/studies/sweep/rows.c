@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "sim/base/text/memory_stream.h"
 #include "sim/base/version/version.h"
 #include "sim/run/results/result_folder.h"
 #include "sim/run/store/identity.h"
@@ -53,7 +54,7 @@ static char *summary_row(const struct pcs_scenario *scenario, const struct pcs_r
 {
     char *text = NULL, *row = NULL;
     size_t length;
-    FILE *memory = open_memstream(&text, &length);
+    FILE *memory = pcs_memory_stream_open(&text, &length);
     int rc = memory ? pcs_result_summary(scenario, recorder, id, true, memory) : -1;
 
     if (memory && fclose(memory) != 0)

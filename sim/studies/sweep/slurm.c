@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "sim/base/text/memory_stream.h"
 #include "sim/run/estimate/cost.h"
 #include "sim/studies/sweep/lock.h"
 #include "sim/studies/sweep/lookup.h"
@@ -113,7 +114,7 @@ static void add_array(struct pcs_words *words, const struct pcs_plan *plan, int 
 {
     char *list = NULL;
     size_t length;
-    FILE *out = open_memstream(&list, &length);
+    FILE *out = pcs_memory_stream_open(&list, &length);
 
     words->failed |= !out;
     if (!out)

@@ -111,7 +111,8 @@ static bool parse_run(char *line, struct pcs_plan *plan)
     run->is_default_machine = strchr(flags, 'd');
     run->has_barrier = strchr(flags, 'b');
     run->trains = strchr(flags, 't');
-    pcs_plan_append(plan);
+    if (pcs_plan_append(plan) < 0)
+        return false;
     return pcs_plan_add_alias(plan, PCS_ALIAS_CONTENT, run->content_id, run) == 0 &&
            run->machine < PCS_SIMULATORS && parse_texts(line, run->values, plan->keys_n);
 }

@@ -209,7 +209,7 @@ static int check_row(const struct pcs_experiment *e, const struct pcs_csv_reader
         return pcs_csv_reader_refuse(reader, PCS_PUBLISHED_THAN,
                                      "expected a kind with as many runs as %s",
                                      row->texts[PCS_PUBLISHED_KIND]);
-    snprintf(note, sizeof note, "\n%.9s. ", row->texts[PCS_PUBLISHED_WHY]);
+    snprintf(note, sizeof note, "\n%s. ", row->texts[PCS_PUBLISHED_WHY]);
     if (*row->texts[PCS_PUBLISHED_WHY] && !strstr(e->notes, note))
         return pcs_csv_reader_refuse(reader, PCS_PUBLISHED_WHY,
                                      "expected the number of a note in %s.md", e->name);

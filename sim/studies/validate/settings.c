@@ -80,7 +80,7 @@ static int override_runs(struct pcs_experiment *e, const char *setting, struct p
             return -1;
         if (run->scenario.collective.kind != kind)
             return pcs_error_set(
-                error, "--set %.200s: an experiment compares its own kinds; expected another key",
+                error, "--set %s: an experiment compares its own kinds; expected another key",
                 setting);
         pcs_sweep_add_seed(&run->scenario, i % e->seeds);
     }

@@ -38,7 +38,7 @@ struct integral {
     struct rank_class *classes;
     int classes_n;
     size_t points_n, components_n; /**< of all classes */
-    bool is_max, is_unknown;
+    bool is_max, is_unknown, lacks_memory;
     double evaluations;
 };
 
@@ -50,13 +50,14 @@ static void add_class(struct integral *integral, const struct pcs_delay_spec *sp
     if (ranks == 0)
         return;
     if (PCS_GROW(integral->classes, integral->classes_n) < 0) {
-        integral->is_unknown = true;
+        integral->is_unknown = integral->lacks_memory = true;
         return;
     }
     struct rank_class *added = &integral->classes[integral->classes_n];
     added->mixture = pcs_marginal_of_rank(spec, context);
     added->mean = pcs_mixture_moments(&added->mixture).mean;
     added->ranks = ranks;
+    integral->lacks_memory |= added->mixture.lacks_memory;
     integral->evaluations += 10 * (double)(added->mixture.points_n + added->mixture.components_n);
     integral->is_unknown |= added->mixture.is_unknown || integral->evaluations > EVALUATIONS_MAX ||
                             integral->points_n + integral->components_n > TERMS_MAX;
@@ -160,6 +161,7 @@ static double integrate(struct integral *integral, const struct pcs_mixture *end
     const gsl_function function = {integrand, integral};
     double sum = workspace && !ends->is_unknown ? 0 : NAN, total_error = 0;
 
+    integral->lacks_memory |= !workspace || ends->lacks_memory;
     integral->is_max = is_max;
     integral->evaluations = 0;
     for (size_t i = 1; !isnan(sum) && i < ends->points_n && isfinite(ends->points[i].x); i++) {
@@ -187,6 +189,7 @@ static struct pcs_extremes by_integration(const struct pcs_delay_spec *spec, int
     struct pcs_mixture ends = find_ends(&integral);
     extremes.max = integrate(&integral, &ends, true);
     extremes.min = integrate(&integral, &ends, false);
+    extremes.lacks_memory = integral.lacks_memory;
     pcs_mixture_fini(&ends);
     for (int i = 0; i < integral.classes_n; i++)
         pcs_mixture_fini(&integral.classes[i].mixture);
@@ -219,7 +222,7 @@ static struct pcs_extremes by_enumeration(const struct pcs_delay_spec *spec, int
                                           size_t steps)
 {
     double *max = calloc(steps, sizeof *max), *min = calloc(steps, sizeof *min);
-    struct pcs_extremes extremes = {NAN, NAN};
+    struct pcs_extremes extremes = {NAN, NAN, true};
     bool is_good = max && min;
 
     for (int rank = 0; is_good && rank < ranks; rank++) {
@@ -233,8 +236,8 @@ static struct pcs_extremes by_enumeration(const struct pcs_delay_spec *spec, int
         pcs_delay_destroy(delay);
     }
     if (is_good)
-        extremes =
-            (struct pcs_extremes){gsl_stats_mean(max, 1, steps), gsl_stats_mean(min, 1, steps)};
+        extremes = (struct pcs_extremes){gsl_stats_mean(max, 1, steps),
+                                         gsl_stats_mean(min, 1, steps), false};
     free(max);
     free(min);
     return extremes;
@@ -242,7 +245,7 @@ static struct pcs_extremes by_enumeration(const struct pcs_delay_spec *spec, int
 
 struct pcs_extremes pcs_extremes_exact(const struct pcs_delay_spec *spec, int ranks, double work_s)
 {
-    const struct pcs_extremes unknown = {NAN, NAN};
+    const struct pcs_extremes unknown = {NAN, NAN, false};
 
     if (pcs_marginal_count(spec, ranks, PCS_ON_OTHER_RANKS) > 0)
         return unknown;

@@ -82,6 +82,7 @@ static void add_cycle(struct pcs_mixture *mixture, const struct pcs_delay_spec *
         pcs_delay_create(spec, 1, PCS_PURPOSE_DELAY, context->rank, context->ranks);
 
     mixture->is_unknown |= !delay;
+    mixture->lacks_memory |= !delay;
     for (uint32_t step = 0; delay && step < steps; step++)
         pcs_mixture_add_point(mixture, pcs_delay_next(delay, 0, 0), 1.0 / steps);
     pcs_delay_destroy(delay);
@@ -175,17 +176,19 @@ struct pcs_mixture pcs_marginal_of_rank(const struct pcs_delay_spec *spec,
 }
 
 static struct pcs_moments moments_of_rank(const struct pcs_delay_spec *spec,
-                                          const struct pcs_draw_context *context)
+                                          const struct pcs_draw_context *context,
+                                          bool *lacks_memory)
 {
     struct pcs_moments sum = {0, has_dependent_terms(spec, context->ranks) ? NAN : 0};
 
     if (spec->of_n == 0) {
         struct pcs_mixture mixture = pcs_marginal_of_rank(spec, context);
         sum = pcs_mixture_moments(&mixture);
+        *lacks_memory |= mixture.lacks_memory;
         pcs_mixture_fini(&mixture);
     }
     for (int i = 0; i < spec->of_n; i++) {
-        const struct pcs_moments term = moments_of_rank(&spec->of[i], context);
+        const struct pcs_moments term = moments_of_rank(&spec->of[i], context, lacks_memory);
         sum.mean += factor_of(spec) * term.mean;
         sum.variance += gsl_pow_2(factor_of(spec)) * term.variance;
     }
@@ -229,7 +232,8 @@ struct pcs_mixture pcs_marginal(const struct pcs_delay_spec *spec, int ranks, do
 }
 
 /* The variance is the mean variance within the ranks plus the variance of their means. */
-struct pcs_moments pcs_marginal_moments(const struct pcs_delay_spec *spec, int ranks, double work_s)
+struct pcs_moments pcs_marginal_moments(const struct pcs_delay_spec *spec, int ranks, double work_s,
+                                        bool *lacks_memory)
 {
     const int n = distinct_ranks(spec, ranks);
     struct pcs_draw_context context = {.ranks = ranks, .work_s = work_s};
@@ -237,13 +241,14 @@ struct pcs_moments pcs_marginal_moments(const struct pcs_delay_spec *spec, int r
     double within = 0;
 
     for (; context.rank < n && !means.is_unknown; context.rank++) {
-        const struct pcs_moments of_rank = moments_of_rank(spec, &context);
+        const struct pcs_moments of_rank = moments_of_rank(spec, &context, lacks_memory);
         means.is_unknown = isnan(of_rank.mean);
         pcs_mixture_add_point(&means, of_rank.mean, 1.0 / n);
         within += of_rank.variance / n;
     }
     pcs_mixture_finish(&means);
     const struct pcs_moments between = pcs_mixture_moments(&means);
+    *lacks_memory |= means.lacks_memory;
     pcs_mixture_fini(&means);
     return (struct pcs_moments){between.mean, within + between.variance};
 }

@@ -25,8 +25,10 @@ void pcs_mixture_add_point(struct pcs_mixture *mixture, double x, double weight)
 {
     if (!(weight > 0))
         return;
-    if (mixture->points_n == POINTS_MAX || PCS_GROW(mixture->points, mixture->points_n) < 0)
+    if (mixture->points_n == POINTS_MAX)
         mixture->is_unknown = true;
+    else if (PCS_GROW(mixture->points, mixture->points_n) < 0)
+        mixture->is_unknown = mixture->lacks_memory = true;
     else
         mixture->points[mixture->points_n++] = (struct pcs_point_mass){.x = x, .weight = weight};
 }
@@ -45,9 +47,10 @@ void pcs_mixture_add_component(struct pcs_mixture *mixture, struct pcs_component
 
     if (!(moments.variance > 0 && component.weight > 0))
         pcs_mixture_add_point(mixture, moments.mean, component.weight);
-    else if (mixture->components_n == COMPONENTS_MAX ||
-             PCS_GROW(mixture->components, mixture->components_n) < 0)
+    else if (mixture->components_n == COMPONENTS_MAX)
         mixture->is_unknown = true;
+    else if (PCS_GROW(mixture->components, mixture->components_n) < 0)
+        mixture->is_unknown = mixture->lacks_memory = true;
     else
         mixture->components[mixture->components_n++] = component;
 }
@@ -56,6 +59,7 @@ void pcs_mixture_add(struct pcs_mixture *mixture, const struct pcs_mixture *othe
                      double factor, double weight)
 {
     mixture->is_unknown |= other->is_unknown;
+    mixture->lacks_memory |= other->lacks_memory;
     for (size_t i = 0; !mixture->is_unknown && i < other->points_n; i++)
         pcs_mixture_add_point(mixture, shift + factor * other->points[i].x,
                               weight * other->points[i].weight);
@@ -100,7 +104,8 @@ void pcs_mixture_finish(struct pcs_mixture *mixture)
 struct pcs_mixture pcs_mixture_convolve(const struct pcs_mixture *a, const struct pcs_mixture *b)
 {
     const struct pcs_mixture *discrete = a->components_n == 0 ? a : b;
-    struct pcs_mixture sum = {.is_unknown = discrete->is_unknown || discrete->components_n > 0};
+    struct pcs_mixture sum = {.is_unknown = discrete->is_unknown || discrete->components_n > 0,
+                              .lacks_memory = a->lacks_memory || b->lacks_memory};
 
     for (size_t i = 0; i < discrete->points_n; i++)
         pcs_mixture_add(&sum, discrete == a ? b : a, discrete->points[i].x, 1,

@@ -24,7 +24,8 @@ struct pcs_mixture {
     struct pcs_point_mass *points;
     struct pcs_component *components;
     size_t points_n, components_n;
-    bool is_unknown; /**< it has no such form, or would be too large */
+    bool is_unknown;   /**< it has no such form, or would be too large */
+    bool lacks_memory; /**< it is unknown for that reason */
 };
 
 void pcs_mixture_fini(struct pcs_mixture *mixture);

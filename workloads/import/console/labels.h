@@ -16,7 +16,8 @@
 #include "workloads/import/names.h"
 
 #define PCS_PHRASE_SIZE 96
-#define PCS_VALUE_SIZE 48
+/** A value can be the name of a host. */
+#define PCS_VALUE_SIZE 256
 
 /** The same words can mean different things: "step 3" is a key, and "step 3 ms" is a time. */
 enum pcs_value_kind { PCS_VALUE_WHOLE, PCS_VALUE_FRACTION, PCS_VALUE_TIME, PCS_VALUE_TEXT };

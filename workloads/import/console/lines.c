@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "sim/base/text/array.h"
+#include "sim/base/text/memory_stream.h"
 
 #define LINE_BYTES_MAX (1 << 20)
 #define RECORD_VALUES_MAX PCS_CONSOLE_LABELS_MAX
@@ -252,7 +253,7 @@ int pcs_console_lines_read(struct pcs_console_lines *lines, struct pcs_sheet *sh
     struct reading r = {.lines = lines,
                         .sheet = sheet,
                         .in = in,
-                        .texts = open_memstream(&lines->texts, &lines->texts_n),
+                        .texts = pcs_memory_stream_open(&lines->texts, &lines->texts_n),
                         .text = malloc(LINE_BYTES_MAX + 1)};
     int rc = r.texts && r.text ? read_lines(&r) : refuse_memory(&r);
 

@@ -13,7 +13,7 @@
 #include "workloads/import/names.h"
 
 #define PCS_LISTS_DEPTH_MAX 12
-#define PCS_LISTS_PATH_SIZE 200
+#define PCS_LISTS_PATH_SIZE 768
 /** Precedes the position of a list in a list of lists, as a component of its path. */
 #define PCS_LISTS_POSITION '\001'
 

@@ -109,8 +109,8 @@ static int add_source(struct table *t, struct sources *sources, const char *name
         if (source.list < 0 || !t->members[source.list].is_time)
             return 0;
         return pcs_sheet_refuse_at(t->sheet, line, 1,
-                                   "a second list %.100s for the same rank; expected one, or its "
-                                   "path, such as --column outer/%.100s",
+                                   "a second list %s for the same rank; expected one, or its "
+                                   "path, such as --column outer/%s",
                                    name, name);
     }
     sources->items[sources->n++] = source;
@@ -127,15 +127,15 @@ static int leave_out(struct table *t, int list, int main)
     if (member->is_time && (has_column ? t->members[main].name != member->name
                                        : weight_of(member) > 1 && 2 * n >= steps))
         return pcs_sheet_refuse_at(t->sheet, t->lists->items[list].line, 1,
-                                   "%.100s has %zu values and %.100s has %zu; expected one for "
+                                   "%s has %zu values and %s has %zu; expected one for "
                                    "each step, or --column with lists of one length",
                                    name_of(t, list), n, name_of(t, main), steps);
     if (weight_of(member) > 1)
         pcs_import_warn(t->import,
-                        "The list %.100s is not counted, because it has fewer values than %.100s.",
+                        "The list %s is not counted, because it has fewer values than %s.",
                         name_of(t, list), name_of(t, main));
     else
-        pcs_import_note(t->import, "left out: the list %.100s, whose length is not that of %.100s",
+        pcs_import_note(t->import, "left out: the list %s, whose length is not that of %s",
                         name_of(t, list), name_of(t, main));
     return 0;
 }
@@ -161,7 +161,7 @@ static enum pcs_log_role read_number(struct table *t, int list, const struct pcs
         return PCS_LOG_RANK;
     }
     pcs_sheet_refuse_at(t->sheet, item->line, 1,
-                        "the numbered lists of %.100s can be ranks, epochs or steps; expected keys "
+                        "the numbered lists of %s can be ranks, epochs or steps; expected keys "
                         "such as \"rank0\"%s",
                         name_of(t, list),
                         m->rank[0] || m->keys[PCS_LOG_RANK] ? ", with one list each"
@@ -261,7 +261,7 @@ static int fill(struct table *t)
     }
     for (const struct group *group = t->groups; group < t->groups + t->group_keys.n; group++) {
         if (has_times && !t->members[group->main].is_time)
-            pcs_import_note(t->import, "left out: the list %.100s, which stands beside no times",
+            pcs_import_note(t->import, "left out: the list %s, which stands beside no times",
                             name_of(t, group->main));
         else if (add_rows(t, group) < 0)
             return -1;

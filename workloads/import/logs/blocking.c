@@ -261,7 +261,7 @@ static bool deviations_cancel(const struct sample *s)
     return r.xy < -(0.25 + 1 / sqrt((s->ranks - 1.0) * s->n)) * r.xx;
 }
 
-static void examine(const struct sample *s, const struct pcs_import *import,
+static void examine(const struct sample *s, struct pcs_import *import,
                     struct pcs_blocking_evidence *evidence)
 {
     const struct regression steps = regress_steps(s), residuals = regress_residuals(s),
@@ -274,7 +274,7 @@ static void examine(const struct sample *s, const struct pcs_import *import,
     evidence->leaves_own_times = evidence->offsets_work &&
                                  steps.yy / steps.freedom < (0.25 + 1.0 / s->ranks) * work_variance;
     evidence->inclusion = find_inclusion(s, &steps, &residuals, &early);
-    if (!pcs_outliers_init(&outliers, s->ranks))
+    if (!pcs_outliers_init(&outliers, import, s->ranks))
         return;
     if (count_untimed_work(s, &outliers)) {
         evidence->late = pcs_outliers_find_suspects(&outliers, import, NULL);
@@ -303,6 +303,7 @@ struct pcs_blocking_evidence pcs_blocking_examine(const struct pcs_logs *logs, s
     if (s.work && s.blocked && s.work->steps >= STEPS_MIN) {
         s.n = s.work->steps;
         s.steps = calloc(s.n, sizeof *s.steps);
+        logs->import->lacks_memory |= !s.steps;
     }
     if (s.steps) {
         describe_steps(&s);
@@ -333,7 +334,7 @@ enum pcs_inclusion pcs_sum_includes_blocking(const struct pcs_logs *logs, struct
 
 int pcs_blocking_add_untimed_work(const struct pcs_logs *logs)
 {
-    const struct pcs_import *import = logs->import;
+    struct pcs_import *import = logs->import;
     const struct pcs_sum blocked = pcs_sum_of(logs->arrivals);
     double *seconds = import->seconds;
     const size_t steps = (size_t)import->steps.n, cells = steps * (size_t)import->ranks.n;

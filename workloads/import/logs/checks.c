@@ -137,7 +137,7 @@ static bool keeps_growing_times(struct pcs_logs *logs, struct pcs_sum growing)
     pcs_import_warn(logs->import,
                     "%s grows in every step, and is read as durations. If it is a clock, replace "
                     "its values by their differences.",
-                    pcs_sum_format(logs, growing).text);
+                    pcs_sum_format(logs, growing));
     return true;
 }
 
@@ -169,7 +169,7 @@ int pcs_logs_check_metrics(struct pcs_logs *logs)
         return pcs_import_refuse_all(logs->import,
                                      "times grow from step to step on all ranks, as a clock does "
                                      "(%s), expected how long each step took",
-                                     pcs_sum_format(logs, clock).text);
+                                     pcs_sum_format(logs, clock));
     return 0;
 }
 
@@ -187,7 +187,7 @@ static int check_sparse_metrics(struct pcs_logs *logs)
             return pcs_import_refuse_all(logs->import, EMPTY_METRIC, logs->metrics[i].title);
         return pcs_import_refuse_all(logs->import,
                                      EMPTY_METRIC ", or do without it with --column '%s'",
-                                     logs->metrics[i].title, pcs_sum_format(logs, logs->own).text);
+                                     logs->metrics[i].title, pcs_sum_format(logs, logs->own));
     }
     return 0;
 }
@@ -249,7 +249,7 @@ static void check_hidden_waiting(struct pcs_logs *logs)
     fprintf(logs->import->found,
             "%s is equal on all ranks and no communication is logged, so %s probably includes "
             "the wait for the slowest rank\n",
-            pcs_sum_format(logs, step).text, pcs_sum_format(logs, logs->own).text);
+            pcs_sum_format(logs, step), pcs_sum_format(logs, logs->own));
 }
 
 /* Names can suggest that the times are not those of whole steps, where the values cannot tell. */
@@ -305,8 +305,8 @@ int pcs_logs_take_own_time(struct pcs_logs *logs)
         const double seconds = pcs_sum_at(logs, logs->own, (size_t)cell);
         if (seconds < -1e-12)
             return pcs_import_refuse_all(
-                import, "%s is negative in step %.15g of rank %.80s, expected a duration",
-                pcs_sum_format(logs, logs->own).text,
+                import, "%s is negative in step %.15g of rank %s, expected a duration",
+                pcs_sum_format(logs, logs->own),
                 ((const struct pcs_import_step *)pcs_dictionary_key(&import->steps,
                                                                     cell % import->steps.n))
                     ->number,

@@ -244,7 +244,7 @@ static int refuse_if_repeated(struct pass *pass, const struct visit *first)
         return 0;
     return pcs_sheet_refuse_at(
         second->log->sheet, pcs_sheet_line(second->log->sheet, second->row), 1,
-        "step %.15g of rank %.40s is there twice, also in line %d of %.200s; %s", step->number,
+        "step %.15g of rank %s is there twice, also in line %d of %s; %s", step->number,
         (const char *)pcs_dictionary_key(&import->ranks, first->source->rank),
         pcs_sheet_line(first->log->sheet, first->row), first->log->sheet->file,
         advise(first, second));

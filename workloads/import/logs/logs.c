@@ -3,13 +3,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-void pcs_log_names_add(struct pcs_log_names *list, const char *separator, const char *name)
+void pcs_log_names_add(struct pcs_log_names *list, const char *name)
 {
-    const size_t length = strlen(list->text), room = sizeof list->text - length;
+    const size_t length = strlen(list->text);
 
-    if ((size_t)snprintf(list->text + length, room, "%s%.100s", length > 0 ? separator : "",
-                         name) >= room)
-        strcpy(list->text + sizeof list->text - sizeof "...", "...");
+    if (list->is_full)
+        return;
+    list->is_full = length + strlen(name) + sizeof ", , ..." > sizeof list->text;
+    stpcpy(stpcpy(list->text + length, length > 0 ? ", " : ""), list->is_full ? "..." : name);
 }
 
 struct pcs_log_names pcs_log_list_columns(const struct pcs_log *log)
@@ -17,7 +18,7 @@ struct pcs_log_names pcs_log_list_columns(const struct pcs_log *log)
     struct pcs_log_names list = {0};
 
     for (int i = 0; i < log->sheet->columns_n; i++)
-        pcs_log_names_add(&list, ", ", log->sheet->columns[i].name);
+        pcs_log_names_add(&list, log->sheet->columns[i].name);
     return list;
 }
 
@@ -93,10 +94,10 @@ static int check_has_times(const struct pcs_logs *logs, const struct pcs_log *lo
     for (int i = 0; i < log->series_n; i++) {
         if (log->series[i].metric >= 0)
             return 0;
-        pcs_log_names_add(&titles, ", ", pcs_dictionary_key(&logs->titles, log->series[i].title));
+        pcs_log_names_add(&titles, pcs_dictionary_key(&logs->titles, log->series[i].title));
     }
     if (chosen)
-        return pcs_sheet_refuse_header(log->sheet, "no column %.100s, which --column says", chosen);
+        return pcs_sheet_refuse_header(log->sheet, "no column %s, which --column says", chosen);
     return pcs_sheet_refuse_header(
         log->sheet,
         "no column with the time of a step, expected a name such as step_time_ms, or --column "

@@ -109,11 +109,13 @@ struct pcs_logs {
     int cut_n, with_messages_n; /**< counts of files */
 };
 
-/** Names for a message, joined by a separator and cut to fit. Starts zeroed. */
+/** Names for an error message, separated by commas. "..." stands for the names that do not fit.
+ * Starts zeroed. */
 struct pcs_log_names {
-    char text[400];
+    char text[512];
+    bool is_full;
 };
-void pcs_log_names_add(struct pcs_log_names *list, const char *separator, const char *name);
+void pcs_log_names_add(struct pcs_log_names *list, const char *name);
 
 /** What the values of a column look like. */
 struct pcs_column_survey {

@@ -47,8 +47,7 @@ static int find_unit(struct pcs_logs *logs, struct pcs_log *log, struct pcs_log_
     if (column->with_unit > 0 && unit_s != pow(10, column->unit) &&
         has_bare_numbers(log, series->column))
         return pcs_sheet_refuse_header(
-            log->sheet,
-            "only some cells of %.100s have a unit; expected one in all cells or in none",
+            log->sheet, "only some cells of %s have a unit; expected one in all cells or in none",
             column->name);
     if (column->with_unit > 0)
         unit_s = pow(10, column->unit);

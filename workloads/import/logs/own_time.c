@@ -146,7 +146,7 @@ static int leave_out_unknown(const struct choice *c, int metric, uint64_t unknow
         pcs_import_warn(
             logs->import,
             "%s is not counted. If it is further work, import the log with --column '%s'.",
-            logs->metrics[metric].title, pcs_sum_format(logs, with).text);
+            logs->metrics[metric].title, pcs_sum_format(logs, with));
     return 0;
 }
 
@@ -198,7 +198,7 @@ static int examine_rest(struct choice *c)
         pcs_import_warn(logs->import,
                         "%.0f %% of %s is in no other column on any rank. If this is computation, "
                         "the imported times are too short.",
-                        100 * share, pcs_sum_format(logs, whole).text);
+                        100 * share, pcs_sum_format(logs, whole));
     return 0;
 }
 
@@ -332,10 +332,10 @@ static int choose_one_pass(const struct choice *c)
             logs->import,
             "only a part of the step is timed (%s); expected the whole step, the compute time, or "
             "the forward and backward passes. --column takes any column",
-            pcs_sum_format(logs, pcs_sum_of(logs->active)).text);
+            pcs_sum_format(logs, pcs_sum_of(logs->active)));
     pcs_import_warn(logs->import,
                     "%s times only a part of a step, and is taken as all of its work.",
-                    pcs_sum_format(logs, c->own).text);
+                    pcs_sum_format(logs, c->own));
     return 0;
 }
 
@@ -366,11 +366,11 @@ static int choose(struct choice *c)
         return refuse_either(
             c, "the names do not say how the times relate", pcs_sum_of(find_longest(logs, unknown)),
             c->own.plus == first_of(unknown) ? minus(c->own, c->communication) : c->own);
-    const struct pcs_log_names title = pcs_sum_format(logs, c->own);
-    if (!pcs_log_has_word(title.text, " step iter iteration batch "))
+    const char *title = pcs_sum_format(logs, c->own);
+    if (!pcs_log_has_word(title, " step iter iteration batch "))
         pcs_import_warn(logs->import,
                         "%s is the only time in the log, and is taken as all the work of a step.",
-                        title.text);
+                        title);
     return 0;
 }
 

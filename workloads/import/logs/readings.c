@@ -71,7 +71,7 @@ int pcs_logs_refuse_readings(const struct pcs_logs *logs, const char *cause, str
 {
     const uint64_t wholes = pcs_metrics_with_role(logs, PCS_LOG_WHOLE),
                    communication = pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION);
-    struct pcs_log_names readings[2];
+    const char *readings[2];
     int n = 0;
 
     if (!pcs_logs_disprove(logs, a))
@@ -87,12 +87,12 @@ int pcs_logs_refuse_readings(const struct pcs_logs *logs, const char *cause, str
         return pcs_import_refuse_all(
             logs->import,
             "%s, so a rank's own time is ambiguous; choose --column '%s' or --column '%s'", cause,
-            readings[0].text, readings[1].text);
+            readings[0], readings[1]);
     if (n == 1)
         return pcs_import_refuse_all(logs->import,
                                      "%s, so a rank's own time is uncertain; confirm --column '%s' "
                                      "if that is right, or log " COMPLETE_TIMERS,
-                                     cause, readings[0].text);
+                                     cause, readings[0]);
     return pcs_import_refuse_all(
         logs->import, "%s, so a rank's own time is unknown; expected " COMPLETE_TIMERS, cause);
 }
@@ -110,7 +110,7 @@ static struct pcs_suspects find_slow_loaders(const struct pcs_logs *logs, double
     double others = 0, longest_s = 0;
 
     *others_s = 0;
-    if (table && pcs_outliers_init(&outliers, table->ranks)) {
+    if (table && pcs_outliers_init(&outliers, logs->import, table->ranks)) {
         for (uint32_t step = 0; step < table->steps; step++) {
             double lowest = INFINITY, highest = 0;
             for (int rank = 0; rank < table->ranks; rank++) {
@@ -146,13 +146,14 @@ static void examine_loading(struct pcs_logs *logs)
     if (!data || (logs->own.plus & ~data) == 0)
         return;
     const struct pcs_suspects slow = find_slow_loaders(logs, &others_s);
-    if (!*slow.text)
+    if (!slow.text)
         return;
-    char fact[240];
-    snprintf(fact, sizeof fact, "%s load%s for about %s and the others for %s", slow.text,
-             slow.n > 1 ? "" : "s", pcs_import_format_duration(slow.mean_s).text,
-             pcs_import_format_duration(others_s).text);
-    snprintf(import->clue, sizeof import->clue, "The log does show that %s.", fact);
+    struct pcs_string clause = {0};
+    pcs_string_add(&clause, "%s load%s for about %s and the others for %s", slow.text,
+                   slow.n > 1 ? "" : "s", pcs_import_format_duration(slow.mean_s).text,
+                   pcs_import_format_duration(others_s).text);
+    const char *fact = pcs_import_keep(import, &clause);
+    pcs_string_set(&import->clue, "The log does show that %s.", fact);
     if ((data & logs->own.plus) || (!pcs_sum_is_level(logs, logs->own, pcs_sum_of(data)) &&
                                     pcs_sum_follows(logs, logs->own, data) != PCS_EXCLUDES))
         return;
@@ -163,7 +164,7 @@ static void examine_loading(struct pcs_logs *logs)
         import->shows_waiting = true;
     else if (import->options->column && !pcs_sum_holds_waiting(logs, logs->own))
         pcs_import_warn(import, "%s does not show that %s, so it probably lacks the data loading.",
-                        pcs_sum_format(logs, logs->own).text, fact);
+                        pcs_sum_format(logs, logs->own), fact);
 }
 
 /* Beside a whole step alone, blocking times cannot be told from a phase that includes them. */
@@ -176,9 +177,9 @@ static void offer_subtraction(struct pcs_logs *logs)
         if (!pcs_sum_fits(logs, net.minus, logs->own) || !pcs_sum_holds_waiting(logs, logs->own) ||
             !find_blocking(logs, net, net.minus))
             continue;
-        snprintf(logs->import->clue, sizeof logs->import->clue,
-                 "If %.60s is the time blocked in communication, give --column '%.160s'.",
-                 logs->metrics[i].title, pcs_sum_format(logs, net).text);
+        pcs_string_set(&logs->import->clue,
+                       "If %s is the time blocked in communication, give --column '%s'.",
+                       logs->metrics[i].title, pcs_sum_format(logs, net));
         return;
     }
 }
@@ -198,7 +199,7 @@ static void judge_subtraction(struct pcs_logs *logs, const struct pcs_blocking_e
         pcs_import_warn(logs->import,
                         "%s is almost equal on all ranks. If it times only the transfer, the "
                         "imported times include waiting and hide stragglers.",
-                        pcs_sum_format(logs, pcs_sum_of(blocked)).text);
+                        pcs_sum_format(logs, pcs_sum_of(blocked)));
 }
 
 static void report_untimed_work(struct pcs_logs *logs, const struct pcs_suspects *late,
@@ -221,9 +222,8 @@ static void report_untimed_work(struct pcs_logs *logs, const struct pcs_suspects
         return;
     }
     pcs_import_warn(logs->import, "%s shows that %s arrive%s about %s later than %s explains. %s",
-                    pcs_sum_format(logs, pcs_sum_of(blocked)).text, late->text,
-                    late->n > 1 ? "" : "s", pcs_import_format_duration(late->mean_s).text,
-                    pcs_sum_format(logs, logs->own).text,
+                    pcs_sum_format(logs, pcs_sum_of(blocked)), late->text, late->n > 1 ? "" : "s",
+                    pcs_import_format_duration(late->mean_s).text, pcs_sum_format(logs, logs->own),
                     is_chosen ? "These times hide a straggler; try the log without --column."
                               : "The difference is counted as work in a phase without a timer, "
                                 "such as data loading.");
@@ -246,8 +246,8 @@ static uint64_t check_column_option(struct pcs_logs *logs)
         pcs_blocking_examine(logs, pcs_sum_of(own.plus), subtracted).inclusion == PCS_EXCLUDES) {
         pcs_import_warn(logs->import,
                         "%s is subtracted, although the log shows that it is no part of %s.",
-                        pcs_sum_format(logs, pcs_sum_of(subtracted)).text,
-                        pcs_sum_format(logs, pcs_sum_of(own.plus)).text);
+                        pcs_sum_format(logs, pcs_sum_of(subtracted)),
+                        pcs_sum_format(logs, pcs_sum_of(own.plus)));
         return 0;
     }
     if (own.minus)

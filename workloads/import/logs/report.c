@@ -13,7 +13,7 @@ static void print_times(const struct pcs_logs *logs, FILE *out)
         fprintf(out, " and %d more file%s", logs->n - 1, logs->n > 2 ? "s" : "");
     fprintf(out, ": column %s",
             log->time_column >= 0 ? log->sheet->columns[log->time_column].name
-                                  : pcs_sum_format(logs, logs->own).text);
+                                  : pcs_sum_format(logs, logs->own));
     if (!logs->metrics[first].has_unit)
         fputs(", in seconds as no name says a unit", out);
     else if (logs->metrics[first].name.unit_s == 0 && logs->metrics[first].unit_s != 1)
@@ -21,55 +21,61 @@ static void print_times(const struct pcs_logs *logs, FILE *out)
     fputc('\n', out);
 }
 
+static void add_name(struct pcs_string *list, const char *separator, const char *name)
+{
+    pcs_string_add(list, "%s%s", pcs_string_separator(list, separator), name);
+}
+
 static void print_keys(const struct pcs_logs *logs, FILE *out)
 {
     const struct pcs_log *log = &logs->logs[0];
-    struct pcs_log_names ranks = {0}, steps = {0};
+    struct pcs_string ranks = {0}, steps = {0};
 
     for (int part = 0; part < PCS_SOURCE_PARTS; part++) {
         const int column = log->keys[pcs_log_role_of_part((enum pcs_source_part)part)];
         if (logs->uses_part[part] && column >= 0)
-            pcs_log_names_add(&ranks, " + ", log->sheet->columns[column].name);
+            add_name(&ranks, " + ", log->sheet->columns[column].name);
     }
-    fprintf(out, "ranks from %s", ranks.text[0] ? "column " : "");
+    fprintf(out, "ranks from %s", ranks.length > 0 ? "column " : "");
     if (log->is_wide)
-        pcs_log_names_add(&ranks, " and ", "the names of the times");
+        add_name(&ranks, " and ", "the names of the times");
     if (logs->uses_part[PCS_BY_FILE] || logs->uses_part[PCS_BY_FILE_NUMBER])
-        pcs_log_names_add(&ranks, " and ", "the file names");
+        add_name(&ranks, " and ", "the file names");
     for (int role = PCS_LOG_EPOCH; role <= PCS_LOG_STEP && log->keys[PCS_LOG_STEP] >= 0; role++) {
         if (log->keys[role] >= 0)
-            pcs_log_names_add(&steps, " + ", log->sheet->columns[log->keys[role]].name);
+            add_name(&steps, " + ", log->sheet->columns[log->keys[role]].name);
     }
-    fprintf(out, "%s; steps from %s%s\n", ranks.text,
-            steps.text[0]           ? "column "
+    fprintf(out, "%s; steps from %s%s\n", pcs_string_text(&ranks),
+            steps.length > 0        ? "column "
             : log->has_step_columns ? "the column names"
                                     : "the order of the rows",
-            steps.text);
+            pcs_string_text(&steps));
+    logs->import->lacks_memory |= pcs_string_fini(&ranks) < 0;
+    logs->import->lacks_memory |= pcs_string_fini(&steps) < 0;
 }
 
 static void print_unused(const struct pcs_logs *logs, FILE *out)
 {
     const uint64_t used = logs->own.plus | logs->own.minus | logs->arrivals;
-    struct pcs_log_names unused = {0};
+    struct pcs_string unused = {0};
 
     for (int i = 0; i < logs->titles.n; i++) {
         const char *title = pcs_dictionary_key(&logs->titles, i), *why = NULL;
         const enum pcs_log_role role = pcs_log_name_read(title).role;
         bool is_listed = pcs_log_is_duration(role) || role == PCS_LOG_ASIDE;
-        char entry[PCS_LOG_NAME_SIZE];
         for (int metric = 0; metric < logs->metrics_n; metric++) {
             if (logs->metrics[metric].title == title) {
                 is_listed = !(used & pcs_bit(metric));
                 why = logs->metrics[metric].why_unused;
             }
         }
-        if (why)
-            snprintf(entry, sizeof entry, "%.60s (%s)", title, why);
         if (is_listed)
-            pcs_log_names_add(&unused, ", ", why ? entry : title);
+            add_name(&unused, ", ", title);
+        if (is_listed && why)
+            pcs_string_add(&unused, " (%s)", why);
     }
-    if (unused.text[0])
-        fprintf(out, "time columns not used: %s\n", unused.text);
+    if (unused.length > 0)
+        fprintf(out, "time columns not used: %s\n", pcs_import_keep(logs->import, &unused));
 }
 
 void pcs_logs_report(const struct pcs_logs *logs)

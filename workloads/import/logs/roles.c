@@ -135,9 +135,8 @@ static int break_tie(struct pcs_log *log, enum pcs_log_role role, int column)
 
     if (role == PCS_LOG_RANK && more == 0 && sheet->columns[column].numbers > 0 &&
         sheet->columns[other].numbers > 0 && !are_equal(sheet, column, other))
-        return pcs_sheet_refuse_header(
-            sheet, "the rank can be %.100s or %.100s; choose with --rank-column",
-            sheet->columns[other].name, sheet->columns[column].name);
+        return pcs_sheet_refuse_header(sheet, "the rank can be %s or %s; choose with --rank-column",
+                                       sheet->columns[other].name, sheet->columns[column].name);
     if (more > 0 || (more == 0 && sheet->columns[other].numbers == 0))
         log->keys[role] = column;
     return 0;
@@ -266,7 +265,7 @@ static int examine_counters(struct pcs_log *log)
     return suspect < 0 ? 0
                        : pcs_sheet_refuse_header(
                              sheet,
-                             "column %.100s may number ranks or steps; name it with --rank-column "
+                             "column %s may number ranks or steps; name it with --rank-column "
                              "or --step-column, or count the rows with --step-column row",
                              sheet->columns[suspect].name);
 }

@@ -143,7 +143,7 @@ static int add_keyed(struct pcs_logs *logs, struct pcs_log *log, int values)
             return pcs_import_refuse_memory(logs->import);
         if (known < log->series_n)
             continue;
-        snprintf(text, sizeof text, "%.200s%s",
+        snprintf(text, sizeof text, "%s%s",
                  pcs_sheet_text(sheet, row, log->keys[PCS_LOG_METRIC], &room), suffix);
         if (add_named(logs, log, values, text) < 0)
             return -1;
@@ -202,7 +202,7 @@ static int add_values(struct pcs_logs *logs, struct pcs_log *log, int column)
     const struct pcs_log_name name = pcs_log_name_read(title);
     const bool says_nothing = name.role < PCS_LOG_KEYS || (!name.words[1] && name.unit_s == 0);
     if (options->column && strcasecmp(options->column, log->sheet->columns[column].name) == 0) {
-        snprintf(title, sizeof title, "%.100s%s", options->column, unit_suffix(name.unit_s));
+        snprintf(title, sizeof title, "%s%s", options->column, unit_suffix(name.unit_s));
     } else if (tag || !says_nothing) {
         join_words(title, !tag && name.role == PCS_LOG_UNKNOWN ? "" : name.words, name.unit_s);
     } else if (options->has_unit || strcasecmp(log->sheet->columns[0].name, "Wall time") != 0 ||
@@ -211,7 +211,7 @@ static int add_values(struct pcs_logs *logs, struct pcs_log *log, int column)
         if (!options->has_unit && log->keys[PCS_LOG_UNIT] < 0)
             pcs_import_warn(
                 logs->import,
-                "No name says what the column %.40s holds; it is taken as the time of a step.",
+                "No name says what the column %s holds; it is taken as the time of a step.",
                 log->sheet->columns[column].name);
     } else {
         snprintf(title, sizeof title, "%s", log->sheet->columns[column].name);
@@ -258,7 +258,7 @@ static int check_orientation(const struct pcs_logs *logs, const struct pcs_log *
         !*last || last[strspn(last, "0123456789")] || sheet->rows >= (size_t)sheet->columns_n)
         return 0;
     return pcs_sheet_refuse_header(
-        sheet, "the %zu rows can be ranks (--rank-column %.100s) or steps (--step-column row)",
+        sheet, "the %zu rows can be ranks (--rank-column %s) or steps (--step-column row)",
         sheet->rows, sheet->columns[0].name);
 }
 

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "sim/base/text/array.h"
+#include "sim/base/text/memory_stream.h"
 #include "workloads/import/logs/logs.h"
 
 #define SOURCES_MAX (4 * PCS_IMPORT_RANKS_MAX)
@@ -272,7 +273,7 @@ static int name_rank(struct pcs_logs *logs, struct pcs_log_source *source)
 {
     char *name = NULL;
     size_t length;
-    FILE *out = open_memstream(&name, &length);
+    FILE *out = pcs_memory_stream_open(&name, &length);
 
     if (!out)
         return pcs_import_refuse_memory(logs->import);

@@ -57,15 +57,15 @@ double pcs_sum_at(const struct pcs_logs *logs, struct pcs_sum sum, size_t cell)
     return seconds;
 }
 
-struct pcs_log_names pcs_sum_format(const struct pcs_logs *logs, struct pcs_sum sum)
+const char *pcs_sum_format(const struct pcs_logs *logs, struct pcs_sum sum)
 {
-    struct pcs_log_names list = {0};
+    struct pcs_string text = {0};
 
     for (int i = -1; (i = pcs_next_metric(sum.plus, i)) >= 0;)
-        pcs_log_names_add(&list, " + ", logs->metrics[i].title);
+        pcs_string_add(&text, "%s%s", pcs_string_separator(&text, " + "), logs->metrics[i].title);
     for (int i = -1; (i = pcs_next_metric(sum.minus, i)) >= 0;)
-        pcs_log_names_add(&list, " - ", logs->metrics[i].title);
-    return list;
+        pcs_string_add(&text, "%s%s", pcs_string_separator(&text, " - "), logs->metrics[i].title);
+    return pcs_import_keep(logs->import, &text);
 }
 
 /* @return NAN if a rank lacks the step */
@@ -111,6 +111,7 @@ struct pcs_delay_table *pcs_sum_sample(const struct pcs_logs *logs, struct pcs_s
     const size_t wanted = steps < most ? steps : most;
     size_t *chosen = calloc(wanted + 1, sizeof *chosen), n = 0;
 
+    logs->import->lacks_memory |= !chosen;
     if (!chosen)
         return NULL;
     for (size_t i = 0; i < wanted; i++) {
@@ -123,6 +124,7 @@ struct pcs_delay_table *pcs_sum_sample(const struct pcs_logs *logs, struct pcs_s
         for (size_t i = 0; i < n; i++)
             table->values[rank * n + i] = pcs_sum_at(logs, sum, rank * steps + chosen[i]);
     }
+    logs->import->lacks_memory |= !table;
     free(chosen);
     return table;
 }
@@ -131,10 +133,10 @@ bool pcs_sum_holds_waiting(const struct pcs_logs *logs, struct pcs_sum sum)
 {
     struct pcs_delay_table *table = pcs_sum_sample(logs, sum, sum.plus | sum.minus);
     struct pcs_outliers outliers = {0};
-    const bool holds_waiting =
-        table && table->ranks > 1 && table->steps >= WAITING_STEPS_MIN &&
-        (pcs_trace_holds_waiting(table) || (pcs_outliers_init(&outliers, table->ranks) &&
-                                            pcs_trace_has_late_timer(table, &outliers)));
+    const bool holds_waiting = table && table->ranks > 1 && table->steps >= WAITING_STEPS_MIN &&
+                               (pcs_trace_holds_waiting(table, &logs->import->lacks_memory) ||
+                                (pcs_outliers_init(&outliers, logs->import, table->ranks) &&
+                                 pcs_trace_has_late_timer(logs->import, table, &outliers)));
 
     pcs_outliers_fini(&outliers);
     pcs_delay_table_destroy(table);

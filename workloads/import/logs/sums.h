@@ -69,7 +69,7 @@ struct pcs_delay_table *pcs_sum_sample(const struct pcs_logs *logs, struct pcs_s
 bool pcs_sum_holds_waiting(const struct pcs_logs *logs, struct pcs_sum sum);
 
 /** @return the sum as --column takes it */
-struct pcs_log_names pcs_sum_format(const struct pcs_logs *logs, struct pcs_sum sum);
+const char *pcs_sum_format(const struct pcs_logs *logs, struct pcs_sum sum);
 
 /** @return whether @p inner never exceeds @p outer, apart from rounding */
 bool pcs_sum_fits(const struct pcs_logs *logs, uint64_t inner, struct pcs_sum outer);

@@ -59,9 +59,8 @@ static bool take_annotation(struct pcs_kineto *k, const struct pcs_event *event)
     k->loop_thread = event->thread;
     k->has_sharded_optimizer |= strstr(event->name, "#ZeroRedundancyOptimizer") != NULL;
     if (!k->optimizer[0])
-        snprintf(k->optimizer, sizeof k->optimizer, "%.63s", event->name);
-    return strncmp(k->optimizer, event->name, sizeof k->optimizer - 1) != 0 ||
-           PCS_KINETO_ADD(k, optimizers, step);
+        stpcpy(k->optimizer, event->name);
+    return strcmp(k->optimizer, event->name) != 0 || PCS_KINETO_ADD(k, optimizers, step);
 }
 
 static bool take(void *context, const struct pcs_event *event)

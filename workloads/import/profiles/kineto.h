@@ -92,7 +92,7 @@ struct pcs_kineto {
     uint32_t *untimed; /* the correlations of kernels with a zero timestamp */
     size_t launches_n, kernels_n, collectives_n, steps_n, optimizers_n, backwards_n, busy_n;
     size_t calls_n, gloo_n, forwards_n, stalls_n, untimed_n;
-    char optimizer[64]; /* name of the first one: a step may have several */
+    char optimizer[PCS_JSON_TEXT_MAX + 1]; /* name of the first one: a step may have several */
 
     /* Of a profile with stacks. */
     struct pcs_kineto_frame *frames;

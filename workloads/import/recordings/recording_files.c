@@ -2,6 +2,7 @@
  * Finds the files of a recording. Hosts without a shared file system each write a directory, and
  * users name these directories, their parent, or the files in them.
  */
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -74,14 +75,21 @@ static int enter(void *context, const char *directory, const char *name)
     return 0;
 }
 
+static void visit(const char *directory, int (*take)(void *, const char *, const char *),
+                  struct search *search)
+{
+    if (pcs_path_visit(directory, take, search) < 0 && errno == ENOMEM)
+        search->files->manifests.failed = true;
+}
+
 static void search_directory(struct pcs_recording_files *files, const char *directory, int depth)
 {
     const int before = count_files(files);
     struct search search = {.files = files, .depth = depth};
 
-    pcs_path_visit(directory, take_file, &search);
+    visit(directory, take_file, &search);
     if (depth > 0 && !search.has_other_logs && count_files(files) == before)
-        pcs_path_visit(directory, enter, &search);
+        visit(directory, enter, &search);
 }
 
 static bool has_directory(const struct pcs_words *directories, const char *path)
@@ -139,6 +147,7 @@ bool pcs_recording_files_find(int operands_n, char *const *operands,
         search_directory(files, operands[i], DEPTH_MAX);
         is_recording = count_files(files) > before;
     }
+    files->manifests.failed |= directories.failed;
     pcs_words_fini(&directories);
     return is_recording && files->manifests.items_n > 0;
 }

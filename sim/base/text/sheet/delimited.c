@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/growing_string.h"
+#include "sim/base/text/memory_stream.h"
 #include "sim/base/text/sheet/cell.h"
 #include "sim/base/text/sheet/lines.h"
 
@@ -23,7 +25,7 @@ struct reading {
 
 static int refuse_memory(const struct reading *r)
 {
-    return pcs_error_set(r->sheet->error, "%.400s: out of memory", r->sheet->file);
+    return pcs_error_set(r->sheet->error, "%s: out of memory", r->sheet->file);
 }
 
 /* @return 1; 0 if the sample is the whole file; -1 */
@@ -61,11 +63,11 @@ static int split(struct reading *r, const struct pcs_line *line, char separator)
 static int keep_preamble(struct reading *r)
 {
     size_t size;
-    FILE *out = open_memstream(&r->sheet->preamble, &size);
+    FILE *out = pcs_memory_stream_open(&r->sheet->preamble, &size);
 
     for (int i = 0; out && i < r->layout.first_row; i++) {
         if (r->sample[i].is_comment || (i != r->layout.header && i != r->layout.units))
-            fprintf(out, "%.1000s\n", r->sample[i].text);
+            fprintf(out, "%s\n", r->sample[i].text);
     }
     return out && fclose(out) == 0 ? 0 : refuse_memory(r);
 }
@@ -76,9 +78,14 @@ static int append_units(struct reading *r)
         return -1;
     for (int i = 0; i < r->fields.n && i < r->sheet->columns_n; i++) {
         const char *unit = r->fields.items[i].text;
-        char name[256];
-        snprintf(name, sizeof name, "%.200s (%.40s)", r->sheet->columns[i].name, unit);
-        if (strchr(unit, 's') && pcs_sheet_rename(r->sheet, i, name) < 0)
+        struct pcs_string name = {0};
+        if (!strchr(unit, 's'))
+            continue;
+        pcs_string_add(&name, "%s (%s)", r->sheet->columns[i].name, unit);
+        const int rc =
+            name.failed ? refuse_memory(r) : pcs_sheet_rename(r->sheet, i, pcs_string_text(&name));
+        pcs_string_fini(&name);
+        if (rc < 0)
             return -1;
     }
     return 0;

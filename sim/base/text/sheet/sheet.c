@@ -298,7 +298,7 @@ int pcs_sheet_refuse_at(const struct pcs_sheet *sheet, int line, int offset, con
     va_list arguments;
 
     va_start(arguments, format);
-    vsnprintf(what.text, sizeof what.text, format, arguments);
+    pcs_error_set_list(&what, format, arguments);
     va_end(arguments);
     return pcs_error_at(sheet->error, (struct pcs_place){&source, line, offset}, "%s", what.text);
 }
@@ -312,12 +312,11 @@ int pcs_sheet_refuse_cell(const struct pcs_sheet *sheet, size_t row, int column,
     va_list arguments;
 
     va_start(arguments, format);
-    vsnprintf(what.text, sizeof what.text, format, arguments);
+    pcs_error_set_list(&what, format, arguments);
     va_end(arguments);
-    return pcs_sheet_refuse_at(sheet, pcs_sheet_line(sheet, row),
-                               offset_of(&sheet->columns[column], row), "%.100s is %s, %s",
-                               sheet->columns[column].name, *text ? pcs_quote(text).text : "empty",
-                               what.text);
+    return pcs_sheet_refuse_at(
+        sheet, pcs_sheet_line(sheet, row), offset_of(&sheet->columns[column], row), "%s is %s, %s",
+        sheet->columns[column].name, *text ? pcs_quote(text).text : "empty", what.text);
 }
 
 int pcs_sheet_check_marks(const struct pcs_sheet *sheet, int column, const char *cure)
@@ -331,7 +330,7 @@ int pcs_sheet_check_marks(const struct pcs_sheet *sheet, int column, const char 
         const uint32_t code = pcs_sheet_code(sheet, row, column), digits = code & DIGITS_MASK;
         if (reading_of(from, code) == PCS_READ_UNDECIDED)
             return pcs_sheet_refuse_at(sheet, pcs_sheet_line(sheet, row), offset_of(from, row),
-                                       "%.100s is \"%u%c%03u\", which can mean %g or %u; %s",
+                                       "%s is \"%u%c%03u\", which can mean %g or %u; %s",
                                        from->name, digits / 1000,
                                        code >> KIND_SHIFT == WITH_COMMA ? ',' : '.', digits % 1000,
                                        digits / 1e3, digits, cure);

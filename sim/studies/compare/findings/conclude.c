@@ -105,11 +105,12 @@ static void reach(struct pcs_estimate *gain, double value)
     gain->high = fmax(gain->high, value);
 }
 
-/* Give the answer of an alternative too, and let the intervals reach it. */
-static void add_alternative(struct pcs_comparison *c, enum pcs_alternative reading)
+/* Give the answer of an alternative too, and let the intervals reach it.
+ * @return 0, or -1 when out of memory */
+static int add_alternative(struct pcs_comparison *c, enum pcs_alternative reading)
 {
     struct pcs_compare_alternative *alternative = &c->alternatives[reading];
-    struct pcs_answer other = c->answer;
+    struct pcs_answer other = c->answer; /* It has no sentences yet, so nothing is shared. */
 
     pcs_compare_fill_rows(c, reading, &other);
     for (int i = 0; i < other.rules_n; i++) {
@@ -121,8 +122,11 @@ static void add_alternative(struct pcs_comparison *c, enum pcs_alternative readi
         pcs_answer_advise(&other) != advised ||
         (advised >= 0 && fabs(other.rules[advised].more_samples.mean -
                               c->answer.rules[advised].more_samples.mean) >= GAIN_DIFFERENCE);
-    pcs_answer_choose(&other, &c->slow, slow_counted(c));
-    memcpy(alternative->headline, other.headline, sizeof alternative->headline);
+    const int rc = pcs_answer_choose(&other, &c->slow, slow_counted(c));
+    alternative->headline = other.headline;
+    other.headline = (struct pcs_string){0};
+    pcs_answer_fini(&other);
+    return rc;
 }
 
 /* ---- causes and real runs -------------------------------------------------------------------- */
@@ -201,8 +205,8 @@ enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error 
 
     pcs_compare_fill_rows(c, PCS_AS_MEASURED, answer);
     for (enum pcs_alternative reading = 0; reading < PCS_ALTERNATIVES; reading++)
-        if (c->alternatives[reading].is_simulated)
-            add_alternative(c, reading);
+        if (c->alternatives[reading].is_simulated && add_alternative(c, reading) < 0)
+            return pcs_compare_out_of_memory(error);
     for (int i = 1; i < c->job.rules_n; i++) {
         if (c->plans[i].machine == PCS_ON_ROUNDS && c->plans[i].validity.reason) {
             widen(&answer->rules[i].more_steps, &c->plans[i].validity);
@@ -211,7 +215,8 @@ enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error 
         pcs_recorded_network_widen(&c->network, &answer->rules[i].more_steps);
         pcs_recorded_network_widen(&c->network, &answer->rules[i].more_samples);
     }
-    pcs_answer_choose(answer, &c->slow, slow_counted(c));
+    if (pcs_answer_choose(answer, &c->slow, slow_counted(c)) < 0 || c->after_removal.failed)
+        return pcs_compare_out_of_memory(error);
     add_checks(c);
     const int rc = pcs_compare_add_caveats(c);
     pcs_compare_explain(c);

@@ -15,7 +15,6 @@
 /* Ties are counted in at most this many evenly spaced steps. */
 #define STEPS_SAMPLED 32U
 #define LAYOUT_SIZE 64
-#define SITES_SIZE (PCS_LOOP_SITES_KEPT * (PCS_LOOP_SITE_SIZE + 48) + 32)
 
 /* ---- the job --------------------------------------------------------------------------------- */
 
@@ -56,11 +55,11 @@ static struct pcs_log_signs describe_log(const struct pcs_comparison *c, char la
         .slow_ranks = count_copied_slow_ranks(c),
         .few_nodes = pcs_compare_few_nodes(&c->job),
         .nodes_for_copies = PCS_COMPARE_NODES_MIN,
-        .answer_with_node_stalls = stalls->matters ? stalls->headline : NULL,
+        .answer_with_node_stalls = stalls->matters ? pcs_string_text(&stalls->headline) : NULL,
         .steps = log->steps,
         .worst_step = c->worst_step,
         .worst_share = c->worst_share,
-        .answer_without = without->is_simulated ? without->headline : NULL,
+        .answer_without = without->is_simulated ? pcs_string_text(&without->headline) : NULL,
         .stages_layout = suggest_layout(c, layout),
         .flat_ranks = c->job.layout.sizes[PCS_AXIS_DP],
         .real_step_s = c->network.real_step_s,
@@ -77,35 +76,34 @@ static struct pcs_log_signs describe_log(const struct pcs_comparison *c, char la
 }
 
 /* The counts of a killed job can lag behind its rows, so a single site takes the count of these. */
-static void describe_sites(const struct pcs_import_result *measured, char text[SITES_SIZE])
+static void describe_sites(const struct pcs_import_result *measured, struct pcs_string *text)
 {
     const struct pcs_loop_collectives *loop = &measured->loop;
-    size_t length = 0;
 
     if (loop->sites_n <= 1) {
-        snprintf(text, SITES_SIZE, "%s (%u of %u steps)",
-                 loop->sites_n > 0 ? loop->sites[0].name : "its place was not recorded",
-                 loop->synchronized_steps, measured->table->steps);
+        pcs_string_add(text, "%s (%u of %u steps)",
+                       loop->sites_n > 0 ? pcs_string_text(&loop->sites[0].name)
+                                         : "its place was not recorded",
+                       loop->synchronized_steps, measured->table->steps);
         return;
     }
     for (int i = 0; i < loop->sites_n && i < PCS_LOOP_SITES_KEPT; i++)
-        length += (size_t)snprintf(text + length, SITES_SIZE - length, "%s%s (%u of %u steps)",
-                                   i > 0 ? ", " : "", loop->sites[i].name, loop->sites[i].steps,
-                                   loop->counted_steps);
+        pcs_string_add(text, "%s%s (%u of %u steps)", i > 0 ? ", " : "",
+                       pcs_string_text(&loop->sites[i].name), loop->sites[i].steps,
+                       loop->counted_steps);
     if (loop->sites_n > PCS_LOOP_SITES_KEPT)
-        snprintf(text + length, SITES_SIZE - length, " and %d more",
-                 loop->sites_n - PCS_LOOP_SITES_KEPT);
+        pcs_string_add(text, " and %d more", loop->sites_n - PCS_LOOP_SITES_KEPT);
 }
 
-static void add_loop(const struct pcs_comparison *c, char sites[SITES_SIZE],
+static void add_loop(const struct pcs_comparison *c, struct pcs_string *sites,
                      struct pcs_log_signs *signs)
 {
     if (!pcs_compare_has_barriers(&c->job))
         return;
     describe_sites(c->job.request->measured, sites);
-    signs->collective_sites = sites;
+    signs->collective_sites = pcs_string_text(sites);
     signs->collective_sites_n = c->job.request->measured->loop.sites_n;
-    signs->after_removal = *c->after_removal ? c->after_removal : NULL;
+    signs->after_removal = c->after_removal.length > 0 ? pcs_string_text(&c->after_removal) : NULL;
 }
 
 /* ---- a rule ---------------------------------------------------------------------------------- */
@@ -183,11 +181,13 @@ static enum pcs_caveat_weight weigh(const struct pcs_answer *answer, int row,
     return is_read ? MIN(weight, PCS_CAVEAT_MINOR) : PCS_CAVEAT_SILENT;
 }
 
-static void word_caveat(struct pcs_comparison *c, enum pcs_caveat caveat,
-                        const struct pcs_evidence *rows)
+/** @return 0, or -1 when out of memory */
+static int word_caveat(struct pcs_comparison *c, enum pcs_caveat caveat,
+                       const struct pcs_evidence *rows)
 {
     enum pcs_caveat_weight greatest = PCS_CAVEAT_SILENT;
     char name[2 * PCS_ANSWER_TEXT_SIZE];
+    struct pcs_string sentences = {0};
     int example = 0, n = 0;
 
     for (int i = 0; i < c->job.rules_n; i++) {
@@ -198,7 +198,7 @@ static void word_caveat(struct pcs_comparison *c, enum pcs_caveat caveat,
         greatest = MAX(greatest, weight);
     }
     if (n == 0)
-        return;
+        return 0;
     /* The sentence on copies has the figures of one rule. */
     const int others = caveat == PCS_CAVEAT_BASELINE_COPIES ? 0 : n - 1;
     struct pcs_evidence evidence = rows[example];
@@ -207,29 +207,32 @@ static void word_caveat(struct pcs_comparison *c, enum pcs_caveat caveat,
              : others > 0 ? " and another rule"
                           : "");
     evidence.name = name;
+    pcs_caveat_explain(caveat, &evidence, &sentences);
     pcs_words_add(greatest >= PCS_CAVEAT_DECISIVE ? &c->warnings : &c->remarks, "%s",
-                  pcs_caveat_explain(caveat, &evidence).text);
+                  pcs_string_text(&sentences));
+    return pcs_string_fini(&sentences);
 }
 
 int pcs_compare_add_caveats(struct pcs_comparison *c)
 {
     struct pcs_evidence rows[PCS_ANSWER_RULES_MAX];
-    char layout[LAYOUT_SIZE], sites[SITES_SIZE];
+    char layout[LAYOUT_SIZE];
+    struct pcs_string sites = {0};
     const bool has_shifted_copies = pcs_compare_copied_steps(&c->job, PCS_COPIES_SHIFTED) > 0;
     struct pcs_evidence of_job = {
         .signs.invented_waiting = has_shifted_copies ? pcs_run_invented_waiting(&c->job.source) : 0,
         .log = describe_log(c, layout)};
+    int rc = isnan(of_job.signs.invented_waiting) ? -1 : 0;
 
-    add_loop(c, sites, &of_job.log);
-    for (int i = 0; i < PCS_ANSWER_RULES_MAX; i++) {
+    add_loop(c, &sites, &of_job.log);
+    for (int i = 0; rc == 0 && i < PCS_ANSWER_RULES_MAX; i++) {
         rows[i] = of_job;
         rows[i].name = c->answer.rules[i].name;
-        if (i > 0 && i < c->job.rules_n && !c->job.rules[i].is_halved &&
-            add_rule(c, i, &rows[i]) < 0)
-            return -1;
+        if (i > 0 && i < c->job.rules_n && !c->job.rules[i].is_halved)
+            rc = add_rule(c, i, &rows[i]);
         c->answer.rules[i].caveats = pcs_caveats_find(&rows[i], PCS_CAVEAT_MINOR);
     }
-    for (enum pcs_caveat caveat = 0; caveat < PCS_CAVEATS; caveat++)
-        word_caveat(c, caveat, rows);
-    return 0;
+    for (enum pcs_caveat caveat = 0; rc == 0 && caveat < PCS_CAVEATS; caveat++)
+        rc = word_caveat(c, caveat, rows);
+    return pcs_string_fini(&sites) < 0 ? -1 : rc;
 }

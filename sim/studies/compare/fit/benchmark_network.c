@@ -130,6 +130,7 @@ struct search {
     struct pcs_time link;
     double goal_s;       /* of all allreduces together, as are the other times */
     double correction_s; /* by which the last simulation exceeded the estimate */
+    bool lacks_memory;
 };
 
 static void release_scenarios(struct search *s)
@@ -153,7 +154,7 @@ static int load_scenarios(struct search *s, const char *platform, struct pcs_err
 }
 
 /* The estimate of the rounds machine leaves out what the caller does before and after a round. */
-static double estimate_s(const struct search *s, struct pcs_time link)
+static double estimate_s(struct search *s, struct pcs_time link)
 {
     double total_s = 0;
 
@@ -167,10 +168,11 @@ static double estimate_s(const struct search *s, struct pcs_time link)
         total_s += s->goal->sizes[i].count * (pcs_rounds_allreduce_s(&trial) + trial.costs.call_s +
                                               copies_s_per_byte * (double)trial.collective.bytes);
     }
+    s->lacks_memory |= isnan(total_s);
     return total_s;
 }
 
-static double excess_s(const struct search *s)
+static double excess_s(struct search *s)
 {
     return estimate_s(s, s->link) + s->correction_s - s->goal_s;
 }
@@ -193,7 +195,7 @@ static double excess_by_latency(double latency_s, void *search)
 }
 
 /* The goal's latency is shared among the messages that the schedule sends in sequence. */
-static double share_latency(const struct search *s, int allreduces)
+static double share_latency(struct search *s, int allreduces)
 {
     const struct pcs_time slower = {s->link.latency_s + PROBE_LATENCY_S, s->link.bytes_per_s};
     const double messages =
@@ -211,12 +213,12 @@ static void search_link(struct search *s, struct pcs_time start, bool is_latency
 
     s->link = start;
     if (is_latency_bound)
-        pcs_root_find(by_latency, 0, s->goal_s, tolerance_s);
+        s->lacks_memory |= isnan(pcs_root_find(by_latency, 0, s->goal_s, tolerance_s));
     if (fabs(excess_s(s)) > tolerance_s)
-        pcs_root_find(by_rate, 1 / PCS_GPUS_BYTES_PER_S_MAX, 1 / PCS_GPUS_BYTES_PER_S_MIN,
-                      tolerance_s);
+        s->lacks_memory |= isnan(pcs_root_find(by_rate, 1 / PCS_GPUS_BYTES_PER_S_MAX,
+                                               1 / PCS_GPUS_BYTES_PER_S_MIN, tolerance_s));
     if (fabs(excess_s(s)) > tolerance_s)
-        pcs_root_find(by_latency, 0, s->goal_s, tolerance_s);
+        s->lacks_memory |= isnan(pcs_root_find(by_latency, 0, s->goal_s, tolerance_s));
 }
 
 /* The link is simulated as it is printed. @return the total time, or NAN with @p error */
@@ -250,6 +252,8 @@ static int search_and_simulate(struct search *s, struct pcs_fitted_links *links,
     const bool is_latency_bound = allreduces * s->goal->latency_s > LATENCY_BOUND_SHARE * s->goal_s;
     for (int i = 0; i < SIMULATIONS_MAX; i++) {
         search_link(s, start, is_latency_bound);
+        if (s->lacks_memory)
+            return pcs_error_set(error, "out of memory");
         const double simulated_s = simulate_link(s, links, error);
         if (isnan(simulated_s))
             return -1;

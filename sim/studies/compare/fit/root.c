@@ -1,5 +1,7 @@
 #include "sim/studies/compare/fit/root.h"
 
+#include <math.h>
+
 #include <gsl/gsl_errno.h>
 #include <gsl/gsl_roots.h>
 
@@ -13,7 +15,7 @@ double pcs_root_find(gsl_function function, double least, double most, double to
         return most;
     gsl_root_fsolver *solver = gsl_root_fsolver_alloc(gsl_root_fsolver_brent);
     int rc = solver ? gsl_root_fsolver_set(solver, &function, least, most) : GSL_FAILURE;
-    double root = most;
+    double root = solver ? most : (double)NAN;
 
     for (int i = 0; i < ITERATIONS_MAX && rc == GSL_SUCCESS; i++) {
         rc = gsl_root_fsolver_iterate(solver);

@@ -1,5 +1,6 @@
 #include "sim/studies/compare/job/delivery.h"
 
+#include <stdarg.h>
 #include <string.h>
 
 #include "sim/kinds/rules/spelling.h"
@@ -103,8 +104,19 @@ double pcs_compare_memory_bytes(const struct pcs_compare_job *job, uint32_t lag)
 
 /* ---- code ------------------------------------------------------------------------------------ */
 
+/* PCS_ANSWER_CODE_SIZE has room for the longest name of a rule. */
+__attribute__((format(printf, 2, 3))) static void put(char *code, const char *format, ...)
+{
+    const size_t length = strlen(code);
+    va_list arguments;
+
+    va_start(arguments, format);
+    vsnprintf(code + length, PCS_ANSWER_CODE_SIZE - length, format, arguments);
+    va_end(arguments);
+}
+
 static void put_attach(const struct pcs_compare_job *job, const char *name, bool needs_nccl,
-                       FILE *out)
+                       char *out)
 {
     const struct pcs_import_result *measured = job->request->measured;
     const bool adds_holding = pcs_compare_lacks_overlap(job) && !strstr(name, " overlap=");
@@ -112,40 +124,38 @@ static void put_attach(const struct pcs_compare_job *job, const char *name, bool
                           : measured && measured->uses_nccl ? ", backend=\"gloo\""
                                                             : "";
 
-    fprintf(out, "pcoll_torch.attach(%s, \"%s%s\"%s)", has_trainer(job) ? "trainer" : "model", name,
-            adds_holding ? " overlap=false" : "", backend);
+    put(out, "pcoll_torch.attach(%s, \"%s%s\"%s)", has_trainer(job) ? "trainer" : "model", name,
+        adds_holding ? " overlap=false" : "", backend);
 }
 
-static void put_averager(const struct pcs_scenario *s, FILE *out)
+static void put_averager(const struct pcs_scenario *s, char *out)
 {
     const struct pcs_levels *levels = &s->collective.levels;
 
     if (levels->n == 0) {
-        fprintf(out,
-                "from torch.distributed.algorithms.model_averaging import averagers\n"
-                "averager = averagers.PeriodicModelAverager(period=%u, warmup_steps=0)\n",
-                pcs_round_steps(&s->collective));
+        put(out,
+            "from torch.distributed.algorithms.model_averaging import averagers\n"
+            "averager = averagers.PeriodicModelAverager(period=%u, warmup_steps=0)\n",
+            pcs_round_steps(&s->collective));
         return;
     }
-    fputs("from collections import OrderedDict\n"
-          "from torch.distributed.algorithms.model_averaging.hierarchical_model_averager \\\n"
-          "    import HierarchicalModelAverager\n"
-          "averager = HierarchicalModelAverager(period_group_size_dict=OrderedDict([",
-          out);
+    put(out, "from collections import OrderedDict\n"
+             "from torch.distributed.algorithms.model_averaging.hierarchical_model_averager \\\n"
+             "    import HierarchicalModelAverager\n"
+             "averager = HierarchicalModelAverager(period_group_size_dict=OrderedDict([");
     for (int i = 0; i < levels->n; i++)
-        fprintf(out, "%s(%u, %d)", i > 0 ? ", " : "", levels->at[i].period,
-                pcs_group_size(s, levels->at[i].period - 1));
-    fputs("]), warmup_steps=0)\n", out);
+        put(out, "%s(%u, %d)", i > 0 ? ", " : "", levels->at[i].period,
+            pcs_group_size(s, levels->at[i].period - 1));
+    put(out, "]), warmup_steps=0)\n");
 }
 
 /* The averager alone would leave DDP's allreduce of the gradients in place. */
-static void put_weight_averaging(const struct pcs_scenario *s, FILE *out)
+static void put_weight_averaging(const struct pcs_scenario *s, char *out)
 {
-    fputs("from torch.distributed.optim import PostLocalSGDOptimizer\n", out);
+    put(out, "from torch.distributed.optim import PostLocalSGDOptimizer\n");
     put_averager(s, out);
-    fputs("optimizer = PostLocalSGDOptimizer(optimizer, averager)\n"
-          "model.require_backward_grad_sync = False",
-          out);
+    put(out, "optimizer = PostLocalSGDOptimizer(optimizer, averager)\n"
+             "model.require_backward_grad_sync = False");
 }
 
 void pcs_compare_write_code(const struct pcs_compare_job *job, int rule, bool needs_nccl,
@@ -154,10 +164,10 @@ void pcs_compare_write_code(const struct pcs_compare_job *job, int rule, bool ne
     const struct pcs_scenario *s = &job->rules[rule].scenario;
     const bool averages = needs_averager(&s->collective);
     const bool suits = averages ? suits_averagers(job, s) : suits_attach(job, s);
-    FILE *out = suits ? fmemopen(row->code, sizeof row->code - 1, "w") : NULL;
+    char *out = row->code;
     struct pcs_rule parsed;
 
-    if (!out)
+    if (!suits)
         return;
     if (averages) {
         put_weight_averaging(s, out);
@@ -167,7 +177,6 @@ void pcs_compare_write_code(const struct pcs_compare_job *job, int rule, bool ne
         put_attach(job, job->rules[rule].name, needs_nccl, out);
         row->memory_bytes = pcs_compare_memory_bytes(job, pcs_rule_max_lag(&core, s->ranks));
     }
-    fclose(out);
 }
 
 const char *pcs_compare_name_runner(const struct pcs_compare_job *job, int rule)

@@ -150,6 +150,8 @@ int pcs_compare_choose_buckets(struct pcs_compare_job *job, struct pcs_error *er
         return pcs_error_set(error, "%s: all times are 0; expected compute times", request->name);
     job->gradient_bytes = job->sync.collective.bytes;
     job->allreduce_s = estimate_allreduce(job->sync);
+    if (isnan(job->allreduce_s) && job->sync.platform.model != PCS_PLATFORM_FILE)
+        return pcs_error_set(error, "out of memory");
     job->backward_share = find_backward_share(job);
     job->buckets = request->no_overlap ? 1 : request->buckets;
     if (job->buckets > 0 || request->path)

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/memory_stream.h"
 #include "sim/base/text/yaml.h"
 #include "sim/kinds/rules/spelling.h"
 #include "sim/run/results/run_finding.h"
@@ -165,7 +166,7 @@ static int load_rule(struct pcs_compare_job *job, const struct pcs_collective_sp
 
     if (period > PERIOD_MAX)
         return pcs_error_set(error, "expected a period of at most %d steps", PERIOD_MAX);
-    FILE *out = open_memstream(&keys, &size);
+    FILE *out = pcs_memory_stream_open(&keys, &size);
     if (!out)
         return pcs_error_set(error, "out of memory");
     put_schedule(all, rule->name, out);
@@ -175,7 +176,8 @@ static int load_rule(struct pcs_compare_job *job, const struct pcs_collective_sp
         put_buckets(job, all, rule->name, out);
     for (struct pcs_rule_setting s = {0}; pcs_rule_next_setting(rule->name, &s);)
         fprintf(out, "%.*s: %.*s, ", s.key_length, s.key, s.value_length, s.value);
-    fclose(out);
+    if (fclose(out) != 0)
+        return pcs_error_set(error, "out of memory");
     pcs_words_add(&job->settings, "collective={%sbytes: %llu}", keys,
                   (unsigned long long)all->bytes);
     free(keys);
@@ -384,13 +386,13 @@ int pcs_compare_read_rules(struct pcs_compare_job *job, struct pcs_error *error)
 void pcs_compare_name_configuration(const char *plain, struct pcs_rule_settings settings,
                                     char name[PCS_ANSWER_TEXT_SIZE])
 {
-    char bound[PCS_ANSWER_TEXT_SIZE / 4] = "";
+    char *end = stpcpy(name, plain); /* The names of default rules are short. */
 
     if (settings.is_bounded)
-        snprintf(bound, sizeof bound, " sync_period=%d max_staleness=%d", PCS_RULE_SYNC_PERIOD,
-                 PCS_COMPARE_STALENESS);
-    snprintf(name, PCS_ANSWER_TEXT_SIZE, "%.128s%s%s", plain, bound,
-             settings.holds_buckets ? " overlap=false" : "");
+        end += sprintf(end, " sync_period=%d max_staleness=%d", PCS_RULE_SYNC_PERIOD,
+                       PCS_COMPARE_STALENESS);
+    if (settings.holds_buckets)
+        stpcpy(end, " overlap=false");
 }
 
 /* @param rule  has the name by which it is read */

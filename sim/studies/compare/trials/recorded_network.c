@@ -83,9 +83,10 @@ static void simulate_measured(const struct pcs_compare_request *request,
         .real_runs = &run,
         .real_runs_n = 1};
     struct pcs_compare_job *job = malloc(sizeof *job);
-    struct pcs_error error;
+    struct pcs_error error = {.failure = PCS_FAILURE_RUN};
 
     network->simulated_step_s = NAN;
+    network->lacks_memory |= !job;
     if (!job)
         return;
     snprintf(run.rule, sizeof run.rule, "%s", whole->rule);
@@ -94,6 +95,8 @@ static void simulate_measured(const struct pcs_compare_request *request,
         network->is_sent_whole = rule->collective.buckets == 1;
         network->simulated_step_s = simulate_rule(job, rule, &error);
     }
+    network->lacks_memory |=
+        isnan(network->simulated_step_s) && error.failure == PCS_FAILURE_MEMORY;
     pcs_compare_job_fini(job);
     free(job);
 }
@@ -149,8 +152,9 @@ static double solve(struct fit *fit, double least, double most, double visible_s
     fit->target_s = 0;
     const double fastest_s = excess_s(least, fit);
     fit->target_s = fmax(real_s, (1 + visible_share) * fastest_s);
-    pcs_root_find((gsl_function){excess_s, fit}, least, most,
-                  RESIDUAL_SHARE * (fit->target_s - fastest_s));
+    const double root = pcs_root_find((gsl_function){excess_s, fit}, least, most,
+                                      RESIDUAL_SHARE * (fit->target_s - fastest_s));
+    fit->network->lacks_memory |= isnan(root);
     fit->network->exposed_share = fmax(real_s - fastest_s, 0) / real_s;
     return fmax(real_s - fastest_s, 0);
 }
@@ -172,7 +176,7 @@ static void fit_rate(struct fit *fit)
           VISIBLE_SHARE);
     network->is_bound = network->exposed_share < HIDDEN_SHARE;
     pcs_figure_rough_bytes(network->host_bytes_per_s, rate);
-    snprintf(network->name, sizeof network->name, "fitted %.40s/s per host", rate);
+    snprintf(network->name, sizeof network->name, "fitted %s/s per host", rate);
 }
 
 static void fit_fixed_cost(struct fit *fit)
@@ -199,28 +203,34 @@ static void fit_fixed_cost(struct fit *fit)
 }
 
 /* @return whether the job that is asked about has a far larger gradient than the recorded one */
-static bool outgrows_recording(const struct pcs_compare_request *request)
+static bool outgrows_recording(const struct pcs_compare_request *request, bool *lacks_memory)
 {
-    struct pcs_compare_job *job = request->gradient ? malloc(sizeof *job) : NULL;
     struct pcs_error error;
 
+    if (!request->gradient)
+        return false;
+    struct pcs_compare_job *job = malloc(sizeof *job);
+    *lacks_memory |= !job;
     if (!job)
         return false;
-    const bool outgrows = pcs_compare_job_init(job, request, &error) == 0 &&
-                          (double)job->gradient_bytes / job->rules[0].scenario.replica_gpus >
-                              GROWTH_MAX * (double)request->whole->gradient_bytes;
+    const bool is_read = pcs_compare_job_init(job, request, &error) == 0;
+    const bool outgrows =
+        is_read && (double)job->gradient_bytes / job->rules[0].scenario.replica_gpus >
+                       GROWTH_MAX * (double)request->whole->gradient_bytes;
+    *lacks_memory |= !is_read && error.failure == PCS_FAILURE_MEMORY;
     pcs_compare_job_fini(job);
     free(job);
     return outgrows;
 }
 
-static enum pcs_network_source choose_source(const struct pcs_compare_request *request)
+static enum pcs_network_source choose_source(const struct pcs_compare_request *request,
+                                             bool *lacks_memory)
 {
     const struct pcs_import_result *whole = request->whole;
 
     if (request->platform || whole->hosts == 0) /* Only recordings tell their hosts. */
         return PCS_NETWORK_GIVEN;
-    if (outgrows_recording(request))
+    if (outgrows_recording(request, lacks_memory))
         return PCS_NETWORK_OUTGROWN;
     return whole->hosts > 1 && whole->gradient_bytes >= RATE_BYTES_MIN ? PCS_NETWORK_LINK_RATE
                                                                        : PCS_NETWORK_FIXED_COST;
@@ -236,7 +246,7 @@ void pcs_recorded_network_find(struct pcs_recorded_network *network,
     *network = (struct pcs_recorded_network){.source = PCS_NETWORK_GIVEN};
     if (!whole || !(whole->step_s > 0) || whole->job_ranks > whole->table->ranks)
         return;
-    network->source = choose_source(request);
+    network->source = choose_source(request, &network->lacks_memory);
     network->real_step_s = whole->step_s;
     if (network->source == PCS_NETWORK_LINK_RATE)
         fit_rate(&fit);
@@ -244,6 +254,8 @@ void pcs_recorded_network_find(struct pcs_recorded_network *network,
         fit_fixed_cost(&fit);
     else
         simulate_measured(request, network);
+    if (network->lacks_memory)
+        return;
     if (isnan(network->simulated_step_s)) {
         *network =
             (struct pcs_recorded_network){.source = PCS_NETWORK_GIVEN, .lacks_rule = *whole->rule};

@@ -20,6 +20,7 @@ struct pcs_recorded_network {
     bool is_bound;           /**< communication was hidden, so the links may be much faster */
     bool lacks_rule;         /**< the rule of the recording could not be simulated */
     bool is_sent_whole;      /**< that rule sends the gradient in one round */
+    bool lacks_memory;       /**< an allocation failed, so the other members mean nothing */
     double exposed_share;    /**< of the recorded step that the fit had to explain */
     /** The measured job, and its simulation on the network in use; 0 if that was not simulated. */
     double real_step_s, simulated_step_s;

@@ -1,0 +1,62 @@
+#include "analysis/report/assumptions.h"
+
+#include <math.h>
+
+#include "analysis/report/figure_text.h"
+#include "analysis/results/scenario_values.h"
+
+static void describe_gpu_costs(const struct pcs_run *run, struct pcs_string *text)
+{
+    static const struct {
+        const char *key;
+        double times;
+        const char *what;
+    } costs[] = {{"costs.call", 1, "for a call"},
+                 {"costs.notice", 1, "to notice one"},
+                 {"costs.round", 1, "to launch a round"},
+                 {"costs.copy_in", 1e9, "to copy a gigabyte of gradients in"},
+                 {"costs.copy_out", 1e9, "to copy one of results out"}};
+    const size_t all = sizeof costs / sizeof *costs;
+    char cost[PCS_FIGURE_TEXT_SIZE];
+    size_t known = 0;
+
+    pcs_string_add(text, "Nobody has measured what a partial collective costs on GPUs.");
+    for (size_t i = 0; i < all; i++) {
+        const double seconds = pcs_run_seconds(run, costs[i].key);
+        if (isnan(seconds))
+            continue;
+        pcs_figure_text(seconds * costs[i].times, "s", cost);
+        pcs_string_add(text, "%s%s %s", known++ > 0 ? ", " : " A helper is assumed to take ", cost,
+                       costs[i].what);
+    }
+    if (known > 0)
+        pcs_string_add(text, ".");
+    if (known < all && !run->has_folder && !run->stored)
+        pcs_string_add(text, " The table does not tell %s costs were assumed.",
+                       known > 0 ? "which other" : "which");
+}
+
+static void describe_costs(const struct pcs_run *run, struct pcs_string *text)
+{
+    const enum pcs_truth has_gpus = pcs_run_word_is(run, "platform.model", "gpus");
+
+    if (has_gpus == PCS_TRUTH_YES)
+        describe_gpu_costs(run, text);
+    else if (has_gpus == PCS_TRUTH_UNKNOWN && run->table && !run->stored && !run->is_real)
+        pcs_string_add(text, "The table does not tell which network was simulated. If it was one "
+                             "of GPUs, the costs of a partial collective are assumed, because "
+                             "nobody has measured them.");
+}
+
+int pcs_report_find_assumptions(const struct pcs_report *report, struct pcs_dictionary *paragraphs)
+{
+    for (int i = 0; i < report->runs_n; i++) {
+        struct pcs_string text = {0};
+        describe_costs(&report->runs[i], &text);
+        const int number =
+            text.length > 0 ? pcs_dictionary_add_text(paragraphs, pcs_string_text(&text)) : 0;
+        if (pcs_string_fini(&text) < 0 || number < 0)
+            return -1;
+    }
+    return 0;
+}

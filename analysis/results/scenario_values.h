@@ -1,0 +1,33 @@
+/*
+ * The values in the scenario of a stored run, by type and with their units.
+ *
+ * A row of results.csv tells only the keys that its sweep varied, as the user wrote them. A key
+ * that is missing there does not have its default; it is unknown, and so is a text that is not of
+ * the key's type.
+ */
+#ifndef PCS_ANALYSIS_SCENARIO_VALUES_H
+#define PCS_ANALYSIS_SCENARIO_VALUES_H
+
+#include "analysis/results/run.h"
+
+enum pcs_truth { PCS_TRUTH_UNKNOWN, PCS_TRUTH_NO, PCS_TRUTH_YES };
+
+/** @return the value of a key that is a name, or NULL if it is unknown */
+const char *pcs_run_word(const struct pcs_run *run, const char *key);
+
+/** @return whether such a key has the value @p word */
+enum pcs_truth pcs_run_word_is(const struct pcs_run *run, const char *key, const char *word);
+
+enum pcs_truth pcs_run_flag(const struct pcs_run *run, const char *key);
+
+/** @return a time, or a time per byte, in seconds; NAN if it is unknown */
+double pcs_run_seconds(const struct pcs_run *run, const char *key);
+
+/** @return a number without a unit; NAN if it is unknown */
+double pcs_run_number(const struct pcs_run *run, const char *key);
+
+/** @return how many of @p all ranks a key such as "3" or "75%" stands for; 0 if it is unknown.
+ *  @param otherwise  the value that a missing key has, or NULL */
+int pcs_run_amount(const struct pcs_run *run, const char *key, const char *otherwise, int all);
+
+#endif

@@ -1,0 +1,87 @@
+#include "analysis/results/sweep_clusters.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include "sim/base/text/dictionary.h"
+#include "sim/base/text/growing_string.h"
+#include "sim/base/text/stream.h"
+
+struct reading {
+    struct pcs_dictionary ids;
+    struct pcs_shared_keys **of_id;  /* for each id, or NULL */
+    struct pcs_string sections;      /* the lines since the last run */
+    struct pcs_shared_keys *cluster; /* of the present runs, or NULL */
+};
+
+static int take_sections(struct reading *r)
+{
+    struct pcs_error error = {.failure = PCS_FAILURE_MEMORY};
+
+    pcs_shared_keys_release(r->cluster);
+    r->cluster = pcs_shared_keys_create();
+    if (r->cluster &&
+        pcs_yaml_keys_parse(pcs_string_text(&r->sections), &r->cluster->keys, &error) < 0) {
+        pcs_shared_keys_release(r->cluster);
+        r->cluster = NULL;
+    }
+    const bool lacks_memory = !r->cluster && error.failure == PCS_FAILURE_MEMORY;
+    return pcs_string_fini(&r->sections) < 0 || lacks_memory ? -1 : 0;
+}
+
+static int take_line(struct reading *r, const char *line)
+{
+    if (strncmp(line, PCS_SWEEP_CLUSTERS_RUN, strlen(PCS_SWEEP_CLUSTERS_RUN)) != 0) {
+        pcs_string_add(&r->sections, "%s", line);
+        return r->sections.failed ? -1 : 0;
+    }
+    if (r->sections.length > 0 && take_sections(r) < 0)
+        return -1;
+    const char *id = line + strlen(PCS_SWEEP_CLUSTERS_RUN);
+    const int number = pcs_dictionary_find(&r->ids, id, strcspn(id, "\r\n"));
+    if (number >= 0 && !r->of_id[number])
+        r->of_id[number] = pcs_shared_keys_use(r->cluster);
+    return 0;
+}
+
+static int read_lines(struct reading *r, FILE *in)
+{
+    char *line = NULL;
+    size_t room = 0;
+    int rc = 0;
+
+    while (rc == 0 && getline(&line, &room, in) > 0)
+        rc = take_line(r, line);
+    if (rc == 0 && !feof(in) && errno == ENOMEM)
+        rc = -1;
+    free(line);
+    return rc;
+}
+
+int pcs_sweep_clusters_read(const char *folder, struct pcs_run *runs, int runs_n,
+                            struct pcs_error *error)
+{
+    FILE *in = pcs_text_open(pcs_path("%s/" PCS_SWEEP_CLUSTERS, folder).text);
+
+    if (!in)
+        return errno == ENOMEM ? pcs_error_set(error, "out of memory") : 0;
+    struct reading r = {.of_id = calloc((size_t)runs_n, sizeof(struct pcs_shared_keys *))};
+    int rc = r.of_id ? 0 : -1;
+    for (int i = 0; rc == 0 && i < runs_n; i++)
+        rc = pcs_dictionary_add_text(&r.ids, runs[i].run_id) < 0 ? -1 : 0;
+    if (rc == 0)
+        rc = read_lines(&r, in);
+    for (int i = 0; rc == 0 && i < runs_n; i++) {
+        const int number = pcs_dictionary_find(&r.ids, runs[i].run_id, strlen(runs[i].run_id));
+        if (!runs[i].stored)
+            runs[i].stored = pcs_shared_keys_use(r.of_id[number]);
+    }
+    for (int i = 0; r.of_id && i < r.ids.n; i++)
+        pcs_shared_keys_release(r.of_id[i]);
+    pcs_shared_keys_release(r.cluster);
+    pcs_string_fini(&r.sections);
+    pcs_dictionary_fini(&r.ids);
+    free(r.of_id);
+    fclose(in);
+    return rc < 0 ? pcs_error_set(error, "out of memory") : 0;
+}

@@ -4,8 +4,10 @@ The methods of ProcessGroup are wrapped, rather than the functions of torch.dist
 names that a program imported earlier are covered. Collectives that C++ code starts are not seen.
 """
 import functools
+import inspect
 import re
 import sys
+import warnings
 import weakref
 from types import FrameType
 from typing import Any, Callable, ContextManager, Optional
@@ -38,6 +40,12 @@ def observe(observer: Observer, changes: Changes) -> None:
     changes.on_restore(functools.partial(interceptor.remove, observer))
 
 
+def _can_wrap_operators() -> bool:
+    """A wrapper in the dispatcher must receive the dispatch keys, and be able to pass them on."""
+    return (hasattr(require(torch, "_ops.OpOverload", _PURPOSE), "redispatch")
+            and "with_keyset" in inspect.signature(torch.library.Library.impl).parameters)
+
+
 def _run_timed(timers: list[Timer], function: Callable[..., Any], *arguments: Any,
                **keywords: Any) -> Any:
     if not timers:
@@ -63,8 +71,12 @@ class _Interceptor:
         self._changes = Changes()
         try:
             self._wrap_methods()
-            if hasattr(dist, "device_mesh"):  # Older versions have no DTensor.
+            if _can_wrap_operators():
                 self._wrap_operators()
+            elif hasattr(dist, "device_mesh"):  # Older versions have no DTensor.
+                warnings.warn(f"with PyTorch {torch.__version__}, pcoll_torch cannot time the "
+                              "collectives of DTensor or of compiled code; if the loop has any, "
+                              "the waiting in them counts as compute time")
         except BaseException:
             self._changes.restore()
             raise

@@ -5,16 +5,17 @@ set -eu
 
 usage() {
     cat << 'END'
-usage: ./bootstrap.sh demo | build | wheel | test | test-long | test-cluster | --help
+usage: ./bootstrap.sh demo | build | wheel | test | lint | test-long | test-cluster | --help
 
   demo          build, run partial collectives under smpirun and in a sweep, and predict the gain of
                 a production training job; the results go to the directory demo
   build         build the program build/pcollsim
   wheel         write a wheel with the program and the Python package to dist; needs micromamba,
                 mamba or conda
-  test          build, then run the linters and the tests; installs no service
-  test-long     run the slow checks: static analysis, exhaustive searches, whole experiments, and
-                the current PyTorch with its trainers, from PCS_PYTHON or else from conda-forge
+  test          build, then test every feature of the simulator
+  lint          run the linters and the static analyzer
+  test-long     run all other checks: sanitizers, exhaustive searches, whole experiments, real MPIs,
+                a browser, and PyTorch from Debian and from conda-forge
   test-cluster  test sweeps over SSH and Slurm; INSTALLS an SSH server, munge and Slurm
 
 On Debian, missing packages are installed first, as root or with sudo. Elsewhere, without those
@@ -28,14 +29,17 @@ libsimgrid-dev libgsl-dev libyaml-dev libmd-dev uthash-dev libsmartcols-dev zlib
 libboost-context-dev librandom123-dev
 gnuplot-nox fonts-dejavu-core"
 
-# Unit tests; linters; real MPIs; pages in a browser; PyTorch and its packaging; the Debian package.
-test_packages="libcriterion-dev libjansson-dev libxxhash-dev make procps iproute2
-clang-format clang-tidy shellcheck flake8 mypy
-mpich libmpich-dev openmpi-bin libopenmpi-dev
-chromium chromium-driver python3-selenium
-python3-torch python3-numpy python3-pytest python3-tqdm python3-matplotlib
-python3-build python3-venv python3-pip python3-wheel python3-setuptools
-dpkg-dev file man-db"
+# Unit tests; scripts; the manual page and the CMake example of libpcoll.
+test_packages="libcriterion-dev libjansson-dev libxxhash-dev python3 procps man-db make"
+
+# clang-tidy and mypy read the headers of the MPIs and the types of PyTorch.
+real_packages="mpich libmpich-dev openmpi-bin libopenmpi-dev
+python3-torch python3-numpy python3-tqdm python3-matplotlib python3-setuptools"
+lint_packages="clang-format clang-tidy shellcheck flake8 mypy $real_packages"
+
+# Test hosts; pages in a browser; the tests and the packaging of pcoll_torch; the Debian package.
+long_packages="$real_packages iproute2 chromium chromium-driver python3-selenium
+python3-pytest python3-build python3-venv python3-pip python3-wheel dpkg-dev file"
 
 # Debian enables the services of these packages when it installs them.
 cluster_packages="openssh-server munge slurm-wlm parallel"
@@ -103,17 +107,27 @@ job_count() {
     if [ "$cores" -gt 8 ]; then echo 8; else echo "$cores"; fi
 }
 
-# build PRESET
-build() {
+# configure PRESET
+configure() {
     check_tools
-    say "building the preset $1"
     if has ninja; then generator=Ninja; else generator="Unix Makefiles"; fi
     log=$(cmake --preset "$1" -G "$generator" 2>&1) || {
         printf '%s\n' "$log" >&2
         exit 1
     }
     printf '%s\n' "$log" | sed -n 's/^-- Left out/bootstrap: left out/p' >&2
-    cmake --build --preset "$1" -j "$(job_count)"
+}
+
+# build PRESET [BUILD_PRESET]
+build() {
+    say "building the preset ${2:-$1}"
+    configure "$1"
+    cmake --build --preset "${2:-$1}" -j "$(job_count)"
+}
+
+# run_tests PRESET. One test more than there are cores uses the time in which others wait.
+run_tests() {
+    ctest --preset "$1" -j "$(($(job_count) + 1))"
 }
 
 confirm_services() {
@@ -153,29 +167,30 @@ case "$1" in
     test)
         install_packages "$build_packages $test_packages"
         build release
-        say "linters and tests"
-        ctest --preset release -j "$(job_count)"
-        build sanitizers
-        say "tests under the address and undefined-behaviour sanitizers"
-        ctest --preset sanitizers -j "$(job_count)"
+        run_tests release
+        ;;
+    lint)
+        install_packages "$build_packages $test_packages $lint_packages"
+        build release
+        run_tests lint
         ;;
     test-long)
-        install_packages "$build_packages $test_packages"
+        install_packages "$build_packages $test_packages $long_packages"
         build release
-        say "the static analyzer, mypy and the long tests"
-        ctest --preset release-long -j "$(job_count)"
+        run_tests release-long
         build sanitizers
-        say "long tests under the address and undefined-behaviour sanitizers"
-        ctest --preset sanitizers-long -j "$(job_count)"
-        build ubsan
+        say "tests under the address and undefined-behaviour sanitizers"
+        run_tests sanitizers
+        run_tests sanitizers-long
+        build ubsan ubsan-smpi
         say "long tests of SMPI under the undefined-behaviour sanitizer"
-        ctest --preset ubsan-smpi -j "$(job_count)"
+        run_tests ubsan-smpi
         ;;
     test-cluster)
         confirm_services
         install_packages "$build_packages $test_packages $cluster_packages"
         build release
-        ctest --preset cluster -j "$(job_count)"
+        run_tests cluster
         ;;
     --help | -h)
         usage

@@ -19,13 +19,15 @@ set(PCS_SANITIZED_KINDS analysis compare import machine smpi store unit)
 # Debian installs python3-torch for /usr/bin/python3, which need not be the first one in PATH.
 find_program(PCS_PYTHON python3 HINTS /usr/bin DOC "The Python that runs the tests of pcoll_torch")
 
-# pcs_declare_test(NAME PARTS p... [TIMEOUT SECONDS] [LONG] [SANITIZED] [SANITIZED_LONG]) - the
+# pcs_declare_test(NAME PARTS p... [TIMEOUT SECONDS] [LONG | REAL | LINT] [SANITIZED] [SANITIZED_LONG]) - the
 # properties of a test that was added. All functions below take the same options.
 #   LONG            it belongs to `./bootstrap.sh test-long`
+#   REAL            likewise, and it starts real ranks, with an MPI or with PyTorch
+#   LINT            it belongs to `./bootstrap.sh lint`
 #   SANITIZED       it also runs under the sanitizers, whatever its kind
-#   SANITIZED_LONG  it does so only in `./bootstrap.sh test-long`
+#   SANITIZED_LONG  it does so only in the preset sanitizers-long
 function(pcs_declare_test name)
-  cmake_parse_arguments(T "LONG;SANITIZED;SANITIZED_LONG" "TIMEOUT" "PARTS" ${ARGN})
+  cmake_parse_arguments(T "LINT;LONG;REAL;SANITIZED;SANITIZED_LONG" "TIMEOUT" "PARTS" ${ARGN})
   set(unknown ${T_PARTS} ${T_UNPARSED_ARGUMENTS})
   list(REMOVE_ITEM unknown ${PCS_PARTS})
   if(NOT T_PARTS OR unknown)
@@ -34,6 +36,13 @@ function(pcs_declare_test name)
   string(REGEX MATCH "^[a-z]+" kind ${name})
   set(labels ${kind} ${T_PARTS})
   set(tier "")
+  if(T_LINT)
+    list(APPEND labels lint)
+  endif()
+  if(T_REAL)
+    list(APPEND labels real)
+    set(T_LONG ON)
+  endif()
   if(T_LONG OR (T_SANITIZED_LONG AND PCS_SANITIZER))
     list(APPEND labels long)
     set(tier -long)
@@ -96,6 +105,12 @@ function(pcs_add_ranks_test area)
   endif()
 endfunction()
 
+# pcs_add_bash_test(NAME SCRIPT ARGUMENT...) - adds a test whose failures print their file and line.
+function(pcs_add_bash_test name)
+  add_test(NAME ${name}
+    COMMAND bash -c [[. "$PCS_SOURCE/tests/helpers/failures.sh"$<SEMICOLON> . "$0" "$@"]] ${ARGN})
+endfunction()
+
 # pcs_add_script_test(KIND AREA OPTIONS... [COMMAND SCRIPT ARGUMENT...]) - runs tests/KIND/AREA.sh, or
 # that other script; it gets PCS_BUILD and PCS_SOURCE and a scratch folder of its own as working
 # directory. With exit code 77 it says that it cannot run here.
@@ -107,9 +122,7 @@ function(pcs_add_script_test kind area)
   list(POP_FRONT T_COMMAND script)
   set(work "${CMAKE_CURRENT_BINARY_DIR}/work/${area}")
   file(MAKE_DIRECTORY "${work}")
-  add_test(NAME ${kind}.${area}
-    COMMAND bash "${PROJECT_SOURCE_DIR}/tests/${kind}/${script}" ${T_COMMAND}
-    WORKING_DIRECTORY "${work}")
+  pcs_add_bash_test(${kind}.${area} "${PROJECT_SOURCE_DIR}/tests/${kind}/${script}" ${T_COMMAND})
   pcs_declare_test(${kind}.${area} ${T_UNPARSED_ARGUMENTS})
-  set_tests_properties(${kind}.${area} PROPERTIES SKIP_RETURN_CODE 77)
+  set_tests_properties(${kind}.${area} PROPERTIES SKIP_RETURN_CODE 77 WORKING_DIRECTORY "${work}")
 endfunction()

@@ -1,2 +1,2 @@
-pcs_add_script_test(browser answer PARTS compare TIMEOUT 300)
-pcs_add_script_test(browser report PARTS report TIMEOUT 120)
+pcs_add_script_test(browser answer PARTS compare LONG TIMEOUT 300)
+pcs_add_script_test(browser report PARTS report LONG TIMEOUT 120)

@@ -23,10 +23,16 @@ stand_in id 'echo 0'
 bootstrap test
 says out '^called apt-get .*install .*libcriterion-dev'
 ! grep -E 'openssh-server|munge|slurm|parallel|cluster' out || fail "test installs a service"
-says out '^called ctest --preset sanitizers '
+! grep -E 'chromium|torch|mpich|openmpi|clang|shellcheck|flake8|mypy' out || fail "test installs too much"
+[ "$(grep -c '^called cmake --build' out)" = 1 ] || fail "test does not build once"
+says out '^called ctest --preset release '
+bootstrap lint
+says out '^called apt-get .*install .*clang-tidy'
+says out '^called ctest --preset lint '
 bootstrap test-long
-says out '^called ctest --preset release-long'
-says out '^called ctest --preset sanitizers-long'
+for preset in release-long sanitizers sanitizers-long ubsan-smpi; do
+    says out "^called ctest --preset $preset "
+done
 bootstrap test-cluster
 head -1 out > first
 says first 'installs .*openssh-server munge slurm-wlm'

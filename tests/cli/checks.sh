@@ -3,8 +3,12 @@ pcollsim="$PCS_BUILD/pcollsim"
 export LC_ALL=C.UTF-8 # else gnuplot 6 has a word about the degree sign
 failed=0
 
+# shellcheck source=tests/helpers/failures.sh
+. "$PCS_SOURCE/tests/helpers/failures.sh"
+
 fail() {
-    echo "FAILED: $*"
+    echo "FAILED at $(failure_place): $*"
+    show_output
     failed=1
 }
 
@@ -14,10 +18,13 @@ call() {
     shift
     "$pcollsim" "$@" > out 2> err || code=$?
     sed -i '/^progress: /d' err # Whether these lines appear depends on the speed of the computer.
-    [ $code = "$expected" ] || {
-        fail "pcollsim $*: exit code $code, expected $expected"
-        head -5 out err
-    }
+    [ $code = "$expected" ] || fail "pcollsim $*: exit code $code, expected $expected"
+}
+
+# wait_until COMMAND...: repeats the command until it succeeds. It sets no deadline, because a busy
+# machine could miss any; the test's timeout ends a hang.
+wait_until() {
+    until "$@"; do sleep 0.02; done
 }
 
 # says FILE PATTERN: a line of FILE matches the extended regular expression.

@@ -1,7 +1,7 @@
 # Every command of the documents works: their sh blocks are run as they are written, in order, one
 # scratch folder a document. Not here: ./bootstrap.sh and the presets and try.sh, which run this test, the
 # lines for GNU parallel and Slurm, which the tests of tests/cluster run, and cpack, which
-# cli.installed runs: it never ends in a folder that is reached through a link from inside it.
+# cli.packages runs: it never ends in a folder that is reached through a link from inside it.
 #
 # Of an installation, by hand: PCS_SOURCE=TREE PCS_BUILD=PREFIX/bin documents.sh README.md
 set -eu

@@ -48,26 +48,28 @@ processes() {
         awk -v p="^$1\$" -v g="^$2\$" '$2 != "Z" && $3 ~ p && $4 ~ g { print $1 }'
 }
 
+is_recording() {
+    [ -s "$(echo tmp/*/recording)" ]
+}
+
 # start ARGUMENTS...: a long run under smpirun; its process is $pid, smpirun's group $group.
 start() {
     # A shell has its background jobs ignore SIGINT; env undoes that.
     env --default-signal=INT "$pcollsim" run small.yaml --machine smpi -o result "$@" > out 2> err &
     pid=$!
-    for _ in $(seq 100); do
-        [ -s "$(echo tmp/*/recording)" ] && break
-        sleep 0.1
-    done
+    wait_until is_recording
     group=$(processes "$pid" '[0-9]+')
     [ -n "$group" ] || fail "there is no simulation"
 }
 
+has_ended() {
+    [ -z "$(processes '[0-9]+' "$group")" ]
+}
+
 # A process that was killed takes a moment to disappear.
 simulation_ends() {
-    for _ in $(seq 100); do
-        [ -z "$(processes '[0-9]+' "$group")" ] && return
-        sleep 0.1
-    done
-    fail "$1: the simulation goes on"
+    echo "$1: waiting for the simulation to end"
+    wait_until has_ended
 }
 
 # Told to end: the simulation is killed, nothing is left, and the exit code says so.

@@ -40,13 +40,4 @@ complete() {
 if command -v zsh > /dev/null; then
     zsh -n 'a [new] prefix/share/zsh/site-functions/_pcollsim' || fail "completion for zsh"
 fi
-
-# The Debian packages hold the same.
-here=$PWD
-(cd "$PCS_BUILD" && cpack -B "$here/package") > log 2>&1 || { fail "cpack"; tail log; }
-dpkg-deb --contents package/pcollsim_*.deb > contents || fail "no package"
-says contents ' \./usr/bin/pcollsim$'
-says contents ' \./usr/share/pcollsim/workloads/scenarios/microbench\.yaml$'
-dpkg-deb --contents package/libpcoll-dev_*.deb > contents || fail "no package of the library"
-says contents ' \./usr/include/pcoll\.h$'
 exit $failed

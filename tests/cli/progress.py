@@ -43,10 +43,14 @@ class Progress(unittest.TestCase):
     def pcollsim(self, words):
         return [BUILD / "pcollsim", *words.split()]
 
+
+class Terminal(Progress):
     def test_a_terminal_gets_one_line_with_the_remaining_time(self):
         text = self.watch(self.pcollsim("run job.yaml"), "\rrunning, " + FORECAST)
         self.assertNotIn("\n", text)
 
+
+class Elsewhere(Progress):
     def test_a_single_step_shows_progress(self):
         self.watch(self.pcollsim("run job.yaml --set steps=1 --set ranks=8192"
                                  " --set collective.schedule=ring"), FORECAST)

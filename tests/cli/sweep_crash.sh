@@ -46,11 +46,7 @@ start() {
     rm -rf long/rows-*
     env --default-signal=INT "$pcollsim" sweep long.yaml -o long "$@" 2> err-long &
     sweep=$!
-    for _ in $(seq 500); do
-        if [ -n "$(ls long/rows-* 2> /dev/null)" ]; then return; fi
-        sleep 0.01
-    done
-    fail "the long sweep does not start"
+    wait_until compgen -G 'long/rows-*' > /dev/null
 }
 start --part 1/2
 call 1 sweep long.yaml -o long --part 1/2

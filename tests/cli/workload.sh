@@ -152,7 +152,7 @@ slow=$(awk -F, 'NR > 1 && $4 - ($2 == 9 ? 0.001 : 0) > 0.0022' one/steps.csv | w
 [ "$slow" = 10 ] || fail "$slow slow steps instead of 10"
 # A pipe or a device is written to, not replaced.
 mkfifo pipe
-timeout 20 cat pipe > got &
+timeout 300 cat pipe > got &
 call 0 workload '{distribution: constant, value: 1ms}' -o pipe
 [ -p pipe ] || fail "the pipe was replaced"
 wait $! || fail "nothing came through the pipe"

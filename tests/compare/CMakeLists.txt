@@ -1,5 +1,6 @@
-pcs_add_criterion_test(unit compare_parts PARTS compare SOURCES parts.c LIBS pcs_compare pcs_built_in)
-pcs_add_criterion_test(compare statistics PARTS compare SANITIZED_LONG TIMEOUT 600
+pcs_add_criterion_test(unit compare_parts PARTS compare
+  SOURCES parts.c rounding.c LIBS pcs_compare pcs_built_in)
+pcs_add_criterion_test(compare statistics PARTS compare LONG SANITIZED_LONG TIMEOUT 600
   SOURCES statistics.c LIBS pcs_compare pcs_built_in)
 pcs_add_criterion_test(compare culprits PARTS compare SANITIZED_LONG TIMEOUT 600
   SOURCES culprits.c random_jobs.c LIBS pcs_compare pcs_built_in)

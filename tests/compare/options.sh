@@ -120,7 +120,7 @@ refuse 'not a recording' plain --measured log.csv
 # A stopped simulation abandons its suspended ranks, whose memory the ending process does not free.
 ASAN_OPTIONS=${ASAN_OPTIONS:-}:detect_leaks=0 \
     "$pcollsim" compare "$drawn" --ranks 1024 --seeds 1000 --machine built-in -o stopped > out 2> err &
-until [ -s err ]; do sleep 0.1; done
+wait_until test -s err
 kill -TERM $!
 wait $! && code=0 || code=$?
 [ "$code" = 143 ] || fail "exit code $code after SIGTERM"

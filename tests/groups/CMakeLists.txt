@@ -1,6 +1,6 @@
 # Rounds over groups, replicas of several GPUs, and the in-order result.
 pcs_add_criterion_test(unit grouping PARTS groups SOURCES grouping.c LIBS pcs_scenario)
-pcs_add_criterion_test(unit group_orders PARTS algorithms groups SANITIZED_LONG TIMEOUT 600
+pcs_add_criterion_test(unit group_orders PARTS algorithms groups LONG SANITIZED_LONG TIMEOUT 600
   SOURCES orders.c world.c LIBS pcoll_core)
 pcs_add_criterion_test(unit memory_limit PARTS run SOURCES memory_limit.c LIBS pcs_text)
 pcs_add_criterion_test(machine group_mixing PARTS groups TIMEOUT 300
@@ -13,5 +13,5 @@ add_executable(groups_training_data training_data.c)
 target_link_libraries(groups_training_data PRIVATE
   pcs_simulate pcs_built_in pcs_warnings pcs_sanitizer)
 target_link_options(groups_training_data PRIVATE LINKER:--wrap=pcs_training_board_note)
-pcs_add_script_test(groups pytorch PARTS train groups TIMEOUT 600)
+pcs_add_script_test(groups pytorch PARTS train groups REAL TIMEOUT 600)
 pcs_add_script_test(groups commands PARTS groups TIMEOUT 300)

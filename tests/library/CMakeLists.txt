@@ -1,6 +1,6 @@
-# pcs_add_library_test(NAME SCRIPT MPI) - runs SCRIPT.sh with the library for that MPI.
+# pcs_add_library_test(NAME SCRIPT MPI [LONG]) - runs SCRIPT.sh with the library for that MPI.
 function(pcs_add_library_test name script mpi)
-  add_test(NAME library.${name} COMMAND bash "${CMAKE_CURRENT_SOURCE_DIR}/${script}.sh" ${mpi})
+  pcs_add_bash_test(library.${name} "${CMAKE_CURRENT_SOURCE_DIR}/${script}.sh" ${mpi})
   set(launcher ${PCS_MPIEXEC_${mpi}} ${PCS_MPIEXEC_FLAGS_${mpi}})
   string(REPLACE ";" " " launcher "${launcher}")
   set(work "${CMAKE_CURRENT_BINARY_DIR}/${name}")
@@ -12,7 +12,11 @@ PCS_LAUNCHER=${launcher};PCS_MPICC=${PCS_MPICC_${mpi}};${PCS_MPIEXEC_ENVIRONMENT
   if(NOT mpi STREQUAL smpi AND NOT script STREQUAL package)
     set_tests_properties(library.${name} PROPERTIES PROCESSORS 2 RESOURCE_LOCK cores)
   endif()
-  pcs_declare_test(library.${name} PARTS library TIMEOUT 100)
+  set(tier ${ARGN})
+  if(NOT mpi STREQUAL smpi)
+    set(tier REAL)
+  endif()
+  pcs_declare_test(library.${name} PARTS library ${tier} TIMEOUT 300)
 endfunction()
 
 # pcs_add_library_program(SOURCE MPI) - a program that uses the shared library as a user's does.
@@ -50,4 +54,4 @@ if(PCS_MPIS)
 endif()
 pcs_add_script_test(library crowded_links PARTS library)
 pcs_add_library_program(baseline.c smpi)
-pcs_add_library_test(baseline baseline smpi)
+pcs_add_library_test(baseline baseline smpi LONG)

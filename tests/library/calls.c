@@ -3,6 +3,7 @@
  */
 #include <mpi.h>
 #include <pcoll.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -160,9 +161,14 @@ static void skip_steps(const struct place *at)
     struct account account = {0};
     int64_t mine, least;
     CHECK(pcoll_open(at->comm, ELEMENTS, MPI_INT64_T, &newest, &sums));
-    while (info.next < 40) {
-        usleep((unsigned)(at->rank == 0 && info.next == 0 ? 100000 : 100));
+    if (at->rank == 0 && at->ranks > 1) /* It begins when another rank has made five steps. */
+        MPI_Recv(NULL, 0, MPI_INT, 1, 0, at->comm, MPI_STATUS_IGNORE);
+    for (bool has_told = at->rank != 1; info.next < 40;) {
+        usleep(100);
         call(sums, &account, 1, 1, &info);
+        if (!has_told && info.next >= 5)
+            MPI_Send(NULL, 0, MPI_INT, 0, 0, at->comm);
+        has_told = has_told || info.next >= 5;
     }
     CHECK(pcoll_close(&sums));
     mine = account.put_in;

@@ -24,7 +24,11 @@ target_link_libraries(machine_at_once PRIVATE pcs_simulate pcs_built_in pcs_warn
 add_test(NAME machine.at_once COMMAND machine_at_once)
 pcs_declare_test(machine.at_once PARTS machine)
 foreach(area sparse sparse_indices sparse_volume sparse_partial)
-  pcs_add_ranks_test(${area} PARTS sparse SANITIZED_LONG LIBS pcoll_sparse)
+  set(tier "")
+  if(area STREQUAL sparse_volume)
+    set(tier LONG)
+  endif()
+  pcs_add_ranks_test(${area} PARTS sparse ${tier} SANITIZED_LONG LIBS pcoll_sparse)
   target_sources(machine_${area} PRIVATE ../helpers/sparse_ranks.c)
 endforeach()
 pcs_add_criterion_test(machine agreement PARTS machine SANITIZED_LONG TIMEOUT 300

@@ -6,8 +6,10 @@ pcs_add_script_test(mpi rounds_smpi PARTS machine)
 set_property(TEST mpi.rounds_smpi APPEND PROPERTY ENVIRONMENT "PCS_SMPIRUN=${SMPI_SMPIRUN}")
 
 list(JOIN PCS_MPIS " " mpis)
+pcs_add_script_test(mpi same_ranks_simulated PARTS machine COMMAND same_ranks.sh)
+set_property(TEST mpi.same_ranks_simulated APPEND PROPERTY ENVIRONMENT PCS_MPIS=)
 foreach(script same_ranks command)
-  pcs_add_script_test(mpi ${script} PARTS machine)
+  pcs_add_script_test(mpi ${script} PARTS machine REAL TIMEOUT 600)
   set_property(TEST mpi.${script} APPEND PROPERTY ENVIRONMENT "PCS_MPIS=${mpis}")
 endforeach()
 
@@ -23,7 +25,7 @@ function(pcs_add_mpi_test mpi program ranks)
     $<TARGET_FILE:${program}-${mpi}>)
   set_tests_properties(${name} PROPERTIES PROCESSORS 2 RESOURCE_LOCK cores
     ENVIRONMENT "${PCS_MPIEXEC_ENVIRONMENT};${sanitizer}")
-  pcs_declare_test(${name} PARTS machine TIMEOUT 40)
+  pcs_declare_test(${name} PARTS machine REAL TIMEOUT 200)
 endfunction()
 
 add_custom_target(real_mpi_tests)

@@ -59,9 +59,9 @@ static double measure_idle(struct pcoll_host *host)
     struct pcoll_allreduce *collective;
     struct pcoll_engine *engine = start(host, false, 0, &collective);
     pcoll_host_charge(host, IDLE_S / 10); /* others may still be starting */
-    const double before_s = cpu_s();
+    const double before_s = cpu_s(), begin_s = pcoll_host_now(host);
     pcoll_host_charge(host, IDLE_S);
-    const double cores = (cpu_s() - before_s) / IDLE_S;
+    const double cores = (cpu_s() - before_s) / (pcoll_host_now(host) - begin_s);
     check(pcoll_engine_finish(engine));
     return cores;
 }

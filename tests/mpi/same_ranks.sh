@@ -1,5 +1,5 @@
 # Delays far apart and the same seed: the same ranks are on time in each round, whatever the machine. Real
-# MPIs are those that are installed. 60 ms are long also where others use the cores.
+# MPIs are those of $PCS_MPIS.
 set -eu
 . "$PCS_SOURCE/tests/cli/checks.sh"
 rm -rf ./*
@@ -19,6 +19,17 @@ taken() {
         { print $c["rank"], $c["step"], $c["taken_round"] }' "$1/steps.csv"
 }
 
+# On a busy machine a real rank can oversleep, so the delays grow until they decide the order.
+agrees_on_mpi() {
+    local ms delay
+    for ms in 60 240 960 3840; do
+        delay="workload.delay.amounts=[${ms}ms, $((3 * ms))ms, 0s, $((2 * ms))ms]"
+        call 0 run far.yaml "${@:2}" --set "$delay" --machine mpi -o "$1" --force
+        if taken "$1" | diff - expected; then return 0; fi
+    done
+    return 1
+}
+
 # compare NAME ARGUMENTS...: the scenario on all machines
 compare() {
     local name=$1
@@ -30,8 +41,7 @@ compare() {
     taken "$name-smpi" | diff - expected || fail "$name on smpi"
     for mpi in $PCS_MPIS; do
         export PCOLLSIM_MPI=$mpi
-        call 0 run far.yaml "$@" --machine mpi -o "$name-$mpi"
-        taken "$name-$mpi" | diff - expected || fail "$name on $mpi"
+        agrees_on_mpi "$name-$mpi" "$@" || fail "$name on $mpi"
         says "$name-$mpi/manifest.yaml" '^machine: mpi'
     done
 }

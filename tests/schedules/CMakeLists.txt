@@ -4,9 +4,14 @@ pcs_add_criterion_test(machine schedule_tables PARTS algorithms SANITIZED_LONG T
   LIBS pcs_schedule_file pcoll_net pcs_built_in GSL::gsl)
 
 list(JOIN PCS_MPIS " " mpis)
-foreach(name algorithms files uses)
+foreach(name algorithms files uses real_mpi)
   add_test(NAME schedules.${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py")
-  pcs_declare_test(schedules.${name} PARTS algorithms scenario SANITIZED_LONG TIMEOUT 300)
+  set(tier "")
+  if(name STREQUAL real_mpi)
+    set(tier REAL)
+  endif()
+  pcs_declare_test(schedules.${name} PARTS algorithms scenario ${tier} SANITIZED_LONG TIMEOUT 300)
+  set_property(TEST schedules.${name} PROPERTY SKIP_RETURN_CODE 77)
   set_property(TEST schedules.${name} APPEND PROPERTY ENVIRONMENT
     "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/analysis" "PCS_MPIS=${mpis}" "PCS_SMPIRUN=${SMPI_SMPIRUN}")
 endforeach()

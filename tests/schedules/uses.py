@@ -36,7 +36,7 @@ class Uses(TableCase):
         job = {**JOB, "collective": {"kind": "sync", "type": "float64", "buckets": 2},
                "train": {"model": "hyperplane", "dimensions": 20, "points": 256, "batch": 32}}
         expected = float(self.simulate(job)["loss_final"])
-        for machine in ["built-in", "smpi"] + ["mpi"] * bool(os.environ["PCS_MPIS"]):
+        for machine in "built-in", "smpi":
             summary = self.simulate(job, "--machine", machine, schedule_file=NAME)
             self.assert_near(float(summary["loss_final"]), expected, 1e-12)
 
@@ -121,10 +121,6 @@ class Uses(TableCase):
     def test_kind_mpi_is_never_named_after_another_algorithm(self):
         job = {**JOB, "ranks": 2, "collective": {"kind": "mpi", "bytes": 64, "schedule": "swing"}}
         self.assert_refused("SMPI does not have it", "run", self.write("job.yaml", job))
-        if os.environ["PCS_MPIS"]:
-            summary = self.simulate(job, "--machine", "mpi", schedule="ring")
-            self.assertEqual(summary["schedule"], "library")
-            self.assertIn("collective.schedule has no effect", self.errors)
 
 
 unittest.main()

@@ -1,12 +1,14 @@
 add_library(no_locks MODULE no_locks.c)
 target_link_libraries(no_locks PRIVATE pcs_warnings)
+add_library(failing_malloc MODULE failing_malloc.c)
+target_link_libraries(failing_malloc PRIVATE pcs_warnings)
 
 pcs_add_script_test(store auto_schedule PARTS sweep TIMEOUT 300)
 pcs_add_script_test(store changed_data PARTS sweep TIMEOUT 300)
 pcs_add_script_test(store engines PARTS sweep TIMEOUT 300)
 pcs_add_script_test(store estimate PARTS run TIMEOUT 300)
 pcs_add_script_test(store extreme_times PARTS report rounds)
-pcs_add_script_test(store local_tmpdir PARTS machine TIMEOUT 300)
+pcs_add_script_test(store local_tmpdir PARTS machine REAL SANITIZED TIMEOUT 300)
 pcs_add_script_test(store locks PARTS run sweep TIMEOUT 300)
 pcs_add_script_test(store lost_keys PARTS compare run scenario sweep)
 pcs_add_script_test(store memory PARTS run sweep)
@@ -18,6 +20,16 @@ pcs_add_script_test(store plain_smpirun PARTS run TIMEOUT 300)
 pcs_add_script_test(store spreadsheet PARTS report sweep)
 pcs_add_script_test(store sweep_options PARTS sweep TIMEOUT 300)
 pcs_add_script_test(store user_files PARTS run sweep TIMEOUT 300)
+
+# A sanitizer has an allocator of its own.
+if(NOT PCS_SANITIZER)
+  set(check python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/failed_allocations.py")
+  add_test(NAME store.failed_allocations COMMAND ${check} late_timer blocking sweep_page)
+  pcs_declare_test(store.failed_allocations PARTS compare import report)
+  add_test(NAME store.failed_allocations_long COMMAND ${check})
+  pcs_declare_test(store.failed_allocations_long PARTS compare import report run sweep workloads
+    LONG TIMEOUT 600)
+endif()
 
 pcs_add_criterion_test(store properties PARTS scenario run report machine SANITIZED_LONG CASES "hundreds/*"
   SOURCES properties.c random_scenario.c ../machine/facts.c ../unit/scenario_file.c

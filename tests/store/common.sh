@@ -14,23 +14,23 @@ to_do() {
 
 # lacks FILE PATTERN
 lacks() {
-    [ -f "$1" ] || fail "line ${BASH_LINENO[0]}: $1 is missing"
+    [ -f "$1" ] || fail "$1 is missing"
     if grep -E -- "$2" "$1"; then fail "$1 matches: $2"; fi
 }
 
 # equal ACTUAL EXPECTED
 equal() {
-    [ "$1" = "$2" ] || fail "line ${BASH_LINENO[0]}: got '$1', expected '$2'"
+    [ "$1" = "$2" ] || fail "got '$1', expected '$2'"
 }
 
 # near ACTUAL EXPECTED TOLERANCE: all three are expressions of awk.
 near() {
     awk "BEGIN { exit !((($1) - ($2)) ^ 2 <= ($3) ^ 2) }" ||
-        fail "line ${BASH_LINENO[0]}: got $1, expected $2 within $3"
+        fail "got $1, expected $2 within $3"
 }
 
 identical() {
-    cmp "$1" "$2" || fail "line ${BASH_LINENO[0]}: $1 and $2 differ"
+    cmp "$1" "$2" || fail "$1 and $2 differ"
 }
 
 # values FILE COLUMN: the column of a CSV file without quotes, on one line.

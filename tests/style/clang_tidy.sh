@@ -1,5 +1,4 @@
 # Runs clang-tidy with the checks of .clang-tidy. Findings in exempt headers are not reported.
-# The static analyzer takes most of the time, so it runs only with the argument "analyzer".
 set -eu
 cd "$PCS_SOURCE"
 . tests/style/linted_files.sh
@@ -10,9 +9,7 @@ if [[ $version != *'version 14.'* ]]; then
     echo "SKIPPED: the checks are those of clang-tidy 14"
     exit 77
 fi
-checks='-clang-analyzer-*'
-[ "${1:-}" != analyzer ] || checks=
 headers=$(linted_files '*.h' | paste -sd '|')
 { linted_files '*.c' && linted_files '*.cpp'; } |
-    xargs -n 1 -P 2 clang-tidy --quiet --checks="$checks" -p "$PCS_BUILD" --warnings-as-errors='*' \
+    xargs -n 1 -P 2 clang-tidy --quiet -p "$PCS_BUILD" --warnings-as-errors='*' \
         --header-filter="($headers)\$" --extra-arg=-Wno-ignored-optimization-argument

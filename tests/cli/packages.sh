@@ -1,0 +1,12 @@
+# The Debian packages hold the program, its data and the library.
+# shellcheck source=tests/store/common.sh
+. "$PCS_SOURCE/tests/store/common.sh"
+
+here=$PWD
+(cd "$PCS_BUILD" && cpack -B "$here/package") > log 2>&1 || { fail "cpack"; tail log; }
+dpkg-deb --contents package/pcollsim_*.deb > contents || fail "no package"
+says contents ' \./usr/bin/pcollsim$'
+says contents ' \./usr/share/pcollsim/workloads/scenarios/microbench\.yaml$'
+dpkg-deb --contents package/libpcoll-dev_*.deb > contents || fail "no package of the library"
+says contents ' \./usr/include/pcoll\.h$'
+exit "$failed"

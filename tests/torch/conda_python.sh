@@ -1,0 +1,25 @@
+# conda_python.sh NAME ARGUMENTS... runs a Python with a version of PyTorch that Debian lacks.
+# conda_python.sh NAME --prepare    first creates it from conda-forge.
+#
+# NAME is "current", for the current PyTorch and the trainers, or "middle", for a version between
+# that and Debian's. The variables PCS_PYTHON and PCS_MIDDLE_PYTHON name Pythons to use instead.
+set -eu
+name=$1
+shift
+if [ "$name" = current ]; then
+    given=${PCS_PYTHON:-}
+    packages=(python=3.12 pytorch-cpu=2.13.0 transformers=5.17.0 accelerate=1.13.0 lightning=2.6.6)
+else
+    given=${PCS_MIDDLE_PYTHON:-}
+    packages=(python=3.9 pytorch-cpu=2.3.1 'numpy<2')
+fi
+environment=$PCS_BUILD/$name-python
+python=${given:-$environment/bin/python}
+
+if [ "$1" != --prepare ]; then
+    exec "$python" "$@"
+fi
+if [ -z "$given" ]; then
+    bash "$PCS_SOURCE/cmake/conda_environment.sh" "$environment" "${packages[@]}" pytest
+fi
+"$python" -c 'import pytest, torch; print("PyTorch", torch.__version__)'

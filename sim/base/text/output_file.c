@@ -23,7 +23,9 @@ static bool is_special(const char *path)
 static enum pcs_status cannot_write(const char *path, enum pcs_status status,
                                     struct pcs_error *error)
 {
-    pcs_error_set(error, "cannot write %s: %s", path, strerror(errno ? errno : ENOMEM));
+    /* ENOTTY only remains from stdio's test for a terminal. */
+    pcs_error_set(error, "cannot write %s: %s", path,
+                  strerror(errno && errno != ENOTTY ? errno : ENOMEM));
     return status;
 }
 

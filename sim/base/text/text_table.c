@@ -60,8 +60,10 @@ int pcs_text_table_write(struct pcs_text_table *table, bool is_markdown, FILE *o
         print_markdown(table, out);
     } else if (rc == 0) {
         scols_table_set_stream(table->rows, out);
+        const int earlier = errno;
         errno = 0; /* The library goes on after some failed allocations. */
         rc = scols_print_table(table->rows) < 0 || errno == ENOMEM ? -1 : 0;
+        errno = errno ? errno : earlier;
     }
     scols_unref_table(table->rows);
     if (table->is_short)

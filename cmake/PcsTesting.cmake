@@ -81,6 +81,11 @@ function(pcs_add_criterion_test kind area)
     PCS_SOURCE_DIR="${PROJECT_SOURCE_DIR}" PCS_BINARY_DIR="${PROJECT_BINARY_DIR}")
   target_link_libraries(${target} PRIVATE ${T_LIBS} PkgConfig::CRITERION pcs_sanitizer)
   target_compile_options(${target} PRIVATE -Wall -Wextra)
+  # Criterion's macros take long to optimise, and only the searches through orders spend time in the
+  # test's own code.
+  if(NOT area MATCHES "orders")
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
+  endif()
   if(PCS_SANITIZER MATCHES address)
     target_link_libraries(${target} PRIVATE pcs_quiet_fork)
   endif()

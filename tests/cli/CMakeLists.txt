@@ -6,7 +6,7 @@ target_link_libraries(allreduce_sums PRIVATE pcs_warnings)
 
 pcs_add_script_test(cli usage PARTS run)
 pcs_add_script_test(cli bad_input PARTS run scenario)
-pcs_add_script_test(cli long_run PARTS report run)
+pcs_add_script_test(cli long_run PARTS report run LONG)
 pcs_add_script_test(cli bench PARTS bench)
 pcs_add_script_test(cli failed_run PARTS run)
 pcs_add_script_test(cli traces PARTS run store TIMEOUT 300)

@@ -25,15 +25,17 @@ add_test(NAME machine.at_once COMMAND machine_at_once)
 pcs_declare_test(machine.at_once PARTS machine)
 foreach(area sparse sparse_indices sparse_volume sparse_partial)
   set(tier "")
-  if(area STREQUAL sparse_volume)
+  if(area MATCHES "indices|volume")
     set(tier LONG)
   endif()
   pcs_add_ranks_test(${area} PARTS sparse ${tier} SANITIZED_LONG LIBS pcoll_sparse)
   target_sources(machine_${area} PRIVATE ../helpers/sparse_ranks.c)
 endforeach()
 pcs_add_criterion_test(machine agreement PARTS machine SANITIZED_LONG TIMEOUT 300
-  SOURCES agreement.c facts.c LIBS pcs_simulate pcs_built_in)
+  CASES agreement/chosen SOURCES agreement.c facts.c LIBS pcs_simulate pcs_built_in)
 add_dependencies(machine_agreement pcollsim-rank)
+pcs_add_criterion_cases(machine.agreement_long machine_agreement "agreement/!(chosen)"
+  PARTS machine LONG SANITIZED TIMEOUT 300)
 pcs_add_criterion_test(machine gpus PARTS platforms SANITIZED_LONG
   SOURCES gpus.c LIBS pcs_simulate pcs_built_in)
 pcs_add_criterion_test(machine sharing PARTS machine SANITIZED_LONG

@@ -13,6 +13,6 @@ pcs_add_criterion_test(smpi network PARTS platforms SANITIZED_LONG TIMEOUT 300
   SOURCES network.c ../helpers/smpi_world.c LIBS pcs_platforms SMPI::simgrid)
 pcs_add_criterion_test(smpi mail PARTS machine TIMEOUT 60
   SOURCES mail.c ../helpers/smpi_world.c LIBS pcs_machine_smpi pcoll_net pcs_platforms)
-pcs_add_script_test(smpi platform_library PARTS platforms SANITIZED_LONG)
+pcs_add_script_test(smpi platform_library PARTS platforms LONG SANITIZED_LONG)
 pcs_add_script_test(smpi scale PARTS platforms)
 pcs_add_script_test(smpi tree_links PARTS platforms)

@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <math.h>
 
+#include "platforms/ideal_switch.h"
 #include "platforms/model.h"
 
 static void print_pair(const char *what, const struct pcs_network *network, int from, int to,
@@ -96,7 +97,19 @@ static void print_links(const struct pcs_network *network, FILE *out)
             layout->bisection_mb_per_s / 1e3);
 }
 
-int pcs_platform_describe(const struct pcs_platform_spec *spec, int ranks, FILE *out)
+/** @return 0, or -1 without memory */
+static int print_remark(const struct pcs_placed_job *job, FILE *out)
+{
+    struct pcs_string remark = {0};
+
+    pcs_ideal_switch_remark(job, &remark);
+    if (remark.length > 0)
+        fprintf(out, "%-14s %s\n", "note", pcs_string_text(&remark));
+    return pcs_string_fini(&remark);
+}
+
+int pcs_platform_describe(const struct pcs_platform_spec *spec, enum pcs_placement placement,
+                          int ranks, FILE *out)
 {
     struct pcs_platform_spec rest = *spec;
 
@@ -110,6 +123,8 @@ int pcs_platform_describe(const struct pcs_platform_spec *spec, int ranks, FILE 
     fprintf(out, "%-14s %s\n", "network", layout->title);
     fprintf(out, "%-14s %d, of which %d in use\n", "hosts", layout->hosts, layout->nodes);
     fprintf(out, "%-14s %d, %d on a host\n", "ranks", ranks, layout->spec.ranks_per_node);
+    if (layout->routing)
+        fprintf(out, "%-14s %s: %s\n", "routing", layout->routing->name, layout->routing->help);
     print_links(network, out);
     if (layout->hosts > 1)
         print_pairs(network, out);
@@ -123,5 +138,7 @@ int pcs_platform_describe(const struct pcs_platform_spec *spec, int ranks, FILE 
     }
     print_disturbances(spec, out);
     pcs_network_destroy(network);
+    if (print_remark(&(struct pcs_placed_job){*spec, placement, ranks}, out) < 0)
+        return -1;
     return fflush(out) != 0 || ferror(out) ? -1 : 0;
 }

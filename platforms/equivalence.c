@@ -192,8 +192,9 @@ static bool have_same_host_links(const struct comparison *c)
 
 static bool have_same_route(const struct comparison *c, int from, int to, struct pairing *links)
 {
-    struct pcs_route a = {.links_n = 0}, b = {.links_n = 0};
+    struct pcs_route a, b;
 
+    a.links_n = b.links_n = 0;
     c->a.network->model->between(&c->a.layout, c->a.places[from], c->a.places[to], &a);
     c->b.network->model->between(&c->b.layout, c->b.places[from], c->b.places[to], &b);
     bool is_same = a.links_n == b.links_n;

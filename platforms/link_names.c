@@ -32,8 +32,21 @@ struct pcs_link_name pcs_network_link_name(const struct pcs_network *network, in
     while (link / 2 >= sets[set].first + sets[set].n)
         set++;
     const int i = link / 2 - sets[set].first;
-    if (!network->model->name_link ||
-        !network->model->name_link(&network->layout, set, i, is_up, &name))
+    if (network->model->name_link &&
+        network->model->name_link(&network->layout, set, i, is_up, &name))
+        return name;
+    if (set == 0)
         pcs_link_name_set(&name, is_up ? "node-up" : "node-down", "%d", i);
+    else
+        pcs_link_name_set(&name, is_up ? "link-up" : "link-down", "%d", link / 2);
     return name;
+}
+
+const char *pcs_link_set_prefix(const struct pcs_layout *layout, const struct pcs_link_set *set)
+{
+    for (const struct pcs_link_set *earlier = layout->links; earlier < set; earlier++) {
+        if (earlier->kind == set->kind)
+            return NULL;
+    }
+    return set->kind == PCS_LINK_NONE ? NULL : pcs_link_kinds[set->kind].name;
 }

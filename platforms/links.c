@@ -9,147 +9,163 @@
 /* How a handshake shows: from such sizes on latency counts several times. */
 #define FROM(bytes) ((bytes) + PCS_SMPI_ENVELOPE_BYTES - 1)
 
+/* Both generations of Slingshot have the costs of ARCHER2's ping-pong. [fit] */
+#define SLINGSHOT                                                                                  \
+    {                                                                                              \
+        .eager_below = 16384, .send = {{0, 1e-7, 0}, {512, 5e-7, 1.4e-10}, {16383, 1e-7, 0}},      \
+        .receive = {{0, 1e-7, 0}, {512, 5e-7, 1.4e-10}, {16383, 1e-7, 0}},                         \
+        .latency = {{0, 1, 0}, {FROM(16384), 3.5, 0}}, .bandwidth = {{0, 0.97, 0}},                \
+    }
+
 /*
  * RoCE: the calibration of EDR, whose adapters are the same family, with what Ethernet's frames
  * cost: 82 bytes of RoCE v2 headers, preamble and gap a packet of 4,096 (100 GbE) or 1,024
  * (10 GbE, frames of 1,500) bytes. [derived; no table of a named machine was found]
  */
-static const struct pcs_links links[] = {
-    /*
-     * The targets are OSU's point-to-point tables: Piz Daint XC50 (cookbook of CSCS's Sarus:
-     * 1.09 us at 8 B, jump from 2.27 to 4.21 us between 4 and 8 KiB, 9.71 GB/s at 4 MiB) and LANL's
-     * XC40 (1.20 us, 9.63 GB/s).
-     */
-    [PCS_LINKS_ARIES] =
-        {
-            /* Injection: 64 B every 5 cycles at 800 MHz = 10.2 GB/s (Cray white paper
-               WP-Aries01-1112 [2nd: lanl/PPT]). */
-            .mb_per_s = 10200,
-            /* 400 ns between node and router (WP [2nd]: 8-byte put 0.8 us end to end) and 100 ns
-               for a router hop (WP [2nd]). */
-            .latency_ns = 500,
-            .loopback_ns = 200, /* estimate */
-            .calibration =
-                {
-                    /* Eager up to 8 KiB, rendezvous from there: the jump in the Sarus table. */
-                    .eager_below = 8192,
-                    /* 0.15 us to send and 0.20 us to receive give the latency at 8 B; 0.092 ns/B
-                       on each side from 512 B give the slope from 1 to 4 KiB. [fit] */
-                    .send = {{0, 1.5e-7, 0}, {512, 1.5e-7, 9.2e-11}, {8191, 1.5e-7, 0}},
-                    .receive = {{0, 2.0e-7, 0}, {512, 2.0e-7, 9.2e-11}, {8191, 2.0e-7, 0}},
-                    /* From 8 KiB the handshake: 3.4 us in all. [fit] */
-                    .latency = {{0, 1, 0}, {FROM(8192), 4.25, 0}},
-                    /* 10.2 GB/s x 0.955 = 9.74 GB/s: the asymptote of the Sarus table. [fit] */
-                    .bandwidth = {{0, 0.955, 0}},
-                },
-        },
-    /*
-     * Small and middle sizes: an OSU table of Open MPI and MPICH over UCX (gist jfgrimm/3af692a5;
-     * the type of its fabric is not stated, about 11.6 GB/s). Large: 24.3 GB/s both ways
-     * (hpc-cofc/generic-benchmarks), 24.6 (openucx/ucx 7245), so 12.15 to 12.3 each way.
-     */
-    [PCS_LINKS_EDR] =
-        {
-            /* 4 lanes x 25.78 Gb/s x 64/66 (open-mpi/ompi pull request 4946). */
-            .mb_per_s = 12500,
-            /* 90 ns of switch (vendor's figure [mem]; CODES takes 90 too) and the cable. */
-            .latency_ns = 100,
-            .loopback_ns = 100, /* estimate */
-            .calibration =
-                {
-                    .eager_below = 16384, /* the jump in that table */
-                    /* 0.25 + 0.55 us give 0.9 to 1.0 us at 8 B with two links of 100 ns. [fit] */
-                    .send = {{0, 2.5e-7, 0}, {128, 4.0e-7, 1.45e-10}, {16383, 2.5e-7, 0}},
-                    .receive = {{0, 5.5e-7, 0}, {128, 7.0e-7, 1.45e-10}, {16383, 5.5e-7, 0}},
-                    .latency = {{0, 1, 0}, {FROM(16384), 3, 0}}, /* [fit] */
-                    /* What is left of the rendezvous cost, by size: tree routes are too short to
-                       hold it. [fit] */
-                    .bandwidth =
-                        {{0, 0.97, 0},
-                         {FROM(16384), 0.222, 0},
-                         {24000, 0.308, 0},
-                         {48000, 0.437, 0},
-                         {96000, 0.632, 0},
-                         {192000, 0.765, 0},
-                         {500000, 0.914, 0},
-                         {2000000, 0.960, 0}},
-                },
-        },
-    /* Large sizes: about 24 GB/s (openucx/ucx 9212). Middle sizes are extrapolated from EDR. [fit]
-     */
-    [PCS_LINKS_HDR] =
-        {
-            .mb_per_s = 25000,  /* 4 lanes x 50 Gb/s (same as EDR) */
-            .latency_ns = 130,  /* vendor's figure [mem] */
-            .loopback_ns = 100, /* estimate */
-            .calibration =
-                {
-                    .eager_below = 16384,
-                    .send = {{0, 2.5e-7, 0}, {128, 4.0e-7, 1.45e-10}, {16383, 2.5e-7, 0}},
-                    .receive = {{0, 5.0e-7, 0}, {128, 6.5e-7, 1.45e-10}, {16383, 5.0e-7, 0}},
-                    .latency = {{0, 1, 0}, {FROM(16384), 3, 0}},
-                    .bandwidth =
-                        {{0, 0.97, 0},
-                         {FROM(16384), 0.130, 0},
-                         {24000, 0.188, 0},
-                         {48000, 0.287, 0},
-                         {96000, 0.476, 0},
-                         {192000, 0.643, 0},
-                         {500000, 0.870, 0},
-                         {2000000, 0.953, 0}},
-                },
-        },
-    [PCS_LINKS_10GBE] =
-        {
-            .mb_per_s = 1250,   /* 10 Gb/s of data (IEEE 802.3ae, 2002) */
-            .latency_ns = 500,  /* cut-through switch and cable [mem] */
-            .loopback_ns = 100, /* estimate */
-            .calibration =
-                {
-                    .eager_below = 16384,
-                    .send = {{0, 3.5e-7, 0}},
-                    .receive = {{0, 6.5e-7, 0}},
-                    .latency = {{0, 1, 0}, {FROM(16384), 3, 0}},
-                    /* 1024 / 1106; the wire hides all other costs a byte. */
-                    .bandwidth = {{0, 0.926, 0}},
-                },
-        },
-    [PCS_LINKS_100GBE] =
-        {
-            .mb_per_s = 12500,  /* 100 Gb/s of data (IEEE 802.3ba, 2010) */
-            .latency_ns = 300,  /* cut-through switch and cable [mem] */
-            .loopback_ns = 100, /* estimate */
-            .calibration =
-                {
-                    .eager_below = 16384,
-                    .send = {{0, 3.5e-7, 0}, {128, 5.0e-7, 1.45e-10}, {16383, 3.5e-7, 0}},
-                    .receive = {{0, 6.5e-7, 0}, {128, 8.0e-7, 1.45e-10}, {16383, 6.5e-7, 0}},
-                    .latency = {{0, 1, 0}, {FROM(16384), 3, 0}},
-                    /* As EDR, whose largest factor is 0.960 of the link, times 4096 / 4178. */
-                    .bandwidth = {{0, 0.951, 0},
-                                  {FROM(16384), 0.218, 0},
-                                  {24000, 0.302, 0},
-                                  {48000, 0.428, 0},
-                                  {96000, 0.620, 0},
-                                  {192000, 0.750, 0},
-                                  {500000, 0.896, 0},
-                                  {2000000, 0.941, 0}},
-                },
-        },
-    /*
-     * What a message costs is in the tables of the model gpus. A block leaves before the other GPU
-     * takes part as far as NCCL's buffers go: 8 slots a channel, of up to 512 KiB. Its
-     * successor follows it instead of sharing the link with it.
-     */
-    [PCS_LINKS_GPU] =
-        {
-            .loopback_ns = 100, /* estimate */
-            .calibration = {.eager_below = 524288,
-                            .is_in_order = true,
-                            .latency = {{0, 1, 0}},
-                            .bandwidth = {{0, 1, 0}}},
-        },
+static const struct pcs_links links[] =
+    {
+        /*
+         * The targets are OSU's point-to-point tables: Piz Daint XC50 (cookbook of CSCS's Sarus:
+         * 1.09 us at 8 B, jump from 2.27 to 4.21 us between 4 and 8 KiB, 9.71 GB/s at 4 MiB) and
+         * LANL's XC40 (1.20 us, 9.63 GB/s).
+         */
+        [PCS_LINKS_ARIES] =
+            {
+                /* Injection: 64 B every 5 cycles at 800 MHz = 10.2 GB/s (Cray white paper
+                   WP-Aries01-1112 [2nd: lanl/PPT]). */
+                .mb_per_s = 10200,
+                /* 400 ns between node and router (WP [2nd]: 8-byte put 0.8 us end to end) and 100
+                   ns for a router hop (WP [2nd]). */
+                .latency_ns = 500,
+                .loopback_ns = 200, /* estimate */
+                .calibration =
+                    {
+                        /* Eager up to 8 KiB, rendezvous from there: the jump in the Sarus table. */
+                        .eager_below = 8192,
+                        /* 0.15 us to send and 0.20 us to receive give the latency at 8 B; 0.092
+                           ns/B on each side from 512 B give the slope from 1 to 4 KiB. [fit] */
+                        .send = {{0, 1.5e-7, 0}, {512, 1.5e-7, 9.2e-11}, {8191, 1.5e-7, 0}},
+                        .receive = {{0, 2.0e-7, 0}, {512, 2.0e-7, 9.2e-11}, {8191, 2.0e-7, 0}},
+                        /* From 8 KiB the handshake: 3.4 us in all. [fit] */
+                        .latency = {{0, 1, 0}, {FROM(8192), 4.25, 0}},
+                        /* 10.2 GB/s x 0.955 = 9.74 GB/s: the asymptote of the Sarus table. [fit] */
+                        .bandwidth = {{0, 0.955, 0}},
+                    },
+            },
+        /*
+         * The handshake must occupy no link, and SMPI can express such a delay only as a factor on
+         * the latency of a route. The adapter's latency is therefore part of the host's link, which
+         * keeps the factor small, so that the handshake grows little across the spine.
+         *
+         * The targets are the ping-pongs of AlaSKA and CSD3 (stackhpc/hpc-tests): 1.0 us at 8 B and
+         * a handshake of 5.4 us. Large sizes: 24.3 GB/s both ways
+         * (hpc-cofc/generic-benchmarks), 24.6 (openucx/ucx 7245), so 12.15 to 12.3 each way.
+         */
+        [PCS_LINKS_EDR] =
+            {
+                /* 4 lanes x 25.78 Gb/s x 64/66 (open-mpi/ompi pull request 4946). */
+                .mb_per_s = 12500,
+                /* 90 ns of switch (vendor's figure [mem]; CODES takes 90 too) and the cable. */
+                .latency_ns = 100,
+                .adapter_ns = 300,  /* [fit] */
+                .loopback_ns = 100, /* estimate */
+                .revision = 1,
+                .calibration =
+                    {
+                        .eager_below = 16384, /* the jump in an OSU table, gist jfgrimm/3af692a5 */
+                        .weighs_latency_only = true,
+                        .send = {{0, 1.0e-7, 0}, {128, 2.5e-7, 1.45e-10}, {16383, 1.0e-7, 0}},
+                        .receive = {{0, 1.0e-7, 0}, {128, 2.5e-7, 1.45e-10}, {16383, 1.0e-7, 0}},
+                        .latency = {{0, 1, 0}, {FROM(16384), 6.75, 0}}, /* [fit] */
+                        .bandwidth = {{0, 0.97, 0}},
+                    },
+            },
+        /* Large sizes reach about 24 GB/s (openucx/ucx 9212). The handshake is that of EDR. */
+        [PCS_LINKS_HDR] =
+            {
+                .mb_per_s = 25000, /* 4 lanes x 50 Gb/s (same as EDR) */
+                .latency_ns = 130, /* vendor's figure [mem] */
+                .adapter_ns = 260,
+                .loopback_ns = 100, /* estimate */
+                .revision = 1,
+                .calibration =
+                    {
+                        .eager_below = 16384,
+                        .weighs_latency_only = true,
+                        .send = {{0, 1.0e-7, 0}, {128, 2.5e-7, 1.45e-10}, {16383, 1.0e-7, 0}},
+                        .receive = {{0, 1.3e-7, 0}, {128, 2.8e-7, 1.45e-10}, {16383, 1.3e-7, 0}},
+                        .latency = {{0, 1, 0}, {FROM(16384), 7, 0}},
+                        .bandwidth = {{0, 0.97, 0}},
+                    },
+            },
+        [PCS_LINKS_10GBE] =
+            {
+                .mb_per_s = 1250,   /* 10 Gb/s of data (IEEE 802.3ae, 2002) */
+                .latency_ns = 500,  /* cut-through switch and cable [mem] */
+                .loopback_ns = 100, /* estimate */
+                .calibration =
+                    {
+                        .eager_below = 16384,
+                        .send = {{0, 3.5e-7, 0}},
+                        .receive = {{0, 6.5e-7, 0}},
+                        .latency = {{0, 1, 0}, {FROM(16384), 3, 0}},
+                        /* 1024 / 1106; the wire hides all other costs a byte. */
+                        .bandwidth = {{0, 0.926, 0}},
+                    },
+            },
+        [PCS_LINKS_100GBE] =
+            {
+                .mb_per_s = 12500, /* 100 Gb/s of data (IEEE 802.3ba, 2010) */
+                .latency_ns = 300, /* cut-through switch and cable [mem] */
+                .adapter_ns = 300,
+                .loopback_ns = 100, /* estimate */
+                .revision = 1,
+                .calibration =
+                    {
+                        .eager_below = 16384,
+                        .weighs_latency_only = true,
+                        .send = {{0, 2.0e-7, 0}, {128, 3.5e-7, 1.45e-10}, {16383, 2.0e-7, 0}},
+                        .receive = {{0, 2.0e-7, 0}, {128, 3.5e-7, 1.45e-10}, {16383, 2.0e-7, 0}},
+                        /* The handshake of EDR, and 0.6 us for the slower switch. */
+                        .latency = {{0, 1, 0}, {FROM(16384), 5, 0}},
+                        /* The factor of EDR times 4096 / 4178. */
+                        .bandwidth = {{0, 0.951, 0}},
+                    },
+            },
+        /*
+         * What a message costs is in the tables of the model gpus. A block leaves before the other
+         * GPU takes part as far as NCCL's buffers go: 8 slots a channel, of up to 512 KiB. Its
+         * successor follows it instead of sharing the link with it.
+         */
+        [PCS_LINKS_GPU] =
+            {
+                .loopback_ns = 100, /* estimate */
+                .calibration = {.eager_below = 524288,
+                                .is_in_order = true,
+                                .latency = {{0, 1, 0}},
+                                .bandwidth = {{0, 1, 0}}},
+            },
+        /* A port of 100 Gb/s. The latency is fitted to the ping-pong of ARCHER2. */
+        [PCS_LINKS_SLINGSHOT_10] = {.mb_per_s = 12500,
+                                    .latency_ns = 1125,
+                                    .loopback_ns = 200,
+                                    .calibration = SLINGSHOT},
+        /* A port of 200 Gb/s. The latency is fitted to allreduces on 8 and 16 nodes of LUMI. */
+        [PCS_LINKS_SLINGSHOT_11] = {.mb_per_s = 25000,
+                                    .latency_ns = 1650,
+                                    .loopback_ns = 200,
+                                    .calibration = SLINGSHOT},
 };
+
+bool pcs_links_are_slingshot(enum pcs_link_class link_class)
+{
+    return link_class == PCS_LINKS_SLINGSHOT_10 || link_class == PCS_LINKS_SLINGSHOT_11;
+}
+
+int pcs_platform_revision(const struct pcs_platform_spec *spec)
+{
+    return spec->model == PCS_PLATFORM_FILE ? 0 : links[spec->links].revision;
+}
 
 const struct pcs_links *pcs_links(enum pcs_link_class link_class)
 {

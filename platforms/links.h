@@ -32,12 +32,15 @@ struct pcs_calibration {
     struct pcs_section bandwidth[PCS_SECTIONS_MAX]; /**< the same */
     long eager_below; /**< such messages are buffered and travel before they are asked for */
     bool is_in_order; /**< the sender of a buffered block goes on only when it has arrived */
+    bool weighs_latency_only; /**< links add no PCS_SMPI_WEIGHT, so their number does not count */
 };
 
 struct pcs_links {
     int mb_per_s;    /**< each way; 10^6 bytes per second */
     int latency_ns;  /**< one link, switch included */
+    int adapter_ns;  /**< that the link of a host has in addition */
     int loopback_ns; /**< a message of a rank to a rank on the same host */
+    int revision;    /**< see pcs_platform_revision() */
     struct pcs_calibration calibration;
 };
 

@@ -34,6 +34,13 @@ int pcs_layout_make(const struct pcs_platform_spec *spec, int ranks, struct pcs_
     layout->nodes = (ranks - 1) / layout->spec.ranks_per_node + 1;
     if (model->lay_out(layout, error) < 0)
         return -1;
+    pcs_fill(&layout->router, 1);
+    pcs_fill(&layout->group, layout->hosts);
+    if (layout->longest_route + 2 > PCS_ROUTE_LINKS_MAX)
+        return pcs_error_set(error,
+                             "ranks: routes of %d links on this network; expected fewer ranks, for "
+                             "routes of at most %d",
+                             layout->longest_route + 2, PCS_ROUTE_LINKS_MAX);
     /* A limit that cannot be reached would still change the weights of flows. */
     if (layout->spec.node_bytes_per_s >= pcs_layout_duplex_bytes_per_s(layout))
         layout->spec.node_bytes_per_s = 0;

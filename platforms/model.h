@@ -17,7 +17,9 @@ struct pcs_link_set {
     double mb_per_s; /**< each way, before background traffic and reductions */
     int latency_ns;
     int cables, bundle; /**< each `cables` of them bundle so many links of mb_per_s; 0: none does */
-    int first;          /**< number of its first link in the network */
+    int merged; /**< so many in a row act as the first of them, with the sum of their rates; or 0 */
+    int hosts_below; /**< so many neighbouring hosts need none of these links; 0 if unknown */
+    int first;       /**< number of its first link in the network */
 };
 
 #define PCS_LINK_SETS_MAX 5
@@ -28,9 +30,12 @@ struct pcs_layout {
     int nodes;                     /**< hosts in use */
 
     /* The model fills in the rest: */
-    char title[240];   /**< a sentence */
-    int hosts;         /**< described */
-    int router, group; /**< hosts of a router or leaf switch, and of a group or pod */
+    char title[240]; /**< a sentence */
+    int hosts;       /**< described */
+    /** Hosts of a router or leaf switch, and of a group or pod; by default one host, and all. */
+    int router, group;
+    int longest_route;              /**< the most links that between() adds */
+    const struct pcs_name *routing; /**< for --describe, if the model offers a choice */
     struct pcs_link_set links[PCS_LINK_SETS_MAX]; /**< first the hosts' own */
     double bisection_mb_per_s; /**< of wire, each way, between the halves of the hosts */
     double charged[PCS_WAYS]; /**< gpus: bytes that the last line of a class's table charges for one
@@ -39,7 +44,11 @@ struct pcs_layout {
     /* For SimGrid's file. Without any of it there is a route for each two hosts. */
     int switch_hosts;   /**< hosts on one switch: they share all ways but their own links */
     bool has_landings;  /**< ways to another group come to one switch of it, and go on from there */
-    char topology[100]; /**< attributes of SimGrid's <cluster> that make the same network */
+    char topology[128]; /**< attributes of SimGrid's <cluster> that make the same network */
+    int topology_latency_ns; /**< of every link of that cluster */
+    /** Of a tree that write_tree.c can write: a route leaves its leaf on the uplink whose number is
+     * the receiver's modulo this. Otherwise 0. */
+    int tree_uplinks;
 };
 
 struct pcs_model {
@@ -51,10 +60,12 @@ struct pcs_model {
      * else router) take the same way, which is empty inside that switch. */
     void (*between)(const struct pcs_layout *layout, int from, int to, struct pcs_route *route);
     /** Find a link by a name that gives its position, such as blue-g0-g1. May be NULL.
+     *  @param n  is 1, and may be raised for a name that stands for several links in a row
      *  @return its number in the network, or -1 */
-    int (*find_link)(const struct pcs_layout *layout, const char *name);
-    /** Name one way of link @p i of set number @p set. NULL: there are only the hosts' own links.
-     *  @return false to leave a host's own link to the common rule */
+    int (*find_link)(const struct pcs_layout *layout, const char *name, int *n);
+    /** Name one way of link @p i of set number @p set. May be NULL.
+     *  @return false to leave it to the common rule: node-up-3 for a host's, otherwise link-up-70
+     */
     bool (*name_link)(const struct pcs_layout *layout, int set, int i, bool is_up,
                       struct pcs_link_name *name);
 };
@@ -95,12 +106,12 @@ static inline int pcs_link_row(const struct pcs_link_set *set, int i, bool is_up
     return 2 * (set->first + i) + !is_up;
 }
 
-/** For models: go on over link @p i of a set. Ends the program beyond PCS_ROUTE_LINKS_MAX. */
+/** For models: go on over link @p i of a set. */
 static inline void pcs_route_add(struct pcs_route *route, const struct pcs_link_set *set, int i,
                                  bool is_up)
 {
     if (route->links_n == PCS_ROUTE_LINKS_MAX)
-        pcs_model_lacks("PCS_ROUTE_LINKS_MAX");
+        pcs_model_lacks("longest_route in its layout");
     route->links[route->links_n++] = pcs_link_row(set, i, is_up);
 }
 
@@ -139,6 +150,11 @@ static inline void pcs_pair_of(int n, int number, bool is_up, int pair[2])
 /** For models: write @p link_class and the name that consists of it and a position. @return true */
 bool pcs_link_name_set(struct pcs_link_name *name, const char *link_class, const char *position,
                        ...) __attribute__((format(printf, 3, 4)));
+
+/** @return what the platform file calls the links of @p set, before their number in the set; NULL
+ * if their kind does not identify them, and they are called link-N by their number in the network
+ */
+const char *pcs_link_set_prefix(const struct pcs_layout *layout, const struct pcs_link_set *set);
 
 /** Links that the @p i-th of a set bundles. */
 static inline int pcs_link_bundle(const struct pcs_link_set *set, int i)

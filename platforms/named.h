@@ -18,9 +18,10 @@ bool pcs_name_matches(const char *name, const char *pattern, int *numbers);
 int pcs_named_check(const struct pcs_platform_spec *spec, const struct pcs_layout *layout,
                     enum pcs_placement placement, int ranks, struct pcs_error *error);
 
-/** Reduce the bandwidths @p mb_per_s of the named links of @p set. */
-void pcs_named_reduce_links(const struct pcs_layout *layout, const struct pcs_link_set *set,
-                            double *mb_per_s);
+/** Reduce the bandwidths @p mb_per_s of the named links of @p set. @return 0, or -1 without memory
+ */
+int pcs_named_reduce_links(const struct pcs_layout *layout, const struct pcs_link_set *set,
+                           double *mb_per_s);
 
 /** Set the @p factors of the ranks on named hosts; NULL only checks the names. @return 0, or -1
  * with @p error */

@@ -14,10 +14,16 @@ const struct pcs_name pcs_platform_models[] = {
 
 const struct pcs_name pcs_platform_renderings[] = {
     {PCS_RENDERING_SPREAD, "spread",
-     "a group is a crossbar, all optical links of a pair of groups act as one: the optimistic "
-     "model of adaptive routing"},
+     "a group is one ideal switch, and all optical links between two groups act as one"},
     {PCS_RENDERING_MINIMAL, "minimal",
      "each router and link, one minimal path for each pair of nodes: the pessimistic model"},
+    {0, NULL, NULL},
+};
+
+const struct pcs_name pcs_routings[] = {
+    {PCS_ROUTING_STATIC, "static", "the destination selects the uplinks (d-mod-k)"},
+    {PCS_ROUTING_ADAPTIVE, "adaptive",
+     "packets are spread over all uplinks of a leaf or pod, which act as one link"},
     {0, NULL, NULL},
 };
 
@@ -40,6 +46,10 @@ const struct pcs_name pcs_link_classes[] = {
     {PCS_LINKS_100GBE, "100gbe",
      "100 Gigabit Ethernet with RoCE: 12.5 GB/s, about 1.6 us for 8 bytes"},
     {PCS_LINKS_GPU, "gpu", "for the model gpus: set by platform.inside and platform.between"},
+    {PCS_LINKS_SLINGSHOT_10, "slingshot-10",
+     "HPE Slingshot 10: 12.5 GB/s, 2.5 us for 8 bytes inside a group"},
+    {PCS_LINKS_SLINGSHOT_11, "slingshot-11",
+     "HPE Slingshot 11: 25 GB/s, 3.5 us for 8 bytes inside a group"},
     {0, NULL, NULL},
 };
 

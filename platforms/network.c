@@ -15,24 +15,35 @@ static double bytes_per_s(const struct pcs_network *network, double mb_per_s)
     return fmax(round(mb_per_s * 1e6 / network->layout.spec.scale), 1);
 }
 
+/** @param mb_per_s  of each link of the set; NULL for their nominal rates */
+static double find_rate(const struct pcs_network *network, const struct pcs_link_set *set,
+                        int first, const double *mb_per_s)
+{
+    double sum = 0;
+
+    for (int i = first; i < first + (set->merged > 0 ? set->merged : 1); i++)
+        sum += (mb_per_s ? mb_per_s[i] : set->mb_per_s) * pcs_link_bundle(set, i);
+    return fmax(round(bytes_per_s(network, sum) / network->layout.spec.link_sharers), 1);
+}
+
 static int add_set(struct pcs_network *network, const struct pcs_link_set *set)
 {
-    const int sharers = network->layout.spec.link_sharers;
     double *mb_per_s = calloc((size_t)set->n + 1, sizeof *mb_per_s);
 
     for (int i = 0; mb_per_s && i < set->n; i++)
         mb_per_s[i] = set->mb_per_s;
-    if (!mb_per_s || pcs_disturb(&network->layout.spec, set, mb_per_s) < 0) {
+    if (!mb_per_s || pcs_disturb(&network->layout.spec, set, mb_per_s) < 0 ||
+        pcs_named_reduce_links(&network->layout, set, mb_per_s) < 0) {
         free(mb_per_s);
         return -1;
     }
-    pcs_named_reduce_links(&network->layout, set, mb_per_s);
     for (int i = 0; i < set->n; i++) {
+        const bool is_used = set->merged == 0 || i % set->merged == 0;
         const struct pcs_link link = {
-            .bytes_per_s = fmax(
-                round(bytes_per_s(network, mb_per_s[i] * pcs_link_bundle(set, i)) / sharers), 1),
+            .bytes_per_s = is_used ? find_rate(network, set, i, mb_per_s) : 1,
+            .nominal_bytes_per_s = is_used ? find_rate(network, set, i, NULL) : 1,
             .latency_s = set->latency_ns * 1e-9,
-            .is_shared = true,
+            .is_shared = is_used,
         };
         network->links[network->links_n++] = link;
         network->links[network->links_n++] = link;
@@ -43,9 +54,9 @@ static int add_set(struct pcs_network *network, const struct pcs_link_set *set)
 
 static void add_limits(struct pcs_network *network, int hosts)
 {
+    const double rate = bytes_per_s(network, network->layout.spec.node_bytes_per_s / 1e6);
     const struct pcs_link limit = {
-        .bytes_per_s = bytes_per_s(network, network->layout.spec.node_bytes_per_s / 1e6),
-        .is_shared = true};
+        .bytes_per_s = rate, .nominal_bytes_per_s = rate, .is_shared = true};
 
     network->first_limit = network->links_n;
     for (int i = 0; i < hosts; i++)
@@ -74,6 +85,7 @@ static int add_links(struct pcs_network *network, const struct pcs_links *links)
     add_limits(network, limits_n);
     network->links[network->links_n++] = (struct pcs_link){
         .bytes_per_s = bytes_per_s(network, PCS_LOOPBACK_MB_PER_S),
+        .nominal_bytes_per_s = bytes_per_s(network, PCS_LOOPBACK_MB_PER_S),
         .latency_s = links->loopback_ns * 1e-9,
     };
     return 0;
@@ -143,6 +155,8 @@ void pcs_network_route(const struct pcs_network *network, int from, int to, stru
     pcs_route_add(route, own, from, true);
     if (network->model->between)
         network->model->between(&network->layout, from, to, route);
+    if (route->links_n > 1 + network->layout.longest_route)
+        pcs_model_lacks("longest_route in its layout");
     pcs_route_add(route, own, to, false);
 }
 
@@ -166,7 +180,7 @@ void pcs_network_shared_route(const struct pcs_network *network, int from, int t
 
 int pcs_network_shared_links_max(const struct pcs_network *network)
 {
-    return PCS_ROUTE_LINKS_MAX + (has_limits(network) ? PCS_ROUTE_LIMITS : 0);
+    return 2 + network->layout.longest_route + (has_limits(network) ? PCS_ROUTE_LIMITS : 0);
 }
 
 struct pcs_path pcs_network_path(const struct pcs_network *network, int from, int to)
@@ -294,5 +308,6 @@ bool pcs_network_is_in_order(const struct pcs_network *network)
 
 double pcs_network_weight(const struct pcs_network *network)
 {
-    return PCS_SMPI_WEIGHT / network->layout.spec.scale;
+    return network->calibration.weighs_latency_only ? 0
+                                                    : PCS_SMPI_WEIGHT / network->layout.spec.scale;
 }

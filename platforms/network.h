@@ -13,8 +13,8 @@
 
 #include "platforms/platform.h"
 
-/** The longest way: two links of hosts and five between routers (aries, minimal). */
-#define PCS_ROUTE_LINKS_MAX 7
+/** No network may have a longer route. Memory for messages is sized by a network's own longest. */
+#define PCS_ROUTE_LINKS_MAX 256
 
 /** A message may also count against the limits of its two hosts. */
 #define PCS_ROUTE_LIMITS 2
@@ -22,8 +22,11 @@
 /** One way of a link: the other way is a link of its own. */
 struct pcs_link {
     double bytes_per_s;
+    double nominal_bytes_per_s; /**< without background traffic and reductions */
     double latency_s;
-    bool is_shared; /**< false: each flow has the whole bandwidth (messages inside a host) */
+    /** If false, each flow has the whole bandwidth, as inside a host; or no route takes the link.
+     */
+    bool is_shared;
 };
 
 /** Classes of ways, each with times of its own. */

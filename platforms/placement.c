@@ -45,25 +45,24 @@ static int read_file(const struct pcs_layout *layout, int ranks, int *of_rank,
     const char *prefix = pcs_model_find(&layout->spec)->host_prefix;
     struct pcs_hostfile hostfile;
     struct pcs_error wrong;
-    char name[32];
+    char pattern[32];
 
     if (!layout->spec.placement_file)
         return pcs_error_set(error, "placement_file: missing; expected the name of a host file");
     if (pcs_hostfile_read(layout->spec.placement_file, ranks, &hostfile, &wrong) < 0)
         return pcs_error_set(error, "placement_file: %s", wrong.text);
     int rank = 0;
-    for (; rank < ranks; rank++) {
-        const char *host = hostfile.hosts[rank].name;
-        of_rank[rank] = atoi(host + strnlen(host, strlen(prefix)));
-        snprintf(name, sizeof name, "%s%d", prefix, of_rank[rank]);
-        if (strcmp(host, name) != 0 || of_rank[rank] < 0 || of_rank[rank] >= layout->hosts)
-            break;
-    }
+    snprintf(pattern, sizeof pattern, "%s#", prefix);
+    while (rank < ranks && pcs_name_matches(hostfile.hosts[rank].name, pattern, &of_rank[rank]) &&
+           of_rank[rank] < layout->hosts)
+        rank++;
+    const bool needs_groups =
+        rank < ranks && of_rank[rank] >= layout->hosts && layout->spec.model == PCS_PLATFORM_ARIES;
     if (rank < ranks)
-        pcs_error_set(error,
-                      "placement_file: line %d: the model has no host '%s'; expected %s0 to %s%d",
-                      hostfile.hosts[rank].line, hostfile.hosts[rank].name, prefix, prefix,
-                      layout->hosts - 1);
+        pcs_error_set(
+            error, "placement_file: line %d: the model has no host '%s'; expected %s0 to %s%d%s",
+            hostfile.hosts[rank].line, hostfile.hosts[rank].name, prefix, prefix, layout->hosts - 1,
+            needs_groups ? ", or a larger machine through platform.groups" : "");
     pcs_hostfile_fini(&hostfile);
     return rank < ranks ? -1 : 0;
 }

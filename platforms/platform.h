@@ -18,7 +18,7 @@
 #define PCS_PLATFORM_MODELS(OF)                                                                    \
     OF(ARIES, aries, "aries", "Cray XC dragonfly: groups of 384 nodes joined by optical links")    \
     OF(FAT_TREE, fat_tree, "fat-tree",                                                             \
-       "fat tree of two or three levels, full bisection or tapered, static routing")               \
+       "fat tree of two or three levels, full bisection or tapered")                               \
     OF(FLAT, flat, "flat", "one switch; only the hosts' own links can be congested")               \
     OF(GPUS, gpus, "gpus", "nodes of several GPUs: fast links inside, rails between them")
 
@@ -32,6 +32,11 @@ enum pcs_platform_model {
 enum pcs_platform_rendering {
     PCS_RENDERING_SPREAD,  /**< a group is a crossbar, groups joined by their aggregated links */
     PCS_RENDERING_MINIMAL, /**< each router and link; one minimal path for each pair */
+};
+
+enum pcs_routing {
+    PCS_ROUTING_STATIC,   /**< the destination selects each uplink */
+    PCS_ROUTING_ADAPTIVE, /**< the uplinks of a leaf, or of a pod, act as one link */
 };
 
 enum pcs_placement {
@@ -50,6 +55,8 @@ enum pcs_link_class {
     PCS_LINKS_10GBE,
     PCS_LINKS_100GBE,
     PCS_LINKS_GPU, /**< inside and between nodes, see pcs_times */
+    PCS_LINKS_SLINGSHOT_10,
+    PCS_LINKS_SLINGSHOT_11,
 };
 
 #define PCS_TIMES_MAX 4
@@ -94,7 +101,7 @@ struct pcs_name_list {
 struct pcs_platform_spec {
     enum pcs_platform_model model;
     enum pcs_platform_rendering rendering; /**< aries only */
-    enum pcs_link_class links;             /**< fat-tree and flat; aries has its own */
+    enum pcs_link_class links;             /**< aries and gpus allow only their own */
     char *file;                            /**< PCS_PLATFORM_FILE: platform file */
     char *hostfile;                        /**< PCS_PLATFORM_FILE: one host a line, "host:4" = 4 */
 
@@ -105,10 +112,11 @@ struct pcs_platform_spec {
     int blue_links; /**< aries: optical links between two groups */
     int paths;      /**< aries, minimal: green links that one flow may use at once */
 
-    int levels;     /**< fat-tree: 2 or 3 levels of switches */
-    int leaf_hosts; /**< fat-tree, gpus: hosts below a leaf switch */
-    int pod_leaves; /**< fat-tree, 3 levels: leaf switches of a pod */
-    int taper;      /**< fat-tree, gpus: hosts below a leaf for each link above it */
+    enum pcs_routing routing; /**< fat-tree */
+    int levels;               /**< fat-tree: 2 or 3 levels of switches */
+    int leaf_hosts;           /**< fat-tree, gpus: hosts below a leaf switch */
+    int pod_leaves;           /**< fat-tree, 3 levels: leaf switches of a pod */
+    int taper;                /**< fat-tree, gpus: hosts below a leaf for each link above it */
 
     int gpus;                         /**< gpus: in a node */
     struct pcs_times inside, between; /**< gpus: a node; nodes */
@@ -150,6 +158,7 @@ struct pcs_name {
 
 extern const struct pcs_name pcs_platform_models[];
 extern const struct pcs_name pcs_platform_renderings[];
+extern const struct pcs_name pcs_routings[];
 extern const struct pcs_name pcs_placements[];
 extern const struct pcs_name pcs_link_classes[];
 extern const struct pcs_name pcs_link_kinds[];
@@ -163,6 +172,12 @@ extern const struct pcs_name pcs_link_kinds[];
  */
 int pcs_platform_check(const struct pcs_platform_spec *spec, enum pcs_placement placement,
                        int ranks, struct pcs_error *error);
+
+/** A number that rises whenever a correction changes the times on this network. It is 0 for all
+ *  networks of releases up to 1.2.0. Results of different revisions are not comparable. */
+int pcs_platform_revision(const struct pcs_platform_spec *spec);
+
+bool pcs_links_are_slingshot(enum pcs_link_class link_class);
 
 /**
  * Why there is no platform file of a spec for SimGrid, in words that go on after "since"; NULL:
@@ -194,7 +209,8 @@ int pcs_platform_write_hostfile(const struct pcs_platform_spec *spec, enum pcs_p
  * Say what the network is: hosts, links by class, bisection, diameter, the nearest and farthest
  * pair. @return 0, or -1 with errno
  */
-int pcs_platform_describe(const struct pcs_platform_spec *spec, int ranks, FILE *out);
+int pcs_platform_describe(const struct pcs_platform_spec *spec, enum pcs_placement placement,
+                          int ranks, FILE *out);
 
 /**
  * Where each rank sits, as a network (network.h) numbers places: its host, or on nodes of GPUs a

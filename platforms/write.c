@@ -11,9 +11,7 @@
  */
 #include <errno.h>
 
-#include "platforms/model.h"
-
-#define ROUTES_MAX 4000000
+#include "platforms/elements.h"
 
 /* ---- settings ---------------------------------------------------------------------------------
  */
@@ -57,71 +55,6 @@ static void write_settings(const struct pcs_network *network, FILE *out)
     fputs("  </config>\n", out);
 }
 
-/* ---- links and clusters -----------------------------------------------------------------------
- */
-
-#define BANDWIDTH "\"%.0fBps\""
-#define LATENCY "\"%.10gns\""
-
-/** As "green-3": the fourth of its kind. */
-static void write_link_name(const struct pcs_network *network, int link, FILE *out)
-{
-    const struct pcs_link_set *set = network->layout.links;
-
-    while (link >= set->first + set->n)
-        set++;
-    fprintf(out, "%s-%d", pcs_link_kinds[set->kind].name, link - set->first);
-}
-
-/** All links but the hosts' own, in a zone without hosts. */
-static void write_links(const struct pcs_network *network, FILE *out)
-{
-    const struct pcs_link_set *set = network->layout.links + 1;
-
-    fputs("    <zone id=\"links\" routing=\"Full\">\n"
-          /* SimGrid wants a link on each route, also between hosts on one switch. */
-          "      <link id=\"switch\" bandwidth=\"1e18Bps\" latency=\"0s\" "
-          "sharing_policy=\"FATPIPE\"/>\n",
-          out);
-    for (; set->name; set++) {
-        for (int i = 0; i < set->n; i++) {
-            const struct pcs_link *link = &network->links[pcs_link_row(set, i, true)];
-            fputs("      <link id=\"", out);
-            write_link_name(network, set->first + i, out);
-            fprintf(out,
-                    "\" bandwidth=" BANDWIDTH " latency=" LATENCY
-                    " sharing_policy=\"SPLITDUPLEX\"/>\n",
-                    link->bytes_per_s, link->latency_s * 1e9);
-        }
-    }
-    fputs("    </zone>\n", out);
-}
-
-/** Hosts on one switch; or all of them, in a topology of SimGrid's. No result depends on speed and
- * cores, which SimGrid wants. */
-static void write_cluster(const struct pcs_network *network, int number, int hosts, FILE *out)
-{
-    const struct pcs_layout *layout = &network->layout;
-    const struct pcs_link *own = &network->links[pcs_link_row(layout->links, number * hosts, true)];
-    const struct pcs_link *loopback = &network->links[network->links_n - 1];
-    const int end = (number + 1) * hosts;
-
-    fprintf(out,
-            "      <cluster id=\"s%d\" prefix=\"%s\" suffix=\"\" radical=\"%d-%d\" "
-            "speed=\"500Gf\" core=\"12\" bw=" BANDWIDTH " lat=" LATENCY
-            " sharing_policy=\"SPLITDUPLEX\" loopback_bw=" BANDWIDTH " loopback_lat=" LATENCY " ",
-            number, network->model->host_prefix, number * hosts,
-            (end < layout->hosts ? end : layout->hosts) - 1, own->bytes_per_s, own->latency_s * 1e9,
-            loopback->bytes_per_s, loopback->latency_s * 1e9);
-    if (layout->spec.node_bytes_per_s > 0)
-        fprintf(out, "limiter_link=" BANDWIDTH " ",
-                network->links[network->first_limit].bytes_per_s);
-    if (*layout->topology)
-        fprintf(out, "%s/>\n", layout->topology);
-    else
-        fprintf(out, "router_id=\"s%d-gw\"/>\n", number);
-}
-
 /* ---- routes -----------------------------------------------------------------------------------
  */
 
@@ -135,13 +68,7 @@ static void write_route(const struct pcs_network *network, const char *kind, int
     pcs_network_route(network, from * hosts, landing * hosts, &route);
     fprintf(out, "      <%s src=\"s%d\" dst=\"%s\" gw_src=\"s%d-gw\" gw_dst=\"s%d-gw\"%s>", kind,
             from, to, from, landing, *kind == 'z' ? " symmetrical=\"NO\"" : "");
-    for (int i = 1; i < route.links_n - 1; i++) {
-        fputs("<link_ctn id=\"", out);
-        write_link_name(network, route.links[i] / 2, out);
-        fprintf(out, "\" direction=\"%s\"/>", route.links[i] % 2 ? "DOWN" : "UP");
-    }
-    if (route.links_n == 2)
-        fputs("<link_ctn id=\"switch\"/>", out);
+    pcs_elements_write_hops(network, &route, 1, route.links_n - 1, out);
     fprintf(out, "</%s>\n", kind);
 }
 
@@ -151,7 +78,7 @@ static void write_zone(const struct pcs_network *network, int first, int end, FI
     char name[16];
 
     for (int from = first; from < end; from++)
-        write_cluster(network, from, network->layout.switch_hosts, out);
+        pcs_elements_write_cluster(network, from, network->layout.switch_hosts, out);
     for (int from = first; from < end; from++) {
         for (int to = first; to < end; to++) {
             snprintf(name, sizeof name, "s%d", to);
@@ -205,37 +132,61 @@ const char *pcs_platform_lack(const struct pcs_platform_spec *spec)
     if (spec->model == PCS_PLATFORM_GPUS)
         return "SimGrid's SMPI has one table of times for all links, and GPU clusters have one for "
                "each class of ways";
-    if (spec->model == PCS_PLATFORM_FAT_TREE && spec->node_bytes_per_s > 0)
+    if (spec->model == PCS_PLATFORM_FAT_TREE && spec->routing == PCS_ROUTING_STATIC &&
+        spec->node_bytes_per_s > 0)
         return "SimGrid cannot simulate platform.node_bandwidth on a fat tree: its limiter_link "
-               "aborts there, or also throttles the switches";
+               "aborts there, or also throttles the switches; only platform.routing=adaptive "
+               "avoids that";
     return NULL;
+}
+
+/* The hosts of a <cluster> have equal links. */
+static bool has_equal_hosts(const struct pcs_network *network)
+{
+    const struct pcs_link_set *own = network->layout.links;
+
+    for (int i = 1; i < own->n; i++) {
+        if (network->links[pcs_link_row(own, i, true)].bytes_per_s != network->links[0].bytes_per_s)
+            return false;
+    }
+    return true;
+}
+
+static int write_zones(struct pcs_network *network, FILE *out)
+{
+    struct pcs_layout *layout = &network->layout;
+
+    if (*layout->topology) {
+        pcs_elements_write_cluster(network, 0, layout->hosts, out);
+        return 0;
+    }
+    if (!has_equal_hosts(network))
+        layout->switch_hosts = 0;
+    if (layout->switch_hosts == 0 && layout->tree_uplinks > 0)
+        return pcs_elements_write_tree(network, out);
+    pcs_fill(&layout->switch_hosts, 1);
+    const int switches = (layout->hosts - 1) / layout->switch_hosts + 1;
+    const int of_group = layout->has_landings ? layout->group / layout->switch_hosts : switches;
+    if ((double)switches * of_group > PCS_FILE_ROUTES_MAX) {
+        errno = EFBIG;
+        return -1;
+    }
+    if (switches > 1)
+        pcs_elements_write_links(network, out);
+    if (layout->has_landings)
+        write_groups(network, switches, of_group, out);
+    else
+        write_zone(network, 0, switches, out);
+    return 0;
 }
 
 static int write_network(struct pcs_network *network, FILE *out)
 {
-    struct pcs_layout *layout = &network->layout;
-
-    pcs_fill(&layout->switch_hosts, 1);
-    const int switches = (layout->hosts - 1) / layout->switch_hosts + 1;
-    const int of_group = layout->has_landings ? layout->group / layout->switch_hosts : switches;
-    if (!*layout->topology && (double)switches * of_group > ROUTES_MAX) {
-        errno = EFBIG;
-        return -1;
-    }
     write_settings(network, out);
     fputs("  <zone id=\"network\" routing=\"Full\">\n", out);
-    if (*layout->topology) {
-        write_cluster(network, 0, layout->hosts, out);
-    } else {
-        if (switches > 1)
-            write_links(network, out);
-        if (layout->has_landings)
-            write_groups(network, switches, of_group, out);
-        else
-            write_zone(network, 0, switches, out);
-    }
+    const int rc = write_zones(network, out);
     fputs("  </zone>\n", out);
-    return 0;
+    return rc;
 }
 
 int pcs_platform_write(const struct pcs_platform_spec *spec, int ranks, FILE *out)

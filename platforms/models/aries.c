@@ -1,9 +1,10 @@
 /*
  * Cray XC (Aries) dragonfly: nodes on routers, routers in chassis, chassis in groups, and optical
- * ("blue") links between groups. Two renderings stand for the best and the worst case of its
- * adaptive routing. A real machine can be slower than both (docs/networks.md).
+ * ("blue") links between groups. Slingshot is the same with one chassis per group and other links.
+ * Two renderings stand in for adaptive routing. They do not enclose a real machine
+ * (docs/networks.md).
  *
- * "spread" is the optimistic end. A group is one crossbar: inside it only the nodes' own links
+ * In "spread", a group is one crossbar: inside it only the nodes' own links
  * limit a flow. Two groups are joined by one link with the bandwidth of all blue links between
  * them. Only the nodes in use are described, whole routers of them; a group that is used in part
  * keeps its full bundles, since the rest of the machine is still there.
@@ -60,10 +61,33 @@
    two nodes, but one green link has 5.25 GB/s and a SimGrid flow one path. [fit] */
 #define PATHS 2
 
-#define HOP_NS 100       /* between routers; WP [2nd: PPT] */
-#define INJECTION_NS 400 /* WP [2nd]: 8-byte put 0.8 us end to end */
+#define HOP_NS 100 /* between routers; WP [2nd: PPT] */
+
+/* Slingshot: switches of 64 ports with 200 Gb/s each, 16 of them for nodes (LUMI's user guide). */
+#define SLINGSHOT_PORTS 64
+#define SLINGSHOT_MB_PER_S 25000
+#define SLINGSHOT_NODES 16
+
+/* A green and a black link in each group, and the blue link between them. */
+#define MINIMAL_ROUTE_LINKS 5
 
 enum { NODE_LINKS, BUNDLES, GREEN = 1, BLACK, BLUE };
+
+static int blue_mb_per_s(const struct pcs_platform_spec *spec)
+{
+    return pcs_links_are_slingshot(spec->links) ? SLINGSHOT_MB_PER_S : BLUE_MB_PER_S;
+}
+
+static int copper_mb_per_s(const struct pcs_platform_spec *spec)
+{
+    return pcs_links_are_slingshot(spec->links) ? SLINGSHOT_MB_PER_S : COPPER_MB_PER_S;
+}
+
+static const char *family(const struct pcs_platform_spec *spec)
+{
+    return pcs_links_are_slingshot(spec->links) ? "Cray EX dragonfly (Slingshot)"
+                                                : "Cray XC dragonfly (Aries)";
+}
 
 /** Cables between each two groups: one in each chassis, or fewer when there are fewer links. */
 static int cables(const struct pcs_platform_spec *spec)
@@ -114,13 +138,15 @@ static void lay_out_spread(struct pcs_layout *layout, const struct pcs_links *li
     const struct pcs_platform_spec *spec = &layout->spec;
 
     layout->switch_hosts = layout->group;
+    layout->longest_route = 1;
     pcs_layout_add(layout, "node", PCS_LINK_NONE, layout->hosts, links->mb_per_s,
                    links->latency_ns);
-    pcs_layout_add(layout, "blue bundle", PCS_LINK_BLUE, pcs_pairs(spec->groups),
-                   spec->blue_links * BLUE_MB_PER_S, BLUE_NS);
-    snprintf(layout->title, sizeof layout->title,
-             "Cray XC dragonfly (Aries), spread: %d nodes in %d group(s) of up to %d",
-             layout->hosts, spec->groups, layout->group);
+    struct pcs_link_set *blue =
+        pcs_layout_add(layout, "blue bundle", PCS_LINK_BLUE, pcs_pairs(spec->groups),
+                       (double)spec->blue_links * blue_mb_per_s(spec), BLUE_NS);
+    blue->hosts_below = layout->group;
+    snprintf(layout->title, sizeof layout->title, "%s, spread: %d nodes in %d group(s) of up to %d",
+             family(spec), layout->hosts, spec->groups, layout->group);
 }
 
 static void lay_out_minimal(struct pcs_layout *layout, const struct pcs_links *links)
@@ -129,21 +155,26 @@ static void lay_out_minimal(struct pcs_layout *layout, const struct pcs_links *l
 
     layout->switch_hosts = spec->nodes;
     layout->has_landings = true;
-    pcs_layout_add(layout, "node", PCS_LINK_NONE, layout->hosts, links->mb_per_s, INJECTION_NS);
-    pcs_layout_add(layout, "green", PCS_LINK_GREEN,
-                   spec->groups * spec->chassis * pcs_pairs(spec->routers),
-                   spec->paths * COPPER_MB_PER_S, HOP_NS);
-    pcs_layout_add(layout, "black", PCS_LINK_BLACK,
-                   spec->groups * spec->routers * pcs_pairs(spec->chassis),
-                   BLACK_LINKS * COPPER_MB_PER_S, HOP_NS);
+    layout->longest_route = MINIMAL_ROUTE_LINKS;
+    /* The latency of the class includes one hop. */
+    pcs_layout_add(layout, "node", PCS_LINK_NONE, layout->hosts, links->mb_per_s,
+                   links->latency_ns - HOP_NS);
+    struct pcs_link_set *green = pcs_layout_add(
+        layout, "green", PCS_LINK_GREEN, spec->groups * spec->chassis * pcs_pairs(spec->routers),
+        spec->paths * copper_mb_per_s(spec), HOP_NS);
+    green->hosts_below = spec->nodes;
+    struct pcs_link_set *black = pcs_layout_add(
+        layout, "black", PCS_LINK_BLACK, spec->groups * spec->routers * pcs_pairs(spec->chassis),
+        BLACK_LINKS * copper_mb_per_s(spec), HOP_NS);
+    black->hosts_below = spec->nodes * spec->routers;
     struct pcs_link_set *blue =
         pcs_layout_add(layout, "blue cable", PCS_LINK_BLUE, pcs_pairs(spec->groups) * cables(spec),
-                       BLUE_MB_PER_S, BLUE_NS);
+                       blue_mb_per_s(spec), BLUE_NS);
+    blue->hosts_below = layout->group;
     blue->cables = cables(spec);
     blue->bundle = spec->blue_links;
     snprintf(layout->title, sizeof layout->title,
-             "Cray XC dragonfly (Aries), minimal: %d nodes in %d group(s) of %d chassis of %d "
-             "routers of %d",
+             "%s, minimal: %d nodes in %d group(s) of %d chassis of %d routers of %d", family(spec),
              layout->hosts, spec->groups, spec->chassis, spec->routers, spec->nodes);
 }
 
@@ -156,26 +187,37 @@ static double bisection_mb_per_s(const struct pcs_platform_spec *spec)
     const double pairs = (double)(n / 2) * (n - n / 2);
 
     if (spec->groups > 1)
-        return pairs * spec->blue_links * BLUE_MB_PER_S;
+        return pairs * spec->blue_links * blue_mb_per_s(spec);
     if (spec->rendering == PCS_RENDERING_SPREAD)
         return INFINITY;
-    return spec->chassis > 1 ? pairs * spec->routers * BLACK_LINKS * COPPER_MB_PER_S
-                             : pairs * spec->paths * COPPER_MB_PER_S;
+    return spec->chassis > 1 ? pairs * spec->routers * BLACK_LINKS * copper_mb_per_s(spec)
+                             : pairs * spec->paths * copper_mb_per_s(spec);
+}
+
+/** Fill in the shape of a group. @return its optical ports */
+static int shape_group(struct pcs_platform_spec *spec)
+{
+    const bool is_slingshot = pcs_links_are_slingshot(spec->links);
+
+    pcs_fill(&spec->chassis, is_slingshot ? 1 : CHASSIS);
+    pcs_fill(&spec->routers, ROUTERS);
+    pcs_fill(&spec->nodes, is_slingshot ? SLINGSHOT_NODES : NODES);
+    pcs_fill(&spec->paths, is_slingshot ? 1 : PATHS);
+    const int unused =
+        SLINGSHOT_PORTS - spec->nodes - (spec->routers - 1) - BLACK_LINKS * (spec->chassis - 1);
+    return spec->chassis * spec->routers * (!is_slingshot ? BLUE_PORTS : unused > 0 ? unused : 0);
 }
 
 static int lay_out(struct pcs_layout *layout, struct pcs_error *error)
 {
     struct pcs_platform_spec *spec = &layout->spec;
-    const struct pcs_links *links = pcs_links(PCS_LINKS_ARIES);
     const bool is_minimal = spec->rendering == PCS_RENDERING_MINIMAL;
     const bool is_whole = spec->groups > 0 || is_minimal;
 
-    spec->links = PCS_LINKS_ARIES;
-    pcs_fill(&spec->chassis, CHASSIS);
-    pcs_fill(&spec->routers, ROUTERS);
-    pcs_fill(&spec->nodes, NODES);
-    pcs_fill(&spec->paths, PATHS);
-    const int ports = spec->chassis * spec->routers * BLUE_PORTS;
+    if (!pcs_links_are_slingshot(spec->links))
+        spec->links = PCS_LINKS_ARIES;
+    const struct pcs_links *links = pcs_links(spec->links);
+    const int ports = shape_group(spec);
     layout->router = spec->nodes;
     layout->group = spec->chassis * spec->routers * spec->nodes;
     pcs_fill(&spec->groups, (layout->nodes - 1) / layout->group + 1);
@@ -286,12 +328,13 @@ static bool order_pair(int *pair, int n)
     return pair[0] < pair[1] && pair[1] < n;
 }
 
-static int find_link(const struct pcs_layout *layout, const char *name)
+static int find_link(const struct pcs_layout *layout, const char *name, int *links_n)
 {
     const struct pcs_platform_spec *spec = &layout->spec;
     const struct pcs_link_set *sets = layout->links;
     int n[4];
 
+    *links_n = 1;
     if (spec->rendering == PCS_RENDERING_SPREAD) {
         if (pcs_name_matches(name, "blue-g#-g#", n) && order_pair(n, spec->groups))
             return sets[BUNDLES].first + pcs_pair_number(spec->groups, n[0], n[1]);

@@ -11,7 +11,7 @@ static int lay_out(struct pcs_layout *layout, struct pcs_error *error)
     (void)error;
     layout->hosts = layout->router = layout->group = layout->switch_hosts = layout->nodes;
     pcs_layout_add(layout, "node", PCS_LINK_NONE, layout->hosts, links->mb_per_s,
-                   links->latency_ns);
+                   links->latency_ns + links->adapter_ns);
     layout->bisection_mb_per_s = (double)(layout->hosts / 2) * links->mb_per_s;
     snprintf(layout->title, sizeof layout->title,
              "One switch: %d nodes. No congestion inside the network.", layout->hosts);

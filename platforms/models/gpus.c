@@ -109,6 +109,7 @@ static int lay_out(struct pcs_layout *layout, struct pcs_error *error)
 
     layout->hosts = layout->nodes;
     layout->router = layout->group = spec->leaf_hosts;
+    layout->longest_route = 2;
     pcs_layout_add(layout, "GPU to the others of its node", PCS_LINK_NONE, gpus,
                    mb_per_s(&spec->inside), 0);
     pcs_layout_add(layout, "GPU to other nodes", PCS_LINK_NONE, gpus, nic_mb_per_s, 0);

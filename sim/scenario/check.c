@@ -109,8 +109,13 @@ static int check_network(const struct subject *subject)
         {is_file && !p->hostfile, "platform.hostfile",
          "missing; expected file and hostfile together"},
         {is_file && !p->file, "platform.file", "missing; expected file and hostfile together"},
-        {p->model == PCS_PLATFORM_ARIES && p->links != PCS_LINKS_ARIES, "platform.links",
-         "the model aries has links of its own; expected aries"},
+        {p->model == PCS_PLATFORM_ARIES && p->links != PCS_LINKS_ARIES &&
+             !pcs_links_are_slingshot(p->links),
+         "platform.links",
+         "the model aries has links of its own; expected aries, slingshot-10 or slingshot-11"},
+        {p->model == PCS_PLATFORM_FAT_TREE && pcs_links_are_slingshot(p->links), "platform.links",
+         "Slingshot's latencies are fitted to a dragonfly, not to the levels of a tree; expected "
+         "another class, or the model aries"},
         {is_gpus && p->links != PCS_LINKS_GPU, "platform.links",
          "the model gpus has links of its own; expected gpu"},
         {!is_gpus && p->links == PCS_LINKS_GPU, "platform.links",
@@ -293,10 +298,11 @@ static int check_gradient(const struct subject *subject)
          "platform.model"},
         {is_mpi && c->flush, "collective.flush",
          "kind mpi leaves nothing to flush; expected false"},
-        {is_mpi && s->platform.model == PCS_PLATFORM_FAT_TREE && s->platform.node_bytes_per_s > 0,
+        {is_mpi && s->platform.model == PCS_PLATFORM_FAT_TREE && pcs_platform_lack(&s->platform),
          "platform.node_bandwidth",
          "kind mpi runs under SMPI, whose limiter_link aborts on a fat tree or also throttles its "
-         "switches; expected none, or kind sync with collective.in_place"},
+         "switches; expected none, platform.routing: adaptive, or kind sync with "
+         "collective.in_place"},
         {is_mpi && pcs_platform_lack(&s->platform), "collective.kind",
          "runs under SMPI, which cannot simulate this network; expected sync"},
         {is_mpi && !pcs_smpi_allreduce(s), "collective.schedule",

@@ -123,19 +123,19 @@ static enum pcs_link_kind find_link_kind(const struct subject *s)
 
 static bool blame_link_kind(struct subject *s)
 {
-    const struct pcs_layout *layout = &s->layout;
     const enum pcs_link_kind kind = find_link_kind(s);
-    const int hosts_below[] = {
-        [PCS_LINK_GREEN] = layout->router, [PCS_LINK_BLACK] = layout->router * layout->spec.routers,
-        [PCS_LINK_BLUE] = layout->group,   [PCS_LINK_LEAF_UP] = layout->router,
-        [PCS_LINK_POD_UP] = layout->group,
-    };
+    const struct pcs_link_set *set = s->layout.links;
 
-    return kind != PCS_LINK_NONE &&
-           blame(s, !pcs_routes_may_cross(&s->job, kind),
+    if (kind == PCS_LINK_NONE || pcs_routes_may_cross(&s->job, kind))
+        return false;
+    while (set->name && set->kind != kind)
+        set++;
+    return blame(s, set->hosts_below > 0,
                  "no route between the ranks crosses a %s link; use more than %d hosts, or spread "
                  "the ranks over a larger network",
-                 pcs_link_kinds[kind].name, hosts_below[kind]);
+                 pcs_link_kinds[kind].name, set->hosts_below) ||
+           blame(s, true, "no route between the ranks crosses a %s link; use more ranks",
+                 pcs_link_kinds[kind].name);
 }
 
 static bool blame_gpus(struct subject *s)

@@ -13,7 +13,7 @@ describes() {
     call 0 platform "$@" -o p.xml --hostfile p.hosts --describe
     cp out said
     "$reads" p.xml > hosts
-    "$reads" p.xml links > links
+    "$reads" p.xml links | grep -v '^port-' > links # Ports only join the zones of a tree.
     [ "$(awk '$1 == "hosts" { print $2 + 0 }' said)" = "$(wc -l < hosts)" ] || fail "$*: hosts"
     local seen=0
     for class in "${classes[@]}"; do
@@ -61,9 +61,9 @@ describes 'node=^s[0-9]+_link' 'green=^green' 'black=^black' 'blue cable=^blue' 
 describes 'node=^s[0-9]+_link' 'green=^green' 'black=^black' 'blue cable=^blue' -- \
     aries --set platform.rendering=minimal --set platform.groups=2 --set platform.chassis=3 --set platform.routers=4 --set platform.nodes=1 --set platform.blue_links=2 --ranks 9
 describes 'node=^link_from_([0-9]|1[0-9])_' 'leaf to spine=^link_from_-?[2-9][0-9]_' -- \
-    fat-tree --set platform.leaf_hosts=4 --set platform.taper=2 --ranks 20
+    fat-tree --set platform.links=10gbe --set platform.leaf_hosts=4 --set platform.taper=2 --ranks 20
 describes 'node=^link_from_[0-7]_1[2-5]_' 'leaf to pod=^link_from_1[2-5]_' \
-    'pod to top=^link_from_([89]|1[01])_' -- fat-tree --set platform.levels=3 --set platform.leaf_hosts=2 --set platform.pod_leaves=2 --ranks 8
+    'pod to top=^link_from_([89]|1[01])_' -- fat-tree --set platform.links=10gbe --set platform.levels=3 --set platform.leaf_hosts=2 --set platform.pod_leaves=2 --ranks 8
 describes 'node=^s[0-9]+_link' 'leaf to pod=^leaf-up' 'pod to top=^pod-up' -- \
     fat-tree --set platform.levels=3 --set platform.leaf_hosts=4 --set platform.pod_leaves=3 --set platform.taper=2 --ranks 20 --set platform.background=leaf-up
 describes 'node=^s[0-9]+_link' -- flat --set platform.links=10gbe --ranks 6
@@ -119,7 +119,7 @@ says out 'tapered 2:1'
 printf 'model: fat-tree\nleaves: 4\n' > my.yaml
 call 2 platform my.yaml --ranks 6 --describe
 says err 'my.yaml:2:1: unknown key "leaves"'
-for machine in daint-like theta-like edison-like summit-like ethernet-leaf-spine; do
+for machine in cray-xc lumi-like archer2-like daint-like theta-like edison-like summit-like ethernet-leaf-spine; do
     call 0 platform $machine --ranks 32 -o p.xml --hostfile p.hosts
     [ "$("$reads" p.xml | sort | comm -12 - <(sort p.hosts) | wc -l)" = 32 ] || fail "$machine"
 done

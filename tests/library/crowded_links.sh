@@ -1,5 +1,6 @@
 # With many buckets in flight the built-in machine shares links between bundles of messages. The
-# expected times are those of release 1.0.0, which computed a rate for each single message.
+# expected times come from a rate for each single message: those of release 1.0.0, and on the
+# corrected links of EDR that of SMPI.
 set -eu
 
 # check PRESET RANKS COLLECTIVE SECONDS: compares the mean return time of all calls, within 1 ns.
@@ -14,5 +15,5 @@ check() {
 }
 
 check ethernet-leaf-spine 5 'kind: sync, schedule: ring' 0.056946042605
-check edr-fat-tree 8 'kind: solo, schedule: rabenseifner, overlap: true' 0.019849608162
+check edr-fat-tree 8 'kind: solo, schedule: rabenseifner, overlap: true' 0.013668533294
 check daint-like 6 'kind: quorum, arrivals: 2, grace: 200us, grace_from: first, schedule: rabenseifner' 0.026432066822

@@ -53,7 +53,7 @@ Test(node_limit, an_exchange_gets_half_of_it_each_way)
     } cases[] = {
         {"{model: flat, node_bandwidth: 4GBps}", 0.955},
         {"{model: aries, rendering: minimal, node_bandwidth: 4GBps}", 0.955},
-        {"{model: fat-tree, leaf_hosts: 4, levels: 3, node_bandwidth: 4GBps}", 0.96},
+        {"{model: fat-tree, leaf_hosts: 4, levels: 3, node_bandwidth: 4GBps}", 0.97},
         {"{model: gpus, gpus: 1, inside: [1us + 1TBps], between: [1us + 50GBps], "
          "node_bandwidth: 4GBps}",
          1},
@@ -195,8 +195,8 @@ Test(node_limit, the_manual_has_the_figures_of_the_model)
     IN_TABLE(1e6 * latency_s(ARCHER(FULL), 192, ALLREDUCE("8")), "9.31");
     IN_TABLE(1e3 * latency_s(ARCHER(PLAIN FULL), 192, ALLREDUCE("4MiB")), "5.60");
     IN_TABLE(1e3 * latency_s(ARCHER(FULL), 192, ALLREDUCE("4MiB")), "6.32");
-    IN_TABLE(random_ring_gb_per_s(EDR(28), 224), "0.448");
-    IN_TABLE(ring_gb_per_s(EDR(28), 224, 0), "12.0");
-    IN_TABLE(1e6 * latency_s(EDR(4), 32, ALLREDUCE("8")), "6.07");
-    IN_TABLE(1e6 * latency_s(EDR(4), 32, ALLREDUCE("1MiB")), "895");
+    IN_TABLE(random_ring_gb_per_s(EDR(28), 224), "0.453");
+    IN_TABLE(ring_gb_per_s(EDR(28), 224, 0), "11.9");
+    IN_TABLE(1e6 * latency_s(EDR(4), 32, ALLREDUCE("8")), "5.02");
+    IN_TABLE(1e6 * latency_s(EDR(4), 32, ALLREDUCE("1MiB")), "754");
 }

@@ -6,3 +6,15 @@ pcs_add_script_test(platforms probe PARTS platforms)
 pcs_add_script_test(platforms notices PARTS platforms SANITIZED_LONG)
 pcs_add_criterion_test(platforms ineffective PARTS platforms scenario LONG SANITIZED_LONG
   SOURCES ineffective.c ../machine/facts.c LIBS pcs_simulate pcs_built_in)
+
+# The linker takes the model of torus.c, and then has no use for that of the library.
+add_executable(pcollsim_with_torus torus.c $<TARGET_OBJECTS:pcollsim>)
+target_link_libraries(pcollsim_with_torus PRIVATE pcs_compare pcs_sweep pcs_validate pcs_simulate
+  pcs_built_in pcoll_core pcs_warnings pcs_sanitizer)
+
+foreach(name networks new_model)
+  add_test(NAME platforms.${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py")
+  pcs_declare_test(platforms.${name} PARTS platforms)
+  set_property(TEST platforms.${name} APPEND PROPERTY ENVIRONMENT
+    "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/analysis")
+endforeach()

@@ -1,4 +1,4 @@
-# pcollsim-probe on one switch with EDR links: 12.5 GB/s and 100 ns each.
+# pcollsim-probe on one switch with EDR links: 12.5 GB/s and 400 ns each, as a chain of four.
 set -eu
 # shellcheck source=tests/cli/checks.sh
 . "$PCS_SOURCE/tests/cli/checks.sh"
@@ -9,8 +9,8 @@ pcollsim=$PCS_BUILD/pcollsim-probe
 call 0 p.xml
 cmp out hosts || fail "other hosts: $(cat out)"
 call 0 p.xml --route node-0 node-1 --path node-0 node-1
-says out '^(2|2\.0+[0-9]+|1\.9+[0-9]+)e-07 12500000000$'
-says out '^[^ ]+_UP [^ ]+_DOWN$'
+says out '^(8|8\.0+[0-9]+|7\.9+[0-9]+)e-07 12500000000$'
+says out '^([^ ]+_UP ){4}([^ ]+_DOWN ?){4}$'
 call 0 p.xml --links
 says out '_UP 12500000000 '
 call 1 p.xml --route node-0 node-9

@@ -8,6 +8,7 @@
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>
 #include <criterion/parameterized.h>
+#include <math.h>
 #include <simgrid/actor.h>
 #include <simgrid/engine.h>
 #include <simgrid/host.h>
@@ -26,11 +27,17 @@ struct machine {
 #define SPREAD .model = PCS_PLATFORM_ARIES
 #define MINIMAL .model = PCS_PLATFORM_ARIES, .rendering = PCS_RENDERING_MINIMAL
 #define TREE .model = PCS_PLATFORM_FAT_TREE
+#define ADAPTIVE TREE, .routing = PCS_ROUTING_ADAPTIVE
+#define PODS(leaves) .levels = 3, .leaf_hosts = 4, .pod_leaves = leaves
 #define SHAPE(g, c, r, n, b) .groups = g, .chassis = c, .routers = r, .nodes = n, .blue_links = b
 #define BACKGROUND(kind)                                                                           \
     .background = kind, .background_share = 0.3, .background_spread = 0.1, .seed = 7
 #define REDUCED(kind, n) .reduced = kind, .reduced_links = n, .reduced_to = 0.4
 #define SCALED .scale = 7, .header_bytes = 64
+
+#define NAMED .reduced_names = {NAMES, 2}, .reduced_to = 0.3
+
+static char NAMES[][64] = {"node-link-2", "leaf-up-l0-1"};
 
 static const struct machine MACHINES[] = {
     {5, {FLAT, .links = PCS_LINKS_EDR}},
@@ -51,6 +58,15 @@ static const struct machine MACHINES[] = {
     {24,
      {TREE, .links = PCS_LINKS_EDR, .levels = 3, .leaf_hosts = 4, .pod_leaves = 2, .taper = 2,
       BACKGROUND(PCS_LINK_POD_UP), REDUCED(PCS_LINK_LEAF_UP, 3), SCALED}},
+    /* five leaves, in blocks of three and two */
+    {20, {TREE, .links = PCS_LINKS_100GBE, .leaf_hosts = 4, BACKGROUND(PCS_LINK_LEAF_UP)}},
+    {4, {TREE, .links = PCS_LINKS_HDR, .leaf_hosts = 4, NAMED}},
+    {12, {TREE, .links = PCS_LINKS_10GBE, .leaf_hosts = 4, BACKGROUND(PCS_LINK_LEAF_UP)}},
+    {20, {ADAPTIVE, .links = PCS_LINKS_EDR, .leaf_hosts = 4, .taper = 2}},
+    {24, {ADAPTIVE, .links = PCS_LINKS_HDR, PODS(2), BACKGROUND(PCS_LINK_POD_UP), SCALED}},
+    {24, {ADAPTIVE, .links = PCS_LINKS_10GBE, PODS(2), NAMED}},
+    {12, {SPREAD, .links = PCS_LINKS_SLINGSHOT_10, SHAPE(3, 1, 2, 2, 3)}},
+    {18, {MINIMAL, .links = PCS_LINKS_SLINGSHOT_11, SHAPE(3, 1, 3, 2, 2)}},
 };
 #define MACHINES_N (sizeof MACHINES / sizeof *MACHINES)
 
@@ -77,10 +93,30 @@ static uint64_t key_of(int pair)
     return ((uint64_t)pair + 1) * (uint64_t)(pair + 1) * UINT64_C(0x9e3779b97f4a7c15);
 }
 
+/* Links on the ways of the same pairs act as one, such as the chain that stands for the link of a
+ * host. @return how many are left */
+static int join_chains(struct seen *seen, int n)
+{
+    int kept = 0;
+
+    for (int i = 0; i < n; i++) {
+        int same = 0;
+        while (same < kept && seen[same].pairs != seen[i].pairs)
+            same++;
+        if (same < kept) {
+            seen[same].bytes_per_s = fmin(seen[same].bytes_per_s, seen[i].bytes_per_s);
+            seen[same].latency_s += seen[i].latency_s;
+        } else if (seen[i].pairs) {
+            seen[kept++] = seen[i];
+        }
+    }
+    return kept;
+}
+
 /* For each lane that is used, its pairs. @return how many */
 static int see_ours(const struct pcs_network *network, int hosts, struct seen *seen)
 {
-    int links_n, n = 0;
+    int links_n;
     const struct pcs_link *links = pcs_network_links(network, &links_n);
 
     for (int i = 0; i < links_n; i++)
@@ -91,10 +127,7 @@ static int see_ours(const struct pcs_network *network, int hosts, struct seen *s
         for (int i = 0; pair / hosts != pair % hosts && i < route.links_n; i++)
             seen[route.links[i]].pairs += key_of(pair);
     }
-    for (int i = 0; i < links_n; i++)
-        if (seen[i].pairs)
-            seen[n++] = seen[i];
-    return n;
+    return join_chains(seen, links_n);
 }
 
 /* The same of SimGrid's: ways that go over a link are those that take longer when it does. */
@@ -119,6 +152,7 @@ static void check_ways(const struct machine *machine, const struct pcs_network *
     sg_link_t *theirs = sg_link_list();
     sg_host_t *hosts = calloc((size_t)hosts_n, sizeof *hosts);
     struct seen *ours = calloc((size_t)network->links_n, sizeof *ours);
+    struct seen *seen = calloc(theirs_n, sizeof *seen);
     int left = see_ours(network, hosts_n, ours);
     const struct pcs_path inside = pcs_network_path(network, 0, 0);
 
@@ -128,18 +162,24 @@ static void check_ways(const struct machine *machine, const struct pcs_network *
         cr_assert(eq(dbl, sg_host_get_route_bandwidth(hosts[i], hosts[i]), inside.bytes_per_s));
     }
     for (size_t i = 0; i < theirs_n; i++) {
-        const struct seen their = {sg_link_get_bandwidth(theirs[i]), sg_link_get_latency(theirs[i]),
-                                   pairs_over(theirs[i], hosts, hosts_n)};
+        /* Links that only join zones have no limit and no latency. */
+        if (sg_link_get_bandwidth(theirs[i]) < 1e18 || sg_link_get_latency(theirs[i]) > 0)
+            seen[i] =
+                (struct seen){sg_link_get_bandwidth(theirs[i]), sg_link_get_latency(theirs[i]),
+                              pairs_over(theirs[i], hosts, hosts_n)};
+    }
+    for (int i = join_chains(seen, (int)theirs_n) - 1; i >= 0; i--) {
         int same = 0;
-        if (!their.pairs || strcmp(sg_link_get_name(theirs[i]), "switch") == 0)
-            continue;
-        while (same < left && memcmp(&ours[same], &their, sizeof their) != 0)
+        while (same < left && ours[same].pairs != seen[i].pairs)
             same++;
-        cr_assert(lt(int, same, left), "we have no %s", sg_link_get_name(theirs[i]));
+        cr_assert(lt(int, same, left), "we have no link on the same ways as one of SimGrid's");
+        cr_assert(eq(dbl, ours[same].bytes_per_s, seen[i].bytes_per_s));
+        cr_assert(ieee_ulp_eq(dbl, ours[same].latency_s, seen[i].latency_s, 4));
         ours[same] = ours[--left];
     }
     cr_assert(eq(int, left, 0), "links that SimGrid has not");
     free(theirs);
+    free(seen);
     free(hosts);
     free(ours);
 }

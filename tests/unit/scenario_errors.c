@@ -130,7 +130,7 @@ static const struct bad bads[] = {
     {BAD("platform: {model: flat, groups: 2}"),
      "s.yaml:3:25: platform.groups does not apply; expected it only with platform.model: aries"},
     {BAD("platform: {preset: cori}"), "s.yaml:3:20: platform.preset: \"cori\": unknown; expected "
-                                      "one of a100-hdr, archer-like, b200-efa, "},
+                                      "one of a100-hdr, archer-like, archer2-like, "},
     {BAD("platform: {background: black}"),
      "s.yaml:3:24: platform.background: this network has no black links (aries minimal: between "
      "chassis of one group); expected none, blue"},

@@ -137,7 +137,8 @@ static int do_it(const struct platform_options *values, const char *model,
     if (code == PCS_EXIT_GOOD && values->hostfile)
         code = pcs_cli_write("platform", values->hostfile, print_hosts, scenario);
     if (code == PCS_EXIT_GOOD && values->describe &&
-        pcs_platform_describe(&scenario->platform, scenario->ranks, stdout) < 0) {
+        pcs_platform_describe(&scenario->platform, scenario->placement, scenario->ranks, stdout) <
+            0) {
         fprintf(stderr, "pcollsim platform: cannot write: %s\n", strerror(errno));
         code = PCS_EXIT_FAILED;
     }

@@ -132,7 +132,7 @@ static int print_rows(struct table *table, const char *name, FILE *in, const cha
     else
         fprintf(stderr,
                 "pcollsim platform: no measurements of %s; expected a preset, or links of "
-                "the class aries, edr or hdr\n",
+                "the class aries, edr, hdr, slingshot-10 or slingshot-11\n",
                 name);
     return rc < 0 ? PCS_EXIT_FAILED : table->worst[0] ? PCS_EXIT_GOOD : PCS_EXIT_BAD;
 }

@@ -11,8 +11,6 @@
 #include "sim/run/batch.h"
 #include "sim/run/simulate.h"
 
-/* In the order of enum pcs_platform_rendering. */
-static const char *const headings[] = {"figure", "spread", "minimal", "minimal / spread"};
 #define RENDERINGS PCS_BRACKET_RUNS
 
 struct bracket {
@@ -23,13 +21,41 @@ struct bracket {
     struct pcs_error errors[RENDERINGS];
 };
 
-struct pcs_file_path pcs_bracket_folder(const char *folder, size_t run)
+static bool is_tree(const struct pcs_scenario *scenario)
+{
+    return scenario->platform.model == PCS_PLATFORM_FAT_TREE;
+}
+
+bool pcs_bracket_applies(const struct pcs_scenario *scenario)
+{
+    return is_tree(scenario) || scenario->platform.model == PCS_PLATFORM_ARIES;
+}
+
+/* The runs are in the order of enum pcs_routing and of enum pcs_platform_rendering. */
+static const char *const *headings_of(const struct pcs_scenario *scenario)
+{
+    static const char *const of_tree[] = {"figure", "static", "adaptive", "adaptive / static"};
+    static const char *const of_aries[] = {"figure", "spread", "minimal", "minimal / spread"};
+
+    return is_tree(scenario) ? of_tree : of_aries;
+}
+
+static void choose_routing(struct pcs_scenario *scenario, size_t run)
+{
+    if (is_tree(scenario))
+        scenario->platform.routing = (enum pcs_routing)run;
+    else
+        scenario->platform.rendering = (enum pcs_platform_rendering)run;
+}
+
+struct pcs_file_path pcs_bracket_folder(const struct pcs_scenario *scenario, const char *folder,
+                                        size_t run)
 {
     size_t length = strlen(folder);
 
     while (length > 1 && folder[length - 1] == '/')
         length--;
-    return pcs_path("%.*s-%s", (int)length, folder, headings[1 + run]);
+    return pcs_path("%.*s-%s", (int)length, folder, headings_of(scenario)[1 + run]);
 }
 
 static void simulate(void *context, size_t i, const atomic_bool *stop)
@@ -39,12 +65,12 @@ static void simulate(void *context, size_t i, const atomic_bool *stop)
     struct pcs_scenario scenario = *execution.scenario;
     struct pcs_file_path folder;
 
-    scenario.platform.rendering = (enum pcs_platform_rendering)i;
+    choose_routing(&scenario, i);
     execution.scenario = &scenario;
     execution.share = &bracket->share;
     execution.weight = 1.0 / RENDERINGS;
     if (execution.folder) {
-        folder = pcs_bracket_folder(execution.folder, i);
+        folder = pcs_bracket_folder(&scenario, execution.folder, i);
         execution.folder = folder.text;
     }
     pcs_execute(&execution, stop);
@@ -59,7 +85,7 @@ void pcs_bracket_add_notes(const struct pcs_scenario *scenario, struct pcs_netwo
     struct pcs_error ignored; /* The run reports it. */
 
     for (size_t i = 0; i < RENDERINGS; i++) {
-        rendered.platform.rendering = (enum pcs_platform_rendering)i;
+        choose_routing(&rendered, i);
         const struct pcs_platform_spec spec = pcs_replica_platform(&rendered);
         if (pcs_platform_check(&spec, rendered.placement, rendered.ranks, &ignored) == 0)
             pcs_network_notes_add(notes, &rendered, PCS_NETWORK_SIMULATED);
@@ -68,7 +94,8 @@ void pcs_bracket_add_notes(const struct pcs_scenario *scenario, struct pcs_netwo
 
 static int print(const struct bracket *bracket)
 {
-    struct pcs_text_table table = {.headings = headings, .columns_n = 4, .left_n = 1};
+    struct pcs_text_table table = {
+        .headings = headings_of(bracket->how->scenario), .columns_n = 4, .left_n = 1};
     struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
 
     pcs_summary_columns(bracket->how->scenario->train.model != PCS_TRAIN_NONE, columns);
@@ -91,8 +118,9 @@ static int print(const struct bracket *bracket)
         else
             pcs_text_table_put(&table, "-");
     }
-    puts("The renderings differ only in their routing, and a real network can be slower than both\n"
-         "(docs/networks.md). Distrust a conclusion that holds in one column only.\n");
+    printf("The %s differ only in their routing, and a real network can be slower than both\n"
+           "(docs/networks.md). Distrust a conclusion that holds in one column only.\n\n",
+           is_tree(bracket->how->scenario) ? "trees" : "renderings");
     return pcs_text_table_write(&table, false, stdout) < 0 ? PCS_EXIT_FAILED : PCS_EXIT_GOOD;
 }
 

@@ -47,7 +47,7 @@ static const struct pcs_option options[] = {
     {.name = "dry-run", .type = PCS_OPTION_FLAG, VALUE(dry_run),
      .help = "only print the smpirun command; with -o, write its input files"},
     {.name = "bracket", .type = PCS_OPTION_FLAG, VALUE(bracket),
-     .help = "compare both renderings of Aries; -o writes DIR-spread, DIR-minimal"},
+     .help = "compare both renderings of aries or both routings of fat-tree; -o writes a folder for each"},
     {.name = "estimate", .type = PCS_OPTION_FLAG, VALUE(estimate),
      .help = "only estimate the memory and the messages of the run"},
     {.name = "quiet", .letter = 'q', .type = PCS_OPTION_FLAG, VALUE(is_quiet),
@@ -237,19 +237,19 @@ static int run_bracket(struct run *run)
         return pcs_usage_refuse(
             &pcs_command_run.usage,
             "--bracket simulates two networks; expected no --dry-run or --machine mpi");
-    if (run->scenario.platform.model != PCS_PLATFORM_ARIES)
+    if (!pcs_bracket_applies(&run->scenario))
         return pcs_usage_refuse(&pcs_command_run.usage,
-                                "--bracket compares two renderings of aries; expected "
-                                "platform.model: aries");
+                                "--bracket compares two kinds of routing; expected "
+                                "platform.model: aries or fat-tree");
     for (size_t i = 0; run->output && i < PCS_BRACKET_RUNS; i++) {
-        if (!spares_inputs(run, pcs_bracket_folder(run->output, i).text))
+        if (!spares_inputs(run, pcs_bracket_folder(&run->scenario, run->output, i).text))
             return explain(run);
     }
     const struct pcs_execution how = prepare_execution(run, run->output);
     return pcs_bracket_run(&how, run->is_quiet);
 }
 
-/** With --bracket, a key that affects either rendering is effective. */
+/** With --bracket, a key that affects either run is effective. */
 static void tell_of_network(const struct run *run)
 {
     const struct pcs_notices notices = pcs_cli_notices("run");
@@ -257,7 +257,7 @@ static void tell_of_network(const struct run *run)
 
     if (!run->bracket)
         pcs_network_notes_add(&notes, &run->scenario, pcs_simulator_network_use(run->simulator));
-    else if (run->scenario.platform.model == PCS_PLATFORM_ARIES)
+    else if (pcs_bracket_applies(&run->scenario))
         pcs_bracket_add_notes(&run->scenario, &notes);
     pcs_network_notes_send(&notes, &notices);
     pcs_network_notes_fini(&notes);

@@ -6,17 +6,17 @@
   <config id="smpi">
     <prop id="network/crosstraffic" value="0"/>
     <prop id="network/TCP-gamma" value="1e12"/>
-    <prop id="network/weight-S" value="8775"/>
+    <prop id="network/weight-S" value="0"/>
     <prop id="smpi/simulate-computation" value="no"/>
     <prop id="smpi/barrier" value="ompi_bruck"/>
     <prop id="smpi/async-small-thresh" value="16384"/>
     <prop id="smpi/send-is-detached-thresh" value="16384"/>
     <prop id="smpi/allreduce" value="ompi"/>
-    <prop id="smpi/os" value="0:2.5e-07:0;128:4e-07:1.45e-10;16383:2.5e-07:0"/>
-    <prop id="smpi/ois" value="0:2.5e-07:0;128:4e-07:1.45e-10;16383:2.5e-07:0"/>
-    <prop id="smpi/or" value="0:5.5e-07:0;128:7e-07:1.45e-10;16383:5.5e-07:0"/>
-    <prop id="smpi/lat-factor" value="0:1;16399:3"/>
-    <prop id="smpi/bw-factor" value="0:0.97;16399:0.222;24000:0.308;48000:0.437;96000:0.632;192000:0.765;500000:0.914;2000000:0.96"/>
+    <prop id="smpi/os" value="0:1e-07:0;128:2.5e-07:1.45e-10;16383:1e-07:0"/>
+    <prop id="smpi/ois" value="0:1e-07:0;128:2.5e-07:1.45e-10;16383:1e-07:0"/>
+    <prop id="smpi/or" value="0:1e-07:0;128:2.5e-07:1.45e-10;16383:1e-07:0"/>
+    <prop id="smpi/lat-factor" value="0:1;16399:6.75"/>
+    <prop id="smpi/bw-factor" value="0:0.97"/>
   </config>
   <zone id="network" routing="Full">
     <zone id="links" routing="Full">
@@ -38,69 +38,67 @@
       <link id="pod-up-6" bandwidth="2046000000Bps" latency="100ns" sharing_policy="SPLITDUPLEX"/>
       <link id="pod-up-7" bandwidth="6711000000Bps" latency="100ns" sharing_policy="SPLITDUPLEX"/>
     </zone>
-      <cluster id="s0" prefix="node-" suffix="" radical="0-0" speed="500Gf" core="12" bw="12500000000Bps" lat="100ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s0-gw"/>
-      <cluster id="s1" prefix="node-" suffix="" radical="1-1" speed="500Gf" core="12" bw="12500000000Bps" lat="100ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s1-gw"/>
-      <cluster id="s2" prefix="node-" suffix="" radical="2-2" speed="500Gf" core="12" bw="12500000000Bps" lat="100ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s2-gw"/>
-      <cluster id="s3" prefix="node-" suffix="" radical="3-3" speed="500Gf" core="12" bw="12500000000Bps" lat="100ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s3-gw"/>
-      <cluster id="s4" prefix="node-" suffix="" radical="4-4" speed="500Gf" core="12" bw="12500000000Bps" lat="100ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s4-gw"/>
-      <cluster id="s5" prefix="node-" suffix="" radical="5-5" speed="500Gf" core="12" bw="12500000000Bps" lat="100ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s5-gw"/>
-      <cluster id="s6" prefix="node-" suffix="" radical="6-6" speed="500Gf" core="12" bw="12500000000Bps" lat="100ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s6-gw"/>
-      <cluster id="s7" prefix="node-" suffix="" radical="7-7" speed="500Gf" core="12" bw="12500000000Bps" lat="100ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s7-gw"/>
-      <zoneRoute src="s0" dst="s1" gw_src="s0-gw" gw_dst="s1-gw" symmetrical="NO"><link_ctn id="switch"/></zoneRoute>
-      <zoneRoute src="s0" dst="s2" gw_src="s0-gw" gw_dst="s2-gw" symmetrical="NO"><link_ctn id="leaf-up-0" direction="UP"/><link_ctn id="leaf-up-2" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s0" dst="s3" gw_src="s0-gw" gw_dst="s3-gw" symmetrical="NO"><link_ctn id="leaf-up-1" direction="UP"/><link_ctn id="leaf-up-3" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s0" dst="s4" gw_src="s0-gw" gw_dst="s4-gw" symmetrical="NO"><link_ctn id="leaf-up-0" direction="UP"/><link_ctn id="pod-up-0" direction="UP"/><link_ctn id="pod-up-4" direction="DOWN"/><link_ctn id="leaf-up-4" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s0" dst="s5" gw_src="s0-gw" gw_dst="s5-gw" symmetrical="NO"><link_ctn id="leaf-up-1" direction="UP"/><link_ctn id="pod-up-2" direction="UP"/><link_ctn id="pod-up-6" direction="DOWN"/><link_ctn id="leaf-up-5" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s0" dst="s6" gw_src="s0-gw" gw_dst="s6-gw" symmetrical="NO"><link_ctn id="leaf-up-0" direction="UP"/><link_ctn id="pod-up-1" direction="UP"/><link_ctn id="pod-up-5" direction="DOWN"/><link_ctn id="leaf-up-6" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s0" dst="s7" gw_src="s0-gw" gw_dst="s7-gw" symmetrical="NO"><link_ctn id="leaf-up-1" direction="UP"/><link_ctn id="pod-up-3" direction="UP"/><link_ctn id="pod-up-7" direction="DOWN"/><link_ctn id="leaf-up-7" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s1" dst="s0" gw_src="s1-gw" gw_dst="s0-gw" symmetrical="NO"><link_ctn id="switch"/></zoneRoute>
-      <zoneRoute src="s1" dst="s2" gw_src="s1-gw" gw_dst="s2-gw" symmetrical="NO"><link_ctn id="leaf-up-0" direction="UP"/><link_ctn id="leaf-up-2" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s1" dst="s3" gw_src="s1-gw" gw_dst="s3-gw" symmetrical="NO"><link_ctn id="leaf-up-1" direction="UP"/><link_ctn id="leaf-up-3" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s1" dst="s4" gw_src="s1-gw" gw_dst="s4-gw" symmetrical="NO"><link_ctn id="leaf-up-0" direction="UP"/><link_ctn id="pod-up-0" direction="UP"/><link_ctn id="pod-up-4" direction="DOWN"/><link_ctn id="leaf-up-4" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s1" dst="s5" gw_src="s1-gw" gw_dst="s5-gw" symmetrical="NO"><link_ctn id="leaf-up-1" direction="UP"/><link_ctn id="pod-up-2" direction="UP"/><link_ctn id="pod-up-6" direction="DOWN"/><link_ctn id="leaf-up-5" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s1" dst="s6" gw_src="s1-gw" gw_dst="s6-gw" symmetrical="NO"><link_ctn id="leaf-up-0" direction="UP"/><link_ctn id="pod-up-1" direction="UP"/><link_ctn id="pod-up-5" direction="DOWN"/><link_ctn id="leaf-up-6" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s1" dst="s7" gw_src="s1-gw" gw_dst="s7-gw" symmetrical="NO"><link_ctn id="leaf-up-1" direction="UP"/><link_ctn id="pod-up-3" direction="UP"/><link_ctn id="pod-up-7" direction="DOWN"/><link_ctn id="leaf-up-7" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s2" dst="s0" gw_src="s2-gw" gw_dst="s0-gw" symmetrical="NO"><link_ctn id="leaf-up-2" direction="UP"/><link_ctn id="leaf-up-0" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s2" dst="s1" gw_src="s2-gw" gw_dst="s1-gw" symmetrical="NO"><link_ctn id="leaf-up-3" direction="UP"/><link_ctn id="leaf-up-1" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s2" dst="s3" gw_src="s2-gw" gw_dst="s3-gw" symmetrical="NO"><link_ctn id="switch"/></zoneRoute>
-      <zoneRoute src="s2" dst="s4" gw_src="s2-gw" gw_dst="s4-gw" symmetrical="NO"><link_ctn id="leaf-up-2" direction="UP"/><link_ctn id="pod-up-0" direction="UP"/><link_ctn id="pod-up-4" direction="DOWN"/><link_ctn id="leaf-up-4" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s2" dst="s5" gw_src="s2-gw" gw_dst="s5-gw" symmetrical="NO"><link_ctn id="leaf-up-3" direction="UP"/><link_ctn id="pod-up-2" direction="UP"/><link_ctn id="pod-up-6" direction="DOWN"/><link_ctn id="leaf-up-5" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s2" dst="s6" gw_src="s2-gw" gw_dst="s6-gw" symmetrical="NO"><link_ctn id="leaf-up-2" direction="UP"/><link_ctn id="pod-up-1" direction="UP"/><link_ctn id="pod-up-5" direction="DOWN"/><link_ctn id="leaf-up-6" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s2" dst="s7" gw_src="s2-gw" gw_dst="s7-gw" symmetrical="NO"><link_ctn id="leaf-up-3" direction="UP"/><link_ctn id="pod-up-3" direction="UP"/><link_ctn id="pod-up-7" direction="DOWN"/><link_ctn id="leaf-up-7" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s3" dst="s0" gw_src="s3-gw" gw_dst="s0-gw" symmetrical="NO"><link_ctn id="leaf-up-2" direction="UP"/><link_ctn id="leaf-up-0" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s3" dst="s1" gw_src="s3-gw" gw_dst="s1-gw" symmetrical="NO"><link_ctn id="leaf-up-3" direction="UP"/><link_ctn id="leaf-up-1" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s3" dst="s2" gw_src="s3-gw" gw_dst="s2-gw" symmetrical="NO"><link_ctn id="switch"/></zoneRoute>
-      <zoneRoute src="s3" dst="s4" gw_src="s3-gw" gw_dst="s4-gw" symmetrical="NO"><link_ctn id="leaf-up-2" direction="UP"/><link_ctn id="pod-up-0" direction="UP"/><link_ctn id="pod-up-4" direction="DOWN"/><link_ctn id="leaf-up-4" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s3" dst="s5" gw_src="s3-gw" gw_dst="s5-gw" symmetrical="NO"><link_ctn id="leaf-up-3" direction="UP"/><link_ctn id="pod-up-2" direction="UP"/><link_ctn id="pod-up-6" direction="DOWN"/><link_ctn id="leaf-up-5" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s3" dst="s6" gw_src="s3-gw" gw_dst="s6-gw" symmetrical="NO"><link_ctn id="leaf-up-2" direction="UP"/><link_ctn id="pod-up-1" direction="UP"/><link_ctn id="pod-up-5" direction="DOWN"/><link_ctn id="leaf-up-6" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s3" dst="s7" gw_src="s3-gw" gw_dst="s7-gw" symmetrical="NO"><link_ctn id="leaf-up-3" direction="UP"/><link_ctn id="pod-up-3" direction="UP"/><link_ctn id="pod-up-7" direction="DOWN"/><link_ctn id="leaf-up-7" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s4" dst="s0" gw_src="s4-gw" gw_dst="s0-gw" symmetrical="NO"><link_ctn id="leaf-up-4" direction="UP"/><link_ctn id="pod-up-4" direction="UP"/><link_ctn id="pod-up-0" direction="DOWN"/><link_ctn id="leaf-up-0" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s4" dst="s1" gw_src="s4-gw" gw_dst="s1-gw" symmetrical="NO"><link_ctn id="leaf-up-5" direction="UP"/><link_ctn id="pod-up-6" direction="UP"/><link_ctn id="pod-up-2" direction="DOWN"/><link_ctn id="leaf-up-1" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s4" dst="s2" gw_src="s4-gw" gw_dst="s2-gw" symmetrical="NO"><link_ctn id="leaf-up-4" direction="UP"/><link_ctn id="pod-up-5" direction="UP"/><link_ctn id="pod-up-1" direction="DOWN"/><link_ctn id="leaf-up-2" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s4" dst="s3" gw_src="s4-gw" gw_dst="s3-gw" symmetrical="NO"><link_ctn id="leaf-up-5" direction="UP"/><link_ctn id="pod-up-7" direction="UP"/><link_ctn id="pod-up-3" direction="DOWN"/><link_ctn id="leaf-up-3" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s4" dst="s5" gw_src="s4-gw" gw_dst="s5-gw" symmetrical="NO"><link_ctn id="switch"/></zoneRoute>
-      <zoneRoute src="s4" dst="s6" gw_src="s4-gw" gw_dst="s6-gw" symmetrical="NO"><link_ctn id="leaf-up-4" direction="UP"/><link_ctn id="leaf-up-6" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s4" dst="s7" gw_src="s4-gw" gw_dst="s7-gw" symmetrical="NO"><link_ctn id="leaf-up-5" direction="UP"/><link_ctn id="leaf-up-7" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s5" dst="s0" gw_src="s5-gw" gw_dst="s0-gw" symmetrical="NO"><link_ctn id="leaf-up-4" direction="UP"/><link_ctn id="pod-up-4" direction="UP"/><link_ctn id="pod-up-0" direction="DOWN"/><link_ctn id="leaf-up-0" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s5" dst="s1" gw_src="s5-gw" gw_dst="s1-gw" symmetrical="NO"><link_ctn id="leaf-up-5" direction="UP"/><link_ctn id="pod-up-6" direction="UP"/><link_ctn id="pod-up-2" direction="DOWN"/><link_ctn id="leaf-up-1" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s5" dst="s2" gw_src="s5-gw" gw_dst="s2-gw" symmetrical="NO"><link_ctn id="leaf-up-4" direction="UP"/><link_ctn id="pod-up-5" direction="UP"/><link_ctn id="pod-up-1" direction="DOWN"/><link_ctn id="leaf-up-2" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s5" dst="s3" gw_src="s5-gw" gw_dst="s3-gw" symmetrical="NO"><link_ctn id="leaf-up-5" direction="UP"/><link_ctn id="pod-up-7" direction="UP"/><link_ctn id="pod-up-3" direction="DOWN"/><link_ctn id="leaf-up-3" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s5" dst="s4" gw_src="s5-gw" gw_dst="s4-gw" symmetrical="NO"><link_ctn id="switch"/></zoneRoute>
-      <zoneRoute src="s5" dst="s6" gw_src="s5-gw" gw_dst="s6-gw" symmetrical="NO"><link_ctn id="leaf-up-4" direction="UP"/><link_ctn id="leaf-up-6" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s5" dst="s7" gw_src="s5-gw" gw_dst="s7-gw" symmetrical="NO"><link_ctn id="leaf-up-5" direction="UP"/><link_ctn id="leaf-up-7" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s6" dst="s0" gw_src="s6-gw" gw_dst="s0-gw" symmetrical="NO"><link_ctn id="leaf-up-6" direction="UP"/><link_ctn id="pod-up-4" direction="UP"/><link_ctn id="pod-up-0" direction="DOWN"/><link_ctn id="leaf-up-0" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s6" dst="s1" gw_src="s6-gw" gw_dst="s1-gw" symmetrical="NO"><link_ctn id="leaf-up-7" direction="UP"/><link_ctn id="pod-up-6" direction="UP"/><link_ctn id="pod-up-2" direction="DOWN"/><link_ctn id="leaf-up-1" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s6" dst="s2" gw_src="s6-gw" gw_dst="s2-gw" symmetrical="NO"><link_ctn id="leaf-up-6" direction="UP"/><link_ctn id="pod-up-5" direction="UP"/><link_ctn id="pod-up-1" direction="DOWN"/><link_ctn id="leaf-up-2" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s6" dst="s3" gw_src="s6-gw" gw_dst="s3-gw" symmetrical="NO"><link_ctn id="leaf-up-7" direction="UP"/><link_ctn id="pod-up-7" direction="UP"/><link_ctn id="pod-up-3" direction="DOWN"/><link_ctn id="leaf-up-3" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s6" dst="s4" gw_src="s6-gw" gw_dst="s4-gw" symmetrical="NO"><link_ctn id="leaf-up-6" direction="UP"/><link_ctn id="leaf-up-4" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s6" dst="s5" gw_src="s6-gw" gw_dst="s5-gw" symmetrical="NO"><link_ctn id="leaf-up-7" direction="UP"/><link_ctn id="leaf-up-5" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s6" dst="s7" gw_src="s6-gw" gw_dst="s7-gw" symmetrical="NO"><link_ctn id="switch"/></zoneRoute>
-      <zoneRoute src="s7" dst="s0" gw_src="s7-gw" gw_dst="s0-gw" symmetrical="NO"><link_ctn id="leaf-up-6" direction="UP"/><link_ctn id="pod-up-4" direction="UP"/><link_ctn id="pod-up-0" direction="DOWN"/><link_ctn id="leaf-up-0" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s7" dst="s1" gw_src="s7-gw" gw_dst="s1-gw" symmetrical="NO"><link_ctn id="leaf-up-7" direction="UP"/><link_ctn id="pod-up-6" direction="UP"/><link_ctn id="pod-up-2" direction="DOWN"/><link_ctn id="leaf-up-1" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s7" dst="s2" gw_src="s7-gw" gw_dst="s2-gw" symmetrical="NO"><link_ctn id="leaf-up-6" direction="UP"/><link_ctn id="pod-up-5" direction="UP"/><link_ctn id="pod-up-1" direction="DOWN"/><link_ctn id="leaf-up-2" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s7" dst="s3" gw_src="s7-gw" gw_dst="s3-gw" symmetrical="NO"><link_ctn id="leaf-up-7" direction="UP"/><link_ctn id="pod-up-7" direction="UP"/><link_ctn id="pod-up-3" direction="DOWN"/><link_ctn id="leaf-up-3" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s7" dst="s4" gw_src="s7-gw" gw_dst="s4-gw" symmetrical="NO"><link_ctn id="leaf-up-6" direction="UP"/><link_ctn id="leaf-up-4" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s7" dst="s5" gw_src="s7-gw" gw_dst="s5-gw" symmetrical="NO"><link_ctn id="leaf-up-7" direction="UP"/><link_ctn id="leaf-up-5" direction="DOWN"/></zoneRoute>
-      <zoneRoute src="s7" dst="s6" gw_src="s7-gw" gw_dst="s6-gw" symmetrical="NO"><link_ctn id="switch"/></zoneRoute>
+    <zone id="ports" routing="Full">
+<link id="port-0" bandwidth="1e18Bps" latency="0s" sharing_policy="SPLITDUPLEX"/>
+<link id="port-1" bandwidth="1e18Bps" latency="0s" sharing_policy="SPLITDUPLEX"/>
+<link id="port-2" bandwidth="1e18Bps" latency="0s" sharing_policy="SPLITDUPLEX"/>
+<link id="port-3" bandwidth="1e18Bps" latency="0s" sharing_policy="SPLITDUPLEX"/>
+<link id="port-4" bandwidth="1e18Bps" latency="0s" sharing_policy="SPLITDUPLEX"/>
+<link id="port-5" bandwidth="1e18Bps" latency="0s" sharing_policy="SPLITDUPLEX"/>
+<link id="port-6" bandwidth="1e18Bps" latency="0s" sharing_policy="SPLITDUPLEX"/>
+<link id="port-7" bandwidth="1e18Bps" latency="0s" sharing_policy="SPLITDUPLEX"/>
+    </zone>
+    <zone id="b0" routing="Full">
+    <zone id="l0" routing="Floyd">
+      <cluster id="s0" prefix="node-" suffix="" radical="0-0" speed="500Gf" core="12" bw="12500000000Bps" lat="400ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s0-gw"/>
+      <cluster id="s1" prefix="node-" suffix="" radical="1-1" speed="500Gf" core="12" bw="12500000000Bps" lat="400ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s1-gw"/>
+<zoneRoute src="s1" dst="s0" gw_src="s1-gw" gw_dst="s0-gw"><link_ctn id="port-1" direction="UP"/></zoneRoute>
+    </zone>
+    <zone id="l1" routing="Floyd">
+      <cluster id="s2" prefix="node-" suffix="" radical="2-2" speed="500Gf" core="12" bw="12500000000Bps" lat="400ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s2-gw"/>
+      <cluster id="s3" prefix="node-" suffix="" radical="3-3" speed="500Gf" core="12" bw="12500000000Bps" lat="400ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s3-gw"/>
+<zoneRoute src="s3" dst="s2" gw_src="s3-gw" gw_dst="s2-gw"><link_ctn id="port-3" direction="UP"/></zoneRoute>
+    </zone>
+    <zone id="b0-0" routing="Full"><router id="b0-0-gw"/></zone>
+    <zone id="b0-1" routing="Full"><router id="b0-1-gw"/></zone>
+<zoneRoute src="l0" dst="b0-0" gw_src="s0-gw" gw_dst="b0-0-gw" symmetrical="NO"><link_ctn id="leaf-up-0" direction="UP"/></zoneRoute>
+<zoneRoute src="l0" dst="b0-1" gw_src="s0-gw" gw_dst="b0-1-gw" symmetrical="NO"><link_ctn id="leaf-up-1" direction="UP"/></zoneRoute>
+<zoneRoute src="l1" dst="b0-0" gw_src="s2-gw" gw_dst="b0-0-gw" symmetrical="NO"><link_ctn id="leaf-up-2" direction="UP"/></zoneRoute>
+<zoneRoute src="l1" dst="b0-1" gw_src="s2-gw" gw_dst="b0-1-gw" symmetrical="NO"><link_ctn id="leaf-up-3" direction="UP"/></zoneRoute>
+<bypassZoneRoute src="l0" dst="s2" gw_src="s0-gw" gw_dst="s2-gw"><link_ctn id="leaf-up-0" direction="UP"/><link_ctn id="leaf-up-2" direction="DOWN"/></bypassZoneRoute>
+<bypassZoneRoute src="l0" dst="s3" gw_src="s0-gw" gw_dst="s3-gw"><link_ctn id="leaf-up-1" direction="UP"/><link_ctn id="leaf-up-3" direction="DOWN"/></bypassZoneRoute>
+<bypassZoneRoute src="l1" dst="s0" gw_src="s2-gw" gw_dst="s0-gw"><link_ctn id="leaf-up-2" direction="UP"/><link_ctn id="leaf-up-0" direction="DOWN"/></bypassZoneRoute>
+<bypassZoneRoute src="l1" dst="s1" gw_src="s2-gw" gw_dst="s1-gw"><link_ctn id="leaf-up-3" direction="UP"/><link_ctn id="leaf-up-1" direction="DOWN"/></bypassZoneRoute>
+    </zone>
+    <zone id="b1" routing="Full">
+    <zone id="l2" routing="Floyd">
+      <cluster id="s4" prefix="node-" suffix="" radical="4-4" speed="500Gf" core="12" bw="12500000000Bps" lat="400ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s4-gw"/>
+      <cluster id="s5" prefix="node-" suffix="" radical="5-5" speed="500Gf" core="12" bw="12500000000Bps" lat="400ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s5-gw"/>
+<zoneRoute src="s5" dst="s4" gw_src="s5-gw" gw_dst="s4-gw"><link_ctn id="port-5" direction="UP"/></zoneRoute>
+    </zone>
+    <zone id="l3" routing="Floyd">
+      <cluster id="s6" prefix="node-" suffix="" radical="6-6" speed="500Gf" core="12" bw="12500000000Bps" lat="400ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s6-gw"/>
+      <cluster id="s7" prefix="node-" suffix="" radical="7-7" speed="500Gf" core="12" bw="12500000000Bps" lat="400ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s7-gw"/>
+<zoneRoute src="s7" dst="s6" gw_src="s7-gw" gw_dst="s6-gw"><link_ctn id="port-7" direction="UP"/></zoneRoute>
+    </zone>
+    <zone id="b1-0" routing="Full"><router id="b1-0-gw"/></zone>
+    <zone id="b1-1" routing="Full"><router id="b1-1-gw"/></zone>
+<zoneRoute src="l2" dst="b1-0" gw_src="s4-gw" gw_dst="b1-0-gw" symmetrical="NO"><link_ctn id="leaf-up-4" direction="UP"/></zoneRoute>
+<zoneRoute src="l2" dst="b1-1" gw_src="s4-gw" gw_dst="b1-1-gw" symmetrical="NO"><link_ctn id="leaf-up-5" direction="UP"/></zoneRoute>
+<zoneRoute src="l3" dst="b1-0" gw_src="s6-gw" gw_dst="b1-0-gw" symmetrical="NO"><link_ctn id="leaf-up-6" direction="UP"/></zoneRoute>
+<zoneRoute src="l3" dst="b1-1" gw_src="s6-gw" gw_dst="b1-1-gw" symmetrical="NO"><link_ctn id="leaf-up-7" direction="UP"/></zoneRoute>
+<bypassZoneRoute src="l2" dst="s6" gw_src="s4-gw" gw_dst="s6-gw"><link_ctn id="leaf-up-4" direction="UP"/><link_ctn id="leaf-up-6" direction="DOWN"/></bypassZoneRoute>
+<bypassZoneRoute src="l2" dst="s7" gw_src="s4-gw" gw_dst="s7-gw"><link_ctn id="leaf-up-5" direction="UP"/><link_ctn id="leaf-up-7" direction="DOWN"/></bypassZoneRoute>
+<bypassZoneRoute src="l3" dst="s4" gw_src="s6-gw" gw_dst="s4-gw"><link_ctn id="leaf-up-6" direction="UP"/><link_ctn id="leaf-up-4" direction="DOWN"/></bypassZoneRoute>
+<bypassZoneRoute src="l3" dst="s5" gw_src="s6-gw" gw_dst="s5-gw"><link_ctn id="leaf-up-7" direction="UP"/><link_ctn id="leaf-up-5" direction="DOWN"/></bypassZoneRoute>
+    </zone>
+<bypassZoneRoute src="b0" dst="s4" gw_src="b0-0-gw" gw_dst="s4-gw"><link_ctn id="pod-up-0" direction="UP"/><link_ctn id="pod-up-4" direction="DOWN"/><link_ctn id="leaf-up-4" direction="DOWN"/></bypassZoneRoute>
+<bypassZoneRoute src="b0" dst="s5" gw_src="b0-1-gw" gw_dst="s5-gw"><link_ctn id="pod-up-2" direction="UP"/><link_ctn id="pod-up-6" direction="DOWN"/><link_ctn id="leaf-up-5" direction="DOWN"/></bypassZoneRoute>
+<bypassZoneRoute src="b0" dst="s6" gw_src="b0-0-gw" gw_dst="s6-gw"><link_ctn id="pod-up-1" direction="UP"/><link_ctn id="pod-up-5" direction="DOWN"/><link_ctn id="leaf-up-6" direction="DOWN"/></bypassZoneRoute>
+<bypassZoneRoute src="b0" dst="s7" gw_src="b0-1-gw" gw_dst="s7-gw"><link_ctn id="pod-up-3" direction="UP"/><link_ctn id="pod-up-7" direction="DOWN"/><link_ctn id="leaf-up-7" direction="DOWN"/></bypassZoneRoute>
+<bypassZoneRoute src="b1" dst="s0" gw_src="b1-0-gw" gw_dst="s0-gw"><link_ctn id="pod-up-4" direction="UP"/><link_ctn id="pod-up-0" direction="DOWN"/><link_ctn id="leaf-up-0" direction="DOWN"/></bypassZoneRoute>
+<bypassZoneRoute src="b1" dst="s1" gw_src="b1-1-gw" gw_dst="s1-gw"><link_ctn id="pod-up-6" direction="UP"/><link_ctn id="pod-up-2" direction="DOWN"/><link_ctn id="leaf-up-1" direction="DOWN"/></bypassZoneRoute>
+<bypassZoneRoute src="b1" dst="s2" gw_src="b1-0-gw" gw_dst="s2-gw"><link_ctn id="pod-up-5" direction="UP"/><link_ctn id="pod-up-1" direction="DOWN"/><link_ctn id="leaf-up-2" direction="DOWN"/></bypassZoneRoute>
+<bypassZoneRoute src="b1" dst="s3" gw_src="b1-1-gw" gw_dst="s3-gw"><link_ctn id="pod-up-7" direction="UP"/><link_ctn id="pod-up-3" direction="DOWN"/><link_ctn id="leaf-up-3" direction="DOWN"/></bypassZoneRoute>
   </zone>
 </platform>

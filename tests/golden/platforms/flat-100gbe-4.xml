@@ -6,19 +6,19 @@
   <config id="smpi">
     <prop id="network/crosstraffic" value="0"/>
     <prop id="network/TCP-gamma" value="1e12"/>
-    <prop id="network/weight-S" value="8775"/>
+    <prop id="network/weight-S" value="0"/>
     <prop id="smpi/simulate-computation" value="no"/>
     <prop id="smpi/barrier" value="ompi_bruck"/>
     <prop id="smpi/async-small-thresh" value="16384"/>
     <prop id="smpi/send-is-detached-thresh" value="16384"/>
     <prop id="smpi/allreduce" value="ompi"/>
-    <prop id="smpi/os" value="0:3.5e-07:0;128:5e-07:1.45e-10;16383:3.5e-07:0"/>
-    <prop id="smpi/ois" value="0:3.5e-07:0;128:5e-07:1.45e-10;16383:3.5e-07:0"/>
-    <prop id="smpi/or" value="0:6.5e-07:0;128:8e-07:1.45e-10;16383:6.5e-07:0"/>
-    <prop id="smpi/lat-factor" value="0:1;16399:3"/>
-    <prop id="smpi/bw-factor" value="0:0.951;16399:0.218;24000:0.302;48000:0.428;96000:0.62;192000:0.75;500000:0.896;2000000:0.941"/>
+    <prop id="smpi/os" value="0:2e-07:0;128:3.5e-07:1.45e-10;16383:2e-07:0"/>
+    <prop id="smpi/ois" value="0:2e-07:0;128:3.5e-07:1.45e-10;16383:2e-07:0"/>
+    <prop id="smpi/or" value="0:2e-07:0;128:3.5e-07:1.45e-10;16383:2e-07:0"/>
+    <prop id="smpi/lat-factor" value="0:1;16399:5"/>
+    <prop id="smpi/bw-factor" value="0:0.951"/>
   </config>
   <zone id="network" routing="Full">
-      <cluster id="s0" prefix="node-" suffix="" radical="0-3" speed="500Gf" core="12" bw="12500000000Bps" lat="300ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s0-gw"/>
+      <cluster id="s0" prefix="node-" suffix="" radical="0-3" speed="500Gf" core="12" bw="12500000000Bps" lat="600ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s0-gw"/>
   </zone>
 </platform>

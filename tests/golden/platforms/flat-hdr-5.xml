@@ -6,19 +6,19 @@
   <config id="smpi">
     <prop id="network/crosstraffic" value="0"/>
     <prop id="network/TCP-gamma" value="1e12"/>
-    <prop id="network/weight-S" value="8775"/>
+    <prop id="network/weight-S" value="0"/>
     <prop id="smpi/simulate-computation" value="no"/>
     <prop id="smpi/barrier" value="ompi_bruck"/>
     <prop id="smpi/async-small-thresh" value="16384"/>
     <prop id="smpi/send-is-detached-thresh" value="16384"/>
     <prop id="smpi/allreduce" value="ompi"/>
-    <prop id="smpi/os" value="0:2.5e-07:0;128:4e-07:1.45e-10;16383:2.5e-07:0"/>
-    <prop id="smpi/ois" value="0:2.5e-07:0;128:4e-07:1.45e-10;16383:2.5e-07:0"/>
-    <prop id="smpi/or" value="0:5e-07:0;128:6.5e-07:1.45e-10;16383:5e-07:0"/>
-    <prop id="smpi/lat-factor" value="0:1;16399:3"/>
-    <prop id="smpi/bw-factor" value="0:0.97;16399:0.13;24000:0.188;48000:0.287;96000:0.476;192000:0.643;500000:0.87;2000000:0.953"/>
+    <prop id="smpi/os" value="0:1e-07:0;128:2.5e-07:1.45e-10;16383:1e-07:0"/>
+    <prop id="smpi/ois" value="0:1e-07:0;128:2.5e-07:1.45e-10;16383:1e-07:0"/>
+    <prop id="smpi/or" value="0:1.3e-07:0;128:2.8e-07:1.45e-10;16383:1.3e-07:0"/>
+    <prop id="smpi/lat-factor" value="0:1;16399:7"/>
+    <prop id="smpi/bw-factor" value="0:0.97"/>
   </config>
   <zone id="network" routing="Full">
-      <cluster id="s0" prefix="node-" suffix="" radical="0-4" speed="500Gf" core="12" bw="25000000000Bps" lat="130ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s0-gw"/>
+      <cluster id="s0" prefix="node-" suffix="" radical="0-4" speed="500Gf" core="12" bw="25000000000Bps" lat="390ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s0-gw"/>
   </zone>
 </platform>

@@ -41,11 +41,19 @@ struct pcs_column {
      *  released file must be optional, so that stored results still open. */
     bool is_optional;
     bool needs_training; /**< only the summary of a run that trains a model has it */
+    /** Of a text that has a fixed vocabulary: whether a cell is not cut off. Otherwise NULL. */
+    bool (*is_whole)(const char *cell);
 };
 
 #define PCS_COLUMN(type_, struct_, name_, member_)                                                 \
     {                                                                                              \
         .name = name_, .type = PCS_COLUMN_##type_, .offset = offsetof(struct struct_, member_)     \
+    }
+
+#define PCS_OPTIONAL_COLUMN(type_, struct_, name_, member_)                                        \
+    {                                                                                              \
+        .name = name_, .type = PCS_COLUMN_##type_, .offset = offsetof(struct struct_, member_),    \
+        .is_optional = true                                                                        \
     }
 
 /** Write the header line, or a row. @return 0, or -1 when writing failed (errno is set; EINVAL when

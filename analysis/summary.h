@@ -45,15 +45,20 @@ struct pcs_summary_row {
     uint32_t steps; /**< that each rank ran */
     struct pcs_summary_figures figures;
     const char *caveats; /**< the names of those that need no baseline; may be NULL */
+    /** See pcs_platform_revision(). It is PCS_UNKNOWN in the rows of releases up to 1.2.0. */
+    int64_t network_revision;
 };
 
-#define PCS_SUMMARY_COLUMNS (9 + offsetof(struct pcs_summary_figures, signs) / sizeof(double))
+#define PCS_SUMMARY_COLUMNS (10 + offsetof(struct pcs_summary_figures, signs) / sizeof(double))
 
 /** The columns of release 1.1.0. In results.csv, the column `machine` follows these. */
 #define PCS_SUMMARY_COLUMNS_BEFORE_MACHINE 30
 
 /** Copy the columns of summary.csv; figures have a unit. @param trains  whether the run does */
 void pcs_summary_columns(bool trains, struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1]);
+
+/** @return the position of a column among those of a run that trains, or -1 */
+int pcs_summary_column_number(const char *name);
 
 /** @return the value of a column that is a figure */
 double pcs_summary_value(const struct pcs_summary_row *row, const struct pcs_column *figure);

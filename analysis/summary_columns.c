@@ -1,7 +1,15 @@
 /*
  * What stands in summary.csv.
  */
+#include <string.h>
+
+#include "analysis/finding/caveats.h"
 #include "analysis/summary.h"
+
+static bool has_known_caveats(const char *cell)
+{
+    return pcs_caveats_read(cell, &(pcs_caveat_set){0});
+}
 
 #define OF_RUN(type, name) PCS_COLUMN(type, pcs_summary_row, #name, name)
 #define COLUMN(is_optional_, trains_, type_, name_, member_, unit_, help_)                         \
@@ -54,7 +62,9 @@ static const struct pcs_column all[] = {
     OF_TRAINING(FIGURE, "time_to_target_s", time_to_target_s, "s", "time at which the run ended by reaching train.target_loss"),
     OF_TRAINING(FIGURE, "target_missed", target_missed, "runs", "1 if the run missed that target; for several runs, their number"),
     {.name = "caveats", .type = PCS_COLUMN_LIST, .is_optional = true,
-     .offset = offsetof(struct pcs_summary_row, caveats)},
+     .offset = offsetof(struct pcs_summary_row, caveats), .is_whole = has_known_caveats},
+    {.name = "network_revision", .type = PCS_COLUMN_KNOWN, .is_optional = true,
+     .offset = offsetof(struct pcs_summary_row, network_revision)},
     {.name = NULL},
 };
 /* clang-format on */
@@ -67,6 +77,15 @@ void pcs_summary_columns(bool trains, struct pcs_column columns[PCS_SUMMARY_COLU
         if (trains || !all[i].needs_training)
             *columns++ = all[i];
     }
+}
+
+int pcs_summary_column_number(const char *name)
+{
+    for (int i = 0; all[i].name; i++) {
+        if (strcmp(all[i].name, name) == 0)
+            return i;
+    }
+    return -1;
 }
 
 int pcs_summary_csv(const struct pcs_summary_row *row, bool trains, FILE *out)

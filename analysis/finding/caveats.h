@@ -15,6 +15,7 @@
 enum pcs_caveat {
     PCS_CAVEAT_UNEQUAL_DATA,
     PCS_CAVEAT_UNCHECKED_DATA,
+    PCS_CAVEAT_MIXED_REVISIONS,
     PCS_CAVEAT_UNEQUAL_WORK,
     PCS_CAVEAT_DIVERGED,
     PCS_CAVEAT_MISSED_TARGET,
@@ -104,7 +105,8 @@ struct pcs_evidence {
     struct pcs_outcome outcome, baseline;
     bool compares_latency; /**< it is a latency benchmark, which has a barrier after each step */
     enum pcs_data_relation data;
-    pcs_caveat_set stored; /**< were found when the run was simulated */
+    bool has_mixed_revisions; /**< some runs are older than a correction of the network */
+    pcs_caveat_set stored;    /**< were found when the run was simulated */
     struct pcs_run_signs signs;
     struct pcs_log_signs log;
 };

@@ -18,10 +18,10 @@ void pcs_caveat_say(struct pcs_string *out, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* of_runs.c: what the figures of a run and of its baseline show. */
-pcs_caveat_condition pcs_check_unequal_data, pcs_check_unchecked_data, pcs_check_unequal_work,
-    pcs_check_diverged, pcs_check_missed_target, pcs_check_worse_loss, pcs_check_lost_work,
-    pcs_check_slowest_rank, pcs_check_growing_staleness, pcs_check_ties, pcs_check_baseline_copies,
-    pcs_check_invented_stragglers, pcs_check_approximate;
+pcs_caveat_condition pcs_check_unequal_data, pcs_check_unchecked_data, pcs_check_mixed_revisions,
+    pcs_check_unequal_work, pcs_check_diverged, pcs_check_missed_target, pcs_check_worse_loss,
+    pcs_check_lost_work, pcs_check_slowest_rank, pcs_check_growing_staleness, pcs_check_ties,
+    pcs_check_baseline_copies, pcs_check_invented_stragglers, pcs_check_approximate;
 
 /* of_logs.c: how far measured times stand for the job. */
 pcs_caveat_condition pcs_check_one_step, pcs_check_pipeline_stages, pcs_check_partial_replicas,

@@ -52,6 +52,16 @@ enum pcs_caveat_weight pcs_check_unchecked_data(const struct pcs_evidence *e,
     return PCS_CAVEAT_VOIDING;
 }
 
+enum pcs_caveat_weight pcs_check_mixed_revisions(const struct pcs_evidence *e,
+                                                 struct pcs_string *out)
+{
+    if (!e->has_mixed_revisions)
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out, "Some runs are older than a correction of the network model that others "
+                        "have. Repeat the older runs; in a sweep, use --redo-stale.");
+    return PCS_CAVEAT_VOIDING;
+}
+
 enum pcs_caveat_weight pcs_check_unequal_work(const struct pcs_evidence *e, struct pcs_string *out)
 {
     const double own = e->outcome.compute_draws, other = e->baseline.compute_draws;

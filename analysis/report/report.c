@@ -32,11 +32,15 @@ int pcs_report_add(struct pcs_report *report, const char *path, struct pcs_error
                          error);
 }
 
+/* A run from before a correction and its repetition are two runs. */
 static int compare_ids(const void *left, const void *right)
 {
     const struct pcs_run *a = left, *b = right;
+    const int order = strcmp(a->run_id, b->run_id);
 
-    return strcmp(a->run_id, b->run_id);
+    return order != 0 ? order
+                      : (pcs_run_revision(a) > pcs_run_revision(b)) -
+                            (pcs_run_revision(a) < pcs_run_revision(b));
 }
 
 static int compare_ids_and_machines(const void *left, const void *right)
@@ -131,6 +135,8 @@ static int make_groups(struct pcs_report *report)
     for (int i = 0; by && rc == 0 && i < report->runs_n; i++) {
         pcs_signature_add(&signature, report->runs[i].summary.kind);
         pcs_signature_add(&signature, pcs_report_key(&report->runs[i], by));
+        pcs_signature_add(&signature,
+                          pcs_yaml_text(&report->runs[i].scenario, "network_revision", ""));
         rc = pcs_report_groups_add(&groups, pcs_signature_number(&signature, &known), i);
     }
     report->groups = groups.items;

@@ -43,6 +43,7 @@ struct pcs_report {
     int varied_n;
     const char *baseline;          /**< kind that the others are compared with; NULL: none */
     struct pcs_string mixed;       /**< in what, besides the seed, runs of a group differ; or "" */
+    bool has_mixed_revisions;      /**< some runs are older than a correction of the network */
     enum pcs_data_relation data;   /**< whether runs that name the same files read the same */
     struct pcs_report_pair *pairs; /**< for each run */
     struct pcs_quantities quantities; /**< the varied times and sizes of each run */

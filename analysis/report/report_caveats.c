@@ -30,6 +30,7 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
     struct pcs_evidence evidence = {.name = *first->summary.kind ? first->summary.kind : "this run",
                                     .compares_latency = pcs_report_has_barrier(report, first),
                                     .data = report->data,
+                                    .has_mixed_revisions = report->has_mixed_revisions,
                                     .stored = find_stored(report, group)};
     int pairs_n = 0;
 

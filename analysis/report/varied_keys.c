@@ -1,6 +1,7 @@
 /*
  * The keys in which the runs of a report differ, including differences that no scenario states.
  */
+#include <inttypes.h>
 #include <string.h>
 
 #include "analysis/report/alike.h"
@@ -50,10 +51,31 @@ static const char *machine_class(const struct pcs_run *run)
     return run->is_real || strcmp(run->machine, "rounds") == 0 ? run->machine : "simulated";
 }
 
+/** Corrected and uncorrected runs must be neither paired nor averaged. A stored revision of 0 is a
+ *  network that no correction has touched, so it can stand beside any other. */
+static int add_revisions(struct pcs_report *report)
+{
+    int64_t oldest = INT64_MAX, newest = 0;
+    int rc = 0;
+
+    for (int i = 0; i < report->runs_n; i++) {
+        const int64_t revision = report->runs[i].summary.network_revision;
+        oldest = revision != 0 && revision < oldest ? revision : oldest;
+        newest = revision > newest ? revision : newest;
+    }
+    report->has_mixed_revisions = newest > 0 && oldest < newest;
+    for (int i = 0; rc == 0 && report->has_mixed_revisions && i < report->runs_n; i++) {
+        char text[24];
+        snprintf(text, sizeof text, "%" PRId64, pcs_run_revision(&report->runs[i]));
+        rc = pcs_yaml_keys_set(&report->runs[i].scenario, "network_revision", text);
+    }
+    return rc;
+}
+
 static int add_implicit_keys(struct pcs_report *report, bool compares_machines)
 {
     bool has_machines = compares_machines;
-    int rc = 0;
+    int rc = add_revisions(report);
 
     for (int i = 0; i < report->runs_n; i++)
         has_machines |= strcmp(machine_class(&report->runs[i]), "simulated") != 0;

@@ -60,6 +60,12 @@ static inline bool pcs_run_has_all_steps(const struct pcs_run *run)
     return run->has_steps && !run->has_gaps;
 }
 
+/** @return the revision of the run's network. Releases that stored none had only revision 0. */
+static inline int64_t pcs_run_revision(const struct pcs_run *run)
+{
+    return run->summary.network_revision > 0 ? run->summary.network_revision : 0;
+}
+
 /** @return whether a key of the run's scenario is a setting, and not an outcome of the run */
 static inline bool pcs_run_is_setting(const struct pcs_run *run, const char *path)
 {

@@ -3,7 +3,6 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "analysis/finding/caveats.h"
 #include "analysis/labels/quantities.h"
 #include "analysis/results/result_names.h"
 #include "analysis/summary.h"
@@ -30,17 +29,40 @@ bool pcs_saved_table_is_key(const char *column)
     return is_in_scenario(column) && !pcs_quantities_has_unit(column);
 }
 
+static bool is_machine(const char *cell)
+{
+    static const char *const machines[] = {"built-in", "smpi", "mpi", "rounds"};
+
+    for (size_t i = 0; i < sizeof machines / sizeof *machines; i++) {
+        if (strcmp(cell, machines[i]) == 0)
+            return true;
+    }
+    return false;
+}
+
+/** @return a column of summary.csv or one that results.csv adds; otherwise one without a name */
+static struct pcs_column find_column(const char *name)
+{
+    static const struct pcs_column of_sweeps[] = {
+        {.name = "machine", .type = PCS_COLUMN_TEXT, .is_whole = is_machine},
+        {.name = PCS_DIGEST_COLUMN, .type = PCS_COLUMN_LIST},
+        {.name = NULL, .type = PCS_COLUMN_FIGURE}};
+    const struct pcs_column *column = of_sweeps;
+    const int number = pcs_summary_column_number(name);
+
+    if (number >= 0) {
+        struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
+        pcs_summary_columns(true, columns);
+        return columns[number];
+    }
+    while (column->name && strcmp(column->name, name) != 0)
+        column++;
+    return *column;
+}
+
 bool pcs_saved_table_is_added(const char *column)
 {
-    struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
-
-    pcs_summary_columns(true, columns);
-    for (int i = 0; columns[i].name; i++) {
-        if (strcmp(column, columns[i].name) == 0)
-            return false;
-    }
-    return !is_in_scenario(column) && strcmp(column, "machine") != 0 &&
-           strcmp(column, PCS_DIGEST_COLUMN) != 0;
+    return !find_column(column).name && !is_in_scenario(column);
 }
 
 /* Keys stand before run_id. If the columns were reordered, keys are recognised by their names. */
@@ -133,6 +155,7 @@ static void remember(struct pcs_saved_rows *rows, const char *cell)
 
     if (rows->n++ == 0 || digits < rows->least_digits)
         rows->least_digits = digits;
+    rows->has_filled_cell |= *cell != '\0';
     rows->has_fraction |= strpbrk(cell, ".,") != NULL;
     rows->has_no_exponent |= !strpbrk(cell, "eE");
 }
@@ -150,28 +173,20 @@ static bool is_number_cut(const struct pcs_saved_rows *rows, const char *cell)
     return digits < rows->least_digits && (!rows->has_fraction || 2 * digits <= rows->least_digits);
 }
 
-static bool is_machine(const char *cell)
-{
-    static const char *const machines[] = {"built-in", "smpi", "mpi", "rounds"};
-
-    for (size_t i = 0; i < sizeof machines / sizeof *machines; i++) {
-        if (strcmp(cell, machines[i]) == 0)
-            return true;
-    }
-    return false;
-}
-
-/* @param last_own  the last column that pcollsim wrote */
+/* The type of the last column decides how its cell is judged.
+   @param last_own  the last column that pcollsim wrote */
 static bool is_cut_off(const struct pcs_csv_reader *csv, const struct pcs_saved_rows *rows,
                        int last_own)
 {
     if (csv->fields_n != last_own + 1)
         return csv->fields_n <= last_own;
-    const char *name = csv->names[last_own], *cell = csv->fields[last_own];
-    if (strcmp(name, "machine") == 0)
-        return !is_machine(cell);
-    if (strcmp(name, "caveats") == 0)
-        return strcmp(cell, "NA") != 0 && !pcs_caveats_read(cell, &(pcs_caveat_set){0});
+    const struct pcs_column column = find_column(csv->names[last_own]);
+    const char *cell = csv->fields[last_own];
+    if (column.is_whole)
+        return strcmp(cell, "NA") != 0 && !column.is_whole(cell);
+    if (column.type == PCS_COLUMN_KNOWN) /* a small number, which older rows lack */
+        return *cell ? cell[strspn(cell, "0123456789.,")] && strcmp(cell, "NA") != 0
+                     : rows->n == 0 || rows->has_filled_cell;
     if (csv->fields_n < csv->width && rows->n > 0 && !rows->has_short_row)
         return true;
     return !cell[strspn(cell, "0123456789.,eE+-")] && is_number_cut(rows, cell);

@@ -13,7 +13,7 @@ struct pcs_saved_rows {
     bool has_short_row; /**< a row omitted the empty cells at its end */
     int last_own; /**< the last column that pcollsim wrote, which the other members describe */
     int least_digits;
-    bool has_fraction, has_no_exponent;
+    bool has_fraction, has_no_exponent, has_filled_cell;
 };
 
 /** Read the header, which may follow a title. @return 0, or -1 with the reader's error */

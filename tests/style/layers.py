@@ -20,7 +20,7 @@ USES = {
     "workloads": ["sim/base/text"],
     "workloads/import": ["workloads"],
     "platforms": ["workloads"],
-    "analysis": ["sim/kinds", "sim/base/version"],
+    "analysis": ["platforms", "sim/kinds", "sim/base/version"],
     "workloads/train": ["workloads"],
     "sim/machine/mpi": ["sim/pcoll"],
     "sim/machine": ["sim/pcoll", "platforms"],

@@ -18,6 +18,7 @@ static const struct {
     struct pcs_evidence raising, silent;
 } cases[] = {
     {"unequal-data", {.data = PCS_DATA_DIFFERENT}, {.data = PCS_DATA_SAME}},
+    {"mixed-revisions", {.has_mixed_revisions = true}, {.has_mixed_revisions = false}},
     {"unchecked-data", {.data = PCS_DATA_UNKNOWN}, {.data = PCS_DATA_SAME}},
     {"unequal-work", {PAIR, .outcome.compute_draws = 12, .baseline.compute_draws = 1},
                      {PAIR, .outcome.compute_draws = 12, .baseline.compute_draws = NAN}},

@@ -20,7 +20,8 @@
     "compute_dropped,throughput_steps_per_s,throughput_fastest,throughput_slowest,"                \
     "idle_fraction,bytes_sent,messages,sim_time_s"
 #define SUMMARY_HEADER RELEASED_COLUMNS "\n"
-#define WRITTEN_HEADER RELEASED_COLUMNS ",counted_share,copy_s,compute_draws,caveats\n"
+#define WRITTEN_HEADER                                                                             \
+    RELEASED_COLUMNS ",counted_share,copy_s,compute_draws,caveats,network_revision\n"
 
 /** What is written to `out`; `bytes` is the test's to free() after text_close(). */
 struct text {

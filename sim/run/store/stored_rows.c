@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/summary.h"
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/text/path.h"
 #include "sim/run/store/stored_run.h"
@@ -28,6 +29,15 @@ bool pcs_stored_run_has_other_data(const struct pcs_stored_run *run, const char 
     if (run->content_id && *content_id)
         return strcmp(run->content_id, content_id) != 0;
     return run->data && strcmp(run->data, bytes) != 0;
+}
+
+double pcs_stored_run_number(const char *text, const char *column)
+{
+    for (int i = pcs_summary_column_number(column); text && i > 0; i--) {
+        text = strchr(text, ',');
+        text = text ? text + 1 : NULL;
+    }
+    return text ? strtod(text, NULL) : 0;
 }
 
 bool pcs_stored_rows_is_file(const char *name)

@@ -42,6 +42,9 @@ bool pcs_stored_run_has_id(const char *text);
 bool pcs_stored_run_has_other_data(const struct pcs_stored_run *run, const char *bytes,
                                    const char *content_id);
 
+/** @return a number in the @p text of a finished run, by its column; 0 if the row lacks it */
+double pcs_stored_run_number(const char *text, const char *column);
+
 /** @return whether @p name is that of a row file: rows-I-of-N, perhaps with a suffix */
 bool pcs_stored_rows_is_file(const char *name);
 

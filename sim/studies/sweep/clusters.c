@@ -8,14 +8,14 @@
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/text/output_file.h"
 
-/** @param heading  the line that opens the section, with the line feeds before and after it */
+/** @param heading  a line feed and the key of a section or of a single value, with its colon */
 static void add_section(struct pcs_string *sections, const char *scenario, const char *heading)
 {
     const char *before = strstr(scenario, heading);
 
     if (!before)
         return;
-    const char *end = before + strlen(heading);
+    const char *end = strchr(before + 1, '\n') + 1;
     while (*end == ' ')
         end = strchr(end, '\n') + 1;
     pcs_string_add_bytes(sections, before + 1, (size_t)(end - before - 1));
@@ -33,8 +33,10 @@ int pcs_plan_add_cluster(struct pcs_plan *plan, const struct pcs_scenario *scena
         return -1;
     const int rc = pcs_scenario_print(scenario, out);
     if (fclose(out) == 0 && rc == 0) {
-        add_section(&sections, text, "\nplatform:\n");
-        add_section(&sections, text, "\ncosts:\n");
+        add_section(&sections, text, "\nreplica_gpus:");
+        add_section(&sections, text, "\nplatform:");
+        add_section(&sections, text, "\nplacement:");
+        add_section(&sections, text, "\ncosts:");
         number = pcs_dictionary_add_text(&plan->clusters, pcs_string_text(&sections));
     }
     free(text);

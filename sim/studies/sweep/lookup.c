@@ -24,12 +24,13 @@ static void drop_if_outdated(struct pcs_run_state *state)
     free(state->text);
     state->text = NULL;
     state->exit_code = 0;
-    state->is_unchecked = state->is_stale = state->has_folder = false;
+    state->is_unchecked = state->is_stale = state->is_uncorrected = state->has_folder = false;
 }
 
 static int preference(const struct pcs_run_state *state)
 {
-    return 4 * (state->exit_code == 0) + 2 * !state->is_stale + !state->is_unchecked;
+    return 8 * (state->exit_code == 0) + 4 * !state->is_uncorrected + 2 * !state->is_stale +
+           !state->is_unchecked;
 }
 
 static int offer(struct pcs_planned_run *run, const struct pcs_stored_run *stored, bool is_alias)
@@ -47,7 +48,11 @@ static int offer(struct pcs_planned_run *run, const struct pcs_stored_run *store
     offered.exit_code = stored->exit_code;
     offered.failure = stored->failure;
     offered.format = stored->format;
-    offered.is_stale = !stored->data || strcmp(stored->program, pcs_version_text()) != 0;
+    offered.is_uncorrected =
+        stored->exit_code == 0 &&
+        pcs_stored_run_number(stored->text, "network_revision") < run->network_revision;
+    offered.is_stale =
+        offered.is_uncorrected || !stored->data || strcmp(stored->program, pcs_version_text()) != 0;
     offered.is_unchecked = !stored->data;
     offered.has_alias = is_alias;
     offered.label = pcs_run_label(stored);
@@ -159,7 +164,8 @@ size_t pcs_lookup_select(struct pcs_plan *plan, const struct pcs_sweep_request *
 
 void pcs_lookup_send_notices(const struct pcs_plan *plan, const struct pcs_notices *notices)
 {
-    size_t stale = 0, unchecked = 0, with_files = 0, changed = 0, missing_with_files = 0;
+    size_t stale = 0, uncorrected = 0, unchecked = 0, with_files = 0, changed = 0,
+           missing_with_files = 0;
 
     for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
         changed += !run->stored.text && run->stored.has_other_data;
@@ -167,6 +173,7 @@ void pcs_lookup_send_notices(const struct pcs_plan *plan, const struct pcs_notic
         if (run->is_selected || run->is_twin)
             continue;
         stale += run->stored.is_stale;
+        uncorrected += run->stored.is_uncorrected;
         unchecked += run->stored.is_unchecked;
         with_files += run->stored.is_unchecked && pcs_data_has_files(&run->data);
     }
@@ -185,6 +192,11 @@ void pcs_lookup_send_notices(const struct pcs_plan *plan, const struct pcs_notic
                    "keeping %zu runs of another version or build of pcollsim; "
                    "--redo-stale repeats them",
                    stale);
+    if (uncorrected)
+        pcs_notify(notices,
+                   "warning: %zu kept runs are uncorrected: their network model has been corrected "
+                   "since, so they cannot be compared with new runs; --redo-stale repeats them",
+                   uncorrected);
     if (with_files)
         pcs_notify(notices,
                    "warning: %zu kept runs have no digest, so their data is "

@@ -222,6 +222,8 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t index,
                                     .is_default_machine = !machine || *machine == usual,
                                     .trains = scenario.train.model != PCS_TRAIN_NONE,
                                     .has_barrier = scenario.barrier};
+    model.network_revision =
+        model.machine == PCS_ON_MPI ? 0 : pcs_platform_revision(&scenario.platform);
     model.cluster = pcs_plan_add_cluster(plan, &scenario);
     int rc = model.cluster < 0 ? -1 : 0;
     model.weight = pcs_estimate_weight(&scenario, model.machine);

@@ -24,6 +24,7 @@ struct pcs_run_state {
     enum pcs_failure failure;
     int format;
     bool is_stale;           /**< another build stored it */
+    bool is_uncorrected;     /**< it finished before its network was corrected */
     bool is_unchecked;       /**< it was stored without a digest of its data */
     bool has_own_content_id; /**< it was stored with one, by a release after 1.1.0 */
     bool has_folder;         /**< it was read from its result folder */
@@ -55,8 +56,9 @@ struct pcs_planned_run {
     char content_id[PCS_RUN_ID_LENGTH + 1]; /**< "" without data files */
     enum pcs_simulator machine;
     bool is_default_machine, trains, has_barrier;
-    int cluster;    /**< its number in the plan */
-    uint64_t index; /**< of its combination */
+    int network_revision; /**< of a new run; 0 if the plan was read from a folder */
+    int cluster;          /**< its number in the plan */
+    uint64_t index;       /**< of its combination */
     uint64_t seed;
     double weight;       /**< its rough cost, for the display of progress */
     const char **values; /**< of the keys that vary */

@@ -13,15 +13,7 @@ struct table {
         double sim_time_s, distance_s;
         char data[PCS_DIGEST_SIZE], values[PCS_DIGEST_SIZE];
     } * matches; /* for each id */
-    int time_column;
 };
-
-static double number_at(const char *fields, int column)
-{
-    for (; fields && column > 0; column--)
-        fields = strchr(fields + 1, ',');
-    return fields ? strtod(fields + 1, NULL) : (double)NAN;
-}
 
 /* A run is stored again whenever its data changes. Its time shows which one is in the table. */
 static int take(void *context, const struct pcs_stored_run *run)
@@ -33,7 +25,8 @@ static int take(void *context, const struct pcs_stored_run *run)
     if (i < 0 || run->exit_code)
         return 0;
     struct match *match = &table->matches[i];
-    const double distance_s = fabs(number_at(run->text, table->time_column) - match->sim_time_s);
+    const double distance_s =
+        fabs(pcs_stored_run_number(run->text, "sim_time_s") - match->sim_time_s);
     if (distance_s < match->distance_s || (run->data && distance_s <= match->distance_s)) {
         match->distance_s = distance_s;
         snprintf(match->data, sizeof match->data, "%s", run->data ? run->data : "");
@@ -46,13 +39,9 @@ int pcs_sweep_add_row_digests(const char *folder, struct pcs_run *runs, int runs
                               struct pcs_error *error)
 {
     struct table table = {.matches = calloc((size_t)runs_n, sizeof *table.matches)};
-    struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
     struct pcs_error ignored; /* The digests of rows that cannot be read stay unknown. */
     int number = table.matches ? 0 : -1;
 
-    pcs_summary_columns(true, columns);
-    while (strcmp(columns[table.time_column].name, "sim_time_s") != 0)
-        table.time_column++;
     for (int i = 0; number >= 0 && i < runs_n; i++) {
         number = pcs_dictionary_add_text(&table.ids, runs[i].run_id);
         if (number >= 0)

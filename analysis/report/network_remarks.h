@@ -1,0 +1,14 @@
+/*
+ * What a reader of a report must know about the networks that its runs simulated.
+ */
+#ifndef PCS_ANALYSIS_REPORT_NETWORK_REMARKS_H
+#define PCS_ANALYSIS_REPORT_NETWORK_REMARKS_H
+
+#include "analysis/results/run.h"
+#include "sim/base/text/growing_string.h"
+
+/** Add a paragraph if the run's dragonfly was one ideal switch, or if its network has been
+ *  corrected since. Nothing is added if the stored keys do not tell. */
+void pcs_network_remarks_add(const struct pcs_run *run, struct pcs_string *text);
+
+#endif

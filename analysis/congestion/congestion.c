@@ -81,12 +81,25 @@ static bool leads_its_class(const struct pcs_busy_link *links, int i)
     return true;
 }
 
+/* Among links that differ by rounding only, the first in the file stays ahead. */
+static bool goes_before(const struct pcs_busy_link *link, const struct pcs_busy_link *other)
+{
+    const double same = 1 + 1e-9;
+
+    if (link->lost_s > other->lost_s * same || other->lost_s > link->lost_s * same)
+        return link->lost_s > other->lost_s;
+    return link->load_s > other->load_s * same;
+}
+
 static void add_link(struct reading *r, const struct pcs_link_load_row *row)
 {
     struct pcs_congestion *c = r->congestion;
     struct pcs_busy_link sorted[PCS_BUSY_LINKS_MAX + 1];
     struct pcs_busy_link link = {.bytes = (double)row->bytes / (double)r->rounds_n,
                                  .load_s = row->load_s / (double)r->rounds_n,
+                                 .lost_s =
+                                     (row->contention_s + row->degradation_s) / (double)r->rounds_n,
+                                 .rate_share = row->bytes_per_s / row->nominal_bytes_per_s,
                                  .peak_flows = row->peak_flows};
     int at = c->links_n;
 
@@ -94,9 +107,13 @@ static void add_link(struct reading *r, const struct pcs_link_load_row *row)
         return;
     snprintf(link.name, sizeof link.name, "%s", row->link);
     snprintf(link.link_class, sizeof link.link_class, "%s", row->link_class);
+    c->contention_s += row->contention_s / (double)r->rounds_n;
+    c->degradation_s += row->degradation_s / (double)r->rounds_n;
+    if (link.rate_share < 1 &&
+        (c->degraded_n++ == 0 || link.rate_share < c->most_degraded.rate_share))
+        c->most_degraded = link;
     memcpy(sorted, c->links, sizeof c->links);
-    /* Among links that differ by rounding only, the first in the file stays ahead. */
-    for (; at > 0 && link.load_s > sorted[at - 1].load_s * (1 + 1e-9); at--)
+    for (; at > 0 && goes_before(&link, &sorted[at - 1]); at--)
         sorted[at] = sorted[at - 1];
     sorted[at] = link;
     const int n = c->links_n + 1;

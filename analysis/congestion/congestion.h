@@ -12,6 +12,8 @@
 struct pcs_busy_link {
     char name[64], link_class[32];
     double bytes, load_s; /**< per round */
+    double lost_s;        /**< on it, by the critical path of a round; NAN if that was not stored */
+    double rate_share;    /**< of its nominal rate; NAN likewise */
     int peak_flows;
 };
 
@@ -24,10 +26,13 @@ struct pcs_congestion {
     /* Of the first run: */
     uint64_t first_seed;
     struct pcs_breakdown_row slowest;
-    /** The three links with the highest load, and the busiest of each other class, by falling load.
-     */
+    /** The first three links, and the first of each other class, by falling lost time and then by
+     *  falling load. */
     struct pcs_busy_link links[PCS_BUSY_LINKS_MAX];
     int links_n;
+    double contention_s, degradation_s; /**< per round, on all links together */
+    int degraded_n;                     /**< of the links in use, counted in each direction */
+    struct pcs_busy_link most_degraded;
 };
 
 /** Add a run if it has these files. Blocks. @return 0, or -1 with the error filled */

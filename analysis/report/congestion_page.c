@@ -1,5 +1,5 @@
 /*
- * The parts of rounds as stacked bars, and the busiest links as a table.
+ * The parts of rounds as stacked bars, and the costliest links as a table.
  */
 #include <math.h>
 
@@ -67,7 +67,7 @@ static void put_rounds(const struct pcs_congestion_view *view, FILE *out)
 static void put_links(const struct pcs_congestion_view *view, FILE *out)
 {
     pcs_page_element(out, "p class=\"note\"", "%s", view->links_heading);
-    pcs_page_table(out, "full", "The busiest links");
+    pcs_page_table(out, "full", "The links that cost the most time");
     for (int c = 0; c < PCS_CONGESTION_LINK_COLUMNS; c++)
         pcs_page_element(out, c < 2 ? PCS_HEADING : PCS_HEADING_OF_NUMBERS, "%s",
                          view->link_headings[c]);

@@ -1,25 +1,63 @@
 #include "analysis/report/congestion_view.h"
 
 #include <inttypes.h>
+#include <math.h>
 
 _Static_assert(PCS_BUSY_LINKS_MAX <= PCS_CONGESTION_ROWS_MAX, "a row for each busy link");
 
 #define ROUND_SPAN                                                                                 \
     "from its first call until the last rank has the sum. Waiting ends with the call or timer "    \
     "that the round needed last"
-#define LOAD_MEANING                                                                               \
-    "The load is the time that a link needs for a round's traffic at its full rate."
+#define COLUMNS_MEANING                                                                            \
+    "Lost is what a round's critical path loses on a link, to other messages or to a rate below "  \
+    "the nominal one. The load is the time that the link needs for a round's traffic."
+#define NO_LOSSES                                                                                  \
+    "Release 1.2.0 stored no lost times, and the load alone does not show which "                  \
+    "link cost time."
 
 static void add_link(struct pcs_congestion_view *view, const char *first, const char *second,
                      const struct pcs_busy_link *link)
 {
     struct pcs_congestion_link *row = &view->links[view->links_n++];
 
-    *row = (struct pcs_congestion_link){
-        .cells = {first, second, row->figures[0], row->figures[1], row->figures[2]}};
-    pcs_figure_text(link->bytes, "bytes", row->figures[0]);
-    pcs_figure_text(link->load_s, "s", row->figures[1]);
-    snprintf(row->figures[2], sizeof row->figures[2], "%d", link->peak_flows);
+    *row = (struct pcs_congestion_link){.cells = {first, second}, .figures = {"-", "-"}};
+    for (int c = 2; c < PCS_CONGESTION_LINK_COLUMNS; c++)
+        row->cells[c] = row->figures[c - 2];
+    if (link->lost_s > 0)
+        pcs_figure_text(link->lost_s, "s", row->figures[0]);
+    else if (!isnan(link->lost_s))
+        snprintf(row->figures[0], sizeof row->figures[0], "0");
+    if (!isnan(link->rate_share))
+        snprintf(row->figures[1], sizeof row->figures[1], "%.3g %%", 100 * link->rate_share);
+    pcs_figure_text(link->bytes, "bytes", row->figures[2]);
+    pcs_figure_text(link->load_s, "s", row->figures[3]);
+    snprintf(row->figures[4], sizeof row->figures[4], "%d", link->peak_flows);
+}
+
+static void note_degraded(const struct pcs_congestion *c, struct pcs_congestion_view *view)
+{
+    char lost[PCS_FIGURE_TEXT_SIZE],
+        cost[PCS_FIGURE_TEXT_SIZE + 64] = "slow down no single message on the critical path";
+
+    if (c->degraded_n == 0)
+        return;
+    pcs_figure_text(c->degradation_s, "s", lost);
+    if (c->degradation_s > 0)
+        snprintf(cost, sizeof cost, "add %s to the transfer of a round", lost);
+    snprintf(view->note, sizeof view->note,
+             "Links in use below their nominal rate: %d, counted in each direction. The lowest is "
+             "%s, with %.3g %%. They %s.",
+             c->degraded_n, c->most_degraded.name, 100 * c->most_degraded.rate_share, cost);
+}
+
+/** @return what the first link is, which depends on whether any time was lost */
+static const char *find_order(const struct pcs_congestion *c)
+{
+    if (isnan(c->contention_s))
+        return "These are the busiest links";
+    return c->contention_s + c->degradation_s > 0
+               ? "These are the links that cost the most time"
+               : "No link cost time on the critical path. These are the busiest links";
 }
 
 static void add_row(struct pcs_congestion_view *view, const char *name,
@@ -66,8 +104,9 @@ static void describe_one(const struct pcs_congestion *c, struct pcs_congestion_v
     if (c->rounds_n > 1)
         add_row(view, view->slowest_name, c->slowest);
     snprintf(view->links_heading, sizeof view->links_heading,
-             "These are the busiest links%s, and the busiest of each other class. " LOAD_MEANING,
-             seed);
+             "%s%s, and the first of each other class. %s", find_order(c), seed,
+             isnan(c->contention_s) ? NO_LOSSES : COLUMNS_MEANING);
+    note_degraded(c, view);
     view->link_headings[0] = "Link";
     view->link_headings[1] = "Class";
     for (int i = 0; i < c->links_n; i++)
@@ -81,11 +120,10 @@ static void describe_many(const struct pcs_report *report, const struct pcs_repo
                                                                 : PCS_CONGESTION_ROWS_MAX;
 
     view->rows_heading = view->link_headings[0] = "Setting";
-    view->link_headings[1] = "Busiest link";
+    view->link_headings[1] = "Link";
     snprintf(view->summary, sizeof view->summary,
              "Each row divides the mean round, " ROUND_SPAN ".");
-    snprintf(view->links_heading, sizeof view->links_heading,
-             "The links are those of each setting's first run. " LOAD_MEANING);
+    bool lacks_losses = false;
     for (int i = 0; i < n; i++) {
         const struct pcs_report_group *group = &report->groups[report->congested[i].group];
         const struct pcs_congestion *c = &report->congested[i].congestion;
@@ -94,7 +132,12 @@ static void describe_many(const struct pcs_report *report, const struct pcs_repo
         add_row(view, name, pcs_congestion_mean(c));
         if (c->links_n > 0)
             add_link(view, name, c->links[0].name, &c->links[0]);
+        lacks_losses |= isnan(c->contention_s);
     }
+    snprintf(view->links_heading, sizeof view->links_heading,
+             "Each link is the one that cost the most time in its setting's first run, or else the "
+             "busiest. " COLUMNS_MEANING "%s",
+             lacks_losses ? " " NO_LOSSES : "");
     if (n < report->congested_n)
         snprintf(
             view->note, sizeof view->note,
@@ -110,7 +153,7 @@ bool pcs_congestion_view_make(const struct pcs_report *report,
         return false;
     *view = (struct pcs_congestion_view){
         .heading = "Where the time of a round goes",
-        .link_headings = {NULL, NULL, "Per round", "Load", "Peak flows"}};
+        .link_headings = {NULL, NULL, "Lost", "Rate", "Per round", "Load", "Peak flows"}};
     if (report->groups_n == 1)
         describe_one(&report->congested[0].congestion, view);
     else

@@ -9,13 +9,13 @@
 #include "analysis/report/report_view.h"
 
 #define PCS_CONGESTION_ROWS_MAX 12
-#define PCS_CONGESTION_LINK_COLUMNS 5
+#define PCS_CONGESTION_LINK_COLUMNS 7
 
 /** It borrows names from the report and its view, and must not be moved. */
 struct pcs_congestion_view {
     char heading[PCS_VIEW_TEXT_SIZE], summary[2 * PCS_VIEW_TEXT_SIZE],
-        links_heading[2 * PCS_VIEW_TEXT_SIZE];
-    char note[PCS_VIEW_TEXT_SIZE]; /**< on what is not shown; or "" */
+        links_heading[4 * PCS_VIEW_TEXT_SIZE];
+    char note[PCS_VIEW_TEXT_SIZE]; /**< on degraded links, or on what is not shown; or "" */
     char slowest_name[PCS_VIEW_TEXT_SIZE];
     const char *rows_heading;
     /** The mean and the slowest round of a single setting, or the mean round of each setting. */
@@ -24,10 +24,11 @@ struct pcs_congestion_view {
         struct pcs_breakdown_row round;
     } rows[PCS_CONGESTION_ROWS_MAX];
     int rows_n;
-    /** The busiest links of a single setting, or the busiest link of each setting. */
+    /** The costliest links of a single setting, or the costliest link of each setting. */
     struct pcs_congestion_link {
         const char *cells[PCS_CONGESTION_LINK_COLUMNS];
-        char figures[3][PCS_FIGURE_TEXT_SIZE]; /**< the texts of the last cells */
+        char figures[PCS_CONGESTION_LINK_COLUMNS - 2]
+                    [PCS_FIGURE_TEXT_SIZE]; /**< the texts of the last cells */
     } links[PCS_CONGESTION_ROWS_MAX];
     int links_n;
     const char *link_headings[PCS_CONGESTION_LINK_COLUMNS];

@@ -88,6 +88,7 @@ const struct pcs_column pcs_messages_columns[] = {
     PCS_COLUMN(TIME, pcs_message_row, "alone_s", alone_s),
     PCS_COLUMN(INT, pcs_message_row, "bucket", bucket),
     PCS_COLUMN(TEXT, pcs_message_row, "kind", kind),
+    PCS_OPTIONAL_COLUMN(LIST, pcs_message_row, "limiting_link", limiting_link),
     {.name = NULL},
 };
 
@@ -97,6 +98,10 @@ const struct pcs_column pcs_links_columns[] = {
     PCS_COLUMN(LONG, pcs_link_load_row, "bytes", bytes),
     PCS_COLUMN(INT, pcs_link_load_row, "peak_flows", peak_flows),
     PCS_COLUMN(TIME, pcs_link_load_row, "load_s", load_s),
+    PCS_OPTIONAL_COLUMN(FIGURE, pcs_link_load_row, "bytes_per_s", bytes_per_s),
+    PCS_OPTIONAL_COLUMN(FIGURE, pcs_link_load_row, "nominal_bytes_per_s", nominal_bytes_per_s),
+    PCS_OPTIONAL_COLUMN(FIGURE, pcs_link_load_row, "contention_s", contention_s),
+    PCS_OPTIONAL_COLUMN(FIGURE, pcs_link_load_row, "degradation_s", degradation_s),
     {.name = NULL},
 };
 

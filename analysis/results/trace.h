@@ -83,7 +83,8 @@ struct pcs_message_row {
     double start_s, end_s; /**< on the network, without the overheads at its ends */
     double alone_s;        /**< what it would take if there were no other message */
     int bucket;
-    const char *kind; /**< block, token, report or model-sync */
+    const char *kind;          /**< block, token, report or model-sync */
+    const char *limiting_link; /**< that cost it the most time; NULL or "" if none did */
 };
 
 /** A row of links.csv: one direction of a link over the whole run. */
@@ -92,6 +93,11 @@ struct pcs_link_load_row {
     uint64_t bytes;
     int peak_flows;
     double load_s; /**< what its messages would take at its full rate */
+    /* The following are NAN in the files of release 1.2.0. */
+    double bytes_per_s, nominal_bytes_per_s;
+    /** What the critical paths of all rounds lost on it: to other messages, and to its lower rate.
+     */
+    double contention_s, degradation_s;
 };
 
 enum pcs_round_part {

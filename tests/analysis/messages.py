@@ -11,7 +11,8 @@ from commands import Case, lognormal, read
 
 N = 16 << 20
 HEADER = 16
-EDR = 12.5e9 * 0.96
+EDR = 12.5e9 * 0.97
+LEAF, SPINE = 5.4e-6, 6.75e-6  # the handshakes
 PARTS = "waiting_s", "host_s", "transfer_s", "contention_s"
 TREE = {"ranks": 64, "steps": 1, "platform": {"model": "fat-tree", "taper": 4},
         "costs": {"preset": "ideal"},
@@ -51,7 +52,7 @@ class ClosedForms(MessagesCase):
         for taper in 1, 2, 4, 8:
             self.run_with(TREE, f"platform.taper={taper}")
             [row] = read("run/breakdown.csv")
-            self.assert_near(row["transfer_s"], 6 * N / EDR)
+            self.assert_near(row["transfer_s"], 6 * N / EDR + 4 * LEAF + 2 * SPINE)
             contention = 2 * (taper - 1) * N / EDR
             self.assertAlmostEqual(float(row["contention_s"]), contention, delta=1e-6)
             self.assertEqual(total([row], "waiting_s") + total([row], "host_s"), 0)
@@ -61,7 +62,8 @@ class ClosedForms(MessagesCase):
             for message in read("run/messages.csv"):
                 crosses = int(message["sender"]) // 16 != int(message["receiver"]) // 16
                 duration = float(message["end_s"]) - float(message["start_s"])
-                self.assert_near(duration, float(message["alone_s"]) * (taper if crosses else 1))
+                self.assert_near(duration - float(message["alone_s"]) + N / EDR,
+                                 N / EDR * (taper if crosses else 1))
 
     def test_every_bucket_is_copied_out(self):
         """The buckets share the links and end together, so no copy hides behind a transfer."""
@@ -78,7 +80,7 @@ class ClosedForms(MessagesCase):
         self.run_with(TREE, "ranks=4", "steps=4", "warmup=2",
                       "workload.delay={distribution: trace, file: late.csv}")
         text = " ".join(self.pcollsim("report", "run").split())
-        self.assertIn(f"A round takes {1000 * (0.02 + 2 * N / EDR):.4g} ms", text)
+        self.assertIn(f"A round takes {1000 * (0.02 + 2 * (N / EDR + LEAF)):.4g} ms", text)
         self.assertRegex(text, r"slowest \(3\) 30 ms")
 
     def test_waiting_and_host_costs(self):
@@ -89,7 +91,7 @@ class ClosedForms(MessagesCase):
             [row] = read("run/breakdown.csv")
             self.assertAlmostEqual(float(row["waiting_s"]), waiting, delta=1e-9)
             self.assert_near(row["host_s"], N * (1 + 2 * 0.5 + 2) * 1e-9)
-            self.assert_near(row["transfer_s"], 2 * N / EDR)
+            self.assert_near(row["transfer_s"], 2 * (N / EDR + LEAF))
             self.assertEqual(float(row["contention_s"]), 0)
 
     def test_a_grace_time_is_waiting(self):
@@ -100,7 +102,7 @@ class ClosedForms(MessagesCase):
     def test_buckets_in_turn_are_all_on_the_path(self):
         self.run_with(TREE, "collective.buckets=4", "collective.in_turn=true")
         [row] = read("run/breakdown.csv")
-        self.assert_near(row["transfer_s"], 6 * N / EDR, 0.01)
+        self.assert_near(row["transfer_s"], 6 * N / EDR + 4 * (4 * LEAF + 2 * SPINE), 0.01)
         self.assert_near(row["contention_s"], 6 * N / EDR, 0.01)
 
     def test_the_limit_of_a_node_is_a_link(self):
@@ -215,7 +217,7 @@ class Reports(MessagesCase):
                  self.pcollsim("report", "run"), self.pcollsim("report", "run", "--format", "html")]
         for text in texts:
             text = " ".join(text.replace("&nbsp;", " ").split())
-            for words in "is contention, with 70 %", "19.57 ms", "8.393 ms", "leaf-up-l0-0":
+            for words in "is contention, with 70 %", "19.37 ms", "8.337 ms", "leaf-up-l0-0":
                 self.assertIn(words, text)
         self.pcollsim("report", "run", "--timeline", "t.json")
         events = [event for event in json.loads(Path("t.json").read_text())["traceEvents"]
@@ -227,9 +229,9 @@ class Reports(MessagesCase):
         text = self.sweep(TREE, {"platform.taper": [1, 4]}, repeat=2)
         self.assertEqual(len(list(Path("sweep/runs").glob("*/messages.csv"))), 4)
         for shown in text, self.pcollsim("report", "sweep", "--detail"):
-            self.assertRegex(shown, r"taper=1 +0 +0 8.393 ms +0 8.393 ms")
-            self.assertRegex(shown, r"taper=4 +0 +0 8.393 ms +8.389 ms 16.78 ms")
-            self.assertRegex(shown, r"taper=4 +leaf-up-l0-0")
+            self.assertRegex(shown, r"taper=1 +0 +0 8.337 ms +0 8.337 ms")
+            self.assertRegex(shown, r"taper=4 +0 +0 8.337 ms +8.302 ms 16.64 ms")
+            self.assertRegex(shown, r"taper=4 +leaf-up-l\d-\d +8.302 ms")
 
     def test_files_may_be_compressed_deleted_or_replaced(self):
         self.run_with(TREE)

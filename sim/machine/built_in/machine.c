@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/machine/built_in/losses.h"
+
 void pcs_machine_wait(struct pcoll_mail *mail, enum pcs_reason reason)
 {
     mail->reason = reason;
@@ -129,6 +131,8 @@ int pcs_built_in_run(const struct pcs_built_in *settings, char *error, size_t er
         errno = 0; /* A rank that cannot allocate ends the run before anything else sets it. */
         machine.traffic.kernel.stop = settings->stop;
         machine.traffic.kernel.shuffle = settings->shuffle;
+        if (settings->observer)
+            pcs_losses_enable(&machine.traffic);
         for (int rank = 0; rank < settings->ranks; rank++)
             add_rank(&machine, rank);
         pcs_kernel_run(&machine.traffic.kernel);

@@ -1,6 +1,7 @@
 /*
  * Translates the machine's parcels and actors into the terms of observer.h.
  */
+#include "sim/machine/built_in/losses.h"
 #include "sim/machine/built_in/machine.h"
 
 static int number_of(const struct pcoll_mail *mail)
@@ -24,6 +25,7 @@ void pcs_observe_leaving(struct pcs_machine *machine, struct pcs_parcel *parcel)
     const struct pcs_observer *observer = machine->settings->observer;
     const struct pcs_kernel *kernel = &machine->traffic.kernel;
     const struct pcs_observed_message message = describe(machine, parcel);
+    pcs_losses_reset(&machine->traffic, &parcel->flow);
     observer->leaves(observer->context, &message, number_of((struct pcoll_mail *)kernel->running),
                      kernel->now);
 }
@@ -32,7 +34,9 @@ void pcs_observe_arrival(struct pcs_machine *machine, struct pcs_parcel *parcel)
 {
     const struct pcs_observer *observer = machine->settings->observer;
     const struct pcs_observed_message message = describe(machine, parcel);
-    observer->arrives(observer->context, &message, machine->traffic.kernel.now);
+    observer->arrives(observer->context, &message,
+                      pcs_losses_worst_link(&machine->traffic, &parcel->flow),
+                      machine->traffic.kernel.now);
 }
 
 void pcs_observe_resumption(struct pcoll_mail *mail, struct pcs_parcel *cause)

@@ -3,6 +3,8 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "sim/machine/built_in/losses.h"
+
 /* A smaller relative change of a rate does not move the end of a flow. */
 #define SAME_RATE (1 + 1e-9)
 
@@ -196,6 +198,8 @@ static void update_link(struct pcs_traffic *traffic, struct pcs_wire *wire)
                 pcs_sharing_review(traffic, other);
         }
     }
+    for (size_t c = 0; traffic->losses_offset && c < n; c++)
+        pcs_losses_update(traffic, claims[c].flow);
 }
 
 /* ---- rates ----------------------------------------------------------------------------------- */

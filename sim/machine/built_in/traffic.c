@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/machine/built_in/bundle.h"
+#include "sim/machine/built_in/losses.h"
 #include "sim/machine/built_in/sharing.h"
 
 /* Unlike fmin(), this compiles to one instruction. */
@@ -87,6 +88,8 @@ static void end_first_member(struct pcs_kernel *kernel, struct pcs_event *event)
     struct pcs_flow *carrier = (struct pcs_flow *)event;
     pcs_sharing_leave(traffic, carrier);
     struct pcs_flow *member = pcs_bundle_remove_first(traffic, carrier);
+    if (traffic->losses_offset)
+        pcs_losses_inherit(traffic, member, carrier, 1);
     if (carrier->members_n > 0)
         enter_as_carrier(traffic, carrier);
     traffic->arrive(traffic, member);
@@ -106,6 +109,8 @@ static void join_bundle(struct pcs_traffic *traffic, struct pcs_flow *flow)
         pcs_sharing_leave(traffic, carrier);
     carrier->event.happen = end_first_member;
     pcs_bundle_add(traffic, carrier, flow);
+    if (traffic->losses_offset)
+        pcs_losses_inherit(traffic, flow, carrier, -1);
     enter_as_carrier(traffic, carrier);
 }
 
@@ -128,14 +133,14 @@ static void share(struct pcs_kernel *kernel, struct pcs_event *event)
 void pcs_traffic_start(struct pcs_traffic *traffic, struct pcs_flow *flow, int from, int to,
                        double bytes, const struct pcs_message_costs *costs)
 {
-    struct pcs_route route;
-    pcs_network_shared_route(traffic->network, from, to, &route);
+    struct pcs_route *route = &traffic->route;
+    pcs_network_shared_route(traffic->network, from, to, route);
     double latency_s = 0, weight = 0;
     *flow = (struct pcs_flow){.event = {.happen = share},
                               .left = bytes / costs->bandwidth_factor,
                               .most = costs->most_bytes_per_s};
-    for (int i = 0; i < route.links_n; i++) {
-        struct pcs_wire *wire = &traffic->wires[route.links[i]];
+    for (int i = 0; i < route->links_n; i++) {
+        struct pcs_wire *wire = &traffic->wires[route->links[i]];
         latency_s += wire->latency_s;
         weight += wire->weight;
         flow->most = least(flow->most, wire->bytes_per_s);

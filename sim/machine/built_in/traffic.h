@@ -57,7 +57,8 @@ struct pcs_traffic {
     struct pcs_kernel kernel; /**< first: it leads to the traffic */
     const struct pcs_network *network;
     struct pcs_wire *wires;
-    size_t flow_bytes; /**< a flow with its lanes, for any way */
+    size_t flow_bytes;    /**< a flow with its lanes, for any way */
+    size_t losses_offset; /**< of its losses in those bytes (losses.h); 0 if none are kept */
     void (*arrive)(struct pcs_traffic *traffic, struct pcs_flow *flow);
     struct pcs_bundle *bundles, *spare_bundles; /**< NULL until a route has been crowded */
     /* Since rates were found last: */
@@ -67,6 +68,7 @@ struct pcs_traffic {
     uint32_t turn;                           /**< how often they were */
     struct pcs_claim *claims;                /**< room for the flows of one link */
     size_t claims_room;
+    struct pcs_route route; /**< room that the small stacks of the ranks need not provide */
 };
 
 /** @param arrive  called at the end of each flow, whose memory is the caller's again

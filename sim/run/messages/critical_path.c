@@ -3,6 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "sim/base/text/array.h"
 #include "sim/machine/observer.h"
 #include "sim/run/rank/mapping.h"
 
@@ -11,24 +12,33 @@ struct actor {
     double resumed_s;
 };
 
+struct loss {
+    struct pcs_link_loss on_link;
+    size_t previous; /* as pcs_chain.last_loss */
+};
+
 /* A round from its first call until all ranks have completed it. */
 struct round {
     double first_call_s;
     struct pcs_chain last; /* of the latest block */
     int last_rank;
     double end_s, copy_out_s; /* of the buckets that are finished so far */
+    struct loss *losses;      /* of all its chains */
+    size_t losses_n;
 };
 
 struct pcs_critical_paths {
     const struct pcs_scenario *scaled;
     const struct pcs_recorder *recorder;
+    struct pcs_link_loads *loads;
     double copy_out_s_per_byte;
     struct actor *actors;
     struct round **rounds; /* NULL for those that are not under way */
 };
 
 struct pcs_critical_paths *pcs_critical_paths_create(const struct pcs_scenario *scaled,
-                                                     const struct pcs_recorder *recorder)
+                                                     const struct pcs_recorder *recorder,
+                                                     struct pcs_link_loads *loads)
 {
     struct pcs_critical_paths *paths = malloc(sizeof *paths);
     if (!paths)
@@ -38,6 +48,7 @@ struct pcs_critical_paths *pcs_critical_paths_create(const struct pcs_scenario *
     *paths = (struct pcs_critical_paths){
         .scaled = scaled,
         .recorder = recorder,
+        .loads = loads,
         .copy_out_s_per_byte = is_dense ? pcs_map_costs(scaled).copy_out_s_per_byte : 0,
         .actors = calloc((size_t)scaled->ranks, PCS_ACTORS_PER_RANK * sizeof *paths->actors),
         .rounds =
@@ -48,12 +59,19 @@ struct pcs_critical_paths *pcs_critical_paths_create(const struct pcs_scenario *
     return NULL;
 }
 
+static void destroy_round(struct round *round)
+{
+    if (round)
+        free(round->losses);
+    free(round);
+}
+
 void pcs_critical_paths_destroy(struct pcs_critical_paths *paths)
 {
     if (!paths)
         return;
     for (size_t r = 0; paths->rounds && r <= paths->scaled->steps; r++)
-        free(paths->rounds[r]);
+        destroy_round(paths->rounds[r]);
     free(paths->rounds);
     free(paths->actors);
     free(paths);
@@ -101,6 +119,21 @@ bool pcs_critical_paths_call(struct pcs_critical_paths *paths, int rank, uint32_
     return paths->rounds[round];
 }
 
+bool pcs_critical_paths_lose(struct pcs_critical_paths *paths, struct pcs_chain *chain,
+                             const struct pcs_link_loss *loss)
+{
+    struct round *round = paths->rounds[chain->round];
+    if (!round || loss->lost_s <= 0 || loss->link < 0)
+        return true;
+    if (PCS_GROW(round->losses, round->losses_n) < 0)
+        return false;
+    /* A chain may outlive its round, which a late call then begins again without its losses. */
+    round->losses[round->losses_n] =
+        (struct loss){*loss, chain->last_loss <= round->losses_n ? chain->last_loss : 0};
+    chain->last_loss = ++round->losses_n;
+    return true;
+}
+
 void pcs_critical_paths_deliver(struct pcs_critical_paths *paths, const struct pcs_chain *chain,
                                 int rank)
 {
@@ -142,6 +175,9 @@ void pcs_critical_paths_finish(struct pcs_critical_paths *paths, const struct pc
     pcs_recorder_tell(paths->recorder,
                       &(struct pcs_trace_row){.file = PCS_FILE_BREAKDOWN,
                                               .breakdown = divide(round, row->round)});
-    free(round);
+    for (size_t i = round->last.last_loss; i > 0 && i <= round->losses_n;
+         i = round->losses[i - 1].previous)
+        pcs_link_loads_charge(paths->loads, &round->losses[i - 1].on_link);
+    destroy_round(round);
     paths->rounds[row->round] = NULL;
 }

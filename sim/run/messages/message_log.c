@@ -33,6 +33,7 @@ struct note {
     enum role role;
     struct pcs_message_row row;
     struct pcs_chain chain;
+    struct pcs_link_loss degradation;
 };
 
 /* ---- what a message is for ------------------------------------------------------------------- */
@@ -102,32 +103,50 @@ static void leaves(void *context, const struct pcs_observed_message *m, int acto
         return;
     row->kind = kinds[note->role];
     row->alone_s = pcs_network_transfer_s(log->network, from, to, m->message->bytes);
-    pcs_link_loads_start(&log->loads, from, to, m->message->bytes, row->bytes);
+    note->degradation = pcs_link_loads_start(&log->loads, from, to, m->message->bytes, row->bytes);
 }
 
-static void extend_chain(struct pcs_chain *chain, const struct pcs_message_row *row)
+static void tell_of_message(const struct pcs_message_log *log, const struct note *note,
+                            const struct pcs_link_loss *contention)
 {
-    const double duration_s = row->end_s - row->start_s;
-    const double delay_s = duration_s - row->alone_s < RESOLUTION_S ? 0 : duration_s - row->alone_s;
-    chain->transfer_s += duration_s - delay_s;
-    chain->contention_s += delay_s;
+    const struct pcs_link_loss *larger =
+        contention->lost_s >= note->degradation.lost_s ? contention : &note->degradation;
+    struct pcs_trace_row row = {.file = PCS_FILE_MESSAGES, .message = note->row};
+    struct pcs_link_name name;
+
+    if (larger->lost_s >= RESOLUTION_S && larger->link >= 0) {
+        name = pcs_network_link_name(log->network, larger->link);
+        row.message.limiting_link = name.text;
+    }
+    pcs_recorder_tell(log->simulation->recorder, &row);
 }
 
-static void arrives(void *context, const struct pcs_observed_message *m, double now_s)
+static void extend_chain(struct pcs_message_log *log, struct note *note,
+                         const struct pcs_link_loss *contention)
+{
+    note->chain.transfer_s += note->row.end_s - note->row.start_s - contention->lost_s;
+    note->chain.contention_s += contention->lost_s;
+    log->lacks_memory |= !pcs_critical_paths_lose(log->paths, &note->chain, contention) ||
+                         !pcs_critical_paths_lose(log->paths, &note->chain, &note->degradation);
+}
+
+static void arrives(void *context, const struct pcs_observed_message *m, int link, double now_s)
 {
     struct pcs_message_log *log = context;
     struct note *note = m->note;
 
     if (note->role == ROLE_NONE)
         return;
+    const double delay_s = now_s - note->row.start_s - note->row.alone_s;
+    const struct pcs_link_loss contention = {delay_s < RESOLUTION_S ? 0 : delay_s, link,
+                                             PCS_LOSS_CONTENTION};
     note->row.end_s = now_s;
     pcs_link_loads_end(&log->loads, log->places[m->from], log->places[m->to]);
-    pcs_recorder_tell(log->simulation->recorder,
-                      &(struct pcs_trace_row){.file = PCS_FILE_MESSAGES, .message = note->row});
+    tell_of_message(log, note, &contention);
     if (note->role == ROLE_MODEL_SYNC)
         note->chain = (struct pcs_chain){.round = PCS_NO_ROUND, .begin_s = now_s};
     else
-        extend_chain(&note->chain, &note->row);
+        extend_chain(log, note, &contention);
     if (note->role == ROLE_BLOCK)
         pcs_critical_paths_deliver(log->paths, &note->chain, m->to);
 }
@@ -169,8 +188,9 @@ struct pcs_message_log *pcs_message_log_create(struct pcs_simulation *simulation
         .network = network,
         .places = places,
         .latest_calls = calloc((size_t)simulation->scaled.ranks, sizeof *log->latest_calls),
-        .paths = pcs_critical_paths_create(&simulation->scaled, simulation->recorder)};
-    if (!pcs_link_loads_init(&log->loads, network) || !log->latest_calls || !log->paths) {
+        .paths = pcs_critical_paths_create(&simulation->scaled, simulation->recorder, &log->loads)};
+    if (!pcs_link_loads_init(&log->loads, network, simulation->scaled.platform.scale) ||
+        !log->latest_calls || !log->paths) {
         pcs_message_log_destroy(log);
         return NULL;
     }

@@ -121,15 +121,25 @@ Published measurements reproduced within 10 %, each counted once (5 in 7 rows):
 - hyperplane no. 3, 200ms, majority (unsure): off by -41.3 %
 END
 
+for network in aries infiniband slingshot gains packets; do
+    call 0 validate network-$network --markdown
+    ! grep '^| network-' out | grep -vxFf "$PCS_SOURCE/docs/validation.md" ||
+        fail "the page lacks these rows of network-$network"
+done
+says out '^References from a packet simulator, which are no measurements'
+! grep '^Published measurements' out || fail "simulated references count as measurements"
+
 # The long test of the page checks that validate writes it.
 page=$PCS_SOURCE/docs/validation.md
-has_summary "$page" << 'END'
-Published measurements reproduced within 10 %, each counted once (47 in 56 rows):
-- prediction: 15 of 17 (network model tested by 0, only waiting and host costs by 15)
+grep -v '^- network-' "$page" > papers.md
+has_summary papers.md << 'END'
+Published measurements reproduced within 10 %, each counted once (87 in 96 rows):
+- prediction: 22 of 40 (network model tested by 7, only waiting and host costs by 15)
 - revised: 5 of 6 (network model tested by 0, only waiting and host costs by 5)
 - implied: 3 of 3
-- input: 18 of 18
+- input: 29 of 35
 - unsure: 1 of 3
+- simulated: 13 of 16 (network model tested by 12, only waiting and host costs by 1)
 - cifar10 no. 2, solo (unsure): off by 24.6 to 123.6 % in 4 rows
 - hierarchical no. 1, 2x8/4x32/8x64, hierarchical-sgd (prediction): off by -12.5 %
 - hyperplane no. 3, 200ms, majority (unsure): off by -41.3 %

@@ -88,17 +88,26 @@ static void print_misses(const struct pcs_experiment_list *list, FILE *out)
 void pcs_validate_print_summary(const struct pcs_experiment_list *list, FILE *out)
 {
     static const char *const uses[] = {PCS_PUBLISHED_USES};
-    const struct tally all = count(list, NULL);
+    const struct tally all = count(list, NULL), simulated = count(list, PCS_USE_SIMULATED);
+    const int rows_n = all.rows_n - simulated.rows_n;
 
-    if (all.n == 0)
-        return;
-    fprintf(
-        out,
-        "Published measurements reproduced within %g %%, each counted once (%d in %d row%s):\n\n",
-        PERCENT, all.n, all.rows_n, all.rows_n == 1 ? "" : "s");
-    for (size_t i = 0; i < sizeof uses / sizeof *uses; i++)
-        print_use(list, uses[i], out);
-    fputc('\n', out);
+    if (rows_n > 0) {
+        fprintf(out,
+                "Published measurements reproduced within %g %%, each counted once (%d in %d "
+                "row%s):\n\n",
+                PERCENT, all.n - simulated.n, rows_n, rows_n == 1 ? "" : "s");
+        for (size_t i = 0; i < sizeof uses / sizeof *uses; i++)
+            print_use(list, uses[i], out);
+        fputc('\n', out);
+    }
+    if (simulated.n > 0) {
+        fprintf(out,
+                "References from a packet simulator, which are no measurements, reproduced within "
+                "%g %%:\n\n",
+                PERCENT);
+        print_use(list, PCS_USE_SIMULATED, out);
+        fputc('\n', out);
+    }
     if (all.waiting + all.network > 0)
         fputs("A measurement tests only waiting and host costs if it is also reproduced with free\n"
               "messages (column \"free %\").\n\n",

@@ -20,15 +20,14 @@ int pcs_validate_report_misses(const struct pcs_experiment_list *list)
     for (const struct pcs_experiment *e = list->experiments; e < list->experiments + list->n; e++) {
         for (const struct pcs_published_row *row = e->rows; row < e->rows + e->rows_n; row++) {
             const char *use = row->texts[PCS_PUBLISHED_USE];
-            const bool is_revised = strcmp(use, "revised") == 0;
+            const bool is_prediction = strcmp(use, "prediction") == 0;
             if (!pcs_use_is_tested(use) || isnan(row->difference) ||
                 fabs(row->difference) <= row->allowed)
                 continue;
             fprintf(stderr,
-                    "pcollsim validate: %s, %s, %s: a %s is off by %+.1f %%, more than %g %%\n",
-                    e->name, row->texts[PCS_PUBLISHED_CASE], row->texts[PCS_PUBLISHED_KIND],
-                    is_revised ? "revised figure" : "prediction", 100 * row->difference,
-                    100 * row->allowed);
+                    "pcollsim validate: %s, %s, %s: a %s%s is off by %+.1f %%, more than %g %%\n",
+                    e->name, row->texts[PCS_PUBLISHED_CASE], row->texts[PCS_PUBLISHED_KIND], use,
+                    is_prediction ? "" : " figure", 100 * row->difference, 100 * row->allowed);
             misses++;
         }
     }

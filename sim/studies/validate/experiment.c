@@ -29,6 +29,8 @@ static const struct {
     bool is_inverse;
 } figures[] = {
     {"latency ms", offsetof(struct pcs_summary_figures, latency_mean_s), 1e3, false},
+    {"latency us", offsetof(struct pcs_summary_figures, latency_mean_s), 1e6, false},
+    {"last rank us", offsetof(struct pcs_summary_figures, sim_time_s), 1e6, false},
     {"median latency ms", offsetof(struct pcs_summary_figures, latency_p50_s), 1e3, false},
     {"active ranks", offsetof(struct pcs_summary_figures, active_mean), 1, false},
     {"staleness", offsetof(struct pcs_summary_figures, staleness_mean), 1, false},
@@ -69,7 +71,8 @@ bool pcs_experiment_row_has_run(const struct pcs_experiment *e, const struct pcs
 
 bool pcs_use_is_tested(const char *use)
 {
-    return strcmp(use, "prediction") == 0 || strcmp(use, "revised") == 0;
+    return strcmp(use, "prediction") == 0 || strcmp(use, "revised") == 0 ||
+           strcmp(use, PCS_USE_SIMULATED) == 0;
 }
 
 static bool is_tested(const struct pcs_published_row *row)
@@ -177,7 +180,7 @@ static int read_positive(const struct pcs_csv_reader *reader, int column, double
 static int check_use(const struct pcs_experiment *e, const struct pcs_csv_reader *reader,
                      const struct pcs_published_row *row)
 {
-    static const char *const uses[] = {PCS_PUBLISHED_USES};
+    static const char *const uses[] = {PCS_PUBLISHED_USES, PCS_USE_SIMULATED};
     const char *use = row->texts[PCS_PUBLISHED_USE];
     const char *first_use = find_first_row(e, row)->texts[PCS_PUBLISHED_USE];
 
@@ -189,8 +192,9 @@ static int check_use(const struct pcs_experiment *e, const struct pcs_csv_reader
         if (strcmp(use, uses[i]) == 0)
             return 0;
     }
-    return pcs_csv_reader_refuse(reader, PCS_PUBLISHED_USE,
-                                 "expected prediction, revised, implied, input or unsure");
+    return pcs_csv_reader_refuse(
+        reader, PCS_PUBLISHED_USE,
+        "expected prediction, revised, implied, input or unsure, or simulated");
 }
 
 static int check_row(const struct pcs_experiment *e, const struct pcs_csv_reader *reader,

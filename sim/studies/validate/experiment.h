@@ -35,8 +35,11 @@ enum pcs_published_column {
     PCS_PUBLISHED_KEYS,
 };
 
-/** The values of the column `use`, from the strongest evidence to the weakest. */
+/** The values of the column `use` for measurements, from the strongest evidence to the weakest. */
 #define PCS_PUBLISHED_USES "prediction", "revised", "implied", "input", "unsure"
+
+/** Its value for a figure from another simulator, which is no measurement. */
+#define PCS_USE_SIMULATED "simulated"
 
 /** @return whether figures of this use test the model, so that they must agree with it */
 bool pcs_use_is_tested(const char *use);

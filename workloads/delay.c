@@ -3,7 +3,8 @@
  *
  * A sampler sees no other rank, so a rank's delays are the same in a run of any size, apart from
  * models that say something about all ranks (random-k, shifted, replayed columns). The models of a
- * sum draw from the rank's one stream in turn.
+ * sum draw from the rank's one stream in turn. Models with has_inner_stream give their inner model
+ * a further stream; these are numbered in the order of the text.
  */
 #include "workloads/delay.h"
 
@@ -40,7 +41,10 @@ void pcs_delay_spec_fini(struct pcs_delay_spec *spec)
     free(spec->of);
     free(spec->amounts);
     free(spec->file);
-    pcs_delay_table_destroy(spec->table);
+    if (!spec->borrows_table)
+        pcs_delay_table_destroy(spec->table);
+    for (int i = 0; i < PCS_SELECTIONS; i++)
+        pcs_selection_fini(&spec->selections[i]);
     *spec = (struct pcs_delay_spec){.distribution = NULL};
 }
 
@@ -61,7 +65,8 @@ uint32_t pcs_delay_copied_steps(const struct pcs_delay_spec *spec, int ranks,
     uint32_t steps = matches && pcs_trace_is_extended(spec, ranks) ? spec->table->steps : 0;
 
     for (int i = 0; i < spec->of_n; i++) {
-        const uint32_t inner = pcs_delay_copied_steps(&spec->of[i], ranks, method);
+        const uint32_t inner =
+            pcs_delay_copied_steps(&spec->of[i], pcs_delay_inner_ranks(spec, ranks), method);
         steps = inner > steps ? inner : steps;
     }
     return steps;
@@ -97,7 +102,13 @@ static const char *check_parameter(const struct pcs_delay_spec *spec, int i)
     case PCS_PARAMETER_FILE:
         return spec->table ? NULL : "no data file has been read";
     case PCS_PARAMETER_COPIES:
+    case PCS_PARAMETER_SELECTION:
         return NULL;
+    case PCS_PARAMETER_BLOCK:
+        return spec->parameters[i] >= 1 || spec->parameters[i] == PCS_BLOCK_ALL ||
+                       (spec->parameters[i] == PCS_BLOCK_NODE && i == 0)
+                   ? NULL
+                   : "not the size of a block";
     case PCS_PARAMETER_MODEL:
     case PCS_PARAMETER_MODELS:
         return spec->of_n < 1 ? "there is no model that it is made of" : NULL;
@@ -133,19 +144,31 @@ struct pcs_delay {
     struct pcs_delay_step next;
 };
 
-/* On failure the sampler can be released. */
+/* On failure the sampler can be released. @param parts_n  the further streams so far */
 static bool sampler_init(struct pcs_sampler *sampler, const struct pcs_delay_spec *spec,
-                         struct pcs_sampler_place *place)
+                         struct pcs_sampler_place *place, uint32_t *parts_n)
 {
+    const struct pcs_distribution *distribution = spec->distribution;
+
     sampler->spec = spec;
-    if (spec->distribution->start && !spec->distribution->start(sampler, place))
+    if (distribution->start && !distribution->start(sampler, place))
         return false;
     if (spec->of_n == 0)
         return true;
+    struct pcs_sampler_place inner = *place;
+    if (distribution->has_inner_stream) {
+        if (distribution->move_inner)
+            distribution->move_inner(spec, &inner);
+        inner.part = ++*parts_n;
+        inner.common_n = 0;
+        inner.rng = sampler->inner_rng = pcs_stream_create(
+            inner.seed, pcs_purpose_part(inner.purpose, inner.part), (uint32_t)inner.rank);
+        place = &inner;
+    }
     sampler->of = calloc((size_t)spec->of_n, sizeof *sampler->of);
-    bool is_good = sampler->of;
+    bool is_good = sampler->of && place->rng;
     for (int i = 0; is_good && i < spec->of_n; i++)
-        is_good = sampler_init(&sampler->of[i], &spec->of[i], place);
+        is_good = sampler_init(&sampler->of[i], &spec->of[i], place, parts_n);
     return is_good;
 }
 
@@ -156,6 +179,7 @@ static void sampler_fini(struct pcs_sampler *sampler)
     for (int i = 0; sampler->of && i < sampler->spec->of_n; i++)
         sampler_fini(&sampler->of[i]);
     free(sampler->of);
+    gsl_rng_free(sampler->inner_rng);
     if (sampler->spec->distribution->end)
         sampler->spec->distribution->end(sampler);
 }
@@ -163,15 +187,27 @@ static void sampler_fini(struct pcs_sampler *sampler)
 struct pcs_delay *pcs_delay_create(const struct pcs_delay_spec *spec, uint64_t seed,
                                    enum pcs_purpose purpose, int rank, int ranks)
 {
+    return pcs_delay_create_on_node(spec, seed, purpose, rank, ranks, rank);
+}
+
+struct pcs_delay *pcs_delay_create_on_node(const struct pcs_delay_spec *spec, uint64_t seed,
+                                           enum pcs_purpose purpose, int rank, int ranks, int node)
+{
     struct pcs_delay *delay = calloc(1, sizeof *delay);
+    uint32_t parts_n = 0;
 
     if (!delay)
         return NULL;
     delay->spec = *spec;
     delay->next = (struct pcs_delay_step){.rng = pcs_stream_create(seed, purpose, (uint32_t)rank),
                                           .rank = rank};
-    struct pcs_sampler_place place = {seed, purpose, rank, ranks, delay->next.rng, 0};
-    if (!place.rng || !sampler_init(&delay->top, &delay->spec, &place)) {
+    struct pcs_sampler_place place = {.seed = seed,
+                                      .purpose = purpose,
+                                      .rank = rank,
+                                      .ranks = ranks,
+                                      .node = node,
+                                      .rng = delay->next.rng};
+    if (!place.rng || !sampler_init(&delay->top, &delay->spec, &place, &parts_n)) {
         pcs_delay_destroy(delay);
         return NULL;
     }
@@ -187,8 +223,28 @@ void pcs_delay_destroy(struct pcs_delay *delay)
     free(delay);
 }
 
+static void restart_inner_streams(struct pcs_sampler *sampler, uint64_t seed)
+{
+    if (sampler->inner_rng)
+        pcs_stream_restart(sampler->inner_rng, seed);
+    for (int i = 0; i < sampler->spec->of_n; i++)
+        restart_inner_streams(&sampler->of[i], seed);
+}
+
+void pcs_delay_restart(struct pcs_delay *delay, uint64_t seed)
+{
+    pcs_stream_restart(delay->next.rng, seed);
+    restart_inner_streams(&delay->top, seed);
+}
+
 double pcs_delay_next(struct pcs_delay *delay, double now_s, double work_s)
 {
+    return pcs_delay_draw(delay, delay->next.number, now_s, work_s);
+}
+
+double pcs_delay_draw(struct pcs_delay *delay, uint32_t step, double now_s, double work_s)
+{
+    delay->next.step = step;
     delay->next.now_s = now_s;
     delay->next.work_s = work_s;
     const double seconds = pcs_sampler_draw(&delay->top, &delay->next);

@@ -11,6 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "workloads/selection.h"
 #include "workloads/stream.h"
 
 /** One more than any distribution has, so that a list of parameters always ends with a NULL name.
@@ -27,6 +28,8 @@ enum pcs_copy_method {
     PCS_COPIES_ALIGNED,  /**< workloads/copies.h */
 };
 
+enum { PCS_SELECTED_RANKS, PCS_SELECTED_STEPS, PCS_SELECTIONS };
+
 /** A delay model as a scenario states it; parameters in the order of the distribution's. */
 struct pcs_delay_spec {
     const struct pcs_distribution *distribution;
@@ -37,6 +40,8 @@ struct pcs_delay_spec {
     struct pcs_delay_spec *of;     /**< the models that it is made of */
     char *file;                    /**< name for the reader */
     struct pcs_delay_table *table; /**< what is in the file, read only */
+    bool borrows_table;
+    struct pcs_selection selections[PCS_SELECTIONS]; /**< of `where` */
     void *cache; /**< draws that the samplers of all ranks share; thread-safe; may be NULL */
     enum pcs_copy_method copies;
 };
@@ -51,6 +56,25 @@ void pcs_delay_spec_fini(struct pcs_delay_spec *spec);
 /** @return the first model with this distribution: @p spec or one that it is made of; or NULL */
 const struct pcs_delay_spec *pcs_delay_find(const struct pcs_delay_spec *spec,
                                             const struct pcs_distribution *distribution);
+
+/** @return a set of enum pcs_tie, for @p spec and the models that it is made of */
+unsigned pcs_delay_ties(const struct pcs_delay_spec *spec);
+
+/** @return whether the draws of a run with @p ranks change with its seed */
+bool pcs_delay_is_random(const struct pcs_delay_spec *spec, int ranks);
+
+/** @return whether the ranks of a node share some draw */
+bool pcs_delay_uses_nodes(const struct pcs_delay_spec *spec);
+
+/** @return one more than the greatest step that a selection in @p spec states; 0 without one */
+uint32_t pcs_delay_stated_steps(const struct pcs_delay_spec *spec);
+
+/** @return for how many steps `shared` and `correlated` keep a draw alike, beyond its own step;
+ *  INFINITY if for good */
+double pcs_delay_memory_steps(const struct pcs_delay_spec *spec);
+
+/** @return how many of the first @p ranks can see the draws of the models inside @p spec */
+int pcs_delay_inner_ranks(const struct pcs_delay_spec *spec, int ranks);
 
 /** @return the steps of the longest trace in @p spec that a run of @p ranks extends by @p method,
  *  which is shifted or aligned; 0 if there is none */
@@ -79,6 +103,17 @@ struct pcs_delay; /* a spec bound to a rank and its stream */
  */
 struct pcs_delay *pcs_delay_create(const struct pcs_delay_spec *spec, uint64_t seed,
                                    enum pcs_purpose purpose, int rank, int ranks);
+
+/** As pcs_delay_create(), which gives each rank a node of its own. @param node  from 0 on */
+struct pcs_delay *pcs_delay_create_on_node(const struct pcs_delay_spec *spec, uint64_t seed,
+                                           enum pcs_purpose purpose, int rank, int ranks, int node);
+
+/** Continue a sampler of a model without ties as if it had been created with @p seed. */
+void pcs_delay_restart(struct pcs_delay *delay, uint64_t seed);
+
+/** As pcs_delay_next(), for a caller whose steps have several parts or are skipped.
+ *  @param step  at least that of the previous draw */
+double pcs_delay_draw(struct pcs_delay *delay, uint32_t step, double now_s, double work_s);
 
 /**
  * @param now_s   when the work of this step starts, seconds of any clock that never goes back

@@ -30,7 +30,10 @@
     OF(empirical)                                                                                  \
     OF(trace)                                                                                      \
     OF(sum)                                                                                        \
-    OF(scale)
+    OF(scale)                                                                                      \
+    OF(where)                                                                                      \
+    OF(shared)                                                                                     \
+    OF(correlated)
 
 #define PCS_DELAY_SECONDS_MAX 1e9 /**< longest time a parameter may state */
 
@@ -46,6 +49,19 @@ enum pcs_parameter_kind {
     PCS_PARAMETER_MODEL,  /**< of: one delay model */
     PCS_PARAMETER_MODELS, /**< of: a list of delay models */
     PCS_PARAMETER_COPIES, /**< copies: shifted or aligned */
+    PCS_PARAMETER_VALUE,  /**< parameters[i]: a time; or of: one delay model */
+    PCS_PARAMETER_SELECTION, /**< selections[i] */
+    PCS_PARAMETER_BLOCK, /**< parameters[i]: a whole number from 1 on, or one of the following */
+};
+
+#define PCS_BLOCK_ALL (-1.0)
+#define PCS_BLOCK_NODE (-2.0) /**< only as the first parameter, which counts ranks */
+
+/** What a model needs to know for a draw, besides its random numbers. */
+enum pcs_tie {
+    PCS_TIED_TO_RANK = 1,
+    PCS_TIED_TO_STEP = 2, /**< the real step, or its time */
+    PCS_TIED_TO_PAST = 4, /**< its earlier draws */
 };
 
 /** One parameter of a distribution, as it stands in a scenario file. */
@@ -68,15 +84,18 @@ struct pcs_sampler {
         double number;
         uint64_t count;
         void *object;
-    } memory; /**< what the distribution remembers from step to step */
+    } memory;             /**< what the distribution remembers from step to step */
+    uint32_t steps_drawn; /**< by a model that draws once per step */
+    gsl_rng *inner_rng;   /**< of the inner model, if that has a stream of its own; owned */
 };
 
 /** For whom a sampler is made. */
 struct pcs_sampler_place {
     uint64_t seed;
     enum pcs_purpose purpose;
-    int rank, ranks;
-    gsl_rng *rng;      /**< the rank's */
+    int rank, ranks, node;
+    uint32_t part;     /**< see pcs_purpose_part() */
+    gsl_rng *rng;      /**< the rank's, of that part */
     uint32_t common_n; /**< streams that all ranks share and that are in use */
 };
 
@@ -84,9 +103,17 @@ struct pcs_sampler_place {
 struct pcs_delay_step {
     gsl_rng *rng; /**< the rank's; models without chance draw nothing from it */
     int rank;
-    uint32_t number; /**< from 0 */
+    uint32_t number; /**< of the draw, from 0 */
+    uint32_t step;   /**< of the scenario; it may repeat or jump, but never falls */
     double now_s, work_s;
 };
+
+/** A probability and its complement, so that both tails keep their digits. */
+struct pcs_level {
+    double below, above;
+};
+
+typedef double pcs_quantile_function(const struct pcs_delay_spec *spec, struct pcs_level level);
 
 struct pcs_distribution {
     const char *name, *help;
@@ -94,7 +121,14 @@ struct pcs_distribution {
     /** Written so that no spread gives exactly the point: a factor or a term of 0. */
     double (*draw)(struct pcs_sampler *sampler, const struct pcs_delay_step *step);
 
-    /* The rest may be NULL. */
+    /* The rest may be NULL or 0. */
+
+    unsigned ties; /**< a set of enum pcs_tie */
+    /** The inner model draws from a stream of its own, and so shifts no other draw. */
+    bool has_inner_stream;
+    /** Change for whom the inner model is made. */
+    void (*move_inner)(const struct pcs_delay_spec *spec, struct pcs_sampler_place *inner);
+    pcs_quantile_function *quantile; /**< of a continuous distribution */
 
     /** What pcs_delay_check() does not see from the parameters' own limits. */
     const char *(*check)(const struct pcs_delay_spec *spec, int ranks);
@@ -124,6 +158,26 @@ static inline double pcs_sampler_draw(struct pcs_sampler *sampler,
 {
     return sampler->spec->distribution->draw(sampler, step);
 }
+
+/** Draw from an inner model that has a stream of its own. */
+static inline double pcs_sampler_draw_inner(struct pcs_sampler *sampler,
+                                            const struct pcs_delay_step *step)
+{
+    struct pcs_delay_step inner = *step;
+
+    inner.rng = sampler->inner_rng;
+    return pcs_sampler_draw(sampler->of, &inner);
+}
+
+/** @return a draw of the model that stands for `value`, or else @p fixed_s */
+static inline double pcs_sampler_value(struct pcs_sampler *sampler,
+                                       const struct pcs_delay_step *step, double fixed_s)
+{
+    return sampler->of ? pcs_sampler_draw_inner(sampler, step) : fixed_s;
+}
+
+/** Shared: the number of blocks among @p ranks; 0 if they are nodes. */
+int pcs_shared_blocks(const struct pcs_delay_spec *spec, int ranks);
 
 /** Normal, given that it is not negative; @p mean >= 0. */
 double pcs_normal_draw(gsl_rng *rng, double mean, double sd);

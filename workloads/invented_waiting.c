@@ -142,10 +142,15 @@ static struct slowest slowest_of(const struct pcs_delay_spec *spec, int ranks)
 
     if (pcs_trace_is_extended(spec, ranks))
         return slowest_of_trace(spec, ranks);
-    if (spec->of_n == 0)
+    if (pcs_delay_copied_steps(spec, ranks, PCS_COPIES_SHIFTED) +
+                pcs_delay_copied_steps(spec, ranks, PCS_COPIES_ALIGNED) ==
+            0 &&
+        spec->distribution != &pcs_sum && spec->distribution != &pcs_scale) {
         sum.shifted_s = sum.aligned_s = mean_of(spec, ranks);
+        return sum;
+    }
     for (int i = 0; i < spec->of_n; i++) {
-        const struct slowest term = slowest_of(&spec->of[i], ranks);
+        const struct slowest term = slowest_of(&spec->of[i], pcs_delay_inner_ranks(spec, ranks));
         sum.shifted_s += factor * term.shifted_s;
         sum.aligned_s += factor * term.aligned_s;
     }

@@ -77,3 +77,20 @@ gsl_rng *pcs_stream_create(uint64_t seed, enum pcs_purpose purpose, uint32_t ran
         stream_start(rng->state, seed, (uint32_t)purpose, rank);
     return rng;
 }
+
+void pcs_stream_restart(gsl_rng *rng, uint64_t seed)
+{
+    struct pcs_stream_state *s = rng->state;
+
+    stream_start(s, seed, s->purpose, s->rank);
+}
+
+/* The key is the complement of the seed, so that the result is no part of one of its streams. */
+uint64_t pcs_stream_derive_seed(uint64_t seed, const uint32_t numbers[4])
+{
+    const philox4x32_key_t key = {{~(uint32_t)seed, ~(uint32_t)(seed >> 32)}};
+    const philox4x32_ctr_t counter = {{numbers[0], numbers[1], numbers[2], numbers[3]}};
+    const philox4x32_ctr_t words = philox4x32_R(10, counter, key);
+
+    return (uint64_t)words.v[0] << 32 | words.v[1];
+}

@@ -28,13 +28,22 @@ enum pcs_purpose {
     PCS_PURPOSE_TRAIN_ORDER = 10,    /**< order of the points (rank = epoch) */
     PCS_PURPOSE_TRACE_COPIES = 11,   /**< the shifts of copies of measured ranks (rank = number of
                                           the copy; 0 if aligned); one for all traces of a run */
-    PCS_PURPOSE_ROUNDING = 12, /**< the noise that breaks the ties of a rounded log (rank 0) */
+    PCS_PURPOSE_ROUNDING = 12,      /**< the noise that breaks the ties of a rounded log (rank 0) */
+    PCS_PURPOSE_MESSAGE_DELAY = 13, /**< platform.message_delay, with a key for each message */
+    PCS_PURPOSE_MESSAGE_DELAY_PER_MB = 14, /**< likewise */
 
     PCS_PURPOSE_PLACEMENT = 16,  /**< hosts of a random placement (rank 0) */
     PCS_PURPOSE_BACKGROUND = 17, /**< other jobs' share of links (rank = kind of link) */
     PCS_PURPOSE_REDUCED = 18,    /**< links that are slower than they should be (same) */
     PCS_PURPOSE_SLOW_HOSTS = 19, /**< hosts that compute slower (rank 0) */
 };
+
+/** @return the purpose of a further stream, for a model inside another; part 0 is @p purpose itself
+ */
+static inline enum pcs_purpose pcs_purpose_part(enum pcs_purpose purpose, uint32_t part)
+{
+    return (enum pcs_purpose)((uint32_t)purpose | part << 8);
+}
 
 /**
  * Create the stream of (seed, purpose, rank).
@@ -47,5 +56,11 @@ enum pcs_purpose {
  *         default one aborts, so a program that wants the NULL turns it off)
  */
 gsl_rng *pcs_stream_create(uint64_t seed, enum pcs_purpose purpose, uint32_t rank);
+
+/** Start a stream again with another seed, but with its purpose and rank. */
+void pcs_stream_restart(gsl_rng *rng, uint64_t seed);
+
+/** @return a seed that depends on @p seed and on four numbers, as if drawn for each of them */
+uint64_t pcs_stream_derive_seed(uint64_t seed, const uint32_t numbers[4]);
 
 #endif

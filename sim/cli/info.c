@@ -72,13 +72,13 @@ static void print_distributions(void)
         for (int i = 0; (*one)->parameters[i].name; i++) {
             const struct pcs_delay_parameter *parameter = &(*one)->parameters[i];
             printf("      %-12s%s", parameter->name, parameter->help);
-            if (parameter->kind == PCS_PARAMETER_NUMBER)
+            if (parameter->kind == PCS_PARAMETER_NUMBER || parameter->kind == PCS_PARAMETER_VALUE)
                 printf("; %s, %s",
-                       parameter->is_time    ? "a time such as 1ms"
-                       : parameter->max == 1 ? "a probability"
-                                             : "a number",
+                       parameter->is_time                               ? "a time such as 1ms"
+                       : parameter->max == 1 && *one != &pcs_correlated ? "a probability"
+                                                                        : "a number",
                        parameter->is_positive ? "above 0" : "0 or more");
-            putchar('\n');
+            puts(parameter->kind == PCS_PARAMETER_VALUE ? "; or a model" : "");
         }
     }
 }

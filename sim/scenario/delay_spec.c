@@ -5,6 +5,7 @@
  */
 #include "sim/scenario/delay_spec.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -15,6 +16,7 @@
 #include "sim/base/text/path.h"
 #include "sim/base/text/quantity.h"
 #include "sim/base/text/stream.h"
+#include "sim/scenario/delay_selection.h"
 #include "sim/scenario/key.h"
 #include "workloads/distribution.h"
 #include "workloads/import/import.h"
@@ -35,6 +37,8 @@ static const char *expected(const struct pcs_delay_parameter *parameter)
         if (parameter->is_time)
             return parameter->is_positive ? "a time with its unit, such as 1.5ms, greater than 0"
                                           : "a time with its unit, such as 1.5ms";
+        if (parameter == &pcs_correlated.parameters[0])
+            return "a number from 0 to below 1";
         if (parameter->max == 1)
             return parameter->is_positive ? "a probability, above 0 and at most 1"
                                           : "a probability from 0 to 1";
@@ -55,6 +59,11 @@ static const char *expected(const struct pcs_delay_parameter *parameter)
         return "a delay model, such as {distribution: constant, value: 1ms}";
     case PCS_PARAMETER_MODELS:
         return "a list of delay models, such as [{distribution: constant, value: 1ms}]";
+    case PCS_PARAMETER_VALUE:
+        return "a time with its unit, such as 1.5ms, or a delay model";
+    case PCS_PARAMETER_SELECTION:
+    case PCS_PARAMETER_BLOCK:
+        return pcs_delay_selection_expected(parameter);
     }
     return "";
 }
@@ -99,6 +108,8 @@ static const char *read_number(const struct pcs_delay_parameter *parameter, cons
         value[0] = (double)first;
         value[1] = (double)end;
         return wrong;
+    case PCS_PARAMETER_BLOCK:
+        return pcs_delay_block_read(parameter, text, value);
     case PCS_PARAMETER_ORDER:
         *value = strcmp(text, "replayed") == 0;
         return *value > 0 || strcmp(text, "sampled") == 0 ? NULL : "unknown";
@@ -226,14 +237,28 @@ static int read_models(const struct reader *reader, const struct pcs_node *node)
     return rc;
 }
 
+static int read_selection(const struct reader *reader, const struct pcs_node *node)
+{
+    struct pcs_delay_spec *spec = reader->spec;
+    const char *wrong = pcs_delay_selection_read(
+        reader->parameter, &node,
+        &spec->selections[reader->parameter - spec->distribution->parameters]);
+
+    return wrong ? refuse(reader, node, wrong) : 0;
+}
+
 static int read_parameter(const struct reader *reader, const struct pcs_node *node, double *value)
 {
-    const enum pcs_parameter_kind kind = reader->parameter->kind;
+    const bool is_model =
+        reader->parameter->kind == PCS_PARAMETER_VALUE && node->kind == PCS_NODE_MAPPING;
+    const enum pcs_parameter_kind kind = is_model ? PCS_PARAMETER_MODEL : reader->parameter->kind;
     const bool is_list = kind == PCS_PARAMETER_TIMES || kind == PCS_PARAMETER_MODELS;
     const enum pcs_node_kind expects = is_list                       ? PCS_NODE_LIST
                                        : kind == PCS_PARAMETER_MODEL ? PCS_NODE_MAPPING
                                                                      : PCS_NODE_SCALAR;
 
+    if (kind == PCS_PARAMETER_SELECTION)
+        return read_selection(reader, node);
     if (node->kind != expects || pcs_node_is_null(node))
         return refuse(reader, node, pcs_node_kind_name(node));
     if (is_list && !node->children)
@@ -284,10 +309,16 @@ static int check_names(const char *path, const struct pcs_node *node,
             is_known = is_known || strcmp(child->key->text, parameter->name) == 0;
             pcs_phrase_list(&known, parameter->name, false);
         }
-        if (!is_known)
+        if (is_known)
+            continue;
+        if (distribution == &pcs_where && isdigit((unsigned char)*child->key->text))
             return pcs_error_at(error, child->key->place,
-                                "%s: unknown key %s for the distribution %s; expected %s", path,
-                                pcs_quote(child->key->text).text, distribution->name, known.text);
+                                "%s: a comma inside { } ends a value; expected a selection with "
+                                "commas in quotes or brackets, such as \"0-7,12\" or [0-7, 12]",
+                                path);
+        return pcs_error_at(error, child->key->place,
+                            "%s: unknown key %s for the distribution %s; expected %s", path,
+                            pcs_quote(child->key->text).text, distribution->name, known.text);
     }
     return 0;
 }
@@ -354,7 +385,7 @@ static const struct pcs_delay_spec *find_repeated(const struct pcs_delay_spec *s
         (pcs_trace_ranks(spec) < ranks || spec->table->steps < steps))
         return spec;
     for (int i = 0; !found && i < spec->of_n; i++)
-        found = find_repeated(&spec->of[i], ranks, steps);
+        found = find_repeated(&spec->of[i], pcs_delay_inner_ranks(spec, ranks), steps);
     return found;
 }
 
@@ -382,9 +413,17 @@ static void print_parameter(const struct pcs_delay_spec *spec, int i, FILE *out)
     const struct pcs_delay_parameter *parameter = &spec->distribution->parameters[i];
     const double *value = &spec->parameters[i];
 
-    switch (parameter->kind) {
+    switch (parameter->kind == PCS_PARAMETER_VALUE && spec->of ? PCS_PARAMETER_MODEL
+                                                               : parameter->kind) {
+    case PCS_PARAMETER_SELECTION:
+        pcs_selection_print(&spec->selections[i], out);
+        break;
+    case PCS_PARAMETER_BLOCK:
+        pcs_delay_block_print(*value, out);
+        break;
     case PCS_PARAMETER_NUMBER:
     case PCS_PARAMETER_COUNT:
+    case PCS_PARAMETER_VALUE:
         fprintf(out, "%s%s", pcs_quantity_print(*value).text, parameter->is_time ? "s" : "");
         break;
     case PCS_PARAMETER_ORDER:
@@ -417,18 +456,32 @@ static void print_parameter(const struct pcs_delay_spec *spec, int i, FILE *out)
     }
 }
 
+/** @return whether an optional parameter is left out of the canonical form */
+static bool is_omitted(const struct pcs_delay_spec *spec, int i)
+{
+    switch (spec->distribution->parameters[i].kind) {
+    case PCS_PARAMETER_RANKS:
+        return spec->parameters[i + 1] == 0;
+    case PCS_PARAMETER_COPIES: /* Run ids of earlier releases depend on the omission of the default.
+                                */
+        return spec->copies != PCS_COPIES_ALIGNED;
+    case PCS_PARAMETER_SELECTION:
+        return pcs_selection_is_all(&spec->selections[i]);
+    case PCS_PARAMETER_BLOCK:
+        return false;
+    default:
+        return spec->parameters[i] < 0;
+    }
+}
+
 void pcs_delay_spec_print(const struct pcs_delay_spec *spec, FILE *out)
 {
     const struct pcs_delay_parameter *parameter = spec->distribution->parameters;
 
     fprintf(out, "{distribution: %s", spec->distribution->name);
     for (int i = 0; parameter[i].name; i++) {
-        const bool is_all =
-            parameter[i].kind == PCS_PARAMETER_RANKS && spec->parameters[i + 1] == 0;
-        if (spec->parameters[i] < 0 || is_all) /* an optional one that no number stands for */
+        if (is_omitted(spec, i))
             continue;
-        if (parameter[i].kind == PCS_PARAMETER_COPIES && spec->copies != PCS_COPIES_ALIGNED)
-            continue; /* Run ids of earlier releases depend on the omission of the default. */
         fprintf(out, ", %s: ", parameter[i].name);
         print_parameter(spec, i, out);
     }

@@ -9,7 +9,9 @@
 
 #include "sim/scenario/cluster.h"
 #include "sim/scenario/compat/scenario_keys.h"
+#include "sim/scenario/delay_selection.h"
 #include "sim/scenario/delay_spec.h"
+#include "sim/scenario/drawn_nodes.h"
 #include "sim/scenario/key.h"
 #include "sim/scenario/schedule_file/schedule_file.h"
 #include "sim/scenario/stored.h"
@@ -227,6 +229,18 @@ static int tell_repeated(struct pcs_scenario *s, struct pcs_error *error)
     return 0;
 }
 
+static int note_empty_selections(struct pcs_scenario *s, struct pcs_error *error)
+{
+    struct pcs_words notes = {.items = NULL};
+
+    pcs_scenario_note_selections(s, s->steps, &notes);
+    int rc = notes.failed ? -1 : 0;
+    for (int i = 0; rc == 0 && i < notes.items_n; i++)
+        rc = tell(s, notes.items[i]);
+    pcs_words_fini(&notes);
+    return rc < 0 ? pcs_error_set(error, "out of memory") : 0;
+}
+
 /* Name the keys that a file lacks if release 0.1.0 would have given it another result. */
 static int note_changed_defaults(struct pcs_scenario *s, const struct pcs_source *source,
                                  const struct pcs_compat_defaults *defaults,
@@ -311,6 +325,7 @@ static int read_tree(struct pcs_document *document, struct pcs_node *root,
     if (pcs_scenario_complete(scenario, root, error) < 0 ||
         pcs_scenario_check(scenario, root, error) < 0 || read_schedule_file(scenario, error) < 0 ||
         read_gradient_file(scenario, root, error) < 0 || note_layer_totals(scenario, error) < 0 ||
+        pcs_drawn_nodes_find(scenario, error) < 0 || note_empty_selections(scenario, error) < 0 ||
         note_changed_defaults(scenario, root->place.source, &defaults, error) < 0)
         return -1;
     return tell_repeated(scenario, error);
@@ -388,6 +403,7 @@ void pcs_scenario_fini(struct pcs_scenario *scenario)
     free(scenario->collective.schedule_file);
     pcoll_schedule_table_destroy(scenario->collective.schedule_table);
     free(scenario->workload_id);
+    free(scenario->drawn_nodes);
     pcs_delay_spec_fini(&scenario->compute);
     pcs_delay_spec_fini(&scenario->delay);
     memset(scenario, 0, sizeof *scenario);

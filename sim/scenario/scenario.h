@@ -160,6 +160,9 @@ struct pcs_scenario {
     double backward_share;               /**< part of the base work that is the backward pass */
     /** A skipped step uses up its times, so that the ranks of a log stay aligned. */
     bool skips_times;
+    /** The node of each rank or GPU that draws times, if a model asks for it; or NULL. */
+    int *drawn_nodes;
+    int drawn_nodes_n;
     struct pcs_costs costs;
     enum pcs_trace trace;
     uint32_t sample;   /**< traces have the rows of each such step and round, from 0 on; 1 = all */
@@ -278,6 +281,11 @@ static inline int pcs_drawn_gpus(const struct pcs_scenario *scenario)
 {
     const bool is_per_gpu = scenario->replica_gpus > 1 && scenario->workload_per == PCS_PER_GPU;
     return is_per_gpu ? scenario->replica_gpus : 1;
+}
+/** @return the node of the rank, or with workload.per: gpu of the GPU, that has this @p number */
+static inline int pcs_drawn_node(const struct pcs_scenario *scenario, int number)
+{
+    return number < scenario->drawn_nodes_n ? scenario->drawn_nodes[number] : number;
 }
 /** @return the network as one GPU of each replica sees it; shares the scenario's strings */
 struct pcs_platform_spec pcs_replica_platform(const struct pcs_scenario *scenario);

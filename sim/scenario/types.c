@@ -363,9 +363,29 @@ const struct pcs_key_type pcs_key_outer = {.allowed =
                                            .tree = PCS_NODE_MAPPING,
                                            .print = print_outer};
 
+/* The sections above a model take two of the levels that a stored scenario may have. */
+#define MODEL_LEVELS_MAX 14
+
+/** @return the first mapping or list that has @p levels others above it, or NULL */
+static const struct pcs_node *find_below(const struct pcs_node *node, int levels)
+{
+    const struct pcs_node *found = levels == 0 && node->kind != PCS_NODE_SCALAR ? node : NULL;
+
+    for (const struct pcs_node *child = node->children; child && !found; child = child->next)
+        found = find_below(child, levels - 1);
+    return found;
+}
+
 static int read_delay(const struct pcs_key *key, const struct pcs_node *node, void *field,
                       struct pcs_error *error)
 {
+    const struct pcs_node *too_deep = find_below(node, MODEL_LEVELS_MAX);
+
+    if (too_deep)
+        return pcs_error_at(
+            error, too_deep->place,
+            "%s: nested too deeply; expected at most %d levels of mappings and lists", key->path,
+            MODEL_LEVELS_MAX);
     return pcs_delay_spec_read(key->path, node, field, error);
 }
 

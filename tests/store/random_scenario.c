@@ -93,6 +93,19 @@ static void add_parameter(gsl_rng *rng, const struct pcs_distribution *model,
     case PCS_PARAMETER_FILE:
         pcs_phrase_add(text, "%s.csv", model->name);
         break;
+    case PCS_PARAMETER_SELECTION:
+        pcs_phrase_add(text, "%s",
+                       ONE_OF(rng, "1", "0-1", "2-", "[3, 0-1]", "'0,2-3,10'", "all", "57.3%"));
+        break;
+    case PCS_PARAMETER_BLOCK:
+        pcs_phrase_add(text, "%s", ONE_OF(rng, "1", "2", "10", "all", "node"));
+        break;
+    case PCS_PARAMETER_VALUE:
+        if (below(rng, 2))
+            add_delay(rng, text, depth + 1);
+        else
+            pcs_phrase_add(text, "%.17gms", draw_number(rng));
+        break;
     case PCS_PARAMETER_MODEL:
         add_delay(rng, text, depth + 1);
         break;
@@ -106,11 +119,15 @@ static void add_parameter(gsl_rng *rng, const struct pcs_distribution *model,
 
 static void add_delay(gsl_rng *rng, struct pcs_phrase *text, int depth)
 {
+    const struct pcs_distribution *const wrappers[] = {&pcs_where, &pcs_shared, &pcs_correlated,
+                                                       &pcs_bernoulli};
     int n = 0;
 
     while (pcs_distributions()[n])
         n++;
     const struct pcs_distribution *model = pcs_distributions()[below(rng, n)];
+    if (depth < 2 && below(rng, 3) == 0) /* Among so many models, nested ones would be rare. */
+        model = wrappers[below(rng, sizeof wrappers / sizeof(struct pcs_distribution *))];
     pcs_phrase_add(text, "{distribution: %s", model->name);
     for (const struct pcs_delay_parameter *p = model->parameters; p->name && depth < 3; p++) {
         if (!p->is_optional || below(rng, 2))

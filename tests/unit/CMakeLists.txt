@@ -31,6 +31,8 @@ pcs_add_criterion_test(unit html PARTS report SOURCES html.c LIBS pcs_analysis)
 pcs_add_criterion_test(unit summary PARTS report SOURCES summary.c trace_text.c LIBS pcs_analysis)
 pcs_add_criterion_test(unit runs PARTS report SOURCES runs.c trace_text.c LIBS pcs_analysis)
 pcs_add_criterion_test(unit delays PARTS workloads SOURCES delay_models.c tables.c LIBS pcs_workloads)
+pcs_add_criterion_test(unit nested_delays PARTS workloads scenario TIMEOUT 120
+  SOURCES nested_delays.c nested_delay_text.c scenario_file.c LIBS pcs_scenario)
 pcs_add_criterion_test(unit sparse_select PARTS sparse SOURCES sparse_select.c ../helpers/sparse_ranks.c
   LIBS pcoll_sparse m)
 pcs_add_criterion_test(unit layers PARTS workloads SOURCES layers.c LIBS pcs_workloads)

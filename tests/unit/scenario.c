@@ -185,8 +185,15 @@ static int print_parameter(const struct pcs_distribution *row, int i, char *out,
     case PCS_PARAMETER_FILE:
         value = row == &pcs_trace ? "t.csv" : "c.csv";
         break;
+    case PCS_PARAMETER_SELECTION:
+        value = "[1, 3-]";
+        break;
+    case PCS_PARAMETER_BLOCK:
+        value = "12";
+        break;
+    case PCS_PARAMETER_VALUE:
     case PCS_PARAMETER_MODEL:
-        value = "{distribution: scale, factor: 2, of: {distribution: constant, value: 1ms}}";
+        value = "{distribution: scale, factor: 2, of: {distribution: exponential, mean: 1ms}}";
         break;
     case PCS_PARAMETER_MODELS:
         value = "[{distribution: constant, value: 1ms}, {distribution: gamma, shape: 2, scale: "

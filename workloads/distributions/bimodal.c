@@ -1,5 +1,6 @@
 /* A fast or a slow mode. */
 #include "workloads/distribution.h"
+#include "workloads/distributions/quantiles.h"
 
 static const char *check(const struct pcs_delay_spec *spec, int ranks)
 {
@@ -25,5 +26,6 @@ const struct pcs_distribution pcs_bimodal = {
                     .is_optional = true,
                     .help = "standard deviation in each mode; default: 0s"}},
     .draw = draw,
+    .quantile = pcs_bimodal_quantile,
     .check = check,
 };

@@ -1,5 +1,6 @@
 /* Measured values: a histogram or a column. */
 #include "workloads/distribution.h"
+#include "workloads/distributions/quantiles.h"
 #include "workloads/table.h"
 
 static const char *check(const struct pcs_delay_spec *spec, int ranks)
@@ -47,6 +48,7 @@ const struct pcs_distribution pcs_empirical = {
                     .is_optional = true,
                     .help = "sampled, or replayed in the file's order; default: sampled"}},
     .draw = draw,
+    .quantile = pcs_empirical_quantile,
     .check = check,
     .start = start,
 };

@@ -2,6 +2,7 @@
 #include <gsl/gsl_randist.h>
 
 #include "workloads/distribution.h"
+#include "workloads/distributions/quantiles.h"
 
 static double draw(struct pcs_sampler *sampler, const struct pcs_delay_step *step)
 {
@@ -13,4 +14,5 @@ const struct pcs_distribution pcs_exponential = {
     .help = "memoryless times",
     .parameters = {{.name = "mean", .is_time = true, .help = "mean time"}},
     .draw = draw,
+    .quantile = pcs_exponential_quantile,
 };

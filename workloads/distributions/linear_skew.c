@@ -13,4 +13,5 @@ const struct pcs_distribution pcs_linear_skew = {
                     .is_time = true,
                     .help = "difference between consecutive ranks"}},
     .draw = draw,
+    .ties = PCS_TIED_TO_RANK,
 };

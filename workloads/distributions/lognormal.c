@@ -2,6 +2,7 @@
 #include <gsl/gsl_randist.h>
 
 #include "workloads/distribution.h"
+#include "workloads/distributions/quantiles.h"
 
 /* With this and the longest time no draw and no mean comes near overflow. */
 #define SIGMA_MAX 10
@@ -21,4 +22,5 @@ const struct pcs_distribution pcs_lognormal = {
                     .max = SIGMA_MAX,
                     .help = "standard deviation of the natural logarithm, at most 10"}},
     .draw = draw,
+    .quantile = pcs_lognormal_quantile,
 };

@@ -14,9 +14,10 @@ static double draw(struct pcs_sampler *sampler, const struct pcs_delay_step *ste
 {
     const double *p = sampler->spec->parameters;
     const bool is_slow = sampler->memory.count;
+    const double value = pcs_sampler_value(sampler, step, p[2]);
 
     sampler->memory.count = gsl_rng_uniform(step->rng) < (is_slow ? 1 - p[1] : p[0]);
-    return is_slow ? p[2] : 0;
+    return is_slow ? value : 0;
 }
 
 const struct pcs_distribution pcs_markov = {
@@ -29,7 +30,12 @@ const struct pcs_distribution pcs_markov = {
                     .is_positive = true,
                     .max = 1,
                     .help = "probability that a slow rank recovers in the next step"},
-                   {.name = "value", .is_time = true, .help = "the time of a slow rank in a step"}},
+                   {.name = "value",
+                    .kind = PCS_PARAMETER_VALUE,
+                    .is_time = true,
+                    .help = "the time of a slow rank in a step"}},
     .draw = draw,
+    .has_inner_stream = true,
+    .ties = PCS_TIED_TO_PAST,
     .start = start,
 };

@@ -53,6 +53,7 @@ const struct pcs_distribution pcs_noise = {
                     .standard = PCS_NOISE_PHASE_DRAWN,
                     .help = "start of the first; default: drawn for each rank"}},
     .draw = draw,
+    .ties = PCS_TIED_TO_STEP,
     .check = check,
     .start = start,
 };

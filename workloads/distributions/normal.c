@@ -2,6 +2,7 @@
 #include <gsl/gsl_randist.h>
 
 #include "workloads/distribution.h"
+#include "workloads/distributions/quantiles.h"
 
 /* Exact, and at most two draws on average because the mean is not negative. */
 double pcs_normal_draw(gsl_rng *rng, double mean, double sd)
@@ -29,4 +30,5 @@ const struct pcs_distribution pcs_normal = {
                     .is_time = true,
                     .help = "standard deviation before negative times are excluded"}},
     .draw = draw,
+    .quantile = pcs_normal_quantile,
 };

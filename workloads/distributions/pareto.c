@@ -1,7 +1,7 @@
 /* A power law between two bounds. */
-#include <math.h>
 
 #include "workloads/distribution.h"
+#include "workloads/distributions/quantiles.h"
 
 /* 1 ps to 1e9 s; the second moment is far from overflow. */
 #define RATIO_MAX 1e21
@@ -16,16 +16,11 @@ static const char *check(const struct pcs_delay_spec *spec, int ranks)
     return p[2] > RATIO_MAX * p[1] ? "low and high are more than a factor of 1e21 apart" : NULL;
 }
 
-/* The inverse of the distribution function between the bounds; 1 - (low/high)^shape is exact to
- * rounding also where the two are close. */
 static double draw(struct pcs_sampler *sampler, const struct pcs_delay_step *step)
 {
-    const double *p = sampler->spec->parameters;
-    const double shape = p[0], low = p[1], high = p[2];
     const double u = gsl_rng_uniform(step->rng);
-    const double seconds = low * exp(-log1p(u * expm1(shape * log(low / high))) / shape);
 
-    return fmin(fmax(seconds, low), high);
+    return pcs_pareto_quantile(sampler->spec, (struct pcs_level){u, 1 - u});
 }
 
 const struct pcs_distribution pcs_pareto = {
@@ -42,5 +37,6 @@ const struct pcs_distribution pcs_pareto = {
                     .is_positive = true,
                     .help = "greatest time, at least low"}},
     .draw = draw,
+    .quantile = pcs_pareto_quantile,
     .check = check,
 };

@@ -6,6 +6,8 @@
 #include <gsl/gsl_statistics_double.h>
 
 #define BATCHES 32
+/* With shorter batches, neighbours are alike and the standard error comes out too small. */
+#define MEMORIES_PER_BATCH 5
 
 int pcs_sample_draw(struct pcs_sample *sample, size_t n)
 {
@@ -17,8 +19,9 @@ int pcs_sample_draw(struct pcs_sample *sample, size_t n)
     if (!sample->draws)
         return -1;
     for (size_t rank = 0; rank < ranks; rank++) {
-        struct pcs_delay *delay =
-            pcs_delay_create(sample->spec, sample->seed, sample->purpose, (int)rank, sample->ranks);
+        const int node = (int)rank < sample->nodes_n ? sample->nodes[rank] : (int)rank;
+        struct pcs_delay *delay = pcs_delay_create_on_node(
+            sample->spec, sample->seed, sample->purpose, (int)rank, sample->ranks, node);
         double clock_s = 0;
         if (!delay)
             return -1;
@@ -46,7 +49,8 @@ struct pcs_sample_mean pcs_sample_average(const struct pcs_sample *sample,
         if (step / length < batches_n) /* The last few steps belong to no batch. */
             batches[step / length] += value / (double)length;
     }
-    if (batches_n > 1)
+    if (batches_n > 1 && pcs_delay_stated_steps(sample->spec) == 0 &&
+        pcs_delay_memory_steps(sample->spec) * MEMORIES_PER_BATCH <= (double)length)
         mean.standard_error = gsl_stats_sd(batches, 1, batches_n) / sqrt((double)batches_n);
     return mean;
 }

@@ -11,13 +11,15 @@ struct pcs_sample {
     enum pcs_purpose purpose;
     uint64_t seed;
     int ranks;
-    double work_s; /**< per step, for noise */
+    double work_s;    /**< per step, for noise */
+    const int *nodes; /**< of the first nodes_n ranks; any other rank has a node of its own */
+    int nodes_n;
 
     size_t steps, n; /**< n = steps * ranks */
     double *draws;   /**< step after step; the caller frees them */
 };
 
-/** Make at least @p n draws for the first five members. @return 0, or -1 when out of memory */
+/** Make at least @p n draws for the members above `steps`. @return 0, or -1 when out of memory */
 int pcs_sample_draw(struct pcs_sample *sample, size_t n);
 
 struct pcs_sample_mean {
@@ -26,7 +28,8 @@ struct pcs_sample_mean {
 
 /**
  * Average a statistic of the ranks, such as gsl_stats_max, over the steps. The standard error comes
- * from 32 batches of successive steps, so it allows for correlation between steps.
+ * from 32 batches of successive steps, so it allows for correlation between steps. It is NAN if the
+ * model selects steps or remembers its past for a good part of a batch.
  */
 struct pcs_sample_mean pcs_sample_average(const struct pcs_sample *sample,
                                           double (*statistic)(const double *, size_t, size_t));

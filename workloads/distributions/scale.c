@@ -1,5 +1,6 @@
 /* A model times a factor. */
 #include "workloads/distribution.h"
+#include "workloads/distributions/quantiles.h"
 
 static double draw(struct pcs_sampler *sampler, const struct pcs_delay_step *step)
 {
@@ -12,4 +13,5 @@ const struct pcs_distribution pcs_scale = {
     .parameters = {{.name = "factor", .help = "the multiplier"},
                    {.name = "of", .kind = PCS_PARAMETER_MODEL, .help = "the model"}},
     .draw = draw,
+    .quantile = pcs_scale_quantile,
 };

@@ -27,6 +27,7 @@ const struct pcs_distribution pcs_shifted = {
                     .kind = PCS_PARAMETER_TIMES,
                     .help = "the times of ranks 0, 1, ... in step 0; as many as ranks"}},
     .draw = draw,
+    .ties = PCS_TIED_TO_RANK | PCS_TIED_TO_STEP,
     .check = check,
     .ranks = ranks_of,
 };

@@ -82,6 +82,7 @@ const struct pcs_distribution pcs_trace = {
           .is_optional = true,
           .help = "how further ranks copy the trace: shifted or aligned; default: shifted"}},
     .draw = draw,
+    .ties = PCS_TIED_TO_RANK | PCS_TIED_TO_STEP,
     .check = check,
     .ranks = pcs_trace_ranks,
     .start = start,

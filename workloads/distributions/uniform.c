@@ -2,6 +2,7 @@
 #include <gsl/gsl_randist.h>
 
 #include "workloads/distribution.h"
+#include "workloads/distributions/quantiles.h"
 
 static const char *check(const struct pcs_delay_spec *spec, int ranks)
 {
@@ -22,5 +23,6 @@ const struct pcs_distribution pcs_uniform = {
     .parameters = {{.name = "low", .is_time = true, .help = "least time"},
                    {.name = "high", .is_time = true, .help = "greatest time, at least low"}},
     .draw = draw,
+    .quantile = pcs_uniform_quantile,
     .check = check,
 };

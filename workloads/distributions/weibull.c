@@ -2,6 +2,7 @@
 #include <gsl/gsl_randist.h>
 
 #include "workloads/distribution.h"
+#include "workloads/distributions/quantiles.h"
 
 static double draw(struct pcs_sampler *sampler, const struct pcs_delay_step *step)
 {
@@ -22,4 +23,5 @@ const struct pcs_distribution pcs_weibull = {
                     .is_time = true,
                     .help = "scale: 63 % of the times are below it"}},
     .draw = draw,
+    .quantile = pcs_weibull_quantile,
 };

@@ -1,6 +1,8 @@
 /*
  * Trees of YAML: finding, changing and printing nodes. They live as long as their document.
  */
+#include <ctype.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -93,28 +95,72 @@ struct pcs_node *pcs_node_copy(struct pcs_document *document, const struct pcs_n
     return made;
 }
 
+#define DIGITS "0123456789"
+
+/** One step of a path. */
+struct step {
+    const char *name;
+    size_t length;
+    const char *rest; /* NULL after the last step */
+};
+
+/* "of[1].value" has the same steps as "of.1.value". */
+static struct step first_step(const char *path)
+{
+    const size_t digits = *path == '[' ? strspn(path + 1, DIGITS) : 0;
+    const bool is_index = digits > 0 && path[1 + digits] == ']';
+    const size_t length = is_index       ? digits
+                          : *path == '[' ? strcspn(path, ".")
+                                         : strcspn(path, ".[");
+    const char *end = path + length + (is_index ? 2 : 0);
+
+    return (struct step){path + is_index, length, *end ? end + (*end == '.') : NULL};
+}
+
+/** @return the link to the item of @p list that @p step numbers, or NULL with @p error */
+static struct pcs_node **find_item(struct pcs_node *list, struct step step, struct pcs_place place,
+                                   struct pcs_error *error)
+{
+    const bool is_number = step.length > 0 && strspn(step.name, DIGITS) >= step.length;
+    struct pcs_node **link = &list->children;
+
+    for (long i = is_number ? strtol(step.name, NULL, 10) : LONG_MAX; i > 0 && *link; i--)
+        link = &(*link)->next;
+    if (*link)
+        return link;
+    pcs_error_at(error, place,
+                 "%s is a list without the item \"%.*s\"; expected a number from 0 to %d",
+                 list->key->text, (int)step.length, step.name, pcs_node_count(list) - 1);
+    return NULL;
+}
+
 int pcs_node_put(struct pcs_document *document, struct pcs_node *root, const char *path,
                  const struct pcs_node *value, bool is_override, struct pcs_error *error)
 {
-    const size_t length = strcspn(path, ".");
-    const char *rest = path[length] ? path + length + 1 : NULL;
+    const struct step step = first_step(path);
+    const bool is_item =
+        root->kind == PCS_NODE_LIST && root->key && root->children &&
+        (isdigit((unsigned char)*step.name) || root->children->kind == PCS_NODE_MAPPING);
 
-    if (pcs_node_expect(root, PCS_NODE_MAPPING, "a mapping with keys", error) < 0)
+    if (!is_item && pcs_node_expect(root, PCS_NODE_MAPPING, "a mapping with keys", error) < 0)
         return -1;
-    struct pcs_node **link = find_link(root, path, length);
-    if (!*link || !rest) {
+    struct pcs_node **link = is_item ? find_item(root, step, value->place, error)
+                                     : find_link(root, step.name, step.length);
+    if (!link)
+        return -1;
+    if (!*link || !step.rest) {
         struct pcs_node *key =
-            pcs_node_create(document, PCS_NODE_SCALAR, value->place, path, length);
+            pcs_node_create(document, PCS_NODE_SCALAR, value->place, step.name, step.length);
         struct pcs_node *made =
-            rest ? pcs_node_create(document, PCS_NODE_MAPPING, value->place, "", 0)
-                 : pcs_node_copy(document, value, is_override);
+            step.rest ? pcs_node_create(document, PCS_NODE_MAPPING, value->place, "", 0)
+                      : pcs_node_copy(document, value, is_override);
         if (!key || !made)
             return pcs_error_in(error, value->place.source, "out of memory");
-        made->key = key;
+        made->key = is_item ? NULL : key;
         made->next = *link ? (*link)->next : NULL;
         *link = made;
     }
-    return rest ? pcs_node_put(document, *link, rest, value, is_override, error) : 0;
+    return step.rest ? pcs_node_put(document, *link, step.rest, value, is_override, error) : 0;
 }
 
 void pcs_node_remove(struct pcs_node *root, const char *path)

@@ -57,7 +57,8 @@ struct pcs_node *pcs_node_at(const struct pcs_node *root, const char *path);
 
 /**
  * Put a copy of @p value at @p path below @p root, in place of what is there, or at the end.
- * Mappings on the way are made.
+ * Mappings on the way are made. A number in the path, as in "of.1.value" or "of[1].value", selects
+ * an existing item of a list, counted from 0.
  *
  * @return 0, or -1 with @p error: no memory, or something on the way is no mapping
  */

@@ -6,20 +6,24 @@
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include <gsl/gsl_minmax.h>
+#include <gsl/gsl_statistics_double.h>
 
 #include "sim/base/text/quantity.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/output.h"
 #include "sim/cli/workload/workload_output.h"
+#include "sim/scenario/delay_selection.h"
 #include "sim/scenario/delay_spec.h"
 #include "workloads/distributions/exact/marginal.h"
 #include "workloads/table.h"
 
 #define RANKS_STANDARD 8
+#define SAMPLES_STANDARD 100000
 #define SAMPLES_MAX 100000000 /* 800 MB */
 
 struct options {
@@ -36,8 +40,9 @@ static const struct pcs_option options[] = {
      .offset = offsetof(struct options, ranks), .least = 1, .most = PCS_RANKS_MAX,
      .help = "number of ranks; default: as in the scenario or the model, otherwise 8"},
     {.name = "samples", .argument = "N", .type = PCS_OPTION_COUNT,
-     .offset = offsetof(struct options, samples), .standard = 100000, .least = 1,
-     .most = SAMPLES_MAX, .help = "total number of draws, rounded up to whole steps"},
+     .offset = offsetof(struct options, samples), .least = 1,
+     .most = SAMPLES_MAX, 
+     .help = "total number of draws, rounded up to whole steps; default: 100000"},
     {.name = "seed", .argument = "S", TEXT(seed),
      .help = "seed of the draws; default: that of the scenario, or 1"},
     {.name = "work", .argument = "TIME", TEXT(work),
@@ -75,9 +80,12 @@ static int ranks_of(const struct pcs_delay_spec *spec)
 /** The fewest ranks that a model fits, but at least the default. */
 static int least_ranks(const struct pcs_delay_spec *spec)
 {
-    int ranks = spec->distribution == &pcs_random_k    ? (int)spec->parameters[0]
-                : spec->distribution == &pcs_slow_rank ? (int)spec->parameters[0] + 1
-                                                       : 0;
+    int ranks = spec->distribution == &pcs_random_k ? (int)spec->parameters[0]
+                : spec->distribution == &pcs_slow_rank
+                    ? (int)spec->parameters[0] + 1
+                    : (int)MIN(pcs_selection_greatest(&spec->selections[PCS_SELECTED_RANKS]),
+                               PCS_RANKS_MAX) +
+                          1;
 
     for (int i = 0; i < spec->of_n; i++) {
         const int needed = least_ranks(&spec->of[i]);
@@ -94,6 +102,10 @@ static int check(const struct options *values, struct pcs_sample *sample)
 
     if (values->ranks > 0)
         sample->ranks = (int)values->ranks;
+    if (sample->nodes && sample->ranks > sample->nodes_n)
+        return pcs_usage_refuse(
+            usage(), "--ranks %d: the scenario has no nodes for so many; expected --set ranks=N",
+            sample->ranks);
     if (wrong)
         return pcs_usage_refuse(usage(),
                                 "--work %s: %s; expected a time with its unit, such as 10ms",
@@ -178,14 +190,45 @@ static int write_all(const struct options *values, struct pcs_sample *sample)
     return pcs_cli_write("workload", "-", pcs_workload_print_table, &figures);
 }
 
-static int draw_and_write(const struct options *values, struct pcs_sample *sample)
+/** Say what the figures of this sample do not show. @param path  the model's name */
+static void tell_limits(const char *path, const struct pcs_sample *sample)
+{
+    const double memory_steps = pcs_delay_memory_steps(sample->spec);
+    struct pcs_words notes = {.items = NULL};
+
+    pcs_delay_note_selections(path, sample->spec, sample->ranks, (uint32_t)sample->steps, &notes);
+    for (int i = 0; i < notes.items_n; i++)
+        fprintf(stderr, "%s\n", notes.items[i]);
+    pcs_words_fini(&notes);
+    if (pcs_delay_stated_steps(sample->spec) > 0)
+        fprintf(stderr,
+                "pcollsim workload: the model selects steps, so the figures hold for a run of %zu "
+                "steps only\n",
+                sample->steps);
+    else if (isnan(pcs_sample_average(sample, gsl_stats_mean).standard_error) && memory_steps > 0)
+        fprintf(stderr,
+                "pcollsim workload: the model keeps its draws for so many steps that the sampled "
+                "figures depend on the seed, and have no standard error\n");
+    if (pcs_delay_uses_nodes(sample->spec) && !sample->nodes)
+        fprintf(stderr, "pcollsim workload: each rank has a node of its own; a scenario with "
+                        "platform.ranks_per_node describes larger nodes\n");
+}
+
+/** @param run_steps  of the scenario; 0 without one */
+static int draw_and_write(const struct options *values, const char *path, uint32_t run_steps,
+                          struct pcs_sample *sample)
 {
     int code = check(values, sample);
+    uint64_t n = values->samples > 0 ? values->samples : SAMPLES_STANDARD;
 
-    if (code == PCS_EXIT_GOOD && pcs_sample_draw(sample, values->samples) < 0)
+    if (values->samples == 0 && run_steps > 0 && pcs_delay_stated_steps(sample->spec) > 0)
+        n = MIN((uint64_t)run_steps * (uint64_t)sample->ranks, SAMPLES_MAX);
+    if (code == PCS_EXIT_GOOD && pcs_sample_draw(sample, n) < 0)
         code = fail_without_memory();
-    if (code == PCS_EXIT_GOOD)
+    if (code == PCS_EXIT_GOOD) {
+        tell_limits(path, sample);
         code = write_all(values, sample);
+    }
     free(sample->draws);
     return code;
 }
@@ -207,7 +250,7 @@ static int describe_model(const struct options *values, const char *text)
         print_warnings(&spec);
         sample.ranks = ranks_of(&spec) > 0 ? ranks_of(&spec) : least_ranks(&spec);
         sample.work_s = pcs_delay_find(&spec, &pcs_noise) ? NAN : 0;
-        code = draw_and_write(values, &sample);
+        code = draw_and_write(values, "model", 0, &sample);
     }
     pcs_delay_spec_fini(&spec);
     return code;
@@ -230,11 +273,13 @@ static int describe_scenario(const struct options *values, const char *path)
     struct pcs_sample sample = {.spec = is_compute ? &scenario.compute : &scenario.delay,
                                 .purpose = is_compute ? PCS_PURPOSE_COMPUTE : PCS_PURPOSE_DELAY,
                                 .seed = scenario.seed,
-                                .ranks = scenario.ranks};
+                                .ranks = scenario.ranks * pcs_drawn_gpus(&scenario),
+                                .nodes = scenario.drawn_nodes,
+                                .nodes_n = scenario.drawn_nodes_n};
     bool lacks_memory = false;
     if (!is_compute && pcs_delay_find(sample.spec, &pcs_noise))
         sample.work_s =
-            pcs_marginal_moments(&scenario.compute, scenario.ranks, 0, &lacks_memory).mean;
+            pcs_marginal_moments(&scenario.compute, sample.ranks, 0, &lacks_memory).mean;
     if (!values->of && sample.spec->distribution == &pcs_constant &&
         scenario.compute.distribution != &pcs_constant)
         fputs("pcollsim workload: workload.delay is constant; --of compute describes "
@@ -242,9 +287,11 @@ static int describe_scenario(const struct options *values, const char *path)
               stderr);
     const bool is_safe =
         outputs_are_safe(values, &scenario.compute) && outputs_are_safe(values, &scenario.delay);
-    const int code = lacks_memory ? fail_without_memory()
-                     : is_safe    ? draw_and_write(values, &sample)
-                                  : PCS_EXIT_BAD;
+    const int code =
+        lacks_memory ? fail_without_memory()
+        : is_safe    ? draw_and_write(values, is_compute ? "workload.compute" : "workload.delay",
+                                      scenario.steps, &sample)
+                     : PCS_EXIT_BAD;
     pcs_scenario_fini(&scenario);
     return code;
 }

@@ -28,8 +28,11 @@ static bool create_gpus(struct pcs_work *work)
     for (int i = 0; i < work->gpus_n; i++) {
         struct gpu *gpu = &work->gpus[i];
         const int number = work->rank * work->gpus_n + i;
-        gpu->compute = pcs_delay_create(&s->compute, s->seed, PCS_PURPOSE_COMPUTE, number, all);
-        gpu->delay = pcs_delay_create(&s->delay, s->seed, PCS_PURPOSE_DELAY, number, all);
+        const int node = pcs_drawn_node(s, number);
+        gpu->compute =
+            pcs_delay_create_on_node(&s->compute, s->seed, PCS_PURPOSE_COMPUTE, number, all, node);
+        gpu->delay =
+            pcs_delay_create_on_node(&s->delay, s->seed, PCS_PURPOSE_DELAY, number, all, node);
         if (!gpu->compute || !gpu->delay)
             return false;
     }
@@ -67,28 +70,29 @@ void pcs_work_destroy(struct pcs_work *work)
 }
 
 /* Base work of a GPU's next step. A measured time of a whole step is cut into equal parts. */
-static double draw_work(struct pcs_work *work, struct pcs_delay *compute, double begin_s)
+static double draw_work(struct pcs_work *work, struct pcs_delay *compute, uint32_t step,
+                        double begin_s)
 {
     const uint32_t parts = work->scenario->compute_parts;
-    double part_s = work->slowdown * pcs_delay_next(compute, begin_s, 0);
+    double part_s = work->slowdown * pcs_delay_draw(compute, step, begin_s, 0);
     if (parts == 0)
         return part_s;
     const bool is_even = pcs_delay_find(&work->scenario->compute, &pcs_trace);
     for (uint32_t i = 0; i < parts; i++) {
         if (i > 0 && !is_even)
-            part_s = work->slowdown * pcs_delay_next(compute, begin_s, 0);
+            part_s = work->slowdown * pcs_delay_draw(compute, step, begin_s, 0);
         work->ends_s[i] = (i > 0 ? work->ends_s[i - 1] : 0) + part_s / parts;
     }
     return work->ends_s[parts - 1];
 }
 
-static struct pcs_step_work draw_slowest(struct pcs_work *work, double begin_s)
+static struct pcs_step_work draw_slowest(struct pcs_work *work, uint32_t step, double begin_s)
 {
     const uint32_t parts = work->scenario->compute_parts;
     struct pcs_step_work slowest = {0, 0};
     for (int i = 0; i < work->gpus_n; i++) {
-        const double work_s = draw_work(work, work->gpus[i].compute, begin_s);
-        const double delay_s = pcs_delay_next(work->gpus[i].delay, begin_s, work_s);
+        const double work_s = draw_work(work, work->gpus[i].compute, step, begin_s);
+        const double delay_s = pcs_delay_draw(work->gpus[i].delay, step, begin_s, work_s);
         if (i == 0 || work_s + delay_s > slowest.work_s + slowest.delay_s)
             slowest = (struct pcs_step_work){.work_s = work_s, .delay_s = delay_s};
         for (uint32_t part = 0; part < parts; part++) {
@@ -103,9 +107,9 @@ struct pcs_step_work pcs_work_next(struct pcs_work *work, uint32_t step, double 
 {
     const uint32_t parts = work->scenario->compute_parts;
     for (; work->scenario->skips_times && work->next_step < step; work->next_step++)
-        draw_slowest(work, begin_s);
+        draw_slowest(work, work->next_step, begin_s);
     work->next_step = step + 1;
-    struct pcs_step_work slowest = draw_slowest(work, begin_s);
+    struct pcs_step_work slowest = draw_slowest(work, step, begin_s);
     if (work->limit) {
         const double cut_s =
             pcs_compute_limit_cut(work->limit, work->rank, step, begin_s, work->ends_s + parts);

@@ -61,8 +61,7 @@ static void add_class(struct integral *integral, const struct pcs_delay_spec *sp
     integral->evaluations += 10 * (double)(added->mixture.points_n + added->mixture.components_n);
     integral->is_unknown |= added->mixture.is_unknown || integral->evaluations > EVALUATIONS_MAX ||
                             integral->points_n + integral->components_n > TERMS_MAX;
-    /* Ranks differ only by a shift here, so equal means imply equal distributions. */
-    if (integral->classes_n > 0 && added[-1].mean == added->mean) {
+    if (integral->classes_n > 0 && pcs_mixture_equals(&added[-1].mixture, &added->mixture)) {
         added[-1].ranks += ranks;
         pcs_mixture_fini(&added->mixture);
         return;
@@ -247,6 +246,8 @@ struct pcs_extremes pcs_extremes_exact(const struct pcs_delay_spec *spec, int ra
 {
     const struct pcs_extremes unknown = {NAN, NAN, false};
 
+    if (spec->distribution == &pcs_shared && pcs_shared_blocks(spec, ranks) > 0)
+        return pcs_extremes_exact(&spec->of[0], pcs_shared_blocks(spec, ranks), work_s);
     if (pcs_marginal_count(spec, ranks, PCS_ON_OTHER_RANKS) > 0)
         return unknown;
     if (pcs_marginal_count(spec, ranks, PCS_ON_CHANCE | PCS_ON_SUBSET | PCS_ON_CLOCK) == 0) {

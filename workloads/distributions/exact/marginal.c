@@ -9,13 +9,25 @@
 /* The most values of data files that are visited for all ranks together. */
 #define VISITS_MAX 1e7
 
+static bool selects_steps(const struct pcs_delay_spec *spec)
+{
+    return !pcs_selection_is_all(&spec->selections[PCS_SELECTED_STEPS]);
+}
+
 static unsigned dependences_of(const struct pcs_delay_spec *spec, int ranks)
 {
     const struct pcs_distribution *distribution = spec->distribution;
     const double *p = spec->parameters;
 
-    if (distribution == &pcs_constant || spec->of_n > 0)
+    if (distribution == &pcs_constant || distribution == &pcs_sum || distribution == &pcs_scale ||
+        distribution == &pcs_correlated)
         return 0;
+    if (distribution ==
+        &pcs_where) /* The share of the selected steps depends on the run's length. */
+        return (pcs_selection_is_all(&spec->selections[PCS_SELECTED_RANKS]) ? 0 : PCS_ON_RANK) |
+               (selects_steps(spec) ? PCS_ON_OTHER_RANKS : 0);
+    if (distribution == &pcs_shared)
+        return p[0] == 1 ? 0 : PCS_ON_OTHER_RANKS;
     if (distribution == &pcs_linear_skew || distribution == &pcs_slow_rank)
         return PCS_ON_RANK;
     if (distribution == &pcs_random_k)
@@ -36,6 +48,26 @@ int pcs_marginal_count(const struct pcs_delay_spec *spec, int ranks, unsigned de
     for (int i = 0; i < spec->of_n; i++)
         n += pcs_marginal_count(&spec->of[i], ranks, dependences);
     return n;
+}
+
+/** @return the probability that a model has its value, or that of its inner models, instead of 0 */
+static double probability_of(const struct pcs_delay_spec *spec,
+                             const struct pcs_draw_context *context)
+{
+    const struct pcs_distribution *distribution = spec->distribution;
+    const double *p = spec->parameters;
+
+    if (distribution == &pcs_bernoulli)
+        return p[0];
+    if (distribution == &pcs_markov)
+        return p[0] / (p[0] + p[1]);
+    if (distribution == &pcs_random_k)
+        return context->subset != PCS_SUBSET_UNKNOWN ? context->subset == PCS_IN_SUBSET
+                                                     : p[0] / context->ranks;
+    if (distribution == &pcs_slow_rank)
+        return context->rank == (int)p[0];
+    return pcs_selection_has(&spec->selections[PCS_SELECTED_RANKS], (uint32_t)context->rank,
+                             (uint32_t)context->ranks);
 }
 
 /* ---- elementary models -------------------------------------------------------------------- */
@@ -99,14 +131,10 @@ static void add_elementary(struct pcs_mixture *mixture, const struct pcs_delay_s
     } else if (distribution == &pcs_bimodal) {
         add_continuous(mixture, &pcs_normal, (double[3]){p[0], p[3]}, 1 - p[2]);
         add_continuous(mixture, &pcs_normal, (double[3]){p[1], p[3]}, p[2]);
-    } else if (distribution == &pcs_bernoulli) {
-        add_either(mixture, 0, p[1], p[0]);
+    } else if (distribution == &pcs_bernoulli || distribution == &pcs_random_k) {
+        add_either(mixture, 0, p[1], probability_of(spec, context));
     } else if (distribution == &pcs_markov) {
-        add_either(mixture, 0, p[2], p[0] / (p[0] + p[1]));
-    } else if (distribution == &pcs_random_k) {
-        const bool is_known = context->subset != PCS_SUBSET_UNKNOWN;
-        add_either(mixture, 0, p[1],
-                   is_known ? context->subset == PCS_IN_SUBSET : p[0] / context->ranks);
+        add_either(mixture, 0, p[2], probability_of(spec, context));
     } else if (distribution == &pcs_noise) {
         /* In working time, an interruption comes every (period - duration) seconds. */
         const double met = context->work_s / (p[0] - p[1]);
@@ -128,7 +156,7 @@ static void add_elementary(struct pcs_mixture *mixture, const struct pcs_delay_s
     }
 }
 
-/* ---- sums and scaled models --------------------------------------------------------------- */
+/* ---- models that are made of others ------------------------------------------------------- */
 
 /** Other delays shift the clock, so the closed form of noise holds only for noise on its own. */
 static bool disturbs_noise(const struct pcs_delay_spec *spec)
@@ -149,22 +177,27 @@ static double factor_of(const struct pcs_delay_spec *spec)
 static void add_composite(struct pcs_mixture *mixture, const struct pcs_delay_spec *spec,
                           const struct pcs_draw_context *context)
 {
-    struct pcs_mixture sum = pcs_marginal_of_rank(&spec->of[0], context);
+    const double probability = probability_of(spec, context);
 
+    if (probability < 1)
+        pcs_mixture_add_point(mixture, 0, 1 - probability);
+    if (probability == 0)
+        return;
+    struct pcs_mixture sum = pcs_marginal_of_rank(&spec->of[0], context);
     for (int i = 1; i < spec->of_n; i++) {
         struct pcs_mixture previous = sum, term = pcs_marginal_of_rank(&spec->of[i], context);
         sum = pcs_mixture_convolve(&previous, &term);
         pcs_mixture_fini(&previous);
         pcs_mixture_fini(&term);
     }
-    pcs_mixture_add(mixture, &sum, 0, factor_of(spec), 1);
+    pcs_mixture_add(mixture, &sum, 0, factor_of(spec), probability);
     pcs_mixture_fini(&sum);
 }
 
 struct pcs_mixture pcs_marginal_of_rank(const struct pcs_delay_spec *spec,
                                         const struct pcs_draw_context *context)
 {
-    struct pcs_mixture mixture = {.is_unknown = disturbs_noise(spec) ||
+    struct pcs_mixture mixture = {.is_unknown = disturbs_noise(spec) || selects_steps(spec) ||
                                                 has_dependent_terms(spec, context->ranks)};
 
     if (spec->of_n == 0)
@@ -180,7 +213,12 @@ static struct pcs_moments moments_of_rank(const struct pcs_delay_spec *spec,
                                           bool *lacks_memory)
 {
     struct pcs_moments sum = {0, has_dependent_terms(spec, context->ranks) ? NAN : 0};
+    const double probability = spec->of_n > 0 ? probability_of(spec, context) : 1;
 
+    if (probability == 0)
+        return (struct pcs_moments){0, 0};
+    if (selects_steps(spec))
+        return (struct pcs_moments){NAN, NAN};
     if (spec->of_n == 0) {
         struct pcs_mixture mixture = pcs_marginal_of_rank(spec, context);
         sum = pcs_mixture_moments(&mixture);
@@ -192,7 +230,9 @@ static struct pcs_moments moments_of_rank(const struct pcs_delay_spec *spec,
         sum.mean += factor_of(spec) * term.mean;
         sum.variance += gsl_pow_2(factor_of(spec)) * term.variance;
     }
-    return sum;
+    return (struct pcs_moments){probability * sum.mean,
+                                probability *
+                                    (sum.variance + (1 - probability) * gsl_pow_2(sum.mean))};
 }
 
 /* ---- a rank at random --------------------------------------------------------------------- */

@@ -180,3 +180,21 @@ double pcs_mixture_upper_quantile(const struct pcs_mixture *mixture, double tail
     memcpy(&x, &low, sizeof x);
     return x;
 }
+
+static bool is_same_component(const struct pcs_component *a, const struct pcs_component *b)
+{
+    return a->family == b->family && a->parameters[0] == b->parameters[0] &&
+           a->parameters[1] == b->parameters[1] && a->parameters[2] == b->parameters[2] &&
+           a->shift == b->shift && a->factor == b->factor && a->weight == b->weight;
+}
+
+bool pcs_mixture_equals(const struct pcs_mixture *a, const struct pcs_mixture *b)
+{
+    bool is_equal = a->points_n == b->points_n && a->components_n == b->components_n;
+
+    for (size_t i = 0; is_equal && i < a->points_n; i++)
+        is_equal = a->points[i].x == b->points[i].x && a->points[i].weight == b->points[i].weight;
+    for (size_t i = 0; is_equal && i < a->components_n; i++)
+        is_equal = is_same_component(&a->components[i], &b->components[i]);
+    return is_equal;
+}

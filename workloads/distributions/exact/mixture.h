@@ -42,6 +42,8 @@ void pcs_mixture_finish(struct pcs_mixture *mixture);
 /** @return the finished distribution of the sum of two independent times */
 struct pcs_mixture pcs_mixture_convolve(const struct pcs_mixture *a, const struct pcs_mixture *b);
 
+bool pcs_mixture_equals(const struct pcs_mixture *a, const struct pcs_mixture *b);
+
 /** @return NANs if the mixture is unknown */
 struct pcs_moments pcs_mixture_moments(const struct pcs_mixture *mixture);
 /** @return the probability of more than @p x seconds */

@@ -7,6 +7,7 @@
 #include "sim/kinds/rules/spelling.h"
 #include "sim/studies/compare/comparison.h"
 #include "sim/studies/compare/job/scenario_traces.h"
+#include "sim/studies/compare/job/selected_steps.h"
 
 /* A gradient without a unit that is smaller than this probably lacks its unit. */
 #define SMALL_GRADIENT_BYTES 100000
@@ -180,6 +181,7 @@ void pcs_compare_explain(struct pcs_comparison *c)
         pcs_words_add(&c->warnings, "%s", c->job.merged_rules.items[i]);
     explain_times(c);
     pcs_compare_explain_traces(&c->job, c->first.log.steps, &c->assumptions);
+    pcs_compare_explain_selections(&c->job, &c->assumptions, &c->warnings);
     explain_communication(c);
     if (pcs_compare_has_barriers(&c->job))
         pcs_words_add(&c->assumptions,

@@ -81,11 +81,12 @@ struct pcs_compare_job {
     const struct pcs_compare_request *request;
     struct pcs_job_layout layout;
     bool assumes_micro_batches;
-    bool lacks_layout;              /**< a recorded job has larger replicas, but unknown ones */
-    int replicas;                   /**< that are simulated */
-    const char *no_rule;            /**< a sentence on why the job can only wait for all; or NULL */
-    struct pcs_scenario source;     /**< times that are not measured are drawn from this scenario */
-    struct pcs_scenario sync;       /**< the job when it waits for all, without overlap */
+    bool lacks_layout;          /**< a recorded job has larger replicas, but unknown ones */
+    int replicas;               /**< that are simulated */
+    const char *no_rule;        /**< a sentence on why the job can only wait for all; or NULL */
+    struct pcs_scenario source; /**< times that are not measured are drawn from this scenario */
+    struct pcs_scenario sync;   /**< the job when it waits for all, without overlap */
+    uint32_t run_steps;         /**< the length of the run, if its workload selects steps; or 0 */
     struct pcs_time_table measured; /**< has no steps if the times are drawn */
     struct pcs_words settings;      /**< that the options make: "key=value" */
     struct pcs_words names;         /**< what the user calls each replica */

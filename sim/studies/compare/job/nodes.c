@@ -19,8 +19,11 @@ static int count_traced(const struct pcs_delay_spec *spec, int ranks)
 {
     if (spec->copies == PCS_COPIES_ALIGNED && pcs_trace_is_extended(spec, ranks))
         ranks = pcs_trace_ranks(spec);
-    for (int i = 0; i < spec->of_n; i++)
-        ranks = count_traced(&spec->of[i], ranks);
+    for (int i = 0; i < spec->of_n; i++) {
+        const int selected = pcs_delay_inner_ranks(spec, ranks);
+        const int traced = count_traced(&spec->of[i], selected);
+        ranks = traced < selected ? traced : ranks;
+    }
     return ranks;
 }
 

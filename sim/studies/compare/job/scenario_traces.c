@@ -9,7 +9,7 @@ static void align(struct pcs_delay_spec *spec, int ranks)
     if (spec->copies == PCS_COPIES_UNSTATED && pcs_trace_is_extended(spec, ranks))
         spec->copies = PCS_COPIES_ALIGNED;
     for (int i = 0; i < spec->of_n; i++)
-        align(&spec->of[i], ranks);
+        align(&spec->of[i], pcs_delay_inner_ranks(spec, ranks));
 }
 
 void pcs_compare_align_traces(struct pcs_scenario *scenario)

@@ -7,6 +7,7 @@
 
 #include "sim/studies/compare/job/job.h"
 #include "sim/studies/compare/job/scenario_traces.h"
+#include "sim/studies/compare/job/selected_steps.h"
 #include "workloads/distribution.h"
 
 /* Where the user says nothing. */
@@ -188,6 +189,8 @@ static int read_drawn(struct pcs_compare_job *job, struct pcs_error *error)
         job->measured = (struct pcs_time_table){.steps = 0};
     }
     pcs_compare_align_traces(&job->source);
+    if (pcs_compare_find_run_steps(job, error) < 0)
+        return -1;
     return form_replicas(job, source->ranks, error);
 }
 

@@ -31,6 +31,8 @@ uint32_t pcs_compare_drawn_steps(const struct pcs_compare_job *job)
     const uint32_t usual = job->replicas > MANY_RANKS ? DRAWN_STEPS / 2 : DRAWN_STEPS;
     const uint32_t traced = pcs_compare_copied_steps(job, PCS_COPIES_ALIGNED);
 
+    if (job->run_steps > 0)
+        return job->run_steps;
     if (traced <= usual)
         return usual;
     const uint32_t most =

@@ -185,7 +185,8 @@ static int take(const struct pcs_csv_reader *reader, int i, const struct pcs_col
         *(int64_t *)member = number;
         break;
     case PCS_COLUMN_TIME:
-        rc = pcs_csv_read_number(reader, i, value);
+        *value = 0;
+        rc = reader->position[i] >= 0 ? pcs_csv_read_number(reader, i, value) : 0;
         break;
     case PCS_COLUMN_FIGURE:
         *value = (double)NAN;

@@ -17,7 +17,7 @@ enum pcs_column_type {
     PCS_COLUMN_FLAG,   /**< bool: 0 or 1 */
     PCS_COLUMN_ROUND,  /**< int64_t, from `min` to 2^32 - 1 */
     PCS_COLUMN_KNOWN,  /**< int64_t, 0 or more; empty: PCS_UNKNOWN */
-    PCS_COLUMN_TIME,   /**< double, 0 or more */
+    PCS_COLUMN_TIME,   /**< double, 0 or more; 0 if the file lacks the column */
     PCS_COLUMN_FIGURE, /**< the same; empty: NAN */
     PCS_COLUMN_LOSS,   /**< double of any sign, or infinite; empty: NAN */
     PCS_COLUMN_TEXT,   /**< const char *, which the reader borrows until the next line */

@@ -57,6 +57,9 @@ void pcs_delay_spec_fini(struct pcs_delay_spec *spec);
 const struct pcs_delay_spec *pcs_delay_find(const struct pcs_delay_spec *spec,
                                             const struct pcs_distribution *distribution);
 
+/** @return whether @p spec is the constant 0, or has not been set */
+bool pcs_delay_is_none(const struct pcs_delay_spec *spec);
+
 /** @return a set of enum pcs_tie, for @p spec and the models that it is made of */
 unsigned pcs_delay_ties(const struct pcs_delay_spec *spec);
 

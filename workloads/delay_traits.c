@@ -6,6 +6,11 @@
 
 #include "workloads/distribution.h"
 
+bool pcs_delay_is_none(const struct pcs_delay_spec *spec)
+{
+    return !spec->distribution || (spec->distribution == &pcs_constant && spec->parameters[0] == 0);
+}
+
 static bool shares_by_node(const struct pcs_delay_spec *spec)
 {
     return spec->distribution == &pcs_shared && spec->parameters[0] == PCS_BLOCK_NODE;

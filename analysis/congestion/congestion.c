@@ -10,7 +10,8 @@
 const char *const pcs_round_part_names[PCS_ROUND_PARTS] = {[PCS_SPENT_WAITING] = "waiting",
                                                            [PCS_SPENT_HOST] = "host costs",
                                                            [PCS_SPENT_TRANSFER] = "transfer",
-                                                           [PCS_SPENT_CONTENTION] = "contention"};
+                                                           [PCS_SPENT_CONTENTION] = "contention",
+                                                           [PCS_SPENT_NOISE] = "noise"};
 
 double pcs_breakdown_total_s(const struct pcs_breakdown_row *row)
 {

@@ -17,6 +17,7 @@
 #define PCS_COLOUR_WAITING "wait"
 #define PCS_COLOUR_COMMUNICATION "comm"
 #define PCS_COLOUR_CONTENTION "cont"
+#define PCS_COLOUR_NOISE "noise"
 
 /** What a page says first. */
 struct pcs_page_answer {

@@ -7,22 +7,23 @@
 #include "analysis/report/congestion_view.h"
 #include "analysis/report/figure_text.h"
 
-static const char *const colours[PCS_ROUND_PARTS] = {
-    [PCS_SPENT_WAITING] = PCS_COLOUR_WAITING,
-    [PCS_SPENT_HOST] = PCS_COLOUR_COMPUTING,
-    [PCS_SPENT_TRANSFER] = PCS_COLOUR_COMMUNICATION,
-    [PCS_SPENT_CONTENTION] = PCS_COLOUR_CONTENTION};
+static const char *const colours[PCS_ROUND_PARTS] = {[PCS_SPENT_WAITING] = PCS_COLOUR_WAITING,
+                                                     [PCS_SPENT_HOST] = PCS_COLOUR_COMPUTING,
+                                                     [PCS_SPENT_TRANSFER] =
+                                                         PCS_COLOUR_COMMUNICATION,
+                                                     [PCS_SPENT_CONTENTION] = PCS_COLOUR_CONTENTION,
+                                                     [PCS_SPENT_NOISE] = PCS_COLOUR_NOISE};
 
 static void put_legend(const struct pcs_congestion_view *view, FILE *out)
 {
     fputs("<p>", out);
     pcs_page_text(out, view->summary);
     fputs(" The parts are", out);
-    for (int part = 0; part < PCS_ROUND_PARTS; part++)
+    for (int part = 0; part < view->parts_n; part++)
         fprintf(out, "%s <span class=\"key %s\">%s</span>",
-                part == 0                    ? ""
-                : part < PCS_ROUND_PARTS - 1 ? ","
-                                             : " and",
+                part == 0                  ? ""
+                : part < view->parts_n - 1 ? ","
+                                           : " and",
                 colours[part], pcs_round_part_names[part]);
     fputs(".</p>\n", out);
 }

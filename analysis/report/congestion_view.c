@@ -67,6 +67,8 @@ static void add_row(struct pcs_congestion_view *view, const char *name,
 
     row->name = name;
     row->round = round;
+    if (round.parts_s[PCS_SPENT_NOISE] > 0)
+        view->parts_n = PCS_ROUND_PARTS;
 }
 
 static void summarize(const struct pcs_breakdown_row *mean, struct pcs_congestion_view *view)
@@ -153,6 +155,7 @@ bool pcs_congestion_view_make(const struct pcs_report *report,
         return false;
     *view = (struct pcs_congestion_view){
         .heading = "Where the time of a round goes",
+        .parts_n = PCS_SPENT_NOISE,
         .link_headings = {NULL, NULL, "Lost", "Rate", "Per round", "Load", "Peak flows"}};
     if (report->groups_n == 1)
         describe_one(&report->congested[0].congestion, view);

@@ -24,6 +24,7 @@ struct pcs_congestion_view {
         struct pcs_breakdown_row round;
     } rows[PCS_CONGESTION_ROWS_MAX];
     int rows_n;
+    int parts_n; /**< that are shown; the last, noise, only if a row has some */
     /** The costliest links of a single setting, or the costliest link of each setting. */
     struct pcs_congestion_link {
         const char *cells[PCS_CONGESTION_LINK_COLUMNS];

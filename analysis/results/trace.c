@@ -113,6 +113,7 @@ const struct pcs_column pcs_breakdown_columns[] = {
     PCS_COLUMN(TIME, pcs_breakdown_row, "host_s", parts_s[PCS_SPENT_HOST]),
     PCS_COLUMN(TIME, pcs_breakdown_row, "transfer_s", parts_s[PCS_SPENT_TRANSFER]),
     PCS_COLUMN(TIME, pcs_breakdown_row, "contention_s", parts_s[PCS_SPENT_CONTENTION]),
+    PCS_OPTIONAL_COLUMN(TIME, pcs_breakdown_row, "noise_s", parts_s[PCS_SPENT_NOISE]),
     {.name = NULL},
 };
 /* clang-format on */

@@ -105,6 +105,7 @@ enum pcs_round_part {
     PCS_SPENT_HOST,
     PCS_SPENT_TRANSFER,
     PCS_SPENT_CONTENTION,
+    PCS_SPENT_NOISE,
     PCS_ROUND_PARTS
 };
 

@@ -13,11 +13,23 @@
 #include "platforms/network.h"
 #include "sim/machine/observer.h"
 #include "sim/pcoll/net/host.h"
+#include "workloads/delay.h"
+
+/** Random delays of the messages between hosts. */
+struct pcs_network_noise {
+    const struct pcs_delay_spec *per_message, *per_mb; /**< models without ties; borrowed */
+    uint64_t seed;
+    int host_places; /**< consecutive places that are on one host */
+    /** The size of the message that a shortened one stands for. */
+    uint64_t (*meant_bytes)(uint64_t scale, size_t bytes);
+    uint64_t scale;
+};
 
 struct pcs_built_in {
     int ranks;
     const struct pcs_network *network; /**< borrowed */
     const int *places;                 /**< of each rank, as the network numbers them; borrowed */
+    const struct pcs_network_noise *noise; /**< or NULL; borrowed */
     /** The program of each rank. */
     void (*body)(void *argument, struct pcoll_host *host);
     void *argument;

@@ -29,10 +29,12 @@ struct pcs_observer {
     /** The message enters the network. @p actor let it go, by sending it or by asking for it. */
     void (*leaves)(void *context, const struct pcs_observed_message *message, int actor,
                    double now_s);
-    /** If the message has lost time to others, it has lost most on @p link, which is a number in
-     *  the network; -1 means that its route has no shared link. */
+    /** Its transfer ends. If it has lost time to others, it has lost most on @p link, which is a
+     * number in the network; -1 means that its route has no shared link. */
     void (*arrives)(void *context, const struct pcs_observed_message *message, int link,
                     double now_s);
+    /** The receiver can see it. Without noise that is at the end of its transfer. */
+    void (*is_delivered)(void *context, const struct pcs_observed_message *message, double now_s);
     /** An actor stops waiting. @p note is that of the message that ends the wait, or NULL. */
     void (*resumes)(void *context, int actor, const void *note, double now_s);
 };

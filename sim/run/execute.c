@@ -88,7 +88,7 @@ static bool wants_platform_files(const struct pcs_execution *e)
         return true;
     return e->machine == PCS_ON_BUILT_IN && !e->is_secondary &&
            e->scenario->ranks <= PLATFORM_FILE_RANKS_MAX &&
-           !pcs_platform_lack(&e->scenario->platform);
+           !pcs_platform_lack(&e->scenario->platform) && !pcs_noise_key(e->scenario);
 }
 
 static enum pcs_status publish(struct pcs_execution *e, struct pcs_result_folder *result)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "platforms/model.h"
 #include "platforms/network.h"
 #include "sim/machine/built_in.h"
 #include "sim/run/launch/launch.h"
@@ -54,9 +55,16 @@ static enum pcs_status run(struct pcs_simulation *sim, struct pcs_error *error)
     const struct pcs_scenario *s = &sim->scaled;
     struct pcs_network *network = pcs_network_create(&s->platform, s->ranks);
     int *places = network ? pcs_placement_places(&s->platform, s->placement, s->ranks) : NULL;
+    const struct pcs_network_noise noise = {.per_message = &s->message_delay,
+                                            .per_mb = &s->message_delay_per_mb,
+                                            .seed = s->seed,
+                                            .host_places = pcs_host_places(&s->platform),
+                                            .scale = (uint64_t)s->platform.scale,
+                                            .meant_bytes = pcs_record_meant};
     const struct pcs_built_in machine = {.ranks = s->ranks,
                                          .network = network,
                                          .places = places,
+                                         .noise = pcs_noise_key(s) ? &noise : NULL,
                                          .body = run_rank,
                                          .argument = sim,
                                          .stop = sim->recorder->stop};
@@ -120,8 +128,9 @@ enum pcs_status pcs_simulator_check(enum pcs_simulator simulator,
         pcs_error_set(error, "%s needs the machine smpi", find_lack(scenario));
         return PCS_BAD_INPUT;
     }
-    if (simulator != PCS_ON_BUILT_IN && scenario->has_messages)
-        return PCS_REFUSE(error, PCS_MESSAGES_REFUSAL, pcs_simulator_name(simulator));
+    if (simulator != PCS_ON_BUILT_IN &&
+        pcs_refuse_built_in_keys(scenario, pcs_simulator_name(simulator), error) != PCS_OK)
+        return PCS_BAD_INPUT;
     if (simulator == PCS_ON_ROUNDS && pcs_rounds_find_unsupported(scenario)) {
         pcs_error_set(error, "the rounds machine does not cover %s; use --machine %s",
                       pcs_rounds_find_unsupported(scenario),

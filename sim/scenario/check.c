@@ -364,6 +364,24 @@ static int check_delays(const struct subject *subject, const char *path,
                         gpus > 1 ? "GPUs" : "ranks");
 }
 
+static int check_noise(const struct subject *subject)
+{
+    static const char tied[] =
+        "this model depends on ranks, steps or earlier draws, and a message has none; expected a "
+        "distribution, a histogram, bernoulli, or a sum or scale of these";
+    const struct pcs_scenario *s = subject->scenario;
+    const struct rule rules[] = {
+        {pcs_delay_ties(&s->message_delay) != 0, "platform.message_delay", tied},
+        {pcs_delay_ties(&s->message_delay_per_mb) != 0, "platform.message_delay_per_mb", tied},
+        {s->collective.kind == PCS_KIND_MPI, pcs_noise_key(s),
+         "kind mpi runs under SMPI, which cannot delay single messages; expected kind sync with "
+         "collective.in_place"},
+        {.path = NULL},
+    };
+
+    return check(subject, rules);
+}
+
 int pcs_scenario_check(const struct pcs_scenario *scenario, const struct pcs_node *root,
                        struct pcs_error *error)
 {
@@ -373,6 +391,7 @@ int pcs_scenario_check(const struct pcs_scenario *scenario, const struct pcs_nod
                    check_limits(&subject) < 0 || check_groups(&subject) < 0 ||
                    check_rounds(&subject) < 0 || check_schedule_file(&subject) < 0 ||
                    check_gradient(&subject) < 0 || check_work(&subject) < 0 ||
+                   check_noise(&subject) < 0 ||
                    check_delays(&subject, "workload.compute", &scenario->compute) < 0 ||
                    check_delays(&subject, "workload.delay", &scenario->delay) < 0
                ? -1

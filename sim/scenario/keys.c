@@ -20,6 +20,7 @@
 #define OPTIONAL .is_optional = true
 /* A default that the canonical form omits; spell it as the canonical form would. */
 #define OMITTED_DEFAULT(text) .standard = text, .omitted_at = text
+#define NO_DELAY "{distribution: constant, value: 0s}"
 #define OF_PRESET .derived = "as the preset"
 
 /* clang-format off */
@@ -154,6 +155,11 @@ static const struct pcs_key keys[] = {
     {KEY("platform.scale", count, platform.scale), .derived = "1", OPTIONAL, .min = 1, .max = 4096,
      ONLY(MODEL),
      .help = "factor by which messages are shortened and the network is slowed in the simulation"},
+    {KEY("platform.message_delay", delay, message_delay), OMITTED_DEFAULT(NO_DELAY), ONLY(MODEL),
+     .help = "network noise: delay added to each message between two hosts"},
+    {KEY("platform.message_delay_per_mb", delay, message_delay_per_mb), OMITTED_DEFAULT(NO_DELAY),
+     ONLY(MODEL),
+     .help = "network noise: further delay of a message for each 1,000,000 bytes of it"},
     {KEY("placement", choice, placement), .standard = "block", .names = pcs_placements,
      .help = "how ranks are assigned to hosts"},
 
@@ -356,7 +362,7 @@ static const struct pcs_key keys[] = {
              "trace files differ"},
     {KEY("workload.compute", delay, compute), .standard = "{distribution: constant, value: 0s}",
      .help = "compute time, drawn for each rank and step"},
-    {KEY("workload.delay", delay, delay), .standard = "{distribution: constant, value: 0s}",
+    {KEY("workload.delay", delay, delay), .standard = NO_DELAY,
      .help = "delay added to the compute time, drawn for each rank and step"},
     {KEY("workload.per", choice, workload_per), OMITTED_DEFAULT("gpu"), .names = pcs_workload_units,
      .help = "whether compute and delay describe single GPUs or whole replicas"},

@@ -404,6 +404,8 @@ void pcs_scenario_fini(struct pcs_scenario *scenario)
     pcoll_schedule_table_destroy(scenario->collective.schedule_table);
     free(scenario->workload_id);
     free(scenario->drawn_nodes);
+    pcs_delay_spec_fini(&scenario->message_delay);
+    pcs_delay_spec_fini(&scenario->message_delay_per_mb);
     pcs_delay_spec_fini(&scenario->compute);
     pcs_delay_spec_fini(&scenario->delay);
     memset(scenario, 0, sizeof *scenario);

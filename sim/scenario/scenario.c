@@ -157,6 +157,13 @@ static void shrink_leaves(struct pcs_platform_spec *platform, int replicas, int 
     }
 }
 
+const char *pcs_noise_key(const struct pcs_scenario *scenario)
+{
+    return !pcs_delay_is_none(&scenario->message_delay)          ? "platform.message_delay"
+           : !pcs_delay_is_none(&scenario->message_delay_per_mb) ? "platform.message_delay_per_mb"
+                                                                 : NULL;
+}
+
 int pcs_replica_host_gpus(const struct pcs_scenario *scenario)
 {
     const int gpus = scenario->replica_gpus, node_gpus = scenario->platform.ranks_per_node;

@@ -146,6 +146,7 @@ struct pcs_scenario {
     /** These steps begin with a barrier even if `barrier` is false. */
     struct pcs_step_list barrier_steps;
     struct pcs_platform_spec platform;
+    struct pcs_delay_spec message_delay, message_delay_per_mb; /**< the platform's noise */
     enum pcs_placement placement;
     struct pcs_train_spec train; /**< model none: nothing is trained */
     struct pcs_collective_spec collective;
@@ -276,6 +277,8 @@ struct pcoll_grouping pcs_grouping_of(const struct pcs_collective_spec *collecti
 int pcs_group_size(const struct pcs_scenario *scenario, uint32_t step);
 /** @return steps between the rounds that wait for every rank of the run; 0 if none does */
 uint32_t pcs_global_period(const struct pcs_collective_spec *collective);
+/** @return the first key that delays messages, or NULL if the network has no noise */
+const char *pcs_noise_key(const struct pcs_scenario *scenario);
 /** @return how many times are drawn per rank and step; the slowest is the rank's */
 static inline int pcs_drawn_gpus(const struct pcs_scenario *scenario)
 {

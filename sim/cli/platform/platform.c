@@ -128,6 +128,11 @@ static int do_it(const struct platform_options *values, const char *model,
         pcs_usage_refuse(usage(), "%s has no platform file, since %s", model, lack);
         return PCS_EXIT_BAD;
     }
+    if (pcs_noise_key(scenario) && values->output) {
+        pcs_usage_refuse(usage(), "%s has no platform file, since SimGrid has nothing like %s",
+                         model, pcs_noise_key(scenario));
+        return PCS_EXIT_BAD;
+    }
     if (code == PCS_EXIT_GOOD && (values->output || values->hostfile || values->describe)) {
         const struct pcs_notices notices = pcs_cli_notices("platform");
         pcs_network_notes_tell(scenario, PCS_NETWORK_EXPORTED, &notices);

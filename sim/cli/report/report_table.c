@@ -173,14 +173,15 @@ static void put_time(struct pcs_text_table *table, double seconds)
 
 static int print_round_parts(const struct pcs_congestion_view *view, FILE *out)
 {
-    const char *const headings[] = {view->rows_heading, "Waiting",    "Host costs",
-                                    "Transfer",         "Contention", "Sum"};
+    const char *headings[PCS_ROUND_PARTS + 2] = {view->rows_heading, "Waiting",    "Host costs",
+                                                 "Transfer",         "Contention", "Noise"};
     struct pcs_text_table table = {
-        .headings = headings, .columns_n = PCS_ROUND_PARTS + 2, .left_n = 1};
+        .headings = headings, .columns_n = view->parts_n + 2, .left_n = 1};
 
+    headings[view->parts_n + 1] = "Sum";
     for (int i = 0; i < view->rows_n; i++) {
         pcs_text_table_put(&table, "%s", view->rows[i].name);
-        for (int part = 0; part < PCS_ROUND_PARTS; part++)
+        for (int part = 0; part < view->parts_n; part++)
             put_time(&table, view->rows[i].round.parts_s[part]);
         put_time(&table, pcs_breakdown_total_s(&view->rows[i].round));
     }

@@ -106,6 +106,7 @@ static void release(struct pcs_machine *machine)
         free(machine->hosts[rank].ports);
     }
     pcs_parcels_fini(machine);
+    pcs_noise_fini(&machine->noise);
     free(machine->heard);
     pcs_stacks_fini(&machine->stacks);
     pcs_traffic_fini(&machine->traffic);
@@ -126,7 +127,8 @@ int pcs_built_in_run(const struct pcs_built_in *settings, char *error, size_t er
         errno = ENOMEM;
         return -1;
     }
-    if (pcs_traffic_init(&machine.traffic, settings->network, pcs_mail_arrive) == 0) {
+    if (pcs_traffic_init(&machine.traffic, settings->network, pcs_mail_arrive) == 0 &&
+        pcs_noise_init(&machine) == 0) {
         error[0] = '\0';
         errno = 0; /* A rank that cannot allocate ends the run before anything else sets it. */
         machine.traffic.kernel.stop = settings->stop;

@@ -6,6 +6,7 @@
 #define PCS_BUILT_IN_MACHINE_H
 
 #include "sim/machine/built_in.h"
+#include "sim/machine/built_in/noise.h"
 #include "sim/machine/built_in/traffic.h"
 #include "sim/pcoll/net/mail.h"
 
@@ -62,6 +63,7 @@ struct pcs_machine {
     } latest[PCS_RATE_CARDS]; /**< by the size of messages and the class of their way */
     uint32_t *heard;          /**< of barriers: messages of each step that have come to each rank */
     int steps;                /**< of a barrier */
+    struct pcs_noise noise;
 
     char *error; /**< the caller's; empty while all is well */
     size_t error_size;
@@ -85,7 +87,7 @@ struct pcs_parcel {
     struct pcs_parcel *next;   /**< in an inbox, among unclaimed ones, or among those not in use */
     struct pcoll_inbox *inbox; /**< NULL when it is in none */
     struct pcoll_transfer *departure; /**< NULL when nobody waits for that */
-    struct pcs_flow flow;             /**< last: its lanes follow, and then the observer's note */
+    struct pcs_flow flow; /**< last: its lanes follow, its noise, and the observer's note */
 };
 
 /** @return a parcel with a copy of @p message, not on its way; without memory the run ends */
@@ -95,6 +97,10 @@ void pcs_parcel_release(struct pcs_machine *machine, struct pcs_parcel *parcel);
 
 /** @return the parcel of a flow */
 struct pcs_parcel *pcs_parcel_of(struct pcs_flow *flow);
+
+/** @return the noise of a parcel, on a network that has noise */
+struct pcs_parcel_noise *pcs_parcel_noise(const struct pcs_machine *machine,
+                                          struct pcs_parcel *parcel);
 
 /** @return the observer's note in a parcel */
 void *pcs_parcel_note(const struct pcs_machine *machine, struct pcs_parcel *parcel);
@@ -122,6 +128,7 @@ void pcs_inbox_note_arrived(struct pcs_machine *machine, struct pcs_parcel *parc
 
 void pcs_observe_leaving(struct pcs_machine *machine, struct pcs_parcel *parcel);
 void pcs_observe_arrival(struct pcs_machine *machine, struct pcs_parcel *parcel);
+void pcs_observe_delivery(struct pcs_machine *machine, struct pcs_parcel *parcel);
 /** @param cause  the message that ends the wait, or NULL */
 void pcs_observe_resumption(struct pcoll_mail *mail, struct pcs_parcel *cause);
 
@@ -137,5 +144,8 @@ void pcs_machine_fail(struct pcs_machine *machine, const char *why);
 
 /** A flow has arrived (mail.c). */
 void pcs_mail_arrive(struct pcs_traffic *traffic, struct pcs_flow *flow);
+
+/** Hand a parcel to its receiver, after its transfer and its noise (mail.c). */
+void pcs_mail_deliver(struct pcs_machine *machine, struct pcs_parcel *parcel);
 
 #endif

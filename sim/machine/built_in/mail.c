@@ -91,17 +91,11 @@ static void note_barrier(struct pcs_machine *machine, struct pcs_parcel *parcel)
     pcs_machine_wake(&machine->hosts[parcel->to].application, PCS_WAITS_FOR_BARRIER);
 }
 
-void pcs_mail_arrive(struct pcs_traffic *traffic, struct pcs_flow *flow)
+void pcs_mail_deliver(struct pcs_machine *machine, struct pcs_parcel *parcel)
 {
-    struct pcs_machine *machine = (struct pcs_machine *)traffic;
-    struct pcs_parcel *parcel = pcs_parcel_of(flow);
     parcel->state = PCS_HAS_ARRIVED;
     if (machine->settings->observer)
-        pcs_observe_arrival(machine, parcel);
-    if (parcel->departure) {
-        parcel->departure->activity = &has_left;
-        announce_end(machine, parcel->departure, parcel);
-    }
+        pcs_observe_delivery(machine, parcel);
     if (parcel->port == PCS_OF_BARRIER)
         note_barrier(machine, parcel);
     if (parcel->port < 0) {
@@ -111,6 +105,21 @@ void pcs_mail_arrive(struct pcs_traffic *traffic, struct pcs_flow *flow)
     pcs_inbox_note_arrived(machine, parcel);
     if (parcel->inbox)
         see_to_first(machine, parcel->inbox);
+}
+
+/* Noise holds up the receiver only. */
+void pcs_mail_arrive(struct pcs_traffic *traffic, struct pcs_flow *flow)
+{
+    struct pcs_machine *machine = (struct pcs_machine *)traffic;
+    struct pcs_parcel *parcel = pcs_parcel_of(flow);
+    if (machine->settings->observer)
+        pcs_observe_arrival(machine, parcel);
+    if (parcel->departure) {
+        parcel->departure->activity = &has_left;
+        announce_end(machine, parcel->departure, parcel);
+    }
+    if (!machine->settings->noise || !pcs_noise_hold(machine, parcel))
+        pcs_mail_deliver(machine, parcel);
 }
 
 /* ---- both ends --------------------------------------------------------------------------------

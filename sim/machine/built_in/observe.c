@@ -39,6 +39,13 @@ void pcs_observe_arrival(struct pcs_machine *machine, struct pcs_parcel *parcel)
                       machine->traffic.kernel.now);
 }
 
+void pcs_observe_delivery(struct pcs_machine *machine, struct pcs_parcel *parcel)
+{
+    const struct pcs_observer *observer = machine->settings->observer;
+    const struct pcs_observed_message message = describe(machine, parcel);
+    observer->is_delivered(observer->context, &message, machine->traffic.kernel.now);
+}
+
 void pcs_observe_resumption(struct pcoll_mail *mail, struct pcs_parcel *cause)
 {
     const struct pcs_machine *machine = mail->host->machine;

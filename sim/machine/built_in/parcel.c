@@ -12,9 +12,20 @@ struct pcs_slab {
     _Alignas(CACHE_LINE) char parcels[64 * 1024];
 };
 
-static size_t note_offset(const struct pcs_machine *machine)
+static size_t noise_offset(const struct pcs_machine *machine)
 {
     return offsetof(struct pcs_parcel, flow) + machine->traffic.flow_bytes;
+}
+
+static size_t note_offset(const struct pcs_machine *machine)
+{
+    return noise_offset(machine) + (machine->settings->noise ? sizeof(struct pcs_parcel_noise) : 0);
+}
+
+struct pcs_parcel_noise *pcs_parcel_noise(const struct pcs_machine *machine,
+                                          struct pcs_parcel *parcel)
+{
+    return (void *)((char *)parcel + noise_offset(machine));
 }
 
 void *pcs_parcel_note(const struct pcs_machine *machine, struct pcs_parcel *parcel)
@@ -81,6 +92,8 @@ struct pcs_parcel *pcs_parcel_create(struct pcoll_host *from, const struct pcoll
     parcel->listed_s = -1;
     parcel->inbox = NULL;
     parcel->departure = NULL;
+    if (machine->settings->noise && pcs_noise_draw(machine, parcel) < 0)
+        pcoll_host_abort(from, "out of memory");
     return parcel;
 }
 

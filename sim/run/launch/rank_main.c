@@ -215,8 +215,8 @@ static enum pcs_status create(const struct arguments *arguments, struct shared *
                       arguments->scenario, s->ranks, ranks, s->ranks);
         return PCS_BAD_INPUT;
     }
-    if (s->has_messages)
-        return PCS_REFUSE(error, PCS_MESSAGES_REFUSAL, "smpi");
+    if (pcs_refuse_built_in_keys(s, "smpi", error) != PCS_OK)
+        return PCS_BAD_INPUT;
     const struct pcs_scenario sent = pcs_scaled_scenario(s);
     if (check_settings(&sent, &shared->command, error) != 0)
         return PCS_BAD_INPUT;

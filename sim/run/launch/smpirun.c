@@ -172,8 +172,8 @@ enum pcs_status pcs_smpirun_check(const struct pcs_scenario *scenario, struct pc
             PCS_BUILD_ADVICE("SimGrid (Debian: libsimgrid-dev)"));
         return PCS_BAD_INPUT;
     }
-    if (scenario->has_messages)
-        return PCS_REFUSE(error, PCS_MESSAGES_REFUSAL, "smpi");
+    if (pcs_refuse_built_in_keys(scenario, "smpi", error) != PCS_OK)
+        return PCS_BAD_INPUT;
     if (lack) {
         pcs_error_set(error, "platform: it runs on the machine built-in only, since %s", lack);
         return PCS_BAD_INPUT;

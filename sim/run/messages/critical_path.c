@@ -148,7 +148,8 @@ static struct pcs_breakdown_row divide(const struct round *round, uint32_t numbe
 {
     const struct pcs_chain *chain = &round->last;
     const double begin_s = fmax(chain->begin_s, round->first_call_s);
-    const double host_s = round->end_s - begin_s - chain->transfer_s - chain->contention_s;
+    const double host_s =
+        round->end_s - begin_s - chain->transfer_s - chain->contention_s - chain->noise_s;
     return (struct pcs_breakdown_row){
         .round = number,
         .rank = round->last_rank,
@@ -156,7 +157,8 @@ static struct pcs_breakdown_row divide(const struct round *round, uint32_t numbe
         .parts_s = {[PCS_SPENT_WAITING] = begin_s - round->first_call_s,
                     [PCS_SPENT_HOST] = host_s < PCOLL_LEAST_CHARGE_S ? 0 : host_s,
                     [PCS_SPENT_TRANSFER] = chain->transfer_s,
-                    [PCS_SPENT_CONTENTION] = chain->contention_s}};
+                    [PCS_SPENT_CONTENTION] = chain->contention_s,
+                    [PCS_SPENT_NOISE] = chain->noise_s}};
 }
 
 /* A rank copies its buckets out from the last to the first, so the copies of all lower buckets come

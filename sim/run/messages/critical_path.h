@@ -16,10 +16,10 @@
 
 #define PCS_NO_ROUND (-1)
 
-/** The time since begin_s that is neither transfer nor contention was spent on hosts. */
+/** The time since begin_s that is neither transfer, contention nor noise was spent on hosts. */
 struct pcs_chain {
     int64_t round; /**< of its messages; PCS_NO_ROUND before the first */
-    double begin_s, transfer_s, contention_s;
+    double begin_s, transfer_s, contention_s, noise_s;
     size_t last_loss; /**< its number among the round's losses, from 1; 0 if there is none */
 };
 

@@ -147,6 +147,17 @@ static void arrives(void *context, const struct pcs_observed_message *m, int lin
         note->chain = (struct pcs_chain){.round = PCS_NO_ROUND, .begin_s = now_s};
     else
         extend_chain(log, note, &contention);
+}
+
+static void is_delivered(void *context, const struct pcs_observed_message *m, double now_s)
+{
+    struct pcs_message_log *log = context;
+    struct note *note = m->note;
+
+    if (note->role == ROLE_MODEL_SYNC)
+        note->chain.begin_s = now_s;
+    else if (note->role != ROLE_NONE)
+        note->chain.noise_s += now_s - note->row.end_s;
     if (note->role == ROLE_BLOCK)
         pcs_critical_paths_deliver(log->paths, &note->chain, m->to);
 }
@@ -183,6 +194,7 @@ struct pcs_message_log *pcs_message_log_create(struct pcs_simulation *simulation
                      .note_bytes = sizeof(struct note),
                      .leaves = leaves,
                      .arrives = arrives,
+                     .is_delivered = is_delivered,
                      .resumes = resumes},
         .simulation = simulation,
         .network = network,

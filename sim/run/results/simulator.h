@@ -4,6 +4,8 @@
 #ifndef PCS_RUN_RESULTS_SIMULATOR_H
 #define PCS_RUN_RESULTS_SIMULATOR_H
 
+#include "sim/scenario/scenario.h"
+
 /** What runs a scenario. The first two simulate every message, and give the same results. */
 enum pcs_simulator {
     PCS_ON_BUILT_IN, /**< in this process */
@@ -13,9 +15,8 @@ enum pcs_simulator {
     PCS_SIMULATORS
 };
 
-/** For every machine but the built-in one, whose name is the argument. */
-#define PCS_MESSAGES_REFUSAL                                                                       \
-    "output.messages: the machine %s does not show single messages; expected false, or the "       \
-    "machine built-in"
+/** Refuse the keys that only the built-in machine supports. @param machine  another one's name */
+enum pcs_status pcs_refuse_built_in_keys(const struct pcs_scenario *scenario, const char *machine,
+                                         struct pcs_error *error);
 
 #endif

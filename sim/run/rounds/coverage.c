@@ -34,6 +34,7 @@ const char *pcs_rounds_find_unsupported(const struct pcs_scenario *scenario)
          "the noise distribution, because it draws work before it knows when a step begins"},
         {s->costs.progress == PCS_PROGRESS_SHARED,
          "costs.progress: shared, because it does not follow the helper's work on each message"},
+        {pcs_noise_key(s) != NULL, "network noise, because it simulates no single messages"},
         {s->platform.scale > 1, "platform.scale, because it calibrates with full-size messages"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {

@@ -76,6 +76,17 @@ static bool is_known_section(const struct pcs_node *node)
     return true;
 }
 
+static bool has_newer_model(const struct pcs_node *node)
+{
+    const struct pcs_node *value = pcs_node_at(node, "value");
+    bool is_newer = has_value(node, "distribution", "where shared correlated") ||
+                    (value && value->kind == PCS_NODE_MAPPING);
+
+    for (const struct pcs_node *child = node->children; child; child = child->next)
+        is_newer = is_newer || has_newer_model(child);
+    return is_newer;
+}
+
 bool pcs_compat_fits_format_0(const struct pcs_node *root)
 {
     for (const struct pcs_node *node = root->children; node; node = node->next) {
@@ -83,7 +94,9 @@ bool pcs_compat_fits_format_0(const struct pcs_node *root)
             return false;
     }
     return has_value(root, "collective.kind", DENSE_KINDS " " SPARSE_KINDS) &&
-           !has_value(root, "platform.model", "gpus");
+           !has_value(root, "platform.model", "gpus") &&
+           !has_value(root, "platform.links", "slingshot-10 slingshot-11") &&
+           !has_newer_model(root);
 }
 
 const char *pcs_compat_find_format_0_key(const struct pcs_node *root)

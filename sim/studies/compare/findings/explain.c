@@ -148,9 +148,9 @@ static void explain_communication(struct pcs_comparison *c)
             "Replicas: %d GPUs each. A replica arrives with its slowest GPU, and each GPU sends "
             "its own shard. Communication inside a replica counts only if the times include it.",
             sync->replica_gpus);
-    pcs_words_add(
-        words, "Network: %s, with no other jobs on it. Congestion is simulated, packets are not.",
-        pcs_compare_platform_name(c->job.request));
+    pcs_words_add(words, "Network: %s, with %s. Congestion is simulated, packets are not.",
+                  pcs_compare_platform_name(c->job.request),
+                  pcs_noise_key(sync) ? "its noise" : "no other jobs on it");
     if (pcs_compare_overlaps(sync))
         pcs_words_add(words,
                       "Communication: %d %s overlap with the last %.0f %% of a step, without "

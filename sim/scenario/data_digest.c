@@ -8,6 +8,7 @@
 
 #include "platforms/hostfile.h"
 #include "sim/base/text/path.h"
+#include "sim/scenario/data_cache.h"
 #include "sim/scenario/key.h"
 #include "workloads/gradient_table.h"
 #include "workloads/table.h"
@@ -97,8 +98,9 @@ static void hash_numbers(SHA2_CTX *sha, const double *numbers, size_t n)
     }
 }
 
-static void hash_delays(SHA2_CTX *sha, const struct pcs_delay_table *table)
+static void hash_delays(void *sha, const void *contents)
 {
+    const struct pcs_delay_table *table = contents;
     const size_t n = table->ranks > 0 ? (size_t)table->ranks * table->steps : table->n;
 
     hash_count(sha, (uint64_t)table->ranks);
@@ -122,7 +124,7 @@ static void hash_layers(SHA2_CTX *sha, const struct pcs_collective_spec *collect
         hash_numbers(sha, layers->ready, layers->n);
 }
 
-static void hash_gradients(SHA2_CTX *sha, const struct pcs_gradient_table *table)
+static void hash_gradients(void *sha, const void *table)
 {
     uint32_t steps, ranks;
 
@@ -139,8 +141,10 @@ static void hash_gradients(SHA2_CTX *sha, const struct pcs_gradient_table *table
 }
 
 /* The order in which a file interleaves the rows of different ranks has no meaning. */
-static void hash_schedule(SHA2_CTX *sha, const struct pcoll_schedule_table *table)
+static void hash_schedule(void *sha, const void *contents)
 {
+    const struct pcoll_schedule_table *table = contents;
+
     for (int rank = 0; rank < table->ranks; rank++) {
         const struct pcoll_schedule *schedule = table->of_rank[rank];
         hash_count(sha, (uint64_t)schedule->legs_n);
@@ -170,14 +174,19 @@ static bool hash_hosts(SHA2_CTX *sha, const char *path, int ranks)
     return true;
 }
 
-static const struct pcs_delay_table *find_delays(const struct pcs_delay_spec *spec,
-                                                 const char *path)
+static const struct pcs_delay_spec *find_delays(const struct pcs_delay_spec *spec, const char *path)
 {
-    const struct pcs_delay_table *table = spec->file == path ? spec->table : NULL;
+    const struct pcs_delay_spec *found = spec->file == path && spec->table ? spec : NULL;
 
-    for (int i = 0; !table && i < spec->of_n; i++)
-        table = find_delays(&spec->of[i], path);
-    return table;
+    for (int i = 0; !found && i < spec->of_n; i++)
+        found = find_delays(&spec->of[i], path);
+    return found;
+}
+
+static void hash_table(SHA2_CTX *sha, const struct pcs_scenario *s, const void *table,
+                       bool is_borrowed, void (*hash)(void *sha, const void *table))
+{
+    pcs_data_cache_fold(is_borrowed ? s->cache : NULL, table, hash, sha, sizeof *sha);
 }
 
 /**
@@ -186,29 +195,54 @@ static const struct pcs_delay_table *find_delays(const struct pcs_delay_spec *sp
  */
 static bool hash_values(SHA2_CTX *sha, const struct pcs_scenario *s, const char *path)
 {
-    const struct pcs_delay_table *compute = find_delays(&s->compute, path);
-    const struct pcs_delay_table *delays = compute ? compute : find_delays(&s->delay, path);
+    const struct pcs_delay_spec *compute = find_delays(&s->compute, path);
+    const struct pcs_delay_spec *delays = compute ? compute : find_delays(&s->delay, path);
 
     if (path == s->platform.hostfile || path == s->platform.placement_file)
         return hash_hosts(sha, path, s->ranks);
     if (delays)
-        hash_delays(sha, delays);
+        hash_table(sha, s, delays->table, delays->borrows_table, hash_delays);
     else if (path == s->collective.layers)
         hash_layers(sha, &s->collective);
     else if (path == s->collective.schedule_file)
-        hash_schedule(sha, s->collective.schedule_table);
+        hash_table(sha, s, s->collective.schedule_table, s->borrows_schedule, hash_schedule);
     else if (path == s->gradients.file)
-        hash_gradients(sha, s->gradients.table);
+        hash_table(sha, s, s->gradients.table, s->borrows_gradients, hash_gradients);
     else
         return false;
     return true;
 }
 
+static void *read_sha256(const char *path, uint64_t option, struct pcs_error *error)
+{
+    (void)option;
+    (void)error;
+    return SHA256File(path, NULL);
+}
+
+struct pcs_file_hash pcs_data_file_hash(const struct pcs_scenario *scenario, const char *path)
+{
+    static const struct pcs_data_format format = {read_sha256, free, .is_small = true};
+    struct pcs_file_hash hash = {""};
+    bool is_borrowed = false;
+    char *text = scenario->cache
+                     ? pcs_data_cache_read(scenario->cache, &format, path, 0, &is_borrowed, NULL)
+                     : NULL;
+
+    if (text)
+        memcpy(hash.text, text, sizeof hash.text);
+    else if (!SHA256File(path, hash.text))
+        *hash.text = '\0';
+    if (!is_borrowed)
+        free(text);
+    return hash;
+}
+
 static int hash_file(void *context, const char *path)
 {
     struct hash *hash = context;
-    char buffer[SHA256_DIGEST_STRING_LENGTH];
-    const char *text = SHA256File(path, buffer) ? buffer : "unreadable";
+    const struct pcs_file_hash file = pcs_data_file_hash(hash->scenario, path);
+    const char *text = *file.text ? file.text : "unreadable";
 
     SHA256Update(&hash->bytes, (const uint8_t *)text, strlen(text));
     if (!hash_values(&hash->values, hash->scenario, path))

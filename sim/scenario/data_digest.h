@@ -25,6 +25,14 @@ static inline bool pcs_data_has_files(const struct pcs_data_digest *digest)
 int pcs_data_files_visit(const struct pcs_scenario *scenario,
                          int (*visit)(void *context, const char *path), void *context);
 
+/** The SHA-256 of a file in hexadecimal digits; "" if the file is unreadable. */
+struct pcs_file_hash {
+    char text[65];
+};
+
+/** Hash one data file of a scenario. Blocks. */
+struct pcs_file_hash pcs_data_file_hash(const struct pcs_scenario *scenario, const char *path);
+
 /** Hash the data of a loaded scenario. Blocks. An unreadable file counts as changed. */
 struct pcs_data_digest pcs_data_digest(const struct pcs_scenario *scenario);
 

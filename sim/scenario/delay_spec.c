@@ -6,20 +6,17 @@
 #include "sim/scenario/delay_spec.h"
 
 #include <ctype.h>
-#include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/text/file.h"
-#include "sim/base/text/memory_stream.h"
 #include "sim/base/text/path.h"
 #include "sim/base/text/quantity.h"
-#include "sim/base/text/stream.h"
+#include "sim/scenario/data_tables.h"
 #include "sim/scenario/delay_selection.h"
 #include "sim/scenario/key.h"
 #include "workloads/distribution.h"
-#include "workloads/import/import.h"
 #include "workloads/table.h"
 
 /* A parameter that is being read. */
@@ -27,6 +24,7 @@ struct reader {
     const char *path; /* what the model is called in messages, such as workload.delay.of[2] */
     const struct pcs_delay_parameter *parameter;
     struct pcs_delay_spec *spec;
+    struct pcs_data_cache *cache;
     struct pcs_error *error;
 };
 
@@ -128,55 +126,6 @@ static int read_copies(const struct reader *reader, const struct pcs_node *node)
     return is_aligned || strcmp(node->text, "shifted") == 0 ? 0 : refuse(reader, node, "unknown");
 }
 
-static int read_values(const char *name, struct pcs_delay_table **table, struct pcs_error *error)
-{
-    FILE *in = pcs_text_open(name);
-
-    if (!in)
-        return pcs_error_set(error, "%s: %s", name, strerror(errno));
-    const int rc = pcs_delay_table_read(in, name, table, error);
-    fclose(in);
-    return rc;
-}
-
-/** @return the warnings of an import as lines, to free(); NULL if there are none */
-static char *join_warnings(const char *name, char *const *warnings)
-{
-    char *text = NULL;
-    size_t size;
-    FILE *out = warnings && *warnings ? pcs_memory_stream_open(&text, &size) : NULL;
-
-    if (!out)
-        return NULL;
-    for (; *warnings; warnings++)
-        fprintf(out, "%s: warning: %s%s", name, *warnings, warnings[1] ? "\n" : "");
-    fclose(out);
-    return text;
-}
-
-static int read_trace(char *name, bool is_delay, struct pcs_delay_table **table,
-                      struct pcs_error *error)
-{
-    const struct pcs_import_options options = {.are_delays = is_delay};
-    struct pcs_import_result result;
-
-    if (pcs_import(&options, 1, &name, &result, error) < 0)
-        return -1;
-    if (result.left_out == 0) {
-        result.table->warnings = join_warnings(name, result.warnings);
-        *table = result.table;
-        result.table = NULL;
-    }
-    const uint32_t left_out = result.left_out;
-    pcs_import_result_fini(&result);
-    return left_out == 0 ? 0
-                         : pcs_error_set(error,
-                                         "%s: %u step%s not there for all ranks, expected "
-                                         "each step of each rank, as `pcollsim workload import` "
-                                         "writes them",
-                                         name, left_out, left_out == 1 ? " is" : "s are");
-}
-
 static int read_file(const struct reader *reader, const struct pcs_node *node)
 {
     struct pcs_delay_spec *spec = reader->spec;
@@ -186,14 +135,17 @@ static int read_file(const struct reader *reader, const struct pcs_node *node)
     if (!path)
         return refuse(reader, node, wrong);
     spec->file = pcs_path_absolute(path);
-    const int rc = !spec->file || !pcs_text_is_line(spec->file)
-                       ? refuse(reader, node, "its folder's name is not a line of UTF-8 text")
-                   : spec->distribution == &pcs_trace
-                       ? read_trace(path, strstr(reader->path, "workload.delay") != NULL,
-                                    &spec->table, reader->error)
-                       : read_values(path, &spec->table, reader->error);
+    if (!spec->file || !pcs_text_is_line(spec->file)) {
+        refuse(reader, node, "its folder's name is not a line of UTF-8 text");
+    } else {
+        const bool is_trace = spec->distribution == &pcs_trace;
+        spec->table =
+            pcs_data_cache_read(reader->cache, is_trace ? &pcs_trace_format : &pcs_values_format,
+                                path, is_trace && strstr(reader->path, "workload.delay"),
+                                &spec->borrows_table, reader->error);
+    }
     free(path);
-    return rc;
+    return spec->table ? 0 : -1;
 }
 
 /* ---- lists and models --------------------------------------------------------------------- */
@@ -231,7 +183,8 @@ static int read_models(const struct reader *reader, const struct pcs_node *node)
         pcs_phrase_add(&path, is_list ? "%s.%s[%d]" : "%s.%s", reader->path,
                        reader->parameter->name, spec->of_n);
         rc = node->kind == PCS_NODE_MAPPING
-                 ? pcs_delay_spec_read(path.text, node, &spec->of[spec->of_n++], reader->error)
+                 ? pcs_delay_spec_read(path.text, node, reader->cache, &spec->of[spec->of_n++],
+                                       reader->error)
                  : refuse(reader, node, pcs_node_kind_name(node));
     }
     return rc;
@@ -324,12 +277,13 @@ static int check_names(const char *path, const struct pcs_node *node,
 }
 
 static int read_parameters(const char *path, const struct pcs_node *node,
-                           struct pcs_delay_spec *spec, struct pcs_error *error)
+                           struct pcs_data_cache *cache, struct pcs_delay_spec *spec,
+                           struct pcs_error *error)
 {
     const struct pcs_delay_parameter *parameter = spec->distribution->parameters;
 
     for (int i = 0; parameter[i].name; i++) {
-        const struct reader reader = {path, &parameter[i], spec, error};
+        const struct reader reader = {path, &parameter[i], spec, cache, error};
         const struct pcs_node *value = pcs_node_at(node, parameter[i].name);
         if (parameter[i].kind != PCS_PARAMETER_COPIES) /* its slot holds the end of the ranks */
             spec->parameters[i] = parameter[i].standard;
@@ -347,13 +301,13 @@ static int read_parameters(const char *path, const struct pcs_node *node,
                         wrong);
 }
 
-int pcs_delay_spec_read(const char *path, const struct pcs_node *node, struct pcs_delay_spec *spec,
-                        struct pcs_error *error)
+int pcs_delay_spec_read(const char *path, const struct pcs_node *node, struct pcs_data_cache *cache,
+                        struct pcs_delay_spec *spec, struct pcs_error *error)
 {
     memset(spec, 0, sizeof *spec);
     if (find_distribution(path, node, spec, error) == 0 &&
         check_names(path, node, spec->distribution, error) == 0 &&
-        read_parameters(path, node, spec, error) == 0)
+        read_parameters(path, node, cache, spec, error) == 0)
         return 0;
     pcs_delay_spec_fini(spec);
     return -1;
@@ -368,7 +322,7 @@ int pcs_delay_spec_parse(const char *text, struct pcs_delay_spec *spec, struct p
     if (root &&
         pcs_node_expect(root, PCS_NODE_MAPPING,
                         "a delay model such as {distribution: constant, value: 1ms}", error) == 0)
-        rc = pcs_delay_spec_read("model", root, spec, error);
+        rc = pcs_delay_spec_read("model", root, NULL, spec, error);
     pcs_document_fini(&document);
     return rc;
 }

@@ -14,10 +14,11 @@
  * with pcs_delay_spec_fini().
  *
  * @param path  what the model is called in messages: "workload.delay"
+ * @param cache  lends the tables of the files; may be NULL
  * @return 0, or -1 with @p error
  */
-int pcs_delay_spec_read(const char *path, const struct pcs_node *node, struct pcs_delay_spec *spec,
-                        struct pcs_error *error);
+int pcs_delay_spec_read(const char *path, const struct pcs_node *node, struct pcs_data_cache *cache,
+                        struct pcs_delay_spec *spec, struct pcs_error *error);
 
 /**
  * Tell the user that a run of this size repeats a trace, in words that do not depend on the size.

@@ -9,6 +9,7 @@
 
 #include "sim/scenario/cluster.h"
 #include "sim/scenario/compat/scenario_keys.h"
+#include "sim/scenario/data_tables.h"
 #include "sim/scenario/delay_selection.h"
 #include "sim/scenario/delay_spec.h"
 #include "sim/scenario/drawn_nodes.h"
@@ -287,7 +288,8 @@ static int read_gradient_file(struct pcs_scenario *s, const struct pcs_node *roo
         return pcs_error_at(error, pcs_place_of(root, "platform.scale"),
                             "platform.scale: replayed gradients cannot be shortened; expected 1");
     const uint64_t elements = s->collective.bytes / pcs_type_size(s->collective.type);
-    s->gradients.table = pcs_gradient_table_read(s->gradients.file, elements, error);
+    s->gradients.table = pcs_data_cache_read(s->cache, &pcs_gradients_format, s->gradients.file,
+                                             elements, &s->borrows_gradients, error);
     return s->gradients.table ? 0 : -1;
 }
 
@@ -297,7 +299,8 @@ static int read_schedule_file(struct pcs_scenario *s, struct pcs_error *error)
 
     if (!c->schedule_file)
         return 0;
-    c->schedule_table = pcs_schedule_file_read(c->schedule_file, s->ranks, error);
+    c->schedule_table = pcs_data_cache_read(s->cache, &pcs_schedule_format, c->schedule_file,
+                                            (uint64_t)s->ranks, &s->borrows_schedule, error);
     return c->schedule_table ? 0 : -1;
 }
 
@@ -344,11 +347,14 @@ static int note_stored_data(struct pcs_stored_scenario *stored, struct pcs_scena
 /* ---- scenarios ---------------------------------------------------------------------------- */
 
 int pcs_scenario_load_tree(struct pcs_document *document, struct pcs_node *root,
-                           struct pcs_scenario *scenario, struct pcs_error *error)
+                           struct pcs_load_context context, struct pcs_scenario *scenario,
+                           struct pcs_error *error)
 {
-    struct pcs_scenario loaded = {.collective.max_staleness = PCS_NO_STALENESS_BOUND};
-    struct pcs_stored_scenario stored;
-    int rc = pcs_stored_scenario_open(&stored, document, root) < 0
+    struct pcs_scenario loaded = {.collective.max_staleness = PCS_NO_STALENESS_BOUND,
+                                  .cache = context.cache};
+    struct pcs_stored_scenario stored = {.is_unedited = false};
+    int rc = pcs_seed_files_expand(&loaded.seed_files, document, root, context.later_seeds) < 0 ||
+                     pcs_stored_scenario_open(&stored, document, root) < 0
                  ? pcs_error_set(error, "out of memory")
                  : read_tree(document, root, &stored, &loaded, error);
 
@@ -359,6 +365,8 @@ int pcs_scenario_load_tree(struct pcs_document *document, struct pcs_node *root,
         pcs_scenario_fini(&loaded);
         return -1;
     }
+    loaded.seed += context.later_seeds;
+    loaded.platform.seed = loaded.seed;
     *scenario = loaded;
     return 0;
 }
@@ -374,7 +382,7 @@ int pcs_scenario_parse(const char *name, const char *text, const char *const *ov
     for (int i = 0; rc == 0 && i < overrides_n; i++)
         rc = pcs_scenario_set(&document, root, overrides[i], error);
     if (rc == 0)
-        rc = pcs_scenario_load_tree(&document, root, scenario, error);
+        rc = pcs_scenario_load_tree(&document, root, (struct pcs_load_context){0}, scenario, error);
     pcs_document_fini(&document);
     return rc;
 }
@@ -397,11 +405,14 @@ void pcs_scenario_fini(struct pcs_scenario *scenario)
     free(scenario->platform.reduced_names.at);
     free(scenario->platform.slow_host_names.at);
     free(scenario->gradients.file);
-    pcs_gradient_table_destroy(scenario->gradients.table);
+    if (!scenario->borrows_gradients)
+        pcs_gradient_table_destroy(scenario->gradients.table);
     free(scenario->collective.layers);
     pcs_layers_destroy(scenario->collective.table);
     free(scenario->collective.schedule_file);
-    pcoll_schedule_table_destroy(scenario->collective.schedule_table);
+    if (!scenario->borrows_schedule)
+        pcoll_schedule_table_destroy(scenario->collective.schedule_table);
+    pcs_words_fini(&scenario->seed_files.names);
     free(scenario->workload_id);
     free(scenario->drawn_nodes);
     pcs_delay_spec_fini(&scenario->message_delay);

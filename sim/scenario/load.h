@@ -28,10 +28,17 @@ int pcs_scenario_override(struct pcs_document *document, struct pcs_node *root, 
 int pcs_scenario_set(struct pcs_document *document, struct pcs_node *root, const char *text,
                      struct pcs_error *error);
 
+/** What a sweep adds to the loading of one of its scenarios. */
+struct pcs_load_context {
+    uint64_t later_seeds;         /**< is added to the scenario's seed */
+    struct pcs_data_cache *cache; /**< may be NULL */
+};
+
 /** Load the scenario whose tree is @p root, in @p document; the tree is changed. As
  *  pcs_scenario_load() */
 int pcs_scenario_load_tree(struct pcs_document *document, struct pcs_node *root,
-                           struct pcs_scenario *scenario, struct pcs_error *error);
+                           struct pcs_load_context context, struct pcs_scenario *scenario,
+                           struct pcs_error *error);
 
 /**
  * Complete what the keys say: numbers of steps and buckets, sizes, the schedule.

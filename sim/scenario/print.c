@@ -38,7 +38,7 @@ static int is_omitted(const struct pcs_key *key, const struct pcs_scenario *scen
     return strcmp(value.text, key->omitted_at) == 0;
 }
 
-static int print_form(const struct pcs_scenario *scenario, enum pcs_printed_form form, FILE *out)
+static int print_keys(const struct pcs_scenario *scenario, enum pcs_printed_form form, FILE *out)
 {
     const char *section = "";
 
@@ -61,6 +61,25 @@ static int print_form(const struct pcs_scenario *scenario, enum pcs_printed_form
         return 0;
     errno = errno ? errno : EIO;
     return -1;
+}
+
+/* A copy with another seed still holds the files of the seed that it was loaded with. */
+static int print_form(const struct pcs_scenario *scenario, enum pcs_printed_form form, FILE *out)
+{
+    char *text = NULL;
+    size_t length;
+
+    if (!pcs_seed_files_exist(&scenario->seed_files) || scenario->seed_files.seed != scenario->seed)
+        return print_keys(scenario, form, out);
+    FILE *memory = pcs_memory_stream_open(&text, &length);
+    if (!memory)
+        return -1;
+    const int rc = print_keys(scenario, form, memory);
+    const bool is_complete = fclose(memory) == 0 && rc == 0;
+    if (is_complete)
+        pcs_seed_files_print(&scenario->seed_files, text, out);
+    free(text);
+    return is_complete && fflush(out) == 0 && !ferror(out) ? 0 : -1;
 }
 
 int pcs_scenario_print(const struct pcs_scenario *scenario, FILE *out)

@@ -201,3 +201,21 @@ struct pcs_platform_spec pcs_replica_platform(const struct pcs_scenario *scenari
         shrink_leaves(&platform, scenario->ranks, (gpus - 1) / node_gpus + 1);
     return platform;
 }
+
+static bool replays_file(const struct pcs_delay_spec *spec)
+{
+    bool has_file = spec->file != NULL;
+
+    for (int i = 0; i < spec->of_n; i++)
+        has_file = has_file || replays_file(&spec->of[i]);
+    return has_file;
+}
+
+bool pcs_scenario_has_fixed_delays(const struct pcs_scenario *s)
+{
+    const int ranks = s->ranks * pcs_drawn_gpus(s);
+
+    return (replays_file(&s->compute) || replays_file(&s->delay)) &&
+           !pcs_delay_is_random(&s->compute, ranks) && !pcs_delay_is_random(&s->delay, ranks) &&
+           !pcs_seed_files_exist(&s->seed_files);
+}

@@ -17,6 +17,7 @@
 #include "sim/kinds/kinds.h"
 #include "sim/pcoll/group/grouping.h"
 #include "sim/pcoll/schedule/table.h"
+#include "sim/scenario/seed_files.h"
 #include "workloads/delay.h"
 #include "workloads/gradients.h"
 #include "workloads/layers.h"
@@ -173,6 +174,10 @@ struct pcs_scenario {
     char *left_out;
     char *data_notes;       /**< those of these lines that cast doubt on its data files; or NULL */
     bool has_auto_schedule; /**< the schedule was `auto` before loading resolved it */
+    struct pcs_seed_files seed_files;
+    /** Of the sweep that the scenario belongs to, which must outlast its use; or NULL. */
+    struct pcs_data_cache *cache;
+    bool borrows_gradients, borrows_schedule; /**< these tables belong to that cache */
     /** The numbers and words that platform.preset supplies, before the scenario's own keys. */
     struct pcs_platform_spec preset;
     bool has_named_preset; /**< platform.preset is a name, and not a spec file of the user's */
@@ -209,6 +214,9 @@ int pcs_scenario_parse(const char *name, const char *text, const char *const *ov
  * @return 0; -1 for bad input, with @p error
  */
 int pcs_delay_spec_parse(const char *text, struct pcs_delay_spec *spec, struct pcs_error *error);
+
+/** @return whether the times come from a file and are the same for every seed */
+bool pcs_scenario_has_fixed_delays(const struct pcs_scenario *scenario);
 
 /** Release what pcs_scenario_load() allocated inside @p scenario. */
 void pcs_scenario_fini(struct pcs_scenario *scenario);

@@ -73,13 +73,8 @@ static int relocate(struct pcs_stored_scenario *stored, struct pcs_document *doc
             return -1;
         if (node->is_override || *node->text != '/' || !find_file(stored, node->text, &found))
             continue;
-        struct pcs_node *moved =
-            pcs_node_create(document, PCS_NODE_SCALAR, node->place, found.text, strlen(found.text));
-        if (!moved)
+        if (!pcs_node_replace(document, link, found.text))
             return -1;
-        moved->key = node->key;
-        moved->next = node->next;
-        *link = moved;
     }
     return 0;
 }

@@ -10,6 +10,7 @@
 #include "sim/base/text/file.h"
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/text/quantity.h"
+#include "sim/scenario/data_cache.h"
 #include "sim/scenario/sweep_range.h"
 
 #define REPEAT_MAX 1000000
@@ -259,7 +260,7 @@ static uint64_t count(struct pcs_sweep *sweep)
 
 int pcs_sweep_read(struct pcs_sweep *sweep, const char *path, struct pcs_error *error)
 {
-    *sweep = (struct pcs_sweep){.repeat = 1};
+    *sweep = (struct pcs_sweep){.repeat = 1, .cache = pcs_data_cache_create()};
     const struct pcs_node *root = pcs_document_read(&sweep->document, path, error);
     return root ? pcs_sweep_read_tree(sweep, root, error) : -1;
 }
@@ -294,6 +295,7 @@ void pcs_sweep_fini(struct pcs_sweep *sweep)
             free(sweep->axes[i].values[k].text);
         free(sweep->axes[i].values);
     }
+    pcs_data_cache_destroy(sweep->cache);
     free(sweep->axes);
     free(sweep->path);
     pcs_document_fini(&sweep->document);

@@ -33,6 +33,7 @@ struct pcs_sweep {
     const char *const *overrides;          /**< "KEY=VALUE", applied last; borrowed */
     int overrides_n;
     struct pcs_sweep_origin origin;
+    struct pcs_data_cache *cache; /**< lends tables to the scenarios; may be NULL */
     bool has_range;
     bool has_trace_key; /**< some scenario gives output.trace */
 };
@@ -79,7 +80,8 @@ bool pcs_sweep_next_value(const struct pcs_sweep *sweep, int key, uint64_t *inde
 /** Load the scenario of a combination; released with pcs_scenario_fini(). @return 0, or -1 */
 int pcs_sweep_scenario(const struct pcs_sweep *sweep, uint64_t index, struct pcs_scenario *scenario,
                        struct pcs_error *error);
-/** Turn it into the scenario of the n-th seed after its own. */
-void pcs_sweep_add_seed(struct pcs_scenario *scenario, uint64_t n);
+/** The same with the n-th seed after the combination's own. */
+int pcs_sweep_later_scenario(const struct pcs_sweep *sweep, uint64_t index, uint64_t n,
+                             struct pcs_scenario *scenario, struct pcs_error *error);
 
 #endif

@@ -97,16 +97,11 @@ void pcs_sweep_find_origin(struct pcs_sweep *sweep, const char *other_evidence)
 
 /* ---- loading ------------------------------------------------------------------------------ */
 
-void pcs_sweep_add_seed(struct pcs_scenario *scenario, uint64_t n)
+int pcs_sweep_later_scenario(const struct pcs_sweep *sweep, uint64_t index, uint64_t n,
+                             struct pcs_scenario *scenario, struct pcs_error *error)
 {
-    /* A seed is good whatever it is, and no other key depends on it. */
-    scenario->seed += n;
-    scenario->platform.seed = scenario->seed;
-}
-
-int pcs_sweep_scenario(const struct pcs_sweep *sweep, uint64_t index, struct pcs_scenario *scenario,
-                       struct pcs_error *error)
-{
+    const struct pcs_load_context context = {n + (index == BASE ? 0 : index % sweep->repeat),
+                                             sweep->cache};
     struct pcs_document document = {NULL};
     struct pcs_node *root = build_tree(sweep, index, &document, error);
     int rc = root ? 0 : -1;
@@ -114,11 +109,15 @@ int pcs_sweep_scenario(const struct pcs_sweep *sweep, uint64_t index, struct pcs
     if (rc == 0 && sweep->origin.evidence)
         rc = pcs_scenario_set(&document, root, "format=0", error);
     if (rc == 0)
-        rc = pcs_scenario_load_tree(&document, root, scenario, error);
-    if (rc == 0 && index != BASE)
-        pcs_sweep_add_seed(scenario, index % sweep->repeat);
+        rc = pcs_scenario_load_tree(&document, root, context, scenario, error);
     pcs_document_fini(&document);
     return rc;
+}
+
+int pcs_sweep_scenario(const struct pcs_sweep *sweep, uint64_t index, struct pcs_scenario *scenario,
+                       struct pcs_error *error)
+{
+    return pcs_sweep_later_scenario(sweep, index, 0, scenario, error);
 }
 
 /* The file is read only once, because it may be a pipe. */

@@ -379,6 +379,7 @@ static const struct pcs_node *find_below(const struct pcs_node *node, int levels
 static int read_delay(const struct pcs_key *key, const struct pcs_node *node, void *field,
                       struct pcs_error *error)
 {
+    const struct pcs_scenario *scenario = (const void *)((const char *)field - key->offset);
     const struct pcs_node *too_deep = find_below(node, MODEL_LEVELS_MAX);
 
     if (too_deep)
@@ -386,7 +387,7 @@ static int read_delay(const struct pcs_key *key, const struct pcs_node *node, vo
             error, too_deep->place,
             "%s: nested too deeply; expected at most %d levels of mappings and lists", key->path,
             MODEL_LEVELS_MAX);
-    return pcs_delay_spec_read(key->path, node, field, error);
+    return pcs_delay_spec_read(key->path, node, scenario->cache, field, error);
 }
 
 static void print_delay(const void *field, FILE *out)

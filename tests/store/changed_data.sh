@@ -67,4 +67,15 @@ chmod +x launcher
 SCENARIO=$PWD/small.yaml PCOLLSIM_SMPIRUN=./launcher call 1 sweep w.yaml -o edited -j 1 --machine smpi
 says err 'changed during the sweep'
 equal "$(wc -l < edited/rows-1-of-1)" 1
+
+# So does a trace that is overwritten, even if its size and its modification time stay the same.
+echo '{scenario: {ranks: 1, steps: 2, collective: {kind: sync, bytes: 8}, workload: {compute:
+    {distribution: trace, file: kept.csv}}}, repeat: 2}' > w.yaml
+printf 'rank,step,seconds\n0,0,1\n0,1,%s\n' 1 > kept.csv
+printf 'rank,step,seconds\n0,0,1\n0,1,%s\n' 2 > edit.csv
+touch -r kept.csv edit.csv
+sleep 1 # Some file systems store the time of a change in whole seconds.
+printf '#!/bin/sh\ncp -p "%s/edit.csv" "%s/kept.csv"\nexec smpirun "$@"\n' "$PWD" "$PWD" > launcher
+PCOLLSIM_SMPIRUN=./launcher call 1 sweep w.yaml -o overwritten -j 1 --machine smpi
+says err 'changed during the sweep'
 exit "$failed"

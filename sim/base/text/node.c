@@ -49,6 +49,21 @@ struct pcs_node *pcs_node_create(struct pcs_document *document, enum pcs_node_ki
     return node;
 }
 
+struct pcs_node *pcs_node_replace(struct pcs_document *document, struct pcs_node **link,
+                                  const char *text)
+{
+    struct pcs_node *node =
+        pcs_node_create(document, PCS_NODE_SCALAR, (*link)->place, text, strlen(text));
+
+    if (!node)
+        return NULL;
+    node->is_override = (*link)->is_override;
+    node->key = (*link)->key;
+    node->next = (*link)->next;
+    *link = node;
+    return node;
+}
+
 static bool is_named(const struct pcs_node *node, const char *key, size_t length)
 {
     return strncmp(node->key->text, key, length) == 0 && !node->key->text[length];

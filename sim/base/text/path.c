@@ -157,3 +157,12 @@ int pcs_path_visit(const char *directory,
     free(entries);
     return rc;
 }
+
+struct pcs_file_path pcs_path_fill(const char *name, const char *mark, uint64_t number)
+{
+    struct pcs_file_path path = {""};
+
+    for (const char *at; (at = strstr(name, mark)) != NULL; name = at + strlen(mark))
+        path = pcs_path("%s%.*s%ju", path.text, (int)(at - name), name, (uintmax_t)number);
+    return pcs_path("%s%s", path.text, name);
+}

@@ -7,6 +7,7 @@
 #include <limits.h>
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "sim/base/text/error.h"
 
@@ -76,5 +77,8 @@ struct pcs_file_path pcs_path_relative(const char *directory, const char *path);
 
 /** @return @p path without its last name; "." if it has only one */
 struct pcs_file_path pcs_path_directory(const char *path);
+
+/** @return @p name with @p number in place of each @p mark */
+struct pcs_file_path pcs_path_fill(const char *name, const char *mark, uint64_t number);
 
 #endif

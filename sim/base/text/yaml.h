@@ -69,6 +69,10 @@ int pcs_node_put(struct pcs_document *document, struct pcs_node *root, const cha
 struct pcs_node *pcs_node_create(struct pcs_document *document, enum pcs_node_kind kind,
                                  struct pcs_place place, const char *text, size_t length);
 
+/** Put a scalar with another text in the place of the child at @p link. @return as above */
+struct pcs_node *pcs_node_replace(struct pcs_document *document, struct pcs_node **link,
+                                  const char *text);
+
 /** Copy a node with all below it, but not its key. @return as above */
 struct pcs_node *pcs_node_copy(struct pcs_document *document, const struct pcs_node *node,
                                bool is_override);

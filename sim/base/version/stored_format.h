@@ -15,6 +15,13 @@
 /** The digest of a scenario that reads no data file. */
 #define PCS_NO_DATA "none"
 
+/** In the name of a data file, this stands for the seed, also in a stored scenario. */
+#define PCS_SEED_MARK "{seed}"
+/** The key of a manifest or a sweep folder that says that no seed would change a run's trace. */
+#define PCS_FIXED_DELAYS_KEY "fixed_delays"
+/** The key of a sweep folder that says that a run's seed chose one of its data files. */
+#define PCS_SEED_FILES_KEY "seed_files"
+
 /** Check the format number of the file @p path. @return PCS_OK, or PCS_BAD_INPUT with @p error */
 enum pcs_status pcs_stored_format_check(const char *path, long format, struct pcs_error *error);
 

@@ -5,8 +5,6 @@
 #include <stdlib.h>
 #include <sys/resource.h>
 
-#include <sha2.h>
-
 #include "sim/base/text/quantity.h"
 #include "sim/base/version/version.h"
 #include "sim/run/results/result_folder.h"
@@ -45,6 +43,7 @@ static void print_speed(const struct pcs_summary_figures *figures, double wall_s
 }
 
 struct file_list {
+    const struct pcs_scenario *scenario;
     const char *folder;
     FILE *out;
 };
@@ -52,11 +51,10 @@ struct file_list {
 static int print_file(void *context, const char *path)
 {
     const struct file_list *list = context;
-    char hash[SHA256_DIGEST_STRING_LENGTH];
 
     print_text("  - path", path, list->out);
     print_text("    relative", pcs_path_relative(list->folder, path).text, list->out);
-    print_text("    sha256", SHA256File(path, hash) ? hash : "", list->out);
+    print_text("    sha256", pcs_data_file_hash(list->scenario, path).text, list->out);
     return 0;
 }
 
@@ -73,9 +71,11 @@ static int print_data(const struct pcs_result_folder *result, FILE *out)
     const struct pcs_file_path folder = pcs_path("%s/%s", parent.text, slash ? slash + 1 : target);
     print_text("data_values", result->data.values, out);
     print_text("content_id", content_id, out);
+    if (pcs_scenario_has_fixed_delays(result->scenario))
+        fputs(PCS_FIXED_DELAYS_KEY ": true\n", out);
     fputs("data_files:\n", out);
     return pcs_data_files_visit(result->scenario, print_file,
-                                &(struct file_list){folder.text, out});
+                                &(struct file_list){result->scenario, folder.text, out});
 }
 
 int pcs_result_print_manifest(const struct pcs_result_folder *result, const char *run_id,

@@ -7,13 +7,7 @@
 
 struct pcs_file_path pcs_schedule_file_name(const char *name, int ranks)
 {
-    struct pcs_file_path path = {""};
-
-    for (const char *mark; (mark = strstr(name, PCS_SCHEDULE_RANKS_MARK)) != NULL;) {
-        path = pcs_path("%s%.*s%d", path.text, (int)(mark - name), name, ranks);
-        name = mark + strlen(PCS_SCHEDULE_RANKS_MARK);
-    }
-    return pcs_path("%s%s", path.text, name);
+    return pcs_path_fill(name, PCS_SCHEDULE_RANKS_MARK, (uint64_t)ranks);
 }
 
 static enum pcoll_status add_rank(const struct pcs_schedule_rows *rows, int rank,

@@ -37,6 +37,10 @@ int pcs_plan_add_cluster(struct pcs_plan *plan, const struct pcs_scenario *scena
         add_section(&sections, text, "\nplatform:");
         add_section(&sections, text, "\nplacement:");
         add_section(&sections, text, "\ncosts:");
+        if (pcs_scenario_has_fixed_delays(scenario))
+            pcs_string_add(&sections, PCS_FIXED_DELAYS_KEY ": true\n");
+        if (pcs_seed_files_exist(&scenario->seed_files))
+            pcs_string_add(&sections, PCS_SEED_FILES_KEY ": true\n");
         number = pcs_dictionary_add_text(&plan->clusters, pcs_string_text(&sections));
     }
     free(text);

@@ -63,7 +63,7 @@ static void execute_within_budget(struct work *work, struct pcs_execution *execu
     pthread_mutex_unlock(&work->mutex);
 }
 
-/* Files are read again for each run, and the user may have edited them since the sweep began. */
+/* The scenario is loaded again for each run, and the user may have edited its files meanwhile. */
 static bool is_as_planned(const struct work *work, const struct pcs_planned_run *run,
                           const struct pcs_scenario *scenario)
 {

@@ -200,11 +200,16 @@ static enum pcs_status check_machine(enum pcs_simulator machine,
                                   : pcs_simulator_check(machine, scenario, error);
 }
 
-/** Add the runs of a combination, one for each seed. */
-static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t index,
+/**
+ * Add the runs of a combination, one for each seed, as far as they read the same files.
+ *
+ * @param next  is advanced to the first run that has not been added
+ */
+static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
                                  const struct pcs_sweep_request *request, struct pcs_words *told,
                                  struct pcs_network_notes *notes, struct pcs_error *error)
 {
+    const uint64_t index = *next;
     struct pcs_scenario scenario;
     const enum pcs_simulator *machine = request->is_machine_forced ? &request->machine : NULL;
 
@@ -227,12 +232,13 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t index,
     model.cluster = pcs_plan_add_cluster(plan, &scenario);
     int rc = model.cluster < 0 ? -1 : 0;
     model.weight = pcs_estimate_weight(&scenario, model.machine);
-    for (uint64_t i = 0; rc == 0 && i < plan->sweep->repeat; i++) {
-        model.index = index + i;
-        rc = add(plan, &model, &scenario);
+    do {
+        model.index = (*next)++;
+        rc = rc < 0 ? rc : add(plan, &model, &scenario);
         pcs_network_notes_add(notes, &scenario, pcs_simulator_network_use(model.machine));
-        pcs_sweep_add_seed(&scenario, 1);
-    }
+        scenario.platform.seed = ++scenario.seed;
+    } while (rc == 0 && *next % plan->sweep->repeat != 0 &&
+             !pcs_seed_files_exist(&scenario.seed_files));
     pcs_scenario_fini(&scenario);
     return rc < 0 ? PCS_FAIL(error, "out of memory") : PCS_OK;
 }
@@ -274,9 +280,11 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
         plan->keys[key] = pcs_sweep_key(sweep, key);
     if (request->moved_from)
         status = set_move(plan, request, error);
-    for (uint64_t index = 0; status == PCS_OK && index < count; index += sweep->repeat) {
-        if (!pcs_sweep_is_excluded(sweep, index))
-            status = add_seeds(plan, index, request, &told, &notes, error);
+    for (uint64_t index = 0; status == PCS_OK && index < count;) {
+        if (pcs_sweep_is_excluded(sweep, index))
+            index += sweep->repeat;
+        else
+            status = add_seeds(plan, &index, request, &told, &notes, error);
     }
     if (status == PCS_OK)
         pcs_network_notes_send(&notes, &request->notices);

@@ -300,10 +300,9 @@ static int read_runs(struct pcs_experiment *e, const char *path, struct pcs_erro
         run->status = PCS_FAILED; /* It has no figures until it is simulated. */
         run->index = i / e->seeds * e->sweep.repeat;
         run->is_excluded = pcs_sweep_is_excluded(&e->sweep, run->index);
-        if (!run->is_excluded &&
-            pcs_sweep_scenario(&e->sweep, run->index, &run->scenario, error) < 0)
+        if (!run->is_excluded && pcs_sweep_later_scenario(&e->sweep, run->index, i % e->seeds,
+                                                          &run->scenario, error) < 0)
             return -1;
-        pcs_sweep_add_seed(&run->scenario, i % e->seeds);
     }
     return 0;
 }

@@ -76,13 +76,13 @@ static int override_runs(struct pcs_experiment *e, const char *setting, struct p
         if (run->is_excluded)
             continue;
         pcs_scenario_fini(&run->scenario);
-        if (pcs_sweep_scenario(&e->sweep, run->index, &run->scenario, error) < 0)
+        if (pcs_sweep_later_scenario(&e->sweep, run->index, i % e->seeds, &run->scenario, error) <
+            0)
             return -1;
         if (run->scenario.collective.kind != kind)
             return pcs_error_set(
                 error, "--set %s: an experiment compares its own kinds; expected another key",
                 setting);
-        pcs_sweep_add_seed(&run->scenario, i % e->seeds);
     }
     return 0;
 }

@@ -1,0 +1,97 @@
+#include "sim/scenario/data_tables.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "sim/base/text/memory_stream.h"
+#include "sim/base/text/path.h"
+#include "sim/base/text/stream.h"
+#include "sim/scenario/schedule_file/schedule_file.h"
+#include "workloads/gradient_table.h"
+#include "workloads/import/import.h"
+#include "workloads/table.h"
+
+static void *read_values(const char *path, uint64_t option, struct pcs_error *error)
+{
+    struct pcs_delay_table *table = NULL;
+    FILE *in = pcs_text_open(path);
+
+    (void)option;
+    if (!in) {
+        pcs_error_set(error, "%s: %s", path, strerror(errno));
+        return NULL;
+    }
+    const int rc = pcs_delay_table_read(in, path, &table, error);
+    fclose(in);
+    return rc == 0 ? table : NULL;
+}
+
+/** @return the warnings of an import as lines, to free(); NULL if there are none */
+static char *join_warnings(const char *name, char *const *warnings)
+{
+    char *text = NULL;
+    size_t size;
+    FILE *out = warnings && *warnings ? pcs_memory_stream_open(&text, &size) : NULL;
+
+    if (!out)
+        return NULL;
+    for (; *warnings; warnings++)
+        fprintf(out, "%s: warning: %s%s", name, *warnings, warnings[1] ? "\n" : "");
+    fclose(out);
+    return text;
+}
+
+static void *read_trace(const char *path, uint64_t are_delays, struct pcs_error *error)
+{
+    const struct pcs_import_options options = {.are_delays = are_delays != 0};
+    struct pcs_file_path name = pcs_path("%s", path);
+    struct pcs_delay_table *table = NULL;
+    struct pcs_import_result result;
+
+    if (pcs_import(&options, 1, (char *[]){name.text}, &result, error) < 0)
+        return NULL;
+    if (result.left_out == 0) {
+        table = result.table;
+        table->warnings = join_warnings(path, result.warnings);
+        result.table = NULL;
+    } else {
+        pcs_error_set(error,
+                      "%s: %u step%s not there for all ranks, expected each step of each rank, as "
+                      "`pcollsim workload import` writes them",
+                      path, result.left_out, result.left_out == 1 ? " is" : "s are");
+    }
+    pcs_import_result_fini(&result);
+    return table;
+}
+
+static void destroy_delays(void *table)
+{
+    pcs_delay_table_destroy(table);
+}
+
+static void *read_gradients(const char *path, uint64_t elements, struct pcs_error *error)
+{
+    return pcs_gradient_table_read(path, elements, error);
+}
+
+static void destroy_gradients(void *table)
+{
+    pcs_gradient_table_destroy(table);
+}
+
+static void *read_schedule(const char *path, uint64_t ranks, struct pcs_error *error)
+{
+    return pcs_schedule_file_read(path, (int)ranks, error);
+}
+
+static void destroy_schedule(void *table)
+{
+    pcoll_schedule_table_destroy(table);
+}
+
+const struct pcs_data_format pcs_values_format = {.read = read_values, .destroy = destroy_delays};
+const struct pcs_data_format pcs_trace_format = {.read = read_trace, .destroy = destroy_delays};
+const struct pcs_data_format pcs_gradients_format = {.read = read_gradients,
+                                                     .destroy = destroy_gradients};
+const struct pcs_data_format pcs_schedule_format = {.read = read_schedule,
+                                                    .destroy = destroy_schedule};

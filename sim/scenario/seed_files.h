@@ -1,0 +1,37 @@
+/*
+ * Data files whose names contain {seed}. A loaded scenario holds the file of its own seed, but its
+ * printed form keeps the mark, so that the runs of all seeds remain one setting.
+ */
+#ifndef PCS_SCENARIO_SEED_FILES_H
+#define PCS_SCENARIO_SEED_FILES_H
+
+#include <stdint.h>
+#include <stdio.h>
+
+#include "sim/base/text/words.h"
+#include "sim/base/text/yaml.h"
+
+/** Zero-initialised, it holds no file. */
+struct pcs_seed_files {
+    uint64_t seed;
+    struct pcs_words names; /**< in pairs, as printed: the path of a file, and that with the mark */
+};
+
+/**
+ * Replace the mark in all file names of a scenario's tree. Blocks.
+ *
+ * @param later_seeds  is added to the seed that the tree states
+ * @return 0, or -1 when there is no memory
+ */
+int pcs_seed_files_expand(struct pcs_seed_files *files, struct pcs_document *document,
+                          struct pcs_node *root, uint64_t later_seeds);
+
+static inline bool pcs_seed_files_exist(const struct pcs_seed_files *files)
+{
+    return files->names.items_n > 0;
+}
+
+/** Write the printed form @p text of a scenario, with the marks back in the names. */
+void pcs_seed_files_print(const struct pcs_seed_files *files, const char *text, FILE *out);
+
+#endif

@@ -48,7 +48,7 @@ static void remark_on_switch(const struct pcs_run *run, int links, struct pcs_st
         pcs_ideal_switch_remark(&job, text);
 }
 
-void pcs_network_remarks_add(const struct pcs_run *run, struct pcs_string *text)
+static void remark_on_links(const struct pcs_run *run, struct pcs_string *text)
 {
     const int links = read_choice(run, "platform.links", pcs_link_classes);
 
@@ -62,4 +62,17 @@ void pcs_network_remarks_add(const struct pcs_run *run, struct pcs_string *text)
                        pcs_link_classes[links].name);
     else
         remark_on_switch(run, links, text);
+}
+
+/* A stored scenario has these keys only if they add a delay. */
+void pcs_network_remarks_add(const struct pcs_run *run, struct pcs_string *text)
+{
+    remark_on_links(run, text);
+    if (pcs_run_word(run, "platform.message_delay.distribution") ||
+        pcs_run_word(run, "platform.message_delay_per_mb.distribution"))
+        pcs_string_add(
+            text,
+            "%sThe network has noise: messages are delayed at random, as the "
+            "scenario describes. That model has not been validated against a measured network.",
+            text->length > 0 ? " " : "");
 }

@@ -78,8 +78,8 @@ class Breakdown(NoiseCase):
                     "workload.compute={distribution: lognormal, median: 1ms, sigma: 0.5}")
         self.assertEqual(self.run_with(*settings), self.run_with(*settings, "output.messages=true"))
         for parts, round_ in zip(read("run/breakdown.csv"), read("run/rounds.csv")):
-            self.assertAlmostEqual(float(parts["first_call_s"]) + sum(float(parts[p]) for p in PARTS),
-                                   float(round_["end_s"]), delta=1e-8)
+            end_s = float(parts["first_call_s"]) + sum(float(parts[p]) for p in PARTS)
+            self.assertAlmostEqual(end_s, float(round_["end_s"]), delta=1e-8)
 
 
 class Draws(NoiseCase):
@@ -104,10 +104,12 @@ class Draws(NoiseCase):
                 self.run_with(noise, f"collective={{kind: {kind}, bytes: 64KiB}}", "steps=40",
                               "workload.compute={distribution: exponential, mean: 200us}")
         training = ("collective={kind: sync}", "ranks=4", "steps=8",
-                    "train={model: hyperplane, dimensions: 8, points: 64, batch: 8, eval_points: 8}")
+                    "train={model: hyperplane, dimensions: 8, points: 64, batch: 8}",
+                    "train.eval_points=8")
         self.run_with(*training, folder="quiet")
         self.run_with(*training, noise)
-        self.assertEqual(read("run/training.csv")[-1]["loss"], read("quiet/training.csv")[-1]["loss"])
+        self.assertEqual(read("run/training.csv")[-1]["loss"],
+                         read("quiet/training.csv")[-1]["loss"])
 
     def test_no_noise_keeps_the_run_id(self):
         self.run_with(folder="quiet")
@@ -125,7 +127,7 @@ class Commands(NoiseCase):
             self.assertRegex(self.refused("run", self.noisy(), "--machine", machine, "-o", "run"),
                              f"platform.message_delay: the machine {machine} cannot")
         self.assertIn("kind mpi runs under SMPI",
-                      self.refused("run", self.noisy(), "--set", "collective.kind=mpi", "-o", "run"))
+                      self.refused("run", self.noisy(), "--set=collective.kind=mpi", "-o", "run"))
         self.assertIn("has no platform file", self.refused(
             "platform", "aries", "--ranks", "4", "--set", DELAY + CONSTANT, "-o", "p.xml"))
         self.pcollsim("run", self.noisy(), "-o", "run")
@@ -138,8 +140,15 @@ class Commands(NoiseCase):
             self.assertIn("a message has none",
                           self.refused("run", self.noisy(), "--set", PER_MB + model, "-o", "run"))
 
+    def test_descriptions_mention_the_noise(self):
+        self.assertIn("platform.message_delay adds", self.pcollsim(
+            "platform", "aries", "--ranks", "4", "--set", DELAY + CONSTANT, "--describe"))
+        self.pcollsim("run", self.noisy(), "-o", "run")
+        self.assertIn("The network has noise", self.pcollsim("report", "run", "--format", "html"))
+
     def test_compare_simulates_the_noise(self):
-        job = self.noisy(ranks=4, workload={"compute": {"distribution": "constant", "value": "1ms"}},
+        job = self.noisy(ranks=4,
+                         workload={"compute": {"distribution": "constant", "value": "1ms"}},
                          platform={"message_delay": {"distribution": "constant", "value": "3ms"}})
         self.assertRegex(self.pcollsim("compare", job, "--rules", "majority"), r"all 4 .* 7.0\d ms")
         self.assertIn("with its noise", Path("compare.html").read_text())

@@ -162,7 +162,8 @@ class Dragonflies(NetworkCase):
         self.assertTrue(math.isclose(times[1] - times[2], 300e-9 * 4.25, rel_tol=1e-3))
         for name in "nid07680", "nid0x10", "nid4294967296", "nid+1", "nid":
             Path("nodes").write_text(f"{name}:16\n")
-            self.assertIn(f"line 1: the model has no host '{name}'", self.refused("run", "job.yaml"))
+            self.assertIn(f"line 1: the model has no host '{name}'",
+                          self.refused("run", "job.yaml"))
 
 
 if __name__ == "__main__":

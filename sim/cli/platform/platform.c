@@ -147,6 +147,9 @@ static int do_it(const struct platform_options *values, const char *model,
         fprintf(stderr, "pcollsim platform: cannot write: %s\n", strerror(errno));
         code = PCS_EXIT_FAILED;
     }
+    if (code == PCS_EXIT_GOOD && values->describe && pcs_noise_key(scenario))
+        printf("noise          %s adds delays that the times above leave out\n",
+               pcs_noise_key(scenario));
     if (code == PCS_EXIT_GOOD && values->check)
         code = pcs_platform_check_run(scenario, model);
     return code;

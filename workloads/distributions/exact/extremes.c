@@ -151,7 +151,9 @@ static double integrand(double x, void *context)
         log_product += of->ranks * (integral->is_max ? log1p(-above) : log(above));
         integral->evaluations += 1 + (double)of->mixture.components_n;
     }
-    return integral->is_max ? -expm1(log_product) : exp(log_product);
+    if (integral->is_max)
+        return -expm1(log_product);
+    return log_product > GSL_LOG_DBL_MIN ? exp(log_product) : 0;
 }
 
 static double integrate(struct integral *integral, const struct pcs_mixture *ends, bool is_max)

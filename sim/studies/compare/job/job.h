@@ -87,6 +87,7 @@ struct pcs_compare_job {
     struct pcs_scenario source; /**< times that are not measured are drawn from this scenario */
     struct pcs_scenario sync;   /**< the job when it waits for all, without overlap */
     uint32_t run_steps;         /**< the length of the run, if its workload selects steps; or 0 */
+    uint32_t added_steps;       /**< by which run_steps exceeds the steps of the scenario */
     struct pcs_time_table measured; /**< has no steps if the times are drawn */
     struct pcs_words settings;      /**< that the options make: "key=value" */
     struct pcs_words names;         /**< what the user calls each replica */

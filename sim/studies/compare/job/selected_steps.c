@@ -38,13 +38,15 @@ int pcs_compare_find_run_steps(struct pcs_compare_job *job, struct pcs_error *er
     const uint32_t stated =
         MAX(pcs_delay_stated_steps(&source->compute), pcs_delay_stated_steps(&source->delay));
     const uint32_t most = TIMES_MAX / (uint32_t)source->ranks;
-    uint64_t steps =
-        howmany(MAX(2ULL * stated, STEPS_MIN), PCS_RULE_SYNC_PERIOD) * PCS_RULE_SYNC_PERIOD;
+    uint64_t steps = MAX(2ULL * stated, STEPS_MIN);
 
     if (stated == 0)
         return 0;
     if (job->request->path && read_own_steps(job, &steps, error) < 0)
         return -1;
+    /* The rules, and the jobs without the slow ranks, must all end in the same step. */
+    const uint64_t padding = roundup(steps, (uint64_t)PCS_RULE_SYNC_PERIOD) - steps;
+    steps += padding;
     if (steps > most)
         return pcs_error_set(error,
                              "%s: the workload selects steps, so all %" PRIu64 " steps would have "
@@ -52,6 +54,7 @@ int pcs_compare_find_run_steps(struct pcs_compare_job *job, struct pcs_error *er
                              "`pcollsim sweep`",
                              job->request->name, steps, most, source->ranks);
     job->run_steps = (uint32_t)steps;
+    job->added_steps = job->request->path ? (uint32_t)padding : 0;
     return 0;
 }
 
@@ -61,6 +64,12 @@ void pcs_compare_explain_selections(const struct pcs_compare_job *job,
     if (pcs_compare_is_measured(job))
         return;
     pcs_scenario_note_selections(&job->source, job->run_steps > 0 ? job->run_steps : 1, warnings);
+    if (job->added_steps > 0)
+        pcs_words_add(warnings,
+                      "the gain depends on the length of the run, and it holds for %" PRIu32
+                      " steps instead of the scenario's %" PRIu32 ", because all ranks wait only "
+                      "once in %d steps; `pcollsim sweep` runs any length",
+                      job->run_steps, job->run_steps - job->added_steps, PCS_RULE_SYNC_PERIOD);
     if (job->run_steps > 0)
         pcs_words_add(assumptions,
                       "Selected steps: the gain holds for a run of %" PRIu32 " steps, counted from "

@@ -120,9 +120,16 @@ void pcs_rows_reader_init(struct pcs_csv_reader *reader, FILE *in, const char *n
     int n = 0;
 
     for (; columns[n].name; n++)
-        names[n] = columns[n].name;
+        names[n] = columns[n].companion ? NULL : columns[n].name;
     pcs_csv_reader_init(reader, in, name, names, n, error);
     reader->required_n = 0; /* pcs_rows_select() knows which columns are optional */
+}
+
+int pcs_rows_find(const struct pcs_csv_reader *reader, const struct pcs_column *column)
+{
+    if (column->companion && pcs_csv_reader_find(reader, column->companion) < 0)
+        return -1;
+    return pcs_csv_reader_find(reader, column->name);
 }
 
 int pcs_rows_select(struct pcs_csv_reader *reader, const struct pcs_column *columns)
@@ -132,11 +139,7 @@ int pcs_rows_select(struct pcs_csv_reader *reader, const struct pcs_column *colu
     for (int i = 0; columns[i].name; i++) {
         reader->columns_n = i + 1;
         reader->columns[i] = columns[i].name;
-        reader->position[i] = -1;
-        for (int field = 0; field < reader->width; field++) {
-            if (strcmp(reader->names[field], columns[i].name) == 0)
-                reader->position[i] = field;
-        }
+        reader->position[i] = pcs_rows_find(reader, &columns[i]);
         if (reader->position[i] < 0 && !columns[i].is_optional)
             return pcs_csv_reader_refuse_at(reader, last + strlen(last),
                                             "no column %s in the header", columns[i].name);

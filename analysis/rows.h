@@ -40,6 +40,9 @@ struct pcs_column {
     /** A file may lack the column; its fields then read as empty. Every column that is added to a
      *  released file must be optional, so that stored results still open. */
     bool is_optional;
+    /** Users may have added a column of this name before pcollsim wrote one. It is pcollsim's only
+     *  in a table that has the companion, and only the first of that name. Otherwise NULL. */
+    const char *companion;
     bool needs_training; /**< only the summary of a run that trains a model has it */
     /** Of a text that has a fixed vocabulary: whether a cell is not cut off. Otherwise NULL. */
     bool (*is_whole)(const char *cell);
@@ -69,6 +72,9 @@ void pcs_rows_put_text(const char *text, FILE *out);
 /** Prepare to read rows: pcs_csv_reader_init(), asking for these columns. */
 void pcs_rows_reader_init(struct pcs_csv_reader *reader, FILE *in, const char *name,
                           const struct pcs_column *columns, struct pcs_error *error);
+
+/** @return the field of a column in the header that was read, or -1 */
+int pcs_rows_find(const struct pcs_csv_reader *reader, const struct pcs_column *column);
 
 /** Ask a reader that has just read its header for these columns. @return 0, or -1 with the error
  *  filled when a required column is missing */

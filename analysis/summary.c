@@ -291,6 +291,34 @@ static double speed_of(const struct pcs_summary *summary, const struct rank *ran
     return rank_s > 0 ? (double)steps / rank_s : (double)INFINITY;
 }
 
+/**
+ * The steps per second from the moment when the last rank leaves the warm-up until the last one
+ * ends. A rank that skips more than half of the measured steps at once does not open the window.
+ */
+static double speed_of_job(const struct pcs_summary *summary)
+{
+    const size_t steps = measured_steps(summary);
+    const struct rank *opener = NULL;
+    double end_s = 0, busiest_s = 0;
+
+    for (int i = 0; i < summary->settings.ranks; i++) {
+        const struct rank *rank = &summary->ranks[i];
+        if (rank->steps == 0)
+            continue;
+        end_s = fmax(end_s, rank->last_return_s);
+        busiest_s = fmax(busiest_s, rank->compute_s);
+        if (rank->first_step - summary->settings.warmup <= steps / 2 &&
+            (!opener || rank->first_start_s > opener->first_start_s))
+            opener = rank;
+    }
+    if (!opener || summary->settings.is_incomplete)
+        return (double)NAN;
+    const double in_window =
+        (summary->settings.steps - opener->first_step) / (end_s - opener->first_start_s);
+    /* Ranks that are ahead when the window opens have already done some of its work. */
+    return if_finite(fmin(in_window, (double)steps / busiest_s));
+}
+
 /** Figures over the ranks that have rows. */
 static void figure_ranks(struct pcs_summary *summary, struct pcs_summary_figures *figures)
 {
@@ -314,6 +342,7 @@ static void figure_ranks(struct pcs_summary *summary, struct pcs_summary_figures
     figures->throughput_steps_per_s = if_finite(gsl_stats_median_from_sorted_data(speeds, 1, n));
     figures->throughput_fastest = if_finite(speeds[n - 1]);
     figures->throughput_slowest = if_finite(speeds[0]);
+    figures->throughput_job = speed_of_job(summary);
     figures->idle_fraction = if_finite(idle_s / time_s);
 }
 

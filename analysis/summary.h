@@ -7,6 +7,8 @@
 #ifndef PCS_ANALYSIS_SUMMARY_H
 #define PCS_ANALYSIS_SUMMARY_H
 
+#include <math.h>
+
 #include "analysis/metrics.h"
 #include "analysis/summary_signs.h"
 
@@ -33,7 +35,8 @@ struct pcs_summary_figures {
     double counted_share; /**< of the measured work; from rows alone, it ignores dropped compute */
     double copy_s, compute_draws;           /**< follow from the scenario */
     double time_to_target_s, target_missed; /**< of a run that has a target loss */
-    struct pcs_summary_signs signs;         /**< has no columns, so it must stay last */
+    double throughput_job;          /**< in one window for all ranks; unknown up to release 1.2.0 */
+    struct pcs_summary_signs signs; /**< has no columns, so it must stay last */
 };
 
 /** The row of summary.csv. Its texts are borrowed. */
@@ -48,6 +51,13 @@ struct pcs_summary_row {
     /** See pcs_platform_revision(). It is PCS_UNKNOWN in the rows of releases up to 1.2.0. */
     int64_t network_revision;
 };
+
+/** @return the steps per second of the whole job. Where its window is unknown, that is the speed of
+ *  the slowest rank, which pays in the measured steps for delays during the warm-up. */
+static inline double pcs_job_steps_per_s(const struct pcs_summary_figures *figures)
+{
+    return isnan(figures->throughput_job) ? figures->throughput_slowest : figures->throughput_job;
+}
 
 #define PCS_SUMMARY_COLUMNS (10 + offsetof(struct pcs_summary_figures, signs) / sizeof(double))
 

@@ -65,6 +65,9 @@ static const struct pcs_column all[] = {
      .offset = offsetof(struct pcs_summary_row, caveats), .is_whole = has_known_caveats},
     {.name = "network_revision", .type = PCS_COLUMN_KNOWN, .is_optional = true,
      .offset = offsetof(struct pcs_summary_row, network_revision)},
+    {.name = "throughput_job", .type = PCS_COLUMN_FIGURE, .is_optional = true, .companion = "network_revision",
+     .offset = offsetof(struct pcs_summary_row, figures.throughput_job), .unit = "steps/s",
+     .help = "speed of the whole job, from when the last rank leaves the warm-up"},
     {.name = NULL},
 };
 /* clang-format on */

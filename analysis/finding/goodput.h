@@ -17,10 +17,10 @@
 /** The steps from which `workload.compute_limit: auto` finds its limit. They drop nothing. */
 #define PCS_LIMIT_WARMUP 50
 
-/** A job ends with its slowest rank, so that rank sets the pace. @return gradients per second */
-static inline double pcs_goodput(int ranks, double slowest_steps_per_s, double counted_share)
+/** @param job_steps_per_s  see pcs_job_steps_per_s() @return gradients per second */
+static inline double pcs_goodput(int ranks, double job_steps_per_s, double counted_share)
 {
-    return ranks * slowest_steps_per_s * counted_share;
+    return ranks * job_steps_per_s * counted_share;
 }
 
 /** @return the share of the work that counts, from the shares of the gradients that never count

@@ -9,7 +9,7 @@ struct pcs_outcome pcs_outcome_of(const struct pcs_summary_figures *figures)
 
     return (struct pcs_outcome){
         .median_steps_per_s = figures->throughput_steps_per_s,
-        .slowest_steps_per_s = figures->throughput_slowest,
+        .slowest_steps_per_s = pcs_job_steps_per_s(figures),
         .latency_s = figures->latency_mean_s,
         .uncounted_share = loses_work ? 1 - figures->counted_share : 0,
         .copy_s = figures->copy_s,

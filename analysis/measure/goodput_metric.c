@@ -53,5 +53,5 @@ double pcs_run_goodput(const struct pcs_run *run)
 {
     const struct pcs_summary_row *row = &run->summary;
 
-    return pcs_goodput(row->ranks, row->figures.throughput_slowest, row->figures.counted_share);
+    return pcs_goodput(row->ranks, pcs_job_steps_per_s(&row->figures), row->figures.counted_share);
 }

@@ -76,6 +76,8 @@ static int read_as_stored(struct pcs_run *run, struct pcs_tally *tally, struct p
         rc = check_against_summary(tally, error);
         if (rc == 0)
             run->summary.figures.counted_share = tally->figures.counted_share;
+        if (rc == 0 && isnan(run->summary.figures.throughput_job))
+            run->summary.figures.throughput_job = tally->figures.throughput_job;
     }
     if (rc == 0 || !run->is_unfinished)
         return rc;

@@ -9,6 +9,7 @@
 #include <gsl/gsl_statistics_double.h>
 
 #include "analysis/report/report.h"
+#include "analysis/report/variation.h"
 
 #define TIME_TO_TARGET "time_to_target_s"
 #define TARGET_MISSED "target_missed"
@@ -35,6 +36,9 @@ static void add_mean(struct pcs_report *report, struct pcs_report_group *group,
     if (isinf(greatest))
         pcs_metrics_add(&group->metrics, metric->name, metric->unit, greatest,
                         pcs_interval_none("a run has diverged"));
+    else if (pcs_variation_is_absent(group, values, n))
+        pcs_metrics_add(&group->metrics, metric->name, metric->unit, gsl_stats_mean(values, 1, n),
+                        pcs_interval_none(PCS_VARIATION_ABSENT));
     else
         pcs_metrics_add(&group->metrics, metric->name, metric->unit, gsl_stats_mean(values, 1, n),
                         group->is_mixed ? pcs_interval_none("runs differ in more than the seed")
@@ -100,6 +104,7 @@ int pcs_report_pool(struct pcs_report *report, struct pcs_report_group *group)
 
     if (!values)
         return -1;
+    pcs_variation_find(report, group);
     for (const struct pcs_metric *metric = first->items; metric < first->items + first->items_n;
          metric++) {
         if (!metric->is_part && strcmp(metric->name, TIME_TO_TARGET) != 0 &&

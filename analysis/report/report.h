@@ -13,6 +13,7 @@ struct pcs_report_group {
     int *members;               /**< numbers of runs */
     int members_n;              /**< at least 1 */
     bool is_mixed;              /**< they differ in more than the seed: no interval covers that */
+    bool has_equal_times;       /**< there are several, and their seeds changed no time */
     struct pcs_metrics metrics; /**< means over the runs, and speed-up against the baseline */
     struct pcs_string note;     /**< why there is no speed-up; "" when there is nothing to say */
 };

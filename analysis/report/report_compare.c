@@ -8,6 +8,7 @@
 
 #include "analysis/measure/goodput_metric.h"
 #include "analysis/report/report.h"
+#include "analysis/report/variation.h"
 
 /* A speed-up is the ratio of two speeds. Comparisons with NAN are false. */
 
@@ -42,7 +43,10 @@ static void add_speedup(struct pcs_report *report, struct pcs_report_group *grou
 
     if (n == 0)
         return;
+    const bool is_constant = pcs_variation_is_absent(group, ratios, n);
     struct pcs_interval interval = pcs_interval_ratio(ratios, n, &centre, &report->resamples);
+    if (is_constant)
+        interval = pcs_interval_none(PCS_VARIATION_ABSENT);
     if (group->is_mixed)
         interval = pcs_interval_none("runs differ in more than the seed");
     if (interval.low <= 1 && interval.high >= 1) {
@@ -137,5 +141,7 @@ int pcs_report_compare(struct pcs_report *report, struct pcs_error *error)
             rc = pcs_error_set(error, "out of memory");
     }
     free(ratios);
+    if (rc == 0)
+        pcs_variation_mark_intervals(report);
     return rc;
 }

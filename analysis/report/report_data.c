@@ -8,16 +8,6 @@
 
 #include "analysis/report/alike.h"
 
-static const char *digest_of(const struct pcs_run *run)
-{
-    return *run->data_values ? run->data_values : run->data_bytes;
-}
-
-static bool has_data(const struct pcs_run *run)
-{
-    return *digest_of(run) && strcmp(digest_of(run), PCS_NO_DATA) != 0;
-}
-
 /* The digest of values covers only what a run used, such as the first lines of a host file. Equal
  * bytes therefore count too. That holds while all releases with digests read a file alike. */
 static enum pcs_data_relation compare_digests(const struct pcs_run *a, const struct pcs_run *b)
@@ -74,7 +64,7 @@ int pcs_report_unify_paths(struct pcs_report *report)
 {
     for (struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
         const struct pcs_run *original =
-            !run->table && has_data(run) ? find_original(report, run) : NULL;
+            !run->table && pcs_run_has_data(run) ? find_original(report, run) : NULL;
         for (int i = 0; original && i < run->scenario.items_n; i++) {
             const struct pcs_yaml_key *key = &run->scenario.items[i];
             const char *path = find_other_path(key, original);
@@ -95,6 +85,20 @@ static bool may_choose_file(const struct pcs_run *run, const char *key)
             fnmatch("collective.*", key, 0) != 0);
 }
 
+static bool may_choose_file_with_seed(const struct pcs_run *run, const char *key)
+{
+    return strcmp(key, "seed") == 0 || may_choose_file(run, key);
+}
+
+static bool has_seed_files(const struct pcs_run *run)
+{
+    bool is_found = run->has_seed_files;
+
+    for (int i = 0; i < run->scenario.items_n; i++)
+        is_found |= strstr(run->scenario.items[i].text, PCS_SEED_MARK) != NULL;
+    return is_found;
+}
+
 /* A sweep has checked all digests of its table against the same files. Its rows are adjacent. */
 static enum pcs_data_relation relate_within_tables(const struct pcs_report *report)
 {
@@ -103,8 +107,8 @@ static enum pcs_data_relation relate_within_tables(const struct pcs_report *repo
     for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
         if (run == report->runs || !pcs_runs_share_table(run, run - 1))
             has_known = has_unknown = false;
-        has_known |= has_data(run);
-        has_unknown |= !*digest_of(run);
+        has_known |= pcs_run_has_data(run);
+        has_unknown |= !*pcs_run_digest(run);
         if (has_known && has_unknown)
             return PCS_DATA_UNKNOWN;
     }
@@ -113,8 +117,8 @@ static enum pcs_data_relation relate_within_tables(const struct pcs_report *repo
 
 static enum pcs_data_relation relate(const struct pcs_run *known, const struct pcs_run *other)
 {
-    if (!has_data(known) || !known->table != !other->table || pcs_runs_share_table(known, other) ||
-        (*digest_of(other) && !has_data(other)))
+    if (!pcs_run_has_data(known) || !known->table != !other->table ||
+        pcs_runs_share_table(known, other) || (*pcs_run_digest(other) && !pcs_run_has_data(other)))
         return PCS_DATA_SAME;
     return compare_digests(known, other);
 }
@@ -150,13 +154,16 @@ static enum pcs_data_relation relate_group(const struct pcs_run *runs,
 int pcs_report_check_data(struct pcs_report *report)
 {
     struct pcs_report_groups same_files;
-    bool is_uniform = true;
+    bool is_uniform = true, do_seeds_choose = false;
 
     for (int i = 0; i < report->runs_n; i++)
-        is_uniform &= strcmp(digest_of(&report->runs[i]), digest_of(report->runs)) == 0;
+        is_uniform &= strcmp(pcs_run_digest(&report->runs[i]), pcs_run_digest(report->runs)) == 0;
     if (is_uniform)
         return 0;
-    const int rc = pcs_report_divide(report, may_choose_file, &same_files);
+    for (int i = 0; i < report->runs_n; i++)
+        do_seeds_choose |= has_seed_files(&report->runs[i]);
+    const int rc = pcs_report_divide(
+        report, do_seeds_choose ? may_choose_file_with_seed : may_choose_file, &same_files);
     report->data = relate_within_tables(report);
     for (int i = 0; i < same_files.n; i++) {
         const enum pcs_data_relation relation = relate_group(report->runs, &same_files.items[i]);

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/finding/goodput.h"
 #include "analysis/labels/shorten.h"
 
 #define NO_COLUMN (-1)
@@ -23,6 +24,15 @@ static bool has_figure(const struct pcs_report *report, enum pcs_view_figure fig
     return false;
 }
 
+/* The median rank pays for a delay during the warm-up when it next waits for the late rank. */
+static bool is_median_unlike_job(const struct pcs_report_group *group)
+{
+    const struct pcs_metric *median = pcs_metrics_find(&group->metrics, "throughput_steps_per_s");
+    const struct pcs_metric *job = pcs_metrics_find(&group->metrics, "throughput_job");
+
+    return median && job && job->value >= (1 + PCS_GAIN_MIN) * median->value;
+}
+
 static bool do_step_times_mislead(const struct pcs_report *report)
 {
     const pcs_caveat_set misleading =
@@ -32,8 +42,9 @@ static bool do_step_times_mislead(const struct pcs_report *report)
     for (int i = 0; i < report->groups_n; i++) {
         if (isnan(pcs_view_value(report, &report->groups[i], PCS_VIEW_GOODPUT).mean))
             return false;
-        is_found |=
-            (pcs_report_caveats(report, &report->groups[i], PCS_CAVEAT_DECISIVE) & misleading) != 0;
+        is_found |= (pcs_report_caveats(report, &report->groups[i], PCS_CAVEAT_DECISIVE) &
+                     misleading) != 0 ||
+                    is_median_unlike_job(&report->groups[i]);
     }
     return is_found;
 }

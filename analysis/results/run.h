@@ -53,7 +53,20 @@ struct pcs_run {
 
     /** The digests of its data files, as in its manifest; "" if they were not stored. */
     char data_bytes[PCS_DIGEST_SIZE], data_values[PCS_DIGEST_SIZE];
+    bool has_fixed_delays; /**< it is known that every seed would replay the same trace */
+    bool has_seed_files;   /**< it is known that its seed chose a data file */
 };
+
+/** @return the best digest of the run's data files; "" if none was stored */
+static inline const char *pcs_run_digest(const struct pcs_run *run)
+{
+    return *run->data_values ? run->data_values : run->data_bytes;
+}
+
+static inline bool pcs_run_has_data(const struct pcs_run *run)
+{
+    return *pcs_run_digest(run) && strcmp(pcs_run_digest(run), PCS_NO_DATA) != 0;
+}
 
 static inline bool pcs_run_has_all_steps(const struct pcs_run *run)
 {

@@ -87,8 +87,9 @@ static bool may_hold_notes(const struct pcs_csv_reader *csv, int field)
     const char *name = csv->names[field];
 
     return pcs_saved_table_holds_key(csv, field) &&
-           (pcs_saved_table_is_added(name) || (field > pcs_csv_reader_find(csv, "run_id") &&
-                                               pcs_saved_table_is_key(name) && !strchr(name, '.')));
+           (pcs_saved_table_is_added(csv, field) ||
+            (field > pcs_csv_reader_find(csv, "run_id") && pcs_saved_table_is_key(name) &&
+             !strchr(name, '.')));
 }
 
 int pcs_saved_notes_drop(const struct pcs_csv_reader *csv, struct pcs_run *runs, int runs_n)

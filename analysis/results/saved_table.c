@@ -60,9 +60,19 @@ static struct pcs_column find_column(const char *name)
     return *column;
 }
 
-bool pcs_saved_table_is_added(const char *column)
+bool pcs_saved_table_is_namesake(const struct pcs_csv_reader *csv, int field)
 {
-    return !find_column(column).name && !is_in_scenario(column);
+    const struct pcs_column column = find_column(csv->names[field]);
+
+    return column.companion && pcs_rows_find(csv, &column) != field;
+}
+
+bool pcs_saved_table_is_added(const struct pcs_csv_reader *csv, int field)
+{
+    const char *name = csv->names[field];
+
+    return (!find_column(name).name && !is_in_scenario(name)) ||
+           pcs_saved_table_is_namesake(csv, field);
 }
 
 /* Keys stand before run_id. If the columns were reordered, keys are recognised by their names. */
@@ -75,7 +85,7 @@ bool pcs_saved_table_holds_key(const struct pcs_csv_reader *csv, int field)
     if (field >= pcs_csv_reader_find(csv, "run_id") || !*name || strcmp(name, "machine") == 0 ||
         strcmp(name, PCS_DIGEST_COLUMN) == 0)
         return false;
-    return pcs_saved_table_is_added(name) || strcmp(name, "name") == 0 ||
+    return pcs_saved_table_is_added(csv, field) || strcmp(name, "name") == 0 ||
            strcmp(name, "ranks") == 0 || strcmp(name, "seed") == 0;
 }
 
@@ -123,8 +133,10 @@ int pcs_saved_table_header(struct pcs_csv_reader *csv)
     if (rc <= 0)
         return -1;
     restore_case(csv);
-    csv->has_notes_first = pcs_saved_table_is_added(csv->fields[0]);
-    return pcs_csv_reader_take_header(csv);
+    if (pcs_csv_reader_take_header(csv) < 0)
+        return -1;
+    csv->has_notes_first = pcs_saved_table_is_added(csv, 0);
+    return 0;
 }
 
 /* ---- rows ------------------------------------------------------------------------------------ */
@@ -134,7 +146,7 @@ static int find_last_own(const struct pcs_csv_reader *csv)
 {
     int field = csv->width - 1;
 
-    while (field > 0 && pcs_saved_table_is_added(csv->names[field]))
+    while (field > 0 && pcs_saved_table_is_added(csv, field))
         field--;
     return field;
 }
@@ -153,9 +165,12 @@ static void remember(struct pcs_saved_rows *rows, const char *cell)
 {
     const int digits = count_digits(cell);
 
-    if (rows->n++ == 0 || digits < rows->least_digits)
+    rows->n++;
+    if (!*cell)
+        return;
+    if (!rows->has_filled_cell || digits < rows->least_digits)
         rows->least_digits = digits;
-    rows->has_filled_cell |= *cell != '\0';
+    rows->has_filled_cell = true;
     rows->has_fraction |= strpbrk(cell, ".,") != NULL;
     rows->has_no_exponent |= !strpbrk(cell, "eE");
 }
@@ -173,6 +188,23 @@ static bool is_number_cut(const struct pcs_saved_rows *rows, const char *cell)
     return digits < rows->least_digits && (!rows->has_fraction || 2 * digits <= rows->least_digits);
 }
 
+/* The figures of the same unit in its row were saved with the same precision. */
+static bool is_confirmed_by_row(const struct pcs_csv_reader *csv, const struct pcs_column *column,
+                                int last_own)
+{
+    struct pcs_saved_rows alike = {0};
+    const char *longest = "";
+
+    for (int i = 0; column->unit && i < last_own; i++) {
+        const char *unit = find_column(csv->names[i]).unit;
+        if (unit && strcmp(unit, column->unit) == 0 &&
+            count_digits(csv->fields[i]) > count_digits(longest))
+            longest = csv->fields[i];
+    }
+    remember(&alike, longest);
+    return alike.has_filled_cell && !is_number_cut(&alike, csv->fields[last_own]);
+}
+
 /* The type of the last column decides how its cell is judged.
    @param last_own  the last column that pcollsim wrote */
 static bool is_cut_off(const struct pcs_csv_reader *csv, const struct pcs_saved_rows *rows,
@@ -184,12 +216,14 @@ static bool is_cut_off(const struct pcs_csv_reader *csv, const struct pcs_saved_
     const char *cell = csv->fields[last_own];
     if (column.is_whole)
         return strcmp(cell, "NA") != 0 && !column.is_whole(cell);
-    if (column.type == PCS_COLUMN_KNOWN) /* a small number, which older rows lack */
-        return *cell ? cell[strspn(cell, "0123456789.,")] && strcmp(cell, "NA") != 0
-                     : rows->n == 0 || rows->has_filled_cell;
+    if (!*cell) /* The rows of an earlier release lack the newer columns. */
+        return rows->n == 0 || rows->has_filled_cell;
+    if (column.type == PCS_COLUMN_KNOWN) /* a small number */
+        return cell[strspn(cell, "0123456789.,")] && strcmp(cell, "NA") != 0;
     if (csv->fields_n < csv->width && rows->n > 0 && !rows->has_short_row)
         return true;
-    return !cell[strspn(cell, "0123456789.,eE+-")] && is_number_cut(rows, cell);
+    return !cell[strspn(cell, "0123456789.,eE+-")] && is_number_cut(rows, cell) &&
+           !(column.companion && is_confirmed_by_row(csv, &column, last_own));
 }
 
 int pcs_saved_table_next(struct pcs_csv_reader *csv, struct pcs_saved_rows *rows)

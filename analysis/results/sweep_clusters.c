@@ -73,6 +73,12 @@ int pcs_sweep_clusters_read(const char *folder, struct pcs_run *runs, int runs_n
         rc = read_lines(&r, in);
     for (int i = 0; rc == 0 && i < runs_n; i++) {
         const int number = pcs_dictionary_find(&r.ids, runs[i].run_id, strlen(runs[i].run_id));
+        if (r.of_id[number]) {
+            runs[i].has_fixed_delays |=
+                pcs_yaml_find(&r.of_id[number]->keys, PCS_FIXED_DELAYS_KEY) != NULL;
+            runs[i].has_seed_files |=
+                pcs_yaml_find(&r.of_id[number]->keys, PCS_SEED_FILES_KEY) != NULL;
+        }
         if (!runs[i].stored)
             runs[i].stored = pcs_shared_keys_use(r.of_id[number]);
     }

@@ -3,6 +3,7 @@
  *
  * After its first line, it holds the sections `platform` and `costs` as scenario.yaml has them,
  * then a line "run ID" for each run that they apply to, and so on for further clusters.
+ * PCS_FIXED_DELAYS_KEY and PCS_SEED_FILES_KEY may follow the sections.
  */
 #ifndef PCS_ANALYSIS_SWEEP_CLUSTERS_H
 #define PCS_ANALYSIS_SWEEP_CLUSTERS_H

@@ -90,8 +90,9 @@ done
 sed -E '2s/,[0-9.]+,built-in/,920.122.182,built-in/' clean.csv > bad.csv
 call 2 report bad.csv
 says err 'bad.csv:2:.*sim_time_s.*misread the decimal points'
-for bytes in 2 3 4 40; do
-    head -c "-$bytes" clean.csv > bad.csv
+last=$(tail -n 1 clean.csv | sed 's/.*,//')
+for left in 7 3 1 0 -1 -2 -3 -24; do # characters of the last number
+    head -c "-$((${#last} + 1 - left))" clean.csv > bad.csv
     call 2 report bad.csv
     says err 'bad.csv:9:.*cut off'
 done
@@ -132,7 +133,7 @@ done
 } > sweep/results.csv
 sed -i 's/repeat: 2/repeat: 3/' w.yaml
 to_do 4 w.yaml -o sweep
-says sweep/results.csv ',machine,.*,caveats,network_revision,tag,note$'
+says sweep/results.csv ',machine,.*,caveats,network_revision,throughput_job,tag,note$'
 equal "$(sed -n 12,13p sweep/results.csv)" "$(sed -n '9s/$/,"#1","two\nlines, ""quoted"""/p' clean.csv)"
 equal "$(grep -c ',,$' sweep/results.csv)" 11
 cp sweep/results.csv noted.csv

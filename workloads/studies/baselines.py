@@ -17,8 +17,8 @@ JOB_KEYS = "workload.delay", "workload.delay.value", "collective.bytes"
 
 
 def goodput(run: Run) -> float:
-    """Counted steps per second of the slowest rank (docs/findings.md)."""
-    return float(run["throughput_slowest"]) * float(run["counted_share"])
+    """Counted steps per second of the job (docs/findings.md)."""
+    return float(run["throughput_job"]) * float(run["counted_share"])
 
 
 def best(runs: List[Run], kind: str) -> Run:

@@ -168,16 +168,6 @@ static int write_timeline(const struct pcs_run *run, const char *path)
     return has_bad_input ? PCS_EXIT_BAD : code;
 }
 
-/** The CSV and the data of plots name every caveat. If one voids their figures, it is explained. */
-static bool lacks_a_verdict(const struct pcs_report *report)
-{
-    for (int i = 0; i < report->groups_n; i++) {
-        if (pcs_report_caveats(report, &report->groups[i], PCS_CAVEAT_VOIDING))
-            return true;
-    }
-    return false;
-}
-
 /** All that is asked for; the report itself when nothing else is, or when it is asked for too. */
 static int write_all(const struct pcs_report *report, const struct format *format,
                      const struct report_options *values)
@@ -196,8 +186,7 @@ static int write_all(const struct pcs_report *report, const struct format *forma
                 report->runs_n, report->runs_n == 1 ? " without traces" : "s");
         return PCS_EXIT_BAD;
     }
-    if ((!has_report || format->write == pcs_report_csv) && lacks_a_verdict(report) &&
-        pcs_report_warn(report, stderr) < 0) {
+    if ((!has_report || format->write == pcs_report_csv) && pcs_report_warn(report, stderr) < 0) {
         fputs("pcollsim report: out of memory" PCS_MEMORY_REMEDY "\n", stderr);
         return PCS_EXIT_FAILED;
     }

@@ -10,7 +10,9 @@
 
 #include "analysis/report/congestion_view.h"
 #include "analysis/report/figure_text.h"
+#include "analysis/report/notes.h"
 #include "analysis/report/report_view.h"
+#include "analysis/results/sweep_clusters.h"
 #include "sim/base/text/path.h"
 #include "sim/base/text/text_table.h"
 #include "sim/run/launch/shell_word.h"
@@ -243,11 +245,23 @@ int pcs_report_print(const struct pcs_report *report, FILE *out)
     return rc;
 }
 
+/** The CSV and the data of plots name every caveat. If one voids their figures, it is explained. */
+static bool lacks_a_verdict(const struct pcs_report *report)
+{
+    for (int i = 0; i < report->groups_n; i++) {
+        if (pcs_report_caveats(report, &report->groups[i], PCS_CAVEAT_VOIDING))
+            return true;
+    }
+    return false;
+}
+
 int pcs_report_warn(const struct pcs_report *report, FILE *out)
 {
-    struct pcs_report_view view;
-    const int rc = pcs_report_view_make(report, &view);
+    struct pcs_report_view view = {.rows = NULL};
+    int rc = lacks_a_verdict(report) ? pcs_report_view_make(report, &view) : 0;
 
+    pcs_report_note_window(report, &view.decisive);
+    rc = view.decisive.failed ? -1 : rc;
     for (int i = 0; i < view.decisive.items_n; i++)
         fprintf(out, "pcollsim report: %s\n", view.decisive.items[i]);
     pcs_report_view_fini(&view);
@@ -260,11 +274,12 @@ int pcs_report_show(const char *command, const char *folder, const char *file, b
     struct pcs_report report = {.options.has_barrier = has_barrier};
 
     const struct pcs_file_path path = pcs_path("%s/%s", folder, file);
-    const int rc = pcs_report_add(&report, path.text, &error) < 0 ||
-                           pcs_report_finish(&report, &error) < 0 ||
-                           pcs_report_print(&report, stdout) < 0
-                       ? -1
-                       : 0;
+    const int rc =
+        pcs_report_add(&report, path.text, &error) < 0 ||
+                pcs_sweep_clusters_read(folder, report.runs, report.runs_n, &error) < 0 ||
+                pcs_report_finish(&report, &error) < 0 || pcs_report_print(&report, stdout) < 0
+            ? -1
+            : 0;
     pcs_report_fini(&report);
     if (rc < 0) {
         fprintf(stderr, "pcollsim %s: %s\n", command, error.text);

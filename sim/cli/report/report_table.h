@@ -11,7 +11,8 @@
 /** Print the report, for the width of the terminal. @return 0, or -1 when it could not be made */
 int pcs_report_print(const struct pcs_report *report, FILE *out);
 
-/** Print only the caveats that can reverse the finding. @return as above */
+/** Print only what a CSV cannot show: uncorrected goodput, and why a finding is void. @return as
+ * above */
 int pcs_report_warn(const struct pcs_report *report, FILE *out);
 
 /**

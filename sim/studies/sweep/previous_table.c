@@ -66,10 +66,12 @@ static enum fate find_fate(const struct reading *r, int field)
     const char *name = r->csv.names[field];
     const bool is_key = pcs_saved_table_is_key(name);
 
+    if (pcs_saved_table_is_namesake(&r->csv, field))
+        return CARRIED;
     if (is_in_header(r->next->header, name) || strcmp(name, "barrier") == 0 ||
         strcmp(name, PCS_DIGEST_COLUMN) == 0)
         return REWRITTEN;
-    if (pcs_saved_table_is_added(name) ||
+    if (pcs_saved_table_is_added(&r->csv, field) ||
         (is_key && field > pcs_csv_reader_find(&r->csv, "run_id")))
         return CARRIED;
     return strchr(name, '.') ? REWRITTEN : DROPPED;

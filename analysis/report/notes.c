@@ -1,0 +1,65 @@
+#include "analysis/report/notes.h"
+
+#include <math.h>
+
+#include "analysis/report/variation.h"
+
+#define REPEAT_OLD_RUNS "Repeat those runs; in a sweep, use --redo-stale."
+
+static bool is_uncorrected(const struct pcs_run *run)
+{
+    const struct pcs_summary_figures *figures = &run->summary.figures;
+
+    return isnan(figures->throughput_job) && !isnan(figures->throughput_slowest) && !run->loaded;
+}
+
+/* Ranks that wait for each other leave the warm-up together. */
+static bool may_be_biased(const struct pcs_report *report, const struct pcs_run *run)
+{
+    return run->summary.figures.active_mean < run->summary.ranks &&
+           !pcs_report_has_barrier(report, run) && !(run->has_folder && run->warmup == 0);
+}
+
+void pcs_report_note_window(const struct pcs_report *report, struct pcs_words *notes)
+{
+    int corrected = 0, uncorrected = 0, biased = 0;
+
+    for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
+        corrected += !isnan(run->summary.figures.throughput_job);
+        uncorrected += is_uncorrected(run);
+        biased += is_uncorrected(run) && may_be_biased(report, run);
+    }
+    if (corrected > 0 && uncorrected > 0)
+        pcs_words_add(notes,
+                      "Note: This report mixes corrected and uncorrected goodput, because %d of "
+                      "its %d runs have neither throughput_job nor their steps. " REPEAT_OLD_RUNS,
+                      uncorrected, report->runs_n);
+    else if (biased > 0)
+        pcs_words_add(notes, "Note: The goodput is uncorrected, because the runs have neither "
+                             "throughput_job nor their steps. After a slow warm-up, it is too low "
+                             "for partial collectives. " REPEAT_OLD_RUNS);
+}
+
+void pcs_report_note_variation(const struct pcs_report *report, struct pcs_words *notes)
+{
+    int unchanged = 0, fixed = 0;
+
+    for (int i = 0; i < report->groups_n; i++) {
+        unchanged += report->groups[i].has_equal_times;
+        fixed += pcs_variation_has_fixed_delays(report, &report->groups[i]);
+    }
+    if (unchanged == report->groups_n)
+        pcs_words_add(notes, "Note: The seeds changed no step time, so the times have no interval. "
+                             "For an interval, use a random delay model, or one trace for each "
+                             "seed, with {seed} in the file name.");
+    else if (fixed > 0)
+        pcs_words_add(
+            notes, "Note: The delays were the same fixed trace for all seeds, so the intervals "
+                   "cover only the other random choices, such as the initiators of rounds. To "
+                   "cover the delays, use one trace for each seed, with {seed} in the file name.");
+    else if (unchanged > 0)
+        pcs_words_add(notes,
+                      "Note: In %d of %d settings, the seeds changed no step time, so those times "
+                      "have no interval.",
+                      unchanged, report->groups_n);
+}

@@ -1,0 +1,16 @@
+/*
+ * Notes on how the figures of a report were measured. They stand below its table.
+ */
+#ifndef PCS_ANALYSIS_REPORT_NOTES_H
+#define PCS_ANALYSIS_REPORT_NOTES_H
+
+#include "analysis/report/report.h"
+#include "sim/base/text/words.h"
+
+/** Append a note if the goodput of some runs of a finished report is uncorrected. */
+void pcs_report_note_window(const struct pcs_report *report, struct pcs_words *notes);
+
+/** Append a note if the seeds changed nothing, or not the delays. */
+void pcs_report_note_variation(const struct pcs_report *report, struct pcs_words *notes);
+
+#endif

@@ -22,6 +22,7 @@ call 2 run small.yaml --platform nope
 says err 'expected one of a100-hdr, '
 call 0 run small.yaml --machine smpi -o smpi
 call 0 sweep knee --list
+[ -x 'a [new] prefix/share/pcollsim/workloads/studies/stragglers.py' ] || fail "the gallery's script is missing"
 call 0 platform flat --set platform.links=edr --ranks 2 --check
 call 0 info experiments
 says out '^  microbench  '

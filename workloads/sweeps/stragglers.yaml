@@ -1,0 +1,55 @@
+# Eight causes of stragglers: which of them do majority and solo hide? docs/stragglers.md explains
+# each. The parameters are illustrations, not measurements.
+#
+# The page repeats the scenario and the delays. workloads/studies/stragglers.py makes its table and
+# its pictures.
+scenario:
+  format: 1
+  ranks: 16
+  steps: 192
+  warmup: 0
+  platform: {preset: edr-fat-tree, ranks_per_node: 4}
+  collective: {kind: sync, bytes: 64KiB}
+  workload:
+    compute: {distribution: lognormal, median: 100ms, sigma: 0.01}
+zip:
+  - name:
+      - unequal-hardware
+      - slow-node
+      - late-slowdown
+      - thermal-drift
+      - input-lengths
+      - rare-stalls
+      - checkpoint
+      - file-system
+    workload.delay:
+      - distribution: where
+        ranks: 25%
+        of: {distribution: normal, mean: 30ms, sd: 5ms}
+      - distribution: where
+        ranks: 8-11
+        of: {distribution: exponential, mean: 40ms}
+      - distribution: where
+        ranks: 5
+        steps: 100-
+        of: {distribution: constant, value: 80ms}
+      - distribution: correlated
+        correlation: 0.95
+        of: {distribution: gamma, shape: 2, scale: 10ms}
+      - distribution: lognormal
+        median: 40ms
+        sigma: 0.6
+      - distribution: bernoulli
+        probability: 0.01
+        value: {distribution: pareto, shape: 1.5, low: 100ms, high: 2s}
+      - distribution: where
+        ranks: 0
+        steps: [40, 80, 120, 160]
+        of: {distribution: constant, value: 1s}
+      - distribution: shared
+        ranks: node
+        of: {distribution: markov, enter: 0.02, leave: 0.25, value: 150ms}
+  - collective.kind: [sync, majority, solo]
+    # Every 32nd round waits for all, so that no rank falls behind for ever.
+    collective.sync_period: [~, 32, 32]
+repeat: 5

@@ -313,18 +313,28 @@ int pcs_delay_spec_read(const char *path, const struct pcs_node *node, struct pc
     return -1;
 }
 
-int pcs_delay_spec_parse(const char *text, struct pcs_delay_spec *spec, struct pcs_error *error)
+int pcs_delay_spec_parse_for_seed(const char *text, uint64_t seed, struct pcs_delay_spec *spec,
+                                  struct pcs_error *error)
 {
     struct pcs_document document = {NULL};
-    const struct pcs_node *root = pcs_document_parse(&document, "SPEC", text, error);
+    struct pcs_node *root = pcs_document_parse(&document, "SPEC", text, error);
+    struct pcs_seed_files files = {.seed = seed};
     int rc = -1;
 
     if (root &&
         pcs_node_expect(root, PCS_NODE_MAPPING,
                         "a delay model such as {distribution: constant, value: 1ms}", error) == 0)
-        rc = pcs_delay_spec_read("model", root, NULL, spec, error);
+        rc = pcs_seed_files_expand(&files, &document, root) < 0
+                 ? pcs_error_set(error, "out of memory")
+                 : pcs_delay_spec_read("model", root, NULL, spec, error);
+    pcs_words_fini(&files.names);
     pcs_document_fini(&document);
     return rc;
+}
+
+int pcs_delay_spec_parse(const char *text, struct pcs_delay_spec *spec, struct pcs_error *error)
+{
+    return pcs_delay_spec_parse_for_seed(text, 1, spec, error);
 }
 
 /* ---- in a run ----------------------------------------------------------------------------- */

@@ -215,6 +215,10 @@ int pcs_scenario_parse(const char *name, const char *text, const char *const *ov
  */
 int pcs_delay_spec_parse(const char *text, struct pcs_delay_spec *spec, struct pcs_error *error);
 
+/** The same with another seed than 1 for the {seed} in the names of its files. */
+int pcs_delay_spec_parse_for_seed(const char *text, uint64_t seed, struct pcs_delay_spec *spec,
+                                  struct pcs_error *error);
+
 /** @return whether the times come from a file and are the same for every seed */
 bool pcs_scenario_has_fixed_delays(const struct pcs_scenario *scenario);
 

@@ -90,14 +90,18 @@ static int expand_below(const struct expansion *e, struct pcs_node *parent)
     return 0;
 }
 
+uint64_t pcs_seed_files_stated_seed(const struct pcs_node *root)
+{
+    return read_count(root, "seed");
+}
+
 int pcs_seed_files_expand(struct pcs_seed_files *files, struct pcs_document *document,
-                          struct pcs_node *root, uint64_t later_seeds)
+                          struct pcs_node *root)
 {
     if (root->kind != PCS_NODE_MAPPING)
         return 0;
     const struct expansion expansion = {files, document, (int)read_count(root, "ranks")};
 
-    files->seed = read_count(root, "seed") + later_seeds;
     return expand_below(&expansion, root) < 0 || files->names.failed ? -1 : 0;
 }
 

@@ -17,14 +17,13 @@ struct pcs_seed_files {
     struct pcs_words names; /**< in pairs, as printed: the path of a file, and that with the mark */
 };
 
-/**
- * Replace the mark in all file names of a scenario's tree. Blocks.
- *
- * @param later_seeds  is added to the seed that the tree states
- * @return 0, or -1 when there is no memory
- */
+/** @return the seed that the tree of a scenario states, before its keys are read */
+uint64_t pcs_seed_files_stated_seed(const struct pcs_node *root);
+
+/** Replace the mark in all file names of a tree by the seed of @p files. Blocks.
+ *  @return 0, or -1 when there is no memory */
 int pcs_seed_files_expand(struct pcs_seed_files *files, struct pcs_document *document,
-                          struct pcs_node *root, uint64_t later_seeds);
+                          struct pcs_node *root);
 
 static inline bool pcs_seed_files_exist(const struct pcs_seed_files *files)
 {

@@ -151,6 +151,13 @@ class SeedFiles(Case):
                              self.run_job(scenario, "sync", seed))
         self.assertEqual(len(self.groups("goodput", "sync-1", "sync-2")), 1)
 
+    def test_workload_reads_the_file_of_its_seed(self):
+        model = '{distribution: trace, file: "traces/t-%s.csv"}'
+        expected = self.pcollsim("workload", model % 3, "--samples=64")
+        for operands in [model % "{seed}"], [self.write("job.yaml", self.job), "--of=compute"]:
+            self.assertEqual(self.pcollsim("workload", *operands, "--samples=64", "--seed=3"),
+                             expected)
+
     def test_a_missing_file_is_refused_before_any_run(self):
         file = self.write("sweep.yaml", {"scenario": self.job, "vary": KINDS, "repeat": 6})
         self.assertRegex(self.refused("sweep", file, "-o", "sweep"), "t-6.csv.*No such file")

@@ -110,8 +110,7 @@ static int check(const struct options *values, struct pcs_sample *sample)
         return pcs_usage_refuse(usage(),
                                 "--work %s: %s; expected a time with its unit, such as 10ms",
                                 values->work, wrong);
-    if (values->seed && pcs_quantity_count(values->seed, &sample->seed))
-        return pcs_usage_refuse(usage(), "--seed %s; expected a whole number", values->seed);
+
     if (isnan(sample->work_s))
         return pcs_usage_refuse(usage(),
                                 "--work is missing; noise depends on the compute time per step");
@@ -235,6 +234,30 @@ static int draw_and_write(const struct options *values, const char *path, uint32
 
 /* ---- a model, or a scenario --------------------------------------------------------------- */
 
+static int refuse_seed(const struct options *values)
+{
+    return pcs_usage_refuse(usage(), "--seed %s; expected a whole number", values->seed);
+}
+
+/** --seed is the last override, because it may also choose the scenario's data files. */
+static int load(const struct options *values, const char *path, struct pcs_scenario *scenario,
+                struct pcs_error *error)
+{
+    struct pcs_words set = {.items = NULL};
+
+    for (int i = 0; i < values->set.items_n; i++)
+        pcs_words_add(&set, "%s", values->set.items[i]);
+    if (values->seed)
+        pcs_words_add(&set, "seed=%s", values->seed);
+    const int rc = set.failed ? -1
+                              : pcs_scenario_load(path, (const char *const *)set.items, set.items_n,
+                                                  scenario, error);
+    if (set.failed)
+        pcs_error_set(error, "out of memory");
+    pcs_words_fini(&set);
+    return rc;
+}
+
 static int describe_model(const struct options *values, const char *text)
 {
     struct pcs_delay_spec spec = {.distribution = NULL};
@@ -244,7 +267,9 @@ static int describe_model(const struct options *values, const char *text)
 
     if (values->of || values->set.items_n > 0)
         return pcs_usage_refuse(usage(), "--%s is for scenario files", values->of ? "of" : "set");
-    if (pcs_delay_spec_parse(text, &spec, &error) < 0) {
+    if (values->seed && pcs_quantity_count(values->seed, &sample.seed))
+        return refuse_seed(values);
+    if (pcs_delay_spec_parse_for_seed(text, sample.seed, &spec, &error) < 0) {
         fprintf(stderr, "%s\n", error.text);
     } else if (outputs_are_safe(values, &spec)) {
         print_warnings(&spec);
@@ -264,7 +289,9 @@ static int describe_scenario(const struct options *values, const char *path)
 
     if (values->of && !is_compute && strcmp(values->of, "delay") != 0)
         return pcs_usage_refuse(usage(), "--of %s; expected compute or delay", values->of);
-    if (pcs_scenario_load(path, values->set.items, values->set.items_n, &scenario, &error) < 0) {
+    if (values->seed && pcs_quantity_count(values->seed, &(uint64_t){0}))
+        return refuse_seed(values);
+    if (load(values, path, &scenario, &error) < 0) {
         fprintf(stderr, "%s\n", error.text);
         return PCS_EXIT_BAD;
     }

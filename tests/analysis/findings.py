@@ -114,9 +114,9 @@ class Goodput(Case):
         run = read("run/summary.csv")[0]
         self.assertGreater(float(run["lost"]), 0)
         drop_new_columns("sweep/results.csv", "old.csv")
-        for results in "run", "sweep", "old.csv":
+        for results, speed in ("run", "job"), ("sweep", "job"), ("old.csv", "slowest"):
             self.assert_near(self.value("goodput", "solo", results),
-                             16 * float(run["throughput_slowest"]))
+                             16 * float(run[f"throughput_{speed}"]))
             self.assertNotIn("lost-work", self.caveats(results)["solo"])
         self.pcollsim("compare", "job.yaml", "--seeds", "1", "--rules",
                       "solo sparse=topka late=replace")
@@ -149,9 +149,9 @@ class FairBaselines(Case):
     def test_in_place_skips_the_copies_of_sync_alone(self):
         scenario = {**job(sync_period=16, bytes="16MiB"), "ranks": 64}
         text = self.sweep(scenario, {**KINDS, "collective.in_place": [False, True]})
-        self.assertRegex(" ".join(text.split()), r"\(baseline-copies\).* 62 % instead of 82 %")
+        self.assertRegex(" ".join(text.split()), r"\(baseline-copies\).* 63 % instead of 84 %")
         rows = self.groups("speedup_goodput", "sweep")
-        self.assertEqual([round(float(row["value"]), 2) for row in rows], [1.82, 1.62])
+        self.assertEqual([round(float(row["value"]), 2) for row in rows], [1.84, 1.63])
         self.assertEqual([row["caveats"] for row in rows], ["baseline-copies", ""])
         times = [float(row["sim_time_s"]) for row in read("sweep/results.csv")]
         self.assertAlmostEqual(times[0] - times[1], 64 * 2 ** 24 * 0.2e-9)

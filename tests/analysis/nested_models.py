@@ -38,6 +38,17 @@ class Nested(Case):
         for machine in "rounds", "smpi":
             self.assert_same_draws(self.draws(JOB, "--machine", machine), expected)
 
+    def test_smpi_reads_a_trace_at_the_greatest_depth(self):
+        Path("trace.csv").write_text("rank,step,seconds\n0,0,0.25\n")
+        model = {"distribution": "trace", "file": "trace.csv"}
+        for _ in range(13):
+            model = {"distribution": "where", "of": model}
+        draws = self.draws({**JOB, "workload": {"compute": model}}, "--machine", "smpi")
+        self.assert_same_draws(draws, dict.fromkeys(draws, 0.25))
+        self.write("job.yaml", {**JOB, "workload": {"compute": {"distribution": "where",
+                                                                "of": model}}})
+        self.assertIn("nested too deeply", self.refused("run", "job.yaml", "-o", "deep"))
+
     def test_training_draws_the_same_times(self):
         train = {"model": "hyperplane", "dimensions": 8, "points": 64, "batch": 8, "eval_points": 8}
         self.assert_same_draws(self.draws({**JOB, "collective": {"kind": "solo"}, "train": train}),

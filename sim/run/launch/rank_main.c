@@ -26,6 +26,7 @@
 #include "sim/run/estimate/blocks.h"
 #include "sim/run/estimate/estimate.h"
 #include "sim/run/launch/actual_platform.h"
+#include "sim/run/launch/large_stack.h"
 #include "sim/run/launch/rank_progress.h"
 #include "sim/run/rank/mapping.h"
 #include "sim/run/rank/simulation.h"
@@ -182,6 +183,22 @@ static struct pcs_recorder *open_result(const struct arguments *arguments, struc
     return NULL;
 }
 
+struct loading {
+    const char *path;
+    const struct arguments *arguments;
+    struct pcs_scenario *scenario;
+};
+
+static int read_scenario(void *context, struct pcs_error *error)
+{
+    const struct loading *loading = context;
+    bool is_sweep;
+
+    return pcs_sweep_load_base(loading->path, loading->arguments->overrides,
+                               loading->arguments->overrides_n, loading->scenario, &is_sweep,
+                               error);
+}
+
 /* Presets, and scenarios that are given by name, are installed beside this program. */
 static int load(const struct arguments *arguments, struct shared *shared, struct pcs_error *error)
 {
@@ -194,9 +211,8 @@ static int load(const struct arguments *arguments, struct shared *shared, struct
     char *shipped = pcs_installed_data(pcs_path("workloads/scenarios/%s.yaml", path).text);
     if (shipped && access(path, F_OK) < 0 && access(shipped, F_OK) == 0)
         path = shipped;
-    bool is_sweep;
-    const int rc = pcs_sweep_load_base(path, arguments->overrides, arguments->overrides_n,
-                                       &shared->scenario, &is_sweep, error);
+    const int rc = pcs_call_on_large_stack(
+        read_scenario, &(struct loading){path, arguments, &shared->scenario}, error);
     free(shipped);
     if (rc == 0 && arguments->folder && shared->scenario.left_out)
         fputs(shared->scenario.left_out, stderr);

@@ -20,36 +20,40 @@
 static const struct choice {
     const char *key, *values;
     const char *networks; /**< the initials of the models; NULL means all */
+    bool has_no_notice;   /**< it is drawn to test the notices about other keys */
 } choices[] = {
-    {"platform.rendering", "minimal", "a"},
-    {"platform.links", "hdr|edr", "t"},
-    {"platform.groups", "1|2|3", "a"},
-    {"platform.chassis", "1|2|6", "a"},
-    {"platform.routers", "1|2|3", "a"},
-    {"platform.nodes", "1|2|8", "a"},
-    {"platform.blue_links", "1|2|24", "a"},
-    {"platform.paths", "1|3", "a"},
-    {"platform.levels", "3", "t"},
-    {"platform.leaf_hosts", "2|4|6|32", "tg"},
-    {"platform.pod_leaves", "2|3", "t"},
-    {"platform.taper", "1|2|3", "tg"},
-    {"platform.gpus", "8|16", "g"},
-    {"platform.inside", "[1us + 30GBps]", "g"},
-    {"platform.between", "[4us + 3GBps]", "g"},
-    {"platform.ring_nodes", "2|4", "g"},
-    {"platform.node_bandwidth", "2GBps|15GBps|1TBps", NULL},
-    {"platform.background", "green|black|blue|leaf-up|pod-up", "at"},
-    {"platform.background_share", "0.9", "atf"},
-    {"platform.background_spread", "0.2", "at"},
-    {"platform.reduced", "green|blue|leaf-up|pod-up", "at"},
-    {"platform.reduced_links", "1|3", "at"},
-    {"platform.reduced_names", "[leaf-up-1]|[node-link-5]|[blue-0]|[green-2]", "at"},
-    {"platform.reduced_to", "0.1|0.1|1", "at"},
-    {"platform.slow_hosts", "1|2", NULL},
-    {"platform.slow_host_names", "[nid1]|[node-1]", NULL},
-    {"platform.slow_factor", "3|3|1", NULL},
-    {"platform.ranks_per_node", "1|2|4", NULL},
-    {"placement", "random|round-robin-routers|round-robin-groups", NULL},
+    {"platform.rendering", "minimal", "a", false},
+    {"platform.links", "hdr|edr", "t", false},
+    {"platform.groups", "1|2|3", "a", false},
+    {"platform.chassis", "1|2|6", "a", false},
+    {"platform.routers", "1|2|3", "a", false},
+    {"platform.nodes", "1|2|8", "a", false},
+    {"platform.blue_links", "1|2|24", "a", false},
+    {"platform.paths", "1|3", "a", false},
+    {"platform.levels", "3", "t", false},
+    {"platform.leaf_hosts", "2|4|6|32", "tg", false},
+    {"platform.pod_leaves", "2|3", "t", false},
+    {"platform.taper", "1|2|3", "tg", false},
+    {"platform.routing", "adaptive", "t", true},
+    {"platform.message_delay", "{distribution: exponential, mean: 5us}", NULL, true},
+    {"platform.message_delay_per_mb", "{distribution: constant, value: 9us}", NULL, true},
+    {"platform.gpus", "8|16", "g", false},
+    {"platform.inside", "[1us + 30GBps]", "g", false},
+    {"platform.between", "[4us + 3GBps]", "g", false},
+    {"platform.ring_nodes", "2|4", "g", false},
+    {"platform.node_bandwidth", "2GBps|15GBps|1TBps", NULL, false},
+    {"platform.background", "green|black|blue|leaf-up|pod-up", "at", false},
+    {"platform.background_share", "0.9", "atf", false},
+    {"platform.background_spread", "0.2", "at", false},
+    {"platform.reduced", "green|blue|leaf-up|pod-up", "at", false},
+    {"platform.reduced_links", "1|3", "at", false},
+    {"platform.reduced_names", "[leaf-up-1]|[node-link-5]|[blue-0]|[green-2]", "at", false},
+    {"platform.reduced_to", "0.1|0.1|1", "at", false},
+    {"platform.slow_hosts", "1|2", NULL, false},
+    {"platform.slow_host_names", "[nid1]|[node-1]", NULL, false},
+    {"platform.slow_factor", "3|3|1", NULL, false},
+    {"platform.ranks_per_node", "1|2|4", NULL, false},
+    {"placement", "random|round-robin-routers|round-robin-groups", NULL, false},
 };
 #define CHOICES_N (sizeof choices / sizeof *choices)
 
@@ -197,7 +201,8 @@ Test(ineffective, removing_a_named_key_changes_no_row)
         pcs_scenario_fini(&scenario);
     }
     for (size_t i = 0; i < CHOICES_N; i++)
-        cr_expect(checks[i] > 0, "no job had a notice about %s", choices[i].key);
+        cr_expect(checks[i] > 0 || choices[i].has_no_notice, "no job had a notice about %s",
+                  choices[i].key);
 }
 
 Test(ineffective, the_jobs_draw_every_network_key)

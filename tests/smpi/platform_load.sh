@@ -96,28 +96,29 @@ route nid0 nid400 1300 10200
 route nid1023 nid400 1300 10200
 route nid1023 nid0 1300 10200
 
-# Fat tree: 2 links under one leaf, 4 over a spine.
+# Fat tree: 2 links under one leaf, 4 over a spine, and the latency of both adapters.
 load fat-tree edr 20 32
-route node-0 node-1 200 12500
-route node-0 node-16 400 12500
-route node-19 node-3 400 12500
+route node-0 node-1 800 12500
+route node-0 node-16 1000 12500
+route node-19 node-3 1000 12500
 route node-7 node-7 100 8000
 pair node-0 node-1
 run pair.hosts 8
 within "edr, one leaf, 8 B, seconds" "$seconds" 0.9e-6 1.1e-6
 run pair.hosts 4194304
 within "edr, one leaf, 4 MiB, bytes/s" "$rate" 11.9e9 12.2e9
+# 4 MiB take 345.9 us at 97 % of 12.5 GB/s, after a handshake of 6.75 us: 11.893 GB/s.
 pair node-0 node-16
 run pair.hosts 4194304
-within "edr, two leaves, 4 MiB, bytes/s" "$rate" 11.9e9 12.2e9
+within "edr, two leaves, 4 MiB, bytes/s" "$rate" 11.88e9 11.90e9
 # Full bisection: all 16 hosts of a leaf send to the other leaf at full rate.
 load fat-tree edr 32 32
 run p.hosts 4194304
-within "edr, 16 flows across the bisection, bytes/s each" "$rate" 11.9e9 12.2e9
+within "edr, 16 flows across the bisection, bytes/s each" "$rate" 11.88e9 11.90e9
 
 load fat-tree hdr 20 32
-route node-0 node-1 260 25000
-route node-0 node-16 520 25000
+route node-0 node-1 780 25000
+route node-0 node-16 1040 25000
 pair node-0 node-1
 run pair.hosts 4194304
 within "hdr, one leaf, 4 MiB, bytes/s" "$rate" 23.5e9 24.5e9
@@ -126,7 +127,7 @@ run pair.hosts 4194304
 [ "$first" = "$seconds" ] || fail "two runs differ: $first and $seconds"
 
 load flat edr 5 5
-route node-0 node-4 200 12500
+route node-0 node-4 800 12500
 load flat aries 5 5
 route node-0 node-4 1000 10200
 

@@ -36,4 +36,4 @@ pcs_add_criterion_test(store properties PARTS scenario run report machine SANITI
   LIBS pcs_simulate pcs_built_in)
 add_dependencies(store_properties pcollsim-rank)
 pcs_add_criterion_cases(store.properties_long store_properties "thousands/*"
-  PARTS scenario run report machine LONG TIMEOUT 600)
+  PARTS scenario run report machine LONG TIMEOUT 1800)

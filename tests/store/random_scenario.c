@@ -194,6 +194,7 @@ static void add_companions(struct pcs_words *settings)
     static const char *const companions[][6] = {
         {"train.model=", "train.dimensions=6", "train.points=64", "train.batch=16",
          "train.eval_points=8", "collective={kind: sync}"},
+        {"platform.placement_file=", "placement=file"},
         {"collective.kind=quorum", "collective.arrivals=50%"},
         {"collective.kind=hierarchical-sgd", "collective.levels=2xall"},
         {"collective.kind=diloco", "collective.every=4"},

@@ -25,7 +25,8 @@ LATE_SLOWDOWN = {"ranks": 4, "steps": 110, "collective": {"kind": "sync", "bytes
 class Nested(Case):
     def draws(self, scenario, *options):
         self.pcollsim("run", self.write("job.yaml", scenario), "-o", "run", "--force", *options)
-        return {(row["rank"], row["step"]): float(row["compute_s"]) for row in read("run/steps.csv")}
+        return {(row["rank"], row["step"]): float(row["compute_s"])
+                for row in read("run/steps.csv")}
 
     def assert_same_draws(self, found, expected):
         self.assertEqual(found.keys(), expected.keys())

@@ -21,7 +21,8 @@
     "idle_fraction,bytes_sent,messages,sim_time_s"
 #define SUMMARY_HEADER RELEASED_COLUMNS "\n"
 #define WRITTEN_HEADER                                                                             \
-    RELEASED_COLUMNS ",counted_share,copy_s,compute_draws,caveats,network_revision,throughput_job\n"
+    RELEASED_COLUMNS ",counted_share,copy_s,compute_draws,caveats,network_revision,throughput_"    \
+                     "job\n"
 
 /** What is written to `out`; `bytes` is the test's to free() after text_close(). */
 struct text {

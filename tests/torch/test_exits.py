@@ -13,7 +13,9 @@ def test_success(tmp_path, ending):
     assert code == 0 and "Traceback" not in output, output
 
 
-@pytest.mark.parametrize("ending, own_code", [("raises", 1), ("calls_exit", 1), ("is_killed", -9)])
+@pytest.mark.parametrize("ending, own_code", [
+    ("raises", 1), ("calls_exit", 1), ("is_killed", -9),
+    ("raises_within_a_message", 1), ("is_killed_within_a_message", -9)])
 def test_failure(tmp_path, ending, own_code):
     code, output = launch(SCRIPT, 4, tmp_path, ending)
     assert code != 0 and f"passed {ending}" not in output and "Timeout (" not in output, output

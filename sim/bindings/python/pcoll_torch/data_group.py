@@ -16,19 +16,21 @@ class DataGroup:
     """A group of the gate's ranks. Creating it is collective."""
 
     def __init__(self, name: str, backend: str, timeout_s: float, gate: Gate) -> None:
-        # Within a host, a kernel of NCCL waits for a dead peer until it is aborted.
-        self.reports_dead_peers = backend != "nccl"
         self._is_nccl = backend == "nccl"
         self._is_aborted = False
+        self._unchecked: list[Work] = []
         timeout_s += _NCCL_EXTRA_TIME_S if self._is_nccl else 0
         self._group = transport.create_group(name, backend, timeout_s, gate)
 
     def allreduce(self, tensor: torch.Tensor) -> Work:
         """Start a sum. With NCCL, wait() on the result only orders the current stream after it."""
-        return self._group.allreduce([tensor])
+        work = self._group.allreduce([tensor])
+        self._unchecked.append(work)
+        return work
 
     def check(self, works: list[Work]) -> None:
         """Raise RuntimeError if one of these works, which the device has finished, has failed."""
+        self._unchecked = []
         if self._is_nccl:  # With gloo, the first wait() has raised.
             for work in works:
                 # NCCL has no is_success(). The first call fetches an error, the second raises it.
@@ -36,6 +38,18 @@ class DataGroup:
                 work.wait()
             if self._is_aborted:  # An aborted kernel ends like any other, and sets no error.
                 raise RuntimeError("the allreduce was aborted")
+
+    def drain(self) -> None:
+        """Wait for the sums of a failed round, for which release() would otherwise wait.
+
+        When a connection closes, gloo does not fail a message that is partly sent or received.
+        Its sum then lasts until the group's timeout, so the training loop must not call this.
+        """
+        works, self._unchecked = self._unchecked, []
+        if not self._is_nccl:
+            for work in works:
+                with contextlib.suppress(RuntimeError):
+                    work.wait()
 
     def shut_down(self) -> None:
         """Deliver what the peers still need of finished sums. This may wait for the peers."""

@@ -246,6 +246,7 @@ class Rounds:
                     self._publish(contribution, self._launch(contribution))
         except Exception as error:  # The training loop raises it.
             self._supervisor.fail(error)
+            self._group.drain()  # close() keeps the group for as long as this thread is alive.
 
     def _wait_for_start(self) -> Optional[_Contribution]:
         with self._changed:

@@ -223,8 +223,8 @@ class Supervisor:
             self.changed.notify_all()
 
     def _may_hang_after_crash(self) -> bool:
-        return (self._verdict is not None and self._possible_rounds is None
-                and not self.has_ended() and not self._group.reports_dead_peers)
+        """NCCL waits for a dead peer within a host, and gloo does in the middle of a message."""
+        return self._verdict is not None and self._possible_rounds is None and not self.has_ended()
 
     def _end_group(self) -> None:
         """This does not wait for close(), because NCCL's shutdown may need all ranks of a host."""

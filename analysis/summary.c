@@ -12,70 +12,8 @@
 #include <gsl/gsl_sort_double.h>
 #include <gsl/gsl_statistics_double.h>
 
+#include "analysis/summary_state.h"
 #include "sim/base/text/array.h"
-
-/** Values, growing. */
-struct values {
-    double *data;
-    size_t n;
-};
-
-/** A step of a rank: what the calls of its buckets say. */
-struct step {
-    uint32_t number;
-    double start_s;                         /**< of its work */
-    double first_arrive_s, first_compute_s; /**< of the first call */
-    double last_arrive_s, last_compute_s;   /**< of the last one */
-    double return_s;                        /**< last return */
-};
-
-/** A rank's steps from the warm-up on. */
-struct rank {
-    double steps;     /**< that it has made, with the last one */
-    struct step step; /**< the last one: its buckets so far */
-    struct step before;
-    size_t latency_i; /**< where the latency of the last step stands */
-    double idle_s;    /**< of the steps before; in the end of all */
-    double compute_s; /**< likewise */
-    uint32_t first_step;
-    double first_start_s, last_return_s;
-    double taken, staleness; /**< how many of its gradients, and the sum of theirs */
-};
-
-/** Sums over ranks, at each measured step: intervals are made of them. */
-enum sum { STEPS, TIME, LATENCY, TAKEN, STALENESS, ROUNDS, ACTIVE, SUMS };
-
-/** Figures that are the quotient of two of them. */
-static const struct {
-    size_t figure; /**< offset in the row */
-    enum sum above, below;
-} quotients[] = {
-    {offsetof(struct pcs_summary_row, figures.latency_mean_s), LATENCY, STEPS},
-    {offsetof(struct pcs_summary_row, figures.active_mean), ACTIVE, ROUNDS},
-    {offsetof(struct pcs_summary_row, figures.staleness_mean), STALENESS, TAKEN},
-    {offsetof(struct pcs_summary_row, figures.idle_fraction), LATENCY, TIME},
-};
-
-struct pcs_summary {
-    struct pcs_summary_settings settings;
-    struct rank *ranks;
-    double *speeds; /**< scratch, one a rank */
-    struct values latencies, active;
-    bool has_steps, has_rounds;
-    uint64_t taken_n, staleness_sum, staleness_max; /**< of gradients that were taken */
-    uint64_t lost, left_over, skipped;
-    uint64_t measured_n, uncounted_n; /**< rows after the warm-up, and those lost or skipped */
-    struct pcs_sign_counts signs;
-    double bytes, messages;         /**< NAN: not counted */
-    double end_s;                   /**< latest of all rows; NAN before the first */
-    double *sums[SUMS];             /**< at each step behind the warm-up; NULL: not asked for */
-    double (*times_s)[PCS_BATCHES]; /**< of each rank for the steps of each batch; likewise */
-};
-
-static size_t measured_steps(const struct pcs_summary *summary)
-{
-    return summary->settings.steps - summary->settings.warmup;
-}
 
 struct pcs_summary *pcs_summary_create(const struct pcs_summary_settings *settings)
 {
@@ -276,21 +214,6 @@ int pcs_summary_add_round(struct pcs_summary *summary, const struct pcs_round_ro
 
 /* ---- figures ------------------------------------------------------------------------------ */
 
-static double if_finite(double value)
-{
-    return isfinite(value) ? value : (double)NAN;
-}
-
-/** Measured steps a second; a rank whose steps took no time is infinitely fast. */
-static double speed_of(const struct pcs_summary *summary, const struct rank *rank)
-{
-    const double rank_s = rank->last_return_s - rank->first_start_s;
-    const size_t steps = summary->settings.is_incomplete ? rank->step.number - rank->first_step + 1
-                                                         : measured_steps(summary);
-
-    return rank_s > 0 ? (double)steps / rank_s : (double)INFINITY;
-}
-
 /**
  * The steps per second from the moment when the last rank leaves the warm-up until the last one
  * ends. A rank that skips more than half of the measured steps at once does not open the window.
@@ -386,80 +309,4 @@ void pcs_summary_figures(struct pcs_summary *summary, uint32_t steps,
         figures->messages = summary->messages;
     }
     figure_ranks(summary, figures);
-}
-
-/* ---- intervals, and parts of figures ------------------------------------------------------ */
-
-struct pcs_rank_times pcs_summary_rank(const struct pcs_summary *summary, int number)
-{
-    const struct rank *rank = &summary->ranks[number];
-
-    if (rank->steps == 0)
-        return (struct pcs_rank_times){NAN, NAN, NAN, NAN};
-    return (struct pcs_rank_times){.total_s = rank->last_return_s - rank->first_start_s,
-                                   .compute_s = rank->compute_s,
-                                   .idle_s = rank->idle_s,
-                                   .steps_per_s = speed_of(summary, rank)};
-}
-
-const double *pcs_summary_latencies(const struct pcs_summary *summary, size_t *n)
-{
-    *n = summary->latencies.n;
-    return summary->latencies.data;
-}
-
-struct pcs_interval pcs_summary_speed_interval(const struct pcs_summary *summary,
-                                               enum pcs_centre average, double steps_per_s)
-{
-    if (summary->settings.is_incomplete)
-        return pcs_interval_none("incomplete trace: no interval");
-    /* for the mean time of a step; it tells whether the batches are long enough */
-    const struct pcs_interval mean = pcs_interval_batch_means(
-        summary->sums[TIME], summary->sums[STEPS], measured_steps(summary));
-
-    return isnan(mean.low) ? mean
-                           : pcs_interval_speed(average, steps_per_s,
-                                                (const double(*)[PCS_BATCHES])summary->times_s,
-                                                summary->settings.ranks, measured_steps(summary));
-}
-
-/** @return the value of a figure for one rank; NAN when there is none */
-static double of_rank(const struct pcs_summary *summary, size_t figure, const struct rank *rank)
-{
-    if (rank->steps == 0)
-        return (double)NAN;
-    if (figure == offsetof(struct pcs_summary_row, figures.latency_mean_s))
-        return rank->idle_s / rank->steps;
-    if (figure == offsetof(struct pcs_summary_row, figures.staleness_mean))
-        return rank->staleness / rank->taken;
-    if (figure == offsetof(struct pcs_summary_row, figures.idle_fraction))
-        return rank->idle_s / (rank->last_return_s - rank->first_start_s);
-    if (figure == offsetof(struct pcs_summary_row, figures.throughput_steps_per_s))
-        return if_finite(speed_of(summary, rank));
-    return (double)NAN;
-}
-
-void pcs_summary_add_metric(const struct pcs_summary *summary, const struct pcs_column *figure,
-                            double value, bool has_parts, struct pcs_metrics *metrics)
-{
-    const size_t n = measured_steps(summary);
-    struct pcs_interval interval = pcs_interval_none("one run: no interval");
-    const double *above = NULL, *below = NULL;
-
-    for (size_t i = 0; i < sizeof quotients / sizeof *quotients; i++) {
-        if (figure->offset == quotients[i].figure) {
-            above = summary->sums[quotients[i].above];
-            below = summary->sums[quotients[i].below];
-            interval = pcs_interval_batch_means(above, below, n);
-        }
-    }
-    if (figure->offset == offsetof(struct pcs_summary_row, figures.throughput_steps_per_s))
-        interval = pcs_summary_speed_interval(summary, PCS_CENTRE_MEDIAN, value);
-    pcs_metrics_add(metrics, figure->name, figure->unit, value, interval);
-    for (int i = 0; has_parts && i < summary->settings.ranks; i++)
-        pcs_metrics_add_part(metrics, figure->name, "rank", (size_t)i, figure->unit,
-                             of_rank(summary, figure->offset, &summary->ranks[i]));
-    for (size_t t = 0; has_parts && above && t < n; t++)
-        pcs_metrics_add_part(metrics, figure->name, "step", t + summary->settings.warmup,
-                             figure->unit, above[t] / below[t]);
 }

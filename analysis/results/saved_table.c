@@ -223,7 +223,7 @@ static bool is_cut_off(const struct pcs_csv_reader *csv, const struct pcs_saved_
     if (csv->fields_n < csv->width && rows->n > 0 && !rows->has_short_row)
         return true;
     return !cell[strspn(cell, "0123456789.,eE+-")] && is_number_cut(rows, cell) &&
-           !(column.companion && is_confirmed_by_row(csv, &column, last_own));
+           !is_confirmed_by_row(csv, &column, last_own);
 }
 
 int pcs_saved_table_next(struct pcs_csv_reader *csv, struct pcs_saved_rows *rows)

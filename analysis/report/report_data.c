@@ -90,15 +90,6 @@ static bool may_choose_file_with_seed(const struct pcs_run *run, const char *key
     return strcmp(key, "seed") == 0 || may_choose_file(run, key);
 }
 
-static bool has_seed_files(const struct pcs_run *run)
-{
-    bool is_found = run->has_seed_files;
-
-    for (int i = 0; i < run->scenario.items_n; i++)
-        is_found |= strstr(run->scenario.items[i].text, PCS_SEED_MARK) != NULL;
-    return is_found;
-}
-
 /* A sweep has checked all digests of its table against the same files. Its rows are adjacent. */
 static enum pcs_data_relation relate_within_tables(const struct pcs_report *report)
 {
@@ -161,7 +152,7 @@ int pcs_report_check_data(struct pcs_report *report)
     if (is_uniform)
         return 0;
     for (int i = 0; i < report->runs_n; i++)
-        do_seeds_choose |= has_seed_files(&report->runs[i]);
+        do_seeds_choose |= report->runs[i].has_seed_files;
     const int rc = pcs_report_divide(
         report, do_seeds_choose ? may_choose_file_with_seed : may_choose_file, &same_files);
     report->data = relate_within_tables(report);

@@ -51,6 +51,7 @@ static int read_manifest(struct pcs_run *run, bool is_partial_good, struct pcs_e
         snprintf(run->data_values, PCS_DIGEST_SIZE, "%s", manifest.values ? manifest.values : "");
     }
     run->has_fixed_delays = pcs_yaml_find(&manifest.keys, PCS_FIXED_DELAYS_KEY) != NULL;
+    run->has_seed_files = pcs_yaml_find(&manifest.keys, PCS_SEED_FILES_KEY) != NULL;
     pcs_manifest_fini(&manifest);
     if (status == PCS_BAD_INPUT)
         return -1;

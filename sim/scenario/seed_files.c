@@ -70,6 +70,17 @@ static void remember(struct pcs_seed_files *files, const struct pcs_node *expand
     free(found);
 }
 
+/* Releases up to 1.2.0 had no mark, so their scenarios can name a file that is spelled so. */
+static bool exists_as_written(const struct pcs_node *node, const char *marked)
+{
+    const char *wrong;
+    char *found = pcs_text_file_find(node->place.source, marked, &wrong);
+    const bool exists = found != NULL;
+
+    free(found);
+    return exists;
+}
+
 static int expand_below(const struct expansion *e, struct pcs_node *parent)
 {
     for (struct pcs_node **link = &parent->children; *link; link = &(*link)->next) {
@@ -81,6 +92,8 @@ static int expand_below(const struct expansion *e, struct pcs_node *parent)
         const struct pcs_file_path marked = strcmp(node->key->text, "schedule_file") == 0
                                                 ? pcs_schedule_file_name(node->text, e->ranks)
                                                 : pcs_path("%s", node->text);
+        if (exists_as_written(node, marked.text))
+            continue;
         const struct pcs_file_path name = pcs_path_fill(marked.text, PCS_SEED_MARK, e->files->seed);
         struct pcs_node *expanded = pcs_node_replace(e->document, link, name.text);
         if (!expanded)

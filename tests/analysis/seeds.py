@@ -151,6 +151,21 @@ class SeedFiles(Case):
                              self.run_job(scenario, "sync", seed))
         self.assertEqual(len(self.groups("goodput", "sync-1", "sync-2")), 1)
 
+    def test_a_file_that_is_spelled_with_the_mark_is_read_by_every_seed(self):
+        expected = self.run_job(job("traces/t-5.csv"), "sync", 1)
+        shutil.copy("traces/t-5.csv", "traces/t-{seed}.csv")
+        self.assertEqual([self.run_job(self.job, "sync", seed) for seed in (1, 9)], [expected] * 2)
+        self.assertIn(FIXED, flat(self.sweep(self.job, KINDS, repeat=3)))
+        write_trace("traces/t-{seed}.csv", 99)
+        self.run_job(self.job, "sync", 9)
+        self.assertIn("unequal-data", self.pcollsim("report", "sync-1", "sync-9"))
+
+    def test_a_project_may_lie_in_a_directory_that_is_spelled_with_the_mark(self):
+        write_trace("{seed}/t.csv", 0)
+        self.pcollsim("run", self.write("{seed}/job.yaml", job("t.csv")), "-o", "first")
+        self.pcollsim("run", "first/scenario.yaml", "-o", "again")
+        self.assertEqual(read("again/summary.csv"), read("first/summary.csv"))
+
     def test_workload_reads_the_file_of_its_seed(self):
         model = '{distribution: trace, file: "traces/t-%s.csv"}'
         expected = self.pcollsim("workload", model % 3, "--samples=64")

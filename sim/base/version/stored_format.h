@@ -19,7 +19,7 @@
 #define PCS_SEED_MARK "{seed}"
 /** The key of a manifest or a sweep folder that says that no seed would change a run's trace. */
 #define PCS_FIXED_DELAYS_KEY "fixed_delays"
-/** The key of a sweep folder that says that a run's seed chose one of its data files. */
+/** The key of a manifest or a sweep folder that says that a run's seed chose a data file. */
 #define PCS_SEED_FILES_KEY "seed_files"
 
 /** Check the format number of the file @p path. @return PCS_OK, or PCS_BAD_INPUT with @p error */

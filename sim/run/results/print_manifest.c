@@ -73,6 +73,8 @@ static int print_data(const struct pcs_result_folder *result, FILE *out)
     print_text("content_id", content_id, out);
     if (pcs_scenario_has_fixed_delays(result->scenario))
         fputs(PCS_FIXED_DELAYS_KEY ": true\n", out);
+    if (pcs_seed_files_exist(&result->scenario->seed_files))
+        fputs(PCS_SEED_FILES_KEY ": true\n", out);
     fputs("data_files:\n", out);
     return pcs_data_files_visit(result->scenario, print_file,
                                 &(struct file_list){result->scenario, folder.text, out});

@@ -8,6 +8,7 @@
 #include "analysis/number.h"
 #include "analysis/results/saved_cells.h"
 #include "sim/base/text/csv_cell.h"
+#include "sim/base/text/missing_columns.h"
 
 double pcs_known_or_nan(int64_t count)
 {
@@ -135,15 +136,18 @@ int pcs_rows_find(const struct pcs_csv_reader *reader, const struct pcs_column *
 int pcs_rows_select(struct pcs_csv_reader *reader, const struct pcs_column *columns)
 {
     const char *last = reader->fields[reader->fields_n - 1];
+    struct pcs_missing_columns missing = {.first = NULL};
 
     for (int i = 0; columns[i].name; i++) {
         reader->columns_n = i + 1;
         reader->columns[i] = columns[i].name;
         reader->position[i] = pcs_rows_find(reader, &columns[i]);
         if (reader->position[i] < 0 && !columns[i].is_optional)
-            return pcs_csv_reader_refuse_at(reader, last + strlen(last),
-                                            "no column %s in the header", columns[i].name);
+            pcs_missing_columns_add(&missing, columns[i].name);
     }
+    if (missing.first)
+        return pcs_csv_reader_refuse_at(reader, last + strlen(last), "no column %s in the header%s",
+                                        missing.first, missing.others);
     return 0;
 }
 

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/missing_columns.h"
+
 void pcs_csv_reader_init(struct pcs_csv_reader *reader, FILE *in, const char *name,
                          const char *const *columns, int columns_n, struct pcs_error *error)
 {
@@ -121,13 +123,17 @@ int pcs_csv_reader_header(struct pcs_csv_reader *reader)
 
 int pcs_csv_reader_take_header(struct pcs_csv_reader *reader)
 {
+    struct pcs_missing_columns missing = {.first = NULL};
+
     reader->width = reader->fields_n;
     const int rc = find_columns(reader);
     for (int i = 0; i < reader->required_n && rc >= 0; i++) {
         if (reader->columns[i] && reader->position[i] < 0)
-            return pcs_csv_reader_refuse_at(reader, end_of(reader), "no column %s in the header",
-                                            reader->columns[i]);
+            pcs_missing_columns_add(&missing, reader->columns[i]);
     }
+    if (missing.first)
+        return pcs_csv_reader_refuse_at(reader, end_of(reader), "no column %s in the header%s",
+                                        missing.first, missing.others);
     return rc < 0 ? -1 : keep_names(reader);
 }
 

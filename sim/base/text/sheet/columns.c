@@ -3,6 +3,7 @@
  */
 #include <ctype.h>
 
+#include "sim/base/text/missing_columns.h"
 #include "sim/base/text/sheet/sheet.h"
 
 static const char *skip_punctuation(const char *text)
@@ -48,6 +49,7 @@ int pcs_sheet_find_columns(struct pcs_sheet *sheet, const char *const *names, in
 {
     const int found = find_by_name(sheet, names, names_n, positions);
     const bool by_position = !sheet->has_header || (sheet->header_is_comment && found < required_n);
+    struct pcs_missing_columns missing = {.first = NULL};
 
     if (found < 0 || pcs_sheet_resolve_marks(sheet, 1, 0) < 0)
         return -1;
@@ -55,9 +57,13 @@ int pcs_sheet_find_columns(struct pcs_sheet *sheet, const char *const *names, in
         if (by_position)
             positions[i] = i < sheet->columns_n ? i : -1;
         if (positions[i] < 0 && i < required_n)
-            return pcs_sheet_refuse_at(sheet, sheet->header_line, sheet->header_end,
-                                       "no column %s%s", names[i],
-                                       by_position ? "" : " in the header");
+            pcs_missing_columns_add(&missing, names[i]);
+    }
+    if (missing.first)
+        return pcs_sheet_refuse_at(sheet, sheet->header_line, sheet->header_end, "no column %s%s%s",
+                                   missing.first, by_position ? "" : " in the header",
+                                   missing.others);
+    for (int i = 0; i < names_n; i++) {
         if (positions[i] < 0)
             continue;
         struct pcs_sheet_column *column = &sheet->columns[positions[i]];

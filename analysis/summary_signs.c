@@ -86,3 +86,18 @@ struct pcs_summary_signs pcs_sign_counts_result(const struct pcs_sign_counts *co
         .tied_share = tied > 0 ? tied / ranks / (steps - counts->warmup) : 0,
         .first_loss = NAN};
 }
+
+/* A limit that does not fit into the run twice leaves it without a steady state. */
+bool pcs_signs_is_limit(int64_t rounds, uint32_t steps)
+{
+    return rounds > 0 && rounds <= steps / 2;
+}
+
+/* When k of m drawn ranks have arrived, so have k (P + 1) / (m + 1) of all ranks, on average. */
+double pcs_signs_distinct_share(int ranks, int drawn, int arrivals, uint32_t sync_period)
+{
+    const double arrived = arrivals * (ranks + 1.0) / (drawn + 1) / ranks;
+    const double blocking = sync_period > 0 ? 1.0 / sync_period : 0;
+
+    return blocking + (1 - blocking) * arrived;
+}

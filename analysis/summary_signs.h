@@ -38,4 +38,11 @@ void pcs_sign_counts_add(struct pcs_sign_counts *counts, const struct pcs_step_r
 struct pcs_summary_signs pcs_sign_counts_result(const struct pcs_sign_counts *counts, int ranks,
                                                 uint32_t steps);
 
+/** @return whether a period or a bound of so many rounds gives a run of @p steps a steady state */
+bool pcs_signs_is_limit(int64_t rounds, uint32_t steps);
+
+/** @return the share on time if no two arrivals are equal, and rounds start as soon as @p arrivals
+ *  of @p drawn ranks have arrived */
+double pcs_signs_distinct_share(int ranks, int drawn, int arrivals, uint32_t sync_period);
+
 #endif

@@ -13,6 +13,7 @@ static const struct {
     [PCS_CAVEAT_UNEQUAL_DATA]        = {"unequal-data",        pcs_check_unequal_data},
     [PCS_CAVEAT_UNCHECKED_DATA]      = {"unchecked-data",      pcs_check_unchecked_data},
     [PCS_CAVEAT_MIXED_REVISIONS]     = {"mixed-revisions",     pcs_check_mixed_revisions},
+    [PCS_CAVEAT_NO_BASELINE]         = {"no-baseline",         pcs_check_no_baseline},
     [PCS_CAVEAT_UNEQUAL_WORK]        = {"unequal-work",        pcs_check_unequal_work},
     [PCS_CAVEAT_DIVERGED]            = {"diverged",            pcs_check_diverged},
     [PCS_CAVEAT_MISSED_TARGET]       = {"missed-target",       pcs_check_missed_target},

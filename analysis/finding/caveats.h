@@ -16,6 +16,7 @@ enum pcs_caveat {
     PCS_CAVEAT_UNEQUAL_DATA,
     PCS_CAVEAT_UNCHECKED_DATA,
     PCS_CAVEAT_MIXED_REVISIONS,
+    PCS_CAVEAT_NO_BASELINE,
     PCS_CAVEAT_UNEQUAL_WORK,
     PCS_CAVEAT_DIVERGED,
     PCS_CAVEAT_MISSED_TARGET,
@@ -96,6 +97,16 @@ struct pcs_log_signs {
     const char *after_removal; /**< a clause on the greater gain without them, or NULL */
 };
 
+/** How the recordings of a setting relate to those of the baseline. */
+struct pcs_recording_signs {
+    /** The mean own time of a rank and that of each step's slowest rank, or 0. The second of each
+     *  pair is that of the baseline, or of the rejected one. */
+    double own_s[2], slowest_own_s[2];
+    const char *rejected_kind; /**< of the baseline, if none of its runs is comparable; or NULL */
+    const char *difference;    /**< completes "the nearest one"; NULL if the own times differ */
+    const char *differing_key; /**< follows it */
+};
+
 enum pcs_data_relation { PCS_DATA_SAME, PCS_DATA_UNKNOWN, PCS_DATA_DIFFERENT };
 
 /** Everything is borrowed. Zero-initialised evidence raises no caveat. */
@@ -108,6 +119,7 @@ struct pcs_evidence {
     bool has_mixed_revisions; /**< some runs are older than a correction of the network */
     pcs_caveat_set stored;    /**< were found when the run was simulated */
     struct pcs_run_signs signs;
+    struct pcs_recording_signs recorded;
     struct pcs_log_signs log;
 };
 

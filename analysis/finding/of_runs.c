@@ -67,7 +67,7 @@ enum pcs_caveat_weight pcs_check_unequal_work(const struct pcs_evidence *e, stru
     const double own = e->outcome.compute_draws, other = e->baseline.compute_draws;
 
     if (!e->baseline_name || !(own > 0 && other > 0 && fabs(own - other) > 0))
-        return PCS_CAVEAT_SILENT;
+        return pcs_check_own_times(e, out);
     pcs_caveat_say(out,
                    "The workloads differ: a step's compute time is the mean of %.0f draw%s with %s "
                    "and of %.0f with %s, and more draws leave less imbalance. Set "

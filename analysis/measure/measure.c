@@ -8,6 +8,7 @@
 #include "analysis/measure/goodput_metric.h"
 #include "analysis/measure/mser.h"
 #include "analysis/measure/trace_metrics.h"
+#include "analysis/results/run_recording.h"
 
 /** Sums may have been taken in a different order. Besides, a latency of microseconds carries the
  *  rounding of a clock that may stand at thousands of seconds. */
@@ -199,6 +200,8 @@ int pcs_run_measure(struct pcs_run *run, const struct pcs_measure_options *optio
         rc = change_warmup(run, options, &tally, &method, error);
     if (rc == 0) {
         pcs_run_add_missing_figures(run);
+        if (run->recording)
+            run->caveats = pcs_run_recording_caveats(run);
         add_summary_metrics(run, &tally, options->has_parts);
     }
     if (rc == 0 && options->has_all_metrics) {

@@ -117,6 +117,19 @@ static void add_round(struct pcs_tally *tally, const struct pcs_round_entry *rou
     tally->by_arrived[round->arrived]++;
 }
 
+/** A recording has no rounds, but its steps tell which ranks were on time for each. */
+static void add_recorded_rounds(struct pcs_tally *tally)
+{
+    const struct pcs_run *run = tally->run;
+
+    for (uint32_t step = 0; step < tally->steps; step++) {
+        struct pcs_round_row row = {.round = step, .bytes = PCS_UNKNOWN, .messages = PCS_UNKNOWN};
+        for (size_t i = step; i < run->loaded_n; i += tally->steps)
+            row.active += run->loaded[i].fresh;
+        tally->is_out_of_memory |= pcs_summary_add_round(tally->summary, &row) < 0;
+    }
+}
+
 /* ---- the whole run ------------------------------------------------------------------------ */
 
 /** @return an array of zeros with the indices 0 to @p last */
@@ -169,6 +182,8 @@ int pcs_tally_read(const struct pcs_run *run, uint32_t warmup, struct pcs_tally 
         return -1;
     for (size_t i = 0; !tally->is_out_of_memory && i < tally->rounds.n; i++)
         add_round(tally, &tally->rounds.items[i]);
+    if (!tally->is_out_of_memory && run->recording)
+        add_recorded_rounds(tally);
     if (!tally->is_out_of_memory)
         pcs_summary_figures(tally->summary, steps, &tally->figures);
     return tally->is_out_of_memory ? pcs_error_set(error, "%s: out of memory", run->path) : 0;

@@ -8,6 +8,9 @@
 #include <string.h>
 
 #include "analysis/report/alike.h"
+#include "analysis/report/own_times.h"
+#include "analysis/report/recordings.h"
+#include "analysis/results/recorded_keys.h"
 #include "analysis/results/scenario_values.h"
 
 /* One shared key outweighs all the keys that are not shared. */
@@ -63,7 +66,8 @@ static bool may_differ_in_one_job(const struct pcs_run *run, const char *path)
 static bool is_of_job(const struct pcs_run *run, const char *path)
 {
     return !is_of_kind(path) && strcmp(path, "name") != 0 && !starts_with(path, "output.") &&
-           !may_differ_in_one_job(run, path);
+           !may_differ_in_one_job(run, path) && strcmp(path, PCS_PROGRAM_KEY) != 0 &&
+           !starts_with(path, PCS_OWN_TIME_KEYS);
 }
 
 /** @return a score that rises with the keys of their kinds that are the same, such as the schedule;
@@ -84,6 +88,18 @@ static int likeness(const struct pcs_run *run, const struct pcs_run *baseline)
         score += is_same ? SHARED_KEY_SCORE : -1;
     }
     return score;
+}
+
+/** Of the recordings with comparable own times, the nearest breaks a tie. @return as above */
+static double fitness(const struct pcs_run *run, const struct pcs_run *baseline)
+{
+    const int score = likeness(run, baseline);
+
+    if (score < 0 || !run->recording || !baseline->recording)
+        return score;
+    return pcs_own_times_are_comparable(run, baseline)
+               ? score + 1 / (2 + pcs_own_times_distance(run, baseline))
+               : -1;
 }
 
 /* ---- the index ------------------------------------------------------------------------------- */
@@ -142,14 +158,14 @@ static int choose(struct index *index, const struct pcs_run *run, struct shared_
                   struct pcs_report_pair *pair)
 {
     const int place = index_by(index, keys) < 0 ? -1 : find_place(index, run, keys);
-    int best = -1;
+    double best = -1;
 
     if (place < 0 || place >= index->candidates.n)
         return place < 0 ? -1 : 0;
     const struct pcs_report_group *candidates = &index->candidates.items[place];
     for (int i = 0; i < candidates->members_n; i++) {
         const struct pcs_run *other = &index->report->runs[candidates->members[i]];
-        const int score = likeness(run, other);
+        const double score = fitness(run, other);
         if (score >= 0 && score == best)
             pair->rival = other;
         if (score > best)
@@ -199,6 +215,49 @@ static int add_baseline(struct index *index, int run)
     return 0;
 }
 
+/* ---- recordings without a baseline ----------------------------------------------------------- */
+
+static bool is_compared(const struct pcs_run *run, const char *path)
+{
+    return is_of_job(run, path) && strcmp(path, "seed") != 0;
+}
+
+/** @param first  becomes the first key that differs, unless it is set. @return their number */
+static int count_differences(const struct pcs_run *a, const struct pcs_run *b, const char **first)
+{
+    int n = 0;
+
+    for (int i = 0; i < a->scenario.items_n; i++) {
+        const struct pcs_yaml_key *key = &a->scenario.items[i];
+        if (!is_compared(a, key->path) ||
+            strcmp(key->text, pcs_yaml_text(&b->scenario, key->path, "")) == 0)
+            continue;
+        *first = *first ? *first : key->path;
+        n++;
+    }
+    return n;
+}
+
+/** Find the baseline that differs from a run in the fewest keys, if one of them is a recording. */
+static void find_nearest(const struct index *index, const struct pcs_run *run,
+                         struct pcs_report_pair *pair)
+{
+    int fewest = INT_MAX;
+
+    for (int i = 0; i < index->baselines_n; i++) {
+        const struct pcs_run *other = &index->report->runs[index->baselines[i]];
+        const char *key = NULL;
+        if (!run->recording && !other->recording)
+            continue;
+        const int n = count_differences(run, other, &key) + count_differences(other, run, &key);
+        if (n < fewest) {
+            fewest = n;
+            pair->nearest = other;
+            pair->differing_key = key;
+        }
+    }
+}
+
 int pcs_report_pair(struct pcs_report *report)
 {
     struct index index = {.report = report,
@@ -209,8 +268,11 @@ int pcs_report_pair(struct pcs_report *report)
         rc = is_baseline(report, i) ? add_baseline(&index, i) : 0;
     const int values_n = index.values.n;
     for (int i = 0; rc == 0 && i < report->runs_n; i++) {
-        if (!is_baseline(report, i))
-            rc = pair_run(&index, values_n, &report->runs[i], &report->pairs[i]);
+        if (is_baseline(report, i))
+            continue;
+        rc = pair_run(&index, values_n, &report->runs[i], &report->pairs[i]);
+        if (report->has_recordings && !report->pairs[i].baseline)
+            find_nearest(&index, &report->runs[i], &report->pairs[i]);
     }
     free(index.baselines);
     pcs_signature_fini(&index.signature);

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "analysis/report/alike.h"
+#include "analysis/report/recordings.h"
 #include "sim/base/text/array.h"
 
 void pcs_report_fini(struct pcs_report *report)
@@ -78,7 +79,8 @@ static int check_new(const struct pcs_report *report, int (*compare)(const void 
 
     for (const struct pcs_run *run = report->runs; rc == 0 && run < report->runs + report->runs_n;
          run++) {
-        struct pcs_run **found = run->is_real || !run->run_id ? NULL : tsearch(run, &ids, compare);
+        struct pcs_run **found =
+            (run->is_real && !run->recording) || !run->run_id ? NULL : tsearch(run, &ids, compare);
         if (found && *found != run && !are_two_settings(*found, run))
             rc = pcs_error_set(error, "%s: the same run as %s (%s), expected each run once",
                                run->path, (*found)->path, run->run_id);
@@ -220,7 +222,7 @@ int pcs_report_finish(struct pcs_report *report, struct pcs_error *error)
     for (int i = 0; rc == 0 && i < report->runs_n; i++)
         rc = pcs_run_measure(&report->runs[i], &report->options.measure, error);
     if (rc == 0 &&
-        (pcs_report_unify_paths(report) < 0 ||
+        (pcs_report_identify_recordings(report) < 0 || pcs_report_unify_paths(report) < 0 ||
          pcs_report_find_varied(report, compares_machines) < 0 ||
          (report->options.measure.has_all_metrics && pcs_report_fit_latency(report) < 0)))
         return pcs_error_set(error, "out of memory");

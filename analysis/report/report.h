@@ -22,6 +22,10 @@ struct pcs_report_group {
 struct pcs_report_pair {
     const struct pcs_run *baseline; /**< NULL if there is none */
     const struct pcs_run *rival;    /**< a second baseline that fits as well, or NULL */
+    /** Without a baseline: the one that was rejected for the least reason, if either is a
+     *  recording. The key that differs is NULL if only their own times do. */
+    const struct pcs_run *nearest;
+    const char *differing_key;
 };
 
 struct pcs_report_options {
@@ -42,11 +46,12 @@ struct pcs_report {
     int fits_n;
     const char **varied; /**< the keys that were swept or differ between runs, except the seed */
     int varied_n;
-    const char *baseline;          /**< kind that the others are compared with; NULL: none */
-    struct pcs_string mixed;       /**< in what, besides the seed, runs of a group differ; or "" */
-    bool has_mixed_revisions;      /**< some runs are older than a correction of the network */
-    enum pcs_data_relation data;   /**< whether runs that name the same files read the same */
-    struct pcs_report_pair *pairs; /**< for each run */
+    const char *baseline;     /**< kind that the others are compared with; NULL: none */
+    struct pcs_string mixed;  /**< in what, besides the seed, runs of a group differ; or "" */
+    bool has_mixed_revisions; /**< some runs are older than a correction of the network */
+    bool has_recordings;
+    enum pcs_data_relation data;      /**< whether runs that name the same files read the same */
+    struct pcs_report_pair *pairs;    /**< for each run */
     struct pcs_quantities quantities; /**< the varied times and sizes of each run */
     struct pcs_resamples resamples;
     /** The groups whose runs recorded their messages. */

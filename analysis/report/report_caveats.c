@@ -3,6 +3,7 @@
  */
 #include "analysis/finding/outcome.h"
 #include "analysis/report/report.h"
+#include "analysis/results/run_recording.h"
 #include "analysis/results/scenario_values.h"
 
 /** Chance can raise a caveat in a few of many seeds, so a group needs it in half of its runs.
@@ -21,6 +22,34 @@ static pcs_caveat_set find_stored(const struct pcs_report *report,
             stored |= PCS_CAVEAT_BIT(caveat);
     }
     return stored;
+}
+
+static void add_own_times(struct pcs_recording_signs *signs, const struct pcs_run *run,
+                          const struct pcs_run *baseline, int n)
+{
+    const struct pcs_run *const runs[] = {run, baseline};
+
+    for (int i = 0; i < 2 && run->recording && baseline->recording; i++) {
+        signs->own_s[i] += runs[i]->recording->own_mean.mean_s / n;
+        signs->slowest_own_s[i] += runs[i]->recording->own_mean.slowest_s / n;
+    }
+}
+
+static void add_rejection(const struct pcs_report *report, int number,
+                          struct pcs_recording_signs *signs)
+{
+    const struct pcs_run *run = &report->runs[number];
+    const struct pcs_report_pair *pair = &report->pairs[number];
+
+    signs->rejected_kind = report->baseline;
+    signs->differing_key = "";
+    if (!run->recording || !pair->nearest->recording) {
+        signs->difference = run->recording ? "is not a recording" : "is a recording";
+    } else if (pair->differing_key) {
+        signs->difference = "differs in ";
+        signs->differing_key = pair->differing_key;
+    }
+    add_own_times(signs, run, pair->nearest, 1);
 }
 
 struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
@@ -45,7 +74,10 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
         one = pcs_outcome_of(&baseline->summary.figures);
         pcs_outcome_add(&evidence.baseline, &one, pairs_n);
         evidence.baseline_name = report->baseline;
+        add_own_times(&evidence.recorded, &report->runs[group->members[i]], baseline, pairs_n);
     }
+    if (pairs_n == 0 && report->pairs[group->members[0]].nearest)
+        add_rejection(report, group->members[0], &evidence.recorded);
     return evidence;
 }
 

@@ -96,7 +96,7 @@ static int check_unique(struct pcs_report *report, struct pcs_report_group *grou
     pcs_error_set(error, "%s: two baselines: %s and %s, expected one",
                   report->runs[group->members[i]].path, pair->baseline->path, pair->rival->path);
     for (i = 0; i < group->members_n; i++)
-        report->pairs[group->members[i]] = (struct pcs_report_pair){NULL, NULL};
+        report->pairs[group->members[i]] = (struct pcs_report_pair){.baseline = NULL};
     pcs_string_set(&group->note,
                    "no speedup, because several runs of kind %s fit equally well as the baseline; "
                    "give both kinds the same schedule and other keys",

@@ -135,6 +135,28 @@ static const struct pcs_report_group *baseline_of(const struct pcs_report *repor
     return NULL;
 }
 
+/** In a recording, a round is taken to start with the last call that was on time for it. */
+static bool read_starts(const struct pcs_run *run, double starts_s[PCS_TIMELINE_STEPS],
+                        struct pcs_error *error)
+{
+    struct pcs_run_trace trace;
+    struct pcs_round_row round;
+
+    for (size_t i = 0; run->recording && i < run->loaded_n; i++) {
+        const struct pcs_step_row *row = &run->loaded[i];
+        if (row->fresh && row->step < PCS_TIMELINE_STEPS)
+            starts_s[row->step] = fmax(starts_s[row->step], row->arrive_s);
+    }
+    if (!run->has_rounds || pcs_run_rounds_open(run, &trace, error) < 0)
+        return run->recording != NULL;
+    while (pcs_run_next_round(&trace, &round) > 0 && round.round < PCS_TIMELINE_STEPS) {
+        if (round.bucket == 0)
+            starts_s[round.round] = round.start_s;
+    }
+    pcs_run_trace_close(&trace);
+    return true;
+}
+
 /** Read the first steps of a group's first run. @return them, to free(); NULL: there are none, or
  * @p error says why they cannot be read */
 static struct pcs_timeline_step *read_steps(const struct pcs_report *report,
@@ -145,18 +167,11 @@ static struct pcs_timeline_step *read_steps(const struct pcs_report *report,
     double starts_s[PCS_TIMELINE_STEPS] = {0}, start_s = INFINITY;
     struct pcs_timeline_step *steps;
     struct pcs_run_trace trace;
-    struct pcs_round_row round;
     struct pcs_step_row row;
     size_t n = 0;
 
-    if (!pcs_run_has_all_steps(run) || !run->has_rounds ||
-        pcs_run_rounds_open(run, &trace, error) < 0)
+    if (!pcs_run_has_all_steps(run) || !read_starts(run, starts_s, error))
         return NULL;
-    while (pcs_run_next_round(&trace, &round) > 0 && round.round < PCS_TIMELINE_STEPS) {
-        if (round.bucket == 0)
-            starts_s[round.round] = round.start_s;
-    }
-    pcs_run_trace_close(&trace);
     steps = calloc((size_t)run->summary.ranks, PCS_TIMELINE_STEPS * sizeof *steps);
     if (!steps)
         pcs_error_set(error, "out of memory");

@@ -232,6 +232,19 @@ static bool say_voided(const struct pcs_report *report, struct pcs_report_view *
     return true;
 }
 
+/** Without any speedup, a range of times would invite the comparison that was refused. */
+static bool say_unpaired(const struct pcs_report *report, struct pcs_report_view *view)
+{
+    for (int i = 0; i < report->groups_n; i++) {
+        if (pcs_report_caveats(report, &report->groups[i], PCS_CAVEAT_VOIDING) &
+            PCS_CAVEAT_BIT(PCS_CAVEAT_NO_BASELINE)) {
+            say_cannot_tell(report, view, &report->groups[i]);
+            return true;
+        }
+    }
+    return false;
+}
+
 /** @return whether there are speed-ups */
 static bool say_faster(const struct pcs_report *report, struct pcs_report_view *view)
 {
@@ -242,7 +255,7 @@ static bool say_faster(const struct pcs_report *report, struct pcs_report_view *
     if (all.high < FASTER_MIN && (say_undecided(report, view) || say_voided(report, view)))
         return true;
     if (!all.highest)
-        return false;
+        return say_unpaired(report, view);
     const char *kind = pcs_report_common(report, all.highest).kind;
     const struct pcs_kind_row *row = pcs_kind_find(kind);
     for (int i = 0; i < report->groups_n; i++) {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/report/notes.h"
+#include "analysis/report/recordings.h"
 #include "analysis/report/report_view.h"
 
 /** The groups that have one caveat. */
@@ -73,6 +74,7 @@ int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_repo
         if (findings[caveat].example && add_sentences(report, view, caveat, &findings[caveat]) < 0)
             return -1;
     }
+    pcs_report_note_recordings(report, &view->minor);
     pcs_report_note_window(report, &view->minor);
     pcs_report_note_variation(report, &view->minor);
     return view->decisive.failed || view->minor.failed ? -1 : 0;

@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 
 #include "analysis/results/manifest.h"
+#include "analysis/results/run_recording.h"
 #include "analysis/results/saved_cells.h"
 #include "analysis/results/saved_notes.h"
 #include "analysis/results/saved_table.h"
@@ -28,6 +29,7 @@ void pcs_run_fini(struct pcs_run *run)
     free(run->path);
     free(run->table);
     free(run->loaded);
+    pcs_run_recording_destroy(run->recording);
 }
 
 static void set_machine(struct pcs_run *run, const char *machine)
@@ -357,6 +359,13 @@ static int read_steps_alone(const struct input *input, struct pcs_csv_reader *cs
     return pcs_run_load_steps(run, csv);
 }
 
+/* A table that lacks columns is told those of the kind that it resembles. */
+static bool holds_steps(const struct pcs_csv_reader *csv)
+{
+    return pcs_csv_reader_find(csv, "arrive_s") >= 0 ||
+           (pcs_csv_reader_find(csv, "step") >= 0 && pcs_csv_reader_find(csv, "run_id") < 0);
+}
+
 static int read_file(const struct input *input, FILE *in, const char *name)
 {
     struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
@@ -366,9 +375,8 @@ static int read_file(const struct input *input, FILE *in, const char *name)
     pcs_rows_reader_init(&csv, in, name, columns, input->error);
     int rc = pcs_saved_table_header(&csv);
     if (rc == 0)
-        rc = !input->is_folder && pcs_csv_reader_find(&csv, "arrive_s") >= 0
-                 ? read_steps_alone(input, &csv)
-                 : read_summaries(input, &csv, columns);
+        rc = !input->is_folder && holds_steps(&csv) ? read_steps_alone(input, &csv)
+                                                    : read_summaries(input, &csv, columns);
     pcs_csv_reader_fini(&csv);
     return rc;
 }
@@ -386,6 +394,10 @@ int pcs_runs_read(const char *path, bool is_partial_good, struct pcs_run **runs,
 
     const bool is_folder = stat(path, &found) == 0 && S_ISDIR(found.st_mode);
     const struct input input = {path, is_folder, is_partial_good, runs, runs_n, error};
+    if (is_folder && pcs_is_recording(path)) {
+        struct pcs_run *run = append_run(&input);
+        return run ? pcs_run_load_recording(run, error) : -1;
+    }
     if (is_folder && !is_readable(path, error))
         return -1;
     const struct pcs_file_path summary = pcs_result_file_path(path, PCS_SUMMARY_CSV);

@@ -39,7 +39,8 @@ struct pcs_run {
     /** The sorted steps of a run that has no summary.csv to describe them; otherwise NULL. */
     struct pcs_step_row *loaded;
     size_t loaded_n;
-    bool has_gaps; /**< some ranks or steps are missing from them */
+    bool has_gaps;                       /**< some ranks or steps are missing from them */
+    struct pcs_run_recording *recording; /**< NULL unless a program has recorded the steps */
 
     pcs_caveat_set caveats; /**< that were stored with it */
     /** It is a row that trains, and `steps` was not swept: a target loss may have decided them. */
@@ -85,9 +86,12 @@ static inline bool pcs_run_is_setting(const struct pcs_run *run, const char *pat
     return !run->has_steps_as_outcome || strcmp(path, "steps") != 0;
 }
 
+/** @return whether @p directory holds a recording of libpcoll or pcoll_torch */
+bool pcs_is_recording(const char *directory);
+
 /**
  * Read the run of a result folder, or those of a sweep's results.csv, but for their traces; or a
- * steps.csv alone. Blocks.
+ * steps.csv alone, or a recording. Blocks.
  *
  * @param is_partial_good  take a folder without an end marker, too
  * @param runs             an array that grows, with *runs_n runs, each for pcs_run_fini()

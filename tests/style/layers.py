@@ -20,7 +20,7 @@ USES = {
     "workloads": ["sim/base/text"],
     "workloads/import": ["workloads"],
     "platforms": ["workloads"],
-    "analysis": ["platforms", "sim/kinds", "sim/base/version"],
+    "analysis": ["platforms", "sim/kinds/rules", "sim/base/version", "workloads/import"],
     "workloads/train": ["workloads"],
     "sim/machine/mpi": ["sim/pcoll"],
     "sim/machine": ["sim/pcoll", "platforms"],

@@ -175,6 +175,8 @@ static int run(struct pcs_import *import, int operands_n, char *const *operands)
         rc = pcs_import_list_files(import, operands_n, operands) < 0 ? -1 : read_files(import);
     import->lacks_memory |= recording.manifests.failed || recording.ranks.failed;
     pcs_recording_files_fini(&recording);
+    if (rc == 0 && import->options->wants_calls)
+        return result->calls ? 0 : pcs_import_refuse_all(import, "expected a recording");
     if (rc < 0 || pcs_import_arrange(import) < 0)
         return -1;
     print_summary(import, result);
@@ -243,6 +245,7 @@ void pcs_import_result_fini(struct pcs_import_result *result)
     for (int i = 0; i < PCS_LOOP_SITES_KEPT; i++)
         pcs_string_fini(&result->loop.sites[i].name);
     free(result->found);
+    free(result->calls);
     free(result->backward_shares);
     free(result->replica_waits_s);
     free(result->loop.barriers);

@@ -2,7 +2,7 @@
  * The way in: logs and profiles that people have, read into a trace of the time that each rank
  * computes in each step, free of waiting for others.
  *
- * Logs, recordings of pcoll_torch, PyTorch profiles and Horovod timelines, plain or gzip, told
+ * Logs, recordings, PyTorch profiles and Horovod timelines, plain or gzip, told
  * apart by what is in them.
  */
 #ifndef PCS_WORKLOADS_IMPORT_H
@@ -16,6 +16,9 @@
 #include "workloads/table.h"
 
 #define PCS_IMPORT_RANKS_MAX 65536
+
+/** The file that marks a directory as a recording. */
+#define PCS_RECORDING_MANIFEST "recording.yaml"
 
 /** Zero-initialised, the options are those for the trace file of a scenario. */
 struct pcs_import_options {
@@ -33,13 +36,15 @@ struct pcs_import_options {
     bool is_for_advice;
     bool are_delays;        /**< they are added to other times, so zeros are usual */
     const char *only_ranks; /**< such as "0-2,4-7", as the files number them; NULL: all */
+    /** The operand is a recording, and the result gets its `calls` instead of a table. */
+    bool wants_calls;
 };
 
 enum pcs_import_source {
     PCS_SOURCE_LOG,       /**< a table, JSON or console output */
     PCS_SOURCE_PROFILE,   /**< PyTorch profiles */
     PCS_SOURCE_TIMELINE,  /**< a Horovod timeline */
-    PCS_SOURCE_RECORDING, /**< written by pcoll_torch */
+    PCS_SOURCE_RECORDING, /**< written by libpcoll or pcoll_torch */
 };
 
 /** How a profiled or recorded job shards its gradients. */
@@ -74,6 +79,13 @@ struct pcs_loop_collectives {
     double kept_s, removed_s;
 };
 
+/** A row of a recording's rank-N.csv. The members are the columns of the same names. */
+struct pcs_recorded_call {
+    double compute_s, wait_s;
+    int rank;
+    int32_t round, taken_round;
+};
+
 struct pcs_import_result {
     struct pcs_delay_table *table; /**< a trace */
     char **names;                  /**< of its ranks, as the files have them: "3", "worker-3" */
@@ -101,9 +113,12 @@ struct pcs_import_result {
     struct pcs_loop_collectives loop;
 
     /* Recordings only. */
+    bool is_mpi;                     /**< libpcoll has recorded an MPI program */
+    struct pcs_recorded_call *calls; /**< by rank and step, if the options ask for them */
+    size_t calls_n;
     double wait_s;     /**< mean time per step that a rank was blocked in communication */
     double on_time;    /**< share of gradients that counted in the round of their own step */
-    char rule[256];    /**< as given to pcoll_torch.attach(); empty for plain DDP */
+    char rule[256];    /**< empty for plain DDP, and for sync in libpcoll */
     int hosts;         /**< 0: unknown */
     int gradient_bits; /**< of one element; 0: unknown */
     bool uses_nccl, uses_gloo, is_on_cpu;

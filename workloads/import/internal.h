@@ -220,7 +220,6 @@ bool pcs_logs_may_hold_times(const struct pcs_sheet *sheet);
 /** Fill `seconds` from logs. @param sheets  one for each file; those not read are zeroed */
 int pcs_logs_interpret(struct pcs_import *import, struct pcs_sheet *sheets);
 
-#define PCS_RECORDING_MANIFEST "recording.yaml"
 #define PCS_RECORDING_BUCKETS "buckets.csv"
 
 /** Paths of the files of a recording, which may lie in a directory for each host. */
@@ -229,7 +228,7 @@ struct pcs_recording_files {
 };
 
 /** @param files  must be released whatever the result
- *  @return whether the operands are a recording of pcoll_torch: its directories, or its files */
+ *  @return whether the operands are a recording: its directories, or its files */
 bool pcs_recording_files_find(int operands_n, char *const *operands,
                               struct pcs_recording_files *files);
 void pcs_recording_files_fini(struct pcs_recording_files *files);

@@ -262,9 +262,9 @@ const struct pcs_command pcs_command_report = {
                         "[-o FILE]",
             .summary = "statistics and plots from result folders and sweeps",
             .details =
-                "DIR is a result folder, a directory of result folders, or a finished or\n"
-                "unfinished sweep. It may also be a results.csv, a steps.csv, or - for standard\n"
-                "input. Files may be compressed with gzip.\n"
+                "DIR is a result folder, a recording of libpcoll or pcoll_torch, a directory of\n"
+                "these, or a finished or unfinished sweep. It may also be a results.csv, a\n"
+                "steps.csv, or - for standard input. Files may be compressed with gzip.\n"
                 "Runs that differ only in their seed are averaged, with 95 % confidence "
                 "intervals.\n"
                 "See docs/analysis.md, docs/metrics.md and docs/plots.md.",

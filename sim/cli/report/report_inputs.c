@@ -21,7 +21,12 @@ static int is_candidate(const struct dirent *entry)
     return entry->d_name[0] != '.' && fnmatch("*.tmp-run", entry->d_name, 0) != 0;
 }
 
-/** Add the result folders in a directory, if there are any. */
+static bool holds_run(const char *directory)
+{
+    return pcs_path_has(directory, PCS_SCENARIO_YAML) || pcs_is_recording(directory);
+}
+
+/** Add the result folders and recordings in a directory, if there are any. */
 static int add_folders(struct pcs_report *report, const char *directory, struct pcs_error *error)
 {
     struct dirent **entries = NULL;
@@ -32,7 +37,7 @@ static int add_folders(struct pcs_report *report, const char *directory, struct 
         const struct pcs_file_path path = pcs_path("%s/%s", directory, entries[i]->d_name);
         if (rc == 0)
             rc = pcs_path_check_length(path.text, PCS_RESULT_NAME_BYTES, error);
-        if (rc == 0 && pcs_path_has(path.text, PCS_SCENARIO_YAML))
+        if (rc == 0 && holds_run(path.text))
             rc = pcs_report_add(report, path.text, error);
         free(entries[i]);
     }
@@ -132,7 +137,7 @@ static int add_directory(struct pcs_report *report, const char *directory, struc
         return pcs_report_add(report, pcs_path("%s/results.csv", directory).text, error) < 0
                    ? -1
                    : attach_folders(report, first, directory, error);
-    if (pcs_path_has(directory, PCS_SCENARIO_YAML))
+    if (holds_run(directory))
         return pcs_report_add(report, directory, error);
     if (report->options.is_partial_good && pcs_result_has_file(directory, PCS_STEPS_CSV))
         return pcs_report_add(report, pcs_result_file_path(directory, PCS_STEPS_CSV).text, error);
@@ -143,7 +148,8 @@ static int add_directory(struct pcs_report *report, const char *directory, struc
     if (add_folders(report, pcs_path("%s/runs", directory).text, error) < 0)
         return -1;
     if (report->runs_n == first)
-        return pcs_error_set(error, "%s: no result folder, expected one, or a folder of them",
+        return pcs_error_set(error,
+                             "%s: no result folder, expected one, a recording, or a folder of them",
                              directory);
     fprintf(
         stderr,
@@ -152,18 +158,27 @@ static int add_directory(struct pcs_report *report, const char *directory, struc
     return 0;
 }
 
+static bool is_part_of_recording(const char *path, const char *directory)
+{
+    return (fnmatch("*rank-[0-9]*.csv", path, 0) == 0 || fnmatch("*buckets.csv", path, 0) == 0 ||
+            fnmatch("*.yaml", path, 0) == 0) &&
+           pcs_is_recording(directory);
+}
+
 int pcs_report_add_operand(struct pcs_report *report, const char *path, struct pcs_error *error)
 {
     struct stat status;
     const bool is_directory = stat(path, &status) == 0 && S_ISDIR(status.st_mode);
     const int first = report->runs_n;
 
+    const struct pcs_file_path parent = pcs_path_directory(path);
+    if (!is_directory && is_part_of_recording(path, parent.text))
+        return pcs_error_set(error, "%s: a file of a recording, expected its directory", path);
     if ((is_directory ? add_directory(report, path, error) : pcs_report_add(report, path, error)) <
         0)
         return -1;
     if (!report->runs[first].table)
         return 0;
-    const struct pcs_file_path parent = pcs_path_directory(path);
     const char *folder = is_directory ? path : parent.text;
     struct pcs_run *rows = report->runs + first;
     const int rows_n = report->runs_n - first;

@@ -165,7 +165,7 @@ const struct pcs_command pcs_command_import = {
             .summary = "convert your logs and profiles into a trace of compute times",
             .details =
                 "FILES are logs (delimited text or JSON Lines), PyTorch profiles, a Horovod\n"
-                "timeline, a recording of pcoll_torch, or directories of these. The trace\n"
+                "timeline, a recording, or directories of these. The trace\n"
                 "holds each rank's own time per step, without waiting for other ranks.\n"
                 "Ranks and steps are renumbered from 0, and steps that a rank lacks are left\n"
                 "out. The command prints which columns it used. If a log is ambiguous,\n"

@@ -27,16 +27,14 @@ uint32_t pcs_run_compute_draws(const struct pcs_scenario *s)
     return is_even || s->compute_parts == 0 ? 1 : s->compute_parts;
 }
 
-/* When k of m drawn ranks have arrived, so have k (P + 1) / (m + 1) of all ranks, on average. */
 double pcs_run_excess_share(const struct pcs_scenario *s, double on_time_share)
 {
     const struct pcs_collective_spec *c = &s->collective;
 
     if (pcs_kind_waits_for_all(c->kind) || c->grace_s > 0 || c->max_staleness == 0)
         return 0;
-    const double arrived = pcs_arrivals_n(s) * (s->ranks + 1.0) / (pcs_drawn_n(s) + 1) / s->ranks;
-    const double blocking = c->sync_period > 0 ? 1.0 / c->sync_period : 0;
-    return on_time_share - blocking - (1 - blocking) * arrived;
+    return on_time_share -
+           pcs_signs_distinct_share(s->ranks, pcs_drawn_n(s), pcs_arrivals_n(s), c->sync_period);
 }
 
 double pcs_run_invented_waiting(const struct pcs_scenario *s)
@@ -60,12 +58,6 @@ void pcs_run_complete_figures(const struct pcs_scenario *s, struct pcs_recorder 
     pcs_outcome_set_target(figures, s->train.target_loss, recorder->steps < s->steps);
 }
 
-/* A limit that does not fit into the run twice leaves it without a steady state. */
-static bool is_limit(int64_t rounds, uint32_t steps)
-{
-    return rounds > 0 && rounds <= steps / 2;
-}
-
 static uint32_t longest_without_barrier(const struct pcs_scenario *s)
 {
     const struct pcs_step_list *barriers = &s->barrier_steps;
@@ -83,8 +75,10 @@ static bool can_drift(const struct pcs_scenario *s)
     const struct pcs_collective_spec *c = &s->collective;
 
     return !pcs_kind_waits_for_all(c->kind) && !s->barrier && c->next_step == PCS_NEXT_STEP_OWN &&
-           !is_limit(c->sync_period, s->steps) && !is_limit(c->model_sync_period, s->steps) &&
-           !is_limit(c->max_staleness, s->steps) && !is_limit(longest_without_barrier(s), s->steps);
+           !pcs_signs_is_limit(c->sync_period, s->steps) &&
+           !pcs_signs_is_limit(c->model_sync_period, s->steps) &&
+           !pcs_signs_is_limit(c->max_staleness, s->steps) &&
+           !pcs_signs_is_limit(longest_without_barrier(s), s->steps);
 }
 
 int pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_recorder *recorder,

@@ -1,5 +1,5 @@
 /*
- * Reads the files that pcoll_torch records: recording.yaml, buckets.csv and rank-N.csv.
+ * Reads the files that libpcoll and pcoll_torch record: recording.yaml, buckets.csv and rank-N.csv.
  * docs/pytorch-files.md defines the format. After a killed job the ranks' files differ in length,
  * and a last line without a line feed is incomplete.
  */
@@ -13,32 +13,12 @@
 #include "sim/base/text/csv.h"
 #include "sim/base/text/stream.h"
 #include "sim/base/text/yaml.h"
-#include "workloads/import/internal.h"
+#include "workloads/import/recordings/rank_file.h"
 
 #define FORMAT 1
 /* Clocks and rounding can make a part of a time exceed the whole by this share and this time. */
 #define EXCESS_SHARE 0.01
 #define EXCESS_S 1e-3
-
-enum {
-    STEP,
-    COMPUTE,
-    WAIT,
-    ROUND,
-    TAKEN_ROUND,
-    FIRST_BUCKET,
-    RUN,
-    SYNCHRONIZED,
-    REPLICA_WAIT,
-    COLLECTIVE,
-    COLUMNS
-};
-
-struct rank_file {
-    const char *path; /* borrowed */
-    struct pcs_sheet sheet;
-    int at[COLUMNS];
-};
 
 static const char *add_file(struct pcs_import *import, const char *path)
 {
@@ -71,6 +51,11 @@ static const char *text_at(const struct pcs_node *root, const char *key)
     return node && node->kind == PCS_NODE_SCALAR ? node->text : "";
 }
 
+static const char *library_of(const struct pcs_import_result *result)
+{
+    return result->is_mpi ? "libpcoll" : "pcoll_torch";
+}
+
 static int read_manifest(struct pcs_import *import, const struct pcs_node *root, double *run)
 {
     struct pcs_import_result *result = import->result;
@@ -79,11 +64,11 @@ static int read_manifest(struct pcs_import *import, const struct pcs_node *root,
     if (pcs_node_expect(root, PCS_NODE_MAPPING, "the keys of a recording", import->error) < 0 ||
         read_number(root, "format", 1, INT_MAX, &format, import->error) < 0)
         return -1;
+    result->is_mpi = strcmp(text_at(root, "source"), "libpcoll") == 0;
     if (format > FORMAT)
         return pcs_import_refuse_all(
-            import,
-            "format %g is from a newer pcoll_torch; expected format %d, or a newer pcollsim",
-            format, FORMAT);
+            import, "format %g is from a newer %s; expected format %d, or a newer pcollsim", format,
+            library_of(result), FORMAT);
     if (read_number(root, "ranks", 1, PCS_IMPORT_RANKS_MAX, &ranks, import->error) < 0 ||
         read_number(root, "gradient_bytes", 0, 1e15, &bytes, import->error) < 0 ||
         read_number(root, "hosts", 0, ranks, &hosts, import->error) < 0 ||
@@ -107,7 +92,7 @@ static int read_manifest(struct pcs_import *import, const struct pcs_node *root,
         pcs_import_warn(import,
                         "The job has its own communication hook, which attach() would "
                         "replace. If it compresses gradients, a rule gains less than shown.");
-    if (strcasecmp(text_at(root, "rule"), "ddp") != 0)
+    if (strcasecmp(text_at(root, "rule"), result->is_mpi ? "sync" : "ddp") != 0)
         snprintf(result->rule, sizeof result->rule, "%s", text_at(root, "rule"));
     return pcs_recorded_job_read(import, root);
 }
@@ -126,7 +111,7 @@ static int read_buckets(struct pcs_import *import, const char *directory)
 
 /* Give each rank its file. Files of ranks that the job does not have are ignored. */
 static int assign_files(struct pcs_import *import, const struct pcs_words *paths,
-                        const char *directory, struct rank_file *files)
+                        const char *directory, struct pcs_rank_file *files)
 {
     const int ranks = import->result->job_ranks;
 
@@ -146,13 +131,13 @@ static int assign_files(struct pcs_import *import, const struct pcs_words *paths
             return pcs_import_refuse(
                 import, pcs_path("%s/rank-%d.csv", directory, rank).text,
                 "%s; expected a file for each of the %d ranks. Without a shared "
-                "file system, name the directories of all hosts, or copy the "
-                "files of all hosts into one directory",
-                strerror(ENOENT), ranks);
+                "file system, %scopy the files of all hosts into one directory",
+                strerror(ENOENT), ranks,
+                import->options->wants_calls ? "" : "name the directories of all hosts, or ");
     return 0;
 }
 
-static int read_rank(struct pcs_import *import, int rank, struct rank_file *file)
+static int read_rank(struct pcs_import *import, int rank, struct pcs_rank_file *file)
 {
     static const char *const names[] = {
         "step",           "compute_s", "wait_s",       "round",          "taken_round",
@@ -177,43 +162,44 @@ static int read_rank(struct pcs_import *import, int rank, struct rank_file *file
         return pcs_import_refuse(
             import, sheet->file,
             "no steps were recorded; expected a job that runs beyond the warm-up steps");
-    return pcs_sheet_find_columns(sheet, names, COLUMNS, FIRST_BUCKET, 1U << RUN, file->at);
+    return pcs_sheet_find_columns(sheet, names, PCS_RECORDED_COLUMNS, PCS_RECORDED_FIRST_BUCKET,
+                                  1U << PCS_RECORDED_RUN, file->at);
 }
 
 /* @param run  of the manifest; 0 if that was written by release 1.1.0, whose files have no run */
-static int check_run(struct pcs_import *import, const struct rank_file *file,
-                     const struct rank_file *first, double run)
+static int check_run(struct pcs_import *import, const struct pcs_rank_file *file,
+                     const struct pcs_rank_file *first, double run)
 {
     const struct pcs_sheet *sheet = &file->sheet;
 
-    if (file->at[RUN] < 0 && first->at[RUN] >= 0)
+    if (file->at[PCS_RECORDED_RUN] < 0 && first->at[PCS_RECORDED_RUN] >= 0)
         return pcs_import_refuse(import, sheet->file,
                                  "has no column run, unlike %s, so it is from another run; "
                                  "expected the files of one run",
                                  first->sheet.file);
-    for (size_t row = 0; file->at[RUN] >= 0 && row < sheet->rows; row++)
-        if (pcs_sheet_number(sheet, row, file->at[RUN]) != run)
-            return pcs_sheet_refuse_cell(sheet, row, file->at[RUN],
+    for (size_t row = 0; file->at[PCS_RECORDED_RUN] >= 0 && row < sheet->rows; row++)
+        if (pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_RUN]) != run)
+            return pcs_sheet_refuse_cell(sheet, row, file->at[PCS_RECORDED_RUN],
                                          "but " PCS_RECORDING_MANIFEST " describes another run; "
                                          "expected the files of one run");
     return 0;
 }
 
-static int take_backward_share(struct pcs_import *import, const struct rank_file *file, size_t row,
-                               int cell)
+static int take_backward_share(struct pcs_import *import, const struct pcs_rank_file *file,
+                               size_t row, int cell)
 {
     const double compute_s = import->seconds[cell];
     double first_s;
 
-    if (pcs_sheet_read_number(&file->sheet, row, file->at[FIRST_BUCKET], &first_s) < 0)
+    if (pcs_sheet_read_number(&file->sheet, row, file->at[PCS_RECORDED_FIRST_BUCKET], &first_s) < 0)
         return -1;
     import->backward_shares[cell] = compute_s > first_s ? 1 - first_s / compute_s : 0;
     return 0;
 }
 
 /* Read a column that is a part of another one. @param grid  NULL if the column is missing */
-static int take_part(const struct rank_file *file, size_t row, int part, int whole, double *grid,
-                     int cell)
+static int take_part(const struct pcs_rank_file *file, size_t row, int part, int whole,
+                     double *grid, int cell)
 {
     const double whole_s = pcs_sheet_number(&file->sheet, row, file->at[whole]);
 
@@ -229,43 +215,47 @@ static int take_part(const struct rank_file *file, size_t row, int part, int who
     return 0;
 }
 
-static int take_collectives(struct pcs_import *import, const struct rank_file *file, size_t row,
+static int take_collectives(struct pcs_import *import, const struct pcs_rank_file *file, size_t row,
                             int cell)
 {
     if (import->synchronized) {
-        const double flag = pcs_sheet_number(&file->sheet, row, file->at[SYNCHRONIZED]);
+        const double flag =
+            pcs_sheet_number(&file->sheet, row, file->at[PCS_RECORDED_SYNCHRONIZED]);
         if (flag != 0 && flag != 1)
-            return pcs_sheet_refuse_cell(&file->sheet, row, file->at[SYNCHRONIZED],
+            return pcs_sheet_refuse_cell(&file->sheet, row, file->at[PCS_RECORDED_SYNCHRONIZED],
                                          "expected 0 or 1");
         import->synchronized[cell] = flag;
     }
-    if (take_part(file, row, REPLICA_WAIT, COMPUTE, import->replica_waits_s, cell) < 0)
+    if (take_part(file, row, PCS_RECORDED_REPLICA_WAIT, PCS_RECORDED_COMPUTE,
+                  import->replica_waits_s, cell) < 0)
         return -1;
-    return take_part(file, row, COLLECTIVE, WAIT, import->collective_s, cell);
+    return take_part(file, row, PCS_RECORDED_COLLECTIVE, PCS_RECORDED_WAIT, import->collective_s,
+                     cell);
 }
 
 /* The first call finds the steps; the second, with a grid, takes the times. */
-static int take_times(struct pcs_import *import, const struct rank_file *file, int rank)
+static int take_times(struct pcs_import *import, const struct pcs_rank_file *file, int rank)
 {
     double previous = -1;
 
     for (size_t row = 0; row < file->sheet.rows; row++) {
-        double values[ROUND];
-        for (int i = 0; i < ROUND; i++) {
+        double values[PCS_RECORDED_ROUND];
+        for (int i = 0; i < PCS_RECORDED_ROUND; i++) {
             if (pcs_sheet_read_number(&file->sheet, row, file->at[i], &values[i]) < 0)
                 return -1;
         }
-        if (values[STEP] <= previous)
-            return pcs_sheet_refuse_cell(&file->sheet, row, file->at[STEP],
+        if (values[PCS_RECORDED_STEP] <= previous)
+            return pcs_sheet_refuse_cell(&file->sheet, row, file->at[PCS_RECORDED_STEP],
                                          "expected ascending steps");
-        previous = values[STEP];
-        const int step = pcs_import_step(import, (struct pcs_import_step){0, values[STEP]});
+        previous = values[PCS_RECORDED_STEP];
+        const int step =
+            pcs_import_step(import, (struct pcs_import_step){0, values[PCS_RECORDED_STEP]});
         if (step < 0)
             return -1;
         if (!import->seconds)
             continue;
         const int cell = rank * import->steps.n + step;
-        import->seconds[cell] = values[COMPUTE];
+        import->seconds[cell] = values[PCS_RECORDED_COMPUTE];
         if (import->backward_shares && take_backward_share(import, file, row, cell) < 0)
             return -1;
         if (take_collectives(import, file, row, cell) < 0)
@@ -275,27 +265,29 @@ static int take_times(struct pcs_import *import, const struct rank_file *file, i
 }
 
 /* Average over the first @p rows, which all ranks have. */
-static void add_means(struct pcs_import_result *result, const struct rank_file *file, size_t rows)
+static void add_means(struct pcs_import_result *result, const struct pcs_rank_file *file,
+                      size_t rows)
 {
     const struct pcs_sheet *sheet = &file->sheet;
     const double n = (double)rows * result->job_ranks;
     double on_time = 0;
 
     for (size_t row = 0; row < rows; row++) {
-        const double wait_s = pcs_sheet_number(sheet, row, file->at[WAIT]);
+        const double wait_s = pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_WAIT]);
         result->wait_s += wait_s / n;
-        result->step_s += (wait_s + pcs_sheet_number(sheet, row, file->at[COMPUTE])) / n;
-        on_time += pcs_sheet_number(sheet, row, file->at[ROUND]) ==
-                   pcs_sheet_number(sheet, row, file->at[TAKEN_ROUND]);
+        result->step_s +=
+            (wait_s + pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_COMPUTE])) / n;
+        on_time += pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_ROUND]) ==
+                   pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_TAKEN]);
     }
     result->on_time = fmin(result->on_time + on_time / n, 1);
 }
 
 /* Create the grid of a column that either all files have, or none. */
-static int create_optional_grid(struct pcs_import *import, const struct rank_file *files,
+static int create_optional_grid(struct pcs_import *import, const struct pcs_rank_file *files,
                                 int column, size_t rows, double **grid)
 {
-    const struct rank_file *with = NULL, *without = NULL;
+    const struct pcs_rank_file *with = NULL, *without = NULL;
 
     for (int rank = import->result->job_ranks - 1; rank >= 0; rank--)
         *(files[rank].at[column] >= 0 ? &with : &without) = &files[rank];
@@ -321,10 +313,10 @@ static void limit_sites(struct pcs_loop_collectives *loop, size_t rows)
 }
 
 static int read_ranks(struct pcs_import *import, const char *directory, double run,
-                      struct rank_file *files)
+                      struct pcs_rank_file *files)
 {
     struct pcs_import_result *result = import->result;
-    const struct rank_file *identified = files;
+    const struct pcs_rank_file *identified = files;
     size_t fewest = SIZE_MAX, rows = 0;
     bool has_first_buckets = result->layers && result->layers->n > 1;
 
@@ -333,18 +325,23 @@ static int read_ranks(struct pcs_import *import, const char *directory, double r
             return -1;
         fewest = files[rank].sheet.rows < fewest ? files[rank].sheet.rows : fewest;
         rows += files[rank].sheet.rows;
-        has_first_buckets &= files[rank].at[FIRST_BUCKET] >= 0;
-        identified = identified->at[RUN] < 0 ? &files[rank] : identified;
+        has_first_buckets &= files[rank].at[PCS_RECORDED_FIRST_BUCKET] >= 0;
+        identified = identified->at[PCS_RECORDED_RUN] < 0 ? &files[rank] : identified;
     }
     for (int rank = 0; rank < result->job_ranks; rank++)
         if (check_run(import, &files[rank], identified, run) < 0)
             return -1;
+    if (import->options->wants_calls)
+        return pcs_recorded_calls_take(import, files);
     import->seconds = pcs_import_create_grid(import, rows);
     if (has_first_buckets && !(import->backward_shares = pcs_import_create_grid(import, rows)))
         return -1;
-    if (create_optional_grid(import, files, SYNCHRONIZED, rows, &import->synchronized) < 0 ||
-        create_optional_grid(import, files, REPLICA_WAIT, rows, &import->replica_waits_s) < 0 ||
-        create_optional_grid(import, files, COLLECTIVE, rows, &import->collective_s) < 0)
+    if (create_optional_grid(import, files, PCS_RECORDED_SYNCHRONIZED, rows,
+                             &import->synchronized) < 0 ||
+        create_optional_grid(import, files, PCS_RECORDED_REPLICA_WAIT, rows,
+                             &import->replica_waits_s) < 0 ||
+        create_optional_grid(import, files, PCS_RECORDED_COLLECTIVE, rows, &import->collective_s) <
+            0)
         return -1;
     limit_sites(&result->loop, files[0].sheet.rows);
     for (int rank = 0; rank < result->job_ranks; rank++) {
@@ -352,8 +349,12 @@ static int read_ranks(struct pcs_import *import, const char *directory, double r
             return -1;
         add_means(result, &files[rank], fewest);
     }
-    fprintf(import->found, "%s: recorded by pcoll_torch under %s; ranks waited %.4g s per step\n",
-            directory, result->rule[0] ? result->rule : "plain DDP", result->wait_s);
+    fprintf(import->found, "%s: recorded by %s under %s; ranks waited %.4g s per step\n", directory,
+            library_of(result),
+            result->rule[0]  ? result->rule
+            : result->is_mpi ? "sync"
+                             : "plain DDP",
+            result->wait_s);
     return 0;
 }
 
@@ -396,7 +397,7 @@ int pcs_recorded_run_read(struct pcs_import *import, const struct pcs_recording_
     if (pcs_path_has(directory.text, PCS_RECORDING_BUCKETS) &&
         read_buckets(import, directory.text) < 0)
         return -1;
-    struct rank_file *files = calloc((size_t)import->result->job_ranks, sizeof *files);
+    struct pcs_rank_file *files = calloc((size_t)import->result->job_ranks, sizeof *files);
     if (!files)
         return pcs_import_refuse_memory(import);
     rc = assign_files(import, &found->ranks, directory.text, files);

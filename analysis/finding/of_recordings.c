@@ -1,0 +1,56 @@
+/*
+ * The caveats of a comparison between recordings, which have no scenario that states their job.
+ */
+#include <math.h>
+
+#include "analysis/finding/conditions.h"
+#include "analysis/finding/goodput.h"
+
+/* Own times that differ by less than this share of the baseline's step are not mentioned. */
+#define DIFFERENCE_MIN 0.02
+
+static void say_own_times(const struct pcs_evidence *e, const char *baseline,
+                          struct pcs_string *out)
+{
+    const struct pcs_recording_signs *signs = &e->recorded;
+
+    pcs_caveat_say(
+        out,
+        "Outside the library, a step takes %.4g ms on average and %.4g ms on its slowest "
+        "rank with %s, but %.4g ms and %.4g ms with %s. Record both with the same work, "
+        "with a core for each rank, and without other collectives in the loop.",
+        1e3 * signs->own_s[0], 1e3 * signs->slowest_own_s[0], e->name, 1e3 * signs->own_s[1],
+        1e3 * signs->slowest_own_s[1], baseline);
+}
+
+enum pcs_caveat_weight pcs_check_no_baseline(const struct pcs_evidence *e, struct pcs_string *out)
+{
+    const struct pcs_recording_signs *signs = &e->recorded;
+
+    if (!signs->rejected_kind)
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out, "There is no speedup for %s, because no run of %s is comparable. ", e->name,
+                   signs->rejected_kind);
+    if (signs->difference)
+        pcs_caveat_say(out, "The nearest one %s%s. Run both in the same way.", signs->difference,
+                       signs->differing_key);
+    else
+        say_own_times(e, signs->rejected_kind, out);
+    return PCS_CAVEAT_VOIDING;
+}
+
+enum pcs_caveat_weight pcs_check_own_times(const struct pcs_evidence *e, struct pcs_string *out)
+{
+    const struct pcs_recording_signs *signs = &e->recorded;
+    const double speed = e->baseline.slowest_steps_per_s;
+    const double share = speed * fmax(fabs(signs->own_s[0] - signs->own_s[1]),
+                                      fabs(signs->slowest_own_s[0] - signs->slowest_own_s[1]));
+
+    if (!e->baseline_name || !(share >= DIFFERENCE_MIN))
+        return PCS_CAVEAT_SILENT;
+    const double saved_share = 1 - speed / e->outcome.slowest_steps_per_s;
+    pcs_caveat_say(out, "The workloads differ by %.0f %% of a step. ", 100 * share);
+    say_own_times(e, e->baseline_name, out);
+    return 2 * share >= fmax(fabs(saved_share), PCS_GAIN_MIN) ? PCS_CAVEAT_VOIDING
+                                                              : PCS_CAVEAT_MINOR;
+}

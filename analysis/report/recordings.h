@@ -1,0 +1,24 @@
+/*
+ * The keys that recordings get from the other recordings of a report, and what the reader is told.
+ */
+#ifndef PCS_ANALYSIS_REPORT_RECORDINGS_H
+#define PCS_ANALYSIS_REPORT_RECORDINGS_H
+
+#include "analysis/report/report.h"
+#include "sim/base/text/words.h"
+
+/** The keys that tell workloads apart begin with this. They do not decide the pairing. */
+#define PCS_OWN_TIME_KEYS "own_time."
+
+/**
+ * Name the platforms, tell workloads apart and number the repetitions, after the runs have been
+ * measured. The number of a repetition takes the place of the seed.
+ *
+ * @return 0, or -1 when out of memory
+ */
+int pcs_report_identify_recordings(struct pcs_report *report);
+
+/** Say what the report's recordings cannot tell, if it has any. */
+void pcs_report_note_recordings(const struct pcs_report *report, struct pcs_words *notes);
+
+#endif

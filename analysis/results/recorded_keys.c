@@ -1,0 +1,84 @@
+#include "analysis/results/recorded_keys.h"
+
+#include <strings.h>
+
+#include "sim/kinds/rules/spelling.h"
+
+enum { MPI = 1, SMPI = 2, TORCH = 4, ALL = MPI | SMPI | TORCH };
+
+/* The hosts of two real jobs rarely have the same names, and attach() may choose another backend
+ * than the job has, so neither keeps recordings apart. */
+static const struct {
+    const char *in_manifest, *key;
+    unsigned sources;
+} copied[] = {
+    {"program", "name", ALL},
+    {"program", PCS_PROGRAM_KEY, ALL},
+    {"ranks", "ranks", ALL},
+    {"gradient_bytes", "collective.bytes", ALL},
+    {"buckets", "collective.buckets", MPI | SMPI},
+    {"schedule", "collective.schedule", MPI | SMPI},
+    {"platform", "platform.file", SMPI},
+    {"simgrid_options", "platform.simgrid_options", SMPI},
+    {"hosts", "hosts", ALL},
+    {"hosts_digest", "placement", SMPI},
+    {"backend", "backend", MPI | SMPI},
+    {"device", "device", TORCH},
+    {"job", "job", TORCH},
+    {"trainer", "trainer", TORCH},
+};
+
+/** The words of a rule are the keys of a scenario's section `collective`. */
+static int add_rule(struct pcs_yaml_keys *keys, const char *rule)
+{
+    struct pcs_rule_setting setting = {0};
+    struct pcs_string path = {0}, value = {0};
+    int rc = 0;
+
+    while (rc == 0 && pcs_rule_next_setting(rule, &setting)) {
+        pcs_string_set(&path, "collective.%.*s", setting.key_length, setting.key);
+        pcs_string_set(&value, "%.*s", setting.value_length, setting.value);
+        rc = pcs_yaml_keys_add(keys, pcs_string_text(&path), pcs_string_text(&value));
+    }
+    rc = pcs_string_fini(&path) < 0 ? -1 : rc;
+    return pcs_string_fini(&value) < 0 ? -1 : rc;
+}
+
+static int take_rule(struct pcs_run *run, const char *text)
+{
+    struct pcs_run_recording *recording = run->recording;
+    const bool is_plain = !*text || strcasecmp(text, "ddp") == 0;
+    const char *rule = is_plain ? "sync" : text;
+    char ignored[PCS_RULE_MESSAGE_SIZE];
+
+    recording->has_rule = pcs_rule_parse(rule, run->summary.ranks, &recording->rule, ignored) == 0;
+    if (add_rule(&run->scenario, rule) < 0)
+        return -1;
+    /* Plain DDP must not be averaged with attach(model, "sync"). */
+    return is_plain ? pcs_yaml_keys_add(&run->scenario, "collective.allreduce", "ddp") : 0;
+}
+
+int pcs_recorded_keys_take(struct pcs_run *run, const struct pcs_yaml_keys *manifest)
+{
+    struct pcs_run_recording *recording = run->recording;
+    const bool is_smpi = strcmp(pcs_yaml_text(manifest, "backend", ""), "smpi") == 0;
+    const unsigned source = !recording->is_mpi ? TORCH : is_smpi ? SMPI : MPI;
+    int rc = take_rule(run, pcs_yaml_text(manifest, "rule", ""));
+
+    run->is_real = source != SMPI;
+    snprintf(run->machine, sizeof run->machine, "%s", run->is_real ? "mpi" : "smpi");
+    snprintf(recording->platform_digest, sizeof recording->platform_digest, "%s",
+             pcs_yaml_text(manifest, "platform_digest", ""));
+    if (rc == 0)
+        rc = pcs_yaml_keys_add(&run->scenario, "recorded_by",
+                               recording->is_mpi ? "libpcoll" : "pcoll_torch");
+    for (size_t i = 0; rc == 0 && i < sizeof copied / sizeof *copied; i++) {
+        const char *text = pcs_yaml_text(manifest, copied[i].in_manifest, "");
+        /* Release 1.1.0 recorded only DDP, and did not say so. */
+        if (!*text && strcmp(copied[i].key, "job") == 0)
+            text = "ddp";
+        if (*text && (copied[i].sources & source))
+            rc = pcs_yaml_keys_add(&run->scenario, copied[i].key, text);
+    }
+    return rc;
+}

@@ -1,0 +1,38 @@
+/*
+ * A recording of libpcoll or pcoll_torch as a run. docs/recordings.md describes the method.
+ */
+#ifndef PCS_ANALYSIS_RESULTS_RUN_RECORDING_H
+#define PCS_ANALYSIS_RESULTS_RUN_RECORDING_H
+
+#include "analysis/results/run.h"
+#include "sim/kinds/rules/rule.h"
+
+/** The ranks' own times in one of their calls. */
+struct pcs_own_times {
+    double mean_s, slowest_s;
+};
+
+/** What a recorded run has besides its steps. */
+struct pcs_run_recording {
+    bool is_mpi; /**< libpcoll wrote it */
+    bool has_rests;
+    bool has_rule; /**< this release knows the rule, which is then in `rule` */
+    struct pcs_rule rule;
+    char platform_digest[PCS_DIGEST_SIZE]; /**< "" for a real run */
+
+    /* A report fills the rest: see analysis/report/own_times.h. */
+    struct pcs_own_times *own; /**< for each measured call that all ranks have made */
+    size_t own_n;
+    struct pcs_own_times own_mean;
+    const struct pcs_run *first_alike; /**< the first run with the same own times */
+};
+
+/** Load the recording in the directory `run->path`. @return 0, or -1 with the error filled */
+int pcs_run_load_recording(struct pcs_run *run, struct pcs_error *error);
+
+void pcs_run_recording_destroy(struct pcs_run_recording *recording);
+
+/** @return the caveats of a measured recording that need no baseline */
+pcs_caveat_set pcs_run_recording_caveats(const struct pcs_run *run);
+
+#endif

@@ -1,0 +1,72 @@
+/*
+ * Takes the rows of a recording as they are, with their rounds, for a report on the recorded run.
+ */
+#include <math.h>
+
+#include "sim/base/text/array.h"
+#include "workloads/import/recordings/rank_file.h"
+
+/* A report sizes arrays by the rounds, and a larger number indicates a damaged file. */
+#define ROUNDS_MAX (1 << 26)
+#define LEFT_OVER (-2)
+
+static bool is_whole(double value, double min, double max)
+{
+    return value >= min && value <= max && !(value > floor(value));
+}
+
+/* A rank's clock is the sum of its durations, so none of its rows may be missing. */
+static int check_row(const struct pcs_rank_file *file, size_t row, double first_step)
+{
+    const struct pcs_sheet *sheet = &file->sheet;
+    const int at_round = file->at[PCS_RECORDED_ROUND], at_taken = file->at[PCS_RECORDED_TAKEN];
+    const double round = pcs_sheet_number(sheet, row, at_round);
+    const double taken = pcs_sheet_number(sheet, row, at_taken);
+    const double step = first_step + (double)row;
+    const double least = row > 0 ? pcs_sheet_number(sheet, row - 1, at_round) + 1 : 0;
+
+    if (!is_whole(pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_STEP]), step, step))
+        return pcs_sheet_refuse_cell(sheet, row, file->at[PCS_RECORDED_STEP],
+                                     "expected step %.0f, because a report needs every row", step);
+    if (!is_whole(round, least, ROUNDS_MAX))
+        return pcs_sheet_refuse_cell(sheet, row, at_round,
+                                     "expected a whole number from %.0f to %d", least, ROUNDS_MAX);
+    if (!is_whole(taken, round, ROUNDS_MAX) && !is_whole(taken, LEFT_OVER, -1))
+        return pcs_sheet_refuse_cell(
+            sheet, row, at_taken, "expected -1, -2, or a round from %.0f to %d", round, ROUNDS_MAX);
+    return 0;
+}
+
+static int take_rank(struct pcs_import *import, const struct pcs_rank_file *file, int rank,
+                     double first_step)
+{
+    struct pcs_import_result *result = import->result;
+    const struct pcs_sheet *sheet = &file->sheet;
+
+    for (size_t row = 0; row < sheet->rows; row++) {
+        if (check_row(file, row, first_step) < 0)
+            return -1;
+        if (PCS_GROW(result->calls, result->calls_n) < 0)
+            return pcs_import_refuse_memory(import);
+        result->calls[result->calls_n++] = (struct pcs_recorded_call){
+            .compute_s = pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_COMPUTE]),
+            .wait_s = pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_WAIT]),
+            .rank = rank,
+            .round = (int32_t)pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_ROUND]),
+            .taken_round = (int32_t)pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_TAKEN])};
+    }
+    return 0;
+}
+
+int pcs_recorded_calls_take(struct pcs_import *import, const struct pcs_rank_file *files)
+{
+    double first_step = INFINITY;
+
+    for (int rank = 0; rank < import->result->job_ranks; rank++)
+        first_step = fmin(
+            first_step, pcs_sheet_number(&files[rank].sheet, 0, files[rank].at[PCS_RECORDED_STEP]));
+    for (int rank = 0; rank < import->result->job_ranks; rank++)
+        if (take_rank(import, &files[rank], rank, first_step) < 0)
+            return -1;
+    return 0;
+}

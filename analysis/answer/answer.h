@@ -103,6 +103,7 @@ struct pcs_answer {
     const char *runner;               /**< a sentence on what can run the advised rule; or NULL */
     const char *no_rule;              /**< a sentence on why the job can use no rule; or NULL */
     bool has_hybrid_code;             /**< the rows' code is for a job with hybrid sharding */
+    bool has_c_code;                  /**< the code of the rules is for libpcoll */
     bool gains_by_removal; /**< a rule would gain more if the loop had no collectives of its own */
     bool suspects_stages;  /**< the slow ranks may be a pipeline stage, whose work cannot vanish */
     bool has_replicas;     /**< each of the `ranks` is a replica of several GPUs */
@@ -179,7 +180,10 @@ static inline const char *pcs_answer_unit(const struct pcs_answer *answer)
 /** @return the comment that follows the code of the advised rule */
 static inline const char *pcs_answer_code_comment(const struct pcs_answer *answer)
 {
-    return answer->has_hybrid_code ? "experimental with hybrid sharding" : "not with ZeRO or FSDP";
+    if (answer->has_c_code)
+        return "/* for pcoll_open() */";
+    return answer->has_hybrid_code ? "# experimental with hybrid sharding"
+                                   : "# not with ZeRO or FSDP";
 }
 
 /** @return the row that the front table shows in the place of row @p i, or -1 for none */

@@ -196,7 +196,7 @@ static void print_code(const struct pcs_answer *answer, FILE *out)
     const struct pcs_answer_rule *rule = &answer->rules[answer->chosen];
 
     if (*rule->code)
-        fprintf(out, "%s  # %s\n", rule->code, pcs_answer_code_comment(answer));
+        fprintf(out, "%s  %s\n", rule->code, pcs_answer_code_comment(answer));
     else if (rule->role == PCS_ROLE_RULE)
         fputs("ZeRO or FSDP across all replicas rules out not waiting.\n", out);
 }

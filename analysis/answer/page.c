@@ -277,7 +277,7 @@ void pcs_answer_page(const struct pcs_answer *answer, FILE *out)
     if (answer->runner)
         pcs_page_element(out, "p class=\"warning\"", "%s", answer->runner);
     if (answer->chosen >= 0 && *answer->rules[answer->chosen].code)
-        pcs_page_element(out, "pre", "%s  # %s", answer->rules[answer->chosen].code,
+        pcs_page_element(out, "pre", "%s  %s", answer->rules[answer->chosen].code,
                          pcs_answer_code_comment(answer));
     if (answer->checks_n > 0)
         put_checks(answer, out);

@@ -47,7 +47,7 @@ static const struct pcs_option options[] = {
      .help = "seeds of a distribution or resamples of a log; 1 gives no interval; default: 5, or 20 for a small log"},
     PCS_IMPORT_OPTIONS(struct pcs_compare_values, import),
     {.name = "measured", .argument = "DIR", VALUE(LIST, measured),
-     .help = "show a run recorded by pcoll_torch beside its prediction; may be repeated"},
+     .help = "show a recorded run beside its prediction; may be repeated"},
     {.name = "schedules", VALUE(FLAG, schedules),
      .help = "also write each rule's scenario and schedule to schedules/, for pcoll_torch.replay()"},
     {.name = "output", .letter = 'o', .argument = "DIR", VALUE(TEXT, output),
@@ -184,9 +184,9 @@ const struct pcs_command pcs_command_compare = {
                 "Predicts the throughput of a training job under rules that do not wait for\n"
                 "stragglers, advises one of them, and writes compare.html and compare.csv.\n"
                 "\n"
-                "WORKLOAD gives the compute time of each rank in each step: a directory written "
-                "by\n"
-                "pcoll_torch.record(), logs or profiles that `pcollsim workload import` reads, a\n"
+                "WORKLOAD gives the compute time of each rank in each step: a recording of "
+                "libpcoll\n"
+                "or pcoll_torch, logs or profiles that `pcollsim workload import` reads, a\n"
                 "distribution such as '{distribution: lognormal, median: 400ms, sigma: 0.2}', or "
                 "a\n"
                 "scenario file. Times that include waiting for other ranks are refused.",

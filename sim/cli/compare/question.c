@@ -107,10 +107,11 @@ static int read_real_run(struct pcs_question *q, const char *directory)
                                  .on_time = result.on_time};
     snprintf(run->rule, sizeof run->rule, "%s", result.rule);
     if (result.source != PCS_SOURCE_RECORDING || !(result.step_s > 0))
-        code = pcs_usage_refuse(USAGE,
-                                "--measured %s: not a recording; expected a directory written by "
-                                "pcoll_torch.attach(model, rule, record=DIR)",
-                                directory);
+        code = pcs_usage_refuse(
+            USAGE,
+            "--measured %s: not a recording; expected a directory written by "
+            "pcoll_torch.attach(model, rule, record=DIR), or with PCOLL_RECORD=DIR",
+            directory);
     for (char **warning = result.warnings; warning && *warning; warning++)
         pcs_words_add(&q->warnings, "%s: %s", run->name, *warning);
     add_inputs(q, &result);

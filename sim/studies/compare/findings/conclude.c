@@ -189,6 +189,7 @@ void pcs_compare_begin_answer(struct pcs_comparison *c)
     *answer = (struct pcs_answer){.ranks = c->job.replicas,
                                   .has_replicas = c->job.rules[0].scenario.replica_gpus > 1,
                                   .has_hybrid_code = pcs_compare_is_recorded_hsdp(&c->job),
+                                  .has_c_code = pcs_compare_is_mpi(c->job.request),
                                   .suspects_stages = c->suspects_stages,
                                   .no_rule = c->job.no_rule,
                                   .names = c->job.names.items,

@@ -187,14 +187,20 @@ void pcs_compare_explain(struct pcs_comparison *c)
         pcs_words_add(&c->assumptions,
                       "The loop's collectives: are barriers between the measured steps in which "
                       "they ran. They hold ranks back, but do not make late gradients fresh.");
-    pcs_words_add(&c->assumptions, "Sharding: ZeRO (any stage) or FSDP across all replicas rules "
-                                   "out not waiting, because every step needs every shard.");
+    const bool is_mpi = pcs_compare_is_mpi(c->job.request);
+    if (is_mpi)
+        pcs_words_add(&c->assumptions, "Own times: include any waiting in other MPI calls, which "
+                                       "no rule removes. The loop is assumed to have none.");
+    else
+        pcs_words_add(&c->assumptions,
+                      "Sharding: ZeRO (any stage) or FSDP across all replicas rules "
+                      "out not waiting, because every step needs every shard.");
     pcs_words_add(&c->assumptions,
                   "Late gradients: count in a later step. \"Late by\" counts those steps, and is "
                   "not the age of the weights. Unless a rule skips steps or has its own bound, all "
                   "ranks wait for each other every %d steps.",
                   PCS_RULE_SYNC_PERIOD);
     pcs_words_add(&c->assumptions,
-                  "Not simulated: learning. Late gradients can make training need more steps. "
-                  "Check a small model with --schedules and pcoll_torch.replay().");
+                  "Not simulated: learning. Late gradients can make training need more steps.%s",
+                  is_mpi ? "" : " Check a small model with --schedules and pcoll_torch.replay().");
 }

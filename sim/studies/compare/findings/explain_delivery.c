@@ -17,6 +17,7 @@
 #define REMOVED_SHARE_MIN 0.02
 
 #define ASK_FOR_BENCHMARK "give all_reduce_perf's benchmark output as --platform."
+#define ASK_FOR_PLATFORM "name your cluster with --platform."
 
 bool pcs_compare_needs_nccl(const struct pcs_comparison *c)
 {
@@ -24,7 +25,7 @@ bool pcs_compare_needs_nccl(const struct pcs_comparison *c)
     const double allreduce_s = isnan(c->job.allreduce_s) ? 0 : c->job.allreduce_s;
     const bool is_fitted = pcs_recorded_network_is_fitted(&c->network);
 
-    if (measured && is_fitted && measured->uses_gloo)
+    if (measured && (measured->is_mpi || (is_fitted && measured->uses_gloo)))
         return false;
     if (measured && measured->is_on_cpu && c->network.source != PCS_NETWORK_OUTGROWN)
         return false;
@@ -57,6 +58,8 @@ static void explain_network(struct pcs_comparison *c)
         c->job.replicas * pcs_job_layout_members(&c->job.layout) > whole->table->ranks;
     /* An assumption about the network matters most when it is extrapolated. */
     struct pcs_words *words = is_larger ? &c->warnings : &c->remarks;
+    const char *assumed = pcs_compare_default_platform(c->job.request);
+    const char *cure = whole->is_mpi ? ASK_FOR_PLATFORM : ASK_FOR_BENCHMARK;
 
     if (network->lacks_rule)
         pcs_words_add(&c->warnings,
@@ -66,17 +69,22 @@ static void explain_network(struct pcs_comparison *c)
     else if (network->source == PCS_NETWORK_OUTGROWN)
         pcs_words_add(&c->warnings,
                       "The recorded gradient is too small to show the network for this one, so "
-                      "the default " PCS_COMPARE_PLATFORM " is assumed; " ASK_FOR_BENCHMARK);
+                      "the default %s is assumed; %s",
+                      assumed, cure);
     else if (network->source == PCS_NETWORK_FIXED_COST && whole->hosts == 1)
-        pcs_words_add(words, "One host shows no links between hosts, so " PCS_COMPARE_PLATFORM
-                             " is assumed. For several hosts, " ASK_FOR_BENCHMARK);
+        pcs_words_add(
+            words, "One host shows no links between hosts, so %s is assumed. For several hosts, %s",
+            assumed, cure);
     else if (network->source == PCS_NETWORK_FIXED_COST)
-        pcs_words_add(words,
-                      "The gradient is too small to show a link rate, so " PCS_COMPARE_PLATFORM
-                      " is assumed. For a larger job, " ASK_FOR_BENCHMARK);
+        pcs_words_add(
+            words,
+            "The gradient is too small to show a link rate, so %s is assumed. For a larger job, %s",
+            assumed, cure);
     else if (network->is_bound)
-        pcs_words_add(words, "Communication was hidden, so the fitted rate is only a lower bound. "
-                             "For the true rate, " ASK_FOR_BENCHMARK);
+        pcs_words_add(words,
+                      "Communication was hidden, so the fitted rate is only a lower bound. "
+                      "For the true rate, %s",
+                      cure);
 }
 
 static void explain_bound(struct pcs_comparison *c)

@@ -42,7 +42,8 @@ bool pcs_compare_needs_attach(const struct pcs_compare_job *job)
 /* The code for PyTorch's averagers replaces the optimizer of a plain loop over DDP. */
 static bool suits_averagers(const struct pcs_compare_job *job, const struct pcs_scenario *s)
 {
-    return suits_attach(job, s) && !pcs_compare_needs_attach(job);
+    return suits_attach(job, s) && !pcs_compare_needs_attach(job) &&
+           !pcs_compare_is_mpi(job->request);
 }
 
 static bool needs_averager(const struct pcs_collective_spec *c)
@@ -174,7 +175,10 @@ void pcs_compare_write_code(const struct pcs_compare_job *job, int rule, bool ne
     } else if (parse(job, rule, &parsed)) {
         struct pcoll_core_settings core;
         (void)pcs_rule_to_core(&parsed, s->ranks, &core);
-        put_attach(job, job->rules[rule].name, needs_nccl, out);
+        if (pcs_compare_is_mpi(job->request))
+            put(out, "struct pcoll_options options = {.rule = \"%s\"};", job->rules[rule].name);
+        else
+            put_attach(job, job->rules[rule].name, needs_nccl, out);
         row->memory_bytes = pcs_compare_memory_bytes(job, pcs_rule_max_lag(&core, s->ranks));
     }
 }
@@ -187,6 +191,10 @@ const char *pcs_compare_name_runner(const struct pcs_compare_job *job, int rule)
                                 pcs_round_steps(c) == 1 && !c->schedule_file &&
                                 s->compute_limit_s == 0 && s->sparse.partial == PCS_SPARSITY_NONE;
 
+    if (pcs_compare_is_mpi(job->request))
+        return suits_libpcoll ? "options.rule cannot spell this rule; set the other members of "
+                                "struct pcoll_options instead."
+                              : "libpcoll does not run this rule; pcollsim only simulates it.";
     if (has_subgroups(job))
         return "There is no line to add: pcoll_torch refuses DDP on a subgroup and "
                "tensor parallelism, so this job cannot get the gain with it.";

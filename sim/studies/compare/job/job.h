@@ -14,6 +14,7 @@
 #include "workloads/import/import.h"
 
 #define PCS_COMPARE_PLATFORM "h100-ndr"
+#define PCS_COMPARE_MPI_PLATFORM "edr-fat-tree"
 /** The answer has up to two more rows: evened out, and balanced. */
 #define PCS_COMPARE_RULES_MAX (PCS_ANSWER_RULES_MAX - 2)
 /** The others are left for configurations of default rules, and for 16-bit gradients. */
@@ -129,6 +130,18 @@ static inline bool pcs_compare_replays(const struct pcs_compare_job *job)
 static inline bool pcs_compare_has_barriers(const struct pcs_compare_job *job)
 {
     return job->measured.barriers && !job->no_rule;
+}
+
+/** @return whether the job is an MPI program that libpcoll has recorded */
+static inline bool pcs_compare_is_mpi(const struct pcs_compare_request *request)
+{
+    return request->measured && request->measured->is_mpi;
+}
+
+/** @return the preset that is assumed if the user names no platform */
+static inline const char *pcs_compare_default_platform(const struct pcs_compare_request *request)
+{
+    return pcs_compare_is_mpi(request) ? PCS_COMPARE_MPI_PLATFORM : PCS_COMPARE_PLATFORM;
 }
 
 /** @return whether the job was recorded under FSDP2 with hybrid sharding */

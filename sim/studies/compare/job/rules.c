@@ -362,7 +362,9 @@ static int add_default_rules(struct pcs_compare_job *job, struct pcs_error *erro
 
     if (add_rules(job, cautious, error) < 0 || add_rules(job, bolder_rules, error) < 0)
         return -1;
-    return pcs_compare_needs_attach(job) ? 0 : add_rules(job, rules_of_plain_loops, error);
+    return pcs_compare_needs_attach(job) || pcs_compare_is_mpi(job->request)
+               ? 0
+               : add_rules(job, rules_of_plain_loops, error);
 }
 
 int pcs_compare_read_rules(struct pcs_compare_job *job, struct pcs_error *error)

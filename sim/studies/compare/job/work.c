@@ -31,7 +31,7 @@ const char *pcs_compare_platform_name(const struct pcs_compare_request *request)
 {
     if (request->platform_name || request->platform)
         return request->platform_name ? request->platform_name : request->platform;
-    return request->path ? "the scenario's platform" : PCS_COMPARE_PLATFORM;
+    return request->path ? "the scenario's platform" : pcs_compare_default_platform(request);
 }
 
 /* ---- replicas -------------------------------------------------------------------------------- */
@@ -214,9 +214,11 @@ static void add_settings(struct pcs_compare_job *job)
 {
     const struct pcs_compare_request *request = job->request;
 
-    if (request->platform || !request->path)
-        pcs_words_add(&job->settings, "platform=%s",
-                      request->platform ? request->platform : "{preset: " PCS_COMPARE_PLATFORM "}");
+    if (request->platform)
+        pcs_words_add(&job->settings, "platform=%s", request->platform);
+    else if (!request->path)
+        pcs_words_add(&job->settings, "platform={preset: %s}",
+                      pcs_compare_default_platform(request));
     pcs_words_add(&job->settings, "barrier=false");
     pcs_words_add(&job->settings, "output.messages=false");
     pcs_words_add(&job->settings, "steps=%d", STEPS_READ);

@@ -14,6 +14,7 @@
 /* One rate cannot separate latency from bandwidth, so it holds only for similar sizes. */
 #define GROWTH_MAX 4
 #define HOST_GPUS_MAX 1024
+#define NODE_BYTES_PER_S_MAX 1e14
 /* Gloo sums around a ring, which is too costly to simulate for more ranks than this. */
 #define RING_RANKS_MAX 64
 
@@ -119,9 +120,15 @@ static void describe_links(struct fit *fit, double s_per_byte)
     const double rate =
         fmin(fmax(round(1 / s_per_byte), PCS_GPUS_BYTES_PER_S_MIN), PCS_GPUS_BYTES_PER_S_MAX);
 
-    snprintf(network->platform, sizeof network->platform,
-             "{model: gpus, gpus: %d, inside: [%s], between: [%s + %.0fBps]}", fit->host_gpus,
-             uses_nccl ? "5us + 300GBps" : "1us + 2000GBps", uses_nccl ? "6us" : "50us", rate);
+    if (fit->request->whole->is_mpi) /* The limit covers both directions together. */
+        snprintf(network->platform, sizeof network->platform,
+                 "{preset: " PCS_COMPARE_MPI_PLATFORM
+                 ", ranks_per_node: %d, node_bandwidth: %.0fBps}",
+                 fit->host_gpus, fmin(2 * rate * fit->host_gpus, NODE_BYTES_PER_S_MAX));
+    else
+        snprintf(network->platform, sizeof network->platform,
+                 "{model: gpus, gpus: %d, inside: [%s], between: [%s + %.0fBps]}", fit->host_gpus,
+                 uses_nccl ? "5us + 300GBps" : "1us + 2000GBps", uses_nccl ? "6us" : "50us", rate);
     network->host_bytes_per_s = rate * fit->host_gpus;
     fit->request->platform = network->platform;
 }
@@ -193,13 +200,14 @@ static void fit_fixed_cost(struct fit *fit)
     } else {
         /* Sent whole, a gradient also exposes what the backward pass hid. With NCCL the platform
          * accounts for that. */
-        const double hidden_s =
-            whole->uses_nccl ? 0 : pcs_compare_gloo_s((double)whole->gradient_bytes);
+        const double hidden_s = whole->uses_nccl || whole->is_mpi
+                                    ? 0
+                                    : pcs_compare_gloo_s((double)whole->gradient_bytes);
         overhead->whole_s = fmin(buckets * overhead->bucket_s, unexplained_s + hidden_s);
     }
     pcs_figure_text(overhead->bucket_s, "s", cost);
-    snprintf(fit->network->name, sizeof fit->network->name,
-             PCS_COMPARE_PLATFORM " and a fitted %s per round", cost);
+    snprintf(fit->network->name, sizeof fit->network->name, "%s and a fitted %s per round",
+             pcs_compare_default_platform(fit->request), cost);
 }
 
 /* @return whether the job that is asked about has a far larger gradient than the recorded one */

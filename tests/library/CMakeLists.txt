@@ -38,7 +38,7 @@ function(pcs_add_library_program source mpi)
 endfunction()
 
 foreach(mpi smpi ${PCS_MPIS})
-  foreach(source cases.c old_binary.c sequences.c)
+  foreach(source cases.c marked.c old_binary.c sequences.c)
     pcs_add_library_program(${source} ${mpi})
   endforeach()
   pcs_add_library_test(${mpi} installed ${mpi})

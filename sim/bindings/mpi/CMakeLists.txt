@@ -3,8 +3,15 @@
 #   wrapper  the compiler of that MPI's programs
 function(pcs_add_pcoll mpi target wrapper)
   set(name pcoll-${mpi})
-  add_library(${name}-calls OBJECT calls.c close.c errors.c pcoll.c registry.c rules.c
-    "${PROJECT_SOURCE_DIR}/sim/kinds/rules/rule.c")
+  set(job job_posix.c)
+  if(mpi STREQUAL smpi)
+    set(job job_smpi.c)
+  endif()
+  set(borrowed base/text/quantity.c base/text/utf8.c kinds/rules/rule.c kinds/rules/spelling.c)
+  list(TRANSFORM borrowed PREPEND "${PROJECT_SOURCE_DIR}/sim/")
+  add_library(${name}-calls OBJECT calls.c close.c errors.c pcoll.c registry.c rule_text.c rules.c
+    record/directory.c record/files.c record/manifest.c record/recording.c record/rows.c
+    record/sha256.c record/summary.c ${job} ${borrowed})
   target_include_directories(${name}-calls PRIVATE "${PROJECT_SOURCE_DIR}")
   target_link_libraries(${name}-calls PRIVATE ${target} pcs_warnings pcs_sanitizer)
   set(objects $<TARGET_OBJECTS:${name}-calls> $<TARGET_OBJECTS:pcs_machine_${mpi}>

@@ -34,6 +34,7 @@ static void end_step(struct pcoll *p, const struct pcoll_outcome *outcome, struc
     for (int i = 0; p->newest_step && i < p->buckets_n; i++)
         pcoll_allreduce_skip(p->buckets[i].collective, outcome->newest_round + 1);
     write_info(p, describe(p, outcome), info);
+    pcoll_recording_end_step(p->recording);
 }
 
 PUBLIC int pcoll_next_step(const struct pcoll *p, uint32_t *step)
@@ -66,8 +67,15 @@ static size_t first_byte(const struct pcoll *p, int bucket)
     return p->buckets[bucket].first * p->element_bytes;
 }
 
+static void note_post(const struct pcoll *p, int bucket)
+{
+    const uint32_t round = pcoll_allreduce_next_step(p->buckets[bucket].collective);
+    pcoll_recording_note_post(p->recording, bucket, round, p->rests);
+}
+
 static int post_bucket(struct pcoll *p, int bucket, const void *part)
 {
+    note_post(p, bucket);
     const int status = pcoll_allreduce_post(p->buckets[bucket].collective, part);
     if (status == PCOLL_SUCCESS) {
         p->buckets[bucket].is_posted = true;
@@ -152,10 +160,11 @@ PUBLIC int pcoll_sum(struct pcoll *p, const void *vector, void *sum, struct pcol
     }
     /* The helper has no time to watch, so the caller runs the round itself if it can. */
     struct pcoll_outcome outcome;
+    note_post(p, 0);
     status = pcoll_allreduce_call(p->buckets[0].collective, input, sum, &outcome);
     if (status == PCOLL_SUCCESS)
         end_step(p, &outcome, info);
-    return status;
+    return pcoll_end_call(p, status);
 }
 
 /* ---- resting --------------------------------------------------------------------------------- */
@@ -168,7 +177,7 @@ PUBLIC int pcoll_pause(struct pcoll *p)
     if (p->posted_n > 0)
         return PCOLL_ERR_NOT_WAITED;
     pcoll_registry_note_rest(p);
-    return (int)pcoll_engine_begin_pause(p->engine);
+    return pcoll_end_call(p, pcoll_engine_begin_pause(p->engine));
 }
 
 static int rest(struct pcoll *p, bool one_round, void *sum, struct pcoll_info *info)
@@ -185,7 +194,7 @@ static int rest(struct pcoll *p, bool one_round, void *sum, struct pcoll_info *i
     if (!ours.more)
         p->rests++;
     write_info(p, ours, info);
-    return PCOLL_SUCCESS;
+    return pcoll_end_call(p, PCOLL_SUCCESS);
 }
 
 PUBLIC int pcoll_rest(struct pcoll *p, void *sum)

@@ -16,15 +16,18 @@ static bool is_partly_posted(const struct pcoll *p)
 int pcoll_leave(struct pcoll *p)
 {
     const int status = is_partly_posted(p) ? PCOLL_ERR_NOT_POSTED : pcoll_begin_call(p);
-    if (status == PCOLL_SUCCESS)
-        pcoll_engine_leave(p->engine);
-    return status;
+    if (status != PCOLL_SUCCESS)
+        return status;
+    pcoll_recording_flush(p->recording);
+    pcoll_engine_leave(p->engine);
+    return PCOLL_SUCCESS;
 }
 
 int pcoll_release(struct pcoll *p)
 {
     pcoll_registry_remove(p);
     const int status = pcoll_engine_finish(p->engine);
+    pcoll_recording_close(p->recording, status == PCOLL_SUCCESS);
     pcs_mpi_host_destroy(p->host);
     pcoll_draws_destroy(p->draws);
     free(p->buckets);

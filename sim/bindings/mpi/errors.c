@@ -1,6 +1,8 @@
 /*
  * The texts of status codes.
  */
+#include "sim/bindings/mpi/errors.h"
+
 #include <stdio.h>
 
 #include "sim/bindings/mpi/vector.h"
@@ -67,28 +69,42 @@ static const struct {
      "the program sets an option that this version of libpcoll does not have: update the library"},
     {PCOLL_ERR_SCHEDULE,
      "options.schedule is unknown: expected NULL, " PCOLL_SCHEDULES(SCHEDULE_NAME) "or auto"},
+    {PCOLL_ERR_RULE, "options.rule is invalid: expected a rule such as \"quorum 75%\""},
+    {PCOLL_ERR_RECORD, "a rank cannot write to the directory that PCOLL_RECORD names"},
 };
 
-#define TIMEOUT_TEXT_SIZE 256
-
-/* pcoll_error() gets only a status code, so the details are kept per thread, as for dlerror(). */
-static char *timeout_text(void)
+/* pcoll_error() gets only a status code, so the details are kept per thread, as for dlerror().
+   @return NULL for a code that has no details */
+static char *detail_of(int status)
 {
-    static _Thread_local char text[TIMEOUT_TEXT_SIZE];
-    return text;
+    static const int codes[] = {PCOLL_ERR_TIMEOUT, PCOLL_ERR_RULE, PCOLL_ERR_RECORD};
+    static _Thread_local char details[sizeof codes / sizeof *codes][PCOLL_DETAIL_SIZE];
+    for (size_t i = 0; i < sizeof codes / sizeof *codes; i++)
+        if (codes[i] == status)
+            return details[i];
+    return NULL;
+}
+
+void pcoll_keep_detail(int status, const char *text)
+{
+    char *detail = detail_of(status);
+    if (detail)
+        snprintf(detail, PCOLL_DETAIL_SIZE, "%s", text);
 }
 
 int pcoll_end_call(const struct pcoll *p, int status)
 {
+    pcoll_recording_exit(p->recording);
     if (status != PCOLL_ERR_TIMEOUT)
         return status;
+    pcoll_recording_flush(p->recording);
     const struct pcoll_missing missing = pcoll_engine_missing(p->engine);
     char cause[128] = "no rank is missing now, so the limit may be too short";
     if (missing.ranks_n > 0)
         snprintf(cause, sizeof cause, "rank %d %s (%d of %d ranks missing)", missing.rank,
                  missing.is_unreachable ? "does not respond" : "has not made its call",
                  missing.ranks_n, pcoll_host_ranks(p->host));
-    snprintf(timeout_text(), TIMEOUT_TEXT_SIZE,
+    snprintf(detail_of(status), PCOLL_DETAIL_SIZE,
              "no answer came within the time that options.timeout_s allows: %s; end the program "
              "with MPI_Abort()",
              cause);
@@ -97,8 +113,9 @@ int pcoll_end_call(const struct pcoll *p, int status)
 
 PUBLIC const char *pcoll_error(int status)
 {
-    if (status == PCOLL_ERR_TIMEOUT && *timeout_text())
-        return timeout_text();
+    const char *detail = detail_of(status);
+    if (detail && *detail)
+        return detail;
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
         if (texts[i].code == status)
             return texts[i].text;

@@ -18,8 +18,17 @@
 
 /* A later option in the padding at the end would be read uninitialized from today's programs. */
 _Static_assert(sizeof(struct pcoll_options) ==
-                   offsetof(struct pcoll_options, schedule) + sizeof(const char *),
+                   offsetof(struct pcoll_options, rule) + sizeof(const char *),
                "struct pcoll_options must end without padding");
+
+/* A call of pcoll_open() on its way through the stages. */
+struct opening {
+    MPI_Comm comm;
+    struct pcoll_options options;
+    struct pcoll_spec spec;
+    char rule[PCOLL_RULE_TEXT_SIZE]; /* as a recording spells it */
+    char why[PCOLL_DETAIL_SIZE];     /* the details of a failure, or empty */
+};
 
 PUBLIC int pcoll_version(void)
 {
@@ -130,6 +139,7 @@ static int add_buckets(struct pcoll *p, struct pcoll_spec spec, const struct pco
             spec.schedule = pcoll_schedule_choose(pcoll_host_ranks(p->host), spec.count,
                                                   spec.count * p->element_bytes);
         status = pcoll_engine_add(p->engine, &spec, &p->buckets[i].collective);
+        spec.observer = (struct pcoll_observer){0}; /* The others follow the leader's rounds. */
         spec.leader = p->buckets[p->buckets_n - 1].collective;
     }
     return status;
@@ -149,6 +159,7 @@ static int create(struct pcoll *p, struct pcoll_spec *spec, const struct pcoll_o
         return PCOLL_EMEMORY;
     spec->draw = pcoll_draws_role;
     spec->draw_context = p->draws;
+    spec->observer = pcoll_recording_observer(&p->recording);
     if (o->poll_max_s > 0)
         pcs_mpi_set_poll_max(p->host, o->poll_max_s);
     int status = pcoll_engine_create(p->host, &none, &p->engine);
@@ -159,10 +170,11 @@ static int create(struct pcoll *p, struct pcoll_spec *spec, const struct pcoll_o
 }
 
 /* @return a mistake in the arguments, or 0 and the engine's part of them */
-static int read_arguments(const struct pcoll_options *o, int ranks, size_t count, MPI_Datatype type,
-                          struct pcoll_spec *spec)
+static int read_arguments(struct opening *call, int ranks, size_t count, MPI_Datatype type)
 {
-    int mistake = pcoll_rules_read(o, ranks, count, spec);
+    const struct pcoll_options *o = &call->options;
+    struct pcoll_spec *spec = &call->spec;
+    int mistake = pcoll_rules_read(o, ranks, count, spec, call->rule, call->why);
     if (mistake == 0)
         mistake = read_type(type, spec);
     return mistake == 0 ? check_buckets(o, count, pcoll_type_bytes(spec->type)) : mistake;
@@ -198,9 +210,22 @@ static int count_node_ranks(MPI_Comm comm, struct pcoll_host *host)
                : 0;
 }
 
+/* Collective. Under SMPI the ranks next wait for each other's helpers in any case, so waiting for
+   each other here changes no simulated time. */
+static int open_recording(struct pcoll *p, struct opening *call)
+{
+    const struct pcoll_options *o = &call->options;
+    const struct pcoll_recorded vector = {.rule = call->rule,
+                                          .schedule = o->schedule ? o->schedule : "auto",
+                                          .seed = o->seed,
+                                          .element_bytes = p->element_bytes,
+                                          .buckets = p->buckets,
+                                          .buckets_n = p->buckets_n};
+    return pcoll_recording_open(p->host, call->comm, &vector, &p->recording, call->why);
+}
+
 /* Takes over @p host, also on failure. */
-static int start(struct pcoll_host *host, struct pcoll_spec *spec, const struct pcoll_options *o,
-                 struct pcoll **sums)
+static int start(struct pcoll_host *host, struct opening *call, struct pcoll **sums)
 {
     struct pcoll *p = calloc(1, sizeof *p);
     if (!p) {
@@ -209,10 +234,13 @@ static int start(struct pcoll_host *host, struct pcoll_spec *spec, const struct 
         return status;
     }
     p->host = host;
-    int status = agree(host, create(p, spec, o), 0);
+    int status = agree(host, create(p, &call->spec, &call->options), 0);
+    if (status == PCOLL_SUCCESS)
+        status = open_recording(p, call);
     if (status == PCOLL_SUCCESS)
         status = agree(host, pcoll_engine_start(p->engine), 0);
     if (status == PCOLL_SUCCESS) {
+        pcoll_recording_start(p->recording);
         *sums = p;
         return status;
     }
@@ -228,26 +256,31 @@ PUBLIC int pcoll_open_sized(MPI_Comm comm, size_t count, MPI_Datatype type,
                             size_t info_size, struct pcoll **sums)
 {
     struct pcoll_host *host = NULL;
-    struct pcoll_options o;
-    struct pcoll_spec spec = {0};
+    struct opening call = {.comm = comm};
     int status = check_comm(comm);
     if (status == PCOLL_SUCCESS)
         status = pcs_mpi_host_create(comm, &host);
     if (status != PCOLL_SUCCESS)
         return status;
-    int mistake = sums ? copy_options(options, options_size, &o) : PCOLL_ERR_NULL_SUMS;
+    int mistake = sums ? copy_options(options, options_size, &call.options) : PCOLL_ERR_NULL_SUMS;
     if (mistake == 0)
-        mistake = read_arguments(&o, pcoll_host_ranks(host), count, type, &spec);
-    status = agree(host, mistake, mistake == 0 ? digest_of(&spec, &o) : 0);
+        mistake = read_arguments(&call, pcoll_host_ranks(host), count, type);
+    status = agree(host, mistake, mistake == 0 ? digest_of(&call.spec, &call.options) : 0);
+    if (status == PCOLL_ERR_RULE) {
+        const int rank = pcoll_job_first_failed(host, mistake == PCOLL_ERR_RULE);
+        pcoll_job_broadcast(host, rank, call.why, sizeof call.why);
+    }
     if (mistake != 0 || status != PCOLL_SUCCESS) {
         pcs_mpi_host_destroy(host);
+        pcoll_keep_detail(status, call.why);
         return status;
     }
-    if (spec.schedule == PCOLL_TWO_LEVEL || spec.schedule == PCOLL_MIXED_RADIX)
-        spec.node_ranks = count_node_ranks(comm, host);
-    status = start(host, &spec, &o, sums);
+    if (call.spec.schedule == PCOLL_TWO_LEVEL || call.spec.schedule == PCOLL_MIXED_RADIX)
+        call.spec.node_ranks = count_node_ranks(comm, host);
+    status = start(host, &call, sums);
     if (status == PCOLL_SUCCESS)
         (*sums)->info_size = info_size;
+    pcoll_keep_detail(status, call.why);
     return status;
 }
 

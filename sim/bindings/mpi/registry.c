@@ -44,10 +44,13 @@ static void remove_closed(struct registry *registry)
 static void finalize_entry(struct pcoll_registry_entry *entry, int status)
 {
     struct pcoll *p = entry->vector;
-    if (status == PCOLL_SUCCESS)
+    if (status == PCOLL_SUCCESS) {
         pcoll_release(p);
-    else
+    } else {
         pcoll_engine_halt(p->engine);
+        pcoll_recording_abandon(p->recording);
+    }
+    p->recording = NULL;
     p->is_finalized = true;
     entry->vector = NULL;
 }

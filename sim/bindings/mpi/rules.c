@@ -34,9 +34,23 @@ static struct pcs_rule rule_of(const struct pcoll_options *o)
         rule.max_staleness = o->staleness_max;
     rule.grace_s = o->grace_s;
     rule.grace_from_first = o->grace_from_first;
-    rule.newest_step = rule.newest_step || o->newest_step;
     rule.sync_period = o->sync_period;
     return rule;
+}
+
+/* newest_step describes the program's loop, so it also applies to a rule that is given as text. */
+static int choose_rule(const struct pcoll_options *o, int ranks, struct pcs_rule *rule,
+                       char why[PCOLL_DETAIL_SIZE])
+{
+    int status = PCOLL_SUCCESS;
+    if (o->rule && *o->rule)
+        status = pcoll_rule_parse(o, ranks, rule, why);
+    else if ((size_t)o->kind >= KINDS_N || (unsigned)o->late > PCOLL_KEEP_LATE)
+        status = PCOLL_ERR_KIND;
+    else
+        *rule = rule_of(o);
+    rule->newest_step = rule->newest_step || o->newest_step;
+    return status;
 }
 
 static enum pcoll_result result_of(const struct pcoll_options *o)
@@ -47,11 +61,13 @@ static enum pcoll_result result_of(const struct pcoll_options *o)
 }
 
 int pcoll_rules_read(const struct pcoll_options *o, int ranks, size_t count,
-                     struct pcoll_spec *spec)
+                     struct pcoll_spec *spec, char spelling[PCOLL_RULE_TEXT_SIZE],
+                     char why[PCOLL_DETAIL_SIZE])
 {
-    if ((size_t)o->kind >= KINDS_N || (unsigned)o->late > PCOLL_KEEP_LATE)
-        return PCOLL_ERR_KIND;
-    const struct pcs_rule rule = rule_of(o);
+    struct pcs_rule rule = {0};
+    const int status = choose_rule(o, ranks, &rule, why);
+    if (status != PCOLL_SUCCESS)
+        return status;
     *spec = (struct pcoll_spec){.grace_s = rule.grace_s,
                                 .count = count,
                                 .newest_step = rule.newest_step,
@@ -68,7 +84,9 @@ int pcoll_rules_read(const struct pcoll_options *o, int ranks, size_t count,
     /* Written so that a value that is no number is refused, too. */
     if (!(o->timeout_s >= 0))
         return PCOLL_ERR_TIMEOUT_OPTION;
-    return o->poll_max_s >= 0 && o->poll_max_s <= 0.1 ? PCOLL_SUCCESS : PCOLL_ERR_POLL;
+    if (!(o->poll_max_s >= 0 && o->poll_max_s <= 0.1))
+        return PCOLL_ERR_POLL;
+    return pcoll_rule_spell(&rule, spelling);
 }
 
 bool pcoll_rules_wait_for_some(const struct pcoll_core_settings *core, int ranks)

@@ -5,16 +5,13 @@
 #ifndef PCOLL_LIBRARY_VECTOR_H
 #define PCOLL_LIBRARY_VECTOR_H
 
+#include "sim/bindings/mpi/bucket.h"
+#include "sim/bindings/mpi/job.h"
 #include "sim/bindings/mpi/pcoll.h"
+#include "sim/bindings/mpi/record/recording.h"
 #include "sim/pcoll/net/engine.h"
 
 #define PUBLIC __attribute__((visibility("default")))
-
-struct pcoll_bucket {
-    struct pcoll_allreduce *collective;
-    size_t first, count; /* elements of the vector */
-    bool is_posted;      /* of this step */
-};
 
 struct pcoll {
     struct pcoll_host *host;
@@ -22,6 +19,7 @@ struct pcoll {
     struct pcoll_draws *draws; /* alike on all ranks */
     struct pcoll_bucket *buckets;
     struct pcoll_registry_entry *listed; /* or NULL */
+    struct pcoll_recording *recording;   /* or NULL */
     size_t element_bytes;
     size_t info_size; /* of the program's struct pcoll_info */
     double timeout_s;
@@ -36,12 +34,17 @@ static inline int pcoll_begin_call(const struct pcoll *p)
 {
     if (!p || p->is_finalized)
         return p ? PCOLL_ERR_NO_MPI : PCOLL_ERR_NULL_SUMS;
+    /* SMPI would charge the program's computation only at the next MPI call, after the arrival. */
+    pcoll_job_suspend_charging();
+    pcoll_job_resume_charging();
+    pcoll_recording_enter(p->recording);
     if (p->timeout_s > 0)
         pcoll_engine_limit(p->engine, p->timeout_s);
     return PCOLL_SUCCESS;
 }
 
-/** At the end of a public function: record the cause of a timeout (errors.c). @return @p status */
+/** At the end of a public function: note the time spent in it, and the cause of a timeout
+ *  (errors.c). @return @p status */
 int pcoll_end_call(const struct pcoll *p, int status);
 
 /** Begin to close @p p without blocking (close.c). */

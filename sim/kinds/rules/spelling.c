@@ -29,17 +29,22 @@ bool pcs_rule_next_setting(const char *text, struct pcs_rule_setting *setting)
 
 /* ---- values: each reader returns whether the value is valid ---------------------------------- */
 
-static bool read_kind(const char *value, struct pcs_rule *rule)
+bool pcs_rule_find_kind(const char *name, struct pcs_rule *rule)
 {
     static const enum pcs_kind kinds[] = {PCS_KIND_SYNC, PCS_KIND_SOLO, PCS_KIND_MAJORITY,
-                                          PCS_KIND_QUORUM};
+                                          PCS_KIND_QUORUM, PCS_KIND_BACKUP_WORKERS};
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
-        if (strcmp(value, pcs_kind_row(kinds[i])->name) == 0) {
+        if (strcmp(name, pcs_kind_row(kinds[i])->name) == 0) {
             *rule = pcs_rule_of_kind(kinds[i]);
             return true;
         }
     }
     return false;
+}
+
+static bool read_kind(const char *value, struct pcs_rule *rule)
+{
+    return pcs_rule_find_kind(value, rule) && !rule->newest_step;
 }
 
 static bool read_arrivals(const char *value, struct pcs_rule *rule)
@@ -69,8 +74,10 @@ static bool read_late(const char *value, struct pcs_rule *rule)
         rule->late = PCOLL_LATE_DROP;
     else if (strcmp(value, "replace") == 0)
         rule->late = PCOLL_LATE_REPLACE;
+    else if (strcmp(value, "accumulate") == 0)
+        rule->late = PCOLL_LATE_ACCUMULATE;
     else
-        return strcmp(value, "accumulate") == 0;
+        return false;
     return true;
 }
 
@@ -99,6 +106,21 @@ static bool read_max_staleness(const char *value, struct pcs_rule *rule)
     return read_rounds(value, &rule->max_staleness);
 }
 
+/* A number of rounds is at most INT_MAX, so this value can stand for "none" during parsing. */
+#define NO_SYNC_PERIOD UINT32_MAX
+
+static bool read_sync_period_or_none(const char *value, struct pcs_rule *rule)
+{
+    rule->sync_period = NO_SYNC_PERIOD;
+    return strcmp(value, "none") == 0 || read_sync_period(value, rule);
+}
+
+static bool read_next_step(const char *value, struct pcs_rule *rule)
+{
+    rule->newest_step = strcmp(value, "newest") == 0;
+    return rule->newest_step || strcmp(value, "own") == 0;
+}
+
 /* ---- keys ------------------------------------------------------------------------------------ */
 
 static const struct key {
@@ -120,6 +142,22 @@ static const struct key {
     {"result", NULL, "in-order", false},
 };
 
+/* These replace the keys of the same names for libpcoll. */
+static const struct key library_keys[] = {
+    {"kind", pcs_rule_find_kind, "sync, solo, majority, quorum or backup-workers", false},
+    {"sync_period", read_sync_period_or_none, "a whole number of rounds, or none", false},
+    {"next_step", read_next_step, "own or newest", false},
+};
+
+static const struct key *variant_of(const struct key *key, bool is_for_library)
+{
+    for (size_t i = 0; is_for_library && i < sizeof library_keys / sizeof *library_keys; i++) {
+        if (strcmp(library_keys[i].name, key->name) == 0)
+            return &library_keys[i];
+    }
+    return key;
+}
+
 static const struct key *find_key(const struct pcs_rule_setting *setting)
 {
     const size_t length = (size_t)setting->key_length;
@@ -132,8 +170,8 @@ static const struct key *find_key(const struct pcs_rule_setting *setting)
 
 /* @param seen  has a bit for each key that the rule has set so far
  * @return NULL, or what was expected instead of the setting */
-static const char *apply(const struct pcs_rule_setting *setting, unsigned *seen,
-                         struct pcs_rule *rule)
+static const char *apply(const struct pcs_rule_setting *setting, bool is_for_library,
+                         unsigned *seen, struct pcs_rule *rule)
 {
     const struct key *key = find_key(setting);
     char value[VALUE_SIZE];
@@ -147,7 +185,9 @@ static const char *apply(const struct pcs_rule_setting *setting, unsigned *seen,
     if (*seen & bit)
         return "each key once, and no spaces within a setting";
     *seen |= bit;
-    if (key->is_for_quorum && rule->kind != PCS_KIND_QUORUM)
+    key = variant_of(key, is_for_library);
+    if (key->is_for_quorum && rule->kind != PCS_KIND_QUORUM &&
+        rule->kind != PCS_KIND_BACKUP_WORKERS)
         return "this setting only with quorum";
     if (snprintf(value, sizeof value, "%.*s", setting->value_length, setting->value) >= VALUE_SIZE)
         return key->expected;
@@ -183,14 +223,20 @@ static int check(const struct pcs_rule *rule, int ranks, char message[PCS_RULE_M
     return -1;
 }
 
-int pcs_rule_parse(const char *text, int ranks, struct pcs_rule *rule,
-                   char message[PCS_RULE_MESSAGE_SIZE])
+bool pcs_rule_gets_sync_period(const struct pcs_rule *rule)
+{
+    return rule->kind != PCS_KIND_SYNC && !rule->newest_step && rule->sync_period == 0 &&
+           rule->max_staleness == PCOLL_UNBOUNDED;
+}
+
+static int parse(const char *text, int ranks, bool is_for_library, struct pcs_rule *rule,
+                 char message[PCS_RULE_MESSAGE_SIZE])
 {
     struct pcs_rule_setting setting = {0};
     unsigned seen = 0;
 
     while (pcs_rule_next_setting(text, &setting)) {
-        const char *expected = apply(&setting, &seen, rule);
+        const char *expected = apply(&setting, is_for_library, &seen, rule);
         if (expected) {
             const int shown = VALUE_SIZE;
             snprintf(message, PCS_RULE_MESSAGE_SIZE, "%.*s \"%.*s\": expected %s",
@@ -202,11 +248,24 @@ int pcs_rule_parse(const char *text, int ranks, struct pcs_rule *rule,
     }
     if (seen == 0) {
         snprintf(message, PCS_RULE_MESSAGE_SIZE, "the rule is empty; expected %s",
-                 keys[0].expected);
+                 variant_of(&keys[0], is_for_library)->expected);
         return -1;
     }
-    if (rule->kind != PCS_KIND_SYNC && rule->sync_period == 0 &&
-        rule->max_staleness == PCOLL_UNBOUNDED)
+    if (pcs_rule_gets_sync_period(rule))
         rule->sync_period = PCS_RULE_SYNC_PERIOD;
+    if (rule->sync_period == NO_SYNC_PERIOD)
+        rule->sync_period = 0;
     return check(rule, ranks, message);
+}
+
+int pcs_rule_parse(const char *text, int ranks, struct pcs_rule *rule,
+                   char message[PCS_RULE_MESSAGE_SIZE])
+{
+    return parse(text, ranks, false, rule, message);
+}
+
+int pcs_rule_parse_for_library(const char *text, int ranks, struct pcs_rule *rule,
+                               char message[PCS_RULE_MESSAGE_SIZE])
+{
+    return parse(text, ranks, true, rule, message);
 }

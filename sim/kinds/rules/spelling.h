@@ -35,4 +35,17 @@ bool pcs_rule_next_setting(const char *text, struct pcs_rule_setting *setting);
 int pcs_rule_parse(const char *text, int ranks, struct pcs_rule *rule,
                    char message[PCS_RULE_MESSAGE_SIZE]);
 
+/**
+ * The same for libpcoll, which can also skip steps and run without a bound. It accepts the kind
+ * backup-workers, next_step=newest and sync_period=none as well.
+ */
+int pcs_rule_parse_for_library(const char *text, int ranks, struct pcs_rule *rule,
+                               char message[PCS_RULE_MESSAGE_SIZE]);
+
+/** Set @p rule to the defaults of the kind @p name. @return whether libpcoll can run that kind */
+bool pcs_rule_find_kind(const char *name, struct pcs_rule *rule);
+
+/** @return whether parsing adds PCS_RULE_SYNC_PERIOD to a text with the settings of @p rule */
+bool pcs_rule_gets_sync_period(const struct pcs_rule *rule);
+
 #endif

@@ -1,0 +1,44 @@
+/*
+ * The job under a real MPI. Its blocking collectives keep a core busy, so pcs_mpi_least() does the
+ * waiting.
+ */
+#include <string.h>
+
+#include "sim/bindings/mpi/job.h"
+
+#define WORDS_AT_ONCE 512
+
+void pcoll_job_broadcast(struct pcoll_host *host, int root, void *data, size_t size)
+{
+    int64_t mine[WORDS_AT_ONCE], least[WORDS_AT_ONCE];
+    for (size_t done = 0; done < size; done += sizeof mine) {
+        const size_t bytes = size - done < sizeof mine ? size - done : sizeof mine;
+        for (int i = 0; i < WORDS_AT_ONCE; i++)
+            mine[i] = INT64_MAX;
+        if (pcoll_host_rank(host) == root)
+            memcpy(mine, (char *)data + done, bytes);
+        pcs_mpi_least(host, mine, least, (int)((bytes + sizeof *mine - 1) / sizeof *mine));
+        memcpy((char *)data + done, least, bytes);
+    }
+}
+
+int64_t pcoll_job_least(struct pcoll_host *host, int64_t value)
+{
+    int64_t least;
+    pcs_mpi_least(host, &value, &least, 1);
+    return least;
+}
+
+void pcoll_job_gather(struct pcoll_host *host, MPI_Comm comm, const void *mine, void *all, int size)
+{
+    (void)host;
+    MPI_Gather(mine, size, MPI_BYTE, all, size, MPI_BYTE, 0, comm);
+}
+
+void pcoll_job_suspend_charging(void)
+{
+}
+
+void pcoll_job_resume_charging(void)
+{
+}

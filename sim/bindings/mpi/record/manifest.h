@@ -1,0 +1,18 @@
+/*
+ * The keys of recording.yaml that are known when a vector is opened (docs/pytorch-files.md).
+ */
+#ifndef PCOLL_RECORD_MANIFEST_H
+#define PCOLL_RECORD_MANIFEST_H
+
+#include "sim/bindings/mpi/record/recording.h"
+
+/**
+ * Collective: no.
+ *
+ * @param hosts  the processor names of all ranks, which this function sorts
+ * @return the lines of the keys, which the caller frees; NULL if there is no memory
+ */
+char *pcoll_manifest_describe(const struct pcoll_recorded *vector, int ranks,
+                              char (*hosts)[MPI_MAX_PROCESSOR_NAME], uint32_t run);
+
+#endif

@@ -47,7 +47,7 @@ static int add_rule(struct pcs_yaml_keys *keys, const char *rule)
 static int take_rule(struct pcs_run *run, const char *text)
 {
     struct pcs_run_recording *recording = run->recording;
-    const bool is_plain = !*text || strcasecmp(text, "ddp") == 0;
+    const bool is_plain = strcasecmp(text, "ddp") == 0;
     const char *rule = is_plain ? "sync" : text;
     char ignored[PCS_RULE_MESSAGE_SIZE];
 
@@ -58,7 +58,18 @@ static int take_rule(struct pcs_run *run, const char *text)
     return is_plain ? pcs_yaml_keys_add(&run->scenario, "collective.allreduce", "ddp") : 0;
 }
 
-int pcs_recorded_keys_take(struct pcs_run *run, const struct pcs_yaml_keys *manifest)
+static int refuse(const struct pcs_yaml_keys *manifest, const char *path, const char *expected,
+                  struct pcs_error *error)
+{
+    const struct pcs_yaml_key *key = pcs_yaml_find(manifest, path);
+
+    if (!key)
+        return pcs_error_set(error, "%s: %s: missing; expected %s", manifest->file, path, expected);
+    return pcs_error_set(error, "%s:%d:%d: %s: %s; expected %s", manifest->file, key->line,
+                         key->column, path, pcs_quote(key->text).text, expected);
+}
+
+static int take_keys(struct pcs_run *run, const struct pcs_yaml_keys *manifest)
 {
     struct pcs_run_recording *recording = run->recording;
     const bool is_smpi = strcmp(pcs_yaml_text(manifest, "backend", ""), "smpi") == 0;
@@ -81,4 +92,17 @@ int pcs_recorded_keys_take(struct pcs_run *run, const struct pcs_yaml_keys *mani
             rc = pcs_yaml_keys_add(&run->scenario, copied[i].key, text);
     }
     return rc;
+}
+
+int pcs_recorded_keys_take(struct pcs_run *run, const struct pcs_yaml_keys *manifest,
+                           struct pcs_error *error)
+{
+    if (!run->recording->is_mpi &&
+        strcasecmp(pcs_yaml_text(manifest, "source", "pcoll_torch"), "pcoll_torch") != 0)
+        return refuse(manifest, "source", "libpcoll or pcoll_torch", error);
+    if (take_keys(run, manifest) < 0)
+        return pcs_error_set(error, "%s: out of memory", run->path);
+    if (!pcs_kind_find(pcs_yaml_text(&run->scenario, "collective.kind", "")))
+        return refuse(manifest, "rule", "a rule such as sync, or \"quorum 75%\"", error);
+    return 0;
 }

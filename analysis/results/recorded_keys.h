@@ -9,7 +9,8 @@
 /** It tells the baselines of several programs apart, but two programs may be compared. */
 #define PCS_PROGRAM_KEY "program"
 
-/** Fill the run's scenario. @return 0, or -1 when out of memory */
-int pcs_recorded_keys_take(struct pcs_run *run, const struct pcs_yaml_keys *manifest);
+/** Fill the run's scenario. @return 0, or -1 with the error filled */
+int pcs_recorded_keys_take(struct pcs_run *run, const struct pcs_yaml_keys *manifest,
+                           struct pcs_error *error);
 
 #endif

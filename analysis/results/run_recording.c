@@ -98,8 +98,8 @@ static void fill_rows(struct pcs_run *run, const struct pcs_import_result *read,
     }
 }
 
-/** @param is_closed  no rank lacks rows, so one that stops early has skipped the last steps */
-static int take_steps(struct pcs_run *run, const struct pcs_import_result *read, bool is_closed,
+/** In a closed recording, a rank that stops early has skipped the last steps. */
+static int take_steps(struct pcs_run *run, const struct pcs_import_result *read,
                       struct pcs_error *error)
 {
     struct numbering numbering = {.steps = NULL};
@@ -107,9 +107,9 @@ static int take_steps(struct pcs_run *run, const struct pcs_import_result *read,
     if (number_rounds(read, &numbering) < 0)
         return pcs_error_set(error, "%s: out of memory", run->path);
     const uint32_t all = numbering.steps[numbering.rounds];
-    run->summary.steps = is_closed ? all : count_common_steps(read, &numbering);
+    run->summary.steps = read->is_closed ? all : count_common_steps(read, &numbering);
     run->recording->has_rests = (uint32_t)(numbering.rounds - read->calls->round) > all;
-    if (!is_closed && (read->is_mpi || run->summary.steps < all))
+    if (!read->is_closed && (read->is_mpi || run->summary.steps < all))
         run->lacks = "the recording was cut off, so the metrics cover the steps that all ranks "
                      "have written";
     const size_t rows = (size_t)run->summary.ranks * run->summary.steps;
@@ -132,8 +132,10 @@ static int describe(struct pcs_run *run, const struct pcs_import_result *read,
     if (pcs_yaml_count(manifest, "seed", 0, UINT64_MAX, &summary->seed, error) < 0)
         return -1;
     run->run_id = id ? strdup(id) : NULL;
-    if ((id && !run->run_id) || pcs_recorded_keys_take(run, manifest) < 0)
+    if (id && !run->run_id)
         return pcs_error_set(error, "%s: out of memory", run->path);
+    if (pcs_recorded_keys_take(run, manifest, error) < 0)
+        return -1;
     summary->run_id = id ? run->run_id : "unknown";
     summary->name = pcs_yaml_text(&run->scenario, "name", "");
     summary->kind = pcs_yaml_text(&run->scenario, "collective.kind", "");
@@ -164,8 +166,7 @@ int pcs_run_load_recording(struct pcs_run *run, struct pcs_error *error)
     if (rc == 0)
         rc = describe(run, &read, &manifest, error);
     if (rc == 0)
-        rc = take_steps(run, &read, strcmp(pcs_yaml_text(&manifest, "closed", ""), "true") == 0,
-                        error);
+        rc = take_steps(run, &read, error);
     run->has_steps = true;
     /* This is the default of a scenario. pcoll_torch writes no rows for its warm-up. */
     run->warmup = read.is_mpi && run->summary.steps > 1;

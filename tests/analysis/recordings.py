@@ -163,6 +163,20 @@ class Recordings(Case):
                 self.assertRegex(self.refused("report", "good"), r"good/rank-1\.csv:" + message)
         self.assertIn("expected its directory", self.refused("report", "good/rank-0.csv"))
 
+    def test_a_closed_recording_is_whole(self):
+        file = Path(self.record("closed", "solo", [steady(1, 1), steady(1, 1)]), "rank-1.csv")
+        file.write_text(file.read_text()[:-1])
+        self.assertEqual(self.figures("closed")["skipped"], 0)
+        file.write_text(file.read_text()[:-10])
+        self.assertIn("rank-1.csv:42:1: the line is cut off", self.refused("report", "closed"))
+
+    def test_unknown_rule_or_source(self):
+        self.assertIn('recording.yaml:3:7: rule: "fast"; expected a rule',
+                      self.refused("report", self.record("a", "fast", waiting())))
+        self.assertIn("rule: missing", self.refused("report", self.record("b", None, waiting())))
+        self.assertIn("expected libpcoll or pcoll_torch",
+                      self.refused("report", self.record("c", "sync", waiting(), source="mine")))
+
     def test_all_missing_columns_are_named(self):
         Path("steps.csv").write_text("rank,step,compute_s,return_s,round,fresh\n0,0,1,2,0,1\n")
         self.assertIn("no column bucket in the header, nor arrive_s, taken_round, staleness, "

@@ -45,7 +45,7 @@ for document; do
         tail -5 err
     }
     ! grep 'note: .*release 0\.1\.0' err || fail "$document: a scenario does not state its format"
-    case $name in README | tutorial-research | smpirun)
+    case $name in README | tutorial-mpi | tutorial-research | smpirun)
         ! grep 'Caveat\|no effect on this job' out err || fail "$document: an example misleads" ;;
     esac
 done

@@ -113,7 +113,8 @@ struct pcs_import_result {
     struct pcs_loop_collectives loop;
 
     /* Recordings only. */
-    bool is_mpi;                     /**< libpcoll has recorded an MPI program */
+    bool is_mpi;    /**< libpcoll has recorded an MPI program */
+    bool is_closed; /**< the manifest says that all ranks have written all their rows */
     struct pcs_recorded_call *calls; /**< by rank and step, if the options ask for them */
     size_t calls_n;
     double wait_s;     /**< mean time per step that a rank was blocked in communication */

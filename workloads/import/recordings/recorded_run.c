@@ -1,7 +1,7 @@
 /*
  * Reads the files that libpcoll and pcoll_torch record: recording.yaml, buckets.csv and rank-N.csv.
  * docs/pytorch-files.md defines the format. After a killed job the ranks' files differ in length,
- * and a last line without a line feed is incomplete.
+ * and a last line without a line feed is then incomplete.
  */
 #include <errno.h>
 #include <limits.h>
@@ -64,7 +64,8 @@ static int read_manifest(struct pcs_import *import, const struct pcs_node *root,
     if (pcs_node_expect(root, PCS_NODE_MAPPING, "the keys of a recording", import->error) < 0 ||
         read_number(root, "format", 1, INT_MAX, &format, import->error) < 0)
         return -1;
-    result->is_mpi = strcmp(text_at(root, "source"), "libpcoll") == 0;
+    result->is_mpi = strcasecmp(text_at(root, "source"), "libpcoll") == 0;
+    result->is_closed = strcasecmp(text_at(root, "closed"), "true") == 0;
     if (format > FORMAT)
         return pcs_import_refuse_all(
             import, "format %g is from a newer %s; expected format %d, or a newer pcollsim", format,
@@ -157,7 +158,11 @@ static int read_rank(struct pcs_import *import, int rank, struct pcs_rank_file *
     fclose(in);
     if (rc < 0)
         return -1;
-    sheet->rows -= sheet->is_unterminated;
+    if (import->result->is_closed && sheet->cut_line > 0)
+        return pcs_sheet_refuse_at(sheet, sheet->cut_line, 1,
+                                   "the line is cut off, although the job closed its recording; "
+                                   "expected a complete copy of the file");
+    sheet->rows -= sheet->is_unterminated && !import->result->is_closed;
     if (sheet->rows == 0)
         return pcs_import_refuse(
             import, sheet->file,

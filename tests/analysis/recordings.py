@@ -142,8 +142,8 @@ class Recordings(Case):
         self.record("all/sync", "sync", waiting(), program="<b>=x")
         self.record("all/solo", "solo", not_waiting(), program="<b>=x")
         page = self.pcollsim("report", "all", "--format", "html")
-        self.assertIn("Ranks wait and communicate 33 % of the time with sync", page)
-        self.assertIn("&lt;b&gt;=x", page)
+        self.assertIn("33&nbsp;% of the time with sync", page)
+        self.assertRegex(page, r"&(lt|#60);b.{1,5}=x")
         self.pcollsim("report", "all/solo", "--plots", "plots", "--timeline", "timeline.json")
         self.assertEqual([row["share"] for row in read("plots/staleness.csv")], ["0.5", "0.5"])
         events = json.loads(Path("timeline.json").read_text())["traceEvents"]

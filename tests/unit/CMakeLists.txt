@@ -17,6 +17,7 @@ pcs_add_criterion_test(unit platforms PARTS platforms TIMEOUT 60 SOURCES platfor
 pcs_add_criterion_test(unit aries_ways PARTS platforms TIMEOUT 60
   SOURCES aries_ways.c LIBS pcs_platforms)
 pcs_add_criterion_test(unit hostfile PARTS platforms TIMEOUT 60 SOURCES hostfile.c LIBS pcs_platforms)
+pcs_add_criterion_test(unit xml PARTS platforms SOURCES xml.c LIBS pcs_platforms pcs_text)
 pcs_add_criterion_test(unit growing_string PARTS report SOURCES growing_string.c LIBS pcs_text)
 pcs_add_criterion_test(unit quantity PARTS scenario SOURCES quantity.c LIBS pcs_scenario)
 pcs_add_criterion_test(unit scenario PARTS scenario TIMEOUT 300

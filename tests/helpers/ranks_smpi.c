@@ -14,7 +14,7 @@ static void run(void *argument)
 {
     const struct program *program = argument;
     struct pcoll_host *host;
-    cr_assert(eq(int, pcs_mpi_host_create(MPI_COMM_WORLD, &host), PCOLL_OK));
+    cr_assert(eq(int, pcs_mpi_host_create(smpi_world_allow_helpers(), &host), PCOLL_OK));
     program->body(program->argument, host);
     pcs_mpi_host_destroy(host);
 }
@@ -43,5 +43,5 @@ void ranks_run_each(int least, int most, void (*body)(void *argument, struct pco
 void ranks_sum_integers(struct pcoll_host *host, const int64_t *mine, int64_t *sum, size_t n)
 {
     (void)host;
-    MPI_Allreduce(mine, sum, (int)n, MPI_INT64_T, MPI_SUM, MPI_COMM_WORLD);
+    MPI_Allreduce(mine, sum, (int)n, MPI_INT64_T, MPI_SUM, smpi_world_allow_helpers());
 }

@@ -18,13 +18,22 @@
 static struct {
     void (*body)(void *);
     void *argument;
+    MPI_Comm comm; /* the original value of MPI_COMM_WORLD */
     int finished;
 } world;
+
+MPI_Comm smpi_world_allow_helpers(void)
+{
+    if (MPI_COMM_WORLD == world.comm)
+        MPI_COMM_WORLD = MPI_COMM_SELF;
+    return world.comm;
+}
 
 static void rank_body(int argc, char *argv[])
 {
     MPI_Init(&argc, &argv);
     world.body(world.argument);
+    MPI_COMM_WORLD = world.comm;
     MPI_Finalize();
     world.finished++;
 }
@@ -67,6 +76,7 @@ void smpi_world_run_on(const struct pcs_platform_spec *spec, int ranks,
 
     world.body = body;
     world.argument = argument;
+    world.comm = MPI_COMM_WORLD;
     world.finished = 0;
     /* smpirun's settings. Thread contexts: the address sanitizer does not know SimGrid's own. */
     char *argv[] = {"test",

@@ -16,3 +16,5 @@ pcs_add_criterion_test(smpi mail PARTS machine TIMEOUT 60
 pcs_add_script_test(smpi platform_library PARTS platforms LONG SANITIZED_LONG)
 pcs_add_script_test(smpi scale PARTS platforms)
 pcs_add_script_test(smpi tree_links PARTS platforms)
+pcs_add_script_test(smpi thread_contexts PARTS machine)
+set_property(TEST smpi.thread_contexts APPEND PROPERTY ENVIRONMENT "PCS_SMPIRUN=${SMPI_SMPIRUN}")

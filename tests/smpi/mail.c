@@ -57,7 +57,7 @@ static void open_inbox(struct actor *a, int from)
 static void run(void (*body)(void *), bool by_helpers)
 {
     struct actor a = {0};
-    cr_assert(eq(int, pcs_mpi_host_create(MPI_COMM_WORLD, &a.host), PCOLL_OK));
+    cr_assert(eq(int, pcs_mpi_host_create(smpi_world_allow_helpers(), &a.host), PCOLL_OK));
     a.mail = pcoll_mail_create(a.host, by_helpers);
     if (pcoll_host_rank(a.host) == 0)
         open_inbox(&a, 1);
@@ -101,7 +101,8 @@ static void measure_mpi(void)
 {
     static char buffer[LARGE];
     int rank;
-    MPI_Comm_rank(MPI_COMM_WORLD, &rank);
+    MPI_Comm comm = smpi_world_allow_helpers();
+    MPI_Comm_rank(comm, &rank);
     for (size_t i = 0; i < CASES_N; i++) {
         const struct transfer_case *c = &CASES[i];
         const double begin_s = 10 * (double)(i + 1);
@@ -109,9 +110,9 @@ static void measure_mpi(void)
         if (rank == 0 ? c->receiver_s > 0 : c->sender_s > 0)
             sg_actor_sleep_for(rank == 0 ? c->receiver_s : c->sender_s);
         if (rank == 0)
-            MPI_Recv(buffer, (int)c->bytes, MPI_BYTE, 1, 0, MPI_COMM_WORLD, MPI_STATUS_IGNORE);
+            MPI_Recv(buffer, (int)c->bytes, MPI_BYTE, 1, 0, comm, MPI_STATUS_IGNORE);
         else
-            MPI_Send(buffer, (int)c->bytes, MPI_BYTE, 0, 0, MPI_COMM_WORLD);
+            MPI_Send(buffer, (int)c->bytes, MPI_BYTE, 0, 0, comm);
         by_mpi_s[i][rank] = simgrid_get_clock() - begin_s;
     }
 }
@@ -174,7 +175,7 @@ static void check_order(void *actor)
 static void check_before(void)
 {
     struct actor a = {0};
-    cr_assert(eq(int, pcs_mpi_host_create(MPI_COMM_WORLD, &a.host), PCOLL_OK));
+    cr_assert(eq(int, pcs_mpi_host_create(smpi_world_allow_helpers(), &a.host), PCOLL_OK));
     a.mail = pcoll_mail_create(a.host, false);
     const int rank = pcoll_host_rank(a.host);
     if (rank == 1) {
@@ -241,8 +242,6 @@ Test(mail, is_seen_by_a_look)
 /* ---- limits -----------------------------------------------------------------------------------
  */
 
-#ifndef __SANITIZE_ADDRESS__ /* not with contexts of threads, see wait_smpi.c */
-
 /* Messages come at 1 s, of @p bytes. */
 static void check_limit_of(struct actor *a, double begin_s, size_t bytes)
 {
@@ -285,8 +284,6 @@ Test(mail, waits_for_some_time)
 {
     smpi_world_run(2, limits, NULL);
 }
-
-#endif
 
 /* ---- one instant ------------------------------------------------------------------------------
  */

@@ -4,8 +4,8 @@
  * All requests are persistent. SMPI gives messages sent by MPI_Isend other overheads than those of
  * MPI_Send and of requests made by MPI_Send_init; and whoever asks an inbox for a message need not
  * be whoever has made its receive. Calls for one request are those for several: SMPI's MPI_Send,
- * MPI_Start, MPI_Test and MPI_Wait look at MPI_COMM_WORLD for their traces, which a helper has
- * under smpirun only, and not in a test's own process.
+ * MPI_Start, MPI_Test and MPI_Wait look up the actor in MPI_COMM_WORLD for their traces, and a
+ * helper is not a member of it.
  */
 #include <limits.h>
 #include <stdlib.h>

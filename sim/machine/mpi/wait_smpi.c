@@ -184,13 +184,13 @@ struct alarm {
 };
 
 /* End the wait of whoever has started it: the first wait for a cancelled receive ends all others.
-   Not by MPI_Wait, see mail.c. SimGrid's contexts of threads would miss it. */
+   It must be MPI_Wait. MPI_Waitany and MPI_Testany wake the other actor from outside SimGrid's
+   kernel, and with thread contexts that actor then never runs. */
 static void ring(MPI_Request bell)
 {
     MPI_Cancel(&bell);
-    wait_any(NULL, 0, &bell, 1);
+    MPI_Wait(&bell, MPI_STATUS_IGNORE);
     forget_pointer();
-    pcs_test(&bell); /* that wait has not completed it */
 }
 
 static void ring_later(int argc, char *argv[])
@@ -243,11 +243,8 @@ static bool is_for_helper(struct pcoll_host *host, const struct pcs_end *end)
 static bool hand_over(struct pcoll_host *host, struct pcs_end *end)
 {
     struct pcs_desk *desk = pcs_host_desk(host);
-    MPI_Request bell = desk->bell;
     desk->guest = end;
-    MPI_Cancel(&bell);
-    MPI_Wait(&bell, MPI_STATUS_IGNORE); /* the first wait for it ends the helper's, too */
-    forget_pointer();
+    ring(desk->bell);
     while (desk->guest)
         pcoll_host_wait(host);
     return desk->guest_is_over;

@@ -24,6 +24,7 @@
 #include <smpi/smpi.h>
 #include <xbt/config.h>
 
+#include "sim/machine/mpi/log_smpi.h"
 #include "sim/machine/mpi/machine.h"
 #include "sim/machine/mpi/phantom_smpi.h"
 
@@ -130,6 +131,7 @@ enum pcoll_status pcs_mpi_host_create(MPI_Comm comm, struct pcoll_host **created
 {
     int rank;
     MPI_Group all;
+    pcs_smpi_silence_cancellations();
     MPI_Comm_rank(comm, &rank);
     struct world *world = share_world(comm, rank);
     struct pcoll_host *host = world ? calloc(1, sizeof *host) : NULL;

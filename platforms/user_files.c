@@ -1,6 +1,5 @@
 #include "platforms/user_files.h"
 
-#include <errno.h>
 #include <float.h>
 #include <limits.h>
 #include <math.h>
@@ -8,6 +7,7 @@
 #include <string.h>
 
 #include "platforms/hostfile.h"
+#include "platforms/xml.h"
 
 /* ---- numbers of the platform ------------------------------------------------------------------
  */
@@ -16,7 +16,7 @@
 static const struct rule {
     const char *name;
     int numbers;  /**< behind the size in each row of a table; 0: the value is one number */
-    double least; /**< of all numbers */
+    double least; /**< of all numbers, but see is_good_row() */
     const char *expected;
 } rules[] = {
     {"bandwidth", 0, DBL_MIN, "a finite number above 0"},
@@ -31,96 +31,86 @@ static const struct rule {
     {"smpi/or", 2, 0, "SIZE:SECONDS:SECONDS_A_BYTE;..."},
 };
 
-/** Take a number with its unit, if it has one. */
-static bool take_number(const char **text, double least)
+/** Take a number with its unit, if it has one. @return NAN if it is not a finite number */
+static double take_number(const char **text)
 {
     char *end;
     const double number = strtod(*text, &end);
-    const bool is_good = end != *text && isfinite(number) && number >= least;
+    const bool is_number = end != *text && isfinite(number);
 
     *text = end + strcspn(end, ":;");
-    return is_good;
+    return is_number ? number : (double)NAN;
+}
+
+/* Overheads are fitted lines, so the slope or the intercept of a segment may be negative. SMPI
+   takes a negative overhead for 0. Only a line that is negative for all sizes is refused. */
+static bool is_good_row(const char **text, const struct rule *rule)
+{
+    double numbers[2] = {0};
+    int n = 0;
+
+    for (; **text == ':'; n++) {
+        ++*text;
+        const double number = take_number(text);
+        if (isnan(number) || (rule->numbers == 1 && number < rule->least))
+            return false;
+        if (n < 2)
+            numbers[n] = number;
+    }
+    return n >= rule->numbers && (numbers[0] >= 0 || numbers[1] > 0);
 }
 
 static bool is_good(const char *value, const struct rule *rule)
 {
     if (rule->numbers == 0)
-        return take_number(&value, rule->least);
+        return take_number(&value) >= rule->least;
     while (*value) {
         char *end;
         const long size = strtol(value, &end, 10);
-        int n = 0;
-        for (value = end + strspn(end, " "); *value == ':'; n++) {
-            value++;
-            if (!take_number(&value, rule->least))
-                return false;
-        }
-        if (size < 0 || size > INT_MAX || n < rule->numbers || (*value && *value != ';'))
+        value = end + strspn(end, " ");
+        if (size < 0 || size > INT_MAX || !is_good_row(&value, rule) || (*value && *value != ';'))
             return false;
         value += *value == ';';
     }
     return true;
 }
 
-/** Of an attribute, or of a setting, which stands as id="NAME" value="VALUE". */
-static const struct rule *find_rule(const char *name)
+/** Tables are settings, <prop id="NAME" value="TABLE"/>; single numbers are attributes. */
+static const struct rule *find_rule(const struct pcs_xml_element *element, const char *attribute)
 {
+    const bool is_setting = strcmp(element->name, "prop") == 0 && strcmp(attribute, "value") == 0;
+    const char *name = is_setting ? pcs_xml_value(element, "id") : attribute;
+
     for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
-        if (strcmp(rules[i].name, name) == 0)
+        if ((rules[i].numbers > 0) == is_setting && strcmp(rules[i].name, name) == 0)
             return &rules[i];
     return NULL;
 }
 
-/** Look at all that is written as NAME="VALUE" in a line. */
-static int check_line(char *line, struct pcs_error *error)
-{
-    const char *setting = "";
-    char *equals;
+struct check {
+    const char *path;
+    struct pcs_error *error;
+};
 
-    while ((equals = strchr(line, '='))) {
-        char *value = equals + 2, *end = equals[1] ? strchr(value, equals[1]) : NULL;
-        char *name = equals;
-        if (!strchr("\"'", equals[1]) || !end) {
-            line = equals + 1;
-            continue;
-        }
-        while (name > line && !strchr(" \t", name[-1]))
-            name--;
-        *equals = *end = '\0';
-        const struct rule *rule = find_rule(strcmp(name, "value") == 0 ? setting : name);
-        if (rule && !is_good(value, rule))
-            return pcs_error_set(error, "%s: '%s'; expected %s", rule->name, value, rule->expected);
-        setting = strcmp(name, "id") == 0 ? value : "";
-        line = end + 1;
+static int check_element(void *context, const struct pcs_xml_element *element)
+{
+    const struct check *check = context;
+
+    for (int i = 0; i < element->attributes_n; i++) {
+        const struct pcs_xml_attribute *attribute = &element->attributes[i];
+        const struct rule *rule = find_rule(element, attribute->name);
+        if (rule && !is_good(attribute->value, rule))
+            return pcs_error_set(check->error, "%s:%d: %s: '%s'; expected %s", check->path,
+                                 attribute->line, rule->name, attribute->value, rule->expected);
     }
     return 0;
-}
-
-static int check_platform(const char *path, struct pcs_error *error)
-{
-    FILE *in = fopen(path, "re");
-    char *line = NULL;
-    size_t size = 0;
-    struct pcs_error wrong;
-    int rc = 0;
-
-    if (!in)
-        return pcs_error_set(error, "%s: %s", path, strerror(errno));
-    for (int number = 1; rc == 0 && getline(&line, &size, in) >= 0; number++)
-        if (check_line(line, &wrong) < 0)
-            rc = pcs_error_set(error, "%s:%d: %s", path, number, wrong.text);
-    if (rc == 0 && !feof(in))
-        rc = pcs_error_set(error, "%s: %s", path, strerror(errno));
-    free(line);
-    fclose(in);
-    return rc;
 }
 
 int pcs_user_files_check(const struct pcs_platform_spec *spec, int ranks, struct pcs_error *error)
 {
     struct pcs_hostfile hostfile;
 
-    if (check_platform(spec->file, error) < 0 ||
+    if (pcs_xml_walk(spec->file, check_element, &(struct check){spec->file, error}, error) < 0 ||
         pcs_hostfile_read(spec->hostfile, ranks, &hostfile, error) < 0)
         return -1;
     pcs_hostfile_fini(&hostfile);
@@ -148,6 +138,17 @@ static int find_line(const char *path, const char *word)
     return found;
 }
 
+/** @return the line of the first attribute whose name or value contains @p word, or 0 */
+static int find_attribute(void *word, const struct pcs_xml_element *element)
+{
+    for (int i = 0; i < element->attributes_n; i++) {
+        const struct pcs_xml_attribute *attribute = &element->attributes[i];
+        if (strstr(attribute->name, word) || strstr(attribute->value, word))
+            return attribute->line;
+    }
+    return 0;
+}
+
 void pcs_user_files_add_place(const struct pcs_platform_spec *spec, struct pcs_error *error)
 {
     const struct pcs_error said = *error;
@@ -159,9 +160,9 @@ void pcs_user_files_add_place(const struct pcs_platform_spec *spec, struct pcs_e
         line = find_line(path, word);
     if (!line) {
         path = spec->file;
-        line = *word ? find_line(path, word) : 0;
+        line = *word ? pcs_xml_walk(path, find_attribute, word, error) : 0;
     }
-    if (line)
+    if (line > 0)
         pcs_error_set(error, "%s:%d: %s", path, line, said.text);
     else
         pcs_error_set(error, "%s: %s", path, said.text);

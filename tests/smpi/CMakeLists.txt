@@ -17,4 +17,7 @@ pcs_add_script_test(smpi platform_library PARTS platforms LONG SANITIZED_LONG)
 pcs_add_script_test(smpi scale PARTS platforms)
 pcs_add_script_test(smpi tree_links PARTS platforms)
 pcs_add_script_test(smpi thread_contexts PARTS machine)
-set_property(TEST smpi.thread_contexts APPEND PROPERTY ENVIRONMENT "PCS_SMPIRUN=${SMPI_SMPIRUN}")
+pcs_add_script_test(smpi host_speeds PARTS platforms)
+set_property(TEST smpi.thread_contexts smpi.host_speeds APPEND PROPERTY
+  ENVIRONMENT "PCS_SMPIRUN=${SMPI_SMPIRUN}")
+pcs_add_script_test(smpi user_xml PARTS platforms)

@@ -3,6 +3,7 @@
  */
 #include <stdlib.h>
 
+#include "platforms/host_speeds.h"
 #include "sim/base/text/words.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
@@ -261,6 +262,8 @@ static void tell_of_network(const struct run *run)
         pcs_bracket_add_notes(&run->scenario, &notes);
     pcs_network_notes_send(&notes, &notices);
     pcs_network_notes_fini(&notes);
+    if (run->simulator == PCS_ON_SMPI)
+        pcs_host_speeds_tell_of_spec(&run->scenario.platform, run->scenario.ranks, NULL, &notices);
 }
 
 static int run(void *parsed, int operands_n, char **operands)

@@ -19,6 +19,7 @@
 #include <simgrid/host.h>
 #include <xbt/config.h>
 
+#include "platforms/host_speeds.h"
 #include "sim/base/version/installed.h"
 #include "sim/machine/mpi/host_smpi.h"
 #include "sim/machine/mpi/machine.h"
@@ -297,6 +298,8 @@ static int publish(struct shared *shared, struct pcs_error *error)
     else /* Only now is it known that the scenario describes the simulated network. */
         pcs_network_notes_tell(&shared->scenario, PCS_NETWORK_SIMULATED,
                                &(struct pcs_notices){.receive = print_notice});
+    pcs_host_speeds_tell(shared->command.platform, shared->platform.hosts, shared->scenario.ranks,
+                         &(struct pcs_notices){.receive = print_notice});
     return pcs_result_folder_publish(&shared->folder, "smpi", error);
 }
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "platforms/host_speeds.h"
 #include "sim/base/text/array.h"
 #include "sim/base/text/words.h"
 #include "sim/run/estimate/cost.h"
@@ -207,6 +208,7 @@ static enum pcs_status check_machine(enum pcs_simulator machine,
  */
 static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
                                  const struct pcs_sweep_request *request, struct pcs_words *told,
+                                 struct pcs_dictionary *platform_files,
                                  struct pcs_network_notes *notes, struct pcs_error *error)
 {
     const uint64_t index = *next;
@@ -227,6 +229,9 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
                                     .is_default_machine = !machine || *machine == usual,
                                     .trains = scenario.train.model != PCS_TRAIN_NONE,
                                     .has_barrier = scenario.barrier};
+    if (model.machine == PCS_ON_SMPI)
+        pcs_host_speeds_tell_of_spec(&scenario.platform, scenario.ranks, platform_files,
+                                     &request->notices);
     model.network_revision =
         model.machine == PCS_ON_MPI ? 0 : pcs_platform_revision(&scenario.platform);
     model.cluster = pcs_plan_add_cluster(plan, &scenario);
@@ -266,6 +271,7 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
 {
     const uint64_t count = sweep->count;
     struct pcs_words told = {0};
+    struct pcs_dictionary platform_files = {0};
     struct pcs_network_notes notes = {.notes = NULL};
     enum pcs_status status = PCS_OK;
 
@@ -284,11 +290,12 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
         if (pcs_sweep_is_excluded(sweep, index))
             index += sweep->repeat;
         else
-            status = add_seeds(plan, &index, request, &told, &notes, error);
+            status = add_seeds(plan, &index, request, &told, &platform_files, &notes, error);
     }
     if (status == PCS_OK)
         pcs_network_notes_send(&notes, &request->notices);
     pcs_network_notes_fini(&notes);
+    pcs_dictionary_fini(&platform_files);
     pcs_words_fini(&told);
     if (status == PCS_OK && plan->runs_n == 0)
         return PCS_REFUSE(error, "every combination is excluded; expected one at least");

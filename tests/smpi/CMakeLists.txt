@@ -21,3 +21,4 @@ pcs_add_script_test(smpi host_speeds PARTS platforms)
 set_property(TEST smpi.thread_contexts smpi.host_speeds APPEND PROPERTY
   ENVIRONMENT "PCS_SMPIRUN=${SMPI_SMPIRUN}")
 pcs_add_script_test(smpi user_xml PARTS platforms)
+pcs_add_script_test(smpi free_calls PARTS machine docs)

@@ -22,6 +22,16 @@ static struct {
     int finished;
 } world;
 
+#ifdef __SANITIZE_ADDRESS__
+#include <sanitizer/lsan_interface.h>
+
+/* SMPI frees an actor's MPI_COMM_SELF in MPI_Finalize, which progress helpers do not call. */
+__attribute__((visibility("default"))) const char *__lsan_default_suppressions(void)
+{
+    return "leak:ActorExt::comm_self";
+}
+#endif
+
 MPI_Comm smpi_world_allow_helpers(void)
 {
     if (MPI_COMM_WORLD == world.comm)

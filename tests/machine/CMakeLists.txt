@@ -14,6 +14,11 @@ pcs_add_ranks_test(conservation PARTS algorithms SANITIZED_LONG ON_BOTH LONG_ON_
   LIBS pcoll_net pcs_workloads)
 pcs_add_ranks_test(pauses PARTS algorithms SANITIZED_LONG ON_BOTH LONG_ON_SMPI TIMEOUT 120
   LIBS pcoll_net pcs_workloads)
+# The kind is machine, because the long tests of the kind smpi do not run under AddressSanitizer.
+foreach(area conservation pauses)
+  pcs_add_criterion_cases(machine.${area}_grace_on_smpi smpi_${area} "${area}/grace*"
+    PARTS algorithms LONG SANITIZED TIMEOUT 300)
+endforeach()
 pcs_add_ranks_test(buckets PARTS algorithms SANITIZED_LONG ON_BOTH LONG_ON_SMPI TIMEOUT 120
   LIBS pcs_run)
 pcs_add_criterion_test(machine simulate PARTS machine SOURCES simulate.c LIBS pcs_simulate pcs_built_in)

@@ -18,13 +18,32 @@
 static struct {
     void (*body)(void *);
     void *argument;
+    MPI_Comm comm; /* the original value of MPI_COMM_WORLD */
     int finished;
 } world;
+
+#ifdef __SANITIZE_ADDRESS__
+#include <sanitizer/lsan_interface.h>
+
+/* SMPI frees an actor's MPI_COMM_SELF in MPI_Finalize, which progress helpers do not call. */
+__attribute__((visibility("default"))) const char *__lsan_default_suppressions(void)
+{
+    return "leak:ActorExt::comm_self";
+}
+#endif
+
+MPI_Comm smpi_world_allow_helpers(void)
+{
+    if (MPI_COMM_WORLD == world.comm)
+        MPI_COMM_WORLD = MPI_COMM_SELF;
+    return world.comm;
+}
 
 static void rank_body(int argc, char *argv[])
 {
     MPI_Init(&argc, &argv);
     world.body(world.argument);
+    MPI_COMM_WORLD = world.comm;
     MPI_Finalize();
     world.finished++;
 }
@@ -67,6 +86,7 @@ void smpi_world_run_on(const struct pcs_platform_spec *spec, int ranks,
 
     world.body = body;
     world.argument = argument;
+    world.comm = MPI_COMM_WORLD;
     world.finished = 0;
     /* smpirun's settings. Thread contexts: the address sanitizer does not know SimGrid's own. */
     char *argv[] = {"test",

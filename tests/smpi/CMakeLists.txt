@@ -16,3 +16,9 @@ pcs_add_criterion_test(smpi mail PARTS machine TIMEOUT 60
 pcs_add_script_test(smpi platform_library PARTS platforms LONG SANITIZED_LONG)
 pcs_add_script_test(smpi scale PARTS platforms)
 pcs_add_script_test(smpi tree_links PARTS platforms)
+pcs_add_script_test(smpi thread_contexts PARTS machine)
+pcs_add_script_test(smpi host_speeds PARTS platforms)
+set_property(TEST smpi.thread_contexts smpi.host_speeds APPEND PROPERTY
+  ENVIRONMENT "PCS_SMPIRUN=${SMPI_SMPIRUN}")
+pcs_add_script_test(smpi user_xml PARTS platforms)
+pcs_add_script_test(smpi free_calls PARTS machine docs)

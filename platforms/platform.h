@@ -133,6 +133,9 @@ struct pcs_platform_spec {
         class of link hides behind the other. */
     bool hides_nothing;
 
+    const char
+        *allreduce; /**< what a written file selects, borrowed; NULL: PCS_PLATFORM_ALLREDUCE */
+
     int ranks_per_node;
     char *placement_file; /**< PCS_PLACEMENT_FILE */
     uint64_t seed;        /**< of random placement, background traffic, reduced links, slow hosts */
@@ -186,11 +189,11 @@ bool pcs_links_are_slingshot(enum pcs_link_class link_class);
 const char *pcs_platform_lack(const struct pcs_platform_spec *spec);
 
 /**
- * The setting of a platform file that selects MPI_Allreduce. Open MPI's decision rules replace
+ * The MPI_Allreduce that a platform file selects by default. Open MPI's decision rules replace
  * SMPI's default, whose time is linear in the number of ranks. The faster rab_rdb and mvapich2_rs
- * give wrong results for non-commutative operations. Releases up to 1.1.0 did not write this line.
+ * give wrong results for non-commutative operations. Releases up to 1.1.0 selected none.
  */
-#define PCS_PLATFORM_ALLREDUCE_LINE "    <prop id=\"smpi/allreduce\" value=\"ompi\"/>\n"
+#define PCS_PLATFORM_ALLREDUCE "ompi"
 
 /* The spec of the following has passed pcs_platform_check(). */
 

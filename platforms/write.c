@@ -31,6 +31,7 @@ static void write_sections(const char *key, const struct pcs_section sections[],
 static void write_settings(const struct pcs_network *network, FILE *out)
 {
     const struct pcs_calibration *calibration = &network->calibration;
+    const char *allreduce = network->layout.spec.allreduce;
 
     fprintf(out,
             "  <config id=\"smpi\">\n"
@@ -46,7 +47,8 @@ static void write_settings(const struct pcs_network *network, FILE *out)
             "    <prop id=\"smpi/async-small-thresh\" value=\"%ld\"/>\n"
             "    <prop id=\"smpi/send-is-detached-thresh\" value=\"%ld\"/>\n",
             pcs_network_weight(network), calibration->eager_below, calibration->eager_below);
-    fputs(PCS_PLATFORM_ALLREDUCE_LINE, out);
+    fprintf(out, "    <prop id=\"smpi/allreduce\" value=\"%s\"/>\n",
+            allreduce ? allreduce : PCS_PLATFORM_ALLREDUCE);
     write_sections("smpi/os", calibration->send, true, out);
     write_sections("smpi/ois", calibration->send, true, out);
     write_sections("smpi/or", calibration->receive, true, out);

@@ -8,6 +8,7 @@
 #include "platforms/network.h"
 #include "sim/machine/built_in.h"
 #include "sim/run/launch/launch.h"
+#include "sim/run/launch/options_refusal.h"
 #include "sim/run/launch/smpirun.h"
 #include "sim/run/messages/message_log.h"
 #include "sim/run/rank/simulation.h"
@@ -124,6 +125,8 @@ enum pcs_simulator pcs_simulator_for(const struct pcs_scenario *scenario)
 enum pcs_status pcs_simulator_check(enum pcs_simulator simulator,
                                     const struct pcs_scenario *scenario, struct pcs_error *error)
 {
+    if (pcs_refuse_simgrid_options(scenario, error) != PCS_OK)
+        return PCS_BAD_INPUT;
     if (simulator == PCS_ON_BUILT_IN && find_lack(scenario)) {
         pcs_error_set(error, "%s needs the machine smpi", find_lack(scenario));
         return PCS_BAD_INPUT;

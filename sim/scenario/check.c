@@ -7,6 +7,7 @@
 #include "sim/scenario/key.h"
 #include "sim/scenario/key_groups.h"
 #include "sim/scenario/load.h"
+#include "sim/scenario/smpi_allreduce.h"
 
 struct rule {
     bool is_broken;
@@ -268,6 +269,7 @@ static int check_gradient(const struct subject *subject)
     const struct pcs_collective_spec *c = &s->collective;
     const bool is_sparse = s->sparse.partial != PCS_SPARSITY_NONE;
     const bool is_mpi = c->kind == PCS_KIND_MPI;
+    const char *misfit = pcs_smpi_allreduce_misfit(s);
     const size_t size = pcs_type_size(c->type);
     const uint64_t ranks = (uint64_t)s->ranks, elements = c->bytes / size;
     const bool has_size = pcs_node_at(subject->root, "collective.bytes") ||
@@ -305,6 +307,7 @@ static int check_gradient(const struct subject *subject)
          "collective.in_place"},
         {is_mpi && pcs_platform_lack(&s->platform), "collective.kind",
          "runs under SMPI, which cannot simulate this network; expected sync"},
+        {misfit != NULL, "collective.schedule", misfit},
         {is_mpi && !pcs_smpi_allreduce(s), "collective.schedule",
          "SMPI does not have it; expected another one with kind mpi"},
         {is_mpi && c->schedule == PCS_SCHEDULE_RING && ranks > 1 && elements < ranks,

@@ -48,7 +48,7 @@ static int merge(struct pcs_document *document, struct pcs_node *root, const str
     return 0;
 }
 
-/* Paths, lists of names and delay models are skipped, so that the result owns no memory. Wrong
+/* Paths, lists, options and delay models are skipped, so that the result owns no memory. Wrong
    values are reported when the scenario's keys are read. */
 static struct pcs_platform_spec read_values(const struct pcs_node *spec)
 {
@@ -60,7 +60,8 @@ static struct pcs_platform_spec read_values(const struct pcs_node *spec)
         pcs_phrase_add(&path, "%s", child->key->text);
         const struct pcs_key *key = pcs_key_find(path.text);
         if (key && key->type != &pcs_key_path && key->type != &pcs_key_name_list &&
-            key->type != &pcs_key_cluster && key->type != &pcs_key_delay)
+            key->type != &pcs_key_cluster && key->type != &pcs_key_delay &&
+            key->type != &pcs_key_simgrid_options)
             pcs_key_read(key, child, &values, &ignored);
     }
     return values.platform;

@@ -106,8 +106,9 @@ extern const struct pcs_key_type pcs_key_name, /* char *, letters and digits */
     pcs_key_outer,     /* struct pcs_outer_spec; a mapping in the file */
     pcs_key_delay;     /* struct pcs_delay_spec; a mapping in the file */
 
-extern const struct pcs_key_type pcs_key_name_list; /* struct pcs_name_list */
-extern const struct pcs_key_type pcs_key_step_list; /* struct pcs_step_list */
+extern const struct pcs_key_type pcs_key_name_list;       /* struct pcs_name_list */
+extern const struct pcs_key_type pcs_key_step_list;       /* struct pcs_step_list */
+extern const struct pcs_key_type pcs_key_simgrid_options; /* struct pcs_simgrid_options */
 
 /** Of a scenario's name, which is a folder's, too. */
 #define PCS_NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"

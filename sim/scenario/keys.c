@@ -160,6 +160,8 @@ static const struct pcs_key keys[] = {
     {KEY("platform.message_delay_per_mb", delay, message_delay_per_mb), OMITTED_DEFAULT(NO_DELAY),
      ONLY(MODEL),
      .help = "network noise: further delay of a message for each 1,000,000 bytes of it"},
+    {KEY("platform.simgrid_options", simgrid_options, simgrid_options), .derived = "none", OPTIONAL,
+     .help = "record of the options that changed times under plain smpirun; run and sweep refuse it"},
     {KEY("placement", choice, placement), .standard = "block", .names = pcs_placements,
      .help = "how ranks are assigned to hosts"},
 

@@ -406,6 +406,8 @@ void pcs_scenario_fini(struct pcs_scenario *scenario)
     free(scenario->platform.placement_file);
     free(scenario->platform.reduced_names.at);
     free(scenario->platform.slow_host_names.at);
+    free(scenario->simgrid_options.text);
+    free(scenario->simgrid_options.origin);
     free(scenario->gradients.file);
     if (!scenario->borrows_gradients)
         pcs_gradient_table_destroy(scenario->gradients.table);

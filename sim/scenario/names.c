@@ -39,10 +39,13 @@ const struct pcs_name pcs_next_steps[] = {
 };
 
 #define SCHEDULE_NAME(id, builder, name, summary) {PCS_SCHEDULE_##id, name, summary},
+#define SMPI_SCHEDULE_NAME(id, name, summary)                                                      \
+    {PCS_SCHEDULE_SMPI_##id, PCS_SMPI_SCHEDULE_PREFIX name, "kind mpi: " summary},
 const struct pcs_name pcs_schedules[] = {
     PCOLL_SCHEDULES(SCHEDULE_NAME) /* Each row ends with a comma. */
     {PCS_SCHEDULE_AUTO, "auto",
      "two-level or mixed-radix on GPUs; else recursive-doubling below 16 KiB, then rabenseifner"},
+    PCS_SMPI_SCHEDULES(SMPI_SCHEDULE_NAME) /* So does each of these. */
     {0, NULL, NULL},
 };
 

@@ -42,15 +42,15 @@ struct trial {
 
 /* ---- the keys that the user set -------------------------------------------------------------- */
 
-/* The model, the scale, the noise and the files describe a network as a whole. A placement file is
-   judged with the placement. */
+/* The model, the scale, the noise, the options and the files describe a network as a whole. A
+   placement file is judged with the placement. */
 static bool is_judged(const struct pcs_key *key)
 {
     if (strncmp(key->path, "platform.", strlen("platform.")) != 0)
         return strcmp(key->path, "placement") == 0;
     return key->type != &pcs_key_cluster && key->type != &pcs_key_path &&
-           key->type != &pcs_key_delay && strcmp(key->path, "platform.model") != 0 &&
-           strcmp(key->path, "platform.scale") != 0;
+           key->type != &pcs_key_delay && key->type != &pcs_key_simgrid_options &&
+           strcmp(key->path, "platform.model") != 0 && strcmp(key->path, "platform.scale") != 0;
 }
 
 static const void *field_of(const struct pcs_key *key, const struct pcs_scenario *scenario)

@@ -18,14 +18,21 @@
 #include "sim/pcoll/group/grouping.h"
 #include "sim/pcoll/schedule/table.h"
 #include "sim/scenario/seed_files.h"
+#include "sim/scenario/simgrid_options.h"
+#include "sim/scenario/smpi_schedules.h"
 #include "workloads/delay.h"
 #include "workloads/gradients.h"
 #include "workloads/layers.h"
 #include "workloads/train/spec.h"
 
 #define PCS_SCHEDULE_MEMBER(id, builder, name, summary) PCS_SCHEDULE_##id = PCOLL_##id,
-enum pcs_schedule { PCOLL_SCHEDULES(PCS_SCHEDULE_MEMBER) PCS_SCHEDULE_AUTO };
+#define PCS_SMPI_SCHEDULE_MEMBER(id, name, summary) PCS_SCHEDULE_SMPI_##id,
+enum pcs_schedule {
+    PCOLL_SCHEDULES(PCS_SCHEDULE_MEMBER) PCS_SCHEDULE_AUTO,
+    PCS_SMPI_SCHEDULES(PCS_SMPI_SCHEDULE_MEMBER) PCS_SCHEDULES_END
+};
 #undef PCS_SCHEDULE_MEMBER
+#undef PCS_SMPI_SCHEDULE_MEMBER
 enum pcs_type { PCS_FLOAT32, PCS_FLOAT64, PCS_INT64 };
 enum pcs_payload { PCS_PAYLOAD_PHANTOM, PCS_PAYLOAD_REAL };
 enum pcs_late { PCS_LATE_ACCUMULATE, PCS_LATE_REPLACE, PCS_LATE_DROP };
@@ -148,6 +155,7 @@ struct pcs_scenario {
     struct pcs_step_list barrier_steps;
     struct pcs_platform_spec platform;
     struct pcs_delay_spec message_delay, message_delay_per_mb; /**< the platform's noise */
+    struct pcs_simgrid_options simgrid_options;
     enum pcs_placement placement;
     struct pcs_train_spec train; /**< model none: nothing is trained */
     struct pcs_collective_spec collective;
@@ -317,6 +325,11 @@ bool pcs_step_is_blocking(const struct pcs_scenario *scenario, uint32_t step);
 /** @return whether all ranks wait for each other before they begin @p step */
 bool pcs_step_has_barrier(const struct pcs_scenario *scenario, uint32_t step);
 const char *pcs_schedule_name(enum pcs_schedule schedule);
+/** @return whether it is an algorithm of SMPI, which only kind mpi can use */
+static inline bool pcs_schedule_is_of_smpi(enum pcs_schedule schedule)
+{
+    return schedule > PCS_SCHEDULE_AUTO;
+}
 /**
  * SMPI's algorithm that stands for the scenario's schedule when its kind is mpi: the value of
  * --cfg=smpi/allreduce. Constant; NULL if SMPI has no such algorithm.

@@ -208,7 +208,7 @@ Test(ineffective, removing_a_named_key_changes_no_row)
 Test(ineffective, the_jobs_draw_every_network_key)
 {
     static const char whole[] = " platform.preset platform.file platform.hostfile platform.model "
-                                "platform.placement_file platform.scale ";
+                                "platform.placement_file platform.scale platform.simgrid_options ";
 
     for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
         bool is_covered = strncmp(key->path, "platform.", strlen("platform.")) != 0;

@@ -48,7 +48,7 @@ by_hand aries.xml aries.hosts small.yaml --set platform.model=fat-tree -o mixed
 differs platform mixed
 says mixed/scenario.yaml 'file: .*/aries.xml"$'
 identical aries.xml mixed/platform.xml
-sed 's/value="ompi"/value="rdb"/' aries.xml > edited.xml
+sed 's/value="ompi_bruck"/value="ompi"/' aries.xml > edited.xml
 by_hand edited.xml aries.hosts small.yaml -o edited
 differs platform edited
 printf 'nid0:4\nnid1:4\n' > packed.hosts

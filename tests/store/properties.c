@@ -274,7 +274,9 @@ Test(thousands, cover_every_key, .init = folder_enter, .fini = folder_leave)
     struct pcs_dictionary drawn = {0};
 
     check_seeds(301, 4400, &drawn);
-    for (const struct pcs_key *key = pcs_keys(); key->path; key++)
-        expect_drawn(&drawn, key);
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        if (random_scenario_can_draw(key))
+            expect_drawn(&drawn, key);
+    }
     pcs_dictionary_fini(&drawn);
 }

@@ -162,6 +162,8 @@ static const char *draw_word(gsl_rng *rng, const struct pcs_key *key)
               key->path);
     while (key->names ? key->names[n].name : pcs_costs_presets()[n].costs.preset)
         n++;
+    if (strcmp(key->path, "collective.schedule") == 0) /* cli.smpi_schedules runs SMPI's. */
+        n = PCS_SCHEDULE_AUTO + 1;
     return key->names ? key->names[below(rng, n)].name
                       : pcs_costs_presets()[below(rng, n)].costs.preset;
 }
@@ -225,6 +227,11 @@ static bool load(const struct pcs_words *settings, struct pcs_scenario *scenario
     return true;
 }
 
+bool random_scenario_can_draw(const struct pcs_key *key)
+{
+    return key->type != &pcs_key_simgrid_options;
+}
+
 static bool is_drawn_last(const struct pcs_key *key)
 {
     return key->type == &pcs_key_step_list;
@@ -240,7 +247,7 @@ static void try_key(gsl_rng *rng, const struct pcs_key *key, struct pcs_scenario
 
     for (const struct pcs_key *next = key + 1;
          !is_drawn_last(key) && next->path && neighbours_n < NEIGHBOURS; next++) {
-        if (!is_drawn_last(next))
+        if (!is_drawn_last(next) && random_scenario_can_draw(next))
             neighbours[neighbours_n++] = next;
     }
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -279,7 +286,8 @@ void random_scenario(unsigned seed, struct pcs_scenario *scenario, struct pcs_wo
     /* Barriers come last, so that a seed has the same scenario with them and without them. */
     for (int is_last = 0; is_last < 2; is_last++) {
         for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
-            if (is_drawn_last(key) == is_last && pcs_scenario_meets(scenario, key->applies) &&
+            if (is_drawn_last(key) == is_last && random_scenario_can_draw(key) &&
+                pcs_scenario_meets(scenario, key->applies) &&
                 below(rng, rarity(key, scenario)) == 0)
                 try_key(rng, key, scenario, settings);
         }

@@ -11,6 +11,9 @@
 /** Write the data files that drawn scenarios name into the current directory. */
 void random_scenario_write_files(void);
 
+/** @return false for platform.simgrid_options, with which no machine runs a scenario */
+bool random_scenario_can_draw(const struct pcs_key *key);
+
 /** @param settings  receives the "KEY=VALUE" of which the scenario consists */
 void random_scenario(unsigned seed, struct pcs_scenario *scenario, struct pcs_words *settings);
 

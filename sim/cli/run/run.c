@@ -12,6 +12,7 @@
 #include "sim/cli/run/bracket.h"
 #include "sim/run/batch.h"
 #include "sim/run/estimate/estimate.h"
+#include "sim/run/launch/options_refusal.h"
 #include "sim/run/launch/smpirun.h"
 #include "sim/run/results/result_folder.h"
 #include "sim/run/simulate.h"
@@ -119,6 +120,11 @@ static int load(struct run *run, const char *operand)
                 "pcollsim run: note: %s is a sweep; this is its base scenario alone, and `pcollsim "
                 "sweep` runs all combinations\n",
                 run->path);
+    if (run->scenario.simgrid_options.text && !run->dry_run && !run->estimate) {
+        const bool has_overrides = run->set.items_n > 0 || run->platform;
+        pcs_print_simgrid_options_refusal(&run->scenario, has_overrides ? NULL : run->path, stderr);
+        return PCS_EXIT_BAD;
+    }
     return choose_simulator(run);
 }
 

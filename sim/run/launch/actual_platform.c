@@ -64,19 +64,19 @@ static bool is_same_xml(const char *a, const char *b)
     }
 }
 
-/* Older releases wrote the same file without one setting, which no scenario depends on: kind mpi
-   selects its algorithm on the command line. This removes the setting from @p generated. */
-static bool is_from_older_release(char *generated, const char *xml)
+/* Remove the line that selects MPI_Allreduce. It does not describe the network: kind mpi records
+   its algorithm as its schedule, and no other kind uses it. Older releases did not write it. */
+static void erase_allreduce(char *xml)
 {
-    char *line = strstr(generated, PCS_PLATFORM_ALLREDUCE_LINE);
+    char *start = strstr(xml, "<prop id=\"smpi/allreduce\" ");
+    const char *end = start ? strstr(start, "/>") : NULL;
 
-    if (line)
-        memset(line, ' ', strlen(PCS_PLATFORM_ALLREDUCE_LINE));
-    return is_same_xml(generated, xml);
+    if (end)
+        memset(start, ' ', (size_t)(end - start) + strlen("/>"));
 }
 
-/** @param xml  the text of the file @p path; NULL for a platform in a shared library */
-static bool has_platform(const struct pcs_scenario *s, const char *path, const char *xml)
+/** @param xml  the text of the file @p path, which is changed; NULL for a shared library */
+static bool has_platform(const struct pcs_scenario *s, const char *path, char *xml)
 {
     const bool is_file = s->platform.model == PCS_PLATFORM_FILE;
     struct pcs_error ignored;
@@ -84,9 +84,11 @@ static bool has_platform(const struct pcs_scenario *s, const char *path, const c
     if (is_file && pcs_path_is_same(s->platform.file, path))
         return true;
     char *expected = is_file ? read_file(s->platform.file, &ignored) : generate(s, true);
-    const bool is_same =
-        xml && expected &&
-        (is_same_xml(expected, xml) || (!is_file && is_from_older_release(expected, xml)));
+    if (xml && expected && !is_file) {
+        erase_allreduce(expected);
+        erase_allreduce(xml);
+    }
+    const bool is_same = xml && expected && is_same_xml(expected, xml);
     free(expected);
     return is_same;
 }
@@ -180,7 +182,7 @@ int pcs_actual_platform_record(struct pcs_actual_platform *actual,
         rc = write_texts(folder, PCS_PLATFORM_XML, &xml, 1, "");
     if (rc < 0)
         pcs_error_set(error, "cannot write %s: %s", result->folder.target, strerror(errno));
-    if (!has_platform(s, command->platform, xml))
+    if (!has_platform(s, command->platform, xml ? text : NULL))
         actual->difference = "the platform file";
     else if (!has_hosts(s, actual->hosts))
         actual->difference = "the placement of the ranks";

@@ -28,7 +28,7 @@
 #include "sim/run/launch/actual_platform.h"
 #include "sim/run/launch/large_stack.h"
 #include "sim/run/launch/rank_progress.h"
-#include "sim/run/rank/mapping.h"
+#include "sim/run/launch/smpi_settings.h"
 #include "sim/run/rank/simulation.h"
 #include "sim/run/results/recording.h"
 #include "sim/run/results/result_folder.h"
@@ -68,30 +68,6 @@ static enum pcs_status complain(const char *text, enum pcs_status status)
 {
     fprintf(stderr, "pcollsim-rank: %s\n", text);
     return status;
-}
-
-/* Under other settings results would not be what they claim. @return 0; -1 with the error filled */
-static int check_settings(const struct pcs_scenario *scenario,
-                          const struct pcs_smpi_command *command, struct pcs_error *error)
-{
-    if (sg_cfg_get_boolean("smpi/simulate-computation")) {
-        pcs_error_set(
-            error, "computation would be simulated at the speed of this machine, so results would "
-                   "not repeat; give smpirun --cfg=smpi/simulate-computation:no");
-        return -1;
-    }
-    if (scenario->collective.kind != PCS_KIND_MPI || !command->line)
-        return 0;
-    const char *word = pcs_smpi_allreduce(scenario);
-    if (!command->allreduce || strcmp(command->allreduce, word) != 0) {
-        pcs_error_set(
-            error,
-            "kind mpi with schedule %s is another algorithm of SMPI than it would use; give "
-            "smpirun --cfg=smpi/allreduce:%s",
-            pcs_schedule_name(pcs_schedule_resolve(&scenario->collective, scenario->ranks)), word);
-        return -1;
-    }
-    return 0;
 }
 
 /* ---- kind mpi ---------------------------------------------------------------------------------
@@ -233,8 +209,7 @@ static enum pcs_status create(const struct arguments *arguments, struct shared *
     }
     if (pcs_refuse_built_in_keys(s, "smpi", error) != PCS_OK)
         return PCS_BAD_INPUT;
-    const struct pcs_scenario sent = pcs_scaled_scenario(s);
-    if (check_settings(&sent, &shared->command, error) != 0)
+    if (pcs_smpi_settings_adopt(s, &shared->command, arguments->folder != NULL, error) != 0)
         return PCS_BAD_INPUT;
     if (arguments->folder &&
         pcs_estimate_check_memory(s, PCS_ON_SMPI, true, pcs_memory_available(), error) != PCS_OK)

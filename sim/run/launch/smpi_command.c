@@ -4,16 +4,10 @@
 #include <string.h>
 
 #include "sim/base/text/file.h"
+#include "sim/scenario/simgrid_options.h"
 
 #define LINE_BYTES_MAX (1 << 22)
-
-static void take_setting(const char *word, const char *prefix, const char **value)
-{
-    const size_t length = strlen(prefix);
-
-    if (strncmp(word, prefix, length) == 0 && word[length])
-        *value = word + length;
-}
+#define OPTION_PREFIX "--cfg="
 
 /* The words are: smpimain PROGRAM OPTION... PLATFORM ARGUMENT... */
 static void take_word(struct pcs_smpi_command *command, const char *word)
@@ -22,8 +16,8 @@ static void take_word(struct pcs_smpi_command *command, const char *word)
         command->program = word;
     else if (!command->platform && *word != '-')
         command->platform = word;
-    take_setting(word, "--cfg=smpi/hostfile:", &command->hostfile);
-    take_setting(word, "--cfg=smpi/allreduce:", &command->allreduce);
+    if (strncmp(word, OPTION_PREFIX, strlen(OPTION_PREFIX)) == 0)
+        pcs_simgrid_options_add(&command->options, word + strlen(OPTION_PREFIX));
 }
 
 void pcs_smpi_command_read(struct pcs_smpi_command *command)
@@ -41,11 +35,14 @@ void pcs_smpi_command_read(struct pcs_smpi_command *command)
         if (!command->words[i])
             take_word(command, command->words + i + 1);
     }
+    const char *hostfile = pcs_simgrid_options_find(&command->options, "smpi/hostfile");
+    command->hostfile = hostfile && *hostfile ? hostfile : NULL;
 }
 
 void pcs_smpi_command_fini(struct pcs_smpi_command *command)
 {
     free(command->line);
     free(command->words);
+    pcs_words_fini(&command->options);
     *command = (struct pcs_smpi_command){.line = NULL};
 }

@@ -5,13 +5,15 @@
 #ifndef PCS_RUN_LAUNCH_SMPI_COMMAND_H
 #define PCS_RUN_LAUNCH_SMPI_COMMAND_H
 
+#include "sim/base/text/words.h"
+
 struct pcs_smpi_command {
     char *line;           /**< all words, separated by blanks; NULL if they cannot be read */
     const char *program;  /**< the rank program; this and the following may be NULL */
     const char *platform; /**< the platform file */
     const char *hostfile;
-    const char *allreduce; /**< the value of --cfg=smpi/allreduce */
-    char *words;           /**< the memory of these texts */
+    struct pcs_words options; /**< those of --cfg; see pcs_simgrid_options_add() */
+    char *words;              /**< the memory of these texts */
 };
 
 /** Read the command line of this process. Release it with pcs_smpi_command_fini(). */

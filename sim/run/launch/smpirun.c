@@ -65,6 +65,15 @@ static void print_launcher(FILE *out)
     free(absolute);
 }
 
+/* smpirun splits the word at its blanks. */
+static void print_options(const struct pcs_simgrid_options *options, FILE *out)
+{
+    if (!options->text)
+        return;
+    fputs(" --cfg=", out);
+    pcs_shell_word_print(options->text, out);
+}
+
 static void print_line(const struct pcs_scenario *scenario, const char *program,
                        const char *arguments, FILE *out)
 {
@@ -75,6 +84,7 @@ static void print_line(const struct pcs_scenario *scenario, const char *program,
     pcs_shell_word_print(has_model ? PCS_PLATFORM_XML : scenario->platform.file, out);
     /* Time is the scenario's, never that of the machine at hand. */
     fputs(" -hostfile " PCS_HOSTS_TXT " --cfg=smpi/simulate-computation:no", out);
+    print_options(&scenario->simgrid_options, out);
     if (scenario->collective.kind == PCS_KIND_MPI)
         fprintf(out, " --cfg=smpi/allreduce:%s", pcs_smpi_allreduce(scenario));
     if (scenario->collective.payload == PCS_PAYLOAD_PHANTOM &&

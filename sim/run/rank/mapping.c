@@ -16,6 +16,15 @@ static enum pcoll_grace map_grace(const struct pcs_collective_spec *c)
     return c->grace_from == PCS_GRACE_FROM_FIRST ? PCOLL_GRACE_FROM_FIRST : PCOLL_GRACE_FROM_ENOUGH;
 }
 
+/* The library lacks SMPI's algorithms. In the estimates for kind mpi, `auto` stands in for them. */
+static enum pcoll_schedule_kind map_schedule(struct pcs_collective_spec c, int ranks,
+                                             uint64_t elements)
+{
+    if (pcs_schedule_is_of_smpi(c.schedule))
+        c.schedule = PCS_SCHEDULE_AUTO;
+    return (enum pcoll_schedule_kind)pcs_schedule_of(&c, ranks, elements * pcs_type_size(c.type));
+}
+
 struct pcoll_spec pcs_map_collective(const struct pcs_scenario *scenario, int bucket)
 {
     const struct pcs_collective_spec *c = &scenario->collective;
@@ -33,8 +42,7 @@ struct pcoll_spec pcs_map_collective(const struct pcs_scenario *scenario, int bu
                  .steps = scenario->steps / pcs_round_steps(c),
                  .flush = c->flush},
         .grace_s = c->grace_s,
-        .schedule = (enum pcoll_schedule_kind)pcs_schedule_of(c, scenario->ranks,
-                                                              elements * pcs_type_size(c->type)),
+        .schedule = map_schedule(*c, scenario->ranks, elements),
         .table = c->schedule_table,
         .node_ranks = scenario->platform.ranks_per_node,
         .count = elements,

@@ -8,6 +8,7 @@
 #include "sim/base/text/array.h"
 #include "sim/base/text/words.h"
 #include "sim/run/estimate/cost.h"
+#include "sim/run/launch/options_refusal.h"
 #include "sim/run/launch/smpirun.h"
 #include "sim/studies/sweep/clusters.h"
 #include "sim/studies/sweep/sweep_folder.h"
@@ -215,7 +216,8 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
 
     if (pcs_sweep_scenario(plan->sweep, index, &scenario, error) < 0)
         return refuse(plan, index);
-    if (machine && check_machine(*machine, &scenario, error) != PCS_OK) {
+    if (pcs_refuse_simgrid_options(&scenario, error) != PCS_OK ||
+        (machine && check_machine(*machine, &scenario, error) != PCS_OK)) {
         pcs_scenario_fini(&scenario);
         return refuse(plan, index);
     }

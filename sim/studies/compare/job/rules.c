@@ -137,7 +137,8 @@ static void put_buckets(const struct pcs_compare_job *job, const struct pcs_coll
         fprintf(out, "buckets: %d, ", c->buckets);
 }
 
-/* The job's algorithm, unless the rule names one. A table cannot serve the groups of a rule. */
+/* The job's algorithm, unless the rule names one. A table cannot serve the groups of a rule, and
+ * SMPI's algorithms serve only kind mpi. */
 static void put_schedule(const struct pcs_collective_spec *all, const char *rule, FILE *out)
 {
     char kind[PCS_ANSWER_TEXT_SIZE];
@@ -149,8 +150,8 @@ static void put_schedule(const struct pcs_collective_spec *all, const char *rule
     const struct pcs_kind_row *row = pcs_kind_find(kind);
     if (all->schedule_file && row && row->carrier != PCS_CARRIER_GROUPS)
         put_path("schedule_file", all->schedule_file, out);
-    else if (all->schedule != PCS_SCHEDULE_AUTO && all->schedule != PCS_SCHEDULE_TWO_LEVEL &&
-             all->schedule != PCS_SCHEDULE_MIXED_RADIX)
+    else if (all->schedule != PCS_SCHEDULE_AUTO && !pcs_schedule_is_of_smpi(all->schedule) &&
+             all->schedule != PCS_SCHEDULE_TWO_LEVEL && all->schedule != PCS_SCHEDULE_MIXED_RADIX)
         fprintf(out, "schedule: %s, ", pcs_schedule_name(all->schedule));
 }
 

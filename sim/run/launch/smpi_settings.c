@@ -1,0 +1,243 @@
+#include "sim/run/launch/smpi_settings.h"
+
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <simgrid/actor.h>
+#include <simgrid/host.h>
+#include <xbt/config.h>
+
+#include "sim/run/launch/platform_config.h"
+#include "sim/run/rank/mapping.h"
+#include "sim/scenario/smpi_allreduce.h"
+
+/* ---- options ------------------------------------------------------------------------------ */
+
+/* An option that is not listed here counts as one that changes times. */
+static bool is_exempt(const char *option)
+{
+    static const char *const patterns[] = {
+        /* The result records the ranks, their hosts and the allreduce under other keys. */
+        "smpi/np:*", "smpi/hostfile:*", "smpi/allreduce:*",
+        /* The rank program demands or sets one value. */
+        "smpi/simulate-computation:*", "smpi/shared-malloc:*",
+        /* These concern the process that simulates. */
+        "contexts/*", "smpi/privatization:*", "smpi/privatize-libs:*", "smpi/shared-malloc-*",
+        "smpi/tmpdir:*", "smpi/keep-temps:*", "debug/clean-atexit:*",
+        /* These only observe. */
+        "tracing:*", "tracing/*", "smpi/trace-call-*", "smpi/display-*", "smpi/list-leaks:*",
+        "smpi/map:*", "smpi/pedantic:*", "debug/verbose-exit:*", "exception/cutpath:*"};
+
+    for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++) {
+        if (fnmatch(patterns[i], option, 0) == 0)
+            return true;
+    }
+    return false;
+}
+
+static bool read_number(const char *text, double *number)
+{
+    static const char *const truths[] = {"no", "yes", "off", "on", "false", "true"};
+    char *end;
+
+    for (size_t i = 0; i < sizeof truths / sizeof *truths; i++) {
+        if (strcmp(text, truths[i]) == 0) {
+            *number = (double)(i % 2);
+            return true;
+        }
+    }
+    *number = strtod(text, &end);
+    return end != text && !*end;
+}
+
+static bool is_same_value(const char *a, const char *b)
+{
+    double first, second;
+
+    return strcmp(a, b) == 0 ||
+           (read_number(a, &first) && read_number(b, &second) && first == second);
+}
+
+/** @return whether the option has the value that would be in force without it */
+static bool is_redundant(const char *option, const struct pcs_words *config)
+{
+    /* smpirun always gives these, so they override the platform. SimGrid 3.33 renamed the second.
+     */
+    static const char *const of_smpirun[] = {"network/model:SMPI", "surf/precision:1e-9",
+                                             "precision/timing:1e-9"};
+    const size_t start = strcspn(option, ":") + 1;
+    const char *usual = NULL;
+
+    for (size_t i = 0; i < sizeof of_smpirun / sizeof *of_smpirun && !usual; i++)
+        usual = strncmp(option, of_smpirun[i], start) == 0 ? of_smpirun[i] : NULL;
+    for (int i = 0; i < config->items_n && !usual; i++)
+        usual = strncmp(option, config->items[i], start) == 0 ? config->items[i] : NULL;
+    return usual && is_same_value(option + start, usual + start);
+}
+
+/** @return those of the options that can change times, to free(); NULL without memory */
+static char *join_effective(const struct pcs_words *options, const struct pcs_words *config)
+{
+    struct pcs_words effective = {.failed = options->failed || config->failed};
+
+    for (int i = 0; i < options->items_n; i++) {
+        if (!is_exempt(options->items[i]) && !is_redundant(options->items[i], config))
+            pcs_words_add(&effective, "%s", options->items[i]);
+    }
+    char *text = pcs_simgrid_options_join(&effective);
+    pcs_words_fini(&effective);
+    return text;
+}
+
+static int check_stated(const struct pcs_simgrid_options *stated, const char *actual,
+                        const struct pcs_words *config, struct pcs_error *error)
+{
+    struct pcs_words options = {0};
+    int rc = 0;
+
+    pcs_simgrid_options_add(&options, stated->text);
+    char *expected = join_effective(&options, config);
+    if (!expected)
+        rc = pcs_error_set(error, "out of memory");
+    else if (strcmp(expected, actual) != 0)
+        rc = pcs_error_set(error,
+                           "%s: %s, but smpirun was given %s; expected the same options after "
+                           "--cfg=, or a scenario without this key",
+                           stated->origin, pcs_quote(stated->text).text,
+                           *actual ? pcs_quote(actual).text : "none that changes times");
+    free(expected);
+    pcs_words_fini(&options);
+    return rc;
+}
+
+static int check_options(const struct pcs_scenario *s, const char *actual,
+                         const struct pcs_words *config, bool is_stored, struct pcs_error *error)
+{
+    if (!pcs_text_is_line(actual))
+        return pcs_error_set(error, "the options %s cannot be stored; expected text in UTF-8",
+                             pcs_quote(actual).text);
+    if (*actual && !is_stored)
+        return pcs_error_set(error,
+                             "the launcher adds the options %s, which the result would not record; "
+                             "give them to the smpirun line that `pcollsim run --dry-run` prints",
+                             pcs_quote(actual).text);
+    return s->simgrid_options.text ? check_stated(&s->simgrid_options, actual, config, error) : 0;
+}
+
+static int adopt_options(struct pcs_scenario *s, const struct pcs_words *given,
+                         const struct pcs_words *config, bool is_stored, struct pcs_error *error)
+{
+    char *actual = join_effective(given, config);
+
+    if (!actual)
+        return pcs_error_set(error, "out of memory");
+    const int rc = check_options(s, actual, config, is_stored, error);
+    free(s->simgrid_options.text);
+    s->simgrid_options.text = *actual ? actual : NULL;
+    if (!*actual) {
+        free(actual);
+        free(s->simgrid_options.origin);
+        s->simgrid_options.origin = NULL;
+    }
+    return rc;
+}
+
+/* ---- the allreduce of kind mpi ------------------------------------------------------------ */
+
+static const char *find_setting(const struct pcs_words *given, const struct pcs_words *config,
+                                const char *name)
+{
+    const char *value = pcs_simgrid_options_find(given, name);
+
+    value = value ? value : pcs_simgrid_options_find(config, name);
+    return value && *value ? value : NULL;
+}
+
+/** @param selected  the algorithm that SMPI will use; NULL if nothing has selected one */
+static int adopt_allreduce(struct pcs_scenario *s, const char *selected, bool is_stored,
+                           struct pcs_error *error)
+{
+    const struct pcs_scenario sent = pcs_scaled_scenario(s);
+    const char *implied = pcs_smpi_allreduce(&sent);
+    const char *name = pcs_schedule_name(pcs_schedule_resolve(&sent.collective, s->ranks));
+
+    if (strcmp(selected ? selected : "default", implied) == 0)
+        return 0;
+    if (!selected || !s->has_auto_schedule || !is_stored)
+        return pcs_error_set(error,
+                             "kind mpi with schedule %s needs SMPI's allreduce %s, but %s is "
+                             "selected; give smpirun --cfg=smpi/allreduce:%s",
+                             name, implied, selected ? selected : "none", implied);
+    s->collective.schedule = pcs_smpi_schedule_find(selected);
+    if (s->collective.schedule == PCS_SCHEDULE_AUTO)
+        return pcs_error_set(error, "smpi/allreduce: %s: not available for kind mpi; expected %s",
+                             pcs_quote(selected).text, pcs_smpi_allreduce_names().text);
+    s->has_auto_schedule = false;
+    const char *misfit = pcs_smpi_allreduce_misfit(s);
+    if (misfit)
+        return pcs_error_set(error, "smpi/allreduce: %s: %s. `pcollsim run` would select %s",
+                             pcs_quote(selected).text, misfit, implied);
+    fprintf(stderr,
+            "pcollsim-rank: note: SMPI's allreduce %s is selected, so the result has "
+            "collective.schedule: %s; `pcollsim run` would select %s\n",
+            selected, pcs_schedule_name(s->collective.schedule), implied);
+    return 0;
+}
+
+/* smpirun creates one actor for each rank, numbered from 1, before any of them runs. */
+static sg_host_t host_of(int rank)
+{
+    return sg_actor_get_host(sg_actor_by_pid(rank + 1));
+}
+
+static int count_ranks_on(sg_host_t host, int ranks)
+{
+    int n = 0;
+
+    for (int rank = 0; rank < ranks; rank++)
+        n += host_of(rank) == host;
+    return n;
+}
+
+/* If hosts have unequal numbers of ranks, SMPI treats each rank as if it had its own host. */
+static int check_hosts(const struct pcs_scenario *s, struct pcs_error *error)
+{
+    const int host_ranks = count_ranks_on(host_of(0), s->ranks);
+    const char *misfit = pcs_smpi_allreduce_host_misfit(s->collective.schedule, host_ranks);
+
+    for (int rank = 1; misfit && rank < s->ranks; rank++) {
+        if (host_of(rank) != host_of(rank - 1) &&
+            count_ranks_on(host_of(rank), s->ranks) != host_ranks)
+            return 0;
+    }
+    return misfit ? pcs_error_set(error, "collective.schedule: %s: %s, not %d",
+                                  pcs_schedule_name(s->collective.schedule), misfit, host_ranks)
+                  : 0;
+}
+
+int pcs_smpi_settings_adopt(struct pcs_scenario *scenario, const struct pcs_smpi_command *command,
+                            bool is_stored, struct pcs_error *error)
+{
+    const struct pcs_words *given = &command->options;
+    struct pcs_words config = {0};
+
+    if (sg_cfg_get_boolean("smpi/simulate-computation"))
+        return pcs_error_set(
+            error, "computation would be simulated at the speed of this machine, so results would "
+                   "not repeat; give smpirun --cfg=smpi/simulate-computation:no");
+    if (!command->platform) /* A result folder is refused later for this reason. */
+        return 0;
+    int rc = pcs_platform_config_read(command->platform, &config, error);
+    if (rc == 0)
+        rc = adopt_options(scenario, given, &config, is_stored, error);
+    if (rc == 0 && scenario->collective.kind == PCS_KIND_MPI) {
+        const char *own = find_setting(given, &config, "smpi/allreduce");
+        rc = adopt_allreduce(scenario,
+                             own ? own : find_setting(given, &config, "smpi/coll-selector"),
+                             is_stored, error);
+        rc = rc == 0 ? check_hosts(scenario, error) : rc;
+    }
+    pcs_words_fini(&config);
+    return rc;
+}

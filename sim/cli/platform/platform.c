@@ -12,6 +12,7 @@
 #include "sim/cli/output.h"
 #include "sim/cli/platform/benchmark_check.h"
 #include "sim/cli/platform/platform_check.h"
+#include "sim/cli/platform/scenario_operand.h"
 #include "sim/scenario/cluster_file.h"
 #include "sim/scenario/cluster_name.h"
 #include "sim/scenario/network_notes.h"
@@ -37,7 +38,7 @@ struct platform_options {
 /* clang-format off */
 static const struct pcs_option options[] = {
     {.name = "ranks", .argument = "N", .type = PCS_OPTION_TEXT, VALUE(ranks),
-     .help = "number of ranks, one on each host or GPU; required without --check"},
+     .help = "number of ranks, one on each host or GPU; required for a MODEL without --check"},
     {.name = "set", .argument = "KEY=VALUE", .type = PCS_OPTION_LIST, VALUE(set),
      .help = "set a key as in a scenario, such as platform.taper=2 or placement=random; may be repeated"},
     {.name = "output", .letter = 'o', .argument = "FILE", .type = PCS_OPTION_TEXT, VALUE(output),
@@ -118,8 +119,9 @@ static int check_outputs(const struct platform_options *values, const char *mode
     return pcs_cli_check_distinct("platform", values->output, values->hostfile);
 }
 
+/** @param job  the scenario file from which @p scenario is derived; NULL for a MODEL */
 static int do_it(const struct platform_options *values, const char *model,
-                 const struct pcs_scenario *scenario)
+                 const struct pcs_scenario *job, const struct pcs_scenario *scenario)
 {
     const char *lack = pcs_platform_lack(&scenario->platform);
     int code = check_outputs(values, model, scenario);
@@ -135,7 +137,8 @@ static int do_it(const struct platform_options *values, const char *model,
     }
     if (code == PCS_EXIT_GOOD && (values->output || values->hostfile || values->describe)) {
         const struct pcs_notices notices = pcs_cli_notices("platform");
-        pcs_network_notes_tell(scenario, PCS_NETWORK_EXPORTED, &notices);
+        pcs_network_notes_tell(job ? job : scenario,
+                               job ? PCS_NETWORK_SIMULATED : PCS_NETWORK_EXPORTED, &notices);
     }
     if (code == PCS_EXIT_GOOD && values->output)
         code = pcs_cli_write("platform", values->output, print_platform, scenario);
@@ -169,7 +172,7 @@ static int export_fitted(const struct platform_options *values, const struct pcs
     }
     if (read_scenario(values, platform, &scenario) < 0)
         return PCS_EXIT_BAD;
-    const int code = do_it(values, fit->benchmark->name, &scenario);
+    const int code = do_it(values, fit->benchmark->name, NULL, &scenario);
     pcs_scenario_fini(&scenario);
     return code;
 }
@@ -218,10 +221,29 @@ static int run_model(const struct platform_options *values, const char *typed)
         return PCS_EXIT_FAILED;
     }
     if (read_scenario(values, model, &scenario) == 0) {
-        code = do_it(values, model, &scenario);
+        code = do_it(values, model, NULL, &scenario);
         pcs_scenario_fini(&scenario);
     }
     free(model);
+    return code;
+}
+
+static int run_scenario(const struct platform_options *values, const char *operand)
+{
+    struct pcs_scenario job;
+
+    if (values->check || values->benchmark_ranks || values->benchmark_nodes)
+        return pcs_usage_refuse(usage(), "%s is a scenario; expected a MODEL with --%s", operand,
+                                values->check             ? "check"
+                                : values->benchmark_ranks ? "benchmark-ranks"
+                                                          : "benchmark-nodes");
+    if (!values->output && !values->describe)
+        return pcs_usage_refuse(usage(), "--output is missing");
+    if (pcs_platform_operand_load(operand, values->ranks, &values->set, &job) < 0)
+        return PCS_EXIT_BAD;
+    const struct pcs_scenario exported = pcs_platform_operand_exported(&job);
+    const int code = do_it(values, operand, &job, &exported);
+    pcs_scenario_fini(&job);
     return code;
 }
 
@@ -230,6 +252,8 @@ static int run(void *parsed, int operands_n, char **operands)
     const struct platform_options *values = parsed;
 
     (void)operands_n;
+    if (pcs_platform_operand_is_scenario(operands[0]))
+        return run_scenario(values, operands[0]);
     if ((!values->ranks && !values->check) ||
         (!values->output && !values->describe && !values->check))
         return pcs_usage_refuse(usage(), "--%s is missing", values->ranks ? "output" : "ranks");
@@ -252,14 +276,18 @@ const struct pcs_command pcs_command_platform = {
     .usage =
         {
             .name = "platform",
-            .synopsis = "MODEL --ranks N [--set KEY=VALUE]... -o FILE [--hostfile FILE]",
+            .synopsis =
+                "(MODEL --ranks N | SCENARIO) [--set KEY=VALUE]... -o FILE [--hostfile FILE]",
             .summary = "describe or check a network model, or write its SimGrid platform file",
             .details = "MODEL is one of:\n"
                        "  aries, fat-tree or flat (see `pcollsim info platform.model`);\n"
                        "  a preset such as daint-like (see `pcollsim info presets`);\n"
                        "  a spec file with the keys of `platform:`, named *.yaml or with a slash;\n"
                        "  those keys themselves, such as '{model: fat-tree, taper: 2}';\n"
-                       "  a file with the output of " PCS_BENCHMARK_TOOLS ".",
+                       "  a file with the output of " PCS_BENCHMARK_TOOLS ".\n"
+                       "SCENARIO is a scenario file, or the name of a shipped one. Its network is "
+                       "written\n"
+                       "with its ranks, placement and seed, for a run under plain smpirun.",
             .options = options,
             .operands_min = 1,
             .operands_max = 1,

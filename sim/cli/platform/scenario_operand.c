@@ -1,0 +1,105 @@
+#include "sim/cli/platform/scenario_operand.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "sim/base/text/path.h"
+#include "sim/base/version/installed.h"
+#include "sim/cli/data_files.h"
+#include "sim/cli/option_values.h"
+#include "sim/run/rank/mapping.h"
+#include "sim/scenario/sweep.h"
+
+static bool is_regular_file(const char *path)
+{
+    struct stat status;
+
+    return stat(path, &status) == 0 && S_ISREG(status.st_mode);
+}
+
+/* Every scenario has `collective` or `ranks`, and every sweep has `scenario`. A spec file has none
+   of these keys. */
+static bool has_key_of_scenario(const char *path)
+{
+    struct pcs_document document = {NULL};
+    struct pcs_error ignored; /* It is reported when the file is read as a spec file. */
+    const struct pcs_node *root = pcs_document_read(&document, path, &ignored);
+    const bool has_key = root && root->kind == PCS_NODE_MAPPING &&
+                         (pcs_node_at(root, "collective") || pcs_node_at(root, "ranks") ||
+                          pcs_node_at(root, "scenario"));
+
+    pcs_document_fini(&document);
+    return has_key;
+}
+
+bool pcs_platform_operand_is_scenario(const char *operand)
+{
+    if (strpbrk(operand, "./")) /* A bare word may be a model, whatever files there are. */
+        return is_regular_file(operand) && has_key_of_scenario(operand);
+    char *shipped = pcs_installed_data(pcs_path(PCS_SCENARIOS "/%s.yaml", operand).text);
+    const bool is_shipped = shipped && is_regular_file(shipped);
+    free(shipped);
+    return is_shipped;
+}
+
+static int load(const char *path, const char *ranks, const struct pcs_option_list *set,
+                struct pcs_scenario *scenario)
+{
+    struct pcs_error error = {.text = "out of memory" PCS_MEMORY_REMEDY};
+    struct pcs_words overrides = {0};
+    bool is_sweep = false;
+    int rc = -1;
+
+    if (ranks)
+        pcs_words_add(&overrides, "ranks=%s", ranks);
+    pcs_override_options(NULL, set, &overrides);
+    if (!overrides.failed)
+        rc = pcs_sweep_load_base(path, (const char *const *)overrides.items, overrides.items_n,
+                                 scenario, &is_sweep, &error);
+    pcs_words_fini(&overrides);
+    if (rc < 0)
+        fprintf(stderr, "%s\n", error.text);
+    else if (is_sweep)
+        fprintf(
+            stderr,
+            "pcollsim platform: note: %s is a sweep; this is the network of its base scenario\n",
+            path);
+    return rc;
+}
+
+int pcs_platform_operand_load(const char *operand, const char *ranks,
+                              const struct pcs_option_list *set, struct pcs_scenario *scenario)
+{
+    char *path = pcs_input_file(PCS_SCENARIOS, operand);
+    const int rc = path ? load(path, ranks, set, scenario) : -1;
+
+    free(path);
+    if (rc < 0)
+        return -1;
+    if (scenario->platform.model == PCS_PLATFORM_FILE) {
+        fprintf(stderr,
+                "%s: platform.file: the scenario has its own files, so there is nothing to write; "
+                "give smpirun -platform %s -hostfile %s\n",
+                operand, scenario->platform.file, scenario->platform.hostfile);
+        pcs_scenario_fini(scenario);
+        return -1;
+    }
+    if (scenario->left_out)
+        fputs(scenario->left_out, stderr);
+    if (scenario->simgrid_options.text)
+        fprintf(stderr,
+                "%s: note: the platform file does not contain these options; give them to "
+                "smpirun after --cfg=\n",
+                scenario->simgrid_options.origin);
+    return 0;
+}
+
+struct pcs_scenario pcs_platform_operand_exported(const struct pcs_scenario *scenario)
+{
+    struct pcs_scenario exported = pcs_scaled_scenario(scenario);
+
+    if (scenario->collective.kind == PCS_KIND_MPI)
+        exported.platform.allreduce = pcs_smpi_allreduce(&exported);
+    return exported;
+}

@@ -62,10 +62,18 @@ static int find_keys(struct pcs_settings *settings, const struct pcs_report *rep
     return 0;
 }
 
+/* SimGrid's options are in no scenario file that the user wrote, so they are named even where the
+   kind alone would tell the runs apart. */
+static bool is_always_named(const struct pcs_dimension *key)
+{
+    return strcmp(key->key, "platform.simgrid_options") == 0;
+}
+
 static int find_telling(struct pcs_settings *settings, struct pcs_classes *classes)
 {
     for (int i = 0; i < settings->keys_n; i++) {
-        if (!pcs_classes_differ_in(classes, &settings->keys[i]))
+        if (!pcs_classes_differ_in(classes, &settings->keys[i]) &&
+            !is_always_named(&settings->keys[i]))
             continue;
         settings->telling[settings->telling_n++] = &settings->keys[i];
         if (pcs_classes_split(classes, &settings->keys[i]) < 0)

@@ -42,4 +42,11 @@ says err 'give smpirun -platform /.*/tree.xml -hostfile /.*/tree.hosts$'
 sed 's/taper/tapir/' tree.yaml > typo.yaml
 call 2 platform typo.yaml -o no.xml
 says err '^typo.yaml:5:44: .*tapir'
+echo 'collective: {kind: sync' > broken.yaml
+call 2 platform broken.yaml -o no.xml
+says err '^broken.yaml:[0-9]+:[0-9]+: '
+call 2 platform absent.yaml -o no.xml
+says err '^absent.yaml: .*No such file'
+call 0 platform <(cat tree.yaml) -o piped.xml
+identical tree.xml piped.xml
 exit "$failed"

@@ -252,7 +252,7 @@ static int run(void *parsed, int operands_n, char **operands)
     const struct platform_options *values = parsed;
 
     (void)operands_n;
-    if (pcs_platform_operand_is_scenario(operands[0]))
+    if (pcs_platform_operand_is_scenario(operands[0], !values->ranks && !values->check))
         return run_scenario(values, operands[0]);
     if ((!values->ranks && !values->check) ||
         (!values->output && !values->describe && !values->check))

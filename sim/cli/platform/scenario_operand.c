@@ -9,6 +9,7 @@
 #include "sim/cli/data_files.h"
 #include "sim/cli/option_values.h"
 #include "sim/run/rank/mapping.h"
+#include "sim/scenario/cluster_file.h"
 #include "sim/scenario/sweep.h"
 
 static bool is_regular_file(const char *path)
@@ -20,23 +21,29 @@ static bool is_regular_file(const char *path)
 
 /* Every scenario has `collective` or `ranks`, and every sweep has `scenario`. A spec file has none
    of these keys. */
-static bool has_key_of_scenario(const char *path)
+static bool is_scenario_file(const char *path, bool if_unreadable)
 {
     struct pcs_document document = {NULL};
-    struct pcs_error ignored; /* It is reported when the file is read as a spec file. */
-    const struct pcs_node *root = pcs_document_read(&document, path, &ignored);
-    const bool has_key = root && root->kind == PCS_NODE_MAPPING &&
-                         (pcs_node_at(root, "collective") || pcs_node_at(root, "ranks") ||
-                          pcs_node_at(root, "scenario"));
+    struct pcs_error ignored; /* It is reported when the file is loaded. */
 
+    if (!is_regular_file(path)) /* A pipe can be read only once. */
+        return if_unreadable;
+    const struct pcs_node *root = pcs_document_read(&document, path, &ignored);
+    bool is_scenario = if_unreadable && pcs_cluster_has_spec_extension(path);
+    if (root)
+        is_scenario = root->kind == PCS_NODE_MAPPING &&
+                      (pcs_node_at(root, "collective") || pcs_node_at(root, "ranks") ||
+                       pcs_node_at(root, "scenario"));
     pcs_document_fini(&document);
-    return has_key;
+    return is_scenario;
 }
 
-bool pcs_platform_operand_is_scenario(const char *operand)
+bool pcs_platform_operand_is_scenario(const char *operand, bool if_unreadable)
 {
+    if (*operand == '{')
+        return false;
     if (strpbrk(operand, "./")) /* A bare word may be a model, whatever files there are. */
-        return is_regular_file(operand) && has_key_of_scenario(operand);
+        return is_scenario_file(operand, if_unreadable);
     char *shipped = pcs_installed_data(pcs_path(PCS_SCENARIOS "/%s.yaml", operand).text);
     const bool is_shipped = shipped && is_regular_file(shipped);
     free(shipped);

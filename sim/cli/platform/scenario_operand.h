@@ -7,8 +7,11 @@
 #include "sim/cli/command.h"
 #include "sim/scenario/scenario.h"
 
-/** @return whether the operand is a scenario or sweep file, or the name of a shipped scenario */
-bool pcs_platform_operand_is_scenario(const char *operand);
+/**
+ * @param if_unreadable  the answer for a file that cannot be examined
+ * @return whether the operand is a scenario or sweep file, or the name of a shipped scenario
+ */
+bool pcs_platform_operand_is_scenario(const char *operand, bool if_unreadable);
 
 /**
  * Load the scenario as `pcollsim run` does. Release it with pcs_scenario_fini().

@@ -56,7 +56,7 @@ static int print_meant(const char *word)
         n++;
         for (const struct pcs_name *name = key->names; name && name->name; name++) {
             if (*name->help)
-                printf("        %-20s%s\n", name->name, name->help);
+                printf("        %-19s %s\n", name->name, name->help);
         }
     }
     return n;

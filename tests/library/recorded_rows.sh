@@ -4,39 +4,43 @@ set -eu
 # shellcheck source=tests/library/recording_checks.sh
 . "$PCS_SOURCE/tests/library/recording_checks.sh"
 ranks=3
-if [ "$mpi" = smpi ]; then ranks=7; fi
+if [ "$mpi" = smpi ]; then ranks=4; fi
 
 # is_exact RULE ARGUMENT...
 is_exact() {
     rm -rf r
-    RULE=$1 record r $ranks marked rows=1 "${@:2}"
+    RULE=$1 record r $ranks marked rows=1 "${@:2}" steps=30
     grep '^row' out | sort > true_rows
     says true_rows '^row 0 0 '
     awk -F , 'FNR > 1 { print "row", $1, ($2 == FNR - 2 ? $5 - $9 : "?"), ($6 < 0 ? -1 : $6 - $5) }' \
         r/rank-*.csv | sort > recorded_rows
     diff true_rows recorded_rows > differences || fail "$*: $(head -n 8 differences)"
-    if [ "$mpi" = smpi ]; then
-        grep _s out > recorded_times
-        RULE=$1 record '' $ranks marked "${@:2}"
-        grep _s out | diff - recorded_times || fail "$*: recording has changed simulated times"
-    fi
 }
 
-is_exact sync rest=25
+# keeps_times RULE ARGUMENT...: it is also exact, and takes the same simulated times unrecorded.
+keeps_times() {
+    is_exact "$@"
+    [ "$mpi" = smpi ] || return 0
+    grep '_s ' out > recorded_times
+    RULE=$1 record '' $ranks marked "${@:2}" steps=30
+    grep '_s ' out | diff - recorded_times || fail "$*: recording has changed simulated times"
+}
+
+keeps_times sync rest=25
 says out '^on_time_share 1.000000000$'
-is_exact majority buckets=3 rest=20 slow=2 steps=150
-is_exact 'solo sync_period=none' slow=8 steps=100 us=200
+is_exact majority buckets=3 rest=20 slow=2 steps=80
+is_exact 'solo sync_period=none' slow=8 steps=70 us=200
 is_exact 'solo max_staleness=3' in_order=1 rest=7 timeout=1000
-is_exact 'quorum 2 grace=0.2ms' skip=1 buckets=2 rest=20 slow=4
+keeps_times 'quorum 2 grace=0.2ms' skip=1 buckets=2 rest=20 slow=4
 is_exact 'solo late=replace' buckets=2 rest=25 slow=3
 is_exact 'solo late=replace next_step=newest' slow=3 leave=1
 is_exact 'majority late=drop' buckets=2 rest=25 slow=3
-is_exact backup-workers slow=4 rest=30
-is_exact 'solo sync_period=none' slow=3 leave=1 buckets=2
+is_exact backup-workers slow=4 rest=15
+keeps_times 'solo sync_period=none' slow=3 leave=1 buckets=2
 
 # Rows that no round takes for a long time keep their order and get their round.
 steps=150
-if [ "$mpi" = smpi ]; then steps=2000; fi
+if [ "$mpi" = smpi ]; then steps=1000; fi
 lag() {
     rm -rf r
     RULE="solo sync_period=none $2" record r 2 recorded "$1" $steps

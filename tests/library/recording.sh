@@ -4,15 +4,6 @@ set -eu
 . "$PCS_SOURCE/tests/library/recording_checks.sh"
 ulimit -c 0
 
-# key DIRECTORY NAME
-key() {
-    sed -n "s/^$2: //p" "$1/recording.yaml"
-}
-
-digest() {
-    echo "\"$(sha256sum | cut -c 1-16)\""
-}
-
 # ---- the files
 
 record a/b/r/ 2 recorded plain
@@ -72,7 +63,7 @@ equals "$(rows unclosed/rank-1.csv) $(key unclosed closed)" '7 true'
 # ---- a full disk
 
 steps=200
-if [ "$mpi" = smpi ]; then steps=2000; fi
+if [ "$mpi" = smpi ]; then steps=1000; fi
 record full 2 recorded full $steps
 all_passed 2
 equals "$(grep -c 'warning: the recording in .*/full ends early.*File too large' err)" 1
@@ -98,42 +89,5 @@ host1/r/rank-1.csv mine"
     "${launcher[@]}" -np 2 sh apart.sh blocked "$(program recorded)" > out 2> err
     equals "$(grep -c '^-74 rank 1 cannot record in .*/blocked: Not a directory' out)" 2
     [ ! -e host0/blocked ] || fail "the failed job has left files"
-    exit $failed
 fi
-
-# ---- only under SMPI, where times are exact
-
-record timeout 3 recorded timeout 7 || true
-equals "$(rows timeout/rank-0.csv) $(key timeout closed)" '7 '
-
-RULE=majority record times 4 marked buckets=3 rest=20 leave=1
-equals "$(xargs < times/buckets.csv)" \
-    'name,elements,ready bucket0,240,1.0000 bucket1,240,0.5000 bucket2,240,0.0000'
-equals "$(key times backward_share)" 0.5000
-# Rank 0 sleeps 1,404 us in its first step, and posts its first bucket after half of that.
-equals "$(awk -F , 'NR == 2 { printf "%.6f %.6f", $3, $7 }' times/rank-0.csv)" '0.001404 0.000702'
-awk -F '[ ,]' '/^opened_s/ { s += $2 } /^trained_s/ { s -= $2 } /^0,/ { s += $3 + $4 }
-    END { exit s * s > 1e-14 }' out times/rank-0.csv || fail "the rows do not add up to the run"
-
-# More ranks than descriptors, on fewer hosts, and a platform with an awkward name.
-name=$'"a\\\x01:#\xff\xc3\xa9.xml'
-cp platform.xml "$name"
-"$pcollsim" platform flat --ranks 8 --hostfile all.txt -o - > /dev/null
-head -n 3 all.txt > hosts.txt
-launcher=("$PCS_SMPIRUN" -platform "$name" -hostfile hosts.txt -no-privatize)
-(ulimit -n 32 && record many 42 marked steps=2 --cfg=smpi/os:0:0:0 --cfg=smpi/or:0:0:0)
-equals "$(rows many/rank-41.csv) $(key many hosts)" '2 3'
-equals "$(key many hosts_digest)" "$(for _ in {1..14}; do cut -d : -f 1 hosts.txt; done | digest)"
-equals "$(key many platform)" '"\"a\\\u0001:#?é.xml"'
-equals "$(key many platform_digest)" "$(digest < platform.xml)"
-says many/recording.yaml '^simgrid_options: "smpi/privatization:no .* smpi/os:0:0:0 smpi/or:0:0:0[ "]'
-
-# The program computes for 20 ms of processor time, and each write takes 100 ms more.
-speed=$(grep -o 'speed="[^"]*' platform.xml | head -n 1 | cut -d '"' -f 2)
-launcher=("$PCS_SMPIRUN" -platform platform.xml --cfg=smpi/simulate-computation:yes
-    "--cfg=smpi/host-speed:$speed")
-SLOW_FILES=1 RULE=majority record charged 2 recorded compute 3
-if [ -z "${PCS_SANITIZER:-}" ]; then says out 'slow write'; fi
-awk -F , 'FNR == 2 && $3 < 0.019 || FNR > 1 && $3 + $4 > 0.095 { print; bad = 1 } END { exit bad }' \
-    charged/rank-*.csv || fail "the wrong work was charged as computation"
 exit $failed

@@ -37,3 +37,8 @@ rows() {
     local row="^[0-9]+,[0-9]+,$seconds,$seconds,[0-9]+,-?[0-9]+,$seconds,[0-9]{9},[0-9]+\$"
     tail -n +2 "$1" | grep -Ev -m 1 "$row" || echo $(($(wc -l < "$1") - 1))
 }
+
+# key DIRECTORY NAME
+key() {
+    sed -n "s/^$2: //p" "$1/recording.yaml"
+}

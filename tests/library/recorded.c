@@ -86,15 +86,15 @@ static void forget_to_close(struct job *job)
     MPI_Finalize();
 }
 
-/* A row takes 40 bytes, and MPI's own memory varies by a few thousand. */
+/* A row takes 40 bytes. Only under SMPI is the memory of MPI itself independent of timing. */
 static void make_steps_in_constant_memory(const struct job *job)
 {
     make_steps(job, job->steps / 4);
     const struct mallinfo2 before = mallinfo2();
     make_steps(job, job->steps - job->steps / 4);
     const struct mallinfo2 after = mallinfo2();
-    if (strcmp(PCOLL_MPI, "smpi") == 0)
-        EXPECT(after.uordblks + after.hblkhd < before.uordblks + before.hblkhd + 20000);
+    EXPECT(after.uordblks + after.hblkhd < before.uordblks + before.hblkhd + 20000 ||
+           strcmp(PCOLL_MPI, "smpi") != 0);
 }
 
 /* The last rank begins when the others have finished, so no round takes its gradients. */

@@ -184,8 +184,9 @@ static int rest(struct pcoll *p, bool one_round, void *sum, struct pcoll_info *i
 {
     struct pcoll_outcome outcome;
     int status = is_in_place(sum) ? PCOLL_ERR_IN_PLACE : pcoll_pause(p);
-    if (status == PCOLL_SUCCESS)
-        status = one_round ? pcoll_engine_pass(p->engine) : pcoll_engine_pause(p->engine);
+    if (status != PCOLL_SUCCESS)
+        return status;
+    status = one_round ? pcoll_engine_pass(p->engine) : pcoll_engine_pause(p->engine);
     if (status == PCOLL_SUCCESS)
         status = collect(p, sum, &outcome);
     if (status != PCOLL_SUCCESS)

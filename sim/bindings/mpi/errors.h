@@ -4,7 +4,10 @@
 #ifndef PCOLL_LIBRARY_ERRORS_H
 #define PCOLL_LIBRARY_ERRORS_H
 
-#define PCOLL_DETAIL_SIZE 1024
+#include <limits.h>
+
+/** The room for a sentence with a path. */
+#define PCOLL_DETAIL_SIZE (PATH_MAX + 256)
 
 /**
  * Keep @p text for the calling thread, if @p status is a code with details. Ranks share a thread

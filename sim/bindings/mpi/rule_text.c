@@ -67,7 +67,8 @@ int pcoll_rule_parse(const struct pcoll_options *o, int ranks, struct pcs_rule *
     const char *cause = is_valid ? find_conflict(o, rule) : message;
     if (!cause)
         return PCOLL_SUCCESS;
-    snprintf(why, PCOLL_DETAIL_SIZE, "options.rule \"%.200s\" %s: %s", o->rule,
+    snprintf(why, PCOLL_DETAIL_SIZE, "options.rule \"%s\" %s: %s",
+             strlen(o->rule) < PCOLL_RULE_TEXT_SIZE ? o->rule : "...",
              has_foreign_kind(o->rule) ? "can be simulated by pcollsim, but libpcoll cannot run it"
                                        : "is invalid",
              cause);
@@ -84,6 +85,7 @@ __attribute__((format(printf, 2, 3))) static void append(char *text, const char 
     const size_t length = strlen(text);
     va_list arguments;
     va_start(arguments, format);
+    /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): wrong if checked once per MPI. */
     vsnprintf(text + length, PCOLL_RULE_TEXT_SIZE - length, format, arguments);
     va_end(arguments);
 }

@@ -121,11 +121,22 @@ static bool read_next_step(const char *value, struct pcs_rule *rule)
     return rule->newest_step || strcmp(value, "own") == 0;
 }
 
+static bool read_own_step(const char *value, struct pcs_rule *rule)
+{
+    return read_next_step(value, rule) && !rule->newest_step;
+}
+
+static bool read_result(const char *value, struct pcs_rule *rule)
+{
+    (void)rule;
+    return strcmp(value, "in-order") == 0;
+}
+
 /* ---- keys ------------------------------------------------------------------------------------ */
 
 static const struct key {
     const char *name;
-    bool (*read)(const char *value, struct pcs_rule *rule); /* NULL: only `expected` is valid */
+    bool (*read)(const char *value, struct pcs_rule *rule);
     const char *expected;
     bool is_for_quorum;
 } keys[] = {
@@ -138,8 +149,8 @@ static const struct key {
     {"sync_period", read_sync_period, "a whole number of rounds", false},
     {"max_staleness", read_max_staleness, "a whole number of rounds", false},
     {"overlap", read_overlap, "true or false", false},
-    {"next_step", NULL, "own", false},
-    {"result", NULL, "in-order", false},
+    {"next_step", read_own_step, "own", false},
+    {"result", read_result, "in-order", false},
 };
 
 /* These replace the keys of the same names for libpcoll. */
@@ -191,8 +202,7 @@ static const char *apply(const struct pcs_rule_setting *setting, bool is_for_lib
         return "this setting only with quorum";
     if (snprintf(value, sizeof value, "%.*s", setting->value_length, setting->value) >= VALUE_SIZE)
         return key->expected;
-    const bool is_valid = key->read ? key->read(value, rule) : strcmp(value, key->expected) == 0;
-    return is_valid ? NULL : key->expected;
+    return key->read(value, rule) ? NULL : key->expected;
 }
 
 static int check(const struct pcs_rule *rule, int ranks, char message[PCS_RULE_MESSAGE_SIZE])

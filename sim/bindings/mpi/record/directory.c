@@ -126,7 +126,7 @@ bool pcoll_directory_claim(struct pcoll_host *host, struct pcoll_path *directory
     }
     if (failure.cause != 0)
         snprintf(why, PCOLL_DETAIL_SIZE,
-                 "rank %d cannot record in %.800s: %s; set PCOLL_RECORD to a directory that all "
+                 "rank %d cannot record in %s: %s; set PCOLL_RECORD to a directory that all "
                  "ranks can write to, or unset it",
                  failure.rank, directory->text, strerror(failure.cause));
     return failure.cause == 0;

@@ -10,11 +10,14 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "sim/bindings/mpi/errors.h"
+
 struct pcoll_path pcoll_path(const char *format, ...)
 {
     struct pcoll_path path;
     va_list arguments;
     va_start(arguments, format);
+    /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): wrong if checked once per MPI. */
     vsnprintf(path.text, sizeof path.text, format, arguments);
     va_end(arguments);
     return path;
@@ -86,9 +89,10 @@ void pcoll_warn_of_failure(const char *directory, int rank, int cause)
 {
     if (pcoll_file_create(pcoll_path("%s/" PCOLL_FAILURE_FILE, directory).text, "", 0) == EEXIST)
         return;
-    const struct pcoll_path line =
-        pcoll_path("libpcoll: warning: the recording in %.2000s ends early, because rank %d cannot "
-                   "write to it: %s. The job continues.\n",
-                   directory, rank, strerror(cause));
-    write_all(STDERR_FILENO, line.text, strlen(line.text));
+    char line[PCOLL_DETAIL_SIZE];
+    snprintf(line, sizeof line,
+             "libpcoll: warning: the recording in %s ends early, because rank %d cannot write to "
+             "it: %s. The job continues.\n",
+             directory, rank, strerror(cause));
+    write_all(STDERR_FILENO, line, strlen(line));
 }

@@ -10,6 +10,7 @@
 
 #include "analysis/report/alike.h"
 #include "analysis/report/recordings.h"
+#include "platforms/simgrid_options.h"
 #include "sim/base/text/array.h"
 
 void pcs_report_fini(struct pcs_report *report)
@@ -33,12 +34,19 @@ int pcs_report_add(struct pcs_report *report, const char *path, struct pcs_error
                          error);
 }
 
-/* A run from before a correction and its repetition are two runs. */
+static const char *options_of(const struct pcs_run *run)
+{
+    return pcs_yaml_text(&run->scenario, PCS_SIMGRID_OPTIONS_KEY, "");
+}
+
+/* A run from before a correction and its repetition are two runs. So are two that an earlier
+ * release has given one id, although SimGrid's options differed. */
 static int compare_ids(const void *left, const void *right)
 {
     const struct pcs_run *a = left, *b = right;
-    const int order = strcmp(a->run_id, b->run_id);
+    int order = strcmp(a->run_id, b->run_id);
 
+    order = order != 0 ? order : strcmp(options_of(a), options_of(b));
     return order != 0 ? order
                       : (pcs_run_revision(a) > pcs_run_revision(b)) -
                             (pcs_run_revision(a) < pcs_run_revision(b));

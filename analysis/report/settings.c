@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/labels/shorten.h"
+#include "platforms/simgrid_options.h"
 
 /* A network is either a model or a file, and a schedule is either built in or a file.
    @return the key that stands in for @p key, or NULL */
@@ -66,7 +67,7 @@ static int find_keys(struct pcs_settings *settings, const struct pcs_report *rep
    kind alone would tell the runs apart. */
 static bool is_always_named(const struct pcs_dimension *key)
 {
-    return strcmp(key->key, "platform.simgrid_options") == 0;
+    return strcmp(key->key, PCS_SIMGRID_OPTIONS_KEY) == 0;
 }
 
 static int find_telling(struct pcs_settings *settings, struct pcs_classes *classes)

@@ -1,7 +1,9 @@
 #include "analysis/results/recorded_keys.h"
 
+#include <stdlib.h>
 #include <strings.h>
 
+#include "platforms/simgrid_options.h"
 #include "sim/kinds/rules/spelling.h"
 
 enum { MPI = 1, SMPI = 2, TORCH = 4, ALL = MPI | SMPI | TORCH };
@@ -19,7 +21,6 @@ static const struct {
     {"buckets", "collective.buckets", MPI | SMPI},
     {"schedule", "collective.schedule", MPI | SMPI},
     {"platform", "platform.file", SMPI},
-    {"simgrid_options", "platform.simgrid_options", SMPI},
     {"hosts", "hosts", ALL},
     {"hosts_digest", "placement", SMPI},
     {"backend", "backend", MPI | SMPI},
@@ -51,11 +52,28 @@ static int take_rule(struct pcs_run *run, const char *text)
     const char *rule = is_plain ? "sync" : text;
     char ignored[PCS_RULE_MESSAGE_SIZE];
 
-    recording->has_rule = pcs_rule_parse(rule, run->summary.ranks, &recording->rule, ignored) == 0;
+    recording->has_rule =
+        pcs_rule_parse_for_library(rule, run->summary.ranks, &recording->rule, ignored) == 0;
     if (add_rule(&run->scenario, rule) < 0)
         return -1;
     /* Plain DDP must not be averaged with attach(model, "sync"). */
     return is_plain ? pcs_yaml_keys_add(&run->scenario, "collective.allreduce", "ddp") : 0;
+}
+
+/* The platform file is not at hand, so an option that only repeats its <config> counts too. */
+static int add_options(struct pcs_yaml_keys *keys, const char *given)
+{
+    const struct pcs_words no_config = {0};
+    struct pcs_words options = {0};
+    const bool is_list = pcs_simgrid_options_add(&options, given);
+    char *text = is_list ? pcs_simgrid_options_join_effective(&options, &no_config) : strdup(given);
+    int rc = text ? 0 : -1;
+
+    if (text && *text)
+        rc = pcs_yaml_keys_add(keys, PCS_SIMGRID_OPTIONS_KEY, text);
+    free(text);
+    pcs_words_fini(&options);
+    return rc;
 }
 
 static int refuse(const struct pcs_yaml_keys *manifest, const char *path, const char *expected,
@@ -91,7 +109,8 @@ static int take_keys(struct pcs_run *run, const struct pcs_yaml_keys *manifest)
         if (*text && (copied[i].sources & source))
             rc = pcs_yaml_keys_add(&run->scenario, copied[i].key, text);
     }
-    return rc;
+    return rc < 0 ? -1
+                  : add_options(&run->scenario, pcs_yaml_text(manifest, "simgrid_options", ""));
 }
 
 int pcs_recorded_keys_take(struct pcs_run *run, const struct pcs_yaml_keys *manifest,

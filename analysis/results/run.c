@@ -9,6 +9,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "analysis/results/launched_options.h"
 #include "analysis/results/manifest.h"
 #include "analysis/results/run_recording.h"
 #include "analysis/results/saved_cells.h"
@@ -142,6 +143,9 @@ static int read_folder(struct pcs_run *run, struct pcs_yaml_keys *scenario, bool
         pcs_yaml_count(scenario, "ranks", 1, INT_MAX, &ranks, error) < 0 ||
         pcs_yaml_count(scenario, "warmup", 0, INT_MAX, &warmup, error) < 0 ||
         pcs_yaml_count(scenario, "collective.buckets", 1, 1 << 16, &buckets, error) < 0)
+        return -1;
+    if (!run->table && !is_partial && strcmp(run->machine, "smpi") == 0 &&
+        pcs_launched_options_add(run->path, scenario, error) < 0)
         return -1;
     run->has_folder = true;
     run->is_unfinished = is_partial;

@@ -22,7 +22,7 @@ target_link_libraries(pcs_simulate PUBLIC pcs_run pcs_platforms pcs_estimate Thr
 # The program of a rank under SimGrid's SMPI.
 if(SMPI_FOUND)
   smpi_add_program(pcollsim-rank launch/rank_main.c launch/actual_platform.c launch/rank_progress.c
-    launch/large_stack.c launch/platform_config.c launch/smpi_command.c launch/smpi_settings.c)
+    launch/large_stack.c launch/smpi_command.c launch/smpi_settings.c)
   set_target_properties(pcollsim-rank PROPERTIES LIBRARY_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
   target_link_libraries(pcollsim-rank PRIVATE pcs_estimate pcs_machine_smpi pcs_warnings pcs_sanitizer
     Threads::Threads)

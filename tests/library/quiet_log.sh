@@ -40,6 +40,12 @@ launch --log=smpi_request.thres:info "$program"
 says log 'request cancelled'
 cmp out quiet.out || fail "the log changes the simulated time"
 
+# The ring of SMPI remarks on the short vectors with which pcoll_open() compares the options.
+launch --cfg=smpi/allreduce:lr "$program"
+expect_no_line_of_an_actor pcoll_open
+launch --cfg=smpi/allreduce:lr --log=smpi_colls.thres:info "$program"
+says log 'smpi_colls/INFO'
+
 # A warning of the same category stays, unless the user hides it.
 launch "$program" mismatch
 says log 'smpi_request/WARNING. Mismatched datatypes'

@@ -1,5 +1,5 @@
 # recorded_rows.sh MPI: the rows of a recording agree with what marked.c knows about its gradients,
-# and recording.yaml names the rule.
+# as does the report on it, and recording.yaml names the rule.
 set -eu
 # shellcheck source=tests/library/recording_checks.sh
 . "$PCS_SOURCE/tests/library/recording_checks.sh"
@@ -15,6 +15,18 @@ is_exact() {
     awk -F , 'FNR > 1 { print "row", $1, ($2 == FNR - 2 ? $5 - $9 : "?"), ($6 < 0 ? -1 : $6 - $5) }' \
         r/rank-*.csv | sort > recorded_rows
     diff true_rows recorded_rows > differences || fail "$*: $(head -n 8 differences)"
+    "$pcollsim" report r --warmup 0 --format csv > report.csv
+    awk -F '[ ,]' -v ranks=$ranks '
+        function differs(a, b) { return (a - b) ^ 2 > 1e-16 }
+        NR == FNR { truth[$1] = $2; next }
+        { found[$7] = $8 }
+        END {
+            steps = (truth["computed"] + found["skipped"]) / ranks
+            exit differs(found["staleness_mean"], truth["staleness_mean"]) ||
+                differs(found["staleness_max"], truth["staleness_max"]) ||
+                differs(found["active_mean"] * steps, truth["on_time"]) ||
+                differs(found["lost"] + found["left_over"], truth["computed"] - truth["received"])
+        }' out report.csv || fail "$*: the report differs from the true figures"
 }
 
 # keeps_times RULE ARGUMENT...: it is also exact, and takes the same simulated times unrecorded.

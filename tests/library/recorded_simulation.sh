@@ -30,7 +30,8 @@ launcher=("$PCS_SMPIRUN" -platform "$name" -hostfile hosts.txt -no-privatize)
 (ulimit -n 32 && record many 42 marked steps=2 --cfg=smpi/os:0:0:0 --cfg=smpi/or:0:0:0)
 equals "$(rows many/rank-41.csv) $(key many hosts)" '2 3'
 equals "$(key many hosts_digest)" "$(for _ in {1..14}; do cut -d : -f 1 hosts.txt; done | digest)"
-equals "$(key many platform)" '"\"a\\\u0001:#?é.xml"'
+equals "$(key many platform)" '"\"a\\?:#?é.xml"'
+call 0 report many
 equals "$(key many platform_digest)" "$(digest < platform.xml)"
 says many/recording.yaml '^simgrid_options: "smpi/privatization:no .* smpi/os:0:0:0 smpi/or:0:0:0[ "]'
 

@@ -63,6 +63,15 @@ says out "^sync, $slow +3.2 ms"
 call 0 report plain slow
 says out "least with default; most with $slow"
 
+# Release 1.2.0 stored the options only in the manifest, and under the id of the plain run.
+cp -r slow old
+sed -i /simgrid_options/d old/scenario.yaml
+sed -i "s/$(values slow/summary.csv run_id)/$(values plain/summary.csv run_id)/" old/summary.csv
+call 0 report old solo
+lacks out 'goodput'
+call 0 report plain old
+says out "most with $slow"
+
 # The line in the refusal repeats the run, also from a folder with a blank in its name.
 mv first "it's here"
 call 2 run "it's here/scenario.yaml" --machine smpi -o never

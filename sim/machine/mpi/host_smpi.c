@@ -448,7 +448,9 @@ void pcs_mpi_set_poll_max(struct pcoll_host *host, double seconds)
 
 void pcs_mpi_least(struct pcoll_host *host, const int64_t *mine, int64_t *least, int n)
 {
+    pcs_smpi_silence_collectives(true);
     MPI_Allreduce(mine, least, n, MPI_INT64_T, MPI_MIN, host->given);
+    pcs_smpi_silence_collectives(false);
 }
 
 /* As on the built-in machine. MPI_Barrier sends messages of 0 bytes, which take no time at their

@@ -23,3 +23,13 @@ void pcs_smpi_silence_cancellations(void)
     if (requests && requests->threshold == xbt_log_priority_info)
         xbt_log_threshold_set(requests, xbt_log_priority_warning);
 }
+
+void pcs_smpi_silence_collectives(bool is_silent)
+{
+    xbt_log_category_t smpi = find_inheriting(&_XBT_LOGV(XBT_LOG_ROOT_CAT), "smpi");
+    xbt_log_category_t collectives = find_inheriting(smpi, "smpi_colls");
+
+    /* Unlike xbt_log_threshold_set(), an assignment leaves the category marked as inheriting. */
+    if (collectives && smpi->threshold == xbt_log_priority_info)
+        collectives->threshold = is_silent ? xbt_log_priority_warning : xbt_log_priority_info;
+}

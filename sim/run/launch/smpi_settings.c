@@ -1,6 +1,5 @@
 #include "sim/run/launch/smpi_settings.h"
 
-#include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,87 +7,10 @@
 #include <simgrid/host.h>
 #include <xbt/config.h>
 
-#include "sim/run/launch/platform_config.h"
 #include "sim/run/rank/mapping.h"
 #include "sim/scenario/smpi_allreduce.h"
 
 /* ---- options ------------------------------------------------------------------------------ */
-
-/* An option that is not listed here counts as one that changes times. */
-static bool is_exempt(const char *option)
-{
-    static const char *const patterns[] = {
-        /* The result records the ranks, their hosts and the allreduce under other keys. */
-        "smpi/np:*", "smpi/hostfile:*", "smpi/allreduce:*",
-        /* The rank program demands or sets one value. */
-        "smpi/simulate-computation:*", "smpi/shared-malloc:*",
-        /* These concern the process that simulates. */
-        "contexts/*", "smpi/privatization:*", "smpi/privatize-libs:*", "smpi/shared-malloc-*",
-        "smpi/tmpdir:*", "smpi/keep-temps:*", "debug/clean-atexit:*",
-        /* These only observe. */
-        "tracing:*", "tracing/*", "smpi/trace-call-*", "smpi/display-*", "smpi/list-leaks:*",
-        "smpi/map:*", "smpi/pedantic:*", "debug/verbose-exit:*", "exception/cutpath:*"};
-
-    for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++) {
-        if (fnmatch(patterns[i], option, 0) == 0)
-            return true;
-    }
-    return false;
-}
-
-static bool read_number(const char *text, double *number)
-{
-    static const char *const truths[] = {"no", "yes", "off", "on", "false", "true"};
-    char *end;
-
-    for (size_t i = 0; i < sizeof truths / sizeof *truths; i++) {
-        if (strcmp(text, truths[i]) == 0) {
-            *number = (double)(i % 2);
-            return true;
-        }
-    }
-    *number = strtod(text, &end);
-    return end != text && !*end;
-}
-
-static bool is_same_value(const char *a, const char *b)
-{
-    double first, second;
-
-    return strcmp(a, b) == 0 ||
-           (read_number(a, &first) && read_number(b, &second) && first == second);
-}
-
-/** @return whether the option has the value that would be in force without it */
-static bool is_redundant(const char *option, const struct pcs_words *config)
-{
-    /* smpirun always gives these, so they override the platform. SimGrid 3.33 renamed the second.
-     */
-    static const char *const of_smpirun[] = {"network/model:SMPI", "surf/precision:1e-9",
-                                             "precision/timing:1e-9"};
-    const size_t start = strcspn(option, ":") + 1;
-    const char *usual = NULL;
-
-    for (size_t i = 0; i < sizeof of_smpirun / sizeof *of_smpirun && !usual; i++)
-        usual = strncmp(option, of_smpirun[i], start) == 0 ? of_smpirun[i] : NULL;
-    for (int i = 0; i < config->items_n && !usual; i++)
-        usual = strncmp(option, config->items[i], start) == 0 ? config->items[i] : NULL;
-    return usual && is_same_value(option + start, usual + start);
-}
-
-/** @return those of the options that can change times, to free(); NULL without memory */
-static char *join_effective(const struct pcs_words *options, const struct pcs_words *config)
-{
-    struct pcs_words effective = {.failed = options->failed || config->failed};
-
-    for (int i = 0; i < options->items_n; i++) {
-        if (!is_exempt(options->items[i]) && !is_redundant(options->items[i], config))
-            pcs_words_add(&effective, "%s", options->items[i]);
-    }
-    char *text = pcs_simgrid_options_join(&effective);
-    pcs_words_fini(&effective);
-    return text;
-}
 
 static int check_stated(const struct pcs_simgrid_options *stated, const char *actual,
                         const struct pcs_words *config, struct pcs_error *error)
@@ -97,7 +19,7 @@ static int check_stated(const struct pcs_simgrid_options *stated, const char *ac
     int rc = 0;
 
     pcs_simgrid_options_add(&options, stated->text);
-    char *expected = join_effective(&options, config);
+    char *expected = pcs_simgrid_options_join_stored(&options, config);
     if (!expected)
         rc = pcs_error_set(error, "out of memory");
     else if (strcmp(expected, actual) != 0)
@@ -128,7 +50,7 @@ static int check_options(const struct pcs_scenario *s, const char *actual,
 static int adopt_options(struct pcs_scenario *s, const struct pcs_words *given,
                          const struct pcs_words *config, bool is_stored, struct pcs_error *error)
 {
-    char *actual = join_effective(given, config);
+    char *actual = pcs_simgrid_options_join_stored(given, config);
 
     if (!actual)
         return pcs_error_set(error, "out of memory");
@@ -228,7 +150,7 @@ int pcs_smpi_settings_adopt(struct pcs_scenario *scenario, const struct pcs_smpi
                    "not repeat; give smpirun --cfg=smpi/simulate-computation:no");
     if (!command->platform) /* A result folder is refused later for this reason. */
         return 0;
-    int rc = pcs_platform_config_read(command->platform, &config, error);
+    int rc = pcs_simgrid_options_read(command->platform, &config, error);
     if (rc == 0)
         rc = adopt_options(scenario, given, &config, is_stored, error);
     if (rc == 0 && scenario->collective.kind == PCS_KIND_MPI) {

@@ -21,21 +21,20 @@ static uint32_t decode(const char *text, int length)
 }
 
 /* YAML refuses these characters or takes them for line breaks. */
-static bool needs_escape(uint32_t code)
+static bool is_control(uint32_t code)
 {
     return code < 0x20 || (code >= 0x7f && code < 0xa0) || code == 0x2028 || code == 0x2029 ||
            code == 0xfeff || code == 0xfffe || code == 0xffff;
 }
 
-/* Print the inside of a double-quoted string. A byte that is not UTF-8 becomes a question mark. */
+/* Print the inside of a double-quoted string. A report shows it as a label, so such a character,
+   or a byte that is not UTF-8, becomes a question mark. */
 static void put_escaped(const char *text, FILE *out)
 {
     while (*text) {
         const int length = pcs_utf8_length(text);
-        if (length == 0)
+        if (length == 0 || is_control(decode(text, length)))
             fputc('?', out);
-        else if (needs_escape(decode(text, length)))
-            fprintf(out, "\\u%04" PRIX32, decode(text, length));
         else
             fprintf(out, "%s%.*s", *text == '"' || *text == '\\' ? "\\" : "", length, text);
         text += length > 0 ? length : 1;

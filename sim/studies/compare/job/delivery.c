@@ -56,8 +56,11 @@ static bool parse(const struct pcs_compare_job *job, int number, struct pcs_rule
     const struct pcs_compare_rule *rule = &job->rules[number];
     char why[PCS_RULE_MESSAGE_SIZE];
 
-    return suits_attach(job, &rule->scenario) &&
-           pcs_rule_parse(rule->name, rule->scenario.ranks, parsed, why) == 0;
+    if (!suits_attach(job, &rule->scenario))
+        return false;
+    return pcs_compare_is_mpi(job->request)
+               ? pcs_rule_parse_for_library(rule->name, rule->scenario.ranks, parsed, why) == 0
+               : pcs_rule_parse(rule->name, rule->scenario.ranks, parsed, why) == 0;
 }
 
 bool pcs_compare_is_attachable(const struct pcs_compare_job *job, int rule)

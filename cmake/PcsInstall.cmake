@@ -16,7 +16,7 @@ install(DIRECTORY examples DESTINATION share/pcollsim PATTERN __pycache__ EXCLUD
 install(FILES README.md CHANGELOG.md CITATION.cff NOTICE.md LICENSE DESTINATION share/doc/pcollsim)
 install(DIRECTORY docs DESTINATION share/doc/pcollsim)
 # The manual links to these files.
-foreach(file examples/eager_sgd.c examples/stragglar.py workloads/data/README.md
+foreach(file examples/eager_sgd.c examples/loop.c examples/stragglar.py workloads/data/README.md
     workloads/data/stragglers/LICENSE)
   cmake_path(GET file PARENT_PATH directory)
   install(FILES ${file} DESTINATION share/doc/pcollsim/${directory})

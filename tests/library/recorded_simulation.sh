@@ -39,8 +39,10 @@ says many/recording.yaml '^simgrid_options: "smpi/privatization:no .* smpi/os:0:
 speed=$(grep -o 'speed="[^"]*' platform.xml | head -n 1 | cut -d '"' -f 2)
 launcher=("$PCS_SMPIRUN" -platform platform.xml --cfg=smpi/simulate-computation:yes
     "--cfg=smpi/host-speed:$speed")
-SLOW_FILES=1 RULE=majority record charged 2 recorded compute 3
-if [ -z "${PCS_SANITIZER:-}" ]; then says out 'slow write'; fi
-awk -F , 'FNR == 2 && $3 < 0.019 || FNR > 1 && $3 + $4 > 0.095 { print; bad = 1 } END { exit bad }' \
-    charged/rank-*.csv || fail "the wrong work was charged as computation"
+for rule in majority 'quorum 1 grace=1ms'; do
+    SLOW_FILES=1 RULE=$rule record "charged $rule" 2 recorded compute 3
+    if [ -z "${PCS_SANITIZER:-}" ]; then says out 'slow write'; fi
+    awk -F , 'FNR == 2 && $3 < 0.019 || FNR > 1 && $3 + $4 > 0.095 { print; bad = 1 }
+        END { exit bad }' "charged $rule"/rank-*.csv || fail "$rule: the wrong work was charged"
+done
 exit $failed

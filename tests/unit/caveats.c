@@ -20,6 +20,7 @@ static const struct {
     {"unequal-data", {.data = PCS_DATA_DIFFERENT}, {.data = PCS_DATA_SAME}},
     {"mixed-revisions", {.has_mixed_revisions = true}, {.has_mixed_revisions = false}},
     {"unchecked-data", {.data = PCS_DATA_UNKNOWN}, {.data = PCS_DATA_SAME}},
+    {"no-baseline", {.recorded = {.rejected_kind = "sync"}}, {.recorded = {.own_s = {1, 2}}}},
     {"unequal-work", {PAIR, .outcome.compute_draws = 12, .baseline.compute_draws = 1},
                      {PAIR, .outcome.compute_draws = 12, .baseline.compute_draws = NAN}},
     {"diverged", {.outcome.loss = INFINITY}, {.outcome.loss = NAN}},

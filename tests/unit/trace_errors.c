@@ -168,7 +168,8 @@ Test(trace, bad_files_are_refused)
     } cases[] = {
         {"", "t.csv:1:1: empty file, expected a header line"},
         {"\n", "t.csv:2:1: empty file, expected a header line"},
-        {"round,bucket\n", "t.csv:1:13: no column initiator in the header"},
+        {"round,bucket\n", "t.csv:1:13: no column initiator in the header, nor start_s, end_s, "
+                           "active, stale, null, bytes, messages"},
         {"größe,bucket,initiator,start_s,end_s,active,stale,null,bytes,messages\n",
          "t.csv:1:70: no column round in the header"},
         {"Round,bucket,initiator,start_s,end_s,active,stale,null,bytes,messages\n",

@@ -381,13 +381,6 @@ size_t pcs_buffered_below(const struct pcoll_host *host)
 /* ---- what application and helper share --------------------------------------------------------
  */
 
-/* smpi/simulate-computation measures the processor time of the thread that all actors share, and
-   only MPI calls stop that clock. After any other wait it includes what other actors have done. */
-static void forget_work_of_others(void)
-{
-    smpi_bench_begin();
-}
-
 /* Of a rank's two actors the application goes first at any instant. One that has just sent or
    received has some simulation calls to make until it is out of MPI, and others go on at each. */
 #define TURNS 6
@@ -401,7 +394,7 @@ static void let_application_go_first(struct pcoll_host *host)
     host->gave_way_s = now_s;
     for (int i = 0; i < TURNS; i++)
         sg_actor_yield();
-    forget_work_of_others();
+    pcs_smpi_forget_work_of_others();
 }
 
 void pcoll_host_lock(struct pcoll_host *host)
@@ -421,7 +414,7 @@ void pcoll_host_wait(struct pcoll_host *host)
     host->answered = answered;
     sg_sem_acquire(answered);
     sg_sem_destroy(answered);
-    forget_work_of_others();
+    pcs_smpi_forget_work_of_others();
 }
 
 void pcoll_host_notify(struct pcoll_host *host)

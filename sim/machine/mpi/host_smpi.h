@@ -4,6 +4,8 @@
 #ifndef PCS_MACHINE_MPI_HOST_SMPI_H
 #define PCS_MACHINE_MPI_HOST_SMPI_H
 
+#include <smpi/smpi.h>
+
 #include "sim/machine/mpi/host.h"
 
 /**
@@ -19,5 +21,12 @@ void *pcs_smpi_share(struct pcoll_host *host, void *pointer);
  */
 void pcs_smpi_set_local(void *pointer);
 void *pcs_smpi_local(void);
+
+/** smpi/simulate-computation measures the processor time of the thread that all actors share, and
+ *  only MPI calls stop that clock. After any other wait it includes what other actors have done. */
+static inline void pcs_smpi_forget_work_of_others(void)
+{
+    smpi_bench_begin();
+}
 
 #endif

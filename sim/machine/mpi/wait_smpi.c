@@ -17,6 +17,7 @@
 #include <smpi/smpi.h>
 #include <xbt/config.h>
 
+#include "sim/machine/mpi/host_smpi.h"
 #include "sim/machine/mpi/machine.h"
 
 #define NOT_COME UINT32_MAX
@@ -155,6 +156,7 @@ static void start_idle_receive(MPI_Request *request)
 static void forget_pointer(void)
 {
     sg_actor_yield();
+    pcs_smpi_forget_work_of_others();
 }
 
 static int look(struct pcs_end *const *ends, MPI_Request *requests, int n, MPI_Request *cancelled)
@@ -200,6 +202,7 @@ static void ring_later(int argc, char *argv[])
     struct alarm *alarm = sg_actor_self_get_data();
     SMPI_thread_create();
     sg_actor_sleep_for(alarm->after_s);
+    pcs_smpi_forget_work_of_others();
     alarm->has_rung = true;
     ring(alarm->bell);
 }
@@ -212,6 +215,7 @@ static int wait_until(struct pcs_end *const *ends, MPI_Request *requests, int n,
     sg_actor_set_data(other, &alarm);
     sg_actor_ref(other);
     sg_actor_start_(other, ring_later, 0, NULL);
+    pcs_smpi_forget_work_of_others();
     requests[n] = alarm.bell;
     const int which = wait_any(ends, n, requests, n + 1);
     forget_pointer();
@@ -220,6 +224,7 @@ static int wait_until(struct pcs_end *const *ends, MPI_Request *requests, int n,
         ring(alarm.bell);
     }
     sg_actor_join(other, -1);
+    pcs_smpi_forget_work_of_others();
     sg_actor_unref(other);
     MPI_Request_free(&alarm.bell);
     return which;

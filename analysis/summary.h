@@ -59,6 +59,14 @@ static inline double pcs_job_steps_per_s(const struct pcs_summary_figures *figur
     return isnan(figures->throughput_job) ? figures->throughput_slowest : figures->throughput_job;
 }
 
+/** @return the step time of the whole job; NAN if it is unknown */
+static inline double pcs_job_step_s(const struct pcs_summary_figures *figures)
+{
+    const double speed = pcs_job_steps_per_s(figures);
+
+    return speed > 0 ? 1 / speed : (double)NAN;
+}
+
 #define PCS_SUMMARY_COLUMNS (10 + offsetof(struct pcs_summary_figures, signs) / sizeof(double))
 
 /** The columns of release 1.1.0. In results.csv, the column `machine` follows these. */

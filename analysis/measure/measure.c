@@ -7,6 +7,7 @@
 
 #include "analysis/measure/goodput_metric.h"
 #include "analysis/measure/mser.h"
+#include "analysis/measure/step_time_metric.h"
 #include "analysis/measure/trace_metrics.h"
 #include "analysis/results/run_recording.h"
 
@@ -203,6 +204,7 @@ int pcs_run_measure(struct pcs_run *run, const struct pcs_measure_options *optio
         if (run->recording)
             run->caveats = pcs_run_recording_caveats(run);
         add_summary_metrics(run, &tally, options->has_parts);
+        pcs_add_step_time_metrics(run, &tally);
     }
     if (rc == 0 && options->has_all_metrics) {
         add_trace_metrics(run, &tally, options->has_parts);

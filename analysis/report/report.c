@@ -243,6 +243,7 @@ int pcs_report_finish(struct pcs_report *report, struct pcs_error *error)
     if (rc == 0 && (make_groups(report) < 0 || pcs_report_check_data(report) < 0 ||
                     (by && find_mixed_groups(report) < 0)))
         return pcs_error_set(error, "out of memory");
+    rc = rc < 0 ? -1 : pcs_report_choose_baseline(report, error);
     for (int g = 0; rc == 0 && g < report->groups_n; g++) {
         if (pcs_report_pool(report, &report->groups[g]) < 0)
             return pcs_error_set(error, "out of memory");

@@ -40,7 +40,7 @@ struct pcs_report {
     struct pcs_report_options options; /**< to be set first; the rest is 0 then */
     struct pcs_run *runs;              /**< in the order in which they were added */
     int runs_n;
-    struct pcs_report_group *groups; /**< in the order of their first runs */
+    struct pcs_report_group *groups; /**< the baseline's first; otherwise by their first runs */
     int groups_n;
     struct pcs_report_group *fits; /**< runs that differ in size, with latency_alpha and _beta */
     int fits_n;
@@ -116,6 +116,9 @@ pcs_caveat_set pcs_report_caveats(const struct pcs_report *report,
 
 /** Fill the metrics of a group with the means over its runs. @return 0, or -1 when out of memory */
 int pcs_report_pool(struct pcs_report *report, struct pcs_report_group *group);
+
+/** Set `baseline`, and move its groups to the front. @return 0, or -1 with the error filled */
+int pcs_report_choose_baseline(struct pcs_report *report, struct pcs_error *error);
 
 /** Fill `pairs`, once `baseline` is set. @return 0, or -1 when out of memory */
 int pcs_report_pair(struct pcs_report *report);

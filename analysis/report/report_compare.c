@@ -8,6 +8,7 @@
 
 #include "analysis/measure/goodput_metric.h"
 #include "analysis/report/report.h"
+#include "analysis/report/speedup_basis.h"
 #include "analysis/report/variation.h"
 
 /* A speed-up is the ratio of two speeds. Comparisons with NAN are false. */
@@ -113,7 +114,7 @@ static bool has_kind(const struct pcs_report *report, const char *kind)
     return false;
 }
 
-int pcs_report_compare(struct pcs_report *report, struct pcs_error *error)
+int pcs_report_choose_baseline(struct pcs_report *report, struct pcs_error *error)
 {
     const char *asked = report->options.baseline;
 
@@ -124,6 +125,24 @@ int pcs_report_compare(struct pcs_report *report, struct pcs_error *error)
     if (asked && !has_kind(report, asked))
         return pcs_error_set(
             error, "no run of kind %s among the folders, expected one to compare with", asked);
+    struct pcs_report_group *ordered = calloc((size_t)report->groups_n, sizeof *ordered);
+    if (!ordered)
+        return pcs_error_set(error, "out of memory");
+    for (int pass = 0, n = 0; pass < 2; pass++) {
+        for (int i = 0; i < report->groups_n; i++) {
+            if (pcs_report_is_baseline(report, &report->groups[i]) == (pass == 0))
+                ordered[n++] = report->groups[i];
+        }
+    }
+    free(report->groups);
+    report->groups = ordered;
+    return 0;
+}
+
+int pcs_report_compare(struct pcs_report *report, struct pcs_error *error)
+{
+    const char *asked = report->options.baseline;
+
     report->pairs = calloc((size_t)report->runs_n, sizeof *report->pairs);
     double *ratios = calloc((size_t)report->runs_n, sizeof *ratios);
     int rc = report->pairs && ratios && (!report->baseline || pcs_report_pair(report) == 0)
@@ -131,7 +150,7 @@ int pcs_report_compare(struct pcs_report *report, struct pcs_error *error)
                  : pcs_error_set(error, "out of memory");
     for (int i = 0; rc == 0 && report->baseline && i < report->groups_n; i++) {
         struct pcs_report_group *group = &report->groups[i];
-        if (strcmp(pcs_report_common(report, group).kind, report->baseline) == 0)
+        if (pcs_report_is_baseline(report, group))
             continue;
         if (check_unique(report, group, error) == 0)
             compare(report, group, ratios);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/report/report.h"
+#include "analysis/report/speedup_basis.h"
 #include "sim/base/text/csv_cell.h"
 
 /** Metrics that also have a row under a name without their unit, by the start of their name. */
@@ -121,6 +122,23 @@ static void put_rows(const struct pcs_report *report, const struct pcs_report_gr
     pcs_string_fini_written(&name, out);
 }
 
+/** Scripts get the groups in the order of their first runs, so the baseline's are merged back. */
+static void put_groups(const struct pcs_report *report, FILE *out)
+{
+    const struct pcs_report_group *baseline = report->groups, *other = baseline;
+    const struct pcs_report_group *const end = report->groups + report->groups_n;
+
+    while (other < end && pcs_report_is_baseline(report, other))
+        other++;
+    for (const struct pcs_report_group *const middle = other; baseline < middle || other < end;) {
+        const bool is_next =
+            baseline < middle && (other == end || *baseline->members < *other->members);
+        const struct pcs_report_group *group = is_next ? baseline++ : other++;
+        if (*pcs_report_common(report, group).kind) /* A steps.csv alone would repeat its rows. */
+            put_rows(report, group, "", report->options.by, out);
+    }
+}
+
 int pcs_report_csv(const struct pcs_report *report, FILE *out)
 {
     fputs("run_id,name,seed,ranks,kind,bytes,metric,value,ci_low,ci_high,unit,method", out);
@@ -132,11 +150,7 @@ int pcs_report_csv(const struct pcs_report *report, FILE *out)
             .members = &i, .members_n = 1, .metrics = run->metrics};
         put_rows(report, &alone, run->summary.run_id, NULL, out);
     }
-    for (int i = 0; i < report->groups_n; i++) {
-        const struct pcs_report_group *group = &report->groups[i];
-        if (*pcs_report_common(report, group).kind) /* A steps.csv alone would repeat its rows. */
-            put_rows(report, group, "", report->options.by, out);
-    }
+    put_groups(report, out);
     for (int i = 0; i < report->fits_n; i++)
         put_rows(report, &report->fits[i], "", NULL, out);
     return ferror(out) ? -1 : 0;

@@ -1,0 +1,20 @@
+#include "analysis/report/speedup_basis.h"
+
+struct pcs_speedup_basis pcs_report_speedup_basis(const struct pcs_report *report)
+{
+    for (int i = 0; i < report->groups_n; i++) {
+        if (pcs_metrics_find(&report->groups[i].metrics, "time_to_target_s"))
+            return (struct pcs_speedup_basis){PCS_SPEEDUP_TARGET, "speedup_time_to_target",
+                                              "time to the target loss"};
+    }
+    /* A barrier after each step makes all steps alike. */
+    if (pcs_report_has_barrier(report, &report->runs[0]))
+        return (struct pcs_speedup_basis){PCS_SPEEDUP_LATENCY, "speedup_latency", "call latency"};
+    return (struct pcs_speedup_basis){PCS_SPEEDUP_GOODPUT, "speedup_goodput", "goodput"};
+}
+
+bool pcs_report_is_baseline(const struct pcs_report *report, const struct pcs_report_group *group)
+{
+    return report->baseline &&
+           strcmp(report->runs[group->members[0]].summary.kind, report->baseline) == 0;
+}

@@ -1,0 +1,24 @@
+/*
+ * The one speedup by which the finding, the table and the trade-off plot compare settings.
+ */
+#ifndef PCS_ANALYSIS_REPORT_SPEEDUP_BASIS_H
+#define PCS_ANALYSIS_REPORT_SPEEDUP_BASIS_H
+
+#include "analysis/report/report.h"
+
+enum pcs_speedup_subject { PCS_SPEEDUP_GOODPUT, PCS_SPEEDUP_LATENCY, PCS_SPEEDUP_TARGET };
+
+struct pcs_speedup_basis {
+    enum pcs_speedup_subject subject;
+    const char *metric; /**< such as "speedup_goodput" */
+    const char *name;   /**< completes "speedup of", such as "goodput" */
+};
+
+/** @return the time to the target loss if a run has reached one, the call latency if the runs have
+ *  a barrier, and otherwise the goodput */
+struct pcs_speedup_basis pcs_report_speedup_basis(const struct pcs_report *report);
+
+/** @return whether all runs of a group are of the baseline's kind, so that its speedup is 1 */
+bool pcs_report_is_baseline(const struct pcs_report *report, const struct pcs_report_group *group);
+
+#endif

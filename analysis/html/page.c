@@ -122,8 +122,9 @@ void pcs_page_table(FILE *out, const char *style, const char *caption)
 {
     /* what can be scrolled can be reached by keys */
     fprintf(out, "<div class=\"scroll\"%s>\n<table class=\"%s\">\n",
-            strcmp(style, "full") == 0 ? " tabindex=\"0\" role=\"region\" aria-label=\"Figures\""
-                                       : "",
+            strstr(style, "full") == style
+                ? " tabindex=\"0\" role=\"region\" aria-label=\"Figures\""
+                : "",
             style);
     pcs_page_element(out, "caption", "%s", caption);
     fputs("<thead><tr>\n", out);

@@ -18,103 +18,77 @@
 /* Rows of folded tables; more would make the page large. */
 #define ROWS_MAX 200
 
-/* ---- bars --------------------------------------------------------------------------------- */
+/* ---- the table ---------------------------------------------------------------------------- */
 
-static bool is_plain_number(enum pcs_view_figure figure)
+/** @return the figure that is drawn as a bar: the speedup if there is one */
+static enum pcs_view_figure find_bar(const struct pcs_report_view *view)
 {
-    return figure == PCS_VIEW_AGE || figure == PCS_VIEW_MISSED;
+    for (int c = 0; c < view->columns_n; c++) {
+        if (view->columns[c] == PCS_VIEW_SPEEDUP)
+            return PCS_VIEW_SPEEDUP;
+    }
+    return view->rows_n > 1 && view->figure != PCS_VIEW_TARGET ? view->figure : PCS_VIEW_FIGURES_N;
 }
 
-/** @param longest  value of the longest bar */
-static void put_cell(const struct pcs_report *report, const struct pcs_report_view *view,
-                     enum pcs_view_figure figure, double longest,
-                     const struct pcs_report_group *group, FILE *out)
+static double longest_bar(const struct pcs_report *report, const struct pcs_report_view *view,
+                          enum pcs_view_figure bar)
 {
-    const struct pcs_estimate value = pcs_view_value(report, group, figure);
-    const bool is_best = group == view->best && figure == view->figure;
+    double longest = 0;
+
+    for (int i = 0; bar < PCS_VIEW_FIGURES_N && i < view->rows_n; i++) {
+        if (!view->rows[i].is_in_front)
+            continue;
+        const struct pcs_estimate value =
+            pcs_view_value(report, &view->basis, view->rows[i].group, bar);
+        longest = fmax(longest, fmax(value.mean, value.high)); /* passes over NAN */
+    }
+    return longest;
+}
+
+static void put_row(const struct pcs_report *report, const struct pcs_report_view *view,
+                    const struct pcs_view_row *row, double longest, FILE *out)
+{
+    const bool is_best = row->group == view->best;
     char text[PCS_VIEW_TEXT_SIZE];
 
-    pcs_view_cell(report, group, figure, text);
-    if (is_plain_number(figure))
-        pcs_page_element(out, PCS_NUMBER, "%s", text);
-    else if (!isfinite(value.mean))
-        pcs_page_element(out, "td", "%s", text);
-    else
-        pcs_page_bar(out, is_best ? PCS_COLOUR_GAIN : PCS_COLOUR_COMPUTING, &value, longest, text);
-}
-
-/** @return the greatest value in a row of the figure that a column shows; of shares it is 1 */
-static double greatest_in(const struct pcs_report *report, const struct pcs_report_view *view,
-                          const struct pcs_view_row *row, int column)
-{
-    const enum pcs_view_figure figure = view->columns[column].figure;
-    double greatest = figure == PCS_VIEW_ON_TIME;
-
+    pcs_page_row(out, is_best, pcs_string_text(&row->name));
     for (int c = 0; c < view->columns_n; c++) {
-        if (row->groups[c] && view->columns[c].figure == figure) {
-            const struct pcs_estimate value = pcs_view_value(report, row->groups[c], figure);
-            if (isfinite(value.mean))
-                greatest = fmax(greatest, fmax(value.mean, value.high)); /* passes over NAN */
-        }
+        const enum pcs_view_figure figure = view->columns[c];
+        const struct pcs_estimate value = pcs_view_value(report, &view->basis, row->group, figure);
+        pcs_view_cell(report, &view->basis, row->group, figure, text);
+        if (figure != find_bar(view))
+            pcs_page_element(out, PCS_NUMBER, "%s", text);
+        else if (isfinite(value.mean) && longest > 0)
+            pcs_page_bar(out, is_best ? PCS_COLOUR_GAIN : PCS_COLOUR_COMPUTING, &value, longest,
+                         text);
+        else
+            pcs_page_element(out, "td", "%s", text);
     }
-    return greatest;
 }
 
 static void put_front(const struct pcs_report *report, const struct pcs_report_view *view,
-                      const char *caption, FILE *out)
+                      FILE *out)
 {
-    const int rows_n = view->front_n;
-    double longest[PCS_VIEW_COLUMNS_MAX] = {0};
-    bool has_scales = false; /* some bars would be too short to be compared with each other */
-    bool has_long_labels = false;
+    const enum pcs_view_figure bar = find_bar(view);
+    const double longest = longest_bar(report, view, bar);
 
-    for (int c = 0; c < view->columns_n; c++)
-        has_long_labels |= view->columns[c].figure == PCS_VIEW_GOODPUT ||
-                           view->columns[c].figure == PCS_VIEW_TARGET;
-    for (int i = 0; i < view->rows_n; i++)
-        for (int c = 0; c < view->columns_n; c++)
-            longest[c] = fmax(longest[c], greatest_in(report, view, &view->rows[i], c));
-    for (int i = 0; i < view->rows_n && !view->has_figures; i++)
-        has_scales |= 10 * greatest_in(report, view, &view->rows[i], 0) < longest[0];
-    pcs_page_table(out, has_long_labels ? "grid labelled" : "grid", caption);
+    pcs_page_table(out, "full settings", pcs_string_text(&view->headline));
     pcs_page_element(out, PCS_HEADING, "%s", pcs_string_text(&view->rows_heading));
     for (int c = 0; c < view->columns_n; c++)
-        pcs_page_element(
-            out, is_plain_number(view->columns[c].figure) ? PCS_HEADING_OF_NUMBERS : PCS_HEADING,
-            "%s", pcs_string_text(&view->columns[c].heading));
+        pcs_page_element(out, view->columns[c] == bar ? PCS_HEADING : PCS_HEADING_OF_NUMBERS, "%s",
+                         pcs_view_heading(&view->basis, view->columns[c]));
     fputs("<tbody>\n", out);
-    for (int i = 0; i < rows_n; i++) {
-        const struct pcs_view_row *row = pcs_view_front(view, i);
-        pcs_page_row(out, false, pcs_string_text(&row->name));
-        for (int c = 0; c < view->columns_n; c++)
-            put_cell(report, view, view->columns[c].figure,
-                     has_scales ? greatest_in(report, view, row, c) : longest[c], row->groups[c],
-                     out);
+    for (int i = 0; i < view->rows_n; i++) {
+        if (view->rows[i].is_in_front)
+            put_row(report, view, &view->rows[i], longest, out);
     }
     fputs("</table></div>\n", out);
-    if (view->rows_n > rows_n)
-        pcs_page_element(out, "p class=\"note\"", "%d of %d rows are shown; %s.", rows_n,
+    if (view->legend.length > 0)
+        pcs_page_element(out, "p class=\"note\"", "%s", pcs_string_text(&view->legend));
+    if (view->rows_n > view->front_n)
+        pcs_page_element(out, "p class=\"note\"", "%d of %d rows are shown; %s.", view->front_n,
                          view->rows_n,
                          report->groups_n > ROWS_MAX ? "--detail shows all" : "all are below");
-    if (has_scales)
-        pcs_page_element(out, "p class=\"note\"", "Each row has a scale of its own.");
-}
-
-/** Where columns are values of a key, figures that say what it costs have tables of their own. */
-static void put_prices(const struct pcs_report *report, struct pcs_report_view *view, FILE *out)
-{
-    static const enum pcs_view_figure prices[] = {PCS_VIEW_GOODPUT, PCS_VIEW_ON_TIME,
-                                                  PCS_VIEW_LOSS};
-    struct pcs_string heading = {0};
-
-    for (int i = pcs_view_adds_goodput(view) ? 0 : 1; i < 3 && !view->has_figures; i++) {
-        if (!pcs_report_view_say_figure(report, prices[i], &heading))
-            continue;
-        pcs_view_show(view, prices[i]);
-        pcs_page_element(out, "h2", "%s", pcs_string_text(&heading));
-        put_front(report, view, pcs_string_text(&heading), out);
-    }
-    pcs_string_fini_written(&heading, out);
 }
 
 /* ---- what it rests on --------------------------------------------------------------------- */
@@ -258,12 +232,11 @@ int pcs_report_page(const struct pcs_report *report, FILE *out)
                                                   .certainty = pcs_string_text(&view.certainty),
                                                   .caveats = view.decisive.items});
     pcs_string_fini_written(&subject, out);
-    put_front(report, &view, pcs_string_text(&view.headline), out);
+    put_front(report, &view, out);
     pcs_page_caveats(out, view.minor.items);
     int rc = pcs_report_page_timelines(report, view.best, out);
     if (pcs_congestion_view_make(report, &view, &congestion))
         pcs_congestion_view_page(&congestion, out);
-    put_prices(report, &view, out);
     rc = put_assumptions(report, out) < 0 ? -1 : rc;
     put_figures(report, &view, out);
     put_runs(report, out);

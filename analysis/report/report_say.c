@@ -45,7 +45,7 @@ static struct range range_of(const struct pcs_report *report, enum pcs_view_figu
     for (int i = 0; i < report->groups_n; i++) {
         const struct pcs_report_group *group = &report->groups[i];
         if (!kind || strcmp(pcs_report_common(report, group).kind, kind) == 0)
-            widen(&range, pcs_view_value(report, group, figure).mean, group);
+            widen(&range, pcs_view_value(report, NULL, group, figure).mean, group);
     }
     return range;
 }
@@ -69,55 +69,47 @@ static void say_on_time(const struct pcs_report *report, const char *kind, struc
         return;
     if (on_time.low > 0.9995 && age.high >= 0.05) /* Rounds are held only every few steps. */
         pcs_string_set(
-            text, "No rank misses a round; gradients wait for the next round for %s on average.",
+            text,
+            "No rank misses a round; gradients wait for the next round for %s steps on average.",
             ages);
     else if (on_time.low > 0.9995)
         pcs_string_set(text, "All gradients are on time.");
     else if (!age.lowest)
         pcs_string_set(text, "Gradients on time: %s.", shares);
     else
-        pcs_string_set(text, "Gradients on time: %s; late on average by %s.", shares, ages);
+        pcs_string_set(text, "Gradients on time: %s; mean staleness: %s steps.", shares, ages);
 }
 
 /* ---- one setting -------------------------------------------------------------------------- */
 
+/** The table has all other figures, so the headline does not repeat them. */
 static void say_one(const struct pcs_report *report, struct pcs_report_view *view)
 {
     const struct pcs_report_group *group = &report->groups[0];
     const struct pcs_metric *idle = pcs_metrics_find(&group->metrics, "idle_fraction");
-    char step[PCS_VIEW_TEXT_SIZE], figure[PCS_VIEW_TEXT_SIZE];
+    const struct pcs_estimate step = pcs_view_value(report, NULL, group, PCS_VIEW_STEP);
+    char text[PCS_VIEW_TEXT_SIZE];
 
     if (!pcs_metrics_find(&group->metrics, "latency_mean_s")) {
         pcs_string_set(&view->headline, "No step was measured");
-        return;
+    } else if (!idle) {
+        pcs_string_set(&view->headline, "The steps take no time");
+    } else {
+        pcs_view_text(idle->value, PCS_VIEW_ON_TIME, text);
+        pcs_string_set(&view->emphasis, "%s", text);
+        pcs_string_set(&view->headline, "Ranks wait and communicate for %s of the time", text);
     }
-    pcs_view_text(pcs_view_value(report, group, PCS_VIEW_STEP).mean, PCS_VIEW_STEP, step);
-    say_on_time(report, NULL, &view->price);
-    pcs_string_set(&view->headline, "A step takes %s", step);
-    pcs_string_set(&view->emphasis, "%s", step);
-    if (idle) {
-        pcs_view_text(idle->value, PCS_VIEW_ON_TIME, figure);
-        pcs_string_set(&view->emphasis, "%s", figure);
-        pcs_string_add(&view->headline, ", of which ranks wait and communicate %s", figure);
-    }
-    if (view->figure == PCS_VIEW_TARGET) {
-        pcs_view_text(pcs_view_value(report, group, view->figure).mean, view->figure, figure);
-        pcs_string_set(&view->emphasis, "%s", figure);
-        pcs_string_set(&view->headline, "The target loss is reached after %s", figure);
+    if (isnan(step.low))
         return;
-    }
-    const struct pcs_estimate value = pcs_view_value(report, group, PCS_VIEW_STEP);
-    if (isnan(value.low))
-        return;
-    range_text(&(struct range){.low = value.low, .high = value.high}, PCS_VIEW_STEP, step);
-    pcs_string_set(&view->certainty, "95 %% interval of a step: %s. ", step);
+    /* With two or three seeds, Student's t can reach below zero. */
+    pcs_view_range_text(fmax(step.low, 0), step.high, PCS_VIEW_STEP, text);
+    pcs_string_set(&view->certainty, "95 %% interval of the step time: %s. ", text);
 }
 
 /* ---- a kind against the baseline ---------------------------------------------------------- */
 
 /** How a headline words a gain. A table of step times has a headline on goodput. */
 struct wording {
-    const char *metric;
     const char *percent, *times; /* follow the number */
     const char *no_gain;         /* completes "no other kind" */
 };
@@ -125,13 +117,10 @@ struct wording {
 static struct wording wording_of(enum pcs_view_figure figure)
 {
     if (figure == PCS_VIEW_CALL)
-        return (struct wording){"speedup_latency", "% faster", "times as fast",
-                                "makes calls 5 % faster"};
+        return (struct wording){"% faster", "times as fast", "makes calls 5 % faster"};
     if (figure == PCS_VIEW_TARGET)
-        return (struct wording){"speedup_time_to_target", "% faster", "times as fast",
-                                "reaches the target loss 5 % faster"};
-    return (struct wording){"speedup_goodput", "% more goodput", "times as much goodput",
-                            "gives 5 % more goodput"};
+        return (struct wording){"% faster", "times as fast", "reaches the target loss 5 % faster"};
+    return (struct wording){"% more goodput", "times as much goodput", "gives 5 % more goodput"};
 }
 
 static bool is_void(const struct pcs_report *report, const struct pcs_report_group *group)
@@ -144,9 +133,7 @@ static const struct pcs_metric *speedup_of(const struct pcs_report *report,
                                            const struct pcs_report_view *view,
                                            const struct pcs_report_group *group)
 {
-    return is_void(report, group)
-               ? NULL
-               : pcs_metrics_find(&group->metrics, wording_of(view->figure).metric);
+    return is_void(report, group) ? NULL : pcs_metrics_find(&group->metrics, view->basis.metric);
 }
 
 /** @return 1 where there is no evidence of a difference; NAN without a speed-up */
@@ -298,8 +285,8 @@ static const char *subject_of(enum pcs_view_figure figure)
 {
     return figure == PCS_VIEW_TARGET    ? "The target loss is reached after"
            : figure == PCS_VIEW_GOODPUT ? "Goodput is"
-           : figure == PCS_VIEW_CALL    ? "A call takes"
-                                        : "A step takes";
+           : figure == PCS_VIEW_CALL    ? "The call latency is"
+                                        : "The step time is";
 }
 
 static void say_range(const struct pcs_report *report, struct pcs_report_view *view)
@@ -314,6 +301,8 @@ static void say_range(const struct pcs_report *report, struct pcs_report_view *v
     view->best = view->figure == PCS_VIEW_GOODPUT ? range.highest : range.lowest;
     char values[PCS_VIEW_TEXT_SIZE];
     range_text(&range, view->figure, values);
+    if (view->figure == PCS_VIEW_GOODPUT)
+        snprintf(strchr(values, '\0'), sizeof values - strlen(values), " gradients/s");
     pcs_string_set(&view->emphasis, "%s", values);
     const char *least = pcs_view_place(report, view, range.lowest);
     const char *most = pcs_view_place(report, view, range.highest);
@@ -329,24 +318,6 @@ static void say_range(const struct pcs_report *report, struct pcs_report_view *v
                        least, most);
     }
     say_on_time(report, NULL, &view->price);
-}
-
-bool pcs_report_view_say_figure(const struct pcs_report *report, enum pcs_view_figure figure,
-                                struct pcs_string *text)
-{
-    const struct range range = range_of(report, figure, NULL);
-    char values[PCS_VIEW_TEXT_SIZE];
-
-    if (!range.lowest || range.high <= range.low)
-        return false;
-    range_text(&range, figure, values);
-    if (figure == PCS_VIEW_LOSS)
-        pcs_string_set(text, "The loss at the end is %s", values);
-    else if (figure == PCS_VIEW_GOODPUT)
-        pcs_string_set(text, "Goodput is %s", values);
-    else
-        pcs_string_set(text, "%s of the gradients are on time", values);
-    return true;
 }
 
 /* A difference between the runs may come from their data alone, so there is no verdict. */

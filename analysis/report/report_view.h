@@ -9,29 +9,27 @@
 #include "analysis/report/view_figures.h"
 #include "sim/base/text/words.h"
 
-#define PCS_VIEW_COLUMNS_MAX 6
-#define PCS_VIEW_FRONT_MAX 8
-
-struct pcs_view_column {
-    struct pcs_string heading;
-    enum pcs_view_figure figure;
-};
+/** Of more settings, the table shows about this many. */
+#define PCS_VIEW_FRONT_MAX 24
 
 struct pcs_view_row {
     struct pcs_string name;
-    const struct pcs_report_group *groups[PCS_VIEW_COLUMNS_MAX]; /**< of each column, or NULL */
+    const struct pcs_report_group *group;
+    int leader;       /**< the number of its baseline's group, or else of its own */
+    bool is_in_front; /**< the table shows it */
 };
 
 struct pcs_report_view {
     struct pcs_settings settings;
+    struct pcs_speedup_basis basis;
     enum pcs_view_figure figure;         /**< that tells most of these runs */
     const struct pcs_report_group *best; /**< that the headline speaks of; NULL: none */
     struct pcs_string headline, emphasis, price, certainty;
     struct pcs_words decisive, minor; /**< the caveats before and after the table */
     struct pcs_string rows_heading;
-    struct pcs_view_column columns[PCS_VIEW_COLUMNS_MAX];
+    struct pcs_string legend; /**< the sentences that explain the columns */
+    enum pcs_view_figure columns[PCS_VIEW_FIGURES_N];
     int columns_n;
-    bool has_figures; /**< columns are figures, not values of a key */
     struct pcs_view_row *rows;
     int rows_n;
     int front_n; /**< rows that are shown in front: all with details, otherwise a few */
@@ -49,27 +47,16 @@ static inline const char *pcs_view_place(const struct pcs_report *report,
     return pcs_string_text(&view->settings.labels[group - report->groups]);
 }
 
-/** @return whether a table of step times needs a second one beside it, with the goodput */
-static inline bool pcs_view_adds_goodput(const struct pcs_report_view *view)
-{
-    return view->figure == PCS_VIEW_GOODPUT && !view->has_figures;
-}
+/** Fill the rows and their heading. @return 0, or -1 when out of memory */
+int pcs_report_view_add_rows(const struct pcs_report *report, struct pcs_report_view *view);
 
-/** Let all columns of a table whose columns are the values of a key show another figure. */
-void pcs_view_show(struct pcs_report_view *view, enum pcs_view_figure figure);
-
-/** @return row @p i of those in front, which stand at equal distances */
-const struct pcs_view_row *pcs_view_front(const struct pcs_report_view *view, int i);
+/** Choose evenly spaced rows, each with its baseline, and the one that the headline speaks of. */
+void pcs_report_view_choose_front(struct pcs_report_view *view, bool wants_all);
 
 /** Find the sentences; the rest of the view is there. */
 void pcs_report_view_say(const struct pcs_report *report, struct pcs_report_view *view);
 
 /** Word each caveat once, however many groups have it. @return 0, or -1 when out of memory */
 int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_report_view *view);
-
-/** Write a heading with the range of the on-time share, the loss or the goodput.
- *  @return whether groups differ in it */
-bool pcs_report_view_say_figure(const struct pcs_report *report, enum pcs_view_figure figure,
-                                struct pcs_string *text);
 
 #endif

@@ -8,39 +8,47 @@
 static const struct {
     const char *metric, *heading;
 } figures[PCS_VIEW_FIGURES_N] = {
-    [PCS_VIEW_STEP] = {"throughput_steps_per_s", "a step takes"},
-    [PCS_VIEW_CALL] = {"latency_mean_s", "a call takes"},
-    [PCS_VIEW_ON_TIME] = {"active_mean", "gradients on time"},
-    [PCS_VIEW_AGE] = {"staleness_mean", "late on average"},
-    [PCS_VIEW_LOSS] = {"loss_final", "loss at the end"},
+    [PCS_VIEW_STEP] = {"step_time_s", "step time"},
+    [PCS_VIEW_CALL] = {"latency_mean_s", "call latency"},
+    [PCS_VIEW_ON_TIME] = {"on_time_share", "on time"},
+    [PCS_VIEW_AGE] = {"staleness_mean", "staleness"},
+    [PCS_VIEW_AGE_MAX] = {"staleness_max", "max"},
     [PCS_VIEW_GOODPUT] = {"goodput", "goodput"},
+    [PCS_VIEW_LOSS] = {"loss_final", "final loss"},
     [PCS_VIEW_TARGET] = {"time_to_target_s", "time to the target loss"},
     [PCS_VIEW_MISSED] = {"target_missed", "missed it"},
+    [PCS_VIEW_SPEEDUP] = {NULL, "speedup"},
+    [PCS_VIEW_INTERVAL] = {NULL, "95 % interval"},
 };
 
-const char *pcs_view_heading(enum pcs_view_figure figure)
+const char *pcs_view_heading(const struct pcs_speedup_basis *basis, enum pcs_view_figure figure)
 {
+    if (figure == PCS_VIEW_SPEEDUP && basis->subject != PCS_SPEEDUP_GOODPUT)
+        return basis->subject == PCS_SPEEDUP_LATENCY ? "latency speedup" : "speedup to target";
     return figures[figure].heading;
 }
 
 struct pcs_estimate pcs_view_value(const struct pcs_report *report,
+                                   const struct pcs_speedup_basis *basis,
                                    const struct pcs_report_group *group,
                                    enum pcs_view_figure figure)
 {
-    if (!group)
-        return (struct pcs_estimate){NAN, NAN, NAN};
-    const struct pcs_metric *metric = pcs_metrics_find(&group->metrics, figures[figure].metric);
-    const double ranks = pcs_report_common(report, group).ranks;
+    const bool is_speedup = !figures[figure].metric;
+    const struct pcs_metric *metric =
+        pcs_metrics_find(&group->metrics, is_speedup ? basis->metric : figures[figure].metric);
 
-    if (!metric || (figure == PCS_VIEW_ON_TIME && ranks == 0))
+    if (figure == PCS_VIEW_SPEEDUP && pcs_report_is_baseline(report, group))
+        return (struct pcs_estimate){1, NAN, NAN};
+    if (!metric || (figure == PCS_VIEW_INTERVAL && isnan(metric->interval.low)) ||
+        (is_speedup && pcs_report_caveats(report, group, PCS_CAVEAT_VOIDING)))
         return (struct pcs_estimate){NAN, NAN, NAN};
-    const struct pcs_interval *interval = &metric->interval;
-    if (figure == PCS_VIEW_STEP && !(interval->low > 0)) /* The step time has no upper bound. */
-        return (struct pcs_estimate){metric->value > 0 ? 1 / metric->value : (double)NAN, NAN, NAN};
-    if (figure == PCS_VIEW_STEP)
-        return (struct pcs_estimate){1 / metric->value, 1 / interval->high, 1 / interval->low};
-    const double one = figure == PCS_VIEW_ON_TIME ? ranks : 1;
-    return (struct pcs_estimate){metric->value / one, interval->low / one, interval->high / one};
+    return (struct pcs_estimate){metric->value, metric->interval.low, metric->interval.high};
+}
+
+/** @return the decimals that give a number from 1 on three significant digits */
+static int decimals_of(double value)
+{
+    return value < 9.995 ? 2 : value < 99.95 ? 1 : 0;
 }
 
 void pcs_view_text(double value, enum pcs_view_figure figure, char text[PCS_VIEW_TEXT_SIZE])
@@ -51,15 +59,16 @@ void pcs_view_text(double value, enum pcs_view_figure figure, char text[PCS_VIEW
         snprintf(text, PCS_VIEW_TEXT_SIZE, "-");
     } else if (figure == PCS_VIEW_ON_TIME) {
         snprintf(text, PCS_VIEW_TEXT_SIZE, "%.*f %%", value < 0.0995, 100 * value);
-    } else if (figure == PCS_VIEW_AGE) {
-        snprintf(text, PCS_VIEW_TEXT_SIZE, "%.*f steps", value < 9.95, value);
+    } else if (figure == PCS_VIEW_AGE || figure >= PCS_VIEW_SPEEDUP) {
+        snprintf(text, PCS_VIEW_TEXT_SIZE, "%.*f", decimals_of(value), value);
     } else if (figure == PCS_VIEW_LOSS && isinf(value)) {
         snprintf(text, PCS_VIEW_TEXT_SIZE, "infinite");
-    } else if (figure == PCS_VIEW_LOSS || figure == PCS_VIEW_GOODPUT || figure == PCS_VIEW_MISSED) {
-        snprintf(text, PCS_VIEW_TEXT_SIZE, value < 999.5 || value >= 1e7 ? "%.3g%s" : "%.0f%s",
-                 value, figure == PCS_VIEW_GOODPUT ? " gradients/s" : "");
+    } else if (figure == PCS_VIEW_LOSS || figure == PCS_VIEW_GOODPUT || figure == PCS_VIEW_MISSED ||
+               figure == PCS_VIEW_AGE_MAX) {
+        snprintf(text, PCS_VIEW_TEXT_SIZE, value < 999.5 || value >= 1e7 ? "%.3g" : "%.0f", value);
     } else {
-        const struct pcs_time_unit unit = pcs_time_unit(value);
+        struct pcs_time_unit unit = pcs_time_unit(value);
+        unit.digits = value > 0 ? decimals_of(value / unit.seconds) : 0;
         snprintf(text, PCS_VIEW_TEXT_SIZE, "%s", pcs_time_text(&unit, value, time));
     }
 }
@@ -81,15 +90,21 @@ void pcs_view_range_text(double low, double high, enum pcs_view_figure figure,
     stpcpy(stpcpy(stpcpy(text, from), " to "), to);
 }
 
-void pcs_view_cell(const struct pcs_report *report, const struct pcs_report_group *group,
-                   enum pcs_view_figure figure, char text[PCS_VIEW_TEXT_SIZE])
+void pcs_view_cell(const struct pcs_report *report, const struct pcs_speedup_basis *basis,
+                   const struct pcs_report_group *group, enum pcs_view_figure figure,
+                   char text[PCS_VIEW_TEXT_SIZE])
 {
-    const struct pcs_estimate value = pcs_view_value(report, group, figure);
+    const struct pcs_estimate value = pcs_view_value(report, basis, group, figure);
     char interval[PCS_VIEW_TEXT_SIZE];
 
     pcs_view_text(value.mean, figure, text);
     const size_t length = strlen(text);
-    if (group && figure == PCS_VIEW_MISSED && !isnan(value.mean))
+    if (figure == PCS_VIEW_SPEEDUP && isnan(value.mean) &&
+        pcs_metrics_find(&group->metrics, basis->metric))
+        snprintf(text, PCS_VIEW_TEXT_SIZE, "cannot tell");
+    if (figure == PCS_VIEW_INTERVAL)
+        pcs_view_range_text(value.low, value.high, figure, text);
+    if (figure == PCS_VIEW_MISSED && !isnan(value.mean))
         snprintf(text + length, PCS_VIEW_TEXT_SIZE - length, " of %d", group->members_n);
     if (figure == PCS_VIEW_TARGET && !isnan(value.low)) {
         /* With two or three seeds, Student's t can reach below zero. */

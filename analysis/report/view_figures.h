@@ -5,27 +5,33 @@
 #define PCS_ANALYSIS_REPORT_VIEW_FIGURES_H
 
 #include "analysis/html/page.h"
-#include "analysis/report/report.h"
+#include "analysis/report/speedup_basis.h"
 
 /** Of texts that hold only figures and our own words. */
 #define PCS_VIEW_TEXT_SIZE 256
 
+/** In the order of the table's columns. */
 enum pcs_view_figure {
-    PCS_VIEW_STEP,    /**< seconds that a step takes */
-    PCS_VIEW_CALL,    /**< seconds that a call takes */
-    PCS_VIEW_ON_TIME, /**< share of the gradients that count in their own step */
-    PCS_VIEW_AGE,     /**< steps by which gradients are late, on average */
-    PCS_VIEW_LOSS,    /**< of the training, at the end */
-    PCS_VIEW_GOODPUT, /**< gradients per second that count */
-    PCS_VIEW_TARGET,  /**< seconds to the target loss */
-    PCS_VIEW_MISSED,  /**< runs that missed it */
+    PCS_VIEW_STEP,     /**< the step time of the whole job, in seconds */
+    PCS_VIEW_CALL,     /**< the call latency, in seconds */
+    PCS_VIEW_ON_TIME,  /**< share of the gradients that count in their own step */
+    PCS_VIEW_AGE,      /**< the mean staleness, in steps */
+    PCS_VIEW_AGE_MAX,  /**< the greatest staleness */
+    PCS_VIEW_GOODPUT,  /**< gradients per second that count */
+    PCS_VIEW_LOSS,     /**< of the training, at the end */
+    PCS_VIEW_TARGET,   /**< seconds to the target loss */
+    PCS_VIEW_MISSED,   /**< runs that missed it */
+    PCS_VIEW_SPEEDUP,  /**< 1 for the baseline; none if a caveat voids it */
+    PCS_VIEW_INTERVAL, /**< the same, where it has an interval */
     PCS_VIEW_FIGURES_N,
 };
 
-const char *pcs_view_heading(enum pcs_view_figure figure);
+const char *pcs_view_heading(const struct pcs_speedup_basis *basis, enum pcs_view_figure figure);
 
-/** @return NAN when the group has no such figure, or is NULL */
+/** @param basis  may be NULL unless the figure is a speedup
+ *  @return NAN when the group has no such figure */
 struct pcs_estimate pcs_view_value(const struct pcs_report *report,
+                                   const struct pcs_speedup_basis *basis,
                                    const struct pcs_report_group *group,
                                    enum pcs_view_figure figure);
 
@@ -36,8 +42,9 @@ void pcs_view_text(double value, enum pcs_view_figure figure, char text[PCS_VIEW
 void pcs_view_range_text(double low, double high, enum pcs_view_figure figure,
                          char text[PCS_VIEW_TEXT_SIZE]);
 
-/** Write the cell of a table. @param group  may be NULL, for an empty cell */
-void pcs_view_cell(const struct pcs_report *report, const struct pcs_report_group *group,
-                   enum pcs_view_figure figure, char text[PCS_VIEW_TEXT_SIZE]);
+/** Write the cell of a table. */
+void pcs_view_cell(const struct pcs_report *report, const struct pcs_speedup_basis *basis,
+                   const struct pcs_report_group *group, enum pcs_view_figure figure,
+                   char text[PCS_VIEW_TEXT_SIZE]);
 
 #endif

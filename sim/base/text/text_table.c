@@ -12,6 +12,8 @@
 static void begin(struct pcs_text_table *table)
 {
     table->rows = scols_new_table();
+    if (table->rows && table->is_spaced)
+        table->is_short |= scols_table_set_column_separator(table->rows, "  ") < 0;
     for (int i = 0; i < table->columns_n; i++)
         table->is_short |=
             !table->rows || !scols_table_new_column(table->rows, table->headings[i], 0,

@@ -7,11 +7,12 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-/** It begins with the first three members. Cells are put one by one, row after row, then all is
+/** It begins with the first four members. Cells are put one by one, row after row, then all is
  *  written. */
 struct pcs_text_table {
     const char *const *headings; /**< columns_n texts */
     int columns_n, left_n;       /**< the first left_n columns are set to the left */
+    bool is_spaced; /**< two blanks separate the columns, whose texts contain single ones */
     struct libscols_table *rows;
     struct libscols_line *row; /**< the last one */
     int cells_n;

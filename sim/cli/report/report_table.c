@@ -84,7 +84,7 @@ static void put_row(const struct pcs_report *report, const struct pcs_report_vie
 
     pcs_text_table_put(table, "%s", pcs_string_text(&row->name));
     for (int c = 0; c < view->columns_n; c++) {
-        pcs_view_cell(report, row->groups[c], view->columns[c].figure, text);
+        pcs_view_cell(report, &view->basis, row->group, view->columns[c], text);
         pcs_text_table_put(table, "%s", text);
     }
 }
@@ -115,18 +115,21 @@ static void print_caveats(const struct pcs_words *caveats, FILE *out)
 static int print_table(const struct pcs_report *report, const struct pcs_report_view *view,
                        FILE *out)
 {
-    const char *headings[PCS_VIEW_COLUMNS_MAX + 1] = {pcs_string_text(&view->rows_heading)};
+    const char *headings[PCS_VIEW_FIGURES_N + 1] = {pcs_string_text(&view->rows_heading)};
     struct pcs_text_table table = {
-        .headings = headings, .columns_n = view->columns_n + 1, .left_n = 1};
+        .headings = headings, .columns_n = view->columns_n + 1, .left_n = 1, .is_spaced = true};
 
     for (int c = 0; c < view->columns_n; c++)
-        headings[c + 1] = pcs_string_text(&view->columns[c].heading);
-    for (int i = 0; i < view->front_n; i++)
-        put_row(report, view, pcs_view_front(view, i), &table);
+        headings[c + 1] = pcs_view_heading(&view->basis, view->columns[c]);
+    for (int i = 0; i < view->rows_n; i++) {
+        if (view->rows[i].is_in_front)
+            put_row(report, view, &view->rows[i], &table);
+    }
     return pcs_text_table_write(&table, false, out);
 }
 
-static int print_view(const struct pcs_report *report, struct pcs_report_view *view, FILE *out)
+static int print_view(const struct pcs_report *report, const struct pcs_report_view *view,
+                      FILE *out)
 {
     struct pcs_string headline = {0};
 
@@ -137,16 +140,13 @@ static int print_view(const struct pcs_report *report, struct pcs_report_view *v
         print_text(pcs_string_text(&view->price), out);
     print_caveats(&view->decisive, out);
     fputc('\n', out);
-    int rc = print_table(report, view, out);
-    if (rc == 0 && pcs_view_adds_goodput(view)) {
-        fputs("\nThose are the steps of the median rank. The goodput is:\n", out);
-        pcs_view_show(view, PCS_VIEW_GOODPUT);
-        rc = print_table(report, view, out);
-    }
+    const int rc = print_table(report, view, out);
     if (view->front_n < view->rows_n)
-        fprintf(out, "%d of %d rows are shown; `report --detail` and `--format csv` have all.\n",
+        fprintf(out, "%d of %d rows are shown; `report --detail` and `--format wide` have all.\n",
                 view->front_n, view->rows_n);
     fputc('\n', out);
+    if (view->legend.length > 0)
+        print_text(pcs_string_text(&view->legend), out);
     print_text(pcs_string_text(&view->certainty), out);
     print_caveats(&view->minor, out);
     const char *printed = "";

@@ -70,7 +70,7 @@ static void add_columns(const struct pcs_report *report, struct pcs_report_view 
         view->columns[view->columns_n++] = figure;
         const char *separator = pcs_string_separator(&view->legend, " ");
         if (figure == PCS_VIEW_AGE)
-            pcs_string_add(&view->legend, "Staleness is in steps: the mean, and then the maximum.");
+            pcs_string_add(&view->legend, "Staleness is in steps: a run's mean, and then its maximum.");
         else if (figure == PCS_VIEW_GOODPUT)
             pcs_string_add(&view->legend, "%sGoodput is in gradients per second.", separator);
         else if (figure == PCS_VIEW_SPEEDUP)

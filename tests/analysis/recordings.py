@@ -54,7 +54,7 @@ class Recordings(Case):
         self.record("all/sync", "sync", waiting())
         self.record("all/solo", "solo", not_waiting())
         self.assertRegex(self.finding("all"), r"^solo gives 50 % more goodput than sync\. "
-                         r"Gradients on time: 50 %; late on average by 0\.5 steps\.$")
+                         r"Gradients on time: 50 %; mean staleness: 0\.50 steps\.$")
         self.assert_near(self.value("goodput", "sync", "all"), 2 / 0.03)
         self.assert_near(self.value("latency_mean_s", "sync", "all"), 0.01)
         self.assertEqual(self.value("staleness_max", "solo", "all"), 1)

@@ -11,8 +11,8 @@ KINDS = {"collective.kind": ["sync", "solo"]}
 
 
 def row_names(text):
-    """Returns the first column of a table with two columns of times."""
-    return re.findall(r"^(.*?) +[\d.]+ m?s +[\d.]+ m?s$", text, re.M)
+    """Returns the labels of the baseline's rows, without the kind."""
+    return re.findall(r"^sync, (.*?)  ", text, re.M)
 
 
 class Labels(Case):
@@ -27,7 +27,7 @@ class Labels(Case):
         self.assertEqual(row_names(text), files)
         self.assertRegex(text, "before/steps.csv +500 ms")
         self.assertCountEqual(row_names(self.pcollsim("report", "sweep/runs")), files)
-        self.assertIn(">before/steps.csv<", self.pcollsim("report", "sweep", "--format", "html"))
+        self.assertIn(">sync, before/steps.csv<", self.pcollsim("report", "sweep", "--format", "html"))
 
     def test_mappings_are_named_by_the_file_in_which_they_differ(self):
         for name, seconds in ("work.csv", 0.5), ("short.csv", 0.1), ("long.csv", 0.3):
@@ -67,10 +67,22 @@ class Labels(Case):
         self.assertEqual(self.pcollsim("report", "old.csv"), self.pcollsim("report", "sweep"))
 
     def test_a_shortened_table_says_so(self):
-        text = self.sweep(JOB, {"ranks": list(range(2, 14)), **KINDS})
-        self.assertEqual(len(row_names(text)), 8)
-        self.assertIn("8 of 12 rows are shown", text)
-        self.assertEqual(len(row_names(self.pcollsim("report", "sweep", "--detail"))), 12)
+        text = self.sweep(JOB, {"ranks": list(range(2, 16)), **KINDS})
+        shown = row_names(text)
+        self.assertEqual((shown[0], shown[-1]), ("2", "15"))
+        self.assertEqual(re.findall(r"^solo, (\d+)  ", text, re.M), shown)
+        self.assertIn(f"{2 * len(shown)} of 28 rows are shown", text)
+        self.assertEqual(len(row_names(self.pcollsim("report", "sweep", "--detail"))), 14)
+
+    def test_many_rules_of_one_job_keep_the_baseline_and_the_best(self):
+        scenario = {**JOB, "ranks": 40}
+        rules = [{"kind": "quorum", "arrivals": n, "bytes": 8} for n in range(39, 0, -1)]
+        text = self.sweep(scenario, {"collective": [*rules, {"kind": "sync", "bytes": 8}]})
+        rows = text.split("\n\n")[1].splitlines()[1:-1]
+        self.assertRegex(rows[0], "^sync")
+        self.assertIn(len(rows), (24, 25))
+        best = max(float(row["value"]) for row in self.groups("speedup_goodput", "sweep"))
+        self.assertIn(f"{best:.2f}", [row.split()[-1] for row in rows])
 
 
 class Numbers(Case):
@@ -108,8 +120,8 @@ class Curves(Case):
         self.sweep(scenario, {"ranks": list(range(2, 12)), **KINDS}, "--keep-runs", repeat=2)
         self.pcollsim("report", "sweep", "--plots", "plots")
         ends = {row["series"]: float(row["loss"]) for row in read("plots/loss.csv")}
-        self.assertEqual(list(ends), [f"{kind}_ranks={ranks}" for ranks in range(2, 12)
-                                      for kind in ("sync", "solo")])
+        self.assertEqual(list(ends), [f"{kind}_ranks={ranks}" for kind in ("sync", "solo")
+                                      for ranks in range(2, 12)])
         self.assertAlmostEqual(ends["sync_ranks=2"],
                                float(self.groups("loss_final", "sweep")[0]["value"]))
         bins = [row for row in read("plots/staleness-distribution.csv")

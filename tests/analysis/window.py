@@ -54,7 +54,7 @@ class Window(Case):
         write_slow_start()
         text = self.sweep(SLOW_START, KINDS)
         self.assertIn("solo gives 30 % more goodput", first_paragraph(text))
-        self.assertRegex(text, r"\nsolo .* 130 gradients/s")
+        self.assertRegex(text, r"\nsolo +15\.3 ms .* 1\.30\n")
         self.assertNotRegex(text, "Caveat|Note")
         sync, solo = read("sweep/results.csv")
         self.assert_near(solo["throughput_job"], 15 / 0.23)

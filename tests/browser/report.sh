@@ -24,8 +24,8 @@ call 0 run small.yaml --set output.messages=true --set collective.bytes=1GB \
 call 0 report days --format html -o days.html
 [ $failed = 0 ] || exit 1
 exec /usr/bin/python3 "$PCS_SOURCE/tests/browser/pages.py" \
-    one.html '^A step takes [\d.]+.us' 'solo\s+1\s+[\d.]+.us' \
-    congested.html '^A step takes' 'solo\s+1\s+[\d.]+.[mu]s' \
+    one.html '^Ranks wait and communicate for [\d.]+.%' 'solo\s+1\s+[\d.]+.us' \
+    congested.html '^Ranks wait' 'solo\s+1\s+[\d.]+.[mu]s' \
     kinds.html '^Calls are [\d.]+ times as fast with \w+ as with sync' 'majority\s+1\s+[\d.]+.us' \
     sweep.html '^Calls are [\d.]+ to [\d.]+ times as fast with solo as with sync' 'solo, ranks=8\s+2\s+[\d.]+.us' \
     -- days.html

@@ -6,8 +6,9 @@ small_scenario
 
 call 0 run small.yaml -o a
 says err 'the result is in a$'
-says out '^A step takes [0-9.]+ us, of which ranks wait and communicate [0-9.]+ %\.$'
-says out '^Gradients on time: [0-9]+ %; late on average by [0-9.]+ steps\.$'
+says out '^Ranks wait and communicate for [0-9.]+ % of the time\.$'
+says out '^kind  step time  call latency  on time  staleness  max$'
+[ "$(grep -c ' us\b' out)" = 1 ] || fail "the times are printed twice"
 [ "$(wc -l < out)" -le 15 ] || fail "more than 15 lines"
 [ "$(ls a)" = "$(printf '%s\n' hosts.txt manifest.yaml platform.xml rounds.csv scenario.yaml steps.csv summary.csv)" ] ||
     fail "a has $(ls a)"

@@ -81,7 +81,7 @@ class Gallery(unittest.TestCase):
     def test_the_report_names_every_cause(self):
         report = subprocess.check_output([PCOLLSIM, "report", GALLERY], text=True)
         for _, name in CAUSE.findall(self.page):
-            self.assertRegex(report, rf"\n{name}( +\d+ ms){{3}}\n")
+            self.assertRegex(report, rf"\nsync, {name} +\d+ ms .*(\n\w+, {name} +\d+ ms .*){{2}}\n")
         self.assertNotIn("Caveat", report)
 
 

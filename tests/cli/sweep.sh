@@ -26,8 +26,8 @@ whole() {
 }
 
 to_do one 16 -j 1
-says out '^A call takes [0-9.]+ to [0-9.]+ us, by the setting\.$'
-says out '^1 KiB, constant +[0-9.]+ us +[0-9.]+ us$'
+says out '^The call latency is [0-9.]+ to [0-9.]+ us, by the setting\.$'
+says out '^quorum, 1 KiB, constant +[0-9.]+ us +[0-9.]+ us +100 % +0.00 +0$'
 says err '^pcollsim sweep: the results are in one/results.csv$'
 says one/results.csv '^collective\.bytes,workload\.delay,collective\.kind,collective\.arrivals,barrier,seed,run_id,name,ranks,kind,.*,sim_time_s,machine,collective\.bytes_B,counted_share,copy_s,compute_draws,caveats,network_revision,throughput_job$'
 says one/results.csv '^2048,"\{distribution: uniform, low: 0s, high: 100us\}",quorum,4,true,2,[0-9a-f]{16},small,8,quorum,'

@@ -25,20 +25,20 @@ reduced() {
     [ "$(wc -l < "$name/results.csv")" = $((expected + 1)) ] ||
         fail "$name: results.csv has $(wc -l < "$name/results.csv") lines, not $((expected + 1))"
     says out "^$headline"
-    says out "^$headings *$"
+    says out "^$headings +step time  call latency  on time  staleness +max"
     sed '/^More: pcollsim report /d' out > printed
     call 0 report "$name"
     cmp -s out printed || fail "$name: the report is not what the sweep has printed"
 }
-reduced first 8 'A call takes .*: least with drawn=8; most with drawn=1' 'drawn +a step takes +a call takes .*' -e ''
-reduced microbench 8 'Calls are [0-9]+ times as fast with solo as with sync' 'gradient +sync +solo' \
+reduced first 8 'The call latency is .*: least with drawn=8; most with' drawn -e ''
+reduced microbench 8 'Calls are [0-9]+ times as fast with solo as with sync' 'kind, gradient' \
     -e 's/\[mpi, sync, majority, solo\]/[sync, solo]/; s/, 1024, .*/]/'
-reduced quorum 14 'A call takes ' 'drawn +arrivals=1 +arrivals=100%' \
+reduced quorum 14 'The call latency is ' 'drawn, arrivals' \
     -e 's/ranks: 64/ranks: 8/; s/steps: 200/steps: 10/; s/, 16, 32, 64]/]/'
-reduced scale 12 'Calls are ' 'ranks +sync +majority +solo' -e 's/steps: 20/steps: 5/; s/, 32, 64, .*/]/'
-reduced network 24 'Calls are ' 'name +sync +solo' \
+reduced scale 12 'Calls are ' 'kind, ranks' -e 's/steps: 20/steps: 5/; s/, 32, 64, .*/]/'
+reduced network 24 'Calls are ' 'kind, name' \
     -e 's/ranks: 128/ranks: 16/; s/steps: 20/steps: 3/; s/4MiB/64KiB/; s/\[sync, majority, solo\]/[sync, solo]/'
-reduced imbalance 48 'solo gives up to [0-9]+ % more goodput than sync' 'name +sync +solo' \
+reduced imbalance 48 'solo gives up to [0-9]+ % more goodput than sync' 'kind, name' \
     -e 's/ranks: 32/ranks: 4/; s/steps: 128/steps: 32/; s/\[sync, majority, solo\]/[sync, solo]/; s/\[0, 16, 16\]/[0, 16]/; s/k: 4/k: 2/'
 
 # Numbers of the table are means over the rows; a table without rows says so.
@@ -46,7 +46,7 @@ expected=$(awk -F, 'NR == 1 { for (i = 1; i <= NF; i++) at[$i] = i; next }
     $at["ranks"] == 16 && $at["kind"] == "sync" { sum += $at["latency_mean_s"]; n++ }
     END { printf "%.1f ms", 1000 * sum / n }' scale/results.csv)
 call 0 report scale
-says out "^16 +$expected "
+says out "^sync, 16 +[0-9.]+ ms +$expected "
 head -1 scale/results.csv > none.csv
 call 2 report none.csv
 says err 'none.csv:[0-9]+:1: no run, expected one'

@@ -32,7 +32,7 @@ done
 small_scenario
 call 0 run small.yaml -q -o quiet --force
 is_empty err
-says out '^A step takes '
+says out '^Ranks wait and communicate for '
 
 # Bad usage: nothing on stdout, the message and the usage on stderr.
 bad() {

@@ -65,9 +65,8 @@ Test(finding, describes_a_single_run)
 {
     struct finding view = find(ROWS({"sync", 1, 2}), false);
 
-    cr_expect(
-        eq(str, view.headline, "A step takes 500 ms, of which ranks wait and communicate 25 %"));
-    cr_expect(eq(str, view.price, "All gradients are on time."));
+    cr_expect(eq(str, view.headline, "Ranks wait and communicate for 25 % of the time"));
+    cr_expect(eq(str, view.price, ""));
     cr_expect(eq(str, view.certainty, "One run."));
 }
 
@@ -76,7 +75,7 @@ Test(finding, names_the_fastest_kind_and_its_price)
     struct finding view = find(ROWS({"majority", 1, 2.2}, {"sync", 1, 2}, {"solo", 1, 2.6}), false);
 
     cr_expect(eq(str, view.headline, "solo gives 30 % more goodput than sync"));
-    cr_expect(eq(str, view.price, "Gradients on time: 40 %; late on average by 0.6 steps."));
+    cr_expect(eq(str, view.price, "Gradients on time: 40 %; mean staleness: 0.60 steps."));
 }
 
 Test(finding, keeps_the_baseline_below_five_percent)

@@ -76,7 +76,7 @@ says err "the same run as $good"
 call 2 report runs/solo-1 --baseline solo --by
 says err "option '--by' requires an argument"
 call 2 report runs --format pdf
-says err 'expected table, csv or html'
+says err 'expected table, csv, wide or html'
 call 2 report
 says err 'too few arguments'
 mkdir empty

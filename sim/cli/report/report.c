@@ -8,6 +8,7 @@
 
 #include "analysis/report/report.h"
 #include "analysis/report/report_page.h"
+#include "analysis/report/report_wide.h"
 #include "analysis/timeline_json.h"
 #include "sim/base/text/quantity.h"
 #include "sim/cli/command.h"
@@ -20,6 +21,7 @@
 /* How the outputs of all releases are recognised. A report may replace one of any format. */
 static const char report_signature[] =
     "^run_id,name,seed,ranks,kind,bytes,metric,value,"
+    "|^kind,([^\n]*,)?runs,step_time_s,step_time_s_low,"
     "|^(A (step|call) takes|Calls are|Keep [a-z-]+: no other kind|Cannot tell |Goodput is"
     "|The target loss is|No step was measured|[a-z-]+ (gives|reaches the target loss) (up to|[0-9])"
     "|[0-9]+ runs\\.)"
@@ -43,7 +45,7 @@ struct report_options {
 /* clang-format off */
 static const struct pcs_option options[] = {
     {.name = "format", .argument = "FORMAT", .type = PCS_OPTION_TEXT, VALUE(format),
-     .help = "table, csv or html; default: table"},
+     .help = "table, csv, wide or html; default: table"},
     {.name = "by", .argument = "KEY", .type = PCS_OPTION_TEXT, VALUE(by),
      .help = "average the runs that share their kind and this key; default: average over seeds only"},
     {.name = "baseline", .argument = "KIND", .type = PCS_OPTION_TEXT, VALUE(baseline),
@@ -76,6 +78,7 @@ struct format {
 static const struct format formats[] = {
     {"table", pcs_report_print},
     {"csv", pcs_report_csv},
+    {"wide", pcs_report_wide},
     {"html", pcs_report_page},
     {NULL, NULL},
 };
@@ -186,7 +189,8 @@ static int write_all(const struct pcs_report *report, const struct format *forma
                 report->runs_n, report->runs_n == 1 ? " without traces" : "s");
         return PCS_EXIT_BAD;
     }
-    if ((!has_report || format->write == pcs_report_csv) && pcs_report_warn(report, stderr) < 0) {
+    const bool is_csv = format->write == pcs_report_csv || format->write == pcs_report_wide;
+    if ((!has_report || is_csv) && pcs_report_warn(report, stderr) < 0) {
         fputs("pcollsim report: out of memory" PCS_MEMORY_REMEDY "\n", stderr);
         return PCS_EXIT_FAILED;
     }
@@ -237,7 +241,7 @@ static int run(void *parsed, int paths_n, char **paths)
 
     if (!format)
         return pcs_usage_refuse(&pcs_command_report.usage,
-                                "--format %s; expected table, csv or html", values->format);
+                                "--format %s; expected table, csv, wide or html", values->format);
     if (values->warmup && !read_warmup(values->warmup, &report.options.measure))
         return pcs_usage_refuse(&pcs_command_report.usage,
                                 "--warmup %s; expected a number of steps or mser5", values->warmup);
@@ -257,9 +261,10 @@ const struct pcs_command pcs_command_report = {
     .usage =
         {
             .name = "report",
-            .synopsis = "DIR... [--format table|csv|html] [--by KEY] [--baseline KIND] [--detail]\n"
-                        "                       [--warmup N|mser5] [--plots DIR] [--timeline FILE] "
-                        "[-o FILE]",
+            .synopsis = "DIR... [--format table|csv|wide|html] [--by KEY] [--baseline KIND]\n"
+                        "                       [--detail] [--warmup N|mser5] [--plots DIR] "
+                        "[--timeline FILE]\n"
+                        "                       [-o FILE]",
             .summary = "statistics and plots from result folders and sweeps",
             .details =
                 "DIR is a result folder, a recording of libpcoll or pcoll_torch, a directory of\n"

@@ -15,7 +15,7 @@ usage: ./bootstrap.sh demo | build | wheel | test | lint | test-long | test-clus
   test          build, then test every feature of the simulator
   lint          run the linters and the static analyzer
   test-long     run all other checks: sanitizers, exhaustive searches, whole experiments, real MPIs,
-                a browser, and PyTorch from Debian and from conda-forge
+                a browser, pandas, R, and PyTorch from Debian and from conda-forge
   test-cluster  test sweeps over SSH and Slurm; INSTALLS an SSH server, munge and Slurm
 
 On Debian, missing packages are installed first, as root or with sudo. Elsewhere, without those
@@ -37,9 +37,11 @@ real_packages="mpich libmpich-dev openmpi-bin libopenmpi-dev
 python3-torch python3-numpy python3-tqdm python3-matplotlib python3-setuptools"
 lint_packages="clang-format clang-tidy shellcheck flake8 mypy $real_packages"
 
-# Test hosts; pages in a browser; the tests and the packaging of pcoll_torch; the Debian package.
+# Test hosts; pages in a browser; the tests and the packaging of pcoll_torch; the Debian package;
+# the plots of docs/own-plots.md.
 long_packages="$real_packages iproute2 chromium chromium-driver python3-selenium
-python3-pytest python3-build python3-venv python3-pip python3-wheel dpkg-dev file"
+python3-pytest python3-build python3-venv python3-pip python3-wheel dpkg-dev file
+python3-pandas r-base-core"
 
 # Debian enables the services of these packages when it installs them.
 cluster_packages="openssh-server munge slurm-wlm parallel"

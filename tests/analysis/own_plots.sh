@@ -1,0 +1,28 @@
+# The scripts of docs/own-plots.md run as they are written, and their pictures hold the data.
+# A missing tool fails the test; `./bootstrap.sh test-long` installs them all.
+set -eu
+rm -rf ./*
+PATH="$PCS_BUILD:$PATH"
+export MPLCONFIGDIR=$PWD/matplotlib
+
+# block LANGUAGE: the page's code in that language.
+block() {
+    awk -v start="\`\`\`$1" '/^```/ { inside = $0 == start; next } inside' "$PCS_SOURCE/docs/own-plots.md"
+}
+
+# draw LANGUAGE FILE PROGRAM
+draw() {
+    block "$1" > "$2"
+    "$3" "$2"
+    mv tradeoff.svg "$1.svg"
+    python3 -B "$PCS_SOURCE/tests/analysis/picture_data.py" wide.csv "$1.svg"
+}
+
+# Debian's packages belong to its own Python, which may not be the first in PATH.
+python=python3
+"$python" -c 'import matplotlib, pandas' 2> /dev/null || python=/usr/bin/python3
+
+block sh | bash -e
+draw python plot.py "$python"
+draw r plot.R Rscript
+draw gnuplot plot.gp gnuplot

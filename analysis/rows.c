@@ -88,7 +88,9 @@ int pcs_rows_write(const struct pcs_column *columns, const void *row, FILE *out)
 
     for (const struct pcs_column *column = columns; column->name; column++) {
         const char *field = field_of(column->type, (const char *)row + column->offset, text);
-        for (const char *c = field; *c; c++) {
+        if (column->is_free_text)
+            pcs_csv_cell_write(field, out);
+        for (const char *c = field; *c && !column->is_free_text; c++) {
             if ((unsigned char)*c < 0x20 || *c == 0x7f || *c == ',' || *c == '"') {
                 errno = EINVAL;
                 return -1;
@@ -128,8 +130,15 @@ void pcs_rows_reader_init(struct pcs_csv_reader *reader, FILE *in, const char *n
 
 int pcs_rows_find(const struct pcs_csv_reader *reader, const struct pcs_column *column)
 {
-    if (column->companion && pcs_csv_reader_find(reader, column->companion) < 0)
-        return -1;
+    if (column->companion) {
+        const int companion = pcs_csv_reader_find(reader, column->companion);
+        if (companion < 0)
+            return -1;
+        for (int field = companion + 1; field < reader->width; field++) {
+            if (strcmp(reader->names[field], column->name) == 0)
+                return field;
+        }
+    }
     return pcs_csv_reader_find(reader, column->name);
 }
 

@@ -41,9 +41,12 @@ struct pcs_column {
      *  released file must be optional, so that stored results still open. */
     bool is_optional;
     /** Users may have added a column of this name before pcollsim wrote one. It is pcollsim's only
-     *  in a table that has the companion, and only the first of that name. Otherwise NULL. */
+     *  in a table that has the companion. Of several, pcollsim's is the first behind the companion,
+     *  or else the first. Other columns have NULL. */
     const char *companion;
     bool needs_training; /**< only the summary of a run that trains a model has it */
+    /** A PCS_COLUMN_LIST that holds a user's text, and is written by pcs_csv_cell_write(). */
+    bool is_free_text;
     /** Of a text that has a fixed vocabulary: whether a cell is not cut off. Otherwise NULL. */
     bool (*is_whole)(const char *cell);
 };
@@ -60,7 +63,7 @@ struct pcs_column {
     }
 
 /** Write the header line, or a row. @return 0, or -1 when writing failed (errno is set; EINVAL when
- *  a text holds a comma, a quote or a control character) */
+ *  a text that is not free holds a comma, a quote or a control character) */
 int pcs_rows_header(const struct pcs_column *columns, FILE *out);
 int pcs_rows_write(const struct pcs_column *columns, const void *row, FILE *out);
 

@@ -290,6 +290,7 @@ void pcs_summary_figures(struct pcs_summary *summary, uint32_t steps,
     if (active->n > 0) {
         gsl_sort(active->data, 1, active->n);
         figures->active_mean = gsl_stats_mean(active->data, 1, active->n);
+        figures->active_min = active->data[0];
         figures->active_sd = active->n > 1 ? gsl_stats_sd(active->data, 1, active->n) : 0;
     }
     if (summary->taken_n > 0) {

@@ -36,6 +36,7 @@ struct pcs_summary_figures {
     double copy_s, compute_draws;           /**< follow from the scenario */
     double time_to_target_s, target_missed; /**< of a run that has a target loss */
     double throughput_job;          /**< in one window for all ranks; unknown up to release 1.2.0 */
+    double active_min;              /**< unknown up to release 1.2.0 */
     struct pcs_summary_signs signs; /**< has no columns, so it must stay last */
 };
 
@@ -50,6 +51,9 @@ struct pcs_summary_row {
     const char *caveats; /**< the names of those that need no baseline; may be NULL */
     /** See pcs_platform_revision(). It is PCS_UNKNOWN in the rows of releases up to 1.2.0. */
     int64_t network_revision;
+    /** pcs_summary_csv() derives these from the figures. Reports ignore them and do the same. */
+    double step_time_s, goodput;
+    const char *network; /**< a label, which tells no settings apart; may be NULL */
 };
 
 /** @return the steps per second of the whole job. Where its window is unknown, that is the speed of
@@ -67,7 +71,10 @@ static inline double pcs_job_step_s(const struct pcs_summary_figures *figures)
     return speed > 0 ? 1 / speed : (double)NAN;
 }
 
-#define PCS_SUMMARY_COLUMNS (10 + offsetof(struct pcs_summary_figures, signs) / sizeof(double))
+/** @return the gradients per second that reach the model; NAN if that is unknown */
+double pcs_summary_goodput(const struct pcs_summary_row *row);
+
+#define PCS_SUMMARY_COLUMNS (13 + offsetof(struct pcs_summary_figures, signs) / sizeof(double))
 
 /** The columns of release 1.1.0. In results.csv, the column `machine` follows these. */
 #define PCS_SUMMARY_COLUMNS_BEFORE_MACHINE 30

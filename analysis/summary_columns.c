@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/finding/caveats.h"
+#include "analysis/finding/goodput.h"
 #include "analysis/summary.h"
 
 static bool has_known_caveats(const char *cell)
@@ -22,6 +23,12 @@ static bool has_known_caveats(const char *cell)
 #define FIGURE(...) COLUMN(false, false, __VA_ARGS__)
 #define OPTIONAL(...) COLUMN(true, false, __VA_ARGS__)
 #define OF_TRAINING(...) COLUMN(true, true, __VA_ARGS__)
+/* These have no unit, so that reports do not take them for figures. */
+#define DERIVED(name_)                                                                             \
+    {                                                                                              \
+        .name = #name_, .type = PCS_COLUMN_FIGURE, .is_optional = true,                            \
+        .companion = "network_revision", .offset = offsetof(struct pcs_summary_row, name_)         \
+    }
 
 /* clang-format off */
 static const struct pcs_column all[] = {
@@ -68,6 +75,13 @@ static const struct pcs_column all[] = {
     {.name = "throughput_job", .type = PCS_COLUMN_FIGURE, .is_optional = true, .companion = "network_revision",
      .offset = offsetof(struct pcs_summary_row, figures.throughput_job), .unit = "steps/s",
      .help = "speed of the whole job, from when the last rank leaves the warm-up"},
+    DERIVED(step_time_s),
+    DERIVED(goodput),
+    {.name = "active_min", .type = PCS_COLUMN_FIGURE, .is_optional = true, .companion = "network_revision",
+     .offset = offsetof(struct pcs_summary_row, figures.active_min), .unit = "ranks",
+     .help = "the fewest ranks that were on time in a measured round"},
+    {.name = "network", .type = PCS_COLUMN_LIST, .is_optional = true, .companion = "network_revision",
+     .offset = offsetof(struct pcs_summary_row, network), .is_free_text = true},
     {.name = NULL},
 };
 /* clang-format on */
@@ -91,12 +105,20 @@ int pcs_summary_column_number(const char *name)
     return -1;
 }
 
+double pcs_summary_goodput(const struct pcs_summary_row *row)
+{
+    return pcs_goodput(row->ranks, pcs_job_steps_per_s(&row->figures), row->figures.counted_share);
+}
+
 int pcs_summary_csv(const struct pcs_summary_row *row, bool trains, FILE *out)
 {
     struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
+    struct pcs_summary_row complete = *row;
 
+    complete.step_time_s = pcs_job_step_s(&row->figures);
+    complete.goodput = pcs_summary_goodput(row);
     pcs_summary_columns(trains, columns);
-    return pcs_rows_header(columns, out) < 0 ? -1 : pcs_rows_write(columns, row, out);
+    return pcs_rows_header(columns, out) < 0 ? -1 : pcs_rows_write(columns, &complete, out);
 }
 
 double pcs_summary_value(const struct pcs_summary_row *row, const struct pcs_column *figure)

@@ -51,7 +51,5 @@ void pcs_run_add_missing_figures(struct pcs_run *run)
 
 double pcs_run_goodput(const struct pcs_run *run)
 {
-    const struct pcs_summary_row *row = &run->summary;
-
-    return pcs_goodput(row->ranks, pcs_job_steps_per_s(&row->figures), row->figures.counted_share);
+    return pcs_summary_goodput(&run->summary);
 }

@@ -81,6 +81,8 @@ static int read_as_stored(struct pcs_run *run, struct pcs_tally *tally, struct p
         if (rc == 0 && isnan(run->summary.figures.throughput_job))
             run->summary.figures.throughput_job = tally->figures.throughput_job;
     }
+    if (rc == 0 && isnan(run->summary.figures.active_min))
+        run->summary.figures.active_min = tally->figures.active_min;
     if (rc == 0 || !run->is_unfinished)
         return rc;
     pcs_tally_fini(tally);

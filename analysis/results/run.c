@@ -289,7 +289,7 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
     run->has_residuals = strcmp(run->summary.schedule, "allgather") == 0;
     run->summary.schedule = "";
     pcs_caveats_read(run->summary.caveats, &run->caveats);
-    run->summary.caveats = NULL;
+    run->summary.caveats = run->summary.network = NULL;
     run->has_steps_as_outcome =
         run->table && !isnan(run->summary.figures.training.loss) &&
         pcs_csv_reader_find(csv, "steps") > pcs_csv_reader_find(csv, "run_id");

@@ -6,6 +6,7 @@
 #include "analysis/labels/quantities.h"
 #include "analysis/results/result_names.h"
 #include "analysis/summary.h"
+#include "platforms/platform.h"
 
 #define TITLE_LINES_MAX 8
 
@@ -171,6 +172,7 @@ static void remember(struct pcs_saved_rows *rows, const char *cell)
     if (!rows->has_filled_cell || digits < rows->least_digits)
         rows->least_digits = digits;
     rows->has_filled_cell = true;
+    snprintf(rows->last_text, sizeof rows->last_text, "%s", cell);
     rows->has_fraction |= strpbrk(cell, ".,") != NULL;
     rows->has_no_exponent |= !strpbrk(cell, "eE");
 }
@@ -205,6 +207,39 @@ static bool is_confirmed_by_row(const struct pcs_csv_reader *csv, const struct p
     return alike.has_filled_cell && !is_number_cut(&alike, csv->fields[last_own]);
 }
 
+static bool is_start_of(const char *cell, const char *whole)
+{
+    return strlen(cell) < strlen(whole) && strncmp(cell, whole, strlen(cell)) == 0;
+}
+
+/* The rows of earlier releases have no network, and neither have those of a real MPI. */
+static bool needs_network(const struct pcs_csv_reader *csv, const struct pcs_saved_rows *rows)
+{
+    const int machine = pcs_csv_reader_find(csv, "machine");
+    const int revision = pcs_csv_reader_find(csv, "network_revision");
+
+    if (revision >= csv->fields_n || !isdigit((unsigned char)*csv->fields[revision]))
+        return false;
+    return machine >= 0 && machine < csv->fields_n ? strcmp(csv->fields[machine], "mpi") != 0
+                                                   : rows->has_filled_cell;
+}
+
+/* A file may have any name, so only the start of a model or of the network above counts as cut. */
+static bool is_network_cut(const struct pcs_csv_reader *csv, const struct pcs_saved_rows *rows,
+                           const char *cell)
+{
+    bool is_cut = is_start_of(cell, rows->last_text);
+
+    if (!*cell)
+        return needs_network(csv, rows);
+    for (const struct pcs_name *model = pcs_platform_models; model->name; model++) {
+        if (strcmp(cell, model->name) == 0)
+            return false;
+        is_cut |= is_start_of(cell, model->name);
+    }
+    return is_cut;
+}
+
 /* The type of the last column decides how its cell is judged.
    @param last_own  the last column that pcollsim wrote */
 static bool is_cut_off(const struct pcs_csv_reader *csv, const struct pcs_saved_rows *rows,
@@ -216,6 +251,8 @@ static bool is_cut_off(const struct pcs_csv_reader *csv, const struct pcs_saved_
     const char *cell = csv->fields[last_own];
     if (column.is_whole)
         return strcmp(cell, "NA") != 0 && !column.is_whole(cell);
+    if (column.is_free_text)
+        return is_network_cut(csv, rows, cell);
     if (!*cell) /* The rows of an earlier release lack the newer columns. */
         return rows->n == 0 || rows->has_filled_cell;
     if (column.type == PCS_COLUMN_KNOWN) /* a small number */

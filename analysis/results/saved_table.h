@@ -14,6 +14,7 @@ struct pcs_saved_rows {
     int last_own; /**< the last column that pcollsim wrote, which the other members describe */
     int least_digits;
     bool has_fraction, has_no_exponent, has_filled_cell;
+    char last_text[256]; /* the start of the last of these cells that was filled */
 };
 
 /** Read the header, which may follow a title. @return 0, or -1 with the reader's error */

@@ -5,6 +5,7 @@
  */
 #include "sim/scenario/cluster.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -81,6 +82,16 @@ int pcs_cluster_read_preset(const char *name, struct pcs_platform_spec *values)
     return spec ? 0 : -1;
 }
 
+static void keep_name(const char *path, bool is_file, struct pcs_scenario *scenario)
+{
+    const char *slash = strrchr(path, '/');
+
+    snprintf(scenario->preset_name, sizeof scenario->preset_name, "%s", slash ? slash + 1 : path);
+    char *extension = strrchr(scenario->preset_name, '.');
+    if (extension && !is_file)
+        *extension = '\0';
+}
+
 int pcs_cluster_merge(struct pcs_document *document, struct pcs_node *root,
                       struct pcs_scenario *scenario, struct pcs_error *error)
 {
@@ -104,6 +115,8 @@ int pcs_cluster_merge(struct pcs_document *document, struct pcs_node *root,
                      pcs_quote(name).text);
     else
         spec = pcs_document_read(document, path, error);
+    if (spec)
+        keep_name(path, is_file, scenario);
     free(path);
     if (!spec || merge(document, root, spec, error) < 0)
         return -1;

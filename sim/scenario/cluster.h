@@ -11,7 +11,7 @@
  * If the scenario below @p root has a `platform.preset`, add the keys of that file to its
  * `platform:` wherever it does not have them itself. Blocks.
  *
- * @param scenario  receives `preset` and `has_named_preset`
+ * @param scenario  receives `preset`, `has_named_preset` and `preset_name`
  * @return 0, or -1 with @p error
  */
 int pcs_cluster_merge(struct pcs_document *document, struct pcs_node *root,

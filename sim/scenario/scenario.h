@@ -189,6 +189,7 @@ struct pcs_scenario {
     /** The numbers and words that platform.preset supplies, before the scenario's own keys. */
     struct pcs_platform_spec preset;
     bool has_named_preset; /**< platform.preset is a name, and not a spec file of the user's */
+    char preset_name[256]; /**< that name in full, or the base name of that file; otherwise "" */
 };
 
 /**

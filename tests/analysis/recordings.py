@@ -163,6 +163,12 @@ class Recordings(Case):
                 self.assertRegex(self.refused("report", "good"), r"good/rank-1\.csv:" + message)
         self.assertIn("expected its directory", self.refused("report", "good/rank-0.csv"))
 
+    def test_the_fewest_ranks_on_time_come_from_the_calls(self):
+        self.record("sync", "sync", waiting())
+        self.record("solo", "solo", not_waiting())
+        self.assertEqual([float(row["value"]) for row in self.groups("active_min", "sync", "solo")],
+                         [2, 1])
+
     def test_a_closed_recording_is_whole(self):
         file = Path(self.record("closed", "solo", [steady(1, 1), steady(1, 1)]), "rank-1.csv")
         file.write_text(file.read_text()[:-1])

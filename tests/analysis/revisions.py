@@ -15,7 +15,9 @@ KINDS = {"collective.kind": ["sync", "solo"]}
 def drop_revision(folder):
     """Makes a result folder look like one of release 1.2.0."""
     file = Path(folder, "summary.csv")
-    file.write_text(re.sub(r",network_revision\b.*\n(.*),\d(,.*)?\n", r"\n\1\n", file.read_text()))
+    rows = [line.split(",") for line in file.read_text().splitlines()]
+    end = rows[0].index("network_revision")
+    file.write_text("".join(",".join(row[:end]) + "\n" for row in rows))
 
 
 class Revisions(Case):

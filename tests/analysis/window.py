@@ -149,18 +149,18 @@ class Window(Case):
         for _ in range(2):
             self.sweep(SLOW_START, KINDS)
             header, _, solo = Path("sweep/results.csv").read_text().splitlines()
-            self.assertTrue(header.endswith(",network_revision,throughput_job,throughput_job"))
+            self.assertTrue(header.endswith(",active_min,network,throughput_job"))
             self.assertTrue(solo.endswith(",mine 2"))
             self.assert_near(self.value("goodput", "solo", "sweep/results.csv"), 130.4)
 
-    def test_a_summary_needs_no_line_end_but_its_whole_last_number(self):
+    def test_a_summary_needs_no_line_end_but_its_whole_last_cell(self):
         self.run_job({**SLOW_START, "workload": {"compute": lognormal("1ms", 0.3)}},
                      "output.trace=summary")
         file, expected = Path("run/summary.csv"), self.pcollsim("report", "run")
         whole = file.read_text().rstrip()
         file.write_text(whole)
         self.assertEqual(self.pcollsim("report", "run"), expected)
-        for cut in r"\d\.\d+$", r"\.\d+$", r"[\d.]+$":
+        for cut in r"s$", r"ries$", r",aries$", r"\d(,[^,]*){4}$":
             file.write_text(re.sub(cut, "", whole))
             self.assertIn("cut off", self.refused("report", "run"))
 

@@ -18,6 +18,7 @@ for platform in model=aries model=fat-tree preset=edr-fat-tree; do
     call 0 platform "$name" --ranks 8 -o "$name.xml" --hostfile "$name.hosts"
     by_hand "$name.xml" "$name.hosts" small.yaml --set "platform.$platform" -o "$name"
     lacks err 'pcollsim-rank: warning'
+    equal "$(values "$name/summary.csv" network)" "$name"
     call 0 run small.yaml --set "platform.$platform" --machine smpi -o "run-$name"
     same "$name" "run-$name"
 done
@@ -47,6 +48,7 @@ differs() {
 by_hand aries.xml aries.hosts small.yaml --set platform.model=fat-tree -o mixed
 differs platform mixed
 says mixed/scenario.yaml 'file: .*/aries.xml"$'
+equal "$(values mixed/summary.csv network)" aries.xml
 identical aries.xml mixed/platform.xml
 sed 's/value="ompi_bruck"/value="ompi"/' aries.xml > edited.xml
 by_hand edited.xml aries.hosts small.yaml -o edited

@@ -90,12 +90,25 @@ done
 sed -E '2s/,[0-9.]+,built-in/,920.122.182,built-in/' clean.csv > bad.csv
 call 2 report bad.csv
 says err 'bad.csv:2:.*sim_time_s.*misread the decimal points'
-last=$(tail -n 1 clean.csv | sed 's/.*,//')
-for left in 7 3 1 0 -1 -2 -3 -24; do # characters of the last number
-    head -c "-$((${#last} + 1 - left))" clean.csv > bad.csv
+
+# A row ends in the name of its network, so even the loss of one character is noticed.
+for bytes in 2 3 4 5 6 7 8 9 10 30 50 70; do
+    head -c "-$bytes" clean.csv > bad.csv
     call 2 report bad.csv
     says err 'bad.csv:9:.*cut off'
 done
+# ending CODE EDIT: the exit code of a report on the edited table without its last line end.
+ending() {
+    sed -E "$2" clean.csv | head -c -1 > bad.csv
+    call "$1" report bad.csv
+    [ "$1" = 0 ] || says err 'cut off'
+}
+ending 0 's/aries$/mine.xml/'
+ending 2 's/aries$/mine.xml/; $s/l$//'
+ending 0 '8s/aries$/aries.xml/'
+ending 0 '$s/built-in(.*)aries$/mpi\1/'
+ending 0 '$s/(,[^,]*){6}$/,,,,,,/'
+ending 2 '2s/aries$//; 3,$d'
 
 # The tables of releases 0.1.0 and 1.0.0 end with a number, which the rows above show to be cut off.
 sed 's/,machine.*//; s/,built-in.*//' clean.csv > old.csv
@@ -133,7 +146,7 @@ done
 } > sweep/results.csv
 sed -i 's/repeat: 2/repeat: 3/' w.yaml
 to_do 4 w.yaml -o sweep
-says sweep/results.csv ',machine,.*,caveats,network_revision,throughput_job,tag,note$'
+says sweep/results.csv ',machine,.*,caveats,network_revision,throughput_job,step_time_s,goodput,active_min,network,tag,note$'
 equal "$(sed -n 12,13p sweep/results.csv)" "$(sed -n '9s/$/,"#1","two\nlines, ""quoted"""/p' clean.csv)"
 equal "$(grep -c ',,$' sweep/results.csv)" 11
 cp sweep/results.csv noted.csv

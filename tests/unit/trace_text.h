@@ -22,7 +22,7 @@
 #define SUMMARY_HEADER RELEASED_COLUMNS "\n"
 #define WRITTEN_HEADER                                                                             \
     RELEASED_COLUMNS ",counted_share,copy_s,compute_draws,caveats,network_revision,throughput_"    \
-                     "job\n"
+                     "job,step_time_s,goodput,active_min,network\n"
 
 /** What is written to `out`; `bytes` is the test's to free() after text_close(). */
 struct text {

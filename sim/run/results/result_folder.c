@@ -1,6 +1,7 @@
 #include "sim/run/results/result_folder.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -165,6 +166,33 @@ static const char *name_algorithm(const struct pcs_scenario *s, const struct pcs
     return s->collective.schedule_file ? "file" : pcs_schedule_name(schedule_used(s));
 }
 
+struct network_name {
+    char text[NAME_MAX + 1];
+};
+
+/* A preset whose model the scenario has replaced no longer describes the network. */
+static struct network_name name_network(const struct pcs_scenario *s)
+{
+    const struct pcs_name *model = pcs_platform_models;
+    const char *text = s->preset_name;
+    struct network_name name;
+
+    if (s->platform.model == PCS_PLATFORM_FILE) {
+        const char *slash = strrchr(s->platform.file, '/');
+        text = slash ? slash + 1 : s->platform.file;
+    } else if (!*text || s->preset.model != s->platform.model) {
+        while (model[1].name && model->value != (int)s->platform.model)
+            model++;
+        text = model->name;
+    }
+    snprintf(name.text, sizeof name.text, "%s", text);
+    for (char *c = name.text; *c; c++) { /* A sweep stores each row as one line. */
+        if ((unsigned char)*c < 0x20 || *c == 0x7f)
+            *c = '_';
+    }
+    return name;
+}
+
 int pcs_result_summary(const struct pcs_scenario *s, const struct pcs_recorder *recorder,
                        const char *run_id, bool has_all_columns, FILE *out)
 {
@@ -173,6 +201,7 @@ int pcs_result_summary(const struct pcs_scenario *s, const struct pcs_recorder *
     if (pcs_run_caveats(s, recorder, &found) < 0)
         return -1;
     const struct pcs_caveat_text caveats = pcs_caveats_list(found);
+    const struct network_name network = name_network(s);
     const struct pcs_summary_row row = {
         .name = s->name,
         .run_id = run_id,
@@ -185,6 +214,7 @@ int pcs_result_summary(const struct pcs_scenario *s, const struct pcs_recorder *
         .figures = recorder->figures,
         .caveats = caveats.text,
         .network_revision = recorder->is_real ? 0 : pcs_platform_revision(&s->platform),
+        .network = recorder->is_real ? NULL : network.text,
     };
     return pcs_summary_csv(&row, has_all_columns || s->train.model != PCS_TRAIN_NONE, out);
 }

@@ -10,12 +10,13 @@
 #include "analysis/results/saved_cells.h"
 #include "analysis/results/saved_table.h"
 #include "analysis/summary.h"
+#include "sim/base/text/csv_cell.h"
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/text/path.h"
 #include "sim/base/text/stream.h"
 #include "sim/run/store/stored_run.h"
 
-static char *join_fields(const struct pcs_csv_reader *csv)
+static char *join_fields(const struct pcs_csv_reader *csv, const struct pcs_column *columns)
 {
     char *row = NULL;
     size_t length;
@@ -23,8 +24,14 @@ static char *join_fields(const struct pcs_csv_reader *csv)
 
     if (!out)
         return NULL;
-    for (int i = 0; i < csv->columns_n; i++)
-        fprintf(out, "%s%s", i ? "," : "", pcs_csv_reader_field(csv, i));
+    for (int i = 0; i < csv->columns_n; i++) {
+        const char *field = pcs_csv_reader_field(csv, i);
+        fputs(i ? "," : "", out);
+        if (columns[i].is_free_text)
+            pcs_csv_cell_write(pcs_csv_cell_text(field), out);
+        else
+            fputs(field, out);
+    }
     if (fclose(out) == 0)
         return row;
     free(row);
@@ -42,7 +49,7 @@ static bool read_row(struct pcs_csv_reader *csv, const struct pcs_column *column
         pcs_rows_take(csv, columns, &summary) < 0)
         return false;
     for (int i = 0; i < csv->columns_n; i++) {
-        if (strpbrk(pcs_csv_reader_field(csv, i), ",\n"))
+        if (strpbrk(pcs_csv_reader_field(csv, i), columns[i].is_free_text ? "\n" : ",\n"))
             return false;
     }
     return true;
@@ -60,7 +67,7 @@ static char *read_summary(const char *path)
         return NULL;
     pcs_summary_columns(true, columns);
     pcs_rows_reader_init(&csv, in, path, columns, &ignored);
-    char *row = read_row(&csv, columns) ? join_fields(&csv) : NULL;
+    char *row = read_row(&csv, columns) ? join_fields(&csv, columns) : NULL;
     pcs_csv_reader_fini(&csv);
     fclose(in);
     return row;

@@ -31,11 +31,20 @@ bool pcs_stored_run_has_other_data(const struct pcs_stored_run *run, const char 
     return run->data && strcmp(run->data, bytes) != 0;
 }
 
+size_t pcs_stored_field_length(const char *field)
+{
+    size_t length = 0;
+
+    for (bool is_quoted = false; field[length] && (is_quoted || field[length] != ','); length++)
+        is_quoted ^= *field == '"' && field[length] == '"';
+    return length;
+}
+
 double pcs_stored_run_number(const char *text, const char *column)
 {
     for (int i = pcs_summary_column_number(column); text && i > 0; i--) {
-        text = strchr(text, ',');
-        text = text ? text + 1 : NULL;
+        text += pcs_stored_field_length(text);
+        text = *text ? text + 1 : NULL;
     }
     return text ? strtod(text, NULL) : 0;
 }

@@ -3,8 +3,9 @@
  *
  * A line is "ID,PROGRAM,done," and the row of summary.csv, or "ID,PROGRAM,failed," and the reason.
  * That much is format 1, so the columns of summary.csv must keep their order. A row has all columns
- * up to its last one, with empty fields for those of training. Since format 2, attributes
- * NAME=VALUE follow, each after a tab. Readers skip attributes that they do not know.
+ * up to its last one, with empty fields for those of training; only free text is quoted. Since
+ * format 2, attributes NAME=VALUE follow, each after a tab. Readers skip attributes that they do
+ * not know.
  */
 #ifndef PCS_STORE_STORED_RUN_H
 #define PCS_STORE_STORED_RUN_H
@@ -41,6 +42,9 @@ bool pcs_stored_run_has_id(const char *text);
 /** @return whether a run is known to have read other data than a run with these hashes would */
 bool pcs_stored_run_has_other_data(const struct pcs_stored_run *run, const char *bytes,
                                    const char *content_id);
+
+/** @return the length of the field of a row that starts at @p field, including any quotes */
+size_t pcs_stored_field_length(const char *field);
 
 /** @return a number in the @p text of a finished run, by its column; 0 if the row lacks it */
 double pcs_stored_run_number(const char *text, const char *column);

@@ -11,6 +11,7 @@
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/text/output_file.h"
 #include "sim/base/text/path.h"
+#include "sim/run/store/stored_run.h"
 #include "sim/studies/sweep/clusters.h"
 #include "sim/studies/sweep/previous_table.h"
 
@@ -83,12 +84,15 @@ static void put_summary(const struct table *table, const char *fields, bool is_l
 {
     for (const struct pcs_column *column = table->columns; column->name; column++) {
         const char *field = fields ? fields : column->name;
-        const size_t length = strcspn(field, ",");
+        const size_t length = pcs_stored_field_length(field);
         if (is_late == (column - table->columns >= PCS_SUMMARY_COLUMNS_BEFORE_MACHINE) &&
             (table->trains || !column->needs_training) && strcmp(column->name, "seed") != 0 &&
             strcmp(column->name, "run_id") != 0 && !varies(table->plan, column->name)) {
             fputc(',', out);
-            put_field(field, length, out);
+            if (column->is_free_text) /* It is stored as a finished cell. */
+                fwrite(field, 1, length, out);
+            else
+                put_field(field, length, out);
         }
         fields = fields ? fields + length + (fields[length] != '\0') : NULL;
     }
@@ -104,7 +108,7 @@ static void put_value(const struct table *table, const struct pcs_planned_run *r
 
     pcs_csv_cell_write(value, out);
     for (; !*value && !table->has_failed && column->name; column++) {
-        const size_t length = strcspn(field, ",");
+        const size_t length = pcs_stored_field_length(field);
         if (strcmp(column->name, table->plan->keys[axis]) == 0)
             put_field(field, length, out);
         field += length + (field[length] != '\0');

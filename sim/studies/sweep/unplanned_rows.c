@@ -57,8 +57,9 @@ static void print_padded(const char *text, FILE *out)
     size_t fields = 1;
 
     fputs(text, out);
-    for (; *text; text++)
-        fields += *text == ',';
+    for (text += pcs_stored_field_length(text); *text;
+         text += 1 + pcs_stored_field_length(text + 1))
+        fields++;
     for (; fields < PCS_SUMMARY_COLUMNS; fields++)
         fputc(',', out);
     fputc('\n', out);

@@ -1,0 +1,101 @@
+"""The columns step_time_s, goodput, active_min and network of summary.csv and results.csv."""
+import csv
+import shutil
+import unittest
+from pathlib import Path
+
+from commands import Case, lognormal, read
+
+JOB = {"ranks": 8, "steps": 12, "warmup": 2, "collective": {"kind": "majority", "bytes": "1KiB"},
+       "workload": {"compute": lognormal("1ms", 0.4)}}
+KINDS = {"collective.kind": ["sync", "majority"]}
+NEW = ["step_time_s", "goodput", "active_min", "network"]
+
+
+def rewrite(path, change):
+    """Replaces each row, including the header, by change(number, cells)."""
+    with open(path) as file:
+        rows = list(csv.reader(file))
+    with open(path, "w") as file:
+        csv.writer(file, lineterminator="\n").writerows(change(*row) for row in enumerate(rows))
+
+
+class Columns(Case):
+    def run_job(self, *options, **keys):
+        self.pcollsim("run", self.write("job.yaml", {**JOB, **keys}), "-o", "run", "--force",
+                      *options)
+        return read("run/summary.csv")[0]
+
+    def test_each_machine_writes_them(self):
+        for machine in "built-in", "smpi", "rounds":
+            row = self.run_job("--machine", machine)
+            speed = float(row["throughput_job"])
+            active = [int(r["active"]) for r in read("run/rounds.csv") if 2 <= int(r["round"]) < 12]
+            self.assertEqual(list(row)[-4:], NEW)
+            self.assertLess(min(active), max(active))
+            self.assertEqual([float(row[name]) for name in NEW[:3]] + [row["network"]],
+                             [1 / speed, 8 * speed, min(active), "aries"])
+
+    def test_lost_work_is_no_goodput(self):
+        row = self.run_job("--set=collective.late=drop")
+        self.assertLess(float(row["counted_share"]), 0.9)
+        self.assert_near(row["goodput"],
+                         8 * float(row["counted_share"]) / float(row["step_time_s"]))
+
+    def test_a_report_computes_each_metric_once(self):
+        row = self.run_job()
+        expected = [[row[name]] for name in NEW[:3]]
+        for change in (lambda i, cells: cells[:-4] + ["7", "7"] + cells[-2:] if i else cells,
+                       lambda i, cells: cells[:-4]):
+            rewrite("run/summary.csv", change)
+            self.assertEqual([[group["value"] for group in self.groups(name, "run")]
+                              for name in NEW[:3]], expected)
+
+    def test_the_network_is_the_preset_the_model_or_the_file(self):
+        Path("mine.yaml").write_text("model: flat\n")
+        for platform, name in (({"preset": "Cray_XC"}, "cray-xc"), ({"model": "flat"}, "flat"),
+                               ({"preset": "./mine.yaml"}, "mine.yaml"),
+                               ({"preset": "./mine.yaml", "model": "fat-tree"}, "fat-tree")):
+            self.assertEqual(self.run_job(platform=platform)["network"], name)
+
+    def test_the_name_of_a_file_stays_text(self):
+        name = '=a,"b";c.yaml'
+        Path(name).write_text("model: flat\n")
+        job = {**JOB, "platform": {"preset": f"./{name}"}}
+        self.sweep(job, KINDS, "--keep-runs")
+        expected = Path("sweep/results.csv").read_text()
+        self.assertEqual([row["network"] for row in read("sweep/results.csv")],
+                         ["'=a,\"b\";c.yaml"] * 2)
+        for rows in Path("sweep").glob("rows-*"):
+            rows.unlink()
+        self.sweep(job, KINDS, "--keep-runs")
+        self.assertIn("0 to do", self.errors)
+        self.assertEqual(Path("sweep/results.csv").read_text(), expected)
+
+    def test_the_network_tells_no_settings_apart(self):
+        self.sweep(JOB, KINDS, repeat=2)
+        shutil.copy("sweep/results.csv", "moved.csv")
+        rewrite("moved.csv", lambda i, cells: [f"net{i % 2}" if i else "network"] + cells[:-1])
+        self.assertEqual(self.pcollsim("report", "moved.csv", "--format", "wide"),
+                         self.pcollsim("report", "sweep/results.csv", "--format", "wide"))
+
+    def test_a_users_columns_of_these_names_stay_theirs(self):
+        self.sweep(JOB, KINDS)
+        clean = Path("sweep/results.csv").read_text()
+        goodput = self.value("goodput", "sync", "sweep")
+
+        def mine(i):
+            return [f"{name} {i}" for name in NEW] if i else NEW
+
+        expected = [",".join([line, *mine(i)]) for i, line in enumerate(clean.splitlines())]
+        for change in (lambda i, cells: cells[:-6] + mine(i), lambda i, cells: cells + mine(i),
+                       lambda i, cells: mine(i) + cells):
+            Path("sweep/results.csv").write_text(clean)
+            rewrite("sweep/results.csv", change)
+            self.assert_near(self.value("goodput", "sync", "sweep/results.csv"), goodput, 0.01)
+            self.sweep(JOB, KINDS)
+            self.assertEqual(Path("sweep/results.csv").read_text().splitlines(), expected)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -23,7 +23,7 @@ call 0 report $good --format csv
 is_empty err
 [ "$(head -1 out)" = "run_id,name,seed,ranks,kind,bytes,metric,value,ci_low,ci_high,unit,method,caveats" ] ||
     fail "the header of the CSV is another"
-for figure in $(sed '1s/.*,steps,//; s/,network_revision//; s/,/ /g; q' $good/summary.csv); do
+for figure in $(sed '1s/.*,steps,//; s/,network_revision//; s/,network$//; s/,/ /g; q' $good/summary.csv); do
     expected=$(awk -F, -v column="$figure" '
         NR == 1 { for (i = 1; i <= NF; i++) if ($i == column) n = i }
         NR == 2 { print $n }' $good/summary.csv)
@@ -76,7 +76,7 @@ says err "the same run as $good"
 call 2 report runs/solo-1 --baseline solo --by
 says err "option '--by' requires an argument"
 call 2 report runs --format pdf
-says err 'expected table, csv or html'
+says err 'expected table, csv, wide or html'
 call 2 report
 says err 'too few arguments'
 mkdir empty

@@ -10,6 +10,7 @@
 #include "analysis/charts/curves.h"
 #include "analysis/charts/gnuplot_text.h"
 #include "analysis/charts/run_tables.h"
+#include "analysis/charts/tradeoff.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/report/plot_directory.h"
@@ -174,6 +175,31 @@ static bool plot_charts(struct plotting *plotting, const struct pcs_chart_layout
     return is_good && (!has_speedups || write_table(plotting, "speedup", pcs_chart_write_speedups));
 }
 
+static bool draw_tradeoff(struct plotting *plotting, const struct pcs_tradeoff *tradeoff)
+{
+    static const char name[] = PCS_TRADEOFF_NAME;
+    FILE *out = pcs_plot_directory_file(&plotting->directory, name, "csv", "we");
+
+    if (!out)
+        return false;
+    pcs_tradeoff_write_data(tradeoff, out);
+    out = close_file(plotting, out) ? begin_script(plotting, name, name, "style", NULL) : NULL;
+    if (out)
+        pcs_tradeoff_write_script(tradeoff, out);
+    return draw(plotting, name, out);
+}
+
+static bool plot_tradeoff(struct plotting *plotting)
+{
+    struct pcs_tradeoff tradeoff;
+    const bool is_good = pcs_tradeoff_init(&tradeoff, plotting->report, plotting->settings) < 0
+                             ? fail("out of memory" PCS_MEMORY_REMEDY)
+                             : tradeoff.points_n == 0 || draw_tradeoff(plotting, &tradeoff);
+
+    pcs_tradeoff_fini(&tradeoff);
+    return is_good;
+}
+
 static bool plot_curve(struct plotting *plotting, const struct pcs_curves *curves,
                        enum pcs_curve_type type, const char *name)
 {
@@ -296,7 +322,7 @@ static int plot_all(struct plotting *plotting, const struct pcs_chart_layout *la
 
     if (!write_table(plotting, "report", pcs_report_csv) ||
         (has_charts && !plot_charts(plotting, layout)) || !plot_curves(plotting, has_charts) ||
-        !plot_runs(plotting))
+        !plot_tradeoff(plotting) || !plot_runs(plotting))
         return PCS_EXIT_FAILED;
     const int code = pcs_plot_directory_publish(&plotting->directory);
     if (code == PCS_EXIT_GOOD && plotting->lacks_gnuplot)

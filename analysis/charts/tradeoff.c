@@ -1,0 +1,218 @@
+/*
+ * The points of the trade-off. A job is a baseline with the settings that were compared with it,
+ * so the speedups on one front always have the same reference.
+ */
+#include "analysis/charts/tradeoff.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#include "analysis/charts/chart.h"
+
+/* ---- jobs and labels ---------------------------------------------------------------------- */
+
+/** Fill @p baseline_of with the group that each group was compared with, or else with the group
+ *  itself. @return 0, or -1 when out of memory */
+static int find_baselines(const struct pcs_report *report, int *baseline_of)
+{
+    int *group_of = calloc((size_t)report->runs_n, sizeof *group_of);
+
+    if (!group_of)
+        return -1;
+    for (int g = 0; g < report->groups_n; g++) {
+        for (int i = 0; i < report->groups[g].members_n; i++)
+            group_of[report->groups[g].members[i]] = g;
+    }
+    for (int g = 0; g < report->groups_n; g++) {
+        baseline_of[g] = g;
+        for (int i = 0; baseline_of[g] == g && i < report->groups[g].members_n; i++) {
+            const struct pcs_run *baseline = report->pairs[report->groups[g].members[i]].baseline;
+            if (baseline)
+                baseline_of[g] = group_of[baseline - report->runs];
+        }
+    }
+    free(group_of);
+    return 0;
+}
+
+/** Name the jobs by the keys that all their settings share. The baselines come first among the
+ *  groups, so theirs are the labels that count. @return 0, or -1 when out of memory */
+static int label_jobs(struct pcs_classes *jobs, const struct pcs_settings *settings)
+{
+    struct pcs_classes told;
+    int rc = pcs_classes_init(&told, jobs->items_n);
+
+    for (int is_shared = 1; is_shared >= 0; is_shared--) {
+        for (int k = 1; rc == 0 && k < settings->keys_n; k++) {
+            const struct pcs_dimension *key = &settings->keys[k];
+            bool tells = false;
+            for (int job = 0; job < jobs->n; job++) {
+                const int group = jobs->first[job];
+                tells |= key->level_of[group] != key->level_of[told.first[told.of[group]]];
+            }
+            if (tells && pcs_classes_differ_in(jobs, key) != is_shared)
+                rc = pcs_chart_split(&told, settings, key);
+        }
+    }
+    struct pcs_string *const labels = jobs->labels;
+    if (rc == 0) {
+        jobs->labels = told.labels;
+        told.labels = labels;
+    }
+    pcs_classes_fini(&told);
+    return rc < 0 ? -1 : pcs_classes_finish_labels(jobs);
+}
+
+/** Name the settings by the keys that tell them apart within a job. @return as above */
+static int label_settings(struct pcs_tradeoff *tradeoff, const struct pcs_settings *settings,
+                          const struct pcs_dimension *job)
+{
+    struct pcs_classes told;
+    int rc =
+        pcs_classes_init(&told, tradeoff->jobs.items_n) < 0 ? -1 : pcs_classes_split(&told, job);
+
+    for (int k = 0; rc == 0 && k < settings->keys_n; k++) {
+        const struct pcs_dimension *key = &settings->keys[k];
+        if (pcs_classes_differ_in(&told, key))
+            rc = pcs_classes_split(&told, key) < 0
+                     ? -1
+                     : pcs_chart_split(&tradeoff->names, settings, key);
+    }
+    pcs_classes_fini(&told);
+    return rc < 0 ? -1 : pcs_classes_finish_labels(&tradeoff->names);
+}
+
+static int classify(struct pcs_tradeoff *tradeoff, const struct pcs_settings *settings)
+{
+    const int n = tradeoff->report->groups_n;
+    const struct pcs_dimension job = {.level_of = calloc((size_t)n, sizeof *job.level_of)};
+    const bool is_good = job.level_of && find_baselines(tradeoff->report, job.level_of) == 0 &&
+                         pcs_classes_init(&tradeoff->jobs, n) == 0 &&
+                         pcs_classes_init(&tradeoff->names, n) == 0 &&
+                         pcs_classes_init(&tradeoff->kinds, n) == 0 &&
+                         pcs_classes_split(&tradeoff->jobs, &job) == 0 &&
+                         label_jobs(&tradeoff->jobs, settings) == 0 &&
+                         label_settings(tradeoff, settings, &job) == 0 &&
+                         pcs_chart_split(&tradeoff->kinds, settings, &settings->keys[0]) == 0 &&
+                         pcs_classes_finish_labels(&tradeoff->kinds) == 0;
+
+    free(job.level_of);
+    return is_good ? 0 : -1;
+}
+
+/* ---- points ------------------------------------------------------------------------------- */
+
+static struct pcs_tradeoff_figure figure_of(const struct pcs_report_group *group, const char *name)
+{
+    const struct pcs_metric *metric = pcs_metrics_find(&group->metrics, name);
+
+    if (!metric || !isfinite(metric->value))
+        return (struct pcs_tradeoff_figure){NAN, NAN, NAN};
+    return (struct pcs_tradeoff_figure){metric->value, metric->interval.low, metric->interval.high};
+}
+
+static struct pcs_tradeoff_point point_of(const struct pcs_tradeoff *tradeoff, int number)
+{
+    const struct pcs_report *report = tradeoff->report;
+    const struct pcs_report_group *group = &report->groups[number];
+    const bool is_baseline = pcs_report_is_baseline(report, group);
+
+    return (struct pcs_tradeoff_point){
+        .group = number,
+        .job = tradeoff->jobs.of[number],
+        .number = tradeoff->names.of[number] + 1,
+        .staleness = figure_of(group, "staleness_mean"),
+        .speedup = is_baseline ? (struct pcs_tradeoff_figure){1, NAN, NAN}
+                               : figure_of(group, tradeoff->basis.metric),
+        .is_baseline = is_baseline,
+        .is_voided = !is_baseline && pcs_report_caveats(report, group, PCS_CAVEAT_VOIDING) != 0,
+    };
+}
+
+static int compare_points(const void *left, const void *right)
+{
+    const struct pcs_tradeoff_point *a = left, *b = right;
+
+    if (a->job != b->job)
+        return a->job - b->job;
+    if (a->staleness.value != b->staleness.value)
+        return a->staleness.value < b->staleness.value ? -1 : 1;
+    if (a->speedup.value != b->speedup.value)
+        return a->speedup.value > b->speedup.value ? -1 : 1;
+    return a->group - b->group;
+}
+
+/** Drop the jobs in which nothing is compared, and find the front of the others. */
+static void find_fronts(struct pcs_tradeoff *tradeoff)
+{
+    struct pcs_tradeoff_point *points = tradeoff->points;
+    const int n = tradeoff->points_n;
+    const struct pcs_tradeoff_point *best = NULL;
+
+    tradeoff->points_n = 0;
+    for (int i = 0; i < n; i++) {
+        const bool is_first =
+            tradeoff->points_n == 0 || points[tradeoff->points_n - 1].job != points[i].job;
+        if (is_first && points[i].is_baseline && (i + 1 == n || points[i + 1].job != points[i].job))
+            continue;
+        struct pcs_tradeoff_point *point = &points[tradeoff->points_n++];
+        *point = points[i];
+        best = is_first ? NULL : best;
+        point->is_best =
+            !point->is_voided && (!best || point->speedup.value > best->speedup.value ||
+                                  (point->speedup.value == best->speedup.value &&
+                                   point->staleness.value == best->staleness.value));
+        best = point->is_best ? point : best;
+    }
+}
+
+int pcs_tradeoff_init(struct pcs_tradeoff *tradeoff, const struct pcs_report *report,
+                      const struct pcs_settings *settings)
+{
+    *tradeoff = (struct pcs_tradeoff){.report = report};
+    if (!report->baseline || !report->pairs)
+        return 0;
+    tradeoff->basis = pcs_report_speedup_basis(report);
+    tradeoff->points = calloc((size_t)report->groups_n, sizeof *tradeoff->points);
+    if (!tradeoff->points || classify(tradeoff, settings) < 0)
+        return -1;
+    for (int g = 0; g < report->groups_n; g++) {
+        const struct pcs_tradeoff_point point = point_of(tradeoff, g);
+        if (!isnan(point.staleness.value) && !isnan(point.speedup.value))
+            tradeoff->points[tradeoff->points_n++] = point;
+    }
+    qsort(tradeoff->points, (size_t)tradeoff->points_n, sizeof *tradeoff->points, compare_points);
+    find_fronts(tradeoff);
+    return 0;
+}
+
+void pcs_tradeoff_fini(struct pcs_tradeoff *tradeoff)
+{
+    pcs_classes_fini(&tradeoff->jobs);
+    pcs_classes_fini(&tradeoff->names);
+    pcs_classes_fini(&tradeoff->kinds);
+    free(tradeoff->points);
+}
+
+void pcs_tradeoff_write_data(const struct pcs_tradeoff *tradeoff, FILE *out)
+{
+    const struct pcs_report *report = tradeoff->report;
+
+    fputs("job,number,staleness_mean,staleness_mean_low,staleness_mean_high,speedup,speedup_low,"
+          "speedup_high,on_front,voided,runs,metric,label,series,panel",
+          out);
+    pcs_chart_end_row(report, NULL, out);
+    for (int i = 0; i < tradeoff->points_n; i++) {
+        const struct pcs_tradeoff_point *point = &tradeoff->points[i];
+        const struct pcs_tradeoff_figure *x = &point->staleness, *y = &point->speedup;
+        fprintf(out, "%d,%d", point->job + 1, point->number);
+        pcs_rows_put_numbers((double[]){x->value, x->low, x->high, y->value, y->low, y->high}, 6,
+                             out);
+        fprintf(out, ",%d,%d,%d,%s", point->is_best, point->is_voided,
+                report->groups[point->group].members_n, tradeoff->basis.metric);
+        pcs_rows_put_text(pcs_string_text(&tradeoff->names.labels[point->group]), out);
+        pcs_rows_put_text(pcs_string_text(&tradeoff->kinds.labels[point->group]), out);
+        pcs_rows_put_text(pcs_string_text(&tradeoff->jobs.labels[point->group]), out);
+        pcs_chart_end_row(report, &report->groups[point->group], out);
+    }
+}

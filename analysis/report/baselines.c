@@ -63,11 +63,21 @@ static bool may_differ_in_one_job(const struct pcs_run *run, const char *path)
             pcs_run_seconds(run, "workload.delay.value") == 0);
 }
 
+/** A sweep may vary the whole section. Its rows have the size of the gradient in a column of its
+ *  own, but not the buckets or the type. */
+static bool is_section_of_kind(const struct pcs_run *run, const char *path)
+{
+    if (strcmp(path, "collective") != 0)
+        return false;
+    const char *text = pcs_yaml_text(&run->scenario, path, "");
+    return !strstr(text, "bucket") && !strstr(text, "layers") && !strstr(text, "type");
+}
+
 static bool is_of_job(const struct pcs_run *run, const char *path)
 {
     return !is_of_kind(path) && strcmp(path, "name") != 0 && !starts_with(path, "output.") &&
            !may_differ_in_one_job(run, path) && strcmp(path, PCS_PROGRAM_KEY) != 0 &&
-           !starts_with(path, PCS_OWN_TIME_KEYS);
+           !starts_with(path, PCS_OWN_TIME_KEYS) && !is_section_of_kind(run, path);
 }
 
 /** @return a score that rises with the keys of their kinds that are the same, such as the schedule;

@@ -33,7 +33,7 @@ reduced() {
 reduced first 8 'The call latency is .*: least with drawn=8; most with' drawn -e ''
 reduced microbench 8 'Calls are [0-9]+ times as fast with solo as with sync' 'kind, gradient' \
     -e 's/\[mpi, sync, majority, solo\]/[sync, solo]/; s/, 1024, .*/]/'
-reduced quorum 14 'The call latency is ' 'drawn, arrivals' \
+reduced quorum 14 'The call latency is ' 'arrivals, drawn' \
     -e 's/ranks: 64/ranks: 8/; s/steps: 200/steps: 10/; s/, 16, 32, 64]/]/'
 reduced scale 12 'Calls are ' 'kind, ranks' -e 's/steps: 20/steps: 5/; s/, 32, 64, .*/]/'
 reduced network 24 'Calls are ' 'kind, name' \

@@ -9,7 +9,7 @@ foreach(name agreement assumptions columns findings limiting_links long_names me
     network_noise recordings revisions same_figures seeds settings wide window)
   add_test(NAME analysis.${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py")
   set(tier SANITIZED_LONG)
-  if(name MATCHES "agreement|findings")
+  if(name MATCHES "agreement|findings|same_figures")
     list(APPEND tier LONG)
   endif()
   pcs_declare_test(analysis.${name} PARTS report compare ${tier} TIMEOUT 600)

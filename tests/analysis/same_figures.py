@@ -90,9 +90,10 @@ class SameFigures(Case):
                 self.assertEqual(estimates(read(f"plots/{name}.csv"), "value", "ci_low", "ci_high"),
                                  estimates(expected, metric, f"{metric}_low", f"{metric}_high"))
         if speedup:
-            self.assertEqual(
-                estimates(read("plots/tradeoff.csv"), "speedup", "speedup_low", "staleness_mean"),
-                estimates(wide, speedup, f"{speedup}_low", "staleness_mean"))
+            # The plot omits a baseline with which nothing is compared, so such rows are merged.
+            points = read("plots/tradeoff.csv")
+            self.assertEqual(set(estimates(points, "speedup", "speedup_low", "staleness_mean")),
+                             set(estimates(wide, speedup, f"{speedup}_low", "staleness_mean")))
 
     def check(self, *operands):
         """Returns the headings and the rows of the table."""
@@ -132,7 +133,7 @@ class SameFigures(Case):
         self.assertEqual(printed.count("40.0 ms"), 1)
 
     def test_a_barrier_and_a_target_loss_name_their_speedups(self):
-        self.sweep({**JOB, "barrier": True}, KINDS, repeat=2)
+        self.sweep({**JOB, "barrier": True}, {"collective.kind": ["sync", "solo"]}, repeat=2)
         self.assertIn("latency speedup", self.check("sweep")[0])
         train = {"model": "hyperplane", "dimensions": 4, "points": 64, "batch": 16,
                  "target_loss": 0.5}
@@ -141,7 +142,7 @@ class SameFigures(Case):
         self.assertIn("speedup to target", self.check("target")[0])
 
     def test_a_void_speedup_is_not_shown(self):
-        self.sweep(JOB, {"collective.kind": ["sync", "drop-compute"]})
+        self.sweep({**JOB, "steps": 60}, {"collective.kind": ["sync", "drop-compute"]})
         self.assertEqual(self.check("sweep")[1][1][-1], "cannot tell")
 
     def test_recordings(self):

@@ -50,11 +50,13 @@ static int attach_folders(struct pcs_report *report, int first, const char *swee
                           struct pcs_error *error)
 {
     const struct pcs_measure_options *options = &report->options.measure;
+    const bool needs_all = options->has_all_metrics || options->warmup_rule != PCS_WARMUP_OF_RUN;
 
-    if (!options->has_all_metrics && options->warmup_rule == PCS_WARMUP_OF_RUN)
-        return 0;
     for (int i = first; i < report->runs_n; i++) {
         struct pcs_run *run = &report->runs[i];
+        /* The row of an earlier release lacks figures that the table shows, or the barrier. */
+        if (!needs_all && !isnan(run->summary.figures.throughput_job))
+            continue;
         struct pcs_file_path folder =
             pcs_path("%s/runs/%s-%s", sweep, run->summary.run_id, run->machine);
         if (pcs_path_check_length(folder.text, PCS_RESULT_NAME_BYTES, error) < 0)

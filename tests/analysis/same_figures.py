@@ -137,7 +137,8 @@ class SameFigures(Case):
         self.assertIn("latency speedup", self.check("sweep")[0])
         train = {"model": "hyperplane", "dimensions": 4, "points": 64, "batch": 16,
                  "target_loss": 0.5}
-        self.sweep({**JOB, "steps": 200, "collective": {"kind": "sync"}, "train": train},
+        self.sweep({**JOB, "steps": 200, "train": train,
+                    "collective": {"kind": "sync", "sync_period": 4}},
                    {"collective.kind": ["sync", "majority"]}, repeat=2, name="target")
         self.assertIn("speedup to target", self.check("target")[0])
 

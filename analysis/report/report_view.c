@@ -57,9 +57,8 @@ static bool is_wanted(const struct pcs_report *report, const struct pcs_report_v
 {
     if (figure == PCS_VIEW_GOODPUT)
         return has_uncounted_work(report);
-    if (figure == PCS_VIEW_LOSS) /* Runs that reach their target all end with the same loss. */
-        return view->figure != PCS_VIEW_TARGET;
-    return figure != PCS_VIEW_MISSED || view->figure == PCS_VIEW_TARGET;
+    /* Runs that reach their target all end with nearly the same loss. */
+    return figure != PCS_VIEW_LOSS || view->figure != PCS_VIEW_TARGET;
 }
 
 static void add_columns(const struct pcs_report *report, struct pcs_report_view *view)
@@ -70,7 +69,8 @@ static void add_columns(const struct pcs_report *report, struct pcs_report_view 
         view->columns[view->columns_n++] = figure;
         const char *separator = pcs_string_separator(&view->legend, " ");
         if (figure == PCS_VIEW_AGE)
-            pcs_string_add(&view->legend, "Staleness is in steps: a run's mean, and then its maximum.");
+            pcs_string_add(&view->legend,
+                           "Staleness is in steps: a run's mean, and then its maximum.");
         else if (figure == PCS_VIEW_GOODPUT)
             pcs_string_add(&view->legend, "%sGoodput is in gradients per second.", separator);
         else if (figure == PCS_VIEW_SPEEDUP)

@@ -136,7 +136,7 @@ class SameFigures(Case):
         self.sweep({**JOB, "barrier": True}, {"collective.kind": ["sync", "solo"]}, repeat=2)
         self.assertIn("latency speedup", self.check("sweep")[0])
         train = {"model": "hyperplane", "dimensions": 4, "points": 64, "batch": 16,
-                 "target_loss": 0.5}
+                 "target_loss": 1.5}
         self.sweep({**JOB, "steps": 200, "train": train,
                     "collective": {"kind": "sync", "sync_period": 4}},
                    {"collective.kind": ["sync", "majority"]}, repeat=2, name="target")

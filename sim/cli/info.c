@@ -38,8 +38,36 @@ static void print_key(const struct pcs_key *key)
         printf("      only with: %s\n", when.text);
 }
 
+/** It fills at most 24 lines of 80 columns; tests/cli/key_overview.py checks its names. */
+static void print_overview(void)
+{
+    puts("Sections of a scenario file; `pcollsim info collective` prints one of them:\n"
+         "  collective   the kind, its rule, its schedule and the size of a gradient\n"
+         "  workload     how long the ranks compute, and what delays them\n"
+         "  platform     the cluster and its network\n"
+         "  costs        the time of the host's own work, such as copying\n"
+         "  train        a model to train, so that a run also has a loss\n"
+         "  gradients    the values that a sparse allreduce sums\n"
+         "  output       which traces a run writes\n"
+         "\n"
+         "The most used keys; `pcollsim info collective.kind` explains one of them:\n"
+         "  ranks                    the number of ranks\n"
+         "  steps                    the number of steps\n"
+         "  seed                     the seed of all random draws\n"
+         "  collective.kind          sync, solo, majority, quorum and others\n"
+         "  collective.arrivals      how many ranks a quorum waits for\n"
+         "  collective.bytes         the size of a gradient, such as 100MB\n"
+         "  collective.sync_period   how often a round waits for all ranks\n"
+         "  workload.compute         a step's compute time; `pcollsim info distributions`\n"
+         "  workload.delay           a delay that is added to the compute time\n"
+         "  platform.preset          a known cluster; `pcollsim info presets`\n"
+         "\n"
+         "All keys follow. To start at this overview: pcollsim info keys | less\n");
+}
+
 static void print_keys(void)
 {
+    print_overview();
     for (const struct pcs_key *key = pcs_keys(); key->path; key++)
         print_key(key);
 }
@@ -101,6 +129,8 @@ static void print_costs(void)
         print_per_byte("copy_out", costs->copy_out_s_per_byte);
         printf("      source: %s\n", row->source);
     }
+    puts("\nThe keys of the section:");
+    print_meant("costs");
 }
 
 static void print_figures(void)
@@ -128,7 +158,7 @@ static const struct section {
     void (*print)(void); /**< or */
     const char *folder;  /**< of files that come with the program */
 } sections[] = {
-    {"keys", "every key of a scenario file", print_keys, NULL},
+    {"keys", "an overview of the keys of a scenario file, then every key", print_keys, NULL},
     {"distributions", "delay models, for workload.compute and workload.delay", print_distributions, NULL},
     {"costs", "times of the host's work, for costs.preset", print_costs, NULL},
     {"presets", "clusters, for --platform", NULL, PCS_PRESETS},
@@ -149,7 +179,8 @@ static int run(void *parsed, int operands_n, char **operands)
     if (operands_n == 0) {
         for (; section->name; section++)
             printf("pcollsim info %-15s%s\n", section->name, section->title);
-        printf("pcollsim info %-15s%s\n", "KEY", "a key, such as collective.kind, and its values");
+        printf("pcollsim info %-15s%s\n", "KEY",
+               "a key such as collective.kind, or a section such as train");
         return PCS_EXIT_GOOD;
     }
     while (section->name && strcmp(section->name, operands[0]) != 0)

@@ -72,6 +72,8 @@ foreach(page README.md ${pages})
   endif()
 endforeach()
 
+add_test(NAME cli.key_overview COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/key_overview.py")
+pcs_declare_test(cli.key_overview PARTS run)
 add_test(NAME cli.progress COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/progress.py" Terminal)
 pcs_declare_test(cli.progress PARTS run sweep)
 add_test(NAME cli.progress_long COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/progress.py" Elsewhere)

@@ -4,7 +4,7 @@ set -eu
 page="$PCS_SOURCE/docs/scenario-format.md"
 
 sed '/^## All keys$/q' "$page" > page.md
-"$PCS_BUILD/pcollsim" info keys | awk '
+"$PCS_BUILD/pcollsim" info keys | sed '1,/^All keys follow/d' | awk '
     function row() {
         if (key)
             printf "| `%s` | %s%s | %s | %s |\n", key, meaning, only ? "; only with " only : "", allowed, standard

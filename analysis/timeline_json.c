@@ -4,6 +4,9 @@
  * There are three processes: the ranks and their helpers, whose threads are ranks times buckets,
  * since calls of different buckets can overlap; and the rounds, whose threads are buckets. Rounds,
  * which may overlap each other, are asynchronous events. So are the messages, in a fourth process.
+ *
+ * Perfetto identifies a thread by its id alone, reserves 0, and takes a thread with the id of a
+ * process for that process's main thread. Therefore no two processes or threads share an id.
  */
 #include "analysis/timeline_json.h"
 
@@ -15,7 +18,24 @@
 #include "analysis/results/round_table.h"
 #include "sim/base/text/utf8.h"
 
-enum { RANKS, ROUNDS, HELPERS, MESSAGES };
+enum { RANKS = 1, ROUNDS, HELPERS, MESSAGES, FIRST_THREAD };
+
+/** @param rank  0 for the rounds  @param bucket  0 for the messages */
+static int64_t thread_of(const struct pcs_run *run, int process, int rank, int bucket)
+{
+    const int64_t buckets = run->buckets, calls = run->summary.ranks * buckets;
+
+    switch (process) {
+    case RANKS:
+        return FIRST_THREAD + rank * buckets + bucket;
+    case ROUNDS:
+        return FIRST_THREAD + calls + bucket;
+    case HELPERS:
+        return FIRST_THREAD + calls + buckets + rank * buckets + bucket;
+    default:
+        return FIRST_THREAD + 2 * calls + buckets + rank;
+    }
+}
 
 /** Microseconds, rounded to nanoseconds: spans that follow each other still do. */
 static double rounded(double time_s)
@@ -27,24 +47,35 @@ static double rounded(double time_s)
 static void name_process(FILE *out, int process, const char *name)
 {
     fprintf(out, "%s{\"ph\":\"M\",\"pid\":%d,\"name\":\"process_name\",\"args\":{\"name\":\"%s\"}}",
-            process ? ",\n" : "", process, name);
+            process == RANKS ? "" : ",\n", process, name);
 }
 
-static void name_thread(FILE *out, int process, int thread, const char *name, int number)
+static void name_thread(FILE *out, const struct pcs_run *run, int process, int rank, int bucket)
 {
+    static const char *const prefixes[] = {
+        [RANKS] = "", [HELPERS] = "helper of ", [MESSAGES] = "from "};
+
     fprintf(out,
-            ",\n{\"ph\":\"M\",\"pid\":%d,\"tid\":%d,\"name\":\"thread_name\","
-            "\"args\":{\"name\":\"%s %d\"}}",
-            process, thread, name, number);
+            ",\n{\"ph\":\"M\",\"pid\":%d,\"tid\":%" PRId64 ",\"name\":\"thread_name\","
+            "\"args\":{\"name\":\"",
+            process, thread_of(run, process, rank, bucket));
+    if (process == ROUNDS)
+        fprintf(out, "bucket %d", bucket);
+    else if (process == MESSAGES || run->buckets == 1)
+        fprintf(out, "%srank %d", prefixes[process], rank);
+    else
+        fprintf(out, "%srank %d, bucket %d", prefixes[process], rank, bucket);
+    fputs("\"}}", out);
 }
 
-static void put_span(FILE *out, int thread, const char *name, double begin_s, double end_s,
+static void put_span(FILE *out, int64_t thread, const char *name, double begin_s, double end_s,
                      const struct pcs_step_row *row)
 {
     static const char *const fates[] = {"taken", "lost", "left over"};
 
     fprintf(out,
-            ",\n{\"ph\":\"X\",\"pid\":%d,\"tid\":%d,\"name\":\"%s\",\"ts\":%.3f,\"dur\":%.3f,"
+            ",\n{\"ph\":\"X\",\"pid\":%d,\"tid\":%" PRId64
+            ",\"name\":\"%s\",\"ts\":%.3f,\"dur\":%.3f,"
             "\"args\":{\"step\":%" PRIu32 ",\"gradient\":\"%s\",\"taken_round\":%" PRId64,
             RANKS, thread, name, rounded(begin_s), rounded(end_s) - rounded(begin_s), row->step,
             fates[row->taken_round < 0 ? -row->taken_round : 0], row->taken_round);
@@ -64,13 +95,14 @@ static void put_helper(const struct pcs_run *run, int rank, struct pcs_round_tab
 
     for (size_t i = 0; i < rounds->n; i++) {
         const struct pcs_round_row *row = &rounds->items[i].row;
-        const int thread = rank * run->buckets + row->bucket;
+        const int64_t thread = thread_of(run, HELPERS, rank, row->bucket);
         const double free_s = i < buckets ? 0 : rounds->items[i - buckets].row.end_s;
         const double begin = rounded(fmin(fmax(row->start_s, free_s), row->end_s));
         if (i < buckets)
-            name_thread(out, HELPERS, thread, "helper of rank", rank);
+            name_thread(out, run, HELPERS, rank, row->bucket);
         fprintf(out,
-                ",\n{\"ph\":\"X\",\"pid\":%d,\"tid\":%d,\"name\":\"%s\",\"ts\":%.3f,\"dur\":%.3f,"
+                ",\n{\"ph\":\"X\",\"pid\":%d,\"tid\":%" PRId64
+                ",\"name\":\"%s\",\"ts\":%.3f,\"dur\":%.3f,"
                 "\"args\":{\"round\":%" PRIu32 "}}",
                 HELPERS, thread, names[rounds->items[i].contribution], begin,
                 rounded(row->end_s) - begin, row->round);
@@ -86,11 +118,11 @@ static int put_steps(const struct pcs_run *run, struct pcs_round_table *rounds, 
     int rank = -1, rc = pcs_run_steps_open(run, &trace, error);
 
     while (rc >= 0 && (rc = pcs_run_next_step(&trace, &row)) > 0) {
-        const int thread = row.rank * run->buckets + row.bucket;
+        const int64_t thread = thread_of(run, RANKS, row.rank, row.bucket);
         if (row.rank != rank && rank >= 0)
             put_helper(run, rank, rounds, out);
         for (int bucket = 0; row.rank != rank && bucket < run->buckets; bucket++)
-            name_thread(out, RANKS, row.rank * run->buckets + bucket, "rank", row.rank);
+            name_thread(out, run, RANKS, row.rank, bucket);
         rank = row.rank;
         if (row.taken_round == PCS_TAKEN_SKIPPED)
             continue;
@@ -121,14 +153,15 @@ static void put_text(const char *text, FILE *out)
 }
 
 /** Viewers put the asynchronous events of one name on one track, so the name is the sender's. */
-static void put_message(const struct pcs_message_row *row, uint64_t id, FILE *out)
+static void put_message(const struct pcs_run *run, const struct pcs_message_row *row, uint64_t id,
+                        FILE *out)
 {
     for (int is_end = 0; is_end <= 1; is_end++) {
         fprintf(out,
-                ",\n{\"ph\":\"%c\",\"cat\":\"message\",\"pid\":%d,\"tid\":%d,\"id\":\"m%" PRIu64
-                "\",\"name\":\"from rank %d\",\"ts\":%.3f",
-                is_end ? 'e' : 'b', MESSAGES, row->sender, id, row->sender,
-                rounded(is_end ? row->end_s : row->start_s));
+                ",\n{\"ph\":\"%c\",\"cat\":\"message\",\"pid\":%d,\"tid\":%" PRId64
+                ",\"id\":\"m%" PRIu64 "\",\"name\":\"from rank %d\",\"ts\":%.3f",
+                is_end ? 'e' : 'b', MESSAGES, thread_of(run, MESSAGES, row->sender, 0), id,
+                row->sender, rounded(is_end ? row->end_s : row->start_s));
         if (!is_end) {
             fprintf(out,
                     ",\"args\":{\"receiver\":%d,\"round\":%" PRIu32
@@ -148,26 +181,31 @@ static int put_messages(const struct pcs_run *run, FILE *out, struct pcs_error *
     int rc = pcs_run_trace_open(run->path, PCS_MESSAGES_CSV, pcs_messages_columns, &trace, error);
 
     name_process(out, MESSAGES, "messages");
+    for (int rank = 0; rank < run->summary.ranks; rank++)
+        name_thread(out, run, MESSAGES, rank, 0);
     while (rc >= 0 && (rc = pcs_rows_next(&trace.csv, trace.columns, &row)) > 0)
-        put_message(&row, trace.rows_n++, out);
+        put_message(run, &row, trace.rows_n++, out);
     pcs_run_trace_close(&trace);
     return rc;
 }
 
+/** A round is named after its bucket, so that the rounds of a bucket share a track. */
 static void put_rounds(const struct pcs_run *run, const struct pcs_round_table *rounds, FILE *out)
 {
     for (int bucket = 0; bucket < run->buckets; bucket++)
-        name_thread(out, ROUNDS, bucket, "bucket", bucket);
+        name_thread(out, run, ROUNDS, 0, bucket);
     for (size_t i = 0; i < rounds->n; i++) {
         const struct pcs_round_row row = rounds->items[i].row;
         for (int is_end = 0; is_end <= 1; is_end++)
             fprintf(out,
-                    ",\n{\"ph\":\"%c\",\"cat\":\"round\",\"pid\":%d,\"tid\":%d,\"id\":\"%d.%" PRIu32
-                    "\",\"name\":\"round %" PRIu32 "\",\"ts\":%.3f,\"args\":{\"initiator\":%d,"
+                    ",\n{\"ph\":\"%c\",\"cat\":\"round\",\"pid\":%d,\"tid\":%" PRId64
+                    ",\"id\":\"%d.%" PRIu32
+                    "\",\"name\":\"bucket %d\",\"ts\":%.3f,\"args\":{\"round\":%" PRIu32
+                    ",\"initiator\":%d,"
                     "\"active\":%d,\"stale\":%d,\"null\":%d}}",
-                    is_end ? 'e' : 'b', ROUNDS, row.bucket, row.bucket, row.round, row.round,
-                    rounded(is_end ? row.end_s : row.start_s), row.initiator, row.active, row.stale,
-                    row.null);
+                    is_end ? 'e' : 'b', ROUNDS, thread_of(run, ROUNDS, 0, row.bucket), row.bucket,
+                    row.round, row.bucket, rounded(is_end ? row.end_s : row.start_s), row.round,
+                    row.initiator, row.active, row.stale, row.null);
     }
 }
 

@@ -83,8 +83,22 @@ static json_t *timeline_of(const struct pcs_run *run)
     return root;
 }
 
+/** @return the last name that was given to a thread's id, which is the one that Perfetto shows */
+static const char *name_of_thread(const json_t *events, json_int_t id)
+{
+    const char *name = "";
+
+    for (size_t i = 0; i < json_array_size(events); i++) {
+        const json_t *event = json_array_get(events, i);
+        if (strcmp(json_string_value(json_object_get(event, "name")), "thread_name") == 0 &&
+            json_integer_value(json_object_get(event, "tid")) == id)
+            name = json_string_value(json_object_get(json_object_get(event, "args"), "name"));
+    }
+    return name;
+}
+
 /** @return the number of spans NAME of a thread, from @p begin to @p end seconds */
-static int spans(const json_t *root, int thread, const char *name, double begin, double end)
+static int spans(const json_t *root, const char *thread, const char *name, double begin, double end)
 {
     const json_t *events = json_object_get(root, "traceEvents");
     int n = 0;
@@ -94,7 +108,8 @@ static int spans(const json_t *root, int thread, const char *name, double begin,
         const double ts = json_number_value(json_object_get(event, "ts"));
         const double duration = json_number_value(json_object_get(event, "dur"));
         n += strcmp(json_string_value(json_object_get(event, "ph")), "X") == 0 &&
-             json_integer_value(json_object_get(event, "tid")) == thread &&
+             strcmp(name_of_thread(events, json_integer_value(json_object_get(event, "tid"))),
+                    thread) == 0 &&
              strcmp(json_string_value(json_object_get(event, "name")), name) == 0 &&
              fabs(ts - 1e6 * begin) < 1e-6 && fabs(ts + duration - 1e6 * end) < 1e-6;
     }
@@ -118,15 +133,15 @@ Test(timeline, every_span_is_there_once)
     struct pcs_run run = two_ranks(folder);
     json_t *root = timeline_of(&run);
 
-    cr_expect(eq(int, spans(root, 0, "compute", 0, 0.5), 1));
-    cr_expect(eq(int, spans(root, 0, "compute", 1, 2), 1));
-    cr_expect(eq(int, spans(root, 0, "wait", 2, 2.5), 1));
-    cr_expect(eq(int, spans(root, 1, "compute", 1, 4), 1));
-    cr_expect(eq(int, spans(root, 1, "wait", 4, 4.25), 1));
+    cr_expect(eq(int, spans(root, "rank 0", "compute", 0, 0.5), 1));
+    cr_expect(eq(int, spans(root, "rank 0", "compute", 1, 2), 1));
+    cr_expect(eq(int, spans(root, "rank 0", "wait", 2, 2.5), 1));
+    cr_expect(eq(int, spans(root, "rank 1", "compute", 1, 4), 1));
+    cr_expect(eq(int, spans(root, "rank 1", "wait", 4, 4.25), 1));
     cr_expect(eq(int, events_of(root, "X"), 10 + 6)); /* a step was skipped; the helpers */
-    cr_expect(eq(int, spans(root, 0, "fresh", 2, 2.5), 1));
-    cr_expect(eq(int, spans(root, 1, "null", 2, 2.5), 1));
-    cr_expect(eq(int, spans(root, 1, "stale", 5, 5.5), 1));
+    cr_expect(eq(int, spans(root, "helper of rank 0", "fresh", 2, 2.5), 1));
+    cr_expect(eq(int, spans(root, "helper of rank 1", "null", 2, 2.5), 1));
+    cr_expect(eq(int, spans(root, "helper of rank 1", "stale", 5, 5.5), 1));
     cr_expect(eq(int, events_of(root, "b"), 3));
     cr_expect(eq(int, events_of(root, "e"), 3));
     json_decref(root);

@@ -175,7 +175,8 @@ static void put_timelines(const struct pcs_answer *answer, FILE *out)
     for (int i = 0; i < 2; i++) {
         snprintf(titles[i], sizeof titles[i], "%s %s", rules[i]->is_named ? "Rule" : "Wait for",
                  rules[i]->wait_for);
-        timelines[i] = (struct pcs_timeline){titles[i], rules[i]->steps, rules[i]->steps_n};
+        timelines[i] = (struct pcs_timeline){
+            .title = titles[i], .steps = rules[i]->steps, .steps_n = rules[i]->steps_n};
     }
     pcs_page_element(out, "h2",
                      "Why: the slowest %s of a step computes %.0f %% longer than the average one",

@@ -11,10 +11,11 @@
 
 #define RANKS 8
 #define STEPS_WIDE PCS_TIMELINE_DRAWN_STEPS
-#define STEPS_NARROW 3
+#define STEPS_NARROW PCS_TIMELINE_NARROW_STEPS
 #define TITLE_HEIGHT 25
 #define AXIS_HEIGHT 24
 #define NAME_GAP 8
+#define MARK_WIDTH 8
 
 /** Where things are in a drawing. */
 struct layout {
@@ -30,7 +31,7 @@ struct layout {
 
 static double x_of(const struct layout *layout, double time_s)
 {
-    return layout->left + layout->width * fmin(1, time_s / layout->seconds);
+    return layout->left + layout->width * fmax(0, fmin(1, time_s / layout->seconds));
 }
 
 /** @return the number of its lane; -1 when the rank is not drawn */
@@ -67,7 +68,7 @@ static void choose_ranks(const struct pcs_timeline *timeline, struct layout *lay
         for (size_t i = 0; i < timeline->steps_n; i++) {
             const struct pcs_timeline_step *s = &timeline->steps[i];
             ranks = s->rank < ranks ? ranks : s->rank + 1;
-            if (s->step == step && (!last || s->arrive_s > last->arrive_s))
+            if (s->step == timeline->first_step + step && (!last || s->arrive_s > last->arrive_s))
                 last = s;
         }
         if (last)
@@ -84,6 +85,10 @@ static double end_of(const struct pcs_timeline *timeline, uint32_t steps)
 {
     double end_s = 0;
 
+    if (timeline->progress_s)
+        return timeline
+                   ->progress_s[steps < timeline->progress_n ? steps : timeline->progress_n - 1] -
+               timeline->progress_s[0];
     for (size_t i = 0; i < timeline->steps_n; i++)
         if (timeline->steps[i].step < steps)
             end_s = fmax(end_s, timeline->steps[i].return_s);
@@ -105,6 +110,36 @@ static double count_steps(const struct pcs_timeline *timeline, int rank, double 
         end_s = s->return_s;
     }
     return end_s > 0 ? steps * fmax(1, seconds / end_s) : steps; /* it goes on like this */
+}
+
+double pcs_timeline_steps_within(const double *progress_s, size_t progress_n, double seconds)
+{
+    const double end_s = progress_s[0] + seconds;
+    size_t low = 0, high = progress_n - 1;
+
+    if (progress_s[high] <= end_s)
+        return (double)high;
+    while (high - low > 1) {
+        const size_t middle = low + (high - low) / 2;
+        if (progress_s[middle] <= end_s)
+            low = middle;
+        else
+            high = middle;
+    }
+    return (double)low + (end_s - progress_s[low]) / (progress_s[high] - progress_s[low]);
+}
+
+/** @return the steps of the job in the picture's time, or else the mean of the drawn ranks */
+static double count_title_steps(const struct layout *layout, const struct pcs_timeline *timeline)
+{
+    double steps = 0;
+
+    if (timeline->progress_s)
+        return pcs_timeline_steps_within(timeline->progress_s, timeline->progress_n,
+                                         layout->seconds);
+    for (int lane = 0; lane < layout->ranks_n; lane++)
+        steps += count_steps(timeline, layout->ranks[lane], layout->seconds) / layout->ranks_n;
+    return steps;
 }
 
 /* ---- boxes -------------------------------------------------------------------------------- */
@@ -131,6 +166,33 @@ static void draw_boxes(FILE *out, const struct layout *layout, const struct pcs_
         }
         fputs("\"/>\n", out);
     }
+}
+
+static bool has_mark(const struct layout *layout, const struct pcs_timeline_step *step)
+{
+    return step->fate != PCS_FATE_ON_TIME && step->arrive_s > 0 &&
+           step->arrive_s <= layout->seconds && lane_of(layout, step->rank) >= 0;
+}
+
+/** A diamond or a cross ends the computation of a gradient that was late or lost. */
+static void draw_marks(FILE *out, const struct layout *layout, const struct pcs_timeline *timeline,
+                       int top, enum pcs_timeline_fate fate)
+{
+    bool is_open = false;
+
+    for (size_t i = 0; i < timeline->steps_n; i++) {
+        const struct pcs_timeline_step *s = &timeline->steps[i];
+        if (s->fate != fate || !has_mark(layout, s))
+            continue;
+        if (!is_open)
+            fprintf(out, "<path class=\"%s\" d=\"", fate == PCS_FATE_LATE ? "late" : "lost");
+        is_open = true;
+        fprintf(out, "M%.0f %d%s", fmax(layout->left, x_of(layout, s->arrive_s) - MARK_WIDTH - 1),
+                top + lane_of(layout, s->rank) * layout->lane + layout->box / 2,
+                fate == PCS_FATE_LATE ? "l4-5 4 5-4 5z" : "m0-3l7 7m0-7l-7 7");
+    }
+    if (is_open)
+        fputs("\"/>\n", out);
 }
 
 /** @return whether all other ranks wait until this one arrives */
@@ -179,10 +241,12 @@ static void draw_words(FILE *out, const struct layout *layout, const struct pcs_
         const double left = x_of(layout, s->begin_s), right = x_of(layout, s->arrive_s);
         const int lane = lane_of(layout, s->rank), y = top + lane * layout->lane;
         snprintf(number, sizeof number, "%u", s->step + 1);
-        const double room = right - left - pcs_label_width(number, "in") - 10;
+        const double room = right - left - pcs_label_width(number, "in") - 10 -
+                            (has_mark(layout, s) ? MARK_WIDTH : 0);
         if (lane >= 0 && room > 0)
             pcs_drawing_text(out, left + 4, y, "in", "%s", number);
-        if (lane >= 0 && room > pcs_label_width("slowest", "in strong") && is_slowest(timeline, s))
+        if (lane >= 0 && s->fate == PCS_FATE_ON_TIME &&
+            room > pcs_label_width("slowest", "in strong") && is_slowest(timeline, s))
             pcs_drawing_text(out, right - 5, y, "in strong end", "slowest");
     }
 }
@@ -210,10 +274,8 @@ static void put_title(const struct layout *layout, const struct pcs_timeline *ti
     /* two digits, as in a sentence */
     const struct pcs_time_unit unit = pcs_time_unit_of_marks(layout->seconds, layout->seconds / 10);
     char text[PCS_TIME_TEXT_SIZE];
-    double steps = 0;
+    const double steps = count_title_steps(layout, timeline);
 
-    for (int lane = 0; lane < layout->ranks_n; lane++)
-        steps += count_steps(timeline, layout->ranks[lane], layout->seconds) / layout->ranks_n;
     pcs_string_add(title, "%s: %.*g steps in %s", timeline->title, steps < 99 ? 2 : 9,
                    steps < 99 ? steps : round(steps), pcs_time_text(&unit, layout->seconds, text));
 }
@@ -263,10 +325,23 @@ static void draw(FILE *out, const struct pcs_timeline *timelines, int n, char **
         top += title_height(pcs_string_text(&titles[i]), width);
         pcs_string_fini_written(&titles[i], out);
         draw_boxes(out, &layout, &timelines[i], top);
+        draw_marks(out, &layout, &timelines[i], top, PCS_FATE_LATE);
+        draw_marks(out, &layout, &timelines[i], top, PCS_FATE_LOST);
         draw_words(out, &layout, &timelines[i], top);
     }
     draw_axis(out, &layout, height - 6);
     fputs("</svg>\n", out);
+}
+
+static bool has_fate(const struct pcs_timeline *timelines, int n, enum pcs_timeline_fate fate)
+{
+    for (int t = 0; t < n; t++) {
+        for (size_t i = 0; i < timelines[t].steps_n; i++) {
+            if (timelines[t].steps[i].fate == fate)
+                return true;
+        }
+    }
+    return false;
 }
 
 void pcs_draw_timelines(FILE *out, const struct pcs_timeline *timelines, int n, char **names)
@@ -277,8 +352,13 @@ void pcs_draw_timelines(FILE *out, const struct pcs_timeline *timelines, int n, 
     }
     fputs("<p>Some of the ranks: <span class=\"key comp\">computing</span>, <span class=\"key "
           "wait\">waiting</span>, <span class=\"key comm\">communication</span>. The numbers count "
-          "each rank&#39;s steps.</p>\n",
+          "each rank&#39;s steps.",
           out);
+    if (has_fate(timelines, n, PCS_FATE_LATE))
+        fputs(" A diamond (◆) marks a gradient that was late.", out);
+    if (has_fate(timelines, n, PCS_FATE_LOST))
+        fputs(" A cross (×) marks a gradient that was lost.", out);
+    fputs("</p>\n", out);
     draw(out, timelines, n, names, false);
     draw(out, timelines, n, names, true);
 }

@@ -1,114 +1,136 @@
 #include "analysis/report/page_timelines.h"
 
+#include <inttypes.h>
 #include <math.h>
-#include <stdlib.h>
 
 #include "analysis/html/page.h"
-#include "analysis/html/timelines.h"
+#include "analysis/report/figure_text.h"
+#include "analysis/report/typical_steps.h"
 #include "analysis/report/view_figures.h"
 
-/** In a recording, a round is taken to start with the last call that was on time for it. */
-static bool read_starts(const struct pcs_run *run, double starts_s[PCS_TIMELINE_STEPS],
-                        struct pcs_error *error)
+static bool can_be_drawn(const struct pcs_run *run)
 {
-    struct pcs_run_trace trace;
-    struct pcs_round_row round;
-
-    for (size_t i = 0; run->recording && i < run->loaded_n; i++) {
-        const struct pcs_step_row *row = &run->loaded[i];
-        if (row->fresh && row->step < PCS_TIMELINE_STEPS)
-            starts_s[row->step] = fmax(starts_s[row->step], row->arrive_s);
-    }
-    if (!run->has_rounds || pcs_run_rounds_open(run, &trace, error) < 0)
-        return run->recording != NULL;
-    while (pcs_run_next_round(&trace, &round) > 0 && round.round < PCS_TIMELINE_STEPS) {
-        if (round.bucket == 0)
-            starts_s[round.round] = round.start_s;
-    }
-    pcs_run_trace_close(&trace);
-    return true;
+    return run && pcs_run_has_all_steps(run) && run->summary.steps > 0 &&
+           (run->has_rounds || run->recording);
 }
 
-/** Read the first steps of a run. @return them, to free(); NULL: there are none, or
- * @p error says why they cannot be read */
-static struct pcs_timeline_step *read_steps(const struct pcs_run *run, size_t *steps_n,
-                                            struct pcs_error *error)
+/** @return the logarithm of a run's step time, relative to its baseline's if it has one */
+static double position_of(const struct pcs_report *report, int run)
 {
-    double starts_s[PCS_TIMELINE_STEPS] = {0}, start_s = INFINITY;
-    struct pcs_timeline_step *steps;
-    struct pcs_run_trace trace;
-    struct pcs_step_row row;
-    size_t n = 0;
+    const struct pcs_run *baseline = report->pairs[run].baseline;
 
-    if (!pcs_run_has_all_steps(run) || !read_starts(run, starts_s, error))
-        return NULL;
-    steps = calloc((size_t)run->summary.ranks, PCS_TIMELINE_STEPS * sizeof *steps);
-    if (!steps)
-        pcs_error_set(error, "out of memory");
-    if (!steps || pcs_run_steps_open(run, &trace, error) < 0) {
-        free(steps);
-        return NULL;
+    return log(pcs_typical_step_time(&report->runs[run]) /
+               (baseline ? pcs_typical_step_time(baseline) : 1));
+}
+
+/** @return the run that can be drawn and is nearest to the mean of its group, or else the first */
+static int choose_run(const struct pcs_report *report, const struct pcs_report_group *group)
+{
+    double mean = 0, least = INFINITY;
+    int chosen = group->members[0];
+
+    for (int i = 0; i < group->members_n; i++)
+        mean += position_of(report, group->members[i]) / group->members_n;
+    for (int i = 0; i < group->members_n; i++) {
+        const int run = group->members[i];
+        const double distance = fabs(position_of(report, run) - mean);
+        /* Two runs are equally far from their mean, and rounding must not decide between them. */
+        if (can_be_drawn(&report->runs[run]) && distance < least - 1e-9) {
+            least = distance;
+            chosen = run;
+        }
     }
-    while (pcs_run_next_step(&trace, &row) > 0) {
-        if (row.step >= PCS_TIMELINE_STEPS || row.bucket > 0 ||
-            row.taken_round == PCS_TAKEN_SKIPPED)
-            continue;
-        steps[n++] = (struct pcs_timeline_step){.rank = row.rank,
-                                                .step = row.step,
-                                                .begin_s = row.arrive_s - row.compute_s,
-                                                .arrive_s = row.arrive_s,
-                                                .start_s = starts_s[row.step],
-                                                .return_s = row.return_s};
-        start_s = fmin(start_s, row.arrive_s - row.compute_s);
+    return chosen;
+}
+
+static void put_heading(const struct pcs_typical_steps *runs, int n, FILE *out)
+{
+    struct pcs_string shares = {0};
+
+    for (int i = 0; i < n; i++) {
+        const struct pcs_metric *idle = pcs_metrics_find(&runs[i].run->metrics, "idle_fraction");
+        char share[PCS_VIEW_TEXT_SIZE];
+        pcs_view_text(idle ? idle->value : (double)NAN, PCS_VIEW_ON_TIME, share);
+        pcs_string_add(&shares, "%s %s%s with %s", i ? "," : "", share, i ? "" : " of the time",
+                       runs[i].run->summary.kind);
     }
-    pcs_run_trace_close(&trace);
-    for (size_t i = 0; i < n; i++) { /* a real run begins at any time */
-        steps[i].begin_s -= start_s;
-        steps[i].arrive_s -= start_s;
-        steps[i].start_s -= start_s;
-        steps[i].return_s -= start_s;
+    pcs_page_element(out, "h2", "Ranks wait and communicate%s", pcs_string_text(&shares));
+    pcs_string_fini_written(&shares, out);
+}
+
+/** Say which steps are drawn, and give the means that they stand for. */
+static void say_choice(const struct pcs_typical_steps *runs, int n, struct pcs_string *text)
+{
+    const uint32_t first = runs->timeline.first_step;
+
+    for (int i = 0; i < n; i++) {
+        if (first < runs[i].run->warmup) {
+            pcs_string_add(text, "These steps belong to the warm-up, because no later step can be "
+                                 "shown.");
+            return;
+        }
     }
-    *steps_n = n;
-    return steps;
+    pcs_string_add(text,
+                   "The picture begins when the last rank begins step %" PRIu32
+                   ", where the measured steps are nearest to the mean step time",
+                   first + 1);
+    for (int i = 0; i < n && isfinite(pcs_typical_step_time(runs[i].run)); i++) {
+        char time[PCS_FIGURE_TEXT_SIZE];
+        pcs_figure_text(pcs_typical_step_time(runs[i].run), "s", time);
+        pcs_string_add(text, "%s %s with %s", i ? " and" : ":", time, runs[i].run->summary.kind);
+    }
+    pcs_string_add(text, ". A step counts when all ranks have done it.");
+}
+
+static void put_explanation(const struct pcs_report *report, const struct pcs_report_group *group,
+                            const struct pcs_typical_steps *runs, int n, FILE *out)
+{
+    const struct pcs_typical_steps *last = &runs[n - 1];
+    struct pcs_string text = {0};
+
+    if (group->members_n > 1)
+        pcs_string_add(&text, "This is the most typical of %d runs. ", group->members_n);
+    say_choice(runs, n, &text);
+    if (runs->has_skips || last->has_skips)
+        pcs_string_add(&text, " Where a rank's numbers jump, it has skipped steps.");
+    if (last->run->buckets > 1)
+        pcs_string_add(&text, " A gradient is late if any of its %d buckets is.",
+                       last->run->buckets);
+    if (runs->is_cut || last->is_cut)
+        pcs_string_add(&text, " Only %d steps of each rank are drawn.", PCS_TYPICAL_STEPS_MAX);
+    if (pcs_report_has_barrier(report, last->run))
+        pcs_string_add(&text, " In the gaps ranks meet in a barrier, which is no part of the "
+                              "collective.");
+    pcs_page_element(out, "p", "%s", pcs_string_text(&text));
+    pcs_string_fini_written(&text, out);
 }
 
 int pcs_report_page_timelines(const struct pcs_report *report, const struct pcs_report_group *best,
                               FILE *out)
 {
-    const int shown = (best ? best : &report->groups[0])->members[0];
-    const struct pcs_run *runs[] = {report->pairs[shown].baseline, &report->runs[shown]};
-    struct pcs_timeline_step *steps[2] = {NULL, NULL};
+    const struct pcs_report_group *group = best ? best : &report->groups[0];
+    const int shown = choose_run(report, group);
+    const struct pcs_run *run = &report->runs[shown], *baseline = report->pairs[shown].baseline;
+    struct pcs_typical_steps runs[2] = {{0}};
     struct pcs_timeline timelines[2];
-    struct pcs_error error = {
-        .failure = PCS_FAILURE_RUN}; /* The files were good when they were first read. */
-    struct pcs_string shares = {0};
+    /* The files were good when they were first read. If they no longer are, nothing is drawn. */
+    struct pcs_error error = {.failure = PCS_FAILURE_RUN};
     int n = 0;
 
-    for (int i = runs[0] && runs[0] != runs[1] ? 0 : 1;
-         i < 2 && error.failure != PCS_FAILURE_MEMORY; i++) {
-        struct pcs_timeline *timeline = &timelines[n];
-        steps[n] = read_steps(runs[i], &timeline->steps_n, &error);
-        if (!steps[n])
-            continue;
-        timeline->steps = steps[n];
-        timeline->title = runs[i]->summary.kind;
-        const struct pcs_metric *idle = pcs_metrics_find(&runs[i]->metrics, "idle_fraction");
-        char share[PCS_VIEW_TEXT_SIZE];
-        pcs_view_text(idle ? idle->value : (double)NAN, PCS_VIEW_ON_TIME, share);
-        pcs_string_add(&shares, "%s %s%s with %s", n ? "," : "", share, n ? "" : " of the time",
-                       timeline->title);
-        n++;
-    }
-    if (n > 0) {
-        pcs_page_element(out, "h2", "Ranks wait and communicate%s", pcs_string_text(&shares));
-        if (pcs_report_has_barrier(report, &report->runs[0]))
-            pcs_page_element(out, "p",
-                             "In the gaps ranks meet in a barrier, which is no part of the "
-                             "collective.");
+    if (baseline != run && can_be_drawn(baseline))
+        runs[n++].run = baseline;
+    if (can_be_drawn(run))
+        runs[n++].run = run;
+    if (n > 0 && pcs_typical_steps_read(runs, n, &error) == 0) {
+        for (int i = 0; i < n; i++) {
+            timelines[i] = runs[i].timeline;
+            timelines[i].title = runs[i].run->summary.kind;
+        }
+        put_heading(runs, n, out);
+        put_explanation(report, group, runs, n, out);
         pcs_draw_timelines(out, timelines, n, NULL);
     }
-    pcs_string_fini_written(&shares, out);
-    free(steps[0]);
-    free(steps[1]);
+    for (int i = 0; i < n; i++)
+        pcs_typical_steps_fini(&runs[i]);
     return error.failure == PCS_FAILURE_MEMORY ? -1 : 0;
 }

@@ -9,7 +9,7 @@
 #include "analysis/report/report.h"
 
 /**
- * Write the page. Reads the traces of two runs at most once more. Blocks.
+ * Write the page. Reads the traces of two runs again. Blocks.
  *
  * @return 0, or -1 when out of memory; the caller checks the stream with ferror()
  */

@@ -143,6 +143,8 @@ class Recordings(Case):
         self.record("all/solo", "solo", not_waiting(), program="<b>=x")
         page = self.pcollsim("report", "all", "--format", "html")
         self.assertIn("33&nbsp;% of the time with sync", page)
+        self.assertIn("sync: 4 steps in 120&nbsp;ms; solo: 6 steps in 120&nbsp;ms", page)
+        self.assertEqual(page.count('<path class="late"'), 2)  # solo, wide and narrow
         self.assertRegex(page, r"&(lt|#60);b.{1,5}=x")
         self.pcollsim("report", "all/solo", "--plots", "plots", "--timeline", "timeline.json")
         self.assertEqual([row["share"] for row in read("plots/staleness.csv")], ["0.5", "0.5"])

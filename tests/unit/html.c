@@ -130,7 +130,7 @@ Test(html, a_page_shows_names_as_text)
 /** A rank that computes, and then waits until @p return_s for a round that starts at its end. */
 #define STEP(rank, step, begin_s, arrive_s, return_s)                                              \
     {                                                                                              \
-        rank, step, begin_s, arrive_s, return_s, return_s                                          \
+        rank, step, begin_s, arrive_s, return_s, return_s, PCS_FATE_ON_TIME                        \
     }
 
 Test(html, timelines_count_steps)
@@ -141,7 +141,8 @@ Test(html, timelines_count_steps)
     const struct pcs_timeline_step first[] = {STEP(0, 0, 0, 1, 1), STEP(0, 1, 1, 2, 2),
                                               STEP(0, 2, 2, 3, 3), STEP(0, 3, 3, 4, 4),
                                               STEP(1, 0, 0, 2, 2), STEP(1, 1, 2, 4, 4)};
-    const struct pcs_timeline timelines[] = {{"All", all, 4}, {"First", first, 6}};
+    const struct pcs_timeline timelines[] = {{.title = "All", .steps = all, .steps_n = 4},
+                                             {.title = "First", .steps = first, .steps_n = 6}};
     struct written written;
     int slowest_n = 0;
 

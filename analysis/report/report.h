@@ -33,6 +33,7 @@ struct pcs_report_options {
     struct pcs_measure_options measure;
     const char *by;       /**< a key to group by, or NULL */
     const char *baseline; /**< a kind to compare with; NULL: one that waits for all, if there */
+    const char *axis;     /**< the key for the x axis of plots; NULL chooses one */
     bool has_barrier;     /**< the runs have a barrier, although their rows do not say so */
 };
 

@@ -240,7 +240,7 @@ static void subject_of(const struct pcs_report *report, struct pcs_string *text)
     }
 }
 
-int pcs_report_page(const struct pcs_report *report, FILE *out)
+int pcs_report_page(const struct pcs_report *report, const struct pcs_page_plots *plots, FILE *out)
 {
     struct pcs_report_view view;
     struct pcs_congestion_view congestion;
@@ -261,6 +261,8 @@ int pcs_report_page(const struct pcs_report *report, FILE *out)
     put_front(report, &view, pcs_string_text(&view.headline), out);
     pcs_page_caveats(out, view.minor.items);
     int rc = pcs_report_page_timelines(report, view.best, out);
+    if (plots)
+        pcs_page_plots_put(plots, out);
     if (pcs_congestion_view_make(report, &view, &congestion))
         pcs_congestion_view_page(&congestion, out);
     put_prices(report, &view, out);

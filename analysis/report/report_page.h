@@ -6,13 +6,14 @@
 
 #include <stdio.h>
 
-#include "analysis/report/report.h"
+#include "analysis/report/page_plots.h"
 
 /**
  * Write the page. Reads the traces of two runs again. Blocks.
  *
+ * @param plots  to embed, or NULL
  * @return 0, or -1 when out of memory; the caller checks the stream with ferror()
  */
-int pcs_report_page(const struct pcs_report *report, FILE *out);
+int pcs_report_page(const struct pcs_report *report, const struct pcs_page_plots *plots, FILE *out);
 
 #endif

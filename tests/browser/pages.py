@@ -106,7 +106,8 @@ def check_answer(browser, name, headline, rows):
 def check_markup(browser, name):
     """Names are text, whatever is in them; tables and drawings say what they are. All is unfolded."""
     strange = browser.execute_script("""
-        return [...document.querySelectorAll('img, iframe, [onerror], table:not(:has(caption)),'
+        return [...document.querySelectorAll('img:not(figure img[alt]), iframe, [onerror],'
+            + ' table:not(:has(caption)),'
             + ' th:not([scope]), svg:not([role=img][aria-label])')].map(e => e.outerHTML)""")
     check(not strange, f"{name}: elements: {strange[:3]}")
     check("<img src=x onerror=" in browser.find_element("tag name", "main").text,

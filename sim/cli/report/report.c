@@ -7,11 +7,11 @@
 #include <string.h>
 
 #include "analysis/report/report.h"
-#include "analysis/report/report_page.h"
 #include "analysis/timeline_json.h"
 #include "sim/base/text/quantity.h"
 #include "sim/cli/command.h"
 #include "sim/cli/output.h"
+#include "sim/cli/report/report_html.h"
 #include "sim/cli/report/report_inputs.h"
 #include "sim/cli/report/report_plots.h"
 #include "sim/cli/report/report_table.h"
@@ -76,7 +76,7 @@ struct format {
 static const struct format formats[] = {
     {"table", pcs_report_print},
     {"csv", pcs_report_csv},
-    {"html", pcs_report_page},
+    {"html", pcs_report_html},
     {NULL, NULL},
 };
 
@@ -192,7 +192,7 @@ static int write_all(const struct pcs_report *report, const struct format *forma
     }
     pcs_signals_hold(&signals);
     if (values->plots)
-        code = pcs_report_plots(report, values->plots, values->axis, &signals);
+        code = pcs_report_plots(report, values->plots, &signals);
     if (code == PCS_EXIT_GOOD && values->timeline)
         code = write_timeline(run, values->timeline);
     if (code == PCS_EXIT_GOOD && has_report)
@@ -232,6 +232,7 @@ static int run(void *parsed, int paths_n, char **paths)
     struct pcs_report report = {.options = {.is_partial_good = values->partial,
                                             .measure.has_parts = values->detail,
                                             .by = values->by,
+                                            .axis = values->axis,
                                             .baseline = values->baseline}};
     int code;
 

@@ -26,8 +26,20 @@ struct plotting {
     const struct pcs_signals *signals;
     struct pcs_plot_directory directory;
     const struct pcs_settings *settings;
+    const struct pcs_plot_selection *selection; /**< NULL: all plots, in the usual formats */
     bool lacks_gnuplot;
 };
+
+static bool is_wanted(const struct plotting *plotting, const char *name)
+{
+    if (!plotting->selection)
+        return true;
+    for (const char *const *wanted = plotting->selection->names; *wanted; wanted++) {
+        if (strcmp(*wanted, name) == 0)
+            return !plotting->lacks_gnuplot;
+    }
+    return false;
+}
 
 static bool fail(const char *message)
 {
@@ -85,6 +97,8 @@ static FILE *begin_script(const struct plotting *plotting, const char *name, con
             "directory = ARG0[1:strlen(ARG0) - strlen('%s.gp')]\n"
             "csv = directory . '%s.csv'\nout = directory . '%s'\n\n",
             name, name, data, name);
+    if (plotting->selection)
+        fprintf(out, "formats = '%s'\n\n", plotting->selection->format);
     if (title) {
         fputs("title = ", out);
         pcs_gnuplot_string(title, out);
@@ -166,6 +180,8 @@ static bool plot_charts(struct plotting *plotting, const struct pcs_chart_layout
 
     for (const struct pcs_chart_type *type = pcs_chart_types; is_good && type->name; type++) {
         struct pcs_chart chart;
+        if (!is_wanted(plotting, type->name))
+            continue;
         if (pcs_chart_init(&chart, type, layout) < 0)
             return fail("out of memory" PCS_MEMORY_REMEDY);
         is_good = chart.points_n == 0 || plot_chart(plotting, &chart);
@@ -224,7 +240,7 @@ static bool plot_curves(struct plotting *plotting, bool has_charts)
 
     for (enum pcs_curve_type type = 0; is_good && type < PCS_CURVE_TYPES; type++) {
         const char *name = pcs_curves_name(&curves, type);
-        if (name && (has_charts || type == PCS_CURVE_LOSS))
+        if (name && is_wanted(plotting, name) && (has_charts || type == PCS_CURVE_LOSS))
             is_good = plot_curve(plotting, &curves, type, name);
     }
     pcs_curves_fini(&curves);
@@ -333,7 +349,7 @@ static int plot_all(struct plotting *plotting, const struct pcs_chart_layout *la
     return code;
 }
 
-int pcs_report_plots(const struct pcs_report *report, const char *path, const char *x_key,
+int pcs_report_plots(const struct pcs_report *report, const char *path,
                      const struct pcs_signals *signals)
 {
     struct pcs_chart_layout layout;
@@ -341,7 +357,7 @@ int pcs_report_plots(const struct pcs_report *report, const char *path, const ch
     struct pcs_error error;
     int code = PCS_EXIT_BAD;
 
-    if (pcs_chart_layout_init(&layout, report, x_key, &error) < 0)
+    if (pcs_chart_layout_init(&layout, report, report->options.axis, &error) < 0)
         fail(error.text);
     else
         code = pcs_plot_directory_open(&plotting.directory, path);
@@ -351,4 +367,36 @@ int pcs_report_plots(const struct pcs_report *report, const char *path, const ch
     }
     pcs_chart_layout_fini(&layout);
     return code;
+}
+
+/* ---- a selection -------------------------------------------------------------------------- */
+
+enum pcs_plots_outcome pcs_report_draw_selection(const struct pcs_report *report,
+                                                 const struct pcs_plot_selection *selection,
+                                                 const struct pcs_signals *signals)
+{
+    struct pcs_chart_layout layout;
+    struct plotting plotting = {
+        .report = report,
+        .signals = signals,
+        .directory = {.path = selection->folder, .staging = pcs_path("%s", selection->folder)},
+        .settings = &layout.settings,
+        .selection = selection};
+    struct pcs_error error;
+
+    errno = 0;
+    const bool is_good =
+        (pcs_chart_layout_init(&layout, report, report->options.axis, &error) == 0 ||
+         fail(error.text)) &&
+        plot_charts(&plotting, &layout) &&
+        (!is_wanted(&plotting, PCS_TRADEOFF_NAME) || plot_tradeoff(&plotting)) &&
+        (!is_wanted(&plotting, "loss") || plot_curves(&plotting, true));
+    const bool lacks_memory = !is_good && errno == ENOMEM;
+
+    pcs_chart_layout_fini(&layout);
+    if (is_interrupted(&plotting))
+        return PCS_PLOTS_INTERRUPTED;
+    if (!is_good)
+        return lacks_memory ? PCS_PLOTS_NO_MEMORY : PCS_PLOTS_FAILED;
+    return plotting.lacks_gnuplot ? PCS_PLOTS_NO_GNUPLOT : PCS_PLOTS_DRAWN;
 }

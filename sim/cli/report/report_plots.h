@@ -10,11 +10,31 @@
 /**
  * Write all plots of a finished report into the directory @p path.
  *
- * @param x_key    the key for the x axis, or NULL to choose one
  * @param signals  held by the caller; the work stops when one of them is pending
  * @return an exit code, after a message if it is bad
  */
-int pcs_report_plots(const struct pcs_report *report, const char *path, const char *x_key,
+int pcs_report_plots(const struct pcs_report *report, const char *path,
                      const struct pcs_signals *signals);
+
+/** Some plots of several settings, in one format. */
+struct pcs_plot_selection {
+    const char *const *names; /**< ends with NULL */
+    const char *format;       /**< "svg" or "png" */
+    const char *folder;       /**< exists, and is the caller's to remove */
+};
+
+enum pcs_plots_outcome {
+    PCS_PLOTS_DRAWN,
+    PCS_PLOTS_NO_GNUPLOT,
+    PCS_PLOTS_FAILED,
+    PCS_PLOTS_NO_MEMORY,
+    PCS_PLOTS_INTERRUPTED,
+};
+
+/** Draw those of the selected plots for which the report has data, as pcs_report_plots() does.
+ *  A message is printed for each failure, but not if gnuplot is missing. */
+enum pcs_plots_outcome pcs_report_draw_selection(const struct pcs_report *report,
+                                                 const struct pcs_plot_selection *selection,
+                                                 const struct pcs_signals *signals);
 
 #endif

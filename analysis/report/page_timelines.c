@@ -8,6 +8,9 @@
 #include "analysis/report/typical_steps.h"
 #include "analysis/report/view_figures.h"
 
+/* A greater share is printed as 100 %. */
+#define COUNTED_SHARE_OF_ALL 0.995
+
 static bool can_be_drawn(const struct pcs_run *run)
 {
     return run && pcs_run_has_all_steps(run) && run->summary.steps > 0 &&
@@ -41,6 +44,17 @@ static int choose_run(const struct pcs_report *report, const struct pcs_report_g
         }
     }
     return chosen;
+}
+
+/** @return the first group that has a baseline, or else the first of all */
+static const struct pcs_report_group *first_compared(const struct pcs_report *report)
+{
+    for (int i = 0; i < report->groups_n; i++) {
+        const int run = report->groups[i].members[0];
+        if (report->pairs[run].baseline && report->pairs[run].baseline != &report->runs[run])
+            return &report->groups[i];
+    }
+    return &report->groups[0];
 }
 
 static void put_heading(const struct pcs_typical_steps *runs, int n, FILE *out)
@@ -91,6 +105,12 @@ static void put_explanation(const struct pcs_report *report, const struct pcs_re
     if (group->members_n > 1)
         pcs_string_add(&text, "This is the most typical of %d runs. ", group->members_n);
     say_choice(runs, n, &text);
+    if (last->run->summary.figures.counted_share < COUNTED_SHARE_OF_ALL) {
+        char share[PCS_VIEW_TEXT_SIZE];
+        pcs_view_text(last->run->summary.figures.counted_share, PCS_VIEW_ON_TIME, share);
+        pcs_string_add(&text, " With %s, only %s of the work counts towards the goodput.",
+                       last->run->summary.kind, share);
+    }
     if (runs->has_skips || last->has_skips)
         pcs_string_add(&text, " Where a rank's numbers jump, it has skipped steps.");
     if (last->run->buckets > 1)
@@ -108,7 +128,7 @@ static void put_explanation(const struct pcs_report *report, const struct pcs_re
 int pcs_report_page_timelines(const struct pcs_report *report, const struct pcs_report_group *best,
                               FILE *out)
 {
-    const struct pcs_report_group *group = best ? best : &report->groups[0];
+    const struct pcs_report_group *group = best ? best : first_compared(report);
     const int shown = choose_run(report, group);
     const struct pcs_run *run = &report->runs[shown], *baseline = report->pairs[shown].baseline;
     struct pcs_typical_steps runs[2] = {{0}};

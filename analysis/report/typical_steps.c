@@ -150,14 +150,17 @@ static uint32_t choose_first(const struct pcs_typical_steps *runs, int runs_n)
 
 /* ---- the chosen steps --------------------------------------------------------------------- */
 
-/** Fill the start of each round and bucket. In a recording, a round is taken to start with the last
- *  call that was on time for it. @return 0, or -1 with the error filled */
+/** Fill the start of the round of each step and bucket, or NAN if it has none. In a recording, a
+ *  round is taken to start with the last call that was on time for it.
+ *  @return 0, or -1 with the error filled */
 static int read_starts(const struct pcs_run *run, double *starts_s, struct pcs_error *error)
 {
     const size_t buckets = (size_t)run->buckets;
     struct pcs_run_trace trace;
     struct pcs_round_row round;
 
+    for (size_t i = 0; i < run->summary.steps * buckets; i++)
+        starts_s[i] = NAN;
     for (size_t i = 0; run->recording && i < run->loaded_n; i++) {
         const struct pcs_step_row *row = &run->loaded[i];
         if (row->fresh && row->step < run->summary.steps) {
@@ -216,6 +219,8 @@ static int read_window(struct pcs_typical_steps *typical, uint32_t first, double
             continue;
         typical->has_skips |= step.is_skipped;
         step.drawn.start_s = starts_s[step.drawn.step * buckets + (size_t)step.bucket];
+        if (isnan(step.drawn.start_s) && step.drawn.fate == PCS_FATE_LATE)
+            step.drawn.fate = PCS_FATE_ON_TIME; /* A local step has no round to miss. */
         if (!step.is_skipped)
             rc = keep(typical, step.drawn, origin_s, error);
     }

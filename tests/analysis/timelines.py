@@ -102,6 +102,10 @@ class Timelines(Case):
                              ([4], 1), keys)
             self.assertIn(f"marks a gradient that was {fate}.", page)
 
+    def test_local_steps_miss_no_round(self):
+        self.run_trace("local-sgd", lambda rank, step: 10, every=4)
+        self.assertEqual(marks(self.page("local-sgd"), "late"), [])
+
     def test_skipped_steps_are_not_drawn(self):
         self.run_trace("solo", lambda rank, step: 21 if rank else 10, next_step="newest")
         page = self.page("solo")
@@ -111,6 +115,7 @@ class Timelines(Case):
         [second] = [i for i in range(1, len(drawn)) if drawn[i] <= drawn[i - 1]]
         self.assertLessEqual(set(drawn[second:]), done)
         self.assertIn("it has skipped steps", page)
+        self.assertRegex(page, r"only 7\d&nbsp;% of the work counts")
         self.assertTrue(marks(page, "late"))
 
 

@@ -41,9 +41,9 @@ csv() {
     ' "$expected/$1" "$1" || failed=1
 }
 
-# page NAME ARGUMENTS...: without its style.
+# page NAME ARGUMENTS...: without its style, and without plots, which differ between versions of gnuplot.
 page() {
-    "$PCS_BUILD/pcollsim" report --format html "${@:2}" | sed '/^<style>/,/^<\/style>/d' > "$1"
+    PATH=/nowhere "$PCS_BUILD/pcollsim" report --format html "${@:2}" | sed '/^<style>/,/^<\/style>/d' > "$1"
     keep "$1" || diff -u "$expected/$1" "$1" || failed=1
 }
 

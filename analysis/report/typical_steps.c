@@ -150,7 +150,7 @@ static uint32_t choose_first(const struct pcs_typical_steps *runs, int runs_n)
 
 /* ---- the chosen steps --------------------------------------------------------------------- */
 
-/** Fill the start of the round of each step and bucket, or NAN if it has none. In a recording, a
+/** Fill the start of the round of each step and bucket. In a recording, a
  *  round is taken to start with the last call that was on time for it.
  *  @return 0, or -1 with the error filled */
 static int read_starts(const struct pcs_run *run, double *starts_s, struct pcs_error *error)
@@ -159,8 +159,6 @@ static int read_starts(const struct pcs_run *run, double *starts_s, struct pcs_e
     struct pcs_run_trace trace;
     struct pcs_round_row round;
 
-    for (size_t i = 0; i < run->summary.steps * buckets; i++)
-        starts_s[i] = NAN;
     for (size_t i = 0; run->recording && i < run->loaded_n; i++) {
         const struct pcs_step_row *row = &run->loaded[i];
         if (row->fresh && row->step < run->summary.steps) {
@@ -232,10 +230,13 @@ static int read_timeline(struct pcs_typical_steps *typical, uint32_t first, doub
                          struct pcs_error *error)
 {
     const struct pcs_run *run = typical->run;
-    double *starts_s = calloc(run->summary.steps, (size_t)run->buckets * sizeof *starts_s);
+    const size_t starts_n = (size_t)run->summary.steps * (size_t)run->buckets;
+    double *starts_s = calloc(starts_n + 1, sizeof *starts_s);
 
     if (!starts_s)
         return pcs_error_set(error, "out of memory");
+    for (size_t i = 0; i < starts_n; i++)
+        starts_s[i] = NAN; /* It stays so for a step without a round. */
     int rc = read_starts(run, starts_s, error);
     if (rc == 0)
         rc = read_window(typical, first, seconds, starts_s, error);

@@ -8,8 +8,12 @@ foreach(name agreement assumptions findings limiting_links long_names messages n
     network_noise page_plots recordings revisions seeds settings timelines window)
   add_test(NAME analysis.${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py")
   set(tier SANITIZED_LONG)
-  if(name MATCHES "agreement|findings")
+  if(name MATCHES "agreement|findings|page_plots")
     list(APPEND tier LONG)
   endif()
   pcs_declare_test(analysis.${name} PARTS report compare ${tier} TIMEOUT 600)
 endforeach()
+
+add_test(NAME analysis.page_plots_quick
+  COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/page_plots.py" -k images -k says_why)
+pcs_declare_test(analysis.page_plots_quick PARTS report SANITIZED_LONG TIMEOUT 600)

@@ -79,7 +79,8 @@ class PagePlots(Case):
         self.assertEqual(self.chosen({**JOB, "barrier": True}, KINDS), "tradeoff speedup staleness")
         self.assertEqual(self.chosen(JOB, {"ranks": [2, 4]}), "goodput")
         self.assertEqual(self.chosen(JOB, {"seed": [1, 2]}), "")
-        training = {**JOB, "collective": {"kind": "sync"}, "train": {"model": "hyperplane", "dimensions": 4}}
+        training = {**JOB, "collective": {"kind": "sync"},
+                    "train": {"model": "hyperplane", "dimensions": 4}}
         self.assertEqual(self.chosen(training, KINDS),
                          "tradeoff speedup-goodput staleness final-loss")
 

@@ -73,12 +73,14 @@ def run(arguments, directory, caller):
     shutil.rmtree(work, ignore_errors=True)
     work.mkdir()
     mark.unlink(missing_ok=True)
+    # The quick case does without gnuplot, which would take most of its time.
+    search = {"PATH": "/nowhere"} if arguments == CASES["sweep_page"] else {}
     done = subprocess.run(
         [BUILD / "pcollsim", *arguments], cwd=work, capture_output=True, text=True,
         errors="replace",
         env={**os.environ, "LC_ALL": "C", "LD_LIBRARY_PATH": str(BUILD / "tests/store"),
              "LD_PRELOAD": "libfailing_malloc.so", "PCS_TEST_FAILING_CALLER": str(caller),
-             "PCS_TEST_FAILURE_MARK": str(mark)})
+             "PCS_TEST_FAILURE_MARK": str(mark), **search})
     output = {str(path.relative_to(work)): path.read_bytes() for path in work.rglob("*")
               if path.is_file() and not NOT_COMPARED.fullmatch(path.name)}
     output["stdout"] = done.stdout

@@ -47,6 +47,16 @@ static bool fail(const char *message)
     return false;
 }
 
+/** It keeps errno, by which pcs_report_draw_selection() recognizes a lack of memory. */
+static bool fail_with_errno(const char *what)
+{
+    const int cause = errno;
+
+    fprintf(stderr, "pcollsim report: %s: %s\n", what, strerror(cause));
+    errno = cause;
+    return false;
+}
+
 static bool close_file(const struct plotting *plotting, FILE *out)
 {
     const bool has_failed = ferror(out);
@@ -69,13 +79,15 @@ static bool copy_script(const char *name, FILE *out)
     snprintf(file, sizeof file, "analysis/plots/%s.gp", name);
     char *path = pcs_data_file(file);
     FILE *in = path ? fopen(path, "re") : NULL;
-    bool is_good = in || (path && fail(strerror(errno)));
+    bool is_good = in || (path && fail_with_errno(path));
     while (is_good && getline(&line, &room, in) > 0) {
         if (strncmp(line, "load ", strlen("load ")) == 0 && strstr(line, "\"style.gp\""))
             is_good = copy_script("style", out);
         else
             fputs(line, out);
     }
+    if (is_good && !feof(in))
+        is_good = fail_with_errno("cannot read a script");
     if (in)
         fclose(in);
     free(line);
@@ -136,9 +148,7 @@ static bool draw(struct plotting *plotting, const char *name, FILE *script)
     snprintf(file, sizeof file, "%s.gp", name);
     if (pcs_child_run(&gnuplot, &result) < 0) {
         plotting->lacks_gnuplot = errno == ENOENT;
-        if (!plotting->lacks_gnuplot)
-            perror("pcollsim report: cannot start gnuplot");
-        return plotting->lacks_gnuplot;
+        return plotting->lacks_gnuplot || fail_with_errno("cannot start gnuplot");
     }
     const bool is_good = result.exit_code == 0;
     if (!is_good)

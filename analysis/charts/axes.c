@@ -1,16 +1,23 @@
 #include "analysis/charts/axes.h"
 
+#include <limits.h>
 #include <math.h>
 #include <string.h>
 
 #include <gsl/gsl_minmax.h>
 
+#include "analysis/charts/axis_names.h"
 #include "analysis/charts/gnuplot_text.h"
 
 /* The y axis is logarithmic when the values span more than this factor. */
 #define LOGARITHMIC_SPAN 80
 /* Panels share their y axis when their largest values are within this factor. */
 #define SHARED_SPAN 4
+/* Names on the x axis are slanted up to this length. Longer ones stand upright, in lines. */
+#define SLANTED_LENGTH 16
+#define UPRIGHT_LENGTH 26
+#define BAR_WIDTH_MIN 7
+#define AXIS_WIDTH_MAX 6000
 
 struct unit {
     double size;
@@ -43,63 +50,71 @@ static void put_label(char axis, const char *text, struct unit unit, FILE *out)
 
 static void put_x_label(const struct pcs_dimension *x, struct unit unit, FILE *out)
 {
-    static const struct {
-        const char *key, *label;
-    } labels[] = {
-        {"ranks", "number of ranks"},
-        {"name", "scenario"},
-        {"kind", "kind of collective"},
-        {"bytes", "gradient size"},
-        {"bucket_bytes", "bucket size"},
-        {"buckets", "number of buckets"},
-        {"drawn", "ranks drawn per round"},
-        {"candidates", "ranks drawn per round"},
-        {"arrivals", "arrivals that start a round"},
-        {"grace", "grace period"},
-        {"max_staleness", "staleness bound (rounds)"},
-        {"sync_period", "synchronisation period (rounds)"},
-        {"every", "steps per round"},
-    };
-    static const char section[] = "collective.";
-    const char *label = pcs_string_text(&x->name);
-    const char *key = label + (strstr(label, section) == label ? strlen(section) : 0);
+    struct pcs_string name = {0};
 
-    for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
-        label = strcmp(key, labels[i].key) == 0 ? labels[i].label : label;
-    put_label('x', label, unit, out);
+    pcs_axis_name(pcs_string_text(&x->name), &name);
+    put_label('x', pcs_string_text(&name), unit, out);
+    pcs_string_fini_written(&name, out);
 }
 
-static void put_tic(const char *label, double position, FILE *out)
+static void put_tic(const char *label, int length, double position, FILE *out)
 {
     fputs("set xtics add (", out);
-    pcs_gnuplot_tic_label(label, out);
+    pcs_gnuplot_tic_label(label, length, out);
     fprintf(out, " %.15g)\n", position);
 }
 
-static int put_named_x(const struct pcs_dimension *x, int width, FILE *out)
+static struct pcs_text_size measure_names(const struct pcs_dimension *x, int length)
 {
-    int longest = 0;
+    struct pcs_text_size most = {0, 0};
 
-    put_x_label(x, (struct unit){1, ""}, out);
-    fprintf(out, "set xrange [0.4:%d.6]\nset xtics scale 0 ()\n", x->levels_n);
     for (int i = 0; i < x->levels_n; i++) {
-        put_tic(pcs_string_text(&x->levels[i].label), i + 1, out);
-        longest = GSL_MAX(longest, (int)x->levels[i].label.length);
+        const struct pcs_text_size size =
+            pcs_gnuplot_measure(pcs_string_text(&x->levels[i].label), length);
+        most = (struct pcs_text_size){GSL_MAX(most.length, size.length),
+                                      GSL_MAX(most.lines, size.lines)};
     }
-    if ((longest + 1) * x->levels_n <= width)
-        return 0;
-    fputs("set xtics rotate by 35 right\n", out);
-    return longest;
+    return most;
 }
 
-/** @return the least value of the axis above @p value; NAN if there is none */
-static double next_value(const struct pcs_dimension *x, double value)
+static void widen(struct pcs_panel_page *page, const struct pcs_dimension *x, double per_name)
 {
-    double next = NAN;
+    page->axis_width = (int)fmax(page->axis_width, fmin(per_name * x->levels_n, AXIS_WIDTH_MAX));
+}
 
+/** Turn the names as far as they need. @return the length of their lines */
+static int turn_names(const struct pcs_dimension *x, struct pcs_panel_page *page, FILE *out)
+{
+    const int room = page->axis_width / PCS_CHARACTER_WIDTH / x->levels_n - 1;
+    const int longest = measure_names(x, INT_MAX).length;
+
+    if (longest <= room || room >= SLANTED_LENGTH) {
+        page->bottom += PCS_LINE_HEIGHT * (measure_names(x, room).lines - 1);
+        return room;
+    }
+    if (longest <= SLANTED_LENGTH) {
+        widen(page, x, 1.5 * PCS_LINE_HEIGHT);
+        page->bottom += PCS_CHARACTER_WIDTH * longest * 7 / 10;
+        fputs("set xtics rotate by 45 right\n", out);
+        return INT_MAX;
+    }
+    const struct pcs_text_size size = measure_names(x, UPRIGHT_LENGTH);
+    widen(page, x, PCS_LINE_HEIGHT * size.lines);
+    page->bottom += PCS_CHARACTER_WIDTH * size.length;
+    fprintf(out, "set xtics rotate by 90 right offset %g, 0\n", 0.6 * (1 - size.lines));
+    return UPRIGHT_LENGTH;
+}
+
+static void put_named_x(const struct pcs_chart *chart, struct pcs_panel_page *page, FILE *out)
+{
+    const struct pcs_dimension *x = &chart->layout->x;
+
+    widen(page, x, BAR_WIDTH_MIN / chart->bar_width);
+    put_x_label(x, (struct unit){1, ""}, out);
+    fprintf(out, "set xrange [0.4:%d.6]\nset xtics scale 0 ()\n", x->levels_n);
+    const int length = turn_names(x, page, out);
     for (int i = 0; i < x->levels_n; i++)
-        next = x->levels[i].number > value ? fmin(next, x->levels[i].number) : next;
-    return next;
+        put_tic(pcs_string_text(&x->levels[i].label), length, i + 1, out);
 }
 
 struct numeric_axis {
@@ -114,63 +129,64 @@ static double place_of(const struct numeric_axis *axis, double value)
                                 : (value - axis->low) / (axis->high - axis->low);
 }
 
-static double widest_gap(const struct pcs_dimension *x, const struct numeric_axis *axis)
+static double widest_gap(const struct pcs_chart *chart, const struct numeric_axis *axis)
 {
+    const double *values = chart->x_values;
     double widest = 0;
 
-    for (int i = 0; i < x->levels_n; i++) {
-        const double value = x->levels[i].number;
-        widest = fmax(widest, place_of(axis, next_value(x, value)) - place_of(axis, value));
-    }
+    for (int i = 1; i < chart->x_values_n; i++)
+        widest = fmax(widest, place_of(axis, values[i]) - place_of(axis, values[i - 1]));
     return widest;
 }
 
 /** The axis is logarithmic if that spreads the values more evenly. */
-static struct numeric_axis choose_axis(const struct pcs_dimension *x)
+static struct numeric_axis choose_axis(const struct pcs_chart *chart)
 {
     struct numeric_axis linear = {NAN, NAN, false};
 
-    for (int i = 0; i < x->levels_n; i++) {
-        linear.low = fmin(linear.low, x->levels[i].number);
-        linear.high = fmax(linear.high, x->levels[i].number);
-    }
+    if (chart->x_values_n > 0)
+        linear = (struct numeric_axis){chart->x_values[0], chart->x_values[chart->x_values_n - 1],
+                                       false};
     if (!(linear.high > linear.low))
         return (struct numeric_axis){0, linear.high > 0 ? 2 * linear.high : 1, false};
     const struct numeric_axis logarithmic = {linear.low, linear.high, true};
-    return linear.low > 0 && widest_gap(x, &logarithmic) < widest_gap(x, &linear) ? logarithmic
-                                                                                  : linear;
+    return linear.low > 0 && widest_gap(chart, &logarithmic) < widest_gap(chart, &linear)
+               ? logarithmic
+               : linear;
 }
 
 /** Mark the swept values, leaving out those whose labels would collide. */
-static void put_value_tics(const struct pcs_dimension *x, const struct numeric_axis *axis,
+static void put_value_tics(const struct pcs_chart *chart, const struct numeric_axis *axis,
                            struct unit unit, int width, FILE *out)
 {
-    double free_from = -INFINITY, value = next_value(x, -INFINITY);
+    double free_from = -INFINITY;
     struct pcs_string label = {0};
 
     fputs("set xtics ()\nset grid xtics\n", out);
-    while (!isnan(value)) {
-        if (x->scale == PCS_SCALE_BYTES)
+    for (int i = 0; i < chart->x_values_n; i++) {
+        const double value = chart->x_values[i];
+        if (chart->layout->x.scale == PCS_SCALE_BYTES)
             pcs_label_bytes(value, &label);
         else
             pcs_string_set(&label, "%.9g", value / unit.size);
         const double centre = width * place_of(axis, value), half = (double)label.length / 2;
         if (!(centre - half < free_from)) {
-            put_tic(pcs_string_text(&label), value / unit.size, out);
-            free_from = centre + half + 1;
+            put_tic(pcs_string_text(&label), INT_MAX, value / unit.size, out);
+            free_from = centre + half + 1.5;
         }
-        value = next_value(x, value);
     }
     pcs_string_fini_written(&label, out);
 }
 
-int pcs_axes_write_x(const struct pcs_chart *chart, int width, FILE *out)
+void pcs_axes_write_x(const struct pcs_chart *chart, struct pcs_panel_page *page, FILE *out)
 {
     const struct pcs_dimension *x = &chart->layout->x;
 
-    if (x->scale == PCS_SCALE_NAMES)
-        return put_named_x(x, width, out);
-    const struct numeric_axis axis = choose_axis(x);
+    if (x->scale == PCS_SCALE_NAMES) {
+        put_named_x(chart, page, out);
+        return;
+    }
+    const struct numeric_axis axis = choose_axis(chart);
     const struct unit unit = x->scale == PCS_SCALE_SECONDS ? time_unit(axis.high)
                              : x->scale == PCS_SCALE_RATE
                                  ? (struct unit){1e9, "GB/s"}
@@ -183,8 +199,7 @@ int pcs_axes_write_x(const struct pcs_chart *chart, int width, FILE *out)
     else
         fprintf(out, "set xrange [%.9g:%.9g]\n", low - margin * (high - low),
                 high + margin * (high - low));
-    put_value_tics(x, &axis, unit, width, out);
-    return 0;
+    put_value_tics(chart, &axis, unit, page->axis_width / PCS_CHARACTER_WIDTH, out);
 }
 
 /* ---- y ------------------------------------------------------------------------------------ */
@@ -208,7 +223,7 @@ static struct extent extent_of(const struct pcs_chart_point *points, int n)
     return extent;
 }
 
-static bool panels_are_alike(const struct pcs_chart *chart)
+bool pcs_axes_share_y(const struct pcs_chart *chart)
 {
     const double high = extent_of(chart->points, chart->points_n).high;
 
@@ -223,22 +238,25 @@ static bool panels_are_alike(const struct pcs_chart *chart)
 void pcs_axes_write_y(const struct pcs_chart *chart, const struct pcs_chart_point *points, int n,
                       FILE *out)
 {
-    struct extent extent =
-        panels_are_alike(chart) ? extent_of(chart->points, chart->points_n) : extent_of(points, n);
+    struct extent extent = extent_of(points, n);
     struct unit unit = {1, strcmp(points->metric->unit, "1") == 0 ? "" : points->metric->unit};
-    struct pcs_string label = {0};
 
-    pcs_string_set(&label, "%s", chart->type->label);
+    if (strcmp(chart->type->metric, "on_time_share") == 0) {
+        fputs("    ", out);
+        put_label('y', chart->type->label, (struct unit){0.01, "%"}, out);
+        fputs("    y_floor = -1e300; set yrange [0:100]\n", out);
+        return;
+    }
     if (strcmp(unit.name, "s") == 0)
         unit = time_unit(extent.high);
+    if (strcmp(unit.name, "rounds") == 0)
+        unit.name = "steps";
     if (chart->type->is_speedup) {
-        pcs_string_set(&label, "%s over %s", chart->type->label, chart->layout->report->baseline);
         unit.name = "×";
         extent = (struct extent){fmin(extent.low, 1), fmax(extent.high, 1), fmax(extent.top, 1)};
     }
     fputs("    ", out);
-    put_label('y', pcs_string_text(&label), unit, out);
-    pcs_string_fini_written(&label, out);
+    put_label('y', chart->type->label, unit, out);
     const double low = extent.low / unit.size, top = extent.top / unit.size;
     if (extent.low > 0 && extent.high > LOGARITHMIC_SPAN * extent.low)
         fprintf(out, "    set yrange [%g:%g]; set logscale y 10; y_floor = %g\n", low / 2,

@@ -3,22 +3,32 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include <gsl/gsl_sort_double.h>
+
 #include "sim/base/text/csv_cell.h"
 
 /* The bars of one value fill this share of the distance between two values. */
 #define CLUSTER_WIDTH 0.8
 
 const struct pcs_chart_type pcs_chart_types[] = {
-    {"throughput", "throughput", "throughput_steps_per_s", "throughput", false},
-    {"latency", "latency", "latency_mean_s", "mean latency", false},
-    {"staleness", "staleness", "staleness_mean", "mean staleness", false},
-    {"active", "active", "active_mean", "on time per round", false},
-    {"final-loss", "final-loss", "loss_final", "final loss", false},
-    {"speedup", "speedup-latency", "speedup_latency", "latency speedup", true},
-    {"speedup-throughput", "speedup-throughput", "speedup_throughput", "throughput speedup", true},
-    {"goodput", "goodput", "goodput", "goodput", false},
-    {"speedup-goodput", "speedup-goodput", "speedup_goodput", "goodput speedup", true},
-    {"time-to-target", "time-to-target", "time_to_target_s", "time to the target loss", false},
+    {"step-time", "step-time", "step_time_s", "step time", false, "Step time"},
+    {"throughput", "throughput", "throughput_steps_per_s", "throughput", false,
+     "Throughput of the median rank"},
+    {"latency", "latency", "latency_mean_s", "call latency", false, "Mean call latency"},
+    {"staleness", "staleness", "staleness_mean", "mean staleness", false, "Mean staleness"},
+    {"on-time", "on-time", "on_time_share", "share on time", false,
+     "Share of the gradients that are on time"},
+    {"active", "active", "active_mean", "on time per round", false, "Mean number of ranks on time"},
+    {"final-loss", "final-loss", "loss_final", "final loss", false, "Loss at the end of training"},
+    {"speedup", "speedup-latency", "speedup_latency", "speedup of call latency", true,
+     "Speedup of call latency"},
+    {"speedup-throughput", "speedup-throughput", "speedup_throughput", "speedup of throughput",
+     true, "Speedup of throughput"},
+    {"goodput", "goodput", "goodput", "goodput", false, "Goodput"},
+    {"speedup-goodput", "speedup-goodput", "speedup_goodput", "speedup of goodput", true,
+     "Speedup of goodput"},
+    {"time-to-target", "time-to-target", "time_to_target_s", "time to the target loss", false,
+     "Time to the target loss"},
     {.name = NULL},
 };
 
@@ -33,35 +43,53 @@ static int compare_points(const void *left, const void *right)
     return a->x < b->x ? -1 : a->x > b->x ? 1 : a->group - b->group;
 }
 
-/** Count the bars in the cluster of @p bar that belong to a series below @p series. */
-static int count_bars(const struct pcs_chart *chart, const struct pcs_chart_point *bar, int series)
+/** Order bars whose x is the number of their value by cluster, and in a cluster by series. */
+static int compare_bars(const void *left, const void *right)
 {
-    const int *level_of = chart->layout->x.level_of;
-    int n = 0;
+    const struct pcs_chart_point *a = left, *b = right;
 
-    for (int i = 0; i < chart->points_n; i++) {
-        const struct pcs_chart_point *other = &chart->points[i];
-        n += other->panel == bar->panel && other->series < series &&
-             level_of[other->group] == level_of[bar->group];
-    }
+    if (a->panel == b->panel && a->x != b->x)
+        return a->x < b->x ? -1 : 1;
+    return compare_points(left, right);
+}
+
+static int cluster_size(const struct pcs_chart *chart, int first)
+{
+    const struct pcs_chart_point *bars = &chart->points[first];
+    int n = 1;
+
+    while (first + n < chart->points_n && bars[n].panel == bars->panel && bars[n].x == bars->x)
+        n++;
     return n;
 }
 
 /** The bars of value number i are centred on i + 1. */
 static void place_bars(struct pcs_chart *chart)
 {
-    const int all = chart->layout->series.n;
-
-    chart->bar_width = CLUSTER_WIDTH;
     for (int i = 0; i < chart->points_n; i++)
-        chart->bar_width =
-            fmin(chart->bar_width, CLUSTER_WIDTH / count_bars(chart, &chart->points[i], all));
-    for (int i = 0; i < chart->points_n; i++) {
-        struct pcs_chart_point *bar = &chart->points[i];
-        const double offset =
-            count_bars(chart, bar, bar->series) - (count_bars(chart, bar, all) - 1) / 2.0;
-        bar->x = chart->layout->x.level_of[bar->group] + 1 + offset * chart->bar_width;
+        chart->points[i].x = chart->layout->x.level_of[chart->points[i].group] + 1;
+    qsort(chart->points, (size_t)chart->points_n, sizeof *chart->points, compare_bars);
+    chart->bar_width = CLUSTER_WIDTH;
+    for (int first = 0, n; first < chart->points_n; first += n) {
+        n = cluster_size(chart, first);
+        chart->bar_width = fmin(chart->bar_width, CLUSTER_WIDTH / n);
     }
+    for (int first = 0, n; first < chart->points_n; first += n) {
+        n = cluster_size(chart, first);
+        for (int i = 0; i < n; i++)
+            chart->points[first + i].x += (i - (n - 1) / 2.0) * chart->bar_width;
+    }
+}
+
+static void sort_x_values(struct pcs_chart *chart)
+{
+    const struct pcs_dimension *x = &chart->layout->x;
+
+    for (int i = 0; i < x->levels_n; i++) {
+        if (!isnan(x->levels[i].number))
+            chart->x_values[chart->x_values_n++] = x->levels[i].number;
+    }
+    gsl_sort(chart->x_values, 1, (size_t)chart->x_values_n);
 }
 
 int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
@@ -70,9 +98,17 @@ int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
     const struct pcs_report *report = layout->report;
     struct pcs_chart_point *points = calloc((size_t)report->groups_n, sizeof *points);
 
-    *chart = (struct pcs_chart){.type = type, .layout = layout, .points = points};
-    if (!points)
+    *chart = (struct pcs_chart){
+        .type = type,
+        .layout = layout,
+        .points = points,
+        .has_series = calloc((size_t)layout->series.n, sizeof *chart->has_series),
+        .x_values = calloc((size_t)layout->x.levels_n, sizeof *chart->x_values)};
+    if (!points || !chart->has_series || !chart->x_values) {
+        pcs_chart_fini(chart);
         return -1;
+    }
+    sort_x_values(chart);
     for (int g = 0; g < report->groups_n; g++) {
         const struct pcs_metric *metric =
             pcs_metrics_find(&report->groups[g].metrics, type->metric);
@@ -92,6 +128,7 @@ int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
         line += i == 0 || points[i].panel != points[i - 1].panel ||
                 points[i].series != points[i - 1].series;
         points[i].line = line;
+        chart->has_series[points[i].series] = true;
     }
     return 0;
 }
@@ -99,6 +136,9 @@ int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
 void pcs_chart_fini(struct pcs_chart *chart)
 {
     free(chart->points);
+    free(chart->has_series);
+    free(chart->x_values);
+    *chart = (struct pcs_chart){0};
 }
 
 int pcs_chart_panel_size(const struct pcs_chart *chart, int first)

@@ -12,6 +12,7 @@ struct pcs_chart_type {
     const char *metric;
     const char *label; /**< of the y axis, without the unit */
     bool is_speedup;
+    const char *title; /**< that of a speedup is continued with the baseline */
 };
 
 /** All types; the last has no name. */
@@ -29,7 +30,10 @@ struct pcs_chart {
     const struct pcs_chart_layout *layout;
     struct pcs_chart_point *points; /**< ordered by panel, series and x */
     int points_n;                   /**< 0 if no group has the metric */
-    double bar_width;               /**< 0 if the x axis is numeric */
+    bool *has_series;               /**< for each series of the layout */
+    double *x_values;               /**< the numbers of the x axis, ascending */
+    int x_values_n;
+    double bar_width; /**< 0 if the x axis is numeric */
 };
 
 /** @return 0, or -1 when out of memory */

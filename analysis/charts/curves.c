@@ -115,6 +115,21 @@ static int lay_out(struct pcs_curves *curves)
                : pcs_classes_finish_labels(&curves->panels);
 }
 
+static int link_panels(struct pcs_curves *curves)
+{
+    int *next = calloc((size_t)curves->report->groups_n, sizeof *next);
+
+    curves->next_in_panel = next;
+    for (int g = curves->report->groups_n - 1; next && g > 0; g--) {
+        const int first = curves->panels.first[curves->panels.of[g]];
+        if (g != first) {
+            next[g] = next[first];
+            next[first] = g;
+        }
+    }
+    return next ? 0 : -1;
+}
+
 int pcs_curves_init(struct pcs_curves *curves, const struct pcs_report *report,
                     const struct pcs_settings *settings, struct pcs_error *error)
 {
@@ -122,7 +137,7 @@ int pcs_curves_init(struct pcs_curves *curves, const struct pcs_report *report,
         (struct pcs_curves){.report = report,
                             .settings = settings,
                             .of_group = calloc((size_t)report->groups_n, sizeof *curves->of_group)};
-    if (!curves->of_group || lay_out(curves) < 0)
+    if (!curves->of_group || lay_out(curves) < 0 || link_panels(curves) < 0)
         return pcs_error_set(error, "out of memory");
     for (int g = 0; g < report->groups_n; g++) {
         for (int i = 0; i < report->groups[g].members_n; i++) {
@@ -142,6 +157,7 @@ void pcs_curves_fini(struct pcs_curves *curves)
             free(curves->of_group[g][type].points);
     }
     free(curves->of_group);
+    free(curves->next_in_panel);
     pcs_classes_fini(&curves->series);
     pcs_classes_fini(&curves->panels);
 }

@@ -22,6 +22,7 @@ struct pcs_curves {
     const struct pcs_report *report;
     const struct pcs_settings *settings;
     struct pcs_classes series, panels;
+    int *next_in_panel; /**< for each group, the next one of its panel; 0 for the last */
     struct pcs_curve (*of_group)[PCS_CURVE_TYPES];
 };
 

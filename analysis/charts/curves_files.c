@@ -7,12 +7,13 @@
 
 #include "analysis/charts/chart.h"
 #include "analysis/charts/curves.h"
-#include "analysis/charts/gnuplot_text.h"
 #include "analysis/charts/panels.h"
 #include "sim/base/text/csv_cell.h"
 
 #define LOSS_POINTS_MAX 1000
 #define BINS_MAX 64
+/* A curve of more points has a marker on a few of them only. */
+#define MARKS_MAX 20
 /* The axis of the loss is logarithmic when the losses span more than this factor. */
 #define LOGARITHMIC_SPAN 20
 /* A diverging loss leaves the plot at this many times the greatest first loss. */
@@ -140,48 +141,55 @@ static void put_staleness_axes(const struct pcs_curves *curves, FILE *out)
     fprintf(out,
             "x_of(line) = column('line') == line ? column('low') : NaN\n"
             "y_of(line) = 100 * column('share_from_low')\n"
-            "set xlabel 'staleness (rounds)'\nset ylabel 'at least this stale (%% of gradients)'\n"
-            "set xrange [%g:%g]\nset xtics whole_tics(%zu) * (%zu > 100 ? 2 : 1)\n"
-            "set logscale y 10\nset yrange [%g:150]\n",
-            -0.04 * (double)greatest, 1.04 * (double)greatest, greatest, greatest,
-            50 * least_share);
+            "set xlabel 'staleness (steps)'\nset ylabel 'share at least this stale (%%)'\n"
+            "set xrange [%g:%g]\nset xtics whole_tics(%zu)\n"
+            "set logscale y 10\nset yrange [%g:100]\n",
+            -0.04 * (double)greatest, 1.04 * (double)greatest, greatest, 50 * least_share);
 }
 
 /* ---- the script ------------------------------------------------------------------------------ */
 
-static void put_panel(const struct pcs_curves *curves, enum pcs_curve_type type, int panel,
-                      FILE *out)
+static void put_panel(const struct pcs_curves *curves, enum pcs_curve_type type,
+                      const struct pcs_panel_page *page, int panel, FILE *out)
 {
-    const char *style = type == PCS_CURVE_LOSS ? "lines" : "linespoints";
+    int group = curves->panels.first[panel];
 
-    pcs_panels_put_title(&curves->panels, panel, out);
+    pcs_panels_put_title(page, panel, out);
     fputs("    plot NaN notitle", out); /* A panel may have no curve. */
-    for (int group = 0; group < curves->report->groups_n; group++) {
+    do {
         const size_t n = curves->of_group[group][type].points_n;
-        if (curves->panels.of[group] == panel && n > 0)
+        const int line = group + 1;
+        if (n > 0)
             fprintf(out,
-                    ", \\\n         csv using (x_of(%d)):(y_of(%d)) with %s linestyle %d notitle",
-                    group + 1, group + 1, n == 1 ? "points" : style, curves->series.of[group] + 1);
-    }
+                    ", \\\n         csv every ::first[%d]::last[%d] using (x_of(%d)):(y_of(%d)) "
+                    "with linespoints linestyle %d %snotitle",
+                    line, line, line, line, curves->series.of[group] + 1,
+                    n > MARKS_MAX ? "pointnumber 8 " : "");
+        group = curves->next_in_panel[group];
+    } while (group > 0);
     for (int i = 0; panel % PCS_PANELS_PER_PAGE == 0 && i < curves->series.n; i++) {
-        fprintf(out, ", \\\n         keyentry with %s linestyle %d title ", style, i + 1);
-        pcs_gnuplot_string(pcs_classes_label(&curves->series, i), out);
+        fprintf(out, ", \\\n         keyentry with linespoints linestyle %d", i + 1);
+        pcs_panels_put_entry(page, i, pcs_classes_label(&curves->series, i), out);
     }
     fputc('\n', out);
 }
 
 void pcs_curves_write_script(const struct pcs_curves *curves, enum pcs_curve_type type, FILE *out)
 {
-    struct pcs_panel_page page = pcs_panels_plan(&curves->panels);
+    struct pcs_panel_page page = pcs_panels_plan(
+        &curves->panels, curves->panels.n,
+        type == PCS_CURVE_LOSS ? "Training loss" : "Distribution of the gradients' staleness");
 
-    fputs("\nset ylabel offset -0.7, 0\nset format y '%g'\nset grid xtics\n", out);
+    fprintf(out, "\neval find_rows('line', %d)\nset format y '%%g'\nset grid xtics\n",
+            curves->report->groups_n);
     (type == PCS_CURVE_LOSS ? put_loss_axes : put_staleness_axes)(curves, out);
     pcs_panels_put_styles(curves->report, &curves->series, out);
-    pcs_panels_put_legend_place(&page, &curves->series, curves->series.n, out);
+    for (int i = 0; i < curves->series.n; i++)
+        pcs_panels_plan_entry(&page, pcs_classes_label(&curves->series, i));
     for (int panel = 0; panel < curves->panels.n; panel++) {
         if (panel % PCS_PANELS_PER_PAGE == 0)
             pcs_panels_begin_page(&page, 1 + panel / PCS_PANELS_PER_PAGE, out);
-        put_panel(curves, type, panel, out);
+        put_panel(curves, type, &page, panel, out);
         if ((panel + 1) % PCS_PANELS_PER_PAGE == 0 || panel + 1 == curves->panels.n)
             pcs_panels_end_page(out);
     }

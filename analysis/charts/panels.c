@@ -1,13 +1,14 @@
 #include "analysis/charts/panels.h"
 
-#include <string.h>
-
 #include <gsl/gsl_minmax.h>
 
 #include "analysis/charts/gnuplot_text.h"
 
-#define LINE_HEIGHT 26
-#define LEGEND_SAMPLE_WIDTH 80
+/* style.gp prints this width as 8.5 cm, with text of 7 points. */
+#define COLUMN_WIDTH 460
+#define LEGEND_SAMPLE_WIDTH 44
+#define LEGEND_GAP 10
+#define PADDING 6
 
 void pcs_panels_put_styles(const struct pcs_report *report, const struct pcs_classes *series,
                            FILE *out)
@@ -21,57 +22,124 @@ void pcs_panels_put_styles(const struct pcs_report *report, const struct pcs_cla
     fputs("eval set_series_styles\n", out);
 }
 
-static int widest_label(const struct pcs_classes *classes)
-{
-    size_t longest = 0;
+/* ---- sizes -------------------------------------------------------------------------------- */
 
-    for (int i = 0; i < classes->n; i++)
-        longest = GSL_MAX(longest, strlen(pcs_classes_label(classes, i)));
-    return PCS_CHARACTER_WIDTH * (int)longest;
+static int panel_title_length(const struct pcs_panel_page *page)
+{
+    return page->axis_width / PCS_CHARACTER_WIDTH;
 }
 
-struct pcs_panel_page pcs_panels_plan(const struct pcs_classes *panels)
+struct pcs_panel_page pcs_panels_plan(const struct pcs_classes *panels, int n, const char *title)
 {
-    const int n = GSL_MIN(panels->n, PCS_PANELS_PER_PAGE), title_width = widest_label(panels);
-    struct pcs_panel_page page = {.left = 115, .right = 25, .bottom = 78, .top = n > 1 ? 32 : 8};
+    struct pcs_panel_page page = {
+        .panels = panels, .title = title, .left = 80, .right = 16, .bottom = 54, .top = 10};
+    int lines = 0;
 
-    page.columns = n == 4 ? 2 : GSL_MIN(n, 3);
+    n = GSL_MIN(n, PCS_PANELS_PER_PAGE);
+    page.columns = n <= 3 ? 1 : n <= 6 ? 2 : 3;
     page.rows = (n + page.columns - 1) / page.columns;
-    page.axis_width = GSL_MAX(n > 1 ? 380 : 580, title_width);
-    page.axis_height = n > 1 ? 270 : 330;
+    page.axis_width =
+        GSL_MIN(COLUMN_WIDTH, 2 * COLUMN_WIDTH / page.columns) - page.left - page.right;
+    page.axis_height = 240;
+    for (int i = 0; panels->n > 1 && i < panels->n; i++) {
+        const char *label = pcs_classes_label(panels, i);
+        lines = GSL_MAX(lines, pcs_gnuplot_measure(label, panel_title_length(&page)).lines);
+    }
+    page.top += lines * PCS_LINE_HEIGHT + (lines > 0 ? PADDING : 0);
     return page;
 }
 
-void pcs_panels_put_legend_place(struct pcs_panel_page *page, const struct pcs_classes *series,
-                                 int entries, FILE *out)
+int pcs_panels_width(const struct pcs_panel_page *page)
 {
-    const int entry_width = LEGEND_SAMPLE_WIDTH + widest_label(series);
-
-    page->width =
-        GSL_MAX(page->columns * (page->left + page->axis_width + page->right), entry_width);
-    const int columns = page->width / entry_width, rows = (entries + columns - 1) / columns;
-    page->legend_height = LINE_HEIGHT * rows + 8;
-    page->height =
-        page->legend_height + page->rows * (page->top + page->axis_height + page->bottom);
-    fprintf(out,
-            "set key at screen 0.5, %.4f center top vertical maxrows %d Left reverse width 1\n",
-            1 - 6.0 / page->height, rows);
+    return page->columns * (page->left + page->axis_width + page->right);
 }
+
+static int title_length(const struct pcs_panel_page *page)
+{
+    return pcs_panels_width(page) / PCS_CHARACTER_WIDTH;
+}
+
+static int title_height(const struct pcs_panel_page *page)
+{
+    return 2 * PADDING +
+           PCS_LINE_HEIGHT * pcs_gnuplot_measure(page->title, title_length(page)).lines;
+}
+
+static int entry_length(const struct pcs_panel_page *page)
+{
+    return (pcs_panels_width(page) - LEGEND_SAMPLE_WIDTH - LEGEND_GAP) / PCS_CHARACTER_WIDTH;
+}
+
+static int entry_width(const struct pcs_panel_page *page)
+{
+    return LEGEND_SAMPLE_WIDTH + PCS_CHARACTER_WIDTH * page->legend.length + LEGEND_GAP;
+}
+
+static int legend_rows(const struct pcs_panel_page *page)
+{
+    const int columns = pcs_panels_width(page) / entry_width(page);
+
+    return (page->legend.entries + columns - 1) / columns;
+}
+
+static int header_height(const struct pcs_panel_page *page)
+{
+    return title_height(page) + legend_rows(page) * page->legend.lines * PCS_LINE_HEIGHT;
+}
+
+int pcs_panels_height(const struct pcs_panel_page *page)
+{
+    return header_height(page) + page->rows * (page->top + page->axis_height + page->bottom) +
+           page->footer;
+}
+
+/* ---- the legend --------------------------------------------------------------------------- */
+
+void pcs_panels_plan_entry(struct pcs_panel_page *page, const char *label)
+{
+    const struct pcs_text_size size = pcs_gnuplot_measure(label, entry_length(page));
+
+    page->legend.entries++;
+    page->legend.length = GSL_MAX(page->legend.length, size.length);
+    page->legend.lines = GSL_MAX(page->legend.lines, size.lines);
+}
+
+/* gnuplot's own layout depends on the format, and leaves no room for labels of several lines. */
+void pcs_panels_put_entry(const struct pcs_panel_page *page, int number, const char *label,
+                          FILE *out)
+{
+    const int rows = legend_rows(page), columns = (page->legend.entries + rows - 1) / rows;
+    const int width = pcs_panels_width(page);
+    const int x = (width - columns * entry_width(page) + LEGEND_GAP) / 2 +
+                  number / rows * entry_width(page) + LEGEND_SAMPLE_WIDTH;
+    const int y = title_height(page) + number % rows * page->legend.lines * PCS_LINE_HEIGHT +
+                  PCS_LINE_HEIGHT / 2;
+
+    fputs(" title ", out);
+    pcs_gnuplot_wrapped(label, entry_length(page), out);
+    fprintf(out, " at screen %.4f, screen %.4f", (double)x / width,
+            1 - (double)y / pcs_panels_height(page));
+}
+
+/* ---- pages -------------------------------------------------------------------------------- */
 
 void pcs_panels_begin_page(const struct pcs_panel_page *page, int number, FILE *out)
 {
-    const double width = page->width, height = page->height;
+    const double width = pcs_panels_width(page), height = pcs_panels_height(page);
 
-    fprintf(out, "\ndo for [format in formats] {\n    eval terminal(format, %d, %d)\n", page->width,
-            page->height);
+    fprintf(out, "\ndo for [format in formats] {\n    eval terminal(format, %.0f, %.0f)\n", width,
+            height);
     if (number == 1)
         fputs("    set output out . '.' . format\n", out);
     else
         fprintf(out, "    set output out . '-page-%d.' . format\n", number);
+    fputs("    set key inside Left reverse samplen 3\n    set multiplot title ", out);
+    pcs_gnuplot_wrapped(page->title, title_length(page), out);
     fprintf(out,
-            "    set multiplot layout %d, %d margins %.4f, %.4f, %.4f, %.4f spacing %.4f, %.4f\n",
+            " noenhanced \\\n"
+            "        layout %d, %d margins %.4f, %.4f, %.4f, %.4f spacing %.4f, %.4f\n",
             page->rows, page->columns, page->left / width, 1 - page->right / width,
-            page->bottom / height, 1 - (page->legend_height + page->top) / height,
+            (page->footer + page->bottom) / height, 1 - (header_height(page) + page->top) / height,
             (page->left + page->right) / width, (page->bottom + page->top) / height);
 }
 
@@ -80,11 +148,11 @@ void pcs_panels_end_page(FILE *out)
     fputs("    unset multiplot\n    set output\n}\n", out);
 }
 
-void pcs_panels_put_title(const struct pcs_classes *panels, int panel, FILE *out)
+void pcs_panels_put_title(const struct pcs_panel_page *page, int panel, FILE *out)
 {
-    if (panels->n == 1)
+    if (page->panels->n == 1)
         return;
     fputs("    set title ", out);
-    pcs_gnuplot_string(pcs_classes_label(panels, panel), out);
-    fputs(" font '' offset 0, -0.6\n", out);
+    pcs_gnuplot_wrapped(pcs_classes_label(page->panels, panel), panel_title_length(page), out);
+    fputs(" offset 0, -0.6\n", out);
 }

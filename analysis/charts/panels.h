@@ -1,5 +1,6 @@
 /*
- * Pages of panels under one legend, as gnuplot commands. Sizes are in SVG pixels.
+ * Pages of panels under one title and one legend, as gnuplot commands. Sizes are in SVG pixels.
+ * A page is as wide as one column of a paper, or as two if it has more than three panels.
  */
 #ifndef PCS_ANALYSIS_CHARTS_PANELS_H
 #define PCS_ANALYSIS_CHARTS_PANELS_H
@@ -9,31 +10,44 @@
 
 #define PCS_PANELS_PER_PAGE 12
 #define PCS_CHARACTER_WIDTH 8
+#define PCS_LINE_HEIGHT 18
 
 struct pcs_panel_page {
+    const struct pcs_classes *panels;
+    const char *title;
     int columns, rows;
     int axis_width, axis_height;  /**< of one panel */
     int left, bottom, top, right; /**< margins of one panel */
-    int legend_height;
-    int width, height;
+    int footer;                   /**< the height of what the caller writes below the panels */
+    struct pcs_legend {
+        int entries;
+        int length, lines; /**< the most characters in a line of a label, and the most lines */
+    } legend;
 };
 
-/** Define a line style for each series. A kind keeps its usual style where that is unambiguous. */
+/** Define a line style for each series. It has the colour and the marker of the series' kind. */
 void pcs_panels_put_styles(const struct pcs_report *report, const struct pcs_classes *series,
                            FILE *out);
 
-/** @return the usual sizes, which the caller may enlarge for its axes */
-struct pcs_panel_page pcs_panels_plan(const struct pcs_classes *panels);
+/** @param n  how many of the panels are drawn. The page borrows the other arguments.
+ *  @return the usual sizes, which the caller may enlarge for its axes */
+struct pcs_panel_page pcs_panels_plan(const struct pcs_classes *panels, int n, const char *title);
 
-/** Complete the sizes, and place a legend that shows @p entries of the series. */
-void pcs_panels_put_legend_place(struct pcs_panel_page *page, const struct pcs_classes *series,
-                                 int entries, FILE *out);
+int pcs_panels_width(const struct pcs_panel_page *page);
+int pcs_panels_height(const struct pcs_panel_page *page);
+
+/** Make room for an entry of the legend, once the width of the page is final. */
+void pcs_panels_plan_entry(struct pcs_panel_page *page, const char *label);
+
+/** End a `keyentry` with its label and its place. @param number  of the entry, from 0 */
+void pcs_panels_put_entry(const struct pcs_panel_page *page, int number, const char *label,
+                          FILE *out);
 
 /** Begin and end the page @p number, counted from 1, in all formats. */
 void pcs_panels_begin_page(const struct pcs_panel_page *page, int number, FILE *out);
 void pcs_panels_end_page(FILE *out);
 
 /** Give a panel its title, unless it is the only one. */
-void pcs_panels_put_title(const struct pcs_classes *panels, int panel, FILE *out);
+void pcs_panels_put_title(const struct pcs_panel_page *page, int panel, FILE *out);
 
 #endif

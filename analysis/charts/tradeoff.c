@@ -157,6 +157,7 @@ static void find_fronts(struct pcs_tradeoff *tradeoff)
             continue;
         struct pcs_tradeoff_point *point = &points[tradeoff->points_n++];
         *point = points[i];
+        tradeoff->is_shown[point->group] = true;
         best = is_first ? NULL : best;
         point->is_best =
             !point->is_voided && (!best || point->speedup.value > best->speedup.value ||
@@ -174,7 +175,8 @@ int pcs_tradeoff_init(struct pcs_tradeoff *tradeoff, const struct pcs_report *re
         return 0;
     tradeoff->basis = pcs_report_speedup_basis(report);
     tradeoff->points = calloc((size_t)report->groups_n, sizeof *tradeoff->points);
-    if (!tradeoff->points || classify(tradeoff, settings) < 0)
+    tradeoff->is_shown = calloc((size_t)report->groups_n, sizeof *tradeoff->is_shown);
+    if (!tradeoff->points || !tradeoff->is_shown || classify(tradeoff, settings) < 0)
         return -1;
     for (int g = 0; g < report->groups_n; g++) {
         const struct pcs_tradeoff_point point = point_of(tradeoff, g);
@@ -192,27 +194,39 @@ void pcs_tradeoff_fini(struct pcs_tradeoff *tradeoff)
     pcs_classes_fini(&tradeoff->names);
     pcs_classes_fini(&tradeoff->kinds);
     free(tradeoff->points);
+    free(tradeoff->is_shown);
+}
+
+/* ---- data --------------------------------------------------------------------------------- */
+
+static void write_row(const struct pcs_tradeoff *tradeoff, const struct pcs_tradeoff_point *point,
+                      FILE *out)
+{
+    const struct pcs_report_group *group = &tradeoff->report->groups[point->group];
+    const struct pcs_tradeoff_figure *x = &point->staleness, *y = &point->speedup;
+
+    fprintf(out, "%d,%d", tradeoff->is_shown[point->group] ? point->job + 1 : 0, point->number);
+    pcs_rows_put_numbers((double[]){x->value, x->low, x->high, y->value, y->low, y->high}, 6, out);
+    fprintf(out, ",%d,%d,%d,%s", point->is_best, point->is_voided, group->members_n,
+            tradeoff->basis.metric);
+    pcs_rows_put_text(pcs_string_text(&tradeoff->names.labels[point->group]), out);
+    pcs_rows_put_text(pcs_string_text(&tradeoff->kinds.labels[point->group]), out);
+    pcs_rows_put_text(pcs_string_text(&tradeoff->jobs.labels[point->group]), out);
+    pcs_chart_end_row(tradeoff->report, group, out);
 }
 
 void pcs_tradeoff_write_data(const struct pcs_tradeoff *tradeoff, FILE *out)
 {
-    const struct pcs_report *report = tradeoff->report;
-
     fputs("job,number,staleness_mean,staleness_mean_low,staleness_mean_high,speedup,speedup_low,"
           "speedup_high,on_front,voided,runs,metric,label,series,panel",
           out);
-    pcs_chart_end_row(report, NULL, out);
-    for (int i = 0; i < tradeoff->points_n; i++) {
-        const struct pcs_tradeoff_point *point = &tradeoff->points[i];
-        const struct pcs_tradeoff_figure *x = &point->staleness, *y = &point->speedup;
-        fprintf(out, "%d,%d", point->job + 1, point->number);
-        pcs_rows_put_numbers((double[]){x->value, x->low, x->high, y->value, y->low, y->high}, 6,
-                             out);
-        fprintf(out, ",%d,%d,%d,%s", point->is_best, point->is_voided,
-                report->groups[point->group].members_n, tradeoff->basis.metric);
-        pcs_rows_put_text(pcs_string_text(&tradeoff->names.labels[point->group]), out);
-        pcs_rows_put_text(pcs_string_text(&tradeoff->kinds.labels[point->group]), out);
-        pcs_rows_put_text(pcs_string_text(&tradeoff->jobs.labels[point->group]), out);
-        pcs_chart_end_row(report, &report->groups[point->group], out);
+    pcs_chart_end_row(tradeoff->report, NULL, out);
+    for (int i = 0; i < tradeoff->points_n; i++)
+        write_row(tradeoff, &tradeoff->points[i], out);
+    for (int g = 0; g < tradeoff->report->groups_n; g++) {
+        if (tradeoff->is_shown[g])
+            continue;
+        const struct pcs_tradeoff_point point = point_of(tradeoff, g);
+        write_row(tradeoff, &point, out);
     }
 }

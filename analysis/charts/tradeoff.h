@@ -29,7 +29,8 @@ struct pcs_tradeoff {
     struct pcs_speedup_basis basis;
     struct pcs_classes jobs, names, kinds; /**< of the groups, each with labels */
     struct pcs_tradeoff_point *points;     /**< by job; in a job by staleness, the fastest first */
-    int points_n;                          /**< 0 if there is no such plot */
+    bool *is_shown; /**< for each group: it has both figures, and its job compares something */
+    int points_n;   /**< 0 if there is no such plot */
 };
 
 /** The trade-off borrows the finished report, and must be released whatever the result.

@@ -1,34 +1,220 @@
 /*
- * The gnuplot commands of the trade-off: a panel for each job.
+ * The gnuplot commands of the trade-off: pages with a panel for each job, and a key to the numbers
+ * that stand for labels.
  */
-#include "analysis/charts/panels.h"
-#include "analysis/charts/tradeoff.h"
+#include <stdlib.h>
+
+#include <gsl/gsl_minmax.h>
+
+#include "analysis/charts/gnuplot_text.h"
+#include "analysis/charts/tradeoff_panel.h"
+
+#define FRONT_ENTRY "best trade-offs"
+#define VOIDED_ENTRY "voided by a caveat"
+#define FRONT_STYLE "with lines linecolor rgb '#404040' linewidth 1.5"
+#define VOIDED_STYLE "with points linecolor rgb black pointtype 2 pointsize 1.6"
+/* The key has its numbers in a margin of this width. */
+#define NUMBER_WIDTH 44
+
+struct sheet {
+    const struct pcs_tradeoff *tradeoff;
+    struct pcs_panel_page page;
+    struct pcs_tradeoff_panel panels[PCS_PANELS_PER_PAGE];
+    int panels_n;
+    int numbers[PCS_PANELS_PER_PAGE * PCS_POINT_LABELS_MAX]; /**< of the key, ascending */
+    int numbers_n;
+    bool has_voided, has_unlabelled;
+};
+
+/* ---- the key and the notes ---------------------------------------------------------------- */
+
+static int compare_numbers(const void *left, const void *right)
+{
+    return *(const int *)left - *(const int *)right;
+}
+
+/** If one panel needs numbers, all have them, so that the page is read in one way. */
+static void unify_labels(struct sheet *sheet)
+{
+    bool has_numbers = false;
+
+    for (int i = 0; i < sheet->panels_n; i++)
+        has_numbers |= sheet->panels[i].has_numbers;
+    for (int i = 0; has_numbers && i < sheet->panels_n; i++)
+        pcs_tradeoff_panel_use_numbers(&sheet->panels[i], sheet->tradeoff);
+}
+
+static void collect_numbers(struct sheet *sheet)
+{
+    int n = 0;
+
+    for (const struct pcs_tradeoff_panel *panel = sheet->panels;
+         panel < sheet->panels + sheet->panels_n; panel++) {
+        sheet->has_unlabelled |= panel->labels.n < panel->n;
+        for (int i = 0; i < panel->n; i++)
+            sheet->has_voided |= panel->points[i].is_voided;
+        for (int i = 0; panel->has_numbers && i < panel->labels.n; i++)
+            sheet->numbers[n++] = panel->points[panel->labels.items[i].spot].number;
+    }
+    qsort(sheet->numbers, (size_t)n, sizeof *sheet->numbers, compare_numbers);
+    for (int i = 0; i < n; i++) {
+        if (i == 0 || sheet->numbers[i] != sheet->numbers[i - 1])
+            sheet->numbers[sheet->numbers_n++] = sheet->numbers[i];
+    }
+}
+
+/** @param line  counts from the top of the footer */
+static void put_text(const struct pcs_panel_page *page, const char *text, int length, int x,
+                     int line, FILE *out)
+{
+    fputs("    set label ", out);
+    pcs_gnuplot_wrapped(text, length, out);
+    fprintf(out, " at screen %.4f, %.4f left noenhanced\n", (double)x / pcs_panels_width(page),
+            (page->footer - (line + 0.5) * PCS_LINE_HEIGHT) / pcs_panels_height(page));
+}
+
+/** @param out  NULL only measures. @return the number of lines */
+static int put_footer(const struct sheet *sheet, FILE *out)
+{
+    const struct pcs_tradeoff *tradeoff = sheet->tradeoff;
+    const int columns = GSL_MIN(sheet->page.columns, 2),
+              width = pcs_panels_width(&sheet->page) / columns;
+    const int rows = (sheet->numbers_n + columns - 1) / columns,
+              length = (width - NUMBER_WIDTH) / PCS_CHARACTER_WIDTH;
+    const int absent = tradeoff->report->groups_n - tradeoff->points_n;
+    char text[128];
+    int lines = 0;
+
+    for (int i = 0, line = 0; i < sheet->numbers_n; i++) {
+        const char *label = pcs_classes_label(&tradeoff->names, sheet->numbers[i] - 1);
+        line = i % rows == 0 ? 0 : line;
+        snprintf(text, sizeof text, "%d", sheet->numbers[i]);
+        if (out) {
+            put_text(&sheet->page, text, length, i / rows * width + PCS_CHARACTER_WIDTH, line, out);
+            put_text(&sheet->page, label, length, i / rows * width + NUMBER_WIDTH, line, out);
+        }
+        line += pcs_gnuplot_measure(label, length).lines;
+        lines = GSL_MAX(lines, line);
+    }
+    if (out && sheet->has_unlabelled)
+        put_text(&sheet->page, "The other labels are in " PCS_TRADEOFF_NAME ".csv.", length,
+                 PCS_CHARACTER_WIDTH, lines, out);
+    lines += sheet->has_unlabelled;
+    snprintf(text, sizeof text, "Not shown, for lack of a comparison: %d of %d.", absent,
+             tradeoff->report->groups_n);
+    if (out && absent > 0)
+        put_text(&sheet->page, text, width, PCS_CHARACTER_WIDTH, lines, out);
+    return lines + (absent > 0);
+}
+
+/* ---- panels and pages --------------------------------------------------------------------- */
+
+static void put_points(const struct pcs_tradeoff_panel *panel, FILE *out)
+{
+    fprintf(out,
+            "    job = %d; is_crowded = %d; a = first[job]; b = last[job]\n"
+            "    bar = is_crowded ? 0xdcdcdc : 0x909090\n"
+            "    plot 1 with lines linecolor rgb '#808080' dashtype 3 notitle, \\\n"
+            "         csv every ::a::b using (x_at(4)):(y_at(6)):(x_at(5) - x_at(4)):(0):(bar) \\\n"
+            "             with vectors nohead linewidth 0.8 linecolor rgb variable notitle, \\\n"
+            "         csv every ::a::b using (x_at(3)):(y_at(7)):(0):(y_at(8) - y_at(7)):(bar) \\\n"
+            "             with vectors nohead linewidth 0.8 linecolor rgb variable notitle, \\\n"
+            "         csv every ::a::b using (x_at(3)):(y_if(9)) " FRONT_STYLE " notitle, \\\n"
+            "         csv every ::a::b using "
+            "(x_at(3)):(y_at(6)):(mark_of(kind(0))):(colour_of(kind(0))) \\\n"
+            "             with points pointtype variable pointsize (is_crowded ? 0.7 : 1) "
+            "linecolor rgb variable "
+            "notitle, \\\n"
+            "         csv every ::a::b using (x_at(3)):(y_if(10)) " VOIDED_STYLE " notitle",
+            panel->points->job + 1, panel->n > PCS_POINT_LABELS_MAX);
+}
+
+static void put_legend(const struct sheet *sheet, FILE *out)
+{
+    const struct pcs_classes *kinds = &sheet->tradeoff->kinds;
+
+    for (int i = 0; i < kinds->n; i++) {
+        fprintf(out, ", \\\n         keyentry with points linestyle %d pointsize 1", i + 1);
+        pcs_panels_put_entry(&sheet->page, i, pcs_classes_label(kinds, i), out);
+    }
+    fputs(", \\\n         keyentry " FRONT_STYLE, out);
+    pcs_panels_put_entry(&sheet->page, kinds->n, FRONT_ENTRY, out);
+    if (sheet->has_voided) {
+        fputs(", \\\n         keyentry " VOIDED_STYLE, out);
+        pcs_panels_put_entry(&sheet->page, kinds->n + 1, VOIDED_ENTRY, out);
+    }
+}
+
+static void put_sheet(struct sheet *sheet, int number, FILE *out)
+{
+    const struct pcs_classes *kinds = &sheet->tradeoff->kinds;
+    struct pcs_panel_page *page = &sheet->page;
+
+    unify_labels(sheet);
+    collect_numbers(sheet);
+    for (int i = 0; i < kinds->n; i++)
+        pcs_panels_plan_entry(page, pcs_classes_label(kinds, i));
+    pcs_panels_plan_entry(page, FRONT_ENTRY);
+    if (sheet->has_voided)
+        pcs_panels_plan_entry(page, VOIDED_ENTRY);
+    page->rows = (sheet->panels_n + page->columns - 1) / page->columns;
+    page->footer = PCS_LINE_HEIGHT * put_footer(sheet, NULL) + 4;
+    pcs_panels_begin_page(page, number, out);
+    put_footer(sheet, out);
+    for (int i = 0; i < sheet->panels_n; i++) {
+        pcs_panels_put_title(page, sheet->panels[i].points->job, out);
+        pcs_tradeoff_panel_write(&sheet->panels[i], sheet->tradeoff, out);
+        put_points(&sheet->panels[i], out);
+        if (i == 0)
+            put_legend(sheet, out);
+        fputs("\n    unset label; unset arrow\n", out);
+    }
+    pcs_panels_end_page(out);
+}
+
+static void put_definitions(const struct pcs_tradeoff *tradeoff, FILE *out)
+{
+    const struct pcs_classes *names = &tradeoff->names;
+
+    fprintf(out,
+            "\n# The columns are job, number, staleness and speedup with the ends of their 95 %%\n"
+            "# confidence intervals, on_front and voided.\n"
+            "y_at(field) = column(1) == job && strlen(strcol(field)) ? column(field) : NaN\n"
+            "x_at(field) = place(y_at(field))\n"
+            "y_if(flag) = column(flag) > 0 ? y_at(6) : NaN\n"
+            "kind(n) = series_kind[series_of[int(column(2))]]\n"
+            "eval find_rows('job', %d)\n"
+            "set ylabel 'speedup of %s (×)'\nset format y '%%g'\nset clip two\n"
+            "array series_of[%d]\n",
+            tradeoff->jobs.n,
+            tradeoff->basis.subject == PCS_SPEEDUP_TARGET ? "time to target" : tradeoff->basis.name,
+            names->n);
+    for (int i = 0; i < names->n; i++)
+        fprintf(out, "series_of[%d] = %d\n", i + 1, tradeoff->kinds.of[names->first[i]] + 1);
+    pcs_panels_put_styles(tradeoff->report, &tradeoff->kinds, out);
+}
 
 void pcs_tradeoff_write_script(const struct pcs_tradeoff *tradeoff, FILE *out)
 {
-    const struct pcs_tradeoff_point *points = tradeoff->points;
-    struct pcs_panel_page page = pcs_panels_plan(&tradeoff->jobs);
-    int panel = 0;
+    struct pcs_spot *spots = calloc((size_t)tradeoff->points_n, sizeof *spots);
+    struct pcs_string title = {.failed = !spots}; /* Its failure makes the output fail. */
+    int jobs_n = 0;
 
-    fprintf(out,
-            "\nset xlabel 'mean staleness (steps)'\nset ylabel 'speedup of %s'\n"
-            "set offsets 0.1, 0.1, 0.1, 0.1\nset xrange [0:0.1<*]\nset yrange [*<0.9:1.1<*]\n"
-            "x_of(job) = column(1) == job ? column(3) : NaN\n",
-            tradeoff->basis.name);
-    pcs_panels_put_legend_place(&page, &tradeoff->kinds, 1, out);
-    for (int i = 0; i < tradeoff->points_n; i++) {
-        if (i > 0 && points[i].job == points[i - 1].job)
-            continue;
-        if (panel > 0 && panel % PCS_PANELS_PER_PAGE == 0)
-            pcs_panels_end_page(out);
-        if (panel % PCS_PANELS_PER_PAGE == 0)
-            pcs_panels_begin_page(&page, 1 + panel / PCS_PANELS_PER_PAGE, out);
-        panel++;
-        pcs_panels_put_title(&tradeoff->jobs, points[i].job, out);
-        fprintf(out,
-                "    plot csv using (x_of(%d)):6:2 with labels point offset 1, 0.5 notitle, \\\n"
-                "         csv using (column(9) > 0 ? x_of(%d) : NaN):6 with lines notitle\n",
-                points[i].job + 1, points[i].job + 1);
+    pcs_string_add(&title, "Speedup of %s over %s against staleness", tradeoff->basis.name,
+                   tradeoff->report->baseline);
+    put_definitions(tradeoff, out);
+    for (int i = 0; i < tradeoff->points_n; i++)
+        jobs_n += i == 0 || tradeoff->points[i].job != tradeoff->points[i - 1].job;
+    struct pcs_panel_page page = pcs_panels_plan(&tradeoff->jobs, jobs_n, pcs_string_text(&title));
+    page.axis_height += jobs_n == 1 ? 50 : 0;
+    for (int first = 0, number = 1; spots && first < tradeoff->points_n; number++) {
+        struct sheet sheet = {.tradeoff = tradeoff, .page = page};
+        while (sheet.panels_n < PCS_PANELS_PER_PAGE && first < tradeoff->points_n) {
+            pcs_tradeoff_panel_init(&sheet.panels[sheet.panels_n], tradeoff, first, &page, spots);
+            first += sheet.panels[sheet.panels_n++].n;
+        }
+        put_sheet(&sheet, number, out);
     }
-    pcs_panels_end_page(out);
+    pcs_string_fini_written(&title, out);
+    free(spots);
 }

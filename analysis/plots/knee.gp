@@ -24,25 +24,25 @@ of(w, p, field) = strcol("workload") eq w && strcol("ranks") eq p ? column(field
 
 # solo to sync; between them how many drawn ranks can start a round, the first of them or the last
 set xtics ("solo" 0, "16" 1, "8" 2, "4" 3, "2" 4, "1" 5, "2" 6, "4" 7, "8" 8, "16" 9, "sync" 10) nomirror out
-set xtics font ",9"
+set xtics rotate by 90 right
 set xrange [-0.5:10.5]
 set grid xtics
 stats csv using (column("speedup")) name "fast" nooutput
 stats csv using (column("staleness_mean")) name "stale" nooutput
 do for [format in formats] {
-    eval (format eq "png" \
-        ? "set terminal pngcairo size 1400,760 font 'DejaVu Sans,11' background rgb 'white'" \
-        : "set terminal svg size 1120,608 font 'DejaVu Sans,11' background rgb 'white'")
+    eval terminal(format, 920, 600)
     set output out . "." . format
-    set multiplot layout 2, words(workloads) columnsfirst margins 0.055, 0.99, 0.1, 0.86 spacing 0.035, 0.06
+    set multiplot layout 2, words(workloads) columnsfirst \
+        title "Speedup and mean staleness from solo to sync" \
+        margins 0.08, 0.99, 0.15, 0.85 spacing 0.05, 0.11
     do for [i = 1:words(workloads)] {
         w = word(workloads, i)
-        set title w noenhanced font ",12"
+        set title w noenhanced
         unset xlabel
         unset key
         if (i == 1) {
-            set key at screen 0.5, 0.985 center top horizontal maxrows 1 noenhanced samplen 3
-            set ylabel "speedup over sync"
+            set key at screen 0.5, 0.955 center top horizontal maxrows 1 noenhanced samplen 3
+            set ylabel "speedup over sync (×)"
         } else {
             unset ylabel
         }
@@ -52,9 +52,9 @@ do for [format in formats] {
                  with linespoints linestyle k title word(sizes, k) . " ranks"
         unset key
         unset title
-        if (i == 1) { set ylabel "staleness, mean, rounds" }
+        if (i == 1) { set ylabel "mean staleness (steps)" }
         set yrange [0:1.05 * stale_max]
-        set xlabel "first of m | last of m" font ",10"
+        set xlabel "first of m | last of m"
         plot for [k = 1:words(sizes)] csv using (column("position")):(of(w, word(sizes, k), "staleness_mean")) \
                  with linespoints linestyle k notitle
     }

@@ -17,10 +17,13 @@ load folder . "style.gp"
 load folder . "columns.gp"
 
 if (!exists("metric")) metric = "latency_mean_s"
-if (!exists("title")) title = "Latency against size"
 
 # A metric may be named with or without its unit. In a results.csv it is a column.
 with_unit(name) = name[strlen(name) - 1:*] eq "_s" ? name : name . "_s"
+figure = with_unit(metric)
+figure = figure eq "latency_mean_s" ? "Mean call latency" : figure eq "step_time_s" ? "Step time" \
+    : figure[1:8] eq "latency_" ? "Call latency (" . figure[9:strlen(figure) - 2] . ")" : metric
+if (!exists("title")) title = figure . " against size"
 is_tidy = has_column("metric")
 value = is_tidy ? "value" : has_column(metric) ? metric : with_unit(metric)
 
@@ -44,13 +47,13 @@ high(i) = ms(i, is_tidy && strlen(strcol("ci_high")) ? "ci_high" : value)
 stats csv using (is_wanted(0) ? column("bytes") : NaN) name "at" nooutput
 if (at_min == at_max) set xrange [at_min / 4:at_max * 4]
 
-set title title
-set xlabel "size of the gradient"
-set ylabel "latency (ms)"
+set title wrapped(title)
+set xlabel "gradient size"
+set ylabel (strstrt(metric, "latency") ? "call latency" : "time") . " (ms)"
 set logscale x 2
 set logscale y 10
 set xtics () nomirror out
-set for [k = 0:40:2] xtics add (size(k) 2 ** k)
+eval size_tics(at_min, at_max)
 set format y "%g"
 set grid xtics
 set offsets graph 0.03, graph 0.03, 0, 0
@@ -59,7 +62,7 @@ do for [format in formats] {
     plot for [i = 1:series] csv using "bytes":(ms(i, value)) smooth unique \
              with lines linestyle i notitle, \
          for [i = 1:series] csv using "bytes":(ms(i, value)):(low(i)):(high(i)) \
-             with yerrorbars linestyle i dashtype 1 linewidth 1.2 \
-             title series_label[i]
+             with yerrorbars linestyle i dashtype 1 linewidth 1 notitle, \
+         for [i = 1:series] keyentry with linespoints linestyle i title series_label[i]
     set output
 }

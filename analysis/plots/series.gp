@@ -50,11 +50,15 @@ array series_kind[points + 1]
 add_series(label) = count(label) \
     ? (series_label[distinct_n] = label, series_kind[distinct_n] = strcol("kind"), 1) : 0
 eval restart
+# The kinds that wait for all ranks are the baselines, and come first.
+stats csv using (is_wanted(0) && is_in(strcol("kind"), "sync mpi dense") \
+                 ? add_series(label_with(extra_keys)) : 0) nooutput
 stats csv using (is_wanted(0) ? add_series(label_with(extra_keys)) : 0) nooutput
 series = distinct_n
 if (series > 0) { eval set_series_styles }
 in_series(i) = is_wanted(0) && label_with(extra_keys) eq series_label[i]
 
-# A long legend gets room of its own above the plot.
-start(format) = terminal(format, 800, 512 + (series > 4 ? 26 * series : 0)) \
-    . "; set output out . '." . format . "'"
+longest = 0
+do for [i = 1:series] { longest = strlen(series_label[i]) > longest ? strlen(series_label[i]) : longest }
+start(format) = start_with_key(format, series + exists("has_further_entry"), \
+                               exists("has_further_entry") && longest < 11 ? 11 : longest)

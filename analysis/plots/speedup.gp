@@ -17,7 +17,9 @@ load folder . "style.gp"
 load folder . "columns.gp"
 
 if (!exists("metric")) metric = "speedup_latency"
-if (!exists("title")) title = "Speedup over the baseline"
+subject = metric eq "speedup_latency" ? "call latency" \
+    : metric eq "speedup_time_to_target" ? "time to target" : metric[strlen("speedup_") + 1:*]
+if (!exists("title")) title = "Speedup of " . subject . " over the baseline"
 if (!exists("axis")) axis = "ranks"
 
 is_wanted(n) = strcol("metric") eq metric && strlen(strcol("value")) > 0
@@ -32,15 +34,16 @@ of(i, field) = in_series(i) ? column(field) : NaN
 low(i) = strlen(strcol("ci_low")) ? of(i, "ci_low") : of(i, "value")
 high(i) = strlen(strcol("ci_high")) ? of(i, "ci_high") : of(i, "value")
 
-set title title
-if (!exists("label")) label = axis eq "bytes" ? "size of the gradient" : axis
+set title wrapped(title)
+if (!exists("label")) label = axis eq "bytes" ? "gradient size" : axis eq "ranks" ? "number of ranks" \
+    : axis eq "candidates" ? "ranks drawn per round" : axis eq "by" ? "value of the grouping key" : axis
 stats csv using (is_wanted(0) && strlen(strcol(axis)) ? column(axis) : NaN) name "at" nooutput
 set xlabel label noenhanced
-set ylabel "speedup (1 = as the baseline)"
+set ylabel "speedup of " . subject . " (×)"
 if (at_min > 0) set logscale x 2
 if (axis eq "bytes") {
     set xtics () nomirror out
-    set for [k = 0:40:2] xtics add (size(k) 2 ** k)
+    eval size_tics(at_min, at_max)
 }
 set yrange [0:*]
 set grid xtics
@@ -51,6 +54,7 @@ do for [format in formats] {
          for [i = 1:series] csv using (column(axis)):(of(i, "value")) smooth unique \
              with lines linestyle i notitle, \
          for [i = 1:series] csv using (column(axis)):(of(i, "value")):(low(i)):(high(i)) \
-             with yerrorbars linestyle i dashtype 1 linewidth 1.2 title series_label[i]
+             with yerrorbars linestyle i dashtype 1 linewidth 1 notitle, \
+         for [i = 1:series] keyentry with linespoints linestyle i title series_label[i]
     set output
 }

@@ -8,17 +8,18 @@ width = 0.8 / series
 cluster(name) = 1 + words(words_seen[1:strstrt(words_seen, " " . name . " ")])
 x_of(i) = cluster(strcol("name")) + (i - (series + 1) / 2.0) * width
 
-set title title
+set title wrapped(title)
 set xlabel "scenario"
 set ylabel ylabel
 set xrange [0.4:words(words_seen) + 0.6]
 set yrange [0:*]
-set xtics rotate by 30 right ()
+set xtics rotate by 45 right ()
 set for [i = 1:words(words_seen)] xtics add (word(words_seen, i) i)
-set boxwidth 0.92 * width absolute
+set boxwidth 0.88 * width absolute
 do for [format in formats] {
     eval start(format)
     plot for [i = 1:series] csv using (x_of(i)):(y_of(i)) smooth unique \
-             with boxes linestyle i title series_label[i]
+             with boxes linestyle i dashtype 1 linewidth 1 fillstyle pattern pattern_of(i) \
+             title series_label[i]
     set output
 }

@@ -1,16 +1,18 @@
 # Lines through the means over seeds, against a numeric column of a results.csv; marks are runs.
 # A sweep_NAME.gp loads it after setting title, x_name, xlabel, y_name and ylabel. It may also set
 # `factor`, which multiplies the values, and `extra`, a list of further plot elements.
+if (extra ne "") { has_further_entry = 1 }
 load folder . "series.gp"
 
-set title title
+set title wrapped(title)
 set xlabel xlabel
 set ylabel ylabel
-set logscale x 2
 if (x_name eq "bytes") {
     set xtics () nomirror out
-    set for [k = 0:40:2] xtics add (size(k) 2 ** k)
+    stats csv using (column(x_name)) name "at" nooutput
+    eval size_tics(at_min, at_max)
 }
+set logscale x 2
 set grid xtics
 set offsets graph 0.03, graph 0.03, 0, 0
 do for [format in formats] {
@@ -18,6 +20,7 @@ do for [format in formats] {
     eval "plot for [i = 1:series] csv using (column(x_name)):(y_of(i)) smooth unique " \
         . "with lines linestyle i notitle, " \
         . "for [i = 1:series] csv using (column(x_name)):(y_of(i)) " \
-        . "with points linestyle i title series_label[i]" . extra
+        . "with points linestyle i notitle, " \
+        . "for [i = 1:series] keyentry with linespoints linestyle i title series_label[i]" . extra
     set output
 }

@@ -8,7 +8,7 @@ if (ARGC == 2) {
 script = "sweep_microbench.gp"
 folder = ARG0[1:strlen(ARG0) - strlen(script)]
 load folder . "sweep_common.gp"
-title = "Latency under a linear skew"
+title = "Mean call latency under a linear skew"
 x_name = "bytes"; xlabel = "gradient size"
-y_name = "latency_mean_s"; ylabel = "mean latency (ms)"; factor = 1e3
+y_name = "latency_mean_s"; ylabel = "call latency (ms)"; factor = 1e3
 load folder . "sweep_lines.gp"

@@ -8,6 +8,6 @@ if (ARGC == 2) {
 script = "sweep_network.gp"
 folder = ARG0[1:strlen(ARG0) - strlen(script)]
 load folder . "sweep_common.gp"
-title = "Latency on each network"
-y_name = "latency_mean_s"; ylabel = "mean latency (ms)"; factor = 1e3
+title = "Mean call latency on each network"
+y_name = "latency_mean_s"; ylabel = "call latency (ms)"; factor = 1e3
 load folder . "sweep_groups.gp"

@@ -9,7 +9,7 @@ if (ARGC == 2) {
 script = "sweep_quorum.gp"
 folder = ARG0[1:strlen(ARG0) - strlen(script)]
 load folder . "sweep_common.gp"
-title = "Ranks that take part in a round"
+title = "Mean number of ranks on time"
 x_name = has_column("collective.drawn") ? "collective.drawn" : "collective.candidates"
 xlabel = "ranks drawn per round, m"
 y_name = "active_mean"; ylabel = "on time per round (ranks)"

@@ -8,7 +8,7 @@ if (ARGC == 2) {
 script = "sweep_scale.gp"
 folder = ARG0[1:strlen(ARG0) - strlen(script)]
 load folder . "sweep_common.gp"
-title = "Latency against the number of ranks"
-x_name = "ranks"; xlabel = "ranks"
-y_name = "latency_mean_s"; ylabel = "mean latency (ms)"; factor = 1e3
+title = "Mean call latency against the number of ranks"
+x_name = "ranks"; xlabel = "number of ranks"
+y_name = "latency_mean_s"; ylabel = "call latency (ms)"; factor = 1e3
 load folder . "sweep_lines.gp"

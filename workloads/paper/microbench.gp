@@ -2,7 +2,6 @@
 #   pcollsim sweep workloads/paper/microbench.yaml -o microbench
 #   gnuplot -c workloads/paper/microbench.gp microbench/results.csv OUT
 # makes OUT.png and OUT.svg.
-# Colours: Okabe and Ito; kinds differ in mark and line too, for print without colours.
 if (ARGC != 2) {
     print "usage: gnuplot -c microbench.gp CSV OUT"
     exit status 2
@@ -11,9 +10,7 @@ csv = ARG1
 paper = ARG0[1:strlen(ARG0) - strlen("gp")] . "csv"
 out = ARG2
 
-set datafile separator ","
-set datafile columnheaders
-set datafile missing NaN # a row of another kind does not break a line
+load ARG0[1:strlen(ARG0) - strlen("microbench.gp")] . "../../analysis/plots/style.gp"
 
 # Rows over all sizes have no size, and so no place here.
 ms(kind, field) = stringcolumn("kind") eq kind && stringcolumn("figure") eq "latency ms" \
@@ -22,45 +19,36 @@ ours(kind) = stringcolumn("kind") eq kind ? 1000 * column("latency_mean_s") : Na
 low(kind) = ms(kind, "published") - ms(kind, "error")
 high(kind) = ms(kind, "published") + ms(kind, "error")
 
-set title "Latency of allreduce, 32 ranks, rank i late by i ms" font ",15"
-set xlabel "size of the gradient"
-set ylabel "latency, mean over ranks and steps (ms)"
+set title "Mean call latency, 32 ranks, rank i late by i ms"
+set xlabel "gradient size"
+set ylabel "call latency (ms)"
 set logscale x 2
 set logscale y 10
 set xrange [32:8388608]
 set yrange [0.1:60]
-set xtics ("64 B" 64, "512 B" 512, "4 KiB" 4096, "32 KiB" 32768, "256 KiB" 262144, "4 MiB" 4194304)
+set xtics ("64 B" 64, "1 KiB" 1024, "16 KiB" 16384, "256 KiB" 262144, "4 MiB" 4194304)
 set ytics ("0.1" 0.1, "0.2" 0.2, "0.5" 0.5, "1" 1, "2" 2, "5" 5, "10" 10, "20" 20, "50" 50)
 set mytics 1
-set grid xtics ytics linecolor rgb "#d8d8d8" linewidth 1
-set border linecolor rgb "#404040"
-set key at graph 0.03,0.53 left top vertical maxrows 3 samplen 3 Left reverse noenhanced width 1 \
-        spacing 1.2
+set grid xtics
+set key vertical maxrows 3 width -2
 set bars 0.7
 
-set label "error bars: as drawn in the paper" at graph 0.086,0.40 font ",10" textcolor rgb "#404040"
+# Lines with solid markers are simulated. Hollow markers are published, with the paper's error bars.
+shown = "mpi majority solo"
+do for [i = 1:3] {
+    kind = word(shown, i)
+    set style line i linecolor rgb colour_of(kind) linewidth 1.5 pointtype mark_of(kind) pointsize 0.7
+    set style line 10 + i linecolor rgb colour_of(kind) pointtype mark_of(kind) - 1 pointsize 1.5
+}
 
-# Line and solid mark: ours. Hollow mark with error bar: published.
-set style line 1 linecolor rgb "#000000" linewidth 2 dashtype 1 pointtype 5 pointsize 1.1
-set style line 2 linecolor rgb "#0072B2" linewidth 2 dashtype 2 pointtype 7 pointsize 1.2
-set style line 3 linecolor rgb "#D55E00" linewidth 2 dashtype 4 pointtype 9 pointsize 1.3
-set style line 11 linecolor rgb "#000000" linewidth 1.6 pointtype 4 pointsize 2.2
-set style line 12 linecolor rgb "#0072B2" linewidth 1.6 pointtype 6 pointsize 2.2
-set style line 13 linecolor rgb "#D55E00" linewidth 1.6 pointtype 8 pointsize 2.4
-
-kinds = "mpi majority solo"
-names = "MPI_Allreduce majority solo"
-
-set terminal pngcairo size 1000,760 font "DejaVu Sans,12" background rgb "white"
-set output out . ".png"
-# Published first: the solid marks are to be seen inside the hollow ones.
-plot for [i = 1:3] paper using "collective.bytes":(ms(word(kinds, i), "published")) \
-         :(low(word(kinds, i))):(high(word(kinds, i))) \
-         with yerrorbars linestyle 10 + i title word(names, i) . ", published", \
-     for [i = 1:3] csv using "collective.bytes":(ours(word(kinds, i))) \
-         with linespoints linestyle i title word(names, i) . ", simulated"
-
-set terminal svg size 1000,760 font "DejaVu Sans,15" background rgb "white"
-set output out . ".svg"
-replot
-set output
+do for [format in formats] {
+    eval terminal(format, 460, 440)
+    set output out . "." . format
+    # Published first: the solid marks are to be seen inside the hollow ones.
+    plot for [i = 1:3] paper using "collective.bytes":(ms(word(shown, i), "published")) \
+             :(low(word(shown, i))):(high(word(shown, i))) \
+             with yerrorbars linestyle 10 + i title word(shown, i) . ", published", \
+         for [i = 1:3] csv using "collective.bytes":(ours(word(shown, i))) \
+             with linespoints linestyle i title word(shown, i) . ", simulated"
+    set output
+}

@@ -1,0 +1,232 @@
+#include "analysis/charts/tradeoff_panel.h"
+
+#include <limits.h>
+#include <math.h>
+
+#include "analysis/charts/gnuplot_text.h"
+
+/* Staleness is compressed if most stale settings would lie in this first part of the axis. */
+#define CROWDED_PART 0.1
+/* Speedups are compressed if they span more than this factor. */
+#define LOGARITHMIC_SPAN 20
+/* An interval leaves the panel where it exceeds the values by this part of their span. */
+#define INTERVAL_ROOM 0.25
+/* A job with too many settings to label them all gets labels at so many points of its front. */
+#define FRONT_LABELS 10
+#define TIC_DISTANCE 40
+
+/* ---- axes --------------------------------------------------------------------------------- */
+
+static double place_x(const struct pcs_tradeoff_panel *panel, double staleness)
+{
+    return panel->x.is_compressed ? sqrt(fmax(staleness, 0)) : staleness;
+}
+
+static double place_y(const struct pcs_tradeoff_panel *panel, double speedup)
+{
+    return panel->y.is_compressed ? log(speedup) : speedup;
+}
+
+static void choose_x(struct pcs_tradeoff_panel *panel)
+{
+    const double high = panel->points[panel->n - 1].staleness.value;
+    double top = high;
+    int stale = 0, crowded = 0;
+
+    for (int i = 0; i < panel->n; i++) {
+        const struct pcs_tradeoff_figure *staleness = &panel->points[i].staleness;
+        top = fmax(top, staleness->high);
+        stale += staleness->value > 0;
+        crowded += staleness->value > 0 && staleness->value < CROWDED_PART * high;
+    }
+    panel->x.is_compressed = crowded > 1 && 2 * crowded > stale;
+    top = high > 0 ? place_x(panel, fmin(top, (1 + INTERVAL_ROOM) * high)) : 1;
+    panel->x.low = -0.05 * top;
+    panel->x.high = 1.05 * top;
+}
+
+static void choose_y(struct pcs_tradeoff_panel *panel)
+{
+    double low = 1, high = 1, bottom = 1, top = 1;
+
+    for (int i = 0; i < panel->n; i++) {
+        const struct pcs_tradeoff_figure *speedup = &panel->points[i].speedup;
+        low = fmin(low, speedup->value);
+        high = fmax(high, speedup->value);
+        bottom = fmin(bottom, speedup->low);
+        top = fmax(top, speedup->high);
+    }
+    panel->y.is_compressed = low > 0 && high > LOGARITHMIC_SPAN * fmin(low, 1) && high > 3;
+    low = place_y(panel, low);
+    high = place_y(panel, high);
+    const double span = fmax(high - low, 0.05);
+    panel->y.low =
+        fmin(low, fmax(place_y(panel, bottom), low - INTERVAL_ROOM * span)) - 0.12 * span;
+    panel->y.high =
+        fmax(high, fmin(place_y(panel, top), high + INTERVAL_ROOM * span)) + 0.12 * span;
+}
+
+/** Mark 0 and multiples of 1, 2 and 5 on a compressed axis, as far as they have room. */
+static void put_root_tics(const struct pcs_tradeoff_panel *panel, FILE *out)
+{
+    static const double multiples[] = {5, 2, 1};
+    const double gap = TIC_DISTANCE * (panel->x.high - panel->x.low) / panel->labels.width;
+    const int greatest = (int)floor(2 * log10(panel->x.high));
+    double free_below = panel->x.high;
+
+    fputs("    set xtics ('0' 0", out);
+    for (int i = 0; i < 12; i++) {
+        const int power = greatest - i / 3;
+        const double value = multiples[i % 3] * pow(10, power);
+        if (sqrt(value) <= free_below && sqrt(value) >= gap) {
+            fprintf(out, ", '%g' %g", value, sqrt(value));
+            free_below = sqrt(value) - gap;
+        }
+    }
+    fputs(")\n", out);
+}
+
+/** @return a round distance for at most @p n tics */
+static double tic_distance(double span, double n)
+{
+    const double least = span / n, power = pow(10, floor(log10(least)));
+
+    return power * (least > 5 * power ? 10 : least > 2 * power ? 5 : 2);
+}
+
+static void put_axes(const struct pcs_tradeoff_panel *panel, FILE *out)
+{
+    const struct pcs_tradeoff_axis *x = &panel->x, *y = &panel->y;
+
+    fprintf(out,
+            "    place(x) = x < 0 ? 0 : %s\n    set xrange [%.9g:%.9g]\n"
+            "    set xlabel 'mean staleness (steps%s)'\n",
+            x->is_compressed ? "sqrt(x)" : "x", x->low, x->high,
+            x->is_compressed ? ", root scale" : "");
+    if (x->is_compressed)
+        put_root_tics(panel, out);
+    else
+        fprintf(out, "    set xtics %g\n",
+                tic_distance(x->high, panel->labels.width / TIC_DISTANCE / 1.2));
+    if (y->is_compressed)
+        fprintf(out, "    set yrange [%.9g:%.9g]; set logscale y 10\n", exp(y->low), exp(y->high));
+    else
+        fprintf(out, "    unset logscale y; set yrange [%.9g:%.9g]\n", y->low, y->high);
+}
+
+/* ---- labels ------------------------------------------------------------------------------- */
+
+static const char *name_of(const struct pcs_tradeoff *tradeoff,
+                           const struct pcs_tradeoff_point *point)
+{
+    return pcs_string_text(&tradeoff->names.labels[point->group]);
+}
+
+static bool add_label(struct pcs_tradeoff_panel *panel, const struct pcs_tradeoff *tradeoff, int i)
+{
+    const struct pcs_tradeoff_point *point = &panel->points[i];
+
+    return pcs_point_labels_add(
+        &panel->labels, i,
+        panel->has_numbers ? 1 + (int)log10(point->number)
+                           : pcs_gnuplot_measure(name_of(tradeoff, point), INT_MAX).length);
+}
+
+/** Label the baseline, then the front, and then the rest if it is small.
+ *  @return whether all these labels found room */
+static bool add_labels(struct pcs_tradeoff_panel *panel, const struct pcs_tradeoff *tradeoff)
+{
+    const bool is_crowded = panel->n > PCS_POINT_LABELS_MAX;
+    const struct pcs_spot *spots = panel->labels.spots, *last = NULL;
+    double length = 0, since = INFINITY;
+    bool has_room = true;
+
+    panel->labels.n = 0;
+    for (int i = 0; i < panel->n; i++) {
+        if (panel->points[i].is_baseline)
+            has_room &= add_label(panel, tradeoff, i);
+        if (panel->points[i].is_best) {
+            length += last ? hypot(spots[i].x - last->x, spots[i].y - last->y) : 0;
+            last = &spots[i];
+        }
+    }
+    last = NULL;
+    for (int i = panel->n - 1; i >= 0; i--) { /* The fastest setting is always among them. */
+        if (!panel->points[i].is_best)
+            continue;
+        since += last ? hypot(spots[i].x - last->x, spots[i].y - last->y) : 0;
+        last = &spots[i];
+        if (!panel->points[i].is_baseline && (!is_crowded || since > length / FRONT_LABELS)) {
+            has_room &= add_label(panel, tradeoff, i);
+            since = 0;
+        }
+    }
+    for (int i = 0; !is_crowded && i < panel->n; i++) {
+        if (!panel->points[i].is_baseline && !panel->points[i].is_best)
+            has_room &= add_label(panel, tradeoff, i);
+    }
+    return has_room;
+}
+
+void pcs_tradeoff_panel_use_numbers(struct pcs_tradeoff_panel *panel,
+                                    const struct pcs_tradeoff *tradeoff)
+{
+    panel->has_numbers = true;
+    add_labels(panel, tradeoff);
+}
+
+void pcs_tradeoff_panel_init(struct pcs_tradeoff_panel *panel, const struct pcs_tradeoff *tradeoff,
+                             int first, const struct pcs_panel_page *page, struct pcs_spot *spots)
+{
+    const struct pcs_tradeoff_point *points = &tradeoff->points[first];
+    const struct pcs_tradeoff_axis *x = &panel->x, *y = &panel->y;
+    int n = 1;
+
+    while (first + n < tradeoff->points_n && points[n].job == points->job)
+        n++;
+    *panel = (struct pcs_tradeoff_panel){.points = points,
+                                         .n = n,
+                                         .labels = {.width = page->axis_width,
+                                                    .height = page->axis_height,
+                                                    .spots = spots + first,
+                                                    .spots_n = n}};
+    choose_x(panel);
+    choose_y(panel);
+    for (int i = 0; i < n; i++)
+        spots[first + i] = (struct pcs_spot){
+            page->axis_width * (place_x(panel, points[i].staleness.value) - x->low) /
+                (x->high - x->low),
+            page->axis_height * (place_y(panel, points[i].speedup.value) - y->low) /
+                (y->high - y->low),
+            points[i].is_best};
+    if (!add_labels(panel, tradeoff))
+        pcs_tradeoff_panel_use_numbers(panel, tradeoff);
+}
+
+void pcs_tradeoff_panel_write(const struct pcs_tradeoff_panel *panel,
+                              const struct pcs_tradeoff *tradeoff, FILE *out)
+{
+    const struct pcs_point_labels *labels = &panel->labels;
+
+    put_axes(panel, out);
+    for (const struct pcs_point_label *label = labels->items; label < labels->items + labels->n;
+         label++) {
+        const struct pcs_spot *spot = &labels->spots[label->spot];
+        const struct pcs_spot edge = pcs_point_label_edge(labels, label);
+        /* The width is an estimate, so the text is aligned at the side that faces its point. */
+        const int side = (label->x > spot->x + 1) - (label->x < spot->x - 1);
+        fputs("    set label ", out);
+        if (panel->has_numbers)
+            fprintf(out, "'%d'", panel->points[label->spot].number);
+        else
+            pcs_gnuplot_string(name_of(tradeoff, &panel->points[label->spot]), out);
+        fprintf(out, " at graph %.4f, %.4f %s front noenhanced\n", edge.x / labels->width,
+                label->y / labels->height, (const char *[]){"right", "center", "left"}[side + 1]);
+        if (label->has_leader)
+            fprintf(
+                out,
+                "    set arrow from graph %.4f, %.4f to graph %.4f, %.4f nohead linewidth 0.6\n",
+                spot->x / labels->width, spot->y / labels->height, edge.x / labels->width,
+                edge.y / labels->height);
+    }
+}

@@ -1,0 +1,34 @@
+/*
+ * The panel of one job in the trade-off: its axes, and which points are labelled where.
+ */
+#ifndef PCS_ANALYSIS_CHARTS_TRADEOFF_PANEL_H
+#define PCS_ANALYSIS_CHARTS_TRADEOFF_PANEL_H
+
+#include "analysis/charts/panels.h"
+#include "analysis/charts/point_labels.h"
+#include "analysis/charts/tradeoff.h"
+
+struct pcs_tradeoff_panel {
+    const struct pcs_tradeoff_point *points;
+    int n;
+    struct pcs_tradeoff_axis {
+        double low, high;   /**< after the compression */
+        bool is_compressed; /**< by the square root for staleness, by the logarithm for speedups */
+    } x, y;
+    struct pcs_point_labels labels;
+    bool has_numbers; /**< they stand for the labels, which found no room */
+};
+
+/** Lay out the job that starts with point @p first. The panel uses the spots of its points. */
+void pcs_tradeoff_panel_init(struct pcs_tradeoff_panel *panel, const struct pcs_tradeoff *tradeoff,
+                             int first, const struct pcs_panel_page *page, struct pcs_spot *spots);
+
+/** Label the points with their numbers instead. */
+void pcs_tradeoff_panel_use_numbers(struct pcs_tradeoff_panel *panel,
+                                    const struct pcs_tradeoff *tradeoff);
+
+/** Write the commands for the axes and the labels. They define place(staleness). */
+void pcs_tradeoff_panel_write(const struct pcs_tradeoff_panel *panel,
+                              const struct pcs_tradeoff *tradeoff, FILE *out);
+
+#endif

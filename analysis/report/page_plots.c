@@ -92,8 +92,6 @@ static void put_base64(const unsigned char *bytes, size_t size, FILE *out)
 static void put_plot(const struct pcs_page_plot *plot, FILE *out)
 {
     fputs("<figure>\n", out);
-    pcs_page_element(out, "figcaption", "%s%s", plot->caption,
-                     plot->has_more_pages ? " (the first panels; --plots writes all)" : "");
     fprintf(out,
             "<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"%s\">"
             "<img alt=\"Plot: %s. The table of all figures has the values of each setting.\"",
@@ -103,7 +101,10 @@ static void put_plot(const struct pcs_page_plot *plot, FILE *out)
                 LEAST_SCALE * plot->width);
     fprintf(out, " src=\"data:image/%s;base64,", plot->is_png ? "png" : "svg+xml");
     put_base64((const unsigned char *)plot->image, plot->size, out);
-    fputs("\"></div>\n</figure>\n", out);
+    fputs("\"></div>\n", out);
+    if (plot->has_more_pages)
+        pcs_page_element(out, "figcaption", "These are the first panels; --plots writes all.");
+    fputs("</figure>\n", out);
 }
 
 void pcs_page_plots_put(const struct pcs_page_plots *plots, FILE *out)

@@ -12,9 +12,9 @@
 #define PCS_PAGE_PLOTS_SETTINGS_MAX 500
 
 struct pcs_page_plot {
-    const char *name; /**< of its files under `report --plots`, without the extension */
-    const char *caption;
-    char *image; /**< the bytes of the file, owned; NULL if the plot was not drawn */
+    const char *name;    /**< of its files under `report --plots`, without the extension */
+    const char *caption; /**< for those who cannot see the image, which has its own title */
+    char *image;         /**< the bytes of the file, owned; NULL if the plot was not drawn */
     size_t size;
     bool is_png;         /**< otherwise it is SVG */
     int width;           /**< in pixels of the page; 0 if it is not known */

@@ -6,11 +6,15 @@ pcs_add_script_test(analysis own_plots PARTS docs report LONG)
 pcs_add_script_test(analysis outputs PARTS workloads report TIMEOUT 600)
 
 foreach(name agreement assumptions columns findings limiting_links long_names messages nested_models
-    network_noise recordings revisions same_figures seeds settings wide window)
+    network_noise page_plots recordings revisions same_figures seeds settings timelines wide window)
   add_test(NAME analysis.${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py")
   set(tier SANITIZED_LONG)
-  if(name MATCHES "agreement|findings|same_figures")
+  if(name MATCHES "agreement|findings|page_plots|same_figures")
     list(APPEND tier LONG)
   endif()
   pcs_declare_test(analysis.${name} PARTS report compare ${tier} TIMEOUT 600)
 endforeach()
+
+add_test(NAME analysis.page_plots_quick
+  COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/page_plots.py" -k images -k says_why)
+pcs_declare_test(analysis.page_plots_quick PARTS report SANITIZED_LONG TIMEOUT 600)

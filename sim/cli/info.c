@@ -107,17 +107,17 @@ static void print_figures(void)
 {
     static const char *const derived[][3] = {
         {"step_time_s", "s", "time of one step of the whole job: 1 / throughput_job"},
-        {"goodput", "1/s", "gradients per second that reach the model"},
+        {"goodput", "gradients/s", "gradients per second that reach the model"},
         {"on_time_share", "1", "share of the gradients that are on time; only in reports"}};
     struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
 
     pcs_summary_columns(true, columns);
     for (const struct pcs_column *column = columns; column->name; column++) {
         if (column->unit)
-            printf("  %-24s%-10s%s\n", column->name, column->unit, column->help);
+            printf("  %-24s%-13s%s\n", column->name, column->unit, column->help);
     }
     for (size_t i = 0; i < sizeof derived / sizeof *derived; i++)
-        printf("  %-24s%-10s%s\n", derived[i][0], derived[i][1], derived[i][2]);
+        printf("  %-24s%-13s%s\n", derived[i][0], derived[i][1], derived[i][2]);
 }
 
 static void print_versions(void)

@@ -15,7 +15,8 @@
 #define SHARED_SPAN 4
 /* Names on the x axis are slanted up to this length. Longer ones stand upright, in lines. */
 #define SLANTED_LENGTH 16
-#define UPRIGHT_LENGTH 26
+#define UPRIGHT_LENGTH_MIN 24
+#define UPRIGHT_LENGTH_MAX 48
 #define BAR_WIDTH_MIN 7
 #define AXIS_WIDTH_MAX 6000
 
@@ -94,15 +95,19 @@ static int turn_names(const struct pcs_dimension *x, struct pcs_panel_page *page
     }
     if (longest <= SLANTED_LENGTH) {
         widen(page, x, 1.5 * PCS_LINE_HEIGHT);
-        page->bottom += PCS_CHARACTER_WIDTH * longest * 7 / 10;
+        page->bottom += PCS_CHARACTER_WIDTH * longest * 9 / 10;
         fputs("set xtics rotate by 45 right\n", out);
         return INT_MAX;
     }
-    const struct pcs_text_size size = measure_names(x, UPRIGHT_LENGTH);
+    const int lines = page->axis_width / x->levels_n / PCS_LINE_HEIGHT;
+    int length = UPRIGHT_LENGTH_MIN;
+    while (length < UPRIGHT_LENGTH_MAX && measure_names(x, length).lines > lines)
+        length += 4;
+    const struct pcs_text_size size = measure_names(x, length);
     widen(page, x, PCS_LINE_HEIGHT * size.lines);
-    page->bottom += PCS_CHARACTER_WIDTH * size.length;
+    page->bottom += (PCS_CHARACTER_WIDTH + 1) * size.length + PCS_LINE_HEIGHT;
     fprintf(out, "set xtics rotate by 90 right offset %g, 0\n", 0.6 * (1 - size.lines));
-    return UPRIGHT_LENGTH;
+    return length;
 }
 
 static void put_named_x(const struct pcs_chart *chart, struct pcs_panel_page *page, FILE *out)

@@ -116,8 +116,8 @@ static void put_loss_axes(const struct pcs_curves *curves, FILE *out)
             "x_of(line) = column('line') == line ? column('time_s') : NaN\n"
             "y_of(line) = column('loss')\n"
             "set xlabel 'simulated time (s)'\nset ylabel 'loss, mean over ranks and seeds'\n"
-            "set xrange [0:%g]\n",
-            end_s > 0 ? 1.02 * end_s : 1);
+            "set xrange [0:%g]\nset xtics round_step(%g)\n",
+            end_s > 0 ? 1.02 * end_s : 1, end_s);
     if (least > 0 && greatest > LOGARITHMIC_SPAN * least)
         fprintf(out, "set logscale y 10\nset yrange [%g:%g]\n", least / 2, 1.5 * greatest);
     else

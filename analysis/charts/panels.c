@@ -32,7 +32,7 @@ static int panel_title_length(const struct pcs_panel_page *page)
 struct pcs_panel_page pcs_panels_plan(const struct pcs_classes *panels, int n, const char *title)
 {
     struct pcs_panel_page page = {
-        .panels = panels, .title = title, .left = 80, .right = 16, .bottom = 54, .top = 10};
+        .panels = panels, .title = title, .left = 96, .right = 16, .bottom = 66, .top = 10};
     int lines = 0;
 
     n = GSL_MIN(n, PCS_PANELS_PER_PAGE);
@@ -133,7 +133,9 @@ void pcs_panels_begin_page(const struct pcs_panel_page *page, int number, FILE *
         fputs("    set output out . '.' . format\n", out);
     else
         fprintf(out, "    set output out . '-page-%d.' . format\n", number);
-    fputs("    set key inside Left reverse samplen 3\n    set multiplot title ", out);
+    fputs("    set key inside Left reverse samplen 3\n    set "
+          "multiplot title ",
+          out);
     pcs_gnuplot_wrapped(page->title, title_length(page), out);
     fprintf(out,
             " noenhanced \\\n"

@@ -10,7 +10,7 @@
 
 #define PCS_PANELS_PER_PAGE 12
 #define PCS_CHARACTER_WIDTH 8
-#define PCS_LINE_HEIGHT 18
+#define PCS_LINE_HEIGHT 21
 
 struct pcs_panel_page {
     const struct pcs_classes *panels;

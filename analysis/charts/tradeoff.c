@@ -37,8 +37,10 @@ static int find_baselines(const struct pcs_report *report, int *baseline_of)
 
 /** Name the jobs by the keys that all their settings share. The baselines come first among the
  *  groups, so theirs are the labels that count. @return 0, or -1 when out of memory */
-static int label_jobs(struct pcs_classes *jobs, const struct pcs_settings *settings)
+static int label_jobs(struct pcs_tradeoff *tradeoff, const struct pcs_settings *settings)
 {
+    const struct pcs_report *report = tradeoff->report;
+    struct pcs_classes *jobs = &tradeoff->jobs;
     struct pcs_classes told;
     int rc = pcs_classes_init(&told, jobs->items_n);
 
@@ -48,7 +50,8 @@ static int label_jobs(struct pcs_classes *jobs, const struct pcs_settings *setti
             bool tells = false;
             for (int job = 0; job < jobs->n; job++) {
                 const int group = jobs->first[job];
-                tells |= key->level_of[group] != key->level_of[told.first[told.of[group]]];
+                tells |= pcs_report_is_baseline(report, &report->groups[group]) &&
+                         key->level_of[group] != key->level_of[told.first[told.of[group]]];
             }
             if (tells && pcs_classes_differ_in(jobs, key) != is_shared)
                 rc = pcs_chart_split(&told, settings, key);
@@ -86,15 +89,14 @@ static int classify(struct pcs_tradeoff *tradeoff, const struct pcs_settings *se
 {
     const int n = tradeoff->report->groups_n;
     const struct pcs_dimension job = {.level_of = calloc((size_t)n, sizeof *job.level_of)};
-    const bool is_good = job.level_of && find_baselines(tradeoff->report, job.level_of) == 0 &&
-                         pcs_classes_init(&tradeoff->jobs, n) == 0 &&
-                         pcs_classes_init(&tradeoff->names, n) == 0 &&
-                         pcs_classes_init(&tradeoff->kinds, n) == 0 &&
-                         pcs_classes_split(&tradeoff->jobs, &job) == 0 &&
-                         label_jobs(&tradeoff->jobs, settings) == 0 &&
-                         label_settings(tradeoff, settings, &job) == 0 &&
-                         pcs_chart_split(&tradeoff->kinds, settings, &settings->keys[0]) == 0 &&
-                         pcs_classes_finish_labels(&tradeoff->kinds) == 0;
+    const bool is_good =
+        job.level_of && find_baselines(tradeoff->report, job.level_of) == 0 &&
+        pcs_classes_init(&tradeoff->jobs, n) == 0 && pcs_classes_init(&tradeoff->names, n) == 0 &&
+        pcs_classes_init(&tradeoff->kinds, n) == 0 &&
+        pcs_classes_split(&tradeoff->jobs, &job) == 0 && label_jobs(tradeoff, settings) == 0 &&
+        label_settings(tradeoff, settings, &job) == 0 &&
+        pcs_chart_split(&tradeoff->kinds, settings, &settings->keys[0]) == 0 &&
+        pcs_classes_finish_labels(&tradeoff->kinds) == 0;
 
     free(job.level_of);
     return is_good ? 0 : -1;

@@ -2,6 +2,7 @@
  * The gnuplot commands of the trade-off: pages with a panel for each job, and a key to the numbers
  * that stand for labels.
  */
+#include <math.h>
 #include <stdlib.h>
 
 #include <gsl/gsl_minmax.h>
@@ -11,6 +12,7 @@
 
 #define FRONT_ENTRY "best trade-offs"
 #define VOIDED_ENTRY "voided by a caveat"
+#define BAR_STYLE "with vectors nohead linewidth 0.8 linecolor rgb"
 #define FRONT_STYLE "with lines linecolor rgb '#404040' linewidth 1.5"
 #define VOIDED_STYLE "with points linecolor rgb black pointtype 2 pointsize 1.6"
 /* The key has its numbers in a margin of this width. */
@@ -111,37 +113,64 @@ static int put_footer(const struct sheet *sheet, FILE *out)
 
 static void put_points(const struct pcs_tradeoff_panel *panel, FILE *out)
 {
+    static const char rows[] = ", \\\n         csv every ::first[job]::last[job] using ";
+    const bool is_crowded = panel->n > PCS_POINT_LABELS_MAX;
+    const char *bar_colour = is_crowded ? "#dcdcdc" : "#909090";
+    bool has_x_bars = false, has_y_bars = false, has_front = false, has_voided = false;
+
+    for (const struct pcs_tradeoff_point *point = panel->points; point < panel->points + panel->n;
+         point++) {
+        has_x_bars |= isfinite(point->staleness.high);
+        has_y_bars |= isfinite(point->speedup.high);
+        has_front |= point->is_best;
+        has_voided |= point->is_voided;
+    }
+    fprintf(out, "    job = %d\n    plot 1 with lines linecolor rgb '#808080' dashtype 3 notitle",
+            panel->points->job + 1);
+    if (has_x_bars)
+        fprintf(out, "%s(x_at(4)):(y_at(6)):(x_at(5) - x_at(4)):(0) " BAR_STYLE " '%s' notitle",
+                rows, bar_colour);
+    if (has_y_bars)
+        fprintf(out, "%s(x_at(3)):(y_at(7)):(0):(y_at(8) - y_at(7)) " BAR_STYLE " '%s' notitle",
+                rows, bar_colour);
+    if (has_front)
+        fprintf(out, "%s(x_at(3)):(y_if(9)) " FRONT_STYLE " notitle", rows);
     fprintf(out,
-            "    job = %d; is_crowded = %d; a = first[job]; b = last[job]\n"
-            "    bar = is_crowded ? 0xdcdcdc : 0x909090\n"
-            "    plot 1 with lines linecolor rgb '#808080' dashtype 3 notitle, \\\n"
-            "         csv every ::a::b using (x_at(4)):(y_at(6)):(x_at(5) - x_at(4)):(0):(bar) \\\n"
-            "             with vectors nohead linewidth 0.8 linecolor rgb variable notitle, \\\n"
-            "         csv every ::a::b using (x_at(3)):(y_at(7)):(0):(y_at(8) - y_at(7)):(bar) \\\n"
-            "             with vectors nohead linewidth 0.8 linecolor rgb variable notitle, \\\n"
-            "         csv every ::a::b using (x_at(3)):(y_if(9)) " FRONT_STYLE " notitle, \\\n"
-            "         csv every ::a::b using "
-            "(x_at(3)):(y_at(6)):(mark_of(kind(0))):(colour_of(kind(0))) \\\n"
-            "             with points pointtype variable pointsize (is_crowded ? 0.7 : 1) "
-            "linecolor rgb variable "
-            "notitle, \\\n"
-            "         csv every ::a::b using (x_at(3)):(y_if(10)) " VOIDED_STYLE " notitle",
-            panel->points->job + 1, panel->n > PCS_POINT_LABELS_MAX);
+            "%s(x_at(3)):(y_at(6)):(mark_of(kind(0))):(colour_of(kind(0))) "
+            "with points pointtype variable pointsize %g linecolor rgb variable notitle",
+            rows, is_crowded ? 0.7 : 1);
+    if (has_voided)
+        fprintf(out, "%s(x_at(3)):(y_if(10)) " VOIDED_STYLE " notitle", rows);
+}
+
+static bool has_kind(const struct sheet *sheet, int kind)
+{
+    const struct pcs_tradeoff_panel *last = &sheet->panels[sheet->panels_n - 1];
+
+    for (const struct pcs_tradeoff_point *point = sheet->panels->points;
+         point < last->points + last->n; point++) {
+        if (sheet->tradeoff->kinds.of[point->group] == kind)
+            return true;
+    }
+    return false;
 }
 
 static void put_legend(const struct sheet *sheet, FILE *out)
 {
     const struct pcs_classes *kinds = &sheet->tradeoff->kinds;
+    int entry = 0;
 
     for (int i = 0; i < kinds->n; i++) {
+        if (!has_kind(sheet, i))
+            continue;
         fprintf(out, ", \\\n         keyentry with points linestyle %d pointsize 1", i + 1);
-        pcs_panels_put_entry(&sheet->page, i, pcs_classes_label(kinds, i), out);
+        pcs_panels_put_entry(&sheet->page, entry++, pcs_classes_label(kinds, i), out);
     }
     fputs(", \\\n         keyentry " FRONT_STYLE, out);
-    pcs_panels_put_entry(&sheet->page, kinds->n, FRONT_ENTRY, out);
+    pcs_panels_put_entry(&sheet->page, entry, FRONT_ENTRY, out);
     if (sheet->has_voided) {
         fputs(", \\\n         keyentry " VOIDED_STYLE, out);
-        pcs_panels_put_entry(&sheet->page, kinds->n + 1, VOIDED_ENTRY, out);
+        pcs_panels_put_entry(&sheet->page, entry + 1, VOIDED_ENTRY, out);
     }
 }
 
@@ -152,8 +181,10 @@ static void put_sheet(struct sheet *sheet, int number, FILE *out)
 
     unify_labels(sheet);
     collect_numbers(sheet);
-    for (int i = 0; i < kinds->n; i++)
-        pcs_panels_plan_entry(page, pcs_classes_label(kinds, i));
+    for (int i = 0; i < kinds->n; i++) {
+        if (has_kind(sheet, i))
+            pcs_panels_plan_entry(page, pcs_classes_label(kinds, i));
+    }
     pcs_panels_plan_entry(page, FRONT_ENTRY);
     if (sheet->has_voided)
         pcs_panels_plan_entry(page, VOIDED_ENTRY);

@@ -25,6 +25,7 @@ set ylabel "rank"
 set cblabel "compute time (ms)"
 set xrange [cell_min_x - 0.5:cell_max_x + 0.5]
 set yrange [cell_max_y + 0.5:-0.5]
+set cbtics round_step(call_max_y - call_min_y)
 set xtics whole_tics(cell_max_x - cell_min_x)
 set ytics ceil((cell_max_y + 1) / 4.0)
 set cbrange [call_min_y:call_max_y > call_min_y ? call_max_y : call_min_y + 1]
@@ -34,7 +35,7 @@ set border 15
 # delay still shows beside a long one.
 set palette defined (0 "#ffffff", 0.15 sky, 0.5 blue, 1 black) maxcolors 64
 do for [format in formats] {
-    eval terminal(format, 460, 220)
+    eval terminal(format, 460, 260)
     set output out . "." . format
     plot csv using "step":"rank":(1000 * column("compute_s")) with image notitle
     set output

@@ -34,14 +34,14 @@ do for [format in formats] {
     set output out . "." . format
     set multiplot layout 2, words(workloads) columnsfirst \
         title "Speedup and mean staleness from solo to sync" \
-        margins 0.08, 0.99, 0.15, 0.85 spacing 0.05, 0.11
+        margins 0.1, 0.99, 0.16, 0.84 spacing 0.05, 0.11
     do for [i = 1:words(workloads)] {
         w = word(workloads, i)
         set title w noenhanced
         unset xlabel
         unset key
         if (i == 1) {
-            set key at screen 0.5, 0.955 center top horizontal maxrows 1 noenhanced samplen 3
+            set key at screen 0.5, 0.955 center top vertical maxrows 1 noenhanced samplen 3
             set ylabel "speedup over sync (×)"
         } else {
             unset ylabel

@@ -13,7 +13,8 @@ set xlabel "scenario"
 set ylabel ylabel
 set xrange [0.4:words(words_seen) + 0.6]
 set yrange [0:*]
-set xtics rotate by 45 right ()
+do for [name in words_seen] { extra_height = 8 * strlen(name) > extra_height ? 8 * strlen(name) : extra_height }
+set xtics rotate by (extra_height > 130 ? 90 : 45) right ()
 set for [i = 1:words(words_seen)] xtics add (word(words_seen, i) i)
 set boxwidth 0.88 * width absolute
 do for [format in formats] {

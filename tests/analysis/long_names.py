@@ -96,7 +96,7 @@ class Report(Case):
         for file in files:
             self.assertIn(file, text)
             self.assertIn(f"solo, {file}", text_of("page.html"))
-            self.assertIn(file, Path("plots/throughput.gp").read_text("utf-8"))
+            self.assertIn(file, Path("plots/throughput.gp").read_text("utf-8").replace("\\n", ""))
         self.pcollsim("report", "sweep", "--by", "workload.compute.file", "--format", "csv",
                       "-o", "by.csv")
         self.assertEqual({row["name"] for row in read("by.csv") if not row["run_id"]},

@@ -11,7 +11,9 @@ shows() {
     python3 - "$@" << 'END' || fail "labels of $1"
 import sys, xml.etree.ElementTree as tree
 labels = ["".join(t.itertext()).strip() for t in tree.parse(sys.argv[1]).findall(".//{*}text")]
-assert set(sys.argv[2:]) <= set(labels), (set(sys.argv[2:]) - set(labels), labels)
+lines = "".join(labels).replace(" ", "")  # A long label is broken into lines.
+for text in sys.argv[2:]:
+    assert text in labels or (len(text) > 24 and text.replace(" ", "") in lines), (text, labels)
 END
 }
 
@@ -20,6 +22,8 @@ layout() {
     PATH=/nonexistent "$pcollsim" report "$@" --plots quick 2> err || fail "report $*: $(cat err)"
     says err 'gnuplot is not installed'
     gnuplot -e "formats='svg'" quick/latency.gp 2> err || fail "quick/latency.gp of $*"
+    # gnuplot looks for markup when it measures a text of several lines, though not when it draws it.
+    sed -i '/warning: enhanced text parser/d' err
     is_empty err
 }
 
@@ -44,7 +48,7 @@ is_empty err
 for file in plots/{throughput,latency,staleness,speedup}.{png,svg,gp,csv}; do
     [ -s "$file" ] || fail "no $file"
 done
-shows plots/latency.svg 'gradient size' 'mean latency (ms)' '1 KiB' '1 MiB' sync solo \
+shows plots/latency.svg 'gradient size' 'call latency (ms)' 'Mean call latency' '1 KiB' '1 MiB' sync solo \
     'links = edr' 'links = 10gbe'
 shows plots/throughput.svg 'throughput (steps/s)'
 says plots/report.csv ',method,platform,collective.kind,collective.bytes,collective.bytes_B,caveats$'
@@ -60,7 +64,7 @@ for p in points:
     assert math.isclose(float(p["ci_high"]), (a + b + 12.7062047 * abs(a - b)) / 2, rel_tol=1e-6)
 END
 layout networks --axis platform
-shows quick/latency.svg platform.links edr '32 KiB'
+shows quick/latency.svg 'links of the network' edr '32 KiB'
 call 2 report networks --plots none --axis colour
 says err 'expected one of .*platform'
 
@@ -101,7 +105,7 @@ repeat: 2
 END
 call 0 sweep quorums.yaml -o quorums
 layout quorums
-shows quick/latency.svg 'workload.delay.mean (ms)' 0.5 'quorum, arrivals = 75%'
+shows quick/latency.svg 'mean delay (ms)' 0.5 'quorum, arrivals = 75%'
 layout quorums --axis arrivals
 shows quick/latency.svg 'arrivals that start a round (%)' sync 'mean = 4ms'
 
@@ -131,7 +135,7 @@ echo mine > plots/notes.txt
 echo '# edited' >> plots/latency.gp
 call 0 report "$releases/0.1.0/results/quorum" --plots plots
 shows plots/participation.svg 'arrived, closed form'
-shows plots/staleness.svg 'staleness (rounds)'
+shows plots/staleness.svg 'staleness (steps)'
 shows plots/idle.svg computing
 shows plots/traffic.svg messages
 [ ! -e plots/throughput.png ] || fail "an outdated plot was kept"

@@ -108,8 +108,8 @@ class Curves(Case):
         self.sweep(scenario, {"ranks": list(range(2, 12)), **KINDS}, "--keep-runs", repeat=2)
         self.pcollsim("report", "sweep", "--plots", "plots")
         ends = {row["series"]: float(row["loss"]) for row in read("plots/loss.csv")}
-        self.assertEqual(list(ends), [f"{kind}_ranks={ranks}" for ranks in range(2, 12)
-                                      for kind in ("sync", "solo")])
+        self.assertEqual(list(ends), [f"{kind}_ranks={ranks}" for kind in ("sync", "solo")
+                                      for ranks in range(2, 12)])
         self.assertAlmostEqual(ends["sync_ranks=2"],
                                float(self.groups("loss_final", "sweep")[0]["value"]))
         bins = [row for row in read("plots/staleness-distribution.csv")
@@ -122,9 +122,9 @@ class Curves(Case):
     def test_the_plots_of_a_run_name_it(self):
         self.sweep(JOB, KINDS, "--keep-runs")
         self.pcollsim("report", "sweep/runs", "--plots", "plots")
-        titles = [re.search(r"staleness: [^<]*", path.read_text())[0]
+        titles = [re.search(r">([^<>]*, seed \d+)<", path.read_text())[1]
                   for path in Path("plots").glob("staleness-?.svg")]
-        self.assertCountEqual(titles, ["staleness: sync, seed 1", "staleness: solo, seed 1"])
+        self.assertCountEqual(titles, ["sync, seed 1", "solo, seed 1"])
 
 
 if __name__ == "__main__":

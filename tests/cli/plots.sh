@@ -33,13 +33,13 @@ plot() {
     done
 }
 
-plot latency report.csv latency 'latency (ms)' 'size of the gradient' '64 B' '4 MiB' \
+plot latency report.csv latency 'call latency (ms)' 'gradient size' '64 B' '4 MiB' \
     'solo, 32 ranks' 'sync, 64 ranks'
-plot speedup report.csv speedup 'speedup (1 = as the baseline)' 'a_b&lt;c' '> 128<'
+plot speedup report.csv speedup 'speedup of call latency' 'a_b&lt;c' '> 128<'
 plot loss 'solo.csv sync.csv' loss 'simulated time (s)' '>sync.csv<'
 
-# A line and marks for each of the two series.
-[ "$(grep -c 'id="gnuplot_plot_' latency.svg)" = 4 ] || fail "latency.svg: lines and marks"
+# A line, marks and an entry of the legend for each of the two series.
+[ "$(grep -c 'id="gnuplot_plot_' latency.svg)" = 6 ] || fail "latency.svg: lines and marks"
 
 # Settings; the other way to call; and calls that are wrong.
 gnuplot -e "csv='report.csv'; out='one'; formats='svg'; title='T <1>'" "$scripts/latency.gp"

@@ -1,0 +1,146 @@
+"""The trade-off plot, and what makes the plots fit for print."""
+import csv
+import itertools
+import os
+import re
+import subprocess
+import unittest
+from pathlib import Path
+from xml.etree import ElementTree
+
+from commands import PCOLLSIM, SOURCE, Case, lognormal, read
+
+JOB = {"ranks": 4, "steps": 12, "collective": {"kind": "sync", "bytes": 64},
+       "workload": {"compute": lognormal("10ms", 0.5)}}
+KINDS = {"collective.kind": ["solo", "sync", "majority"]}
+ODD_NAMES = {"solo": "`touch made` @out", "sync": "x_1^2 \"a\" '", "majority": "m"}
+STYLE = SOURCE / "analysis/plots/style.gp"
+
+
+def write_table(rows):
+    with open("table.csv", "w", newline="") as file:
+        writer = csv.DictWriter(file, rows[0])
+        writer.writeheader()
+        writer.writerows(rows)
+
+
+class Plots(Case):
+    def scripts(self, *operands):
+        """Writes the scripts and their data, but no images."""
+        subprocess.run([PCOLLSIM, "report", *operands, "--plots", "plots"], check=True,
+                       capture_output=True, env={**os.environ, "PATH": "/nonexistent"})
+
+    def gnuplot(self, *arguments):
+        result = subprocess.run(["gnuplot", *arguments], text=True, capture_output=True)
+        self.assertEqual((result.returncode, result.stderr), (0, ""))
+        return result.stdout
+
+    def texts(self, name):
+        """Draws a plot, which must be one column wide. Returns its texts."""
+        self.gnuplot("-e", "formats='svg'", f"plots/{name}.gp")
+        image = ElementTree.parse(f"plots/{name}.svg").getroot()
+        self.assertEqual(image.get("width"), "460")
+        return ["".join(text.itertext()).strip() for text in image.findall(".//{*}text")]
+
+    def test_each_job_has_its_front_and_the_figures_of_the_report(self):
+        self.sweep(JOB, {"ranks": [4, 6], **KINDS}, repeat=2)
+        self.scripts("sweep")
+        points = {(row["ranks"], row["label"]): row for row in read("plots/tradeoff.csv")}
+        self.assertEqual(len(points), 6)
+        for metric, column in ("speedup_goodput", "speedup"), ("staleness_mean", "staleness_mean"):
+            for group in self.groups(metric, "sweep"):
+                point = points[group["ranks"], group["kind"]]
+                self.assertEqual([point[column + end] for end in ("", "_low", "_high")],
+                                 [group[end] for end in ("value", "ci_low", "ci_high")])
+        for ranks in "4", "6":
+            self.assertEqual([points[ranks, "sync"][key] for key in ("speedup", "on_front")],
+                             ["1", "1"])
+            self.assertEqual(points[ranks, "solo"]["panel"], f"ranks = {ranks}")
+        self.assertLessEqual({"ranks = 4", "ranks = 6", "speedup of goodput (×)",
+                              "mean staleness (steps)"}, set(self.texts("tradeoff")))
+        self.assertEqual(self.texts("tradeoff").count("solo"), 3)
+
+    def test_a_barrier_changes_the_speedup_and_no_baseline_gives_no_plot(self):
+        self.sweep({**JOB, "barrier": True}, KINDS)
+        self.scripts("sweep")
+        self.assertIn("speedup of call latency (×)", self.texts("tradeoff"))
+        self.assertEqual(float(read("plots/tradeoff.csv")[-1]["speedup"]),
+                         self.value("speedup_latency", "solo", "sweep"))
+        write_table([row for row in read("sweep/results.csv") if row["kind"] != "sync"])
+        self.scripts("table.csv")
+        self.assertFalse(Path("plots/tradeoff.gp").exists())
+
+    def test_a_voided_gain_leaves_the_front_and_labels_stay_text(self):
+        self.sweep(JOB, KINDS)
+        rows = read("sweep/results.csv")
+        for row in rows:
+            row["name"] = ODD_NAMES[row["kind"]]
+        write_table(rows)
+        for voided in "0", "1":
+            self.scripts("table.csv")
+            solo = read("plots/tradeoff.csv")[-1]
+            self.assertEqual((solo["series"], solo["voided"]), ("solo", voided))
+            self.assertNotEqual(solo["on_front"], voided)
+            self.assertEqual("voided by a caveat" in self.texts("tradeoff"), voided == "1")
+            rows[0]["caveats"] = "diverged"
+            write_table(rows)
+        write_table([rows[1]] + [{**rows[0], "name": row["name"], "run_id": row["run_id"]}
+                                 for row in rows])
+        self.scripts("table.csv")
+        self.assertLessEqual({f"solo, {row['name']}" for row in rows}, set(self.texts("tradeoff")))
+        self.assertEqual(list(Path().rglob("made")), [])
+
+    def test_a_hundred_settings_have_a_key_to_their_front(self):
+        self.sweep(JOB, KINDS)
+        solo, sync, _ = read("sweep/results.csv")
+        rates = [key for key in sync if key.startswith("throughput")]
+        write_table([sync] + [
+            {**solo, "name": f"a-rather-long-name-of-a-setting-{i}", "run_id": f"{i:016x}",
+             "staleness_mean": i / 10,
+             **{key: float(sync[key]) * (1 + i / 100 - i % 2 / 5) for key in rates}}
+            for i in range(1, 100)])
+        self.scripts("table.csv")
+        points = read("plots/tradeoff.csv")
+        self.assertEqual([row["on_front"] for row in points], ["1", "0"] * 50)
+        texts = self.texts("tradeoff")
+        named = [row for row in points if row["label"] in texts]
+        self.assertIn(len(named), range(8, 12))
+        self.assertLessEqual({"1", "99"}, {row["number"] for row in named})
+        self.assertEqual({row["on_front"] for row in named}, {"1"})
+        self.assertIn("The other labels are in tradeoff.csv.", texts)
+        places = re.findall(r"set label '\d+' at graph ([\d.]+), ([\d.]+)",
+                            Path("plots/tradeoff.gp").read_text("utf-8"))
+        self.assertEqual(len(places), len(named))
+        for a, b in itertools.combinations(places, 2):
+            self.assertGreater(max(abs(float(p) - float(q)) for p, q in zip(a, b)), 0.04)
+
+    def test_axes_have_plain_names_and_shares_end_at_100(self):
+        self.sweep(JOB, {"costs.copy_in": ["2ns", "4ns"], "workload.compute.sigma": [0.2, 0.4],
+                         "collective.kind": ["solo", "sync"]})
+        self.scripts("sweep", "--axis", "workload.compute.sigma")
+        texts = self.texts("on-time")
+        self.assertLessEqual({"sigma of the compute time", "share on time (%)"}, set(texts))
+        self.assertEqual(max(float(text) for text in texts if text.isdigit()), 100)
+        self.assertLess(texts.index("sync"), texts.index("solo"))
+        self.scripts("sweep", "--axis", "costs.copy_in")
+        self.assertLessEqual({"cost of copy in (ns)", "step time (ms)", "Step time"},
+                             set(self.texts("step-time")))
+
+    def test_each_kind_has_a_style_of_its_own_whatever_else_is_drawn(self):
+        kinds = re.findall(r"^ {8}([a-z-]+) ", self.pcollsim("info", "kinds"), re.M)
+        self.assertIn("gossip", kinds)
+        series = kinds + ["solo"]
+        names = ", ".join(f"'{kind}'" for kind in series)
+        self.gnuplot(STYLE, "-e", f"series = {len(series)}; array series_kind[series] = [{names}];"
+                     "eval set_series_styles; save set 'styles'")
+        styles = re.findall(r'set style line \d+ .*rgb "(.*?)".*(dashtype .*?) pointtype (\d+)',
+                            Path("styles").read_text("utf-8"))
+        looks = {kind: (colour.lower(), mark) for kind, (colour, _, mark) in zip(kinds, styles)}
+        self.assertEqual(len(set(looks.values())), len(kinds))
+        self.assertEqual(looks["majority"], ("#009e73", "11"))
+        self.assertEqual(styles[-1][2], looks["solo"][1])
+        self.assertNotEqual(styles[-1][1], styles[kinds.index("solo")][1])
+
+
+if __name__ == "__main__":
+    unittest.main()

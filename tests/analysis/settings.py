@@ -134,9 +134,9 @@ class Curves(Case):
     def test_the_plots_of_a_run_name_it(self):
         self.sweep(JOB, KINDS, "--keep-runs")
         self.pcollsim("report", "sweep/runs", "--plots", "plots")
-        titles = [re.search(r"staleness: [^<]*", path.read_text())[0]
+        titles = [re.search(r">([^<>]*, seed \d+)<", path.read_text())[1]
                   for path in Path("plots").glob("staleness-?.svg")]
-        self.assertCountEqual(titles, ["staleness: sync, seed 1", "staleness: solo, seed 1"])
+        self.assertCountEqual(titles, ["sync, seed 1", "solo, seed 1"])
 
 
 if __name__ == "__main__":

@@ -165,7 +165,9 @@ class Recordings(Case):
 
     def test_the_fewest_ranks_on_time_come_from_the_calls(self):
         self.record("sync", "sync", waiting())
-        self.record("solo", "solo", not_waiting())
+        once_late = [[(own_s, 0, t, taken if t == 4 else t) for own_s, _, t, taken in calls]
+                     for calls in not_waiting()]
+        self.record("solo", "solo", once_late)
         self.assertEqual([float(row["value"]) for row in self.groups("active_min", "sync", "solo")],
                          [2, 1])
 

@@ -22,15 +22,22 @@ call 0 platform H100 --check
 call 2 run small.yaml --platform h10
 says err 'expected one of .*h100-ndr'
 
+# is_fat_tree CELL: the result is that of the model fat-tree, with this cell as its network.
+is_fat_tree() {
+    says typed/summary.csv ",$1\$"
+    sed -i '2s/,[^,]*$/,fat-tree/' typed/summary.csv
+    same fat-tree typed
+}
+
 # First words must name a single preset, and a whole name is preferred to them.
 mkdir specs
 echo 'model: flat' | tee specs/lab-a.yaml > specs/lab-b.yaml
 PCOLLSIM_SPECS=specs call 2 run small.yaml --platform lab
 echo 'model: fat-tree' | tee specs/lab.yaml > 'my "own".yml'
 PCOLLSIM_SPECS=specs call 0 run small.yaml --platform LAB -o typed --force
-same fat-tree typed
+is_fat_tree lab
 call 0 run small.yaml --platform 'my "own".yml' -o typed --force
-same fat-tree typed
+is_fat_tree '"my ""own"".yml"'
 
 for size in 2mib '2 MiB' 2.097152MB .001953125GiB '2097152 bytes' 2Mib; do
     call 1 sweep w.yaml -o swept --memory "$size"

@@ -27,7 +27,7 @@ static void put_legend(const struct pcs_chart *chart, const struct pcs_panel_pag
         fprintf(out, ", \\\n         keyentry with %s linestyle %d",
                 chart->bar_width > 0 ? "boxes" : "linespoints", i + 1);
         if (chart->bar_width > 0)
-            fprintf(out, " fillstyle pattern pattern_of(%d)", i + 1);
+            fprintf(out, " dashtype 1 linewidth 1 fillstyle pattern pattern_of(%d)", i + 1);
         pcs_panels_put_entry(page, entry++, pcs_classes_label(&chart->layout->series, i), out);
     }
 }

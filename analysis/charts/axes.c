@@ -90,7 +90,10 @@ static int turn_names(const struct pcs_dimension *x, struct pcs_panel_page *page
     const int longest = measure_names(x, INT_MAX).length;
 
     if (longest <= room || room >= SLANTED_LENGTH) {
-        page->bottom += PCS_LINE_HEIGHT * (measure_names(x, room).lines - 1);
+        const int further = measure_names(x, room).lines - 1;
+        page->bottom += PCS_LINE_HEIGHT * further;
+        if (further > 0) /* gnuplot places the label as if every name had one line. */
+            fprintf(out, "set xlabel offset 0, %g\n", 0.3 - further);
         return room;
     }
     if (longest <= SLANTED_LENGTH) {

@@ -7,7 +7,7 @@
 /* style.gp prints this width as 8.5 cm, with text of 7 points. */
 #define COLUMN_WIDTH 460
 #define LEGEND_SAMPLE_WIDTH 44
-#define LEGEND_GAP 10
+#define LEGEND_GAP 26
 #define PADDING 6
 
 void pcs_panels_put_styles(const struct pcs_report *report, const struct pcs_classes *series,

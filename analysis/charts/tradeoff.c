@@ -11,30 +11,6 @@
 
 /* ---- jobs and labels ---------------------------------------------------------------------- */
 
-/** Fill @p baseline_of with the group that each group was compared with, or else with the group
- *  itself. @return 0, or -1 when out of memory */
-static int find_baselines(const struct pcs_report *report, int *baseline_of)
-{
-    int *group_of = calloc((size_t)report->runs_n, sizeof *group_of);
-
-    if (!group_of)
-        return -1;
-    for (int g = 0; g < report->groups_n; g++) {
-        for (int i = 0; i < report->groups[g].members_n; i++)
-            group_of[report->groups[g].members[i]] = g;
-    }
-    for (int g = 0; g < report->groups_n; g++) {
-        baseline_of[g] = g;
-        for (int i = 0; baseline_of[g] == g && i < report->groups[g].members_n; i++) {
-            const struct pcs_run *baseline = report->pairs[report->groups[g].members[i]].baseline;
-            if (baseline)
-                baseline_of[g] = group_of[baseline - report->runs];
-        }
-    }
-    free(group_of);
-    return 0;
-}
-
 /** Name the jobs by the keys that all their settings share. The baselines come first among the
  *  groups, so theirs are the labels that count. @return 0, or -1 when out of memory */
 static int label_jobs(struct pcs_tradeoff *tradeoff, const struct pcs_settings *settings)
@@ -90,7 +66,7 @@ static int classify(struct pcs_tradeoff *tradeoff, const struct pcs_settings *se
     const int n = tradeoff->report->groups_n;
     const struct pcs_dimension job = {.level_of = calloc((size_t)n, sizeof *job.level_of)};
     const bool is_good =
-        job.level_of && find_baselines(tradeoff->report, job.level_of) == 0 &&
+        job.level_of && pcs_report_find_baselines(tradeoff->report, job.level_of) == 0 &&
         pcs_classes_init(&tradeoff->jobs, n) == 0 && pcs_classes_init(&tradeoff->names, n) == 0 &&
         pcs_classes_init(&tradeoff->kinds, n) == 0 &&
         pcs_classes_split(&tradeoff->jobs, &job) == 0 && label_jobs(tradeoff, settings) == 0 &&

@@ -1,5 +1,7 @@
 #include "analysis/report/speedup_basis.h"
 
+#include <stdlib.h>
+
 struct pcs_speedup_basis pcs_report_speedup_basis(const struct pcs_report *report)
 {
     for (int i = 0; i < report->groups_n; i++) {
@@ -17,4 +19,26 @@ bool pcs_report_is_baseline(const struct pcs_report *report, const struct pcs_re
 {
     return report->baseline &&
            strcmp(report->runs[group->members[0]].summary.kind, report->baseline) == 0;
+}
+
+int pcs_report_find_baselines(const struct pcs_report *report, int *baseline_of)
+{
+    int *group_of = calloc((size_t)report->runs_n, sizeof *group_of);
+
+    if (!group_of)
+        return -1;
+    for (int g = 0; g < report->groups_n; g++) {
+        for (int i = 0; i < report->groups[g].members_n; i++)
+            group_of[report->groups[g].members[i]] = g;
+    }
+    for (int g = 0; g < report->groups_n; g++) {
+        baseline_of[g] = g;
+        for (int i = 0; baseline_of[g] == g && i < report->groups[g].members_n; i++) {
+            const struct pcs_run *baseline = report->pairs[report->groups[g].members[i]].baseline;
+            if (baseline)
+                baseline_of[g] = group_of[baseline - report->runs];
+        }
+    }
+    free(group_of);
+    return 0;
 }

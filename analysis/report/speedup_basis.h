@@ -21,4 +21,8 @@ struct pcs_speedup_basis pcs_report_speedup_basis(const struct pcs_report *repor
 /** @return whether all runs of a group are of the baseline's kind, so that its speedup is 1 */
 bool pcs_report_is_baseline(const struct pcs_report *report, const struct pcs_report_group *group);
 
+/** Fill @p baseline_of with the group that each group was compared with, or else with the group
+ *  itself. @return 0, or -1 when out of memory */
+int pcs_report_find_baselines(const struct pcs_report *report, int *baseline_of);
+
 #endif

@@ -7,17 +7,6 @@
 #include "analysis/labels/shorten.h"
 #include "analysis/report/report_view.h"
 
-/** @param group_of  the group of each run. @return the group with which @p group is compared */
-static int find_leader(const struct pcs_report *report, const int *group_of, int group)
-{
-    for (int i = 0; i < report->groups[group].members_n; i++) {
-        const struct pcs_run *baseline = report->pairs[report->groups[group].members[i]].baseline;
-        if (baseline)
-            return group_of[baseline - report->runs];
-    }
-    return group;
-}
-
 static int compare_rows(const void *left, const void *right)
 {
     const struct pcs_view_row *a = left, *b = right;
@@ -41,20 +30,18 @@ static void name_row(const struct pcs_settings *settings, int group, struct pcs_
 int pcs_report_view_add_rows(const struct pcs_report *report, struct pcs_report_view *view)
 {
     const struct pcs_settings *settings = &view->settings;
-    int *group_of = calloc((size_t)report->runs_n, sizeof *group_of);
+    int *leaders = calloc((size_t)report->groups_n, sizeof *leaders);
 
-    view->rows = calloc((size_t)report->groups_n, sizeof *view->rows);
-    for (int g = 0; group_of && g < report->groups_n; g++)
-        for (int i = 0; i < report->groups[g].members_n; i++)
-            group_of[report->groups[g].members[i]] = g;
-    for (int g = 0; group_of && view->rows && g < report->groups_n; g++) {
+    if (leaders && pcs_report_find_baselines(report, leaders) == 0)
+        view->rows = calloc((size_t)report->groups_n, sizeof *view->rows);
+    for (int g = 0; leaders && view->rows && g < report->groups_n; g++) {
         struct pcs_view_row *row = &view->rows[view->rows_n++];
         row->group = &report->groups[g];
-        row->leader = find_leader(report, group_of, g);
+        row->leader = leaders[g];
         name_row(settings, g, &row->name);
     }
-    free(group_of);
-    if (view->rows_n == 0)
+    free(leaders);
+    if (!view->rows)
         return -1;
     qsort(view->rows, (size_t)view->rows_n, sizeof *view->rows, compare_rows);
     if (settings->telling_n == 0)

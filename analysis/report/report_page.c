@@ -27,7 +27,7 @@ static enum pcs_view_figure find_bar(const struct pcs_report_view *view)
         if (view->columns[c] == PCS_VIEW_SPEEDUP)
             return PCS_VIEW_SPEEDUP;
     }
-    return view->rows_n > 1 && view->figure != PCS_VIEW_TARGET ? view->figure : PCS_VIEW_FIGURES_N;
+    return view->figure != PCS_VIEW_TARGET ? view->figure : PCS_VIEW_FIGURES_N;
 }
 
 static double longest_bar(const struct pcs_report *report, const struct pcs_report_view *view,

@@ -218,7 +218,7 @@ class Training(Case):
     def test_a_diverged_kind_is_not_called_faster(self):
         text = self.sweep(training(16, rate=0.5), KINDS, repeat=2)
         self.assertRegex(first_paragraph(text), r"^Cannot tell whether solo .*\(diverged\)")
-        self.assertRegex(text, r"\nsolo .* infinite\n")
+        self.assertRegex(text, r"\nsolo .* infinite  cannot tell\n")
         self.assertEqual(self.caveats("sweep"), {"sync": [], "solo": ["diverged"]})
 
     def test_a_worse_loss_stands_beside_the_gain(self):
@@ -229,7 +229,7 @@ class Training(Case):
         scenario = training(4, target_loss=1.2, eval_every=4)
         text = self.sweep(scenario, {"collective.kind": ["sync", "solo", "majority"]}, repeat=3)
         self.assertRegex(text, r"^solo reaches the target loss \d+ % faster than sync")
-        self.assertEqual(text.count(" 0 of 3\n"), 3)
+        self.assertEqual(text.count(" 0 of 3  "), 3)
         runs = read("sweep/results.csv")
         self.assertGreater(len({run["steps"] for run in runs}), 3)
         groups = self.groups("time_to_target_s", "sweep")

@@ -78,7 +78,7 @@ class Uses(TableCase):
                     "collective.schedule": ["swing", None, "swing"],
                     "collective.schedule_file": [None, NAME, None]}})
         finding = self.pcollsim("sweep", sweep, "-o", "sweep")
-        self.assertIn("\n8, " + NAME, finding)
+        self.assertIn("\nsync, 8, " + NAME, finding)
         self.assertRegex(finding, "^gossip gives")
         self.assertEqual([(row["schedule"], row["collective.schedule_file"])
                           for row in read("sweep/results.csv")],

@@ -27,7 +27,8 @@ class Labels(Case):
         self.assertEqual(row_names(text), files)
         self.assertRegex(text, "before/steps.csv +500 ms")
         self.assertCountEqual(row_names(self.pcollsim("report", "sweep/runs")), files)
-        self.assertIn(">sync, before/steps.csv<", self.pcollsim("report", "sweep", "--format", "html"))
+        page = self.pcollsim("report", "sweep", "--format", "html")
+        self.assertIn(">sync, before/steps.csv<", page)
 
     def test_mappings_are_named_by_the_file_in_which_they_differ(self):
         for name, seconds in ("work.csv", 0.5), ("short.csv", 0.1), ("long.csv", 0.3):

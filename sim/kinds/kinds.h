@@ -74,7 +74,11 @@ enum pcs_start {
         "drawn: 100%; arrivals: 100%; average: weights",                                           \
         "small groups average their weights often, and larger groups less often")                  \
     ROW(GOSSIP, "gossip", GROUPS, ALL, "drawn: 100%; arrivals: 100%; average: weights",            \
-        "each rank averages its weights with one partner, who changes in every step")
+        "each rank averages its weights with one partner, who changes in every step")              \
+    ROW(D_PSGD, "d-psgd", GROUPS, ALL, "drawn: 100%; arrivals: 100%; average: weights",            \
+        "each rank averages its weights with those of both neighbours on a ring")                  \
+    ROW(SGP, "sgp", GROUPS, ALL, "drawn: 100%; arrivals: 100%; average: weights",                  \
+        "each rank averages its weights with those of the rank 1, 2, 4, ... places before it")
 /* clang-format on */
 
 #define PCS_KIND_MEMBER(id, name, carrier, start, settings, help) PCS_KIND_##id,

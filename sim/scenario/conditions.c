@@ -32,6 +32,8 @@ bool pcs_scenario_meets(const struct pcs_scenario *scenario, enum pcs_condition 
         [PCS_IF_ENGINE] = pcs_kind_has_engine(kind),
         [PCS_IF_UNGROUPED] = is_ungrouped,
         [PCS_IF_ROTATING_GROUPS] = pcs_kind_rotates_groups(kind),
+        [PCS_IF_NEIGHBOURS] = pcs_kind_has_neighbours(kind),
+        [PCS_IF_SCHEDULE] = !pcs_kind_is_sparse(kind) && !pcs_kind_has_neighbours(kind),
         [PCS_IF_NAMED_SCHEDULE] = !c->schedule_file,
         [PCS_IF_LEVELS] = kind == PCS_KIND_HIERARCHICAL_SGD,
         [PCS_IF_SYNC_PERIOD] = is_ungrouped || kind == PCS_KIND_WAGMA,

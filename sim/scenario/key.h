@@ -33,6 +33,8 @@ enum pcs_condition {
     PCS_IF_ENGINE,
     PCS_IF_UNGROUPED, /**< the engine runs the rounds, and each spans all ranks */
     PCS_IF_ROTATING_GROUPS,
+    PCS_IF_NEIGHBOURS,
+    PCS_IF_SCHEDULE,       /**< a round is a dense allreduce */
     PCS_IF_NAMED_SCHEDULE, /**< it has no schedule_file */
     PCS_IF_LEVELS,
     PCS_IF_SYNC_PERIOD, /**< the kind can have one */

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/pcoll/group/neighbours.h"
+
 /* The size of a level that is written as "all", until the scenario is completed. */
 #define ALL_RANKS 0
 
@@ -90,8 +92,8 @@ void pcs_groups_complete(struct pcs_scenario *scenario)
     }
     if (c->levels.n > 0)
         c->every = c->levels.at[0].period;
-    scenario->platform.hides_nothing =
-        c->levels.n > 1 || (c->group > 0 && c->group < scenario->ranks);
+    scenario->platform.hides_nothing = pcs_kind_has_neighbours(c->kind) || c->levels.n > 1 ||
+                                       (c->group > 0 && c->group < scenario->ranks);
 }
 
 struct pcoll_grouping pcs_grouping_of(const struct pcs_collective_spec *collective)
@@ -103,6 +105,10 @@ struct pcoll_grouping pcs_grouping_of(const struct pcs_collective_spec *collecti
         grouping.kind = PCOLL_GROUPING_ROTATING;
         grouping.size = collective->group;
         grouping.global_period = collective->sync_period;
+    } else if (pcs_kind_has_neighbours(collective->kind)) {
+        grouping.kind =
+            collective->kind == PCS_KIND_SGP ? PCOLL_GROUPING_SHIFTS : PCOLL_GROUPING_RING;
+        grouping.blocks = collective->blocks;
     } else if (collective->kind == PCS_KIND_HIERARCHICAL_SGD) {
         grouping.kind = PCOLL_GROUPING_LEVELS;
         grouping.levels_n = levels->n;
@@ -120,6 +126,8 @@ int pcs_group_size(const struct pcs_scenario *scenario, uint32_t step)
     if (!pcs_kind_has_groups(c->kind))
         return scenario->ranks;
     const struct pcoll_grouping grouping = pcs_grouping_of(c);
+    if (pcoll_grouping_has_neighbours(&grouping))
+        return 1 + pcoll_neighbours_n(&grouping);
     return pcoll_group_of(&grouping, scenario->ranks, step / pcs_round_steps(c), 0).size;
 }
 
@@ -127,7 +135,7 @@ uint32_t pcs_global_period(const struct pcs_collective_spec *collective)
 {
     if (collective->kind == PCS_KIND_HIERARCHICAL_SGD)
         return collective->levels.at[collective->levels.n - 1].period;
-    if (pcs_kind_rotates_groups(collective->kind))
+    if (pcs_kind_has_groups(collective->kind))
         return collective->sync_period;
     return pcs_kind_waits_for_all(collective->kind) ? pcs_round_steps(collective)
                                                     : collective->sync_period;
@@ -249,6 +257,11 @@ static const char *find_levels_misfit(const struct pcs_scenario *s, struct pcs_p
 
 const char *pcs_groups_find_misfit(const struct pcs_scenario *scenario, struct pcs_phrase *why)
 {
+    if (pcs_kind_has_neighbours(scenario->collective.kind) && scenario->ranks < 3) {
+        pcs_phrase_add(why, "too few for %s; expected at least 3, or kind gossip",
+                       pcs_kind_name(scenario->collective.kind));
+        return "ranks";
+    }
     if (pcs_kind_rotates_groups(scenario->collective.kind))
         return find_rotation_misfit(scenario, why);
     return scenario->collective.levels.n > 0 ? find_levels_misfit(scenario, why) : NULL;

@@ -68,6 +68,7 @@ struct pcs_collective_spec {
     uint32_t every;               /**< steps from one round to the next; 0 = 1 */
     int group;                    /**< wagma and gossip: ranks per group */
     struct pcs_levels levels;     /**< hierarchical-sgd; `every` is the first period */
+    int blocks;                   /**< d-psgd and sgp: parts of the weights that go one by one */
     enum pcs_average average;
     struct pcs_outer_spec outer;
     enum pcs_schedule schedule; /**< `auto` and without effect if there is a schedule_file */
@@ -277,6 +278,11 @@ static inline bool pcs_kind_has_groups(enum pcs_kind kind)
 static inline bool pcs_kind_rotates_groups(enum pcs_kind kind)
 {
     return kind == PCS_KIND_WAGMA || kind == PCS_KIND_GOSSIP;
+}
+/** @return whether each rank averages with its own neighbours, so that the ranks form no groups */
+static inline bool pcs_kind_has_neighbours(enum pcs_kind kind)
+{
+    return kind == PCS_KIND_D_PSGD || kind == PCS_KIND_SGP;
 }
 /** @return whether the engine carries out its rounds */
 static inline bool pcs_kind_has_engine(enum pcs_kind kind)

@@ -119,7 +119,7 @@ static bool end_step(struct pcoll_core *core, struct pcoll_action *action)
 static void publish(struct pcoll_core *core, struct pcoll_action *action)
 {
     action->kind = PCOLL_PUBLISH;
-    core->last_fresh = core->fresh;
+    core->last_fresh = core->fresh - (core->schedule->sums_own_twice && core->own_fresh);
     core->last_stale = core->stale;
     core->last_own_fresh = core->own_fresh;
     core->round++;

@@ -1,5 +1,7 @@
 #include "sim/pcoll/group/grouping.h"
 
+#include "sim/pcoll/group/neighbours.h"
+
 static int bits_of(int power_of_two)
 {
     return __builtin_ctz((unsigned)power_of_two);
@@ -18,6 +20,8 @@ static int rotations_n(int size, int ranks)
 
 int pcoll_partitions_n(const struct pcoll_grouping *grouping, int ranks)
 {
+    if (pcoll_grouping_has_neighbours(grouping))
+        return pcoll_neighbour_distances_n(grouping, ranks);
     if (grouping->kind == PCOLL_GROUPING_ROTATING)
         return 1 + rotations_n(grouping->size, ranks);
     return grouping->kind == PCOLL_GROUPING_LEVELS ? grouping->levels_n : 1;
@@ -31,6 +35,8 @@ static const struct pcoll_level *level_of(const struct pcoll_grouping *grouping,
 int pcoll_partition_of(const struct pcoll_grouping *grouping, int ranks, uint32_t round)
 {
     const int last = pcoll_partitions_n(grouping, ranks) - 1;
+    if (pcoll_grouping_has_neighbours(grouping))
+        return (int)(round % (uint32_t)(last + 1));
     if (grouping->kind == PCOLL_GROUPING_ROTATING && last > 0) {
         const uint32_t period = grouping->global_period;
         return period > 0 && (round + 1) % period == 0 ? 0 : 1 + (int)(round % (uint32_t)last);
@@ -88,6 +94,8 @@ enum pcoll_status pcoll_group_schedule_create(enum pcoll_schedule_kind kind,
                                               const struct pcoll_grouping *grouping, int partition,
                                               struct pcoll_schedule **schedule)
 {
+    if (pcoll_grouping_has_neighbours(grouping))
+        return pcoll_neighbour_schedule_create(of, grouping, partition, schedule);
     if (partition == 0)
         return pcoll_schedule_create(kind, of, schedule);
     const struct pcoll_members members = group_in(grouping, of->ranks, partition, of->rank);

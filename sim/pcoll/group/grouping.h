@@ -27,6 +27,8 @@ enum pcoll_grouping_kind {
     PCOLL_GROUPING_NONE,     /**< every round spans all ranks */
     PCOLL_GROUPING_ROTATING, /**< the ranks of a group differ in bits that rotate with the round */
     PCOLL_GROUPING_LEVELS,   /**< the level with the longest period that ends with the round */
+    PCOLL_GROUPING_RING,     /**< each rank sums with both neighbours; see neighbours.h */
+    PCOLL_GROUPING_SHIFTS,   /**< each rank sums with the rank 1, 2, 4, ... places before it */
 };
 
 struct pcoll_grouping {
@@ -37,7 +39,15 @@ struct pcoll_grouping {
     /* Levels. Periods rise from 1; sizes divide the number of ranks, and the last equals it. */
     int levels_n;
     struct pcoll_level levels[PCOLL_LEVELS_MAX];
+    int blocks; /**< Neighbours exchange so many parts of the vector, one after the other. */
 };
+
+/** @return whether each rank has its own neighbours. A partition is then a distance between them.
+ */
+static inline bool pcoll_grouping_has_neighbours(const struct pcoll_grouping *grouping)
+{
+    return grouping->kind == PCOLL_GROUPING_RING || grouping->kind == PCOLL_GROUPING_SHIFTS;
+}
 
 /** The ranks of a group in ascending order: runs of `run` consecutive ranks, `stride` apart. */
 struct pcoll_members {
@@ -56,14 +66,13 @@ int pcoll_partitions_n(const struct pcoll_grouping *grouping, int ranks);
 /** @return the number of the partition that @p round uses */
 int pcoll_partition_of(const struct pcoll_grouping *grouping, int ranks, uint32_t round);
 
-/** @return the group of @p rank in @p round */
+/** @return the group of @p rank in @p round; not with neighbours */
 struct pcoll_members pcoll_group_of(const struct pcoll_grouping *grouping, int ranks,
                                     uint32_t round, int rank);
 
 /**
  * Build a schedule that runs inside the group of @p of->rank in @p partition. As with
  * pcoll_schedule_create(), all ranks in @p of and in the schedule are those of the whole run.
- * For partition 0, @p grouping may be NULL.
  *
  * Collective: no. Blocks: no. The caller owns *schedule: pcoll_schedule_destroy().
  */

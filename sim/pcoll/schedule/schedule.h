@@ -107,6 +107,7 @@ struct pcoll_schedule {
     int *blocks_n;    /**< channels_n numbers of blocks that come from each in a round */
     int receivers_n;  /**< number of different ranks that this one sends blocks to */
     bool is_of_table; /**< the three arrays are borrowed from a table */
+    bool sums_own_twice; /**< the result contains the rank's own vector twice */
 };
 
 /** Whose schedule of what. */

@@ -115,7 +115,8 @@ double pcs_estimate_weight(const struct pcs_scenario *s, enum pcs_simulator mach
 {
     const struct pcs_collective_spec *c = &s->collective;
     const double calls = (double)s->ranks * s->steps * c->buckets;
-    const double blocks = c->schedule_table                  ? pcs_estimate_bucket_blocks(s, 0)
+    const double blocks = c->schedule_table || pcs_kind_has_neighbours(c->kind)
+                              ? pcs_estimate_bucket_blocks(s, 0)
                           : c->schedule == PCS_SCHEDULE_RING ? 2.0 * s->ranks
                                                              : 2 * log2(s->ranks);
     const double messages_s =

@@ -5,6 +5,7 @@
 #include <math.h>
 
 #include "sim/base/text/text_table.h"
+#include "sim/pcoll/group/neighbours.h"
 #include "sim/run/estimate/estimate.h"
 #include "sim/run/estimate/growth.h"
 #include "sim/run/rank/mapping.h"
@@ -52,6 +53,12 @@ static double channels(const struct pcs_scenario *s, enum pcs_simulator machine)
     const struct pcoll_schedule_table *table = c->schedule_table;
     const double senders =
         table ? 1 + (double)table->load.senders / s->ranks : log2(2.0 * s->ranks);
+
+    if (pcoll_grouping_has_neighbours(
+            &grouping)) /* A leg also has two entries in lists of senders. */
+        return s->ranks * (groupings + 1.0) * pcoll_neighbours_n(&grouping) *
+               (GROUP_BYTES / 2 + footprints[machine].channel +
+                (double)c->blocks * (sizeof(struct pcoll_leg) + 2 * sizeof(int)));
 
     return s->ranks *
                (footprints[machine].channel * c->buckets * senders + GROUP_BYTES * groupings) +

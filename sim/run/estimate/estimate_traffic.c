@@ -45,6 +45,12 @@ static int count_round(const struct pcs_scenario *s, struct traffic *round)
     struct traffic bucket = {0, 0};
     size_t counted_size = SIZE_MAX;
 
+    if (pcs_kind_has_neighbours(s->collective.kind)) {
+        const double vectors = s->ranks * (pcs_group_size(s, 0) - 1.0);
+        *round = (struct traffic){vectors * s->collective.blocks,
+                                  vectors * (double)pcs_map_collective(s, 0).count};
+        return 0;
+    }
     for (int i = 0; i < s->collective.buckets; i++) {
         const struct pcoll_spec spec = pcs_map_collective(s, i);
         if (spec.count != counted_size && count_bucket(&spec, s->ranks, &bucket) < 0)
@@ -81,9 +87,11 @@ static void print_bounds(const char *name, double low, double high, FILE *out)
 
 static bool is_predictable(const struct pcs_scenario *s)
 {
+    const enum pcs_kind kind = s->collective.kind;
     const bool may_end_early = s->train.model != PCS_TRAIN_NONE && s->train.target_loss > 0;
 
-    return pcs_kind_has_engine(s->collective.kind) && !pcs_kind_has_groups(s->collective.kind) &&
+    return pcs_kind_has_engine(kind) &&
+           (!pcs_kind_has_groups(kind) || pcs_kind_has_neighbours(kind)) &&
            s->sparse.partial == PCS_SPARSITY_NONE && !may_end_early;
 }
 

@@ -105,6 +105,11 @@ static void store(enum pcs_type type, void *vector, size_t i, double value)
         ((double *)vector)[i] = value;
 }
 
+static double as_sent(enum pcs_type type, double value)
+{
+    return type == PCS_FLOAT32 ? (double)(float)value : value;
+}
+
 static double load(enum pcs_type type, const void *vector, size_t i)
 {
     return type == PCS_FLOAT32 ? (double)((const float *)vector)[i] : ((const double *)vector)[i];
@@ -176,8 +181,12 @@ static void average_in_group(struct pcs_training *training, uint32_t step, const
                              bool is_late)
 {
     const int size = pcs_group_size(training->scenario, step);
+    const enum pcs_type type = training->scenario->collective.type;
+    const bool has_own_twice = training->scenario->collective.kind == PCS_KIND_D_PSGD;
     for (size_t i = 0; i < training->n; i++) {
-        const double total = load(training->scenario->collective.type, sum, i);
+        double total = load(type, sum, i);
+        if (has_own_twice)
+            total -= as_sent(type, training->weights[i]);
         training->weights[i] = is_late ? (total + training->weights[i]) / (size + 1) : total / size;
     }
 }

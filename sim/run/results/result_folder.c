@@ -7,6 +7,7 @@
 
 #include "sim/base/text/array.h"
 #include "sim/run/results/run_finding.h"
+#include "sim/scenario/key.h"
 
 static const struct {
     const char *name;
@@ -162,7 +163,7 @@ static enum pcs_schedule schedule_used(const struct pcs_scenario *s)
 
 static const char *name_algorithm(const struct pcs_scenario *s, const struct pcs_recorder *recorder)
 {
-    if (pcs_kind_is_sparse(s->collective.kind))
+    if (!pcs_scenario_meets(s, PCS_IF_SCHEDULE))
         return "none";
     if (s->sparse.partial != PCS_SPARSITY_NONE)
         return "allgather";

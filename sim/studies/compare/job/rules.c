@@ -151,6 +151,8 @@ static void put_schedule(const struct pcs_collective_spec *all, const char *rule
     const char *name = find_value(rule, "kind");
     snprintf(kind, sizeof kind, "%.*s", name ? (int)strcspn(name, " ") : 0, name ? name : "");
     const struct pcs_kind_row *row = pcs_kind_find(kind);
+    if (row && (row == pcs_kind_row(PCS_KIND_D_PSGD) || row == pcs_kind_row(PCS_KIND_SGP)))
+        return;
     if (all->schedule_file && row && row->carrier != PCS_CARRIER_GROUPS)
         put_path("schedule_file", all->schedule_file, out);
     else if (all->schedule != PCS_SCHEDULE_AUTO && !pcs_schedule_is_of_smpi(all->schedule) &&

@@ -240,6 +240,57 @@ static int check_rounds(const struct subject *subject)
     return check(subject, rules);
 }
 
+static int check_cancel(const struct subject *subject)
+{
+    const struct pcs_scenario *s = subject->scenario;
+    const struct pcs_collective_spec *c = &s->collective;
+    const char *path = "collective.cancel";
+    const struct rule rules[] = {
+        {s->sparse.partial != PCS_SPARSITY_NONE, path,
+         "collective.sparse keeps late gradients; expected false"},
+        {c->late != PCS_LATE_DROP, path,
+         "an abandoned step gives no gradient; expected collective.late: drop beside it"},
+        {c->buckets > 1, path,
+         "each bucket has its own round, so none of them ends a step; expected false, or one "
+         "bucket"},
+        {pcs_round_steps(c) > 1, path,
+         "a round of collective.every covers several steps, and only a single one can be "
+         "abandoned; expected false, or every: 1"},
+        {.path = NULL},
+    };
+
+    return c->cancel ? check(subject, rules) : 0;
+}
+
+static int check_local_steps(const struct subject *subject)
+{
+    const struct pcs_scenario *s = subject->scenario;
+    const struct pcs_collective_spec *c = &s->collective;
+    const bool has_local_steps = pcs_round_steps(c) > 1,
+               skips = c->next_step == PCS_NEXT_STEP_NEWEST;
+    const bool trains_by_changes = pcs_scenario_meets(s, PCS_IF_CHANGES_SUMMED);
+    const struct rule rules[] = {
+        {has_local_steps && skips, "collective.every",
+         "late ranks cannot skip several steps at once; expected 1, or next_step: own"},
+        {has_local_steps && c->policy, "collective.every",
+         "a policy decides a round for each step; expected 1, or no collective.policy"},
+        {trains_by_changes && skips, "collective.average",
+         "ranks that skip steps would miss changes of the weights; expected gradients, or "
+         "next_step: own"},
+        {trains_by_changes && c->result != PCS_RESULT_IN_ORDER, "collective.result",
+         "with average: weights all ranks must apply the same changes; expected in-order"},
+        {trains_by_changes && c->model_sync_period > 0, "collective.model_sync_period",
+         "with average: weights every round already makes the weights equal; expected 0"},
+        {pcs_sums_changes(c) && c->flush, "collective.flush",
+         "a closing round would be a further update of the weights; expected false"},
+        {pcs_sums_changes(c) && s->sparse.partial != PCS_SPARSITY_NONE, "collective.average",
+         "collective.sparse selects from gradients; expected gradients"},
+        {.path = NULL},
+    };
+
+    return check(subject, rules);
+}
+
 static int check_schedule_file(const struct subject *subject)
 {
     const struct pcs_scenario *s = subject->scenario;
@@ -406,7 +457,8 @@ int pcs_scenario_check(const struct pcs_scenario *scenario, const struct pcs_nod
 
     return check_policy(&subject) < 0 || check_training(&subject) < 0 ||
                    check_network(&subject) < 0 || check_limits(&subject) < 0 ||
-                   check_groups(&subject) < 0 || check_rounds(&subject) < 0 ||
+                   check_groups(&subject) < 0 || check_cancel(&subject) < 0 ||
+                   check_local_steps(&subject) < 0 || check_rounds(&subject) < 0 ||
                    check_schedule_file(&subject) < 0 || check_gradient(&subject) < 0 ||
                    check_work(&subject) < 0 || check_noise(&subject) < 0 ||
                    check_delays(&subject, "workload.compute", &scenario->compute) < 0 ||

@@ -29,7 +29,8 @@ enum pcs_condition {
     PCS_IF_LEFT_OVER,      /**< training, and what is left at the end would be missed */
     PCS_IF_GIVEN,          /**< it says how many ranks start a round */
     PCS_IF_PARTIAL,        /**< rounds do not wait for all */
-    PCS_IF_BLOCKING,       /**< they do, and the engine carries them out */
+    PCS_IF_LOCAL_STEPS,    /**< ranks can do several steps between two rounds */
+    PCS_IF_CHANGES_SUMMED, /**< training, and partial rounds sum the changes of the weights */
     PCS_IF_ENGINE,
     PCS_IF_UNGROUPED, /**< the engine runs the rounds, and each spans all ranks */
     PCS_IF_ROTATING_GROUPS,

@@ -137,8 +137,9 @@ uint32_t pcs_global_period(const struct pcs_collective_spec *collective)
         return collective->levels.at[collective->levels.n - 1].period;
     if (pcs_kind_has_groups(collective->kind))
         return collective->sync_period;
-    return pcs_kind_waits_for_all(collective->kind) ? pcs_round_steps(collective)
-                                                    : collective->sync_period;
+    const uint64_t rounds = pcs_kind_waits_for_all(collective->kind) ? 1 : collective->sync_period;
+    const uint64_t steps = rounds * pcs_round_steps(collective);
+    return steps < UINT32_MAX ? (uint32_t)steps : UINT32_MAX;
 }
 
 /* ---- whether the groups fit --------------------------------------------------------------- */

@@ -157,6 +157,33 @@ static int leave_out(const struct pcs_key *key, const struct pcs_node *node, str
     return tell(scenario, error->text) < 0 ? pcs_error_set(error, "out of memory") : 0;
 }
 
+/* Up to release 1.2.0, partial kinds had no keys of local steps, and left out those of the file
+   when an override chose the kind. Commands and sweeps rely on that, as in `local-sgd` against
+   `solo`. */
+static bool is_of_blocking_kind(const struct pcs_key *key, const struct pcs_node *node,
+                                const struct pcs_node *root, const struct pcs_scenario *scenario)
+{
+    const struct pcs_node *kind = pcs_node_at(root, "collective.kind");
+
+    if (key->applies != PCS_IF_LOCAL_STEPS || !pcs_scenario_meets(scenario, PCS_IF_PARTIAL) ||
+        node->is_override || !kind || !kind->is_override)
+        return false;
+    const struct pcs_kind_row *own = kind->replaced ? pcs_kind_find(kind->replaced->text) : NULL;
+    return !own || own->start == PCS_START_ALL || own->carrier != PCS_CARRIER_ENGINE;
+}
+
+static int leave_out_local_steps(const struct pcs_key *key, const struct pcs_node *node,
+                                 struct pcs_node *root, struct pcs_scenario *scenario,
+                                 struct pcs_error *error)
+{
+    pcs_error_at(error, node->key->place,
+                 "%s is left out for partial kinds, because the scenario's own kind is not "
+                 "partial; to apply it, give it with --set or under a sweep's `set`",
+                 key->path);
+    pcs_node_remove(root, key->path);
+    return tell(scenario, error->text) < 0 ? pcs_error_set(error, "out of memory") : 0;
+}
+
 static int check_excluded(const struct pcs_key *key, const struct pcs_node *node,
                           const struct pcs_node *root, struct pcs_error *error)
 {
@@ -191,6 +218,11 @@ static int read_key(struct pcs_document *document, struct pcs_node *root, const 
 
     if (node && !applies && leave_out(key, node, root, scenario, error) < 0)
         return -1;
+    if (node && is_of_blocking_kind(key, node, root, scenario)) {
+        if (leave_out_local_steps(key, node, root, scenario, error) < 0)
+            return -1;
+        node = NULL;
+    }
     if (node && applies)
         return check_excluded(key, node, root, error) < 0
                    ? -1

@@ -115,7 +115,7 @@ bool pcs_step_is_blocking(const struct pcs_scenario *scenario, uint32_t step)
 
     if (pcs_kind_waits_for_all(c->kind))
         return true;
-    return c->sync_period > 0 && (step + 1) % c->sync_period == 0;
+    return c->sync_period > 0 && (step / pcs_round_steps(c) + 1) % c->sync_period == 0;
 }
 
 /* A leaf switch holds fewer replicas than nodes, so more of their traffic crosses tapered links.

@@ -65,6 +65,7 @@ struct pcs_collective_spec {
     enum pcs_grace_from grace_from;
     char *policy; /**< the label of the policy that replaces these four in each round; or NULL */
     enum pcs_next_step next_step; /**< of a rank that is late */
+    bool cancel;                  /**< a rank abandons its step when the round of that step ends */
     uint32_t every;               /**< steps from one round to the next; 0 = 1 */
     int group;                    /**< wagma and gossip: ranks per group */
     struct pcs_levels levels;     /**< hierarchical-sgd; `every` is the first period */
@@ -301,6 +302,12 @@ int pcs_arrivals_n(const struct pcs_scenario *scenario);
 static inline uint32_t pcs_round_steps(const struct pcs_collective_spec *collective)
 {
     return collective->every > 1 ? collective->every : 1;
+}
+/** @return whether a round sums the changes of the ranks' weights, which can be late or lost */
+static inline bool pcs_sums_changes(const struct pcs_collective_spec *collective)
+{
+    return collective->average == PCS_AVERAGE_WEIGHTS &&
+           !pcs_kind_waits_for_all(collective->kind) && !pcs_kind_has_groups(collective->kind);
 }
 /** @return the groups of the collective's rounds; its periods count rounds, not steps */
 struct pcoll_grouping pcs_grouping_of(const struct pcs_collective_spec *collective);

@@ -6,7 +6,8 @@ pcs_add_criterion_test(unit memory_limit PARTS run SOURCES memory_limit.c LIBS p
 pcs_add_criterion_test(machine group_mixing PARTS groups TIMEOUT 300
   SOURCES mixing.c ../helpers/ranks.c ../helpers/shown.c LIBS pcoll_net pcs_built_in)
 pcs_add_criterion_test(machine groups PARTS groups SANITIZED_LONG TIMEOUT 600
-  SOURCES closed_forms.c gossip.c replicas.c run.c training.c LIBS pcs_simulate pcs_built_in)
+  SOURCES closed_forms.c gossip.c neighbours.c replicas.c run.c training.c
+  LIBS pcs_simulate pcs_built_in)
 
 # The test against PyTorch reads the simulated weights, which no result file holds.
 add_executable(groups_training_data training_data.c)

@@ -199,6 +199,7 @@ static void add_companions(struct pcs_words *settings)
         {"platform.placement_file=", "placement=file"},
         {"collective.kind=quorum", "collective.arrivals=50%"},
         {"collective.kind=hierarchical-sgd", "collective.levels=2xall"},
+        {"collective.cancel=true", "collective.late=drop"},
         {"collective.kind=diloco", "collective.every=4"},
         {"collective.kind=drop-compute", "steps=56"},
         {"collective.sparse=topka", "collective.late=replace"}};

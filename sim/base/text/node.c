@@ -173,6 +173,7 @@ int pcs_node_put(struct pcs_document *document, struct pcs_node *root, const cha
             return pcs_error_in(error, value->place.source, "out of memory");
         made->key = is_item ? NULL : key;
         made->next = *link ? (*link)->next : NULL;
+        made->replaced = *link && (*link)->is_override ? (*link)->replaced : *link;
         *link = made;
     }
     return step.rest ? pcs_node_put(document, *link, step.rest, value, is_override, error) : 0;

@@ -17,12 +17,13 @@ enum pcs_node_kind { PCS_NODE_SCALAR, PCS_NODE_MAPPING, PCS_NODE_LIST };
 struct pcs_node {
     enum pcs_node_kind kind;
     struct pcs_place place;
-    bool plain;                /**< scalar without quotes: only these can be null */
-    bool is_override;          /**< pcs_node_put() was told so */
-    struct pcs_node *key;      /**< scalar; in a mapping only */
-    struct pcs_node *children; /**< of a mapping or list, in the order of the text */
-    struct pcs_node *next;     /**< the next child of the same parent */
-    char text[];               /**< of a scalar: UTF-8 without control characters */
+    bool plain;                      /**< scalar without quotes: only these can be null */
+    bool is_override;                /**< pcs_node_put() was told so */
+    const struct pcs_node *replaced; /**< what the file had in place of this override; or NULL */
+    struct pcs_node *key;            /**< scalar; in a mapping only */
+    struct pcs_node *children;       /**< of a mapping or list, in the order of the text */
+    struct pcs_node *next;           /**< the next child of the same parent */
+    char text[];                     /**< of a scalar: UTF-8 without control characters */
 };
 
 /** Texts that have been read: the memory of their nodes. Starts zeroed. */

@@ -54,6 +54,17 @@ void pcoll_host_wait(struct pcoll_host *host)
     pcs_machine_wait(&host->application, PCS_WAITS_FOR_NOTICE);
 }
 
+void pcoll_host_wait_for(struct pcoll_host *host, double seconds)
+{
+    struct pcoll_mail *application = &host->application;
+    application->reason = PCS_WAITS_FOR_NOTICE;
+    pcs_kernel_sleep(&host->machine->traffic.kernel, seconds);
+    const bool is_notified = application->reason == PCS_WAITS_NOT;
+    application->reason = PCS_WAITS_NOT;
+    if (is_notified && host->machine->settings->observer)
+        pcs_observe_resumption(application, NULL);
+}
+
 void pcoll_host_notify(struct pcoll_host *host)
 {
     pcs_machine_wake(&host->application, PCS_WAITS_FOR_NOTICE);

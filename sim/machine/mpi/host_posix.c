@@ -180,7 +180,7 @@ static void create_locks(struct pcoll_host *host)
     pthread_condattr_init(&monotonic);
     pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);
     pthread_mutex_init(&host->mutex, NULL);
-    pthread_cond_init(&host->answered, NULL);
+    pthread_cond_init(&host->answered, &monotonic);
     pthread_cond_init(&host->woken, &monotonic);
     pthread_condattr_destroy(&monotonic);
 }
@@ -295,6 +295,14 @@ void pcoll_host_unlock(struct pcoll_host *host)
 void pcoll_host_wait(struct pcoll_host *host)
 {
     pthread_cond_wait(&host->answered, &host->mutex);
+}
+
+void pcoll_host_wait_for(struct pcoll_host *host, double seconds)
+{
+    const struct timespec end = timespec_of(host->begin_s + pcoll_host_now(host) + seconds);
+    const unsigned long before_ns = set_slack(1);
+    pthread_cond_timedwait(&host->answered, &host->mutex, &end);
+    set_slack(before_ns);
 }
 
 void pcoll_host_notify(struct pcoll_host *host)

@@ -417,6 +417,16 @@ void pcoll_host_wait(struct pcoll_host *host)
     pcs_smpi_forget_work_of_others();
 }
 
+void pcoll_host_wait_for(struct pcoll_host *host, double seconds)
+{
+    sg_sem_t answered = sg_sem_init(0);
+    host->answered = answered;
+    sg_sem_acquire_timeout(answered, seconds);
+    host->answered = NULL;
+    sg_sem_destroy(answered);
+    pcs_smpi_forget_work_of_others();
+}
+
 void pcoll_host_notify(struct pcoll_host *host)
 {
     sg_sem_t answered = host->answered;

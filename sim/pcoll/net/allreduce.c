@@ -122,6 +122,20 @@ void pcoll_allreduce_skip(struct pcoll_allreduce *c, uint32_t step)
     c->next_step = step;
 }
 
+bool pcoll_allreduce_work(struct pcoll_allreduce *c, double seconds)
+{
+    struct pcoll_host *host = c->engine->host;
+    const double end_s = pcoll_host_now(host) + seconds;
+    pcoll_host_lock(host);
+    while (c->core->round <= c->next_step && seconds >= PCOLL_LEAST_CHARGE_S) {
+        pcoll_host_wait_for(host, seconds);
+        seconds = end_s - pcoll_host_now(host);
+    }
+    const bool has_ended = c->core->round > c->next_step;
+    pcoll_host_unlock(host);
+    return has_ended;
+}
+
 bool pcoll_allreduce_has_lost(const struct pcoll_allreduce *c)
 {
     return c->has_lost;

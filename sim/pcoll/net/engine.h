@@ -245,6 +245,10 @@ bool pcoll_allreduce_has_lost(const struct pcoll_allreduce *collective);
  */
 void pcoll_allreduce_skip(struct pcoll_allreduce *collective, uint32_t step);
 
+/** Let @p seconds of work pass, but stop when the round of the next call ends.
+ *  @return whether that round has ended */
+bool pcoll_allreduce_work(struct pcoll_allreduce *collective, double seconds);
+
 /** @return the step of the next call */
 uint32_t pcoll_allreduce_next_step(const struct pcoll_allreduce *collective);
 

@@ -78,6 +78,8 @@ void pcoll_host_unlock(struct pcoll_host *host);
 /** With the lock held by the application, and a helper running: wait for pcoll_host_notify(), as a
  *  condition does; it may return without. */
 void pcoll_host_wait(struct pcoll_host *host);
+/** Wait likewise, but for at most @p seconds > 0. */
+void pcoll_host_wait_for(struct pcoll_host *host, double seconds);
 /** With the lock held by the helper: wake the application if it waits. */
 void pcoll_host_notify(struct pcoll_host *host);
 

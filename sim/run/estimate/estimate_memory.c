@@ -84,7 +84,7 @@ double pcs_estimate_rounds_state(const struct pcs_scenario *s)
 static double payloads(const struct pcs_scenario *s, enum pcs_simulator machine, double lag)
 {
     const struct pcs_collective_spec *c = &s->collective;
-    const double queued = c->result == PCS_RESULT_IN_ORDER ? lag : 0;
+    const double queued = c->result == PCS_RESULT_IN_ORDER ? lag / pcs_round_steps(c) : 0;
 
     if (pcs_kind_is_sparse(c->kind) || s->sparse.partial != PCS_SPARSITY_NONE ||
         machine == PCS_ON_ROUNDS)

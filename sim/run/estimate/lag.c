@@ -79,7 +79,9 @@ static double extrapolate(const struct pcs_scenario *s, double steps)
 double pcs_estimate_lag(const struct pcs_scenario *s)
 {
     const struct pcs_collective_spec *c = &s->collective;
-    const double periods[] = {c->sync_period, c->model_sync_period, (double)c->max_staleness + 1};
+    const double every = pcs_round_steps(c);
+    const double periods[] = {every * c->sync_period, c->model_sync_period,
+                              every * ((double)c->max_staleness + 1)};
     const bool keeps_sums = c->result == PCS_RESULT_IN_ORDER && c->payload == PCS_PAYLOAD_REAL;
     double steps = s->steps;
 

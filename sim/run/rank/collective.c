@@ -160,6 +160,7 @@ static void record_return(struct pcs_collective *c, uint32_t step, int bucket,
     call->return_s = pcoll_host_now(c->record->host);
     call->round = pcs_record_number(c->record, outcome->newest_round);
     call->active = (int32_t)outcome->fresh;
+    c->returned = *outcome;
 }
 
 /* Of the bucket that is furthest behind. */
@@ -228,14 +229,14 @@ enum pcoll_status pcs_collective_call(struct pcs_collective *c, uint32_t step, d
 
 void pcs_collective_pass(struct pcs_collective *c, uint32_t step, double compute_s)
 {
-    const uint32_t before = step - step % c->record->every; /* after the last round */
+
     for (int i = 0; i < spec_of(c)->buckets; i++) {
         record_arrival(c, step, i, compute_s);
         struct pcs_step_row *call = pcs_record_call(c->record, step, i);
         call->return_s = call->arrive_s;
-        if (before > 0) {
-            call->round = before - 1;
-            call->active = pcs_group_size(&c->simulation->scaled, before - 1);
+        if (step >= c->record->every) {
+            call->round = pcs_record_number(c->record, c->returned.newest_round);
+            call->active = (int32_t)c->returned.fresh;
         }
     }
 }

@@ -18,6 +18,7 @@ struct pcs_collective {
     struct pcoll_allreduce **buckets;   /**< of dense kinds whose rounds are the engine's */
     struct pcs_sparse *sparse;          /**< of sparse ones; the machine's own has neither */
     struct pcoll_allreduce *model_sync; /**< NULL: the weights are not averaged */
+    struct pcoll_outcome returned;      /**< by the latest call */
 };
 
 /**

@@ -101,7 +101,10 @@ static double compute(struct run *run, double seconds)
     const double begin_s = pcoll_host_now(run->host);
     while (seconds > 0) {
         const double busy_before = pcoll_engine_busy_s(run->collective.engine);
-        pcoll_host_charge(run->host, seconds);
+        if (!run->scenario->collective.cancel)
+            pcoll_host_charge(run->host, seconds);
+        else if (pcoll_allreduce_work(run->collective.buckets[0], seconds))
+            break;
         seconds = is_shared ? pcoll_engine_busy_s(run->collective.engine) - busy_before : 0;
     }
     return pcoll_host_now(run->host) - begin_s;

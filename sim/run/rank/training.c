@@ -15,7 +15,7 @@ struct pcs_training {
     size_t n;
     double *weights, *work; /* work: a gradient, or a mean of gradients */
     double *sum;      /* of the gradients since the last round; NULL where each step has one */
-    double *global;   /* weights after the last round; NULL without an outer optimizer */
+    double *global;   /* weights after the last round; NULL if no change of them is needed */
     double *momentum; /* likewise: of that optimizer */
     double *velocity; /* of the rank's own optimizer; NULL without momentum */
     double loss;      /* as last measured; at the start that of the first weights */
@@ -55,17 +55,18 @@ static bool create_vectors(struct pcs_training *training)
 {
     const struct pcs_collective_spec *c = &training->scenario->collective;
     const bool has_sum = pcs_round_steps(c) > 1 && c->average == PCS_AVERAGE_GRADIENTS;
+    const bool has_global = c->outer.rate > 0 || pcs_sums_changes(c);
     const bool has_momentum = training->scenario->train.momentum > 0;
     if (has_momentum)
         training->velocity = calloc(training->n, sizeof *training->velocity);
     if (has_sum)
         training->sum = calloc(training->n, sizeof *training->sum);
-    if (c->outer.rate > 0) {
+    if (has_global) {
         training->global = malloc(training->n * sizeof *training->global);
         training->momentum = calloc(training->n, sizeof *training->momentum);
     }
     return (training->velocity || !has_momentum) && (training->sum || !has_sum) &&
-           ((training->global && training->momentum) || !(c->outer.rate > 0));
+           ((training->global && training->momentum) || !has_global);
 }
 
 struct pcs_training *pcs_training_create(const struct pcs_scenario *scenario,
@@ -232,8 +233,9 @@ enum pcoll_status pcs_training_measure(struct pcs_training *training, uint32_t s
 void pcs_training_get_weights(const struct pcs_training *training, void *vector)
 {
     const enum pcs_type type = training->scenario->collective.type;
+    const bool is_change = pcs_sums_changes(&training->scenario->collective);
     for (size_t i = 0; i < training->n; i++)
-        store(type, vector, i, training->weights[i]);
+        store(type, vector, i, training->weights[i] - (is_change ? training->global[i] : 0));
     if (has_target(training))
         store(type, vector, training->n, 0);
 }
@@ -257,8 +259,12 @@ void pcs_training_set_weights(struct pcs_training *training, const void *sum)
     const struct pcs_scenario *s = training->scenario;
     for (size_t i = 0; i < training->n; i++)
         training->weights[i] = load(s->collective.type, sum, i) / s->ranks;
-    if (training->global)
+    for (size_t i = 0; pcs_sums_changes(&s->collective) && i < training->n; i++)
+        training->weights[i] += training->global[i];
+    if (s->collective.outer.rate > 0)
         step_outer(training);
+    else if (training->global)
+        memcpy(training->global, training->weights, training->n * sizeof *training->global);
 }
 
 double pcs_training_loss(const struct pcs_training *training, uint32_t step)

@@ -148,7 +148,8 @@ static void taken(void *context, uint32_t round, uint32_t first, uint32_t end)
 static void lost(void *context, uint32_t step)
 {
     const struct pcs_record_bucket *of = context;
-    pcs_record_call(of->record, step, of->bucket)->taken_round = PCS_TAKEN_LOST;
+    for (uint32_t t = step * of->record->every; t < (step + 1) * of->record->every; t++)
+        pcs_record_call(of->record, t, of->bucket)->taken_round = PCS_TAKEN_LOST;
 }
 
 uint64_t pcs_record_meant(uint64_t scale, size_t bytes)

@@ -73,26 +73,36 @@ static uint32_t longest_without_barrier(const struct pcs_scenario *s)
 static bool can_drift(const struct pcs_scenario *s)
 {
     const struct pcs_collective_spec *c = &s->collective;
+    const uint32_t rounds = s->steps / pcs_round_steps(c);
 
     return !pcs_kind_waits_for_all(c->kind) && !s->barrier && c->next_step == PCS_NEXT_STEP_OWN &&
-           !pcs_signs_is_limit(c->sync_period, s->steps) &&
+           !pcs_signs_is_limit(c->sync_period, rounds) &&
            !pcs_signs_is_limit(c->model_sync_period, s->steps) &&
-           !pcs_signs_is_limit(c->max_staleness, s->steps) &&
+           !pcs_signs_is_limit(c->max_staleness, rounds) &&
            !pcs_signs_is_limit(longest_without_barrier(s), s->steps);
+}
+
+/* The signs count steps, and local steps are late by their place in the period alone. */
+static double in_rounds(const struct pcs_scenario *s, double staleness_steps)
+{
+    const double every = pcs_round_steps(&s->collective);
+
+    return (staleness_steps - (every - 1) / 2) / every;
 }
 
 int pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_recorder *recorder,
                     pcs_caveat_set *caveats)
 {
     const struct pcs_summary_figures *figures = &recorder->figures;
+    const uint32_t every = pcs_round_steps(&s->collective);
     const struct pcs_evidence evidence = {
         .outcome = pcs_outcome_of(figures),
         .compares_latency = s->barrier,
         .signs = {.can_drift = can_drift(s),
-                  .steps = recorder->steps,
-                  .early_rounds = figures->signs.early_rounds,
-                  .late_rounds = figures->signs.late_rounds,
-                  .tied_share = figures->signs.tied_share,
+                  .steps = recorder->steps / every,
+                  .early_rounds = in_rounds(s, figures->signs.early_rounds),
+                  .late_rounds = in_rounds(s, figures->signs.late_rounds),
+                  .tied_share = figures->signs.tied_share * every,
                   .excess_share = pcs_run_excess_share(s, figures->active_mean / s->ranks),
                   .first_loss = figures->signs.first_loss,
                   .invented_waiting = pcs_run_invented_waiting(s),

@@ -182,6 +182,8 @@ static void run_round(struct pcs_rounds_state *m)
     for (int rank = 0; rank < m->ranks; rank++)
         take_rank(m, &r, rank);
     reduce(m, r);
+    for (int rank = 0; m->rule->cancel && rank < m->ranks; rank++)
+        pcs_call_cancel(m, &m->calls[rank]);
     for (int i = 0; i < r.waiting_n; i++) {
         const int rank = m->waiting[i];
         const struct pcs_call *call = &m->calls[rank];

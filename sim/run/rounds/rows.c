@@ -67,6 +67,8 @@ static void report_local_steps(struct pcs_rounds_state *m, const struct pcs_call
         row->step = call->round * m->every + i;
         row->compute_s = pcs_rounds_work_compute_s(
             &m->work, pcs_work_index(m, call->next_time - m->every + i, row->rank));
+        if (m->rule->cancel)
+            row->compute_s = call->compute_s;
         row->return_s = row->arrive_s += row->compute_s;
         if (i + 1 < m->every)
             report_step(m, *row, 0);

@@ -75,6 +75,18 @@ static inline void pcs_rounds_set_terms(struct pcs_rounds_state *m, struct pcoll
     m->report_s = terms.arrivals_n > 1 ? m->hop_s * log2(terms.drawn_n) / 2 : 0;
 }
 
+/** With collective.cancel, cut the work of a late call off at the end of its round. */
+static inline void pcs_call_cancel(const struct pcs_rounds_state *m, struct pcs_call *call)
+{
+    if (call->round >= m->done || call->begin_s + call->compute_s <= m->rounds[call->round].end_s)
+        return;
+    const double end_s = m->rounds[call->round].end_s;
+    call->compute_s = pcs_later(end_s - call->begin_s, 0);
+    if (call->begin_s + call->compute_s < end_s) /* Rounding must not show it to a policy early. */
+        call->compute_s = nextafter(call->compute_s, INFINITY);
+    call->first_s = call->gradient.last_s = call->begin_s + call->compute_s + m->pipeline.in_s;
+}
+
 /** Begin the work that leads up to the call for `call->round`. */
 static inline void pcs_call_begin(const struct pcs_rounds_state *m, int rank, struct pcs_call *call,
                                   double now_s)
@@ -99,6 +111,8 @@ static inline void pcs_call_begin(const struct pcs_rounds_state *m, int rank, st
     call->gradient = (struct pcs_readiness){.last_s = now_s + compute_s + m->pipeline.in_s,
                                             .backward_s = m->overlap_share * work_s};
     call->first_s = pcs_stage_ready_s(&m->pipeline.stages[0], call->gradient);
+    if (m->rule->cancel)
+        pcs_call_cancel(m, call);
 }
 
 /** Let the latest round hold up a late call, until the next round's take at @p take_s. */

@@ -201,7 +201,7 @@ static bool can_overlap(const struct pcs_compare_rule *rule)
     const struct pcs_collective_spec *c = &rule->scenario.collective;
 
     return pcs_kind_row(c->kind)->carrier == PCS_CARRIER_ENGINE &&
-           c->average != PCS_AVERAGE_WEIGHTS &&
+           c->average != PCS_AVERAGE_WEIGHTS && !c->cancel &&
            rule->scenario.sparse.partial == PCS_SPARSITY_NONE &&
            (c->overlap || !find_value(rule->name, "overlap"));
 }
@@ -215,6 +215,10 @@ static int complete_rule(const struct pcs_compare_job *job, struct pcs_compare_r
     if (pcs_kind_is_sparse(own->kind))
         return pcs_error_set(error, "waits for all, and computes on each value of the gradient, "
                                     "which takes hours; expected a kind that does not wait");
+    if (own->cancel || pcs_sums_changes(own) ||
+        (pcs_round_steps(own) > 1 && !pcs_kind_waits_for_all(own->kind)))
+        return pcs_error_set(error, "no training job can run a partial kind with cancel, every or "
+                                    "average; expected it in a scenario for `run` or `sweep`");
     if (scenario->compute_parts > 1 && !pcs_compare_replays(job) && !job->request->path)
         return pcs_error_set(error, "a step would be drawn in parts, and differ less; expected "
                                     "measured times, or a scenario with workload.compute_parts");

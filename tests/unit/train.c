@@ -8,10 +8,12 @@
 
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>
+#include <gsl/gsl_blas.h>
 
 #include "workloads/train/model.h"
 #include "workloads/train/optimizer.h"
 #include "workloads/train/points.h"
+#include "workloads/train/products.h"
 #include "workloads/train/train_set.h"
 
 static struct pcs_train_spec spec_of(enum pcs_train_model_kind model)
@@ -224,6 +226,57 @@ Test(train, ranks_together_are_one_rank_with_the_whole_batch)
                 cr_assert(fabs(one[i] - several[i]) < 1e-12, "model %d, %d ranks, element %zu",
                           (int)spec.model, ranks[p], i);
         }
+    }
+}
+
+Test(train, equal_weights_are_evaluated_once)
+{
+    for (size_t m = 0; m < 3; m++) {
+        const struct pcs_train_spec spec = spec_of(MODELS[m]);
+        double weights[ELEMENTS_MAX] = {0}, copy[ELEMENTS_MAX] = {0};
+        struct pcs_train_set *set = pcs_train_set_create(&spec, 5);
+        const double loss = pcs_train_loss(set, weights);
+        cr_assert(loss > 0);
+        cr_assert(pcs_train_loss(set, copy) == loss);
+        cr_assert(eq(u64, pcs_train_evaluations(set), 1));
+        weights[pcs_train_elements(&spec) - 1] = 0.5;
+        cr_assert(pcs_train_loss(set, weights) != loss);
+        cr_assert(pcs_train_loss(set, copy) == loss);
+        cr_assert(eq(u64, pcs_train_evaluations(set), 3));
+        pcs_train_set_destroy(set);
+    }
+}
+
+static void check_products(size_t rows, size_t columns, size_t terms)
+{
+    double a[200], b[200], ours[200], gsls[200];
+    for (size_t i = 0; i < 200; i++) {
+        a[i] = i % 7 == 3 ? 0 : sin((double)i);
+        b[i] = tan((double)i);
+        ours[i] = gsls[i] = cos((double)i);
+    }
+    gsl_matrix_view our = gsl_matrix_view_array(ours, rows, columns);
+    gsl_matrix_view their = gsl_matrix_view_array(gsls, rows, columns);
+    gsl_matrix_view x = gsl_matrix_view_array(a, rows, terms);
+    gsl_matrix_view y = gsl_matrix_view_array(b, columns, terms);
+    pcs_train_add_dot_products(&x.matrix, &y.matrix, &our.matrix);
+    gsl_blas_dgemm(CblasNoTrans, CblasTrans, 1, &x.matrix, &y.matrix, 1, &their.matrix);
+    x = gsl_matrix_view_array(a, terms, rows);
+    y = gsl_matrix_view_array(b, terms, columns);
+    pcs_train_add_outer_products(&x.matrix, &y.matrix, &our.matrix);
+    gsl_blas_dgemm(CblasTrans, CblasNoTrans, 1, &x.matrix, &y.matrix, 1, &their.matrix);
+    for (size_t i = 0; i < 200; i++)
+        cr_assert(ours[i] == gsls[i], "%zu by %zu, element %zu", rows, columns, i);
+}
+
+Test(train, products_have_the_bits_of_gsl)
+{
+#ifdef __FP_FAST_FMA
+    cr_skip_test("GSL and this build may fuse different multiplications");
+#endif
+    for (size_t rows = 1; rows <= 9; rows++) {
+        for (size_t columns = 1; columns <= 5; columns++)
+            check_products(rows, columns, 1 + rows * columns % 19);
     }
 }
 

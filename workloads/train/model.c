@@ -5,6 +5,7 @@
 #include <gsl/gsl_blas.h>
 
 #include "workloads/train/points.h"
+#include "workloads/train/products.h"
 
 const struct pcs_train_model *pcs_train_model(enum pcs_train_model_kind kind)
 {
@@ -83,14 +84,17 @@ static double cross_entropy(gsl_matrix *scores, const double *labels)
     for (size_t i = 0; i < scores->size1; i++) {
         double *row = gsl_matrix_ptr(scores, i, 0);
         const size_t label = (size_t)labels[i];
+        const double score = row[label];
         double most = row[0], sum = 0;
         for (size_t c = 1; c < classes; c++)
             most = fmax(most, row[c]);
+        for (size_t c = 0; c < classes; c++) {
+            row[c] = exp(row[c] - most); /* no overflow */
+            sum += row[c];
+        }
+        loss += most + log(sum) - score;
         for (size_t c = 0; c < classes; c++)
-            sum += exp(row[c] - most); /* no overflow */
-        loss += most + log(sum) - row[label];
-        for (size_t c = 0; c < classes; c++)
-            row[c] = exp(row[c] - most) / sum;
+            row[c] /= sum;
         row[label] -= 1;
     }
     return loss;
@@ -126,7 +130,7 @@ static void forward(const struct layer *layer, const double *weights, const gsl_
         for (size_t u = 0; u < layer->units; u++)
             gsl_matrix_set(out, i, u, targets ? biases[u] - targets[i] : biases[u]);
     }
-    gsl_blas_dgemm(CblasNoTrans, CblasTrans, 1, in, &w.matrix, 1, out);
+    pcs_train_add_dot_products(in, &w.matrix, out);
 }
 
 /* @param in_slopes  of the loss with respect to the inputs, written */
@@ -144,7 +148,7 @@ static void add_gradient(const struct layer *layer, const gsl_matrix *in, const 
 {
     gsl_matrix_view g = gsl_matrix_view_array(gradient, layer->units, layer->inputs);
     double *biases = gradient + layer->units * layer->inputs;
-    gsl_blas_dgemm(CblasTrans, CblasNoTrans, 1, slopes, in, 1, &g.matrix);
+    pcs_train_add_outer_products(slopes, in, &g.matrix);
     for (size_t i = 0; i < slopes->size1; i++) {
         for (size_t u = 0; u < layer->units; u++)
             biases[u] += gsl_matrix_get(slopes, i, u);

@@ -20,7 +20,10 @@ struct pcs_train_set {
     int64_t epochs[ORDERS];   /* -1: none yet */
     double *rows;             /* PCS_TRAIN_ROWS_MAX points as the model wants them */
     double targets[PCS_TRAIN_ROWS_MAX];
-    double *work; /* the model's */
+    double *work;      /* the model's */
+    double *evaluated; /* the weights of the latest evaluation */
+    double loss;       /* of those weights */
+    uint64_t evaluations;
 };
 
 struct pcs_train_set *pcs_train_set_create(const struct pcs_train_spec *spec, uint64_t seed)
@@ -32,7 +35,8 @@ struct pcs_train_set *pcs_train_set_create(const struct pcs_train_spec *spec, ui
     set->seed = seed;
     set->rows = malloc(sizeof(double) * PCS_TRAIN_ROWS_MAX * spec->dimensions);
     set->work = malloc(sizeof(double) * pcs_train_work_size(spec));
-    bool is_good = set->rows && set->work;
+    set->evaluated = malloc(sizeof(double) * (size_t)pcs_train_elements(spec));
+    bool is_good = set->rows && set->work && set->evaluated;
     for (int i = 0; i < ORDERS; i++) {
         set->epochs[i] = -1;
         set->orders[i] = malloc(spec->points * sizeof *set->orders[i]);
@@ -55,6 +59,7 @@ void pcs_train_set_destroy(struct pcs_train_set *set)
         free(set->orders[i]);
     free(set->rows);
     free(set->work);
+    free(set->evaluated);
     free(set);
 }
 
@@ -145,5 +150,16 @@ int pcs_train_gradient(struct pcs_train_set *set, const double *weights, uint32_
 double pcs_train_loss(struct pcs_train_set *set, const double *weights)
 {
     const size_t n = set->to_evaluate.n;
-    return add_points(set, &set->to_evaluate, NULL, n, weights, NULL) / (double)n;
+    const size_t bytes = sizeof *weights * (size_t)pcs_train_elements(&set->spec);
+    if (set->evaluations == 0 || memcmp(set->evaluated, weights, bytes) != 0) {
+        set->loss = add_points(set, &set->to_evaluate, NULL, n, weights, NULL) / (double)n;
+        memcpy(set->evaluated, weights, bytes);
+        set->evaluations++;
+    }
+    return set->loss;
+}
+
+uint64_t pcs_train_evaluations(const struct pcs_train_set *set)
+{
+    return set->evaluations;
 }

@@ -44,7 +44,15 @@ const uint32_t *pcs_train_batch(struct pcs_train_set *set, uint32_t step);
 int pcs_train_gradient(struct pcs_train_set *set, const double *weights, uint32_t step, int rank,
                        int ranks, double *gradient);
 
-/** @return the mean loss over the points that are not trained on */
+/**
+ * Ranks that wait for each other have equal weights, so weights with the bits of the previous call
+ * are not evaluated again.
+ *
+ * @return the mean loss over the points that are not trained on
+ */
 double pcs_train_loss(struct pcs_train_set *set, const double *weights);
+
+/** @return how many calls of pcs_train_loss() had to evaluate the model */
+uint64_t pcs_train_evaluations(const struct pcs_train_set *set);
 
 #endif

@@ -57,6 +57,7 @@ static int asked_for(void)
 #define SHORT "workload: {compute: {distribution: exponential, mean: 20us}}\n"
 #define EQUAL "workload: {compute: {distribution: constant, value: 1ms}}\n"
 #define LATE "workload: {delay: {distribution: linear-skew, step: 50us}}\n"
+#define SMALL_MODEL "train: {model: softmax, points: 512, eval_points: 64, eval_every: 1}\n"
 #define PLACES                                                                                     \
     "placement: file\nplatform: {model: aries, placement_file: " PCS_SOURCE_DIR                    \
     "/tests/machine/placement.txt}\n"
@@ -164,6 +165,11 @@ static const struct chosen near[] = {
     {5, 4, "kind: gaussiank, elements: 20000", EXPONENTIAL},
     {9, 4, "kind: dense, elements: 20000", SHORT},
     {8, 10, "kind: solo, elements: 20000, sparse: topka, late: replace", EXPONENTIAL},
+    /* Only SMPI sends gathered entries. Losses depend on their values. */
+    {13, 4, "kind: topka", SMALL_MODEL EXPONENTIAL},
+    {13, 4, "kind: oktopk, density: 5%, tau_prime: 2", SMALL_MODEL EXPONENTIAL},
+    {8, 4, "kind: gaussiank, density: 5%", SMALL_MODEL SHORT},
+    {13, 4, "kind: topkdsa, density: 30%", SMALL_MODEL SHORT},
     /* large: only when asked for */
     {257, 10, "kind: solo, bytes: 64KiB", EXPONENTIAL},
     {500, 5, "kind: majority, bytes: 64", SHORT},

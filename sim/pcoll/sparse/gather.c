@@ -21,6 +21,12 @@ static void copy(uint32_t *to, const uint32_t *from, size_t words)
     memcpy(to, from, words * sizeof *to);
 }
 
+/* Without memory only the sizes of blocks travel. */
+static uint32_t *word_at(uint32_t *words, size_t offset)
+{
+    return words ? words + offset : NULL;
+}
+
 static bool is_power_of_two(int ranks)
 {
     return ranks != 0 && (ranks & (ranks - 1)) == 0;
@@ -47,9 +53,10 @@ static void run_schedule(struct pcoll_sparse *s, pcoll_schedule_builder *build,
         const struct pcoll_span send = legs[i].send, receive = legs[i].receive;
         const size_t words = offsets[receive.end] - offsets[receive.first];
         const bool adds = legs[i].op == PCOLL_REDUCE;
-        uint32_t *target = values + offsets[receive.first];
-        pcoll_sparse_round(s, values + offsets[send.first], offsets[send.end] - offsets[send.first],
-                           legs[i].send_to, adds ? work : target, words, legs[i].receive_from);
+        uint32_t *target = word_at(values, offsets[receive.first]);
+        pcoll_sparse_round(s, word_at(values, offsets[send.first]),
+                           offsets[send.end] - offsets[send.first], legs[i].send_to,
+                           adds ? work : target, words, legs[i].receive_from);
         if (adds)
             add(s, type, target, work, words);
     }
@@ -74,8 +81,8 @@ static void gather_around(struct pcoll_sparse *s, const size_t *offsets, uint32_
         const int n = distance < ranks - distance ? distance : ranks - distance;
         const int to = (rank - distance + ranks) % ranks, from = (rank + distance) % ranks;
         pcoll_sparse_round(s, held, span(s, offsets, rank, n), to,
-                           held + span(s, offsets, rank, distance), span(s, offsets, from, n),
-                           from);
+                           word_at(held, span(s, offsets, rank, distance)),
+                           span(s, offsets, from, n), from);
     }
 }
 
@@ -108,12 +115,31 @@ static void put_in_order(const struct pcoll_sparse *s, const size_t *offsets, co
 
 /* ---- both ------------------------------------------------------------------------------------ */
 
-void pcoll_sparse_allgather(struct pcoll_sparse *s, const void *own, const uint32_t *words,
-                            void *all)
+static size_t *create_offsets(struct pcoll_sparse *s, const uint32_t *words)
 {
     size_t *offsets = pcoll_memory(s->host, (size_t)s->ranks, sizeof *offsets);
     for (int r = 0; r < s->ranks; r++)
         offsets[r + 1] = offsets[r] + words[r];
+    return offsets;
+}
+
+void pcoll_sparse_allgather_shared(struct pcoll_sparse *s, const void *own, const uint32_t *words,
+                                   void *all)
+{
+    size_t *offsets = create_offsets(s, words);
+    if (words[s->rank] > 0)
+        copy((uint32_t *)all + offsets[s->rank], own, words[s->rank]);
+    if (is_power_of_two(s->ranks))
+        run_schedule(s, pcoll_allgather_build, PCOLL_FLOAT32, offsets, NULL, NULL);
+    else
+        gather_around(s, offsets, NULL);
+    free(offsets);
+}
+
+void pcoll_sparse_allgather(struct pcoll_sparse *s, const void *own, const uint32_t *words,
+                            void *all)
+{
+    size_t *offsets = create_offsets(s, words);
     if (is_power_of_two(s->ranks)) {
         copy((uint32_t *)all + offsets[s->rank], own, words[s->rank]);
         run_schedule(s, pcoll_allgather_build, PCOLL_FLOAT32, offsets, all, NULL);

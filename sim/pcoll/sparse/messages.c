@@ -11,7 +11,8 @@
 /* One end of a message. */
 struct end {
     struct pcoll_inbox inbox; /* of the sender only `arrival` is used: when it has left */
-    void *words;              /* of the receiver */
+    bool receives;
+    void *words; /* of the receiver; NULL where only the size travels */
 };
 
 static struct end *begin(struct pcoll_sparse *s)
@@ -41,8 +42,9 @@ void pcoll_sparse_send(struct pcoll_sparse *s, const void *words, size_t n, int 
     struct pcoll_address address = {.rank = to, .port = PCOLL_PORT_SPARSE};
     struct pcoll_message message = {.bytes = PCOLL_WORD_BYTES * n};
     const size_t first = first_bytes(&message);
-    memcpy(&message.content, words, first);
-    if (message.bytes > first) {
+    if (words)
+        memcpy(&message.content, words, first);
+    if (words && message.bytes > first) {
         message.elements = (const char *)words + first;
         message.elements_bytes = message.bytes - first;
     }
@@ -61,6 +63,7 @@ void pcoll_sparse_receive(struct pcoll_sparse *s, void *words, size_t n, int fro
     end->inbox.port = PCOLL_PORT_SPARSE;
     end->inbox.from = from;
     end->inbox.most = bytes;
+    end->receives = true;
     end->words = words;
     pcoll_mail_open(s->mail, &end->inbox);
     pcoll_mail_ask(s->mail, &end->inbox, bytes);
@@ -70,8 +73,9 @@ static void take(struct end *end)
 {
     const struct pcoll_message *message = end->inbox.arrival.message;
     const size_t first = first_bytes(message);
-    memcpy(end->words, &message->content, first);
-    if (message->bytes > first)
+    if (end->words)
+        memcpy(end->words, &message->content, first);
+    if (end->words && message->bytes > first)
         memcpy((char *)end->words + first, message->elements, message->bytes - first);
     pcoll_mail_release(&end->inbox);
     pcoll_mail_leave(&end->inbox); /* the sender may be rounds ahead */
@@ -83,7 +87,7 @@ void pcoll_sparse_wait(struct pcoll_sparse *s)
         const int i = pcoll_mail_wait(s->mail, s->transfers, s->transfers_n, PCOLL_FOREVER);
         struct end *end =
             (struct end *)((char *)s->transfers[i] - offsetof(struct end, inbox.arrival));
-        if (end->words)
+        if (end->receives)
             take(end);
         free(end);
         s->transfers[i] = s->transfers[--s->transfers_n];

@@ -24,6 +24,7 @@
  * threshold. Sums of boundaries have 64 bits.
  */
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/pcoll/sparse/sparse_internal.h"
 
@@ -78,12 +79,20 @@ static void repartition(struct pcoll_sparse *s)
 
 /* ---- the global selection -------------------------------------------------------------------- */
 
+static void keep_top(struct pcoll_sparse *s, struct pcoll_gathered *gathered)
+{
+    const struct pcoll_sparse_view sums = pcoll_sparse_view_of(s, &gathered->all);
+    struct pcoll_entry *top = pcoll_room(s->host, &gathered->work, s->spec.k);
+    gathered->all.n = pcoll_select_top(&sums, s->spec.k, top, &gathered->threshold);
+    memcpy(gathered->all.at, top, gathered->all.n * sizeof *top);
+}
+
 static void gather_all_sums(struct pcoll_sparse *s)
 {
     pcoll_sparse_tell_shares(s, &s->region, PCOLL_PHASE_THRESHOLD);
-    pcoll_sparse_gather(s, &s->region);
-    const struct pcoll_sparse_view sums = pcoll_sparse_view_of(s, &s->all);
-    s->global_threshold = pcoll_sparse_select_top(s, &sums, s->all.n, &s->sum);
+    const size_t n = pcoll_sparse_gather(s, &s->region, keep_top);
+    pcoll_host_charge(s->host, pcoll_sparse_top_s(&s->spec.costs, n));
+    s->global_threshold = s->gathered->threshold;
 }
 
 static void gather_reaching(struct pcoll_sparse *s)
@@ -95,8 +104,7 @@ static void gather_reaching(struct pcoll_sparse *s)
     if (s->spec.balancing)
         pcoll_sparse_balance(s);
     pcoll_sparse_phase(s, PCOLL_PHASE_ALLGATHER);
-    pcoll_sparse_gather(s, &s->region);
-    pcoll_entries_swap(&s->sum, &s->all);
+    pcoll_sparse_gather(s, &s->region, NULL);
 }
 
 /* Thresholds for the next call. */
@@ -105,7 +113,8 @@ static void nudge(struct pcoll_sparse *s)
     const struct pcoll_adaptation_row *row = pcoll_adaptation_row(s->spec.adaptation);
     const double k = s->spec.k;
     s->local_threshold = pcoll_nudged(s->local_threshold, (double)s->local.n, k, &row->local);
-    s->global_threshold = pcoll_nudged(s->global_threshold, (double)s->sum.n, k, &row->global);
+    s->global_threshold =
+        pcoll_nudged(s->global_threshold, (double)s->gathered->all.n, k, &row->global);
 }
 
 void pcoll_oktopk_call(struct pcoll_sparse *s, const struct pcoll_sparse_view *vector,
@@ -124,9 +133,9 @@ void pcoll_oktopk_call(struct pcoll_sparse *s, const struct pcoll_sparse_view *v
     else
         gather_reaching(s);
     result->global_threshold = s->global_threshold;
-    result->sum = pcoll_sparse_view_of(s, &s->sum);
+    result->sum = s->gathered->sum;
     if (!selects_all(s))
         nudge(s);
     pcoll_host_charge(s->host, s->spec.costs.search_s_per_entry * (double)s->local.n);
-    pcoll_entries_intersect(&s->local, &s->sum);
+    pcoll_entries_intersect(&s->local, &s->gathered->all);
 }

@@ -5,6 +5,7 @@
 
 #include "sim/pcoll/sparse/residual.h"
 #include "sim/pcoll/sparse/sparse_internal.h"
+#include "sim/pcoll/sparse/tally.h"
 
 _Static_assert(sizeof(struct pcoll_entry) == sizeof(int64_t), "an entry travels as one int64");
 
@@ -19,9 +20,27 @@ struct pcoll_partial {
     struct pcoll_entry *in, *out; /* ranks blocks of k */
     uint32_t *sizes;              /* of the blocks of a sum */
     struct pcoll_entries sum, work;
+    struct pcoll_tally tally; /* with commons; `in` is then the own block, and `out` is NULL */
 };
 
 /* ---- life ------------------------------------------------------------------------------------ */
+
+/* @return the observer for the engine */
+static struct pcoll_observer prepare_rounds(struct pcoll_partial *p, size_t entries)
+{
+    if (p->spec.commons) {
+        p->in = pcoll_memory(p->host, p->spec.k, sizeof *p->in);
+        p->tally = (struct pcoll_tally){
+            .host = p->host, .all = &p->spec.commons->taken, .observer = p->spec.observer};
+        return pcoll_tally_observer(&p->tally);
+    }
+    p->in = pcoll_memory(p->host, entries, sizeof *p->in);
+    p->out = pcoll_memory(p->host, entries, sizeof *p->out);
+    p->sizes = pcoll_memory(p->host, (size_t)p->ranks, sizeof *p->sizes);
+    pcoll_room(p->host, &p->sum, entries);
+    pcoll_room(p->host, &p->work, entries);
+    return p->spec.observer;
+}
 
 enum pcoll_status pcoll_partial_create(struct pcoll_engine *engine, struct pcoll_host *host,
                                        const struct pcoll_partial_spec *spec,
@@ -33,20 +52,16 @@ enum pcoll_status pcoll_partial_create(struct pcoll_engine *engine, struct pcoll
     p->host = host;
     p->rank = pcoll_host_rank(host);
     p->ranks = (int)ranks;
-    p->in = pcoll_memory(host, entries, sizeof *p->in);
-    p->out = pcoll_memory(host, entries, sizeof *p->out);
-    p->sizes = pcoll_memory(host, ranks, sizeof *p->sizes);
-    pcoll_room(host, &p->sum, entries);
-    pcoll_room(host, &p->work, entries);
     pcoll_residual_init(&p->residual, host, spec->n, false);
     const struct pcoll_spec allreduce = {.core = spec->core,
                                          .schedule = PCOLL_ALLGATHER,
                                          .count = entries,
                                          .type = PCOLL_INT64,
+                                         .phantom = spec->commons != NULL,
                                          .result = PCOLL_RESULT_LATEST,
                                          .draw = spec->draw,
                                          .draw_context = spec->draw_context,
-                                         .observer = spec->observer};
+                                         .observer = prepare_rounds(p, entries)};
     return pcoll_engine_add(engine, &allreduce, &p->allreduce);
 }
 
@@ -60,6 +75,7 @@ void pcoll_partial_destroy(struct pcoll_partial *p)
     free(p->posted.at);
     free(p->sum.at);
     free(p->work.at);
+    pcoll_tally_fini(&p->tally);
     pcoll_residual_fini(&p->residual);
     free(p);
 }
@@ -83,8 +99,9 @@ static void settle_if_taken(struct pcoll_partial *p)
         settle(p);
 }
 
-/* Blocks of all ranks to their sum; places that hold no entry have the value 0. */
-static struct pcoll_sparse_view add_blocks(struct pcoll_partial *p)
+/* Blocks of all ranks to their sum; places that hold no entry have the value 0.
+   @return the entries of other ranks */
+static uint64_t add_blocks(struct pcoll_partial *p)
 {
     const size_t k = p->spec.k;
     size_t others_n = 0;
@@ -98,6 +115,13 @@ static struct pcoll_sparse_view add_blocks(struct pcoll_partial *p)
         others_n += r == p->rank ? 0 : n;
     }
     pcoll_entries_sum(&p->sum, p->sizes, p->ranks, &p->work);
+    return others_n;
+}
+
+static struct pcoll_sparse_view sum_round(struct pcoll_partial *p, uint32_t round)
+{
+    const uint64_t others_n =
+        p->spec.commons ? pcoll_tally_others(&p->tally, round) : add_blocks(p);
     pcoll_host_charge(p->host, p->spec.costs.reduce_s_per_byte * sizeof *p->out * (double)others_n);
     return pcoll_view_of_entries(p->sum.at, p->sum.n, p->spec.n);
 }
@@ -107,7 +131,7 @@ enum pcoll_status pcoll_partial_call(struct pcoll_partial *p,
                                      struct pcoll_sparse_view *sum, struct pcoll_outcome *outcome)
 {
     const uint32_t k = p->spec.k;
-    struct pcoll_entry *block = p->in + (size_t)p->rank * k;
+    struct pcoll_entry *block = p->in + (p->spec.commons ? 0 : (size_t)p->rank * k);
     float threshold;
     settle_if_taken(p);
     pcoll_residual_add(&p->residual, 1, gradient);
@@ -117,6 +141,7 @@ enum pcoll_status pcoll_partial_call(struct pcoll_partial *p,
     const size_t n = pcoll_select_top(&residual, k, block, &threshold);
     memset(block + n, 0, (k - n) * sizeof *block);
     pcoll_host_charge(p->host, pcoll_sparse_top_s(&p->spec.costs, p->spec.n));
+    pcoll_tally_select(&p->tally, pcoll_allreduce_next_step(p->allreduce), n);
     enum pcoll_status status = pcoll_allreduce_call(p->allreduce, p->in, p->out, outcome);
     if (status != PCOLL_OK)
         return status;
@@ -125,7 +150,7 @@ enum pcoll_status pcoll_partial_call(struct pcoll_partial *p,
     memcpy(pcoll_room(p->host, &p->posted, k), block, n * sizeof *block);
     p->posted.n = n;
     p->is_waiting = true;
-    *sum = add_blocks(p);
+    *sum = sum_round(p, outcome->newest_round);
     return PCOLL_OK;
 }
 
@@ -134,7 +159,7 @@ enum pcoll_status pcoll_partial_flush(struct pcoll_partial *p, struct pcoll_spar
 {
     enum pcoll_status status = pcoll_allreduce_flush(p->allreduce, p->out, outcome);
     if (status == PCOLL_OK)
-        *sum = add_blocks(p);
+        *sum = sum_round(p, outcome->newest_round);
     return status;
 }
 

@@ -32,6 +32,9 @@ struct pcoll_partial_spec {
     pcoll_draw *draw;
     void *draw_context;
     struct pcoll_observer observer;
+    /** The same on all ranks, and borrowed. With it rounds carry only their sizes and take the same
+        time, but every sum is empty. NULL: they carry the entries. */
+    struct pcoll_sparse_commons *commons;
 };
 
 struct pcoll_partial;

@@ -35,6 +35,7 @@ struct pcoll_sparse *pcoll_sparse_create(struct pcoll_host *host,
     s->rank = pcoll_host_rank(host);
     s->ranks = (int)ranks;
     s->host = host;
+    s->gathered = spec->commons ? &spec->commons->gathered : &s->own_gathered;
     s->mail = pcoll_mail_create(host, false);
     if (!s->mail)
         pcoll_host_abort(host, pcoll_status_text(PCOLL_EMEMORY));
@@ -68,6 +69,7 @@ void pcoll_sparse_destroy(struct pcoll_sparse *s)
     free(s->sum.at);
     free(s->returned.at);
     free(s->work.at);
+    pcoll_gathered_fini(&s->own_gathered);
     free(s);
 }
 
@@ -88,9 +90,11 @@ enum pcoll_status pcoll_sparse_call(struct pcoll_sparse *s, const struct pcoll_s
         result->reached = pcoll_sparse_view_of(s, &s->local);
     pcoll_sparse_phase(s, PCOLL_PHASE_SELECT);
     result->account = s->account;
-    s->step++;
+    result->is_shared = s->spec.commons && s->gathered->calls == s->step + 1;
     /* The same on all ranks: a sum may pass the largest float. */
-    return pcoll_select_is_finite(&result->sum) ? PCOLL_OK : PCOLL_EVALUE;
+    const bool is_finite = pcoll_sparse_is_finite(s, &result->sum);
+    s->step++;
+    return is_finite ? PCOLL_OK : PCOLL_EVALUE;
 }
 
 /* ---- steps that several algorithms share ----------------------------------------------------- */
@@ -129,23 +133,17 @@ void pcoll_sparse_tell_shares(struct pcoll_sparse *s, const struct pcoll_entries
     pcoll_sparse_phase(s, phase);
 }
 
-void pcoll_sparse_gather(struct pcoll_sparse *s, const struct pcoll_entries *own)
+static void add_selections(struct pcoll_sparse *s, struct pcoll_gathered *gathered)
 {
-    s->all.n = 0;
-    for (int r = 0; r < s->ranks; r++) {
-        s->in_sizes[r] = PCOLL_ENTRY_WORDS * s->shares[r];
-        s->all.n += s->shares[r];
-    }
-    pcoll_sparse_allgather(s, own->at, s->in_sizes, pcoll_room(s->host, &s->all, s->all.n));
+    pcoll_room(s->host, &gathered->work, gathered->all.n);
+    pcoll_entries_sum(&gathered->all, s->shares, s->ranks, &gathered->work);
 }
 
 void pcoll_sparse_gather_sum(struct pcoll_sparse *s, struct pcoll_sparse_result *result)
 {
     pcoll_sparse_tell_shares(s, &s->local, PCOLL_PHASE_ALLGATHER);
-    pcoll_sparse_gather(s, &s->local);
-    pcoll_sparse_charge_sum(s, PCOLL_ENTRY_WORDS * (s->all.n - s->local.n));
-    pcoll_room(s->host, &s->work, s->all.n);
-    pcoll_entries_sum(&s->all, s->shares, s->ranks, &s->work);
-    result->sum = pcoll_sparse_view_of(s, &s->all);
+    const size_t n = pcoll_sparse_gather(s, &s->local, add_selections);
+    pcoll_sparse_charge_sum(s, PCOLL_ENTRY_WORDS * (n - s->local.n));
+    result->sum = s->gathered->sum;
     result->selected = s->local.n;
 }

@@ -14,6 +14,7 @@
 #include <stdbool.h>
 
 #include "sim/pcoll/net/host.h"
+#include "sim/pcoll/sparse/commons.h"
 #include "sim/pcoll/sparse/entries.h"
 
 enum pcoll_sparse_kind {
@@ -61,6 +62,8 @@ struct pcoll_sparse_spec {
     bool repartition;          /**< false: equal regions always */
     bool balancing;            /**< equal shares before the allgather */
     int bucket; /**< oktopk, topkdsa: ranks whose messages are under way together, >= 1 */
+    /** The same on all ranks, and borrowed; NULL: messages carry what is gathered. */
+    struct pcoll_sparse_commons *commons;
 };
 
 /* ---- what a call did ------------------------------------------------------------------------- */
@@ -102,6 +105,7 @@ struct pcoll_sparse_result {
     /** Partial sums that this rank took out on the way: they belong to its residual (gtopk). */
     struct pcoll_sparse_view returned;
 
+    bool is_shared;         /**< the sum is in the commons, so it cannot differ between ranks */
     size_t selected;        /**< elements this rank chose to send */
     size_t region;          /**< entries of the sum over its region, before the threshold */
     float global_threshold; /**< oktopk: that was used */

@@ -32,11 +32,14 @@ struct pcoll_sparse {
 
     struct pcoll_entries local;  /* this rank's selection; at the end what of it is in the sum */
     struct pcoll_entries region; /* sum over this rank's region */
-    struct pcoll_entries all;    /* gathered */
-    struct pcoll_entries sum;    /* the result */
+    struct pcoll_entries all;    /* gtopk */
+    struct pcoll_entries sum;    /* gtopk: the result */
     struct pcoll_entries returned;
     struct pcoll_entries work;
     float *dense; /* n elements and as many to work with, when they are needed */
+
+    struct pcoll_gathered *gathered; /* that of the commons, or own_gathered */
+    struct pcoll_gathered own_gathered;
 };
 
 typedef void pcoll_sparse_algorithm(struct pcoll_sparse *sparse,
@@ -53,9 +56,9 @@ void *pcoll_memory(struct pcoll_host *host, size_t n, size_t size);
 
 /* ---- messages and what they cost (messages.c) ------------------------------------------------ */
 
-/** Begin to send @p n words, which are copied. */
+/** Begin to send @p n words, which are copied; if they are NULL, only their size travels. */
 void pcoll_sparse_send(struct pcoll_sparse *sparse, const void *words, size_t n, int to);
-/** Begin to receive @p n words: one message of @p from at a time. */
+/** Begin to receive @p n words: one message of @p from at a time. NULL: only the size. */
 void pcoll_sparse_receive(struct pcoll_sparse *sparse, void *words, size_t n, int from);
 /** Wait until all have come and left. */
 void pcoll_sparse_wait(struct pcoll_sparse *sparse);
@@ -93,6 +96,10 @@ double pcoll_sparse_top_s(const struct pcoll_sparse_costs *costs, uint64_t n);
 void pcoll_sparse_allgather(struct pcoll_sparse *sparse, const void *own, const uint32_t *words,
                             void *all);
 
+/** The same messages without their words, where @p all is the same memory on all ranks. */
+void pcoll_sparse_allgather_shared(struct pcoll_sparse *sparse, const void *own,
+                                   const uint32_t *words, void *all);
+
 /**
  * Sum @p n elements over all ranks, in ceil(log2 P) rounds each way and 2n(P-1)/P elements.
  *
@@ -101,6 +108,26 @@ void pcoll_sparse_allgather(struct pcoll_sparse *sparse, const void *own, const 
  */
 void pcoll_sparse_sum(struct pcoll_sparse *sparse, enum pcoll_type type, void *values, size_t n,
                       void *work);
+
+/* ---- gathering the result, once in a call and after telling the shares (commons.c) ----------- */
+
+/** Turn gathered->all into the result. With commons only one rank does, so it must not charge. */
+typedef void pcoll_sparse_evaluation(struct pcoll_sparse *sparse, struct pcoll_gathered *gathered);
+
+/**
+ * Gather the entries of all ranks, sparse->shares of them. The result is sparse->gathered->sum.
+ *
+ * @param evaluate  NULL: they are the result as they are
+ * @return how many were gathered
+ */
+size_t pcoll_sparse_gather(struct pcoll_sparse *sparse, const struct pcoll_entries *own,
+                           pcoll_sparse_evaluation *evaluate);
+
+/** The same with all elements of each rank's region. */
+void pcoll_sparse_gather_regions(struct pcoll_sparse *sparse, const float *own);
+
+/** @return whether this call's @p sum is finite, without a further look at a gathered one */
+bool pcoll_sparse_is_finite(const struct pcoll_sparse *sparse, const struct pcoll_sparse_view *sum);
 
 /* ---- steps that several algorithms share (sparse.c) ------------------------------------------ */
 
@@ -119,9 +146,6 @@ void pcoll_sparse_select_reaching(struct pcoll_sparse *sparse, const struct pcol
 /** Tell all ranks how many entries @p own has: sparse->shares. Then comes @p phase. */
 void pcoll_sparse_tell_shares(struct pcoll_sparse *sparse, const struct pcoll_entries *own,
                               enum pcoll_phase phase);
-
-/** Gather the entries of all ranks, sparse->shares of them, into sparse->all. */
-void pcoll_sparse_gather(struct pcoll_sparse *sparse, const struct pcoll_entries *own);
 
 /** Gather all selections and add them. */
 void pcoll_sparse_gather_sum(struct pcoll_sparse *sparse, struct pcoll_sparse_result *result);

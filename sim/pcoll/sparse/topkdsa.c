@@ -16,14 +16,10 @@
 static void gather_dense(struct pcoll_sparse *s)
 {
     const uint64_t first = s->boundaries[s->rank], end = s->boundaries[s->rank + 1];
-    if (!s->dense)
-        s->dense = pcoll_memory(s->host, s->spec.n, sizeof *s->dense);
     float *own = pcoll_memory(s->host, end - first, sizeof *own);
     for (size_t i = 0; i < s->region.n; i++)
         own[s->region.at[i].index - first] = s->region.at[i].value;
-    for (int r = 0; r < s->ranks; r++)
-        s->in_sizes[r] = (uint32_t)(s->boundaries[r + 1] - s->boundaries[r]);
-    pcoll_sparse_allgather(s, own, s->in_sizes, s->dense);
+    pcoll_sparse_gather_regions(s, own);
     free(own);
 }
 
@@ -36,13 +32,11 @@ void pcoll_topkdsa_call(struct pcoll_sparse *s, const struct pcoll_sparse_view *
     uint64_t total = 0;
     for (int r = 0; r < s->ranks; r++)
         total += s->shares[r];
-    if (3 * total >= s->spec.n) {
+    if (3 * total >= s->spec.n)
         gather_dense(s);
-        result->sum = pcoll_view_of_dense(s->dense, s->spec.n);
-    } else {
-        pcoll_sparse_gather(s, &s->region);
-        result->sum = pcoll_sparse_view_of(s, &s->all);
-    }
+    else
+        pcoll_sparse_gather(s, &s->region, NULL);
+    result->sum = s->gathered->sum;
     result->selected = s->local.n;
     result->region = s->region.n;
 }

@@ -27,6 +27,7 @@ struct pcs_sparse_board {
     const struct pcs_scenario *scenario;
     const struct pcs_recorder *recorder;
     struct notes *first; /* of the earliest step that not all ranks are through with */
+    struct pcoll_sparse_commons commons;
 };
 
 struct notes {
@@ -62,6 +63,8 @@ void pcs_sparse_board_destroy(struct pcs_sparse_board *board)
 {
     while (board && board->first)
         remove_first(board);
+    if (board)
+        pcoll_sparse_commons_fini(&board->commons);
     free(board);
 }
 
@@ -189,7 +192,7 @@ static enum pcoll_status note(struct pcs_sparse_board *board, struct pcs_record 
     const struct pcoll_account *account = &result->account;
     const size_t ranks = (size_t)board->scenario->ranks;
     const uint64_t scale = scale_of(board, PCOLL_PHASE_REDUCE);
-    const uint64_t sum = checksum(&result->sum);
+    const uint64_t sum = result->is_shared ? 0 : checksum(&result->sum);
     struct notes *notes = find_notes(board, step, account->rounds_n);
     if (!notes || !notes->costs || !notes->rows)
         return PCOLL_EMEMORY;
@@ -246,8 +249,16 @@ static struct pcoll_sparse_costs map_costs(const struct pcs_costs *costs)
                                        .region_copy_s_per_byte = costs->region_copy_s_per_byte};
 }
 
-static struct pcoll_sparse_spec map_spec(const struct pcs_scenario *s)
+/* The machines with MPI, which bring an allreduce of their own, send what is gathered. Comparing
+   them with the built-in machine shows that the commons hold what the messages would carry. */
+static struct pcoll_sparse_commons *commons_of(const struct pcs_simulation *simulation)
 {
+    return simulation->sparse && !simulation->own_allreduce ? &simulation->sparse->commons : NULL;
+}
+
+static struct pcoll_sparse_spec map_spec(const struct pcs_simulation *simulation)
+{
+    const struct pcs_scenario *s = &simulation->scaled;
     return (struct pcoll_sparse_spec){
         .kind = (enum pcoll_sparse_kind)(s->collective.kind - PCS_KIND_DENSE),
         .n = elements_of(s),
@@ -258,7 +269,8 @@ static struct pcoll_sparse_spec map_spec(const struct pcs_scenario *s)
         .region_period = s->sparse.tau,
         .repartition = s->sparse.repartition,
         .balancing = s->sparse.balancing,
-        .bucket = s->sparse.in_flight};
+        .bucket = s->sparse.in_flight,
+        .commons = commons_of(simulation)};
 }
 
 _Static_assert(PCS_KIND_OKTOPK - PCS_KIND_DENSE == (int)PCOLL_OKTOPK, "kinds in the same order");
@@ -273,7 +285,8 @@ static enum pcoll_status create_partial(struct pcs_sparse *sparse, struct pcoll_
                                             .costs = map_costs(&s->costs),
                                             .draw = pcoll_draws_role,
                                             .draw_context = sparse->simulation->draws,
-                                            .observer = pcs_record_observer(sparse->record, 0)};
+                                            .observer = pcs_record_observer(sparse->record, 0),
+                                            .commons = commons_of(sparse->simulation)};
     return pcoll_partial_create(engine, sparse->record->host, &spec, &sparse->partial);
 }
 
@@ -298,7 +311,7 @@ enum pcoll_status pcs_sparse_create(const struct pcs_simulation *simulation,
         return PCOLL_EMEMORY;
     if (!pcs_kind_is_sparse(s->collective.kind))
         return create_partial(sparse, engine);
-    const struct pcoll_sparse_spec spec = map_spec(s);
+    const struct pcoll_sparse_spec spec = map_spec(simulation);
     pcoll_residual_init(&sparse->residual, record->host, spec.n, is_trained);
     sparse->collective = pcoll_sparse_create(record->host, &spec);
     return PCOLL_OK;

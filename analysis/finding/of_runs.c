@@ -57,8 +57,9 @@ enum pcs_caveat_weight pcs_check_mixed_revisions(const struct pcs_evidence *e,
 {
     if (!e->has_mixed_revisions)
         return PCS_CAVEAT_SILENT;
-    pcs_caveat_say(out, "Some runs are older than a correction of the network model that others "
-                        "have. Repeat the older runs; in a sweep, use --redo-stale.");
+    pcs_caveat_say(out, "Some runs are older than a correction of the network model or of a "
+                        "schedule that others have. Repeat the older runs; in a sweep, use "
+                        "--redo-stale.");
     return PCS_CAVEAT_VOIDING;
 }
 

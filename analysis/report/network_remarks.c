@@ -1,6 +1,7 @@
 #include "analysis/report/network_remarks.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "analysis/results/scenario_values.h"
 #include "platforms/ideal_switch.h"
@@ -64,10 +65,25 @@ static void remark_on_links(const struct pcs_run *run, struct pcs_string *text)
         remark_on_switch(run, links, text);
 }
 
+static void remark_on_swing(const struct pcs_run *run, struct pcs_string *text)
+{
+    const struct pcs_summary_row *row = &run->summary;
+    const bool was_folded = row->ranks % 2 == 0 && (row->ranks & (row->ranks - 1)) != 0;
+
+    if (was_folded && row->schedule && strcmp(row->schedule, "swing") == 0 &&
+        pcs_run_revision(run) == 0 && !run->is_unfinished && !run->is_real)
+        pcs_string_add(text,
+                       "%sSwing on this number of ranks has been corrected since these results "
+                       "were stored (docs/upgrading.md). Repeat the runs; in a sweep, use "
+                       "--redo-stale.",
+                       text->length > 0 ? " " : "");
+}
+
 /* A stored scenario has these keys only if they add a delay. */
 void pcs_network_remarks_add(const struct pcs_run *run, struct pcs_string *text)
 {
     remark_on_links(run, text);
+    remark_on_swing(run, text);
     if (pcs_run_word(run, "platform.message_delay.distribution") ||
         pcs_run_word(run, "platform.message_delay_per_mb.distribution"))
         pcs_string_add(

@@ -43,6 +43,23 @@ static const struct pcs_usage *usage(void)
 
 /* ---- printing -------------------------------------------------------------------------------- */
 
+static void tell_of_pieces(enum pcoll_schedule_kind kind, const struct pcoll_schedule_of *of)
+{
+    struct pcoll_schedule *schedule;
+    int further_rows = 0;
+
+    if (pcoll_schedule_create(kind, of, &schedule) != PCOLL_OK)
+        return;
+    for (int i = 0; i < schedule->legs_n; i++)
+        further_rows += pcoll_pieces_n(&schedule->legs[i]) - 1;
+    if (further_rows > 0)
+        fprintf(stderr,
+                "pcollsim schedule: a row sends one range of blocks, so this table takes %d steps "
+                "for the bytes that the built-in schedule sends in %d\n",
+                schedule->steps_n + further_rows, schedule->steps_n);
+    pcoll_schedule_destroy(schedule);
+}
+
 static int print_built_in(const struct schedule_options *values, enum pcoll_schedule_kind kind,
                           uint64_t bytes)
 {
@@ -52,6 +69,7 @@ static int print_built_in(const struct schedule_options *values, enum pcoll_sche
 
     if (values->ranks == 0)
         return pcs_usage_refuse(usage(), "--ranks is missing");
+    tell_of_pieces(kind, &of);
     if (pcs_schedule_file_print(kind, &of, stdout) == 0)
         return PCS_EXIT_GOOD;
     fprintf(stderr, "pcollsim schedule: cannot write the table: %s\n", strerror(errno));

@@ -355,6 +355,10 @@ static inline bool pcs_schedule_is_of_smpi(enum pcs_schedule schedule)
 const char *pcs_smpi_allreduce(const struct pcs_scenario *scenario);
 /** Bytes of one element. */
 size_t pcs_type_size(enum pcs_type type);
+/** The revision of a new result: that of its network or of its schedule, whichever is later. The
+ *  ranks of a group divide those of the run, so groups are corrected only if the run is. */
+int pcs_scenario_revision(const struct pcs_scenario *scenario, bool is_real);
+
 /** The schedule that is really used for @p bytes: resolves `auto` by size. */
 enum pcs_schedule pcs_schedule_of(const struct pcs_collective_spec *collective, int ranks,
                                   uint64_t bytes);

@@ -169,8 +169,12 @@ static void send_block(struct pcoll_world *w, const struct pcoll_tables *t, int 
     const struct pcoll_step step = pcoll_schedule_step(t->schedules[rank], action->step);
     char *out = block_out_of(w, t, rank);
     memcpy(out, &action->header, sizeof action->header);
-    memcpy(out + sizeof action->header, vector_of(w, t, rank) + step.send_first,
-           step.send_n * sizeof(int64_t));
+    out += sizeof action->header;
+    for (int i = 0; i < step.pieces_n; i++) {
+        const struct pcoll_range piece = pcoll_sent_piece(t->schedules[rank], &step, i);
+        memcpy(out, vector_of(w, t, rank) + piece.first, piece.n * sizeof(int64_t));
+        out += piece.n * sizeof(int64_t);
+    }
     struct node *node = node_of(w, t, rank);
     if (node->block_out || node->sent_due)
         violate(w, "a block was sent before the one before it had left");
@@ -188,10 +192,14 @@ static void consume(struct pcoll_world *w, const struct pcoll_tables *t, int ran
     const struct pcoll_step step = pcoll_schedule_step(t->schedules[rank], action->step);
     char *landing = block_slot(t, blocks_to(w, t, rank, step.channel), 0);
     const int64_t *block = (const int64_t *)(landing + sizeof(struct pcoll_header));
-    int64_t *range = vector_of(w, t, rank) + step.receive_first;
-    for (size_t i = 0; i < step.receive_n; i++)
-        range[i] =
-            step.op == PCOLL_COPY || step.op == PCOLL_GATHER ? block[i] : range[i] + block[i];
+    for (int n = 0; n < step.pieces_n; n++) {
+        const struct pcoll_range piece = pcoll_received_piece(t->schedules[rank], &step, n);
+        int64_t *range = vector_of(w, t, rank) + piece.first;
+        for (size_t i = 0; i < piece.n; i++)
+            range[i] =
+                step.op == PCOLL_COPY || step.op == PCOLL_GATHER ? block[i] : range[i] + block[i];
+        block += piece.n;
+    }
     memset(landing, 0, t->block_bytes);
 }
 

@@ -1,10 +1,10 @@
 # Schedule tables: their checker, and the commands that use them.
 pcs_add_criterion_test(machine schedule_tables PARTS algorithms SANITIZED_LONG TIMEOUT 300
-  SOURCES built_in.c mutants.c scratch.c ../helpers/ranks.c ../helpers/shown.c
+  SOURCES built_in.c mutants.c scratch.c swing.c ../helpers/ranks.c ../helpers/shown.c
   LIBS pcs_schedule_file pcoll_net pcs_built_in GSL::gsl)
 
 list(JOIN PCS_MPIS " " mpis)
-foreach(name algorithms files uses real_mpi)
+foreach(name algorithms files swing uses real_mpi)
   add_test(NAME schedules.${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py")
   set(tier "")
   if(name STREQUAL real_mpi)

@@ -5,18 +5,29 @@
 
 #include "tests/schedules/scratch.h"
 
+/* The table @p b has one step for each piece of a step of @p a. */
 static void expect_same_steps(const struct pcoll_schedule *a, const struct pcoll_schedule *b)
 {
-    bool is_same = a->steps_n == b->steps_n && a->channels_n == b->channels_n;
+    bool is_same = a->channels_n == b->channels_n;
+    int row = 0;
 
     for (int i = 0; is_same && i < a->steps_n; i++) {
-        const struct pcoll_step x = pcoll_schedule_step(a, i), y = pcoll_schedule_step(b, i);
-        is_same = x.send_to == y.send_to && x.receive_from == y.receive_from && x.op == y.op &&
-                  x.send_first == y.send_first && x.send_n == y.send_n &&
-                  x.receive_first == y.receive_first && x.receive_n == y.receive_n &&
-                  x.channel == y.channel && x.receives_first_block == y.receives_first_block;
+        const struct pcoll_step x = pcoll_schedule_step(a, i);
+        bool receives_first_block = false;
+        is_same = row + x.pieces_n <= b->steps_n;
+        for (int piece = 0; is_same && piece < x.pieces_n; piece++) {
+            const struct pcoll_step y = pcoll_schedule_step(b, row++);
+            const struct pcoll_range sent = pcoll_sent_piece(a, &x, piece),
+                                     received = pcoll_received_piece(a, &x, piece);
+            is_same = x.send_to == y.send_to && x.receive_from == y.receive_from && x.op == y.op &&
+                      sent.first == y.send_first && sent.n == y.send_n &&
+                      received.first == y.receive_first && received.n == y.receive_n &&
+                      x.channel == y.channel;
+            receives_first_block |= y.receives_first_block;
+        }
+        is_same = is_same && x.receives_first_block == receives_first_block;
     }
-    cr_assert(is_same, "rank %d of %d", a->rank, a->ranks);
+    cr_assert(is_same && row == b->steps_n, "rank %d of %d", a->rank, a->ranks);
 }
 
 static void read_back(enum pcoll_schedule_kind kind, struct pcoll_schedule_of of)

@@ -51,8 +51,12 @@ static bool pass(struct run *run)
             continue;
         const struct pcoll_step step = pcoll_schedule_step(run->schedules[r], run->at[r]);
         if (step.send_to != PCOLL_NOBODY) {
-            memcpy(of(run->flight, run, r), of(run->values, run, r) + step.send_first,
-                   step.send_n * sizeof(long));
+            long *block = of(run->flight, run, r);
+            for (int n = 0; n < step.pieces_n; n++) {
+                const struct pcoll_range piece = pcoll_sent_piece(run->schedules[r], &step, n);
+                memcpy(block, of(run->values, run, r) + piece.first, piece.n * sizeof(long));
+                block += piece.n;
+            }
             run->words += step.send_n;
         }
         run->sent[r] = true;
@@ -84,11 +88,15 @@ static bool pass(struct run *run)
         const struct pcoll_step step = pcoll_schedule_step(run->schedules[r], run->at[r]);
         if (step.receive_from == PCOLL_NOBODY)
             continue;
-        long *range = of(run->values, run, r) + step.receive_first;
         const long *block = of(run->flight, run, step.receive_from);
-        cr_assert(step.receive_first + step.receive_n <= run->count);
-        for (size_t i = 0; i < step.receive_n; i++)
-            range[i] = step.op == PCOLL_COPY ? block[i] : range[i] + block[i];
+        for (int n = 0; n < step.pieces_n; n++) {
+            const struct pcoll_range piece = pcoll_received_piece(run->schedules[r], &step, n);
+            long *range = of(run->values, run, r) + piece.first;
+            cr_assert(piece.first + piece.n <= run->count);
+            for (size_t i = 0; i < piece.n; i++)
+                range[i] = step.op == PCOLL_COPY ? block[i] : range[i] + block[i];
+            block += piece.n;
+        }
     }
     for (int r = 0; r < run->ranks; r++) {
         if (done[r]) {

@@ -101,7 +101,7 @@ static void consume(struct pcoll_allreduce *c, const struct pcoll_action *action
                                 action->round == c->posted &&
                                 action->step == c->schedule->steps_n - 1;
     if (!answers_caller || !pcoll_buffers_deliver(&c->buffers, &step, block, c->out))
-        pcoll_buffers_apply(&c->buffers, &step, block);
+        pcoll_buffers_apply(&c->buffers, c->schedule, &step, block);
     if (step.op != PCOLL_COPY && step.op != PCOLL_GATHER) /* these stand for receives in place */
         charge_work(c,
                     c->engine->costs.reduce_s_per_byte * (double)vector_bytes(c, step.receive_n));

@@ -105,6 +105,20 @@ void pcoll_buffers_fini(struct pcoll_buffers *b)
     free_vector(b->send);
     free_vector(b->round);
     free_vector(b->result);
+    free_vector(b->packed);
+}
+
+bool pcoll_buffers_prepare(struct pcoll_buffers *b, const struct pcoll_step *step)
+{
+    if (b->bytes == 0 || step->pieces_n == 1 || (b->packed && step->send_n <= b->packed_n))
+        return true;
+    char *memory = pcoll_payload_allocate(HEADROOM + bytes_of(b, step->send_n));
+    if (!memory)
+        return false;
+    free_vector(b->packed);
+    b->packed = memory + HEADROOM;
+    b->packed_n = step->send_n;
+    return true;
 }
 
 void pcoll_buffers_deposit(struct pcoll_buffers *b, enum pcoll_deposit how, const void *in)
@@ -127,10 +141,26 @@ void pcoll_buffers_take(struct pcoll_buffers *b, bool nothing)
         b->round = nothing ? memset(use_spare(b), 0, b->bytes) : move(&b->send);
 }
 
-void *pcoll_buffers_lend(struct pcoll_buffers *b, const struct pcoll_step *step)
+static void pack(struct pcoll_buffers *b, const struct pcoll_schedule *schedule,
+                 const struct pcoll_step *step)
+{
+    char *next = b->packed;
+    for (int i = 0; i < step->pieces_n; i++) {
+        const struct pcoll_range piece = pcoll_sent_piece(schedule, step, i);
+        memcpy(next, (char *)b->round + bytes_of(b, piece.first), bytes_of(b, piece.n));
+        next += bytes_of(b, piece.n);
+    }
+}
+
+void *pcoll_buffers_lend(struct pcoll_buffers *b, const struct pcoll_schedule *schedule,
+                         const struct pcoll_step *step)
 {
     if (!b->round)
         return NULL;
+    if (step->pieces_n > 1) {
+        pack(b, schedule, step);
+        return (char *)b->packed - HEADROOM;
+    }
     b->lent = (char *)b->round + bytes_of(b, step->send_first) - HEADROOM;
     memcpy(b->overwritten, b->lent, HEADROOM);
     return b->lent;
@@ -142,22 +172,27 @@ void pcoll_buffers_restore(struct pcoll_buffers *b)
         memcpy(move(&b->lent), b->overwritten, HEADROOM);
 }
 
-void pcoll_buffers_apply(struct pcoll_buffers *b, const struct pcoll_step *step, const void *block)
+void pcoll_buffers_apply(struct pcoll_buffers *b, const struct pcoll_schedule *schedule,
+                         const struct pcoll_step *step, const void *block)
 {
     if (!b->round || step->receive_n == 0) /* then there may be no block */
         return;
-    char *range = (char *)b->round + bytes_of(b, step->receive_first);
-    if (step->op == PCOLL_COPY || step->op == PCOLL_GATHER)
-        memcpy(range, block, bytes_of(b, step->receive_n));
-    else
-        pcoll_payload_add(b->spec->type, range, block, step->receive_n);
+    for (int i = 0; i < step->pieces_n; i++) {
+        const struct pcoll_range piece = pcoll_received_piece(schedule, step, i);
+        char *range = (char *)b->round + bytes_of(b, piece.first);
+        if (step->op == PCOLL_COPY || step->op == PCOLL_GATHER)
+            memcpy(range, block, bytes_of(b, piece.n));
+        else
+            pcoll_payload_add(b->spec->type, range, block, piece.n);
+        block = (const char *)block + bytes_of(b, piece.n);
+    }
 }
 
 bool pcoll_buffers_deliver(struct pcoll_buffers *b, const struct pcoll_step *step,
                            const void *block, void *out)
 {
     if (!b->round || b->result || b->oldest || b->spec->result == PCOLL_RESULT_LATEST ||
-        step->op != PCOLL_COPY || step->receive_n == 0)
+        step->op != PCOLL_COPY || step->receive_n == 0 || step->pieces_n > 1)
         return false;
     const size_t first = bytes_of(b, step->receive_first),
                  end = first + bytes_of(b, step->receive_n);

@@ -26,6 +26,8 @@ struct pcoll_buffers {
     size_t bytes;                  /**< of a vector; 0: there are no values */
     void *send, *round, *result;   /**< NULL while the role has no vector */
     void *lent;                    /**< room for the header of the block being sent */
+    void *packed;                  /**< a message of several pieces; NULL if there is none */
+    size_t packed_n;               /**< elements that fit into it */
     char overwritten[sizeof(struct pcoll_header)];
     struct pcoll_queued_round *oldest, *newest;
     void *spares[PCOLL_RESERVED_VECTORS];
@@ -37,6 +39,9 @@ enum pcoll_status pcoll_buffers_init(struct pcoll_buffers *buffers, const struct
 /** Also after a failed init, and if all is zero. */
 void pcoll_buffers_fini(struct pcoll_buffers *buffers);
 
+/** Make room for sending the message of @p step. @return false if there is no memory */
+bool pcoll_buffers_prepare(struct pcoll_buffers *buffers, const struct pcoll_step *step);
+
 /** The gradient @p in goes into the send buffer as @p how says. */
 void pcoll_buffers_deposit(struct pcoll_buffers *buffers, enum pcoll_deposit how, const void *in);
 
@@ -45,17 +50,19 @@ void pcoll_buffers_take(struct pcoll_buffers *buffers, bool nothing);
 
 /**
  * Lend the range that @p step sends, together with the bytes before it as room for the header.
+ * Several pieces are first copied into one range.
  *
  * @return the start of that room; NULL for a phantom collective
  */
-void *pcoll_buffers_lend(struct pcoll_buffers *buffers, const struct pcoll_step *step);
+void *pcoll_buffers_lend(struct pcoll_buffers *buffers, const struct pcoll_schedule *schedule,
+                         const struct pcoll_step *step);
 
 /** The block has left: restore the bytes that its header has overwritten. */
 void pcoll_buffers_restore(struct pcoll_buffers *buffers);
 
 /** Apply the received @p block of @p step to its range. */
-void pcoll_buffers_apply(struct pcoll_buffers *buffers, const struct pcoll_step *step,
-                         const void *block);
+void pcoll_buffers_apply(struct pcoll_buffers *buffers, const struct pcoll_schedule *schedule,
+                         const struct pcoll_step *step, const void *block);
 
 /**
  * Instead of applying the last @p step of a round, assemble the sum in the buffer @p out of the

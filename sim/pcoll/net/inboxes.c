@@ -68,7 +68,7 @@ void pcoll_send_block(struct pcoll_allreduce *c, const struct pcoll_action *acti
                       struct pcoll_mail *mail)
 {
     const struct pcoll_step step = pcoll_schedule_step(c->schedule, action->step);
-    char *lent = pcoll_buffers_lend(&c->buffers, &step);
+    char *lent = pcoll_buffers_lend(&c->buffers, c->schedule, &step);
     const struct pcoll_message message = {.bytes = block_bytes(c, step.send_n),
                                           .content.header = action->header,
                                           .in_place = lent,
@@ -95,6 +95,8 @@ static enum pcoll_status open_blocks(struct pcoll_allreduce *c, struct pcoll_par
                 (struct pcoll_address){.rank = s->legs[i].send_to, .port = port};
     for (int i = 0; i < s->steps_n; i++) {
         const struct pcoll_step step = pcoll_schedule_step(s, i);
+        if (!pcoll_buffers_prepare(&c->buffers, &step))
+            return PCOLL_EMEMORY;
         if (step.channel >= 0 && block_bytes(c, step.receive_n) > p->blocks_in[step.channel].most)
             p->blocks_in[step.channel].most = block_bytes(c, step.receive_n);
     }

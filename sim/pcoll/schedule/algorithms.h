@@ -18,6 +18,9 @@ typedef int pcoll_schedule_builder(const struct pcoll_schedule_of *of, struct pc
 pcoll_schedule_builder PCOLL_SCHEDULES(PCOLL_SCHEDULE_BUILDER) pcoll_allgather_build;
 #undef PCOLL_SCHEDULE_BUILDER
 
+/** @return whether Swing reaches some ranks twice: their number is even, but no power of two */
+bool pcoll_swing_skips_blocks(int ranks);
+
 /** Make the schedule of @p of->rank from a copy of its legs, as a builder writes them. */
 enum pcoll_status pcoll_schedule_of_legs(const struct pcoll_schedule_of *of,
                                          const struct pcoll_leg *legs, int legs_n, int blocks,

@@ -53,6 +53,7 @@ struct pcoll_step {
     int receive_from;
     size_t send_first, send_n;
     size_t receive_first, receive_n;
+    int pieces_n; /**< ranges in each message. Above 1, the counts are those of all its pieces. */
     enum pcoll_step_op op;
     bool receives_first_block; /**< also if that block has no elements */
     int leg;                   /**< that it belongs to */
@@ -83,11 +84,17 @@ struct pcoll_leg {
     /* Of a ring only: each step sends what the one before has received. */
     int steps_n;              /**< 0: one step, no ring */
     struct pcoll_span around; /**< all blocks of the ring: the one before the first is the last */
+    /** If not 0, the leg is one step whose two messages have equally many pieces. The first piece
+     *  begins where `send` or `receive` does, and each further one so many blocks later, wrapping
+     *  within `around`. The length of the span is that of all pieces together. */
+    int stride;
     /* Not the builders' business: */
     int first_step, channel, send_number, receive_number; /**< see struct pcoll_step */
     int resume_step; /**< the first step of the next leg on this channel, also of the next round */
     int receiver;    /**< the number of send_to among the ranks that this one sends to */
 };
+
+#define PCOLL_PIECE_BLOCKS 2
 
 /** Room for the longest list of a built-in schedule: a fold and 30 halvings, rings inside and
  *  between, and back. Longer algorithms are written as tables (table.h). */
@@ -128,6 +135,9 @@ enum pcoll_schedule_kind pcoll_schedule_choose(int ranks, size_t count, size_t b
  *  ring or fold more of a large vector than necessary */
 enum pcoll_schedule_kind pcoll_schedule_choose_on_nodes(int ranks, int node_ranks, size_t count);
 
+/** @return 1 if the messages of @p kind on @p ranks were corrected after release 1.2.0, else 0 */
+int pcoll_schedule_revision(enum pcoll_schedule_kind kind, int ranks);
+
 /**
  * Build the schedule of rank 0 <= @p of->rank < @p of->ranks.
  *
@@ -157,6 +167,40 @@ static inline size_t pcoll_schedule_offset(const struct pcoll_schedule *s, int b
     return (size_t)block * s->block_n + (size_t)(block < s->longer_n ? block : s->longer_n);
 }
 
+static inline int pcoll_pieces_n(const struct pcoll_leg *leg)
+{
+    return leg->stride == 0 ? 1 : (leg->send.end - leg->send.first) / PCOLL_PIECE_BLOCKS;
+}
+
+/** @return the blocks of one piece of the message @p span of @p leg; without a stride, all */
+struct pcoll_span pcoll_piece(const struct pcoll_leg *leg, struct pcoll_span span, int piece);
+
+/** @return how many blocks of the message @p span of a leg with a stride precede @p block */
+__attribute__((pure)) int pcoll_blocks_below(const struct pcoll_leg *leg, struct pcoll_span span,
+                                             int block);
+
+/** Consecutive elements. */
+struct pcoll_range {
+    size_t first, n;
+};
+
+/** @return piece 0 <= @p piece < pieces_n of the message that @p step sends */
+struct pcoll_range pcoll_sent_piece(const struct pcoll_schedule *s, const struct pcoll_step *step,
+                                    int piece);
+
+/** @return the same for the message that it receives */
+struct pcoll_range pcoll_received_piece(const struct pcoll_schedule *s,
+                                        const struct pcoll_step *step, int piece);
+
+static inline size_t pcoll_message_elements(const struct pcoll_schedule *s,
+                                            const struct pcoll_leg *leg, struct pcoll_span span)
+{
+    if (leg->stride == 0)
+        return pcoll_schedule_offset(s, span.end) - pcoll_schedule_offset(s, span.first);
+    return (size_t)(span.end - span.first) * s->block_n +
+           (size_t)pcoll_blocks_below(leg, span, s->longer_n);
+}
+
 /** Inline, because each message asks for its step several times, mostly for a single member.
  *  @return step 0 <= @p step < steps_n */
 __attribute__((always_inline)) static inline struct pcoll_step
@@ -169,16 +213,17 @@ pcoll_schedule_step(const struct pcoll_schedule *s, int step)
     const int n = step - leg->first_step;
     const struct pcoll_span send = pcoll_span_before(leg, leg->send, n),
                             receive = pcoll_span_before(leg, leg->receive, n);
-    const size_t send_first = pcoll_schedule_offset(s, send.first);
-    const size_t receive_first = pcoll_schedule_offset(s, receive.first);
+    const bool receives_first_block = leg->stride == 0 ? receive.first == 0 && receive.end > 0
+                                                       : pcoll_blocks_below(leg, receive, 1) > 0;
     return (struct pcoll_step){.send_to = leg->send_to,
                                .receive_from = leg->receive_from,
-                               .send_first = send_first,
-                               .send_n = pcoll_schedule_offset(s, send.end) - send_first,
-                               .receive_first = receive_first,
-                               .receive_n = pcoll_schedule_offset(s, receive.end) - receive_first,
+                               .send_first = pcoll_schedule_offset(s, send.first),
+                               .send_n = pcoll_message_elements(s, leg, send),
+                               .receive_first = pcoll_schedule_offset(s, receive.first),
+                               .receive_n = pcoll_message_elements(s, leg, receive),
+                               .pieces_n = pcoll_pieces_n(leg),
                                .op = leg->op,
-                               .receives_first_block = receive.first == 0 && receive.end > 0,
+                               .receives_first_block = receives_first_block,
                                .leg = i,
                                .channel = leg->channel,
                                .send_number = leg->send_number + n,

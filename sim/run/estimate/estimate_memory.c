@@ -6,6 +6,7 @@
 
 #include "sim/base/text/text_table.h"
 #include "sim/pcoll/group/neighbours.h"
+#include "sim/pcoll/schedule/algorithms.h"
 #include "sim/run/estimate/estimate.h"
 #include "sim/run/estimate/growth.h"
 #include "sim/run/rank/mapping.h"
@@ -89,8 +90,12 @@ static double payloads(const struct pcs_scenario *s, enum pcs_simulator machine,
     if (pcs_kind_is_sparse(c->kind) || s->sparse.partial != PCS_SPARSITY_NONE ||
         machine == PCS_ON_ROUNDS)
         return 0;
+    /* The pieces of a message are copied into a buffer of at most half a vector. */
+    const double packed =
+        c->schedule == PCS_SCHEDULE_SWING && pcoll_swing_skips_blocks(s->ranks) ? 0.5 : 0;
     if (c->payload == PCS_PAYLOAD_REAL || machine == PCS_ON_MPI)
-        return (VECTORS + pcs_kind_has_groups(c->kind) + queued) * (double)c->bytes * s->ranks;
+        return (VECTORS + packed + pcs_kind_has_groups(c->kind) + queued) * (double)c->bytes *
+               s->ranks;
     return c->kind == PCS_KIND_MPI ? (double)c->bytes : 0;
 }
 

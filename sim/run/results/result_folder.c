@@ -219,7 +219,7 @@ int pcs_result_summary(const struct pcs_scenario *s, const struct pcs_recorder *
         .steps = recorder->steps,
         .figures = recorder->figures,
         .caveats = caveats.text,
-        .network_revision = recorder->is_real ? 0 : pcs_platform_revision(&s->platform),
+        .network_revision = pcs_scenario_revision(s, recorder->is_real),
         .network = recorder->is_real ? NULL : network.text,
     };
     return pcs_summary_csv(&row, has_all_columns || s->train.model != PCS_TRAIN_NONE, out);

@@ -1,5 +1,6 @@
 /*
- * Prints a built-in schedule as a table, with one row for each step of a rank.
+ * Prints a built-in schedule as a table, with one row for each step of a rank. A row has one
+ * range, so a step whose messages have several pieces takes a row for each piece.
  */
 #include <errno.h>
 
@@ -18,10 +19,14 @@ static void print_leg(int rank, const struct pcoll_leg *leg, FILE *out)
     const char *op = leg->op == PCOLL_COPY ? "copy" : "reduce";
 
     for (int step = 0; step < leg->steps_n; step++) {
-        fprintf(out, "%d,", rank);
-        print_message(leg->send_to, pcoll_span_before(leg, leg->send, step), out);
-        print_message(leg->receive_from, pcoll_span_before(leg, leg->receive, step), out);
-        fprintf(out, "%s\n", leg->receive_from == PCOLL_NOBODY ? "" : op);
+        const struct pcoll_span send = pcoll_span_before(leg, leg->send, step),
+                                receive = pcoll_span_before(leg, leg->receive, step);
+        for (int piece = 0; piece < pcoll_pieces_n(leg); piece++) {
+            fprintf(out, "%d,", rank);
+            print_message(leg->send_to, pcoll_piece(leg, send, piece), out);
+            print_message(leg->receive_from, pcoll_piece(leg, receive, piece), out);
+            fprintf(out, "%s\n", leg->receive_from == PCOLL_NOBODY ? "" : op);
+        }
     }
 }
 

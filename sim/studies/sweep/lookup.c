@@ -251,8 +251,9 @@ void pcs_lookup_send_notices(const struct pcs_plan *plan, const struct pcs_notic
                    stale);
     if (uncorrected)
         pcs_notify(notices,
-                   "warning: %zu kept runs are uncorrected: their network model has been corrected "
-                   "since, so they cannot be compared with new runs; --redo-stale repeats them",
+                   "warning: %zu kept runs are uncorrected: their network model or schedule has "
+                   "been corrected since, so they cannot be compared with new runs; --redo-stale "
+                   "repeats them",
                    uncorrected);
     if (with_files)
         pcs_notify(notices,

@@ -243,8 +243,7 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
     if (model.machine == PCS_ON_SMPI)
         pcs_host_speeds_tell_of_spec(&scenario.platform, scenario.ranks, platform_files,
                                      &request->notices);
-    model.network_revision =
-        model.machine == PCS_ON_MPI ? 0 : pcs_platform_revision(&scenario.platform);
+    model.network_revision = pcs_scenario_revision(&scenario, model.machine == PCS_ON_MPI);
     model.cluster = pcs_plan_add_cluster(plan, &scenario);
     int rc = model.cluster < 0 ? -1 : 0;
     model.weight = pcs_estimate_weight(&scenario, model.machine);

@@ -1,7 +1,6 @@
 #include "analysis/report/network_remarks.h"
 
 #include <math.h>
-#include <string.h>
 
 #include "analysis/results/scenario_values.h"
 #include "platforms/ideal_switch.h"
@@ -67,10 +66,10 @@ static void remark_on_links(const struct pcs_run *run, struct pcs_string *text)
 
 static void remark_on_swing(const struct pcs_run *run, struct pcs_string *text)
 {
-    const struct pcs_summary_row *row = &run->summary;
-    const bool was_folded = row->ranks % 2 == 0 && (row->ranks & (row->ranks - 1)) != 0;
+    const int ranks = run->summary.ranks;
+    const bool was_folded = ranks % 2 == 0 && (ranks & (ranks - 1)) != 0;
 
-    if (was_folded && row->schedule && strcmp(row->schedule, "swing") == 0 &&
+    if (was_folded && pcs_run_word_is(run, "collective.schedule", "swing") == PCS_TRUTH_YES &&
         pcs_run_revision(run) == 0 && !run->is_unfinished && !run->is_real)
         pcs_string_add(text,
                        "%sSwing on this number of ranks has been corrected since these results "

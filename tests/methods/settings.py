@@ -11,7 +11,7 @@ SETTINGS = [dict(pair.split(": ") for pair in text.split(", "))
 
 class Settings(Case):
     def test_every_setting_runs(self):
-        self.write("job.yaml", {"ranks": 8, "steps": 16,
+        self.write("job.yaml", {"ranks": 8, "steps": 56,
                                 "collective": {"kind": "sync", "bytes": "16KiB"},
                                 "workload": {"compute": lognormal("1ms", 0.3)}})
         for keys in SETTINGS:

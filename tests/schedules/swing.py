@@ -13,7 +13,7 @@ def job(ranks, **collective):
 
 
 def training(ranks, **collective):
-    return {"ranks": ranks, "steps": 8, "collective": collective,
+    return {"ranks": ranks, "steps": 8, "collective": {"type": "float64", **collective},
             "workload": {"compute": lognormal("10ms", 0.5)},
             "train": {"model": "hyperplane", "dimensions": 36, "points": 8 * ranks,
                       "batch": 2 * ranks, "rate": 0.01}}
@@ -62,6 +62,8 @@ class Swing(TableCase):
         rows.write_text(re.sub(r"(?m)^((?:[^,\t]*,){38}[^,\t]*),[^\t]*", r"\1", rows.read_text()))
         self.sweep(job(6), vary)
         self.assertIn("warning: 1 kept runs are uncorrected", self.errors)
+        self.assertIn("Swing on this number of ranks has been corrected",
+                      self.pcollsim("report", "sweep", "--format", "html"))
         self.simulate(job(6))
         self.assertIn("mixed-revisions",
                       self.pcollsim("report", "sweep", "result", "--format", "csv"))

@@ -11,8 +11,9 @@ static int64_t sum_of_floors(int64_t first, int64_t stride, int64_t modulus, int
 {
     const int64_t whole = n * (n - 1) / 2 * (stride / modulus) + n * (first / modulus);
     const int64_t rest = stride % modulus, top = rest * n + first % modulus;
-    return top < modulus ? whole
-                         : whole + sum_of_floors(top % modulus, modulus, rest, top / modulus);
+    if (rest == 0 || top < modulus)
+        return whole;
+    return whole + sum_of_floors(top % modulus, modulus, rest, top / modulus);
 }
 
 /* A position x lies below the limit, modulo the size, unless adding size - limit makes it wrap. */

@@ -114,15 +114,19 @@ static struct pcoll_leg exchange_pieces(const struct even_ranks *ranks, int rank
                               .stride = n > 1 ? PCOLL_PIECE_BLOCKS * distance : 0};
 }
 
-static void halve_and_skip(int rank, int n, int steps, struct pcoll_way *way)
+static void halve_and_skip(int rank, int n, struct pcoll_way *way)
 {
-    struct even_ranks ranks = {.n = n, .twos = __builtin_ctz((unsigned)n), .steps = steps};
+    struct even_ranks ranks = {.n = n, .twos = 1, .steps = 3};
     int step = 0;
 
+    while ((n >> ranks.twos) % 2 == 0)
+        ranks.twos++;
+    while (INT64_C(1) << ranks.steps < n)
+        ranks.steps++;
     for (; step < ranks.twos - 1; step++)
         pcoll_halve(way, partner_of(rank, step, n), keeps_lower(rank, step, n));
     ranks.around = way->held;
-    for (; step < steps - 1; step++)
+    for (; step < ranks.steps - 1; step++)
         way->legs[way->legs_n++] = exchange_pieces(&ranks, rank, step);
     way->held = pieces_of(&ranks, rank, step - 1, 0, 1);
     pcoll_halve(way, partner_of(rank, step, n), rank % 2 == 0);
@@ -141,7 +145,7 @@ int pcoll_swing_build(const struct pcoll_schedule_of *of, struct pcoll_leg *legs
     struct pcoll_way way = {.legs = legs, .held = {0, *blocks}};
 
     if (skips)
-        halve_and_skip(of->rank, of->ranks, fold.core_log2 + 1, &way);
+        halve_and_skip(of->rank, of->ranks, &way);
     else
         halve_with_fold(&fold, &way);
     pcoll_turn_round(&way);

@@ -9,6 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "analysis/finding/exact_check.h"
 #include "sim/base/text/growing_string.h"
 
 /** In the order in which they are printed. */
@@ -72,6 +73,7 @@ struct pcs_run_signs {
     double invented_waiting;  /**< see pcs_delay_invented_waiting() */
     const char *doubt;        /**< why the round-level model may be wrong, after "because" */
     bool has_wider_intervals; /**< the intervals allow for that doubt */
+    struct pcs_exact_check exact_check;
     bool has_policy;
 };
 

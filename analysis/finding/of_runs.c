@@ -255,8 +255,9 @@ enum pcs_caveat_weight pcs_check_approximate(const struct pcs_evidence *e, struc
     pcs_caveat_say(out, "The round-level model is only approximate for %s", e->name);
     if (e->signs.doubt)
         pcs_caveat_say(out, ", because %s", e->signs.doubt);
-    pcs_caveat_say(out, ". %s--machine built-in is exact but slower.",
-                   e->signs.has_wider_intervals ? "The intervals are widened; " : "The option ");
+    pcs_caveat_say(out, ". %s", e->signs.has_wider_intervals ? "The intervals are widened. " : "");
+    if (out)
+        pcs_exact_check_advise(&e->signs.exact_check, out);
     return PCS_CAVEAT_DECISIVE;
 }
 

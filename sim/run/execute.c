@@ -3,7 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/finding/exact_check.h"
 #include "sim/run/estimate/blocks.h"
+#include "sim/run/estimate/cost.h"
 #include "sim/run/estimate/estimate.h"
 #include "sim/run/launch/smpirun.h"
 #include "sim/run/results/result_folder.h"
@@ -55,6 +57,24 @@ static enum pcs_status simulate_watched(struct pcs_execution *e, struct pcs_reco
     return status;
 }
 
+static void warn_of_doubt(const struct pcs_execution *e, const char *doubt)
+{
+    const struct pcs_scenario *s = e->scenario;
+    const struct pcs_exact_check check = {.messages =
+                                              pcs_estimate_messages(s, PCS_ON_BUILT_IN).messages,
+                                          .processor_s = pcs_estimate_run_s(s, PCS_ON_BUILT_IN),
+                                          .steps = s->steps};
+    struct pcs_string advice = {0};
+
+    pcs_exact_check_advise(&check, &advice);
+    pcs_notify(&e->notices,
+               "warning: the result for %s with %d ranks and seed %llu may be inaccurate, "
+               "because %s. %s",
+               pcs_kind_name(s->collective.kind), s->ranks, (unsigned long long)s->seed, doubt,
+               pcs_string_text(&advice));
+    pcs_string_fini(&advice);
+}
+
 static enum pcs_status simulate(struct pcs_execution *e, struct pcs_recorder *recorder,
                                 const atomic_bool *stop)
 {
@@ -80,11 +100,7 @@ static enum pcs_status simulate(struct pcs_execution *e, struct pcs_recorder *re
         status = PCS_FAILED;
     }
     if (status == PCS_OK && recorder->doubt)
-        pcs_notify(&e->notices,
-                   "warning: the result for %s with %d ranks and seed %llu may be "
-                   "inaccurate, because %s; check it with --machine built-in",
-                   pcs_kind_name(e->scenario->collective.kind), e->scenario->ranks,
-                   (unsigned long long)e->scenario->seed, recorder->doubt);
+        warn_of_doubt(e, recorder->doubt);
     return status;
 }
 

@@ -25,6 +25,9 @@ call 0 run job.yaml --machine rounds -o result --force -q
 grep -q warning err && fail 'a valid run got a warning'
 call 0 run job.yaml --machine rounds --set workload.compute.median=10us -o result --force
 says err 'warning: .* may be inaccurate, because'
+says err 'built-in, which simulates about [0-9]* messages in less than 1 s of processor time\.$'
+call 0 report result
+tr '\n' ' ' < out | grep -q 'try a few steps first' || fail 'the report proposes no shorter check'
 
 for setting in barrier=true costs.progress=shared collective.model_sync_period=4 \
     'collective={kind: wagma, group: 4, bytes: 1MB}' 'collective={kind: oktopk, bytes: 1MB}' \

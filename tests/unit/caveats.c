@@ -124,6 +124,32 @@ Test(caveats, take_the_copies_from_both_kinds_for_the_fair_gain)
     pcs_string_fini(&sentences);
 }
 
+Test(caveats, say_what_an_exact_check_costs)
+{
+    static const struct {
+        struct pcs_exact_check check;
+        const char *end;
+    } checks[] = {
+        {{0, 0, 0}, "every message. That can take hours, so try a few steps first."},
+        {{12345, 0.02, 10}, "about 12000 messages in less than 1 s of processor time."},
+        {{3.26e7, 45, 10}, "about 33 million messages in roughly 45 s of processor time."},
+        {{4e8, 900, 1}, "about 400 million messages in roughly 15 min of processor time."},
+        {{2.1e9, 9000, 60},
+         "about 2.1 billion messages in roughly 2.5 h of processor time. Try fewer steps first; "
+         "each takes roughly 2.5 min."},
+    };
+
+    for (size_t i = 0; i < sizeof checks / sizeof *checks; i++) {
+        const struct pcs_evidence evidence = {
+            .name = "solo", .signs = {.doubt = "rounds are long", .exact_check = checks[i].check}};
+        struct pcs_string sentences = {0};
+        pcs_caveat_explain(PCS_CAVEAT_APPROXIMATE, &evidence, &sentences);
+        const char *end = strstr(pcs_string_text(&sentences), checks[i].end);
+        cr_expect(end && strcmp(end, checks[i].end) == 0, "%s", pcs_string_text(&sentences));
+        pcs_string_fini(&sentences);
+    }
+}
+
 Test(caveats, follow_the_table_unless_they_can_reverse_a_claim)
 {
     struct pcs_evidence evidence = {.outcome.uncounted_share = 0.04};

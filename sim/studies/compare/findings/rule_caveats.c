@@ -8,6 +8,7 @@
 
 #include <gsl/gsl_statistics_double.h>
 
+#include "sim/run/estimate/cost.h"
 #include "sim/run/results/run_finding.h"
 #include "sim/studies/compare/comparison.h"
 #include "sim/studies/compare/job/scenario_traces.h"
@@ -137,6 +138,24 @@ static struct pcs_outcome outcome_of(const struct pcs_comparison *c, int rule)
                                 .copy_s = pcs_run_copy_s(&c->job.rules[rule].scenario)};
 }
 
+/* With --machine built-in all rules move, and the plan shortens their runs as far as it can. */
+static struct pcs_exact_check price_exact_check(const struct pcs_comparison *c)
+{
+    struct pcs_comparison exact = *c; /* only planned, so it owns nothing */
+
+    for (int i = 0; i < c->job.rules_n; i++)
+        exact.plans[i].machine = exact.plans[i].resample_machine = PCS_ON_BUILT_IN;
+    struct pcs_exact_check check = {.processor_s = pcs_compare_fit(&exact).processor_s};
+    const double steps = (double)c->seeds * pcs_compare_steps(&exact, PCS_ON_BUILT_IN, false) +
+                         (double)c->resamples * pcs_compare_steps(&exact, PCS_ON_BUILT_IN, true);
+    for (int i = 0; i < c->job.rules_n; i++) {
+        const struct pcs_scenario *rule = &c->job.rules[i].scenario;
+        check.messages +=
+            pcs_estimate_messages(rule, PCS_ON_BUILT_IN).messages / rule->steps * steps;
+    }
+    return check;
+}
+
 /** @return 0, or -1 when out of memory */
 static int add_rule(const struct pcs_comparison *c, int rule, struct pcs_evidence *evidence)
 {
@@ -207,6 +226,8 @@ static int word_caveat(struct pcs_comparison *c, enum pcs_caveat caveat,
              : others > 0 ? " and another rule"
                           : "");
     evidence.name = name;
+    if (caveat == PCS_CAVEAT_APPROXIMATE)
+        evidence.signs.exact_check = price_exact_check(c);
     pcs_caveat_explain(caveat, &evidence, &sentences);
     pcs_words_add(greatest >= PCS_CAVEAT_DECISIVE ? &c->warnings : &c->remarks, "%s",
                   pcs_string_text(&sentences));

@@ -35,7 +35,7 @@ def training(ranks: int) -> Scenario:
 
 
 # The name, the large and the small run, and the targets for the fields of Cost.
-CASES = [
+CASES: list[tuple[str, Scenario, Scenario, dict[str, float]]] = [
     ("topka, 80 / 10 ranks", sparse("topka", 80), sparse("topka", 10), {"seconds": 16, "mib": 9}),
     ("oktopk / gtopk, 72 ranks", sparse("oktopk", 72), sparse("gtopk", 72), {"mib": 2}),
     ("training with sync, 48 / 4 ranks", training(48), training(4), {"seconds": 3.5}),

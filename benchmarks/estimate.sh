@@ -34,9 +34,9 @@ measure built-in ranks=24 collective.{kind=backup-workers,payload=real,bytes=2MB
 measure built-in ranks=16 steps=40000 collective.bytes=8 output.trace=summary \
     'workload.delay={distribution: linear-skew, step: 9ms}'
 for kind in dense topka gaussiank topkdsa gtopk oktopk; do
-    measure built-in ranks=40 steps=4 gradients.values=laplace collective.{kind=$kind,bytes=3MB}
+    measure built-in ranks=40 steps=4 gradients.values=laplace collective.{kind=$kind,bytes=4MB}
 done
-measure built-in ranks=32 collective.{kind=majority,sparse=topka,late=replace,bytes=500KB,density=3%}
+measure built-in ranks=32 collective.{kind=majority,sparse=topka,late=replace,bytes=2MB,density=3%}
 for kind in sync topka oktopk; do
     measure built-in ranks=16 steps=6 "collective={kind: $kind}" \
         train.{model=perceptron,hidden=1200,points=256,batch=32,eval_points=16,momentum=0.9}
@@ -45,3 +45,4 @@ measure rounds ranks=500 steps=300 collective.{kind=quorum,arrivals=80%,buckets=
 measure rounds ranks=100000 steps=48 collective.kind=local-sgd platform.preset=a100-hdr output.trace=rounds
 measure rounds ranks=8192 steps=128 collective.{kind=hierarchical-sgd,levels=2x8/4xall}
 measure smpi ranks=1024 collective.bytes=64
+measure smpi ranks=40 collective.{kind=topka,bytes=1MB}

@@ -17,7 +17,7 @@ check() {
     holds "$estimated < 1.5 * $(peak result/manifest.yaml) && 1.5 * $estimated > $(peak result/manifest.yaml)"
 }
 check --machine rounds --set={barrier=false,ranks=128,steps=200,collective.{buckets=16,in_turn=true}}
-check --set={ranks=64,steps=2,collective.{kind=topka,bytes=256KiB}}
+check --set={ranks=64,steps=2,collective.{kind=topka,bytes=1MiB}}
 PCOLLSIM_MEMORY=much call 2 run small.yaml -o refused
 says err 'PCOLLSIM_MEMORY.*expected a size'
 

@@ -141,7 +141,7 @@ static void estimate(const struct pcs_scenario *scenario, enum pcs_simulator mac
         machine == PCS_ON_ROUNDS ? pcs_estimate_calibration_memory(&s) : channels(&s, machine);
     bytes[PAYLOADS] = payloads(&s, machine, lag);
     bytes[RECORDS] = records(&s, machine, has_folder, lag);
-    bytes[GRADIENTS] = s.ranks * pcs_estimate_sparse_bytes(&s);
+    bytes[GRADIENTS] = s.ranks * pcs_estimate_sparse_bytes(&s, machine);
     bytes[TRAINING] = training(&s);
     bytes[ALL] = 0;
     for (int i = 0; i < ALL; i++)

@@ -4,12 +4,13 @@
 #ifndef PCS_RUN_ESTIMATE_GROWTH_H
 #define PCS_RUN_ESTIMATE_GROWTH_H
 
+#include "sim/run/results/simulator.h"
 #include "sim/scenario/scenario.h"
 
 /** @return by how many steps a rank falls behind the rounds at most, as a mean over the ranks */
 double pcs_estimate_lag(const struct pcs_scenario *scenario);
 
 /** @return the bytes of one rank's sparse gradient, residual and gathered entries */
-double pcs_estimate_sparse_bytes(const struct pcs_scenario *scenario);
+double pcs_estimate_sparse_bytes(const struct pcs_scenario *scenario, enum pcs_simulator machine);
 
 #endif

@@ -12,6 +12,8 @@
 #define GATHERED_BYTES 20.0  /* per entry of all ranks, for gathering and merging */
 #define ROTATED_BYTES 7.0    /* on top, unless the ranks are a power of two */
 #define PARTIAL_BYTES 41.0   /* instead, in the engine's buffers */
+#define SHARED_BYTES 16.0    /* instead of these three, where all ranks share one copy */
+#define SELECTED_BYTES 16.0  /* then per entry that a rank selects or sums for its region */
 #define SUM_BYTES 12.5       /* per entry of the sum over all ranks */
 #define DENSE_SUM_BYTES 7.0  /* per element, once topkdsa sends the sum as a vector */
 #define DENSE_BYTES 10.0     /* per element, for the kind dense */
@@ -58,12 +60,27 @@ static double count_distinct(double elements, double draws)
     return -elements * expm1(-draws / elements);
 }
 
-static double exchange_bytes(const struct pcs_scenario *s, double elements, double selected)
+/* A rank's part of what the built-in machine holds once. @p sum counts the entries of the sum. */
+static double shared_bytes(const struct pcs_scenario *s, double selected, double sum)
+{
+    const enum pcs_kind kind = s->collective.kind;
+
+    if (s->sparse.partial != PCS_SPARSITY_NONE)
+        return SELECTED_BYTES * selected;
+    if (kind == PCS_KIND_TOPKA || kind == PCS_KIND_GAUSSIANK)
+        return SHARED_BYTES * selected;
+    return SELECTED_BYTES * selected + SHARED_BYTES * sum / s->ranks + PEER_BYTES * s->ranks;
+}
+
+static double exchange_bytes(const struct pcs_scenario *s, enum pcs_simulator machine,
+                             double elements, double selected)
 {
     const double ranks = s->ranks, overlap = s->gradients.overlap;
     const double sum = count_distinct(elements, selected * (overlap + (1 - overlap) * ranks));
     const enum pcs_kind kind = s->collective.kind;
 
+    if (machine == PCS_ON_BUILT_IN && kind != PCS_KIND_DENSE && kind != PCS_KIND_GTOPK)
+        return shared_bytes(s, selected, sum);
     if (s->sparse.partial != PCS_SPARSITY_NONE)
         return PARTIAL_BYTES * ranks * selected;
     if (kind == PCS_KIND_TOPKA || kind == PCS_KIND_GAUSSIANK)
@@ -76,7 +93,7 @@ static double exchange_bytes(const struct pcs_scenario *s, double elements, doub
     return kind == PCS_KIND_DENSE ? DENSE_BYTES * elements : GATHERED_BYTES * selected;
 }
 
-double pcs_estimate_sparse_bytes(const struct pcs_scenario *s)
+double pcs_estimate_sparse_bytes(const struct pcs_scenario *s, enum pcs_simulator machine)
 {
     const enum pcs_kind kind = s->collective.kind;
     const double elements = (double)s->collective.bytes / sizeof(float);
@@ -85,7 +102,7 @@ double pcs_estimate_sparse_bytes(const struct pcs_scenario *s)
         return 0;
     if (s->train.model != PCS_TRAIN_NONE)
         return (TRAINED_BYTES + (kind == PCS_KIND_OKTOPK ? OVERSHOOT_BYTES : 0)) * elements +
-               exchange_bytes(s, elements, pcs_sparse_k(s));
+               exchange_bytes(s, machine, elements, pcs_sparse_k(s));
     const double support = fmax(count_support(s, elements), 1);
     double selected = kind == PCS_KIND_DENSE ? support : fmin(pcs_sparse_k(s), support);
     if (kind == PCS_KIND_GAUSSIANK && selected > 0)
@@ -95,5 +112,5 @@ double pcs_estimate_sparse_bytes(const struct pcs_scenario *s)
     const double residual =
         fmin(elements, support + (1 - selected / support) * count_distinct(elements, draws));
     return DRAWN_BYTES * support + RESIDUAL_BYTES * residual +
-           exchange_bytes(s, elements, selected);
+           exchange_bytes(s, machine, elements, selected);
 }

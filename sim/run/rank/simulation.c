@@ -22,7 +22,7 @@ static bool has_draws(const struct pcs_scenario *s)
 static bool create_parts(struct pcs_simulation *sim)
 {
     const struct pcs_scenario *s = sim->scenario;
-    if (pcs_kind_is_sparse(s->collective.kind) &&
+    if ((pcs_kind_is_sparse(s->collective.kind) || s->sparse.partial != PCS_SPARSITY_NONE) &&
         !(sim->sparse = pcs_sparse_board_create(&sim->scaled, sim->recorder)))
         return false;
     if (s->train.model != PCS_TRAIN_NONE &&

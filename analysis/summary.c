@@ -172,6 +172,10 @@ static void add_staleness(struct pcs_summary *summary, struct rank *rank, uint64
 int pcs_summary_add_step(struct pcs_summary *summary, const struct pcs_step_row *row)
 {
     summary->has_steps = true;
+    if (summary->settings.update_gradients > 0 && row->taken_round == PCS_TAKEN_LEFT_OVER) {
+        summary->left_over++; /* The job has ended with its last update. */
+        return 0;
+    }
     if (row->step >= summary->settings.warmup) {
         summary->measured_n++;
         summary->uncounted_n +=
@@ -242,6 +246,31 @@ static double speed_of_job(const struct pcs_summary *summary)
     return if_finite(fmin(in_window, (double)steps / busiest_s));
 }
 
+/**
+ * The gradients per rank and second that parameter servers apply. The window opens as in
+ * speed_of_job(). Updates can come in bursts, so the whole run is used if the window holds fewer
+ * gradients than there are ranks.
+ */
+static double speed_of_servers(const struct pcs_summary *summary)
+{
+    const struct pcs_summary_settings *settings = &summary->settings;
+    const double share = (double)settings->update_gradients / settings->ranks;
+    const struct rank *opener = NULL;
+
+    for (int i = 0; i < settings->ranks; i++) {
+        const struct rank *rank = &summary->ranks[i];
+        if (rank->steps > 0 && rank->first_step - settings->warmup <= measured_steps(summary) / 2 &&
+            (!opener || rank->first_start_s > opener->first_start_s))
+            opener = rank;
+    }
+    if (settings->is_incomplete)
+        return (double)NAN;
+    if (!opener || (settings->steps - opener->first_step) * share < 1)
+        return if_finite(settings->steps * share / summary->end_s);
+    return if_finite((settings->steps - opener->first_step) * share /
+                     (summary->end_s - opener->first_start_s));
+}
+
 /** Figures over the ranks that have rows. */
 static void figure_ranks(struct pcs_summary *summary, struct pcs_summary_figures *figures)
 {
@@ -310,4 +339,8 @@ void pcs_summary_figures(struct pcs_summary *summary, uint32_t steps,
         figures->messages = summary->messages;
     }
     figure_ranks(summary, figures);
+    if (summary->settings.update_gradients > 0 && summary->has_steps) {
+        figures->throughput_job = speed_of_servers(summary);
+        figures->counted_share = 1;
+    }
 }

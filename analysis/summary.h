@@ -101,6 +101,9 @@ struct pcs_summary_settings {
     bool has_intervals; /**< takes 60 bytes a step, and 160 a rank */
     bool is_incomplete; /**< ranks may lack their first or last steps */
     bool has_residuals; /**< a replaced gradient stays in its rank's residual, so it counts */
+    /** The gradients in an update of parameter servers, and 0 for other kinds. Steps are updates
+     *  then, a rank has rows only for its gradients, and speeds count gradients per rank. */
+    int update_gradients;
     /** Called with the latency of each measured step of each rank; may be NULL. */
     void (*on_latency)(void *context, int rank, uint32_t step, double latency_s);
     void *context;

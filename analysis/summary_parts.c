@@ -39,6 +39,8 @@ struct pcs_interval pcs_summary_speed_interval(const struct pcs_summary *summary
 {
     if (summary->settings.is_incomplete)
         return pcs_interval_none("incomplete trace: no interval");
+    if (summary->settings.update_gradients > 0)
+        return pcs_interval_none("one run: no interval");
     /* for the mean time of a step; it tells whether the batches are long enough */
     const struct pcs_interval mean = pcs_interval_batch_means(
         summary->sums[TIME], summary->sums[STEPS], measured_steps(summary));

@@ -67,6 +67,8 @@ static inline double if_finite(double value)
 static inline double speed_of(const struct pcs_summary *summary, const struct rank *rank)
 {
     const double rank_s = rank->last_return_s - rank->first_start_s;
+    if (summary->settings.update_gradients > 0)
+        return rank_s > 0 ? rank->steps / rank_s : (double)INFINITY;
     const size_t steps = summary->settings.is_incomplete ? rank->step.number - rank->first_step + 1
                                                          : measured_steps(summary);
 

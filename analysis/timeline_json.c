@@ -16,6 +16,7 @@
 #include <string.h>
 
 #include "analysis/results/round_table.h"
+#include "analysis/results/run_servers.h"
 #include "sim/base/text/utf8.h"
 
 enum { RANKS = 1, ROUNDS, HELPERS, MESSAGES, FIRST_THREAD };
@@ -93,6 +94,8 @@ static void put_helper(const struct pcs_run *run, int rank, struct pcs_round_tab
         [PCS_GAVE_NULL] = "null", [PCS_GAVE_STALE] = "stale", [PCS_GAVE_FRESH] = "fresh"};
     const size_t buckets = (size_t)run->buckets;
 
+    if (pcs_run_update_gradients(run) > 0) /* No helper takes part in an update for its rank. */
+        return;
     for (size_t i = 0; i < rounds->n; i++) {
         const struct pcs_round_row *row = &rounds->items[i].row;
         const int64_t thread = thread_of(run, HELPERS, rank, row->bucket);

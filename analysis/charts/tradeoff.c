@@ -8,6 +8,7 @@
 #include <stdlib.h>
 
 #include "analysis/charts/chart.h"
+#include "analysis/results/run_servers.h"
 
 /* ---- jobs and labels ---------------------------------------------------------------------- */
 
@@ -89,6 +90,17 @@ static struct pcs_tradeoff_figure figure_of(const struct pcs_report_group *group
     return (struct pcs_tradeoff_figure){metric->value, metric->interval.low, metric->interval.high};
 }
 
+/** An update of parameter servers is only a part of a step of the other kinds. */
+static struct pcs_tradeoff_figure staleness_of(const struct pcs_report *report,
+                                               const struct pcs_report_group *group)
+{
+    const struct pcs_tradeoff_figure rounds = figure_of(group, "staleness_mean");
+    const double share = pcs_run_step_share(&report->runs[group->members[0]]);
+
+    return (struct pcs_tradeoff_figure){share * rounds.value, share * rounds.low,
+                                        share * rounds.high};
+}
+
 static struct pcs_tradeoff_point point_of(const struct pcs_tradeoff *tradeoff, int number)
 {
     const struct pcs_report *report = tradeoff->report;
@@ -99,7 +111,7 @@ static struct pcs_tradeoff_point point_of(const struct pcs_tradeoff *tradeoff, i
         .group = number,
         .job = tradeoff->jobs.of[number],
         .number = tradeoff->names.of[number] + 1,
-        .staleness = figure_of(group, "staleness_mean"),
+        .staleness = staleness_of(report, group),
         .speedup = is_baseline ? (struct pcs_tradeoff_figure){1, NAN, NAN}
                                : figure_of(group, tradeoff->basis.metric),
         .is_baseline = is_baseline,

@@ -99,6 +99,17 @@ struct pcs_log_signs {
     const char *after_removal; /**< a clause on the greater gain without them, or NULL */
 };
 
+/** With fewer gradients per rank, its start and its end distort a run of parameter servers. */
+#define PCS_FEW_GRADIENTS 10
+
+/** What a comparison needs to know if the steps of a run or of its baseline are updates. */
+struct pcs_server_signs {
+    bool is_own; /**< the run itself has parameter servers */
+    /** The gradients per rank of the run and of its baseline; zeros if neither has servers. */
+    double gradients[2];
+    double equal_steps; /**< that would give the run as many gradients as its baseline has */
+};
+
 /** How the recordings of a setting relate to those of the baseline. */
 struct pcs_recording_signs {
     /** The mean own time of a rank and that of each step's slowest rank, or 0. The second of each
@@ -123,6 +134,7 @@ struct pcs_evidence {
     struct pcs_run_signs signs;
     struct pcs_recording_signs recorded;
     struct pcs_log_signs log;
+    struct pcs_server_signs servers;
 };
 
 enum pcs_caveat_weight {

@@ -27,6 +27,9 @@ pcs_caveat_condition pcs_check_unequal_data, pcs_check_unchecked_data, pcs_check
 /* of_recordings.c: whether recordings can be compared. The second is a part of unequal-work. */
 pcs_caveat_condition pcs_check_no_baseline, pcs_check_own_times;
 
+/* of_servers.c: the part of unequal-work that counts gradients. */
+pcs_caveat_condition pcs_check_gradients;
+
 /* of_logs.c: how far measured times stand for the job. */
 pcs_caveat_condition pcs_check_one_step, pcs_check_pipeline_stages, pcs_check_partial_replicas,
     pcs_check_other_network, pcs_check_small_sample, pcs_check_few_ranks, pcs_check_few_nodes,

@@ -67,7 +67,8 @@ enum pcs_caveat_weight pcs_check_unequal_work(const struct pcs_evidence *e, stru
     const double own = e->outcome.compute_draws, other = e->baseline.compute_draws;
 
     if (!e->baseline_name || !(own > 0 && other > 0 && fabs(own - other) > 0))
-        return pcs_check_own_times(e, out);
+        return e->servers.gradients[1] > 0 ? pcs_check_gradients(e, out)
+                                           : pcs_check_own_times(e, out);
     pcs_caveat_say(out,
                    "The workloads differ: a step's compute time is the mean of %.0f draw%s with %s "
                    "and of %.0f with %s, and more draws leave less imbalance. Set "
@@ -118,7 +119,9 @@ enum pcs_caveat_weight pcs_check_diverged(const struct pcs_evidence *e, struct p
         pcs_caveat_say(out, "infinite.");
     else
         pcs_caveat_say(out, "%.3g.", e->outcome.loss);
-    pcs_caveat_say(out, " Lower train.rate, or bound the staleness with collective.max_staleness.");
+    pcs_caveat_say(out, " Lower train.rate, or %s.",
+                   e->servers.is_own ? "reduce the staleness with more collective.arrivals"
+                                     : "bound the staleness with collective.max_staleness");
     return PCS_CAVEAT_VOIDING;
 }
 
@@ -142,6 +145,7 @@ enum pcs_caveat_weight pcs_check_worse_loss(const struct pcs_evidence *e, struct
     const bool has_reached_target = e->outcome.targets_n > 0 && e->outcome.missed_n == 0;
 
     if (!e->baseline_name || has_diverged(e) || has_reached_target ||
+        pcs_check_gradients(e, NULL) != PCS_CAVEAT_SILENT ||
         !(e->baseline.loss > 0 && e->outcome.loss > WORSE_LOSS_FACTOR * e->baseline.loss))
         return PCS_CAVEAT_SILENT;
     pcs_caveat_say(out,
@@ -183,7 +187,7 @@ enum pcs_caveat_weight pcs_check_slowest_rank(const struct pcs_evidence *e, stru
     const bool gains_less = e->baseline_name && median_gain >= PCS_GAIN_MIN &&
                             median_gain - slowest_gain > fmax(median_gain / 2, PCS_GAIN_MIN);
 
-    if (e->compares_latency ||
+    if (e->compares_latency || e->servers.is_own || /* Servers wait for no particular rank. */
         !(gains_less || own->slowest_steps_per_s < LEFT_BEHIND * own->median_steps_per_s))
         return PCS_CAVEAT_SILENT;
     if (e->baseline_name)

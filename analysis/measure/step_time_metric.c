@@ -3,12 +3,15 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "analysis/results/run_servers.h"
+
 /** A step of the job ends with its last return. The batch means of these times give the width of
  *  the interval; their mean differs from the step time only where ranks skip steps or run ahead. */
 static struct pcs_interval interval_of(const struct pcs_tally *tally, double step_s)
 {
     const size_t n = tally->steps - tally->warmup;
     double *times_s = calloc(n + 1, sizeof *times_s);
+    const double share = pcs_run_step_share(tally->run);
     double end_s = 0, sum_s = 0;
 
     if (!times_s)
@@ -17,7 +20,7 @@ static struct pcs_interval interval_of(const struct pcs_tally *tally, double ste
         const double time_s = fmax(tally->last_return_s[step] - end_s, 0);
         end_s += time_s;
         if (step >= tally->warmup)
-            sum_s += times_s[step - tally->warmup] = time_s;
+            sum_s += times_s[step - tally->warmup] = time_s / share;
     }
     struct pcs_interval interval = pcs_interval_batch_means(times_s, NULL, n);
     interval.low += step_s - sum_s / (double)n;
@@ -29,13 +32,14 @@ static struct pcs_interval interval_of(const struct pcs_tally *tally, double ste
 void pcs_add_step_time_metrics(struct pcs_run *run, const struct pcs_tally *tally)
 {
     const struct pcs_metric *active = pcs_metrics_find(&run->metrics, "active_mean");
-    const double step_s = pcs_job_step_s(&run->summary.figures), ranks = run->summary.ranks;
+    const double step_s = pcs_job_step_s(&run->summary.figures);
+    const double gradients = run->summary.ranks * pcs_run_step_share(run); /* of a round */
 
     if (active) {
         struct pcs_interval interval = active->interval;
-        interval.low /= ranks;
-        interval.high /= ranks;
-        pcs_metrics_add(&run->metrics, "on_time_share", "1", active->value / ranks, interval);
+        interval.low /= gradients;
+        interval.high /= gradients;
+        pcs_metrics_add(&run->metrics, "on_time_share", "1", active->value / gradients, interval);
     }
     if (!isnan(step_s))
         pcs_metrics_add(&run->metrics, "step_time_s", "s", step_s,

@@ -5,6 +5,7 @@
 
 #include <gsl/gsl_minmax.h>
 
+#include "analysis/results/run_servers.h"
 #include "sim/base/text/array.h"
 
 bool pcs_tally_is_measured(const struct pcs_tally *tally, uint32_t step)
@@ -65,10 +66,14 @@ static void add_step(struct pcs_tally *tally, const struct pcs_step_row *row)
     if (row->taken_round == PCS_TAKEN_SKIPPED)
         return;
     pcs_round_table_add_call(&tally->rounds, row);
-    tally->last_return_s[row->step] = fmax(tally->last_return_s[row->step], row->return_s);
+    /* A call of parameter servers ends the step of its update. */
+    const bool is_served = tally->update_gradients > 0;
+    const uint32_t ended = is_served ? GSL_MIN(row->round, tally->steps) : row->step;
+    if (!is_served || row->taken_round >= 0)
+        tally->last_return_s[ended] = fmax(tally->last_return_s[ended], row->return_s);
     if (!isnan(row->loss)) {
-        add_to(tally, PCS_SERIES_LOSS, row->step, row->loss);
-        add_to(tally, PCS_SERIES_LOSS_TIME, row->step, row->return_s);
+        add_to(tally, PCS_SERIES_LOSS, ended, row->loss);
+        add_to(tally, PCS_SERIES_LOSS_TIME, ended, row->return_s);
     }
     if (is_measured)
         add_measured_call(tally, row);
@@ -110,11 +115,12 @@ static void add_round(struct pcs_tally *tally, const struct pcs_round_entry *rou
     tally->is_out_of_memory |= pcs_summary_add_round(tally->summary, row) < 0;
     if (!pcs_tally_is_measured(tally, row->round) || row->initiator == PCS_NO_INITIATOR)
         return;
+    const int arrived = tally->update_gradients > 0 ? tally->update_gradients : round->arrived;
     tally->partial_rounds++;
     add_to(tally, PCS_SERIES_FRESH, row->round, row->active);
-    add_to(tally, PCS_SERIES_ARRIVED, row->round, round->arrived);
+    add_to(tally, PCS_SERIES_ARRIVED, row->round, arrived);
     tally->by_fresh[row->active]++;
-    tally->by_arrived[round->arrived]++;
+    tally->by_arrived[arrived]++;
 }
 
 /** A recording has no rounds, but its steps tell which ranks were on time for each. */
@@ -153,6 +159,7 @@ static void allocate(struct pcs_tally *tally)
         .has_intervals = true,
         .is_incomplete = !pcs_run_has_all_steps(run),
         .has_residuals = run->has_residuals,
+        .update_gradients = tally->update_gradients,
         .on_latency = add_latency,
         .context = tally,
     });
@@ -173,8 +180,11 @@ int pcs_tally_read(const struct pcs_run *run, uint32_t warmup, struct pcs_tally 
 {
     const uint32_t steps = run->summary.steps;
 
-    *tally = (struct pcs_tally){
-        .run = run, .warmup = GSL_MIN(warmup, steps), .steps = steps, .lag_max = NAN};
+    *tally = (struct pcs_tally){.run = run,
+                                .warmup = GSL_MIN(warmup, steps),
+                                .steps = steps,
+                                .update_gradients = pcs_run_update_gradients(run),
+                                .lag_max = NAN};
     if (pcs_round_table_read(run, &tally->rounds, error) < 0)
         return -1;
     allocate(tally);

@@ -33,6 +33,7 @@ struct pcs_rank_tally {
 struct pcs_tally {
     const struct pcs_run *run;
     uint32_t warmup, steps; /**< the measured steps are warmup to steps - 1 */
+    int update_gradients;   /**< see pcs_run_update_gradients() */
     struct pcs_summary *summary;
     struct pcs_summary_figures figures;
     struct pcs_round_table rounds;

@@ -11,6 +11,7 @@
 #include "analysis/report/own_times.h"
 #include "analysis/report/recordings.h"
 #include "analysis/results/recorded_keys.h"
+#include "analysis/results/run_servers.h"
 #include "analysis/results/scenario_values.h"
 
 /* One shared key outweighs all the keys that are not shared. */
@@ -225,6 +226,56 @@ static int add_baseline(struct index *index, int run)
     return 0;
 }
 
+/* ---- parameter servers ----------------------------------------------------------------------- */
+
+/** These keys count updates, so equal work gives them other values than under other kinds. */
+static bool counts_steps(const char *path)
+{
+    static const char *const keys[] = {"steps", "warmup", "train.eval_every", "train.decay_every",
+                                       NULL};
+
+    return is_one_of(path, keys);
+}
+
+static bool is_of_job_in_any_steps(const struct pcs_run *run, const char *path)
+{
+    return is_of_job(run, path) && !counts_steps(path);
+}
+
+/** @return a point for each such key that has the same value, and two if it means the same work */
+static int score_steps(const struct pcs_run *run, const struct pcs_run *baseline)
+{
+    int score = 0;
+
+    for (int i = 0; i < run->scenario.items_n; i++) {
+        const char *path = run->scenario.items[i].path;
+        if (!counts_steps(path) || !pcs_run_is_setting(run, path))
+            continue;
+        const double own = pcs_run_number(run, path), other = pcs_run_number(baseline, path);
+        const double gap = own * pcs_run_step_share(run) - other * pcs_run_step_share(baseline);
+        score += fabs(gap) < 1 ? 2 : own == other;
+    }
+    return score;
+}
+
+static void pair_in_any_steps(const struct index *index, const struct pcs_run *run,
+                              struct pcs_report_pair *pair)
+{
+    double best = -1;
+
+    for (int i = 0; i < index->baselines_n; i++) {
+        const struct pcs_run *other = &index->report->runs[index->baselines[i]];
+        if (!pcs_runs_are_alike(run, other, is_of_job_in_any_steps) || likeness(run, other) < 0)
+            continue;
+        const double score = 1e6 * score_steps(run, other) + likeness(run, other);
+        if (score == best)
+            pair->rival = other;
+        if (score > best)
+            *pair = (struct pcs_report_pair){.baseline = other};
+        best = fmax(best, score);
+    }
+}
+
 /* ---- recordings without a baseline ----------------------------------------------------------- */
 
 static bool is_compared(const struct pcs_run *run, const char *path)
@@ -280,7 +331,12 @@ int pcs_report_pair(struct pcs_report *report)
     for (int i = 0; rc == 0 && i < report->runs_n; i++) {
         if (is_baseline(report, i))
             continue;
-        rc = pair_run(&index, values_n, &report->runs[i], &report->pairs[i]);
+        if (pcs_run_update_gradients(&report->runs[i]) > 0 ||
+            (index.baselines_n > 0 &&
+             pcs_run_update_gradients(&report->runs[*index.baselines]) > 0))
+            pair_in_any_steps(&index, &report->runs[i], &report->pairs[i]);
+        else
+            rc = pair_run(&index, values_n, &report->runs[i], &report->pairs[i]);
         if (report->has_recordings && !report->pairs[i].baseline)
             find_nearest(&index, &report->runs[i], &report->pairs[i]);
     }

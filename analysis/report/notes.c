@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "analysis/report/variation.h"
+#include "analysis/results/run_servers.h"
 
 #define REPEAT_OLD_RUNS "Repeat those runs; in a sweep, use --redo-stale."
 
@@ -62,4 +63,25 @@ void pcs_report_note_variation(const struct pcs_report *report, struct pcs_words
                       "Note: In %d of %d settings, the seeds changed no step time, so those times "
                       "have no interval.",
                       unchanged, report->groups_n);
+}
+
+void pcs_report_note_servers(const struct pcs_report *report, struct pcs_words *notes)
+{
+    double fewest = INFINITY;
+
+    for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
+        if (pcs_run_update_gradients(run) > 0)
+            fewest = fmin(fewest, run->summary.steps * pcs_run_step_share(run));
+    }
+    if (isinf(fewest))
+        return;
+    pcs_words_add(notes,
+                  "Note: For parameter-server, the step time is the time for as many gradients "
+                  "as there are ranks. Its steps and its staleness count updates, so equal "
+                  "work needs ranks / arrivals times the steps of another kind.");
+    if (fewest < PCS_FEW_GRADIENTS)
+        pcs_words_add(notes,
+                      "Note: A run of parameter-server has only %.3g gradients per rank, so its "
+                      "figures are rough and its staleness is too low. Run more steps.",
+                      fewest);
 }

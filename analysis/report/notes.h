@@ -13,4 +13,7 @@ void pcs_report_note_window(const struct pcs_report *report, struct pcs_words *n
 /** Append a note if the seeds changed nothing, or not the delays. */
 void pcs_report_note_variation(const struct pcs_report *report, struct pcs_words *notes);
 
+/** Say what the figures of parameter servers mean, if there are any. */
+void pcs_report_note_servers(const struct pcs_report *report, struct pcs_words *notes);
+
 #endif

@@ -7,13 +7,14 @@
 #include "analysis/report/figure_text.h"
 #include "analysis/report/typical_steps.h"
 #include "analysis/report/view_figures.h"
+#include "analysis/results/run_servers.h"
 
 /* A greater share is printed as 100 %. */
 #define COUNTED_SHARE_OF_ALL 0.995
 
 static bool can_be_drawn(const struct pcs_run *run)
 {
-    return run && pcs_run_has_all_steps(run) && run->summary.steps > 0 &&
+    return run && pcs_run_has_all_steps(run) && pcs_typical_steps_n(run) > 0 &&
            (run->has_rounds || run->recording);
 }
 
@@ -78,7 +79,7 @@ static void say_choice(const struct pcs_typical_steps *runs, int n, struct pcs_s
     const uint32_t first = runs->timeline.first_step;
 
     for (int i = 0; i < n; i++) {
-        if (first < runs[i].run->warmup) {
+        if (first < runs[i].run->warmup * pcs_run_step_share(runs[i].run)) {
             pcs_string_add(text, "These steps belong to the warm-up, because no later step can be "
                                  "shown.");
             return;
@@ -111,6 +112,10 @@ static void put_explanation(const struct pcs_report *report, const struct pcs_re
         pcs_string_add(&text, " With %s, only %s of the work counts towards the goodput.",
                        last->run->summary.kind, share);
     }
+    if (pcs_run_update_gradients(runs->run) > 0 || pcs_run_update_gradients(last->run) > 0)
+        pcs_string_add(&text,
+                       " With parameter-server, a step counts after as many gradients as there are "
+                       "ranks, and a gradient has the number of the step in which it was begun.");
     if (runs->has_skips || last->has_skips)
         pcs_string_add(&text, " Where a rank's numbers jump, it has skipped steps.");
     if (last->run->buckets > 1)

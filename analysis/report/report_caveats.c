@@ -4,6 +4,7 @@
 #include "analysis/finding/outcome.h"
 #include "analysis/report/report.h"
 #include "analysis/results/run_recording.h"
+#include "analysis/results/run_servers.h"
 #include "analysis/results/scenario_values.h"
 
 /** Chance can raise a caveat in a few of many seeds, so a group needs it in half of its runs.
@@ -35,6 +36,18 @@ static void add_own_times(struct pcs_recording_signs *signs, const struct pcs_ru
     }
 }
 
+static void add_gradients(struct pcs_server_signs *signs, const struct pcs_run *run,
+                          const struct pcs_run *baseline, int n)
+{
+    const double other = baseline->summary.steps * pcs_run_step_share(baseline);
+
+    if (pcs_run_update_gradients(run) == 0 && pcs_run_update_gradients(baseline) == 0)
+        return;
+    signs->gradients[0] += run->summary.steps * pcs_run_step_share(run) / n;
+    signs->gradients[1] += other / n;
+    signs->equal_steps += other / pcs_run_step_share(run) / n;
+}
+
 static void add_rejection(const struct pcs_report *report, int number,
                           struct pcs_recording_signs *signs)
 {
@@ -60,6 +73,7 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
                                     .compares_latency = pcs_report_has_barrier(report, first),
                                     .data = report->data,
                                     .has_mixed_revisions = report->has_mixed_revisions,
+                                    .servers.is_own = pcs_run_update_gradients(first) > 0,
                                     .stored = find_stored(report, group)};
     int pairs_n = 0;
 
@@ -75,6 +89,7 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
         pcs_outcome_add(&evidence.baseline, &one, pairs_n);
         evidence.baseline_name = report->baseline;
         add_own_times(&evidence.recorded, &report->runs[group->members[i]], baseline, pairs_n);
+        add_gradients(&evidence.servers, &report->runs[group->members[i]], baseline, pairs_n);
     }
     if (pairs_n == 0 && report->pairs[group->members[0]].nearest)
         add_rejection(report, group->members[0], &evidence.recorded);

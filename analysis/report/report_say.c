@@ -7,6 +7,7 @@
 
 #include "analysis/finding/goodput.h"
 #include "analysis/report/report_view.h"
+#include "analysis/results/run_servers.h"
 #include "sim/kinds/kinds.h"
 
 /* A kind that is faster by less is not worth the trouble. */
@@ -77,7 +78,10 @@ static void say_on_time(const struct pcs_report *report, const char *kind, struc
     else if (!age.lowest)
         pcs_string_set(text, "Gradients on time: %s.", shares);
     else
-        pcs_string_set(text, "Gradients on time: %s; mean staleness: %s steps.", shares, ages);
+        pcs_string_set(text, "Gradients on time: %s; mean staleness: %s %s.", shares, ages,
+                       pcs_run_update_gradients(&report->runs[age.highest->members[0]]) > 0
+                           ? "updates"
+                           : "steps");
 }
 
 /* ---- one setting -------------------------------------------------------------------------- */

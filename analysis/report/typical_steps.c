@@ -2,6 +2,9 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <sys/param.h>
+
+#include "analysis/results/run_servers.h"
 
 /* An error that outweighs a misfit of the step times by a factor of two. */
 #define ERROR_OF_ENDED_RANK 0.7
@@ -15,11 +18,23 @@ double pcs_typical_step_time(const struct pcs_run *run)
     return metric ? metric->value : (double)NAN;
 }
 
+uint32_t pcs_typical_steps_n(const struct pcs_run *run)
+{
+    return (uint32_t)(run->summary.steps * pcs_run_step_share(run) + 1e-9);
+}
+
+/** @return the first step of a picture that begins no earlier than the run's @p step */
+static uint32_t drawn_step(const struct pcs_run *run, uint32_t step)
+{
+    return (uint32_t)ceil(step * pcs_run_step_share(run) - 1e-9);
+}
+
 /* ---- steps with all their buckets --------------------------------------------------------- */
 
 struct whole_step {
     struct pcs_timeline_step drawn; /**< without start_s */
     int bucket;                     /**< whose call ends the computation */
+    uint32_t round;                 /**< for whose start it waits */
     bool is_skipped;
 };
 
@@ -54,6 +69,7 @@ static void add_call(struct whole_step *step, const struct pcs_step_row *row)
  */
 static int next_step(struct pcs_run_trace *trace, struct whole_step *step)
 {
+    const bool is_served = pcs_run_update_gradients(trace->run) > 0;
     struct pcs_step_row row;
 
     for (int bucket = 0; bucket < trace->run->buckets; bucket++) {
@@ -63,23 +79,24 @@ static int next_step(struct pcs_run_trace *trace, struct whole_step *step)
         if (bucket == 0) {
             const double end_s = row.rank == step->drawn.rank ? step->drawn.return_s : 0;
             *step = (struct whole_step){.drawn = {.rank = row.rank,
-                                                  .step = row.step,
+                                                  .step = drawn_step(trace->run, row.step),
                                                   .begin_s = end_s,
                                                   .arrive_s = end_s,
                                                   .return_s = end_s},
+                                        .round = is_served ? row.round : row.step,
                                         .is_skipped = true};
         }
         if (row.taken_round != PCS_TAKEN_SKIPPED)
             add_call(step, &row);
     }
-    return step->drawn.step < trace->run->summary.steps;
+    return step->round < trace->run->summary.steps;
 }
 
 /* ---- the choice --------------------------------------------------------------------------- */
 
 static int read_progress(struct pcs_typical_steps *typical, struct pcs_error *error)
 {
-    const size_t n = typical->run->summary.steps;
+    const size_t n = pcs_typical_steps_n(typical->run);
     double *progress_s = calloc(n + 1, sizeof *progress_s);
     struct whole_step step = {0};
     struct pcs_run_trace trace;
@@ -90,9 +107,10 @@ static int read_progress(struct pcs_typical_steps *typical, struct pcs_error *er
     typical->first_end_s = INFINITY;
     int rc = pcs_run_steps_open(typical->run, &trace, error);
     while (rc >= 0 && (rc = next_step(&trace, &step)) > 0) {
-        progress_s[step.drawn.step] = fmax(progress_s[step.drawn.step], step.drawn.begin_s);
+        const size_t i = step.drawn.step < n ? step.drawn.step : n;
+        progress_s[i] = fmax(progress_s[i], step.drawn.begin_s);
         progress_s[n] = fmax(progress_s[n], step.drawn.return_s);
-        if (step.drawn.step == n - 1)
+        if (step.round == typical->run->summary.steps - 1)
             typical->first_end_s = fmin(typical->first_end_s, step.drawn.return_s);
     }
     pcs_run_trace_close(&trace);
@@ -104,7 +122,7 @@ static int read_progress(struct pcs_typical_steps *typical, struct pcs_error *er
 /** @return the time of @p steps steps from @p first on, or of those that the run still has */
 static double duration_of(const struct pcs_typical_steps *typical, uint32_t first, uint32_t steps)
 {
-    const uint32_t left = typical->run->summary.steps - first;
+    const uint32_t left = pcs_typical_steps_n(typical->run) - first;
 
     return typical->progress_s[first + (steps < left ? steps : left)] - typical->progress_s[first];
 }
@@ -118,7 +136,7 @@ static double error_of(const struct pcs_typical_steps *runs, int runs_n, uint32_
 
     for (int i = 0; i < runs_n; i++) {
         const double *from_s = runs[i].progress_s + first;
-        const size_t left = runs[i].run->summary.steps - first;
+        const size_t left = pcs_typical_steps_n(runs[i].run) - first;
         const double done = pcs_timeline_steps_within(from_s, left + 1, seconds);
         sum += fabs(log(seconds / (done * pcs_typical_step_time(runs[i].run))));
         if (*from_s + seconds > runs[i].first_end_s) /* That rank's row would end early. */
@@ -133,8 +151,8 @@ static uint32_t choose_first(const struct pcs_typical_steps *runs, int runs_n)
     double least = INFINITY;
 
     for (int i = 0; i < runs_n; i++) {
-        warmup = runs[i].run->warmup > warmup ? runs[i].run->warmup : warmup;
-        end = runs[i].run->summary.steps < end ? runs[i].run->summary.steps : end;
+        warmup = MAX(warmup, drawn_step(runs[i].run, runs[i].run->warmup));
+        end = MIN(end, pcs_typical_steps_n(runs[i].run));
     }
     uint32_t best = warmup < end ? warmup : 0;
     for (uint32_t first = warmup; first < end && end - first >= PCS_TIMELINE_DRAWN_STEPS; first++) {
@@ -207,16 +225,17 @@ static int read_window(struct pcs_typical_steps *typical, uint32_t first, double
 {
     const size_t buckets = (size_t)typical->run->buckets;
     const double origin_s = typical->progress_s[first];
+    const bool is_served = pcs_run_update_gradients(typical->run) > 0;
     struct whole_step step = {0};
     struct pcs_run_trace trace;
     int rc = pcs_run_steps_open(typical->run, &trace, error);
 
     while (rc >= 0 && (rc = next_step(&trace, &step)) > 0) {
-        if (step.drawn.step < first || step.drawn.return_s < origin_s ||
+        if ((step.drawn.step < first && !is_served) || step.drawn.return_s < origin_s ||
             step.drawn.begin_s - origin_s >= seconds)
             continue;
         typical->has_skips |= step.is_skipped;
-        step.drawn.start_s = starts_s[step.drawn.step * buckets + (size_t)step.bucket];
+        step.drawn.start_s = starts_s[step.round * buckets + (size_t)step.bucket];
         if (isnan(step.drawn.start_s) && step.drawn.fate == PCS_FATE_LATE)
             step.drawn.fate = PCS_FATE_ON_TIME; /* A local step has no round to miss. */
         if (!step.is_skipped)
@@ -241,11 +260,12 @@ static int read_timeline(struct pcs_typical_steps *typical, uint32_t first, doub
     if (rc == 0)
         rc = read_window(typical, first, seconds, starts_s, error);
     free(starts_s);
-    typical->timeline = (struct pcs_timeline){.steps = typical->steps,
-                                              .steps_n = typical->steps_n,
-                                              .first_step = first,
-                                              .progress_s = typical->progress_s + first,
-                                              .progress_n = (size_t)run->summary.steps - first + 1};
+    typical->timeline =
+        (struct pcs_timeline){.steps = typical->steps,
+                              .steps_n = typical->steps_n,
+                              .first_step = first,
+                              .progress_s = typical->progress_s + first,
+                              .progress_n = (size_t)pcs_typical_steps_n(run) - first + 1};
     return rc;
 }
 

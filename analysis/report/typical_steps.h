@@ -38,4 +38,8 @@ void pcs_typical_steps_fini(struct pcs_typical_steps *typical);
 /** @return the run's metric `step_time_s`, or NAN */
 double pcs_typical_step_time(const struct pcs_run *run);
 
+/** @return the steps of a run in a picture, each of which has as many gradients as there are ranks
+ */
+uint32_t pcs_typical_steps_n(const struct pcs_run *run);
+
 #endif

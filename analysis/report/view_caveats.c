@@ -75,6 +75,7 @@ int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_repo
             return -1;
     }
     pcs_report_note_recordings(report, &view->minor);
+    pcs_report_note_servers(report, &view->minor);
     pcs_report_note_window(report, &view->minor);
     pcs_report_note_variation(report, &view->minor);
     return view->decisive.failed || view->minor.failed ? -1 : 0;

@@ -101,7 +101,9 @@ static void read_quorum(struct pcs_run *run, const struct pcs_yaml_keys *scenari
     if (pcs_run_seconds(run, "collective.grace") > 0 || pcs_run_policy_label(run) ||
         pcs_run_word_is(run, "collective.next_step", "newest") == PCS_TRUTH_YES ||
         pcs_yaml_find(scenario, "collective.blocks") ||
-        pcs_yaml_find(scenario, "collective.group") || pcs_yaml_find(scenario, "collective.levels"))
+        pcs_yaml_find(scenario, "collective.group") ||
+        pcs_yaml_find(scenario, "collective.levels") ||
+        pcs_yaml_find(scenario, "collective.servers"))
         return;
     run->drawn = candidates ? candidates : read_amount(run, "drawn", ranks);
     run->arrivals = !candidates ? read_amount(run, "arrivals", run->drawn)

@@ -124,7 +124,7 @@ struct pcs_run_trace {
     FILE *in;
     struct pcs_file_path name;
     struct pcs_csv_reader csv;
-    uint64_t rows_n; /**< so far */
+    uint64_t rows_n; /**< so far, with those that a run of parameter servers omits */
 };
 
 /** Open a trace that the run has; it may be packed with gzip. @return 0, or -1 with the error

@@ -8,6 +8,7 @@
 #include <gsl/gsl_minmax.h>
 
 #include "analysis/results/run.h"
+#include "analysis/results/run_servers.h"
 #include "sim/base/text/array.h"
 
 /* Arrays are sized by the largest numbers in the file. Larger ones indicate a damaged file. */
@@ -75,6 +76,11 @@ static int check_one_run(const struct pcs_run *run, const struct pcs_csv_reader 
         const bool is_earlier = row->rank == previous->rank && row->step > previous->step &&
                                 row->taken_round != PCS_TAKEN_SKIPPED &&
                                 row->arrive_s < previous->arrive_s;
+        if (!run->has_folder && pcs_rows_are_of_servers(previous, row))
+            return pcs_error_set(csv->error,
+                                 "%s: the steps are updates of parameter servers, which this file "
+                                 "alone does not describe; expected its result folder",
+                                 csv->name);
         if (is_repeated || is_earlier)
             return pcs_error_set(
                 csv->error, "%s: rank %d, step %" PRIu32 " %s, expected the rows of one run",

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "analysis/results/run.h"
+#include "analysis/results/run_servers.h"
 #include "sim/base/text/stream.h"
 
 int pcs_run_trace_open(const char *folder, const char *file, const struct pcs_column *columns,
@@ -49,7 +50,8 @@ void pcs_run_trace_close(struct pcs_run_trace *trace)
     fclose(trace->in);
 }
 
-/* There is a row for each rank, step and bucket, in this order. */
+/* There is a row for each rank, step and bucket, in this order. A rank of parameter servers goes
+   on with the step after the round that has answered it. */
 static int read_step(struct pcs_run_trace *trace, struct pcs_step_row *row)
 {
     const uint64_t buckets = (uint64_t)trace->run->buckets;
@@ -61,8 +63,12 @@ static int read_step(struct pcs_run_trace *trace, struct pcs_step_row *row)
     if (rc < 0 || (rc == 0 && n == all))
         return rc;
     if (rc > 0 && n < all && (uint64_t)row->rank == n / calls && row->step == n % calls / buckets &&
-        (uint64_t)row->bucket == n % buckets)
+        (uint64_t)row->bucket == n % buckets) {
+        if (row->round > row->step && row->round < calls &&
+            pcs_run_update_gradients(trace->run) > 0)
+            trace->rows_n += row->round - row->step;
         return 1;
+    }
     if (rc > 0)
         snprintf(found, sizeof found, "rank %d, step %" PRIu32 ", bucket %d", row->rank, row->step,
                  row->bucket);

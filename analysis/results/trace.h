@@ -83,7 +83,7 @@ struct pcs_message_row {
     double start_s, end_s; /**< on the network, without the overheads at its ends */
     double alone_s;        /**< what it would take if there were no other message */
     int bucket;
-    const char *kind;          /**< block, token, report or model-sync */
+    const char *kind;          /**< block, token, report, model-sync, push or pull */
     const char *limiting_link; /**< that cost it the most time; NULL or "" if none did */
 };
 

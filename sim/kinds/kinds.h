@@ -13,6 +13,7 @@ enum pcs_carrier {
     PCS_CARRIER_SPARSE,  /**< sparse/: blocking calls */
     PCS_CARRIER_ENGINE,  /**< the engine, with a helper where one is needed */
     PCS_CARRIER_GROUPS,  /**< the engine, which averages weights inside groups of ranks */
+    PCS_CARRIER_SERVERS, /**< parameter servers, to which the ranks push their gradients */
 };
 
 /* For whom a round waits. */
@@ -78,7 +79,10 @@ enum pcs_start {
     ROW(D_PSGD, "d-psgd", GROUPS, ALL, "drawn: 100%; arrivals: 100%; average: weights",            \
         "each rank averages its weights with those of both neighbours on a ring")                  \
     ROW(SGP, "sgp", GROUPS, ALL, "drawn: 100%; arrivals: 100%; average: weights",                  \
-        "each rank averages its weights with those of the rank 1, 2, 4, ... places before it")
+        "each rank averages its weights with those of the rank 1, 2, 4, ... places before it")     \
+    ROW(PARAMETER_SERVER, "parameter-server", SERVERS, GIVEN,                                      \
+        "drawn: 100%; arrivals: 1; output.trace: rounds",                                          \
+        "servers update the weights after every `arrivals` gradients, however stale")
 /* clang-format on */
 
 #define PCS_KIND_MEMBER(id, name, carrier, start, settings, help) PCS_KIND_##id,

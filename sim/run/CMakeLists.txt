@@ -1,5 +1,5 @@
 # A simulation, whatever the machine: what the ranks share, what each does, and the result.
-file(GLOB sources CONFIGURE_DEPENDS policy/*.c rank/*.c results/*.c)
+file(GLOB sources CONFIGURE_DEPENDS policy/*.c rank/*.c rank/servers/*.c results/*.c)
 pcs_add_library(pcs_run ${sources})
 target_link_libraries(pcs_run PUBLIC
   pcoll_sparse pcs_scenario pcs_train pcs_workloads pcs_analysis pcs_version pcs_store)

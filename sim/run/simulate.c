@@ -147,6 +147,10 @@ enum pcs_status pcs_simulator_check(enum pcs_simulator simulator,
         return PCS_REFUSE(error,
                           "collective.policy needs a simulated machine, because real ranks have no "
                           "common view of each other; use --machine built-in, smpi or rounds");
+    if (simulator == PCS_ON_MPI && pcs_kind_has_servers(scenario->collective.kind))
+        return PCS_REFUSE(
+            error, "collective.kind: parameter-server needs a simulated machine, because its "
+                   "servers share memory; use --machine built-in or smpi");
     return pcs_policy_check_file(scenario, error);
 }
 

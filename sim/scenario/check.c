@@ -6,6 +6,7 @@
 
 #include "sim/scenario/key.h"
 #include "sim/scenario/key_groups.h"
+#include "sim/scenario/key_servers.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/smpi_allreduce.h"
 
@@ -73,7 +74,9 @@ static int check_training(const struct subject *subject)
          "averaged weights cannot carry the loss; expected no target"},
         {has_target && pcs_kind_is_sparse(c->kind), "train.target_loss",
          "the sum of a sparse kind cannot carry the loss; expected no target"},
-        {has_target && !pcs_step_is_blocking(s, 0) && c->sync_period == 0, "train.target_loss",
+        {has_target && !pcs_step_is_blocking(s, 0) && c->sync_period == 0 &&
+             !pcs_kind_has_servers(c->kind),
+         "train.target_loss",
          "is looked at only in rounds that wait for all ranks; expected collective.sync_period, "
          "or kind sync or mpi"},
         {.path = NULL},
@@ -181,6 +184,14 @@ static int check_groups(const struct subject *subject)
 {
     struct pcs_phrase why = {""};
     const char *path = pcs_groups_find_misfit(subject->scenario, &why);
+
+    return path ? refuse(subject, path, why.text) : 0;
+}
+
+static int check_servers(const struct subject *subject)
+{
+    struct pcs_phrase why = {""};
+    const char *path = pcs_servers_find_misfit(subject->scenario, &why);
 
     return path ? refuse(subject, path, why.text) : 0;
 }
@@ -404,6 +415,8 @@ int pcs_scenario_check(const struct pcs_scenario *scenario, const struct pcs_nod
 {
     const struct subject subject = {scenario, root, error};
 
+    if (check_servers(&subject) < 0)
+        return -1;
     return check_policy(&subject) < 0 || check_training(&subject) < 0 ||
                    check_network(&subject) < 0 || check_limits(&subject) < 0 ||
                    check_groups(&subject) < 0 || check_rounds(&subject) < 0 ||

@@ -6,10 +6,12 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "sim/base/text/stream.h"
 #include "sim/scenario/key.h"
 #include "sim/scenario/key_groups.h"
+#include "sim/scenario/key_servers.h"
 #include "sim/scenario/load.h"
 
 /* The name of a scenario that has none: its file's, with only the characters a name may have. */
@@ -39,14 +41,14 @@ static void complete_training(struct pcs_scenario *s, const struct pcs_node *roo
     if (train->model == PCS_TRAIN_NONE)
         return;
     if (train->eval_every == 0)
-        train->eval_every = epoch_steps;
+        train->eval_every = (uint32_t)MIN(pcs_steps_for_gradients(s, epoch_steps), INT_MAX);
     if (pcs_scenario_meets(s, PCS_IF_UPDATES_MISSED) &&
         !pcs_node_at(root, "collective.sync_period"))
         c->sync_period = train->eval_every;
     if (!pcs_node_at(root, "collective.bytes") && !pcs_node_at(root, "collective.elements"))
         c->bytes = pcs_training_elements(s) * pcs_type_size(c->type);
     if (train->epochs > 0) {
-        const uint64_t steps = (uint64_t)train->epochs * epoch_steps;
+        const uint64_t steps = pcs_steps_for_gradients(s, (uint64_t)train->epochs * epoch_steps);
         s->steps = steps <= INT_MAX ? (uint32_t)steps : 0; /* refused below */
         if (!pcs_node_at(root, "warmup"))
             s->warmup = s->steps > 1 ? 1 : 0;
@@ -125,7 +127,7 @@ static int complete_buckets(struct pcs_collective_spec *c, const struct pcs_node
                                 c->bucket_bytes, size);
         n = c->bytes > c->bucket_bytes ? (c->bytes - 1) / c->bucket_bytes + 1 : 1;
     }
-    if (pcs_kind_has_groups(c->kind)) { /* Weights are averaged as one vector. */
+    if (pcs_kind_has_groups(c->kind) || pcs_kind_has_servers(c->kind)) { /* one vector */
         pcs_layers_destroy(c->table);
         c->table = NULL;
         return 0;

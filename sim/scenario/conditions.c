@@ -11,6 +11,7 @@ bool pcs_scenario_meets(const struct pcs_scenario *scenario, enum pcs_condition 
     const bool is_sparse =
         pcs_kind_is_sparse(kind) || scenario->sparse.partial != PCS_SPARSITY_NONE;
     const bool is_ungrouped = pcs_kind_has_engine(kind) && !pcs_kind_has_groups(kind);
+    const bool has_servers = pcs_kind_has_servers(kind);
     const bool is_synthetic = is_sparse && !trains && !scenario->gradients.file;
     const bool is_given[PCS_CONDITIONS] = {
         [PCS_ALWAYS] = true,
@@ -29,15 +30,16 @@ bool pcs_scenario_meets(const struct pcs_scenario *scenario, enum pcs_condition 
         [PCS_IF_GIVEN] = pcs_kind_row(kind)->start >= PCS_START_GIVEN,
         [PCS_IF_PARTIAL] = is_ungrouped && !pcs_kind_waits_for_all(kind),
         [PCS_IF_BLOCKING] = is_ungrouped && pcs_kind_waits_for_all(kind),
-        [PCS_IF_ENGINE] = pcs_kind_has_engine(kind),
+        [PCS_IF_ENGINE] = pcs_kind_has_engine(kind) || has_servers,
         [PCS_IF_UNGROUPED] = is_ungrouped,
         [PCS_IF_ROTATING_GROUPS] = pcs_kind_rotates_groups(kind),
         [PCS_IF_NEIGHBOURS] = pcs_kind_has_neighbours(kind),
-        [PCS_IF_SCHEDULE] = !pcs_kind_is_sparse(kind) && !pcs_kind_has_neighbours(kind),
+        [PCS_IF_SCHEDULE] =
+            !pcs_kind_is_sparse(kind) && !pcs_kind_has_neighbours(kind) && !has_servers,
         [PCS_IF_NAMED_SCHEDULE] = !c->schedule_file,
         [PCS_IF_LEVELS] = kind == PCS_KIND_HIERARCHICAL_SGD,
         [PCS_IF_SYNC_PERIOD] = is_ungrouped || kind == PCS_KIND_WAGMA,
-        [PCS_IF_BUCKETS] = !pcs_kind_is_sparse(kind) && !pcs_kind_has_groups(kind),
+        [PCS_IF_BUCKETS] = !pcs_kind_is_sparse(kind) && !pcs_kind_has_groups(kind) && !has_servers,
         [PCS_IF_NOT_SPARSE] = !pcs_kind_is_sparse(kind),
         [PCS_IF_SPARSE] = is_sparse,
         [PCS_IF_DENSITY] = is_sparse && kind != PCS_KIND_DENSE,
@@ -52,6 +54,9 @@ bool pcs_scenario_meets(const struct pcs_scenario *scenario, enum pcs_condition 
         [PCS_IF_STALENESS_BOUND] = c->max_staleness != PCS_NO_STALENESS_BOUND,
         [PCS_IF_ONE_STEP] = scenario->steps == 1,
         [PCS_IF_SAMPLE] = scenario->sample > 1,
+        [PCS_IF_SERVERS] = has_servers,
+        [PCS_IF_DRAWN] = pcs_kind_row(kind)->start >= PCS_START_GIVEN && !has_servers,
+        [PCS_IF_FLUSH] = !pcs_kind_is_sparse(kind) && !has_servers,
     };
 
     return is_given[condition];

@@ -30,8 +30,8 @@ enum pcs_condition {
     PCS_IF_GIVEN,          /**< it says how many ranks start a round */
     PCS_IF_PARTIAL,        /**< rounds do not wait for all */
     PCS_IF_BLOCKING,       /**< they do, and the engine carries them out */
-    PCS_IF_ENGINE,
-    PCS_IF_UNGROUPED, /**< the engine runs the rounds, and each spans all ranks */
+    PCS_IF_ENGINE,         /**< the engine or the servers run the rounds */
+    PCS_IF_UNGROUPED,      /**< the engine runs the rounds, and each spans all ranks */
     PCS_IF_ROTATING_GROUPS,
     PCS_IF_NEIGHBOURS,
     PCS_IF_SCHEDULE,       /**< a round is a dense allreduce */
@@ -53,6 +53,9 @@ enum pcs_condition {
     PCS_IF_STALENESS_BOUND,
     PCS_IF_ONE_STEP,
     PCS_IF_SAMPLE,
+    PCS_IF_SERVERS,
+    PCS_IF_DRAWN, /**< it says among how many ranks the arrivals count */
+    PCS_IF_FLUSH, /**< the kind can have a closing round */
     PCS_CONDITIONS
 };
 

@@ -14,6 +14,7 @@
 #include "sim/scenario/delay_spec.h"
 #include "sim/scenario/drawn_nodes.h"
 #include "sim/scenario/key.h"
+#include "sim/scenario/key_servers.h"
 #include "sim/scenario/schedule_file/schedule_file.h"
 #include "sim/scenario/stored.h"
 #include "workloads/gradient_table.h"
@@ -222,8 +223,8 @@ static int tell_repeated(struct pcs_scenario *s, struct pcs_error *error)
     const struct pcs_delay_spec *const models[] = {&s->compute, &s->delay};
 
     for (int i = 0; i < 2; i++) {
-        const char *line =
-            pcs_delay_spec_tell(models[i], s->ranks * pcs_drawn_gpus(s), s->steps, error);
+        const char *line = pcs_delay_spec_tell(models[i], s->ranks * pcs_drawn_gpus(s),
+                                               pcs_gradients_per_rank(s), error);
         if ((line && tell(s, line) < 0) || note_import_warnings(s, models[i]) < 0)
             return pcs_error_set(error, "out of memory");
     }
@@ -234,7 +235,7 @@ static int note_empty_selections(struct pcs_scenario *s, struct pcs_error *error
 {
     struct pcs_words notes = {.items = NULL};
 
-    pcs_scenario_note_selections(s, s->steps, &notes);
+    pcs_scenario_note_selections(s, pcs_gradients_per_rank(s), &notes);
     int rc = notes.failed ? -1 : 0;
     for (int i = 0; rc == 0 && i < notes.items_n; i++)
         rc = tell(s, notes.items[i]);

@@ -67,6 +67,7 @@ struct pcs_collective_spec {
     enum pcs_next_step next_step; /**< of a rank that is late */
     uint32_t every;               /**< steps from one round to the next; 0 = 1 */
     int group;                    /**< wagma and gossip: ranks per group */
+    int servers;                  /**< parameter-server: the first ranks each keep a shard */
     struct pcs_levels levels;     /**< hierarchical-sgd; `every` is the first period */
     int blocks;                   /**< d-psgd and sgp: parts of the weights that go one by one */
     enum pcs_average average;
@@ -284,6 +285,11 @@ static inline bool pcs_kind_has_neighbours(enum pcs_kind kind)
 {
     return kind == PCS_KIND_D_PSGD || kind == PCS_KIND_SGP;
 }
+/** @return whether parameter servers carry out its rounds, which are then updates */
+static inline bool pcs_kind_has_servers(enum pcs_kind kind)
+{
+    return pcs_kind_row(kind)->carrier == PCS_CARRIER_SERVERS;
+}
 /** @return whether the engine carries out its rounds */
 static inline bool pcs_kind_has_engine(enum pcs_kind kind)
 {
@@ -360,11 +366,12 @@ static inline bool pcs_buckets_take_turns(const struct pcs_scenario *scenario)
     return scenario->collective.in_turn || scenario->platform.model == PCS_PLATFORM_GPUS;
 }
 
-/** @return whether the rounds work in the caller's buffer. Only a kind that waits for all can do
- *  that, and NCCL's allreduce always does. */
+/** @return whether the rounds work in the caller's buffer. Only a kind whose calls wait for their
+ *  own round can do that, and NCCL's allreduce always does. */
 static inline bool pcs_is_in_place(const struct pcs_scenario *scenario)
 {
-    return pcs_kind_waits_for_all(scenario->collective.kind) &&
+    const enum pcs_kind kind = scenario->collective.kind;
+    return (pcs_kind_waits_for_all(kind) || pcs_kind_has_servers(kind)) &&
            (scenario->collective.in_place || scenario->platform.model == PCS_PLATFORM_GPUS);
 }
 

@@ -9,6 +9,7 @@
 #include "sim/run/estimate/blocks.h"
 #include "sim/run/estimate/estimate.h"
 #include "sim/run/estimate/oversubscription.h"
+#include "sim/run/estimate/servers.h"
 #include "sim/run/rank/mapping.h"
 #include "sim/run/rank/work.h"
 #include "sim/run/rounds/probe.h"
@@ -111,8 +112,17 @@ struct pcs_cost pcs_estimate_messages(const struct pcs_scenario *scenario,
     return add_memory(cost, memory.all - memory.shared);
 }
 
+static double servers_s(const struct pcs_scenario *s, enum pcs_simulator machine)
+{
+    const double messages_s =
+        price_messages(pcs_estimate_server_traffic(s).messages, s->ranks).processor_s;
+    return machine == PCS_ON_SMPI ? LAUNCH_S + SMPI_SLOWDOWN * messages_s : START_S + messages_s;
+}
+
 double pcs_estimate_weight(const struct pcs_scenario *s, enum pcs_simulator machine)
 {
+    if (pcs_kind_has_servers(s->collective.kind))
+        return servers_s(s, machine);
     const struct pcs_collective_spec *c = &s->collective;
     const double calls = (double)s->ranks * s->steps * c->buckets;
     const double blocks = c->schedule_table || pcs_kind_has_neighbours(c->kind)
@@ -160,6 +170,9 @@ double pcs_estimate_run_s(const struct pcs_scenario *s, enum pcs_simulator machi
 
     if (machine == PCS_ON_MPI)
         return INFINITY;
+    if (pcs_kind_has_servers(s->collective.kind))
+        return servers_s(s, machine) + pcs_estimate_memory(s, machine, false).vectors *
+                                           pcs_gradients_per_rank(s) * VECTOR_BYTE_S;
     if (machine == PCS_ON_ROUNDS)
         return common_s + pcs_estimate_calibration(s).processor_s +
                pcs_estimate_rounds(s).processor_s;

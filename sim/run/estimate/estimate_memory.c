@@ -8,6 +8,7 @@
 #include "sim/pcoll/group/neighbours.h"
 #include "sim/run/estimate/estimate.h"
 #include "sim/run/estimate/growth.h"
+#include "sim/run/estimate/servers.h"
 #include "sim/run/rank/mapping.h"
 #include "sim/run/results/record.h"
 #include "sim/run/rounds/probe.h"
@@ -114,9 +115,11 @@ static double records(const struct pcs_scenario *s, enum pcs_simulator machine, 
    the weights and velocity of the last averaging. */
 static double training(const struct pcs_scenario *s)
 {
-    const double vectors = 3 + (s->train.momentum > 0) +
-                           (s->collective.average == PCS_AVERAGE_WEIGHTS) +
-                           (s->collective.outer.momentum > 0);
+    const double vectors = pcs_kind_has_servers(s->collective.kind)
+                               ? 2
+                               : 3 + (s->train.momentum > 0) +
+                                     (s->collective.average == PCS_AVERAGE_WEIGHTS) +
+                                     (s->collective.outer.momentum > 0);
 
     if (s->train.model == PCS_TRAIN_NONE)
         return 0;
@@ -138,6 +141,11 @@ static void estimate(const struct pcs_scenario *scenario, enum pcs_simulator mac
     bytes[RECORDS] = records(&s, machine, has_folder, lag);
     bytes[GRADIENTS] = s.ranks * pcs_estimate_sparse_bytes(&s);
     bytes[TRAINING] = training(&s);
+    if (pcs_kind_has_servers(s.collective.kind)) { /* Their messages hold no values. */
+        bytes[COLLECTIVES] = pcs_estimate_server_inboxes(&s, machine);
+        bytes[PAYLOADS] = 0;
+        bytes[RECORDS] = pcs_estimate_server_records(&s, has_folder);
+    }
     bytes[ALL] = 0;
     for (int i = 0; i < ALL; i++)
         bytes[ALL] += bytes[i];

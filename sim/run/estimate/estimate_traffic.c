@@ -5,6 +5,7 @@
 #include <math.h>
 
 #include "sim/run/estimate/estimate.h"
+#include "sim/run/estimate/servers.h"
 #include "sim/run/rank/mapping.h"
 
 #define SIGNAL_BYTES 8.0 /* a token or a report */
@@ -101,6 +102,11 @@ int pcs_estimate_print_traffic(const struct pcs_scenario *scenario, FILE *out)
     struct traffic round = {0, 0};
     double low, high;
 
+    if (pcs_kind_has_servers(s.collective.kind) && !(s.train.target_loss > 0)) {
+        const struct pcs_server_traffic all = pcs_estimate_server_traffic(&s);
+        fprintf(out, "messages: %.0f\nbytes: %.0f\n", all.messages, all.bytes);
+        return 0;
+    }
     if (!is_predictable(&s)) {
         fputs("messages: not known before the run\nbytes: not known before the run\n", out);
         return 0;

@@ -83,7 +83,8 @@ double pcs_estimate_lag(const struct pcs_scenario *s)
     const bool keeps_sums = c->result == PCS_RESULT_IN_ORDER && c->payload == PCS_PAYLOAD_REAL;
     double steps = s->steps;
 
-    if (pcs_kind_waits_for_all(c->kind) || s->barrier || c->next_step == PCS_NEXT_STEP_NEWEST)
+    if (pcs_kind_waits_for_all(c->kind) || s->barrier || c->next_step == PCS_NEXT_STEP_NEWEST ||
+        pcs_kind_has_servers(c->kind))
         return 0;
     for (size_t i = 0; i < sizeof periods / sizeof *periods; i++)
         steps = periods[i] > 0 ? fmin(steps, periods[i]) : steps;

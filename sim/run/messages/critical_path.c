@@ -43,8 +43,9 @@ struct pcs_critical_paths *pcs_critical_paths_create(const struct pcs_scenario *
     struct pcs_critical_paths *paths = malloc(sizeof *paths);
     if (!paths)
         return NULL;
-    const bool is_dense =
-        pcs_kind_has_engine(scaled->collective.kind) && scaled->sparse.partial == PCS_SPARSITY_NONE;
+    const bool is_dense = pcs_kind_has_servers(scaled->collective.kind) ||
+                          (pcs_kind_has_engine(scaled->collective.kind) &&
+                           scaled->sparse.partial == PCS_SPARSITY_NONE);
     *paths = (struct pcs_critical_paths){
         .scaled = scaled,
         .recorder = recorder,
@@ -110,12 +111,21 @@ bool pcs_critical_paths_call(struct pcs_critical_paths *paths, int rank, uint32_
                              double now_s)
 {
     pcs_critical_paths_resume(paths, pcs_actor_number(rank, false), NULL, now_s);
-    if (paths->rounds[round])
+    return pcs_critical_paths_begin(paths, rank, round, now_s);
+}
+
+bool pcs_critical_paths_begin(struct pcs_critical_paths *paths, int rank, uint32_t round,
+                              double first_call_s)
+{
+    if (paths->rounds[round]) {
+        paths->rounds[round]->first_call_s = fmin(paths->rounds[round]->first_call_s, first_call_s);
         return true;
+    }
     paths->rounds[round] = malloc(sizeof **paths->rounds);
     if (paths->rounds[round])
-        *paths->rounds[round] = (struct round){
-            .first_call_s = now_s, .last = begin_chain(round, now_s), .last_rank = rank};
+        *paths->rounds[round] = (struct round){.first_call_s = first_call_s,
+                                               .last = begin_chain(round, first_call_s),
+                                               .last_rank = rank};
     return paths->rounds[round];
 }
 

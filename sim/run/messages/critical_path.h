@@ -37,6 +37,10 @@ void pcs_critical_paths_destroy(struct pcs_critical_paths *paths);
 bool pcs_critical_paths_call(struct pcs_critical_paths *paths, int rank, uint32_t round,
                              double now_s);
 
+/** Let a round begin at @p first_call_s, unless it has begun earlier. @return as above */
+bool pcs_critical_paths_begin(struct pcs_critical_paths *paths, int rank, uint32_t round,
+                              double first_call_s);
+
 /** An actor stops waiting. @param cause  the chain of the message that woke it, or NULL */
 void pcs_critical_paths_resume(struct pcs_critical_paths *paths, int actor,
                                const struct pcs_chain *cause, double now_s);

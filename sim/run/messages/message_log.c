@@ -4,6 +4,7 @@
 
 #include "sim/run/messages/critical_path.h"
 #include "sim/run/messages/link_loads.h"
+#include "sim/run/rank/servers/server.h"
 
 /* A shorter delay is below the resolution of the machine's clock, and is no contention. */
 #define RESOLUTION_S 1e-9
@@ -26,6 +27,8 @@ enum role {
     ROLE_TOKEN,
     ROLE_REPORT,
     ROLE_MODEL_SYNC,
+    ROLE_PUSH,
+    ROLE_PULL,
 };
 
 /* What travels with a message. */
@@ -63,13 +66,27 @@ static enum role identify_in_engine(const struct pcs_scenario *s,
     return role;
 }
 
+/* A push gets its round when it arrives. Until then it has the version of its weights. */
+static enum role identify_at_servers(const struct pcs_observed_message *m,
+                                     struct pcs_message_row *row)
+{
+    row->bytes = m->message->bytes;
+    if (m->port == PCS_PORT_RELEASE) {
+        row->round = m->message->content.signal.round;
+        return m->from == m->to ? ROLE_NONE : ROLE_TOKEN;
+    }
+    row->round = m->message->content.header.round;
+    return m->port == PCS_PORT_PUSH ? ROLE_PUSH : ROLE_PULL;
+}
+
 static enum role identify(const struct pcs_message_log *log, const struct pcs_observed_message *m,
                           struct pcs_message_row *row)
 {
     const struct pcs_scenario *s = &log->simulation->scaled;
 
     if (m->port >= PCOLL_PORT_COLLECTIVES)
-        return identify_in_engine(s, m, row);
+        return log->simulation->ledger ? identify_at_servers(m, row)
+                                       : identify_in_engine(s, m, row);
     if (m->port != PCOLL_PORT_SPARSE)
         return ROLE_NONE;
     row->round = log->latest_calls[m->from];
@@ -86,10 +103,9 @@ static bool is_of_round(enum role role)
 
 static void leaves(void *context, const struct pcs_observed_message *m, int actor, double now_s)
 {
-    static const char *const kinds[] = {[ROLE_BLOCK] = "block",
-                                        [ROLE_TOKEN] = "token",
-                                        [ROLE_REPORT] = "report",
-                                        [ROLE_MODEL_SYNC] = "model-sync"};
+    static const char *const kinds[] = {
+        [ROLE_BLOCK] = "block",           [ROLE_TOKEN] = "token", [ROLE_REPORT] = "report",
+        [ROLE_MODEL_SYNC] = "model-sync", [ROLE_PUSH] = "push",   [ROLE_PULL] = "pull"};
     struct pcs_message_log *log = context;
     struct note *note = m->note;
     struct pcs_message_row *row = &note->row;
@@ -101,6 +117,10 @@ static void leaves(void *context, const struct pcs_observed_message *m, int acto
         log->paths, actor, is_of_round(note->role) ? (int64_t)row->round : PCS_NO_ROUND, now_s);
     if (note->role == ROLE_NONE)
         return;
+    if (note->role ==
+        ROLE_PULL) /* The pushes of its update may all have come during earlier ones. */
+        log->lacks_memory |=
+            !pcs_critical_paths_begin(log->paths, m->to, row->round, note->chain.begin_s);
     row->kind = kinds[note->role];
     row->alone_s = pcs_network_transfer_s(log->network, from, to, m->message->bytes);
     note->degradation = pcs_link_loads_start(&log->loads, from, to, m->message->bytes, row->bytes);
@@ -130,6 +150,19 @@ static void extend_chain(struct pcs_message_log *log, struct note *note,
                          !pcs_critical_paths_lose(log->paths, &note->chain, &note->degradation);
 }
 
+/* A push belongs to the update that the servers are collecting. */
+static void join_update(struct pcs_message_log *log, struct note *note)
+{
+    const struct pcs_ledger *ledger = log->simulation->ledger;
+    const uint32_t updates = pcs_ledger_updates(ledger);
+
+    note->row.round = updates - pcs_ledger_is_final(ledger, updates);
+    note->chain.round = note->row.round;
+    note->chain.last_loss = 0;
+    log->lacks_memory |= !pcs_critical_paths_begin(log->paths, note->row.sender, note->row.round,
+                                                   note->chain.begin_s);
+}
+
 static void arrives(void *context, const struct pcs_observed_message *m, int link, double now_s)
 {
     struct pcs_message_log *log = context;
@@ -141,6 +174,8 @@ static void arrives(void *context, const struct pcs_observed_message *m, int lin
     const struct pcs_link_loss contention = {delay_s < RESOLUTION_S ? 0 : delay_s, link,
                                              PCS_LOSS_CONTENTION};
     note->row.end_s = now_s;
+    if (note->role == ROLE_PUSH)
+        join_update(log, note);
     pcs_link_loads_end(&log->loads, log->places[m->from], log->places[m->to]);
     tell_of_message(log, note, &contention);
     if (note->role == ROLE_MODEL_SYNC)
@@ -158,7 +193,7 @@ static void is_delivered(void *context, const struct pcs_observed_message *m, do
         note->chain.begin_s = now_s;
     else if (note->role != ROLE_NONE)
         note->chain.noise_s += now_s - note->row.end_s;
-    if (note->role == ROLE_BLOCK)
+    if (note->role == ROLE_BLOCK || note->role == ROLE_PULL)
         pcs_critical_paths_deliver(log->paths, &note->chain, m->to);
 }
 
@@ -172,6 +207,10 @@ static void resumes(void *context, int actor, const void *cause, double now_s)
 static void called(void *context, int rank, uint32_t round, double now_s)
 {
     struct pcs_message_log *log = context;
+    if (log->simulation->ledger) { /* The call's update is not known yet. */
+        pcs_critical_paths_resume(log->paths, pcs_actor_number(rank, false), NULL, now_s);
+        return;
+    }
     log->latest_calls[rank] = round;
     log->lacks_memory |= !pcs_critical_paths_call(log->paths, rank, round, now_s);
 }

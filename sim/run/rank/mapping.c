@@ -83,7 +83,7 @@ static struct pcs_scenario shorten_messages(const struct pcs_scenario *scenario)
     const uint64_t scale = (uint64_t)scenario->platform.scale;
     const size_t size = pcs_type_size(scenario->collective.type);
     const enum pcs_kind kind = scenario->collective.kind;
-    const bool has_header = pcs_kind_has_engine(kind);
+    const bool has_header = pcs_kind_has_engine(kind) || pcs_kind_has_servers(kind);
 
     scaled.platform.header_bytes = has_header ? PCS_HEADER_BYTES : 0;
 

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 
 #include "sim/run/rank/mapping.h"
+#include "sim/run/rank/servers/ledger.h"
+#include "sim/run/rank/servers/worker.h"
 #include "sim/run/rank/sparse.h"
 #include "sim/run/results/run_finding.h"
 
@@ -27,6 +29,9 @@ static bool create_parts(struct pcs_simulation *sim)
         return false;
     if (s->train.model != PCS_TRAIN_NONE &&
         !(sim->training = pcs_training_board_create(s, sim->recorder)))
+        return false;
+    if (pcs_kind_has_servers(s->collective.kind) &&
+        !(sim->ledger = pcs_ledger_create(&sim->scaled, sim->totals, sim->training)))
         return false;
     if (s->compute_limit_s != 0 && !(sim->limit = pcs_compute_limit_create(s)))
         return false;
@@ -76,6 +81,7 @@ void pcs_simulation_destroy(struct pcs_simulation *sim)
         return;
     pcs_policy_destroy(sim->policy);
     free(sim->slowdowns);
+    pcs_ledger_destroy(sim->ledger);
     pcs_sparse_board_destroy(sim->sparse);
     pcs_training_board_destroy(sim->training);
     pcs_compute_limit_destroy(sim->limit);
@@ -90,6 +96,10 @@ void pcs_simulation_destroy(struct pcs_simulation *sim)
 void pcs_simulation_rank(struct pcs_simulation *sim, struct pcoll_host *host)
 {
     struct pcs_record record;
+    if (sim->ledger) {
+        pcs_worker_run(sim, host);
+        return;
+    }
     pcs_step_loop(sim, host, false, &record);
     pcs_totals_add_rest(sim->totals, pcoll_host_rank(host), &record);
     pcs_record_fini(&record);

@@ -31,6 +31,7 @@ struct pcs_simulation {
     struct pcs_compute_limit *limit;     /* on computing; NULL: none */
     struct pcs_training_board *training; /* NULL when nothing is trained */
     struct pcs_sparse_board *sparse;     /* NULL but for sparse kinds */
+    struct pcs_ledger *ledger;           /* NULL but for parameter-server */
     double *slowdowns;                   /* of each rank's host; NULL: all are alike */
 
     /** Whoever brings the machine may ask to be told when a rank calls a round, or one bucket. */

@@ -169,6 +169,8 @@ static const char *name_algorithm(const struct pcs_scenario *s, const struct pcs
         return "allgather";
     if (s->collective.kind == PCS_KIND_MPI && recorder->is_real)
         return "library";
+    if (pcs_kind_has_servers(s->collective.kind))
+        return "push-pull";
     return s->collective.schedule_file ? "file" : pcs_schedule_name(schedule_used(s));
 }
 

@@ -10,9 +10,10 @@
 double pcs_run_copy_s(const struct pcs_scenario *s)
 {
     const struct pcs_collective_spec *c = &s->collective;
+    const bool can_skip = (pcs_kind_has_engine(c->kind) && pcs_kind_waits_for_all(c->kind)) ||
+                          pcs_kind_has_servers(c->kind);
 
-    if (!pcs_kind_has_engine(c->kind) || !pcs_kind_waits_for_all(c->kind) || pcs_is_in_place(s) ||
-        s->sparse.partial != PCS_SPARSITY_NONE)
+    if (!can_skip || pcs_is_in_place(s) || s->sparse.partial != PCS_SPARSITY_NONE)
         return 0;
     return (double)c->bytes / s->replica_gpus / pcs_round_steps(c) *
            (s->costs.copy_in_s_per_byte + s->costs.copy_out_s_per_byte);
@@ -31,7 +32,8 @@ double pcs_run_excess_share(const struct pcs_scenario *s, double on_time_share)
 {
     const struct pcs_collective_spec *c = &s->collective;
 
-    if (pcs_kind_waits_for_all(c->kind) || c->grace_s > 0 || c->policy || c->max_staleness == 0)
+    if (pcs_kind_waits_for_all(c->kind) || c->grace_s > 0 || c->policy || c->max_staleness == 0 ||
+        pcs_kind_has_servers(c->kind))
         return 0;
     return on_time_share -
            pcs_signs_distinct_share(s->ranks, pcs_drawn_n(s), pcs_arrivals_n(s), c->sync_period);
@@ -74,8 +76,8 @@ static bool can_drift(const struct pcs_scenario *s)
 {
     const struct pcs_collective_spec *c = &s->collective;
 
-    return !pcs_kind_waits_for_all(c->kind) && !s->barrier && c->next_step == PCS_NEXT_STEP_OWN &&
-           !pcs_signs_is_limit(c->sync_period, s->steps) &&
+    return !pcs_kind_waits_for_all(c->kind) && !pcs_kind_has_servers(c->kind) && !s->barrier &&
+           c->next_step == PCS_NEXT_STEP_OWN && !pcs_signs_is_limit(c->sync_period, s->steps) &&
            !pcs_signs_is_limit(c->model_sync_period, s->steps) &&
            !pcs_signs_is_limit(c->max_staleness, s->steps) &&
            !pcs_signs_is_limit(longest_without_barrier(s), s->steps);
@@ -88,6 +90,7 @@ int pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_recorder *rec
     const struct pcs_evidence evidence = {
         .outcome = pcs_outcome_of(figures),
         .compares_latency = s->barrier,
+        .servers.is_own = pcs_kind_has_servers(s->collective.kind),
         .signs = {.can_drift = can_drift(s),
                   .steps = recorder->steps,
                   .early_rounds = figures->signs.early_rounds,

@@ -66,6 +66,8 @@ struct pcs_totals *pcs_totals_create(const struct pcs_scenario *scenario,
         .ranks = scenario->ranks,
         .steps = scenario->steps,
         .warmup = scenario->warmup,
+        .update_gradients =
+            pcs_kind_has_servers(scenario->collective.kind) ? pcs_arrivals_n(scenario) : 0,
         .has_residuals = scenario->sparse.partial != PCS_SPARSITY_NONE});
     c->rounds = calloc((size_t)scenario->steps + 1, sizeof *c->rounds); /* and the closing one */
     c->syncs = calloc((size_t)pcs_model_syncs_n(scenario) + 1, sizeof *c->syncs);
@@ -98,12 +100,19 @@ void pcs_totals_forward_rounds(struct pcs_totals *c,
 /* ---- steps ------------------------------------------------------------------------------------
  */
 
+void pcs_totals_add_step_row(struct pcs_totals *c, const struct pcs_step_row *row)
+{
+    if (pcs_summary_add_step(c->summary, row) != 0)
+        fail_for_memory(c);
+    pcs_recorder_tell(c->recorder, &(struct pcs_trace_row){.file = PCS_FILE_STEPS, .step = *row});
+}
+
 static void add_step(struct pcs_totals *c, const struct pcs_record_row *mine, int rank,
                      uint32_t step, int bucket)
 {
     const bool known = traffic_is_known(c->scenario);
-    struct pcs_trace_row told = {.file = PCS_FILE_STEPS, .step = mine->call};
-    struct pcs_step_row *row = &told.step;
+    struct pcs_step_row told = mine->call;
+    struct pcs_step_row *row = &told;
     row->rank = rank;
     row->step = step;
     row->bucket = bucket;
@@ -111,9 +120,7 @@ static void add_step(struct pcs_totals *c, const struct pcs_record_row *mine, in
     row->staleness = row->taken_round < 0 ? PCS_UNKNOWN : row->taken_round - (int64_t)step;
     row->bytes_sent = known ? (int64_t)mine->round.bytes : PCS_UNKNOWN;
     row->messages_sent = known ? (int64_t)mine->round.messages : PCS_UNKNOWN;
-    if (pcs_summary_add_step(c->summary, row) != 0)
-        fail_for_memory(c);
-    pcs_recorder_tell(c->recorder, &told);
+    pcs_totals_add_step_row(c, row);
 }
 
 /* ---- rounds -----------------------------------------------------------------------------------
@@ -169,6 +176,21 @@ static void add_round(struct pcs_totals *c, struct total *total, bool is_first,
         add_initiator(&total->row, start_of(c, record, row), rank);
 }
 
+static void tell_round(struct pcs_totals *c, const struct pcs_round_row *row)
+{
+    pcs_recorder_tell(c->recorder, &(struct pcs_trace_row){.file = PCS_FILE_ROUNDS, .round = *row});
+    if (c->finished)
+        c->finished(c->finished_context, row);
+    if (pcs_summary_add_round(c->summary, row) != 0)
+        fail_for_memory(c);
+}
+
+void pcs_totals_add_round_row(struct pcs_totals *c, const struct pcs_round_row *row)
+{
+    tell_round(c, row);
+    c->steps = row->round + 1;
+}
+
 static void finish_round(struct pcs_totals *c, struct total *total, uint32_t round, int bucket)
 {
     struct pcs_round_row *row = &total->row;
@@ -182,11 +204,7 @@ static void finish_round(struct pcs_totals *c, struct total *total, uint32_t rou
     const int64_t size = pcs_group_size(c->scenario, round);
     if (row->active * size != total->fresh_sum || row->stale * size != total->stale_sum)
         fail(c, "the collective counted other participants than the ranks recorded");
-    pcs_recorder_tell(c->recorder, &(struct pcs_trace_row){.file = PCS_FILE_ROUNDS, .round = *row});
-    if (c->finished)
-        c->finished(c->finished_context, row);
-    if (pcs_summary_add_round(c->summary, row) != 0)
-        fail_for_memory(c);
+    tell_round(c, row);
 }
 
 /* ---- averagings of the weights ----------------------------------------------------------------

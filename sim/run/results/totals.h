@@ -34,6 +34,11 @@ void pcs_totals_add(struct pcs_totals *totals, int rank, struct pcs_record *reco
 /** Hand over the rest: @p rank is at its end. Likewise. */
 void pcs_totals_add_rest(struct pcs_totals *totals, int rank, struct pcs_record *record);
 
+/** For a run without records: hand over a finished row. Rounds come in order, and each step of the
+ *  run is one of them. */
+void pcs_totals_add_step_row(struct pcs_totals *totals, const struct pcs_step_row *row);
+void pcs_totals_add_round_row(struct pcs_totals *totals, const struct pcs_round_row *row);
+
 /**
  * After all ranks have handed over everything: the recorder gets the averagings of weights and the
  * figures. The run is sound when every round was completed by every rank, and the participation

@@ -24,6 +24,8 @@ const char *pcs_rounds_find_unsupported(const struct pcs_scenario *scenario)
          "collective.kind: gossip, because its pairs can be in different rounds at the same time"},
         {pcs_kind_has_neighbours(c->kind), "collective.kind: d-psgd or sgp, because ranks can be "
                                            "in different rounds at the same time"},
+        {pcs_kind_has_servers(c->kind),
+         "collective.kind: parameter-server, because its updates overlap"},
         {s->train.model != PCS_TRAIN_NONE, "train.model, because it simulates times, not values"},
         {s->barrier, "barrier, because it simulates no communication between rounds"},
         {c->model_sync_period > 0,

@@ -56,6 +56,12 @@ int pcs_compare_load(const struct pcs_compare_job *job, struct pcs_scenario *sce
         remove_setting(error);
     if (rc < 0 && job->request->gradient && job->rules_n == 0)
         blame_gradient(error);
+    if (rc == 0 && pcs_kind_has_servers(scenario->collective.kind)) {
+        pcs_scenario_fini(scenario);
+        return pcs_error_set(
+            error, "compare runs all rules for the same steps, but those of parameter-server are "
+                   "updates; expected another kind, or a sweep over collective.kind");
+    }
     if (rc < 0 || !scenario->collective.policy)
         return rc;
     pcs_scenario_fini(scenario);
@@ -151,7 +157,8 @@ static void put_schedule(const struct pcs_collective_spec *all, const char *rule
     const char *name = find_value(rule, "kind");
     snprintf(kind, sizeof kind, "%.*s", name ? (int)strcspn(name, " ") : 0, name ? name : "");
     const struct pcs_kind_row *row = pcs_kind_find(kind);
-    if (row && (row == pcs_kind_row(PCS_KIND_D_PSGD) || row == pcs_kind_row(PCS_KIND_SGP)))
+    if (row && (row == pcs_kind_row(PCS_KIND_D_PSGD) || row == pcs_kind_row(PCS_KIND_SGP) ||
+                row->carrier == PCS_CARRIER_SERVERS))
         return;
     if (all->schedule_file && row && row->carrier != PCS_CARRIER_GROUPS)
         put_path("schedule_file", all->schedule_file, out);

@@ -1,0 +1,30 @@
+/*
+ * Whether a run and its baseline have equal numbers of gradients, if one of them counts updates.
+ */
+#include <math.h>
+
+#include "analysis/finding/conditions.h"
+
+/* Rounding to whole updates makes no difference that matters. */
+#define UNEQUAL_SHARE 0.02
+
+enum pcs_caveat_weight pcs_check_gradients(const struct pcs_evidence *e, struct pcs_string *out)
+{
+    const double own = e->servers.gradients[0], other = e->servers.gradients[1];
+    const bool has_target = e->outcome.targets_n > 0;
+
+    if (!(fabs(own - other) > UNEQUAL_SHARE * other) ||
+        (has_target && (e->outcome.missed_n == 0 || own > other)))
+        return PCS_CAVEAT_SILENT;
+    const bool trains = e->outcome.loss > 0, is_short = fmin(own, other) < PCS_FEW_GRADIENTS;
+    pcs_caveat_say(
+        out,
+        "The mean number of gradients per rank is %.4g with %s, but %.4g with %s, because "
+        "the steps of parameter-server are updates. %s For equal work, give %s steps: %.0f%s.",
+        own, e->name, other, e->baseline_name,
+        trains     ? "The losses are not comparable."
+        : is_short ? "So short a run gives only a rough speedup."
+                   : "The speedup compares the times per gradient.",
+        e->name, e->servers.equal_steps, trains ? ", or set train.epochs for both" : "");
+    return trains || is_short ? PCS_CAVEAT_DECISIVE : PCS_CAVEAT_MINOR;
+}

@@ -1,0 +1,33 @@
+#include "analysis/results/run_servers.h"
+
+#include "analysis/results/scenario_values.h"
+#include "sim/kinds/kinds.h"
+
+/* A row of results.csv may not tell `arrivals`, but every rank outside the last update has one
+   gradient left over. */
+int pcs_run_update_gradients(const struct pcs_run *run)
+{
+    const struct pcs_summary_row *row = &run->summary;
+    const double left_over = row->figures.left_over;
+
+    if (!row->kind || strcmp(row->kind, pcs_kind_row(PCS_KIND_PARAMETER_SERVER)->name) != 0)
+        return 0;
+    if (!run->loaded && left_over >= 0 && left_over < row->ranks)
+        return row->ranks - (int)left_over;
+    const int stated = pcs_run_amount(run, "collective.arrivals", "1", row->ranks);
+    return stated > 0 && stated <= row->ranks ? stated : 1;
+}
+
+double pcs_run_step_share(const struct pcs_run *run)
+{
+    const int gradients = pcs_run_update_gradients(run);
+
+    return gradients > 0 ? (double)gradients / run->summary.ranks : 1;
+}
+
+bool pcs_rows_are_of_servers(const struct pcs_step_row *previous, const struct pcs_step_row *row)
+{
+    return row->rank == previous->rank && previous->bytes_sent == PCS_UNKNOWN &&
+           previous->taken_round > previous->step && previous->round == previous->taken_round &&
+           row->step == previous->round + 1;
+}

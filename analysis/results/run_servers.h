@@ -1,0 +1,18 @@
+/*
+ * Stored runs of the kind parameter-server, whose steps are updates.
+ */
+#ifndef PCS_ANALYSIS_RESULTS_RUN_SERVERS_H
+#define PCS_ANALYSIS_RESULTS_RUN_SERVERS_H
+
+#include "analysis/results/run.h"
+
+/** @return the gradients in one update; 0 if the run is of another kind */
+int pcs_run_update_gradients(const struct pcs_run *run);
+
+/** @return the gradients per rank in one step of the run: 1, or less if its steps are updates */
+double pcs_run_step_share(const struct pcs_run *run);
+
+/** @return whether two successive rows of a steps.csv can only be those of such a run */
+bool pcs_rows_are_of_servers(const struct pcs_step_row *previous, const struct pcs_step_row *row);
+
+#endif

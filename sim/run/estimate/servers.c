@@ -1,0 +1,38 @@
+#include "sim/run/estimate/servers.h"
+
+#include "analysis/results/trace.h"
+
+/* Fitted like the constants of estimate_memory.c. */
+#define PAIR_BYTES 700.0 /* of a rank and a server */
+#define SMPI_PAIR_BYTES 4000.0
+#define UPDATE_BYTES 110.0
+#define CALL_BYTES 10.0
+#define ROW_BYTES (1.15 * sizeof(struct pcs_step_row))
+
+static double left_over(const struct pcs_scenario *s)
+{
+    return s->ranks - pcs_arrivals_n(s);
+}
+
+static double gradients(const struct pcs_scenario *s)
+{
+    return (double)s->steps * pcs_arrivals_n(s) + left_over(s);
+}
+
+struct pcs_server_traffic pcs_estimate_server_traffic(const struct pcs_scenario *s)
+{
+    return pcs_servers_traffic(s, gradients(s), s->steps + left_over(s));
+}
+
+double pcs_estimate_server_inboxes(const struct pcs_scenario *s, enum pcs_simulator machine)
+{
+    return (double)s->ranks * s->collective.servers *
+           (machine == PCS_ON_SMPI ? SMPI_PAIR_BYTES : PAIR_BYTES);
+}
+
+double pcs_estimate_server_records(const struct pcs_scenario *s, bool has_folder)
+{
+    const double row_bytes = has_folder && s->trace == PCS_TRACE_STEPS ? ROW_BYTES / s->sample : 0;
+
+    return s->steps * UPDATE_BYTES + gradients(s) * (CALL_BYTES + row_bytes);
+}

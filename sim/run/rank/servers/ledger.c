@@ -1,0 +1,175 @@
+#include "sim/run/rank/servers/ledger.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#include "sim/run/rank/servers/model.h"
+#include "sim/scenario/key_servers.h"
+
+/* A rank has one gradient at a time. */
+struct gradient {
+    uint32_t version;
+    int shards_n; /* that the servers have added */
+    struct pcs_answer answer;
+};
+
+struct update {
+    struct pcs_round_row row;
+    double loss;
+    int waiting_n; /* calls that have not returned */
+};
+
+struct pcs_ledger {
+    const struct pcs_scenario *scenario;
+    struct pcs_totals *totals;
+    struct pcs_served_model *model; /* NULL when nothing is trained */
+    int arrivals_n;
+    struct gradient *gradients;
+    struct update *updates;
+    int *order; /* a ring of the ranks whose gradients are complete */
+    uint64_t complete_n;
+    uint32_t updates_n, reported_n;
+    uint32_t end; /* the scenario's steps, or fewer once the target loss is reached */
+};
+
+struct pcs_ledger *pcs_ledger_create(const struct pcs_scenario *scenario, struct pcs_totals *totals,
+                                     struct pcs_training_board *board)
+{
+    const size_t ranks = (size_t)scenario->ranks;
+    struct pcs_ledger *ledger = malloc(sizeof *ledger);
+    if (!ledger)
+        return NULL;
+    *ledger = (struct pcs_ledger){.scenario = scenario,
+                                  .totals = totals,
+                                  .model = board ? pcs_served_model_create(scenario, board) : NULL,
+                                  .arrivals_n = pcs_arrivals_n(scenario),
+                                  .gradients = calloc(ranks, sizeof *ledger->gradients),
+                                  .updates = calloc(scenario->steps, sizeof *ledger->updates),
+                                  .order = calloc(ranks, sizeof *ledger->order),
+                                  .end = scenario->steps};
+    bool is_good =
+        ledger->gradients && ledger->updates && ledger->order && (ledger->model || !board);
+    for (int rank = 0; board && is_good && rank < scenario->ranks; rank++)
+        is_good = pcs_served_model_hand_out(ledger->model, rank);
+    if (is_good)
+        return ledger;
+    pcs_ledger_destroy(ledger);
+    return NULL;
+}
+
+void pcs_ledger_destroy(struct pcs_ledger *ledger)
+{
+    if (!ledger)
+        return;
+    pcs_served_model_destroy(ledger->model);
+    free(ledger->gradients);
+    free(ledger->updates);
+    free(ledger->order);
+    free(ledger);
+}
+
+uint32_t pcs_ledger_updates(const struct pcs_ledger *ledger)
+{
+    return ledger->updates_n;
+}
+
+bool pcs_ledger_is_final(const struct pcs_ledger *ledger, uint32_t version)
+{
+    return version == ledger->end;
+}
+
+struct pcs_answer pcs_ledger_answer(const struct pcs_ledger *ledger, uint64_t number)
+{
+    return ledger->gradients[ledger->order[number % (uint64_t)ledger->scenario->ranks]].answer;
+}
+
+/* ---- updates --------------------------------------------------------------------------------- */
+
+/* @return false without memory */
+static bool train(struct pcs_ledger *ledger, struct update *update)
+{
+    const double target = ledger->scenario->train.target_loss;
+    const uint64_t first = ledger->complete_n - (uint64_t)ledger->arrivals_n;
+    for (uint64_t i = first; i < ledger->complete_n; i++)
+        pcs_served_model_add(ledger->model, pcs_ledger_answer(ledger, i).rank);
+    bool is_good = pcs_served_model_update(ledger->model, update->row.round, update->row.start_s,
+                                           &update->loss);
+    if (target > 0 && update->loss <= target)
+        ledger->end = ledger->updates_n;
+    for (uint64_t i = first; is_good && i < ledger->complete_n; i++)
+        is_good = pcs_served_model_hand_out(ledger->model, pcs_ledger_answer(ledger, i).rank);
+    return is_good;
+}
+
+static void apply(struct pcs_ledger *ledger, int initiator, struct pcoll_host *host)
+{
+    struct update *update = &ledger->updates[ledger->updates_n];
+    const int left_out = ledger->scenario->ranks - ledger->arrivals_n;
+    update->row.round = ledger->updates_n++;
+    update->row.initiator = initiator;
+    update->row.start_s = pcoll_host_now(host);
+    update->row.null = left_out;
+    update->loss = NAN;
+    if (ledger->model && !train(ledger, update))
+        pcoll_host_abort(host, "out of memory");
+    /* The last update also answers the gradients that are left over. */
+    const bool is_last = ledger->updates_n == ledger->end;
+    update->waiting_n = ledger->arrivals_n + (is_last ? left_out : 0);
+    const struct pcs_server_traffic traffic =
+        pcs_servers_traffic(ledger->scenario, update->waiting_n, 1 + (is_last ? left_out : 0));
+    update->row.messages = (int64_t)traffic.messages;
+    update->row.bytes = (int64_t)traffic.bytes;
+}
+
+uint64_t pcs_ledger_add_shard(struct pcs_ledger *ledger, int rank, struct pcoll_host *host)
+{
+    struct gradient *gradient = &ledger->gradients[rank];
+    if (++gradient->shards_n < ledger->scenario->collective.servers)
+        return 0;
+    const bool is_left_over = ledger->updates_n == ledger->end;
+    gradient->shards_n = 0;
+    gradient->answer = (struct pcs_answer){rank, ledger->updates_n - is_left_over, is_left_over};
+    ledger->order[ledger->complete_n++ % (uint64_t)ledger->scenario->ranks] = rank;
+    if (is_left_over)
+        return ledger->complete_n;
+    struct pcs_round_row *row = &ledger->updates[ledger->updates_n].row;
+    row->active += gradient->version == ledger->updates_n;
+    row->stale += gradient->version < ledger->updates_n;
+    if (row->active + row->stale < ledger->arrivals_n)
+        return 0;
+    apply(ledger, rank, host);
+    return ledger->complete_n;
+}
+
+/* ---- rows ------------------------------------------------------------------------------------ */
+
+static void report_updates(struct pcs_ledger *ledger)
+{
+    for (; ledger->reported_n < ledger->updates_n; ledger->reported_n++) {
+        const struct update *update = &ledger->updates[ledger->reported_n];
+        if (update->waiting_n > 0)
+            return;
+        pcs_totals_add_round_row(ledger->totals, &update->row);
+    }
+}
+
+uint32_t pcs_ledger_return(struct pcs_ledger *ledger, struct pcs_step_row row)
+{
+    struct gradient *gradient = &ledger->gradients[row.rank];
+    const struct pcs_answer answer = gradient->answer;
+    struct update *update = &ledger->updates[answer.round];
+    row.round = answer.round;
+    row.active = update->row.active;
+    row.taken_round = answer.is_left_over ? PCS_TAKEN_LEFT_OVER : (int64_t)answer.round;
+    row.staleness = answer.is_left_over ? PCS_UNKNOWN : (int64_t)(answer.round - row.step);
+    row.fresh = row.staleness == 0;
+    row.loss = answer.is_left_over ? (double)NAN : update->loss;
+    row.bytes_sent = row.messages_sent = PCS_UNKNOWN;
+    pcs_totals_add_step_row(ledger->totals, &row);
+    if (!answer.is_left_over)
+        update->row.end_s = fmax(update->row.end_s, row.return_s);
+    update->waiting_n--;
+    report_updates(ledger);
+    gradient->version = answer.round + 1;
+    return gradient->version;
+}

@@ -30,6 +30,9 @@ measure built-in ranks=256 collective.{kind=dense-ovlp,buckets=120,in_turn=true}
 measure built-in ranks=2048 steps=500 collective.kind=diloco output.trace=rounds
 measure built-in ranks=4096 collective.{kind=wagma,group=4}
 measure built-in ranks=8192 steps=4 collective.{kind=hierarchical-sgd,levels=2x8/4xall,bytes=64}
+measure built-in ranks=1024 collective.{kind=d-psgd,blocks=161}
+measure built-in ranks=4096 steps=16 collective.kind=sgp
+measure built-in ranks=32 collective.{kind=d-psgd,payload=real,bytes=2MB}
 measure built-in ranks=24 collective.{kind=backup-workers,payload=real,bytes=2MB}
 measure built-in ranks=16 steps=40000 collective.bytes=8 output.trace=summary \
     'workload.delay={distribution: linear-skew, step: 9ms}'

@@ -4,6 +4,7 @@
 
 #include "analysis/report/variation.h"
 #include "analysis/results/run_servers.h"
+#include "sim/kinds/kinds.h"
 
 #define REPEAT_OLD_RUNS "Repeat those runs; in a sweep, use --redo-stale."
 
@@ -39,6 +40,22 @@ void pcs_report_note_window(const struct pcs_report *report, struct pcs_words *n
         pcs_words_add(notes, "Note: The goodput is uncorrected, because the runs have neither "
                              "throughput_job nor their steps. After a slow warm-up, it is too low "
                              "for partial collectives. " REPEAT_OLD_RUNS);
+}
+
+void pcs_report_note_groups(const struct pcs_report *report, struct pcs_words *notes)
+{
+    for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
+        const struct pcs_kind_row *row =
+            run->summary.kind ? pcs_kind_find(run->summary.kind) : NULL;
+        if (row && row->carrier == PCS_CARRIER_GROUPS) {
+            pcs_words_add(notes,
+                          "Note: With kinds such as %s, a round averages only some ranks. Their "
+                          "staleness leaves out the rounds that an update needs to reach all "
+                          "others, so it understates the cost in learning.",
+                          row->name);
+            return;
+        }
+    }
 }
 
 void pcs_report_note_variation(const struct pcs_report *report, struct pcs_words *notes)

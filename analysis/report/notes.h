@@ -10,6 +10,9 @@
 /** Append a note if the goodput of some runs of a finished report is uncorrected. */
 void pcs_report_note_window(const struct pcs_report *report, struct pcs_words *notes);
 
+/** Append a note if some runs average inside groups, where staleness means less. */
+void pcs_report_note_groups(const struct pcs_report *report, struct pcs_words *notes);
+
 /** Append a note if the seeds changed nothing, or not the delays. */
 void pcs_report_note_variation(const struct pcs_report *report, struct pcs_words *notes);
 

@@ -78,5 +78,6 @@ int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_repo
     pcs_report_note_servers(report, &view->minor);
     pcs_report_note_window(report, &view->minor);
     pcs_report_note_variation(report, &view->minor);
+    pcs_report_note_groups(report, &view->minor);
     return view->decisive.failed || view->minor.failed ? -1 : 0;
 }

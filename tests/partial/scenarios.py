@@ -31,6 +31,13 @@ class Scenarios(Case):
                 self.job(collective)
                 self.assert_agree("smpi", 1e-8)
 
+    def test_staleness_of_neighbours_comes_with_a_note(self):
+        for kind in "sync", "solo", "d-psgd", "gossip":
+            self.job({"kind": kind}, ranks=8)
+            text = " ".join(self.pcollsim("run", "job.yaml", "-o", kind).split())
+            self.assertEqual(f"as {kind}, a round averages only some ranks" in text,
+                             kind in ("d-psgd", "gossip"), text)
+
     def test_rounds_cancels_the_same_steps(self):
         for collective in (CANCEL, {**CANCEL, "grace": "10ms", "sync_period": 5},
                            {"kind": "backup-workers", "cancel": True}):

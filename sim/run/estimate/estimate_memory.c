@@ -56,10 +56,10 @@ static double channels(const struct pcs_scenario *s, enum pcs_simulator machine)
     const double senders =
         table ? 1 + (double)table->load.senders / s->ranks : log2(2.0 * s->ranks);
 
-    if (pcoll_grouping_has_neighbours(
-            &grouping)) /* A leg also has two entries in lists of senders. */
+    /* A leg also has two entries in lists of senders. */
+    if (pcoll_grouping_has_neighbours(&grouping))
         return s->ranks * (groupings + 1.0) * pcoll_neighbours_n(&grouping) *
-               (GROUP_BYTES / 2 + footprints[machine].channel +
+               (GROUP_BYTES / 4 + footprints[machine].channel +
                 (double)c->blocks * (sizeof(struct pcoll_leg) + 2 * sizeof(int)));
 
     return s->ranks *

@@ -425,7 +425,7 @@ static const struct left_out left_outs[] = {
      "s.yaml:2:28: collective.drawn is left out: it applies only with collective.kind: "
      "quorum or backup-workers\n"
      "s.yaml:2:38: collective.arrivals is left out: it applies only with collective.kind: "
-     "quorum or backup-workers\n"},
+     "quorum, backup-workers or parameter-server\n"},
     {"ranks: 4\ncollective: {kind: oktopk, elements: 64, tau: 8}\ngradients: {overlap: 0.5}\n",
      "collective.kind=topka",
      "s.yaml:2:42: collective.tau is left out: it applies only with collective.kind: oktopk\n"},
@@ -436,7 +436,7 @@ static const struct left_out left_outs[] = {
      "true\n"
      "s.yaml:4:9: costs.round is left out: it applies only with collective.kind: sync, solo, "
      "majority, quorum, backup-workers, dense-ovlp, drop-compute, local-sgd, diloco, wagma, "
-     "hierarchical-sgd or gossip\n"},
+     "hierarchical-sgd, gossip, d-psgd, sgp or parameter-server\n"},
     /* The kind is not all that these depend on. */
     {"ranks: 4\ncollective: {kind: solo, bytes: 64, late: replace, sparse: topka, density: 2%}\n",
      "collective.sparse=none",

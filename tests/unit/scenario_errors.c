@@ -60,7 +60,7 @@ static const struct bad bads[] = {
     {BAD("collective.kind: solo"), "s.yaml:3:1: unknown key \"collective.kind\"; expected"},
     {COLLECTIVE("kind: solo, bytes: 4, schedul: ring"),
      "s.yaml:2:36: unknown key \"schedul\" in collective (did you mean schedule?); expected one of "
-     "kind, drawn, arrivals, grace"},
+     "kind, drawn, arrivals, servers, grace"},
     {BAD("costs: 5"), "s.yaml:3:8: costs: a single value; expected a mapping"},
     {BAD("costs:"), "s.yaml:3:7: costs: no value; expected a mapping"},
     {BAD("costs: [1]"), "s.yaml:3:8: costs: a list; expected a mapping"},
@@ -172,7 +172,7 @@ static const struct bad bads[] = {
     {COLLECTIVE("kind: foo, bytes: 4"),
      "s.yaml:2:20: collective.kind: \"foo\": unknown; expected mpi, sync, solo, majority, quorum, "
      "backup-workers, dense-ovlp, drop-compute, local-sgd, diloco, dense, topka, topkdsa, gtopk, "
-     "gaussiank, oktopk, wagma, hierarchical-sgd or gossip"},
+     "gaussiank, oktopk, wagma, hierarchical-sgd, gossip, d-psgd, sgp or parameter-server"},
     {COLLECTIVE("kind: group, bytes: 4"),
      "s.yaml:2:20: collective.kind: \"group\": unknown; expected mpi, sync, solo, majority"},
     {COLLECTIVE("kind: mpi, bytes: 4, model_sync_period: 5"),
@@ -285,8 +285,8 @@ static const struct bad bads[] = {
     {COLLECTIVE("kind: local-sgd, every: 7, bytes: 4"),
      "s.yaml:2:38: collective.every: \"7\": the last steps would have no round; expected a divisor "
      "of steps"},
-    {COLLECTIVE("kind: solo, every: 2, bytes: 4"),
-     "s.yaml:2:26: collective.every does not apply; expected"},
+    {COLLECTIVE("kind: gtopk, every: 2, bytes: 4"),
+     "s.yaml:2:27: collective.every does not apply; expected"},
     {COLLECTIVE("kind: sync, outer: {rate: 1}, bytes: 4"),
      "s.yaml:2:33: collective.outer: applies to the change of weights"},
     {COLLECTIVE("kind: local-sgd, outer: {rate: 0}, bytes: 4"),

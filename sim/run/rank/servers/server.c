@@ -4,8 +4,9 @@
 
 #include "sim/pcoll/net/wait_set.h"
 
-/* SimGrid shares links wrongly between messages of one instant: see docs/internals.md. */
-#define BETWEEN_SHARDS_S 2e-9
+/* Shards that share a link arrive a fraction of this time apart. If that fraction is 1 ns or less,
+   the machines may disagree on which server has the last shard: see docs/parameter-server.md. */
+#define BETWEEN_SHARDS_S 11.3e-9
 
 struct client {
     struct pcoll_inbox pushes;

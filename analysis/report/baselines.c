@@ -231,8 +231,7 @@ static int add_baseline(struct index *index, int run)
 /** These keys count updates, so equal work gives them other values than under other kinds. */
 static bool counts_steps(const char *path)
 {
-    static const char *const keys[] = {"steps", "warmup", "train.eval_every", "train.decay_every",
-                                       NULL};
+    static const char *const keys[] = {"steps", "warmup", "train.eval_every", NULL};
 
     return is_one_of(path, keys);
 }

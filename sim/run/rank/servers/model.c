@@ -78,7 +78,9 @@ bool pcs_served_model_update(struct pcs_served_model *model, uint32_t number, do
     const struct pcs_scenario *s = model->scenario;
     for (size_t i = 0; i < model->n; i++)
         model->sum[i] /= s->ranks; /* A gradient weighs as much as under every other kind. */
-    pcs_train_update(&s->train, number, model->sum, model->weights,
+    /* The rate decays with the work done, so that it is the same as in a run of another kind. */
+    const uint64_t step = (uint64_t)number * (uint64_t)pcs_arrivals_n(s) / (uint64_t)s->ranks;
+    pcs_train_update(&s->train, (uint32_t)step, model->sum, model->weights,
                      s->train.momentum > 0 ? model->velocity : NULL);
     memset(model->sum, 0, model->n * sizeof *model->sum);
     *loss = NAN;

@@ -258,7 +258,7 @@ void pcs_axes_write_y(const struct pcs_chart *chart, const struct pcs_chart_poin
     if (strcmp(unit.name, "s") == 0)
         unit = time_unit(extent.high);
     if (strcmp(unit.name, "rounds") == 0)
-        unit.name = "steps";
+        unit.name = chart->layout->settings.has_servers ? "steps, or updates of servers" : "steps";
     if (chart->type->is_speedup) {
         unit.name = "×";
         extent = (struct extent){fmin(extent.low, 1), fmax(extent.high, 1), fmax(extent.top, 1)};

@@ -141,9 +141,10 @@ static void put_staleness_axes(const struct pcs_curves *curves, FILE *out)
     fprintf(out,
             "x_of(line) = column('line') == line ? column('low') : NaN\n"
             "y_of(line) = 100 * column('share_from_low')\n"
-            "set xlabel 'staleness (steps)'\nset ylabel 'share at least this stale (%%)'\n"
+            "set xlabel 'staleness (steps%s)'\nset ylabel 'share at least this stale (%%)'\n"
             "set xrange [%g:%g]\nset xtics whole_tics(%zu)\n"
             "set logscale y 10\nset yrange [%g:100]\n",
+            curves->settings->has_servers ? ", or updates of servers" : "",
             -0.04 * (double)greatest, 1.04 * (double)greatest, greatest, 50 * least_share);
 }
 

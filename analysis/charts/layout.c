@@ -3,6 +3,8 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "analysis/results/run_servers.h"
+
 /* A key with more values than there are colours gets panels instead of series. */
 #define SERIES_MAX 7
 
@@ -72,12 +74,15 @@ static bool is_better_x(const struct pcs_dimension *a, const struct pcs_dimensio
     return a->levels_n > b->levels_n;
 }
 
-/** @return the best key that varies within a kind, or else the kind */
+/** @return the best key that varies within a kind, or else the kind. The steps of parameter servers
+ * usually follow from another key. */
 static int choose_x(const struct pcs_settings *all, const struct pcs_classes *kinds)
 {
     int best = 0;
 
     for (int i = 1; i < all->keys_n; i++) {
+        if (best > 0 && all->has_servers && pcs_key_counts_updates(all->keys[i].key))
+            continue;
         if (pcs_classes_differ_in(kinds, &all->keys[i]) &&
             (best == 0 || is_better_x(&all->keys[i], &all->keys[best])))
             best = i;

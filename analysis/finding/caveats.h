@@ -103,6 +103,8 @@ struct pcs_log_signs {
 
 /** With fewer gradients per rank, its start and its end distort a run of parameter servers. */
 #define PCS_FEW_GRADIENTS 10
+/** Numbers of gradients that differ by a smaller share count as equal, since updates are whole. */
+#define PCS_UNEQUAL_GRADIENTS 0.02
 
 /** What a comparison needs to know if the steps of a run or of its baseline are updates. */
 struct pcs_server_signs {

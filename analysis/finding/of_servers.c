@@ -5,15 +5,12 @@
 
 #include "analysis/finding/conditions.h"
 
-/* Rounding to whole updates makes no difference that matters. */
-#define UNEQUAL_SHARE 0.02
-
 enum pcs_caveat_weight pcs_check_gradients(const struct pcs_evidence *e, struct pcs_string *out)
 {
     const double own = e->servers.gradients[0], other = e->servers.gradients[1];
     const bool has_target = e->outcome.targets_n > 0;
 
-    if (!(fabs(own - other) > UNEQUAL_SHARE * other) ||
+    if (!(fabs(own - other) > PCS_UNEQUAL_GRADIENTS * other) ||
         (has_target && (e->outcome.missed_n == 0 || own > other)))
         return PCS_CAVEAT_SILENT;
     const bool trains = e->outcome.loss > 0, is_short = fmin(own, other) < PCS_FEW_GRADIENTS;

@@ -74,11 +74,19 @@ static bool is_section_of_kind(const struct pcs_run *run, const char *path)
     return !strstr(text, "bucket") && !strstr(text, "layers") && !strstr(text, "type");
 }
 
+/** A kind that cannot have buckets lacks the key, and fits a baseline with one bucket. */
+static bool is_one_bucket(const struct pcs_run *run, const char *path)
+{
+    return strcmp(path, "collective.buckets") == 0 &&
+           strcmp(pcs_yaml_text(&run->scenario, path, ""), "1") == 0;
+}
+
 static bool is_of_job(const struct pcs_run *run, const char *path)
 {
     return !is_of_kind(path) && strcmp(path, "name") != 0 && !starts_with(path, "output.") &&
            !may_differ_in_one_job(run, path) && strcmp(path, PCS_PROGRAM_KEY) != 0 &&
-           !starts_with(path, PCS_OWN_TIME_KEYS) && !is_section_of_kind(run, path);
+           !starts_with(path, PCS_OWN_TIME_KEYS) && !is_section_of_kind(run, path) &&
+           !is_one_bucket(run, path);
 }
 
 /** @return a score that rises with the keys of their kinds that are the same, such as the schedule;
@@ -228,27 +236,20 @@ static int add_baseline(struct index *index, int run)
 
 /* ---- parameter servers ----------------------------------------------------------------------- */
 
-/** These keys count updates, so equal work gives them other values than under other kinds. */
-static bool counts_steps(const char *path)
-{
-    static const char *const keys[] = {"steps", "warmup", "train.eval_every", NULL};
-
-    return is_one_of(path, keys);
-}
-
 static bool is_of_job_in_any_steps(const struct pcs_run *run, const char *path)
 {
-    return is_of_job(run, path) && !counts_steps(path);
+    return is_of_job(run, path) && !pcs_key_counts_updates(path);
 }
 
-/** @return a point for each such key that has the same value, and two if it means the same work */
+/** @return a point for each key in updates that has the same value, and two if it means the same
+ * work */
 static int score_steps(const struct pcs_run *run, const struct pcs_run *baseline)
 {
     int score = 0;
 
     for (int i = 0; i < run->scenario.items_n; i++) {
         const char *path = run->scenario.items[i].path;
-        if (!counts_steps(path) || !pcs_run_is_setting(run, path))
+        if (!pcs_key_counts_updates(path) || !pcs_run_is_setting(run, path))
             continue;
         const double own = pcs_run_number(run, path), other = pcs_run_number(baseline, path);
         const double gap = own * pcs_run_step_share(run) - other * pcs_run_step_share(baseline);

@@ -82,23 +82,57 @@ void pcs_report_note_variation(const struct pcs_report *report, struct pcs_words
                       unchanged, report->groups_n);
 }
 
+static double gradients_per_rank(const struct pcs_run *run)
+{
+    return run->summary.steps * pcs_run_step_share(run);
+}
+
 void pcs_report_note_servers(const struct pcs_report *report, struct pcs_words *notes)
 {
     double fewest = INFINITY;
 
     for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
         if (pcs_run_update_gradients(run) > 0)
-            fewest = fmin(fewest, run->summary.steps * pcs_run_step_share(run));
+            fewest = fmin(fewest, gradients_per_rank(run));
     }
     if (isinf(fewest))
         return;
     pcs_words_add(notes,
                   "Note: For parameter-server, the step time is the time for as many gradients "
-                  "as there are ranks. Its steps and its staleness count updates, so equal "
+                  "as there are ranks. Its steps count updates, so equal "
                   "work needs ranks / arrivals times the steps of another kind.");
     if (fewest < PCS_FEW_GRADIENTS)
         pcs_words_add(notes,
                       "Note: A run of parameter-server has only %.3g gradients per rank, so its "
                       "figures are rough and its staleness is too low. Run more steps.",
                       fewest);
+}
+
+/* A run with a target stops by itself, and its time is compared instead of its loss. */
+static bool shows_final_loss(const struct pcs_run *run)
+{
+    return !isnan(run->summary.figures.training.loss) && isnan(run->summary.figures.target_missed);
+}
+
+void pcs_report_note_losses(const struct pcs_report *report, struct pcs_words *notes)
+{
+    double fewest = INFINITY, most = 0;
+    bool is_unpaired = false;
+
+    for (int i = 0; i < report->runs_n; i++) {
+        const struct pcs_run *run = &report->runs[i];
+        if (!shows_final_loss(run))
+            continue;
+        fewest = fmin(fewest, gradients_per_rank(run));
+        most = fmax(most, gradients_per_rank(run));
+        is_unpaired |=
+            pcs_run_update_gradients(run) > 0 && !(report->pairs && report->pairs[i].baseline);
+    }
+    if (is_unpaired && most > (1 + PCS_UNEQUAL_GRADIENTS) * fewest)
+        pcs_words_add(
+            notes,
+            "Note: The losses are for unequal work, from %.0f to %.0f gradients per rank, "
+            "because the steps of parameter-server are updates. For equal work, set "
+            "train.epochs instead of steps.",
+            fewest, most);
 }

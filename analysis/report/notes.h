@@ -19,4 +19,8 @@ void pcs_report_note_variation(const struct pcs_report *report, struct pcs_words
 /** Say what the figures of parameter servers mean, if there are any. */
 void pcs_report_note_servers(const struct pcs_report *report, struct pcs_words *notes);
 
+/** Append a note if parameter servers without a baseline have trained on other numbers of gradients
+ *  than the other runs. With a baseline, the caveat unequal-work says so. */
+void pcs_report_note_losses(const struct pcs_report *report, struct pcs_words *notes);
+
 #endif

@@ -70,7 +70,8 @@ static void add_columns(const struct pcs_report *report, struct pcs_report_view 
         const char *separator = pcs_string_separator(&view->legend, " ");
         if (figure == PCS_VIEW_AGE)
             pcs_string_add(&view->legend,
-                           "Staleness is in steps: a run's mean, and then its maximum.");
+                           "Staleness is in steps%s: a run's mean, and then its maximum.",
+                           view->settings.has_servers ? " (updates for parameter-server)" : "");
         else if (figure == PCS_VIEW_GOODPUT)
             pcs_string_add(&view->legend, "%sGoodput is in gradients per second.", separator);
         else if (figure == PCS_VIEW_SPEEDUP)

@@ -6,6 +6,7 @@
 
 #include "analysis/labels/shorten.h"
 #include "analysis/results/run_policy.h"
+#include "analysis/results/run_servers.h"
 #include "platforms/simgrid_options.h"
 
 /* A network is either a model or a file, and a schedule is either built in or a file.
@@ -54,8 +55,18 @@ static bool has_label(const struct pcs_report *report)
     return false;
 }
 
-/* The name comes early because it is the user's own label for a setting. The keys of `output` come
- * last because they change no result. */
+enum turn { IN_ORDER, LATE, LAST };
+
+/* With parameter servers, the steps usually follow from the arrivals. The keys of `output` change
+   no result. */
+static enum turn turn_of(const char *key, bool has_servers)
+{
+    if (strncmp(key, "output.", strlen("output.")) == 0)
+        return LAST;
+    return has_servers && pcs_key_counts_updates(key) ? LATE : IN_ORDER;
+}
+
+/* The name comes early because it is the user's own label for a setting. */
 static int find_keys(struct pcs_settings *settings, const struct pcs_report *report)
 {
     const char *by = report->options.by;
@@ -66,12 +77,11 @@ static int find_keys(struct pcs_settings *settings, const struct pcs_report *rep
     if (has_label(report) && (add_key(settings, report, PCS_POLICY_KEY) < 0 ||
                               add_key(settings, report, PCS_POLICY_DIGEST_KEY) < 0))
         return -1;
-    for (int wants_output = 0; !by && wants_output <= 1; wants_output++) {
+    for (enum turn turn = IN_ORDER; !by && turn <= LAST; turn++) {
         for (int i = 0; i < report->varied_n; i++) {
             const char *key = report->varied[i];
-            const bool is_output = strncmp(key, "output.", strlen("output.")) == 0;
-            if (is_output == wants_output && pcs_run_is_setting(report->runs, key) &&
-                add_key(settings, report, key) < 0)
+            if (turn_of(key, settings->has_servers) == turn &&
+                pcs_run_is_setting(report->runs, key) && add_key(settings, report, key) < 0)
                 return -1;
         }
     }
@@ -121,8 +131,10 @@ int pcs_settings_init(struct pcs_settings *settings, const struct pcs_report *re
     struct pcs_classes classes;
     int rc = pcs_classes_init(&classes, report->groups_n);
 
-    *settings = (struct pcs_settings){.keys = calloc(keys_max, sizeof *settings->keys),
-                                      .telling = calloc(keys_max, sizeof *settings->telling)};
+    *settings =
+        (struct pcs_settings){.keys = calloc(keys_max, sizeof *settings->keys),
+                              .telling = calloc(keys_max, sizeof *settings->telling),
+                              .has_servers = pcs_runs_have_servers(report->runs, report->runs_n)};
     if (rc < 0 || !settings->keys || !settings->telling || find_keys(settings, report) < 0 ||
         find_telling(settings, &classes, has_label(report)) < 0) {
         pcs_classes_fini(&classes);

@@ -18,6 +18,7 @@ struct pcs_settings {
     int telling_n;
     struct pcs_string *labels; /**< of each group: "solo, ranks=64"; "" for a single group */
     int labels_n;
+    bool has_servers; /**< some runs count their steps and their staleness in updates */
 };
 
 /** The settings borrow from the finished report, and must be released whatever the result.

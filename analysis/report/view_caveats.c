@@ -74,6 +74,7 @@ int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_repo
         if (findings[caveat].example && add_sentences(report, view, caveat, &findings[caveat]) < 0)
             return -1;
     }
+    pcs_report_note_losses(report, &view->decisive);
     pcs_report_note_recordings(report, &view->minor);
     pcs_report_note_servers(report, &view->minor);
     pcs_report_note_window(report, &view->minor);

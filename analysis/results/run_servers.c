@@ -25,6 +25,21 @@ double pcs_run_step_share(const struct pcs_run *run)
     return gradients > 0 ? (double)gradients / run->summary.ranks : 1;
 }
 
+bool pcs_key_counts_updates(const char *path)
+{
+    return strcmp(path, "steps") == 0 || strcmp(path, "warmup") == 0 ||
+           strcmp(path, "train.eval_every") == 0;
+}
+
+bool pcs_runs_have_servers(const struct pcs_run *runs, int n)
+{
+    for (int i = 0; i < n; i++) {
+        if (pcs_run_update_gradients(&runs[i]) > 0)
+            return true;
+    }
+    return false;
+}
+
 bool pcs_rows_are_of_servers(const struct pcs_step_row *previous, const struct pcs_step_row *row)
 {
     return row->rank == previous->rank && previous->bytes_sent == PCS_UNKNOWN &&

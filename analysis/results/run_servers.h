@@ -12,6 +12,13 @@ int pcs_run_update_gradients(const struct pcs_run *run);
 /** @return the gradients per rank in one step of the run: 1, or less if its steps are updates */
 double pcs_run_step_share(const struct pcs_run *run);
 
+/** @return whether such a run counts this key in updates, so that equal work gives it another value
+ *  than under other kinds */
+bool pcs_key_counts_updates(const char *path);
+
+/** @return whether one of @p n runs has parameter servers */
+bool pcs_runs_have_servers(const struct pcs_run *runs, int n);
+
 /** @return whether two successive rows of a steps.csv can only be those of such a run */
 bool pcs_rows_are_of_servers(const struct pcs_step_row *previous, const struct pcs_step_row *row);
 

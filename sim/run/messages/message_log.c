@@ -99,6 +99,13 @@ static bool is_of_round(enum role role)
     return role != ROLE_NONE && role != ROLE_MODEL_SYNC;
 }
 
+/* The answer to a gradient that is left over comes after the end of the last update. */
+static bool is_pull_of_update(const struct pcs_message_log *log, const struct note *note)
+{
+    return note->role == ROLE_PULL &&
+           !pcs_ledger_is_left_over(log->simulation->ledger, note->row.receiver);
+}
+
 /* ---- events ---------------------------------------------------------------------------------- */
 
 static void leaves(void *context, const struct pcs_observed_message *m, int actor, double now_s)
@@ -117,8 +124,8 @@ static void leaves(void *context, const struct pcs_observed_message *m, int acto
         log->paths, actor, is_of_round(note->role) ? (int64_t)row->round : PCS_NO_ROUND, now_s);
     if (note->role == ROLE_NONE)
         return;
-    if (note->role ==
-        ROLE_PULL) /* The pushes of its update may all have come during earlier ones. */
+    /* The pushes of its update may all have come during earlier ones. */
+    if (is_pull_of_update(log, note))
         log->lacks_memory |=
             !pcs_critical_paths_begin(log->paths, m->to, row->round, note->chain.begin_s);
     row->kind = kinds[note->role];
@@ -155,12 +162,14 @@ static void join_update(struct pcs_message_log *log, struct note *note)
 {
     const struct pcs_ledger *ledger = log->simulation->ledger;
     const uint32_t updates = pcs_ledger_updates(ledger);
+    const bool is_left_over = pcs_ledger_is_final(ledger, updates);
 
-    note->row.round = updates - pcs_ledger_is_final(ledger, updates);
+    note->row.round = updates - is_left_over;
     note->chain.round = note->row.round;
     note->chain.last_loss = 0;
-    log->lacks_memory |= !pcs_critical_paths_begin(log->paths, note->row.sender, note->row.round,
-                                                   note->chain.begin_s);
+    if (!is_left_over)
+        log->lacks_memory |= !pcs_critical_paths_begin(log->paths, note->row.sender,
+                                                       note->row.round, note->chain.begin_s);
 }
 
 static void arrives(void *context, const struct pcs_observed_message *m, int link, double now_s)
@@ -193,7 +202,7 @@ static void is_delivered(void *context, const struct pcs_observed_message *m, do
         note->chain.begin_s = now_s;
     else if (note->role != ROLE_NONE)
         note->chain.noise_s += now_s - note->row.end_s;
-    if (note->role == ROLE_BLOCK || note->role == ROLE_PULL)
+    if (note->role == ROLE_BLOCK || is_pull_of_update(log, note))
         pcs_critical_paths_deliver(log->paths, &note->chain, m->to);
 }
 

@@ -83,6 +83,11 @@ struct pcs_answer pcs_ledger_answer(const struct pcs_ledger *ledger, uint64_t nu
     return ledger->gradients[ledger->order[number % (uint64_t)ledger->scenario->ranks]].answer;
 }
 
+bool pcs_ledger_is_left_over(const struct pcs_ledger *ledger, int rank)
+{
+    return ledger->gradients[rank].answer.is_left_over;
+}
+
 /* ---- updates --------------------------------------------------------------------------------- */
 
 /* @return false without memory */

@@ -43,6 +43,9 @@ struct pcs_answer {
 /** @return the answer to gradient @p number, which some server has not yet answered */
 struct pcs_answer pcs_ledger_answer(const struct pcs_ledger *ledger, uint64_t number);
 
+/** @return whether the last complete gradient of @p rank came after the last update */
+bool pcs_ledger_is_left_over(const struct pcs_ledger *ledger, int rank);
+
 /** Record a call that has returned. @param row  has the rank, the step, the lag and the times
  *  @return the version that the rank now holds */
 uint32_t pcs_ledger_return(struct pcs_ledger *ledger, struct pcs_step_row row);

@@ -1,10 +1,13 @@
 #include "sim/run/estimate/servers.h"
 
+#include <math.h>
+
 #include "analysis/results/trace.h"
 
 /* Fitted like the constants of estimate_memory.c. */
 #define PAIR_BYTES 700.0 /* of a rank and a server */
 #define SMPI_PAIR_BYTES 4000.0
+#define SMPI_BUFFER_BYTES 8192.0 /* the most that each end of a shard touches */
 #define UPDATE_BYTES 110.0
 #define CALL_BYTES 10.0
 #define ROW_BYTES (1.15 * sizeof(struct pcs_step_row))
@@ -26,8 +29,11 @@ struct pcs_server_traffic pcs_estimate_server_traffic(const struct pcs_scenario 
 
 double pcs_estimate_server_inboxes(const struct pcs_scenario *s, enum pcs_simulator machine)
 {
+    const double shard = (double)s->collective.bytes / s->collective.servers;
+
     return (double)s->ranks * s->collective.servers *
-           (machine == PCS_ON_SMPI ? SMPI_PAIR_BYTES : PAIR_BYTES);
+           (machine == PCS_ON_SMPI ? SMPI_PAIR_BYTES + 2 * fmin(shard, SMPI_BUFFER_BYTES)
+                                   : PAIR_BYTES);
 }
 
 double pcs_estimate_server_records(const struct pcs_scenario *s, bool has_folder)

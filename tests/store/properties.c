@@ -77,7 +77,11 @@ static void check_conservation(const struct trial *t)
 {
     const struct pcs_scenario *s = t->execution.scenario;
     const struct pcs_summary_figures *figures = &t->execution.outcome.figures;
-    const double made = (double)s->ranks * t->execution.outcome.steps * s->collective.buckets;
+    const double steps = t->execution.outcome.steps;
+    /* Each update takes its arrivals, and every other rank has one gradient at the end. */
+    const double made = pcs_kind_has_servers(s->collective.kind)
+                            ? (steps - 1) * pcs_arrivals_n(s) + s->ranks
+                            : s->ranks * steps * s->collective.buckets;
     double taken = 0;
 
     for (size_t i = 0; i < t->rounds_n; i++)

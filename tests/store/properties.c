@@ -171,6 +171,20 @@ static bool has_only_free_work(const struct trial *t)
     return costs->call_s == 0 && costs->notice_s == 0;
 }
 
+/* Either of two simultaneous gradients may be applied first: docs/parameter-server.md. */
+static bool has_tie_at_servers(const struct trial *t)
+{
+    if (!pcs_kind_has_servers(t->execution.scenario->collective.kind))
+        return false;
+    for (const struct pcs_step_row *a = t->calls; a < t->calls + t->calls_n; a++) {
+        for (const struct pcs_step_row *b = t->calls; b < a; b++) {
+            if (a->rank != b->rank && a->arrive_s == b->arrive_s)
+                return true;
+        }
+    }
+    return false;
+}
+
 static void check_agreement(const struct trial *t)
 {
     const struct pcs_scenario *s = t->execution.scenario;
@@ -179,7 +193,7 @@ static void check_agreement(const struct trial *t)
     if (pcs_smpirun_check(s, &error) != PCS_OK)
         return;
     const double apart_s = distance_of(PCS_ON_BUILT_IN, s, PCS_ON_SMPI, s);
-    CHECK(t, apart_s <= NEAR_S ||
+    CHECK(t, apart_s <= NEAR_S || has_tie_at_servers(t) ||
                  (isfinite(apart_s) && (has_tie_on_shared_host(t) || has_only_free_work(t))));
 }
 

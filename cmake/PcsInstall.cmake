@@ -8,7 +8,7 @@ endif()
 install(DIRECTORY workloads/data workloads/paper workloads/scenarios workloads/sweeps
   DESTINATION share/pcollsim/workloads)
 install(PROGRAMS workloads/studies/baselines.py workloads/studies/knee.sh
-  workloads/studies/stragglers.py
+  workloads/studies/learning.py workloads/studies/stragglers.py
   DESTINATION share/pcollsim/workloads/studies)
 install(DIRECTORY platforms/published platforms/specs DESTINATION share/pcollsim/platforms)
 install(DIRECTORY analysis/plots DESTINATION share/pcollsim/analysis)

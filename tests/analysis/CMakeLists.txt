@@ -5,9 +5,9 @@ pcs_add_script_test(analysis plots PARTS report TIMEOUT 900)
 pcs_add_script_test(analysis own_plots PARTS docs report LONG)
 pcs_add_script_test(analysis outputs PARTS workloads report TIMEOUT 600)
 
-foreach(name agreement assumptions columns findings limiting_links long_names messages nested_models
-    network_noise page_plots policy_sweeps print_plots recordings revisions same_figures seeds
-    settings timelines wide window)
+foreach(name agreement assumptions columns findings learning_study limiting_links long_names messages
+    nested_models network_noise page_plots policy_sweeps print_plots recordings revisions
+    same_figures seeds settings timelines wide window)
   add_test(NAME analysis.${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py")
   set(tier SANITIZED_LONG)
   if(name MATCHES "agreement|findings|page_plots|same_figures")

@@ -54,6 +54,8 @@ done
     fail "docs/validation.md is not what pcollsim validate --markdown writes"
 [ ! -e studies ] || ! grep -vxFf "$PCS_SOURCE/docs/studies.md" studies/baselines.md ||
     fail "docs/studies.md lacks these rows of the sweep baselines"
+[ ! -e studies ] || { [ -s studies/learning.md ] && ! grep -vxFf "$PCS_SOURCE/docs/studies.md" studies/learning.md; } ||
+    fail "docs/studies.md lacks these rows of the sweep learning"
 [ ! -e stragglers ] || (cd stragglers && python3 -B "$PCS_SOURCE/tests/cli/straggler_gallery.py") ||
     fail "docs/stragglers.md differs from the sweep stragglers"
 exit $failed

@@ -23,6 +23,7 @@ says err 'expected one of a100-hdr, '
 call 0 run small.yaml --machine smpi -o smpi
 call 0 sweep knee --list
 [ -x 'a [new] prefix/share/pcollsim/workloads/studies/stragglers.py' ] || fail "the gallery's script is missing"
+[ -x 'a [new] prefix/share/pcollsim/workloads/studies/learning.py' ] || fail "the learning study's script is missing"
 call 0 platform flat --set platform.links=edr --ranks 2 --check
 call 0 info experiments
 says out '^  microbench  '

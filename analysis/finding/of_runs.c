@@ -121,8 +121,9 @@ enum pcs_caveat_weight pcs_check_diverged(const struct pcs_evidence *e, struct p
     else
         pcs_caveat_say(out, "%.3g.", e->outcome.loss);
     pcs_caveat_say(out, " Lower train.rate, or %s.",
-                   e->servers.is_own ? "reduce the staleness with more collective.arrivals"
-                                     : "bound the staleness with collective.max_staleness");
+                   e->servers.is_own
+                       ? "reduce the staleness with more collective.arrivals"
+                       : "bound the staleness of a partial kind with collective.max_staleness");
     return PCS_CAVEAT_VOIDING;
 }
 
@@ -151,7 +152,8 @@ enum pcs_caveat_weight pcs_check_worse_loss(const struct pcs_evidence *e, struct
         return PCS_CAVEAT_SILENT;
     pcs_caveat_say(out,
                    "The loss at the end is %.3g with %s, but %.3g with %s, so faster steps may not "
-                   "train faster. Set train.target_loss to compare the time to the same loss.",
+                   "train faster. Compare the time to the same loss, with train.target_loss, or "
+                   "from training.csv for a kind that refuses that key.",
                    e->outcome.loss, e->name, e->baseline.loss, e->baseline_name);
     return PCS_CAVEAT_DECISIVE;
 }

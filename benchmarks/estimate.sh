@@ -47,5 +47,6 @@ done
 measure rounds ranks=500 steps=300 collective.{kind=quorum,arrivals=80%,buckets=8,in_turn=true}
 measure rounds ranks=100000 steps=48 collective.kind=local-sgd platform.preset=a100-hdr output.trace=rounds
 measure rounds ranks=8192 steps=128 collective.{kind=hierarchical-sgd,levels=2x8/4xall}
+measure built-in ranks=2048 steps=4096 collective.{kind=parameter-server,servers=32}
 measure smpi ranks=1024 collective.bytes=64
 measure smpi ranks=40 collective.{kind=topka,bytes=1MB}

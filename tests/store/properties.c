@@ -171,6 +171,13 @@ static bool has_only_free_work(const struct trial *t)
     return costs->call_s == 0 && costs->notice_s == 0;
 }
 
+/* That page also lists this one: a rank of topkdsa sends to all others at the same instant. */
+static bool has_burst_on_limited_node(const struct pcs_scenario *s, double apart_s)
+{
+    return s->collective.kind == PCS_KIND_TOPKDSA && s->platform.node_bytes_per_s > 0 &&
+           apart_s < 50e-9;
+}
+
 /* Either of two simultaneous gradients may be applied first: docs/parameter-server.md. */
 static bool has_tie_at_servers(const struct trial *t)
 {
@@ -193,7 +200,7 @@ static void check_agreement(const struct trial *t)
     if (pcs_smpirun_check(s, &error) != PCS_OK)
         return;
     const double apart_s = distance_of(PCS_ON_BUILT_IN, s, PCS_ON_SMPI, s);
-    CHECK(t, apart_s <= NEAR_S || has_tie_at_servers(t) ||
+    CHECK(t, apart_s <= NEAR_S || has_tie_at_servers(t) || has_burst_on_limited_node(s, apart_s) ||
                  (isfinite(apart_s) && (has_tie_on_shared_host(t) || has_only_free_work(t))));
 }
 

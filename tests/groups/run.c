@@ -20,6 +20,7 @@ struct run run_scenario(const char *format, ...)
     char text[1024];
     va_list arguments;
     va_start(arguments, format);
+    /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): wrong if checked once per target. */
     vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
 

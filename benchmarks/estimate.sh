@@ -30,8 +30,8 @@ measure built-in ranks=256 collective.{kind=dense-ovlp,buckets=120,in_turn=true}
 measure built-in ranks=2048 steps=500 collective.kind=diloco output.trace=rounds
 measure built-in ranks=4096 collective.{kind=wagma,group=4}
 measure built-in ranks=8192 steps=4 collective.{kind=hierarchical-sgd,levels=2x8/4xall,bytes=64}
-measure built-in ranks=1024 collective.{kind=d-psgd,blocks=161}
-measure built-in ranks=4096 steps=16 collective.kind=sgp
+measure built-in ranks=3500 steps=2 collective.{kind=d-psgd,blocks=161}
+measure built-in ranks=8192 steps=16 collective.kind=sgp
 measure built-in ranks=32 collective.{kind=d-psgd,payload=real,bytes=2MB}
 measure built-in ranks=24 collective.{kind=backup-workers,payload=real,bytes=2MB}
 measure built-in ranks=16 steps=40000 collective.bytes=8 output.trace=summary \
@@ -47,6 +47,5 @@ done
 measure rounds ranks=500 steps=300 collective.{kind=quorum,arrivals=80%,buckets=8,in_turn=true}
 measure rounds ranks=100000 steps=48 collective.kind=local-sgd platform.preset=a100-hdr output.trace=rounds
 measure rounds ranks=8192 steps=128 collective.{kind=hierarchical-sgd,levels=2x8/4xall}
-measure built-in ranks=2048 steps=4096 collective.{kind=parameter-server,servers=32}
 measure smpi ranks=1024 collective.bytes=64
 measure smpi ranks=40 collective.{kind=topka,bytes=1MB}

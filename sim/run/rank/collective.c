@@ -229,7 +229,6 @@ enum pcoll_status pcs_collective_call(struct pcs_collective *c, uint32_t step, d
 
 void pcs_collective_pass(struct pcs_collective *c, uint32_t step, double compute_s)
 {
-
     for (int i = 0; i < spec_of(c)->buckets; i++) {
         record_arrival(c, step, i, compute_s);
         struct pcs_step_row *call = pcs_record_call(c->record, step, i);

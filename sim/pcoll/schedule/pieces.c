@@ -21,7 +21,7 @@ int pcoll_blocks_below(const struct pcoll_leg *leg, struct pcoll_span span, int 
 {
     const int size = leg->around.end - leg->around.first, limit = block - leg->around.first;
     const int pieces_n = pcoll_pieces_n(leg);
-    int64_t below = span.end - span.first;
+    int64_t below = (int64_t)pieces_n * PCOLL_PIECE_BLOCKS;
 
     if (limit <= 0)
         return 0;

@@ -84,10 +84,10 @@ struct pcoll_leg {
     /* Of a ring only: each step sends what the one before has received. */
     int steps_n;              /**< 0: one step, no ring */
     struct pcoll_span around; /**< all blocks of the ring: the one before the first is the last */
-    /** If not 0, the leg is one step whose two messages have equally many pieces. The first piece
-     *  begins where `send` or `receive` does, and each further one so many blocks later, wrapping
-     *  within `around`. The length of the span is that of all pieces together. */
-    int stride;
+    /** If the stride is not 0, the leg is one step whose two messages have `pieces_n` pieces each.
+     *  The first piece is `send` or `receive`, and each further one begins `stride` blocks later,
+     *  wrapping within `around`. */
+    int stride, pieces_n;
     /* Not the builders' business: */
     int first_step, channel, send_number, receive_number; /**< see struct pcoll_step */
     int resume_step; /**< the first step of the next leg on this channel, also of the next round */
@@ -169,7 +169,7 @@ static inline size_t pcoll_schedule_offset(const struct pcoll_schedule *s, int b
 
 static inline int pcoll_pieces_n(const struct pcoll_leg *leg)
 {
-    return leg->stride == 0 ? 1 : (leg->send.end - leg->send.first) / PCOLL_PIECE_BLOCKS;
+    return leg->stride == 0 ? 1 : leg->pieces_n;
 }
 
 /** @return the blocks of one piece of the message @p span of @p leg; without a stride, all */
@@ -197,7 +197,7 @@ static inline size_t pcoll_message_elements(const struct pcoll_schedule *s,
 {
     if (leg->stride == 0)
         return pcoll_schedule_offset(s, span.end) - pcoll_schedule_offset(s, span.first);
-    return (size_t)(span.end - span.first) * s->block_n +
+    return (size_t)leg->pieces_n * PCOLL_PIECE_BLOCKS * s->block_n +
            (size_t)pcoll_blocks_below(leg, span, s->longer_n);
 }
 

@@ -85,15 +85,14 @@ static int64_t first_reached(const struct even_ranks *ranks, int rank, int step)
     return rank + (rank % 2 == 0 ? from_even : from_odd);
 }
 
-/* Of the pieces at the distances of those that @p rank holds after @p step: @p n of them, which
-   follow the first @p skipped. */
-static struct pcoll_span pieces_of(const struct even_ranks *ranks, int rank, int step, int skipped,
-                                   int n)
+/* The pieces that @p rank holds after @p step begin a series at equal distances.
+   @return the piece of that series that follows the first @p skipped */
+static struct pcoll_span piece_of(const struct even_ranks *ranks, int rank, int step, int skipped)
 {
     const int64_t owner = first_reached(ranks, rank, step + 1) + skipped * (INT64_C(4) << step);
     const int first =
         ranks->around.first + PCOLL_PIECE_BLOCKS * (modulo(owner, ranks->n) >> ranks->twos);
-    return (struct pcoll_span){first, first + PCOLL_PIECE_BLOCKS * n};
+    return (struct pcoll_span){first, first + PCOLL_PIECE_BLOCKS};
 }
 
 static struct pcoll_leg exchange_pieces(const struct even_ranks *ranks, int rank, int step)
@@ -106,12 +105,12 @@ static struct pcoll_leg exchange_pieces(const struct even_ranks *ranks, int rank
     const int distance = modulo(INT64_C(4) << step >> ranks->twos, all);
     return (struct pcoll_leg){.send_to = partner,
                               .receive_from = partner,
-                              .send = pieces_of(ranks, overlaps ? rank : partner, step, skipped, n),
-                              .receive =
-                                  pieces_of(ranks, overlaps ? partner : rank, step, skipped, n),
+                              .send = piece_of(ranks, overlaps ? rank : partner, step, skipped),
+                              .receive = piece_of(ranks, overlaps ? partner : rank, step, skipped),
                               .op = PCOLL_REDUCE,
                               .around = ranks->around,
-                              .stride = n > 1 ? PCOLL_PIECE_BLOCKS * distance : 0};
+                              .stride = n > 1 ? PCOLL_PIECE_BLOCKS * distance : 0,
+                              .pieces_n = n};
 }
 
 static void halve_and_skip(int rank, int n, struct pcoll_way *way)
@@ -128,7 +127,7 @@ static void halve_and_skip(int rank, int n, struct pcoll_way *way)
     ranks.around = way->held;
     for (; step < ranks.steps - 1; step++)
         way->legs[way->legs_n++] = exchange_pieces(&ranks, rank, step);
-    way->held = pieces_of(&ranks, rank, step - 1, 0, 1);
+    way->held = piece_of(&ranks, rank, step - 1, 0);
     pcoll_halve(way, partner_of(rank, step, n), rank % 2 == 0);
 }
 

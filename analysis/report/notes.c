@@ -1,9 +1,11 @@
 #include "analysis/report/notes.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "analysis/report/variation.h"
 #include "analysis/results/run_servers.h"
+#include "analysis/results/scenario_values.h"
 #include "sim/kinds/kinds.h"
 
 #define REPEAT_OLD_RUNS "Repeat those runs; in a sweep, use --redo-stale."
@@ -42,12 +44,26 @@ void pcs_report_note_window(const struct pcs_report *report, struct pcs_words *n
                              "for partial collectives. " REPEAT_OLD_RUNS);
 }
 
+/* A row of results.csv may not tell the groups. They are then taken to be smaller than the job. */
+static bool averages_all_ranks(const struct pcs_run *run, const struct pcs_kind_row *kind)
+{
+    const char *levels = pcs_run_word(run, "collective.levels");
+    const int ranks = run->summary.ranks;
+
+    if (kind == pcs_kind_row(PCS_KIND_D_PSGD))
+        return ranks == 3;
+    if (kind == pcs_kind_row(PCS_KIND_HIERARCHICAL_SGD))
+        return levels && !strchr(levels, '/');
+    return kind != pcs_kind_row(PCS_KIND_SGP) &&
+           pcs_run_amount(run, "collective.group", "2", ranks) >= ranks;
+}
+
 void pcs_report_note_groups(const struct pcs_report *report, struct pcs_words *notes)
 {
     for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
         const struct pcs_kind_row *row =
             run->summary.kind ? pcs_kind_find(run->summary.kind) : NULL;
-        if (row && row->carrier == PCS_CARRIER_GROUPS) {
+        if (row && row->carrier == PCS_CARRIER_GROUPS && !averages_all_ranks(run, row)) {
             pcs_words_add(notes,
                           "Note: With kinds such as %s, a round averages only some ranks. Their "
                           "staleness leaves out the rounds that an update needs to reach all "

@@ -57,6 +57,18 @@ static void range_text(const struct range *range, enum pcs_view_figure figure,
     pcs_view_range_text(range->low, range->high, figure, text);
 }
 
+static const char *staleness_unit(const struct pcs_report *report, const struct range *range)
+{
+    const bool low_in_updates =
+        pcs_run_update_gradients(&report->runs[range->lowest->members[0]]) > 0;
+    const bool high_in_updates =
+        pcs_run_update_gradients(&report->runs[range->highest->members[0]]) > 0;
+
+    if (low_in_updates != high_in_updates && range->low > 0)
+        return "steps (updates for parameter-server)";
+    return high_in_updates ? "updates" : "steps";
+}
+
 /** What not waiting costs. @param kind  of the groups that count; NULL: all */
 static void say_on_time(const struct pcs_report *report, const char *kind, struct pcs_string *text)
 {
@@ -79,9 +91,7 @@ static void say_on_time(const struct pcs_report *report, const char *kind, struc
         pcs_string_set(text, "Gradients on time: %s.", shares);
     else
         pcs_string_set(text, "Gradients on time: %s; mean staleness: %s %s.", shares, ages,
-                       pcs_run_update_gradients(&report->runs[age.highest->members[0]]) > 0
-                           ? "updates"
-                           : "steps");
+                       staleness_unit(report, &age));
 }
 
 /* ---- one setting -------------------------------------------------------------------------- */

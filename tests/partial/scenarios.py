@@ -38,6 +38,23 @@ class Scenarios(Case):
             self.assertEqual(f"as {kind}, a round averages only some ranks" in text,
                              kind in ("d-psgd", "gossip"), text)
 
+    def test_no_note_where_a_round_averages_all_ranks(self):
+        for collective, ranks, has_note in [
+                ({"kind": "d-psgd"}, 3, False), ({"kind": "sgp"}, 3, True),
+                ({"kind": "gossip"}, 2, False), ({"kind": "wagma", "group": 8}, 8, False),
+                ({"kind": "hierarchical-sgd", "levels": "2xall"}, 8, False),
+                ({"kind": "hierarchical-sgd", "levels": "1x4/2xall"}, 8, True)]:
+            self.job(collective, ranks=ranks)
+            text = " ".join(self.pcollsim("run", "job.yaml", "-o", "run", "--force").split())
+            self.assertEqual("a round averages only some ranks" in text, has_note, text)
+
+    def test_range_of_staleness_names_both_units(self):
+        for kind in "solo", "parameter-server":
+            self.job({"kind": kind}, ranks=8)
+            self.pcollsim("run", "job.yaml", "-o", kind)
+        self.assertRegex(" ".join(self.pcollsim("report", "solo", "parameter-server").split()),
+                         r"mean staleness: \S+ to \S+ steps \(updates for parameter-server\)")
+
     def test_rounds_cancels_the_same_steps(self):
         for collective in (CANCEL, {**CANCEL, "grace": "10ms", "sync_period": 5},
                            {"kind": "backup-workers", "cancel": True}):

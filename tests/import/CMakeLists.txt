@@ -1,6 +1,6 @@
 pcs_add_criterion_test(unit import PARTS import SOURCES cells.c statistics.c LIBS pcs_workloads)
 
-foreach(name evidence forms logs profiles random_evidence random_forms)
+foreach(name evidence forms logs misleading profiles random_evidence random_forms)
   add_test(NAME import.${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py")
   set(tier "")
   if(name MATCHES "^random_")

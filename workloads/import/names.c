@@ -362,6 +362,19 @@ bool pcs_log_is_bare_pass(const char *text)
     return words[1] && is_only(words, FORWARD BACKWARD COMPUTE);
 }
 
+bool pcs_log_names_collective(const char *text)
+{
+    char words[PCS_LOG_NAME_SIZE];
+
+    split(text, words);
+    return find(words, TRANSFER " barrier grad grads gradients ") || strstr(words, " p 2 p ");
+}
+
+bool pcs_log_names_time(const char *text)
+{
+    return pcs_log_has_word(text, TIMES " t ");
+}
+
 bool pcs_log_is_duration(enum pcs_log_role role)
 {
     return role >= PCS_LOG_WHOLE && role <= PCS_LOG_UNKNOWN;

@@ -20,7 +20,8 @@ struct scan {
     const char *start, *first_word, *next;
     char words[PCS_PHRASE_SIZE];
     size_t length;
-    char unit[PCS_UNIT_SIZE]; /* of a heading such as "times (ms):" */
+    char unit[PCS_UNIT_SIZE];              /* of a heading such as "times (ms):" */
+    bool has_time_unit, has_time_fraction; /* in any value so far */
     bool is_out_of_memory;
 };
 
@@ -122,7 +123,10 @@ static const char *read_unit(struct scan *s, const char *end, bool is_whole, boo
     s->next = is_key ? NULL : pcs_read_bracketed_unit(word, unit);
     if (s->next)
         return end;
-    s->next = end;
+    const bool is_percent = !is_key && *word == '%' && !pcs_is_letter(word[1]);
+    s->next = is_percent ? word + 1 : end;
+    if (is_percent)
+        return s->next;
     while (pcs_is_letter(*stop))
         stop++;
     const size_t length = cut_joined_line(s, word, (size_t)(stop - word));
@@ -203,6 +207,16 @@ static bool is_bare_time(struct scan *s, const char *text)
     return !last_label(s).is_time && before != s->first_word + (*s->first_word == '[');
 }
 
+/* @return the word after a number, if only words follow until the end of the field; or NULL */
+static const char *find_last_word(const char *end)
+{
+    const char *word = pcs_skip_blanks(end), *next = word;
+
+    while (pcs_is_letter(*next))
+        next = pcs_skip_blanks(pcs_end_of_word(next));
+    return next > word && strchr("|,;)]", *next) ? word : NULL;
+}
+
 static void read_number(struct scan *s)
 {
     const char *text = s->next, *count = pcs_end_of_count(text), *number = pcs_end_of_number(text);
@@ -233,9 +247,35 @@ static void read_number(struct scan *s)
     const bool takes_heading =
         !*unit && end == number && label_of(s, phrase).is_time && !label_of(s, phrase).has_unit;
     s->line->ends_in_value = !*s->next;
-    if (value)
-        strncat(value->text, takes_heading ? s->unit : unit,
-                sizeof value->text - strlen(value->text) - 1);
+    if (!value)
+        return;
+    const char *stated = takes_heading ? s->unit : unit;
+    strncat(value->text, stated, sizeof value->text - strlen(value->text) - 1);
+    if (label_of(s, phrase).is_time) {
+        s->has_time_unit |= *stated || label_of(s, phrase).has_unit;
+        s->has_time_fraction |= !is_whole;
+    }
+    if (!*stated && end == number)
+        value->last_word = find_last_word(end);
+}
+
+/* In "compute 0.31s | data 32 samples", the last word is a unit, and the number is no time. In
+ * "compute 0.31 data 0.02 done", nothing sets the number apart from the times. */
+static void keep_other_units(struct scan *s)
+{
+    for (int i = 0; i < s->line->n; i++) {
+        struct pcs_labelled_value *value = &s->line->values[i];
+        const struct pcs_label label = label_of(s, value->phrase);
+        const size_t length = strlen(value->text);
+        const bool is_whole = strspn(value->text, DIGITS) == length;
+        if (!value->last_word || !(s->has_time_unit || (is_whole && s->has_time_fraction)) ||
+            label.has_unit || label.is_chosen || pcs_log_names_time(label.name) ||
+            pcs_log_is_bare_pass(label.name))
+            continue;
+        const size_t word = (size_t)(pcs_end_of_word(value->last_word) - value->last_word);
+        if (length + word < sizeof value->text)
+            strncat(value->text, value->last_word, word);
+    }
 }
 
 /* Texts are values only of keys, as in "host: dgx1", or after an equals sign. */
@@ -382,6 +422,7 @@ bool pcs_labelled_line_read(struct pcs_labelled_line *line, struct pcs_vocabular
             s.next = end ? end : s.next + 1;
         }
     }
+    keep_other_units(&s);
     add_task(&s, prefix.task);
     return !s.is_out_of_memory;
 }

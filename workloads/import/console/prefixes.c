@@ -18,6 +18,9 @@ void pcs_console_clean(char *text)
         if (*text == '\033' && text[1] == '[') {
             text += 1 + strspn(text + 2, DIGITS ";:?");
             text += text[1] != '\0';
+        } else if (text[0] == '\xc2' && text[1] == '\xa0') { /* a no-break space */
+            *to++ = ' ';
+            text++;
         } else if ((unsigned char)*text >= ' ' || *text == '\t') {
             *to++ = *text;
         }

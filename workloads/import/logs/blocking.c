@@ -3,7 +3,6 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define STEPS_MIN 8
 /* Without a steady transfer, a shorter log could show work without a timer by chance. */
 #define UNSTEADY_STEPS_MIN 16
 /* Work without a timer counts in a step above the first share of the step, and in all above the
@@ -14,6 +13,10 @@
 /* Work that differs between ranks by less than this share may be a whole step. */
 #define EQUAL_OF_WORK 0.0025
 #define STANDARD_ERRORS 3
+/* A rank that is blocked for less than this share of the work may have run no collective. */
+#define UNBLOCKED_OF_WORK 0.02
+/* A rank's total may lack this share of the longest one. */
+#define SHORT_OF_TOTAL 0.05
 
 /* The work, the blocking time, and their sum, which is the step if no timer is missing. */
 enum quantity { WORK, BLOCKED, BUSY, QUANTITIES };
@@ -77,7 +80,7 @@ static void add_point(struct regression *r, double x, double y)
 /* @return -1 or 1 if the slope is certainly below or above @p limit, otherwise 0 */
 static int compare_slope(const struct regression *r, double limit)
 {
-    if (r->freedom < STEPS_MIN - 2 || r->xx < 1e-16)
+    if (r->freedom < PCS_BLOCKING_STEPS_MIN - 2 || r->xx < 1e-16)
         return 0;
     const double slope = r->xy / r->xx,
                  margin =
@@ -183,7 +186,7 @@ static enum pcs_inclusion find_inclusion(const struct sample *s, const struct re
     if (rises >= 0)
         return rises > 0 && ranks_agree ? PCS_INCLUDES : PCS_UNCLEAR;
     /* A whole step does not rise either if the straggler is steadier than the ranks that wait. */
-    if (early->freedom < STEPS_MIN)
+    if (early->freedom < PCS_BLOCKING_STEPS_MIN)
         return !ranks_agree && sqrt(work_variance) > EQUAL_OF_WORK * s->mean[WORK] ? PCS_EXCLUDES
                                                                                    : PCS_UNCLEAR;
     return steps->xx / steps->freedom > variance_of_sum(early) || early->yy < 0.1 * residuals->yy
@@ -261,6 +264,57 @@ static bool deviations_cancel(const struct sample *s)
     return r.xy < -(0.25 + 1 / sqrt((s->ranks - 1.0) * s->n)) * r.xx;
 }
 
+static bool is_unblocked(const struct sample *s, uint32_t step)
+{
+    return s->steps[step].highest[BLOCKED] < UNBLOCKED_OF_WORK * s->mean[WORK];
+}
+
+/* In many rows the ranks differ although none is blocked, and the other rows hold the waiting. */
+static bool skips_meetings(const struct sample *s)
+{
+    double rows = 0, range_s = 0, blocked_s = 0, all_blocked_s = 0;
+
+    for (uint32_t i = 0; i < s->n; i++) {
+        const struct step *step = &s->steps[i];
+        all_blocked_s += step->highest[BLOCKED];
+        if (!is_unblocked(s, i))
+            continue;
+        rows++;
+        range_s += step->highest[WORK] - step->lowest[WORK];
+        blocked_s += step->highest[BLOCKED] - step->lowest[BLOCKED];
+    }
+    return 4 * rows > s->n && rows < s->n && blocked_s < 0.25 * fmin(range_s, all_blocked_s);
+}
+
+/* From the first meeting to the last, all ranks are busy for equally long. */
+static void compare_totals(const struct sample *s, struct pcs_blocking_evidence *evidence)
+{
+    uint32_t first = 0, last = s->n - 1;
+    double lowest_s = INFINITY, highest_s = 0, lowest_work_s = 0, highest_work_s = 0;
+
+    while (is_unblocked(s, first))
+        first++;
+    while (is_unblocked(s, last))
+        last--;
+    for (int rank = 0; rank < s->ranks; rank++) {
+        double busy_s = 0, work_s = 0;
+        for (uint32_t i = first + 1; i <= last; i++) {
+            busy_s += value_at(s, BUSY, rank, i);
+            work_s += value_at(s, WORK, rank, i);
+        }
+        if (busy_s < lowest_s) {
+            lowest_s = busy_s;
+            lowest_work_s = work_s;
+            evidence->short_rank = rank;
+        }
+        highest_work_s = busy_s > highest_s ? work_s : highest_work_s;
+        highest_s = fmax(highest_s, busy_s);
+    }
+    /* Beside a timer of the transfer alone, the totals differ by the work. */
+    evidence->has_short_total =
+        highest_s - lowest_s - fmax(highest_work_s - lowest_work_s, 0) > SHORT_OF_TOTAL * highest_s;
+}
+
 static void examine(const struct sample *s, struct pcs_import *import,
                     struct pcs_blocking_evidence *evidence)
 {
@@ -271,9 +325,20 @@ static void examine(const struct sample *s, struct pcs_import *import,
 
     evidence->has_steady_transfer = has_steady_transfer(s, &steps, &residuals);
     evidence->offsets_work = offsets_work(&residuals, &early);
+    evidence->ignores_work = compare_slope(&residuals, -0.5) > 0;
     evidence->leaves_own_times = evidence->offsets_work &&
                                  steps.yy / steps.freedom < (0.25 + 1.0 / s->ranks) * work_variance;
     evidence->inclusion = find_inclusion(s, &steps, &residuals, &early);
+    evidence->skips_meetings = skips_meetings(s);
+    if (evidence->skips_meetings) {
+        /* Work that includes the blocking times rises with them, by step and by rank. */
+        const int by_step = compare_slope(&steps, 0.5), by_rank = compare_slope(&residuals, 0);
+        evidence->inclusion = by_step < 0 || by_rank < 0                  ? PCS_EXCLUDES
+                              : by_step + by_rank > 0 && residuals.xy > 0 ? PCS_INCLUDES
+                                                                          : PCS_UNCLEAR;
+        compare_totals(s, evidence);
+        return;
+    }
     if (!pcs_outliers_init(&outliers, import, s->ranks))
         return;
     if (count_untimed_work(s, &outliers)) {
@@ -300,7 +365,7 @@ struct pcs_blocking_evidence pcs_blocking_examine(const struct pcs_logs *logs, s
     struct sample s = {.work = pcs_sum_sample(logs, work, needed),
                        .blocked = pcs_sum_sample(logs, pcs_sum_of(blocked), needed),
                        .ranks = logs->import->ranks.n};
-    if (s.work && s.blocked && s.work->steps >= STEPS_MIN) {
+    if (s.work && s.blocked && s.work->steps >= PCS_BLOCKING_STEPS_MIN) {
         s.n = s.work->steps;
         s.steps = calloc(s.n, sizeof *s.steps);
         logs->import->lacks_memory |= !s.steps;
@@ -324,7 +389,8 @@ enum pcs_inclusion pcs_sum_includes_blocking(const struct pcs_logs *logs, struct
                                        without = pcs_blocking_examine(
                                            logs, (struct pcs_sum){sum.plus, sum.minus | blocked},
                                            blocked);
-    const enum pcs_inclusion inclusion = with.shows_untimed_work ? with.inclusion : PCS_UNCLEAR;
+    const enum pcs_inclusion inclusion =
+        with.shows_untimed_work || with.skips_meetings ? with.inclusion : PCS_UNCLEAR;
     /* A timer that starts after the slow phase is as much shorter as its rank is blocked less. */
     if (without.shows_untimed_work &&
         (inclusion != PCS_EXCLUDES || without.late.mean_s > 0.3 * with.late.mean_s))

@@ -10,12 +10,15 @@
 #include "workloads/import/logs/sums.h"
 #include "workloads/import/suspects.h"
 
+#define PCS_BLOCKING_STEPS_MIN 8
+
 /** A log that is too short to show anything gives false and PCS_UNCLEAR. */
 struct pcs_blocking_evidence {
     /** The last rank is blocked for a steady time, that of the transfer, and the others are not. */
     bool has_steady_transfer;
     /** A rank is blocked for as much longer as its work is shorter. */
     bool offsets_work;
+    bool ignores_work; /**< It certainly is not. */
     /** Beside the blocking times, the work varies on each rank by itself, as own times do. */
     bool leaves_own_times;
     /** Some ranks arrive later than their work explains. */
@@ -23,6 +26,10 @@ struct pcs_blocking_evidence {
     struct pcs_suspects late; /**< those ranks */
     /** Whether the work includes the blocking times. */
     enum pcs_inclusion inclusion;
+    /** The ranks meet only in some rows, as with gradient accumulation. No single row can then show
+     *  untimed work, but the total of `short_rank` may. */
+    bool skips_meetings, has_short_total;
+    int short_rank;
 };
 
 /** @param work  a reading of the own time  @param blocked  metrics that may be blocking times */

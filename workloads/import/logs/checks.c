@@ -12,6 +12,8 @@
 #define DATE_S 1e9
 /* Longer steps without a unit are probably not in seconds. */
 #define LONG_STEP_S 100
+/* A number that may be no time must not make up more of the own time than this on every rank. */
+#define DOUBTFUL_SHARE_MAX 0.2
 
 #define EMPTY_METRIC "%s is empty in most steps, which can mean zero or not measured; fill it in"
 
@@ -141,6 +143,16 @@ static bool keeps_growing_times(struct pcs_logs *logs, struct pcs_sum growing)
     return true;
 }
 
+/* What --column subtracts may be waiting, whatever its name, unless it is a clock as in t1-t0. */
+static void classify_subtracted(struct pcs_logs *logs)
+{
+    for (int i = -1; (i = pcs_next_metric(logs->own.minus, i)) >= 0;) {
+        enum pcs_log_role *role = &logs->metrics[i].name.role;
+        if (*role == PCS_LOG_OTHER || *role == PCS_LOG_UNKNOWN)
+            *role = is_clock(logs, pcs_sum_of(pcs_bit(i))) ? PCS_LOG_ASIDE : PCS_LOG_UNKNOWN;
+    }
+}
+
 int pcs_logs_check_metrics(struct pcs_logs *logs)
 {
     const bool is_chosen = logs->import->options->column;
@@ -161,6 +173,7 @@ int pcs_logs_check_metrics(struct pcs_logs *logs)
         clock.plus = pcs_bit(i);
         pcs_metrics_set_aside(logs, clock.plus, "a clock or a counter");
     }
+    classify_subtracted(logs);
     if (!is_chosen)
         drop_sparse_metrics(logs);
     else if (is_clock(logs, logs->own))
@@ -216,6 +229,28 @@ static int check_units(struct pcs_logs *logs)
                         "The times have no unit, and a step takes %.4g s; if these are not "
                         "seconds, say --unit ms.",
                         mean);
+    return 0;
+}
+
+/* Where the other times have a unit, "load 3.10" may be no time, unless the step needs it. */
+static int check_bare_words(struct pcs_logs *logs)
+{
+    const struct pcs_sum own = logs->own;
+
+    if (logs->import->options->column || !pcs_metrics_find_units(logs, own.plus).stated)
+        return 0;
+    for (int i = -1; (i = pcs_next_metric(own.plus & ~logs->disjoint, i)) >= 0;) {
+        const struct pcs_sum without = pcs_sum_minus(own, pcs_bit(i));
+        if (logs->metrics[i].has_unit || pcs_log_names_time(logs->metrics[i].title) ||
+            !pcs_logs_cover_step(logs, without.plus))
+            continue;
+        const struct pcs_sum_figures figures = pcs_sum_describe(logs, pcs_sum_of(pcs_bit(i)));
+        const double own_s = pcs_sum_describe(logs, own).mean;
+        if (figures.highest > PCS_NEGLIGIBLE * own_s &&
+            pcs_logs_doubt(logs, figures.lowest > DOUBTFUL_SHARE_MAX * own_s, pcs_bit(i),
+                           "has no unit, unlike the other times, and may be no time", without) < 0)
+            return -1;
+    }
     return 0;
 }
 
@@ -287,11 +322,10 @@ int pcs_logs_check_own_time(struct pcs_logs *logs)
         return pcs_import_refuse_all(
             logs->import,
             "--column names a column that is about no rank; expected a time that each rank has");
-    if (check_sparse_metrics(logs) < 0 || check_units(logs) < 0)
+    if (check_sparse_metrics(logs) < 0 || check_units(logs) < 0 || check_bare_words(logs) < 0)
         return -1;
     check_names(logs);
-    pcs_logs_check_reading(logs);
-    return 0;
+    return pcs_logs_check_reading(logs);
 }
 
 int pcs_logs_take_own_time(struct pcs_logs *logs)

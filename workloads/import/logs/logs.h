@@ -8,6 +8,7 @@
  *   gather.c            fills a grid of ranks by steps for each metric
  *   overlaps.c          removes the metrics that others contain or repeat
  *   own_time.c          decides which metrics add up to the own time
+ *   level.c             corrects that sum where the blocking times contradict the names
  *   readings.c          judges such a sum by the other metrics, above all the blocking times
  *   checks.c            checks the result, and report.c describes it
  *   sums.c, blocking.c  compute the statistics on which these decisions rest
@@ -165,7 +166,9 @@ void pcs_log_check_end(struct pcs_logs *logs, struct pcs_log *log);
 int pcs_logs_check_metrics(struct pcs_logs *logs);
 int pcs_logs_find_own_time(struct pcs_logs *logs);
 
-/** Where no name says communication, give that role to an unknown time whose values show it. */
+int pcs_logs_check_level(struct pcs_logs *logs);
+
+/** Where no name says a collective, take an unknown time as one if its values show that. */
 void pcs_logs_recognise_blocking(struct pcs_logs *logs);
 
 /** @return whether the values show that @p sum includes waiting, lacks work or is no duration */
@@ -175,8 +178,14 @@ bool pcs_logs_disprove(const struct pcs_logs *logs, struct pcs_sum sum);
 int pcs_logs_refuse_readings(const struct pcs_logs *logs, const char *cause, struct pcs_sum a,
                              struct pcs_sum b);
 
+/** Offer @p other beside the own time, in a refusal if @p is_grave and otherwise in a warning. A
+ *  scenario has no options, so it only gets the warning. @param fact  about the metrics @p subject
+ */
+int pcs_logs_doubt(struct pcs_logs *logs, bool is_grave, uint64_t subject, const char *fact,
+                   struct pcs_sum other);
+
 /** Compare the own time with the blocking times and the data loading, and set `arrivals`. */
-void pcs_logs_check_reading(struct pcs_logs *logs);
+int pcs_logs_check_reading(struct pcs_logs *logs);
 
 /** Check that the metrics of the own time are complete and have one unit, and check the reading. */
 int pcs_logs_check_own_time(struct pcs_logs *logs);

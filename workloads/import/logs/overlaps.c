@@ -3,7 +3,7 @@
  */
 #include <string.h>
 
-#include "workloads/import/logs/sums.h"
+#include "workloads/import/logs/blocking.h"
 
 void pcs_metrics_set_aside(struct pcs_logs *logs, uint64_t set, const char *why)
 {
@@ -72,6 +72,12 @@ static bool is_nested(const struct pcs_logs *logs, int inner, int outer)
     if (a->role == PCS_LOG_COMMUNICATION && b->role == a->role && !is_named)
         is_named =
             pcs_sum_follows(logs, pcs_sum_of(pcs_bit(outer)), pcs_bit(inner)) == PCS_INCLUDES;
+    /* A plain "sync" beside "grad_sync" may be the wait for the rank's own GPU. */
+    if (is_named && b->role == PCS_LOG_COMMUNICATION &&
+        !pcs_log_names_collective(logs->metrics[outer].title))
+        is_named =
+            pcs_sum_follows(logs, pcs_sum_of(pcs_bit(outer)), pcs_bit(inner)) != PCS_EXCLUDES &&
+            !pcs_blocking_examine(logs, pcs_sum_of(pcs_bit(outer)), pcs_bit(inner)).offsets_work;
     return is_named && pcs_sum_fits(logs, pcs_bit(inner), pcs_sum_of(pcs_bit(outer)));
 }
 

@@ -13,6 +13,7 @@
 /* Communication below this multiple of the last rank's may be the transfer alone. */
 #define TRANSFER_ONLY 1.25
 
+#define AMBIGUOUS "so a rank's own time is ambiguous; choose --column '%s' or --column '%s'"
 #define COMPLETE_TIMERS "the whole step and the time blocked in communication"
 
 /* @return the first metric of the set whose values are blocking times beside the work, or 0 */
@@ -33,11 +34,12 @@ void pcs_logs_recognise_blocking(struct pcs_logs *logs)
 {
     const uint64_t work = pcs_metrics_of_work(logs);
 
-    if (!pcs_logs_cover_step(logs, work) || pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION))
+    if (!pcs_logs_cover_step(logs, work) || pcs_metrics_of_collectives(logs))
         return;
     const int metric = pcs_next_metric(
         find_blocking(logs, pcs_sum_of(work), pcs_metrics_with_role(logs, PCS_LOG_UNKNOWN)), -1);
-    if (metric < 0)
+    if (metric < 0 || (pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION) &&
+                       !pcs_blocking_examine(logs, pcs_sum_of(work), pcs_bit(metric)).offsets_work))
         return;
     logs->metrics[metric].name.role = PCS_LOG_COMMUNICATION;
     fprintf(logs->import->found,
@@ -83,11 +85,20 @@ int pcs_logs_refuse_readings(const struct pcs_logs *logs, const char *cause, str
         if (!pcs_logs_disprove(logs, net))
             readings[n++] = pcs_sum_format(logs, net);
     }
-    if (n == 2)
+    /* A healthy job has equal own times, which look like whole steps. */
+    const uint64_t unknown = pcs_metrics_with_role(logs, PCS_LOG_UNKNOWN) & ~a.plus;
+    if (n == 0 && !communication && unknown &&
+        (wholes
+             ? wholes == pcs_first_metric(wholes) && pcs_sum_fits(logs, unknown, pcs_sum_of(wholes))
+             : !pcs_blocking_examine(logs, a, unknown).shows_untimed_work))
         return pcs_import_refuse_all(
-            logs->import,
-            "%s, so a rank's own time is ambiguous; choose --column '%s' or --column '%s'", cause,
-            readings[0], readings[1]);
+            logs->import, "%s; if %s is the time blocked in communication, give --column '%s'%s",
+            cause, pcs_sum_format(logs, pcs_sum_of(unknown)),
+            pcs_sum_format(logs, wholes ? (struct pcs_sum){wholes, unknown} : a),
+            wholes ? "" : " --times-are-compute");
+    if (n == 2)
+        return pcs_import_refuse_all(logs->import, "%s, " AMBIGUOUS, cause, readings[0],
+                                     readings[1]);
     if (n == 1)
         return pcs_import_refuse_all(logs->import,
                                      "%s, so a rank's own time is uncertain; confirm --column '%s' "
@@ -97,6 +108,21 @@ int pcs_logs_refuse_readings(const struct pcs_logs *logs, const char *cause, str
         logs->import, "%s, so a rank's own time is unknown; expected " COMPLETE_TIMERS, cause);
 }
 
+int pcs_logs_doubt(struct pcs_logs *logs, bool is_grave, uint64_t subject, const char *fact,
+                   struct pcs_sum other)
+{
+    const char *name = pcs_sum_format(logs, pcs_sum_of(subject));
+
+    if (is_grave && logs->import->options->is_measured)
+        return pcs_import_refuse_all(logs->import, "%s %s, " AMBIGUOUS, name, fact,
+                                     pcs_sum_format(logs, other), pcs_sum_format(logs, logs->own));
+    pcs_import_warn(logs->import,
+                    "%s %s. The own time is taken to be %s; for the other reading, import the log "
+                    "with --column '%s'.",
+                    name, fact, pcs_sum_format(logs, logs->own), pcs_sum_format(logs, other));
+    return 0;
+}
+
 /* ---- the chosen reading ---- */
 
 /* @return the ranks that load far longer than most. @param others_s  set to the mean of the rest */
@@ -104,7 +130,7 @@ static struct pcs_suspects find_slow_loaders(const struct pcs_logs *logs, double
 {
     const uint64_t data = pcs_metrics_with_role(logs, PCS_LOG_DATA) & ~logs->own.minus;
     const double limit_s = UNEVEN_LOADING * pcs_sum_describe(logs, logs->own).mean;
-    struct pcs_delay_table *table = pcs_sum_sample(logs, pcs_sum_of(data & (~data + 1)), data);
+    struct pcs_delay_table *table = pcs_sum_sample(logs, pcs_sum_of(pcs_first_metric(data)), data);
     struct pcs_suspects suspects = {0};
     struct pcs_outliers outliers = {0};
     double others = 0, longest_s = 0;
@@ -193,9 +219,10 @@ static void judge_subtraction(struct pcs_logs *logs, const struct pcs_blocking_e
 
     if (evidence->has_steady_transfer || evidence->leaves_own_times)
         logs->import->subtraction = PCS_WAITING_SUBTRACTED;
-    else if (figures.mean >= TRANSFER_ONLY * figures.lowest && figures.spread > 0)
+    else if (logs->import->options->column ||
+             (figures.mean >= TRANSFER_ONLY * figures.lowest && figures.spread > 0))
         logs->import->subtraction = PCS_WAITING_PROBABLY_SUBTRACTED;
-    else if (!logs->import->options->column && pcs_sum_is_level(logs, step, logs->own))
+    else if (pcs_sum_is_level(logs, step, logs->own))
         pcs_import_warn(logs->import,
                         "%s is almost equal on all ranks. If it times only the transfer, the "
                         "imported times include waiting and hide stragglers.",
@@ -261,7 +288,26 @@ static uint64_t check_column_option(struct pcs_logs *logs)
     return 0;
 }
 
-void pcs_logs_check_reading(struct pcs_logs *logs)
+/* The totals show that work lacks a timer, but not in which rows. */
+static int doubt_totals(struct pcs_logs *logs, uint64_t blocked, int rank)
+{
+    struct pcs_import *import = logs->import;
+    const char *own = pcs_sum_format(logs, logs->own);
+    struct pcs_string text = {0};
+
+    pcs_string_add(&text,
+                   "%s covers several rows, and shows that rank %s arrives later than %s explains",
+                   pcs_sum_format(logs, pcs_sum_of(blocked)),
+                   (const char *)pcs_dictionary_key(&import->ranks, rank), own);
+    const char *fact = pcs_import_keep(import, &text);
+    if (import->options->is_for_advice && !import->options->column)
+        return pcs_import_refuse_all(
+            import, "%s; log " COMPLETE_TIMERS ", or confirm --column '%s'", fact, own);
+    pcs_import_warn(import, "%s. These times hide a straggler.", fact);
+    return 0;
+}
+
+int pcs_logs_check_reading(struct pcs_logs *logs)
 {
     const uint64_t blocked = logs->import->options->column
                                  ? check_column_option(logs)
@@ -272,7 +318,7 @@ void pcs_logs_check_reading(struct pcs_logs *logs)
         offer_subtraction(logs);
     examine_loading(logs);
     if (!blocked)
-        return;
+        return 0;
     const struct pcs_blocking_evidence evidence = pcs_blocking_examine(logs, logs->own, blocked);
     if (evidence.shows_untimed_work)
         report_untimed_work(logs, &evidence.late, blocked);
@@ -280,4 +326,5 @@ void pcs_logs_check_reading(struct pcs_logs *logs)
         judge_subtraction(logs, &evidence, subtracted);
     else if (evidence.offsets_work)
         logs->import->subtraction = PCS_WAITING_SUBTRACTED;
+    return evidence.has_short_total ? doubt_totals(logs, blocked, evidence.short_rank) : 0;
 }

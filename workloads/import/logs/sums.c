@@ -7,7 +7,6 @@
 
 /* Timers that should agree differ by up to this share, through rounding and their own overhead. */
 #define TOLERANCE 0.01
-#define LEVEL_SHARE 0.25
 /* The search for addends tries all subsets of so many metrics, on so many cells. */
 #define ADDENDS_MAX 12
 #define ADDEND_CELLS 1000
@@ -31,6 +30,17 @@ uint64_t pcs_metrics_with_role(const struct pcs_logs *logs, enum pcs_log_role ro
     for (int i = 0; i < logs->metrics_n; i++)
         set |= logs->metrics[i].name.role == role ? pcs_bit(i) : 0;
     return set & logs->active;
+}
+
+uint64_t pcs_metrics_of_collectives(const struct pcs_logs *logs)
+{
+    uint64_t set = pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION);
+
+    for (int i = -1; (i = pcs_next_metric(set, i)) >= 0;) {
+        if (!pcs_log_names_collective(logs->metrics[i].title))
+            set &= ~pcs_bit(i);
+    }
+    return set;
 }
 
 struct pcs_metric_units pcs_metrics_find_units(const struct pcs_logs *logs, uint64_t set)
@@ -156,7 +166,7 @@ bool pcs_sum_fits(const struct pcs_logs *logs, uint64_t inner, struct pcs_sum ou
 bool pcs_sum_is_level(const struct pcs_logs *logs, struct pcs_sum sum, struct pcs_sum reference)
 {
     return pcs_sum_describe(logs, sum).spread + 1e-12 <
-           LEVEL_SHARE * pcs_sum_describe(logs, reference).spread;
+           PCS_LEVEL_SHARE * pcs_sum_describe(logs, reference).spread;
 }
 
 /* The slope of a regression within steps, if its standard error is small enough to tell 0 from 1.

@@ -19,10 +19,32 @@ static inline int pcs_next_metric(uint64_t set, int previous)
     return set ? previous + 1 + __builtin_ctzll(set) : -1;
 }
 
+/** @return the set that has only the first metric of @p set */
+static inline uint64_t pcs_first_metric(uint64_t set)
+{
+    return set & (~set + 1);
+}
+
 static inline struct pcs_sum pcs_sum_of(uint64_t set)
 {
     return (struct pcs_sum){set, 0};
 }
+
+static inline struct pcs_sum pcs_sum_plus(struct pcs_sum sum, uint64_t set)
+{
+    return (struct pcs_sum){sum.plus | (set & ~sum.minus), sum.minus & ~set};
+}
+
+static inline struct pcs_sum pcs_sum_minus(struct pcs_sum sum, uint64_t set)
+{
+    return (struct pcs_sum){sum.plus & ~set, sum.minus | (set & ~sum.plus)};
+}
+
+/** Readings that differ by less than this share of the own time count as the same. */
+#define PCS_NEGLIGIBLE 0.02
+
+/** A sum is level if it differs between ranks by less than this share of what another one does. */
+#define PCS_LEVEL_SHARE 0.25
 
 /** Whole steps differ from their mean over the ranks by less than this share, on average. */
 #define PCS_WHOLE_STEP_SPREAD 0.005
@@ -40,6 +62,9 @@ uint64_t pcs_metrics_with_role(const struct pcs_logs *logs, enum pcs_log_role ro
 
 /** @return the active metrics that are known parts of the own time */
 uint64_t pcs_metrics_of_work(const struct pcs_logs *logs);
+
+/** @return the active metrics of communication whose names say more than "wait" or "sync" */
+uint64_t pcs_metrics_of_collectives(const struct pcs_logs *logs);
 
 /** Titles of metrics, or NULL. Beside a scaled metric, the unit of a bare one is unclear. */
 struct pcs_metric_units {

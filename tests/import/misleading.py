@@ -1,0 +1,173 @@
+"""Logs whose names or rows suggest a wrong reading, and similar logs in which they do not.
+PCS_IMPORT_JOBS sets the number of random jobs of each kind."""
+import functools
+import os
+import random
+import re
+import unittest
+
+from evidence import compare
+from importing import DATA, ImportCase, make_job, own_times, pcollsim, read_trace, write
+
+LOGS = DATA / "misleading"
+JOBS = int(os.environ.get("PCS_IMPORT_JOBS", 6))
+
+
+class Files(ImportCase):
+    def test_times_and_answers(self):
+        for name, answer, *options in [
+                ("percent.log", "Fix rank 3: 53 %"), ("count.log", "Fix rank 3: 46 %"),
+                ("load.log", "Fix rank 3: 46 %", "--column", "compute"),
+                ("wait.csv", "Fix rank 3: 53 %"), ("gpu-sync.csv", "Fix rank 3: 46 %"),
+                ("prefetched.csv", "Keep waiting for all"),
+                ("every-4th.csv", "It always takes 1.4 times as long"),
+                ("untimed.csv", "Fix rank 3: 6 %"),
+                ("even.log", "Keep waiting for all", "--column", "iteration_time-ar")]:
+            with self.subTest(name):
+                right = read_trace((LOGS / name).with_suffix(".right.csv").read_text())
+                self.check_times(pcollsim("workload", "import", LOGS / name, *options), right, 3e-4)
+                self.assertIn(answer, compare(LOGS / name, *options)[1])
+
+    def test_refusals_name_the_option(self):
+        self.refuses("load has no unit.*--column 'compute' or", LOGS / "load.log")
+        self.refuses("if ar is .* --column 'iteration_time - ar'", LOGS / "even.log")
+        wait = (LOGS / "wait.csv").read_text()
+        for text in wait.replace("allreduce_s", "ar_s"), "".join(wait.splitlines(True)[:25]):
+            self.refuses(r"choose --column 'wait_s \+ compute_s'", write("wait.csv", text))
+        phases = write("even.log", re.sub(" iteration.*", "", (LOGS / "even.log").read_text()))
+        self.refuses(r"--column 'forward \+ backward' --times-are-compute", phases)
+
+    def test_an_uneven_first_step_hides_no_background_work(self):
+        text = (LOGS / "prefetched.csv").read_text().replace("0.0385,0.3360", "2.0385,2.3360", 1)
+        self.says("warning: load_s is not counted", write("log.csv", text))
+
+
+class Numbers(ImportCase):
+    job = make_job()
+
+    def log(self, form):
+        return write("job.log", "".join(f"rank {r.rank} step {r.step} " + form.format(
+            own=r.own / 1000, compute=r.compute / 1000, data=r.data / 1000, n=r.opt, x=r.loss)
+            + "\n" for r in self.job))
+
+    def test_other_units_are_no_times(self):
+        for form in ["compute {own}s data {x} %", "compute={own} data={x}%",
+                     "loader: {n} clips queued, compute: {own} s", "compute {own} | data {n} rows",
+                     "compute {own}s (io {x} Mbit)", "step_time {own}s | comm {x}%",
+                     "compute\u00a0{own}\u00a0s data {x}\u00a0%"]:
+            self.gives(own_times(self.job), self.log(form))
+
+    def test_bare_times_stay_times(self):
+        for form in ["compute {compute} data {data} done", "compute {compute}s data_time {data} ok",
+                     "data {data}s compute {compute} ok",
+                     "compute {compute}s data {data} total {own}s"]:
+            self.gives(own_times(self.job), self.log(form))
+        self.gives(own_times(self.job), self.log("compute {compute}s data {data}"),
+                   says="warning: data has no unit")
+
+    def test_large_bare_numbers_are_refused(self):
+        for form in "compute {own}s data {n}", "compute {own}s data {n} samples loss {x}":
+            self.refuses("data has no unit.*--column 'compute' or", self.log(form))
+
+
+def draw_log(seed, timers, period=1, has_barrier=False, slow=None):
+    """Write a log whose columns are sums of a job's phases. Return it and the true own times."""
+    rng = random.Random(seed)
+    ranks, steps = rng.choice([2, 3, 4, 8, 16]), rng.choice([40, 80])
+    slow = slow or rng.choice([[], ["data"], ["gpu"], ["data", "gpu"]])
+    culprits, changes = {phase: rng.randrange(ranks) for phase in slow}, rng.random() < 0.3
+    lines, truth, clocks = [",".join(["rank", "step", *timers])], {}, [0] * ranks
+    sums = [compile(each, "timer", "eval") for each in timers.values()]
+    for step in range(steps):
+        rows = [{"data": rng.uniform(0.003, 0.02), "launch": rng.gauss(0.012, 0.0003),
+                 "gpu": rng.gauss(0.3, 0.008), "background": rng.uniform(0.05, 0.25),
+                 "transfer": 0.025} for _ in range(ranks)]
+        for phase, rank in culprits.items():
+            rows[rng.randrange(ranks) if changes else rank][phase] += rng.uniform(0.12, 0.18)
+        for rank, row in enumerate(rows):
+            row["barrier"] = has_barrier * (max(each["data"] for each in rows) - row["data"])
+            truth[rank, step] = row["own"] = row["data"] + row["launch"] + row["gpu"]
+            clocks[rank] += row["own"] + row["barrier"]
+        end = max(clocks) + 0.025
+        for rank, row in enumerate(rows):
+            row["blocked"] = end - clocks[rank] if (step + 1) % period == 0 else 0
+            clocks[rank] += row["blocked"]
+            row["whole"] = row["own"] + row["barrier"] + row["blocked"]
+            cells = [f"{abs(eval(each, {}, row) + rng.gauss(0, 1e-4)):.4f}" for each in sums]
+            lines.append(",".join([str(rank), str(step), *cells]))
+    return write("log.csv", "\n".join(lines) + "\n"), truth
+
+
+class RandomJobs(ImportCase):
+    def check(self, may_refuse=False, warns=False, period=1, has_barrier=False, slow=None,
+              **timers):
+        """A refusal must offer the right reading first."""
+        for seed in range(JOBS):
+            with self.subTest(f"{timers}, period {period}", seed=seed):
+                log, truth = draw_log(f"{timers} {seed}", timers, period, has_barrier, slow)
+                result = pcollsim("workload", "import", log)
+                if may_refuse and (offer := re.search("--column '(.*?)'", result.stderr)):
+                    result = pcollsim("workload", "import", log, "--column", offer[1])
+                self.check_times(result, truth, 0.002)
+                self.assertTrue(warns or "warning" not in result.stderr, result.stderr)
+
+    def test_waits_for_own_work(self):
+        """The wait holds the straggler. A small one can stay unnoticed, as the manual says."""
+        check = functools.partial(self.check, may_refuse=True, slow=["data"])
+        check(stall_s="data", compute_s="launch + gpu", comm_s="blocked")
+        check(slow=["gpu"], nccl_s="blocked", data_s="data", compute_s="launch", sync_s="gpu")
+        check(wait_s="data", compute_s="launch", sync_s="gpu", grad_sync_s="blocked")
+        check(idle_s="data", allreduce_s="blocked", step_s="whole")
+        check(wait_s="data", compute_s="launch + gpu", barrier_s="blocked - transfer",
+              allreduce_s="transfer", step_s="whole")
+        check(wait_s="data", compute_s="launch + gpu", sync_s="blocked")
+        check(wait_s="data", compute_s="launch + gpu", sync_s="blocked - transfer",
+              allreduce_s="transfer")
+
+    def test_barriers_stay_waiting(self):
+        self.check(compute_s="launch + gpu", tokenize_s="data", wait_s="blocked")
+        self.check(warns=True, compute_s="own", allreduce_s="background / 5",
+                   wait_s="blocked + 0.03 - background / 5")
+        for name in "barrier_s", "wait_s":
+            self.check(compute_s="own", **{name: "blocked - transfer"}, allreduce_s="transfer")
+            self.check(has_barrier=True, data_s="data", **{name: "barrier"},
+                       compute_s="launch + gpu", allreduce_s="blocked")
+            # No column shows what this barrier waits for, so a warning may offer it as work.
+            self.check(warns=True, has_barrier=True, compute_s="own", **{name: "barrier"},
+                       sync_s="blocked")
+
+    def test_background_work(self):
+        self.check(warns=True, load_s="background", compute_s="own", comm_s="blocked")
+        self.check(warns=True, data_s="data", augment_s="background", compute_s="launch + gpu",
+                   comm_s="blocked", step_s="whole")
+        self.check(slow=["data"], data_s="data", compute_s="launch + gpu", comm_s="transfer")
+
+    def test_rows_without_a_collective(self):
+        for period in 2, 3, 8:
+            self.check(period=period, compute_s="own", comm_s="blocked")
+            self.check(period=period, step_s="whole", comm_s="blocked")
+            self.check(period=period, data_s="data", fwd_s="launch", bwd_s="gpu + blocked",
+                       allreduce_s="blocked")
+
+    def test_untimed_work_between_collectives_is_not_hidden(self):
+        log, _ = draw_log(1, {"compute_s": "launch + gpu", "comm_s": "blocked"}, 4, slow=["data"])
+        self.says("warning: comm_s covers several rows", log)
+        self.assertIn("confirm --column 'compute_s'", pcollsim("compare", log).stderr)
+
+    def test_the_rest_of_the_step_counts(self):
+        self.check(compute_s="own - 0.2", comm_s="blocked", step_s="whole")
+        self.check(period=4, compute_s="own - 0.2", comm_s="blocked", step_s="whole")
+        self.check(data_s="data", compute_s="gpu - 0.2", comm_s="blocked", step_s="whole - data")
+        log, _ = draw_log(1, {"compute_s": "own", "comm_s": "transfer", "step_s": "whole + 1"})
+        self.assertIn("much of the step is in no column", pcollsim("compare", log).stderr)
+
+    def test_only_a_subtracted_clock_leaves_whole_steps(self):
+        log = write("log.csv", "rank,step,t0_s,t1_s,step_s,xchg\n" + "".join(
+            f"{r.rank},{r.step},{(r.clock - r.whole) / 1000},{r.clock / 1000},{r.whole / 1000},"
+            f"0.015{r.rank}\n" for r in make_job()))
+        self.assertEqual(compare(log, "--column", "t1_s-t0_s")[0], 2)
+        self.assertIn("covers only the transfer", compare(log, "--column", "step_s-xchg")[1])
+
+
+if __name__ == "__main__":
+    unittest.main()

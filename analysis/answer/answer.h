@@ -77,11 +77,17 @@ struct pcs_answer_rule {
     pcs_caveat_set caveats;
 };
 
+struct pcs_answer_prediction {
+    double step_s, on_time;
+};
+
 /** A real run, to be shown beside its prediction. */
 struct pcs_answer_check {
     const char *name; /**< of its directory */
-    int rule;         /**< the row that predicts it */
+    int rule;         /**< the row of its rule */
     double step_s, on_time;
+    struct pcs_answer_prediction predicted;
+    struct pcs_string other_loop; /**< sentences on how its loop differs from the measured one */
 };
 
 /** It owns its strings, and borrows everything else that it points to. */
@@ -229,5 +235,12 @@ void pcs_answer_page(const struct pcs_answer *answer, FILE *out);
 
 /** The part of the page with the compute time of each rank and step. */
 void pcs_draw_times(FILE *out, const struct pcs_answer *answer);
+
+static inline struct pcs_answer_prediction pcs_answer_predict(const struct pcs_answer *answer,
+                                                              int row)
+{
+    return (struct pcs_answer_prediction){answer->rules[row].step_s.mean,
+                                          answer->rules[row].on_time.mean};
+}
 
 #endif

@@ -166,9 +166,9 @@ static void print_checks(const struct pcs_answer *answer, FILE *out)
         print_label(pcs_string_text(&label), out);
         fprintf(out, "%10s %10s %+9.1f %% %6.0f %% %8.0f %%\n",
                 pcs_time_text(&unit, check->step_s, real),
-                pcs_time_text(&unit, rule->step_s.mean, predicted),
-                100 * (rule->step_s.mean / check->step_s - 1), 100 * check->on_time,
-                100 * rule->on_time.mean);
+                pcs_time_text(&unit, check->predicted.step_s, predicted),
+                100 * (check->predicted.step_s / check->step_s - 1), 100 * check->on_time,
+                100 * check->predicted.on_time);
     }
     pcs_string_fini_written(&label, out);
 }
@@ -180,12 +180,14 @@ static void print_real_gains(const struct pcs_answer *answer, FILE *out)
 
     for (int i = 0; i < answer->checks_n; i++) {
         const struct pcs_answer_check *check = &answer->checks[i];
+        if (check->other_loop.length > 0)
+            print_wrapped("Note: ", pcs_string_text(&check->other_loop), out);
         if (check->rule == 0)
             continue;
         pcs_string_set(
             &text, "Gain of %s over the first row: %+.1f %% steps per hour (predicted: %+.1f %%).",
             check->name, 100 * (all_s / check->step_s - 1),
-            100 * (all_s / answer->rules[check->rule].step_s.mean - 1));
+            100 * (all_s / check->predicted.step_s - 1));
         print_wrapped("", pcs_string_text(&text), out);
     }
     pcs_string_fini_written(&text, out);

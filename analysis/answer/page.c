@@ -66,8 +66,7 @@ static void put_checks(const struct pcs_answer *answer, FILE *out)
 
     unit.digits++;
     for (int i = 0; i < answer->checks_n; i++) {
-        errors[i] =
-            answer->rules[answer->checks[i].rule].step_s.mean / answer->checks[i].step_s - 1;
+        errors[i] = answer->checks[i].predicted.step_s / answer->checks[i].step_s - 1;
         worst = fmax(worst, fabs(errors[i]));
     }
     pcs_page_element(out, "h2", "Real throughput differs from the prediction by up to %.1f %%",
@@ -84,12 +83,16 @@ static void put_checks(const struct pcs_answer *answer, FILE *out)
         pcs_page_row(out, false, check->name);
         pcs_page_element(out, "td", "%s", rule->name);
         pcs_page_element(out, PCS_NUMBER, "%s", pcs_time_text(&unit, check->step_s, text));
-        pcs_page_element(out, PCS_NUMBER, "%s", pcs_time_text(&unit, rule->step_s.mean, text));
+        pcs_page_element(out, PCS_NUMBER, "%s",
+                         pcs_time_text(&unit, check->predicted.step_s, text));
         pcs_page_element(out, PCS_NUMBER, "%+.1f %%", 100 * errors[i]);
         pcs_page_element(out, PCS_NUMBER, "%.0f %%", 100 * check->on_time);
-        pcs_page_element(out, PCS_NUMBER, "%.0f %%", 100 * rule->on_time.mean);
+        pcs_page_element(out, PCS_NUMBER, "%.0f %%", 100 * check->predicted.on_time);
     }
     fputs("</table></div>\n", out);
+    for (int i = 0; i < answer->checks_n; i++)
+        if (answer->checks[i].other_loop.length > 0)
+            pcs_page_element(out, "p", "%s", pcs_string_text(&answer->checks[i].other_loop));
 }
 
 /* ---- where the time goes ------------------------------------------------------------------ */

@@ -99,6 +99,7 @@ struct pcs_log_signs {
     const char *collective_sites;
     int collective_sites_n;
     const char *after_removal; /**< a clause on the greater gain without them, or NULL */
+    bool broadcasts_buffers, finds_unused_parameters; /**< these settings of DDP are among them */
 };
 
 /** With fewer gradients per rank, its start and its end distort a run of parameter servers. */

@@ -125,6 +125,19 @@ enum pcs_caveat_weight pcs_check_copied_slow_ranks(const struct pcs_evidence *e,
     return PCS_CAVEAT_DECISIVE;
 }
 
+static void say_ddp_settings(const struct pcs_log_signs *log, struct pcs_string *out)
+{
+    if (!log->broadcasts_buffers && !log->finds_unused_parameters)
+        return;
+    pcs_caveat_say(out, " Give DDP %s%s%s, and record again before you replay or attach a rule.",
+                   log->broadcasts_buffers ? "broadcast_buffers=False" : "",
+                   log->broadcasts_buffers && log->finds_unused_parameters ? " and " : "",
+                   log->finds_unused_parameters ? "find_unused_parameters=False" : "");
+    if (log->broadcasts_buffers)
+        pcs_caveat_say(out, " Share the buffers before each evaluation then, or the replicas can "
+                            "diverge; see docs/pytorch.md.");
+}
+
 enum pcs_caveat_weight pcs_check_loop_collectives(const struct pcs_evidence *e,
                                                   struct pcs_string *out)
 {
@@ -141,5 +154,6 @@ enum pcs_caveat_weight pcs_check_loop_collectives(const struct pcs_evidence *e,
         return PCS_CAVEAT_MINOR;
     }
     pcs_caveat_say(out, " Without %s, %s.", is_one ? "it" : "them", log->after_removal);
+    say_ddp_settings(log, out);
     return PCS_CAVEAT_DECISIVE;
 }

@@ -56,6 +56,37 @@ class Loop(Case):
             for rule in QUORUM, "quorum 20%":
                 self.assertAlmostEqual(self.figure(rule), 0, delta=0.002)
 
+    def test_settings_of_ddp_come_with_their_cure(self):
+        others = {f"train.py:{line}": 160 for line in range(3)}
+        for name, sites in ("broadcast_buffers", {}), ("find_unused_parameters", others):
+            self.compare(write_loop(name, TIMES, ALWAYS,
+                                    collectives={**sites, f"DDP's {name}": 160}))
+            for text in self.text, Path("compare.html").read_text():
+                self.assertIn(f"Give DDP {name}=False, and record again", text)
+                self.assertEqual("replicas can diverge" in text, name == "broadcast_buffers")
+
+    def test_a_run_without_the_collectives_is_predicted_without_them(self):
+        self.compare(write_loop("times", TIMES, ALWAYS),
+                     "--measured", write_loop("real", TIMES, rule=QUORUM))
+        self.assertAlmostEqual(float(re.search(r"predicted: (\S+) %", self.text)[1]),
+                               100 * quorum_gain(TIMES, (), 3), delta=1)
+        for text in self.text, Path("compare.html").read_text():
+            self.assertRegex(text, "real ran another loop.* predicted without them")
+
+    def test_a_run_of_another_loop_is_marked(self):
+        write_loop("times", TIMES, FIFTH)
+        doubled = [[2 * seconds for seconds in row] for row in TIMES]
+        for number, (times, joins, keys, difference) in enumerate([
+                (draw_stalls(steps=21, seed=5), range(0, 21, 5), {}, None),
+                (TIMES, ALWAYS, {}, "collectives in 100 % of its steps instead of 20 %"),
+                (TIMES, (), {"rule": "ddp"}, "collectives in 0 % of its steps instead of 20 %"),
+                (TIMES, FIFTH, {"gradient_bytes": 8000}, "8000 bytes instead of 4000"),
+                (doubled, FIFTH, {}, "compute times that are 2 times as long")]):
+            real = write_loop(f"real{number}", times, joins, **{"rule": QUORUM, **keys})
+            self.compare("times", "--measured", real, "--rules", QUORUM)
+            self.assertEqual("another loop" in self.text, bool(difference), self.text)
+            self.assertIn(difference or "Gain of", self.text)
+
     def test_no_rank_runs_ahead_of_a_stall_that_precedes_the_collective(self):
         saves = range(3, 160, 10)
         times = [[0.3 + 2 * (step - rank in saves and rank < 2) + 0.001 * rank

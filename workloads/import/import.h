@@ -77,6 +77,8 @@ struct pcs_loop_collectives {
     /** The mean time that collectives add to a step: those that stay under a rule, and those that
      * pcoll_torch.attach(trainer) removes. */
     double kept_s, removed_s;
+    bool is_recorded; /**< the files say for each step whether it had such a collective */
+    bool broadcasts_buffers, finds_unused_parameters; /**< settings of DDP that attach() refuses */
 };
 
 /** A row of a recording's rank-N.csv. The members are the columns of the same names. */

@@ -122,7 +122,8 @@ static int read_real_run(struct pcs_question *q, const char *directory)
     *run = (struct pcs_real_run){.name = base_name(directory),
                                  .ranks = result.table->ranks,
                                  .step_s = result.step_s,
-                                 .on_time = result.on_time};
+                                 .on_time = result.on_time,
+                                 .loop = pcs_loop_outline_of(&result)};
     snprintf(run->rule, sizeof run->rule, "%s", result.rule);
     if (result.source != PCS_SOURCE_RECORDING || !(result.step_s > 0))
         code = pcs_usage_refuse(

@@ -94,6 +94,8 @@ struct pcs_comparison {
     double worst_share; /**< of all waiting that the worst step holds */
     /** The headline without the loop's collectives, as a clause; "" if that gains no more. */
     struct pcs_string after_removal;
+    /** For the rule of each real run without these collectives; zeros if the loop has none. */
+    struct pcs_answer_prediction freed_predictions[PCS_COMPARE_REAL_RUNS_MAX];
 
     /* The first variant, and what it shows about the ranks. */
     struct pcs_variant first;
@@ -212,6 +214,9 @@ enum pcs_status pcs_compare_configure(struct pcs_comparison *c, struct pcs_error
 enum pcs_status pcs_compare_try_removal(struct pcs_comparison *c, struct pcs_error *error);
 
 enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error *error);
+
+/** Put each real run beside its prediction. @return 0, or -1 when out of memory */
+int pcs_compare_add_checks(struct pcs_comparison *c);
 
 /** Give the baseline and the advised rule of a concluded comparison their pictures. */
 enum pcs_status pcs_compare_record_timelines(struct pcs_comparison *c, struct pcs_error *error);

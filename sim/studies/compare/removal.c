@@ -54,6 +54,8 @@ enum pcs_status pcs_compare_try_removal(struct pcs_comparison *c, struct pcs_err
         status = pcs_compare_run(freed, error);
     if (status == PCS_OK)
         take_advice(c, &freed->answer);
+    for (int i = 0; status == PCS_OK && i < c->request.real_runs_n; i++)
+        c->freed_predictions[i] = pcs_answer_predict(&freed->answer, freed->job.real_rules[i]);
     pcs_compare_fini(freed);
     free(freed);
     return status;

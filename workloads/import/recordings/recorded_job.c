@@ -111,8 +111,13 @@ static int read_sites(struct pcs_import *import, const struct pcs_node *sites)
         if (site->kind != PCS_NODE_SCALAR || pcs_csv_parse_number(site->text, &steps) ||
             !(steps >= 0 && steps <= UINT32_MAX) || steps > floor(steps))
             return refuse(import, site, "collectives: a count", "a whole number of steps");
-        if (steps > 0)
-            pcs_loop_add_site(&import->result->loop, site->key->text, (uint32_t)steps);
+        if (steps == 0)
+            continue;
+        struct pcs_loop_collectives *loop = &import->result->loop;
+        pcs_loop_add_site(loop, site->key->text, (uint32_t)steps);
+        loop->broadcasts_buffers |= strcmp(site->key->text, "DDP's broadcast_buffers") == 0;
+        loop->finds_unused_parameters |=
+            strcmp(site->key->text, "DDP's find_unused_parameters") == 0;
     }
     return 0;
 }

@@ -129,7 +129,7 @@ static int add_alternative(struct pcs_comparison *c, enum pcs_alternative readin
     return rc;
 }
 
-/* ---- causes and real runs -------------------------------------------------------------------- */
+/* ---- causes ---------------------------------------------------------------------------------- */
 
 /* The network costs what a step takes beyond its slowest rank. @param inside_s  per step */
 static void add_network_cause(struct pcs_comparison *c, double inside_s)
@@ -161,23 +161,6 @@ static void complete_causes(struct pcs_comparison *c)
         shares[i] =
             (i == PCS_CAUSE_INSIDE ? inside_s : shares[i] * between_s) / (between_s + inside_s);
     add_network_cause(c, inside_s / log->steps);
-}
-
-static void add_checks(struct pcs_comparison *c)
-{
-    const struct pcs_compare_request *request = c->job.request;
-    const struct pcs_import_result *own = request->measured;
-    struct pcs_answer *answer = &c->answer;
-
-    if (own && own->source == PCS_SOURCE_RECORDING && !*own->rule &&
-        pcs_compare_is_as_measured(&c->job))
-        answer->checks[answer->checks_n++] =
-            (struct pcs_answer_check){request->name, 0, own->step_s, 1};
-    for (int i = 0; i < request->real_runs_n; i++) {
-        const struct pcs_real_run *run = &request->real_runs[i];
-        answer->checks[answer->checks_n++] =
-            (struct pcs_answer_check){run->name, c->job.real_rules[i], run->step_s, run->on_time};
-    }
 }
 
 /* ---- the answer ------------------------------------------------------------------------------ */
@@ -216,9 +199,9 @@ enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error 
         pcs_recorded_network_widen(&c->network, &answer->rules[i].more_steps);
         pcs_recorded_network_widen(&c->network, &answer->rules[i].more_samples);
     }
-    if (pcs_answer_choose(answer, &c->slow, slow_counted(c)) < 0 || c->after_removal.failed)
+    if (pcs_answer_choose(answer, &c->slow, slow_counted(c)) < 0 || c->after_removal.failed ||
+        pcs_compare_add_checks(c) < 0)
         return pcs_compare_out_of_memory(error);
-    add_checks(c);
     const int rc = pcs_compare_add_caveats(c);
     pcs_compare_explain(c);
     pcs_compare_explain_delivery(c);

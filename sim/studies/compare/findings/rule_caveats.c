@@ -104,6 +104,8 @@ static void add_loop(const struct pcs_comparison *c, struct pcs_string *sites,
     describe_sites(c->job.request->measured, sites);
     signs->collective_sites = pcs_string_text(sites);
     signs->collective_sites_n = c->job.request->measured->loop.sites_n;
+    signs->broadcasts_buffers = c->job.request->measured->loop.broadcasts_buffers;
+    signs->finds_unused_parameters = c->job.request->measured->loop.finds_unused_parameters;
     signs->after_removal = c->after_removal.length > 0 ? pcs_string_text(&c->after_removal) : NULL;
 }
 

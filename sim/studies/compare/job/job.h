@@ -10,6 +10,7 @@
 #include "sim/base/text/words.h"
 #include "sim/scenario/scenario.h"
 #include "sim/studies/compare/fit/benchmark_links.h"
+#include "sim/studies/compare/job/loop_outline.h"
 #include "sim/studies/compare/steps/step_log.h"
 #include "workloads/import/import.h"
 
@@ -32,6 +33,7 @@ struct pcs_real_run {
     char rule[PCS_ANSWER_TEXT_SIZE];
     int ranks;
     double step_s, on_time;
+    struct pcs_loop_outline loop;
 };
 
 /** A fixed time per round, which a recording shows beyond the platform's. */

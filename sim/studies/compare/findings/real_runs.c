@@ -1,0 +1,77 @@
+/*
+ * Puts each real run beside its prediction, and says where the two are not of the same loop.
+ */
+#include <math.h>
+
+#include "sim/studies/compare/comparison.h"
+
+static struct pcs_loop_outline outline_simulated_loop(const struct pcs_comparison *c)
+{
+    const struct pcs_compare_request *request = c->job.request;
+
+    if (!request->measured)
+        return (struct pcs_loop_outline){
+            .steps = UINT32_MAX,
+            .synchronized_share = c->job.rules[0].scenario.barrier_steps.n > 0 ? (double)NAN : 0,
+            .gradient_bytes = NAN,
+            .compute_s = NAN};
+    struct pcs_loop_outline loop = pcs_loop_outline_of(request->measured);
+    if (!request->measured->loop.barriers)
+        loop.synchronized_share = 0;
+    if (request->gradient)
+        loop.gradient_bytes = NAN;
+    return loop;
+}
+
+/* @return 0, or -1 when out of memory */
+static int check_loop(const struct pcs_comparison *c, int run, struct pcs_answer_check *check)
+{
+    const struct pcs_loop_outline *real = &c->job.request->real_runs[run].loop;
+    struct pcs_loop_outline simulated = outline_simulated_loop(c);
+    struct pcs_string differences = {0}, remaining = {0};
+
+    pcs_loop_list_differences(real, &simulated, &differences);
+    simulated.synchronized_share = 0;
+    pcs_loop_list_differences(real, &simulated, &remaining);
+    if (differences.length > 0) {
+        const bool is_freed =
+            remaining.length == 0 && check->rule > 0 && c->freed_predictions[run].step_s > 0;
+        if (is_freed)
+            check->predicted = c->freed_predictions[run];
+        pcs_string_set(
+            &check->other_loop, "%s ran another loop: it has %s. %s", check->name,
+            pcs_string_text(&differences),
+            is_freed ? "Unlike the rules above, it is predicted without them."
+                     : "The prediction does not apply to it; record that loop, and compare again.");
+    }
+    const int rc = pcs_string_fini(&differences);
+    return pcs_string_fini(&remaining) < 0 || check->other_loop.failed ? -1 : rc;
+}
+
+static struct pcs_answer_check *add_check(struct pcs_answer *answer, struct pcs_answer_check check)
+{
+    check.predicted = pcs_answer_predict(answer, check.rule);
+    answer->checks[answer->checks_n] = check;
+    return &answer->checks[answer->checks_n++];
+}
+
+int pcs_compare_add_checks(struct pcs_comparison *c)
+{
+    const struct pcs_compare_request *request = c->job.request;
+    const struct pcs_import_result *own = request->measured;
+
+    if (own && own->source == PCS_SOURCE_RECORDING && !*own->rule &&
+        pcs_compare_is_as_measured(&c->job))
+        add_check(&c->answer, (struct pcs_answer_check){
+                                  .name = request->name, .step_s = own->step_s, .on_time = 1});
+    for (int i = 0; i < request->real_runs_n; i++) {
+        const struct pcs_real_run *run = &request->real_runs[i];
+        const struct pcs_answer_check check = {.name = run->name,
+                                               .rule = c->job.real_rules[i],
+                                               .step_s = run->step_s,
+                                               .on_time = run->on_time};
+        if (check_loop(c, i, add_check(&c->answer, check)) < 0)
+            return -1;
+    }
+    return 0;
+}

@@ -4,6 +4,7 @@ import functools
 import os
 import random
 import signal
+import threading
 import time
 import warnings
 from unittest import mock
@@ -16,7 +17,7 @@ from torch.nn.parallel import DistributedDataParallel
 import pcoll_torch
 import stand_in_cuda
 import stand_in_nccl
-from pcoll_torch import devices, gate
+from pcoll_torch import data_group, devices, gate, transport
 from ranks import WARMUP, Events, assert_equal_on_all_ranks, main, wait_until
 
 STEPS = 12
@@ -60,13 +61,13 @@ class UnitVectors(torch.nn.Module):
 class Job:
     """Trains UnitVectors under a rule. The warm-up is over when the constructor returns."""
 
-    def __init__(self, rule, backend="nccl", is_lazy=False, has_views=False):
+    def __init__(self, rule, backend="nccl", is_lazy=False, has_views=False, record=None):
         self.stream, groups = stand_in()
         self.stream.set_lazy(is_lazy)
         self.rank, self.last_rank = dist.get_rank(), dist.get_world_size() - 1
         self.events, self.steps = Events(), 0
         self.model = DistributedDataParallel(UnitVectors(), gradient_as_bucket_view=has_views)
-        self.partial = pcoll_torch.attach(self.model, rule, backend=backend)
+        self.partial = pcoll_torch.attach(self.model, rule, backend=backend, record=record)
         self.nccl = groups[-1] if backend == "nccl" else None
         for _ in range(WARMUP):
             self.step()
@@ -307,6 +308,71 @@ def check_a_timeout_frees_a_blocked_host():
         job.stream.synchronize()
     with pytest.raises(RuntimeError, match="timeout_s.*incomplete"):
         job.step()
+
+
+def check_the_communicator_is_nonblocking_where_that_works():
+    stand_in()
+    for version, is_blocking in ((2, 27, 5), False), ((2, 26, 2), True), ((2, 10, 3), True):
+        with mock.patch.object(torch.cuda.nccl, "version", lambda: version):
+            job = Job("sync")
+            job.partial.close()
+        assert job.nccl.is_blocking == is_blocking
+        assert job.nccl.timeout.total_seconds() == 2 * 1800 + 30
+
+
+def check_an_abort_waits_for_a_call_and_refuses_further_ones():
+    job = Job("sync")
+    group = job.partial._rounds._group
+    aborter = threading.Thread(target=group.abort)
+
+    def abort_from_inside(tensors):
+        aborter.start()
+        wait_until(lambda: group._is_aborted)
+        aborter.join(0.1)
+        assert not job.nccl.endings
+
+    job.nccl.allreduce = abort_from_inside
+    with mock.patch.object(data_group, "_NCCL_CALL_S", 1000):
+        group.allreduce(torch.zeros(1))
+        aborter.join()
+    assert job.nccl.endings == ["abort"]
+    with pytest.raises(RuntimeError, match="was aborted"):
+        group.allreduce(torch.zeros(1))
+    dist.barrier()
+    job.partial.close()
+
+
+def short_deadlines():
+    return mock.patch.multiple(transport, SHUTDOWN_TIMEOUT_S=0.5, ABORT_TIMEOUT_S=0.1)
+
+
+def check_close_returns_from_a_hanging_shutdown():
+    job = Job("sync")
+    release = job.nccl.stream.hold()
+    dist.barrier()
+    if job.rank == 0:
+        with short_deadlines():
+            job.partial.close()
+        wait_until(lambda: job.partial._rounds._group._is_aborted)
+    dist.barrier()
+    release()
+    job.partial.close()
+
+
+def check_close_returns_from_a_hanging_abort():
+    job = Job("sync", record="stuck")
+    dist.barrier()
+    if job.rank != 0:
+        job.events.wait("ahead")
+        job.partial.close()
+        return
+    with job.nccl._mutex, short_deadlines(), warnings.catch_warnings():
+        warnings.simplefilter("ignore")
+        job.step()
+        job.events.set("ahead")
+        with pytest.raises(RuntimeError, match="incomplete"):
+            job.partial.close()
+    job.stream.synchronize()
 
 
 def is_killed():

@@ -3,6 +3,7 @@
 The behaviour is that of ProcessGroupNCCL.cpp in recent versions of PyTorch. A collective runs on
 the group's own stream, and wait() only orders the current stream after it. A dead peer is never
 reported. After abort() the kernels end with incomplete sums, and their works show no error.
+shutdown() holds a mutex that abort() needs.
 
 The ranks exchange their tensors through files in the working directory. Gloo would not do, because
 an operation that is running in it sometimes misses an abort.
@@ -11,6 +12,7 @@ import functools
 import itertools
 import secrets
 import threading
+import types
 from pathlib import Path
 from unittest import mock
 
@@ -46,7 +48,15 @@ class Work:
 class Nccl:
     """`endings` lists the calls of shutdown() and abort(). A test may set `asynchronous_error`."""
 
-    def __init__(self, store, rank, ranks, timeout):
+    class Options:
+        def __init__(self):
+            self._timeout, self.config = None, types.SimpleNamespace(blocking=1)
+
+    def __init__(self, store, rank, ranks, options):
+        has_options = isinstance(options, self.Options)
+        self.timeout = options._timeout if has_options else options
+        self.is_blocking = not has_options or bool(options.config.blocking)
+        self._mutex = threading.Lock()
         self.stream, self.endings, self.asynchronous_error = Stream(), [], None
         if rank == 0:
             store.set("name", secrets.token_hex(8))
@@ -63,11 +73,13 @@ class Nccl:
 
     def shutdown(self):
         self.endings.append("shutdown")
-        self.stream.synchronize()
+        with self._mutex:
+            self.stream.synchronize()
 
     def abort(self):
         self.endings.append("abort")
-        self._aborted.set()
+        with self._mutex:
+            self._aborted.set()
 
     def _sum(self, tensor):
         number, draft = next(self._numbers), self._path("draft", self._rank)
@@ -98,9 +110,10 @@ def install():
     """Let attach() use the stand-ins. Return the list to which each new Nccl is added."""
     groups, attach, initialize = [], pcoll_torch.attach, data_group.DataGroup.__init__
 
-    def create_nccl(*arguments):
-        groups.append(Nccl(*arguments))
-        return groups[-1]
+    class ListedNccl(Nccl):
+        def __init__(self, *arguments):
+            super().__init__(*arguments)
+            groups.append(self)
 
     def attach_with_stand_in(*arguments, backend, **options):
         def initialize_group(self, name, _, *others):
@@ -111,6 +124,7 @@ def install():
         with mock.patch.object(data_group.DataGroup, "__init__", initialize_group):
             return attach(*arguments, backend="gloo", **options)
 
-    dist.ProcessGroupNCCL = create_nccl
+    dist.ProcessGroupNCCL = ListedNccl
+    torch.cuda.nccl.version = lambda: (2, 27, 5)
     pcoll_torch.attach = attach_with_stand_in
     return groups

@@ -146,6 +146,8 @@ class PartialAllreduce:
             self._rounds.close()
         finally:
             if self._recorder:
+                if self._rounds.is_running():
+                    self._recorder.drop_running_steps()
                 self._recorder.stop()
 
     def _has_waited_for_all(self) -> bool:

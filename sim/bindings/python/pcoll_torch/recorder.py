@@ -151,6 +151,11 @@ class Recorder:
         """Count everything since the last step as waiting."""
         self._timeline.skip_until_now()
 
+    def drop_running_steps(self) -> None:
+        """Leave out the steps that the device has not finished, so that stop() does not wait."""
+        while self._unwritten and not all(map(self._device.has_reached, self._unwritten[-1].done)):
+            self._unwritten.pop()
+
     def _is_settled(self, step: _Step) -> bool:
         is_taken = step.call is None or step.call.taken_round is not None
         return is_taken and _is_complete(step) and self._device.has_reached(step.done[-1])

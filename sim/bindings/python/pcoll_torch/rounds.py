@@ -167,6 +167,10 @@ class Rounds:
                 self._group.release()
             self._descriptors.release()
 
+    def is_running(self) -> bool:
+        """After close(): whether a round could not be aborted, and may still block the device."""
+        return self._helper.is_alive()
+
     def _deposit(self, call: Call, deposit: Deposit) -> None:
         if deposit is Deposit.DROP:
             call.taken_round = DROPPED

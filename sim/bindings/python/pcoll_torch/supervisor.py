@@ -114,7 +114,8 @@ class Supervisor:
             self._has_left.set()
         self._thread.join(transport.SHUTDOWN_TIMEOUT_S)
         if self._thread.is_alive():
-            self._group.abort()  # The shutdown waits for a peer that is gone.
+            # The shutdown waits for a peer that is gone, and may hold a lock that the abort needs.
+            transport.start_thread(self._group.abort).join(transport.ABORT_TIMEOUT_S)
         self._group.disconnect()
 
     def _is_idle(self) -> bool:

@@ -11,6 +11,7 @@ from typing import Any, Callable
 
 import torch
 
+from .adapters import nccl
 from .adapters.c10d import default_store, dist
 from .culprit import Cause, Verdict
 from .gate import Gate, Signal
@@ -20,19 +21,19 @@ _SIGNAL_TAG, _DEPARTURE_TAG, _UNUSED_TAG = range(3)
 _STOP = Signal(-1, 0, 0)
 _IDLE_TIMEOUT_S = 365 * 86400  # No signal arrives during an evaluation, however long it takes.
 SHUTDOWN_TIMEOUT_S = 10
+ABORT_TIMEOUT_S = 2
 _SHUTDOWN_WITH_SILENT_RANK_S = 1
 
 
 def create_group(name: str, backend: str, timeout_s: float, gate: Gate) -> Any:
     """Create a group of the gate's ranks. This is collective, and `name` must be new to the job."""
     store = dist.PrefixStore(name, default_store())
-    group_type = dist.ProcessGroupNCCL if backend == "nccl" else dist.ProcessGroupGloo
     timeout = timedelta(seconds=min(timeout_s, _IDLE_TIMEOUT_S))
+    if backend == "nccl":
+        return nccl.create_group(store, gate.rank, gate.ranks, timeout)
     try:
-        return group_type(store, gate.rank, gate.ranks, timeout)
+        return dist.ProcessGroupGloo(store, gate.rank, gate.ranks, timeout)
     except RuntimeError as error:
-        if backend == "nccl":
-            raise
         raise RuntimeError("pcoll_torch: gloo cannot connect the ranks; if all of them are alive, "
                            f"{INTERFACE_HINT}") from error
 

@@ -10,9 +10,12 @@ from torch.distributed.tensor import DTensor, Partial
 from torch.distributed.tensor.parallel import ColwiseParallel, parallelize_module
 
 import pcoll_torch
+import stand_in_fsdp
+from pcoll_torch.adapters import fsdp
 from ranks import (WARMUP, Clock, Events, WaitingClock, assert_equal_on_all_ranks, batch_loss, main,
                    network, read_manifest, read_rows, train, wrap)
 
+stand_in_fsdp.install()
 warnings.filterwarnings("ignore", "attach.. for HSDP is experimental|FSDP2-wrapped module")
 
 
@@ -231,7 +234,7 @@ def check_refusals_name_the_cure():
 
 def check_a_missing_private_name_is_a_clear_error():
     model = shard(network(), make_mesh(2, 2))
-    unit = model[0]._get_fsdp_state()._fsdp_param_groups[0]
+    (unit,) = fsdp._units_of(model[0]._get_fsdp_state())
     group = unit.mesh_info.replicate_process_group
     with pytest.MonkeyPatch.context() as patch:
         patch.delattr(type(model._get_fsdp_state()), "_root_post_backward_final_callback")

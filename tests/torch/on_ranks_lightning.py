@@ -18,6 +18,7 @@ from ranks import (WARMUP, Events, WaitingClock, assert_equal_on_all_ranks, main
 from trainer_checks import Hold, assert_counted_once
 
 STEPS = 10
+HAS_BROADCAST = tuple(map(int, lightning.__version__.split(".")[:3])) >= (2, 5, 2)
 warnings.simplefilter("ignore")
 logging.disable(logging.INFO)
 
@@ -59,7 +60,7 @@ def check_record_changes_nothing_and_subtracts_hidden_waiting():
     assert torch.equal(weights(module), torch.full_like(module.counts, -1))
     rows = read_rows("times", dist.get_rank())
     assert [(row["compute_s"], row["collective_s"], row["synchronized"]) for row in rows] == [
-        (1 + dist.get_rank(), 100, 0)] * (STEPS - WARMUP)
+        (1 + dist.get_rank(), 100 * HAS_BROADCAST, 0)] * (STEPS - WARMUP)
     dist.barrier()
     manifest = read_manifest("times")
     assert (manifest["trainer"], manifest["collectives"]) == ("lightning", {})
@@ -80,7 +81,8 @@ def check_no_hidden_waiting_and_each_gradient_counts_once():
         trainer, module = make(Hold(), package)
         handle = pcoll_torch.attach(trainer, "solo", record="counted")
         assert "broadcast_buffers" in handle.changed_settings[0]
-        assert "SIGTERM" in handle.changed_settings[1]
+        assert "sync_dist=True" in handle.changed_settings[0]
+        assert ("SIGTERM" in handle.changed_settings[-1]) == HAS_BROADCAST
         trainer.fit(module)
         assert_counted_once(module.counts, "counted", STEPS)
         handle.close()
@@ -89,8 +91,18 @@ def check_no_hidden_waiting_and_each_gradient_counts_once():
         assert not any("Pcoll" in type(each).__name__ for each in trainer.callbacks)
 
 
+def stop_by_lightnings_own_handler():
+    trainer, module = make(lambda step: step == 5 and os.kill(os.getpid(), signal.SIGTERM))
+    pcoll_torch.attach(trainer, "quorum 1 grace=1000s")
+    with pytest.raises(SIGTERMException):
+        trainer.fit(module)
+    assert trainer.global_step == 6
+
+
 def check_a_real_sigterm_stops_all_ranks_after_the_same_step():
     """The signal arrives while the last rank is behind, at the first, the last or all ranks."""
+    if not HAS_BROADCAST:
+        return stop_by_lightnings_own_handler()
     rank, last = dist.get_rank(), dist.get_world_size() - 1
     for receivers in ([0], [last], range(last + 1)):
         events = Events()
@@ -134,10 +146,12 @@ def check_refusals_name_the_cure():
         with pytest.raises(ValueError, match=cure):
             pcoll_torch.attach(trainer, "solo")
             trainer.fit(module)
+    if not HAS_BROADCAST:
+        return
     trainer, module = make()
     with pytest.MonkeyPatch.context() as patch:
-        patch.delattr(type(trainer.fit_loop.epoch_loop), "_broadcast_sigterm_tensor")
-        with pytest.raises(RuntimeError, match="_broadcast_sigterm_tensor to replace"):
+        patch.delattr(type(trainer._signal_connector), "_sigterm_notifier_fn")
+        with pytest.raises(RuntimeError, match="_sigterm_notifier_fn to replace"):
             pcoll_torch.attach(trainer, "solo")
 
 

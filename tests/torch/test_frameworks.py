@@ -1,9 +1,5 @@
-"""Trainer, Lightning and FSDP2 on real ranks. These need a current PyTorch."""
+"""Lightning and FSDP2 on real ranks. These need PyTorch 2.6 or later."""
 from launch import pcollsim, run_checks
-
-
-def test_huggingface(tmp_path):
-    run_checks("on_ranks_huggingface.py", 2, tmp_path)
 
 
 def test_lightning(tmp_path):

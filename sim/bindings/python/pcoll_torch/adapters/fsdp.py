@@ -53,9 +53,13 @@ class _SkippedAllreduce:
     def __init__(self, group: Group) -> None:
         self.size, self.rank = group.size, group.rank
 
-    def allreduce(self, tensors: list[torch.Tensor], options: Any) -> None:
+    def allreduce(self, tensors: list[torch.Tensor], options: Any) -> "_SkippedAllreduce":
         if options.reduceOp == dist.ReduceOp.SUM:
             tensors[0].mul_(self.size())
+        return self
+
+    def wait(self) -> None:
+        """Before PyTorch 2.8, all_reduce() always waits for the result of allreduce()."""
 
 
 class FsdpJob(Job):
@@ -65,8 +69,7 @@ class FsdpJob(Job):
         super().__init__()
         self._states = list(dict.fromkeys(require(module, "_get_fsdp_state", _PURPOSE)()
                                           for module in model.modules() if is_sharded(module)))
-        self._units = [unit for state in self._states
-                       for unit in require(state, "_fsdp_param_groups", _PURPOSE)]
+        self._units = [unit for state in self._states for unit in _units_of(state)]
         if not self.parameters():
             raise ValueError("the sharded model has no parameter that requires a gradient")
         info = require(self._units[0], "mesh_info", "find the ranks of a replica")
@@ -248,6 +251,14 @@ def _run_in(context: Callable[[], ContextManager[Any]], method: Callable[..., An
         return method(*arguments, **keywords)
 
 
+def _units_of(state: Any) -> list[Unit]:
+    """In older versions of PyTorch, a module has at most one unit."""
+    if hasattr(state, "_fsdp_param_groups"):
+        return list(state._fsdp_param_groups)
+    unit = require(state, "_fsdp_param_group", _PURPOSE)
+    return [] if unit is None else [unit]
+
+
 def _parameters(unit: Unit) -> list[Any]:
     """Between the forward and the backward pass, the module holds other, unsharded parameters."""
     shards = (require(each, "sharded_param", _PURPOSE)
@@ -279,7 +290,8 @@ def _swap_gradients(parameters: list[Any], gradients: list[Any]) -> list[Any]:
 
 def _check_no_hooks(unit: Unit) -> None:
     purpose = "find hooks that would see a gradient before it is averaged"
-    if require(unit, "_all_reduce_hook", purpose) or any(
+    # PyTorch 2.6 has no set_all_reduce_hook().
+    if getattr(unit, "_all_reduce_hook", None) or any(
             require(each, "_post_accumulate_grad_hooks", purpose) for each in _parameters(unit)):
         raise ValueError("a hook from set_all_reduce_hook() or register_post_accumulate_grad_hook()"
                          " would see the gradient before attach() has averaged it; remove the "

@@ -1,6 +1,7 @@
 """The adapter of Lightning's Trainer, from the package lightning.pytorch or pytorch_lightning."""
 import importlib
 import secrets
+from types import CodeType
 from typing import Any, Optional
 
 from . import ddp
@@ -10,10 +11,11 @@ from .trainer import NOT_DISTRIBUTED, Adapter, Loop, Runs, code_of, refuse_secon
 
 _SIGNAL_BROADCAST = "the broadcast of SIGTERM"
 _PURPOSE = "replace the broadcast of SIGTERM, which no option turns off"
-_CHANGES = ("DDP's broadcast_buffers=False: after the start, buffers such as BatchNorm's "
-            "statistics stay local to each rank",
-            "the broadcast of SIGTERM: the ranks agree on their last batch through the job's store "
-            "instead")
+_BUFFER_CHANGE = ("DDP's broadcast_buffers=False: after the start, buffers such as BatchNorm's "
+                  "statistics stay local to each rank, so log a validation metric with "
+                  "sync_dist=True if a scheduler monitors it; otherwise the replicas can diverge")
+_SIGNAL_CHANGE = ("the broadcast of SIGTERM: the ranks agree on their last batch through the job's "
+                  "store instead")
 
 
 def _make_callback(package: str, adapter: "LightningAdapter", runs: Runs) -> Any:
@@ -76,15 +78,20 @@ class LightningAdapter(Adapter):
         self._package = package
         self._signal_changes: Optional[Changes] = None
         self._has_signal = False
-        self._broadcast_code()  # A missing name must show before the ranks start.
+        # Before Lightning 2.5.2, each rank handles SIGTERM by itself, and none waits for that.
+        self._has_broadcast = hasattr(trainer.fit_loop.epoch_loop, "_broadcast_sigterm_tensor")
 
     def install(self, runs: Runs) -> list[str]:
         refuse_second_callback(self.trainer.callbacks)
+        changed = []
         if self.is_partial:
             self._refuse_collectives()
+            changed.append(_BUFFER_CHANGE)
+        if self.is_partial and self._has_broadcast:
             require(self.trainer, "_signal_connector._sigterm_notifier_fn", _PURPOSE)
+            changed.append(_SIGNAL_CHANGE)
         self.trainer.callbacks.insert(0, _make_callback(self._package, self, runs))
-        return list(_CHANGES) if self.is_partial else []
+        return changed
 
     def uninstall(self) -> None:
         self.release_signal()
@@ -96,13 +103,15 @@ class LightningAdapter(Adapter):
         if trainer.world_size < 2:
             raise ValueError(NOT_DISTRIBUTED)
         if not self.is_partial:
-            return Loop("lightning", {self._broadcast_code(): _SIGNAL_BROADCAST},
+            return Loop("lightning", self._name_settings(),
                         frozenset({_SIGNAL_BROADCAST, ddp.BUFFER_BROADCAST}))
         self._refuse_collectives()  # The module may have added callbacks.
         ddp.stop_buffer_broadcast(model, changes)
-        agreement = _StopAgreement(f"pcoll-stop-{trainer.strategy.broadcast(secrets.token_hex())}")
-        changes.set(trainer.fit_loop.epoch_loop, "_broadcast_sigterm_tensor",
-                    lambda: self._stop_if_agreed(agreement))
+        if self._has_broadcast:
+            name = trainer.strategy.broadcast(secrets.token_hex())
+            agreement = _StopAgreement(f"pcoll-stop-{name}")
+            changes.set(trainer.fit_loop.epoch_loop, "_broadcast_sigterm_tensor",
+                        lambda: self._stop_if_agreed(agreement))
         return Loop("lightning")
 
     def is_first_rank(self) -> bool:
@@ -110,7 +119,7 @@ class LightningAdapter(Adapter):
 
     def take_signal(self) -> None:
         """Lightning's handler runs a broadcast, and lets each rank stop at a step of its own."""
-        if self.is_partial:
+        if self.is_partial and self._has_broadcast:
             self.release_signal()
             self._signal_changes, self._has_signal = Changes(), False
             self._signal_changes.set(self.trainer._signal_connector, "_sigterm_notifier_fn",
@@ -138,9 +147,11 @@ class LightningAdapter(Adapter):
             raise importlib.import_module(
                 f"{self._package}.utilities.exceptions").SIGTERMException()
 
-    def _broadcast_code(self) -> Any:
-        return code_of(type(self.trainer.fit_loop.epoch_loop), "_broadcast_sigterm_tensor",
-                       _PURPOSE)
+    def _name_settings(self) -> dict[CodeType, str]:
+        if not self._has_broadcast:
+            return {}
+        loop_type = type(self.trainer.fit_loop.epoch_loop)
+        return {code_of(loop_type, "_broadcast_sigterm_tensor", _PURPOSE): _SIGNAL_BROADCAST}
 
     def _refuse_collectives(self) -> None:
         callbacks = importlib.import_module(f"{self._package}.callbacks")

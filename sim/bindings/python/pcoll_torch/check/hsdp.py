@@ -20,6 +20,8 @@ def check(job: Job, backend: str) -> Finding:
     fully_shard = getattr(importlib.import_module("torch.distributed.fsdp"), "fully_shard", None)
     if fully_shard is None:
         return Finding(Status.SKIPPED, f"PyTorch {torch.__version__} has no FSDP2 (fully_shard)")
+    if job.machine.device.type == "cpu" and torch.__version__ < "2.9":
+        return Finding(Status.SKIPPED, f"FSDP2 needs GPUs in PyTorch {torch.__version__}")
     mesh = importlib.import_module("torch.distributed.device_mesh").init_device_mesh(
         job.machine.device.type, (job.ranks // _SHARDS, _SHARDS),
         mesh_dim_names=("replicate", "shard"))

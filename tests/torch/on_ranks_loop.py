@@ -2,7 +2,6 @@
 import inspect
 import sys
 import threading
-import warnings
 
 import pytest
 import torch
@@ -14,8 +13,8 @@ import pcoll_torch
 from pcoll_torch import timeline
 from pcoll_torch.adapters import c10d
 from pcoll_torch.collectives import Collectives
-from ranks import (WARMUP, Clock, Events, WaitingClock, batch_loss, main, network, read_manifest,
-                   read_rows, train, weights, wrap)
+from ranks import (WARMUP, Clock, Events, WaitingClock, batch_loss, caught_by, main, network,
+                   read_manifest, read_rows, train, weights, wrap)
 
 
 def next_line():
@@ -29,13 +28,6 @@ def read_sites(directory):
 
 def columns(directory, *names):
     return [tuple(row[name] for name in names) for row in read_rows(directory, dist.get_rank())]
-
-
-def caught_by(function, *arguments, **keywords):
-    with warnings.catch_warnings(record=True) as caught:
-        warnings.simplefilter("always")
-        function(*arguments, **keywords)
-    return [str(each.message) for each in caught]
 
 
 def check_waiting_in_collectives_is_not_own_time():
@@ -266,13 +258,13 @@ def check_mixing_kept_and_discarded_passes_is_an_error():
 
     lockstep = "quorum 1 grace=1000s"  # The rule allows late gradients, but none is late.
     for kinds, update in [("kd" * 10, None), ("kd" * 10 + "k", update_data),
-                          (("k" * 20 + "d") * 7, None)]:
+                          ("kkkkkd" * 7, None), ("akd" * 8, None)]:
         with pytest.raises(RuntimeError, match=r"no_sync\(\)"):
             make_passes(kinds, update, lockstep)
     spikes = "".join("k" * length + "d" for length in (5, 9, 6, 11, 7, 8))
     for kinds, update in [("kn" * 12, None), ("aak" * 8, None), ("aak" * 9, update_data),
                           ("ki" * 12, None), ("d" * 20, None), ("k" * 20, update_data),
-                          (spikes, None)]:
+                          (spikes, None), (("k" * 20 + "d") * 7, None), ("k" * 60 + "kd" * 7, None)]:
         make_passes(kinds, update, lockstep)
     make_passes("kd" * 10, rule="sync")
 

@@ -7,6 +7,7 @@ import os
 import sys
 import threading
 import time
+import warnings
 from pathlib import Path
 
 import torch
@@ -103,6 +104,13 @@ def assert_equal_on_all_ranks(tensor):
     first = tensor.clone()
     dist.broadcast(first, 0)
     assert torch.equal(first, tensor)
+
+
+def caught_by(function, *arguments, **keywords):
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always")
+        function(*arguments, **keywords)
+    return [str(each.message) for each in caught]
 
 
 def read_rows(directory, rank):

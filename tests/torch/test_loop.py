@@ -1,6 +1,17 @@
 """The loop's other collectives, discarded gradients and close(), on real ranks."""
-from launch import run_checks
+from launch import pcollsim, run_checks
 
 
 def test_three_ranks(tmp_path):
     run_checks("on_ranks_loop.py", 3, tmp_path)
+
+
+def test_ordinary_loops(tmp_path):
+    def compare(*arguments):
+        return " ".join(pcollsim("compare", *arguments, cwd=tmp_path).split())
+
+    run_checks("on_ranks_ordinary.py", 3, tmp_path)
+    assert "broadcast_buffers=False, and record again" in compare("times")
+    assert "pcoll_torch.attach(" in compare("again")
+    assert "another loop" in compare("times", "--measured", "real")
+    assert "another loop" not in compare("again", "--measured", "real")

@@ -1,4 +1,4 @@
-"""Refuses a loop that keeps the gradients of some backward passes and discards those of others.
+"""Finds a loop that keeps the gradients of some backward passes and discards those of others.
 
 A round is a backward pass, not an optimizer step. In such a loop a late gradient of a discarded
 pass would be applied with the next sum, and a wanted one would be discarded in its place.
@@ -6,7 +6,8 @@ pass would be applied with the next sum, and a wanted one would be discarded in 
 In an ordinary loop the watch reads no tensor. It compares values only for some time after a sum
 that no visible update has followed.
 """
-import collections
+import threading
+import warnings
 from typing import Any, NamedTuple, Optional
 
 import torch
@@ -14,12 +15,12 @@ import torch
 from .adapters import autograd
 from .adapters.job import Buckets, Job
 from .adapters.private import Changes
+from .discard_tally import DiscardTally
 
 _FIRST_ROUNDS = 8  # The values are compared from the start for this many rounds.
 _WATCHED_ROUNDS = 256
-# A loop may skip the odd update, for example after a spike of the loss. It is refused if it
-# returns from discarding to updating this often, either at equal distances or in a short time.
-_REPEATS, _SHORT_ROUNDS = 4, 16
+_CURE = ("run the discarded passes under `with model.no_sync():`, or under HSDP with the model's "
+         "parameters frozen")
 
 
 class _Snapshot(NamedTuple):
@@ -35,9 +36,10 @@ class DiscardWatch:
         self._identities = set(map(id, self._parameters))
         self._rounds, self._watched_until = 0, _FIRST_ROUNDS
         self._writes: Optional[int] = None  # as of the last sum; None before it and in rest()
-        self._has_stepped = self._is_discarding = False
+        self._has_stepped = False
         self._snapshot: Optional[_Snapshot] = None
-        self._returns: collections.deque[int] = collections.deque(maxlen=_REPEATS)
+        self._tally, self._may_warn = DiscardTally(), job.team.rank == 0
+        self._loop_thread = threading.get_ident()  # A GPU's backward pass has another thread.
         self._hooks: Optional[Changes] = None
         autograd.watch_optimizers(self._on_optimizer_step, job.changes)
         job.changes.on_restore(self._unhook)
@@ -46,7 +48,12 @@ class DiscardWatch:
         """The loop receives the sum of a round."""
         self._rounds += 1
         if self._writes is not None and not self._shows_update():
+            if self._hooks is None:  # The last sum may have been accumulated or discarded.
+                self._tally.restart()
             self._watched_until = self._rounds + _WATCHED_ROUNDS
+        elif self._writes is not None:
+            self._tally.keep()
+        self._tally.add_pass(autograd.read_stack(self._loop_thread))
         self._writes, self._has_stepped = autograd.count_writes(self._parameters), False
         self._snapshot = None
         if self._rounds > self._watched_until:
@@ -60,18 +67,22 @@ class DiscardWatch:
     def forget(self) -> None:
         """The next gradients do not come from a backward pass."""
         self._writes = self._snapshot = None
+        self._tally.restart()
 
     def check(self) -> None:
-        if len(self._returns) < _REPEATS:
-            return
-        rounds = list(self._returns)
-        distances = {later - earlier for earlier, later in zip(rounds, rounds[1:])}
-        if len(distances) == 1 or rounds[-1] - rounds[0] <= _SHORT_ROUNDS:
+        tally = self._tally
+        if tally.is_excessive():
             raise RuntimeError(
                 "the loop repeatedly clears this model's gradients without an update, as a GAN "
                 "does with its discriminator. Late gradients would cross between the kept and the "
-                "discarded backward passes; run the discarded passes under `with model.no_sync():`"
-                ", or under HSDP with the model's parameters frozen")
+                f"discarded backward passes; {_CURE}")
+        if self._may_warn and tally.is_repeated():
+            self._may_warn = False
+            warnings.warn(
+                f"the loop has cleared this model's gradients without an update {tally.discards} "
+                f"times in {tally.updates} updates. A late gradient of such a pass is still "
+                "applied, and an earlier one can be lost in its place. That is harmless for the "
+                f"last batches of an epoch; if they must never count, {_CURE}")
 
     def _on_optimizer_step(self, optimizer: Any) -> None:
         self._has_stepped = self._has_stepped or any(
@@ -83,15 +94,15 @@ class DiscardWatch:
 
     def _on_pass(self) -> None:
         snapshot, self._snapshot = self._snapshot, None
-        if snapshot is None:
+        if snapshot is None or self._shows_update():
             return
         # An update through `.data` shows only in the values.
-        if self._shows_update() or not torch.equal(self._weights(), snapshot.weights):
-            if self._is_discarding:
-                self._returns.append(self._rounds)
-            self._is_discarding = False
-        elif snapshot.sums.isfinite().all() and snapshot.sums.any() and self._is_cleared():
-            self._is_discarding = True  # GradScaler discards only sums that are not finite.
+        if not torch.equal(self._weights(), snapshot.weights):
+            self._tally.keep()
+        elif not (snapshot.sums.isfinite().all() and snapshot.sums.any()):
+            self._tally.restart()  # GradScaler discards only sums that are not finite.
+        elif self._is_cleared():
+            self._tally.discard()
 
     def _is_cleared(self) -> bool:
         return not any(each.grad is not None and self._job.local(each.grad).any()

@@ -11,6 +11,7 @@ from .gate import Gate
 _LARGE_QUEUE_BYTES = 4 << 30
 # A collective is reported once it has cost this many waits, in at least this share of the steps.
 _COSTLY_STEPS, _COSTLY_SHARE = 4, 1 / 16
+_USUAL_PERIOD = 32
 
 
 def check_job(job: Job, gate: Gate, backend: str) -> None:
@@ -60,7 +61,7 @@ class LoopWatch:
     def __init__(self, is_first_rank: bool, gate: Gate, backend: str) -> None:
         self._watches_waits = is_first_rank and gate.max_lag > 0
         self._watches_nccl = is_first_rank and backend == "nccl"
-        self._steps = 0
+        self._sync_period, self._steps = gate.sync_period, 0
         self._counts: collections.Counter[str] = collections.Counter()
         self._costly: set[str] = set()
         self._risky: set[str] = set()
@@ -80,6 +81,13 @@ class LoopWatch:
                 self._costly.add(site)
                 warnings.warn(f"the collective at {site} made the replicas wait for each other in "
                               f"{self._counts[site]} of {self._steps} steps, which takes away from "
-                              "the rule's gain while gradients are still late. Make its period a "
-                              "multiple of the rule's sync_period, or run it only `if "
-                              "partial.waited_for_all:`, where partial is the result of attach()")
+                              f"the rule's gain while gradients are still late. {self._advise()}")
+
+    def _advise(self) -> str:
+        period = self._sync_period or _USUAL_PERIOD
+        opening = (f"With sync_period={period}, all ranks wait anyway" if self._sync_period else
+                   f"Add a setting such as sync_period={period} to the rule. All ranks then wait")
+        return (f"{opening} in steps {period}, {2 * period} and so on since attach(), so run the "
+                f"collective after those steps: `if (step + 1) % {period} == 0:` if step counts "
+                "from 0. Or replace the loop's own condition with `if partial.waited_for_all:`, "
+                "where partial is the result of attach(); do not combine the two")

@@ -1,5 +1,6 @@
 """The adapter of PyTorch's autograd engine, compiler and optimizers."""
 import importlib
+import sys
 from typing import Any, Callable, Iterable, TypeVar
 
 import torch
@@ -23,6 +24,15 @@ def count_writes(tensors: Iterable[torch.Tensor]) -> int:
     """Return a number that grows when a tensor is changed in place, without reading its values."""
     return sum(require(each, "_version", "see whether the weights were updated")
                for each in tensors)
+
+
+def read_stack(thread: int) -> tuple[tuple[str, int], ...]:
+    """Return the files and lines of a thread's calls, which tell calls of backward() apart."""
+    lines, frame = [], sys._current_frames().get(thread)
+    while frame:
+        lines.append((frame.f_code.co_filename, frame.f_lineno))
+        frame = frame.f_back
+    return tuple(lines)
 
 
 def after_backward(callback: Callable[[], None]) -> None:

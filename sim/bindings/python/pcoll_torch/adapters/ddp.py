@@ -23,6 +23,16 @@ Model = Any
 BUFFER_BROADCAST = "DDP's broadcast_buffers"
 UNUSED_SEARCH = "DDP's find_unused_parameters"
 
+_LOCAL_BUFFERS = """\
+Each rank then evaluates with its own buffers, so a decision that depends on an evaluation, as in \
+ReduceLROnPlateau or early stopping, can make the replicas diverge without a message. On all \
+ranks, share the buffers before you evaluate:
+    for buffer in model.buffers():
+        torch.distributed.broadcast(buffer, 0)
+or reduce the metric before you decide:
+    torch.distributed.all_reduce(metric)
+    metric /= torch.distributed.get_world_size()"""
+
 
 class _Slot(NamedTuple):
     """The position of a parameter's gradient in the buckets."""
@@ -123,7 +133,8 @@ class DdpJob(Job):
             has_new_name = hasattr(model, "forward_sync_buffers")
             return ("DDP broadcasts the model's buffers in every forward pass, which makes the "
                     "ranks wait for each other; give DDP broadcast_buffers=False"
-                    + (" or its successor forward_sync_buffers=False" if has_new_name else ""))
+                    + (" or its successor forward_sync_buffers=False" if has_new_name else "")
+                    + f". {_LOCAL_BUFFERS}")
         if _searches_unused_parameters(model):
             return ("with find_unused_parameters=True every backward pass waits for all ranks; set "
                     "it to False, and pass static_graph=True if the same parameters are always "

@@ -105,5 +105,7 @@ class HuggingFaceAdapter(Adapter):
                            "freeze them or pass ddp_static_graph=True")
         if uses_ddp and arguments.ddp_broadcast_buffers is None and list(trainer.model.buffers()):
             changed.append("ddp_broadcast_buffers=False: after the start, buffers such as "
-                           "BatchNorm's statistics stay local to each rank")
+                           "BatchNorm's statistics stay local to each rank, so base decisions such "
+                           "as early stopping only on metrics that are gathered from all ranks, as "
+                           "those of evaluate() are")
         return changed

@@ -17,6 +17,7 @@ cat > bin/squeue << 'END'
 #!/bin/sh
 # The job is in a hidden partition of another cluster. The file busy makes one query fail.
 if rm "$HERE/busy" 2> /dev/null; then exit 1; fi
+if env | grep -q ^SQUEUE_; then exit 0; fi
 case "$*" in *--all*--clusters=cluster*) cat "$HERE/queue" ;; esac
 END
 chmod +x bin/*
@@ -30,6 +31,8 @@ for word in array=1-1,3-4%2 partition=p account=mine time=10 mem=1048576K; do
 done
 touch busy
 to_do 6 "${slurm[@]}"
+says err 'job 42 is still working'
+SQUEUE_PARTITION=other SQUEUE_STATES=PD to_do 6 "${slurm[@]}"
 says err 'job 42 is still working'
 for other in --set=ranks=3 --keep-runs --machine=smpi; do
     call 1 sweep "${slurm[@]}" "$other"

@@ -2,10 +2,11 @@
  * Submitting a sweep as an array job. A later command for the same sweep follows that job instead
  * of submitting the runs again.
  */
-#define _GNU_SOURCE /* strsep */
+#define _GNU_SOURCE /* strsep, environ */
 #include <inttypes.h>
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "sim/base/text/memory_stream.h"
@@ -49,6 +50,18 @@ static bool next_job(char **lines, struct pcs_slurm_job *job)
     return false;
 }
 
+/* Variables such as SQUEUE_PARTITION and SQUEUE_STATES could hide a job that is still running. */
+static void unset_filters(struct pcs_words *words)
+{
+    for (char **variable = environ; *variable; variable++) {
+        if (strncmp(*variable, "SQUEUE_", strlen("SQUEUE_")) != 0)
+            continue;
+        if (words->items_n == 0)
+            pcs_words_add(words, "env");
+        pcs_words_add(words, "-u%.*s", (int)strcspn(*variable, "="), *variable);
+    }
+}
+
 /* All of the user's jobs are listed, because asking for one that has ended is an error.
    --all includes hidden partitions. */
 static enum pcs_status query_once(const struct pcs_slurm_job *job, bool *is_running,
@@ -58,6 +71,7 @@ static enum pcs_status query_once(const struct pcs_slurm_job *job, bool *is_runn
     struct pcs_words words = {0};
     struct pcs_child_result result;
 
+    unset_filters(&words);
     for (size_t i = 0; i < sizeof command / sizeof *command; i++)
         pcs_words_add(&words, "%s", command[i]);
     if (*job->cluster)

@@ -14,18 +14,42 @@ PACKAGES = {"libgsl": "gsl", "libyaml": "yaml", "libmd": "libmd", "libz": "zlib"
             "libboost_context": "libboost", "libsmartcols": "util-linux",
             "libstdc++": "libstdcxx-devel_linux-*"}
 HEADERS = {"Random123": "Random123/philox.h", "uthash": "uthash.h"}
+# Whoever passes these libraries on must offer their source.
+COPYLEFT = {"gsl", "util-linux"}
+
+
+def describe_source(recipe: Path) -> str:
+    """Name the archive from which a package was built. Its recipe has one of two formats."""
+    text = "".join(path.read_text("utf-8") for name in ("meta.yaml", "rendered_recipe.yaml")
+                   for path in recipe.glob(name))
+    url = re.search(r"\burl:[\s-]+(\w+://\S+)", text)
+    digest = re.search(r"\bsha256: (\w{64})", text)
+    if not url or not digest:
+        sys.exit(f"{recipe} does not name the package's source.")
+    return (f"Source: {url[1]}\nSHA-256: {digest[1]}\n"
+            "Whoever distributes this wheel must also offer that archive, the package's recipe "
+            "with its patches, and the source of pcollsim.\n")
 
 
 def describe_package(environment: Path, package: str) -> str:
     record = json.loads(next(environment.glob(f"conda-meta/{package}-[0-9]*.json")).read_text())
-    files = [path for path in sorted(Path(record["link"]["source"], "info/licenses").rglob("*"))
+    info, licence = Path(record["link"]["source"], "info"), record["license"]
+    texts = [path.read_text("utf-8", "replace") for path in sorted(info.glob("licenses/**/*"))
              if path.is_file()]
     # GCC's package has no such file, and its exception asks for none.
-    if not files and "GCC-exception" not in record["license"]:
+    if not texts and "GCC-exception" not in licence:
         sys.exit(f"The licence of {package} is no longer in conda's cache; remove {environment}.")
-    title = (f"{record['name']} {record['version']}, build {record['build']} of conda-forge, under "
-             f"{record['license']}.\nThe recipe in that package names its source code.\n")
-    return "\n".join([title, *(path.read_text("utf-8", "replace") for path in files)])
+    if package == "util-linux":
+        # The package has only the licence of its programs. glibc has that of the library.
+        licence = "LGPL-2.1-or-later"
+        texts = [describe_header(environment / "include/libsmartcols/libsmartcols.h"),
+                 next(environment.glob("*/sysroot/usr/share/licenses/glibc/COPYING.LIB"))
+                 .read_text("utf-8")]
+    title = (f"From {record['name']} {record['version']}, build {record['build']} of conda-forge, "
+             f"under {licence}.")
+    source = (describe_source(info / "recipe") if package in COPYLEFT
+              else "The recipe in that package names its source code.\n")
+    return "\n".join([title, source, *texts])
 
 
 def describe_header(header: Path) -> str:

@@ -26,6 +26,9 @@ for file in pcollsim/bin/pcollsim pcoll_torch/libgate.so; do
     [ "$newest" -le 28 ] || fail "$file needs glibc 2.$newest"
 done
 says "$packages/pcollsim/notices/libgsl.txt" 'GNU GENERAL PUBLIC LICENSE'
+says "$packages/pcollsim/notices/libgsl.txt" '^Source: .*/gsl-[0-9.]+tar'
+says "$packages/pcollsim/notices/libsmartcols.txt" 'GNU LESSER GENERAL PUBLIC LICENSE'
+says "$packages/pcollsim/notices/libsmartcols.txt" 'must also offer that archive'
 says "$packages/pcollsim/notices/uthash.txt" 'Troy D. Hanson'
 
 # ---- what it does ----

@@ -264,7 +264,8 @@ def check_mixing_kept_and_discarded_passes_is_an_error():
     spikes = "".join("k" * length + "d" for length in (5, 9, 6, 11, 7, 8))
     for kinds, update in [("kn" * 12, None), ("aak" * 8, None), ("aak" * 9, update_data),
                           ("ki" * 12, None), ("d" * 20, None), ("k" * 20, update_data),
-                          (spikes, None), (("k" * 20 + "d") * 7, None), ("k" * 60 + "kd" * 7, None)]:
+                          (spikes, None), (("k" * 20 + "d") * 7, None),
+                          ("k" * 60 + "kd" * 7, None)]:
         make_passes(kinds, update, lockstep)
     make_passes("kd" * 10, rule="sync")
 

@@ -268,15 +268,11 @@ int pcs_report_warn(const struct pcs_report *report, FILE *out)
     return rc;
 }
 
-/* The label of a policy is not in summary.csv. */
-static int name_policy(struct pcs_run *run, const char *folder, const char *file,
-                       struct pcs_error *error)
+/* The label of a policy and the size of groups are not in summary.csv. */
+static int add_scenario(struct pcs_run *run, const char *folder, const char *file,
+                        struct pcs_error *error)
 {
-    const bool has_policy = run->caveats & PCS_CAVEAT_BIT(PCS_CAVEAT_FREE_VIEW);
-
-    return has_policy && strcmp(file, PCS_SUMMARY_CSV) == 0
-               ? pcs_run_attach_scenario(run, folder, error)
-               : 0;
+    return strcmp(file, PCS_SUMMARY_CSV) == 0 ? pcs_run_attach_scenario(run, folder, error) : 0;
 }
 
 int pcs_report_show(const char *command, const char *folder, const char *file, bool has_barrier)
@@ -288,7 +284,7 @@ int pcs_report_show(const char *command, const char *folder, const char *file, b
     const int rc =
         pcs_report_add(&report, path.text, &error) < 0 ||
                 pcs_sweep_clusters_read(folder, report.runs, report.runs_n, &error) < 0 ||
-                name_policy(report.runs, folder, file, &error) < 0 ||
+                add_scenario(report.runs, folder, file, &error) < 0 ||
                 pcs_report_finish(&report, &error) < 0 || pcs_report_print(&report, stdout) < 0
             ? -1
             : 0;

@@ -211,6 +211,7 @@ def leave_during_a_round(leave):
     def wait_and_leave():
         for rank in range(job.last_rank):
             job.events.wait(f"ahead-{rank}")
+        wait_until(lambda: job.partial._rounds._supervisor.started)
         leave()
 
     if job.rank == job.last_rank:

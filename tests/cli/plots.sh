@@ -37,6 +37,9 @@ plot latency report.csv latency 'call latency (ms)' 'gradient size' '64 B' '4 Mi
     'solo, 32 ranks' 'sync, 64 ranks'
 plot speedup report.csv speedup 'speedup of call latency' 'a_b&lt;c' '> 128<'
 plot loss 'solo.csv sync.csv' loss 'simulated time (s)' '>sync.csv<'
+printf '%s\n' kind,bytes,latency_s,published_latency_s,published_error_s \
+    {mpi,majority,solo},{64,4096},0.002,0.003,0.001 > microbench.csv
+plot microbench microbench.csv microbench 'solo, published' 'majority, simulated'
 
 # A line, marks and an entry of the legend for each of the two series.
 [ "$(grep -c 'id="gnuplot_plot_' latency.svg)" = 6 ] || fail "latency.svg: lines and marks"

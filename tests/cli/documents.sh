@@ -50,6 +50,13 @@ for document; do
     esac
 done
 [ -s commands ] || fail "no commands were found"
+# Another version of gnuplot lays out the same data differently.
+for plot in README/plots/tradeoff.svg first-experiment/plots/goodput.svg; do
+    picture=$PCS_SOURCE/docs/images/${plot##*/}
+    if [ -e "${plot%%/*}" ] && grep -qiF "$(gnuplot --version) " "$picture"; then
+        cmp "$plot" "$picture" || fail "$picture is not a copy of $PWD/$plot"
+    fi
+done
 [ ! -e validation ] || diff "$PCS_SOURCE/docs/evidence/validation.md" validation/page.md ||
     fail "docs/evidence/validation.md is not what pcollsim validate --markdown writes"
 [ ! -e studies ] || ! grep -vxFf "$PCS_SOURCE/docs/evidence/studies.md" studies/baselines.md ||

@@ -46,6 +46,7 @@ build_bed() {
 if [ "${1:-}" = --inside ]; then
     build_bed "$2" "$3"
     export PCS_BED_HOSTS=$2
+    unset GLOO_SOCKET_IFNAME # An interface of the real host does not join the test hosts.
     shift 3
     "$@"
     exit

@@ -1,23 +1,15 @@
 """The columns step_time_s, goodput, active_min and network of summary.csv and results.csv."""
-import csv
 import shutil
 import unittest
 from pathlib import Path
 
 from commands import Case, lognormal, read
+from edited_results import rewrite
 
 JOB = {"ranks": 8, "steps": 12, "warmup": 2, "collective": {"kind": "majority", "bytes": "1KiB"},
        "workload": {"compute": lognormal("1ms", 0.4)}}
 KINDS = {"collective.kind": ["sync", "majority"]}
 NEW = ["step_time_s", "goodput", "active_min", "network"]
-
-
-def rewrite(path, change):
-    """Replaces each row, including the header, by change(number, cells)."""
-    with open(path) as file:
-        rows = list(csv.reader(file))
-    with open(path, "w") as file:
-        csv.writer(file, lineterminator="\n").writerows(change(*row) for row in enumerate(rows))
 
 
 class Columns(Case):

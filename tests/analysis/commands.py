@@ -4,6 +4,7 @@ import json
 import os
 import subprocess
 import tempfile
+import time
 import unittest
 from pathlib import Path
 
@@ -30,6 +31,19 @@ def one_line(text):
 
 def first_paragraph(text):
     return one_line(text.split("\n\n")[0])
+
+
+def is_alive(pid):
+    try:
+        return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
+    except OSError:
+        return False
+
+
+def wait_until(condition):
+    """A busy machine could miss any deadline, so only the test's timeout ends a hang."""
+    while not condition():
+        time.sleep(0.005)
 
 
 class Case(unittest.TestCase):

@@ -1,11 +1,12 @@
 """A finding gives the right gain or its caveat, and a healthy job gets no caveat."""
-import csv
 import json
 import random
+import shutil
 import unittest
 from pathlib import Path
 
 from commands import SOURCE, Case, first_paragraph, lognormal, read
+from edited_results import make_table_old
 
 KINDS = {"collective.kind": ["sync", "solo"]}
 GPU_JOB = {"ranks": 32, "steps": 192, "platform": {"preset": "h100-ndr"},
@@ -23,15 +24,6 @@ def training(period, **train):
     return {"ranks": 16, "steps": 640, "train": {**MODEL, **train},
             "collective": {"kind": "sync", "sync_period": period, "result": "in-order"},
             "workload": {"compute": lognormal("10ms", 0.5)}}
-
-
-def drop_new_columns(source, target):
-    rows = read(source)
-    names = list(rows[0])[:list(rows[0]).index("counted_share")]
-    with open(target, "w") as file:
-        writer = csv.DictWriter(file, names, extrasaction="ignore", lineterminator="\n")
-        writer.writeheader()
-        writer.writerows(rows)
 
 
 class Goodput(Case):
@@ -99,7 +91,7 @@ class Goodput(Case):
 
     def test_old_rows_have_a_goodput_only_if_they_determine_it(self):
         self.sweep(job(late="drop", sync_period=16, buckets=2), KINDS)
-        drop_new_columns("sweep/results.csv", "old.csv")
+        make_table_old(shutil.copy("sweep/results.csv", "old.csv"), "counted_share")
         text = first_paragraph(self.pcollsim("report", "old.csv"))
         self.assertRegex(text, r"^Cannot tell whether solo .*goodput is unknown.*--redo-stale")
         self.assertEqual([row["kind"] for row in self.groups("goodput", "old.csv")], ["sync"])
@@ -113,7 +105,7 @@ class Goodput(Case):
                       "-o", "run")
         run = read("run/summary.csv")[0]
         self.assertGreater(float(run["lost"]), 0)
-        drop_new_columns("sweep/results.csv", "old.csv")
+        make_table_old(shutil.copy("sweep/results.csv", "old.csv"), "counted_share")
         for results, speed in ("run", "job"), ("sweep", "job"), ("old.csv", "slowest"):
             self.assert_near(self.value("goodput", "solo", results),
                              16 * float(run[f"throughput_{speed}"]))
@@ -128,7 +120,7 @@ class Goodput(Case):
         self.pcollsim("run", self.write("job.yaml", scenario), "--set", "collective.kind=solo",
                       "--set", "output.trace=summary", "-o", "run")
         goodput = self.value("goodput", "solo", "run")
-        drop_new_columns("run/summary.csv", "run/summary.csv")
+        make_table_old("run/summary.csv", "counted_share")
         self.assertAlmostEqual(self.value("goodput", "solo", "run"), goodput)
 
 
@@ -238,7 +230,7 @@ class Training(Case):
             mean = sum(float(run["sim_time_s"]) for run in runs if run["kind"] == row["kind"]) / 3
             self.assertAlmostEqual(float(row["value"]), mean)
             self.assertLess(float(row["ci_low"]), mean)
-        drop_new_columns("sweep/results.csv", "old.csv")
+        make_table_old(shutil.copy("sweep/results.csv", "old.csv"), "counted_share")
         self.assertEqual(len(self.groups("speedup_goodput", "old.csv")), 2)
 
     def test_runs_that_miss_the_target_are_counted(self):

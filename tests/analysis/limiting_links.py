@@ -2,10 +2,7 @@
 import unittest
 
 from commands import SOURCE, read
-from messages import EDR, N, NOISY, TREE, Consistency, MessagesCase, total
-
-CASES = Consistency.CASES
-del Consistency  # Its tests belong to messages.py.
+from messages import CASES, EDR, N, NOISY, TREE, MessagesCase, total
 
 
 def first_link(report):

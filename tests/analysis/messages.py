@@ -112,29 +112,30 @@ class ClosedForms(MessagesCase):
         self.assertEqual((int(limit["bytes"]), limit["peak_flows"]), (2 * (N + HEADER), "2"))
 
 
-class Consistency(MessagesCase):
-    CASES = [
-        {"collective": {"kind": "solo", "bytes": "1MB", "flush": True}, "barrier": True},
-        {"collective": {"kind": "majority", "bytes": "8MB", "buckets": 3, "overlap": True}},
-        {"collective": {"kind": "quorum", "arrivals": "75%", "grace": "100us", "bytes": 4096,
-                        "model_sync_period": 3}},
-        {"collective": {"kind": "backup-workers", "bytes": "1MB", "schedule": "ring"}},
-        {"collective": {"kind": "local-sgd", "every": 4, "bytes": "1MB"}},
-        {"collective": {"kind": "wagma", "bytes": "1MB"}},
-        {"collective": {"kind": "hierarchical-sgd", "levels": "2x4/4x16", "bytes": "1MB"}},
-        {"collective": {"kind": "oktopk", "elements": 20000}},
-        {"collective": {"kind": "solo", "elements": 20000, "sparse": "topka", "late": "replace"}},
-        {"collective": {"kind": "solo"}, "train": {"model": "softmax"}},
-        {"collective": {"kind": "solo", "bytes": "16MB"}, "platform": {"scale": 16}},
-        {"collective": {"kind": "sync", "bytes": "4MB", "buckets": 2}, "placement": "block",
-         "platform": {"preset": "h100-ndr", "ranks_per_node": 2, "leaf_hosts": 2}},
-        {"collective": {"kind": "solo", "bytes": "1MB"},
-         "platform": {"rendering": "minimal", "groups": 3, "chassis": 3, "routers": 3, "nodes": 1}},
-        {"collective": {"kind": "sync", "bytes": "1MB"},
-         "platform": {"model": "fat-tree", "levels": 3, "leaf_hosts": 4, "pod_leaves": 2}},
-        {"collective": {"kind": "solo", "bytes": "1MB"}, "ranks": 1},
-    ]
+CASES = [
+    {"collective": {"kind": "solo", "bytes": "1MB", "flush": True}, "barrier": True},
+    {"collective": {"kind": "majority", "bytes": "8MB", "buckets": 3, "overlap": True}},
+    {"collective": {"kind": "quorum", "arrivals": "75%", "grace": "100us", "bytes": 4096,
+                    "model_sync_period": 3}},
+    {"collective": {"kind": "backup-workers", "bytes": "1MB", "schedule": "ring"}},
+    {"collective": {"kind": "local-sgd", "every": 4, "bytes": "1MB"}},
+    {"collective": {"kind": "wagma", "bytes": "1MB"}},
+    {"collective": {"kind": "hierarchical-sgd", "levels": "2x4/4x16", "bytes": "1MB"}},
+    {"collective": {"kind": "oktopk", "elements": 20000}},
+    {"collective": {"kind": "solo", "elements": 20000, "sparse": "topka", "late": "replace"}},
+    {"collective": {"kind": "solo"}, "train": {"model": "softmax"}},
+    {"collective": {"kind": "solo", "bytes": "16MB"}, "platform": {"scale": 16}},
+    {"collective": {"kind": "sync", "bytes": "4MB", "buckets": 2}, "placement": "block",
+     "platform": {"preset": "h100-ndr", "ranks_per_node": 2, "leaf_hosts": 2}},
+    {"collective": {"kind": "solo", "bytes": "1MB"},
+     "platform": {"rendering": "minimal", "groups": 3, "chassis": 3, "routers": 3, "nodes": 1}},
+    {"collective": {"kind": "sync", "bytes": "1MB"},
+     "platform": {"model": "fat-tree", "levels": 3, "leaf_hosts": 4, "pod_leaves": 2}},
+    {"collective": {"kind": "solo", "bytes": "1MB"}, "ranks": 1},
+]
 
+
+class Consistency(MessagesCase):
     def check_unchanged(self):
         for file in Path("plain").glob("*.csv"):
             rows = [[{**row, "run_id": ""} for row in read(Path(folder, file.name))]
@@ -174,7 +175,7 @@ class Consistency(MessagesCase):
             self.assertAlmostEqual(end, ends[row["round"]], delta=2e-9)
 
     def test_the_files_agree_and_change_no_result(self):
-        for case in self.CASES:
+        for case in CASES:
             with self.subTest(case=case):
                 scenario = {**NOISY, **case, "costs": {"copy_out": "0s"}}
                 self.run_with(scenario, folder="plain")

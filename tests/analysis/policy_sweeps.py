@@ -4,11 +4,10 @@ import os
 import shutil
 import signal
 import subprocess
-import time
 import unittest
 from pathlib import Path
 
-from commands import PCOLLSIM, Case, first_paragraph, lognormal, read
+from commands import PCOLLSIM, Case, first_paragraph, is_alive, lognormal, read, wait_until
 
 SCENARIO = {"format": 1, "ranks": 4, "steps": 12, "collective": {"kind": "solo", "bytes": 64},
             "workload": {"compute": lognormal("10ms", 0.5)}}
@@ -41,13 +40,6 @@ def traces(slow=0.03):
 
 def lines(name):
     return Path(name).read_text().split() if Path(name).exists() else []
-
-
-def is_alive(pid):
-    try:
-        return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
-    except (FileNotFoundError, ProcessLookupError):
-        return False
 
 
 class PolicyCase(Case):
@@ -195,8 +187,7 @@ class Sweeps(PolicyCase):
         before = len(lines("stalled"))
         command = [PCOLLSIM, "sweep", "sweep.yaml", "-o", "other", "--policy", "policy"]
         with subprocess.Popen(command, stderr=subprocess.DEVNULL) as sweep:
-            while len(lines("stalled")) == before and sweep.poll() is None:
-                time.sleep(0.01)
+            wait_until(lambda: len(lines("stalled")) > before or sweep.poll() is not None)
             sweep.send_signal(signal.SIGINT)
         self.assertEqual(sweep.returncode, 128 + signal.SIGINT)
         self.assertFalse([pid for pid in lines("started") if is_alive(pid)])

@@ -1,23 +1,14 @@
 """Results from before and after a correction of the network are never compared silently."""
-import re
 import shutil
 import unittest
-from pathlib import Path
 
 from commands import SOURCE, Case, lognormal, read
+from edited_results import make_sweep_old, make_table_old
 
 OLD_TREE = SOURCE / "tests/releases/1.2.0/results/messages"
 JOB = {"ranks": 4, "steps": 4, "collective": {"kind": "sync", "bytes": "64KiB"},
        "workload": {"compute": lognormal("1ms", 0.3)}}
 KINDS = {"collective.kind": ["sync", "solo"]}
-
-
-def drop_revision(folder):
-    """Makes a result folder look like one of release 1.2.0."""
-    file = Path(folder, "summary.csv")
-    rows = [line.split(",") for line in file.read_text().splitlines()]
-    end = rows[0].index("network_revision")
-    file.write_text("".join(",".join(row[:end]) + "\n" for row in rows))
 
 
 class Revisions(Case):
@@ -58,7 +49,7 @@ class Revisions(Case):
 
     def test_an_uncorrected_class_compares_as_before(self):
         self.run_job("old", {"model": "aries"})
-        drop_revision("old")
+        make_table_old("old/summary.csv")
         self.assertNotIn("network_revision", read("old/summary.csv")[0])
         self.run_job("new", {"model": "aries"}, "collective.kind=solo")
         self.assertEqual(self.verdict("old", "new"), (False, True))
@@ -66,8 +57,7 @@ class Revisions(Case):
     def test_a_resumed_sweep_keeps_its_rows_and_warns(self):
         scenario = {**JOB, "platform": {"model": "fat-tree"}}
         self.sweep(scenario, {"collective.kind": ["sync"]}, repeat=2)
-        rows = Path("sweep/rows-1-of-1")
-        rows.write_text(re.sub(r"(?m)^((?:[^,\t]*,){38}[^,\t]*),[^\t]*", r"\1", rows.read_text()))
+        make_sweep_old("sweep")
         self.sweep(scenario, KINDS, repeat=2)
         self.assertRegex(self.errors, "warning: 2 kept runs are uncorrected.*--redo-stale")
         self.assertEqual([row["network_revision"] for row in read("sweep/results.csv")],

@@ -1,5 +1,4 @@
 """Goodput is measured in one window for all ranks, from when the last one leaves the warm-up."""
-import csv
 import math
 import random
 import re
@@ -8,6 +7,7 @@ import unittest
 from pathlib import Path
 
 from commands import Case, first_paragraph, lognormal, one_line, read
+from edited_results import make_table_old, rewrite
 
 TRACE = {"compute": {"distribution": "trace", "file": "trace.csv"}}
 SLOW_START = {"ranks": 2, "steps": 16, "workload": TRACE,
@@ -26,17 +26,6 @@ def write_slow_start():
     """The ranks take turns at being slow, and rank 0 needs a second for its first step."""
     write_trace(lambda rank, step: 1 if rank == step == 0 else 0.02 if (rank + step) % 2 else 0.01,
                 2, 16)
-
-
-def make_old(path, own_column=None):
-    """Removes the columns that release 1.2.0 lacked, and may add one as a user would."""
-    with open(path) as file:
-        rows = list(csv.reader(file))
-    end = rows[0].index("network_revision")
-    with open(path, "w") as file:
-        csv.writer(file, lineterminator="\n").writerows(
-            row[:end] + ([] if not own_column else [f"mine {i}" if i else own_column])
-            for i, row in enumerate(rows))
 
 
 class Window(Case):
@@ -118,7 +107,7 @@ class Window(Case):
         write_slow_start()
         for kind in "sync", "solo":
             self.run_job(SLOW_START, f"collective.kind={kind}", folder=kind)
-            make_old(f"{kind}/summary.csv")
+            make_table_old(f"{kind}/summary.csv")
         text = self.pcollsim("report", "sync", "solo")
         self.assertIn("solo gives 30 % more goodput", text)
         self.assertNotIn("uncorrected", text)
@@ -127,13 +116,13 @@ class Window(Case):
         write_slow_start()
         for kind in "sync", "solo":
             self.run_job(SLOW_START, f"collective.kind={kind}", "output.trace=summary", folder=kind)
-        make_old("solo/summary.csv")
+        make_table_old("solo/summary.csv")
         mixes = "mixes corrected and uncorrected goodput"
         self.assertIn(mixes, one_line(self.pcollsim("report", "sync", "solo")))
         self.assertIn(mixes, self.pcollsim("report", "sync", "solo", "--format", "html"))
         self.assert_near(self.value("goodput", "solo", "sync", "solo"), 24.8, 0.01)
         self.assertIn(mixes, self.errors)
-        make_old("sync/summary.csv")
+        make_table_old("sync/summary.csv")
         self.assertIn("The goodput is uncorrected",
                       one_line(self.pcollsim("report", "sync", "solo")))
         self.assertNotIn("uncorrected", self.pcollsim("report", "sync"))
@@ -141,7 +130,9 @@ class Window(Case):
     def test_a_users_column_of_that_name_stays_theirs(self):
         write_slow_start()
         self.sweep(SLOW_START, KINDS)
-        make_old("sweep/results.csv", "throughput_job")
+        make_table_old("sweep/results.csv")
+        rewrite("sweep/results.csv",
+                lambda i, cells: cells + [f"mine {i}" if i else "throughput_job"])
         self.assert_near(self.value("goodput", "solo", "sweep/results.csv"), 24.8, 0.01)
         for _ in range(2):
             self.sweep(SLOW_START, KINDS)

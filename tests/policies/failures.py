@@ -3,12 +3,11 @@ import gzip
 import os
 import signal
 import subprocess
-import time
 import unittest
 from pathlib import Path
 from unittest import mock
 
-from commands import PCOLLSIM
+from commands import PCOLLSIM, is_alive, wait_until
 from policy_case import RANDOM, PolicyCase, answering, constant
 
 # The policy starts a child, and both write down who they are.
@@ -35,21 +34,6 @@ BREAKS = [
 ]
 
 
-def is_alive(pid):
-    try:
-        return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
-    except OSError:
-        return False
-
-
-def await_true(condition):
-    """The limit is no measure of speed; it only makes a fault fail before the test's own limit."""
-    deadline = time.monotonic() + 120
-    while not condition():
-        assert time.monotonic() < deadline
-        time.sleep(0.005)
-
-
 def breaking(command):
     return answering(f'if [ "$round" = 2 ]; then {CHILD}; {command}; else echo "$round,1"; fi')
 
@@ -64,7 +48,7 @@ class BuiltIn(PolicyCase):
     def assert_clean(self):
         self.assertEqual(list(Path().glob("result*")), [])
         pids = Path("pids").read_text().split()
-        await_true(lambda: not any(map(is_alive, pids)))
+        wait_until(lambda: not any(map(is_alive, pids)))
         Path("pids").unlink()
 
     def assert_breaks(self, command, cause):
@@ -79,7 +63,7 @@ class BuiltIn(PolicyCase):
         process = subprocess.Popen(self.command(self.program(breaking("wait"))), text=True,
                                    stderr=subprocess.PIPE, start_new_session=True,
                                    env={**os.environ, "PCOLLSIM_POLICY_TIMEOUT": "0"})
-        await_true(Path("pids").exists)
+        wait_until(Path("pids").exists)
         os.killpg(process.pid, number)
         errors = process.communicate()[1]
         self.assertNotEqual(process.returncode, 0)
@@ -137,7 +121,7 @@ class Smpirun(BuiltIn):
         self.interrupt(signal.SIGINT)
         self.assertFalse(Path("result").exists())
         pids = Path("pids").read_text().split()
-        await_true(lambda: not any(map(is_alive, pids)))
+        wait_until(lambda: not any(map(is_alive, pids)))
 
     def test_it_gives_the_result_of_run(self):
         subprocess.run(self.command(self.program(RANDOM)), check=True)
@@ -156,7 +140,7 @@ class Ending(PolicyCase):
     def test_policy_ends_with_a_killed_run(self):
         self.interrupt(signal.SIGKILL)
         pids = Path("pids").read_text().split()
-        await_true(lambda: not any(map(is_alive, pids)))
+        wait_until(lambda: not any(map(is_alive, pids)))
 
     def test_policy_that_ignores_the_end_is_killed(self):
         self.simulate(self.job(), self.program(constant() + CHILD + "; wait\n"), "result")

@@ -39,13 +39,13 @@ class Serve(Case):
     def test_stray_output_is_harmless_and_shown(self):
         Path("wrapper").write_text(f"#!/bin/sh\n'{os.path.abspath(write_policy(NOISY))}'\nexit\n")
         Path("wrapper").chmod(0o755)
-        expected = steps(pcollsim.run(JOB, set={"collective.arrivals": 3}))
         for policy, machine in ("policy.py", "smpi"), ("wrapper", "built-in"):
             with contextlib.redirect_stderr(io.StringIO()) as shown:
                 run = pcollsim.run(JOB, policy=policy, machine=machine)
             for word in "before the import", "flushed", "descriptor", "inside", "subprocess":
                 self.assertIn(word, shown.getvalue())
-        self.assertEqual(steps(run), expected)
+            fixed = pcollsim.run(JOB, set={"collective.arrivals": 3}, machine=machine)
+            self.assertEqual(steps(run), steps(fixed))
 
     def test_an_exception_is_quoted_after_a_print(self):
         write_policy("from pcollsim.policy import *\n"

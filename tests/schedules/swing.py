@@ -1,9 +1,8 @@
 """Swing on even numbers of ranks that are no power of two, through the commands."""
-import re
 import unittest
-from pathlib import Path
 
 from commands import lognormal, read
+from edited_results import make_sweep_old, make_table_old
 from tables import IDEAL, TableCase
 
 
@@ -58,8 +57,7 @@ class Swing(TableCase):
         self.assertEqual([row["network_revision"] for row in read("sweep/results.csv")],
                          ["0", "1", "0", "0", "0", "0"])
         self.assertNotIn("mixed-revisions", self.pcollsim("report", "sweep", "--format", "csv"))
-        rows = Path("sweep/rows-1-of-1")
-        rows.write_text(re.sub(r"(?m)^((?:[^,\t]*,){38}[^,\t]*),[^\t]*", r"\1", rows.read_text()))
+        make_sweep_old("sweep")
         self.sweep(job(6), vary)
         self.assertIn("warning: 1 kept runs are uncorrected", self.errors)
         self.assertIn("Swing on this number of ranks has been corrected",
@@ -68,10 +66,7 @@ class Swing(TableCase):
         self.assertIn("mixed-revisions",
                       self.pcollsim("report", "sweep", "result", "--format", "csv"))
         self.assertNotIn("corrected", self.pcollsim("report", "result", "--format", "html"))
-        summary = Path("result/summary.csv")
-        rows = [line.split(",") for line in summary.read_text().splitlines()]
-        end = rows[0].index("network_revision")
-        summary.write_text("".join(",".join(row[:end]) + "\n" for row in rows))
+        make_table_old("result/summary.csv")
         self.assertIn("Swing on this number of ranks has been corrected",
                       self.pcollsim("report", "result", "--format", "html"))
 

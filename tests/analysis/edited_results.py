@@ -1,0 +1,26 @@
+"""Edits results as a user would, or so that they look like those of an earlier release."""
+import csv
+import re
+from pathlib import Path
+
+from commands import read
+
+
+def rewrite(path, change):
+    """Replaces each row, including the header, by change(number, cells)."""
+    with open(path) as file:
+        rows = list(csv.reader(file))
+    with open(path, "w") as file:
+        csv.writer(file, lineterminator="\n").writerows(change(*row) for row in enumerate(rows))
+
+
+def make_table_old(path, first_missing="network_revision"):
+    """Removes a column and all later ones. By default, those of release 1.2.0 remain."""
+    end = list(read(path)[0]).index(first_missing)
+    rewrite(path, lambda _, cells: cells[:end])
+
+
+def make_sweep_old(folder):
+    """Cuts the stored rows of a sweep to the 39 cells that release 1.2.0 wrote."""
+    rows = Path(folder, "rows-1-of-1")
+    rows.write_text(re.sub(r"(?m)^((?:[^,\t]*,){38}[^,\t]*),[^\t]*", r"\1", rows.read_text()))

@@ -36,13 +36,15 @@ def first_paragraph(text):
 def is_alive(pid):
     try:
         return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
-    except OSError:
+    except (FileNotFoundError, ProcessLookupError):
         return False
 
 
 def wait_until(condition):
-    """A busy machine could miss any deadline, so only the test's timeout ends a hang."""
+    """The limit is no measure of speed. It fails a test before a leaked process ends by itself."""
+    deadline = time.monotonic() + 120
     while not condition():
+        assert time.monotonic() < deadline
         time.sleep(0.005)
 
 

@@ -53,7 +53,7 @@ done
 # Another version of gnuplot lays out the same data differently.
 for plot in README/plots/tradeoff.svg first-experiment/plots/goodput.svg; do
     picture=$PCS_SOURCE/docs/images/${plot##*/}
-    if [ -e "${plot%%/*}" ] && grep -qiF "$(gnuplot --version) " "$picture"; then
+    if [ -e "${plot%%/*}" ] && version=$(gnuplot --version) && grep -qiF "$version " "$picture"; then
         cmp "$plot" "$picture" || fail "$picture is not a copy of $PWD/$plot"
     fi
 done

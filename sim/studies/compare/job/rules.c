@@ -1,7 +1,6 @@
 /*
  * A scenario for each rule: that of the work, with another `collective`.
  */
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,6 +9,7 @@
 #include "sim/kinds/rules/spelling.h"
 #include "sim/run/results/run_finding.h"
 #include "sim/studies/compare/job/delivery.h"
+#include "sim/studies/compare/job/rule_name.h"
 #include "sim/studies/compare/job/scenario_traces.h"
 
 #define PERIOD_MAX 100000
@@ -68,56 +68,13 @@ int pcs_compare_load(const struct pcs_compare_job *job, struct pcs_scenario *sce
     return pcs_error_set(error, PCS_COMPARE_NO_POLICY);
 }
 
-/* ---- the words of a rule --------------------------------------------------------------------- */
-
-/* Copy a rule as people type it: "Quorum 90 %  grace = 5 ms" is "quorum 90% grace=5ms". */
-static int normalize(const char *text, size_t length, char name[PCS_ANSWER_TEXT_SIZE],
-                     struct pcs_error *error)
-{
-    bool is_kind = true, has_gap = false;
-    size_t n = 0;
-
-    if (length >= PCS_ANSWER_TEXT_SIZE)
-        return pcs_error_set(error, "--rules %s: too long", pcs_quote(text).text);
-    for (const char *c = text; c < text + length; c++) {
-        if (isspace((unsigned char)*c)) {
-            has_gap = n > 0;
-            continue;
-        }
-        if (n == 0 ? !isalpha((unsigned char)*c)
-                   : !isalnum((unsigned char)*c) && !strchr("%=._-/+", *c))
-            return pcs_error_set(error,
-                                 "--rules %s: expected KIND [ARRIVALS] [KEY=VALUE]..., with commas "
-                                 "between rules, such as 'quorum 90%%, local-sgd every=4'",
-                                 pcs_quote(text).text);
-        const bool is_unit =
-            n > 0 && isdigit((unsigned char)name[n - 1]) && strspn(c, "mnus") == strcspn(c, ", ");
-        if (has_gap && !is_unit && !strchr("%=", *c) && name[n - 1] != '=')
-            name[n++] = ' ';
-        is_kind &= !has_gap;
-        has_gap = false;
-        name[n++] = !is_kind ? *c : *c == '_' ? '-' : (char)tolower((unsigned char)*c);
-    }
-    name[n] = '\0';
-    return 0;
-}
-
-/* @return the value that the rule gives to @p key, not terminated; or NULL */
-static const char *find_value(const char *rule, const char *key)
-{
-    for (struct pcs_rule_setting s = {0}; pcs_rule_next_setting(rule, &s);)
-        if (strlen(key) == (size_t)s.key_length && strncmp(s.key, key, strlen(key)) == 0)
-            return s.value;
-    return NULL;
-}
+/* ---- the scenario of a rule ------------------------------------------------------------------ */
 
 static bool has_own_buckets(const char *rule)
 {
-    return find_value(rule, "buckets") || find_value(rule, "bucket_bytes") ||
-           find_value(rule, "layers");
+    return pcs_rule_name_value(rule, "buckets") || pcs_rule_name_value(rule, "bucket_bytes") ||
+           pcs_rule_name_value(rule, "layers");
 }
-
-/* ---- its scenario ---------------------------------------------------------------------------- */
 
 static void put_path(const char *key, const char *path, FILE *out)
 {
@@ -130,9 +87,9 @@ static void put_path(const char *key, const char *path, FILE *out)
 static void put_buckets(const struct pcs_compare_job *job, const struct pcs_collective_spec *c,
                         const char *rule, FILE *out)
 {
-    if (!find_value(rule, "overlap") && (job->buckets > 0 ? job->buckets > 1 : c->overlap))
+    if (!pcs_rule_name_value(rule, "overlap") && (job->buckets > 0 ? job->buckets > 1 : c->overlap))
         fputs("overlap: true, ", out);
-    if (!find_value(rule, "in_turn") && (job->buckets > 1 || c->in_turn))
+    if (!pcs_rule_name_value(rule, "in_turn") && (job->buckets > 1 || c->in_turn))
         fputs("in_turn: true, ", out); /* as DDP sends them, on any network */
     if (has_own_buckets(rule))
         return;
@@ -152,9 +109,9 @@ static void put_schedule(const struct pcs_collective_spec *all, const char *rule
 {
     char kind[PCS_ANSWER_TEXT_SIZE];
 
-    if (find_value(rule, "schedule") || find_value(rule, "schedule_file"))
+    if (pcs_rule_name_value(rule, "schedule") || pcs_rule_name_value(rule, "schedule_file"))
         return;
-    const char *name = find_value(rule, "kind");
+    const char *name = pcs_rule_name_value(rule, "kind");
     snprintf(kind, sizeof kind, "%.*s", name ? (int)strcspn(name, " ") : 0, name ? name : "");
     const struct pcs_kind_row *row = pcs_kind_find(kind);
     if (row && (row == pcs_kind_row(PCS_KIND_D_PSGD) || row == pcs_kind_row(PCS_KIND_SGP) ||
@@ -170,8 +127,8 @@ static void put_schedule(const struct pcs_collective_spec *all, const char *rule
 static int load_rule(struct pcs_compare_job *job, const struct pcs_collective_spec *all,
                      struct pcs_compare_rule *rule, bool has_buckets, struct pcs_error *error)
 {
-    const char *every =
-        find_value(rule->name, find_value(rule->name, "levels") ? "levels" : "every");
+    const char *every = pcs_rule_name_value(
+        rule->name, pcs_rule_name_value(rule->name, "levels") ? "levels" : "every");
     const long period = every ? strtol(every, NULL, 10) : 0;
     const int settings_n = job->settings.items_n;
     char *keys = NULL;
@@ -183,7 +140,7 @@ static int load_rule(struct pcs_compare_job *job, const struct pcs_collective_sp
     if (!out)
         return pcs_error_set(error, "out of memory");
     put_schedule(all, rule->name, out);
-    if (all->in_place && !find_value(rule->name, "in_place"))
+    if (all->in_place && !pcs_rule_name_value(rule->name, "in_place"))
         fputs("in_place: true, ", out);
     if (has_buckets)
         put_buckets(job, all, rule->name, out);
@@ -210,7 +167,7 @@ static bool can_overlap(const struct pcs_compare_rule *rule)
     return pcs_kind_row(c->kind)->carrier == PCS_CARRIER_ENGINE &&
            c->average != PCS_AVERAGE_WEIGHTS && !c->cancel &&
            rule->scenario.sparse.partial == PCS_SPARSITY_NONE &&
-           (c->overlap || !find_value(rule->name, "overlap"));
+           (c->overlap || !pcs_rule_name_value(rule->name, "overlap"));
 }
 
 static int complete_rule(const struct pcs_compare_job *job, struct pcs_compare_rule *rule,
@@ -308,7 +265,7 @@ static int add_rule(struct pcs_compare_job *job, const char *text, bool is_named
     if (job->rules_n == PCS_COMPARE_LISTED_RULES_MAX)
         return pcs_error_set(error, "too many --rules; expected at most %d",
                              PCS_COMPARE_LISTED_RULES_MAX - 1);
-    if (normalize(text, strcspn(text, ",;"), rule->name, error) < 0)
+    if (pcs_rule_name_read(text, strcspn(text, ",;"), rule->name, error) < 0)
         return -1;
     if (read_rule(job, &job->sync.collective, rule, &cause) < 0)
         return pcs_error_set(error, "--rules %s: %s", rule->name, cause.text);

@@ -60,6 +60,8 @@ static struct pcs_delay_table *draw_log(enum job job, uint32_t steps, int seed,
 struct gains {
     struct pcs_estimate rows[PCS_ANSWER_RULES_MAX];
     int n;
+    bool has_repair;
+    struct pcs_estimate repair; /* the row that only a job with slow ranks has */
 };
 
 /* Releases the log. The gradient is small, so that the unit of the times does not matter. */
@@ -75,11 +77,23 @@ static struct gains compare(struct pcs_delay_table *log, struct pcs_compare_requ
     request.gradient = "1MB";
     cr_assert(eq(int, pcs_compare_init(&c, &request, NULL, &error), PCS_OK), "%s", error.text);
     cr_assert(eq(int, pcs_compare_run(&c, &error), PCS_OK), "%s", error.text);
-    for (; gains.n < c.answer.rules_n; gains.n++)
-        gains.rows[gains.n] = c.answer.rules[gains.n].more_samples;
+    for (int i = 0; i < c.answer.rules_n; i++) {
+        const struct pcs_answer_rule *row = &c.answer.rules[i];
+        if (row->role == PCS_ROLE_EVENED) {
+            gains.has_repair = true;
+            gains.repair = row->more_samples;
+        } else {
+            gains.rows[gains.n++] = row->more_samples;
+        }
+    }
     pcs_compare_fini(&c);
     pcs_delay_table_destroy(log);
     return gains;
+}
+
+static bool holds(struct pcs_estimate interval, double value)
+{
+    return interval.low <= value && value <= interval.high;
 }
 
 Test(interval, holds_the_truth_in_nine_of_ten_logs)
@@ -97,7 +111,7 @@ Test(interval, holds_the_truth_in_nine_of_ten_logs)
         for (int seed = 1; seed <= logs; seed++) {
             const struct pcs_estimate gain =
                 compare(draw_log(job, STEPS, seed, production.table), half).rows[1];
-            held += gain.low <= truth && truth <= gain.high;
+            held += holds(gain, truth);
             width += (gain.high - gain.low) / logs;
             squares += pow(gain.mean - truth, 2) / logs;
         }
@@ -141,9 +155,14 @@ Test(gains, do_not_depend_on_numbering_start_or_unit)
                 change_log(draw_log(job, steps, seed, production.table), change, seed), request);
             cr_assert(eq(int, other.n, gains.n));
             for (int i = 0; i < gains.n; i++)
-                cr_expect(gains.rows[i].low <= other.rows[i].mean &&
-                              other.rows[i].mean <= gains.rows[i].high,
-                          "seed %d, change %d, row %d", seed, change, i);
+                cr_expect(holds(gains.rows[i], other.rows[i].mean), "seed %d, change %d, row %d",
+                          seed, change, i);
+            /* Ranks with many spells by chance can be taken for slow ones. That depends on which
+             * ranks form a node and which steps form a block, but never on the unit. */
+            if (job != SPELLS || change == RESCALE)
+                cr_expect(eq(int, other.has_repair, gains.has_repair), "seed %d", seed);
+            if (gains.has_repair && other.has_repair)
+                cr_expect(holds(gains.repair, other.repair.mean), "seed %d", seed);
         }
     }
     pcs_import_result_fini(&production);

@@ -32,6 +32,7 @@ says "$packages/pcollsim/notices/libsmartcols.txt" 'must also offer that archive
 says "$packages/pcollsim/notices/uthash.txt" 'Troy D. Hanson'
 
 # ---- what it does ----
+diff -r "$PCS_SOURCE/docs" "$packages/pcollsim/share/doc/pcollsim/docs" || fail "the manual differs"
 call 0 --python-path
 [ -f "$(cat out)/pcoll_torch/libgate.so" ] || fail "--python-path names $(cat out)"
 call 0 --data

@@ -39,8 +39,9 @@ python3-torch python3-numpy python3-tqdm python3-matplotlib python3-setuptools"
 lint_packages="clang-format clang-tidy shellcheck flake8 mypy $real_packages"
 
 # Test hosts; pages in a browser; the tests and the packaging of pcoll_torch; the Debian package;
-# the plots of docs/guides/figures.md; the notebook of examples/policies; the manual's site.
-long_packages="$real_packages iproute2 chromium chromium-driver python3-selenium
+# the plots of docs/guides/figures.md; the notebook of examples/policies; the manual's site;
+# faster call stacks for the tests of failed allocations.
+long_packages="$real_packages iproute2 chromium chromium-driver python3-selenium libunwind8
 python3-pytest python3-build python3-venv python3-pip python3-wheel dpkg-dev file
 python3-pandas r-base-core python3-nbclient python3-nbformat python3-ipykernel python3-scipy mkdocs"
 

@@ -2,6 +2,13 @@ add_library(no_locks MODULE no_locks.c)
 target_link_libraries(no_locks PRIVATE pcs_warnings)
 add_library(failing_malloc MODULE failing_malloc.c)
 target_link_libraries(failing_malloc PRIVATE pcs_warnings)
+# The tests of failed allocations take twice as long with the backtrace() of glibc. The header of
+# libunwind is not used, because its Debian package conflicts with that of LLVM's unwinder.
+find_library(PCS_LIBUNWIND libunwind.so.8)
+if(PCS_LIBUNWIND)
+  target_compile_definitions(failing_malloc PRIVATE backtrace=unw_backtrace)
+  target_link_libraries(failing_malloc PRIVATE "${PCS_LIBUNWIND}")
+endif()
 
 pcs_add_script_test(store auto_schedule PARTS sweep TIMEOUT 300)
 pcs_add_script_test(store changed_data PARTS sweep TIMEOUT 300)

@@ -8,15 +8,21 @@ HELD_STEP = WARMUP + 1
 
 
 class Hold:
-    """The last rank stays in one step until rank 0 has begun the third step after it."""
+    """The last rank stays in one step until rank 0 has begun the third step after it.
+
+    The others then wait for its gradient, which would be left over if they finished first.
+    """
 
     def __init__(self):
         self.events = Events()
 
     def __call__(self, step):
         self.events.set(f"{dist.get_rank()}-{step}")
-        if dist.get_rank() == dist.get_world_size() - 1 and step == HELD_STEP:
+        last = dist.get_world_size() - 1
+        if dist.get_rank() == last and step == HELD_STEP:
             self.events.wait(f"0-{HELD_STEP + 3}")
+        if step == HELD_STEP + 4:
+            self.events.wait(f"{last}-{HELD_STEP + 1}")
 
 
 def assert_counted_once(counts, directory, steps):

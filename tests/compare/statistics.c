@@ -15,6 +15,8 @@
 #define RANKS 16
 #define STEPS 200
 #define TRUTH_STEPS 64000
+/* In this log, four ranks have many slow spells by chance and are taken for slow ones. */
+#define FALSE_ALARM_SEED 27
 
 enum job { LOGNORMAL, PRODUCTION, PAUSES, SPELLS, JOBS };
 
@@ -157,9 +159,8 @@ Test(gains, do_not_depend_on_numbering_start_or_unit)
             for (int i = 0; i < gains.n; i++)
                 cr_expect(holds(gains.rows[i], other.rows[i].mean), "seed %d, change %d, row %d",
                           seed, change, i);
-            /* Ranks with many spells by chance can be taken for slow ones. That depends on which
-             * ranks form a node and which steps form a block, but never on the unit. */
-            if (job != SPELLS || change == RESCALE)
+            /* The false alarm depends on which ranks form a node and which steps form a block. */
+            if (seed != FALSE_ALARM_SEED || change == RESCALE)
                 cr_expect(eq(int, other.has_repair, gains.has_repair), "seed %d", seed);
             if (gains.has_repair && other.has_repair)
                 cr_expect(holds(gains.repair, other.repair.mean), "seed %d", seed);

@@ -16,10 +16,10 @@ slurm_stop() {
     rm -rf "$slurm"
 }
 
-# A port that nobody listens on.
+# A port of the given range that nobody listens on. Linux assigns those from 32768 to any socket.
 slurm_port() {
     local port
-    for port in $(shuf -i 20000-60000 -n 50); do
+    for port in $(shuf -i "$1" -n 50); do
         if ! (exec 3<> "/dev/tcp/127.0.0.1/$port") 2> /dev/null; then
             echo "$port"
             return
@@ -49,8 +49,8 @@ slurm_start() {
     cat > "$here/slurm.conf" << END
 ClusterName=test
 SlurmctldHost=$node(127.0.0.1)
-SlurmctldPort=$(slurm_port)
-SlurmdPort=$(slurm_port)
+SlurmctldPort=$(slurm_port 20000-25999)
+SlurmdPort=$(slurm_port 26000-31999)
 SlurmUser=root
 AuthType=auth/munge
 AuthInfo=socket=$here/munge.socket

@@ -9,7 +9,9 @@ foreach(release IN LISTS releases)
   if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${release}/commands-frameworks.txt" AND NOT PCS_SANITIZER)
     pcs_add_script_test(releases frameworks.${release} PARTS store torch REAL TIMEOUT 300
       COMMAND commands.sh ${release} frameworks)
-    set_tests_properties(releases.frameworks.${release} PROPERTIES FIXTURES_REQUIRED current_python)
+    # The release's script frees its port before the ranks bind it, so another test could take it.
+    set_tests_properties(releases.frameworks.${release} PROPERTIES
+      FIXTURES_REQUIRED current_python RUN_SERIAL TRUE)
   endif()
 endforeach()
 pcs_add_script_test(releases scenarios PARTS scenario SANITIZED)

@@ -5,6 +5,7 @@ import signal
 import socket
 import subprocess
 import sys
+from contextlib import contextmanager
 from pathlib import Path
 
 HERE = Path(__file__).parent
@@ -12,10 +13,16 @@ SOURCE = HERE.parents[1]
 USES_TORCHRUN = bool(os.environ.get("PCS_TORCHRUN"))
 
 
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
+@contextmanager
+def reserved_port():
+    """Keep Linux from assigning a port to another test while a job starts.
+
+    The socket never listens, so PyTorch's store, which also sets SO_REUSEADDR, can use the port.
+    """
+    with socket.socket() as holder:
+        holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        holder.bind(("127.0.0.1", 0))
+        yield str(holder.getsockname()[1])
 
 
 def checks_of(script):
@@ -23,21 +30,22 @@ def checks_of(script):
 
 
 def torchrun(*arguments):
-    return [sys.executable, "-m", "torch.distributed.run", "--master_addr=127.0.0.1",
-            f"--master_port={free_port()}", *arguments]
+    return [sys.executable, "-m", "torch.distributed.run", "--master_addr=127.0.0.1", *arguments]
 
 
 def run_job(command, directory, **variables):
     """Return the exit code and the output of a command. A timeout ends all of its processes."""
-    environment = dict(os.environ, GLOO_SOCKET_IFNAME="lo", OMP_NUM_THREADS="1",
-                       PYTHONDONTWRITEBYTECODE="1", **variables)
-    with subprocess.Popen(command, cwd=directory, env=environment, stdout=subprocess.PIPE,
-                          stderr=subprocess.STDOUT, text=True, start_new_session=True) as job:
-        try:
-            output, _ = job.communicate(timeout=800)
-        except BaseException:
-            os.killpg(job.pid, signal.SIGTERM)
-            raise
+    with reserved_port() as port:  # Lightning reads MASTER_PORT, and torchrun PET_MASTER_PORT.
+        environment = dict(os.environ, GLOO_SOCKET_IFNAME="lo", OMP_NUM_THREADS="1",
+                           PYTHONDONTWRITEBYTECODE="1", MASTER_PORT=port, PET_MASTER_PORT=port,
+                           **variables)
+        with subprocess.Popen(command, cwd=directory, env=environment, stdout=subprocess.PIPE,
+                              stderr=subprocess.STDOUT, text=True, start_new_session=True) as job:
+            try:
+                output, _ = job.communicate(timeout=800)
+            except BaseException:
+                os.killpg(job.pid, signal.SIGTERM)
+                raise
     return job.returncode, output
 
 

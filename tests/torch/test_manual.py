@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from launch import SOURCE, free_port, run_job
+from launch import SOURCE, run_job
 from ranks import WARMUP, read_manifest, read_rows
 
 PAGE = (SOURCE / "docs/training/trainers.md").read_text()
@@ -25,10 +25,8 @@ def test_example(tmp_path, title, trainer):
     (tmp_path / "train.py").write_text(re.search(r"```python\n(.*?)```", section, re.S)[1])
     path = [str(Path(sys.executable).parent), os.environ["PCS_BUILD"], os.environ["PATH"]]
     for command in re.findall(r"^\$ (.*)", section, re.M):
-        port = str(free_port())
         code, output = run_job(["bash", "-c", command], tmp_path, PATH=os.pathsep.join(path),
-                               HF_HUB_OFFLINE="1", MASTER_ADDR="127.0.0.1", MASTER_PORT=port,
-                               PET_MASTER_PORT=port)
+                               HF_HUB_OFFLINE="1", MASTER_ADDR="127.0.0.1")
         assert code == 0, output
     assert "real: quorum 50%" in output
     for directory in (tmp_path / "times", tmp_path / "real"):

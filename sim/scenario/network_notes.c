@@ -18,16 +18,6 @@
 
 #define KEYS_MAX 64
 
-/** A key, with its value if that is a word: each placement of a sweep is judged separately. */
-struct setting {
-    char text[64];
-};
-
-struct pcs_network_note {
-    struct setting setting; /**< the ineffective one; empty if the text is a whole notice */
-    struct pcs_phrase text;
-};
-
 /** The judgement of one scenario. */
 struct trial {
     struct pcs_network_notes *notes;
@@ -191,9 +181,10 @@ static bool has_same_times(const struct trial *t, const struct pcs_scenario *oth
 
 /* ---- verdicts -------------------------------------------------------------------------------- */
 
-static struct setting setting_of(const struct pcs_key *key, const struct pcs_scenario *scenario)
+static struct pcs_network_setting setting_of(const struct pcs_key *key,
+                                             const struct pcs_scenario *scenario)
 {
-    struct setting setting = {""};
+    struct pcs_network_setting setting = {""};
 
     if (key->type == &pcs_key_choice)
         snprintf(setting.text, sizeof setting.text, "%s=%s", key->path,
@@ -203,31 +194,15 @@ static struct setting setting_of(const struct pcs_key *key, const struct pcs_sce
     return setting;
 }
 
-static bool is_effective(const struct pcs_network_notes *notes, const struct setting *setting)
-{
-    return pcs_dictionary_find(&notes->effective, setting->text, strlen(setting->text)) >= 0;
-}
-
-/** Keep a note unless there is one with the same @p id. */
-static void add_note(struct pcs_network_notes *notes, const struct pcs_phrase *id,
-                     const struct pcs_network_note *note)
-{
-    const int known_n = notes->known.n;
-
-    if (pcs_dictionary_add_text(&notes->known, id->text) == known_n &&
-        PCS_GROW(notes->notes, notes->notes_n) == 0)
-        notes->notes[notes->notes_n++] = *note;
-}
-
 static void note_ineffective(struct trial *t, const struct pcs_key *key)
 {
     const struct pcs_network_cause cause = pcs_network_cause_find(t->scenario, t->use, key);
-    const struct pcs_network_note note = {setting_of(key, t->scenario), cause.text};
+    const struct pcs_network_setting setting = setting_of(key, t->scenario);
     struct pcs_phrase id = {""};
 
     t->depends_on_seed |= cause.depends_on_seed;
-    pcs_phrase_add(&id, "%s %s", note.setting.text, cause.format);
-    add_note(t->notes, &id, &note);
+    pcs_phrase_add(&id, "%s %s", setting.text, cause.format);
+    pcs_network_verdicts_add_note(&t->notes->verdicts, &id, &setting, &cause.text);
 }
 
 /**
@@ -238,12 +213,13 @@ static void note_ineffective(struct trial *t, const struct pcs_key *key)
  */
 static bool judge(struct trial *t, const struct pcs_key *key)
 {
-    const struct setting setting = setting_of(key, t->scenario);
+    const struct pcs_network_setting setting = setting_of(key, t->scenario);
     struct pcs_scenario alone = *t->scenario, together = t->bare;
 
     copy_key(key, &t->unset, &alone);
     copy_key(key, &t->unset, &together);
-    if (is_effective(t->notes, &setting) || spells_default(key, t->scenario, &alone) ||
+    if (pcs_network_verdicts_is_effective(&t->notes->verdicts, &setting) ||
+        spells_default(key, t->scenario, &alone) ||
         (!t->scenario->has_named_preset && is_from_unnamed_preset(t, key)))
         return true;
     if (!is_legal(&together))
@@ -254,7 +230,7 @@ static bool judge(struct trial *t, const struct pcs_key *key)
         t->is_bare_changed = true;
         note_ineffective(t, key);
     } else {
-        pcs_dictionary_add_text(&t->notes->effective, setting.text);
+        pcs_dictionary_add_text(&t->notes->verdicts.effective, setting.text);
     }
     return true;
 }
@@ -272,7 +248,8 @@ static void judge_keys(struct trial *t)
     }
     for (int i = 0; i < t->keys_n; i++) {
         if (t->keys[i]) /* The scenario is not legal without this key. */
-            pcs_dictionary_add_text(&t->notes->effective, setting_of(t->keys[i], t->scenario).text);
+            pcs_dictionary_add_text(&t->notes->verdicts.effective,
+                                    setting_of(t->keys[i], t->scenario).text);
     }
 }
 
@@ -281,10 +258,11 @@ static void judge_keys(struct trial *t)
 static void note_adjustment(struct trial *t, const struct pcs_phrase *setting,
                             const struct pcs_phrase *rest)
 {
-    struct pcs_network_note note = {.text = *setting};
+    const struct pcs_network_setting none = {""};
+    struct pcs_phrase text = *setting;
 
-    pcs_phrase_add(&note.text, " %s", rest->text);
-    add_note(t->notes, setting, &note);
+    pcs_phrase_add(&text, " %s", rest->text);
+    pcs_network_verdicts_add_note(&t->notes->verdicts, setting, &none, &text);
 }
 
 static void note_changed_tree(struct trial *t)
@@ -400,66 +378,24 @@ void pcs_network_notes_add(struct pcs_network_notes *notes, const struct pcs_sce
     free(id);
 }
 
-/* ---- notices --------------------------------------------------------------------------------- */
-
-static bool shares_cause(const struct pcs_network_notes *notes, int i, int first)
-{
-    return !is_effective(notes, &notes->notes[i].setting) &&
-           strcmp(notes->notes[i].text.text, notes->notes[first].text.text) == 0;
-}
-
-/** Send one sentence for all settings with the cause of a note, if this note is their first. */
-static void send_cause(const struct pcs_network_notes *notes, int first,
-                       const struct pcs_notices *notices)
-{
-    struct pcs_phrase settings = {""};
-    int last = -1;
-
-    for (int i = 0; i < notes->notes_n; i++) {
-        if (!shares_cause(notes, i, first))
-            continue;
-        if (last < 0 && i != first)
-            return;
-        last = i;
-    }
-    for (int i = first; i <= last; i++) {
-        if (shares_cause(notes, i, first))
-            pcs_phrase_add(&settings, "%s%s",
-                           i == first  ? ""
-                           : i == last ? " and "
-                                       : ", ",
-                           notes->notes[i].setting.text);
-    }
-    if (last >= 0)
-        pcs_notify(notices, "%s %s no effect on this job, because %s", settings.text,
-                   last == first ? "has" : "have", notes->notes[first].text.text);
-}
-
 void pcs_network_notes_send(const struct pcs_network_notes *notes,
                             const struct pcs_notices *notices)
 {
-    for (int i = 0; i < notes->notes_n; i++) {
-        if (*notes->notes[i].setting.text)
-            send_cause(notes, i, notices);
-        else
-            pcs_notify(notices, "%s", notes->notes[i].text.text);
-    }
+    pcs_network_verdicts_send(&notes->verdicts, notices);
 }
 
 void pcs_network_notes_fini(struct pcs_network_notes *notes)
 {
     pcs_dictionary_fini(&notes->judged);
-    pcs_dictionary_fini(&notes->effective);
-    pcs_dictionary_fini(&notes->known);
-    free(notes->notes);
+    pcs_network_verdicts_fini(&notes->verdicts);
     free(notes->presets);
-    *notes = (struct pcs_network_notes){.notes = NULL};
+    *notes = (struct pcs_network_notes){.presets = NULL};
 }
 
 void pcs_network_notes_tell(const struct pcs_scenario *scenario, enum pcs_network_use use,
                             const struct pcs_notices *notices)
 {
-    struct pcs_network_notes notes = {.notes = NULL};
+    struct pcs_network_notes notes = {.presets = NULL};
 
     pcs_network_notes_add(&notes, scenario, use);
     pcs_network_notes_send(&notes, notices);

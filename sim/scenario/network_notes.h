@@ -9,6 +9,7 @@
 
 #include "sim/base/text/dictionary.h"
 #include "sim/base/text/notice.h"
+#include "sim/scenario/network_verdicts.h"
 #include "sim/scenario/scenario.h"
 
 /** What a command does with the network of a scenario. */
@@ -20,11 +21,8 @@ enum pcs_network_use {
 
 /** Zero-initialised, it has seen no scenario. */
 struct pcs_network_notes {
-    struct pcs_dictionary judged;    /**< networks whose verdict holds for all seeds */
-    struct pcs_dictionary effective; /**< settings that affect some scenario */
-    struct pcs_dictionary known;     /**< identifies the notes, so that none is added twice */
-    struct pcs_network_note *notes;
-    int notes_n;
+    struct pcs_dictionary judged; /**< networks whose verdict holds for all seeds */
+    struct pcs_network_verdicts verdicts;
     struct pcs_platform_spec *presets; /**< all named presets, read when first needed */
     int presets_n;
     bool has_presets;

@@ -272,7 +272,7 @@ static int run_bracket(struct run *run)
 static int tell_of_network(const struct run *run)
 {
     const struct pcs_notices notices = pcs_cli_notices("run");
-    struct pcs_network_notes notes = {.notes = NULL};
+    struct pcs_network_notes notes = {.presets = NULL};
 
     if (!run->bracket)
         pcs_network_notes_add(&notes, &run->scenario, pcs_simulator_network_use(run->simulator));

@@ -20,7 +20,7 @@ static void add_warning(const void *context, enum pcs_notice_kind kind, const ch
 static void warn_of_network(struct pcs_comparison *c)
 {
     struct pcs_words *warnings = &c->warnings;
-    struct pcs_network_notes notes = {.notes = NULL};
+    struct pcs_network_notes notes = {.presets = NULL};
 
     if (pcs_recorded_network_is_fitted(&c->network))
         return;

@@ -285,7 +285,7 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
     const uint64_t count = sweep->count;
     struct pcs_words told = {0};
     struct pcs_dictionary platform_files = {0};
-    struct pcs_network_notes notes = {.notes = NULL};
+    struct pcs_network_notes notes = {.presets = NULL};
     enum pcs_status status = PCS_OK;
 
     *plan = (struct pcs_plan){.sweep = sweep,

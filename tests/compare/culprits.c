@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/culprits/slow_text.h"
 #include "sim/studies/compare/comparison.h"
+#include "sim/studies/compare/culprits/slow_text.h"
 #include "tests/compare/random_jobs.h"
 
 #define GAIN_MIN 0.1

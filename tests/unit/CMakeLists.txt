@@ -45,7 +45,7 @@ pcs_add_criterion_test(unit gradients PARTS workloads SOURCES gradients.c LIBS p
 pcs_add_criterion_test(unit analysis PARTS report SOURCES confidence.c metrics.c
   LIBS pcs_analysis)
 pcs_add_criterion_test(unit answer PARTS compare SOURCES answer.c slow_ranks.c
-  LIBS pcs_analysis)
+  LIBS pcs_compare pcs_built_in)
 pcs_add_criterion_test(unit train PARTS train SOURCES train.c LIBS pcs_train)
 pcs_add_criterion_test(unit stop PARTS algorithms SOURCES stop.c LIBS pcoll_core)
 pcs_add_criterion_test(unit sweep_plan PARTS sweep

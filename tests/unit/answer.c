@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/answer/answer.h"
+#include "sim/studies/compare/answer/answer.h"
 
 #define RANKS 16
 

@@ -5,7 +5,7 @@
 #include <criterion/new/assert.h>
 #include <stdlib.h>
 
-#include "analysis/culprits/slow_text.h"
+#include "sim/studies/compare/culprits/slow_text.h"
 
 #define RANKS 16
 #define STEPS 40

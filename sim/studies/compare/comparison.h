@@ -11,8 +11,8 @@
 #ifndef PCS_COMPARE_COMPARISON_H
 #define PCS_COMPARE_COMPARISON_H
 
-#include "analysis/culprits/stages.h"
 #include "sim/base/text/memory.h"
+#include "sim/studies/compare/culprits/stages.h"
 #include "sim/studies/compare/job/delivery.h"
 #include "sim/studies/compare/job/nodes.h"
 #include "sim/studies/compare/trials/recorded_network.h"

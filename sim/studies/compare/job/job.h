@@ -6,9 +6,9 @@
 #ifndef PCS_COMPARE_JOB_H
 #define PCS_COMPARE_JOB_H
 
-#include "analysis/answer/answer.h"
 #include "sim/base/text/words.h"
 #include "sim/scenario/scenario.h"
+#include "sim/studies/compare/answer/answer.h"
 #include "sim/studies/compare/fit/benchmark_links.h"
 #include "sim/studies/compare/job/loop_outline.h"
 #include "sim/studies/compare/steps/step_log.h"

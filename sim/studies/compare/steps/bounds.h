@@ -5,8 +5,8 @@
 #ifndef PCS_COMPARE_BOUNDS_H
 #define PCS_COMPARE_BOUNDS_H
 
-#include "analysis/answer/answer.h"
 #include "sim/scenario/scenario.h"
+#include "sim/studies/compare/answer/answer.h"
 #include "sim/studies/compare/steps/sequence.h"
 
 /** How much of the allreduce a step of a given length leaves exposed. */

@@ -7,7 +7,7 @@
 #ifndef PCS_COMPARE_SEGMENTS_H
 #define PCS_COMPARE_SEGMENTS_H
 
-#include "analysis/answer/answer.h"
+#include "sim/studies/compare/answer/answer.h"
 #include "sim/studies/compare/steps/sequence.h"
 
 /** Consecutive steps that are simulated as one run, in which all ranks start together. */

@@ -4,9 +4,9 @@
 #ifndef PCS_COMPARE_MEASURE_H
 #define PCS_COMPARE_MEASURE_H
 
-#include "analysis/answer/answer.h"
 #include "sim/run/rounds/rounds.h"
 #include "sim/run/simulate.h"
+#include "sim/studies/compare/answer/answer.h"
 
 /** Optional outputs of a simulation; zero-initialised, none is wanted. */
 struct pcs_compare_observer {

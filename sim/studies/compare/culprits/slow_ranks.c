@@ -1,4 +1,4 @@
-#include "analysis/culprits/slow_ranks.h"
+#include "sim/studies/compare/culprits/slow_ranks.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -7,7 +7,7 @@
 
 #include <gsl/gsl_statistics_double.h>
 
-#include "analysis/culprits/suspects.h"
+#include "sim/studies/compare/culprits/suspects.h"
 
 /* Suspects are added in tiers, each with half the surplus of the one before. The first tiers that
  * save this part of what all would save are named. */

@@ -1,4 +1,4 @@
-#include "analysis/answer/wording.h"
+#include "sim/studies/compare/answer/wording.h"
 
 #include <stdarg.h>
 

@@ -2,7 +2,7 @@
  * A time is modelled as (median of its step) x (level of its rank) x (a random factor). Medians
  * keep pauses from affecting the first two terms and the spread of the third.
  */
-#include "analysis/answer/causes.h"
+#include "sim/studies/compare/answer/causes.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -4,8 +4,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/answer/answer.h"
 #include "analysis/time_text.h"
+#include "sim/studies/compare/answer/answer.h"
 
 static const char how_chosen[] =
     "The advice is the first of these that gains 5 %: fixing slow ranks, if that gains 10 % or "

@@ -3,7 +3,7 @@
  */
 #include <math.h>
 
-#include "analysis/answer/answer.h"
+#include "sim/studies/compare/answer/answer.h"
 
 #define CAUTIOUS_ON_TIME 0.75
 #define CAUTIOUS_LATE_STEPS 2

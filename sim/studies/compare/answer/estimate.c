@@ -6,7 +6,7 @@
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_statistics_double.h>
 
-#include "analysis/answer/answer.h"
+#include "sim/studies/compare/answer/answer.h"
 
 /* A resample has only ten blocks, so many resamples do not justify fewer deviations than this. */
 #define RESAMPLE_DEVIATIONS_MIN 2.4

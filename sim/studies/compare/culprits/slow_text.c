@@ -1,9 +1,9 @@
-#include "analysis/culprits/slow_text.h"
+#include "sim/studies/compare/culprits/slow_text.h"
 
 #include <ctype.h>
 #include <math.h>
 
-#include "analysis/culprits/suspects.h"
+#include "sim/studies/compare/culprits/suspects.h"
 
 #define SPELLS_LISTED 4
 #define CULPRITS_DESCRIBED 3

@@ -4,8 +4,8 @@
  * The waiting of a step is its slowest time minus its mean time. The share of a cause is the
  * waiting that disappears when the cause is removed from the times.
  */
-#ifndef PCS_ANALYSIS_ANSWER_CAUSES_H
-#define PCS_ANALYSIS_ANSWER_CAUSES_H
+#ifndef PCS_COMPARE_ANSWER_CAUSES_H
+#define PCS_COMPARE_ANSWER_CAUSES_H
 
 #include <stdbool.h>
 #include <stdint.h>

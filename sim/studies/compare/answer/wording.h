@@ -1,10 +1,10 @@
 /*
  * Between the files that write the sentences of an answer.
  */
-#ifndef PCS_ANALYSIS_ANSWER_WORDING_H
-#define PCS_ANALYSIS_ANSWER_WORDING_H
+#ifndef PCS_COMPARE_ANSWER_WORDING_H
+#define PCS_COMPARE_ANSWER_WORDING_H
 
-#include "analysis/answer/answer.h"
+#include "sim/studies/compare/answer/answer.h"
 
 /** Write a text that holds only numbers, our own words and at most the name of a rule. */
 void pcs_answer_put(char text[PCS_ANSWER_TEXT_SIZE], const char *format, ...)

@@ -2,10 +2,10 @@
  * The ranks and nodes whose repair would save time beyond chance. docs/reference/compare-method.md
  * has the method: suspects.h tests for chance, and repair.h finds the times after a repair.
  */
-#ifndef PCS_ANALYSIS_CULPRITS_SLOW_RANKS_H
-#define PCS_ANALYSIS_CULPRITS_SLOW_RANKS_H
+#ifndef PCS_COMPARE_CULPRITS_SLOW_RANKS_H
+#define PCS_COMPARE_CULPRITS_SLOW_RANKS_H
 
-#include "analysis/culprits/repair.h"
+#include "sim/studies/compare/culprits/repair.h"
 
 /** Nobody is named unless the repair makes waiting for all faster by this share, or they set the
  *  pace. */

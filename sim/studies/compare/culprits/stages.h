@@ -2,8 +2,8 @@
  * Recognises the pattern that pipeline stages leave in compute times: equally large groups of
  * ranks that are alike inside a group and differ between groups.
  */
-#ifndef PCS_ANALYSIS_CULPRITS_STAGES_H
-#define PCS_ANALYSIS_CULPRITS_STAGES_H
+#ifndef PCS_COMPARE_CULPRITS_STAGES_H
+#define PCS_COMPARE_CULPRITS_STAGES_H
 
 #include <stdbool.h>
 #include <stdint.h>

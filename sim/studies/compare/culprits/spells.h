@@ -1,8 +1,8 @@
 /*
  * In which steps a culprit is slow. A ratio is its time over the healthy ranks' median in one step.
  */
-#ifndef PCS_ANALYSIS_CULPRITS_SPELLS_H
-#define PCS_ANALYSIS_CULPRITS_SPELLS_H
+#ifndef PCS_COMPARE_CULPRITS_SPELLS_H
+#define PCS_COMPARE_CULPRITS_SPELLS_H
 
 #include <stdbool.h>
 #include <stddef.h>

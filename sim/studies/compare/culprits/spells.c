@@ -2,7 +2,7 @@
  * Spells are the most likely path through a healthy and a slow state (Viterbi's algorithm). The
  * slow state's factor starts low and is estimated again from each path.
  */
-#include "analysis/culprits/spells.h"
+#include "sim/studies/compare/culprits/spells.h"
 
 #include <math.h>
 #include <stdlib.h>

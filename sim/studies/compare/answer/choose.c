@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/answer/wording.h"
-#include "analysis/culprits/slow_text.h"
 #include "analysis/report/figure_text.h"
+#include "sim/studies/compare/answer/wording.h"
+#include "sim/studies/compare/culprits/slow_text.h"
 
 /* Ranks that wait for less of a step are equally fast. */
 #define EVEN 0.05

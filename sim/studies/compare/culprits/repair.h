@@ -6,12 +6,12 @@
  * gain. If it then still differs from the others, each of its times is replaced by theirs of the
  * same quantile.
  */
-#ifndef PCS_ANALYSIS_CULPRITS_REPAIR_H
-#define PCS_ANALYSIS_CULPRITS_REPAIR_H
+#ifndef PCS_COMPARE_CULPRITS_REPAIR_H
+#define PCS_COMPARE_CULPRITS_REPAIR_H
 
 #include <stdbool.h>
 
-#include "analysis/culprits/excess.h"
+#include "sim/studies/compare/culprits/excess.h"
 
 /** A slow rank, or consecutive ranks that are slow together. */
 struct pcs_culprit {

@@ -3,9 +3,9 @@
  */
 #include <math.h>
 
-#include "analysis/answer/answer.h"
 #include "analysis/html/labels.h"
 #include "analysis/time_text.h"
+#include "sim/studies/compare/answer/answer.h"
 
 /* More would make the page large, and say no more: then each n-th one is drawn. */
 #define DOTS_MAX 3000

@@ -4,8 +4,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/answer/answer.h"
 #include "analysis/time_text.h"
+#include "sim/studies/compare/answer/answer.h"
 
 #define COLUMNS 80
 #define ROWS_MAX 8

@@ -2,8 +2,8 @@
  * The time by which each rank exceeds the medians of the steps, summed over blocks of steps. Among
  * equal ranks, any rank could have had any other rank's sum of a block, which defines chance.
  */
-#ifndef PCS_ANALYSIS_CULPRITS_EXCESS_H
-#define PCS_ANALYSIS_CULPRITS_EXCESS_H
+#ifndef PCS_COMPARE_CULPRITS_EXCESS_H
+#define PCS_COMPARE_CULPRITS_EXCESS_H
 
 #include <stddef.h>
 

@@ -1,4 +1,4 @@
-#include "analysis/culprits/repair.h"
+#include "sim/studies/compare/culprits/repair.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -8,7 +8,7 @@
 #include <gsl/gsl_sort_double.h>
 #include <gsl/gsl_statistics_double.h>
 
-#include "analysis/culprits/spells.h"
+#include "sim/studies/compare/culprits/spells.h"
 
 /* A culprit is like the others if its excess is within so many standard deviations. */
 #define DEVIATIONS 3

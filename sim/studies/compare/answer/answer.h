@@ -4,17 +4,17 @@
  * It is found once, with its sentences; terminal, page and CSV print it. All texts are UTF-8, and
  * may hold whatever stands in the names of a user's files.
  */
-#ifndef PCS_ANALYSIS_ANSWER_ANSWER_H
-#define PCS_ANALYSIS_ANSWER_ANSWER_H
+#ifndef PCS_COMPARE_ANSWER_ANSWER_H
+#define PCS_COMPARE_ANSWER_ANSWER_H
 
-#include "analysis/answer/causes.h"
-#include "analysis/culprits/slow_ranks.h"
 #include "analysis/finding/caveats.h"
 #include "analysis/finding/goodput.h"
 #include "analysis/html/page.h"
 #include "analysis/html/timelines.h"
 #include "analysis/time_text.h"
 #include "sim/base/text/growing_string.h"
+#include "sim/studies/compare/answer/causes.h"
+#include "sim/studies/compare/culprits/slow_ranks.h"
 
 /** Of a rule's name, which is refused if it is longer, and of texts that hold no other name. */
 #define PCS_ANSWER_TEXT_SIZE 256

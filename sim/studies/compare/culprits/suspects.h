@@ -1,10 +1,10 @@
 /*
  * The ranks and nodes that are slower than chance explains.
  */
-#ifndef PCS_ANALYSIS_CULPRITS_SUSPECTS_H
-#define PCS_ANALYSIS_CULPRITS_SUSPECTS_H
+#ifndef PCS_COMPARE_CULPRITS_SUSPECTS_H
+#define PCS_COMPARE_CULPRITS_SUSPECTS_H
 
-#include "analysis/culprits/excess.h"
+#include "sim/studies/compare/culprits/excess.h"
 
 /** If the size of a node is unknown, it is taken to be one of these. */
 #define PCS_NODE_RANKS_USUAL 8

@@ -1,4 +1,4 @@
-#include "analysis/culprits/excess.h"
+#include "sim/studies/compare/culprits/excess.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -1,11 +1,11 @@
 /*
  * The words for slow ranks: who they are, and how slow they are in which steps.
  */
-#ifndef PCS_ANALYSIS_CULPRITS_SLOW_TEXT_H
-#define PCS_ANALYSIS_CULPRITS_SLOW_TEXT_H
+#ifndef PCS_COMPARE_CULPRITS_SLOW_TEXT_H
+#define PCS_COMPARE_CULPRITS_SLOW_TEXT_H
 
-#include "analysis/culprits/slow_ranks.h"
 #include "sim/base/text/growing_string.h"
+#include "sim/studies/compare/culprits/slow_ranks.h"
 
 /** What the user calls the ranks. */
 struct pcs_rank_names {

@@ -3,8 +3,8 @@
  */
 #include <ctype.h>
 
-#include "analysis/answer/wording.h"
-#include "analysis/culprits/slow_text.h"
+#include "sim/studies/compare/answer/wording.h"
+#include "sim/studies/compare/culprits/slow_text.h"
 
 static struct pcs_rank_names names_of(const struct pcs_answer *answer)
 {

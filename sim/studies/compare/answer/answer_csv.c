@@ -1,5 +1,5 @@
-#include "analysis/answer/answer.h"
 #include "analysis/rows.h"
+#include "sim/studies/compare/answer/answer.h"
 
 struct row {
     struct pcs_answer_rule rule;

@@ -1,4 +1,4 @@
-#include "analysis/culprits/stages.h"
+#include "sim/studies/compare/culprits/stages.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-#include "analysis/culprits/suspects.h"
+#include "sim/studies/compare/culprits/suspects.h"
 
 #include <math.h>
 #include <stdbool.h>

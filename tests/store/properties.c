@@ -10,7 +10,7 @@
 #include <criterion/criterion.h>
 #include <gsl/gsl_errno.h>
 
-#include "analysis/report/report_page.h"
+#include "analysis/report/page/report_page.h"
 #include "sim/base/text/array.h"
 #include "sim/base/text/dictionary.h"
 #include "sim/run/estimate/cost.h"

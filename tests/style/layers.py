@@ -21,6 +21,8 @@ USES = {
     "workloads/import": ["workloads"],
     "platforms": ["workloads"],
     "analysis": ["platforms", "sim/kinds/rules", "sim/base/version", "workloads/import"],
+    "analysis/report/view": ["analysis"],
+    "analysis/report/page": ["analysis/report/view"],
     "workloads/train": ["workloads"],
     "sim/machine/mpi": ["sim/pcoll"],
     "sim/machine": ["sim/pcoll", "platforms"],
@@ -46,7 +48,8 @@ USES = {
     "sim/studies/compare/findings": ["sim/studies/compare"],
     "sim/studies/sweep": ["sim/run"],
     "sim/studies/validate": ["sim/run"],
-    "sim/cli": ["sim/studies/compare", "sim/studies/sweep", "sim/studies/validate"],
+    "sim/cli": ["analysis/report/page",
+                "sim/studies/compare", "sim/studies/sweep", "sim/studies/validate"],
 }
 
 

@@ -5,7 +5,7 @@
 #include <criterion/new/assert.h>
 #include <string.h>
 
-#include "analysis/report/report_view.h"
+#include "analysis/report/view/report_view.h"
 
 struct row {
     const char *kind;

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/report/figure_text.h"
+#include "analysis/figure_text.h"
 #include "sim/base/text/memory_stream.h"
 #include "sim/cli/compare/outputs.h"
 #include "sim/cli/compare/progress.h"

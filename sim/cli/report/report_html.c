@@ -5,7 +5,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "analysis/report/report_page.h"
+#include "analysis/report/page/report_page.h"
 #include "sim/base/text/path.h"
 #include "sim/cli/report/report_plots.h"
 #include "sim/run/results/folder.h"

@@ -8,10 +8,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "analysis/report/congestion_view.h"
-#include "analysis/report/figure_text.h"
-#include "analysis/report/notes.h"
-#include "analysis/report/report_view.h"
+#include "analysis/figure_text.h"
+#include "analysis/report/view/congestion_view.h"
+#include "analysis/report/view/notes.h"
+#include "analysis/report/view/report_view.h"
 #include "analysis/results/sweep_clusters.h"
 #include "sim/base/text/path.h"
 #include "sim/base/text/text_table.h"

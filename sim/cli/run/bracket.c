@@ -3,7 +3,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/report/figure_text.h"
+#include "analysis/figure_text.h"
 #include "analysis/summary.h"
 #include "sim/base/text/text_table.h"
 #include "sim/cli/command.h"

@@ -6,7 +6,7 @@
 #include <gsl/gsl_sort_double.h>
 #include <gsl/gsl_statistics_double.h>
 
-#include "analysis/report/figure_text.h"
+#include "analysis/figure_text.h"
 #include "analysis/rows.h"
 #include "sim/base/text/text_table.h"
 #include "workloads/distributions/exact/extremes.h"

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/report/figure_text.h"
+#include "analysis/figure_text.h"
 #include "sim/studies/compare/answer/wording.h"
 #include "sim/studies/compare/culprits/slow_text.h"
 

@@ -4,7 +4,7 @@
  */
 #include <math.h>
 
-#include "analysis/report/figure_text.h"
+#include "analysis/figure_text.h"
 #include "sim/studies/compare/comparison.h"
 
 /* The headline says so if the simulation misses the recorded step by more than this. */

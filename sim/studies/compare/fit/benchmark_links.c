@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#include "analysis/report/figure_text.h"
+#include "analysis/figure_text.h"
 #include "sim/base/text/array.h"
 
 /* ---- what a rule sends ----------------------------------------------------------------------- */

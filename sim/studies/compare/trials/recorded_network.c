@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#include "analysis/report/figure_text.h"
+#include "analysis/figure_text.h"
 #include "sim/studies/compare/fit/root.h"
 #include "sim/studies/compare/job/loop_costs.h"
 #include "sim/studies/compare/trials/variant.h"

@@ -1,4 +1,4 @@
-#include "analysis/report/notes.h"
+#include "analysis/report/view/notes.h"
 
 #include <math.h>
 #include <string.h>

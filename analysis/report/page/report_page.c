@@ -1,19 +1,19 @@
 /*
  * The page of a report: the finding and its table, timelines, and folded all settings and runs.
  */
-#include "analysis/report/report_page.h"
+#include "analysis/report/page/report_page.h"
 
 #include <inttypes.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/figure_text.h"
 #include "analysis/html/page.h"
-#include "analysis/report/assumptions.h"
-#include "analysis/report/congestion_view.h"
-#include "analysis/report/figure_text.h"
-#include "analysis/report/page_timelines.h"
-#include "analysis/report/report_view.h"
+#include "analysis/report/page/page_timelines.h"
+#include "analysis/report/view/assumptions.h"
+#include "analysis/report/view/congestion_view.h"
+#include "analysis/report/view/report_view.h"
 
 /* Rows of folded tables; more would make the page large. */
 #define ROWS_MAX 200

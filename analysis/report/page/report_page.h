@@ -1,12 +1,12 @@
 /*
  * pcollsim report --format html: one file that needs no network.
  */
-#ifndef PCS_ANALYSIS_REPORT_REPORT_PAGE_H
-#define PCS_ANALYSIS_REPORT_REPORT_PAGE_H
+#ifndef PCS_ANALYSIS_REPORT_PAGE_REPORT_PAGE_H
+#define PCS_ANALYSIS_REPORT_PAGE_REPORT_PAGE_H
 
 #include <stdio.h>
 
-#include "analysis/report/page_plots.h"
+#include "analysis/report/page/page_plots.h"
 
 /**
  * Write the page. Reads the traces of two runs again. Blocks.

@@ -1,8 +1,8 @@
 /*
  * Notes on how the figures of a report were measured. They stand below its table.
  */
-#ifndef PCS_ANALYSIS_REPORT_NOTES_H
-#define PCS_ANALYSIS_REPORT_NOTES_H
+#ifndef PCS_ANALYSIS_REPORT_VIEW_NOTES_H
+#define PCS_ANALYSIS_REPORT_VIEW_NOTES_H
 
 #include "analysis/report/report.h"
 #include "sim/base/text/words.h"

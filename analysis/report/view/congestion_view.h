@@ -2,11 +2,11 @@
  * The part of a report that says why rounds were slow, in words and cells for the terminal and the
  * page.
  */
-#ifndef PCS_ANALYSIS_REPORT_CONGESTION_VIEW_H
-#define PCS_ANALYSIS_REPORT_CONGESTION_VIEW_H
+#ifndef PCS_ANALYSIS_REPORT_VIEW_CONGESTION_VIEW_H
+#define PCS_ANALYSIS_REPORT_VIEW_CONGESTION_VIEW_H
 
-#include "analysis/report/figure_text.h"
-#include "analysis/report/report_view.h"
+#include "analysis/figure_text.h"
+#include "analysis/report/view/report_view.h"
 
 #define PCS_CONGESTION_ROWS_MAX 12
 #define PCS_CONGESTION_LINK_COLUMNS 7

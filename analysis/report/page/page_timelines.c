@@ -1,12 +1,12 @@
-#include "analysis/report/page_timelines.h"
+#include "analysis/report/page/page_timelines.h"
 
 #include <inttypes.h>
 #include <math.h>
 
+#include "analysis/figure_text.h"
 #include "analysis/html/page.h"
-#include "analysis/report/figure_text.h"
-#include "analysis/report/typical_steps.h"
-#include "analysis/report/view_figures.h"
+#include "analysis/report/page/typical_steps.h"
+#include "analysis/report/view/view_figures.h"
 #include "analysis/results/run_servers.h"
 
 /* A greater share is printed as 100 %. */

@@ -1,4 +1,4 @@
-#include "analysis/report/view_figures.h"
+#include "analysis/report/view/view_figures.h"
 
 #include <math.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /*
  * Figures as people want to read them: in the unit that suits them, with four digits.
  */
-#ifndef PCS_ANALYSIS_REPORT_FIGURE_TEXT_H
-#define PCS_ANALYSIS_REPORT_FIGURE_TEXT_H
+#ifndef PCS_ANALYSIS_FIGURE_TEXT_H
+#define PCS_ANALYSIS_FIGURE_TEXT_H
 
 #define PCS_FIGURE_TEXT_SIZE 96
 

@@ -1,8 +1,8 @@
 /*
  * The figures that the table of a report can show of a group, and how they read.
  */
-#ifndef PCS_ANALYSIS_REPORT_VIEW_FIGURES_H
-#define PCS_ANALYSIS_REPORT_VIEW_FIGURES_H
+#ifndef PCS_ANALYSIS_REPORT_VIEW_VIEW_FIGURES_H
+#define PCS_ANALYSIS_REPORT_VIEW_VIEW_FIGURES_H
 
 #include "analysis/html/page.h"
 #include "analysis/report/speedup_basis.h"

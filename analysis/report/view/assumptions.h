@@ -1,8 +1,8 @@
 /*
  * What the results of a report rest on, beyond its caveats.
  */
-#ifndef PCS_ANALYSIS_REPORT_ASSUMPTIONS_H
-#define PCS_ANALYSIS_REPORT_ASSUMPTIONS_H
+#ifndef PCS_ANALYSIS_REPORT_VIEW_ASSUMPTIONS_H
+#define PCS_ANALYSIS_REPORT_VIEW_ASSUMPTIONS_H
 
 #include "analysis/report/report.h"
 #include "sim/base/text/dictionary.h"

@@ -5,7 +5,7 @@
 #include <sys/param.h>
 
 #include "analysis/labels/shorten.h"
-#include "analysis/report/report_view.h"
+#include "analysis/report/view/report_view.h"
 
 static int compare_rows(const void *left, const void *right)
 {

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "analysis/finding/goodput.h"
-#include "analysis/report/report_view.h"
+#include "analysis/report/view/report_view.h"
 #include "analysis/results/run_servers.h"
 #include "sim/kinds/kinds.h"
 

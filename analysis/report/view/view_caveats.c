@@ -3,9 +3,9 @@
  */
 #include <string.h>
 
-#include "analysis/report/notes.h"
 #include "analysis/report/recordings.h"
-#include "analysis/report/report_view.h"
+#include "analysis/report/view/notes.h"
+#include "analysis/report/view/report_view.h"
 
 /** The groups that have one caveat. */
 struct finding {

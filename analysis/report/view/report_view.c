@@ -1,7 +1,7 @@
 /*
  * The table in front: a row for each setting, and a column for each figure.
  */
-#include "analysis/report/report_view.h"
+#include "analysis/report/view/report_view.h"
 
 #include <math.h>
 #include <stdlib.h>

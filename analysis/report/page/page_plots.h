@@ -2,8 +2,8 @@
  * The plots on the page of a report on several settings: which they are, and how they are shown.
  * The caller draws them, because that takes another program.
  */
-#ifndef PCS_ANALYSIS_REPORT_PAGE_PLOTS_H
-#define PCS_ANALYSIS_REPORT_PAGE_PLOTS_H
+#ifndef PCS_ANALYSIS_REPORT_PAGE_PAGE_PLOTS_H
+#define PCS_ANALYSIS_REPORT_PAGE_PAGE_PLOTS_H
 
 #include "analysis/report/report.h"
 

@@ -1,4 +1,4 @@
-#include "analysis/report/congestion_view.h"
+#include "analysis/report/view/congestion_view.h"
 
 #include <inttypes.h>
 #include <math.h>

@@ -1,8 +1,8 @@
 /*
  * The part of a report's page that draws what the ranks do in a few steps.
  */
-#ifndef PCS_ANALYSIS_REPORT_PAGE_TIMELINES_H
-#define PCS_ANALYSIS_REPORT_PAGE_TIMELINES_H
+#ifndef PCS_ANALYSIS_REPORT_PAGE_PAGE_TIMELINES_H
+#define PCS_ANALYSIS_REPORT_PAGE_PAGE_TIMELINES_H
 
 #include "analysis/report/report.h"
 

@@ -1,4 +1,4 @@
-#include "analysis/report/typical_steps.h"
+#include "analysis/report/page/typical_steps.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -3,9 +3,9 @@
  */
 #include <math.h>
 
+#include "analysis/figure_text.h"
 #include "analysis/html/page.h"
-#include "analysis/report/congestion_view.h"
-#include "analysis/report/figure_text.h"
+#include "analysis/report/view/congestion_view.h"
 
 static const char *const colours[PCS_ROUND_PARTS] = {[PCS_SPENT_WAITING] = PCS_COLOUR_WAITING,
                                                      [PCS_SPENT_HOST] = PCS_COLOUR_COMPUTING,

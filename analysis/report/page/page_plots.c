@@ -1,4 +1,4 @@
-#include "analysis/report/page_plots.h"
+#include "analysis/report/page/page_plots.h"
 
 #include <stdlib.h>
 

@@ -1,8 +1,8 @@
 /*
  * What a reader of a report must know about the networks that its runs simulated.
  */
-#ifndef PCS_ANALYSIS_REPORT_NETWORK_REMARKS_H
-#define PCS_ANALYSIS_REPORT_NETWORK_REMARKS_H
+#ifndef PCS_ANALYSIS_REPORT_VIEW_NETWORK_REMARKS_H
+#define PCS_ANALYSIS_REPORT_VIEW_NETWORK_REMARKS_H
 
 #include "analysis/results/run.h"
 #include "sim/base/text/growing_string.h"

@@ -1,7 +1,7 @@
 /*
  * Scaled units of figures.
  */
-#include "analysis/report/figure_text.h"
+#include "analysis/figure_text.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -4,8 +4,8 @@
  * Ranks drift apart under a partial collective, so the picture shows a span of time. It begins
  * when the last rank begins a step, which is also how the step time of a job is measured.
  */
-#ifndef PCS_ANALYSIS_REPORT_TYPICAL_STEPS_H
-#define PCS_ANALYSIS_REPORT_TYPICAL_STEPS_H
+#ifndef PCS_ANALYSIS_REPORT_PAGE_TYPICAL_STEPS_H
+#define PCS_ANALYSIS_REPORT_PAGE_TYPICAL_STEPS_H
 
 #include "analysis/html/timelines.h"
 #include "analysis/results/run.h"

@@ -1,10 +1,10 @@
-#include "analysis/report/assumptions.h"
+#include "analysis/report/view/assumptions.h"
 
 #include <math.h>
 #include <stdlib.h>
 
-#include "analysis/report/figure_text.h"
-#include "analysis/report/network_remarks.h"
+#include "analysis/figure_text.h"
+#include "analysis/report/view/network_remarks.h"
 #include "analysis/results/scenario_values.h"
 
 static void describe_gpu_costs(const struct pcs_run *run, struct pcs_string *text)

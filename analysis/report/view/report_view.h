@@ -2,11 +2,11 @@
  * What a report says first: a sentence with its number, the caveats, and a small table. The
  * terminal and the page print the same.
  */
-#ifndef PCS_ANALYSIS_REPORT_REPORT_VIEW_H
-#define PCS_ANALYSIS_REPORT_REPORT_VIEW_H
+#ifndef PCS_ANALYSIS_REPORT_VIEW_REPORT_VIEW_H
+#define PCS_ANALYSIS_REPORT_VIEW_REPORT_VIEW_H
 
 #include "analysis/report/settings.h"
-#include "analysis/report/view_figures.h"
+#include "analysis/report/view/view_figures.h"
 #include "sim/base/text/words.h"
 
 /** Of more settings, the table shows about this many. */

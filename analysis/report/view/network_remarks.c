@@ -1,4 +1,4 @@
-#include "analysis/report/network_remarks.h"
+#include "analysis/report/view/network_remarks.h"
 
 #include <math.h>
 

@@ -13,7 +13,7 @@
 
 #include "sim/base/text/error.h"
 #include "sim/base/version/installed.h"
-#include "sim/scenario/nearest.h"
+#include "sim/scenario/keys/nearest.h"
 
 #define EXTENSION ".yaml"
 

@@ -12,7 +12,7 @@
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/scenario/costs.h"
-#include "sim/scenario/key.h"
+#include "sim/scenario/keys/key.h"
 #include "workloads/distribution.h"
 
 /* ---- keys -------------------------------------------------------------------------------------

@@ -15,7 +15,7 @@
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/run/launch/smpirun.h"
-#include "sim/scenario/nearest.h"
+#include "sim/scenario/keys/nearest.h"
 
 /* clang-format off */
 static const struct pcs_command *const commands[] = {

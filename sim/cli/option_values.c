@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/base/text/quantity.h"
-#include "sim/scenario/cluster_name.h"
+#include "sim/scenario/network/cluster_name.h"
 
 int pcs_machine_option(const struct pcs_usage *usage, const char *name, enum pcs_simulator *machine)
 {

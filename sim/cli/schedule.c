@@ -10,8 +10,8 @@
 #include "sim/cli/command.h"
 #include "sim/cli/messages.h"
 #include "sim/cli/option_values.h"
-#include "sim/scenario/key.h"
-#include "sim/scenario/names.h"
+#include "sim/scenario/keys/key.h"
+#include "sim/scenario/keys/names.h"
 #include "sim/scenario/schedule_file/schedule_file.h"
 
 #define DEFAULT_BYTES "16MiB"

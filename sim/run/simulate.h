@@ -6,7 +6,7 @@
 
 #include "sim/run/results/recorder.h"
 #include "sim/run/results/simulator.h"
-#include "sim/scenario/network_notes.h"
+#include "sim/scenario/network/network_notes.h"
 #include "sim/scenario/scenario.h"
 
 /** @return its name: "built-in", "smpi", "mpi", "rounds" */

@@ -4,11 +4,11 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "sim/scenario/key.h"
-#include "sim/scenario/key_groups.h"
-#include "sim/scenario/key_rounds.h"
-#include "sim/scenario/key_rule.h"
-#include "sim/scenario/key_servers.h"
+#include "sim/scenario/keys/key.h"
+#include "sim/scenario/keys/key_groups.h"
+#include "sim/scenario/keys/key_rounds.h"
+#include "sim/scenario/keys/key_rule.h"
+#include "sim/scenario/keys/key_servers.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/smpi_allreduce.h"
 

@@ -9,9 +9,9 @@
 #include <sys/param.h>
 
 #include "sim/base/text/stream.h"
-#include "sim/scenario/key.h"
-#include "sim/scenario/key_groups.h"
-#include "sim/scenario/key_servers.h"
+#include "sim/scenario/keys/key.h"
+#include "sim/scenario/keys/key_groups.h"
+#include "sim/scenario/keys/key_servers.h"
 #include "sim/scenario/load.h"
 
 /* The name of a scenario that has none: its file's, with only the characters a name may have. */

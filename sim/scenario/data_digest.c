@@ -9,7 +9,7 @@
 #include "platforms/hostfile.h"
 #include "sim/base/text/path.h"
 #include "sim/scenario/data_cache.h"
-#include "sim/scenario/key.h"
+#include "sim/scenario/keys/key.h"
 #include "workloads/gradient_table.h"
 #include "workloads/table.h"
 

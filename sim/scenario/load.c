@@ -7,15 +7,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/scenario/cluster.h"
 #include "sim/scenario/compat/scenario_keys.h"
 #include "sim/scenario/data_tables.h"
-#include "sim/scenario/delay_selection.h"
-#include "sim/scenario/delay_spec.h"
 #include "sim/scenario/drawn_nodes.h"
-#include "sim/scenario/key.h"
-#include "sim/scenario/key_servers.h"
-#include "sim/scenario/key_use.h"
+#include "sim/scenario/keys/delay_selection.h"
+#include "sim/scenario/keys/delay_spec.h"
+#include "sim/scenario/keys/key.h"
+#include "sim/scenario/keys/key_servers.h"
+#include "sim/scenario/keys/key_use.h"
+#include "sim/scenario/network/cluster.h"
 #include "sim/scenario/schedule_file/schedule_file.h"
 #include "sim/scenario/stored.h"
 #include "workloads/gradient_table.h"

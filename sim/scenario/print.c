@@ -10,7 +10,7 @@
 #include <sha2.h>
 
 #include "sim/base/text/memory_stream.h"
-#include "sim/scenario/key.h"
+#include "sim/scenario/keys/key.h"
 
 static bool is_printed(const struct pcs_key *key, const struct pcs_scenario *scenario,
                        enum pcs_printed_form form)

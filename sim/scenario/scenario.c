@@ -5,7 +5,7 @@
 
 #include "platforms/model.h"
 #include "sim/pcoll/schedule/schedule.h"
-#include "sim/scenario/names.h"
+#include "sim/scenario/keys/names.h"
 
 const char *pcs_kind_name(enum pcs_kind kind)
 {

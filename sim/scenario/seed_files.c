@@ -9,7 +9,7 @@
 #include "sim/base/text/path.h"
 #include "sim/base/text/quantity.h"
 #include "sim/base/version/stored_format.h"
-#include "sim/scenario/key.h"
+#include "sim/scenario/keys/key.h"
 #include "sim/scenario/schedule_file/schedule_file.h"
 
 struct expansion {

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "sim/scenario/key.h"
+#include "sim/scenario/keys/key.h"
 
 static const char *store(const struct pcs_words *options, struct pcs_place place,
                          struct pcs_simgrid_options *field)

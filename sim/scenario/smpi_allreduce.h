@@ -5,7 +5,7 @@
 #ifndef PCS_SCENARIO_SMPI_ALLREDUCE_H
 #define PCS_SCENARIO_SMPI_ALLREDUCE_H
 
-#include "sim/scenario/key.h"
+#include "sim/scenario/keys/key.h"
 
 /** @return the schedule for a value of smpi/allreduce; PCS_SCHEDULE_AUTO if there is none */
 enum pcs_schedule pcs_smpi_schedule_find(const char *name);

@@ -8,7 +8,7 @@
 #include "analysis/results/manifest.h"
 #include "sim/base/text/path.h"
 #include "sim/base/text/words.h"
-#include "sim/scenario/key.h"
+#include "sim/scenario/keys/key.h"
 
 struct pcs_stored_scenario {
     struct pcs_manifest manifest; /**< is_ours is false if the scenario is not a stored one */

@@ -9,7 +9,7 @@
 #include <criterion/new/assert.h>
 
 #include "sim/run/simulate.h"
-#include "sim/scenario/names.h"
+#include "sim/scenario/keys/names.h"
 
 static struct pcs_summary_figures simulate(const char *text)
 {

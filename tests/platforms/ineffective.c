@@ -8,8 +8,8 @@
 #include <criterion/criterion.h>
 #include <gsl/gsl_errno.h>
 
-#include "sim/scenario/key.h"
-#include "sim/scenario/network_notes.h"
+#include "sim/scenario/keys/key.h"
+#include "sim/scenario/network/network_notes.h"
 #include "tests/machine/facts.h"
 #include "workloads/stream.h"
 

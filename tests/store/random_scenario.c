@@ -8,7 +8,7 @@
 #include <gsl/gsl_rng.h>
 
 #include "sim/scenario/costs.h"
-#include "sim/scenario/key_groups.h"
+#include "sim/scenario/keys/key_groups.h"
 #include "tests/helpers/below.h"
 #include "tests/unit/scenario_file.h"
 #include "workloads/distribution.h"

@@ -6,7 +6,7 @@
 #define PCS_TESTS_STORE_RANDOM_SCENARIO_H
 
 #include "sim/base/text/words.h"
-#include "sim/scenario/key.h"
+#include "sim/scenario/keys/key.h"
 
 /** Write the data files that drawn scenarios name into the current directory. */
 void random_scenario_write_files(void);

@@ -1,7 +1,7 @@
 /*
  * The table of keys: its order, its words, and what kinds set in it.
  */
-#include "sim/scenario/key.h"
+#include "sim/scenario/keys/key.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -7,7 +7,7 @@
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>
 
-#include "sim/scenario/sweep.h"
+#include "sim/scenario/sweep_file/sweep.h"
 #include "tests/unit/scenario_file.h"
 
 TestSuite(sweep, .init = folder_enter, .fini = folder_leave);

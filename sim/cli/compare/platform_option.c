@@ -5,8 +5,8 @@
 #include <strings.h>
 #include <sys/stat.h>
 
-#include "sim/scenario/cluster_file.h"
-#include "sim/scenario/cluster_name.h"
+#include "sim/scenario/network/cluster_file.h"
+#include "sim/scenario/network/cluster_name.h"
 
 static int read_benchmark(const char *path, struct pcs_benchmark_job job,
                           struct pcs_platform_option *option, struct pcs_error *error)

@@ -13,9 +13,9 @@
 #include "sim/cli/platform/benchmark_check.h"
 #include "sim/cli/platform/platform_check.h"
 #include "sim/cli/platform/scenario_operand.h"
-#include "sim/scenario/cluster_file.h"
-#include "sim/scenario/cluster_name.h"
-#include "sim/scenario/network_notes.h"
+#include "sim/scenario/network/cluster_file.h"
+#include "sim/scenario/network/cluster_name.h"
+#include "sim/scenario/network/network_notes.h"
 #include "sim/scenario/scenario.h"
 #include "sim/studies/compare/fit/benchmark_ranges.h"
 

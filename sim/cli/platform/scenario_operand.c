@@ -9,8 +9,8 @@
 #include "sim/cli/data_files.h"
 #include "sim/cli/option_values.h"
 #include "sim/run/rank/mapping.h"
-#include "sim/scenario/cluster_file.h"
-#include "sim/scenario/sweep.h"
+#include "sim/scenario/network/cluster_file.h"
+#include "sim/scenario/sweep_file/sweep.h"
 
 static bool is_regular_file(const char *path)
 {

@@ -8,7 +8,7 @@
 
 #include "sim/base/text/path.h"
 #include "sim/run/execute.h"
-#include "sim/scenario/network_notes.h"
+#include "sim/scenario/network/network_notes.h"
 
 #define PCS_BRACKET_RUNS 2
 

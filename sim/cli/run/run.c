@@ -19,8 +19,8 @@
 #include "sim/run/launch/smpirun.h"
 #include "sim/run/results/result_folder.h"
 #include "sim/run/simulate.h"
-#include "sim/scenario/network_notes.h"
-#include "sim/scenario/sweep.h"
+#include "sim/scenario/network/network_notes.h"
+#include "sim/scenario/sweep_file/sweep.h"
 
 struct run {
     struct pcs_option_list set;

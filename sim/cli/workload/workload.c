@@ -17,8 +17,8 @@
 #include "sim/cli/data_files.h"
 #include "sim/cli/output.h"
 #include "sim/cli/workload/workload_output.h"
-#include "sim/scenario/delay_selection.h"
-#include "sim/scenario/delay_spec.h"
+#include "sim/scenario/keys/delay_selection.h"
+#include "sim/scenario/keys/delay_spec.h"
 #include "workloads/distributions/exact/marginal.h"
 #include "workloads/table.h"
 

@@ -6,7 +6,7 @@
 #define PCS_RUN_ESTIMATE_SERVERS_H
 
 #include "sim/run/results/simulator.h"
-#include "sim/scenario/key_servers.h"
+#include "sim/scenario/keys/key_servers.h"
 
 /** @return the traffic of a run that does not stop early, which is exact */
 struct pcs_server_traffic pcs_estimate_server_traffic(const struct pcs_scenario *scaled);

@@ -34,8 +34,8 @@
 #include "sim/run/rank/simulation.h"
 #include "sim/run/results/recording.h"
 #include "sim/run/results/result_folder.h"
-#include "sim/scenario/network_notes.h"
-#include "sim/scenario/sweep.h"
+#include "sim/scenario/network/network_notes.h"
+#include "sim/scenario/sweep_file/sweep.h"
 
 #define OVERRIDES_MAX 64
 

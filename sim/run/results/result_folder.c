@@ -7,7 +7,7 @@
 
 #include "sim/base/text/array.h"
 #include "sim/run/results/run_finding.h"
-#include "sim/scenario/key.h"
+#include "sim/scenario/keys/key.h"
 
 static const struct {
     const char *name;

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "sim/scenario/network_notes.h"
+#include "sim/scenario/network/network_notes.h"
 #include "sim/studies/compare/job/loop_costs.h"
 
 /* A step that holds more of the waiting than this makes the answer. */

@@ -9,7 +9,7 @@
 #include "sim/base/text/notice.h"
 #include "sim/run/batch.h"
 #include "sim/run/simulate.h"
-#include "sim/scenario/sweep.h"
+#include "sim/scenario/sweep_file/sweep.h"
 
 /** The I-th part of N: of each N runs in order, the I-th. */
 struct pcs_sweep_part {

@@ -14,7 +14,7 @@
 #include "sim/base/text/csv.h"
 #include "sim/base/text/words.h"
 #include "sim/run/simulate.h"
-#include "sim/scenario/sweep.h"
+#include "sim/scenario/sweep_file/sweep.h"
 #include "sim/studies/validate/details.h"
 
 /** Columns of NAME.csv; behind them those that are called like a key that varies. */

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/run/rank/servers/model.h"
-#include "sim/scenario/key_servers.h"
+#include "sim/scenario/keys/key_servers.h"
 
 /* A rank has one gradient at a time. */
 struct gradient {

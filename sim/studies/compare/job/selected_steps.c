@@ -5,7 +5,7 @@
 #include <sys/param.h>
 
 #include "sim/kinds/rules/spelling.h"
-#include "sim/scenario/delay_selection.h"
+#include "sim/scenario/keys/delay_selection.h"
 
 /* Compute times that a comparison draws for one seed, and holds in memory. */
 #define TIMES_MAX (16U << 20)

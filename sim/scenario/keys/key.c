@@ -1,0 +1,192 @@
+/*
+ * Looking keys up in the table, and what is said about them.
+ */
+#include "sim/scenario/keys/key.h"
+
+#include <stdarg.h>
+#include <string.h>
+
+#include "sim/scenario/keys/names.h"
+#include "sim/scenario/keys/nearest.h"
+
+void pcs_phrase_add(struct pcs_phrase *phrase, const char *format, ...)
+{
+    const size_t length = strlen(phrase->text);
+    va_list arguments;
+
+    va_start(arguments, format);
+    if (vsnprintf(phrase->text + length, sizeof phrase->text - length, format, arguments) >=
+        (int)(sizeof phrase->text - length))
+        stpcpy(phrase->text + sizeof phrase->text - sizeof "...", "...");
+    va_end(arguments);
+}
+
+void pcs_phrase_list(struct pcs_phrase *phrase, const char *word, bool is_last)
+{
+    pcs_phrase_add(phrase, "%s%s", !*phrase->text ? "" : is_last ? " or " : ", ", word);
+}
+
+/* ---- rows --------------------------------------------------------------------------------- */
+
+const struct pcs_key *pcs_key_find(const char *path)
+{
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        if (strcmp(key->path, path) == 0)
+            return key;
+    }
+    return NULL;
+}
+
+bool pcs_key_is_section(const char *path)
+{
+    const size_t length = strlen(path);
+
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        if (strncmp(key->path, path, length) == 0 && key->path[length] == '.')
+            return true;
+    }
+    return false;
+}
+
+bool pcs_key_of_kind(const struct pcs_key *key, enum pcs_kind kind,
+                     char value[PCS_KIND_SETTING_SIZE])
+{
+    static const char section[] = "collective.";
+    const bool is_in_section = strncmp(key->path, section, strlen(section)) == 0;
+
+    return pcs_kind_setting(pcs_kind_row(kind), key->path + (is_in_section ? strlen(section) : 0),
+                            value);
+}
+
+/* ---- in words ----------------------------------------------------------------------------- */
+
+struct pcs_phrase pcs_key_allowed(const struct pcs_key *key)
+{
+    struct pcs_phrase phrase = {""};
+
+    if (key->type->allow)
+        key->type->allow(&phrase);
+    else if (key->type->allowed)
+        pcs_phrase_add(&phrase, "%s", key->type->allowed);
+    for (const struct pcs_name *name = key->names; !key->type->allowed && name && name->name;
+         name++)
+        pcs_phrase_list(&phrase, name->name, !name[1].name);
+    if (key->is_positive)
+        pcs_phrase_add(&phrase, " of more than 0");
+    if (key->max > 0)
+        pcs_phrase_add(&phrase, key->is_positive ? ", at most %.15g" : " from %.15g to %.15g",
+                       key->is_positive ? key->max : key->min, key->max);
+    else if (key->min > 0)
+        pcs_phrase_add(&phrase, " from %.15g", key->min);
+    if (key->type->example)
+        pcs_phrase_add(&phrase, ", such as %s", key->type->example);
+    if (key->type->number && key->names)
+        pcs_phrase_add(&phrase, ", or %s", key->names->name);
+    return phrase;
+}
+
+/* Add the values of the keys that decide, each alone, with which a condition holds. */
+static void add_condition(struct pcs_phrase *phrase, enum pcs_condition condition,
+                          const struct pcs_scenario *scenario)
+{
+    const char *separator = "";
+
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        struct pcs_scenario changed = *scenario;
+        struct pcs_phrase values = {""};
+        const char *last = NULL;
+        bool matters = false;
+        for (const struct pcs_name *name = key->names; key->decides && name && name->name; name++) {
+            pcs_key_set_integer(key, (uint64_t)name->value, &changed);
+            if (!pcs_scenario_meets(&changed, condition)) {
+                matters = true;
+                continue;
+            }
+            if (last)
+                pcs_phrase_list(&values, last, false);
+            last = name->name;
+        }
+        if (!last || (!matters && pcs_scenario_meets(scenario, condition)))
+            continue;
+        pcs_phrase_list(&values, last, true);
+        pcs_phrase_add(phrase, "%s%s: %s", separator, key->path, values.text);
+        separator = ", or ";
+    }
+}
+
+struct pcs_phrase pcs_key_when(const struct pcs_key *key, const struct pcs_scenario *scenario)
+{
+    static const struct pcs_scenario first = {.name = NULL};
+    struct pcs_phrase phrase = {""};
+
+    if (scenario)
+        add_condition(&phrase, key->applies, scenario);
+    if (!*phrase.text)
+        add_condition(&phrase, key->applies, &first);
+    return phrase;
+}
+
+struct pcs_phrase pcs_key_default(const struct pcs_key *key)
+{
+    struct pcs_scenario scenario = {.name = NULL};
+    const char *standard = key->derived ? key->derived : key->standard ? key->standard : "required";
+    struct pcs_phrase phrase = {""};
+    char value[PCS_KIND_SETTING_SIZE];
+
+    pcs_phrase_add(&phrase, "%s", standard);
+    for (int i = 0; !key->derived && i < 2 && key->special[i].value; i++) {
+        pcs_phrase_add(&phrase, "; %s with ", key->special[i].value);
+        add_condition(&phrase, key->special[i].when, &scenario);
+    }
+    for (int kind = 0; kind < PCS_KINDS_N; kind++) {
+        scenario.collective.kind = (enum pcs_kind)kind;
+        if (pcs_scenario_meets(&scenario, key->applies) &&
+            pcs_key_of_kind(key, scenario.collective.kind, value) && strcmp(value, standard) != 0)
+            pcs_phrase_add(&phrase, "; %s for %s", value, pcs_kind_name(scenario.collective.kind));
+    }
+    return phrase;
+}
+
+/* ---- unknown keys ------------------------------------------------------------------------- */
+
+int pcs_key_report_unknown(struct pcs_error *error, struct pcs_place place, const char *section,
+                           const char *name)
+{
+    const size_t skip = *section ? strlen(section) + 1 : 0;
+    struct pcs_phrase known = {""};
+    char word[PCS_WORD_MAX + 1] = "", nearest[PCS_WORD_MAX + 1] = "";
+    size_t least = PCS_WORD_FAR;
+
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        if (skip && (strncmp(key->path, section, skip - 1) != 0 || key->path[skip - 1] != '.'))
+            continue;
+        const size_t length = strcspn(key->path + skip, ".");
+        if (strncmp(word, key->path + skip, length) == 0 && !word[length])
+            continue; /* the same section as in the row above */
+        snprintf(word, sizeof word, "%.*s", (int)length, key->path + skip);
+        pcs_phrase_list(&known, word, false);
+        if (pcs_word_is_nearer(name, word, &least))
+            memcpy(nearest, word, sizeof nearest);
+    }
+    return pcs_error_at(error, place, "unknown key %s%s%s%s%s%s; expected one of %s",
+                        pcs_quote(name).text, *section ? " in " : "", section,
+                        *nearest ? " (did you mean " : "", nearest, *nearest ? "?)" : "",
+                        known.text);
+}
+
+int pcs_keys_check_known(const struct pcs_node *root, const char *section, struct pcs_error *error)
+{
+    for (const struct pcs_node *child = root->children; child; child = child->next) {
+        const char *name = child->key->text;
+        struct pcs_phrase path = {""};
+        pcs_phrase_add(&path, "%s%s%s", section, *section ? "." : "", name);
+        if (!strchr(name, '.') && pcs_key_find(path.text))
+            continue;
+        if (*section || !pcs_key_is_section(name))
+            return pcs_key_report_unknown(error, child->key->place, section, name);
+        if (pcs_node_expect(child, PCS_NODE_MAPPING, "a mapping with keys", error) < 0 ||
+            pcs_keys_check_known(child, name, error) < 0)
+            return -1;
+    }
+    return 0;
+}

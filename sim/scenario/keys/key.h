@@ -1,0 +1,222 @@
+/*
+ * The table of keys: all that is known about each key of a scenario file stands in its row.
+ *
+ * A key is a row in keys.c: adding one there gives it a default, a check, --set, a place in the
+ * canonical form and a line in `pcollsim info`.
+ */
+#ifndef PCS_SCENARIO_KEYS_KEY_H
+#define PCS_SCENARIO_KEYS_KEY_H
+
+#include <stddef.h>
+
+#include "sim/base/text/yaml.h"
+#include "sim/scenario/scenario.h"
+
+/** What a scenario says of itself by the keys above the one in question. */
+enum pcs_condition {
+    PCS_ALWAYS,
+    PCS_NEVER,
+    PCS_IF_MODEL, /**< of the network; otherwise it has platform files */
+    PCS_IF_ARIES,
+    PCS_IF_FAT_TREE,
+    PCS_IF_GPUS,
+    PCS_IF_LEAVES, /**< one of the two before */
+    PCS_IF_TRAINED,
+    PCS_IF_HYPERPLANE,
+    PCS_IF_CLASSES,
+    PCS_IF_HIDDEN_LAYER,
+    PCS_IF_UPDATES_MISSED, /**< training, and ranks skip steps */
+    PCS_IF_LEFT_OVER,      /**< training, and what is left at the end would be missed */
+    PCS_IF_GIVEN,          /**< it says how many ranks start a round */
+    PCS_IF_PARTIAL,        /**< rounds do not wait for all */
+    PCS_IF_LOCAL_STEPS,    /**< ranks can do several steps between two rounds */
+    PCS_IF_CHANGES_SUMMED, /**< training, and partial rounds sum the changes of the weights */
+    PCS_IF_ENGINE,         /**< the engine or the servers run the rounds */
+    PCS_IF_UNGROUPED,      /**< the engine runs the rounds, and each spans all ranks */
+    PCS_IF_ROTATING_GROUPS,
+    PCS_IF_NEIGHBOURS,
+    PCS_IF_SCHEDULE,       /**< a round is a dense allreduce */
+    PCS_IF_NAMED_SCHEDULE, /**< it has no schedule_file */
+    PCS_IF_LEVELS,
+    PCS_IF_SYNC_PERIOD, /**< the kind can have one */
+    PCS_IF_BUCKETS,     /**< likewise */
+    PCS_IF_NOT_SPARSE,  /**< not of a sparse kind */
+    PCS_IF_SPARSE,      /**< a sparse kind, or sparse contributions to another */
+    PCS_IF_DENSITY,
+    PCS_IF_UNTRAINED_SPARSE,
+    PCS_IF_SYNTHETIC,
+    PCS_IF_STUDENT_T,
+    PCS_IF_OKTOPK,
+    PCS_IF_REGIONS,
+    PCS_IF_THRESHOLDS,
+    PCS_IF_OVERLAP,
+    PCS_IF_SAID_OVERLAP, /**< it, or a kind that stands for it */
+    PCS_IF_STALENESS_BOUND,
+    PCS_IF_ONE_STEP,
+    PCS_IF_SAMPLE,
+    PCS_IF_SERVERS,
+    PCS_IF_DRAWN, /**< it says among how many ranks the arrivals count */
+    PCS_IF_FLUSH, /**< the kind can have a closing round */
+    PCS_CONDITIONS
+};
+
+bool pcs_scenario_meets(const struct pcs_scenario *scenario, enum pcs_condition condition);
+
+/** Words for a message or for help. A phrase that is too long ends with "...". */
+struct pcs_phrase {
+    char text[512];
+};
+
+void pcs_phrase_add(struct pcs_phrase *phrase, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/** Add a word to a list such as "a, b or c". */
+void pcs_phrase_list(struct pcs_phrase *phrase, const char *word, bool is_last);
+
+struct pcs_key;
+
+/** How a value stands in a file and in its field: types.c. */
+struct pcs_key_type {
+    const char *allowed; /**< in words; NULL: the row's names, or what this adds: */
+    void (*allow)(struct pcs_phrase *phrase);
+    const char *example;
+
+    /* Of a number, one of these. @return NULL, or what is wrong */
+    const char *(*integer)(const char *text, uint64_t *value);
+    const char *(*number)(const char *text, double *value);
+    const char *unit; /**< that stands behind a double in the canonical form */
+
+    /** Of another single value: store it; strings are allocated. @return as above */
+    const char *(*read)(const struct pcs_node *node, void *field);
+    /** Of a mapping or a list: store it. @return 0, or -1 with @p error */
+    int (*read_tree)(const struct pcs_key *key, const struct pcs_node *node, void *field,
+                     struct pcs_error *error);
+    enum pcs_node_kind tree; /**< which of them */
+    void (*print)(const void *field, FILE *out);
+};
+
+extern const struct pcs_key_type pcs_key_name, /* char *, letters and digits */
+    pcs_key_path,                              /* char *, an existing file, absolute once loaded */
+    pcs_key_count,                             /* a whole number in an integer of 4 or 8 bytes */
+    pcs_key_bytes,                             /* the same with a unit */
+    pcs_key_choice,                            /* an enum or bool; its words are `names` */
+    pcs_key_seconds,   /* double; `names` may have words for negative numbers */
+    pcs_key_per_byte,  /* double, seconds for each byte */
+    pcs_key_bandwidth, /* double, bytes per second */
+    pcs_key_number,    /* double, without a unit */
+    pcs_key_part,      /* double from 0 to 1, or in percent */
+    pcs_key_amount,    /* struct pcs_amount, ranks or a share of them */
+    pcs_key_cluster,   /* no field: a spec file, merged before the keys are read */
+    pcs_key_preset,    /* const char *costs.preset, and all numbers of costs */
+    pcs_key_times,     /* struct pcs_times; lines such as "5.7us + 2.4GBps" */
+    pcs_key_layers,    /* char *, a built-in table of layers, or a file as pcs_key_path */
+    pcs_key_outer,     /* struct pcs_outer_spec; a mapping in the file */
+    pcs_key_delay;     /* struct pcs_delay_spec; a mapping in the file */
+
+extern const struct pcs_key_type pcs_key_name_list;       /* struct pcs_name_list */
+extern const struct pcs_key_type pcs_key_step_list;       /* struct pcs_step_list */
+extern const struct pcs_key_type pcs_key_policy_label;    /* char *; NULL for `none` */
+extern const struct pcs_key_type pcs_key_simgrid_options; /* struct pcs_simgrid_options */
+
+/** Of a scenario's name, which is a folder's, too. */
+#define PCS_NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
+#define PCS_NAME_LENGTH_MAX 64
+
+#define PCS_KEY_OTHERS_MAX 4
+
+struct pcs_key {
+    const char *path; /* "section.key" or "key" */
+    const struct pcs_key_type *type;
+    size_t offset; /* in struct pcs_scenario */
+    size_t size;
+
+    /* The default, unless the scenario's kind has another (kinds.h): a text as in a file. Without
+       one the field stays as it is: zero, as a rule. */
+    const char *standard;
+    struct {
+        enum pcs_condition when;
+        const char *value;
+    } special[2];        /* ... and others instead of it */
+    const char *derived; /* the default in words, where these do not say it */
+    bool is_required;
+    bool is_optional; /* zero is not in the canonical form, unless pcs_key_has_default() */
+    /* The canonical form omits the key when it prints as this text. Every key added after a release
+       needs this, is_optional, or a condition that no older scenario meets, so that run ids stay.
+     */
+    const char *omitted_at;
+
+    const struct pcs_name *names; /* choice, seconds */
+    double min, max;              /* of numbers; max 0: no limit */
+    bool is_positive;             /* a number of more than 0 */
+    bool has_ranks_mark;          /* a path in which {ranks} stands for the number of ranks */
+
+    enum pcs_condition applies;
+    bool decides; /* whether others apply; they stand below it */
+
+    /* When it is in the canonical form, if it applies. */
+    enum pcs_condition is_printed;
+
+    /* Keys that cannot be there beside it; an override takes them out of the file. */
+    const char *excludes[PCS_KEY_OTHERS_MAX];
+    /* Keys that may be there beside it if they agree; an override takes them out as well. */
+    const char *replaces[PCS_KEY_OTHERS_MAX];
+
+    const char *help;
+};
+
+/** @return the table; a row whose path is NULL ends it */
+const struct pcs_key *pcs_keys(void);
+
+/** @return the row of @p path, or NULL */
+const struct pcs_key *pcs_key_find(const char *path);
+
+/** @return whether @p path is a section, such as "collective" */
+bool pcs_key_is_section(const char *path);
+
+/** What values the key allows. */
+struct pcs_phrase pcs_key_allowed(const struct pcs_key *key);
+
+/** Its default, and those of kinds that have others. */
+struct pcs_phrase pcs_key_default(const struct pcs_key *key);
+
+/** With which values of the keys that decide it applies, such as "platform.model: aries"; "" for
+ *  always. @p scenario has the values of all others; NULL: the first ones. */
+struct pcs_phrase pcs_key_when(const struct pcs_key *key, const struct pcs_scenario *scenario);
+
+/** @return whether @p kind sets the key, to the value in @p value then */
+bool pcs_key_of_kind(const struct pcs_key *key, enum pcs_kind kind,
+                     char value[PCS_KIND_SETTING_SIZE]);
+
+/** @return whether all bytes of the key's field are zero */
+bool pcs_key_is_zero(const struct pcs_key *key, const struct pcs_scenario *scenario);
+
+/** @return whether the table, the kind or the preset of costs sets the key where a file omits it */
+bool pcs_key_has_default(const struct pcs_key *key, const struct pcs_scenario *scenario);
+
+/** Give an integer field another value. */
+void pcs_key_set_integer(const struct pcs_key *key, uint64_t value, struct pcs_scenario *scenario);
+
+/**
+ * Check a node and store it in the field of @p key; strings are allocated.
+ *
+ * @return 0, or -1 with @p error: wrong type, unknown word, out of range, no such file
+ */
+int pcs_key_read(const struct pcs_key *key, const struct pcs_node *node,
+                 struct pcs_scenario *scenario, struct pcs_error *error);
+
+/** Write its value as in a canonical file; look at ferror() of @p out afterwards. */
+void pcs_key_print(const struct pcs_key *key, const struct pcs_scenario *scenario, FILE *out);
+
+/**
+ * Report an unknown key: the message lists the known keys of the level and the nearest of them.
+ *
+ * @param section  the section it stands in; "" at the top
+ * @return -1
+ */
+int pcs_key_report_unknown(struct pcs_error *error, struct pcs_place place, const char *section,
+                           const char *name);
+
+/** Check that all keys below @p root, which is the section or with "" all, are known. @return as
+ *  above */
+int pcs_keys_check_known(const struct pcs_node *root, const char *section, struct pcs_error *error);
+
+#endif

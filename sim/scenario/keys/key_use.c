@@ -1,0 +1,77 @@
+#include "sim/scenario/keys/key_use.h"
+
+#include <string.h>
+
+/* Whether an override may be why a key does not apply, or is not there: it gave a key that this one
+   hangs on or excludes, or may be why that one is not there. */
+static bool is_redecided(const struct pcs_key *key, const struct pcs_node *root,
+                         const struct pcs_scenario *scenario)
+{
+    const struct pcs_phrase when = pcs_key_when(key, scenario);
+
+    for (const struct pcs_key *owner = pcs_keys(); owner < key; owner++) {
+        const struct pcs_node *node = pcs_node_at(root, owner->path);
+        struct pcs_phrase name = {""};
+        pcs_phrase_add(&name, "%s: ", owner->path);
+        if (owner->decides && strstr(when.text, name.text) &&
+            (node ? node->is_override : is_redecided(owner, root, scenario)))
+            return true;
+    }
+    for (int i = 0; i < PCS_KEY_OTHERS_MAX && key->excludes[i]; i++) {
+        const struct pcs_node *node = pcs_node_at(root, key->excludes[i]);
+        if (node && node->is_override)
+            return true;
+    }
+    return false;
+}
+
+static enum pcs_key_use judge_inapplicable(const struct pcs_key *key, const struct pcs_node *node,
+                                           const struct pcs_node *root,
+                                           const struct pcs_scenario *scenario,
+                                           struct pcs_error *message)
+{
+    const bool is_replayed = scenario->gradients.file && strncmp(key->path, "gradients.", 10) == 0;
+    const struct pcs_phrase when =
+        is_replayed ? (struct pcs_phrase){"no gradients.file"} : pcs_key_when(key, scenario);
+    const bool is_overridden = is_replayed ? pcs_node_at(root, "gradients.file")->is_override
+                                           : is_redecided(key, root, scenario);
+
+    if (node->is_override || !is_overridden) {
+        pcs_error_at(message, node->key->place, "%s does not apply; expected it only with %s",
+                     key->path, when.text);
+        return PCS_KEY_REFUSED;
+    }
+    pcs_error_at(message, node->key->place, "%s is left out: it applies only with %s", key->path,
+                 when.text);
+    return PCS_KEY_LEFT_OUT;
+}
+
+/* Up to release 1.2.0, partial kinds had no keys of local steps, and left out those of the file
+   when an override chose the kind. Commands and sweeps rely on that, as in `local-sgd` against
+   `solo`. */
+static bool is_of_blocking_kind(const struct pcs_key *key, const struct pcs_node *node,
+                                const struct pcs_node *root, const struct pcs_scenario *scenario)
+{
+    const struct pcs_node *kind = pcs_node_at(root, "collective.kind");
+
+    if (key->applies != PCS_IF_LOCAL_STEPS || !pcs_scenario_meets(scenario, PCS_IF_PARTIAL) ||
+        node->is_override || !kind || !kind->is_override)
+        return false;
+    const struct pcs_kind_row *own = kind->replaced ? pcs_kind_find(kind->replaced->text) : NULL;
+    return !own || own->start == PCS_START_ALL || own->carrier != PCS_CARRIER_ENGINE;
+}
+
+enum pcs_key_use pcs_key_find_use(const struct pcs_key *key, const struct pcs_node *node,
+                                  const struct pcs_node *root, const struct pcs_scenario *scenario,
+                                  struct pcs_error *message)
+{
+    if (!pcs_scenario_meets(scenario, key->applies))
+        return judge_inapplicable(key, node, root, scenario, message);
+    if (!is_of_blocking_kind(key, node, root, scenario))
+        return PCS_KEY_USED;
+    pcs_error_at(message, node->key->place,
+                 "%s is left out for partial kinds, because the scenario's own kind is not "
+                 "partial; to apply it, give it with --set or under a sweep's `set`",
+                 key->path);
+    return PCS_KEY_LEFT_OUT;
+}

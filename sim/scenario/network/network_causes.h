@@ -1,0 +1,28 @@
+/*
+ * The words that explain why a network key has no effect. network_notes.h decides whether it has.
+ */
+#ifndef PCS_SCENARIO_NETWORK_NETWORK_CAUSES_H
+#define PCS_SCENARIO_NETWORK_NETWORK_CAUSES_H
+
+#include "platforms/equivalence.h"
+#include "sim/scenario/keys/key.h"
+#include "sim/scenario/network/network_notes.h"
+
+struct pcs_network_cause {
+    const char *format;     /**< is the same for causes that differ only in their numbers */
+    struct pcs_phrase text; /**< "CAUSE; CURE" */
+    bool depends_on_seed;
+};
+
+/** @return the ranks of a scenario on the network that is simulated; shares its strings */
+struct pcs_placed_job pcs_placed_job_of(const struct pcs_scenario *scenario);
+
+/** @return whether slow hosts have any compute time to slow down */
+bool pcs_scenario_computes(const struct pcs_scenario *scenario, enum pcs_network_use use);
+
+/** Explain a key that is known to have no effect on the scenario. */
+struct pcs_network_cause pcs_network_cause_find(const struct pcs_scenario *scenario,
+                                                enum pcs_network_use use,
+                                                const struct pcs_key *key);
+
+#endif

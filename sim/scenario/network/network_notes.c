@@ -1,0 +1,403 @@
+/*
+ * A key is ineffective if the job has the same routes and the same slow ranks without it. The rule
+ * is the same for all keys of the table, so a new key of `platform` needs no code here.
+ */
+#include "sim/scenario/network/network_notes.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "platforms/benchmark/benchmark.h"
+#include "platforms/model.h"
+#include "sim/base/text/array.h"
+#include "sim/base/text/memory_stream.h"
+#include "sim/scenario/keys/names.h"
+#include "sim/scenario/network/cluster.h"
+#include "sim/scenario/network/cluster_name.h"
+#include "sim/scenario/network/network_causes.h"
+
+#define KEYS_MAX 64
+
+/** The judgement of one scenario. */
+struct trial {
+    struct pcs_network_notes *notes;
+    const struct pcs_scenario *scenario;
+    enum pcs_network_use use;
+    struct pcs_scenario unset; /**< each key has the value that it would have if it were omitted */
+    struct pcs_scenario bare;  /**< the scenario without the keys found ineffective so far */
+    bool is_bare_changed, depends_on_seed;
+    const struct pcs_key *keys[KEYS_MAX]; /**< that the user set; NULL once they are judged */
+    int keys_n;
+};
+
+/* ---- the keys that the user set -------------------------------------------------------------- */
+
+/* The model, the scale, the noise, the options and the files describe a network as a whole. A
+   placement file is judged with the placement. */
+static bool is_judged(const struct pcs_key *key)
+{
+    if (strncmp(key->path, "platform.", strlen("platform.")) != 0)
+        return strcmp(key->path, "placement") == 0;
+    return key->type != &pcs_key_cluster && key->type != &pcs_key_path &&
+           key->type != &pcs_key_delay && key->type != &pcs_key_simgrid_options &&
+           strcmp(key->path, "platform.model") != 0 && strcmp(key->path, "platform.scale") != 0;
+}
+
+static const void *field_of(const struct pcs_key *key, const struct pcs_scenario *scenario)
+{
+    return (const char *)scenario + key->offset;
+}
+
+static bool is_equal(const struct pcs_key *key, const struct pcs_scenario *a,
+                     const struct pcs_scenario *b)
+{
+    return key->type == &pcs_key_times ? pcs_times_are_equal(field_of(key, a), field_of(key, b))
+                                       : memcmp(field_of(key, a), field_of(key, b), key->size) == 0;
+}
+
+static void copy_key(const struct pcs_key *key, const struct pcs_scenario *from,
+                     struct pcs_scenario *to)
+{
+    memcpy((char *)to + key->offset, field_of(key, from), key->size);
+    if (to->placement != PCS_PLACEMENT_FILE)
+        to->platform.placement_file = NULL;
+}
+
+static void read_presets(struct pcs_network_notes *notes)
+{
+    struct pcs_words names = {0};
+
+    notes->has_presets = true;
+    pcs_cluster_list_presets(&names);
+    for (int i = 0; i < names.items_n && PCS_GROW(notes->presets, notes->presets_n) == 0; i++)
+        notes->presets_n +=
+            pcs_cluster_read_preset(names.items[i], &notes->presets[notes->presets_n]) == 0;
+    pcs_words_fini(&names);
+}
+
+static bool contains_preset(const struct pcs_scenario *s, const struct pcs_scenario *preset)
+{
+    bool contains = s->platform.model == preset->platform.model;
+
+    for (const struct pcs_key *key = pcs_keys(); contains && key->path; key++)
+        contains = !is_judged(key) || pcs_key_is_zero(key, preset) || is_equal(key, s, preset);
+    return contains;
+}
+
+/* A stored scenario spells out its preset instead of naming it, and so does a fitted network. */
+static bool is_from_unnamed_preset(struct trial *t, const struct pcs_key *key)
+{
+    if (strcmp(key->path, "platform.ring_nodes") == 0 &&
+        t->scenario->platform.ring_nodes == PCS_BENCHMARK_RING_NODES)
+        return true;
+    if (!t->notes->has_presets)
+        read_presets(t->notes);
+    for (int i = 0; i < t->notes->presets_n; i++) {
+        const struct pcs_scenario preset = {.platform = t->notes->presets[i]};
+        if (!pcs_key_is_zero(key, &preset) && contains_preset(t->scenario, &preset))
+            return true;
+    }
+    return false;
+}
+
+static void find_keys(struct trial *t)
+{
+    const struct pcs_scenario *s = t->scenario;
+    const struct pcs_scenario preset = {.platform = s->preset};
+
+    t->unset.platform.links = s->platform.model == PCS_PLATFORM_FAT_TREE ? PCS_LINKS_EDR
+                              : s->platform.model == PCS_PLATFORM_GPUS   ? PCS_LINKS_GPU
+                                                                         : PCS_LINKS_ARIES;
+    for (const struct pcs_key *key = pcs_keys(); key->path && t->keys_n < KEYS_MAX; key++) {
+        if (!is_judged(key) || pcs_key_is_zero(key, s))
+            continue;
+        /* The keys of a user's own spec file are judged against the defaults. */
+        if (!pcs_key_is_zero(key, &preset) && (s->has_named_preset || !is_equal(key, s, &preset)))
+            copy_key(key, &preset, &t->unset);
+        if (!is_equal(key, s, &t->unset))
+            t->keys[t->keys_n++] = key;
+    }
+}
+
+/* ---- a scenario with and without a key ------------------------------------------------------- */
+
+static bool is_legal(const struct pcs_scenario *scenario)
+{
+    const struct pcs_placed_job job = pcs_placed_job_of(scenario);
+    struct pcs_error ignored;
+
+    return pcs_platform_check(&job.spec, job.placement, job.ranks, &ignored) == 0;
+}
+
+/** @return whether the model completes @p spec, which it does only for a network that can exist */
+static bool complete(const struct pcs_scenario *scenario, struct pcs_platform_spec *spec)
+{
+    const int replica_ranks_per_node = pcs_replica_platform(scenario).ranks_per_node;
+    struct pcs_platform_spec given = scenario->platform;
+    struct pcs_layout layout;
+    struct pcs_error ignored;
+
+    given.ranks_per_node = replica_ranks_per_node;
+    if (pcs_layout_make(&given, scenario->ranks, &layout, &ignored) < 0)
+        return false;
+    *spec = layout.spec;
+    spec->ranks_per_node = scenario->platform.ranks_per_node;
+    pcs_fill(&spec->ranks_per_node, 1);
+    return true;
+}
+
+static bool spells_default(const struct pcs_key *key, const struct pcs_scenario *with,
+                           const struct pcs_scenario *without)
+{
+    struct pcs_scenario completed = *without;
+
+    return complete(without, &completed.platform) && is_equal(key, with, &completed);
+}
+
+static bool have_same_slow_ranks(const struct pcs_placed_job *a, const struct pcs_placed_job *b)
+{
+    if (a->spec.slow_hosts == 0 && a->spec.slow_host_names.n == 0 && b->spec.slow_hosts == 0)
+        return true;
+    double *first = pcs_platform_slowdowns(&a->spec, a->placement, a->ranks);
+    double *second = pcs_platform_slowdowns(&b->spec, b->placement, b->ranks);
+    bool is_same = first && second;
+    for (int rank = 0; is_same && rank < a->ranks; rank++)
+        is_same = first[rank] == second[rank];
+    free(first);
+    free(second);
+    return is_same;
+}
+
+static bool has_same_times(const struct trial *t, const struct pcs_scenario *other)
+{
+    const struct pcs_placed_job a = pcs_placed_job_of(t->scenario), b = pcs_placed_job_of(other);
+
+    /* Schedules and the machine rounds read ranks_per_node, wherever the ranks are placed. */
+    return (a.ranks == 1 ||
+            t->scenario->platform.ranks_per_node == other->platform.ranks_per_node) &&
+           (!pcs_scenario_computes(t->scenario, t->use) || have_same_slow_ranks(&a, &b)) &&
+           (t->use == PCS_NETWORK_REAL || pcs_routes_are_equivalent(&a, &b));
+}
+
+/* ---- verdicts -------------------------------------------------------------------------------- */
+
+static struct pcs_network_setting setting_of(const struct pcs_key *key,
+                                             const struct pcs_scenario *scenario)
+{
+    struct pcs_network_setting setting = {""};
+
+    if (key->type == &pcs_key_choice)
+        snprintf(setting.text, sizeof setting.text, "%s=%s", key->path,
+                 pcs_name_of(key->names, *(const int *)field_of(key, scenario)));
+    else
+        snprintf(setting.text, sizeof setting.text, "%s", key->path);
+    return setting;
+}
+
+static void note_ineffective(struct trial *t, const struct pcs_key *key)
+{
+    const struct pcs_network_cause cause = pcs_network_cause_find(t->scenario, t->use, key);
+    const struct pcs_network_setting setting = setting_of(key, t->scenario);
+    struct pcs_phrase id = {""};
+
+    t->depends_on_seed |= cause.depends_on_seed;
+    pcs_phrase_add(&id, "%s %s", setting.text, cause.format);
+    pcs_network_verdicts_add_note(&t->notes->verdicts, &id, &setting, &cause.text);
+}
+
+/**
+ * A key must be dispensable both alone and together with those found before it. Otherwise two keys
+ * that replace each other would both be called ineffective.
+ *
+ * @return false if the key cannot be judged yet, because another key requires it
+ */
+static bool judge(struct trial *t, const struct pcs_key *key)
+{
+    const struct pcs_network_setting setting = setting_of(key, t->scenario);
+    struct pcs_scenario alone = *t->scenario, together = t->bare;
+
+    copy_key(key, &t->unset, &alone);
+    copy_key(key, &t->unset, &together);
+    if (pcs_network_verdicts_is_effective(&t->notes->verdicts, &setting) ||
+        spells_default(key, t->scenario, &alone) ||
+        (!t->scenario->has_named_preset && is_from_unnamed_preset(t, key)))
+        return true;
+    if (!is_legal(&together))
+        return false;
+    if (has_same_times(t, &together) &&
+        (!t->is_bare_changed || !is_legal(&alone) || has_same_times(t, &alone))) {
+        t->bare = together;
+        t->is_bare_changed = true;
+        note_ineffective(t, key);
+    } else {
+        pcs_dictionary_add_text(&t->notes->verdicts.effective, setting.text);
+    }
+    return true;
+}
+
+static void judge_keys(struct trial *t)
+{
+    for (bool has_progress = true; has_progress;) {
+        has_progress = false;
+        for (int i = 0; i < t->keys_n; i++) {
+            if (t->keys[i] && judge(t, t->keys[i])) {
+                t->keys[i] = NULL;
+                has_progress = true;
+            }
+        }
+    }
+    for (int i = 0; i < t->keys_n; i++) {
+        if (t->keys[i]) /* The scenario is not legal without this key. */
+            pcs_dictionary_add_text(&t->notes->verdicts.effective,
+                                    setting_of(t->keys[i], t->scenario).text);
+    }
+}
+
+/* ---- keys that do something else than they say ----------------------------------------------- */
+
+static void note_adjustment(struct trial *t, const struct pcs_phrase *setting,
+                            const struct pcs_phrase *rest)
+{
+    const struct pcs_network_setting none = {""};
+    struct pcs_phrase text = *setting;
+
+    pcs_phrase_add(&text, " %s", rest->text);
+    pcs_network_verdicts_add_note(&t->notes->verdicts, setting, &none, &text);
+}
+
+static void note_changed_tree(struct trial *t)
+{
+    struct pcs_scenario untapered = *t->scenario;
+    struct pcs_platform_spec with, without;
+    struct pcs_phrase setting = {""}, rest = {""};
+
+    untapered.platform.taper = t->unset.platform.taper;
+    if (!complete(t->scenario, &with) || !complete(&untapered, &without) ||
+        (with.leaf_hosts == without.leaf_hosts &&
+         (with.levels < 3 || with.pod_leaves == without.pod_leaves)))
+        return;
+    const struct pcs_placed_job tapered = pcs_placed_job_of(t->scenario),
+                                plain = pcs_placed_job_of(&untapered);
+    if (with.leaf_hosts != without.leaf_hosts && pcs_job_extent(&plain) > PCS_EXTENT_SWITCH)
+        pcs_phrase_add(&rest,
+                       "also changes the leaf switches from %d to %d hosts, because %s; set "
+                       "platform.leaf_hosts to compare tapers on equal leaves",
+                       without.leaf_hosts, with.leaf_hosts,
+                       without.leaf_hosts % with.taper != 0
+                           ? "the taper must divide that number"
+                           : "it changes how many ports the switches have");
+    else if (with.levels == 3 && pcs_job_extent(&tapered) > PCS_EXTENT_GROUP)
+        pcs_phrase_add(
+            &rest,
+            "also changes the pods from %d to %d leaf switches, because it changes how many "
+            "ports the switches have; set platform.pod_leaves to compare tapers on equal pods",
+            without.pod_leaves, with.pod_leaves);
+    else
+        return;
+    pcs_phrase_add(&setting, "platform.taper=%d", with.taper);
+    note_adjustment(t, &setting, &rest);
+}
+
+static void note_limited_share(struct trial *t)
+{
+    const struct pcs_placed_job job = pcs_placed_job_of(t->scenario);
+    struct pcs_phrase rest = {""};
+
+    if (job.spec.background_share <= PCS_BACKGROUND_SHARE_MAX || !job.spec.background ||
+        !pcs_routes_may_cross(&job, job.spec.background))
+        return;
+    pcs_phrase_add(&rest,
+                   "is limited to %g on each link, because flows must keep some bandwidth; use "
+                   "platform.reduced_to for slower links",
+                   PCS_BACKGROUND_SHARE_MAX);
+    note_adjustment(t, &(struct pcs_phrase){"platform.background_share"}, &rest);
+}
+
+static void note_library_algorithm(struct trial *t)
+{
+    if (t->use == PCS_NETWORK_REAL && t->scenario->collective.kind == PCS_KIND_MPI &&
+        !t->scenario->has_auto_schedule)
+        note_adjustment(
+            t, &(struct pcs_phrase){"collective.schedule"},
+            &(struct pcs_phrase){"has no effect on kind mpi, because a real MPI library "
+                                 "chooses its own algorithm; use kind sync to run a "
+                                 "named schedule"});
+}
+
+/* ---- scenarios ------------------------------------------------------------------------------- */
+
+/** @return everything but the seed that a verdict depends on, to free(); NULL without memory */
+static char *identify(const struct trial *t, size_t *size)
+{
+    const struct pcs_scenario *s = t->scenario;
+    const int numbers[] = {s->ranks,
+                           s->replica_gpus,
+                           (int)s->placement,
+                           (int)t->use,
+                           pcs_scenario_computes(s, t->use),
+                           s->has_named_preset,
+                           s->platform.hides_nothing};
+    char *id = NULL;
+    FILE *out = pcs_memory_stream_open(&id, size);
+
+    if (!out)
+        return NULL;
+    fwrite(numbers, sizeof numbers, 1, out);
+    fwrite(&s->preset, sizeof s->preset, 1, out);
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        if (strncmp(key->path, "platform.", strlen("platform.")) == 0 && !pcs_key_is_zero(key, s)) {
+            fputs(key->path, out);
+            pcs_key_print(key, s, out);
+        }
+    }
+    if (fclose(out) == 0)
+        return id;
+    free(id);
+    return NULL;
+}
+
+void pcs_network_notes_add(struct pcs_network_notes *notes, const struct pcs_scenario *scenario,
+                           enum pcs_network_use use)
+{
+    struct trial t = {.notes = notes, .scenario = scenario, .use = use, .bare = *scenario};
+    size_t size = 0;
+
+    note_library_algorithm(&t);
+    if (scenario->platform.model != PCS_PLATFORM_FILE)
+        find_keys(&t);
+    char *id = t.keys_n > 0 ? identify(&t, &size) : NULL;
+    if (id && pcs_dictionary_find(&notes->judged, id, size) < 0) {
+        judge_keys(&t);
+        if (use != PCS_NETWORK_REAL) {
+            note_changed_tree(&t);
+            note_limited_share(&t);
+        }
+        if (!t.depends_on_seed)
+            pcs_dictionary_add(&notes->judged, id, size);
+    }
+    free(id);
+}
+
+void pcs_network_notes_send(const struct pcs_network_notes *notes,
+                            const struct pcs_notices *notices)
+{
+    pcs_network_verdicts_send(&notes->verdicts, notices);
+}
+
+void pcs_network_notes_fini(struct pcs_network_notes *notes)
+{
+    pcs_dictionary_fini(&notes->judged);
+    pcs_network_verdicts_fini(&notes->verdicts);
+    free(notes->presets);
+    *notes = (struct pcs_network_notes){.presets = NULL};
+}
+
+void pcs_network_notes_tell(const struct pcs_scenario *scenario, enum pcs_network_use use,
+                            const struct pcs_notices *notices)
+{
+    struct pcs_network_notes notes = {.presets = NULL};
+
+    pcs_network_notes_add(&notes, scenario, use);
+    pcs_network_notes_send(&notes, notices);
+    pcs_network_notes_fini(&notes);
+}

@@ -1,0 +1,356 @@
+/*
+ * Sweep files, and from the number of a combination to its values.
+ */
+#include "sim/scenario/sweep_file/sweep.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text/array.h"
+#include "sim/base/text/file.h"
+#include "sim/base/text/memory_stream.h"
+#include "sim/base/text/quantity.h"
+#include "sim/scenario/data_cache.h"
+#include "sim/scenario/sweep_file/sweep_range.h"
+
+#define REPEAT_MAX 1000000
+
+enum part { SCENARIO, SET, VARY, ZIP, EXCLUDE, REPEAT, FORMAT, SLURM, PARTS };
+
+/* A key that varies. */
+struct pcs_sweep_axis {
+    const char *key;
+    struct value {
+        const struct pcs_node *node;
+        char *text; /* "" for null; owned */
+    } * values;
+    int values_n;
+    bool is_zipped; /* with the axis before: they change together */
+    uint64_t every; /* combinations after which the next value comes */
+};
+
+/* ---- reading ------------------------------------------------------------------------------ */
+
+/* A node on one line, to free(); NULL when there is no memory. */
+static char *text_of(const struct pcs_node *node)
+{
+    char *text = NULL;
+    size_t length = 0;
+    FILE *out = pcs_memory_stream_open(&text, &length);
+
+    if (out && !pcs_node_is_null(node))
+        pcs_node_print(node, out);
+    if (out && fclose(out) == 0) {
+        pcs_yaml_drop_needless_quotes(text);
+        return text;
+    }
+    free(text);
+    return NULL;
+}
+
+static const struct pcs_sweep_axis *find_axis(const struct pcs_sweep *sweep, const char *key)
+{
+    for (int i = 0; i < sweep->axes_n; i++) {
+        if (strcmp(sweep->axes[i].key, key) == 0)
+            return &sweep->axes[i];
+    }
+    return NULL;
+}
+
+static int add_axis(struct pcs_sweep *sweep, const struct pcs_node *list, bool is_zipped,
+                    struct pcs_error *error)
+{
+    const char *key = list->key->text;
+
+    if (find_axis(sweep, key))
+        return pcs_error_at(error, list->key->place, "%s varies twice; expected it once",
+                            pcs_quote(key).text);
+    if (list->kind == PCS_NODE_MAPPING) {
+        sweep->has_range = true;
+        list = pcs_sweep_range_expand(&sweep->document, list, error);
+    }
+    if (!list || pcs_node_expect(list, PCS_NODE_LIST, "a list of values", error) < 0)
+        return -1;
+    const int n = pcs_node_count(list);
+    if (n == 0)
+        return pcs_error_at(error, list->place, "an empty list; expected at least one value");
+    if (is_zipped && n != sweep->axes[sweep->axes_n - 1].values_n)
+        return pcs_error_at(error, list->place, "%d values; expected %d, as for %s in the same zip",
+                            n, sweep->axes[sweep->axes_n - 1].values_n,
+                            sweep->axes[sweep->axes_n - 1].key);
+    struct value *values = calloc((size_t)n, sizeof *values);
+    if (!values || PCS_GROW(sweep->axes, sweep->axes_n) < 0) {
+        free(values);
+        return pcs_error_set(error, "out of memory");
+    }
+    struct pcs_sweep_axis *axis = &sweep->axes[sweep->axes_n++];
+    *axis = (struct pcs_sweep_axis){key, values, 0, is_zipped, 0};
+    for (const struct pcs_node *node = list->children; node; node = node->next) {
+        values[axis->values_n++] = (struct value){node, text_of(node)};
+        if (!values[axis->values_n - 1].text)
+            return pcs_error_set(error, "out of memory");
+    }
+    return 0;
+}
+
+/* A mapping of `vary`, or with is_zipped of `zip`. */
+static int add_axes(struct pcs_sweep *sweep, const struct pcs_node *mapping, bool is_zipped,
+                    struct pcs_error *error)
+{
+    if (pcs_node_expect(mapping, PCS_NODE_MAPPING, "a mapping of keys to lists of values", error) <
+        0)
+        return -1;
+    if (is_zipped && !mapping->children)
+        return pcs_error_at(error, mapping->place, "an empty mapping; expected keys that vary");
+    for (const struct pcs_node *list = mapping->children; list; list = list->next) {
+        if (add_axis(sweep, list, is_zipped && list != mapping->children, error) < 0)
+            return -1;
+    }
+    return 0;
+}
+
+/* The values of a rule's entry: those of a list, or itself. */
+static const struct pcs_node *first_of(const struct pcs_node *entry)
+{
+    return entry->kind == PCS_NODE_LIST ? entry->children : entry;
+}
+
+static const struct pcs_node *next_of(const struct pcs_node *entry, const struct pcs_node *one)
+{
+    return one == entry ? NULL : one->next;
+}
+
+static bool is_same(const struct pcs_node *a, const struct pcs_node *b)
+{
+    return pcs_node_equals(a, b) || (pcs_node_is_null(a) && pcs_node_is_null(b));
+}
+
+static int check_entry(const struct pcs_sweep_axis *axis, const struct pcs_node *entry,
+                       struct pcs_error *error)
+{
+    for (const struct pcs_node *one = first_of(entry); one; one = next_of(entry, one)) {
+        int i = 0;
+        while (i < axis->values_n && !is_same(one, axis->values[i].node))
+            i++;
+        if (i < axis->values_n)
+            continue;
+        char *text = text_of(one);
+        pcs_error_at(error, one->place,
+                     "%s is no value of %s; expected one that it has in this sweep",
+                     pcs_quote(text ? text : "").text, axis->key);
+        free(text);
+        return -1;
+    }
+    return 0;
+}
+
+static int check_rule(const struct pcs_sweep *sweep, const struct pcs_node *rule,
+                      struct pcs_error *error)
+{
+    if (pcs_node_expect(rule, PCS_NODE_MAPPING, "a mapping of keys to values", error) < 0)
+        return -1;
+    if (!rule->children)
+        return pcs_error_at(error, rule->place, "an empty mapping; expected keys and values");
+    for (const struct pcs_node *entry = rule->children; entry; entry = entry->next) {
+        const struct pcs_sweep_axis *axis = find_axis(sweep, entry->key->text);
+        if (!axis)
+            return pcs_error_at(error, entry->key->place,
+                                "%s does not vary; expected a key of vary or zip",
+                                pcs_quote(entry->key->text).text);
+        if (check_entry(axis, entry, error) < 0)
+            return -1;
+    }
+    return 0;
+}
+
+static int read_repeat(struct pcs_sweep *sweep, const struct pcs_node *node,
+                       struct pcs_error *error)
+{
+    if (node->kind != PCS_NODE_SCALAR || pcs_quantity_count(node->text, &sweep->repeat) ||
+        sweep->repeat < 1 || sweep->repeat > REPEAT_MAX)
+        return pcs_error_at(error, node->place, "repeat: expected a number of seeds from 1 to %d",
+                            REPEAT_MAX);
+    if (sweep->repeat > 1 && find_axis(sweep, "seed"))
+        return pcs_error_at(error, node->place,
+                            "repeat is there beside a seed that varies; expected one of them");
+    return 0;
+}
+
+static int read_scenario(struct pcs_sweep *sweep, const struct pcs_node *node,
+                         struct pcs_error *error)
+{
+    const char *wrong;
+
+    sweep->scenario = node;
+    if (node->kind == PCS_NODE_MAPPING)
+        return 0;
+    if (pcs_node_expect(node, PCS_NODE_SCALAR, "the name of a file, or a mapping", error) < 0)
+        return -1;
+    sweep->path = pcs_text_file_find(node->place.source, node->text, &wrong);
+    return sweep->path
+               ? 0
+               : pcs_error_at(error, node->place, "scenario %s: %s; expected a readable file",
+                              pcs_quote(node->text).text, wrong);
+}
+
+/* Where each part of the file is, or NULL. */
+static int find_parts(const struct pcs_node *root, const struct pcs_node *parts[PARTS],
+                      struct pcs_error *error)
+{
+    static const char *const names[PARTS] = {"scenario", "set",    "vary",   "zip",
+                                             "exclude",  "repeat", "format", "slurm"};
+
+    if (pcs_node_expect(root, PCS_NODE_MAPPING, "a mapping with the key scenario at least", error) <
+        0)
+        return -1;
+    for (const struct pcs_node *child = root->children; child; child = child->next) {
+        int i = 0;
+        while (i < PARTS && strcmp(names[i], child->key->text) != 0)
+            i++;
+        if (i == PARTS)
+            return pcs_error_at(error, child->key->place,
+                                "unknown key %s; expected one of scenario, set, vary, zip, "
+                                "exclude, repeat, format",
+                                pcs_quote(child->key->text).text);
+        parts[i] = child;
+    }
+    if (parts[SCENARIO])
+        return 0;
+    return pcs_error_at(error, root->place,
+                        "scenario is missing; expected the name of a file, or a mapping");
+}
+
+static int read_zip(struct pcs_sweep *sweep, const struct pcs_node *zip, struct pcs_error *error)
+{
+    if (zip->kind != PCS_NODE_LIST)
+        return add_axes(sweep, zip, true, error);
+    for (const struct pcs_node *one = zip->children; one; one = one->next) {
+        if (add_axes(sweep, one, true, error) < 0)
+            return -1;
+    }
+    return 0;
+}
+
+static int read_exclude(struct pcs_sweep *sweep, const struct pcs_node *exclude,
+                        struct pcs_error *error)
+{
+    if (pcs_node_expect(exclude, PCS_NODE_LIST, "a list of mappings", error) < 0)
+        return -1;
+    for (const struct pcs_node *rule = exclude->children; rule; rule = rule->next) {
+        if (check_rule(sweep, rule, error) < 0)
+            return -1;
+    }
+    sweep->exclude = exclude;
+    return 0;
+}
+
+/* The last axis changes fastest, but for seeds. */
+static uint64_t count(struct pcs_sweep *sweep)
+{
+    uint64_t n = sweep->repeat;
+
+    for (int i = sweep->axes_n - 1; i >= 0; i--) {
+        struct pcs_sweep_axis *axis = &sweep->axes[i];
+        axis->every = n;
+        if (!axis->is_zipped && __builtin_mul_overflow(n, (uint64_t)axis->values_n, &n))
+            n = UINT64_MAX;
+    }
+    return n;
+}
+
+int pcs_sweep_read(struct pcs_sweep *sweep, const char *path, struct pcs_error *error)
+{
+    *sweep = (struct pcs_sweep){.repeat = 1, .cache = pcs_data_cache_create()};
+    const struct pcs_node *root = pcs_document_read(&sweep->document, path, error);
+    return root ? pcs_sweep_read_tree(sweep, root, error) : -1;
+}
+
+int pcs_sweep_read_tree(struct pcs_sweep *sweep, const struct pcs_node *root,
+                        struct pcs_error *error)
+{
+    const struct pcs_node *parts[PARTS] = {NULL};
+
+    if (find_parts(root, parts, error) < 0 || read_scenario(sweep, parts[SCENARIO], error) < 0 ||
+        (parts[SET] &&
+         pcs_node_expect(parts[SET], PCS_NODE_MAPPING, "a mapping of keys to values", error) < 0) ||
+        (parts[SLURM] &&
+         pcs_node_expect(parts[SLURM], PCS_NODE_MAPPING, "a mapping of options", error) < 0) ||
+        (parts[VARY] && add_axes(sweep, parts[VARY], false, error) < 0) ||
+        (parts[ZIP] && read_zip(sweep, parts[ZIP], error) < 0) ||
+        (parts[EXCLUDE] && read_exclude(sweep, parts[EXCLUDE], error) < 0) ||
+        (parts[REPEAT] && read_repeat(sweep, parts[REPEAT], error) < 0))
+        return -1;
+    sweep->set = parts[SET];
+    sweep->format = parts[FORMAT];
+    sweep->slurm = parts[SLURM];
+    sweep->count = count(sweep);
+    pcs_sweep_find_origin(sweep, NULL);
+    return 0;
+}
+
+void pcs_sweep_fini(struct pcs_sweep *sweep)
+{
+    for (int i = 0; i < sweep->axes_n; i++) {
+        for (int k = 0; k < sweep->axes[i].values_n; k++)
+            free(sweep->axes[i].values[k].text);
+        free(sweep->axes[i].values);
+    }
+    pcs_data_cache_destroy(sweep->cache);
+    free(sweep->axes);
+    free(sweep->path);
+    pcs_document_fini(&sweep->document);
+    *sweep = (struct pcs_sweep){.path = NULL};
+}
+
+/* ---- combinations ------------------------------------------------------------------------- */
+
+static const struct value *value_of(const struct pcs_sweep_axis *axis, uint64_t index)
+{
+    return &axis->values[index / axis->every % (uint64_t)axis->values_n];
+}
+
+const char *pcs_sweep_key(const struct pcs_sweep *sweep, int key)
+{
+    return sweep->axes[key].key;
+}
+
+const char *pcs_sweep_value(const struct pcs_sweep *sweep, uint64_t index, int key)
+{
+    return value_of(&sweep->axes[key], index)->text;
+}
+
+const struct pcs_node *pcs_sweep_node(const struct pcs_sweep *sweep, uint64_t index, int key)
+{
+    return value_of(&sweep->axes[key], index)->node;
+}
+
+bool pcs_sweep_next_value(const struct pcs_sweep *sweep, int key, uint64_t *index)
+{
+    const struct pcs_sweep_axis *axis = &sweep->axes[key];
+
+    return !__builtin_add_overflow(*index, axis->every, index) &&
+           *index / axis->every < (uint64_t)axis->values_n;
+}
+
+static bool has_value(const struct pcs_node *entry, const struct pcs_node *value)
+{
+    const struct pcs_node *one = first_of(entry);
+
+    while (one && !is_same(one, value))
+        one = next_of(entry, one);
+    return one;
+}
+
+bool pcs_sweep_is_excluded(const struct pcs_sweep *sweep, uint64_t index)
+{
+    const struct pcs_node *rule = sweep->exclude ? sweep->exclude->children : NULL;
+
+    for (; rule; rule = rule->next) {
+        const struct pcs_node *entry = rule->children;
+        while (entry && has_value(entry, value_of(find_axis(sweep, entry->key->text), index)->node))
+            entry = entry->next;
+        if (!entry)
+            return true;
+    }
+    return false;
+}

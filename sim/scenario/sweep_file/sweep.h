@@ -1,0 +1,89 @@
+/*
+ * A sweep file: one scenario and the keys that vary around it (docs/reference/sweep-files.md).
+ *
+ * The combinations are numbered from 0: the first key changes slowest, seeds fastest.
+ */
+#ifndef PCS_SCENARIO_SWEEP_FILE_SWEEP_H
+#define PCS_SCENARIO_SWEEP_FILE_SWEEP_H
+
+#include "sim/base/text/yaml.h"
+#include "sim/scenario/scenario.h"
+
+/** Which release a sweep was written for. That decides two defaults of its scenarios. */
+struct pcs_sweep_origin {
+    bool is_format_0;
+    const char *evidence; /**< what implied format 0, for a message; NULL if nothing did */
+    bool has_format;      /**< the key `format` is given */
+    bool has_newer_keys;  /**< release 0.1.0 would have refused some scenario */
+    bool uses_defaults;   /**< some scenario lacks a key whose default has changed */
+};
+
+struct pcs_sweep {
+    struct pcs_document document;
+    const struct pcs_node *scenario; /**< a mapping, or the name of a file */
+    char *path;                      /**< of that file; or NULL */
+    const struct pcs_node *set;      /**< key to value; or NULL */
+    const struct pcs_node *exclude;  /**< list of mappings, key to value or values; or NULL */
+    struct pcs_sweep_axis *axes;     /**< one for each key that varies */
+    int axes_n;
+    uint64_t repeat; /**< seeds of each combination, at least 1 */
+    uint64_t count;  /**< combinations before exclusion, seeds included; or UINT64_MAX */
+
+    const struct pcs_node *format, *slurm; /**< these keys of the file, or NULL */
+    const char *const *overrides;          /**< "KEY=VALUE", applied last; borrowed */
+    int overrides_n;
+    const char *policy_file; /**< of the scenarios that have a policy; borrowed, or NULL */
+    struct pcs_sweep_origin origin;
+    struct pcs_data_cache *cache; /**< lends tables to the scenarios; may be NULL */
+    bool has_range;
+    bool has_trace_key;  /**< some scenario gives output.trace */
+    bool has_policy_key; /**< some scenario gives collective.policy */
+};
+
+/**
+ * Read a sweep file. Blocks.
+ *
+ * @param sweep  stays where it is until pcs_sweep_fini(), which is to be called after failure too
+ * @return 0, or -1 with @p error
+ */
+int pcs_sweep_read(struct pcs_sweep *sweep, const char *path, struct pcs_error *error);
+void pcs_sweep_fini(struct pcs_sweep *sweep);
+
+/** The second half of pcs_sweep_read(), for a @p root that is in the sweep's document. */
+int pcs_sweep_read_tree(struct pcs_sweep *sweep, const struct pcs_node *root,
+                        struct pcs_error *error);
+
+/**
+ * Set `origin`, `has_trace_key` and `has_policy_key`. Reading a sweep does this; call it again
+ * after setting overrides.
+ *
+ * @param other_evidence  something outside the file that implies format 0, or NULL; borrowed
+ */
+void pcs_sweep_find_origin(struct pcs_sweep *sweep, const char *other_evidence);
+
+/** As pcs_scenario_load(), but @p path may also be a sweep file. Its base scenario is then loaded:
+ *  the scenario with `set`, without the keys that vary. */
+int pcs_sweep_load_base(const char *path, const char *const *overrides, int overrides_n,
+                        struct pcs_scenario *scenario, bool *is_sweep, struct pcs_error *error);
+
+/** @return whether combination @p index is excluded */
+bool pcs_sweep_is_excluded(const struct pcs_sweep *sweep, uint64_t index);
+
+/** The name of key number @p key that varies, 0 to axes_n - 1. */
+const char *pcs_sweep_key(const struct pcs_sweep *sweep, int key);
+/** Its value in combination @p index, on one line; "": it is left as in the scenario. */
+const char *pcs_sweep_value(const struct pcs_sweep *sweep, uint64_t index, int key);
+/** The same value as it stands in the file. */
+const struct pcs_node *pcs_sweep_node(const struct pcs_sweep *sweep, uint64_t index, int key);
+/** Advance @p index, from 0, to the first combination with the key's next value.
+ *  @return whether there is one */
+bool pcs_sweep_next_value(const struct pcs_sweep *sweep, int key, uint64_t *index);
+
+/** Load the scenario of a combination; released with pcs_scenario_fini(). @return 0, or -1 */
+int pcs_sweep_scenario(const struct pcs_sweep *sweep, uint64_t index, struct pcs_scenario *scenario,
+                       struct pcs_error *error);
+/** The same with the n-th seed after the combination's own. */
+int pcs_sweep_later_scenario(const struct pcs_sweep *sweep, uint64_t index, uint64_t n,
+                             struct pcs_scenario *scenario, struct pcs_error *error);
+
+#endif

@@ -11,7 +11,7 @@
 #include "analysis/report/alike.h"
 #include "analysis/report/recordings.h"
 #include "analysis/results/run_policy.h"
-#include "platforms/simgrid_options.h"
+#include "platforms/simgrid/simgrid_options.h"
 #include "sim/base/text/array.h"
 
 void pcs_report_fini(struct pcs_report *report)

@@ -7,7 +7,7 @@
 #include "analysis/labels/shorten.h"
 #include "analysis/results/run_policy.h"
 #include "analysis/results/run_servers.h"
-#include "platforms/simgrid_options.h"
+#include "platforms/simgrid/simgrid_options.h"
 
 /* A network is either a model or a file, and a schedule is either built in or a file.
    @return the key that stands in for @p key, or NULL */

@@ -5,7 +5,7 @@
 
 #include "analysis/results/manifest.h"
 #include "analysis/results/result_names.h"
-#include "platforms/simgrid_options.h"
+#include "platforms/simgrid/simgrid_options.h"
 #include "sim/base/text/growing_string.h"
 
 #define PREFIX " --cfg="

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "platforms/simgrid_options.h"
+#include "platforms/simgrid/simgrid_options.h"
 #include "sim/kinds/rules/spelling.h"
 
 enum { MPI = 1, SMPI = 2, TORCH = 4, ALL = MPI | SMPI | TORCH };

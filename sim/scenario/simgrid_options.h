@@ -7,7 +7,7 @@
 #ifndef PCS_SCENARIO_SIMGRID_OPTIONS_H
 #define PCS_SCENARIO_SIMGRID_OPTIONS_H
 
-#include "platforms/simgrid_options.h"
+#include "platforms/simgrid/simgrid_options.h"
 
 /** Both members are NULL if there are no options. */
 struct pcs_simgrid_options {

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "platforms/xml.h"
+#include "platforms/simgrid/xml.h"
 #include "sim/base/text/growing_string.h"
 
 static int describe(void *text, const struct pcs_xml_element *element)

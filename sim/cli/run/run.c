@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "platforms/host_speeds.h"
+#include "platforms/simgrid/host_speeds.h"
 #include "sim/base/text/words.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"

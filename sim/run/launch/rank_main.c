@@ -19,7 +19,7 @@
 #include <simgrid/host.h>
 #include <xbt/config.h>
 
-#include "platforms/host_speeds.h"
+#include "platforms/simgrid/host_speeds.h"
 #include "sim/base/version/installed.h"
 #include "sim/machine/mpi/host_smpi.h"
 #include "sim/machine/mpi/machine.h"

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "platforms/simgrid_options.h"
+#include "platforms/simgrid/simgrid_options.h"
 #include "sim/base/text/file.h"
 
 #define LINE_BYTES_MAX (1 << 22)

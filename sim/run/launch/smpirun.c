@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "platforms/hostfile.h"
-#include "platforms/user_files.h"
+#include "platforms/simgrid/user_files.h"
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/text/path.h"
 #include "sim/base/version/installed.h"

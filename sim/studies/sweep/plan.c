@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "platforms/host_speeds.h"
+#include "platforms/simgrid/host_speeds.h"
 #include "sim/base/text/array.h"
 #include "sim/base/text/words.h"
 #include "sim/run/estimate/cost.h"

@@ -1,4 +1,4 @@
-#include "platforms/elements.h"
+#include "platforms/simgrid/elements.h"
 
 #define BANDWIDTH "\"%.0fBps\""
 #define LATENCY "\"%.10gns\""

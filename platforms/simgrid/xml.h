@@ -5,8 +5,8 @@
  * CDATA sections, processing instructions and the DOCTYPE, and ends without an error at the first
  * markup that it cannot read. A file that is not XML, such as a shared library, has no elements.
  */
-#ifndef PCS_PLATFORMS_XML_H
-#define PCS_PLATFORMS_XML_H
+#ifndef PCS_PLATFORMS_SIMGRID_XML_H
+#define PCS_PLATFORMS_SIMGRID_XML_H
 
 #include "sim/base/text/error.h"
 

@@ -4,8 +4,8 @@
  * Ranks compute by sleeping for the times of the workload, so a slow host does not make a slow
  * rank. Only the hosts that have a rank are considered. A file that cannot be read gives no notice.
  */
-#ifndef PCS_PLATFORMS_HOST_SPEEDS_H
-#define PCS_PLATFORMS_HOST_SPEEDS_H
+#ifndef PCS_PLATFORMS_SIMGRID_HOST_SPEEDS_H
+#define PCS_PLATFORMS_SIMGRID_HOST_SPEEDS_H
 
 #include "platforms/platform.h"
 #include "sim/base/text/dictionary.h"

@@ -4,8 +4,8 @@
  * SimGrid ends a run on most mistakes in them, with a message of its own. What is looked at before
  * are numbers with which it would crash, or simulate another network without a word.
  */
-#ifndef PCS_PLATFORMS_USER_FILES_H
-#define PCS_PLATFORMS_USER_FILES_H
+#ifndef PCS_PLATFORMS_SIMGRID_USER_FILES_H
+#define PCS_PLATFORMS_SIMGRID_USER_FILES_H
 
 #include "platforms/platform.h"
 

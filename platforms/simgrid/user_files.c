@@ -1,4 +1,4 @@
-#include "platforms/user_files.h"
+#include "platforms/simgrid/user_files.h"
 
 #include <float.h>
 #include <limits.h>
@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "platforms/hostfile.h"
-#include "platforms/xml.h"
+#include "platforms/simgrid/xml.h"
 
 /* ---- numbers of the platform ------------------------------------------------------------------
  */

@@ -13,7 +13,7 @@
 #include <errno.h>
 #include <math.h>
 
-#include "platforms/elements.h"
+#include "platforms/simgrid/elements.h"
 
 struct tree {
     const struct pcs_network *network;

@@ -1,8 +1,8 @@
 /*
  * The elements of a platform file for SimGrid: links, clusters and routes.
  */
-#ifndef PCS_PLATFORMS_ELEMENTS_H
-#define PCS_PLATFORMS_ELEMENTS_H
+#ifndef PCS_PLATFORMS_SIMGRID_ELEMENTS_H
+#define PCS_PLATFORMS_SIMGRID_ELEMENTS_H
 
 #include "platforms/model.h"
 

@@ -1,11 +1,11 @@
-#include "platforms/simgrid_options.h"
+#include "platforms/simgrid/simgrid_options.h"
 
 #include <ctype.h>
 #include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "platforms/xml.h"
+#include "platforms/simgrid/xml.h"
 #include "sim/base/text/growing_string.h"
 
 #define SEPARATORS " \t\n,"

@@ -11,7 +11,7 @@
  */
 #include <errno.h>
 
-#include "platforms/elements.h"
+#include "platforms/simgrid/elements.h"
 
 /* ---- settings ---------------------------------------------------------------------------------
  */

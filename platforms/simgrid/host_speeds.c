@@ -1,4 +1,4 @@
-#include "platforms/host_speeds.h"
+#include "platforms/simgrid/host_speeds.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "platforms/hostfile.h"
-#include "platforms/xml.h"
+#include "platforms/simgrid/xml.h"
 #include "sim/base/text/growing_string.h"
 
 /* One speed that is written in two units can differ by rounding. */

@@ -1,7 +1,7 @@
 /*
  * The file is read into memory, and names and values are terminated and decoded in place.
  */
-#include "platforms/xml.h"
+#include "platforms/simgrid/xml.h"
 
 #include <limits.h>
 #include <stdlib.h>

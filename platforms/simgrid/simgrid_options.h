@@ -1,8 +1,8 @@
 /*
  * Lists of SimGrid's options, as smpirun takes them after --cfg= and a platform file in <config>.
  */
-#ifndef PCS_PLATFORMS_SIMGRID_OPTIONS_H
-#define PCS_PLATFORMS_SIMGRID_OPTIONS_H
+#ifndef PCS_PLATFORMS_SIMGRID_SIMGRID_OPTIONS_H
+#define PCS_PLATFORMS_SIMGRID_SIMGRID_OPTIONS_H
 
 #include "sim/base/text/error.h"
 #include "sim/base/text/words.h"

@@ -2,7 +2,6 @@
 pcs_add_criterion_test(unit grouping PARTS groups SOURCES grouping.c LIBS pcs_scenario)
 pcs_add_criterion_test(unit group_orders PARTS algorithms groups LONG SANITIZED_LONG TIMEOUT 600
   SOURCES orders.c world.c LIBS pcoll_core)
-pcs_add_criterion_test(unit memory_limit PARTS run SOURCES memory_limit.c LIBS pcs_text)
 pcs_add_criterion_test(machine group_mixing PARTS groups TIMEOUT 300
   SOURCES mixing.c ../helpers/ranks.c ../helpers/shown.c LIBS pcoll_net pcs_built_in)
 pcs_add_criterion_test(machine groups PARTS groups SANITIZED_LONG TIMEOUT 600

@@ -54,3 +54,4 @@ pcs_add_criterion_test(unit report_finding PARTS report SOURCES report_finding.c
 pcs_add_criterion_test(unit axis_names PARTS report SOURCES axis_names.c LIBS pcs_analysis)
 pcs_add_criterion_test(unit caveats PARTS report compare SOURCES caveats.c LIBS pcs_analysis)
 pcs_add_criterion_test(unit progress PARTS run SOURCES progress.c LIBS pcs_run)
+pcs_add_criterion_test(unit memory_limit PARTS run SOURCES memory_limit.c LIBS pcs_text)

@@ -7,7 +7,7 @@
 
 #include "sim/base/text/memory.h"
 
-#define TREE PCS_SOURCE_DIR "/tests/groups/cgroups"
+#define TREE PCS_SOURCE_DIR "/tests/unit/cgroups"
 
 Test(memory_limit, an_ancestor_limits_the_group)
 {

@@ -48,7 +48,7 @@ static int spawn(pid_t *pid, const char *const *words, pid_t leader, const int s
     return error;
 }
 
-int pcs_process_group_start(struct pcs_process_group *group, const char *path, const int streams[3])
+int pcs_guarded_group_start(struct pcs_guarded_group *group, const char *path, const int streams[3])
 {
     static const char *const guard[] = {"/bin/sh", "-c", GUARD_SCRIPT, "pcollsim-guard", NULL};
     int ends[2];
@@ -65,7 +65,7 @@ int pcs_process_group_start(struct pcs_process_group *group, const char *path, c
     return spawn(&group->program, (const char *const[]){path, NULL}, group->guard, streams);
 }
 
-bool pcs_process_group_poll(struct pcs_process_group *group)
+bool pcs_guarded_group_poll(struct pcs_guarded_group *group)
 {
     /* waitpid() fails if our parent has had us ignore SIGCHLD, but only after the end. */
     if (!group->has_ended)
@@ -79,7 +79,7 @@ static void wait_for(pid_t pid)
         continue;
 }
 
-void pcs_process_group_end(struct pcs_process_group *group)
+void pcs_guarded_group_end(struct pcs_guarded_group *group)
 {
     if (group->guard == 0)
         return;
@@ -90,5 +90,5 @@ void pcs_process_group_end(struct pcs_process_group *group)
     }
     wait_for(group->guard);
     close(group->lifeline);
-    *group = (struct pcs_process_group){.guard = 0};
+    *group = (struct pcs_guarded_group){.guard = 0};
 }

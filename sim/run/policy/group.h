@@ -11,7 +11,7 @@
 #include <sys/types.h>
 
 /** Zero-initialised, it holds nothing. */
-struct pcs_process_group {
+struct pcs_guarded_group {
     pid_t guard, program;
     int lifeline;   /**< the pipe to the guard, if there is one */
     bool has_ended; /**< the program has been waited for */
@@ -24,13 +24,13 @@ struct pcs_process_group {
  * @param streams  become its stdin, stdout and stderr
  * @return 0, or an errno
  */
-int pcs_process_group_start(struct pcs_process_group *group, const char *path,
+int pcs_guarded_group_start(struct pcs_guarded_group *group, const char *path,
                             const int streams[3]);
 
 /** @return whether the program has ended; this does not block */
-bool pcs_process_group_poll(struct pcs_process_group *group);
+bool pcs_guarded_group_poll(struct pcs_guarded_group *group);
 
 /** Kill all members, and wait for the guard and the program. */
-void pcs_process_group_end(struct pcs_process_group *group);
+void pcs_guarded_group_end(struct pcs_guarded_group *group);
 
 #endif

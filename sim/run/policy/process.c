@@ -24,7 +24,7 @@ enum stream { INPUT, OUTPUT, MESSAGES, STREAMS };
 
 struct pcs_policy_process {
     struct pcs_policy_program program;
-    struct pcs_process_group group;
+    struct pcs_guarded_group group;
     int ours[STREAMS]; /* our ends of the pipes; -1 once they are closed */
     int input_reader;  /* stays open, so that writing never raises SIGPIPE */
 
@@ -88,7 +88,7 @@ struct pcs_policy_process *pcs_policy_process_start(struct pcs_policy_program pr
     p->output = malloc(program.line_max + 1);
     int number = p->output ? open_pipes(p, theirs) : ENOMEM;
     if (!number)
-        number = pcs_process_group_start(&p->group, program.path, theirs);
+        number = pcs_guarded_group_start(&p->group, program.path, theirs);
     p->input_reader = theirs[INPUT];
     close_descriptor(&theirs[OUTPUT]);
     close_descriptor(&theirs[MESSAGES]);
@@ -210,7 +210,7 @@ static bool await_end(struct pcs_policy_process *p, double limit_s)
     double waited_s = 0;
 
     p->unsent_n = 0;
-    while (!pcs_process_group_poll(&p->group) && waited_s < limit_s && !is_stopped(p)) {
+    while (!pcs_guarded_group_poll(&p->group) && waited_s < limit_s && !is_stopped(p)) {
         p->output_n = 0;
         waited_s += serve(p, EXIT_TICK_MS);
     }
@@ -243,7 +243,7 @@ static void explain_stall(const struct pcs_policy_process *p, struct pcs_error *
 /* A child of the program may keep the pipe open after the program has ended. */
 static bool has_more_output(struct pcs_policy_process *p, bool is_waiting)
 {
-    if (p->ours[OUTPUT] >= 0 && is_waiting && pcs_process_group_poll(&p->group)) {
+    if (p->ours[OUTPUT] >= 0 && is_waiting && pcs_guarded_group_poll(&p->group)) {
         receive_output(p);
         close_descriptor(&p->ours[OUTPUT]);
     }
@@ -337,7 +337,7 @@ void pcs_policy_process_destroy(struct pcs_policy_process *p)
 {
     if (!p)
         return;
-    pcs_process_group_end(&p->group);
+    pcs_guarded_group_end(&p->group);
     end_messages(p);
     for (int i = 0; i < STREAMS; i++)
         close_descriptor(&p->ours[i]);

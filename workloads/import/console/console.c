@@ -40,7 +40,8 @@ static const struct pcs_console_cell *cells_of(const struct table *t, int record
     return &t->lines.cells[t->lines.records[record].first];
 }
 
-static const struct pcs_label *label_of(const struct table *t, const struct pcs_console_cell *cell)
+static const struct pcs_console_label *label_of(const struct table *t,
+                                                const struct pcs_console_cell *cell)
 {
     return &t->lines.vocabulary.labels[cell->label];
 }
@@ -53,7 +54,7 @@ static int check_unnumbered(const struct table *t, int record)
     const struct pcs_console_cell *cells = cells_of(t, record);
 
     for (int i = 0; i < t->lines.records[record].n; i++) {
-        const struct pcs_label *label = label_of(t, &cells[i]);
+        const struct pcs_console_label *label = label_of(t, &cells[i]);
         if (t->lines.vocabulary.column ? label->is_chosen : label->is_time)
             return pcs_sheet_refuse_at(t->sheet, t->lines.records[record].line, cells[i].offset,
                                        "%s is printed without a step, unlike other times; expected "
@@ -188,7 +189,7 @@ static int set_epoch(struct table *t, int epoch)
 /* Half of the columns are reserved for keys and times. */
 static int set_cell(struct table *t, const struct pcs_console_cell *cell, int line)
 {
-    const struct pcs_label *label = label_of(t, cell);
+    const struct pcs_console_label *label = label_of(t, cell);
     int *column = &t->columns[cell->label];
 
     if (t->rows[cell->label] == (int)t->sheet->rows)

@@ -77,7 +77,8 @@ static void count_labelled_line(struct census *census, const char *text)
     bool has_time = false, has_step = false, has_key = false;
 
     for (int i = 0; i < line->n; i++) {
-        const struct pcs_label *label = &census->vocabulary.labels[line->values[i].phrase.label];
+        const struct pcs_console_label *label =
+            &census->vocabulary.labels[line->values[i].phrase.label];
         has_time |= label->is_time;
         has_step |= label->role == PCS_LOG_STEP && line->values[i].offset > 1 &&
                     !isalnum((unsigned char)text[line->values[i].offset - 2]);

@@ -27,25 +27,26 @@ struct scan {
 
 /* ---- labels ---- */
 
-static struct pcs_label label_of(const struct scan *s, struct pcs_phrase phrase)
+static struct pcs_console_label label_of(const struct scan *s, struct pcs_console_phrase phrase)
 {
-    return phrase.label < 0 ? (struct pcs_label){0} : s->vocabulary->labels[phrase.label];
+    return phrase.label < 0 ? (struct pcs_console_label){0} : s->vocabulary->labels[phrase.label];
 }
 
-static struct pcs_phrase look_up(struct scan *s, const char *words, enum pcs_value_kind kind)
+static struct pcs_console_phrase look_up(struct scan *s, const char *words,
+                                         enum pcs_value_kind kind)
 {
-    struct pcs_phrase phrase;
+    struct pcs_console_phrase phrase;
 
     if (pcs_vocabulary_find(s->vocabulary, words, kind, &phrase))
         return phrase;
     s->is_out_of_memory = true;
-    return (struct pcs_phrase){.label = -1};
+    return (struct pcs_console_phrase){.label = -1};
 }
 
-static struct pcs_label last_label(const struct scan *s)
+static struct pcs_console_label last_label(const struct scan *s)
 {
     return s->line->n > 0 ? label_of(s, s->line->values[s->line->n - 1].phrase)
-                          : (struct pcs_label){0};
+                          : (struct pcs_console_label){0};
 }
 
 static void clear_words(struct scan *s)
@@ -76,7 +77,7 @@ static void drop_words(struct scan *s)
 }
 
 /* @return the value, or NULL when there is no memory */
-static struct pcs_labelled_value *add_value(struct scan *s, struct pcs_phrase phrase,
+static struct pcs_labelled_value *add_value(struct scan *s, struct pcs_console_phrase phrase,
                                             const char *text, const char *end)
 {
     struct pcs_labelled_line *line = s->line;
@@ -149,7 +150,8 @@ static const char *read_unit(struct scan *s, const char *end, bool is_whole, boo
 }
 
 /* Of "10/100", only the first number counts. */
-static void add_count(struct scan *s, struct pcs_phrase phrase, const char *text, const char *end)
+static void add_count(struct scan *s, struct pcs_console_phrase phrase, const char *text,
+                      const char *end)
 {
     struct pcs_labelled_value *value = add_value(s, phrase, text, end);
     const char *slash = pcs_skip_blanks(end);
@@ -181,7 +183,7 @@ static bool read_inner_key(struct scan *s, const char *count)
 
     if (!last || (*sign != ':' && *sign != '=') || !pcs_starts_number(pcs_skip_blanks(sign + 1)))
         return false;
-    const struct pcs_phrase key = look_up(s, last + 1, PCS_VALUE_WHOLE);
+    const struct pcs_console_phrase key = look_up(s, last + 1, PCS_VALUE_WHOLE);
     snprintf(label, sizeof label, "%.*s", (int)(last - s->words), s->words);
     last = strrchr(label, ' ');
     if (last && pcs_is_listed_word(last + 1, strlen(last + 1), " for of on at in "))
@@ -228,9 +230,9 @@ static void read_number(struct scan *s)
         return;
     if (s->length == 0 && is_whole && *count == '/' && last_label(s).role == PCS_LOG_EPOCH)
         add_word(s, "step", 4); /* "Epoch: [3][10/100]" */
-    const struct pcs_phrase as_whole = is_whole && s->length > 0
-                                           ? look_up(s, s->words, PCS_VALUE_WHOLE)
-                                           : (struct pcs_phrase){.label = -1};
+    const struct pcs_console_phrase as_whole = is_whole && s->length > 0
+                                                   ? look_up(s, s->words, PCS_VALUE_WHOLE)
+                                                   : (struct pcs_console_phrase){.label = -1};
     const bool is_key = label_of(s, as_whole).is_key;
     const char *end = read_unit(s, is_key ? count : number, is_whole, is_key, unit);
     if (is_key && end == count && !*unit) {
@@ -240,9 +242,9 @@ static void read_number(struct scan *s)
     s->line->unlabelled += s->length == 0 && (number == count || *count == '.' || *count == ',');
     if (s->length == 0 && !(*unit && is_bare_time(s, text)))
         return;
-    const struct pcs_phrase phrase = *unit      ? look_up(s, s->words, PCS_VALUE_TIME)
-                                     : is_whole ? as_whole
-                                                : look_up(s, s->words, PCS_VALUE_FRACTION);
+    const struct pcs_console_phrase phrase = *unit      ? look_up(s, s->words, PCS_VALUE_TIME)
+                                             : is_whole ? as_whole
+                                                        : look_up(s, s->words, PCS_VALUE_FRACTION);
     struct pcs_labelled_value *value = add_value(s, phrase, text, end);
     const bool takes_heading =
         !*unit && end == number && label_of(s, phrase).is_time && !label_of(s, phrase).has_unit;
@@ -265,7 +267,7 @@ static void keep_other_units(struct scan *s)
 {
     for (int i = 0; i < s->line->n; i++) {
         struct pcs_labelled_value *value = &s->line->values[i];
-        const struct pcs_label label = label_of(s, value->phrase);
+        const struct pcs_console_label label = label_of(s, value->phrase);
         const size_t length = strlen(value->text);
         const bool is_whole = strspn(value->text, DIGITS) == length;
         if (!value->last_word || !(s->has_time_unit || (is_whole && s->has_time_fraction)) ||
@@ -281,8 +283,8 @@ static void keep_other_units(struct scan *s)
 /* Texts are values only of keys, as in "host: dgx1", or after an equals sign. */
 static bool read_text(struct scan *s, const char *text, char sign)
 {
-    const struct pcs_phrase phrase = look_up(s, s->words, PCS_VALUE_TEXT);
-    const struct pcs_label label = label_of(s, phrase);
+    const struct pcs_console_phrase phrase = look_up(s, s->words, PCS_VALUE_TEXT);
+    const struct pcs_console_label label = label_of(s, phrase);
     const bool is_key = label.is_key && label.role != PCS_LOG_STEP && label.role != PCS_LOG_EPOCH;
     const char *end = pcs_end_of_word(text);
 

@@ -23,7 +23,7 @@
 enum pcs_value_kind { PCS_VALUE_WHOLE, PCS_VALUE_FRACTION, PCS_VALUE_TIME, PCS_VALUE_TEXT };
 
 /** The name of a column. */
-struct pcs_label {
+struct pcs_console_label {
     const char *name;
     enum pcs_log_role role;
     bool is_key;    /**< it says whose times these are, or of which step */
@@ -33,7 +33,7 @@ struct pcs_label {
 };
 
 /** The words before a value. */
-struct pcs_phrase {
+struct pcs_console_phrase {
     int number; /**< distinct for each spelling and kind of value */
     int label;
     bool is_validation; /**< as in "eval step" */
@@ -43,14 +43,14 @@ struct pcs_phrase {
 struct pcs_vocabulary {
     const char *column; /**< the value of --column, or NULL */
     struct pcs_dictionary spellings, names;
-    struct pcs_phrase *phrases; /**< one for each spelling */
-    struct pcs_label *labels;   /**< one for each name */
+    struct pcs_console_phrase *phrases; /**< one for each spelling */
+    struct pcs_console_label *labels;   /**< one for each name */
 };
 
 /** @param words  separated by single blanks, and shorter than PCS_PHRASE_SIZE
  *  @return whether there is memory */
 bool pcs_vocabulary_find(struct pcs_vocabulary *vocabulary, const char *words,
-                         enum pcs_value_kind kind, struct pcs_phrase *phrase);
+                         enum pcs_value_kind kind, struct pcs_console_phrase *phrase);
 void pcs_vocabulary_fini(struct pcs_vocabulary *vocabulary);
 
 #define PCS_VALIDATION_WORDS " val valid validate validation validating eval evaluation test "
@@ -73,7 +73,7 @@ struct pcs_console_prefix {
 struct pcs_console_prefix pcs_console_find_prefix(const char *text);
 
 struct pcs_labelled_value {
-    struct pcs_phrase phrase;
+    struct pcs_console_phrase phrase;
     char text[PCS_VALUE_SIZE]; /**< with its unit, if that is one of time */
     int offset;                /**< in the line, from 1 */
     /** In the line: a word after a bare number that labels nothing; or NULL. */

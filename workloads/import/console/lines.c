@@ -34,7 +34,7 @@ static int refuse_memory(const struct reading *r)
     return pcs_sheet_refuse_at(r->sheet, r->number, 1, "out of memory");
 }
 
-static const struct pcs_label *label_of(const struct reading *r, int value)
+static const struct pcs_console_label *label_of(const struct reading *r, int value)
 {
     return &r->lines->vocabulary.labels[r->values[value]->phrase.label];
 }
@@ -133,7 +133,7 @@ static int add_value(struct reading *r, const struct pcs_labelled_value *value, 
     while (same < r->n && r->values[same]->phrase.label != value->phrase.label)
         same++;
     if (same < r->n) {
-        const struct pcs_label *label = label_of(r, same);
+        const struct pcs_console_label *label = label_of(r, same);
         const bool is_equal = strcmp(r->values[same]->text, value->text) == 0;
         if (label->is_key && has_time(r, false)) {
             if (close_record(r, position) < 0)

@@ -88,13 +88,13 @@ static int add_label(struct pcs_vocabulary *vocabulary, char *name, enum pcs_val
     const int i = pcs_dictionary_add_text(&vocabulary->names, name);
     if (i < 0)
         return -1;
-    struct pcs_label *label = &vocabulary->labels[i];
+    struct pcs_console_label *label = &vocabulary->labels[i];
     if (i == known) {
         const struct pcs_log_name read = pcs_log_name_read(name);
-        *label = (struct pcs_label){.name = pcs_dictionary_key(&vocabulary->names, i),
-                                    .role = read.role,
-                                    .is_key = is_key(read.role),
-                                    .has_unit = read.unit_s > 0};
+        *label = (struct pcs_console_label){.name = pcs_dictionary_key(&vocabulary->names, i),
+                                            .role = read.role,
+                                            .is_key = is_key(read.role),
+                                            .has_unit = read.unit_s > 0};
         label->is_chosen = !label->is_key && pcs_log_option_may_name(vocabulary->column, name);
         label->is_time =
             label->is_chosen || pcs_log_is_duration(read.role) || read.role == PCS_LOG_VALUE;
@@ -104,7 +104,7 @@ static int add_label(struct pcs_vocabulary *vocabulary, char *name, enum pcs_val
 }
 
 static bool read_phrase(struct pcs_vocabulary *vocabulary, const char *words,
-                        enum pcs_value_kind kind, struct pcs_phrase *phrase)
+                        enum pcs_value_kind kind, struct pcs_console_phrase *phrase)
 {
     const char *key = kind == PCS_VALUE_WHOLE || kind == PCS_VALUE_TEXT ? find_key(words) : NULL;
     char name[NAME_SIZE];
@@ -121,7 +121,7 @@ static bool read_phrase(struct pcs_vocabulary *vocabulary, const char *words,
 }
 
 bool pcs_vocabulary_find(struct pcs_vocabulary *vocabulary, const char *words,
-                         enum pcs_value_kind kind, struct pcs_phrase *phrase)
+                         enum pcs_value_kind kind, struct pcs_console_phrase *phrase)
 {
     const size_t length = strlen(words);
     char spelling[PCS_PHRASE_SIZE + 1];
@@ -133,7 +133,7 @@ bool pcs_vocabulary_find(struct pcs_vocabulary *vocabulary, const char *words,
         *phrase = vocabulary->phrases[i];
         return true;
     }
-    *phrase = (struct pcs_phrase){.number = vocabulary->spellings.n};
+    *phrase = (struct pcs_console_phrase){.number = vocabulary->spellings.n};
     if (!read_phrase(vocabulary, words, kind, phrase) ||
         PCS_GROW(vocabulary->phrases, phrase->number) < 0)
         return false;

@@ -10,7 +10,7 @@
 struct gradient {
     uint32_t version;
     int shards_n; /* that the servers have added */
-    struct pcs_answer answer;
+    struct pcs_server_answer answer;
 };
 
 struct update {
@@ -78,7 +78,7 @@ bool pcs_ledger_is_final(const struct pcs_ledger *ledger, uint32_t version)
     return version == ledger->end;
 }
 
-struct pcs_answer pcs_ledger_answer(const struct pcs_ledger *ledger, uint64_t number)
+struct pcs_server_answer pcs_ledger_answer(const struct pcs_ledger *ledger, uint64_t number)
 {
     return ledger->gradients[ledger->order[number % (uint64_t)ledger->scenario->ranks]].answer;
 }
@@ -133,7 +133,8 @@ uint64_t pcs_ledger_add_shard(struct pcs_ledger *ledger, int rank, struct pcoll_
         return 0;
     const bool is_left_over = ledger->updates_n == ledger->end;
     gradient->shards_n = 0;
-    gradient->answer = (struct pcs_answer){rank, ledger->updates_n - is_left_over, is_left_over};
+    gradient->answer =
+        (struct pcs_server_answer){rank, ledger->updates_n - is_left_over, is_left_over};
     ledger->order[ledger->complete_n++ % (uint64_t)ledger->scenario->ranks] = rank;
     if (is_left_over)
         return ledger->complete_n;
@@ -161,7 +162,7 @@ static void report_updates(struct pcs_ledger *ledger)
 uint32_t pcs_ledger_return(struct pcs_ledger *ledger, struct pcs_step_row row)
 {
     struct gradient *gradient = &ledger->gradients[row.rank];
-    const struct pcs_answer answer = gradient->answer;
+    const struct pcs_server_answer answer = gradient->answer;
     struct update *update = &ledger->updates[answer.round];
     row.round = answer.round;
     row.active = update->row.active;

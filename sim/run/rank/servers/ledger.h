@@ -34,14 +34,14 @@ bool pcs_ledger_is_final(const struct pcs_ledger *ledger, uint32_t version);
  */
 uint64_t pcs_ledger_add_shard(struct pcs_ledger *ledger, int rank, struct pcoll_host *host);
 
-struct pcs_answer {
+struct pcs_server_answer {
     int rank;
     uint32_t round;    /**< the update whose weights it gets */
     bool is_left_over; /**< the gradient came after the last update */
 };
 
 /** @return the answer to gradient @p number, which some server has not yet answered */
-struct pcs_answer pcs_ledger_answer(const struct pcs_ledger *ledger, uint64_t number);
+struct pcs_server_answer pcs_ledger_answer(const struct pcs_ledger *ledger, uint64_t number);
 
 /** @return whether the last complete gradient of @p rank came after the last update */
 bool pcs_ledger_is_left_over(const struct pcs_ledger *ledger, int rank);

@@ -115,7 +115,7 @@ static void add_next_shard(struct pcs_server *server)
 
 static void answer_next(struct pcs_server *server)
 {
-    const struct pcs_answer answer = pcs_ledger_answer(server->ledger, server->answered_n++);
+    const struct pcs_server_answer answer = pcs_ledger_answer(server->ledger, server->answered_n++);
     if (server->version <= answer.round)
         pass_over_shard(server, server->scenario->costs.take_s_per_byte);
     server->version = answer.round + 1;

@@ -17,6 +17,7 @@
 /** The most times, ranks by steps, that are imported. */
 #define PCS_IMPORT_TIMES_MAX ((size_t)1 << 27)
 #define PCS_IMPORT_SECONDS_MAX 1e15
+#define PCS_IMPORT_WARNINGS_MAX 32
 /** Of more files than this the user is told in one line. */
 #define PCS_IMPORT_FILES_SHOWN 4
 

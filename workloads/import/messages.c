@@ -1,0 +1,74 @@
+/*
+ * The errors, warnings and notes of an import. Every reader calls these, and they call no reader.
+ */
+#include <stdarg.h>
+#include <string.h>
+
+#include "workloads/import/internal.h"
+
+#define NOTES_MAX 8
+
+int pcs_import_refuse(struct pcs_import *import, const char *file, const char *format, ...)
+{
+    const struct pcs_source source = {.name = file};
+    struct pcs_error what;
+    va_list arguments;
+
+    va_start(arguments, format);
+    pcs_error_set_list(&what, format, arguments);
+    va_end(arguments);
+    return pcs_error_in(import->error, &source, "%s", what.text);
+}
+
+const char *pcs_import_keep(struct pcs_import *import, struct pcs_string *string)
+{
+    pcs_words_add(&import->texts, "%s", pcs_string_text(string));
+    import->lacks_memory |= pcs_string_fini(string) < 0 || import->texts.failed;
+    return import->lacks_memory ? "" : import->texts.items[import->texts.items_n - 1];
+}
+
+void pcs_import_warn(struct pcs_import *import, const char *format, ...)
+{
+    char **warnings = import->result->warnings;
+    struct pcs_string what = {0};
+    va_list arguments;
+    size_t i = 0;
+
+    va_start(arguments, format);
+    pcs_string_add_list(&what, format, arguments);
+    va_end(arguments);
+    while (i < import->warnings_n && strcmp(warnings[i], pcs_string_text(&what)) != 0)
+        i++;
+    if (i == import->warnings_n && i < PCS_IMPORT_WARNINGS_MAX) {
+        warnings[i] = strdup(pcs_string_text(&what));
+        import->warnings_n += warnings[i] != NULL;
+        import->lacks_memory |= !warnings[i];
+    }
+    import->lacks_memory |= pcs_string_fini(&what) < 0;
+}
+
+void pcs_import_note(struct pcs_import *import, const char *format, ...)
+{
+    const int known = import->notes.n;
+    struct pcs_string what = {0};
+    va_list arguments;
+
+    if (known == NOTES_MAX)
+        return;
+    va_start(arguments, format);
+    pcs_string_add_list(&what, format, arguments);
+    va_end(arguments);
+    const int number = pcs_dictionary_add_text(&import->notes, pcs_string_text(&what));
+    if (number == known)
+        fprintf(import->found, "%s%s\n", pcs_string_text(&what),
+                known + 1 == NOTES_MAX ? "; and possibly more" : "");
+    import->lacks_memory |= pcs_string_fini(&what) < 0 || number < 0;
+}
+
+void pcs_import_skip(struct pcs_import *import, struct pcs_import_file *file, const char *why)
+{
+    import->read_n -= file->is_read;
+    file->is_read = false;
+    if (import->skipped_n++ < PCS_IMPORT_FILES_SHOWN)
+        fprintf(import->found, "skipped %.*s\n", (int)strcspn(why, ",;"), why);
+}

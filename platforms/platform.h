@@ -204,6 +204,9 @@ const char *pcs_platform_lack(const struct pcs_platform_spec *spec);
  */
 int pcs_platform_write(const struct pcs_platform_spec *spec, int ranks, FILE *out);
 
+/** Write only the <config> element of that file. @return 0, or -1 with errno */
+int pcs_platform_write_config(const struct pcs_platform_spec *spec, int ranks, FILE *out);
+
 /** Write the host file that goes with it: a line for each rank. @return 0, or -1 with errno */
 int pcs_platform_write_hostfile(const struct pcs_platform_spec *spec, enum pcs_placement placement,
                                 int ranks, FILE *out);

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "platforms/simgrid/simgrid_options.h"
 #include "sim/base/text/dictionary.h"
 #include "sim/base/text/growing_string.h"
 #include "sim/base/text/stream.h"
@@ -58,6 +59,16 @@ static int read_lines(struct reading *r, FILE *in)
     return rc;
 }
 
+/* A launcher's options are in no column of results.csv, but they tell networks apart. */
+static int describe_run(struct pcs_run *run, const struct pcs_yaml_keys *cluster)
+{
+    const char *options = pcs_yaml_text(cluster, PCS_SIMGRID_OPTIONS_KEY, NULL);
+
+    run->has_fixed_delays |= pcs_yaml_find(cluster, PCS_FIXED_DELAYS_KEY) != NULL;
+    run->has_seed_files |= pcs_yaml_find(cluster, PCS_SEED_FILES_KEY) != NULL;
+    return options ? pcs_yaml_keys_set(&run->scenario, PCS_SIMGRID_OPTIONS_KEY, options) : 0;
+}
+
 int pcs_sweep_clusters_read(const char *folder, struct pcs_run *runs, int runs_n,
                             struct pcs_error *error)
 {
@@ -73,12 +84,8 @@ int pcs_sweep_clusters_read(const char *folder, struct pcs_run *runs, int runs_n
         rc = read_lines(&r, in);
     for (int i = 0; rc == 0 && i < runs_n; i++) {
         const int number = pcs_dictionary_find(&r.ids, runs[i].run_id, strlen(runs[i].run_id));
-        if (r.of_id[number]) {
-            runs[i].has_fixed_delays |=
-                pcs_yaml_find(&r.of_id[number]->keys, PCS_FIXED_DELAYS_KEY) != NULL;
-            runs[i].has_seed_files |=
-                pcs_yaml_find(&r.of_id[number]->keys, PCS_SEED_FILES_KEY) != NULL;
-        }
+        if (r.of_id[number])
+            rc = describe_run(&runs[i], &r.of_id[number]->keys);
         if (!runs[i].stored)
             runs[i].stored = pcs_shared_keys_use(r.of_id[number]);
     }

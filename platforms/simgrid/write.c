@@ -191,6 +191,17 @@ static int write_network(struct pcs_network *network, FILE *out)
     return rc;
 }
 
+int pcs_platform_write_config(const struct pcs_platform_spec *spec, int ranks, FILE *out)
+{
+    struct pcs_network *network = pcs_network_create(spec, ranks);
+
+    if (!network)
+        return -1;
+    write_settings(network, out);
+    pcs_network_destroy(network);
+    return ferror(out) ? -1 : 0;
+}
+
 int pcs_platform_write(const struct pcs_platform_spec *spec, int ranks, FILE *out)
 {
     struct pcs_network *network = pcs_network_create(spec, ranks);

@@ -10,6 +10,7 @@
 #include "sim/run/launch/launch.h"
 #include "sim/run/launch/options_refusal.h"
 #include "sim/run/launch/smpirun.h"
+#include "sim/run/launcher_options.h"
 #include "sim/run/messages/message_log.h"
 #include "sim/run/policy/source.h"
 #include "sim/run/rank/simulation.h"
@@ -23,6 +24,8 @@ static const char *find_lack(const struct pcs_scenario *s)
 {
     if (s->collective.kind == PCS_KIND_MPI)
         return "collective.kind: mpi";
+    if (s->simgrid_options.text)
+        return PCS_SIMGRID_OPTIONS_KEY;
     return s->platform.model == PCS_PLATFORM_FILE ? "platform: a file of its own" : NULL;
 }
 
@@ -95,13 +98,31 @@ static enum pcs_status simulate_here(const struct pcs_scenario *scenario,
 /* ---- all machines -----------------------------------------------------------------------------
  */
 
+/* A caller that stores no run id need not have asked the launcher for its options. */
+static enum pcs_status simulate_on_smpi(const struct pcs_scenario *scenario,
+                                        struct pcs_recorder *recorder, struct pcs_error *error)
+{
+    static const atomic_bool never = false;
+    struct pcs_launcher_options launcher = {.stop = recorder->stop ? recorder->stop : &never};
+    struct pcs_scenario copy = *scenario;
+
+    if (scenario->matches_launcher)
+        return pcs_smpirun_simulate(scenario, recorder, error);
+    enum pcs_status status = pcs_launcher_options_adopt(&launcher, &copy, error);
+    if (status == PCS_OK)
+        status = pcs_smpirun_simulate(&copy, recorder, error);
+    free(copy.simgrid_options.text);
+    pcs_launcher_options_fini(&launcher);
+    return status;
+}
+
 static const struct {
     const char *name;
     enum pcs_status (*simulate)(const struct pcs_scenario *scenario, struct pcs_recorder *recorder,
                                 struct pcs_error *error);
 } simulators[PCS_SIMULATORS] = {
     [PCS_ON_BUILT_IN] = {"built-in", simulate_here},
-    [PCS_ON_SMPI] = {"smpi", pcs_smpirun_simulate},
+    [PCS_ON_SMPI] = {"smpi", simulate_on_smpi},
     [PCS_ON_MPI] = {"mpi", pcs_mpiexec_run},
     [PCS_ON_ROUNDS] = {"rounds", pcs_rounds_machine_simulate},
 };

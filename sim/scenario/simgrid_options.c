@@ -4,6 +4,24 @@
 
 #include "sim/scenario/keys/key.h"
 
+int pcs_simgrid_options_expect(struct pcs_scenario *scenario, const char *text)
+{
+    struct pcs_simgrid_options *options = &scenario->simgrid_options;
+
+    if (!options->text && *text) {
+        options->text = strdup(text);
+        if (!options->text)
+            return -1;
+    }
+    scenario->matches_launcher = !options->text || strcmp(options->text, text) == 0;
+    return 0;
+}
+
+bool pcs_simgrid_options_need_passing(const struct pcs_scenario *scenario)
+{
+    return scenario->simgrid_options.text && !scenario->matches_launcher;
+}
+
 static const char *store(const struct pcs_words *options, struct pcs_place place,
                          struct pcs_simgrid_options *field)
 {

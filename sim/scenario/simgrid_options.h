@@ -15,4 +15,13 @@ struct pcs_simgrid_options {
     char *origin; /**< the file, line and key that gave them, to begin a message with; or NULL */
 };
 
+struct pcs_scenario;
+
+/** Record that the launcher adds the options @p text, unless the scenario states other ones.
+ *  @return 0, or -1 without memory */
+int pcs_simgrid_options_expect(struct pcs_scenario *scenario, const char *text);
+
+/** @return whether a run would need options on smpirun's command line */
+bool pcs_simgrid_options_need_passing(const struct pcs_scenario *scenario);
+
 #endif

@@ -60,6 +60,7 @@ equal "$(values old/results.csv sim_time_s | cut -d. -f1)" 15
 echo '{scenario: small.yaml, repeat: 2}' > w.yaml
 cat > launcher << 'END'
 #!/bin/sh
+case "$*" in *--report-options*) exec smpirun "$@" ;; esac
 sed -i 's/steps: 5/steps: 6/' "$SCENARIO"
 exec smpirun "$@"
 END
@@ -75,7 +76,12 @@ printf 'rank,step,seconds\n0,0,1\n0,1,%s\n' 1 > kept.csv
 printf 'rank,step,seconds\n0,0,1\n0,1,%s\n' 2 > edit.csv
 touch -r kept.csv edit.csv
 sleep 1 # Some file systems store the time of a change in whole seconds.
-printf '#!/bin/sh\ncp -p "%s/edit.csv" "%s/kept.csv"\nexec smpirun "$@"\n' "$PWD" "$PWD" > launcher
-PCOLLSIM_SMPIRUN=./launcher call 1 sweep w.yaml -o overwritten -j 1 --machine smpi
+cat > launcher << 'END'
+#!/bin/sh
+case "$*" in *--report-options*) exec smpirun "$@" ;; esac
+cp -p "$HERE/edit.csv" "$HERE/kept.csv"
+exec smpirun "$@"
+END
+HERE=$PWD PCOLLSIM_SMPIRUN=./launcher call 1 sweep w.yaml -o overwritten -j 1 --machine smpi
 says err 'changed during the sweep'
 exit "$failed"

@@ -7,6 +7,7 @@ call 0 run small.yaml --set seed=2 -o second
 
 cat > launcher << 'END'
 #!/bin/sh
+case "$*" in *--report-options*) exec smpirun "$@" ;; esac
 # A second run with the same output folder comes and goes while the first is under way.
 (cd "$HERE" && "$PCS_BUILD/pcollsim" run small.yaml --set seed=2 -o "$PCS_TEST_LOCKS")
 exec smpirun "$@"

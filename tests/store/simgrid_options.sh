@@ -99,11 +99,5 @@ same plain cleared
 # The rank program does not take the options from the scenario either.
 if by_hand never "$rank" slow/scenario.yaml; then fail "the options were ignored"; fi
 says err "simgrid_options: .$slow., but smpirun was given none"
-
-# Nor can a launcher add options behind the back of the result.
-printf '#!/bin/sh\nexec smpirun --cfg=%s "$@"\n' $slow > launcher
-chmod +x launcher
-PCOLLSIM_SMPIRUN=./launcher call 2 run job.yaml --machine smpi -o never
-says err "the launcher adds the options .$slow"
 [ ! -e never ] || fail "a refused run has a result"
 exit "$failed"

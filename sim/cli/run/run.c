@@ -17,6 +17,7 @@
 #include "sim/run/estimate/estimate.h"
 #include "sim/run/launch/options_refusal.h"
 #include "sim/run/launch/smpirun.h"
+#include "sim/run/launcher_options.h"
 #include "sim/run/results/result_folder.h"
 #include "sim/run/simulate.h"
 #include "sim/scenario/network/network_notes.h"
@@ -102,6 +103,25 @@ static int choose_simulator(struct run *run)
 }
 
 /** @return an exit code, after a message */
+static int settle_simgrid_options(struct run *run)
+{
+    struct pcs_launcher_options launcher = {0};
+
+    if (run->simulator == PCS_ON_SMPI)
+        run->status = pcs_launcher_options_adopt(&launcher, &run->scenario, &run->error);
+    pcs_launcher_options_fini(&launcher);
+    if (run->status != PCS_OK) {
+        const int code = explain(run);
+        return launcher.signal ? 128 + launcher.signal : code;
+    }
+    if (!pcs_simgrid_options_need_passing(&run->scenario))
+        return PCS_EXIT_GOOD;
+    const bool has_overrides = run->set.items_n > 0 || run->platform;
+    pcs_print_simgrid_options_refusal(&run->scenario, has_overrides ? NULL : run->path, stderr);
+    return PCS_EXIT_BAD;
+}
+
+/** @return an exit code, after a message */
 static int load(struct run *run, const char *operand)
 {
     bool is_sweep = false;
@@ -126,16 +146,16 @@ static int load(struct run *run, const char *operand)
                 "pcollsim run: note: %s is a sweep; this is its base scenario alone, and `pcollsim "
                 "sweep` runs all combinations\n",
                 run->path);
-    if (run->scenario.simgrid_options.text && !run->dry_run && !run->estimate) {
-        const bool has_overrides = run->set.items_n > 0 || run->platform;
-        pcs_print_simgrid_options_refusal(&run->scenario, has_overrides ? NULL : run->path, stderr);
-        return PCS_EXIT_BAD;
-    }
+    int code = choose_simulator(run);
+    if (code == PCS_EXIT_GOOD && !run->dry_run && !run->estimate)
+        code = settle_simgrid_options(run);
+    if (code != PCS_EXIT_GOOD)
+        return code;
     if (pcs_policy_option("run", run->policy, run->scenario.collective.policy,
                           &run->policy_source) != PCS_EXIT_GOOD)
         return PCS_EXIT_BAD;
     run->scenario.policy_file = pcs_policy_source_file(&run->policy_source);
-    return choose_simulator(run);
+    return PCS_EXIT_GOOD;
 }
 
 /* ---- the run ----------------------------------------------------------------------------------

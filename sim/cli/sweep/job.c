@@ -12,6 +12,7 @@
 #include "sim/run/batch.h"
 #include "sim/run/store/identity.h"
 #include "sim/run/store/stored_run.h"
+#include "sim/studies/sweep/launcher_file.h"
 #include "sim/studies/sweep/rows.h"
 
 struct job {
@@ -21,6 +22,7 @@ struct job {
     char **ids;
     double time_limit_s;
     struct pcs_policy_source policy_source;
+    struct pcs_launcher_options launcher;
     bool has_failed, lacks_policy;
     struct pcs_data_digest data;            /* of the current run */
     char content_id[PCS_RUN_ID_LENGTH + 1]; /* likewise */
@@ -84,7 +86,6 @@ static void run_unless_done(struct job *job, const char *id, struct pcs_executio
         execution->status = PCS_FAIL(&execution->error, "out of memory");
         return;
     }
-    execution->machine = pcs_simulator_for(execution->scenario);
     execution->status = pcs_stored_folder_read("runs", id, note_stored, job, &execution->error);
     if (execution->status != PCS_OK || job->is_done)
         return;
@@ -96,6 +97,8 @@ static void run_unless_done(struct job *job, const char *id, struct pcs_executio
     pcs_execute(execution, stop);
     if (execution->status != PCS_OK && !*stop)
         store_failure(job, execution);
+    if (execution->status == PCS_OK)
+        execution->status = pcs_launcher_file_write(&job->launcher, ".", &execution->error);
 }
 
 static void do_run(void *context, size_t i, const atomic_bool *stop)
@@ -116,7 +119,11 @@ static void do_run(void *context, size_t i, const atomic_bool *stop)
                           &execution.error) == 0) {
         if (scenario.collective.policy)
             scenario.policy_file = pcs_policy_source_file(&job->policy_source);
-        run_unless_done(job, id, &execution, stop);
+        execution.machine = pcs_simulator_for(&scenario);
+        job->launcher.stop = stop;
+        if (execution.machine != PCS_ON_SMPI ||
+            pcs_launcher_options_adopt(&job->launcher, &scenario, &execution.error) == PCS_OK)
+            run_unless_done(job, id, &execution, stop);
         pcs_scenario_fini(&scenario);
     }
     if (execution.status != PCS_OK) {
@@ -143,8 +150,10 @@ static int run(void *parsed, int operands_n, char **operands)
     if (job->tied)
         prctl(PR_SET_PDEATHSIG, SIGTERM);
     job->ids = operands;
+    job->launcher.time_limit_s = job->time_limit_s;
     const int signal = pcs_batch_run(
         &(struct pcs_batch){.n = (size_t)operands_n, .threads = 1, .work = do_run, .context = job});
+    pcs_launcher_options_fini(&job->launcher);
     if (!signal && job->lacks_policy)
         return PCS_EXIT_BAD;
     return signal ? 128 + signal : job->has_failed ? PCS_EXIT_FAILED : PCS_EXIT_GOOD;

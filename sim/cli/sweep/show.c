@@ -49,8 +49,8 @@ int pcs_sweep_show_list(const struct pcs_plan *plan, bool has_states)
 }
 
 struct scenario_file {
-    const struct pcs_sweep *sweep;
-    uint64_t index;
+    const struct pcs_plan *plan;
+    const struct pcs_planned_run *run;
     const char *first_line;
     bool is_former; /* print it as release 1.0.0 ran it */
 };
@@ -61,7 +61,7 @@ static int print_scenario(const void *context, FILE *out)
     struct pcs_scenario scenario;
     struct pcs_error error;
 
-    if (pcs_sweep_scenario(file->sweep, file->index, &scenario, &error) < 0) {
+    if (pcs_plan_scenario(file->plan, file->run, &scenario, &error) < 0) {
         fprintf(stderr, "%s\n", error.text);
         return -2;
     }
@@ -83,7 +83,7 @@ int pcs_sweep_show_scenario(const struct pcs_plan *plan, const char *id)
     }
     return pcs_cli_write(
         "sweep", "-", print_scenario,
-        &(struct scenario_file){plan->sweep, run->index, "",
+        &(struct scenario_file){plan, run, "",
                                 pcs_plan_find_alias(plan, PCS_ALIAS_SCHEDULE, id) ||
                                     (run->stored.format == 1 && strcmp(id, run->id) != 0)});
 }
@@ -96,7 +96,7 @@ static int show_command(const struct pcs_plan *plan, const struct pcs_planned_ru
         pcs_path("%s%s", *options->request.folder == '-' ? "./" : "", options->request.folder);
     const struct pcs_file_path path = pcs_path("%s/scenarios/%s.yaml", folder.text, run->id);
     const struct pcs_file_path result = pcs_plan_run_folder(plan, run, folder.text);
-    const struct scenario_file file = {plan->sweep, run->index, PCS_SWEEP_SCENARIO_MARK, false};
+    const struct scenario_file file = {plan, run, PCS_SWEEP_SCENARIO_MARK, false};
 
     if (access(path.text, F_OK) < 0 &&
         pcs_cli_write("sweep", path.text, print_scenario, &file) != PCS_EXIT_GOOD)

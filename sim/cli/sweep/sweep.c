@@ -11,6 +11,8 @@
 #include "sim/cli/policy_option.h"
 #include "sim/cli/sweep/collect.h"
 #include "sim/cli/sweep/show.h"
+#include "sim/run/launch/smpirun.h"
+#include "sim/studies/sweep/launcher_file.h"
 #include "sim/studies/sweep/local.h"
 #include "sim/studies/sweep/lookup.h"
 #include "sim/studies/sweep/policy_runs.h"
@@ -35,6 +37,8 @@ static enum pcs_status find_work(struct pcs_plan *plan, const struct pcs_sweep_o
 
     if (status == PCS_OK)
         status = pcs_lookup_store_content_ids(plan, request->folder, error);
+    if (status == PCS_OK)
+        status = pcs_launcher_file_write(&plan->launcher, request->folder, error);
     if (status != PCS_OK)
         return status;
     *n = options->collect ? 0 : pcs_lookup_select(plan, request);
@@ -157,6 +161,8 @@ static int plan_and_work(const struct pcs_sweep *sweep, struct pcs_sweep_options
     const enum pcs_status status = pcs_plan_make(sweep, &options->request, &plan, &error);
     int code = plan.has_refused ? pcs_sweep_show_refused(&plan, &error) : exit_code(status, &error);
 
+    if (plan.launcher.signal)
+        code = 128 + plan.launcher.signal;
     if (status == PCS_OK && !plan.has_policy) {
         code = pcs_policy_option("sweep", options->policy, false, &unused);
         options->request.policy_file = NULL;
@@ -180,6 +186,9 @@ static int run_sweep(struct pcs_sweep *sweep, struct pcs_sweep_options *options)
         return PCS_EXIT_BAD;
     options->request.policy_file = pcs_policy_source_file(&options->policy_source);
     sweep->policy_file = options->request.policy_file;
+    const bool shows_folder = options->request.folder && (options->list || options->scenario);
+    options->request.uses_stored_launcher =
+        options->collect || (shows_folder && !pcs_smpirun_has_own_launcher());
     return plan_and_work(sweep, options);
 }
 

@@ -140,28 +140,32 @@ static void poll_progress(void *context)
     watched->polled = now;
 }
 
-static enum pcs_status run_line(const char *launcher, const struct pcs_scenario *scenario,
-                                const char *line, const char *folder, struct pcs_recorder *recorder,
-                                struct pcs_error *error)
+int pcs_launch_line(const char *launcher, const char *line, struct pcs_child child,
+                    struct pcs_child_result *result)
 {
     /* Whatever ends this thread ends the launcher, and that the rank program: see rank_main.c.
        smpirun takes blanks in TMPDIR for ends of words; nothing is put there. */
     const char *const argv[] = {"setpriv", "--pdeathsig", "KILL",
                                 "sh",      "-c",          "unset TMPDIR; eval \"exec $1\"",
                                 launcher,  line,          NULL};
+    child.argv = argv;
+    return pcs_child_run(&child, result);
+}
+
+static enum pcs_status run_line(const char *launcher, const struct pcs_scenario *scenario,
+                                const char *line, const char *folder, struct pcs_recorder *recorder,
+                                struct pcs_error *error)
+{
     struct watched_child watched = {
         .folder = folder,
         .progress = recorder->progress,
         .messages = scenario->collective.policy ? recorder->policy.messages : NULL};
-    const struct pcs_child child = {.argv = argv,
-                                    .folder = folder,
-                                    .stop = recorder->stop,
-                                    .poll = poll_progress,
-                                    .context = &watched};
+    const struct pcs_child child = {
+        .folder = folder, .stop = recorder->stop, .poll = poll_progress, .context = &watched};
     struct pcs_child_result result;
     if (recorder->progress)
         pcs_recording_ask_for_share(folder);
-    if (pcs_child_run(&child, &result) < 0)
+    if (pcs_launch_line(launcher, line, child, &result) < 0)
         return fail(error, launcher);
     pcs_recording_pass_messages(folder, &watched.messages_position, watched.messages);
     enum pcs_status status = PCS_OK;

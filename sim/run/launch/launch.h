@@ -6,6 +6,7 @@
 #define PCS_RUN_LAUNCH_H
 
 #include "analysis/results/result_names.h"
+#include "sim/run/launch/child.h"
 #include "sim/run/results/recorder.h"
 #include "sim/run/results/recording.h"
 #include "sim/scenario/scenario.h"
@@ -28,6 +29,10 @@ struct pcs_launch {
 int pcs_launch_write_file(const struct pcs_scenario *scenario, const char *folder, const char *name,
                           int (*write)(const struct pcs_scenario *, FILE *),
                           struct pcs_error *error);
+
+/** As pcs_child_run(), with a launcher's shell @p line in place of the child's arguments. */
+int pcs_launch_line(const char *launcher, const char *line, struct pcs_child child,
+                    struct pcs_child_result *result);
 
 /** As pcs_simulate(). */
 enum pcs_status pcs_launch(const struct pcs_launch *launch, const struct pcs_scenario *scenario,

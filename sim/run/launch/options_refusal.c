@@ -28,7 +28,7 @@ enum pcs_status pcs_refuse_simgrid_options(const struct pcs_scenario *scenario,
 {
     static const char lead[] = ". In DIR, run: ";
 
-    if (!scenario->simgrid_options.text)
+    if (!pcs_simgrid_options_need_passing(scenario))
         return PCS_OK;
     char *line = line_of(scenario);
     pcs_error_set(error, REFUSAL WITH_DRY_RUN, scenario->simgrid_options.origin);

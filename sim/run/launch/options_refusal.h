@@ -1,6 +1,6 @@
 /*
  * A scenario with platform.simgrid_options runs only under plain smpirun, where the user has seen
- * the options on the command line.
+ * the options on the command line, or with a launcher that adds them.
  */
 #ifndef PCS_RUN_LAUNCH_OPTIONS_REFUSAL_H
 #define PCS_RUN_LAUNCH_OPTIONS_REFUSAL_H

@@ -30,6 +30,7 @@
 #include "sim/run/launch/large_stack.h"
 #include "sim/run/launch/rank_progress.h"
 #include "sim/run/launch/smpi_settings.h"
+#include "sim/run/launch/smpirun.h"
 #include "sim/run/policy/source.h"
 #include "sim/run/rank/simulation.h"
 #include "sim/run/results/recording.h"
@@ -360,6 +361,13 @@ static enum pcs_status run_scenario(struct pcoll_host *host, const struct argume
     return status;
 }
 
+static enum pcs_status report_options(const char *path)
+{
+    struct pcs_error error;
+    const enum pcs_status status = pcs_smpi_command_report_options(path, &error);
+    return status == PCS_OK ? status : complain(error.text, status);
+}
+
 __attribute__((visibility("default"))) int main(int argc, char *argv[]);
 
 int main(int argc, char *argv[])
@@ -371,7 +379,9 @@ int main(int argc, char *argv[])
     struct pcoll_host *host = NULL;
     struct arguments arguments;
     enum pcs_status status = PCS_BAD_INPUT;
-    if (pcs_mpi_host_create(MPI_COMM_WORLD, &host) != PCOLL_OK)
+    if (argc >= 3 && strcmp(argv[1], PCS_RANK_REPORT_OPTIONS) == 0)
+        status = report_options(argv[2]);
+    else if (pcs_mpi_host_create(MPI_COMM_WORLD, &host) != PCOLL_OK)
         status = complain("out of memory", PCS_FAILED);
     else if (parse(argc, argv, &arguments))
         status = run_scenario(host, &arguments);

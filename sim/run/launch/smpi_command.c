@@ -5,6 +5,7 @@
 
 #include "platforms/simgrid/simgrid_options.h"
 #include "sim/base/text/file.h"
+#include "sim/base/text/output_file.h"
 
 #define LINE_BYTES_MAX (1 << 22)
 #define OPTION_PREFIX "--cfg="
@@ -45,4 +46,23 @@ void pcs_smpi_command_fini(struct pcs_smpi_command *command)
     free(command->words);
     pcs_words_fini(&command->options);
     *command = (struct pcs_smpi_command){.line = NULL};
+}
+
+static int print_text(const void *text, FILE *out)
+{
+    return fputs(text, out) < 0 ? -1 : 0;
+}
+
+enum pcs_status pcs_smpi_command_report_options(const char *path, struct pcs_error *error)
+{
+    const struct pcs_words no_config = {0};
+    struct pcs_smpi_command command;
+
+    pcs_smpi_command_read(&command);
+    char *text = pcs_simgrid_options_join_stored(&command.options, &no_config);
+    const enum pcs_status status = text ? pcs_output_file_write(path, print_text, text, error)
+                                        : PCS_FAIL(error, "out of memory");
+    free(text);
+    pcs_smpi_command_fini(&command);
+    return status;
 }

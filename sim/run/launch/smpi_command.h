@@ -5,6 +5,7 @@
 #ifndef PCS_RUN_LAUNCH_SMPI_COMMAND_H
 #define PCS_RUN_LAUNCH_SMPI_COMMAND_H
 
+#include "sim/base/text/error.h"
 #include "sim/base/text/words.h"
 
 struct pcs_smpi_command {
@@ -19,5 +20,8 @@ struct pcs_smpi_command {
 /** Read the command line of this process. Release it with pcs_smpi_command_fini(). */
 void pcs_smpi_command_read(struct pcs_smpi_command *command);
 void pcs_smpi_command_fini(struct pcs_smpi_command *command);
+
+/** Write those options of this process that a result may have to record to the file @p path. */
+enum pcs_status pcs_smpi_command_report_options(const char *path, struct pcs_error *error);
 
 #endif

@@ -13,15 +13,20 @@
 /* ---- options ------------------------------------------------------------------------------ */
 
 static int check_stated(const struct pcs_simgrid_options *stated, const char *actual,
-                        const struct pcs_words *config, struct pcs_error *error)
+                        const struct pcs_words *config, bool is_stored, struct pcs_error *error)
 {
     struct pcs_words options = {0};
     int rc = 0;
 
-    pcs_simgrid_options_add(&options, stated->text);
+    pcs_simgrid_options_add(&options, stated->text ? stated->text : "");
     char *expected = pcs_simgrid_options_join_stored(&options, config);
     if (!expected)
         rc = pcs_error_set(error, "out of memory");
+    else if (strcmp(expected, actual) != 0 && !is_stored)
+        rc = pcs_error_set(error,
+                           "the launcher added the options %s to this run, but %s to a trial run "
+                           "with one rank; expected the same options in every run",
+                           pcs_quote(actual).text, pcs_quote(expected).text);
     else if (strcmp(expected, actual) != 0)
         rc = pcs_error_set(error,
                            "%s: %s, but smpirun was given %s; expected the same options after "
@@ -39,12 +44,9 @@ static int check_options(const struct pcs_scenario *s, const char *actual,
     if (!pcs_text_is_line(actual))
         return pcs_error_set(error, "the options %s cannot be stored; expected text in UTF-8",
                              pcs_quote(actual).text);
-    if (*actual && !is_stored)
-        return pcs_error_set(error,
-                             "the launcher adds the options %s, which the result would not record; "
-                             "give them to the smpirun line that `pcollsim run --dry-run` prints",
-                             pcs_quote(actual).text);
-    return s->simgrid_options.text ? check_stated(&s->simgrid_options, actual, config, error) : 0;
+    if (is_stored && !s->simgrid_options.text)
+        return 0;
+    return check_stated(&s->simgrid_options, actual, config, is_stored, error);
 }
 
 static int adopt_options(struct pcs_scenario *s, const struct pcs_words *given,

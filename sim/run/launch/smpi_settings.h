@@ -12,8 +12,8 @@
  * Check the settings of this simulation against the scenario, and enter them into it: the options
  * in platform.simgrid_options, and the allreduce of kind mpi in collective.schedule. Blocks.
  *
- * @param is_stored  whether this process stores the scenario. If not, the process that does knows
- *                   nothing of the settings, so any that would change the scenario are refused.
+ * @param is_stored  whether this process stores the scenario. If not, the process that does has
+ *                   fixed the run id, so settings that would change the scenario are refused.
  * @return 0, or -1 with @p error
  */
 int pcs_smpi_settings_adopt(struct pcs_scenario *scenario, const struct pcs_smpi_command *command,

@@ -55,11 +55,15 @@ static uint64_t block_size(const struct pcs_scenario *scenario)
     return size;
 }
 
-static void print_launcher(FILE *out)
+bool pcs_smpirun_has_own_launcher(void)
 {
     const char *chosen = getenv("PCOLLSIM_SMPIRUN");
-    if (!chosen || !*chosen)
-        chosen = PCS_SMPIRUN; /* where the build has found it */
+    return chosen && *chosen;
+}
+
+static void print_launcher(FILE *out)
+{
+    const char *chosen = pcs_smpirun_has_own_launcher() ? getenv("PCOLLSIM_SMPIRUN") : PCS_SMPIRUN;
     /* It is started in another directory; a name alone is searched for in PATH. */
     char *absolute = *chosen != '/' && strchr(chosen, '/') ? pcs_path_absolute(chosen) : NULL;
     pcs_shell_word_print(absolute ? absolute : chosen, out);
@@ -67,12 +71,12 @@ static void print_launcher(FILE *out)
 }
 
 /* smpirun splits the word at its blanks. */
-static void print_options(const struct pcs_simgrid_options *options, FILE *out)
+static void print_options(const struct pcs_scenario *scenario, FILE *out)
 {
-    if (!options->text)
+    if (!pcs_simgrid_options_need_passing(scenario))
         return;
     fputs(" --cfg=", out);
-    pcs_shell_word_print(options->text, out);
+    pcs_shell_word_print(scenario->simgrid_options.text, out);
 }
 
 static void print_variable(const char *name, const char *value, FILE *out)
@@ -95,7 +99,7 @@ static void print_line(const struct pcs_scenario *scenario, const char *program,
     pcs_shell_word_print(has_model ? PCS_PLATFORM_XML : scenario->platform.file, out);
     /* Time is the scenario's, never that of the machine at hand. */
     fputs(" -hostfile " PCS_HOSTS_TXT " --cfg=smpi/simulate-computation:no", out);
-    print_options(&scenario->simgrid_options, out);
+    print_options(scenario, out);
     if (scenario->collective.kind == PCS_KIND_MPI)
         fprintf(out, " --cfg=smpi/allreduce:%s", pcs_smpi_allreduce(scenario));
     if (scenario->collective.payload == PCS_PAYLOAD_PHANTOM &&

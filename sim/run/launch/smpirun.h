@@ -7,6 +7,12 @@
 #include "sim/run/results/recorder.h"
 #include "sim/scenario/scenario.h"
 
+/** With this option and a path, the rank program only writes SimGrid's options to that file. */
+#define PCS_RANK_REPORT_OPTIONS "--report-options"
+
+/** @return whether PCOLLSIM_SMPIRUN replaces the smpirun that the build found */
+bool pcs_smpirun_has_own_launcher(void);
+
 /** Simulate there: as pcs_simulate(). */
 enum pcs_status pcs_smpirun_simulate(const struct pcs_scenario *scenario,
                                      struct pcs_recorder *recorder, struct pcs_error *error);

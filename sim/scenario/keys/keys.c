@@ -161,7 +161,7 @@ static const struct pcs_key keys[] = {
      ONLY(MODEL),
      .help = "network noise: further delay of a message for each 1,000,000 bytes of it"},
     {KEY("platform.simgrid_options", simgrid_options, simgrid_options), .derived = "none", OPTIONAL,
-     .help = "record of the options that changed times under plain smpirun; run and sweep refuse it"},
+     .help = "record of SimGrid's options that changed times; a scenario never passes them on"},
     {KEY("placement", choice, placement), .standard = "block", .names = pcs_placements,
      .help = "how ranks are assigned to hosts"},
 

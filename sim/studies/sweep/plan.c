@@ -12,6 +12,7 @@
 #include "sim/run/launch/options_refusal.h"
 #include "sim/run/launch/smpirun.h"
 #include "sim/studies/sweep/clusters.h"
+#include "sim/studies/sweep/launcher_file.h"
 #include "sim/studies/sweep/policy_runs.h"
 #include "sim/studies/sweep/sweep_folder.h"
 
@@ -209,6 +210,31 @@ static enum pcs_status check_machine(enum pcs_simulator machine,
                                   : pcs_simulator_check(machine, &checked, error);
 }
 
+/** Give a scenario the launcher's options. @return their number in the plan, or -1 with @p error */
+static int add_simgrid_options(struct pcs_plan *plan, struct pcs_scenario *scenario,
+                               struct pcs_error *error)
+{
+    if (pcs_launcher_options_adopt(&plan->launcher, scenario, error) != PCS_OK)
+        return -1;
+    const char *text = scenario->simgrid_options.text;
+    const int number = pcs_dictionary_add_text(&plan->simgrid_options, text ? text : "");
+    return number < 0 ? pcs_error_set(error, "out of memory") : number;
+}
+
+int pcs_plan_scenario(const struct pcs_plan *plan, const struct pcs_planned_run *run,
+                      struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    if (pcs_sweep_scenario(plan->sweep, run->index, scenario, error) < 0)
+        return -1;
+    if (run->machine != PCS_ON_SMPI)
+        return 0;
+    const char *options = pcs_dictionary_key(&plan->simgrid_options, run->simgrid_options);
+    if (pcs_simgrid_options_expect(scenario, options) == 0)
+        return 0;
+    pcs_scenario_fini(scenario);
+    return pcs_error_set(error, "out of memory");
+}
+
 /**
  * Add the runs of a combination, one for each seed, as far as they read the same files.
  *
@@ -225,6 +251,14 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
 
     if (pcs_sweep_scenario(plan->sweep, index, &scenario, error) < 0)
         return refuse(plan, index);
+    const enum pcs_simulator usual = pcs_simulator_for(&scenario);
+    const int options = (machine ? *machine : usual) == PCS_ON_SMPI
+                            ? add_simgrid_options(plan, &scenario, error)
+                            : 0;
+    if (options < 0) {
+        pcs_scenario_fini(&scenario);
+        return PCS_FAILED;
+    }
     if (pcs_refuse_simgrid_options(&scenario, error) != PCS_OK ||
         (machine && check_machine(*machine, &scenario, error) != PCS_OK)) {
         pcs_scenario_fini(&scenario);
@@ -233,10 +267,10 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
     plan->writes_folders |= scenario.has_messages;
     plan->has_policy |= scenario.collective.policy != NULL;
     tell_once(scenario.left_out, told, &request->notices);
-    const enum pcs_simulator usual = pcs_simulator_for(&scenario);
     struct pcs_planned_run model = {.data = pcs_data_digest(&scenario),
                                     .machine = machine ? *machine : usual,
                                     .is_default_machine = !machine || *machine == usual,
+                                    .simgrid_options = options,
                                     .trains = scenario.train.model != PCS_TRAIN_NONE,
                                     .has_barrier = scenario.barrier,
                                     .has_policy = scenario.collective.policy};
@@ -289,6 +323,7 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
     enum pcs_status status = PCS_OK;
 
     *plan = (struct pcs_plan){.sweep = sweep,
+                              .launcher.time_limit_s = request->time_limit_s,
                               .is_machine_forced = request->is_machine_forced,
                               .hash = request->is_machine_forced ? request->machine : 0,
                               .needs_folders = request->keep_runs || sweep->origin.is_format_0};
@@ -303,6 +338,8 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
         pcs_policy_runs_add_keys(plan);
     if (request->moved_from)
         status = set_move(plan, request, error);
+    if (status == PCS_OK && request->uses_stored_launcher)
+        status = pcs_launcher_file_read(&plan->launcher, request->folder, error);
     for (uint64_t index = 0; status == PCS_OK && index < count;) {
         if (pcs_sweep_is_excluded(sweep, index))
             index += sweep->repeat;
@@ -341,6 +378,8 @@ void pcs_plan_fini(struct pcs_plan *plan)
 {
     pcs_dictionary_fini(&plan->clusters);
     pcs_dictionary_fini(&plan->labels);
+    pcs_dictionary_fini(&plan->simgrid_options);
+    pcs_launcher_options_fini(&plan->launcher);
     for (int kind = 0; kind < PCS_ALIAS_KINDS; kind++)
         free_aliases(plan->aliases[kind]);
     HASH_CLEAR(hh, plan->by_id);

@@ -13,6 +13,7 @@
 
 #include "sim/base/text/dictionary.h"
 #include "sim/base/text/path.h"
+#include "sim/run/launcher_options.h"
 #include "sim/run/store/identity.h"
 #include "sim/studies/sweep/content_ids.h"
 #include "sim/studies/sweep/request.h"
@@ -59,6 +60,7 @@ struct pcs_planned_run {
     bool is_default_machine, trains, has_barrier, has_policy;
     int network_revision; /**< of a new run; 0 if the plan was read from a folder */
     int cluster;          /**< its number in the plan */
+    int simgrid_options;  /**< likewise, on the machine smpi */
     uint64_t index;       /**< of its combination */
     uint64_t seed;
     double weight;       /**< its rough cost, for the display of progress */
@@ -91,6 +93,8 @@ struct pcs_plan {
     struct pcs_alias *aliases[PCS_ALIAS_KINDS];
     struct pcs_dictionary clusters; /**< the distinct texts of clusters.h */
     struct pcs_dictionary labels;   /**< of the policies */
+    struct pcs_launcher_options launcher;
+    struct pcs_dictionary simgrid_options; /**< what the launcher changes on each platform */
     bool has_moved;
     struct pcs_move move;  /**< as --moved-from says */
     size_t unrecognized_n; /**< stored runs of releases up to 1.1.0 that may have moved */
@@ -109,6 +113,10 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
                               const struct pcs_sweep_request *request, struct pcs_plan *plan,
                               struct pcs_error *error);
 void pcs_plan_fini(struct pcs_plan *plan);
+
+/** Load the scenario of a run, with the launcher's options. @return as pcs_sweep_scenario() */
+int pcs_plan_scenario(const struct pcs_plan *plan, const struct pcs_planned_run *run,
+                      struct pcs_scenario *scenario, struct pcs_error *error);
 
 /** Allocate an empty plan's arrays. @return 0, or -1 without memory */
 int pcs_plan_reserve(struct pcs_plan *plan, size_t runs_n, int keys_n);

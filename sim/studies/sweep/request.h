@@ -37,7 +37,8 @@ struct pcs_sweep_request {
     enum pcs_simulator machine; /**< of all runs, if it is forced */
     struct pcs_sweep_part part;
     bool retry, redo_stale, keep_runs;
-    bool allows_any_size; /**< there is no limit on the number of combinations */
+    bool uses_stored_launcher; /**< plan with the launcher's options that the folder records */
+    bool allows_any_size;      /**< there is no limit on the number of combinations */
     uint64_t jobs, memory_bytes;
     double time_limit_s;
 

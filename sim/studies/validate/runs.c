@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/text/array.h"
+#include "sim/run/launcher_options.h"
 #include "sim/studies/validate/free_messages.h"
 
 struct task {
@@ -19,6 +20,7 @@ struct work {
     const struct pcs_validate_request *request;
     struct task *tasks;
     size_t tasks_n;
+    struct pcs_launcher_options launcher;
 };
 
 struct pcs_file_path pcs_experiment_directory(const struct pcs_experiment_list *list,
@@ -27,20 +29,23 @@ struct pcs_file_path pcs_experiment_directory(const struct pcs_experiment_list *
     return list->n > 1 ? pcs_path("%s/%s", directory, e->name) : pcs_path("%s", directory);
 }
 
-/** @return 0, or -1 without memory */
-static int add_tasks(struct work *work, const struct pcs_experiment *e)
+static enum pcs_status add_tasks(struct work *work, const struct pcs_experiment *e,
+                                 struct pcs_error *error)
 {
     for (struct pcs_experiment_run *run = e->runs; run < e->runs + e->runs_n; run++) {
         struct task task = {.experiment = e, .run = run};
         if (run->is_excluded)
             continue;
         task.wants_free_figures = pcs_experiment_run_is_tested(e, (uint64_t)(run - e->runs));
+        if (pcs_simulator_for(&run->scenario) == PCS_ON_SMPI &&
+            pcs_launcher_options_adopt(&work->launcher, &run->scenario, error) != PCS_OK)
+            return PCS_FAILED;
         if (pcs_scenario_run_id(&run->scenario, task.id) < 0 ||
             PCS_GROW(work->tasks, work->tasks_n) < 0)
-            return -1;
+            return PCS_FAIL(error, "out of memory");
         work->tasks[work->tasks_n++] = task;
     }
-    return 0;
+    return PCS_OK;
 }
 
 /* Two combinations can be the same run, and only one thread may write its folder. */
@@ -115,13 +120,14 @@ enum pcs_status pcs_validate_simulate(const struct pcs_experiment_list *list,
                                       struct pcs_error *error)
 {
     struct work work = {.list = list, .request = request};
-    int rc = 0;
+    enum pcs_status status = PCS_OK;
 
-    *signal = 0;
-    for (int i = 0; rc == 0 && i < list->n; i++)
-        rc = add_tasks(&work, &list->experiments[i]);
-    const enum pcs_status status =
-        rc < 0 ? PCS_FAIL(error, "out of memory") : do_tasks(&work, signal, error);
+    for (int i = 0; status == PCS_OK && i < list->n; i++)
+        status = add_tasks(&work, &list->experiments[i], error);
+    *signal = work.launcher.signal;
+    pcs_launcher_options_fini(&work.launcher);
+    if (status == PCS_OK)
+        status = do_tasks(&work, signal, error);
     for (int i = 0; i < list->n; i++)
         pcs_experiment_compare(&list->experiments[i]);
     free(work.tasks);

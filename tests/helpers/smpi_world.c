@@ -100,6 +100,7 @@ void smpi_world_run_on(const struct pcs_platform_spec *spec, int ranks,
     int argc = (int)(sizeof argv / sizeof *argv) - 1;
     simgrid_init(&argc, argv);
     SMPI_init();
+    sg_cfg_set_int("smpi/np", ranks); /* Timed waits then work as under smpirun. */
     simgrid_load_platform(platform);
     unlink(platform);
     SMPI_app_instance_register("app", rank_body, ranks);

@@ -10,6 +10,7 @@
  * cancelled stands last: SMPI's MPI_Waitany does not wait where it finds one, and answers
  * MPI_UNDEFINED. SimGrid throws two exceptions for it, which takes longer than a message.
  */
+#include <pthread.h>
 #include <string.h>
 
 #include <simgrid/actor.h>
@@ -182,17 +183,33 @@ static int look(struct pcs_end *const *ends, MPI_Request *requests, int n, MPI_R
 struct alarm {
     double after_s;
     MPI_Request bell;
+    pthread_t waiter;
     bool has_rung;
 };
 
 /* End the wait of whoever has started it: the first wait for a cancelled receive ends all others.
-   It must be MPI_Wait. MPI_Waitany and MPI_Testany wake the other actor from outside SimGrid's
-   kernel, and with thread contexts that actor then never runs. */
+   MPI_Wait needs an MPI_COMM_WORLD. A rank has one, but other actors do only under smpirun. */
 static void ring(MPI_Request bell)
 {
     MPI_Cancel(&bell);
     MPI_Wait(&bell, MPI_STATUS_IGNORE);
     forget_pointer();
+}
+
+/* smpirun always sets smpi/np. In a program that embeds SMPI, MPI_Waitany replaces MPI_Wait. It
+   wakes the waiter from outside SimGrid's kernel, which fails if thread contexts put it on another
+   thread. */
+static void ring_alarm(const struct alarm *alarm)
+{
+    MPI_Request bell = alarm->bell;
+    if (sg_cfg_get_int("smpi/np") > 0 || !pthread_equal(alarm->waiter, pthread_self())) {
+        ring(bell);
+        return;
+    }
+    MPI_Cancel(&bell);
+    wait_any(NULL, 0, &bell, 1);
+    forget_pointer();
+    pcs_test(&bell); /* That wait has not completed the request. */
 }
 
 static void ring_later(int argc, char *argv[])
@@ -204,12 +221,12 @@ static void ring_later(int argc, char *argv[])
     sg_actor_sleep_for(alarm->after_s);
     pcs_smpi_forget_work_of_others();
     alarm->has_rung = true;
-    ring(alarm->bell);
+    ring_alarm(alarm);
 }
 
 static int wait_until(struct pcs_end *const *ends, MPI_Request *requests, int n, double limit_s)
 {
-    struct alarm alarm = {.after_s = limit_s};
+    struct alarm alarm = {.after_s = limit_s, .waiter = pthread_self()};
     start_idle_receive(&alarm.bell);
     sg_actor_t other = sg_actor_init("alarm", sg_host_self());
     sg_actor_set_data(other, &alarm);
@@ -221,7 +238,7 @@ static int wait_until(struct pcs_end *const *ends, MPI_Request *requests, int n,
     forget_pointer();
     if (!alarm.has_rung) {
         sg_actor_kill(other);
-        ring(alarm.bell);
+        ring_alarm(&alarm);
     }
     sg_actor_join(other, -1);
     pcs_smpi_forget_work_of_others();

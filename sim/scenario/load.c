@@ -321,8 +321,8 @@ int pcs_scenario_load_tree(struct pcs_document *document, struct pcs_node *root,
                                       pcs_seed_files_stated_seed(root) + context.later_seeds,
                                   .cache = context.cache};
     struct pcs_stored_scenario stored = {.is_unedited = false};
-    int rc = pcs_seed_files_expand(&loaded.seed_files, document, root) < 0 ||
-                     pcs_stored_scenario_open(&stored, document, root) < 0
+    int rc = pcs_stored_scenario_open(&stored, document, root, loaded.seed_files.seed) < 0 ||
+                     pcs_seed_files_expand(&loaded.seed_files, document, root) < 0
                  ? pcs_error_set(error, "out of memory")
                  : read_tree(document, root, &stored, &loaded, error);
 

@@ -6,6 +6,7 @@
 #include <sha2.h>
 
 #include "analysis/results/result_names.h"
+#include "sim/base/version/stored_format.h"
 #include "sim/scenario/data_digest.h"
 
 static bool has_hash(const char *path, const char *start)
@@ -29,9 +30,9 @@ static bool exists(const char *path)
 }
 
 /* Look for the longest end of a path, from the result folder upwards. */
-static bool search(const char *folder, const char *path, struct pcs_file_path *found)
+static bool search(const char *folder, const char *path, size_t kept, struct pcs_file_path *found)
 {
-    for (const char *end = path; end; end = strchr(end + 1, '/')) {
+    for (const char *end = path; end && strlen(end) >= kept; end = strchr(end + 1, '/')) {
         for (struct pcs_file_path above = pcs_path("%s", folder); above.text[1];
              above = pcs_path_directory(above.text)) {
             *found = pcs_path("%s%s", above.text, end);
@@ -42,23 +43,84 @@ static bool search(const char *folder, const char *path, struct pcs_file_path *f
     return false;
 }
 
-/** @return whether @p found is to be read instead of @p path */
-static bool find_file(struct pcs_stored_scenario *stored, const char *path,
-                      struct pcs_file_path *found)
+/* A copy of a project uses its own file, unless only the original has the stored contents. */
+static bool find_by_manifest(const struct pcs_stored_scenario *stored, const char *path,
+                             struct pcs_file_path *found)
 {
     const struct pcs_manifest_file file = pcs_manifest_find_file(&stored->manifest, path);
 
-    /* A copy of a project uses its own file, unless only the original has the stored contents. */
-    if (file.relative) {
-        *found = pcs_path("%s/%s", stored->folder.text, file.relative);
-        if (exists(found->text) && !pcs_path_is_same(found->text, path))
-            return has_hash(found->text, file.sha256) || !has_hash(path, file.sha256);
-    }
-    if (exists(path) || !search(stored->folder.text, path, found))
+    if (!file.relative)
+        return false;
+    *found = pcs_path("%s/%s", stored->folder.text, file.relative);
+    return exists(found->text) && !pcs_path_is_same(found->text, path) &&
+           (has_hash(found->text, file.sha256) || !has_hash(path, file.sha256));
+}
+
+/** @param kept  the length of the end of @p path that @p found must have too */
+static bool find_if_gone(struct pcs_stored_scenario *stored, const char *path, size_t kept,
+                         struct pcs_file_path *found)
+{
+    if (exists(path) || !search(stored->folder.text, path, kept, found))
         return false;
     pcs_words_add(&stored->notes, "%s: note: the file is gone, so %s is read instead", path,
                   found->text);
     return true;
+}
+
+static struct pcs_file_path with_seed(const char *marked, uint64_t seed)
+{
+    return pcs_path_fill(marked, PCS_SEED_MARK, seed);
+}
+
+/** Replace the end of @p path by @p marked_end. @return whether that is its end for @p seed */
+static bool restore_mark(struct pcs_file_path *path, const char *marked_end, uint64_t seed)
+{
+    const struct pcs_file_path end = with_seed(marked_end, seed);
+    const int head = (int)strlen(path->text) - (int)strlen(end.text);
+
+    if (head < 0 || strcmp(path->text + head, end.text) != 0)
+        return false;
+    *path = pcs_path("%.*s%s", head, path->text, marked_end);
+    return true;
+}
+
+/* The files of all seeds move together, but the manifest knows only that of the stored seed. */
+static bool find_seed_files(struct pcs_stored_scenario *stored, const char *marked,
+                            struct pcs_file_path *found)
+{
+    const char *end = strstr(marked, PCS_SEED_MARK);
+    struct pcs_file_path known;
+
+    if (!end || exists(marked))
+        return false;
+    while (*end != '/')
+        end--;
+    if (find_by_manifest(stored, with_seed(marked, stored->stored_seed).text, &known) &&
+        realpath(known.text, found->text) && restore_mark(found, end, stored->stored_seed) &&
+        exists(with_seed(found->text, stored->seed).text))
+        return true;
+    return find_if_gone(stored, with_seed(marked, stored->seed).text,
+                        strlen(with_seed(end, stored->seed).text), found) &&
+           restore_mark(found, end, stored->seed);
+}
+
+/** @return whether @p found is to be read instead of @p path */
+static bool find_file(struct pcs_stored_scenario *stored, const char *path,
+                      struct pcs_file_path *found)
+{
+    const char *mark = strstr(path, PCS_SEED_MARK);
+
+    return find_by_manifest(stored, path, found) || find_seed_files(stored, path, found) ||
+           find_if_gone(stored, path, mark ? strlen(mark) : 0, found);
+}
+
+static uint64_t read_stored_seed(const struct pcs_node *root)
+{
+    const struct pcs_node *node = pcs_node_at(root, "seed");
+
+    while (node && node->replaced)
+        node = node->replaced;
+    return node ? strtoull(node->text, NULL, 10) : 0;
 }
 
 static int relocate(struct pcs_stored_scenario *stored, struct pcs_document *document,
@@ -80,13 +142,13 @@ static int relocate(struct pcs_stored_scenario *stored, struct pcs_document *doc
 }
 
 int pcs_stored_scenario_open(struct pcs_stored_scenario *stored, struct pcs_document *document,
-                             struct pcs_node *root)
+                             struct pcs_node *root, uint64_t seed)
 {
     const struct pcs_source *source = root->place.source;
     const char *slash = strrchr(source->name, '/');
     struct pcs_error ignored; /* Without a manifest, it is an ordinary scenario. */
 
-    *stored = (struct pcs_stored_scenario){.is_unedited = false};
+    *stored = (struct pcs_stored_scenario){.seed = seed};
     if (!source->has_places || strcmp(slash ? slash + 1 : source->name, PCS_SCENARIO_YAML) != 0 ||
         !realpath(pcs_path_directory(source->name).text, stored->folder.text))
         return 0;
@@ -94,6 +156,7 @@ int pcs_stored_scenario_open(struct pcs_stored_scenario *stored, struct pcs_docu
     if (!stored->manifest.is_ours)
         return 0;
     stored->is_unedited = pcs_stored_scenario_is_unedited(&stored->manifest, source->name);
+    stored->stored_seed = read_stored_seed(root);
     return relocate(stored, document, root);
 }
 

@@ -13,6 +13,7 @@
 struct pcs_stored_scenario {
     struct pcs_manifest manifest; /**< is_ours is false if the scenario is not a stored one */
     struct pcs_file_path folder;
+    uint64_t seed, stored_seed;
     bool is_unedited, has_overrides;
     struct pcs_words notes; /**< lines for the user */
 };
@@ -21,10 +22,11 @@ struct pcs_stored_scenario {
  * If @p root is a stored scenario, point its paths to where the files are now. Blocks.
  *
  * @param stored  must be released whatever the result
+ * @param seed    of the run that is loaded; paths keep their {seed}
  * @return 0, or -1 without memory
  */
 int pcs_stored_scenario_open(struct pcs_stored_scenario *stored, struct pcs_document *document,
-                             struct pcs_node *root);
+                             struct pcs_node *root, uint64_t seed);
 void pcs_stored_scenario_close(struct pcs_stored_scenario *stored);
 
 /** @return whether a missing key was zero in the stored run; see PCS_FORM_WITHOUT_ZEROS */

@@ -11,10 +11,12 @@
 #include "analysis/charts/gnuplot_text.h"
 #include "analysis/charts/run_tables.h"
 #include "analysis/charts/tradeoff.h"
+#include "sim/base/version/installed.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/report/plot_directory.h"
 #include "sim/run/launch/child.h"
+#include "sim/scenario/compat/data_tree.h"
 
 /* Runs that get plots of their own. More would be hundreds of files. */
 #define RUNS_MAX 16
@@ -28,6 +30,7 @@ struct plotting {
     const struct pcs_settings *settings;
     const struct pcs_plot_selection *selection; /**< NULL: all plots, in the usual formats */
     bool lacks_gnuplot;
+    bool uses_shipped_scripts; /**< those of PCOLLSIM_DATA are too old */
 };
 
 static bool is_wanted(const struct plotting *plotting, const char *name)
@@ -70,19 +73,34 @@ static bool close_file(const struct plotting *plotting, FILE *out)
 
 /* ---- scripts ------------------------------------------------------------------------------ */
 
+static bool choose_scripts(struct plotting *plotting)
+{
+    struct pcs_error error;
+    const int is_old = pcs_compat_has_old_plot_style(getenv("PCOLLSIM_DATA"), &error);
+
+    plotting->uses_shipped_scripts = is_old > 0;
+    if (plotting->uses_shipped_scripts)
+        fputs("pcollsim report: note: the plot scripts in PCOLLSIM_DATA are missing or too old for "
+              "this release, so the installed ones are used\n",
+              stderr);
+    return is_old >= 0 || fail(error.text);
+}
+
 /** Copy a script of analysis/plots, with style.gp in place of the line that loads it. */
-static bool copy_script(const char *name, FILE *out)
+static bool copy_script(const struct plotting *plotting, const char *name, FILE *out)
 {
     char file[NAME_SIZE], *line = NULL;
     size_t room = 0;
 
     snprintf(file, sizeof file, "analysis/plots/%s.gp", name);
-    char *path = pcs_data_file(file);
+    char *path = plotting->uses_shipped_scripts ? pcs_shipped_data(file) : pcs_data_file(file);
+    if (!path && plotting->uses_shipped_scripts)
+        return fail_with_errno(file);
     FILE *in = path ? fopen(path, "re") : NULL;
     bool is_good = in || (path && fail_with_errno(path));
     while (is_good && getline(&line, &room, in) > 0) {
         if (strncmp(line, "load ", strlen("load ")) == 0 && strstr(line, "\"style.gp\""))
-            is_good = copy_script("style", out);
+            is_good = copy_script(plotting, "style", out);
         else
             fputs(line, out);
     }
@@ -116,7 +134,7 @@ static FILE *begin_script(const struct plotting *plotting, const char *name, con
         pcs_gnuplot_string(title, out);
         fputs("\n\n", out);
     }
-    if (copy_script(base, out))
+    if (copy_script(plotting, base, out))
         return out;
     fclose(out);
     return NULL;
@@ -346,7 +364,7 @@ static int plot_all(struct plotting *plotting, const struct pcs_chart_layout *la
     const struct pcs_report *report = plotting->report;
     const bool has_charts = report->runs_n > 1 || !has_own_plots(report->runs);
 
-    if (!write_table(plotting, "report", pcs_report_csv) ||
+    if (!choose_scripts(plotting) || !write_table(plotting, "report", pcs_report_csv) ||
         (has_charts && !plot_charts(plotting, layout)) || !plot_curves(plotting, has_charts) ||
         !plot_tradeoff(plotting) || !plot_runs(plotting))
         return PCS_EXIT_FAILED;
@@ -398,7 +416,7 @@ enum pcs_plots_outcome pcs_report_draw_selection(const struct pcs_report *report
     const bool is_good =
         (pcs_chart_layout_init(&layout, report, report->options.axis, &error) == 0 ||
          fail(error.text)) &&
-        plot_charts(&plotting, &layout) &&
+        choose_scripts(&plotting) && plot_charts(&plotting, &layout) &&
         (!is_wanted(&plotting, PCS_TRADEOFF_NAME) || plot_tradeoff(&plotting)) &&
         (!is_wanted(&plotting, "loss") || plot_curves(&plotting, true));
     const bool lacks_memory = !is_good && errno == ENOMEM;

@@ -1,7 +1,16 @@
 #include "sim/scenario/compat/data_tree.h"
 
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text/file.h"
 #include "sim/base/text/path.h"
 #include "sim/base/text/yaml.h"
+
+#define STYLE "analysis/plots/style.gp"
+#define STYLE_BYTES_MAX (1 << 22)
+/* Of the functions that generated scripts call, this one was added last to style.gp. */
+#define NEWEST_FUNCTION "find_rows"
 
 bool pcs_compat_is_format_0_tree(const char *directory)
 {
@@ -15,4 +24,22 @@ bool pcs_compat_is_format_0_tree(const char *directory)
     const bool is_scenario = root && pcs_node_at(root, "ranks");
     pcs_document_fini(&document);
     return is_scenario;
+}
+
+int pcs_compat_has_old_plot_style(const char *directory, struct pcs_error *error)
+{
+    char *text;
+    size_t length;
+
+    if (!directory || !*directory)
+        return 0;
+    if (!pcs_path_has(directory, STYLE))
+        return 1;
+    const struct pcs_file_path path = pcs_path("%s/" STYLE, directory);
+    if (pcs_text_file_read(&(struct pcs_source){.name = path.text}, STYLE_BYTES_MAX, &text, &length,
+                           error) < 0)
+        return -1;
+    const bool is_old = !strstr(text, NEWEST_FUNCTION);
+    free(text);
+    return is_old;
 }

@@ -375,6 +375,12 @@ bool pcs_log_names_time(const char *text)
     return pcs_log_has_word(text, TIMES " t ");
 }
 
+bool pcs_log_names_phase(const char *text)
+{
+    return pcs_log_has_word(text,
+                            TIMERS " fetch preprocess preprocessing augment augmentation logging ");
+}
+
 bool pcs_log_is_duration(enum pcs_log_role role)
 {
     return role >= PCS_LOG_WHOLE && role <= PCS_LOG_UNKNOWN;
@@ -397,7 +403,7 @@ bool pcs_log_option_may_name(const char *option, const char *text)
 
 enum pcs_log_role pcs_log_role_as_timer(const char *text)
 {
-    char timer[PCS_LOG_NAME_SIZE];
+    char timer[PCS_LOG_NAME_SIZE + sizeof " time"];
 
     snprintf(timer, sizeof timer, "%s time", text);
     return pcs_log_name_read(timer).role;

@@ -56,6 +56,10 @@ struct pcs_log_name pcs_log_name_read_averaged(const char *text);
 /** @return whether the name is like "forward" or "compute", without a unit or the word time */
 bool pcs_log_is_bare_pass(const char *text);
 
+/** @return whether the name is that of a phase of a step, such as "data" or "optimizer". Words that
+ *          also name other quantities, such as "load", "io" and "grad", do not count. */
+bool pcs_log_names_phase(const char *text);
+
 /** @return whether the role is that of a duration within one step */
 bool pcs_log_is_duration(enum pcs_log_role role);
 

@@ -232,6 +232,21 @@ static int check_units(struct pcs_logs *logs)
     return 0;
 }
 
+/* "data 0.15" is neither a count nor a load average. */
+static bool looks_like_timer(const struct pcs_logs *logs, int metric)
+{
+    bool has_fraction = false;
+
+    if (!pcs_log_names_phase(logs->metrics[metric].title))
+        return false;
+    struct pcs_delay_table *table =
+        pcs_sum_sample(logs, pcs_sum_of(pcs_bit(metric)), pcs_bit(metric));
+    for (size_t i = 0; table && i < (size_t)table->ranks * table->steps; i++)
+        has_fraction |= table->values[i] > floor(table->values[i]);
+    pcs_delay_table_destroy(table);
+    return has_fraction;
+}
+
 /* Where the other times have a unit, "load 3.10" may be no time, unless the step needs it. */
 static int check_bare_words(struct pcs_logs *logs)
 {
@@ -246,8 +261,10 @@ static int check_bare_words(struct pcs_logs *logs)
             continue;
         const struct pcs_sum_figures figures = pcs_sum_describe(logs, pcs_sum_of(pcs_bit(i)));
         const double own_s = pcs_sum_describe(logs, own).mean;
+        const bool is_grave =
+            figures.lowest > DOUBTFUL_SHARE_MAX * own_s && !looks_like_timer(logs, i);
         if (figures.highest > PCS_NEGLIGIBLE * own_s &&
-            pcs_logs_doubt(logs, figures.lowest > DOUBTFUL_SHARE_MAX * own_s, pcs_bit(i),
+            pcs_logs_doubt(logs, is_grave, pcs_bit(i),
                            "has no unit, unlike the other times, and may be no time", without) < 0)
             return -1;
     }

@@ -43,10 +43,9 @@ static double take_number(const char **text)
 }
 
 /* Overheads are fitted lines, so the slope or the intercept of a segment may be negative. SMPI
-   takes a negative overhead for 0. Only a line that is negative for all sizes is refused. */
+   takes a negative overhead for 0. */
 static bool is_good_row(const char **text, const struct rule *rule)
 {
-    double numbers[2] = {0};
     int n = 0;
 
     for (; **text == ':'; n++) {
@@ -54,23 +53,22 @@ static bool is_good_row(const char **text, const struct rule *rule)
         const double number = take_number(text);
         if (isnan(number) || (rule->numbers == 1 && number < rule->least))
             return false;
-        if (n < 2)
-            numbers[n] = number;
     }
-    return n >= rule->numbers && (numbers[0] >= 0 || numbers[1] > 0);
+    return n >= rule->numbers;
 }
 
 static bool is_good(const char *value, const struct rule *rule)
 {
     if (rule->numbers == 0)
         return take_number(&value) >= rule->least;
+    value += strspn(value, ";"); /* SMPI skips empty rows. */
     while (*value) {
         char *end;
         const long size = strtol(value, &end, 10);
         value = end + strspn(end, " ");
         if (size < 0 || size > INT_MAX || !is_good_row(&value, rule) || (*value && *value != ';'))
             return false;
-        value += *value == ';';
+        value += strspn(value, ";");
     }
     return true;
 }

@@ -69,12 +69,13 @@ overheads 0:0:0
 call 0 run s.yaml -o free
 overheads '0:0:0;100000:8e-7:-5e-14;200000:-1e-6:1e-9'
 runs_as free
-overheads 0:0:-1e-9 # SMPI takes a negative overhead for 0.
-runs_as free
-for table in 0:-1us:0 0:1us:nan; do
-    overheads $table
-    refused "p.xml:4: smpi/os: '$table'; expected SIZE:"
+# SMPI takes a negative overhead for 0, and skips empty rows.
+for table in 0:0:-1e-9 0:-1us:0 ';0:0:0;;4096:0:0'; do
+    overheads "$table"
+    runs_as free
 done
+overheads 0:1us:nan
+refused "p.xml:4: smpi/os: '0:1us:nan'; expected SIZE:"
 setting 'id="smpi/lat-factor" value="0:-1"'
 refused "p.xml:4: smpi/lat-factor: '0:-1'; expected SIZE:"
 exit "$failed"

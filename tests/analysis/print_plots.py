@@ -129,6 +129,8 @@ class Plots(Case):
     def test_each_kind_has_a_style_of_its_own_whatever_else_is_drawn(self):
         kinds = re.findall(r"^ {8}([a-z-]+) ", self.pcollsim("info", "kinds"), re.M)
         self.assertIn("gossip", kinds)
+        policies = [f"{kind}+policy" for kind in ("solo", "majority", "quorum", "backup-workers")]
+        kinds += policies
         series = kinds + ["solo"]
         names = ", ".join(f"'{kind}'" for kind in series)
         self.gnuplot(STYLE, "-e", f"series = {len(series)}; array series_kind[series] = [{names}];"
@@ -138,6 +140,8 @@ class Plots(Case):
         looks = {kind: (colour.lower(), mark) for kind, (colour, _, mark) in zip(kinds, styles)}
         self.assertEqual(len(set(looks.values())), len(kinds))
         self.assertEqual(looks["majority"], ("#009e73", "11"))
+        self.assertNotIn(looks["sync"][0], [looks[kind][0] for kind in policies])
+        self.assertFalse({("#000000", cross) for cross in "123"} & set(looks.values()))
         self.assertEqual(styles[-1][2], looks["solo"][1])
         self.assertNotEqual(styles[-1][1], styles[kinds.index("solo")][1])
 

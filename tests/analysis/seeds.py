@@ -44,6 +44,14 @@ class Variation(Case):
         self.assertEqual([(row["ci_low"], row["ci_high"], row["method"]) for row in rows],
                          [("", "", "the seeds changed nothing: no interval")] * 3)
 
+    def test_unequal_numbers_of_runs_are_not_called_one_of_each(self):
+        for name, kind, seed in ("a", "sync", 1), ("b", "majority", 1), ("c", "majority", 2):
+            scenario = self.write("job.yaml", {**job("trace.csv", kind), "seed": seed})
+            self.pcollsim("run", scenario, "-o", name)
+        self.assertIn("One run of each.", one_line(self.pcollsim("report", "a", "b")))
+        self.assertIn("Some settings have only one run.",
+                      one_line(self.pcollsim("report", "a", "b", "c")))
+
     def test_a_fixed_trace_is_named_if_only_initiators_vary(self):
         self.assertIn(FIXED, one_line(self.sweep(job("trace.csv"), KINDS, repeat=3)))
         self.assertIn("initiators", self.pcollsim("report", "sweep", "--format", "html"))

@@ -357,6 +357,8 @@ void pcs_report_view_say(const struct pcs_report *report, struct pcs_report_view
     if (seeds > 1)
         pcs_string_add(&view->certainty, "Means over %d%s runs.", seeds,
                        report->runs_n > seeds * report->groups_n ? " or more" : "");
+    else if (report->runs_n > report->groups_n)
+        pcs_string_add(&view->certainty, "Some settings have only one run.");
     else
         pcs_string_add(&view->certainty, "One run%s.", report->groups_n > 1 ? " of each" : "");
 }

@@ -119,7 +119,7 @@ static char *name_metric(const char *words, const struct pcs_sheet *sheet)
     const bool may_count = sheet->columns_n == 1 && sheet->columns[0].fractions == 0;
     const bool is_timer = (role == PCS_LOG_OTHER || (role == PCS_LOG_STEP && !may_count)) &&
                           pcs_log_role_as_timer(words) != PCS_LOG_UNKNOWN;
-    char name[PCS_LOG_NAME_SIZE];
+    char name[PCS_LOG_NAME_SIZE + sizeof "_time"];
 
     snprintf(name, sizeof name, "%s%s%s", words, is_timer && *words ? "_" : "",
              is_timer ? "time" : "");

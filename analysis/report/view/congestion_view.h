@@ -15,7 +15,7 @@
 struct pcs_congestion_view {
     char heading[PCS_VIEW_TEXT_SIZE], summary[2 * PCS_VIEW_TEXT_SIZE],
         links_heading[4 * PCS_VIEW_TEXT_SIZE];
-    char note[PCS_VIEW_TEXT_SIZE]; /**< on degraded links, or on what is not shown; or "" */
+    char note[2 * PCS_VIEW_TEXT_SIZE]; /**< on degraded links, or on what is not shown; or "" */
     char slowest_name[PCS_VIEW_TEXT_SIZE];
     const char *rows_heading;
     /** The mean and the slowest round of a single setting, or the mean round of each setting. */

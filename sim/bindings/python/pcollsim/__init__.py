@@ -2,7 +2,11 @@
 
 Unlike pcoll_torch, this package does not import PyTorch.
 """
+import sys
 from typing import TYPE_CHECKING, Any
+
+if sys.version_info < (3, 9):
+    raise ImportError("pcollsim needs Python 3.9 or newer")
 
 __all__ = ["CaveatWarning", "Error", "Run", "Sweep", "policy", "run", "sweep"]
 

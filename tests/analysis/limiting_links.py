@@ -45,8 +45,11 @@ class LimitingLinks(MessagesCase):
         self.run_with(TREE, "ranks=8", "platform.leaf_hosts=4", "collective.buckets=64")
         self.check_shares()
         for row in read("run/messages.csv"):
-            crosses = int(row["sender"]) // 4 != int(row["receiver"]) // 4
-            self.assertRegex(row["limiting_link"], "^leaf-" if crosses else "^node-")
+            # A leaf has one uplink. Of two links with equal loads, the earlier on the route counts.
+            leaf = int(row["sender"]) // 4
+            crosses = leaf != int(row["receiver"]) // 4
+            self.assertEqual(row["limiting_link"],
+                             f"leaf-up-l{leaf}-0" if crosses else f"node-up-{row['sender']}")
 
     def test_a_degraded_link_comes_first_without_any_contention(self):
         for scale in 1, 16:

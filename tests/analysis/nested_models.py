@@ -1,4 +1,5 @@
 """Models inside models work alike on all machines, and in all commands."""
+import random
 import unittest
 from pathlib import Path
 
@@ -34,6 +35,16 @@ class Nested(Case):
         self.assertEqual(len(set(expected.values())), 64)
         for machine in "rounds", "smpi":
             self.assert_same_draws(self.draws(JOB, "--machine", machine), expected)
+
+    def test_ranges_select_their_union_however_they_overlap(self):
+        rng = random.Random(1)
+        drawn = [[sorted(rng.choices(range(30), k=2)) for _ in range(4)] for _ in range(12)]
+        for ranges in [[(0, 29), (5, 5)], *drawn]:
+            text = ",".join(f"{first}-{last}" for first, last in ranges)
+            model = {"distribution": "where", "steps": text, "of": constant("1ms")}
+            times = self.draws({**JOB, "ranks": 2, "steps": 30, "workload": {"compute": model}})
+            self.assertEqual({int(step) for (_, step), seconds in times.items() if seconds > 0},
+                             {step for first, last in ranges for step in range(first, last + 1)})
 
     def test_smpi_reads_a_trace_at_the_greatest_depth(self):
         Path("trace.csv").write_text("rank,step,seconds\n0,0,0.25\n")

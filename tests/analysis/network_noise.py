@@ -13,6 +13,8 @@ JOB = {"ranks": 16, "steps": 2, "warmup": 0, "costs": {"preset": "ideal"},
        "collective": {"kind": "sync", "bytes": 1024, "schedule": "recursive-doubling"}}
 CONSTANT = "{distribution: constant, value: 1ms}"
 DELAY, PER_MB = "platform.message_delay=", "platform.message_delay_per_mb="
+HEAVY_NOISE = DELAY + "{distribution: lognormal, median: 100us, sigma: 2}"
+STRAGGLERS = "workload.compute={distribution: exponential, mean: 200us}"
 
 
 class NoiseCase(Case):
@@ -97,19 +99,30 @@ class Draws(NoiseCase):
         self.assertEqual(hit["majority"], hit["sync"])
         self.assertEqual(hit["solo"], hit["sync"])
 
-    def test_every_kind_trains_or_ends_under_heavy_noise(self):
-        noise = DELAY + "{distribution: lognormal, median: 100us, sigma: 2}"
-        for kind in "solo", "majority", "wagma", "gossip", "oktopk", "topkdsa", "gtopk":
+    def test_noise_delays_kinds_that_wait_but_does_not_change_their_training(self):
+        for kind in "sync", "gossip", "oktopk", "topkdsa", "gtopk":
             with self.subTest(kind):
-                self.run_with(noise, f"collective={{kind: {kind}, bytes: 64KiB}}", "steps=40",
-                              "workload.compute={distribution: exponential, mean: 200us}")
-        training = ("collective={kind: sync}", "ranks=4", "steps=8",
-                    "train={model: hyperplane, dimensions: 8, points: 64, batch: 8}",
-                    "train.eval_points=8")
-        self.run_with(*training, folder="quiet")
-        self.run_with(*training, noise)
-        self.assertEqual(read("run/training.csv")[-1]["loss"],
-                         read("quiet/training.csv")[-1]["loss"])
+                training = (f"collective={{kind: {kind}}}", "steps=40", STRAGGLERS,
+                            "train={model: hyperplane, dimensions: 1000, points: 64, batch: 16}",
+                            "train.eval_points=8", "train.rate=0.001")
+                quiet_s = self.run_with(*training, folder="quiet")
+                self.assertGreater(self.run_with(*training, HEAVY_NOISE), 2 * quiet_s)
+                quiet, noisy = ([float(row["loss"]) for row in read(f"{folder}/training.csv")]
+                                for folder in ("quiet", "run"))
+                self.assertNotEqual(quiet[0], quiet[-1])
+                self.assertEqual(noisy, quiet)
+
+    def test_partial_kinds_take_each_gradient_in_time_under_heavy_noise(self):
+        for kind in "solo", "majority", "wagma":
+            with self.subTest(kind):
+                self.run_with(HEAVY_NOISE, STRAGGLERS, "steps=40",
+                              f"collective={{kind: {kind}, bytes: 64KiB, sync_period: 10}}")
+                calls = read("run/steps.csv")
+                self.assertEqual(len(calls), 40 * JOB["ranks"])
+                for call in calls:  # Every tenth round waits for all ranks.
+                    step = int(call["step"])
+                    self.assertIn(int(call["taken_round"]), range(step, step - step % 10 + 10))
+                self.assertTrue(any(call["taken_round"] != call["step"] for call in calls))
 
     def test_no_noise_keeps_the_run_id(self):
         self.run_with(folder="quiet")

@@ -120,6 +120,14 @@ class Recordings(Case):
         self.record("lighter", "majority", waiting(0.92))
         self.assertRegex(self.finding("sync", "lighter"), "^Cannot tell .*unequal-work.* by 8 %")
 
+    def test_vanished_stragglers_are_no_gain(self):
+        """Both jobs compute for 20 ms on average, but only one has a rank that takes 30 ms."""
+        self.record("sync", "sync", waiting())
+        self.record("even", "solo", [steady(0.02, 0.02)] * 2)
+        self.assertEqual(self.groups("speedup_goodput", "sync", "even"), [])
+        self.assertRegex(self.finding("sync", "even"),
+                         "^Cannot tell .*no-baseline.* 20 ms on average and 20 ms .* 20 ms and 30")
+
     def test_each_workload_has_its_own_baseline(self):
         for scale in 1, 1.05, 2:
             self.record(f"all/sync-{scale}", "sync", waiting(scale))
@@ -193,13 +201,14 @@ class Recordings(Case):
                       "active, bytes_sent, messages_sent, loss, lag\n",
                       self.refused("report", "steps.csv"))
 
-    def test_recordings_of_pcoll_torch(self):
+    def test_recordings_of_all_releases(self):
         for manifest in sorted(SOURCE.glob("tests/releases/*/recordings/*/recording.yaml")):
             with self.subTest(manifest):
                 ranks = [read(path) for path in manifest.parent.glob("rank-*.csv")]
                 rows = [row for rank in ranks for row in rank]
                 on_time = sum(row["round"] == row["taken_round"] for row in rows) / len(rows)
-                figures = self.figures(manifest.parent)
+                is_of_library = "libpcoll" in manifest.read_text()  # It includes the warm-up.
+                figures = self.figures(manifest.parent, *["--warmup=0"] * is_of_library)
                 self.assert_near(figures["active_mean"], on_time * len(ranks))
                 self.assert_near(figures["latency_mean_s"],
                                  sum(float(row["wait_s"]) for row in rows) / len(rows))

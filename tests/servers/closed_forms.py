@@ -59,6 +59,27 @@ class ClosedForms(ServerCase):
                 self.assert_near(summary["step_time_s"],
                                  1e-3 + 2 * (ranks - 1) * size / servers / rate, 0.01)
 
+    def test_a_server_adds_each_gradient_and_updates_once(self):
+        """A pass over 1,000 bytes at 1 us per byte takes 1 ms, and messages take microseconds."""
+        for servers, reduce_ms, take_ms in (1, 2, 0), (1, 0, 5), (1, 2, 5), (2, 2, 5):
+            with self.subTest(servers=servers, reduce_ms=reduce_ms, take_ms=take_ms):
+                summary = self.simulate(job(
+                    compute=constant("10ms"), steps=6,
+                    costs={"preset": "ideal", "reduce": f"{reduce_ms}us", "take": f"{take_ms}us"},
+                    collective={"arrivals": RANKS, "servers": servers, "bytes": 1000}))
+                self.assert_near(summary["step_time_s"],
+                                 (10 + (RANKS * reduce_ms + take_ms) / servers) / 1000)
+
+    def test_a_server_on_a_shared_core_delays_its_rank(self):
+        """Rank 0 computes for 100 ms, while its server adds the other gradients in 2 ms each."""
+        for progress, lost_ms in ("own", 0), ("shared", 2 * (RANKS - 1)):
+            scenario = job(compute=constant("10ms"), steps=6,
+                           costs={"preset": "ideal", "reduce": "2us", "progress": progress},
+                           collective={"arrivals": RANKS, "servers": 1, "bytes": 1000})
+            scenario["workload"]["delay"] = {"distribution": "where", "ranks": 0,
+                                             "of": constant("90ms")}
+            self.assert_near(self.simulate(scenario)["step_time_s"], (100 + lost_ms + 2) / 1000)
+
     def test_every_gradient_is_applied_once_or_left_over(self):
         steps, k, servers = 50, 3, 3
         summary = self.simulate(job(steps=steps, collective={"arrivals": k, "servers": servers}),

@@ -15,8 +15,6 @@
 #define RANKS 16
 #define STEPS 200
 #define TRUTH_STEPS 64000
-/* In this log, four ranks have many slow spells by chance and are taken for slow ones. */
-#define FALSE_ALARM_SEED 27
 
 enum job { LOGNORMAL, PRODUCTION, PAUSES, SPELLS, JOBS };
 
@@ -159,11 +157,37 @@ Test(gains, do_not_depend_on_numbering_start_or_unit)
             for (int i = 0; i < gains.n; i++)
                 cr_expect(holds(gains.rows[i], other.rows[i].mean), "seed %d, change %d, row %d",
                           seed, change, i);
-            /* The false alarm depends on which ranks form a node and which steps form a block. */
-            if (seed != FALSE_ALARM_SEED || change == RESCALE)
+            /* A false alarm depends on which ranks form a node and which steps form a block. */
+            if (change == RESCALE)
                 cr_expect(eq(int, other.has_repair, gains.has_repair), "seed %d", seed);
             if (gains.has_repair && other.has_repair)
                 cr_expect(holds(gains.repair, other.repair.mean), "seed %d", seed);
+        }
+    }
+    pcs_import_result_fini(&production);
+}
+
+/* No rank of these logs is slow for good. The manual admits false alarms in 2 to 3 % of the jobs
+   with slow spells. At 3 %, a count exceeds its mean by three standard deviations in under 1 % of
+   all sets of seeds. */
+Test(healthy_jobs, rarely_get_a_repair)
+{
+    const struct pcs_compare_request request = {.rules = "quorum 50%", .seeds = 1};
+    struct pcs_import_result production = read_production();
+    const int logs = count_logs();
+
+    for (enum job job = 0; job < JOBS; job++) {
+        const double expected = (job == SPELLS ? 0.03 : 0.002) * logs;
+        for (enum change change = 0; change < CHANGES; change++) {
+            int alarms = 0;
+            for (int seed = 1; seed <= logs; seed++) {
+                const uint32_t steps = 64 + (uint32_t)seed * 56 % 300;
+                struct pcs_delay_table *log = draw_log(job, steps, seed, production.table);
+                alarms += compare(change_log(log, change, seed), request).has_repair;
+            }
+            cr_log_info("job %d, change %d: %d of %d", job, change, alarms, logs);
+            cr_expect(le(dbl, alarms, expected + 3 * sqrt(expected)), "job %d, change %d", job,
+                      change);
         }
     }
     pcs_import_result_fini(&production);

@@ -1,5 +1,6 @@
-"""Random jobs whose logs lack a timer, and healthy jobs that resemble them. Each log must give the
-true times or name the straggler. PCS_IMPORT_JOBS sets the number of jobs of each kind."""
+"""Random jobs whose logs lack a timer, and healthy jobs that resemble them. No log may give wrong
+times silently, and at most 1 % may give a warning in place of a clear answer.
+PCS_IMPORT_JOBS sets the number of jobs of each kind."""
 import os
 import random
 import re
@@ -9,7 +10,8 @@ import unittest
 
 from importing import ImportCase, pcollsim, read_trace, write
 
-JOBS = int(os.environ.get("PCS_IMPORT_JOBS", 8))
+JOBS = int(os.environ.get("PCS_IMPORT_JOBS", 8 if os.environ.get("PCS_SANITIZER") else 100))
+UNCLEAR_SHARE_MAX = 0.01
 PER_MS = {"s": 0.001, "ms": 1, "us": 1000}
 REFUSAL = "give --times-are-compute"
 
@@ -75,6 +77,13 @@ class Job:
 
 
 class RandomEvidence(ImportCase):
+    def setUp(self):
+        super().setUp()
+        self.imports, self.unclear = 0, []
+
+    def tearDown(self):
+        self.assertLessEqual(len(self.unclear), UNCLEAR_SHARE_MAX * self.imports, self.unclear)
+
     def for_each_job(self, kind, check, **options):
         for seed in range(JOBS):
             job = Job(f"{kind} {seed}", **options)
@@ -84,11 +93,15 @@ class RandomEvidence(ImportCase):
     def check_true_times(self, job, result):
         """The mean error is that of the timers, and of loading on the ranks that are not slow."""
         self.assertEqual(result.returncode, 0, result.stderr)
-        self.assertNotIn(REFUSAL, result.stderr)
         times = read_trace(result.stdout)
         errors = [abs(1000 * times[r.rank, r.step] - r.own) for r in job.records]
-        self.assertLess(statistics.fmean(errors), 5 + 2 * job.noise, result.stderr)
-        self.assertLess(max(errors), 10 + 12 * job.noise, result.stderr)
+        is_right = (statistics.fmean(errors) < 5 + 2 * job.noise
+                    and max(errors) < 10 + 12 * job.noise)
+        if not is_right:
+            self.assertRegex(" ".join(result.stderr.split()), f"may hide a straggler|{REFUSAL}")
+        self.imports += 1
+        if not is_right or REFUSAL in result.stderr:
+            self.unclear.append(f"{job}: {result.stderr}")
 
     def test_blocking_times_give_the_true_times(self):
         for timers in [
@@ -122,11 +135,11 @@ class RandomEvidence(ImportCase):
         def check(job):
             log = job.write(compute="compute", allreduce="wait")
             result = pcollsim("workload", "import", log, "--column", "compute")
-            self.assertRegex(result.stderr, f"warning: .* that {job.names()} arrives? about")
+            self.assertRegex(result.stderr, f"(?s)warning: .* that {job.names()} arrives? about")
             self.assertLess(max(read_trace(result.stdout).values()), 0.38)
             log = job.write(compute="compute", data="data")
             result = pcollsim("workload", "import", log, "--column", "compute")
-            self.assertRegex(result.stderr, f"warning: .* that {job.names()} loads? for about")
+            self.assertRegex(result.stderr, f"(?s)warning: .* that {job.names()} loads? for about")
         self.for_each_job("column", check)
 
     def test_late_timer_names_the_suspect(self):

@@ -5,7 +5,8 @@ set -eu
 
 usage() {
     cat << 'END'
-usage: ./bootstrap.sh demo | build | docs | wheel | test | lint | test-long | test-cluster | --help
+usage: ./bootstrap.sh demo | build | docs | wheel | test | lint | test-integration |
+                      test-long [PART]... | test-cluster | --help
 
   demo          build, then compare sync, majority and solo under smpirun on a dragonfly and a
                 fat tree; the results go to the directory demo
@@ -14,9 +15,13 @@ usage: ./bootstrap.sh demo | build | docs | wheel | test | lint | test-long | te
   wheel         write a wheel with the program and the Python package to dist; needs micromamba,
                 mamba or conda
   test          build, then test every feature of the simulator
-  lint          run the linters and the static analyzer
-  test-long     run all other checks: sanitizers, exhaustive searches, whole experiments, real MPIs,
-                a browser, pandas, R, and PyTorch from Debian and from conda-forge
+  lint          run the linters and a shallow static analysis
+  test-integration
+                run the commands of all releases, the quick tests under sanitizers, and one check
+                each with real MPIs, PyTorch and a browser; needs micromamba, mamba or conda
+  test-long     run the slow checks: sanitizers, the full static analysis, exhaustive searches, whole
+                experiments, real MPIs, a browser, pandas, R, and four versions of PyTorch. With
+                parts from tests/parts.txt, such as "report sweep", run only their checks
   test-cluster  test sweeps over SSH and Slurm; INSTALLS an SSH server, munge and Slurm
 
 On Debian, missing packages are installed first, as root or with sudo. Elsewhere, without those
@@ -33,17 +38,30 @@ gnuplot-nox fonts-dejavu-core"
 # Unit tests; scripts; the manual page and the CMake example of libpcoll.
 test_packages="libcriterion-dev libjansson-dev libxxhash-dev python3 procps man-db make"
 
-# clang-tidy and mypy read the headers of the MPIs and the types of PyTorch.
-real_packages="mpich libmpich-dev openmpi-bin libopenmpi-dev
-python3-torch python3-numpy python3-tqdm python3-matplotlib python3-setuptools"
-lint_packages="clang-format clang-tidy shellcheck flake8 mypy $real_packages"
-
-# Test hosts; pages in a browser; the tests and the packaging of pcoll_torch; the Debian package;
-# the plots of docs/guides/figures.md; the notebook of examples/policies; the manual's site;
-# faster call stacks for the tests of failed allocations.
-long_packages="$real_packages iproute2 chromium chromium-driver python3-selenium libunwind8
-python3-pytest python3-build python3-venv python3-pip python3-wheel dpkg-dev file
-python3-pandas r-base-core python3-nbclient python3-nbformat python3-ipykernel python3-scipy mkdocs"
+# packages_of GROUP...: what the other tests need. tests/parts.txt names the groups of each part.
+packages_of() {
+    for group; do
+        case $group in
+            analyzer) echo clang-tidy ;;
+            browser) echo chromium chromium-driver python3-selenium ;;
+            linters) echo clang-format shellcheck flake8 mypy ;;
+            manual) echo mkdocs ;;
+            mpi) echo mpich libmpich-dev openmpi-bin libopenmpi-dev iproute2 ;;
+            notebook)
+                echo python3-nbclient python3-nbformat python3-ipykernel python3-scipy \
+                    python3-matplotlib
+                ;;
+            packaging) echo python3-build python3-venv python3-pip python3-wheel dpkg-dev file ;;
+            pandas) echo python3-pandas ;;
+            plots) echo python3-matplotlib r-base-core ;;
+            torch)
+                echo python3-torch python3-numpy python3-tqdm python3-matplotlib \
+                    python3-setuptools python3-pytest iproute2
+                ;;
+            unwind) echo libunwind8 ;; # It speeds up the tests of failed allocations.
+        esac
+    done
+}
 
 # Debian enables the services of these packages when it installs them.
 cluster_packages="openssh-server munge slurm-wlm parallel"
@@ -78,6 +96,7 @@ install_packages() {
     fi
     missing=
     for package in $1; do
+        case "$missing " in *" $package "*) continue ;; esac
         is_installed "$package" || missing="$missing $package"
     done
     if [ -z "$missing" ]; then
@@ -129,9 +148,52 @@ build() {
     cmake --build --preset "${2:-$1}" -j "$(job_count)"
 }
 
-# run_tests PRESET. One test more than there are cores uses the time in which others wait.
+# run_tests PRESET [OPTION]... One test more than there are cores uses the time in which others wait.
 run_tests() {
-    ctest --preset "$1" -j "$(($(job_count) + 1))"
+    ctest --preset "$@" -j "$(($(job_count) + 1))"
+}
+
+# install_for_tests GROUP...
+install_for_tests() {
+    install_packages "$build_packages $test_packages $(packages_of "$@")"
+}
+
+# run_selected PRESET BUILD_PRESET TEST_PRESET LABELS builds nothing if no test has such a label.
+run_selected() {
+    configure "$1"
+    case $(ctest --preset "$3" -L "$4" --show-only 2> /dev/null) in
+        *"Total Tests: 0"*) return ;;
+    esac
+    build "$1" "$2"
+    say "running the tests of the preset $3"
+    run_tests "$3" -L "$4"
+    has_tested=yes
+}
+
+# test_long [PART]...
+test_long() {
+    known=$(sed -n 's/^\([a-z][^ ]*\).*/\1/p' tests/parts.txt)
+    parts=
+    for part; do
+        if ! echo "$known" | grep -qxF -e "$part"; then
+            # shellcheck disable=SC2086 # a list of words
+            say "unknown part '$part'; expected one of:" $known
+            exit 2
+        fi
+        parts=${parts:+$parts|}$part
+    done
+    pattern="^(${parts:-[a-z-]+})"
+    # shellcheck disable=SC2046 # a list of words
+    install_for_tests $(sed -En "s/$pattern +//p" tests/parts.txt)
+    has_tested=
+    run_selected release release release-long "$pattern\$"
+    [ -n "$parts" ] || run_selected sanitizers sanitizers sanitizers "$pattern\$"
+    run_selected sanitizers sanitizers sanitizers-long "$pattern\$"
+    run_selected ubsan ubsan-smpi ubsan-smpi "$pattern\$"
+    if [ -z "$has_tested" ]; then
+        say "this build has no slow test of these parts: $*"
+        exit 1
+    fi
 }
 
 confirm_services() {
@@ -147,7 +209,7 @@ confirm_services() {
     fi
 }
 
-if [ $# != 1 ]; then
+if [ $# != 1 ] && [ "${1:-}" != test-long ]; then
     usage >&2
     exit 2
 fi
@@ -178,26 +240,27 @@ case "$1" in
         PATH="$PWD/build:$PATH" sh examples/demo.sh demo
         ;;
     test)
-        install_packages "$build_packages $test_packages"
+        install_for_tests
         build release
         run_tests release
         ;;
     lint)
-        install_packages "$build_packages $test_packages $lint_packages"
+        # clang-tidy and mypy read the headers of the MPIs and the types of PyTorch.
+        install_for_tests analyzer linters mpi torch
         build release
         run_tests lint
         ;;
-    test-long)
-        install_packages "$build_packages $test_packages $long_packages"
+    test-integration)
+        install_for_tests browser mpi pandas torch
         build release
-        run_tests release-long
+        run_tests integration
         build sanitizers
         say "tests under the address and undefined-behaviour sanitizers"
         run_tests sanitizers
-        run_tests sanitizers-long
-        build ubsan ubsan-smpi
-        say "long tests of SMPI under the undefined-behaviour sanitizer"
-        run_tests ubsan-smpi
+        ;;
+    test-long)
+        shift
+        test_long "$@"
         ;;
     test-cluster)
         confirm_services

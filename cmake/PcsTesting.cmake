@@ -10,8 +10,10 @@ set(PCS_SANITIZER_RE "Sanitizer;runtime error:")
 # Timeouts only guard against hangs, so they leave room for slow machines and sanitizers.
 set(PCS_TIMEOUT_FACTOR 3)
 
-set(PCS_PARTS algorithms bench build compare docs groups import library machine platforms report rounds
-  run scenario sparse store sweep torch train validate workloads)
+# tests/parts.txt lists the parts, one at the start of each line.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS tests/parts.txt)
+file(STRINGS tests/parts.txt PCS_PARTS REGEX "^[a-z]")
+list(TRANSFORM PCS_PARTS REPLACE " .*" "")
 
 # Tests of these kinds always run under the sanitizers too.
 set(PCS_SANITIZED_KINDS analysis compare import machine smpi store unit)
@@ -19,25 +21,33 @@ set(PCS_SANITIZED_KINDS analysis compare import machine smpi store unit)
 # Debian installs python3-torch for /usr/bin/python3, which need not be the first one in PATH.
 find_program(PCS_PYTHON python3 HINTS /usr/bin DOC "The Python that runs the tests of pcoll_torch")
 
-# pcs_declare_test(NAME PARTS p... [TIMEOUT SECONDS] [LONG | REAL | LINT] [SANITIZED] [SANITIZED_LONG]) - the
+# pcs_declare_test(NAME PARTS p... [TIMEOUT SECONDS] OPTION...) - the
 # properties of a test that was added. All functions below take the same options.
 #   LONG            it belongs to `./bootstrap.sh test-long`
 #   REAL            likewise, and it starts real ranks, with an MPI or with PyTorch
+#   INTEGRATION     it is LONG, and also belongs to `./bootstrap.sh test-integration`
 #   LINT            it belongs to `./bootstrap.sh lint`
 #   SANITIZED       it also runs under the sanitizers, whatever its kind
 #   SANITIZED_LONG  it does so only in the preset sanitizers-long
 function(pcs_declare_test name)
-  cmake_parse_arguments(T "LINT;LONG;REAL;SANITIZED;SANITIZED_LONG" "TIMEOUT" "PARTS" ${ARGN})
+  cmake_parse_arguments(T "INTEGRATION;LINT;LONG;REAL;SANITIZED;SANITIZED_LONG" "TIMEOUT" "PARTS" ${ARGN})
   set(unknown ${T_PARTS} ${T_UNPARSED_ARGUMENTS})
   list(REMOVE_ITEM unknown ${PCS_PARTS})
   if(NOT T_PARTS OR unknown)
     message(FATAL_ERROR "The test ${name} needs PARTS from this list: ${PCS_PARTS}")
   endif()
   string(REGEX MATCH "^[a-z]+" kind ${name})
-  set(labels ${kind} ${T_PARTS})
+  set(labels ${T_PARTS})
+  if(NOT kind IN_LIST PCS_PARTS) # A directory must not add a test to the part of the same name.
+    list(APPEND labels ${kind})
+  endif()
   set(tier "")
   if(T_LINT)
     list(APPEND labels lint)
+  endif()
+  if(T_INTEGRATION)
+    list(APPEND labels integration)
+    set(T_LONG ON)
   endif()
   if(T_REAL)
     list(APPEND labels real)
@@ -94,15 +104,17 @@ endfunction()
 
 # pcs_add_ranks_test(AREA OPTIONS... [ON_BOTH [LONG_ON_SMPI]] LIBS l...) - tests/machine/AREA.c, whose
 # ranks run (tests/helpers/ranks.h) on the built-in machine; ON_BOTH: and once more under SMPI, as
-# smpi.AREA, which LONG_ON_SMPI makes a long test.
+# smpi.AREA, to which LONG_ON_SMPI and SANITIZED_LONG_ON_SMPI give these two options.
 function(pcs_add_ranks_test area)
-  cmake_parse_arguments(T "ON_BOTH;LONG_ON_SMPI" "" "LIBS" ${ARGN})
+  cmake_parse_arguments(T "ON_BOTH;LONG_ON_SMPI;SANITIZED_LONG_ON_SMPI" "" "LIBS" ${ARGN})
   set(helpers "${PROJECT_SOURCE_DIR}/tests/helpers")
   pcs_add_criterion_test(machine ${area} ${T_UNPARSED_ARGUMENTS}
     SOURCES ${area}.c "${helpers}/shown.c" "${helpers}/ranks.c" LIBS ${T_LIBS} pcs_built_in)
-  if(T_LONG_ON_SMPI)
-    list(APPEND T_UNPARSED_ARGUMENTS LONG)
-  endif()
+  foreach(option LONG SANITIZED_LONG)
+    if(T_${option}_ON_SMPI)
+      list(APPEND T_UNPARSED_ARGUMENTS ${option})
+    endif()
+  endforeach()
   if(T_ON_BOTH)
     pcs_add_criterion_test(smpi ${area} ${T_UNPARSED_ARGUMENTS}
       SOURCES ${area}.c "${helpers}/shown.c" "${helpers}/ranks_smpi.c" "${helpers}/smpi_world.c"

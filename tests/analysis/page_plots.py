@@ -26,7 +26,7 @@ def without_plots(page):
     return re.sub(r"<h2>Plots</h2>.*?(?=<h2>|<details>)", "", page, flags=re.S)
 
 
-class PagePlots(Case):
+class PageCase(Case):
     def setUp(self):
         super().setUp()
         for name in "tmp", "bin":
@@ -58,6 +58,8 @@ class PagePlots(Case):
         page = self.page(PATH=self.replace_gnuplot('printf %s "${2%.gp}" > "${2%.gp}.svg"'))
         return b" ".join(images(page)).decode()
 
+
+class Quick(PageCase):
     @needs_gnuplot
     def test_the_images_are_those_of_the_plots_and_names_stay_text(self):
         name = "<b>`id`&amp;.csv"
@@ -74,6 +76,22 @@ class PagePlots(Case):
         self.assertIn(name, "".join(ElementTree.fromstring(images(page)[1]).itertext()))
         self.assertEqual(self.page(), self.page())
 
+    def test_the_page_says_why_it_has_no_plots(self):
+        self.sweep(JOB, KINDS)
+        whole = self.page(PATH=self.replace_gnuplot('echo x > "${2%.gp}.svg"'))
+        failing = self.replace_gnuplot("echo no fonts >&2; exit 1")
+        for environment, reason, message in [
+                ({"PATH": "/nowhere"}, "gnuplot is not installed", "^$"),
+                ({"PATH": failing}, "drawing them with gnuplot failed", "no fonts"),
+                ({"TMPDIR": "missing"}, "drawing them with gnuplot failed", "set TMPDIR")]:
+            result = self.report(**environment)
+            self.assertEqual((result.returncode, images(result.stdout)), (0, []))
+            self.assertIn(reason, result.stdout)
+            self.assertRegex(result.stderr, message)
+            self.assertEqual(without_plots(result.stdout), without_plots(whole))
+
+
+class Long(PageCase):
     def test_the_plots_follow_what_is_compared(self):
         self.assertEqual(self.chosen(JOB, KINDS), "tradeoff speedup-goodput staleness")
         self.assertEqual(self.chosen({**JOB, "barrier": True}, KINDS), "tradeoff speedup staleness")
@@ -102,20 +120,6 @@ class PagePlots(Case):
         page = self.pcollsim("report", "many.csv", "--format", "html")
         self.assertIn("too many settings for plots", page)
         self.assertEqual(images(page), [])
-
-    def test_the_page_says_why_it_has_no_plots(self):
-        self.sweep(JOB, KINDS)
-        whole = self.page(PATH=self.replace_gnuplot('echo x > "${2%.gp}.svg"'))
-        failing = self.replace_gnuplot("echo no fonts >&2; exit 1")
-        for environment, reason, message in [
-                ({"PATH": "/nowhere"}, "gnuplot is not installed", "^$"),
-                ({"PATH": failing}, "drawing them with gnuplot failed", "no fonts"),
-                ({"TMPDIR": "missing"}, "drawing them with gnuplot failed", "set TMPDIR")]:
-            result = self.report(**environment)
-            self.assertEqual((result.returncode, images(result.stdout)), (0, []))
-            self.assertIn(reason, result.stdout)
-            self.assertRegex(result.stderr, message)
-            self.assertEqual(without_plots(result.stdout), without_plots(whole))
 
     def test_an_interruption_leaves_nothing(self):
         self.sweep(JOB, KINDS)

@@ -13,7 +13,7 @@ stand_in() {
 }
 
 bootstrap() {
-    PCS_NO_INSTALL='' PATH=$PWD/bin "$PCS_SOURCE/bootstrap.sh" "$1" > out 2>&1 < /dev/null
+    PCS_NO_INSTALL='' PATH=$PWD/bin "$PCS_SOURCE/bootstrap.sh" "$@" > out 2>&1 < /dev/null
 }
 
 for tool in apt-get cmake ctest make cc c++; do stand_in $tool "echo called $tool \"\$@\""; done
@@ -33,6 +33,25 @@ bootstrap test-long
 for preset in release-long sanitizers sanitizers-long ubsan-smpi; do
     says out "^called ctest --preset $preset "
 done
+says out '^called apt-get .*install .*clang-tidy .*chromium .*r-base-core .*python3-torch'
+bootstrap test-integration
+[ "$(sed -n 's/^called ctest --preset \([^ ]*\).*/\1/p' out | xargs)" = 'integration sanitizers' ] ||
+    fail "test-integration runs other presets"
+
+# Parts select tests, packages and builds.
+stand_in ctest 'case "$*" in *ubsan*--show-only) echo "Total Tests: 0" ;; *) echo called ctest "$@" ;; esac'
+bootstrap test-long sparse mpi
+says out '^called ctest --preset release-long -L \^\(sparse\|mpi\)\$ '
+says out '^called apt-get .*install .*openmpi'
+! grep -E 'chromium|torch|clang|ubsan' out || fail "test-long prepares too much"
+! bootstrap test-long sparse 'spar.*' || fail "an unknown part was accepted"
+says out "unknown part 'spar\.\*'; expected one of: algorithms "
+! grep called out || fail "an unknown part was noticed too late"
+while read -r part groups; do
+    says "$PCS_SOURCE/docs/maintainers/contributing.md" "^\|.*\`$part\`"
+    for group in $groups; do says "$PCS_SOURCE/bootstrap.sh" "^ {12}$group\)"; done
+done < <(grep '^[a-z]' "$PCS_SOURCE/tests/parts.txt")
+
 bootstrap test-cluster
 head -1 out > first
 says first 'installs .*openssh-server munge slurm-wlm'

@@ -19,6 +19,11 @@ for network in aries fat-tree; do
     done
 done
 says out ': 9 of 10 predictions are within 10 %$'
+says demo/microbench.csv '^64,solo,1,0\.000256.*,1\.06,0\.34,1,0\.00075[0-9]*,0\.000256'
+[ "$(wc -L < demo/microbench.txt)" -le 100 ] || fail "the table is wider than 100 columns"
+gnuplot -c "$PCS_SOURCE/workloads/paper/microbench.gp" demo/microbench/results.csv plot > said 2>&1
+is_empty said
+[ "$(head -c 4 plot.png | tail -c 3)" = PNG ] || fail "plot.png is no PNG"
 says demo/solo/manifest.yaml '^machine: .?smpi'
 says demo/compare.txt '^  all 32 .* 9\.12 s'
 says demo/compare.txt '^  half .*\+22 %'

@@ -1,5 +1,5 @@
 # Published experiments by the command: one that is made of files only, with figures known by hand;
-# what is refused; and the micro-benchmark with its plot.
+# and what is refused. The demo's test checks the micro-benchmark with its plot.
 set -eu
 . "$PCS_SOURCE/tests/cli/checks.sh"
 rm -rf ./*
@@ -133,14 +133,6 @@ PCOLLSIM_DATA=$PWD/none call 2 validate
 says err 'cannot read .*/none/workloads/paper: No such file'
 unset PCOLLSIM_DATA
 
-# ---- the micro-benchmark ----------------------------------------------------------------------------------
-call 0 validate microbench
-says validate-microbench/microbench.csv '^64,solo,1,0\.000256.*,1\.06,0\.34,1,0\.00075[0-9]*,0\.000256'
-[ -s validate-microbench/microbench.png ] || fail "no plot"
-[ "$(wc -L < out)" -le 100 ] || fail "the table is wider than 100 columns"
-paper=$PCS_SOURCE/workloads/paper
-call 0 sweep "$paper/microbench.yaml" -o demo
-gnuplot -c "$paper/microbench.gp" demo/results.csv plot > said 2>&1 || fail "gnuplot"
-is_empty said
-[ "$(head -c 4 plot.png | tail -c 3)" = PNG ] || fail "plot.png is no PNG"
+call 0 validate microbench --seeds 1 --set steps=2
+[ -s validate-microbench/microbench.csv ] || fail "no table in the default directory"
 exit $failed

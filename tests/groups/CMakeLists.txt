@@ -1,6 +1,6 @@
 # Rounds over groups, replicas of several GPUs, and the in-order result.
 pcs_add_criterion_test(unit grouping PARTS groups SOURCES grouping.c LIBS pcs_scenario)
-pcs_add_criterion_test(unit group_orders PARTS algorithms groups LONG SANITIZED_LONG TIMEOUT 600
+pcs_add_criterion_test(unit group_orders PARTS groups orders LONG SANITIZED_LONG TIMEOUT 600
   SOURCES orders.c world.c LIBS pcoll_core)
 pcs_add_criterion_test(machine group_mixing PARTS groups TIMEOUT 300
   SOURCES mixing.c ../helpers/ranks.c ../helpers/shown.c LIBS pcoll_net pcs_built_in)

@@ -16,7 +16,14 @@ PCS_LAUNCHER=${launcher};PCS_MPICC=${PCS_MPICC_${mpi}};${PCS_MPIEXEC_ENVIRONMENT
   if(NOT mpi STREQUAL smpi)
     set(tier REAL)
   endif()
-  pcs_declare_test(library.${name} PARTS library ${tier} TIMEOUT 300)
+  if(name STREQUAL "openmpi")
+    list(APPEND tier INTEGRATION)
+  endif()
+  set(parts library)
+  if(name STREQUAL "package")
+    list(APPEND parts build)
+  endif()
+  pcs_declare_test(library.${name} PARTS ${parts} ${tier} TIMEOUT 300)
 endfunction()
 
 # pcs_add_library_program(SOURCE MPI) - a program that uses the shared library as a user's does.

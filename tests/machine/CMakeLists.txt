@@ -4,23 +4,23 @@ pcs_add_ranks_test(bisection PARTS platforms)
 pcs_add_ranks_test(deadlock PARTS machine LIBS pcoll_net)
 # What ranks have allocated is lost in a run that ends before its time.
 set_property(TEST machine.deadlock APPEND PROPERTY ENVIRONMENT LSAN_OPTIONS=detect_leaks=0)
-pcs_add_ranks_test(allreduce PARTS algorithms SANITIZED_LONG ON_BOTH TIMEOUT 300
+pcs_add_ranks_test(allreduce PARTS algorithms machine ON_BOTH SANITIZED_LONG_ON_SMPI TIMEOUT 300
   CASES "allreduce/*" LIBS pcoll_net)
 foreach(kind machine smpi)
   pcs_add_criterion_cases(${kind}.allreduce_long ${kind}_allreduce "allreduce_long/*"
-    PARTS algorithms LONG SANITIZED TIMEOUT 600)
+    PARTS algorithms machine LONG SANITIZED TIMEOUT 600)
 endforeach()
-pcs_add_ranks_test(conservation PARTS algorithms SANITIZED_LONG ON_BOTH LONG_ON_SMPI TIMEOUT 300
+pcs_add_ranks_test(conservation PARTS algorithms machine SANITIZED_LONG ON_BOTH LONG_ON_SMPI TIMEOUT 300
   LIBS pcoll_net pcs_workloads)
-pcs_add_ranks_test(pauses PARTS algorithms SANITIZED_LONG ON_BOTH LONG_ON_SMPI TIMEOUT 120
+pcs_add_ranks_test(pauses PARTS algorithms machine SANITIZED_LONG ON_BOTH LONG_ON_SMPI TIMEOUT 120
   LIBS pcoll_net pcs_workloads)
 # The kind is machine, because the long tests of the kind smpi do not run under AddressSanitizer.
 foreach(area conservation pauses)
   pcs_add_criterion_cases(machine.${area}_grace_on_smpi smpi_${area} "${area}/grace*"
-    PARTS algorithms LONG SANITIZED TIMEOUT 300)
+    PARTS algorithms machine LONG SANITIZED TIMEOUT 300)
 endforeach()
-pcs_add_ranks_test(buckets PARTS algorithms SANITIZED_LONG ON_BOTH LONG_ON_SMPI TIMEOUT 120
-  LIBS pcs_run)
+pcs_add_ranks_test(buckets PARTS algorithms machine ON_BOTH LONG_ON_SMPI SANITIZED_LONG_ON_SMPI
+  TIMEOUT 120 LIBS pcs_run)
 pcs_add_criterion_test(machine simulate PARTS machine SOURCES simulate.c LIBS pcs_simulate pcs_built_in)
 add_dependencies(machine_simulate pcollsim-rank)
 add_executable(machine_at_once at_once.c)
@@ -47,3 +47,4 @@ pcs_add_criterion_test(machine sharing PARTS machine SANITIZED_LONG
   SOURCES sharing.c LIBS pcs_built_in GSL::gsl)
 pcs_add_criterion_test(machine node_limit PARTS platforms
   SOURCES node_limit.c LIBS pcs_simulate pcs_built_in)
+pcs_add_criterion_test(machine bursts PARTS machine SOURCES bursts.c LIBS pcs_scenario pcs_built_in)

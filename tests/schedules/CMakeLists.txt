@@ -5,14 +5,13 @@ pcs_add_criterion_test(machine schedule_tables PARTS algorithms SANITIZED_LONG T
 
 list(JOIN PCS_MPIS " " mpis)
 foreach(name algorithms files swing uses real_mpi)
-  set(tier "")
+  set(options PARTS algorithms scenario)
   if(name STREQUAL real_mpi)
-    set(tier REAL)
+    set(options PARTS mpi REAL)
   elseif(name STREQUAL uses)
-    set(tier LONG)
+    list(APPEND options LONG)
   endif()
-  pcs_add_python_test(schedules.${name} ${name}.py PARTS algorithms scenario ${tier}
-    SANITIZED_LONG TIMEOUT 300)
+  pcs_add_python_test(schedules.${name} ${name}.py ${options} SANITIZED_LONG TIMEOUT 300)
   set_property(TEST schedules.${name} PROPERTY SKIP_RETURN_CODE 77)
   set_property(TEST schedules.${name} APPEND PROPERTY ENVIRONMENT
     "PCS_MPIS=${mpis}" "PCS_SMPIRUN=${SMPI_SMPIRUN}")

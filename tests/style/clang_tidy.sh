@@ -1,4 +1,5 @@
 # Runs clang-tidy with the checks of .clang-tidy. Findings in exempt headers are not reported.
+# With the argument "shallow", the analyzer gives up on a function after a fifteenth of its usual steps.
 set -eu
 cd "$PCS_SOURCE"
 . tests/style/linted_files.sh
@@ -9,7 +10,11 @@ if [[ $version != *'version 14.'* ]]; then
     echo "SKIPPED: the checks are those of clang-tidy 14"
     exit 77
 fi
+depth=()
+if [ "${1:-}" = shallow ]; then
+    depth=('--extra-arg='{-Xclang,-analyzer-config,-Xclang,max-nodes=15000})
+fi
 headers=$(linted_files '*.h' | paste -sd '|')
 { linted_files '*.c' && linted_files '*.cpp'; } |
     xargs -n 1 -P 2 clang-tidy --quiet -p "$PCS_BUILD" --warnings-as-errors='*' \
-        --header-filter="($headers)\$" --extra-arg=-Wno-ignored-optimization-argument
+        --header-filter="($headers)\$" --extra-arg=-Wno-ignored-optimization-argument "${depth[@]}"

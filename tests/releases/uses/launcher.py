@@ -103,7 +103,12 @@ class Launcher(Case):
             with launcher(SLOW):
                 subprocess.run([PCOLLSIM, "sweep-job", scenario.stem], cwd=name, check=True)
             self.sweep(MPI_JOB, {"seed": [1]}, "--collect", name=name)
-            self.assertEqual(outcome(f"{name}/results.csv"), self.plain(SLOW, MPI_JOB))
+            expected = self.plain(SLOW, MPI_JOB)
+            self.assertEqual(outcome(f"{name}/runs/{scenario.stem}/summary.csv"), expected)
+            # A row names its folder, which has the id that was planned.
+            self.assertEqual(outcome(f"{name}/results.csv"), (scenario.stem, expected[1]))
+            self.sweep(MPI_JOB, {"seed": [1]}, name="usual")
+            self.assertEqual(len(self.groups("goodput", name, "usual")), 2)
 
     def test_bracket_and_compare_use_the_options(self):
         job = {**JOB, "workload": {"compute": {"distribution": "constant", "value": "10ms"}}}

@@ -92,6 +92,9 @@ class SameFigures(Case):
         if speedup:
             # The plot omits a baseline with which nothing is compared, so such rows are merged.
             points = read("plots/tradeoff.csv")
+            # It counts steps, and the stored servers make 4 updates per step.
+            wide = [{**row, "staleness_mean": str(float(row["staleness_mean"]) / 4)}
+                    if row["kind"] == "parameter-server" else row for row in wide]
             self.assertEqual(set(estimates(points, "speedup", "speedup_low", "staleness_mean")),
                              set(estimates(wide, speedup, f"{speedup}_low", "staleness_mean")))
 

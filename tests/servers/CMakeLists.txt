@@ -5,6 +5,7 @@ function(add_server_test name file cases)
 endfunction()
 
 add_server_test(closed_forms closed_forms ClosedForms SANITIZED)
+add_server_test(summary summary Summary SANITIZED)
 add_server_test(training training Training SANITIZED)
 add_server_test(comparisons comparisons Comparisons report)
 add_server_test(plots comparisons Plots report LONG)

@@ -1,5 +1,7 @@
 /*
- * The memory and the traffic of a run, estimated without running it.
+ * The memory and the traffic of a run, estimated without running it. `run`, `sweep` and `compare`
+ * share this model. Of the runs of benchmarks/estimate.sh, only those with groups and with sparse
+ * kinds were used to fit its constants.
  */
 #ifndef PCS_RUN_ESTIMATE_ESTIMATE_H
 #define PCS_RUN_ESTIMATE_ESTIMATE_H

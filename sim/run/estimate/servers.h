@@ -1,6 +1,9 @@
 /*
  * The terms of the estimates for parameter servers, whose steps are updates. All functions take the
  * scenario as the ranks carry it out.
+ *
+ * The number of shards in flight is unknown, so the estimate can be 1.9 times the peak memory
+ * (2,048 ranks, 32 servers).
  */
 #ifndef PCS_RUN_ESTIMATE_SERVERS_H
 #define PCS_RUN_ESTIMATE_SERVERS_H

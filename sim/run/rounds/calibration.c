@@ -1,6 +1,6 @@
 /*
- * The largest bucket is probed, and the smallest too if it is much smaller. The durations of the
- * others are interpolated by their analytic costs.
+ * The largest bucket is probed, and the smallest too if it takes less than half as long. The others
+ * are interpolated by their analytic costs, the sum of the message times along their schedule.
  */
 #include "sim/run/rounds/calibration.h"
 

@@ -1,6 +1,7 @@
 /*
  * Durations of exchanges of any size. One that is too large to probe is probed on fewer ranks with
- * a schedule of the same shape, and scaled by the analytic costs of both sizes.
+ * similar shares of rings and folds in their schedule. It is scaled by the analytic costs of both
+ * sizes, and by the load on the busiest link at full size.
  */
 #ifndef PCS_RUN_ROUNDS_EXTRAPOLATION_H
 #define PCS_RUN_ROUNDS_EXTRAPOLATION_H

@@ -1,5 +1,10 @@
 /*
  * Probes: a few rounds of the real collective code on the built-in machine, message by message.
+ * Each duration is the time from the last call to the mean return:
+ *
+ *   together  in one round that all ranks enter at the same time
+ *   last      in rounds with the compute times of the job's first steps
+ *   queued    with several buckets posted at once; on at most 64 ranks unless buckets take turns
  */
 #ifndef PCS_RUN_ROUNDS_PROBE_H
 #define PCS_RUN_ROUNDS_PROBE_H

@@ -1,6 +1,8 @@
 /*
  * The validity test. The model gives all ranks the same take and the same end of a round. It is
  * trusted where the result hardly depends on the differences between ranks that the probes saw.
+ * Their extremes are widened for concurrent buckets, for groups that straddle nodes, and for any
+ * congestion or shape of schedule that a smaller probe could not see.
  */
 #include <math.h>
 

@@ -75,17 +75,15 @@ class Loop(Case):
 
     def test_a_run_of_another_loop_is_marked(self):
         write_loop("times", TIMES, FIFTH)
-        doubled = [[2 * seconds for seconds in row] for row in TIMES]
         for number, (times, joins, keys, difference) in enumerate([
                 (draw_stalls(steps=21, seed=5), range(0, 21, 5), {}, None),
                 (TIMES, ALWAYS, {}, "collectives in 100 % of its steps instead of 20 %"),
                 (TIMES, (), {"rule": "ddp"}, "collectives in 0 % of its steps instead of 20 %"),
-                (TIMES, FIFTH, {"gradient_bytes": 8000}, "8000 bytes instead of 4000"),
-                (doubled, FIFTH, {}, "compute times that are 2 times as long")]):
+                (TIMES, FIFTH, {"gradient_bytes": 8000}, "8000 bytes instead of 4000")]):
             real = write_loop(f"real{number}", times, joins, **{"rule": QUORUM, **keys})
             self.compare("times", "--measured", real, "--rules", QUORUM)
             self.assertEqual("another loop" in self.text, bool(difference), self.text)
-            self.assertIn(difference or "Gain of", self.text)
+            self.assertIn(difference or f"{real}: {QUORUM}", self.text)
 
     def test_no_rank_runs_ahead_of_a_stall_that_precedes_the_collective(self):
         saves = range(3, 160, 10)

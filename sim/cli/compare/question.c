@@ -103,6 +103,12 @@ static int read_workload(struct pcs_question *q, const struct pcs_import_values 
     return is_distribution ? PCS_EXIT_GOOD : PCS_EXIT_BAD;
 }
 
+static int fail_for_memory(void)
+{
+    fputs("pcollsim compare: out of memory" PCS_MEMORY_REMEDY "\n", stderr);
+    return PCS_EXIT_FAILED;
+}
+
 static int read_real_run(struct pcs_question *q, const char *directory)
 {
     const struct pcs_import_values no_options = {0};
@@ -131,6 +137,8 @@ static int read_real_run(struct pcs_question *q, const char *directory)
             "--measured %s: not a recording; expected a directory written by "
             "pcoll_torch.attach(model, rule, record=DIR), or with PCOLL_RECORD=DIR",
             directory);
+    else if (q->request.measured && pcs_real_work_init(&run->work, &result, &q->measured) < 0)
+        code = fail_for_memory();
     for (char **warning = result.warnings; warning && *warning; warning++)
         pcs_words_add(&q->warnings, "%s: %s", run->name, *warning);
     add_inputs(q, &result);
@@ -182,10 +190,7 @@ int pcs_question_read(struct pcs_question *q, const struct pcs_compare_values *v
         pcs_words_add(&q->inputs, "%s", q->path);
     if (values->gradient)
         pcs_words_add(&q->inputs, "%s", values->gradient);
-    if (!q->inputs.failed && !q->warnings.failed && !q->name.failed)
-        return code;
-    fputs("pcollsim compare: out of memory" PCS_MEMORY_REMEDY "\n", stderr);
-    return PCS_EXIT_FAILED;
+    return q->inputs.failed || q->warnings.failed || q->name.failed ? fail_for_memory() : code;
 }
 
 void pcs_question_fini(struct pcs_question *q)
@@ -193,6 +198,8 @@ void pcs_question_fini(struct pcs_question *q)
     if (q->request.measured)
         pcs_import_result_fini(&q->measured);
     pcs_import_result_fini(&q->whole);
+    for (int i = 0; i < q->request.real_runs_n; i++)
+        pcs_real_work_fini(&q->real_runs[i].work);
     pcs_platform_option_fini(&q->platform);
     pcs_words_fini(&q->inputs);
     pcs_words_fini(&q->warnings);

@@ -88,7 +88,12 @@ struct pcs_answer_check {
     double step_s, on_time;
     struct pcs_answer_prediction predicted;
     struct pcs_string other_loop; /**< sentences on how its loop differs from the measured one */
+    struct pcs_string other_work; /**< the same for its own times */
+    bool is_gain_void;            /**< the other work could explain its gain */
 };
+
+/** The format of the sentence on a void gain, for the name of the run. */
+#define PCS_ANSWER_VOID_GAIN "Cannot tell what the rule of %s gains, because its work differs."
 
 /** It owns its strings, and borrows everything else that it points to. */
 struct pcs_answer {

@@ -182,12 +182,18 @@ static void print_real_gains(const struct pcs_answer *answer, FILE *out)
         const struct pcs_answer_check *check = &answer->checks[i];
         if (check->other_loop.length > 0)
             print_wrapped("Note: ", pcs_string_text(&check->other_loop), out);
+        if (check->other_work.length > 0)
+            print_wrapped("Note: ", pcs_string_text(&check->other_work), out);
         if (check->rule == 0)
             continue;
-        pcs_string_set(
-            &text, "Gain of %s over the first row: %+.1f %% steps per hour (predicted: %+.1f %%).",
-            check->name, 100 * (all_s / check->step_s - 1),
-            100 * (all_s / check->predicted.step_s - 1));
+        if (check->is_gain_void)
+            pcs_string_set(&text, PCS_ANSWER_VOID_GAIN, check->name);
+        else
+            pcs_string_set(
+                &text,
+                "Gain of %s over the first row: %+.1f %% steps per hour (predicted: %+.1f %%).",
+                check->name, 100 * (all_s / check->step_s - 1),
+                100 * (all_s / check->predicted.step_s - 1));
         print_wrapped("", pcs_string_text(&text), out);
     }
     pcs_string_fini_written(&text, out);

@@ -266,6 +266,8 @@ void pcs_answer_fini(struct pcs_answer *answer)
     pcs_string_fini(&answer->repair);
     pcs_string_fini(&answer->slowest);
     pcs_string_fini(&answer->slowest_why);
-    for (int i = 0; i < answer->checks_n; i++)
+    for (int i = 0; i < answer->checks_n; i++) {
         pcs_string_fini(&answer->checks[i].other_loop);
+        pcs_string_fini(&answer->checks[i].other_work);
+    }
 }

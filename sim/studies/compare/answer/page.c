@@ -55,6 +55,16 @@ static void put_rules(const struct pcs_answer *answer, FILE *out)
                      isnan(answer->rules[0].more_samples.low) ? "" : " Light ends: 95 % interval.");
 }
 
+static void put_differences(const struct pcs_answer_check *check, FILE *out)
+{
+    if (check->other_loop.length > 0)
+        pcs_page_element(out, "p", "%s", pcs_string_text(&check->other_loop));
+    if (check->other_work.length > 0)
+        pcs_page_element(out, "p", "%s", pcs_string_text(&check->other_work));
+    if (check->is_gain_void && check->rule > 0)
+        pcs_page_element(out, "p", PCS_ANSWER_VOID_GAIN, check->name);
+}
+
 static void put_checks(const struct pcs_answer *answer, FILE *out)
 {
     static const char *const columns[] = {"Real step", "Predicted step",
@@ -91,8 +101,7 @@ static void put_checks(const struct pcs_answer *answer, FILE *out)
     }
     fputs("</table></div>\n", out);
     for (int i = 0; i < answer->checks_n; i++)
-        if (answer->checks[i].other_loop.length > 0)
-            pcs_page_element(out, "p", "%s", pcs_string_text(&answer->checks[i].other_loop));
+        put_differences(&answer->checks[i], out);
 }
 
 /* ---- where the time goes ------------------------------------------------------------------ */

@@ -1,5 +1,5 @@
 /*
- * Puts each real run beside its prediction, and says where the two are not of the same loop.
+ * Puts each real run beside its prediction, and says where the two differ in their loop or work.
  */
 #include <math.h>
 
@@ -13,8 +13,7 @@ static struct pcs_loop_outline outline_simulated_loop(const struct pcs_compariso
         return (struct pcs_loop_outline){
             .steps = UINT32_MAX,
             .synchronized_share = c->job.rules[0].scenario.barrier_steps.n > 0 ? (double)NAN : 0,
-            .gradient_bytes = NAN,
-            .compute_s = NAN};
+            .gradient_bytes = NAN};
     struct pcs_loop_outline loop = pcs_loop_outline_of(request->measured);
     if (!request->measured->loop.barriers)
         loop.synchronized_share = 0;
@@ -48,6 +47,26 @@ static int check_loop(const struct pcs_comparison *c, int run, struct pcs_answer
     return pcs_string_fini(&remaining) < 0 || check->other_loop.failed ? -1 : rc;
 }
 
+/* @return 0, or -1 when out of memory */
+static int check_work(const struct pcs_comparison *c, int run, struct pcs_answer_check *check)
+{
+    const struct pcs_compare_request *request = c->job.request;
+    const struct pcs_import_result *measured = request->measured;
+    struct pcs_real_work work = request->real_runs[run].work;
+
+    if (!measured)
+        return 0;
+    work.real.name = check->name;
+    work.measured.name = request->name;
+    /* Only a recording of this job that waits for all has the real step of the baseline. */
+    if (measured->source != PCS_SOURCE_RECORDING || *measured->rule ||
+        measured->job_ranks != request->real_runs[run].ranks)
+        work.measured.step_s = c->answer.rules[0].step_s.mean;
+    check->is_gain_void =
+        pcs_own_table_weigh(work.real, work.measured, &check->other_work) == PCS_CAVEAT_VOIDING;
+    return check->other_work.failed ? -1 : 0;
+}
+
 static struct pcs_answer_check *add_check(struct pcs_answer *answer, struct pcs_answer_check check)
 {
     check.predicted = pcs_answer_predict(answer, check.rule);
@@ -70,7 +89,8 @@ int pcs_compare_add_checks(struct pcs_comparison *c)
                                                .rule = c->job.real_rules[i],
                                                .step_s = run->step_s,
                                                .on_time = run->on_time};
-        if (check_loop(c, i, add_check(&c->answer, check)) < 0)
+        struct pcs_answer_check *added = add_check(&c->answer, check);
+        if (check_loop(c, i, added) < 0 || check_work(c, i, added) < 0)
             return -1;
     }
     return 0;

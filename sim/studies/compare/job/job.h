@@ -11,6 +11,7 @@
 #include "sim/studies/compare/answer/answer.h"
 #include "sim/studies/compare/fit/benchmark_links.h"
 #include "sim/studies/compare/job/loop_outline.h"
+#include "sim/studies/compare/job/real_work.h"
 #include "sim/studies/compare/steps/step_log.h"
 #include "workloads/import/import.h"
 
@@ -34,6 +35,7 @@ struct pcs_real_run {
     int ranks;
     double step_s, on_time;
     struct pcs_loop_outline loop;
+    struct pcs_real_work work; /**< is empty unless the workload was measured */
 };
 
 /** A fixed time per round, which a recording shows beyond the platform's. */

@@ -4,7 +4,6 @@
 
 /* Figures count as equal up to this ratio. */
 #define RATIO_MAX 1.25
-#define STANDARD_ERRORS 4
 /* Where a run begins and ends changes its count of a periodic collective by up to this much. */
 #define EDGE_STEPS 1.5
 
@@ -13,24 +12,14 @@ struct pcs_loop_outline pcs_loop_outline_of(const struct pcs_import_result *meas
     const struct pcs_delay_table *table = measured->table;
     const struct pcs_loop_collectives *loop = &measured->loop;
     const double n = table->steps;
-    double mean_s = 0, squares = 0;
 
-    for (uint32_t step = 0; step < table->steps; step++) {
-        double step_s = 0;
-        for (int rank = 0; rank < table->ranks; rank++)
-            step_s += table->values[(size_t)rank * table->steps + step] / table->ranks;
-        mean_s += step_s / n;
-        squares += step_s * step_s / n;
-    }
     return (struct pcs_loop_outline){
         .steps = table->steps,
         .synchronized_share =
             loop->is_recorded || loop->barriers ? loop->synchronized_steps / n : (double)NAN,
         .gradient_bytes = measured->source == PCS_SOURCE_RECORDING && measured->gradient_bytes > 0
                               ? (double)measured->gradient_bytes
-                              : (double)NAN,
-        .compute_s = mean_s,
-        .compute_error_s = sqrt(fmax(squares - mean_s * mean_s, 0) / (n - 1))};
+                              : (double)NAN};
 }
 
 static bool differ(double a, double b, double by_chance)
@@ -49,8 +38,4 @@ void pcs_loop_list_differences(const struct pcs_loop_outline *real,
         pcs_string_add(list, "%sa gradient of %.0f bytes instead of %.0f",
                        pcs_string_separator(list, ", and "), real->gradient_bytes,
                        expected->gradient_bytes);
-    if (differ(real->compute_s, expected->compute_s,
-               STANDARD_ERRORS * hypot(real->compute_error_s, expected->compute_error_s)))
-        pcs_string_add(list, "%scompute times that are %.3g times as long",
-                       pcs_string_separator(list, ", and "), real->compute_s / expected->compute_s);
 }

@@ -1,5 +1,6 @@
 /*
- * The few figures by which the training loops of two measured runs can be told apart.
+ * The few figures by which the training loops of two measured runs can be told apart. Their work
+ * is compared separately: see real_work.h.
  */
 #ifndef PCS_COMPARE_LOOP_OUTLINE_H
 #define PCS_COMPARE_LOOP_OUTLINE_H
@@ -11,7 +12,6 @@ struct pcs_loop_outline {
     uint32_t steps;
     double synchronized_share; /**< of the steps, those with a collective besides the gradient's */
     double gradient_bytes;
-    double compute_s, compute_error_s; /**< the mean own time, and its standard error */
 };
 
 struct pcs_loop_outline pcs_loop_outline_of(const struct pcs_import_result *measured);

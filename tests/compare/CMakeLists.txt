@@ -11,7 +11,8 @@ pcs_add_script_test(compare trace_copies PARTS compare workloads TIMEOUT 300)
 pcs_add_criterion_test(unit trace_copies PARTS compare workloads
   SOURCES trace_copies.c LIBS pcs_compare pcs_built_in)
 
-foreach(name advised_line equal_work loop_collectives recorded_jobs recorded_network slow_ranks)
+foreach(name advised_line equal_work input_notes loop_collectives recorded_jobs recorded_network
+             slow_ranks)
   add_test(NAME compare.${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}.py")
   pcs_declare_test(compare.${name} PARTS compare import SANITIZED_LONG TIMEOUT 300)
 endforeach()

@@ -95,6 +95,8 @@ struct pcs_import_result {
     bool holds_waiting; /**< ranks are so alike that they must have waited for each other */
     /** If it holds waiting: a sentence on the straggler that the log still points to, or "". */
     struct pcs_string suspect;
+    /** Sentences on a wait that only by assumption is one for other ranks, or "". */
+    struct pcs_string assumed_wait;
     bool has_late_timer; /**< the only sign of waiting is that the slowest ranks agree */
     uint32_t left_out;   /**< steps that not all ranks have */
     char *found;         /**< lines for the user: what was found, what was left out */

@@ -117,6 +117,7 @@ struct pcs_answer {
     bool has_c_code;                  /**< the code of the rules is for libpcoll */
     bool gains_by_removal; /**< a rule would gain more if the loop had no collectives of its own */
     bool suspects_stages;  /**< the slow ranks may be a pipeline stage, whose work cannot vanish */
+    bool assumes_wait;     /**< a wait in the log may be own time, and then hides stragglers */
     bool has_replicas;     /**< each of the `ranks` is a replica of several GPUs */
     int ranks;
     char **names;        /**< what the user calls each rank: "3" */

@@ -208,6 +208,11 @@ static void say_keep_waiting(struct pcs_answer *answer, double best)
                        100 * best);
     else /* would be rounded up to what is enough */
         pcs_string_add(&answer->headline, "%s: not waiting gains less than 5 %%", answer->emphasis);
+    if (answer->assumes_wait) {
+        pcs_string_add(&answer->price, "But this log cannot tell whether a %s is slow.",
+                       pcs_answer_unit(answer));
+        return;
+    }
     pcs_string_add(&answer->price,
                    waiting < EVEN
                        ? "The %ss are equally fast: they wait for each other %.0f %% of the time."

@@ -155,7 +155,8 @@ static void say_no_culprit(struct pcs_answer *answer)
     const int leader = vote(answer);
 
     if (leader < 0) {
-        pcs_string_add(&answer->slowest, "The ranks are equally fast");
+        pcs_string_add(&answer->slowest, "The ranks %s equally fast",
+                       answer->assumes_wait ? "seem" : "are");
         pcs_string_add(&answer->slowest_why, "No rank is slower than all others in any step.");
         return;
     }

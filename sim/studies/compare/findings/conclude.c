@@ -167,6 +167,7 @@ static void complete_causes(struct pcs_comparison *c)
 
 void pcs_compare_begin_answer(struct pcs_comparison *c)
 {
+    const struct pcs_import_result *measured = c->job.request->measured;
     struct pcs_answer *answer = &c->answer;
 
     *answer = (struct pcs_answer){.ranks = c->job.replicas,
@@ -174,6 +175,7 @@ void pcs_compare_begin_answer(struct pcs_comparison *c)
                                   .has_hybrid_code = pcs_compare_is_recorded_hsdp(&c->job),
                                   .has_c_code = pcs_compare_is_mpi(c->job.request),
                                   .suspects_stages = c->suspects_stages,
+                                  .assumes_wait = measured && measured->assumed_wait.length > 0,
                                   .no_rule = c->job.no_rule,
                                   .names = c->job.names.items,
                                   .times = c->times,

@@ -49,6 +49,8 @@ static void warn_of_input(struct pcs_comparison *c)
         return;
     for (char **warning = measured->warnings; warning && *warning; warning++)
         pcs_words_add(&c->warnings, "%s", *warning);
+    if (c->answer.assumes_wait)
+        pcs_words_add(&c->warnings, "%s", pcs_string_text(&measured->assumed_wait));
 }
 
 static double mean_of_member(const struct pcs_compare_job *job, int replica, int member)

@@ -16,14 +16,20 @@ static const char *plural(int n)
     return n == 1 ? "" : "s";
 }
 
+/* Drawn times are not simulated again without the step, so their other answer is empty. */
 enum pcs_caveat_weight pcs_check_one_step(const struct pcs_evidence *e, struct pcs_string *out)
 {
     const struct pcs_log_signs *log = &e->log;
 
     if (!log->answer_without)
         return PCS_CAVEAT_SILENT;
-    pcs_caveat_say(out, "Step %u of %u holds %.0f %% of all waiting. Without it the answer is: %s.",
-                   log->worst_step + 1, log->steps, 100 * log->worst_share, log->answer_without);
+    pcs_caveat_say(out, "Step %u of %u holds %.0f %% of all waiting.", log->worst_step + 1,
+                   log->steps, 100 * log->worst_share);
+    if (*log->answer_without)
+        pcs_caveat_say(out, " Without it the answer is: %s.", log->answer_without);
+    else
+        pcs_caveat_say(out, " If it is an exception, remove it from the workload; if it is a rare "
+                            "event, give more --seeds.");
     return PCS_CAVEAT_DECISIVE;
 }
 

@@ -3,9 +3,10 @@ import itertools
 import unittest
 from pathlib import Path
 
-from recordings import Case, draw_times
+from recordings import Case, commands, draw_times, write_log
 
 QUICKLY = "--rules", "solo", "--machine", "rounds", "--gradient", "1MB"
+USUAL = commands.lognormal("100ms", 0.3)
 
 
 class LoneWait(Case):
@@ -37,6 +38,54 @@ class LoneWait(Case):
         for wait, options in ("allreduce_s", []), ("wait_s", ["--column", "compute_s"]):
             self.compare(self.write_loaders(16, 1, "compute_s", wait), *options, *QUICKLY)
             self.assertNotRegex(self.text, "is taken as the wait|cannot tell")
+
+
+def trace(name):
+    return {"distribution": "trace", "file": name}
+
+
+def stall(seconds, **selection):
+    return {"distribution": "where", **selection, "of": commands.constant(f"{seconds}s")}
+
+
+class Scenarios(Case):
+    def compare_job(self, workload, **keys):
+        job = {"ranks": 8, "steps": 64, "workload": {"compute": USUAL, **workload}, **keys}
+        self.compare(self.write("job.yaml", job), *QUICKLY)
+        return self.text
+
+    def test_files_of_other_seeds_are_not_read(self):
+        write_log("t1.csv", draw_times(8, 64, 0.1, 0.3))
+        write_log("t7.csv", draw_times(8, 64, 0.1, 0.1))
+        for key in "compute", "delay":
+            self.assertIn("only those of seed 7 were read",
+                          self.compare_job({key: trace("t{seed}.csv")}, seed=7))
+            self.assertNotIn("{seed}", self.compare_job({key: trace("t7.csv")}))
+        self.compare('{distribution: trace, file: "t{seed}.csv"}', "--ranks", 8, *QUICKLY)
+        self.assertIn("only those of seed 1 were read", self.text)
+
+    def test_an_unusual_warm_up_is_named(self):
+        write_log("t.csv", [[(0.1, 20)] * 8, *draw_times(8, 63, 0.1, 0.3)])
+        for workload in [{"delay": stall(20, steps=0, ranks=3)}, {"delay": stall(20, steps=0)},
+                         {"compute": trace("t.csv")}, {"delay": trace("t.csv")}]:
+            with self.subTest(workload):
+                self.assertIn("warm-up of 1 step,", self.compare_job(workload))
+                self.assertNotIn("warm-up", self.compare_job(workload, warmup=0))
+        later = {"delay": stall(20, steps=5)}
+        self.assertIn("warm-up of 8 steps,", self.compare_job(later, warmup=8))
+        self.assertNotIn("warm-up", self.compare_job(later))
+        self.assertIn("All 192 simulated steps lie", self.compare_job({}, steps=999, warmup=200))
+
+    def test_one_step_of_drawn_times(self):
+        for step in 0, 40:
+            self.assertRegex(self.compare_job({"delay": stall(20, steps=step, ranks=3)}),
+                             f"Step {step + 1} of 64 holds 8. % of all waiting. If it is")
+            self.assertIn("one-step", self.rows["solo"]["caveats"])
+
+    def test_steady_workloads_get_no_note(self):
+        for seed, warmup in itertools.product(range(1, 40, 5), [1, 60]):
+            self.compare_job({"compute": commands.lognormal("100ms", 1)}, seed=seed, warmup=warmup)
+            self.assertNotRegex(self.text, "warm-up|of all waiting")
 
 
 if __name__ == "__main__":

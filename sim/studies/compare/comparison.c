@@ -5,10 +5,6 @@
 #include "sim/scenario/network/network_notes.h"
 #include "sim/studies/compare/job/loop_costs.h"
 
-/* A step that holds more of the waiting than this makes the answer. */
-#define WORST_SHARE 0.5
-#define WORST_STEPS_MIN 4
-
 static void add_warning(const void *context, enum pcs_notice_kind kind, const char *text)
 {
     struct pcs_words *const *warnings = context;
@@ -38,16 +34,16 @@ static enum pcs_status prepare(struct pcs_comparison *c, struct pcs_error *error
 
     if (status != PCS_OK)
         return status;
-    c->worst_share = pcs_step_log_worst_step(log, &c->worst_step);
-    c->alternatives[PCS_WITHOUT_WORST_STEP].is_simulated =
-        c->job.measured.steps >= WORST_STEPS_MIN && c->worst_share > WORST_SHARE;
     c->times = pcs_step_log_by_rank(log);
     c->counted = calloc((size_t)c->job.replicas, sizeof *c->counted);
     c->samples =
         calloc(PCS_SAMPLE_ROWS * ((size_t)c->seeds + (size_t)c->resamples + PCS_ALTERNATIVES),
                sizeof *c->samples);
-    if (!c->times || !c->counted || !c->samples || pcs_compare_diagnose(c) < 0)
+    if (!c->times || !c->counted || !c->samples || pcs_compare_diagnose(c) < 0 ||
+        pcs_compare_add_to_profile(c, log) < 0)
         return pcs_compare_out_of_memory(error);
+    c->alternatives[PCS_WITHOUT_WORST_STEP].is_simulated =
+        pcs_compare_is_measured(&c->job) && c->worst_share > 0;
     return PCS_OK;
 }
 
@@ -114,6 +110,7 @@ void pcs_compare_fini(struct pcs_comparison *c)
         if (c->plans[i].owns_calibration)
             pcs_rounds_calibration_destroy(c->plans[i].calibration);
     pcs_variant_fini(&c->first);
+    pcs_step_profile_fini(&c->profile);
     pcs_step_log_fini(&c->repaired);
     pcs_slow_ranks_fini(&c->slow);
     for (int i = 0; i < PCS_ALTERNATIVES; i++)

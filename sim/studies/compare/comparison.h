@@ -6,7 +6,7 @@
  * machine for each rule (machines.c), and every rule runs on every variant of the compute times
  * (runs.c). The promising rules run again as they would be advised (configure.c), and once more
  * without the loop's own collectives (removal.c). An answer is found in what came out (conclude.c,
- * rule_caveats.c, explain.c, explain_delivery.c, timeline.c).
+ * rule_caveats.c, explain.c, explain_scenario.c, explain_delivery.c, timeline.c).
  */
 #ifndef PCS_COMPARE_COMPARISON_H
 #define PCS_COMPARE_COMPARISON_H
@@ -15,6 +15,7 @@
 #include "sim/studies/compare/culprits/stages.h"
 #include "sim/studies/compare/job/delivery.h"
 #include "sim/studies/compare/job/nodes.h"
+#include "sim/studies/compare/steps/profile.h"
 #include "sim/studies/compare/trials/recorded_network.h"
 #include "sim/studies/compare/trials/variant.h"
 
@@ -90,8 +91,9 @@ struct pcs_comparison {
     /* The variants, in this order. A log counts as one seed. */
     int seeds, resamples;
     struct pcs_compare_alternative alternatives[PCS_ALTERNATIVES];
+    struct pcs_step_profile profile;
     uint32_t worst_step;
-    double worst_share; /**< of all waiting that the worst step holds */
+    double worst_share; /**< of all waiting in that step, if it makes the answer; or 0 */
     /** The headline without the loop's collectives, as a clause; "" if that gains no more. */
     struct pcs_string after_removal;
     /** For the rule of each real run without these collectives; zeros if the loop has none. */
@@ -196,6 +198,9 @@ enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_c
 /** Find the slow ranks, stages and causes in the first variant. @return 0, or -1 without memory */
 int pcs_compare_diagnose(struct pcs_comparison *c);
 
+/** Add the log of a seed to `profile`, and find the worst step. @return 0, or -1 without memory */
+int pcs_compare_add_to_profile(struct pcs_comparison *c, const struct pcs_step_log *log);
+
 /** Set `repaired` from a log of the job. @return 0, or -1 without memory */
 int pcs_compare_repair(struct pcs_comparison *c, const struct pcs_step_log *log);
 
@@ -227,6 +232,10 @@ int pcs_compare_add_caveats(struct pcs_comparison *c);
 
 /** Add the assumptions and the warnings of a concluded comparison. */
 void pcs_compare_explain(struct pcs_comparison *c);
+
+/** Warn where a sweep of the same scenario would measure something else.
+ *  @return 0, or -1 when out of memory */
+int pcs_compare_explain_scenario(struct pcs_comparison *c);
 
 /** Add what a real job needs in order to get the gain, and what could undo it. */
 void pcs_compare_explain_delivery(struct pcs_comparison *c);

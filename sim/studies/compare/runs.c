@@ -167,6 +167,9 @@ static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
     enum pcs_status status =
         pcs_variant_init(&variant, &c->job, is_seed ? NULL : &c->first.log, &spec, error);
 
+    if (status == PCS_OK && is_seed && c->simulated_n == 0 &&
+        pcs_compare_add_to_profile(c, &variant.log) < 0)
+        status = pcs_compare_out_of_memory(error);
     if (status == PCS_OK)
         status = run_variant(c, &variant, number, error);
     pcs_variant_fini(&variant);

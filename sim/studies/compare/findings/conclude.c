@@ -207,7 +207,8 @@ enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error 
     const int rc = pcs_compare_add_caveats(c);
     pcs_compare_explain(c);
     pcs_compare_explain_delivery(c);
-    if (rc < 0 || c->assumptions.failed || c->warnings.failed || c->remarks.failed)
+    if (rc < 0 || pcs_compare_explain_scenario(c) < 0 || c->assumptions.failed ||
+        c->warnings.failed || c->remarks.failed)
         return pcs_compare_out_of_memory(error);
     answer->assumptions = c->assumptions.items;
     answer->assumptions_n = c->assumptions.items_n;

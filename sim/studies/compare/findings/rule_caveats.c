@@ -60,7 +60,7 @@ static struct pcs_log_signs describe_log(const struct pcs_comparison *c, char la
         .steps = log->steps,
         .worst_step = c->worst_step,
         .worst_share = c->worst_share,
-        .answer_without = without->is_simulated ? pcs_string_text(&without->headline) : NULL,
+        .answer_without = c->worst_share > 0 ? pcs_string_text(&without->headline) : NULL,
         .stages_layout = suggest_layout(c, layout),
         .flat_ranks = c->job.layout.sizes[PCS_AXIS_DP],
         .real_step_s = c->network.real_step_s,

@@ -177,23 +177,6 @@ double *pcs_step_log_by_rank(const struct pcs_step_log *log)
     return pcs_times_transpose(log->times_s, log->steps, (size_t)log->ranks);
 }
 
-double pcs_step_log_worst_step(const struct pcs_step_log *log, uint32_t *step)
-{
-    double worst_s = 0, sum_s = 0;
-
-    *step = 0;
-    for (uint32_t t = 0; t < log->steps; t++) {
-        const double waiting_s = log->at[t].load.slowest_s - log->at[t].load.mean_s;
-        sum_s += waiting_s;
-        if (waiting_s > worst_s) {
-            worst_s = waiting_s;
-            *step = t;
-        }
-    }
-    return sum_s > 1e-9 * log->at[*step].load.mean_s ? worst_s / sum_s
-                                                     : 0; /* not rounding errors */
-}
-
 void pcs_step_log_fini(struct pcs_step_log *log)
 {
     free(log->times_s);

@@ -66,9 +66,6 @@ int pcs_step_log_find_pauses(struct pcs_step_log *log);
 /** @return the times indexed [rank * steps + step], to free(); NULL when there is no memory */
 double *pcs_step_log_by_rank(const struct pcs_step_log *log);
 
-/** @return the greatest share of all waiting that one step holds; @p step is set to that step */
-double pcs_step_log_worst_step(const struct pcs_step_log *log, uint32_t *step);
-
 struct pcs_step_load pcs_step_load_of(const double *times_s, size_t n);
 
 void pcs_step_log_fini(struct pcs_step_log *log);

@@ -1,0 +1,65 @@
+/*
+ * Where a comparison departs from a sweep of the same scenario: it reads the files of one seed, and
+ * it has no warm-up.
+ */
+#include <inttypes.h>
+
+#include "analysis/results/yaml_keys.h"
+#include "sim/base/version/stored_format.h"
+#include "sim/studies/compare/comparison.h"
+
+static void warn_of_seed_files(struct pcs_comparison *c)
+{
+    const struct pcs_seed_files *files = &c->job.source.seed_files;
+
+    for (int i = 0; i < c->job.rules_n && !pcs_seed_files_exist(files); i++)
+        files = &c->job.rules[i].scenario.seed_files;
+    if (pcs_seed_files_exist(files))
+        pcs_words_add(&c->warnings,
+                      "Of the files with " PCS_SEED_MARK
+                      " in their names, only those of seed %" PRIu64
+                      " were read, so neither the gain nor its interval covers the others. "
+                      "`pcollsim sweep` with `repeat` reads those of each seed.",
+                      files->seed);
+}
+
+/* The job was loaded without this key, so an invalid value is no error here.
+ * @return 0, or -1 when out of memory */
+static int read_warmup(const char *path, uint32_t *warmup)
+{
+    struct pcs_yaml_keys keys;
+    struct pcs_error error;
+    uint64_t steps = 1;
+    const bool is_read = pcs_yaml_keys_read(path, &keys, &error) == 0 &&
+                         pcs_yaml_count(&keys, "warmup", 0, UINT32_MAX, &steps, &error) == 0;
+
+    pcs_yaml_keys_fini(&keys);
+    *warmup = is_read ? (uint32_t)steps : 1;
+    return is_read || error.failure != PCS_FAILURE_MEMORY ? 0 : -1;
+}
+
+static void warn_of_warmup(struct pcs_comparison *c, uint32_t warmup)
+{
+    if (pcs_step_profile_starts_unusually(&c->profile, warmup))
+        pcs_words_add(&c->warnings,
+                      "These figures include the scenario's warm-up of %" PRIu32 " step%s, which "
+                      "is unlike the later steps. `pcollsim sweep` leaves it out, and can give "
+                      "another gain.",
+                      warmup, warmup == 1 ? "" : "s");
+    else if (warmup >= c->profile.steps && !pcs_compare_is_measured(&c->job))
+        pcs_words_add(&c->warnings,
+                      "All %" PRIu32 " simulated steps lie in the scenario's warm-up. `pcollsim "
+                      "sweep` measures the steps after it.",
+                      c->profile.steps);
+}
+
+int pcs_compare_explain_scenario(struct pcs_comparison *c)
+{
+    uint32_t warmup = 0;
+
+    if (c->job.request->path && read_warmup(c->job.request->path, &warmup) < 0)
+        return -1;
+    warn_of_seed_files(c);
+    warn_of_warmup(c, warmup);
+    return 0;
+}

@@ -88,5 +88,13 @@ class Scenarios(Case):
             self.assertNotRegex(self.text, "warm-up|of all waiting")
 
 
+class Cure(Case):
+    def test_an_advised_repair_is_the_cure(self):
+        times = [[(own * (1.6 if rank == 5 else 1), 0) for rank, (own, _) in enumerate(row)]
+                 for row in draw_times(8, 200, 0.1, 0.25)]
+        self.compare(write_log("log.csv", times), *QUICKLY)
+        self.assertRegex(self.text, "^Fix rank 5.* [5-9]. % variation. Cure: repair slow ranks")
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -223,6 +223,8 @@ static void say_keep_waiting(struct pcs_answer *answer, double best)
 static void say_causes(struct pcs_answer *answer)
 {
     const enum pcs_cause largest = pcs_causes_largest(answer->causes);
+    const bool advises_repair =
+        answer->chosen >= 0 && answer->rules[answer->chosen].role == PCS_ROLE_EVENED;
     char shares[PCS_ANSWER_TEXT_SIZE];
     int length = 0;
 
@@ -232,7 +234,7 @@ static void say_causes(struct pcs_answer *answer)
                                i > 0 ? ", " : "", 100 * answer->causes[i], pcs_cause_texts[i].name);
     if (answer->causes[largest] > 0)
         pcs_answer_put(answer->why, "Waiting: %s. Cure: %s.", shares,
-                       pcs_cause_texts[largest].cure);
+                       pcs_cause_texts[advises_repair ? PCS_CAUSE_SLOW_RANKS : largest].cure);
 }
 
 int pcs_answer_choose(struct pcs_answer *answer, const struct pcs_slow_ranks *slow,

@@ -63,6 +63,12 @@ bool pcs_delay_is_none(const struct pcs_delay_spec *spec);
 /** @return a set of enum pcs_tie, for @p spec and the models that it is made of */
 unsigned pcs_delay_ties(const struct pcs_delay_spec *spec);
 
+/** @return whether @p spec has a model whose draws belong to a step, even after skipped ones */
+bool pcs_delay_follows_steps(const struct pcs_delay_spec *spec);
+
+/** @return the first model in @p spec whose time depends on the number of the draw, or NULL */
+const struct pcs_delay_spec *pcs_delay_find_sequence(const struct pcs_delay_spec *spec);
+
 /** @return whether the draws of a run with @p ranks change with its seed */
 bool pcs_delay_is_random(const struct pcs_delay_spec *spec, int ranks);
 

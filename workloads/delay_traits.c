@@ -37,6 +37,25 @@ unsigned pcs_delay_ties(const struct pcs_delay_spec *spec)
     return ties;
 }
 
+bool pcs_delay_follows_steps(const struct pcs_delay_spec *spec)
+{
+    return pcs_delay_find(spec, &pcs_where) || pcs_delay_find(spec, &pcs_shared) ||
+           pcs_delay_find(spec, &pcs_correlated);
+}
+
+const struct pcs_delay_spec *pcs_delay_find_sequence(const struct pcs_delay_spec *spec)
+{
+    const struct pcs_distribution *model = spec->distribution;
+    const struct pcs_delay_spec *found = NULL;
+
+    if (model == &pcs_trace || model == &pcs_markov || model == &pcs_shifted ||
+        model == &pcs_random_k || is_replayed_column(spec))
+        return spec;
+    for (int i = 0; !found && i < spec->of_n; i++)
+        found = pcs_delay_find_sequence(&spec->of[i]);
+    return found;
+}
+
 /* A model with chance may still have no spread. The results of its runs show that. */
 static bool draws_itself(const struct pcs_delay_spec *spec, int ranks)
 {

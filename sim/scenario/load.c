@@ -17,6 +17,7 @@
 #include "sim/scenario/keys/key_use.h"
 #include "sim/scenario/network/cluster.h"
 #include "sim/scenario/schedule_file/schedule_file.h"
+#include "sim/scenario/skipped_times.h"
 #include "sim/scenario/stored.h"
 #include "workloads/gradient_table.h"
 #include "workloads/table.h"
@@ -196,11 +197,12 @@ static int tell_repeated(struct pcs_scenario *s, struct pcs_error *error)
     return 0;
 }
 
-static int note_empty_selections(struct pcs_scenario *s, struct pcs_error *error)
+static int note_delay_models(struct pcs_scenario *s, struct pcs_error *error)
 {
     struct pcs_words notes = {.items = NULL};
 
     pcs_scenario_note_selections(s, pcs_gradients_per_rank(s), &notes);
+    pcs_scenario_note_skipped_times(s, &notes);
     int rc = notes.failed ? -1 : 0;
     for (int i = 0; rc == 0 && i < notes.items_n; i++)
         rc = tell(s, notes.items[i]);
@@ -294,7 +296,7 @@ static int read_tree(struct pcs_document *document, struct pcs_node *root,
     if (pcs_scenario_complete(scenario, root, error) < 0 ||
         pcs_scenario_check(scenario, root, error) < 0 || read_schedule_file(scenario, error) < 0 ||
         read_gradient_file(scenario, root, error) < 0 || note_layer_totals(scenario, error) < 0 ||
-        pcs_drawn_nodes_find(scenario, error) < 0 || note_empty_selections(scenario, error) < 0 ||
+        pcs_drawn_nodes_find(scenario, error) < 0 || note_delay_models(scenario, error) < 0 ||
         note_changed_defaults(scenario, root->place.source, &defaults, error) < 0)
         return -1;
     return tell_repeated(scenario, error);

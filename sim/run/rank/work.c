@@ -3,6 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "sim/scenario/skipped_times.h"
 #include "workloads/distribution.h"
 
 struct gpu {
@@ -106,7 +107,7 @@ static struct pcs_step_work draw_slowest(struct pcs_work *work, uint32_t step, d
 struct pcs_step_work pcs_work_next(struct pcs_work *work, uint32_t step, double begin_s)
 {
     const uint32_t parts = work->scenario->compute_parts;
-    for (; work->scenario->skips_times && work->next_step < step; work->next_step++)
+    for (; work->next_step < step && pcs_skips_times(work->scenario); work->next_step++)
         draw_slowest(work, work->next_step, begin_s);
     work->next_step = step + 1;
     struct pcs_step_work slowest = draw_slowest(work, step, begin_s);

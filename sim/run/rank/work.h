@@ -29,7 +29,7 @@ struct pcs_work *pcs_work_create(const struct pcs_scenario *scenario, int rank, 
 void pcs_work_destroy(struct pcs_work *work);
 
 /** Draw the rank's next step, which begins at @p begin_s. Skipped steps draw nothing,
- *  unless the scenario has skips_times. */
+ *  unless pcs_skips_times() holds. */
 struct pcs_step_work pcs_work_next(struct pcs_work *work, uint32_t step, double begin_s);
 
 /** @return the share of the backward pass that produces @p bucket: as measured, or by its size */

@@ -5,6 +5,7 @@
 #include "sim/run/rank/mapping.h"
 #include "sim/run/rounds/failure.h"
 #include "sim/run/rounds/round.h"
+#include "sim/scenario/skipped_times.h"
 
 static struct pcs_rounds_state describe(const struct pcs_rounds_run *run, enum pcs_pace pace)
 {
@@ -20,7 +21,7 @@ static struct pcs_rounds_state describe(const struct pcs_rounds_run *run, enum p
         .every = pcs_round_steps(c),
         .rounds_n = s->steps / pcs_round_steps(c),
         .skips_steps = c->next_step == PCS_NEXT_STEP_NEWEST,
-        .skips_times = s->skips_times || run->work->skips_times,
+        .skips_times = pcs_skips_times(s) || run->work->skips_times,
         .pace = pace,
         .overlap_share = c->overlap && c->buckets > 1 ? s->backward_share : 0,
         .hop_s = hop_s,

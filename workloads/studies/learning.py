@@ -139,11 +139,13 @@ def mean_time(outcome: Outcome) -> float:
 
 
 def speedup(outcome: Outcome, over: Outcome) -> Tuple[float, float, float]:
-    """The geometric mean of the seeds' ratios, and the ends of its 95 % interval."""
-    logs = [math.log(other.time_s / own.time_s)
-            for own, other in zip(outcome.arrivals, over.arrivals)]
-    half = STUDENT[min(len(logs) - 1, len(STUDENT)) - 1] * stdev(logs) / math.sqrt(len(logs))
-    return math.exp(mean(logs)), math.exp(mean(logs) - half), math.exp(mean(logs) + half)
+    """The ratio of the total times, and the ends of its 95 % interval by the delta method."""
+    ratio = mean_time(over) / mean_time(outcome)
+    deviations = [other.time_s / mean_time(over) - own.time_s / mean_time(outcome)
+                  for own, other in zip(outcome.arrivals, over.arrivals)]
+    seeds = len(deviations)
+    half = STUDENT[min(seeds - 1, len(STUDENT)) - 1] * stdev(deviations) / math.sqrt(seeds)
+    return ratio, ratio * math.exp(-half), ratio * math.exp(half)
 
 
 def describe(outcome: Outcome, baseline: Outcome, fastest: Outcome) -> List[str]:

@@ -128,18 +128,32 @@ void pcs_rows_reader_init(struct pcs_csv_reader *reader, FILE *in, const char *n
     reader->required_n = 0; /* pcs_rows_select() knows which columns are optional */
 }
 
+/** @return the first field of that name behind @p start, or else the first at all, or -1 */
+static int find_behind(const struct pcs_csv_reader *reader, int start, const char *name)
+{
+    for (int field = start + 1; field < reader->width; field++) {
+        if (strcmp(reader->names[field], name) == 0)
+            return field;
+    }
+    return pcs_csv_reader_find(reader, name);
+}
+
+static bool has_pair(const struct pcs_csv_reader *reader, int companion, const char *const *pair)
+{
+    const int first = find_behind(reader, companion, pair[0]);
+    const int second = find_behind(reader, companion, pair[1]);
+
+    return first >= 0 && second >= 0 && !(second > companion && first == second + 1);
+}
+
 int pcs_rows_find(const struct pcs_csv_reader *reader, const struct pcs_column *column)
 {
-    if (column->companion) {
-        const int companion = pcs_csv_reader_find(reader, column->companion);
-        if (companion < 0)
-            return -1;
-        for (int field = companion + 1; field < reader->width; field++) {
-            if (strcmp(reader->names[field], column->name) == 0)
-                return field;
-        }
-    }
-    return pcs_csv_reader_find(reader, column->name);
+    if (!column->companion)
+        return pcs_csv_reader_find(reader, column->name);
+    const int companion = pcs_csv_reader_find(reader, column->companion);
+    if (companion < 0 || (column->pair && !has_pair(reader, companion, column->pair)))
+        return -1;
+    return find_behind(reader, companion, column->name);
 }
 
 int pcs_rows_select(struct pcs_csv_reader *reader, const struct pcs_column *columns)

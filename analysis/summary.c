@@ -193,6 +193,12 @@ int pcs_summary_add_step(struct pcs_summary *summary, const struct pcs_step_row 
             return -1;
         if (row->taken_round >= 0)
             add_staleness(summary, rank, (uint64_t)(row->taken_round - (int64_t)row->step));
+        if (row->taken_round == PCS_TAKEN_LEFT_OVER) {
+            summary->waiting_n++;
+            summary->waiting_steps += row->step;
+        }
+        if (pcs_step_ends_round(row))
+            summary->last_round_end_s = fmax(summary->last_round_end_s, row->return_s);
     }
     summary->lost += row->taken_round == PCS_TAKEN_LOST;
     summary->left_over += row->taken_round == PCS_TAKEN_LEFT_OVER;
@@ -256,6 +262,18 @@ static double speed_of_job(const struct pcs_summary *summary)
     return if_finite(fmin(in_window, (double)steps / busiest_s));
 }
 
+/** Where ranks may skip, nobody waits for a rank that is stalled when the last round ends. */
+static double speed_of_skipping_job(const struct pcs_summary *summary)
+{
+    const struct rank *opener = find_opener(summary);
+
+    if (!opener || summary->settings.is_incomplete ||
+        summary->last_round_end_s <= opener->first_start_s)
+        return speed_of_job(summary);
+    return (summary->settings.steps - opener->first_step) /
+           (summary->last_round_end_s - opener->first_start_s);
+}
+
 /**
  * The gradients per rank and second that parameter servers apply. The window opens as in
  * speed_of_job(). Updates can come in bursts, so the whole run is used if the window holds fewer
@@ -273,6 +291,19 @@ static double speed_of_servers(const struct pcs_summary *summary)
         return if_finite(settings->steps * share / summary->end_s);
     return if_finite((settings->steps - opener->first_step) * share /
                      (summary->end_s - opener->first_start_s));
+}
+
+static void find_busiest(const struct pcs_summary *summary, struct pcs_summary_signs *signs)
+{
+    double sum_s = 0;
+    int busiest = 0;
+
+    for (int i = 0; i < summary->settings.ranks; i++) {
+        sum_s += summary->ranks[i].compute_s;
+        busiest = summary->ranks[i].compute_s > summary->ranks[busiest].compute_s ? i : busiest;
+    }
+    signs->busiest_rank = busiest;
+    signs->busiest_ratio = summary->ranks[busiest].compute_s * summary->settings.ranks / sum_s;
 }
 
 /** Figures over the ranks that have rows. */
@@ -298,7 +329,10 @@ static void figure_ranks(struct pcs_summary *summary, struct pcs_summary_figures
     figures->throughput_steps_per_s = if_finite(gsl_stats_median_from_sorted_data(speeds, 1, n));
     figures->throughput_fastest = if_finite(speeds[n - 1]);
     figures->throughput_slowest = if_finite(speeds[0]);
-    figures->throughput_job = speed_of_job(summary);
+    figures->throughput_job = figures->signs.uncorrected_throughput_job = speed_of_job(summary);
+    if (summary->settings.may_skip || summary->skipped > 0)
+        figures->throughput_job = speed_of_skipping_job(summary);
+    find_busiest(summary, &figures->signs);
     figures->idle_fraction = if_finite(idle_s / time_s);
 }
 
@@ -330,6 +364,10 @@ void pcs_summary_figures(struct pcs_summary *summary, uint32_t steps,
         figures->staleness_mean = (double)summary->staleness_sum / (double)summary->taken_n;
         figures->staleness_max = (double)summary->staleness_max;
     }
+    if (summary->taken_n + summary->waiting_n > 0)
+        figures->staleness_mean_flushed =
+            (double)(summary->staleness_sum + summary->waiting_n * steps - summary->waiting_steps) /
+            (double)(summary->taken_n + summary->waiting_n);
     if (summary->has_steps) {
         figures->lost = (double)summary->lost;
         figures->left_over = (double)summary->left_over;

@@ -37,6 +37,7 @@ struct pcs_summary_figures {
     double time_to_target_s, target_missed; /**< of a run that has a target loss */
     double throughput_job;          /**< in one window for all ranks; unknown up to release 1.2.0 */
     double active_min;              /**< unknown up to release 1.2.0 */
+    double staleness_mean_flushed;  /**< unknown up to release 1.3.0 */
     struct pcs_summary_signs signs; /**< has no columns, so it must stay last */
 };
 
@@ -53,8 +54,13 @@ struct pcs_summary_row {
     int64_t network_revision;
     /** pcs_summary_csv() derives these from the figures. Reports ignore them and do the same. */
     double step_time_s, goodput;
-    const char *network; /**< a label, which tells no settings apart; may be NULL */
+    const char *network;      /**< a label, which tells no settings apart; may be NULL */
+    int64_t metrics_revision; /**< PCS_UNKNOWN in the rows of releases up to 1.3.0 */
 };
+
+/** Revision 1 corrects the time to a target loss, and the window and draws of ranks that skip. */
+#define PCS_METRICS_REVISION 1
+#define PCS_METRICS_REVISION_COLUMN "metrics_revision"
 
 /** @return the steps per second of the whole job. Where its window is unknown, that is the speed of
  *  the slowest rank, which pays in the measured steps for delays during the warm-up. */
@@ -74,7 +80,7 @@ static inline double pcs_job_step_s(const struct pcs_summary_figures *figures)
 /** @return the gradients per second that reach the model; NAN if that is unknown */
 double pcs_summary_goodput(const struct pcs_summary_row *row);
 
-#define PCS_SUMMARY_COLUMNS (13 + offsetof(struct pcs_summary_figures, signs) / sizeof(double))
+#define PCS_SUMMARY_COLUMNS (14 + offsetof(struct pcs_summary_figures, signs) / sizeof(double))
 
 /** The columns of release 1.1.0. In results.csv, the column `machine` follows these. */
 #define PCS_SUMMARY_COLUMNS_BEFORE_MACHINE 30
@@ -101,6 +107,7 @@ struct pcs_summary_settings {
     bool has_intervals; /**< takes 60 bytes a step, and 160 a rank */
     bool is_incomplete; /**< ranks may lack their first or last steps */
     bool has_residuals; /**< a replaced gradient stays in its rank's residual, so it counts */
+    bool may_skip;      /**< the rule lets ranks skip steps; a skipped row implies that */
     /** The gradients in an update of parameter servers, and 0 for other kinds. Steps are updates
      *  then, a rank has rows only for its gradients, and speeds count gradients per rank. */
     int update_gradients;

@@ -30,6 +30,10 @@ static bool has_known_caveats(const char *cell)
         .companion = "network_revision", .offset = offsetof(struct pcs_summary_row, name_)         \
     }
 
+/* The revision comes last, because a number that was cut off could not be recognized there. */
+static const char *const revised_columns[] = {"staleness_mean_flushed",
+                                              PCS_METRICS_REVISION_COLUMN};
+
 /* clang-format off */
 static const struct pcs_column all[] = {
     OF_RUN(TEXT, name),
@@ -66,7 +70,7 @@ static const struct pcs_column all[] = {
     OPTIONAL(FIGURE, "counted_share", counted_share, "1", "share of the work that is neither lost, skipped nor dropped"),
     OPTIONAL(FIGURE, "copy_s", copy_s, "s", "time per step of the copies that collective.in_place would skip"),
     OPTIONAL(FIGURE, "compute_draws", compute_draws, "draws", "independent draws of which a step's compute time is the mean"),
-    OF_TRAINING(FIGURE, "time_to_target_s", time_to_target_s, "s", "time at which the run ended by reaching train.target_loss"),
+    OF_TRAINING(FIGURE, "time_to_target_s", time_to_target_s, "s", "time of the first measurement at or below train.target_loss"),
     OF_TRAINING(FIGURE, "target_missed", target_missed, "runs", "1 if the run missed that target; for several runs, their number"),
     {.name = "caveats", .type = PCS_COLUMN_LIST, .is_optional = true,
      .offset = offsetof(struct pcs_summary_row, caveats), .is_whole = has_known_caveats},
@@ -82,6 +86,11 @@ static const struct pcs_column all[] = {
      .help = "the fewest ranks that were on time in a measured round"},
     {.name = "network", .type = PCS_COLUMN_LIST, .is_optional = true, .companion = "network_revision",
      .offset = offsetof(struct pcs_summary_row, network), .is_free_text = true},
+    {.name = "staleness_mean_flushed", .type = PCS_COLUMN_FIGURE, .is_optional = true, .companion = "network_revision",
+     .pair = revised_columns, .offset = offsetof(struct pcs_summary_row, figures.staleness_mean_flushed), .unit = "rounds",
+     .help = "mean staleness if a closing round had taken the gradients that were left over"},
+    {.name = PCS_METRICS_REVISION_COLUMN, .type = PCS_COLUMN_KNOWN, .is_optional = true, .companion = "network_revision",
+     .pair = revised_columns, .offset = offsetof(struct pcs_summary_row, metrics_revision)},
     {.name = NULL},
 };
 /* clang-format on */

@@ -45,7 +45,9 @@ struct pcs_summary {
     bool has_steps, has_rounds;
     uint64_t taken_n, staleness_sum, staleness_max; /**< of gradients that were taken */
     uint64_t lost, left_over, skipped;
-    uint64_t measured_n, uncounted_n; /**< rows after the warm-up, and those lost or skipped */
+    uint64_t waiting_n, waiting_steps; /**< measured rows that were left over; their summed steps */
+    double last_round_end_s;           /**< see pcs_step_ends_round() */
+    uint64_t measured_n, uncounted_n;  /**< rows after the warm-up, and those lost or skipped */
     struct pcs_sign_counts signs;
     double bytes, messages;         /**< NAN: not counted */
     double end_s;                   /**< latest of all rows; NAN before the first */

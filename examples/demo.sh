@@ -84,7 +84,8 @@ repeat_published_benchmark() {
     if has gnuplot; then
         into /dev/null gnuplot -c "$data/workloads/paper/microbench.gp" microbench/results.csv \
             microbench/latency
-        into /dev/null pcollsim report microbench --plots plots
+        # Majority runs more steps than its baseline, so plots.txt says that it has no speedup.
+        pcollsim report microbench --plots plots 2> plots.txt || { cat plots.txt >&2 && exit 1; }
     fi
     met=$(sed -n 's/^- prediction: \([0-9]* of [0-9]*\).*/\1/p' microbench.txt)
     echo "  microbench.txt   a published benchmark: $met predictions are within 10 %"

@@ -112,8 +112,11 @@ static struct pcs_tradeoff_point point_of(const struct pcs_tradeoff *tradeoff, i
         .job = tradeoff->jobs.of[number],
         .number = tradeoff->names.of[number] + 1,
         .staleness = staleness_of(report, group),
-        .speedup = is_baseline ? (struct pcs_tradeoff_figure){1, NAN, NAN}
-                               : figure_of(group, tradeoff->basis.metric),
+        .speedup =
+            is_baseline
+                ? (struct pcs_tradeoff_figure){pcs_baseline_speedup(group, tradeoff->basis.metric),
+                                               NAN, NAN}
+                : figure_of(group, tradeoff->basis.metric),
         .is_baseline = is_baseline,
         .is_voided = !is_baseline && pcs_report_caveats(report, group, PCS_CAVEAT_VOIDING) != 0,
     };

@@ -12,6 +12,7 @@
 #include <gsl/gsl_rng.h>
 #include <gsl/gsl_sort_double.h>
 #include <gsl/gsl_statistics_double.h>
+#include <string.h>
 
 #define TAIL 0.025
 #define BOOTSTRAP_MIN 30 /* values */
@@ -29,6 +30,13 @@ struct pcs_interval pcs_interval_none(const char *why)
 
     snprintf(interval.method, sizeof interval.method, "%s", why);
     return interval;
+}
+
+void pcs_interval_qualify(struct pcs_interval *interval, const char *text)
+{
+    const size_t length = strlen(interval->method);
+
+    snprintf(interval->method + length, sizeof interval->method - length, "%s", text);
 }
 
 double pcs_student(double degrees)
@@ -97,9 +105,8 @@ static bool bootstrap(const double *values, const struct pcs_resamples *resample
     return true;
 }
 
-/** The texts @p before and @p of_what enclose the name of the method. */
-static struct pcs_interval of_mean(const double *values, size_t n, struct pcs_resamples *resamples,
-                                   const char *before, const char *of_what)
+struct pcs_interval pcs_interval_seeds(const double *values, size_t n,
+                                       struct pcs_resamples *resamples)
 {
     struct pcs_resamples own = {0};
     struct pcs_interval interval = {.failed = false};
@@ -116,25 +123,44 @@ static struct pcs_interval of_mean(const double *values, size_t n, struct pcs_re
     pcs_resamples_fini(&own);
     interval.low = mean - greatest_t * error;
     interval.high = mean - least_t * error;
-    snprintf(interval.method, sizeof interval.method, "%s%s%s over %zu runs", before,
-             is_resampled ? "bootstrap" : "t", of_what, n);
+    snprintf(interval.method, sizeof interval.method, "%s over %zu runs",
+             is_resampled ? "bootstrap" : "t", n);
     return interval;
 }
 
-struct pcs_interval pcs_interval_seeds(const double *values, size_t n,
-                                       struct pcs_resamples *resamples)
+static struct pcs_effort total_of(const struct pcs_effort *runs, size_t n)
 {
-    return of_mean(values, n, resamples, "", "");
+    struct pcs_effort total = {0, 0};
+
+    for (size_t i = 0; i < n; i++) {
+        total.work += runs[i].work;
+        total.time_s += runs[i].time_s;
+    }
+    return total;
 }
 
-struct pcs_interval pcs_interval_ratio(double *ratios, size_t n, double *centre,
-                                       struct pcs_resamples *resamples)
+/** @return by how much a run moves the logarithm of the total rate; these add up to 0 */
+static double influence(struct pcs_effort run, struct pcs_effort total)
 {
+    return run.work / total.work - run.time_s / total.time_s;
+}
+
+struct pcs_interval pcs_interval_rate(const struct pcs_effort *runs,
+                                      const struct pcs_effort *baselines, size_t n, double *centre)
+{
+    const struct pcs_effort own = total_of(runs, n);
+    const struct pcs_effort other = baselines ? total_of(baselines, n) : (struct pcs_effort){1, 1};
+    double squares = 0;
+
+    *centre = (own.work / own.time_s) / (other.work / other.time_s);
+    if (n < 2)
+        return pcs_interval_none("one run: no interval");
     for (size_t i = 0; i < n; i++)
-        ratios[i] = log(ratios[i]);
-    struct pcs_interval interval = of_mean(ratios, n, resamples, "paired ", " of log ratios");
-    interval.low = exp(interval.low);
-    interval.high = exp(interval.high);
-    *centre = exp(gsl_stats_mean(ratios, 1, n));
+        squares +=
+            pow(influence(runs[i], own) - (baselines ? influence(baselines[i], other) : 0), 2);
+    const double half = pcs_student((double)n - 1) * sqrt(squares * (double)n / (double)(n - 1));
+    struct pcs_interval interval = {.low = *centre * exp(-half), .high = *centre * exp(half)};
+    snprintf(interval.method, sizeof interval.method, "%s over %zu runs",
+             baselines ? "paired t of log ratios" : "t", n);
     return interval;
 }

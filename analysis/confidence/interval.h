@@ -9,12 +9,15 @@
 
 struct pcs_interval {
     double low, high; /**< NAN when there is none: the method says why */
-    char method[96];  /**< holds no comma */
+    char method[103]; /**< holds no comma */
     bool failed;      /**< there was no memory to find it */
 };
 
 /** No interval. @param why holds no comma */
 struct pcs_interval pcs_interval_none(const char *why);
+
+/** Append a text without a comma to the method. */
+void pcs_interval_qualify(struct pcs_interval *interval, const char *text);
 
 static inline struct pcs_interval pcs_interval_failed(void)
 {
@@ -47,15 +50,20 @@ void pcs_resamples_fini(struct pcs_resamples *resamples);
 struct pcs_interval pcs_interval_seeds(const double *values, size_t n,
                                        struct pcs_resamples *resamples);
 
+/** What one run has done, and how long that took. */
+struct pcs_effort {
+    double work, time_s;
+};
+
 /**
- * Of the ratio of two means that were measured with the same seeds, by the logarithms of the @p n
- * ratios.
+ * Of the total work divided by the total time of @p n runs, by the delta method on the logarithm
+ * with Student's t.
  *
- * @param ratios  all above 0; changed into their logarithms
- * @param centre  set to the geometric mean of the ratios
+ * @param baselines  NULL, or the runs with the same seeds, by whose rate the result is divided
+ * @param centre     set to that rate or speedup
  */
-struct pcs_interval pcs_interval_ratio(double *ratios, size_t n, double *centre,
-                                       struct pcs_resamples *resamples);
+struct pcs_interval pcs_interval_rate(const struct pcs_effort *runs,
+                                      const struct pcs_effort *baselines, size_t n, double *centre);
 
 /* ---- within a run, whose steps depend on each other ----------------------------------------- */
 

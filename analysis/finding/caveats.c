@@ -35,6 +35,7 @@ static const struct {
     [PCS_CAVEAT_APPROXIMATE]         = {"approximate",         pcs_check_approximate},
     [PCS_CAVEAT_LOOP_COLLECTIVES]    = {"loop-collectives",    pcs_check_loop_collectives},
     [PCS_CAVEAT_FREE_VIEW]           = {"free-view",           pcs_check_free_view},
+    [PCS_CAVEAT_SHORT_RUN]           = {"short-run",           pcs_check_short_run},
 };
 /* clang-format on */
 

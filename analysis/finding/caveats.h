@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "analysis/finding/exact_check.h"
+#include "analysis/finding/run_length.h"
 #include "sim/base/text/growing_string.h"
 
 /** In the order in which they are printed. */
@@ -39,6 +40,7 @@ enum pcs_caveat {
     PCS_CAVEAT_APPROXIMATE,
     PCS_CAVEAT_LOOP_COLLECTIVES,
     PCS_CAVEAT_FREE_VIEW,
+    PCS_CAVEAT_SHORT_RUN,
     PCS_CAVEATS
 };
 
@@ -89,7 +91,7 @@ struct pcs_log_signs {
     uint32_t steps;
     uint32_t worst_step;
     double worst_share;         /**< of all waiting, in that step */
-    const char *answer_without; /**< the headline without that step, if it was found */
+    const char *answer_without; /**< the headline without it; "" if not simulated; NULL: none */
     const char *stages_layout;  /**< a layout that the times suggest, or NULL */
     int flat_ranks;             /**< the size of the layout that denies the stages */
     int uncovered_replica_ranks;
@@ -113,6 +115,10 @@ struct pcs_server_signs {
     /** The gradients per rank of the run and of its baseline; zeros if neither has servers. */
     double gradients[2];
     double equal_steps; /**< that would give the run as many gradients as its baseline has */
+    /** The gradients per rank that the two warm-ups leave out; NAN if they are unknown. */
+    double warmup_gradients[2];
+    double equal_warmup; /**< that would leave out as many as the baseline's does */
+    double warmup_bias;  /**< the share that the longer warm-up would add to the step time */
 };
 
 /** How the recordings of a setting relate to those of the baseline. */
@@ -120,9 +126,14 @@ struct pcs_recording_signs {
     /** The mean own time of a rank and that of each step's slowest rank, or 0. The second of each
      *  pair is that of the baseline, or of the rejected one. */
     double own_s[2], slowest_own_s[2];
-    const char *rejected_kind; /**< of the baseline, if none of its runs is comparable; or NULL */
-    const char *difference;    /**< completes "the nearest one"; NULL if the own times differ */
-    const char *differing_key; /**< follows it */
+};
+
+/** Why a setting has no baseline, although the report has runs of the baseline's kind. */
+struct pcs_missing_baseline {
+    const char *kind;       /**< of the baseline; NULL if the setting has one, or needs none */
+    const char *difference; /**< completes "the nearest one"; NULL if only the own times differ */
+    const char *key;        /**< follows it */
+    bool is_ambiguous;      /**< several fit, and they differ in that key */
 };
 
 enum pcs_data_relation { PCS_DATA_SAME, PCS_DATA_UNKNOWN, PCS_DATA_DIFFERENT };
@@ -134,12 +145,15 @@ struct pcs_evidence {
     struct pcs_outcome outcome, baseline;
     bool compares_latency; /**< it is a latency benchmark, which has a barrier after each step */
     enum pcs_data_relation data;
-    bool has_mixed_revisions; /**< some runs are older than a correction of the network */
+    bool has_mixed_revisions; /**< some runs are older than a correction that others have */
+    bool may_skip;            /**< the rule lets ranks skip steps */
     pcs_caveat_set stored;    /**< were found when the run was simulated */
     struct pcs_run_signs signs;
     struct pcs_recording_signs recorded;
     struct pcs_log_signs log;
     struct pcs_server_signs servers;
+    struct pcs_missing_baseline missing;
+    struct pcs_length_signs length;
 };
 
 enum pcs_caveat_weight {

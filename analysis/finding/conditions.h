@@ -24,11 +24,14 @@ pcs_caveat_condition pcs_check_unequal_data, pcs_check_unchecked_data, pcs_check
     pcs_check_baseline_copies, pcs_check_invented_stragglers, pcs_check_approximate,
     pcs_check_free_view;
 
-/* of_recordings.c: whether recordings can be compared. The second is a part of unequal-work. */
+/* of_recordings.c: whether runs can be paired. The second is a part of unequal-work. */
 pcs_caveat_condition pcs_check_no_baseline, pcs_check_own_times;
 
-/* of_servers.c: the part of unequal-work that counts gradients. */
-pcs_caveat_condition pcs_check_gradients;
+/* of_servers.c: the parts of unequal-work that count gradients. */
+pcs_caveat_condition pcs_check_gradients, pcs_check_warmups;
+
+/* of_length.c: whether the run is long enough. */
+pcs_caveat_condition pcs_check_short_run;
 
 /* of_logs.c: how far measured times stand for the job. */
 pcs_caveat_condition pcs_check_one_step, pcs_check_pipeline_stages, pcs_check_partial_replicas,

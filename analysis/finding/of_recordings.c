@@ -25,17 +25,24 @@ static void say_own_times(const struct pcs_evidence *e, const char *baseline,
 
 enum pcs_caveat_weight pcs_check_no_baseline(const struct pcs_evidence *e, struct pcs_string *out)
 {
-    const struct pcs_recording_signs *signs = &e->recorded;
+    const struct pcs_missing_baseline *missing = &e->missing;
 
-    if (!signs->rejected_kind)
+    if (!missing->kind)
         return PCS_CAVEAT_SILENT;
-    pcs_caveat_say(out, "There is no speedup for %s, because no run of %s is comparable. ", e->name,
-                   signs->rejected_kind);
-    if (signs->difference)
-        pcs_caveat_say(out, "The nearest one %s%s. Run both in the same way.", signs->difference,
-                       signs->differing_key);
+    pcs_caveat_say(out, "There is no speedup for %s, because ", e->name);
+    if (missing->is_ambiguous) {
+        pcs_caveat_say(out,
+                       "several runs of kind %s fit equally well. They differ in %s. Keep one of "
+                       "them, or give both kinds the same value.",
+                       missing->kind, missing->key);
+        return PCS_CAVEAT_VOIDING;
+    }
+    pcs_caveat_say(out, "no run of %s is comparable. ", missing->kind);
+    if (missing->difference)
+        pcs_caveat_say(out, "The nearest one %s%s. Run both in the same way.", missing->difference,
+                       missing->key);
     else
-        say_own_times(e, signs->rejected_kind, out);
+        say_own_times(e, missing->kind, out);
     return PCS_CAVEAT_VOIDING;
 }
 

@@ -57,10 +57,16 @@ enum pcs_caveat_weight pcs_check_mixed_revisions(const struct pcs_evidence *e,
 {
     if (!e->has_mixed_revisions)
         return PCS_CAVEAT_SILENT;
-    pcs_caveat_say(out, "Some runs are older than a correction of the network model or of a "
-                        "schedule that others have. Repeat the older runs; in a sweep, use "
-                        "--redo-stale.");
+    pcs_caveat_say(out, "Some runs are older than a correction of the network model, of a "
+                        "schedule or of a metric that others have. Repeat the older runs; in a "
+                        "sweep, use --redo-stale.");
     return PCS_CAVEAT_VOIDING;
+}
+
+static enum pcs_caveat_weight check_servers(const struct pcs_evidence *e, struct pcs_string *out)
+{
+    return pcs_check_warmups(e, NULL) > pcs_check_gradients(e, NULL) ? pcs_check_warmups(e, out)
+                                                                     : pcs_check_gradients(e, out);
 }
 
 enum pcs_caveat_weight pcs_check_unequal_work(const struct pcs_evidence *e, struct pcs_string *out)
@@ -68,8 +74,7 @@ enum pcs_caveat_weight pcs_check_unequal_work(const struct pcs_evidence *e, stru
     const double own = e->outcome.compute_draws, other = e->baseline.compute_draws;
 
     if (!e->baseline_name || !(own > 0 && other > 0 && fabs(own - other) > 0))
-        return e->servers.gradients[1] > 0 ? pcs_check_gradients(e, out)
-                                           : pcs_check_own_times(e, out);
+        return e->servers.gradients[1] > 0 ? check_servers(e, out) : pcs_check_own_times(e, out);
     pcs_caveat_say(out,
                    "The workloads differ: a step's compute time is the mean of %.0f draw%s with %s "
                    "and of %.0f with %s, and more draws leave less imbalance. Set "
@@ -131,6 +136,13 @@ enum pcs_caveat_weight pcs_check_missed_target(const struct pcs_evidence *e, str
 {
     const int missed = e->outcome.missed_n, all = e->outcome.targets_n;
 
+    if (missed == 0 && e->baseline_name && e->baseline.missed_n > 0) {
+        pcs_caveat_say(out,
+                       "There is no speedup for %s, because %s missed the target loss in %d of %d "
+                       "runs. Run more steps, or raise train.target_loss.",
+                       e->name, e->baseline_name, e->baseline.missed_n, e->baseline.targets_n);
+        return PCS_CAVEAT_VOIDING;
+    }
     if (missed == 0)
         return PCS_CAVEAT_SILENT;
     if (all == 1)
@@ -167,7 +179,7 @@ enum pcs_caveat_weight pcs_check_lost_work(const struct pcs_evidence *e, struct 
     if (isnan(share)) {
         pcs_caveat_say(out,
                        "With %s, some work never counts, and the goodput is unknown, because the "
-                       "release that made these results did not store the share of that work. "
+                       "results do not tell the share of that work in the measured steps. "
                        "Repeat the runs; in a sweep, use --redo-stale.",
                        e->name);
         return e->compares_latency ? PCS_CAVEAT_DECISIVE : PCS_CAVEAT_VOIDING;
@@ -203,9 +215,10 @@ enum pcs_caveat_weight pcs_check_slowest_rank(const struct pcs_evidence *e, stru
                        "With %s, a step of the slowest rank takes %.2f times as long as that of "
                        "the median rank.",
                        e->name, own->median_steps_per_s / own->slowest_steps_per_s);
-    pcs_caveat_say(out,
-                   " The job ends with its slowest rank. Repair that rank, or let it skip "
-                   "steps with collective.next_step: newest, under a kind such as solo or quorum.");
+    pcs_caveat_say(out, " The job ends with its slowest rank. Repair that rank, or %s.",
+                   e->may_skip ? "choose a rule whose rounds never wait for it"
+                               : "let it skip steps with collective.next_step: newest, under a "
+                                 "kind such as solo or quorum");
     return PCS_CAVEAT_DECISIVE;
 }
 

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "analysis/finding/conditions.h"
+#include "analysis/finding/goodput.h"
 
 enum pcs_caveat_weight pcs_check_gradients(const struct pcs_evidence *e, struct pcs_string *out)
 {
@@ -24,4 +25,20 @@ enum pcs_caveat_weight pcs_check_gradients(const struct pcs_evidence *e, struct 
                    : "The speedup compares the times per gradient.",
         e->name, e->servers.equal_steps, trains ? ", or set train.epochs for both" : "");
     return trains || is_short ? PCS_CAVEAT_DECISIVE : PCS_CAVEAT_MINOR;
+}
+
+enum pcs_caveat_weight pcs_check_warmups(const struct pcs_evidence *e, struct pcs_string *out)
+{
+    const struct pcs_server_signs *signs = &e->servers;
+
+    if (e->outcome.targets_n > 0 ||
+        !(fabs(signs->warmup_gradients[0] - signs->warmup_gradients[1]) >= 1))
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "The number of gradients per rank in the warm-up is %.3g with %s, but %.3g with "
+                   "%s, because the steps of parameter-server are updates. For equal work, give %s "
+                   "warmup: %.0f.",
+                   signs->warmup_gradients[0], e->name, signs->warmup_gradients[1],
+                   e->baseline_name, e->name, signs->equal_warmup);
+    return fabs(signs->warmup_bias) >= PCS_GAIN_MIN ? PCS_CAVEAT_VOIDING : PCS_CAVEAT_MINOR;
 }

@@ -20,10 +20,16 @@ struct pcs_outcome pcs_outcome_of(const struct pcs_summary_figures *figures)
     };
 }
 
+/* The times of the runs are averaged, and not their rates. */
+static void add_rate(double *mean, double rate, int n)
+{
+    *mean = 1 / ((*mean == 0 ? 0 : 1 / *mean) + 1 / rate / n);
+}
+
 void pcs_outcome_add(struct pcs_outcome *mean, const struct pcs_outcome *one, int n)
 {
-    mean->median_steps_per_s += one->median_steps_per_s / n;
-    mean->slowest_steps_per_s += one->slowest_steps_per_s / n;
+    add_rate(&mean->median_steps_per_s, one->median_steps_per_s, n);
+    add_rate(&mean->slowest_steps_per_s, one->slowest_steps_per_s, n);
     mean->latency_s += one->latency_s / n;
     mean->uncounted_share += one->uncounted_share / n;
     mean->loss += one->loss / n;
@@ -43,5 +49,7 @@ void pcs_outcome_set_target(struct pcs_summary_figures *figures, double target_l
         return;
     const bool is_reached = has_stopped || figures->training.loss <= target_loss;
     figures->target_missed = !is_reached;
-    figures->time_to_target_s = is_reached ? figures->sim_time_s : (double)NAN;
+    const double reached_s =
+        figures->signs.reached_s > 0 ? figures->signs.reached_s : figures->sim_time_s;
+    figures->time_to_target_s = is_reached ? reached_s : (double)NAN;
 }

@@ -13,7 +13,8 @@ struct pcs_outcome pcs_outcome_of(const struct pcs_summary_figures *figures);
 void pcs_outcome_add(struct pcs_outcome *mean, const struct pcs_outcome *one, int n);
 
 /**
- * Set the time to the target loss, and whether the run missed it.
+ * Set the time to the target loss, and whether the run missed it. The time is
+ * `signs.reached_s`, or the end of the run if no such measurement is known.
  *
  * @param target_loss  0 if the run has none
  * @param has_stopped  the run ended before the last step of its scenario

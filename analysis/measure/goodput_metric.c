@@ -11,7 +11,7 @@ double pcs_run_counted_share(const struct pcs_run *run, double counted_gradients
     const double dropped = run->summary.figures.compute_dropped;
 
     /* Only a summary.csv tells how much computing a limit has dropped. */
-    if (run->loaded && run->has_limit)
+    if (run->has_limit && isnan(dropped))
         return NAN;
     /* Only the scenario tells whether the first steps went into finding the limit. */
     if (dropped > 0 && !run->has_folder)

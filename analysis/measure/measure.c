@@ -4,12 +4,16 @@
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
+#include "analysis/finding/goodput.h"
 #include "analysis/measure/goodput_metric.h"
 #include "analysis/measure/mser.h"
+#include "analysis/measure/revision.h"
 #include "analysis/measure/step_time_metric.h"
 #include "analysis/measure/trace_metrics.h"
 #include "analysis/results/run_recording.h"
+#include "analysis/results/scenario_values.h"
 
 /** Sums may have been taken in a different order. Besides, a latency of microseconds carries the
  *  rounding of a clock that may stand at thousands of seconds. */
@@ -40,21 +44,34 @@ static bool has_same_digits(double found, double saved)
     return false;
 }
 
+static bool has_old_window(const struct pcs_run *run)
+{
+    return pcs_run_needs_correction(run) && pcs_run_may_skip(run);
+}
+
+static bool agrees(const struct pcs_run *run, double found, double stored)
+{
+    return is_near(found, stored, run) ||
+           (run->table ? is_rounded(found, stored) : has_same_digits(found, stored));
+}
+
 static int check_against_summary(const struct pcs_tally *tally, struct pcs_error *error)
 {
-    const struct pcs_summary_row of_traces = {.figures = tally->figures};
+    struct pcs_summary_row of_traces = {.figures = tally->figures};
     struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
 
+    /* A new table looks old if the user has removed its last columns, so both windows pass. */
+    if (has_old_window(tally->run) && !agrees(tally->run, of_traces.figures.throughput_job,
+                                              tally->run->summary.figures.throughput_job))
+        of_traces.figures.throughput_job = tally->figures.signs.uncorrected_throughput_job;
     pcs_summary_columns(true, columns);
     for (const struct pcs_column *column = columns; column->name; column++) {
         if (!column->unit)
             continue;
         const double found = pcs_summary_value(&of_traces, column);
         const double stored = pcs_summary_value(&tally->run->summary, column);
-        if (tally->run->table ? is_rounded(found, stored) : has_same_digits(found, stored))
-            continue;
         if (!isnan(found) && !(column->is_optional && isnan(stored)) &&
-            !is_near(found, stored, tally->run))
+            !agrees(tally->run, found, stored))
             return pcs_error_set(
                 error, "%s: files of two runs: %s is %.17g by the traces, %.17g in summary.csv",
                 tally->run->path, column->name, found, stored);
@@ -78,8 +95,10 @@ static int read_as_stored(struct pcs_run *run, struct pcs_tally *tally, struct p
         rc = check_against_summary(tally, error);
         if (rc == 0)
             run->summary.figures.counted_share = tally->figures.counted_share;
-        if (rc == 0 && isnan(run->summary.figures.throughput_job))
+        if (rc == 0 && (isnan(run->summary.figures.throughput_job) || has_old_window(run)))
             run->summary.figures.throughput_job = tally->figures.throughput_job;
+        if (rc == 0 && isnan(run->summary.figures.staleness_mean_flushed))
+            run->summary.figures.staleness_mean_flushed = tally->figures.staleness_mean_flushed;
     }
     if (rc == 0 && isnan(run->summary.figures.active_min))
         run->summary.figures.active_min = tally->figures.active_min;
@@ -124,11 +143,21 @@ static int find_warmup(struct pcs_tally *tally, uint32_t *warmup, struct pcs_err
     return 1;
 }
 
+/** @return whether the stored share of dropped work covers other steps than are measured now */
+static bool drops_other_share(const struct pcs_run *run, uint32_t own_warmup)
+{
+    const uint32_t first = run->has_auto_limit ? PCS_LIMIT_WARMUP : 0;
+
+    return !isnan(run->summary.figures.compute_dropped) &&
+           MAX(run->warmup, first) != MAX(own_warmup, first);
+}
+
 /** @param method  set to the rule that chose the warm-up */
 static int change_warmup(struct pcs_run *run, const struct pcs_measure_options *options,
                          struct pcs_tally *tally, const char **method, struct pcs_error *error)
 {
     const struct pcs_summary_figures stored = run->summary.figures;
+    const uint32_t own_warmup = run->warmup;
 
     if (options->warmup_rule == PCS_WARMUP_GIVEN) {
         run->warmup = options->warmup;
@@ -155,7 +184,12 @@ static int change_warmup(struct pcs_run *run, const struct pcs_measure_options *
     figures->compute_draws = stored.compute_draws;
     figures->time_to_target_s = stored.time_to_target_s;
     figures->target_missed = stored.target_missed;
+    if (drops_other_share(run, own_warmup))
+        figures->compute_dropped = options->find_dropped ? options->find_dropped(run) : (double)NAN;
     figures->counted_share = pcs_run_counted_share(run, tally->figures.counted_share);
+    if (isnan(figures->compute_dropped) && !isnan(stored.compute_dropped) &&
+        run->warmup < tally->steps)
+        run->lacks = "no goodput: the work that was dropped after this warm-up is unknown";
     return 0;
 }
 
@@ -203,6 +237,9 @@ int pcs_run_measure(struct pcs_run *run, const struct pcs_measure_options *optio
         rc = change_warmup(run, options, &tally, &method, error);
     if (rc == 0) {
         pcs_run_add_missing_figures(run);
+        rc = pcs_run_correct(run, error);
+    }
+    if (rc == 0) {
         if (run->recording)
             run->caveats = pcs_run_recording_caveats(run);
         add_summary_metrics(run, &tally, options->has_parts);

@@ -14,6 +14,9 @@ struct pcs_measure_options {
     uint32_t warmup;      /**< for PCS_WARMUP_GIVEN */
     bool has_all_metrics; /**< false: only the columns of summary.csv */
     bool has_parts;       /**< also by rank, step and round */
+    /** The traces do not tell what a compute limit dropped. This finds `compute_dropped` for the
+     *  run's new warm-up, given the stored figure, or returns NAN. It may be NULL. */
+    double (*find_dropped)(const struct pcs_run *run);
 };
 
 /**

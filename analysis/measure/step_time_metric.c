@@ -4,20 +4,22 @@
 #include <stdlib.h>
 
 #include "analysis/results/run_servers.h"
+#include "analysis/results/scenario_values.h"
 
-/** A step of the job ends with its last return. The batch means of these times give the width of
- *  the interval; their mean differs from the step time only where ranks skip steps or run ahead. */
+/** A step of the job ends with its last return, or with its round if ranks may skip. The batch
+ *  means of these times give the width of the interval, which is centred on the step time. */
 static struct pcs_interval interval_of(const struct pcs_tally *tally, double step_s)
 {
     const size_t n = tally->steps - tally->warmup;
     double *times_s = calloc(n + 1, sizeof *times_s);
     const double share = pcs_run_step_share(tally->run);
+    const double *ends_s = pcs_run_may_skip(tally->run) ? tally->round_end_s : tally->last_return_s;
     double end_s = 0, sum_s = 0;
 
     if (!times_s)
         return pcs_interval_failed();
     for (uint32_t step = 0; step < tally->steps; step++) {
-        const double time_s = fmax(tally->last_return_s[step] - end_s, 0);
+        const double time_s = fmax(ends_s[step] - end_s, 0);
         end_s += time_s;
         if (step >= tally->warmup)
             sum_s += times_s[step - tally->warmup] = time_s / share;

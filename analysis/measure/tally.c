@@ -6,6 +6,7 @@
 #include <gsl/gsl_minmax.h>
 
 #include "analysis/results/run_servers.h"
+#include "analysis/results/scenario_values.h"
 #include "sim/base/text/array.h"
 
 bool pcs_tally_is_measured(const struct pcs_tally *tally, uint32_t step)
@@ -71,6 +72,8 @@ static void add_step(struct pcs_tally *tally, const struct pcs_step_row *row)
     const uint32_t ended = is_served ? GSL_MIN(row->round, tally->steps) : row->step;
     if (!is_served || row->taken_round >= 0)
         tally->last_return_s[ended] = fmax(tally->last_return_s[ended], row->return_s);
+    if (pcs_step_ends_round(row))
+        tally->round_end_s[ended] = fmax(tally->round_end_s[ended], row->return_s);
     if (!isnan(row->loss)) {
         add_to(tally, PCS_SERIES_LOSS, ended, row->loss);
         add_to(tally, PCS_SERIES_LOSS_TIME, ended, row->return_s);
@@ -158,6 +161,7 @@ static void allocate(struct pcs_tally *tally)
         .warmup = tally->warmup,
         .has_intervals = true,
         .is_incomplete = !pcs_run_has_all_steps(run),
+        .may_skip = pcs_run_may_skip(run),
         .has_residuals = run->has_residuals,
         .update_gradients = tally->update_gradients,
         .on_latency = add_latency,
@@ -170,6 +174,7 @@ static void allocate(struct pcs_tally *tally)
         tally->series[i].counts = zeros(tally, tally->steps);
     }
     tally->last_return_s = zeros(tally, tally->steps);
+    tally->round_end_s = zeros(tally, tally->steps);
     tally->by_staleness = zeros(tally, tally->steps);
     tally->by_arrived = zeros(tally, ranks);
     tally->by_fresh = zeros(tally, ranks);
@@ -211,6 +216,7 @@ void pcs_tally_fini(struct pcs_tally *tally)
         free(tally->latencies[i].values);
     free(tally->ranks);
     free(tally->last_return_s);
+    free(tally->round_end_s);
     free(tally->by_staleness);
     free(tally->by_arrived);
     free(tally->by_fresh);

@@ -34,6 +34,12 @@ bool pcs_runs_share_table(const struct pcs_run *a, const struct pcs_run *b)
     return a->table && b->table && strcmp(a->table, b->table) == 0;
 }
 
+bool pcs_key_is_no_seed(const struct pcs_run *run, const char *path)
+{
+    (void)run;
+    return strcmp(path, "seed") != 0;
+}
+
 /* ---- signatures ------------------------------------------------------------------------------ */
 
 void pcs_signature_add(struct pcs_signature *signature, const char *text)
@@ -53,14 +59,32 @@ void pcs_signature_add(struct pcs_signature *signature, const char *text)
     signature->size = needed;
 }
 
-void pcs_signature_add_keys(struct pcs_signature *signature, const struct pcs_run *run,
-                            pcs_key_filter *counts)
+static int compare_paths(const void *left, const void *right)
 {
-    for (const struct pcs_yaml_key *key = skip_other_keys(run, run->scenario.items, counts); key;
-         key = skip_other_keys(run, key + 1, counts)) {
-        pcs_signature_add(signature, key->path);
-        pcs_signature_add(signature, key->text);
+    return strcmp(((const struct pcs_yaml_key *)left)->path,
+                  ((const struct pcs_yaml_key *)right)->path);
+}
+
+/* The keys are sorted, because two sweeps may have the same axes in different orders. */
+static void add_keys(struct pcs_signature *signature, const struct pcs_run *run,
+                     pcs_key_filter *counts)
+{
+    struct pcs_yaml_key *keys = calloc((size_t)run->scenario.items_n + 1, sizeof *keys);
+    size_t n = 0;
+
+    if (!keys) {
+        signature->failed = true;
+        return;
     }
+    for (const struct pcs_yaml_key *key = skip_other_keys(run, run->scenario.items, counts); key;
+         key = skip_other_keys(run, key + 1, counts))
+        keys[n++] = *key;
+    qsort(keys, n, sizeof *keys, compare_paths);
+    for (size_t i = 0; i < n; i++) {
+        pcs_signature_add(signature, keys[i].path);
+        pcs_signature_add(signature, keys[i].text);
+    }
+    free(keys);
 }
 
 int pcs_signature_number(struct pcs_signature *signature, struct pcs_dictionary *dictionary)
@@ -91,6 +115,8 @@ int pcs_report_groups_add(struct pcs_report_groups *groups, int number, int run)
     struct pcs_report_group *group = &groups->items[number];
     if (PCS_GROW(group->members, group->members_n) < 0)
         return -1;
+    if (group->members_n == 0)
+        group->first_added = run;
     group->members[group->members_n++] = run;
     return 0;
 }
@@ -104,7 +130,7 @@ int pcs_report_divide(const struct pcs_report *report, pcs_key_filter *counts,
 
     *groups = (struct pcs_report_groups){0};
     for (int i = 0; rc == 0 && i < report->runs_n; i++) {
-        pcs_signature_add_keys(&signature, &report->runs[i], counts);
+        add_keys(&signature, &report->runs[i], counts);
         rc = pcs_report_groups_add(groups, pcs_signature_number(&signature, &known), i);
     }
     pcs_signature_fini(&signature);

@@ -10,6 +10,8 @@
 /** @return whether a key of a run's scenario counts in a comparison */
 typedef bool pcs_key_filter(const struct pcs_run *run, const char *path);
 
+pcs_key_filter pcs_key_is_no_seed;
+
 /** @return whether two scenarios agree in the keys that count */
 bool pcs_runs_are_alike(const struct pcs_run *a, const struct pcs_run *b, pcs_key_filter *counts);
 
@@ -24,10 +26,6 @@ struct pcs_signature {
 };
 
 void pcs_signature_add(struct pcs_signature *signature, const char *text);
-
-/** Add the keys of a run that count, with their values. */
-void pcs_signature_add_keys(struct pcs_signature *signature, const struct pcs_run *run,
-                            pcs_key_filter *counts);
 
 /** Number a signature, and leave it empty for the next one. @return as pcs_dictionary_add() */
 int pcs_signature_number(struct pcs_signature *signature, struct pcs_dictionary *dictionary);

@@ -84,6 +84,7 @@ static int fit(struct pcs_report *report, struct pcs_report_group *group, double
     const size_t n = (size_t)group->members_n;
     struct points points = {.bytes = values, .latencies = values + n, .weights = values + 2 * n};
 
+    pcs_report_sort_members(report, group);
     for (int i = 0; i < group->members_n; i++)
         add_point(&points, &report->runs[group->members[i]].summary);
     points.sizes = count_sizes(&points, values + 3 * n);

@@ -1,5 +1,5 @@
 /*
- * The metrics of a group: means over its runs, with their intervals.
+ * The metrics of a group: means and rates over its runs, with their intervals.
  */
 #include <math.h>
 #include <stdlib.h>
@@ -8,6 +8,7 @@
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_statistics_double.h>
 
+#include "analysis/report/effort.h"
 #include "analysis/report/report.h"
 #include "analysis/report/variation.h"
 
@@ -45,6 +46,29 @@ static void add_mean(struct pcs_report *report, struct pcs_report_group *group,
                                         : pcs_interval_seeds(values, n, &report->resamples));
 }
 
+static bool is_rate(const struct pcs_metric *metric)
+{
+    return strcmp(metric->unit, "steps/s") == 0 || strcmp(metric->unit, "gradients/s") == 0;
+}
+
+static void add_rate(const struct pcs_report *report, struct pcs_report_group *group,
+                     const struct pcs_metric *metric, const double *rates)
+{
+    const size_t n = (size_t)group->members_n;
+    struct pcs_effort *efforts = calloc(n, sizeof *efforts);
+    double rate = NAN;
+
+    for (size_t i = 0; efforts && i < n; i++) {
+        const struct pcs_run *run = &report->runs[group->members[i]];
+        efforts[i] = strcmp(metric->name, "goodput") == 0 ? pcs_effort_of_goodput(run)
+                                                          : pcs_effort_of_steps(rates[i]);
+    }
+    const struct pcs_interval interval =
+        efforts ? pcs_interval_rate(efforts, NULL, n, &rate) : pcs_interval_failed();
+    pcs_metrics_add(&group->metrics, metric->name, metric->unit, rate, interval);
+    free(efforts);
+}
+
 static void pool(struct pcs_report *report, struct pcs_report_group *group,
                  const struct pcs_metric *metric, const double *values)
 {
@@ -54,6 +78,9 @@ static void pool(struct pcs_report *report, struct pcs_report_group *group,
     if (n == 1 || (metric->pooling == PCS_POOLING_COMMON && is_common))
         pcs_metrics_add(&group->metrics, metric->name, metric->unit, metric->value,
                         metric->interval);
+    else if (is_rate(metric) && !is_common && !group->is_mixed &&
+             !pcs_variation_is_absent(group, values, n))
+        add_rate(report, group, metric, values);
     else if (metric->pooling == PCS_POOLING_MEAN)
         add_mean(report, group, metric, values, n);
 }

@@ -130,7 +130,7 @@ enum pcs_caveat_weight pcs_own_table_weigh(struct pcs_own_table run, struct pcs_
     if (agree(run, baseline, COMPARABLE))
         return weight;
     if (weight == PCS_CAVEAT_SILENT) {
-        evidence.recorded.rejected_kind = baseline.name;
+        evidence.missing.kind = baseline.name;
         pcs_check_no_baseline(&evidence, out);
     }
     return PCS_CAVEAT_VOIDING;

@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* qsort_r, strverscmp */
 #include "analysis/report/recordings.h"
 
 #include "analysis/report/alike.h"
@@ -38,15 +39,45 @@ static int name_platform(const struct pcs_report *report, struct pcs_run *run)
 
 /* ---- workloads ------------------------------------------------------------------------------- */
 
-static void find_first_alike(const struct pcs_report *report, struct pcs_run *run)
+static int compare_paths(const void *left, const void *right, void *context)
 {
-    const struct pcs_run *first = report->runs;
+    const struct pcs_run *runs = context;
 
-    while (first < run &&
-           !(first->recording && first->recording->first_alike == first &&
-             first->summary.ranks == run->summary.ranks && pcs_own_times_are_same(first, run)))
-        first++;
-    run->recording->first_alike = first;
+    return strverscmp(runs[*(const int *)left].path, runs[*(const int *)right].path);
+}
+
+/* Recordings are taken in the order of their paths, so that of the operands changes nothing. */
+static void sort_by_path(struct pcs_report *report, int *numbers, int n)
+{
+    qsort_r(numbers, (size_t)n, sizeof *numbers, compare_paths, report->runs);
+}
+
+static bool leads(const struct pcs_run *first, const struct pcs_run *run)
+{
+    return first->recording && first->recording->first_alike == first &&
+           first->summary.ranks == run->summary.ranks && pcs_own_times_are_same(first, run);
+}
+
+static int find_first_alike(struct pcs_report *report)
+{
+    int *order = calloc((size_t)report->runs_n, sizeof *order);
+
+    if (!order)
+        return -1;
+    for (int i = 0; i < report->runs_n; i++)
+        order[i] = i;
+    sort_by_path(report, order, report->runs_n);
+    for (int i = 0; i < report->runs_n; i++) {
+        struct pcs_run *run = &report->runs[order[i]];
+        int first = 0;
+        if (!run->recording)
+            continue;
+        while (first < i && !leads(&report->runs[order[first]], run))
+            first++;
+        run->recording->first_alike = &report->runs[order[first]];
+    }
+    free(order);
+    return 0;
 }
 
 static bool is_any_key(const struct pcs_run *run, const char *path)
@@ -105,6 +136,7 @@ static int number_repetitions(struct pcs_report *report)
     int rc = pcs_report_divide(report, is_any_key, &settings);
 
     for (int i = 0; rc == 0 && i < settings.n; i++) {
+        sort_by_path(report, settings.items[i].members, settings.items[i].members_n);
         for (int k = 0; rc == 0 && k < settings.items[i].members_n; k++) {
             struct pcs_run *run = &report->runs[settings.items[i].members[k]];
             char number[16];
@@ -124,11 +156,12 @@ int pcs_report_identify_recordings(struct pcs_report *report)
         report->has_recordings = true;
         if (pcs_own_times_measure(run) < 0 || (*digest_of(run) && name_platform(report, run) < 0))
             return -1;
-        find_first_alike(report, run);
     }
     if (!report->has_recordings)
         return 0;
-    return tell_workloads_apart(report) < 0 ? -1 : number_repetitions(report);
+    return find_first_alike(report) < 0 || tell_workloads_apart(report) < 0
+               ? -1
+               : number_repetitions(report);
 }
 
 /* ---- notes ----------------------------------------------------------------------------------- */

@@ -1,5 +1,5 @@
 /*
- * The runs of a report, and their groups.
+ * The runs of a report, and the order of its steps.
  */
 #define _GNU_SOURCE /* tdestroy */
 #include "analysis/report/report.h"
@@ -10,7 +10,7 @@
 
 #include "analysis/report/alike.h"
 #include "analysis/report/recordings.h"
-#include "analysis/results/run_policy.h"
+#include "analysis/report/variation.h"
 #include "platforms/simgrid/simgrid_options.h"
 #include "sim/base/text/array.h"
 
@@ -23,6 +23,7 @@ void pcs_report_fini(struct pcs_report *report)
     pcs_quantities_fini(&report->quantities);
     pcs_resamples_fini(&report->resamples);
     pcs_string_fini(&report->mixed);
+    pcs_plain_keys_destroy(report->keys, report->runs_n);
     free(report->congested);
     free(report->pairs);
     free(report->runs);
@@ -54,6 +55,9 @@ static int compare_ids(const void *left, const void *right)
 
     order = order != 0 ? order : strcmp(options_of(a), options_of(b));
     order = order != 0 ? order : strcmp(policy_digest_of(a), policy_digest_of(b));
+    order = order != 0 ? order
+                       : (a->metrics_state == PCS_METRICS_UNCORRECTED) -
+                             (b->metrics_state == PCS_METRICS_UNCORRECTED);
     return order != 0 ? order
                       : (pcs_run_revision(a) > pcs_run_revision(b)) -
                             (pcs_run_revision(a) < pcs_run_revision(b));
@@ -67,17 +71,11 @@ static int compare_ids_and_machines(const void *left, const void *right)
     return order != 0 || !*a->machine || !*b->machine ? order : strcmp(a->machine, b->machine);
 }
 
-static bool is_no_seed(const struct pcs_run *run, const char *path)
-{
-    (void)run;
-    return strcmp(path, "seed") != 0;
-}
-
 /** Two settings of a sweep can be one scenario, such as the first and the last of one drawn rank.
  */
 static bool are_two_settings(const struct pcs_run *a, const struct pcs_run *b)
 {
-    return pcs_runs_share_table(a, b) && !pcs_runs_are_alike(a, b, is_no_seed);
+    return pcs_runs_share_table(a, b) && !pcs_runs_are_alike(a, b, pcs_key_is_no_seed);
 }
 
 static void keep(void *run)
@@ -104,7 +102,7 @@ static int check_new(const struct pcs_report *report, int (*compare)(const void 
     return rc;
 }
 
-/* ---- groups ------------------------------------------------------------------------------- */
+/* ---- keys --------------------------------------------------------------------------------- */
 
 /** Stored scenarios spell a quorum as `drawn` and `arrivals`, or as `candidates` and `trigger`.
  *  @return the value of one of these keys in a run that has the other spelling, or NULL */
@@ -140,77 +138,7 @@ const char *pcs_report_key(const struct pcs_run *run, const char *key)
     return text ? text : translate_quorum(&run->scenario, path);
 }
 
-/** @return 0, or -1 without memory */
-static int make_groups(struct pcs_report *report)
-{
-    const char *by = report->options.by;
-    struct pcs_report_groups groups = {0};
-    struct pcs_dictionary known = {0};
-    struct pcs_signature signature = {0};
-    int rc = by ? 0 : pcs_report_divide(report, is_no_seed, &groups);
-
-    for (int i = 0; by && rc == 0 && i < report->runs_n; i++) {
-        pcs_signature_add(&signature, report->runs[i].summary.kind);
-        pcs_signature_add(&signature, pcs_report_key(&report->runs[i], by));
-        pcs_signature_add(&signature,
-                          pcs_yaml_text(&report->runs[i].scenario, "network_revision", ""));
-        const char *label = pcs_run_policy_label(&report->runs[i]);
-        pcs_signature_add(&signature, label ? label : "");
-        pcs_signature_add(&signature, policy_digest_of(&report->runs[i]));
-        rc = pcs_report_groups_add(&groups, pcs_signature_number(&signature, &known), i);
-    }
-    report->groups = groups.items;
-    report->groups_n = groups.n;
-    pcs_signature_fini(&signature);
-    pcs_dictionary_fini(&known);
-    return rc;
-}
-
-/** Collect the keys of @p a that are not so in @p b. @return 1 if there is one, 0, or -1 when out
- * of memory */
-static int find_differences(const struct pcs_run *a, const struct pcs_run *b,
-                            struct pcs_dictionary *keys)
-{
-    bool is_found = false;
-
-    for (int i = 0; i < a->scenario.items_n; i++) {
-        const struct pcs_yaml_key *key = &a->scenario.items[i];
-
-        if (strcmp(key->path, "seed") == 0 || strcmp(key->path, "name") == 0 ||
-            strncmp(key->path, "output.", strlen("output.")) == 0 ||
-            !pcs_run_is_setting(a, key->path) ||
-            strcmp(pcs_yaml_text(&b->scenario, key->path, ""), key->text) == 0)
-            continue;
-        is_found = true;
-        if (pcs_dictionary_add_text(keys, key->path) < 0)
-            return -1;
-    }
-    return is_found;
-}
-
-/** Find the groups in which --by has put different settings. @return 0, or -1 when out of memory */
-static int find_mixed_groups(struct pcs_report *report)
-{
-    struct pcs_dictionary keys = {0};
-    int rc = 0;
-
-    for (int g = 0; g < report->groups_n; g++) {
-        struct pcs_report_group *group = &report->groups[g];
-        const struct pcs_run *first = &report->runs[group->members[0]];
-        for (int i = 1; i < group->members_n; i++) {
-            const struct pcs_run *other = &report->runs[group->members[i]];
-            const int forth = find_differences(first, other, &keys);
-            const int back = find_differences(other, first, &keys);
-            group->is_mixed |= forth > 0 || back > 0;
-            rc = forth < 0 || back < 0 ? -1 : rc;
-        }
-    }
-    for (int i = 0; i < keys.n; i++)
-        pcs_string_add(&report->mixed, "%s %s", i > 0 ? "," : "runs of a group also differ in",
-                       (const char *)pcs_dictionary_key(&keys, i));
-    pcs_dictionary_fini(&keys);
-    return report->mixed.failed ? -1 : rc;
-}
+/* ---- the steps ---------------------------------------------------------------------------- */
 
 /* Unless --by made the group, its runs have the same output keys, so the first run decides. */
 static int read_congestion(struct pcs_report *report, int g, struct pcs_error *error)
@@ -231,35 +159,57 @@ static int read_congestion(struct pcs_report *report, int g, struct pcs_error *e
     return 0;
 }
 
-int pcs_report_finish(struct pcs_report *report, struct pcs_error *error)
+/** Give each run its figures and its keys. @return 0, or -1 with the error filled */
+static int read_runs(struct pcs_report *report, struct pcs_error *error)
 {
     const char *by = report->options.by;
-    const bool compares_machines = check_new(report, compare_ids, error) < 0;
-    int rc = check_new(report, compare_ids_and_machines, error);
 
-    for (int i = 0; rc == 0 && i < report->runs_n; i++)
-        rc = pcs_run_measure(&report->runs[i], &report->options.measure, error);
-    if (rc == 0 &&
-        (pcs_report_identify_recordings(report) < 0 || pcs_report_unify_paths(report) < 0 ||
-         pcs_report_find_varied(report, compares_machines) < 0 ||
-         (report->options.measure.has_all_metrics && pcs_report_fit_latency(report) < 0)))
+    for (int i = 0; i < report->runs_n; i++) {
+        if (pcs_run_measure(&report->runs[i], &report->options.measure, error) < 0)
+            return -1;
+    }
+    const bool compares_machines = check_new(report, compare_ids, error) < 0;
+    if (check_new(report, compare_ids_and_machines, error) < 0)
+        return -1;
+    if (pcs_report_identify_recordings(report) == 0 && pcs_report_unify_paths(report) == 0 &&
+        pcs_report_find_varied(report, compares_machines) == 0 &&
+        pcs_report_check_data(report) == 0)
+        report->keys = pcs_plain_keys_create(report->runs, report->runs_n);
+    if (!report->keys)
         return pcs_error_set(error, "out of memory");
-    for (int i = 0; rc == 0 && i < report->runs_n; i++) {
-        struct pcs_run *run = &report->runs[i];
-        if (by && !pcs_report_key(run, by))
+    for (int i = 0; by && i < report->runs_n; i++) {
+        if (!pcs_report_key(&report->runs[i], by))
             return pcs_error_set(error, "%s: its scenario has no key %s, expected one to group by",
-                                 run->path, by);
+                                 report->runs[i].path, by);
     }
-    if (rc == 0 && (make_groups(report) < 0 || pcs_report_check_data(report) < 0 ||
-                    (by && find_mixed_groups(report) < 0)))
+    return 0;
+}
+
+static int estimate(struct pcs_report *report, struct pcs_error *error)
+{
+    if (report->options.measure.has_all_metrics && pcs_report_fit_latency(report) < 0)
         return pcs_error_set(error, "out of memory");
-    rc = rc < 0 ? -1 : pcs_report_choose_baseline(report, error);
-    for (int g = 0; rc == 0 && g < report->groups_n; g++) {
-        if (pcs_report_pool(report, &report->groups[g]) < 0)
+    for (int g = 0; g < report->groups_n; g++) {
+        if (pcs_report_pool(report, &report->groups[g]) < 0 ||
+            pcs_report_compare(report, &report->groups[g]) < 0)
             return pcs_error_set(error, "out of memory");
-        rc = read_congestion(report, g, error);
+        if (read_congestion(report, g, error) < 0)
+            return -1;
     }
-    return rc < 0 ? -1 : pcs_report_compare(report, error);
+    pcs_variation_mark_intervals(report);
+    return 0;
+}
+
+int pcs_report_finish(struct pcs_report *report, struct pcs_error *error)
+{
+    if (read_runs(report, error) < 0)
+        return -1;
+    if (pcs_report_group(report) < 0)
+        return pcs_error_set(error, "out of memory");
+    if (pcs_report_choose_baseline(report, error) < 0 || pcs_report_pair(report, error) < 0 ||
+        estimate(report, error) < 0)
+        return -1;
+    return pcs_report_conclude(report) < 0 ? pcs_error_set(error, "out of memory") : 0;
 }
 
 struct pcs_report_common pcs_report_common(const struct pcs_report *report,

@@ -1,31 +1,42 @@
 /*
- * Several runs together: groups of runs, means over their seeds, comparison with a baseline.
+ * From runs to a verdict, in five steps. The views and the CSV forms only show the outcome.
+ *
+ *   read      measure/ gives each run its figures, and plain_keys.c its keys
+ *   group     groups.c
+ *   pair      baselines.c, by the fields of pair_fields.c
+ *   estimate  means.c and report_compare.c
+ *   conclude  finding/verdict.c, from the rows of conclusion.c
  */
 #ifndef PCS_ANALYSIS_REPORT_H
 #define PCS_ANALYSIS_REPORT_H
 
 #include "analysis/congestion/congestion.h"
+#include "analysis/finding/verdict.h"
 #include "analysis/labels/quantities.h"
 #include "analysis/measure/measure.h"
+#include "analysis/report/plain_keys.h"
 
 /** Runs that differ in their seed only, or that have the same kind and the same value of a key. */
 struct pcs_report_group {
-    int *members;               /**< numbers of runs */
+    int *members;               /**< numbers of runs, in the order of pcs_report_compare_runs() */
+    int first_added;            /**< the least of them */
     int members_n;              /**< at least 1 */
     bool is_mixed;              /**< they differ in more than the seed: no interval covers that */
     bool has_equal_times;       /**< there are several, and their seeds changed no time */
     struct pcs_metrics metrics; /**< means over the runs, and speed-up against the baseline */
-    struct pcs_string note;     /**< why there is no speed-up; "" when there is nothing to say */
+    struct pcs_string note;     /**< which runs the speed-up leaves out, or "" */
+    /** A run whose baseline has other buckets, or NULL. */
+    const struct pcs_run *with_other_buckets;
 };
 
 /** The run that another is compared with. */
 struct pcs_report_pair {
     const struct pcs_run *baseline; /**< NULL if there is none */
-    const struct pcs_run *rival;    /**< a second baseline that fits as well, or NULL */
-    /** Without a baseline: the one that was rejected for the least reason, if either is a
-     *  recording. The key that differs is NULL if only their own times do. */
+    /** Without one: a run of the baseline's kind that agrees in all fields before the key that
+     *  differs. That key is NULL if only the own times of two recordings differ. */
     const struct pcs_run *nearest;
     const char *differing_key;
+    const struct pcs_run *rival; /**< fits as well as `nearest`, from which it differs in the key */
 };
 
 struct pcs_report_options {
@@ -49,9 +60,11 @@ struct pcs_report {
     int varied_n;
     const char *baseline;     /**< kind that the others are compared with; NULL: none */
     struct pcs_string mixed;  /**< in what, besides the seed, runs of a group differ; or "" */
-    bool has_mixed_revisions; /**< some runs are older than a correction of the network */
+    bool has_mixed_revisions; /**< some runs are older than a correction that others have */
     bool has_recordings;
     enum pcs_data_relation data;      /**< whether runs that name the same files read the same */
+    struct pcs_plain_keys *keys;      /**< for each run */
+    struct pcs_verdict verdict;       /**< its rows are the groups */
     struct pcs_report_pair *pairs;    /**< for each run */
     struct pcs_quantities quantities; /**< the varied times and sizes of each run */
     struct pcs_resamples resamples;
@@ -115,18 +128,35 @@ pcs_caveat_set pcs_report_caveats(const struct pcs_report *report,
                                   const struct pcs_report_group *group,
                                   enum pcs_caveat_weight least);
 
+/** An order of the runs that does not depend on that of the input. @return as strcmp() */
+int pcs_report_compare_runs(const struct pcs_report *report, int one, int other);
+
+static inline bool pcs_group_precedes(const struct pcs_report *report,
+                                      const struct pcs_report_group *one,
+                                      const struct pcs_report_group *other)
+{
+    return pcs_report_compare_runs(report, one->members[0], other->members[0]) < 0;
+}
+
+void pcs_report_sort_members(struct pcs_report *report, struct pcs_report_group *group);
+
+/** Fill `groups` and `mixed`. @return 0, or -1 when out of memory */
+int pcs_report_group(struct pcs_report *report);
+
 /** Fill the metrics of a group with the means over its runs. @return 0, or -1 when out of memory */
 int pcs_report_pool(struct pcs_report *report, struct pcs_report_group *group);
 
 /** Set `baseline`, and move its groups to the front. @return 0, or -1 with the error filled */
 int pcs_report_choose_baseline(struct pcs_report *report, struct pcs_error *error);
 
-/** Fill `pairs`, once `baseline` is set. @return 0, or -1 when out of memory */
-int pcs_report_pair(struct pcs_report *report);
+/** Fill `pairs`, once `baseline` is chosen. @return 0, or -1 with the error filled */
+int pcs_report_pair(struct pcs_report *report, struct pcs_error *error);
 
-/** Add the speed-ups of all groups, if there is a baseline. @return 0, or -1 with the error filled
- */
-int pcs_report_compare(struct pcs_report *report, struct pcs_error *error);
+/** Add the speed-ups of a group that has been pooled. @return 0, or -1 when out of memory */
+int pcs_report_compare(struct pcs_report *report, struct pcs_report_group *group);
+
+/** Set `verdict`. @return 0, or -1 when out of memory */
+int pcs_report_conclude(struct pcs_report *report);
 
 /** @return the value of a key in a group, or in all runs if @p group is NULL: "" if it is not set,
  *  NULL if the runs differ in it */

@@ -2,7 +2,9 @@
  * The evidence that the runs of a group give for the table of caveats.
  */
 #include "analysis/finding/outcome.h"
+#include "analysis/report/length_signs.h"
 #include "analysis/report/report.h"
+#include "analysis/report/speedup_basis.h"
 #include "analysis/results/run_recording.h"
 #include "analysis/results/run_servers.h"
 #include "analysis/results/scenario_values.h"
@@ -36,6 +38,33 @@ static void add_own_times(struct pcs_recording_signs *signs, const struct pcs_ru
     }
 }
 
+/* The window of parameter servers opens when every rank has begun a measured gradient. */
+static double warmup_gradients(const struct pcs_run *run)
+{
+    const double warmup = pcs_run_warmup(run);
+
+    return warmup > 0 ? fmax(warmup * pcs_run_step_share(run), 1) : warmup;
+}
+
+/** @return by how much a run's warm-up took longer than ordinary steps, as a share of the run */
+static double warmup_excess(const struct pcs_run *run)
+{
+    const struct pcs_summary_figures *figures = &run->summary.figures;
+
+    return figures->sim_time_s / (pcs_run_gradients_per_rank(run) * pcs_job_step_s(figures)) - 1;
+}
+
+static void add_warmups(struct pcs_server_signs *signs, const struct pcs_run *run,
+                        const struct pcs_run *baseline, int n)
+{
+    const double own = warmup_gradients(run), other = warmup_gradients(baseline);
+
+    signs->warmup_gradients[0] = own;
+    signs->warmup_gradients[1] = other;
+    signs->equal_warmup = other / pcs_run_step_share(run);
+    signs->warmup_bias += warmup_excess(own > other ? run : baseline) / n;
+}
+
 static void add_gradients(struct pcs_server_signs *signs, const struct pcs_run *run,
                           const struct pcs_run *baseline, int n)
 {
@@ -44,25 +73,31 @@ static void add_gradients(struct pcs_server_signs *signs, const struct pcs_run *
     if (pcs_run_update_gradients(run) == 0 && pcs_run_update_gradients(baseline) == 0)
         return;
     signs->gradients[0] += pcs_run_gradients_per_rank(run) / n;
+    add_warmups(signs, run, baseline, n);
     signs->gradients[1] += other / n;
     signs->equal_steps += other / pcs_run_step_share(run) / n;
 }
 
 static void add_rejection(const struct pcs_report *report, int number,
-                          struct pcs_recording_signs *signs)
+                          struct pcs_evidence *evidence)
 {
     const struct pcs_run *run = &report->runs[number];
     const struct pcs_report_pair *pair = &report->pairs[number];
+    const bool is_whole = report->keys[number].is_whole;
+    struct pcs_missing_baseline *missing = &evidence->missing;
 
-    signs->rejected_kind = report->baseline;
-    signs->differing_key = "";
-    if (!run->recording || !pair->nearest->recording) {
-        signs->difference = run->recording ? "is not a recording" : "is a recording";
+    *missing = (struct pcs_missing_baseline){
+        .kind = report->baseline, .key = "", .is_ambiguous = pair->rival};
+    if (!run->recording != !pair->nearest->recording) {
+        missing->difference = run->recording ? "is not a recording" : "is a recording";
+    } else if (is_whole != report->keys[pair->nearest - report->runs].is_whole) {
+        missing->difference = is_whole ? "is a row whose scenario is unknown"
+                                       : "is a folder, and the scenario of this row is unknown";
     } else if (pair->differing_key) {
-        signs->difference = "differs in ";
-        signs->differing_key = pair->differing_key;
+        missing->difference = "differs in ";
+        missing->key = pair->differing_key;
     }
-    add_own_times(signs, run, pair->nearest, 1);
+    add_own_times(&evidence->recorded, run, pair->nearest, 1);
 }
 
 struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
@@ -74,11 +109,11 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
                                     .data = report->data,
                                     .has_mixed_revisions = report->has_mixed_revisions,
                                     .servers.is_own = pcs_run_update_gradients(first) > 0,
+                                    .may_skip = pcs_run_may_skip(first),
+                                    .length = pcs_report_length_signs(report, group),
                                     .stored = find_stored(report, group)};
-    int pairs_n = 0;
+    const int pairs_n = pcs_report_count_pairs(report, group);
 
-    for (int i = 0; i < group->members_n; i++)
-        pairs_n += report->pairs[group->members[i]].baseline != NULL;
     for (int i = 0; i < group->members_n; i++) {
         const struct pcs_run *baseline = report->pairs[group->members[i]].baseline;
         struct pcs_outcome one = pcs_outcome_of(&report->runs[group->members[i]].summary.figures);
@@ -91,8 +126,8 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
         add_own_times(&evidence.recorded, &report->runs[group->members[i]], baseline, pairs_n);
         add_gradients(&evidence.servers, &report->runs[group->members[i]], baseline, pairs_n);
     }
-    if (pairs_n == 0 && report->pairs[group->members[0]].nearest)
-        add_rejection(report, group->members[0], &evidence.recorded);
+    if (pairs_n == 0 && report->pairs[group->members[0]].nearest && !report->has_mixed_revisions)
+        add_rejection(report, group->members[0], &evidence);
     return evidence;
 }
 

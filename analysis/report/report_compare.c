@@ -1,169 +1,116 @@
 /*
- * Speed-up against a baseline: the run of another kind with the same scenario and the same seed.
+ * Speed-up against a baseline: the ratio of two rates over the paired seeds.
  */
 #include <math.h>
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
-#include "analysis/measure/goodput_metric.h"
+#include "analysis/report/effort.h"
 #include "analysis/report/report.h"
 #include "analysis/report/speedup_basis.h"
 #include "analysis/report/variation.h"
 
-/* A speed-up is the ratio of two speeds. Comparisons with NAN are false. */
-
-static double per_latency(const struct pcs_run *run)
+static struct pcs_effort of_calls(const struct pcs_run *run)
 {
-    return 1 / run->summary.figures.latency_mean_s;
+    return (struct pcs_effort){1, run->summary.figures.latency_mean_s};
 }
 
-static double throughput(const struct pcs_run *run)
+static struct pcs_effort of_median_rank(const struct pcs_run *run)
 {
-    return run->summary.figures.throughput_steps_per_s;
+    return pcs_effort_of_steps(run->summary.figures.throughput_steps_per_s);
 }
 
-static double per_time_to_target(const struct pcs_run *run)
+static struct pcs_effort of_target(const struct pcs_run *run)
 {
-    return 1 / run->summary.figures.time_to_target_s;
+    return (struct pcs_effort){1, run->summary.figures.time_to_target_s};
 }
 
-static const struct {
+static const struct speedup {
     const char *name;
-    double (*speed)(const struct pcs_run *run);
-} speedups[] = {{"speedup_latency", per_latency},
-                {"speedup_throughput", throughput},
-                {"speedup_goodput", pcs_run_goodput},
-                {"speedup_time_to_target", per_time_to_target}};
+    struct pcs_effort (*effort)(const struct pcs_run *run);
+} speedups[] = {{"speedup_latency", of_calls},
+                {"speedup_throughput", of_median_rank},
+                {"speedup_goodput", pcs_effort_of_goodput},
+                {"speedup_time_to_target", of_target}};
 
-/** Add a speed-up from the ratios of a group's runs to their baselines. */
-static void add_speedup(struct pcs_report *report, struct pcs_report_group *group, const char *name,
-                        double *ratios, size_t n)
+/** The runs of a group whose rate is known, as is that of their baseline. */
+struct pairs {
+    struct pcs_effort *own, *other;
+    double *ratios;
+    size_t n;
+};
+
+/* If the baseline has missed its target, the other seeds are only those on which it was fast. */
+static void collect(const struct pcs_report *report, const struct pcs_report_group *group,
+                    const struct speedup *speedup, struct pairs *pairs)
+{
+    pairs->n = 0;
+    for (int i = 0; i < group->members_n; i++) {
+        const struct pcs_run *baseline = report->pairs[group->members[i]].baseline;
+        if (!baseline)
+            continue;
+        if (speedup->effort == of_target && baseline->summary.figures.target_missed > 0) {
+            pairs->n = 0;
+            return;
+        }
+        const struct pcs_effort own = pairs->own[pairs->n] =
+            speedup->effort(&report->runs[group->members[i]]);
+        const struct pcs_effort other = pairs->other[pairs->n] = speedup->effort(baseline);
+        const double ratio = pairs->ratios[pairs->n] =
+            (own.work / own.time_s) / (other.work / other.time_s);
+        pairs->n += other.time_s > 0 && isfinite(ratio);
+    }
+}
+
+static double geometric_mean(const double *values, size_t n)
+{
+    double sum = 0;
+
+    for (size_t i = 0; i < n; i++)
+        sum += log(values[i]);
+    return exp(sum / (double)n);
+}
+
+static void add_speedup(struct pcs_report_group *group, const char *name, const struct pairs *pairs)
 {
     double centre;
+    struct pcs_interval interval = pcs_interval_rate(pairs->own, pairs->other, pairs->n, &centre);
 
-    if (n == 0)
-        return;
-    const bool is_constant = pcs_variation_is_absent(group, ratios, n);
-    struct pcs_interval interval = pcs_interval_ratio(ratios, n, &centre, &report->resamples);
-    if (is_constant)
+    if (pcs_variation_is_absent(group, pairs->ratios, pairs->n))
         interval = pcs_interval_none(PCS_VARIATION_ABSENT);
-    if (group->is_mixed)
+    if (group->is_mixed) { /* The slowest of different jobs would decide their total time. */
+        centre = geometric_mean(pairs->ratios, pairs->n);
         interval = pcs_interval_none("runs differ in more than the seed");
-    if (interval.low <= 1 && interval.high >= 1) {
-        const size_t length = strlen(interval.method);
-        snprintf(interval.method + length, sizeof interval.method - length,
-                 ": no evidence of a difference");
     }
-    pcs_metrics_add(&group->metrics, name, "1", centre, interval);
+    if (interval.low <= 1 && interval.high >= 1)
+        pcs_interval_qualify(&interval, ": no evidence of a difference");
+    if (group->with_other_buckets)
+        pcs_interval_qualify(&interval, "; other buckets");
+    if (centre > 0)
+        pcs_metrics_add(&group->metrics, name, "1", centre, interval);
 }
 
-/** Compare each run of a group with its baseline. @param ratios  has room for all of them */
-static void compare(struct pcs_report *report, struct pcs_report_group *group, double *ratios)
+int pcs_report_compare(struct pcs_report *report, struct pcs_report_group *group)
 {
-    size_t found = 0;
+    const size_t n = (size_t)group->members_n;
+    const int paired = pcs_report_count_pairs(report, group);
 
-    for (size_t s = 0; s < sizeof speedups / sizeof *speedups; s++) {
-        size_t n = 0;
-        for (int i = 0; i < group->members_n; i++) {
-            const struct pcs_run *baseline = report->pairs[group->members[i]].baseline;
-            if (!baseline)
-                continue;
-            ratios[n] =
-                speedups[s].speed(&report->runs[group->members[i]]) / speedups[s].speed(baseline);
-            n += ratios[n] > 0 && isfinite(ratios[n]);
-        }
-        add_speedup(report, group, speedups[s].name, ratios, n);
-        found += n;
-    }
-    if (found == 0 && report->options.baseline)
-        pcs_string_set(&group->note,
-                       "no run of kind %s with the same scenario and seed to compare with",
-                       report->baseline);
-}
-
-/** A group in which a run has two baselines is compared with none. @return 0, or -1 with the error
- *  filled */
-static int check_unique(struct pcs_report *report, struct pcs_report_group *group,
-                        struct pcs_error *error)
-{
-    int i = 0;
-
-    while (i < group->members_n && !report->pairs[group->members[i]].rival)
-        i++;
-    if (i == group->members_n)
+    if (paired == 0)
         return 0;
-    const struct pcs_report_pair *pair = &report->pairs[group->members[i]];
-    pcs_error_set(error,
-                  "%s: two baselines: %s and %s, expected one; several runs of kind %s fit equally "
-                  "well, so keep only one of its settings or choose another baseline",
-                  report->runs[group->members[i]].path, pair->baseline->path, pair->rival->path,
-                  report->baseline);
-    for (i = 0; i < group->members_n; i++)
-        report->pairs[group->members[i]] = (struct pcs_report_pair){.baseline = NULL};
-    pcs_string_set(&group->note,
-                   "no speedup, because several runs of kind %s fit equally well as the baseline; "
-                   "give both kinds the same schedule and other keys",
-                   report->baseline);
-    return -1;
-}
-
-static bool has_kind(const struct pcs_report *report, const char *kind)
-{
-    for (int i = 0; i < report->runs_n; i++) {
-        if (strcmp(report->runs[i].summary.kind, kind) == 0)
-            return true;
+    struct pairs pairs = {calloc(n, sizeof *pairs.own), calloc(n, sizeof *pairs.other),
+                          calloc(n, sizeof *pairs.ratios), 0};
+    const bool has_memory = pairs.own && pairs.other && pairs.ratios;
+    for (size_t s = 0; has_memory && s < sizeof speedups / sizeof *speedups; s++) {
+        collect(report, group, &speedups[s], &pairs);
+        if (pairs.n > 0)
+            add_speedup(group, speedups[s].name, &pairs);
     }
-    return false;
-}
-
-int pcs_report_choose_baseline(struct pcs_report *report, struct pcs_error *error)
-{
-    const char *asked = report->options.baseline;
-
-    report->baseline = asked                      ? asked
-                       : has_kind(report, "sync") ? "sync"
-                       : has_kind(report, "mpi")  ? "mpi"
-                                                  : NULL;
-    if (asked && !has_kind(report, asked))
-        return pcs_error_set(
-            error, "no run of kind %s among the folders, expected one to compare with", asked);
-    struct pcs_report_group *ordered = calloc((size_t)report->groups_n, sizeof *ordered);
-    if (!ordered)
-        return pcs_error_set(error, "out of memory");
-    for (int pass = 0, n = 0; pass < 2; pass++) {
-        for (int i = 0; i < report->groups_n; i++) {
-            if (pcs_report_is_baseline(report, &report->groups[i]) == (pass == 0))
-                ordered[n++] = report->groups[i];
-        }
-    }
-    free(report->groups);
-    report->groups = ordered;
-    return 0;
-}
-
-int pcs_report_compare(struct pcs_report *report, struct pcs_error *error)
-{
-    const char *asked = report->options.baseline;
-
-    report->pairs = calloc((size_t)report->runs_n, sizeof *report->pairs);
-    double *ratios = calloc((size_t)report->runs_n, sizeof *ratios);
-    int rc = report->pairs && ratios && (!report->baseline || pcs_report_pair(report) == 0)
-                 ? 0
-                 : pcs_error_set(error, "out of memory");
-    for (int i = 0; rc == 0 && report->baseline && i < report->groups_n; i++) {
-        struct pcs_report_group *group = &report->groups[i];
-        if (pcs_report_is_baseline(report, group))
-            continue;
-        if (check_unique(report, group, error) == 0)
-            compare(report, group, ratios);
-        else if (asked)
-            rc = -1;
-        if (group->note.failed || group->metrics.failed)
-            rc = pcs_error_set(error, "out of memory");
-    }
-    free(ratios);
-    if (rc == 0)
-        pcs_variation_mark_intervals(report);
-    return rc;
+    if (paired < group->members_n)
+        pcs_string_set(
+            &group->note,
+            "a speedup of %s uses only %d of its %d runs, because the others have no baseline",
+            report->runs[group->members[0]].summary.kind, paired, group->members_n);
+    free(pairs.own);
+    free(pairs.other);
+    free(pairs.ratios);
+    return has_memory && !group->note.failed && !group->metrics.failed ? 0 : -1;
 }

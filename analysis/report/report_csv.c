@@ -132,7 +132,7 @@ static void put_groups(const struct pcs_report *report, FILE *out)
         other++;
     for (const struct pcs_report_group *const middle = other; baseline < middle || other < end;) {
         const bool is_next =
-            baseline < middle && (other == end || *baseline->members < *other->members);
+            baseline < middle && (other == end || baseline->first_added < other->first_added);
         const struct pcs_report_group *group = is_next ? baseline++ : other++;
         if (*pcs_report_common(report, group).kind) /* A steps.csv alone would repeat its rows. */
             put_rows(report, group, "", report->options.by, out);

@@ -97,7 +97,7 @@ static void put_metric(const struct pcs_report *report, const struct pcs_report_
         cells[1] = found->interval.low;
         cells[2] = found->interval.high;
     } else if (metric->is_speedup && pcs_report_is_baseline(report, group)) {
-        cells[0] = 1;
+        cells[0] = pcs_baseline_speedup(group, metric->name);
     }
     pcs_rows_put_numbers(cells, 3, out);
 }

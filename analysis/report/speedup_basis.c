@@ -2,6 +2,16 @@
 
 #include <stdlib.h>
 
+/* A barrier after each step makes all steps alike. */
+static bool have_barriers(const struct pcs_report *report)
+{
+    for (int i = 0; i < report->runs_n; i++) {
+        if (!pcs_report_has_barrier(report, &report->runs[i]))
+            return false;
+    }
+    return true;
+}
+
 struct pcs_speedup_basis pcs_report_speedup_basis(const struct pcs_report *report)
 {
     for (int i = 0; i < report->groups_n; i++) {
@@ -9,8 +19,7 @@ struct pcs_speedup_basis pcs_report_speedup_basis(const struct pcs_report *repor
             return (struct pcs_speedup_basis){PCS_SPEEDUP_TARGET, "speedup_time_to_target",
                                               "time to the target loss"};
     }
-    /* A barrier after each step makes all steps alike. */
-    if (pcs_report_has_barrier(report, &report->runs[0]))
+    if (have_barriers(report))
         return (struct pcs_speedup_basis){PCS_SPEEDUP_LATENCY, "speedup_latency", "call latency"};
     return (struct pcs_speedup_basis){PCS_SPEEDUP_GOODPUT, "speedup_goodput", "goodput"};
 }
@@ -19,6 +28,24 @@ bool pcs_report_is_baseline(const struct pcs_report *report, const struct pcs_re
 {
     return report->baseline &&
            strcmp(report->runs[group->members[0]].summary.kind, report->baseline) == 0;
+}
+
+double pcs_baseline_speedup(const struct pcs_report_group *group, const char *metric)
+{
+    const struct pcs_metric *missed = pcs_metrics_find(&group->metrics, "target_missed");
+
+    return strcmp(metric, "speedup_time_to_target") == 0 && (!missed || missed->value > 0)
+               ? (double)NAN
+               : 1;
+}
+
+int pcs_report_count_pairs(const struct pcs_report *report, const struct pcs_report_group *group)
+{
+    int n = 0;
+
+    for (int i = 0; i < group->members_n; i++)
+        n += report->pairs[group->members[i]].baseline != NULL;
+    return n;
 }
 
 int pcs_report_find_baselines(const struct pcs_report *report, int *baseline_of)

@@ -14,12 +14,18 @@ struct pcs_speedup_basis {
     const char *name;   /**< completes "speedup of", such as "goodput" */
 };
 
-/** @return the time to the target loss if a run has reached one, the call latency if the runs have
+/** @return the time to the target loss if a run has reached one, the call latency if all runs have
  *  a barrier, and otherwise the goodput */
 struct pcs_speedup_basis pcs_report_speedup_basis(const struct pcs_report *report);
 
-/** @return whether all runs of a group are of the baseline's kind, so that its speedup is 1 */
+/** @return whether all runs of a group are of the baseline's kind */
 bool pcs_report_is_baseline(const struct pcs_report *report, const struct pcs_report_group *group);
+
+/** @return the speedup of such a group: 1, or NAN for that to a target which it has not reached */
+double pcs_baseline_speedup(const struct pcs_report_group *group, const char *metric);
+
+/** @return how many runs of a group have a baseline */
+int pcs_report_count_pairs(const struct pcs_report *report, const struct pcs_report_group *group);
 
 /** Fill @p baseline_of with the group that each group was compared with, or else with the group
  *  itself. @return 0, or -1 when out of memory */

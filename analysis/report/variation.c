@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/results/stated_chance.h"
+
 /* Sums that were taken in another order differ by less. */
 #define ROUNDING 1e-12
 
@@ -57,18 +59,33 @@ bool pcs_variation_has_fixed_delays(const struct pcs_report *report,
     return is_stated || is_shown;
 }
 
+static void qualify_all(struct pcs_metrics *metrics, const char *text)
+{
+    for (int i = 0; i < metrics->items_n; i++) {
+        if (!isnan(metrics->items[i].interval.low))
+            pcs_interval_qualify(&metrics->items[i].interval, text);
+    }
+}
+
+static void mark_single_run(const struct pcs_run *run, struct pcs_metrics *metrics)
+{
+    const char *draw = run->has_steps || run->has_rounds ? pcs_run_single_draw(run) : NULL;
+
+    if (!draw)
+        return;
+    qualify_all(metrics, "; one draw of ");
+    qualify_all(metrics, draw);
+}
+
 void pcs_variation_mark_intervals(struct pcs_report *report)
 {
+    for (int i = 0; i < report->runs_n; i++)
+        mark_single_run(&report->runs[i], &report->runs[i].metrics);
     for (int g = 0; g < report->groups_n; g++) {
-        struct pcs_metrics *metrics = &report->groups[g].metrics;
-        if (!pcs_variation_has_fixed_delays(report, &report->groups[g]))
-            continue;
-        for (int i = 0; i < metrics->items_n; i++) {
-            struct pcs_interval *interval = &metrics->items[i].interval;
-            const size_t length = strlen(interval->method);
-            if (!isnan(interval->low))
-                snprintf(interval->method + length, sizeof interval->method - length,
-                         "; fixed delays");
-        }
+        struct pcs_report_group *group = &report->groups[g];
+        if (group->members_n == 1)
+            mark_single_run(&report->runs[group->members[0]], &group->metrics);
+        else if (pcs_variation_has_fixed_delays(report, group))
+            qualify_all(&group->metrics, "; fixed delays");
     }
 }

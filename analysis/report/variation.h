@@ -21,7 +21,7 @@ bool pcs_variation_is_absent(const struct pcs_report_group *group, const double 
 /** The method of such a missing interval. */
 #define PCS_VARIATION_ABSENT "the seeds changed nothing: no interval"
 
-/** Append to the method of each interval over fixed delays that they were fixed. */
+/** Append to the method of each interval what it leaves out: fixed delays, or a single draw. */
 void pcs_variation_mark_intervals(struct pcs_report *report);
 
 #endif

@@ -19,6 +19,24 @@ static const char *source_of(const struct pcs_run *run)
     return run->table ? run->table : run->path;
 }
 
+/** @return 1 if rows with the same cells have different scenarios, 0 if not, or -1 */
+static int hidden_keys_differ(const struct pcs_report *report)
+{
+    struct pcs_report_groups alike;
+    const int rc = pcs_report_divide(report, pcs_key_is_no_seed, &alike);
+    struct pcs_plain_keys *keys = pcs_plain_keys_create(report->runs, report->runs_n);
+    int differ = rc < 0 || !keys ? -1 : 0;
+
+    for (int g = 0; differ == 0 && g < alike.n; g++) {
+        const int *members = alike.items[g].members;
+        for (int i = 1; i < alike.items[g].members_n; i++)
+            differ |= pcs_plain_keys_compare(&keys[members[0]], &keys[members[i]]) != 0;
+    }
+    pcs_plain_keys_destroy(keys, report->runs_n);
+    pcs_report_groups_fini(alike);
+    return differ;
+}
+
 /**
  * A results.csv holds only the keys that its sweep varied. If two of them have different runs with
  * the same keys and seed, their base scenarios differ, and their runs must not be averaged.
@@ -42,7 +60,7 @@ static int sources_differ(const struct pcs_report *report)
         }
     }
     pcs_report_groups_fini(alike);
-    return rc < 0 ? -1 : differ;
+    return rc < 0 ? -1 : differ ? 1 : hidden_keys_differ(report);
 }
 
 /** The message-level machines agree, and a sweep may use both, so they count as one. */
@@ -72,10 +90,30 @@ static int add_revisions(struct pcs_report *report)
     return rc;
 }
 
+static int add_metrics_revisions(struct pcs_report *report)
+{
+    bool has_current = false, has_uncorrected = false;
+    int rc = 0;
+
+    for (int i = 0; i < report->runs_n; i++) {
+        has_current |= report->runs[i].metrics_state == PCS_METRICS_CURRENT;
+        has_uncorrected |= report->runs[i].metrics_state == PCS_METRICS_UNCORRECTED;
+    }
+    for (int i = 0; rc == 0 && has_current && has_uncorrected && i < report->runs_n; i++) {
+        struct pcs_run *run = &report->runs[i];
+        char text[16];
+        snprintf(text, sizeof text, "%d",
+                 run->metrics_state == PCS_METRICS_UNCORRECTED ? 0 : PCS_METRICS_REVISION);
+        rc = pcs_yaml_keys_set(&run->scenario, PCS_METRICS_REVISION_COLUMN, text);
+        report->has_mixed_revisions = true;
+    }
+    return rc;
+}
+
 static int add_implicit_keys(struct pcs_report *report, bool compares_machines)
 {
     bool has_machines = compares_machines;
-    int rc = add_revisions(report);
+    int rc = add_revisions(report) < 0 ? -1 : add_metrics_revisions(report);
 
     for (int i = 0; i < report->runs_n; i++)
         has_machines |= strcmp(machine_class(&report->runs[i]), "simulated") != 0;

@@ -27,6 +27,8 @@ void pcs_run_fini(struct pcs_run *run)
     pcs_metrics_fini(&run->metrics);
     pcs_yaml_keys_fini(&run->scenario);
     pcs_shared_keys_release(run->stored);
+    pcs_shared_keys_release(run->planned);
+    pcs_yaml_keys_fini(&run->expanded);
     free(run->run_id);
     free(run->path);
     free(run->table);
@@ -275,6 +277,8 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
                                    pcs_saved_cells_value(csv->fields[i], &room));
     }
     run->swept_n = run->table ? keys->items_n : 0;
+    for (int i = 0; rc == 0 && i < run->swept_n; i++)
+        rc = pcs_yaml_keys_expand(&run->expanded, &keys->items[i]);
     if (run->table && pcs_csv_reader_find(csv, "machine") >= 0)
         set_machine(run, csv->fields[pcs_csv_reader_find(csv, "machine")]);
     if (pcs_csv_reader_find(csv, PCS_DIGEST_COLUMN) >= 0)

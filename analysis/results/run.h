@@ -15,13 +15,24 @@
 #include "analysis/summary.h"
 #include "sim/base/version/stored_format.h"
 
+/** How the figures of a measured run relate to PCS_METRICS_REVISION. */
+enum pcs_metrics_state {
+    PCS_METRICS_UNAFFECTED,  /**< it is older, but the revision changes nothing in it */
+    PCS_METRICS_CURRENT,     /**< it has the revision, or was corrected from its traces */
+    PCS_METRICS_UNCORRECTED, /**< it must be repeated */
+};
+
 struct pcs_run {
     char *path; /**< as given */
     char *run_id;
     struct pcs_yaml_keys scenario; /**< of a row of results.csv: what is known of it */
-    /** Of a row: the keys that its result folder or its sweep folder stores besides; or NULL. They
-     * do not tell settings apart. Read values with analysis/results/scenario_values.h. */
+    /** Of a row: the keys inside the cells that hold a mapping or a list. */
+    struct pcs_yaml_keys expanded;
+    /** Of a row: the keys that its result folder or else its sweep folder stores; or NULL. Read
+     * values with analysis/results/scenario_values.h. */
     struct pcs_shared_keys *stored;
+    struct pcs_shared_keys *planned; /**< those of its sweep folder, or NULL */
+    enum pcs_metrics_state metrics_state;
     struct pcs_summary_row summary; /**< its texts are the run's */
     uint32_t warmup;
     int buckets;

@@ -253,6 +253,9 @@ static bool is_cut_off(const struct pcs_csv_reader *csv, const struct pcs_saved_
         return strcmp(cell, "NA") != 0 && !column.is_whole(cell);
     if (column.is_free_text)
         return is_network_cut(csv, rows, cell);
+    if (!*cell && column.pair && last_own > 0 &&
+        strcmp(csv->names[last_own - 1], *column.pair) == 0)
+        return *csv->fields[last_own - 1] != '\0';
     if (!*cell) /* The rows of an earlier release lack the newer columns. */
         return rows->n == 0 || rows->has_filled_cell;
     if (column.type == PCS_COLUMN_KNOWN) /* a small number */

@@ -13,6 +13,8 @@ const char *pcs_run_word(const struct pcs_run *run, const char *key)
 
     if (!text)
         text = pcs_yaml_text(&run->scenario, key, NULL);
+    if (!text)
+        text = pcs_yaml_text(&run->expanded, key, NULL);
     return text && *text && strcmp(text, "~") != 0 ? text : NULL;
 }
 
@@ -64,4 +66,27 @@ int pcs_run_amount(const struct pcs_run *run, const char *key, const char *other
 
     text = text ? text : otherwise;
     return text && pcs_amount_read(text, &amount) ? pcs_amount_of(&amount, all) : 0;
+}
+
+const struct pcs_yaml_keys *pcs_run_whole_scenario(const struct pcs_run *run)
+{
+    if (run->stored && pcs_keys_are_whole(&run->stored->keys))
+        return &run->stored->keys;
+    return run->has_folder && !run->table ? &run->scenario : NULL;
+}
+
+double pcs_run_warmup(const struct pcs_run *run)
+{
+    return run->has_folder || run->has_steps ? run->warmup : pcs_run_number(run, "warmup");
+}
+
+bool pcs_run_may_skip(const struct pcs_run *run)
+{
+    const enum pcs_truth is_stated = pcs_run_word_is(run, "collective.next_step", "newest");
+
+    if (run->summary.figures.skipped > 0)
+        return true;
+    if (is_stated != PCS_TRUTH_UNKNOWN)
+        return is_stated == PCS_TRUTH_YES;
+    return strcmp(run->summary.kind, pcs_kind_row(PCS_KIND_BACKUP_WORKERS)->name) == 0;
 }

@@ -30,4 +30,19 @@ double pcs_run_number(const struct pcs_run *run, const char *key);
  *  @param otherwise  the value that a missing key has, or NULL */
 int pcs_run_amount(const struct pcs_run *run, const char *key, const char *otherwise, int all);
 
+/** @return whether stored keys are a whole scenario, and not only its platform and its costs */
+static inline bool pcs_keys_are_whole(const struct pcs_yaml_keys *keys)
+{
+    return pcs_yaml_find(keys, "ranks") != NULL;
+}
+
+/** @return all keys of the run's scenario, perhaps without the seed; NULL if they are unknown */
+const struct pcs_yaml_keys *pcs_run_whole_scenario(const struct pcs_run *run);
+
+/** @return the steps that the run's figures leave out; NAN if that is unknown */
+double pcs_run_warmup(const struct pcs_run *run);
+
+/** @return whether the run's rule is known to let ranks skip steps */
+bool pcs_run_may_skip(const struct pcs_run *run);
+
 #endif

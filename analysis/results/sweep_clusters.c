@@ -32,6 +32,8 @@ static int take_sections(struct reading *r)
 
 static int take_line(struct reading *r, const char *line)
 {
+    if (strcmp(line, PCS_SWEEP_CLUSTERS_MARK) == 0)
+        return pcs_string_fini(&r->sections);
     if (strncmp(line, PCS_SWEEP_CLUSTERS_RUN, strlen(PCS_SWEEP_CLUSTERS_RUN)) != 0) {
         pcs_string_add(&r->sections, "%s", line);
         return r->sections.failed ? -1 : 0;
@@ -45,18 +47,22 @@ static int take_line(struct reading *r, const char *line)
     return 0;
 }
 
-static int read_lines(struct reading *r, FILE *in)
+static int read_lines(struct reading *r, const char *folder, const char *file)
 {
+    FILE *in = pcs_text_open(pcs_path("%s/%s", folder, file).text);
     char *line = NULL;
     size_t room = 0;
     int rc = 0;
 
+    if (!in)
+        return errno == ENOMEM ? -1 : 0;
     while (rc == 0 && getline(&line, &room, in) > 0)
         rc = take_line(r, line);
     if (rc == 0 && !feof(in) && errno == ENOMEM)
         rc = -1;
     free(line);
-    return rc;
+    fclose(in);
+    return pcs_string_fini(&r->sections) < 0 ? -1 : rc;
 }
 
 /* A launcher's options are in no column of results.csv, but they tell networks apart. */
@@ -72,29 +78,26 @@ static int describe_run(struct pcs_run *run, const struct pcs_yaml_keys *cluster
 int pcs_sweep_clusters_read(const char *folder, struct pcs_run *runs, int runs_n,
                             struct pcs_error *error)
 {
-    FILE *in = pcs_text_open(pcs_path("%s/" PCS_SWEEP_CLUSTERS, folder).text);
-
-    if (!in)
-        return errno == ENOMEM ? pcs_error_set(error, "out of memory") : 0;
     struct reading r = {.of_id = calloc((size_t)runs_n, sizeof(struct pcs_shared_keys *))};
     int rc = r.of_id ? 0 : -1;
     for (int i = 0; rc == 0 && i < runs_n; i++)
         rc = pcs_dictionary_add_text(&r.ids, runs[i].run_id) < 0 ? -1 : 0;
     if (rc == 0)
-        rc = read_lines(&r, in);
+        rc = read_lines(&r, folder, PCS_SWEEP_PENDING);
+    if (rc == 0)
+        rc = read_lines(&r, folder, PCS_SWEEP_CLUSTERS);
     for (int i = 0; rc == 0 && i < runs_n; i++) {
         const int number = pcs_dictionary_find(&r.ids, runs[i].run_id, strlen(runs[i].run_id));
         if (r.of_id[number])
             rc = describe_run(&runs[i], &r.of_id[number]->keys);
+        runs[i].planned = pcs_shared_keys_use(r.of_id[number]);
         if (!runs[i].stored)
             runs[i].stored = pcs_shared_keys_use(r.of_id[number]);
     }
     for (int i = 0; r.of_id && i < r.ids.n; i++)
         pcs_shared_keys_release(r.of_id[i]);
     pcs_shared_keys_release(r.cluster);
-    pcs_string_fini(&r.sections);
     pcs_dictionary_fini(&r.ids);
     free(r.of_id);
-    fclose(in);
     return rc < 0 ? pcs_error_set(error, "out of memory") : 0;
 }

@@ -34,6 +34,13 @@ struct pcs_step_row {
     int64_t lag;           /**< rounds completed at the call, less the step; or PCS_UNKNOWN */
 };
 
+/** @return whether a call returns when its step's round has ended: it is on time with bucket 0,
+ *  which is submitted last */
+static inline bool pcs_step_ends_round(const struct pcs_step_row *row)
+{
+    return row->bucket == 0 && row->taken_round == (int64_t)row->step;
+}
+
 /** A row of rounds.csv. */
 struct pcs_round_row {
     uint32_t round;

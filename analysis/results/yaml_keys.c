@@ -91,6 +91,21 @@ int pcs_yaml_keys_parse(const char *text, struct pcs_yaml_keys *keys, struct pcs
     return rc;
 }
 
+int pcs_yaml_keys_expand(struct pcs_yaml_keys *keys, const struct pcs_yaml_key *key)
+{
+    if (*key->text != '{' && *key->text != '[')
+        return 0;
+    struct pcs_document document = {NULL};
+    struct pcs_error error = {.failure = PCS_FAILURE_MEMORY};
+    const struct pcs_node *root = pcs_document_parse(&document, key->path, key->text, &error);
+    const int rc = root                                  ? flatten(root, key->path, keys)
+                   : error.failure == PCS_FAILURE_MEMORY ? -1
+                                                         : 0;
+
+    pcs_document_fini(&document);
+    return rc;
+}
+
 void pcs_yaml_keys_fini(struct pcs_yaml_keys *keys)
 {
     for (int i = 0; i < keys->items_n; i++) {

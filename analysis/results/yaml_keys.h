@@ -38,6 +38,9 @@ int pcs_yaml_keys_add(struct pcs_yaml_keys *keys, const char *path, const char *
 /** Replace the text of a key, or append the key. @return as above */
 int pcs_yaml_keys_set(struct pcs_yaml_keys *keys, const char *path, const char *text);
 
+/** If the text of @p key is a mapping or a list, append the keys inside it. @return as above */
+int pcs_yaml_keys_expand(struct pcs_yaml_keys *keys, const struct pcs_yaml_key *key);
+
 /** @return the key of that path, or NULL */
 const struct pcs_yaml_key *pcs_yaml_find(const struct pcs_yaml_keys *keys, const char *path);
 

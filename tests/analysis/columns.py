@@ -10,6 +10,7 @@ JOB = {"ranks": 8, "steps": 12, "warmup": 2, "collective": {"kind": "majority", 
        "workload": {"compute": lognormal("1ms", 0.4)}}
 KINDS = {"collective.kind": ["sync", "majority"]}
 NEW = ["step_time_s", "goodput", "active_min", "network"]
+REVISED = ["staleness_mean_flushed", "metrics_revision"]
 
 
 class Columns(Case):
@@ -23,7 +24,7 @@ class Columns(Case):
             row = self.run_job("--machine", machine)
             speed = float(row["throughput_job"])
             active = [int(r["active"]) for r in read("run/rounds.csv") if 2 <= int(r["round"]) < 12]
-            self.assertEqual(list(row)[-4:], NEW)
+            self.assertEqual(list(row)[-6:], NEW + REVISED)
             self.assertLess(min(active), max(active))
             self.assertEqual([float(row[name]) for name in NEW[:3]] + [row["network"]],
                              [1 / speed, 8 * speed, min(active), "aries"])
@@ -67,7 +68,8 @@ class Columns(Case):
     def test_the_network_tells_no_settings_apart(self):
         self.sweep(JOB, KINDS, repeat=2)
         shutil.copy("sweep/results.csv", "moved.csv")
-        rewrite("moved.csv", lambda i, cells: [f"net{i % 2}" if i else "network"] + cells[:-1])
+        rewrite("moved.csv",
+                lambda i, cells: [f"net{i % 2}" if i else "network"] + cells[:-3] + cells[-2:])
         self.assertEqual(self.pcollsim("report", "moved.csv", "--format", "wide"),
                          self.pcollsim("report", "sweep/results.csv", "--format", "wide"))
 
@@ -80,13 +82,30 @@ class Columns(Case):
             return [f"{name} {i}" for name in NEW] if i else NEW
 
         expected = [",".join([line, *mine(i)]) for i, line in enumerate(clean.splitlines())]
-        for change in (lambda i, cells: cells[:-6] + mine(i), lambda i, cells: cells + mine(i),
+        for change in (lambda i, cells: cells[:-8] + mine(i), lambda i, cells: cells + mine(i),
                        lambda i, cells: mine(i) + cells):
             Path("sweep/results.csv").write_text(clean)
             rewrite("sweep/results.csv", change)
             self.assert_near(self.value("goodput", "sync", "sweep/results.csv"), goodput, 0.01)
             self.sweep(JOB, KINDS)
             self.assertEqual(Path("sweep/results.csv").read_text().splitlines(), expected)
+
+    def test_a_users_columns_in_a_table_of_1_3_0_stay_theirs(self):
+        self.sweep(JOB, KINDS)
+        clean = Path("sweep/results.csv").read_text()
+        for names in REVISED[:1], REVISED[1:], REVISED[::-1]:
+            def mine(i):
+                return [f"mine {i}"] * len(names) if i else names
+
+            Path("sweep/results.csv").write_text(clean)
+            rewrite("sweep/results.csv", lambda i, cells: cells[:-2] + mine(i))
+            self.assertEqual(self.groups(REVISED[0], "sweep"), [])
+            for _ in range(2):
+                self.sweep(JOB, KINDS)
+                self.assertEqual(
+                    Path("sweep/results.csv").read_text().splitlines(),
+                    [",".join([line, *mine(i)]) for i, line in enumerate(clean.splitlines())])
+                self.assertEqual(self.value(REVISED[0], "sync", "sweep"), 0)
 
 
 if __name__ == "__main__":

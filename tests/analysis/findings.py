@@ -227,7 +227,8 @@ class Training(Case):
         groups = self.groups("time_to_target_s", "sweep")
         self.assertEqual([row["kind"] for row in groups], ["sync", "solo", "majority"])
         for row in groups:
-            mean = sum(float(run["sim_time_s"]) for run in runs if run["kind"] == row["kind"]) / 3
+            mean = sum(float(run["time_to_target_s"])
+                       for run in runs if run["kind"] == row["kind"]) / 3
             self.assertAlmostEqual(float(row["value"]), mean)
             self.assertLess(float(row["ci_low"]), mean)
         make_table_old(shutil.copy("sweep/results.csv", "old.csv"), "counted_share")

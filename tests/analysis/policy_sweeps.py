@@ -224,7 +224,8 @@ class Reports(PolicyCase):
                                   *policy(arrivals), "-o", f"r{arrivals}")
             self.assertIn("solo+policy, mine k=1", table)
         self.assertIn("free-view", read("r2/summary.csv")[0]["caveats"])
-        self.assertEqual(self.pcollsim("report", "r2", "r3").count("mine k=1, sha256:"), 2)
+        table = self.pcollsim("report", "r2", "r3").split("\n\n")[1]
+        self.assertEqual(table.count("mine k=1, sha256:"), 2)
         self.assertEqual(len(self.wide("r2", "r3", "--by", "ranks")), 2)
 
     def test_changed_traces_are_still_noticed(self):

@@ -95,13 +95,12 @@ class SeedFiles(Case):
         return float(read(f"{folder}/summary.csv")[0]["throughput_job"])
 
     def expected_interval(self, seeds):
-        logs = []
-        for seed in seeds:
-            own = job(f"traces/t-{seed}.csv")
-            logs.append(math.log(self.run_job(own, "majority", seed)
-                                 / self.run_job(own, "sync", seed)))
-        half = STUDENT_3 * statistics.stdev(logs) / 2
-        return [math.exp(statistics.mean(logs) + side * half) for side in (-1, 1)]
+        own, other = ([1 / self.run_job(job(f"traces/t-{seed}.csv"), kind, seed) for seed in seeds]
+                      for kind in ("majority", "sync"))
+        deviations = [b / statistics.mean(other) - a / statistics.mean(own)
+                      for a, b in zip(own, other)]
+        half = STUDENT_3 * statistics.stdev(deviations) / 2
+        return [sum(other) / sum(own) * math.exp(side * half) for side in (-1, 1)]
 
     def check_speedup(self, expected, *operands):
         [row] = self.groups("speedup_goodput", *operands)

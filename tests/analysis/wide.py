@@ -54,7 +54,7 @@ class Wide(Case):
             header, rows = self.wide(name)
             self.assertEqual(header, ["kind", "runs", *triples(*METRICS, *added), "caveats"])
         self.assertEqual([(row["target_missed"], row["speedup_time_to_target"]) for row in rows],
-                         [("1", "1"), ("1", "")])
+                         [("1", ""), ("1", "")])
 
     def test_a_users_column_stays_text_and_repeats_no_name(self):
         self.sweep(JOB, KINDS)

@@ -53,7 +53,7 @@ class Window(Case):
         self.assert_near(solo["throughput_job"], 50)
 
     def test_skipped_steps_shorten_the_window(self):
-        """Rank 0 skips about 10 or 30 of 40 steps after its first, and it also ends last."""
+        """Rank 0 skips about 10 or 30 of 40 steps after its first, and stalls in the last."""
         for slow_s, opens_window in (0.105, True), (0.305, False):
             slow = {(0, 0): slow_s, (0, 39): 0.2}
             write_trace(lambda rank, step: slow.get((rank, step), 0.01 + 0.001 * rank), 3, 40)
@@ -66,7 +66,7 @@ class Window(Case):
             self.assertGreater(int(first["0"]["step"]), 5)
             opener = first["0" if opens_window else "2"]
             start_s = float(opener["arrive_s"]) - float(opener["compute_s"])
-            end_s = max(float(row["return_s"]) for row in steps)
+            end_s = max(float(row["return_s"]) for row in steps if row["fresh"] == "1")
             self.assert_near(run["throughput_job"],
                              (40 - int(opener["step"])) / (end_s - start_s), 1e-9)
 
@@ -137,7 +137,7 @@ class Window(Case):
         for _ in range(2):
             self.sweep(SLOW_START, KINDS)
             header, _, solo = Path("sweep/results.csv").read_text().splitlines()
-            self.assertTrue(header.endswith(",active_min,network,throughput_job"))
+            self.assertTrue(header.endswith(",metrics_revision,throughput_job"))
             self.assertTrue(solo.endswith(",mine 2"))
             self.assert_near(self.value("goodput", "solo", "sweep/results.csv"), 130.4)
 
@@ -148,7 +148,7 @@ class Window(Case):
         whole = file.read_text().rstrip()
         file.write_text(whole)
         self.assertEqual(self.pcollsim("report", "run"), expected)
-        for cut in r"s$", r"ries$", r",aries$", r"\d(,[^,]*){4}$":
+        for cut in r"1$", r",1$", r"ries,.*$", r"\d(,[^,]*){4}$":
             file.write_text(re.sub(cut, "", whole))
             self.assertIn("cut off", self.refused("report", "run"))
 

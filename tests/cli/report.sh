@@ -23,7 +23,7 @@ call 0 report $good --format csv
 is_empty err
 [ "$(head -1 out)" = "run_id,name,seed,ranks,kind,bytes,metric,value,ci_low,ci_high,unit,method,caveats" ] ||
     fail "the header of the CSV is another"
-for figure in $(sed '1s/.*,steps,//; s/,network_revision//; s/,network$//; s/,/ /g; q' $good/summary.csv); do
+for figure in $(sed '1s/.*,steps,//; s/,network_revision//; s/,network,/,/; s/,metrics_revision//; s/,/ /g; q' $good/summary.csv); do
     expected=$(awk -F, -v column="$figure" '
         NR == 1 { for (i = 1; i <= NF; i++) if ($i == column) n = i }
         NR == 2 { print $n }' $good/summary.csv)

@@ -37,8 +37,9 @@ done
 call 0 report pairs --baseline sync --format csv
 set -- $(awk 'BEGIN {
     n = split("2 2.2 1.8", r, " ")
-    for (i = 1; i <= n; i++) { s += log(r[i]); q += log(r[i]) ^ 2 }
-    m = s / n; half = 4.302652729911275 * sqrt((q - s * s / n) / (n - 1) / n)
+    for (i = 1; i <= n; i++) { sync += i / n; solo += i / r[i] / n }
+    for (i = 1; i <= n; i++) q += (i / sync - i / r[i] / solo) ^ 2
+    m = log(sync / solo); half = 4.302652729911275 * sqrt(q / (n - 1) / n)
     printf "%.12g %.12g %.12g", exp(m), exp(m - half), exp(m + half) }')
 near "$(field speedup_latency 8 solo)" "$1" "the speed-up"
 near "$(field speedup_latency 9 solo)" "$2" "its lower end"
@@ -53,12 +54,13 @@ says out 'speedup_throughput,.*: no evidence of a difference,solo,$'
 # a seed without its pair does not count
 rm -r pairs/sync-2
 call 0 report pairs --baseline sync --format csv
-[ "$(field speedup_latency 12 solo)" = \
-    "paired t of log ratios over 2 runs: no evidence of a difference" ] || fail "two pairs"
+[ "$(field speedup_latency 12 solo)" = "paired t of log ratios over 2 runs" ] || fail "two pairs"
+call 0 report pairs
+says out '^- a speedup of solo uses only 2 of its 3 runs'
 rm -r pairs/sync-1 pairs/sync-3
 made pairs/other other 9 sync 64 0.001 10
 call 0 report pairs --baseline sync
-says out '^- no run of kind sync with the same scenario and seed to compare with'
+says out 'nearest one differs in seed'
 made pairs/again again 1 sync 64 0.001 10
 made pairs/twice twice 1 sync 64 0.002 10
 call 2 report pairs --baseline sync
@@ -78,7 +80,7 @@ call 0 report pairs/twice pairs/solo-1 --baseline sync --format csv
 near "$(field speedup_latency 8 solo)" 4 "the speed-up with keys of its own"
 sed -i 's/steps: 10/steps: 11/' pairs/twice/scenario.yaml
 call 0 report pairs/twice pairs/solo-1 --baseline sync
-says out '^- no run of kind sync with the same scenario'
+says out 'nearest one differs in steps'
 
 # ---- 40 seeds: bootstrap, also for quantiles ----
 for seed in $(seq 40); do
@@ -99,7 +101,7 @@ made sizes/4000 size 1 solo 4000 13e-6 10
 call 0 report sizes pairs/solo-1 --by ranks --format csv
 [ "$(field latency_mean_s 2)" = "ranks=4" ] || fail "name of the group: $(field latency_mean_s 2)"
 [ "$(field latency_mean_s 6)" = "" ] || fail "a size of several"
-says err 'runs of a group also differ in collective.bytes, collective.schedule, gradients.values, costs.scan$'
+says err 'runs of a group also differ in collective.schedule, collective.bytes, gradients.values, costs.scan$'
 [ "$(field latency_mean_s 9)" = "" ] || fail "an interval over runs that differ in more than the seed"
 [ "$(field latency_mean_s 12)" = "runs differ in more than the seed" ] || fail "method of a mixed group"
 call 0 report sizes --by ranks --detail

@@ -24,8 +24,8 @@ says err 'expected one of .*h100-ndr'
 
 # is_fat_tree CELL: the result is that of the model fat-tree, with this cell as its network.
 is_fat_tree() {
-    says typed/summary.csv ",$1\$"
-    sed -i '2s/,[^,]*$/,fat-tree/' typed/summary.csv
+    says typed/summary.csv ",$1,[0-9.]+,1\$"
+    sed -i "2s/,$1,/,fat-tree,/" typed/summary.csv
     same fat-tree typed
 }
 

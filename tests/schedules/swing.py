@@ -59,7 +59,7 @@ class Swing(TableCase):
         self.assertNotIn("mixed-revisions", self.pcollsim("report", "sweep", "--format", "csv"))
         make_sweep_old("sweep")
         self.sweep(job(6), vary)
-        self.assertIn("warning: 1 kept runs are uncorrected", self.errors)
+        self.assertIn("warning: 1 kept run is uncorrected", self.errors)
         self.assertIn("Swing on this number of ranks has been corrected",
                       self.pcollsim("report", "sweep", "--format", "html"))
         self.simulate(job(6))

@@ -22,10 +22,11 @@ class Comparisons(ServerCase):
         self.assertIn("updates for parameter-server", one_line(text))
         self.assertNotIn("Caveat", text)
 
-    def test_a_kind_without_buckets_fits_only_a_baseline_with_one(self):
+    def test_a_kind_without_buckets_is_marked_beside_a_baseline_with_two(self):
         self.simulate(job("sync", steps=20, collective={"buckets": 2}), name="sync")
         self.simulate(job(steps=160), name="one")
-        self.assertEqual(self.groups("speedup_goodput", "sync", "one"), [])
+        [row] = self.groups("speedup_goodput", "sync", "one")
+        self.assertIn("other buckets", row["method"])
 
     def test_equal_steps_are_unequal_work(self):
         text = one_line(self.sweep(job(steps=96), KINDS))

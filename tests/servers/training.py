@@ -45,7 +45,7 @@ class Training(ServerCase):
         [summary] = read("result/summary.csv")
         self.assertEqual(int(summary["steps"]), 4 * (reached + 1))
         self.assert_near(summary["time_to_target_s"],
-                         float(read("result/rounds.csv")[-1]["end_s"]), 1e-9)
+                         float(read("result/training.csv")[-1]["time_s"]), 1e-9)
 
 
 unittest.main()

@@ -117,17 +117,27 @@ Test(intervals, too_short_a_run_has_none)
     gsl_rng_free(rng);
 }
 
-/** Ratios with the logarithm of a normal distribution about log 1.5, of runs paired by seed. */
+/** The speedup over runs whose times vary widely together, and a little on their own. */
+static struct pcs_interval draw_speedup(gsl_rng *rng, size_t seeds, double speedup, double *centre)
+{
+    struct pcs_effort runs[64], baselines[64];
+
+    for (size_t s = 0; s < seeds; s++) {
+        const double common_s = exp(gsl_ran_gaussian(rng, 0.2));
+        runs[s] = (struct pcs_effort){1, common_s * exp(gsl_ran_gaussian(rng, 0.1)) / speedup};
+        baselines[s] = (struct pcs_effort){1, common_s * exp(gsl_ran_gaussian(rng, 0.1))};
+    }
+    return pcs_interval_rate(runs, baselines, seeds, centre);
+}
+
 static void check_ratio(size_t seeds, unsigned long seed, const char *method, const char *what)
 {
     gsl_rng *rng = seeded(seed);
-    double ratios[64], centre;
+    double centre;
     int held = 0;
 
     for (int i = 0; i < REPLICATIONS; i++) {
-        for (size_t s = 0; s < seeds; s++)
-            ratios[s] = 1.5 * exp(gsl_ran_gaussian(rng, 0.1));
-        struct pcs_interval interval = pcs_interval_ratio(ratios, seeds, &centre, NULL);
+        struct pcs_interval interval = draw_speedup(rng, seeds, 1.5, &centre);
         cr_assert(interval.low < centre && centre < interval.high);
         cr_assert_str_eq(interval.method, method);
         held += holds(&interval, 1.5);
@@ -143,7 +153,7 @@ Test(intervals, ratio_at_10_seeds)
 
 Test(intervals, ratio_at_50_seeds, .timeout = 60)
 {
-    check_ratio(50, 5, "paired bootstrap of log ratios over 50 runs", "bootstrap, 50 seeds");
+    check_ratio(50, 5, "paired t of log ratios over 50 runs", "paired t, 50 seeds");
 }
 
 /** The mean of an exponential distribution is skewed: the studentized bootstrap takes it. */
@@ -240,13 +250,11 @@ Test(intervals, speeds_of_128_unequal_ranks)
 Test(intervals, false_alarms)
 {
     gsl_rng *rng = seeded(8);
-    double ratios[10], centre;
+    double centre;
     int alarms = 0;
 
     for (int i = 0; i < REPLICATIONS; i++) {
-        for (int s = 0; s < 10; s++)
-            ratios[s] = exp(gsl_ran_gaussian(rng, 0.1));
-        struct pcs_interval interval = pcs_interval_ratio(ratios, 10, &centre, NULL);
+        struct pcs_interval interval = draw_speedup(rng, 10, 1, &centre);
         alarms += interval.low > 1 || interval.high < 1;
     }
     printf("false alarms: %.2f %%\n", 100.0 * alarms / REPLICATIONS);

@@ -20,7 +20,7 @@ static const struct {
     {"unequal-data", {.data = PCS_DATA_DIFFERENT}, {.data = PCS_DATA_SAME}},
     {"mixed-revisions", {.has_mixed_revisions = true}, {.has_mixed_revisions = false}},
     {"unchecked-data", {.data = PCS_DATA_UNKNOWN}, {.data = PCS_DATA_SAME}},
-    {"no-baseline", {.recorded = {.rejected_kind = "sync"}}, {.recorded = {.own_s = {1, 2}}}},
+    {"no-baseline", {.missing.kind = "sync"}, {.recorded = {.own_s = {1, 2}}}},
     {"unequal-work", {PAIR, .outcome.compute_draws = 12, .baseline.compute_draws = 1},
                      {PAIR, .outcome.compute_draws = 12, .baseline.compute_draws = NAN}},
     {"diverged", {.outcome.loss = INFINITY}, {.outcome.loss = NAN}},
@@ -72,6 +72,13 @@ static const struct {
                          {.log = {.unit = "rank", .collective_sites_n = 1}}},
     {"free-view", {.signs.has_policy = true}, {.signs.has_policy = false}},
     {"free-view", {.stored = PCS_CAVEAT_BIT(PCS_CAVEAT_FREE_VIEW)}, {.stored = 0}},
+    {"short-run", {.length.end_gap = 0.04}, {.length.end_gap = 0.04, .compares_latency = true}},
+    {"short-run", {.length.seed_spread = 0.26}, {.length.seed_spread = 0.24}},
+    {"short-run", {.length.rare_delays = 9}, {.length.rare_delays = 11}},
+    {"short-run", {.length = {.steps = 64, .warmup = 1, .has_auto_limit = true}},
+                  {.length = {.steps = 64, .warmup = 50, .has_auto_limit = true}}},
+    {"short-run", {.length = {.steps = 64, .warmup = 10, .period = 32, .idle_share = 0.5}},
+                  {.length = {.steps = 64, .warmup = 10, .period = 32, .idle_share = 0.1}}},
 };
 /* clang-format on */
 

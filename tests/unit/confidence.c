@@ -30,14 +30,25 @@ Test(confidence, t_by_hand)
 Test(confidence, methods_by_number_of_seeds)
 {
     double values[40];
-    double centre;
 
     for (int i = 0; i < 40; i++)
         values[i] = 1 + i % 7;
     cr_expect_str_eq(pcs_interval_seeds(values, 29, NULL).method, "t over 29 runs");
     cr_expect_str_eq(pcs_interval_seeds(values, 30, NULL).method, "bootstrap over 30 runs");
-    cr_expect_str_eq(pcs_interval_ratio(values, 40, &centre, NULL).method,
-                     "paired bootstrap of log ratios over 40 runs");
+}
+
+Test(confidence, a_rate_is_total_work_over_total_time)
+{
+    const struct pcs_effort runs[] = {{1, 1}, {1, 3}}, baselines[] = {{1, 2}, {1, 6}};
+    double centre;
+    struct pcs_interval interval = pcs_interval_rate(runs, NULL, 2, &centre);
+
+    /* The mean time is 2 with the standard error 1, so that of its logarithm is 1/2. */
+    expect_near(centre, 0.5, 1e-12);
+    expect_near(log(interval.high / centre), 12.706204736 / 2, 1e-6);
+    interval = pcs_interval_rate(runs, baselines, 2, &centre);
+    expect_near(centre, 2, 1e-12);
+    expect_near(interval.low, 2, 1e-12);
 }
 
 Test(confidence, the_bootstrap_repeats)
@@ -56,7 +67,6 @@ Test(confidence, the_bootstrap_repeats)
 Test(confidence, equal_values_are_sure)
 {
     double values[200];
-    double centre;
 
     for (int i = 0; i < 200; i++)
         values[i] = 2;
@@ -64,9 +74,6 @@ Test(confidence, equal_values_are_sure)
     cr_expect(pcs_interval_seeds(values, 50, NULL).high == 2);
     struct pcs_interval interval = pcs_interval_batch_means(values, NULL, 200);
     cr_expect(interval.low == 2 && interval.high == 2);
-    interval = pcs_interval_ratio(values, 5, &centre, NULL);
-    expect_near(interval.low, 2, 1e-12);
-    expect_near(centre, 2, 1e-12);
 }
 
 Test(confidence, batch_means_by_hand)

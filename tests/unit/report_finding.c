@@ -82,7 +82,8 @@ Test(finding, keeps_the_baseline_below_five_percent)
 {
     struct finding view = find(ROWS({"sync", 1, 2}, {"solo", 1, 2.08}), false);
 
-    cr_expect(eq(str, view.headline, "Keep sync: no other kind gives 5 % more goodput"));
+    cr_expect(eq(str, view.headline,
+                 "Keep sync: no other kind gives 5 % more goodput in these 100 steps"));
 }
 
 Test(finding, cannot_tell_if_the_seeds_disagree)

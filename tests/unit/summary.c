@@ -230,10 +230,9 @@ Test(summary, one_rank_without_time)
     text_open(&text);
     const struct pcs_summary_row row = row_of(settings.ranks, settings.steps, &figures);
     cr_assert(eq(int, pcs_summary_csv(&row, false, text.out), 0));
-    cr_expect(eq(
-        str, text_close(&text),
-        WRITTEN_HEADER
-        "run,0123456789abcdef,7,1,solo,ring,64,2,0,0,0,1,0,0,0,0,0,0,,,,,,0,0,0,1,,,,0,,,,1,\n"));
+    cr_expect(eq(str, text_close(&text),
+                 WRITTEN_HEADER "run,0123456789abcdef,7,1,solo,ring,64,2,0,0,0,1,0,0,0,0,0,0,,,,,,"
+                                "0,0,0,1,,,,0,,,,1,,0,0\n"));
     free(text.bytes);
     pcs_summary_destroy(summary);
 }
@@ -287,7 +286,7 @@ Test(summary, without_step_rows)
     cr_expect(eq(str, text_close(&text),
                  WRITTEN_HEADER
                  "run,0123456789abcdef,7,2,solo,ring,64,2,,,,1.5,0.7071067811865476,,,,,,,,,"
-                 ",,30,4,1.5,,,,,0,,,,1,\n"));
+                 ",,30,4,1.5,,,,,0,,,,1,,,0\n"));
     free(text.bytes);
     pcs_summary_destroy(summary);
 }
@@ -305,7 +304,7 @@ Test(summary, without_rows)
     cr_assert(eq(int, pcs_summary_csv(&row, false, text.out), 0));
     cr_expect(eq(str, text_close(&text),
                  WRITTEN_HEADER
-                 "run,0123456789abcdef,7,2,solo,ring,64,2,,,,,,,,,,,,,,,,,,,,,,,0,,,,,\n"));
+                 "run,0123456789abcdef,7,2,solo,ring,64,2,,,,,,,,,,,,,,,,,,,,,,,0,,,,,,,0\n"));
     free(text.bytes);
     pcs_summary_destroy(summary);
     pcs_summary_destroy(NULL);

@@ -21,8 +21,9 @@
     "idle_fraction,bytes_sent,messages,sim_time_s"
 #define SUMMARY_HEADER RELEASED_COLUMNS "\n"
 #define WRITTEN_HEADER                                                                             \
-    RELEASED_COLUMNS ",counted_share,copy_s,compute_draws,caveats,network_revision,throughput_"    \
-                     "job,step_time_s,goodput,active_min,network\n"
+    RELEASED_COLUMNS                                                                               \
+    ",counted_share,copy_s,compute_draws,caveats,network_revision,throughput_"                     \
+    "job,step_time_s,goodput,active_min,network,staleness_mean_flushed,metrics_revision\n"
 
 /** What is written to `out`; `bytes` is the test's to free() after text_close(). */
 struct text {

@@ -3,12 +3,16 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/finding/goodput.h"
 #include "analysis/report/variation.h"
 #include "analysis/results/run_servers.h"
 #include "analysis/results/scenario_values.h"
 #include "sim/kinds/kinds.h"
 
 #define REPEAT_OLD_RUNS "Repeat those runs; in a sweep, use --redo-stale."
+/* Left-over gradients are mentioned if they raise the mean staleness by both of these. */
+#define LEFT_OVER_SHARE 0.1
+#define LEFT_OVER_STEPS 0.1
 
 static bool is_uncorrected(const struct pcs_run *run)
 {
@@ -44,6 +48,99 @@ void pcs_report_note_window(const struct pcs_report *report, struct pcs_words *n
                              "for partial collectives. " REPEAT_OLD_RUNS);
 }
 
+void pcs_report_note_revision(const struct pcs_report *report, struct pcs_words *notes)
+{
+    bool has_target = false, may_skip = false;
+    int n = 0;
+
+    for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
+        if (run->metrics_state != PCS_METRICS_UNCORRECTED)
+            continue;
+        n++;
+        may_skip |= pcs_run_may_skip(run);
+        has_target |= !pcs_run_may_skip(run) || !isnan(run->summary.figures.target_missed);
+    }
+    if (n > 0)
+        pcs_words_add(notes,
+                      "Note: %d of %d runs are from release 1.3.0 or earlier, and are uncorrected. "
+                      "%s%s" REPEAT_OLD_RUNS,
+                      n, report->runs_n,
+                      has_target ? "The time to the target loss is the time of stopping, which is "
+                                   "too late for partial kinds. "
+                                 : "",
+                      may_skip ? "The goodput can be far too low where ranks may skip steps. "
+                               : "");
+}
+
+void pcs_report_note_buckets(const struct pcs_report *report, struct pcs_words *notes)
+{
+    int n = 0;
+
+    for (int g = 0; g < report->groups_n; g++)
+        n += report->groups[g].with_other_buckets != NULL;
+    if (n > 0)
+        pcs_words_add(
+            notes, "Note: The baseline has other buckets for %d speedup%s, marked * in the table.",
+            n, n == 1 ? "" : "s");
+}
+
+static double value_of(const struct pcs_report_group *group, const char *name)
+{
+    const struct pcs_metric *metric = pcs_metrics_find(&group->metrics, name);
+
+    return metric ? metric->value : (double)NAN;
+}
+
+void pcs_report_note_left_over(const struct pcs_report *report, const struct pcs_string *labels,
+                               struct pcs_words *notes)
+{
+    const struct pcs_report_group *worst = NULL;
+    double most = 0;
+    int n = 0;
+    char count[64] = "";
+
+    for (const struct pcs_report_group *group = report->groups;
+         group < report->groups + report->groups_n; group++) {
+        const double taken = value_of(group, "staleness_mean");
+        const double excess = value_of(group, "staleness_mean_flushed") - taken;
+        if (!(excess > fmax(LEFT_OVER_SHARE * taken, LEFT_OVER_STEPS)))
+            continue;
+        n++;
+        if (!worst || excess > most ||
+            (excess == most && pcs_group_precedes(report, group, worst))) {
+            worst = group;
+            most = excess;
+        }
+    }
+    if (!worst)
+        return;
+    const char *label = pcs_string_text(&labels[worst - report->groups]);
+    if (n > 1)
+        snprintf(count, sizeof count, " This applies to %d of %d settings.", n, report->groups_n);
+    pcs_words_add(
+        notes,
+        "Note: With the gradients that were left over at the end, the mean staleness%s%s%s "
+        "is %.2f instead of %.2f. A closing round (collective.flush) counts them.%s",
+        *label ? " (" : "", label, *label ? ")" : "", value_of(worst, "staleness_mean_flushed"),
+        value_of(worst, "staleness_mean"), count);
+}
+
+void pcs_report_note_latency(const struct pcs_report *report, struct pcs_words *notes)
+{
+    for (const struct pcs_report_group *group = report->groups;
+         group < report->groups + report->groups_n; group++) {
+        const struct pcs_run *run = &report->runs[group->members[0]];
+        if (pcs_run_update_gradients(run) == 0 && !pcs_run_may_skip(run) &&
+            value_of(group, "latency_mean_s") >
+                (1 + PCS_GAIN_MIN) * value_of(group, "step_time_s")) {
+            pcs_words_add(notes,
+                          "Note: A call latency exceeds its step time, because it includes waiting "
+                          "for ranks that were still in their warm-up. Use a longer warmup.");
+            return;
+        }
+    }
+}
+
 /* A row of results.csv may not tell the groups. They are then taken to be smaller than the job. */
 static bool averages_all_ranks(const struct pcs_run *run, const struct pcs_kind_row *kind)
 {
@@ -60,18 +157,21 @@ static bool averages_all_ranks(const struct pcs_run *run, const struct pcs_kind_
 
 void pcs_report_note_groups(const struct pcs_report *report, struct pcs_words *notes)
 {
+    const struct pcs_kind_row *first = NULL;
+
     for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
         const struct pcs_kind_row *row =
             run->summary.kind ? pcs_kind_find(run->summary.kind) : NULL;
-        if (row && row->carrier == PCS_CARRIER_GROUPS && !averages_all_ranks(run, row)) {
-            pcs_words_add(notes,
-                          "Note: With kinds such as %s, a round averages only some ranks. Their "
-                          "staleness leaves out the rounds that an update needs to reach all "
-                          "others, so it understates the cost in learning.",
-                          row->name);
-            return;
-        }
+        if (row && row->carrier == PCS_CARRIER_GROUPS && (!first || row < first) &&
+            !averages_all_ranks(run, row))
+            first = row;
     }
+    if (first)
+        pcs_words_add(notes,
+                      "Note: With kinds such as %s, a round averages only some ranks. Their "
+                      "staleness leaves out the rounds that an update needs to reach all "
+                      "others, so it understates the cost in learning.",
+                      first->name);
 }
 
 void pcs_report_note_variation(const struct pcs_report *report, struct pcs_words *notes)
@@ -98,13 +198,23 @@ void pcs_report_note_variation(const struct pcs_report *report, struct pcs_words
                       unchanged, report->groups_n);
 }
 
+/* If a sweep varies the steps, a row does not tell after how many its target loss ended it. */
+static double measured_gradients(const struct pcs_run *run)
+{
+    const struct pcs_summary_figures *figures = &run->summary.figures;
+    const double all = figures->target_missed == 0 ? figures->sim_time_s / pcs_job_step_s(figures)
+                                                   : pcs_run_gradients_per_rank(run);
+
+    return all - floor(fmax(pcs_run_warmup(run), 0) * pcs_run_step_share(run));
+}
+
 void pcs_report_note_servers(const struct pcs_report *report, struct pcs_words *notes)
 {
     double fewest = INFINITY;
 
     for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
         if (pcs_run_update_gradients(run) > 0)
-            fewest = fmin(fewest, pcs_run_gradients_per_rank(run));
+            fewest = fmin(fewest, measured_gradients(run));
     }
     if (isinf(fewest))
         return;

@@ -23,4 +23,17 @@ void pcs_report_note_servers(const struct pcs_report *report, struct pcs_words *
  *  than the other runs. With a baseline, the caveat unequal-work says so. */
 void pcs_report_note_losses(const struct pcs_report *report, struct pcs_words *notes);
 
+/** Say if runs from before PCS_METRICS_REVISION could not be corrected. */
+void pcs_report_note_revision(const struct pcs_report *report, struct pcs_words *notes);
+
+/** Explain the mark of a speedup whose baseline has other buckets. */
+void pcs_report_note_buckets(const struct pcs_report *report, struct pcs_words *notes);
+
+/** Give the staleness with the left-over gradients, if they matter. @param labels  of the groups */
+void pcs_report_note_left_over(const struct pcs_report *report, const struct pcs_string *labels,
+                               struct pcs_words *notes);
+
+/** Explain a call latency that exceeds the step time. */
+void pcs_report_note_latency(const struct pcs_report *report, struct pcs_words *notes);
+
 #endif

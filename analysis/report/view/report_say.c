@@ -6,8 +6,10 @@
 #include <string.h>
 
 #include "analysis/finding/goodput.h"
+#include "analysis/report/pair_fields.h"
 #include "analysis/report/view/report_view.h"
 #include "analysis/results/run_servers.h"
+#include "analysis/results/stated_chance.h"
 #include "sim/kinds/kinds.h"
 
 /* A kind that is faster by less is not worth the trouble. */
@@ -22,16 +24,19 @@ struct range {
     int n;
 };
 
-static void widen(struct range *range, double value, const struct pcs_report_group *group)
+static void widen(const struct pcs_report *report, struct range *range, double value,
+                  const struct pcs_report_group *group)
 {
     if (isnan(value))
         return;
     range->n++;
-    if (!range->lowest || value < range->low) {
+    if (!range->lowest || value < range->low ||
+        (value == range->low && pcs_group_precedes(report, group, range->lowest))) {
         range->low = value;
         range->lowest = group;
     }
-    if (!range->highest || value > range->high) {
+    if (!range->highest || value > range->high ||
+        (value == range->high && pcs_group_precedes(report, group, range->highest))) {
         range->high = value;
         range->highest = group;
     }
@@ -46,7 +51,7 @@ static struct range range_of(const struct pcs_report *report, enum pcs_view_figu
     for (int i = 0; i < report->groups_n; i++) {
         const struct pcs_report_group *group = &report->groups[i];
         if (!kind || strcmp(pcs_report_common(report, group).kind, kind) == 0)
-            widen(&range, pcs_view_value(report, NULL, group, figure).mean, group);
+            widen(report, &range, pcs_view_value(report, NULL, group, figure).mean, group);
     }
     return range;
 }
@@ -118,6 +123,14 @@ static void say_one(const struct pcs_report *report, struct pcs_report_view *vie
     /* With two or three seeds, Student's t can reach below zero. */
     pcs_view_range_text(fmax(step.low, 0), step.high, PCS_VIEW_STEP, text);
     pcs_string_set(&view->certainty, "95 %% interval of the step time: %s. ", text);
+    const struct pcs_run *run = &report->runs[group->members[0]];
+    const char *draw = pcs_run_single_draw(run);
+    if (group->members_n == 1 && draw)
+        pcs_string_add(&view->certainty,
+                       "It leaves out what is drawn once per run, here %s; run several seeds. ",
+                       draw);
+    else if (group->members_n == 1)
+        pcs_string_add(&view->certainty, "It leaves out what changes only from run to run. ");
 }
 
 /* ---- a kind against the baseline ---------------------------------------------------------- */
@@ -137,30 +150,6 @@ static struct wording wording_of(enum pcs_view_figure figure)
     return (struct wording){"% more goodput", "times as much goodput", "gives 5 % more goodput"};
 }
 
-static bool is_void(const struct pcs_report *report, const struct pcs_report_group *group)
-{
-    return pcs_report_caveats(report, group, PCS_CAVEAT_VOIDING) != 0;
-}
-
-/** @return NULL without a speed-up, or if a caveat leaves it without meaning */
-static const struct pcs_metric *speedup_of(const struct pcs_report *report,
-                                           const struct pcs_report_view *view,
-                                           const struct pcs_report_group *group)
-{
-    return is_void(report, group) ? NULL : pcs_metrics_find(&group->metrics, view->basis.metric);
-}
-
-/** @return 1 where there is no evidence of a difference; NAN without a speed-up */
-static double speedup(const struct pcs_report *report, const struct pcs_report_view *view,
-                      const struct pcs_report_group *group)
-{
-    const struct pcs_metric *metric = speedup_of(report, view, group);
-
-    if (!metric)
-        return (double)NAN;
-    return metric->interval.low <= 1 && metric->interval.high >= 1 ? 1 : metric->value;
-}
-
 /** @p value with two digits */
 static void two_digits(double value, char text[32])
 {
@@ -169,111 +158,74 @@ static void two_digits(double value, char text[32])
     snprintf(text, 32, "%.10g", round(value / last) * last);
 }
 
-/** "30 % more goodput", "12 to 62 times as fast". */
-static void faster_text(const struct range *range, enum pcs_view_figure figure,
+/** "30 % more goodput", "12 to 62 times as fast", or "up to" if the least speedup is no gain. */
+static void faster_text(double least, double greatest, enum pcs_view_figure figure,
                         char text[PCS_VIEW_TEXT_SIZE])
 {
-    const bool is_times = range->high >= 2;
-    const double low = is_times ? range->low : 100 * (range->low - 1);
-    char from[32], to[32];
+    const bool is_times = greatest >= 2;
+    char from[32] = "up", to[32];
 
-    two_digits(low, from);
-    two_digits(is_times ? range->high : 100 * (range->high - 1), to);
-    const bool is_range = low < 0.5 || strcmp(from, to) != 0;
-    snprintf(text, PCS_VIEW_TEXT_SIZE, "%s%s%s %s",
-             low < 0.5  ? "up"
-             : is_range ? from
-                        : "",
-             is_range ? " to " : "", to,
-             is_times ? wording_of(figure).times : wording_of(figure).percent);
+    if (least >= 1.005)
+        two_digits(is_times ? least : 100 * (least - 1), from);
+    two_digits(is_times ? greatest : 100 * (greatest - 1), to);
+    const bool is_range = strcmp(from, to) != 0;
+    snprintf(text, PCS_VIEW_TEXT_SIZE, "%s%s%s %s", is_range ? from : "", is_range ? " to " : "",
+             to, is_times ? wording_of(figure).times : wording_of(figure).percent);
 }
 
-static void say_cannot_tell(const struct pcs_report *report, struct pcs_report_view *view,
-                            const struct pcs_report_group *group)
+static void say_cannot_tell(const struct pcs_report *report, struct pcs_report_view *view)
 {
+    const struct pcs_report_group *group = view->best = &report->groups[report->verdict.row];
+    const struct pcs_estimate speedup =
+        pcs_view_value(report, &view->basis, group, PCS_VIEW_SPEEDUP);
+    const char *kind = pcs_report_common(report, group).kind;
+
     pcs_string_set(&view->emphasis, "Cannot tell");
-    pcs_string_set(&view->headline, "Cannot tell whether %s is faster than %s",
-                   pcs_report_common(report, group).kind, report->baseline);
-}
-
-/** A kind may look faster although the seeds are too few to show it. @return whether one does */
-static bool say_undecided(const struct pcs_report *report, struct pcs_report_view *view)
-{
-    struct range means = {.low = NAN};
-
-    for (int i = 0; i < report->groups_n; i++) {
-        const struct pcs_metric *metric = speedup_of(report, view, &report->groups[i]);
-        if (metric)
-            widen(&means, metric->value, &report->groups[i]);
+    pcs_string_set(&view->headline, "Cannot tell whether %s is %sfaster than %s",
+                   *kind ? kind : "a run", speedup.low > 1 ? "5 % " : "", report->baseline);
+    if (report->verdict.type == PCS_VERDICT_UNKNOWN) {
+        if (!pcs_report_caveats(report, group, PCS_CAVEAT_VOIDING))
+            pcs_string_set(&view->price, "Some of its runs have no speedup of the %s.",
+                           view->basis.name);
+        return;
     }
-    if (means.high < FASTER_MIN)
-        return false;
-    say_cannot_tell(report, view, means.highest);
-    pcs_string_set(
-        &view->price,
-        "Its speedup is %.2f, but the 95 %% interval includes 1. Run more seeds or steps.",
-        means.high);
-    return true;
+    pcs_string_set(&view->price, "Its speedup is %.2f, but the 95 %% interval ", speedup.mean);
+    if (speedup.mean >= FASTER_MIN)
+        pcs_string_add(&view->price, "includes 1");
+    else
+        pcs_string_add(&view->price, "reaches %.2f", speedup.high);
+    pcs_string_add(&view->price, ". Run more seeds or steps.");
 }
 
-/** A kind may look faster although a caveat voids its gain. @return whether one does */
-static bool say_voided(const struct pcs_report *report, struct pcs_report_view *view)
+static void say_keep(const struct pcs_report *report, struct pcs_report_view *view)
 {
-    const char *name = view->figure == PCS_VIEW_CALL ? "speedup_latency" : "speedup_throughput";
-    struct range seeming = {.low = NAN};
+    const struct pcs_verdict *verdict = &report->verdict;
 
-    for (int i = 0; i < report->groups_n; i++) {
-        const struct pcs_metric *metric = pcs_metrics_find(&report->groups[i].metrics, name);
-        if (metric && is_void(report, &report->groups[i]))
-            widen(&seeming, metric->value, &report->groups[i]);
-    }
-    if (seeming.high < FASTER_MIN)
-        return false;
-    say_cannot_tell(report, view, seeming.highest);
-    return true;
+    pcs_string_set(&view->emphasis, "Keep %s", report->baseline);
+    pcs_string_set(&view->headline, "Keep %s: no other kind %s", report->baseline,
+                   wording_of(view->figure).no_gain);
+    if (verdict->fewest_steps < verdict->most_steps)
+        pcs_string_add(&view->headline, " in these %u to %u steps", verdict->fewest_steps,
+                       verdict->most_steps);
+    else if (verdict->most_steps > 1)
+        pcs_string_add(&view->headline, " in these %u steps", verdict->most_steps);
+    else if (verdict->most_steps == 1)
+        pcs_string_add(&view->headline, " in this one step");
 }
 
-/** Without any speedup, a range of times would invite the comparison that was refused. */
-static bool say_unpaired(const struct pcs_report *report, struct pcs_report_view *view)
+static void say_gain(const struct pcs_report *report, struct pcs_report_view *view)
 {
-    for (int i = 0; i < report->groups_n; i++) {
-        if (pcs_report_caveats(report, &report->groups[i], PCS_CAVEAT_VOIDING) &
-            PCS_CAVEAT_BIT(PCS_CAVEAT_NO_BASELINE)) {
-            say_cannot_tell(report, view, &report->groups[i]);
-            return true;
-        }
-    }
-    return false;
-}
-
-/** @return whether there are speed-ups */
-static bool say_faster(const struct pcs_report *report, struct pcs_report_view *view)
-{
-    struct range all = {.low = NAN}, own = {.low = NAN};
-
-    for (int i = 0; i < report->groups_n; i++)
-        widen(&all, speedup(report, view, &report->groups[i]), &report->groups[i]);
-    if (all.high < FASTER_MIN && (say_undecided(report, view) || say_voided(report, view)))
-        return true;
-    if (!all.highest)
-        return say_unpaired(report, view);
-    const char *kind = pcs_report_common(report, all.highest).kind;
+    const struct pcs_verdict *verdict = &report->verdict;
+    const struct pcs_report_group *best = view->best = &report->groups[verdict->row];
+    const struct pcs_estimate speedup =
+        pcs_view_value(report, &view->basis, best, PCS_VIEW_SPEEDUP);
+    const char *kind = pcs_report_common(report, best).kind,
+               *than = verdict->greatest >= 2 ? "as" : "than";
     const struct pcs_kind_row *row = pcs_kind_find(kind);
-    for (int i = 0; i < report->groups_n; i++) {
-        if (strcmp(pcs_report_common(report, &report->groups[i]).kind, kind) == 0)
-            widen(&own, speedup(report, view, &report->groups[i]), &report->groups[i]);
-    }
-    if (all.high < FASTER_MIN) {
-        pcs_string_set(&view->emphasis, "Keep %s", report->baseline);
-        pcs_string_set(&view->headline, "Keep %s: no other kind %s", report->baseline,
-                       wording_of(view->figure).no_gain);
-        return true;
-    }
-    view->best = all.highest;
     char gain[PCS_VIEW_TEXT_SIZE];
-    faster_text(&own, view->figure, gain);
+
+    faster_text(verdict->least, verdict->greatest, view->figure, gain);
     pcs_string_set(&view->emphasis, "%s", gain);
-    const char *than = own.high >= 2 ? "as" : "than";
     if (view->figure != PCS_VIEW_CALL)
         pcs_string_set(&view->headline, "%s %s %s %s %s", kind,
                        view->figure == PCS_VIEW_TARGET ? "reaches the target loss" : "gives", gain,
@@ -281,16 +233,45 @@ static bool say_faster(const struct pcs_report *report, struct pcs_report_view *
     else
         pcs_string_set(&view->headline, "Calls are %s with %s %s with %s", gain, kind, than,
                        report->baseline);
+    if (verdict->losses_n > 0)
+        pcs_string_add(&view->headline, ", but it loses %s%.0f %% in %d of %d settings",
+                       verdict->losses_n > 1 ? "up to " : "", 100 * (1 - verdict->worst),
+                       verdict->losses_n, verdict->rows_n);
     say_on_time(report, kind, &view->price);
-    const struct pcs_interval *interval = &speedup_of(report, view, all.highest)->interval;
-    char ends[PCS_VIEW_TEXT_SIZE] = "";
-    if (own.lowest == own.highest && !isnan(interval->low))
-        faster_text(&(struct range){.low = interval->low, .high = interval->high}, view->figure,
-                    ends);
-    pcs_string_set(&view->certainty, "%s%s%s%s%s%s%s", *ends ? "95 % interval: " : "", ends,
-                   *ends ? ". " : "", row ? kind : "", row ? ": " : "", row ? row->help : "",
-                   row ? ". " : "");
-    return true;
+    if (verdict->least == verdict->greatest && !isnan(speedup.low)) {
+        faster_text(speedup.low, speedup.high, view->figure, gain);
+        pcs_string_set(&view->certainty, "95 %% interval: %s. ", gain);
+    }
+    if (row)
+        pcs_string_add(&view->certainty, "%s: %s. ", kind, row->help);
+}
+
+static void say_other_buckets(const struct pcs_report *report, struct pcs_report_view *view)
+{
+    const struct pcs_run *run =
+        report->groups[report->verdict.other_buckets_row].with_other_buckets;
+
+    pcs_string_add(&view->headline, "; this %scompares %s in ",
+                   report->verdict.rows_n > 1 ? "partly " : "", run->summary.kind);
+    pcs_buckets_describe(report, run, &view->headline);
+    pcs_string_add(&view->headline, " with %s in ", report->baseline);
+    pcs_buckets_describe(report, report->pairs[run - report->runs].baseline, &view->headline);
+    pcs_string_add(
+        &view->price,
+        "%sThe buckets alone may decide the result, so add a run of %s with equal buckets.",
+        pcs_string_separator(&view->price, " "), report->baseline);
+}
+
+static void say_verdict(const struct pcs_report *report, struct pcs_report_view *view)
+{
+    if (report->verdict.type == PCS_VERDICT_GAIN)
+        say_gain(report, view);
+    else if (report->verdict.type == PCS_VERDICT_KEEP)
+        say_keep(report, view);
+    else
+        say_cannot_tell(report, view);
+    if (report->verdict.other_buckets_row != PCS_NO_ROW)
+        say_other_buckets(report, view);
 }
 
 /* ---- several settings --------------------------------------------------------------------- */
@@ -350,7 +331,9 @@ void pcs_report_view_say(const struct pcs_report *report, struct pcs_report_view
         say_incomparable(report, view);
     else if (report->groups_n == 1)
         say_one(report, view);
-    else if (!say_faster(report, view))
+    else if (report->verdict.type != PCS_VERDICT_NONE)
+        say_verdict(report, view);
+    else
         say_range(report, view);
     for (int i = 1; i < report->groups_n; i++)
         seeds = report->groups[i].members_n < seeds ? report->groups[i].members_n : seeds;

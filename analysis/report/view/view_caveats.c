@@ -51,6 +51,14 @@ static int add_sentences(const struct pcs_report *report, struct pcs_report_view
     return pcs_string_fini(&sentences) < 0 ? -1 : rc;
 }
 
+static bool is_better_example(const struct pcs_report *report, const struct pcs_report_view *view,
+                              const struct pcs_report_group *group,
+                              const struct pcs_report_group *example)
+{
+    return example != view->best &&
+           (group == view->best || pcs_group_precedes(report, group, example));
+}
+
 int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_report_view *view)
 {
     struct finding findings[PCS_CAVEATS] = {{.example = NULL}};
@@ -64,7 +72,9 @@ int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_repo
             if (weight == PCS_CAVEAT_SILENT)
                 continue;
             finding->groups_n++;
-            if (weight > finding->weight || (weight == finding->weight && group == view->best)) {
+            if (weight > finding->weight ||
+                (weight == finding->weight &&
+                 is_better_example(report, view, group, finding->example))) {
                 finding->example = group;
                 finding->weight = weight;
             }
@@ -75,6 +85,10 @@ int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_repo
             return -1;
     }
     pcs_report_note_losses(report, &view->decisive);
+    pcs_report_note_left_over(report, view->settings.labels, &view->decisive);
+    pcs_report_note_buckets(report, &view->minor);
+    pcs_report_note_revision(report, &view->minor);
+    pcs_report_note_latency(report, &view->minor);
     pcs_report_note_recordings(report, &view->minor);
     pcs_report_note_servers(report, &view->minor);
     pcs_report_note_window(report, &view->minor);

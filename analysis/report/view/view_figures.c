@@ -38,7 +38,7 @@ struct pcs_estimate pcs_view_value(const struct pcs_report *report,
         pcs_metrics_find(&group->metrics, is_speedup ? basis->metric : figures[figure].metric);
 
     if (figure == PCS_VIEW_SPEEDUP && pcs_report_is_baseline(report, group))
-        return (struct pcs_estimate){1, NAN, NAN};
+        return (struct pcs_estimate){pcs_baseline_speedup(group, basis->metric), NAN, NAN};
     if (!metric || (figure == PCS_VIEW_INTERVAL && isnan(metric->interval.low)) ||
         (is_speedup && pcs_report_caveats(report, group, PCS_CAVEAT_VOIDING)))
         return (struct pcs_estimate){NAN, NAN, NAN};
@@ -102,6 +102,8 @@ void pcs_view_cell(const struct pcs_report *report, const struct pcs_speedup_bas
     if (figure == PCS_VIEW_SPEEDUP && isnan(value.mean) &&
         pcs_metrics_find(&group->metrics, basis->metric))
         snprintf(text, PCS_VIEW_TEXT_SIZE, "cannot tell");
+    if (figure == PCS_VIEW_SPEEDUP && !isnan(value.mean) && group->with_other_buckets)
+        snprintf(text + length, PCS_VIEW_TEXT_SIZE - length, "*");
     if (figure == PCS_VIEW_INTERVAL)
         pcs_view_range_text(value.low, value.high, figure, text);
     if (figure == PCS_VIEW_MISSED && !isnan(value.mean))

@@ -51,7 +51,7 @@ static const struct pcs_option options[] = {
     {.name = "by", .argument = "KEY", .type = PCS_OPTION_TEXT, VALUE(by),
      .help = "average the runs that share their kind and this key; default: average over seeds only"},
     {.name = "baseline", .argument = "KIND", .type = PCS_OPTION_TEXT, VALUE(baseline),
-     .help = "compute speedups over this kind, paired by seed; default: sync or mpi"},
+     .help = "compute speedups over this kind, paired by seed; default: sync, mpi or dense"},
     {.name = "detail", .type = PCS_OPTION_FLAG, VALUE(detail),
      .help = "show all metrics; in CSV, also per rank, step and round"},
     {.name = "partial", .type = PCS_OPTION_FLAG, VALUE(partial),
@@ -123,6 +123,7 @@ static int fill(struct pcs_report *report, int paths_n, char **paths)
     struct pcs_error error;
     int rc = 0;
 
+    report->options.measure.find_dropped = pcs_report_find_dropped;
     for (int i = 0; i < paths_n && rc == 0; i++)
         rc = pcs_report_add_operand(report, paths[i], &error);
     if (rc < 0 || pcs_report_finish(report, &error) < 0) {

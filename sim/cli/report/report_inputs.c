@@ -7,11 +7,13 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+#include "analysis/measure/revision.h"
 #include "analysis/results/saved_table.h"
 #include "analysis/results/sweep_clusters.h"
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/text/stream.h"
 #include "sim/cli/messages.h"
+#include "sim/run/rank/redraw.h"
 #include "sim/studies/sweep/row_digests.h"
 #include "sim/studies/sweep/unfinished.h"
 
@@ -45,6 +47,12 @@ static int add_folders(struct pcs_report *report, const char *directory, struct 
     return rc;
 }
 
+static bool lacks_figures(const struct pcs_run *run)
+{
+    return isnan(run->summary.figures.throughput_job) || pcs_run_needs_correction(run) ||
+           run->summary.figures.left_over > 0;
+}
+
 /** Give the rows from @p first on the traces that their sweep has kept. */
 static int attach_folders(struct pcs_report *report, int first, const char *sweep,
                           struct pcs_error *error)
@@ -54,8 +62,9 @@ static int attach_folders(struct pcs_report *report, int first, const char *swee
 
     for (int i = first; i < report->runs_n; i++) {
         struct pcs_run *run = &report->runs[i];
-        /* The row of an earlier release lacks figures that the table shows, or the barrier. */
-        if (!needs_all && !isnan(run->summary.figures.throughput_job))
+        /* The row of an earlier release lacks figures that the table shows, or its scenario. */
+        if (!needs_all && run->summary.metrics_revision >= PCS_METRICS_REVISION &&
+            !isnan(run->summary.figures.throughput_job))
             continue;
         struct pcs_file_path folder =
             pcs_path("%s/runs/%s-%s", sweep, run->summary.run_id, run->machine);
@@ -63,8 +72,11 @@ static int attach_folders(struct pcs_report *report, int first, const char *swee
             return -1;
         if (!pcs_path_has(folder.text, PCS_SCENARIO_YAML))
             folder = pcs_path("%s/runs/%s", sweep, run->summary.run_id);
-        if (pcs_path_has(folder.text, PCS_SCENARIO_YAML) &&
-            pcs_run_attach_folder(run, folder.text, error) < 0)
+        if (!pcs_path_has(folder.text, PCS_SCENARIO_YAML))
+            continue;
+        if ((!needs_all && pcs_run_attach_scenario(run, folder.text, error) < 0) ||
+            ((needs_all || lacks_figures(run)) &&
+             pcs_run_attach_folder(run, folder.text, error) < 0))
             return -1;
     }
     return 0;
@@ -98,7 +110,7 @@ static int add_unfinished_sweep(struct pcs_report *report, const char *sweep,
     if (in)
         fclose(in);
     free(table);
-    if (rc == 0 && !pcs_path_has(sweep, "sweep-pending"))
+    if (rc == 0 && !pcs_path_has(sweep, PCS_SWEEP_PENDING))
         rc = keep_runs_apart(report, first, error);
     return rc < 0 ? -1 : attach_folders(report, first, sweep, error);
 }
@@ -190,4 +202,33 @@ int pcs_report_add_operand(struct pcs_report *report, const char *path, struct p
     if (pcs_sweep_clusters_read(folder, rows, rows_n, error) < 0)
         return -1;
     return pcs_sweep_add_row_digests(folder, rows, rows_n, error);
+}
+
+int pcs_report_add_written(struct pcs_report *report, const char *folder, const char *file,
+                           struct pcs_error *error)
+{
+    const int first = report->runs_n;
+
+    if (pcs_report_add(report, pcs_path("%s/%s", folder, file).text, error) < 0)
+        return -1;
+    struct pcs_run *rows = report->runs + first;
+    if (strcmp(file, PCS_SUMMARY_CSV) == 0)
+        return pcs_run_attach_scenario(rows, folder, error);
+    if (attach_folders(report, first, folder, error) < 0)
+        return -1;
+    return pcs_sweep_clusters_read(folder, rows, report->runs_n - first, error);
+}
+
+double pcs_report_find_dropped(const struct pcs_run *run)
+{
+    struct pcs_scenario scenario;
+    struct pcs_error ignored;
+
+    if (pcs_scenario_load(pcs_path("%s/" PCS_SCENARIO_YAML, run->path).text, NULL, 0, &scenario,
+                          &ignored) < 0)
+        return NAN;
+    const double dropped = pcs_redraw_dropped(&scenario, run->summary.steps,
+                                              run->summary.figures.compute_dropped, run->warmup);
+    pcs_scenario_fini(&scenario);
+    return dropped;
 }

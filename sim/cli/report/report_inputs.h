@@ -14,4 +14,11 @@
  */
 int pcs_report_add_operand(struct pcs_report *report, const char *path, struct pcs_error *error);
 
+/** Add the summary.csv or results.csv that a command has just written. @return as above */
+int pcs_report_add_written(struct pcs_report *report, const char *folder, const char *file,
+                           struct pcs_error *error);
+
+/** The function `find_dropped` of struct pcs_measure_options. It loads the run's scenario. */
+double pcs_report_find_dropped(const struct pcs_run *run);
+
 #endif

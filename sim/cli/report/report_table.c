@@ -12,9 +12,9 @@
 #include "analysis/report/view/congestion_view.h"
 #include "analysis/report/view/notes.h"
 #include "analysis/report/view/report_view.h"
-#include "analysis/results/sweep_clusters.h"
 #include "sim/base/text/path.h"
 #include "sim/base/text/text_table.h"
+#include "sim/cli/report/report_inputs.h"
 #include "sim/run/launch/shell_word.h"
 
 #define LINE_MAX_WIDTH 80
@@ -261,6 +261,8 @@ int pcs_report_warn(const struct pcs_report *report, FILE *out)
     int rc = lacks_a_verdict(report) ? pcs_report_view_make(report, &view) : 0;
 
     pcs_report_note_window(report, &view.decisive);
+    pcs_report_note_revision(report, &view.decisive);
+    pcs_report_note_buckets(report, &view.decisive);
     rc = view.decisive.failed ? -1 : rc;
     for (int i = 0; i < view.decisive.items_n; i++)
         fprintf(out, "pcollsim report: %s\n", view.decisive.items[i]);
@@ -268,26 +270,16 @@ int pcs_report_warn(const struct pcs_report *report, FILE *out)
     return rc;
 }
 
-/* The label of a policy and the size of groups are not in summary.csv. */
-static int add_scenario(struct pcs_run *run, const char *folder, const char *file,
-                        struct pcs_error *error)
-{
-    return strcmp(file, PCS_SUMMARY_CSV) == 0 ? pcs_run_attach_scenario(run, folder, error) : 0;
-}
-
 int pcs_report_show(const char *command, const char *folder, const char *file, bool has_barrier)
 {
     struct pcs_error error = {.text = "out of memory" PCS_MEMORY_REMEDY};
     struct pcs_report report = {.options.has_barrier = has_barrier};
 
-    const struct pcs_file_path path = pcs_path("%s/%s", folder, file);
-    const int rc =
-        pcs_report_add(&report, path.text, &error) < 0 ||
-                pcs_sweep_clusters_read(folder, report.runs, report.runs_n, &error) < 0 ||
-                add_scenario(report.runs, folder, file, &error) < 0 ||
-                pcs_report_finish(&report, &error) < 0 || pcs_report_print(&report, stdout) < 0
-            ? -1
-            : 0;
+    const int rc = pcs_report_add_written(&report, folder, file, &error) < 0 ||
+                           pcs_report_finish(&report, &error) < 0 ||
+                           pcs_report_print(&report, stdout) < 0
+                       ? -1
+                       : 0;
     pcs_report_fini(&report);
     if (rc < 0) {
         fprintf(stderr, "pcollsim %s: %s\n", command, error.text);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/run/rank/mapping.h"
+#include "sim/run/rank/redraw.h"
 #include "sim/run/rank/servers/ledger.h"
 #include "sim/run/rank/servers/worker.h"
 #include "sim/run/rank/sparse.h"
@@ -120,7 +121,9 @@ enum pcs_status pcs_simulation_finish(struct pcs_simulation *sim, struct pcs_err
     if (sim->training) {
         sim->recorder->figures.training = pcs_training_board_figures(sim->training);
         sim->recorder->figures.signs.first_loss = pcs_training_board_first_loss(sim->training);
+        sim->recorder->figures.signs.reached_s = pcs_training_board_reached_s(sim->training);
     }
     pcs_run_complete_figures(sim->scenario, sim->recorder);
-    return PCS_OK;
+    return pcs_redraw_straggler(sim->scenario, sim->recorder) < 0 ? PCS_FAIL(error, "out of memory")
+                                                                  : PCS_OK;
 }

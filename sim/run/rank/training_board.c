@@ -23,7 +23,7 @@ struct pcs_training_board {
     size_t n;           /* weights of a rank */
     struct slot *first; /* the earliest step that is not complete */
     struct pcs_summary_training figures;
-    double first_loss;
+    double first_loss, reached_s;
     double loss_time_s; /* at which the last rank measured the newest loss */
     double older_loss;  /* the newest that was complete before that instant */
 };
@@ -155,6 +155,8 @@ static void complete(struct pcs_training_board *board, struct slot *slot)
     struct pcs_summary_training *figures = &board->figures;
     if (isnan(figures->loss))
         board->first_loss = loss;
+    if (!(board->reached_s > 0) && loss <= board->scenario->train.target_loss)
+        board->reached_s = slot->time_s;
     if (slot->time_s > board->loss_time_s + PCS_POLICY_INSTANT_S || isnan(figures->loss))
         board->older_loss = figures->loss;
     board->loss_time_s = slot->time_s;
@@ -224,4 +226,9 @@ double pcs_training_board_loss_before(const struct pcs_training_board *board, do
 double pcs_training_board_first_loss(const struct pcs_training_board *board)
 {
     return board->first_loss;
+}
+
+double pcs_training_board_reached_s(const struct pcs_training_board *board)
+{
+    return board->reached_s;
 }

@@ -59,6 +59,9 @@ struct pcs_summary_training pcs_training_board_figures(const struct pcs_training
 /** @return the mean loss at the first measurement; 0 before it */
 double pcs_training_board_first_loss(const struct pcs_training_board *board);
 
+/** @return the time of the first measurement at or below the target loss; 0 before it */
+double pcs_training_board_reached_s(const struct pcs_training_board *board);
+
 /** @return the newest mean loss that all ranks had measured before the instant @p now_s, or NAN */
 double pcs_training_board_loss_before(const struct pcs_training_board *board, double now_s);
 

@@ -223,6 +223,7 @@ int pcs_result_summary(const struct pcs_scenario *s, const struct pcs_recorder *
         .caveats = caveats.text,
         .network_revision = pcs_scenario_revision(s, recorder->is_real),
         .network = recorder->is_real ? NULL : network.text,
+        .metrics_revision = PCS_METRICS_REVISION,
     };
     return pcs_summary_csv(&row, has_all_columns || s->train.model != PCS_TRAIN_NONE, out);
 }

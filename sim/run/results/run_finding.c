@@ -7,6 +7,9 @@
 #include "workloads/distribution.h"
 #include "workloads/invented_waiting.h"
 
+/* A straggler lasts if this part of its excess over the mean rank remains in a longer run. */
+#define LASTING_PART 0.6
+
 double pcs_run_copy_s(const struct pcs_scenario *s)
 {
     const struct pcs_collective_spec *c = &s->collective;
@@ -92,6 +95,24 @@ static double in_rounds(const struct pcs_scenario *s, double staleness_steps)
     return (staleness_steps - (every - 1) / 2) / every;
 }
 
+static struct pcs_length_signs find_length_signs(const struct pcs_scenario *s,
+                                                 const struct pcs_recorder *recorder)
+{
+    const struct pcs_levels *levels = &s->collective.levels;
+    const double gap = pcs_end_gap(&recorder->figures);
+    const bool is_lasting = recorder->figures.signs.lasting_part >= LASTING_PART;
+
+    return (struct pcs_length_signs){
+        .steps = recorder->steps,
+        .warmup = s->warmup,
+        .has_scenario = true,
+        .has_auto_limit = s->compute_limit_s<0, .period = levels->n> 0
+                              ? levels->at[levels->n - 1].period
+                              : pcs_round_steps(&s->collective),
+        .idle_share = recorder->figures.idle_fraction,
+        .end_gap = gap > PCS_BIAS_MIN && !is_lasting && !recorder->is_real ? gap : 0};
+}
+
 int pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_recorder *recorder,
                     pcs_caveat_set *caveats)
 {
@@ -101,6 +122,7 @@ int pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_recorder *rec
         .outcome = pcs_outcome_of(figures),
         .compares_latency = s->barrier,
         .servers.is_own = pcs_kind_has_servers(s->collective.kind),
+        .length = find_length_signs(s, recorder),
         .signs = {.can_drift = can_drift(s),
                   .steps = recorder->steps / every,
                   .early_rounds = in_rounds(s, figures->signs.early_rounds),

@@ -66,6 +66,7 @@ struct pcs_totals *pcs_totals_create(const struct pcs_scenario *scenario,
         .ranks = scenario->ranks,
         .steps = scenario->steps,
         .warmup = scenario->warmup,
+        .may_skip = scenario->collective.next_step == PCS_NEXT_STEP_NEWEST,
         .update_gradients =
             pcs_kind_has_servers(scenario->collective.kind) ? pcs_arrivals_n(scenario) : 0,
         .has_residuals = scenario->sparse.partial != PCS_SPARSITY_NONE});

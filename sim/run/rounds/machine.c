@@ -1,5 +1,6 @@
 #include "sim/run/rounds/machine.h"
 
+#include "sim/run/rank/redraw.h"
 #include "sim/run/results/run_finding.h"
 #include "sim/run/rounds/failure.h"
 
@@ -24,14 +25,19 @@ static enum pcs_status record(struct pcs_rounds_run run, struct pcs_recorder *re
     struct pcs_rounds_totals totals;
     run.recorder = recorder;
     run.has_bucket_rows = true;
-    run.summary = pcs_summary_create(
-        &(struct pcs_summary_settings){.ranks = s->ranks, .steps = s->steps, .warmup = s->warmup});
+    run.summary = pcs_summary_create(&(struct pcs_summary_settings){
+        .ranks = s->ranks,
+        .steps = s->steps,
+        .warmup = s->warmup,
+        .may_skip = s->collective.next_step == PCS_NEXT_STEP_NEWEST});
     if (!run.summary)
         return pcs_rounds_out_of_memory(error);
     const enum pcs_status status = pcs_rounds_simulate(&run, &totals, error);
     if (status == PCS_OK)
         write_figures(s, run.summary, recorder);
     pcs_summary_destroy(run.summary);
+    if (status == PCS_OK && pcs_redraw_straggler(s, recorder) < 0)
+        return pcs_rounds_out_of_memory(error);
     return status;
 }
 

@@ -5,63 +5,59 @@
 
 #include "analysis/results/sweep_clusters.h"
 #include "sim/base/text/growing_string.h"
-#include "sim/base/text/memory_stream.h"
 #include "sim/base/text/output_file.h"
-
-/** @param heading  a line feed and the key of a section or of a single value, with its colon */
-static void add_section(struct pcs_string *sections, const char *scenario, const char *heading)
-{
-    const char *before = strstr(scenario, heading);
-
-    if (!before)
-        return;
-    const char *end = strchr(before + 1, '\n') + 1;
-    while (*end == ' ')
-        end = strchr(end, '\n') + 1;
-    pcs_string_add_bytes(sections, before + 1, (size_t)(end - before - 1));
-}
 
 int pcs_plan_add_cluster(struct pcs_plan *plan, const struct pcs_scenario *scenario)
 {
-    struct pcs_string sections = {0};
-    char *text;
-    size_t length;
-    FILE *out = pcs_memory_stream_open(&text, &length);
-    int number = -1;
+    struct pcs_string keys = {0};
+    char *text = pcs_scenario_text(scenario, PCS_FORM_CANONICAL);
 
-    if (!out)
+    if (!text)
         return -1;
-    const int rc = pcs_scenario_print(scenario, out);
-    if (fclose(out) == 0 && rc == 0) {
-        add_section(&sections, text, "\nreplica_gpus:");
-        add_section(&sections, text, "\nplatform:");
-        add_section(&sections, text, "\nplacement:");
-        add_section(&sections, text, "\ncosts:");
-        if (pcs_scenario_has_fixed_delays(scenario))
-            pcs_string_add(&sections, PCS_FIXED_DELAYS_KEY ": true\n");
-        if (pcs_seed_files_exist(&scenario->seed_files))
-            pcs_string_add(&sections, PCS_SEED_FILES_KEY ": true\n");
-        number = pcs_dictionary_add_text(&plan->clusters, pcs_string_text(&sections));
-    }
+    const char *seed = strstr(text, "\nseed:");
+    pcs_string_add(&keys, "%.*s%s", (int)(seed - text), text, strchr(seed + 1, '\n'));
+    if (pcs_scenario_has_fixed_delays(scenario))
+        pcs_string_add(&keys, PCS_FIXED_DELAYS_KEY ": true\n");
+    if (pcs_seed_files_exist(&scenario->seed_files))
+        pcs_string_add(&keys, PCS_SEED_FILES_KEY ": true\n");
+    const int number = pcs_dictionary_add_text(&plan->clusters, pcs_string_text(&keys));
     free(text);
-    return pcs_string_fini(&sections) < 0 ? -1 : number;
+    return pcs_string_fini(&keys) < 0 ? -1 : number;
 }
 
-static int put_clusters(const void *context, FILE *out)
+static int compare_clusters(const void *left, const void *right)
 {
-    const struct pcs_plan *plan = context;
-    int written = -1;
+    const struct pcs_planned_run *a = *(const struct pcs_planned_run *const *)left;
+    const struct pcs_planned_run *b = *(const struct pcs_planned_run *const *)right;
 
+    return a->cluster != b->cluster ? a->cluster - b->cluster : (a > b) - (a < b);
+}
+
+/* The runs of a setting are not adjacent in the plan if the seed is an outer axis. */
+int pcs_plan_print_clusters(const struct pcs_plan *plan, FILE *out)
+{
+    const size_t size = sizeof(struct pcs_planned_run *);
+    const struct pcs_planned_run **runs = calloc(plan->runs_n + 1, size);
+
+    if (!runs)
+        return -1;
+    for (size_t i = 0; i < plan->runs_n; i++)
+        runs[i] = &plan->runs[i];
+    qsort(runs, plan->runs_n, size, compare_clusters);
     fputs(PCS_SWEEP_CLUSTERS_MARK, out);
-    for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
-        if (!pcs_plan_is_done(run))
-            continue;
-        if (run->cluster != written)
-            fputs(pcs_dictionary_key(&plan->clusters, run->cluster), out);
-        written = run->cluster;
-        fprintf(out, PCS_SWEEP_CLUSTERS_RUN "%.*s\n", PCS_RUN_ID_LENGTH, pcs_plan_stored_id(run));
+    for (size_t i = 0; i < plan->runs_n; i++) {
+        if (i == 0 || runs[i]->cluster != runs[i - 1]->cluster)
+            fputs(pcs_dictionary_key(&plan->clusters, runs[i]->cluster), out);
+        fprintf(out, PCS_SWEEP_CLUSTERS_RUN "%.*s\n", PCS_RUN_ID_LENGTH,
+                pcs_plan_stored_id(runs[i]));
     }
+    free(runs);
     return 0;
+}
+
+static int put_clusters(const void *plan, FILE *out)
+{
+    return pcs_plan_print_clusters(plan, out);
 }
 
 enum pcs_status pcs_plan_write_clusters(const struct pcs_plan *plan, const char *folder,

@@ -51,7 +51,8 @@ static int offer(struct pcs_planned_run *run, const struct pcs_stored_run *store
     offered.format = stored->format;
     offered.is_uncorrected =
         stored->exit_code == 0 &&
-        pcs_stored_run_number(stored->text, "network_revision") < run->network_revision;
+        (pcs_stored_run_number(stored->text, "network_revision") < run->network_revision ||
+         pcs_stored_run_number(stored->text, PCS_METRICS_REVISION_COLUMN) < run->metrics_revision);
     offered.is_stale =
         offered.is_uncorrected || !stored->data || strcmp(stored->program, pcs_version_text()) != 0;
     offered.is_unchecked = !stored->data;
@@ -251,10 +252,10 @@ void pcs_lookup_send_notices(const struct pcs_plan *plan, const struct pcs_notic
                    stale);
     if (uncorrected)
         pcs_notify(notices,
-                   "warning: %zu kept runs are uncorrected: their network model or schedule has "
-                   "been corrected since, so they cannot be compared with new runs; --redo-stale "
-                   "repeats them",
-                   uncorrected);
+                   "warning: %zu kept %s uncorrected: a network model, schedule or metric has "
+                   "been corrected since, so such rows cannot be compared with new ones; "
+                   "--redo-stale repeats them",
+                   uncorrected, uncorrected == 1 ? "run is" : "runs are");
     if (with_files)
         pcs_notify(notices,
                    "warning: %zu kept runs have no digest, so their data is "

@@ -281,6 +281,8 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
         return PCS_FAIL(error, "out of memory");
     }
     model.network_revision = pcs_scenario_revision(&scenario, model.machine == PCS_ON_MPI);
+    if (scenario.train.target_loss > 0 || scenario.collective.next_step == PCS_NEXT_STEP_NEWEST)
+        model.metrics_revision = PCS_METRICS_REVISION;
     model.cluster = pcs_plan_add_cluster(plan, &scenario);
     int rc = model.cluster < 0 ? -1 : 0;
     model.weight = pcs_estimate_weight(&scenario, model.machine);

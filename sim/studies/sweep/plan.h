@@ -25,7 +25,7 @@ struct pcs_run_state {
     enum pcs_failure failure;
     int format;
     bool is_stale;           /**< another build stored it */
-    bool is_uncorrected;     /**< it finished before its network was corrected */
+    bool is_uncorrected;     /**< it finished before its network or a metric was corrected */
     bool is_unchecked;       /**< it was stored without a digest of its data */
     bool has_own_content_id; /**< it was stored with one, by a release after 1.1.0 */
     bool has_folder;         /**< it was read from its result folder */
@@ -59,6 +59,7 @@ struct pcs_planned_run {
     enum pcs_simulator machine;
     bool is_default_machine, trains, has_barrier, has_policy;
     int network_revision; /**< of a new run; 0 if the plan was read from a folder */
+    int metrics_revision; /**< likewise, and 0 if no revision has changed its figures */
     int cluster;          /**< its number in the plan */
     int simgrid_options;  /**< likewise, on the machine smpi */
     uint64_t index;       /**< of its combination */

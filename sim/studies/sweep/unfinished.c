@@ -1,6 +1,7 @@
 /*
  * `sweep-pending` has a header line and a line for each run. Tabs precede the varied keys and their
- * values, which contain no control characters.
+ * values, which contain no control characters. The text of `sweep-clusters` follows, because that
+ * file describes the previous results.csv until the sweep is finished.
  */
 #define _GNU_SOURCE /* strsep */
 #include "sim/studies/sweep/unfinished.h"
@@ -9,10 +10,12 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "analysis/results/sweep_clusters.h"
 #include "sim/base/text/file.h"
 #include "sim/base/text/output_file.h"
 #include "sim/base/text/path.h"
 #include "sim/run/store/stored_run.h"
+#include "sim/studies/sweep/clusters.h"
 #include "sim/studies/sweep/lookup.h"
 #include "sim/studies/sweep/results.h"
 #include "sim/studies/sweep/unplanned_rows.h"
@@ -23,7 +26,7 @@
 
 static struct pcs_file_path pending_path(const char *folder)
 {
-    return pcs_path("%s/sweep-pending", folder);
+    return pcs_path("%s/" PCS_SWEEP_PENDING, folder);
 }
 
 static void print_texts(const char *const *texts, int n, FILE *out)
@@ -47,7 +50,7 @@ static int print_plan(const void *context, FILE *out)
             fprintf(out, " values=%s content_id=%s", run->data.values, run->content_id);
         print_texts(run->values, plan->keys_n, out);
     }
-    return 0;
+    return pcs_plan_print_clusters(plan, out);
 }
 
 enum pcs_status pcs_sweep_mark_unfinished(const struct pcs_plan *plan, const char *folder,

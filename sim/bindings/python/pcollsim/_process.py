@@ -17,7 +17,8 @@ Process = subprocess.Popen[bytes]
 SCRATCH_YAML = re.compile(r"^.*/pcollsim-input-\w+/\w+\.yaml(:\d+)*: ", re.MULTILINE)
 RELAY = re.compile(r"^.*/pcollsim-input-\w+/\w+/function: ", re.MULTILINE)
 NOTICE = re.compile(r"(^|: )(warning|note): | is left out(: it applies| for partial kinds,) ")
-CAVEAT = re.compile(r"^Caveat \(([\w-]+)\): .*(?:\n(?!Caveat \(|More: |- ).+)*", re.MULTILINE)
+CAVEAT = re.compile(r"^Caveat \(([\w-]+)\): .*(?:\n(?!Caveat \(|Note: |More: |- ).+)*",
+                    re.MULTILINE)
 ERROR_LINES = 20
 STOP_S = 10
 
@@ -87,7 +88,8 @@ def take_notices(stderr: str) -> list[Warning]:
 def find_caveats(names: Iterable[str], finding: str) -> list[Warning]:
     """The tables name all caveats, but a finding explains only those of the rows that it shows."""
     texts = [" ".join(match[0].split()) for match in CAVEAT.finditer(finding)]
-    explained = CAVEAT.findall(finding)
+    # Only the finding can judge the length of the runs, because it has all their seeds.
+    explained = [*CAVEAT.findall(finding), "short-run"]
     texts += [f"Caveat ({name}): docs/reference/caveats.md explains it."
               for name in dict.fromkeys(names) if name not in explained]
     return [CaveatWarning(text) for text in texts]

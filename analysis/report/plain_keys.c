@@ -1,0 +1,189 @@
+#define _GNU_SOURCE /* strverscmp */
+#include "analysis/report/plain_keys.h"
+
+#include <inttypes.h>
+
+#include "analysis/report/alike.h"
+#include "analysis/results/saved_table.h"
+#include "analysis/results/scenario_values.h"
+#include "sim/base/text/array.h"
+
+#define BYTES_KEY "collective.bytes"
+
+/** What the sweep folders tell about all rows. */
+enum knowledge { ONLY_CELLS, CLUSTERS, SCENARIOS };
+
+static bool starts_with(const char *path, const char *start)
+{
+    return strncmp(path, start, strlen(start)) == 0;
+}
+
+static enum knowledge find_knowledge(const struct pcs_run *runs, int runs_n)
+{
+    enum knowledge least = SCENARIOS;
+
+    for (const struct pcs_run *run = runs; run < runs + runs_n; run++) {
+        if (run->table && !run->planned)
+            return ONLY_CELLS;
+        if (run->table && !pcs_keys_are_whole(&run->planned->keys))
+            least = CLUSTERS;
+    }
+    return least;
+}
+
+/** @return whether a row takes a key from its sweep folder instead of its cells */
+static bool is_planned(enum knowledge knowledge, const char *path)
+{
+    if (knowledge == SCENARIOS)
+        return strcmp(path, "steps") == 0 ||
+               (pcs_saved_table_is_key(path) && strcmp(path, PCS_POLICY_DIGEST_KEY) != 0);
+    return knowledge == CLUSTERS && (starts_with(path, "platform.") || starts_with(path, "costs."));
+}
+
+static bool is_expanded(const struct pcs_run *run, const struct pcs_yaml_key *cell)
+{
+    const size_t length = strlen(cell->path);
+
+    for (int i = 0; i < run->expanded.items_n; i++) {
+        const char *inner = run->expanded.items[i].path;
+        if (starts_with(inner, cell->path) && (inner[length] == '.' || inner[length] == '['))
+            return true;
+    }
+    return strcmp(cell->text, "{}") == 0;
+}
+
+/* The summary has the size of the gradient, whichever key gave it. */
+static void add(struct pcs_plain_keys *keys, const struct pcs_yaml_key *key)
+{
+    if (*key->text && strcmp(key->text, "~") != 0 && strcmp(key->path, BYTES_KEY) != 0 &&
+        strcmp(key->path, "collective.elements") != 0)
+        keys->items[keys->n++] = (struct pcs_plain_key){key->path, key->text};
+}
+
+static int compare_paths(const void *left, const void *right)
+{
+    return strcmp(((const struct pcs_plain_key *)left)->path,
+                  ((const struct pcs_plain_key *)right)->path);
+}
+
+static int collect(struct pcs_plain_keys *keys, const struct pcs_run *run, enum knowledge knowledge)
+{
+    const int planned_n = run->planned ? run->planned->keys.items_n : 0;
+    const int most = planned_n + run->scenario.items_n + run->expanded.items_n + 1;
+
+    keys->items = calloc((size_t)most, sizeof *keys->items);
+    if (!keys->items)
+        return -1;
+    keys->is_whole = !run->table || knowledge == SCENARIOS;
+    for (int i = 0; i < planned_n; i++) {
+        if (is_planned(knowledge, run->planned->keys.items[i].path))
+            add(keys, &run->planned->keys.items[i]);
+    }
+    for (int i = 0; i < run->scenario.items_n; i++) {
+        const struct pcs_yaml_key *cell = &run->scenario.items[i];
+        if (!is_planned(knowledge, cell->path) && pcs_run_is_setting(run, cell->path) &&
+            !is_expanded(run, cell))
+            add(keys, cell);
+    }
+    for (int i = 0; i < run->expanded.items_n; i++) {
+        const struct pcs_yaml_key *inner = &run->expanded.items[i];
+        if (!is_planned(knowledge, inner->path) && !pcs_yaml_find(&run->scenario, inner->path))
+            add(keys, inner);
+    }
+    snprintf(keys->bytes, sizeof keys->bytes, "%" PRIu64, run->summary.bytes);
+    keys->items[keys->n++] = (struct pcs_plain_key){BYTES_KEY, keys->bytes};
+    qsort(keys->items, (size_t)keys->n, sizeof *keys->items, compare_paths);
+    return 0;
+}
+
+/* ---- sweeps of a project that has moved ------------------------------------------------------ */
+
+struct data_files {
+    struct pcs_signature signature;
+    struct pcs_dictionary known; /* a digest, a key, and the name of its file */
+    struct first_use {
+        const struct pcs_run *run;
+        const char *path;
+    } * uses;
+    int uses_n;
+};
+
+/** Give a row's file the path under which another sweep has read the same data. */
+static int unify_path(struct data_files *files, const struct pcs_run *run,
+                      struct pcs_plain_key *key)
+{
+    pcs_signature_add(&files->signature, pcs_run_digest(run));
+    pcs_signature_add(&files->signature, key->path);
+    pcs_signature_add(&files->signature, strrchr(key->text, '/'));
+    const int number = pcs_signature_number(&files->signature, &files->known);
+    if (number < 0)
+        return -1;
+    if (number < files->uses_n) {
+        if (!pcs_runs_share_table(run, files->uses[number].run))
+            key->text = files->uses[number].path;
+        return 0;
+    }
+    if (PCS_GROW(files->uses, files->uses_n) < 0)
+        return -1;
+    files->uses[files->uses_n++] = (struct first_use){run, key->text};
+    return 0;
+}
+
+/* ---- all runs -------------------------------------------------------------------------------- */
+
+struct pcs_plain_keys *pcs_plain_keys_create(const struct pcs_run *runs, int runs_n)
+{
+    const enum knowledge knowledge = find_knowledge(runs, runs_n);
+    struct pcs_plain_keys *all = calloc((size_t)runs_n + 1, sizeof *all);
+    struct data_files files = {.uses = NULL};
+    int rc = all ? 0 : -1;
+
+    for (int i = 0; rc == 0 && i < runs_n; i++) {
+        const bool has_files = runs[i].table && pcs_run_has_data(&runs[i]);
+        rc = collect(&all[i], &runs[i], runs[i].table ? knowledge : ONLY_CELLS);
+        for (int k = 0; rc == 0 && has_files && k < all[i].n; k++)
+            rc = *all[i].items[k].text == '/' ? unify_path(&files, &runs[i], &all[i].items[k]) : 0;
+    }
+    pcs_signature_fini(&files.signature);
+    pcs_dictionary_fini(&files.known);
+    free(files.uses);
+    if (rc == 0)
+        return all;
+    pcs_plain_keys_destroy(all, runs_n);
+    return NULL;
+}
+
+void pcs_plain_keys_destroy(struct pcs_plain_keys *keys, int runs_n)
+{
+    for (int i = 0; keys && i < runs_n; i++)
+        free(keys[i].items);
+    free(keys);
+}
+
+const char *pcs_plain_text(const struct pcs_plain_keys *keys, const char *path)
+{
+    const struct pcs_plain_key *key = bsearch(&(struct pcs_plain_key){path, NULL}, keys->items,
+                                              (size_t)keys->n, sizeof *keys->items, compare_paths);
+
+    return key ? key->text : "";
+}
+
+static int next_setting(const struct pcs_plain_keys *keys, int i)
+{
+    while (i < keys->n && (strcmp(keys->items[i].path, "seed") == 0 ||
+                           starts_with(keys->items[i].path, "output.")))
+        i++;
+    return i;
+}
+
+int pcs_plain_keys_compare(const struct pcs_plain_keys *a, const struct pcs_plain_keys *b)
+{
+    int i = next_setting(a, 0), k = next_setting(b, 0), order = 0;
+
+    for (; order == 0 && i < a->n && k < b->n;
+         i = next_setting(a, i + 1), k = next_setting(b, k + 1)) {
+        order = strcmp(b->items[k].path, a->items[i].path); /* A missing key comes first. */
+        order = order != 0 ? order : strverscmp(a->items[i].text, b->items[k].text);
+    }
+    return order != 0 ? order : (i < a->n) - (k < b->n);
+}

@@ -14,6 +14,15 @@ static bool is_gap_by_chance(const struct pcs_run *run)
            (PCS_CAVEAT_BIT(PCS_CAVEAT_SHORT_RUN) | PCS_CAVEAT_BIT(PCS_CAVEAT_GROWING_STALENESS));
 }
 
+/* The window is made for a slow start, so one such run is no sign. A random head start is, and so
+   is a rank that skips, because it can open the window many steps late. */
+static bool may_have_head_start(const struct pcs_report *report,
+                                const struct pcs_report_group *group)
+{
+    return (group->members_n > 1 && !group->has_equal_times) ||
+           pcs_run_may_skip(&report->runs[group->members[0]]);
+}
+
 static double find_end_gap(const struct pcs_report *report, const struct pcs_report_group *group)
 {
     double job_s = 0, median_s = 0;
@@ -29,7 +38,7 @@ static double find_end_gap(const struct pcs_report *report, const struct pcs_rep
     }
     const double gap = job_s / median_s - 1;
     if (gap < 0)
-        return gap < -PCS_BIAS_MIN ? gap : 0;
+        return gap < -PCS_BIAS_MIN && may_have_head_start(report, group) ? gap : 0;
     return 2 * by_chance >= (gap > PCS_BIAS_MIN ? with_gap : group->members_n) ? gap : 0;
 }
 

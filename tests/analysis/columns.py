@@ -38,8 +38,8 @@ class Columns(Case):
     def test_a_report_computes_each_metric_once(self):
         row = self.run_job()
         expected = [[row[name]] for name in NEW[:3]]
-        for change in (lambda i, cells: cells[:-4] + ["7", "7"] + cells[-2:] if i else cells,
-                       lambda i, cells: cells[:-4]):
+        for change in (lambda i, cells: cells[:-6] + ["7", "7"] + cells[-4:] if i else cells,
+                       lambda i, cells: cells[:-6]):
             rewrite("run/summary.csv", change)
             self.assertEqual([[group["value"] for group in self.groups(name, "run")]
                               for name in NEW[:3]], expected)

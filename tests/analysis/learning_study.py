@@ -58,8 +58,8 @@ class LearningStudy(Case):
         table = self.table()
         self.assertEqual(table["sync"][2], "**23.3 ± 15.3**")
         self.assertEqual(table["gossip"][2], "**22.0 ± 3.0**")
-        # The logarithms are -ln 2, 0 and ln 2, and exp(4.303 ln 2 / sqrt 3) is 5.60.
-        self.assertEqual(table["solo"][2:], ["**20.0 ± 0.0**", "1.00 (0.18 to 5.60)"])
+        # The ratio is 7/6, the deviations are -4/7, -1/7 and 5/7, and exp(4.303 / sqrt 7) is 5.085.
+        self.assertEqual(table["solo"][2:], ["**20.0 ± 0.0**", "1.17 (0.23 to 5.93)"])
 
     def test_a_lucky_seed_does_not_choose_its_rate(self):
         write_sweep({"sync": {1: [900] * 3, 2: [20, 20, 20], 3: [1, 21, 21], 4: [None] * 3}})

@@ -159,8 +159,8 @@ class Length(Sweeps):
 
     def test_the_warm_up_of_servers(self):
         self.assertRegex(self.stored("servers"), "^Cannot tell.* parameter-server warmup: 512")
-        Path("equal.yaml").write_text(
-            (HERE / "sweeps/servers.yaml").read_text().replace("zip: {", "zip: {warmup: [8, 512], "))
+        text = (HERE / "sweeps/servers.yaml").read_text()
+        Path("equal.yaml").write_text(text.replace("zip: {", "zip: {warmup: [8, 512], "))
         self.assertNotIn("Caveat", self.pcollsim("sweep", "equal.yaml", "-o", "sweep"))
         self.assert_near(self.column("speedup_goodput")[1], 1.97, 0.02)
 
@@ -180,8 +180,15 @@ class Length(Sweeps):
 
     def test_a_latency_that_includes_the_warm_up(self):
         slow = model("where", ranks=0, steps=0, of=constant("30s"))
-        self.assertIn("call latency exceeds its step time",
-                      self.sweep({**JOB, "workload": {"compute": added(0.1, slow)}}, KINDS))
+        text = self.sweep({**JOB, "workload": {"compute": added(0.1, slow)}}, KINDS)
+        self.assertIn("call latency exceeds its step time", one_line(text))
+
+    def test_a_window_that_opens_after_a_common_pause(self):
+        delays = [model("where", ranks=0, steps=0, of=constant("7s")),
+                  model("where", steps=3, of=constant("5s"))]
+        self.sweep({**JOB, "workload": {"compute": added(0.01, *delays)}},
+                   axis([{"kind": "sync"}, {"kind": "backup-workers"}]))
+        self.assertEqual(self.are_short(), [False, True])
 
 
 class Pairs(Sweeps):

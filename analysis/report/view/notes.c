@@ -125,7 +125,7 @@ void pcs_report_note_left_over(const struct pcs_report *report, const struct pcs
         value_of(worst, "staleness_mean"), count);
 }
 
-void pcs_report_note_latency(const struct pcs_report *report, struct pcs_words *notes)
+void pcs_report_explain_latency(const struct pcs_report *report, struct pcs_string *legend)
 {
     for (const struct pcs_report_group *group = report->groups;
          group < report->groups + report->groups_n; group++) {
@@ -133,9 +133,8 @@ void pcs_report_note_latency(const struct pcs_report *report, struct pcs_words *
         if (pcs_run_update_gradients(run) == 0 && !pcs_run_may_skip(run) &&
             value_of(group, "latency_mean_s") >
                 (1 + PCS_GAIN_MIN) * value_of(group, "step_time_s")) {
-            pcs_words_add(notes,
-                          "Note: A call latency exceeds its step time, because it includes waiting "
-                          "for ranks that were still in their warm-up. Use a longer warmup.");
+            pcs_string_add(legend, " A call latency exceeds its step time where it includes "
+                                   "waiting for ranks that were still in their warm-up.");
             return;
         }
     }

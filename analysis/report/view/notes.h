@@ -34,6 +34,6 @@ void pcs_report_note_left_over(const struct pcs_report *report, const struct pcs
                                struct pcs_words *notes);
 
 /** Explain a call latency that exceeds the step time. */
-void pcs_report_note_latency(const struct pcs_report *report, struct pcs_words *notes);
+void pcs_report_explain_latency(const struct pcs_report *report, struct pcs_string *legend);
 
 #endif

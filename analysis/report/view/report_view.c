@@ -6,6 +6,8 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "analysis/report/view/notes.h"
+
 static bool has_figure(const struct pcs_report *report, const struct pcs_report_view *view,
                        enum pcs_view_figure figure)
 {
@@ -94,6 +96,7 @@ int pcs_report_view_make(const struct pcs_report *report, struct pcs_report_view
         pcs_report_view_add_rows(report, view) < 0)
         return -1;
     add_columns(report, view);
+    pcs_report_explain_latency(report, &view->legend);
     pcs_report_view_say(report, view);
     pcs_report_view_choose_front(view, report->options.measure.has_parts);
     return has_lost_text(view) ? -1 : pcs_report_view_add_caveats(report, view);

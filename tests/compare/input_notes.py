@@ -82,6 +82,13 @@ class Scenarios(Case):
                              f"Step {step + 1} of 64 holds 8. % of all waiting. If it is")
             self.assertIn("one-step", self.rows["solo"]["caveats"])
 
+    def test_a_short_job_is_tested_on_its_own_steps(self):
+        for steps, rules in itertools.product([5, 40, 100], ["solo", "local-sgd every=7"]):
+            job = {"ranks": 8, "steps": steps, "warmup": 0,
+                   "workload": {"compute": USUAL, "delay": stall(1, steps=2, ranks=3)}}
+            self.compare(self.write("job.yaml", job), "--rules", rules, "--gradient", "1MB")
+            self.assertIn("the gain depends on the length of the run", self.text)
+
     def test_steady_workloads_get_no_note(self):
         for seed, warmup in itertools.product(range(1, 40, 5), [1, 60]):
             self.compare_job({"compute": commands.lognormal("100ms", 1)}, seed=seed, warmup=warmup)

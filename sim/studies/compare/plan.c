@@ -56,7 +56,10 @@ uint32_t pcs_compare_rule_steps(const struct pcs_comparison *c, int rule)
 
 uint32_t pcs_compare_test_steps(const struct pcs_comparison *c)
 {
-    return (uint32_t)c->job.replicas * STEPS_MIN > TEST_TIMES ? BLOCK_STEPS : STEPS_MIN;
+    const bool is_large = (uint32_t)c->job.replicas * STEPS_MIN > TEST_TIMES;
+    const uint32_t steps = is_large ? BLOCK_STEPS : STEPS_MIN;
+
+    return pcs_compare_replays(&c->job) ? steps : MIN(steps, pcs_compare_drawn_steps(&c->job));
 }
 
 /* ---- costs ----------------------------------------------------------------------------------- */

@@ -72,6 +72,7 @@ static enum pcs_status make_log(struct pcs_variant *variant, const struct pcs_co
         const enum pcs_status status = pcs_rounds_work_draw(&source, NULL, &variant->drawn, error);
         if (status != PCS_OK)
             return status;
+        variant->drawn_steps = source.steps;
         table = (struct pcs_time_table){.work_s = variant->drawn.work_s,
                                         .delay_s = variant->drawn.delay_s,
                                         .rank_stride = 1,
@@ -207,6 +208,12 @@ enum pcs_status pcs_trial_input_init(struct pcs_trial_input *input, const struct
     skip_drawn_times(&input->work, (size_t)segment->first * (size_t)s->ranks);
     s->seed = trial->variant->spec.seed + ((uint64_t)segment->first << 32);
     s->steps = roundup(segment->steps + pcs_compare_warmup_steps(s), every);
+    if (trial->machine == PCS_ON_ROUNDS && input->work.work_s &&
+        segment->first + s->steps > trial->variant->drawn_steps) {
+        pcs_error_set(error, "internal error: a run needs %u steps, but only %u were drawn",
+                      segment->first + s->steps, trial->variant->drawn_steps);
+        return PCS_FAILED;
+    }
     /* The last round waits for all, or the gradients that are under way would count as lost. */
     if (!pcs_kind_waits_for_all(s->collective.kind) && pcs_global_period(&s->collective) == 0 &&
         s->collective.next_step == PCS_NEXT_STEP_OWN)

@@ -17,6 +17,7 @@ struct pcs_variant {
     struct pcs_sequence sequence;
     struct pcs_step_log log;      /**< empty if the sequence borrows the log of another variant */
     struct pcs_rounds_work drawn; /**< empty if the job replays its sequence */
+    uint32_t drawn_steps;         /**< in the tables of @c drawn */
 };
 
 /** One rule on one variant. Everything is borrowed. */

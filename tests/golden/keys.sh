@@ -1,7 +1,7 @@
-# The table of keys in docs/reference/scenario-format.md, from its heading to the end, is what `pcollsim info keys` says.
+# The table of keys in docs/reference/scenario-keys.md, from its heading to the end, is what `pcollsim info keys` says.
 # PCS_UPDATE_GOLDEN=1 writes it anew.
 set -eu
-page="$PCS_SOURCE/docs/reference/scenario-format.md"
+page="$PCS_SOURCE/docs/reference/scenario-keys.md"
 
 sed '/^## All keys$/q' "$page" > page.md
 "$PCS_BUILD/pcollsim" info keys | sed '1,/^All keys follow/d' | awk '

@@ -17,7 +17,7 @@ TestSuite(keys, .init = folder_enter, .fini = folder_leave);
 /* The documentation names every key. */
 Test(keys, keys_are_described_and_documented)
 {
-    FILE *file = fopen(PCS_SOURCE_DIR "/docs/reference/scenario-format.md", "r");
+    FILE *file = fopen(PCS_SOURCE_DIR "/docs/reference/scenario-keys.md", "r");
     static char text[100000];
 
     cr_assert(ne(ptr, file, NULL));

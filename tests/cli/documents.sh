@@ -63,6 +63,6 @@ done
     fail "docs/evidence/studies.md lacks these rows of the sweep baselines"
 [ ! -e studies ] || { [ -s studies/learning.md ] && ! grep -vxFf "$PCS_SOURCE/docs/evidence/studies.md" studies/learning.md; } ||
     fail "docs/evidence/studies.md lacks these rows of the sweep learning"
-[ ! -e stragglers ] || (cd stragglers && python3 -B "$PCS_SOURCE/tests/cli/straggler_gallery.py") ||
-    fail "docs/guides/stragglers.md differs from the sweep stragglers"
+[ ! -e delays ] || (cd delays && python3 -B "$PCS_SOURCE/tests/cli/straggler_gallery.py") ||
+    fail "docs/guides/delays.md differs from the sweep stragglers"
 exit $failed

@@ -1,4 +1,4 @@
-"""docs/guides/stragglers.md shows the runs of the sweep `stragglers`, and their results.
+"""docs/guides/delays.md shows the runs of the sweep `stragglers`, and their results.
 
 documents.sh runs this in the folder in which it has run the page's commands. PCS_UPDATE_GOLDEN=1
 first copies the table and the pictures from there into the manual.
@@ -13,7 +13,7 @@ import unittest
 from pathlib import Path
 
 PCOLLSIM = Path(os.environ["PCS_BUILD"], "pcollsim")
-PAGE = Path(os.environ["PCS_SOURCE"], "docs/guides/stragglers.md")
+PAGE = Path(os.environ["PCS_SOURCE"], "docs/guides/delays.md")
 GALLERY = Path("gallery")
 TABLE = re.compile(r"(?:^\|.*\n)+", re.M)
 CAUSE = re.compile(r"^```yaml\n(.*?)^```\n\n!\[[^\n]*\]\(../images/straggler-([\w-]+)\.png\)",
@@ -53,7 +53,7 @@ class Gallery(unittest.TestCase):
         self.assertEqual(shown, swept)
 
     def test_each_picture_is_drawn(self):
-        self.assertCountEqual(re.findall(r"images/([\w.-]+)", self.page),
+        self.assertCountEqual(re.findall(r"images/(straggler-[\w.-]+)", self.page),
                               [picture.name for picture in GALLERY.glob("*.png")])
         for picture in *GALLERY.glob("*.png"), Path("mixture.png"):
             self.assertEqual(picture.read_bytes()[1:4], b"PNG")

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Makes the table and the pictures of docs/guides/stragglers.md.
+"""Makes the table and the pictures of docs/guides/delays.md.
 
     stragglers.py DIR
 

@@ -1,4 +1,4 @@
-# Eight causes of stragglers: which of them do majority and solo hide? docs/guides/stragglers.md explains
+# Eight causes of stragglers: which of them do majority and solo hide? docs/guides/delays.md explains
 # each. The parameters are illustrations, not measurements.
 #
 # The page repeats the scenario and the delays. workloads/studies/stragglers.py makes its table and

@@ -23,6 +23,7 @@ pcs_add_criterion_test(unit aries_ways PARTS platforms TIMEOUT 60
 pcs_add_criterion_test(unit hostfile PARTS platforms TIMEOUT 60 SOURCES hostfile.c LIBS pcs_platforms)
 pcs_add_criterion_test(unit xml PARTS platforms SOURCES xml.c LIBS pcs_platforms pcs_text)
 pcs_add_criterion_test(unit growing_string PARTS report SOURCES growing_string.c LIBS pcs_text)
+pcs_add_criterion_test(unit yaml PARTS scenario SOURCES yaml.c ../fuzz/yaml.c LIBS pcs_text GSL::gsl)
 pcs_add_criterion_test(unit quantity PARTS scenario SOURCES quantity.c LIBS pcs_scenario)
 pcs_add_criterion_test(unit scenario PARTS scenario TIMEOUT 300
   SOURCES keys.c scenario.c scenario_errors.c scenario_file.c scenario_fuzz.c LIBS pcs_scenario)

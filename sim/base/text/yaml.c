@@ -1,8 +1,8 @@
 /*
  * YAML text to a tree with places, by libyaml.
  *
- * The tree is built from libyaml's events and not from its documents: only events show anchors,
- * aliases and tags, which are refused, and nesting can be cut off before it is stored.
+ * The tree is built from libyaml's events and not from its documents: only events show aliases
+ * and tags, and nesting can be cut off before it is stored.
  */
 #include "sim/base/text/yaml.h"
 
@@ -12,11 +12,7 @@
 #include <yaml.h>
 
 #include "sim/base/text/file.h"
-
-#define BYTES_MAX (1024 * 1024)
-#define DEPTH_MAX 16
-/* Entries of one mapping; finding a duplicate key compares each with each. */
-#define ENTRIES_MAX 256
+#include "sim/base/text/yaml_reuse.h"
 
 struct reader {
     struct pcs_document *document;
@@ -24,7 +20,8 @@ struct reader {
     const char *text;
     yaml_parser_t parser;
     int documents_n;
-    int depth;
+    int depth; /* in the text; a node's level is its depth in the finished tree */
+    struct pcs_anchors anchors;
     struct pcs_error *error;
 };
 
@@ -51,7 +48,7 @@ static int report_syntax(const struct reader *reader)
 {
     const yaml_parser_t *parser = &reader->parser;
 
-    if (parser->error == YAML_MEMORY_ERROR)
+    if (parser->error == YAML_MEMORY_ERROR || !parser->problem)
         return pcs_error_in(reader->error, reader->source, "out of memory");
     if (parser->error == YAML_READER_ERROR)
         return report_bytes(reader);
@@ -64,11 +61,35 @@ static int report_syntax(const struct reader *reader)
                         parser->context ? " " : "", parser->context ? parser->context : "");
 }
 
+static const char *anchor_of(const yaml_event_t *event)
+{
+    switch (event->type) {
+    case YAML_SCALAR_EVENT:
+        return (const char *)event->data.scalar.anchor;
+    case YAML_MAPPING_START_EVENT:
+        return (const char *)event->data.mapping_start.anchor;
+    case YAML_SEQUENCE_START_EVENT:
+        return (const char *)event->data.sequence_start.anchor;
+    default:
+        return NULL;
+    }
+}
+
+/* A scalar begins at its anchor, which may be in the line above. Folded lines leave a blank. */
+static bool is_one_line(const yaml_event_t *scalar)
+{
+    const char *text = (const char *)scalar->data.scalar.value;
+
+    return strlen(text) == scalar->data.scalar.length && pcs_text_is_line(text) &&
+           (scalar->end_mark.line == scalar->start_mark.line ||
+            (anchor_of(scalar) && !strchr(text, ' ')));
+}
+
 /* The node that an event begins; NULL if it begins none. */
 static int begin_node(struct reader *reader, const yaml_event_t *event, struct pcs_node **node)
 {
     const struct pcs_place place = place_of(reader, &event->start_mark);
-    const yaml_char_t *anchor = NULL, *tag = NULL;
+    const yaml_char_t *tag = NULL;
     enum pcs_node_kind kind = PCS_NODE_SCALAR;
     const char *text = "";
 
@@ -77,32 +98,24 @@ static int begin_node(struct reader *reader, const yaml_event_t *event, struct p
         if (reader->documents_n++ == 0)
             return 0;
         return pcs_error_at(reader->error, place, "a second document; expected only one");
-    case YAML_ALIAS_EVENT:
-        return pcs_error_at(reader->error, place, "an alias (*); expected the value itself");
     case YAML_SCALAR_EVENT:
         text = (const char *)event->data.scalar.value;
-        anchor = event->data.scalar.anchor;
         tag = event->data.scalar.tag;
         break;
     case YAML_MAPPING_START_EVENT:
         kind = PCS_NODE_MAPPING;
-        anchor = event->data.mapping_start.anchor;
         tag = event->data.mapping_start.tag;
         break;
     case YAML_SEQUENCE_START_EVENT:
         kind = PCS_NODE_LIST;
-        anchor = event->data.sequence_start.anchor;
         tag = event->data.sequence_start.tag;
         break;
     default:
         return 0;
     }
-    if (anchor || tag)
-        return pcs_error_at(reader->error, place, "%s; expected a value without one",
-                            anchor ? "an anchor (&)" : "a tag (!)");
-    if (kind == PCS_NODE_SCALAR &&
-        (strlen(text) != event->data.scalar.length || !pcs_text_is_line(text) ||
-         event->end_mark.line != event->start_mark.line))
+    if (tag)
+        return pcs_error_at(reader->error, place, "a tag (!); expected a value without one");
+    if (kind == PCS_NODE_SCALAR && !is_one_line(event))
         return pcs_error_at(reader->error, place,
                             "a line end or control character in a value; expected one line");
     *node = pcs_node_create(reader->document, kind, place, text, strlen(text));
@@ -115,54 +128,102 @@ static int begin_node(struct reader *reader, const yaml_event_t *event, struct p
 static int check_key(const struct reader *reader, const struct pcs_node *mapping,
                      const struct pcs_node *key)
 {
-    int n = 1;
+    const bool is_merge = pcs_yaml_is_merge_key(key);
+    int n = !is_merge;
 
     if (key->kind != PCS_NODE_SCALAR)
         return pcs_error_at(reader->error, key->place, "%s as a key; expected a word",
                             pcs_node_kind_name(key));
-    for (const struct pcs_node *other = mapping->children; other; other = other->next, n++) {
-        if (strcmp(other->key->text, key->text) == 0)
-            return pcs_error_at(reader->error, key->place,
-                                "the key %s is there twice; expected it once",
-                                pcs_quote(key->text).text);
+    for (const struct pcs_node *other = mapping->children; other; other = other->next) {
+        const bool is_other_merge = pcs_yaml_is_merge_key(other->key);
+        if (is_merge == is_other_merge && strcmp(other->key->text, key->text) == 0)
+            return pcs_error_at(
+                reader->error, key->place, "the key %s is there twice; expected it once%s",
+                pcs_quote(key->text).text, is_merge ? ", with a list such as [*a, *b]" : "");
+        n += !is_other_merge;
     }
-    if (n > ENTRIES_MAX)
+    if (n > PCS_YAML_ENTRIES_MAX)
         return pcs_error_at(reader->error, key->place,
-                            "too many keys in one mapping; expected at most %d", ENTRIES_MAX);
+                            "too many keys in one mapping; expected at most %d",
+                            PCS_YAML_ENTRIES_MAX);
     return 0;
 }
 
-static int read_children(struct reader *reader, struct pcs_node *parent);
+/* Where a node goes. */
+struct position {
+    int level;      /* the mappings and lists around it */
+    bool is_merged; /* it is the value of a merge key */
+};
+
+/* A merged mapping, and a list of such, add no level to the mapping that gets their entries. */
+static int level_of(const struct pcs_node *node, struct position at)
+{
+    return !at.is_merged ? at.level : at.level - (node->kind == PCS_NODE_LIST ? 2 : 1);
+}
+
+static int read_alias(struct reader *reader, const yaml_event_t *event, struct position at,
+                      struct pcs_node **node)
+{
+    const struct pcs_place place = place_of(reader, &event->start_mark);
+    const struct pcs_node *named =
+        pcs_anchors_find(&reader->anchors, (const char *)event->data.alias.anchor, place);
+
+    *node = named ? pcs_anchors_copy(&reader->anchors, named, place, level_of(named, at)) : NULL;
+    return *node ? 0 : -1;
+}
+
+static int read_children(struct reader *reader, struct pcs_node *parent, int level);
+
+static int read_value(struct reader *reader, const yaml_event_t *event, struct position at,
+                      struct pcs_node **node)
+{
+    const char *anchor = anchor_of(event);
+    const int rc = begin_node(reader, event, node);
+
+    if (rc < 0 || !*node)
+        return rc;
+    if (anchor && pcs_anchors_begin(&reader->anchors, anchor, *node) < 0)
+        return -1;
+    if ((*node)->kind != PCS_NODE_SCALAR &&
+        read_children(reader, *node, level_of(*node, at) + 1) < 0)
+        return -1;
+    if (anchor)
+        pcs_anchors_end(&reader->anchors, anchor);
+    return 0;
+}
 
 /* The next node with all below it; NULL if another event comes, such as the end of its parent. */
-static int read_node(struct reader *reader, struct pcs_node **node)
+static int read_node(struct reader *reader, struct position at, struct pcs_node **node)
 {
     yaml_event_t event;
 
     *node = NULL;
     if (!yaml_parser_parse(&reader->parser, &event))
         return report_syntax(reader);
-    const int rc = begin_node(reader, &event, node);
+    const int rc = event.type == YAML_ALIAS_EVENT ? read_alias(reader, &event, at, node)
+                                                  : read_value(reader, &event, at, node);
     yaml_event_delete(&event);
-    return rc == 0 && *node && (*node)->kind != PCS_NODE_SCALAR ? read_children(reader, *node) : rc;
+    return rc;
 }
 
-static int read_children(struct reader *reader, struct pcs_node *parent)
+static int read_children(struct reader *reader, struct pcs_node *parent, int level)
 {
     struct pcs_node *key = NULL;
 
-    if (reader->depth++ == DEPTH_MAX)
+    if (reader->depth++ == PCS_YAML_DEPTH_MAX)
         return pcs_error_at(reader->error, parent->place,
-                            "nested too deeply; expected at most %d levels", DEPTH_MAX);
+                            "nested too deeply; expected at most %d levels", PCS_YAML_DEPTH_MAX);
     for (struct pcs_node **end = &parent->children;; end = &(*end)->next) {
         if (parent->kind == PCS_NODE_MAPPING) {
-            if (read_node(reader, &key) < 0 || (key && check_key(reader, parent, key) < 0))
+            if (read_node(reader, (struct position){.level = level}, &key) < 0 ||
+                (key && check_key(reader, parent, key) < 0))
                 return -1;
             if (!key)
                 break;
         }
         struct pcs_node *child;
-        if (read_node(reader, &child) < 0)
+        if (read_node(reader, (struct position){level, key && pcs_yaml_is_merge_key(key)}, &child) <
+            0)
             return -1;
         if (!child)
             break;
@@ -170,14 +231,17 @@ static int read_children(struct reader *reader, struct pcs_node *parent)
         *end = child;
     }
     reader->depth--;
-    return 0;
+    return parent->kind == PCS_NODE_MAPPING
+               ? pcs_yaml_merge(reader->document, parent, reader->error)
+               : 0;
 }
 
 /* @return the root; a null without one */
 static struct pcs_node *read_text(struct pcs_document *document, const struct pcs_source *source,
                                   const char *text, size_t length, struct pcs_error *error)
 {
-    struct reader reader = {document, source, text, .error = error};
+    struct reader reader = {document, source, text, .error = error,
+                            .anchors = {.document = document, .error = error, .bytes = length}};
     struct pcs_node *root =
         pcs_node_create(document, PCS_NODE_SCALAR, (struct pcs_place){source, 1, 1}, "", 0);
     int rc = 0;
@@ -191,9 +255,10 @@ static struct pcs_node *read_text(struct pcs_document *document, const struct pc
     /* The starts of stream and document, the root, and their ends. */
     for (int i = 0; rc == 0 && i < 5; i++) {
         struct pcs_node *node;
-        rc = read_node(&reader, &node);
+        rc = read_node(&reader, (struct position){0}, &node);
         root = node ? node : root;
     }
+    pcs_anchors_fini(&reader.anchors);
     yaml_parser_delete(&reader.parser);
     return rc == 0 ? root : NULL;
 }
@@ -217,7 +282,7 @@ struct pcs_node *pcs_document_read(struct pcs_document *document, const char *pa
     size_t length;
     char *text;
 
-    if (!source || pcs_text_file_read(source, BYTES_MAX, &text, &length, error) < 0)
+    if (!source || pcs_text_file_read(source, PCS_YAML_BYTES_MAX, &text, &length, error) < 0)
         return NULL;
     source->has_places = true;
     struct pcs_node *root = read_text(document, source, text, length, error);

@@ -1,8 +1,8 @@
 /*
  * YAML text as a tree of scalars, mappings and lists, each with its place.
  *
- * Only what our files need is accepted: one document. Anchors, aliases, tags, duplicate keys and
- * deep nesting are refused with their place.
+ * A text holds one document. An alias becomes a copy, and a merge key becomes the entries that it
+ * names. Tags, duplicate keys and deep nesting are refused with their place.
  */
 #ifndef PCS_TEXT_YAML_H
 #define PCS_TEXT_YAML_H

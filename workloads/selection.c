@@ -16,10 +16,12 @@ static bool take_number(const char **text, uint32_t *number)
     char *end = NULL;
 
     *text += strspn(*text, " ");
-    if (!isdigit((unsigned char)**text))
+    if (!isdigit((unsigned char)(*text)[**text == '+']))
         return false;
     const unsigned long long value = strtoull(*text, &end, 10);
     *number = value > NUMBER_MAX ? NUMBER_MAX + 1U : (uint32_t)value;
+    if (*end == '.')
+        end += 1 + strspn(end + 1, "0");
     *text = end + strspn(end, " ");
     return true;
 }

@@ -43,15 +43,17 @@ bool pcs_kind_setting(const struct pcs_kind_row *row, const char *key,
 
 bool pcs_amount_read(const char *text, struct pcs_amount *amount)
 {
+    text += *text == '+';
     const size_t digits = strspn(text, "0123456789");
+    const char *fraction = text + digits + (text[digits] == '.');
     char *end;
 
-    if (digits == 0 || (text[0] == '0' && digits > 1))
+    if (fraction == text || (text[0] == '0' && digits > 1))
         return false;
     const double number = strtod(text, &end);
     if (strcmp(end, "%") == 0)
         *amount = (struct pcs_amount){.share = number / 100};
-    else if (text[digits] == '\0' && number <= INT_MAX)
+    else if (fraction[strspn(fraction, "0")] == '\0' && number <= INT_MAX)
         *amount = (struct pcs_amount){.n = (int)number};
     else
         return false;

@@ -44,19 +44,28 @@ static const struct unit rate_units[] = {
     {"Mbps", 6, 0x1p-3},  {"Gbps", 9, 0x1p-3}, {"Tbps", 12, 0x1p-3}, {NULL, 0, 0},
 };
 
+static bool starts_number(const char *text)
+{
+    return strspn(text + (*text == '.'), DIGITS) > 0;
+}
+
+static const char *skip_plus(const char *text)
+{
+    return text + (*text == '+' && starts_number(text + 1));
+}
+
 /* strtod() and strtoull() take more than we do. */
 static const char *check_start(const char *text)
 {
-    const char *point = text + strspn(text, DIGITS);
-
-    if (point == text || (*point == '.' && strspn(point + 1, DIGITS) == 0))
-        return text[0] == '-' && strspn(text + 1, DIGITS) > 0 ? "negative" : "not a number";
+    if (!starts_number(text))
+        return text[0] == '-' && starts_number(text + 1) ? "negative" : "not a number";
     return text[0] == '0' && strspn(text + 1, DIGITS "xX") > 0 ? "a leading zero" : NULL;
 }
 
 static const char *read_number(const char *text, const struct unit *unit, double max,
                                double *result)
 {
+    text = skip_plus(text);
     const char *wrong = check_start(text);
     char scaled[LENGTH_MAX + 32], *end;
 
@@ -87,9 +96,12 @@ static const char *read_number(const char *text, const struct unit *unit, double
 
 const char *pcs_quantity_count(const char *text, uint64_t *count)
 {
-    const char *wrong = check_start(text);
+    text = skip_plus(text);
+    const char *wrong = check_start(text), *end = text + strspn(text, DIGITS);
 
-    if (wrong || text[strspn(text, DIGITS)])
+    if (*end == '.')
+        end += 1 + strspn(end + 1, "0");
+    if (wrong || *end)
         return wrong ? wrong : "not a whole number";
     errno = 0;
     const uint64_t value = strtoull(text, NULL, 10);
@@ -107,6 +119,8 @@ const char *pcs_quantity_range(const char *text, uint64_t *first, uint64_t *end)
 
     snprintf(low_text, sizeof low_text, "%.*s", (int)length, text);
     const char *wrong = pcs_quantity_count(low_text, &low);
+    if (!wrong && length >= sizeof low_text)
+        wrong = "too many digits";
     if (!wrong)
         wrong = pcs_quantity_count(text[length] ? text + length + 1 : text, &high);
     if (wrong || high < low || high > UINT32_MAX)

@@ -4,7 +4,8 @@
  * Every parser takes the whole text, ignores the locale, and returns NULL when it is good;
  * otherwise a constant phrase that says what is wrong ("no unit"), and the result is untouched.
  * Results are the doubles or integers nearest to what is written: "0.1ms" is exactly 1e-4.
- * Refused everywhere: signs, hexadecimal, infinities, NaN, leading zeros ("010" is 8 to some).
+ * As in YAML, ".5", "5." and "+5" are numbers. Refused everywhere: minus signs, hexadecimal,
+ * infinities, NaN, leading zeros ("010" is 8 to some).
  */
 #ifndef PCS_SCENARIO_QUANTITY_H
 #define PCS_SCENARIO_QUANTITY_H
@@ -15,7 +16,7 @@
 /** Upper limit of times and plain numbers: 1e9 seconds are 31 years. */
 #define PCS_QUANTITY_MAX 1e9
 
-/** A whole number of digits only, 0 to 2^64 - 1. */
+/** A whole number without an exponent, 0 to 2^64 - 1. Only zeros may follow a point. */
 const char *pcs_quantity_count(const char *text, uint64_t *count);
 
 /** The first and the last of some whole numbers, such as 0-31, or a single one. @p end is set to

@@ -6,6 +6,7 @@
 
 #include "sim/base/text/array.h"
 #include "sim/base/text/sheet/sheet.h"
+#include "sim/base/text/unread_columns.h"
 
 /* Bins may overlap by this part of the narrower one: edges are often rounded. */
 #define OVERLAP_MAX 0.01
@@ -118,6 +119,37 @@ static bool is_column_of_values(const struct pcs_sheet *sheet)
     return sheet->columns_n == 1 || (has_values && !has_counts);
 }
 
+/** @param at  the @p n columns that were read */
+static int warn_of_unread(const struct pcs_sheet *sheet, const int *at, int n,
+                          struct pcs_delay_table *table)
+{
+    struct pcs_unread_columns unread = {.n = 0};
+    struct pcs_string text = {0};
+
+    for (int column = 0; sheet->has_header && column < sheet->columns_n; column++) {
+        const char *name = sheet->columns[column].name;
+        bool is_read = false;
+        for (int i = 0; i < n; i++)
+            is_read |= at[i] == column;
+        if (!is_read && !pcs_column_is_among(name, table->bins ? "bin" : "step,iteration,sample"))
+            pcs_unread_columns_add(&unread, name);
+    }
+    if (unread.n == 0)
+        return 0;
+    pcs_string_add(&text, "%s: warning: ", sheet->file);
+    pcs_unread_columns_finish(&unread, &text);
+    pcs_string_add(&text, "%s the columns bin_lo,bin_hi,count.",
+                   table->bins ? "; a histogram has only"
+                               : ", and all rows of the column value count equally. For weights, "
+                                 "use a histogram with");
+    if (text.failed) {
+        pcs_string_fini(&text);
+        return pcs_error_set(sheet->error, "%s: out of memory", sheet->file);
+    }
+    table->warnings = text.bytes;
+    return 0;
+}
+
 static int read_values(struct pcs_sheet *sheet, struct pcs_delay_table *table)
 {
     static const char *const of_bins[] = {"bin_lo", "bin_hi", "count"}, *const of_values[] = {
@@ -137,7 +169,9 @@ static int read_values(struct pcs_sheet *sheet, struct pcs_delay_table *table)
     if (rc == 0 && table->n == 0)
         return pcs_sheet_refuse_at(sheet, sheet->end_line, 1,
                                    "no values, expected some below the header");
-    return rc < 0 || is_column ? rc : finish_bins(sheet, table);
+    if (rc < 0 || (!is_column && finish_bins(sheet, table) < 0))
+        return -1;
+    return warn_of_unread(sheet, at, n, table);
 }
 
 int pcs_delay_table_read(FILE *in, const char *name, struct pcs_delay_table **table,

@@ -27,7 +27,7 @@ struct pcs_delay_table {
     int ranks;            /**< trace: 0 .. ranks - 1, each of which has all steps */
     uint32_t steps;
     double max;
-    char *warnings; /**< trace: the importer's warnings, one per line; or NULL */
+    char *warnings; /**< about the file, one per line; or NULL */
 };
 
 /**

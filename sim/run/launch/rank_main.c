@@ -31,6 +31,7 @@
 #include "sim/run/launch/rank_progress.h"
 #include "sim/run/launch/smpi_settings.h"
 #include "sim/run/launch/smpirun.h"
+#include "sim/run/policy/plan.h"
 #include "sim/run/policy/source.h"
 #include "sim/run/rank/simulation.h"
 #include "sim/run/results/recording.h"
@@ -214,16 +215,18 @@ static enum pcs_status find_policy(const struct arguments *arguments, struct sha
 {
     struct pcs_scenario *s = &shared->scenario;
     struct pcs_file_path python = {""};
+    const struct pcs_notices notices = {.receive = arguments->folder ? print_notice : NULL};
+
     if (!s->collective.policy)
-        return pcs_policy_source_check_unused(
-            arguments->policy,
-            &(struct pcs_notices){.receive = arguments->folder ? print_notice : NULL}, error);
+        return pcs_policy_source_check_unused(arguments->policy, &notices, error);
     if (shared->command.program && realpath(shared->command.program, python.text))
         python = pcs_path("%s/python", pcs_path_directory(python.text).text);
     const enum pcs_status found = pcs_policy_source_find(&shared->policy, arguments->policy,
                                                          *python.text ? python.text : NULL, error);
     if (found != PCS_OK)
         return found;
+    if (pcs_policy_plan_warn(shared->policy.file.text, &notices, error) != PCS_OK)
+        return PCS_FAILED;
     s->policy_file = pcs_policy_source_file(&shared->policy);
     return pcs_policy_check_file(s, error);
 }

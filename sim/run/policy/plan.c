@@ -12,6 +12,7 @@
 #include "sim/base/text/csv.h"
 #include "sim/base/text/sheet/cell.h"
 #include "sim/base/text/stream.h"
+#include "sim/base/text/unread_columns.h"
 
 #define TIME_TOLERANCE_S 1e-6
 
@@ -127,16 +128,59 @@ static int check_columns(const struct pcs_csv_reader *csv)
 }
 
 /* The reader of users' tables would take a list of ranks for columns, or for one large number. */
+static int begin_reading(struct pcs_csv_reader *csv, FILE *in, const char *path,
+                         struct pcs_error *error)
+{
+    pcs_csv_reader_init(csv, in, path, pcs_decision_columns, PCS_DECISION_FIELDS, error);
+    csv->required_n = 1;
+    csv->separator = 0;
+    csv->is_resaved = true;
+    return read_header(csv) < 0 ? -1 : check_columns(csv);
+}
+
+static int warn_of_unread(const struct pcs_csv_reader *csv, const struct pcs_notices *notices)
+{
+    struct pcs_unread_columns unread = {.n = 0};
+    struct pcs_string text = {0};
+
+    for (int i = 0; i < csv->width; i++) {
+        const bool is_index_of_r = strcmp(csv->names[i], "x") == 0; /* in lower case by now */
+        if (!pcs_csv_reader_is_asked_for(csv, i) && !is_index_of_r)
+            pcs_unread_columns_add(&unread, csv->names[i]);
+    }
+    if (unread.n == 0)
+        return 0;
+    pcs_unread_columns_finish(&unread, &text);
+    for (int k = 0; k < PCS_DECISION_FIELDS; k++)
+        pcs_string_add(&text, "%s%s", k > 0 ? "," : "; a plan has only the columns ",
+                       pcs_decision_columns[k]);
+    if (!text.failed)
+        pcs_notify_verbatim(notices, "%s: warning: %s.", csv->name, pcs_string_text(&text));
+    return pcs_string_fini(&text) < 0 ? pcs_error_set(csv->error, "out of memory") : 0;
+}
+
+enum pcs_status pcs_policy_plan_warn(const char *path, const struct pcs_notices *notices,
+                                     struct pcs_error *error)
+{
+    struct pcs_csv_reader csv;
+
+    if (!pcs_policy_is_plan(path))
+        return PCS_OK;
+    FILE *in = pcs_text_open(path);
+    if (!in)
+        return errno == ENOMEM ? PCS_FAIL(error, "out of memory") : PCS_OK;
+    const int rc = begin_reading(&csv, in, path, error) < 0 ? -1 : warn_of_unread(&csv, notices);
+    pcs_csv_reader_fini(&csv);
+    fclose(in);
+    return rc < 0 && error->failure == PCS_FAILURE_MEMORY ? PCS_FAILED : PCS_OK;
+}
+
 static int read_rows(struct pcs_policy_plan *plan, const struct pcs_scenario *s, FILE *in,
                      struct pcs_error *error)
 {
     struct pcs_csv_reader csv;
+    int rc = begin_reading(&csv, in, plan->file, error);
 
-    pcs_csv_reader_init(&csv, in, plan->file, pcs_decision_columns, PCS_DECISION_FIELDS, error);
-    csv.required_n = 1;
-    csv.separator = 0;
-    csv.is_resaved = true;
-    int rc = read_header(&csv) < 0 ? -1 : check_columns(&csv);
     while (rc == 0 && (rc = pcs_csv_reader_next(&csv)) > 0)
         rc = add_row(plan, s, &csv);
     pcs_csv_reader_fini(&csv);

@@ -4,12 +4,22 @@
 #ifndef PCS_RUN_POLICY_PLAN_H
 #define PCS_RUN_POLICY_PLAN_H
 
+#include "sim/base/text/notice.h"
 #include "sim/run/policy/decision.h"
 
 struct pcs_policy_plan;
 
 /** @return whether the policy at @p path is a table, and not a program */
 bool pcs_policy_is_plan(const char *path);
+
+/**
+ * If the policy at @p path is a table, warn of the columns that it ignores. Blocks. The faults of
+ * the file are left to pcs_policy_plan_read().
+ *
+ * @return PCS_OK, or PCS_FAILED with @p error when there is no memory
+ */
+enum pcs_status pcs_policy_plan_warn(const char *path, const struct pcs_notices *notices,
+                                     struct pcs_error *error);
 
 /** Read and check all rows of the scenario's policy_file. @return NULL with @p error */
 struct pcs_policy_plan *pcs_policy_plan_read(const struct pcs_scenario *scenario,

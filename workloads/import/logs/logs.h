@@ -11,6 +11,7 @@
  *   level.c             corrects that sum where the blocking times contradict the names
  *   readings.c          judges such a sum by the other metrics, above all the blocking times
  *   checks.c            checks the result, and report.c describes it
+ *   unread.c            warns of the columns that were ignored
  *   sums.c, blocking.c  compute the statistics on which these decisions rest
  *
  * Functions that return an int return 0, or -1 with the import's error, unless stated otherwise.
@@ -194,6 +195,7 @@ int pcs_logs_check_reading(struct pcs_logs *logs);
 /** Check that the metrics of the own time are complete and have one unit, and check the reading. */
 int pcs_logs_check_own_time(struct pcs_logs *logs);
 void pcs_logs_report(const struct pcs_logs *logs);
+void pcs_logs_warn_of_unread(const struct pcs_logs *logs);
 
 /** Check the values of the own time, and make them the import's `seconds`. */
 int pcs_logs_take_own_time(struct pcs_logs *logs);

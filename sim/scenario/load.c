@@ -174,13 +174,21 @@ static int read_key(struct pcs_document *document, struct pcs_node *root, const 
     return node ? pcs_key_read(key, node, scenario, error) : standard ? -1 : 0;
 }
 
+static bool has_lines(const char *text, const char *lines)
+{
+    while (text && *text && strncmp(text, lines, strlen(lines)) != 0)
+        text = strchr(text, '\n') + 1;
+    return text && *text;
+}
+
 static int note_import_warnings(struct pcs_scenario *s, const struct pcs_delay_spec *model)
 {
     for (int i = 0; i < model->of_n; i++) {
         if (note_import_warnings(s, &model->of[i]) < 0)
             return -1;
     }
-    return model->table && model->table->warnings ? tell_of_data(s, model->table->warnings) : 0;
+    const char *warnings = model->table ? model->table->warnings : NULL;
+    return warnings && !has_lines(s->data_notes, warnings) ? tell_of_data(s, warnings) : 0;
 }
 
 /* Say which measured times are used more than once. */
@@ -194,6 +202,9 @@ static int tell_repeated(struct pcs_scenario *s, struct pcs_error *error)
         if ((line && tell(s, line) < 0) || note_import_warnings(s, models[i]) < 0)
             return pcs_error_set(error, "out of memory");
     }
+    if (note_import_warnings(s, &s->message_delay) < 0 ||
+        note_import_warnings(s, &s->message_delay_per_mb) < 0)
+        return pcs_error_set(error, "out of memory");
     return 0;
 }
 

@@ -7,6 +7,7 @@
 #include <sha2.h>
 
 #include "platforms/hostfile.h"
+#include "platforms/simgrid/xml.h"
 #include "sim/base/text/path.h"
 #include "sim/scenario/data_cache.h"
 #include "sim/scenario/keys/key.h"
@@ -24,32 +25,41 @@ static int visit_delay(const struct pcs_delay_spec *spec, visit_function *visit,
     return rc;
 }
 
-/* A SimGrid platform names its profiles in attributes such as bandwidth_file="...". */
+struct profile_walk {
+    const char *platform;
+    visit_function *visit;
+    void *context;
+    int rc; /* of the last visit */
+};
+
+/* A SimGrid platform names its profiles in the attribute file, and in those like bandwidth_file. */
+static int visit_element(void *context, const struct pcs_xml_element *element)
+{
+    struct profile_walk *walk = context;
+    const int directory_length = (int)(strrchr(walk->platform, '/') + 1 - walk->platform);
+
+    for (int i = 0; walk->rc == 0 && i < element->attributes_n; i++) {
+        const char *name = element->attributes[i].name, *file = element->attributes[i].value;
+        const char *underscore = strrchr(name, '_');
+        if (strcmp(underscore ? underscore + 1 : name, "file") != 0 || !*file)
+            continue;
+        const int length = *file == '/' ? 0 : directory_length;
+        walk->rc =
+            walk->visit(walk->context, pcs_path("%.*s%s", length, walk->platform, file).text);
+    }
+    return walk->rc != 0;
+}
+
+/* An unreadable platform has no profiles; its own hash shows that it has changed. */
 static int visit_profiles(const char *platform, visit_function *visit, void *context)
 {
-    const int directory_length = (int)(strrchr(platform, '/') + 1 - platform);
-    FILE *in = fopen(platform, "re");
-    char *line = NULL;
-    size_t capacity = 0;
-    int rc = 0;
+    struct profile_walk walk = {platform, visit, context, 0};
+    struct pcs_error error;
 
-    if (!in)
-        return 0;
-    while (rc == 0 && getline(&line, &capacity, in) > 0) {
-        for (const char *at = line; rc == 0 && (at = strstr(at, "file")); at++) {
-            int start = 0;
-            sscanf(at, "file = %*1[\"']%n", &start);
-            const char *name = at + start;
-            const int name_length = (int)strcspn(name, "\"'");
-            if (start == 0 || name_length == 0)
-                continue;
-            const int length = *name == '/' ? 0 : directory_length;
-            rc = visit(context, pcs_path("%.*s%.*s", length, platform, name_length, name).text);
-        }
-    }
-    free(line);
-    fclose(in);
-    return rc;
+    if (pcs_xml_walk(platform, visit_element, &walk, &error) < 0 &&
+        error.failure == PCS_FAILURE_MEMORY)
+        return PCS_DATA_NO_MEMORY;
+    return walk.rc;
 }
 
 /* The table of keys is searched, so that a new key with a file is covered without a change here. */
@@ -255,13 +265,13 @@ static int hash_file(void *context, const char *path)
 
 struct pcs_data_digest pcs_data_digest(const struct pcs_scenario *scenario)
 {
-    struct pcs_data_digest digest = {PCS_NO_DATA, PCS_NO_DATA};
+    struct pcs_data_digest digest = {.bytes = PCS_NO_DATA, .values = PCS_NO_DATA};
     struct hash hash = {.scenario = scenario};
     char text[SHA256_DIGEST_STRING_LENGTH];
 
     SHA256Init(&hash.bytes);
     SHA256Init(&hash.values);
-    pcs_data_files_visit(scenario, hash_file, &hash);
+    digest.failed = pcs_data_files_visit(scenario, hash_file, &hash) == PCS_DATA_NO_MEMORY;
     if (hash.files_n > 0) {
         memcpy(digest.bytes, SHA256End(&hash.bytes, text), PCS_DIGEST_SIZE - 1);
         memcpy(digest.values, SHA256End(&hash.values, text), PCS_DIGEST_SIZE - 1);

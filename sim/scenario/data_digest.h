@@ -10,10 +10,11 @@
 #include "sim/base/version/stored_format.h"
 #include "sim/scenario/scenario.h"
 
-/** Each member is 16 hexadecimal digits, or PCS_NO_DATA. */
+/** Each text is 16 hexadecimal digits, or PCS_NO_DATA. */
 struct pcs_data_digest {
     char bytes[PCS_DIGEST_SIZE];  /**< of the files as they are; release 1.1.0 stored only this */
     char values[PCS_DIGEST_SIZE]; /**< of what was read from them, however they were saved */
+    bool failed; /**< there was no memory to find all files, so the texts are void */
 };
 
 static inline bool pcs_data_has_files(const struct pcs_data_digest *digest)
@@ -21,7 +22,10 @@ static inline bool pcs_data_has_files(const struct pcs_data_digest *digest)
     return strcmp(digest->bytes, PCS_NO_DATA) != 0;
 }
 
-/** Call @p visit for each data file until it returns nonzero. @return its last value */
+#define PCS_DATA_NO_MEMORY (-2)
+
+/** Call @p visit for each data file until it returns nonzero.
+ *  @return its last value, or PCS_DATA_NO_MEMORY */
 int pcs_data_files_visit(const struct pcs_scenario *scenario,
                          int (*visit)(void *context, const char *path), void *context);
 

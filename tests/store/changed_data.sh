@@ -34,6 +34,10 @@ own='platform: {file: platform.xml, hostfile: hosts.txt}'
 repeats platform.xml s/1us/9us/ "$own"
 repeats hosts.txt s/b/a/ "$own"
 repeats profile.txt s/1e9/1e6/ "$own"
+# The layout of the platform file does not hide a profile.
+echo '0 1e9' > "it's&more.txt"
+sed -i "s/\"profile.txt/\n  \"it's\&amp;more.txt/" platform.xml
+repeats "it's&more.txt" s/1e9/1e6/ "$own"
 repeats placement.txt '1s/0/1/; 2s/1/0/' 'placement: file, platform.placement_file: placement.txt'
 repeats layers.csv 's/16/32/; s/48/32/' 'collective.layers: layers.csv'
 repeats histogram.csv "\$d" 'workload.delay: {distribution: empirical, file: histogram.csv, unit: 1ms}'

@@ -124,6 +124,8 @@ enum pcs_status pcs_result_folder_open(struct pcs_result_folder *result, const c
     *result = (struct pcs_result_folder){.recorder = {.context = result, .row = take_row},
                                          .scenario = scenario,
                                          .data = pcs_data_digest(scenario)};
+    if (result->data.failed)
+        return PCS_FAIL(error, "out of memory");
     clock_gettime(CLOCK_MONOTONIC, &result->start);
     enum pcs_status status = pcs_folder_open(&result->folder, path, force, error);
     if (status != PCS_OK)

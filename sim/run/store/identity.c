@@ -52,6 +52,8 @@ int pcs_content_id(const struct pcs_scenario *scenario, const struct pcs_data_di
                    char id[PCS_RUN_ID_LENGTH + 1])
 {
     *id = '\0';
+    if (data->failed)
+        return -1;
     if (!pcs_data_has_files(data))
         return 0;
     return hash_scenario(scenario, PCS_FORM_CANONICAL, replace_by_digest, data->values, id);

@@ -202,9 +202,13 @@ static bool has_other_data(struct pcs_stored_scenario *stored, const struct pcs_
     struct pcs_manifest *then = &stored->manifest;
 
     /* The stored digest includes the policy's file, for which a replay has decisions.csv. */
-    if (scenario->collective.policy)
-        return pcs_data_files_visit(scenario, differs_from_manifest, then) != 0;
+    if (scenario->collective.policy) {
+        const int rc = pcs_data_files_visit(scenario, differs_from_manifest, then);
+        stored->notes.failed |= rc == PCS_DATA_NO_MEMORY;
+        return rc != 0;
+    }
     const struct pcs_data_digest now = pcs_data_digest(scenario);
+    stored->notes.failed |= now.failed;
     return then->values ? strcmp(then->values, now.values) != 0
                         : strcmp(then->data, now.bytes) != 0;
 }

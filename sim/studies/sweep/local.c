@@ -69,13 +69,13 @@ static bool is_as_planned(const struct work *work, const struct pcs_planned_run 
                           const struct pcs_scenario *scenario)
 {
     char id[PCS_RUN_ID_LENGTH + 1];
+    const struct pcs_data_digest data = pcs_data_digest(scenario);
 
-    if (pcs_scenario_run_id(scenario, id) < 0) {
+    if (data.failed || pcs_scenario_run_id(scenario, id) < 0) {
         pcs_notify(&work->request->notices, "out of memory" PCS_MEMORY_REMEDY);
         return false;
     }
-    return strcmp(id, run->id) == 0 &&
-           strcmp(pcs_data_digest(scenario).values, run->data.values) == 0;
+    return strcmp(id, run->id) == 0 && strcmp(data.values, run->data.values) == 0;
 }
 
 static void run_scenario(struct work *work, const struct pcs_planned_run *run,

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/run/policy/interpreter.h"
 #include "sim/run/policy/plan.h"
 #include "sim/run/policy/process.h"
 #include "sim/run/policy/source.h"
@@ -125,6 +126,22 @@ void pcs_policy_note_on_time(struct pcs_policy *p, int rank, uint32_t round)
     p->past.on_time_end[rank] = round + 1;
 }
 
+static int report_failure(struct pcs_policy *p, uint32_t round, const char *cause,
+                          bool has_answered)
+{
+    const char *file = p->scenario->policy_file;
+    const char *message = pcs_policy_process_last_message(p->process);
+    struct pcs_string details = {0};
+
+    if (*message)
+        pcs_string_add(&details, "; its last message was %s", pcs_quote(message).text);
+    if (!has_answered)
+        pcs_policy_advise(file, pcs_policy_process_has_failed_import(p->process), &details);
+    pcs_error_set(&p->error, "%s: round %" PRIu32 ": %s%s", file, round, cause,
+                  pcs_string_text(&details));
+    return pcs_string_fini(&details) < 0 ? pcs_error_set(&p->error, "out of memory") : -1;
+}
+
 static int ask_program(struct pcs_policy *p, struct pcs_policy_question question,
                        struct pcs_decision *decision)
 {
@@ -139,10 +156,7 @@ static int ask_program(struct pcs_policy *p, struct pcs_policy_question question
     if (line &&
         pcs_decision_read_answer(p->scenario, question.round, line, length, decision, &cause) == 0)
         return 0;
-    const char *message = pcs_policy_process_last_message(p->process);
-    return pcs_error_set(&p->error, "%s: round %" PRIu32 ": %s%s%s", p->scenario->policy_file,
-                         question.round, cause.text, *message ? "; its last message was " : "",
-                         *message ? pcs_quote(message).text : "");
+    return report_failure(p, question.round, cause.text, line != NULL);
 }
 
 const struct pcs_decision *pcs_policy_decided(const struct pcs_policy *p, uint32_t round)

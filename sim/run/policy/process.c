@@ -37,7 +37,7 @@ struct pcs_policy_process {
     size_t messages_n;      /* bytes since the latest question */
     char last_message[LAST_MESSAGE_SIZE];
     size_t last_message_n;
-    bool is_message_complete;
+    bool is_message_complete, has_failed_import;
 };
 
 static void close_descriptor(int *descriptor)
@@ -136,6 +136,11 @@ static void receive_output(struct pcs_policy_process *p)
             receive(p, OUTPUT, p->output + p->output_n, p->program.line_max - p->output_n);
 }
 
+static bool is_message(const struct pcs_policy_process *p, const char *text)
+{
+    return p->last_message_n == strlen(text) && memcmp(p->last_message, text, strlen(text)) == 0;
+}
+
 static void remember_message(struct pcs_policy_process *p, const char *bytes, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
@@ -148,6 +153,9 @@ static void remember_message(struct pcs_policy_process *p, const char *bytes, si
         p->is_message_complete = false;
         if (p->last_message_n + 1 < sizeof p->last_message)
             p->last_message[p->last_message_n++] = (unsigned char)bytes[i] < ' ' ? ' ' : bytes[i];
+        /* This need not be the last line: NumPy explains a failed import at length. */
+        p->has_failed_import |=
+            is_message(p, "ModuleNotFoundError:") || is_message(p, "ImportError:");
     }
 }
 
@@ -281,6 +289,7 @@ char *pcs_policy_process_ask(struct pcs_policy_process *p, const char *text, siz
     p->output_n -= p->answered_n;
     memmove(p->output, p->output + p->answered_n, p->output_n);
     p->answered_n = p->messages_n = 0;
+    p->has_failed_import = false;
     begin_input(p, text);
     char *end = await_line(p, error);
     p->unsent_n = 0;
@@ -297,6 +306,11 @@ const char *pcs_policy_process_last_message(struct pcs_policy_process *p)
     receive_messages(p);
     p->last_message[p->last_message_n] = '\0';
     return p->last_message;
+}
+
+bool pcs_policy_process_has_failed_import(const struct pcs_policy_process *p)
+{
+    return p->has_failed_import;
 }
 
 /* ---- the end --------------------------------------------------------------------------------- */

@@ -40,6 +40,9 @@ char *pcs_policy_process_ask(struct pcs_policy_process *process, const char *tex
 /** @return the last line that the program wrote to stderr, or "" */
 const char *pcs_policy_process_last_message(struct pcs_policy_process *process);
 
+/** @return whether Python has reported a failed import on stderr since the latest question */
+bool pcs_policy_process_has_failed_import(const struct pcs_policy_process *process);
+
 /** Send a short last text, close the program's input, and give it a few seconds to end. Blocks. */
 void pcs_policy_process_finish(struct pcs_policy_process *process, const char *text);
 

@@ -8,6 +8,7 @@
 
 #include "sim/base/text/growing_string.h"
 #include "sim/base/text/quantity.h"
+#include "sim/run/policy/interpreter.h"
 #include "sim/run/policy/plan.h"
 #include "sim/run/policy/process.h"
 
@@ -44,6 +45,8 @@ static const char *find_fault(const char *path)
     if (!pcs_policy_is_plan(path) && access(path, X_OK) < 0)
         return "not executable; expected a program after `chmod +x`, with a first line such as "
                "#!/usr/bin/env python3, or a table whose name ends in .csv";
+    if (!pcs_policy_is_plan(path) && pcs_policy_has_broken_first_line(path))
+        return PCS_POLICY_CRLF_FAULT;
     return NULL;
 }
 

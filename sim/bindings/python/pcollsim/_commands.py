@@ -99,7 +99,7 @@ def options(folder: Path, machine: Optional[str], overrides: Mapping[str, Any]) 
 
 
 def policy_option(policy: Optional[File]) -> list[str]:
-    return [] if policy is None else [f"--policy={os.fspath(policy)}"]
+    return [] if policy is None else [f"--policy={os.path.expanduser(policy)}"]
 
 
 def start_with_label(start: Callable[[Mapping[str, Any]], Output],
@@ -123,7 +123,7 @@ def write_scenario(scenario: Scenario, scratch: Path) -> str:
         path = scratch / "scenario.yaml"
         write(path, to_yaml({"format": 1, **scenario}))
         return str(path)
-    name = os.fspath(scenario)
+    name = os.path.expanduser(scenario)
     return f"./{name}" if name.startswith("-") else name
 
 
@@ -159,7 +159,7 @@ def scratch_directory() -> Iterator[Path]:
 def result_folder(output: Optional[File]) -> Iterator[tuple[Path, Callable[[object], object]]]:
     """Yields the folder, and a function that keeps a temporary folder as long as its argument."""
     if output is not None:
-        yield Path(output).absolute(), lambda result: None
+        yield Path(os.path.expanduser(output)).absolute(), lambda result: None
         return
     parent = Path(tempfile.mkdtemp(prefix="pcollsim-")).absolute()
     try:

@@ -8,13 +8,14 @@ import os
 import select
 import shlex
 import uuid
+import warnings
 from contextlib import ExitStack, suppress
 from pathlib import Path
 
 from . import Error
 from ._process import Process
 from ._streams import write_all
-from .policy import Past, Policy, RunInfo, _answer
+from .policy import Past, Policy, RunInfo, _answer, _label_warnings
 
 # A FIFO opens without waiting while it is also open in both directions, so the script cannot hang
 # if the caller has been killed.
@@ -73,6 +74,8 @@ class Relay:
             for question in members:
                 if run is None:
                     run = RunInfo(question)
+                    for warning in _label_warnings(run):
+                        warnings.warn(warning)
                 else:
                     write_all(self.answers.fileno(), self.ask(Past(run, question)))
 

@@ -1,11 +1,14 @@
 """Writes Python values as the YAML of scenarios, sweeps and overrides."""
 import json
+import math
 import os
 from collections.abc import Iterable, Mapping
 from typing import Any
 
 # The values of these keys name either something built in or a file.
 FILE_ENDINGS = {"preset": (".yaml", ".yml"), "layers": (".csv",)}
+# numpy.geomspace() goes through logarithms, so its error grows with the exponent.
+ROUNDING_ULPS = 64
 
 
 def names_file(key: str, text: str) -> bool:
@@ -15,15 +18,24 @@ def names_file(key: str, text: str) -> bool:
     return (last in ("file", "hostfile") or last.endswith("_file")) and text != ""
 
 
+def whole_if_near(value: float) -> float:
+    """A whole number of ranks or bytes may come from arithmetic, as in 1e6 or 7.999999999999999."""
+    if not abs(value) < 2**53:
+        return value
+    whole = round(value)
+    # A number next to 0 or 1 may be meant to stay inside an open interval.
+    tolerance = ROUNDING_ULPS * math.ulp(value) if whole > 1 else 0
+    return whole if abs(value - whole) <= tolerance else value
+
+
 def to_plain(value: Any, key: str = "") -> Any:
     """File names become absolute, because pcollsim would start them from the temporary file."""
     if isinstance(value, os.PathLike) or isinstance(value, str) and names_file(key, value):
-        return os.path.join(os.getcwd(), value)
+        return os.path.join(os.getcwd(), os.path.expanduser(value))
     if value is None or isinstance(value, (str, int)):
         return value
     if isinstance(value, float):
-        # A whole number of ranks or bytes may come from arithmetic, as in 1e6.
-        return int(value) if value.is_integer() and abs(value) < 2**53 else value
+        return whole_if_near(float(value))
     if isinstance(value, Mapping):
         return {str(name): to_plain(item, str(name)) for name, item in value.items()}
     if getattr(value, "shape", None) == ():

@@ -114,6 +114,14 @@ def _number_or_text(text: str) -> Any:
     return int(text) if text.lstrip("+-").isdigit() else float(text)
 
 
+def _label_warnings(run: RunInfo) -> list[str]:
+    """These words stay texts, because existing policies may compare them as such."""
+    return [f"warning: {key}={value} in the policy's label gives the text {value!r}, which is "
+            f"true in Python; write {key}=0 for a false value"
+            for key, value in run.parameters.items()
+            if value in ("False", "false", "FALSE", "None")]
+
+
 def _number(name: str, value: Any) -> float:
     """float() alone would also take a text and a truth value, including NumPy's."""
     is_truth = type(value) is bool or getattr(value, "dtype", None) == "bool"
@@ -177,6 +185,8 @@ def serve(function: Policy) -> None:
         for line in questions:
             if run is None:
                 run = RunInfo(json.loads(line))
+                for warning in _label_warnings(run):
+                    print(warning, file=sys.stderr)
             else:
                 _streams.write_all(answers, _answer(function, Past(run, json.loads(line))))
 

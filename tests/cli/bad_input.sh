@@ -46,7 +46,7 @@ collective:
   byts: 64
   kind: solo
 END
-for ranks in 0 -3 1e9 thirty 1000001 '""' 4.0; do
+for ranks in 0 -3 1e9 thirty 1000001 '""' 4.5; do
     scenario '1:8: .*ranks' << END
 ranks: $ranks
 collective: {kind: solo, bytes: 64}

@@ -7,3 +7,8 @@ foreach(name interface functions serve failures frames)
   endif()
   pcs_declare_test(python.${name} PARTS python ${tier})
 endforeach()
+
+# Inputs as users write them, through the commands and the package.
+pcs_add_python_test(python.yaml_forms yaml_forms.py PARTS python scenario sweep)
+pcs_add_python_test(python.unread_columns unread_columns.py PARTS python workloads import policies)
+pcs_add_python_test(python.habits habits.py PARTS python policies)

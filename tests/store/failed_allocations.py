@@ -43,6 +43,8 @@ CASES = {
     "workload": ["workload", "{distribution: lognormal, median: 1s, sigma: 0.3}", "--ranks", "4"],
     "model_notes": ["workload", "{distribution: where, steps: 900, of: {distribution: trace, "
                     "file: ../late.csv}}", "--samples", "80"],
+    "aliases": ["workload", "{distribution: sum, of: [&a {distribution: empirical, unit: 1ms, "
+                "file: ../weights.csv}, {<<: *a, unit: 2ms}]}", "--samples", "80"],
     "shipped": ["run", "corners", "--estimate"],
     "sweep_page": ["report", "../sweep", *PAGE],
     "sweep_table": ["report", "../sweep", "--detail"],
@@ -64,6 +66,7 @@ def write_inputs(directory):
             for step in range(60) for level in [draw.gauss(200, 15)] for rank in range(8)]
     (directory / "slow.csv").write_text("\n".join(["host,step,compute_ms", *slow, ""]))
     (directory / "late.csv").write_text("\n".join(["rank,step,compute_ms", *late, ""]))
+    (directory / "weights.csv").write_text("value,weight\n1,9\n2,1\n")
     (directory / "job.yaml").write_text(SCENARIO)
     (directory / "sweep.yaml").write_text(SWEEP)
     subprocess.run([BUILD / "pcollsim", "sweep", "sweep.yaml", "-o", "sweep"], cwd=directory,

@@ -208,6 +208,22 @@ static int label_mappings(struct pcs_dimension *dimension, const struct pcs_key_
                : 0;
 }
 
+void pcs_label_drop_member(struct pcs_string *label, const char *name)
+{
+    const char *text = pcs_string_text(label), *member = text;
+
+    while (strncmp(member, name, strlen(name)) != 0 || member[strlen(name)] != ':') {
+        member = strstr(member, ", ");
+        if (!member)
+            return;
+        member += 2;
+    }
+    const char *rest = strstr(member, ", ");
+    const int before = (int)(member - text);
+    pcs_string_set(label, "%.*s%s", rest || before == 0 ? before : before - 2, text,
+                   rest ? rest + 2 : "");
+}
+
 /* ---- all labels ------------------------------------------------------------------------------ */
 
 int pcs_labels_shorten(struct pcs_dimension *dimension)

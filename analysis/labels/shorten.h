@@ -10,6 +10,9 @@
  *  @return 0, or -1 when out of memory */
 int pcs_labels_shorten(struct pcs_dimension *dimension);
 
+/** Take a member out of the label of a mapping, as "kind" out of "kind: solo, drawn: 2". */
+void pcs_label_drop_member(struct pcs_string *label, const char *name);
+
 /**
  * Append a number to each label that repeats an earlier one.
  *

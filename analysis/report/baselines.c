@@ -276,6 +276,20 @@ static void collect_baselines(struct pairing *p, struct pcs_report *report)
         pcs_report_sort_members(report, &p->sets.items[ALL_BASELINES]);
 }
 
+/** The rows of one table are named by their ids. */
+static int refuse_rivals(const struct pcs_report *report, int run, struct pcs_error *error)
+{
+    const struct pcs_report_pair *pair = &report->pairs[run];
+    const bool are_rows = pcs_runs_share_table(pair->nearest, pair->rival);
+
+    return pcs_error_set(
+        error,
+        "%s: two baselines: %s and %s, expected one; these runs of kind %s differ in %s and fit "
+        "equally well, so keep only one of its settings or choose another baseline",
+        report->runs[run].path, are_rows ? pair->nearest->run_id : pair->nearest->path,
+        are_rows ? pair->rival->run_id : pair->rival->path, report->baseline, pair->differing_key);
+}
+
 int pcs_report_pair(struct pcs_report *report, struct pcs_error *error)
 {
     struct pairing p = {.report = report};
@@ -289,12 +303,7 @@ int pcs_report_pair(struct pcs_report *report, struct pcs_error *error)
         struct pcs_report_group *group = &report->groups[g];
         const int run = pcs_report_is_baseline(report, group) ? -1 : pair_group(&p, group);
         if (run >= 0 && report->options.baseline)
-            rc = pcs_error_set(
-                error,
-                "%s: two baselines: %s and %s, expected one; several runs of kind %s fit equally "
-                "well, so keep only one of its settings or choose another baseline",
-                report->runs[run].path, report->pairs[run].nearest->path,
-                report->pairs[run].rival->path, report->baseline);
+            rc = refuse_rivals(report, run, error);
     }
     free(p.fields.items);
     pcs_report_groups_fini(p.sets);

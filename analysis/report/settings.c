@@ -55,6 +55,15 @@ static bool has_label(const struct pcs_report *report)
     return false;
 }
 
+static bool has_other_model(const struct pcs_report *report)
+{
+    for (int i = 0; i < report->runs_n; i++) {
+        if (report->runs[i].has_other_model)
+            return true;
+    }
+    return false;
+}
+
 enum turn { IN_ORDER, LATE, LAST };
 
 /* With parameter servers, the steps usually follow from the arrivals. The keys of `output` change
@@ -85,23 +94,27 @@ static int find_keys(struct pcs_settings *settings, const struct pcs_report *rep
                 return -1;
         }
     }
-    return 0;
+    return has_other_model(report) ? add_key(settings, report, "platform.model") : 0;
 }
 
 /* SimGrid's options are in no scenario file that the user wrote, so they are named even where the
-   kind alone would tell the runs apart. So is a policy, with the kind that it acts on. */
-static bool is_always_named(const struct pcs_dimension *key, bool has_policy)
+   kind alone would tell the runs apart. So is a policy, with the kind that it acts on, and a
+   model that has replaced a preset's. */
+static bool is_always_named(const struct pcs_dimension *key, const struct pcs_report *report)
 {
     if (strcmp(key->key, PCS_POLICY_KEY) == 0 || strcmp(key->key, PCS_KIND_KEY) == 0)
-        return has_policy;
+        return has_label(report);
+    if (strcmp(key->key, "platform.model") == 0)
+        return has_other_model(report);
     return strcmp(key->key, PCS_SIMGRID_OPTIONS_KEY) == 0;
 }
 
-static int find_telling(struct pcs_settings *settings, struct pcs_classes *classes, bool has_policy)
+static int find_telling(struct pcs_settings *settings, struct pcs_classes *classes,
+                        const struct pcs_report *report)
 {
     for (int i = 0; i < settings->keys_n; i++) {
         if (!pcs_classes_differ_in(classes, &settings->keys[i]) &&
-            !is_always_named(&settings->keys[i], has_policy))
+            !is_always_named(&settings->keys[i], report))
             continue;
         settings->telling[settings->telling_n++] = &settings->keys[i];
         if (pcs_classes_split(classes, &settings->keys[i]) < 0)
@@ -110,30 +123,43 @@ static int find_telling(struct pcs_settings *settings, struct pcs_classes *class
     return 0;
 }
 
-/** Append a group's value of a key, with the key unless the value is a word: "solo", "ranks=64". */
-static void add_value(const struct pcs_settings *settings, const struct pcs_dimension *key,
-                      int group, struct pcs_string *text)
+void pcs_settings_label_value(const struct pcs_settings *settings, int k, int group,
+                              struct pcs_string *label)
 {
-    const struct pcs_key_level *level = pcs_dimension_level(key, group);
-    const char *label = pcs_string_text(&level->label);
+    const struct pcs_key_level *level = pcs_dimension_level(settings->telling[k], group);
+    const char *section = settings->telling[k]->key;
+    const size_t length = strlen(section);
 
-    if (*level->value && isalpha((unsigned char)*label) && strcmp(label, "true") != 0 &&
-        strcmp(label, "false") != 0)
-        pcs_string_add(text, "%s", label);
-    else
-        pcs_string_add(text, "%s=%s", pcs_settings_short_name(settings, key), label);
+    pcs_string_set(label, "%s", *level->value ? pcs_string_text(&level->label) : "");
+    for (int i = 0; i < k; i++) {
+        const char *key = settings->telling[i]->key;
+        if (strncmp(key, section, length) == 0 && key[length] == '.')
+            pcs_label_drop_member(label, key + length + 1);
+    }
+}
+
+/** Append a group's value of a key, with the key unless the value is a word: "solo", "ranks=64". */
+static void add_value(const struct pcs_settings *settings, int k, int group,
+                      struct pcs_string *text)
+{
+    struct pcs_string value = {0};
+
+    pcs_settings_label_value(settings, k, group, &value);
+    const char *label = pcs_string_text(&value);
+    if (isalpha((unsigned char)*label) && strcmp(label, "true") != 0 && strcmp(label, "false") != 0)
+        pcs_label_append(text, label);
+    else if (*label)
+        pcs_string_add(text, "%s%s=%s", pcs_string_separator(text, ", "),
+                       pcs_settings_short_name(settings, settings->telling[k]), label);
+    text->failed |= pcs_string_fini(&value) < 0;
 }
 
 static void label_groups(const struct pcs_settings *settings, struct pcs_classes *classes)
 {
     for (int group = 0; group < classes->items_n; group++) {
         struct pcs_string *label = &classes->labels[group];
-        for (int k = 0; k < settings->telling_n; k++) {
-            if (!*pcs_dimension_level(settings->telling[k], group)->value)
-                continue;
-            pcs_string_add(label, "%s", pcs_string_separator(label, ", "));
-            add_value(settings, settings->telling[k], group, label);
-        }
+        for (int k = 0; k < settings->telling_n; k++)
+            add_value(settings, k, group, label);
         if (label->length == 0 && classes->items_n > 1)
             pcs_string_add(label, "default");
     }
@@ -141,7 +167,7 @@ static void label_groups(const struct pcs_settings *settings, struct pcs_classes
 
 int pcs_settings_init(struct pcs_settings *settings, const struct pcs_report *report)
 {
-    const size_t keys_max = (size_t)report->varied_n + 4;
+    const size_t keys_max = (size_t)report->varied_n + 5;
     struct pcs_classes classes;
     int rc = pcs_classes_init(&classes, report->groups_n);
 
@@ -150,7 +176,7 @@ int pcs_settings_init(struct pcs_settings *settings, const struct pcs_report *re
                               .telling = calloc(keys_max, sizeof *settings->telling),
                               .has_servers = pcs_runs_have_servers(report->runs, report->runs_n)};
     if (rc < 0 || !settings->keys || !settings->telling || find_keys(settings, report) < 0 ||
-        find_telling(settings, &classes, has_label(report)) < 0) {
+        find_telling(settings, &classes, report) < 0) {
         pcs_classes_fini(&classes);
         return -1;
     }

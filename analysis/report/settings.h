@@ -26,6 +26,11 @@ struct pcs_settings {
 int pcs_settings_init(struct pcs_settings *settings, const struct pcs_report *report);
 void pcs_settings_fini(struct pcs_settings *settings);
 
+/** Set @p label to a group's value of the telling key @p k, or to "" if it has none. A section
+ *  does not repeat the earlier telling keys, such as the kind. */
+void pcs_settings_label_value(const struct pcs_settings *settings, int k, int group,
+                              struct pcs_string *label);
+
 /** @return the last word of a key, such as "drawn" of collective.drawn */
 const char *pcs_settings_short_name(const struct pcs_settings *settings,
                                     const struct pcs_dimension *key);

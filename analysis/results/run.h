@@ -68,6 +68,7 @@ struct pcs_run {
      *  cover the file of a policy. */
     char data_bytes[PCS_DIGEST_SIZE], data_values[PCS_DIGEST_SIZE];
     struct pcs_policy_identity policy; /**< of a result folder */
+    bool has_other_model; /**< it is a row whose `platform.model` has replaced that of its preset */
     bool has_fixed_delays; /**< it is known that every seed would replay the same trace */
     bool has_seed_files;   /**< it is known that its seed chose a data file */
 };

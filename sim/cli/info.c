@@ -1,6 +1,7 @@
 /*
  * pcollsim info: what scenario files can say, what comes with the program, and versions.
  */
+#include <stdlib.h>
 #include <string.h>
 
 #include <gsl/gsl_version.h>
@@ -13,6 +14,7 @@
 #include "sim/cli/data_files.h"
 #include "sim/scenario/costs.h"
 #include "sim/scenario/keys/key.h"
+#include "sim/scenario/network/cluster_name.h"
 #include "workloads/distribution.h"
 
 /* ---- keys -------------------------------------------------------------------------------------
@@ -93,22 +95,67 @@ static int print_meant(const char *word)
 /* ---- sections ---------------------------------------------------------------------------------
  */
 
+static void print_distribution(const struct pcs_distribution *one)
+{
+    printf("  %-14s%s\n", one->name, one->help);
+    for (int i = 0; one->parameters[i].name; i++) {
+        const struct pcs_delay_parameter *parameter = &one->parameters[i];
+        printf("      %-12s%s", parameter->name, parameter->help);
+        if (parameter->kind == PCS_PARAMETER_NUMBER || parameter->kind == PCS_PARAMETER_VALUE)
+            printf("; %s, %s",
+                   parameter->is_time                              ? "a time such as 1ms"
+                   : parameter->max == 1 && one != &pcs_correlated ? "a probability"
+                                                                   : "a number",
+                   parameter->is_positive ? "above 0" : "0 or more");
+        puts(parameter->kind == PCS_PARAMETER_VALUE ? "; or a model" : "");
+    }
+}
+
 static void print_distributions(void)
 {
+    for (const struct pcs_distribution *const *one = pcs_distributions(); *one; one++)
+        print_distribution(*one);
+}
+
+/** The delay model and the values of keys that @p word names. @return how many */
+static int print_values(const char *word)
+{
+    int n = 0;
+
     for (const struct pcs_distribution *const *one = pcs_distributions(); *one; one++) {
-        printf("  %-14s%s\n", (*one)->name, (*one)->help);
-        for (int i = 0; (*one)->parameters[i].name; i++) {
-            const struct pcs_delay_parameter *parameter = &(*one)->parameters[i];
-            printf("      %-12s%s", parameter->name, parameter->help);
-            if (parameter->kind == PCS_PARAMETER_NUMBER || parameter->kind == PCS_PARAMETER_VALUE)
-                printf("; %s, %s",
-                       parameter->is_time                               ? "a time such as 1ms"
-                       : parameter->max == 1 && *one != &pcs_correlated ? "a probability"
-                                                                        : "a number",
-                       parameter->is_positive ? "above 0" : "0 or more");
-            puts(parameter->kind == PCS_PARAMETER_VALUE ? "; or a model" : "");
+        if (strcmp((*one)->name, word) == 0) {
+            print_distribution(*one);
+            n++;
         }
     }
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        for (const struct pcs_name *name = key->names; name && name->name; name++) {
+            if (strcmp(name->name, word) == 0) {
+                printf("  %s: %s\n      %s\n", key->path, word,
+                       *name->help ? name->help : key->help);
+                n++;
+            }
+        }
+    }
+    return n;
+}
+
+/** @return whether @p word is a key, a value, a delay model or a cluster */
+static bool print_entries(const char *word)
+{
+    const int keys_n = print_meant(word);
+
+    if (keys_n + print_values(word) > 0)
+        return true;
+    char *path = pcs_cluster_preset_file(word), line[256];
+    FILE *in = path ? fopen(path, "re") : NULL;
+    free(path);
+    if (!in)
+        return false;
+    while (fgets(line, sizeof line, in))
+        fputs(line, stdout);
+    fclose(in);
+    return true;
 }
 
 static void print_per_byte(const char *name, double seconds)
@@ -186,7 +233,7 @@ static int run(void *parsed, int operands_n, char **operands)
         for (; section->name; section++)
             printf("pcollsim info %-15s%s\n", section->name, section->title);
         printf("pcollsim info %-15s%s\n", "KEY",
-               "a key such as collective.kind, or a section such as train");
+               "a key, a section or a value, such as kind, train or solo");
         return PCS_EXIT_GOOD;
     }
     while (section->name && strcmp(section->name, operands[0]) != 0)
@@ -195,7 +242,7 @@ static int run(void *parsed, int operands_n, char **operands)
         section->print();
     else if (section->folder)
         return pcs_input_files_print(section->folder) < 0 ? PCS_EXIT_BAD : PCS_EXIT_GOOD;
-    else if (print_meant(operands[0]) == 0)
+    else if (!print_entries(operands[0]))
         return pcs_usage_refuse(&pcs_command_info.usage,
                                 "%s is no section and no key; `pcollsim info` lists the sections",
                                 operands[0]);

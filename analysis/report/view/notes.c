@@ -72,6 +72,38 @@ void pcs_report_note_revision(const struct pcs_report *report, struct pcs_words 
                                : "");
 }
 
+/** @return a varied key that a later varied section erased in releases up to 1.3.0, or NULL */
+static const char *find_erased_axis(const struct pcs_run *run)
+{
+    const struct pcs_yaml_key *axes = run->scenario.items;
+
+    if (run->summary.metrics_revision != PCS_UNKNOWN ||
+        (run->planned && pcs_yaml_find(&run->planned->keys, "collective.kind")))
+        return NULL; /* A later release has written its labels. */
+    for (int later = 1; later < run->swept_n; later++) {
+        const size_t length = strlen(axes[later].path);
+        for (int i = 0; *axes[later].text && i < later; i++) {
+            if (*axes[i].text && strncmp(axes[i].path, axes[later].path, length) == 0 &&
+                axes[i].path[length] == '.')
+                return axes[i].path;
+        }
+    }
+    return NULL;
+}
+
+void pcs_report_note_labels(const struct pcs_report *report, struct pcs_words *notes)
+{
+    const char *key = NULL;
+
+    for (int i = 0; !key && i < report->runs_n; i++)
+        key = find_erased_axis(&report->runs[i]);
+    if (key)
+        pcs_words_add(notes,
+                      "Note: The values of %s may not be those that ran, because releases up to "
+                      "1.3.0 let a varied section replace them. Run the sweep again.",
+                      key);
+}
+
 void pcs_report_note_buckets(const struct pcs_report *report, struct pcs_words *notes)
 {
     int n = 0;

@@ -26,6 +26,9 @@ void pcs_report_note_losses(const struct pcs_report *report, struct pcs_words *n
 /** Say if runs from before PCS_METRICS_REVISION could not be corrected. */
 void pcs_report_note_revision(const struct pcs_report *report, struct pcs_words *notes);
 
+/** Whether an earlier release may have stored false values of a varied key. */
+void pcs_report_note_labels(const struct pcs_report *report, struct pcs_words *notes);
+
 /** Explain the mark of a speedup whose baseline has other buckets. */
 void pcs_report_note_buckets(const struct pcs_report *report, struct pcs_words *notes);
 

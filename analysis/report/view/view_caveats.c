@@ -84,6 +84,7 @@ int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_repo
         if (findings[caveat].example && add_sentences(report, view, caveat, &findings[caveat]) < 0)
             return -1;
     }
+    pcs_report_note_labels(report, &view->decisive);
     pcs_report_note_losses(report, &view->decisive);
     pcs_report_note_left_over(report, view->settings.labels, &view->decisive);
     pcs_report_note_buckets(report, &view->minor);

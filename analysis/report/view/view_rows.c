@@ -22,8 +22,10 @@ static void name_row(const struct pcs_settings *settings, int group, struct pcs_
     if (settings->telling_n == 0)
         pcs_string_add(name, "%s", pcs_dimension_level(settings->keys, group)->value);
     for (int k = 0; k < settings->telling_n; k++) {
-        const struct pcs_key_level *level = pcs_dimension_level(settings->telling[k], group);
-        pcs_label_append(name, *level->value ? pcs_string_text(&level->label) : "-");
+        struct pcs_string value = {0};
+        pcs_settings_label_value(settings, k, group, &value);
+        pcs_label_append(name, value.length > 0 ? pcs_string_text(&value) : "-");
+        name->failed |= pcs_string_fini(&value) < 0;
     }
 }
 

@@ -5,6 +5,7 @@
 #include <stddef.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "analysis/report/report.h"
 #include "analysis/report/report_wide.h"
@@ -232,6 +233,18 @@ static bool read_warmup(const char *text, struct pcs_measure_options *measure)
     return true;
 }
 
+static void mention_format(const struct report_options *values)
+{
+    const char *ending = values->output && !values->format ? strrchr(values->output, '.') : NULL;
+    const bool is_page =
+        ending && (strcasecmp(ending, ".html") == 0 || strcasecmp(ending, ".htm") == 0);
+
+    if (is_page || (ending && strcasecmp(ending, ".csv") == 0))
+        fprintf(stderr, "pcollsim report: note: %s holds a table as plain text; add %s\n",
+                values->output,
+                is_page ? "--format html for a page" : "--format wide or --format csv for CSV");
+}
+
 static int run(void *parsed, int paths_n, char **paths)
 {
     const struct report_options *values = parsed;
@@ -257,6 +270,8 @@ static int run(void *parsed, int paths_n, char **paths)
         values->detail || values->plots || format->write == pcs_report_csv;
     setlocale(LC_CTYPE, ""); /* names of folders, in the terminal's own characters */
     code = fill(&report, paths_n, paths) < 0 ? PCS_EXIT_BAD : write_all(&report, format, values);
+    if (code == PCS_EXIT_GOOD)
+        mention_format(values);
     pcs_report_fini(&report);
     return code;
 }

@@ -20,6 +20,12 @@ static bool may_matter(const struct pcs_logs *logs, const char *name)
                                               : !pcs_column_is_among(name, OWN_COLUMNS);
 }
 
+/* The importer knows these times, and so leaves one out only if another includes it. */
+static bool is_known_time(const struct pcs_log_metric *metric)
+{
+    return metric->name.role >= PCS_LOG_WHOLE && metric->name.role < PCS_LOG_PART;
+}
+
 static struct pcs_unread_columns find_unread(const struct pcs_logs *logs, const struct pcs_log *log)
 {
     const uint64_t used = logs->own.plus | logs->own.minus | logs->arrivals;
@@ -32,7 +38,9 @@ static struct pcs_unread_columns find_unread(const struct pcs_logs *logs, const 
     }
     for (int i = 0; i < log->series_n; i++) {
         const struct pcs_log_series *series = &log->series[i];
-        is_read[series->column] |= series->metric >= 0 && (used & pcs_bit(series->metric));
+        is_read[series->column] |=
+            series->metric >= 0 &&
+            ((used & pcs_bit(series->metric)) || is_known_time(&logs->metrics[series->metric]));
     }
     for (int i = 0; i < log->sheet->columns_n; i++) {
         const char *name = log->sheet->columns[i].name;

@@ -17,6 +17,7 @@ struct subject {
     const struct pcs_scenario *scenario;
     const struct pcs_node *root;
     struct pcs_error *error;
+    const char **refused;
 };
 
 static int refuse(const struct subject *subject, const char *path, const char *text)
@@ -24,6 +25,7 @@ static int refuse(const struct subject *subject, const char *path, const char *t
     const struct pcs_node *node = pcs_node_at(subject->root, path);
     const bool is_text = node && node->kind == PCS_NODE_SCALAR;
 
+    *subject->refused = path;
     return pcs_error_at(subject->error, pcs_place_of(subject->root, path), "%s: %s%s%s", path,
                         is_text ? pcs_quote(node->text).text : "", is_text ? ": " : "", text);
 }
@@ -346,9 +348,9 @@ static int check_policy(const struct subject *subject)
 }
 
 int pcs_scenario_check(const struct pcs_scenario *scenario, const struct pcs_node *root,
-                       struct pcs_error *error)
+                       const char **refused, struct pcs_error *error)
 {
-    const struct subject subject = {scenario, root, error};
+    const struct subject subject = {scenario, root, error, refused};
 
     return check_with(&subject, pcs_servers_find_misfit) < 0 || check_policy(&subject) < 0 ||
                    check_training(&subject) < 0 || check_network(&subject) < 0 ||

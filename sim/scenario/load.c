@@ -17,6 +17,7 @@
 #include "sim/scenario/keys/key_use.h"
 #include "sim/scenario/network/cluster.h"
 #include "sim/scenario/schedule_file/schedule_file.h"
+#include "sim/scenario/short_forms.h"
 #include "sim/scenario/skipped_times.h"
 #include "sim/scenario/stored.h"
 #include "workloads/gradient_table.h"
@@ -67,6 +68,8 @@ int pcs_scenario_override(struct pcs_document *document, struct pcs_node *root, 
         return report_unknown(value->place, path, error);
     if (pcs_node_is_null(value))
         return pcs_error_at(error, value->place, "%s: no value; expected one", path);
+    if (pcs_short_forms_expand(document, root, error) < 0)
+        return -1;
     for (int i = 0; key && i < PCS_KEY_OTHERS_MAX; i++) {
         if (key->excludes[i])
             pcs_node_remove(root, key->excludes[i]);
@@ -76,22 +79,29 @@ int pcs_scenario_override(struct pcs_document *document, struct pcs_node *root, 
     return pcs_node_put(document, root, path, value, true, error);
 }
 
+const struct pcs_node *pcs_setting_parse(struct pcs_document *document, const char *text,
+                                         struct pcs_phrase *path, struct pcs_error *error)
+{
+    const size_t length = strcspn(text, "=");
+    struct pcs_phrase name = {"--set "};
+
+    pcs_phrase_add(&name, "%s", text);
+    pcs_phrase_add(path, "%.*s", (int)length, text);
+    const struct pcs_node *value =
+        pcs_document_parse(document, name.text, text + length + (text[length] == '='), error);
+    if (!value || (length > 0 && text[length]))
+        return value;
+    pcs_error_at(error, value->place, "no %s; expected KEY=VALUE", text[length] ? "key" : "\"=\"");
+    return NULL;
+}
+
 int pcs_scenario_set(struct pcs_document *document, struct pcs_node *root, const char *text,
                      struct pcs_error *error)
 {
-    const size_t length = strcspn(text, "=");
-    struct pcs_phrase name = {"--set "}, path = {""};
+    struct pcs_phrase path = {""};
+    const struct pcs_node *value = pcs_setting_parse(document, text, &path, error);
 
-    pcs_phrase_add(&name, "%s", text);
-    pcs_phrase_add(&path, "%.*s", (int)length, text);
-    const struct pcs_node *value =
-        pcs_document_parse(document, name.text, text + length + (text[length] == '='), error);
-    if (!value)
-        return -1;
-    if (length == 0 || !text[length])
-        return pcs_error_at(error, value->place, "no %s; expected KEY=VALUE",
-                            text[length] ? "key" : "\"=\"");
-    return pcs_scenario_override(document, root, path.text, value, error);
+    return value ? pcs_scenario_override(document, root, path.text, value, error) : -1;
 }
 
 /* ---- keys --------------------------------------------------------------------------------- */
@@ -108,14 +118,14 @@ static int add_line(char **lines, const char *line)
     return 0;
 }
 
-static int tell(struct pcs_scenario *scenario, const char *line)
+int pcs_scenario_tell(struct pcs_scenario *scenario, const char *line)
 {
     return add_line(&scenario->left_out, line);
 }
 
 static int tell_of_data(struct pcs_scenario *scenario, const char *line)
 {
-    return add_line(&scenario->data_notes, line) < 0 ? -1 : tell(scenario, line);
+    return add_line(&scenario->data_notes, line) < 0 ? -1 : pcs_scenario_tell(scenario, line);
 }
 
 static int check_excluded(const struct pcs_key *key, const struct pcs_node *node,
@@ -142,8 +152,39 @@ static int read_given(struct pcs_document *document, const struct pcs_key *key,
     return node ? pcs_key_read(key, node, scenario, error) : pcs_error_set(error, "out of memory");
 }
 
+/* @return 0 if the key is left out, or -1 with @p error */
+static int take_misfit(const struct pcs_load_context *context, const struct pcs_misfit *misfit,
+                       struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    if (context->on_misfit)
+        return context->on_misfit(context->listener, misfit, error);
+    if (misfit->is_refused)
+        return -1;
+    return pcs_scenario_tell(scenario, misfit->notice.text) < 0
+               ? pcs_error_set(error, "out of memory")
+               : 0;
+}
+
+static int check_keys(const struct pcs_node *root, const struct pcs_load_context *context,
+                      struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    struct pcs_misfit misfit = {.is_refused = true, .is_by_kind = true};
+
+    if (pcs_scenario_check(scenario, root, &misfit.path, error) == 0)
+        return 0;
+    const struct pcs_key *key = misfit.path ? pcs_key_find(misfit.path) : NULL;
+    if (key && key->is_refused_if_idle) {
+        pcs_error_at(&misfit.notice, pcs_place_of(root, key->path),
+                     "%s is left out: it applies to no such rule of kind %s", key->path,
+                     pcs_kind_name(scenario->collective.kind));
+        (void)take_misfit(context, &misfit, scenario, error);
+    }
+    return -1;
+}
+
 static int read_key(struct pcs_document *document, struct pcs_node *root, const struct pcs_key *key,
-                    struct pcs_scenario *scenario, struct pcs_error *error)
+                    const struct pcs_load_context *context, struct pcs_scenario *scenario,
+                    struct pcs_error *error)
 {
     const struct pcs_node *node = pcs_node_at(root, key->path);
     const bool applies = pcs_scenario_meets(scenario, key->applies);
@@ -151,16 +192,14 @@ static int read_key(struct pcs_document *document, struct pcs_node *root, const 
     char by_kind[PCS_KIND_SETTING_SIZE];
 
     if (node) {
-        const enum pcs_key_use use = pcs_key_find_use(key, node, root, scenario, error);
-        if (use == PCS_KEY_REFUSED)
-            return -1;
-        if (use == PCS_KEY_USED)
+        struct pcs_misfit misfit;
+        if (pcs_key_is_used(key, node, root, scenario, &misfit, error))
             return check_excluded(key, node, root, error) < 0
                        ? -1
                        : read_given(document, key, node, scenario, error);
+        if (take_misfit(context, &misfit, scenario, error) < 0)
+            return -1;
         pcs_node_remove(root, key->path);
-        if (tell(scenario, error->text) < 0)
-            return pcs_error_set(error, "out of memory");
     }
     for (int i = 0; i < 2 && key->special[i].value; i++)
         standard =
@@ -199,7 +238,7 @@ static int tell_repeated(struct pcs_scenario *s, struct pcs_error *error)
     for (int i = 0; i < 2; i++) {
         const char *line = pcs_delay_spec_tell(models[i], s->ranks * pcs_drawn_gpus(s),
                                                pcs_gradients_per_rank(s), error);
-        if ((line && tell(s, line) < 0) || note_import_warnings(s, models[i]) < 0)
+        if ((line && pcs_scenario_tell(s, line) < 0) || note_import_warnings(s, models[i]) < 0)
             return pcs_error_set(error, "out of memory");
     }
     if (note_import_warnings(s, &s->message_delay) < 0 ||
@@ -216,7 +255,7 @@ static int note_delay_models(struct pcs_scenario *s, struct pcs_error *error)
     pcs_scenario_note_skipped_times(s, &notes);
     int rc = notes.failed ? -1 : 0;
     for (int i = 0; rc == 0 && i < notes.items_n; i++)
-        rc = tell(s, notes.items[i]);
+        rc = pcs_scenario_tell(s, notes.items[i]);
     pcs_words_fini(&notes);
     return rc < 0 ? pcs_error_set(error, "out of memory") : 0;
 }
@@ -244,7 +283,7 @@ static int note_changed_defaults(struct pcs_scenario *s, const struct pcs_source
                      schedule_differs ? "collective.schedule: auto" : "");
     else
         return 0;
-    return tell(s, error->text) < 0 ? pcs_error_set(error, "out of memory") : 0;
+    return pcs_scenario_tell(s, error->text) < 0 ? pcs_error_set(error, "out of memory") : 0;
 }
 
 static int note_layer_totals(struct pcs_scenario *s, struct pcs_error *error)
@@ -255,7 +294,7 @@ static int note_layer_totals(struct pcs_scenario *s, struct pcs_error *error)
         return 0;
     pcs_error_set(error, "%s:%d: note: the row of totals is left out", s->collective.layers,
                   layers->total_line);
-    return tell(s, error->text) < 0 ? pcs_error_set(error, "out of memory") : 0;
+    return pcs_scenario_tell(s, error->text) < 0 ? pcs_error_set(error, "out of memory") : 0;
 }
 
 static int read_gradient_file(struct pcs_scenario *s, const struct pcs_node *root,
@@ -283,16 +322,14 @@ static int read_schedule_file(struct pcs_scenario *s, struct pcs_error *error)
     return c->schedule_table ? 0 : -1;
 }
 
-static int read_tree(struct pcs_document *document, struct pcs_node *root,
+static int read_keys(struct pcs_document *document, struct pcs_node *root,
+                     const struct pcs_load_context *context,
                      const struct pcs_stored_scenario *stored, struct pcs_scenario *scenario,
                      struct pcs_error *error)
 {
     struct pcs_compat_defaults defaults;
 
-    if (pcs_node_expect(root, PCS_NODE_MAPPING,
-                        "a mapping with the keys ranks and collective at least", error) < 0 ||
-        pcs_cluster_merge(document, root, scenario, error) < 0 ||
-        pcs_compat_translate_scenario(document, root, &defaults, error) < 0 ||
+    if (pcs_compat_translate_scenario(document, root, &defaults, error) < 0 ||
         pcs_keys_check_known(root, "", error) < 0)
         return -1;
     if (pcs_node_at(root, "platform.file") || pcs_node_at(root, "platform.hostfile"))
@@ -301,16 +338,35 @@ static int read_tree(struct pcs_document *document, struct pcs_node *root,
         if (pcs_stored_scenario_omits_zero(stored, root, key) && !pcs_node_at(root, key->path) &&
             pcs_scenario_meets(scenario, key->applies))
             memset((char *)scenario + key->offset, 0, key->size);
-        else if (read_key(document, root, key, scenario, error) < 0)
+        else if (read_key(document, root, key, context, scenario, error) < 0)
             return -1;
     }
     if (pcs_scenario_complete(scenario, root, error) < 0 ||
-        pcs_scenario_check(scenario, root, error) < 0 || read_schedule_file(scenario, error) < 0 ||
+        check_keys(root, context, scenario, error) < 0 || read_schedule_file(scenario, error) < 0 ||
         read_gradient_file(scenario, root, error) < 0 || note_layer_totals(scenario, error) < 0 ||
         pcs_drawn_nodes_find(scenario, error) < 0 || note_delay_models(scenario, error) < 0 ||
         note_changed_defaults(scenario, root->place.source, &defaults, error) < 0)
         return -1;
     return tell_repeated(scenario, error);
+}
+
+static int read_tree(struct pcs_document *document, struct pcs_node *root,
+                     const struct pcs_load_context *context,
+                     const struct pcs_stored_scenario *stored, struct pcs_scenario *scenario,
+                     struct pcs_error *error)
+{
+    const struct pcs_node *replaced_model = NULL;
+
+    if (pcs_node_expect(root, PCS_NODE_MAPPING,
+                        "a mapping with the keys ranks and collective at least", error) < 0 ||
+        pcs_cluster_merge(document, root, scenario, &replaced_model, error) < 0)
+        return -1;
+    const int rc = read_keys(document, root, context, stored, scenario, error);
+    if (replaced_model)
+        pcs_cluster_say_replaced(root, replaced_model, rc < 0, error);
+    if (rc == 0 && replaced_model && pcs_scenario_tell(scenario, error->text) < 0)
+        return pcs_error_set(error, "out of memory");
+    return rc;
 }
 
 static int note_stored_data(struct pcs_stored_scenario *stored, struct pcs_scenario *scenario,
@@ -334,10 +390,12 @@ int pcs_scenario_load_tree(struct pcs_document *document, struct pcs_node *root,
                                       pcs_seed_files_stated_seed(root) + context.later_seeds,
                                   .cache = context.cache};
     struct pcs_stored_scenario stored = {.is_unedited = false};
-    int rc = pcs_stored_scenario_open(&stored, document, root, loaded.seed_files.seed) < 0 ||
-                     pcs_seed_files_expand(&loaded.seed_files, document, root) < 0
-                 ? pcs_error_set(error, "out of memory")
-                 : read_tree(document, root, &stored, &loaded, error);
+    int rc =
+        pcs_short_forms_expand(document, root, error) < 0 ||
+                pcs_stored_scenario_open(&stored, document, root, loaded.seed_files.seed) < 0 ||
+                pcs_seed_files_expand(&loaded.seed_files, document, root) < 0
+            ? pcs_error_set(error, "out of memory")
+            : read_tree(document, root, &context, &stored, &loaded, error);
 
     if (rc == 0)
         rc = note_stored_data(&stored, &loaded, error);

@@ -5,6 +5,7 @@
 #define PCS_SCENARIO_LOAD_H
 
 #include "sim/base/text/yaml.h"
+#include "sim/scenario/keys/key_use.h"
 #include "sim/scenario/scenario.h"
 
 /** The format of the note for a file without the key `format`; %s names what implied format 0. */
@@ -24,7 +25,11 @@
 int pcs_scenario_override(struct pcs_document *document, struct pcs_node *root, const char *path,
                           const struct pcs_node *value, struct pcs_error *error);
 
-/** The same for a text "KEY=VALUE", as given to --set. */
+/** Read a text "KEY=VALUE". @return its value, or NULL with @p error */
+const struct pcs_node *pcs_setting_parse(struct pcs_document *document, const char *text,
+                                         struct pcs_phrase *path, struct pcs_error *error);
+
+/** Override with a text "KEY=VALUE", as given to --set. */
 int pcs_scenario_set(struct pcs_document *document, struct pcs_node *root, const char *text,
                      struct pcs_error *error);
 
@@ -32,7 +37,14 @@ int pcs_scenario_set(struct pcs_document *document, struct pcs_node *root, const
 struct pcs_load_context {
     uint64_t later_seeds;         /**< is added to the scenario's seed */
     struct pcs_data_cache *cache; /**< may be NULL */
+    /** Hears of each key that does not apply, in place of the scenario's notices; may be NULL.
+     *  @return 0, or -1 to end the loading */
+    int (*on_misfit)(void *listener, const struct pcs_misfit *misfit, struct pcs_error *error);
+    void *listener;
 };
+
+/** Add a line to the notices of a scenario. @return 0, or -1 when out of memory */
+int pcs_scenario_tell(struct pcs_scenario *scenario, const char *line);
 
 /** Load the scenario whose tree is @p root, in @p document; the tree is changed. As
  *  pcs_scenario_load() */
@@ -52,9 +64,10 @@ int pcs_scenario_load_tree(struct pcs_document *document, struct pcs_node *root,
 int pcs_scenario_complete(struct pcs_scenario *scenario, const struct pcs_node *root,
                           struct pcs_error *error);
 
-/** Check what keys, each good for itself, must be to each other. @return as above */
+/** Check what keys, each good for itself, must be to each other.
+ *  @param refused  may be set to the key that is refused. @return as above */
 int pcs_scenario_check(const struct pcs_scenario *scenario, const struct pcs_node *root,
-                       struct pcs_error *error);
+                       const char **refused, struct pcs_error *error);
 
 /** The place of a key in the tree; if it is not there, of its section, or of the whole. */
 struct pcs_place pcs_place_of(const struct pcs_node *root, const char *path);

@@ -13,7 +13,8 @@ for file in "$PCS_SOURCE"/workloads/sweeps/*.yaml; do
     name=$(basename "$file" .yaml)
     call 0 sweep "$file" --list
     [ "$(wc -l < out)" = "${runs[$name]:-none}" ] || fail "$name has $(wc -l < out) runs, not ${runs[$name]:-known}"
-    grep -qF "| \`$name\` |" "$PCS_SOURCE/docs/guides/sweeps.md" || fail "docs/guides/sweeps.md says nothing of $name"
+    call 0 info sweeps
+    says out "^  $name +[A-Z]"
 done
 
 # reduced NAME RUNS HEADLINE HEADINGS SED...: the sweep made smaller by sed, and what it prints

@@ -157,10 +157,14 @@ class Sweep(Case):
             self.assertEqual([row["active_min"] == "4" for row in read(sweep.path / "results.csv")],
                              waits_for_all)
 
-    def test_every_kind_with_a_policy_is_known(self):
-        from pcollsim._sweep_file import POLICY_KINDS
-        with self.fails(f"kind: {', '.join(POLICY_KINDS[:-1])} or {POLICY_KINDS[-1]}$"):
-            pcollsim.run("microbench", set={"collective.kind": "sync", "collective.policy": "a"})
+    def test_overrides_follow_the_rules_of_sweep_files(self):
+        sections = [{"kind": kind, "bytes": 8} for kind in ("sync", "quorum", "parameter-server")]
+        with self.assertWarnsRegex(UserWarning, "max_staleness is left out"):
+            sweep = pcollsim.sweep(JOB, set={"collective.max_staleness": 1, "steps": 200},
+                                   vary={"collective.arrivals": [1, 2], "collective": sections})
+        rows = read(sweep.path / "results.csv")
+        self.assertEqual([row["collective.arrivals"] for row in rows], ["", "1", "1", "2", "2"])
+        self.assertEqual(rows[1]["staleness_max"], "1")
 
     def test_a_function_is_refused(self):
         with self.fails("only a file as its policy: its runs are parallel"):

@@ -57,7 +57,8 @@ static const struct bad bads[] = {
      "gradients, workload, costs, output"},
     {BAD("frobnicate: 5"), "s.yaml:3:1: unknown key \"frobnicate\"; expected one of name"},
     {BAD("\"\": 5"), "s.yaml:3:1: unknown key \"\"; expected"},
-    {BAD("collective.kind: solo"), "s.yaml:3:1: unknown key \"collective.kind\"; expected"},
+    {BAD("collective.kind: solo"),
+     "s.yaml:3:1: unknown key \"collective.kind\": a scenario nests its keys"},
     {COLLECTIVE("kind: solo, bytes: 4, schedul: ring"),
      "s.yaml:2:36: unknown key \"schedul\" in collective (did you mean schedule?); expected one of "
      "kind, drawn, arrivals, servers, grace"},
@@ -333,9 +334,9 @@ static const struct bad bads[] = {
      "s.yaml:3:25: platform.file is there beside platform.model; expected only one"},
 
     /* delay models and costs */
-    {BAD("workload: {delay: 1ms}"), "s.yaml:3:19: workload.delay: \"1ms\": a single value; "
-                                    "expected a mapping such as {distribution: constant"},
-    {BAD("workload: {delay: }"), "s.yaml:3:19: workload.delay: no value; expected a mapping"},
+    {BAD("workload: {delay: long}"), "s.yaml:3:19: workload.delay: \"long\": a single value; "
+                                     "expected a time, or a mapping such as"},
+    {BAD("workload: {delay: }"), "s.yaml:3:19: workload.delay: no value; expected a time"},
     {BAD("workload: {delay: {}}"), "s.yaml:3:19: workload.delay.distribution is missing"},
     {BAD("workload: {delay: {distribution: cauchy}}"),
      "s.yaml:3:34: workload.delay.distribution: unknown \"cauchy\"; expected constant, "},

@@ -198,8 +198,6 @@ static const struct bad combinations[] = {
     {BASE "vary: {ranks: [zero]}\n", "w.yaml:2:16: ranks: \"zero\": not a number; expected"},
     {BASE "set: {ranks: 0}\n", "w.yaml:2:14: ranks: \"0\": too small; expected"},
     {BASE "set: {steps: }\n", "w.yaml:2:14: steps: no value; expected"},
-    {BASE "vary: {collective.drawn: [2]}\n",
-     "w.yaml:2:27: collective.drawn does not apply; expected"},
     {"scenario: {ranks: x}\n", "w.yaml:1:19: ranks: \"x\""},
 };
 

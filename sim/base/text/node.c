@@ -110,6 +110,24 @@ struct pcs_node *pcs_node_copy(struct pcs_document *document, const struct pcs_n
     return made;
 }
 
+static void copy_marks(struct pcs_node *copy, const struct pcs_node *node)
+{
+    copy->is_override = node->is_override;
+    copy->replaced = node->replaced;
+    for (copy = copy->children, node = node->children; copy && node;
+         copy = copy->next, node = node->next)
+        copy_marks(copy, node);
+}
+
+struct pcs_node *pcs_node_clone(struct pcs_document *document, const struct pcs_node *node)
+{
+    struct pcs_node *copy = pcs_node_copy(document, node, false);
+
+    if (copy)
+        copy_marks(copy, node);
+    return copy;
+}
+
 #define DIGITS "0123456789"
 
 /** One step of a path. */

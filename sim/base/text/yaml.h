@@ -78,6 +78,9 @@ struct pcs_node *pcs_node_replace(struct pcs_document *document, struct pcs_node
 struct pcs_node *pcs_node_copy(struct pcs_document *document, const struct pcs_node *node,
                                bool is_override);
 
+/** The same, but each copy keeps `is_override` and `replaced`. */
+struct pcs_node *pcs_node_clone(struct pcs_document *document, const struct pcs_node *node);
+
 /** Unlink the node at @p path, if there is one. */
 void pcs_node_remove(struct pcs_node *root, const char *path);
 

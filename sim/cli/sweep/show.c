@@ -8,19 +8,15 @@
 #include "sim/studies/sweep/remote.h"
 #include "sim/studies/sweep/sweep_folder.h"
 
-static void print_settings(const struct pcs_sweep *sweep, uint64_t index, FILE *out)
-{
-    for (int key = 0; key < sweep->axes_n; key++)
-        fprintf(out, " %s=%s", pcs_sweep_key(sweep, key), pcs_sweep_value(sweep, index, key));
-}
-
 int pcs_sweep_show_refused(const struct pcs_plan *plan, const struct pcs_error *error)
 {
     fprintf(stderr, "%s\n", error->text);
-    if (plan->sweep->axes_n > 0) {
+    if (plan->sweep->axes_n > 0 && plan->refused_index < plan->sweep->count) {
         fputs("pcollsim sweep: that is the run with", stderr);
-        print_settings(plan->sweep, plan->refused_index, stderr);
-        fputs("; list it under `exclude` to skip it\n", stderr);
+        for (int key = 0; key < plan->sweep->axes_n; key++)
+            fprintf(stderr, " %s=%s", pcs_sweep_key(plan->sweep, key),
+                    pcs_sweep_value(plan->sweep, plan->refused_index, key));
+        fputs(plan->has_valid ? "; list it under `exclude` to skip it\n" : "\n", stderr);
     }
     return PCS_EXIT_BAD;
 }
@@ -40,7 +36,8 @@ int pcs_sweep_show_list(const struct pcs_plan *plan, bool has_states)
         printf("%.*s", PCS_RUN_ID_LENGTH, pcs_plan_stored_id(run));
         if (has_states)
             printf("  %-7s ", state_name(&run->stored));
-        print_settings(plan->sweep, run->index, stdout);
+        for (int key = 0; key < plan->sweep->axes_n; key++)
+            printf(" %s=%s", plan->keys[key], run->values[key]);
         if (plan->sweep->repeat > 1)
             printf(" seed=%" PRIu64, run->seed);
         putchar('\n');

@@ -19,6 +19,12 @@ bool pcs_compat_is_scenario_key(const char *path)
     return strcmp(path, FORMAT) == 0 || strcmp(path, CANDIDATES) == 0 || strcmp(path, TRIGGER) == 0;
 }
 
+bool pcs_compat_is_predecessor(const char *old, const char *path)
+{
+    return (strcmp(old, CANDIDATES) == 0 || strcmp(old, TRIGGER) == 0) &&
+           (strcmp(path, "collective.drawn") == 0 || strcmp(path, "collective.arrivals") == 0);
+}
+
 /** Set a key to @p text. Messages about the new value point to @p origin. */
 static int put_text(const struct tree *tree, const char *path, const char *text,
                     const struct pcs_node *origin)

@@ -17,6 +17,7 @@
 #include "sim/scenario/data_tables.h"
 #include "sim/scenario/keys/delay_selection.h"
 #include "sim/scenario/keys/key.h"
+#include "sim/scenario/short_forms.h"
 #include "workloads/distribution.h"
 #include "workloads/table.h"
 
@@ -324,9 +325,11 @@ int pcs_delay_spec_parse_for_seed(const char *text, uint64_t seed, struct pcs_de
     struct pcs_seed_files files = {.seed = seed};
     int rc = -1;
 
-    if (root &&
-        pcs_node_expect(root, PCS_NODE_MAPPING,
-                        "a delay model such as {distribution: constant, value: 1ms}", error) == 0)
+    if (root && pcs_short_forms_expand_model(&document, &root) < 0)
+        pcs_error_set(error, "out of memory");
+    else if (root && pcs_node_expect(root, PCS_NODE_MAPPING,
+                                     "a delay model such as {distribution: constant, value: 1ms}",
+                                     error) == 0)
         rc = pcs_seed_files_expand(&files, &document, root) < 0
                  ? pcs_error_set(error, "out of memory")
                  : pcs_delay_spec_read("model", root, NULL, spec, error);

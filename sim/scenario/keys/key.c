@@ -48,6 +48,18 @@ bool pcs_key_is_section(const char *path)
     return false;
 }
 
+bool pcs_key_displaces(const char *path, const char *other)
+{
+    const struct pcs_key *key = pcs_key_find(path);
+
+    for (int i = 0; key && i < PCS_KEY_OTHERS_MAX; i++) {
+        if ((key->excludes[i] && strcmp(key->excludes[i], other) == 0) ||
+            (key->replaces[i] && strcmp(key->replaces[i], other) == 0))
+            return true;
+    }
+    return false;
+}
+
 bool pcs_key_of_kind(const struct pcs_key *key, enum pcs_kind kind,
                      char value[PCS_KIND_SETTING_SIZE])
 {
@@ -149,6 +161,22 @@ struct pcs_phrase pcs_key_default(const struct pcs_key *key)
 
 /* ---- unknown keys ------------------------------------------------------------------------- */
 
+/* The keys of other sections that @p name spells, as "kind" or "compute.sigma" do. */
+static struct pcs_phrase find_full_keys(const char *name)
+{
+    const size_t length = strcspn(name, ".");
+    struct pcs_phrase keys = {""};
+
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        const char *dot = strchr(key->path, '.'), *last = dot ? dot + 1 : key->path;
+        if (strncmp(last, name, length) == 0 && !last[length] &&
+            (!name[length] || key->type->tree == PCS_NODE_MAPPING))
+            pcs_phrase_add(&keys, "%s%s%s%s", *keys.text ? " or " : "", key->path, name + length,
+                           dot ? "" : " outside all sections");
+    }
+    return keys;
+}
+
 int pcs_key_report_unknown(struct pcs_error *error, struct pcs_place place, const char *section,
                            const char *name)
 {
@@ -156,7 +184,15 @@ int pcs_key_report_unknown(struct pcs_error *error, struct pcs_place place, cons
     struct pcs_phrase known = {""};
     char word[PCS_WORD_MAX + 1] = "", nearest[PCS_WORD_MAX + 1] = "";
     size_t least = PCS_WORD_FAR;
+    const struct pcs_phrase full = find_full_keys(name);
 
+    if (*full.text)
+        return pcs_error_at(error, place, "unknown key %s%s%s; expected %s", pcs_quote(name).text,
+                            *section ? " in " : "", section, full.text);
+    if (!*section && strchr(name, '.') && pcs_key_find(name))
+        return pcs_error_at(
+            error, place, "unknown key %s: a scenario nests its keys; expected %.*s: {%s: ...}",
+            pcs_quote(name).text, (int)strcspn(name, "."), name, strchr(name, '.') + 1);
     for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
         if (skip && (strncmp(key->path, section, skip - 1) != 0 || key->path[skip - 1] != '.'))
             continue;

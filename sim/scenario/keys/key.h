@@ -122,6 +122,7 @@ extern const struct pcs_key_type pcs_key_simgrid_options; /* struct pcs_simgrid_
 #define PCS_NAME_LENGTH_MAX 64
 
 #define PCS_KEY_OTHERS_MAX 4
+#define PCS_AS_THE_PRESET "as the preset"
 
 struct pcs_key {
     const char *path; /* "section.key" or "key" */
@@ -150,6 +151,8 @@ struct pcs_key {
     bool has_ranks_mark;          /* a path in which {ranks} stands for the number of ranks */
 
     enum pcs_condition applies;
+    /* pcs_scenario_check() refuses it only where the rule has no use for it. */
+    bool is_refused_if_idle;
     bool decides; /* whether others apply; they stand below it */
 
     /* When it is in the canonical form, if it applies. */
@@ -171,6 +174,9 @@ const struct pcs_key *pcs_key_find(const char *path);
 
 /** @return whether @p path is a section, such as "collective" */
 bool pcs_key_is_section(const char *path);
+
+/** @return whether an override of the key @p path takes the key @p other out of a scenario */
+bool pcs_key_displaces(const char *path, const char *other);
 
 /** What values the key allows. */
 struct pcs_phrase pcs_key_allowed(const struct pcs_key *key);

@@ -25,10 +25,9 @@ static bool is_redecided(const struct pcs_key *key, const struct pcs_node *root,
     return false;
 }
 
-static enum pcs_key_use judge_inapplicable(const struct pcs_key *key, const struct pcs_node *node,
-                                           const struct pcs_node *root,
-                                           const struct pcs_scenario *scenario,
-                                           struct pcs_error *message)
+static void judge_inapplicable(const struct pcs_key *key, const struct pcs_node *node,
+                               const struct pcs_node *root, const struct pcs_scenario *scenario,
+                               struct pcs_misfit *misfit, struct pcs_error *error)
 {
     const bool is_replayed = scenario->gradients.file && strncmp(key->path, "gradients.", 10) == 0;
     const struct pcs_phrase when =
@@ -36,14 +35,13 @@ static enum pcs_key_use judge_inapplicable(const struct pcs_key *key, const stru
     const bool is_overridden = is_replayed ? pcs_node_at(root, "gradients.file")->is_override
                                            : is_redecided(key, root, scenario);
 
-    if (node->is_override || !is_overridden) {
-        pcs_error_at(message, node->key->place, "%s does not apply; expected it only with %s",
-                     key->path, when.text);
-        return PCS_KEY_REFUSED;
-    }
-    pcs_error_at(message, node->key->place, "%s is left out: it applies only with %s", key->path,
+    *misfit = (struct pcs_misfit){.path = key->path,
+                                  .is_refused = node->is_override || !is_overridden,
+                                  .is_by_kind = strstr(when.text, "collective.")};
+    pcs_error_at(&misfit->notice, node->key->place, "%s is left out: it applies only with %s",
+                 key->path, when.text);
+    pcs_error_at(error, node->key->place, "%s does not apply; expected it only with %s", key->path,
                  when.text);
-    return PCS_KEY_LEFT_OUT;
 }
 
 /* Up to release 1.2.0, partial kinds had no keys of local steps, and left out those of the file
@@ -61,17 +59,21 @@ static bool is_of_blocking_kind(const struct pcs_key *key, const struct pcs_node
     return !own || own->start == PCS_START_ALL || own->carrier != PCS_CARRIER_ENGINE;
 }
 
-enum pcs_key_use pcs_key_find_use(const struct pcs_key *key, const struct pcs_node *node,
-                                  const struct pcs_node *root, const struct pcs_scenario *scenario,
-                                  struct pcs_error *message)
+bool pcs_key_is_used(const struct pcs_key *key, const struct pcs_node *node,
+                     const struct pcs_node *root, const struct pcs_scenario *scenario,
+                     struct pcs_misfit *misfit, struct pcs_error *error)
 {
-    if (!pcs_scenario_meets(scenario, key->applies))
-        return judge_inapplicable(key, node, root, scenario, message);
+    if (!pcs_scenario_meets(scenario, key->applies)) {
+        judge_inapplicable(key, node, root, scenario, misfit, error);
+        return false;
+    }
     if (!is_of_blocking_kind(key, node, root, scenario))
-        return PCS_KEY_USED;
-    pcs_error_at(message, node->key->place,
+        return true;
+    *misfit = (struct pcs_misfit){.path = key->path, .is_by_kind = true};
+    pcs_error_at(error, node->key->place,
                  "%s is left out for partial kinds, because the scenario's own kind is not "
                  "partial; to apply it, give it with --set or under a sweep's `set`",
                  key->path);
-    return PCS_KEY_LEFT_OUT;
+    misfit->notice = *error;
+    return false;
 }

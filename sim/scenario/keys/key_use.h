@@ -7,16 +7,23 @@
 
 #include "sim/scenario/keys/key.h"
 
-enum pcs_key_use { PCS_KEY_USED, PCS_KEY_LEFT_OUT, PCS_KEY_REFUSED };
+/** A key that is given, but does not apply. */
+struct pcs_misfit {
+    const char *path;
+    bool is_refused;
+    bool is_by_kind;         /**< it would apply with another kind or rule */
+    struct pcs_error notice; /**< says that it is left out, even if it is refused */
+};
 
 /**
  * Judge a key of the tree @p root, whose value is @p node.
  *
  * @param scenario  holds the keys that precede it in the table
- * @param message   gets the notice or the error, unless the key is used
+ * @param error     gets the words for its refusal, unless it is used
+ * @return whether it is used; otherwise @p misfit is filled
  */
-enum pcs_key_use pcs_key_find_use(const struct pcs_key *key, const struct pcs_node *node,
-                                  const struct pcs_node *root, const struct pcs_scenario *scenario,
-                                  struct pcs_error *message);
+bool pcs_key_is_used(const struct pcs_key *key, const struct pcs_node *node,
+                     const struct pcs_node *root, const struct pcs_scenario *scenario,
+                     struct pcs_misfit *misfit, struct pcs_error *error);
 
 #endif

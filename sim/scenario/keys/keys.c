@@ -21,7 +21,8 @@
 /* A default that the canonical form omits; spell it as the canonical form would. */
 #define OMITTED_DEFAULT(text) .standard = text, .omitted_at = text
 #define NO_DELAY "{distribution: constant, value: 0s}"
-#define OF_PRESET .derived = "as the preset"
+#define OF_PRESET .derived = PCS_AS_THE_PRESET
+#define OR_IDLE .is_refused_if_idle = true
 
 /* clang-format off */
 static const struct pcs_key keys[] = {
@@ -129,7 +130,7 @@ static const struct pcs_key keys[] = {
      .names = pcs_link_kinds, ONLY(MODEL),
      .help = "kind of link among which some are degraded"},
     {KEY("platform.reduced_links", count, platform.reduced_links), .derived = "0", OPTIONAL,
-     .min = 1, .max = 1000000, ONLY(MODEL),
+     .max = 1000000, ONLY(MODEL),
      .help = "number of degraded links, drawn from the seed"},
     {KEY("platform.reduced_names", name_list, platform.reduced_names), .derived = "none", OPTIONAL,
      ONLY(MODEL),
@@ -137,7 +138,7 @@ static const struct pcs_key keys[] = {
     {KEY("platform.reduced_to", number, platform.reduced_to),
      .derived = "required with degraded links", OPTIONAL, ONLY(MODEL),
      .help = "fraction of its bandwidth that a degraded link keeps; more than 0 and at most 1"},
-    {KEY("platform.slow_hosts", count, platform.slow_hosts), .derived = "0", OPTIONAL, .min = 1,
+    {KEY("platform.slow_hosts", count, platform.slow_hosts), .derived = "0", OPTIONAL,
      .max = 65536, ONLY(MODEL),
      .help = "number of slow hosts, drawn from the seed"},
     {KEY("platform.slow_host_names", name_list, platform.slow_host_names), .derived = "none",
@@ -222,7 +223,7 @@ static const struct pcs_key keys[] = {
     {KEY("collective.servers", count, collective.servers), .standard = "1", .min = 1,
      .max = PCS_RANKS_MAX, ONLY(SERVERS),
      .help = "number of ranks that also serve one shard of the weights"},
-    {KEY("collective.grace", seconds, collective.grace_s), .derived = "0s", OPTIONAL, ONLY(PARTIAL),
+    {KEY("collective.grace", seconds, collective.grace_s), .derived = "0s", OPTIONAL, OR_IDLE, ONLY(PARTIAL),
      .help = "extra time for which a round waits for the remaining drawn ranks"},
     {KEY("collective.grace_from", choice, collective.grace_from), .derived = "enough", OPTIONAL,
      .names = pcs_grace_froms, ONLY(PARTIAL),
@@ -259,7 +260,7 @@ static const struct pcs_key keys[] = {
      .excludes = {"collective.schedule_file"},
      .help = "allreduce algorithm"},
     {KEY("collective.schedule_file", path, collective.schedule_file), .derived = "none", OPTIONAL,
-     .has_ranks_mark = true, .excludes = {"collective.schedule"},
+     .has_ranks_mark = true, OR_IDLE, .excludes = {"collective.schedule"},
      .help = "allreduce algorithm as a CSV table, for dense rounds that span all ranks; {ranks} in "
              "the name stands for their number"},
     {KEY("collective.type", choice, collective.type), .standard = "float32", .names = pcs_types,
@@ -383,6 +384,7 @@ static const struct pcs_key keys[] = {
     {KEY("workload.per", choice, workload_per), OMITTED_DEFAULT("gpu"), .names = pcs_workload_units,
      .help = "whether compute and delay describe single GPUs or whole replicas"},
     {KEY("workload.skip_times", choice, skips_times), OMITTED_DEFAULT("false"), .names = pcs_truths,
+     OR_IDLE,
      .help = "whether a skipped step uses up its times, so that the ranks of a trace stay aligned"},
     {KEY("workload.compute_parts", count, compute_parts), .derived = "1", OPTIONAL, .min = 1,
      .max = 65536,
@@ -407,7 +409,7 @@ static const struct pcs_key keys[] = {
      .help = "delay until the helper notices an event"},
     {KEY("costs.copy_in", per_byte, costs.copy_in_s_per_byte), OF_PRESET,
      .help = "time per byte to copy the gradient into the send buffer"},
-    {KEY("costs.round", seconds, costs.round_s), .derived = "as the preset", OPTIONAL, ONLY(ENGINE),
+    {KEY("costs.round", seconds, costs.round_s), OF_PRESET, OPTIONAL, ONLY(ENGINE),
      .help = "fixed time per round and rank, charged at the take, such as a framework's overhead"},
     {KEY("costs.take", per_byte, costs.take_s_per_byte), OF_PRESET,
      .help = "time per byte to take the send buffer into a round"},

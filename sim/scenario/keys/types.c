@@ -396,7 +396,7 @@ static void print_delay(const void *field, FILE *out)
 }
 
 const struct pcs_key_type pcs_key_delay = {
-    .allowed = "a mapping such as {distribution: constant, value: 1ms}",
+    .allowed = "a time, or a mapping such as {distribution: constant, value: 1ms}",
     .read_tree = read_delay,
     .tree = PCS_NODE_MAPPING,
     .print = print_delay};

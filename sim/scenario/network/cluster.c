@@ -12,8 +12,10 @@
 
 #include "sim/base/text/file.h"
 #include "sim/scenario/keys/key.h"
+#include "sim/scenario/keys/names.h"
 #include "sim/scenario/network/cluster_file.h"
 #include "sim/scenario/network/cluster_name.h"
+#include "sim/scenario/short_forms.h"
 
 static int report_unknown(const struct pcs_node *preset, const char *wrong, struct pcs_error *error)
 {
@@ -39,11 +41,14 @@ static int merge(struct pcs_document *document, struct pcs_node *root, const str
     if (other)
         return pcs_error_at(error, other->key->place,
                             "preset: not in a cluster's own file; expected keys of a model");
+    /* An override of the preset then decides which keys of the scenario apply. */
+    const bool is_override =
+        pcs_node_at(root, "platform.preset")->is_override && !pcs_node_at(root, "platform.model");
     for (const struct pcs_node *child = spec->children; child; child = child->next) {
         struct pcs_phrase path = {"platform."};
         pcs_phrase_add(&path, "%s", child->key->text);
         if (!pcs_node_at(root, path.text) &&
-            pcs_node_put(document, root, path.text, child, false, error) < 0)
+            pcs_node_put(document, root, path.text, child, is_override, error) < 0)
             return -1;
     }
     return 0;
@@ -92,16 +97,17 @@ static void keep_name(const char *path, bool is_file, struct pcs_scenario *scena
         *extension = '\0';
 }
 
-int pcs_cluster_merge(struct pcs_document *document, struct pcs_node *root,
-                      struct pcs_scenario *scenario, struct pcs_error *error)
+static bool names_file(const struct pcs_node *preset)
 {
-    const struct pcs_node *preset = pcs_node_at(root, "platform.preset"), *spec = NULL;
-    const char *wrong = "unknown";
+    return strchr(preset->text, '/') || pcs_cluster_has_spec_extension(preset->text);
+}
 
-    if (!preset || preset->kind != PCS_NODE_SCALAR || !preset->text[0])
-        return 0; /* a wrong type is reported with all others */
-    const char *name = preset->text;
-    const bool is_file = strchr(name, '/') || pcs_cluster_has_spec_extension(name);
+const struct pcs_node *pcs_cluster_read(struct pcs_document *document,
+                                        const struct pcs_node *preset, struct pcs_error *error)
+{
+    const struct pcs_node *spec = NULL;
+    const char *wrong = "unknown", *name = preset->text;
+    const bool is_file = names_file(preset);
     char *path = is_file ? pcs_text_file_find(preset->place.source, name, &wrong)
                          : pcs_cluster_preset_file(name);
     if (!path && !is_file)
@@ -115,12 +121,69 @@ int pcs_cluster_merge(struct pcs_document *document, struct pcs_node *root,
                      pcs_quote(name).text);
     else
         spec = pcs_document_read(document, path, error);
-    if (spec)
-        keep_name(path, is_file, scenario);
     free(path);
-    if (!spec || merge(document, root, spec, error) < 0)
+    return spec;
+}
+
+/** Refuse the name of a preset as a model, and the other way round. */
+static int check_name(const struct pcs_node *root, const char *key, struct pcs_error *error)
+{
+    const struct pcs_node *node = pcs_node_at(root, key);
+    const bool is_model = node && pcs_name_find(pcs_platform_models, node->text);
+
+    if (!node || !*node->text || is_model == (strcmp(key, "platform.model") == 0))
+        return 0;
+    char *path = pcs_cluster_preset_file(node->text);
+    if (!path)
+        return pcs_error_set(error, "out of memory");
+    const bool is_preset = access(path, R_OK) == 0;
+    free(path);
+    if (is_preset == is_model)
+        return 0;
+    const char *other = is_model ? "model" : "preset";
+    return pcs_error_at(error, node->place, "%s: %s is a %s; expected it as platform.%s", key,
+                        pcs_quote(node->text).text, other, other);
+}
+
+int pcs_cluster_merge(struct pcs_document *document, struct pcs_node *root,
+                      struct pcs_scenario *scenario, const struct pcs_node **replaced_model,
+                      struct pcs_error *error)
+{
+    const struct pcs_node *preset = pcs_node_at(root, "platform.preset");
+    const struct pcs_node *model = pcs_node_at(root, "platform.model");
+
+    if (check_name(root, "platform.model", error) < 0 ||
+        check_name(root, "platform.preset", error) < 0)
         return -1;
+    if (!preset || preset->kind != PCS_NODE_SCALAR || !preset->text[0])
+        return 0; /* a wrong type is reported with all others */
+    const struct pcs_node *spec = pcs_cluster_read(document, preset, error);
+    if (!spec || merge(document, root, spec, error) < 0 ||
+        pcs_short_forms_expand(document, root, error) < 0)
+        return -1;
+    const struct pcs_node *own = pcs_node_at(spec, "model");
+    *replaced_model = model && own && !pcs_node_equals(model, own) ? own : NULL;
+    keep_name(spec->place.source->name, names_file(preset), scenario);
     scenario->preset = read_values(spec);
-    scenario->has_named_preset = !is_file;
+    scenario->has_named_preset = !names_file(preset);
     return 0;
+}
+
+void pcs_cluster_say_replaced(const struct pcs_node *root, const struct pcs_node *replaced_model,
+                              bool is_refused, struct pcs_error *message)
+{
+    const struct pcs_node *model = pcs_node_at(root, "platform.model");
+    const char *preset = pcs_node_at(root, "platform.preset")->text;
+    const char *file = replaced_model->place.source->name;
+
+    if (!is_refused)
+        pcs_error_at(message, model->place,
+                     "note: platform.model: %s replaces the model %s of the preset %s, so these "
+                     "runs are not on that cluster",
+                     model->text, replaced_model->text, preset);
+    else if (strncmp(message->text, file, strlen(file)) == 0)
+        pcs_error_at(message, model->place,
+                     "platform.model: %s does not fit the preset %s, whose model is %s; expected "
+                     "no platform.model, or the preset as the whole section, as with --platform",
+                     model->text, preset, replaced_model->text);
 }

@@ -12,10 +12,21 @@
  * `platform:` wherever it does not have them itself. Blocks.
  *
  * @param scenario  receives `preset`, `has_named_preset` and `preset_name`
+ * @param replaced_model  is set to the preset's model if the scenario states another
  * @return 0, or -1 with @p error
  */
 int pcs_cluster_merge(struct pcs_document *document, struct pcs_node *root,
-                      struct pcs_scenario *scenario, struct pcs_error *error);
+                      struct pcs_scenario *scenario, const struct pcs_node **replaced_model,
+                      struct pcs_error *error);
+
+/** Write the notice on such a model. If the scenario was refused for a key of the preset, let the
+ *  error in @p message name the model instead. */
+void pcs_cluster_say_replaced(const struct pcs_node *root, const struct pcs_node *replaced_model,
+                              bool is_refused, struct pcs_error *message);
+
+/** Read the file that a value of `platform.preset` names. Blocks. @return NULL with @p error */
+const struct pcs_node *pcs_cluster_read(struct pcs_document *document,
+                                        const struct pcs_node *preset, struct pcs_error *error);
 
 /** Read the numbers and words of a named preset. Blocks. @return 0, or -1 if it cannot be read */
 int pcs_cluster_read_preset(const char *name, struct pcs_platform_spec *values);

@@ -31,8 +31,7 @@ struct pcs_sweep_axis {
 
 /* ---- reading ------------------------------------------------------------------------------ */
 
-/* A node on one line, to free(); NULL when there is no memory. */
-static char *text_of(const struct pcs_node *node)
+char *pcs_sweep_value_text(const struct pcs_node *node)
 {
     char *text = NULL;
     size_t length = 0;
@@ -86,7 +85,7 @@ static int add_axis(struct pcs_sweep *sweep, const struct pcs_node *list, bool i
     struct pcs_sweep_axis *axis = &sweep->axes[sweep->axes_n++];
     *axis = (struct pcs_sweep_axis){key, values, 0, is_zipped, 0};
     for (const struct pcs_node *node = list->children; node; node = node->next) {
-        values[axis->values_n++] = (struct value){node, text_of(node)};
+        values[axis->values_n++] = (struct value){node, pcs_sweep_value_text(node)};
         if (!values[axis->values_n - 1].text)
             return pcs_error_set(error, "out of memory");
     }
@@ -134,7 +133,7 @@ static int check_entry(const struct pcs_sweep_axis *axis, const struct pcs_node 
             i++;
         if (i < axis->values_n)
             continue;
-        char *text = text_of(one);
+        char *text = pcs_sweep_value_text(one);
         pcs_error_at(error, one->place,
                      "%s is no value of %s; expected one that it has in this sweep",
                      pcs_quote(text ? text : "").text, axis->key);

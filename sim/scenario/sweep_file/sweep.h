@@ -86,4 +86,15 @@ int pcs_sweep_scenario(const struct pcs_sweep *sweep, uint64_t index, struct pcs
 int pcs_sweep_later_scenario(const struct pcs_sweep *sweep, uint64_t index, uint64_t n,
                              struct pcs_scenario *scenario, struct pcs_error *error);
 
+struct pcs_combination;
+
+/** The same, but the settings without effect are in @p combination instead of the scenario's
+ *  notices. Its document must be released whatever the result. */
+int pcs_sweep_load(const struct pcs_sweep *sweep, uint64_t index, uint64_t n,
+                   struct pcs_combination *combination, struct pcs_scenario *scenario,
+                   struct pcs_error *error);
+
+/** @return a value on one line, as in a cell of results.csv, to free(); NULL without memory */
+char *pcs_sweep_value_text(const struct pcs_node *node);
+
 #endif

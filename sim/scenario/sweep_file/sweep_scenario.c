@@ -4,63 +4,57 @@
 #include <string.h>
 
 #include "sim/scenario/compat/vocabulary.h"
-#include "sim/scenario/load.h"
+#include "sim/scenario/sweep_file/combination.h"
 #include "sim/scenario/sweep_file/sweep.h"
 
 /* In place of a combination: the scenario with `set`, but without the keys that vary. */
 #define BASE UINT64_MAX
 
-static int apply_settings(const struct pcs_sweep *sweep, uint64_t index,
-                          struct pcs_document *document, struct pcs_node *root,
-                          struct pcs_error *error)
+static int add_file_overrides(const struct pcs_sweep *sweep, uint64_t index,
+                              struct pcs_combination *c)
 {
-    const struct pcs_node *set = sweep->set ? sweep->set->children : NULL;
-    int rc =
-        sweep->format ? pcs_scenario_override(document, root, "format", sweep->format, error) : 0;
-
-    for (; rc == 0 && set; set = set->next)
-        rc = pcs_scenario_override(document, root, set->key->text, set, error);
-    for (int i = 0; rc == 0 && index != BASE && i < sweep->axes_n; i++) {
-        if (*pcs_sweep_value(sweep, index, i))
-            rc = pcs_scenario_override(document, root, pcs_sweep_key(sweep, i),
-                                       pcs_sweep_node(sweep, index, i), error);
+    for (const struct pcs_node *set = sweep->set ? sweep->set->children : NULL; set;
+         set = set->next) {
+        if (!pcs_overrides_add(&c->document, &c->overrides, set->key->text, set, PCS_FROM_SET))
+            return -1;
     }
+    for (int i = 0; index != BASE && i < sweep->axes_n; i++) {
+        if (!*pcs_sweep_value(sweep, index, i))
+            continue;
+        struct pcs_override *axis =
+            pcs_overrides_add(&c->document, &c->overrides, pcs_sweep_key(sweep, i),
+                              pcs_sweep_node(sweep, index, i), PCS_FROM_AXIS);
+        if (!axis)
+            return -1;
+        axis->axis = i;
+    }
+    return 0;
+}
+
+static int add_option(struct pcs_combination *c, const char *text, struct pcs_error *error)
+{
+    struct pcs_phrase path = {""};
+    const struct pcs_node *value = pcs_setting_parse(&c->document, text, &path, error);
+
+    if (value && !pcs_overrides_add(&c->document, &c->overrides, path.text, value, PCS_FROM_OPTION))
+        return pcs_error_set(error, "out of memory");
+    return value ? 0 : -1;
+}
+
+static int prepare(const struct pcs_sweep *sweep, uint64_t index, struct pcs_combination *c,
+                   struct pcs_error *error)
+{
+    *c = (struct pcs_combination){.is_of_sweep = index != BASE};
+    c->base = sweep->path ? pcs_document_read(&c->document, sweep->path, error) : sweep->scenario;
+    int rc = c->base ? 0 : -1;
+
+    if (rc == 0 && ((sweep->format && !pcs_overrides_add(&c->document, &c->overrides, "format",
+                                                         sweep->format, PCS_FROM_SET)) ||
+                    add_file_overrides(sweep, index, c) < 0))
+        return pcs_error_set(error, "out of memory");
     for (int i = 0; rc == 0 && i < sweep->overrides_n; i++)
-        rc = pcs_scenario_set(document, root, sweep->overrides[i], error);
+        rc = add_option(c, sweep->overrides[i], error);
     return rc;
-}
-
-static bool varies_kind(const struct pcs_sweep *sweep)
-{
-    for (int i = 0; i < sweep->axes_n; i++) {
-        const char *key = pcs_sweep_key(sweep, i);
-        if (strcmp(key, "collective.kind") == 0 || strcmp(key, "collective") == 0)
-            return true;
-    }
-    return false;
-}
-
-/* A sweep compares policies with kinds that can have none. Wherever the label was given, it is
- * therefore left out for those kinds like a key of the scenario, and `none` needs no notice. */
-static void loosen_policy(struct pcs_node *root)
-{
-    struct pcs_node *label = pcs_node_at(root, "collective.policy");
-
-    if (label && label->kind == PCS_NODE_SCALAR && strcmp(label->text, "none") == 0)
-        pcs_node_remove(root, "collective.policy");
-    else if (label)
-        label->is_override = false;
-}
-
-static struct pcs_node *build_tree(const struct pcs_sweep *sweep, uint64_t index,
-                                   struct pcs_document *document, struct pcs_error *error)
-{
-    struct pcs_node *root = sweep->path ? pcs_document_read(document, sweep->path, error)
-                                        : pcs_node_copy(document, sweep->scenario, false);
-
-    if (!root && !sweep->path)
-        pcs_error_set(error, "out of memory");
-    return root && apply_settings(sweep, index, document, root, error) == 0 ? root : NULL;
 }
 
 /* ---- the release that a sweep was written for --------------------------------------------- */
@@ -84,16 +78,19 @@ static void inspect_tree(const struct pcs_node *root, struct pcs_sweep_origin *o
 /* Errors are reported when the combination is loaded; it may also be excluded. */
 static void inspect(struct pcs_sweep *sweep, uint64_t index)
 {
-    struct pcs_document document = {NULL};
+    struct pcs_combination c;
     struct pcs_error ignored;
-    const struct pcs_node *root = build_tree(sweep, index, &document, &ignored);
+    const struct pcs_node *root =
+        prepare(sweep, index, &c, &ignored) == 0 && pcs_combination_build(&c, &ignored) == 0
+            ? c.tree
+            : NULL;
 
     if (root && root->kind == PCS_NODE_MAPPING) {
         inspect_tree(root, &sweep->origin);
         sweep->has_trace_key |= pcs_node_at(root, "output.trace") != NULL;
         sweep->has_policy_key |= pcs_node_at(root, "collective.policy") != NULL;
     }
-    pcs_document_fini(&document);
+    pcs_document_fini(&c.document);
 }
 
 void pcs_sweep_find_origin(struct pcs_sweep *sweep, const char *other_evidence)
@@ -120,24 +117,35 @@ void pcs_sweep_find_origin(struct pcs_sweep *sweep, const char *other_evidence)
 
 /* ---- loading ------------------------------------------------------------------------------ */
 
+int pcs_sweep_load(const struct pcs_sweep *sweep, uint64_t index, uint64_t n,
+                   struct pcs_combination *combination, struct pcs_scenario *scenario,
+                   struct pcs_error *error)
+{
+    const struct pcs_load_context context = {
+        .later_seeds = n + (index == BASE ? 0 : index % sweep->repeat), .cache = sweep->cache};
+
+    if (prepare(sweep, index, combination, error) < 0 ||
+        (sweep->origin.evidence && add_option(combination, "format=0", error) < 0) ||
+        pcs_combination_load(combination, context, scenario, error) < 0)
+        return -1;
+    if (scenario->collective.policy)
+        scenario->policy_file = sweep->policy_file;
+    return 0;
+}
+
 int pcs_sweep_later_scenario(const struct pcs_sweep *sweep, uint64_t index, uint64_t n,
                              struct pcs_scenario *scenario, struct pcs_error *error)
 {
-    const struct pcs_load_context context = {n + (index == BASE ? 0 : index % sweep->repeat),
-                                             sweep->cache};
-    struct pcs_document document = {NULL};
-    struct pcs_node *root = build_tree(sweep, index, &document, error);
-    int rc = root ? 0 : -1;
+    struct pcs_combination c;
+    int rc = pcs_sweep_load(sweep, index, n, &c, scenario, error);
 
-    if (rc == 0 && varies_kind(sweep))
-        loosen_policy(root);
-    if (rc == 0 && sweep->origin.evidence)
-        rc = pcs_scenario_set(&document, root, "format=0", error);
-    if (rc == 0)
-        rc = pcs_scenario_load_tree(&document, root, context, scenario, error);
-    if (rc == 0 && scenario->collective.policy)
-        scenario->policy_file = sweep->policy_file;
-    pcs_document_fini(&document);
+    for (const struct pcs_loss *loss = c.losses; rc == 0 && loss; loss = loss->next) {
+        if (loss->axis < 0 && pcs_scenario_tell(scenario, loss->message) < 0) {
+            pcs_scenario_fini(scenario);
+            rc = pcs_error_set(error, "out of memory");
+        }
+    }
+    pcs_document_fini(&c.document);
     return rc;
 }
 

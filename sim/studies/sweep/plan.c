@@ -140,14 +140,13 @@ int pcs_plan_append(struct pcs_plan *plan)
 }
 
 /* With a single candidate, the triggers first and last are translated to the same quorum. */
-static bool is_twin_of(const struct pcs_plan *plan, const struct pcs_planned_run *first,
-                       uint64_t index)
+static bool is_twin_of(const struct pcs_plan *plan, const struct pcs_planned_run *first)
 {
     const int key = pcs_plan_find_key(plan, "collective.trigger");
 
     return key >= 0 && !first->twin &&
            (strcmp(first->values[key], "last") == 0) !=
-               (strcmp(pcs_sweep_value(plan->sweep, index, key), "last") == 0);
+               (strcmp(plan->audit.axes[key].value, "last") == 0);
 }
 
 static int add_aliases(struct pcs_plan *plan, struct pcs_planned_run *run,
@@ -186,14 +185,14 @@ static int add(struct pcs_plan *plan, const struct pcs_planned_run *model,
     if (pcs_scenario_run_id(scenario, run->id) < 0)
         return -1;
     const struct pcs_planned_run *first = pcs_plan_find(plan, run->id);
-    if (first && !is_twin_of(plan, first, run->index)) {
-        plan->double_n++;
+    if (first && !is_twin_of(plan, first)) {
+        plan->double_n += !plan->audit.lacks_axis;
         return 0;
     }
     if (pcs_plan_append(plan) < 0)
         return -1;
     for (int key = 0; key < plan->sweep->axes_n; key++)
-        run->values[key] = pcs_sweep_value(plan->sweep, run->index, key);
+        run->values[key] = plan->audit.axes[key].value;
     return pcs_policy_runs_describe(plan, run, scenario) < 0 ? -1
                                                              : add_aliases(plan, run, scenario);
 }
@@ -249,7 +248,7 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
     struct pcs_scenario scenario;
     const enum pcs_simulator *machine = request->is_machine_forced ? &request->machine : NULL;
 
-    if (pcs_sweep_scenario(plan->sweep, index, &scenario, error) < 0)
+    if (pcs_sweep_audit_load(&plan->audit, plan->sweep, index, &scenario, error) < 0)
         return refuse(plan, index);
     const enum pcs_simulator usual = pcs_simulator_for(&scenario);
     const int options = (machine ? *machine : usual) == PCS_ON_SMPI
@@ -295,6 +294,28 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
              !pcs_seed_files_exist(&scenario.seed_files));
     pcs_scenario_fini(&scenario);
     return rc < 0 ? PCS_FAIL(error, "out of memory") : PCS_OK;
+}
+
+/* This only chooses the advice, so it tries the next few combinations and the last ones. */
+static bool has_later_valid(const struct pcs_plan *plan, const struct pcs_sweep_request *request)
+{
+    const struct pcs_sweep *sweep = plan->sweep;
+    const uint64_t margin = 100 * sweep->repeat;
+    bool is_valid = false;
+
+    for (uint64_t i = plan->refused_index + sweep->repeat; !is_valid && i < sweep->count;
+         i += sweep->repeat) {
+        struct pcs_scenario scenario;
+        struct pcs_error ignored;
+        if ((i - plan->refused_index > margin && sweep->count - i > margin) ||
+            pcs_sweep_is_excluded(sweep, i) ||
+            pcs_sweep_scenario(sweep, i, &scenario, &ignored) < 0)
+            continue;
+        is_valid = !request->is_machine_forced ||
+                   check_machine(request->machine, &scenario, &ignored) == PCS_OK;
+        pcs_scenario_fini(&scenario);
+    }
+    return is_valid;
 }
 
 static enum pcs_status set_move(struct pcs_plan *plan, const struct pcs_sweep_request *request,
@@ -348,6 +369,10 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
         else
             status = add_seeds(plan, &index, request, &told, &platform_files, &notes, error);
     }
+    plan->has_valid = plan->runs_n > 0 || (plan->has_refused && has_later_valid(plan, request));
+    if (status == PCS_OK &&
+        pcs_sweep_audit_finish(&plan->audit, sweep, &request->notices, error) < 0)
+        status = refuse(plan, sweep->count);
     if (!plan->has_policy)
         plan->keys_n = sweep->axes_n;
     if (status == PCS_OK)
@@ -378,6 +403,7 @@ static void free_aliases(struct pcs_alias *table)
 
 void pcs_plan_fini(struct pcs_plan *plan)
 {
+    pcs_sweep_audit_fini(&plan->audit);
     pcs_dictionary_fini(&plan->clusters);
     pcs_dictionary_fini(&plan->labels);
     pcs_dictionary_fini(&plan->simgrid_options);

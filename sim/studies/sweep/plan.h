@@ -15,6 +15,7 @@
 #include "sim/base/text/path.h"
 #include "sim/run/launcher_options.h"
 #include "sim/run/store/identity.h"
+#include "sim/scenario/sweep_file/audit.h"
 #include "sim/studies/sweep/content_ids.h"
 #include "sim/studies/sweep/request.h"
 
@@ -96,11 +97,13 @@ struct pcs_plan {
     struct pcs_dictionary labels;   /**< of the policies */
     struct pcs_launcher_options launcher;
     struct pcs_dictionary simgrid_options; /**< what the launcher changes on each platform */
+    struct pcs_sweep_audit audit; /**< owns the values that differ from those in the file */
     bool has_moved;
-    struct pcs_move move;  /**< as --moved-from says */
-    size_t unrecognized_n; /**< stored runs of releases up to 1.1.0 that may have moved */
-    bool has_refused;      /**< a combination could not be planned */
-    uint64_t refused_index;
+    struct pcs_move move;   /**< as --moved-from says */
+    size_t unrecognized_n;  /**< stored runs of releases up to 1.1.0 that may have moved */
+    bool has_refused;       /**< a combination could not be planned */
+    uint64_t refused_index; /**< or the sweep's count, if the fault is in no single one */
+    bool has_valid;         /**< another one could */
 };
 
 /**

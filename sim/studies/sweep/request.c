@@ -67,7 +67,7 @@ static const char *find_varied(const struct pcs_sweep *sweep, const char *settin
     for (int i = 0; i < sweep->axes_n; i++) {
         const char *key = pcs_sweep_key(sweep, i);
         const size_t length = strcspn(setting, "=");
-        if (strncmp(setting, key, length) == 0 && (key[length] == '\0' || key[length] == '.'))
+        if (strncmp(setting, key, length) == 0 && key[length] == '\0')
             return key;
     }
     return NULL;

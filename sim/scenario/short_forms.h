@@ -1,0 +1,17 @@
+/*
+ * A name in place of the section `platform`, and a time in place of a constant delay model. Both
+ * are replaced by their long forms, so overrides reach into them and run ids are the same.
+ */
+#ifndef PCS_SCENARIO_SHORT_FORMS_H
+#define PCS_SCENARIO_SHORT_FORMS_H
+
+#include "sim/base/text/yaml.h"
+
+/** Expand those of a scenario. Blocks. @return 0, or -1 with @p error when out of memory */
+int pcs_short_forms_expand(struct pcs_document *document, struct pcs_node *root,
+                           struct pcs_error *error);
+
+/** Expand the delay model at @p link and those inside it. @return 0, or -1 when out of memory */
+int pcs_short_forms_expand_model(struct pcs_document *document, struct pcs_node **link);
+
+#endif

@@ -1,0 +1,186 @@
+#include "sim/scenario/sweep_file/audit.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text/array.h"
+#include "sim/scenario/sweep_file/combination.h"
+
+#define BIT(kind) (UINT64_C(1) << (kind))
+
+_Static_assert(PCS_KINDS_N <= 64, "a set of kinds has a bit for each");
+
+struct pcs_audited_setting {
+    const char *notice;
+    uint64_t lost_n, last_combination;
+    uint64_t kinds; /* to which it did not apply */
+    bool has_other_cause;
+};
+
+static const char *keep_text(struct pcs_sweep_audit *audit, const char *text)
+{
+    const int number = text ? pcs_dictionary_add_text(&audit->texts, text) : -1;
+
+    return number < 0 ? NULL : pcs_dictionary_key(&audit->texts, number);
+}
+
+/* ---- the values that ran --------------------------------------------------------------------- */
+
+/** Remove the keys that other settings have added to a value. */
+static void keep_written_keys(struct pcs_node *ran, const struct pcs_node *written)
+{
+    const struct pcs_node *item = written->children;
+
+    for (struct pcs_node **link = &ran->children; *link && ran->kind == written->kind;) {
+        const struct pcs_node *own = (*link)->key ? pcs_node_at(written, (*link)->key->text) : item;
+        item = item ? item->next : NULL;
+        if (own)
+            keep_written_keys(*link, own);
+        if (own || !(*link)->key)
+            link = &(*link)->next;
+        else
+            *link = (*link)->next;
+    }
+}
+
+/** @return the value as it was written, unless another setting has changed a part of it */
+static const char *find_value(struct pcs_sweep_audit *audit, struct pcs_combination *c,
+                              const struct pcs_override *axis, const char *written)
+{
+    const struct pcs_node *node =
+        pcs_override_holds(axis) ? pcs_node_below(c->tree, axis->path) : NULL;
+    struct pcs_node *ran = node ? pcs_node_clone(&c->document, node) : NULL;
+
+    if (!ran)
+        return node ? NULL : "";
+    keep_written_keys(ran, axis->expanded);
+    if (pcs_node_equals(ran, axis->expanded))
+        return written;
+    char *text = pcs_sweep_value_text(ran);
+    const char *kept = keep_text(audit, text);
+    free(text);
+    return kept;
+}
+
+static int take_axes(struct pcs_sweep_audit *audit, const struct pcs_sweep *sweep, uint64_t index,
+                     struct pcs_combination *c)
+{
+    if (!audit->axes)
+        audit->axes = calloc((size_t)sweep->axes_n + 1, sizeof *audit->axes);
+    if (!audit->axes)
+        return -1;
+    audit->lacks_axis = false;
+    for (int i = 0; i < sweep->axes_n; i++)
+        audit->axes[i].value = "";
+    for (const struct pcs_override *one = c->overrides; one; one = one->next) {
+        if (one->source != PCS_FROM_AXIS)
+            continue;
+        struct pcs_audited_axis *axis = &audit->axes[one->axis];
+        axis->has_applied |= !one->is_left_out;
+        audit->lacks_axis |= one->is_left_out;
+        axis->value = find_value(audit, c, one, pcs_sweep_value(sweep, index, one->axis));
+        if (!axis->value)
+            return -1;
+    }
+    return 0;
+}
+
+/* ---- the settings that were lost ------------------------------------------------------------- */
+
+static int take_loss(struct pcs_sweep_audit *audit, const struct pcs_loss *loss, enum pcs_kind kind)
+{
+    const char *message = keep_text(audit, loss->message);
+
+    if (loss->axis >= 0 && !audit->axes[loss->axis].refusal)
+        audit->axes[loss->axis].refusal = message;
+    if (!message || loss->axis >= 0)
+        return message ? 0 : -1;
+    const int number = pcs_dictionary_add_text(&audit->paths, loss->path);
+    if (number < 0 || PCS_GROW(audit->settings, audit->settings_n) < 0)
+        return -1;
+    if (number == audit->settings_n)
+        audit->settings[audit->settings_n++] = (struct pcs_audited_setting){.notice = message};
+    struct pcs_audited_setting *setting = &audit->settings[number];
+    setting->lost_n += setting->last_combination != audit->combinations_n;
+    setting->last_combination = audit->combinations_n;
+    if (loss->cause == PCS_LOST_BY_KIND)
+        setting->kinds |= BIT(kind);
+    /* The notice on a baseline would not explain why the setting is named. */
+    if (!setting->has_other_cause && loss->cause != PCS_LOST_TO_AXIS &&
+        (loss->cause == PCS_LOST_BY_OTHER || kind != PCS_KIND_SYNC))
+        setting->notice = message;
+    setting->has_other_cause |= loss->cause == PCS_LOST_BY_OTHER;
+    return 0;
+}
+
+int pcs_sweep_audit_load(struct pcs_sweep_audit *audit, const struct pcs_sweep *sweep,
+                         uint64_t index, struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    struct pcs_combination c;
+
+    if (pcs_sweep_load(sweep, index, 0, &c, scenario, error) < 0) {
+        pcs_document_fini(&c.document);
+        return -1;
+    }
+    audit->combinations_n++;
+    audit->kinds |= BIT(scenario->collective.kind);
+    int rc = take_axes(audit, sweep, index, &c);
+    for (const struct pcs_loss *loss = c.losses; rc == 0 && loss; loss = loss->next)
+        rc = take_loss(audit, loss, scenario->collective.kind);
+    pcs_document_fini(&c.document);
+    if (rc < 0)
+        pcs_scenario_fini(scenario);
+    return rc < 0 ? pcs_error_set(error, "out of memory") : 0;
+}
+
+/** @return the bit of the kind that a report takes as the baseline */
+static uint64_t find_baseline(uint64_t kinds)
+{
+    return kinds & BIT(PCS_KIND_SYNC)  ? BIT(PCS_KIND_SYNC)
+           : kinds & BIT(PCS_KIND_MPI) ? BIT(PCS_KIND_MPI)
+                                       : BIT(PCS_KIND_DENSE);
+}
+
+/* Release 1.3.0 ran a sweep whose idle axis was a policy beside varied kinds, or came before a
+ * varied section around it. */
+static bool may_be_idle(const struct pcs_sweep *sweep, int axis)
+{
+    const char *own = pcs_sweep_key(sweep, axis);
+
+    for (int i = 0; i < sweep->axes_n; i++) {
+        const char *key = pcs_sweep_key(sweep, i);
+        const bool is_kind = strcmp(key, "collective.kind") == 0 || strcmp(key, "collective") == 0;
+        if ((is_kind && strcmp(own, "collective.policy") == 0) ||
+            (i > axis && pcs_path_below(own, key)))
+            return true;
+    }
+    return false;
+}
+
+int pcs_sweep_audit_finish(const struct pcs_sweep_audit *audit, const struct pcs_sweep *sweep,
+                           const struct pcs_notices *notices, struct pcs_error *error)
+{
+    for (int i = 0; audit->axes && i < sweep->axes_n; i++) {
+        if (!audit->axes[i].refusal || audit->axes[i].has_applied)
+            continue;
+        if (!may_be_idle(sweep, i))
+            return pcs_error_set(error, "%s, in at least one run", audit->axes[i].refusal);
+        pcs_notify(notices, "note: %s has no effect, because it applies to none of these runs",
+                   pcs_sweep_key(sweep, i));
+    }
+    for (int i = 0; i < audit->settings_n; i++) {
+        const struct pcs_audited_setting *setting = &audit->settings[i];
+        if (setting->has_other_cause || setting->lost_n == audit->combinations_n ||
+            (setting->kinds & ~find_baseline(audit->kinds)))
+            pcs_notify_verbatim(notices, "%s", setting->notice);
+    }
+    return 0;
+}
+
+void pcs_sweep_audit_fini(struct pcs_sweep_audit *audit)
+{
+    pcs_dictionary_fini(&audit->texts);
+    pcs_dictionary_fini(&audit->paths);
+    free(audit->axes);
+    free(audit->settings);
+}

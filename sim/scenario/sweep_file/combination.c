@@ -1,0 +1,342 @@
+#include "sim/scenario/sweep_file/combination.h"
+
+#include <string.h>
+
+#include "sim/scenario/compat/scenario_keys.h"
+#include "workloads/distribution.h"
+
+/* This covers all subsets of eight settings. */
+#define ATTEMPTS_MAX 256
+
+struct loading {
+    struct pcs_combination *combination;
+    struct pcs_load_context context;
+    struct pcs_loss *removed; /* keys inside a section, or of the base, that are taken out */
+    bool must_repeat;
+};
+
+static int add_loss(struct pcs_document *document, struct pcs_loss **list, struct pcs_loss loss,
+                    struct pcs_error *error)
+{
+    for (; *list; list = &(*list)->next) {
+        if ((*list)->axis == loss.axis && strcmp((*list)->message, loss.message) == 0)
+            return 0;
+    }
+    const size_t size = strlen(loss.message) + 1;
+    struct pcs_loss *added = pcs_document_alloc(document, sizeof *added + size);
+    if (!added)
+        return pcs_error_set(error, "out of memory");
+    *added = loss;
+    added->message = memcpy(added + 1, loss.message, size);
+    *list = added;
+    return 0;
+}
+
+static int lose(struct pcs_combination *c, const char *path, enum pcs_loss_cause cause,
+                const struct pcs_error *notice, struct pcs_error *error)
+{
+    return add_loss(&c->document, &c->losses,
+                    (struct pcs_loss){path, cause, -1, notice->text, NULL}, error);
+}
+
+int pcs_combination_build(struct pcs_combination *combination, struct pcs_error *error)
+{
+    combination->tree = pcs_node_copy(&combination->document, combination->base, false);
+    if (!combination->tree)
+        return pcs_error_set(error, "out of memory");
+    return pcs_overrides_apply(&combination->document, combination->tree, combination->overrides,
+                               error);
+}
+
+/* ---- keys that do not apply ------------------------------------------------------------------ */
+
+static bool may_be_left_out(const struct pcs_combination *c, const struct pcs_override *override)
+{
+    return c->is_of_sweep || override->source != PCS_FROM_OPTION || override->has_survived;
+}
+
+static enum pcs_loss_cause cause_of(const struct pcs_misfit *misfit)
+{
+    return misfit->is_by_kind ? PCS_LOST_BY_KIND : PCS_LOST_BY_OTHER;
+}
+
+/* The policy `none` is what a kind without policies has anyway. */
+static int tell_of(struct pcs_combination *c, const struct pcs_misfit *misfit,
+                   struct pcs_error *error)
+{
+    const struct pcs_node *node = pcs_node_below(c->tree, misfit->path);
+
+    if (node && strcmp(misfit->path, "collective.policy") == 0 && strcmp(node->text, "none") == 0)
+        return 0;
+    return lose(c, misfit->path, cause_of(misfit), &misfit->notice, error);
+}
+
+/** @param error  holds the refusal. @return -1, which ends this attempt */
+static int leave_out(struct loading *loading, struct pcs_override *override,
+                     const struct pcs_misfit *misfit, struct pcs_error *error)
+{
+    struct pcs_combination *c = loading->combination;
+    const struct pcs_loss of_axis = {override->path, cause_of(misfit), override->axis, error->text,
+                                     NULL};
+
+    override->is_left_out = true;
+    loading->must_repeat =
+        (override->source == PCS_FROM_AXIS ? add_loss(&c->document, &c->losses, of_axis, error)
+                                           : tell_of(c, misfit, error)) == 0;
+    return -1;
+}
+
+static int take_out(struct loading *loading, const struct pcs_misfit *misfit,
+                    struct pcs_error *error)
+{
+    struct pcs_combination *c = loading->combination;
+    const struct pcs_loss key = {.path = misfit->path, .message = misfit->path};
+
+    loading->must_repeat = tell_of(c, misfit, error) == 0 &&
+                           add_loss(&c->document, &loading->removed, key, error) == 0;
+    return -1;
+}
+
+/* A base key that only the checks find idle is left out if an override has changed the rule. */
+static bool is_idle_by(const struct pcs_override *override, const char *path)
+{
+    static const char *const of_rule[] = {"collective", "collective.kind", "collective.drawn",
+                                          "collective.arrivals"};
+    const struct pcs_key *key = pcs_key_find(path);
+
+    for (size_t i = 0; key && key->is_refused_if_idle && i < sizeof of_rule / sizeof *of_rule;
+         i++) {
+        if (strcmp(override->path, of_rule[i]) == 0)
+            return true;
+    }
+    return false;
+}
+
+static int hear_misfit(void *listener, const struct pcs_misfit *misfit, struct pcs_error *error)
+{
+    struct loading *loading = listener;
+    struct pcs_combination *c = loading->combination;
+    const struct pcs_node *node = pcs_node_below(c->tree, misfit->path);
+    bool may_take_out = false;
+
+    for (struct pcs_override *one = c->overrides; one; one = one->next) {
+        if (!pcs_override_holds(one) || !may_be_left_out(c, one))
+            continue;
+        if (strcmp(one->path, misfit->path) == 0 || pcs_path_below(one->path, misfit->path) ||
+            pcs_compat_is_predecessor(one->path, misfit->path))
+            return leave_out(loading, one, misfit, error);
+        const char *rest = pcs_path_below(misfit->path, one->path);
+        may_take_out |= node && (node->is_override ? rest && pcs_node_below(one->expanded, rest)
+                                                   : is_idle_by(one, misfit->path));
+    }
+    if (!misfit->is_refused)
+        return tell_of(c, misfit, error);
+    return may_take_out ? take_out(loading, misfit, error) : -1;
+}
+
+/* ---- parameters that a delay model lacks ----------------------------------------------------- */
+
+/** @param distribution  NULL stands for any */
+static bool has_parameter(const char *distribution, const char *name)
+{
+    for (const struct pcs_distribution *const *one = pcs_distributions(); *one; one++) {
+        if (distribution && strcmp((*one)->name, distribution) != 0)
+            continue;
+        for (const struct pcs_delay_parameter *own = (*one)->parameters; own->name; own++) {
+            if (strcmp(own->name, name) == 0)
+                return true;
+        }
+    }
+    return false;
+}
+
+/** @return the distribution on the way to @p path that lacks the next parameter, or NULL */
+static const char *find_other_model(const struct pcs_node *node, const char *path)
+{
+    const size_t length = strcspn(path, ".");
+    const struct pcs_node *model = pcs_node_below(node, "distribution");
+    struct pcs_phrase name = {""};
+
+    pcs_phrase_add(&name, "%.*s", (int)length, path);
+    if (model && has_parameter(NULL, name.text) && !has_parameter(model->text, name.text))
+        return model->text;
+    return node && path[length]
+               ? find_other_model(pcs_node_below(node, name.text), path + length + 1)
+               : NULL;
+}
+
+/** The same for a whole scenario, whose absent models are constant. */
+static const char *find_model_without(const struct pcs_node *root, const char *path)
+{
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        const char *rest = key->type == &pcs_key_delay ? pcs_path_below(path, key->path) : NULL;
+        if (!rest)
+            continue;
+        const struct pcs_node *model = pcs_node_below(root, key->path);
+        if (pcs_node_below(model, "distribution"))
+            return find_other_model(model, rest);
+        return has_parameter(NULL, rest) && !has_parameter("constant", rest) ? "constant" : NULL;
+    }
+    return NULL;
+}
+
+static int check_parameters(struct loading *loading, struct pcs_error *error)
+{
+    const struct pcs_combination *c = loading->combination;
+
+    for (struct pcs_override *one = c->overrides; one; one = one->next) {
+        const char *model = pcs_override_holds(one) && may_be_left_out(c, one)
+                                ? find_model_without(c->tree, one->path)
+                                : NULL;
+        if (!model)
+            continue;
+        struct pcs_misfit misfit = {.path = one->path};
+        pcs_error_at(&misfit.notice, one->value->place,
+                     "%s is left out: it applies only with another distribution than %s", one->path,
+                     model);
+        pcs_error_at(error, one->value->place,
+                     "%s does not apply; expected it only with another distribution than %s",
+                     one->path, model);
+        return leave_out(loading, one, &misfit, error);
+    }
+    return 0;
+}
+
+/* ---- attempts -------------------------------------------------------------------------------- */
+
+static int load_once(struct loading *loading, struct pcs_scenario *scenario,
+                     struct pcs_error *error)
+{
+    struct pcs_combination *c = loading->combination;
+
+    if (pcs_combination_build(c, error) < 0 || check_parameters(loading, error) < 0)
+        return -1;
+    for (const struct pcs_loss *key = loading->removed; key; key = key->next)
+        pcs_node_remove(c->tree, key->path);
+    struct pcs_node *root = pcs_node_clone(&c->document, c->tree);
+    return root ? pcs_scenario_load_tree(&c->document, root, loading->context, scenario, error)
+                : pcs_error_set(error, "out of memory");
+}
+
+/* Each repetition has one setting less, so this ends. */
+static int load_what_applies(struct loading *loading, struct pcs_scenario *scenario,
+                             struct pcs_error *error)
+{
+    int rc;
+
+    do {
+        loading->must_repeat = false;
+        rc = load_once(loading, scenario, error);
+    } while (rc < 0 && loading->must_repeat);
+    return rc;
+}
+
+/**
+ * A section may be valid only without some settings that have survived it. Such a sweep ran in
+ * releases that erased them, so it still must. Later settings are given up first.
+ *
+ * @param attempts  that are left; when there are none, all further settings are given up
+ */
+static int load_without_survivors(struct loading *loading, struct pcs_override *first,
+                                  int *attempts, struct pcs_scenario *scenario,
+                                  struct pcs_error *error)
+{
+    while (first && !(first->has_survived && pcs_override_holds(first)))
+        first = first->next;
+    if (!first) {
+        --*attempts;
+        return load_what_applies(loading, scenario, error);
+    }
+    if (*attempts > 0 &&
+        load_without_survivors(loading, first->next, attempts, scenario, error) == 0)
+        return 0;
+    if (error->failure == PCS_FAILURE_MEMORY || first->is_left_out)
+        return -1;
+    first->is_left_out = true;
+    const int rc = load_without_survivors(loading, first->next, attempts, scenario, error);
+    first->is_left_out = first->is_given_up = rc == 0;
+    first->has_survived = true;
+    return rc;
+}
+
+/* ---- settings that were erased --------------------------------------------------------------- */
+
+static int tell_of_erased(struct pcs_combination *c, const struct pcs_override *one,
+                          struct pcs_error *error)
+{
+    const struct pcs_override *by = one->erased_by;
+    const bool has_same_key = by && strcmp(by->path, one->path) == 0;
+    struct pcs_error notice;
+
+    if (one->is_given_up)
+        pcs_error_at(&notice, one->value->place,
+                     "note: %s has no effect where it does not fit the section around it",
+                     one->path);
+    else if (by && !(has_same_key && by->source == PCS_FROM_OPTION))
+        pcs_error_at(&notice, one->value->place,
+                     "note: %s has no effect where the %s %s replaces it", one->path,
+                     by->source == PCS_FROM_AXIS ? "varied" : "setting", by->path);
+    else
+        return 0;
+    return lose(c, one->path, has_same_key ? PCS_LOST_TO_AXIS : PCS_LOST_BY_OTHER, &notice, error);
+}
+
+static bool is_displaced(const struct pcs_combination *c, const char *path)
+{
+    for (const struct pcs_override *one = c->overrides; one; one = one->next) {
+        if (pcs_override_holds(one) && pcs_key_displaces(one->path, path))
+            return true;
+    }
+    return false;
+}
+
+/* Another cluster on the command line is meant to replace all keys of the scenario's. */
+static int tell_of_base(struct pcs_combination *c, const struct pcs_override *section,
+                        const struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    if (!pcs_override_holds(section) || !pcs_key_is_section(section->path) ||
+        (section->source == PCS_FROM_OPTION && strcmp(section->path, "platform") == 0))
+        return 0;
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        const struct pcs_node *old =
+            pcs_path_below(key->path, section->path) ? pcs_node_below(c->base, key->path) : NULL;
+        struct pcs_error notice;
+        if (!old || pcs_node_below(c->tree, key->path) ||
+            !pcs_scenario_meets(scenario, key->applies) || is_displaced(c, key->path) ||
+            pcs_override_states(section, key->path))
+            continue;
+        pcs_error_at(&notice, old->key->place,
+                     "note: %s has no effect where the whole section %s is replaced; to keep it, "
+                     "set or vary single keys",
+                     key->path, section->path);
+        if (lose(c, key->path, PCS_LOST_BY_OTHER, &notice, error) < 0)
+            return -1;
+    }
+    return 0;
+}
+
+int pcs_combination_load(struct pcs_combination *combination, struct pcs_load_context context,
+                         struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    struct loading loading = {.combination = combination, .context = context};
+    bool has_survivors = false;
+
+    loading.context.on_misfit = hear_misfit;
+    loading.context.listener = &loading;
+    int rc = load_what_applies(&loading, scenario, error);
+    for (const struct pcs_override *one = combination->overrides; one; one = one->next)
+        has_survivors |= one->has_survived;
+    if (rc < 0 && has_survivors && error->failure != PCS_FAILURE_MEMORY) {
+        struct pcs_error later = *error;
+        rc = load_without_survivors(&loading, combination->overrides, &(int){ATTEMPTS_MAX},
+                                    scenario, &later);
+    }
+    for (const struct pcs_override *one = combination->overrides; rc == 0 && one; one = one->next) {
+        rc = tell_of_erased(combination, one, error) < 0
+                 ? -1
+                 : tell_of_base(combination, one, scenario, error);
+        if (rc < 0)
+            pcs_scenario_fini(scenario);
+    }
+    return rc;
+}

@@ -33,8 +33,11 @@ workload: {compute: {distribution: lognormal, median: 10ms, sigma: 0.3}}
 END
     cat > networks.yaml << 'END'
 scenario: job.yaml
-vary: {collective.kind: [sync, majority, solo]}
-zip: {platform.model: [aries, fat-tree], platform.rendering: [minimal, ~], platform.groups: [4, ~]}
+vary:
+  collective.kind: [sync, majority, solo]
+  platform.model: [aries, fat-tree]
+  platform.rendering: [minimal]
+  platform.groups: [4]
 END
 }
 

@@ -1,6 +1,5 @@
 #include "analysis/results/run.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <fnmatch.h>
 #include <limits.h>
@@ -12,13 +11,13 @@
 
 #include "analysis/results/launched_options.h"
 #include "analysis/results/manifest.h"
+#include "analysis/results/run_model.h"
 #include "analysis/results/run_policy.h"
 #include "analysis/results/run_recording.h"
 #include "analysis/results/saved_cells.h"
 #include "analysis/results/saved_notes.h"
 #include "analysis/results/saved_table.h"
 #include "analysis/results/scenario_values.h"
-#include "platforms/platform.h"
 #include "sim/base/text/array.h"
 #include "sim/base/text/csv_cell.h"
 #include "sim/base/text/stream.h"
@@ -256,34 +255,6 @@ static int read_without_summary(struct pcs_run *run, struct pcs_error *error)
 
 /* ---- figures ------------------------------------------------------------------------------ */
 
-/** @return whether @p text spells the name of a model, as "Fat_Tree" does */
-static bool names_model(const char *text)
-{
-    for (const struct pcs_name *model = pcs_platform_models; model->name; model++) {
-        size_t i = 0;
-        while (text[i] &&
-               (strchr("_ ", text[i]) ? '-' : tolower((unsigned char)text[i])) == model->name[i])
-            i++;
-        if (!text[i] && !model->name[i])
-            return true;
-    }
-    return false;
-}
-
-/* With a preset, the column `network` has the name of a model only if that replaced the preset's.
- */
-static int add_replacing_model(struct pcs_run *run)
-{
-    const char *preset = run->table ? pcs_run_word(run, "platform.preset") : NULL;
-    const char *section = run->table ? pcs_run_word(run, "platform") : NULL;
-    const char *network = run->summary.network;
-
-    if (!preset && section && *section != '{')
-        preset = section;
-    run->has_other_model = preset && network && !names_model(preset) && names_model(network);
-    return run->has_other_model ? pcs_yaml_keys_set(&run->scenario, "platform.model", network) : 0;
-}
-
 /** Take a row of results.csv, in which the keys that a sweep varies stand first, or of summary.csv.
  *  @return 0, or -1 with the error filled */
 static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
@@ -327,7 +298,7 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
                                          pcs_quote(known).text);
     }
     run->run_id = strdup(run->summary.run_id);
-    if (rc < 0 || !run->run_id || add_replacing_model(run) < 0)
+    if (rc < 0 || !run->run_id || pcs_run_mark_other_model(run) < 0)
         return pcs_csv_reader_refuse_start(csv, "out of memory");
     run->summary.run_id = run->run_id;
     run->summary.name = pcs_yaml_text(keys, "name", "");

@@ -90,7 +90,8 @@ class Overrides(Case):
         for key, others in (("slow_hosts", {"slow_factor": 2}),
                             ("reduced_links", {"reduced": "leaf-up", "reduced_to": 0.001})):
             self.run_sweep(base={"platform": {**tree, **others}}, vary={f"platform.{key}": [0, 2]})
-            self.assertEqual([time == healthy for time in self.column("latency_mean_s")], [True, False])
+            self.assertEqual([time == healthy for time in self.column("latency_mean_s")],
+                             [True, False])
 
 
 class Presets(Case):

@@ -330,6 +330,8 @@ int pcs_combination_load(struct pcs_combination *combination, struct pcs_load_co
         struct pcs_error later = *error;
         rc = load_without_survivors(&loading, combination->overrides, &(int){ATTEMPTS_MAX},
                                     scenario, &later);
+        if (rc < 0 && later.failure == PCS_FAILURE_MEMORY)
+            *error = later;
     }
     for (const struct pcs_override *one = combination->overrides; rc == 0 && one; one = one->next) {
         rc = tell_of_erased(combination, one, error) < 0

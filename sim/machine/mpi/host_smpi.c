@@ -62,6 +62,12 @@ struct pcoll_host {
     sg_sem_t next;     /* the helper waits for another body */
 };
 
+static void meet_at(sg_bar_t place)
+{
+    sg_barrier_wait(place);
+    pcs_smpi_forget_work_of_others();
+}
+
 /* By all @p members, who meet at @p place afterwards. They share what the first of them has made.
  */
 static void create_communicator(MPI_Group members, sg_bar_t place, MPI_Comm *comm)
@@ -72,7 +78,7 @@ static void create_communicator(MPI_Group members, sg_bar_t place, MPI_Comm *com
     MPI_Comm_rank(own, &number);
     if (number == 0)
         *comm = own;
-    sg_barrier_wait(place);
+    meet_at(place);
     if (number > 0)
         MPI_Comm_free(&own);
 }
@@ -211,7 +217,7 @@ void pcoll_host_charge(struct pcoll_host *host, double seconds)
 
 void pcoll_host_meet(struct pcoll_host *host)
 {
-    sg_barrier_wait(host->world->applications);
+    meet_at(host->world->applications);
 }
 
 void pcoll_host_abort(struct pcoll_host *host, const char *why)
@@ -266,8 +272,8 @@ static void live(int argc, char *argv[])
     sg_actor_daemonize(sg_actor_self()); /* a program that ends after a timeout leaves it behind */
     receive_unasked();
     world->helpers[pcoll_host_rank(host)] = MPI_COMM_SELF;
-    sg_barrier_wait(world->everybody);
-    sg_barrier_wait(world->everybody);
+    meet_at(world->everybody);
+    meet_at(world->everybody);
     join(world);
     while (host->body) {
         pcs_mail_take_over(host);
@@ -290,10 +296,10 @@ static enum pcoll_status create_helper(struct pcoll_host *host)
     sg_actor_set_data(host->helper, host);
     sg_actor_ref(host->helper); /* joining an actor that has ended reads it */
     sg_actor_start_(host->helper, live, 0, NULL);
-    sg_barrier_wait(world->everybody);
+    meet_at(world->everybody);
     if (pcoll_host_rank(host) == 0)
         unite(world);
-    sg_barrier_wait(world->everybody);
+    meet_at(world->everybody);
     join(world);
     return PCOLL_OK;
 }
@@ -434,6 +440,7 @@ void pcoll_host_notify(struct pcoll_host *host)
         return;
     host->answered = NULL;
     sg_sem_release(answered);
+    pcs_smpi_forget_work_of_others();
 }
 
 /* The helper waits inside MPI. */

@@ -25,7 +25,13 @@
 
 /* SMPI charges time for each test and probe. Ours must be free, but a user's polling loop needs the
    charge to advance the clock. SMPI reads the setting before any other actor runs, and of several
-   overlapping calls only the one that found a charge restores it. */
+   overlapping calls only the one that found a charge restores it. That does not hold if computation
+   is simulated, because its time passes first. Waits then take the place of tests and probes. */
+static bool simulates_computation(void)
+{
+    return sg_cfg_get_boolean("smpi/simulate-computation");
+}
+
 static double suspend_charge(const char *setting)
 {
     const double charge_s = sg_cfg_get_double(setting);
@@ -40,7 +46,7 @@ static void restore_charge(const char *setting, double charge_s)
         sg_cfg_set_double(setting, charge_s);
 }
 
-bool pcs_test(MPI_Request *request)
+static bool test_without_charge(MPI_Request *request)
 {
     int which, is_complete;
     const double charge_s = suspend_charge("smpi/test");
@@ -61,7 +67,7 @@ static bool may_be_there(const struct pcoll_host *host, const struct pcs_end *en
     int is_there = 1;
     if (end->bytes >= pcs_unasked_below(host))
         return false;
-    if (by_maker) {
+    if (by_maker && !simulates_computation()) {
         const double charge_s = suspend_charge("smpi/iprobe");
         MPI_Iprobe(end->way.rank, end->way.tag, end->way.comm, &is_there, MPI_STATUS_IGNORE);
         restore_charge("smpi/iprobe", charge_s);
@@ -160,6 +166,19 @@ static void forget_pointer(void)
     pcs_smpi_forget_work_of_others();
 }
 
+bool pcs_test(MPI_Request *request)
+{
+    MPI_Request requests[2] = {*request};
+    if (!simulates_computation())
+        return test_without_charge(request);
+    start_idle_receive(&requests[1]);
+    MPI_Cancel(&requests[1]);
+    const int which = wait_any(NULL, 0, requests, 2);
+    forget_pointer();
+    MPI_Request_free(&requests[1]);
+    return which == 0;
+}
+
 static int look(struct pcs_end *const *ends, MPI_Request *requests, int n, MPI_Request *cancelled)
 {
     const int shown = first(ends, n, shows);
@@ -209,7 +228,7 @@ static void ring_alarm(const struct alarm *alarm)
     MPI_Cancel(&bell);
     wait_any(NULL, 0, &bell, 1);
     forget_pointer();
-    pcs_test(&bell); /* That wait has not completed the request. */
+    test_without_charge(&bell); /* That wait has not completed the request. */
 }
 
 static void ring_later(int argc, char *argv[])

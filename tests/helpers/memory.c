@@ -18,11 +18,24 @@ static struct pcoll_signal pop(struct queue *q)
 
 /* ---- events ---------------------------------------------------------------------------------- */
 
+/* Whether the next receive on a channel waits for a send that the rank has not made yet. */
+static bool is_receive_deferred(const struct pcoll_core *core, int channel)
+{
+    const struct pcoll_schedule *s = core->schedule;
+    const int step = core->phase == PCOLL_PHASE_WAITING ? 0 : core->step;
+    int leg = pcoll_schedule_step(s, step % s->steps_n).leg;
+
+    while (s->legs[leg].channel != channel)
+        leg = (leg + 1) % s->legs_n;
+    return pcoll_schedule_may_receive_late(s, leg) && pcoll_core_wanted(core).channel != channel;
+}
+
 /* Is the oldest block of this channel still with its sender, which reads its source on delivery? */
 static bool block_is_ready(const struct pcoll_world *w, const struct pcoll_tables *t, int rank,
                            int channel)
 {
-    if (core_of(w, t, rank)->landings[channel].full)
+    if (core_of(w, t, rank)->landings[channel].full ||
+        (t->settings.receives_late && is_receive_deferred(core_of(w, t, rank), channel)))
         return false; /* no receive is posted */
     const struct node *from = node_of(w, t, sender_of(t, rank, channel));
     if (t->settings.eager && blocks_to(w, t, rank, channel)->n > 0)

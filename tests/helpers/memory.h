@@ -38,6 +38,8 @@ struct pcoll_world_settings {
     /** true: a block has left as soon as it is sent (small messages). false: its source is read
      *  when it is delivered, and the sender learns of that by an event of its own (rendezvous). */
     bool eager;
+    /** true: an exchange with one rank posts its receive after its send, as on a real MPI. */
+    bool receives_late;
     /** true: the broadcast alone; no block is ever sent. */
     bool activation_only;
     /** true: a rank acts on the first token of a round only: the rule that deadlocks. */

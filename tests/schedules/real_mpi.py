@@ -17,6 +17,12 @@ class RealMpi(TableCase):
         summary = self.simulate(job, "--machine", "mpi", schedule_file="table.csv")
         self.assert_near(summary["loss_final"], float(self.simulate(job)["loss_final"]), 1e-12)
 
+    def test_a_table_keeps_its_early_receives(self):
+        job = {**JOB, "ranks": 3, "collective": {"kind": "sync", "bytes": "4MiB"}}
+        table = os.path.join(os.environ["PCS_SOURCE"], "tests/schedules/needs-early-receive.csv")
+        summary = self.simulate(job, "--machine", "mpi", schedule_file=table)
+        self.assertEqual(summary["active_min"], "3")
+
     def test_kind_mpi_is_never_named_after_another_algorithm(self):
         job = {**JOB, "ranks": 2, "collective": {"kind": "mpi", "bytes": 64}}
         summary = self.simulate(job, "--machine", "mpi", schedule="ring")

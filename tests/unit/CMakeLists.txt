@@ -4,7 +4,7 @@ pcs_add_criterion_test(unit workloads PARTS workloads
 pcs_add_criterion_test(unit draws PARTS algorithms SOURCES draws.c LIBS pcoll_core pcs_workloads)
 pcs_add_criterion_test(unit schedule PARTS algorithms SOURCES schedule.c LIBS pcoll_core)
 pcs_add_criterion_test(unit orders PARTS orders SANITIZED_LONG TIMEOUT 600 CASES "orders/*"
-  SOURCES orders.c orders_of_tokens.c orders_of_terms.c explore.c
+  SOURCES orders.c orders_of_tokens.c orders_of_terms.c orders_of_receives.c explore.c
   ../helpers/memory.c ../helpers/memory_pauses.c ../helpers/memory_ranks.c ../helpers/memory_tables.c
   LIBS pcoll_core GSL::gsl PkgConfig::XXHASH)
 pcs_add_criterion_cases(unit.orders_wide unit_orders "orders_wide/*"
@@ -13,7 +13,8 @@ pcs_add_criterion_cases(unit.orders_of_terms unit_orders "terms/*"
   PARTS orders SANITIZED_LONG TIMEOUT 600)
 pcs_add_criterion_cases(unit.orders_of_terms_long unit_orders "terms_long/*"
   PARTS orders LONG TIMEOUT 600)
-foreach(case four_ranks two_buckets_of_three_ranks two_buckets_of_four_ranks random_orders_of_many_ranks)
+foreach(case four_ranks two_buckets_of_three_ranks two_buckets_of_four_ranks random_orders_of_many_ranks
+             late_receives)
   pcs_add_criterion_cases(unit.orders_long.${case} unit_orders orders_long/${case}
     PARTS orders LONG TIMEOUT 800)
 endforeach()

@@ -3,7 +3,8 @@
  *
  * For each collective a rank has an inbox for the blocks of each sender, which come in the order of
  * the schedule, and then one for tokens and one for reports. Tokens and reports are asked for at
- * all times, blocks as soon as there is room for the next one, so that no sender waits.
+ * all times, blocks as soon as there is room for the next one, so that no sender waits. The one
+ * exception is asks_after_send().
  */
 #include <stdlib.h>
 
@@ -46,11 +47,22 @@ void pcoll_send_signal(struct pcoll_mail *mail, struct pcoll_address to, struct 
 
 /* ---- blocks ---------------------------------------------------------------------------------- */
 
-/* The one that @p step receives. */
-static void ask_for_block(struct pcoll_allreduce *c, int step, struct pcoll_mail *mail)
+/*
+ * A real MPI sends a large block only after its receiver has replied to a request. If two ranks
+ * exchange blocks over one connection and the first is already sending, its reply to the second
+ * waits behind its data, and the two directions take turns. A rank that sends before it asks puts
+ * its request ahead of its reply, so that both replies precede all data.
+ */
+static bool asks_after_send(const struct pcoll_engine *e, const struct pcoll_schedule *s, int leg)
 {
-    const struct pcoll_step s = pcoll_schedule_step(c->schedule, step);
-    pcoll_mail_ask(mail, &c->blocks_in[s.channel], block_bytes(c, s.receive_n));
+    return pcoll_host_has_handshakes(e->host) && pcoll_schedule_may_receive_late(s, leg);
+}
+
+/* The one that @p step receives. */
+static void ask_for_block(struct pcoll_allreduce *c, const struct pcoll_step *step,
+                          struct pcoll_mail *mail)
+{
+    pcoll_mail_ask(mail, &c->blocks_in[step->channel], block_bytes(c, step->receive_n));
 }
 
 /* The block that @p step has received is no longer needed: there is room for its sender's next one.
@@ -61,7 +73,10 @@ void pcoll_block_consumed(struct pcoll_allreduce *c, int step, struct pcoll_mail
     const struct pcoll_leg *leg = &s->legs[pcoll_schedule_step(s, step).leg];
     pcoll_mail_release(&c->blocks_in[leg->channel]);
     step++; /* of the same leg, or the first of the next one from this sender */
-    ask_for_block(c, step < leg->first_step + leg->steps_n ? step : leg->resume_step, mail);
+    const struct pcoll_step next =
+        pcoll_schedule_step(s, step < leg->first_step + leg->steps_n ? step : leg->resume_step);
+    if (!asks_after_send(c->engine, s, next.leg))
+        ask_for_block(c, &next, mail);
 }
 
 void pcoll_send_block(struct pcoll_allreduce *c, const struct pcoll_action *action,
@@ -77,6 +92,8 @@ void pcoll_send_block(struct pcoll_allreduce *c, const struct pcoll_action *acti
                                               step.send_n * pcoll_type_bytes(c->spec.type)};
     pcoll_mail_send(mail, &c->blocks_to[c->schedule->legs[step.leg].receiver], &message,
                     &c->departure);
+    if (asks_after_send(c->engine, c->schedule, step.leg))
+        ask_for_block(c, &step, mail);
 }
 
 /* ---- all of a collective --------------------------------------------------------------------- */
@@ -108,7 +125,7 @@ static enum pcoll_status open_blocks(struct pcoll_allreduce *c, struct pcoll_par
         pcoll_mail_open(e->mail, &p->blocks_in[i]);
     }
     for (int i = 0; i < s->legs_n; i++)
-        if (s->legs[i].channel >= 0 && s->legs[i].receive_number == 0)
+        if (s->legs[i].channel >= 0 && s->legs[i].receive_number == 0 && !asks_after_send(e, s, i))
             pcoll_mail_ask(e->mail, &p->blocks_in[s->legs[i].channel],
                            block_bytes(c, pcoll_schedule_step(s, s->legs[i].first_step).receive_n));
     return PCOLL_OK;

@@ -11,7 +11,7 @@ function(pcs_add_pcoll mpi target wrapper)
   list(TRANSFORM borrowed PREPEND "${PROJECT_SOURCE_DIR}/sim/")
   add_library(${name}-calls OBJECT calls.c close.c errors.c pcoll.c registry.c rule_text.c rules.c
     record/directory.c record/files.c record/manifest.c record/recording.c record/rows.c
-    record/sha256.c record/summary.c ${job} ${borrowed})
+    record/launch.c record/sha256.c record/summary.c ${job} ${borrowed})
   target_include_directories(${name}-calls PRIVATE "${PROJECT_SOURCE_DIR}")
   target_link_libraries(${name}-calls PRIVATE ${target} pcs_warnings pcs_sanitizer)
   set(objects $<TARGET_OBJECTS:${name}-calls> $<TARGET_OBJECTS:pcs_machine_${mpi}>

@@ -42,7 +42,7 @@ PUBLIC int pcoll_next_step(const struct pcoll *p, uint32_t *step)
     const int status = step ? pcoll_begin_call(p) : PCOLL_ERR_ARGUMENT;
     if (status == PCOLL_SUCCESS)
         *step = next_step(p);
-    return status;
+    return pcoll_report_refusal(p, __func__, status);
 }
 
 /* ---- posting --------------------------------------------------------------------------------- */
@@ -92,7 +92,7 @@ static int post_all(struct pcoll *p, const char *vector)
     return status;
 }
 
-PUBLIC int pcoll_post_bucket(struct pcoll *p, int bucket, const void *part)
+static int post_in_order(struct pcoll *p, int bucket, const void *part)
 {
     const int status = begin_posting(p, part);
     if (status != PCOLL_SUCCESS)
@@ -105,10 +105,16 @@ PUBLIC int pcoll_post_bucket(struct pcoll *p, int bucket, const void *part)
     return post_bucket(p, bucket, part);
 }
 
+PUBLIC int pcoll_post_bucket(struct pcoll *p, int bucket, const void *part)
+{
+    return pcoll_report_refusal(p, __func__, post_in_order(p, bucket, part));
+}
+
 PUBLIC int pcoll_post(struct pcoll *p, const void *vector)
 {
     const int status = begin_posting(p, vector);
-    return status == PCOLL_SUCCESS ? post_all(p, vector) : status;
+    return pcoll_report_refusal(p, __func__,
+                                status == PCOLL_SUCCESS ? post_all(p, vector) : status);
 }
 
 /* ---- waiting --------------------------------------------------------------------------------- */
@@ -145,10 +151,11 @@ static int wait_for_sum(struct pcoll *p, void *sum, struct pcoll_info *info)
 PUBLIC int pcoll_wait(struct pcoll *p, void *sum, struct pcoll_info *info)
 {
     const int status = is_in_place(sum) ? PCOLL_ERR_IN_PLACE : pcoll_begin_call(p);
-    return status == PCOLL_SUCCESS ? wait_for_sum(p, sum, info) : status;
+    return pcoll_report_refusal(p, __func__,
+                                status == PCOLL_SUCCESS ? wait_for_sum(p, sum, info) : status);
 }
 
-PUBLIC int pcoll_sum(struct pcoll *p, const void *vector, void *sum, struct pcoll_info *info)
+static int post_and_wait(struct pcoll *p, const void *vector, void *sum, struct pcoll_info *info)
 {
     const void *input = is_in_place(vector) ? sum : vector;
     int status = is_in_place(sum) ? PCOLL_ERR_IN_PLACE : begin_posting(p, input);
@@ -167,9 +174,14 @@ PUBLIC int pcoll_sum(struct pcoll *p, const void *vector, void *sum, struct pcol
     return pcoll_end_call(p, status);
 }
 
+PUBLIC int pcoll_sum(struct pcoll *p, const void *vector, void *sum, struct pcoll_info *info)
+{
+    return pcoll_report_refusal(p, __func__, post_and_wait(p, vector, sum, info));
+}
+
 /* ---- resting --------------------------------------------------------------------------------- */
 
-PUBLIC int pcoll_pause(struct pcoll *p)
+static int begin_rest(struct pcoll *p)
 {
     const int status = pcoll_begin_call(p);
     if (status != PCOLL_SUCCESS)
@@ -180,10 +192,15 @@ PUBLIC int pcoll_pause(struct pcoll *p)
     return pcoll_end_call(p, pcoll_engine_begin_pause(p->engine));
 }
 
+PUBLIC int pcoll_pause(struct pcoll *p)
+{
+    return pcoll_report_refusal(p, __func__, begin_rest(p));
+}
+
 static int rest(struct pcoll *p, bool one_round, void *sum, struct pcoll_info *info)
 {
     struct pcoll_outcome outcome;
-    int status = is_in_place(sum) ? PCOLL_ERR_IN_PLACE : pcoll_pause(p);
+    int status = is_in_place(sum) ? PCOLL_ERR_IN_PLACE : begin_rest(p);
     if (status != PCOLL_SUCCESS)
         return status;
     status = one_round ? pcoll_engine_pass(p->engine) : pcoll_engine_pause(p->engine);
@@ -200,10 +217,10 @@ static int rest(struct pcoll *p, bool one_round, void *sum, struct pcoll_info *i
 
 PUBLIC int pcoll_rest(struct pcoll *p, void *sum)
 {
-    return rest(p, false, sum, NULL);
+    return pcoll_report_refusal(p, __func__, rest(p, false, sum, NULL));
 }
 
 PUBLIC int pcoll_drain(struct pcoll *p, void *sum, struct pcoll_info *info)
 {
-    return rest(p, p && p->in_order, sum, info);
+    return pcoll_report_refusal(p, __func__, rest(p, p && p->in_order, sum, info));
 }

@@ -55,10 +55,10 @@ static int check_closable(int n, struct pcoll *const sums[])
         return PCOLL_ERR_ARGUMENT;
     for (int i = 0; i < n; i++) {
         if (sums[i] && is_partly_posted(sums[i]))
-            return PCOLL_ERR_NOT_POSTED;
+            return pcoll_report_refusal(sums[i], "pcoll_close", PCOLL_ERR_NOT_POSTED);
         for (int earlier = 0; sums[i] && earlier < i; earlier++)
             if (sums[earlier] == sums[i])
-                return PCOLL_ERR_ARGUMENT;
+                return pcoll_report_refusal(sums[i], "pcoll_close_all", PCOLL_ERR_ARGUMENT);
     }
     return PCOLL_SUCCESS;
 }

@@ -49,8 +49,9 @@ static const struct {
      "the sum of the last step has not been waited for: call pcoll_wait() first"},
     {PCOLL_ERR_NOT_POSTED,
      "there is nothing to wait for: bring the vector first, all its buckets if it has several"},
-    {PCOLL_ERR_BUCKET, "there is no such bucket, or it has been brought in this step, or it is the "
-                       "first one and not the last of the vector: bring that first"},
+    {PCOLL_ERR_BUCKET,
+     "there is no such bucket, or it was already posted in this step, or the step "
+     "does not begin with the last bucket: bring that first"},
     {PCOLL_ERR_NULL_SUMS,
      "no struct pcoll was given: is there one from pcoll_open(), and has it not been closed?"},
     {PCOLL_ERR_IN_ORDER,
@@ -108,6 +109,13 @@ int pcoll_end_call(const struct pcoll *p, int status)
              "no answer came within the time that options.timeout_s allows: %s; end the program "
              "with MPI_Abort()",
              cause);
+    return status;
+}
+
+int pcoll_report_refusal(const struct pcoll *p, const char *function, int status)
+{
+    if (p && status != PCOLL_SUCCESS && status != PCOLL_ERR_TIMEOUT)
+        pcoll_recording_note_refusal(p->recording, function, pcoll_error(status));
     return status;
 }
 

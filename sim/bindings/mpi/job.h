@@ -17,6 +17,9 @@ int64_t pcoll_job_least(struct pcoll_host *host, int64_t value);
 void pcoll_job_gather(struct pcoll_host *host, MPI_Comm comm, const void *mine, void *all,
                       int size);
 
+/** @return seconds on a clock that all vectors of the calling rank share */
+double pcoll_job_now(void);
+
 /** Let the rank's computation so far take its simulated time, and charge no further computation
  *  until pcoll_job_resume_charging(). No MPI function may be called in between. */
 void pcoll_job_suspend_charging(void);

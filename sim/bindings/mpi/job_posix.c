@@ -3,6 +3,7 @@
  * waiting.
  */
 #include <string.h>
+#include <time.h>
 
 #include "sim/bindings/mpi/job.h"
 
@@ -33,6 +34,13 @@ void pcoll_job_gather(struct pcoll_host *host, MPI_Comm comm, const void *mine, 
 {
     (void)host;
     MPI_Gather(mine, size, MPI_BYTE, all, size, MPI_BYTE, 0, comm);
+}
+
+double pcoll_job_now(void)
+{
+    struct timespec now;
+    clock_gettime(CLOCK_MONOTONIC, &now);
+    return (double)now.tv_sec + 1e-9 * (double)now.tv_nsec;
 }
 
 void pcoll_job_suspend_charging(void)

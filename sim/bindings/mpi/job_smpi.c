@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include <simgrid/engine.h>
 #include <smpi/smpi.h>
 
 #include "sim/bindings/mpi/job.h"
@@ -40,6 +41,11 @@ void pcoll_job_gather(struct pcoll_host *host, MPI_Comm comm, const void *mine, 
     char *shared = pcs_smpi_share(host, all);
     memcpy(shared + (size_t)pcoll_host_rank(host) * (size_t)size, mine, (size_t)size);
     pcoll_host_meet(host);
+}
+
+double pcoll_job_now(void)
+{
+    return simgrid_get_clock();
 }
 
 void pcoll_job_suspend_charging(void)

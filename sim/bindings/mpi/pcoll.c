@@ -220,7 +220,9 @@ static int open_recording(struct pcoll *p, struct opening *call)
                                           .seed = o->seed,
                                           .element_bytes = p->element_bytes,
                                           .buckets = p->buckets,
-                                          .buckets_n = p->buckets_n};
+                                          .buckets_n = p->buckets_n,
+                                          .join = pcoll_registry_join,
+                                          .context = p->listed};
     return pcoll_recording_open(p->host, call->comm, &vector, &p->recording, call->why);
 }
 

@@ -15,6 +15,7 @@ struct pcoll_registry_entry {
     bool waits_for_some, skips_steps;
     uint64_t last_post; /* the registry's count of posts at that time; 0 after a rest */
     pthread_t poster;
+    struct pcoll_companions companions;
     struct registry *registry;
     struct pcoll_registry_entry *next;
 };
@@ -148,6 +149,17 @@ int pcoll_registry_add(struct pcoll *p, bool waits_for_some)
     *link = entry;
     pthread_mutex_unlock(&registry->mutex);
     return PCOLL_SUCCESS;
+}
+
+struct pcoll_companions *pcoll_registry_join(void *listed, uint64_t members)
+{
+    struct pcoll_registry_entry *entry = listed;
+    const struct pcoll_registry_entry *other = entry->registry->oldest;
+    while (other != entry && !(other->vector && other->companions.members == members))
+        other = other->next;
+    entry->companions = other->companions;
+    entry->companions.members = members;
+    return &entry->companions;
 }
 
 void pcoll_registry_remove(const struct pcoll *p)

@@ -1,6 +1,6 @@
 /*
  * The vectors that the calling thread has opened. The list serves to refuse orders of steps that
- * can deadlock, and to close the remaining vectors in MPI_Finalize().
+ * can deadlock, to record vectors as one job, and to close the remaining ones in MPI_Finalize().
  */
 #ifndef PCOLL_LIBRARY_REGISTRY_H
 #define PCOLL_LIBRARY_REGISTRY_H
@@ -14,6 +14,9 @@
  */
 int pcoll_registry_add(struct pcoll *p, bool waits_for_some) PCOLL_MUST_CHECK;
 void pcoll_registry_remove(const struct pcoll *p);
+
+/** The function `join` of struct pcoll_recorded, for the thread that has just listed a vector. */
+struct pcoll_companions *pcoll_registry_join(void *listed, uint64_t members);
 
 /**
  * Note that the calling thread posts to @p p.

@@ -48,6 +48,9 @@ static inline int pcoll_begin_call(const struct pcoll *p)
  *  (errors.c). @return @p status */
 int pcoll_end_call(const struct pcoll *p, int status);
 
+/** While recording, report the first call that fails (errors.c). @return @p status */
+int pcoll_report_refusal(const struct pcoll *p, const char *function, int status);
+
 /** Begin to close @p p without blocking (close.c). */
 int pcoll_leave(struct pcoll *p);
 

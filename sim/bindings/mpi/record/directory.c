@@ -38,7 +38,8 @@ static struct pcoll_path numbered(const struct pcoll_path *base, int number)
 static bool belongs_to_recording(const char *name)
 {
     return strcmp(name, PCOLL_MANIFEST_FILE) == 0 || strcmp(name, PCOLL_BUCKETS_FILE) == 0 ||
-           strcmp(name, PCOLL_FAILURE_FILE) == 0 || fnmatch("rank-[0-9]*.*", name, 0) == 0;
+           strcmp(name, PCOLL_FAILURE_FILE) == 0 || strcmp(name, PCOLL_REFUSAL_FILE) == 0 ||
+           fnmatch("rank-[0-9]*.*", name, 0) == 0;
 }
 
 /* DIR itself must be usable. A later name may be that of a file or of somebody else's directory. */

@@ -85,14 +85,17 @@ int pcoll_file_replace(const char *path, const void *data, size_t size)
 }
 
 /* An empty file needs no space for data, so even a full disk can tell which rank is the first. */
-void pcoll_warn_of_failure(const char *directory, int rank, int cause)
+void pcoll_warn_once(const char *directory, const char *marker, const char *format, ...)
 {
-    if (pcoll_file_create(pcoll_path("%s/" PCOLL_FAILURE_FILE, directory).text, "", 0) == EEXIST)
+    if (pcoll_file_create(pcoll_path("%s/%s", directory, marker).text, "", 0) == EEXIST)
         return;
-    char line[PCOLL_DETAIL_SIZE];
-    snprintf(line, sizeof line,
-             "libpcoll: warning: the recording in %s ends early, because rank %d cannot write to "
-             "it: %s. The job continues.\n",
-             directory, rank, strerror(cause));
-    write_all(STDERR_FILENO, line, strlen(line));
+    char line[2 * PCOLL_DETAIL_SIZE] = "libpcoll: warning: ";
+    va_list arguments;
+    va_start(arguments, format);
+    /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): wrong if checked once per MPI. */
+    vsnprintf(line + strlen(line), sizeof line - strlen(line), format, arguments);
+    va_end(arguments);
+    const size_t length = strlen(line);
+    line[length] = '\n';
+    write_all(STDERR_FILENO, line, length + 1);
 }

@@ -12,6 +12,7 @@
 #define PCOLL_MANIFEST_FILE "recording.yaml"
 #define PCOLL_BUCKETS_FILE "buckets.csv"
 #define PCOLL_FAILURE_FILE "write-failed"
+#define PCOLL_REFUSAL_FILE "call-refused"
 
 /** The longest name of a directory, which leaves room for its number and for any of its files. */
 #define PCOLL_DIRECTORY_MAX (PATH_MAX - 64)
@@ -31,7 +32,8 @@ int pcoll_file_append(const char *path, const void *data, size_t size);
 /** Create or replace a file at once, so that a killed job leaves either of the two versions. */
 int pcoll_file_replace(const char *path, const void *data, size_t size);
 
-/** Warn that writing failed with the errno value @p cause, unless another rank has done so. */
-void pcoll_warn_of_failure(const char *directory, int rank, int cause);
+/** Print a warning, unless another rank has already created the empty file @p marker. */
+void pcoll_warn_once(const char *directory, const char *marker, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
 
 #endif

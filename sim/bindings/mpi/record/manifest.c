@@ -144,7 +144,7 @@ static void put_hosts(char (*hosts)[MPI_MAX_PROCESSOR_NAME], int ranks, FILE *ou
 }
 
 char *pcoll_manifest_describe(const struct pcoll_recorded *vector, int ranks,
-                              char (*hosts)[MPI_MAX_PROCESSOR_NAME], uint32_t run)
+                              char (*hosts)[MPI_MAX_PROCESSOR_NAME], struct pcoll_recording_ids ids)
 {
     const struct pcoll_bucket *last = &vector->buckets[vector->buckets_n - 1];
     char *text = NULL;
@@ -163,7 +163,8 @@ char *pcoll_manifest_describe(const struct pcoll_recorded *vector, int ranks,
     else
         put_executable(out);
     fprintf(out, "buckets: %d\nschedule: %s\nseed: %" PRIu64 "\nrun: %" PRIu32 "\n",
-            vector->buckets_n, vector->schedule, vector->seed, run);
+            vector->buckets_n, vector->schedule, vector->seed, ids.run);
+    fprintf(out, "launch: \"%016" PRIx64 "/%" PRIu32 "\"\n", ids.launch, ids.first_run);
     const bool has_failed = ferror(out);
     if (fclose(out) == 0 && !has_failed)
         return text;

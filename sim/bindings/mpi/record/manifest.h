@@ -6,6 +6,12 @@
 
 #include "sim/bindings/mpi/record/recording.h"
 
+struct pcoll_recording_ids {
+    uint64_t launch;
+    uint32_t first_run; /**< of the vectors that are open together */
+    uint32_t run;
+};
+
 /**
  * Collective: no.
  *
@@ -13,6 +19,7 @@
  * @return the lines of the keys, which the caller frees; NULL if there is no memory
  */
 char *pcoll_manifest_describe(const struct pcoll_recorded *vector, int ranks,
-                              char (*hosts)[MPI_MAX_PROCESSOR_NAME], uint32_t run);
+                              char (*hosts)[MPI_MAX_PROCESSOR_NAME],
+                              struct pcoll_recording_ids ids);
 
 #endif

@@ -8,8 +8,10 @@
 
 #include "sim/bindings/mpi/job.h"
 #include "sim/bindings/mpi/record/directory.h"
+#include "sim/bindings/mpi/record/launch.h"
 #include "sim/bindings/mpi/record/manifest.h"
 #include "sim/bindings/mpi/record/rows.h"
+#include "sim/bindings/mpi/record/sha256.h"
 #include "sim/bindings/mpi/record/summary.h"
 
 #define WRITE_PERIOD_NS 1000000000
@@ -20,11 +22,13 @@ struct pcoll_recording {
     struct pcoll_rows rows;
     struct pcoll_summary *summary; /* only on rank 0 */
     char *directory;
-    int64_t mark_ns;                              /* the last entry or exit, on the host's clock */
+    struct pcoll_companions *companions;          /* borrowed until the start */
+    int64_t mark_ns;                              /* the last entry or exit, since the start */
     int64_t compute_ns, wait_ns, first_bucket_ns; /* of the current step, up to the mark */
     int64_t written_ns;                           /* on the real clock */
+    double start_s;
     uint32_t steps_n;
-    bool has_started, has_failed;
+    bool has_started, has_failed, has_refused;
 };
 
 /* Jobs are killed in real time, so this clock is not simulated under SMPI. */
@@ -54,16 +58,46 @@ static void destroy(struct pcoll_recording *r)
     free(r);
 }
 
+/* What MPI says about the calling process. */
+struct process {
+    char host_name[MPI_MAX_PROCESSOR_NAME];
+    int world_rank, world_ranks;
+};
+
+/* Collective. @param room  on rank 0, for a number from each rank */
+static uint64_t identify_members(struct pcoll_host *host, MPI_Comm comm, int world_rank, void *room)
+{
+    struct pcoll_sha256 sha = pcoll_sha256_begin();
+    pcoll_job_gather(host, comm, &world_rank, room, sizeof world_rank);
+    if (room)
+        pcoll_sha256_add(&sha, room, (size_t)pcoll_host_ranks(host) * sizeof world_rank);
+    uint64_t members = pcoll_sha256_end(&sha);
+    pcoll_job_broadcast(host, 0, &members, sizeof members);
+    return members;
+}
+
+static struct pcoll_recording_ids identify(const struct pcoll_recording *r, int world_ranks)
+{
+    return (struct pcoll_recording_ids){
+        .launch = pcoll_launch_identify(pcoll_host_ranks(r->host) == world_ranks),
+        .first_run = r->companions->first_run > 0 ? r->companions->first_run : r->rows.run,
+        .run = r->rows.run};
+}
+
 /* Collective. @return false on all ranks if rank 0 has no memory */
 static bool describe(struct pcoll_recording *r, MPI_Comm comm, const struct pcoll_recorded *vector,
-                     const char host_name[MPI_MAX_PROCESSOR_NAME])
+                     const struct process *process)
 {
     const int ranks = pcoll_host_ranks(r->host);
     const bool is_first = pcoll_host_rank(r->host) == 0;
     char(*hosts)[MPI_MAX_PROCESSOR_NAME] = is_first ? calloc((size_t)ranks, sizeof *hosts) : NULL;
     if (pcoll_job_first_failed(r->host, is_first && !hosts) < 0) {
-        pcoll_job_gather(r->host, comm, host_name, hosts, MPI_MAX_PROCESSOR_NAME);
-        char *keys = hosts ? pcoll_manifest_describe(vector, ranks, hosts, r->rows.run) : NULL;
+        r->companions = vector->join(vector->context,
+                                     identify_members(r->host, comm, process->world_rank, hosts));
+        pcoll_job_gather(r->host, comm, process->host_name, hosts, MPI_MAX_PROCESSOR_NAME);
+        char *keys =
+            hosts ? pcoll_manifest_describe(vector, ranks, hosts, identify(r, process->world_ranks))
+                  : NULL;
         r->summary = keys ? pcoll_summary_create(vector, keys) : NULL;
         free(keys);
     }
@@ -86,7 +120,7 @@ static int create_files(struct pcoll_recording *r, const char *name, size_t size
 
 /* Launchers do not always pass the environment on to other hosts, so rank 0's value applies. */
 static int open_if_wanted(struct pcoll_host *host, MPI_Comm comm,
-                          const struct pcoll_recorded *vector, const char *host_name,
+                          const struct pcoll_recorded *vector, const struct process *process,
                           struct pcoll_recording **recording, char why[PCOLL_DETAIL_SIZE])
 {
     const char *name = pcoll_host_rank(host) == 0 ? getenv("PCOLL_RECORD") : NULL;
@@ -111,7 +145,7 @@ static int open_if_wanted(struct pcoll_host *host, MPI_Comm comm,
     int status = PCOLL_ERR_MEMORY;
     const bool has_memory = r && r->directory;
     if (pcoll_job_first_failed(host, !has_memory) < 0 && has_memory &&
-        describe(r, comm, vector, host_name))
+        describe(r, comm, vector, process))
         status = create_files(r, directory.text, wish.size, why);
     if (status == PCOLL_SUCCESS)
         *recording = r;
@@ -124,11 +158,13 @@ int pcoll_recording_open(struct pcoll_host *host, MPI_Comm comm,
                          const struct pcoll_recorded *vector, struct pcoll_recording **recording,
                          char why[PCOLL_DETAIL_SIZE])
 {
-    char host_name[MPI_MAX_PROCESSOR_NAME] = "";
+    struct process process = {.host_name = ""};
     int length;
-    MPI_Get_processor_name(host_name, &length);
+    MPI_Get_processor_name(process.host_name, &length);
+    MPI_Comm_rank(MPI_COMM_WORLD, &process.world_rank);
+    MPI_Comm_size(MPI_COMM_WORLD, &process.world_ranks);
     pcoll_job_suspend_charging();
-    const int status = open_if_wanted(host, comm, vector, host_name, recording, why);
+    const int status = open_if_wanted(host, comm, vector, &process, recording, why);
     pcoll_job_resume_charging();
     return status;
 }
@@ -167,7 +203,10 @@ static void stop_on_failure(struct pcoll_recording *r, int cause)
         return;
     r->has_failed = true;
     pcoll_rows_discard(&r->rows);
-    pcoll_warn_of_failure(r->directory, pcoll_host_rank(r->host), cause);
+    pcoll_warn_once(r->directory, PCOLL_FAILURE_FILE,
+                    "the recording in %s ends early, because rank %d cannot write to it: %s. The "
+                    "job continues.",
+                    r->directory, pcoll_host_rank(r->host), strerror(cause));
 }
 
 static void write_files(struct pcoll_recording *r, bool includes_summary)
@@ -187,13 +226,27 @@ void pcoll_recording_flush(struct pcoll_recording *r)
         write_files(r, false);
 }
 
+void pcoll_recording_note_refusal(struct pcoll_recording *r, const char *function,
+                                  const char *cause)
+{
+    if (!r || r->has_refused)
+        return;
+    r->has_refused = true;
+    pcoll_job_suspend_charging();
+    pcoll_warn_once(r->directory, PCOLL_REFUSAL_FILE,
+                    "%s() was refused on rank %d, for the vector recorded in %s: %s. "
+                    "Check the status of each call; further refusals are not shown.",
+                    function, pcoll_host_rank(r->host), r->directory, cause);
+    pcoll_job_resume_charging();
+}
+
 /* ---- steps ----------------------------------------------------------------------------------- */
 
 /* @return the time since the previous mark */
 static int64_t advance_mark(struct pcoll_recording *r)
 {
     const int64_t before_ns = r->mark_ns;
-    r->mark_ns = llround(1e9 * pcoll_host_now(r->host));
+    r->mark_ns = llround(1e9 * (pcoll_job_now() - r->start_s));
     return r->mark_ns - before_ns;
 }
 
@@ -201,8 +254,12 @@ void pcoll_recording_start(struct pcoll_recording *r)
 {
     if (!r)
         return;
+    if (r->companions->first_run == 0) {
+        r->companions->first_run = r->rows.run;
+        r->companions->start_s = pcoll_job_now();
+    }
+    r->start_s = r->companions->start_s;
     r->has_started = true;
-    advance_mark(r);
 }
 
 void pcoll_recording_enter(struct pcoll_recording *r)

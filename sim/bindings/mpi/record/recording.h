@@ -14,6 +14,13 @@
 
 struct pcoll_recording;
 
+/** What the recordings share whose vectors are open together on the same ranks. */
+struct pcoll_companions {
+    uint64_t members;   /**< a digest of these ranks */
+    uint32_t first_run; /**< of the first recording; 0 until that has started */
+    double start_s;     /**< of the first recording, from which all count their time */
+};
+
 /** What a recording says about its vector. */
 struct pcoll_recorded {
     const char *rule, *schedule;
@@ -21,6 +28,9 @@ struct pcoll_recorded {
     size_t element_bytes;
     const struct pcoll_bucket *buckets;
     int buckets_n;
+    /** @return the vector's own copy of what it shares with the open vectors on @p members */
+    struct pcoll_companions *(*join)(void *context, uint64_t members);
+    void *context;
 };
 
 /** @return the observer for the leading bucket, which serves whatever @p slot then points to */
@@ -49,6 +59,10 @@ void pcoll_recording_note_post(struct pcoll_recording *recording, int bucket, ui
 
 /** After the sum of the posted step has arrived. It writes the rows that are due. */
 void pcoll_recording_end_step(struct pcoll_recording *recording);
+
+/** Print why @p function was refused, unless some rank has reported a call of this vector. */
+void pcoll_recording_note_refusal(struct pcoll_recording *recording, const char *function,
+                                  const char *cause);
 
 /** Write the settled rows now, because the job may end without another call. */
 void pcoll_recording_flush(struct pcoll_recording *recording);

@@ -54,8 +54,9 @@ struct pcs_outcome {
     double median_steps_per_s, slowest_steps_per_s;
     double latency_s;
     double uncounted_share; /**< of the work; NAN if some work does not count, but not how much */
-    double copy_s;          /**< per step, for copies that collective.in_place would skip */
-    double compute_draws;   /**< independent draws that a step's compute time is the mean of */
+    bool loses_late, skips, drops_compute; /**< the settings by which that work is lost */
+    double copy_s;        /**< per step, for copies that collective.in_place would skip */
+    double compute_draws; /**< independent draws that a step's compute time is the mean of */
     double loss;
     int targets_n, missed_n; /**< runs that had a target loss, and those that missed it */
 };
@@ -147,6 +148,7 @@ struct pcs_evidence {
     enum pcs_data_relation data;
     bool has_mixed_revisions; /**< some runs are older than a correction that others have */
     bool may_skip;            /**< the rule lets ranks skip steps */
+    bool ignores_next;        /**< but the recorded loop makes up for those steps at its end */
     pcs_caveat_set stored;    /**< were found when the run was simulated */
     struct pcs_run_signs signs;
     struct pcs_recording_signs recorded;

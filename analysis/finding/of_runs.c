@@ -172,6 +172,22 @@ enum pcs_caveat_weight pcs_check_worse_loss(const struct pcs_evidence *e, struct
 
 /* ---- steps that are not worth a step --------------------------------------------------------- */
 
+static void say_how_to_keep_work(const struct pcs_outcome *outcome, struct pcs_string *out)
+{
+    const char *cures[3];
+    int n = 0;
+
+    if (outcome->loses_late)
+        cures[n++] = "late: accumulate";
+    if (outcome->skips)
+        cures[n++] = "next_step: own";
+    if (outcome->drops_compute)
+        cures[n++] = "no compute limit";
+    for (int i = 0; i < n; i++)
+        pcs_caveat_say(out, "%s%s%s", i == 0 ? " No work is lost with " : " and ", cures[i],
+                       i == n - 1 ? "." : "");
+}
+
 enum pcs_caveat_weight pcs_check_lost_work(const struct pcs_evidence *e, struct pcs_string *out)
 {
     const double share = e->outcome.uncounted_share;
@@ -188,9 +204,9 @@ enum pcs_caveat_weight pcs_check_lost_work(const struct pcs_evidence *e, struct 
         return PCS_CAVEAT_SILENT;
     pcs_caveat_say(out,
                    "With %s, %.*f %% of the work never counts, because it is lost, skipped or "
-                   "dropped. Goodput allows for that, but step time and staleness do not. No work "
-                   "is lost with late: accumulate, next_step: own and no compute limit.",
+                   "dropped. Goodput allows for that, but step time and staleness do not.",
                    e->name, share > 0.99, 100 * share);
+    say_how_to_keep_work(&e->outcome, out);
     return share < PCS_GAIN_MIN ? PCS_CAVEAT_MINOR : PCS_CAVEAT_DECISIVE;
 }
 
@@ -202,6 +218,8 @@ enum pcs_caveat_weight pcs_check_slowest_rank(const struct pcs_evidence *e, stru
     const bool gains_less = e->baseline_name && median_gain >= PCS_GAIN_MIN &&
                             median_gain - slowest_gain > fmax(median_gain / 2, PCS_GAIN_MIN);
 
+    if (e->ignores_next)
+        return PCS_CAVEAT_SILENT;
     if (e->compares_latency || e->servers.is_own || /* Servers wait for no particular rank. */
         !(gains_less || own->slowest_steps_per_s < LEFT_BEHIND * own->median_steps_per_s))
         return PCS_CAVEAT_SILENT;
@@ -234,11 +252,12 @@ enum pcs_caveat_weight pcs_check_growing_staleness(const struct pcs_evidence *e,
 
     if (!is_stored(e, PCS_CAVEAT_GROWING_STALENESS) && !(e->signs.can_drift && grows))
         return PCS_CAVEAT_SILENT;
-    pcs_caveat_say(out,
-                   "With %s, staleness grows with the length of the run, because it has no bound, "
-                   "or one that is too wide for so few steps. Set collective.sync_period or "
-                   "collective.max_staleness.",
-                   e->name);
+    pcs_caveat_say(
+        out,
+        "With %s, staleness grows with the length of the run, because it has no bound, "
+        "or one that is too wide for so few steps. Set or lower collective.sync_period or "
+        "collective.max_staleness.",
+        e->name);
     return PCS_CAVEAT_DECISIVE;
 }
 

@@ -12,6 +12,9 @@ struct pcs_outcome pcs_outcome_of(const struct pcs_summary_figures *figures)
         .slowest_steps_per_s = pcs_job_steps_per_s(figures),
         .latency_s = figures->latency_mean_s,
         .uncounted_share = loses_work ? 1 - figures->counted_share : 0,
+        .loses_late = figures->lost > 0,
+        .skips = figures->skipped > 0,
+        .drops_compute = figures->compute_dropped > 0,
         .copy_s = figures->copy_s,
         .compute_draws = figures->compute_draws,
         .loss = figures->training.loss,
@@ -32,6 +35,9 @@ void pcs_outcome_add(struct pcs_outcome *mean, const struct pcs_outcome *one, in
     add_rate(&mean->slowest_steps_per_s, one->slowest_steps_per_s, n);
     mean->latency_s += one->latency_s / n;
     mean->uncounted_share += one->uncounted_share / n;
+    mean->loses_late |= one->loses_late;
+    mean->skips |= one->skips;
+    mean->drops_compute |= one->drops_compute;
     mean->loss += one->loss / n;
     /* These two follow from the scenario, so a row that lacks them can take them from another. */
     mean->copy_s = fmax(mean->copy_s, one->copy_s);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "analysis/report/speedup_basis.h"
+#include "analysis/results/run_recording.h"
 #include "analysis/results/scenario_values.h"
 
 /* A target loss ends each seed after another number of steps. */
@@ -13,14 +14,33 @@ static uint32_t planned_steps(const struct pcs_run *run)
     return (uint32_t)fmin(fmax(pcs_run_number(run, "steps"), run->summary.steps), UINT32_MAX);
 }
 
+static bool has_remark(const struct pcs_report *report, const struct pcs_report_group *group,
+                       enum pcs_program_remark remark)
+{
+    for (int i = 0; i < group->members_n; i++) {
+        if (pcs_run_has_remark(&report->runs[group->members[i]], remark) ||
+            pcs_run_has_remark(report->pairs[group->members[i]].baseline, remark))
+            return true;
+    }
+    return false;
+}
+
+bool pcs_report_has_mistake(const struct pcs_report *report, const struct pcs_report_group *group)
+{
+    return has_remark(report, group, PCS_REMARK_NO_COMPUTE) ||
+           has_remark(report, group, PCS_REMARK_REFUSED_CALLS) ||
+           has_remark(report, group, PCS_REMARK_IGNORES_NEXT);
+}
+
 static struct pcs_verdict_row row_of(const struct pcs_report *report,
                                      const struct pcs_speedup_basis *basis, int number)
 {
     const struct pcs_report_group *group = &report->groups[number];
     const struct pcs_evidence evidence = pcs_report_evidence(report, group);
-    const struct pcs_metric *speedup = pcs_caveats_find(&evidence, PCS_CAVEAT_VOIDING)
-                                           ? NULL
-                                           : pcs_metrics_find(&group->metrics, basis->metric);
+    const struct pcs_metric *speedup =
+        pcs_caveats_find(&evidence, PCS_CAVEAT_VOIDING) || pcs_report_has_mistake(report, group)
+            ? NULL
+            : pcs_metrics_find(&group->metrics, basis->metric);
     const struct pcs_metric *seeming = pcs_metrics_find(
         &group->metrics,
         basis->subject == PCS_SPEEDUP_LATENCY ? basis->metric : "speedup_throughput");

@@ -41,6 +41,7 @@ static const struct {
     {"collective.in_place", PCS_FIELD_RULE},
     {"collective.*", PCS_FIELD_RULE},
     {"workload.skip_times", PCS_FIELD_RULE},
+    {PCS_PART_KEY, PCS_FIELD_RULE},
     {"seed", PCS_FIELD_SEED},
     {PCS_PROGRAM_KEY, PCS_FIELD_LABEL},
     {PCS_OWN_TIME_KEYS "*", PCS_FIELD_LABEL},

@@ -91,7 +91,10 @@ static int collect(struct pcs_plain_keys *keys, const struct pcs_run *run, enum 
             add(keys, inner);
     }
     snprintf(keys->bytes, sizeof keys->bytes, "%" PRIu64, run->summary.bytes);
-    keys->items[keys->n++] = (struct pcs_plain_key){BYTES_KEY, keys->bytes};
+    /* That of a recording leaves out the vectors of each step that have another rule. */
+    keys->items[keys->n++] = (struct pcs_plain_key){
+        BYTES_KEY,
+        run->recording ? pcs_yaml_text(&run->scenario, BYTES_KEY, keys->bytes) : keys->bytes};
     qsort(keys->items, (size_t)keys->n, sizeof *keys->items, compare_paths);
     return 0;
 }

@@ -130,19 +130,53 @@ static int tell_workloads_apart(struct pcs_report *report)
     return rc;
 }
 
-static int number_repetitions(struct pcs_report *report)
+/* ---- repetitions ----------------------------------------------------------------------------- */
+
+static bool share_launch(const struct pcs_run *a, const struct pcs_run *b)
+{
+    return a->recording && b->recording && *a->recording->launch &&
+           strcmp(a->recording->launch, b->recording->launch) == 0;
+}
+
+static int set_number(struct pcs_run *run, const char *key, int number)
+{
+    char text[16];
+
+    snprintf(text, sizeof text, "%d", number);
+    return run->recording ? pcs_yaml_keys_set(&run->scenario, key, text) : 0;
+}
+
+/* Equal jobs of one launch, such as its phases, are no independent repetitions. */
+static int number_part(struct pcs_report *report, const struct pcs_report_group *setting, int k)
+{
+    struct pcs_run *run = &report->runs[setting->members[k]];
+    int part = 0, parts = 0;
+
+    for (int i = 0; run->recording && i < setting->members_n; i++) {
+        parts += share_launch(run, &report->runs[setting->members[i]]);
+        part = i == k ? parts : part;
+    }
+    return parts > 1 ? set_number(run, PCS_PART_KEY, part) : 0;
+}
+
+static int number_repetition(struct pcs_report *report, const struct pcs_report_group *setting,
+                             int k)
+{
+    return set_number(&report->runs[setting->members[k]], "seed", k);
+}
+
+/** Call @p number for each member of the sets of runs with equal keys. */
+static int number_equal_runs(struct pcs_report *report,
+                             int (*number)(struct pcs_report *, const struct pcs_report_group *,
+                                           int))
 {
     struct pcs_report_groups settings;
     int rc = pcs_report_divide(report, is_any_key, &settings);
 
     for (int i = 0; rc == 0 && i < settings.n; i++) {
         sort_by_path(report, settings.items[i].members, settings.items[i].members_n);
-        for (int k = 0; rc == 0 && k < settings.items[i].members_n; k++) {
-            struct pcs_run *run = &report->runs[settings.items[i].members[k]];
-            char number[16];
-            snprintf(number, sizeof number, "%d", k);
-            rc = run->recording ? pcs_yaml_keys_set(&run->scenario, "seed", number) : 0;
-        }
+        for (int k = 0; rc == 0 && k < settings.items[i].members_n; k++)
+            rc = number(report, &settings.items[i], k);
     }
     pcs_report_groups_fini(settings);
     return rc;
@@ -159,26 +193,73 @@ int pcs_report_identify_recordings(struct pcs_report *report)
     }
     if (!report->has_recordings)
         return 0;
-    return find_first_alike(report) < 0 || tell_workloads_apart(report) < 0
+    return number_equal_runs(report, number_part) < 0 || find_first_alike(report) < 0 ||
+                   tell_workloads_apart(report) < 0
                ? -1
-               : number_repetitions(report);
+               : number_equal_runs(report, number_repetition);
 }
 
 /* ---- notes ----------------------------------------------------------------------------------- */
 
-void pcs_report_note_recordings(const struct pcs_report *report, struct pcs_words *notes)
+static void note_remark(const struct pcs_report *report, enum pcs_program_remark remark,
+                        struct pcs_words *notes)
 {
-    bool has_mpi = false, has_rests = false;
+    const struct pcs_run *first = NULL;
+    char more[64] = "";
+    int n = 0;
 
     for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
+        if (pcs_run_has_remark(run, remark) && (n++ == 0 || strverscmp(run->path, first->path) < 0))
+            first = run;
+    }
+    if (n > 1)
+        snprintf(more, sizeof more, " This applies to %d of %d runs.", n, report->runs_n);
+    if (first)
+        pcs_words_add(notes, "Note: %s%s", pcs_string_text(&first->recording->remarks[remark]),
+                      more);
+}
+
+static bool lacks_launch(const struct pcs_run *run)
+{
+    return run->recording && run->recording->is_mpi && !*run->recording->launch;
+}
+
+static void note_repetitions(const struct pcs_report *report, struct pcs_words *notes)
+{
+    bool has_parts = false, averages_old = false;
+
+    for (int g = 0; g < report->groups_n; g++) {
+        const struct pcs_run *first = &report->runs[report->groups[g].members[0]];
+        has_parts |= first->recording && pcs_yaml_find(&first->scenario, PCS_PART_KEY);
+        averages_old |= report->groups[g].members_n > 1 && lacks_launch(first);
+    }
+    if (has_parts)
+        pcs_words_add(notes, "Note: The parts of one launch were recorded in turn or on different "
+                             "ranks. They are not independent, so they are not averaged.");
+    if (averages_old)
+        pcs_words_add(notes, "Note: Recordings of release 1.3.0 do not name their launch. If the "
+                             "averaged ones are vectors of one program, record it again.");
+}
+
+void pcs_report_note_recordings(const struct pcs_report *report, struct pcs_words *decisive,
+                                struct pcs_words *minor)
+{
+    bool has_mpi = false, has_old = false, has_rests = false;
+
+    if (!report->has_recordings)
+        return;
+    for (enum pcs_program_remark remark = 0; remark < PCS_REMARKS; remark++)
+        note_remark(report, remark, remark < PCS_REMARK_MERGED_VECTORS ? decisive : minor);
+    note_repetitions(report, minor);
+    for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
         has_mpi |= run->recording && run->recording->is_mpi;
+        has_old |= lacks_launch(run);
         has_rests |= run->recording && run->recording->has_rests;
     }
-    if (report->has_recordings)
-        pcs_words_add(notes,
-                      "Note: A recording cannot tell the loss, the traffic, or when rounds "
-                      "began.%s%s",
-                      has_mpi ? " Time in other MPI calls or other vectors counts as computing."
-                              : "",
-                      has_rests ? " A rest counts as waiting in the next call." : "");
+    pcs_words_add(minor,
+                  "Note: A recording cannot tell the loss, the traffic, or when rounds began.%s%s",
+                  has_old   ? " Time in other MPI calls or other vectors counts as computing."
+                  : has_mpi ? " Time in other MPI calls counts as computing."
+                            : "",
+                  has_rests ? " A rest counts as waiting in the next call." : "");
 }

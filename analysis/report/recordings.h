@@ -9,6 +9,8 @@
 
 /** The keys that tell workloads apart begin with this. They do not decide the pairing. */
 #define PCS_OWN_TIME_KEYS "own_time."
+/** Numbers the jobs of one launch that would otherwise look like repetitions. */
+#define PCS_PART_KEY "part"
 
 /**
  * Name the platforms, tell workloads apart and number the repetitions, after the runs have been
@@ -18,7 +20,8 @@
  */
 int pcs_report_identify_recordings(struct pcs_report *report);
 
-/** Say what the report's recordings cannot tell, if it has any. */
-void pcs_report_note_recordings(const struct pcs_report *report, struct pcs_words *notes);
+/** Say what the report's recordings show of their programs, and what they cannot tell. */
+void pcs_report_note_recordings(const struct pcs_report *report, struct pcs_words *decisive,
+                                struct pcs_words *minor);
 
 #endif

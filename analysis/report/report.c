@@ -24,6 +24,7 @@ void pcs_report_fini(struct pcs_report *report)
     pcs_resamples_fini(&report->resamples);
     pcs_string_fini(&report->mixed);
     pcs_plain_keys_destroy(report->keys, report->runs_n);
+    pcs_launch_index_fini(&report->launches);
     free(report->congested);
     free(report->pairs);
     free(report->runs);
@@ -32,8 +33,13 @@ void pcs_report_fini(struct pcs_report *report)
 
 int pcs_report_add(struct pcs_report *report, const char *path, struct pcs_error *error)
 {
-    return pcs_runs_read(path, report->options.is_partial_good, &report->runs, &report->runs_n,
-                         error);
+    if (!pcs_is_recording(path))
+        return pcs_runs_read(path, report->options.is_partial_good, &report->runs, &report->runs_n,
+                             error);
+    const int is_joined = pcs_launch_is_joined(&report->launches, path);
+    if (is_joined != 0)
+        return is_joined < 0 ? pcs_error_set(error, "out of memory") : 0;
+    return pcs_runs_read_recording(path, &report->launches, &report->runs, &report->runs_n, error);
 }
 
 static const char *options_of(const struct pcs_run *run)

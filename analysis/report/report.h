@@ -15,6 +15,7 @@
 #include "analysis/labels/quantities.h"
 #include "analysis/measure/measure.h"
 #include "analysis/report/plain_keys.h"
+#include "workloads/import/recordings/launch.h"
 
 /** Runs that differ in their seed only, or that have the same kind and the same value of a key. */
 struct pcs_report_group {
@@ -62,6 +63,7 @@ struct pcs_report {
     struct pcs_string mixed;  /**< in what, besides the seed, runs of a group differ; or "" */
     bool has_mixed_revisions; /**< some runs are older than a correction that others have */
     bool has_recordings;
+    struct pcs_launch_index launches;
     enum pcs_data_relation data;      /**< whether runs that name the same files read the same */
     struct pcs_plain_keys *keys;      /**< for each run */
     struct pcs_verdict verdict;       /**< its rows are the groups */
@@ -78,8 +80,8 @@ struct pcs_report {
 
 void pcs_report_fini(struct pcs_report *report);
 
-/** Add a result folder, or the runs of a results.csv. Blocks. @return 0, or -1 with the error
- *  filled */
+/** Add a result folder, a recording, or the runs of a results.csv. A further vector of a recorded
+ *  job adds no run. Blocks. @return 0, or -1 with the error filled */
 int pcs_report_add(struct pcs_report *report, const char *path, struct pcs_error *error);
 
 /** All runs are there: measure them, make groups and comparison. @return 0, or -1 with the error
@@ -154,6 +156,9 @@ int pcs_report_pair(struct pcs_report *report, struct pcs_error *error);
 
 /** Add the speed-ups of a group that has been pooled. @return 0, or -1 when out of memory */
 int pcs_report_compare(struct pcs_report *report, struct pcs_report_group *group);
+
+/** @return whether a mistake of a recorded program keeps a group out of the verdict */
+bool pcs_report_has_mistake(const struct pcs_report *report, const struct pcs_report_group *group);
 
 /** Set `verdict`. @return 0, or -1 when out of memory */
 int pcs_report_conclude(struct pcs_report *report);

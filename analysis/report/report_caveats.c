@@ -110,6 +110,8 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
                                     .has_mixed_revisions = report->has_mixed_revisions,
                                     .servers.is_own = pcs_run_update_gradients(first) > 0,
                                     .may_skip = pcs_run_may_skip(first),
+                                    .ignores_next =
+                                        pcs_run_has_remark(first, PCS_REMARK_IGNORES_NEXT),
                                     .length = pcs_report_length_signs(report, group),
                                     .stored = find_stored(report, group)};
     const int pairs_n = pcs_report_count_pairs(report, group);
@@ -126,6 +128,8 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
         add_own_times(&evidence.recorded, &report->runs[group->members[i]], baseline, pairs_n);
         add_gradients(&evidence.servers, &report->runs[group->members[i]], baseline, pairs_n);
     }
+    if (first->recording) /* A rank that runs out of data skips the last steps under any rule. */
+        evidence.outcome.skips &= first->recording->rule.newest_step;
     if (pairs_n == 0 && report->pairs[group->members[0]].nearest && !report->has_mixed_revisions)
         add_rejection(report, group->members[0], &evidence);
     return evidence;

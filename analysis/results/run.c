@@ -408,6 +408,14 @@ int pcs_runs_read_stream(FILE *in, const char *name, bool is_partial_good, struc
     return read_file(&(struct input){name, false, is_partial_good, runs, runs_n, error}, in, name);
 }
 
+int pcs_runs_read_recording(const char *path, struct pcs_launch_index *launches,
+                            struct pcs_run **runs, int *runs_n, struct pcs_error *error)
+{
+    struct pcs_run *run = append_run(&(struct input){path, true, false, runs, runs_n, error});
+
+    return run ? pcs_run_load_recording(run, launches, error) : -1;
+}
+
 int pcs_runs_read(const char *path, bool is_partial_good, struct pcs_run **runs, int *runs_n,
                   struct pcs_error *error)
 {
@@ -415,10 +423,8 @@ int pcs_runs_read(const char *path, bool is_partial_good, struct pcs_run **runs,
 
     const bool is_folder = stat(path, &found) == 0 && S_ISDIR(found.st_mode);
     const struct input input = {path, is_folder, is_partial_good, runs, runs_n, error};
-    if (is_folder && pcs_is_recording(path)) {
-        struct pcs_run *run = append_run(&input);
-        return run ? pcs_run_load_recording(run, error) : -1;
-    }
+    if (is_folder && pcs_is_recording(path))
+        return pcs_runs_read_recording(path, NULL, runs, runs_n, error);
     if (is_folder && !is_readable(path, error))
         return -1;
     const struct pcs_file_path summary = pcs_result_file_path(path, PCS_SUMMARY_CSV);

@@ -104,6 +104,12 @@ static inline bool pcs_run_is_setting(const struct pcs_run *run, const char *pat
 /** @return whether @p directory holds a recording of libpcoll or pcoll_torch */
 bool pcs_is_recording(const char *directory);
 
+struct pcs_launch_index;
+
+/** As pcs_runs_read(), for one of many recordings. @param launches  may be NULL */
+int pcs_runs_read_recording(const char *path, struct pcs_launch_index *launches,
+                            struct pcs_run **runs, int *runs_n, struct pcs_error *error);
+
 /**
  * Read the run of a result folder, or those of a sweep's results.csv, but for their traces; or a
  * steps.csv alone, or a recording. Blocks.

@@ -4,8 +4,10 @@
  */
 #include "analysis/results/run_recording.h"
 
+#include <inttypes.h>
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "analysis/results/recorded_keys.h"
@@ -120,6 +122,34 @@ static int take_steps(struct pcs_run *run, const struct pcs_import_result *read,
     return run->loaded ? 0 : pcs_error_set(error, "%s: out of memory", run->path);
 }
 
+/* A vector for the loss of each step is merged under sync alone, so pairs go by all such vectors.
+ */
+static int add_loop_keys(struct pcs_run *run, const struct pcs_recorded_program *program)
+{
+    char bytes[32], vectors[16];
+
+    snprintf(bytes, sizeof bytes, "%" PRIu64, program->step_bytes);
+    snprintf(vectors, sizeof vectors, "%d", program->step_vectors);
+    if (program->step_vectors > 1 &&
+        (pcs_yaml_keys_set(&run->scenario, "collective.bytes", bytes) < 0 ||
+         pcs_yaml_keys_add(&run->scenario, "collective.vectors", vectors) < 0))
+        return -1;
+    return pcs_run_has_remark(run, PCS_REMARK_WAITS_LATER)
+               ? pcs_yaml_keys_add(&run->scenario, "collective.wait", "later")
+               : 0;
+}
+
+static void take_over_texts(struct pcs_run *run, struct pcs_recorded_program *program)
+{
+    memcpy(run->recording->remarks, program->remarks, sizeof program->remarks);
+    memset(program->remarks, 0, sizeof program->remarks);
+    if (program->leader.length > 0) {
+        free(run->path);
+        run->path = program->leader.bytes;
+        program->leader = (struct pcs_string){0};
+    }
+}
+
 static int describe(struct pcs_run *run, const struct pcs_import_result *read,
                     const struct pcs_yaml_keys *manifest, struct pcs_error *error)
 {
@@ -136,6 +166,11 @@ static int describe(struct pcs_run *run, const struct pcs_import_result *read,
         return pcs_error_set(error, "%s: out of memory", run->path);
     if (pcs_recorded_keys_take(run, manifest, error) < 0)
         return -1;
+    if (add_loop_keys(run, &read->program) < 0)
+        return pcs_error_set(error, "%s: out of memory", run->path);
+    const char *launch = pcs_yaml_text(manifest, "launch", "");
+    snprintf(run->recording->launch, sizeof run->recording->launch, "%.*s",
+             (int)strcspn(launch, "/"), launch);
     summary->run_id = id ? run->run_id : "unknown";
     summary->name = pcs_yaml_text(&run->scenario, "name", "");
     summary->kind = pcs_yaml_text(&run->scenario, "collective.kind", "");
@@ -150,9 +185,10 @@ bool pcs_is_recording(const char *directory)
            !pcs_path_has(directory, PCS_SCENARIO_YAML);
 }
 
-int pcs_run_load_recording(struct pcs_run *run, struct pcs_error *error)
+int pcs_run_load_recording(struct pcs_run *run, struct pcs_launch_index *launches,
+                           struct pcs_error *error)
 {
-    const struct pcs_import_options options = {.wants_calls = true};
+    const struct pcs_import_options options = {.wants_calls = true, .launches = launches};
     struct pcs_yaml_keys manifest = {.file = NULL};
     struct pcs_import_result read;
 
@@ -161,6 +197,7 @@ int pcs_run_load_recording(struct pcs_run *run, struct pcs_error *error)
         return pcs_error_set(error, "%s: out of memory", run->path);
     if (pcs_import(&options, 1, &run->path, &read, error) < 0)
         return -1;
+    take_over_texts(run, &read.program);
     int rc = pcs_yaml_keys_read(pcs_path("%s/" PCS_RECORDING_MANIFEST, run->path).text, &manifest,
                                 error);
     if (rc == 0)
@@ -177,8 +214,11 @@ int pcs_run_load_recording(struct pcs_run *run, struct pcs_error *error)
 
 void pcs_run_recording_destroy(struct pcs_run_recording *recording)
 {
-    if (recording)
-        free(recording->own);
+    if (!recording)
+        return;
+    for (int i = 0; i < PCS_REMARKS; i++)
+        pcs_string_fini(&recording->remarks[i]);
+    free(recording->own);
     free(recording);
 }
 

@@ -7,6 +7,7 @@
 
 #include "analysis/results/run.h"
 #include "sim/kinds/rules/rule.h"
+#include "workloads/import/import.h"
 
 /** The ranks' own times in one of their calls. */
 struct pcs_own_times {
@@ -20,6 +21,8 @@ struct pcs_run_recording {
     bool has_rule; /**< this release knows the rule, which is then in `rule` */
     struct pcs_rule rule;
     char platform_digest[PCS_DIGEST_SIZE]; /**< "" for a real run */
+    char launch[32];                       /**< of the program; "" if it is unknown */
+    struct pcs_string remarks[PCS_REMARKS];
 
     /* A report fills the rest: see analysis/report/own_times.h. */
     struct pcs_own_times *own; /**< for each measured call that all ranks have made */
@@ -28,8 +31,21 @@ struct pcs_run_recording {
     const struct pcs_run *first_alike; /**< the first run with the same own times */
 };
 
-/** Load the recording in the directory `run->path`. @return 0, or -1 with the error filled */
-int pcs_run_load_recording(struct pcs_run *run, struct pcs_error *error);
+/**
+ * Load the recording in the directory `run->path`, with the other vectors of its job. The path
+ * becomes that of the leading vector.
+ *
+ * @param launches  may be NULL
+ * @return 0, or -1 with the error filled
+ */
+int pcs_run_load_recording(struct pcs_run *run, struct pcs_launch_index *launches,
+                           struct pcs_error *error);
+
+/** @param run  may be NULL, or no recording */
+static inline bool pcs_run_has_remark(const struct pcs_run *run, enum pcs_program_remark remark)
+{
+    return run && run->recording && run->recording->remarks[remark].length > 0;
+}
 
 void pcs_run_recording_destroy(struct pcs_run_recording *recording);
 

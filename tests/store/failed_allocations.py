@@ -25,6 +25,13 @@ collective: {kind: solo, bytes: 64KiB}
 workload: {compute: {distribution: lognormal, median: 10ms, sigma: 0.3}}
 """
 SWEEP = "scenario: job.yaml\nvary: {collective.kind: [sync, solo], ranks: [2, 4]}\nrepeat: 2\n"
+OVERRIDES = """scenario: job.yaml
+set: {collective.servers: 2, platform.taper: 2, workload.delay: 1ms}
+vary:
+  collective.arrivals: [2]
+  collective: [{kind: sync, bytes: 8}, {kind: quorum, arrivals: 3, bytes: 8}]
+  platform: [cray-xc, flat]
+"""
 QUICKLY = ["--seeds", "1", "-o", "."]
 PAGE = ["--format", "html", "-o", "page.html"]
 CASES = {
@@ -45,6 +52,9 @@ CASES = {
                     "file: ../late.csv}}", "--samples", "80"],
     "aliases": ["workload", "{distribution: sum, of: [&a {distribution: empirical, unit: 1ms, "
                 "file: ../weights.csv}, {<<: *a, unit: 2ms}]}", "--samples", "80"],
+    "vectors": ["report", DATA / "vectors"],
+    "vectors_import": ["workload", "import", DATA / "vectors/sync"],
+    "overrides": ["sweep", "../overrides.yaml", "--list"],
     "shipped": ["run", "corners", "--estimate"],
     "sweep_page": ["report", "../sweep", *PAGE],
     "sweep_table": ["report", "../sweep", "--detail"],
@@ -68,6 +78,7 @@ def write_inputs(directory):
     (directory / "late.csv").write_text("\n".join(["rank,step,compute_ms", *late, ""]))
     (directory / "weights.csv").write_text("value,weight\n1,9\n2,1\n")
     (directory / "job.yaml").write_text(SCENARIO)
+    (directory / "overrides.yaml").write_text(OVERRIDES)
     (directory / "sweep.yaml").write_text(SWEEP)
     subprocess.run([BUILD / "pcollsim", "sweep", "sweep.yaml", "-o", "sweep"], cwd=directory,
                    check=True, capture_output=True)

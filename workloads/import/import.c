@@ -102,13 +102,15 @@ static int run(struct pcs_import *import, int operands_n, char *const *operands)
     int rc;
 
     if (!import->options->column && pcs_recording_files_find(operands_n, operands, &recording))
-        rc = pcs_recorded_run_read(import, &recording);
+        rc = pcs_recorded_program_read(import, &recording);
     else
         rc = pcs_import_list_files(import, operands_n, operands) < 0 ? -1 : read_files(import);
     import->lacks_memory |= recording.manifests.failed || recording.ranks.failed;
     pcs_recording_files_fini(&recording);
     if (rc == 0 && import->options->wants_calls)
-        return result->calls ? 0 : pcs_import_refuse_all(import, "expected a recording");
+        return result->source == PCS_SOURCE_RECORDING
+                   ? 0
+                   : pcs_import_refuse_all(import, "expected a recording");
     if (rc < 0 || pcs_import_arrange(import) < 0)
         return -1;
     print_summary(import, result);
@@ -179,6 +181,9 @@ void pcs_import_result_fini(struct pcs_import_result *result)
     pcs_string_fini(&result->assumed_wait);
     for (int i = 0; i < PCS_LOOP_SITES_KEPT; i++)
         pcs_string_fini(&result->loop.sites[i].name);
+    for (int i = 0; i < PCS_REMARKS; i++)
+        pcs_string_fini(&result->program.remarks[i]);
+    pcs_string_fini(&result->program.leader);
     free(result->found);
     free(result->calls);
     free(result->backward_shares);

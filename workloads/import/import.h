@@ -38,6 +38,9 @@ struct pcs_import_options {
     const char *only_ranks; /**< such as "0-2,4-7", as the files number them; NULL: all */
     /** The operand is a recording, and the result gets its `calls` instead of a table. */
     bool wants_calls;
+    /** The recording is read without the other vectors of its program, and may have no calls. */
+    bool is_one_vector;
+    struct pcs_launch_index *launches; /**< shared by the imports of one report; or NULL */
 };
 
 enum pcs_import_source {
@@ -83,9 +86,30 @@ struct pcs_loop_collectives {
 
 /** A row of a recording's rank-N.csv. The members are the columns of the same names. */
 struct pcs_recorded_call {
-    double compute_s, wait_s;
+    double compute_s, wait_s, first_bucket_s;
     int rank;
     int32_t round, taken_round;
+};
+
+/** What the reader of a result must know about a recorded MPI program. */
+enum pcs_program_remark {
+    PCS_REMARK_NO_COMPUTE,
+    PCS_REMARK_REFUSED_CALLS,
+    PCS_REMARK_IGNORES_NEXT,
+    PCS_REMARK_WAITS_LATER,
+    PCS_REMARK_MERGED_VECTORS, /**< this and the next point to no mistake */
+    PCS_REMARK_OTHER_VECTORS,
+    PCS_REMARKS
+};
+
+struct pcs_recorded_program {
+    struct pcs_string remarks[PCS_REMARKS]; /**< sentences, or "" */
+    bool is_simulated;
+    bool simulates_computation, has_host_speed; /**< by the options of smpirun */
+    /* If several vectors were open together: */
+    struct pcs_string leader; /**< the directory of the one that defines the rule and the steps */
+    int step_vectors;         /**< that are called in every step, under any rule */
+    uint64_t step_bytes;      /**< of these */
 };
 
 struct pcs_import_result {
@@ -119,8 +143,9 @@ struct pcs_import_result {
     /* Recordings only. */
     bool is_mpi;    /**< libpcoll has recorded an MPI program */
     bool is_closed; /**< the manifest says that all ranks have written all their rows */
-    struct pcs_recorded_call *calls; /**< by rank and step, if the options ask for them */
+    struct pcs_recorded_call *calls; /**< by rank and step, of libpcoll or on request */
     size_t calls_n;
+    struct pcs_recorded_program program;
     double wait_s;     /**< mean time per step that a rank was blocked in communication */
     double on_time;    /**< share of gradients that counted in the round of their own step */
     char rule[256];    /**< empty for plain DDP, and for sync in libpcoll */

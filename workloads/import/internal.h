@@ -222,6 +222,7 @@ bool pcs_logs_may_hold_times(const struct pcs_sheet *sheet);
 int pcs_logs_interpret(struct pcs_import *import, struct pcs_sheet *sheets);
 
 #define PCS_RECORDING_BUCKETS "buckets.csv"
+#define PCS_RECORDING_REFUSAL "call-refused"
 
 /** Paths of the files of a recording, which may lie in a directory for each host. */
 struct pcs_recording_files {
@@ -243,6 +244,22 @@ struct pcs_node;
 int pcs_recorded_job_read(struct pcs_import *import, const struct pcs_node *manifest);
 
 int pcs_recorded_run_read(struct pcs_import *import, const struct pcs_recording_files *files);
+
+/** Read a recording together with those of the other vectors that its program had open. */
+int pcs_recorded_program_read(struct pcs_import *import, const struct pcs_recording_files *files);
+
+/** @return whether libpcoll ran a rule under which ranks skip steps */
+bool pcs_recorded_rule_skips(const struct pcs_import_result *result);
+
+/** Under such a rule, set `step_s` and `on_time` by the job's rounds instead of the ranks' calls.
+ */
+int pcs_recorded_calls_count_rounds(struct pcs_import *import);
+
+/** Remark on refused calls in the recording of one vector, unless another has had some. */
+void pcs_program_check_refusals(struct pcs_import *import, const char *directory);
+
+/** Remark on what the result's calls show, and pass on all remarks. */
+void pcs_program_check_loop(struct pcs_import *import, const char *directory);
 
 /*
  * Profiles give the own time of a rank, on its own clock:

@@ -184,7 +184,8 @@ static void say_cannot_tell(const struct pcs_report *report, struct pcs_report_v
     pcs_string_set(&view->headline, "Cannot tell whether %s is %sfaster than %s",
                    *kind ? kind : "a run", speedup.low > 1 ? "5 % " : "", report->baseline);
     if (report->verdict.type == PCS_VERDICT_UNKNOWN) {
-        if (!pcs_report_caveats(report, group, PCS_CAVEAT_VOIDING))
+        if (!pcs_report_caveats(report, group, PCS_CAVEAT_VOIDING) &&
+            !pcs_report_has_mistake(report, group))
             pcs_string_set(&view->price, "Some of its runs have no speedup of the %s.",
                            view->basis.name);
         return;

@@ -89,7 +89,7 @@ int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_repo
     pcs_report_note_left_over(report, view->settings.labels, &view->decisive);
     pcs_report_note_buckets(report, &view->minor);
     pcs_report_note_revision(report, &view->minor);
-    pcs_report_note_recordings(report, &view->minor);
+    pcs_report_note_recordings(report, &view->decisive, &view->minor);
     pcs_report_note_servers(report, &view->minor);
     pcs_report_note_window(report, &view->minor);
     pcs_report_note_variation(report, &view->minor);

@@ -28,23 +28,26 @@ static bool holds_run(const char *directory)
     return pcs_path_has(directory, PCS_SCENARIO_YAML) || pcs_is_recording(directory);
 }
 
-/** Add the result folders and recordings in a directory, if there are any. */
+/** Add the result folders and recordings in a directory. @return their number, or -1 */
 static int add_folders(struct pcs_report *report, const char *directory, struct pcs_error *error)
 {
     struct dirent **entries = NULL;
     const int n = scandir(directory, &entries, is_candidate, versionsort);
     int rc = n < 0 && errno == ENOMEM ? pcs_error_set(error, "out of memory") : 0;
+    int found = 0;
 
     for (int i = 0; i < n; i++) {
         const struct pcs_file_path path = pcs_path("%s/%s", directory, entries[i]->d_name);
         if (rc == 0)
             rc = pcs_path_check_length(path.text, PCS_RESULT_NAME_BYTES, error);
-        if (rc == 0 && holds_run(path.text))
+        if (rc == 0 && holds_run(path.text)) {
             rc = pcs_report_add(report, path.text, error);
+            found++;
+        }
         free(entries[i]);
     }
     free(entries);
-    return rc;
+    return rc < 0 ? -1 : found;
 }
 
 static bool lacks_figures(const struct pcs_run *run)
@@ -155,10 +158,9 @@ static int add_directory(struct pcs_report *report, const char *directory, struc
         return pcs_report_add(report, directory, error);
     if (report->options.is_partial_good && pcs_result_has_file(directory, PCS_STEPS_CSV))
         return pcs_report_add(report, pcs_result_file_path(directory, PCS_STEPS_CSV).text, error);
-    if (add_folders(report, directory, error) < 0)
-        return -1;
-    if (report->runs_n > first)
-        return 0;
+    const int found = add_folders(report, directory, error);
+    if (found != 0)
+        return found < 0 ? -1 : 0;
     if (add_folders(report, pcs_path("%s/runs", directory).text, error) < 0)
         return -1;
     if (report->runs_n == first)
@@ -191,7 +193,7 @@ int pcs_report_add_operand(struct pcs_report *report, const char *path, struct p
     if ((is_directory ? add_directory(report, path, error) : pcs_report_add(report, path, error)) <
         0)
         return -1;
-    if (!report->runs[first].table)
+    if (report->runs_n == first || !report->runs[first].table)
         return 0;
     const char *folder = is_directory ? path : parent.text;
     struct pcs_run *rows = report->runs + first;

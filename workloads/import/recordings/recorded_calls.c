@@ -2,6 +2,8 @@
  * Takes the rows of a recording as they are, with their rounds, for a report on the recorded run.
  */
 #include <math.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/text/array.h"
 #include "workloads/import/recordings/rank_file.h"
@@ -37,6 +39,14 @@ static int check_row(const struct pcs_rank_file *file, size_t row, double first_
     return 0;
 }
 
+/* A table of times needs no rounds, so they may be unchecked. */
+static int32_t round_at(const struct pcs_rank_file *file, size_t row, int column)
+{
+    const double round = pcs_sheet_number(&file->sheet, row, file->at[column]);
+
+    return is_whole(round, LEFT_OVER, ROUNDS_MAX) ? (int32_t)round : 0;
+}
+
 static int take_rank(struct pcs_import *import, const struct pcs_rank_file *file, int rank,
                      double first_step)
 {
@@ -44,16 +54,19 @@ static int take_rank(struct pcs_import *import, const struct pcs_rank_file *file
     const struct pcs_sheet *sheet = &file->sheet;
 
     for (size_t row = 0; row < sheet->rows; row++) {
-        if (check_row(file, row, first_step) < 0)
+        if (import->options->wants_calls && check_row(file, row, first_step) < 0)
             return -1;
         if (PCS_GROW(result->calls, result->calls_n) < 0)
             return pcs_import_refuse_memory(import);
+        const double compute_s = pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_COMPUTE]);
         result->calls[result->calls_n++] = (struct pcs_recorded_call){
-            .compute_s = pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_COMPUTE]),
+            .compute_s = compute_s,
+            .first_bucket_s =
+                fmin(pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_FIRST_BUCKET]), compute_s),
             .wait_s = pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_WAIT]),
             .rank = rank,
-            .round = (int32_t)pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_ROUND]),
-            .taken_round = (int32_t)pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_TAKEN])};
+            .round = round_at(file, row, PCS_RECORDED_ROUND),
+            .taken_round = round_at(file, row, PCS_RECORDED_TAKEN)};
     }
     return 0;
 }
@@ -63,10 +76,53 @@ int pcs_recorded_calls_take(struct pcs_import *import, const struct pcs_rank_fil
     double first_step = INFINITY;
 
     for (int rank = 0; rank < import->result->job_ranks; rank++)
-        first_step = fmin(
-            first_step, pcs_sheet_number(&files[rank].sheet, 0, files[rank].at[PCS_RECORDED_STEP]));
+        if (files[rank].sheet.rows > 0)
+            first_step = fmin(first_step, pcs_sheet_number(&files[rank].sheet, 0,
+                                                           files[rank].at[PCS_RECORDED_STEP]));
     for (int rank = 0; rank < import->result->job_ranks; rank++)
         if (take_rank(import, &files[rank], rank, first_step) < 0)
             return -1;
+    return 0;
+}
+
+bool pcs_recorded_rule_skips(const struct pcs_import_result *result)
+{
+    const char *rule = result->rule;
+
+    return result->is_mpi && (strstr(rule, "next_step=newest") ||
+                              (strstr(rule, "backup-workers") && !strstr(rule, "next_step=own")));
+}
+
+/* Only the rounds up to the first rank's end count, because the files may be cut off. */
+int pcs_recorded_calls_count_rounds(struct pcs_import *import)
+{
+    struct pcs_import_result *result = import->result;
+    const struct pcs_recorded_call *calls = result->calls;
+    double now_s = 0, end_s = INFINITY, rounds = 0, on_time = 0;
+    int32_t last = ROUNDS_MAX;
+
+    for (size_t i = 0; i < result->calls_n; i++) {
+        if ((i + 1 == result->calls_n || calls[i + 1].rank != calls[i].rank) &&
+            calls[i].round < last)
+            last = calls[i].round;
+    }
+    if (last < 1)
+        return 0;
+    bool *is_called = calloc((size_t)last + 1, sizeof *is_called);
+    if (!is_called)
+        return pcs_import_refuse_memory(import);
+    for (size_t i = 0; i < result->calls_n; i++) {
+        now_s = i > 0 && calls[i - 1].rank == calls[i].rank ? now_s : 0;
+        now_s += calls[i].compute_s + calls[i].wait_s;
+        if (calls[i].round < 0 || calls[i].round > last)
+            continue;
+        rounds += !is_called[calls[i].round];
+        is_called[calls[i].round] = true;
+        on_time += calls[i].taken_round == calls[i].round;
+        end_s = calls[i].round == last ? fmin(end_s, now_s) : end_s;
+    }
+    free(is_called);
+    result->step_s = end_s / rounds;
+    result->on_time = on_time / rounds / result->job_ranks;
     return 0;
 }

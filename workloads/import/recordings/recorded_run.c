@@ -56,6 +56,18 @@ static const char *library_of(const struct pcs_import_result *result)
     return result->is_mpi ? "libpcoll" : "pcoll_torch";
 }
 
+/* SimGrid takes yes, true, on and 1, and the last value of an option. */
+static bool is_turned_on(const char *options, const char *name)
+{
+    bool is_on = false;
+
+    while ((options = strstr(options, name))) {
+        options += strlen(name);
+        is_on = strspn(options, "yt1") > 0 || strncmp(options, "on", strlen("on")) == 0;
+    }
+    return is_on;
+}
+
 static int read_manifest(struct pcs_import *import, const struct pcs_node *root, double *run)
 {
     struct pcs_import_result *result = import->result;
@@ -85,6 +97,10 @@ static int read_manifest(struct pcs_import *import, const struct pcs_node *root,
     result->is_on_cpu = strcmp(text_at(root, "device"), "cpu") == 0;
     /* Release 1.1.0 wrote the group's backends for all devices, or "undefined" for the defaults. */
     const char *backend = text_at(root, "backend");
+    const char *options = text_at(root, "simgrid_options");
+    result->program.is_simulated = strcmp(backend, "smpi") == 0;
+    result->program.has_host_speed = strstr(options, "smpi/host-speed:");
+    result->program.simulates_computation = is_turned_on(options, "smpi/simulate-computation:");
     const bool is_default = strcmp(backend, "undefined") == 0;
     result->uses_nccl = strcmp(backend, "nccl") == 0 ||
                         (!result->is_on_cpu && (is_default || strstr(backend, "nccl")));
@@ -162,8 +178,8 @@ static int read_rank(struct pcs_import *import, int rank, struct pcs_rank_file *
         return pcs_sheet_refuse_at(sheet, sheet->cut_line, 1,
                                    "the line is cut off, although the job closed its recording; "
                                    "expected a complete copy of the file");
-    sheet->rows -= sheet->is_unterminated && !import->result->is_closed;
-    if (sheet->rows == 0)
+    sheet->rows -= sheet->rows > 0 && sheet->is_unterminated && !import->result->is_closed;
+    if (sheet->rows == 0 && !import->options->is_one_vector)
         return pcs_import_refuse(
             import, sheet->file,
             "no steps were recorded; expected a job that runs beyond the warm-up steps");
@@ -338,6 +354,8 @@ static int read_ranks(struct pcs_import *import, const char *directory, double r
             return -1;
     if (import->options->wants_calls)
         return pcs_recorded_calls_take(import, files);
+    if (result->is_mpi && pcs_recorded_calls_take(import, files) < 0)
+        return -1;
     import->seconds = pcs_import_create_grid(import, rows);
     if (has_first_buckets && !(import->backward_shares = pcs_import_create_grid(import, rows)))
         return -1;

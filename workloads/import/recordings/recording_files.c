@@ -107,7 +107,7 @@ static bool is_part(const char *path, int operands_n)
     const char *slash = strrchr(path, '/'), *name = slash ? slash + 1 : path;
 
     return pcs_recording_rank_of(name) >= 0 || strcmp(name, PCS_RECORDING_MANIFEST) == 0 ||
-           strcmp(name, PCS_RECORDING_BUCKETS) == 0 ||
+           strcmp(name, PCS_RECORDING_BUCKETS) == 0 || strcmp(name, PCS_RECORDING_REFUSAL) == 0 ||
            (operands_n > 1 && strncmp(name, "compare.", strlen("compare.")) == 0);
 }
 

@@ -118,6 +118,7 @@ struct pcs_answer {
     bool gains_by_removal; /**< a rule would gain more if the loop had no collectives of its own */
     bool suspects_stages;  /**< the slow ranks may be a pipeline stage, whose work cannot vanish */
     bool assumes_wait;     /**< a wait in the log may be own time, and then hides stragglers */
+    bool lacks_compute;    /**< the times are those of a simulation that left the computation out */
     bool has_replicas;     /**< each of the `ranks` is a replica of several GPUs */
     int ranks;
     char **names;        /**< what the user calls each rank: "3" */

@@ -220,6 +220,13 @@ static void say_keep_waiting(struct pcs_answer *answer, double best)
                    pcs_answer_unit(answer), 100 * waiting);
 }
 
+static void say_cannot_tell(struct pcs_answer *answer)
+{
+    pcs_answer_put(answer->emphasis, "Cannot tell");
+    pcs_string_add(&answer->headline, "%s whether not waiting would gain", answer->emphasis);
+    pcs_string_add(&answer->price, "The recording shows only the communication.");
+}
+
 static void say_causes(struct pcs_answer *answer)
 {
     const enum pcs_cause largest = pcs_causes_largest(answer->causes);
@@ -232,7 +239,7 @@ static void say_causes(struct pcs_answer *answer)
         if (pcs_causes_name(answer->causes, i))
             length += snprintf(shares + length, sizeof shares - (size_t)length, "%s%.0f %% %s",
                                i > 0 ? ", " : "", 100 * answer->causes[i], pcs_cause_texts[i].name);
-    if (answer->causes[largest] > 0)
+    if (answer->causes[largest] > 0 && !answer->lacks_compute)
         pcs_answer_put(answer->why, "Waiting: %s. Cure: %s.", shares,
                        pcs_cause_texts[advises_repair ? PCS_CAUSE_SLOW_RANKS : largest].cure);
 }
@@ -247,8 +254,10 @@ int pcs_answer_choose(struct pcs_answer *answer, const struct pcs_slow_ranks *sl
                 (size_t)(--answer->rules_n - evened) * sizeof *answer->rules);
     for (int i = 0; i < answer->rules_n; i++)
         name_rule(answer, i);
-    answer->chosen = pcs_answer_advise(answer);
-    if (answer->chosen < 0)
+    answer->chosen = answer->lacks_compute ? -1 : pcs_answer_advise(answer);
+    if (answer->lacks_compute)
+        say_cannot_tell(answer);
+    else if (answer->chosen < 0)
         say_keep_waiting(answer, pcs_answer_greatest_gain(answer));
     else if (answer->rules[answer->chosen].role == PCS_ROLE_RULE)
         say_gain(answer);

@@ -176,6 +176,7 @@ void pcs_compare_begin_answer(struct pcs_comparison *c)
                                   .has_c_code = pcs_compare_is_mpi(c->job.request),
                                   .suspects_stages = c->suspects_stages,
                                   .assumes_wait = measured && measured->assumed_wait.length > 0,
+                                  .lacks_compute = *pcs_compare_missing_compute(c->job.request),
                                   .no_rule = c->job.no_rule,
                                   .names = c->job.names.items,
                                   .times = c->times,

@@ -133,11 +133,15 @@ static double find_tied_share(const struct pcs_step_log *log, double waited, dou
 static struct pcs_outcome outcome_of(const struct pcs_comparison *c, int rule)
 {
     const struct pcs_answer_rule *row = &c->answer.rules[rule];
+    const struct pcs_scenario *s = &c->job.rules[rule].scenario;
 
     return (struct pcs_outcome){.median_steps_per_s = 1 / row->step_s.mean,
                                 .slowest_steps_per_s = 1 / row->step_s.mean,
                                 .uncounted_share = row->never,
-                                .copy_s = pcs_run_copy_s(&c->job.rules[rule].scenario)};
+                                .loses_late = s->collective.late != PCS_LATE_ACCUMULATE,
+                                .skips = s->collective.next_step == PCS_NEXT_STEP_NEWEST,
+                                .drops_compute = s->compute_limit_s != 0,
+                                .copy_s = pcs_run_copy_s(s)};
 }
 
 /* With --machine built-in all rules move, and the plan shortens their runs as far as it can. */

@@ -147,6 +147,14 @@ static inline bool pcs_compare_is_mpi(const struct pcs_compare_request *request)
     return request->measured && request->measured->is_mpi;
 }
 
+/** @return sentences with the cure if SMPI has simulated no compute time, and otherwise "" */
+static inline const char *pcs_compare_missing_compute(const struct pcs_compare_request *request)
+{
+    return request->measured
+               ? pcs_string_text(&request->measured->program.remarks[PCS_REMARK_NO_COMPUTE])
+               : "";
+}
+
 /** @return the preset that is assumed if the user names no platform */
 static inline const char *pcs_compare_default_platform(const struct pcs_compare_request *request)
 {

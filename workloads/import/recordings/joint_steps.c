@@ -1,0 +1,292 @@
+#include "workloads/import/recordings/joint_steps.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <sys/param.h>
+
+#include "sim/base/text/array.h"
+
+/* Sums of the same nanoseconds differ by less than this. */
+#define ROUNDING_S 1e-7
+
+struct pcs_joint_step {
+    double post_s, block_s, end_s; /* the moments of the first post, the first wait and the end */
+    double leader_block_s;
+    double waits_s, longest_wait_s;
+    double barrier_s; /* the waiting in other vectors that wait for all ranks */
+    bool has_barrier;
+};
+
+struct pcs_joint_bucket {
+    uint64_t elements;
+    double lead_s; /* the mean time from its post to the leader's wait */
+};
+
+/** Visits the calls of a vector. It starts with only `vector` set. */
+struct cursor {
+    const struct pcs_import_result *vector;
+    const struct pcs_recorded_call *call;
+    size_t next, row;
+    double end_s;
+};
+
+static bool advance(struct cursor *at)
+{
+    if (at->next == at->vector->calls_n)
+        return false;
+    const struct pcs_recorded_call *call = &at->vector->calls[at->next++];
+    at->row = at->call && at->call->rank == call->rank ? at->row + 1 : 0;
+    at->end_s = (at->row > 0 ? at->end_s : 0) + call->compute_s + call->wait_s;
+    at->call = call;
+    return true;
+}
+
+static bool is_last_of_rank(const struct cursor *at)
+{
+    return at->next == at->vector->calls_n || at->call[1].rank != at->call->rank;
+}
+
+static struct pcs_joint_step *steps_of(const struct pcs_joint_steps *joint, int rank)
+{
+    return joint->steps + joint->firsts[rank];
+}
+
+int pcs_joint_steps_init(struct pcs_joint_steps *joint, struct pcs_import_result *leader)
+{
+    *joint = (struct pcs_joint_steps){.leader = leader,
+                                      .firsts = calloc((size_t)leader->job_ranks, sizeof(size_t)),
+                                      .counts = calloc((size_t)leader->job_ranks, sizeof(size_t)),
+                                      .steps = calloc(leader->calls_n, sizeof *joint->steps)};
+    if (!joint->firsts || !joint->counts || !joint->steps)
+        return -1;
+    for (struct cursor at = {.vector = leader}; advance(&at);) {
+        joint->firsts[at.call->rank] = at.next - 1 - at.row;
+        joint->counts[at.call->rank]++;
+        joint->steps[at.next - 1] = (struct pcs_joint_step){
+            .post_s = INFINITY, .block_s = INFINITY, .leader_block_s = at.end_s - at.call->wait_s};
+    }
+    return pcs_joint_steps_merge(joint, leader);
+}
+
+void pcs_joint_steps_fini(struct pcs_joint_steps *joint)
+{
+    free(joint->firsts);
+    free(joint->counts);
+    free(joint->steps);
+    free(joint->buckets);
+}
+
+/* ---- adding vectors -------------------------------------------------------------------------- */
+
+/* The files of a killed job end in different steps, so there the times must show the pairing. */
+bool pcs_joint_steps_fit(const struct pcs_joint_steps *joint,
+                         const struct pcs_import_result *vector)
+{
+    const bool is_whole = vector->is_closed && joint->leader->is_closed;
+    int ranks = 0;
+
+    for (struct cursor at = {.vector = vector}; advance(&at);) {
+        const struct pcs_joint_step *steps = steps_of(joint, at.call->rank);
+        const size_t n = joint->counts[at.call->rank], slack = is_whole ? MAX(n / 2, 1) : 1;
+        if ((at.row + slack < n && at.end_s > steps[at.row + slack].end_s + ROUNDING_S) ||
+            (at.row >= slack && at.row < n && at.end_s < steps[at.row - slack].post_s - ROUNDING_S))
+            return false;
+        ranks += is_last_of_rank(&at) && (is_whole ? at.row + 1 == n : 3 * (at.row + 1) >= n);
+    }
+    return ranks == vector->job_ranks;
+}
+
+static void add_wait(struct pcs_joint_step *step, double wait_s)
+{
+    step->waits_s += wait_s;
+    step->longest_wait_s = fmax(step->longest_wait_s, wait_s);
+}
+
+/** @param lead_s  of its first bucket. @param span_s  from that to its last one */
+static int add_buckets(struct pcs_joint_steps *joint, const struct pcs_import_result *vector,
+                       double lead_s, double span_s)
+{
+    const struct pcs_layers *layers = vector->layers;
+
+    for (size_t i = 0; i < (layers ? layers->n : 1); i++) {
+        if (PCS_GROW(joint->buckets, joint->buckets_n) < 0)
+            return -1;
+        joint->buckets[joint->buckets_n++] = (struct pcs_joint_bucket){
+            layers ? layers->starts[i + 1] - layers->starts[i] : MAX(vector->gradient_bytes / 4, 1),
+            lead_s - (layers && layers->ready ? layers->ready[i] : 1) * span_s};
+    }
+    return 0;
+}
+
+int pcs_joint_steps_merge(struct pcs_joint_steps *joint, const struct pcs_import_result *vector)
+{
+    double lead_s = 0, span_s = 0, n = 0;
+
+    for (struct cursor at = {.vector = vector}; advance(&at);) {
+        const struct pcs_recorded_call *call = at.call;
+        if (at.row >= joint->counts[call->rank])
+            continue;
+        if (is_last_of_rank(&at))
+            joint->counts[call->rank] = at.row + 1;
+        struct pcs_joint_step *step = &steps_of(joint, call->rank)[at.row];
+        const double block_s = at.end_s - call->wait_s;
+        const double post_s = block_s - (call->compute_s - call->first_bucket_s);
+        step->post_s = fmin(step->post_s, post_s);
+        step->block_s = fmin(step->block_s, block_s);
+        step->end_s = fmax(step->end_s, at.end_s);
+        add_wait(step, call->wait_s);
+        if (at.row > 0) {
+            lead_s += step->leader_block_s - post_s;
+            span_s += vector->backward_share * call->compute_s;
+            n++;
+        }
+    }
+    return add_buckets(joint, vector, lead_s / fmax(n, 1), span_s / fmax(n, 1));
+}
+
+uint32_t pcs_joint_steps_add_waits(struct pcs_joint_steps *joint,
+                                   const struct pcs_import_result *vector)
+{
+    uint32_t steps_n = 0;
+    size_t t = 0;
+
+    for (struct cursor at = {.vector = vector}; advance(&at);) {
+        struct pcs_joint_step *steps = steps_of(joint, at.call->rank);
+        const size_t n = joint->counts[at.call->rank], previous = at.row > 0 ? t : 0;
+        for (t = previous; t < n && steps[t].end_s + ROUNDING_S < at.end_s;)
+            t++;
+        if (t == n)
+            continue;
+        add_wait(&steps[t], at.call->wait_s);
+        steps_n += at.call->rank == 0 && t > previous;
+        if (!*vector->rule) {
+            steps[t].barrier_s += at.call->wait_s;
+            steps[t].has_barrier = joint->has_barriers = true;
+        }
+    }
+    return steps_n;
+}
+
+/* ---- the result ------------------------------------------------------------------------------ */
+
+/* Waits that exceed their step have overlapped, in several threads. */
+static void replace_calls(struct pcs_joint_steps *joint)
+{
+    struct pcs_import_result *leader = joint->leader;
+
+    leader->calls_n = 0;
+    for (int rank = 0; rank < leader->job_ranks; rank++) {
+        const struct pcs_joint_step *steps = steps_of(joint, rank);
+        for (size_t t = 0; t < joint->counts[rank]; t++) {
+            struct pcs_recorded_call call = leader->calls[joint->firsts[rank] + t];
+            const double length_s = steps[t].end_s - (t > 0 ? steps[t - 1].end_s : 0);
+            const bool overlap = steps[t].waits_s > length_s + ROUNDING_S;
+            call.wait_s = fmin(overlap ? steps[t].longest_wait_s : steps[t].waits_s, length_s);
+            call.compute_s = length_s - call.wait_s;
+            call.first_bucket_s = fmax(call.compute_s - (steps[t].block_s - steps[t].post_s), 0);
+            leader->calls[leader->calls_n++] = call;
+        }
+    }
+}
+
+static int compare_buckets(const void *left, const void *right)
+{
+    const struct pcs_joint_bucket *a = left, *b = right;
+
+    if (a->lead_s != b->lead_s)
+        return a->lead_s > b->lead_s ? 1 : -1;
+    return (a->elements > b->elements) - (a->elements < b->elements);
+}
+
+/* A bucket overlaps only the computation before the first wait of its step. */
+static int replace_layers(struct pcs_joint_steps *joint)
+{
+    struct pcs_import_result *leader = joint->leader;
+    struct pcs_joint_bucket *buckets = joint->buckets;
+    double own_s = 0, blocked_s = 0, n = 0;
+
+    for (struct cursor at = {.vector = leader}; advance(&at);) {
+        const struct pcs_joint_step *step = &steps_of(joint, at.call->rank)[at.row];
+        if (at.row > 0) {
+            own_s += at.call->compute_s;
+            blocked_s += step->leader_block_s - step->block_s;
+            n++;
+        }
+    }
+    qsort(buckets, (size_t)joint->buckets_n, sizeof *buckets, compare_buckets);
+    const double last_s = fmax(buckets[0].lead_s, blocked_s / fmax(n, 1));
+    const double span_s = buckets[joint->buckets_n - 1].lead_s - last_s;
+    const bool overlaps = span_s > ROUNDING_S && own_s > 0;
+    leader->backward_share = overlaps ? fmin(span_s * n / own_s, 1) : 0;
+    pcs_layers_destroy(leader->layers);
+    leader->layers = calloc(1, sizeof *leader->layers);
+    for (int i = 0; i < joint->buckets_n; i++) {
+        const double ready = overlaps ? 1 - fmax(buckets[i].lead_s - last_s, 0) / span_s : 1;
+        if (!leader->layers || pcs_layers_add(leader->layers, buckets[i].elements) < 0 ||
+            pcs_layers_add_ready(leader->layers, ready) < 0)
+            return -1;
+    }
+    return 0;
+}
+
+static int create_grids(const struct pcs_joint_steps *joint, struct pcs_import *import,
+                        size_t steps)
+{
+    double **grids[] = {&import->seconds, joint->buckets_n > 1 ? &import->backward_shares : NULL,
+                        joint->has_barriers ? &import->synchronized : NULL,
+                        joint->has_barriers ? &import->collective_s : NULL};
+
+    pcs_dictionary_fini(&import->steps);
+    import->steps = (struct pcs_dictionary){0};
+    for (size_t t = 0; t < steps; t++) {
+        if (pcs_import_step(import, (struct pcs_import_step){0, (double)t}) < 0)
+            return -1;
+    }
+    for (size_t i = 0; i < sizeof grids / sizeof *grids; i++) {
+        if (grids[i] && !(*grids[i] = pcs_import_create_grid(import, joint->leader->calls_n)))
+            return -1;
+    }
+    return 0;
+}
+
+/* The first step is left out, because it includes the opening of all vectors but one. */
+static int fill_times(const struct pcs_joint_steps *joint, struct pcs_import *import)
+{
+    struct pcs_import_result *result = joint->leader;
+    size_t end = SIZE_MAX;
+
+    for (int rank = 0; rank < result->job_ranks; rank++)
+        end = MIN(end, joint->counts[rank]);
+    const size_t first = end > 1, steps = end - first;
+    const double n = (double)steps * result->job_ranks;
+    if (create_grids(joint, import, steps) < 0)
+        return -1;
+    result->loop.counted_steps = (uint32_t)(joint->counts[0] - first);
+    for (struct cursor at = {.vector = result}; advance(&at);) {
+        const struct pcs_recorded_call *call = at.call;
+        if (at.row < first || at.row >= end)
+            continue;
+        const size_t cell = (size_t)call->rank * steps + at.row - first;
+        import->seconds[cell] = call->compute_s;
+        if (import->backward_shares)
+            import->backward_shares[cell] =
+                call->compute_s > 0 ? 1 - call->first_bucket_s / call->compute_s : 0;
+        if (joint->has_barriers) {
+            import->synchronized[cell] = steps_of(joint, call->rank)[at.row].has_barrier;
+            import->collective_s[cell] = steps_of(joint, call->rank)[at.row].barrier_s;
+        }
+        result->wait_s += call->wait_s / n;
+        result->step_s += (call->compute_s + call->wait_s) / n;
+        result->on_time += call->round == call->taken_round;
+    }
+    result->on_time /= n;
+    return 0;
+}
+
+int pcs_joint_steps_finish(struct pcs_joint_steps *joint, struct pcs_import *import)
+{
+    replace_calls(joint);
+    if (replace_layers(joint) < 0)
+        return -1;
+    return import->options->wants_calls ? 0 : fill_times(joint, import);
+}

@@ -1,0 +1,114 @@
+#define _GNU_SOURCE /* strverscmp */
+#include "workloads/import/recordings/launch.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text/array.h"
+#include "sim/base/text/yaml.h"
+#include "workloads/import/import.h"
+
+int pcs_launch_keys_read(const char *recording, struct pcs_launch_keys *keys)
+{
+    struct pcs_document document = {NULL};
+    struct pcs_error error;
+
+    *keys = (struct pcs_launch_keys){.launch = ""};
+    const struct pcs_node *root = pcs_document_read(
+        &document, pcs_path("%s/" PCS_RECORDING_MANIFEST, recording).text, &error);
+    const bool has_keys = root && root->kind == PCS_NODE_MAPPING;
+    const struct pcs_node *launch = has_keys ? pcs_node_at(root, "launch") : NULL;
+    const struct pcs_node *run = has_keys ? pcs_node_at(root, "run") : NULL;
+    if (launch && run && !pcs_node_is_null(launch)) {
+        snprintf(keys->launch, sizeof keys->launch, "%s", launch->text);
+        snprintf(keys->run, sizeof keys->run, "%s", run->text);
+    }
+    const int rc = !root && error.failure == PCS_FAILURE_MEMORY ? -1 : 0;
+    pcs_document_fini(&document);
+    return rc;
+}
+
+struct pcs_file_path pcs_launch_parent(const char *recording)
+{
+    const struct pcs_file_path written = pcs_path_directory(recording);
+    const struct pcs_file_path real = pcs_path("%s/..", recording);
+
+    return pcs_path_is_same(written.text, real.text) ? written : real;
+}
+
+static int add_entry(void *context, const char *directory, const char *name)
+{
+    struct pcs_launch_index *index = context;
+    struct pcs_launch_entry entry;
+
+    if (pcs_launch_keys_read(pcs_path("%s/%s", directory, name).text, &entry.keys) < 0 ||
+        (*entry.keys.launch && PCS_GROW(index->entries, index->entries_n) < 0))
+        return ENOMEM;
+    snprintf(entry.name, sizeof entry.name, "%s", name);
+    if (*entry.keys.launch)
+        index->entries[index->entries_n++] = entry;
+    return 0;
+}
+
+static int compare_entries(const void *left, const void *right)
+{
+    const struct pcs_launch_entry *a = left, *b = right;
+
+    return strverscmp(a->name, b->name);
+}
+
+static int read_directory(struct pcs_launch_index *index, const char *directory)
+{
+    if (index->directory && pcs_path_is_same(index->directory, directory))
+        return 0;
+    free(index->directory);
+    free(index->entries);
+    *index = (struct pcs_launch_index){.directory = strdup(directory), .joined = index->joined};
+    const int rc = index->directory ? pcs_path_visit(directory, add_entry, index) : ENOMEM;
+    if (rc > 0 || (rc < 0 && errno == ENOMEM))
+        return -1;
+    if (index->entries_n > 1)
+        qsort(index->entries, (size_t)index->entries_n, sizeof *index->entries, compare_entries);
+    return 0;
+}
+
+int pcs_launch_list(struct pcs_launch_index *index, const char *recording, struct pcs_words *names)
+{
+    struct pcs_dictionary listed = {0}; /* A copy of a recording is no further vector. */
+    struct pcs_launch_keys own;
+
+    if (pcs_launch_keys_read(recording, &own) < 0 ||
+        (*own.launch && read_directory(index, pcs_launch_parent(recording).text) < 0))
+        return -1;
+    for (int i = 0; i < index->entries_n; i++) {
+        const struct pcs_launch_entry *entry = &index->entries[i];
+        if (strcmp(entry->keys.launch, own.launch) != 0)
+            continue;
+        const int number = pcs_dictionary_add(&listed, &entry->keys, sizeof own);
+        names->failed |= number < 0;
+        if (number == names->items_n)
+            pcs_words_add(names, "%s", entry->name);
+    }
+    for (int i = 0; listed.n > 1 && i < listed.n; i++)
+        names->failed |=
+            pcs_dictionary_add(&index->joined, pcs_dictionary_key(&listed, i), sizeof own) < 0;
+    pcs_dictionary_fini(&listed);
+    return names->failed ? -1 : 0;
+}
+
+int pcs_launch_is_joined(const struct pcs_launch_index *index, const char *recording)
+{
+    struct pcs_launch_keys keys;
+
+    if (pcs_launch_keys_read(recording, &keys) < 0)
+        return -1;
+    return pcs_dictionary_find(&index->joined, &keys, sizeof keys) >= 0;
+}
+
+void pcs_launch_index_fini(struct pcs_launch_index *index)
+{
+    free(index->directory);
+    free(index->entries);
+    pcs_dictionary_fini(&index->joined);
+}

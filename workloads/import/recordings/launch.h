@@ -1,0 +1,41 @@
+/*
+ * Finds the recordings of vectors that were open together. They lie side by side, and their
+ * manifests have the same `launch`. Functions that return an int return -1 when out of memory.
+ */
+#ifndef PCS_WORKLOADS_IMPORT_RECORDINGS_LAUNCH_H
+#define PCS_WORKLOADS_IMPORT_RECORDINGS_LAUNCH_H
+
+#include "sim/base/text/dictionary.h"
+#include "sim/base/text/path.h"
+#include "sim/base/text/words.h"
+
+/** Two keys of a manifest; they are empty if it lacks them or cannot be read. */
+struct pcs_launch_keys {
+    char launch[64], run[32];
+};
+
+/** Starts zeroed. It keeps a directory of many recordings from being read once for each of them. */
+struct pcs_launch_index {
+    char *directory; /**< that was listed last */
+    struct pcs_launch_entry {
+        char name[NAME_MAX + 1];
+        struct pcs_launch_keys keys;
+    } * entries;
+    int entries_n;
+    struct pcs_dictionary joined; /**< the keys of all recordings that were found with others */
+};
+
+int pcs_launch_keys_read(const char *recording, struct pcs_launch_keys *keys);
+
+/** @return the directory that holds a recording, also if that is named "." or through a link */
+struct pcs_file_path pcs_launch_parent(const char *recording);
+
+/** List a recording and those that were open with it, by their names in its parent. */
+int pcs_launch_list(struct pcs_launch_index *index, const char *recording, struct pcs_words *names);
+
+/** @return 1 if an earlier list had this recording together with others, and otherwise 0 */
+int pcs_launch_is_joined(const struct pcs_launch_index *index, const char *recording);
+
+void pcs_launch_index_fini(struct pcs_launch_index *index);
+
+#endif

@@ -20,8 +20,8 @@ install(DIRECTORY examples DESTINATION share/pcollsim PATTERN __pycache__ EXCLUD
 install(FILES README.md CHANGELOG.md CITATION.cff NOTICE.md LICENSE DESTINATION share/doc/pcollsim)
 install(DIRECTORY docs DESTINATION share/doc/pcollsim)
 # The manual links to these files.
-foreach(file examples/eager_sgd.c examples/loop.c examples/stragglar.py workloads/data/README.md
-    workloads/data/stragglers/LICENSE examples/policies/adasync.py examples/policies/deadline.py
+foreach(file examples/eager_sgd.c examples/loop.c examples/network.c examples/stragglar.py
+    workloads/data/README.md workloads/data/stragglers/LICENSE examples/policies/adasync.py examples/policies/deadline.py
     examples/policies/dynamic_backup.py examples/policies/idea.ipynb)
   cmake_path(GET file PARENT_PATH directory)
   install(FILES ${file} DESTINATION share/doc/pcollsim/${directory})

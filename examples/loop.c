@@ -8,6 +8,14 @@
 
 enum { ELEMENTS = 1 << 18 };
 
+static void check(int status)
+{
+    if (status == PCOLL_SUCCESS)
+        return;
+    fprintf(stderr, "%s\n", pcoll_error(status));
+    exit(1);
+}
+
 int main(int argc, char **argv)
 {
     int threads, rank;
@@ -17,19 +25,20 @@ int main(int argc, char **argv)
     float *gradient = calloc(ELEMENTS, sizeof *gradient);
     struct pcoll_options options = {.rule = getenv("RULE")};
     struct pcoll *sums;
-    int status = pcoll_open(MPI_COMM_WORLD, ELEMENTS, MPI_FLOAT, &options, &sums);
-    if (status != PCOLL_SUCCESS || !delays || !gradient) {
-        fprintf(stderr, "%s\n", status ? pcoll_error(status) : "no delays.csv, or no memory");
+    struct pcoll_info info = {0};
+    if (!delays || !gradient) {
+        fprintf(stderr, "no delays.csv, or no memory\n");
         exit(1);
     }
+    check(pcoll_open(MPI_COMM_WORLD, ELEMENTS, MPI_FLOAT, &options, &sums));
     for (char line[100], *end; fgets(line, sizeof line, delays);) { /* rank,step,seconds */
-        if (strtol(line, &end, 10) != rank || end == line)
+        if (strtol(line, &end, 10) != rank || *end != ',' || strtol(end + 1, NULL, 10) < info.next)
             continue;
         usleep((useconds_t)(1e6 * strtod(strrchr(line, ',') + 1, NULL)));
-        pcoll_sum(sums, gradient, gradient, NULL);
+        check(pcoll_sum(sums, gradient, gradient, &info));
     }
-    pcoll_rest(sums, gradient);
-    pcoll_close(&sums);
+    check(pcoll_rest(sums, gradient));
+    check(pcoll_close(&sums));
     fclose(delays);
     free(gradient);
     return MPI_Finalize();

@@ -9,7 +9,7 @@ ulimit -c 0
 record a/b/r/ 2 recorded plain
 all_passed 2
 is_empty err
-equals "$(grep -Ev '^(hosts|run|platform|simgrid)' a/b/r/recording.yaml | xargs)" \
+equals "$(grep -Ev '^(hosts|run|launch|platform|simgrid)' a/b/r/recording.yaml | xargs)" \
     "format: 1 source: libpcoll rule: sync ranks: 2 gradient_bytes: 4 gradient_bits: 32 \
 warmup_steps: 0 backend: $mpi program: library_recorded-$mpi buckets: 1 schedule: auto seed: 7 \
 backward_share: 0.0000 closed: true"
@@ -31,6 +31,13 @@ wait
 for directory in race race-2 race-3; do
     equals "$(tail -qn 1 $directory/rank-[01].csv | cut -d , -f 8 | uniq)" "$(key $directory run)"
 done
+
+# ---- two launches, each with two communicators that have two vectors
+
+for _ in 1 2; do GROUPS_N=2 VECTORS=2 STEPS=2 record launches/r 4 habits; done
+for directory in launches/*; do key "$directory" launch; done | sort > launches.txt
+equals "$(uniq -c launches.txt | awk '{ print $1 }' | xargs)" '2 2 2 2'
+equals "$(cut -d / -f 1 launches.txt | uniq -c | awk '{ print $1 }' | xargs)" '4 4'
 
 # ---- a directory that cannot be written
 

@@ -106,9 +106,9 @@ static struct pcs_length_signs find_length_signs(const struct pcs_scenario *s,
         .steps = recorder->steps,
         .warmup = s->warmup,
         .has_scenario = true,
-        .has_auto_limit = s->compute_limit_s<0, .period = levels->n> 0
-                              ? levels->at[levels->n - 1].period
-                              : pcs_round_steps(&s->collective),
+        .has_auto_limit = s->compute_limit_s == PCS_LIMIT_AUTO,
+        .period =
+            levels->n > 0 ? levels->at[levels->n - 1].period : pcs_round_steps(&s->collective),
         .idle_share = recorder->figures.idle_fraction,
         .end_gap = gap > PCS_BIAS_MIN && !is_lasting && !recorder->is_real ? gap : 0};
 }

@@ -9,13 +9,18 @@ void pcs_notice_send(const struct pcs_notices *notices, enum pcs_notice_kind kin
                      const char *format, ...)
 {
     va_list arguments;
-    char *text;
+    char buffer[1024], *text = buffer;
 
     if (!notices->receive)
         return;
     va_start(arguments, format);
-    int length = vasprintf(&text, format, arguments);
+    int length = vsnprintf(buffer, sizeof(buffer), format, arguments);
     va_end(arguments);
+    if (length >= (int)sizeof(buffer)) {
+        va_start(arguments, format);
+        length = vasprintf(&text, format, arguments);
+        va_end(arguments);
+    }
     if (length < 0) {
         notices->receive(notices->context, PCS_NOTICE_OWN, "out of memory; a notice was lost");
         return;
@@ -24,5 +29,6 @@ void pcs_notice_send(const struct pcs_notices *notices, enum pcs_notice_kind kin
         text[--length] = '\0';
     if (length > 0)
         notices->receive(notices->context, kind, text);
-    free(text);
+    if (text != buffer)
+        free(text);
 }

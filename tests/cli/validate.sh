@@ -135,4 +135,7 @@ unset PCOLLSIM_DATA
 
 call 0 validate microbench --seeds 1 --set steps=2
 [ -s validate-microbench/microbench.csv ] || fail "no table in the default directory"
+call 0 validate microbench --seeds 1 --set steps=2 --set collective.arrivals=3 --set collective.elements=9 -o lost
+says err 'collective.arrivals is left out'
+says err 'collective.elements has no effect where the varied collective.bytes'
 exit $failed

@@ -108,6 +108,8 @@ static int read_experiment(const char *path, const struct validate_options *valu
         if (pcs_experiment_set(e, values->set.items[i], &error) < 0)
             return pcs_usage_refuse(&pcs_command_validate.usage, "%s", error.text);
     }
+    const struct pcs_notices notices = pcs_cli_notices("validate");
+    pcs_experiment_tell_lost(e, &notices);
     return PCS_EXIT_GOOD;
 }
 

@@ -69,6 +69,9 @@ int pcs_sweep_load_base(const char *path, const char *const *overrides, int over
 /** @return whether combination @p index is excluded */
 bool pcs_sweep_is_excluded(const struct pcs_sweep *sweep, uint64_t index);
 
+/** @return the number of the varied key that @p setting, "KEY=VALUE", sets; or -1 */
+int pcs_sweep_find_key(const struct pcs_sweep *sweep, const char *setting);
+
 /** The name of key number @p key that varies, 0 to axes_n - 1. */
 const char *pcs_sweep_key(const struct pcs_sweep *sweep, int key);
 /** Its value in combination @p index, on one line; "": it is left as in the scenario. */

@@ -10,6 +10,26 @@
 /* In place of a combination: the scenario with `set`, but without the keys that vary. */
 #define BASE UINT64_MAX
 
+int pcs_sweep_find_key(const struct pcs_sweep *sweep, const char *setting)
+{
+    for (int key = 0; key < sweep->axes_n; key++) {
+        const char *name = pcs_sweep_key(sweep, key);
+        if (strncmp(setting, name, strlen(name)) == 0 && setting[strlen(name)] == '=')
+            return key;
+    }
+    return -1;
+}
+
+/* `validate` replaces an axis in this way and renames its cases; `sweep` refuses such an option. */
+static bool is_set_by_option(const struct pcs_sweep *sweep, int key)
+{
+    for (int i = 0; i < sweep->overrides_n; i++) {
+        if (pcs_sweep_find_key(sweep, sweep->overrides[i]) == key)
+            return true;
+    }
+    return false;
+}
+
 static int add_file_overrides(const struct pcs_sweep *sweep, uint64_t index,
                               struct pcs_combination *c)
 {
@@ -19,7 +39,7 @@ static int add_file_overrides(const struct pcs_sweep *sweep, uint64_t index,
             return -1;
     }
     for (int i = 0; index != BASE && i < sweep->axes_n; i++) {
-        if (!*pcs_sweep_value(sweep, index, i))
+        if (!*pcs_sweep_value(sweep, index, i) || is_set_by_option(sweep, i))
             continue;
         struct pcs_override *axis =
             pcs_overrides_add(&c->document, &c->overrides, pcs_sweep_key(sweep, i),

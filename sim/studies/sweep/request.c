@@ -61,18 +61,6 @@ enum pcs_status pcs_sweep_request_complete(struct pcs_sweep_request *request,
     return PCS_OK;
 }
 
-/** @return the varied key that the setting "KEY=VALUE" would overwrite, or NULL */
-static const char *find_varied(const struct pcs_sweep *sweep, const char *setting)
-{
-    for (int i = 0; i < sweep->axes_n; i++) {
-        const char *key = pcs_sweep_key(sweep, i);
-        const size_t length = strcspn(setting, "=");
-        if (strncmp(setting, key, length) == 0 && key[length] == '\0')
-            return key;
-    }
-    return NULL;
-}
-
 static void choose_defaults(struct pcs_sweep *sweep, const struct pcs_sweep_request *request)
 {
     static const char old_folder[] = "the existing sweep folder";
@@ -94,10 +82,10 @@ enum pcs_status pcs_sweep_request_apply(const struct pcs_sweep_request *request,
                                         struct pcs_sweep *sweep, struct pcs_error *error)
 {
     for (int i = 0; i < request->overrides_n; i++) {
-        const char *key = find_varied(sweep, request->overrides[i]);
-        if (key)
+        const int key = pcs_sweep_find_key(sweep, request->overrides[i]);
+        if (key >= 0)
             return PCS_REFUSE(error, "--set %s: the sweep varies %s; change its values in the file",
-                              request->overrides[i], key);
+                              request->overrides[i], pcs_sweep_key(sweep, key));
     }
     if (sweep->count > COMBINATIONS_MAX && !request->allows_any_size)
         return PCS_REFUSE(error, "%" PRIu64 " combinations; expected at most %d, or --yes",

@@ -4,16 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/** @return the number of the varied key that @p setting sets, or -1 */
-static int find_varied_key(const struct pcs_sweep *sweep, const char *setting)
-{
-    for (int key = 0; key < sweep->axes_n; key++) {
-        const char *name = pcs_sweep_key(sweep, key);
-        if (strncmp(setting, name, strlen(name)) == 0 && setting[strlen(name)] == '=')
-            return key;
-    }
-    return -1;
-}
+#include "sim/scenario/keys/key.h"
 
 static bool has_value(const struct pcs_sweep *sweep, int key, const char *value)
 {
@@ -94,7 +85,7 @@ static int override_runs(struct pcs_experiment *e, const char *setting, struct p
 
 int pcs_experiment_set(struct pcs_experiment *e, const char *setting, struct pcs_error *error)
 {
-    const int key = find_varied_key(&e->sweep, setting);
+    const int key = pcs_sweep_find_key(&e->sweep, setting);
     const char *value = key >= 0 && !follows_kind(e, key) ? strchr(setting, '=') + 1 : NULL;
 
     if (value && has_value(&e->sweep, key, value)) {
@@ -117,4 +108,20 @@ int pcs_experiment_set(struct pcs_experiment *e, const char *setting, struct pcs
             return pcs_error_set(error, "out of memory");
     }
     return 0;
+}
+
+void pcs_experiment_tell_lost(const struct pcs_experiment *e, const struct pcs_notices *notices)
+{
+    for (int i = 0; i < e->overrides.items_n; i++) {
+        const char *setting = e->overrides.items[i], *line = NULL;
+        struct pcs_phrase place = {""};
+
+        pcs_phrase_add(&place, "--set %.*s=", (int)strcspn(setting, "="), setting);
+        for (uint64_t r = 0; !line && r < e->runs_n; r++) {
+            if (!e->runs[r].is_excluded && e->runs[r].scenario.left_out)
+                line = strstr(e->runs[r].scenario.left_out, place.text);
+        }
+        if (line)
+            pcs_notify_verbatim(notices, "%.*s", (int)strcspn(line, "\n"), line);
+    }
 }

@@ -4,6 +4,7 @@
 #ifndef PCS_VALIDATE_SETTINGS_H
 #define PCS_VALIDATE_SETTINGS_H
 
+#include "sim/base/text/notice.h"
 #include "sim/studies/validate/experiment.h"
 
 /**
@@ -13,5 +14,8 @@
  * @return 0, or -1 with @p error
  */
 int pcs_experiment_set(struct pcs_experiment *e, const char *setting, struct pcs_error *error);
+
+/** Name each of those settings that has no effect in some run. */
+void pcs_experiment_tell_lost(const struct pcs_experiment *e, const struct pcs_notices *notices);
 
 #endif

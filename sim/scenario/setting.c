@@ -1,0 +1,79 @@
+/*
+ * Puts one setting, such as that of --set KEY=VALUE, into a scenario's tree before it is loaded.
+ */
+#include <string.h>
+
+#include "sim/scenario/compat/scenario_keys.h"
+#include "sim/scenario/keys/key.h"
+#include "sim/scenario/keys/key_use.h"
+#include "sim/scenario/load.h"
+#include "sim/scenario/short_forms.h"
+
+static int report_unknown(struct pcs_place place, const char *path, struct pcs_error *error)
+{
+    struct pcs_phrase section = {""};
+
+    pcs_phrase_add(&section, "%.*s", (int)strcspn(path, "."), path);
+    if (!pcs_key_is_section(section.text))
+        return pcs_key_report_unknown(error, place, "", path);
+    return pcs_key_report_unknown(error, place, section.text, path + strlen(section.text) + 1);
+}
+
+/* Whether the path is a key, a section, or leads into a mapping that is a value. */
+static bool is_known(const char *path)
+{
+    bool is_inside = false;
+
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        const size_t length = strlen(key->path);
+        is_inside = is_inside || (key->type->tree == PCS_NODE_MAPPING &&
+                                  strncmp(path, key->path, length) == 0 && path[length] == '.');
+    }
+    return is_inside || pcs_key_find(path) || pcs_key_is_section(path) ||
+           pcs_compat_is_scenario_key(path);
+}
+
+int pcs_scenario_override(struct pcs_document *document, struct pcs_node *root, const char *path,
+                          const struct pcs_node *value, struct pcs_error *error)
+{
+    const struct pcs_key *key = pcs_key_find(path);
+
+    if (!is_known(path))
+        return report_unknown(value->place, path, error);
+    if (pcs_node_is_null(value))
+        return pcs_error_at(error, value->place, "%s: no value; expected one", path);
+    if (pcs_short_forms_expand(document, root, error) < 0)
+        return -1;
+    for (int i = 0; key && i < PCS_KEY_OTHERS_MAX; i++) {
+        if (key->excludes[i])
+            pcs_node_remove(root, key->excludes[i]);
+        if (key->replaces[i])
+            pcs_node_remove(root, key->replaces[i]);
+    }
+    return pcs_node_put(document, root, path, value, true, error);
+}
+
+const struct pcs_node *pcs_setting_parse(struct pcs_document *document, const char *text,
+                                         struct pcs_phrase *path, struct pcs_error *error)
+{
+    const size_t length = strcspn(text, "=");
+    struct pcs_phrase name = {"--set "};
+
+    pcs_phrase_add(&name, "%s", text);
+    pcs_phrase_add(path, "%.*s", (int)length, text);
+    const struct pcs_node *value =
+        pcs_document_parse(document, name.text, text + length + (text[length] == '='), error);
+    if (!value || (length > 0 && text[length]))
+        return value;
+    pcs_error_at(error, value->place, "no %s; expected KEY=VALUE", text[length] ? "key" : "\"=\"");
+    return NULL;
+}
+
+int pcs_scenario_set(struct pcs_document *document, struct pcs_node *root, const char *text,
+                     struct pcs_error *error)
+{
+    struct pcs_phrase path = {""};
+    const struct pcs_node *value = pcs_setting_parse(document, text, &path, error);
+
+    return value ? pcs_scenario_override(document, root, path.text, value, error) : -1;
+}

@@ -7,8 +7,8 @@
 
 #include "analysis/number.h"
 #include "analysis/results/saved_cells.h"
-#include "sim/base/text/csv_cell.h"
-#include "sim/base/text/missing_columns.h"
+#include "sim/base/csv/csv_cell.h"
+#include "sim/base/csv/missing_columns.h"
 
 double pcs_known_or_nan(int64_t count)
 {

@@ -7,7 +7,7 @@
 
 #include <stddef.h>
 
-#include "sim/base/text/csv.h"
+#include "sim/base/csv/csv.h"
 
 /* What a member is, and what its field may be. Empty fields are what is not known. */
 enum pcs_column_type {

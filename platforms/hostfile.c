@@ -7,7 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/base/text/file.h"
+#include "sim/base/system/file.h"
 #include "sim/base/text/utf8.h"
 
 #define FILE_BYTES_MAX ((size_t)1 << 28)

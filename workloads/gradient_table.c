@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/csv/sheet/sheet.h"
+#include "sim/base/system/stream.h"
 #include "sim/base/text/array.h"
-#include "sim/base/text/sheet/sheet.h"
-#include "sim/base/text/stream.h"
 
 /* The limit on steps times ranks, since the table has an offset for each combination. */
 #define GRADIENTS_MAX 100000000

@@ -5,8 +5,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "sim/base/csv/sheet/sheet.h"
 #include "sim/base/text/array.h"
-#include "sim/base/text/sheet/sheet.h"
 
 /* Far above any model, and far below where sums or doubles end. */
 #define ELEMENTS_MAX 1000000000000

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <strings.h>
 
+#include "sim/base/csv/sheet/sheet.h"
+#include "sim/base/csv/unread_columns.h"
 #include "sim/base/text/array.h"
-#include "sim/base/text/sheet/sheet.h"
-#include "sim/base/text/unread_columns.h"
 
 /* Bins may overlap by this part of the narrower one: edges are often rounded. */
 #define OVERLAP_MAX 0.01

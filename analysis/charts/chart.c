@@ -8,7 +8,7 @@
 
 #include "analysis/report/speedup_basis.h"
 #include "analysis/results/scenario_values.h"
-#include "sim/base/text/csv_cell.h"
+#include "sim/base/csv/csv_cell.h"
 #include "sim/kinds/kinds.h"
 
 /* The bars of one value fill this share of the distance between two values. */

@@ -8,7 +8,7 @@
 #include "analysis/charts/chart.h"
 #include "analysis/charts/curves.h"
 #include "analysis/charts/panels.h"
-#include "sim/base/text/csv_cell.h"
+#include "sim/base/csv/csv_cell.h"
 
 #define LOSS_POINTS_MAX 1000
 #define BINS_MAX 64

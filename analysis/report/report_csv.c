@@ -6,7 +6,7 @@
 
 #include "analysis/report/report.h"
 #include "analysis/report/speedup_basis.h"
-#include "sim/base/text/csv_cell.h"
+#include "sim/base/csv/csv_cell.h"
 
 /** Metrics that also have a row under a name without their unit, by the start of their name. */
 static const struct {

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/report/speedup_basis.h"
-#include "sim/base/text/csv_cell.h"
+#include "sim/base/csv/csv_cell.h"
 
 /** What a run must have for a metric to get columns. These are bits of a set. */
 enum feature { ALWAYS = 0, TRAINING = 1, TARGET = 2, BARRIER = 4 };

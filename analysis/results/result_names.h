@@ -4,7 +4,7 @@
 #ifndef PCS_ANALYSIS_RESULT_NAMES_H
 #define PCS_ANALYSIS_RESULT_NAMES_H
 
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 
 #define PCS_MANIFEST_YAML "manifest.yaml"
 #define PCS_SCENARIO_YAML "scenario.yaml"

@@ -18,9 +18,9 @@
 #include "analysis/results/saved_notes.h"
 #include "analysis/results/saved_table.h"
 #include "analysis/results/scenario_values.h"
+#include "sim/base/csv/csv_cell.h"
+#include "sim/base/system/stream.h"
 #include "sim/base/text/array.h"
-#include "sim/base/text/csv_cell.h"
-#include "sim/base/text/stream.h"
 #include "sim/kinds/kinds.h"
 
 void pcs_run_fini(struct pcs_run *run)

@@ -8,7 +8,7 @@
 
 #include "analysis/results/run.h"
 #include "analysis/results/run_servers.h"
-#include "sim/base/text/stream.h"
+#include "sim/base/system/stream.h"
 
 int pcs_run_trace_open(const char *folder, const char *file, const struct pcs_column *columns,
                        struct pcs_run_trace *trace, struct pcs_error *error)

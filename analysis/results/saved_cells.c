@@ -3,9 +3,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/base/text/csv_cell.h"
-#include "sim/base/text/sheet/cell.h"
-#include "sim/base/text/yaml.h"
+#include "sim/base/csv/csv_cell.h"
+#include "sim/base/csv/sheet/cell.h"
+#include "sim/base/yaml/yaml.h"
 
 /* ---- the columns of a run -------------------------------------------------------------------- */
 

@@ -5,7 +5,7 @@
 #ifndef PCS_ANALYSIS_SAVED_TABLE_H
 #define PCS_ANALYSIS_SAVED_TABLE_H
 
-#include "sim/base/text/csv.h"
+#include "sim/base/csv/csv.h"
 
 /** What the rows so far show about the end of a complete row. It starts zeroed. */
 struct pcs_saved_rows {

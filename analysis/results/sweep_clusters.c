@@ -4,9 +4,9 @@
 #include <stdlib.h>
 
 #include "platforms/simgrid/simgrid_options.h"
+#include "sim/base/system/stream.h"
 #include "sim/base/text/dictionary.h"
 #include "sim/base/text/growing_string.h"
-#include "sim/base/text/stream.h"
 
 struct reading {
     struct pcs_dictionary ids;

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "sim/base/text/array.h"
-#include "sim/base/text/yaml.h"
+#include "sim/base/yaml/yaml.h"
 
 int pcs_yaml_keys_add(struct pcs_yaml_keys *keys, const char *path, const char *text)
 {

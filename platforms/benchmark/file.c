@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 
 #include "platforms/benchmark/benchmark.h"
-#include "sim/base/text/stream.h"
+#include "sim/base/system/stream.h"
 
 bool pcs_benchmark_is_file(const char *path)
 {

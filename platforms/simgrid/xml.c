@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/system/file.h"
 #include "sim/base/text/array.h"
-#include "sim/base/text/file.h"
 #include "sim/base/text/utf8.h"
 
 #define BYTES_MAX ((size_t)1 << 32)

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "sim/base/text/sheet/cell.h"
+#include "sim/base/csv/sheet/cell.h"
 #include "sim/cli/command.h"
 
 #define LINE_WIDTH 79

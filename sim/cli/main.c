@@ -9,7 +9,7 @@
 
 #include <gsl/gsl_errno.h>
 
-#include "sim/base/text/memory.h"
+#include "sim/base/system/memory.h"
 #include "sim/base/version/installed.h"
 #include "sim/base/version/version.h"
 #include "sim/cli/command.h"

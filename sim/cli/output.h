@@ -1,11 +1,11 @@
 /*
- * The functions of sim/base/text/output_file.h for commands. Each prints its error and returns an
+ * The functions of sim/base/system/output_file.h for commands. Each prints its error and returns an
  * exit code. The path "-" means stdout.
  */
 #ifndef PCS_CLI_OUTPUT_H
 #define PCS_CLI_OUTPUT_H
 
-#include "sim/base/text/output_file.h"
+#include "sim/base/system/output_file.h"
 
 int pcs_cli_write(const char *command, const char *path, pcs_print_function *print,
                   const void *context);

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <time.h>
 
-#include "sim/base/text/memory.h"
+#include "sim/base/system/memory.h"
 #include "sim/run/signals.h"
 
 #define THREADS_MAX 1024

@@ -5,7 +5,7 @@
 #ifndef PCS_RUN_EXECUTE_H
 #define PCS_RUN_EXECUTE_H
 
-#include "sim/base/text/memory.h"
+#include "sim/base/system/memory.h"
 #include "sim/base/text/notice.h"
 #include "sim/run/batch.h"
 #include "sim/run/simulate.h"

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/file.h"
-#include "sim/base/text/path.h"
+#include "sim/base/system/file.h"
+#include "sim/base/system/path.h"
 #include "sim/run/batch.h"
 #include "sim/run/launch/launch.h"
 #include "sim/run/launch/smpirun.h"

@@ -8,7 +8,7 @@
 
 #include "platforms/hostfile.h"
 #include "platforms/simgrid/xml.h"
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/scenario/data_cache.h"
 #include "sim/scenario/keys/key.h"
 #include "workloads/gradient_table.h"

@@ -3,9 +3,9 @@
 #include <errno.h>
 #include <string.h>
 
+#include "sim/base/system/path.h"
+#include "sim/base/system/stream.h"
 #include "sim/base/text/memory_stream.h"
-#include "sim/base/text/path.h"
-#include "sim/base/text/stream.h"
 #include "sim/scenario/schedule_file/schedule_file.h"
 #include "workloads/gradient_table.h"
 #include "workloads/import/import.h"

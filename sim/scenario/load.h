@@ -4,7 +4,7 @@
 #ifndef PCS_SCENARIO_LOAD_H
 #define PCS_SCENARIO_LOAD_H
 
-#include "sim/base/text/yaml.h"
+#include "sim/base/yaml/yaml.h"
 #include "sim/scenario/keys/key_use.h"
 #include "sim/scenario/scenario.h"
 

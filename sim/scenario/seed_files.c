@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/file.h"
+#include "sim/base/system/file.h"
+#include "sim/base/system/path.h"
 #include "sim/base/text/memory_stream.h"
-#include "sim/base/text/path.h"
 #include "sim/base/text/quantity.h"
 #include "sim/base/version/stored_format.h"
 #include "sim/scenario/keys/key.h"

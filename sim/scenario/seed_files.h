@@ -9,7 +9,7 @@
 #include <stdio.h>
 
 #include "sim/base/text/words.h"
-#include "sim/base/text/yaml.h"
+#include "sim/base/yaml/yaml.h"
 
 /** Zero-initialised, it holds no file. */
 struct pcs_seed_files {

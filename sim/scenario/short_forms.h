@@ -5,7 +5,7 @@
 #ifndef PCS_SCENARIO_SHORT_FORMS_H
 #define PCS_SCENARIO_SHORT_FORMS_H
 
-#include "sim/base/text/yaml.h"
+#include "sim/base/yaml/yaml.h"
 
 /** Expand those of a scenario. Blocks. @return 0, or -1 with @p error when out of memory */
 int pcs_short_forms_expand(struct pcs_document *document, struct pcs_node *root,

@@ -6,7 +6,7 @@
 #define PCS_SCENARIO_STORED_H
 
 #include "analysis/results/manifest.h"
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/base/text/words.h"
 #include "sim/scenario/keys/key.h"
 

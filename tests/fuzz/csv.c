@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "platforms/hostfile.h"
-#include "sim/base/text/stream.h"
+#include "sim/base/system/stream.h"
 #include "tests/fuzz/import.h"
 
 static void read_other_kinds(const char *path, bool as_layers)

@@ -5,7 +5,7 @@
 # default for ten minutes. It needs the packages clang and libclang-rt-dev.
 #
 # Comment lines of the harness list files, as patterns relative to the source tree: "Sources:" are
-# compiled with it, in addition to sim/base/text, and "Seeds:" start the corpus. The corpus and
+# compiled with it, in addition to sim/base, and "Seeds:" start the corpus. The corpus and
 # any failing input (crash-*) stay in $FUZZ_DIR/NAME, by default build/fuzz/NAME.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -37,7 +37,7 @@ while read -r source; do
     standard=gnu11
     if [[ $source = *.cpp ]]; then standard=c++17; fi
     "${compiler[@]}" -std=$standard "${flags[@]}" -c "$source" -o "${objects[-1]}"
-done < <({ echo "$harness"; find sim/base/text -name '*.c'; listed Sources; } | sort -u)
+done < <({ echo "$harness"; find sim/base/{csv,system,text,yaml} -name '*.c'; listed Sources; } | sort -u)
 read -ra libraries < <(pkg-config --libs gsl smartcols zlib yaml-0.1)
 clang "${flags[@]}" "${objects[@]}" "${libraries[@]}" -o "$work/fuzzer"
 

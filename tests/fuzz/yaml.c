@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "sim/base/text/quantity.h"
-#include "sim/base/text/yaml_reuse.h"
+#include "sim/base/yaml/yaml_reuse.h"
 #include "tests/fuzz/fuzz.h"
 
 static void require(bool holds)

@@ -5,7 +5,7 @@
 
 #include <criterion/criterion.h>
 
-#include "sim/base/text/memory.h"
+#include "sim/base/system/memory.h"
 
 #define TREE PCS_SOURCE_DIR "/tests/unit/cgroups"
 

@@ -1,7 +1,7 @@
 /*
  * Anchors, aliases and merge keys: their meaning, their limits, and seeded random documents.
  */
-#include "sim/base/text/yaml.h"
+#include "sim/base/yaml/yaml.h"
 
 #include <string.h>
 

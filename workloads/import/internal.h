@@ -8,9 +8,9 @@
 
 #include <stdio.h>
 
+#include "sim/base/csv/sheet/sheet.h"
+#include "sim/base/system/path.h"
 #include "sim/base/text/dictionary.h"
-#include "sim/base/text/path.h"
-#include "sim/base/text/sheet/sheet.h"
 #include "sim/base/text/words.h"
 #include "workloads/import/import.h"
 

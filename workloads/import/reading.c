@@ -8,7 +8,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "sim/base/text/stream.h"
+#include "sim/base/system/stream.h"
 #include "workloads/import/console/console.h"
 #include "workloads/import/internal.h"
 #include "workloads/import/lists/lists.h"

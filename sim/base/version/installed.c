@@ -13,8 +13,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/system/path.h"
 #include "sim/base/text/memory_stream.h"
-#include "sim/base/text/path.h"
 
 /* The path without links and dots, if there is such a file; else as it is, for the message. */
 static char *tidy(char *path)

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "analysis/results/run.h"
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/base/version/installed.h"
 #include "sim/cli/data_files.h"
 #include "sim/run/launch/smpirun.h"

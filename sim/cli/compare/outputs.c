@@ -1,6 +1,6 @@
 #include "sim/cli/compare/outputs.h"
 
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/cli/messages.h"
 #include "sim/cli/output.h"
 #include "sim/run/signals.h"

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <math.h>
 
-#include "sim/studies/compare/fit/benchmark_ranges.h"
+#include "sim/studies/fit/benchmark_ranges.h"
 
 static double mib(uint64_t bytes)
 {

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "platforms/network.h"
-#include "sim/base/text/csv.h"
+#include "sim/base/csv/csv.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/run/simulate.h"

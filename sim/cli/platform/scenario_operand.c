@@ -4,7 +4,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/base/version/installed.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/option_values.h"

@@ -11,7 +11,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 
 struct pcs_plot_directory {
     const char *path;

@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 
 #include "analysis/report/page/report_page.h"
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/cli/report/report_plots.h"
 #include "sim/run/results/folder.h"
 

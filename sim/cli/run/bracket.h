@@ -6,7 +6,7 @@
 
 #include <stdbool.h>
 
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/run/execute.h"
 #include "sim/scenario/network/network_notes.h"
 

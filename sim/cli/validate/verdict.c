@@ -5,8 +5,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/base/text/file.h"
-#include "sim/base/text/path.h"
+#include "sim/base/system/file.h"
+#include "sim/base/system/path.h"
 #include "sim/base/text/text_table.h"
 #include "sim/cli/validate/summary.h"
 #include "sim/studies/validate/measurement.h"

@@ -6,7 +6,7 @@
 #ifndef PCS_RUN_ESTIMATE_ESTIMATE_H
 #define PCS_RUN_ESTIMATE_ESTIMATE_H
 
-#include "sim/base/text/memory.h"
+#include "sim/base/system/memory.h"
 #include "sim/run/results/simulator.h"
 #include "sim/scenario/scenario.h"
 

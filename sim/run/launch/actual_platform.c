@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "platforms/hostfile.h"
-#include "sim/base/text/file.h"
+#include "sim/base/system/file.h"
 #include "sim/base/text/memory_stream.h"
 #include "sim/run/rank/mapping.h"
 

@@ -5,7 +5,7 @@
 #ifndef PCS_RUN_LAUNCH_ACTUAL_PLATFORM_H
 #define PCS_RUN_LAUNCH_ACTUAL_PLATFORM_H
 
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/run/launch/smpi_command.h"
 #include "sim/run/results/result_folder.h"
 

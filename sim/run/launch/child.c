@@ -17,7 +17,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 
 /* How often a child that may be stopped is looked at. */
 #define LOOK_NS 2000000

@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "analysis/results/result_names.h"
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/run/launch/shell_word.h"
 #include "sim/run/launch/smpirun.h"
 

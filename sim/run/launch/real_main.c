@@ -15,7 +15,7 @@
 #include <gsl/gsl_errno.h>
 #include <mpi.h>
 
-#include "sim/base/text/file.h"
+#include "sim/base/system/file.h"
 #include "sim/machine/mpi/host.h"
 #include "sim/run/rank/simulation.h"
 #include "sim/run/results/recording.h"

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "platforms/simgrid/simgrid_options.h"
-#include "sim/base/text/file.h"
-#include "sim/base/text/output_file.h"
+#include "sim/base/system/file.h"
+#include "sim/base/system/output_file.h"
 
 #define LINE_BYTES_MAX (1 << 22)
 #define OPTION_PREFIX "--cfg="

@@ -7,8 +7,8 @@
 
 #include "platforms/hostfile.h"
 #include "platforms/simgrid/user_files.h"
+#include "sim/base/system/path.h"
 #include "sim/base/text/memory_stream.h"
-#include "sim/base/text/path.h"
 #include "sim/base/version/installed.h"
 #include "sim/run/launch/launch.h"
 #include "sim/run/launch/shell_word.h"

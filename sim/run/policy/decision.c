@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/csv.h"
+#include "sim/base/csv/csv.h"
 #include "sim/base/text/quantity.h"
 
 #define BLANKS " \t\r"

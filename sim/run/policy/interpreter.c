@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 
 /* Linux reads this much of a script's first line. */
 #define LINE_SIZE 256

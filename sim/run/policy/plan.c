@@ -9,11 +9,11 @@
 #include <strings.h>
 
 #include "analysis/figure_text.h"
+#include "sim/base/csv/csv.h"
+#include "sim/base/csv/sheet/cell.h"
+#include "sim/base/csv/unread_columns.h"
+#include "sim/base/system/stream.h"
 #include "sim/base/text/array.h"
-#include "sim/base/text/csv.h"
-#include "sim/base/text/sheet/cell.h"
-#include "sim/base/text/stream.h"
-#include "sim/base/text/unread_columns.h"
 
 #define TIME_TOLERANCE_S 1e-6
 /* Another job shows from its first round on, whereas a congested run amplifies rounding gradually.

@@ -4,8 +4,8 @@
 #ifndef PCS_RUN_POLICY_SOURCE_H
 #define PCS_RUN_POLICY_SOURCE_H
 
+#include "sim/base/system/path.h"
 #include "sim/base/text/notice.h"
-#include "sim/base/text/path.h"
 #include "sim/scenario/scenario.h"
 
 #define PCS_POLICY_VARIABLE "PCOLLSIM_POLICY"

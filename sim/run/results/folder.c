@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/run/store/file_lock.h"
 
 /* Room for ".tmp-run/run-XXXXXX-dead/replaced/" and the name of a result file. */

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/run/results/folder.h"
 
 /* Appended to the name of a recording, for the file that holds the share that is done. */

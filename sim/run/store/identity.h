@@ -8,7 +8,7 @@
 #define PCS_STORE_IDENTITY_H
 
 #include "analysis/results/policy_identity.h"
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/scenario/data_digest.h"
 
 /** Write the content id, or "" if there are no data files. @return 0, or -1 without memory */

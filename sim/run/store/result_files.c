@@ -5,8 +5,8 @@
 #include <unistd.h>
 
 #include "analysis/results/manifest.h"
-#include "sim/base/text/path.h"
-#include "sim/base/text/stream.h"
+#include "sim/base/system/path.h"
+#include "sim/base/system/stream.h"
 #include "sim/scenario/data_digest.h"
 #include "sim/scenario/stored.h"
 

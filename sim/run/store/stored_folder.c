@@ -10,10 +10,10 @@
 #include "analysis/results/saved_cells.h"
 #include "analysis/results/saved_table.h"
 #include "analysis/summary.h"
-#include "sim/base/text/csv_cell.h"
+#include "sim/base/csv/csv_cell.h"
+#include "sim/base/system/path.h"
+#include "sim/base/system/stream.h"
 #include "sim/base/text/memory_stream.h"
-#include "sim/base/text/path.h"
-#include "sim/base/text/stream.h"
 #include "sim/run/store/stored_run.h"
 
 static char *join_fields(const struct pcs_csv_reader *csv, const struct pcs_column *columns)

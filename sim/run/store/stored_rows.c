@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "analysis/summary.h"
+#include "sim/base/system/path.h"
 #include "sim/base/text/memory_stream.h"
-#include "sim/base/text/path.h"
 #include "sim/run/store/stored_run.h"
 #include "sim/scenario/scenario.h"
 

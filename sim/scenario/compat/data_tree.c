@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/file.h"
-#include "sim/base/text/path.h"
-#include "sim/base/text/yaml.h"
+#include "sim/base/system/file.h"
+#include "sim/base/system/path.h"
+#include "sim/base/yaml/yaml.h"
 
 #define STYLE "analysis/plots/style.gp"
 #define STYLE_BYTES_MAX (1 << 22)

@@ -5,7 +5,7 @@
 #ifndef PCS_COMPAT_SCENARIO_KEYS_H
 #define PCS_COMPAT_SCENARIO_KEYS_H
 
-#include "sim/base/text/yaml.h"
+#include "sim/base/yaml/yaml.h"
 
 /** What the user should be told about the defaults that differ between releases. */
 struct pcs_compat_defaults {

@@ -4,7 +4,7 @@
 #ifndef PCS_COMPAT_VOCABULARY_H
 #define PCS_COMPAT_VOCABULARY_H
 
-#include "sim/base/text/yaml.h"
+#include "sim/base/yaml/yaml.h"
 
 /** @return whether release 0.1.0 knew every key, the kind and the network model of a scenario */
 bool pcs_compat_fits_format_0(const struct pcs_node *root);

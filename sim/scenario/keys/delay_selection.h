@@ -5,7 +5,7 @@
 #define PCS_SCENARIO_KEYS_DELAY_SELECTION_H
 
 #include "sim/base/text/words.h"
-#include "sim/base/text/yaml.h"
+#include "sim/base/yaml/yaml.h"
 #include "sim/scenario/scenario.h"
 #include "workloads/distribution.h"
 

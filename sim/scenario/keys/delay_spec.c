@@ -11,8 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/file.h"
-#include "sim/base/text/path.h"
+#include "sim/base/system/file.h"
+#include "sim/base/system/path.h"
 #include "sim/base/text/quantity.h"
 #include "sim/scenario/data_tables.h"
 #include "sim/scenario/keys/delay_selection.h"

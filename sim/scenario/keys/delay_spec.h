@@ -4,7 +4,7 @@
 #ifndef PCS_SCENARIO_KEYS_DELAY_SPEC_H
 #define PCS_SCENARIO_KEYS_DELAY_SPEC_H
 
-#include "sim/base/text/yaml.h"
+#include "sim/base/yaml/yaml.h"
 #include "sim/scenario/scenario.h"
 
 /**

@@ -9,7 +9,7 @@
 
 #include <stddef.h>
 
-#include "sim/base/text/yaml.h"
+#include "sim/base/yaml/yaml.h"
 #include "sim/scenario/scenario.h"
 
 /** What a scenario says of itself by the keys above the one in question. */

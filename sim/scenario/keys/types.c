@@ -8,8 +8,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/base/text/file.h"
-#include "sim/base/text/path.h"
+#include "sim/base/system/file.h"
+#include "sim/base/system/path.h"
 #include "sim/base/text/quantity.h"
 #include "sim/scenario/costs.h"
 #include "sim/scenario/keys/delay_spec.h"

@@ -10,7 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/base/text/file.h"
+#include "sim/base/system/file.h"
 #include "sim/scenario/keys/key.h"
 #include "sim/scenario/keys/names.h"
 #include "sim/scenario/network/cluster_file.h"

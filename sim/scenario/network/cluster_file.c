@@ -3,7 +3,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "sim/base/text/stream.h"
+#include "sim/base/system/stream.h"
 #include "sim/base/text/utf8.h"
 #include "sim/scenario/keys/key.h"
 

@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/system/path.h"
 #include "sim/base/text/memory_stream.h"
-#include "sim/base/text/path.h"
-#include "sim/base/text/yaml.h"
 #include "sim/base/version/installed.h"
+#include "sim/base/yaml/yaml.h"
 #include "sim/scenario/keys/names.h"
 
 #define EXTENSION ".yaml"

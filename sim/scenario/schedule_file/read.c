@@ -8,8 +8,8 @@
 #include <strings.h>
 #include <sys/param.h>
 
-#include "sim/base/text/sheet/sheet.h"
-#include "sim/base/text/stream.h"
+#include "sim/base/csv/sheet/sheet.h"
+#include "sim/base/system/stream.h"
 #include "sim/scenario/schedule_file/rows.h"
 
 /* A message has three adjacent columns: the peer, the first block and the end. */

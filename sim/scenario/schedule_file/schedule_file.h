@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/pcoll/schedule/table.h"
 
 #define PCS_SCHEDULE_HEADER                                                                        \

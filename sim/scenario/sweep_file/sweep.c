@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/system/file.h"
 #include "sim/base/text/array.h"
-#include "sim/base/text/file.h"
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/text/quantity.h"
 #include "sim/scenario/data_cache.h"

@@ -6,7 +6,7 @@
 #ifndef PCS_SCENARIO_SWEEP_FILE_SWEEP_H
 #define PCS_SCENARIO_SWEEP_FILE_SWEEP_H
 
-#include "sim/base/text/yaml.h"
+#include "sim/base/yaml/yaml.h"
 #include "sim/scenario/scenario.h"
 
 /** Which release a sweep was written for. That decides two defaults of its scenarios. */

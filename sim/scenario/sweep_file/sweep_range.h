@@ -4,7 +4,7 @@
 #ifndef PCS_SCENARIO_SWEEP_FILE_SWEEP_RANGE_H
 #define PCS_SCENARIO_SWEEP_FILE_SWEEP_RANGE_H
 
-#include "sim/base/text/yaml.h"
+#include "sim/base/yaml/yaml.h"
 
 /**
  * Expand a range to the list of its values: sizes as numbers of bytes, times in seconds.

@@ -11,7 +11,7 @@
 #ifndef PCS_COMPARE_COMPARISON_H
 #define PCS_COMPARE_COMPARISON_H
 
-#include "sim/base/text/memory.h"
+#include "sim/base/system/memory.h"
 #include "sim/studies/compare/culprits/stages.h"
 #include "sim/studies/compare/job/delivery.h"
 #include "sim/studies/compare/job/nodes.h"

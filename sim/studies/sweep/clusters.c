@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "analysis/results/sweep_clusters.h"
+#include "sim/base/system/output_file.h"
 #include "sim/base/text/growing_string.h"
-#include "sim/base/text/output_file.h"
 
 int pcs_plan_add_cluster(struct pcs_plan *plan, const struct pcs_scenario *scenario)
 {

@@ -3,8 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "sim/base/text/output_file.h"
-#include "sim/base/text/path.h"
+#include "sim/base/system/output_file.h"
+#include "sim/base/system/path.h"
 
 #define FILE_NAME "content-ids"
 

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/file.h"
-#include "sim/base/text/output_file.h"
-#include "sim/base/text/path.h"
+#include "sim/base/system/file.h"
+#include "sim/base/system/output_file.h"
+#include "sim/base/system/path.h"
 
 #define NAME "sweep-launcher"
 #define MARK "# pcollsim: the options of the launcher"

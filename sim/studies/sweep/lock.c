@@ -9,7 +9,7 @@
 #include <inttypes.h>
 #include <unistd.h>
 
-#include "sim/base/text/output_file.h"
+#include "sim/base/system/output_file.h"
 #include "sim/run/store/file_lock.h"
 
 enum { TEXT, RESULTS, SUBMISSION }; /* bytes; those of parts 1 to N follow */

@@ -11,8 +11,8 @@
 #include <stdio.h>
 #include <uthash.h>
 
+#include "sim/base/system/path.h"
 #include "sim/base/text/dictionary.h"
-#include "sim/base/text/path.h"
 #include "sim/run/launcher_options.h"
 #include "sim/run/store/identity.h"
 #include "sim/scenario/sweep_file/audit.h"

@@ -8,10 +8,10 @@
 #include "analysis/results/saved_cells.h"
 #include "analysis/results/saved_table.h"
 #include "analysis/summary.h"
+#include "sim/base/csv/csv_cell.h"
+#include "sim/base/csv/sheet/cell.h"
+#include "sim/base/system/stream.h"
 #include "sim/base/text/array.h"
-#include "sim/base/text/csv_cell.h"
-#include "sim/base/text/sheet/cell.h"
-#include "sim/base/text/stream.h"
 #include "sim/run/store/stored_run.h"
 
 /* What becomes of a column of the previous table. */

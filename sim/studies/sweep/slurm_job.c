@@ -4,7 +4,7 @@
 
 #include <sha2.h>
 
-#include "sim/base/text/output_file.h"
+#include "sim/base/system/output_file.h"
 
 #define ID_FILE "%s/slurm-job"
 #define PLAN_FILE "%s/slurm-plan"

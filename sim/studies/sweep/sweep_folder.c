@@ -6,7 +6,7 @@
 
 #include "analysis/results/manifest.h"
 #include "analysis/results/result_names.h"
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/run/store/identity.h"
 #include "sim/scenario/scenario.h"
 #include "sim/studies/sweep/content_ids.h"

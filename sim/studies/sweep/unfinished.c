@@ -11,9 +11,9 @@
 #include <unistd.h>
 
 #include "analysis/results/sweep_clusters.h"
-#include "sim/base/text/file.h"
-#include "sim/base/text/output_file.h"
-#include "sim/base/text/path.h"
+#include "sim/base/system/file.h"
+#include "sim/base/system/output_file.h"
+#include "sim/base/system/path.h"
 #include "sim/run/store/stored_run.h"
 #include "sim/studies/sweep/clusters.h"
 #include "sim/studies/sweep/lookup.h"

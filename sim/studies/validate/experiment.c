@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/system/file.h"
+#include "sim/base/system/path.h"
 #include "sim/base/text/array.h"
-#include "sim/base/text/file.h"
-#include "sim/base/text/path.h"
 
 #define RUNS_MAX 10000
 #define NOTES_BYTES_MAX (1 << 20)

@@ -11,7 +11,7 @@
 #define PCS_VALIDATE_EXPERIMENT_H
 
 #include "analysis/summary.h"
-#include "sim/base/text/csv.h"
+#include "sim/base/csv/csv.h"
 #include "sim/base/text/words.h"
 #include "sim/run/simulate.h"
 #include "sim/scenario/sweep_file/sweep.h"

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/machine/built_in.h"
 #include "sim/run/launch/launch.h"
 #include "sim/run/rank/simulation.h"

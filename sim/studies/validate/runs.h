@@ -4,7 +4,7 @@
 #ifndef PCS_VALIDATE_RUNS_H
 #define PCS_VALIDATE_RUNS_H
 
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/run/batch.h"
 #include "sim/studies/validate/experiment.h"
 

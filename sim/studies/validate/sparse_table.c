@@ -4,7 +4,7 @@
  */
 #include <stdlib.h>
 
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 #include "sim/studies/validate/tables.h"
 
 /* Sweeps beside the experiment's files. A run's `name` goes to the column `table`. */

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "analysis/number.h"
-#include "sim/base/text/csv_cell.h"
+#include "sim/base/csv/csv_cell.h"
 #include "sim/studies/validate/measurement.h"
 
 #define LATENCY "latency ms"

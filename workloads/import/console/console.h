@@ -4,7 +4,7 @@
 #ifndef PCS_WORKLOADS_IMPORT_CONSOLE_CONSOLE_H
 #define PCS_WORKLOADS_IMPORT_CONSOLE_CONSOLE_H
 
-#include "sim/base/text/sheet/sheet.h"
+#include "sim/base/csv/sheet/sheet.h"
 
 enum pcs_console_verdict {
     PCS_CONSOLE_TABLE, /**< the text starts with the rows of a table */

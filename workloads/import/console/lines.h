@@ -4,7 +4,7 @@
 #ifndef PCS_WORKLOADS_IMPORT_CONSOLE_LINES_H
 #define PCS_WORKLOADS_IMPORT_CONSOLE_LINES_H
 
-#include "sim/base/text/sheet/sheet.h"
+#include "sim/base/csv/sheet/sheet.h"
 #include "workloads/import/console/labels.h"
 
 /** The most labels in the lines with times. Further ones are dropped, unless they are needed. */

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/csv/sheet/cell.h"
 #include "sim/base/text/array.h"
-#include "sim/base/text/sheet/cell.h"
 #include "workloads/import/lists/lists.h"
 
 void pcs_lists_fini(struct pcs_lists *lists)

@@ -3,7 +3,7 @@
  */
 #include <stdlib.h>
 
-#include "sim/base/text/unread_columns.h"
+#include "sim/base/csv/unread_columns.h"
 #include "workloads/import/logs/sums.h"
 
 /* The other columns of steps.csv and of recordings, which can be replayed as traces. */

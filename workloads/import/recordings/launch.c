@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/base/text/array.h"
-#include "sim/base/text/yaml.h"
+#include "sim/base/yaml/yaml.h"
 #include "workloads/import/import.h"
 
 int pcs_launch_keys_read(const char *recording, struct pcs_launch_keys *keys)

@@ -5,8 +5,8 @@
 #ifndef PCS_WORKLOADS_IMPORT_RECORDINGS_LAUNCH_H
 #define PCS_WORKLOADS_IMPORT_RECORDINGS_LAUNCH_H
 
+#include "sim/base/system/path.h"
 #include "sim/base/text/dictionary.h"
-#include "sim/base/text/path.h"
 #include "sim/base/text/words.h"
 
 /** Two keys of a manifest; they are empty if it lacks them or cannot be read. */

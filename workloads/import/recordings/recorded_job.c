@@ -6,8 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/base/text/csv.h"
-#include "sim/base/text/yaml.h"
+#include "sim/base/csv/csv.h"
+#include "sim/base/yaml/yaml.h"
 #include "workloads/import/internal.h"
 #include "workloads/layout.h"
 

@@ -9,10 +9,10 @@
 #include "sim/base/text/words.h"
 #include "sim/scenario/scenario.h"
 #include "sim/studies/compare/answer/answer.h"
-#include "sim/studies/compare/fit/benchmark_links.h"
 #include "sim/studies/compare/job/loop_outline.h"
 #include "sim/studies/compare/job/real_work.h"
 #include "sim/studies/compare/steps/step_log.h"
+#include "sim/studies/fit/benchmark_links.h"
 #include "workloads/import/import.h"
 
 #define PCS_COMPARE_PLATFORM "h100-ndr"

@@ -10,7 +10,7 @@
 #include <sys/param.h>
 
 #include "analysis/measure/measure.h"
-#include "sim/base/text/path.h"
+#include "sim/base/system/path.h"
 
 /* @return the path of the manifest, or NULL */
 static const char *find_manifest(const struct pcs_import_result *read)

@@ -5,9 +5,9 @@
 #include <sys/param.h>
 
 #include "analysis/figure_text.h"
-#include "sim/studies/compare/fit/root.h"
 #include "sim/studies/compare/job/loop_costs.h"
 #include "sim/studies/compare/trials/variant.h"
+#include "sim/studies/fit/root.h"
 
 /* The time of a smaller gradient is mostly latency, which says nothing about a rate. */
 #define RATE_BYTES_MIN (128 << 10)

@@ -1,0 +1,72 @@
+/*
+ * Text files that somebody else wrote: they may be a directory, endless or unreadable.
+ */
+#define _GNU_SOURCE /* asprintf */
+#include "sim/base/system/file.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+/* Bytes that are asked for first; most files are smaller. */
+#define ROOM_FIRST 16384
+
+int pcs_text_file_read(const struct pcs_source *source, size_t bytes_max, char **text,
+                       size_t *length, struct pcs_error *error)
+{
+    FILE *file = fopen(source->name, "re");
+    size_t room = 0;
+    bool is_good = file;
+
+    *text = NULL;
+    *length = 0;
+    while (is_good && *length == room && *length <= bytes_max) {
+        room = room ? 2 * room : ROOM_FIRST;
+        char *grown = realloc(*text, room + 1);
+        is_good = grown;
+        *text = grown ? grown : *text;
+        if (grown)
+            *length += fread(grown + *length, 1, room - *length, file);
+        is_good = is_good && !ferror(file);
+    }
+    if (!is_good && errno == ENOMEM)
+        pcs_error_in(error, source, "out of memory");
+    else if (!is_good)
+        pcs_error_in(error, source, "cannot read: %s; expected a readable file", strerror(errno));
+    else if (*length > bytes_max)
+        pcs_error_in(error, source, "too large; expected a file of at most %zu bytes", bytes_max);
+    if (file)
+        fclose(file);
+    if (is_good && *length <= bytes_max) {
+        (*text)[*length] = '\0';
+        return 0;
+    }
+    free(*text);
+    *text = NULL;
+    return -1;
+}
+
+char *pcs_text_file_find(const struct pcs_source *source, const char *name, const char **wrong)
+{
+    const char *slash = source->has_places ? strrchr(source->name, '/') : NULL;
+    const int folder_length = slash && *name != '/' ? (int)(slash + 1 - source->name) : 0;
+    struct stat status;
+    char *path;
+
+    *wrong = *name ? NULL : "empty";
+    if (asprintf(&path, "%.*s%s", folder_length, source->name, name) < 0) {
+        *wrong = "out of memory";
+        return NULL;
+    }
+    if (!*wrong && (stat(path, &status) < 0 || access(path, R_OK) < 0))
+        *wrong = strerror(errno);
+    else if (!*wrong && !S_ISREG(status.st_mode))
+        *wrong = "is not a regular file";
+    if (!*wrong)
+        return path;
+    free(path);
+    return NULL;
+}

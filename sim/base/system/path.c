@@ -1,0 +1,168 @@
+#include "sim/base/system/path.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+struct pcs_file_path pcs_path(const char *format, ...)
+{
+    struct pcs_file_path path;
+    va_list arguments;
+
+    va_start(arguments, format);
+    vsnprintf(path.text, sizeof path.text, format, arguments);
+    va_end(arguments);
+    return path;
+}
+
+int pcs_path_check_length(const char *path, size_t room, struct pcs_error *error)
+{
+    if (strlen(path) + room < PATH_MAX)
+        return 0;
+    return pcs_error_in(error, &(struct pcs_source){.name = path},
+                        "the path is too long; expected at most %zu bytes", PATH_MAX - 1 - room);
+}
+
+bool pcs_path_has(const char *directory, const char *name)
+{
+    return access(pcs_path("%s/%s", directory, name).text, F_OK) == 0;
+}
+
+/* Some file systems refuse mkdir() of an existing directory with another error than EEXIST. */
+static int make_if_missing(const char *path, struct pcs_error *error)
+{
+    struct stat status;
+
+    if (mkdir(path, 0777) == 0)
+        return 0;
+    const int reason = errno == EEXIST ? ENOTDIR : errno;
+    if (stat(path, &status) == 0 && S_ISDIR(status.st_mode))
+        return 0;
+    pcs_error_set(error, "cannot make the directory %s: %s", path, strerror(reason));
+    return pcs_error_blame(error, reason);
+}
+
+int pcs_path_make_parents(const char *path, struct pcs_error *error)
+{
+    int rc = pcs_path_check_length(path, 0, error);
+
+    for (const char *c = path; rc == 0 && *c; c++) {
+        if (c > path && c[0] == '/' && c[1] != '/' && c[1] != '\0')
+            rc = make_if_missing(pcs_path("%.*s", (int)(c - path), path).text, error);
+    }
+    return rc;
+}
+
+int pcs_path_make_directory(const char *path, struct pcs_error *error)
+{
+    if (pcs_path_check_length(path, PCS_PATH_ROOM, error) < 0 ||
+        pcs_path_make_parents(path, error) < 0 || make_if_missing(path, error) < 0)
+        return -1;
+    if (access(path, W_OK | X_OK) < 0)
+        return pcs_error_set(error, "cannot write to the directory %s: %s", path, strerror(errno));
+    return 0;
+}
+
+struct pcs_file_path pcs_path_resolve(const char *path, size_t *existing)
+{
+    struct pcs_file_path resolved = pcs_path("%s", *path == '/' ? "/" : ".");
+
+    *existing = 1;
+    for (size_t n; *(path += strspn(path, "/")); path += n) {
+        char *last_missing = strrchr(resolved.text + *existing, '/');
+        n = strcspn(path, "/");
+        if (last_missing && n == 2 && strncmp(path, "..", n) == 0)
+            *last_missing = '\0';
+        else if (n > 1 || *path != '.')
+            resolved = pcs_path("%s/%.*s", resolved.text, (int)n, path);
+        if (access(resolved.text, F_OK) == 0)
+            *existing = strlen(resolved.text);
+    }
+    return resolved;
+}
+
+char *pcs_path_absolute(const char *path)
+{
+    char absolute[PATH_MAX];
+
+    /* Under smpirun, the address sanitizer binds a realpath() that cannot allocate its result. */
+    return realpath(path, absolute) ? strdup(absolute) : NULL;
+}
+
+struct pcs_file_path pcs_path_relative(const char *directory, const char *path)
+{
+    const struct pcs_file_path start = pcs_path("%s/", directory);
+    size_t common = 0;
+
+    for (size_t i = 0; path[i] && path[i] == start.text[i]; i++) {
+        if (path[i] == '/')
+            common = i + 1;
+    }
+    struct pcs_file_path way = pcs_path("%s", path + common);
+    for (const char *c = start.text + common; (c = strchr(c, '/')); c++)
+        way = pcs_path("../%s", way.text);
+    return way;
+}
+
+struct pcs_file_path pcs_path_directory(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+
+    return slash ? pcs_path("%.*s", slash == path ? 1 : (int)(slash - path), path) : pcs_path(".");
+}
+
+bool pcs_path_read_start(const char *path, char *text, size_t size)
+{
+    const int fd = open(path, O_RDONLY | O_CLOEXEC); /* Unlike fopen(), this needs no memory. */
+    size_t length = 0;
+
+    for (ssize_t n = 1; fd >= 0 && n > 0 && length + 1 < size; length += n > 0 ? (size_t)n : 0)
+        n = read(fd, text + length, size - 1 - length);
+    text[length] = '\0';
+    if (fd >= 0)
+        close(fd);
+    return fd >= 0;
+}
+
+bool pcs_path_is_same(const char *first, const char *second)
+{
+    struct stat a, b;
+
+    return stat(first, &a) == 0 && stat(second, &b) == 0 && a.st_dev == b.st_dev &&
+           a.st_ino == b.st_ino;
+}
+
+int pcs_path_visit(const char *directory,
+                   int (*visit)(void *context, const char *directory, const char *name),
+                   void *context)
+{
+    struct dirent **entries = NULL;
+    const int n = scandir(directory, &entries, NULL, alphasort);
+    int rc = 0;
+
+    if (n < 0)
+        return errno == ENOENT || errno == ENOTDIR ? 0 : -1;
+    for (int i = 0; i < n; i++) {
+        const char *name = entries[i]->d_name;
+        if (rc == 0 && strcmp(name, ".") != 0 && strcmp(name, "..") != 0)
+            rc = visit(context, directory, name);
+        free(entries[i]);
+    }
+    free(entries);
+    return rc;
+}
+
+struct pcs_file_path pcs_path_fill(const char *name, const char *mark, uint64_t number)
+{
+    struct pcs_file_path path = {""};
+
+    for (const char *at; (at = strstr(name, mark)) != NULL; name = at + strlen(mark))
+        path = pcs_path("%s%.*s%ju", path.text, (int)(at - name), name, (uintmax_t)number);
+    return pcs_path("%s%s", path.text, name);
+}

@@ -1,0 +1,28 @@
+#include "sim/studies/fit/root.h"
+
+#include <math.h>
+
+#include <gsl/gsl_errno.h>
+#include <gsl/gsl_roots.h>
+
+#define ITERATIONS_MAX 24
+
+double pcs_root_find(gsl_function function, double least, double most, double tolerance)
+{
+    if (!(GSL_FN_EVAL(&function, least) < 0))
+        return least;
+    if (!(GSL_FN_EVAL(&function, most) > 0))
+        return most;
+    gsl_root_fsolver *solver = gsl_root_fsolver_alloc(gsl_root_fsolver_brent);
+    int rc = solver ? gsl_root_fsolver_set(solver, &function, least, most) : GSL_FAILURE;
+    double root = solver ? most : (double)NAN;
+
+    for (int i = 0; i < ITERATIONS_MAX && rc == GSL_SUCCESS; i++) {
+        rc = gsl_root_fsolver_iterate(solver);
+        root = gsl_root_fsolver_root(solver);
+        if (fabs(GSL_FN_EVAL(&function, root)) < tolerance)
+            break;
+    }
+    gsl_root_fsolver_free(solver);
+    return root;
+}

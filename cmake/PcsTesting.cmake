@@ -1,5 +1,6 @@
-# Helpers that declare tests. Names are kind.area[.case]; the ctest labels are the kind, the parts of
-# the product that the test covers, and its tier.
+# Functions that declare tests. Each takes FILE or FILE:VARIANT first, relative to the current
+# directory. The test is named by that path from tests/, as in "kinds/quorum.sh" or
+# "machine/agreement.c:long". Its labels are the parts of the product that it covers, and its tier.
 
 # smpirun of SimGrid 3.32 exits with 0 after a deadlock and after MPI_Abort, and a LeakSanitizer
 # report does not fail a Criterion test: these words in the output fail the test instead.
@@ -10,82 +11,102 @@ set(PCS_SANITIZER_RE "Sanitizer;runtime error:")
 # Timeouts only guard against hangs, so they leave room for slow machines and sanitizers.
 set(PCS_TIMEOUT_FACTOR 3)
 
+set(PCS_HELPERS "${PROJECT_SOURCE_DIR}/tests/helpers")
+
 # tests/parts.txt lists the parts, one at the start of each line.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS tests/parts.txt)
 file(STRINGS tests/parts.txt PCS_PARTS REGEX "^[a-z]")
 list(TRANSFORM PCS_PARTS REPLACE " .*" "")
 
-# Tests of these kinds always run under the sanitizers too.
-set(PCS_SANITIZED_KINDS analysis compare import machine smpi store unit)
+# Debian installs its Python packages for /usr/bin/python3, which need not be the first one in PATH.
+find_program(PCS_PYTHON python3 HINTS /usr/bin DOC "The Python that runs the tests")
 
-# Debian installs python3-torch for /usr/bin/python3, which need not be the first one in PATH.
-find_program(PCS_PYTHON python3 HINTS /usr/bin DOC "The Python that runs the tests of pcoll_torch")
+# The Criterion programs of the tests that have UBSAN_LONG.
+add_custom_target(ubsan_tests)
 
-# pcs_declare_test(NAME PARTS p... [TIMEOUT SECONDS] OPTION...) - the
-# properties of a test that was added. All functions below take the same options.
-#   LONG            it belongs to `./bootstrap.sh test-long`
-#   REAL            likewise, and it starts real ranks, with an MPI or with PyTorch
-#   INTEGRATION     it is LONG, and also belongs to `./bootstrap.sh test-integration`
-#   LINT            it belongs to `./bootstrap.sh lint`
-#   SANITIZED       it also runs under the sanitizers, whatever its kind
-#   SANITIZED_LONG  it does so only in the preset sanitizers-long
-function(pcs_declare_test name)
-  cmake_parse_arguments(T "INTEGRATION;LINT;LONG;REAL;SANITIZED;SANITIZED_LONG" "TIMEOUT" "PARTS" ${ARGN})
+# pcs_parse_test(TEST) sets the test's `name`, the full path of its `file`, a `stem` for the files
+# that belong to it, and the `target` of its program.
+function(pcs_parse_test test)
+  string(REGEX REPLACE ":.*" "" file ${test})
+  set(file "${CMAKE_CURRENT_SOURCE_DIR}/${file}")
+  if(NOT EXISTS "${file}")
+    message(FATAL_ERROR "The test ${test} must be named after its file.")
+  endif()
+  file(RELATIVE_PATH directory "${PROJECT_SOURCE_DIR}/tests" "${CMAKE_CURRENT_SOURCE_DIR}")
+  set(name ${directory}/${test})
+  string(REGEX REPLACE "[.](c|py|sh)(:|$)" "\\2" stem ${test})
+  string(REGEX REPLACE "[:/]" "_" stem ${stem})
+  cmake_path(GET directory FILENAME target)
+  string(APPEND target _${stem})
+  return(PROPAGATE name file stem target)
+endfunction()
+
+# pcs_add_test(TEST COMMAND c... PARTS p... OPTION...) adds a test to `./bootstrap.sh test`, unless
+# an option chooses another tier. With exit code 77, a test says that it cannot run here.
+# All functions below take the same options, before their own lists:
+#   LONG            It belongs to `test-long`.
+#   REAL            It is LONG, and starts real ranks with an MPI or with PyTorch.
+#   INTEGRATION     It is LONG, and also belongs to `test-integration`.
+#   LINT, CLUSTER   It belongs to `lint` or to `test-cluster`.
+#   SANITIZED       It also runs under the sanitizers, in `test-integration`.
+#   SANITIZED_LONG  It also runs under the sanitizers, in `test-long`.
+#   UBSAN_LONG      Likewise, but without AddressSanitizer, under which SMPI is too slow.
+#   TIMEOUT SECONDS, ENVIRONMENT NAME=VALUE..., and PROPERTIES NAME VALUE... for CTest.
+function(pcs_add_test test)
+  cmake_parse_arguments(T "CLUSTER;INTEGRATION;LINT;LONG;REAL;SANITIZED;SANITIZED_LONG;UBSAN_LONG"
+    "TIMEOUT" "COMMAND;ENVIRONMENT;PARTS;PROPERTIES" TIMEOUT 120 ${ARGN})
+  pcs_parse_test(${test})
   set(unknown ${T_PARTS} ${T_UNPARSED_ARGUMENTS})
   list(REMOVE_ITEM unknown ${PCS_PARTS})
   if(NOT T_PARTS OR unknown)
     message(FATAL_ERROR "The test ${name} needs PARTS from this list: ${PCS_PARTS}")
   endif()
-  string(REGEX MATCH "^[a-z]+" kind ${name})
+  if(T_INTEGRATION OR T_REAL)
+    set(T_LONG ON)
+  endif()
   set(labels ${T_PARTS})
-  if(NOT kind IN_LIST PCS_PARTS) # A directory must not add a test to the part of the same name.
-    list(APPEND labels ${kind})
-  endif()
-  set(tier "")
-  if(T_LINT)
-    list(APPEND labels lint)
-  endif()
-  if(T_INTEGRATION)
-    list(APPEND labels integration)
-    set(T_LONG ON)
-  endif()
-  if(T_REAL)
-    list(APPEND labels real)
-    set(T_LONG ON)
-  endif()
-  if(T_LONG OR (T_SANITIZED_LONG AND PCS_SANITIZER))
-    list(APPEND labels long)
-    set(tier -long)
-  endif()
-  if(T_SANITIZED OR T_SANITIZED_LONG OR (kind IN_LIST PCS_SANITIZED_KINDS AND NOT T_LONG))
-    list(APPEND labels sanitized${tier})
-  endif()
-  if(NOT T_TIMEOUT)
-    set(T_TIMEOUT 120)
-  endif()
+  foreach(label cluster integration lint long real sanitized sanitized_long ubsan_long)
+    string(TOUPPER ${label} option)
+    if(T_${option})
+      list(APPEND labels ${label})
+    endif()
+  endforeach()
+
+  add_test(NAME ${name} COMMAND ${T_COMMAND})
   math(EXPR seconds "${T_TIMEOUT} * ${PCS_TIMEOUT_FACTOR}")
   # The cost starts long tests first, so that no core is idle at the end.
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${seconds} COST ${seconds}
-    FAIL_REGULAR_EXPRESSION "${PCS_SANITIZER_RE}")
+    FAIL_REGULAR_EXPRESSION "${PCS_SANITIZER_RE}" SKIP_RETURN_CODE 77 ${T_PROPERTIES})
+  list(JOIN PCS_MPIS " " mpis)
   # A sanitizer's own exit code would be 1, which a script may expect from the command.
-  set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT
-    "PCS_BUILD=${PROJECT_BINARY_DIR}" "PCS_SOURCE=${PROJECT_SOURCE_DIR}" "PCS_SANITIZER=${PCS_SANITIZER}"
-    ASAN_OPTIONS=exitcode=86:verify_asan_link_order=0 UBSAN_OPTIONS=exitcode=86)
+  set_property(TEST ${name} PROPERTY ENVIRONMENT
+    "PCS_BUILD=${PROJECT_BINARY_DIR}" "PCS_SOURCE=${PROJECT_SOURCE_DIR}"
+    "PCS_SANITIZER=${PCS_SANITIZER}" "PCS_SMPIRUN=${SMPI_SMPIRUN}" "PCS_MPIS=${mpis}"
+    ASAN_OPTIONS=exitcode=86:verify_asan_link_order=0 UBSAN_OPTIONS=exitcode=86 ${T_ENVIRONMENT})
 endfunction()
 
-# pcs_add_criterion_cases(NAME TARGET PATTERN OPTIONS...) - runs the matching cases of a program.
-function(pcs_add_criterion_cases name target pattern)
-  add_test(NAME ${name} COMMAND ${target} --jobs 1 --filter "${pattern}")
-  pcs_declare_test(${name} ${ARGN})
+# pcs_add_criterion_cases(TEST OPTION... CASES PATTERN [OF OTHER_TEST]) runs further cases of a
+# program, which is that of the same file unless another test is named.
+function(pcs_add_criterion_cases test)
+  string(REGEX REPLACE ":.*" "" source ${test})
+  cmake_parse_arguments(T "" "CASES;OF" "" CASES "*" OF ${source} ${ARGN})
+  pcs_parse_test(${T_OF})
+  pcs_add_test(${test} COMMAND ${target} --jobs 1 --filter "${T_CASES}"
+    ENVIRONMENT "PCOLLSIM_DATA=${PROJECT_SOURCE_DIR}" ${T_UNPARSED_ARGUMENTS})
+  if("UBSAN_LONG" IN_LIST ARGN)
+    add_dependencies(ubsan_tests ${target})
+  endif()
+  pcs_parse_test(${test})
   set_property(TEST ${name} APPEND PROPERTY FAIL_REGULAR_EXPRESSION ${PCS_SMPI_RE} "Tested: 0 ")
-  set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT "PCOLLSIM_DATA=${PROJECT_SOURCE_DIR}")
 endfunction()
 
-# pcs_add_criterion_test(KIND AREA OPTIONS... [CASES PATTERN] SOURCES s... LIBS l...)
-function(pcs_add_criterion_test kind area)
-  cmake_parse_arguments(T "" "CASES" "SOURCES;LIBS" CASES "*" ${ARGN})
-  set(target ${kind}_${area})
-  add_executable(${target} ${T_SOURCES})
+# pcs_add_criterion_test(TEST OPTION... [CASES PATTERN] [SOURCES s...] [HELPERS h...] LIBS l...)
+# builds a program from the test's file, further sources, and sources in tests/helpers.
+function(pcs_add_criterion_test test)
+  cmake_parse_arguments(T "" "" "HELPERS;LIBS;SOURCES" ${ARGN})
+  pcs_parse_test(${test})
+  list(TRANSFORM T_HELPERS PREPEND "${PCS_HELPERS}/")
+  add_executable(${target} "${file}" ${T_SOURCES} ${T_HELPERS})
   target_include_directories(${target} PRIVATE "${PROJECT_SOURCE_DIR}")
   target_compile_definitions(${target} PRIVATE
     PCS_SOURCE_DIR="${PROJECT_SOURCE_DIR}" PCS_BINARY_DIR="${PROJECT_BINARY_DIR}")
@@ -93,63 +114,47 @@ function(pcs_add_criterion_test kind area)
   target_compile_options(${target} PRIVATE -Wall -Wextra)
   # Criterion's macros take long to optimise, and only the searches through orders spend time in the
   # test's own code.
-  if(NOT area MATCHES "orders")
+  if(NOT stem MATCHES "orders")
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
   endif()
   if(PCS_SANITIZER MATCHES address)
     target_link_libraries(${target} PRIVATE pcs_quiet_fork)
   endif()
-  pcs_add_criterion_cases(${kind}.${area} ${target} "${T_CASES}" ${T_UNPARSED_ARGUMENTS})
-endfunction()
-
-# pcs_add_ranks_test(AREA OPTIONS... [ON_BOTH [LONG_ON_SMPI]] LIBS l...) - tests/machine/AREA.c, whose
-# ranks run (tests/helpers/ranks.h) on the built-in machine; ON_BOTH: and once more under SMPI, as
-# smpi.AREA, to which LONG_ON_SMPI and SANITIZED_LONG_ON_SMPI give these two options.
-function(pcs_add_ranks_test area)
-  cmake_parse_arguments(T "ON_BOTH;LONG_ON_SMPI;SANITIZED_LONG_ON_SMPI" "" "LIBS" ${ARGN})
-  set(helpers "${PROJECT_SOURCE_DIR}/tests/helpers")
-  pcs_add_criterion_test(machine ${area} ${T_UNPARSED_ARGUMENTS}
-    SOURCES ${area}.c "${helpers}/shown.c" "${helpers}/ranks.c" LIBS ${T_LIBS} pcs_built_in)
-  foreach(option LONG SANITIZED_LONG)
-    if(T_${option}_ON_SMPI)
-      list(APPEND T_UNPARSED_ARGUMENTS ${option})
-    endif()
-  endforeach()
-  if(T_ON_BOTH)
-    pcs_add_criterion_test(smpi ${area} ${T_UNPARSED_ARGUMENTS}
-      SOURCES ${area}.c "${helpers}/shown.c" "${helpers}/ranks_smpi.c" "${helpers}/smpi_world.c"
-      LIBS pcs_machine_smpi ${T_LIBS} pcs_platforms)
+  if("pcs_simulate" IN_LIST T_LIBS)
+    add_dependencies(${target} pcollsim-rank)
   endif()
+  pcs_add_criterion_cases(${test} OF ${test} ${T_UNPARSED_ARGUMENTS})
 endfunction()
 
-# pcs_add_python_test(NAME SCRIPT OPTIONS... [CASES CLASS...]) - runs a script of the current folder,
-# which can import tests/analysis/commands.py.
-function(pcs_add_python_test name script)
+# pcs_add_ranks_test(TEST ...) is a Criterion test whose ranks (tests/helpers/ranks.h) run on the
+# built-in machine, or under SMPI if its variant is "smpi".
+function(pcs_add_ranks_test test)
+  cmake_parse_arguments(T "" "" "LIBS" ${ARGN})
+  if(test MATCHES ":smpi$")
+    set(machine HELPERS ranks_smpi.c smpi_world.c LIBS pcs_machine_smpi ${T_LIBS} pcs_platforms)
+  else()
+    set(machine HELPERS ranks.c LIBS ${T_LIBS} pcs_built_in)
+  endif()
+  pcs_add_criterion_test(${test} ${T_UNPARSED_ARGUMENTS} HELPERS shown.c ${machine})
+endfunction()
+
+# pcs_add_python_test(TEST OPTION... [CASES CLASS...]) runs a script, which can import the modules
+# in tests/helpers.
+function(pcs_add_python_test test)
   cmake_parse_arguments(T "" "" "CASES" ${ARGN})
-  add_test(NAME ${name} COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/${script}" ${T_CASES})
-  pcs_declare_test(${name} ${T_UNPARSED_ARGUMENTS})
-  set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT
-    "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/analysis")
+  pcs_parse_test(${test})
+  pcs_add_test(${test} COMMAND "${PCS_PYTHON}" -B "${file}" ${T_CASES}
+    ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/analysis" ${T_UNPARSED_ARGUMENTS})
 endfunction()
 
-# pcs_add_bash_test(NAME SCRIPT ARGUMENT...) - adds a test whose failures print their file and line.
-function(pcs_add_bash_test name)
-  add_test(NAME ${name}
-    COMMAND bash -c [[. "$PCS_SOURCE/tests/helpers/failures.sh"$<SEMICOLON> . "$0" "$@"]] ${ARGN})
-endfunction()
-
-# pcs_add_script_test(KIND AREA OPTIONS... [COMMAND SCRIPT ARGUMENT...]) - runs tests/KIND/AREA.sh, or
-# that other script; it gets PCS_BUILD and PCS_SOURCE and a scratch folder of its own as working
-# directory. With exit code 77 it says that it cannot run here.
-function(pcs_add_script_test kind area)
-  cmake_parse_arguments(T "" "" "COMMAND" ${ARGN})
-  if(NOT T_COMMAND)
-    set(T_COMMAND ${area}.sh)
-  endif()
-  list(POP_FRONT T_COMMAND script)
-  set(work "${CMAKE_CURRENT_BINARY_DIR}/work/${area}")
+# pcs_add_script_test(TEST OPTION... [ARGUMENTS a...]) runs a Bash script in a scratch directory of
+# its own. Its failures print their file and line.
+function(pcs_add_script_test test)
+  cmake_parse_arguments(T "" "" "ARGUMENTS" ${ARGN})
+  pcs_parse_test(${test})
+  set(work "${CMAKE_CURRENT_BINARY_DIR}/work/${stem}")
   file(MAKE_DIRECTORY "${work}")
-  pcs_add_bash_test(${kind}.${area} "${PROJECT_SOURCE_DIR}/tests/${kind}/${script}" ${T_COMMAND})
-  pcs_declare_test(${kind}.${area} ${T_UNPARSED_ARGUMENTS})
-  set_tests_properties(${kind}.${area} PROPERTIES SKIP_RETURN_CODE 77 WORKING_DIRECTORY "${work}")
+  pcs_add_test(${test} ${T_UNPARSED_ARGUMENTS} PROPERTIES WORKING_DIRECTORY "${work}"
+    COMMAND bash -c [[. "$PCS_SOURCE/tests/helpers/failures.sh"$<SEMICOLON> . "$0" "$@"]]
+      "${file}" ${T_ARGUMENTS})
 endfunction()

@@ -1,3 +1,3 @@
-pcs_add_script_test(browser answer PARTS compare LONG TIMEOUT 300)
-pcs_add_script_test(browser report PARTS report INTEGRATION TIMEOUT 120)
-pcs_add_script_test(browser manual PARTS docs LONG TIMEOUT 600)
+pcs_add_script_test(answer.sh PARTS compare LONG TIMEOUT 300)
+pcs_add_script_test(report.sh PARTS report INTEGRATION TIMEOUT 120)
+pcs_add_script_test(manual.sh PARTS docs LONG TIMEOUT 600)

@@ -1,4 +1,3 @@
-# These start their own sshd, munge and Slurm on the loopback interface. The directory's name is
-# their label: `./bootstrap.sh test-cluster` runs them.
-pcs_add_script_test(cluster sweep_hosts PARTS sweep TIMEOUT 300)
-pcs_add_script_test(cluster sweep_slurm PARTS sweep TIMEOUT 600)
+# These start their own sshd, munge and Slurm on the loopback interface.
+pcs_add_script_test(sweep_hosts.sh PARTS sweep CLUSTER TIMEOUT 300)
+pcs_add_script_test(sweep_slurm.sh PARTS sweep CLUSTER TIMEOUT 600)

@@ -2,16 +2,11 @@
 set(libraries pcoll_net pcs_workloads pcs_warnings pcs_sanitizer)
 smpi_add_program(rounds-smpi rounds.c)
 target_link_libraries(rounds-smpi PRIVATE pcs_machine_smpi ${libraries})
-pcs_add_script_test(mpi rounds_smpi PARTS machine)
-set_property(TEST mpi.rounds_smpi APPEND PROPERTY ENVIRONMENT "PCS_SMPIRUN=${SMPI_SMPIRUN}")
+pcs_add_script_test(rounds_smpi.sh PARTS machine)
 
-list(JOIN PCS_MPIS " " mpis)
-pcs_add_script_test(mpi same_ranks_simulated PARTS machine COMMAND same_ranks.sh)
-set_property(TEST mpi.same_ranks_simulated APPEND PROPERTY ENVIRONMENT PCS_MPIS=)
-foreach(script same_ranks command)
-  pcs_add_script_test(mpi ${script} PARTS mpi REAL TIMEOUT 600)
-  set_property(TEST mpi.${script} APPEND PROPERTY ENVIRONMENT "PCS_MPIS=${mpis}")
-endforeach()
+pcs_add_script_test(same_ranks.sh:simulated PARTS machine ENVIRONMENT PCS_MPIS=)
+pcs_add_script_test(same_ranks.sh PARTS mpi REAL TIMEOUT 600)
+pcs_add_script_test(command.sh PARTS mpi REAL TIMEOUT 600)
 
 # The thread sanitizer sees what MPI copies and locks, but not the atomic operations that make it safe: what
 # is done inside MPI does not count. UCX, below MPICH, replaces functions that the sanitizer replaces, too.
@@ -20,12 +15,10 @@ set(sanitizer TSAN_OPTIONS=ignore_noninstrumented_modules=1
 
 # They take more cores than a test usually has: one at a time.
 function(pcs_add_mpi_test mpi program ranks)
-  set(name mpi.${program}_${mpi}_${ranks})
-  add_test(NAME ${name} COMMAND ${PCS_MPIEXEC_${mpi}} ${PCS_MPIEXEC_FLAGS_${mpi}} -n ${ranks}
-    $<TARGET_FILE:${program}-${mpi}>)
-  set_tests_properties(${name} PROPERTIES PROCESSORS 2 RESOURCE_LOCK cores
-    ENVIRONMENT "${PCS_MPIEXEC_ENVIRONMENT};${sanitizer}")
-  pcs_declare_test(${name} PARTS mpi REAL ${ARGN} TIMEOUT 200)
+  pcs_add_test(${program}.c:${mpi}_${ranks} PARTS mpi REAL ${ARGN} TIMEOUT 200
+    COMMAND ${PCS_MPIEXEC_${mpi}} ${PCS_MPIEXEC_FLAGS_${mpi}} -n ${ranks}
+      $<TARGET_FILE:${program}-${mpi}>
+    ENVIRONMENT ${PCS_MPIEXEC_ENVIRONMENT} ${sanitizer} PROPERTIES PROCESSORS 2 RESOURCE_LOCK cores)
 endfunction()
 
 add_custom_target(real_mpi_tests)

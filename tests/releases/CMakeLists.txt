@@ -1,31 +1,29 @@
 file(GLOB releases CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" [0-9]*)
 foreach(release IN LISTS releases)
-  pcs_add_script_test(releases commands.${release} PARTS store INTEGRATION TIMEOUT 900
-    COMMAND commands.sh ${release})
+  pcs_add_script_test(commands.sh:${release} PARTS store INTEGRATION TIMEOUT 900
+    ARGUMENTS ${release})
   file(STRINGS ${release}/commands.txt needs_pytorch REGEX "^# pcoll_torch$")
   if(needs_pytorch AND NOT PCS_SANITIZER)
-    pcs_add_script_test(releases pytorch.${release} PARTS torch REAL INTEGRATION TIMEOUT 300
-      COMMAND commands.sh ${release} pytorch)
+    pcs_add_script_test(commands.sh:${release}_pytorch PARTS torch REAL INTEGRATION TIMEOUT 300
+      ARGUMENTS ${release} pytorch)
   endif()
   if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${release}/commands-frameworks.txt" AND NOT PCS_SANITIZER)
-    pcs_add_script_test(releases frameworks.${release} PARTS torch REAL INTEGRATION TIMEOUT 300
-      COMMAND commands.sh ${release} frameworks)
     # The release's script frees its port before the ranks bind it, so another test could take it.
-    set_tests_properties(releases.frameworks.${release} PROPERTIES
-      FIXTURES_REQUIRED current_python RUN_SERIAL TRUE)
+    pcs_add_script_test(commands.sh:${release}_frameworks PARTS torch REAL INTEGRATION TIMEOUT 300
+      PROPERTIES FIXTURES_REQUIRED current_python RUN_SERIAL TRUE ARGUMENTS ${release} frameworks)
   endif()
 endforeach()
-pcs_add_script_test(releases scenarios PARTS scenario SANITIZED)
+pcs_add_script_test(scenarios.sh PARTS scenario SANITIZED)
 
 # Uses of a release that its frozen commands do not cover.
-pcs_add_python_test(releases.bare_times uses/bare_times.py PARTS import SANITIZED)
-pcs_add_python_test(releases.data_directory uses/data_directory.py PARTS report SANITIZED)
-pcs_add_python_test(releases.launcher uses/launcher.py PARTS run sweep SANITIZED TIMEOUT 300)
-pcs_add_python_test(releases.moved_seeds uses/moved_seeds.py PARTS scenario store SANITIZED)
+pcs_add_python_test(uses/bare_times.py PARTS import SANITIZED)
+pcs_add_python_test(uses/data_directory.py PARTS report SANITIZED)
+pcs_add_python_test(uses/launcher.py PARTS run sweep SANITIZED TIMEOUT 300)
+pcs_add_python_test(uses/moved_seeds.py PARTS scenario store SANITIZED)
 
 pcs_add_library_program(uses/embedded.c smpi)
 add_executable(releases_embedded uses/embedded.c)
 target_compile_definitions(releases_embedded PRIVATE EMBEDDED)
 target_include_directories(releases_embedded PRIVATE "${PROJECT_SOURCE_DIR}/sim/bindings/mpi")
 target_link_libraries(releases_embedded PRIVATE pcoll-smpi SMPI::simgrid pcs_warnings pcs_sanitizer)
-pcs_add_script_test(releases embedded PARTS library COMMAND uses/embedded.sh)
+pcs_add_script_test(uses/embedded.sh PARTS library)

@@ -1,8 +1,8 @@
-pcs_add_criterion_test(rounds agreement PARTS rounds TIMEOUT 900 SOURCES agreement.c jobs.c
-  LIBS pcs_simulate pcs_built_in)
-pcs_add_criterion_test(unit rounds PARTS rounds TIMEOUT 600 SOURCES model.c rows.c jobs.c
-  LIBS pcs_simulate pcs_built_in)
-pcs_add_criterion_test(rounds sizes PARTS rounds TIMEOUT 900 SOURCES sizes.c jobs.c
-  LIBS pcs_simulate pcs_built_in)
-pcs_add_script_test(rounds commands PARTS rounds TIMEOUT 600)
-pcs_add_script_test(rounds bench PARTS bench rounds LONG TIMEOUT 600)
+pcs_add_criterion_test(agreement.c PARTS rounds TIMEOUT 900
+  SOURCES jobs.c LIBS pcs_simulate pcs_built_in)
+pcs_add_criterion_test(model.c PARTS rounds SANITIZED TIMEOUT 600
+  SOURCES rows.c jobs.c LIBS pcs_simulate pcs_built_in)
+pcs_add_criterion_test(sizes.c PARTS rounds TIMEOUT 900
+  SOURCES jobs.c LIBS pcs_simulate pcs_built_in)
+pcs_add_script_test(commands.sh PARTS rounds TIMEOUT 600)
+pcs_add_script_test(bench.sh PARTS bench rounds LONG TIMEOUT 600)

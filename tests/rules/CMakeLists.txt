@@ -1,1 +1,1 @@
-pcs_add_criterion_test(unit rule_spelling PARTS compare SOURCES spelling.c LIBS pcs_rules)
+pcs_add_criterion_test(spelling.c PARTS compare SANITIZED LIBS pcs_rules)

@@ -10,38 +10,35 @@ if(PCS_LIBUNWIND)
   target_link_libraries(failing_malloc PRIVATE "${PCS_LIBUNWIND}")
 endif()
 
-pcs_add_script_test(store auto_schedule PARTS store sweep TIMEOUT 300)
-pcs_add_script_test(store changed_data PARTS store sweep TIMEOUT 300)
-pcs_add_script_test(store engines PARTS store sweep TIMEOUT 300)
-pcs_add_script_test(store estimate PARTS store run TIMEOUT 300)
-pcs_add_script_test(store extreme_times PARTS store report rounds)
-pcs_add_script_test(store local_tmpdir PARTS mpi REAL SANITIZED TIMEOUT 300)
-pcs_add_script_test(store locks PARTS store run sweep TIMEOUT 300)
-pcs_add_script_test(store lost_keys PARTS store compare run scenario sweep)
-pcs_add_script_test(store memory PARTS store run sweep)
-pcs_add_script_test(store memory_model PARTS store run sweep LONG TIMEOUT 300)
-pcs_add_script_test(store moved PARTS store report run sweep)
-pcs_add_script_test(store old_sweeps PARTS store report sweep TIMEOUT 300)
-pcs_add_script_test(store paths PARTS store report compare run sweep TIMEOUT 300)
-pcs_add_script_test(store plain_smpirun PARTS store run TIMEOUT 300)
-pcs_add_script_test(store simgrid_options PARTS store report run sweep TIMEOUT 300)
-pcs_add_script_test(store spreadsheet PARTS store report sweep)
-pcs_add_script_test(store sweep_options PARTS store sweep TIMEOUT 300)
-pcs_add_script_test(store user_files PARTS store run sweep TIMEOUT 300)
+pcs_add_script_test(auto_schedule.sh PARTS store sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(changed_data.sh PARTS store sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(engines.sh PARTS store sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(estimate.sh PARTS store run SANITIZED TIMEOUT 300)
+pcs_add_script_test(extreme_times.sh PARTS store report rounds SANITIZED)
+pcs_add_script_test(local_tmpdir.sh PARTS mpi REAL SANITIZED_LONG TIMEOUT 300)
+pcs_add_script_test(locks.sh PARTS store run sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(lost_keys.sh PARTS store compare run scenario sweep SANITIZED)
+pcs_add_script_test(memory.sh PARTS store run sweep SANITIZED)
+pcs_add_script_test(memory_model.sh PARTS store run sweep LONG TIMEOUT 300)
+pcs_add_script_test(moved.sh PARTS store report run sweep SANITIZED)
+pcs_add_script_test(old_sweeps.sh PARTS store report sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(paths.sh PARTS store report compare run sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(plain_smpirun.sh PARTS store run SANITIZED TIMEOUT 300)
+pcs_add_script_test(simgrid_options.sh PARTS store report run sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(spreadsheet.sh PARTS store report sweep SANITIZED)
+pcs_add_script_test(sweep_options.sh PARTS store sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(user_files.sh PARTS store run sweep SANITIZED TIMEOUT 300)
 
 # A sanitizer has an allocator of its own.
 if(NOT PCS_SANITIZER)
-  set(check python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/failed_allocations.py")
-  add_test(NAME store.failed_allocations COMMAND ${check} late_timer blocking model_notes sweep_page)
-  pcs_declare_test(store.failed_allocations PARTS store compare import report workloads)
-  add_test(NAME store.failed_allocations_long COMMAND ${check})
-  pcs_declare_test(store.failed_allocations_long PARTS store compare import report run sweep workloads
-    LONG TIMEOUT 600)
+  pcs_add_python_test(failed_allocations.py PARTS store compare import report workloads
+    CASES late_timer blocking model_notes sweep_page)
+  pcs_add_python_test(failed_allocations.py:long
+    PARTS store compare import report run sweep workloads LONG TIMEOUT 600)
 endif()
 
-pcs_add_criterion_test(store properties PARTS store scenario run report machine SANITIZED_LONG CASES "hundreds/*"
-  SOURCES properties.c random_scenario.c ../machine/facts.c ../unit/scenario_file.c
+pcs_add_criterion_test(properties.c PARTS store scenario run report machine SANITIZED_LONG
+  CASES "hundreds/*" SOURCES random_scenario.c ../machine/facts.c ../unit/scenario_file.c
   LIBS pcs_simulate pcs_built_in)
-add_dependencies(store_properties pcollsim-rank)
-pcs_add_criterion_cases(store.properties_long store_properties "thousands/*"
-  PARTS store scenario run report machine LONG TIMEOUT 1800)
+pcs_add_criterion_cases(properties.c:long PARTS store scenario run report machine LONG TIMEOUT 1800
+  CASES "thousands/*")

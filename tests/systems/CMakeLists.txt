@@ -1,3 +1,3 @@
 if(NOT PCS_SANITIZER)
-  pcs_add_script_test(systems wheel PARTS build TIMEOUT 600 LONG)
+  pcs_add_script_test(wheel.sh PARTS build TIMEOUT 600 LONG)
 endif()

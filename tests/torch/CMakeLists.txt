@@ -11,33 +11,27 @@ set(part_of_current torch)
 set(part_of_middle torch-versions)
 set(part_of_older torch-versions)
 foreach(version current middle older)
-  add_test(NAME torch.${version} COMMAND ${conda_python} ${version} --prepare)
-  pcs_declare_test(torch.${version} PARTS ${part_of_${version}} TIMEOUT 900 LONG)
-  set_tests_properties(torch.${version} PROPERTIES FIXTURES_SETUP ${version}_python)
+  pcs_add_test(conda_python.sh:${version} PARTS ${part_of_${version}} LONG TIMEOUT 900
+    COMMAND ${conda_python} ${version} --prepare PROPERTIES FIXTURES_SETUP ${version}_python)
 endforeach()
 
 # pcs_add_torch_test(AREA [VERSION]) - runs test_AREA.py with Debian's PyTorch, or with a version
 # that conda_python.sh names.
 function(pcs_add_torch_test area)
-  set(name torch.${area})
+  set(test test_${area}.py)
   set(python "${PCS_PYTHON}")
   set(options PARTS torch)
   if(ARGN)
-    set(name torch.${ARGN}.${area})
+    string(APPEND test :${ARGN})
     set(python ${conda_python} ${ARGN})
-    set(options PARTS ${part_of_${ARGN}})
+    set(options PARTS ${part_of_${ARGN}} PROPERTIES FIXTURES_REQUIRED ${ARGN}_python)
   endif()
-  if(name STREQUAL "torch.current.attach")
+  if(test STREQUAL "test_attach.py:current")
     list(APPEND options INTEGRATION)
   endif()
-  add_test(NAME ${name}
-    COMMAND ${python} -B -m pytest -q -p no:cacheprovider "${CMAKE_CURRENT_SOURCE_DIR}/test_${area}.py")
-  set_tests_properties(${name} PROPERTIES
-    ENVIRONMENT "PYTHONPATH=${PROJECT_BINARY_DIR}/python;OMP_NUM_THREADS=1")
-  pcs_declare_test(${name} ${options} TIMEOUT 600 REAL)
-  if(ARGN)
-    set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED ${ARGN}_python)
-  endif()
+  pcs_add_test(${test} ${options} REAL TIMEOUT 600
+    COMMAND ${python} -B -m pytest -q -p no:cacheprovider "${CMAKE_CURRENT_SOURCE_DIR}/test_${area}.py"
+    ENVIRONMENT "PYTHONPATH=${PROJECT_BINARY_DIR}/python" OMP_NUM_THREADS=1)
 endfunction()
 
 foreach(area attach check containment exits gpu install lines loop record replay sizes)

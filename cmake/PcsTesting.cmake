@@ -144,7 +144,7 @@ function(pcs_add_python_test test)
   cmake_parse_arguments(T "" "" "CASES" ${ARGN})
   pcs_parse_test(${test})
   pcs_add_test(${test} COMMAND "${PCS_PYTHON}" -B "${file}" ${T_CASES}
-    ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/analysis" ${T_UNPARSED_ARGUMENTS})
+    ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/helpers" ${T_UNPARSED_ARGUMENTS})
 endfunction()
 
 # pcs_add_script_test(TEST OPTION... [ARGUMENTS a...]) runs a Bash script in a scratch directory of

@@ -1,4 +1,9 @@
-add_library(pcs_quiet_fork OBJECT helpers/quiet_fork.c)
-target_link_libraries(pcs_quiet_fork PRIVATE PkgConfig::CRITERION pcs_warnings)
+# The manual names programs in these build directories.
+set(build_of_bindings/mpi library)
+set(build_of_run/rounds rounds)
 
-pcs_add_subdirectories()
+file(GLOB_RECURSE lists CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" */CMakeLists.txt)
+foreach(list IN LISTS lists)
+  cmake_path(GET list PARENT_PATH directory)
+  add_subdirectory(${directory} ${build_of_${directory}})
+endforeach()

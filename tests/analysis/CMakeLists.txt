@@ -1,35 +1,19 @@
-pcs_add_criterion_test(exact_workload.c PARTS workloads SANITIZED
-  SOURCES random_k.c LIBS pcs_scenario)
+pcs_add_criterion_test(trace.c PARTS report SANITIZED
+  SOURCES trace_numbers.c trace_errors.c trace_text.c LIBS pcs_analysis)
+pcs_add_criterion_test(timeline.c PARTS report SANITIZED LIBS pcs_analysis PkgConfig::JANSSON)
+pcs_add_criterion_test(html.c PARTS report SANITIZED LIBS pcs_analysis)
+pcs_add_criterion_test(summary.c PARTS report SANITIZED SOURCES trace_text.c LIBS pcs_analysis)
+pcs_add_criterion_test(runs.c PARTS report SANITIZED SOURCES trace_text.c LIBS pcs_analysis)
+pcs_add_criterion_test(confidence.c PARTS report SANITIZED SOURCES metrics.c LIBS pcs_analysis)
+pcs_add_criterion_test(caveats.c PARTS report compare SANITIZED LIBS pcs_analysis)
+
+pcs_add_criterion_test(intervals.c PARTS report LONG TIMEOUT 300 LIBS pcs_analysis)
+pcs_add_python_test(step_time.py PARTS report)
+
 pcs_add_script_test(metrics.sh PARTS report SANITIZED TIMEOUT 600)
-pcs_add_script_test(plots.sh PARTS report SANITIZED TIMEOUT 900)
-pcs_add_script_test(own_plots.sh PARTS docs report LONG)
 pcs_add_script_test(outputs.sh PARTS workloads report SANITIZED TIMEOUT 600)
-
-# This test needs long runs, and other tests sanitize the same commands.
-pcs_add_python_test(agreement.py PARTS compare report LONG TIMEOUT 600)
-pcs_add_python_test(findings.py PARTS compare report INTEGRATION SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(same_figures.py PARTS report INTEGRATION SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(network_noise.py PARTS machine platforms SANITIZED TIMEOUT 600)
-pcs_add_python_test(recordings.py PARTS report SANITIZED TIMEOUT 600)
-pcs_add_python_test(seeds.py PARTS report scenario SANITIZED TIMEOUT 600)
 pcs_add_python_test(columns.py PARTS report store SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(learning_study.py PARTS train SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(limiting_links.py PARTS machine report SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(long_names.py PARTS compare report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(messages.py PARTS machine report run SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(nested_models.py PARTS workloads SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(revisions.py PARTS report store sweep SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(assumptions.py PARTS report SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(brief_reports.py PARTS report SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(maps.py PARTS report SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(print_plots.py PARTS report SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(settings.py PARTS report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(timelines.py PARTS report SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(wide.py PARTS report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(window.py PARTS report SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(page_plots.py:long PARTS report LONG SANITIZED_LONG TIMEOUT 600 CASES Long)
-pcs_add_python_test(page_plots.py PARTS report SANITIZED_LONG TIMEOUT 600 CASES Quick)
-
-# A run that the built-in machine ends early does not release what its ranks have allocated.
-pcs_add_python_test(policy_sweeps.py PARTS policies report sweep SANITIZED_LONG TIMEOUT 600
-  ENVIRONMENT LSAN_OPTIONS=detect_leaks=0)

@@ -1,11 +1,11 @@
 # The report's metrics and inputs. The files in expected/ were written by release 0.1.0.
 set -eu
-# shellcheck source=tests/cli/checks.sh
-. "$PCS_SOURCE/tests/cli/checks.sh"
+# shellcheck source=tests/helpers/checks.sh
+. "$PCS_SOURCE/tests/helpers/checks.sh"
 rm -rf ./*
 here="$PCS_SOURCE/tests/analysis"
 releases="$PCS_SOURCE/tests/releases"
-cp -r "$PCS_SOURCE"/tests/golden/report/{majority,solo,quorum} .
+cp -r "$PCS_SOURCE"/tests/analysis/report/golden/report/{majority,solo,quorum} .
 
 as_released() {
     call 0 report "${@:2}" --format csv

@@ -1,9 +1,9 @@
 # report and workload replace their own earlier output, but no other file.
 set -eu
-# shellcheck source=tests/cli/checks.sh
-. "$PCS_SOURCE/tests/cli/checks.sh"
+# shellcheck source=tests/helpers/checks.sh
+. "$PCS_SOURCE/tests/helpers/checks.sh"
 rm -rf ./*
-cp -r "$PCS_SOURCE"/tests/golden/report/{solo,quorum} .
+cp -r "$PCS_SOURCE"/tests/analysis/report/golden/report/{solo,quorum} .
 cp "$PCS_SOURCE/tests/releases/1.0.0/sweep-finished/results.csv" .
 echo 'A step takes too long, I think.' > notes.txt
 echo '<!doctype html><title>Mine</title>' > mine.html

@@ -1,6 +1,6 @@
 # The command runs, and its figures are in order; no figure is held against a clock.
 set -eu
-. "$PCS_SOURCE/tests/cli/checks.sh"
+. "$PCS_SOURCE/tests/helpers/checks.sh"
 rm -rf ./*
 mkdir 'a tmp'
 export TMPDIR="$PWD/a tmp"

@@ -1,6 +1,6 @@
 # Scenarios and sweeps that come with the program are found by their names, after files of this folder.
 set -eu
-. "$PCS_SOURCE/tests/cli/checks.sh"
+. "$PCS_SOURCE/tests/helpers/checks.sh"
 rm -rf ./*
 
 call 0 run microbench --set steps=2 -o microbench

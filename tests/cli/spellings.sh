@@ -1,6 +1,6 @@
 # All commands read sizes and the names of platforms in the same way.
-# shellcheck source=tests/store/common.sh
-. "$PCS_SOURCE/tests/store/common.sh"
+# shellcheck source=tests/helpers/common.sh
+. "$PCS_SOURCE/tests/helpers/common.sh"
 echo '{scenario: small.yaml}' > w.yaml
 job=('{distribution: exponential, mean: 1s}' --ranks 4 --rules solo --seeds 1)
 

@@ -1,6 +1,6 @@
 # Help, versions and bad usage: what goes to which stream, with which exit code.
 set -eu
-. "$PCS_SOURCE/tests/cli/checks.sh"
+. "$PCS_SOURCE/tests/helpers/checks.sh"
 
 call 0 --help
 is_empty err

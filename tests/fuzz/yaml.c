@@ -1,6 +1,6 @@
 /*
  * Any text gives either a message of one line, or a tree within the limits that shares no value and
- * has neither a merge key nor a key twice. tests/unit/yaml.c also runs this on seeded inputs.
+ * has neither a merge key nor a key twice. tests/base/yaml.c also runs this on seeded inputs.
  *
  * Seeds: tests/fuzz/yaml-seeds workloads/sweeps/first.yaml workloads/scenarios/microbench.yaml
  */

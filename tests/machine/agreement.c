@@ -15,7 +15,7 @@
 #include "sim/machine/built_in.h"
 #include "sim/run/rank/simulation.h"
 #include "sim/run/simulate.h"
-#include "tests/machine/facts.h"
+#include "tests/helpers/facts.h"
 
 #define DRAWN 12 /* scenarios, unless PCS_AGREEMENT says more */
 

@@ -1,3 +1,16 @@
+pcs_add_criterion_test(platforms.c PARTS platforms SANITIZED TIMEOUT 60 LIBS pcs_platforms)
+pcs_add_criterion_test(aries_ways.c PARTS platforms SANITIZED TIMEOUT 60 LIBS pcs_platforms)
+pcs_add_criterion_test(hostfile.c PARTS platforms SANITIZED TIMEOUT 60 LIBS pcs_platforms)
+
+pcs_add_ranks_test(bisection.c PARTS platforms SANITIZED)
+pcs_add_criterion_test(gpus.c PARTS platforms SANITIZED_LONG LIBS pcs_simulate pcs_built_in)
+pcs_add_criterion_test(node_limit.c PARTS platforms SANITIZED LIBS pcs_simulate pcs_built_in)
+
+pcs_add_script_test(platform.sh PARTS platforms)
+pcs_add_script_test(gpus.sh PARTS platforms)
+pcs_add_script_test(clusters.sh PARTS platforms TIMEOUT 300)
+pcs_add_script_test(platform_scenario.sh PARTS platforms run TIMEOUT 300)
+
 pcs_add_script_test(benchmark.sh PARTS platforms SANITIZED)
 pcs_add_script_test(benchmark_forms.sh PARTS platforms LONG SANITIZED_LONG)
 pcs_add_script_test(benchmark_fit.sh PARTS platforms compare)
@@ -5,7 +18,7 @@ pcs_add_script_test(outputs.sh PARTS platforms)
 pcs_add_script_test(probe.sh PARTS platforms)
 pcs_add_script_test(notices.sh PARTS platforms SANITIZED_LONG)
 pcs_add_criterion_test(ineffective.c PARTS platforms scenario LONG SANITIZED_LONG
-  SOURCES ../machine/facts.c LIBS pcs_simulate pcs_built_in)
+  HELPERS facts.c LIBS pcs_simulate pcs_built_in)
 
 # The linker takes the model of torus.c, and then has no use for that of the library.
 add_executable(pcollsim_with_torus torus.c $<TARGET_OBJECTS:pcollsim>)

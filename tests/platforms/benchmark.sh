@@ -1,7 +1,7 @@
 # A cluster from benchmark output: made-up clusters with known times, in the layouts of both tools.
 set -eu
-# shellcheck source=tests/cli/checks.sh
-. "$PCS_SOURCE/tests/cli/checks.sh"
+# shellcheck source=tests/helpers/checks.sh
+. "$PCS_SOURCE/tests/helpers/checks.sh"
 # shellcheck source=tests/platforms/benchmark_output.sh
 . "$PCS_SOURCE/tests/platforms/benchmark_output.sh"
 rm -rf ./*

@@ -1,7 +1,7 @@
 # A fitted network reproduces its benchmark: in --check, in a scenario and in compare.
 set -eu
-# shellcheck source=tests/cli/checks.sh
-. "$PCS_SOURCE/tests/cli/checks.sh"
+# shellcheck source=tests/helpers/checks.sh
+. "$PCS_SOURCE/tests/helpers/checks.sh"
 # shellcheck source=tests/platforms/benchmark_output.sh
 . "$PCS_SOURCE/tests/platforms/benchmark_output.sh"
 rm -rf ./*

@@ -1,8 +1,8 @@
 # Benchmark output in the forms in which people have it. Unless a file is refused, it must give the
 # times of the clean file: 300 us + size / 20 GB/s, for 8 ranks on 4 nodes.
 set -eu
-# shellcheck source=tests/cli/checks.sh
-. "$PCS_SOURCE/tests/cli/checks.sh"
+# shellcheck source=tests/helpers/checks.sh
+. "$PCS_SOURCE/tests/helpers/checks.sh"
 # shellcheck source=tests/platforms/benchmark_output.sh
 . "$PCS_SOURCE/tests/platforms/benchmark_output.sh"
 rm -rf ./*

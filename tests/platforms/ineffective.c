@@ -10,7 +10,7 @@
 
 #include "sim/scenario/keys/key.h"
 #include "sim/scenario/network/network_notes.h"
-#include "tests/machine/facts.h"
+#include "tests/helpers/facts.h"
 #include "workloads/stream.h"
 
 #define JOBS 4000

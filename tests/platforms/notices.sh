@@ -1,6 +1,6 @@
 # Every command names the network keys that cannot affect its job, and no other keys.
-# shellcheck source=tests/store/common.sh
-. "$PCS_SOURCE/tests/store/common.sh"
+# shellcheck source=tests/helpers/common.sh
+. "$PCS_SOURCE/tests/helpers/common.sh"
 cat > job.yaml << 'END'
 format: 1
 ranks: 64

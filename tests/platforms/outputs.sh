@@ -1,7 +1,7 @@
 # pcollsim platform replaces its own earlier outputs, but no input and no file of another kind.
 set -eu
-# shellcheck source=tests/cli/checks.sh
-. "$PCS_SOURCE/tests/cli/checks.sh"
+# shellcheck source=tests/helpers/checks.sh
+. "$PCS_SOURCE/tests/helpers/checks.sh"
 rm -rf ./*
 
 echo 'model: flat' > my.yaml

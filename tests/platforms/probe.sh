@@ -1,7 +1,7 @@
 # pcollsim-probe on one switch with EDR links: 12.5 GB/s and 400 ns each, as a chain of four.
 set -eu
-# shellcheck source=tests/cli/checks.sh
-. "$PCS_SOURCE/tests/cli/checks.sh"
+# shellcheck source=tests/helpers/checks.sh
+. "$PCS_SOURCE/tests/helpers/checks.sh"
 rm -rf ./*
 
 call 0 platform '{model: fat-tree, leaf_hosts: 2}' --ranks 2 -o p.xml --hostfile hosts

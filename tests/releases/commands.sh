@@ -25,7 +25,7 @@ case ${2:-} in
     pytorch) wants_pytorch=1 ;;
     frameworks)
         file=commands-frameworks.txt
-        PYTHON=$(bash "$SOURCE/tests/torch/conda_python.sh" current -c 'import sys; print(sys.executable)')
+        PYTHON=$(bash "$SOURCE/tests/bindings/torch/conda_python.sh" current -c 'import sys; print(sys.executable)')
         export PYTHON
         ;;
 esac

@@ -1,7 +1,7 @@
 # Scenario keys of release 0.1.0: their translation, the two changed defaults, and their errors.
 set -eu
-# shellcheck source=tests/cli/checks.sh
-. "$PCS_SOURCE/tests/cli/checks.sh"
+# shellcheck source=tests/helpers/checks.sh
+. "$PCS_SOURCE/tests/helpers/checks.sh"
 rm -rf ./*
 old=$PCS_SOURCE/tests/releases/0.1.0
 cp "$old"/scenarios/* .

@@ -1,8 +1,8 @@
 # The program builds against glibc 2.28, and the wheel works alone: without PyTorch, without the
 # program's libraries, and without the directory in which it was built.
 set -eu
-# shellcheck source=tests/cli/checks.sh
-. "$PCS_SOURCE/tests/cli/checks.sh"
+# shellcheck source=tests/helpers/checks.sh
+. "$PCS_SOURCE/tests/helpers/checks.sh"
 rm -rf ./*
 work=$PCS_BUILD/wheel
 bash "$PCS_SOURCE/cmake/wheel.sh" "$work" dist > build.log 2>&1 || {

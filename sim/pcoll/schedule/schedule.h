@@ -231,7 +231,8 @@ pcoll_schedule_step(const struct pcoll_schedule *s, int step)
 }
 
 /** @return whether the steps of a leg may post their receive only after their send. A table may
- *  rely on early receives; tests/unit/orders_of_receives.c shows that no built-in schedule does. */
+ *  rely on early receives; tests/pcoll/orders_of_receives.c shows that no built-in schedule does.
+ */
 static inline bool pcoll_schedule_may_receive_late(const struct pcoll_schedule *s, int leg)
 {
     return !s->is_of_table && s->legs[leg].send_to == s->legs[leg].receive_from;

@@ -1,6 +1,6 @@
 /*
  * This file states the protocol of sim/pcoll/core a second time, in terms of times alone.
- * tests/rounds/agreement.c keeps the two in step.
+ * tests/run/rounds/agreement.c keeps the two in step.
  */
 #include "sim/run/rounds/round.h"
 

@@ -1,6 +1,6 @@
 # libpcoll works in a program that embeds SMPI, as in release 1.2.0, and gives the times of smpirun.
-# shellcheck source=tests/store/common.sh
-. "$PCS_SOURCE/tests/store/common.sh"
+# shellcheck source=tests/helpers/common.sh
+. "$PCS_SOURCE/tests/helpers/common.sh"
 programs=$PCS_BUILD/tests/releases
 
 call 0 platform flat --ranks 4 -o net.xml --hostfile hosts

@@ -1,0 +1,1 @@
+pcs_add_script_test(plots.sh PARTS report)

@@ -1,0 +1,25 @@
+pcs_add_criterion_test(report_finding.c PARTS report SANITIZED LIBS pcs_analysis)
+
+pcs_add_script_test(golden/report.sh PARTS report SANITIZED)
+
+pcs_add_script_test(report_files.sh PARTS report SANITIZED)
+pcs_add_script_test(report_html.sh PARTS report SANITIZED)
+pcs_add_script_test(report.sh PARTS report SANITIZED)
+pcs_add_script_test(report_groups.sh PARTS report SANITIZED)
+
+# This test needs long runs, and other tests sanitize the same commands.
+pcs_add_python_test(agreement.py PARTS compare report LONG TIMEOUT 600)
+pcs_add_python_test(findings.py PARTS compare report INTEGRATION SANITIZED_LONG TIMEOUT 600)
+pcs_add_python_test(same_figures.py PARTS report INTEGRATION SANITIZED_LONG TIMEOUT 600)
+pcs_add_python_test(recordings.py PARTS report SANITIZED TIMEOUT 600)
+pcs_add_python_test(seeds.py PARTS report scenario SANITIZED TIMEOUT 600)
+pcs_add_python_test(long_names.py PARTS compare report SANITIZED_LONG TIMEOUT 600)
+pcs_add_python_test(revisions.py PARTS report store sweep SANITIZED_LONG TIMEOUT 600)
+pcs_add_python_test(assumptions.py PARTS report SANITIZED_LONG TIMEOUT 600)
+pcs_add_python_test(brief_reports.py PARTS report SANITIZED_LONG TIMEOUT 600)
+pcs_add_python_test(settings.py PARTS report SANITIZED_LONG TIMEOUT 600)
+pcs_add_python_test(wide.py PARTS report SANITIZED_LONG TIMEOUT 600)
+
+# A run that the built-in machine ends early does not release what its ranks have allocated.
+pcs_add_python_test(policy_sweeps.py PARTS policies report sweep SANITIZED_LONG TIMEOUT 600
+  ENVIRONMENT LSAN_OPTIONS=detect_leaks=0)

@@ -1,0 +1,5 @@
+pcs_add_criterion_test(growing_string.c PARTS report SANITIZED LIBS pcs_text)
+pcs_add_criterion_test(yaml.c PARTS scenario SANITIZED
+  SOURCES ../fuzz/yaml.c LIBS pcs_text GSL::gsl)
+pcs_add_criterion_test(quantity.c PARTS scenario SANITIZED LIBS pcs_scenario)
+pcs_add_criterion_test(memory_limit.c PARTS run SANITIZED LIBS pcs_text)

@@ -1,0 +1,12 @@
+add_library(pcs_quiet_fork OBJECT quiet_fork.c)
+target_link_libraries(pcs_quiet_fork PRIVATE PkgConfig::CRITERION pcs_warnings)
+
+add_library(failing_malloc MODULE failing_malloc.c)
+target_link_libraries(failing_malloc PRIVATE pcs_warnings)
+# The tests of failed allocations take twice as long with the backtrace() of glibc. The header of
+# libunwind is not used, because its Debian package conflicts with that of LLVM's unwinder.
+find_library(PCS_LIBUNWIND libunwind.so.8)
+if(PCS_LIBUNWIND)
+  target_compile_definitions(failing_malloc PRIVATE backtrace=unw_backtrace)
+  target_link_libraries(failing_malloc PRIVATE "${PCS_LIBUNWIND}")
+endif()

@@ -1,0 +1,13 @@
+pcs_add_criterion_test(sparse_select.c PARTS sparse SANITIZED
+  HELPERS sparse_ranks.c LIBS pcoll_sparse m)
+
+pcs_add_ranks_test(sparse.c PARTS sparse SANITIZED_LONG HELPERS sparse_ranks.c LIBS pcoll_sparse)
+pcs_add_ranks_test(sparse_partial.c PARTS sparse SANITIZED_LONG
+  HELPERS sparse_ranks.c LIBS pcoll_sparse)
+pcs_add_ranks_test(sparse_indices.c PARTS sparse LONG SANITIZED_LONG
+  HELPERS sparse_ranks.c LIBS pcoll_sparse)
+pcs_add_ranks_test(sparse_volume.c PARTS sparse LONG SANITIZED_LONG
+  HELPERS sparse_ranks.c LIBS pcoll_sparse)
+
+pcs_add_script_test(sparse.sh PARTS sparse TIMEOUT 300)
+pcs_add_script_test(corners.sh PARTS sparse TIMEOUT 300)

@@ -1,0 +1,10 @@
+pcs_add_criterion_test(progress.c PARTS run SANITIZED LIBS pcs_run)
+
+# A rank program that goes wrong in a way chosen by the environment.
+smpi_add_program(failing_rank failing_rank.c)
+target_link_libraries(failing_rank PRIVATE pcs_warnings)
+pcs_add_script_test(long_run.sh PARTS report run LONG)
+pcs_add_script_test(failed_run.sh PARTS run)
+pcs_add_script_test(traces.sh PARTS run store TIMEOUT 300)
+pcs_add_script_test(training.sh PARTS train TIMEOUT 300)
+pcs_add_script_test(run.sh PARTS run)

@@ -1,0 +1,29 @@
+add_library(no_locks MODULE no_locks.c)
+target_link_libraries(no_locks PRIVATE pcs_warnings)
+pcs_add_script_test(estimate.sh PARTS store run SANITIZED TIMEOUT 300)
+pcs_add_script_test(extreme_times.sh PARTS store report rounds SANITIZED)
+pcs_add_script_test(local_tmpdir.sh PARTS mpi REAL SANITIZED_LONG TIMEOUT 300)
+pcs_add_script_test(locks.sh PARTS store run sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(lost_keys.sh PARTS store compare run scenario sweep SANITIZED)
+pcs_add_script_test(memory.sh PARTS store run sweep SANITIZED)
+pcs_add_script_test(memory_model.sh PARTS store run sweep LONG TIMEOUT 300)
+pcs_add_script_test(moved.sh PARTS store report run sweep SANITIZED)
+pcs_add_script_test(paths.sh PARTS store report compare run sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(plain_smpirun.sh PARTS store run SANITIZED TIMEOUT 300)
+pcs_add_script_test(simgrid_options.sh PARTS store report run sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(spreadsheet.sh PARTS store report sweep SANITIZED)
+pcs_add_script_test(user_files.sh PARTS store run sweep SANITIZED TIMEOUT 300)
+
+# A sanitizer has an allocator of its own.
+if(NOT PCS_SANITIZER)
+  pcs_add_python_test(failed_allocations.py PARTS store compare import report workloads
+    CASES late_timer blocking model_notes sweep_page)
+  pcs_add_python_test(failed_allocations.py:long
+    PARTS store compare import report run sweep workloads LONG TIMEOUT 600)
+endif()
+
+pcs_add_criterion_test(properties.c PARTS store scenario run report machine SANITIZED_LONG
+  CASES "hundreds/*" SOURCES random_scenario.c HELPERS facts.c scenario_file.c
+  LIBS pcs_simulate pcs_built_in)
+pcs_add_criterion_cases(properties.c:long PARTS store scenario run report machine LONG TIMEOUT 1800
+  CASES "thousands/*")

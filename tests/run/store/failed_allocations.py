@@ -1,0 +1,137 @@
+"""A failed allocation never changes an answer.
+
+Each command is repeated with one allocation failing, for every place that allocates. It must then
+give the same output as before, or end with an error that names the lack of memory.
+
+Usage: failed_allocations.py CASE...
+"""
+import itertools
+import os
+import random
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+BUILD, SOURCE = Path(os.environ["PCS_BUILD"]), Path(os.environ["PCS_SOURCE"])
+DATA, RELEASE = SOURCE / "tests/data", SOURCE / "tests/releases/1.2.0"
+SCENARIO = """format: 1
+ranks: 4
+steps: 24
+platform: {preset: h100-ndr}
+collective: {kind: solo, bytes: 64KiB}
+workload: {compute: {distribution: lognormal, median: 10ms, sigma: 0.3}}
+"""
+SWEEP = "scenario: job.yaml\nvary: {collective.kind: [sync, solo], ranks: [2, 4]}\nrepeat: 2\n"
+OVERRIDES = """scenario: job.yaml
+set: {collective.servers: 2, platform.taper: 2, workload.delay: 1ms}
+vary:
+  collective.arrivals: [2]
+  collective: [{kind: sync, bytes: 8}, {kind: quorum, arrivals: 3, bytes: 8}]
+  platform: [cray-xc, flat]
+"""
+QUICKLY = ["--seeds", "1", "-o", "."]
+PAGE = ["--format", "html", "-o", "page.html"]
+CASES = {
+    "late_timer": ["compare", "../late.csv", *QUICKLY],
+    "slow_host": ["compare", "../slow.csv", "--rules", "solo", *QUICKLY],
+    "recording": ["compare", RELEASE / "recordings/times", "--rules", "solo", "--schedules",
+                  "--measured", RELEASE / "recordings/real", *QUICKLY],
+    "distribution": ["compare", "{distribution: lognormal, median: 1s, sigma: 0.3}", "--ranks", "4",
+                     "--platform", RELEASE / "platforms/imb.txt", "--benchmark-nodes", "8",
+                     "--rules", "solo", *QUICKLY],
+    "blocking": ["workload", "import", DATA / "import/csv/16-less-communication/log.csv"],
+    "console": ["workload", "import", RELEASE / "logs/console.log"],
+    "lists": ["workload", "import", RELEASE / "logs/lists.json"],
+    "metrics": ["workload", "import", RELEASE / "logs/per-metric"],
+    "profiles": ["workload", "import", *sorted(DATA.glob("import/profiles/rank*.json.gz"))],
+    "workload": ["workload", "{distribution: lognormal, median: 1s, sigma: 0.3}", "--ranks", "4"],
+    "model_notes": ["workload", "{distribution: where, steps: 900, of: {distribution: trace, "
+                    "file: ../late.csv}}", "--samples", "80"],
+    "aliases": ["workload", "{distribution: sum, of: [&a {distribution: empirical, unit: 1ms, "
+                "file: ../weights.csv}, {<<: *a, unit: 2ms}]}", "--samples", "80"],
+    "vectors": ["report", DATA / "vectors"],
+    "vectors_import": ["workload", "import", DATA / "vectors/sync"],
+    "overrides": ["sweep", "../overrides.yaml", "--list"],
+    "shipped": ["run", "corners", "--estimate"],
+    "sweep_page": ["report", "../sweep", *PAGE],
+    "sweep_table": ["report", "../sweep", "--detail"],
+    "spreadsheet": ["report", RELEASE / "spreadsheet.csv", "--format", "csv"],
+    "folders": ["report", RELEASE / "results", *PAGE],
+    "run": ["run", "../job.yaml", "--set", "output.messages=true", "-o", "result"],
+    "crowded": ["run", "../job.yaml", "--set=ranks=24", "--set=steps=2", "--set=placement=random",
+                "--set=platform={model: fat-tree, taper: 4, leaf_hosts: 8}", "-o", "result",
+                "--set=collective={kind: solo, bytes: 16MiB, buckets: 4}"],
+    "fit": ["platform", "../job.yaml", "--set=platform={model: fat-tree, ranks_per_node: 4}",
+            "--fit", DATA / "allreduce/abci-v-2.txt", "--benchmark-nodes", "2"],
+    "grids": ["report", "../grids"],
+    "sweep": ["sweep", "../sweep.yaml", "-j", "1", "-o", "result"],
+}
+NOT_COMPARED = re.compile(r"manifest\.yaml|lock|rows-.*")
+ERROR = re.compile(r"out of memory|Cannot allocate memory|cannot write to stdout")
+
+
+def write_inputs(directory):
+    draw = random.Random(1)
+    slow = [f"host{rank},{step},{draw.gauss(100, 5) * (1.5 if rank == 2 else 1):.3f}"
+            for step in range(40) for rank in range(4)]
+    # Rank 3 loads for 60 ms outside its timer, and the timers of the others include the wait.
+    late = [f"{rank},{step},{level + draw.gauss(0, 0.2) - 60 * (rank == 3):.3f}"
+            for step in range(60) for level in [draw.gauss(200, 15)] for rank in range(8)]
+    (directory / "slow.csv").write_text("\n".join(["host,step,compute_ms", *slow, ""]))
+    (directory / "late.csv").write_text("\n".join(["rank,step,compute_ms", *late, ""]))
+    (directory / "weights.csv").write_text("value,weight\n1,9\n2,1\n")
+    (directory / "job.yaml").write_text(SCENARIO)
+    (directory / "overrides.yaml").write_text(OVERRIDES)
+    (directory / "sweep.yaml").write_text(SWEEP)
+    (directory / "grids.yaml").write_text(SWEEP.replace("4]}", "3, 4], steps: [4, 5, 6, 7, 8]}"))
+    for name in "sweep", "grids":
+        subprocess.run([BUILD / "pcollsim", "sweep", f"{name}.yaml", "-o", name], cwd=directory,
+                       check=True, capture_output=True)
+
+
+def run(arguments, directory, caller):
+    """Return the exit code, the messages and the files, and the stack of a failed allocation."""
+    work, mark = directory / "work", directory / "mark"
+    shutil.rmtree(work, ignore_errors=True)
+    work.mkdir()
+    mark.unlink(missing_ok=True)
+    # The quick case does without gnuplot, which would take most of its time.
+    search = {"PATH": "/nowhere"} if arguments == CASES["sweep_page"] else {}
+    done = subprocess.run(
+        [BUILD / "pcollsim", *arguments], cwd=work, capture_output=True, text=True,
+        errors="replace",
+        env={**os.environ, "LC_ALL": "C", "LD_LIBRARY_PATH": str(BUILD / "tests/helpers"),
+             "LD_PRELOAD": "libfailing_malloc.so", "PCS_TEST_FAILING_CALLER": str(caller),
+             "PCS_TEST_FAILURE_MARK": str(mark), **search})
+    output = {str(path.relative_to(work)): path.read_bytes() for path in work.rglob("*")
+              if path.is_file() and not NOT_COMPARED.fullmatch(path.name)}
+    output["stdout"] = done.stdout
+    output["stderr"] = re.sub(r"(?m)^progress: .*\n", "", done.stderr)
+    return done.returncode, output, mark.read_text() if mark.exists() else None
+
+
+def check(name, directory):
+    code, expected, _ = run(CASES[name], directory, 0)
+    assert code == 0 or "suspect is rank 3" in expected["stdout"], expected
+    failures = refusals = 0
+    for caller in itertools.count(1):
+        other_code, output, stack = run(CASES[name], directory, caller)
+        if stack is None:
+            break
+        if other_code in (1, 2) and ERROR.search(output["stderr"]):
+            refusals += 1
+        elif (other_code, output) != (code, expected):
+            failures += 1
+            changed = [key for key in {*output, *expected} if output.get(key) != expected.get(key)]
+            print(f"FAILED: {name}, caller {caller}: exit code {other_code}, changed {changed}\n"
+                  f"{output['stderr'][-300:]}{stack}")
+    print(f"{name}: {caller - 1} allocations failed in turn; {refusals} ended the command")
+    return failures == 0 and refusals > 10
+
+
+with tempfile.TemporaryDirectory() as scratch:
+    write_inputs(Path(scratch))
+    sys.exit(not all([check(case, Path(scratch)) for case in sys.argv[1:] or CASES]))

@@ -1,0 +1,6 @@
+pcs_add_criterion_test(scenario.c PARTS scenario SANITIZED TIMEOUT 300
+  SOURCES keys.c scenario_errors.c scenario_fuzz.c HELPERS scenario_file.c LIBS pcs_scenario)
+
+pcs_add_script_test(keys.sh PARTS scenario)
+
+pcs_add_script_test(bad_input.sh PARTS run scenario)

@@ -1,0 +1,79 @@
+/*
+ * The table of keys: its order, its words, and what kinds set in it.
+ */
+#include "sim/scenario/keys/key.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include <criterion/criterion.h>
+#include <criterion/new/assert.h>
+
+#include "sim/scenario/costs.h"
+#include "tests/helpers/scenario_file.h"
+
+TestSuite(keys, .init = folder_enter, .fini = folder_leave);
+
+/* The documentation names every key. */
+Test(keys, keys_are_described_and_documented)
+{
+    FILE *file = fopen(PCS_SOURCE_DIR "/docs/reference/scenario-keys.md", "r");
+    static char text[100000];
+
+    cr_assert(ne(ptr, file, NULL));
+    text[fread(text, 1, sizeof text - 1, file)] = '\0';
+    fclose(file);
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        const struct pcs_phrase allowed = pcs_key_allowed(key);
+        char marked[64];
+        snprintf(marked, sizeof marked, "`%s`", key->path);
+        cr_expect(ne(ptr, strstr(text, marked), NULL), "%s", key->path);
+        cr_expect(gt(sz, strlen(key->help), 5), "%s", key->path);
+        cr_expect(gt(sz, strlen(allowed.text), 2), "%s", key->path);
+        cr_expect(lt(sz, strlen(allowed.text), sizeof allowed.text - 1), "%s is cut", key->path);
+        cr_expect(gt(sz, strlen(pcs_key_default(key).text), 0), "%s", key->path);
+    }
+    for (const struct pcs_costs_preset *p = pcs_costs_presets(); p->costs.preset; p++)
+        cr_expect(ne(ptr, strstr(text, p->costs.preset), NULL), "%s", p->costs.preset);
+}
+
+/* Whether a key applies is known when its row comes: no value of a row below changes it. */
+Test(keys, keys_stand_below_what_they_depend_on)
+{
+    const struct pcs_scenario first = {.name = NULL};
+
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        for (const struct pcs_key *below = key + 1; below->path; below++) {
+            struct pcs_scenario changed = first;
+            for (const struct pcs_name *name = below->names; name && name->name; name++) {
+                if (below->size > sizeof name->value) /* a number with a word for some values */
+                    continue;
+                pcs_key_set_integer(below, (uint64_t)name->value, &changed);
+                cr_expect(eq(int, pcs_scenario_meets(&changed, key->applies),
+                             pcs_scenario_meets(&first, key->applies)),
+                          "%s hangs on %s", key->path, below->path);
+            }
+        }
+    }
+}
+
+/* What the row of a kind sets is keys with good values. */
+Test(keys, kinds_set_keys)
+{
+    for (int kind = 0; kind < PCS_KINDS_N; kind++) {
+        const struct pcs_kind_row *row = pcs_kind_row((enum pcs_kind)kind);
+        char text[128], value[PCS_KIND_SETTING_SIZE];
+        int settings = 1, keys = 0;
+        for (const char *c = row->settings; *c; c++)
+            settings += *c == ';';
+        for (const struct pcs_key *key = pcs_keys(); key->path; key++)
+            keys += pcs_key_of_kind(key, (enum pcs_kind)kind, value);
+        cr_expect(eq(int, keys, settings), "%s: %s", row->name, row->settings);
+        snprintf(text, sizeof text, "ranks: 4\nsteps: 1000\ncollective: {kind: %s, bytes: 64%s}\n",
+                 row->name,
+                 row->start == PCS_START_GIVEN       ? ", arrivals: 1"
+                 : kind == PCS_KIND_HIERARCHICAL_SGD ? ", levels: 2x2/4x4"
+                                                     : "");
+        free(text_canonical(text, NULL));
+    }
+}

@@ -1,0 +1,26 @@
+# Whether a sweep runs what its author meant.
+pcs_add_python_test(overrides.py PARTS sweep scenario store SANITIZED)
+pcs_add_python_test(first_attempts.py PARTS sweep scenario SANITIZED_LONG)
+pcs_add_python_test(random_files.py PARTS sweep scenario SANITIZED_LONG CASES Few)
+pcs_add_python_test(random_files.py:long PARTS sweep scenario LONG TIMEOUT 1500 CASES Many)
+
+pcs_add_criterion_test(sweep.c PARTS sweep SANITIZED HELPERS scenario_file.c LIBS pcs_scenario)
+pcs_add_criterion_test(sweep_plan.c PARTS sweep SANITIZED
+  HELPERS scenario_file.c LIBS pcs_sweep pcs_built_in)
+
+pcs_add_script_test(sweep_files.sh PARTS sweep SANITIZED)
+pcs_add_script_test(sweep.sh PARTS sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(sweep_crash.sh PARTS sweep store TIMEOUT 300)
+pcs_add_script_test(sweep_disk.sh PARTS sweep store)
+pcs_add_script_test(sweep_ready.sh PARTS sweep)
+pcs_add_script_test(knee.sh PARTS sweep TIMEOUT 300)
+
+# These start their own sshd, munge and Slurm on the loopback interface.
+pcs_add_script_test(sweep_hosts.sh PARTS sweep CLUSTER TIMEOUT 300)
+pcs_add_script_test(sweep_slurm.sh PARTS sweep CLUSTER TIMEOUT 600)
+
+pcs_add_script_test(auto_schedule.sh PARTS store sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(changed_data.sh PARTS store sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(engines.sh PARTS store sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(old_sweeps.sh PARTS store report sweep SANITIZED TIMEOUT 300)
+pcs_add_script_test(sweep_options.sh PARTS store sweep SANITIZED TIMEOUT 300)

@@ -1,0 +1,15 @@
+# The Debian packages hold the program, its data, the manual and the library.
+# shellcheck source=tests/helpers/common.sh
+. "$PCS_SOURCE/tests/helpers/common.sh"
+
+here=$PWD
+(cd "$PCS_BUILD" && cpack -B "$here/package") > log 2>&1 || { fail "cpack"; tail log; }
+dpkg-deb --contents package/pcollsim_*.deb > contents || fail "no package"
+says contents ' \./usr/bin/pcollsim$'
+says contents ' \./usr/share/pcollsim/workloads/scenarios/microbench\.yaml$'
+for file in "$PCS_SOURCE"/docs/README.md "$PCS_SOURCE"/docs/*/*; do
+    says contents " \./usr/share/doc/pcollsim/${file#"$PCS_SOURCE/"}\$"
+done
+dpkg-deb --contents package/libpcoll-dev_*.deb > contents || fail "no package of the library"
+says contents ' \./usr/include/pcoll\.h$'
+exit "$failed"

@@ -70,6 +70,19 @@ Test(yaml, merges)
     expect_same("{<<: []}", "{}");
 }
 
+Test(yaml, a_merge_keeps_quotes)
+{
+    struct pcs_document document = {NULL};
+    struct pcs_error error;
+    const struct pcs_node *root =
+        pcs_document_parse(&document, "text", "<<: {quoted: 'null', plain: null}", &error);
+
+    cr_assert_not_null(root);
+    cr_expect_not(pcs_node_is_null(pcs_node_at(root, "quoted")));
+    cr_expect(pcs_node_is_null(pcs_node_at(root, "plain")));
+    pcs_document_fini(&document);
+}
+
 Test(yaml, refusals)
 {
     expect_outcome("[*a, &a 1]", "expected &a before it");

@@ -35,6 +35,12 @@ class Overrides(Case):
         self.assertIn("34 % more", self.text)
         self.assert_notices()
 
+    def test_a_varied_preset_decides_its_costs(self):
+        self.run_sweep(base={"workload": {"compute": "10ms"}}, set={"costs.call": "5ms"},
+                       vary={"costs": [{"preset": "ideal"}, {"progress": "own"}]})
+        self.assertEqual([round(1000 / float(rate)) for rate in self.column("throughput_job")],
+                         [10, 15])
+
     def test_an_axis_always_takes_effect(self):
         self.run_sweep(vary={"collective.bytes": ["100MiB", 64]}, zip={"collective": SECTIONS})
         self.assertEqual(self.column("bytes"), ["104857600"] * 2 + ["64"] * 2)

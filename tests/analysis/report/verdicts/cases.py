@@ -202,6 +202,12 @@ class Pairs(Sweeps):
     def test_equal_buckets_are_preferred(self):
         self.assertRegex(self.stored("other-buckets"), "^Keep sync.* 0.82 Speedup")
 
+    def test_a_plain_baseline_is_preferred_to_one_with_another_period(self):
+        self.sweep(JOB, axis([{"kind": "sync"}, {"kind": "sync", "every": 2},
+                              {"kind": "solo", "every": 4}]))
+        plain, _, solo = map(float, self.column("goodput"))
+        self.assert_near(self.column("speedup_goodput")[2], solo / plain)
+
     def test_only_barriers_everywhere_make_latency_the_basis(self):
         for values in [False, True], [True, False]:
             self.assertRegex(self.sweep(JOB, {"barrier": values, **KINDS}),

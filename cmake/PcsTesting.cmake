@@ -111,7 +111,7 @@ function(pcs_add_criterion_test test)
   target_compile_definitions(${target} PRIVATE
     PCS_SOURCE_DIR="${PROJECT_SOURCE_DIR}" PCS_BINARY_DIR="${PROJECT_BINARY_DIR}")
   target_link_libraries(${target} PRIVATE ${T_LIBS} PkgConfig::CRITERION pcs_sanitizer)
-  target_compile_options(${target} PRIVATE -Wall -Wextra)
+  target_compile_options(${target} PRIVATE -Wall -Wextra $<$<BOOL:${PCS_WERROR}>:-Werror>)
   # Criterion's macros take long to optimise, and only the searches through orders spend time in the
   # test's own code.
   if(NOT stem MATCHES "orders")
@@ -144,7 +144,7 @@ function(pcs_add_python_test test)
   cmake_parse_arguments(T "" "" "CASES" ${ARGN})
   pcs_parse_test(${test})
   pcs_add_test(${test} COMMAND "${PCS_PYTHON}" -B "${file}" ${T_CASES}
-    ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/helpers" ${T_UNPARSED_ARGUMENTS})
+    ENVIRONMENT "PYTHONPATH=${PCS_HELPERS}" ${T_UNPARSED_ARGUMENTS})
 endfunction()
 
 # pcs_add_script_test(TEST OPTION... [ARGUMENTS a...]) runs a Bash script in a scratch directory of
@@ -155,6 +155,5 @@ function(pcs_add_script_test test)
   set(work "${CMAKE_CURRENT_BINARY_DIR}/work/${stem}")
   file(MAKE_DIRECTORY "${work}")
   pcs_add_test(${test} ${T_UNPARSED_ARGUMENTS} PROPERTIES WORKING_DIRECTORY "${work}"
-    COMMAND bash -c [[. "$PCS_SOURCE/tests/helpers/failures.sh"$<SEMICOLON> . "$0" "$@"]]
-      "${file}" ${T_ARGUMENTS})
+    COMMAND bash "${PCS_HELPERS}/run_script.sh" "${file}" ${T_ARGUMENTS})
 endfunction()

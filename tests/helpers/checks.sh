@@ -9,6 +9,7 @@ failed=0
 fail() {
     echo "FAILED at $(failure_place): $*"
     show_output
+    failure_place >> "${failed_checks:-/dev/null}" # run_script.sh reads this file.
     failed=1
 }
 

@@ -55,6 +55,12 @@ class Case(unittest.TestCase):
         self.addCleanup(os.chdir, os.getcwd())
         os.chdir(directory.name)
 
+    def _formatMessage(self, msg, standardMsg):
+        """Shortens the lines of a failure, which can hold a whole page or picture."""
+        lines = super()._formatMessage(msg, standardMsg).splitlines()
+        return "\n".join(line if len(line) <= 2000 else f"{line[:1500]} [...] {line[-400:]}"
+                         for line in lines)
+
     def pcollsim(self, *arguments):
         result = subprocess.run([PCOLLSIM, *arguments], text=True, capture_output=True)
         self.assertEqual(result.returncode, 0, result.stderr)

@@ -1,4 +1,4 @@
-# CTest loads this before every script test, so that a failure tells where it happened.
+# run_script.sh loads this before every script test, so that a failure tells where it happened.
 
 # failure_place: the file and line of each call that led here, from the outermost one.
 failure_place() {

@@ -13,4 +13,18 @@ END
 says log '^FAILED at failing.sh:4 > tests/helpers/checks.sh:[0-9]+: no line of out matches: no such text'
 says log '^pcollsim [0-9]'
 says log '^FAILED at failing.sh:5: exit code 1 of: test -d missing'
+
+# ends_with CODE LINE: a test that consists of the line gets this exit code.
+ends_with() {
+    local code=0
+    { head -n 2 failing.sh && echo "$2"; } > line.sh
+    bash "$PCS_SOURCE/tests/helpers/run_script.sh" line.sh > log 2>&1 || code=$?
+    [ "$code" = "$1" ] || fail "'$2' gave the exit code $code"
+}
+ends_with 0 'echo FAILED'
+ends_with 77 'exit 77'
+for line in 'fail x' 'fail x; exit 0' 'fail x; exit 77' '(fail x)' 'fail x | cat' 'failed=1' \
+    'trap true EXIT; fail x' 'false; true' 'set +e; false'; do
+    ends_with 1 "$line"
+done
 exit "$failed"

@@ -1,4 +1,4 @@
-set(modules "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/helpers:${PROJECT_BINARY_DIR}/python")
+set(modules "PYTHONPATH=${PCS_HELPERS}:${PROJECT_BINARY_DIR}/python")
 pcs_add_python_test(behaviour.py PARTS docs policies ENVIRONMENT "${modules}")
 pcs_add_python_test(run_notebook.py PARTS docs policies python LONG TIMEOUT 300
   ENVIRONMENT "${modules}")

@@ -14,11 +14,12 @@ usage: ./bootstrap.sh demo | build | docs | wheel | test | lint | test-integrati
   docs          write the manual as a searchable site to build/site
   wheel         write a wheel with the program and the Python package to dist; needs micromamba,
                 mamba or conda
-  test          build, then test every feature of the simulator
+  test          build, then run a quick test of every feature of the simulator
   lint          run the linters and a shallow static analysis
   test-integration
-                run the commands of all releases, the quick tests under sanitizers, and one check
-                each with real MPIs, PyTorch and a browser; needs micromamba, mamba or conda
+                run the costly repetitions of those tests, the commands of all releases, the
+                sanitizers, and one check each with real MPIs, PyTorch and a browser; needs
+                micromamba, mamba or conda
   test-long     run the slow checks: sanitizers, the full static analysis, exhaustive searches, whole
                 experiments, real MPIs, a browser, pandas, and four versions of PyTorch. With
                 parts from tests/parts.txt, such as "report sweep", run only their checks
@@ -74,6 +75,42 @@ has() {
     command -v "$1" > /dev/null
 }
 
+# Reads the output of a command, with its exit code as the last line. It reports each quarter of a
+# build, and prints everything if the command failed or was cut off.
+summarize() {
+    log='' last='' next=25
+    while IFS= read -r line; do
+        log="$log$last${last:+
+}" last=$line
+        case $line in
+            '[ '[1-9][0-9]'%]'*)
+                percent=${line#??} && percent=${percent%%\%*}
+                if [ "$percent" -ge "$next" ]; then
+                    say "built $percent %"
+                    next=$((percent / 25 * 25 + 25))
+                fi
+                ;;
+        esac
+    done
+    [ "$last" != "exit code 0" ] || return 0
+    printf '%s%s\n' "$log" "$last" >&2
+    return 1
+}
+
+# briefly COMMAND... shows the command's messages only on a terminal, or after a failure.
+briefly() {
+    if [ -t 1 ]; then
+        "$@"
+    else
+        (
+            export NINJA_STATUS='[%p] ' # Make shows its progress in this form too.
+            code=0
+            "$@" 2>&1 || code=$?
+            printf '\nexit code %s\n' "$code"
+        ) | summarize
+    fi
+}
+
 is_installed() {
     [ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2> /dev/null)" = installed ]
 }
@@ -86,7 +123,7 @@ can_install() {
 
 apt_get() {
     set -- env DEBIAN_FRONTEND=noninteractive apt-get -q "$@"
-    if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
+    if [ "$(id -u)" = 0 ]; then briefly "$@"; else briefly sudo "$@"; fi
 }
 
 # install_packages LIST. If they cannot be installed, CMake decides whether the build can proceed.
@@ -145,7 +182,7 @@ configure() {
 build() {
     say "building the preset ${2:-$1}"
     configure "$1"
-    cmake --build --preset "${2:-$1}" -j "$(job_count)"
+    briefly cmake --build --preset "${2:-$1}" -j "$(job_count)"
 }
 
 # run_tests PRESET [OPTION]... One test more than there are cores uses the time in which others wait.

@@ -12,11 +12,12 @@ stand_in() {
     chmod +x "bin/$1"
 }
 
+# The stand-ins write their calls to descriptor 3, since bootstrap.sh hides their output.
 bootstrap() {
-    PCS_NO_INSTALL='' PATH=$PWD/bin "$PCS_SOURCE/bootstrap.sh" "$@" > out 2>&1 < /dev/null
+    PCS_NO_INSTALL='' PATH=$PWD/bin "$PCS_SOURCE/bootstrap.sh" "$@" > out 2>&1 3>&1 < /dev/null
 }
 
-for tool in apt-get cmake ctest make cc c++; do stand_in $tool "echo called $tool \"\$@\""; done
+for tool in apt-get cmake ctest make cc c++; do stand_in $tool "echo called $tool \"\$@\" >&3"; done
 stand_in dpkg-query 'exit 1'
 stand_in id 'echo 0'
 
@@ -43,7 +44,7 @@ stand_in ctest 'case "$*" in *ubsan*--show-only) echo "Total Tests: 0" ;; *) ech
 bootstrap test-long sparse mpi
 says out '^called ctest --preset release-long -L \^\(sparse\|mpi\)\$ '
 says out '^called apt-get .*install .*openmpi'
-! grep -E 'chromium|torch|clang|ubsan' out || fail "test-long prepares too much"
+! grep -E 'chromium|torch|clang|build --preset ubsan' out || fail "test-long prepares too much"
 ! bootstrap test-long sparse 'spar.*' || fail "an unknown part was accepted"
 says out "unknown part 'spar\.\*'; expected one of: algorithms "
 ! grep called out || fail "an unknown part was noticed too late"
@@ -62,6 +63,23 @@ bootstrap build
 says out 'continuing without these Debian packages: .*libgsl-dev'
 says out '^called cmake --build'
 ! grep 'called apt-get' out || fail "apt-get was called without the right to install"
+
+# Without a terminal, the messages of a tool appear only if it fails.
+(
+    trap 'cp kept/* bin' EXIT
+    mkdir kept && cp bin/{apt-get,cmake,id} kept
+    stand_in id 'echo 0'
+    stand_in apt-get 'echo Unpacking'
+    progress='printf "[%3d%%] Building\n" 1 24 25 26 80 99 100'
+    stand_in cmake "$progress"
+    bootstrap build
+    [ "$(sed -n 's/^bootstrap: built //p' out | xargs)" = '25 % 80 %' ] || fail 'wrong progress'
+    ! grep -v '^bootstrap: ' out || fail 'a tool was not quiet'
+    stand_in apt-get 'echo no mirror >&2; exit 100'
+    stand_in cmake "[ \$1 = --build ] || exit 0; $progress; printf 'a.c: error' >&2; exit 3"
+    ! bootstrap test || fail 'a failed build was ignored'
+    for line in 'no mirror' '.  1%. Building' 'a.c: error' 'exit code 3'; do says out "^$line$"; done
+)
 
 rm bin/apt-get bin/dpkg-query
 bootstrap build

@@ -24,8 +24,8 @@ find_program(PCS_PYTHON python3 HINTS /usr/bin DOC "The Python that runs the tes
 # The Criterion programs of the tests that have UBSAN_LONG.
 add_custom_target(ubsan_tests)
 
-# pcs_parse_test(TEST) sets the test's `name`, the full path of its `file`, a `stem` for the files
-# that belong to it, and the `target` of its program.
+# pcs_parse_test(TEST) sets the test's `name`, the full path of its `file`, and the `target` of its
+# program.
 function(pcs_parse_test test)
   string(REGEX REPLACE ":.*" "" file ${test})
   set(file "${CMAKE_CURRENT_SOURCE_DIR}/${file}")
@@ -38,30 +38,39 @@ function(pcs_parse_test test)
   string(REGEX REPLACE "[:/]" "_" stem ${stem})
   cmake_path(GET directory FILENAME target)
   string(APPEND target _${stem})
-  return(PROPAGATE name file stem target)
+  return(PROPAGATE name file target)
 endfunction()
 
 # pcs_add_test(TEST COMMAND c... PARTS p... OPTION...) adds a test to `./bootstrap.sh test`, unless
-# an option chooses another tier. With exit code 77, a test says that it cannot run here.
-# All functions below take the same options, before their own lists:
+# an option chooses another tier. The test has a working directory of its own, and says with exit
+# code 77 that it cannot run here. All functions below take these options before their own lists:
 #   LONG            It belongs to `test-long`.
 #   REAL            It is LONG, and starts real ranks with an MPI or with PyTorch.
-#   INTEGRATION     It is LONG, and also belongs to `test-integration`.
+#   INTEGRATION     It belongs to `test-integration` and to `test-long`.
+#   QUICK [a...]    It is INTEGRATION, and `test` runs a short form of it, the variant "quick", with
+#                   PCS_QUICK=1 and these further arguments.
 #   LINT, CLUSTER   It belongs to `lint` or to `test-cluster`.
 #   SANITIZED       It also runs under the sanitizers, in `test-integration`.
 #   SANITIZED_LONG  It also runs under the sanitizers, in `test-long`.
 #   UBSAN_LONG      Likewise, but without AddressSanitizer, under which SMPI is too slow.
+#   FAILS_ON r...   It fails if its output matches one of these regular expressions.
 #   TIMEOUT SECONDS, ENVIRONMENT NAME=VALUE..., and PROPERTIES NAME VALUE... for CTest.
 function(pcs_add_test test)
   cmake_parse_arguments(T "CLUSTER;INTEGRATION;LINT;LONG;REAL;SANITIZED;SANITIZED_LONG;UBSAN_LONG"
-    "TIMEOUT" "COMMAND;ENVIRONMENT;PARTS;PROPERTIES" TIMEOUT 120 ${ARGN})
+    "TIMEOUT" "COMMAND;ENVIRONMENT;FAILS_ON;PARTS;PROPERTIES;QUICK" TIMEOUT 120 ${ARGN})
   pcs_parse_test(${test})
   set(unknown ${T_PARTS} ${T_UNPARSED_ARGUMENTS})
   list(REMOVE_ITEM unknown ${PCS_PARTS})
   if(NOT T_PARTS OR unknown)
     message(FATAL_ERROR "The test ${name} needs PARTS from this list: ${PCS_PARTS}")
   endif()
-  if(T_INTEGRATION OR T_REAL)
+  if("QUICK" IN_LIST ARGN)
+    pcs_add_test(${test}:quick COMMAND ${T_COMMAND} ${T_QUICK} PARTS ${T_PARTS} TIMEOUT ${T_TIMEOUT}
+      ENVIRONMENT ${T_ENVIRONMENT} PCS_QUICK=1 PROPERTIES ${T_PROPERTIES}
+      FAILS_ON ${T_FAILS_ON})
+    set(T_INTEGRATION ON)
+  endif()
+  if(T_REAL AND NOT T_INTEGRATION)
     set(T_LONG ON)
   endif()
   set(labels ${T_PARTS})
@@ -74,9 +83,14 @@ function(pcs_add_test test)
 
   add_test(NAME ${name} COMMAND ${T_COMMAND})
   math(EXPR seconds "${T_TIMEOUT} * ${PCS_TIMEOUT_FACTOR}")
+  string(REGEX REPLACE "[:/]" "_" work ${test})
+  set(work "${CMAKE_CURRENT_BINARY_DIR}/work/${work}")
+  file(MAKE_DIRECTORY "${work}")
+  list(APPEND T_FAILS_ON ${PCS_SANITIZER_RE})
   # The cost starts long tests first, so that no core is idle at the end.
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${seconds} COST ${seconds}
-    FAIL_REGULAR_EXPRESSION "${PCS_SANITIZER_RE}" SKIP_RETURN_CODE 77 ${T_PROPERTIES})
+    FAIL_REGULAR_EXPRESSION "${T_FAILS_ON}" SKIP_RETURN_CODE 77 WORKING_DIRECTORY "${work}"
+    ${T_PROPERTIES})
   list(JOIN PCS_MPIS " " mpis)
   # A sanitizer's own exit code would be 1, which a script may expect from the command.
   set_property(TEST ${name} PROPERTY ENVIRONMENT
@@ -92,12 +106,11 @@ function(pcs_add_criterion_cases test)
   cmake_parse_arguments(T "" "CASES;OF" "" CASES "*" OF ${source} ${ARGN})
   pcs_parse_test(${T_OF})
   pcs_add_test(${test} COMMAND ${target} --jobs 1 --filter "${T_CASES}"
+    FAILS_ON ${PCS_SMPI_RE} "Tested: 0 "
     ENVIRONMENT "PCOLLSIM_DATA=${PROJECT_SOURCE_DIR}" ${T_UNPARSED_ARGUMENTS})
   if("UBSAN_LONG" IN_LIST ARGN)
     add_dependencies(ubsan_tests ${target})
   endif()
-  pcs_parse_test(${test})
-  set_property(TEST ${name} APPEND PROPERTY FAIL_REGULAR_EXPRESSION ${PCS_SMPI_RE} "Tested: 0 ")
 endfunction()
 
 # pcs_add_criterion_test(TEST OPTION... [CASES PATTERN] [SOURCES s...] [HELPERS h...] LIBS l...)
@@ -114,7 +127,7 @@ function(pcs_add_criterion_test test)
   target_compile_options(${target} PRIVATE -Wall -Wextra $<$<BOOL:${PCS_WERROR}>:-Werror>)
   # Criterion's macros take long to optimise, and only the searches through orders spend time in the
   # test's own code.
-  if(NOT stem MATCHES "orders")
+  if(NOT test MATCHES "orders")
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
   endif()
   if(PCS_SANITIZER MATCHES address)
@@ -143,17 +156,14 @@ endfunction()
 function(pcs_add_python_test test)
   cmake_parse_arguments(T "" "" "CASES" ${ARGN})
   pcs_parse_test(${test})
-  pcs_add_test(${test} COMMAND "${PCS_PYTHON}" -B "${file}" ${T_CASES}
+  pcs_add_test(${test} COMMAND "${PCS_PYTHON}" -B "${file}" ${T_CASES} FAILS_ON "Ran 0 tests"
     ENVIRONMENT "PYTHONPATH=${PCS_HELPERS}" ${T_UNPARSED_ARGUMENTS})
 endfunction()
 
-# pcs_add_script_test(TEST OPTION... [ARGUMENTS a...]) runs a Bash script in a scratch directory of
-# its own. Its failures print their file and line.
+# pcs_add_script_test(TEST OPTION... [ARGUMENTS a...]) runs a Bash script.
 function(pcs_add_script_test test)
   cmake_parse_arguments(T "" "" "ARGUMENTS" ${ARGN})
   pcs_parse_test(${test})
-  set(work "${CMAKE_CURRENT_BINARY_DIR}/work/${stem}")
-  file(MAKE_DIRECTORY "${work}")
-  pcs_add_test(${test} ${T_UNPARSED_ARGUMENTS} PROPERTIES WORKING_DIRECTORY "${work}"
+  pcs_add_test(${test} ${T_UNPARSED_ARGUMENTS}
     COMMAND bash "${PCS_HELPERS}/run_script.sh" "${file}" ${T_ARGUMENTS})
 endfunction()

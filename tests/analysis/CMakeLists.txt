@@ -8,12 +8,12 @@ pcs_add_criterion_test(confidence.c PARTS report SANITIZED SOURCES metrics.c LIB
 pcs_add_criterion_test(caveats.c PARTS report compare SANITIZED LIBS pcs_analysis)
 
 pcs_add_criterion_test(intervals.c PARTS report LONG TIMEOUT 300 LIBS pcs_analysis)
-pcs_add_python_test(step_time.py PARTS report)
+pcs_add_python_test(step_time.py PARTS report INTEGRATION)
 
 pcs_add_script_test(metrics.sh PARTS report SANITIZED TIMEOUT 600)
 pcs_add_script_test(outputs.sh PARTS workloads report SANITIZED TIMEOUT 600)
 pcs_add_python_test(columns.py PARTS report store SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(limiting_links.py PARTS machine report SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(messages.py PARTS machine report run SANITIZED_LONG TIMEOUT 600)
+pcs_add_python_test(messages.py PARTS machine report run SANITIZED_LONG QUICK TIMEOUT 600)
 pcs_add_python_test(timelines.py PARTS report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(window.py PARTS report SANITIZED_LONG TIMEOUT 600)

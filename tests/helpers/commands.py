@@ -11,6 +11,9 @@ from pathlib import Path
 PCOLLSIM = Path(os.environ["PCS_BUILD"], "pcollsim")
 SOURCE = Path(os.environ["PCS_SOURCE"])
 
+# Marks a case that the short form of its test leaves to test-integration.
+costly = unittest.skipIf("PCS_QUICK" in os.environ, "it runs in test-integration")
+
 
 def constant(value):
     return {"distribution": "constant", "value": value}

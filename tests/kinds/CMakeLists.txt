@@ -9,7 +9,7 @@ target_compile_options(stat_recursion PRIVATE -Wall -Wextra)
 target_link_libraries(stat_recursion PRIVATE pcoll_core pcs_workloads pcs_sanitizer m)
 pcs_add_script_test(recursion.sh PARTS algorithms LONG TIMEOUT 600)
 
-pcs_add_script_test(steps.sh PARTS algorithms)
+pcs_add_script_test(steps.sh PARTS algorithms INTEGRATION)
 
 pcs_add_script_test(buckets.sh PARTS algorithms TIMEOUT 300)
 pcs_add_script_test(model_sync.sh PARTS algorithms TIMEOUT 300)

@@ -7,8 +7,8 @@ add_executable(machine_at_once at_once.c)
 target_compile_definitions(machine_at_once PRIVATE PCS_BINARY_DIR="${PROJECT_BINARY_DIR}")
 target_link_libraries(machine_at_once PRIVATE pcs_simulate pcs_built_in pcs_warnings pcs_sanitizer)
 pcs_add_test(at_once.c PARTS machine SANITIZED COMMAND machine_at_once)
-pcs_add_criterion_test(agreement.c PARTS machine SANITIZED_LONG TIMEOUT 300 CASES agreement/chosen
-  HELPERS facts.c LIBS pcs_simulate pcs_built_in)
+pcs_add_criterion_test(agreement.c PARTS machine SANITIZED_LONG QUICK TIMEOUT 300
+  CASES agreement/chosen HELPERS facts.c LIBS pcs_simulate pcs_built_in)
 pcs_add_criterion_cases(agreement.c:long PARTS machine LONG SANITIZED_LONG TIMEOUT 300
   CASES "agreement/!(chosen)")
 pcs_add_criterion_test(sharing.c PARTS machine SANITIZED_LONG LIBS pcs_built_in GSL::gsl)

@@ -205,7 +205,8 @@ static double compare_chosen(const struct chosen *c)
 
 Test(agreement, chosen, .init = prepare)
 {
-    for (size_t i = 0; i < sizeof near / sizeof *near; i++)
+    const size_t stride = getenv("PCS_QUICK") ? 7 : 1;
+    for (size_t i = 0; i < sizeof near / sizeof *near; i += stride)
         if (near[i].ranks <= QUICK_RANKS || asked_for())
             cr_expect(compare_chosen(&near[i]) <= NEAR_S, "%d ranks, %s", near[i].ranks,
                       near[i].collective);

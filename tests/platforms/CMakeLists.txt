@@ -3,7 +3,10 @@ pcs_add_criterion_test(aries_ways.c PARTS platforms SANITIZED TIMEOUT 60 LIBS pc
 pcs_add_criterion_test(hostfile.c PARTS platforms SANITIZED TIMEOUT 60 LIBS pcs_platforms)
 
 pcs_add_ranks_test(bisection.c PARTS platforms SANITIZED)
-pcs_add_criterion_test(gpus.c PARTS platforms SANITIZED_LONG LIBS pcs_simulate pcs_built_in)
+pcs_add_criterion_test(gpus.c PARTS platforms SANITIZED_LONG
+  QUICK --filter
+  "gpus/!(every_rule*|uneven*)"
+  LIBS pcs_simulate pcs_built_in)
 pcs_add_criterion_test(node_limit.c PARTS platforms SANITIZED LIBS pcs_simulate pcs_built_in)
 
 pcs_add_script_test(platform.sh PARTS platforms)
@@ -27,4 +30,4 @@ target_link_libraries(pcollsim_with_torus PRIVATE pcs_compare pcs_sweep pcs_vali
 
 pcs_add_python_test(networks.py PARTS platforms)
 pcs_add_python_test(new_model.py PARTS platforms)
-pcs_add_python_test(reduce_cost.py PARTS platforms SANITIZED_LONG TIMEOUT 300)
+pcs_add_python_test(reduce_cost.py PARTS platforms SANITIZED_LONG QUICK TIMEOUT 300)

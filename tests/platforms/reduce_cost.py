@@ -4,7 +4,7 @@ import re
 import unittest
 from pathlib import Path
 
-from commands import SOURCE, Case, read
+from commands import SOURCE, Case, costly, read
 
 MEASURED = SOURCE / "tests/data/allreduce"
 TREE = {"preset": "edr-fat-tree", "ranks_per_node": 4}
@@ -32,6 +32,7 @@ class ReduceCost(Case):
         self.pcollsim("run", job, f"--set=costs.reduce={cost}ns", "-o", "run", "--force")
         return 1e6 * float(read("run/summary.csv")[0]["latency_mean_s"])
 
+    @costly
     def test_random_costs_are_recovered_whatever_the_job_studies(self):
         for seed in range(24):
             rng = random.Random(seed)
@@ -50,6 +51,7 @@ class ReduceCost(Case):
             self.assertIn("1.0 to 1.8" if size >= MIB else "0.7 to 2.4", self.text)
             self.assertIn("need not carry over", self.errors)
 
+    @costly
     def test_every_cpu_cluster_is_fitted_with_its_defaults(self):
         presets = [path.stem for path in (SOURCE / "platforms/specs").glob("*.yaml")
                    if "model: gpus" not in path.read_text()]

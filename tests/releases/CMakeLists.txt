@@ -17,8 +17,9 @@ pcs_add_script_test(scenarios.sh PARTS scenario SANITIZED)
 
 # Uses of a release that its frozen commands do not cover.
 pcs_add_python_test(uses/bare_times.py PARTS import SANITIZED)
-pcs_add_python_test(uses/data_directory.py PARTS report SANITIZED)
-pcs_add_python_test(uses/launcher.py PARTS run sweep SANITIZED TIMEOUT 300)
+pcs_add_python_test(uses/data_directory.py PARTS report SANITIZED INTEGRATION)
+pcs_add_python_test(uses/launcher.py PARTS run sweep SANITIZED QUICK -k a_sweep_asks_once
+  TIMEOUT 300)
 pcs_add_python_test(uses/moved_seeds.py PARTS scenario store SANITIZED)
 
 pcs_add_library_program(uses/embedded.c smpi)
@@ -26,4 +27,4 @@ add_executable(releases_embedded uses/embedded.c)
 target_compile_definitions(releases_embedded PRIVATE EMBEDDED)
 target_include_directories(releases_embedded PRIVATE "${PROJECT_SOURCE_DIR}/sim/bindings/mpi")
 target_link_libraries(releases_embedded PRIVATE pcoll-smpi SMPI::simgrid pcs_warnings pcs_sanitizer)
-pcs_add_script_test(uses/embedded.sh PARTS library)
+pcs_add_script_test(uses/embedded.sh PARTS library INTEGRATION)

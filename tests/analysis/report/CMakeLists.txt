@@ -17,7 +17,7 @@ pcs_add_python_test(long_names.py PARTS compare report SANITIZED_LONG TIMEOUT 60
 pcs_add_python_test(revisions.py PARTS report store sweep SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(assumptions.py PARTS report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(brief_reports.py PARTS report SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(settings.py PARTS report SANITIZED_LONG TIMEOUT 600)
+pcs_add_python_test(settings.py PARTS report SANITIZED_LONG QUICK TIMEOUT 600)
 pcs_add_python_test(wide.py PARTS report SANITIZED_LONG TIMEOUT 600)
 
 # A run that the built-in machine ends early does not release what its ranks have allocated.

@@ -3,7 +3,7 @@ import re
 import unittest
 from pathlib import Path
 
-from commands import Case, lognormal, read
+from commands import Case, costly, lognormal, read
 
 JOB = {"ranks": 4, "steps": 12, "collective": {"kind": "sync", "bytes": "64KiB", "sync_period": 4},
        "workload": {"compute": lognormal("10ms", 0.3)}}
@@ -115,6 +115,7 @@ class Numbers(Case):
 
 
 class Curves(Case):
+    @costly
     def test_kept_runs_give_one_curve_per_setting(self):
         scenario = {**JOB, "collective": {"kind": "sync", "sync_period": 4},
                     "train": {"model": "hyperplane", "dimensions": 4, "points": 64, "batch": 16}}
@@ -132,6 +133,7 @@ class Curves(Case):
         for name in "loss", "staleness-distribution":
             self.assertIn("ranks = 11", Path(f"plots/{name}.svg").read_text())
 
+    @costly
     def test_the_plots_of_a_run_name_it(self):
         self.sweep(JOB, KINDS, "--keep-runs")
         self.pcollsim("report", "sweep/runs", "--plots", "plots")

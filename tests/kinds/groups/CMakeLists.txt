@@ -4,8 +4,11 @@ pcs_add_criterion_test(orders.c PARTS groups orders LONG SANITIZED_LONG TIMEOUT 
   SOURCES world.c LIBS pcoll_core)
 pcs_add_criterion_test(mixing.c PARTS groups SANITIZED TIMEOUT 300
   HELPERS ranks.c shown.c LIBS pcoll_net pcs_built_in)
-pcs_add_criterion_test(closed_forms.c PARTS groups SANITIZED_LONG TIMEOUT 600
-  SOURCES gossip.c neighbours.c replicas.c training.c HELPERS run.c LIBS pcs_simulate pcs_built_in)
+pcs_add_criterion_test(closed_forms.c PARTS groups SANITIZED_LONG
+  QUICK --filter
+  "*/!(expected_step*)"
+  TIMEOUT 600 SOURCES gossip.c neighbours.c replicas.c training.c HELPERS run.c
+  LIBS pcs_simulate pcs_built_in)
 
 # The test against PyTorch reads the simulated weights, which no result file holds.
 add_executable(groups_training_data training_data.c)

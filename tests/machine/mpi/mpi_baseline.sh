@@ -16,7 +16,9 @@ if grep -q smpi/allreduce out; then fail "sync is not SMPI's allreduce"; fi
 call 0 run mpi.yaml --dry-run --set collective.schedule=auto --set collective.bytes=1MiB
 says out ' --cfg=smpi/allreduce:rab_rdb '
 
-for ranks in 1 2 3 12 16 33; do
+counts=(1 2 3 12 16 33)
+[ -z "${PCS_QUICK:-}" ] || counts=(3)
+for ranks in "${counts[@]}"; do
     for schedule in recursive-doubling rabenseifner ring; do
         echo "== $ranks $schedule"
         set="--set ranks=$ranks --set collective.schedule=$schedule"

@@ -4,7 +4,7 @@ import math
 import unittest
 from pathlib import Path
 
-from commands import SOURCE, lognormal
+from commands import SOURCE, costly, lognormal
 from tables import IDEAL, TableCase, slow_rank, stragglar, transpose
 
 SCHEDULES = "recursive-doubling", "ring", "rabenseifner", "swing", "two-level", "mixed-radix"
@@ -16,6 +16,7 @@ def job(ranks, size, **keys):
 
 
 class Algorithms(TableCase):
+    @costly
     def test_a_printed_schedule_gives_identical_results(self):
         scenario = {"steps": 4,
                     "platform": {"model": "fat-tree", "ranks_per_node": 3, "leaf_hosts": 4,
@@ -90,6 +91,7 @@ class Algorithms(TableCase):
                                    schedule_file=self.table(stragglar(8)))
             self.assertEqual(round(1e3 * (seconds - 1), 2), 141.76, machine)
 
+    @costly
     def test_the_generator_is_correct_for_every_power_of_two(self):
         for depth in range(1, 9):
             self.assertIn("correct allreduce",

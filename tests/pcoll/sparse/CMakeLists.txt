@@ -1,8 +1,11 @@
 pcs_add_criterion_test(sparse_select.c PARTS sparse SANITIZED
   HELPERS sparse_ranks.c LIBS pcoll_sparse m)
 
-pcs_add_ranks_test(sparse.c PARTS sparse SANITIZED_LONG HELPERS sparse_ranks.c LIBS pcoll_sparse)
+pcs_add_ranks_test(sparse.c PARTS sparse SANITIZED_LONG
+  QUICK --filter "sparse/!(*any_number*)"
+  HELPERS sparse_ranks.c LIBS pcoll_sparse)
 pcs_add_ranks_test(sparse_partial.c PARTS sparse SANITIZED_LONG
+  QUICK --filter "*/late_rank*"
   HELPERS sparse_ranks.c LIBS pcoll_sparse)
 pcs_add_ranks_test(sparse_indices.c PARTS sparse LONG SANITIZED_LONG
   HELPERS sparse_ranks.c LIBS pcoll_sparse)

@@ -242,7 +242,8 @@ static void some_checks(void *argument, struct pcoll_host *host)
 Test(sparse, sums_and_conserves)
 {
     static const int counts[] = {1, 2, 3, 5, 7, 8, 12, 16, 33};
-    for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
+    const size_t counts_n = getenv("PCS_QUICK") ? 4 : sizeof counts / sizeof *counts;
+    for (size_t i = 0; i < counts_n; i++)
         ranks_run(counts[i], all_checks, NULL);
 }
 

@@ -9,7 +9,7 @@ pcs_add_script_test(platform_load.sh PARTS platforms LONG UBSAN_LONG TIMEOUT 300
 pcs_add_script_test(user_files.sh PARTS platforms SANITIZED
   PROPERTIES ENVIRONMENT_MODIFICATION "ASAN_OPTIONS=string_append::handle_segv=0")
 
-pcs_add_criterion_test(network.c PARTS platforms UBSAN_LONG TIMEOUT 300
+pcs_add_criterion_test(network.c PARTS platforms UBSAN_LONG INTEGRATION TIMEOUT 300
   HELPERS smpi_world.c LIBS pcs_platforms SMPI::simgrid)
 pcs_add_script_test(platform_library.sh PARTS platforms LONG UBSAN_LONG)
 pcs_add_script_test(scale.sh PARTS platforms SANITIZED)
@@ -21,4 +21,4 @@ add_executable(write_platform write_platform.c)
 target_link_libraries(write_platform PRIVATE pcs_platforms pcs_warnings pcs_sanitizer)
 pcs_add_script_test(platforms.sh PARTS platforms)
 
-pcs_add_script_test(describe.sh PARTS platforms)
+pcs_add_script_test(describe.sh PARTS platforms INTEGRATION)

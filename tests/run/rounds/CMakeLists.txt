@@ -1,4 +1,4 @@
-pcs_add_criterion_test(agreement.c PARTS rounds TIMEOUT 900
+pcs_add_criterion_test(agreement.c PARTS rounds INTEGRATION TIMEOUT 900
   SOURCES jobs.c LIBS pcs_simulate pcs_built_in)
 pcs_add_criterion_test(model.c PARTS rounds SANITIZED TIMEOUT 600
   SOURCES rows.c jobs.c LIBS pcs_simulate pcs_built_in)

@@ -16,13 +16,14 @@ pcs_add_script_test(user_files.sh PARTS store run sweep SANITIZED TIMEOUT 300)
 
 # A sanitizer has an allocator of its own.
 if(NOT PCS_SANITIZER)
-  pcs_add_python_test(failed_allocations.py PARTS store compare import report workloads
+  pcs_add_python_test(failed_allocations.py PARTS store compare import report workloads INTEGRATION
     CASES late_timer blocking model_notes sweep_page)
+  pcs_add_python_test(failed_allocations.py:quick PARTS store import CASES late_timer)
   pcs_add_python_test(failed_allocations.py:long
     PARTS store compare import report run sweep workloads LONG TIMEOUT 600)
 endif()
 
-pcs_add_criterion_test(properties.c PARTS store scenario run report machine SANITIZED_LONG
+pcs_add_criterion_test(properties.c PARTS store scenario run report machine SANITIZED_LONG QUICK
   CASES "hundreds/*" SOURCES random_scenario.c HELPERS facts.c scenario_file.c
   LIBS pcs_simulate pcs_built_in)
 pcs_add_criterion_cases(properties.c:long PARTS store scenario run report machine LONG TIMEOUT 1800

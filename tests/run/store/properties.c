@@ -320,9 +320,10 @@ Test(hundreds, cover_every_kind, .init = folder_enter, .fini = folder_leave)
     const char *chosen = getenv("PCS_SEED");
     const unsigned seed = chosen ? (unsigned)strtoul(chosen, NULL, 10) : 1;
     struct pcs_dictionary drawn = {0};
+    const bool is_quick = getenv("PCS_QUICK") != NULL;
 
-    check_seeds(seed, chosen ? seed : 300, &drawn);
-    if (!chosen)
+    check_seeds(seed, chosen ? seed : is_quick ? 30 : 300, &drawn);
+    if (!chosen && !is_quick)
         expect_drawn(&drawn, pcs_key_find("collective.kind"));
     pcs_dictionary_fini(&drawn);
 }

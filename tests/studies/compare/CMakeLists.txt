@@ -5,14 +5,16 @@ pcs_add_criterion_test(statistics.c PARTS compare LONG SANITIZED_LONG TIMEOUT 60
 pcs_add_criterion_test(culprits.c PARTS compare LONG SANITIZED_LONG TIMEOUT 600
   SOURCES random_jobs.c LIBS pcs_compare pcs_built_in)
 pcs_add_script_test(cases.sh PARTS compare LONG SANITIZED_LONG TIMEOUT 900)
-pcs_add_script_test(options.sh PARTS compare SANITIZED TIMEOUT 600)
+pcs_add_script_test(options.sh PARTS compare SANITIZED INTEGRATION TIMEOUT 600)
 pcs_add_script_test(long_log.sh PARTS compare LONG SANITIZED_LONG)
-pcs_add_script_test(trace_copies.sh PARTS compare workloads SANITIZED TIMEOUT 300)
+pcs_add_script_test(trace_copies.sh PARTS compare workloads SANITIZED INTEGRATION TIMEOUT 300)
 pcs_add_criterion_test(trace_copies.c PARTS compare workloads SANITIZED
   LIBS pcs_compare pcs_built_in)
 
-foreach(name advised_line equal_work input_notes loop_collectives recorded_jobs recorded_network
-             slow_ranks)
+foreach(name advised_line loop_collectives slow_ranks)
+  pcs_add_python_test(${name}.py PARTS compare import SANITIZED_LONG QUICK TIMEOUT 300)
+endforeach()
+foreach(name equal_work input_notes recorded_jobs recorded_network)
   pcs_add_python_test(${name}.py PARTS compare import SANITIZED_LONG TIMEOUT 300)
 endforeach()
 

@@ -56,6 +56,7 @@ class Line(Case):
 
 
 class Stalls(Case):
+    @commands.costly
     def test_recorded_positions_decide(self):
         gains = {}
         for inside in False, True:

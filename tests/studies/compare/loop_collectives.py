@@ -94,6 +94,7 @@ class Loop(Case):
                      "--rules", "solo")
         self.assertAlmostEqual(self.figure("solo"), 0, delta=0.01)
 
+    @commands.costly
     def test_a_large_job_stays_on_the_rounds_machine(self):
         job = ["--ranks", 1024, "--seeds", 1, "--rules", "quorum 80%, local-sgd"]
         self.compare(write_loop("free", TIMES), *job)

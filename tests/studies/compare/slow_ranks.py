@@ -3,6 +3,7 @@ import random
 import unittest
 from pathlib import Path
 
+from commands import costly
 from recordings import Case, draw_times, write_log, write_recording
 
 
@@ -104,6 +105,7 @@ class Answers(Case):
 class Scaling(Case):
     """Each of 16 nodes stalls for 1 s in 2 % of the steps."""
 
+    @costly
     def test_few_nodes_cannot_tell_their_stalls_from_those_of_the_job(self):
         draws = random.Random(3)
         stalls = [[draws.random() < 0.02 for _ in range(16)] for _ in range(600)]
@@ -120,6 +122,7 @@ class Scaling(Case):
             self.assertEqual("If each node stalls on its own" in self.text, nodes < 4)
             self.assertEqual("few-nodes" in self.rows["sync"]["caveats"], nodes < 4)
 
+    @costly
     def test_without_common_stalls_the_note_follows_the_table(self):
         self.compare(write_log("steps.csv", draw_times(8, 480, 0.5, 0.01)), "--ranks", 64)
         self.assertRegex(self.text, "wait for .* With 1 measured node")

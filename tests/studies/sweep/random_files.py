@@ -191,7 +191,11 @@ class Check(commands.Case):
 
 class Few(Check):
     def test_sweeps(self):
-        self.check_all(range(150))
+        self.check_all(range(20))
+
+    @commands.costly
+    def test_further_sweeps(self):
+        self.check_all(range(20, 150))
 
 
 class Many(Check):

@@ -1,13 +1,15 @@
-pcs_add_criterion_test(cells.c PARTS import SANITIZED SOURCES statistics.c LIBS pcs_workloads)
+pcs_add_criterion_test(cells.c PARTS import SANITIZED
+  QUICK --filter "*/!(at_most_one*)"
+  SOURCES statistics.c LIBS pcs_workloads)
 
 pcs_add_python_test(evidence.py PARTS import SANITIZED TIMEOUT 200)
 pcs_add_python_test(forms.py PARTS import SANITIZED TIMEOUT 200)
 pcs_add_python_test(logs.py PARTS import SANITIZED TIMEOUT 200)
-pcs_add_python_test(misleading.py PARTS import SANITIZED TIMEOUT 200)
+pcs_add_python_test(misleading.py PARTS import SANITIZED QUICK TIMEOUT 200)
 pcs_add_python_test(profiles.py PARTS import SANITIZED TIMEOUT 200)
 pcs_add_python_test(random_evidence.py PARTS import LONG SANITIZED_LONG TIMEOUT 200)
 pcs_add_python_test(random_forms.py PARTS import LONG SANITIZED_LONG TIMEOUT 200)
 
-pcs_add_script_test(earlier_readings.sh PARTS import SANITIZED)
+pcs_add_script_test(earlier_readings.sh PARTS import SANITIZED INTEGRATION)
 
 pcs_add_script_test(import.sh PARTS import SANITIZED)

@@ -6,6 +6,7 @@ import random
 import re
 import unittest
 
+from commands import costly
 from evidence import compare
 from importing import DATA, ImportCase, make_job, own_times, pcollsim, read_trace, write
 
@@ -106,6 +107,7 @@ def draw_log(seed, timers, period=1, has_barrier=False, slow=None):
     return write("log.csv", "\n".join(lines) + "\n"), truth
 
 
+@costly
 class RandomJobs(ImportCase):
     def check(self, may_refuse=False, warns=False, period=1, has_barrier=False, slow=None,
               **timers):

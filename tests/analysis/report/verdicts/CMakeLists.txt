@@ -3,14 +3,14 @@ function(add_verdict_test file cases)
   pcs_add_python_test(${file}:${cases} PARTS report ${ARGN} TIMEOUT 3000 CASES ${cases})
 endfunction()
 
-add_verdict_test(cases.py Metrics SANITIZED_LONG)
-add_verdict_test(cases.py Length SANITIZED_LONG)
+add_verdict_test(cases.py Metrics SANITIZED_LONG QUICK)
+add_verdict_test(cases.py Length SANITIZED_LONG QUICK)
 add_verdict_test(cases.py Pairs SANITIZED)
 add_verdict_test(cases.py Release store sweep SANITIZED)
 
-# A property runs on a few cases in the test command, and on further ones in test-long.
+# A property runs on a few cases in CI, and on further ones in test-long.
 function(add_property_test cases few many)
-  add_verdict_test(properties.py ${cases} ${ARGN} SANITIZED_LONG
+  add_verdict_test(properties.py ${cases} ${ARGN} SANITIZED_LONG QUICK
     ENVIRONMENT PCS_VERDICTS_CASES=${few})
   pcs_add_python_test(properties.py:${cases}_long PARTS report ${ARGN} LONG TIMEOUT 3000
     ENVIRONMENT PCS_VERDICTS_CASES=${many} PCS_VERDICTS_SEED=100 CASES ${cases})

@@ -6,7 +6,7 @@ import shutil
 import unittest
 from pathlib import Path
 
-from commands import Case, constant, first_paragraph, one_line, read
+from commands import Case, constant, costly, first_paragraph, one_line, read
 from workloads import added, axis, model, stalls, usual
 
 HERE = Path(__file__).resolve().parent
@@ -60,6 +60,7 @@ class Metrics(Sweeps):
                          if float(row["loss"]) <= 1.2)
             self.assertEqual(run["time_to_target_s"], first["time_s"])
 
+    @costly
     def test_a_loss_that_only_dips_below_the_target_has_missed_it(self):
         self.assertRegex(self.stored("diverging"), "^Cannot tell.* 7 of 8 runs missed")
         self.assertEqual({run["time_to_target_s"] for run in read("sweep/results.csv")
@@ -90,6 +91,7 @@ class Metrics(Sweeps):
         self.assertIn("1.13 1.11 to 1.16", self.stored("pooling", *ROUNDS))
         self.assert_near(self.column("goodput")[0], 61.4, 0.01)
 
+    @costly
     def test_another_warm_up_gives_the_goodput_of_a_run_with_it(self):
         rng = random.Random(1)
         for limit in ["auto", "0.11s", "0.2s"] * 6:
@@ -164,6 +166,7 @@ class Length(Sweeps):
         self.assertNotIn("Caveat", self.pcollsim("sweep", "equal.yaml", "-o", "sweep"))
         self.assert_near(self.column("speedup_goodput")[1], 1.97, 0.02)
 
+    @costly
     def test_the_search_for_a_compute_limit(self):
         """Even in 1,000 steps, the slow search takes a fifth of the speedup."""
         self.assertIn("Set warmup: 50", self.stored("drop-compute", "--keep-runs"))

@@ -13,7 +13,7 @@ from commands import Case, first_paragraph, one_line, read
 from studies import buckets, partial_rule, random_study, random_workload, shuffled, some
 
 FIRST = int(os.environ.get("PCS_VERDICTS_SEED", 1))
-CASES = int(os.environ.get("PCS_VERDICTS_CASES", 24))
+CASES = int(os.environ.get("PCS_VERDICTS_CASES", 24)) // (8 if "PCS_QUICK" in os.environ else 1)
 
 
 def headline(text):

@@ -57,6 +57,17 @@ static void work(struct sequence *s)
         usleep((unsigned)draw(&s->own, 500));
 }
 
+static const char *draw_schedule(uint64_t *state)
+{
+    static const char *const names[] = {"auto",  "recursive-doubling", "ring",       "rabenseifner",
+                                        "swing", "two-level",          "mixed-radix"};
+    int names_n = sizeof names / sizeof *names;
+#ifdef SMPI_H
+    names_n -= 2; /* These count a node's ranks, which deadlocks while another vector is open. */
+#endif
+    return names[draw(state, names_n)];
+}
+
 static struct pcoll_options draw_options(uint64_t *state, int ranks, bool may_skip)
 {
     struct pcoll_options o = {.kind = (enum pcoll_kind)draw(state, 5), .late = PCOLL_KEEP_LATE};
@@ -78,6 +89,7 @@ static struct pcoll_options draw_options(uint64_t *state, int ranks, bool may_sk
     o.sync_period = one_in(state, 4) ? 2 + (uint32_t)draw(state, 3) : 0;
     o.buckets = one_in(state, 2) ? 1 : 1 + draw(state, BUCKETS);
     o.timeout_s = one_in(state, 4) ? 3600 : 0;
+    o.schedule = draw_schedule(state);
     return o;
 }
 

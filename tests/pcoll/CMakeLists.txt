@@ -1,3 +1,5 @@
+pcs_add_criterion_test(solo_majority.c PARTS algorithms SANITIZED
+  HELPERS run.c LIBS pcs_simulate pcs_built_in)
 pcs_add_criterion_test(draws.c PARTS algorithms SANITIZED LIBS pcoll_core pcs_workloads)
 pcs_add_criterion_test(orders.c PARTS orders SANITIZED_LONG
   QUICK --filter

@@ -29,6 +29,7 @@ bool pcs_report_has_mistake(const struct pcs_report *report, const struct pcs_re
 {
     return has_remark(report, group, PCS_REMARK_NO_COMPUTE) ||
            has_remark(report, group, PCS_REMARK_REFUSED_CALLS) ||
+           has_remark(report, group, PCS_REMARK_UNCLEAR_LOOP) ||
            has_remark(report, group, PCS_REMARK_IGNORES_NEXT);
 }
 

@@ -201,6 +201,15 @@ int pcs_report_identify_recordings(struct pcs_report *report)
 
 /* ---- notes ----------------------------------------------------------------------------------- */
 
+static bool has_all_loops(const struct pcs_report *report, const struct pcs_run_recording *own)
+{
+    int n = 0;
+
+    for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++)
+        n += run->recording && strcmp(run->recording->opening, own->opening) == 0;
+    return n >= own->loops_n;
+}
+
 static void note_remark(const struct pcs_report *report, enum pcs_program_remark remark,
                         struct pcs_words *notes)
 {
@@ -209,7 +218,10 @@ static void note_remark(const struct pcs_report *report, enum pcs_program_remark
     int n = 0;
 
     for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
-        if (pcs_run_has_remark(run, remark) && (n++ == 0 || strverscmp(run->path, first->path) < 0))
+        if (!pcs_run_has_remark(run, remark) ||
+            (remark == PCS_REMARK_OTHER_LOOPS && has_all_loops(report, run->recording)))
+            continue;
+        if (n++ == 0 || strverscmp(run->path, first->path) < 0)
             first = run;
     }
     if (n > 1)

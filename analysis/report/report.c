@@ -39,7 +39,13 @@ int pcs_report_add(struct pcs_report *report, const char *path, struct pcs_error
     const int is_joined = pcs_launch_is_joined(&report->launches, path);
     if (is_joined != 0)
         return is_joined < 0 ? pcs_error_set(error, "out of memory") : 0;
-    return pcs_runs_read_recording(path, &report->launches, &report->runs, &report->runs_n, error);
+    do {
+        report->launches.has_more_loops = false;
+        if (pcs_runs_read_recording(path, &report->launches, &report->runs, &report->runs_n,
+                                    error) < 0)
+            return -1;
+    } while (report->launches.has_more_loops);
+    return 0;
 }
 
 static const char *options_of(const struct pcs_run *run)

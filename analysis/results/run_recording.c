@@ -171,6 +171,8 @@ static int describe(struct pcs_run *run, const struct pcs_import_result *read,
     const char *launch = pcs_yaml_text(manifest, "launch", "");
     snprintf(run->recording->launch, sizeof run->recording->launch, "%.*s",
              (int)strcspn(launch, "/"), launch);
+    snprintf(run->recording->opening, sizeof run->recording->opening, "%s", launch);
+    run->recording->loops_n = read->program.loops_n;
     summary->run_id = id ? run->run_id : "unknown";
     summary->name = pcs_yaml_text(&run->scenario, "name", "");
     summary->kind = pcs_yaml_text(&run->scenario, "collective.kind", "");

@@ -22,6 +22,8 @@ struct pcs_run_recording {
     struct pcs_rule rule;
     char platform_digest[PCS_DIGEST_SIZE]; /**< "" for a real run */
     char launch[32];                       /**< of the program; "" if it is unknown */
+    char opening[64];                      /**< identifies the vectors that were open together */
+    int loops_n;                           /**< that used these vectors; 0 for a lone vector */
     struct pcs_string remarks[PCS_REMARKS];
 
     /* A report fills the rest: see analysis/report/own_times.h. */

@@ -28,3 +28,9 @@ target_compile_definitions(releases_embedded PRIVATE EMBEDDED)
 target_include_directories(releases_embedded PRIVATE "${PROJECT_SOURCE_DIR}/sim/bindings/mpi")
 target_link_libraries(releases_embedded PRIVATE pcoll-smpi SMPI::simgrid pcs_warnings pcs_sanitizer)
 pcs_add_script_test(uses/embedded.sh PARTS library INTEGRATION)
+
+pcs_add_library_program(uses/scripted.c smpi)
+pcs_add_python_test(uses/loops.py PARTS library report compare import QUICK -k rules_in_turn
+  CASES Examples FewPrograms)
+pcs_add_python_test(uses/loops.py:long PARTS library report import LONG TIMEOUT 900
+  CASES ManyPrograms)

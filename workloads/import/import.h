@@ -96,9 +96,12 @@ enum pcs_program_remark {
     PCS_REMARK_NO_COMPUTE,
     PCS_REMARK_REFUSED_CALLS,
     PCS_REMARK_IGNORES_NEXT,
+    PCS_REMARK_UNCLEAR_LOOP,
     PCS_REMARK_WAITS_LATER,
-    PCS_REMARK_MERGED_VECTORS, /**< this and the next point to no mistake */
+    PCS_REMARK_OTHER_LOOPS,
+    PCS_REMARK_MERGED_VECTORS, /**< this and the following point to no mistake */
     PCS_REMARK_OTHER_VECTORS,
+    PCS_REMARK_OUTSIDE_VECTORS,
     PCS_REMARKS
 };
 
@@ -110,6 +113,7 @@ struct pcs_recorded_program {
     struct pcs_string leader; /**< the directory of the one that defines the rule and the steps */
     int step_vectors;         /**< that are called in every step, under any rule */
     uint64_t step_bytes;      /**< of these */
+    int loops_n;              /**< that used the vectors; the result is one of them */
 };
 
 struct pcs_import_result {
@@ -172,6 +176,12 @@ struct pcs_import_result {
 int pcs_import(const struct pcs_import_options *options, int files_n, char *const *files,
                struct pcs_import_result *result, struct pcs_error *error);
 void pcs_import_result_fini(struct pcs_import_result *result);
+
+/** @return whether the times of a recording are not those of one whole loop; a warning says why */
+static inline bool pcs_import_has_unclear_loop(const struct pcs_import_result *result)
+{
+    return result->program.remarks[PCS_REMARK_UNCLEAR_LOOP].length > 0;
+}
 
 /** @return whether @p list is valid as `only_ranks` */
 bool pcs_import_is_rank_list(const char *list);

@@ -129,6 +129,7 @@ static int read_real_run(struct pcs_question *q, const char *directory)
                                  .ranks = result.table->ranks,
                                  .step_s = result.step_s,
                                  .on_time = result.on_time,
+                                 .is_unclear = pcs_import_has_unclear_loop(&result),
                                  .loop = pcs_loop_outline_of(&result)};
     snprintf(run->rule, sizeof run->rule, "%s", result.rule);
     if (result.source != PCS_SOURCE_RECORDING || !(result.step_s > 0))

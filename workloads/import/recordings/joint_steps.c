@@ -9,14 +9,6 @@
 /* Sums of the same nanoseconds differ by less than this. */
 #define ROUNDING_S 1e-7
 
-struct pcs_joint_step {
-    double post_s, block_s, end_s; /* the moments of the first post, the first wait and the end */
-    double leader_block_s;
-    double waits_s, longest_wait_s;
-    double barrier_s; /* the waiting in other vectors that wait for all ranks */
-    bool has_barrier;
-};
-
 struct pcs_joint_bucket {
     uint64_t elements;
     double lead_s; /* the mean time from its post to the leader's wait */
@@ -46,11 +38,6 @@ static bool is_last_of_rank(const struct cursor *at)
     return at->next == at->vector->calls_n || at->call[1].rank != at->call->rank;
 }
 
-static struct pcs_joint_step *steps_of(const struct pcs_joint_steps *joint, int rank)
-{
-    return joint->steps + joint->firsts[rank];
-}
-
 int pcs_joint_steps_init(struct pcs_joint_steps *joint, struct pcs_import_result *leader)
 {
     *joint = (struct pcs_joint_steps){.leader = leader,
@@ -65,7 +52,7 @@ int pcs_joint_steps_init(struct pcs_joint_steps *joint, struct pcs_import_result
         joint->steps[at.next - 1] = (struct pcs_joint_step){
             .post_s = INFINITY, .block_s = INFINITY, .leader_block_s = at.end_s - at.call->wait_s};
     }
-    return pcs_joint_steps_merge(joint, leader);
+    return 0;
 }
 
 void pcs_joint_steps_fini(struct pcs_joint_steps *joint)
@@ -86,7 +73,7 @@ bool pcs_joint_steps_fit(const struct pcs_joint_steps *joint,
     int ranks = 0;
 
     for (struct cursor at = {.vector = vector}; advance(&at);) {
-        const struct pcs_joint_step *steps = steps_of(joint, at.call->rank);
+        const struct pcs_joint_step *steps = pcs_joint_steps_of(joint, at.call->rank);
         const size_t n = joint->counts[at.call->rank], slack = is_whole ? MAX(n / 2, 1) : 1;
         if ((at.row + slack < n && at.end_s > steps[at.row + slack].end_s + ROUNDING_S) ||
             (at.row >= slack && at.row < n && at.end_s < steps[at.row - slack].post_s - ROUNDING_S))
@@ -128,14 +115,14 @@ int pcs_joint_steps_merge(struct pcs_joint_steps *joint, const struct pcs_import
             continue;
         if (is_last_of_rank(&at))
             joint->counts[call->rank] = at.row + 1;
-        struct pcs_joint_step *step = &steps_of(joint, call->rank)[at.row];
+        struct pcs_joint_step *step = &pcs_joint_steps_of(joint, call->rank)[at.row];
         const double block_s = at.end_s - call->wait_s;
         const double post_s = block_s - (call->compute_s - call->first_bucket_s);
         step->post_s = fmin(step->post_s, post_s);
         step->block_s = fmin(step->block_s, block_s);
         step->end_s = fmax(step->end_s, at.end_s);
         add_wait(step, call->wait_s);
-        if (at.row > 0) {
+        if (at.row > 0 && step->turn_s == 0) {
             lead_s += step->leader_block_s - post_s;
             span_s += vector->backward_share * call->compute_s;
             n++;
@@ -144,44 +131,74 @@ int pcs_joint_steps_merge(struct pcs_joint_steps *joint, const struct pcs_import
     return add_buckets(joint, vector, lead_s / fmax(n, 1), span_s / fmax(n, 1));
 }
 
-uint32_t pcs_joint_steps_add_waits(struct pcs_joint_steps *joint,
-                                   const struct pcs_import_result *vector)
+struct pcs_joint_waits pcs_joint_steps_add_waits(struct pcs_joint_steps *joint,
+                                                 const struct pcs_vector_use *vector)
 {
-    uint32_t steps_n = 0;
-    size_t t = 0;
+    struct pcs_joint_waits added = {0};
 
-    for (struct cursor at = {.vector = vector}; advance(&at);) {
-        struct pcs_joint_step *steps = steps_of(joint, at.call->rank);
-        const size_t n = joint->counts[at.call->rank], previous = at.row > 0 ? t : 0;
-        for (t = previous; t < n && steps[t].end_s + ROUNDING_S < at.end_s;)
-            t++;
-        if (t == n)
-            continue;
-        add_wait(&steps[t], at.call->wait_s);
-        steps_n += at.call->rank == 0 && t > previous;
-        if (!*vector->rule) {
-            steps[t].barrier_s += at.call->wait_s;
-            steps[t].has_barrier = joint->has_barriers = true;
+    for (int rank = 0; rank < vector->ranks_n; rank++) {
+        struct pcs_joint_step *steps = pcs_joint_steps_of(joint, rank);
+        const struct pcs_rank_use use = vector->ranks[rank];
+        for (size_t t = 0, i = 0; t < joint->counts[rank]; t++) {
+            if (steps[t].turn_s > 0)
+                i = MAX(i, pcs_rank_use_count_before(use, steps[t].turn_s));
+            const size_t first = i;
+            for (; i < use.n && use.calls[i].end_s <= steps[t].end_s + ROUNDING_S; i++) {
+                add_wait(&steps[t], use.calls[i].wait_s);
+                if (!*vector->rule) {
+                    steps[t].barrier_s += use.calls[i].wait_s;
+                    steps[t].has_barrier = joint->has_barriers = true;
+                }
+            }
+            if (t > 0 && steps[t].turn_s == 0) {
+                added.calls += i - first;
+                added.steps += rank == 0 && i > first;
+            }
         }
     }
-    return steps_n;
+    return added;
 }
 
 /* ---- the result ------------------------------------------------------------------------------ */
 
 /* Waits that exceed their step have overlapped, in several threads. */
+static double wait_in(const struct pcs_joint_step *step, double length_s)
+{
+    const bool overlap = step->waits_s > length_s + ROUNDING_S;
+
+    return fmin(overlap ? step->longest_wait_s : step->waits_s, length_s);
+}
+
+static double mean_own_time(const struct pcs_joint_step *steps, size_t steps_n)
+{
+    double sum_s = 0, n = 0;
+
+    for (size_t t = 1; t < steps_n; t++) {
+        const double length_s = steps[t].end_s - steps[t - 1].end_s;
+        if (steps[t].turn_s == 0) {
+            sum_s += length_s - wait_in(&steps[t], length_s);
+            n++;
+        }
+    }
+    return sum_s / fmax(n, 1);
+}
+
+/* Rests and barriers between loops hide the own time of a turn's first step, so it gets the mean.
+ */
 static void replace_calls(struct pcs_joint_steps *joint)
 {
     struct pcs_import_result *leader = joint->leader;
 
     leader->calls_n = 0;
     for (int rank = 0; rank < leader->job_ranks; rank++) {
-        const struct pcs_joint_step *steps = steps_of(joint, rank);
+        const struct pcs_joint_step *steps = pcs_joint_steps_of(joint, rank);
+        const double own_s = mean_own_time(steps, joint->counts[rank]);
         for (size_t t = 0; t < joint->counts[rank]; t++) {
             struct pcs_recorded_call call = leader->calls[joint->firsts[rank] + t];
-            const double length_s = steps[t].end_s - (t > 0 ? steps[t - 1].end_s : 0);
-            const bool overlap = steps[t].waits_s > length_s + ROUNDING_S;
-            call.wait_s = fmin(overlap ? steps[t].longest_wait_s : steps[t].waits_s, length_s);
+            const double length_s =
+                steps[t].end_s - (t > 0 ? steps[t - 1].end_s : 0) - steps[t].cut_s;
+            call.wait_s =
+                steps[t].turn_s > 0 ? fmax(length_s - own_s, 0) : wait_in(&steps[t], length_s);
             call.compute_s = length_s - call.wait_s;
             call.first_bucket_s = fmax(call.compute_s - (steps[t].block_s - steps[t].post_s), 0);
             leader->calls[leader->calls_n++] = call;
@@ -206,8 +223,8 @@ static int replace_layers(struct pcs_joint_steps *joint)
     double own_s = 0, blocked_s = 0, n = 0;
 
     for (struct cursor at = {.vector = leader}; advance(&at);) {
-        const struct pcs_joint_step *step = &steps_of(joint, at.call->rank)[at.row];
-        if (at.row > 0) {
+        const struct pcs_joint_step *step = &pcs_joint_steps_of(joint, at.call->rank)[at.row];
+        if (at.row > 0 && step->turn_s == 0) {
             own_s += at.call->compute_s;
             blocked_s += step->leader_block_s - step->block_s;
             n++;
@@ -272,8 +289,9 @@ static int fill_times(const struct pcs_joint_steps *joint, struct pcs_import *im
             import->backward_shares[cell] =
                 call->compute_s > 0 ? 1 - call->first_bucket_s / call->compute_s : 0;
         if (joint->has_barriers) {
-            import->synchronized[cell] = steps_of(joint, call->rank)[at.row].has_barrier;
-            import->collective_s[cell] = steps_of(joint, call->rank)[at.row].barrier_s;
+            import->synchronized[cell] = pcs_joint_steps_of(joint, call->rank)[at.row].has_barrier;
+            import->collective_s[cell] =
+                fmin(pcs_joint_steps_of(joint, call->rank)[at.row].barrier_s, call->wait_s);
         }
         result->wait_s += call->wait_s / n;
         result->step_s += (call->compute_s + call->wait_s) / n;

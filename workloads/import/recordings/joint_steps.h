@@ -1,5 +1,5 @@
 /*
- * The steps of a program with several vectors.
+ * The steps of a loop with several vectors.
  *
  * All its recordings count a rank's time from the same moment, and each takes the waiting in the
  * others for own time. A joint step ends with the last of its merged vectors. Its waiting is that
@@ -10,6 +10,17 @@
 #define PCS_WORKLOADS_IMPORT_RECORDINGS_JOINT_STEPS_H
 
 #include "workloads/import/internal.h"
+#include "workloads/import/recordings/vector_use.h"
+
+struct pcs_joint_step {
+    double post_s, block_s, end_s; /**< the moments of the first post, the first wait and the end */
+    double leader_block_s;
+    double waits_s, longest_wait_s;
+    double barrier_s; /**< the waiting in other vectors that wait for all ranks */
+    bool has_barrier;
+    double turn_s; /**< when the last call of another loop ended in this step, or 0 */
+    double cut_s;  /**< the part of the step that belongs to other loops */
+};
 
 struct pcs_joint_steps {
     struct pcs_import_result *leader;
@@ -20,7 +31,14 @@ struct pcs_joint_steps {
     bool has_barriers;
 };
 
-/** Begin with the leader's calls. The steps must be released whatever the result. */
+static inline struct pcs_joint_step *pcs_joint_steps_of(const struct pcs_joint_steps *joint,
+                                                        int rank)
+{
+    return joint->steps + joint->firsts[rank];
+}
+
+/** Make a step for each call of the leader, which must then be merged first. The steps must be
+ *  released whatever the result. */
 int pcs_joint_steps_init(struct pcs_joint_steps *joint, struct pcs_import_result *leader);
 void pcs_joint_steps_fini(struct pcs_joint_steps *joint);
 
@@ -31,10 +49,15 @@ bool pcs_joint_steps_fit(const struct pcs_joint_steps *joint,
 /** Make such a vector a part of the gradient. */
 int pcs_joint_steps_merge(struct pcs_joint_steps *joint, const struct pcs_import_result *vector);
 
-/** Count the waiting in any other vector, after all merges.
- *  @return in how many steps after the first rank 0 called it */
-uint32_t pcs_joint_steps_add_waits(struct pcs_joint_steps *joint,
-                                   const struct pcs_import_result *vector);
+/** The use of a vector in the steps after the first. */
+struct pcs_joint_waits {
+    size_t calls;   /**< of all ranks */
+    uint32_t steps; /**< in which rank 0 called it */
+};
+
+/** Count the waiting in any other vector, after all merges. */
+struct pcs_joint_waits pcs_joint_steps_add_waits(struct pcs_joint_steps *joint,
+                                                 const struct pcs_vector_use *vector);
 
 /** Replace the leader's calls and buckets, and fill the import's times unless it wants calls. */
 int pcs_joint_steps_finish(struct pcs_joint_steps *joint, struct pcs_import *import);

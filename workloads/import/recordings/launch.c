@@ -64,6 +64,8 @@ static int read_directory(struct pcs_launch_index *index, const char *directory)
         return 0;
     free(index->directory);
     free(index->entries);
+    pcs_dictionary_fini(&index->listed);
+    pcs_loops_fini(&index->loops);
     *index = (struct pcs_launch_index){.directory = strdup(directory), .joined = index->joined};
     const int rc = index->directory ? pcs_path_visit(directory, add_entry, index) : ENOMEM;
     if (rc > 0 || (rc < 0 && errno == ENOMEM))
@@ -75,26 +77,47 @@ static int read_directory(struct pcs_launch_index *index, const char *directory)
 
 int pcs_launch_list(struct pcs_launch_index *index, const char *recording, struct pcs_words *names)
 {
-    struct pcs_dictionary listed = {0}; /* A copy of a recording is no further vector. */
     struct pcs_launch_keys own;
 
     if (pcs_launch_keys_read(recording, &own) < 0 ||
         (*own.launch && read_directory(index, pcs_launch_parent(recording).text) < 0))
         return -1;
+    if (pcs_dictionary_find(&index->listed, &own, sizeof own) < 0)
+        pcs_loops_fini(&index->loops);
+    pcs_dictionary_fini(&index->listed);
     for (int i = 0; i < index->entries_n; i++) {
         const struct pcs_launch_entry *entry = &index->entries[i];
         if (strcmp(entry->keys.launch, own.launch) != 0)
             continue;
-        const int number = pcs_dictionary_add(&listed, &entry->keys, sizeof own);
+        const int number = pcs_dictionary_add(&index->listed, &entry->keys, sizeof own);
         names->failed |= number < 0;
-        if (number == names->items_n)
+        if (number == names->items_n) /* A copy of a recording is no further vector. */
             pcs_words_add(names, "%s", entry->name);
     }
-    for (int i = 0; listed.n > 1 && i < listed.n; i++)
-        names->failed |=
-            pcs_dictionary_add(&index->joined, pcs_dictionary_key(&listed, i), sizeof own) < 0;
-    pcs_dictionary_fini(&listed);
     return names->failed ? -1 : 0;
+}
+
+bool pcs_launch_has_read(const struct pcs_launch_index *index, int loop)
+{
+    const struct pcs_launch_keys *keys =
+        pcs_dictionary_key(&index->listed, index->loops.leaders[loop]);
+
+    return pcs_dictionary_find(&index->joined, keys, sizeof *keys) >= 0;
+}
+
+int pcs_launch_mark_read(struct pcs_launch_index *index, int loop)
+{
+    int unread = 0;
+
+    for (int other = 0; other < index->loops.n; other++)
+        unread += other != loop && !pcs_launch_has_read(index, other);
+    for (int v = 0; v < index->loops.vectors_n; v++) {
+        const struct pcs_launch_keys *keys = pcs_dictionary_key(&index->listed, v);
+        if ((unread == 0 || index->loops.vectors[v].loop == loop) &&
+            pcs_dictionary_add(&index->joined, keys, sizeof *keys) < 0)
+            return -1;
+    }
+    return unread;
 }
 
 int pcs_launch_is_joined(const struct pcs_launch_index *index, const char *recording)
@@ -110,5 +133,7 @@ void pcs_launch_index_fini(struct pcs_launch_index *index)
 {
     free(index->directory);
     free(index->entries);
+    pcs_dictionary_fini(&index->listed);
+    pcs_loops_fini(&index->loops);
     pcs_dictionary_fini(&index->joined);
 }

@@ -8,6 +8,7 @@
 #include "sim/base/system/path.h"
 #include "sim/base/text/dictionary.h"
 #include "sim/base/text/words.h"
+#include "workloads/import/recordings/loops.h"
 
 /** Two keys of a manifest; they are empty if it lacks them or cannot be read. */
 struct pcs_launch_keys {
@@ -22,7 +23,10 @@ struct pcs_launch_index {
         struct pcs_launch_keys keys;
     } * entries;
     int entries_n;
-    struct pcs_dictionary joined; /**< the keys of all recordings that were found with others */
+    struct pcs_dictionary listed; /**< the keys of the last list, in its order */
+    struct pcs_loops loops;       /**< of that list; zeroed until its reader has found them */
+    struct pcs_dictionary joined; /**< the keys of the vectors whose loops have all been read */
+    bool has_more_loops; /**< the recording that was read last is shared with unread ones */
 };
 
 int pcs_launch_keys_read(const char *recording, struct pcs_launch_keys *keys);
@@ -33,7 +37,13 @@ struct pcs_file_path pcs_launch_parent(const char *recording);
 /** List a recording and those that were open with it, by their names in its parent. */
 int pcs_launch_list(struct pcs_launch_index *index, const char *recording, struct pcs_words *names);
 
-/** @return 1 if an earlier list had this recording together with others, and otherwise 0 */
+/** @return whether a loop of the last list has been read */
+bool pcs_launch_has_read(const struct pcs_launch_index *index, int loop);
+
+/** Note that such a loop has been read. @return how many are still unread */
+int pcs_launch_mark_read(struct pcs_launch_index *index, int loop);
+
+/** @return 1 if all loops that use this recording beside others have been read, and otherwise 0 */
 int pcs_launch_is_joined(const struct pcs_launch_index *index, const char *recording);
 
 void pcs_launch_index_fini(struct pcs_launch_index *index);

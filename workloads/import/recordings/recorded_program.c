@@ -1,23 +1,26 @@
 /*
- * Reads the vectors that an MPI program had open together as one job. The vector with the most
- * bytes in total leads, and those with its rule and as many calls are merged with it.
+ * Reads one loop of an MPI program as a job. The vectors with the rule of the loop's leader and as
+ * many calls are merged with it.
  *
- * A program may have hundreds of vectors, so each is read again when it is needed.
+ * A program may have hundreds of vectors, so only the times of their calls are kept, and each is
+ * read again when it is merged.
  */
 #include <stdlib.h>
 #include <string.h>
 
-#include "workloads/import/recordings/joint_steps.h"
 #include "workloads/import/recordings/launch.h"
-
-#define OTHERS_NAMED 4
+#include "workloads/import/recordings/loop_remarks.h"
+#include "workloads/import/recordings/turns.h"
 
 struct program {
     struct pcs_import *import;
     struct pcs_words names;   /* of the vectors' directories */
     struct pcs_words parents; /* in which these lie, on each host; the first has the manifests */
+    struct pcs_launch_index *index;
+    struct pcs_loops *loops; /* of the index, with a vector for each name */
+    int loop;
     const char *leader;
-    struct pcs_words others; /* the names of those that are not merged */
+    struct pcs_vector_share *shares; /* for each name */
     struct pcs_joint_steps joint;
 };
 
@@ -38,7 +41,6 @@ static void add_parent(struct pcs_words *parents, const char *file)
 static int find_vectors(struct program *p, const struct pcs_recording_files *files)
 {
     const struct pcs_file_path directory = pcs_path_directory(files->manifests.items[0]);
-    struct pcs_launch_index own = {.directory = NULL}, *shared = p->import->options->launches;
     struct pcs_launch_keys first, other;
 
     if (pcs_launch_keys_read(directory.text, &first) < 0)
@@ -49,8 +51,7 @@ static int find_vectors(struct program *p, const struct pcs_recording_files *fil
         if (strcmp(first.launch, other.launch) != 0)
             return 0;
     }
-    const int rc = pcs_launch_list(shared ? shared : &own, directory.text, &p->names);
-    pcs_launch_index_fini(&own);
+    const int rc = pcs_launch_list(p->index, directory.text, &p->names);
     add_parent(&p->parents, files->manifests.items[0]);
     for (int i = 0; p->names.items_n > 1 && i < files->ranks.items_n; i++)
         add_parent(&p->parents, files->ranks.items[i]);
@@ -78,7 +79,7 @@ static struct pcs_words list_directories(const struct program *p, const char *na
 static int read_vector(const struct program *p, const char *name, struct pcs_import_result *vector)
 {
     const struct pcs_import_options options = {.wants_calls = true, .is_one_vector = true};
-    const int ranks = p->import->result->job_ranks;
+    const int ranks = p->loops->vectors->ranks_n;
     struct pcs_words paths = list_directories(p, name);
     const int rc = paths.failed
                        ? pcs_import_refuse_memory(p->import)
@@ -88,29 +89,55 @@ static int read_vector(const struct program *p, const char *name, struct pcs_imp
     if (rc < 0 || ranks == 0 || vector->job_ranks == ranks)
         return rc;
     pcs_import_result_fini(vector);
-    pcs_import_refuse(p->import,
-                      pcs_path("%s/" PCS_RECORDING_MANIFEST, path_of(p, 0, name).text).text,
-                      "has the launch of %s, but other ranks; expected %d", p->leader, ranks);
+    pcs_import_refuse(
+        p->import, pcs_path("%s/" PCS_RECORDING_MANIFEST, path_of(p, 0, name).text).text,
+        "has the launch of %s, but other ranks; expected %d", p->names.items[0], ranks);
     return -1;
 }
 
-static int choose_leader(struct program *p)
+static int find_loops(const struct program *p)
 {
-    double most = -1;
+    struct pcs_loops *loops = p->loops;
 
-    for (int i = 0; i < p->names.items_n; i++) {
+    if (loops->n > 0)
+        return 0;
+    pcs_loops_fini(loops);
+    loops->vectors = calloc((size_t)p->names.items_n, sizeof *loops->vectors);
+    int rc = loops->vectors ? 0 : -1;
+    for (int i = 0; rc == 0 && i < p->names.items_n; i++) {
         struct pcs_import_result vector;
         if (read_vector(p, p->names.items[i], &vector) < 0)
             return -1;
-        const double bytes = (double)vector.gradient_bytes * (double)vector.calls_n;
-        if (bytes > most) {
-            most = bytes;
-            p->leader = p->names.items[i];
-        }
+        rc = pcs_vector_use_init(&loops->vectors[loops->vectors_n++], &vector);
         pcs_import_result_fini(&vector);
-        pcs_program_check_refusals(p->import, path_of(p, 0, p->names.items[i]).text);
     }
-    return 0;
+    if (rc == 0 && pcs_loops_find(loops) == 0)
+        return 0;
+    pcs_import_refuse_memory(p->import);
+    return -1;
+}
+
+/* Take the first loop that was named. Shared vectors alone stand for the first unread one. */
+static int choose_loop(struct program *p, const struct pcs_words *manifests)
+{
+    int named = PCS_LOOP_SHARED;
+
+    for (int i = 0; i < manifests->items_n; i++) {
+        struct pcs_launch_keys keys;
+        if (pcs_launch_keys_read(pcs_path_directory(manifests->items[i]).text, &keys) < 0)
+            return -1;
+        const int vector = pcs_dictionary_find(&p->index->listed, &keys, sizeof keys);
+        const int loop = vector < 0 ? PCS_LOOP_SHARED : p->loops->vectors[vector].loop;
+        if (loop != PCS_LOOP_SHARED && (named == PCS_LOOP_SHARED || loop < named))
+            named = loop;
+    }
+    while (p->loop + 1 < p->loops->n && pcs_launch_has_read(p->index, p->loop))
+        p->loop++;
+    p->loop = named == PCS_LOOP_SHARED ? p->loop : named;
+    p->leader = p->names.items[p->loops->leaders[p->loop]];
+    const int unread = pcs_launch_mark_read(p->index, p->loop);
+    p->index->has_more_loops = named == PCS_LOOP_SHARED && unread > 0;
+    return unread < 0 ? -1 : 0;
 }
 
 /* The import's own result gets the manifest and the calls of the leader. */
@@ -132,12 +159,12 @@ static int read_leader(const struct program *p)
 
 /* ---- joining them ---------------------------------------------------------------------------- */
 
-static int merge_if_alike(struct program *p, const char *name)
+static int merge_if_alike(struct program *p, int number)
 {
     struct pcs_import_result vector, *job = p->import->result;
     int rc = 0;
 
-    if (read_vector(p, name, &vector) < 0)
+    if (read_vector(p, p->names.items[number], &vector) < 0)
         return -1;
     const bool fits = pcs_joint_steps_fit(&p->joint, &vector);
     if (fits) {
@@ -148,71 +175,77 @@ static int merge_if_alike(struct program *p, const char *name)
         job->gradient_bytes += vector.gradient_bytes;
         job->is_closed &= vector.is_closed;
         rc = pcs_joint_steps_merge(&p->joint, &vector);
-    } else {
-        pcs_words_add(&p->others, "%s", name);
+        p->shares[number].is_merged = true;
     }
     pcs_import_result_fini(&vector);
-    return rc < 0 || p->others.failed ? pcs_import_refuse_memory(p->import) : 0;
+    return rc < 0 ? pcs_import_refuse_memory(p->import) : 0;
 }
 
-static int add_others(struct program *p, const char *leader)
+static int merge_vectors(struct program *p)
 {
-    struct pcs_import_result vector, *job = p->import->result;
-    struct pcs_string *remark = &job->program.remarks[PCS_REMARK_OTHER_VECTORS];
+    struct pcs_import_result *job = p->import->result;
+    const int leader = p->loops->leaders[p->loop];
 
-    for (int i = 0; i < p->others.items_n; i++) {
-        const char *name = p->others.items[i];
-        if (read_vector(p, name, &vector) < 0)
+    job->program.step_vectors = 1;
+    job->program.step_bytes = job->gradient_bytes;
+    p->shares[leader].is_merged = true;
+    if (pcs_joint_steps_init(&p->joint, job) < 0)
+        return pcs_import_refuse_memory(p->import);
+    pcs_turns_mark(&p->joint, p->loops, p->loop);
+    if (pcs_joint_steps_merge(&p->joint, job) < 0)
+        return pcs_import_refuse_memory(p->import);
+    for (int i = 0; i < p->names.items_n; i++) {
+        if (i != leader && p->loops->vectors[i].loop == p->loop && merge_if_alike(p, i) < 0)
             return -1;
-        const uint32_t steps = pcs_joint_steps_add_waits(&p->joint, &vector);
-        if (steps > 0 && !*vector.rule)
-            pcs_loop_add_site(&job->loop, pcs_path("the vector %s", name).text, steps);
-        if (i == 0)
-            pcs_string_add(remark,
-                           "%s includes the waiting in vectors that are not its gradient:", leader);
-        const size_t calls = vector.calls_n / (size_t)vector.job_ranks;
-        if (i < OTHERS_NAMED)
-            pcs_string_add(remark, "%s %s (%s, %zu call%s)", i > 0 ? "," : "", name,
-                           *vector.rule ? vector.rule : "sync", calls, calls == 1 ? "" : "s");
-        pcs_import_result_fini(&vector);
     }
-    if (p->others.items_n > OTHERS_NAMED)
-        pcs_string_add(remark, " and %d more", p->others.items_n - OTHERS_NAMED);
-    if (p->others.items_n > 0)
-        pcs_string_add(remark, ".");
     return 0;
 }
 
-static int join_vectors(struct program *p)
+static void add_others(struct program *p)
+{
+    for (int i = 0; i < p->names.items_n; i++) {
+        const struct pcs_vector_use *vector = &p->loops->vectors[i];
+        const char *name = p->names.items[i];
+        if (!pcs_loops_may_use(p->loops, p->loop, i))
+            continue;
+        pcs_program_check_refusals(p->import, path_of(p, 0, name).text);
+        if (p->shares[i].is_merged)
+            continue;
+        const struct pcs_joint_waits waits = pcs_joint_steps_add_waits(&p->joint, vector);
+        p->shares[i].calls = waits.calls;
+        if (waits.steps > 0 && !*vector->rule)
+            pcs_loop_add_site(&p->import->result->loop, pcs_path("the vector %s", name).text,
+                              waits.steps);
+    }
+}
+
+static int join_vectors(struct program *p, const struct pcs_recording_files *files)
 {
     struct pcs_recorded_program *program = &p->import->result->program;
 
-    if (choose_leader(p) < 0 || read_leader(p) < 0)
+    if (find_loops(p) < 0)
         return -1;
+    p->shares = calloc((size_t)p->names.items_n, sizeof *p->shares);
+    if (!p->shares || choose_loop(p, &files->manifests) < 0)
+        return pcs_import_refuse_memory(p->import);
+    if (read_leader(p) < 0 || merge_vectors(p) < 0)
+        return -1;
+    add_others(p);
     const struct pcs_file_path leader = path_of(p, 0, p->leader);
     pcs_string_add(&program->leader, "%s", leader.text);
-    program->step_vectors = 1;
-    program->step_bytes = p->import->result->gradient_bytes;
-    if (program->leader.failed || pcs_joint_steps_init(&p->joint, p->import->result) < 0)
+    program->loops_n = p->loops->n;
+    const int is_distorted = pcs_turns_cut(&p->joint);
+    if (program->leader.failed || is_distorted < 0 ||
+        pcs_joint_steps_finish(&p->joint, p->import) < 0)
         return pcs_import_refuse_memory(p->import);
-    for (int i = 0; i < p->names.items_n; i++) {
-        if (p->names.items[i] != p->leader && merge_if_alike(p, p->names.items[i]) < 0)
-            return -1;
-    }
-    const int merged_n = p->names.items_n - p->others.items_n;
-    if (merged_n > 1)
-        pcs_string_add(&program->remarks[PCS_REMARK_MERGED_VECTORS],
-                       "%s stands for %d vectors that were open together, with the waiting in all "
-                       "of them.%s",
-                       leader.text, merged_n,
-                       p->import->options->wants_calls
-                           ? ""
-                           : " A rule must apply to all, and one that skips steps needs them as "
-                             "the buckets of one vector.");
-    if (add_others(p, leader.text) < 0)
-        return -1;
-    if (pcs_joint_steps_finish(&p->joint, p->import) < 0)
-        return pcs_import_refuse_memory(p->import);
+    const struct pcs_read_loop read = {.loops = p->loops,
+                                       .loop = p->loop,
+                                       .path = leader.text,
+                                       .names = p->names.items,
+                                       .shares = p->shares,
+                                       .is_distorted = is_distorted,
+                                       .is_for_report = p->import->options->wants_calls};
+    pcs_loop_remarks_add(&read, program->remarks);
     pcs_program_check_loop(p->import, leader.text);
     return 0;
 }
@@ -232,17 +265,20 @@ static int read_alone(struct pcs_import *import, const struct pcs_recording_file
 
 int pcs_recorded_program_read(struct pcs_import *import, const struct pcs_recording_files *files)
 {
-    struct program p = {.import = import};
+    struct pcs_launch_index own = {.directory = NULL};
+    struct pcs_launch_index *index = import->options->launches ? import->options->launches : &own;
+    struct program p = {.import = import, .index = index, .loops = &index->loops};
 
     if (import->options->is_one_vector)
         return pcs_recorded_run_read(import, files);
     const int rc = find_vectors(&p, files) < 0 ? pcs_import_refuse_memory(import)
-                   : p.names.items_n > 1       ? join_vectors(&p)
+                   : p.names.items_n > 1       ? join_vectors(&p, files)
                                                : read_alone(import, files);
     pcs_joint_steps_fini(&p.joint);
     pcs_words_fini(&p.names);
     pcs_words_fini(&p.parents);
-    pcs_words_fini(&p.others);
+    free(p.shares);
+    pcs_launch_index_fini(&own);
     if (rc < 0 || import->options->wants_calls || !pcs_recorded_rule_skips(import->result))
         return rc;
     return pcs_recorded_calls_count_rounds(import);

@@ -109,6 +109,6 @@ bool pcs_answer_misses_check(const struct pcs_answer *answer, const struct pcs_a
     /* The run has a prediction of its own, around which the interval of its rule is laid. */
     const double miss = all_s / check->step_s - all_s / check->predicted.step_s;
 
-    return check->rule > 0 && !check->is_gain_void &&
+    return check->rule > 0 && !check->void_cause &&
            (miss < gain->low - gain->mean - point || miss > gain->high - gain->mean + point);
 }

@@ -89,11 +89,11 @@ struct pcs_answer_check {
     struct pcs_answer_prediction predicted;
     struct pcs_string other_loop; /**< sentences on how its loop differs from the measured one */
     struct pcs_string other_work; /**< the same for its own times */
-    bool is_gain_void;            /**< the other work could explain its gain */
+    const char *void_cause;       /**< a clause that says why its gain is void, or NULL */
 };
 
-/** The format of the sentence on a void gain, for the name of the run. */
-#define PCS_ANSWER_VOID_GAIN "Cannot tell what the rule of %s gains, because its work differs."
+/** The format of the sentence on a void gain, for the name of the run and the cause. */
+#define PCS_ANSWER_VOID_GAIN "Cannot tell what the rule of %s gains, because %s."
 /** Likewise for a run of which pcs_answer_misses_check() holds. */
 #define PCS_ANSWER_MISSED_GAIN                                                                     \
     "The real gain of %s lies outside the 95 %% interval, which covers neither the error of the "  \

@@ -186,8 +186,8 @@ static void print_real_gains(const struct pcs_answer *answer, FILE *out)
             print_wrapped("Note: ", pcs_string_text(&check->other_work), out);
         if (check->rule == 0)
             continue;
-        if (check->is_gain_void)
-            pcs_string_set(&text, PCS_ANSWER_VOID_GAIN, check->name);
+        if (check->void_cause)
+            pcs_string_set(&text, PCS_ANSWER_VOID_GAIN, check->name, check->void_cause);
         else
             pcs_string_set(
                 &text,

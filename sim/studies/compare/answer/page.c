@@ -62,8 +62,8 @@ static void put_differences(const struct pcs_answer *answer, const struct pcs_an
         pcs_page_element(out, "p", "%s", pcs_string_text(&check->other_loop));
     if (check->other_work.length > 0)
         pcs_page_element(out, "p", "%s", pcs_string_text(&check->other_work));
-    if (check->is_gain_void && check->rule > 0)
-        pcs_page_element(out, "p", PCS_ANSWER_VOID_GAIN, check->name);
+    if (check->void_cause && check->rule > 0)
+        pcs_page_element(out, "p", PCS_ANSWER_VOID_GAIN, check->name, check->void_cause);
     if (pcs_answer_misses_check(answer, check))
         pcs_page_element(out, "p", PCS_ANSWER_MISSED_GAIN, check->name);
 }

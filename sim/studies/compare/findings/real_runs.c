@@ -54,7 +54,9 @@ static int check_work(const struct pcs_comparison *c, int run, struct pcs_answer
     const struct pcs_import_result *measured = request->measured;
     struct pcs_real_work work = request->real_runs[run].work;
 
-    if (!measured)
+    if (request->real_runs[run].is_unclear || (measured && pcs_import_has_unclear_loop(measured)))
+        check->void_cause = "the recorded times are not those of one whole loop";
+    if (!measured || check->void_cause)
         return 0;
     work.real.name = check->name;
     work.measured.name = request->name;
@@ -62,8 +64,8 @@ static int check_work(const struct pcs_comparison *c, int run, struct pcs_answer
     if (measured->source != PCS_SOURCE_RECORDING || *measured->rule ||
         measured->job_ranks != request->real_runs[run].ranks)
         work.measured.step_s = c->answer.rules[0].step_s.mean;
-    check->is_gain_void =
-        pcs_own_table_weigh(work.real, work.measured, &check->other_work) == PCS_CAVEAT_VOIDING;
+    if (pcs_own_table_weigh(work.real, work.measured, &check->other_work) == PCS_CAVEAT_VOIDING)
+        check->void_cause = "its work differs";
     return check->other_work.failed ? -1 : 0;
 }
 

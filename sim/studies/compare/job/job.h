@@ -35,6 +35,7 @@ struct pcs_real_run {
     int ranks;
     double step_s, on_time;
     struct pcs_loop_outline loop;
+    bool is_unclear;           /**< its times are not those of one whole loop */
     struct pcs_real_work work; /**< is empty unless the workload was measured */
 };
 

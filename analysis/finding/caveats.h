@@ -146,7 +146,7 @@ struct pcs_evidence {
     struct pcs_outcome outcome, baseline;
     bool compares_latency; /**< it is a latency benchmark, which has a barrier after each step */
     enum pcs_data_relation data;
-    bool has_mixed_revisions; /**< some runs are older than a correction that others have */
+    bool has_mixed_revisions; /**< its runs or baselines lack a correction that others have */
     bool is_pipelined;        /**< a round runs during the next step */
     bool may_skip;            /**< the rule lets ranks skip steps */
     bool ignores_next;        /**< but the recorded loop makes up for those steps at its end */

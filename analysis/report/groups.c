@@ -47,11 +47,10 @@ static int make_groups(struct pcs_report *report)
         pcs_signature_add(&signature, label ? label : "");
         pcs_signature_add(&signature,
                           pcs_yaml_text(&report->runs[i].scenario, PCS_POLICY_DIGEST_KEY, ""));
-        pcs_signature_add(&signature,
-                          report->has_mixed_revisions &&
-                                  report->runs[i].metrics_state == PCS_METRICS_UNCORRECTED
-                              ? "old"
-                              : "");
+        pcs_signature_add(&signature, report->has_mixed_metrics && report->runs[i].metrics_state ==
+                                                                       PCS_METRICS_UNCORRECTED
+                                          ? "old"
+                                          : "");
         rc = pcs_report_groups_add(&groups, pcs_signature_number(&signature, &known), i);
     }
     report->groups = groups.items;

@@ -61,7 +61,8 @@ struct pcs_report {
     int varied_n;
     const char *baseline;     /**< kind that the others are compared with; NULL: none */
     struct pcs_string mixed;  /**< in what, besides the seed, runs of a group differ; or "" */
-    bool has_mixed_revisions; /**< some runs are older than a correction that others have */
+    int64_t network_revision; /**< the newest among the runs, or 0 */
+    bool has_mixed_metrics;   /**< there are runs with current and with uncorrected metrics */
     bool has_recordings;
     struct pcs_launch_index launches;
     enum pcs_data_relation data;      /**< whether runs that name the same files read the same */

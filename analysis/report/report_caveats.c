@@ -100,6 +100,28 @@ static void add_rejection(const struct pcs_report *report, int number,
     add_own_times(&evidence->recorded, run, pair->nearest, 1);
 }
 
+/** @return whether a run lacks a correction that another run of the report has */
+static bool is_outdated(const struct pcs_report *report, const struct pcs_run *run)
+{
+    return (report->has_mixed_metrics && run->metrics_state == PCS_METRICS_UNCORRECTED) ||
+           (run->summary.network_revision != 0 && pcs_run_revision(run) < report->network_revision);
+}
+
+/* A group without any pair rests on the baselines that it was denied. */
+static bool rests_on_outdated(const struct pcs_report *report, const struct pcs_report_group *group)
+{
+    const bool is_paired = pcs_report_count_pairs(report, group) > 0;
+
+    for (int i = 0; i < group->members_n; i++) {
+        const struct pcs_report_pair *pair = &report->pairs[group->members[i]];
+        const struct pcs_run *baseline = is_paired ? pair->baseline : pair->nearest;
+        if (is_outdated(report, &report->runs[group->members[i]]) ||
+            (baseline && is_outdated(report, baseline)))
+            return true;
+    }
+    return false;
+}
+
 struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
                                         const struct pcs_report_group *group)
 {
@@ -107,7 +129,7 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
     struct pcs_evidence evidence = {.name = *first->summary.kind ? first->summary.kind : "this run",
                                     .compares_latency = pcs_report_has_barrier(report, first),
                                     .data = report->data,
-                                    .has_mixed_revisions = report->has_mixed_revisions,
+                                    .has_mixed_revisions = rests_on_outdated(report, group),
                                     .servers.is_own = pcs_run_update_gradients(first) > 0,
                                     .is_pipelined = pcs_run_is_pipelined(first),
                                     .may_skip = pcs_run_may_skip(first),
@@ -131,7 +153,7 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
     }
     if (first->recording) /* A rank that runs out of data skips the last steps under any rule. */
         evidence.outcome.skips &= first->recording->rule.newest_step;
-    if (pairs_n == 0 && report->pairs[group->members[0]].nearest && !report->has_mixed_revisions)
+    if (pairs_n == 0 && report->pairs[group->members[0]].nearest && !evidence.has_mixed_revisions)
         add_rejection(report, group->members[0], &evidence);
     return evidence;
 }

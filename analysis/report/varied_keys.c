@@ -81,8 +81,8 @@ static int add_revisions(struct pcs_report *report)
         oldest = revision != 0 && revision < oldest ? revision : oldest;
         newest = revision > newest ? revision : newest;
     }
-    report->has_mixed_revisions = newest > 0 && oldest < newest;
-    for (int i = 0; rc == 0 && report->has_mixed_revisions && i < report->runs_n; i++) {
+    report->network_revision = newest;
+    for (int i = 0; rc == 0 && newest > 0 && oldest < newest && i < report->runs_n; i++) {
         char text[24];
         snprintf(text, sizeof text, "%" PRId64, pcs_run_revision(&report->runs[i]));
         rc = pcs_yaml_keys_set(&report->runs[i].scenario, "network_revision", text);
@@ -105,7 +105,7 @@ static int add_metrics_revisions(struct pcs_report *report)
         snprintf(text, sizeof text, "%d",
                  run->metrics_state == PCS_METRICS_UNCORRECTED ? 0 : PCS_METRICS_REVISION);
         rc = pcs_yaml_keys_set(&run->scenario, PCS_METRICS_REVISION_COLUMN, text);
-        report->has_mixed_revisions = true;
+        report->has_mixed_metrics = true;
     }
     return rc;
 }

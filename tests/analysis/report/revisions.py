@@ -38,7 +38,7 @@ class Revisions(Case):
         self.assertEqual(self.verdict(OLD_TREE, "solo"), (True, False))
         self.assertEqual(self.value("speedup_goodput", "solo", OLD_TREE, "sync", "solo"),
                          self.value("speedup_goodput", "solo", "sync", "solo"))
-        self.assertNotIn("more goodput", self.pcollsim("report", OLD_TREE, "sync", "solo"))
+        self.assertIn("more goodput", self.pcollsim("report", OLD_TREE, "sync", "solo"))
         self.assertEqual(len(self.groups("sim_time_s", OLD_TREE, "sync", "--by", "ranks")), 2)
 
     def test_the_page_of_an_old_run_says_that_it_is_outdated(self):

@@ -74,7 +74,7 @@ class Wide(Case):
                                         sync.values()])
         self.pcollsim("report", "mixed.csv", "--format", "csv")
         expected = self.errors
-        self.assertIn("mixed-revisions", self.wide("mixed.csv")[1][0]["caveats"])
+        self.assertIn("mixed-revisions", self.wide("mixed.csv")[1][1]["caveats"])
         self.assertIn("mixed-revisions", expected)
         self.assertEqual(self.errors, expected)
 

@@ -285,7 +285,7 @@ class Release(Sweeps):
             self.column("goodput", name)
             self.assertIn("are uncorrected", self.errors)
             again = "sweep", self.with_two_seeds(name), "-o", name
-            self.assertRegex(one_line(self.pcollsim(*again)), "^Cannot tell.*mixed-revisions")
+            self.assertIn("mixed-revisions", self.pcollsim(*again))
             self.assertIn("uncorrected", self.errors)
             self.assertEqual([run["metrics_revision"] for run in read(f"{name}/results.csv")],
                              ["", "1"] * 2)

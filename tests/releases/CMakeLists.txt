@@ -35,3 +35,4 @@ pcs_add_python_test(uses/loops.py PARTS library report compare import QUICK -k r
 pcs_add_python_test(uses/loops.py:long PARTS library report import LONG TIMEOUT 900
   CASES ManyPrograms)
 pcs_add_python_test(uses/mixed_revisions.py PARTS report sweep SANITIZED)
+pcs_add_python_test(uses/two_overrides.py PARTS scenario run sweep SANITIZED)

@@ -72,6 +72,8 @@ static int load(const char *path, const char *ranks, const struct pcs_option_lis
             stderr,
             "pcollsim platform: note: %s is a sweep; this is the network of its base scenario\n",
             path);
+    if (rc == 0 && scenario->left_out)
+        fputs(scenario->left_out, stderr);
     return rc;
 }
 
@@ -94,8 +96,6 @@ int pcs_platform_operand_check_export(const char *operand, const struct pcs_scen
                 operand, scenario->platform.file, scenario->platform.hostfile);
         return -1;
     }
-    if (scenario->left_out)
-        fputs(scenario->left_out, stderr);
     if (scenario->simgrid_options.text)
         fprintf(stderr,
                 "%s: note: the platform file does not contain these options; give them to "

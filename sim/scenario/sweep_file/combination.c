@@ -259,7 +259,7 @@ static int load_without_survivors(struct loading *loading, struct pcs_override *
     return rc;
 }
 
-/* ---- settings that were erased --------------------------------------------------------------- */
+/* ---- settings that were erased or kept ------------------------------------------------------- */
 
 static int tell_of_erased(struct pcs_combination *c, const struct pcs_override *one,
                           struct pcs_error *error)
@@ -279,6 +279,25 @@ static int tell_of_erased(struct pcs_combination *c, const struct pcs_override *
     else
         return 0;
     return lose(c, one->path, has_same_key ? PCS_LOST_TO_AXIS : PCS_LOST_BY_OTHER, &notice, error);
+}
+
+/* Options look as if the last one won. This is no loss, so the scenario itself carries the note. */
+static int tell_of_survivor(const struct pcs_override *one, struct pcs_scenario *scenario,
+                            struct pcs_error *error)
+{
+    const struct pcs_override *section = one->next;
+    struct pcs_error notice;
+
+    if (one->source != PCS_FROM_OPTION || !one->has_survived || !pcs_override_holds(one))
+        return 0;
+    while (section && !(pcs_override_holds(section) && pcs_path_below(one->path, section->path)))
+        section = section->next;
+    if (!section)
+        return 0;
+    pcs_error_at(&notice, one->value->place,
+                 "note: %s still applies, because the later setting %s does not state it",
+                 one->path, section->path);
+    return pcs_scenario_tell(scenario, notice.text) < 0 ? pcs_error_set(error, "out of memory") : 0;
 }
 
 static bool is_displaced(const struct pcs_combination *c, const char *path)
@@ -334,7 +353,8 @@ int pcs_combination_load(struct pcs_combination *combination, struct pcs_load_co
             *error = later;
     }
     for (const struct pcs_override *one = combination->overrides; rc == 0 && one; one = one->next) {
-        rc = tell_of_erased(combination, one, error) < 0
+        rc = tell_of_erased(combination, one, error) < 0 ||
+                     tell_of_survivor(one, scenario, error) < 0
                  ? -1
                  : tell_of_base(combination, one, scenario, error);
         if (rc < 0)

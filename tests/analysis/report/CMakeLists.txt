@@ -23,3 +23,4 @@ pcs_add_python_test(wide.py PARTS report SANITIZED_LONG TIMEOUT 600)
 # A run that the built-in machine ends early does not release what its ranks have allocated.
 pcs_add_python_test(policy_sweeps.py PARTS policies report sweep SANITIZED_LONG TIMEOUT 600
   ENVIRONMENT LSAN_OPTIONS=detect_leaks=0)
+pcs_add_python_test(rare_inputs.py PARTS report INTEGRATION SANITIZED)

@@ -195,6 +195,13 @@ class Recordings(Case):
         self.assertIn("expected libpcoll or pcoll_torch",
                       self.refused("report", self.record("c", "sync", waiting(), source="mine")))
 
+    def test_the_baseline_with_the_nearest_own_times_is_chosen(self):
+        for scale in 1, 1.04:
+            self.record(f"all/sync-{scale}", "sync", waiting(scale), program=f"loop-{scale}")
+        for scale in 1, 1.04:
+            solo = self.record(f"solo-{scale}", "solo", not_waiting(scale))
+            self.assert_near(self.value("speedup_goodput", "solo", "all", solo), 1.5)
+
     def test_all_missing_columns_are_named(self):
         Path("steps.csv").write_text("rank,step,compute_s,return_s,round,fresh\n0,0,1,2,0,1\n")
         self.assertIn("no column bucket in the header, nor arrive_s, taken_round, staleness, "

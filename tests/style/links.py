@@ -6,9 +6,7 @@ import re
 import sys
 from pathlib import Path
 
-
-def prose(page):
-    return re.sub(r"^```.*?^```", "", page.read_text("utf-8"), flags=re.M | re.S)
+from markdown_files import SOURCE_FOLDERS, prose
 
 
 def anchors(page):
@@ -23,8 +21,8 @@ def links(page):
 def sources():
     """The files whose messages, help texts and comments can name a page."""
     suffixes = ".c", ".cmake", ".gp", ".h", ".in", ".ipynb", ".py", ".sh", ".toml", ".yaml"
-    folders = "analysis", "benchmarks", "cmake", "examples", "platforms", "sim", "workloads"
-    files = [*Path().glob("*"), *(file for folder in folders for file in Path(folder).rglob("*"))]
+    files = [*Path().glob("*"),
+             *(file for folder in SOURCE_FOLDERS for file in Path(folder).rglob("*"))]
     return [file for file in files if file.suffix in suffixes]
 
 

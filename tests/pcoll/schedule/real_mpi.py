@@ -19,7 +19,8 @@ class RealMpi(TableCase):
 
     def test_a_table_keeps_its_early_receives(self):
         job = {**JOB, "ranks": 3, "collective": {"kind": "sync", "bytes": "4MiB"}}
-        table = os.path.join(os.environ["PCS_SOURCE"], "tests/pcoll/schedule/needs-early-receive.csv")
+        table = os.path.join(os.environ["PCS_SOURCE"],
+                             "tests/pcoll/schedule/needs-early-receive.csv")
         summary = self.simulate(job, "--machine", "mpi", schedule_file=table)
         self.assertEqual(summary["active_min"], "3")
 

@@ -103,9 +103,10 @@ static int check_keys(const struct pcs_node *root, const struct pcs_load_context
         return 0;
     const struct pcs_key *key = misfit.path ? pcs_key_find(misfit.path) : NULL;
     if (key && key->is_refused_if_idle) {
+        misfit.loser = pcs_kind_name(scenario->collective.kind);
         pcs_error_at(&misfit.notice, pcs_place_of(root, key->path),
                      "%s is left out: it applies to no such rule of kind %s", key->path,
-                     pcs_kind_name(scenario->collective.kind));
+                     misfit.loser);
         (void)take_misfit(context, &misfit, scenario, error);
     }
     return -1;

@@ -422,29 +422,24 @@ struct left_out {
 static const struct left_out left_outs[] = {
     {"ranks: 4\ncollective: {kind: quorum, drawn: 2, arrivals: 1, bytes: 64}\n",
      "collective.kind=solo",
-     "s.yaml:2:28: collective.drawn is left out: it applies only with collective.kind: "
-     "quorum or backup-workers\n"
-     "s.yaml:2:38: collective.arrivals is left out: it applies only with collective.kind: "
-     "quorum, backup-workers or parameter-server\n"},
+     "s.yaml:2:28: collective.drawn is left out: it does not apply to collective.kind: solo\n"
+     "s.yaml:2:38: collective.arrivals is left out: it does not apply to collective.kind: solo\n"},
     {"ranks: 4\ncollective: {kind: oktopk, elements: 64, tau: 8}\ngradients: {overlap: 0.5}\n",
      "collective.kind=topka",
-     "s.yaml:2:42: collective.tau is left out: it applies only with collective.kind: oktopk\n"},
+     "s.yaml:2:42: collective.tau is left out: it does not apply to collective.kind: topka\n"},
     /* One that depends on another that is left out. */
     {SMALL "workload: {backward_share: 0.5}\ncosts: {round: 1ms}\n",
      "collective={kind: mpi, bytes: 64}",
      "s.yaml:3:12: workload.backward_share is left out: it applies only with collective.overlap: "
      "true\n"
-     "s.yaml:4:9: costs.round is left out: it applies only with collective.kind: sync, solo, "
-     "majority, quorum, backup-workers, dense-ovlp, drop-compute, local-sgd, diloco, wagma, "
-     "hierarchical-sgd, gossip, d-psgd, sgp, parameter-server or pipe-sgd\n"},
+     "s.yaml:4:9: costs.round is left out: it does not apply to collective.kind: mpi\n"},
     /* The kind is not all that these depend on. */
     {"ranks: 4\ncollective: {kind: solo, bytes: 64, late: replace, sparse: topka, density: 2%}\n",
      "collective.sparse=none",
-     "s.yaml:2:67: collective.density is left out: it applies only with collective.kind: topka, "
-     "topkdsa, gtopk, gaussiank or oktopk, or collective.sparse: topka\n"},
+     "s.yaml:2:67: collective.density is left out: without collective.sparse: topka, it does not "
+     "apply to collective.kind: solo\n"},
     {SMALL "platform: {model: fat-tree, taper: 2}\n", "platform.model=flat",
-     "s.yaml:3:29: platform.taper is left out: it applies only with platform.model: fat-tree "
-     "or gpus\n"},
+     "s.yaml:3:29: platform.taper is left out: it does not apply to platform.model: flat\n"},
     /* The kind stood for a key that this depends on. */
     {"ranks: 4\ncollective: {kind: dense-ovlp, bytes: 64}\nworkload: {backward_share: 0.5}\n",
      "collective.kind=solo",

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "sim/scenario/keys/names.h"
+
 /* Whether an override may be why a key does not apply, or is not there: it gave a key that this one
    hangs on or excludes, or may be why that one is not there. */
 static bool is_redecided(const struct pcs_key *key, const struct pcs_node *root,
@@ -25,6 +27,34 @@ static bool is_redecided(const struct pcs_key *key, const struct pcs_node *root,
     return false;
 }
 
+static bool starts_with(const char *text, const char *start)
+{
+    return strncmp(text, start, strlen(start)) == 0;
+}
+
+/* Many kinds and networks take a key, so its notice names the one that does not.
+   @param when  the conditions of the key, of which one would suffice */
+static void word_notice(const struct pcs_node *node, const struct pcs_scenario *scenario,
+                        const char *when, struct pcs_misfit *misfit)
+{
+    const char *alternative = strstr(when, ", or ");
+    struct pcs_phrase unless = {""};
+
+    if (starts_with(when, "collective.kind: "))
+        misfit->loser = pcs_kind_name(scenario->collective.kind);
+    else if (starts_with(when, "platform.model: ") && pcs_scenario_meets(scenario, PCS_IF_MODEL))
+        misfit->loser = pcs_name_of(pcs_platform_models, (int)scenario->platform.model);
+    if (alternative)
+        pcs_phrase_add(&unless, "without %s, ", alternative + strlen(", or "));
+    if (misfit->loser)
+        pcs_error_at(&misfit->notice, node->key->place,
+                     "%s is left out: %sit does not apply to %.*s: %s", misfit->path, unless.text,
+                     (int)strcspn(when, ":"), when, misfit->loser);
+    else
+        pcs_error_at(&misfit->notice, node->key->place, "%s is left out: it applies only with %s",
+                     misfit->path, when);
+}
+
 static void judge_inapplicable(const struct pcs_key *key, const struct pcs_node *node,
                                const struct pcs_node *root, const struct pcs_scenario *scenario,
                                struct pcs_misfit *misfit, struct pcs_error *error)
@@ -38,8 +68,7 @@ static void judge_inapplicable(const struct pcs_key *key, const struct pcs_node 
     *misfit = (struct pcs_misfit){.path = key->path,
                                   .is_refused = node->is_override || !is_overridden,
                                   .is_by_kind = strstr(when.text, "collective.")};
-    pcs_error_at(&misfit->notice, node->key->place, "%s is left out: it applies only with %s",
-                 key->path, when.text);
+    word_notice(node, scenario, when.text, misfit);
     pcs_error_at(error, node->key->place, "%s does not apply; expected it only with %s", key->path,
                  when.text);
 }

@@ -13,6 +13,7 @@ struct pcs_misfit {
     bool is_refused;
     bool is_by_kind;         /**< it would apply with another kind or rule */
     struct pcs_error notice; /**< says that it is left out, even if it is refused */
+    const char *loser; /**< the constant name of a kind or network that ends the notice, or NULL */
 };
 
 /**

@@ -13,6 +13,8 @@ _Static_assert(PCS_KINDS_N <= 64, "a set of kinds has a bit for each");
 
 struct pcs_audited_setting {
     const char *notice;
+    size_t loser_at; /* where the name of a kind or network begins in the notice, or 0 */
+    struct pcs_dictionary losers; /* the names that end any of its notices */
     uint64_t lost_n, last_combination;
     uint64_t kinds; /* to which it did not apply */
     bool has_other_cause;
@@ -100,18 +102,36 @@ static int take_loss(struct pcs_sweep_audit *audit, const struct pcs_loss *loss,
     if (number < 0 || PCS_GROW(audit->settings, audit->settings_n) < 0)
         return -1;
     if (number == audit->settings_n)
-        audit->settings[audit->settings_n++] = (struct pcs_audited_setting){.notice = message};
+        audit->settings[audit->settings_n++] = (struct pcs_audited_setting){.notice = NULL};
     struct pcs_audited_setting *setting = &audit->settings[number];
     setting->lost_n += setting->last_combination != audit->combinations_n;
     setting->last_combination = audit->combinations_n;
     if (loss->cause == PCS_LOST_BY_KIND)
         setting->kinds |= BIT(kind);
     /* The notice on a baseline would not explain why the setting is named. */
-    if (!setting->has_other_cause && loss->cause != PCS_LOST_TO_AXIS &&
-        (loss->cause == PCS_LOST_BY_OTHER || kind != PCS_KIND_SYNC))
+    if (!setting->notice || (!setting->has_other_cause && loss->cause != PCS_LOST_TO_AXIS &&
+                             (loss->cause == PCS_LOST_BY_OTHER || kind != PCS_KIND_SYNC))) {
         setting->notice = message;
+        setting->loser_at = loss->loser ? strlen(message) - strlen(loss->loser) : 0;
+    }
     setting->has_other_cause |= loss->cause == PCS_LOST_BY_OTHER;
-    return 0;
+    return loss->loser && pcs_dictionary_add_text(&setting->losers, loss->loser) < 0 ? -1 : 0;
+}
+
+/** One notice names all kinds or networks that have lost a setting. */
+static void tell_of_loss(const struct pcs_audited_setting *setting,
+                         const struct pcs_notices *notices)
+{
+    struct pcs_phrase losers = {""};
+
+    if (setting->loser_at == 0) {
+        pcs_notify_verbatim(notices, "%s", setting->notice);
+        return;
+    }
+    for (int i = 0; i < setting->losers.n; i++)
+        pcs_phrase_list(&losers, pcs_dictionary_key(&setting->losers, i),
+                        i == setting->losers.n - 1);
+    pcs_notify_verbatim(notices, "%.*s%s", (int)setting->loser_at, setting->notice, losers.text);
 }
 
 int pcs_sweep_audit_load(struct pcs_sweep_audit *audit, const struct pcs_sweep *sweep,
@@ -175,7 +195,7 @@ int pcs_sweep_audit_finish(const struct pcs_sweep_audit *audit, const struct pcs
         const struct pcs_audited_setting *setting = &audit->settings[i];
         if (setting->has_other_cause || setting->lost_n == audit->combinations_n ||
             (setting->kinds & ~find_baseline(audit->kinds)))
-            pcs_notify_verbatim(notices, "%s", setting->notice);
+            tell_of_loss(setting, notices);
     }
     return 0;
 }
@@ -185,5 +205,7 @@ void pcs_sweep_audit_fini(struct pcs_sweep_audit *audit)
     pcs_dictionary_fini(&audit->texts);
     pcs_dictionary_fini(&audit->paths);
     free(audit->axes);
+    for (int i = 0; i < audit->settings_n; i++)
+        pcs_dictionary_fini(&audit->settings[i].losers);
     free(audit->settings);
 }

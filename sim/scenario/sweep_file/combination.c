@@ -36,7 +36,7 @@ static int lose(struct pcs_combination *c, const char *path, enum pcs_loss_cause
                 const struct pcs_error *notice, struct pcs_error *error)
 {
     return add_loss(&c->document, &c->losses,
-                    (struct pcs_loss){path, cause, -1, notice->text, NULL}, error);
+                    (struct pcs_loss){path, cause, -1, notice->text, NULL, NULL}, error);
 }
 
 int pcs_combination_build(struct pcs_combination *combination, struct pcs_error *error)
@@ -68,7 +68,12 @@ static int tell_of(struct pcs_combination *c, const struct pcs_misfit *misfit,
 
     if (node && strcmp(misfit->path, "collective.policy") == 0 && strcmp(node->text, "none") == 0)
         return 0;
-    return lose(c, misfit->path, cause_of(misfit), &misfit->notice, error);
+    const struct pcs_loss loss = {.path = misfit->path,
+                                  .cause = cause_of(misfit),
+                                  .axis = -1,
+                                  .message = misfit->notice.text,
+                                  .loser = misfit->loser};
+    return add_loss(&c->document, &c->losses, loss, error);
 }
 
 /** @param error  holds the refusal. @return -1, which ends this attempt */
@@ -76,8 +81,8 @@ static int leave_out(struct loading *loading, struct pcs_override *override,
                      const struct pcs_misfit *misfit, struct pcs_error *error)
 {
     struct pcs_combination *c = loading->combination;
-    const struct pcs_loss of_axis = {override->path, cause_of(misfit), override->axis, error->text,
-                                     NULL};
+    const struct pcs_loss of_axis = {
+        override->path, cause_of(misfit), override->axis, error->text, NULL, NULL};
 
     override->is_left_out = true;
     loading->must_repeat =

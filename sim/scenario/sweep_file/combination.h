@@ -21,6 +21,7 @@ struct pcs_loss {
     enum pcs_loss_cause cause;
     int axis;            /**< that does not apply, or -1 */
     const char *message; /**< a notice; for such an axis, its refusal */
+    const char *loser;   /**< as in struct pcs_misfit */
     struct pcs_loss *next;
 };
 

@@ -43,8 +43,8 @@ repeat: 2
 END
 call 0 sweep kinds.yaml --list
 [ "$(wc -l < out)" = 6 ] || fail "kinds: $(cat out)"
-[ "$(grep left err)" = "kinds.yaml:1:49: collective.drawn is left out: it applies only with collective.kind: quorum or backup-workers
-kinds.yaml:1:59: collective.arrivals is left out: it applies only with collective.kind: quorum, backup-workers or parameter-server" ] ||
+[ "$(grep left err)" = "kinds.yaml:1:49: collective.drawn is left out: it does not apply to collective.kind: solo or majority
+kinds.yaml:1:59: collective.arrivals is left out: it does not apply to collective.kind: solo or majority" ] ||
     fail "keys that are left out: $(cat err)"
 
 # From a row to a run: the scenario of an id is printed, and its run has that id.

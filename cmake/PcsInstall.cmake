@@ -22,7 +22,9 @@ install(DIRECTORY docs DESTINATION share/doc/pcollsim)
 # The manual links to these files.
 foreach(file examples/eager_sgd.c examples/loop.c examples/network.c examples/stragglar.py
     workloads/data/README.md workloads/data/stragglers/LICENSE examples/policies/adasync.py examples/policies/deadline.py
-    examples/policies/dynamic_backup.py examples/policies/idea.ipynb)
+    examples/policies/dynamic_backup.py examples/policies/idea.ipynb
+    examples/smpirun/loop.sh examples/smpirun/majority-fat-tree.yaml examples/smpirun/networks.yaml
+    examples/smpirun/solo-aries.yaml)
   cmake_path(GET file PARENT_PATH directory)
   install(FILES ${file} DESTINATION share/doc/pcollsim/${directory})
 endforeach()

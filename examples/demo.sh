@@ -1,7 +1,8 @@
 #!/bin/sh
 # Usage: demo.sh DIRECTORY
-# Runs the README's experiment under smpirun, and then two further examples. pcollsim must be in the
-# PATH. Without SimGrid the built-in machine runs the experiment; without gnuplot there are no plots.
+# Runs the README's two scenarios under smpirun, its sweep, and then two further examples. pcollsim
+# must be in the PATH. Without SimGrid the built-in machine runs the scenarios; without gnuplot there
+# are no plots.
 set -eu
 mkdir -p "${1:?usage: demo.sh DIRECTORY}"
 cd "$1"
@@ -21,50 +22,40 @@ into() {
     }
 }
 
-write_experiment() {
-    cat > networks.yaml << 'END'
-format: 1
-scenario:
-  ranks: 64
-  platform: {preset: edr-fat-tree}
-  placement: random
-  collective: {kind: solo, bytes: 16MiB, in_place: true}
-  workload: {compute: {distribution: lognormal, median: 10ms, sigma: 0.3}}
-vary:
-  collective.kind: [sync, majority, solo, pipe-sgd]
-  platform.preset: [cray-xc, edr-fat-tree]
-  platform.groups: [4]
-END
-    sed '/^vary:/,$d; /^scenario:/d; s/^  //' networks.yaml > job.yaml # The base scenario alone.
-}
-
-print_throughput() {
-    awk -F, '
+# run_scenario KIND NETWORK. Only `pcollsim run` can replace the result of an earlier demo.
+run_scenario() {
+    if [ $machine = smpi ] && [ ! -e "$1" ]; then
+        into /dev/null smpirun -np 32 -platform "$2.xml" -hostfile "$2.hosts" \
+            --log=root.thres:warning "$(pcollsim --rank-program)" "$1-$2.yaml" -o "$1"
+    else
+        into /dev/null pcollsim run "$1-$2.yaml" --machine $machine -o "$1" --force
+    fi
+    awk -F, -v file="$1-$2.yaml" '
         NR == 1 { for (i = 1; i <= NF; i++) column[$i] = i; next }
-        $column["platform.preset"] == network {
-            list = list sprintf(", %s %.1f", $column["kind"], $column["throughput_job"])
-        }
-        END { print "Throughput on " network ", in steps per second:" substr(list, 2) "." }
-    ' network="$1" networks/results.csv
+        { printf "  %-24s%.1f steps per second, mean staleness %.2f steps\n", file,
+              $column["throughput_job"], $column["staleness_mean"] }
+    ' "$1/summary.csv"
 }
 
-# run_experiment MACHINE HOW
-run_experiment() {
+run_scenarios() {
     cat << END
 
 An allreduce can start when all ranks have arrived (sync), when a randomly drawn
 one has (majority), or when the first has (solo). Late gradients join a later one.
-Their rival, pipe-sgd, overlaps an ordinary allreduce with the next step.
-Running 64 ranks on an Aries dragonfly and on a fat tree, $2.
-
+Running 32 ranks on an Aries dragonfly and on a fat tree, $how:
 END
-    write_experiment
-    into /dev/null pcollsim sweep networks.yaml --machine "$1" --keep-runs --redo-stale -o networks
+    run_scenario solo aries
+    run_scenario majority fat-tree
+}
+
+run_sweep() {
+    echo
+    echo "A sweep compares them with pipe-sgd, which overlaps a sum with the next step."
+    into /dev/null pcollsim sweep networks.yaml --keep-runs --redo-stale -o networks
     pcollsim report networks
-    print_throughput cray-xc
-    print_throughput edr-fat-tree
     into /dev/null pcollsim report networks --format html -o networks.html
     printf '\nThe files are in %s:\n' "$PWD"
+    echo "  networks/        the sweep; results.csv has a row for each run"
     echo "  networks.html    this result as a page; networks.yaml produces it"
     if has gnuplot; then
         into /dev/null pcollsim report networks --plots networks-plots
@@ -73,13 +64,6 @@ END
 }
 
 repeat_published_benchmark() {
-    into /dev/null pcollsim platform aries --ranks 32 -o aries.xml --hostfile aries.hosts
-    for kind in solo majority; do
-        [ ! -d $kind ] || continue # An earlier demo has left this result.
-        into /dev/null smpirun -np 32 -no-privatize -platform aries.xml -hostfile aries.hosts \
-            --log=root.thres:warning "$(pcollsim --rank-program)" microbench \
-            --set collective.kind=$kind -o $kind
-    done
     into microbench.txt pcollsim validate microbench -o . --force
     into /dev/null pcollsim sweep "$data/workloads/paper/microbench.yaml" --redo-stale -o microbench
     if has gnuplot; then
@@ -92,12 +76,16 @@ repeat_published_benchmark() {
     echo "  microbench.txt   a published benchmark: $met predictions are within 10 %"
 }
 
-: > messages.txt
 if has smpirun && pcollsim --rank-program > /dev/null 2>&1; then
-    run_experiment smpi "under smpirun"
-    repeat_published_benchmark
+    machine=smpi how="under smpirun"
 else
-    run_experiment built-in "without smpirun, because SimGrid is missing"
+    machine=built-in how="without SimGrid"
 fi
+: > messages.txt
+cp -f "$data"/examples/smpirun/*.* .
+cp -f solo-aries.yaml job.yaml
+run_scenarios
+run_sweep
+if [ $machine = smpi ]; then repeat_published_benchmark; fi
 into compare.txt pcollsim compare "$data/workloads/data/stragglers/replicas.csv"
 echo "  compare.html     what a production job could gain without its sharded optimizer"

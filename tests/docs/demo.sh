@@ -7,17 +7,12 @@ rm -rf ./*
 PATH=$PCS_BUILD:$PATH sh "$PCS_SOURCE/examples/demo.sh" demo > out 2> err || fail "$(cat err)"
 ! grep -E 'warning|note:|Caveat' out err demo/messages.txt || fail "the demo has a warning or a notice"
 [ "$(cat out err | wc -l)" -le 30 ] || fail "the demo prints more than a screen"
-! grep -vxFf "$PCS_SOURCE/README.md" demo/networks.yaml || fail "the README has another experiment"
-[ "$(cat demo/networks/runs/*/manifest.yaml | grep -Ec '^machine: .?smpi')" = 8 ] ||
-    fail "not all eight runs were under smpirun"
-for network in cray-xc edr-fat-tree; do
-    for kind in sync majority solo pipe-sgd; do
-        step_ms=$(awk -v row="$kind, $network " 'index($0, row) == 1 { print $3 }' out)
-        rate=$(sed -En "s/^Throughput on $network,.* $kind ([0-9]+\.[0-9]).*/\1/p" out)
-        awk "BEGIN { exit !($step_ms * $rate > 995 && $step_ms * $rate < 1005) }" ||
-            fail "$kind on $network: $rate steps per second, but $step_ms ms per step"
-    done
-done
+[ "$(grep ' ms ' out | grep -cxFf "$PCS_SOURCE/README.md")" = 8 ] || fail "the README has another table"
+read -r _ rate _ _ _ _ _ staleness _ < <(grep '^  solo-aries' out)
+says "$PCS_SOURCE/README.md" "^Throughput: $rate steps per second"
+says "$PCS_SOURCE/README.md" "^solo .* $staleness "
+says out '^  majority-fat-tree.yaml .* steps per second'
+says demo/majority/manifest.yaml '^machine: .?smpi'
 says out ': 9 of 10 predictions are within 10 %$'
 says demo/microbench.csv '^64,solo,1,0\.000256.*,1\.06,0\.34,1,0\.00075[0-9]*,0\.000256'
 [ "$(wc -L < demo/microbench.txt)" -le 100 ] || fail "the table is wider than 100 columns"
@@ -27,7 +22,7 @@ is_empty said
 says demo/solo/manifest.yaml '^machine: .?smpi'
 says demo/compare.txt '^  all 32 .* 9\.12 s'
 says demo/compare.txt '^  half .*\+22 %'
-for file in networks.html networks-plots/tradeoff.png \
+for file in aries.{xml,hosts} networks.{html,yaml} networks-plots/{tradeoff,staleness-distribution}.png \
     compare.{html,csv} microbench.{txt,csv,png,svg} microbench/{results.csv,latency.png} \
     plots/latency.png; do
     [ -s "demo/$file" ] || fail "demo/$file is missing"

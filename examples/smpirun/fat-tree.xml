@@ -1,0 +1,24 @@
+<?xml version='1.0'?>
+<!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd">
+<!-- Fat tree of two levels, full bisection: 32 nodes, 2 leaf switch(es) of 16 hosts, 16 spines.
+     Written by pcollsim for 32 ranks; docs/evidence/network-models.md has the sources of the numbers. -->
+<platform version="4.1">
+  <config id="smpi">
+    <prop id="network/crosstraffic" value="0"/>
+    <prop id="network/TCP-gamma" value="1e12"/>
+    <prop id="network/weight-S" value="0"/>
+    <prop id="smpi/simulate-computation" value="no"/>
+    <prop id="smpi/barrier" value="ompi_bruck"/>
+    <prop id="smpi/async-small-thresh" value="16384"/>
+    <prop id="smpi/send-is-detached-thresh" value="16384"/>
+    <prop id="smpi/allreduce" value="ompi"/>
+    <prop id="smpi/os" value="0:1e-07:0;128:2.5e-07:1.45e-10;16383:1e-07:0"/>
+    <prop id="smpi/ois" value="0:1e-07:0;128:2.5e-07:1.45e-10;16383:1e-07:0"/>
+    <prop id="smpi/or" value="0:1e-07:0;128:2.5e-07:1.45e-10;16383:1e-07:0"/>
+    <prop id="smpi/lat-factor" value="0:1;16399:6.75"/>
+    <prop id="smpi/bw-factor" value="0:0.97"/>
+  </config>
+  <zone id="network" routing="Full">
+      <cluster id="s0" prefix="node-" suffix="" radical="0-31" speed="500Gf" core="12" bw="12500000000Bps" lat="100ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" topology="FAT_TREE" topo_parameters="5;1,1,1,16,2;1,1,1,1,16;1,1,1,1,1"/>
+  </zone>
+</platform>

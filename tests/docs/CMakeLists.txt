@@ -1,4 +1,6 @@
 pcs_add_python_test(timeline.py PARTS docs)
+pcs_add_python_test(readme.py PARTS docs report QUICK TIMEOUT 600)
+pcs_add_script_test(smpirun_examples.sh PARTS build docs platforms INTEGRATION TIMEOUT 600)
 
 pcs_add_script_test(demo.sh PARTS compare docs validate INTEGRATION TIMEOUT 600)
 
@@ -10,10 +12,9 @@ set(parts_of_guides.learning report train)
 set(parts_of_guides.own-policy policies report)
 set(parts_of_guides.own-program library report)
 set(parts_of_reference.libpcoll library)
-set(parts_of_start.first-experiment report sweep)
 set(parts_of_training.tutorial torch)
 set(real_pages reference.libpcoll training.tutorial)
-set(costly_pages guides.delays guides.networks)
+set(costly_pages guides.delays guides.networks start.first-experiment)
 file(GLOB_RECURSE pages CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/docs/*.md")
 foreach(page README.md ${pages})
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/${page}")

@@ -46,12 +46,12 @@ for document; do
     blocks check "$PCS_SOURCE/$document" "$name.printed" || fail "$document shows another output"
     ! grep 'note: .*release 0\.1\.0' out || fail "$document: a scenario does not state its format"
     case $name in README | first-experiment | own-program | smpirun)
-        ! grep 'Caveat\|no effect on this job' out || fail "$document: an example misleads" ;;
+        ! grep 'Caveat\|warning:\|no effect on this job' out || fail "$document: an example misleads" ;;
     esac
 done
 [ -s commands ] || fail "no commands were found"
 # Another version of gnuplot lays out the same data differently.
-for plot in first-experiment/plots/tradeoff.svg studies/plots/map.svg; do
+for plot in README/experiment/plots/tradeoff.svg studies/plots/map.svg; do
     picture=$PCS_SOURCE/docs/images/${plot##*/}
     if [ -e "${plot%%/*}" ] && version=$(gnuplot --version) && grep -qiF "$version " "$picture"; then
         cmp "$plot" "$picture" || fail "$picture is not a copy of $PWD/$plot"

@@ -20,6 +20,8 @@ NUMBER = re.compile(r"[-+]?\d[\d.,]*(e[-+]\d+)?")
 def normalised(text, varies):
     # Whether lines of progress appear depends on the speed of the computer.
     lines = [line.rstrip() for line in text.splitlines() if not line.startswith("progress: ")]
+    # The last digits of a CSV cell depend on the version of SimGrid.
+    lines = [re.sub(r"(\.\d{6})\d{6,}", r"\1", line) for line in lines]
     return [" ".join(NUMBER.sub("0", line).split()) for line in lines] if varies else lines
 
 

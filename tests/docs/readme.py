@@ -1,0 +1,66 @@
+"""The README shows the shipped files, and its sentences follow from them."""
+import re
+import unittest
+from pathlib import Path
+
+from commands import SOURCE, Case, costly, one_line
+
+README = (SOURCE / "README.md").read_text("utf-8")
+EXAMPLES = SOURCE / "examples/smpirun"
+FREE_COPIES = "costs.copy_in=0", "costs.copy_out=0"
+
+
+class Readme(Case):
+    def speedups(self, *settings):
+        self.pcollsim("sweep", EXAMPLES / "networks.yaml", "-o", "sweep",
+                      *(f"--set={setting}" for setting in settings))
+        return {(row["kind"], row["platform.preset"]): float(row["value"])
+                for row in self.groups("speedup_goodput", "sweep")}
+
+    def on_aries(self, *settings):
+        speedups = self.speedups(*settings)
+        return speedups["solo", "cray-xc"], speedups["pipe-sgd", "cray-xc"]
+
+    def test_its_files_are_the_shipped_ones(self):
+        self.assertEqual(re.findall(r"```yaml\n(.*?)```", README, re.S),
+                         [re.sub(r"^#.*\n", "", (EXAMPLES / name).read_text(), flags=re.M)
+                          for name in ("solo-aries.yaml", "networks.yaml")])
+
+    def test_the_platform_files_are_the_generated_ones(self):
+        for kind, network in ("solo", "aries"), ("majority", "fat-tree"):
+            files = f"{network}.xml", f"{network}.hosts"
+            self.pcollsim("platform", EXAMPLES / f"{kind}-{network}.yaml", "-o", files[0],
+                          "--hostfile", files[1])
+            for file in files:
+                self.assertEqual(Path(file).read_text(), (EXAMPLES / file).read_text())
+
+    def test_the_built_in_kernel_gives_the_result_of_smpirun(self):
+        self.pcollsim("run", EXAMPLES / "solo-aries.yaml", "-o", "run")
+        shown = re.search(r"^solo,(\S+)$", README, re.M)[1].split(",")
+        for metric, value in zip(("staleness_mean", "staleness_max", "throughput_job"), shown):
+            self.assert_near(value, self.value(metric, "solo", "run"), 1e-9)
+
+    def test_two_copies_run_at_ten_gigabytes_per_second(self):
+        self.pcollsim("run", EXAMPLES / "solo-aries.yaml", "--set=collective.kind=sync", "-o", "s")
+        self.assert_near(self.value("copy_s", "sync", "s"), 2 * 2**24 / 10e9, 1e-9)
+
+    @costly
+    def test_measured_times_give_similar_speedups(self):
+        file = SOURCE / "workloads/data/lstm_ucf101_batch_ms_hist.csv"
+        drawn = self.speedups()
+        measured = self.speedups(
+            f"workload.compute={{distribution: empirical, file: '{file}', unit: 9us}}")
+        change = max(abs(measured[row] / drawn[row] - 1) for row in drawn)
+        self.assertIn(f"change the speedups by up to about {100 * change:.0f} %", one_line(README))
+
+    @costly
+    def test_solo_loses_because_of_its_copies(self):
+        solo, pipelined = self.on_aries("workload.compute.sigma=0.3")
+        self.assertIn(f"beats solo on Aries by {pipelined:.2f} to {solo:.2f}", one_line(README))
+        self.assertGreater(*self.on_aries("workload.compute.sigma=0.3", *FREE_COPIES))
+        self.assertLess(self.on_aries("collective.bytes=256MiB")[0], 1)
+        self.assertGreater(self.on_aries("collective.bytes=256MiB", *FREE_COPIES)[0], 1)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -323,7 +323,7 @@ static const struct pcs_key keys[] = {
      .special = {{PCS_IF_LEFT_OVER, "true"}},
      .derived = "false; true with train.model, except for kind mpi and average: weights",
      .names = pcs_truths, ONLY(FLUSH),
-     .help = "whether a closing round sums the remaining gradients; not with kind: mpi"},
+     .help = "whether a closing round sums the remaining gradients; kind mpi refuses true"},
 
     {KEY("collective.sparse", choice, sparse.partial), .derived = "none", OPTIONAL,
      .names = pcs_sparsities, .decides = true, ONLY(UNGROUPED),

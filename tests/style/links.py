@@ -1,4 +1,4 @@
-"""Checks that every relative link and anchor of the manual exists, and that every page is listed.
+"""Checks the relative links and anchors of all Markdown files, and that the manual lists its pages.
 
 Run it in the root of the source tree. External links are not fetched.
 """
@@ -6,7 +6,7 @@ import re
 import sys
 from pathlib import Path
 
-from markdown_files import SOURCE_FOLDERS, prose
+from markdown_files import SOURCE_FOLDERS, pages, prose
 
 
 def anchors(page):
@@ -23,14 +23,16 @@ def sources():
     suffixes = ".c", ".cmake", ".gp", ".h", ".in", ".ipynb", ".py", ".sh", ".toml", ".yaml"
     files = [*Path().glob("*"),
              *(file for folder in SOURCE_FOLDERS for file in Path(folder).rglob("*"))]
-    return [file for file in files if file.suffix in suffixes]
+    # `validate` prints these notes outside the source tree, where a relative link would be dead.
+    notes = Path("workloads/paper").glob("*.md")
+    return [*notes, *(file for file in files if file.suffix in suffixes)]
 
 
 def problems():
     manual = sorted(Path("docs").rglob("*.md"))
     if not manual:
         yield "no pages were found"
-    for page in [*Path().glob("*.md"), *manual, *Path("workloads/data").glob("*.md")]:
+    for page in pages():
         for link in links(page):
             name, _, anchor = link.partition("#")
             target = page.parent / name if name else page

@@ -1,0 +1,2 @@
+pcs_add_python_test(pinned_replay.py PARTS algorithms validate)
+pcs_add_python_test(tables.py PARTS algorithms docs machine platforms validate QUICK TIMEOUT 600)

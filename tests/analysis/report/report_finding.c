@@ -66,7 +66,7 @@ Test(finding, describes_a_single_run)
     struct finding view = find(ROWS({"sync", 1, 2}), false);
 
     cr_expect(eq(str, view.headline, "Ranks wait and communicate for 25 % of the time"));
-    cr_expect(eq(str, view.price, ""));
+    cr_expect(eq(str, view.price, "Throughput: 2 steps per second."));
     cr_expect(eq(str, view.certainty, "One run."));
 }
 

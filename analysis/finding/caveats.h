@@ -135,6 +135,7 @@ struct pcs_missing_baseline {
     const char *difference; /**< completes "the nearest one"; NULL if only the own times differ */
     const char *key;        /**< follows it */
     bool is_ambiguous;      /**< several fit, and they differ in that key */
+    bool is_ranked;         /**< the verdict then takes the fastest */
 };
 
 enum pcs_data_relation { PCS_DATA_SAME, PCS_DATA_UNKNOWN, PCS_DATA_DIFFERENT };

@@ -32,6 +32,13 @@ enum pcs_caveat_weight pcs_check_no_baseline(const struct pcs_evidence *e, struc
         say_own_times(e, missing->kind, out);
         return PCS_CAVEAT_VOIDING;
     }
+    if (missing->is_ambiguous && missing->is_ranked) {
+        pcs_caveat_say(out,
+                       "The table has no speedup for %s, because several runs of kind %s fit "
+                       "equally well. They differ in %s. The headline uses the fastest.",
+                       e->name, missing->kind, missing->key);
+        return PCS_CAVEAT_VOIDING;
+    }
     pcs_caveat_say(out, "There is no speedup for %s, because ", e->name);
     if (missing->is_ambiguous) {
         pcs_caveat_say(out,

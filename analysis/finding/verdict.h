@@ -1,5 +1,5 @@
 /*
- * The last step of a report: what follows from the rows of its table, and from nothing else.
+ * The last step of a report: the ranking of plain rows. docs/reference/reports.md has its rules.
  */
 #ifndef PCS_ANALYSIS_FINDING_VERDICT_H
 #define PCS_ANALYSIS_FINDING_VERDICT_H
@@ -13,43 +13,90 @@
 #define PCS_FASTER_MIN (1 + PCS_GAIN_MIN)
 /** A smaller loss reads 1.00 in the table. */
 #define PCS_SLOWER_MAX 0.995
+/** Speedups within this factor are a tie, which less staleness decides. */
+#define PCS_TIE_MAX 1.02
 
-/** A setting that is not of the baseline's kind. */
+#define PCS_NO_ROW (-1)
+
+/** A setting beside the reference of one case. */
 struct pcs_verdict_row {
-    int number; /**< by which the verdict names it */
+    int number, reference; /**< of the two settings; the latter may be PCS_NO_ROW */
+    int case_number;
     const char *kind;
+    bool is_baseline; /**< it is an altered setting of the reference's kind */
+    bool is_in_table; /**< the table compares it with the same setting */
     double speedup;   /**< NAN if it has none, or if a caveat voids it */
     double low, high; /**< its interval, or NAN */
     double seeming;   /**< the speedup that its step times suggest, even if voided; or NAN */
+    double staleness;
+    bool has_failed;  /**< it diverged, or missed its target after running too long to gain */
     bool is_unpaired; /**< it has no baseline, or it mixes settings of which some have none */
     bool has_other_buckets;
     bool is_tentative; /**< it has one seed, or the caveat short-run */
     uint32_t steps;
+
+    /* pcs_verdict_find() sets the rest. */
+    bool wins;       /**< it shows a gain, and no row of its case is clearly faster */
+    bool represents; /**< it stands for its kind in its case */
+    bool is_ignored; /**< it has failed, and another row represents its kind */
+    bool is_decided; /**< its case counts for some kind */
+    bool leads;      /**< it represents that kind */
+    bool is_stated;  /**< the verdict's figures cover it */
+    int standing;    /**< of its kind */
+};
+
+/** How a kind does in all cases. */
+struct pcs_standing {
+    const char *kind;
+    bool is_baseline;
+    int cases_n; /**< in which it has a speedup */
+    int leads_n; /**< cases that count for it; each counts for at most one kind */
+    const struct pcs_verdict_row *best; /**< in those cases, or NULL */
+    int shared_n;                       /**< cases of the leader that it wins too */
 };
 
 enum pcs_verdict_type {
     PCS_VERDICT_NONE,      /**< there is nothing to compare */
-    PCS_VERDICT_GAIN,      /**< the row gains most of those whose gain is shown */
+    PCS_VERDICT_GAIN,      /**< the row has the greatest gain of the leading kind */
     PCS_VERDICT_UNDECIDED, /**< the row's interval allows a gain, but does not show one */
     PCS_VERDICT_UNKNOWN,   /**< the row has no speedup, so it may gain */
     PCS_VERDICT_KEEP,      /**< no row gains */
 };
 
-#define PCS_NO_ROW (-1)
+/** A leader, and the rivals that are named. */
+#define PCS_LEADERS_MAX 3
 
+/** Zero-initialised, it says that there is nothing to compare. It owns both arrays. */
 struct pcs_verdict {
-    enum pcs_verdict_type type;
-    int row; /**< that the type speaks of, or PCS_NO_ROW */
-    /* The rest is about the rows on which it rests: those of the best kind, or all for "keep". */
+    struct pcs_verdict_row *rows; /**< sorted by case, and then by kind */
     int rows_n;
-    double least, greatest; /**< of their speedups; one whose interval includes 1 counts as 1 */
-    int losses_n;
-    double worst;                      /**< the least speedup, if there are losses */
-    int other_buckets_row;             /**< whose baseline has other buckets, or PCS_NO_ROW */
-    uint32_t fewest_steps, most_steps; /**< of the tentative ones; 0 if there is none */
+    struct pcs_standing *standings;
+    int standings_n;
+
+    enum pcs_verdict_type type;
+    const struct pcs_verdict_row *row; /**< that the type speaks of; for "keep", the fastest */
+    const struct pcs_standing *leaders[PCS_LEADERS_MAX];
+    int leaders_n;
+    int others_n;   /**< cases that count for further kinds */
+    int gainless_n; /**< cases that have speedups, of which none shows a gain */
+    /** It shows no gain, but is clearly faster than the rows of its case that do; or NULL. */
+    const struct pcs_verdict_row *unproven;
+
+    /* The rest is about the stated rows: those that represent the leader, or all for "keep". */
+    int stated_n, losses_n;
+    const struct pcs_verdict_row *least;         /**< by pcs_verdict_shown() */
+    const struct pcs_verdict_row *worst;         /**< of the losses, or NULL */
+    const struct pcs_verdict_row *other_buckets; /**< whose reference has other buckets, or NULL */
+    uint32_t fewest_steps, most_steps;           /**< of the tentative ones; 0 if there is none */
 };
 
-/** Among rows with equal figures, the verdict names the first. */
-struct pcs_verdict pcs_verdict_find(const struct pcs_verdict_row *rows, int n);
+/** Rank the `rows`, of which there is at least one. Among equal rows, the verdict names the first.
+ *  @return 0, or -1 when out of memory */
+int pcs_verdict_find(struct pcs_verdict *verdict);
+
+void pcs_verdict_fini(struct pcs_verdict *verdict);
+
+/** @return the speedup of a row, or 1 where there is no evidence of a difference */
+double pcs_verdict_shown(const struct pcs_verdict_row *row);
 
 #endif

@@ -126,7 +126,7 @@ static void choose_shown(struct pcs_map *map)
 {
     const struct pcs_verdict *verdict = &map->report->verdict;
     const int named = verdict->type == PCS_VERDICT_GAIN
-                          ? map->classes.of[verdict->row] - map->panels->number
+                          ? map->classes.of[verdict->row->number] - map->panels->number
                           : -1;
 
     map->shown_n = GSL_MIN(map->panels_n, PCS_PANELS_PER_PAGE);

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "analysis/report/alike.h"
+#include "analysis/report/alterations.h"
 #include "analysis/report/own_times.h"
 #include "analysis/report/pair_fields.h"
 #include "analysis/report/speedup_basis.h"
@@ -59,7 +60,8 @@ struct pairing {
     struct pcs_dictionary names;   /* of the sets: a larger set, a field and its value */
     struct pcs_dictionary divided; /* a set and a field */
     struct pcs_signature signature;
-    bool failed; /* for lack of memory */
+    bool *is_altered; /* for each run */
+    bool failed;      /* for lack of memory */
 };
 
 static int size_of(const struct pairing *p, int set)
@@ -75,6 +77,8 @@ static int member_of(const struct pairing *p, int set, int i)
 static const char *value_of(const struct pairing *p, int run, int field,
                             struct pcs_field_value *room)
 {
+    if (p->fields.items[field].role == PCS_FIELD_ALTERED)
+        return p->is_altered[run] ? "altered" : "";
     return pcs_pair_field_value(p->report, run, &p->fields.items[field], room);
 }
 
@@ -127,8 +131,10 @@ static int with_comparable_times(struct pairing *p, int set, int run)
 
 struct search {
     int run, set;
-    bool has_servers;          /* the run or the baseline counts its steps in updates */
-    const char *other_buckets; /* the key of the buckets in which all candidates differ, or NULL */
+    bool has_servers; /* the run or the baseline counts its steps in updates */
+    bool has_plain;   /* plain candidates were preferred, and found */
+    const char
+        *other_buckets; /* the first key of the buckets in which all candidates differ, or NULL */
 };
 
 static int either(int preferred, int otherwise)
@@ -136,19 +142,32 @@ static int either(int preferred, int otherwise)
     return preferred != NO_SET ? preferred : otherwise;
 }
 
+static int prefer_plain(struct pairing *p, struct search *search, int field)
+{
+    const int plain = pcs_run_is_altered_by_kind(&p->report->runs[search->run])
+                          ? with_value(p, search->set, field, "")
+                          : NO_SET;
+
+    search->has_plain = plain != NO_SET;
+    return either(plain, search->set);
+}
+
 /** @return the candidates that remain after a field, or NO_SET */
 static int narrow(struct pairing *p, struct search *search, int field)
 {
-    const enum pcs_field_role role = p->fields.items[field].role;
+    enum pcs_field_role role = p->fields.items[field].role;
     const int set = search->set;
     struct pcs_field_value room;
 
+    if (role == PCS_FIELD_ALTERED)
+        return prefer_plain(p, search, field);
+    if (role == PCS_FIELD_LIMIT)
+        role = search->has_plain ? PCS_FIELD_RULE : PCS_FIELD_SHARED;
     if (role == PCS_FIELD_OWN_TIMES)
         return p->report->runs[search->run].recording ? with_comparable_times(p, set, search->run)
                                                       : set;
     const char *value = value_of(p, search->run, field, &room);
     if ((role == PCS_FIELD_GRADIENTS && !search->has_servers) ||
-        (role == PCS_FIELD_BUCKETS && search->other_buckets) ||
         (role == PCS_FIELD_BACKWARD && !*value))
         return set;
     const int equal = with_value(p, set, field, value);
@@ -163,10 +182,12 @@ static int narrow(struct pairing *p, struct search *search, int field)
     case PCS_FIELD_SHARED:
     case PCS_FIELD_BACKWARD:
         return *value ? with_value(p, set, field, "") : set;
+    case PCS_FIELD_SPARSE:
     case PCS_FIELD_RULE:
         return either(with_value(p, set, field, ""), set);
     case PCS_FIELD_BUCKETS:
-        search->other_buckets = p->fields.items[field].key;
+        if (!search->other_buckets)
+            search->other_buckets = p->fields.items[field].key;
         return set;
     default:
         return set;
@@ -194,7 +215,8 @@ static int find_difference(const struct pairing *p, int one, int other, int fiel
     struct pcs_field_value rooms[2];
 
     while (field < p->fields.n &&
-           strcmp(value_of(p, one, field, &rooms[0]), value_of(p, other, field, &rooms[1])) == 0)
+           (!p->fields.items[field].key ||
+            strcmp(value_of(p, one, field, &rooms[0]), value_of(p, other, field, &rooms[1])) == 0))
         field++;
     return field;
 }
@@ -212,12 +234,14 @@ static struct pcs_report_pair choose(struct pairing *p, const struct search *sea
             size_of(p, set))
         return (struct pcs_report_pair){.baseline = nearest};
     if (search->other_buckets || p->failed)
-        return (struct pcs_report_pair){.nearest = nearest, .differing_key = search->other_buckets};
+        return (struct pcs_report_pair){
+            .nearest = nearest, .differing_key = search->other_buckets, .has_several = true};
     while (find_difference(p, first, member_of(p, set, i), results) > results)
         i++;
     const int rival = member_of(p, set, i);
     return (struct pcs_report_pair){.nearest = nearest,
                                     .rival = &runs[rival],
+                                    .has_several = true,
                                     .differing_key =
                                         p->fields.items[find_difference(p, first, rival, 0)].key};
 }
@@ -264,6 +288,25 @@ static int pair_group(struct pairing *p, struct pcs_report_group *group)
     return ambiguous;
 }
 
+/* A limit may drop nothing with some seeds, but all seeds of a setting need the same baseline. */
+static int mark_altered(struct pairing *p)
+{
+    const struct pcs_report *report = p->report;
+    struct pcs_report_groups settings = {report->groups, report->groups_n}, regrouped = {0};
+    const int rc =
+        report->options.by ? pcs_report_divide(report, pcs_key_is_no_seed, &regrouped) : 0;
+
+    settings = report->options.by ? regrouped : settings;
+    p->is_altered = rc == 0 ? calloc((size_t)report->runs_n, sizeof *p->is_altered) : NULL;
+    for (int g = 0; p->is_altered && g < settings.n; g++) {
+        const bool is_altered = pcs_group_alterations(report, &settings.items[g]).n > 0;
+        for (int i = 0; i < settings.items[g].members_n; i++)
+            p->is_altered[settings.items[g].members[i]] = is_altered;
+    }
+    pcs_report_groups_fini(regrouped);
+    return p->is_altered ? 0 : -1;
+}
+
 static void collect_baselines(struct pairing *p, struct pcs_report *report)
 {
     const int all = number_subset(p, NO_SET, 0, "all");
@@ -272,7 +315,8 @@ static void collect_baselines(struct pairing *p, struct pcs_report *report)
         if (strcmp(report->runs[i].summary.kind, report->baseline) == 0)
             p->failed |= pcs_report_groups_add(&p->sets, all, i) < 0;
     }
-    p->failed |= size_of(p, ALL_BASELINES) == 0 || pcs_pair_fields_find(report, &p->fields) < 0;
+    p->failed |= size_of(p, ALL_BASELINES) == 0 || pcs_pair_fields_find(report, &p->fields) < 0 ||
+                 mark_altered(p) < 0;
     if (!p->failed)
         pcs_report_sort_members(report, &p->sets.items[ALL_BASELINES]);
 }
@@ -307,6 +351,7 @@ int pcs_report_pair(struct pcs_report *report, struct pcs_error *error)
             rc = refuse_rivals(report, run, error);
     }
     free(p.fields.items);
+    free(p.is_altered);
     pcs_report_groups_fini(p.sets);
     pcs_dictionary_fini(&p.names);
     pcs_dictionary_fini(&p.divided);

@@ -1,12 +1,15 @@
 /*
- * The rows from which a report's verdict follows, in an order that does not depend on the input.
+ * The rows that a report's verdict ranks. In each case, they compare every other setting with the
+ * reference, which is the fastest valid plain baseline.
  */
-#define _GNU_SOURCE /* qsort_r */
 #include <stdlib.h>
 
+#include "analysis/report/alterations.h"
+#include "analysis/report/cases.h"
 #include "analysis/report/speedup_basis.h"
 #include "analysis/results/run_recording.h"
 #include "analysis/results/scenario_values.h"
+#include "sim/base/text/array.h"
 
 /* A target loss ends each seed after another number of steps. */
 static uint32_t planned_steps(const struct pcs_run *run)
@@ -25,7 +28,7 @@ static bool has_remark(const struct pcs_report *report, const struct pcs_report_
     return false;
 }
 
-bool pcs_report_has_mistake(const struct pcs_report *report, const struct pcs_report_group *group)
+static bool has_mistake(const struct pcs_report *report, const struct pcs_report_group *group)
 {
     return has_remark(report, group, PCS_REMARK_NO_COMPUTE) ||
            has_remark(report, group, PCS_REMARK_REFUSED_CALLS) ||
@@ -33,59 +36,185 @@ bool pcs_report_has_mistake(const struct pcs_report *report, const struct pcs_re
            has_remark(report, group, PCS_REMARK_IGNORES_NEXT);
 }
 
-static struct pcs_verdict_row row_of(const struct pcs_report *report,
-                                     const struct pcs_speedup_basis *basis, int number)
+struct ranking {
+    struct pcs_report *report;
+    struct pcs_speedup_basis basis;
+    struct pcs_report against_reference; /* borrows all but its pairs from the report */
+};
+
+static bool is_void(const struct pcs_report *report, const struct pcs_report_group *group,
+                    const struct pcs_evidence *evidence)
 {
-    const struct pcs_report_group *group = &report->groups[number];
+    return pcs_caveats_find(evidence, PCS_CAVEAT_VOIDING) || has_mistake(report, group);
+}
+
+bool pcs_report_is_void(const struct pcs_report *report, const struct pcs_report_group *group)
+{
+    const struct pcs_evidence evidence = pcs_report_evidence(report, group);
+
+    return is_void(report, group, &evidence);
+}
+
+static double value_of(const struct pcs_metrics *metrics, const char *name)
+{
+    const struct pcs_metric *metric = pcs_metrics_find(metrics, name);
+
+    return metric ? metric->value : (double)NAN;
+}
+
+static double rate_of(const struct ranking *r, int group)
+{
+    return pcs_report_rate(r->report, &r->report->groups[group], r->basis.metric);
+}
+
+/* ---- one row --------------------------------------------------------------------------------- */
+
+/** @param speedups  of the row's group over the pairs of @p report */
+static void fill_row(const struct ranking *r, const struct pcs_report *report,
+                     const struct pcs_metrics *speedups, struct pcs_verdict_row *row)
+{
+    const struct pcs_report_group *group = &report->groups[row->number];
     const struct pcs_evidence evidence = pcs_report_evidence(report, group);
     const struct pcs_metric *speedup =
-        pcs_caveats_find(&evidence, PCS_CAVEAT_VOIDING) || pcs_report_has_mistake(report, group)
+        row->reference == PCS_NO_ROW || is_void(report, group, &evidence)
             ? NULL
-            : pcs_metrics_find(&group->metrics, basis->metric);
-    const struct pcs_metric *seeming = pcs_metrics_find(
-        &group->metrics,
-        basis->subject == PCS_SPEEDUP_LATENCY ? basis->metric : "speedup_throughput");
+            : pcs_metrics_find(speedups, r->basis.metric);
     const struct pcs_run *first = &report->runs[group->members[0]],
                          *baseline = report->pairs[group->members[0]].baseline;
     const int paired = pcs_report_count_pairs(report, group);
 
-    return (struct pcs_verdict_row){
-        .number = number,
-        .kind = first->summary.kind,
-        .speedup = speedup ? speedup->value : (double)NAN,
-        .low = speedup ? speedup->interval.low : (double)NAN,
-        .high = speedup ? speedup->interval.high : (double)NAN,
-        .seeming = seeming ? seeming->value : (double)NAN,
-        .is_unpaired = paired < (group->is_mixed ? group->members_n : 1),
-        .has_other_buckets = group->with_other_buckets,
-        .is_tentative = paired == 1 || group->is_mixed ||
-                        pcs_caveat_weigh(PCS_CAVEAT_SHORT_RUN, &evidence) != PCS_CAVEAT_SILENT,
-        .steps = planned_steps(baseline ? baseline : first)};
+    row->kind = first->summary.kind;
+    row->is_baseline = pcs_report_is_baseline(report, group);
+    row->speedup = speedup ? speedup->value : (double)NAN;
+    row->low = speedup ? speedup->interval.low : (double)NAN;
+    row->high = speedup ? speedup->interval.high : (double)NAN;
+    row->seeming = value_of(
+        speedups, r->basis.subject == PCS_SPEEDUP_LATENCY ? r->basis.metric : "speedup_throughput");
+    row->staleness = fmax(value_of(&group->metrics, "staleness_mean"), 0);
+    row->has_failed = pcs_caveat_weigh(PCS_CAVEAT_DIVERGED, &evidence) != PCS_CAVEAT_SILENT ||
+                      (evidence.outcome.missed_n > 0 && row->reference != PCS_NO_ROW &&
+                       r->basis.subject == PCS_SPEEDUP_TARGET &&
+                       rate_of(r, row->number) < PCS_FASTER_MIN * rate_of(r, row->reference));
+    row->is_unpaired = paired < (group->is_mixed ? group->members_n : 1);
+    row->has_other_buckets = group->with_other_buckets && row->is_in_table;
+    row->is_tentative = paired == 1 || group->is_mixed ||
+                        pcs_caveat_weigh(PCS_CAVEAT_SHORT_RUN, &evidence) != PCS_CAVEAT_SILENT;
+    row->steps = planned_steps(baseline ? baseline : first);
 }
 
-static int compare_rows(const void *left, const void *right, void *context)
+/* The members of both groups are sorted by their seeds. */
+static void pair_seeds(struct pcs_report *report, const struct pcs_report_group *group,
+                       const struct pcs_report_group *reference)
 {
-    const struct pcs_report *report = context;
-    const struct pcs_verdict_row *a = left, *b = right;
+    for (int i = 0, k = 0; i < group->members_n; i++) {
+        const uint64_t seed = report->runs[group->members[i]].summary.seed;
+        while (k < reference->members_n - 1 &&
+               report->runs[reference->members[k]].summary.seed < seed)
+            k++;
+        const struct pcs_run *other = &report->runs[reference->members[k]];
+        report->pairs[group->members[i]].baseline = other->summary.seed == seed ? other : NULL;
+    }
+}
 
-    return pcs_report_compare_runs(report, report->groups[a->number].members[0],
-                                   report->groups[b->number].members[0]);
+static int compare_again(struct ranking *r, struct pcs_verdict_row *row)
+{
+    const struct pcs_report_group *group = &r->report->groups[row->number];
+    struct pcs_report_group again = {.members = group->members,
+                                     .members_n = group->members_n,
+                                     .has_equal_times = group->has_equal_times};
+
+    pair_seeds(&r->against_reference, group, &r->report->groups[row->reference]);
+    const int rc = pcs_report_compare(&r->against_reference, &again);
+    fill_row(r, &r->against_reference, &again.metrics, row);
+    pcs_metrics_fini(&again.metrics);
+    pcs_string_fini(&again.note);
+    return rc;
+}
+
+static int add_row(struct ranking *r, int case_number, int number, int reference)
+{
+    struct pcs_verdict *verdict = &r->report->verdict;
+
+    if (PCS_GROW(verdict->rows, verdict->rows_n) < 0)
+        return -1;
+    struct pcs_verdict_row *row = &verdict->rows[verdict->rows_n++];
+    *row =
+        (struct pcs_verdict_row){.number = number,
+                                 .reference = reference,
+                                 .case_number = case_number,
+                                 .is_in_table = reference == r->report->cases->baseline_of[number]};
+    if (reference != PCS_NO_ROW && !row->is_in_table)
+        return compare_again(r, row);
+    fill_row(r, r->report, &r->report->groups[number].metrics, row);
+    return 0;
+}
+
+/* ---- one case -------------------------------------------------------------------------------- */
+
+/** The settings of the highest grade in a case supply its reference, and the others compete. */
+enum grade { OTHER_KIND, ALTERED, PLAIN };
+
+static enum grade grade_of(const struct pcs_report *report, int number)
+{
+    if (!pcs_report_is_baseline(report, &report->groups[number]))
+        return OTHER_KIND;
+    return pcs_group_alterations(report, &report->groups[number]).n > 0 ? ALTERED : PLAIN;
+}
+
+/** @return the fastest valid setting of a grade, or PCS_NO_ROW */
+static int find_reference(const struct ranking *r, const struct pcs_report_group *settings,
+                          enum grade grade)
+{
+    int reference = PCS_NO_ROW;
+    double fastest = 0;
+
+    for (int i = 0; i < settings->members_n; i++) {
+        const int number = settings->members[i];
+        if (grade_of(r->report, number) == grade && rate_of(r, number) > fastest &&
+            !pcs_report_is_void(r->report, &r->report->groups[number])) {
+            reference = number;
+            fastest = rate_of(r, number);
+        }
+    }
+    return reference;
+}
+
+static int add_case(struct ranking *r, int case_number)
+{
+    const struct pcs_report *report = r->report;
+    const struct pcs_report_group *settings = &report->cases->list.items[case_number];
+    enum grade highest = OTHER_KIND;
+    int rc = 0;
+
+    for (int i = 0; i < settings->members_n; i++) {
+        const enum grade grade = grade_of(report, settings->members[i]);
+        highest = grade > highest ? grade : highest;
+    }
+    const bool keeps_pairs = highest == OTHER_KIND ||
+                             pcs_group_keeps_pairs(report, &report->groups[settings->members[0]]);
+    const int reference = keeps_pairs ? PCS_NO_ROW : find_reference(r, settings, highest);
+    for (int i = 0; rc == 0 && i < settings->members_n; i++) {
+        const int number = settings->members[i], paired = report->cases->baseline_of[number];
+        const enum grade grade = grade_of(report, number);
+        if (grade == OTHER_KIND &&
+            (keeps_pairs || !pcs_group_candidate(report, &report->groups[number])))
+            rc = add_row(r, case_number, number, paired != number ? paired : PCS_NO_ROW);
+        else if (grade < highest && !keeps_pairs)
+            rc = add_row(r, case_number, number, reference);
+    }
+    return rc;
 }
 
 int pcs_report_conclude(struct pcs_report *report)
 {
-    const struct pcs_speedup_basis basis = pcs_report_speedup_basis(report);
-    struct pcs_verdict_row *rows = calloc((size_t)report->groups_n, sizeof *rows);
-    int n = 0;
-
-    if (!rows)
-        return -1;
-    for (int g = 0; report->baseline && g < report->groups_n; g++) {
-        if (!pcs_report_is_baseline(report, &report->groups[g]))
-            rows[n++] = row_of(report, &basis, g);
-    }
-    qsort_r(rows, (size_t)n, sizeof *rows, compare_rows, report);
-    report->verdict = pcs_verdict_find(rows, n);
-    free(rows);
-    return 0;
+    if (!report->baseline || pcs_report_is_baseline(report, &report->groups[report->groups_n - 1]))
+        return 0;
+    report->cases = pcs_cases_create(report);
+    struct ranking r = {report, pcs_report_speedup_basis(report), *report};
+    r.against_reference.pairs = calloc((size_t)report->runs_n, sizeof *report->pairs);
+    int rc = report->cases && r.against_reference.pairs ? 0 : -1;
+    for (int c = 0; rc == 0 && c < report->cases->list.n; c++)
+        rc = add_case(&r, c);
+    free(r.against_reference.pairs);
+    return rc < 0 ? -1 : pcs_verdict_find(&report->verdict);
 }

@@ -3,6 +3,7 @@
 #include <fnmatch.h>
 #include <strings.h>
 
+#include "analysis/report/alterations.h"
 #include "analysis/report/recordings.h"
 #include "analysis/results/recorded_keys.h"
 #include "analysis/results/run_servers.h"
@@ -10,8 +11,6 @@
 #include "sim/base/text/array.h"
 #include "sim/base/text/dictionary.h"
 #include "sim/kinds/kinds.h"
-
-#define OVERLAP_KEY "collective.overlap"
 
 /* The first pattern that matches gives a key its role and its rank. Ties go by name. */
 static const struct {
@@ -26,15 +25,16 @@ static const struct {
     {"steps", PCS_FIELD_STEPS},
     {"warmup", PCS_FIELD_STEPS},
     {"train.eval_every", PCS_FIELD_STEPS},
+    {PCS_SPARSE_KEY, PCS_FIELD_SPARSE},
     /* Some kinds have their own costs, gradients, or way to divide the work of a step. */
     {"collective.type", PCS_FIELD_SHARED},
     {"costs.*", PCS_FIELD_SHARED},
     {"gradients.*", PCS_FIELD_SHARED},
     {"workload.compute_parts", PCS_FIELD_SHARED},
-    {"workload.compute_limit", PCS_FIELD_SHARED},
+    {PCS_LIMIT_KEY, PCS_FIELD_LIMIT},
     {PCS_BUCKETS_KEY, PCS_FIELD_BUCKETS},
     {"collective.bucket_bytes", PCS_FIELD_BUCKETS},
-    {OVERLAP_KEY, PCS_FIELD_BUCKETS},
+    {PCS_OVERLAP_KEY, PCS_FIELD_BUCKETS},
     {"collective.in_turn", PCS_FIELD_BUCKETS},
     {"workload.backward_share", PCS_FIELD_BACKWARD},
     {"collective.schedule*", PCS_FIELD_RULE},
@@ -107,6 +107,8 @@ int pcs_pair_fields_find(const struct pcs_report *report, struct pcs_pair_fields
     struct pcs_dictionary seen = {0};
     int rc = add_field(fields, results, PCS_FIELD_RESULT);
 
+    if (rc == 0)
+        rc = add_field(fields, (struct pcs_pair_field){.key = NULL}, PCS_FIELD_ALTERED);
     if (rc == 0 && report->has_recordings)
         rc = add_field(fields, (struct pcs_pair_field){.key = NULL}, PCS_FIELD_OWN_TIMES);
     for (const struct pcs_plain_keys *keys = report->keys; keys < report->keys + report->runs_n;
@@ -142,7 +144,7 @@ static const char *bucket_value(const struct pcs_report *report, int run, const 
 {
     const char *text = pcs_plain_text(&report->keys[run], key);
 
-    if (!*text && strcmp(key, OVERLAP_KEY) == 0 && overlaps_by_kind(&report->runs[run]))
+    if (!*text && strcmp(key, PCS_OVERLAP_KEY) == 0 && overlaps_by_kind(&report->runs[run]))
         return "true";
     return strcasecmp(text, strcmp(key, PCS_BUCKETS_KEY) == 0 ? "1" : "false") == 0 ? "" : text;
 }
@@ -164,11 +166,28 @@ bool pcs_buckets_differ(const struct pcs_report *report, int one, int other)
         return false;
     for (size_t i = 0; i < sizeof roles / sizeof *roles; i++) {
         const char *key = roles[i].pattern;
-        if (roles[i].role == PCS_FIELD_BUCKETS && !(is_by_kind && strcmp(key, OVERLAP_KEY) == 0) &&
+        if (roles[i].role == PCS_FIELD_BUCKETS &&
+            !(is_by_kind && strcmp(key, PCS_OVERLAP_KEY) == 0) &&
             strcmp(bucket_value(report, one, key), bucket_value(report, other, key)) != 0)
             return true;
     }
     return false;
+}
+
+static bool overlaps(const struct pcs_report *report, int run)
+{
+    return *bucket_value(report, run, PCS_OVERLAP_KEY) && !has_one_bucket(&report->keys[run]);
+}
+
+bool pcs_buckets_may_help(const struct pcs_report *report, int run, int baseline)
+{
+    return overlaps(report, run) ||
+           (has_one_bucket(&report->keys[run]) && !overlaps(report, baseline));
+}
+
+bool pcs_buckets_imitate_kind(const struct pcs_report *report, int run, int baseline)
+{
+    return overlaps_by_kind(&report->runs[run]) && overlaps(report, baseline);
 }
 
 void pcs_buckets_describe(const struct pcs_report *report, const struct pcs_run *run,
@@ -178,7 +197,7 @@ void pcs_buckets_describe(const struct pcs_report *report, const struct pcs_run 
     const char *count = bucket_value(report, number, PCS_BUCKETS_KEY);
     const char *size = bucket_value(report, number, "collective.bucket_bytes");
     const char *order = *bucket_value(report, number, "collective.in_turn") ? " in turn" : "";
-    const char *manner = *bucket_value(report, number, OVERLAP_KEY) ? "overlapped " : "";
+    const char *manner = *bucket_value(report, number, PCS_OVERLAP_KEY) ? "overlapped " : "";
 
     if (has_one_bucket(&report->keys[number]))
         pcs_string_add(out, "1 bucket");
@@ -214,8 +233,11 @@ const char *pcs_pair_field_value(const struct pcs_report *report, int run,
     const struct pcs_summary_figures *figures = &own->summary.figures;
 
     switch (field->role) {
+    case PCS_FIELD_ALTERED:
     case PCS_FIELD_OWN_TIMES:
         return "";
+    case PCS_FIELD_SPARSE:
+        return pcs_report_sparse(report, run);
     case PCS_FIELD_BUCKETS:
         return bucket_value(report, run, field->key);
     case PCS_FIELD_LABEL:

@@ -11,7 +11,11 @@ enum pcs_field_role {
     PCS_FIELD_JOB,       /**< must be equal */
     PCS_FIELD_GRADIENTS, /**< a number of steps in gradients per rank; preferred with servers */
     PCS_FIELD_STEPS,     /**< must be equal, but is only preferred with servers */
+    PCS_FIELD_SPARSE,    /**< like a rule, but it comes before the keys that apply only with it */
     PCS_FIELD_SHARED,    /**< must be equal if both runs have it */
+    PCS_FIELD_ALTERED,   /**< a kind that is an altered sync prefers a plain baseline; it has no key
+                          */
+    PCS_FIELD_LIMIT,     /**< is shared, but counts as a rule once a plain baseline was preferred */
     PCS_FIELD_OWN_TIMES, /**< must be comparable if both are recordings; it has no value */
     PCS_FIELD_BUCKETS,   /**< must be equal, unless there is no choice */
     PCS_FIELD_BACKWARD,  /**< must be equal if both runs have it, which depends on their buckets */
@@ -22,6 +26,7 @@ enum pcs_field_role {
 };
 
 #define PCS_BUCKETS_KEY "collective.buckets"
+#define PCS_OVERLAP_KEY "collective.overlap"
 
 struct pcs_pair_field {
     const char *key; /**< borrowed from a run, or constant */
@@ -49,6 +54,12 @@ const char *pcs_pair_field_value(const struct pcs_report *report, int run,
 /** @return whether two runs divide or send their gradients differently, beyond what their kinds say
  */
 bool pcs_buckets_differ(const struct pcs_report *report, int one, int other);
+
+/** @return whether the buckets of @p run could make @p baseline faster than its own do */
+bool pcs_buckets_may_help(const struct pcs_report *report, int run, int baseline);
+
+/** @return whether @p baseline overlaps its buckets, which is all that the kind of @p run adds */
+bool pcs_buckets_imitate_kind(const struct pcs_report *report, int run, int baseline);
 
 /** Append a text such as "8 overlapped buckets". */
 void pcs_buckets_describe(const struct pcs_report *report, const struct pcs_run *run,

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "analysis/report/alike.h"
+#include "analysis/report/cases.h"
 #include "analysis/report/recordings.h"
 #include "analysis/report/variation.h"
 #include "platforms/simgrid/simgrid_options.h"
@@ -24,6 +25,8 @@ void pcs_report_fini(struct pcs_report *report)
     pcs_resamples_fini(&report->resamples);
     pcs_string_fini(&report->mixed);
     pcs_plain_keys_destroy(report->keys, report->runs_n);
+    pcs_cases_destroy(report->cases);
+    pcs_verdict_fini(&report->verdict);
     pcs_launch_index_fini(&report->launches);
     free(report->congested);
     free(report->pairs);

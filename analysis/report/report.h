@@ -5,7 +5,7 @@
  *   group     groups.c
  *   pair      baselines.c, by the fields of pair_fields.c
  *   estimate  means.c and report_compare.c
- *   conclude  finding/verdict.c, from the rows of conclusion.c
+ *   conclude  finding/verdict.c, which ranks the rows of conclusion.c within the cases of cases.c
  */
 #ifndef PCS_ANALYSIS_REPORT_H
 #define PCS_ANALYSIS_REPORT_H
@@ -38,6 +38,7 @@ struct pcs_report_pair {
     const struct pcs_run *nearest;
     const char *differing_key;
     const struct pcs_run *rival; /**< fits as well as `nearest`, from which it differs in the key */
+    bool has_several;            /**< there is no baseline only because several candidates remain */
 };
 
 struct pcs_report_options {
@@ -67,7 +68,8 @@ struct pcs_report {
     struct pcs_launch_index launches;
     enum pcs_data_relation data;      /**< whether runs that name the same files read the same */
     struct pcs_plain_keys *keys;      /**< for each run */
-    struct pcs_verdict verdict;       /**< its rows are the groups */
+    struct pcs_cases *cases;          /**< NULL if there is nothing to rank */
+    struct pcs_verdict verdict;       /**< it names groups by their numbers */
     struct pcs_report_pair *pairs;    /**< for each run */
     struct pcs_quantities quantities; /**< the varied times and sizes of each run */
     struct pcs_resamples resamples;
@@ -155,13 +157,18 @@ int pcs_report_choose_baseline(struct pcs_report *report, struct pcs_error *erro
 /** Fill `pairs`, once `baseline` is chosen. @return 0, or -1 with the error filled */
 int pcs_report_pair(struct pcs_report *report, struct pcs_error *error);
 
+/** @return the rate of a group of which @p speedup, the name of a metric, is a ratio; or NAN. A run
+ *  that has missed its target counts with its whole length. */
+double pcs_report_rate(const struct pcs_report *report, const struct pcs_report_group *group,
+                       const char *speedup);
+
 /** Add the speed-ups of a group that has been pooled. @return 0, or -1 when out of memory */
 int pcs_report_compare(struct pcs_report *report, struct pcs_report_group *group);
 
-/** @return whether a mistake of a recorded program keeps a group out of the verdict */
-bool pcs_report_has_mistake(const struct pcs_report *report, const struct pcs_report_group *group);
+/** @return whether a caveat or a recorded mistake keeps a group's speedup out of the verdict */
+bool pcs_report_is_void(const struct pcs_report *report, const struct pcs_report_group *group);
 
-/** Set `verdict`. @return 0, or -1 when out of memory */
+/** Set `cases` and `verdict`. @return 0, or -1 when out of memory */
 int pcs_report_conclude(struct pcs_report *report);
 
 /** @return the value of a key in a group, or in all runs if @p group is NULL: "" if it is not set,

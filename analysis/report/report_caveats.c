@@ -86,8 +86,11 @@ static void add_rejection(const struct pcs_report *report, int number,
     const bool is_whole = report->keys[number].is_whole;
     struct pcs_missing_baseline *missing = &evidence->missing;
 
-    *missing = (struct pcs_missing_baseline){
-        .kind = report->baseline, .key = "", .is_ambiguous = pair->rival};
+    *missing =
+        (struct pcs_missing_baseline){.kind = report->baseline,
+                                      .key = "",
+                                      .is_ambiguous = pair->has_several,
+                                      .is_ranked = !run->recording && report->mixed.length == 0};
     if (!run->recording != !pair->nearest->recording) {
         missing->difference = run->recording ? "is not a recording" : "is a recording";
     } else if (is_whole != report->keys[pair->nearest - report->runs].is_whole) {

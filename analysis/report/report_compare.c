@@ -32,6 +32,25 @@ static const struct speedup {
                 {"speedup_goodput", pcs_effort_of_goodput},
                 {"speedup_time_to_target", of_target}};
 
+double pcs_report_rate(const struct pcs_report *report, const struct pcs_report_group *group,
+                       const char *speedup)
+{
+    const struct speedup *row = speedups;
+    struct pcs_effort sum = {0, 0};
+
+    while (strcmp(row->name, speedup) != 0)
+        row++;
+    for (int i = 0; i < group->members_n; i++) {
+        const struct pcs_run *run = &report->runs[group->members[i]];
+        struct pcs_effort one = row->effort(run);
+        if (row->effort == of_target && run->summary.figures.target_missed > 0)
+            one.time_s = run->summary.figures.sim_time_s;
+        if (isfinite(one.work + one.time_s))
+            sum = (struct pcs_effort){sum.work + one.work, sum.time_s + one.time_s};
+    }
+    return sum.work / sum.time_s;
+}
+
 /** The runs of a group whose rate is known, as is that of their baseline. */
 struct pairs {
     struct pcs_effort *own, *other;

@@ -47,15 +47,21 @@ static int choose_run(const struct pcs_report *report, const struct pcs_report_g
     return chosen;
 }
 
-/** @return the first group that has a baseline, or else the first of all */
-static const struct pcs_report_group *first_compared(const struct pcs_report *report)
+/** @return the baseline with which the verdict compares a run of a group, or else the table's */
+static const struct pcs_run *find_baseline(const struct pcs_report *report,
+                                           const struct pcs_report_group *group, int run)
 {
-    for (int i = 0; i < report->groups_n; i++) {
-        const int run = report->groups[i].members[0];
-        if (report->pairs[run].baseline && report->pairs[run].baseline != &report->runs[run])
-            return &report->groups[i];
+    const struct pcs_verdict_row *row = report->verdict.row;
+
+    if (!row || group != &report->groups[row->number] || row->is_in_table ||
+        row->reference == PCS_NO_ROW)
+        return report->pairs[run].baseline;
+    const struct pcs_report_group *reference = &report->groups[row->reference];
+    for (int i = 0; i < reference->members_n; i++) {
+        if (report->runs[reference->members[i]].summary.seed == report->runs[run].summary.seed)
+            return &report->runs[reference->members[i]];
     }
-    return &report->groups[0];
+    return NULL;
 }
 
 static void put_heading(const struct pcs_typical_steps *runs, int n, FILE *out)
@@ -133,9 +139,11 @@ static void put_explanation(const struct pcs_report *report, const struct pcs_re
 int pcs_report_page_timelines(const struct pcs_report *report, const struct pcs_report_group *best,
                               FILE *out)
 {
-    const struct pcs_report_group *group = best ? best : first_compared(report);
+    const struct pcs_verdict_row *row = report->verdict.row;
+    const struct pcs_report_group *group = best ? best : &report->groups[row ? row->number : 0];
     const int shown = choose_run(report, group);
-    const struct pcs_run *run = &report->runs[shown], *baseline = report->pairs[shown].baseline;
+    const struct pcs_run *run = &report->runs[shown],
+                         *baseline = find_baseline(report, group, shown);
     struct pcs_typical_steps runs[2] = {{0}};
     struct pcs_timeline timelines[2];
     /* The files were good when they were first read. If they no longer are, nothing is drawn. */

@@ -4,13 +4,22 @@
 
 #define WIDTH 80
 
+/** A percent sign stays with its number. */
+static size_t word_length(const char *text)
+{
+    const size_t length = strcspn(text, " ");
+
+    return strncmp(text + length, " %", 2) == 0 ? length + 1 + strcspn(text + length + 1, " ")
+                                                : length;
+}
+
 /** @return the length of the words that fit a line, or of the first word if none does */
 static size_t first_line(const char *text)
 {
-    size_t length = strcspn(text, " ");
+    size_t length = word_length(text);
 
     while (text[length]) {
-        const size_t longer = length + 1 + strcspn(text + length + 1, " ");
+        const size_t longer = length + 1 + word_length(text + length + 1);
         if (longer > WIDTH)
             break;
         length = longer;

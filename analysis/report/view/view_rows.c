@@ -39,6 +39,7 @@ int pcs_report_view_add_rows(const struct pcs_report *report, struct pcs_report_
     for (int g = 0; leaders && view->rows && g < report->groups_n; g++) {
         struct pcs_view_row *row = &view->rows[view->rows_n++];
         row->group = &report->groups[g];
+        row->number = g;
         row->leader = leaders[g];
         name_row(settings, g, &row->name);
     }
@@ -75,6 +76,15 @@ static bool is_picked(int i, int all, int wanted)
     return nearest * (all - 1) / (wanted - 1) == i;
 }
 
+static bool is_cited(const struct pcs_report_view *view, int group)
+{
+    for (int i = 0; i < view->cited_n; i++) {
+        if (view->cited[i]->number == group || view->cited[i]->reference == group)
+            return true;
+    }
+    return false;
+}
+
 void pcs_report_view_choose_front(struct pcs_report_view *view, bool wants_all)
 {
     int blocks_n = 0, largest = 1;
@@ -93,6 +103,7 @@ void pcs_report_view_choose_front(struct pcs_report_view *view, bool wants_all)
         for (int i = first; i < end; i++) {
             view->rows[i].is_in_front =
                 shows_all || view->rows[i].group == view->best ||
+                is_cited(view, view->rows[i].number) ||
                 (whole_n > 1 ? has_best || is_picked(block, blocks_n, whole_n)
                              : is_picked(i, view->rows_n, PCS_VIEW_FRONT_MAX));
             has_front |= view->rows[i].is_in_front;

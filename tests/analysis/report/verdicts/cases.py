@@ -53,7 +53,8 @@ class Metrics(Sweeps):
                                  step == "newest" and not skips)
 
     def test_the_time_to_the_target_is_that_of_its_first_measurement(self):
-        self.assertIn("majority reaches the target loss 35 % faster",
+        self.assertIn("majority (sync_period=64) reaches the target loss 35 % faster",
+                      
                       self.stored("target", "--keep-runs"))
         for run in read("sweep/results.csv"):
             first = next(row for row in read(f"sweep/runs/{run['run_id']}/training.csv")
@@ -77,7 +78,7 @@ class Metrics(Sweeps):
             text = self.stored("last-step-stalls", "--machine", machine)
             for cell, expected in zip(self.column("speedup_goodput")[8:], [0.88] * 2 + [2.94] * 6):
                 self.assert_near(cell, expected, 0.005)
-            self.assertIn("but it loses up to 12 % in 2 of 8 settings", text)
+            self.assertIn("but it loses 12 % in 1 of 4 cases", text)
             self.assertNotIn("slowest-rank", text)
 
     def test_left_over_gradients_count_as_with_a_closing_round(self):

@@ -20,6 +20,10 @@ def headline(text):
     return re.match(r".*?\.(?= [A-Z]|$)", first_paragraph(text))[0]
 
 
+def without_choices(text):
+    return re.sub(r" \((?!speedup)[^)]*\)", "", text)
+
+
 def table(text):
     header, *rows = (re.split("  +", line) for line in text.split("\n\n")[1].splitlines())
     return [dict(zip(header, row)) for row in rows]
@@ -56,7 +60,7 @@ class Forms(Property):
     def outcome(self, *operands):
         """The names of settings follow the sweep file, so they are left out."""
         text = re.sub(r"\((?!1\s)(\d+)\sof", r"applies to \1", self.pcollsim("report", *operands))
-        return (re.split(": least with|, by the setting", headline(text))[0],
+        return (re.split(": least with|, by the setting", without_choices(headline(text)))[0],
                 re.findall(r"Caveat \([\w-]+\)|Note: \w+ \w+|applies to \d+", one_line(text)),
                 self.figures(*operands))
 
@@ -98,12 +102,13 @@ def find_partners(setting, settings, kind):
     def job(one):
         return {**one, "collective": one["collective"].get("bytes")}
 
-    def count(one):
-        return one["collective"].get("buckets", 1)
-
     partners = [number for number, other in enumerate(settings)
                 if other["collective"]["kind"] == kind and job(other) == job(setting)]
-    return [number for number in partners if count(settings[number]) == count(setting)] or partners
+    own = {"overlap": setting["collective"]["kind"] == "dense-ovlp", **setting["collective"]}
+    for key, default in ("buckets", 1), ("overlap", False):
+        partners = [number for number in partners if own.get(key, default)
+                    == settings[number]["collective"].get(key, default)] or partners
+    return partners
 
 
 class Verdicts(Property):
@@ -146,15 +151,16 @@ class Verdicts(Property):
 
     def check_gain(self, said, best, known):
         own = [row for row in known if row[0] in said.split(";")[0].split()]
-        self.assertEqual(max(value for _, _, value, low, _ in own if not low <= 1), best)
+        greatest = max(value for _, _, value, low, _ in own if not low <= 1)
+        self.assertTrue(said.startswith("Overall") or 1.02 * greatest >= best)
         number, unit = re.search(r"([\d.]+) (%|times) (?:more|faster|as)", said).groups()
-        self.assert_near(number, best if unit == "times" else 100 * (best - 1), 0.05)
+        self.assert_near(number, greatest if unit == "times" else 100 * (greatest - 1), 0.05)
         losses = [value for _, _, value, _, high in own
                   if value <= 0.95 or value < 0.995 and not high >= 1]
         self.assertEqual("loses" in said, bool(losses))
         if losses:
             self.assertIn(f" {100 * (1 - min(losses)):.0f} % in {len(losses)} of {len(own)}", said)
-        self.assertEqual("bucket" in said, any("*" in row[1] for row in own))
+        self.assertEqual("compares" in said, any("*" in row[1] for row in own))
 
     def check(self, rng):
         study = random_study(rng)
@@ -169,6 +175,10 @@ class Verdicts(Property):
             self.assertRegex(said, "^The |^Goodput is")
             return
         others = self.speedups(text, rows, baseline)
+        if len(kinds) < len(study.axes["collective"]) or "fastest-rank" in text:
+            return  # The headline then leaves out some rows; see ranking.py.
+        if " leads in " in said:
+            said = headline(first_paragraph(text)[len(said):])
         known = [row for row in others if row[1][0].isdigit()]
         best = max((value for _, _, value, low, _ in known if not low <= 1), default=0)
         if best >= 1.05:

@@ -1,0 +1,147 @@
+/*
+ * What a reader must know beside a verdict: the limits of its comparison, and the rows behind it.
+ */
+#include "analysis/report/alterations.h"
+#include "analysis/report/cases.h"
+#include "analysis/report/view/report_view.h"
+#include "analysis/results/scenario_values.h"
+#include "sim/kinds/kinds.h"
+
+/** @return the remarks, ready for a further sentence */
+static struct pcs_string *next_remark(struct pcs_report_view *view)
+{
+    pcs_string_add(&view->remarks, "%s", pcs_string_separator(&view->remarks, " "));
+    return &view->remarks;
+}
+
+static const char *label_of(const struct pcs_report_view *view, int group)
+{
+    return pcs_string_text(&view->settings.labels[group]);
+}
+
+/* Neither mpi nor dense takes buckets. */
+static void advise_buckets(const struct pcs_report *report, struct pcs_report_view *view)
+{
+    const struct pcs_run *run =
+        report->groups[report->verdict.other_buckets->number].with_other_buckets;
+    const struct pcs_run *baseline = report->pairs[run - report->runs].baseline;
+    const struct pcs_kind_row *kind = pcs_kind_find(report->baseline);
+
+    if (pcs_buckets_may_help(report, (int)(run - report->runs), (int)(baseline - report->runs)))
+        pcs_string_add(
+            next_remark(view),
+            "The buckets alone may decide the result, so add a run of %s with equal buckets.",
+            kind && kind->carrier == PCS_CARRIER_ENGINE && !pcs_run_is_pipelined(baseline)
+                ? kind->name
+                : "sync");
+}
+
+/** @return a choice in which the runs of some group differ, or NULL */
+static const char *find_merged_choice(const struct pcs_report *report)
+{
+    for (int f = 0; f < report->cases->fields.n; f++) {
+        const struct pcs_pair_field *field = &report->cases->fields.items[f];
+        for (int g = 0; g < report->groups_n && pcs_cases_is_choice(report->cases, field); g++) {
+            const struct pcs_report_group *group = &report->groups[g];
+            const char *first = pcs_plain_text(&report->keys[group->members[0]], field->key);
+            for (int i = 1; i < group->members_n; i++) {
+                if (strcmp(first, pcs_plain_text(&report->keys[group->members[i]], field->key)) !=
+                    0)
+                    return field->key;
+            }
+        }
+    }
+    return NULL;
+}
+
+/* A row that the verdict passes over matters only if it seems to gain more. */
+static bool is_contradicted(const struct pcs_report *report, const struct pcs_report_view *view,
+                            const struct pcs_verdict_row *row)
+{
+    if (row->is_in_table || isnan(row->speedup))
+        return false;
+    const double cell =
+        pcs_view_value(report, &view->basis, &report->groups[row->number], PCS_VIEW_SPEEDUP).mean;
+    return round(100 * row->speedup) != round(100 * cell) &&
+           (row->is_stated || row->leads ||
+            cell > PCS_TIE_MAX * fmax(report->verdict.row->speedup, 1));
+}
+
+static void cite(struct pcs_report_view *view, const struct pcs_verdict_row *row)
+{
+    for (int i = 0; i < view->cited_n; i++) {
+        if (view->cited[i] == row)
+            return;
+    }
+    if (row && !isnan(row->speedup))
+        view->cited[view->cited_n++] = row;
+}
+
+static void cite_figures(const struct pcs_verdict *verdict, struct pcs_report_view *view)
+{
+    cite(view, verdict->row);
+    if (verdict->type == PCS_VERDICT_GAIN)
+        cite(view, pcs_verdict_shown(verdict->least) >= PCS_VIEW_GAIN_MIN ? verdict->least
+                                                                          : verdict->worst);
+    for (int i = 1; i < verdict->leaders_n; i++)
+        cite(view, verdict->leaders[i]->best);
+}
+
+static void name_cited_rows(struct pcs_report_view *view)
+{
+    struct pcs_string text = {0};
+    char speedup[PCS_VIEW_TEXT_SIZE];
+
+    for (int i = 0; i < view->cited_n; i++) {
+        const struct pcs_verdict_row *row = view->cited[i];
+        pcs_view_text(row->speedup, PCS_VIEW_SPEEDUP, speedup);
+        pcs_string_add(&text, "%s \"%s\" over \"%s\" is %s",
+                       i > 0 ? ";" : "Behind the headline:", label_of(view, row->number),
+                       label_of(view, row->reference), speedup);
+    }
+    if (text.length > 0)
+        pcs_words_add(&view->minor, "%s.", pcs_string_text(&text));
+    view->minor.failed |= pcs_string_fini(&text) < 0;
+}
+
+static void explain_figures(const struct pcs_report *report, bool is_vague,
+                            struct pcs_report_view *view)
+{
+    const struct pcs_verdict *verdict = &report->verdict;
+    bool differs = false, has_altered = false;
+
+    for (int i = 0; i < verdict->rows_n; i++) {
+        differs = differs || is_contradicted(report, view, &verdict->rows[i]);
+        has_altered |= verdict->rows[i].is_baseline;
+    }
+    if (differs)
+        pcs_string_add(next_remark(view),
+                       "This is against the best %s%s; the table pairs rows with equal choices.",
+                       has_altered ? "plain " : "", report->baseline);
+    cite_figures(verdict, view);
+    if (differs || is_vague)
+        name_cited_rows(view);
+}
+
+void pcs_report_view_add_remarks(const struct pcs_report *report, bool is_vague,
+                                 struct pcs_report_view *view)
+{
+    const struct pcs_verdict *verdict = &report->verdict;
+    const char *merged = report->mixed.length > 0 ? find_merged_choice(report) : NULL;
+    const char *altering = pcs_report_altering_key(report);
+
+    if (verdict->leaders_n > 1 && verdict->gainless_n > 0 && !view->is_brief)
+        pcs_string_add(next_remark(view), "No kind shows a gain in %d case%s.", verdict->gainless_n,
+                       verdict->gainless_n == 1 ? "" : "s");
+    if (verdict->unproven)
+        pcs_string_add(next_remark(view), "A row of %s may be faster, but its interval includes 1.",
+                       verdict->unproven->kind);
+    if (verdict->other_buckets)
+        advise_buckets(report, view);
+    if (merged)
+        pcs_string_add(next_remark(view), "This averages over %s.", merged);
+    else if (altering)
+        pcs_string_add(next_remark(view), "Add a plain %s, without %s, to compare with.",
+                       report->baseline, altering);
+    explain_figures(report, is_vague, view);
+}

@@ -1,0 +1,112 @@
+"""Sweeps that vary choices, each with its right headline and pairs."""
+import re
+import shutil
+import unittest
+from pathlib import Path
+
+from cases import HERE, JOB, KINDS, Sweeps
+from commands import costly, first_paragraph, lognormal, one_line, read
+from plot_case import write_table
+from workloads import axis
+
+# An asterisk stands for any text.
+HEADLINES = {
+    "accumulation": "sync (every=8) gives 45 % more goodput than sync. * About as fast: solo "
+                    "(every=8). This is against the best plain sync;",
+    "buckets": 'Keep sync (buckets=16): * "solo, buckets=4" over "sync, buckets=16" is 0.95.',
+    "buckets-sizes": "pipe-sgd gives up to 6.7 % more goodput than sync (buckets=16), but it loses "
+                     '10 % in 1 of 2 cases. * "sync, buckets=16, gradient=512 MiB" is 0.90.',
+    "every": "local-sgd (every=16) gives 2.2 times as much goodput as sync.",
+    "every-stated": "No other kind gives 5 % more goodput than sync (every=8). Add a plain sync,",
+    "limit": "drop-compute (compute_limit=16ms) gives 63 % more goodput than sync. * About as "
+             "fast: sync (compute_limit=16ms).",
+    "many-choices": "quorum (tuned) gives up to 27 % more goodput than sync (tuned), but it loses "
+                    "26 % in 1 of 2 cases. * Behind the headline: * is 1.27; * is 0.74.",
+    "missing-kind": "majority leads in 2 of 3 cases, and solo in 1 of 1 (speedup 1.59). Overall, "
+                    "majority gives 14 to 39 % more goodput than sync.",
+    "own-cost": "topka leads in 1 of 2 cases, and pipe-sgd in 1 (speedup 1.30).",
+    "rate-misses": "Keep sync (rate=0.4): no other kind reaches the target loss 5 % faster.",
+    "rate-no-target": "solo gives 21 % more goodput than sync.",
+    "server-steps": "parameter-server gives 50 % more goodput than sync.",
+    "two-baselines": "pipe-sgd gives 32 % more goodput than sync (buckets=4). * The table has no "
+                     "speedup for pipe-sgd, * The headline uses the fastest.",
+    "unequal-cost": "solo gives 88 % more goodput than sync (round=5ms).",
+    "untuned-baseline": "solo (rate=0.01) reaches the target loss 21 % faster than sync.",
+    "zero-cost": "solo gives 34 to 42 % more goodput than sync.",
+}
+
+
+class Choices(Sweeps):
+    def shipped(self, name):
+        return one_line(self.pcollsim("sweep", HERE / f"choices/{name}.yaml", "-o", "sweep"))
+
+    def assert_speedup(self, row, baseline):
+        goodputs = [*map(float, self.column("goodput"))]
+        self.assert_near(self.column("speedup_goodput")[row], goodputs[row] / goodputs[baseline])
+
+    @costly
+    def test_headlines(self):
+        for name, text in HEADLINES.items():
+            with self.subTest(name):
+                self.assertRegex(self.shipped(name), "^" + re.escape(text).replace(r"\*", ".*"))
+
+    def test_an_altered_kind_is_paired_with_a_plain_baseline(self):
+        job = {**JOB, "collective": {"kind": "sync", "bytes": 64},
+               "workload": {"compute": lognormal("10ms", 1), "compute_parts": 12}}
+        for kind, key, values in (("local-sgd", "collective.every", [1, 8]),
+                                  ("diloco", "collective.every", [1, 8]),
+                                  ("drop-compute", "workload.compute_limit", ["1s", "16ms"])):
+            self.sweep(job, {"collective.kind": ["sync", kind], key: values})
+            self.assert_speedup(3, 0)
+
+    def test_a_copied_table_shows_an_altered_baseline(self):
+        self.shipped("every-stated")
+        shutil.copy("sweep/results.csv", "copy.csv")
+        self.assertRegex(self.pcollsim("report", "copy.csv"), r"^No other.* sync \(every is set\)")
+
+    def test_sparse_kinds_are_paired_with_the_dense_sync(self):
+        job = {"ranks": 4, "steps": 4,
+               "collective": {"kind": "sync", "elements": 20000, "late": "replace"}}
+        self.sweep(job, {"collective.kind": ["sync", "dense", "topka"],
+                         "collective.sparse": ["none", "topka"]})
+        self.assert_speedup(2, 0)
+        self.assert_speedup(3, 0)
+
+    def test_equal_keys_of_buckets_are_preferred_after_a_difference(self):
+        job = {**JOB, "steps": 8, "collective": {"kind": "sync", "bytes": "64MiB", "buckets": 4}}
+        kinds = {"collective.kind": ["sync", "dense-ovlp"]}
+        self.sweep(job, {**kinds, "collective.in_turn": [False, True]})
+        self.assert_speedup(2, 0)
+        self.assert_speedup(3, 1)
+        self.assertRegex(self.sweep(job, kinds, "--set=collective.overlap=true"),
+                         r"^Keep sync \(overlap=true\)")
+
+    def test_no_advice_weakens_the_baseline(self):
+        text = self.shipped("overlap")
+        self.assertIn("with sync in 4 overlapped buckets", text)
+        self.assertNotIn("equal buckets", text)
+
+    def test_merged_choices_are_named(self):
+        self.sweep(JOB, {**KINDS, "collective.in_place": [False, True]})
+        self.assertIn("This averages over collective.in_place.",
+                      self.pcollsim("report", "sweep", "--by=kind"))
+
+    def test_less_staleness_decides_a_tie(self):
+        self.sweep(JOB, axis([{"kind": kind} for kind in ("sync", "majority", "solo")]))
+        sync, *others = read("sweep/results.csv")
+        for factor, winner in (1.019, "majority"), (1.021, "solo"):
+            write_table([sync] + [
+                {**row, "throughput_job": float(sync["throughput_job"]) * speedup}
+                for row, speedup in zip(others, (1.5, 1.5 * factor))])
+            said = first_paragraph(self.pcollsim("report", "table.csv"))
+            self.assertRegex(said, f"^{winner} gives")
+            self.assertEqual("About as fast: solo." in said, winner == "majority")
+
+    def test_the_page_has_all_sentences(self):
+        self.shipped("missing-kind")
+        self.pcollsim("report", "sweep", "--format=html", "-o", "page.html")
+        self.assertIn("Overall, majority gives", Path("page.html").read_text("utf-8"))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -9,6 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "analysis/finding/cures.h"
 #include "analysis/finding/exact_check.h"
 #include "analysis/finding/run_length.h"
 #include "sim/base/text/growing_string.h"
@@ -158,6 +159,7 @@ struct pcs_evidence {
     struct pcs_server_signs servers;
     struct pcs_missing_baseline missing;
     struct pcs_length_signs length;
+    struct pcs_cures cures;
 };
 
 enum pcs_caveat_weight {

@@ -78,11 +78,14 @@ static bool misses_rare_delays(const struct pcs_evidence *e, struct pcs_string *
     return true;
 }
 
-/* Servers wait for no particular rank, and ranks that drift apart have their own caveat. */
+/* Servers wait for no particular rank, and ranks that drift apart have their own caveat, unless
+   chance has left one so far behind that it looks like a straggler. */
 static bool is_unsettled(const struct pcs_evidence *e, struct pcs_string *out)
 {
     const struct pcs_length_signs *length = &e->length;
-    const bool drifts = pcs_check_growing_staleness(e, NULL) != PCS_CAVEAT_SILENT;
+    const bool is_unlucky =
+        length->is_gap_by_chance && pcs_check_slowest_rank(e, NULL) != PCS_CAVEAT_SILENT;
+    const bool drifts = !is_unlucky && pcs_check_growing_staleness(e, NULL) != PCS_CAVEAT_SILENT;
 
     if (length->end_gap > 0 && !e->servers.is_own && !drifts)
         pcs_caveat_say(out, "With %s, the last rank ends %.0f %% after the median one, so", e->name,

@@ -130,10 +130,11 @@ enum pcs_caveat_weight pcs_check_diverged(const struct pcs_evidence *e, struct p
         pcs_caveat_say(out, "infinite.");
     else
         pcs_caveat_say(out, "%.3g.", e->outcome.loss);
-    pcs_caveat_say(out, " Lower train.rate, or %s.",
-                   e->servers.is_own
-                       ? "reduce the staleness with more collective.arrivals"
-                       : "bound the staleness of a partial kind with collective.max_staleness");
+    pcs_caveat_say(out, " Lower train.rate%s.",
+                   e->servers.is_own ? ", or reduce the staleness with more collective.arrivals"
+                   : e->cures.max_staleness
+                       ? ", or bound the staleness with collective.max_staleness"
+                       : "");
     return PCS_CAVEAT_VOIDING;
 }
 
@@ -169,19 +170,27 @@ enum pcs_caveat_weight pcs_check_worse_loss(const struct pcs_evidence *e, struct
         return PCS_CAVEAT_SILENT;
     pcs_caveat_say(out,
                    "The loss at the end is %.3g with %s, but %.3g with %s, so faster steps may not "
-                   "train faster. Compare at equal loss, with train.target_loss or training.csv.",
+                   "train faster.",
                    e->outcome.loss, e->name, e->baseline.loss, e->baseline_name);
+    if (e->cures.in_order)
+        pcs_caveat_say(out, " Late ranks miss updates; set collective.result: in-order.");
+    else
+        pcs_caveat_say(out, " Compare at equal loss, with %straining.csv.",
+                       e->cures.target_loss ? "train.target_loss or " : "");
     return PCS_CAVEAT_DECISIVE;
 }
 
 /* ---- steps that are not worth a step --------------------------------------------------------- */
 
-static void say_how_to_keep_work(const struct pcs_outcome *outcome, struct pcs_string *out)
+static void say_how_to_keep_work(const struct pcs_evidence *e, struct pcs_string *out)
 {
-    const char *cures[3];
+    const struct pcs_outcome *outcome = &e->outcome;
+    const char *cures[4];
     int n = 0;
 
-    if (outcome->loses_late)
+    if (outcome->loses_late && e->cures.no_cancel)
+        cures[n++] = "cancel: false";
+    if (outcome->loses_late && e->cures.accumulate)
         cures[n++] = "late: accumulate";
     if (outcome->skips)
         cures[n++] = "next_step: own";
@@ -209,7 +218,7 @@ enum pcs_caveat_weight pcs_check_lost_work(const struct pcs_evidence *e, struct 
     pcs_caveat_say(out,
                    "With %s, %.*f %% of the work never counts. Only the goodput allows for that.",
                    e->name, share > 0.99, 100 * share);
-    say_how_to_keep_work(&e->outcome, out);
+    say_how_to_keep_work(e, out);
     return share < PCS_GAIN_MIN ? PCS_CAVEAT_MINOR : PCS_CAVEAT_DECISIVE;
 }
 
@@ -236,9 +245,13 @@ enum pcs_caveat_weight pcs_check_slowest_rank(const struct pcs_evidence *e, stru
                        "With %s, a step of the slowest rank takes %.2f times as long as that of "
                        "the median rank.",
                        e->name, own->median_steps_per_s / own->slowest_steps_per_s);
-    pcs_caveat_say(out, " Repair that rank, or %s.",
-                   e->may_skip ? "let no round wait for it"
-                               : "use a partial kind with next_step: newest");
+    if (e->length.is_gap_by_chance)
+        pcs_caveat_say(out, " That rank is behind only by chance.");
+    else
+        pcs_caveat_say(out, " If it is always slow, repair it%s.",
+                       e->may_skip       ? ", or let no round wait for it"
+                       : e->cures.newest ? ", or set next_step: newest"
+                                         : "");
     return PCS_CAVEAT_DECISIVE;
 }
 
@@ -256,9 +269,11 @@ enum pcs_caveat_weight pcs_check_growing_staleness(const struct pcs_evidence *e,
         return PCS_CAVEAT_SILENT;
     pcs_caveat_say(out,
                    "With %s, staleness grows with the length of the run, for lack of a tight "
-                   "bound. Set or lower collective.sync_period or "
-                   "collective.max_staleness.",
+                   "bound.",
                    e->name);
+    if (e->cures.sync_period)
+        pcs_caveat_say(out, " Set or lower collective.sync_period%s.",
+                       e->cures.max_staleness ? " or collective.max_staleness" : "");
     return PCS_CAVEAT_DECISIVE;
 }
 

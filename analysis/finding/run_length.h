@@ -18,7 +18,8 @@ struct pcs_length_signs {
     bool has_auto_limit;
     double idle_share;
     double end_gap; /**< see pcs_end_gap(); 0 if it is small, or if more steps would not close it */
-    double seed_spread; /**< the coefficient of variation of the baseline's step time */
+    bool is_gap_by_chance; /**< it is known that no lasting straggler makes that gap */
+    double seed_spread;    /**< the coefficient of variation of the baseline's step time */
     double rare_delays; /**< how often all runs together expect their rarest delay that matters */
 };
 

@@ -7,6 +7,8 @@
 /** A run stores short-run for its gap unless a lasting straggler made it. Older runs did not. */
 static bool is_gap_by_chance(const struct pcs_run *run)
 {
+    if (pcs_run_has_equal_ranks(run))
+        return true;
     if (run->summary.metrics_revision < PCS_METRICS_REVISION)
         return !(run->caveats & PCS_CAVEAT_BIT(PCS_CAVEAT_SLOWEST_RANK)) &&
                !pcs_run_has_model(run, "slow-rank");
@@ -70,6 +72,16 @@ static uint32_t period_of(const struct pcs_run *run)
     return (uint32_t)fmin(fmax(period, 1), UINT32_MAX);
 }
 
+/* Local steps store short-run for a cut period too, even beside a lasting straggler. */
+static bool has_unlucky_ranks(const struct pcs_report *report, const struct pcs_report_group *group)
+{
+    int n = 0;
+
+    for (int i = 0; i < group->members_n; i++)
+        n += (report->runs[group->members[i]].caveats & PCS_CAVEAT_BIT(PCS_CAVEAT_SHORT_RUN)) != 0;
+    return 2 * n > group->members_n && period_of(&report->runs[group->members[0]]) == 1;
+}
+
 struct pcs_length_signs pcs_report_length_signs(const struct pcs_report *report,
                                                 const struct pcs_report_group *group)
 {
@@ -80,6 +92,8 @@ struct pcs_length_signs pcs_report_length_signs(const struct pcs_report *report,
     if (group->is_mixed || first->is_real || first->loaded)
         return signs;
     signs.end_gap = find_end_gap(report, group);
+    signs.is_gap_by_chance =
+        pcs_run_has_equal_ranks(first) || (signs.end_gap > 0 && has_unlucky_ranks(report, group));
     /* More steps would not reduce a spread that comes from draws for the whole run. */
     signs.seed_spread = group->members_n > 1 && !pcs_run_has_lasting_times(first)
                             ? find_seed_spread(report, group)

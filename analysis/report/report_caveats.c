@@ -5,6 +5,7 @@
 #include "analysis/report/length_signs.h"
 #include "analysis/report/report.h"
 #include "analysis/report/speedup_basis.h"
+#include "analysis/results/run_cures.h"
 #include "analysis/results/run_recording.h"
 #include "analysis/results/run_servers.h"
 #include "analysis/results/scenario_values.h"
@@ -139,6 +140,7 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
                                     .ignores_next =
                                         pcs_run_has_remark(first, PCS_REMARK_IGNORES_NEXT),
                                     .length = pcs_report_length_signs(report, group),
+                                    .cures = pcs_run_cures(first),
                                     .stored = find_stored(report, group)};
     const int pairs_n = pcs_report_count_pairs(report, group);
 
@@ -150,6 +152,8 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
             continue;
         one = pcs_outcome_of(&baseline->summary.figures);
         pcs_outcome_add(&evidence.baseline, &one, pairs_n);
+        if (!evidence.baseline_name) /* Both sides would need the target. */
+            evidence.cures.target_loss &= pcs_run_cures(baseline).target_loss;
         evidence.baseline_name = report->baseline;
         add_own_times(&evidence.recorded, &report->runs[group->members[i]], baseline, pairs_n);
         add_gradients(&evidence.servers, &report->runs[group->members[i]], baseline, pairs_n);

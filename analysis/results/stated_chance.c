@@ -93,6 +93,17 @@ bool pcs_run_has_lasting_times(const struct pcs_run *run)
     return run->has_seed_files;
 }
 
+bool pcs_run_has_equal_ranks(const struct pcs_run *run)
+{
+    for (struct model model = {.run = run}; next_model(&model);) {
+        if (is_named(&model, "slow-rank") || is_named(&model, "linear-skew") ||
+            is_named(&model, "trace") || lasts(&model) ||
+            (is_named(&model, "where") && pcs_run_word(run, path_of(&model, "ranks").text)))
+            return false;
+    }
+    return pcs_run_whole_scenario(run) && !(pcs_run_number(run, "platform.slow_factor") > 1);
+}
+
 const char *pcs_run_single_draw(const struct pcs_run *run)
 {
     if (pcs_run_has_lasting_times(run))

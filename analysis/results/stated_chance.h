@@ -13,6 +13,9 @@ bool pcs_run_has_model(const struct pcs_run *run, const char *distribution);
 /** @return whether the seed chooses times that then last for the whole run, however long it is */
 bool pcs_run_has_lasting_times(const struct pcs_run *run);
 
+/** @return whether all ranks are known to have the same compute times in the long run */
+bool pcs_run_has_equal_ranks(const struct pcs_run *run);
+
 /** @return what the seed draws once for the run, such as "the placement"; NULL if nothing is */
 const char *pcs_run_single_draw(const struct pcs_run *run);
 

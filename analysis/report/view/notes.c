@@ -5,6 +5,7 @@
 
 #include "analysis/finding/goodput.h"
 #include "analysis/report/variation.h"
+#include "analysis/results/run_cures.h"
 #include "analysis/results/run_servers.h"
 #include "analysis/results/scenario_values.h"
 #include "sim/kinds/kinds.h"
@@ -147,14 +148,16 @@ void pcs_report_note_left_over(const struct pcs_report *report, const struct pcs
     if (!worst)
         return;
     const char *label = pcs_string_text(&labels[worst - report->groups]);
+    const bool can_flush = pcs_run_cures(&report->runs[worst->members[0]]).flush;
     if (n > 1)
         snprintf(count, sizeof count, " This applies to %d of %d settings.", n, report->groups_n);
     pcs_words_add(
         notes,
         "Note: With the gradients that were left over at the end, the mean staleness%s%s%s "
-        "is %.2f instead of %.2f. A closing round (collective.flush) counts them.%s",
+        "is %.2f instead of %.2f.%s%s",
         *label ? " (" : "", label, *label ? ")" : "", value_of(worst, "staleness_mean_flushed"),
-        value_of(worst, "staleness_mean"), count);
+        value_of(worst, "staleness_mean"),
+        can_flush ? " A closing round (collective.flush) counts them." : "", count);
 }
 
 void pcs_report_explain_latency(const struct pcs_report *report, struct pcs_string *legend)

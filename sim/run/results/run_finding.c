@@ -110,6 +110,7 @@ static struct pcs_length_signs find_length_signs(const struct pcs_scenario *s,
         .period =
             levels->n > 0 ? levels->at[levels->n - 1].period : pcs_round_steps(&s->collective),
         .idle_share = recorder->figures.idle_fraction,
+        .is_gap_by_chance = !is_lasting,
         .end_gap = gap > PCS_BIAS_MIN && !is_lasting && !recorder->is_real ? gap : 0};
 }
 

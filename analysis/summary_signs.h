@@ -12,6 +12,7 @@ struct pcs_summary_signs {
     double early_rounds, late_rounds;
     double tied_share;
     double first_loss;
+    double selected, wanted;
     double reached_s; /**< of the first measurement at or below the target loss; 0: none */
     double uncorrected_throughput_job; /**< as release 1.3.0 stored it: up to the last return */
     /** The rank that computes longest, and the ratio of its compute time to the mean rank's. */

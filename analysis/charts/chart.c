@@ -7,9 +7,8 @@
 #include <string.h>
 
 #include "analysis/report/speedup_basis.h"
-#include "analysis/results/scenario_values.h"
+#include "analysis/results/run_sparse.h"
 #include "sim/base/csv/csv_cell.h"
-#include "sim/kinds/kinds.h"
 
 /* The bars of one value fill this share of the distance between two values. */
 #define CLUSTER_WIDTH 0.8
@@ -98,17 +97,6 @@ static void sort_x_values(struct pcs_chart *chart)
     gsl_sort(chart->x_values, 1, (size_t)chart->x_values_n);
 }
 
-static bool has_sparse_runs(const struct pcs_report *report)
-{
-    for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
-        const struct pcs_kind_row *kind = pcs_kind_find(run->summary.kind);
-        if ((kind && kind->carrier == PCS_CARRIER_SPARSE) ||
-            pcs_run_word_is(run, "collective.sparse", "topka") == PCS_TRUTH_YES)
-            return true;
-    }
-    return false;
-}
-
 /** Among bars, a baseline without one would read as 0. Curves have a line at 1 instead. */
 static const struct pcs_metric *metric_of(const struct pcs_chart *chart,
                                           const struct pcs_report_group *group)
@@ -139,7 +127,8 @@ int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
         return -1;
     }
     if (!pcs_report_has_metric(report, type->metric) ||
-        (strcmp(type->metric, "bytes_sent") == 0 && !has_sparse_runs(report)))
+        (strcmp(type->metric, "bytes_sent") == 0 &&
+         !pcs_runs_have_sparse(report->runs, report->runs_n)))
         return 0;
     sort_x_values(chart);
     for (int g = 0; g < report->groups_n; g++) {

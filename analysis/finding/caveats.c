@@ -20,6 +20,8 @@ static const struct {
     [PCS_CAVEAT_WORSE_LOSS]          = {"worse-loss",          pcs_check_worse_loss},
     [PCS_CAVEAT_LOST_WORK]           = {"lost-work",           pcs_check_lost_work},
     [PCS_CAVEAT_SLOWEST_RANK]        = {"slowest-rank",        pcs_check_slowest_rank},
+    [PCS_CAVEAT_FASTEST_RANK]        = {"fastest-rank",        pcs_check_fastest_rank},
+    [PCS_CAVEAT_DENSITY]             = {"density",             pcs_check_density},
     [PCS_CAVEAT_GROWING_STALENESS]   = {"growing-staleness",   pcs_check_growing_staleness},
     [PCS_CAVEAT_TIES]                = {"ties",                pcs_check_ties},
     [PCS_CAVEAT_BASELINE_COPIES]     = {"baseline-copies",     pcs_check_baseline_copies},

@@ -26,6 +26,8 @@ enum pcs_caveat {
     PCS_CAVEAT_WORSE_LOSS,
     PCS_CAVEAT_LOST_WORK,
     PCS_CAVEAT_SLOWEST_RANK,
+    PCS_CAVEAT_FASTEST_RANK,
+    PCS_CAVEAT_DENSITY,
     PCS_CAVEAT_GROWING_STALENESS,
     PCS_CAVEAT_TIES,
     PCS_CAVEAT_BASELINE_COPIES,
@@ -52,7 +54,7 @@ typedef uint32_t pcs_caveat_set;
 
 /** The figures of a run, of a group of runs, or of a rule. Zero and NAN mean "not known". */
 struct pcs_outcome {
-    double median_steps_per_s, slowest_steps_per_s;
+    double median_steps_per_s, slowest_steps_per_s, fastest_steps_per_s;
     double latency_s;
     double uncounted_share; /**< of the work; NAN if some work does not count, but not how much */
     bool loses_late, skips, drops_compute; /**< the settings by which that work is lost */
@@ -74,6 +76,7 @@ struct pcs_run_signs {
     double tied_share;   /**< of the gradients, on time with the same compute time as the last */
     double excess_share; /**< of the gradients, on time although distinct arrivals would not be */
     double first_loss;
+    double selected, wanted;  /**< the elements of a sparse kind's measured calls, and k for each */
     double invented_waiting;  /**< see pcs_delay_invented_waiting() */
     const char *doubt;        /**< why the round-level model may be wrong, after "because" */
     bool has_wider_intervals; /**< the intervals allow for that doubt */
@@ -113,7 +116,8 @@ struct pcs_log_signs {
 
 /** What a comparison needs to know if the steps of a run or of its baseline are updates. */
 struct pcs_server_signs {
-    bool is_own; /**< the run itself has parameter servers */
+    bool is_own;           /**< the run itself has parameter servers */
+    double done_gradients; /**< that it has computed, per rank */
     /** The gradients per rank of the run and of its baseline; zeros if neither has servers. */
     double gradients[2];
     double equal_steps; /**< that would give the run as many gradients as its baseline has */

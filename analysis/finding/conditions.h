@@ -22,13 +22,13 @@ pcs_caveat_condition pcs_check_unequal_data, pcs_check_unchecked_data, pcs_check
     pcs_check_unequal_work, pcs_check_diverged, pcs_check_missed_target, pcs_check_worse_loss,
     pcs_check_lost_work, pcs_check_slowest_rank, pcs_check_growing_staleness, pcs_check_ties,
     pcs_check_baseline_copies, pcs_check_invented_stragglers, pcs_check_approximate,
-    pcs_check_free_view;
+    pcs_check_free_view, pcs_check_density;
 
 /* of_recordings.c: whether runs can be paired. The second is a part of unequal-work. */
 pcs_caveat_condition pcs_check_no_baseline, pcs_check_own_times;
 
-/* of_servers.c: the parts of unequal-work that count gradients. */
-pcs_caveat_condition pcs_check_gradients, pcs_check_warmups;
+/* of_servers.c: who computes how many gradients. The last two are parts of unequal-work. */
+pcs_caveat_condition pcs_check_fastest_rank, pcs_check_gradients, pcs_check_warmups;
 
 /* of_length.c: whether the run is long enough. */
 pcs_caveat_condition pcs_check_short_run;

@@ -24,6 +24,8 @@
 #define COPIES_GAIN_MIN 0.03
 /* The two methods of copying differ by less on logs of independent ranks. */
 #define INVENTED_WAITING_MIN 0.15
+/* The nudging of Ok-Topk's authors selects up to 1.75 k elements. */
+#define DENSITY_FACTOR 2
 
 static bool is_stored(const struct pcs_evidence *e, enum pcs_caveat caveat)
 {
@@ -111,6 +113,27 @@ enum pcs_caveat_weight pcs_check_baseline_copies(const struct pcs_evidence *e,
                    "would gain about %.0f %% instead of %.0f %%. Set collective.in_place: true.",
                    e->baseline_name, e->name, round(100 * fair_gain) + 0.0, 100 * gain);
     return fair_gain < fmax(PCS_GAIN_MIN, gain / 2) ? PCS_CAVEAT_DECISIVE : PCS_CAVEAT_MINOR;
+}
+
+enum pcs_caveat_weight pcs_check_density(const struct pcs_evidence *e, struct pcs_string *out)
+{
+    const double selected = e->signs.selected, wanted = e->signs.wanted;
+
+    if (!is_stored(e, PCS_CAVEAT_DENSITY) &&
+        !(selected > DENSITY_FACTOR * wanted || DENSITY_FACTOR * selected < wanted))
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "With %s, the real density is under half or over twice the stated one, so "
+                   "compare the bytes sent.",
+                   e->name);
+    if (e->cures.nudging)
+        pcs_caveat_say(out, " Try another collective.nudging%s.",
+                       e->cures.tau_prime ? ", or a lower collective.tau_prime"
+                       : e->cures.support ? ", with gradients.support at 1 / density"
+                                          : "");
+    else
+        pcs_caveat_say(out, " Too few elements of the gradients are nonzero.");
+    return PCS_CAVEAT_DECISIVE;
 }
 
 /* ---- training -------------------------------------------------------------------------------- */

@@ -1,10 +1,28 @@
 /*
- * Whether a run and its baseline have equal numbers of gradients, if one of them counts updates.
+ * Whether the ranks of parameter servers compute as many gradients as each other and the baseline.
  */
 #include <math.h>
 
 #include "analysis/finding/conditions.h"
 #include "analysis/finding/goodput.h"
+
+#define FASTEST_FACTOR 3
+/* With fewer gradients per rank, the fastest rank reaches that factor by chance. */
+#define FASTEST_GRADIENTS_MIN 16
+
+enum pcs_caveat_weight pcs_check_fastest_rank(const struct pcs_evidence *e, struct pcs_string *out)
+{
+    const double factor = e->outcome.fastest_steps_per_s / e->outcome.median_steps_per_s;
+
+    if (!(e->servers.is_own && e->servers.done_gradients >= FASTEST_GRADIENTS_MIN &&
+          factor > FASTEST_FACTOR))
+        return PCS_CAVEAT_SILENT;
+    pcs_caveat_say(out,
+                   "With %s, one rank computes %.1f times as many gradients as the median rank, "
+                   "which inflates the goodput. If it hosts a server, raise collective.servers.",
+                   e->name, factor);
+    return PCS_CAVEAT_DECISIVE;
+}
 
 enum pcs_caveat_weight pcs_check_gradients(const struct pcs_evidence *e, struct pcs_string *out)
 {

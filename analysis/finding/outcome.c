@@ -10,6 +10,7 @@ struct pcs_outcome pcs_outcome_of(const struct pcs_summary_figures *figures)
     return (struct pcs_outcome){
         .median_steps_per_s = figures->throughput_steps_per_s,
         .slowest_steps_per_s = pcs_job_steps_per_s(figures),
+        .fastest_steps_per_s = figures->throughput_fastest,
         .latency_s = figures->latency_mean_s,
         .uncounted_share = loses_work ? 1 - figures->counted_share : 0,
         .loses_late = figures->lost > 0,
@@ -33,6 +34,7 @@ void pcs_outcome_add(struct pcs_outcome *mean, const struct pcs_outcome *one, in
 {
     add_rate(&mean->median_steps_per_s, one->median_steps_per_s, n);
     add_rate(&mean->slowest_steps_per_s, one->slowest_steps_per_s, n);
+    add_rate(&mean->fastest_steps_per_s, one->fastest_steps_per_s, n);
     mean->latency_s += one->latency_s / n;
     mean->uncounted_share += one->uncounted_share / n;
     mean->loses_late |= one->loses_late;

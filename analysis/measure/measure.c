@@ -13,6 +13,7 @@
 #include "analysis/measure/step_time_metric.h"
 #include "analysis/measure/trace_metrics.h"
 #include "analysis/results/run_recording.h"
+#include "analysis/results/run_sparse.h"
 #include "analysis/results/scenario_values.h"
 
 /** Sums may have been taken in a different order. Besides, a latency of microseconds carries the
@@ -239,6 +240,8 @@ int pcs_run_measure(struct pcs_run *run, const struct pcs_measure_options *optio
         pcs_run_add_missing_figures(run);
         rc = pcs_run_correct(run, error);
     }
+    if (rc == 0)
+        rc = pcs_run_check_density(run, error);
     if (rc == 0) {
         if (run->recording)
             run->caveats = pcs_run_recording_caveats(run);

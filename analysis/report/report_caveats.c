@@ -148,6 +148,7 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
         const struct pcs_run *baseline = report->pairs[group->members[i]].baseline;
         struct pcs_outcome one = pcs_outcome_of(&report->runs[group->members[i]].summary.figures);
         pcs_outcome_add(&evidence.outcome, &one, group->members_n);
+        evidence.servers.done_gradients += pcs_run_done_gradients(&report->runs[group->members[i]]);
         if (!baseline)
             continue;
         one = pcs_outcome_of(&baseline->summary.figures);
@@ -158,6 +159,7 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
         add_own_times(&evidence.recorded, &report->runs[group->members[i]], baseline, pairs_n);
         add_gradients(&evidence.servers, &report->runs[group->members[i]], baseline, pairs_n);
     }
+    evidence.servers.done_gradients /= group->members_n;
     if (first->recording) /* A rank that runs out of data skips the last steps under any rule. */
         evidence.outcome.skips &= first->recording->rule.newest_step;
     if (pairs_n == 0 && report->pairs[group->members[0]].nearest && !evidence.has_mixed_revisions)

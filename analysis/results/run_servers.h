@@ -17,6 +17,16 @@ static inline double pcs_run_gradients_per_rank(const struct pcs_run *run)
     return run->summary.steps * pcs_run_step_share(run);
 }
 
+/** @return the gradients per rank up to the run's end. If a sweep varies the steps, a row does not
+ *  tell after how many its target loss ended it. */
+static inline double pcs_run_done_gradients(const struct pcs_run *run)
+{
+    const struct pcs_summary_figures *figures = &run->summary.figures;
+
+    return figures->target_missed == 0 ? figures->sim_time_s / pcs_job_step_s(figures)
+                                       : pcs_run_gradients_per_rank(run);
+}
+
 /** @return whether such a run counts this key in updates, so that equal work gives it another value
  *  than under other kinds */
 bool pcs_key_counts_updates(const char *path);

@@ -11,6 +11,9 @@
 
 #define PAIR .baseline_name = "sync"
 #define SPEED(median, slowest) .median_steps_per_s = (median), .slowest_steps_per_s = (slowest)
+#define SERVER(fastest, gradients)                                                                 \
+    .outcome = {SPEED(1, 1), .fastest_steps_per_s = (fastest)},                                    \
+    .servers = {.is_own = true, .done_gradients = (gradients)}
 #define LOG(measured, all) .unit = "rank", .ranks = (measured), .job_ranks = (all)
 
 /* clang-format off */
@@ -37,6 +40,10 @@ static const struct {
                      {PAIR, .outcome = {SPEED(12, 11.1)}, .baseline = {SPEED(10, 10)}}},
     {"slowest-rank", {.outcome = {SPEED(10, 5)}},
                      {.outcome = {SPEED(10, 5)}, .compares_latency = true}},
+    {"fastest-rank", {SERVER(3.1, 16)}, {SERVER(3, 16)}},
+    {"fastest-rank", {SERVER(420, 16)}, {SERVER(420, 15.9)}},
+    {"density", {.signs = {.selected = 201, .wanted = 100}}, {.signs = {.selected = 200, .wanted = 100}}},
+    {"density", {.signs = {.selected = 49, .wanted = 100}}, {.signs = {.selected = 50, .wanted = 100}}},
     {"growing-staleness",
      {.signs = {.can_drift = true, .steps = 10000, .early_rounds = 4, .late_rounds = 6.1}},
      {.signs = {.can_drift = true, .steps = 10000, .early_rounds = 4, .late_rounds = 5.9}}},
@@ -126,6 +133,12 @@ Test(caveats, fit_three_lines_with_their_count)
         struct pcs_evidence evidence = cases[i].raising;
         struct pcs_string text = {0};
         evidence.name = "parameter-server";
+        evidence.cures = (struct pcs_cures){.sync_period = true,
+                                            .max_staleness = true,
+                                            .target_loss = true,
+                                            .newest = true,
+                                            .nudging = true,
+                                            .support = true};
         evidence.signs.doubt = NULL; /* Reports know only that there was one. */
         pcs_string_add(&text, "Caveat (%s): ", cases[i].name);
         for (enum pcs_caveat caveat = 0; caveat < PCS_CAVEATS; caveat++)

@@ -250,14 +250,10 @@ void pcs_report_note_variation(const struct pcs_report *report, bool is_brief,
                       unchanged, report->groups_n);
 }
 
-/* If a sweep varies the steps, a row does not tell after how many its target loss ended it. */
 static double measured_gradients(const struct pcs_run *run)
 {
-    const struct pcs_summary_figures *figures = &run->summary.figures;
-    const double all = figures->target_missed == 0 ? figures->sim_time_s / pcs_job_step_s(figures)
-                                                   : pcs_run_gradients_per_rank(run);
-
-    return all - floor(fmax(pcs_run_warmup(run), 0) * pcs_run_step_share(run));
+    return pcs_run_done_gradients(run) -
+           floor(fmax(pcs_run_warmup(run), 0) * pcs_run_step_share(run));
 }
 
 void pcs_report_explain_servers(const struct pcs_report *report, struct pcs_words *notes)

@@ -28,6 +28,7 @@ struct pcs_sparse_board {
     const struct pcs_recorder *recorder;
     struct notes *first; /* of the earliest step that not all ranks are through with */
     struct pcoll_sparse_commons commons;
+    uint64_t selected, wanted; /* elements, in the measured calls of all ranks */
 };
 
 struct notes {
@@ -66,6 +67,13 @@ void pcs_sparse_board_destroy(struct pcs_sparse_board *board)
     if (board)
         pcoll_sparse_commons_fini(&board->commons);
     free(board);
+}
+
+void pcs_sparse_board_set_signs(const struct pcs_sparse_board *board,
+                                struct pcs_summary_signs *signs)
+{
+    signs->selected = (double)board->selected;
+    signs->wanted = (double)board->wanted;
 }
 
 /* Those of a step, new ones if need be; without memory NULL, or parts of them are. */
@@ -203,6 +211,10 @@ static enum pcoll_status note(struct pcs_sparse_board *board, struct pcs_record 
     struct pcs_phase_row *rows = &notes->rows[pcoll_host_rank(record->host) * PCOLL_PHASES];
     fill_rows(board, notes, account, rows);
     record_traffic(record, step, rows);
+    if (step >= board->scenario->warmup && board->scenario->collective.kind != PCS_KIND_DENSE) {
+        board->selected += result->selected;
+        board->wanted += pcs_sparse_k(board->scenario);
+    }
     for (int phase = 0; phase < PCOLL_PHASES; phase++) {
         rows[phase].selected = scale * result->selected;
         rows[phase].region = scale * result->region;

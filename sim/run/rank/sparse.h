@@ -19,6 +19,10 @@ struct pcs_sparse_board *pcs_sparse_board_create(const struct pcs_scenario *scen
 /** NULL is allowed. */
 void pcs_sparse_board_destroy(struct pcs_sparse_board *board);
 
+/** Set the signs `selected` and `wanted` of a finished run. */
+void pcs_sparse_board_set_signs(const struct pcs_sparse_board *board,
+                                struct pcs_summary_signs *signs);
+
 struct pcs_sparse;
 
 /**

@@ -124,6 +124,7 @@ int pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_recorder *rec
         .compares_latency = s->barrier,
         .is_pipelined = pcs_kind_is_pipelined(s->collective.kind),
         .servers.is_own = pcs_kind_has_servers(s->collective.kind),
+        .servers.done_gradients = (double)recorder->steps * pcs_arrivals_n(s) / s->ranks,
         .length = find_length_signs(s, recorder),
         .signs = {.can_drift = can_drift(s),
                   .steps = recorder->steps / every,
@@ -132,6 +133,8 @@ int pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_recorder *rec
                   .tied_share = figures->signs.tied_share * every,
                   .excess_share = pcs_run_excess_share(s, figures->active_mean / s->ranks),
                   .first_loss = figures->signs.first_loss,
+                  .selected = figures->signs.selected,
+                  .wanted = figures->signs.wanted,
                   .invented_waiting = pcs_run_invented_waiting(s),
                   .doubt = recorder->doubt,
                   .has_policy = s->collective.policy}};

@@ -33,6 +33,7 @@ void pcs_run_fini(struct pcs_run *run)
     free(run->run_id);
     free(run->path);
     free(run->table);
+    free(run->network);
     free(run->loaded);
     pcs_run_recording_destroy(run->recording);
 }
@@ -305,7 +306,10 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
                                          pcs_quote(known).text);
     }
     run->run_id = strdup(run->summary.run_id);
-    if (rc < 0 || !run->run_id || pcs_run_mark_other_model(run) < 0)
+    const bool has_network = run->summary.network && *run->summary.network;
+    run->network = has_network ? strdup(run->summary.network) : NULL;
+    if (rc < 0 || !run->run_id || (has_network && !run->network) ||
+        pcs_run_mark_other_model(run) < 0)
         return pcs_csv_reader_refuse_start(csv, "out of memory");
     run->summary.run_id = run->run_id;
     run->summary.name = pcs_yaml_text(keys, "name", "");

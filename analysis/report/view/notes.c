@@ -307,3 +307,37 @@ void pcs_report_note_losses(const struct pcs_report *report, struct pcs_words *n
             "train.epochs instead of steps.",
             fewest, most);
 }
+
+void pcs_report_note_residuals(const struct pcs_report *report, struct pcs_words *notes)
+{
+    for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
+        if (run->has_residuals && run->summary.figures.lost > 0) {
+            pcs_words_add(notes, "Note: The staleness of a sparse partial collective is too low, "
+                                 "because it leaves out the gradients that wait in the residual.");
+            return;
+        }
+    }
+}
+
+static bool has_other_network(const struct pcs_run *run, const struct pcs_run *baseline)
+{
+    return baseline && run->network && baseline->network && !pcs_run_whole_scenario(run) &&
+           strcmp(run->network, baseline->network) != 0;
+}
+
+void pcs_report_note_networks(const struct pcs_report *report, struct pcs_words *notes)
+{
+    int first = -1;
+
+    for (int i = 0; i < report->runs_n; i++) {
+        if (has_other_network(&report->runs[i], report->pairs[i].baseline) &&
+            (first < 0 || pcs_report_compare_runs(report, i, first) < 0))
+            first = i;
+    }
+    if (first >= 0)
+        pcs_words_add(notes,
+                      "Note: %s ran on the network %s, but its baseline on %s, which may explain "
+                      "the speedup. To compare equal networks only, report on the sweep folders.",
+                      report->runs[first].summary.kind, report->runs[first].network,
+                      report->pairs[first].baseline->network);
+}

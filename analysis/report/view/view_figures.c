@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/figure_text.h"
 #include "analysis/time_text.h"
 
 static const struct {
@@ -19,6 +20,7 @@ static const struct {
     [PCS_VIEW_MISSED] = {"target_missed", "missed it"},
     [PCS_VIEW_SPEEDUP] = {NULL, "speedup"},
     [PCS_VIEW_INTERVAL] = {NULL, "95 % interval"},
+    [PCS_VIEW_BYTES] = {"bytes_sent", "bytes sent"},
 };
 
 const char *pcs_view_heading(const struct pcs_speedup_basis *basis, enum pcs_view_figure figure)
@@ -57,6 +59,8 @@ void pcs_view_text(double value, enum pcs_view_figure figure, char text[PCS_VIEW
 
     if (isnan(value)) {
         snprintf(text, PCS_VIEW_TEXT_SIZE, "-");
+    } else if (figure == PCS_VIEW_BYTES) {
+        pcs_figure_rough_bytes(value, text);
     } else if (figure == PCS_VIEW_ON_TIME) {
         snprintf(text, PCS_VIEW_TEXT_SIZE, "%.*f %%", value < 0.0995, 100 * value);
     } else if (figure == PCS_VIEW_AGE || figure >= PCS_VIEW_SPEEDUP) {

@@ -23,6 +23,7 @@ enum pcs_view_figure {
     PCS_VIEW_MISSED,   /**< runs that missed it */
     PCS_VIEW_SPEEDUP,  /**< 1 for the baseline; none if a caveat voids it */
     PCS_VIEW_INTERVAL, /**< the same, where it has an interval */
+    PCS_VIEW_BYTES,    /**< sent by all ranks in the whole run */
     PCS_VIEW_FIGURES_N,
 };
 

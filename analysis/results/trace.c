@@ -51,7 +51,7 @@ const struct pcs_column pcs_syncs_columns[] = {
 
 const struct pcs_column pcs_phases_columns[] = {
     PCS_COLUMN(WHOLE, pcs_phase_row, "step", step),
-    PCS_COLUMN(INT, pcs_phase_row, "rank", rank),
+    {.name = "rank", .type = PCS_COLUMN_INT, .offset = offsetof(struct pcs_phase_row, rank), .min = PCS_ALL_RANKS},
     PCS_COLUMN(WORD, pcs_phase_row, "phase", phase),
     PCS_COLUMN(LONG, pcs_phase_row, "words_sent", sent),
     PCS_COLUMN(LONG, pcs_phase_row, "words_received", received),

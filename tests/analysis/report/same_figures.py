@@ -46,6 +46,8 @@ def shows(cell, value):
 
 def row_shows(headings, cells, row):
     for heading, previous, cell in zip(headings[1:], headings, cells[1:]):
+        if heading == "bytes sent":  # The wide form has no such column.
+            continue
         if heading in COLUMNS:
             values = [row[COLUMNS[heading]]]
         else:

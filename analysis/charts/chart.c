@@ -6,6 +6,7 @@
 #include <gsl/gsl_sort_double.h>
 #include <string.h>
 
+#include "analysis/charts/baseline_levels.h"
 #include "analysis/report/speedup_basis.h"
 #include "analysis/results/run_sparse.h"
 #include "sim/base/csv/csv_cell.h"
@@ -86,6 +87,24 @@ static void place_bars(struct pcs_chart *chart)
     }
 }
 
+/** A speedup without an x takes that of a baseline that changes along the axis.
+ *  @return 0, or -1 when out of memory */
+static int place_at_baselines(struct pcs_chart *chart)
+{
+    const struct pcs_dimension *x = &chart->layout->x;
+    int *levels = pcs_baseline_levels_create(chart->layout->report, x, NULL);
+
+    if (!levels)
+        return -1;
+    for (int i = 0; i < chart->points_n; i++) {
+        struct pcs_chart_point *point = &chart->points[i];
+        if (isnan(point->x) && levels[point->group] != PCS_ANY_LEVEL)
+            point->x = x->levels[levels[point->group]].number;
+    }
+    free(levels);
+    return 0;
+}
+
 static void sort_x_values(struct pcs_chart *chart)
 {
     const struct pcs_dimension *x = &chart->layout->x;
@@ -145,8 +164,12 @@ int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
                              pcs_report_caveats(report, &report->groups[g], PCS_CAVEAT_VOIDING),
             };
     }
-    if (layout->x.scale == PCS_SCALE_NAMES)
+    if (layout->x.scale == PCS_SCALE_NAMES) {
         place_bars(chart);
+    } else if (type->is_speedup && place_at_baselines(chart) < 0) {
+        pcs_chart_fini(chart);
+        return -1;
+    }
     qsort(points, (size_t)chart->points_n, sizeof *points, compare_points);
     for (int i = 0, line = 0; i < chart->points_n; i++) {
         line += i == 0 || points[i].panel != points[i - 1].panel ||

@@ -21,7 +21,7 @@ extern const struct pcs_chart_type pcs_chart_types[];
 struct pcs_chart_point {
     int group, panel, series;
     int line; /**< numbers the pairs of panel and series, from 1 */
-    double x; /**< NAN if the key of the x axis does not apply to the group's kind */
+    double x; /**< NAN if the value holds along the whole axis */
     const struct pcs_metric *metric;
     bool is_voided; /**< it is a speedup, and a caveat forbids to claim it */
 };

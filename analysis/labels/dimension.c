@@ -8,6 +8,9 @@
 #include "sim/base/text/dictionary.h"
 #include "sim/base/text/quantity.h"
 
+/* Shares are ordered as parts of this whole, which puts them after all counts. */
+#define LARGE_WHOLE 1e15
+
 static int find_levels(struct pcs_dimension *dimension, const void *items, int n,
                        pcs_item_value *value_of)
 {
@@ -79,6 +82,7 @@ static bool fits_scale(struct pcs_dimension *dimension, enum pcs_scale scale)
         level->number = NAN;
         if (*level->value && !read_number(pcs_string_text(&level->label), scale, &level->number))
             return false;
+        level->order = level->number;
     }
     return true;
 }
@@ -97,6 +101,34 @@ static enum pcs_scale find_scale(struct pcs_dimension *dimension)
     return PCS_SCALE_NAMES;
 }
 
+/** Order the levels of a key that has no scale, and so no numbers. @return whether that worked */
+static bool order_mixed_levels(struct pcs_dimension *dimension)
+{
+    struct pcs_key_level *const end = dimension->levels + dimension->levels_n;
+    double whole = LARGE_WHOLE, number;
+    bool has_number = false;
+
+    for (struct pcs_key_level *level = dimension->levels; level < end; level++) {
+        level->number = NAN;
+        if (read_number(pcs_string_text(&level->label), PCS_SCALE_PLAIN, &number) && number < 1)
+            whole = 1; /* The plain numbers are shares too. */
+    }
+    for (struct pcs_key_level *level = dimension->levels; level < end; level++) {
+        const char *label = pcs_string_text(&level->label);
+        int scale = PCS_SCALE_PLAIN;
+        level->order = INFINITY;
+        if (!*level->value || strcmp(label, "none") == 0 || strcmp(label, "auto") == 0)
+            continue;
+        while (!read_number(label, (enum pcs_scale)scale, &number)) {
+            if (++scale > PCS_SCALE_RATE)
+                return false;
+        }
+        level->order = scale == PCS_SCALE_PERCENT ? whole * number / 100 : number;
+        has_number = true;
+    }
+    return has_number && strcmp(dimension->key, "run_id") != 0;
+}
+
 int pcs_dimension_init(struct pcs_dimension *dimension, const char *key, const void *items, int n,
                        pcs_item_value *value_of)
 {
@@ -110,6 +142,7 @@ int pcs_dimension_init(struct pcs_dimension *dimension, const char *key, const v
         dimension->name.failed)
         return -1;
     dimension->scale = find_scale(dimension);
+    dimension->is_ordered = dimension->scale != PCS_SCALE_NAMES || order_mixed_levels(dimension);
     for (int i = 0; dimension->scale == PCS_SCALE_BYTES && i < dimension->levels_n; i++) {
         if (*dimension->levels[i].value)
             pcs_label_bytes(dimension->levels[i].number, &dimension->levels[i].label);

@@ -22,6 +22,7 @@ struct pcs_key_level {
     const char *value;       /**< as the runs state it; "" where the key is not set */
     struct pcs_string label; /**< short, but different from the label of every other level */
     double number;           /**< in the base unit of the scale; NAN if there is none */
+    double order;            /**< sorts the levels of an ordered key */
 };
 
 struct pcs_dimension {
@@ -31,6 +32,7 @@ struct pcs_dimension {
     int levels_n;
     int *level_of; /**< for each item, such as a run or a group of runs */
     bool has_unset;
+    bool is_ordered; /**< it has a scale, or mixes units, or numbers with `none` and `auto` */
     enum pcs_scale scale;
 };
 

@@ -6,12 +6,10 @@
 #include <gsl/gsl_minmax.h>
 #include <string.h>
 
+#include "analysis/charts/baseline_levels.h"
 #include "analysis/charts/layout.h"
 #include "analysis/charts/panels.h"
 #include "analysis/map/map_keys.h"
-
-/* This stands for the level of an axis that does not apply to a panel. */
-#define ANY_LEVEL (-1)
 
 /* ---- panels ---------------------------------------------------------------------------------- */
 
@@ -100,16 +98,26 @@ static int compare_levels(const void *left, const void *right)
 
     if (!*a->value || !*b->value)
         return !*a->value - !*b->value;
-    return a->number != b->number ? (a->number > b->number ? 1 : -1) : (a > b) - (a < b);
+    return a->order != b->order ? (a->order > b->order ? 1 : -1) : (a > b) - (a < b);
 }
 
-/** Give a group's level a place on the axis. @return that level */
-static int use_level(struct pcs_map_axis *axis, int group)
+/** Give a group a place on the axis. @return its level, or PCS_ANY_LEVEL */
+static int use_level(struct pcs_map_axis *axis, int group, bool applies)
 {
-    const int level = axis->key->level_of[group];
+    const int level = applies ? axis->key->level_of[group] : axis->baseline_levels[group];
 
-    axis->levels[level] = &axis->key->levels[level];
+    if (level != PCS_ANY_LEVEL)
+        axis->levels[level] = &axis->key->levels[level];
     return level;
+}
+
+/* A key of the job, such as the taper, may exist for only some of the baselines. A key of the
+   collective could be chosen for any of them. */
+static bool find_baseline_levels(const struct pcs_map *map, struct pcs_map_axis *axis)
+{
+    axis->baseline_levels = pcs_baseline_levels_create(
+        map->report, axis->key, pcs_chart_is_of_kind(axis->key) ? NULL : &map->classes);
+    return axis->baseline_levels;
 }
 
 static void sort_levels(struct pcs_map_axis *axis)
@@ -153,8 +161,8 @@ static bool place_groups(struct pcs_map *map, int first)
     }
     for (int g = first; g < n; g++) {
         const struct pcs_map_panel *panel = &map->panels[class_of[g] - class_of[first]];
-        const int place[] = {panel->number, panel->has_x ? use_level(&map->x, g) : ANY_LEVEL,
-                             panel->has_y ? use_level(&map->y, g) : ANY_LEVEL};
+        const int place[] = {panel->number, use_level(&map->x, g, panel->has_x),
+                             use_level(&map->y, g, panel->has_y)};
         const int number = pcs_dictionary_add(&map->places, place, sizeof place);
         if (number < 0)
             return false;
@@ -192,7 +200,9 @@ int pcs_map_init(struct pcs_map *map, const struct pcs_report *report,
     map->panels = calloc((size_t)report->groups_n, sizeof *map->panels);
     map->group_at = calloc((size_t)report->groups_n, sizeof *map->group_at);
     const bool is_good = map->panels && map->group_at && init_axis(&map->x, keys[0]) &&
-                         init_axis(&map->y, keys[1]) && classify(map) && place_groups(map, first);
+                         init_axis(&map->y, keys[1]) && classify(map) &&
+                         find_baseline_levels(map, &map->x) && find_baseline_levels(map, &map->y) &&
+                         place_groups(map, first);
     return is_good ? 0 : -1;
 }
 
@@ -200,6 +210,8 @@ void pcs_map_fini(struct pcs_map *map)
 {
     free(map->x.levels);
     free(map->y.levels);
+    free(map->x.baseline_levels);
+    free(map->y.baseline_levels);
     pcs_classes_fini(&map->classes);
     free(map->panels);
     pcs_dictionary_fini(&map->places);
@@ -211,11 +223,14 @@ void pcs_map_fini(struct pcs_map *map)
 static const struct pcs_report_group *
 find_group(const struct pcs_map *map, const struct pcs_map_panel *panel, int column, int row)
 {
-    const int place[] = {
-        panel->number, panel->has_x ? (int)(map->x.levels[column] - map->x.key->levels) : ANY_LEVEL,
-        panel->has_y ? (int)(map->y.levels[row] - map->y.key->levels) : ANY_LEVEL};
-    const int number = pcs_dictionary_find(&map->places, place, sizeof place);
+    const int x[] = {(int)(map->x.levels[column] - map->x.key->levels), PCS_ANY_LEVEL};
+    const int y[] = {(int)(map->y.levels[row] - map->y.key->levels), PCS_ANY_LEVEL};
+    int number = -1;
 
+    for (int i = 0; number < 0 && i < 4; i++) {
+        const int place[] = {panel->number, x[i % 2], y[i / 2]};
+        number = pcs_dictionary_find(&map->places, place, sizeof place);
+    }
     return number < 0 ? NULL : &map->report->groups[map->group_at[number]];
 }
 

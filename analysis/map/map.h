@@ -1,5 +1,5 @@
 /*
- * The speedups of a report as grids over two numeric keys. The plot `map`, its CSV and the
+ * The speedups of a report as grids over two ordered keys. The plot `map`, its CSV and the
  * terminal's grids all read their cells here.
  */
 #ifndef PCS_ANALYSIS_MAP_MAP_H
@@ -18,6 +18,7 @@ struct pcs_map_axis {
     const struct pcs_dimension *key;
     const struct pcs_key_level **levels; /**< of its places, ascending; a default comes last */
     int n;
+    int *baseline_levels; /**< for each group: its place if the key does not apply to its panel */
 };
 
 struct pcs_map {
@@ -28,7 +29,7 @@ struct pcs_map {
     struct pcs_classes classes; /**< of the groups, by the other keys; the baseline's come first */
     struct pcs_map_panel {
         int number;        /**< of its class */
-        bool has_x, has_y; /**< a panel repeats its values along an axis that does not apply */
+        bool has_x, has_y; /**< whether the key of that axis applies to it */
     } * panels;
     int panels_n;                 /**< 0 if the report has no map */
     int shown_n;                  /**< the first panels, which are drawn and printed */

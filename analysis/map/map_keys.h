@@ -7,7 +7,7 @@
 
 #include "analysis/report/settings.h"
 
-/** Find the two independent numeric keys with the most values. Ties go by name.
+/** Find the two independent ordered keys with the most values. Ties go by name.
  *  @param keys  gets them in that order, or NULL twice if there are none
  *  @return 0, or -1 when out of memory */
 int pcs_map_choose_keys(const struct pcs_report *report, const struct pcs_settings *settings,

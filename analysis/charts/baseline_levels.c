@@ -1,0 +1,78 @@
+#include "analysis/charts/baseline_levels.h"
+
+#include <stdlib.h>
+
+#include "analysis/report/speedup_basis.h"
+#include "sim/base/text/dictionary.h"
+
+/** The distinct values among the baselines of a job. */
+struct tally {
+    int64_t levels, results, pairs;
+};
+
+/** A key such as max_staleness changes no baseline, so each result occurs at each level. */
+static bool is_constant(const struct tally *tally)
+{
+    return tally->pairs == tally->levels * tally->results;
+}
+
+static double figure_of(const struct pcs_report_group *group, const char *name)
+{
+    const struct pcs_metric *metric = pcs_metrics_find(&group->metrics, name);
+
+    return metric ? metric->value : 0;
+}
+
+/** Count a list of @p n numbers if it is new. @return whether there was memory */
+static bool count_new(struct pcs_dictionary *seen, const double *numbers, size_t n, int64_t *count)
+{
+    const int known = seen->n, number = pcs_dictionary_add(seen, numbers, n * sizeof *numbers);
+
+    *count += number == known;
+    return number >= 0;
+}
+
+static bool tally_baselines(const struct pcs_report *report, const struct pcs_dimension *key,
+                            const struct pcs_classes *jobs, struct tally *tallies)
+{
+    struct pcs_dictionary seen = {0};
+    bool is_good = true;
+
+    for (int g = 0; is_good && g < report->groups_n; g++) {
+        const struct pcs_report_group *group = &report->groups[g];
+        if (!pcs_report_is_baseline(report, group))
+            continue;
+        const int job = jobs ? jobs->of[g] : 0;
+        /* The level and the result overlap in the job, which belongs to both. */
+        const double pair[] = {key->level_of[g], job, figure_of(group, "goodput"),
+                               figure_of(group, "latency_mean_s"),
+                               figure_of(group, "time_to_target_s")};
+        const size_t n = sizeof pair / sizeof *pair;
+        is_good = count_new(&seen, pair, 2, &tallies[job].levels) &&
+                  count_new(&seen, pair + 1, n - 1, &tallies[job].results) &&
+                  count_new(&seen, pair, n, &tallies[job].pairs);
+    }
+    pcs_dictionary_fini(&seen);
+    return is_good;
+}
+
+int *pcs_baseline_levels_create(const struct pcs_report *report, const struct pcs_dimension *key,
+                                const struct pcs_classes *jobs)
+{
+    int *levels = calloc((size_t)report->groups_n, sizeof *levels);
+    struct tally *tallies = calloc((size_t)report->groups_n, sizeof *tallies);
+
+    if (!levels || !tallies || pcs_report_find_baselines(report, levels) < 0 ||
+        !tally_baselines(report, key, jobs, tallies)) {
+        free(levels);
+        free(tallies);
+        return NULL;
+    }
+    for (int g = 0; g < report->groups_n; g++) {
+        const int baseline = levels[g], job = jobs ? jobs->of[baseline] : 0;
+        levels[g] =
+            baseline == g || is_constant(&tallies[job]) ? PCS_ANY_LEVEL : key->level_of[baseline];
+    }
+    free(tallies);
+    return levels;
+}

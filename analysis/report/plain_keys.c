@@ -7,6 +7,7 @@
 #include "analysis/results/saved_table.h"
 #include "analysis/results/scenario_values.h"
 #include "sim/base/text/array.h"
+#include "sim/kinds/kinds.h"
 
 #define BYTES_KEY "collective.bytes"
 
@@ -99,6 +100,42 @@ static int collect(struct pcs_plain_keys *keys, const struct pcs_run *run, enum 
     return 0;
 }
 
+/* ---- stated defaults ------------------------------------------------------------------------- */
+
+/* A stored scenario has these defaults only if they were stated. The paths are sorted. */
+static const struct pcs_plain_key optional_defaults[] = {
+    {"collective.every", "1"},    {"platform.levels", "2"},        {"platform.ranks_per_node", "1"},
+    {"platform.ring_nodes", "3"}, {"platform.routers", "16"},      {"platform.scale", "1"},
+    {"platform.taper", "1"},      {"workload.compute_parts", "1"},
+};
+
+/** Stored keys include what a preset or a kind has set, but an empty cell may stand for that. */
+static bool may_be_implied(const struct pcs_run *run, const char *path, enum knowledge knowledge)
+{
+    if (starts_with(path, "platform."))
+        return knowledge == ONLY_CELLS;
+    const struct pcs_kind_row *kind = pcs_kind_find(run->summary.kind);
+    const char *name = starts_with(path, "collective.") ? strchr(path, '.') + 1 : path;
+    char value[PCS_KIND_SETTING_SIZE];
+    return knowledge != SCENARIOS && (!kind || pcs_kind_setting(kind, name, value));
+}
+
+static void drop_defaults(struct pcs_plain_keys *keys, const struct pcs_run *run,
+                          enum knowledge knowledge)
+{
+    int n = 0;
+
+    for (const struct pcs_plain_key *key = keys->items; key < keys->items + keys->n; key++) {
+        const struct pcs_plain_key *usual =
+            bsearch(key, optional_defaults, sizeof optional_defaults / sizeof *optional_defaults,
+                    sizeof *key, compare_paths);
+        if (!usual || strcmp(usual->text, key->text) != 0 ||
+            may_be_implied(run, key->path, knowledge))
+            keys->items[n++] = *key;
+    }
+    keys->n = n;
+}
+
 /* ---- sweeps of a project that has moved ------------------------------------------------------ */
 
 struct data_files {
@@ -144,6 +181,8 @@ struct pcs_plain_keys *pcs_plain_keys_create(const struct pcs_run *runs, int run
     for (int i = 0; rc == 0 && i < runs_n; i++) {
         const bool has_files = runs[i].table && pcs_run_has_data(&runs[i]);
         rc = collect(&all[i], &runs[i], runs[i].table ? knowledge : ONLY_CELLS);
+        if (rc == 0)
+            drop_defaults(&all[i], &runs[i], knowledge);
         for (int k = 0; rc == 0 && has_files && k < all[i].n; k++)
             rc = *all[i].items[k].text == '/' ? unify_path(&files, &runs[i], &all[i].items[k]) : 0;
     }

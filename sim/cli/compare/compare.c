@@ -97,7 +97,8 @@ static void describe_job(const struct pcs_compare_job *job, const char *director
                          struct pcs_answer *answer)
 {
     const char *platform = pcs_compare_platform_name(job->request),
-               *plural = job->replicas == 1 ? "" : "s";
+               *plural = job->replicas == 1 ? "" : "s",
+               *assumed = job->assumes_gradient ? " (assumed)" : "";
     char gradient[PCS_FIGURE_TEXT_SIZE], size[48];
 
     pcs_figure_text((double)job->gradient_bytes, "bytes", gradient);
@@ -106,10 +107,12 @@ static void describe_job(const struct pcs_compare_job *job, const char *director
                  job->rules[0].scenario.replica_gpus);
     else
         snprintf(size, sizeof size, "%d ranks", job->replicas);
-    pcs_string_add(&answer->subject, "%s · %s · %s gradient · %s", job->request->name, size,
-                   gradient, platform);
-    pcs_string_add(&answer->job, "%s, %s, %s of gradients. More: %s%scompare.html, compare.csv",
-                   size, platform, gradient, directory ? directory : "", directory ? "/" : "");
+    pcs_string_add(&answer->subject, "%s · %s · %s gradient%s · %s", job->request->name, size,
+                   gradient, assumed, platform);
+    pcs_string_add(&answer->job, "%s, %s, %s %s. More: %s%scompare.html, compare.csv", size,
+                   platform, gradient,
+                   job->assumes_gradient ? "gradient (assumed)" : "of gradients",
+                   directory ? directory : "", directory ? "/" : "");
 }
 
 /* Everything that can be refused is refused here, before the work starts. */

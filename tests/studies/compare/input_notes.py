@@ -9,6 +9,17 @@ QUICKLY = "--rules", "solo", "--machine", "rounds", "--gradient", "1MB"
 USUAL = commands.lognormal("100ms", 0.3)
 
 
+class GradientSize(Case):
+    def test_only_the_default_is_called_assumed(self):
+        for size in [], ["--gradient", "400MB"]:
+            self.compare("{distribution: lognormal, median: 1s, sigma: 0.3}", "--ranks", 4,
+                         "--rules", "solo", "--machine", "rounds", "--seeds", 2, *size)
+            for text in self.text, Path("compare.html").read_text():
+                self.assertIn("Memory: up to", text)
+                for words in "GB with the assumed gradient size", "MB gradient (assumed)":
+                    self.assertEqual(words in text, not size)
+
+
 class LoneWait(Case):
     NOTE = "wait_s is taken as the wait for other ranks"
 

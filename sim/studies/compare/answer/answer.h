@@ -122,6 +122,7 @@ struct pcs_answer {
     bool gains_by_removal; /**< a rule would gain more if the loop had no collectives of its own */
     bool suspects_stages;  /**< the slow ranks may be a pipeline stage, whose work cannot vanish */
     bool assumes_wait;     /**< a wait in the log may be own time, and then hides stragglers */
+    bool assumes_gradient; /**< its size is the default, and the memory follows from it */
     bool lacks_compute;    /**< the times are those of a simulation that left the computation out */
     bool has_replicas;     /**< each of the `ranks` is a replica of several GPUs */
     int ranks;
@@ -255,6 +256,12 @@ static inline struct pcs_answer_prediction pcs_answer_predict(const struct pcs_a
 {
     return (struct pcs_answer_prediction){answer->rules[row].step_s.mean,
                                           answer->rules[row].on_time.mean};
+}
+
+/** @return the words that follow each figure of memory, or "" */
+static inline const char *pcs_answer_memory_proviso(const struct pcs_answer *answer)
+{
+    return answer->assumes_gradient ? " with the assumed gradient size (see --gradient)" : "";
 }
 
 #endif

@@ -127,14 +127,15 @@ static void say_price(const struct pcs_answer_rule *rule, struct pcs_string *tex
                        late_share, rule->late_by_steps);
 }
 
-static void add_memory(const struct pcs_answer_rule *rule, struct pcs_string *price)
+static void add_memory(const struct pcs_answer_rule *rule, struct pcs_answer *answer)
 {
     char memory[PCS_FIGURE_TEXT_SIZE];
 
     if (!(rule->memory_bytes > 0))
         return;
     pcs_figure_rough_bytes(rule->memory_bytes, memory);
-    pcs_string_add(price, " Memory: up to %s.", memory);
+    pcs_string_add(&answer->price, " Memory: up to %s%s.", memory,
+                   pcs_answer_memory_proviso(answer));
 }
 
 static void say_gain(struct pcs_answer *answer)
@@ -149,7 +150,7 @@ static void say_gain(struct pcs_answer *answer)
     pcs_string_add(&answer->headline, " %s %s", is_cautious ? "gives" : "may give",
                    answer->emphasis);
     say_price(rule, &answer->price);
-    add_memory(rule, &answer->price);
+    add_memory(rule, answer);
     if (more >= 1)
         pcs_answer_put(steps, "%.1f times the steps", 1 + more);
     else

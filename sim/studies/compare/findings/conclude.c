@@ -175,6 +175,7 @@ void pcs_compare_begin_answer(struct pcs_comparison *c)
                                   .has_hybrid_code = pcs_compare_is_recorded_hsdp(&c->job),
                                   .has_c_code = pcs_compare_is_mpi(c->job.request),
                                   .suspects_stages = c->suspects_stages,
+                                  .assumes_gradient = c->job.assumes_gradient,
                                   .assumes_wait = measured && measured->assumed_wait.length > 0,
                                   .lacks_compute = *pcs_compare_missing_compute(c->job.request),
                                   .no_rule = c->job.no_rule,

@@ -100,8 +100,9 @@ static void explain_bound(struct pcs_comparison *c)
     pcs_words_add(
         &c->remarks,
         "A larger bound gains more: %.0f %% with max_staleness=%u, for up to %s of memory "
-        "per rank.",
-        100 * unbounded->more_samples.mean, unbounded->age_max_steps, memory);
+        "per rank%s.",
+        100 * unbounded->more_samples.mean, unbounded->age_max_steps, memory,
+        pcs_answer_memory_proviso(&c->answer));
 }
 
 /* The table shows a rule that looks like the advice, but it is not safe to run as it stands. */
@@ -117,8 +118,9 @@ static void explain_displaced_rule(struct pcs_comparison *c)
     pcs_figure_rough_bytes(c->answer.rules[plain].memory_bytes, memory);
     if (pcs_compare_needs_bound(&c->job))
         pcs_words_add(&c->remarks,
-                      "As shown, %s can take %s of memory per rank. As \"%s\" it gains %.1f %%.",
-                      c->job.rules[plain].name, memory, c->job.rules[configured].name,
+                      "As shown, %s can take %s of memory per rank%s. As \"%s\" it gains %.1f %%.",
+                      c->job.rules[plain].name, memory, pcs_answer_memory_proviso(&c->answer),
+                      c->job.rules[configured].name,
                       100 * c->answer.rules[configured].more_samples.mean);
     else
         pcs_words_add(

@@ -59,7 +59,8 @@ static void set_layers(struct pcs_compare_job *job, const char *name)
     pcs_words_add(&job->settings, "collective.layers=%s", name);
 }
 
-/* A profile holds what one rank reduces, which is its tensor part of its pipeline stage. */
+/* A profile holds what one rank reduces, which is its tensor part of its pipeline stage.
+   The result is NAN if no size was measured. */
 static double measured_bytes(const struct pcs_compare_job *job)
 {
     const struct pcs_import_result *measured = job->request->measured;
@@ -68,14 +69,17 @@ static double measured_bytes(const struct pcs_compare_job *job)
     if (measured->gradient_bytes > 0)
         return parts * (double)measured->gradient_bytes;
     return measured->layers ? parts * ELEMENT_BYTES * (double)pcs_layers_elements(measured->layers)
-                            : DEFAULT_BYTES;
+                            : (double)NAN;
 }
 
 int pcs_compare_set_gradient(struct pcs_compare_job *job, struct pcs_error *error)
 {
     const char *text = job->request->gradient;
-    double bytes = job->request->measured ? measured_bytes(job) : DEFAULT_BYTES;
+    double bytes = job->request->measured ? measured_bytes(job) : (double)NAN;
 
+    job->assumes_gradient = isnan(bytes) && !text && !job->request->path;
+    if (job->assumes_gradient)
+        bytes = DEFAULT_BYTES;
     if (text && (!isdigit((unsigned char)text[strspn(text, " -.")]) ||
                  (strchr(text, '.') && access(text, F_OK) == 0)))
         set_layers(job, text);

@@ -107,8 +107,9 @@ struct pcs_compare_job {
 
     /* How the gradient is sent. */
     uint64_t gradient_bytes;
-    double allreduce_s; /**< of the whole gradient on an idle network; NAN if unknown */
-    int buckets;        /**< overlapped; 0: as the scenario file says */
+    bool assumes_gradient; /**< nothing tells its size */
+    double allreduce_s;    /**< of the whole gradient on an idle network; NAN if unknown */
+    int buckets;           /**< overlapped; 0: as the scenario file says */
     const struct pcs_layers *layers; /**< measured buckets, or NULL; borrowed */
     double backward_share;           /**< of a step that can overlap */
     struct pcs_benchmark_links links;

@@ -8,7 +8,7 @@ from pathlib import Path
 
 
 def table_rows(text):
-    return [[cell.strip() for cell in line.split("|")[1:-1]]
+    return [[cell.strip(" *") for cell in line.split("|")[1:-1]]
             for table in re.findall(r"(?m)(?:^\|.*\n)+", text) if not table.startswith("| aspect")
             for line in table.splitlines()[2:]]
 
@@ -40,6 +40,22 @@ def map_rows():
             yield [kind, sigma, *(border(rows, kind, sigma) for rows in sweeps)]
 
 
+def step_times(folder, *keys):
+    """Yields the values of the keys, followed by the step times of their settings in ms."""
+    lines = {}
+    for row in settings(folder):
+        lines.setdefault(tuple(row[key] for key in keys), []).append(
+            f"{1000 * float(row['step_time_s']):.1f}")
+    for values, times in lines.items():
+        yield [*values, *times]
+
+
+def placement_rows():
+    for preset, rendering, routing, *times in step_times(
+            "placement", "platform.preset", "platform.rendering", "platform.routing"):
+        yield [preset, rendering or routing or "default", *times]
+
+
 def knee_rows():
     runs = list(csv.DictReader(Path("knee/knee.csv").read_text().splitlines()))
     solo = {(run["workload"], run["ranks"]): float(run["speedup"]) - 1
@@ -53,7 +69,8 @@ def knee_rows():
 
 
 learning = table_rows(Path("learning.md").read_text("utf-8"))
-results = [*map_rows(), *knee_rows(),
+results = [*map_rows(), *knee_rows(), *placement_rows(),
+           *step_times("rivals", "workload.compute.sigma", "collective.bytes"),
            *(row[:7] for row in table_rows(Path("baselines.md").read_text())),
            *([method, *(row[5] for row in learning if row[1] == method)]
              for _, method, *_ in learning)]

@@ -233,14 +233,13 @@ static struct pcs_report_pair choose(struct pairing *p, const struct search *sea
         size_of(p, with_value(p, set, results, value_of(p, first, results, &room))) ==
             size_of(p, set))
         return (struct pcs_report_pair){.baseline = nearest};
-    if (search->other_buckets || p->failed)
-        return (struct pcs_report_pair){
-            .nearest = nearest, .differing_key = search->other_buckets, .has_several = true};
+    if ((search->other_buckets && nearest->recording) || p->failed)
+        return (struct pcs_report_pair){.nearest = nearest, .differing_key = search->other_buckets};
     while (find_difference(p, first, member_of(p, set, i), results) > results)
         i++;
     const int rival = member_of(p, set, i);
     return (struct pcs_report_pair){.nearest = nearest,
-                                    .rival = &runs[rival],
+                                    .rival = search->other_buckets ? NULL : &runs[rival],
                                     .has_several = true,
                                     .differing_key =
                                         p->fields.items[find_difference(p, first, rival, 0)].key};

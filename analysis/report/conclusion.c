@@ -39,13 +39,15 @@ static bool has_mistake(const struct pcs_report *report, const struct pcs_report
 struct ranking {
     struct pcs_report *report;
     struct pcs_speedup_basis basis;
-    struct pcs_report against_reference; /* borrows all but its pairs from the report */
+    bool has_bucket_choice; /* the baselines of the current case differ in their buckets */
 };
 
 static bool is_void(const struct pcs_report *report, const struct pcs_report_group *group,
                     const struct pcs_evidence *evidence)
 {
-    return pcs_caveats_find(evidence, PCS_CAVEAT_VOIDING) || has_mistake(report, group);
+    return pcs_caveats_find(evidence, PCS_CAVEAT_VOIDING) ||
+           pcs_caveat_weigh(PCS_CAVEAT_FASTEST_RANK, evidence) != PCS_CAVEAT_SILENT ||
+           has_mistake(report, group);
 }
 
 bool pcs_report_is_void(const struct pcs_report *report, const struct pcs_report_group *group)
@@ -65,6 +67,12 @@ static double value_of(const struct pcs_metrics *metrics, const char *name)
 static double rate_of(const struct ranking *r, int group)
 {
     return pcs_report_rate(r->report, &r->report->groups[group], r->basis.metric);
+}
+
+static bool have_other_buckets(const struct pcs_report *report, int one, int other)
+{
+    return pcs_buckets_differ(report, report->groups[one].members[0],
+                              report->groups[other].members[0]);
 }
 
 /* ---- one row --------------------------------------------------------------------------------- */
@@ -96,24 +104,42 @@ static void fill_row(const struct ranking *r, const struct pcs_report *report,
                        r->basis.subject == PCS_SPEEDUP_TARGET &&
                        rate_of(r, row->number) < PCS_FASTER_MIN * rate_of(r, row->reference));
     row->is_unpaired = paired < (group->is_mixed ? group->members_n : 1);
-    row->has_other_buckets = group->with_other_buckets && row->is_in_table;
+    row->has_other_buckets = row->is_in_table
+                                 ? group->with_other_buckets != NULL
+                                 : row->reference != PCS_NO_ROW && !r->has_bucket_choice &&
+                                       have_other_buckets(report, row->number, row->reference);
     row->is_tentative = paired == 1 || group->is_mixed ||
                         pcs_caveat_weigh(PCS_CAVEAT_SHORT_RUN, &evidence) != PCS_CAVEAT_SILENT;
     row->steps = planned_steps(baseline ? baseline : first);
 }
 
-/* The members of both groups are sorted by their seeds. */
-static void pair_seeds(struct pcs_report *report, const struct pcs_report_group *group,
-                       const struct pcs_report_group *reference)
+/** The members of both groups are sorted by their seeds.
+ *  @return a view of the report that pairs the row with its reference, valid until the next one */
+static struct pcs_report pair_with_reference(const struct pcs_report *report,
+                                             const struct pcs_verdict_row *row)
 {
+    const struct pcs_report_group *group = &report->groups[row->number],
+                                  *reference = &report->groups[row->reference];
+    struct pcs_report paired = *report;
+
+    paired.pairs = report->reference_pairs;
     for (int i = 0, k = 0; i < group->members_n; i++) {
         const uint64_t seed = report->runs[group->members[i]].summary.seed;
         while (k < reference->members_n - 1 &&
                report->runs[reference->members[k]].summary.seed < seed)
             k++;
         const struct pcs_run *other = &report->runs[reference->members[k]];
-        report->pairs[group->members[i]].baseline = other->summary.seed == seed ? other : NULL;
+        paired.pairs[group->members[i]].baseline = other->summary.seed == seed ? other : NULL;
     }
+    return paired;
+}
+
+struct pcs_evidence pcs_report_row_evidence(const struct pcs_report *report,
+                                            const struct pcs_verdict_row *row)
+{
+    const struct pcs_report paired = pair_with_reference(report, row);
+
+    return pcs_report_evidence(&paired, &report->groups[row->number]);
 }
 
 static int compare_again(struct ranking *r, struct pcs_verdict_row *row)
@@ -122,10 +148,10 @@ static int compare_again(struct ranking *r, struct pcs_verdict_row *row)
     struct pcs_report_group again = {.members = group->members,
                                      .members_n = group->members_n,
                                      .has_equal_times = group->has_equal_times};
+    struct pcs_report paired = pair_with_reference(r->report, row);
+    const int rc = pcs_report_compare(&paired, &again);
 
-    pair_seeds(&r->against_reference, group, &r->report->groups[row->reference]);
-    const int rc = pcs_report_compare(&r->against_reference, &again);
-    fill_row(r, &r->against_reference, &again.metrics, row);
+    fill_row(r, &paired, &again.metrics, row);
     pcs_metrics_fini(&again.metrics);
     pcs_string_fini(&again.note);
     return rc;
@@ -193,6 +219,10 @@ static int add_case(struct ranking *r, int case_number)
     const bool keeps_pairs = highest == OTHER_KIND ||
                              pcs_group_keeps_pairs(report, &report->groups[settings->members[0]]);
     const int reference = keeps_pairs ? PCS_NO_ROW : find_reference(r, settings, highest);
+    r->has_bucket_choice = false;
+    for (int i = 0; reference != PCS_NO_ROW && i < settings->members_n; i++)
+        r->has_bucket_choice |= grade_of(report, settings->members[i]) == highest &&
+                                have_other_buckets(report, settings->members[i], reference);
     for (int i = 0; rc == 0 && i < settings->members_n; i++) {
         const int number = settings->members[i], paired = report->cases->baseline_of[number];
         const enum grade grade = grade_of(report, number);
@@ -210,11 +240,10 @@ int pcs_report_conclude(struct pcs_report *report)
     if (!report->baseline || pcs_report_is_baseline(report, &report->groups[report->groups_n - 1]))
         return 0;
     report->cases = pcs_cases_create(report);
-    struct ranking r = {report, pcs_report_speedup_basis(report), *report};
-    r.against_reference.pairs = calloc((size_t)report->runs_n, sizeof *report->pairs);
-    int rc = report->cases && r.against_reference.pairs ? 0 : -1;
+    struct ranking r = {.report = report, .basis = pcs_report_speedup_basis(report)};
+    report->reference_pairs = calloc((size_t)report->runs_n, sizeof *report->pairs);
+    int rc = report->cases && report->reference_pairs ? 0 : -1;
     for (int c = 0; rc == 0 && c < report->cases->list.n; c++)
         rc = add_case(&r, c);
-    free(r.against_reference.pairs);
     return rc < 0 ? -1 : pcs_verdict_find(&report->verdict);
 }

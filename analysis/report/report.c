@@ -25,6 +25,7 @@ void pcs_report_fini(struct pcs_report *report)
     pcs_resamples_fini(&report->resamples);
     pcs_string_fini(&report->mixed);
     pcs_plain_keys_destroy(report->keys, report->runs_n);
+    free(report->reference_pairs);
     pcs_cases_destroy(report->cases);
     pcs_verdict_fini(&report->verdict);
     pcs_launch_index_fini(&report->launches);

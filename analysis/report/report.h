@@ -66,12 +66,13 @@ struct pcs_report {
     bool has_mixed_metrics;   /**< there are runs with current and with uncorrected metrics */
     bool has_recordings;
     struct pcs_launch_index launches;
-    enum pcs_data_relation data;      /**< whether runs that name the same files read the same */
-    struct pcs_plain_keys *keys;      /**< for each run */
-    struct pcs_cases *cases;          /**< NULL if there is nothing to rank */
-    struct pcs_verdict verdict;       /**< it names groups by their numbers */
-    struct pcs_report_pair *pairs;    /**< for each run */
-    struct pcs_quantities quantities; /**< the varied times and sizes of each run */
+    enum pcs_data_relation data;   /**< whether runs that name the same files read the same */
+    struct pcs_plain_keys *keys;   /**< for each run */
+    struct pcs_cases *cases;       /**< NULL if there is nothing to rank */
+    struct pcs_verdict verdict;    /**< it names groups by their numbers */
+    struct pcs_report_pair *pairs; /**< for each run */
+    struct pcs_report_pair *reference_pairs; /**< scratch space of the same size */
+    struct pcs_quantities quantities;        /**< the varied times and sizes of each run */
     struct pcs_resamples resamples;
     /** The groups whose runs recorded their messages. */
     struct pcs_group_congestion {
@@ -127,6 +128,10 @@ bool pcs_report_has_barrier(const struct pcs_report *report, const struct pcs_ru
 /** @return the evidence for the caveats of a group in a finished report; it borrows from that */
 struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
                                         const struct pcs_report_group *group);
+
+/** @return the same for a row of the verdict beside its reference, which it must have */
+struct pcs_evidence pcs_report_row_evidence(const struct pcs_report *report,
+                                            const struct pcs_verdict_row *row);
 
 /** @return the caveats of a group that have at least the weight @p least */
 pcs_caveat_set pcs_report_caveats(const struct pcs_report *report,

@@ -143,8 +143,12 @@ static int compare_keys(const void *left, const void *right)
 static void put_key(const struct pcs_named_key *key, struct pcs_string *out)
 {
     const char *dot = strchr(key->key, '.'), *word = dot ? dot + 1 : key->key;
+    char *unit = NULL;
+    const double number = key->value ? strtod(key->value, &unit) : 0;
 
-    if (key->value && *key->value)
+    if (unit && strcmp(unit, "%") == 0) /* A stored scenario has 5e+01%. */
+        pcs_string_add(out, "%s=%.10g%%", word, number);
+    else if (key->value && *key->value)
         pcs_string_add(out, "%s=%s", word, key->value);
     else if (key->is_essential)
         pcs_string_add(out, "%s %s", word, key->value ? "is set" : "varies");

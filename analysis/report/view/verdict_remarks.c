@@ -19,21 +19,30 @@ static const char *label_of(const struct pcs_report_view *view, int group)
     return pcs_string_text(&view->settings.labels[group]);
 }
 
-/* Neither mpi nor dense takes buckets. */
-static void advise_buckets(const struct pcs_report *report, struct pcs_report_view *view)
+void pcs_report_view_say_buckets(const struct pcs_report *report, struct pcs_string *claim,
+                                 struct pcs_report_view *view)
 {
+    const struct pcs_verdict_row *row = report->verdict.other_buckets;
+    const struct pcs_report_group *group = &report->groups[row->number];
     const struct pcs_run *run =
-        report->groups[report->verdict.other_buckets->number].with_other_buckets;
-    const struct pcs_run *baseline = report->pairs[run - report->runs].baseline;
+        row->is_in_table ? group->with_other_buckets : &report->runs[group->members[0]];
+    const struct pcs_run *baseline = row->is_in_table
+                                         ? report->pairs[run - report->runs].baseline
+                                         : &report->runs[report->groups[row->reference].members[0]];
     const struct pcs_kind_row *kind = pcs_kind_find(report->baseline);
+    const bool takes_buckets =
+        kind && kind->carrier == PCS_CARRIER_ENGINE && !pcs_run_is_pipelined(baseline);
 
+    pcs_string_add(claim, "; this %scompares %s in ", report->verdict.stated_n > 1 ? "partly " : "",
+                   row->kind);
+    pcs_buckets_describe(report, run, claim);
+    pcs_string_add(claim, " with %s in ", report->baseline);
+    pcs_buckets_describe(report, baseline, claim);
     if (pcs_buckets_may_help(report, (int)(run - report->runs), (int)(baseline - report->runs)))
         pcs_string_add(
             next_remark(view),
             "The buckets alone may decide the result, so add a run of %s with equal buckets.",
-            kind && kind->carrier == PCS_CARRIER_ENGINE && !pcs_run_is_pipelined(baseline)
-                ? kind->name
-                : "sync");
+            takes_buckets ? kind->name : "sync");
 }
 
 /** @return a choice in which the runs of some group differ, or NULL */
@@ -136,8 +145,6 @@ void pcs_report_view_add_remarks(const struct pcs_report *report, bool is_vague,
     if (verdict->unproven)
         pcs_string_add(next_remark(view), "A row of %s may be faster, but its interval includes 1.",
                        verdict->unproven->kind);
-    if (verdict->other_buckets)
-        advise_buckets(report, view);
     if (merged)
         pcs_string_add(next_remark(view), "This averages over %s.", merged);
     else if (altering)

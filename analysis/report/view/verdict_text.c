@@ -5,7 +5,6 @@
 #include <math.h>
 
 #include "analysis/report/alterations.h"
-#include "analysis/report/pair_fields.h"
 #include "analysis/report/view/choice_names.h"
 #include "analysis/report/view/paragraph.h"
 #include "analysis/report/view/report_view.h"
@@ -238,9 +237,8 @@ static void explain_doubt(const struct pcs_report *report, struct pcs_report_vie
         else if (row->is_in_table)
             pcs_string_set(&view->price, "Some of its runs have no speedup of the %s.",
                            view->basis.name);
-        else
-            pcs_string_set(&view->price, "The two %s.",
-                           row->is_unpaired ? "have no seed in common" : "do not do the same work");
+        else if (row->is_unpaired)
+            pcs_string_set(&view->price, "The two have no seed in common.");
         return;
     }
     pcs_string_set(&view->price, "Its speedup is %.2f, but the 95 %% interval ", row->speedup);
@@ -263,18 +261,6 @@ static void explain_gain(const struct pcs_verdict *verdict, struct pcs_report_vi
     }
     if (kind)
         pcs_string_add(&view->certainty, "%s: %s. ", kind->name, kind->help);
-}
-
-static void add_other_buckets(const struct pcs_report *report, struct pcs_string *out)
-{
-    const struct pcs_run *run =
-        report->groups[report->verdict.other_buckets->number].with_other_buckets;
-
-    pcs_string_add(out, "; this %scompares %s in ", report->verdict.stated_n > 1 ? "partly " : "",
-                   run->summary.kind);
-    pcs_buckets_describe(report, run, out);
-    pcs_string_add(out, " with %s in ", report->baseline);
-    pcs_buckets_describe(report, report->pairs[run - report->runs].baseline, out);
 }
 
 static void end_sentence(struct pcs_string *text)
@@ -304,9 +290,9 @@ void pcs_report_view_word_verdict(const struct pcs_report *report, struct pcs_re
         write_sentence(&w, word_cannot_tell, claim);
         explain_doubt(report, view);
     }
-    if (verdict->other_buckets)
-        add_other_buckets(report, claim);
-    end_sentence(&view->sequel);
     end_sentence(&view->remarks);
+    if (verdict->other_buckets)
+        pcs_report_view_say_buckets(report, claim, view);
+    end_sentence(&view->sequel);
     pcs_report_view_add_remarks(report, w.is_vague, view);
 }

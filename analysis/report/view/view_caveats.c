@@ -16,6 +16,7 @@ enum wording { IN_FULL, WITH_SHORT_COUNT, WITH_KIND_ONLY };
 /** The groups that have one caveat. */
 struct finding {
     const struct pcs_report_group *example; /* of the greatest weight */
+    const struct pcs_verdict_row *row;      /* if that has the caveat only beside its reference */
     enum pcs_caveat_weight weight;
     int groups_n;
 };
@@ -41,7 +42,8 @@ static void word(const struct pcs_report *report, const struct pcs_report_view *
                  enum pcs_caveat caveat, const struct finding *finding, enum wording wording,
                  struct pcs_string *text)
 {
-    struct pcs_evidence evidence = pcs_report_evidence(report, finding->example);
+    struct pcs_evidence evidence = finding->row ? pcs_report_row_evidence(report, finding->row)
+                                                : pcs_report_evidence(report, finding->example);
     struct pcs_string name = {0};
 
     name_group(report, view, finding->example, evidence.name, &name);
@@ -109,6 +111,27 @@ static bool is_better_example(const struct pcs_report *report, const struct pcs_
            (group == view->best || pcs_group_precedes(report, group, example));
 }
 
+/* The headline can make a comparison that the table lacks, and that can have further caveats. */
+static void weigh_headline(const struct pcs_report *report, struct finding *findings)
+{
+    for (int i = 0; i < report->verdict.rows_n; i++) {
+        const struct pcs_verdict_row *row = &report->verdict.rows[i];
+        const struct pcs_report_group *group = &report->groups[row->number];
+        if (row->is_in_table || row->reference == PCS_NO_ROW ||
+            !(row == report->verdict.row || (row->wins && row->represents)))
+            continue;
+        const struct pcs_evidence evidence = pcs_report_row_evidence(report, row);
+        const pcs_caveat_set known = pcs_report_caveats(report, group, PCS_CAVEAT_MINOR);
+        for (enum pcs_caveat caveat = 0; caveat < PCS_CAVEATS; caveat++) {
+            const enum pcs_caveat_weight weight = pcs_caveat_weigh(caveat, &evidence);
+            if (weight >= PCS_CAVEAT_DECISIVE && weight >= findings[caveat].weight &&
+                !(known & PCS_CAVEAT_BIT(caveat)) && !findings[caveat].row)
+                findings[caveat] =
+                    (struct finding){group, row, weight, findings[caveat].groups_n + 1};
+        }
+    }
+}
+
 int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_report_view *view)
 {
     struct finding findings[PCS_CAVEATS] = {{.example = NULL}};
@@ -130,6 +153,7 @@ int pcs_report_view_add_caveats(const struct pcs_report *report, struct pcs_repo
             }
         }
     }
+    weigh_headline(report, findings);
     for (enum pcs_caveat caveat = 0; caveat < PCS_CAVEATS; caveat++) {
         if (findings[caveat].example && add_sentences(report, view, caveat, &findings[caveat]) < 0)
             return -1;

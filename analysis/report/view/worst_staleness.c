@@ -52,7 +52,7 @@ void pcs_view_explain_max(const struct pcs_report *report, const struct pcs_repo
         return;
     if (view->is_brief) {
         pcs_view_text(mean_of(report, worst), PCS_VIEW_AGE_MAX, mean);
-        pcs_string_add(legend, " Max is a mean too: %s was %.0f at worst.", mean,
+        pcs_string_add(legend, " Max is a mean too: the worst run behind %s had %.0f.", mean,
                        worst_of(report, worst));
         return;
     }

@@ -50,7 +50,7 @@ class HiddenFigures(Case):
     def test_the_legend_gives_the_worst_staleness(self):
         text = one_line(self.sweep(JOB, {KIND: ["sync", "solo"]}, repeat=4))
         maxima = [int(row["staleness_max"]) for row in read("sweep/results.csv")]
-        self.assertIn(f"a mean too: {sum(maxima) / 4:.3g} was {max(maxima)} at worst.", text)
+        self.assertIn(f"the worst run behind {sum(maxima) / 4:.3g} had {max(maxima)}.", text)
         for form in ["--detail"], ["--format", "html"]:
             self.assertIn(f"the worst run reached {max(maxima)} (solo).",
                           one_line(self.pcollsim("report", "sweep", *form)))

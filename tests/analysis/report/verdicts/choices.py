@@ -7,6 +7,7 @@ from pathlib import Path
 from cases import HERE, JOB, KINDS, Sweeps
 from commands import costly, first_paragraph, lognormal, one_line, read
 from plot_case import write_table
+from studies import TRAINING
 from workloads import axis
 
 # An asterisk stands for any text.
@@ -85,6 +86,31 @@ class Choices(Sweeps):
         text = self.shipped("overlap")
         self.assertIn("with sync in 4 overlapped buckets", text)
         self.assertNotIn("equal buckets", text)
+
+    def test_a_row_between_two_baselines_keeps_the_clause_on_buckets(self):
+        rule = {"kind": "sync", "bytes": "32MiB", "buckets": 4, "overlap": True}
+        text = self.sweep({**JOB, "steps": 16, "collective": rule},
+                          {"collective.kind": ["sync", "pipe-sgd"],
+                           "workload.backward_share": [0.01, 0.8]})
+        self.assertRegex(one_line(text), "in 4 overlapped buckets.* differ in workload.backward")
+
+    def test_a_share_reads_as_it_was_written(self):
+        rules = [{"kind": "quorum", "arrivals": share} for share in ("50%", "90%")]
+        self.assertIn("quorum (arrivals=50%)", self.sweep(JOB, axis([{"kind": "sync"}, *rules])))
+
+    def test_a_rank_that_trains_alone_wins_nothing(self):
+        job = {"ranks": 8, "steps": 160, "workload": {"compute": "100ms"},
+               "platform": {"model": "flat", "node_bandwidth": "2Gbps"},
+               "collective": {"kind": "sync", "bytes": "100MB"}}
+        text = self.sweep(job, {"collective.kind": ["sync", "parameter-server"]})
+        self.assertRegex(one_line(text), "^Cannot tell.*fastest-rank")
+        self.assertGreater(self.rounded("speedup_goodput")[1], 1.3)
+
+    def test_a_winner_is_judged_by_the_loss_of_its_reference(self):
+        job = {**JOB, "collective": {"kind": "sync"}, "train": {**TRAINING, "eval_every": 32}}
+        text = self.sweep(job, {"collective.kind": ["sync", "local-sgd"],
+                                "collective.every": [1, 32]})
+        self.assertRegex(one_line(text), r"worse-loss.* with sync \(every=32\)")
 
     def test_merged_choices_are_named(self):
         self.sweep(JOB, {**KINDS, "collective.in_place": [False, True]})

@@ -110,8 +110,7 @@ static void describe_job(const struct pcs_compare_job *job, const char *director
     pcs_string_add(&answer->subject, "%s · %s · %s gradient%s · %s", job->request->name, size,
                    gradient, assumed, platform);
     pcs_string_add(&answer->job, "%s, %s, %s %s. More: %s%scompare.html, compare.csv", size,
-                   platform, gradient,
-                   job->assumes_gradient ? "gradient (assumed)" : "of gradients",
+                   platform, gradient, job->assumes_gradient ? "(assumed)" : "of gradients",
                    directory ? directory : "", directory ? "/" : "");
 }
 

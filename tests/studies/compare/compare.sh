@@ -20,12 +20,11 @@ trace() {
 }
 for what in uneven even slow stages waiting; do trace $what 16 > $what.csv; done
 
-# fits FILE: at most 16 lines of 80 columns; only the line of Python may be wider. Each
-# mention of an assumed gradient may take a further line.
+# fits FILE: at most 16 lines of 80 columns; only the line of Python may be wider. The note on an
+# assumed gradient comes on top.
 fits() {
-    sed -E 's/█|▏|▎|▍|▌|▋|▊|▉/#/g' "$1" |
-        awk 'length($0) > 80 && !/^pcoll_torch/ { wide = 1 } /assumed/ { more++ }
-            END { exit wide || NR > 16 + more }' ||
+    sed -E 's/█|▏|▎|▍|▌|▋|▊|▉/#/g; /^  the assumed gradient size/d' "$1" |
+        awk 'length($0) > 80 && !/^pcoll_torch/ { wide = 1 } END { exit wide || NR > 16 }' ||
         fail "$1 does not fit: $(cat "$1")"
 }
 
@@ -45,7 +44,7 @@ says out '^Waiting for 13 of 16 ranks gives [0-9]+ % more samples per hour \([0-
 says out '^The price: 18 % of the gradients count one step late\. Memory: up to 2 GB with'
 says out '^> 13 \(quorum 80%\) '
 says out '^It pays if training then needs less than [0-9]+ % more steps to learn the same\.$'
-says out '^16 ranks, h100-ndr, 400 MB gradient \(assumed\)\. More: gain/compare\.html,'
+says out '^16 ranks, h100-ndr, 400 MB \(assumed\)\. More: gain/compare\.html, compare\.csv$'
 tail -1 out > last
 says last '^pcoll_torch\.attach\(model, "quorum 80% sync_period=32 max_staleness=2 overlap=false", backend="nccl"\)'
 fits out

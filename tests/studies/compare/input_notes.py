@@ -16,7 +16,7 @@ class GradientSize(Case):
                          "--rules", "solo", "--machine", "rounds", "--seeds", 2, *size)
             for text in self.text, Path("compare.html").read_text():
                 self.assertIn("Memory: up to", text)
-                for words in "GB with the assumed gradient size", "MB gradient (assumed)":
+                for words in "GB with the assumed gradient size", "(assumed)":
                     self.assertEqual(words in text, not size)
 
 

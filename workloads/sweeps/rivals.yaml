@@ -15,10 +15,10 @@ vary:
   workload.compute.sigma: [0.02, 0.1, 0.3, 0.6]
   collective.bytes: [1MiB, 16MiB, 64MiB, 256MiB]
 zip:
-  collective.kind: [sync, sync, solo, solo, quorum, pipe-sgd, local-sgd]
-  collective.buckets: [~, 4, ~, 4, ~, ~, ~]
-  collective.overlap: [~, true, ~, true, ~, ~, ~]
-  collective.arrivals: [~, ~, ~, ~, 50%, ~, ~]
-  collective.max_staleness: [~, ~, 4, 4, 4, ~, ~]
-  collective.every: [~, ~, ~, ~, ~, ~, 3]
+  collective.kind: [sync, sync, solo, solo, majority, quorum, pipe-sgd, local-sgd]
+  collective.buckets: [~, 4, ~, 4, ~, ~, ~, ~]
+  collective.overlap: [~, true, ~, true, ~, ~, ~, ~]
+  collective.arrivals: [~, ~, ~, ~, ~, 50%, ~, ~]
+  collective.max_staleness: [~, ~, 4, 4, 4, 4, ~, ~]
+  collective.every: [~, ~, ~, ~, ~, ~, ~, 3]
 repeat: 3

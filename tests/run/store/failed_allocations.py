@@ -67,6 +67,7 @@ CASES = {
     "fit": ["platform", "../job.yaml", "--set=platform={model: fat-tree, ranks_per_node: 4}",
             "--fit", DATA / "allreduce/abci-v-2.txt", "--benchmark-nodes", "2"],
     "grids": ["report", "../grids"],
+    "choices": ["report", "../choices", "--detail"],
     "sweep": ["sweep", "../sweep.yaml", "-j", "1", "-o", "result"],
 }
 NOT_COMPARED = re.compile(r"manifest\.yaml|lock|rows-.*")
@@ -87,7 +88,9 @@ def write_inputs(directory):
     (directory / "overrides.yaml").write_text(OVERRIDES)
     (directory / "sweep.yaml").write_text(SWEEP)
     (directory / "grids.yaml").write_text(SWEEP.replace("4]}", "3, 4], steps: [4, 5, 6, 7, 8]}"))
-    for name in "sweep", "grids":
+    choices = DATA.parent / "analysis/report/verdicts/choices/buckets-sizes.yaml"
+    (directory / "choices.yaml").write_text(choices.read_text())
+    for name in "sweep", "grids", "choices":
         subprocess.run([BUILD / "pcollsim", "sweep", f"{name}.yaml", "-o", name], cwd=directory,
                        check=True, capture_output=True)
 

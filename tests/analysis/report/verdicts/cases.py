@@ -54,7 +54,6 @@ class Metrics(Sweeps):
 
     def test_the_time_to_the_target_is_that_of_its_first_measurement(self):
         self.assertIn("majority (sync_period=64) reaches the target loss 35 % faster",
-                      
                       self.stored("target", "--keep-runs"))
         for run in read("sweep/results.csv"):
             first = next(row for row in read(f"sweep/runs/{run['run_id']}/training.csv")

@@ -1,4 +1,4 @@
-"""Properties of the ranking, on random sweeps that vary choices. See properties.py for the seeds."""
+"""Properties of the ranking, on random sweeps that vary choices. properties.py sets the seeds."""
 import re
 import shutil
 import textwrap
@@ -104,9 +104,9 @@ class Ranking(Property):
         # A tie lets a less stale row represent its kind, and so does a wide interval.
         allowed = [value for own in quotients for value in own
                    if 1.02 * value >= max(own) or not is_exact]
+        figures = [value if unit == "times" else 100 * (value - 1) for value in allowed]
         for end in set(ends) - {None, "up"}:
-            self.assertIn(float(end), [float(f"{value if unit == 'times' else 100 * (value - 1):.2g}")
-                                       for value in allowed])
+            self.assertIn(float(end), [float(f"{figure:.2g}") for figure in figures])
         wins = defaultdict(int)
         for bases, rivals in cases:
             least = max(fastest(rivals) / 1.02, 1.05 * fastest(bases))

@@ -103,9 +103,12 @@ const char *pcs_quantity_count(const char *text, uint64_t *count)
         end += 1 + strspn(end + 1, "0");
     if (wrong || *end)
         return wrong ? wrong : "not a whole number";
+    const int pending = errno; /* A writer may not yet have reported an earlier failure. */
     errno = 0;
     const uint64_t value = strtoull(text, NULL, 10);
-    if (errno == ERANGE)
+    const bool is_too_large = errno == ERANGE;
+    errno = pending;
+    if (is_too_large)
         return "too large";
     *count = value;
     return NULL;

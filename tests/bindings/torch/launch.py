@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 HERE = Path(__file__).parent
-SOURCE = HERE.parents[1]
+SOURCE = HERE.parents[2]
 USES_TORCHRUN = bool(os.environ.get("PCS_TORCHRUN"))
 
 

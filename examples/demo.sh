@@ -44,8 +44,11 @@ An allreduce can start when all ranks have arrived (sync), when a randomly drawn
 one has (majority), or when the first has (solo). Late gradients join a later one.
 Running 32 ranks on an Aries dragonfly and on a fat tree, $how:
 END
-    run_scenario solo aries
-    run_scenario majority fat-tree
+    # Each simulation needs one core, so both run at once.
+    run_scenario solo aries &
+    second=$(run_scenario majority fat-tree)
+    wait $!
+    echo "$second"
 }
 
 run_sweep() {

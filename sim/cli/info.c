@@ -12,6 +12,7 @@
 #include "sim/base/version/version.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
+#include "sim/scenario/cost_payers.h"
 #include "sim/scenario/costs.h"
 #include "sim/scenario/keys/key.h"
 #include "sim/scenario/network/cluster_name.h"
@@ -33,11 +34,14 @@ static bool is_meant(const char *path, const char *word)
 static void print_key(const struct pcs_key *key)
 {
     const struct pcs_phrase when = pcs_key_when(key, NULL);
+    const struct pcs_cost_payers *cost = pcs_cost_payers_find(key->path);
 
     printf("  %s\n      %s\n      allowed: %s\n      default: %s\n", key->path, key->help,
            pcs_key_allowed(key).text, pcs_key_default(key).text);
     if (*when.text)
         printf("      only with: %s\n", when.text);
+    if (cost)
+        printf("      paid by: %s\n", pcs_cost_payers_describe(cost).text);
 }
 
 /** It fills at most 24 lines of 80 columns; tests/cli/key_overview.py checks its names. */

@@ -19,6 +19,7 @@
 #include "sim/scenario/schedule_file/schedule_file.h"
 #include "sim/scenario/short_forms.h"
 #include "sim/scenario/skipped_times.h"
+#include "sim/scenario/stated.h"
 #include "sim/scenario/stored.h"
 #include "workloads/gradient_table.h"
 #include "workloads/table.h"
@@ -265,7 +266,8 @@ static int read_keys(struct pcs_document *document, struct pcs_node *root,
     if (pcs_node_at(root, "platform.file") || pcs_node_at(root, "platform.hostfile"))
         scenario->platform.model = PCS_PLATFORM_FILE;
     for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
-        if (pcs_stored_scenario_omits_zero(stored, root, key) && !pcs_node_at(root, key->path) &&
+        if (context->origin != PCS_TREE_RESTORED &&
+            pcs_stored_scenario_omits_zero(stored, root, key) && !pcs_node_at(root, key->path) &&
             pcs_scenario_meets(scenario, key->applies))
             memset((char *)scenario + key->offset, 0, key->size);
         else if (read_key(document, root, key, context, scenario, error) < 0)
@@ -320,13 +322,16 @@ int pcs_scenario_load_tree(struct pcs_document *document, struct pcs_node *root,
                                       pcs_seed_files_stated_seed(root) + context.later_seeds,
                                   .cache = context.cache};
     struct pcs_stored_scenario stored = {.is_unedited = false};
-    int rc =
-        pcs_short_forms_expand(document, root, error) < 0 ||
-                pcs_stored_scenario_open(&stored, document, root, loaded.seed_files.seed) < 0 ||
-                pcs_seed_files_expand(&loaded.seed_files, document, root) < 0
-            ? pcs_error_set(error, "out of memory")
-            : read_tree(document, root, &context, &stored, &loaded, error);
+    const bool is_open =
+        pcs_short_forms_expand(document, root, error) == 0 &&
+        pcs_stored_scenario_open(&stored, document, root, loaded.seed_files.seed) == 0;
+    const struct pcs_node *given = is_open ? pcs_node_clone(document, root) : NULL;
+    int rc = !given || pcs_seed_files_expand(&loaded.seed_files, document, root) < 0
+                 ? pcs_error_set(error, "out of memory")
+                 : read_tree(document, root, &context, &stored, &loaded, error);
 
+    if (rc == 0 && pcs_stated_record(&loaded, given, root, context.origin) < 0)
+        rc = pcs_error_set(error, "out of memory");
     if (rc == 0)
         rc = note_stored_data(&stored, &loaded, error);
     pcs_stored_scenario_close(&stored);
@@ -340,33 +345,13 @@ int pcs_scenario_load_tree(struct pcs_document *document, struct pcs_node *root,
     return 0;
 }
 
-int pcs_scenario_parse(const char *name, const char *text, const char *const *overrides,
-                       int overrides_n, struct pcs_scenario *scenario, struct pcs_error *error)
-{
-    struct pcs_document document = {NULL};
-    struct pcs_node *root = text ? pcs_document_parse(&document, name, text, error)
-                                 : pcs_document_read(&document, name, error);
-    int rc = root ? 0 : -1;
-
-    for (int i = 0; rc == 0 && i < overrides_n; i++)
-        rc = pcs_scenario_set(&document, root, overrides[i], error);
-    if (rc == 0)
-        rc = pcs_scenario_load_tree(&document, root, (struct pcs_load_context){0}, scenario, error);
-    pcs_document_fini(&document);
-    return rc;
-}
-
-int pcs_scenario_load(const char *path, const char *const *overrides, int overrides_n,
-                      struct pcs_scenario *scenario, struct pcs_error *error)
-{
-    return pcs_scenario_parse(path, NULL, overrides, overrides_n, scenario, error);
-}
-
 void pcs_scenario_fini(struct pcs_scenario *scenario)
 {
     free(scenario->name);
     free(scenario->left_out);
     free(scenario->data_notes);
+    free(scenario->override_warning);
+    free(scenario->stated);
     free(scenario->barrier_steps.at);
     free(scenario->platform.file);
     free(scenario->platform.hostfile);

@@ -33,8 +33,16 @@ const struct pcs_node *pcs_setting_parse(struct pcs_document *document, const ch
 int pcs_scenario_set(struct pcs_document *document, struct pcs_node *root, const char *text,
                      struct pcs_error *error);
 
-/** What a sweep adds to the loading of one of its scenarios. */
+/** Whether the keys of a tree are the user's choices; see base.h. */
+enum pcs_tree_origin {
+    PCS_TREE_OF_USER,
+    PCS_TREE_WRITTEN_OUT, /**< a stored scenario or a copy of one, which has its defaults too */
+    PCS_TREE_RESTORED,    /**< such a scenario less its defaults */
+};
+
+/** What a command adds to the loading of one of its scenarios. */
 struct pcs_load_context {
+    enum pcs_tree_origin origin;
     uint64_t later_seeds;         /**< is added to the scenario's seed */
     struct pcs_data_cache *cache; /**< may be NULL */
     /** Hears of each key that does not apply, in place of the scenario's notices; may be NULL.

@@ -46,6 +46,7 @@ enum pcs_sparsity { PCS_SPARSITY_NONE, PCS_SPARSITY_TOPKA };
 enum pcs_workload_unit { PCS_PER_GPU, PCS_PER_REPLICA };
 enum pcs_progress { PCS_PROGRESS_OWN, PCS_PROGRESS_SHARED };
 
+#define PCS_KEYS_MAX 160
 #define PCS_RANKS_MAX 1000000
 #define PCS_NO_STALENESS_BOUND (-1)
 /** As many collectives as an engine takes. */
@@ -189,7 +190,10 @@ struct pcs_scenario {
         between releases, and notes on data files. */
     char *left_out;
     char *data_notes;       /**< those of these lines that cast doubt on its data files; or NULL */
-    bool has_auto_schedule; /**< the schedule was `auto` before loading resolved it */
+    char *override_warning; /**< the line that names defaults which defeat an override; or NULL */
+    char *stated;           /**< the record of the user's keys for the manifest; or NULL */
+    bool stated_keys[PCS_KEYS_MAX]; /**< by the rows of the table; see pcs_scenario_states() */
+    bool has_auto_schedule;         /**< the schedule was `auto` before loading resolved it */
     struct pcs_seed_files seed_files;
     /** Of the sweep that the scenario belongs to, which must outlast its use; or NULL. */
     struct pcs_data_cache *cache;

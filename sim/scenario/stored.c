@@ -146,14 +146,16 @@ int pcs_stored_scenario_open(struct pcs_stored_scenario *stored, struct pcs_docu
 {
     const struct pcs_source *source = root->place.source;
     const char *slash = strrchr(source->name, '/');
-    struct pcs_error ignored; /* Without a manifest, it is an ordinary scenario. */
+    struct pcs_error error;
 
     *stored = (struct pcs_stored_scenario){.seed = seed};
     if (!source->has_places || strcmp(slash ? slash + 1 : source->name, PCS_SCENARIO_YAML) != 0 ||
         !realpath(pcs_path_directory(source->name).text, stored->folder.text))
         return 0;
-    pcs_manifest_read(stored->folder.text, &stored->manifest, &ignored);
-    if (!stored->manifest.is_ours)
+    if (pcs_manifest_read(stored->folder.text, &stored->manifest, &error) != PCS_OK &&
+        error.failure == PCS_FAILURE_MEMORY)
+        return -1;
+    if (!stored->manifest.is_ours) /* Without a manifest, it is an ordinary scenario. */
         return 0;
     stored->is_unedited = pcs_stored_scenario_is_unedited(&stored->manifest, source->name);
     stored->stored_seed = read_stored_seed(root);

@@ -72,9 +72,14 @@ static bool ends_with(const char *text, const char *end)
     return strlen(text) >= strlen(end) && strcmp(text + strlen(text) - strlen(end), end) == 0;
 }
 
-/* Many readers pass a failed allocation on as a phrase, and callers put a place before it. */
+/* Many readers pass a failed allocation on as a phrase, and callers put a place before it.
+   What they expected of the input does not help then. */
 static void find_cause(struct pcs_error *error)
 {
+    char *phrase = strstr(error->text, ": out of memory; expected");
+
+    if (phrase)
+        phrase[strlen(": out of memory")] = '\0';
     const size_t length = strlen(error->text);
     const bool is_new =
         ends_with(error->text, "out of memory") || ends_with(error->text, strerror(ENOMEM));

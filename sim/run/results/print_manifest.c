@@ -9,6 +9,7 @@
 #include "sim/base/version/version.h"
 #include "sim/run/results/result_folder.h"
 #include "sim/run/store/identity.h"
+#include "sim/scenario/stated.h"
 
 /* The most memory that a process of the run has had. */
 static long long memory_bytes(void)
@@ -99,6 +100,8 @@ int pcs_result_print_manifest(const struct pcs_result_folder *result, const char
     fprintf(out, "memory_bytes: %lld\n", memory_bytes());
     fprintf(out, "format: %d\n", PCS_STORED_FORMAT);
     print_text("data", result->data.bytes, out);
+    if (result->scenario->stated)
+        print_text(PCS_STATED_KEY, result->scenario->stated, out);
     print_speed(&result->recorder.figures, wall_s, out);
     if (result->platform_file)
         print_text("platform_file", result->platform_file, out);

@@ -449,6 +449,7 @@ static const struct pcs_key keys[] = {
     {.path = NULL},
 };
 /* clang-format on */
+_Static_assert(sizeof keys / sizeof *keys <= PCS_KEYS_MAX, "raise PCS_KEYS_MAX");
 
 const struct pcs_key *pcs_keys(void)
 {

@@ -290,6 +290,10 @@ int pcs_sweep_read_tree(struct pcs_sweep *sweep, const struct pcs_node *root,
         (parts[EXCLUDE] && read_exclude(sweep, parts[EXCLUDE], error) < 0) ||
         (parts[REPEAT] && read_repeat(sweep, parts[REPEAT], error) < 0))
         return -1;
+    const struct pcs_node *file =
+        sweep->path ? pcs_document_read(&sweep->document, sweep->path, error) : sweep->scenario;
+    if (!file || pcs_base_open(&sweep->base, &sweep->document, file, true, error) < 0)
+        return -1;
     sweep->set = parts[SET];
     sweep->format = parts[FORMAT];
     sweep->slurm = parts[SLURM];

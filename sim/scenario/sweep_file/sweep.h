@@ -7,7 +7,7 @@
 #define PCS_SCENARIO_SWEEP_FILE_SWEEP_H
 
 #include "sim/base/yaml/yaml.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/base.h"
 
 /** Which release a sweep was written for. That decides two defaults of its scenarios. */
 struct pcs_sweep_origin {
@@ -22,9 +22,10 @@ struct pcs_sweep {
     struct pcs_document document;
     const struct pcs_node *scenario; /**< a mapping, or the name of a file */
     char *path;                      /**< of that file; or NULL */
-    const struct pcs_node *set;      /**< key to value; or NULL */
-    const struct pcs_node *exclude;  /**< list of mappings, key to value or values; or NULL */
-    struct pcs_sweep_axis *axes;     /**< one for each key that varies */
+    struct pcs_base base;
+    const struct pcs_node *set;     /**< key to value; or NULL */
+    const struct pcs_node *exclude; /**< list of mappings, key to value or values; or NULL */
+    struct pcs_sweep_axis *axes;    /**< one for each key that varies */
     int axes_n;
     uint64_t repeat; /**< seeds of each combination, at least 1 */
     uint64_t count;  /**< combinations before exclusion, seeds included; or UINT64_MAX */

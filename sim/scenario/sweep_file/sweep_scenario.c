@@ -61,16 +61,16 @@ static int add_option(struct pcs_combination *c, const char *text, struct pcs_er
     return value ? 0 : -1;
 }
 
-static int prepare(const struct pcs_sweep *sweep, uint64_t index, struct pcs_combination *c,
-                   struct pcs_error *error)
+/* A stored scenario keeps the defaults of its own format, whatever the sweep's format is. */
+static int prepare(const struct pcs_sweep *sweep, uint64_t index, const struct pcs_node *tree,
+                   enum pcs_tree_origin origin, struct pcs_combination *c, struct pcs_error *error)
 {
-    *c = (struct pcs_combination){.is_of_sweep = index != BASE};
-    c->base = sweep->path ? pcs_document_read(&c->document, sweep->path, error) : sweep->scenario;
-    int rc = c->base ? 0 : -1;
+    int rc = 0;
 
-    if (rc == 0 && ((sweep->format && !pcs_overrides_add(&c->document, &c->overrides, "format",
-                                                         sweep->format, PCS_FROM_SET)) ||
-                    add_file_overrides(sweep, index, c) < 0))
+    *c = (struct pcs_combination){.base = tree, .is_of_sweep = index != BASE};
+    if ((sweep->format && origin != PCS_TREE_RESTORED &&
+         !pcs_overrides_add(&c->document, &c->overrides, "format", sweep->format, PCS_FROM_SET)) ||
+        add_file_overrides(sweep, index, c) < 0)
         return pcs_error_set(error, "out of memory");
     for (int i = 0; rc == 0 && i < sweep->overrides_n; i++)
         rc = add_option(c, sweep->overrides[i], error);
@@ -101,7 +101,8 @@ static void inspect(struct pcs_sweep *sweep, uint64_t index)
     struct pcs_combination c;
     struct pcs_error ignored;
     const struct pcs_node *root =
-        prepare(sweep, index, &c, &ignored) == 0 && pcs_combination_build(&c, &ignored) == 0
+        prepare(sweep, index, sweep->base.file, sweep->base.origin, &c, &ignored) == 0 &&
+                pcs_combination_build(&c, &ignored) == 0
             ? c.tree
             : NULL;
 
@@ -137,16 +138,37 @@ void pcs_sweep_find_origin(struct pcs_sweep *sweep, const char *other_evidence)
 
 /* ---- loading ------------------------------------------------------------------------------ */
 
+struct attempt {
+    const struct pcs_sweep *sweep;
+    uint64_t index, later_seeds;
+    struct pcs_combination *combination;
+};
+
+static int load_tree(void *context, const struct pcs_node *tree, enum pcs_tree_origin origin,
+                     struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    const struct attempt *a = context;
+    const struct pcs_load_context load = {
+        .origin = origin, .later_seeds = a->later_seeds, .cache = a->sweep->cache};
+    const bool is_format_0 = a->sweep->origin.evidence && origin != PCS_TREE_RESTORED;
+
+    pcs_document_fini(&a->combination->document);
+    if (prepare(a->sweep, a->index, tree, origin, a->combination, error) < 0 ||
+        (is_format_0 && add_option(a->combination, "format=0", error) < 0))
+        return -1;
+    return pcs_combination_load(a->combination, load, scenario, error);
+}
+
 int pcs_sweep_load(const struct pcs_sweep *sweep, uint64_t index, uint64_t n,
                    struct pcs_combination *combination, struct pcs_scenario *scenario,
                    struct pcs_error *error)
 {
-    const struct pcs_load_context context = {
-        .later_seeds = n + (index == BASE ? 0 : index % sweep->repeat), .cache = sweep->cache};
+    struct attempt attempt = {sweep, index, n + (index == BASE ? 0 : index % sweep->repeat),
+                              combination};
 
-    if (prepare(sweep, index, combination, error) < 0 ||
-        (sweep->origin.evidence && add_option(combination, "format=0", error) < 0) ||
-        pcs_combination_load(combination, context, scenario, error) < 0)
+    *combination = (struct pcs_combination){.base = NULL};
+    if (pcs_base_load(&sweep->base, (struct pcs_base_loader){load_tree, &attempt}, scenario,
+                      error) < 0)
         return -1;
     if (scenario->collective.policy)
         scenario->policy_file = sweep->policy_file;
@@ -183,10 +205,11 @@ int pcs_sweep_load_base(const char *path, const char *const *overrides, int over
     const struct pcs_node *root = pcs_document_read(&sweep.document, path, error);
     int rc = root ? 0 : -1;
 
-    sweep.scenario = root;
     *is_sweep = root && root->kind == PCS_NODE_MAPPING && pcs_node_at(root, "scenario");
     if (*is_sweep)
         rc = pcs_sweep_read_tree(&sweep, root, error);
+    else if (root)
+        rc = pcs_base_open(&sweep.base, &sweep.document, root, overrides_n > 0, error);
     if (rc == 0)
         rc = pcs_sweep_scenario(&sweep, BASE, scenario, error);
     pcs_sweep_fini(&sweep);

@@ -61,6 +61,8 @@ CASES = {
     "spreadsheet": ["report", RELEASE / "spreadsheet.csv", "--format", "csv"],
     "folders": ["report", RELEASE / "results", *PAGE],
     "run": ["run", "../job.yaml", "--set", "output.messages=true", "-o", "result"],
+    "stated": ["run", "../stored/scenario.yaml", "--platform", "cray-xc", "-o", "result"],
+    "written_out": ["run", "../copy.yaml", "--set=costs.preset=ideal", "-o", "result"],
     "crowded": ["run", "../job.yaml", "--set=ranks=24", "--set=steps=2", "--set=placement=random",
                 "--set=platform={model: fat-tree, taper: 4, leaf_hosts: 8}", "-o", "result",
                 "--set=collective={kind: solo, bytes: 16MiB, buckets: 4}"],
@@ -93,6 +95,9 @@ def write_inputs(directory):
     for name in "sweep", "grids", "choices":
         subprocess.run([BUILD / "pcollsim", "sweep", f"{name}.yaml", "-o", name], cwd=directory,
                        check=True, capture_output=True)
+    subprocess.run([BUILD / "pcollsim", "run", "job.yaml", "-o", "stored"], cwd=directory,
+                   check=True, capture_output=True)
+    shutil.copy(directory / "stored/scenario.yaml", directory / "copy.yaml")
 
 
 def run(arguments, directory, caller):

@@ -59,6 +59,8 @@ int pcs_compare_explain_scenario(struct pcs_comparison *c)
 
     if (c->job.request->path && read_warmup(c->job.request->path, &warmup) < 0)
         return -1;
+    if (c->job.rules[0].scenario.override_warning)
+        pcs_words_add(&c->warnings, "%s.", c->job.rules[0].scenario.override_warning);
     warn_of_seed_files(c);
     warn_of_warmup(c, warmup);
     return 0;

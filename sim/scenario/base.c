@@ -1,0 +1,161 @@
+#include "sim/scenario/base.h"
+
+#include <string.h>
+
+#include "sim/scenario/data_cache.h"
+#include "sim/scenario/stated.h"
+#include "sim/scenario/stored.h"
+
+/* Loads that only find out what a tree means. A refusal is an answer, but lack of memory is not. */
+struct trials {
+    struct pcs_document *document;
+    struct pcs_data_cache *cache;
+    bool lacks_memory;
+};
+
+struct fingerprint {
+    char text[PCS_RUN_ID_LENGTH + 1];
+};
+
+/* People seldom state these keys, and the canonical form has at least eight of them. */
+static bool has_defaults_written_out(const struct pcs_node *file)
+{
+    static const char *const signs[] = {
+        "warmup",          "placement",  "costs.preset", "costs.progress",     "costs.call",
+        "costs.notice",    "costs.take", "output.trace", "collective.payload", "collective.result",
+        "collective.flush"};
+    int n = 0;
+
+    for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
+        n += pcs_node_at(file, signs[i]) != NULL;
+    return n >= 7;
+}
+
+static struct pcs_node *copy_of(struct trials *t, struct pcs_document *document,
+                                const struct pcs_node *tree)
+{
+    struct pcs_node *copy = pcs_node_clone(document, tree);
+
+    t->lacks_memory |= !copy;
+    return copy;
+}
+
+/* Tables of times decide no default. They can be large, or gone and replaced by an override. */
+static int leave_out_tables(struct pcs_document *document, struct pcs_node *tree,
+                            struct pcs_error *error)
+{
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        const struct pcs_node *node =
+            key->type == &pcs_key_delay ? pcs_node_at(tree, key->path) : NULL;
+        if (node && pcs_model_names_file(node) &&
+            pcs_scenario_set(document, tree, pcs_path("%s=1ms", key->path).text, error) < 0)
+            return -1;
+    }
+    return 0;
+}
+
+/**
+ * @param without  a key to leave out, or NULL
+ * @return a text that is equal for trees with the same meaning; "" if the tree is refused
+ */
+static struct fingerprint fingerprint_of(struct trials *t, const struct pcs_node *tree,
+                                         enum pcs_tree_origin origin, const char *without)
+{
+    const struct pcs_load_context context = {.cache = t->cache, .origin = origin};
+    struct pcs_document document = {NULL};
+    struct pcs_node *copy = copy_of(t, &document, tree);
+    struct fingerprint fingerprint = {""};
+    struct pcs_scenario scenario;
+    struct pcs_error error = {.failure = PCS_FAILURE_MEMORY};
+
+    if (copy && without)
+        pcs_node_remove(copy, without);
+    if (copy && leave_out_tables(&document, copy, &error) == 0 &&
+        pcs_scenario_load_tree(&document, copy, context, &scenario, &error) == 0) {
+        t->lacks_memory |= pcs_scenario_run_id(&scenario, fingerprint.text) < 0;
+        pcs_scenario_fini(&scenario);
+    } else {
+        t->lacks_memory |= error.failure == PCS_FAILURE_MEMORY;
+    }
+    pcs_document_fini(&document);
+    return fingerprint;
+}
+
+/** Set `record`. @return the file with the present paths of its data files */
+static const struct pcs_node *read_record(struct trials *t, struct pcs_base *base)
+{
+    struct pcs_node *relocated = copy_of(t, t->document, base->file);
+    struct pcs_stored_scenario stored;
+
+    if (!relocated)
+        return NULL;
+    t->lacks_memory |= pcs_stored_scenario_open(&stored, t->document, relocated,
+                                                pcs_seed_files_stated_seed(relocated)) < 0;
+    const char *record =
+        stored.is_unedited ? pcs_yaml_text(&stored.manifest.keys, PCS_STATED_KEY, NULL) : NULL;
+    char *kept = record ? pcs_document_alloc(t->document, strlen(record) + 1) : NULL;
+    if (kept)
+        base->record = memcpy(kept, record, strlen(record) + 1);
+    t->lacks_memory |= record && !kept;
+    pcs_stored_scenario_close(&stored);
+    return relocated;
+}
+
+/* The stated keys must still give the stored scenario, which they do not after a preset changed. */
+static void restore(struct trials *t, struct pcs_base *base, const struct pcs_node *relocated)
+{
+    struct pcs_error error;
+    const struct pcs_node *stated =
+        pcs_stated_restore(t->document, base->record, base->file, relocated, &error);
+
+    if (!stated)
+        t->lacks_memory |= error.failure == PCS_FAILURE_MEMORY;
+    else if (strcmp(fingerprint_of(t, stated, PCS_TREE_RESTORED, NULL).text,
+                    fingerprint_of(t, base->file, PCS_TREE_WRITTEN_OUT, NULL).text) == 0)
+        base->stated = stated;
+}
+
+static void make_lean(struct trials *t, struct pcs_base *base)
+{
+    struct pcs_node *lean = copy_of(t, t->document, base->file);
+    struct pcs_error error;
+
+    if (!lean || pcs_scenario_set(t->document, lean, "format=1", &error) < 0) {
+        t->lacks_memory = true;
+        return;
+    }
+    const struct fingerprint whole = fingerprint_of(t, lean, PCS_TREE_RESTORED, NULL);
+    if (!*whole.text)
+        return;
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        /* An override may set a parameter inside a delay model. */
+        if (key->type != &pcs_key_delay && pcs_node_at(lean, key->path) &&
+            strcmp(whole.text, fingerprint_of(t, lean, PCS_TREE_RESTORED, key->path).text) == 0)
+            pcs_node_remove(lean, key->path);
+    }
+    base->lean = lean;
+    lean = pcs_node_at(lean, "platform.preset") ? NULL : copy_of(t, t->document, lean);
+    if (lean)
+        pcs_node_remove(lean, "platform");
+    base->lean_for_preset = lean;
+}
+
+int pcs_base_open(struct pcs_base *base, struct pcs_document *document, const struct pcs_node *file,
+                  bool has_overrides, struct pcs_error *error)
+{
+    *base = (struct pcs_base){.file = file, .origin = PCS_TREE_OF_USER};
+    if (!has_defaults_written_out(file))
+        return 0;
+    struct trials t = {.document = document, .cache = pcs_data_cache_create()};
+    const struct pcs_node *relocated = read_record(&t, base);
+
+    base->origin = PCS_TREE_WRITTEN_OUT;
+    if (has_overrides && base->record)
+        restore(&t, base, relocated);
+    if (has_overrides && !base->stated) {
+        base->record = NULL;
+        make_lean(&t, base);
+    }
+    pcs_data_cache_destroy(t.cache);
+    return t.lacks_memory ? pcs_error_set(error, "out of memory") : 0;
+}

@@ -1,0 +1,46 @@
+/*
+ * The base of a command is the scenario to which its overrides apply.
+ *
+ * A stored scenario has its defaults written out, and they would defeat another kind or preset. Its
+ * base is therefore the keys that its author stated. If these are unknown, the file keeps all its
+ * values, and a warning names those that do not follow the overrides.
+ */
+#ifndef PCS_SCENARIO_BASE_H
+#define PCS_SCENARIO_BASE_H
+
+#include "sim/scenario/load.h"
+
+/** Everything lives in the document. */
+struct pcs_base {
+    const struct pcs_node *file;
+    enum pcs_tree_origin origin;   /**< of the file */
+    const struct pcs_node *stated; /**< restored from the record in its manifest; or NULL */
+    const char *record;            /**< or NULL */
+    /** Without `stated`, a written-out file less the keys that have their defaults; or NULL. It
+        serves only for warnings, because the author may have chosen these values. */
+    const struct pcs_node *lean;
+    const struct pcs_node *lean_for_preset; /**< the same less its platform; or NULL */
+};
+
+/**
+ * Find the base of the tree @p file. Blocks.
+ *
+ * @param has_overrides  if false, neither `stated` nor the lean trees are made
+ * @return 0, or -1 with @p error without memory
+ */
+int pcs_base_open(struct pcs_base *base, struct pcs_document *document, const struct pcs_node *file,
+                  bool has_overrides, struct pcs_error *error);
+
+/** Applies a command's overrides to a copy of a tree, and loads it as pcs_scenario_load() does. */
+struct pcs_base_loader {
+    int (*load)(void *context, const struct pcs_node *tree, enum pcs_tree_origin origin,
+                struct pcs_scenario *scenario, struct pcs_error *error);
+    void *context;
+};
+
+/** Load a base with its overrides. The loader may be called several times, and its last call gives
+ *  the scenario. @return as pcs_scenario_load() */
+int pcs_base_load(const struct pcs_base *base, struct pcs_base_loader loader,
+                  struct pcs_scenario *scenario, struct pcs_error *error);
+
+#endif

@@ -1,0 +1,226 @@
+/*
+ * Loads a base with a command's overrides, and warns where written-out defaults defeat them.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text/growing_string.h"
+#include "sim/scenario/base.h"
+
+/* A message has room for about so many keys with their values. */
+#define NAMED_KEYS_MAX 12
+
+static int fail_without_memory(struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    pcs_scenario_fini(scenario);
+    return pcs_error_set(error, "out of memory");
+}
+
+static int warn(struct pcs_scenario *scenario, const struct pcs_error *warning,
+                struct pcs_error *error)
+{
+    scenario->override_warning = strdup(warning->text);
+    return scenario->override_warning && pcs_scenario_tell(scenario, warning->text) == 0
+               ? 0
+               : fail_without_memory(scenario, error);
+}
+
+/* ---- with a record --------------------------------------------------------------------------- */
+
+/* Some overrides need a written-out default. Releases accepted them, so they must still work. */
+static int load_stated(const struct pcs_base *base, struct pcs_base_loader loader,
+                       struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    struct pcs_error other;
+
+    if (loader.load(loader.context, base->stated, PCS_TREE_RESTORED, scenario, error) == 0)
+        return 0;
+    if (error->failure == PCS_FAILURE_MEMORY)
+        return -1;
+    if (loader.load(loader.context, base->file, base->origin, scenario, &other) < 0) {
+        if (other.failure == PCS_FAILURE_MEMORY)
+            *error = other;
+        return -1;
+    }
+    pcs_error_in(&other, base->file->place.source,
+                 "warning: the defaults that are written out in this file do not follow the "
+                 "overrides, because the original scenario would be refused with them (%s)",
+                 error->text);
+    return warn(scenario, &other, error);
+}
+
+/* ---- without a record ------------------------------------------------------------------------ */
+
+/** @return the canonical form as a tree, or NULL with @p error */
+static const struct pcs_node *canonical_tree(struct pcs_document *document,
+                                             const struct pcs_scenario *scenario,
+                                             struct pcs_error *error)
+{
+    char *text = pcs_scenario_text(scenario, PCS_FORM_CANONICAL);
+    const struct pcs_node *tree = text ? pcs_document_parse(document, "", text, error) : NULL;
+
+    if (!text)
+        pcs_error_set(error, "out of memory");
+    free(text);
+    return tree;
+}
+
+/** @return what the overrides give if all defaults follow them; or NULL with @p error */
+static const struct pcs_node *guess(struct pcs_document *document, const struct pcs_base *base,
+                                    struct pcs_base_loader loader, struct pcs_error *error)
+{
+    const struct pcs_node *const trees[] = {base->lean_for_preset, base->lean}, *guessed = NULL;
+
+    for (int i = trees[0] ? 0 : 1; i < 2 && !guessed && error->failure != PCS_FAILURE_MEMORY; i++) {
+        struct pcs_scenario scenario;
+        if (loader.load(loader.context, trees[i], PCS_TREE_RESTORED, &scenario, error) < 0)
+            continue;
+        if (trees[i] == base->lean || *scenario.preset_name)
+            guessed = canonical_tree(document, &scenario, error);
+        pcs_scenario_fini(&scenario);
+    }
+    return guessed;
+}
+
+/** @return how many keys of the file have kept a value that would otherwise have changed */
+static int list_kept_keys(const struct pcs_node *file, const struct pcs_node *ran,
+                          const struct pcs_node *guessed, struct pcs_string *list)
+{
+    int n = 0;
+
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        const struct pcs_node *own = pcs_node_at(ran, key->path);
+        const struct pcs_node *other = pcs_node_at(guessed, key->path);
+        if (!own || !pcs_node_at(file, key->path) || (other && pcs_node_equals(own, other)) ||
+            strcmp(key->path, "output.trace") == 0 || ++n > NAMED_KEYS_MAX)
+            continue;
+        pcs_string_add(list, "%s%s", n > 1 ? ", " : "", key->path);
+        if (other && *other->text)
+            pcs_string_add(list, " (%s, not %s)", own->text, other->text);
+    }
+    if (n > NAMED_KEYS_MAX)
+        pcs_string_add(list, " and %d more", n - NAMED_KEYS_MAX);
+    return n;
+}
+
+/* No guess can tell whether the author stated bytes or elements. */
+static bool keeps_bytes_of_other_type(const struct pcs_node *file, const struct pcs_node *ran)
+{
+    const struct pcs_node *type = pcs_node_at(file, "collective.type");
+    const struct pcs_node *new_type = pcs_node_at(ran, "collective.type");
+    const struct pcs_node *bytes = pcs_node_at(file, "collective.bytes");
+
+    return type && new_type && bytes && !pcs_node_equals(type, new_type) &&
+           pcs_node_equals(bytes, pcs_node_at(ran, "collective.bytes"));
+}
+
+static int warn_of_kept_keys(struct pcs_document *document, const struct pcs_node *file,
+                             const struct pcs_node *guessed, struct pcs_scenario *scenario,
+                             struct pcs_error *error)
+{
+    const struct pcs_node *ran = canonical_tree(document, scenario, error);
+    struct pcs_string keys = {0};
+    struct pcs_error warning = {.text = ""};
+
+    if (!ran)
+        return error->failure == PCS_FAILURE_MEMORY ? fail_without_memory(scenario, error) : 0;
+    if (list_kept_keys(file, ran, guessed, &keys) > 0)
+        pcs_error_in(&warning, file->place.source,
+                     "warning: this file has its defaults written out, and these keys do not "
+                     "follow the overrides: %s; to let them follow, delete them from a copy",
+                     pcs_string_text(&keys));
+    else if (keeps_bytes_of_other_type(file, ran))
+        pcs_error_in(&warning, file->place.source,
+                     "warning: this file has its size written out, so collective.bytes does not "
+                     "follow collective.type; to keep the elements, set collective.elements");
+    const bool has_failed = keys.failed;
+    pcs_string_fini(&keys);
+    if (has_failed)
+        return fail_without_memory(scenario, error);
+    return *warning.text ? warn(scenario, &warning, error) : 0;
+}
+
+static int load_written_out(const struct pcs_base *base, struct pcs_base_loader loader,
+                            struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    struct pcs_document document = {NULL};
+    struct pcs_error refusal = {.text = ""};
+    const struct pcs_node *guessed = guess(&document, base, loader, &refusal);
+    int rc = refusal.failure == PCS_FAILURE_MEMORY
+                 ? pcs_error_set(error, "out of memory")
+                 : loader.load(loader.context, base->file, base->origin, scenario, error);
+
+    if (guessed && rc == 0) {
+        rc = warn_of_kept_keys(&document, base->file, guessed, scenario, error);
+    } else if (guessed && error->failure != PCS_FAILURE_MEMORY) {
+        refusal = *error;
+        pcs_error_set(error,
+                      "%s. The file has its defaults written out, and they do not follow the "
+                      "overrides; use the original scenario, or delete the defaults from a copy",
+                      refusal.text);
+    }
+    pcs_document_fini(&document);
+    return rc;
+}
+
+int pcs_base_load(const struct pcs_base *base, struct pcs_base_loader loader,
+                  struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    if (base->stated)
+        return load_stated(base, loader, scenario, error);
+    if (base->lean)
+        return load_written_out(base, loader, scenario, error);
+    if (loader.load(loader.context, base->file, base->origin, scenario, error) < 0)
+        return -1;
+    if (!base->record)
+        return 0;
+    scenario->stated = strdup(base->record); /* A plain repetition passes the record on. */
+    return scenario->stated ? 0 : fail_without_memory(scenario, error);
+}
+
+/* ---- overrides as texts ---------------------------------------------------------------------- */
+
+struct settings {
+    struct pcs_document *document;
+    const char *const *texts;
+    int n;
+};
+
+static int load_with_settings(void *context, const struct pcs_node *tree,
+                              enum pcs_tree_origin origin, struct pcs_scenario *scenario,
+                              struct pcs_error *error)
+{
+    const struct settings *settings = context;
+    struct pcs_node *root = pcs_node_copy(settings->document, tree, false);
+    int rc = root ? 0 : pcs_error_set(error, "out of memory");
+
+    for (int i = 0; rc == 0 && i < settings->n; i++)
+        rc = pcs_scenario_set(settings->document, root, settings->texts[i], error);
+    if (rc < 0)
+        return -1;
+    return pcs_scenario_load_tree(settings->document, root,
+                                  (struct pcs_load_context){.origin = origin}, scenario, error);
+}
+
+int pcs_scenario_parse(const char *name, const char *text, const char *const *overrides,
+                       int overrides_n, struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    struct pcs_document document = {NULL};
+    struct settings settings = {&document, overrides, overrides_n};
+    const struct pcs_node *root = text ? pcs_document_parse(&document, name, text, error)
+                                       : pcs_document_read(&document, name, error);
+    struct pcs_base base;
+    int rc = root ? pcs_base_open(&base, &document, root, overrides_n > 0, error) : -1;
+
+    if (rc == 0)
+        rc = pcs_base_load(&base, (struct pcs_base_loader){load_with_settings, &settings}, scenario,
+                           error);
+    pcs_document_fini(&document);
+    return rc;
+}
+
+int pcs_scenario_load(const char *path, const char *const *overrides, int overrides_n,
+                      struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    return pcs_scenario_parse(path, NULL, overrides, overrides_n, scenario, error);
+}

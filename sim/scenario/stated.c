@@ -1,0 +1,197 @@
+/*
+ * A record is a YAML mapping from dotted keys to values. The value ~ refers to scenario.yaml.
+ */
+#include "sim/scenario/stated.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/system/file.h"
+#include "sim/base/system/path.h"
+#include "sim/base/text/memory_stream.h"
+#include "sim/scenario/compat/vocabulary.h"
+#include "sim/scenario/costs.h"
+#include "sim/scenario/schedule_file/schedule_file.h"
+
+/* ---- the set of keys ------------------------------------------------------------------------- */
+
+/* Among written-out defaults, a cost that no preset has must still be the user's. */
+static bool is_own_cost(const struct pcs_key *key, const struct pcs_scenario *scenario)
+{
+    if (strncmp(key->path, "costs.", strlen("costs.")) != 0 || key->size != sizeof(double))
+        return false;
+    const size_t offset = key->offset - offsetof(struct pcs_scenario, costs);
+    for (const struct pcs_costs_preset *one = pcs_costs_presets(); one->costs.preset; one++) {
+        if (memcmp((const char *)&one->costs + offset, (const char *)scenario + key->offset,
+                   key->size) == 0)
+            return false;
+    }
+    return true;
+}
+
+bool pcs_scenario_states(const struct pcs_scenario *scenario, const char *path)
+{
+    return scenario->stated_keys[pcs_key_find(path) - pcs_keys()];
+}
+
+/* ---- writing a record ------------------------------------------------------------------------ */
+
+bool pcs_model_names_file(const struct pcs_node *model)
+{
+    bool found = model->key && strcmp(model->key->text, "file") == 0;
+
+    for (const struct pcs_node *child = model->children; child; child = child->next)
+        found = found || pcs_model_names_file(child);
+    return found;
+}
+
+/* A plain value of a block, such as 0,3,5, means something else between braces. */
+static bool breaks_flow(const struct pcs_node *node)
+{
+    bool breaks = node->plain && strpbrk(node->text, ",:?[]{}");
+
+    for (const struct pcs_node *child = node->children; child; child = child->next)
+        breaks = breaks || breaks_flow(child);
+    return breaks;
+}
+
+/* These come from the name of the file, from a sweep's repetitions and from smpirun. */
+static bool is_always_stored(const char *path)
+{
+    return strcmp(path, "name") == 0 || strcmp(path, "seed") == 0 ||
+           strcmp(path, "platform.simgrid_options") == 0;
+}
+
+static int print_spec_file(const struct pcs_node *preset, FILE *out)
+{
+    const char *wrong;
+    char *found = pcs_text_file_find(preset->place.source, preset->text, &wrong);
+    struct pcs_file_path path;
+    const bool is_found = found && realpath(found, path.text);
+    const bool lacks_memory = !is_found && errno == ENOMEM;
+
+    pcs_yaml_print_quoted(is_found ? path.text : preset->text, out);
+    free(found);
+    return lacks_memory ? -1 : 0;
+}
+
+/* Paths stay in scenario.yaml, whose files are found after a move. Only the end of a path with
+   {ranks} is recorded, because the stored path has a number in its place. */
+static void print_value(const struct pcs_key *key, const struct pcs_node *node, FILE *out)
+{
+    const char *end = key->has_ranks_mark ? strstr(node->text, PCS_SCHEDULE_RANKS_MARK) : NULL;
+
+    while (end && end > node->text && end[-1] != '/')
+        end--;
+    if (end)
+        pcs_yaml_print_quoted(end, out);
+    else if (key->type == &pcs_key_path || key->type == &pcs_key_layers ||
+             key->type == &pcs_key_step_list || pcs_model_names_file(node) || breaks_flow(node))
+        fputc('~', out);
+    else
+        pcs_node_print(node, out);
+}
+
+/* Release 0.1.0 had other keys for a quorum. They are recorded unless both sorts were given. */
+static void print_quorum(const struct pcs_node *given, const struct pcs_node *loaded, FILE *out)
+{
+    static const char *const old[] = {"collective.candidates", "collective.trigger"};
+    static const char *const current[] = {"collective.drawn", "collective.arrivals"};
+    const bool is_old = !pcs_node_at(given, current[0]) && !pcs_node_at(given, current[1]);
+
+    for (int i = 0; i < 2; i++) {
+        const char *path = is_old ? old[i] : current[i];
+        const struct pcs_node *node = pcs_node_at(is_old ? given : loaded, path);
+        if (node && pcs_node_at(loaded, current[i]) && !pcs_node_at(given, current[i]))
+            fprintf(out, ", %s: %s", path, node->text);
+    }
+}
+
+static int print_record(const struct pcs_scenario *scenario, const struct pcs_node *given,
+                        const struct pcs_node *loaded, FILE *out)
+{
+    const struct pcs_node *format = pcs_node_at(given, "format");
+    const char *implied = pcs_compat_find_format_0_key(given) ? "0" : "1";
+
+    fprintf(out, "{format: %s", format ? format->text : implied);
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        if (!scenario->stated_keys[key - pcs_keys()] || is_always_stored(key->path))
+            continue;
+        const struct pcs_node *node = pcs_node_at(key->has_ranks_mark ? given : loaded, key->path);
+        fprintf(out, ", %s: ", key->path);
+        if (key->type != &pcs_key_cluster || scenario->has_named_preset)
+            print_value(key, node, out);
+        else if (print_spec_file(node, out) < 0)
+            return -1;
+    }
+    print_quorum(given, loaded, out);
+    fputc('}', out);
+    return 0;
+}
+
+int pcs_stated_record(struct pcs_scenario *scenario, const struct pcs_node *given,
+                      const struct pcs_node *loaded, enum pcs_tree_origin origin)
+{
+    size_t length;
+
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        const struct pcs_node *node = pcs_node_at(given, key->path);
+        scenario->stated_keys[key - pcs_keys()] =
+            node && pcs_node_at(loaded, key->path) &&
+            (origin != PCS_TREE_WRITTEN_OUT || node->is_override || is_own_cost(key, scenario));
+    }
+    if (origin == PCS_TREE_WRITTEN_OUT)
+        return 0;
+    FILE *out = pcs_memory_stream_open(&scenario->stated, &length);
+    if (!out)
+        return -1;
+    const int rc = print_record(scenario, given, loaded, out);
+    return fclose(out) == 0 ? rc : -1;
+}
+
+/* ---- reading a record ------------------------------------------------------------------------ */
+
+/** @return the path of @p stored with another end, or NULL without memory */
+static struct pcs_node *replace_end(struct pcs_document *document, const struct pcs_node *stored,
+                                    const char *end)
+{
+    struct pcs_file_path path = pcs_path_directory(stored->text);
+
+    for (const char *slash = strchr(end, '/'); slash; slash = strchr(slash + 1, '/'))
+        path = pcs_path_directory(path.text);
+    path = pcs_path("%s/%s", path.text, end);
+    return pcs_node_create(document, PCS_NODE_SCALAR, stored->place, path.text, strlen(path.text));
+}
+
+struct pcs_node *pcs_stated_restore(struct pcs_document *document, const char *record,
+                                    const struct pcs_node *file, const struct pcs_node *relocated,
+                                    struct pcs_error *error)
+{
+    struct pcs_node *entries =
+        pcs_document_parse(document, file->place.source->name, record, error);
+
+    if (!entries || pcs_node_expect(entries, PCS_NODE_MAPPING, "keys", error) < 0)
+        return NULL;
+    struct pcs_node *tree = pcs_node_create(document, PCS_NODE_MAPPING, file->place, "", 0);
+    int rc = tree ? 0 : pcs_error_set(error, "out of memory");
+    for (const struct pcs_key *key = pcs_keys(); rc == 0 && key->path; key++) {
+        const struct pcs_node *stored = pcs_node_at(file, key->path);
+        if (stored && is_always_stored(key->path))
+            rc = pcs_node_put(document, tree, key->path, stored, false, error);
+    }
+    for (struct pcs_node *entry = entries->children; rc == 0 && entry; entry = entry->next) {
+        const char *path = entry->key->text;
+        const struct pcs_node *stored = pcs_node_at(file, path);
+        const struct pcs_node *value = pcs_node_is_null(entry) ? stored : entry;
+        if (!value) /* The canonical form omits an empty list. */
+            continue;
+        if (stored) /* Messages then point to a line of the file. */
+            entry->place = stored->key->place;
+        if (stored && strstr(entry->text, PCS_SCHEDULE_RANKS_MARK))
+            value = replace_end(document, pcs_node_at(relocated, path), entry->text);
+        rc = value ? pcs_node_put(document, tree, path, value, false, error)
+                   : pcs_error_set(error, "out of memory");
+    }
+    return rc == 0 ? tree : NULL;
+}

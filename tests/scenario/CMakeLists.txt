@@ -6,3 +6,6 @@ pcs_add_criterion_test(scenario.c PARTS scenario SANITIZED
 pcs_add_script_test(keys.sh PARTS scenario)
 
 pcs_add_script_test(bad_input.sh PARTS run scenario)
+
+pcs_add_python_test(stored_overrides.py PARTS run scenario sweep compare QUICK)
+pcs_add_python_test(idle_settings.py PARTS run scenario QUICK)

@@ -11,6 +11,7 @@
 #include "platforms/model.h"
 #include "sim/base/text/array.h"
 #include "sim/base/text/memory_stream.h"
+#include "sim/scenario/idle_settings.h"
 #include "sim/scenario/keys/names.h"
 #include "sim/scenario/network/cluster.h"
 #include "sim/scenario/network/cluster_name.h"
@@ -362,6 +363,8 @@ void pcs_network_notes_add(struct pcs_network_notes *notes, const struct pcs_sce
     struct trial t = {.notes = notes, .scenario = scenario, .use = use, .bare = *scenario};
     size_t size = 0;
 
+    if (use != PCS_NETWORK_EXPORTED)
+        pcs_idle_settings_judge(&notes->verdicts, scenario, use == PCS_NETWORK_REAL);
     note_library_algorithm(&t);
     if (scenario->platform.model != PCS_PLATFORM_FILE)
         find_keys(&t);

@@ -143,6 +143,8 @@ int pcs_sweep_audit_load(struct pcs_sweep_audit *audit, const struct pcs_sweep *
         pcs_document_fini(&c.document);
         return -1;
     }
+    for (int i = 0; i < PCS_KEYS_MAX; i++)
+        audit->used_keys[i] |= scenario->stated_keys[i];
     audit->combinations_n++;
     audit->kinds |= BIT(scenario->collective.kind);
     int rc = take_axes(audit, sweep, index, &c);
@@ -193,7 +195,10 @@ int pcs_sweep_audit_finish(const struct pcs_sweep_audit *audit, const struct pcs
     }
     for (int i = 0; i < audit->settings_n; i++) {
         const struct pcs_audited_setting *setting = &audit->settings[i];
-        if (setting->has_other_cause || setting->lost_n == audit->combinations_n ||
+        const struct pcs_key *key = pcs_key_find(pcs_dictionary_key(&audit->paths, i));
+        const bool is_never_used =
+            setting->kinds == audit->kinds && key && !audit->used_keys[key - pcs_keys()];
+        if (is_never_used || setting->has_other_cause || setting->lost_n == audit->combinations_n ||
             (setting->kinds & ~find_baseline(audit->kinds)))
             tell_of_loss(setting, notices);
     }

@@ -23,6 +23,7 @@ struct pcs_sweep_audit {
     struct pcs_dictionary paths; /**< of the settings that were lost somewhere */
     struct pcs_audited_setting *settings;
     int settings_n;
+    bool used_keys[PCS_KEYS_MAX]; /**< that were stated for a combination and applied to it */
     uint64_t combinations_n;
     uint64_t kinds; /**< a bit for each kind that has run */
 };

@@ -1,0 +1,87 @@
+#include "sim/scenario/idle_settings.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "sim/scenario/cost_payers.h"
+#include "sim/scenario/stated.h"
+
+/** @param cause  why the setting has no effect; "" if it has one */
+static void add_verdict(struct pcs_network_verdicts *verdicts, const char *name,
+                        const struct pcs_phrase *cause)
+{
+    struct pcs_network_setting setting;
+    struct pcs_phrase id = {""};
+
+    snprintf(setting.text, sizeof setting.text, "%s", name);
+    pcs_phrase_add(&id, "%s %s", name, cause->text);
+    if (*cause->text)
+        pcs_network_verdicts_add_note(verdicts, &id, &setting, cause);
+    else
+        pcs_dictionary_add_text(&verdicts->effective, name);
+}
+
+static struct pcs_phrase exemption_of(const char *path, const struct pcs_scenario *s, bool is_real)
+{
+    return is_real ? (struct pcs_phrase){"real processes do their own work"}
+                   : pcs_cost_exemption(pcs_cost_payers_find(path), s);
+}
+
+/* A cost of zero is what the run pays, even if it is exempt. */
+static void judge_costs(struct pcs_network_verdicts *verdicts, const struct pcs_scenario *s,
+                        bool is_real)
+{
+    for (const struct pcs_cost_payers *cost = pcs_cost_payers(); cost->path; cost++) {
+        if (!pcs_scenario_states(s, cost->path) || pcs_key_is_zero(pcs_key_find(cost->path), s))
+            continue;
+        const struct pcs_phrase cause = exemption_of(cost->path, s, is_real);
+        add_verdict(verdicts, cost->path, &cause);
+    }
+    if (strcmp(s->costs.preset, "gpu-staged") == 0) { /* This is nobody's default. */
+        const char *path =
+            pcs_kind_is_sparse(s->collective.kind) ? "costs.staging" : "costs.copy_in";
+        const struct pcs_phrase cause = exemption_of(path, s, is_real);
+        add_verdict(verdicts, "the copying of costs.preset=gpu-staged", &cause);
+    }
+}
+
+static void judge_buckets(struct pcs_network_verdicts *verdicts,
+                          const struct pcs_collective_spec *c)
+{
+    struct pcs_phrase cause = {""};
+
+    if (c->buckets == 1)
+        pcs_phrase_add(&cause, "the gradient is a single bucket; set collective.buckets");
+    if (c->overlap)
+        add_verdict(verdicts,
+                    c->kind == PCS_KIND_DENSE_OVLP ? "the overlap of dense-ovlp"
+                                                   : "collective.overlap",
+                    &cause);
+    if (c->in_turn)
+        add_verdict(verdicts, "collective.in_turn", &cause);
+}
+
+static void judge_support(struct pcs_network_verdicts *verdicts, const struct pcs_scenario *s)
+{
+    struct pcs_phrase text = {""};
+
+    if (s->collective.kind != PCS_KIND_GAUSSIANK || !pcs_scenario_meets(s, PCS_IF_SYNTHETIC) ||
+        pcs_scenario_states(s, "gradients.support") ||
+        s->gradients.support * s->sparse.density >= 1)
+        return;
+    pcs_phrase_add(&text,
+                   "gaussiank fits its threshold to all elements, but these gradients have only "
+                   "their largest ones, so it can select too many, whatever their values, drift "
+                   "and movement are; set gradients.support to %g, which is 1 / collective.density",
+                   ceil(1 / s->sparse.density));
+    pcs_network_verdicts_add_note(verdicts, &(struct pcs_phrase){"gradients.support"},
+                                  &(struct pcs_network_setting){""}, &text);
+}
+
+void pcs_idle_settings_judge(struct pcs_network_verdicts *verdicts,
+                             const struct pcs_scenario *scenario, bool is_real)
+{
+    judge_costs(verdicts, scenario, is_real);
+    judge_buckets(verdicts, &scenario->collective);
+    judge_support(verdicts, scenario);
+}

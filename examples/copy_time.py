@@ -2,6 +2,8 @@
 """Times the copies of a gradient on all ranks of this node at once, and prints them as costs."""
 import argparse
 import multiprocessing
+import os
+import sys
 import time
 from multiprocessing.queues import SimpleQueue
 from multiprocessing.synchronize import Barrier
@@ -25,6 +27,15 @@ def measure(size: int, barrier: Barrier, results: "SimpleQueue[float]") -> None:
     results.put(median(times))
 
 
+def warn_of_shared_processors(ranks: int) -> None:
+    has_affinity = hasattr(os, "sched_getaffinity")
+    processors = len(os.sched_getaffinity(0)) if has_affinity else os.cpu_count()
+    if processors and processors < ranks:
+        print(f"warning: {ranks} ranks share {processors} processor{'s' * (processors > 1)}, so "
+              "the costs may be several times too high; give the script a processor for each "
+              f"rank, as `srun -n 1 -c {ranks}` does", file=sys.stderr)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("bytes", type=int, help="size of the gradient")
@@ -32,6 +43,7 @@ def main() -> None:
     options = parser.parse_args()
     if min(options.bytes, options.ranks) < 1:
         parser.error("expected at least one byte and one rank")
+    warn_of_shared_processors(options.ranks)
     barrier = multiprocessing.Barrier(options.ranks)
     results: "SimpleQueue[float]" = multiprocessing.SimpleQueue()
     ranks = [multiprocessing.Process(target=measure, args=(options.bytes, barrier, results))

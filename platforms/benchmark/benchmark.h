@@ -7,6 +7,7 @@
 #ifndef PCS_PLATFORMS_BENCHMARK_H
 #define PCS_PLATFORMS_BENCHMARK_H
 
+#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 
@@ -19,11 +20,14 @@
 #define PCS_BENCHMARK_RING_NODES 2
 
 #define PCS_BENCHMARK_SIZES_MAX 1024
-#define PCS_BENCHMARK_WARNINGS_SIZE 1024
+#define PCS_BENCHMARK_WARNINGS_SIZE 2048
 #define PCS_BENCHMARK_PLATFORM_SIZE 256
 
 /** DDP's smallest bucket. Smaller sizes are noisy and rarely matter, so they are not judged. */
 #define PCS_BENCHMARK_BUCKET_BYTES_MIN (UINT64_C(1) << 20)
+
+/** The mean of two times that are this far apart is still within a tenth of both. */
+#define PCS_BENCHMARK_AGREEING_RATIO 1.2
 
 /** The part of an allreduce's latency that the simulation spends in calls and inside the nodes. */
 #define PCS_BENCHMARK_HOST_LATENCY_S 16e-6
@@ -40,7 +44,8 @@ struct pcs_benchmark {
     struct pcs_benchmark_job job;
     struct pcs_benchmark_point {
         uint64_t bytes;
-        double seconds;                /**< the mean over the rows of this size that agree */
+        double seconds;                /**< the mean of the rows that agree, or the median of all */
+        double fastest_s, slowest_s;   /**< among all rows of this size */
     } points[PCS_BENCHMARK_SIZES_MAX]; /**< by increasing size */
     int points_n;
 
@@ -51,6 +56,16 @@ struct pcs_benchmark {
     /** The row that was furthest above the fastest of its size, if any was left out; or 0. */
     double outlier_ratio;
     uint64_t outlier_bytes;
+    bool is_median; /**< some runs disagreed with the fastest, but most agreed with each other */
+    bool is_floats_only; /**< other datatypes disagreed and were left out */
+
+    /** The first line of the used tables to which each fact applies, or 0. */
+    struct pcs_benchmark_facts {
+        int characters_line; /**< a size was measured only with elements of one byte */
+        int gpus_line;       /**< OSU had its buffers on GPUs */
+        int idle_ranks_line; /**< IMB used only a part of the job's ranks */
+        int failed_line;     /**< the benchmark found its sums wrong */
+    } facts;
 };
 
 /** A benchmark, and the line that summarises its large sizes. */
@@ -75,10 +90,6 @@ int pcs_benchmark_read(FILE *in, const char *name, struct pcs_benchmark_job job,
 /** Check and summarise what was read. @return 0, or -1 with @p error */
 int pcs_benchmark_fit(const struct pcs_benchmark *benchmark, struct pcs_benchmark_fit *fit,
                       struct pcs_error *error);
-
-/** Append a line for each part of the file that was not used. */
-void pcs_benchmark_warn_of_file(const struct pcs_benchmark *benchmark,
-                                char warnings[PCS_BENCHMARK_WARNINGS_SIZE]);
 
 /** Read a file, and fit it unless @p fit is NULL. Blocks. @return 0, or -1 with @p error */
 int pcs_benchmark_load(const char *path, struct pcs_benchmark_job job,

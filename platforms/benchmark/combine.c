@@ -1,15 +1,10 @@
 /*
- * Makes one table out of those of a file. Only the tables of one job count, and their times are
- * averaged only where they agree.
+ * Makes one table out of those of a file. Only the tables of one job count.
  */
-#include <stdlib.h>
-
 #include "platforms/benchmark/tables.h"
 
-/* The mean of two times that are this far apart is still within a tenth of both. */
-#define AGREEING_RATIO 1.2
-/* A table is of another configuration if it is slower at more than this share of its sizes. */
-#define OUTLIER_SHARE (1.0 / 3)
+/* Smaller sizes cannot be measured with every datatype. */
+#define ELEMENT_BYTES_MAX 8
 
 /* ---- the job --------------------------------------------------------------------------------- */
 
@@ -109,92 +104,42 @@ static void keep_job(struct pcs_benchmark_tables *t, int chosen, struct pcs_benc
     t->rows_n = kept;
 }
 
-/* ---- its times ------------------------------------------------------------------------------- */
+/* ---- what its tables say about themselves ---------------------------------------------------- */
 
-/** How a table compares with the fastest times, at the large sizes that were measured again. */
-struct agreement {
-    int repeated, slower;
-    const struct pcs_benchmark_row *slow, *fast; /* the pair that differs most */
-};
-
-static int compare_rows(const void *first, const void *second)
+static void keep_first(int *first_line, int line)
 {
-    const struct pcs_benchmark_row *a = first, *b = second;
-
-    if (a->bytes != b->bytes)
-        return a->bytes < b->bytes ? -1 : 1;
-    if (a->seconds != b->seconds)
-        return a->seconds < b->seconds ? -1 : 1;
-    return a->line - b->line;
+    if (*first_line == 0 || line < *first_line)
+        *first_line = line;
 }
 
-static double worst_ratio(const struct agreement *a)
+static bool are_characters(const struct pcs_benchmark_row *rows, int n)
 {
-    return a->slow ? a->slow->seconds / a->fast->seconds : 1;
+    for (int i = 0; i < n; i++)
+        if (rows[i].sum.type != PCS_BENCHMARK_TYPE_CHARACTER)
+            return false;
+    return true;
 }
 
-/** @param rows  all @p n of one size, the fastest first. @return the mean of those that agree */
-static double average_size(const struct pcs_benchmark_row *rows, int n,
-                           struct agreement *agreements)
+static struct pcs_benchmark_facts find_facts(const struct pcs_benchmark_tables *t)
 {
-    double sum_s = 0;
-    int agreeing = 0;
+    struct pcs_benchmark_facts facts = {0};
 
-    for (int i = 0; i < n; i++) {
-        struct agreement *a = &agreements[rows[i].table];
-        const double ratio = rows[i].seconds / rows[0].seconds;
-        if (ratio <= AGREEING_RATIO) {
-            sum_s += rows[i].seconds;
-            agreeing++;
-        }
-        if (n == 1 || rows[i].bytes < PCS_BENCHMARK_BUCKET_BYTES_MIN)
-            continue;
-        a->repeated++;
-        a->slower += ratio > AGREEING_RATIO;
-        if (ratio > worst_ratio(a)) {
-            a->slow = &rows[i];
-            a->fast = &rows[0];
-        }
+    for (int i = 0; i < t->rows_n; i++) {
+        const struct pcs_benchmark_table *table = &t->tables[t->rows[i].table];
+        if (table->is_on_gpus)
+            keep_first(&facts.gpus_line, table->line);
+        if (table->has_idle_ranks)
+            keep_first(&facts.idle_ranks_line, table->line);
+        if (t->rows[i].sum.has_failed)
+            keep_first(&facts.failed_line, t->rows[i].line);
     }
-    return sum_s / agreeing;
-}
-
-static int check_agreement(const struct pcs_benchmark_tables *t, const struct agreement *a,
-                           struct pcs_benchmark *b)
-{
-    if (!a->slow || a->slower == 0)
-        return 0;
-    if (a->slower > OUTLIER_SHARE * a->repeated)
-        return pcs_error_at(t->error, ((struct pcs_place){t->place.source, a->slow->line, 1}),
-                            "the tables disagree: %.4g MiB take %.1f us here, but %.1f us in line "
-                            "%d; keep only the run whose size and settings are those of your job",
-                            (double)a->slow->bytes / 0x1p20, 1e6 * a->slow->seconds,
-                            1e6 * a->fast->seconds, a->fast->line);
-    if (worst_ratio(a) > b->outlier_ratio) {
-        b->outlier_ratio = worst_ratio(a);
-        b->outlier_bytes = a->slow->bytes;
+    for (int first = 0, n; first < t->rows_n; first += n) {
+        const struct pcs_benchmark_row *rows = &t->rows[first];
+        n = pcs_benchmark_count_size(t, first);
+        if (rows->bytes >= ELEMENT_BYTES_MAX && are_characters(rows, n))
+            keep_first(&facts.characters_line, t->tables[rows->table].line);
     }
-    return 0;
-}
-
-static int average(struct pcs_benchmark_tables *t, struct agreement *agreements,
-                   struct pcs_benchmark *b)
-{
-    qsort(t->rows, (size_t)t->rows_n, sizeof *t->rows, compare_rows);
-    for (int first = 0, end = 0; first < t->rows_n; first = end) {
-        while (end < t->rows_n && t->rows[end].bytes == t->rows[first].bytes)
-            end++;
-        if (b->points_n == PCS_BENCHMARK_SIZES_MAX)
-            return pcs_error_at(
-                t->error, ((struct pcs_place){t->place.source, t->rows[first].line, 1}),
-                "more than %d sizes; expected fewer, as -f 2 gives", PCS_BENCHMARK_SIZES_MAX);
-        b->points[b->points_n++] = (struct pcs_benchmark_point){
-            t->rows[first].bytes, average_size(&t->rows[first], end - first, agreements)};
-    }
-    for (int i = 0; i < t->tables_n; i++)
-        if (check_agreement(t, &agreements[i], b) < 0)
-            return -1;
-    return 0;
+    return facts;
 }
 
 int pcs_benchmark_combine(struct pcs_benchmark_tables *t, struct pcs_benchmark *benchmark)
@@ -212,10 +157,8 @@ int pcs_benchmark_combine(struct pcs_benchmark_tables *t, struct pcs_benchmark *
     benchmark->tool = t->tables[chosen].tool;
     benchmark->line = t->tables[chosen].line;
     keep_job(t, chosen, benchmark);
-
-    struct agreement *agreements = calloc((size_t)t->tables_n, sizeof *agreements);
-    const int rc =
-        agreements ? average(t, agreements, benchmark) : pcs_error_set(t->error, "out of memory");
-    free(agreements);
-    return rc;
+    if (pcs_benchmark_merge_runs(t, benchmark) < 0)
+        return -1;
+    benchmark->facts = find_facts(t);
+    return 0;
 }

@@ -5,47 +5,14 @@
  */
 #include <limits.h>
 #include <math.h>
-#include <stdarg.h>
-#include <string.h>
 
-#include "platforms/benchmark/benchmark.h"
+#include "platforms/benchmark/warnings.h"
 
 #define MIB (UINT64_C(1) << 20)
 #define LARGE_BYTES (16 * MIB)
 
 /* With the highest rate, this stands for the links that do not limit the allreduce. */
 #define FAST_LATENCY_S 1e-6
-
-__attribute__((format(printf, 2, 3))) static void warn(char warnings[PCS_BENCHMARK_WARNINGS_SIZE],
-                                                       const char *format, ...)
-{
-    const size_t length = strlen(warnings);
-    va_list arguments;
-
-    va_start(arguments, format);
-    vsnprintf(warnings + length, PCS_BENCHMARK_WARNINGS_SIZE - length, format, arguments);
-    va_end(arguments);
-}
-
-void pcs_benchmark_warn_of_file(const struct pcs_benchmark *benchmark,
-                                char warnings[PCS_BENCHMARK_WARNINGS_SIZE])
-{
-    if (benchmark->unused_tables > 0)
-        warn(warnings,
-             "The benchmark file holds several jobs. The one of %d ranks on %d node%s is used "
-             "(line %d), and %d other table%s not.\n",
-             benchmark->job.ranks, benchmark->job.nodes, benchmark->job.nodes == 1 ? "" : "s",
-             benchmark->line, benchmark->unused_tables,
-             benchmark->unused_tables == 1 ? " is" : "s are");
-    if (benchmark->outlier_ratio > 0)
-        warn(warnings,
-             "Repeated runs of the benchmark disagree at some sizes, by up to %.0f %% at %.4g MiB. "
-             "The faster times are used there.\n",
-             100 * (benchmark->outlier_ratio - 1), (double)benchmark->outlier_bytes / MIB);
-    if (benchmark->incomplete_rows > 0)
-        warn(warnings, "Incomplete rows of the benchmark were skipped: %d.\n",
-             benchmark->incomplete_rows);
-}
 
 void pcs_benchmark_write_platform(const struct pcs_benchmark *b, struct pcs_time link,
                                   char platform[PCS_BENCHMARK_PLATFORM_SIZE])
@@ -102,18 +69,21 @@ int pcs_benchmark_fit(const struct pcs_benchmark *b, struct pcs_benchmark_fit *f
         first++;
     pcs_benchmark_fit_line(&b->points[first], b->points_n - first, &fit->line);
     if (largest < 2 * b->points[first].bytes)
-        warn(fit->warnings,
-             "The benchmark has only one large size, so its latency counts as lost bandwidth.\n");
+        pcs_benchmark_warn(
+            fit->warnings,
+            "The benchmark has only one large size, so its latency counts as lost bandwidth.\n");
     if (largest < 4 * LARGE_BYTES)
-        warn(
+        pcs_benchmark_warn(
             fit->warnings,
             "The benchmark ends at %.3g MiB, so the times of larger allreduces are extrapolated.\n",
             (double)largest / MIB);
+    pcs_benchmark_warn_of_facts(b, fit->warnings);
     pcs_benchmark_warn_of_file(b, fit->warnings);
     if (b->job.nodes == 2)
-        warn(fit->warnings,
-             "The benchmark ran on two nodes, which often reach a higher bandwidth than more "
-             "nodes do.\n");
+        pcs_benchmark_warn(
+            fit->warnings,
+            "The benchmark ran on two nodes, which often reach a higher bandwidth than more "
+            "nodes do.\n");
     return guess_link(b, fit, error);
 }
 

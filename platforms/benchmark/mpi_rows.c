@@ -3,15 +3,28 @@
  * its header had.
  */
 #include <math.h>
+#include <string.h>
 
 #include "platforms/benchmark/mpi_tools.h"
+
+enum pcs_benchmark_type pcs_mpi_read_type(const char *name)
+{
+    if (strcmp(name, "MPI_FLOAT") == 0 || strcmp(name, "MPI_FLOAT.") == 0)
+        return PCS_BENCHMARK_TYPE_FLOAT;
+    if (strstr(name, "_CHAR") || strstr(name, "_BYTE") || strstr(name, "INT8_T"))
+        return PCS_BENCHMARK_TYPE_CHARACTER;
+    return PCS_BENCHMARK_TYPE_OTHER;
+}
 
 int pcs_mpi_begin_table(struct pcs_mpi_reader *r, struct pcs_mpi_header header,
                         struct pcs_benchmark_tables *t)
 {
     if (pcs_benchmark_begin_table(t, header.tool) < 0)
         return -1;
-    pcs_benchmark_last_table(t)->job.ranks = r->processes;
+    struct pcs_benchmark_table *table = pcs_benchmark_last_table(t);
+    table->job.ranks = r->processes;
+    table->is_on_gpus = header.is_on_gpus;
+    table->has_idle_ranks = header.has_idle_ranks;
     r->table = t->tables_n;
     r->header = header;
     r->last_bytes = 0;
@@ -50,6 +63,17 @@ static int find_first_column(const struct pcs_mpi_reader *r, const struct pcs_be
     return is_next_row ? first : r->header.prefix_words;
 }
 
+static struct pcs_benchmark_sum read_sum(const struct pcs_mpi_header *header,
+                                         const struct pcs_benchmark_line *line, int first)
+{
+    const bool has_defects = header->defects_column > 0 &&
+                             pcs_benchmark_number(line, first + header->defects_column) > 0;
+
+    return (struct pcs_benchmark_sum){.type = header->type,
+                                      .has_failed = has_defects ||
+                                                    pcs_benchmark_find(line, first, "Fail") >= 0};
+}
+
 int pcs_mpi_read_row(struct pcs_mpi_reader *r, const struct pcs_benchmark_line *line,
                      struct pcs_benchmark_tables *t)
 {
@@ -65,5 +89,6 @@ int pcs_mpi_read_row(struct pcs_mpi_reader *r, const struct pcs_benchmark_line *
     }
     r->last_bytes = pcs_benchmark_integer(line, first);
     return pcs_benchmark_add_row(t, r->last_bytes,
-                                 pcs_benchmark_number(line, first + r->header.time_column));
+                                 pcs_benchmark_number(line, first + r->header.time_column),
+                                 read_sum(&r->header, line, first));
 }

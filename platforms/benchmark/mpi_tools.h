@@ -13,12 +13,18 @@ struct pcs_mpi_header {
     const char *tool;         /**< NULL if the line is not a header of allreduce times */
     int prefix_words;         /**< that stand before the header */
     int time_column, columns; /**< The size is column 0. */
+    int defects_column;       /**< or 0 */
+    enum pcs_benchmark_type type;
+    bool is_on_gpus, has_idle_ranks;
 };
 
 /** Zero-initialised, the reader waits for a header. */
 struct pcs_mpi_reader {
     bool is_in_other_test; /**< the last title named another benchmark */
     int processes;         /**< that the last title stated, or 0 */
+    bool is_on_gpus;       /**< according to OSU's last title */
+    bool has_idle_ranks;   /**< according to IMB's last title */
+    enum pcs_benchmark_type osu_type, imb_type;
 
     int table;                    /**< the number of tables when its own began; 0 outside a table */
     struct pcs_mpi_header header; /**< of that table */
@@ -30,6 +36,9 @@ struct pcs_mpi_header pcs_osu_read_heading(struct pcs_mpi_reader *r,
                                            const struct pcs_benchmark_line *line);
 struct pcs_mpi_header pcs_imb_read_heading(struct pcs_mpi_reader *r,
                                            const struct pcs_benchmark_line *line);
+
+/** @param name  of an MPI datatype, which a full stop may follow */
+enum pcs_benchmark_type pcs_mpi_read_type(const char *name);
 
 /** The following functions return 0, or -1 with the error of @p t. */
 int pcs_mpi_begin_table(struct pcs_mpi_reader *r, struct pcs_mpi_header header,

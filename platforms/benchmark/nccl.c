@@ -108,6 +108,13 @@ static bool is_result_of_row(const struct pcs_nccl_reader *r, const struct pcs_b
     return time_us > 0 && fabs(r->row.bytes / time_us / 1e3 - algbw) <= 0.01 + 0.05 * algbw;
 }
 
+/** Digits before a colon belong to the prefix of other output, which has interrupted the row. */
+static void check_result(struct pcs_nccl_reader *r, const struct pcs_benchmark_line *line, int i)
+{
+    r->row.sum.has_failed |= r->counts_wrong && pcs_benchmark_integer(line, i + 3) > 0 &&
+                             (i + 4 == line->words_n || line->marks[i + 4] != ':');
+}
+
 static int complete_row(struct pcs_nccl_reader *r, const struct pcs_benchmark_line *line, int i,
                         struct pcs_benchmark_tables *t)
 {
@@ -118,7 +125,7 @@ static int complete_row(struct pcs_nccl_reader *r, const struct pcs_benchmark_li
     row.busbw = pcs_benchmark_number(line, i + 2);
     if (r->fastest.bytes == 0 || row.algbw > r->fastest.algbw)
         r->fastest = row;
-    return pcs_benchmark_add_row(t, row.bytes, r->unit_us * pcs_benchmark_number(line, i));
+    return pcs_benchmark_add_row(t, row.bytes, r->unit_us * pcs_benchmark_number(line, i), row.sum);
 }
 
 /** Look for the missing results of an interrupted row, from position @p from on. */
@@ -130,6 +137,7 @@ static int continue_row(struct pcs_nccl_reader *r, const struct pcs_benchmark_li
     for (int i = from; r->row.bytes > 0 && i < line->words_n; i++) {
         if (!is_result_of_row(r, line, i))
             continue;
+        check_result(r, line, i);
         if (++r->row.results == (result_columns > 0 ? 2 : 1))
             return complete_row(r, line, i, t);
         i += result_columns - 1;
@@ -147,14 +155,19 @@ static int begin_row(struct pcs_nccl_reader *r, const struct pcs_benchmark_line 
     r->row = (struct pcs_nccl_row){
         .bytes = pcs_benchmark_integer(line, first),
         .line = t->place.line,
+        .sum.type = pcs_benchmark_word_is(line, first + 2, "float") ? PCS_BENCHMARK_TYPE_FLOAT
+                                                                    : PCS_BENCHMARK_TYPE_OTHER,
         .has_root = r->root_column && pcs_benchmark_integer(line, first + r->root_column) >= 0};
     if (!r->operation_column || pcs_benchmark_word_is(line, first + r->operation_column, "none")) {
         pcs_error_at(&reason, t->place,
                      "this collective reduces nothing; expected the output of all_reduce_perf");
         pcs_benchmark_reject_table(t, &reason);
     }
-    if (r->row.bytes > 0 && !has_debug_output && is_result(line, first + r->time_column))
+    if (r->row.bytes > 0 && !has_debug_output && is_result(line, first + r->time_column)) {
+        check_result(r, line, first + r->first_time_column);
+        check_result(r, line, first + r->time_column);
         return complete_row(r, line, first + r->time_column, t);
+    }
     return continue_row(r, line, first + r->first_time_column, t);
 }
 
@@ -184,6 +197,7 @@ static int read_header(struct pcs_nccl_reader *r, const struct pcs_benchmark_lin
         return 0;
     const int in_place = find_column(line, first + r->first_time_column + 1, "time");
     r->time_column = r->first_time_column + (in_place ? in_place + 1 : 0);
+    r->counts_wrong = pcs_benchmark_word_is(line, first + r->time_column + 3, "wrong");
     r->unit_us = is_old ? 1e3 : 1;
     r->fastest.bytes = 0;
     r->devices.is_closed = true;

@@ -15,13 +15,15 @@ struct pcs_nccl_reader {
     /* The header. Columns are counted from that of the size, and 0 means that there is none. */
     int operation_column, root_column;
     int first_time_column, time_column; /**< out of place, and in place */
-    double unit_us;                     /**< of the times */
+    bool counts_wrong; /**< each busbw is followed by the number of wrong elements */
+    double unit_us;    /**< of the times */
 
     /** The row that is being read. It has 0 bytes if there is none. */
     struct pcs_nccl_row {
         double bytes, algbw, busbw;
         int line, results; /**< A complete row has a result for each column of times. */
         bool has_root;
+        struct pcs_benchmark_sum sum;
     } row, fastest; /**< The row with the highest bandwidth tells most about the job. */
 };
 

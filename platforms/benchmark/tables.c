@@ -13,7 +13,8 @@ int pcs_benchmark_begin_table(struct pcs_benchmark_tables *t, const char *tool)
     return 0;
 }
 
-int pcs_benchmark_add_row(struct pcs_benchmark_tables *t, double bytes, double microseconds)
+int pcs_benchmark_add_row(struct pcs_benchmark_tables *t, double bytes, double microseconds,
+                          struct pcs_benchmark_sum sum)
 {
     if (bytes == 0)
         return 0;
@@ -26,7 +27,8 @@ int pcs_benchmark_add_row(struct pcs_benchmark_tables *t, double bytes, double m
     t->rows[t->rows_n++] = (struct pcs_benchmark_row){.bytes = (uint64_t)bytes,
                                                       .seconds = 1e-6 * microseconds,
                                                       .table = t->tables_n - 1,
-                                                      .line = t->place.line};
+                                                      .line = t->place.line,
+                                                      .sum = sum};
     pcs_benchmark_last_table(t)->rows_n++;
     return 0;
 }
@@ -36,6 +38,15 @@ void pcs_benchmark_reject_table(struct pcs_benchmark_tables *t, const struct pcs
     pcs_benchmark_last_table(t)->is_rejected = true;
     if (!t->rejection.text[0])
         t->rejection = *reason;
+}
+
+int pcs_benchmark_count_size(const struct pcs_benchmark_tables *t, int first)
+{
+    int end = first + 1;
+
+    while (end < t->rows_n && t->rows[end].bytes == t->rows[first].bytes)
+        end++;
+    return end - first;
 }
 
 void pcs_benchmark_tables_fini(struct pcs_benchmark_tables *t)

@@ -62,6 +62,17 @@ class ReduceCost(Case):
                 self.assertGreater(self.fit(job, osu({MIB: 1e5})), 0)
                 self.assertIn("--benchmark-nodes", self.refused("platform", job, "--fit=osu.txt"))
 
+    @costly
+    def test_ethernet_with_wrong_links_is_questioned_for_any_ranks(self):
+        for nodes, per_node in (2, 1), (2, 2), (2, 4), (2, 64), (3, 16), (16, 3):
+            platform = {"model": "flat", "links": "10gbe", "ranks_per_node": per_node}
+            job = self.job(MIB, nodes, platform)
+            file = osu({MIB: self.latency_us(job, 0.15)})
+            for links in "10gbe", "aries", "hdr":
+                self.fit(job, file, f"--set=platform.links={links}", nodes=nodes)
+                self.assertEqual("platform.links" in self.errors, links != "10gbe")
+                self.assertNotIn("copy_in", self.text)
+
     def test_two_nodes_of_abci_predict_eight(self):
         real = dict(re.findall(r"(?m)^(\d+) +(\S+)", (MEASURED / "abci-v-8.txt").read_text()))
         cost = self.fit(self.job(16 * MIB), MEASURED / "abci-v-2.txt")

@@ -29,7 +29,7 @@ static void print_summary(const struct pcs_benchmark_fit *fit, double worst)
            b->job.ranks, b->job.nodes, b->job.nodes == 1 ? "" : "s", 1e6 * fit->line.latency_s,
            fit->line.bytes_per_s / 1e9);
     if (b->runs > 1)
-        printf("The times are the mean of %d runs.\n", b->runs);
+        printf("The times are the %s of %d runs.\n", b->is_median ? "median" : "mean", b->runs);
     if (fabs(worst) > PCS_BENCHMARK_MISS_MAX)
         printf("The fitted network misses the benchmark's times by up to %.0f %%.\n",
                100 * fabs(worst));

@@ -11,6 +11,7 @@
 #include "sim/cli/messages.h"
 #include "sim/cli/output.h"
 #include "sim/cli/platform/benchmark_check.h"
+#include "sim/cli/platform/benchmark_notes.h"
 #include "sim/cli/platform/platform_check.h"
 #include "sim/cli/platform/platform_fit.h"
 #include "sim/cli/platform/scenario_operand.h"
@@ -208,6 +209,8 @@ static int run_benchmark(const struct platform_options *values, const char *path
     const int code = values->output || values->hostfile || values->describe
                          ? export_fitted(&fitted, &fit, ranks)
                          : PCS_EXIT_GOOD;
+    if (code == PCS_EXIT_GOOD && !values->check)
+        pcs_platform_print_benchmark_notes(&benchmark, PCS_BENCHMARK_USUAL_BYTES);
     return code == PCS_EXIT_GOOD && values->check
                ? pcs_platform_check_benchmark(&fit, ranks, &values->set)
                : code;

@@ -2,9 +2,11 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "analysis/figure_text.h"
+#include "platforms/benchmark/warnings.h"
 #include "sim/base/text/array.h"
 
 /* ---- what a rule sends ----------------------------------------------------------------------- */
@@ -141,6 +143,20 @@ static void warn_of_small_buckets(const struct pcs_link_goal *goal, const struct
                   first, size);
 }
 
+/* One sentence is enough, so this stops at the first rule whose largest buckets are affected. */
+static void warn_of_disagreement(const struct pcs_benchmark_links *known,
+                                 const struct pcs_benchmark *b, struct pcs_words *warnings)
+{
+    char line[PCS_BENCHMARK_WARNINGS_SIZE] = "";
+
+    for (int i = 0; i < known->entries_n && !line[0]; i++) {
+        const struct pcs_link_goal *goal = &known->entries[i].goal;
+        pcs_benchmark_warn_of_size(b, goal->sizes[goal->sizes_n - 1].bytes, line);
+    }
+    if (line[0])
+        pcs_words_add(warnings, "%.*s", (int)strcspn(line, "\n"), line);
+}
+
 void pcs_benchmark_links_warn(const struct pcs_benchmark_links *known,
                               const struct pcs_benchmark_fit *fit,
                               const struct pcs_scenario *baseline, struct pcs_words *warnings)
@@ -155,5 +171,6 @@ void pcs_benchmark_links_warn(const struct pcs_benchmark_links *known,
         pcs_words_add(warnings,
                       "The job fits on one node, but the benchmark shows only the links between "
                       "nodes, so communication is taken as almost free. Measure on one node.");
+    warn_of_disagreement(known, fit->benchmark, warnings);
     warn_of_miss(known, warnings);
 }

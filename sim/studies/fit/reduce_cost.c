@@ -11,6 +11,8 @@
 #define TOLERANCE 1e-4
 /* A rank waits for the sum of more than this share of the vector, which bounds the cost. */
 #define SUMMED_SHARE_MIN 0.25
+/* Below this size, a high cost may only stand for a few microseconds of latency. */
+#define BANDWIDTH_BYTES_MIN (UINT64_C(256) << 10)
 
 /** @return false if no size holds an element */
 static bool interpolate(const struct pcs_benchmark *benchmark, struct pcs_reduce_fit *fit)
@@ -70,14 +72,13 @@ static double miss(double s_per_byte, void *context)
     return search->status == PCS_OK ? search->fit->simulated_s / search->fit->measured_s - 1 : 0;
 }
 
-enum pcs_status pcs_reduce_cost_fit(const struct pcs_scenario *job,
-                                    const struct pcs_benchmark *benchmark,
-                                    struct pcs_reduce_fit *fit, struct pcs_error *error)
+static enum pcs_status fit_size(const struct pcs_scenario *job,
+                                const struct pcs_benchmark *benchmark, uint64_t bytes,
+                                struct pcs_reduce_fit *fit, struct pcs_error *error)
 {
     struct search search = {.fit = fit, .status = PCS_OK, .error = error};
 
-    *fit = (struct pcs_reduce_fit){.bucket_bytes = pcs_replica_collective(job).bytes /
-                                                   (uint64_t)job->collective.buckets};
+    *fit = (struct pcs_reduce_fit){.bucket_bytes = bytes};
     if (!interpolate(benchmark, fit))
         return PCS_REFUSE(error,
                           "%s:%d: no size reaches %d bytes; expected the size of the job's buckets",
@@ -90,4 +91,20 @@ enum pcs_status pcs_reduce_cost_fit(const struct pcs_scenario *job,
                       fit->measured_s / (SUMMED_SHARE_MIN * (double)fit->bytes), TOLERANCE);
     pcs_scenario_fini(&search.scenario);
     return isnan(fit->s_per_byte) ? PCS_FAIL(error, "out of memory") : search.status;
+}
+
+enum pcs_status pcs_reduce_cost_fit(const struct pcs_scenario *job,
+                                    const struct pcs_benchmark *benchmark,
+                                    struct pcs_reduce_fit *fit, struct pcs_error *error)
+{
+    const uint64_t bytes = pcs_replica_collective(job).bytes / (uint64_t)job->collective.buckets;
+    enum pcs_status status = fit_size(job, benchmark, bytes, fit, error);
+    struct pcs_reduce_fit large = *fit;
+
+    if (status != PCS_OK || benchmark->points[benchmark->points_n - 1].bytes < BANDWIDTH_BYTES_MIN)
+        return status;
+    if (fit->bytes < PCS_BENCHMARK_BUCKET_BYTES_MIN)
+        status = fit_size(job, benchmark, PCS_BENCHMARK_BUCKET_BYTES_MIN, &large, error);
+    fit->slowdown = large.s_per_byte / fit->defaults.reduce_s_per_byte;
+    return status;
 }

@@ -15,6 +15,8 @@ struct pcs_reduce_fit {
     uint64_t bytes;        /**< the nearest size that the benchmark covers */
     double measured_s, simulated_s;
     double s_per_byte; /**< 0 if even free sums are too slow */
+    /** The cost over the default, at the nearest size whose time is mostly not latency; or 0. */
+    double slowdown;
     struct pcs_costs defaults;
 };
 

@@ -27,12 +27,20 @@ static struct pcs_phrase exemption_of(const char *path, const struct pcs_scenari
                    : pcs_cost_exemption(pcs_cost_payers_find(path), s);
 }
 
+/* The baseline of the sparse kinds shares their scenario, and nobody expects it to select. */
+static bool is_selection_of_baseline(const char *path, const struct pcs_scenario *s)
+{
+    return s->collective.kind == PCS_KIND_DENSE &&
+           (strcmp(path, "costs.scan") == 0 || strcmp(path, "costs.select") == 0);
+}
+
 /* A cost of zero is what the run pays, even if it is exempt. */
 static void judge_costs(struct pcs_network_verdicts *verdicts, const struct pcs_scenario *s,
                         bool is_real)
 {
     for (const struct pcs_cost_payers *cost = pcs_cost_payers(); cost->path; cost++) {
-        if (!pcs_scenario_states(s, cost->path) || pcs_key_is_zero(pcs_key_find(cost->path), s))
+        if (!pcs_scenario_states(s, cost->path) || pcs_key_is_zero(pcs_key_find(cost->path), s) ||
+            is_selection_of_baseline(cost->path, s))
             continue;
         const struct pcs_phrase cause = exemption_of(cost->path, s, is_real);
         add_verdict(verdicts, cost->path, &cause);

@@ -28,8 +28,9 @@ class IdleSettings(Case):
         named = set(re.findall(r"costs\.(\w+)(?=.*(?:no effect on|is left out))", self.errors))
         plain, *rows = read(f"{name}/results.csv")
         paid = {re.search(r"(\w+): 1us", row["costs"])[1] for row in rows
-                if row["latency_mean_s"] != plain["latency_mean_s"]}
-        self.assertEqual(named, set(costs) - paid)
+                if any(row[time] != plain[time] for time in ("sim_time_s", "latency_mean_s"))}
+        is_baseline = job["collective"]["kind"] == "dense"
+        self.assertEqual(named, set(costs) - paid - ({"scan", "select"} if is_baseline else set()))
 
     @costly
     def test_the_table_of_payers_agrees_with_simulated_times(self):
@@ -78,7 +79,7 @@ class IdleSettings(Case):
 
     @costly
     def test_shipped_files_are_quiet(self):
-        for file in sorted([*SOURCE.glob("workloads/**/*.yaml"), *SOURCE.glob("examples/**/*.yaml")]):
+        for file in [*SOURCE.glob("workloads/**/*.yaml"), *SOURCE.glob("examples/**/*.yaml")]:
             is_sweep = re.search(r"(?m)^scenario:", file.read_text())
             sweep = file if is_sweep else self.write("sweep.yaml", {"scenario": str(file)})
             done = subprocess.run([PCOLLSIM, "sweep", sweep, "--list"], capture_output=True,

@@ -92,7 +92,7 @@ Test(yaml, refusals)
     expect_outcome("{<<: {}, <<: {}}", "[*a, *b]");
     expect_outcome("{&k x: 1, *k : 2}", "twice");
     expect_outcome("&a !!str 1", "a tag");
-    expect_outcome("x: &a 1\n  2", "expected one line");
+    expect_outcome("x: &a 1\n\n  2", "expected one line");
 }
 
 #define DEEP "&a {x: [[[[[[[[[[[[[[1]]]]]]]]]]]]]]}" /* 15 levels */

@@ -42,7 +42,7 @@ static const struct bad bads[] = {
     {"collective: {<<: solo}\n", "s.yaml:1:18: <<: a single value"},
     {SMALL "---\nranks: 5\n", "s.yaml:3:1: a second document"},
     {"? [a]\n: 4\n", "s.yaml:1:3: a list as a key"},
-    {"ranks: 4\n  steps: 5\n", "s.yaml:1:8: a line end or control character in a value"},
+    {"ranks: 4\n  steps: 5\n", "s.yaml:2:8: this line continues the value in line 1"},
     {"collective: {kind: solo\n", "s.yaml:2:1: not YAML: did not find expected"},
     {"ranks: \"\xff\"\n", "s.yaml:1:9: not a text file: invalid leading UTF-8 octet; expected"},
     {"ranks: \"a\\0b\"\n", "s.yaml:1:8: a line end or control character"},

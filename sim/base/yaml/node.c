@@ -105,6 +105,7 @@ struct pcs_node *pcs_node_copy(struct pcs_document *document, const struct pcs_n
     }
     if (made) {
         made->plain = node->plain;
+        made->is_folded = node->is_folded;
         made->is_override = is_override;
     }
     return made;
@@ -223,6 +224,13 @@ bool pcs_node_is_null(const struct pcs_node *node)
            (!*node->text || strcmp(node->text, "~") == 0 || strcasecmp(node->text, "null") == 0);
 }
 
+const char *pcs_node_folding_hint(const struct pcs_node *node)
+{
+    return node->is_folded
+               ? " (the value continues on the next line; check the indentation and the commas)"
+               : "";
+}
+
 bool pcs_node_equals(const struct pcs_node *a, const struct pcs_node *b)
 {
     if (a->kind != b->kind || strcmp(a->text, b->text) != 0)
@@ -247,8 +255,9 @@ int pcs_node_expect(const struct pcs_node *node, enum pcs_node_kind kind, const 
 {
     if (node->kind == kind)
         return 0;
-    return pcs_error_at(error, node->place, "%s%s%s; expected %s", node->key ? node->key->text : "",
-                        node->key ? ": " : "", pcs_node_kind_name(node), what);
+    return pcs_error_at(error, node->place, "%s%s%s%s; expected %s",
+                        node->key ? node->key->text : "", node->key ? ": " : "",
+                        pcs_node_kind_name(node), pcs_node_folding_hint(node), what);
 }
 
 void pcs_yaml_print_quoted(const char *text, FILE *out)

@@ -20,7 +20,9 @@ struct reader {
     const char *text;
     yaml_parser_t parser;
     int documents_n;
-    int depth; /* in the text; a node's level is its depth in the finished tree */
+    int depth;                   /* in the text; a node's level is its depth in the finished tree */
+    const struct pcs_node *last; /* the node that was begun last, or NULL */
+    yaml_mark_t last_end;
     struct pcs_anchors anchors;
     struct pcs_error *error;
 };
@@ -52,6 +54,15 @@ static int report_syntax(const struct reader *reader)
         return pcs_error_in(reader->error, reader->source, "out of memory");
     if (parser->error == YAML_READER_ERROR)
         return report_bytes(reader);
+    if (reader->last && reader->last->is_folded &&
+        parser->problem_mark.line == reader->last_end.line)
+        return pcs_error_at(reader->error, place_of(reader, &parser->problem_mark),
+                            "this line continues the value in line %d, which gives %s; expected %s",
+                            reader->last->place.line, pcs_quote(reader->last->text).text,
+                            parser->context && strstr(parser->context, "flow")
+                                ? "a comma or a closing bracket between them"
+                                : "the keys of a mapping to have the same indentation, and a colon "
+                                  "and a blank after each");
     if (strstr(parser->problem, "cannot start any token"))
         return pcs_error_at(reader->error, place_of(reader, &parser->problem_mark),
                             "a tab or another character that cannot stand here; expected spaces, "
@@ -75,14 +86,16 @@ static const char *anchor_of(const yaml_event_t *event)
     }
 }
 
-/* A scalar begins at its anchor, which may be in the line above. Folded lines leave a blank. */
-static bool is_one_line(const yaml_event_t *scalar)
+static int check_one_line(const struct reader *reader, const yaml_event_t *scalar)
 {
     const char *text = (const char *)scalar->data.scalar.value;
 
-    return strlen(text) == scalar->data.scalar.length && pcs_text_is_line(text) &&
-           (scalar->end_mark.line == scalar->start_mark.line ||
-            (anchor_of(scalar) && !strchr(text, ' ')));
+    if (strlen(text) == scalar->data.scalar.length && pcs_text_is_line(text))
+        return 0;
+    return pcs_error_at(reader->error, place_of(reader, &scalar->start_mark),
+                        "a line end or control character in a value; expected one line%s",
+                        scalar->data.scalar.style == YAML_FOLDED_SCALAR_STYLE ? ", as >- gives it"
+                                                                              : "");
 }
 
 /* The node that an event begins; NULL if it begins none. */
@@ -115,13 +128,17 @@ static int begin_node(struct reader *reader, const yaml_event_t *event, struct p
     }
     if (tag)
         return pcs_error_at(reader->error, place, "a tag (!); expected a value without one");
-    if (kind == PCS_NODE_SCALAR && !is_one_line(event))
-        return pcs_error_at(reader->error, place,
-                            "a line end or control character in a value; expected one line");
+    if (kind == PCS_NODE_SCALAR && check_one_line(reader, event) < 0)
+        return -1;
     *node = pcs_node_create(reader->document, kind, place, text, strlen(text));
     if (!*node)
         return pcs_error_in(reader->error, reader->source, "out of memory");
     (*node)->plain = kind == PCS_NODE_SCALAR && event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
+    /* A scalar begins at its anchor, which may be in the line above. Folded lines leave a blank. */
+    (*node)->is_folded =
+        (*node)->plain && event->end_mark.line > event->start_mark.line && strchr(text, ' ');
+    reader->last = *node;
+    reader->last_end = event->end_mark;
     return 0;
 }
 

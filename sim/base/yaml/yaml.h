@@ -18,6 +18,7 @@ struct pcs_node {
     enum pcs_node_kind kind;
     struct pcs_place place;
     bool plain;                      /**< scalar without quotes: only these can be null */
+    bool is_folded;                  /**< a plain scalar that was joined from several lines */
     bool is_override;                /**< pcs_node_put() was told so */
     const struct pcs_node *replaced; /**< what the file had in place of this override; or NULL */
     struct pcs_node *key;            /**< scalar; in a mapping only */
@@ -94,6 +95,9 @@ bool pcs_node_equals(const struct pcs_node *a, const struct pcs_node *b);
 
 /** @return "a mapping", "a list", "a single value" or "no value" */
 const char *pcs_node_kind_name(const struct pcs_node *node);
+
+/** @return a remark for the refusal of a value that may have swallowed the next line, or "" */
+const char *pcs_node_folding_hint(const struct pcs_node *node);
 
 /** Check the kind of a node. @return 0, or -1 with @p error that says @p what was expected */
 int pcs_node_expect(const struct pcs_node *node, enum pcs_node_kind kind, const char *what,

@@ -134,6 +134,7 @@ static struct pcs_node **insert_entries(struct pcs_document *document,
             return NULL;
         }
         added->plain = entry->plain;
+        added->is_folded = entry->is_folded;
         added->key = entry->key;
         added->children = entry->children;
         added->next = *link;

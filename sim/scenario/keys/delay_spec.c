@@ -72,9 +72,10 @@ static int refuse(const struct reader *reader, const struct pcs_node *node, cons
 {
     const bool is_text = node->kind == PCS_NODE_SCALAR && !pcs_node_is_null(node);
 
-    return pcs_error_at(reader->error, node->place, "%s.%s: %s%s%s; expected %s", reader->path,
+    return pcs_error_at(reader->error, node->place, "%s.%s: %s%s%s%s; expected %s", reader->path,
                         reader->parameter->name, is_text ? pcs_quote(node->text).text : "",
-                        is_text ? ": " : "", wrong, expected(reader->parameter));
+                        is_text ? ": " : "", wrong, pcs_node_folding_hint(node),
+                        expected(reader->parameter));
 }
 
 /* ---- single values ------------------------------------------------------------------------ */

@@ -15,6 +15,7 @@
 #include "sim/scenario/keys/delay_spec.h"
 #include "sim/scenario/keys/key.h"
 #include "sim/scenario/keys/names.h"
+#include "sim/scenario/keys/truths.h"
 
 /* Say what is wrong with the value of a key. @return -1 */
 static int refuse(const struct pcs_key *key, const struct pcs_node *node, const char *wrong,
@@ -22,9 +23,9 @@ static int refuse(const struct pcs_key *key, const struct pcs_node *node, const 
 {
     const bool is_text = node->kind == PCS_NODE_SCALAR && !pcs_node_is_null(node);
 
-    return pcs_error_at(error, node->place, "%s: %s%s%s; expected %s", key->path,
+    return pcs_error_at(error, node->place, "%s: %s%s%s%s; expected %s", key->path,
                         is_text ? pcs_quote(node->text).text : "", is_text ? ": " : "", wrong,
-                        pcs_key_allowed(key).text);
+                        pcs_node_folding_hint(node), pcs_key_allowed(key).text);
 }
 
 /* ---- numbers and words -------------------------------------------------------------------- */
@@ -52,7 +53,8 @@ static uint64_t integer_in(const struct pcs_key *key, const void *field)
 static const char *read_number(const struct pcs_key *key, const char *text,
                                struct pcs_scenario *scenario)
 {
-    const struct pcs_name *word = key->names ? pcs_name_find(key->names, text) : NULL;
+    const struct pcs_name *word =
+        key->names ? pcs_name_find(key->names, pcs_truth_spelling(key, text)) : NULL;
     double *field = (double *)(void *)((char *)scenario + key->offset);
     double number = word ? word->value : 0;
     uint64_t integer = word ? (uint64_t)word->value : 0;

@@ -11,6 +11,7 @@
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/text/quantity.h"
 #include "sim/scenario/data_cache.h"
+#include "sim/scenario/keys/truths.h"
 #include "sim/scenario/sweep_file/sweep_range.h"
 
 #define REPEAT_MAX 1000000
@@ -280,7 +281,11 @@ int pcs_sweep_read_tree(struct pcs_sweep *sweep, const struct pcs_node *root,
 {
     const struct pcs_node *parts[PARTS] = {NULL};
 
-    if (find_parts(root, parts, error) < 0 || read_scenario(sweep, parts[SCENARIO], error) < 0 ||
+    if (find_parts(root, parts, error) < 0)
+        return -1;
+    for (int part = SCENARIO; part <= EXCLUDE; part++)
+        pcs_truths_respell(parts[part]);
+    if (read_scenario(sweep, parts[SCENARIO], error) < 0 ||
         (parts[SET] &&
          pcs_node_expect(parts[SET], PCS_NODE_MAPPING, "a mapping of keys to values", error) < 0) ||
         (parts[SLURM] &&

@@ -132,7 +132,7 @@ int pcs_recorded_job_read(struct pcs_import *import, const struct pcs_node *mani
     if (sites)
         return read_sites(import, sites);
     /* Earlier releases saw such collectives, but did not time them. */
-    if (others && others->kind == PCS_NODE_SCALAR && strcmp(others->text, "true") == 0)
+    if (others && others->kind == PCS_NODE_SCALAR && strcasecmp(others->text, "true") == 0)
         pcs_import_warn(
             import, "The training loop runs a collective of its own in every step. If that comes "
                     "before backward(), the recorded times include waiting and hide stragglers.");

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/base/csv/sheet/sheet.h"
+#include "sim/base/csv/sheet/default_header.h"
 #include "sim/base/text/array.h"
 
 /* Far above any model, and far below where sums or doubles end. */
@@ -127,6 +127,8 @@ static int read_tensors(struct pcs_sheet *sheet, struct pcs_layers *layers)
 
     if (sheet->columns_n == 0)
         return pcs_sheet_refuse_at(sheet, sheet->end_line, 1, "empty file, expected a header line");
+    if (pcs_sheet_starts_with_numbering(sheet))
+        layers->doubtful_line = pcs_sheet_line(sheet, 0);
     sheet->has_header &= sheet->rows > 0 || sheet->columns_n > 1;
     int rc = pcs_sheet_find_columns(sheet, columns, 3, 2, 1U << ELEMENTS, at);
     for (size_t row = 0; rc == 0 && row < sheet->rows; row++) {

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "sim/base/csv/sheet/sheet.h"
+#include "sim/base/csv/sheet/default_header.h"
 #include "sim/base/csv/unread_columns.h"
 #include "sim/base/text/array.h"
 
@@ -120,11 +120,10 @@ static bool is_column_of_values(const struct pcs_sheet *sheet)
 }
 
 /** @param at  the @p n columns that were read */
-static int warn_of_unread(const struct pcs_sheet *sheet, const int *at, int n,
-                          struct pcs_delay_table *table)
+static void warn_of_unread(const struct pcs_sheet *sheet, const int *at, int n,
+                           const struct pcs_delay_table *table, struct pcs_string *text)
 {
     struct pcs_unread_columns unread = {.n = 0};
-    struct pcs_string text = {0};
 
     for (int column = 0; sheet->has_header && column < sheet->columns_n; column++) {
         const char *name = sheet->columns[column].name;
@@ -135,13 +134,34 @@ static int warn_of_unread(const struct pcs_sheet *sheet, const int *at, int n,
             pcs_unread_columns_add(&unread, name);
     }
     if (unread.n == 0)
-        return 0;
-    pcs_string_add(&text, "%s: warning: ", sheet->file);
-    pcs_unread_columns_finish(&unread, &text);
-    pcs_string_add(&text, "%s the columns bin_lo,bin_hi,count.",
+        return;
+    pcs_string_add(text, "%s%s: warning: ", pcs_string_separator(text, "\n"), sheet->file);
+    pcs_unread_columns_finish(&unread, text);
+    pcs_string_add(text, "%s the columns bin_lo,bin_hi,count.",
                    table->bins ? "; a histogram has only"
                                : ", and all rows of the column value count equally. For weights, "
                                  "use a histogram with");
+}
+
+/* A real bin from 0 to 1 usually borders on the next, and is written like the other bins. */
+static bool first_row_stands_out(const struct pcs_sheet *sheet, const struct pcs_delay_table *table)
+{
+    if (!table->bins)
+        return pcs_sheet_first_stands_out(sheet, 0);
+    return pcs_sheet_number(sheet, 1, LO) > 1 || pcs_sheet_decimals(sheet, 1, LO) > 0 ||
+           sheet->columns[COUNT].fractions == sheet->rows - 1;
+}
+
+/** @param is_numbered  the first row may be a default header */
+static int keep_warnings(const struct pcs_sheet *sheet, const int *at, int n, bool is_numbered,
+                         struct pcs_delay_table *table)
+{
+    struct pcs_string text = {0};
+
+    if (is_numbered && first_row_stands_out(sheet, table))
+        pcs_string_add(&text, "%s:%d: warning: The first row, %s, " PCS_DEFAULT_HEADER_WARNING,
+                       sheet->file, pcs_sheet_line(sheet, 0), table->bins ? "0,1,2" : "0");
+    warn_of_unread(sheet, at, n, table, &text);
     if (text.failed) {
         pcs_string_fini(&text);
         return pcs_error_set(sheet->error, "%s: out of memory", sheet->file);
@@ -155,6 +175,7 @@ static int read_values(struct pcs_sheet *sheet, struct pcs_delay_table *table)
     static const char *const of_bins[] = {"bin_lo", "bin_hi", "count"}, *const of_values[] = {
                                                                             "value"};
     const bool is_column = is_column_of_values(sheet);
+    const bool is_numbered = pcs_sheet_starts_with_numbering(sheet);
     const int n = is_column ? 1 : 3;
     int at[3];
 
@@ -171,7 +192,7 @@ static int read_values(struct pcs_sheet *sheet, struct pcs_delay_table *table)
                                    "no values, expected some below the header");
     if (rc < 0 || (!is_column && finish_bins(sheet, table) < 0))
         return -1;
-    return warn_of_unread(sheet, at, n, table);
+    return keep_warnings(sheet, at, n, is_numbered, table);
 }
 
 int pcs_delay_table_read(FILE *in, const char *name, struct pcs_delay_table **table,

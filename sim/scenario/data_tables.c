@@ -5,7 +5,6 @@
 
 #include "sim/base/system/path.h"
 #include "sim/base/system/stream.h"
-#include "sim/base/text/memory_stream.h"
 #include "sim/scenario/schedule_file/schedule_file.h"
 #include "workloads/gradient_table.h"
 #include "workloads/import/import.h"
@@ -26,19 +25,19 @@ static void *read_values(const char *path, uint64_t option, struct pcs_error *er
     return rc == 0 ? table : NULL;
 }
 
-/** Give the table the warnings of its import, as lines. @return whether there was memory */
-static bool keep_warnings(struct pcs_delay_table *table, const char *name, char *const *warnings)
+/** Give the table the doubts of its import, as lines. @return whether there was memory */
+static bool keep_warnings(const struct pcs_import_result *result, const char *name)
 {
-    size_t size;
+    struct pcs_string text = {0};
 
-    if (!warnings || !*warnings)
-        return true;
-    FILE *out = pcs_memory_stream_open(&table->warnings, &size);
-    if (!out)
-        return false;
-    for (; *warnings; warnings++)
-        fprintf(out, "%s: warning: %s%s", name, *warnings, warnings[1] ? "\n" : "");
-    return fclose(out) == 0;
+    for (char *const *warning = result->warnings; *warning; warning++)
+        pcs_string_add(&text, "%s%s: warning: %s", pcs_string_separator(&text, "\n"), name,
+                       *warning);
+    if (result->assumed_wait.length > 0)
+        pcs_string_add(&text, "%s%s: note: %s", pcs_string_separator(&text, "\n"), name,
+                       pcs_string_text(&result->assumed_wait));
+    result->table->warnings = text.bytes;
+    return !text.failed;
 }
 
 static void *read_trace(const char *path, uint64_t are_delays, struct pcs_error *error)
@@ -55,7 +54,7 @@ static void *read_trace(const char *path, uint64_t are_delays, struct pcs_error 
                       "%s: %u step%s not there for all ranks, expected each step of each rank, as "
                       "`pcollsim workload import` writes them",
                       path, result.left_out, result.left_out == 1 ? " is" : "s are");
-    } else if (!keep_warnings(result.table, path, result.warnings)) {
+    } else if (!keep_warnings(&result, path)) {
         pcs_error_set(error, "%s: out of memory", path);
     } else {
         table = result.table;

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/csv/sheet/default_header.h"
 #include "sim/scenario/compat/scenario_keys.h"
 #include "sim/scenario/data_tables.h"
 #include "sim/scenario/drawn_nodes.h"
@@ -51,6 +52,16 @@ static int add_line(char **lines, const char *line)
 int pcs_scenario_tell(struct pcs_scenario *scenario, const char *line)
 {
     return add_line(&scenario->left_out, line);
+}
+
+int pcs_scenario_tell_all(struct pcs_scenario *scenario, struct pcs_words *notes,
+                          struct pcs_error *error)
+{
+    int rc = notes->failed ? -1 : 0;
+    for (int i = 0; rc == 0 && i < notes->items_n; i++)
+        rc = pcs_scenario_tell(scenario, notes->items[i]);
+    pcs_words_fini(notes);
+    return rc < 0 ? pcs_error_set(error, "out of memory") : 0;
 }
 
 static int tell_of_data(struct pcs_scenario *scenario, const char *line)
@@ -184,11 +195,7 @@ static int note_delay_models(struct pcs_scenario *s, struct pcs_error *error)
 
     pcs_scenario_note_selections(s, pcs_gradients_per_rank(s), &notes);
     pcs_scenario_note_skipped_times(s, &notes);
-    int rc = notes.failed ? -1 : 0;
-    for (int i = 0; rc == 0 && i < notes.items_n; i++)
-        rc = pcs_scenario_tell(s, notes.items[i]);
-    pcs_words_fini(&notes);
-    return rc < 0 ? pcs_error_set(error, "out of memory") : 0;
+    return pcs_scenario_tell_all(s, &notes, error);
 }
 
 /* Name the keys that a file lacks if release 0.1.0 would have given it another result. */
@@ -217,10 +224,16 @@ static int note_changed_defaults(struct pcs_scenario *s, const struct pcs_source
     return pcs_scenario_tell(s, error->text) < 0 ? pcs_error_set(error, "out of memory") : 0;
 }
 
-static int note_layer_totals(struct pcs_scenario *s, struct pcs_error *error)
+static int note_layer_rows(struct pcs_scenario *s, struct pcs_error *error)
 {
     const struct pcs_layers *layers = s->collective.table;
 
+    if (layers && layers->doubtful_line > 0) {
+        pcs_error_set(error, "%s:%d: warning: The first row, 0,1, " PCS_DEFAULT_HEADER_WARNING,
+                      s->collective.layers, layers->doubtful_line);
+        if (tell_of_data(s, error->text) < 0)
+            return pcs_error_set(error, "out of memory");
+    }
     if (!layers || layers->total_line == 0)
         return 0;
     pcs_error_set(error, "%s:%d: note: the row of totals is left out", s->collective.layers,
@@ -275,7 +288,7 @@ static int read_keys(struct pcs_document *document, struct pcs_node *root,
     }
     if (pcs_scenario_complete(scenario, root, error) < 0 ||
         check_keys(root, context, scenario, error) < 0 || read_schedule_file(scenario, error) < 0 ||
-        read_gradient_file(scenario, root, error) < 0 || note_layer_totals(scenario, error) < 0 ||
+        read_gradient_file(scenario, root, error) < 0 || note_layer_rows(scenario, error) < 0 ||
         pcs_drawn_nodes_find(scenario, error) < 0 || note_delay_models(scenario, error) < 0 ||
         note_changed_defaults(scenario, root->place.source, &defaults, error) < 0)
         return -1;

@@ -54,6 +54,10 @@ struct pcs_load_context {
 /** Add a line to the notices of a scenario. @return 0, or -1 when out of memory */
 int pcs_scenario_tell(struct pcs_scenario *scenario, const char *line);
 
+/** The same for all @p notes, which are released. @return 0, or -1 with @p error */
+int pcs_scenario_tell_all(struct pcs_scenario *scenario, struct pcs_words *notes,
+                          struct pcs_error *error);
+
 /** Load the scenario whose tree is @p root, in @p document; the tree is changed. As
  *  pcs_scenario_load() */
 int pcs_scenario_load_tree(struct pcs_document *document, struct pcs_node *root,

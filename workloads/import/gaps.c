@@ -136,5 +136,10 @@ void pcs_import_report_gaps(struct pcs_import *import, const int *ranks, const i
 {
     if (!import->options->only_ranks)
         report_ranks(import, ranks);
+    if (!import->options->is_measured && import->ranks.n == 1 && import->result->job_ranks > 1)
+        pcs_import_warn(import,
+                        "The file has the times of only one of the job's %d ranks, so a straggler "
+                        "among the others cannot be seen.",
+                        import->result->job_ranks);
     report_steps(import, steps);
 }

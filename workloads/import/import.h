@@ -28,8 +28,8 @@ struct pcs_import_options {
     int unit;           /**< logs: times whose name has no unit are in 10^unit seconds */
     char decimal;       /**< logs: the decimal mark; 0: found from the numbers */
     bool times_are_own; /**< logs: they hold no waiting, also when they look as if */
-    /** The times were measured, and the user can give options. Otherwise they may be made up: they
-     * are not tested for waiting, and unnamed columns are always rank, step and seconds. */
+    /** The times were measured, and the user can give options. Otherwise they may be made up: a
+     * doubt is only a warning, and unnamed columns are always rank, step and seconds. */
     bool is_measured;
     /** Advice will rest on the times. A column of averages, and a number such as 1,328, then need
      * an option; otherwise they are read with a warning. */

@@ -95,6 +95,7 @@ struct pcs_import {
     double *collective_s, *synchronized;
     double *replica_waits_s; /**< likewise: the part of `seconds` spent waiting inside a replica */
     bool shows_waiting;      /**< other columns of a log show that these times include waiting */
+    bool has_plain_times;    /**< the columns are like rank,step,seconds, perhaps without names */
     enum pcs_subtraction subtraction;
     /** A sentence on what other columns show if the times hold waiting; or "". */
     struct pcs_string clue;

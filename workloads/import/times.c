@@ -312,8 +312,21 @@ static bool has_late_timer(struct pcs_import *import, const int *ranks)
     return result->suspect.length > 0;
 }
 
-/* Test the result's table, which has these ranks. A scenario's trace may be made up with equal
- * ranks, so it only gets a warning, and only if it points to a straggler. */
+/* A trace in the documented form is taken to be made up if it has no two ranks that differ. */
+static bool is_equal_on_purpose(const struct pcs_import *import)
+{
+    const struct pcs_delay_table *table = import->result->table;
+
+    if (import->options->is_measured || !import->has_plain_times)
+        return false;
+    for (size_t i = table->steps; i < (size_t)table->ranks * table->steps; i++) {
+        if (table->values[i] != table->values[i - table->steps])
+            return false;
+    }
+    return true;
+}
+
+/* Test the result's table, which has these ranks. A scenario's trace only gets a warning. */
 static void test_for_waiting(struct pcs_import *import, const int *ranks)
 {
     const struct pcs_import_options *options = import->options;
@@ -323,7 +336,8 @@ static void test_for_waiting(struct pcs_import *import, const int *ranks)
         result->table->steps == 0 || import->subtraction == PCS_WAITING_SUBTRACTED)
         return;
     if (!has_late_timer(import, ranks) && !import->shows_waiting &&
-        !(options->is_measured && pcs_trace_holds_waiting(result->table, &import->lacks_memory)))
+        (is_equal_on_purpose(import) ||
+         !pcs_trace_holds_waiting(result->table, &import->lacks_memory)))
         return;
     if (import->clue.length > 0)
         pcs_string_set(&result->suspect, "%s", pcs_string_text(&import->clue));
@@ -332,9 +346,13 @@ static void test_for_waiting(struct pcs_import *import, const int *ranks)
                                 "timer covers only the transfer, the times hide stragglers.");
     else if (options->is_measured)
         result->holds_waiting = true;
-    else if (result->suspect.length > 0)
+    else if (result->table->ranks == 1)
+        pcs_import_warn(import, "The times of one rank cannot show whether they include the wait "
+                                "for the slowest rank. If they do, they hide the stragglers.");
+    else
         pcs_import_warn(import, "The times seem to include the wait for the slowest rank. %s",
-                        pcs_string_text(&result->suspect));
+                        result->suspect.length > 0 ? pcs_string_text(&result->suspect)
+                                                   : "If they do, they hide the stragglers.");
 }
 
 static int arrange(struct pcs_import *import, int *ranks, const int *steps)

@@ -19,6 +19,7 @@
 #include "sim/cli/workload/workload_output.h"
 #include "sim/scenario/keys/delay_selection.h"
 #include "sim/scenario/keys/delay_spec.h"
+#include "sim/scenario/trace_use.h"
 #include "workloads/distributions/exact/marginal.h"
 #include "workloads/table.h"
 
@@ -195,7 +196,10 @@ static bool tell_limits(const char *path, const struct pcs_sample *sample)
 {
     const double memory_steps = pcs_delay_memory_steps(sample->spec);
     struct pcs_words notes = {.items = NULL};
+    struct pcs_trace_use use = {.parts = NULL};
 
+    pcs_trace_use_add_model(&use, sample->spec, sample->ranks, (uint32_t)sample->steps);
+    pcs_trace_use_finish(&use, &notes);
     pcs_delay_note_selections(path, sample->spec, sample->ranks, (uint32_t)sample->steps, &notes);
     for (int i = 0; i < notes.items_n; i++)
         fprintf(stderr, "%s\n", notes.items[i]);

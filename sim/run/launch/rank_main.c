@@ -38,6 +38,7 @@
 #include "sim/run/results/result_folder.h"
 #include "sim/scenario/network/network_notes.h"
 #include "sim/scenario/sweep_file/sweep.h"
+#include "sim/scenario/trace_use.h"
 
 #define OVERRIDES_MAX 64
 
@@ -185,9 +186,11 @@ static int read_scenario(void *context, struct pcs_error *error)
     const struct loading *loading = context;
     bool is_sweep;
 
-    return pcs_sweep_load_base(loading->path, loading->arguments->overrides,
-                               loading->arguments->overrides_n, loading->scenario, &is_sweep,
-                               error);
+    if (pcs_sweep_load_base(loading->path, loading->arguments->overrides,
+                            loading->arguments->overrides_n, loading->scenario, &is_sweep,
+                            error) < 0)
+        return -1;
+    return pcs_trace_use_tell(loading->scenario, error);
 }
 
 /* Presets, and scenarios that are given by name, are installed beside this program. */

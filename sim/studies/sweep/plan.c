@@ -11,6 +11,7 @@
 #include "sim/run/estimate/cost.h"
 #include "sim/run/launch/options_refusal.h"
 #include "sim/run/launch/smpirun.h"
+#include "sim/scenario/trace_use.h"
 #include "sim/studies/sweep/clusters.h"
 #include "sim/studies/sweep/launcher_file.h"
 #include "sim/studies/sweep/policy_runs.h"
@@ -35,6 +36,21 @@ static void tell_once(char *lines, struct pcs_words *told, const struct pcs_noti
             pcs_words_add(told, "%s", line);
         }
     }
+}
+
+/** Release @p traces, and send their notes if @p status is good. @return the new status */
+static enum pcs_status finish_traces(struct pcs_trace_use *traces, enum pcs_status status,
+                                     const struct pcs_notices *notices, struct pcs_error *error)
+{
+    struct pcs_words notes = {.items = NULL};
+
+    pcs_trace_use_finish(traces, &notes);
+    if (status == PCS_OK && notes.failed)
+        status = PCS_FAIL(error, "out of memory");
+    for (int i = 0; status == PCS_OK && i < notes.items_n; i++)
+        pcs_notify_verbatim(notices, "%s", notes.items[i]);
+    pcs_words_fini(&notes);
+    return status;
 }
 
 struct pcs_planned_run *pcs_plan_find(const struct pcs_plan *plan, const char *id)
@@ -242,7 +258,8 @@ int pcs_plan_scenario(const struct pcs_plan *plan, const struct pcs_planned_run 
 static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
                                  const struct pcs_sweep_request *request, struct pcs_words *told,
                                  struct pcs_dictionary *platform_files,
-                                 struct pcs_network_notes *notes, struct pcs_error *error)
+                                 struct pcs_trace_use *traces, struct pcs_network_notes *notes,
+                                 struct pcs_error *error)
 {
     const uint64_t index = *next;
     struct pcs_scenario scenario;
@@ -265,6 +282,7 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
     }
     plan->writes_folders |= scenario.has_messages;
     plan->has_policy |= scenario.collective.policy != NULL;
+    pcs_trace_use_add(traces, &scenario);
     tell_once(scenario.left_out, told, &request->notices);
     struct pcs_planned_run model = {.data = pcs_data_digest(&scenario),
                                     .machine = machine ? *machine : usual,
@@ -342,6 +360,7 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
     const uint64_t count = sweep->count;
     struct pcs_words told = {0};
     struct pcs_dictionary platform_files = {0};
+    struct pcs_trace_use traces = {.parts = NULL};
     struct pcs_network_notes notes = {.presets = NULL};
     enum pcs_status status = PCS_OK;
 
@@ -367,7 +386,8 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
         if (pcs_sweep_is_excluded(sweep, index))
             index += sweep->repeat;
         else
-            status = add_seeds(plan, &index, request, &told, &platform_files, &notes, error);
+            status =
+                add_seeds(plan, &index, request, &told, &platform_files, &traces, &notes, error);
     }
     plan->has_valid = plan->runs_n > 0 || (plan->has_refused && has_later_valid(plan, request));
     if (status == PCS_OK &&
@@ -378,6 +398,7 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
     if (status == PCS_OK)
         pcs_network_notes_send(&notes, &request->notices);
     pcs_network_notes_fini(&notes);
+    status = finish_traces(&traces, status, &request->notices, error);
     pcs_dictionary_fini(&platform_files);
     pcs_words_fini(&told);
     if (status == PCS_OK && plan->runs_n == 0)

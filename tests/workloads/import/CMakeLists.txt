@@ -13,3 +13,4 @@ pcs_add_python_test(random_forms.py PARTS import LONG SANITIZED_LONG TIMEOUT 200
 pcs_add_script_test(earlier_readings.sh PARTS import SANITIZED INTEGRATION)
 
 pcs_add_script_test(import.sh PARTS import SANITIZED)
+pcs_add_python_test(in_scenarios.py PARTS import workloads scenario SANITIZED_LONG)

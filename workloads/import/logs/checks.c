@@ -15,6 +15,8 @@
 /* A number that may be no time must not make up more of the own time than this on every rank. */
 #define DOUBTFUL_SHARE_MAX 0.2
 
+#define READ_AS_DURATIONS                                                                          \
+    "and is read as durations. If it is a clock, replace its values by their differences."
 #define EMPTY_METRIC "%s is empty in most steps, which can mean zero or not measured; fill it in"
 
 /* A number that was cut has fewer decimals than all others, or is far smaller. */
@@ -36,16 +38,29 @@ static bool looks_cut(const struct pcs_sheet *sheet, int column)
     return !isnan(value) && (is_shorter || is_smaller);
 }
 
+/* A scenario keeps such a row, because its trace may have been typed. */
+static void check_last_number(struct pcs_import *import, struct pcs_sheet *sheet, int column)
+{
+    if (!looks_cut(sheet, column))
+        return;
+    if (import->options->is_measured)
+        sheet->cut_line = pcs_sheet_line(sheet, --sheet->rows);
+    else if (!import->options->are_delays || pcs_sheet_number(sheet, sheet->rows - 1, column) > 0)
+        pcs_import_warn(import,
+                        "The last number (line %d) looks cut off, but is used. If it is complete, "
+                        "end the file with a newline.",
+                        pcs_sheet_line(sheet, sheet->rows - 1));
+}
+
 void pcs_log_check_end(struct pcs_logs *logs, struct pcs_log *log)
 {
     struct pcs_sheet *sheet = log->sheet;
     const struct pcs_log_series *last = &log->series[log->series_n - 1];
 
-    if (sheet->is_unterminated && logs->import->options->is_measured &&
-        sheet->rows >= PATTERN_MIN && last->metric >= 0 && last->column == sheet->columns_n - 1 &&
-        looks_cut(sheet, last->column) &&
+    if (sheet->is_unterminated && sheet->rows >= PATTERN_MIN && last->metric >= 0 &&
+        last->column == sheet->columns_n - 1 &&
         logs->metrics[last->metric].name.role != PCS_LOG_COMMUNICATION)
-        sheet->cut_line = pcs_sheet_line(sheet, --sheet->rows);
+        check_last_number(logs->import, sheet, last->column);
     if (sheet->cut_line > 0 && logs->cut_n++ == 0)
         pcs_import_warn(
             logs->import,
@@ -58,7 +73,7 @@ void pcs_log_check_end(struct pcs_logs *logs, struct pcs_log *log)
 
 /* A clock or a counter rises in almost every step; it may be reset in each epoch. Made-up times may
  * rise too, but only slowly. */
-static bool is_clock(const struct pcs_logs *logs, struct pcs_sum sum)
+static bool rises_like_clock(const struct pcs_logs *logs, struct pcs_sum sum, bool may_be_made_up)
 {
     const struct pcs_import *import = logs->import;
     const int *order = logs->step_order;
@@ -81,7 +96,7 @@ static bool is_clock(const struct pcs_logs *logs, struct pcs_sum sum)
         }
         triples &= previous >= 3 * first;
     }
-    if (!import->options->is_measured || import->options->times_are_own)
+    if (may_be_made_up)
         return import->steps.n >= PATTERN_MIN && rises == pairs && (triples || lowest >= DATE_S);
     if (lowest >= DATE_S || (import->steps.n >= 4 && rises == pairs && triples))
         return true;
@@ -90,6 +105,24 @@ static bool is_clock(const struct pcs_logs *logs, struct pcs_sum sum)
     return falls == 0 ? 5 * rises > pairs
                       : rises > 8 * falls && rises + falls == pairs &&
                             pcs_sum_describe(logs, sum).mean > 3 * lowest;
+}
+
+static bool is_clock(const struct pcs_logs *logs, struct pcs_sum sum)
+{
+    const struct pcs_import_options *options = logs->import->options;
+
+    return rises_like_clock(logs, sum, !options->is_measured || options->times_are_own);
+}
+
+/* A scenario uses columns that would be set aside in a measured log. */
+static void warn_of_possible_clocks(struct pcs_logs *logs)
+{
+    for (int i = -1; (i = pcs_next_metric(logs->own.plus | logs->own.minus, i)) >= 0;) {
+        const struct pcs_sum column = pcs_sum_of(pcs_bit(i));
+        if (rises_like_clock(logs, column, false) && !is_clock(logs, column))
+            pcs_import_warn(logs->import, "%s keeps growing, " READ_AS_DURATIONS,
+                            pcs_sum_format(logs, column));
+    }
 }
 
 /* Files of different ranks may name the same time differently. */
@@ -136,9 +169,7 @@ static bool keeps_growing_times(struct pcs_logs *logs, struct pcs_sum growing)
         pcs_logs_cover_step(logs, logs->active & ~growing.plus) ||
         pcs_sum_describe(logs, growing).lowest >= DATE_S)
         return false;
-    pcs_import_warn(logs->import,
-                    "%s grows in every step, and is read as durations. If it is a clock, replace "
-                    "its values by their differences.",
+    pcs_import_warn(logs->import, "%s grows in every step, " READ_AS_DURATIONS,
                     pcs_sum_format(logs, growing));
     return true;
 }
@@ -342,6 +373,8 @@ int pcs_logs_check_own_time(struct pcs_logs *logs)
     if (check_sparse_metrics(logs) < 0 || check_units(logs) < 0 || check_bare_words(logs) < 0)
         return -1;
     check_names(logs);
+    if (!logs->import->options->is_measured)
+        warn_of_possible_clocks(logs);
     return pcs_logs_check_reading(logs);
 }
 

@@ -149,6 +149,9 @@ static int interpret(struct pcs_logs *logs, struct pcs_sheet *sheets)
         pcs_logs_check_metrics(logs) < 0 ||
         (!options->column && pcs_logs_find_own_time(logs) < 0) || pcs_logs_check_own_time(logs) < 0)
         return -1;
+    logs->import->has_plain_times =
+        logs->metrics_n == 1 && logs->logs[0].keys[PCS_LOG_RANK] >= 0 &&
+        (logs->logs[0].is_unnamed || strcmp(logs->metrics[0].title, "seconds") == 0);
     pcs_logs_report(logs);
     pcs_logs_warn_of_unread(logs);
     return pcs_logs_take_own_time(logs);

@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "sim/base/csv/sheet/default_header.h"
 #include "workloads/import/logs/logs.h"
 
 #define COLUMNS_MAX 3
@@ -110,26 +111,48 @@ static bool is_usual_job_size(int n)
     return n <= 16 || (n & (n - 1)) == 0;
 }
 
+/* pandas' stack() writes the header ",,0", and then the keys in the order of the frame's axes. */
+static bool is_stacked(const struct pcs_sheet *sheet)
+{
+    return sheet->columns_n == COLUMNS_MAX && pcs_sheet_code(sheet, 0, 0) == 0 &&
+           pcs_sheet_code(sheet, 0, 1) == 0 && pcs_sheet_number(sheet, 0, 2) == 0;
+}
+
+static void warn_of_order(struct pcs_logs *logs, const struct pcs_log *log, int ranks, int steps)
+{
+    const bool has_options = logs->import->options->is_measured;
+    const char *plural = steps == 1 ? "" : "s";
+
+    pcs_import_warn(logs->import,
+                    "The columns have no names and are read as %d ranks with %d step%s. For %d "
+                    "rank%s with %d steps%s, give %s%s.",
+                    ranks, steps, plural, steps, plural, ranks,
+                    ranks == steps ? " in the other order" : "",
+                    has_options ? "--rank-column " : "them the header step,rank,seconds",
+                    has_options ? log->sheet->columns[log->keys[PCS_LOG_STEP]].name : "");
+}
+
 static int assign_two_keys(struct pcs_logs *logs, struct pcs_log *log, int first, int second)
 {
     const struct pcs_sheet *sheet = log->sheet;
     const int a = pcs_log_survey(sheet, first).distinct, b = pcs_log_survey(sheet, second).distinct;
-    const bool is_swapped = sheet->columns[second].numbers == 0 || (b == 1 && a > 1 && logs->n > 1);
+    const bool is_measured = logs->import->options->is_measured;
+    const bool is_swapped =
+        is_measured && (sheet->columns[second].numbers == 0 || (b == 1 && a > 1 && logs->n > 1));
+    const bool may_be_swapped =
+        a > 8 && (a > b || (is_stacked(sheet) && (a == b || is_usual_job_size(b))));
 
     log->keys[PCS_LOG_RANK] = is_swapped ? second : first;
     log->keys[PCS_LOG_STEP] = is_swapped ? first : second;
-    if (is_swapped || sheet->columns[first].numbers == 0 || a <= b || a <= 8)
+    if (is_swapped || sheet->columns[first].numbers == 0 || !may_be_swapped)
         return 0;
-    if (is_usual_job_size(b) || a % 8 != 0)
+    if (is_measured && a > b && (is_usual_job_size(b) || a % 8 != 0))
         return pcs_sheet_refuse_header(
             sheet,
             "the columns have no names, and can mean %d ranks with %d steps (--rank-column %s) or "
             "%d ranks with %d steps (--rank-column %s)",
             a, b, sheet->columns[first].name, b, a, sheet->columns[second].name);
-    pcs_import_warn(logs->import,
-                    "The columns have no names and are read as %d ranks with %d steps. For %d "
-                    "ranks with %d steps, give --rank-column %s.",
-                    a, b, b, a, sheet->columns[second].name);
+    warn_of_order(logs, log, a, b);
     return 0;
 }
 
@@ -179,15 +202,20 @@ int pcs_log_assign_unnamed(struct pcs_logs *logs, struct pcs_log *log)
                             "The columns have no names, and the whole numbers of the last are read "
                             "as the times. For another order, import the log with --rank-column, "
                             "--step-column and --column.");
+        else if (!options->is_measured && n > 1 && find_time(sheet, columns, n) != time)
+            pcs_import_warn(
+                logs->import,
+                "The columns have no names, and the last is read as the times, although "
+                "another may hold them. Give them a header, with names such as rank, "
+                "step and seconds.");
         memmove(columns + time, columns + time + 1, (size_t)(--n - time) * sizeof *columns);
     }
     if (n > 2 - (log->keys[PCS_LOG_RANK] >= 0) - (log->keys[PCS_LOG_STEP] >= 0))
         return refuse_without_names(log);
-    if (n == 2 && !options->is_measured) {
-        log->keys[PCS_LOG_RANK] = columns[0];
-        log->keys[PCS_LOG_STEP] = columns[1];
-        return 0;
-    }
+    if (log == logs->logs && pcs_sheet_starts_with_numbering(sheet) &&
+        pcs_sheet_first_stands_out(sheet, log->time_column))
+        pcs_import_warn(logs->import, "Line %d of %s " PCS_DEFAULT_HEADER_WARNING,
+                        pcs_sheet_line(sheet, 0), sheet->file);
     if (n == 2)
         return assign_two_keys(logs, log, columns[0], columns[1]);
     return n == 1 ? assign_one_key(log, columns[0]) : 0;

@@ -1,11 +1,12 @@
 /*
- * Where a comparison departs from a sweep of the same scenario: it reads the files of one seed, and
- * it has no warm-up.
+ * Where a comparison departs from a sweep of the same scenario: it reads the files of one seed, it
+ * chooses the number of steps, and it has no warm-up.
  */
 #include <inttypes.h>
 
 #include "analysis/results/yaml_keys.h"
 #include "sim/base/version/stored_format.h"
+#include "sim/scenario/trace_use.h"
 #include "sim/studies/compare/comparison.h"
 
 static void warn_of_seed_files(struct pcs_comparison *c)
@@ -21,6 +22,19 @@ static void warn_of_seed_files(struct pcs_comparison *c)
                       " were read, so neither the gain nor its interval covers the others. "
                       "`pcollsim sweep` with `repeat` reads those of each seed.",
                       files->seed);
+}
+
+static void warn_of_unused_times(struct pcs_comparison *c)
+{
+    struct pcs_trace_use use = {.parts = NULL};
+
+    if (!pcs_compare_is_measured(&c->job))
+        pcs_trace_use_add_steps(&use, &c->job.source, c->first.log.steps);
+    else if (!c->job.request->measured)
+        pcs_trace_use_add_model(&use, &c->job.source.compute,
+                                c->job.replicas * pcs_job_layout_members(&c->job.layout),
+                                c->job.measured.steps);
+    pcs_trace_use_finish(&use, &c->warnings);
 }
 
 /* The job was loaded without this key, so an invalid value is no error here.
@@ -62,6 +76,7 @@ int pcs_compare_explain_scenario(struct pcs_comparison *c)
     if (c->job.rules[0].scenario.override_warning)
         pcs_words_add(&c->warnings, "%s.", c->job.rules[0].scenario.override_warning);
     warn_of_seed_files(c);
+    warn_of_unused_times(c);
     warn_of_warmup(c, warmup);
     return 0;
 }

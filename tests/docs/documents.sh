@@ -46,6 +46,8 @@ for document; do
     blocks check "$PCS_SOURCE/$document" "$name.printed" || fail "$document shows another output"
     ! grep 'note: .*release 0\.1\.0' out || fail "$document: a scenario does not state its format"
     ! grep 'of the trace are used\|default header of pandas' out || fail "$document: a table is cut or misread"
+    ! grep 'costs\..* no effect on this job\|single bucket; set\|gradients.support to\|written out' out ||
+        fail "$document: a setting is idle"
     case $name in README | first-experiment | own-program | smpirun)
         ! grep 'Caveat\|warning:\|no effect on this job' out || fail "$document: an example misleads" ;;
     esac

@@ -42,6 +42,7 @@ sed '/^## All keys$/q' "$page" > page.md
     /^      allowed: / { sub(/^ *allowed: /, ""); allowed = $0; next }
     /^      default: / { sub(/^ *default: /, ""); standard = $0; next }
     /^      only with: / { sub(/^ *only with: /, ""); only = $0; next }
+    /^      paid by: / { next }
     /^      / { sub(/^ */, ""); meaning = $0 }
     END { row() }' >> page.md
 if [ "${PCS_UPDATE_GOLDEN:-0}" = 1 ]; then

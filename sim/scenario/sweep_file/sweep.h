@@ -67,6 +67,10 @@ void pcs_sweep_find_origin(struct pcs_sweep *sweep, const char *other_evidence);
 int pcs_sweep_load_base(const char *path, const char *const *overrides, int overrides_n,
                         struct pcs_scenario *scenario, bool *is_sweep, struct pcs_error *error);
 
+/** Blocks. @return 0 if the scenario's file still has the keys that were read; or -1 with @p error
+ */
+int pcs_sweep_check_unedited(const struct pcs_sweep *sweep, struct pcs_error *error);
+
 /** @return whether combination @p index is excluded */
 bool pcs_sweep_is_excluded(const struct pcs_sweep *sweep, uint64_t index);
 

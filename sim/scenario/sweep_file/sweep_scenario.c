@@ -197,6 +197,20 @@ int pcs_sweep_scenario(const struct pcs_sweep *sweep, uint64_t index, struct pcs
     return pcs_sweep_later_scenario(sweep, index, 0, scenario, error);
 }
 
+int pcs_sweep_check_unedited(const struct pcs_sweep *sweep, struct pcs_error *error)
+{
+    struct pcs_document document = {NULL};
+
+    if (!sweep->path)
+        return 0;
+    const struct pcs_node *now = pcs_document_read(&document, sweep->path, error);
+    int rc = now ? 0 : -1;
+    if (now && !pcs_node_equals(now, sweep->base.file))
+        rc = pcs_error_in(error, now->place.source, "the file was edited");
+    pcs_document_fini(&document);
+    return rc;
+}
+
 /* The file is read only once, because it may be a pipe. */
 int pcs_sweep_load_base(const char *path, const char *const *overrides, int overrides_n,
                         struct pcs_scenario *scenario, bool *is_sweep, struct pcs_error *error)

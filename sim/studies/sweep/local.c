@@ -120,7 +120,8 @@ static void do_run(void *context, size_t i, const atomic_bool *stop)
 
     if (work->rows.error || work->has_changed_input)
         return;
-    if (pcs_plan_scenario(work->plan, run, &scenario, &error) < 0) {
+    if (pcs_sweep_check_unedited(work->plan->sweep, &error) < 0 ||
+        pcs_plan_scenario(work->plan, run, &scenario, &error) < 0) {
         pcs_notify_verbatim(&work->request->notices, "%s", error.text);
         work->has_changed_input = true;
         return;

@@ -11,9 +11,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "analysis/results/result_names.h"
 #include "sim/base/text/error.h"
 #include "sim/base/version/installed.h"
 #include "sim/scenario/keys/nearest.h"
+#include "sim/studies/sweep/stored_sweep.h"
+#include "sim/studies/sweep/unfinished.h"
 
 #define EXTENSION ".yaml"
 
@@ -82,22 +85,63 @@ static char *copy_path(const char *path)
     return copy;
 }
 
+bool pcs_operand_is_directory(const char *operand)
+{
+    struct stat status;
+
+    return stat(operand, &status) == 0 && S_ISDIR(status.st_mode);
+}
+
+bool pcs_operand_is_result_folder(const char *operand)
+{
+    return pcs_path_has(operand, PCS_SCENARIO_YAML) && pcs_path_has(operand, PCS_MANIFEST_YAML);
+}
+
+static const char *advise_on_directory(const char *directory, bool wants_sweep)
+{
+    if (pcs_path_has(directory, PCS_SWEEP_YAML) || pcs_path_has(directory, "results.csv") ||
+        pcs_sweep_is_unfinished(directory))
+        return wants_sweep ? "run the original command, `pcollsim sweep FILE -o DIR`, once more: "
+                             "it keeps the finished runs and stores that file"
+                           : "it is a sweep folder, which `pcollsim sweep` takes";
+    if (pcs_operand_is_result_folder(directory))
+        return "it is a result folder, which `pcollsim run` and the key `scenario` of a sweep take";
+    return wants_sweep ? "expected a sweep file or a sweep folder"
+                       : "expected a scenario file or a result folder";
+}
+
+char *pcs_stored_input_file(const char *folder, const char *operand)
+{
+    const bool wants_sweep = strcmp(folder, PCS_SWEEPS) == 0;
+    const char *name = wants_sweep ? PCS_SWEEP_YAML : PCS_SCENARIO_YAML;
+    const struct pcs_file_path path =
+        pcs_path("%s%s%s", operand, operand[strlen(operand) - 1] == '/' ? "" : "/", name);
+
+    if (access(path.text, F_OK) == 0 || errno != ENOENT) /* Its reader reports other errors. */
+        return copy_path(path.text);
+    fprintf(stderr, "%s: this directory has no %s; %s\n", operand, name,
+            advise_on_directory(operand, wants_sweep));
+    return NULL;
+}
+
 char *pcs_input_file(const char *folder, const char *operand)
 {
-    const size_t length = strlen(operand);
     const bool is_name =
-        operand[strspn(operand, "abcdefghijklmnopqrstuvwxyz0123456789-")] == '\0' && length > 0;
-    struct stat status;
+        *operand && operand[strspn(operand, "abcdefghijklmnopqrstuvwxyz0123456789-")] == '\0';
+    const bool is_directory = pcs_operand_is_directory(operand);
     char *path = NULL;
     glob_t found;
 
-    /* A folder of this name is the result of an earlier run. */
-    if (!is_name || (stat(operand, &status) == 0 && !S_ISDIR(status.st_mode)))
+    if (!is_directory && (!is_name || access(operand, F_OK) == 0))
         return copy_path(operand);
+    if (!is_name)
+        return pcs_stored_input_file(folder, operand);
     if (pcs_shipped_files(folder, operand, &found) < 0)
         return NULL;
     if (found.gl_pathc == 1)
         path = copy_path(found.gl_pathv[0]);
+    else if (is_directory)
+        path = pcs_stored_input_file(folder, operand);
     else
         refuse(folder, operand);
     globfree(&found);

@@ -5,6 +5,7 @@
 #define PCS_CLI_DATA_FILES_H
 
 #include <glob.h>
+#include <stdbool.h>
 #include <stdio.h>
 
 #define PCS_SCENARIOS "workloads/scenarios"
@@ -20,13 +21,21 @@
 char *pcs_data_file(const char *name);
 
 /**
- * The file that an operand names: a file of the user's, or else one that comes with the program, by
- * its name alone: "microbench" for workloads/scenarios/microbench.yaml.
+ * The file that an operand names. In this order, it is a file of the user's, a shipped file by its
+ * name ("microbench" for workloads/scenarios/microbench.yaml), or pcs_stored_input_file().
  *
  * @param folder  PCS_SCENARIOS or PCS_SWEEPS
  * @return its path, to free(); or NULL after a message on stderr
  */
 char *pcs_input_file(const char *folder, const char *operand);
+
+/** The scenario of a result folder, or the sweep file of a sweep folder. As pcs_input_file() */
+char *pcs_stored_input_file(const char *folder, const char *operand);
+
+bool pcs_operand_is_directory(const char *operand);
+
+/** @return whether @p operand is a directory with a scenario and a manifest */
+bool pcs_operand_is_result_folder(const char *operand);
 
 /**
  * Find the YAML files of a folder that come with the program.

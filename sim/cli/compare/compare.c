@@ -191,7 +191,8 @@ const struct pcs_command pcs_command_compare = {
                 "or pcoll_torch, logs or profiles that `pcollsim workload import` reads, a\n"
                 "distribution such as '{distribution: lognormal, median: 400ms, sigma: 0.2}', or "
                 "a\n"
-                "scenario file. Times that include waiting for other ranks are refused.",
+                "scenario file or result folder. Times that include waiting for other ranks are\n"
+                "refused.",
             .options = options,
             .operands_min = 1,
             .operands_max = INT_MAX,

@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "analysis/results/policy_identity.h"
+#include "sim/base/system/path.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/option_values.h"
 
@@ -87,8 +88,12 @@ static int read_workload(struct pcs_question *q, const struct pcs_import_values 
 {
     const bool is_distribution = operands[0][0] == '{';
     const char *option = pcs_import_option_given(import);
+    /* With the options of an import, the tables of a result folder are read as logs. */
+    const bool is_result = operands_n == 1 && !option &&
+                           pcs_operand_is_result_folder(operands[0]) &&
+                           !pcs_path_has(operands[0], PCS_RECORDING_MANIFEST);
 
-    if (!is_distribution && !is_scenario(operands[0]))
+    if (!is_distribution && !is_result && !is_scenario(operands[0]))
         return read_measured(q, import, operands_n, operands);
     if (operands_n > 1 || option)
         return pcs_usage_refuse(USAGE, "%s: no measured times; expected it alone, without %s",
@@ -96,6 +101,8 @@ static int read_workload(struct pcs_question *q, const struct pcs_import_values 
     pcs_string_add(&q->name, "%s", operands[0]);
     if (is_distribution)
         q->request.distribution = operands[0];
+    else if (is_result)
+        q->request.path = q->path = pcs_stored_input_file(PCS_SCENARIOS, operands[0]);
     else
         q->request.path = q->path = pcs_input_file(PCS_SCENARIOS, operands[0]);
     if (q->path)

@@ -313,9 +313,8 @@ const struct pcs_command pcs_command_platform = {
                        "  a spec file with the keys of `platform:`, named *.yaml or with a slash;\n"
                        "  those keys themselves, such as '{model: fat-tree, taper: 2}';\n"
                        "  a file with the output of " PCS_BENCHMARK_TOOLS ".\n"
-                       "SCENARIO is a scenario file, or the name of a shipped one. Its network is "
-                       "written\n"
-                       "with its ranks, placement and seed, for a run under plain smpirun.",
+                       "SCENARIO is a scenario file, a result folder or a shipped name. Its\n"
+                       "network is written with its ranks, placement and seed, for plain smpirun.",
             .options = options,
             .operands_min = 1,
             .operands_max = 1,

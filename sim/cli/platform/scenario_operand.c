@@ -10,6 +10,7 @@
 #include "sim/cli/option_values.h"
 #include "sim/run/rank/mapping.h"
 #include "sim/scenario/network/cluster_file.h"
+#include "sim/scenario/network/cluster_name.h"
 #include "sim/scenario/sweep_file/sweep.h"
 
 static bool is_regular_file(const char *path)
@@ -38,10 +39,24 @@ static bool is_scenario_file(const char *path, bool if_unreadable)
     return is_scenario;
 }
 
+static bool may_name_cluster(const char *word)
+{
+    char *name = pcs_cluster_name(word), *preset = pcs_cluster_preset_file(word);
+    const bool may_name =
+        !name || !preset || strcmp(pcs_cluster_key(name), "model") == 0 || is_regular_file(preset);
+
+    free(name);
+    free(preset);
+    return may_name;
+}
+
 bool pcs_platform_operand_is_scenario(const char *operand, bool if_unreadable)
 {
     if (*operand == '{')
         return false;
+    if (pcs_operand_is_result_folder(operand) &&
+        (strchr(operand, '/') || !may_name_cluster(operand)))
+        return true;
     if (strpbrk(operand, "./")) /* A bare word may be a model, whatever files there are. */
         return is_scenario_file(operand, if_unreadable);
     char *shipped = pcs_installed_data(pcs_path(PCS_SCENARIOS "/%s.yaml", operand).text);

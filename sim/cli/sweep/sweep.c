@@ -10,6 +10,7 @@
 #include "sim/cli/messages.h"
 #include "sim/cli/policy_option.h"
 #include "sim/cli/sweep/collect.h"
+#include "sim/cli/sweep/operand.h"
 #include "sim/cli/sweep/show.h"
 #include "sim/run/launch/smpirun.h"
 #include "sim/studies/sweep/launcher_file.h"
@@ -18,6 +19,7 @@
 #include "sim/studies/sweep/policy_runs.h"
 #include "sim/studies/sweep/remote.h"
 #include "sim/studies/sweep/results.h"
+#include "sim/studies/sweep/stored_sweep.h"
 #include "sim/studies/sweep/unfinished.h"
 
 static int exit_code(enum pcs_status status, const struct pcs_error *error)
@@ -63,6 +65,8 @@ static int do_part(struct pcs_plan *plan, const struct pcs_sweep_options *option
 
     if (status == PCS_OK)
         status = find_work(plan, options, &n, &error);
+    if (status == PCS_OK)
+        status = pcs_stored_sweep_write(plan->sweep, request, &error);
     if (status == PCS_OK && n > 0)
         status = pcs_sweep_mark_unfinished(plan, request->folder, &error);
     if (status == PCS_OK && n > 0)
@@ -91,6 +95,20 @@ static int delegate(struct pcs_plan *plan, const struct pcs_sweep_options *optio
     return exit_code(pcs_sweep_run_on_slurm(plan, request, is_running, &error), &error);
 }
 
+/** Store the sweep file, unless --collect will leave the table of another sweep in place. */
+static int store_delegated(const struct pcs_plan *plan, const struct pcs_sweep_options *options)
+{
+    struct pcs_error error;
+    bool is_complete = true;
+
+    for (size_t i = 0; i < plan->runs_n; i++)
+        is_complete &= plan->runs[i].stored.text != NULL;
+    if (options->collect && !is_complete &&
+        pcs_results_would_lose_rows(plan, options->request.folder))
+        return PCS_EXIT_GOOD;
+    return exit_code(pcs_stored_sweep_write(plan->sweep, &options->request, &error), &error);
+}
+
 static enum pcs_status open_folder(const struct pcs_sweep_options *options,
                                    struct pcs_sweep_lock *lock, struct pcs_error *error)
 {
@@ -116,10 +134,13 @@ static int work_in_folder(struct pcs_plan *plan, const struct pcs_sweep_options 
 
     if (status != PCS_OK)
         return exit_code(status, &error);
-    if (options->request.engine == PCS_ENGINE_LOCAL && !options->dry_run && !options->collect)
+    if (options->request.engine == PCS_ENGINE_LOCAL && !options->dry_run && !options->collect) {
         code = do_part(plan, options, &lock);
-    else
+    } else {
         code = delegate(plan, options, &is_running);
+        if (code == PCS_EXIT_GOOD)
+            code = store_delegated(plan, options);
+    }
     if (code == PCS_EXIT_GOOD && !is_running) {
         /* One part collects at a time: the last one sees the rows of all others. */
         pcs_sweep_lock_results(&lock);
@@ -193,15 +214,12 @@ static int run_sweep(struct pcs_sweep *sweep, struct pcs_sweep_options *options)
     return plan_and_work(sweep, options);
 }
 
-static int run_file(struct pcs_sweep_options *options, const char *operand)
+static int run_file(struct pcs_sweep_options *options, const char *path)
 {
     struct pcs_sweep sweep;
     struct pcs_error error;
     int code = PCS_EXIT_BAD;
 
-    char *path = pcs_input_file(PCS_SWEEPS, operand);
-    if (!path)
-        return PCS_EXIT_BAD;
     options->request.path = path;
     options->request.is_shipped = is_shipped(path);
     if (pcs_sweep_read(&sweep, path, &error) == 0 &&
@@ -210,18 +228,21 @@ static int run_file(struct pcs_sweep_options *options, const char *operand)
     else
         fprintf(stderr, "%s\n", error.text);
     pcs_sweep_fini(&sweep);
-    free(path);
     return code;
 }
 
 static int run(void *parsed, int operands_n, char **operands)
 {
     struct pcs_sweep_options *options = parsed;
-    int code = pcs_sweep_options_check(options);
+    char *path;
+    int code = pcs_sweep_operand_find(operands[0], options, &path);
 
     (void)operands_n;
     if (code == PCS_EXIT_GOOD)
-        code = run_file(options, operands[0]);
+        code = pcs_sweep_options_check(options);
+    if (code == PCS_EXIT_GOOD)
+        code = run_file(options, path);
+    free(path);
     pcs_words_fini(&options->overrides);
     return code;
 }
@@ -230,7 +251,8 @@ const struct pcs_command pcs_command_sweep = {
     .usage =
         {
             .name = "sweep",
-            .synopsis = "SWEEP -o DIR [-j N] [--part I/N] | SWEEP --list | SWEEP --scenario ID",
+            .synopsis =
+                "SWEEP -o DIR [-j N] [--part I/N] | DIR | SWEEP --list | SWEEP --scenario ID",
             .summary = "run a parameter sweep and collect its results in one CSV file",
             .details =
                 "SWEEP is a YAML file with a scenario and the values of the keys that vary, or "
@@ -238,6 +260,10 @@ const struct pcs_command pcs_command_sweep = {
                 "name of a shipped sweep (see `pcollsim info sweeps`). The results go to\n"
                 "DIR/results.csv. Repeating the command resumes the sweep: it runs only what is\n"
                 "missing, or what depends on a data file that has changed.\n"
+                "\n"
+                "A sweep stores itself as DIR/sweep.yaml, so SWEEP can also be a sweep folder.\n"
+                "`pcollsim sweep DIR` resumes it on the machine of its runs. Edit that file to\n"
+                "extend the sweep, or give another -o to repeat it.\n"
                 "docs/reference/sweep-files.md describes the file and the folder.",
             .options = pcs_sweep_option_table,
             .operands_min = 1,

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/results/result_names.h"
 #include "sim/base/system/file.h"
 #include "sim/base/text/array.h"
 #include "sim/base/text/memory_stream.h"
@@ -198,6 +199,10 @@ static int read_scenario(struct pcs_sweep *sweep, const struct pcs_node *node,
     if (pcs_node_expect(node, PCS_NODE_SCALAR, "the name of a file, or a mapping", error) < 0)
         return -1;
     sweep->path = pcs_text_file_find(node->place.source, node->text, &wrong);
+    if (!sweep->path && *node->text) /* It may be a result folder. */
+        sweep->path = pcs_text_file_find(node->place.source,
+                                         pcs_path("%s/" PCS_SCENARIO_YAML, node->text).text,
+                                         &(const char *){NULL});
     return sweep->path
                ? 0
                : pcs_error_at(error, node->place, "scenario %s: %s; expected a readable file",
@@ -299,6 +304,7 @@ int pcs_sweep_read_tree(struct pcs_sweep *sweep, const struct pcs_node *root,
         sweep->path ? pcs_document_read(&sweep->document, sweep->path, error) : sweep->scenario;
     if (!file || pcs_base_open(&sweep->base, &sweep->document, file, true, error) < 0)
         return -1;
+    sweep->root = root;
     sweep->set = parts[SET];
     sweep->format = parts[FORMAT];
     sweep->slurm = parts[SLURM];

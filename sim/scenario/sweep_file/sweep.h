@@ -20,6 +20,7 @@ struct pcs_sweep_origin {
 
 struct pcs_sweep {
     struct pcs_document document;
+    const struct pcs_node *root;
     const struct pcs_node *scenario; /**< a mapping, or the name of a file */
     char *path;                      /**< of that file; or NULL */
     struct pcs_base base;

@@ -208,6 +208,29 @@ static bool is_replaced(const char *saved, const char *value, size_t length)
            (strlen(saved) != length || strncasecmp(saved, value, length) != 0);
 }
 
+static const char *skip_directories(const char *text)
+{
+    text += *text == '"';
+    size_t length = strcspn(text, " ,");
+
+    while (length > 0 && text[length - 1] != '/')
+        length--;
+    return text + length;
+}
+
+/* The folder's own sweep file names the same data files from another directory. */
+static bool differs_only_in_directories(const char *saved, const char *value)
+{
+    if (!strstr(saved, "../") && !strchr(value, '/'))
+        return false;
+    for (;; saved++, value++) {
+        saved = skip_directories(saved);
+        value = skip_directories(value);
+        if (*saved != *value || !*saved)
+            return *saved == *value;
+    }
+}
+
 void pcs_previous_table_check_settings(struct pcs_previous_table *table, int row,
                                        const char *summary, const char *const *values)
 {
@@ -216,7 +239,8 @@ void pcs_previous_table_check_settings(struct pcs_previous_table *table, int row
     table->has_other_changes |=
         table->has_dropped_cell[row] || is_replaced(saved[0], summary, strcspn(summary, ","));
     for (int i = 0; i < table->keys_n; i++)
-        table->has_other_changes |= is_replaced(saved[1 + i], values[i], strlen(values[i]));
+        table->has_other_changes |= is_replaced(saved[1 + i], values[i], strlen(values[i])) &&
+                                    !differs_only_in_directories(saved[1 + i], values[i]);
 }
 
 bool pcs_previous_table_has_rest(const struct pcs_previous_table *table)

@@ -91,6 +91,21 @@ bool pcs_sweep_is_unfinished(const char *folder)
 
 /* ---- reading ------------------------------------------------------------------------------ */
 
+bool pcs_sweep_unfinished_machine(const char *folder, enum pcs_simulator *machine)
+{
+    char start[16384], name[16];
+    int format, keys_n, is_forced;
+    size_t runs_n;
+
+    pcs_path_read_start(pending_path(folder).text, start, sizeof start);
+    if (sscanf(start, HEADER, &format, &runs_n, &keys_n, &is_forced) != 4 ||
+        sscanf(start, "%*[^\n] %*s %*s %15s", name) != 1)
+        return false;
+    if (is_forced)
+        *machine = pcs_simulator_find(name);
+    return true;
+}
+
 static bool parse_texts(char *line, const char **texts, int n)
 {
     strsep(&line, "\t");

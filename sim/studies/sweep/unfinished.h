@@ -10,6 +10,7 @@
 
 #include "sim/base/text/error.h"
 #include "sim/base/text/notice.h"
+#include "sim/run/results/simulator.h"
 
 struct pcs_plan;
 
@@ -20,6 +21,10 @@ void pcs_sweep_mark_finished(const char *folder);
 
 /** @return whether @p folder holds a sweep whose results.csv is missing or out of date */
 bool pcs_sweep_is_unfinished(const char *folder);
+
+/** @param machine  set only if the unfinished sweep was given one
+ *  @return whether the folder lists the runs of such a sweep */
+bool pcs_sweep_unfinished_machine(const char *folder, enum pcs_simulator *machine);
 
 /** Print the finished runs of such a folder in the form of results.csv. A notice gives their
  *  number. It is an error if there are none. */

@@ -194,5 +194,17 @@ class Program(Case):
             pcollsim.run(JOB)
 
 
+class Folders(Case):
+    def test_a_folder_is_a_scenario_or_a_sweep(self):
+        write_trace()
+        run = pcollsim.run(JOB, set={"workload.compute": TRACE})
+        self.assertEqual(steps(pcollsim.run(run.path)), steps(run))
+        pcollsim.sweep(run.path, repeat=2, machine="rounds", output="out")
+        pcollsim.sweep("out", output="again")
+        self.assertEqual(read("again/results.csv"), read("out/results.csv"))
+        with self.assertRaisesRegex(pcollsim.Error, "edit out/sweep.yaml"):
+            pcollsim.sweep("out", repeat=3)
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -70,6 +70,7 @@ CASES = {
             "--fit", DATA / "allreduce/abci-v-2.txt", "--benchmark-nodes", "2"],
     "grids": ["report", "../grids"],
     "choices": ["report", "../choices", "--detail"],
+    "sweep_folder": ["sweep", "../sweep", "--set", "steps=2", "-j", "1", "-o", "result"],
     "sweep": ["sweep", "../sweep.yaml", "-j", "1", "-o", "result"],
 }
 NOT_COMPARED = re.compile(r"manifest\.yaml|lock|rows-.*")

@@ -4,6 +4,10 @@ pcs_add_python_test(first_attempts.py PARTS sweep scenario SANITIZED_LONG)
 pcs_add_python_test(random_files.py PARTS sweep scenario SANITIZED_LONG QUICK CASES Few)
 pcs_add_python_test(random_files.py:long PARTS sweep scenario LONG TIMEOUT 1500 CASES Many)
 
+# Folders as operands, and the sweep file that a folder stores.
+pcs_add_python_test(folders.py PARTS sweep scenario store SANITIZED INTEGRATION)
+pcs_add_python_test(stored_sweep.py PARTS sweep scenario SANITIZED_LONG INTEGRATION)
+
 pcs_add_criterion_test(sweep.c PARTS sweep SANITIZED HELPERS scenario_file.c LIBS pcs_scenario)
 pcs_add_criterion_test(sweep_plan.c PARTS sweep SANITIZED
   HELPERS scenario_file.c LIBS pcs_sweep pcs_built_in)

@@ -38,6 +38,8 @@ for other in --set=ranks=3 --keep-runs --machine=smpi; do
     call 1 sweep "${slurm[@]}" "$other"
     says err 'job 42 is still working .* another sweep'
 done
+# The folder stores the submitted sweep, and none that was refused.
+to_do 6 "$folder" --engine slurm
 equal "$(grep -c ^--wrap submitted)" 1
 for task in 1 3 4; do
     (cd "$folder" && sed -n 's/^--wrap=//p' ../submitted | SLURM_ARRAY_TASK_ID=$task sh)

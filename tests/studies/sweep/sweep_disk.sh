@@ -11,7 +11,7 @@ if [ -z "${PCS_TEST_INSIDE:-}" ]; then
 fi
 rm -rf ./*
 mkdir full
-mount -t tmpfs -o size=16k none full 2> /dev/null || {
+mount -t tmpfs -o size=20k none full 2> /dev/null || {
     echo "SKIPPED: no tmpfs can be mounted here"
     exit 77
 }
@@ -27,7 +27,7 @@ says err 'stopped; the same command goes on from here'
 [ "$(tail -c 1 full/sweep/rows-1-of-1 | od -An -c)" = '  \n' ] || fail "the last row is cut off"
 call 1 sweep w.yaml -o full/sweep
 # The rows fit, results.csv does not.
-mount -o remount,size=52k full
+mount -o remount,size=56k full
 call 1 sweep w.yaml -o full/sweep
 says err 'cannot write full/sweep/.*\.csv: No space left on device'
 [ ! -e full/sweep/results.csv ] || fail "half of results.csv is there"

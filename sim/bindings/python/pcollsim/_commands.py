@@ -29,7 +29,7 @@ SWEEP_KEY = re.compile(rb"""^([^#\n]*[{,])?\s*["']?scenario["']?\s*:""", re.MULT
 def run(scenario: Scenario, *, set: Optional[Mapping[str, Any]] = None,
         policy: Union[File, Policy, None] = None, machine: Optional[str] = None,
         output: Optional[File] = None) -> Run:
-    """Runs a scenario: a path, the name of a shipped scenario, or a dict.
+    """Runs a scenario: a file, a result folder, the name of a shipped scenario, or a dict.
 
     `set` overrides keys, as in {"collective.kind": "solo"}. `policy` is a file, or a function of
     the past that runs in this process. The result replaces an earlier one in the folder `output`;
@@ -63,7 +63,8 @@ def sweep(scenario: Scenario, *, vary: Optional[Axes] = None,
 
     The keys of `zip` change together. The other arguments are those of run(), but `policy` must be
     a file, and the runs that `output` already holds are not repeated. If nothing varies,
-    `scenario` may also be a sweep file or the name of a shipped sweep.
+    `scenario` may also be a sweep file, the name of a shipped sweep, or a sweep folder. To resume
+    that folder instead of repeating its runs, give it as `output` too.
     """
     if callable(policy):
         raise Error("a sweep takes only a file as its policy: its runs are parallel, each needs a "
@@ -138,7 +139,10 @@ def find_shipped(folder: str, operand: str) -> Optional[Path]:
 def find_scenario(operand: str) -> Path:
     """A sweep file cannot name a shipped scenario."""
     path = find_shipped("scenarios", operand) or Path(operand)
-    if not path.is_file():
+    if not path.is_file() and not (path / "scenario.yaml").is_file():
+        if (path / "sweep.yaml").is_file():
+            raise Error(f"{path} is a sweep folder, which takes no vary, zip or repeat; edit "
+                        f"{path}/sweep.yaml to extend it")
         call(["run", operand, "--estimate"])  # Its error lists the shipped scenarios.
     return path
 
@@ -146,6 +150,10 @@ def find_scenario(operand: str) -> Path:
 def is_sweep(operand: str) -> bool:
     if os.path.isfile(operand) and os.access(operand, os.R_OK):
         return bool(SWEEP_KEY.search(Path(operand).read_bytes()))
+    if os.path.isdir(operand) and not find_shipped("scenarios", operand):
+        # The command explains what to do with a folder that has neither file.
+        if Path(operand, "sweep.yaml").exists() or not Path(operand, "scenario.yaml").exists():
+            return True
     return bool(find_shipped("sweeps", operand))
 
 

@@ -1,0 +1,55 @@
+#include "sim/cli/sweep/operand.h"
+
+#include "sim/base/system/path.h"
+#include "sim/cli/data_files.h"
+#include "sim/cli/messages.h"
+#include "sim/studies/sweep/stored_machine.h"
+#include "sim/studies/sweep/stored_sweep.h"
+
+static enum pcs_status take_defaults(const char *folder, struct pcs_sweep_options *options,
+                                     struct pcs_error *error)
+{
+    enum pcs_simulator machine;
+
+    if (!options->request.folder)
+        options->request.folder = folder;
+    if (options->machine_name)
+        return PCS_OK;
+    const enum pcs_status status = pcs_stored_machine_find(folder, &machine, error);
+    if (status != PCS_OK || machine == PCS_SIMULATORS)
+        return status;
+    options->machine_name = pcs_simulator_name(machine);
+    if (!options->quiet)
+        fprintf(stderr, "pcollsim sweep: using --machine %s, like the runs in %s\n",
+                options->machine_name, folder);
+    return PCS_OK;
+}
+
+static enum pcs_status note_hidden_folder(const char *name, struct pcs_error *error)
+{
+    const int is_edited = pcs_stored_sweep_is_edited(name);
+
+    if (is_edited > 0)
+        fprintf(stderr,
+                "pcollsim sweep: note: %s is the shipped sweep; write ./%s for your edited "
+                "%s/" PCS_SWEEP_YAML "\n",
+                name, name, name);
+    return is_edited < 0 ? PCS_FAIL(error, "out of memory") : PCS_OK;
+}
+
+int pcs_sweep_operand_find(const char *operand, struct pcs_sweep_options *options, char **path)
+{
+    const bool is_directory = pcs_operand_is_directory(operand);
+    /* Without these options, a shipped name would be refused for lack of an output folder. */
+    const bool may_be_shipped = options->request.folder || options->list || options->scenario;
+    struct pcs_error error;
+
+    *path = is_directory && !may_be_shipped ? pcs_stored_input_file(PCS_SWEEPS, operand)
+                                            : pcs_input_file(PCS_SWEEPS, operand);
+    if (!*path || !is_directory)
+        return *path ? PCS_EXIT_GOOD : PCS_EXIT_BAD;
+    const enum pcs_status status = pcs_path_is_same(pcs_path_directory(*path).text, operand)
+                                       ? take_defaults(operand, options, &error)
+                                       : note_hidden_folder(operand, &error);
+    return pcs_cli_exit_code("sweep", status, &error);
+}

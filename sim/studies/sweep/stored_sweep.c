@@ -1,0 +1,146 @@
+#define _GNU_SOURCE /* asprintf */
+#include "sim/studies/sweep/stored_sweep.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <sha2.h>
+
+#include "sim/base/system/file.h"
+#include "sim/base/system/output_file.h"
+#include "sim/base/system/path.h"
+#include "sim/base/yaml/yaml_reuse.h"
+#include "sim/scenario/sweep_file/same_runs.h"
+#include "sim/scenario/sweep_file/standalone.h"
+
+#define HASH_DIGITS 16
+/* Later releases recognise their own file by this line, so its wording must stay. */
+#define HEADER                                                                                     \
+    "# Written by pcollsim sweep (%.*s). Once you edit this file, no sweep replaces it.\n"
+
+struct header {
+    char text[sizeof HEADER + HASH_DIGITS];
+};
+
+static struct header header_of(const char *body, size_t length)
+{
+    char hash[SHA256_DIGEST_STRING_LENGTH];
+    struct header header;
+
+    SHA256Data((const uint8_t *)body, length, hash);
+    snprintf(header.text, sizeof header.text, HEADER, HASH_DIGITS, hash);
+    return header;
+}
+
+/** What the folder holds under the name of the file. */
+struct existing {
+    char *text; /* or NULL; to free() */
+    bool is_edited, is_protected;
+};
+
+/** @return 0, or -1 without memory */
+static int read_existing(const char *path, struct existing *file)
+{
+    struct pcs_error error;
+    struct stat status;
+    size_t length;
+
+    *file = (struct existing){.text = NULL};
+    if (lstat(path, &status) < 0)
+        return 0;
+    file->is_edited = true;
+    file->is_protected = S_ISLNK(status.st_mode) || !(status.st_mode & S_IWUSR);
+    if (stat(path, &status) < 0 || !S_ISREG(status.st_mode))
+        return 0;
+    if (pcs_text_file_read(&(struct pcs_source){.name = path}, PCS_YAML_BYTES_MAX, &file->text,
+                           &length, &error) < 0)
+        return error.failure == PCS_FAILURE_MEMORY ? -1 : 0;
+    const size_t head = strcspn(file->text, "\n") + 1;
+    file->is_edited =
+        head > length ||
+        strncmp(file->text, header_of(file->text + head, length - head).text, head) != 0;
+    return 0;
+}
+
+int pcs_stored_sweep_is_edited(const char *folder)
+{
+    struct existing file;
+    const int rc = read_existing(pcs_path("%s/" PCS_SWEEP_YAML, folder).text, &file);
+
+    free(file.text);
+    return rc < 0 ? -1 : file.is_edited;
+}
+
+static char *compose(const struct pcs_sweep *sweep, const char *folder, struct pcs_error *error)
+{
+    struct pcs_file_path directory;
+    char *text = NULL;
+
+    if (!realpath(folder, directory.text)) {
+        pcs_error_set(error, "%s: %s", folder, strerror(errno));
+        return NULL;
+    }
+    char *body = pcs_sweep_standalone_text(sweep, directory.text, error);
+    if (body && asprintf(&text, "%s%s", header_of(body, strlen(body)).text, body) < 0) {
+        pcs_error_set(error, "out of memory");
+        text = NULL;
+    }
+    free(body);
+    return text;
+}
+
+static int print_text(const void *text, FILE *out)
+{
+    return fputs(text, out) < 0 ? -1 : 0;
+}
+
+/* Parts that start together write the same bytes, and each renames a complete file into place. */
+static int update(const struct pcs_sweep *sweep, const char *folder, const char *path,
+                  const struct existing *old, struct pcs_error *error)
+{
+    char *text = compose(sweep, folder, error);
+
+    if (!text)
+        return -1;
+    const bool is_there = old->text && strcmp(old->text, text) == 0;
+    int rc = 0;
+    if (!is_there && (old->is_edited || old->is_protected))
+        rc = pcs_error_set(error, "that file is yours, so it stays as it is");
+    else if (!is_there || sweep->overrides_n > 0)
+        rc = pcs_sweep_check_same_runs(sweep, text, path, error);
+    if (rc == 0 && !is_there && pcs_output_file_write(path, print_text, text, error) != PCS_OK)
+        rc = -1;
+    free(text);
+    return rc;
+}
+
+enum pcs_status pcs_stored_sweep_write(const struct pcs_sweep *sweep,
+                                       const struct pcs_sweep_request *request,
+                                       struct pcs_error *error)
+{
+    const struct pcs_file_path path = pcs_path("%s/" PCS_SWEEP_YAML, request->folder);
+    const bool is_input = pcs_path_is_same(request->path, path.text);
+    struct existing old;
+
+    if (is_input && sweep->overrides_n == 0)
+        return PCS_OK;
+    if (read_existing(path.text, &old) < 0)
+        return PCS_FAIL(error, "out of memory");
+    const int rc =
+        is_input && old.is_edited ? 0 : update(sweep, request->folder, path.text, &old, error);
+    free(old.text);
+    if (rc == 0)
+        return PCS_OK;
+    if (error->failure == PCS_FAILURE_MEMORY)
+        return PCS_FAILED;
+    /* The file of an earlier sweep would pass for this one. */
+    if (!is_input && !old.is_edited && !old.is_protected)
+        unlink(path.text);
+    pcs_notify(&request->notices,
+               "note: %s will not record this sweep: %s; keep this command to repeat it", path.text,
+               error->text);
+    return PCS_OK;
+}

@@ -1,0 +1,26 @@
+/*
+ * The file sweep.yaml of a sweep folder, from which the last sweep can be repeated or extended. Its
+ * first line holds the hash of the rest, which tells it from a file that the user wrote or edited.
+ */
+#ifndef PCS_SWEEP_STORED_SWEEP_H
+#define PCS_SWEEP_STORED_SWEEP_H
+
+#include "sim/studies/sweep/request.h"
+
+#define PCS_SWEEP_YAML "sweep.yaml"
+
+/** @return 1 if the folder has a sweep.yaml that is not as a sweep wrote it, 0 if not, or -1
+ *          without memory. Blocks. */
+int pcs_stored_sweep_is_edited(const char *folder);
+
+/**
+ * Store a sweep in the request's folder. A file of the user's stays, and so does a link or a
+ * read-only file. If the sweep cannot be stored, a notice says why. Blocks.
+ *
+ * @return PCS_OK, or PCS_FAILED without memory
+ */
+enum pcs_status pcs_stored_sweep_write(const struct pcs_sweep *sweep,
+                                       const struct pcs_sweep_request *request,
+                                       struct pcs_error *error);
+
+#endif

@@ -1,0 +1,194 @@
+"""Result folders and sweep folders are operands, and a user's sweep.yaml is safe."""
+import os
+import shutil
+import subprocess
+import unittest
+from pathlib import Path
+
+from overrides import JOB, SECTIONS, commands
+
+KINDS = {"collective.kind": ["sync", "solo"]}
+STORED = Path("out/sweep.yaml")
+
+
+def edit(path, old, new):
+    text = Path(path).read_text()
+    assert old in text, text
+    Path(path).write_text(text.replace(old, new))
+
+
+def column(folder, name):
+    return [row[name] for row in commands.read(f"{folder}/results.csv")]
+
+
+class Case(commands.Case):
+    def setUp(self):
+        super().setUp()
+        self.write("job.yaml", JOB)
+        self.write("kinds.yaml", {"scenario": "job.yaml", "vary": KINDS})
+
+    def to_do(self, number, *arguments):
+        self.pcollsim("sweep", *arguments)
+        self.assertIn(f", {number} to do", self.errors)
+
+
+class ResultFolders(Case):
+    def test_a_folder_is_its_scenario(self):
+        self.pcollsim("run", "job.yaml", "-o", "theirs")
+        for command in (["run", "-o", "again", "--force", "--set", "ranks=4"], ["workload"],
+                        ["platform", "-o", "-"]):
+            expected = self.pcollsim(*command, "theirs/scenario.yaml")
+            for operand in "theirs", "./theirs/":
+                self.assertEqual(self.pcollsim(*command, operand), expected)
+                self.assertNotIn("note", self.errors)
+        self.assertIn("all 2", self.pcollsim("compare", "theirs", "--ranks", "2"))
+        self.write("over.yaml", {"scenario": "theirs"})
+        self.assertEqual(self.pcollsim("sweep", "over.yaml", "--list").strip(),
+                         commands.read("theirs/summary.csv")[0]["run_id"])
+
+    def test_a_shipped_name_wins(self):
+        for *command, name in (("run", "--estimate", "microbench"),
+                               ("platform", "--ranks=4", "-o", "-", "fat-tree")):
+            shipped = self.pcollsim(*command, name)
+            self.pcollsim("run", "job.yaml", "-o", name)
+            self.assertEqual(self.pcollsim(*command, name), shipped)
+            self.assertNotEqual(self.pcollsim(*command, f"./{name}"), shipped)
+
+    def test_another_machine_is_named(self):
+        self.pcollsim("run", "job.yaml", "-o", "theirs", "--machine", "rounds")
+        self.pcollsim("run", "theirs")
+        self.assertIn("add --machine rounds", self.errors)
+
+    def test_a_wrong_folder_gets_advice(self):
+        self.pcollsim("run", "job.yaml", "-o", "one")
+        self.to_do(2, "kinds.yaml", "-o", "out")
+        self.assertIn("it is a sweep folder", self.refused("run", "out"))
+        self.assertIn("it is a result folder", self.refused("sweep", "one"))
+        self.assertIn("has no scenario.yaml", self.refused("run", "."))
+
+
+class SweepFolders(Case):
+    def test_a_copied_project_is_repeated_and_extended(self):
+        os.makedirs("project/data")
+        for name, seconds in ("a", 1), ("b", 2):
+            Path(f"project/data/{name}.csv").write_text(f"rank,step,seconds\n0,0,{seconds}\n")
+        self.write("project/job.yaml", {
+            **JOB, "workload": {"compute": {"distribution": "trace", "file": "data/a.csv"}}})
+        self.write("project/study.yaml", {"scenario": "job.yaml", "vary": {
+            **KINDS, "workload.compute.file": ["data/a.csv", "data/b.csv"]}})
+        self.to_do(4, "project/study.yaml", "-o", "project/out", "--platform=flat", "--set=ranks=2")
+        self.pcollsim("run", "project/job.yaml", "-o", "project/one")
+        times = column("project/out", "sim_time_s")
+        shutil.copytree("project", "else/where")
+        shutil.rmtree("project")
+        os.chdir("else/where")
+        os.remove("study.yaml")
+        os.remove("job.yaml")
+
+        self.to_do(0, "out")
+        self.to_do(4, "out", "-o", "again")
+        self.assertEqual(column("again", "sim_time_s"), times)
+        edit(STORED, "repeat: 1", "repeat: 2")
+        self.to_do(4, "out")
+        self.assertEqual(column("out", "sim_time_s")[::2], times)
+        self.assertFalse(list(Path("out").glob("results-before*")))
+
+        self.to_do(2, self.write("over.yaml", {"scenario": "one", "vary": KINDS}), "-o", "over")
+        shutil.rmtree("one")
+        self.to_do(0, "over")
+
+    def test_the_last_sweep_gives_the_file_and_the_machine(self):
+        for machine in "rounds", "built-in", "rounds":
+            self.pcollsim("sweep", "kinds.yaml", "-o", "out", "--machine", machine)
+            self.to_do(0, "out")
+            self.assertEqual(column("out", "machine"), [machine] * 2)
+        self.to_do(2, "out", "--set", "ranks=2")
+        self.to_do(2, "out", "-o", "again")
+        os.remove("again/results.csv")
+        self.to_do(0, "again")
+        self.assertEqual(commands.read("again/results.csv"), commands.read("out/results.csv"))
+        self.to_do(1, "out", "--set", "ranks=3", "--machine", "built-in", "--part", "1/2")
+        self.to_do(1, "out")
+
+    def test_a_file_of_the_user_stays(self):
+        def link():
+            STORED.rename("linked.yaml")
+            STORED.symlink_to("../linked.yaml")
+
+        def replace_by(create):
+            return lambda: (STORED.unlink(), create(STORED))
+
+        def state():
+            return STORED.lstat().st_ino, STORED.is_file() and STORED.read_bytes()
+
+        for change in (lambda: edit(STORED, "repeat: 1", "repeat: 2"), link,
+                       lambda: edit(STORED, "it.\n", "it. Mine\n"), lambda: STORED.chmod(0o444),
+                       lambda: STORED.write_bytes(b""), lambda: STORED.write_bytes(b"\0\n["),
+                       replace_by(os.mkdir), replace_by(os.mkfifo),
+                       replace_by(lambda path: path.symlink_to("nowhere"))):
+            self.to_do(2, "kinds.yaml", "-o", "out")
+            change()
+            before = state()
+            self.to_do(2, "kinds.yaml", "-o", "out", "--set", "ranks=2")
+            self.assertIn("that file is yours", self.errors)
+            self.assertEqual(state(), before)
+            shutil.rmtree("out")
+
+    def test_the_sweep_file_can_be_in_its_own_folder(self):
+        shutil.copy("kinds.yaml", "sweep.yaml")
+        self.to_do(2, "sweep.yaml", "-o", ".", "--set", "ranks=2")
+        self.assertNotIn("note", self.errors)
+        self.to_do(2, ".")
+        self.assertEqual(Path("sweep.yaml").read_text(), Path("kinds.yaml").read_text())
+
+    def test_a_file_with_other_runs_is_not_kept(self):
+        self.write("sections.yaml", {"scenario": JOB, "vary": {"collective": SECTIONS}})
+        self.to_do(2, "sections.yaml", "-o", "out")
+        for operand, number, stays in ("out", 2, True), ("sections.yaml", 0, False):
+            self.to_do(number, operand, "-o", "out", "--set", "collective.bytes=64")
+            self.assertIn("would give other runs", self.errors)
+            self.assertEqual(STORED.exists(), stays)
+
+    def test_a_folder_with_a_shipped_name(self):
+        shipped = self.pcollsim("sweep", "first", "--list")
+        self.to_do(2, "kinds.yaml", "-o", "first")
+        self.assertEqual((self.pcollsim("sweep", "first", "--list"), self.errors), (shipped, ""))
+        edit("first/sweep.yaml", "repeat: 1", "repeat: 2")
+        self.to_do(2, "first")
+        self.assertEqual(self.pcollsim("sweep", "first", "--list"), shipped)
+        self.assertIn("write ./first", self.errors)
+        self.assertEqual(self.pcollsim("sweep", "./first", "--list").count("done"), 4)
+
+    def test_parts_write_the_file_together(self):
+        self.write("many.yaml", {"scenario": JOB, "repeat": 6})
+        for arguments in ["many.yaml", "-o", "out"], ["out", "--set", "ranks=2"]:
+            parts = [subprocess.Popen([commands.PCOLLSIM, "sweep", *arguments, f"--part={i}/6",
+                                       "-q"], stderr=subprocess.PIPE, text=True)
+                     for i in range(1, 7)]
+            for part in parts:
+                self.assertNotIn("note", part.communicate()[1])
+                self.assertEqual(part.returncode, 0)
+            self.to_do(0, "out")
+            self.assertEqual(list(Path("out").glob("sweep.yaml*")), [STORED])
+
+    def test_another_scheduler(self):
+        jobs = self.pcollsim("sweep", "kinds.yaml", "-o", "out", "--dry-run", "--machine=rounds")
+        subprocess.run(["sh", "-ec", jobs], check=True, capture_output=True)
+        self.pcollsim("sweep", "out", "--collect")
+        subprocess.run([commands.PCOLLSIM, "sweep", "first", "-o", "out", "--collect"],
+                       capture_output=True)
+        self.to_do(0, "out")
+
+    def test_an_old_folder_needs_its_command_once(self):
+        for release in "0.1.0", "1.0.0":
+            source = commands.SOURCE / "tests/releases" / release
+            shutil.copytree(source / "sweep-finished", release)
+            self.assertIn("run the original command", self.refused("sweep", release))
+            self.to_do(0, source / "sweeps/kinds.yaml", "-o", release)
+            table = commands.read(f"{release}/results.csv")
+            self.to_do(0, release)
+            self.assertEqual(commands.read(f"{release}/results.csv"), table)
+
+
+if __name__ == "__main__":
+    unittest.main()

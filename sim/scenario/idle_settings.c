@@ -7,16 +7,16 @@
 #include "sim/scenario/stated.h"
 
 /** @param cause  why the setting has no effect; "" if it has one */
-static void add_verdict(struct pcs_network_verdicts *verdicts, const char *name,
+static void add_verdict(struct pcs_key_verdicts *verdicts, const char *name,
                         const struct pcs_phrase *cause)
 {
-    struct pcs_network_setting setting;
+    struct pcs_judged_setting setting;
     struct pcs_phrase id = {""};
 
     snprintf(setting.text, sizeof setting.text, "%s", name);
     pcs_phrase_add(&id, "%s %s", name, cause->text);
     if (*cause->text)
-        pcs_network_verdicts_add_note(verdicts, &id, &setting, cause);
+        pcs_key_verdicts_add_note(verdicts, &id, &setting, cause);
     else
         pcs_dictionary_add_text(&verdicts->effective, name);
 }
@@ -35,7 +35,7 @@ static bool is_selection_of_baseline(const char *path, const struct pcs_scenario
 }
 
 /* A cost of zero is what the run pays, even if it is exempt. */
-static void judge_costs(struct pcs_network_verdicts *verdicts, const struct pcs_scenario *s,
+static void judge_costs(struct pcs_key_verdicts *verdicts, const struct pcs_scenario *s,
                         bool is_real)
 {
     for (const struct pcs_cost_payers *cost = pcs_cost_payers(); cost->path; cost++) {
@@ -53,8 +53,7 @@ static void judge_costs(struct pcs_network_verdicts *verdicts, const struct pcs_
     }
 }
 
-static void judge_buckets(struct pcs_network_verdicts *verdicts,
-                          const struct pcs_collective_spec *c)
+static void judge_buckets(struct pcs_key_verdicts *verdicts, const struct pcs_collective_spec *c)
 {
     struct pcs_phrase cause = {""};
 
@@ -69,7 +68,7 @@ static void judge_buckets(struct pcs_network_verdicts *verdicts,
         add_verdict(verdicts, "collective.in_turn", &cause);
 }
 
-static void judge_support(struct pcs_network_verdicts *verdicts, const struct pcs_scenario *s)
+static void judge_support(struct pcs_key_verdicts *verdicts, const struct pcs_scenario *s)
 {
     struct pcs_phrase text = {""};
 
@@ -82,12 +81,12 @@ static void judge_support(struct pcs_network_verdicts *verdicts, const struct pc
                    "their largest ones, so it can select too many, whatever their values, drift "
                    "and movement are; set gradients.support to %g, which is 1 / collective.density",
                    ceil(1 / s->sparse.density));
-    pcs_network_verdicts_add_note(verdicts, &(struct pcs_phrase){"gradients.support"},
-                                  &(struct pcs_network_setting){""}, &text);
+    pcs_key_verdicts_add_note(verdicts, &(struct pcs_phrase){"gradients.support"},
+                              &(struct pcs_judged_setting){""}, &text);
 }
 
-void pcs_idle_settings_judge(struct pcs_network_verdicts *verdicts,
-                             const struct pcs_scenario *scenario, bool is_real)
+void pcs_idle_settings_judge(struct pcs_key_verdicts *verdicts, const struct pcs_scenario *scenario,
+                             bool is_real)
 {
     judge_costs(verdicts, scenario, is_real);
     judge_buckets(verdicts, &scenario->collective);

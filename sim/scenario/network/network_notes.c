@@ -182,10 +182,10 @@ static bool has_same_times(const struct trial *t, const struct pcs_scenario *oth
 
 /* ---- verdicts -------------------------------------------------------------------------------- */
 
-static struct pcs_network_setting setting_of(const struct pcs_key *key,
-                                             const struct pcs_scenario *scenario)
+static struct pcs_judged_setting setting_of(const struct pcs_key *key,
+                                            const struct pcs_scenario *scenario)
 {
-    struct pcs_network_setting setting = {""};
+    struct pcs_judged_setting setting = {""};
 
     if (key->type == &pcs_key_choice)
         snprintf(setting.text, sizeof setting.text, "%s=%s", key->path,
@@ -198,12 +198,12 @@ static struct pcs_network_setting setting_of(const struct pcs_key *key,
 static void note_ineffective(struct trial *t, const struct pcs_key *key)
 {
     const struct pcs_network_cause cause = pcs_network_cause_find(t->scenario, t->use, key);
-    const struct pcs_network_setting setting = setting_of(key, t->scenario);
+    const struct pcs_judged_setting setting = setting_of(key, t->scenario);
     struct pcs_phrase id = {""};
 
     t->depends_on_seed |= cause.depends_on_seed;
     pcs_phrase_add(&id, "%s %s", setting.text, cause.format);
-    pcs_network_verdicts_add_note(&t->notes->verdicts, &id, &setting, &cause.text);
+    pcs_key_verdicts_add_note(&t->notes->verdicts, &id, &setting, &cause.text);
 }
 
 /**
@@ -214,12 +214,12 @@ static void note_ineffective(struct trial *t, const struct pcs_key *key)
  */
 static bool judge(struct trial *t, const struct pcs_key *key)
 {
-    const struct pcs_network_setting setting = setting_of(key, t->scenario);
+    const struct pcs_judged_setting setting = setting_of(key, t->scenario);
     struct pcs_scenario alone = *t->scenario, together = t->bare;
 
     copy_key(key, &t->unset, &alone);
     copy_key(key, &t->unset, &together);
-    if (pcs_network_verdicts_is_effective(&t->notes->verdicts, &setting) ||
+    if (pcs_key_verdicts_is_effective(&t->notes->verdicts, &setting) ||
         spells_default(key, t->scenario, &alone) ||
         (!t->scenario->has_named_preset && is_from_unnamed_preset(t, key)))
         return true;
@@ -259,11 +259,11 @@ static void judge_keys(struct trial *t)
 static void note_adjustment(struct trial *t, const struct pcs_phrase *setting,
                             const struct pcs_phrase *rest)
 {
-    const struct pcs_network_setting none = {""};
+    const struct pcs_judged_setting none = {""};
     struct pcs_phrase text = *setting;
 
     pcs_phrase_add(&text, " %s", rest->text);
-    pcs_network_verdicts_add_note(&t->notes->verdicts, setting, &none, &text);
+    pcs_key_verdicts_add_note(&t->notes->verdicts, setting, &none, &text);
 }
 
 static void note_changed_tree(struct trial *t)
@@ -384,13 +384,13 @@ void pcs_network_notes_add(struct pcs_network_notes *notes, const struct pcs_sce
 void pcs_network_notes_send(const struct pcs_network_notes *notes,
                             const struct pcs_notices *notices)
 {
-    pcs_network_verdicts_send(&notes->verdicts, notices);
+    pcs_key_verdicts_send(&notes->verdicts, notices);
 }
 
 void pcs_network_notes_fini(struct pcs_network_notes *notes)
 {
     pcs_dictionary_fini(&notes->judged);
-    pcs_network_verdicts_fini(&notes->verdicts);
+    pcs_key_verdicts_fini(&notes->verdicts);
     free(notes->presets);
     *notes = (struct pcs_network_notes){.presets = NULL};
 }

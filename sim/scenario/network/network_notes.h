@@ -1,5 +1,6 @@
 /*
  * Notices about network keys that cannot affect a job, and about keys with a hidden side effect.
+ * They include those of idle_settings.h, so that a command asks only here.
  *
  * The keys are judged over all scenarios of one command: a key that affects any run of a sweep gets
  * no notice. Judging a key builds the network, so it is not part of loading a scenario.
@@ -9,7 +10,7 @@
 
 #include "sim/base/text/dictionary.h"
 #include "sim/base/text/notice.h"
-#include "sim/scenario/network/network_verdicts.h"
+#include "sim/scenario/keys/key_verdicts.h"
 #include "sim/scenario/scenario.h"
 
 /** What a command does with the network of a scenario. */
@@ -22,7 +23,7 @@ enum pcs_network_use {
 /** Zero-initialised, it has seen no scenario. */
 struct pcs_network_notes {
     struct pcs_dictionary judged; /**< networks whose verdict holds for all seeds */
-    struct pcs_network_verdicts verdicts;
+    struct pcs_key_verdicts verdicts;
     struct pcs_platform_spec *presets; /**< all named presets, read when first needed */
     int presets_n;
     bool has_presets;

@@ -1,19 +1,16 @@
-#define _GNU_SOURCE /* strsep */
 #include "sim/studies/sweep/plan.h"
 
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "platforms/simgrid/host_speeds.h"
 #include "sim/base/text/array.h"
-#include "sim/base/text/words.h"
 #include "sim/run/estimate/cost.h"
 #include "sim/run/launch/options_refusal.h"
 #include "sim/run/launch/smpirun.h"
-#include "sim/scenario/trace_use.h"
 #include "sim/studies/sweep/clusters.h"
 #include "sim/studies/sweep/launcher_file.h"
+#include "sim/studies/sweep/plan_notices.h"
 #include "sim/studies/sweep/policy_runs.h"
 #include "sim/studies/sweep/sweep_folder.h"
 
@@ -22,35 +19,6 @@ static enum pcs_status refuse(struct pcs_plan *plan, uint64_t index)
     plan->has_refused = true;
     plan->refused_index = index;
     return PCS_BAD_INPUT;
-}
-
-/** Pass on those of @p lines that are not among @p told yet. */
-static void tell_once(char *lines, struct pcs_words *told, const struct pcs_notices *notices)
-{
-    for (char *line; (line = strsep(&lines, "\n")) && *line;) {
-        int i = 0;
-        while (i < told->items_n && strcmp(told->items[i], line) != 0)
-            i++;
-        if (i == told->items_n) {
-            pcs_notify_verbatim(notices, "%s", line);
-            pcs_words_add(told, "%s", line);
-        }
-    }
-}
-
-/** Release @p traces, and send their notes if @p status is good. @return the new status */
-static enum pcs_status finish_traces(struct pcs_trace_use *traces, enum pcs_status status,
-                                     const struct pcs_notices *notices, struct pcs_error *error)
-{
-    struct pcs_words notes = {.items = NULL};
-
-    pcs_trace_use_finish(traces, &notes);
-    if (status == PCS_OK && notes.failed)
-        status = PCS_FAIL(error, "out of memory");
-    for (int i = 0; status == PCS_OK && i < notes.items_n; i++)
-        pcs_notify_verbatim(notices, "%s", notes.items[i]);
-    pcs_words_fini(&notes);
-    return status;
 }
 
 struct pcs_planned_run *pcs_plan_find(const struct pcs_plan *plan, const char *id)
@@ -256,10 +224,8 @@ int pcs_plan_scenario(const struct pcs_plan *plan, const struct pcs_planned_run 
  * @param next  is advanced to the first run that has not been added
  */
 static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
-                                 const struct pcs_sweep_request *request, struct pcs_words *told,
-                                 struct pcs_dictionary *platform_files,
-                                 struct pcs_trace_use *traces, struct pcs_network_notes *notes,
-                                 struct pcs_error *error)
+                                 const struct pcs_sweep_request *request,
+                                 struct pcs_plan_notices *notices, struct pcs_error *error)
 {
     const uint64_t index = *next;
     struct pcs_scenario scenario;
@@ -282,8 +248,6 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
     }
     plan->writes_folders |= scenario.has_messages;
     plan->has_policy |= scenario.collective.policy != NULL;
-    pcs_trace_use_add(traces, &scenario);
-    tell_once(scenario.left_out, told, &request->notices);
     struct pcs_planned_run model = {.data = pcs_data_digest(&scenario),
                                     .machine = machine ? *machine : usual,
                                     .is_default_machine = !machine || *machine == usual,
@@ -291,9 +255,7 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
                                     .trains = scenario.train.model != PCS_TRAIN_NONE,
                                     .has_barrier = scenario.barrier,
                                     .has_policy = scenario.collective.policy};
-    if (model.machine == PCS_ON_SMPI &&
-        pcs_host_speeds_tell_of_spec(&scenario.platform, scenario.ranks, platform_files,
-                                     &request->notices) < 0) {
+    if (pcs_plan_notices_add(notices, &scenario, model.machine) < 0) {
         pcs_scenario_fini(&scenario);
         return PCS_FAIL(error, "out of memory");
     }
@@ -306,7 +268,7 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
     do {
         model.index = (*next)++;
         rc = rc < 0 ? rc : add(plan, &model, &scenario);
-        pcs_network_notes_add(notes, &scenario, pcs_simulator_network_use(model.machine));
+        pcs_network_notes_add(&notices->keys, &scenario, pcs_simulator_network_use(model.machine));
         scenario.platform.seed = ++scenario.seed;
     } while (rc == 0 && *next % plan->sweep->repeat != 0 &&
              !pcs_seed_files_exist(&scenario.seed_files));
@@ -358,10 +320,7 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
                               struct pcs_error *error)
 {
     const uint64_t count = sweep->count;
-    struct pcs_words told = {0};
-    struct pcs_dictionary platform_files = {0};
-    struct pcs_trace_use traces = {.parts = NULL};
-    struct pcs_network_notes notes = {.presets = NULL};
+    struct pcs_plan_notices notices = {.out = &request->notices};
     enum pcs_status status = PCS_OK;
 
     *plan = (struct pcs_plan){.sweep = sweep,
@@ -386,8 +345,7 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
         if (pcs_sweep_is_excluded(sweep, index))
             index += sweep->repeat;
         else
-            status =
-                add_seeds(plan, &index, request, &told, &platform_files, &traces, &notes, error);
+            status = add_seeds(plan, &index, request, &notices, error);
     }
     plan->has_valid = plan->runs_n > 0 || (plan->has_refused && has_later_valid(plan, request));
     if (status == PCS_OK &&
@@ -395,12 +353,7 @@ enum pcs_status pcs_plan_make(const struct pcs_sweep *sweep,
         status = refuse(plan, sweep->count);
     if (!plan->has_policy)
         plan->keys_n = sweep->axes_n;
-    if (status == PCS_OK)
-        pcs_network_notes_send(&notes, &request->notices);
-    pcs_network_notes_fini(&notes);
-    status = finish_traces(&traces, status, &request->notices, error);
-    pcs_dictionary_fini(&platform_files);
-    pcs_words_fini(&told);
+    status = pcs_plan_notices_finish(&notices, status, error);
     if (status == PCS_OK && plan->runs_n == 0)
         return PCS_REFUSE(error, "every combination is excluded; expected one at least");
     if (status == PCS_OK && plan->double_n > 0)

@@ -1,4 +1,4 @@
-#include "sim/scenario/network/network_verdicts.h"
+#include "sim/scenario/keys/key_verdicts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -6,38 +6,37 @@
 #include "sim/base/text/array.h"
 #include "sim/scenario/keys/key.h"
 
-struct pcs_network_note {
-    struct pcs_network_setting
+struct pcs_key_note {
+    struct pcs_judged_setting
         setting; /**< the ineffective one; empty if the text is a whole notice */
     struct pcs_phrase text;
 };
 
-bool pcs_network_verdicts_is_effective(const struct pcs_network_verdicts *verdicts,
-                                       const struct pcs_network_setting *setting)
+bool pcs_key_verdicts_is_effective(const struct pcs_key_verdicts *verdicts,
+                                   const struct pcs_judged_setting *setting)
 {
     return pcs_dictionary_find(&verdicts->effective, setting->text, strlen(setting->text)) >= 0;
 }
 
-void pcs_network_verdicts_add_note(struct pcs_network_verdicts *verdicts,
-                                   const struct pcs_phrase *id,
-                                   const struct pcs_network_setting *setting,
-                                   const struct pcs_phrase *text)
+void pcs_key_verdicts_add_note(struct pcs_key_verdicts *verdicts, const struct pcs_phrase *id,
+                               const struct pcs_judged_setting *setting,
+                               const struct pcs_phrase *text)
 {
     const int known_n = verdicts->known.n;
 
     if (pcs_dictionary_add_text(&verdicts->known, id->text) == known_n &&
         PCS_GROW(verdicts->notes, verdicts->notes_n) == 0)
-        verdicts->notes[verdicts->notes_n++] = (struct pcs_network_note){*setting, *text};
+        verdicts->notes[verdicts->notes_n++] = (struct pcs_key_note){*setting, *text};
 }
 
-static bool shares_cause(const struct pcs_network_verdicts *verdicts, int i, int first)
+static bool shares_cause(const struct pcs_key_verdicts *verdicts, int i, int first)
 {
-    return !pcs_network_verdicts_is_effective(verdicts, &verdicts->notes[i].setting) &&
+    return !pcs_key_verdicts_is_effective(verdicts, &verdicts->notes[i].setting) &&
            strcmp(verdicts->notes[i].text.text, verdicts->notes[first].text.text) == 0;
 }
 
 /** Send one sentence for all settings with the cause of a note, if this note is their first. */
-static void send_cause(const struct pcs_network_verdicts *verdicts, int first,
+static void send_cause(const struct pcs_key_verdicts *verdicts, int first,
                        const struct pcs_notices *notices)
 {
     struct pcs_phrase settings = {""};
@@ -63,8 +62,8 @@ static void send_cause(const struct pcs_network_verdicts *verdicts, int first,
                    last == first ? "has" : "have", verdicts->notes[first].text.text);
 }
 
-void pcs_network_verdicts_send(const struct pcs_network_verdicts *verdicts,
-                               const struct pcs_notices *notices)
+void pcs_key_verdicts_send(const struct pcs_key_verdicts *verdicts,
+                           const struct pcs_notices *notices)
 {
     for (int i = 0; i < verdicts->notes_n; i++) {
         if (*verdicts->notes[i].setting.text)
@@ -74,10 +73,10 @@ void pcs_network_verdicts_send(const struct pcs_network_verdicts *verdicts,
     }
 }
 
-void pcs_network_verdicts_fini(struct pcs_network_verdicts *verdicts)
+void pcs_key_verdicts_fini(struct pcs_key_verdicts *verdicts)
 {
     pcs_dictionary_fini(&verdicts->effective);
     pcs_dictionary_fini(&verdicts->known);
     free(verdicts->notes);
-    *verdicts = (struct pcs_network_verdicts){.notes = NULL};
+    *verdicts = (struct pcs_key_verdicts){.notes = NULL};
 }

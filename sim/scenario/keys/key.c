@@ -129,12 +129,17 @@ static void add_condition(struct pcs_phrase *phrase, enum pcs_condition conditio
 struct pcs_phrase pcs_key_when(const struct pcs_key *key, const struct pcs_scenario *scenario)
 {
     static const struct pcs_scenario first = {.name = NULL};
+    enum pcs_condition condition = key->applies;
     struct pcs_phrase phrase = {""};
 
+    /* No single key gives both synthetic gradients and their distribution, so name the former. */
+    if (scenario && condition == PCS_IF_STUDENT_T &&
+        !pcs_scenario_meets(scenario, PCS_IF_SYNTHETIC))
+        condition = PCS_IF_SYNTHETIC;
     if (scenario)
-        add_condition(&phrase, key->applies, scenario);
+        add_condition(&phrase, condition, scenario);
     if (!*phrase.text)
-        add_condition(&phrase, key->applies, &first);
+        add_condition(&phrase, condition, &first);
     return phrase;
 }
 

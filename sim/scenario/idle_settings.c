@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/scenario/cost_payers.h"
+#include "sim/scenario/network/network_causes.h"
 #include "sim/scenario/stated.h"
 
 /** @param cause  why the setting has no effect; "" if it has one */
@@ -68,6 +69,31 @@ static void judge_buckets(struct pcs_key_verdicts *verdicts, const struct pcs_co
         add_verdict(verdicts, "collective.in_turn", &cause);
 }
 
+static void judge_barriers(struct pcs_key_verdicts *verdicts, const struct pcs_scenario *s)
+{
+    struct pcs_phrase cause = {""};
+
+    if (s->barrier)
+        pcs_phrase_add(&cause, "all ranks wait before every step anyway; set barrier to false");
+    if (s->barrier_steps.n > 0)
+        add_verdict(verdicts, "barrier_steps", &cause);
+}
+
+static void judge_noise(struct pcs_key_verdicts *verdicts, const struct pcs_scenario *s)
+{
+    struct pcs_phrase cause = {""};
+
+    if (!pcs_noise_key(s) || s->platform.model == PCS_PLATFORM_FILE)
+        return;
+    const struct pcs_placed_job job = pcs_placed_job_of(s);
+    if (pcs_job_extent(&job) == PCS_EXTENT_HOST)
+        pcs_phrase_add(&cause, "all ranks run on one host; use more ranks than one host holds");
+    if (!pcs_delay_is_none(&s->message_delay))
+        add_verdict(verdicts, "platform.message_delay", &cause);
+    if (!pcs_delay_is_none(&s->message_delay_per_mb))
+        add_verdict(verdicts, "platform.message_delay_per_mb", &cause);
+}
+
 static void judge_support(struct pcs_key_verdicts *verdicts, const struct pcs_scenario *s)
 {
     struct pcs_phrase text = {""};
@@ -90,5 +116,7 @@ void pcs_idle_settings_judge(struct pcs_key_verdicts *verdicts, const struct pcs
 {
     judge_costs(verdicts, scenario, is_real);
     judge_buckets(verdicts, &scenario->collective);
+    judge_barriers(verdicts, scenario);
+    judge_noise(verdicts, scenario);
     judge_support(verdicts, scenario);
 }

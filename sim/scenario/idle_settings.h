@@ -1,5 +1,5 @@
 /*
- * Finds costs that a run does not pay, and methods that a default disables.
+ * Finds costs that a run does not pay, and settings that a default or another key disables.
  */
 #ifndef PCS_SCENARIO_IDLE_SETTINGS_H
 #define PCS_SCENARIO_IDLE_SETTINGS_H

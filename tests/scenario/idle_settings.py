@@ -77,6 +77,13 @@ class IdleSettings(Case):
             self.assertIn(f"set {key}", self.notices(f"collective.{setting}"))
             self.assertEqual(self.notices(f"collective.{setting}", f"{key}={value}"), "")
 
+    def test_a_key_that_another_one_masks(self):
+        for key, value, mask in [("barrier_steps", 2, "barrier=true"),
+                                 ("platform.message_delay", "1us", "platform.ranks_per_node=4"),
+                                 ("platform.message_delay_per_mb", "1ms", "ranks=1")]:
+            self.assertIn(f"{key} has {NOTICE}", self.notices(f"{key}={value}", mask))
+            self.assertEqual(self.notices(f"{key}={value}"), "")
+
     @costly
     def test_shipped_files_are_quiet(self):
         for file in [*SOURCE.glob("workloads/**/*.yaml"), *SOURCE.glob("examples/**/*.yaml")]:

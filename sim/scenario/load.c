@@ -16,6 +16,7 @@
 #include "sim/scenario/keys/key.h"
 #include "sim/scenario/keys/key_servers.h"
 #include "sim/scenario/keys/key_use.h"
+#include "sim/scenario/keys/kind_conflicts.h"
 #include "sim/scenario/network/cluster.h"
 #include "sim/scenario/schedule_file/schedule_file.h"
 #include "sim/scenario/short_forms.h"
@@ -114,13 +115,24 @@ static int check_keys(const struct pcs_node *root, const struct pcs_load_context
     if (pcs_scenario_check(scenario, root, &misfit.path, error) == 0)
         return 0;
     const struct pcs_key *key = misfit.path ? pcs_key_find(misfit.path) : NULL;
-    if (key && key->is_refused_if_idle) {
-        misfit.loser = pcs_kind_name(scenario->collective.kind);
+    if (!key)
+        return -1;
+    misfit.loser = pcs_kind_name(scenario->collective.kind);
+    if (key->is_refused_if_idle) {
+        misfit.reason = PCS_MISFIT_IDLE;
         pcs_error_at(&misfit.notice, pcs_place_of(root, key->path),
                      "%s is left out: it applies to no such rule of kind %s", key->path,
                      misfit.loser);
-        (void)take_misfit(context, &misfit, scenario, error);
+    } else {
+        misfit.reason = PCS_MISFIT_CONFLICT;
+        misfit.path = pcs_find_kind_conflict(scenario, root, key->path);
+        if (!misfit.path)
+            return -1;
+        pcs_error_at(&misfit.notice, pcs_place_of(root, misfit.path),
+                     "%s is left out where it conflicts with collective.kind: %s", misfit.path,
+                     misfit.loser);
     }
+    (void)take_misfit(context, &misfit, scenario, error);
     return -1;
 }
 
@@ -241,6 +253,19 @@ static int note_layer_rows(struct pcs_scenario *s, struct pcs_error *error)
     return pcs_scenario_tell(s, error->text) < 0 ? pcs_error_set(error, "out of memory") : 0;
 }
 
+static int note_outer_momentum(struct pcs_scenario *s, const struct pcs_node *root,
+                               struct pcs_error *error)
+{
+    static const char note[] = "note: a stated collective.outer replaces the whole default of "
+                               "diloco, so its momentum is 0; state collective.outer.momentum too";
+    const struct pcs_node *outer = pcs_node_at(root, "collective.outer");
+
+    if (s->collective.kind != PCS_KIND_DILOCO || s->train.model == PCS_TRAIN_NONE || !outer ||
+        pcs_node_at(outer, "momentum"))
+        return 0;
+    return pcs_scenario_tell(s, note) < 0 ? pcs_error_set(error, "out of memory") : 0;
+}
+
 static int read_gradient_file(struct pcs_scenario *s, const struct pcs_node *root,
                               struct pcs_error *error)
 {
@@ -288,7 +313,8 @@ static int read_keys(struct pcs_document *document, struct pcs_node *root,
     }
     if (pcs_scenario_complete(scenario, root, error) < 0 ||
         check_keys(root, context, scenario, error) < 0 || read_schedule_file(scenario, error) < 0 ||
-        read_gradient_file(scenario, root, error) < 0 || note_layer_rows(scenario, error) < 0 ||
+        read_gradient_file(scenario, root, error) < 0 ||
+        note_outer_momentum(scenario, root, error) < 0 || note_layer_rows(scenario, error) < 0 ||
         pcs_drawn_nodes_find(scenario, error) < 0 || note_delay_models(scenario, error) < 0 ||
         note_changed_defaults(scenario, root->place.source, &defaults, error) < 0)
         return -1;

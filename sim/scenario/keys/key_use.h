@@ -7,9 +7,16 @@
 
 #include "sim/scenario/keys/key.h"
 
+enum pcs_misfit_reason {
+    PCS_MISFIT_CONDITION, /**< the scenario does not meet the key's condition */
+    PCS_MISFIT_IDLE,      /**< the checks find that the rule has no use for it */
+    PCS_MISFIT_CONFLICT,  /**< the kind refuses its value (kind_conflicts.h) */
+};
+
 /** A key that is given, but does not apply. */
 struct pcs_misfit {
     const char *path;
+    enum pcs_misfit_reason reason;
     bool is_refused;
     bool is_by_kind;         /**< it would apply with another kind or rule */
     struct pcs_error notice; /**< says that it is left out, even if it is refused */

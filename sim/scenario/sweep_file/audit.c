@@ -17,7 +17,13 @@ struct pcs_audited_setting {
     struct pcs_dictionary losers; /* the names that end any of its notices */
     uint64_t lost_n, last_combination;
     uint64_t kinds; /* to which it did not apply */
-    bool has_other_cause;
+    bool has_other_cause, is_varied;
+    const char *refusal; /* by a kind with which it conflicts */
+};
+
+struct pcs_audited_value {
+    const char *refusal; /* by a kind with which it conflicts */
+    bool has_applied;
 };
 
 static const char *keep_text(struct pcs_sweep_audit *audit, const char *text)
@@ -65,6 +71,37 @@ static const char *find_value(struct pcs_sweep_audit *audit, struct pcs_combinat
     return kept;
 }
 
+/** @return the record of one value of an axis, or NULL when out of memory */
+static struct pcs_audited_value *find_record(struct pcs_sweep_audit *audit, int axis,
+                                             const char *written)
+{
+    const int key[] = {axis, pcs_dictionary_add_text(&audit->texts, written)};
+    const int number = key[1] < 0 ? -1 : pcs_dictionary_add(&audit->value_keys, key, sizeof key);
+
+    if (number < 0 || PCS_GROW(audit->values, audit->values_n) < 0)
+        return NULL;
+    if (number == audit->values_n)
+        audit->values[audit->values_n++] = (struct pcs_audited_value){.refusal = NULL};
+    return &audit->values[number];
+}
+
+/* A refusal that asks for another kind may name one of the sweep's own, so others are better. */
+static int take_refusal(struct pcs_sweep_audit *audit, const struct pcs_loss *loss,
+                        struct pcs_audited_value *value)
+{
+    struct pcs_audited_axis *axis = &audit->axes[loss->axis];
+    const bool blames_choice = loss->reason == PCS_MISFIT_CONDITION && loss->loser;
+    const char *message = keep_text(audit, loss->message);
+
+    if (!axis->refusal || (axis->blames_choice && !blames_choice)) {
+        axis->refusal = message;
+        axis->blames_choice = blames_choice;
+    }
+    if (loss->reason == PCS_MISFIT_CONFLICT && !value->refusal)
+        value->refusal = message;
+    return message ? 0 : -1;
+}
+
 static int take_axes(struct pcs_sweep_audit *audit, const struct pcs_sweep *sweep, uint64_t index,
                      struct pcs_combination *c)
 {
@@ -81,9 +118,16 @@ static int take_axes(struct pcs_sweep_audit *audit, const struct pcs_sweep *swee
         struct pcs_audited_axis *axis = &audit->axes[one->axis];
         axis->has_applied |= !one->is_left_out;
         audit->lacks_axis |= one->is_left_out;
-        axis->value = find_value(audit, c, one, pcs_sweep_value(sweep, index, one->axis));
-        if (!axis->value)
+        const char *written = pcs_sweep_value(sweep, index, one->axis);
+        struct pcs_audited_value *value = find_record(audit, one->axis, written);
+        axis->value = find_value(audit, c, one, written);
+        if (!value || !axis->value)
             return -1;
+        value->has_applied |= !one->is_left_out;
+        for (const struct pcs_loss *loss = c->losses; loss; loss = loss->next) {
+            if (loss->axis == one->axis && take_refusal(audit, loss, value) < 0)
+                return -1;
+        }
     }
     return 0;
 }
@@ -93,11 +137,10 @@ static int take_axes(struct pcs_sweep_audit *audit, const struct pcs_sweep *swee
 static int take_loss(struct pcs_sweep_audit *audit, const struct pcs_loss *loss, enum pcs_kind kind)
 {
     const char *message = keep_text(audit, loss->message);
+    const char *refusal = keep_text(audit, loss->refusal);
 
-    if (loss->axis >= 0 && !audit->axes[loss->axis].refusal)
-        audit->axes[loss->axis].refusal = message;
-    if (!message || loss->axis >= 0)
-        return message ? 0 : -1;
+    if (!message || (loss->refusal && !refusal))
+        return -1;
     const int number = pcs_dictionary_add_text(&audit->paths, loss->path);
     if (number < 0 || PCS_GROW(audit->settings, audit->settings_n) < 0)
         return -1;
@@ -106,6 +149,9 @@ static int take_loss(struct pcs_sweep_audit *audit, const struct pcs_loss *loss,
     struct pcs_audited_setting *setting = &audit->settings[number];
     setting->lost_n += setting->last_combination != audit->combinations_n;
     setting->last_combination = audit->combinations_n;
+    setting->is_varied |= loss->cause == PCS_LOST_TO_AXIS;
+    if (!setting->refusal)
+        setting->refusal = refusal;
     if (loss->cause == PCS_LOST_BY_KIND)
         setting->kinds |= BIT(kind);
     /* The notice on a baseline would not explain why the setting is named. */
@@ -149,7 +195,7 @@ int pcs_sweep_audit_load(struct pcs_sweep_audit *audit, const struct pcs_sweep *
     audit->kinds |= BIT(scenario->collective.kind);
     int rc = take_axes(audit, sweep, index, &c);
     for (const struct pcs_loss *loss = c.losses; rc == 0 && loss; loss = loss->next)
-        rc = take_loss(audit, loss, scenario->collective.kind);
+        rc = loss->axis < 0 ? take_loss(audit, loss, scenario->collective.kind) : 0;
     pcs_document_fini(&c.document);
     if (rc < 0)
         pcs_scenario_fini(scenario);
@@ -182,9 +228,28 @@ static bool may_be_idle(const struct pcs_sweep *sweep, int axis)
     return false;
 }
 
+/** @return the refusal of a value that conflicts with a kind and that no run takes, or NULL */
+static const char *find_conflict(const struct pcs_sweep_audit *audit)
+{
+    for (int i = 0; i < audit->values_n; i++) {
+        if (audit->values[i].refusal && !audit->values[i].has_applied)
+            return audit->values[i].refusal;
+    }
+    for (int i = 0; i < audit->settings_n; i++) {
+        const struct pcs_audited_setting *setting = &audit->settings[i];
+        if (setting->refusal && !setting->is_varied && setting->lost_n == audit->combinations_n)
+            return setting->refusal;
+    }
+    return NULL;
+}
+
 int pcs_sweep_audit_finish(const struct pcs_sweep_audit *audit, const struct pcs_sweep *sweep,
                            const struct pcs_notices *notices, struct pcs_error *error)
 {
+    const char *conflict = find_conflict(audit);
+
+    if (conflict)
+        return pcs_error_set(error, "%s", conflict);
     for (int i = 0; audit->axes && i < sweep->axes_n; i++) {
         if (!audit->axes[i].refusal || audit->axes[i].has_applied)
             continue;
@@ -209,6 +274,8 @@ void pcs_sweep_audit_fini(struct pcs_sweep_audit *audit)
 {
     pcs_dictionary_fini(&audit->texts);
     pcs_dictionary_fini(&audit->paths);
+    pcs_dictionary_fini(&audit->value_keys);
+    free(audit->values);
     free(audit->axes);
     for (int i = 0; i < audit->settings_n; i++)
         pcs_dictionary_fini(&audit->settings[i].losers);

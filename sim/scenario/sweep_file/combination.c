@@ -13,6 +13,7 @@ struct loading {
     struct pcs_load_context context;
     struct pcs_loss *removed; /* keys inside a section, or of the base, that are taken out */
     bool must_repeat;
+    bool has_conflict, resolves_conflicts;
 };
 
 static int add_loss(struct pcs_document *document, struct pcs_loss **list, struct pcs_loss loss,
@@ -23,11 +24,14 @@ static int add_loss(struct pcs_document *document, struct pcs_loss **list, struc
             return 0;
     }
     const size_t size = strlen(loss.message) + 1;
-    struct pcs_loss *added = pcs_document_alloc(document, sizeof *added + size);
+    const size_t refusal_size = loss.refusal ? strlen(loss.refusal) + 1 : 0;
+    struct pcs_loss *added = pcs_document_alloc(document, sizeof *added + size + refusal_size);
     if (!added)
         return pcs_error_set(error, "out of memory");
     *added = loss;
     added->message = memcpy(added + 1, loss.message, size);
+    if (loss.refusal)
+        added->refusal = memcpy((char *)(added + 1) + size, loss.refusal, refusal_size);
     *list = added;
     return 0;
 }
@@ -35,8 +39,10 @@ static int add_loss(struct pcs_document *document, struct pcs_loss **list, struc
 static int lose(struct pcs_combination *c, const char *path, enum pcs_loss_cause cause,
                 const struct pcs_error *notice, struct pcs_error *error)
 {
-    return add_loss(&c->document, &c->losses,
-                    (struct pcs_loss){path, cause, -1, notice->text, NULL, NULL}, error);
+    const struct pcs_loss loss = {
+        .path = path, .cause = cause, .axis = -1, .message = notice->text};
+
+    return add_loss(&c->document, &c->losses, loss, error);
 }
 
 int pcs_combination_build(struct pcs_combination *combination, struct pcs_error *error)
@@ -72,7 +78,9 @@ static int tell_of(struct pcs_combination *c, const struct pcs_misfit *misfit,
                                   .cause = cause_of(misfit),
                                   .axis = -1,
                                   .message = misfit->notice.text,
-                                  .loser = misfit->loser};
+                                  .loser = misfit->loser,
+                                  .refusal =
+                                      misfit->reason == PCS_MISFIT_CONFLICT ? error->text : NULL};
     return add_loss(&c->document, &c->losses, loss, error);
 }
 
@@ -81,8 +89,12 @@ static int leave_out(struct loading *loading, struct pcs_override *override,
                      const struct pcs_misfit *misfit, struct pcs_error *error)
 {
     struct pcs_combination *c = loading->combination;
-    const struct pcs_loss of_axis = {
-        override->path, cause_of(misfit), override->axis, error->text, NULL, NULL};
+    const struct pcs_loss of_axis = {.path = override->path,
+                                     .cause = cause_of(misfit),
+                                     .axis = override->axis,
+                                     .message = error->text,
+                                     .loser = misfit->loser,
+                                     .reason = misfit->reason};
 
     override->is_left_out = true;
     loading->must_repeat =
@@ -117,6 +129,44 @@ static bool is_idle_by(const struct pcs_override *override, const char *path)
     return false;
 }
 
+static bool is_within(const char *path, const char *outer)
+{
+    return strcmp(path, outer) == 0 || pcs_path_below(path, outer);
+}
+
+/* A barrier belongs to the job, so a kind may do without it only where the sweep varies it. */
+static int resolve_conflict(struct loading *loading, const struct pcs_misfit *misfit,
+                            struct pcs_error *error)
+{
+    struct pcs_combination *c = loading->combination;
+    bool varies_kind = false, varies_key = false, is_overridden = false;
+
+    for (const struct pcs_override *one = c->overrides; one; one = one->next) {
+        if (one->source != PCS_FROM_AXIS || !pcs_override_holds(one))
+            continue;
+        if (pcs_path_below(misfit->path, one->path) && pcs_override_states(one, misfit->path))
+            return -1;
+        varies_kind |= is_within("collective.kind", one->path);
+        varies_key |= is_within(one->path, misfit->path);
+    }
+    if (!varies_kind || (!varies_key && strstr(misfit->path, "barrier")))
+        return -1;
+    loading->has_conflict = true;
+    if (!loading->resolves_conflicts || tell_of(c, misfit, error) < 0)
+        return -1;
+    for (struct pcs_override *one = c->overrides; one; one = one->next) {
+        if (!pcs_override_holds(one) || !is_within(one->path, misfit->path))
+            continue;
+        is_overridden = true;
+        (void)leave_out(loading, one, misfit, error);
+        if (!loading->must_repeat)
+            break;
+    }
+    return is_overridden || !pcs_node_below(c->tree, misfit->path)
+               ? -1
+               : take_out(loading, misfit, error);
+}
+
 static int hear_misfit(void *listener, const struct pcs_misfit *misfit, struct pcs_error *error)
 {
     struct loading *loading = listener;
@@ -124,10 +174,12 @@ static int hear_misfit(void *listener, const struct pcs_misfit *misfit, struct p
     const struct pcs_node *node = pcs_node_below(c->tree, misfit->path);
     bool may_take_out = false;
 
+    if (misfit->reason == PCS_MISFIT_CONFLICT)
+        return resolve_conflict(loading, misfit, error);
     for (struct pcs_override *one = c->overrides; one; one = one->next) {
         if (!pcs_override_holds(one) || !may_be_left_out(c, one))
             continue;
-        if (strcmp(one->path, misfit->path) == 0 || pcs_path_below(one->path, misfit->path) ||
+        if (is_within(one->path, misfit->path) ||
             pcs_compat_is_predecessor(one->path, misfit->path))
             return leave_out(loading, one, misfit, error);
         const char *rest = pcs_path_below(misfit->path, one->path);
@@ -264,6 +316,24 @@ static int load_without_survivors(struct loading *loading, struct pcs_override *
     return rc;
 }
 
+static int load_what_fits(struct loading *loading, struct pcs_scenario *scenario,
+                          struct pcs_error *error)
+{
+    struct pcs_override *overrides = loading->combination->overrides;
+    bool has_survivors = false;
+    int rc = load_what_applies(loading, scenario, error);
+
+    for (const struct pcs_override *one = overrides; one; one = one->next)
+        has_survivors |= one->has_survived;
+    if (rc < 0 && has_survivors && error->failure != PCS_FAILURE_MEMORY) {
+        struct pcs_error later = *error;
+        rc = load_without_survivors(loading, overrides, &(int){ATTEMPTS_MAX}, scenario, &later);
+        if (rc < 0 && later.failure == PCS_FAILURE_MEMORY)
+            *error = later;
+    }
+    return rc;
+}
+
 /* ---- settings that were erased or kept ------------------------------------------------------- */
 
 static int tell_of_erased(struct pcs_combination *c, const struct pcs_override *one,
@@ -343,19 +413,14 @@ int pcs_combination_load(struct pcs_combination *combination, struct pcs_load_co
                          struct pcs_scenario *scenario, struct pcs_error *error)
 {
     struct loading loading = {.combination = combination, .context = context};
-    bool has_survivors = false;
 
     loading.context.on_misfit = hear_misfit;
     loading.context.listener = &loading;
-    int rc = load_what_applies(&loading, scenario, error);
-    for (const struct pcs_override *one = combination->overrides; one; one = one->next)
-        has_survivors |= one->has_survived;
-    if (rc < 0 && has_survivors && error->failure != PCS_FAILURE_MEMORY) {
-        struct pcs_error later = *error;
-        rc = load_without_survivors(&loading, combination->overrides, &(int){ATTEMPTS_MAX},
-                                    scenario, &later);
-        if (rc < 0 && later.failure == PCS_FAILURE_MEMORY)
-            *error = later;
+    int rc = load_what_fits(&loading, scenario, error);
+    /* This comes last, so that a sweep which loads without it keeps its runs. */
+    if (rc < 0 && loading.has_conflict && error->failure != PCS_FAILURE_MEMORY) {
+        loading.resolves_conflicts = true;
+        rc = load_what_fits(&loading, scenario, error);
     }
     for (const struct pcs_override *one = combination->overrides; rc == 0 && one; one = one->next) {
         rc = tell_of_erased(combination, one, error) < 0 ||

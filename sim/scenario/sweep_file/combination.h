@@ -22,6 +22,8 @@ struct pcs_loss {
     int axis;            /**< that does not apply, or -1 */
     const char *message; /**< a notice; for such an axis, its refusal */
     const char *loser;   /**< as in struct pcs_misfit */
+    enum pcs_misfit_reason reason;
+    const char *refusal; /**< of a conflict, which stands unless some run takes the setting */
     struct pcs_loss *next;
 };
 

@@ -1,0 +1,95 @@
+"""The only faults that the matrix accepts, each with the reason why the product is right.
+
+Do not add an entry to make a test pass: mend the product, or let it give a notice.
+"""
+import re
+from typing import NamedTuple
+
+from rows import KINDS
+
+
+class Excepted(NamedTuple):
+    verdict: str
+    keys: str  # These paths are separated by blanks.
+    reason: str
+    kinds: str = ""  # If there are any, the job must have one of them.
+    beside: str = ""  # This pattern must match the start of a "key=value" of the job.
+    unless: str = ""  # This one must not.
+
+
+WAITING = " ".join(kind.name for kind in KINDS if kind.waits)
+GRADIENTS = ("gradients.file gradients.values gradients.freedom gradients.support gradients.skew "
+             "gradients.clusters gradients.overlap gradients.drift gradients.movement")
+SHARED_LINK = "A delayed flow can free a shared link for another one, also under SMPI."
+
+EXCEPTIONS = (
+    Excepted("no row", "collective.kind platform.preset", "They are the other axis of the matrix."),
+    Excepted("no row", "name workload.id", "They are labels."),
+    Excepted("no row", "collective.policy platform.file platform.hostfile",
+             "They hand the run to a user's program or to SimGrid."),
+    Excepted("no row", "output.trace output.sample output.messages",
+             "They choose the files from which the checks read."),
+
+    Excepted("stated default changes the id",
+             "collective.every workload.compute_parts platform.levels platform.ranks_per_node "
+             "platform.ring_nodes platform.routers platform.scale platform.taper",
+             "Released ids must stay. Reports pair such runs (analysis/report/plain_keys.c)."),
+
+    Excepted("silent", "collective.payload", "Real values must not change any time."),
+    Excepted("silent", "collective.late collective.result collective.sync_period "
+             "collective.max_staleness", "No rank is late.", kinds=WAITING),
+    Excepted("silent", "costs.progress", "No helper works while a rank computes.", kinds=WAITING),
+    Excepted("silent", "collective.average", "Weights and gradients have the same size.",
+             unless="train.model"),
+    Excepted("silent", "collective.grace_from", "The first arrival is also enough.",
+             kinds="solo majority"),
+    Excepted("silent", "workload.skip_times", "No rank skips a step.", kinds=WAITING + " wagma"),
+    Excepted("silent", "collective.in_place",
+             "Its help exempts them, and the manual shares it between them and their baseline.",
+             kinds="solo majority quorum backup-workers wagma"),
+    Excepted("silent", "collective.in_place", "These kinds work in place anyway.",
+             kinds="mpi dense topka topkdsa gtopk gaussiank oktopk"),
+    Excepted("silent", "costs.scan costs.select",
+             "The baseline shares the scenario of the sparse kinds, and selects nothing.",
+             kinds="dense"),
+    Excepted("silent", GRADIENTS, "The volume does not depend on the values.",
+             beside="collective.kind=dense$|collective.sparse=topka"),
+    Excepted("silent", "gradients.values", "The order of the magnitudes stays.", kinds="topka"),
+    Excepted("silent", "placement platform.reduced_links platform.routing platform.taper",
+             "The routes change, but so few ranks need not fill an uplink.",
+             beside="platform.leaf_hosts"),
+
+    Excepted("not monotone in size", "collective.bytes", "At 16 KiB, auto changes the schedule.",
+             beside="collective.bytes=16384$"),
+    Excepted("not monotone", "platform.reduced_links platform.reduced_names", SHARED_LINK,
+             beside="platform.reduced=blue"),
+    Excepted("faster by under 2 %", "platform.reduced_links platform.slow_host_names", SHARED_LINK,
+             beside="platform.preset=ethernet-leaf-spine"),
+
+    # Only the triples need the following entries.
+    Excepted("faster by under 2 %", "barrier_steps costs.reduce costs.round", SHARED_LINK,
+             beside="platform.preset=ethernet-leaf-spine"),
+    Excepted("silent", "collective.bucket_bytes platform.paths",
+             "The model's 51 elements fill neither a bucket nor a link.", beside="train.model"),
+    Excepted("silent", "collective.in_place", "The copies of this preset take no time.",
+             beside="costs.preset=fflib-daint"),
+    Excepted("silent", "costs.preset", "On GPUs they pay only the cost that the job states.",
+             kinds=WAITING, beside="costs.round"),
+    Excepted("silent", "platform.ranks_per_node",
+             "The file places the ranks, and only some schedules still read this key.",
+             beside="placement=file"),
+)
+
+
+def covers(entry, outcome):
+    def has(pattern):
+        return any(re.match(pattern, f"{key}={value}") for key, value in outcome.job.items())
+
+    return (entry.verdict == outcome.verdict and outcome.key in entry.keys.split()
+            and (not entry.kinds or outcome.job["collective.kind"] in entry.kinds.split())
+            and (not entry.beside or has(entry.beside))
+            and not (entry.unless and has(entry.unless)))
+
+
+def is_excepted(outcome):
+    return any(covers(entry, outcome) for entry in EXCEPTIONS)

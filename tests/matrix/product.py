@@ -1,0 +1,115 @@
+"""Runs pcollsim on jobs, which are dictionaries from the paths of keys to their values."""
+import collections
+import csv
+import hashlib
+import itertools
+import re
+import shutil
+import subprocess
+
+from commands import PCOLLSIM, read
+
+
+def call(*words, directory=None):
+    return subprocess.run([PCOLLSIM, *words], capture_output=True, text=True, cwd=directory)
+
+
+class Catalogue:
+    """What `pcollsim info` says about the keys, kinds and presets."""
+
+    def __init__(self):
+        entries = re.findall(r"^  (\S+)\n((?: {6}.*\n)+)", call("info", "keys").stdout, re.M)
+        self.keys = {key: dict(re.findall(r"^ +(allowed|default|only with): (.*)", text, re.M))
+                     for key, text in entries}
+        self.kinds = re.split(", | or ", self.keys["collective.kind"]["allowed"])
+        self.presets = re.findall(r"^  (\S+)", call("info", "presets").stdout, re.M)
+
+    def path_of(self, name):
+        if name in self.keys:
+            return name
+        [path] = [key for key in self.keys if key.endswith("." + name)]
+        return path
+
+
+class Run:
+    """A finished `pcollsim run`. Two runs have the same result if their digests are equal."""
+
+    def __init__(self, done, folder):
+        self.code, self.text, self.folder = done.returncode, done.stdout, folder
+        self.messages = re.sub(r".*the result is in.*\n", "", done.stderr)
+        self.scenario = folder / "scenario.yaml"
+        self.id = self.digest = None
+        if self.code == 0:
+            [self.summary] = self.table("summary.csv")
+            self.id = self.summary["run_id"]
+            self.step_s = float(self.summary["step_time_s"] or "nan")
+            self.time_s = float(self.summary["sim_time_s"])
+            traces = [path.read_text() for path in sorted(folder.glob("*.csv"))
+                      if path.stem != "summary"]
+            figures = [self.summary[name] for name in ("sim_time_s", "goodput", "latency_mean_s")]
+            self.digest = hashlib.sha1("\n".join(traces + figures).encode()).digest()
+
+    def table(self, name):
+        return read(self.folder / name) if (self.folder / name).exists() else []
+
+    def stored_value(self, key):
+        section, _, name = key.rpartition(".")
+        start = rf"^{section}:\n(?:  .*\n)*?  " if section else "^"
+        found = re.search(rf"{start}{name}: (.*)", self.scenario.read_text(), re.M)
+        return found and found[1]
+
+
+class Product:
+    """Works in one directory, and makes each run only once."""
+
+    def __init__(self, catalogue, directory):
+        self.catalogue, self.directory = catalogue, directory
+        self._files, self._runs, self._numbers = {}, {}, itertools.count()
+
+    def _call(self, *words):
+        return call(*words, directory=self.directory)
+
+    def _write(self, text):
+        if text not in self._files:
+            self._files[text] = f"{next(self._numbers)}.yaml"
+            (self.directory / self._files[text]).write_text("format: 1\n" + text)
+        return self._files[text]
+
+    def _file_of(self, job):
+        """The path of a scenario file may stand in place of a job."""
+        if not isinstance(job, dict):
+            return job
+        sections = collections.defaultdict(str)
+        for key, value in sorted(job.items()):
+            section, _, name = key.rpartition(".")
+            sections[section] += f"  {name}: {value}\n" if section else f"{name}: {value}\n"
+        return self._write("".join(f"{section}:\n{lines}" if section else lines
+                                   for section, lines in sections.items()))
+
+    def run(self, job, overrides=None, machine=None):
+        words = (self._file_of(job), *(["--machine", machine] if machine else []),
+                 *(f"--set={key}={value}" for key, value in (overrides or {}).items()))
+        if words not in self._runs:
+            folder = f"out{next(self._numbers)}"
+            done = self._call("run", *words, "-o", folder)
+            self._runs[words] = Run(done, self.directory / folder)
+        return self._runs[words]
+
+    def _sweep_file(self, job, axes, how):
+        lists = "".join(f"  {key}: [{', '.join(values)}]\n" for key, values in axes.items())
+        return self._write(f"scenario: {self._file_of(job)}\n{how}:\n{lists}")
+
+    def list_sweep(self, job, axes, how="vary"):
+        return self._call("sweep", self._sweep_file(job, axes, how), "--list")
+
+    def sweep(self, job, axes):
+        """Returns the finished process and the rows of results.csv."""
+        folder = self.directory / "sweep"
+        shutil.rmtree(folder, ignore_errors=True)
+        done = self._call("sweep", self._sweep_file(job, axes, "vary"), "-j1", "-o", "sweep")
+        return done, [] if done.returncode else read(folder / "results.csv")
+
+    def report_last_sweep(self):
+        """Returns the report's rows for settings, without those for single runs."""
+        text = self._call("report", "sweep", "--format", "csv").stdout
+        return [row for row in csv.DictReader(text.splitlines()) if not row["run_id"]]

@@ -5,7 +5,7 @@ import random
 import sys
 import unittest
 
-from commands import CommandCase
+from file_case import CommandCase
 
 TRACE = "{distribution: trace, file: named.csv}"
 NOTE = "of the trace are used"

@@ -2,7 +2,7 @@
 import pathlib
 import unittest
 
-from commands import CommandCase
+from file_case import CommandCase
 
 JOB = "format: 1\nranks: 4\nsteps: 4\ncollective: {kind: solo, bytes: 1KiB}\n"
 

@@ -10,6 +10,7 @@ function(pcs_add_pcoll mpi target wrapper)
   set(borrowed base/text/quantity.c base/text/utf8.c kinds/rules/rule.c kinds/rules/spelling.c)
   list(TRANSFORM borrowed PREPEND "${PROJECT_SOURCE_DIR}/sim/")
   add_library(${name}-calls OBJECT calls.c close.c errors.c pcoll.c registry.c rule_text.c rules.c
+    delays/delays.c delays/table.c
     record/directory.c record/files.c record/manifest.c record/recording.c record/rows.c
     record/launch.c record/sha256.c record/summary.c ${job} ${borrowed})
   target_include_directories(${name}-calls PRIVATE "${PROJECT_SOURCE_DIR}")

@@ -5,11 +5,6 @@
 
 #include "sim/bindings/mpi/registry.h"
 
-static uint32_t next_step(const struct pcoll *p)
-{
-    return pcoll_allreduce_next_step(p->buckets[0].collective) - p->rests;
-}
-
 static struct pcoll_info describe(const struct pcoll *p, const struct pcoll_outcome *outcome)
 {
     return (struct pcoll_info){.round = outcome->newest_round - p->rests,
@@ -24,7 +19,7 @@ static void write_info(const struct pcoll *p, struct pcoll_info ours, struct pco
 {
     if (!info)
         return;
-    ours.next = next_step(p);
+    ours.next = pcoll_vector_next_step(p);
     memset(info, 0, p->info_size);
     memcpy(info, &ours, p->info_size < sizeof ours ? p->info_size : sizeof ours);
 }
@@ -41,7 +36,7 @@ PUBLIC int pcoll_next_step(const struct pcoll *p, uint32_t *step)
 {
     const int status = step ? pcoll_begin_call(p) : PCOLL_ERR_ARGUMENT;
     if (status == PCOLL_SUCCESS)
-        *step = next_step(p);
+        *step = pcoll_vector_next_step(p);
     return pcoll_report_refusal(p, __func__, status);
 }
 
@@ -67,8 +62,11 @@ static size_t first_byte(const struct pcoll *p, int bucket)
     return p->buckets[bucket].first * p->element_bytes;
 }
 
-static void note_post(const struct pcoll *p, int bucket)
+static void note_post(struct pcoll *p, int bucket)
 {
+    /* The call begins anew after a sleep, which thus is own time and no part of the timeout. */
+    if (p->posted_n == 0 && pcoll_delays_begin_step(&p->delays, p->host, pcoll_vector_next_step(p)))
+        (void)pcoll_begin_call(p);
     const uint32_t round = pcoll_allreduce_next_step(p->buckets[bucket].collective);
     pcoll_recording_note_post(p->recording, bucket, round, p->rests);
 }

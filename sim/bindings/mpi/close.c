@@ -19,6 +19,7 @@ int pcoll_leave(struct pcoll *p)
     if (status != PCOLL_SUCCESS)
         return status;
     pcoll_recording_flush(p->recording);
+    pcoll_delays_close(&p->delays, pcoll_vector_next_step(p));
     pcoll_engine_leave(p->engine);
     return PCOLL_SUCCESS;
 }

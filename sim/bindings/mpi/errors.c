@@ -72,13 +72,16 @@ static const struct {
      "options.schedule is unknown: expected NULL, " PCOLL_SCHEDULES(SCHEDULE_NAME) "or auto"},
     {PCOLL_ERR_RULE, "options.rule is invalid: expected a rule such as \"quorum 75%\""},
     {PCOLL_ERR_RECORD, "a rank cannot write to the directory that PCOLL_RECORD names"},
+    {PCOLL_ERR_DELAYS, "the ranks have different tables in PCOLL_DELAYS, or only some have one: "
+                       "pass the variable and its file to all hosts"},
 };
 
 /* pcoll_error() gets only a status code, so the details are kept per thread, as for dlerror().
    @return NULL for a code that has no details */
 static char *detail_of(int status)
 {
-    static const int codes[] = {PCOLL_ERR_TIMEOUT, PCOLL_ERR_RULE, PCOLL_ERR_RECORD};
+    static const int codes[] = {PCOLL_ERR_TIMEOUT, PCOLL_ERR_RULE, PCOLL_ERR_RECORD,
+                                PCOLL_ERR_DELAYS};
     static _Thread_local char details[sizeof codes / sizeof *codes][PCOLL_DETAIL_SIZE];
     for (size_t i = 0; i < sizeof codes / sizeof *codes; i++)
         if (codes[i] == status)

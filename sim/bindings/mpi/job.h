@@ -17,6 +17,10 @@ int64_t pcoll_job_least(struct pcoll_host *host, int64_t value);
 void pcoll_job_gather(struct pcoll_host *host, MPI_Comm comm, const void *mine, void *all,
                       int size);
 
+/** @return @p own if the rank is a process of its own. Otherwise a pointer that starts as NULL and
+ *          that all ranks share until the process ends, or NULL without memory. Collective: no. */
+void **pcoll_job_process_slot(void **own);
+
 /** @return seconds on a clock that all vectors of the calling rank share */
 double pcoll_job_now(void);
 

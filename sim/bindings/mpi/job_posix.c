@@ -36,6 +36,11 @@ void pcoll_job_gather(struct pcoll_host *host, MPI_Comm comm, const void *mine, 
     MPI_Gather(mine, size, MPI_BYTE, all, size, MPI_BYTE, 0, comm);
 }
 
+void **pcoll_job_process_slot(void **own)
+{
+    return own;
+}
+
 double pcoll_job_now(void)
 {
     struct timespec now;

@@ -122,6 +122,13 @@ static int agree(struct pcoll_host *host, int mistake, uint64_t digest)
     return least[1] == ~least[2] ? 0 : PCOLL_ERR_DIFFERENT;
 }
 
+/* Collective. All ranks get the details of the first one that has made the mistake. */
+static void share_details(struct pcoll_host *host, bool has_mistake, struct opening *call)
+{
+    pcoll_job_broadcast(host, pcoll_job_first_failed(host, has_mistake), call->why,
+                        sizeof call->why);
+}
+
 static int add_buckets(struct pcoll *p, struct pcoll_spec spec, const struct pcoll_options *o)
 {
     const size_t count = spec.count;
@@ -218,6 +225,8 @@ static int open_recording(struct pcoll *p, struct opening *call)
     const struct pcoll_recorded vector = {.rule = call->rule,
                                           .schedule = o->schedule ? o->schedule : "auto",
                                           .seed = o->seed,
+                                          .delays_digest =
+                                              p->delays.file ? &p->delays.digest : NULL,
                                           .element_bytes = p->element_bytes,
                                           .buckets = p->buckets,
                                           .buckets_n = p->buckets_n,
@@ -226,17 +235,29 @@ static int open_recording(struct pcoll *p, struct opening *call)
     return pcoll_recording_open(p->host, call->comm, &vector, &p->recording, call->why);
 }
 
+/* Collective. @param p  NULL if there was no memory for it */
+static int create_on_all_ranks(struct pcoll_host *host, struct pcoll *p, struct opening *call)
+{
+    int mistake = p ? create(p, &call->spec, &call->options) : PCOLL_ERR_MEMORY;
+    if (mistake == 0)
+        mistake = pcoll_delays_open(&p->delays, pcoll_registry_delays(p), call->why);
+    const int status = agree(host, mistake, p ? p->delays.digest : 0);
+    if (status == PCOLL_ERR_DELAYS)
+        share_details(host, mistake == PCOLL_ERR_DELAYS, call);
+    return status == PCOLL_ERR_DIFFERENT ? PCOLL_ERR_DELAYS : status;
+}
+
 /* Takes over @p host, also on failure. */
 static int start(struct pcoll_host *host, struct opening *call, struct pcoll **sums)
 {
     struct pcoll *p = calloc(1, sizeof *p);
+    if (p)
+        p->host = host;
+    int status = create_on_all_ranks(host, p, call);
     if (!p) {
-        const int status = agree(host, PCOLL_ERR_MEMORY, 0);
         pcs_mpi_host_destroy(host);
         return status;
     }
-    p->host = host;
-    int status = agree(host, create(p, &call->spec, &call->options), 0);
     if (status == PCOLL_SUCCESS)
         status = open_recording(p, call);
     if (status == PCOLL_SUCCESS)
@@ -268,10 +289,8 @@ PUBLIC int pcoll_open_sized(MPI_Comm comm, size_t count, MPI_Datatype type,
     if (mistake == 0)
         mistake = read_arguments(&call, pcoll_host_ranks(host), count, type);
     status = agree(host, mistake, mistake == 0 ? digest_of(&call.spec, &call.options) : 0);
-    if (status == PCOLL_ERR_RULE) {
-        const int rank = pcoll_job_first_failed(host, mistake == PCOLL_ERR_RULE);
-        pcoll_job_broadcast(host, rank, call.why, sizeof call.why);
-    }
+    if (status == PCOLL_ERR_RULE)
+        share_details(host, mistake == PCOLL_ERR_RULE, &call);
     if (mistake != 0 || status != PCOLL_SUCCESS) {
         pcs_mpi_host_destroy(host);
         pcoll_keep_detail(status, call.why);

@@ -22,6 +22,7 @@ struct pcoll_registry_entry {
 
 struct registry {
     struct pcoll_registry_entry *oldest;
+    struct pcoll_rank_delays delays;
     uint64_t posts;
     pthread_mutex_t mutex; /* guards the links and the posts */
 };
@@ -103,6 +104,7 @@ static int delete_registry(MPI_Comm comm, int key, void *attribute, void *state)
     if (registry->oldest && !pcs_mpi_finalize_with_helpers(close_with_helpers, registry))
         close_without_helpers(registry);
     remove_closed(registry);
+    pcoll_rank_delays_fini(&registry->delays);
     pthread_mutex_destroy(&registry->mutex);
     free(registry);
     return MPI_SUCCESS;
@@ -125,6 +127,7 @@ static struct registry *own_registry(void)
     if (!registry)
         return NULL;
     pthread_mutex_init(&((struct registry *)registry)->mutex, NULL);
+    pcoll_rank_delays_init(&((struct registry *)registry)->delays);
     MPI_Comm_set_attr(MPI_COMM_SELF, key, registry);
     return registry;
 }
@@ -160,6 +163,11 @@ struct pcoll_companions *pcoll_registry_join(void *listed, uint64_t members)
     entry->companions = other->companions;
     entry->companions.members = members;
     return &entry->companions;
+}
+
+struct pcoll_rank_delays *pcoll_registry_delays(const struct pcoll *p)
+{
+    return &p->listed->registry->delays;
 }
 
 void pcoll_registry_remove(const struct pcoll *p)

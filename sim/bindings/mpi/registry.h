@@ -15,6 +15,9 @@
 int pcoll_registry_add(struct pcoll *p, bool waits_for_some) PCOLL_MUST_CHECK;
 void pcoll_registry_remove(const struct pcoll *p);
 
+/** @return what the delays of a listed vector share with those of the others */
+struct pcoll_rank_delays *pcoll_registry_delays(const struct pcoll *p);
+
 /** The function `join` of struct pcoll_recorded, for the thread that has just listed a vector. */
 struct pcoll_companions *pcoll_registry_join(void *listed, uint64_t members);
 

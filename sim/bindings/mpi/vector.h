@@ -7,6 +7,7 @@
 #define PCOLL_LIBRARY_VECTOR_H
 
 #include "sim/bindings/mpi/bucket.h"
+#include "sim/bindings/mpi/delays/delays.h"
 #include "sim/bindings/mpi/job.h"
 #include "sim/bindings/mpi/pcoll.h"
 #include "sim/bindings/mpi/record/recording.h"
@@ -21,6 +22,7 @@ struct pcoll {
     struct pcoll_bucket *buckets;
     struct pcoll_registry_entry *listed; /* or NULL */
     struct pcoll_recording *recording;   /* or NULL */
+    struct pcoll_delays delays;
     size_t element_bytes;
     size_t info_size; /* of the program's struct pcoll_info */
     double timeout_s;
@@ -29,6 +31,11 @@ struct pcoll {
     bool newest_step, in_order;
     bool is_finalized; /* by MPI_Finalize(); the program may still hold a pointer to it */
 };
+
+static inline uint32_t pcoll_vector_next_step(const struct pcoll *p)
+{
+    return pcoll_allreduce_next_step(p->buckets[0].collective) - p->rests;
+}
 
 /** At the start of a public function: start its timeout. @return why @p p cannot be used, or 0 */
 static inline int pcoll_begin_call(const struct pcoll *p)

@@ -68,3 +68,12 @@ pcs_add_python_test(reports.py:Computation ${options} QUICK -k no_rank_pays CASE
 pcs_add_python_test(reports.py:Vectors ${options} QUICK -k one_row CASES Vectors)
 pcs_add_python_test(reports.py:Mistakes ${options} QUICK -k refused_calls CASES Mistakes)
 pcs_add_python_test(reports.py:Example ${options} INTEGRATION CASES Example)
+
+pcs_add_library_program(delayed.c smpi)
+pcs_add_python_test(delays.py:smpi PARTS library TIMEOUT 600 QUICK CASES Simulated)
+foreach(mpi IN LISTS PCS_MPIS)
+  string(JOIN " " launcher ${PCS_MPIEXEC_${mpi}} ${PCS_MPIEXEC_FLAGS_${mpi}})
+  pcs_add_library_program(delayed.c ${mpi})
+  pcs_add_python_test(delays.py:${mpi} PARTS library REAL INTEGRATION TIMEOUT 300
+    ENVIRONMENT PCS_MPI=${mpi} "PCS_LAUNCHER=${launcher}" ${PCS_MPIEXEC_ENVIRONMENT} CASES Real)
+endforeach()

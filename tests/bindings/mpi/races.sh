@@ -17,5 +17,6 @@ export TSAN_OPTIONS="suppressions='$here/races.supp'" LD_LIBRARY_PATH=$library
 read -ra launcher <<< "$PCS_LAUNCHER"
 # Older sanitizers cannot start if the kernel randomizes many bits of the addresses.
 if setarch -R true 2> /dev/null; then launcher=(setarch -R "${launcher[@]}"); fi
-PCOLL_RECORD=recorded/run "${launcher[@]}" -n 3 ./sequences 0 48 > out
+printf '%s\n' rank,step,seconds 0,0,0 1,0,1e-5 2,0,2e-5 > delays.csv
+PCOLL_DELAYS=delays.csv PCOLL_RECORD=recorded/run "${launcher[@]}" -n 3 ./sequences 0 48 > out
 equal "$(grep -o passed out | wc -l)" 3

@@ -164,6 +164,8 @@ char *pcoll_manifest_describe(const struct pcoll_recorded *vector, int ranks,
         put_executable(out);
     fprintf(out, "buckets: %d\nschedule: %s\nseed: %" PRIu64 "\nrun: %" PRIu32 "\n",
             vector->buckets_n, vector->schedule, vector->seed, ids.run);
+    if (vector->delays_digest)
+        fprintf(out, "delays_digest: \"%016" PRIx64 "\"\n", *vector->delays_digest);
     fprintf(out, "launch: \"%016" PRIx64 "/%" PRIu32 "\"\n", ids.launch, ids.first_run);
     const bool has_failed = ferror(out);
     if (fclose(out) == 0 && !has_failed)

@@ -25,6 +25,7 @@ struct pcoll_companions {
 struct pcoll_recorded {
     const char *rule, *schedule;
     uint64_t seed;
+    const uint64_t *delays_digest; /**< or NULL */
     size_t element_bytes;
     const struct pcoll_bucket *buckets;
     int buckets_n;

@@ -2,8 +2,8 @@
  * Trains a small neural network with libpcoll, under any rule.
  *
  * The variable RULE gives the rule, such as "quorum 75%". Batches differ in size, which makes
- * stragglers. Under SMPI, either simulate the computation, or set SAMPLE_US to the microseconds for
- * which the program should sleep per sample.
+ * stragglers. Under SMPI, give it a table in PCOLL_DELAYS, simulate the computation, or set
+ * SAMPLE_US to the microseconds for which the program should sleep per sample.
  */
 #include <math.h>
 #include <pcoll.h>

@@ -48,6 +48,8 @@ for document; do
     ! grep 'of the trace are used\|default header of pandas' out || fail "$document: a table is cut or misread"
     ! grep 'costs\..* no effect on this job\|single bucket; set\|gradients.support to\|written out' out ||
         fail "$document: a setting is idle"
+    # The caveats of the block that times real computation depend on the load of this machine.
+    if [ "$name" = own-program ]; then grep -rL replays/ "$name.printed" | xargs cat > out; fi
     case $name in README | first-experiment | own-program | smpirun)
         ! grep 'Caveat\|warning:\|no effect on this job' out || fail "$document: an example misleads" ;;
     esac

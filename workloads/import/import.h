@@ -20,6 +20,9 @@
 /** The file that marks a directory as a recording. */
 #define PCS_RECORDING_MANIFEST "recording.yaml"
 
+/** Its key delays_digest has 16 hexadecimal digits. */
+#define PCS_DELAYS_DIGEST_SIZE 17
+
 /** Zero-initialised, the options are those for the trace file of a scenario. */
 struct pcs_import_options {
     /** Logs: the columns with the times, the ranks and the steps; NULL: found by their names. */
@@ -84,11 +87,14 @@ struct pcs_loop_collectives {
     bool broadcasts_buffers, finds_unused_parameters; /**< settings of DDP that attach() refuses */
 };
 
-/** A row of a recording's rank-N.csv. The members are the columns of the same names. */
+/** A row of a recording's rank-N.csv. Members without a comment are its columns. */
 struct pcs_recorded_call {
     double compute_s, wait_s, first_bucket_s;
     int rank;
     int32_t round, taken_round;
+    int32_t program_step; /**< also counts the steps that the rank has skipped */
+    bool follows_rest;
+    bool begins_turn; /**< another loop ran before it, so its times are estimates */
 };
 
 /** What the reader of a result must know about a recorded MPI program. */
@@ -99,9 +105,11 @@ enum pcs_program_remark {
     PCS_REMARK_UNCLEAR_LOOP,
     PCS_REMARK_WAITS_LATER,
     PCS_REMARK_OTHER_LOOPS,
+    PCS_REMARK_TIMED_COMPUTATION,
     PCS_REMARK_MERGED_VECTORS, /**< this and the following point to no mistake */
     PCS_REMARK_OTHER_VECTORS,
     PCS_REMARK_OUTSIDE_VECTORS,
+    PCS_REMARK_DELAYED_BUCKETS,
     PCS_REMARKS
 };
 
@@ -109,6 +117,7 @@ struct pcs_recorded_program {
     struct pcs_string remarks[PCS_REMARKS]; /**< sentences, or "" */
     bool is_simulated;
     bool simulates_computation, has_host_speed; /**< by the options of smpirun */
+    char delays_digest[PCS_DELAYS_DIGEST_SIZE]; /**< of the table in PCOLL_DELAYS, or "" */
     /* If several vectors were open together: */
     struct pcs_string leader; /**< the directory of the one that defines the rule and the steps */
     int step_vectors;         /**< that are called in every step, under any rule */
@@ -182,6 +191,16 @@ static inline bool pcs_import_has_unclear_loop(const struct pcs_import_result *r
 {
     return result->program.remarks[PCS_REMARK_UNCLEAR_LOOP].length > 0;
 }
+
+/** What a recording says about the origin of its own times. It is zero unless libpcoll wrote it. */
+struct pcs_work_origin {
+    bool is_partial; /**< under its rule, ranks can reach other MPI calls at different times */
+    bool skips_steps;
+    bool is_timed;                              /**< SMPI has timed the computation */
+    char delays_digest[PCS_DELAYS_DIGEST_SIZE]; /**< under SMPI without timed computation; otherwise
+                                                   "" */
+};
+struct pcs_work_origin pcs_import_work_origin(const struct pcs_import_result *result);
 
 /** @return whether @p list is valid as `only_ranks` */
 bool pcs_import_is_rank_list(const char *list);

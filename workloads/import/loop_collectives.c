@@ -94,7 +94,7 @@ int pcs_import_find_barriers(struct pcs_import *import, const int *ranks, const 
     struct pcs_loop_collectives *loop = &import->result->loop;
     uint32_t n = 0;
 
-    loop->is_recorded = import->synchronized != NULL;
+    loop->is_recorded = import->synchronized || import->result->is_mpi;
     if (!import->collective_s && !import->synchronized && loop->sites_n == 0)
         return 0;
     struct step *described = calloc(table->steps, sizeof *described);

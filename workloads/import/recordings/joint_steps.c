@@ -5,6 +5,7 @@
 #include <sys/param.h>
 
 #include "sim/base/text/array.h"
+#include "workloads/import/recordings/rests.h"
 
 /* Sums of the same nanoseconds differ by less than this. */
 #define ROUNDING_S 1e-7
@@ -122,6 +123,8 @@ int pcs_joint_steps_merge(struct pcs_joint_steps *joint, const struct pcs_import
         step->block_s = fmin(step->block_s, block_s);
         step->end_s = fmax(step->end_s, at.end_s);
         add_wait(step, call->wait_s);
+        step->follows_rest |= call->follows_rest;
+        joint->has_rests |= call->follows_rest;
         if (at.row > 0 && step->turn_s == 0) {
             lead_s += step->leader_block_s - post_s;
             span_s += vector->backward_share * call->compute_s;
@@ -145,6 +148,8 @@ struct pcs_joint_waits pcs_joint_steps_add_waits(struct pcs_joint_steps *joint,
             const size_t first = i;
             for (; i < use.n && use.calls[i].end_s <= steps[t].end_s + ROUNDING_S; i++) {
                 add_wait(&steps[t], use.calls[i].wait_s);
+                /* Vectors usually rest together, and the merged ones show the exact step. */
+                steps[t].follows_rest |= use.calls[i].follows_rest && !joint->has_rests;
                 if (!*vector->rule) {
                     steps[t].barrier_s += use.calls[i].wait_s;
                     steps[t].has_barrier = joint->has_barriers = true;
@@ -201,6 +206,8 @@ static void replace_calls(struct pcs_joint_steps *joint)
                 steps[t].turn_s > 0 ? fmax(length_s - own_s, 0) : wait_in(&steps[t], length_s);
             call.compute_s = length_s - call.wait_s;
             call.first_bucket_s = fmax(call.compute_s - (steps[t].block_s - steps[t].post_s), 0);
+            call.follows_rest = steps[t].follows_rest;
+            call.begins_turn = steps[t].turn_s > 0;
             leader->calls[leader->calls_n++] = call;
         }
     }
@@ -289,16 +296,18 @@ static int fill_times(const struct pcs_joint_steps *joint, struct pcs_import *im
             import->backward_shares[cell] =
                 call->compute_s > 0 ? 1 - call->first_bucket_s / call->compute_s : 0;
         if (joint->has_barriers) {
-            import->synchronized[cell] = pcs_joint_steps_of(joint, call->rank)[at.row].has_barrier;
-            import->collective_s[cell] =
-                fmin(pcs_joint_steps_of(joint, call->rank)[at.row].barrier_s, call->wait_s);
+            const struct pcs_joint_step *step = &pcs_joint_steps_of(joint, call->rank)[at.row];
+            /* Ranks that skip steps agree on the step of a barrier, but not on its row. */
+            if (step->has_barrier && (size_t)call->program_step < end)
+                import->synchronized[cell + (size_t)call->program_step - at.row] = 1;
+            import->collective_s[cell] = fmin(step->barrier_s, call->wait_s);
         }
         result->wait_s += call->wait_s / n;
         result->step_s += (call->compute_s + call->wait_s) / n;
         result->on_time += call->round == call->taken_round;
     }
     result->on_time /= n;
-    return 0;
+    return pcs_rests_add(import, first, end);
 }
 
 int pcs_joint_steps_finish(struct pcs_joint_steps *joint, struct pcs_import *import)

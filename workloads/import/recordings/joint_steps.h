@@ -17,7 +17,7 @@ struct pcs_joint_step {
     double leader_block_s;
     double waits_s, longest_wait_s;
     double barrier_s; /**< the waiting in other vectors that wait for all ranks */
-    bool has_barrier;
+    bool has_barrier, follows_rest;
     double turn_s; /**< when the last call of another loop ended in this step, or 0 */
     double cut_s;  /**< the part of the step that belongs to other loops */
 };
@@ -29,6 +29,7 @@ struct pcs_joint_steps {
     struct pcs_joint_bucket *buckets;
     int buckets_n;
     bool has_barriers;
+    bool has_rests; /**< of the merged vectors */
 };
 
 static inline struct pcs_joint_step *pcs_joint_steps_of(const struct pcs_joint_steps *joint,

@@ -2,6 +2,7 @@
  * The habits of MPI programs that would make a correct report on their recording misleading.
  */
 #include <math.h>
+#include <string.h>
 
 #include "workloads/import/internal.h"
 
@@ -47,7 +48,7 @@ static void remark_on_compute(struct pcs_recorded_program *program, const char *
 
     pcs_string_add(remark,
                    "The steps of %s have no compute time, and so no stragglers. Sleep for that "
-                   "time with usleep(), or ",
+                   "time with PCOLL_DELAYS or usleep(), or ",
                    directory);
     if (program->has_host_speed && program->simulates_computation)
         pcs_string_add(remark, "raise smpi/host-speed to the speed of the platform's hosts.");
@@ -96,6 +97,36 @@ static bool waits_later(const struct pcs_import_result *read)
     return 2 * n > read->calls_n;
 }
 
+struct pcs_work_origin pcs_import_work_origin(const struct pcs_import_result *result)
+{
+    const struct pcs_recorded_program *program = &result->program;
+    struct pcs_work_origin origin = {.is_partial = result->is_mpi && *result->rule,
+                                     .skips_steps = pcs_recorded_rule_skips(result),
+                                     .is_timed =
+                                         program->is_simulated && program->simulates_computation};
+
+    if (program->is_simulated && !origin.is_timed)
+        memcpy(origin.delays_digest, program->delays_digest, sizeof origin.delays_digest);
+    return origin;
+}
+
+static void remark_on_origin(struct pcs_import_result *read, const char *directory)
+{
+    struct pcs_string *remarks = read->program.remarks;
+
+    if (pcs_import_work_origin(read).is_timed && remarks[PCS_REMARK_NO_COMPUTE].length == 0)
+        pcs_string_add(&remarks[PCS_REMARK_TIMED_COMPUTATION],
+                       "The timed computation of %s includes the noise of the host that ran SMPI. "
+                       "That noise looks like stragglers, and can overstate a gain.",
+                       directory);
+    if (*read->program.delays_digest && read->layers && read->layers->n > 1)
+        pcs_string_add(
+            &remarks[PCS_REMARK_DELAYED_BUCKETS],
+            "In %s, no bucket overlaps a delay, because PCOLL_DELAYS sleeps before a step's "
+            "first post. To keep the overlap of a measured run, give that run to compare.",
+            directory);
+}
+
 void pcs_program_check_loop(struct pcs_import *import, const char *directory)
 {
     struct pcs_import_result *read = import->result;
@@ -115,6 +146,7 @@ void pcs_program_check_loop(struct pcs_import *import, const char *directory)
                        "made equally many calls, so the job waits for the slowest one. Continue "
                        "with step = info.next.",
                        directory);
+    remark_on_origin(read, directory);
     for (int i = 0; i < PCS_REMARKS; i++) {
         import->lacks_memory |= remarks[i].failed;
         if (remarks[i].length > 0 && i >= PCS_REMARK_MERGED_VECTORS &&

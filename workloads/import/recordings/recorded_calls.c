@@ -47,6 +47,15 @@ static int32_t round_at(const struct pcs_rank_file *file, size_t row, int column
     return is_whole(round, LEFT_OVER, ROUNDS_MAX) ? (int32_t)round : 0;
 }
 
+/* Each rest takes a round. The result counts from the first row that the files have. */
+static int32_t program_step_at(const struct pcs_rank_file *file, size_t row, double first_step)
+{
+    const double step = round_at(file, row, PCS_RECORDED_ROUND) - first_step -
+                        pcs_sheet_number(&file->sheet, row, file->at[PCS_RECORDED_RESTS]);
+
+    return is_whole(step, (double)row, ROUNDS_MAX) ? (int32_t)step : (int32_t)row;
+}
+
 static int take_rank(struct pcs_import *import, const struct pcs_rank_file *file, int rank,
                      double first_step)
 {
@@ -66,7 +75,10 @@ static int take_rank(struct pcs_import *import, const struct pcs_rank_file *file
             .wait_s = pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_WAIT]),
             .rank = rank,
             .round = round_at(file, row, PCS_RECORDED_ROUND),
-            .taken_round = round_at(file, row, PCS_RECORDED_TAKEN)};
+            .taken_round = round_at(file, row, PCS_RECORDED_TAKEN),
+            .program_step = program_step_at(file, row, first_step),
+            .follows_rest = row > 0 && round_at(file, row, PCS_RECORDED_RESTS) >
+                                           round_at(file, row - 1, PCS_RECORDED_RESTS)};
     }
     return 0;
 }

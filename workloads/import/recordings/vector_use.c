@@ -24,7 +24,7 @@ int pcs_vector_use_init(struct pcs_vector_use *use, const struct pcs_import_resu
             end_s = 0;
         }
         end_s = end_s + call->compute_s + call->wait_s;
-        use->calls[i] = (struct pcs_call_time){end_s, call->wait_s};
+        use->calls[i] = (struct pcs_call_time){end_s, call->wait_s, call->follows_rest};
     }
     return 0;
 }

@@ -10,6 +10,7 @@
 struct pcs_rank_use {
     struct pcs_call_time {
         double end_s, wait_s;
+        bool follows_rest;
     } * calls;
     size_t n;
 };

@@ -49,6 +49,11 @@ static void warn_of_input(struct pcs_comparison *c)
         return;
     for (char **warning = measured->warnings; warning && *warning; warning++)
         pcs_words_add(&c->warnings, "%s", *warning);
+    if (measured->is_mpi)
+        pcs_words_add(
+            &c->warnings,
+            "compare cannot see other MPI calls. One that waits in the loop can hide stragglers or "
+            "cancel a gain. If the loop has any, record the rule too and use pcollsim report.");
     if (c->answer.assumes_wait)
         pcs_words_add(&c->warnings, "%s", pcs_string_text(&measured->assumed_wait));
 }

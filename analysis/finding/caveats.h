@@ -132,6 +132,15 @@ struct pcs_recording_signs {
     /** The mean own time of a rank and that of each step's slowest rank, or 0. The second of each
      *  pair is that of the baseline, or of the rejected one. */
     double own_s[2], slowest_own_s[2];
+    /** What may explain a difference between them. */
+    enum pcs_own_time_cause {
+        PCS_OWN_TIME_WORK,
+        PCS_OWN_TIME_TABLES,      /**< the tables of delays differ */
+        PCS_OWN_TIME_PROGRAM,     /**< the tables are equal, so the program adds the difference */
+        PCS_OWN_TIME_NOISE,       /**< of timed computation */
+        PCS_OWN_TIME_OTHER_CALLS, /**< the longer ones may include waiting in other MPI calls */
+    } cause;
+    const char *delays_digests[2];
 };
 
 /** Why a setting has no baseline, although the report has runs of the baseline's kind. */

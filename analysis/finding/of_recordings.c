@@ -9,6 +9,28 @@
 /* Own times that differ by less than this share of the baseline's step are not mentioned. */
 #define DIFFERENCE_MIN 0.02
 
+static const char *advice_on(enum pcs_own_time_cause cause)
+{
+    switch (cause) {
+    case PCS_OWN_TIME_PROGRAM:
+        return "The delays are equal, so the difference lies in other MPI calls or in the "
+               "program's own sleeps.";
+    case PCS_OWN_TIME_NOISE:
+        return "Timed computation varies between runs, and includes waiting in other MPI calls. "
+               "Import one run, and replay it for each rule with PCOLL_DELAYS.";
+    case PCS_OWN_TIME_OTHER_CALLS:
+        return "If the work was equal, the excess is probably waiting in other MPI calls. Move "
+               "them out of the loop, or run both under SMPI with one table in PCOLL_DELAYS.";
+    default:
+        return "Record equal work.";
+    }
+}
+
+static const char *subject_of(const struct pcs_evidence *e)
+{
+    return e->recorded.cause == PCS_OWN_TIME_WORK ? "workloads" : "own times";
+}
+
 static void say_own_times(const struct pcs_evidence *e, const char *baseline,
                           struct pcs_string *out)
 {
@@ -16,9 +38,10 @@ static void say_own_times(const struct pcs_evidence *e, const char *baseline,
 
     pcs_caveat_say(out,
                    "Outside the library, a step takes %.3g ms on average and %.3g ms on its "
-                   "slowest rank with %s, but %.3g ms and %.3g ms with %s. Record equal work.",
+                   "slowest rank with %s, but %.3g ms and %.3g ms with %s. %s",
                    1e3 * signs->own_s[0], 1e3 * signs->slowest_own_s[0], e->name,
-                   1e3 * signs->own_s[1], 1e3 * signs->slowest_own_s[1], baseline);
+                   1e3 * signs->own_s[1], 1e3 * signs->slowest_own_s[1], baseline,
+                   advice_on(signs->cause));
 }
 
 enum pcs_caveat_weight pcs_check_no_baseline(const struct pcs_evidence *e, struct pcs_string *out)
@@ -27,8 +50,17 @@ enum pcs_caveat_weight pcs_check_no_baseline(const struct pcs_evidence *e, struc
 
     if (!missing->kind)
         return PCS_CAVEAT_SILENT;
+    if (!missing->is_ambiguous && !missing->difference &&
+        e->recorded.cause == PCS_OWN_TIME_TABLES) {
+        pcs_caveat_say(out,
+                       "The tables in PCOLL_DELAYS differ: delays_digest is %s with %s, but %s "
+                       "with %s. Record both with the same table.",
+                       e->recorded.delays_digests[0], e->name, e->recorded.delays_digests[1],
+                       missing->kind);
+        return PCS_CAVEAT_VOIDING;
+    }
     if (!missing->is_ambiguous && !missing->difference) {
-        pcs_caveat_say(out, "The workloads differ. ");
+        pcs_caveat_say(out, "The %s differ. ", subject_of(e));
         say_own_times(e, missing->kind, out);
         return PCS_CAVEAT_VOIDING;
     }
@@ -63,7 +95,7 @@ enum pcs_caveat_weight pcs_check_own_times(const struct pcs_evidence *e, struct 
     if (!e->baseline_name || !(share >= DIFFERENCE_MIN))
         return PCS_CAVEAT_SILENT;
     const double saved_share = 1 - speed / e->outcome.slowest_steps_per_s;
-    pcs_caveat_say(out, "The workloads differ by %.0f %% of a step. ", 100 * share);
+    pcs_caveat_say(out, "The %s differ by %.0f %% of a step. ", subject_of(e), 100 * share);
     say_own_times(e, e->baseline_name, out);
     return 2 * share >= fmax(fabs(saved_share), PCS_GAIN_MIN) ? PCS_CAVEAT_VOIDING
                                                               : PCS_CAVEAT_MINOR;

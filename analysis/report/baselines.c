@@ -113,16 +113,21 @@ static int with_value(struct pairing *p, int set, int field, const char *value)
     return size_of(p, subset) > 0 ? subset : NO_SET;
 }
 
-/** @return the recordings of a set whose own times are comparable with the run's, or NO_SET */
+/** @return the recordings of a set whose own times are comparable with the run's, or NO_SET. Those
+ * with the run's delays are preferred. */
 static int with_comparable_times(struct pairing *p, int set, int run)
 {
     const struct pcs_run *runs = p->report->runs;
     const int subset = number_subset(p, NO_SET, run, "own times");
 
-    for (int i = 0; i < size_of(p, set); i++) {
-        const int other = member_of(p, set, i);
-        if (runs[other].recording && pcs_own_times_are_comparable(&runs[run], &runs[other]))
-            p->failed |= pcs_report_groups_add(&p->sets, subset, other) < 0;
+    for (int pass = 0; pass < 2 && size_of(p, subset) == 0; pass++) {
+        for (int i = 0; i < size_of(p, set); i++) {
+            const int other = member_of(p, set, i);
+            if (runs[other].recording &&
+                (pass > 0 || pcs_own_times_share_delays(&runs[run], &runs[other])) &&
+                pcs_own_times_are_comparable(&runs[run], &runs[other]))
+                p->failed |= pcs_report_groups_add(&p->sets, subset, other) < 0;
+        }
     }
     return size_of(p, subset) > 0 ? subset : NO_SET;
 }
@@ -175,8 +180,13 @@ static int narrow(struct pairing *p, struct search *search, int field)
         return equal;
     switch (role) {
     case PCS_FIELD_JOB:
-    case PCS_FIELD_SEED:
         return NO_SET;
+    case PCS_FIELD_SEED: /* A table of delays identifies a repetition better than its number does.
+                          */
+        return pcs_own_times_share_delays(&p->report->runs[search->run],
+                                          &p->report->runs[member_of(p, set, 0)])
+                   ? set
+                   : NO_SET;
     case PCS_FIELD_STEPS:
         return search->has_servers ? set : NO_SET;
     case PCS_FIELD_SHARED:

@@ -7,6 +7,7 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "analysis/finding/conditions.h"
@@ -23,7 +24,8 @@ struct pcs_own_table pcs_own_table_of(const struct pcs_run *run)
     return (struct pcs_own_table){.calls = run->recording->own,
                                   .calls_n = run->recording->own_n,
                                   .step_s = 1 / pcs_job_steps_per_s(&run->summary.figures),
-                                  .name = run->summary.kind};
+                                  .name = run->summary.kind,
+                                  .origin = run->recording->origin};
 }
 
 static struct pcs_own_times mean_of(struct pcs_own_table table)
@@ -101,9 +103,114 @@ bool pcs_own_times_are_same(const struct pcs_run *a, const struct pcs_run *b)
     return agree(pcs_own_table_of(a), pcs_own_table_of(b), a->is_real ? SAME_REAL : SAME_SIMULATED);
 }
 
-bool pcs_own_times_are_comparable(const struct pcs_run *a, const struct pcs_run *b)
+static bool share_delays(const struct pcs_work_origin *a, const struct pcs_work_origin *b)
 {
-    return agree(pcs_own_table_of(a), pcs_own_table_of(b), COMPARABLE);
+    return *a->delays_digest && strcmp(a->delays_digest, b->delays_digest) == 0;
+}
+
+bool pcs_own_times_share_delays(const struct pcs_run *a, const struct pcs_run *b)
+{
+    return a->recording && b->recording &&
+           share_delays(&a->recording->origin, &b->recording->origin);
+}
+
+static bool have_other_delays(struct pcs_own_table a, struct pcs_own_table b)
+{
+    return *a.origin.delays_digest && *b.origin.delays_digest &&
+           !share_delays(&a.origin, &b.origin);
+}
+
+static bool is_longer(struct pcs_own_table a, struct pcs_own_table b)
+{
+    const struct pcs_own_times one = mean_of(a), other = mean_of(b);
+
+    return one.mean_s > other.mean_s && one.slowest_s >= (1 - SAME_SIMULATED) * other.slowest_s;
+}
+
+/* Runs with the same delays do equal work, so an excess is the rule's own cost. Shorter times are
+ * never excused, because that could overstate a gain. Neither are delays that only one run reached.
+ *
+ * @return the mean excess per call, or 0 if none is excused */
+static double excused_s(struct pcs_own_table run, struct pcs_own_table baseline)
+{
+    if (!share_delays(&run.origin, &baseline.origin) || !is_longer(run, baseline))
+        return 0;
+    const double whole_s = mean_of(run).mean_s - mean_of(baseline).mean_s;
+    run.calls_n = baseline.calls_n = MIN(run.calls_n, baseline.calls_n);
+    const double common_s = mean_of(run).mean_s - mean_of(baseline).mean_s;
+    return 2 * common_s > whole_s ? common_s : 0;
+}
+
+static bool are_comparable(struct pcs_own_table run, struct pcs_own_table baseline)
+{
+    return !have_other_delays(run, baseline) &&
+           (agree(run, baseline, COMPARABLE) || excused_s(run, baseline) > 0);
+}
+
+bool pcs_own_times_are_comparable(const struct pcs_run *run, const struct pcs_run *baseline)
+{
+    return are_comparable(pcs_own_table_of(run), pcs_own_table_of(baseline));
+}
+
+/* A rule that skips steps uses only a sample of the delays, whose mean can be longer by chance. */
+bool pcs_own_table_has_other_calls(struct pcs_own_table run, struct pcs_own_table baseline,
+                                   struct pcs_string *out)
+{
+    const double excess_s = excused_s(run, baseline);
+
+    if (excess_s <= SAME_SIMULATED * baseline.step_s ||
+        ((run.origin.skips_steps || baseline.origin.skips_steps) &&
+         agree(run, baseline, SAME_SIMULATED)))
+        return false;
+    pcs_caveat_say(out,
+                   "With equal delays, %s spends %.3g ms more per step outside libpcoll than %s, "
+                   "probably waiting in other MPI calls. That lowers its gain.",
+                   run.name, 1e3 * excess_s, baseline.name);
+    return true;
+}
+
+/* Waiting that moves from the library to other calls cannot exceed the other run's step. */
+static bool may_hold_waiting(struct pcs_own_table a, struct pcs_own_table b)
+{
+    return a.origin.is_partial && mean_of(a).mean_s > mean_of(b).mean_s &&
+           mean_of(a).mean_s <= (1 + SAME_REAL) * b.step_s;
+}
+
+static enum pcs_own_time_cause find_cause(struct pcs_own_table a, struct pcs_own_table b)
+{
+    if (have_other_delays(a, b))
+        return PCS_OWN_TIME_TABLES;
+    if (a.origin.is_timed && b.origin.is_timed)
+        return PCS_OWN_TIME_NOISE;
+    if (share_delays(&a.origin, &b.origin) && a.calls_n == b.calls_n)
+        return PCS_OWN_TIME_PROGRAM;
+    if (*a.origin.delays_digest || *b.origin.delays_digest)
+        return PCS_OWN_TIME_WORK;
+    return may_hold_waiting(a, b) || may_hold_waiting(b, a) ? PCS_OWN_TIME_OTHER_CALLS
+                                                            : PCS_OWN_TIME_WORK;
+}
+
+static void add_signs(struct pcs_recording_signs *signs, struct pcs_own_table run,
+                      struct pcs_own_table baseline, int n)
+{
+    const struct pcs_own_times means[] = {mean_of(excused_s(run, baseline) > 0 ? baseline : run),
+                                          mean_of(baseline)};
+
+    for (int i = 0; i < 2; i++) {
+        signs->own_s[i] += means[i].mean_s / n;
+        signs->slowest_own_s[i] += means[i].slowest_s / n;
+    }
+    signs->cause = find_cause(run, baseline);
+}
+
+void pcs_own_times_add_signs(struct pcs_recording_signs *signs, const struct pcs_run *run,
+                             const struct pcs_run *baseline, int n)
+{
+    if (!run->recording || !baseline->recording)
+        return;
+    add_signs(signs, pcs_own_table_of(run), pcs_own_table_of(baseline), n);
+    signs->delays_digests[0] = run->recording->origin.delays_digest;
+    signs->delays_digests[1] = baseline->recording->origin.delays_digest;
 }
 
 double pcs_own_times_distance(const struct pcs_run *a, const struct pcs_run *b)
@@ -117,17 +224,19 @@ double pcs_own_times_distance(const struct pcs_run *a, const struct pcs_run *b)
 enum pcs_caveat_weight pcs_own_table_weigh(struct pcs_own_table run, struct pcs_own_table baseline,
                                            struct pcs_string *out)
 {
-    const struct pcs_own_times one = mean_of(run), other = mean_of(baseline);
     struct pcs_evidence evidence = {
         .name = run.name,
         .baseline_name = baseline.name,
         .outcome.slowest_steps_per_s = 1 / run.step_s,
         .baseline.slowest_steps_per_s = 1 / baseline.step_s,
-        .recorded = {.own_s = {one.mean_s, other.mean_s},
-                     .slowest_own_s = {one.slowest_s, other.slowest_s}}};
-    const enum pcs_caveat_weight weight = pcs_check_own_times(&evidence, out);
+        .recorded.delays_digests = {run.origin.delays_digest, baseline.origin.delays_digest}};
 
-    if (agree(run, baseline, COMPARABLE))
+    if (pcs_own_table_has_other_calls(run, baseline, out))
+        return PCS_CAVEAT_DECISIVE;
+    add_signs(&evidence.recorded, run, baseline, 1);
+    const enum pcs_caveat_weight weight =
+        have_other_delays(run, baseline) ? PCS_CAVEAT_SILENT : pcs_check_own_times(&evidence, out);
+    if (are_comparable(run, baseline))
         return weight;
     if (weight == PCS_CAVEAT_SILENT) {
         evidence.missing.kind = baseline.name;

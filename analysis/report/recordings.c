@@ -210,11 +210,21 @@ static bool has_all_loops(const struct pcs_report *report, const struct pcs_run_
     return n >= own->loops_n;
 }
 
+/** A note is worded for the first of the @p n runs that it applies to. */
+static void add_note(const struct pcs_report *report, const struct pcs_string *text, int n,
+                     struct pcs_words *notes)
+{
+    char more[64] = "";
+
+    if (n > 1)
+        snprintf(more, sizeof more, " This applies to %d of %d runs.", n, report->runs_n);
+    pcs_words_add(notes, "Note: %s%s", pcs_string_text(text), more);
+}
+
 static void note_remark(const struct pcs_report *report, enum pcs_program_remark remark,
                         struct pcs_words *notes)
 {
     const struct pcs_run *first = NULL;
-    char more[64] = "";
     int n = 0;
 
     for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
@@ -224,11 +234,37 @@ static void note_remark(const struct pcs_report *report, enum pcs_program_remark
         if (n++ == 0 || strverscmp(run->path, first->path) < 0)
             first = run;
     }
-    if (n > 1)
-        snprintf(more, sizeof more, " This applies to %d of %d runs.", n, report->runs_n);
     if (first)
-        pcs_words_add(notes, "Note: %s%s", pcs_string_text(&first->recording->remarks[remark]),
-                      more);
+        add_note(report, &first->recording->remarks[remark], n, notes);
+}
+
+static bool has_other_calls(const struct pcs_report *report, const struct pcs_run *run,
+                            struct pcs_string *text)
+{
+    const struct pcs_run *baseline =
+        report->pairs ? report->pairs[run - report->runs].baseline : NULL;
+
+    if (!baseline || !pcs_own_times_share_delays(run, baseline))
+        return false;
+    struct pcs_own_table table = pcs_own_table_of(run);
+    table.name = run->path;
+    return pcs_own_table_has_other_calls(table, pcs_own_table_of(baseline), text);
+}
+
+static void note_other_calls(const struct pcs_report *report, struct pcs_words *notes)
+{
+    const struct pcs_run *first = NULL;
+    struct pcs_string text = {0};
+    int n = 0;
+
+    for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
+        if (has_other_calls(report, run, NULL) &&
+            (n++ == 0 || strverscmp(run->path, first->path) < 0))
+            first = run;
+    }
+    if (first && has_other_calls(report, first, &text))
+        add_note(report, &text, n, notes);
+    notes->failed |= pcs_string_fini(&text) < 0;
 }
 
 static bool lacks_launch(const struct pcs_run *run)
@@ -262,6 +298,7 @@ void pcs_report_note_recordings(const struct pcs_report *report, struct pcs_word
         return;
     for (enum pcs_program_remark remark = 0; remark < PCS_REMARKS; remark++)
         note_remark(report, remark, remark < PCS_REMARK_MERGED_VECTORS ? decisive : minor);
+    note_other_calls(report, decisive);
     note_repetitions(report, minor);
     for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
         has_mpi |= run->recording && run->recording->is_mpi;

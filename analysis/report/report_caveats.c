@@ -3,6 +3,7 @@
  */
 #include "analysis/finding/outcome.h"
 #include "analysis/report/length_signs.h"
+#include "analysis/report/own_times.h"
 #include "analysis/report/report.h"
 #include "analysis/report/speedup_basis.h"
 #include "analysis/results/run_cures.h"
@@ -26,17 +27,6 @@ static pcs_caveat_set find_stored(const struct pcs_report *report,
             stored |= PCS_CAVEAT_BIT(caveat);
     }
     return stored;
-}
-
-static void add_own_times(struct pcs_recording_signs *signs, const struct pcs_run *run,
-                          const struct pcs_run *baseline, int n)
-{
-    const struct pcs_run *const runs[] = {run, baseline};
-
-    for (int i = 0; i < 2 && run->recording && baseline->recording; i++) {
-        signs->own_s[i] += runs[i]->recording->own_mean.mean_s / n;
-        signs->slowest_own_s[i] += runs[i]->recording->own_mean.slowest_s / n;
-    }
 }
 
 /* The window of parameter servers opens when every rank has begun a measured gradient. */
@@ -101,7 +91,7 @@ static void add_rejection(const struct pcs_report *report, int number,
         missing->difference = "differs in ";
         missing->key = pair->differing_key;
     }
-    add_own_times(&evidence->recorded, run, pair->nearest, 1);
+    pcs_own_times_add_signs(&evidence->recorded, run, pair->nearest, 1);
 }
 
 /** @return whether a run lacks a correction that another run of the report has */
@@ -156,7 +146,8 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
         if (!evidence.baseline_name) /* Both sides would need the target. */
             evidence.cures.target_loss &= pcs_run_cures(baseline).target_loss;
         evidence.baseline_name = report->baseline;
-        add_own_times(&evidence.recorded, &report->runs[group->members[i]], baseline, pairs_n);
+        pcs_own_times_add_signs(&evidence.recorded, &report->runs[group->members[i]], baseline,
+                                pairs_n);
         add_gradients(&evidence.servers, &report->runs[group->members[i]], baseline, pairs_n);
     }
     evidence.servers.done_gradients /= group->members_n;

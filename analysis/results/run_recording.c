@@ -159,6 +159,7 @@ static int describe(struct pcs_run *run, const struct pcs_import_result *read,
     summary->ranks = read->job_ranks;
     summary->bytes = read->gradient_bytes;
     run->recording->is_mpi = read->is_mpi;
+    run->recording->origin = pcs_import_work_origin(read);
     if (pcs_yaml_count(manifest, "seed", 0, UINT64_MAX, &summary->seed, error) < 0)
         return -1;
     run->run_id = id ? strdup(id) : NULL;

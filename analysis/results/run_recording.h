@@ -17,6 +17,7 @@ struct pcs_own_times {
 /** What a recorded run has besides its steps. */
 struct pcs_run_recording {
     bool is_mpi; /**< libpcoll wrote it */
+    struct pcs_work_origin origin;
     bool has_rests;
     bool has_rule; /**< this release knows the rule, which is then in `rule` */
     struct pcs_rule rule;

@@ -21,7 +21,8 @@ class Case(commands.Case):
         """Returns what the program printed."""
         self.pcollsim("platform", "cray-xc", f"--ranks={ranks}", "-o", "net.xml",
                       "--hostfile=hosts.txt")
-        variables = {key.upper(): str(int(value)) for key, value in habits.items()}
+        variables = {key.upper(): value if isinstance(value, str) else str(int(value))
+                     for key, value in habits.items()}
         result = subprocess.run(
             [os.environ["PCS_SMPIRUN"], "-np", str(ranks), "-platform", "net.xml", "-hostfile",
              "hosts.txt", "--log=root.thres:warning", *options,

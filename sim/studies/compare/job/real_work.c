@@ -56,7 +56,8 @@ static int take_imported(const struct pcs_import_result *read, int ranks,
 
     *table = (struct pcs_own_table){.calls = calloc(steps, sizeof *table->calls),
                                     .calls_n = steps - warmup,
-                                    .step_s = read->step_s};
+                                    .step_s = read->step_s,
+                                    .origin = pcs_import_work_origin(read)};
     if (!table->calls)
         return -1;
     for (int rank = 0; rank < ranks; rank++) {

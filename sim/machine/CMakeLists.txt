@@ -17,8 +17,9 @@ function(pcs_add_mpi_machine mpi target)
 endfunction()
 
 if(SMPI_FOUND)
-  pcs_add_mpi_machine(smpi SMPI::SMPI
-    mpi/finalize_smpi.c mpi/host_smpi.c mpi/log_smpi.c mpi/phantom_smpi.c mpi/wait_smpi.c)
+  pcs_add_mpi_machine(smpi SMPI::SMPI mpi/actors_smpi.c mpi/alarm_smpi.c
+    mpi/finalize_smpi.c mpi/host_smpi.c mpi/log_smpi.c mpi/phantom_smpi.c mpi/wait_smpi.c
+    mpi/ways_smpi.c)
 endif()
 foreach(mpi IN LISTS PCS_REAL_MPIS)
   pcs_add_mpi_machine(${mpi} MPI::${mpi} mpi/host_posix.c mpi/requests_posix.c)

@@ -18,49 +18,17 @@
 #include <simgrid/actor.h>
 #include <simgrid/barrier.h>
 #include <simgrid/engine.h>
-#include <simgrid/host.h>
 #include <simgrid/mailbox.h>
 #include <simgrid/semaphore.h>
 #include <smpi/smpi.h>
 #include <xbt/config.h>
 
+#include "sim/machine/mpi/actors_smpi.h"
+#include "sim/machine/mpi/alarm_smpi.h"
 #include "sim/machine/mpi/log_smpi.h"
 #include "sim/machine/mpi/machine.h"
 #include "sim/machine/mpi/phantom_smpi.h"
-
-/* Of all ranks of a communicator. */
-struct world {
-    int ranks;
-    struct pcoll_host **hosts;
-    int hosts_n;           /* not yet destroyed */
-    sg_bar_t applications; /* where they meet */
-    sg_bar_t everybody;    /* where they and their helpers meet */
-    void *shared;          /* by rank 0 */
-    double begin_s;        /* of the clock */
-    size_t unasked_below, buffered_below;
-    struct pcs_phantom_slab *slabs;
-    MPI_Comm *helpers;    /* each with itself alone */
-    MPI_Group members;    /* helpers, then applications */
-    MPI_Comm comm, joint; /* of the applications; of the members */
-};
-
-struct pcoll_host {
-    struct pcoll_host_common common; /* first */
-    struct world *world;
-    MPI_Comm given; /* for collective operations of MPI's, which world->comm is not made for */
-    sg_actor_t helper;
-    bool helper_runs;
-    bool helper_receives; /* it has replaced the requests of the open inboxes by its own */
-    double busy_until_s;  /* the application, with what it has been charged for */
-    double gave_way_s;    /* when the helper last let its application go first */
-    void (*body)(void *);
-    void *argument;
-    struct pcs_end *inboxes;
-    struct pcs_desk desk;
-    /* Only while somebody waits there: SimGrid's objects take 0.7 KB each, a rank. */
-    sg_sem_t answered; /* the application is in pcoll_host_wait() */
-    sg_sem_t next;     /* the helper waits for another body */
-};
+#include "sim/machine/mpi/state_smpi.h"
 
 static void meet_at(sg_bar_t place)
 {
@@ -146,6 +114,8 @@ enum pcoll_status pcs_mpi_host_create(MPI_Comm comm, struct pcoll_host **created
     *host = (struct pcoll_host){.common = {.rank = rank, .ranks = world->ranks},
                                 .world = world,
                                 .given = comm,
+                                .wake_up = MPI_REQUEST_NULL,
+                                .helper_alarm.is_for_helper = true,
                                 .desk.bell = MPI_REQUEST_NULL};
     world->hosts[rank] = host;
     MPI_Comm_group(comm, &all);
@@ -160,16 +130,19 @@ static void end_helper(struct pcoll_host *host)
 {
     host->body = NULL;
     sg_sem_release(host->next);
-    sg_actor_join(host->helper, -1);
-    sg_actor_unref(host->helper);
+    pcs_actor_join(&host->helper);
     sg_sem_destroy(host->next);
+    if (host->wake_up != MPI_REQUEST_NULL)
+        MPI_Request_free(&host->wake_up);
 }
 
 void pcs_mpi_host_destroy(struct pcoll_host *host)
 {
     if (!host)
         return;
-    if (host->helper)
+    pcs_alarm_destroy(&host->application_alarm);
+    pcs_alarm_destroy(&host->helper_alarm);
+    if (host->helper.handle)
         end_helper(host);
     pcoll_host_meet(host);
     if (--host->world->hosts_n == 0)
@@ -198,7 +171,12 @@ void *pcs_smpi_local(void)
 /* @return whether the caller is */
 static bool is_helper(const struct pcoll_host *host)
 {
-    return host->helper && sg_actor_self() == host->helper;
+    return host->helper.handle && sg_actor_self() == host->helper.handle;
+}
+
+struct pcs_alarm *pcs_host_alarm(struct pcoll_host *host)
+{
+    return is_helper(host) ? &host->helper_alarm : &host->application_alarm;
 }
 
 double pcoll_host_now(const struct pcoll_host *host)
@@ -230,8 +208,7 @@ void pcoll_host_abort(struct pcoll_host *host, const char *why)
 /* ---- the helper -------------------------------------------------------------------------------
  */
 
-/* First the helpers, in the order of their ranks: to SMPI an actor whose parent is in a group is in
-   it, too, and is not added. */
+/* The helpers come first, so that each has the number of its rank. */
 static void unite(struct world *world)
 {
     MPI_Group one, all;
@@ -262,13 +239,10 @@ static void join(struct world *world)
 }
 
 /* It outlives its last body: others may still send it tokens. */
-static void live(int argc, char *argv[])
+static void live(void *argument)
 {
-    (void)argc;
-    (void)argv;
-    struct pcoll_host *host = sg_actor_self_get_data();
+    struct pcoll_host *host = argument;
     struct world *world = host->world;
-    SMPI_thread_create();
     sg_actor_daemonize(sg_actor_self()); /* a program that ends after a timeout leaves it behind */
     receive_unasked();
     world->helpers[pcoll_host_rank(host)] = MPI_COMM_SELF;
@@ -286,22 +260,18 @@ static void live(int argc, char *argv[])
     }
 }
 
-static enum pcoll_status create_helper(struct pcoll_host *host)
+static void create_helper(struct pcoll_host *host)
 {
     struct world *world = host->world;
-    host->helper = sg_actor_init("helper", sg_host_self());
-    if (!host->helper)
-        return PCOLL_EHOST;
     host->next = sg_sem_init(0);
-    sg_actor_set_data(host->helper, host);
-    sg_actor_ref(host->helper); /* joining an actor that has ended reads it */
-    sg_actor_start_(host->helper, live, 0, NULL);
+    host->helper = (struct pcs_actor){.body = live, .argument = host};
+    pcs_actor_start_grandchild(&host->helper, "helper");
     meet_at(world->everybody);
     if (pcoll_host_rank(host) == 0)
         unite(world);
     meet_at(world->everybody);
     join(world);
-    return PCOLL_OK;
+    pcs_prepare_wake_up(host);
 }
 
 enum pcoll_status pcoll_host_start_helper(struct pcoll_host *host, void (*body)(void *),
@@ -311,10 +281,10 @@ enum pcoll_status pcoll_host_start_helper(struct pcoll_host *host, void (*body)(
     host->argument = argument;
     host->helper_runs = true;
     host->helper_receives = false;
-    if (host->helper)
+    if (host->helper.handle)
         sg_sem_release(host->next);
-    else if (create_helper(host) != PCOLL_OK)
-        return PCOLL_EHOST;
+    else
+        create_helper(host);
     /* A call at this instant would otherwise wait for a request that is about to be replaced. */
     while (!host->helper_receives)
         pcoll_host_wait(host);
@@ -327,37 +297,7 @@ void pcoll_host_join_helper(struct pcoll_host *host)
         pcoll_host_wait(host);
 }
 
-/* ---- ways of messages -------------------------------------------------------------------------
- */
-
-static struct pcs_way way(const struct pcoll_host *host, int rank, int port, int from)
-{
-    const struct world *world = host->world;
-    const int tag = port * (world->ranks + 1) + from + 1;
-    return host->helper_runs ? (struct pcs_way){world->joint, rank, tag}
-                             : (struct pcs_way){world->comm, rank, tag};
-}
-
-struct pcs_way pcs_way_to(const struct pcoll_host *host, const struct pcoll_address *to)
-{
-    return way(host, to->rank, to->port, to->is_for_any ? PCOLL_ANY_RANK : pcoll_host_rank(host));
-}
-
-struct pcs_way pcs_way_into(const struct pcoll_host *host, const struct pcoll_inbox *inbox)
-{
-    struct pcs_way into = way(host, pcoll_host_rank(host), inbox->port, inbox->from);
-    into.rank = MPI_ANY_SOURCE;
-    return into;
-}
-
-struct pcs_end *pcs_end_at(const struct pcoll_host *host, const struct pcoll_address *to)
-{
-    const int tag = pcs_way_to(host, to).tag;
-    struct pcs_end *end = host->world->hosts[to->rank]->inboxes;
-    while (end && end->way.tag != tag)
-        end = end->next;
-    return end;
-}
+/* ---- access to the state --------------------------------------------------------------------- */
 
 struct pcs_desk *pcs_host_desk(struct pcoll_host *host)
 {
@@ -441,13 +381,6 @@ void pcoll_host_notify(struct pcoll_host *host)
     host->answered = NULL;
     sg_sem_release(answered);
     pcs_smpi_forget_work_of_others();
-}
-
-/* The helper waits inside MPI. */
-bool pcs_wake(struct pcoll_host *host)
-{
-    (void)host;
-    return false;
 }
 
 void pcs_mpi_set_poll_max(struct pcoll_host *host, double seconds)

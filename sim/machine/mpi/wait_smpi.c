@@ -14,10 +14,10 @@
 #include <string.h>
 
 #include <simgrid/actor.h>
-#include <simgrid/host.h>
 #include <smpi/smpi.h>
 #include <xbt/config.h>
 
+#include "sim/machine/mpi/alarm_smpi.h"
 #include "sim/machine/mpi/host_smpi.h"
 #include "sim/machine/mpi/machine.h"
 
@@ -199,11 +199,9 @@ static int look(struct pcs_end *const *ends, MPI_Request *requests, int n, MPI_R
 /* ---- a limit ----------------------------------------------------------------------------------
  */
 
-struct alarm {
-    double after_s;
+struct timed_wait {
     MPI_Request bell;
     pthread_t waiter;
-    bool has_rung;
 };
 
 /* End the wait of whoever has started it: the first wait for a cancelled receive ends all others.
@@ -218,10 +216,11 @@ static void ring(MPI_Request bell)
 /* smpirun always sets smpi/np. In a program that embeds SMPI, MPI_Waitany replaces MPI_Wait. It
    wakes the waiter from outside SimGrid's kernel, which fails if thread contexts put it on another
    thread. */
-static void ring_alarm(const struct alarm *alarm)
+static void end_timed_wait(void *argument)
 {
-    MPI_Request bell = alarm->bell;
-    if (sg_cfg_get_int("smpi/np") > 0 || !pthread_equal(alarm->waiter, pthread_self())) {
+    const struct timed_wait *timed = argument;
+    MPI_Request bell = timed->bell;
+    if (sg_cfg_get_int("smpi/np") > 0 || !pthread_equal(timed->waiter, pthread_self())) {
         ring(bell);
         return;
     }
@@ -231,38 +230,18 @@ static void ring_alarm(const struct alarm *alarm)
     test_without_charge(&bell); /* That wait has not completed the request. */
 }
 
-static void ring_later(int argc, char *argv[])
+static int wait_until(struct pcoll_host *host, struct pcs_end *const *ends, MPI_Request *requests,
+                      int n, double limit_s)
 {
-    (void)argc;
-    (void)argv;
-    struct alarm *alarm = sg_actor_self_get_data();
-    SMPI_thread_create();
-    sg_actor_sleep_for(alarm->after_s);
-    pcs_smpi_forget_work_of_others();
-    alarm->has_rung = true;
-    ring_alarm(alarm);
-}
-
-static int wait_until(struct pcs_end *const *ends, MPI_Request *requests, int n, double limit_s)
-{
-    struct alarm alarm = {.after_s = limit_s, .waiter = pthread_self()};
-    start_idle_receive(&alarm.bell);
-    sg_actor_t other = sg_actor_init("alarm", sg_host_self());
-    sg_actor_set_data(other, &alarm);
-    sg_actor_ref(other);
-    sg_actor_start_(other, ring_later, 0, NULL);
-    pcs_smpi_forget_work_of_others();
-    requests[n] = alarm.bell;
+    struct pcs_alarm *alarm = pcs_host_alarm(host);
+    struct timed_wait timed = {.waiter = pthread_self()};
+    start_idle_receive(&timed.bell);
+    pcs_alarm_set(alarm, limit_s, end_timed_wait, &timed);
+    requests[n] = timed.bell;
     const int which = wait_any(ends, n, requests, n + 1);
     forget_pointer();
-    if (!alarm.has_rung) {
-        sg_actor_kill(other);
-        ring_alarm(&alarm);
-    }
-    sg_actor_join(other, -1);
-    pcs_smpi_forget_work_of_others();
-    sg_actor_unref(other);
-    MPI_Request_free(&alarm.bell);
+    pcs_alarm_finish(alarm);
+    MPI_Request_free(&timed.bell);
     return which;
 }
 
@@ -360,7 +339,7 @@ int pcs_wait(struct pcoll_host *host, bool is_helper, struct pcs_end *const *end
         if (which < 0 && over < n)
             which = over;
     } else {
-        which = limit_s < PCOLL_FOREVER ? wait_until(ends, requests, n, limit_s)
+        which = limit_s < PCOLL_FOREVER ? wait_until(host, ends, requests, n, limit_s)
                                         : wait_forever(host, is_helper, ends, requests, n);
         which = first_of_instant(host, ends, requests, which);
     }

@@ -61,11 +61,7 @@ static const char *draw_schedule(uint64_t *state)
 {
     static const char *const names[] = {"auto",  "recursive-doubling", "ring",       "rabenseifner",
                                         "swing", "two-level",          "mixed-radix"};
-    int names_n = sizeof names / sizeof *names;
-#ifdef SMPI_H
-    names_n -= 2; /* These count a node's ranks, which deadlocks while another vector is open. */
-#endif
-    return names[draw(state, names_n)];
+    return names[draw(state, sizeof names / sizeof *names)];
 }
 
 static struct pcoll_options draw_options(uint64_t *state, int ranks, bool may_skip)

@@ -60,6 +60,8 @@ pcs_add_library_test(quiet_log.sh smpi)
 pcs_add_library_program(actors.c smpi)
 target_compile_definitions(library_actors-smpi PRIVATE SMPI_NO_OVERRIDE_MALLOC) # for <malloc.h>
 pcs_add_script_test(actors.sh PARTS library QUICK)
+pcs_add_library_program(promises.c smpi)
+pcs_add_script_test(promises.sh PARTS library)
 pcs_add_library_test(recorded_simulation.sh smpi LONG)
 pcs_add_script_test(crowded_links.sh PARTS library)
 pcs_add_library_program(baseline.c smpi)

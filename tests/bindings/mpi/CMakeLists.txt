@@ -86,3 +86,4 @@ foreach(mpi IN LISTS PCS_MPIS)
   pcs_add_python_test(delays.py:${mpi} PARTS library REAL INTEGRATION TIMEOUT 300
     ENVIRONMENT PCS_MPI=${mpi} "PCS_LAUNCHER=${launcher}" ${PCS_MPIEXEC_ENVIRONMENT} CASES Real)
 endforeach()
+pcs_add_library_program("${PROJECT_SOURCE_DIR}/examples/loop.c" smpi)

@@ -109,6 +109,17 @@ class Simulated(Case):
         self.assertAlmostEqual(self.own_times()[1, 1], 5 + seconds(1, 1), 6)
 
     @commands.costly
+    def test_the_example_that_reads_the_table_itself_has_the_same_times(self):
+        self.launch(table())
+        expected = self.own_times()
+        shutil.rmtree("run")
+        subprocess.run([os.environ["PCS_SMPIRUN"], "-np", "2", "-platform", "net.xml",
+                        PROGRAM.with_name("library_loop-smpi")], check=True, capture_output=True,
+                       env={**os.environ, "RULE": "sync", "PCOLL_RECORD": "run"})
+        for cell, own in expected.items():
+            self.assertAlmostEqual(self.own_times()[cell], own, delta=2e-6)  # usleep() truncates.
+
+    @commands.costly
     def test_the_third_pass_is_announced_once(self):
         for steps, warnings in (16, 0), (17, 1), (40, 1):
             self.launch(table(4), ranks=4, steps=steps, vectors=2)

@@ -21,6 +21,7 @@ static const struct {
     int code;
     const char *text;
 } texts[] = {
+    {PCOLL_ERR_MEMORY, "out of memory, or MPI has no communicator left for pcoll_open()"},
     {PCOLL_ERR_NO_MPI, "MPI is not at work: call MPI_Init_thread() before pcoll_open(), and "
                        "pcoll_close() before MPI_Finalize()"},
     {PCOLL_ERR_COMM, "the communicator is null or an intercommunicator: give one whose ranks are "

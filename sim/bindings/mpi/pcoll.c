@@ -10,6 +10,7 @@
 
 #include "sim/bindings/mpi/registry.h"
 #include "sim/bindings/mpi/rules.h"
+#include "sim/machine/mpi/communicators.h"
 #include "sim/machine/mpi/host.h"
 #include "sim/pcoll/draws.h"
 #include "sim/pcoll/net/payload.h"
@@ -201,20 +202,29 @@ static int copy_options(const struct pcoll_options *options, size_t size,
     return PCOLL_SUCCESS;
 }
 
-/* Collective.
-   @return the ranks on each node if all nodes have equally many consecutive ones, and 0 if not */
-static int count_node_ranks(MPI_Comm comm, struct pcoll_host *host)
+/* Collective. Sets @p node_ranks to the ranks on each node if all nodes have equally many
+   consecutive ones, and to 0 if not. @return false on all ranks if any lacks a communicator */
+static bool count_node_ranks(MPI_Comm comm, struct pcoll_host *host, int *node_ranks)
 {
     const int rank = pcoll_host_rank(host);
     MPI_Comm node;
-    int size, first;
-    MPI_Comm_split_type(comm, MPI_COMM_TYPE_SHARED, rank, MPI_INFO_NULL, &node);
-    MPI_Comm_size(node, &size);
-    MPI_Allreduce(&rank, &first, 1, MPI_INT, MPI_MIN, node);
-    MPI_Comm_free(&node);
-    return agree(host, first == rank - rank % size ? 0 : PCOLL_ERR_DIFFERENT, (uint64_t)size) == 0
-               ? size
-               : 0;
+    int size = 1, first = rank;
+    if (!pcs_may_make_communicator(comm, host))
+        return false;
+    MPI_Errhandler handler = pcs_let_errors_return(comm);
+    const bool has_node =
+        MPI_Comm_split_type(comm, MPI_COMM_TYPE_SHARED, rank, MPI_INFO_NULL, &node) == MPI_SUCCESS;
+    pcs_restore_handler(comm, handler);
+    if (has_node) {
+        MPI_Comm_size(node, &size);
+        MPI_Allreduce(&rank, &first, 1, MPI_INT, MPI_MIN, node);
+        MPI_Comm_free(&node);
+    }
+    /* A size of 0 stands for ranks that are not consecutive. */
+    size = first == rank - rank % size ? size : 0;
+    const int status = agree(host, has_node ? 0 : PCOLL_ERR_MEMORY, (uint64_t)size);
+    *node_ranks = status == PCOLL_SUCCESS ? size : 0;
+    return status != PCOLL_ERR_MEMORY;
 }
 
 /* Collective. Under SMPI the ranks next wait for each other's helpers in any case, so waiting for
@@ -296,8 +306,11 @@ PUBLIC int pcoll_open_sized(MPI_Comm comm, size_t count, MPI_Datatype type,
         pcoll_keep_detail(status, call.why);
         return status;
     }
-    if (call.spec.schedule == PCOLL_TWO_LEVEL || call.spec.schedule == PCOLL_MIXED_RADIX)
-        call.spec.node_ranks = count_node_ranks(comm, host);
+    if ((call.spec.schedule == PCOLL_TWO_LEVEL || call.spec.schedule == PCOLL_MIXED_RADIX) &&
+        !count_node_ranks(comm, host, &call.spec.node_ranks)) {
+        pcs_mpi_host_destroy(host);
+        return PCOLL_ERR_MEMORY;
+    }
     status = start(host, &call, sums);
     if (status == PCOLL_SUCCESS)
         (*sums)->info_size = info_size;

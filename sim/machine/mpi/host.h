@@ -26,7 +26,8 @@
  * @param comm  borrowed for pcoll_mail_barrier(); messages go through a communicator of the host's
  *              own
  * @param host  the calling rank's, to be destroyed; written if it returns PCOLL_OK
- * @return PCOLL_ETHREADS on all ranks if any has less than MPI_THREAD_MULTIPLE; SMPI needs no more
+ * @return PCOLL_ETHREADS on all ranks if any has less than MPI_THREAD_MULTIPLE (SMPI needs no
+ *         more), and PCOLL_EMEMORY if any lacks memory or a communicator
  */
 enum pcoll_status pcs_mpi_host_create(MPI_Comm comm, struct pcoll_host **host) PCOLL_MUST_CHECK;
 

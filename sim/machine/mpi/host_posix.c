@@ -17,6 +17,8 @@
 #include <sys/prctl.h>
 #include <time.h>
 
+#include "sim/machine/mpi/communicators.h"
+#include "sim/machine/mpi/pacing_posix.h"
 #include "sim/machine/mpi/requests_posix.h"
 
 struct pcoll_host {
@@ -28,7 +30,8 @@ struct pcoll_host {
     pthread_cond_t answered; /* the application waits for the helper */
     pthread_cond_t woken;    /* the helper sleeps between two looks */
     bool is_woken;
-    double poll_max_s; /* the longest sleep between two polls */
+    double poll_max_s;      /* the longest sleep between two polls */
+    double empty_poll_s[2]; /* for pcs_pacing_note_poll(), of the application and the helper */
     pthread_t helper;
     void (*body)(void *);
     void *argument;
@@ -82,12 +85,6 @@ void pcoll_host_charge(struct pcoll_host *host, double seconds)
 /* ---- waiting ----------------------------------------------------------------------------------
  */
 
-/*
- * MPI cannot be trusted with it: its own waits keep a core busy. Who waits looks at its messages,
- * at first without a pause, then sleeps between its looks, for longer and longer. An idle helper
- * takes a few hundredths of a core that way, and an answer that comes at once is seen at once.
- */
-
 bool pcs_wake(struct pcoll_host *host)
 {
     pcoll_host_lock(host);
@@ -119,32 +116,18 @@ static void pause_for(struct pcoll_host *host, bool is_helper, double seconds)
     pcoll_host_unlock(host);
 }
 
-/* Not longer: on one core a rank cannot wait for another that way. MPICH starts each in a session
-   of its own, and Linux lets none of another session run when a process yields. */
-#define EAGER_S 5e-6
-#define SHORTEST_PAUSE_S 10e-6
 #define LONGEST_PAUSE_S 1e-3
 
-struct patience {
-    double begin_s, pause_s;
-};
-
-static struct patience begin(const struct pcoll_host *host)
-{
-    return (struct patience){pcoll_host_now(host), fmin(SHORTEST_PAUSE_S, host->poll_max_s)};
-}
-
-/* Between two looks, until @p end_s at most. */
-static void be_patient(struct patience *patience, struct pcoll_host *host, bool is_helper,
+/* Pause between two polls, until @p end_s at most. A bulk wait does not yield, because a thread
+   that computes on the same core would keep it for a whole time slice after each fragment. */
+static void be_patient(struct pcs_pacing *pacing, struct pcoll_host *host, bool is_helper,
                        double end_s)
 {
-    const double now_s = pcoll_host_now(host);
-    if (now_s < patience->begin_s + EAGER_S) {
+    const double now_s = pcoll_host_now(host), pause_s = pcs_pacing_next_pause(pacing, now_s);
+    if (pause_s > 0)
+        pause_for(host, is_helper, fmin(pause_s, end_s - now_s));
+    else if (!pacing->is_bulk)
         sched_yield();
-        return;
-    }
-    pause_for(host, is_helper, fmin(patience->pause_s, end_s - now_s));
-    patience->pause_s = fmin(2 * patience->pause_s, host->poll_max_s);
 }
 
 void pcs_mpi_set_poll_max(struct pcoll_host *host, double seconds)
@@ -154,9 +137,9 @@ void pcs_mpi_set_poll_max(struct pcoll_host *host, double seconds)
 
 static void wait_for(struct pcoll_host *host, MPI_Request *request)
 {
-    struct patience patience = begin(host);
+    struct pcs_pacing pacing = pcs_pacing_begin(pcoll_host_now(host), host->poll_max_s, 0);
     while (!pcs_test(request))
-        be_patient(&patience, host, false, PCOLL_FOREVER);
+        be_patient(&pacing, host, false, PCOLL_FOREVER);
 }
 
 /* Clocks of different machines begin anywhere. What they share is the time of day: it says when the
@@ -198,14 +181,32 @@ static enum pcoll_status agree_on_host(MPI_Comm comm, bool has_memory)
     return (enum pcoll_status)worst;
 }
 
+/* The ranks have just met, so the blocking call is short. Unlike MPI_Comm_idup(), it reports a
+   failure to the handler of @p comm, and leaves no incomplete communicator behind. */
+static enum pcoll_status duplicate(MPI_Comm comm, MPI_Comm *copy)
+{
+    struct pcoll_host provisional = {.comm = comm, .poll_max_s = LONGEST_PAUSE_S};
+    if (!pcs_may_make_communicator(comm, &provisional))
+        return PCOLL_EMEMORY;
+    MPI_Errhandler handler = pcs_let_errors_return(comm);
+    const bool has_copy = MPI_Comm_dup(comm, copy) == MPI_SUCCESS;
+    pcs_restore_handler(comm, handler);
+    const enum pcoll_status status = agree_on_host(comm, has_copy);
+    if (has_copy && status != PCOLL_OK)
+        MPI_Comm_free(copy);
+    return status;
+}
+
 enum pcoll_status pcs_mpi_host_create(MPI_Comm comm, struct pcoll_host **created)
 {
     int ranks;
-    MPI_Request request;
+    MPI_Comm copy = MPI_COMM_NULL;
     MPI_Comm_size(comm, &ranks);
     struct pcoll_host *host = calloc(1, sizeof *host);
     atomic_int *signals_sent = calloc((size_t)ranks, sizeof *signals_sent);
-    const enum pcoll_status status = agree_on_host(comm, host && signals_sent);
+    enum pcoll_status status = agree_on_host(comm, host && signals_sent);
+    if (status == PCOLL_OK)
+        status = duplicate(comm, &copy);
     if (!host || !signals_sent || status != PCOLL_OK) {
         free(host);
         free(signals_sent);
@@ -217,8 +218,7 @@ enum pcoll_status pcs_mpi_host_create(MPI_Comm comm, struct pcoll_host **created
     host->signals_sent = signals_sent;
     create_locks(host);
     MPI_Comm_rank(comm, &host->common.rank);
-    MPI_Comm_idup(comm, &host->comm, &request);
-    wait_for(host, &request);
+    host->comm = copy;
     MPI_Comm_set_errhandler(host->comm, MPI_ERRORS_ARE_FATAL); /* nobody looks at what calls say */
     begin_clock(host);
     *created = host;
@@ -344,16 +344,34 @@ static int look(struct pcoll_host *host, struct pcs_end *const *ends, MPI_Reques
     return pcs_poll_ends(ends, requests, n, &host->signals_come);
 }
 
+static size_t block_bytes(struct pcs_end *const *ends, int n)
+{
+    size_t bytes = 0;
+    for (int i = 0; i < n; i++) {
+        const size_t size = ends[i]->inbox ? ends[i]->bytes : ends[i]->capacity;
+        bytes += size > sizeof(struct pcoll_signal) ? size : 0;
+    }
+    return bytes;
+}
+
 int pcs_wait(struct pcoll_host *host, bool is_helper, struct pcs_end *const *ends,
              MPI_Request *requests, int n, double limit_s, MPI_Request *cancelled)
 {
     (void)cancelled;
-    struct patience patience = begin(host);
-    const double end_s = patience.begin_s + limit_s;
-    int which;
-    while ((which = look(host, ends, requests, n)) < 0 && pcoll_host_now(host) < end_s)
-        be_patient(&patience, host, is_helper, end_s);
-    return which;
+    const double begin_s = pcoll_host_now(host), end_s = begin_s + limit_s;
+    struct pcs_pacing pacing =
+        pcs_pacing_begin(begin_s, host->poll_max_s, limit_s > 0 ? block_bytes(ends, n) : 0);
+    for (;;) {
+        const double used_s = pacing.is_bulk ? seconds_of(CLOCK_THREAD_CPUTIME_ID) : 0;
+        const int which = look(host, ends, requests, n);
+        const double now_s = pcoll_host_now(host);
+        if (which >= 0 || now_s >= end_s)
+            return which;
+        if (pacing.is_bulk)
+            pcs_pacing_note_poll(&pacing, now_s, seconds_of(CLOCK_THREAD_CPUTIME_ID) - used_s, n,
+                                 &host->empty_poll_s[is_helper]);
+        be_patient(&pacing, host, is_helper, end_s);
+    }
 }
 
 /* ---- meeting ----------------------------------------------------------------------------------

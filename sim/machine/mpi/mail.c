@@ -248,6 +248,7 @@ static struct pcs_end *borrow_end(struct pcoll_mail *mail, const struct pcoll_me
 {
     struct pcs_end *end = must_have(mail->host, calloc(1, sizeof *end));
     end->is_borrowed = true;
+    end->capacity = message->bytes;
     end->wire = message->in_place;
     return end;
 }

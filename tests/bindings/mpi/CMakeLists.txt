@@ -43,10 +43,15 @@ foreach(mpi smpi ${PCS_MPIS})
   pcs_add_library_test(recorded_rows.sh:${mpi} ${mpi})
 endforeach()
 foreach(mpi IN LISTS PCS_MPIS)
-  foreach(cost library_cost recording_cost step_times)
+  foreach(cost library_cost recording_cost step_times transport_cost)
     pcs_add_library_program("${PROJECT_SOURCE_DIR}/benchmarks/${cost}.c" ${mpi})
     set_target_properties(library_${cost}-${mpi} PROPERTIES OUTPUT_NAME ${cost}-${mpi})
   endforeach()
+  pcs_add_library_program(no_communicator.c ${mpi})
+  pcs_add_test(no_communicator.c:${mpi} PARTS library REAL INTEGRATION
+    COMMAND ${PCS_MPIEXEC_${mpi}} ${PCS_MPIEXEC_FLAGS_${mpi}} -n 2
+      $<TARGET_FILE:library_no_communicator-${mpi}>
+    ENVIRONMENT ${PCS_MPIEXEC_ENVIRONMENT} PROPERTIES PROCESSORS 2 RESOURCE_LOCK cores)
 endforeach()
 if(PCS_MPIS)
   list(GET PCS_MPIS -1 mpi)

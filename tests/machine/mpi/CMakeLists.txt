@@ -23,7 +23,7 @@ endfunction()
 
 add_custom_target(real_mpi_tests)
 foreach(mpi IN LISTS PCS_MPIS)
-  foreach(program rounds costs)
+  foreach(program rounds costs pacing)
     add_executable(${program}-${mpi} ${program}.c)
     target_link_libraries(${program}-${mpi} PRIVATE pcs_machine_${mpi} ${libraries})
     add_dependencies(real_mpi_tests ${program}-${mpi})
@@ -33,6 +33,9 @@ foreach(mpi IN LISTS PCS_MPIS)
   endforeach()
   pcs_add_mpi_test(${mpi} rounds 5 INTEGRATION)
   pcs_add_mpi_test(${mpi} costs 2)
+  target_link_options(pacing-${mpi} PRIVATE
+    LINKER:--wrap=clock_gettime,--wrap=clock_nanosleep,--wrap=pthread_cond_timedwait)
+  pcs_add_mpi_test(${mpi} pacing 1 INTEGRATION)
 endforeach()
 
 pcs_add_criterion_test(mail.c PARTS machine SANITIZED TIMEOUT 60

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Measures the elapsed time of pcoll_sum() beside MPI_Allreduce on 2 ranks, over the transport that
-# the launcher's options select. Each figure is from the median of REPEATS runs (default 3), in which
-# the methods take turns. It needs two idle cores.
+# the launcher's options select. Each figure is from the median of REPEATS runs (default 3), in
+# which the methods take turns. It needs two idle cores.
 #
 # BASELINE names a directory with another build's libpcoll, which is then measured too. CASES
 # replaces the list of RULE:KIB:BUCKETS:CALLS:DELAY_MS. With a delay, one rank is that late, and the
@@ -16,7 +16,8 @@ program=$1
 launcher=("${@:2}")
 repeats=${REPEATS:-3}
 baseline=${BASELINE:-}
-cases=${CASES:-sync:32768:1:11:0 solo:32768:1:11:0 sync:32768:64:11:0 sync:1024:1:101:0 sync:32768:1:3:300}
+cases=${CASES:-sync:32768:1:11:0 solo:32768:1:11:0 sync:32768:64:11:0 \
+    sync:1024:1:101:0 sync:32768:1:3:300}
 if [ -n "$baseline" ] && [ ! -e "$baseline/libpcoll-${program##*-}.so.1" ]; then
     echo "$0: $baseline has no libpcoll-${program##*-}.so.1" >&2
     exit 2

@@ -64,10 +64,23 @@ class Pipelining(Case):
                          collective={**PIPE, "kind": "sync", key: value})
             self.assertIn(f"{key} is left out", self.errors)
 
+    def test_rounds_has_the_summary_of_built_in_where_messages_are_negligible(self):
+        work = {"compute": {"distribution": "lognormal", "median": "100s", "sigma": 0.5}}
+        for i, keys in enumerate([{}, {"barrier_steps": [1, 2, 7]}, {"steps": 1}, {"warmup": 0},
+                                  {"ranks": 1}, {"costs": {"copy_in": "10us", "copy_out": "30us",
+                                                           "call": "9s", "round": "80s"}}]):
+            exact, model = (self.run_job(f"{machine}{i}", "--machine", machine,
+                                         **{"steps": 12, "workload": work, **keys})
+                            for machine in ("built-in", "rounds"))
+            for name in ("sim_time_s", "goodput", "latency_mean_s", "staleness_mean", "active_mean",
+                         "left_over", "idle_fraction"):
+                expected = float(exact[name] or -1)
+                self.assertAlmostEqual(float(model[name] or -1), expected, msg=(keys, name),
+                                       delta=1e-3 * abs(expected) + 1e-6)
+
     def test_what_cannot_be_simulated_is_refused(self):
         self.run_job("run", steps=60, barrier_steps=[2])
-        for option in "--set=barrier=true", "--machine=rounds":
-            self.assertIn("pipe-sgd", self.refused("run", "job.yaml", option))
+        self.assertIn("pipe-sgd", self.refused("run", "job.yaml", "--set=barrier=true"))
         self.assertIn("needs the times of all ranks", self.refused(
             "run", "job.yaml", "--set=workload.compute_limit=auto",
             "--set=workload.compute_parts=4"))

@@ -26,8 +26,6 @@ const char *pcs_rounds_find_unsupported(const struct pcs_scenario *scenario)
                                            "in different rounds at the same time"},
         {pcs_kind_has_servers(c->kind),
          "collective.kind: parameter-server, because its updates overlap"},
-        {pcs_kind_is_pipelined(c->kind),
-         "collective.kind: pipe-sgd, because its rounds overlap with the next step"},
         {s->train.model != PCS_TRAIN_NONE, "train.model, because it simulates times, not values"},
         {s->barrier, "barrier, because it simulates no communication between rounds"},
         {c->model_sync_period > 0,

@@ -238,11 +238,41 @@ static void run_groups(struct pcs_rounds_state *m)
         (struct pcs_round_row){.round = number, .initiator = PCS_NO_INITIATOR, .active = m->ranks});
 }
 
+/* A call of pipelined SGD collects the round that has summed the previous step, and then posts its
+   gradient to the next round, which runs while the ranks compute. Round 0 is empty. */
+static void run_pipelined(struct pcs_rounds_state *m)
+{
+    struct pcs_stage *stage = &m->pipeline.stages[0];
+    struct pcs_contributions given = {.n = 0};
+    double last_call_s = 0;
+    if (m->done == 0)
+        pcs_rounds_report_round(m, (struct pcs_round_row){.initiator = PCS_NO_INITIATOR});
+    m->rounds[m->done++] =
+        (struct pcs_past_round){.start_s = stage->ready_s, .end_s = stage->end_s};
+    for (int rank = 0; rank < m->ranks; rank++) {
+        const struct pcs_call *call = &m->calls[rank];
+        const double post_s = pcs_later(call->first_s, stage->end_s);
+        last_call_s = pcs_later(last_call_s, call->begin_s + call->compute_s);
+        given.first_s = pcs_later(given.first_s, post_s);
+        given.mean.last_s += post_s / m->ranks;
+        finish_call(m, rank, m->done, post_s + m->pipeline.out_s);
+    }
+    pcs_pipeline_run(&m->pipeline, &given, false);
+    stage->ready_s = last_call_s;
+    if (m->done == m->rounds_n)
+        m->horizon_s = stage->end_s;
+    pcs_rounds_report_round(
+        m,
+        (struct pcs_round_row){.round = m->done, .initiator = PCS_NO_INITIATOR, .stale = m->ranks});
+}
+
 void pcs_rounds_advance(struct pcs_rounds_state *m)
 {
     pcs_rounds_pass_barriers(m);
     if (m->rule->levels.n > 0)
         run_groups(m);
+    else if (pcs_kind_is_pipelined(m->rule->kind))
+        run_pipelined(m);
     else
         run_round(m);
 }
@@ -269,7 +299,7 @@ void pcs_rounds_finish(struct pcs_rounds_state *m)
         finish_remaining_calls(m, rank);
         closing.start_s = pcs_later(closing.start_s, m->calls[rank].begin_s);
     }
-    if (!m->rule->flush)
+    if (!m->rule->flush || pcs_kind_is_pipelined(m->rule->kind))
         return;
     m->horizon_s = pcs_pipeline_flush(&m->pipeline, closing.start_s);
     pcs_rounds_report_round(m, closing);

@@ -1,5 +1,5 @@
 /*
- * Rounds against messages on random jobs, each with `sync` and three other rules.
+ * Rounds against messages on random jobs, each with `sync`, `pipe-sgd` and three other rules.
  *
  *   PCS_ROUNDS_JOBS=300    runs more jobs, and prints every comparison
  *   PCS_ROUNDS_SEED=1000   begins with another job
@@ -156,7 +156,7 @@ static void compare(const struct outcome *sync, const struct outcome *rule, cons
                -100 * v.gain_above, 100 * v.gain_below, 100 * on_time_error, name);
 }
 
-static void run_job(int seed, struct tally *tally)
+static void run_job(int seed, struct tally *tally, struct tally *pipelined)
 {
     gsl_rng *rng = gsl_rng_alloc(gsl_rng_mt19937);
     char text[TEXT_SIZE];
@@ -172,22 +172,32 @@ static void run_job(int seed, struct tally *tally)
         const struct outcome rule = run_both(text, name, compute_s);
         compare(&sync, &rule, name, tally);
     }
+    const struct outcome pipe = run_both(text, "kind=pipe-sgd", compute_s);
+    compare(&sync, &pipe, "kind=pipe-sgd", pipelined);
     fflush(stdout);
     gsl_rng_free(rng);
+}
+
+/* The test must not pass by refusing nearly everything, so @p least gains must be accepted. */
+static void judge(const char *name, struct tally t, int least)
+{
+    printf("%s:\n", name);
+    printf("%d accepted: %d within 0.5 points of gain (worst %.2f), %d within 2 points of on-time "
+           "share\n%d refused: %d inside the widened range\n",
+           t.accepted, t.gain_agrees, t.worst_points, t.on_time_agrees, t.refused, t.inside_range);
+    fflush(stdout);
+    cr_expect(t.accepted >= least);
+    cr_expect(t.gain_agrees >= 0.95 * t.accepted);
+    cr_expect(t.on_time_agrees >= 0.95 * t.accepted);
+    cr_expect(t.inside_range >= 0.9 * t.refused);
 }
 
 Test(agreement, accepted_gains_are_within_half_a_point)
 {
     const int first = setting("PCS_ROUNDS_SEED", 1), jobs = setting("PCS_ROUNDS_JOBS", 40);
-    struct tally t = {0};
+    struct tally others = {0}, pipelined = {0};
     for (int seed = first; seed < first + jobs; seed++)
-        run_job(seed, &t);
-    printf("%d accepted: %d within 0.5 points of gain (worst %.2f), %d within 2 points of on-time "
-           "share\n%d refused: %d inside the widened range\n",
-           t.accepted, t.gain_agrees, t.worst_points, t.on_time_agrees, t.refused, t.inside_range);
-    fflush(stdout);
-    cr_expect(t.accepted >= jobs, "the test must not pass by refusing nearly everything");
-    cr_expect(t.gain_agrees >= 0.95 * t.accepted);
-    cr_expect(t.on_time_agrees >= 0.95 * t.accepted);
-    cr_expect(t.inside_range >= 0.9 * t.refused);
+        run_job(seed, &others, &pipelined);
+    judge("rules", others, jobs);
+    judge("pipe-sgd", pipelined, jobs / 3);
 }

@@ -117,6 +117,7 @@ Test(rows, agree_with_one_bucket)
     for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
         check(rules[i]);
     check("kind=hierarchical-sgd levels=2x2/4x4/12x8");
+    check("kind=pipe-sgd");
 }
 
 Test(rows, agree_with_unequal_overlapped_buckets)

@@ -60,10 +60,9 @@ struct pcs_report {
     int fits_n;
     const char **varied; /**< the keys that were swept or differ between runs, except the seed */
     int varied_n;
-    const char *baseline;     /**< kind that the others are compared with; NULL: none */
-    struct pcs_string mixed;  /**< in what, besides the seed, runs of a group differ; or "" */
-    int64_t network_revision; /**< the newest among the runs, or 0 */
-    bool has_mixed_metrics;   /**< there are runs with current and with uncorrected metrics */
+    const char *baseline;    /**< kind that the others are compared with; NULL: none */
+    struct pcs_string mixed; /**< in what, besides the seed, runs of a group differ; or "" */
+    bool has_mixed_metrics;  /**< there are runs with current and with uncorrected metrics */
     bool has_recordings;
     struct pcs_launch_index launches;
     enum pcs_data_relation data;   /**< whether runs that name the same files read the same */

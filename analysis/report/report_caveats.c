@@ -94,13 +94,6 @@ static void add_rejection(const struct pcs_report *report, int number,
     pcs_own_times_add_signs(&evidence->recorded, run, pair->nearest, 1);
 }
 
-/** @return whether a run lacks a correction that another run of the report has */
-static bool is_outdated(const struct pcs_report *report, const struct pcs_run *run)
-{
-    return (report->has_mixed_metrics && run->metrics_state == PCS_METRICS_UNCORRECTED) ||
-           (run->summary.network_revision != 0 && pcs_run_revision(run) < report->network_revision);
-}
-
 /* A group without any pair rests on the baselines that it was denied. */
 static bool rests_on_outdated(const struct pcs_report *report, const struct pcs_report_group *group)
 {
@@ -109,8 +102,7 @@ static bool rests_on_outdated(const struct pcs_report *report, const struct pcs_
     for (int i = 0; i < group->members_n; i++) {
         const struct pcs_report_pair *pair = &report->pairs[group->members[i]];
         const struct pcs_run *baseline = is_paired ? pair->baseline : pair->nearest;
-        if (is_outdated(report, &report->runs[group->members[i]]) ||
-            (baseline && is_outdated(report, baseline)))
+        if (report->runs[group->members[i]].is_outdated || (baseline && baseline->is_outdated))
             return true;
     }
     return false;

@@ -1,10 +1,10 @@
 /*
  * The keys in which the runs of a report differ, including differences that no scenario states.
  */
-#include <inttypes.h>
 #include <string.h>
 
 #include "analysis/report/alike.h"
+#include "analysis/report/revisions.h"
 #include "sim/base/text/array.h"
 
 static bool counts_always(const struct pcs_run *run, const char *key)
@@ -69,51 +69,10 @@ static const char *machine_class(const struct pcs_run *run)
     return run->is_real || strcmp(run->machine, "rounds") == 0 ? run->machine : "simulated";
 }
 
-/** Corrected and uncorrected runs must be neither paired nor averaged. A stored revision of 0 is a
- *  network that no correction has touched, so it can stand beside any other. */
-static int add_revisions(struct pcs_report *report)
-{
-    int64_t oldest = INT64_MAX, newest = 0;
-    int rc = 0;
-
-    for (int i = 0; i < report->runs_n; i++) {
-        const int64_t revision = report->runs[i].summary.network_revision;
-        oldest = revision != 0 && revision < oldest ? revision : oldest;
-        newest = revision > newest ? revision : newest;
-    }
-    report->network_revision = newest;
-    for (int i = 0; rc == 0 && newest > 0 && oldest < newest && i < report->runs_n; i++) {
-        char text[24];
-        snprintf(text, sizeof text, "%" PRId64, pcs_run_revision(&report->runs[i]));
-        rc = pcs_yaml_keys_set(&report->runs[i].scenario, "network_revision", text);
-    }
-    return rc;
-}
-
-static int add_metrics_revisions(struct pcs_report *report)
-{
-    bool has_current = false, has_uncorrected = false;
-    int rc = 0;
-
-    for (int i = 0; i < report->runs_n; i++) {
-        has_current |= report->runs[i].metrics_state == PCS_METRICS_CURRENT;
-        has_uncorrected |= report->runs[i].metrics_state == PCS_METRICS_UNCORRECTED;
-    }
-    for (int i = 0; rc == 0 && has_current && has_uncorrected && i < report->runs_n; i++) {
-        struct pcs_run *run = &report->runs[i];
-        char text[16];
-        snprintf(text, sizeof text, "%d",
-                 run->metrics_state == PCS_METRICS_UNCORRECTED ? 0 : PCS_METRICS_REVISION);
-        rc = pcs_yaml_keys_set(&run->scenario, PCS_METRICS_REVISION_COLUMN, text);
-        report->has_mixed_metrics = true;
-    }
-    return rc;
-}
-
 static int add_implicit_keys(struct pcs_report *report, bool compares_machines)
 {
     bool has_machines = compares_machines;
-    int rc = add_revisions(report) < 0 ? -1 : add_metrics_revisions(report);
+    int rc = pcs_report_add_revisions(report);
 
     for (int i = 0; i < report->runs_n; i++)
         has_machines |= strcmp(machine_class(&report->runs[i]), "simulated") != 0;

@@ -25,6 +25,10 @@ struct pcs_network_noise {
     uint64_t scale;
 };
 
+/* Deep enough for what ranks do, GSL's distributions and sorting included; most touch 4 or 8 KiB.
+   An odd number of pages spreads the stacks over the sets of the TLB. */
+#define PCS_STACK_BYTES ((size_t)260 * 1024)
+
 struct pcs_built_in {
     int ranks;
     const struct pcs_network *network; /**< borrowed */
@@ -33,7 +37,8 @@ struct pcs_built_in {
     /** The program of each rank. */
     void (*body)(void *argument, struct pcoll_host *host);
     void *argument;
-    const atomic_bool *stop;             /**< ends the run once it is true; or NULL; borrowed */
+    size_t stack_bytes;      /**< of a rank and of its helper; 0 means PCS_STACK_BYTES */
+    const atomic_bool *stop; /**< ends the run once it is true; or NULL; borrowed */
     const struct pcs_observer *observer; /**< or NULL; borrowed */
     /** For tests: unless it is 0, actors that can go on at one instant do so in an order drawn by
         it. Results do not depend on that. */

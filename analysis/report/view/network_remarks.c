@@ -5,6 +5,7 @@
 
 #include "analysis/results/scenario_values.h"
 #include "platforms/ideal_switch.h"
+#include "sim/base/version/stored_format.h"
 
 /* No key of a scenario allows more. */
 #define COUNT_MAX 4096
@@ -130,11 +131,24 @@ static void remark_on_swing(const struct pcs_run *run, struct pcs_string *text)
             text->length > 0 ? " " : "");
 }
 
+static void remark_on_rounds(const struct pcs_run *run, struct pcs_string *text)
+{
+    if (strcmp(run->machine, "rounds") == 0 && !run->is_unfinished &&
+        pcs_run_revision(run) < pcs_rounds_revision(run->summary.ranks))
+        pcs_string_add(text,
+                       "%sThe congestion of large jobs on the machine rounds has been corrected "
+                       "since these results "
+                       "were stored (docs/maintainers/upgrading.md). Repeat the runs; in a sweep, "
+                       "use --redo-stale.",
+                       text->length > 0 ? " " : "");
+}
+
 /* A stored scenario has these keys only if they add a delay. */
 void pcs_network_remarks_add(const struct pcs_run *run, struct pcs_string *text)
 {
     remark_on_links(run, text);
     remark_on_swing(run, text);
+    remark_on_rounds(run, text);
     if (pcs_run_word(run, "platform.message_delay.distribution") ||
         pcs_run_word(run, "platform.message_delay_per_mb.distribution"))
         pcs_string_add(

@@ -25,4 +25,11 @@
 /** Check the format number of the file @p path. @return PCS_OK, or PCS_BAD_INPUT with @p error */
 enum pcs_status pcs_stored_format_check(const char *path, long format, struct pcs_error *error);
 
+/** @return the least network_revision of a current result on the machine `rounds`. Up to release
+ *          1.4.0, it extrapolated the congestion of all jobs above 1,024 ranks. */
+static inline int pcs_rounds_revision(int ranks)
+{
+    return ranks > 1024 ? 2 : 0;
+}
+
 #endif

@@ -17,10 +17,6 @@
 #include <sanitizer/tsan_interface.h>
 #endif
 
-/* Deep enough for what ranks do, GSL's distributions and sorting included; most touch 4 or 8 KiB.
-   An odd number of pages spreads the stacks over the sets of the TLB. */
-#define STACK_BYTES ((size_t)260 * 1024)
-
 /* ---- stacks -----------------------------------------------------------------------------------
  */
 
@@ -41,22 +37,24 @@ static void explain_failure(size_t bytes, char *error, size_t error_size)
              (double)bytes / 0x1p20, cause);
 }
 
-int pcs_stacks_init(struct pcs_stacks *stacks, size_t n, char *error, size_t error_size)
+int pcs_stacks_init(struct pcs_stacks *stacks, size_t n, size_t bytes, char *error,
+                    size_t error_size)
 {
     stacks->n = n;
-    stacks->memory = mmap(NULL, n * STACK_BYTES, PROT_READ | PROT_WRITE,
+    stacks->bytes = bytes;
+    stacks->memory = mmap(NULL, n * stacks->bytes, PROT_READ | PROT_WRITE,
                           MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
     if (stacks->memory == MAP_FAILED) {
-        explain_failure(n * STACK_BYTES, error, error_size);
+        explain_failure(n * stacks->bytes, error, error_size);
         return -1;
     }
-    madvise(stacks->memory, n * STACK_BYTES, MADV_NOHUGEPAGE); /* one would hold eight stacks */
+    madvise(stacks->memory, n * stacks->bytes, MADV_NOHUGEPAGE); /* one would hold eight stacks */
     return 0;
 }
 
 void pcs_stacks_fini(struct pcs_stacks *stacks)
 {
-    munmap(stacks->memory, stacks->n * STACK_BYTES);
+    munmap(stacks->memory, stacks->n * stacks->bytes);
 }
 
 /* ---- switching --------------------------------------------------------------------------------
@@ -97,17 +95,17 @@ static void enter(void *coroutine)
 void pcs_coroutine_init(struct pcs_coroutine *c, const struct pcs_stacks *stacks, size_t number,
                         void (*body)(void *argument), void *argument)
 {
-    char *stack = stacks->memory + number * STACK_BYTES;
+    char *stack = stacks->memory + number * stacks->bytes;
     /* Tops at the same offset in their pages would all compete for a few sets of the cache. */
-    const size_t used = STACK_BYTES - number * 5 % 32 * 64;
+    const size_t used = stacks->bytes - number * 5 % 32 * 64;
     *c = (struct pcs_coroutine){.context = pcs_context_make(stack + used, used),
                                 .stack = stack,
-                                .bytes = STACK_BYTES,
+                                .bytes = stacks->bytes,
                                 .body = body,
                                 .argument = argument};
 #if defined(__SANITIZE_ADDRESS__)
     /* Functions of the stack's last use that have never returned have left their marks on it. */
-    __asan_unpoison_memory_region(stack, STACK_BYTES);
+    __asan_unpoison_memory_region(stack, stacks->bytes);
 #elif defined(__SANITIZE_THREAD__)
     c->mark = __tsan_create_fiber(0);
 #endif

@@ -9,11 +9,12 @@
 /** Stacks in one mapping: only pages that have been touched take memory. */
 struct pcs_stacks {
     char *memory;
-    size_t n;
+    size_t n, bytes; /**< their number, and the size of each */
 };
 
 /** @return 0, or -1 with a message in @p error that names the limit which was hit */
-int pcs_stacks_init(struct pcs_stacks *stacks, size_t n, char *error, size_t error_size);
+int pcs_stacks_init(struct pcs_stacks *stacks, size_t n, size_t bytes, char *error,
+                    size_t error_size);
 void pcs_stacks_fini(struct pcs_stacks *stacks);
 
 /** With zeros, it stands for the thread's own stack. */

@@ -121,8 +121,10 @@ int pcs_built_in_run(const struct pcs_built_in *settings, char *error, size_t er
                                   .error = error,
                                   .error_size = error_size};
     const size_t actors = 2 * (size_t)settings->ranks;
+    const size_t stack_bytes = settings->stack_bytes ? settings->stack_bytes : PCS_STACK_BYTES;
     snprintf(error, error_size, "out of memory"); /* until everything is allocated */
-    if (!machine.hosts || pcs_stacks_init(&machine.stacks, actors, error, error_size) != 0) {
+    if (!machine.hosts ||
+        pcs_stacks_init(&machine.stacks, actors, stack_bytes, error, error_size) != 0) {
         free(machine.hosts);
         errno = ENOMEM;
         return -1;

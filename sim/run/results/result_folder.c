@@ -4,6 +4,7 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "sim/base/text/array.h"
 #include "sim/run/results/run_finding.h"
@@ -223,7 +224,8 @@ int pcs_result_summary(const struct pcs_scenario *s, const struct pcs_recorder *
         .steps = recorder->steps,
         .figures = recorder->figures,
         .caveats = caveats.text,
-        .network_revision = pcs_scenario_revision(s, recorder->is_real),
+        .network_revision =
+            MAX(pcs_scenario_revision(s, recorder->is_real), recorder->machine_revision),
         .network = recorder->is_real ? NULL : network.text,
         .metrics_revision = PCS_METRICS_REVISION,
     };

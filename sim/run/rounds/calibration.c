@@ -43,14 +43,20 @@ static void release_job(struct job *job)
     free(job->places);
 }
 
+int pcs_rounds_probe_ranks_max(const struct pcs_scenario *scenario)
+{
+    return scenario->ranks < PCS_PROBE_CONGESTED_RANKS ? scenario->ranks
+                                                       : PCS_PROBE_CONGESTED_RANKS;
+}
+
 static void read_arrivals(struct calibrator *c, const struct pcs_rounds_work *work)
 {
     const struct pcs_scenario *s = &c->job.scenario;
     c->probe.steps = s->steps < PCS_PROBE_STEPS ? (int)s->steps : PCS_PROBE_STEPS;
-    const int probed = s->collective.schedule_table ? s->ranks : PCS_PROBE_RANKS;
+    const int probed = pcs_rounds_probe_ranks_max(s);
     for (int step = 0; step < c->probe.steps; step++) {
         size_t index = (size_t)step * (size_t)s->ranks;
-        for (int rank = 0; rank < s->ranks && rank < probed; rank++, index++)
+        for (int rank = 0; rank < probed; rank++, index++)
             c->probe.compute_s[step][rank] =
                 fmin(pcs_rounds_work_compute_s(work, index), PCOLL_CLOCK_MAX_S / 10);
     }
@@ -155,6 +161,8 @@ static enum pcs_status calibrate(struct calibrator *c, const struct pcs_rounds_w
                                           c->job.places[s->ranks / 2], sizeof(struct pcoll_signal));
     for (int b = 0; b < s->collective.buckets; b++)
         result->spread_s = fmax(result->spread_s, result->durations[b].spread_s);
+    for (int i = 0; i < s->collective.buckets || i < s->collective.levels.n; i++)
+        result->is_extrapolated |= result->durations[i].is_extrapolated;
     return PCS_OK;
 }
 

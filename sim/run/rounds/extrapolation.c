@@ -8,6 +8,8 @@
 #define HALF_SIZE_PENALTY 0.1
 /* Buckets that share links cost the built-in machine several times as much per message. */
 #define SHARED_QUEUE_RANKS 64
+/* Loads that differ by less than this share are taken as equal. */
+#define LOAD_TOLERANCE 0.05
 
 struct pcs_durations pcs_durations_mix(double a_weight, const struct pcs_durations *a,
                                        double b_weight, const struct pcs_durations *b)
@@ -18,12 +20,14 @@ struct pcs_durations pcs_durations_mix(double a_weight, const struct pcs_duratio
                                   .link_s = a_weight * a->link_s + b_weight * b->link_s,
                                   .low_s = a_weight * a->low_s + b_weight * b->low_s,
                                   .high_s = a_weight * a->high_s + b_weight * b->high_s,
-                                  .spread_s = a_weight * a->spread_s + b_weight * b->spread_s};
+                                  .spread_s = a_weight * a->spread_s + b_weight * b->spread_s,
+                                  .is_extrapolated = a->is_extrapolated || b->is_extrapolated};
 }
 
 struct walked {
     struct pcs_exchange exchange;
     struct pcs_walk walk;
+    double load; /* the busiest link's time over that of the walk; see find_load() */
 };
 
 static bool can_probe(const struct walked *w, int ranks_max)
@@ -66,11 +70,27 @@ static bool choose_sample(const struct walked *whole, int ranks_max, struct walk
     return true;
 }
 
-/* @return how many times longer shared links make an exchange at least; negative on failure */
-static double congestion(const struct walked *w, int groups, const atomic_bool *stop)
+static enum pcs_status find_load(struct walked *w, int groups, const atomic_bool *stop,
+                                 struct pcs_error *error)
 {
-    const double bottleneck_s = pcs_exchange_bottleneck_s(&w->exchange, groups, stop);
-    return bottleneck_s < 0 ? -1 : fmax(bottleneck_s / w->walk.total_s, 1);
+    w->load = pcs_exchange_bottleneck_s(&w->exchange, groups, stop) / w->walk.total_s;
+    if (pcs_rounds_poll_stop(stop, error) != PCS_OK)
+        return PCS_FAILED;
+    return w->load < 0 ? pcs_rounds_out_of_memory(error) : PCS_OK;
+}
+
+/* @return how many times longer shared links make an exchange at least */
+static double congestion(const struct walked *w)
+{
+    return fmax(w->load, 1);
+}
+
+/* Links idle while ranks add, so flows already slow each other at a load below 1. Without
+   congestion, the load falls as the job grows, because latencies lengthen its walk. */
+static bool has_other_congestion(const struct walked *whole, const struct walked *sample)
+{
+    return whole->load - sample->load > LOAD_TOLERANCE * congestion(sample) ||
+           congestion(sample) > (1 + LOAD_TOLERANCE) * congestion(whole);
 }
 
 /* The bounds grow by everything that the probe has not seen: more congestion, another shape, and
@@ -86,6 +106,21 @@ static void scale(struct pcs_durations *d, const struct pcs_walk *whole,
     d->low_s /= doubt;
     d->link_s /= doubt;
     d->high_s *= doubt;
+}
+
+/* Further load lengthens only the transfers. After the last arrival most of them are over, so that
+   duration gets the same share of the addition as it has of the sample's congestion. */
+static void add_congestion(struct pcs_durations *d, const struct pcs_durations *probed,
+                           const struct walked *whole, const struct walked *sample)
+{
+    const double free_s = sample->walk.total_s, growth = whole->walk.total_s / free_s;
+    const double added_s = (congestion(whole) - congestion(sample)) * whole->walk.total_s;
+    const double share = probed->together_s > (1 + LOAD_TOLERANCE) * free_s
+                             ? (probed->last_s - free_s) / (probed->together_s - free_s)
+                             : 1;
+    d->together_s = growth * probed->together_s + added_s;
+    d->last_s = growth * probed->last_s + fmin(fmax(share, 0), 1) * added_s;
+    d->queued_s = growth * probed->queued_s + added_s;
 }
 
 static enum pcs_status find_queued(const struct pcs_probe *probe, const struct walked *probed,
@@ -113,25 +148,45 @@ static enum pcs_status find_queued(const struct pcs_probe *probe, const struct w
     return PCS_OK;
 }
 
+static bool is_whole(const struct walked *sample, const struct walked *whole, int groups)
+{
+    return sample->exchange.ranks == groups * whole->exchange.ranks || whole->exchange.ranks == 1;
+}
+
+/* Choose the ranks to probe. Unless they are the whole job, both loads are set. */
+static enum pcs_status find_sample(struct walked *whole, int groups, const atomic_bool *stop,
+                                   struct walked *sample, struct pcs_error *error)
+{
+    if (!pcs_exchange_walk(&whole->exchange, &whole->walk) ||
+        !choose_sample(whole, PCS_PROBE_RANKS, sample))
+        return pcs_rounds_out_of_memory(error);
+    if (is_whole(sample, whole, groups))
+        return PCS_OK;
+    if (find_load(whole, groups, stop, error) != PCS_OK ||
+        find_load(sample, 1, stop, error) != PCS_OK)
+        return PCS_FAILED;
+    if (whole->exchange.ranks <= PCS_PROBE_RANKS || !has_other_congestion(whole, sample))
+        return PCS_OK;
+    if (!choose_sample(whole, PCS_PROBE_CONGESTED_RANKS, sample))
+        return pcs_rounds_out_of_memory(error);
+    return is_whole(sample, whole, groups) ? PCS_OK : find_load(sample, 1, stop, error);
+}
+
 enum pcs_status pcs_durations_find(const struct pcs_probe *probe,
                                    const struct pcs_exchange *exchange, int groups,
                                    struct pcs_durations *durations, struct pcs_error *error)
 {
-    struct walked whole = {.exchange = *exchange}, sample;
-    if (!pcs_exchange_walk(exchange, &whole.walk) ||
-        !choose_sample(&whole, PCS_PROBE_RANKS, &sample))
-        return pcs_rounds_out_of_memory(error);
-    if (pcs_probe_measure(probe, &sample.exchange, durations, error) != PCS_OK ||
+    struct walked whole = {.exchange = *exchange}, sample = whole;
+    if (find_sample(&whole, groups, probe->stop, &sample, error) != PCS_OK ||
+        pcs_probe_measure(probe, &sample.exchange, durations, error) != PCS_OK ||
         find_queued(probe, &sample, durations, error) != PCS_OK)
         return PCS_FAILED;
-    if (sample.exchange.ranks == groups * exchange->ranks || exchange->ranks == 1)
+    if (is_whole(&sample, &whole, groups))
         return PCS_OK;
-    const double of_whole = congestion(&whole, groups, probe->stop);
-    const double of_sample = congestion(&sample, 1, probe->stop);
-    if (pcs_rounds_poll_stop(probe->stop, error) != PCS_OK)
-        return PCS_FAILED;
-    if (of_whole < 0 || of_sample < 0)
-        return pcs_rounds_out_of_memory(error);
-    scale(durations, &whole.walk, &sample.walk, of_whole / of_sample);
+    const struct pcs_durations probed = *durations;
+    scale(durations, &whole.walk, &sample.walk, congestion(&whole) / congestion(&sample));
+    if (sample.exchange.ranks > PCS_PROBE_RANKS && congestion(&whole) > congestion(&sample))
+        add_congestion(durations, &probed, &whole, &sample);
+    durations->is_extrapolated = true;
     return PCS_OK;
 }

@@ -1,7 +1,8 @@
 /*
  * Durations of exchanges of any size. One that is too large to probe is probed on fewer ranks with
  * similar shares of rings and folds in their schedule. It is scaled by the analytic costs of both
- * sizes, and by the load on the busiest link at full size.
+ * sizes, and by the load on the busiest link at full size. If that load shows congestion which the
+ * sample lacks, the sample is enlarged, if possible to the whole job.
  */
 #ifndef PCS_RUN_ROUNDS_EXTRAPOLATION_H
 #define PCS_RUN_ROUNDS_EXTRAPOLATION_H

@@ -1,5 +1,6 @@
 #include "sim/run/rounds/machine.h"
 
+#include "sim/base/version/stored_format.h"
 #include "sim/run/rank/redraw.h"
 #include "sim/run/results/run_finding.h"
 #include "sim/run/rounds/failure.h"
@@ -11,6 +12,7 @@ static void write_figures(const struct pcs_scenario *s, struct pcs_summary *summ
 {
     pcs_summary_figures(summary, s->steps, &recorder->figures);
     recorder->steps = s->steps;
+    recorder->machine_revision = pcs_rounds_revision(s->ranks);
     /* These figures count buckets, and the summary has seen whole gradients. */
     recorder->figures.lost *= s->collective.buckets;
     recorder->figures.left_over *= s->collective.buckets;
@@ -52,7 +54,8 @@ static enum pcs_status test_validity(struct pcs_rounds_run run, struct pcs_recor
     run.scenario = &start;
     const enum pcs_status status = pcs_rounds_bound(&run, &bounds, error);
     if (status == PCS_OK && bounds.step_s > 0) {
-        const struct pcs_rounds_bounds exact = {bounds.step_s, bounds.step_s, bounds.step_s, NULL};
+        const struct pcs_rounds_bounds exact = {
+            .step_s = bounds.step_s, .step_low_s = bounds.step_s, .step_high_s = bounds.step_s};
         recorder->doubt = pcs_rounds_validate(&exact, &bounds).reason;
     }
     return status;

@@ -20,6 +20,10 @@
  *  number of ranks, so it is always probed whole. */
 #define PCS_PROBE_RANKS 1024
 #define PCS_PROBE_MESSAGES 140000
+/** This limit on the ranks applies instead if those first ranks miss the job's congestion. */
+#define PCS_PROBE_CONGESTED_RANKS 4096
+/** The ranks of a probe only exchange blocks, so they reserve less address space than a run's. */
+#define PCS_PROBE_STACK_BYTES ((size_t)60 * 1024)
 
 /** How long the allreduce of one bucket takes until the average rank has the sum. */
 struct pcs_durations {
@@ -29,9 +33,11 @@ struct pcs_durations {
     double link_s;        /**< the busiest link's time, which concurrent buckets cannot overlap */
     double low_s, high_s; /**< the shortest and the longest time that any rank saw */
     double spread_s;      /**< between the first and the last rank's end, if all begin together */
+    bool is_extrapolated; /**< the probe had fewer ranks than the job */
 };
 
-_Static_assert(PCS_PROBE_RANKS <= PCS_SCHEDULE_RANKS_MAX, "room for the ranks of any probe");
+_Static_assert(PCS_PROBE_CONGESTED_RANKS <= PCS_SCHEDULE_RANKS_MAX,
+               "room for the ranks of any probe");
 
 struct pcs_probe {
     int buckets; /**< of the whole gradient */

@@ -20,6 +20,10 @@ const char *pcs_rounds_find_unsupported(const struct pcs_scenario *scenario);
  *  shared links; NAN if the platform is a file or memory ran out */
 double pcs_rounds_allreduce_s(const struct pcs_scenario *scenario);
 
+/** @return the most ranks that a probe may have. Each has two stacks of PCS_PROBE_STACK_BYTES. Only
+ *  a congested job or a table gets more than PCS_PROBE_RANKS. */
+int pcs_rounds_probe_ranks_max(const struct pcs_scenario *scenario);
+
 /** The durations of the rounds of one gradient on one platform. */
 struct pcs_rounds_calibration;
 
@@ -79,7 +83,8 @@ enum pcs_status pcs_rounds_simulate(const struct pcs_rounds_run *run,
 struct pcs_rounds_bounds {
     double step_s;                  /**< with the calibrated round durations */
     double step_low_s, step_high_s; /**< with the shortest and the longest plausible ones */
-    const char *doubt; /**< a constant phrase if there is another reason for distrust, or NULL */
+    const char *doubt;    /**< a constant phrase if there is another reason for distrust, or NULL */
+    bool is_extrapolated; /**< a probe had fewer ranks than the job */
 };
 
 /** Bound a run by simulating it three times, without its optional outputs. A representative part

@@ -42,7 +42,8 @@ enum pcs_status pcs_rounds_bound(const struct pcs_rounds_run *run, struct pcs_ro
         .step_s = calibrated.step_s,
         .step_low_s = fmin(calibrated.step_s, fmin(fast.step_s, slow.step_s)),
         .step_high_s = fmax(calibrated.step_s, fmax(fast.step_s, slow.step_s)),
-        .doubt = find_doubt(&calibrated)};
+        .doubt = find_doubt(&calibrated),
+        .is_extrapolated = run->calibration->is_extrapolated};
     return PCS_OK;
 }
 
@@ -55,8 +56,12 @@ struct pcs_rounds_validity pcs_rounds_validate(const struct pcs_rounds_bounds *b
         .gain_below = speedup - baseline->step_low_s / rule->step_high_s,
         .gain_above = baseline->step_high_s / rule->step_low_s - speedup};
     if (!(v.gain_below + v.gain_above < GAIN_RANGE_MAX))
-        v.reason = "communication takes much of a step, and its duration depends on the timing "
-                   "of single messages";
+        v.reason =
+            baseline->is_extrapolated || rule->is_extrapolated
+                ? "communication takes much of a step, and its durations are extrapolated from "
+                  "fewer ranks"
+                : "communication takes much of a step, and its duration depends on the timing "
+                  "of single messages";
     if (v.reason) {
         v.gain_below += REFUSED_MARGIN;
         v.gain_above += REFUSED_MARGIN;

@@ -3,8 +3,10 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "sim/base/text/array.h"
+#include "sim/base/version/stored_format.h"
 #include "sim/run/estimate/cost.h"
 #include "sim/run/launch/options_refusal.h"
 #include "sim/run/launch/smpirun.h"
@@ -260,6 +262,8 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
         return PCS_FAIL(error, "out of memory");
     }
     model.network_revision = pcs_scenario_revision(&scenario, model.machine == PCS_ON_MPI);
+    if (model.machine == PCS_ON_ROUNDS)
+        model.network_revision = MAX(model.network_revision, pcs_rounds_revision(scenario.ranks));
     if (scenario.train.target_loss > 0 || scenario.collective.next_step == PCS_NEXT_STEP_NEWEST)
         model.metrics_revision = PCS_METRICS_REVISION;
     model.cluster = pcs_plan_add_cluster(plan, &scenario);

@@ -6,3 +6,4 @@ pcs_add_criterion_test(sizes.c PARTS rounds TIMEOUT 900
   SOURCES jobs.c LIBS pcs_simulate pcs_built_in)
 pcs_add_script_test(commands.sh PARTS rounds TIMEOUT 600)
 pcs_add_script_test(bench.sh PARTS bench rounds LONG TIMEOUT 600)
+pcs_add_python_test(large_jobs.py PARTS rounds report sweep INTEGRATION TIMEOUT 600)

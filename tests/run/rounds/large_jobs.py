@@ -1,0 +1,84 @@
+"""Above 1,024 ranks, `rounds` has the congestion of `built-in`, and a revision of its own."""
+import shutil
+import unittest
+from pathlib import Path
+
+from commands import Case, lognormal, read
+from edited_results import rewrite
+
+JOB = {"ranks": 2048, "steps": 4, "platform": "edr-fat-tree", "placement": "random",
+       "collective": {"kind": "sync", "bytes": "16MiB", "in_place": True},
+       "workload": {"compute": lognormal("10ms", 0.3)}, "output": {"trace": "summary"}}
+SMALL = {**JOB, "placement": "block", "steps": 2, "collective": {"kind": "sync", "bytes": 8}}
+NETWORKS = ["cray-xc", "edr-fat-tree"]
+
+
+class LargeJobs(Case):
+    def summary(self, job, machine="rounds", folder="run"):
+        self.pcollsim("run", self.write("job.yaml", job), "--machine", machine, "-o", folder,
+                      "--force")
+        return read(f"{folder}/summary.csv")[0]
+
+    def verdict(self, *operands):
+        """Returns whether the report has the caveat, and whether it has a speedup."""
+        text = self.pcollsim("report", *operands, "--format", "csv")
+        return "mixed-revisions" in text, ",speedup_" in text
+
+    def test_scattered_jobs_are_probed_whole(self):
+        for ranks, network in (2048, "cray-xc"), (3000, "edr-fat-tree"), (4096, "edr-fat-tree"):
+            job = {**JOB, "ranks": ranks, "platform": network}
+            exact = float(self.summary(job, "built-in")["sim_time_s"])
+            self.assert_near(self.summary(job)["sim_time_s"], exact, 0.03)
+            self.assertNotIn("extrapolated", self.errors)
+
+    def test_a_job_that_is_too_large_to_probe_says_so_if_it_matters(self):
+        self.summary({**JOB, "ranks": 8192})
+        self.assertIn("extrapolated", self.errors)
+        self.summary({**SMALL, "ranks": 8192})
+        self.assertNotIn("warning", self.errors)
+
+    def test_uncongested_jobs_keep_the_times_of_release_1_4_0(self):
+        for network, ranks, seconds in [("cray-xc", 2048, 0.1441129788),
+                                        ("edr-fat-tree", 4096, 0.14422067574),
+                                        ("h100-ndr", 3000, 0.12223456451)]:
+            job = {**JOB, "placement": "block", "platform": network, "ranks": ranks}
+            self.assert_near(self.summary(job)["sim_time_s"], seconds, 1e-9)
+
+    def test_fresh_results_never_have_mixed_revisions(self):
+        self.sweep(SMALL, {"collective.kind": ["sync", "solo"], "ranks": [1024, 1025],
+                           "platform.preset": NETWORKS}, "--machine=rounds")
+        self.assertEqual([row["network_revision"] for row in read("sweep/results.csv")],
+                         ["0", "1", "2", "2"] * 2)
+        self.assertEqual(self.summary({**SMALL, "ranks": 1025}, "built-in")["network_revision"], "1")
+        shutil.copy("sweep/results.csv", "alone.csv")
+        for operands in ["sweep"], ["alone.csv"], ["sweep", "run"], ["sweep", "--by", "kind"]:
+            self.assertEqual(self.verdict(*operands), (False, True), operands)
+
+    def test_an_old_run_is_not_paired_with_a_corrected_one(self):
+        solo = {"collective": {"kind": "solo", "bytes": 8}}
+        for revision, network in enumerate(NETWORKS):
+            job = {**SMALL, "platform": network}
+            column = list(self.summary(job, folder="old")).index("network_revision")
+            rewrite("old/summary.csv", lambda i, cells: [
+                revision if i > 0 and k == column else cell for k, cell in enumerate(cells)])
+            self.summary({**job, **solo})
+            self.assertEqual(self.verdict("old", "run"), (True, False))
+            self.summary({**job, **solo, "ranks": 1025})
+            self.assertEqual(self.verdict("old", "run"), (False, False))
+        self.assertIn("rounds has been corrected", self.pcollsim("report", "old", "--format=html"))
+
+    def test_a_resumed_sweep_names_its_old_runs(self):
+        job, kinds = {**SMALL, "platform": "cray-xc"}, {"collective.kind": ["sync", "solo"]}
+        del job["output"]
+        self.sweep(job, {"collective.kind": ["sync"]}, "--machine=rounds")
+        cells = Path("sweep/rows-1-of-1").read_text().split(",")
+        self.assertEqual(cells[39], "2")
+        Path("sweep/rows-1-of-1").write_text(",".join([*cells[:39], "0", *cells[40:]]))
+        self.sweep(job, kinds, "--machine=rounds")
+        self.assertIn("1 kept run is uncorrected", self.errors)
+        self.assertEqual(self.verdict("sweep"), (True, False))
+        self.sweep(job, kinds, "--machine=rounds", "--redo-stale")
+        self.assertEqual(self.verdict("sweep"), (False, True))
+
+
+unittest.main()

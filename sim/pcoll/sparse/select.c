@@ -22,20 +22,58 @@ static float float_of_bits(uint32_t bits)
 
 bool pcoll_select_is_finite(const struct pcoll_sparse_view *view)
 {
-    for (size_t i = 0; i < view->stored; i++) {
-        if (magnitude_bits(pcoll_view_value(view, i)) >= INFINITY_BITS)
-            return false;
-    }
-    return true;
+    return pcoll_select_count(view, INFINITY) == 0; /* The bits of a NaN are larger still. */
 }
 
 /* ---- the k largest --------------------------------------------------------------------------- */
 
-/* Digits of the magnitude's bits, the highest first. */
+/* Digits of the magnitude's bits, the highest first. The first is wider than the exponent, so that
+   few elements share it. */
 #define DIGITS 4
-#define DIGIT_VALUES 256
-static const int digit_shift[DIGITS] = {23, 15, 7, 0}; /* 31 bits in all */
-static const uint32_t digit_mask[DIGITS] = {0xff, 0xff, 0xff, 0x7f};
+#define DIGIT_VALUES 1024
+static const int digit_shift[DIGITS] = {21, 14, 7, 0}; /* 31 bits in all */
+static const uint32_t digit_mask[DIGITS] = {0x3ff, 0x7f, 0x7f, 0x7f};
+
+#define BLOCK 32
+
+/* The compiler turns this loop into vector instructions. */
+static bool block_has_prefix(const float *block, uint32_t prefix, uint32_t prefix_mask)
+{
+    uint32_t n = 0;
+    for (int i = 0; i < BLOCK; i++)
+        n += (magnitude_bits(block[i]) & prefix_mask) == prefix;
+    return n > 0;
+}
+
+/* Count the first digits of the nonzero magnitudes. A zero adds nothing to an arbitrary counter:
+   a branch would be unpredictable, and additions to a single counter would wait for each other. */
+static void count_first_digits(const struct pcoll_sparse_view *view, uint32_t *counts)
+{
+    for (size_t i = 0; i < view->stored; i++) {
+        const uint32_t bits = magnitude_bits(pcoll_view_value(view, i));
+        const uint32_t zero_mask = -(uint32_t)(bits == 0);
+        counts[bits >> digit_shift[0] | (i & zero_mask & digit_mask[0])] += bits != 0;
+    }
+}
+
+/* Count a later digit of the nonzero magnitudes that begin with the prefix. These are rare, so most
+   blocks of a vector are skipped. */
+static void count_later_digits(const struct pcoll_sparse_view *view, int digit, uint32_t prefix,
+                               uint32_t prefix_mask, uint32_t *counts)
+{
+    const size_t stride = view->dense ? BLOCK : view->stored;
+    for (size_t first = 0; first < view->stored; first += stride) {
+        const size_t end = first + stride < view->stored ? first + stride : view->stored;
+        if (view->dense && end - first == BLOCK &&
+            !block_has_prefix(view->dense + first, prefix, prefix_mask))
+            continue;
+        for (size_t i = first; i < end; i++) {
+            const uint32_t bits = magnitude_bits(pcoll_view_value(view, i));
+            if ((bits & prefix_mask) == prefix)
+                counts[bits >> digit_shift[digit] & digit_mask[digit]] += bits != 0;
+        }
+    }
+}
 
 /* Bits of the k-th largest magnitude, and how many elements that have it belong to the k. 0: fewer
    than k differ from zero. */
@@ -47,12 +85,11 @@ static uint32_t find_kth(const struct pcoll_sparse_view *view, size_t k, size_t 
     if (k == 0)
         return INFINITY_BITS;
     for (int digit = 0; digit < DIGITS; digit++) {
-        size_t counts[DIGIT_VALUES] = {0};
-        for (size_t i = 0; i < view->stored; i++) {
-            const uint32_t bits = magnitude_bits(pcoll_view_value(view, i));
-            if (bits && (bits & prefix_mask) == prefix)
-                counts[bits >> digit_shift[digit] & digit_mask[digit]]++;
-        }
+        uint32_t counts[DIGIT_VALUES] = {0};
+        if (digit == 0)
+            count_first_digits(view, counts);
+        else
+            count_later_digits(view, digit, prefix, prefix_mask, counts);
         uint32_t value = digit_mask[digit];
         while (counts[value] < left && value > 0)
             left -= counts[value--];
@@ -73,6 +110,8 @@ size_t pcoll_select_top(const struct pcoll_sparse_view *view, size_t k, struct p
     for (size_t i = 0; i < view->stored && n < k; i++) {
         const float value = pcoll_view_value(view, i);
         const uint32_t bits = magnitude_bits(value);
+        if (bits < kth)
+            continue;
         const bool is_tie = bits == kth && ties > 0;
         if (bits > kth || is_tie)
             out[n++] = (struct pcoll_entry){pcoll_view_index(view, i), value};
@@ -94,7 +133,7 @@ static uint32_t threshold_bits(float threshold)
 size_t pcoll_select_count(const struct pcoll_sparse_view *view, float threshold)
 {
     const uint32_t least = threshold_bits(threshold);
-    size_t n = 0;
+    uint32_t n = 0; /* It is as wide as a value, which suits vector instructions. */
     for (size_t i = 0; i < view->stored; i++)
         n += magnitude_bits(pcoll_view_value(view, i)) >= least;
     return n;

@@ -52,7 +52,7 @@ enum pcoll_status pcoll_partial_create(struct pcoll_engine *engine, struct pcoll
     p->host = host;
     p->rank = pcoll_host_rank(host);
     p->ranks = (int)ranks;
-    pcoll_residual_init(&p->residual, host, spec->n, false);
+    pcoll_residual_init(&p->residual, host, spec->n, PCOLL_RESIDUAL_ADAPTIVE);
     const struct pcoll_spec allreduce = {.core = spec->core,
                                          .schedule = PCOLL_ALLGATHER,
                                          .count = entries,

@@ -2,24 +2,33 @@
  * Error feedback: what a rank's vectors held and no sum contains yet.
  *
  * Invariant, exact for integers of up to 24 bits and to rounding otherwise: over all ranks,
- * residuals + sums applied = all gradients brought. The residual is dense, or, when gradients come
- * as entries, sparse: then no vector of n elements is held.
+ * residuals + sums applied = all gradients brought. The residual is a list of entries or a vector
+ * of n elements, and holds the same values in either form.
  */
 #ifndef PCOLL_SPARSE_RESIDUAL_H
 #define PCOLL_SPARSE_RESIDUAL_H
 
 #include "sim/pcoll/sparse/sparse.h"
 
+/** An adaptive list becomes a vector once it holds more than one in so many elements. */
+#define PCOLL_RESIDUAL_SPARSITY 3
+
+enum pcoll_residual_form {
+    PCOLL_RESIDUAL_LIST,
+    PCOLL_RESIDUAL_ADAPTIVE, /**< a list until it has filled up, and a vector from then on */
+    PCOLL_RESIDUAL_DENSE,    /**< the only form to which dense vectors can be added */
+};
+
 struct pcoll_residual {
     struct pcoll_host *host; /**< borrowed */
     uint32_t n;
-    float *dense; /**< NULL: entries */
-    struct pcoll_entries entries, work;
+    enum pcoll_residual_form form;
+    float *dense;                 /**< NULL: entries */
+    struct pcoll_entries entries; /**< none of them is zero */
 };
 
-/** @param is_dense  whether gradients come as dense vectors */
 void pcoll_residual_init(struct pcoll_residual *residual, struct pcoll_host *host, uint32_t n,
-                         bool is_dense);
+                         enum pcoll_residual_form form);
 /** One that is all zero is allowed. */
 void pcoll_residual_fini(struct pcoll_residual *residual);
 
@@ -27,7 +36,7 @@ void pcoll_residual_fini(struct pcoll_residual *residual);
  * Add @p factor times a vector: a gradient, say. What to bring to the next call is then
  * pcoll_residual_view().
  *
- * @param vector  if the residual is sparse: entries
+ * @param vector  must not be a view of the residual's own list
  */
 void pcoll_residual_add(struct pcoll_residual *residual, float factor,
                         const struct pcoll_sparse_view *vector);

@@ -4,13 +4,17 @@
  */
 #include <math.h>
 
+#include "sim/pcoll/sparse/residual.h"
 #include "sim/run/estimate/growth.h"
 #include "workloads/gradient_table.h"
 
-#define DRAWN_BYTES 48.0     /* per entry of a gradient, for drawing and selecting */
-#define RESIDUAL_BYTES 16.0  /* an entry, and its copy while the next gradient is added */
+#define DRAWN_BYTES 44.0     /* per entry of a gradient, for drawing and selecting */
+#define RESIDUAL_BYTES 10.0  /* per entry, while the residual is a growing list */
+#define VECTOR_BYTES 4.5     /* per element, once it has become a vector */
+#define EXCESS_BYTES 20.0    /* per entry that oktopk selects beyond k */
+#define EXCESS_MAX 3.0       /* the most of such entries that is assumed, as a multiple of k */
 #define GATHERED_BYTES 20.0  /* per entry of all ranks, for gathering and merging */
-#define ROTATED_BYTES 7.0    /* on top, unless the ranks are a power of two */
+#define ROTATED_BYTES 8.0    /* on top, unless the ranks are a power of two */
 #define PARTIAL_BYTES 41.0   /* instead, in the engine's buffers */
 #define SHARED_BYTES 16.0    /* instead of these three, where all ranks share one copy */
 #define SELECTED_BYTES 16.0  /* then per entry that a rank selects or sums for its region */
@@ -58,6 +62,15 @@ static double count_gaussian(const struct pcs_scenario *s, double elements, doub
 static double count_distinct(double elements, double draws)
 {
     return -elements * expm1(-draws / elements);
+}
+
+/* A list holds at least one gradient before it can become a vector. */
+static double residual_bytes(enum pcs_kind kind, double elements, double support, double entries)
+{
+    if (kind == PCS_KIND_DENSE || kind == PCS_KIND_GAUSSIANK ||
+        entries <= elements / PCOLL_RESIDUAL_SPARSITY)
+        return RESIDUAL_BYTES * entries;
+    return fmax(VECTOR_BYTES * elements, RESIDUAL_BYTES * support);
 }
 
 /* A rank's part of what the built-in machine holds once. @p sum counts the entries of the sum. */
@@ -111,6 +124,10 @@ double pcs_estimate_sparse_bytes(const struct pcs_scenario *s, enum pcs_simulato
     const double draws = s->gradients.table ? 0 : (s->steps - 1.0) * support;
     const double residual =
         fmin(elements, support + (1 - selected / support) * count_distinct(elements, draws));
-    return DRAWN_BYTES * support + RESIDUAL_BYTES * residual +
+    const bool reuses_threshold =
+        kind == PCS_KIND_OKTOPK && s->steps > 1 && s->sparse.tau_prime > 1;
+    const double excess = reuses_threshold ? support - selected : 0;
+    return DRAWN_BYTES * support + EXCESS_BYTES * fmin(excess, EXCESS_MAX * selected) +
+           residual_bytes(kind, elements, support, residual) +
            exchange_bytes(s, machine, elements, selected);
 }

@@ -288,6 +288,14 @@ static struct pcoll_sparse_spec map_spec(const struct pcs_simulation *simulation
 _Static_assert(PCS_KIND_OKTOPK - PCS_KIND_DENSE == (int)PCOLL_OKTOPK, "kinds in the same order");
 _Static_assert(PCS_NUDGING_BERT == (int)PCOLL_ADAPT_BERT, "constants in the same order");
 
+static enum pcoll_residual_form residual_form(const struct pcs_scenario *s)
+{
+    if (s->train.model != PCS_TRAIN_NONE)
+        return PCOLL_RESIDUAL_DENSE;
+    /* The variance that gaussiank computes would be rounded differently over a vector. */
+    return s->collective.kind == PCS_KIND_GAUSSIANK ? PCOLL_RESIDUAL_LIST : PCOLL_RESIDUAL_ADAPTIVE;
+}
+
 static enum pcoll_status create_partial(struct pcs_sparse *sparse, struct pcoll_engine *engine)
 {
     const struct pcs_scenario *s = sparse->scenario;
@@ -324,7 +332,7 @@ enum pcoll_status pcs_sparse_create(const struct pcs_simulation *simulation,
     if (!pcs_kind_is_sparse(s->collective.kind))
         return create_partial(sparse, engine);
     const struct pcoll_sparse_spec spec = map_spec(simulation);
-    pcoll_residual_init(&sparse->residual, record->host, spec.n, is_trained);
+    pcoll_residual_init(&sparse->residual, record->host, spec.n, residual_form(s));
     sparse->collective = pcoll_sparse_create(record->host, &spec);
     return PCOLL_OK;
 }

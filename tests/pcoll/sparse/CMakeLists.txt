@@ -1,5 +1,7 @@
 pcs_add_criterion_test(sparse_select.c PARTS sparse SANITIZED
   HELPERS sparse_ranks.c LIBS pcoll_sparse m)
+pcs_add_criterion_test(residual.c PARTS sparse SANITIZED
+  HELPERS sparse_ranks.c LIBS pcoll_sparse m)
 
 pcs_add_ranks_test(sparse.c PARTS sparse SANITIZED_LONG
   QUICK --filter "sparse/!(*any_number*)"

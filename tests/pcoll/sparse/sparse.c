@@ -150,7 +150,8 @@ static void conserve(struct pcoll_host *host, const struct pcoll_sparse_spec *sp
     struct pcoll_sparse_result result;
     float *applied = calloc(spec->n + 1, sizeof *applied);
     float *brought = calloc(spec->n + 1, sizeof *brought);
-    pcoll_residual_init(&residual, host, spec->n, is_dense);
+    pcoll_residual_init(&residual, host, spec->n,
+                        is_dense ? PCOLL_RESIDUAL_DENSE : PCOLL_RESIDUAL_LIST);
     sparse = pcoll_sparse_create(host, spec);
     for (uint32_t step = 0; step < 12; step++) {
         for (uint32_t i = 0; i < spec->n; i++) {

@@ -94,7 +94,7 @@ static void conserve(struct pcoll_host *host, const struct sparse_row *row)
     struct pcoll_sparse_result result;
     struct pcoll_entry own[STORED];
     struct sums sums = {calloc((size_t)ranks * STEPS * STORED, sizeof *sums.at), 0};
-    pcoll_residual_init(&residual, host, N, false);
+    pcoll_residual_init(&residual, host, N, PCOLL_RESIDUAL_ADAPTIVE);
     sparse = pcoll_sparse_create(host, &spec);
     for (uint32_t step = 0; step < STEPS; step++) {
         for (uint32_t r = 0; r < (uint32_t)ranks; r++)

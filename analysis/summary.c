@@ -9,9 +9,9 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include <gsl/gsl_sort_double.h>
 #include <gsl/gsl_statistics_double.h>
 
+#include "analysis/sort.h"
 #include "analysis/summary_state.h"
 #include "sim/base/text/array.h"
 
@@ -76,10 +76,21 @@ static void add_to(struct pcs_summary *summary, uint32_t step, enum sum above, d
 
 /* ---- rows --------------------------------------------------------------------------------- */
 
+/* fmin() and fmax() are calls into the C library, which are too slow to make for each row. */
+static double earlier(double known_s, double time_s)
+{
+    return time_s < known_s ? time_s : known_s;
+}
+
+static double later(double known_s, double time_s)
+{
+    return time_s > known_s ? time_s : known_s;
+}
+
 static void add_call(struct step *step, const struct pcs_step_row *row)
 {
-    step->start_s = fmin(step->start_s, row->arrive_s - row->compute_s);
-    step->return_s = fmax(step->return_s, row->return_s);
+    step->start_s = earlier(step->start_s, row->arrive_s - row->compute_s);
+    step->return_s = later(step->return_s, row->return_s);
     if (row->arrive_s < step->first_arrive_s) {
         step->first_arrive_s = row->arrive_s;
         step->first_compute_s = row->compute_s;
@@ -97,7 +108,7 @@ static double latency_of(const struct step *step)
     const double calls_s = step->last_arrive_s - step->first_arrive_s;
     const double work_s = step->last_compute_s - step->first_compute_s;
 
-    return step->return_s - step->last_arrive_s + fmax(calls_s - work_s, 0);
+    return step->return_s - step->last_arrive_s + later(0, calls_s - work_s);
 }
 
 /** The time of a step ends when the next one starts. */
@@ -153,8 +164,8 @@ static int add_times(struct pcs_summary *summary, struct rank *rank, const struc
     }
     add_call(&rank->step, row);
     summary->latencies.data[rank->latency_i] = latency_of(&rank->step);
-    rank->first_start_s = fmin(rank->first_start_s, rank->step.start_s);
-    rank->last_return_s = fmax(rank->last_return_s, rank->step.return_s);
+    rank->first_start_s = earlier(rank->first_start_s, rank->step.start_s);
+    rank->last_return_s = later(rank->last_return_s, rank->step.return_s);
     return 0;
 }
 
@@ -198,11 +209,11 @@ int pcs_summary_add_step(struct pcs_summary *summary, const struct pcs_step_row 
             summary->waiting_steps += row->step;
         }
         if (pcs_step_ends_round(row))
-            summary->last_round_end_s = fmax(summary->last_round_end_s, row->return_s);
+            summary->last_round_end_s = later(summary->last_round_end_s, row->return_s);
     }
     summary->lost += row->taken_round == PCS_TAKEN_LOST;
     summary->left_over += row->taken_round == PCS_TAKEN_LEFT_OVER;
-    summary->end_s = fmax(summary->end_s, row->return_s); /* the number, if one is NAN */
+    summary->end_s = later(row->return_s, summary->end_s); /* This replaces the initial NAN. */
     return 0;
 }
 
@@ -325,7 +336,7 @@ static void figure_ranks(struct pcs_summary *summary, struct pcs_summary_figures
     }
     if (n == 0)
         return;
-    gsl_sort(speeds, 1, n);
+    pcs_sort(speeds, n);
     figures->throughput_steps_per_s = if_finite(gsl_stats_median_from_sorted_data(speeds, 1, n));
     figures->throughput_fastest = if_finite(speeds[n - 1]);
     figures->throughput_slowest = if_finite(speeds[0]);
@@ -347,7 +358,7 @@ void pcs_summary_figures(struct pcs_summary *summary, uint32_t steps,
         all[i] = (double)NAN;
     figures->sim_time_s = summary->end_s;
     if (latencies->n > 0) {
-        gsl_sort(latencies->data, 1, latencies->n);
+        pcs_sort(latencies->data, latencies->n);
         figures->latency_mean_s = gsl_stats_mean(latencies->data, 1, latencies->n);
         figures->latency_p50_s =
             gsl_stats_quantile_from_sorted_data(latencies->data, 1, latencies->n, 0.5);
@@ -355,7 +366,7 @@ void pcs_summary_figures(struct pcs_summary *summary, uint32_t steps,
             gsl_stats_quantile_from_sorted_data(latencies->data, 1, latencies->n, 0.99);
     }
     if (active->n > 0) {
-        gsl_sort(active->data, 1, active->n);
+        pcs_sort(active->data, active->n);
         figures->active_mean = gsl_stats_mean(active->data, 1, active->n);
         figures->active_min = active->data[0];
         figures->active_sd = active->n > 1 ? gsl_stats_sd(active->data, 1, active->n) : 0;

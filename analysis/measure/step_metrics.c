@@ -4,10 +4,10 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include <gsl/gsl_sort_double.h>
 #include <gsl/gsl_statistics_double.h>
 
 #include "analysis/measure/trace_metrics.h"
+#include "analysis/sort.h"
 
 /* Larger stalenesses share one row of the breakdown. */
 #define STALENESS_LISTED_MAX 62
@@ -35,7 +35,7 @@ static void add_quantile_intervals(struct pcs_tally *tally, struct pcs_sorted al
     metrics->failed |= !step_means;
     free(step_means);
     for (int b = 0; is_long && b < PCS_BATCHES; b++) {
-        gsl_sort(tally->latencies[b].values, 1, tally->latencies[b].n);
+        pcs_sort(tally->latencies[b].values, tally->latencies[b].n);
         batches[b] = (struct pcs_sorted){tally->latencies[b].values, tally->latencies[b].n};
     }
     for (size_t i = 0; i < sizeof quantiles / sizeof *quantiles; i++) {
@@ -126,7 +126,7 @@ static double gini_coefficient(double *values, size_t n)
     const double count = (double)n;
     double weighted = 0;
 
-    gsl_sort(values, 1, n);
+    pcs_sort(values, n);
     for (size_t i = 0; i < n; i++)
         weighted += (2 * (double)i + 1 - count) * values[i];
     return weighted / (count * count * gsl_stats_mean(values, 1, n));

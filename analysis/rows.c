@@ -24,90 +24,110 @@ int pcs_rows_header(const struct pcs_column *columns, FILE *out)
     return 0;
 }
 
-/** Write digits that end at @p end. @return where they start */
-static char *put_digits(char *end, bool is_negative, uint64_t value)
+static char *put_unsigned(char *text, uint64_t value)
 {
-    *--end = '\0';
-    do {
-        *--end = (char)('0' + value % 10);
-        value /= 10;
-    } while (value > 0);
-    if (is_negative)
-        *--end = '-';
+    char *end = text + 1;
+
+    for (uint64_t rest = value; rest >= 10; rest /= 10)
+        end++;
+    for (char *digit = end; digit > text; value /= 10)
+        *--digit = (char)('0' + value % 10);
     return end;
 }
 
-/** @return a field, which may stand in @p text */
-static const char *field_of(enum pcs_column_type type, const void *member,
-                            char text[PCS_NUMBER_SIZE])
+static char *put_signed(char *text, int64_t value)
 {
-    int64_t number = 0;
+    if (value < 0)
+        *text++ = '-';
+    return put_unsigned(text, value < 0 ? -(uint64_t)value : (uint64_t)value);
+}
 
+static char *put_double(char *text, double value)
+{
+    return isnan(value) ? text : text + pcs_number_write(text, value);
+}
+
+/** Write a number into PCS_NUMBER_SIZE bytes. @return its end; NULL if the member is a text */
+static char *put_number(char *text, enum pcs_column_type type, const void *member)
+{
     switch (type) {
     case PCS_COLUMN_INT:
-        number = *(const int *)member;
-        break;
+        return put_signed(text, *(const int *)member);
     case PCS_COLUMN_WHOLE:
-        number = *(const uint32_t *)member;
-        break;
+        return put_unsigned(text, *(const uint32_t *)member);
     case PCS_COLUMN_LONG:
-        return put_digits(text + PCS_NUMBER_SIZE, false, *(const uint64_t *)member);
+        return put_unsigned(text, *(const uint64_t *)member);
     case PCS_COLUMN_FLAG:
-        number = *(const bool *)member;
-        break;
+        return put_unsigned(text, *(const bool *)member);
     case PCS_COLUMN_ROUND:
-        number = *(const int64_t *)member;
-        break;
+        return put_signed(text, *(const int64_t *)member);
     case PCS_COLUMN_KNOWN:
-        number = *(const int64_t *)member;
-        if (number == PCS_UNKNOWN)
-            return "";
-        break;
+        return *(const int64_t *)member == PCS_UNKNOWN ? text
+                                                       : put_signed(text, *(const int64_t *)member);
     case PCS_COLUMN_TIME:
     case PCS_COLUMN_FIGURE:
     case PCS_COLUMN_LOSS:
-        if (isnan(*(const double *)member))
-            return "";
-        pcs_number_write(text, *(const double *)member);
-        return text;
+        return put_double(text, *(const double *)member);
     case PCS_COLUMN_TEXT:
-        return *(const char *const *)member;
     case PCS_COLUMN_LIST:
-        return *(const char *const *)member ? *(const char *const *)member : "";
     case PCS_COLUMN_WORD:
-        return member;
+        break;
     }
-    return put_digits(text + PCS_NUMBER_SIZE, number < 0,
-                      number < 0 ? -(uint64_t)number : (uint64_t)number);
+    return NULL;
 }
 
-/* Called millions of times in a run, so that it does without printf(). */
+/** @return 0, or -1 with errno set if the text would need quotes that its column does not allow */
+static int write_text(const struct pcs_column *column, const void *member, FILE *out)
+{
+    const char *text = column->type == PCS_COLUMN_WORD ? member : *(const char *const *)member;
+
+    if (!text)
+        return 0;
+    if (column->is_free_text) {
+        pcs_csv_cell_write(text, out);
+        return 0;
+    }
+    for (const char *c = text; *c; c++) {
+        if ((unsigned char)*c < 0x20 || *c == 0x7f || *c == ',' || *c == '"') {
+            errno = EINVAL;
+            return -1;
+        }
+        putc_unlocked(*c, out);
+    }
+    return 0;
+}
+
+/** Write the bytes from @p buffer up to @p end. @return the buffer, which is free again */
+static char *flush(char *buffer, const char *end, FILE *out)
+{
+    fwrite_unlocked(buffer, 1, (size_t)(end - buffer), out);
+    return buffer;
+}
+
+/* A run calls this millions of times, so neighbouring numbers go to the stream together. */
 int pcs_rows_write(const struct pcs_column *columns, const void *row, FILE *out)
 {
-    char text[PCS_NUMBER_SIZE];
+    char buffer[6 * PCS_NUMBER_SIZE], *end = buffer;
 
     for (const struct pcs_column *column = columns; column->name; column++) {
-        const char *field = field_of(column->type, (const char *)row + column->offset, text);
-        if (column->is_free_text)
-            pcs_csv_cell_write(field, out);
-        for (const char *c = field; *c && !column->is_free_text; c++) {
-            if ((unsigned char)*c < 0x20 || *c == 0x7f || *c == ',' || *c == '"') {
-                errno = EINVAL;
-                return -1;
-            }
-            putc_unlocked(*c, out);
-        }
-        putc_unlocked(column[1].name ? ',' : '\n', out);
+        const void *member = (const char *)row + column->offset;
+        char *number_end = put_number(end, column->type, member);
+        end = number_end ? number_end : flush(buffer, end, out);
+        if (!number_end && write_text(column, member, out) < 0)
+            return -1;
+        *end++ = column[1].name ? ',' : '\n';
+        if (!column[1].name || buffer + sizeof buffer - end < PCS_NUMBER_SIZE)
+            end = flush(buffer, end, out);
     }
-    return ferror(out) ? -1 : 0;
+    return ferror_unlocked(out) ? -1 : 0;
 }
 
 void pcs_rows_put_numbers(const double *values, int n, FILE *out)
 {
-    char text[PCS_NUMBER_SIZE];
+    char text[1 + PCS_NUMBER_SIZE] = ",";
 
     for (int i = 0; i < n; i++)
-        fprintf(out, ",%s", field_of(PCS_COLUMN_LOSS, &values[i], text));
+        flush(text, put_double(text + 1, values[i]), out);
 }
 
 void pcs_rows_put_text(const char *text, FILE *out)

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "analysis/number.h"
+#include "analysis/rows.h"
 #include "tests/analysis/trace_text.h"
 
 /** The definition: the shortest of the three that reads back. */
@@ -69,6 +70,61 @@ Test(trace, usual_doubles_are_short_and_read_back)
         check_number(from_bits(exponent << 52 | (mantissa >> 40) << 40)); /* few bits */
         check_number((double)(mantissa % 1000000) / 1e6);                 /* few digits */
         check_number((double)(mantissa % 1000000) * 1e-9);                /* nearly so */
+    }
+}
+
+/* The exact values have 16 to 19 digits and end in 5, so two short texts can be equally close. */
+Test(trace, ties_are_rounded_as_by_printf)
+{
+    uint64_t state = 3;
+
+    for (int i = 0; i < 20000; i++) {
+        const int places = 1 + i % 21;
+        const uint64_t bound = (uint64_t)(pow(10, 16 + i % 4) / pow(5, places));
+
+        check_number(ldexp((double)((next_bits(&state) >> 11) % bound | 1), -places));
+    }
+}
+
+Test(trace, wide_rows_are_written_as_by_printf)
+{
+    enum { WIDTH = 40 };
+    uint64_t state = 4;
+
+    for (int row = 0; row < 200; row++) {
+        struct pcs_column columns[WIDTH + 1] = {{.name = NULL}};
+        union {
+            int64_t whole;
+            double real;
+            const char *text;
+        } cells[WIDTH];
+        struct text expected, found;
+
+        text_open(&expected);
+        text_open(&found);
+        for (size_t i = 0; i < WIDTH; i++) {
+            const uint64_t choice = next_bits(&state) >> 57, bits = next_bits(&state);
+            char cell[PCS_NUMBER_SIZE] = "word";
+
+            columns[i] = (struct pcs_column){.name = "x", .offset = i * sizeof *cells};
+            if (choice < 64) {
+                columns[i].type = PCS_COLUMN_ROUND;
+                cells[i].whole = (int64_t)bits >> choice;
+                snprintf(cell, sizeof cell, "%" PRId64, cells[i].whole);
+            } else if (choice < 124 && !isnan(from_bits(bits))) {
+                columns[i].type = PCS_COLUMN_LOSS;
+                cells[i].real = from_bits(bits);
+                reference(cell, cells[i].real);
+            } else {
+                columns[i].type = PCS_COLUMN_TEXT;
+                cells[i].text = "word";
+            }
+            fprintf(expected.out, "%s%c", cell, i + 1 < WIDTH ? ',' : '\n');
+        }
+        cr_assert(eq(int, pcs_rows_write(columns, cells, found.out), 0));
+        cr_assert(eq(str, text_close(&found), text_close(&expected)));
+        free(found.bytes);
+        free(expected.bytes);
     }
 }
 

@@ -3,3 +3,4 @@ pcs_add_criterion_test(yaml.c PARTS scenario SANITIZED
   SOURCES ../fuzz/yaml.c LIBS pcs_text GSL::gsl)
 pcs_add_criterion_test(quantity.c PARTS scenario SANITIZED LIBS pcs_scenario)
 pcs_add_criterion_test(memory_limit.c PARTS run SANITIZED LIBS pcs_text)
+pcs_add_criterion_test(csv_fields.c PARTS report import SANITIZED LIBS pcs_text GSL::gsl m)

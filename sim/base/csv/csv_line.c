@@ -142,6 +142,22 @@ static int read_resaved(struct pcs_csv_reader *reader, enum quoting *quoting)
     return c;
 }
 
+/** Append printable ASCII to the @p n bytes of the line while it has room for one more.
+ *  @return the first character that was not appended */
+static int read_printable(const struct pcs_csv_reader *reader, size_t *n)
+{
+    const size_t last = reader->text_room > LINE_BYTES_MAX ? LINE_BYTES_MAX : reader->text_room - 1;
+    FILE *in = reader->in;
+    char *text = reader->text;
+    size_t i = *n;
+    int c;
+
+    while ((c = getc_unlocked(in)) >= ' ' && c <= '~' && i < last)
+        text[i++] = (char)c;
+    *n = i;
+    return c;
+}
+
 /** Read the next line, without its line feed. @return 1; 0 at the end; -1 */
 static int read_line(struct pcs_csv_reader *reader)
 {
@@ -154,7 +170,7 @@ static int read_line(struct pcs_csv_reader *reader)
     for (;; n++) {
         if (n == reader->text_room && !make_room(reader))
             return pcs_csv_reader_refuse_start(reader, "out of memory");
-        c = reader->is_resaved ? read_resaved(reader, &quoting) : getc_unlocked(reader->in);
+        c = reader->is_resaved ? read_resaved(reader, &quoting) : read_printable(reader, &n);
         if ((c == '\n' && quoting != QUOTED) || c == EOF)
             break;
         if (c == '\n')

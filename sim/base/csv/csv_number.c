@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "sim/base/csv/csv.h"
+#include "sim/base/text/decimal.h"
 
 /** A whole number without its sign; too large ones are UINT64_MAX. @return 0, or -1 */
 static int read_digits(const struct pcs_csv_reader *reader, int column, uint64_t *value)
@@ -34,6 +35,10 @@ int pcs_csv_read_unsigned(const struct pcs_csv_reader *reader, int column, uint6
 {
     uint64_t found = 0;
 
+    if (pcs_decimal_read_whole(pcs_csv_reader_field(reader, column), &found) && found <= max) {
+        *value = found;
+        return 0;
+    }
     errno = 0;
     if (read_digits(reader, column, &found) < 0)
         return -1;
@@ -46,11 +51,13 @@ int pcs_csv_read_unsigned(const struct pcs_csv_reader *reader, int column, uint6
 int pcs_csv_read_signed(const struct pcs_csv_reader *reader, int column, int64_t min, int64_t max,
                         int64_t *value)
 {
+    const char *text = pcs_csv_reader_field(reader, column);
+    const bool is_negative = *text == '-';
     uint64_t found = 0;
 
-    if (read_digits(reader, column, &found) < 0)
+    if (!pcs_decimal_read_whole(text + is_negative, &found) &&
+        read_digits(reader, column, &found) < 0)
         return -1;
-    const bool is_negative = *pcs_csv_reader_field(reader, column) == '-';
     *value = is_negative ? -(int64_t)(found & INT64_MAX) : (int64_t)(found & INT64_MAX);
     if (found > INT64_MAX || *value < min || *value > max)
         return pcs_csv_reader_refuse(reader, column, "expected %" PRId64 " to %" PRId64, min, max);
@@ -62,6 +69,8 @@ static bool is_decimal(const char *text, double *value)
 {
     char *end;
 
+    if (pcs_decimal_read(text, value))
+        return true;
     *value = strtod(text, &end);
     text += *text == '-' || *text == '+';
     return (isdigit((unsigned char)*text) || *text == '.') && tolower(text[1]) != 'x' && !*end;

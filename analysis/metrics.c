@@ -13,6 +13,11 @@ void pcs_metrics_fini(struct pcs_metrics *metrics)
     *metrics = (struct pcs_metrics){0};
 }
 
+static unsigned char hash_of(const char *name)
+{
+    return (unsigned char)(11 * strlen(name) + (unsigned char)*name);
+}
+
 void pcs_metrics_add(struct pcs_metrics *metrics, const char *name, const char *unit, double value,
                      struct pcs_interval interval)
 {
@@ -23,9 +28,12 @@ void pcs_metrics_add(struct pcs_metrics *metrics, const char *name, const char *
         metrics->failed = true;
         return;
     }
-    struct pcs_metric *metric = &metrics->items[metrics->items_n++];
+    struct pcs_metric *metric = &metrics->items[metrics->items_n];
     *metric = (struct pcs_metric){.unit = unit, .value = value, .interval = interval};
-    snprintf(metric->name, sizeof metric->name, "%s", name);
+    memcpy(metric->name, name, strnlen(name, sizeof metric->name - 1));
+    if (metrics->items_n < (int)sizeof metrics->hashes)
+        metrics->hashes[metrics->items_n] = hash_of(metric->name);
+    metrics->items_n++;
 }
 
 void pcs_metrics_add_plain(struct pcs_metrics *metrics, const char *name, const char *unit,
@@ -52,8 +60,11 @@ void pcs_metrics_add_part(struct pcs_metrics *metrics, const char *name, const c
 
 const struct pcs_metric *pcs_metrics_find(const struct pcs_metrics *metrics, const char *name)
 {
+    const unsigned char hash = hash_of(name);
+
     for (int i = 0; i < metrics->items_n; i++) {
-        if (strcmp(metrics->items[i].name, name) == 0)
+        const bool may_match = i >= (int)sizeof metrics->hashes || metrics->hashes[i] == hash;
+        if (may_match && strcmp(metrics->items[i].name, name) == 0)
             return &metrics->items[i];
     }
     return NULL;

@@ -30,6 +30,8 @@ struct pcs_metrics {
     struct pcs_metric *items;
     int items_n;
     bool failed; /**< there was no memory: a metric is missing */
+    /** Hashes of the first names, with which a search avoids a cache miss for each item. */
+    unsigned char hashes[48];
 };
 
 void pcs_metrics_fini(struct pcs_metrics *metrics);

@@ -28,7 +28,7 @@ struct pcs_interval pcs_interval_none(const char *why)
 {
     struct pcs_interval interval = {.low = (double)NAN, .high = (double)NAN};
 
-    snprintf(interval.method, sizeof interval.method, "%s", why);
+    memcpy(interval.method, why, strnlen(why, sizeof interval.method - 1));
     return interval;
 }
 

@@ -45,6 +45,11 @@ static struct pcs_round_entry *find(const struct pcs_round_table *table, int64_t
 
     if (round < 0 || table->n == 0)
         return NULL;
+    /* This is the row's place if no round is missing. */
+    const uint64_t buckets = (uint64_t)table->items[table->n - 1].row.bucket + 1;
+    const uint64_t place = key.round * buckets + (uint64_t)bucket;
+    if (place < table->n && compare_rounds(&key, &table->items[place]) == 0)
+        return &table->items[place];
     return bsearch(&key, table->items, table->n, sizeof *table->items, compare_rounds);
 }
 

@@ -266,7 +266,7 @@ static int read_without_summary(struct pcs_run *run, struct pcs_error *error)
 /** Take a row of results.csv, in which the keys that a sweep varies stand first, or of summary.csv.
  *  @return 0, or -1 with the error filled */
 static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
-                    const struct pcs_column *columns)
+                    const struct pcs_column *columns, int keys_end)
 {
     static const struct {
         const char *column, *key;
@@ -279,7 +279,7 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
 
     if (pcs_saved_cells_restore(csv, columns) < 0 || pcs_rows_take(csv, columns, &run->summary) < 0)
         return -1;
-    for (int i = 0; rc == 0 && i < csv->width; i++) {
+    for (int i = 0; rc == 0 && i < keys_end; i++) {
         struct pcs_saved_value room;
         if (run->table && pcs_saved_table_holds_key(csv, i) && !pcs_yaml_find(keys, csv->names[i]))
             rc = pcs_yaml_keys_add(keys, csv->names[i],
@@ -368,7 +368,7 @@ static int read_summaries(const struct input *input, struct pcs_csv_reader *csv,
             rc = read_folder(run, &run->scenario, input->is_partial_good, input->error);
         else if (!(run->table = strdup(input->path)))
             rc = pcs_error_set(input->error, "out of memory");
-        rc = rc < 0 ? -1 : take_row(run, csv, columns);
+        rc = rc < 0 ? -1 : take_row(run, csv, columns, rows.keys_end);
     }
     if (rc == 0 && *input->runs_n == first)
         return pcs_csv_reader_refuse_start(csv, "no run, expected one");

@@ -152,6 +152,15 @@ static int find_last_own(const struct pcs_csv_reader *csv)
     return field;
 }
 
+static int find_keys_end(const struct pcs_csv_reader *csv)
+{
+    int end = csv->width;
+
+    while (end > 0 && !pcs_saved_table_holds_key(csv, end - 1))
+        end--;
+    return end;
+}
+
 /* @return the digits before the exponent, without leading zeros; 1 for zero */
 static int count_digits(const char *cell)
 {
@@ -288,6 +297,8 @@ int pcs_saved_table_next(struct pcs_csv_reader *csv, struct pcs_saved_rows *rows
     if (pcs_csv_reader_check_width(csv) < 0)
         return -1;
     rows->last_own = last_own;
+    if (rows->n == 0)
+        rows->keys_end = find_keys_end(csv);
     remember(rows, csv->fields[last_own]);
     return 1;
 }

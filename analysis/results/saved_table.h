@@ -15,6 +15,7 @@ struct pcs_saved_rows {
     int least_digits;
     bool has_fraction, has_no_exponent, has_filled_cell;
     char last_text[256]; /* the start of the last of these cells that was filled */
+    int keys_end;        /**< no column from this one on holds a key */
 };
 
 /** Read the header, which may follow a title. @return 0, or -1 with the reader's error */

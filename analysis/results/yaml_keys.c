@@ -120,7 +120,7 @@ void pcs_yaml_keys_fini(struct pcs_yaml_keys *keys)
 const struct pcs_yaml_key *pcs_yaml_find(const struct pcs_yaml_keys *keys, const char *path)
 {
     for (int i = 0; i < keys->items_n; i++) {
-        if (strcmp(keys->items[i].path, path) == 0)
+        if (*keys->items[i].path == *path && strcmp(keys->items[i].path, path) == 0)
             return &keys->items[i];
     }
     return NULL;

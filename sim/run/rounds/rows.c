@@ -1,5 +1,7 @@
 #include "sim/run/rounds/rows.h"
 
+#include <string.h>
+
 #include "sim/run/results/record.h"
 
 /* Rows number a round by its last step, and the closing round by the number of steps. */
@@ -35,18 +37,19 @@ static const struct pcs_stage *stage_of(const struct pcs_rounds_state *m, int bu
     return &m->pipeline.stages[m->pipeline.stages_n - 1 - bucket];
 }
 
-static void report_step(struct pcs_rounds_state *m, struct pcs_step_row step, double backward_s)
+/* Derive the staleness of @p step, and pass the row on. */
+static void report_step(struct pcs_rounds_state *m, struct pcs_step_row *step, double backward_s)
 {
-    if (step.step >= m->recorded_steps)
+    if (step->step >= m->recorded_steps)
         return;
-    step.fresh = step.taken_round == (int64_t)step.step;
-    step.staleness = step.taken_round < 0 ? PCS_UNKNOWN : step.taken_round - (int64_t)step.step;
-    if (m->run->summary && pcs_summary_add_step(m->run->summary, &step) != 0)
+    step->fresh = step->taken_round == (int64_t)step->step;
+    step->staleness = step->taken_round < 0 ? PCS_UNKNOWN : step->taken_round - (int64_t)step->step;
+    if (m->run->summary && pcs_summary_add_step(m->run->summary, step) != 0)
         m->is_out_of_memory = true;
     for (int bucket = 0; bucket < count_rows(m, PCS_FILE_STEPS); bucket++) {
         const double earlier_s =
-            pcs_earlier(backward_s * stage_of(m, bucket)->backward_left, step.compute_s);
-        struct pcs_trace_row row = {.file = PCS_FILE_STEPS, .step = step};
+            pcs_earlier(backward_s * stage_of(m, bucket)->backward_left, step->compute_s);
+        struct pcs_trace_row row = {.file = PCS_FILE_STEPS, .step = *step};
         row.step.bucket = bucket;
         row.step.compute_s -= earlier_s;
         row.step.arrive_s -= earlier_s;
@@ -65,32 +68,41 @@ static void report_local_steps(struct pcs_rounds_state *m, const struct pcs_call
     row->arrive_s = call->begin_s;
     for (uint32_t i = 0; i < m->every; i++) {
         row->step = call->round * m->every + i;
-        row->compute_s = pcs_rounds_work_compute_s(
-            &m->work, pcs_work_index(m, call->next_time - m->every + i, row->rank));
-        if (m->rule->cancel)
-            row->compute_s = call->compute_s;
+        row->compute_s = call->compute_s;
+        if (m->every > 1 && !m->rule->cancel)
+            row->compute_s = pcs_rounds_work_compute_s(
+                &m->work, pcs_work_index(m, call->next_time - m->every + i, row->rank));
         row->return_s = row->arrive_s += row->compute_s;
         if (i + 1 < m->every)
-            report_step(m, *row, 0);
+            report_step(m, row, 0);
     }
+}
+
+/* Fill in the columns that only the trace needs. */
+static void find_result_and_lag(const struct pcs_rounds_state *m, const struct pcs_call *call,
+                                double return_s, struct pcs_step_row *row)
+{
+    const uint32_t ended = count_ended(m, call->round + 1, return_s - m->pipeline.out_s);
+    const uint32_t returned = m->rule->result == PCS_RESULT_IN_ORDER ? call->round : ended - 1;
+    row->round = step_of(m, returned);
+    row->active = m->rounds[returned].active;
+    row->lag = count_ended(m, call->round, row->arrive_s) - call->round;
 }
 
 void pcs_rounds_report_call(struct pcs_rounds_state *m, int rank, int64_t taken, double return_s)
 {
+    static const struct pcs_step_row blank = {
+        .bytes_sent = PCS_UNKNOWN, .messages_sent = PCS_UNKNOWN, .loss = NAN};
     const struct pcs_call *call = &m->calls[rank];
-    struct pcs_step_row row = {.rank = rank,
-                               .taken_round = taken < 0 ? taken : step_of(m, (uint32_t)taken),
-                               .bytes_sent = PCS_UNKNOWN,
-                               .messages_sent = PCS_UNKNOWN,
-                               .loss = NAN};
+    struct pcs_step_row row;
+    memcpy(&row, &blank, sizeof row); /* This is faster than an initialiser. */
+    row.rank = rank;
+    row.taken_round = taken < 0 ? taken : step_of(m, (uint32_t)taken);
     report_local_steps(m, call, &row);
-    const uint32_t ended = count_ended(m, call->round + 1, return_s - m->pipeline.out_s);
-    const uint32_t returned = m->rule->result == PCS_RESULT_IN_ORDER ? call->round : ended - 1;
     row.return_s = pcs_later(return_s, row.arrive_s);
-    row.round = step_of(m, returned);
-    row.active = m->rounds[returned].active;
-    row.lag = count_ended(m, call->round, row.arrive_s) - call->round;
-    report_step(m, row, call->gradient.backward_s);
+    if (count_rows(m, PCS_FILE_STEPS) > 0)
+        find_result_and_lag(m, call, return_s, &row);
+    report_step(m, &row, call->gradient.backward_s);
 
     const uint32_t next = pcs_call_next_round(m, call, return_s);
     row.compute_s = 0;
@@ -98,7 +110,7 @@ void pcs_rounds_report_call(struct pcs_rounds_state *m, int rank, int64_t taken,
     row.taken_round = PCS_TAKEN_SKIPPED;
     for (row.step = call->round + 1; row.step < next; row.step++) {
         row.lag = next - row.step;
-        report_step(m, row, 0);
+        report_step(m, &row, 0);
     }
 }
 

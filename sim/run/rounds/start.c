@@ -30,9 +30,12 @@ static void list_arrivals(struct pcs_rounds_state *m, const int *drawn)
     double limit_s = current_n < m->terms.arrivals_n ? (double)INFINITY : 0;
     for (int i = 0; i < current_n && i < m->terms.arrivals_n; i++)
         limit_s = pcs_later(limit_s, m->arrivals_s[i]);
-    limit_s += m->terms.grace_s;
-    for (int i = 0; i < behind_n; i++)
-        m->arrivals_s[current_n + i] = look_ahead(m, m->waiting[i], limit_s);
+    for (int i = 0; i < m->terms.drawn_n; i++) {
+        if (i >= current_n)
+            m->arrivals_s[i] = look_ahead(m, m->waiting[i - current_n], limit_s + m->terms.grace_s);
+        if (m->terms.arrivals_n == 1) /* Then every arrival bounds the start. */
+            limit_s = pcs_earlier(limit_s, m->arrivals_s[i]);
+    }
 }
 
 static int find_rank_arriving_at(struct pcs_rounds_state *m, const int *drawn, double time_s)

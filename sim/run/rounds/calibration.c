@@ -13,41 +13,13 @@
 #include "sim/run/rank/mapping.h"
 #include "sim/run/rounds/extrapolation.h"
 #include "sim/run/rounds/failure.h"
-
-/* A scenario as the ranks run it, placed on its network. */
-struct job {
-    struct pcs_scenario scenario;
-    struct pcs_network *network;
-    int *places; /* NULL, with errno, if it could not be placed */
-};
+#include "sim/run/rounds/placed_job.h"
 
 struct calibrator {
-    struct job job;
+    struct pcs_placed_job job;
     struct pcs_probe probe;
     double walk_s[PCS_BUCKETS_MAX];
 };
-
-static struct job place_job(const struct pcs_scenario *scenario)
-{
-    struct job job = {.scenario = pcs_scaled_scenario(scenario)};
-    const struct pcs_scenario *s = &job.scenario;
-    job.network = pcs_network_create(&s->platform, s->ranks);
-    if (job.network)
-        job.places = pcs_placement_places(&s->platform, s->placement, s->ranks);
-    return job;
-}
-
-static void release_job(struct job *job)
-{
-    pcs_network_destroy(job->network);
-    free(job->places);
-}
-
-int pcs_rounds_probe_ranks_max(const struct pcs_scenario *scenario)
-{
-    return scenario->ranks < PCS_PROBE_CONGESTED_RANKS ? scenario->ranks
-                                                       : PCS_PROBE_CONGESTED_RANKS;
-}
 
 static void read_arrivals(struct calibrator *c, const struct pcs_rounds_work *work)
 {
@@ -62,22 +34,10 @@ static void read_arrivals(struct calibrator *c, const struct pcs_rounds_work *wo
     }
 }
 
-static struct pcs_exchange exchange_of(const struct job *job, int bucket)
-{
-    const struct pcs_scenario *s = &job->scenario;
-    struct pcs_exchange exchange = {.network = job->network,
-                                    .places = job->places,
-                                    .ranks = s->ranks,
-                                    .spec = pcs_map_collective(s, bucket),
-                                    .costs = pcs_map_costs(s)};
-    exchange.spec.in_turn = pcs_buckets_take_turns(s);
-    return exchange;
-}
-
 static enum pcs_status probe_bucket(const struct calibrator *c, int bucket,
                                     struct pcs_durations *durations, struct pcs_error *error)
 {
-    const struct pcs_exchange exchange = exchange_of(&c->job, bucket);
+    const struct pcs_exchange exchange = pcs_placed_job_exchange(&c->job, bucket);
     return pcs_durations_find(&c->probe, &exchange, 1, durations, error);
 }
 
@@ -87,7 +47,7 @@ static enum pcs_status time_buckets(struct calibrator *c, struct pcs_durations *
     const int n = c->job.scenario.collective.buckets;
     int largest = 0, smallest = 0;
     for (int b = 0; b < n; b++) {
-        const struct pcs_exchange exchange = exchange_of(&c->job, b);
+        const struct pcs_exchange exchange = pcs_placed_job_exchange(&c->job, b);
         struct pcs_walk walk;
         if (!pcs_exchange_walk(&exchange, &walk))
             return pcs_rounds_out_of_memory(error);
@@ -113,7 +73,7 @@ static enum pcs_status time_buckets(struct calibrator *c, struct pcs_durations *
 static enum pcs_status time_level(const struct calibrator *c, int size,
                                   struct pcs_durations *durations, struct pcs_error *error)
 {
-    struct pcs_exchange exchange = exchange_of(&c->job, 0);
+    struct pcs_exchange exchange = pcs_placed_job_exchange(&c->job, 0);
     const int ranks = exchange.ranks, node = exchange.spec.node_ranks;
     const bool straddles =
         node > 1 && node < ranks && size < ranks && size % node != 0 && node % size != 0;
@@ -179,11 +139,11 @@ enum pcs_status pcs_rounds_calibrate(const struct pcs_scenario *scenario,
         free(result);
         return pcs_rounds_out_of_memory(error);
     }
-    c->job = place_job(scenario);
+    c->job = pcs_placed_job_make(scenario);
     c->probe.buckets = scenario->collective.buckets;
     c->probe.stop = stop;
     const enum pcs_status status = calibrate(c, work, result, error);
-    release_job(&c->job);
+    pcs_placed_job_fini(&c->job);
     free(c);
     if (status == PCS_OK)
         *calibration = result;
@@ -195,21 +155,6 @@ enum pcs_status pcs_rounds_calibrate(const struct pcs_scenario *scenario,
 void pcs_rounds_calibration_destroy(struct pcs_rounds_calibration *calibration)
 {
     free(calibration);
-}
-
-double pcs_rounds_allreduce_s(const struct pcs_scenario *scenario)
-{
-    if (scenario->platform.model == PCS_PLATFORM_FILE)
-        return NAN;
-    struct job job = place_job(scenario);
-    job.scenario.collective.buckets = 1;
-    job.scenario.collective.bucket_bytes = 0;
-    job.scenario.collective.table = NULL;
-    const struct pcs_exchange exchange = exchange_of(&job, 0);
-    struct pcs_walk walk;
-    const bool is_known = job.places && pcs_exchange_walk(&exchange, &walk);
-    release_job(&job);
-    return is_known ? walk.total_s : (double)NAN;
 }
 
 static bool have_same_round_costs(const struct pcs_scenario *a, const struct pcs_scenario *b)

@@ -22,7 +22,7 @@ static void add_rounded(double value, const struct unit *unit, struct pcs_string
         pcs_string_add(out, "%.0f%s", round(n / grain) * grain, unit->name);
 }
 
-static void add_time(double seconds, struct pcs_string *out)
+void pcs_rough_time_add(double seconds, struct pcs_string *out)
 {
     static const struct unit units[] = {{86400, " days"}, {3600, " h"}, {60, " min"}, {1, " s"}};
 
@@ -42,11 +42,11 @@ void pcs_exact_check_advise(const struct pcs_exact_check *check, struct pcs_stri
     pcs_string_add(out, "about ");
     add_rounded(check->messages, counts, out);
     pcs_string_add(out, " messages in ");
-    add_time(check->processor_s, out);
+    pcs_rough_time_add(check->processor_s, out);
     pcs_string_add(out, " of processor time.");
     if (check->processor_s < LONG_S || check->steps < 2)
         return;
     pcs_string_add(out, " Try fewer steps first; each takes ");
-    add_time(check->processor_s / check->steps, out);
+    pcs_rough_time_add(check->processor_s / check->steps, out);
     pcs_string_add(out, ".");
 }

@@ -18,4 +18,7 @@ struct pcs_exact_check {
 /** Append whole sentences. They propose fewer steps if the cost is high or not known. */
 void pcs_exact_check_advise(const struct pcs_exact_check *check, struct pcs_string *out);
 
+/** Append an estimated time, such as "roughly 1.5 h" or "less than 1 s". */
+void pcs_rough_time_add(double seconds, struct pcs_string *out);
+
 #endif

@@ -35,6 +35,19 @@ static void erase_progress(const void *noun)
         pcs_progress_line_erase(stderr);
 }
 
+static void print_over_progress(const void *command, enum pcs_notice_kind kind, const char *text)
+{
+    flockfile(stderr);
+    erase_progress(NULL);
+    print_message(command, kind, text);
+    funlockfile(stderr);
+}
+
+struct pcs_notices pcs_cli_notices_over_progress(const char *command, bool is_quiet)
+{
+    return (struct pcs_notices){is_quiet ? print_message : print_over_progress, command};
+}
+
 struct pcs_batch_display pcs_cli_progress(const char *noun, bool is_quiet)
 {
     if (is_quiet)

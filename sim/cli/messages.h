@@ -23,4 +23,7 @@ struct pcs_notices pcs_cli_notices(const char *command);
  */
 struct pcs_batch_display pcs_cli_progress(const char *noun, bool is_quiet);
 
+/** @return a receiver that erases the line of that display before it prints a notice */
+struct pcs_notices pcs_cli_notices_over_progress(const char *command, bool is_quiet);
+
 #endif

@@ -9,6 +9,7 @@
 #include <time.h>
 
 #include "sim/base/system/memory.h"
+#include "sim/run/address_space.h"
 #include "sim/run/signals.h"
 
 #define THREADS_MAX 1024
@@ -95,6 +96,7 @@ int pcs_batch_run(const struct pcs_batch *batch)
     size_t n = 0;
 
     wanted = wanted < THREADS_MAX ? wanted : THREADS_MAX;
+    wanted = (size_t)pcs_address_space_threads((int)wanted, batch->address_bytes);
     wanted = wanted < batch->n ? wanted : batch->n;
     pcs_signals_hold(&signals);
     sigaddset(&signals.held, SIGALRM);

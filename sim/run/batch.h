@@ -29,6 +29,8 @@ void pcs_batch_share_add(struct pcs_batch_share *share, double more);
 struct pcs_batch {
     size_t n;    /**< pieces */
     int threads; /**< at once; 0: one for each processor that we may use */
+    /** The address space of the largest piece. Under a ulimit, only the threads that fit start. */
+    double address_bytes;
     struct pcs_batch_display display;
     const struct pcs_batch_share *share; /**< NULL: no remaining time is shown */
     /** Do piece @p i; on several threads at once, in any order. Ends soon once @p stop is true. */

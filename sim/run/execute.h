@@ -13,11 +13,14 @@
 struct pcs_execution {
     const struct pcs_scenario *scenario;
     enum pcs_simulator machine;
-    const char *folder;  /**< the result folder to write; NULL: compute the figures only */
-    bool force;          /**< replace an existing result */
-    bool is_secondary;   /**< a row stores the figures, and the folder is kept cheap */
-    bool warns_of_locks; /**< send a notice if the folder cannot be locked */
-    double time_limit_s; /**< of real time; 0: none */
+    const char *folder;       /**< the result folder to write; NULL: compute the figures only */
+    bool force;               /**< replace an existing result */
+    bool is_secondary;        /**< a row stores the figures, and the folder is kept cheap */
+    bool warns_of_locks;      /**< send a notice if the folder cannot be locked */
+    bool defers_doubt;        /**< the caller warns of outcome.doubt */
+    size_t announced_runs;    /**< first send the forecast for so many runs like this one */
+    const char *options_hint; /**< of that forecast, or NULL */
+    double time_limit_s;      /**< of real time; 0: none */
     struct pcs_memory_limit memory; /**< zero: as pcs_memory_available() says */
     struct pcs_notices notices;
     struct pcs_batch_share *share; /**< of a batch, which grows as the run goes on; or NULL */

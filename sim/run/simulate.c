@@ -19,16 +19,6 @@
 /* ---- the built-in machine ---------------------------------------------------------------------
  */
 
-/* @return what the built-in machine lacks for a scenario; NULL: nothing */
-static const char *find_lack(const struct pcs_scenario *s)
-{
-    if (s->collective.kind == PCS_KIND_MPI)
-        return "collective.kind: mpi";
-    if (s->simgrid_options.text)
-        return PCS_SIMGRID_OPTIONS_KEY;
-    return s->platform.model == PCS_PLATFORM_FILE ? "platform: a file of its own" : NULL;
-}
-
 static void run_rank(void *simulation, struct pcoll_host *host)
 {
     pcs_simulation_rank(simulation, host);
@@ -143,7 +133,7 @@ enum pcs_simulator pcs_simulator_find(const char *name)
 
 enum pcs_simulator pcs_simulator_for(const struct pcs_scenario *scenario)
 {
-    return find_lack(scenario) ? PCS_ON_SMPI : PCS_ON_BUILT_IN;
+    return pcs_built_in_find_lack(scenario) ? PCS_ON_SMPI : PCS_ON_BUILT_IN;
 }
 
 enum pcs_status pcs_simulator_check(enum pcs_simulator simulator,
@@ -151,8 +141,8 @@ enum pcs_status pcs_simulator_check(enum pcs_simulator simulator,
 {
     if (pcs_refuse_simgrid_options(scenario, error) != PCS_OK)
         return PCS_BAD_INPUT;
-    if (simulator == PCS_ON_BUILT_IN && find_lack(scenario)) {
-        pcs_error_set(error, "%s needs the machine smpi", find_lack(scenario));
+    if (simulator == PCS_ON_BUILT_IN && pcs_built_in_find_lack(scenario)) {
+        pcs_error_set(error, "%s needs the machine smpi", pcs_built_in_find_lack(scenario));
         return PCS_BAD_INPUT;
     }
     if (simulator != PCS_ON_BUILT_IN &&

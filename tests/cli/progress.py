@@ -11,6 +11,7 @@ from pathlib import Path
 BUILD = Path(os.environ["PCS_BUILD"])
 JOB = ("{format: 1, ranks: 64, steps: 5000000, collective: {kind: solo, bytes: 1MB},"
        " workload: {compute: {distribution: exponential, mean: 1ms}}, output: {trace: summary}}")
+NOTE = r"pcollsim run: note: this will take .*\n"
 FORECAST = r"\d+ s, \d+ % done, about [\d.]+ (s|min|h) remaining"
 
 
@@ -47,7 +48,7 @@ class Progress(unittest.TestCase):
 class Terminal(Progress):
     def test_a_terminal_gets_one_line_with_the_remaining_time(self):
         text = self.watch(self.pcollsim("run job.yaml"), "\rrunning, " + FORECAST)
-        self.assertNotIn("\n", text)
+        self.assertRegex(text, rf"^.*\r\x1b\[K{NOTE}[^\n]*\Z")
 
 
 class Elsewhere(Progress):
@@ -59,8 +60,8 @@ class Elsewhere(Progress):
         self.watch(self.pcollsim("sweep sweep.yaml -o results"), "\r0 of 3 runs, " + FORECAST)
 
     def test_a_log_gets_whole_lines(self):
-        text = self.watch(self.pcollsim("run job.yaml"), "\n", is_terminal=False)
-        self.assertRegex(text, f"^progress: running, {FORECAST}\n$")
+        text = self.watch(self.pcollsim("run job.yaml"), "\n.*\n", is_terminal=False)
+        self.assertRegex(text, f"^{NOTE}progress: running, {FORECAST}\n$")
 
     def test_smpi_passes_its_progress_on(self):
         self.watch(self.pcollsim("run job.yaml --machine smpi"), FORECAST)

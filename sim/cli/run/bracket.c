@@ -9,6 +9,8 @@
 #include "sim/cli/command.h"
 #include "sim/cli/messages.h"
 #include "sim/run/batch.h"
+#include "sim/run/estimate/cost.h"
+#include "sim/run/estimate/estimate.h"
 #include "sim/run/simulate.h"
 
 #define RENDERINGS PCS_BRACKET_RUNS
@@ -68,6 +70,7 @@ static void simulate(void *context, size_t i, const atomic_bool *stop)
     choose_routing(&scenario, i);
     execution.scenario = &scenario;
     execution.share = &bracket->share;
+    execution.announced_runs *= i == 0 ? RENDERINGS : 0;
     execution.weight = 1.0 / RENDERINGS;
     if (execution.folder) {
         folder = pcs_bracket_folder(&scenario, execution.folder, i);
@@ -151,11 +154,17 @@ static int print(const struct bracket *bracket)
 int pcs_bracket_run(const struct pcs_execution *how, bool is_quiet)
 {
     struct bracket bracket = {.how = how};
-    const struct pcs_batch batch = {.n = RENDERINGS,
-                                    .display = pcs_cli_progress("runs", is_quiet),
-                                    .share = &bracket.share,
-                                    .work = simulate,
-                                    .context = &bracket};
+    const double bytes = pcs_estimate_memory(how->scenario, how->machine, how->folder).most;
+    const bool fit_together =
+        RENDERINGS * bytes * PCS_MEMORY_MARGIN <= pcs_memory_available().bytes;
+    const struct pcs_batch batch = {
+        .n = RENDERINGS,
+        .threads = fit_together ? 0 : 1,
+        .address_bytes = pcs_estimate_address_bytes(how->scenario, how->machine, how->folder),
+        .display = pcs_cli_progress("runs", is_quiet),
+        .share = &bracket.share,
+        .work = simulate,
+        .context = &bracket};
     const int signal = pcs_batch_run(&batch);
 
     if (signal) {

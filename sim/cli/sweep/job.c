@@ -20,6 +20,7 @@ struct job {
     bool redo_stale, tied;
 
     char **ids;
+    int ids_n;
     double time_limit_s;
     struct pcs_policy_source policy_source;
     struct pcs_launcher_options launcher;
@@ -111,6 +112,8 @@ static void do_run(void *context, size_t i, const atomic_bool *stop)
                                       .folder = folder.text,
                                       .force = true,
                                       .warns_of_locks = i == 0,
+                                      .announced_runs = job->ids_n == 1,
+                                      .options_hint = "These are options of `pcollsim sweep`.",
                                       .notices = pcs_cli_notices("sweep-job"),
                                       .time_limit_s = job->time_limit_s,
                                       .status = PCS_BAD_INPUT};
@@ -150,6 +153,7 @@ static int run(void *parsed, int operands_n, char **operands)
     if (job->tied)
         prctl(PR_SET_PDEATHSIG, SIGTERM);
     job->ids = operands;
+    job->ids_n = operands_n;
     job->launcher.time_limit_s = job->time_limit_s;
     const int signal = pcs_batch_run(
         &(struct pcs_batch){.n = (size_t)operands_n, .threads = 1, .work = do_run, .context = job});

@@ -7,6 +7,7 @@
 
 #include "sim/cli/messages.h"
 #include "sim/cli/option_values.h"
+#include "sim/run/estimate/forecast.h"
 
 #define VALUE(member) .offset = offsetof(struct pcs_sweep_options, member)
 #define FLAG(member) .type = PCS_OPTION_FLAG, VALUE(member)
@@ -128,6 +129,7 @@ int pcs_sweep_options_check(struct pcs_sweep_options *o)
     request->overrides = (const char *const *)o->overrides.items;
     request->overrides_n = o->overrides.items_n;
     request->notices = pcs_cli_notices("sweep");
+    request->wants_forecast = pcs_forecast_is_wanted(o->quiet);
     request->display = pcs_cli_progress("runs", o->quiet);
     return check_engine(o);
 }

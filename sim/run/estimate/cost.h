@@ -32,4 +32,18 @@ struct pcs_cost pcs_estimate_rounds(const struct pcs_scenario *scenario);
 /** @return the order of magnitude of any run's processor time; INFINITY on a real MPI */
 double pcs_estimate_run_s(const struct pcs_scenario *scenario, enum pcs_simulator machine);
 
+/** @return the same with the time for the rows of a result folder, if the run has one */
+double pcs_estimate_total_s(const struct pcs_scenario *scenario, enum pcs_simulator machine,
+                            bool has_folder);
+
+/** @return the rows of steps.csv in the run's result folder */
+double pcs_estimate_step_rows(const struct pcs_scenario *scenario);
+
+/** @return the most address space that the stacks of the ranks take in this process */
+double pcs_estimate_stack_bytes(const struct pcs_scenario *scenario, enum pcs_simulator machine);
+
+/** @return the address space to set aside for a whole run, with a margin */
+double pcs_estimate_address_bytes(const struct pcs_scenario *scenario, enum pcs_simulator machine,
+                                  bool has_folder);
+
 #endif

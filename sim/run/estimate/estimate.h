@@ -10,9 +10,13 @@
 #include "sim/run/results/simulator.h"
 #include "sim/scenario/scenario.h"
 
+/** The estimate can be too low by this factor, and exceeding a hard limit kills all runs. */
+#define PCS_MEMORY_MARGIN 1.5
+
 /** The peak resident memory of a run, in bytes. */
 struct pcs_memory_estimate {
     double all;
+    double most;    /**< with the larger probe that rounds needs only if the job is congested */
     double shared;  /**< the part that several runs in one process need only once */
     double vectors; /**< the part that holds gradients, weights and training data */
 };
@@ -26,6 +30,15 @@ double pcs_estimate_rounds_state(const struct pcs_scenario *scenario);
 
 /** @return the bytes that pcs_rounds_calibrate() needs */
 double pcs_estimate_calibration_memory(const struct pcs_scenario *scenario);
+
+struct pcs_scale_advice {
+    char text[40];
+};
+
+/** @return ", or platform.scale: N" if that makes the run fit into the limit; otherwise "" */
+struct pcs_scale_advice pcs_estimate_advise_scale(const struct pcs_scenario *scenario,
+                                                  enum pcs_simulator machine, bool has_folder,
+                                                  double limit_bytes);
 
 /** @return PCS_OK if the run fits into @p limit; otherwise PCS_BAD_INPUT with @p error */
 enum pcs_status pcs_estimate_check_memory(const struct pcs_scenario *scenario,

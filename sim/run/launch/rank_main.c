@@ -26,6 +26,7 @@
 #include "sim/pcoll/net/payload.h"
 #include "sim/run/estimate/blocks.h"
 #include "sim/run/estimate/estimate.h"
+#include "sim/run/estimate/forecast.h"
 #include "sim/run/launch/actual_platform.h"
 #include "sim/run/launch/large_stack.h"
 #include "sim/run/launch/rank_progress.h"
@@ -305,6 +306,11 @@ static struct shared *prepare(const struct arguments *arguments, struct pcoll_ho
     shared->status = create(arguments, shared, &error);
     if (shared->status != PCS_OK)
         complain(error.text, shared->status);
+    else if (arguments->folder)
+        pcs_forecast_tell_of_runs(
+            &(struct pcs_forecast_runs){&shared->scenario, PCS_ON_SMPI, true, 1},
+            "These are options of `pcollsim run`, which uses the scenario's own platform.",
+            &(struct pcs_notices){.receive = print_notice});
     return shared;
 }
 

@@ -15,3 +15,12 @@ enum pcs_status pcs_refuse_built_in_keys(const struct pcs_scenario *scenario, co
                           pcs_noise_key(scenario), machine);
     return PCS_OK;
 }
+
+const char *pcs_built_in_find_lack(const struct pcs_scenario *s)
+{
+    if (s->collective.kind == PCS_KIND_MPI)
+        return "collective.kind: mpi";
+    if (s->simgrid_options.text)
+        return PCS_SIMGRID_OPTIONS_KEY;
+    return s->platform.model == PCS_PLATFORM_FILE ? "platform: a file of its own" : NULL;
+}

@@ -19,4 +19,7 @@ enum pcs_simulator {
 enum pcs_status pcs_refuse_built_in_keys(const struct pcs_scenario *scenario, const char *machine,
                                          struct pcs_error *error);
 
+/** @return what the built-in machine lacks for a scenario, or NULL */
+const char *pcs_built_in_find_lack(const struct pcs_scenario *scenario);
+
 #endif

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "sim/run/address_space.h"
 #include "sim/run/estimate/cost.h"
 #include "sim/studies/compare/comparison.h"
 
@@ -68,6 +69,7 @@ struct needs {
     bool counts_addresses; /* the limit is a ulimit, which also counts untouched memory */
     double processor_s, messages_s;
     double shared_bytes, task_bytes, calibration_bytes;
+    double run_address_bytes; /* A ulimit also holds if it is not the smallest limit. */
 };
 
 static double bytes_of(const struct needs *needs, const struct pcs_cost *cost)
@@ -89,6 +91,7 @@ static void add_runs(struct needs *needs, const struct pcs_compare_job *job, int
         MIN(s.steps, MAX(4 * block, PCS_COMPARE_SEGMENT_TIMES / (uint32_t)s.ranks));
     const int tables = pcs_compare_replays(job) ? 1 + s.collective.overlap : 0;
     needs->processor_s += seconds;
+    needs->run_address_bytes = fmax(needs->run_address_bytes, cost.address_bytes);
     needs->messages_s += machine == PCS_ON_ROUNDS ? 0 : seconds;
     needs->task_bytes = fmax(needs->task_bytes, bytes_of(needs, &cost) +
                                                     held_steps * s.ranks * tables * sizeof(double));
@@ -167,6 +170,9 @@ struct pcs_compare_forecast pcs_compare_fit(struct pcs_comparison *c)
     /* Further threads only take half of the memory that is left, since others need some too. */
     const double fitting = (limit - needs.shared_bytes) / needs.task_bytes / 2;
     c->threads = (int)fmax(fmin(MIN(c->monitor.processors, c->job.rules_n), fitting), 1);
+    if (!needs.counts_addresses)
+        c->threads = pcs_address_space_threads(
+            c->threads, needs.run_address_bytes + needs.task_bytes + needs.shared_bytes);
 
     struct pcs_compare_forecast forecast = {
         .processor_s = needs.processor_s,

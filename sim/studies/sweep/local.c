@@ -7,16 +7,17 @@
 #include "sim/run/batch.h"
 #include "sim/run/estimate/estimate.h"
 #include "sim/run/store/result_files.h"
+#include "sim/studies/sweep/doubts.h"
 #include "sim/studies/sweep/rows.h"
+#include "sim/studies/sweep/survey.h"
 
-/* The estimate can be too low by this factor, and exceeding a hard limit kills the whole sweep. */
-#define ESTIMATE_MARGIN 1.5
 #define LARGE_RUN_BYTES 8e6
 
 struct work {
     const struct pcs_sweep_request *request;
     const struct pcs_plan *plan;
     const struct pcs_planned_run **runs;
+    struct pcs_run_doubt *doubts; /* for each run of the plan */
     struct pcs_rows rows;
     atomic_bool has_changed_input;
     struct pcs_batch_share share;
@@ -35,17 +36,21 @@ static void execute_within_budget(struct work *work, struct pcs_execution *execu
 {
     const struct pcs_memory_estimate estimate =
         pcs_estimate_memory(execution->scenario, execution->machine, execution->folder);
-    const double bytes = ceil(estimate.all - estimate.shared);
+    const double bytes = ceil(estimate.most - estimate.shared);
 
     if (work->request->memory_bytes && estimate.all > work->budget_bytes) {
-        execution->status = PCS_FAIL(
-            &execution->error, "it needs about %.0f MiB of memory, and --memory allows %.4g MiB",
-            ceil(estimate.all / 0x1p20), work->budget_bytes / 0x1p20);
+        const struct pcs_scale_advice scale = pcs_estimate_advise_scale(
+            execution->scenario, execution->machine, execution->folder, work->budget_bytes);
+        execution->status =
+            PCS_FAIL(&execution->error,
+                     "it needs about %.0f MiB of memory, and --memory allows %.4g MiB%s%s",
+                     ceil(estimate.all / 0x1p20), work->budget_bytes / 0x1p20,
+                     *scale.text ? "; expected more memory" : "", scale.text);
         execution->error.failure = PCS_FAILURE_MEMORY;
         return;
     }
     pthread_mutex_lock(&work->mutex);
-    while (work->running > 0 && work->used_bytes + estimate.all > work->budget_bytes)
+    while (work->running > 0 && work->used_bytes + estimate.most > work->budget_bytes)
         pthread_cond_wait(&work->memory_released, &work->mutex);
     work->used_bytes += bytes;
     work->running++;
@@ -87,6 +92,7 @@ static void run_scenario(struct work *work, const struct pcs_planned_run *run,
         .machine = run->machine,
         .folder = work->plan->writes_folders || run->has_policy ? folder.text : NULL,
         .force = true,
+        .defers_doubt = true,
         .memory = work->limit,
         .is_secondary = !work->plan->needs_folders,
         .notices = work->request->notices,
@@ -108,6 +114,9 @@ static void run_scenario(struct work *work, const struct pcs_planned_run *run,
         pcs_notify(&work->request->notices,
                    "run %s keeps its stored result, because repeating it failed: %s", run->id,
                    execution.error.text);
+    if (execution.status == PCS_OK)
+        work->doubts[run - work->plan->runs] =
+            pcs_run_doubt_make(scenario, execution.outcome.doubt);
     pcs_rows_add(&work->rows, run->id, &run->data, &run->policy, &execution);
 }
 
@@ -153,14 +162,20 @@ static enum pcs_status run_batch(struct work *work, int *signal, struct pcs_erro
             other_machine = run->machine;
     }
     pcs_machine_check_environment(other_machine, notices);
-    *signal = pcs_batch_run(&batch);
+    const bool is_surveyed =
+        pcs_sweep_survey(plan, work->request, &batch.address_bytes, error) == 0;
+    if (is_surveyed)
+        *signal = pcs_batch_run(&batch);
+    else
+        pcs_notify_verbatim(notices, "%s", error->text);
+    pcs_run_doubts_tell(work->doubts, plan->runs_n, notices);
     const bool has_lost_rows = pcs_rows_close(&work->rows, error) != PCS_OK;
     if (has_lost_rows)
         pcs_notify(notices, "%s", error->text);
     if (work->has_changed_input)
         pcs_notify(notices, "the scenario%s or a data file changed during the sweep",
                    plan->has_policy ? ", the policy" : "");
-    if (has_lost_rows || work->has_changed_input || *signal)
+    if (!is_surveyed || has_lost_rows || work->has_changed_input || *signal)
         return PCS_FAIL(error, "%s; the same command goes on from here",
                         *signal ? "interrupted" : "stopped");
     return PCS_OK;
@@ -175,19 +190,21 @@ enum pcs_status pcs_sweep_run_local(const struct pcs_plan *plan,
     struct work work = {.request = request,
                         .plan = plan,
                         .runs = calloc(plan->runs_n, sizeof *work.runs),
+                        .doubts = calloc(plan->runs_n, sizeof *work.doubts),
                         .mutex = PTHREAD_MUTEX_INITIALIZER,
                         .memory_released = PTHREAD_COND_INITIALIZER,
                         .limit = limit,
                         .budget_bytes = request->memory_bytes ? (double)request->memory_bytes
-                                                              : limit.bytes / ESTIMATE_MARGIN};
+                                                              : limit.bytes / PCS_MEMORY_MARGIN};
     enum pcs_status status = PCS_FAILED;
 
     *signal = 0;
-    if (!work.runs)
+    if (!work.runs || !work.doubts)
         pcs_error_set(error, "out of memory");
     else if (pcs_rows_open(&work.rows, request->folder, request->part, lock->is_reliable, error) ==
              PCS_OK)
         status = run_batch(&work, signal, error);
+    free(work.doubts);
     free(work.runs);
     return status;
 }

@@ -39,6 +39,7 @@ struct pcs_sweep_request {
     bool retry, redo_stale, keep_runs;
     bool uses_stored_launcher; /**< plan with the launcher's options that the folder records */
     bool allows_any_size;      /**< there is no limit on the number of combinations */
+    bool wants_forecast;       /**< announce a slow sweep and large traces */
     uint64_t jobs, memory_bytes;
     double time_limit_s;
 

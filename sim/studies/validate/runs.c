@@ -1,9 +1,11 @@
 #include "sim/studies/validate/runs.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/text/array.h"
+#include "sim/run/estimate/cost.h"
 #include "sim/run/launcher_options.h"
 #include "sim/studies/validate/free_messages.h"
 
@@ -96,10 +98,18 @@ static void do_task(void *context, size_t i, const atomic_bool *stop)
 
 static enum pcs_status do_tasks(struct work *work, int *signal, struct pcs_error *error)
 {
+    struct pcs_batch batch = {
+        .n = work->tasks_n, .display = work->request->display, .work = do_task, .context = work};
     size_t failed = 0;
 
-    *signal = pcs_batch_run(&(struct pcs_batch){
-        .n = work->tasks_n, .display = work->request->display, .work = do_task, .context = work});
+    for (size_t i = 0; i < work->tasks_n; i++) {
+        const struct pcs_scenario *s = &work->tasks[i].run->scenario;
+        /* The repetition with free messages may use built-in, which takes the most addresses. */
+        batch.address_bytes =
+            fmax(batch.address_bytes,
+                 pcs_estimate_address_bytes(s, PCS_ON_BUILT_IN, work->request->directory));
+    }
+    *signal = pcs_batch_run(&batch);
     if (*signal)
         return PCS_FAIL(error, "interrupted; no result");
     for (size_t i = 0; i < work->tasks_n; i++) {

@@ -8,7 +8,7 @@ import tempfile
 from pathlib import Path
 from typing import Callable, Iterable, NamedTuple, Optional
 
-from . import CaveatWarning, Error
+from . import CaveatWarning, Error, _forecast
 from ._program import NO_PROGRAM, PACKAGE, find_program
 
 Process = subprocess.Popen[bytes]
@@ -29,7 +29,7 @@ class Output(NamedTuple):
 
 
 def environment(program: Path) -> dict[str, str]:
-    variables = dict(os.environ)
+    variables = {**os.environ, **_forecast.VARIABLES}
     if PACKAGE in program.parents:
         # Only the Python that has the wheel can run a policy file, and a notebook's kernel often
         # starts without its environment in PATH.
@@ -60,15 +60,16 @@ def call(arguments: list[str], attend: Optional[Callable[[Process], None]] = Non
         process = subprocess.Popen([program, *arguments], stdin=subprocess.DEVNULL, stdout=stdout,
                                    stderr=stderr, env={**environment(program), **(variables or {})})
         try:
-            if attend:
-                attend(process)
-            code = process.wait()
+            with _forecast.printing(stderr.fileno()):
+                if attend:
+                    attend(process)
+                code = process.wait()
         finally:
             stop(process)
         stdout.seek(0)
         stderr.seek(0)
         results, messages = (file.read().decode(errors="replace") for file in (stdout, stderr))
-    messages = RELAY.sub("the policy: ", SCRATCH_YAML.sub("", messages))
+    messages = RELAY.sub("the policy: ", SCRATCH_YAML.sub("", _forecast.NOTE.sub("", messages)))
     if code != 0:
         lines = messages.splitlines(keepends=True)
         if code < 0 or not lines:

@@ -1,0 +1,27 @@
+#include "sim/run/estimate/scaling.h"
+
+#include <math.h>
+
+#define SCALE_MAX 4096
+/* What must be left for each rank, because headers are not scaled and entries are whole. */
+#define BYTES_MIN 256
+#define SELECTED_MIN 2
+
+static bool accepts_scale(const struct pcs_scenario *s)
+{
+    const struct pcs_collective_spec *c = &s->collective;
+
+    return c->payload == PCS_PAYLOAD_PHANTOM && c->buckets == 1 && !s->gradients.table &&
+           s->train.model == PCS_TRAIN_NONE && s->platform.model != PCS_PLATFORM_FILE &&
+           !pcs_kind_has_servers(c->kind) && !pcs_schedule_is_of_smpi(c->schedule);
+}
+
+int pcs_estimate_scale_max(const struct pcs_scenario *s)
+{
+    if (!accepts_scale(s))
+        return 1;
+    double parts = (double)s->collective.bytes / BYTES_MIN;
+    if (pcs_kind_is_sparse(s->collective.kind) || s->sparse.partial != PCS_SPARSITY_NONE)
+        parts = fmin(parts, (double)pcs_sparse_k(s) / SELECTED_MIN);
+    return (int)fmax(fmin(parts / s->ranks / s->replica_gpus, SCALE_MAX), 1);
+}

@@ -1,5 +1,6 @@
 #include "sim/run/address_space.h"
 
+#include <malloc.h>
 #include <math.h>
 #include <pthread.h>
 #include <stdio.h>
@@ -57,5 +58,9 @@ int pcs_address_space_threads(int wanted, double work_bytes)
         fmin(free_bytes(RLIMIT_AS, STATM_SIZE), free_bytes(RLIMIT_DATA, STATM_DATA));
     const double each = work_bytes + ARENA_BYTES + STACKS_PER_WORKER * stack_bytes();
 
+#ifdef __GLIBC__
+    if (room < 2 * each)
+        mallopt(M_ARENA_MAX, 1);
+#endif
     return (int)fmax(fmin(wanted, room / each), 1);
 }

@@ -7,6 +7,7 @@
 
 /**
  * An idle thread keeps its stack and its heap, so it would not be enough to let work wait for room.
+ * If only one thread fits, later threads share the main heap instead of reserving their own.
  *
  * @param work_bytes  the most address space that the work of one thread takes
  * @return how many of the @p wanted threads fit beside what the process holds now; at least 1

@@ -22,8 +22,8 @@ for flag in -v -d; do
     check "$flag" 300 256 32 --time-limit 1000s
     check "$flag" 250 1024 3 --machine rounds
     limited "$flag" 1000 run small.yaml --platform aries --set={ranks=1024,steps=2} --bracket
+    check "$flag" 570 1024 4
 done
-check -d 560 1024 4
 # The ulimit also holds beside a smaller limit, which counts only resident memory.
 check -v 1000 1024 3 --memory 100MiB
 PCOLLSIM_MEMORY=500MiB check -v 1000 1024 3

@@ -147,9 +147,10 @@ static void tell_time(const struct pcs_forecast *forecast, const struct pcs_noti
 static void tell_size(const char *file, double bytes, size_t folders, const char *advice,
                       const struct pcs_notices *notices)
 {
+    const int decimals = bytes < 10e9;
     if (bytes >= LARGE_FILE_BYTES)
-        pcs_notify(notices, "note: %s will take about %.*f GB%s; %s", file,
-                   bytes<10e9, bytes / 1e9, folders> 1 ? " over all runs" : "", advice);
+        pcs_notify(notices, "note: %s will take about %.*f GB%s; %s", file, decimals, bytes / 1e9,
+                   folders > 1 ? " over all runs" : "", advice);
 }
 
 void pcs_forecast_tell(const struct pcs_forecast *forecast, const struct pcs_notices *notices)

@@ -13,10 +13,10 @@
 #include "sim/run/rank/mapping.h"
 #include "sim/run/rounds/extrapolation.h"
 #include "sim/run/rounds/failure.h"
-#include "sim/run/rounds/placed_job.h"
+#include "sim/run/rounds/probed_job.h"
 
 struct calibrator {
-    struct pcs_placed_job job;
+    struct pcs_probed_job job;
     struct pcs_probe probe;
     double walk_s[PCS_BUCKETS_MAX];
 };
@@ -37,7 +37,7 @@ static void read_arrivals(struct calibrator *c, const struct pcs_rounds_work *wo
 static enum pcs_status probe_bucket(const struct calibrator *c, int bucket,
                                     struct pcs_durations *durations, struct pcs_error *error)
 {
-    const struct pcs_exchange exchange = pcs_placed_job_exchange(&c->job, bucket);
+    const struct pcs_exchange exchange = pcs_probed_job_exchange(&c->job, bucket);
     return pcs_durations_find(&c->probe, &exchange, 1, durations, error);
 }
 
@@ -47,7 +47,7 @@ static enum pcs_status time_buckets(struct calibrator *c, struct pcs_durations *
     const int n = c->job.scenario.collective.buckets;
     int largest = 0, smallest = 0;
     for (int b = 0; b < n; b++) {
-        const struct pcs_exchange exchange = pcs_placed_job_exchange(&c->job, b);
+        const struct pcs_exchange exchange = pcs_probed_job_exchange(&c->job, b);
         struct pcs_walk walk;
         if (!pcs_exchange_walk(&exchange, &walk))
             return pcs_rounds_out_of_memory(error);
@@ -73,7 +73,7 @@ static enum pcs_status time_buckets(struct calibrator *c, struct pcs_durations *
 static enum pcs_status time_level(const struct calibrator *c, int size,
                                   struct pcs_durations *durations, struct pcs_error *error)
 {
-    struct pcs_exchange exchange = pcs_placed_job_exchange(&c->job, 0);
+    struct pcs_exchange exchange = pcs_probed_job_exchange(&c->job, 0);
     const int ranks = exchange.ranks, node = exchange.spec.node_ranks;
     const bool straddles =
         node > 1 && node < ranks && size < ranks && size % node != 0 && node % size != 0;
@@ -139,11 +139,11 @@ enum pcs_status pcs_rounds_calibrate(const struct pcs_scenario *scenario,
         free(result);
         return pcs_rounds_out_of_memory(error);
     }
-    c->job = pcs_placed_job_make(scenario);
+    c->job = pcs_probed_job_make(scenario);
     c->probe.buckets = scenario->collective.buckets;
     c->probe.stop = stop;
     const enum pcs_status status = calibrate(c, work, result, error);
-    pcs_placed_job_fini(&c->job);
+    pcs_probed_job_fini(&c->job);
     free(c);
     if (status == PCS_OK)
         *calibration = result;

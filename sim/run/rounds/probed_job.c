@@ -1,4 +1,4 @@
-#include "sim/run/rounds/placed_job.h"
+#include "sim/run/rounds/probed_job.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -7,9 +7,9 @@
 #include "sim/run/rounds/probe.h"
 #include "sim/run/rounds/rounds.h"
 
-struct pcs_placed_job pcs_placed_job_make(const struct pcs_scenario *scenario)
+struct pcs_probed_job pcs_probed_job_make(const struct pcs_scenario *scenario)
 {
-    struct pcs_placed_job job = {.scenario = pcs_scaled_scenario(scenario)};
+    struct pcs_probed_job job = {.scenario = pcs_scaled_scenario(scenario)};
     const struct pcs_scenario *s = &job.scenario;
     job.network = pcs_network_create(&s->platform, s->ranks);
     if (job.network)
@@ -17,7 +17,7 @@ struct pcs_placed_job pcs_placed_job_make(const struct pcs_scenario *scenario)
     return job;
 }
 
-void pcs_placed_job_fini(struct pcs_placed_job *job)
+void pcs_probed_job_fini(struct pcs_probed_job *job)
 {
     pcs_network_destroy(job->network);
     free(job->places);
@@ -29,7 +29,7 @@ int pcs_rounds_probe_ranks_max(const struct pcs_scenario *scenario)
                                                        : PCS_PROBE_CONGESTED_RANKS;
 }
 
-struct pcs_exchange pcs_placed_job_exchange(const struct pcs_placed_job *job, int bucket)
+struct pcs_exchange pcs_probed_job_exchange(const struct pcs_probed_job *job, int bucket)
 {
     const struct pcs_scenario *s = &job->scenario;
     struct pcs_exchange exchange = {.network = job->network,
@@ -45,13 +45,13 @@ double pcs_rounds_allreduce_s(const struct pcs_scenario *scenario)
 {
     if (scenario->platform.model == PCS_PLATFORM_FILE)
         return NAN;
-    struct pcs_placed_job job = pcs_placed_job_make(scenario);
+    struct pcs_probed_job job = pcs_probed_job_make(scenario);
     job.scenario.collective.buckets = 1;
     job.scenario.collective.bucket_bytes = 0;
     job.scenario.collective.table = NULL;
-    const struct pcs_exchange exchange = pcs_placed_job_exchange(&job, 0);
+    const struct pcs_exchange exchange = pcs_probed_job_exchange(&job, 0);
     struct pcs_walk walk;
     const bool is_known = job.places && pcs_exchange_walk(&exchange, &walk);
-    pcs_placed_job_fini(&job);
+    pcs_probed_job_fini(&job);
     return is_known ? walk.total_s : (double)NAN;
 }

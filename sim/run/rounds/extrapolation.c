@@ -21,6 +21,7 @@ struct pcs_durations pcs_durations_mix(double a_weight, const struct pcs_duratio
                                   .low_s = a_weight * a->low_s + b_weight * b->low_s,
                                   .high_s = a_weight * a->high_s + b_weight * b->high_s,
                                   .spread_s = a_weight * a->spread_s + b_weight * b->spread_s,
+                                  .stagger_s = a_weight * a->stagger_s + b_weight * b->stagger_s,
                                   .is_extrapolated = a->is_extrapolated || b->is_extrapolated};
 }
 
@@ -181,6 +182,8 @@ enum pcs_status pcs_durations_find(const struct pcs_probe *probe,
         pcs_probe_measure(probe, &sample.exchange, durations, error) != PCS_OK ||
         find_queued(probe, &sample, durations, error) != PCS_OK)
         return PCS_FAILED;
+    if (sample.exchange.ranks > PCS_PROBE_RANKS && !exchange->spec.table)
+        durations->stagger_s = fmin(durations->spread_s, durations->together_s);
     if (is_whole(&sample, &whole, groups))
         return PCS_OK;
     const struct pcs_durations probed = *durations;

@@ -130,7 +130,7 @@ double pcs_pipeline_run(struct pcs_pipeline *p, const struct pcs_contributions *
         if (j > 0 && has_gates)
             add_gate(p, j);
         const double most_ready_s = pcs_later(given->open_s, pcs_stage_ready_s(stage, given->mean));
-        double end_s = most_ready_s + stage->takes.together_s;
+        double end_s = most_ready_s + stage->takes.together_s - given->head_start_s;
         if (j > 0)
             end_s = pcs_later(end_s, now_s + stage->takes.queued_s);
         if (ready_s > now_s)

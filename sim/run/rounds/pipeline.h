@@ -48,6 +48,7 @@ struct pcs_pipeline {
 /** The contributions to one round. */
 struct pcs_contributions {
     double open_s;              /**< all ranks know of the round */
+    double head_start_s;        /**< see pcs_round_start */
     double first_s;             /**< all have brought their first bucket */
     struct pcs_readiness mean;  /**< over all ranks */
     struct pcs_readiness *each; /**< only needed with several buckets; room for n + 2 */

@@ -33,6 +33,7 @@ struct pcs_durations {
     double link_s;        /**< the busiest link's time, which concurrent buckets cannot overlap */
     double low_s, high_s; /**< the shortest and the longest time that any rank saw */
     double spread_s;      /**< between the first and the last rank's end, if all begin together */
+    double stagger_s;     /**< that spread if congestion needed a larger probe, otherwise 0 */
     bool is_extrapolated; /**< the probe had fewer ranks than the job */
 };
 

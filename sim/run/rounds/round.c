@@ -145,6 +145,7 @@ static struct round open_round(struct pcs_rounds_state *m)
     r.needed_end = is_bounded ? r.needed_end - (uint32_t)bound : 0;
     r.take_s = start.time_s + m->token_s;
     r.given.open_s = r.take_s + m->token_s;
+    r.given.head_start_s = start.head_start_s;
     /* The margin keeps calls that tie with the deciding one inside, despite rounding. */
     r.close_s = 1.001 * (m->report_s + m->token_s + m->run->calibration->spread_s);
     r.row.start_s = start.time_s;
@@ -257,6 +258,8 @@ static void run_pipelined(struct pcs_rounds_state *m)
         given.mean.last_s += post_s / m->ranks;
         finish_call(m, rank, m->done, post_s + m->pipeline.out_s);
     }
+    /* Rounds that follow each other without a pause keep the pace of their slowest rank. */
+    given.open_s = stage->end_s + stage->takes.spread_s / 2;
     pcs_pipeline_run(&m->pipeline, &given, false);
     stage->ready_s = last_call_s;
     if (m->done == m->rounds_n)

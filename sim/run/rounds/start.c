@@ -15,8 +15,9 @@ static inline double look_ahead(struct pcs_rounds_state *m, int rank, double lim
 }
 
 /* Write the arrival of each drawn rank. If enough ranks are up to date, they bound the start, and
-   the others need not be followed beyond that bound however far behind they are. */
-static void list_arrivals(struct pcs_rounds_state *m, const int *drawn)
+   the others need not be followed beyond that bound and @p margin_s, however far behind they are.
+ */
+static void list_arrivals(struct pcs_rounds_state *m, const int *drawn, double margin_s)
 {
     int current_n = 0, behind_n = 0;
     for (int i = 0; i < m->terms.drawn_n; i++) {
@@ -32,7 +33,7 @@ static void list_arrivals(struct pcs_rounds_state *m, const int *drawn)
         limit_s = pcs_later(limit_s, m->arrivals_s[i]);
     for (int i = 0; i < m->terms.drawn_n; i++) {
         if (i >= current_n)
-            m->arrivals_s[i] = look_ahead(m, m->waiting[i - current_n], limit_s + m->terms.grace_s);
+            m->arrivals_s[i] = look_ahead(m, m->waiting[i - current_n], limit_s + margin_s);
         if (m->terms.arrivals_n == 1) /* Then every arrival bounds the start. */
             limit_s = pcs_earlier(limit_s, m->arrivals_s[i]);
     }
@@ -67,13 +68,27 @@ static double select_time(double *times_s, int n, int k, double first_s, double 
     return gsl_stats_select(times_s, 1, (size_t)n, (size_t)k);
 }
 
-struct pcs_round_start pcs_rounds_find_start(struct pcs_rounds_state *m)
+/* Shift the arrivals evenly over @p stagger_s, in an order that is unrelated to their times. */
+static void stagger_arrivals(struct pcs_rounds_state *m, double stagger_s)
 {
-    const int *drawn = m->draws ? pcoll_draws_ranks(m->draws, m->done) : NULL;
+    const double golden_ratio = 1.618033988749895;
+    for (int i = 0; i < m->terms.drawn_n; i++) {
+        const double turns = i * golden_ratio;
+        m->arrivals_s[i] += stagger_s * (turns - (int)(turns + 0.5));
+    }
+}
+
+struct trigger {
+    double enough_s; /* the quorum is complete */
+    double start_s;
+};
+
+static struct trigger find_trigger(struct pcs_rounds_state *m, const int *drawn, double stagger_s)
+{
     double first_s = INFINITY, all_s = 0;
-    if (m->run->policy)
-        drawn = pcs_rounds_ask_policy(m, drawn);
-    list_arrivals(m, drawn);
+    list_arrivals(m, drawn, m->terms.grace_s + stagger_s);
+    if (stagger_s > 0)
+        stagger_arrivals(m, stagger_s);
     for (int i = 0; i < m->terms.drawn_n; i++) {
         first_s = pcs_earlier(first_s, m->arrivals_s[i]);
         all_s = pcs_later(all_s, m->arrivals_s[i]);
@@ -84,7 +99,32 @@ struct pcs_round_start pcs_rounds_find_start(struct pcs_rounds_state *m)
             : select_time(m->arrivals_s, m->terms.drawn_n, m->terms.arrivals_n - 1, first_s, all_s);
     const double grace_end_s =
         (m->terms.grace == PCOLL_GRACE_FROM_FIRST ? first_s : enough_s) + m->terms.grace_s;
+    return (struct trigger){enough_s,
+                            pcs_later(enough_s, pcs_earlier(grace_end_s, all_s)) + m->report_s};
+}
+
+/* A round gains nothing by starting before the slowest rank has left the previous one. The probes
+   do not show how ranks leave a round of several buckets. */
+static double find_head_start(struct pcs_rounds_state *m, const int *drawn, double start_s)
+{
+    const struct pcs_stage *previous = &m->pipeline.stages[0];
+    const double stagger_s = previous->takes.stagger_s;
+    if (stagger_s == 0 || m->done == 0 || m->pipeline.stages_n > 1 ||
+        m->pace != PCS_PACE_CALIBRATED)
+        return 0;
+    return start_s -
+           pcs_later(find_trigger(m, drawn, stagger_s).start_s, previous->end_s + stagger_s / 2);
+}
+
+struct pcs_round_start pcs_rounds_find_start(struct pcs_rounds_state *m)
+{
+    const int *drawn = m->draws ? pcoll_draws_ranks(m->draws, m->done) : NULL;
+    if (m->run->policy)
+        drawn = pcs_rounds_ask_policy(m, drawn);
+    const struct trigger trigger = find_trigger(m, drawn, 0);
     return (struct pcs_round_start){
-        .time_s = pcs_later(enough_s, pcs_earlier(grace_end_s, all_s)) + m->report_s,
-        .initiator = m->done < m->recorded_steps ? find_rank_arriving_at(m, drawn, enough_s) : 0};
+        .time_s = trigger.start_s,
+        .head_start_s = find_head_start(m, drawn, trigger.start_s),
+        .initiator =
+            m->done < m->recorded_steps ? find_rank_arriving_at(m, drawn, trigger.enough_s) : 0};
 }

@@ -9,6 +9,9 @@
 struct pcs_round_start {
     double time_s;
     int initiator; /**< the drawn rank whose arrival was the k-th; only found if rows are wanted */
+    /** By how much the round is shortened, because ranks that left the previous one before the
+     *  average rank would have started it earlier. Late ones can make this negative. */
+    double head_start_s;
 };
 
 /** @return when k of the m drawn ranks have called for the next round, and any grace has passed */

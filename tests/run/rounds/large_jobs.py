@@ -31,6 +31,13 @@ class LargeJobs(Case):
             self.assert_near(self.summary(job)["sim_time_s"], exact, 0.03)
             self.assertNotIn("extrapolated", self.errors)
 
+    def test_rounds_that_ranks_leave_at_different_times_keep_their_pace(self):
+        for kind in "solo", "pipe-sgd":
+            job = {**JOB, "platform": "cray-xc", "steps": 8,
+                   "collective": {**JOB["collective"], "kind": kind}}
+            exact = float(self.summary(job, "built-in")["goodput"])
+            self.assert_near(self.summary(job)["goodput"], exact, 0.05)
+
     def test_a_job_that_is_too_large_to_probe_says_so_if_it_matters(self):
         self.summary({**JOB, "ranks": 8192})
         self.assertIn("extrapolated", self.errors)

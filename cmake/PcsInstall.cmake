@@ -10,6 +10,7 @@ install(DIRECTORY workloads/data workloads/paper workloads/scenarios workloads/s
 install(PROGRAMS workloads/studies/baselines.py workloads/studies/knee.sh
   workloads/studies/learning.py workloads/studies/stragglers.py
   DESTINATION share/pcollsim/workloads/studies)
+install(FILES workloads/studies/large-jobs.yaml DESTINATION share/pcollsim/workloads/studies)
 install(DIRECTORY platforms/published platforms/specs DESTINATION share/pcollsim/platforms)
 install(DIRECTORY analysis/plots DESTINATION share/pcollsim/analysis)
 install(DIRECTORY examples DESTINATION share/pcollsim PATTERN __pycache__ EXCLUDE

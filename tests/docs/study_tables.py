@@ -17,10 +17,10 @@ def span(values, digits=2):
     return " to ".join(dict.fromkeys(f"{end(values):.{digits}f}" for end in (min, max)))
 
 
-def settings(folder):
+def settings(folder, caveat=""):
     text = subprocess.check_output(["pcollsim", "report", folder, "--format", "wide"], text=True)
     rows = list(csv.DictReader(text.splitlines()))
-    assert not any(row["caveats"] for row in rows), folder
+    assert all(row["caveats"] in ("", caveat) for row in rows), folder
     return rows
 
 
@@ -56,6 +56,22 @@ def placement_rows():
         yield [preset, rendering or routing or "default", *times]
 
 
+def large_job_rows():
+    lines = {}
+    for row in settings("large", "approximate"):
+        lines.setdefault((row["platform.preset"], f"{int(row['ranks']):,}"), []).append(
+            f"{1000 * float(row['step_time_s']):.0f} ms" if row["kind"] == "sync" else
+            f"{float(row['speedup_goodput']):.2f} ({float(row['staleness_mean']):.2f})")
+    for job, cells in lines.items():
+        yield [*job, *cells]
+
+
+def large_job_errors():
+    script = Path(os.environ["PCS_SOURCE"], "benchmarks/large_jobs.py")
+    return table_rows(subprocess.check_output([sys.executable, script, "pcollsim", "short"],
+                                              text=True))
+
+
 def knee_rows():
     runs = list(csv.DictReader(Path("knee/knee.csv").read_text().splitlines()))
     solo = {(run["workload"], run["ranks"]): float(run["speedup"]) - 1
@@ -69,7 +85,7 @@ def knee_rows():
 
 
 learning = table_rows(Path("learning.md").read_text("utf-8"))
-results = [*map_rows(), *knee_rows(), *placement_rows(),
+results = [*map_rows(), *knee_rows(), *placement_rows(), *large_job_rows(), *large_job_errors(),
            *step_times("rivals", "workload.compute.sigma", "collective.bytes"),
            *(row[:7] for row in table_rows(Path("baselines.md").read_text())),
            *([method, *(row[5] for row in learning if row[1] == method)]

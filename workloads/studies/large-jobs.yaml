@@ -1,0 +1,19 @@
+# How do speedup and staleness grow with the job? This is the README's experiment, on networks that
+# grow with the ranks. Run it with --machine rounds; see docs/evidence/studies.md.
+format: 1
+scenario:
+  name: large-jobs
+  ranks: 64
+  steps: 256
+  warmup: 16
+  placement: random
+  collective: {kind: sync, bytes: 16MiB, in_place: true}
+  workload:
+    compute: {distribution: lognormal, median: 10ms, sigma: 0.45}
+vary:
+  platform.preset: [cray-xc, edr-fat-tree]
+  ranks: [64, 256, 1024, 2048, 4096, 16384]
+zip:
+  collective.kind: [sync, majority, solo, pipe-sgd]
+  collective.max_staleness: [~, 4, 4, ~]
+repeat: 3

@@ -24,7 +24,7 @@ struct pcs_sweep_audit {
     struct pcs_dictionary paths; /**< of the settings that were lost somewhere */
     struct pcs_audited_setting *settings;
     int settings_n;
-    bool used_keys[PCS_KEYS_MAX]; /**< that were stated for a combination and applied to it */
+    bool used_keys[PCS_KEYS_MAX];     /**< that were stated for a combination and applied to it */
     struct pcs_dictionary value_keys; /**< each is an axis and one of its values */
     struct pcs_audited_value *values;
     int values_n;

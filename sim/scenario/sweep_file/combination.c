@@ -19,11 +19,12 @@ struct loading {
 static int add_loss(struct pcs_document *document, struct pcs_loss **list, struct pcs_loss loss,
                     struct pcs_error *error)
 {
+    /* NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker): an error's text is an array. */
+    const size_t size = strlen(loss.message) + 1;
     for (; *list; list = &(*list)->next) {
         if ((*list)->axis == loss.axis && strcmp((*list)->message, loss.message) == 0)
             return 0;
     }
-    const size_t size = strlen(loss.message) + 1;
     const size_t refusal_size = loss.refusal ? strlen(loss.refusal) + 1 : 0;
     struct pcs_loss *added = pcs_document_alloc(document, sizeof *added + size + refusal_size);
     if (!added)

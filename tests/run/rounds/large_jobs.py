@@ -56,7 +56,8 @@ class LargeJobs(Case):
                            "platform.preset": NETWORKS}, "--machine=rounds")
         self.assertEqual([row["network_revision"] for row in read("sweep/results.csv")],
                          ["0", "1", "2", "2"] * 2)
-        self.assertEqual(self.summary({**SMALL, "ranks": 1025}, "built-in")["network_revision"], "1")
+        exact = self.summary({**SMALL, "ranks": 1025}, "built-in")
+        self.assertEqual(exact["network_revision"], "1")
         shutil.copy("sweep/results.csv", "alone.csv")
         for operands in ["sweep"], ["alone.csv"], ["sweep", "run"], ["sweep", "--by", "kind"]:
             self.assertEqual(self.verdict(*operands), (False, True), operands)

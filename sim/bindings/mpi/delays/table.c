@@ -43,6 +43,7 @@ refuse(struct reader *r, enum pcoll_table_fault fault, const char *format, ...)
 
     r->table->fault = fault;
     va_start(arguments, format);
+    /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): wrong if checked once per MPI. */
     vsnprintf(r->table->cause, sizeof r->table->cause, format, arguments);
     va_end(arguments);
     return false;

@@ -179,10 +179,20 @@ static const struct pcs_gradient_entry *move(const struct pcs_gradients *g, size
 /* ---- a step -----------------------------------------------------------------------------------
  */
 
+/* A table has the whole gradient, whereas the vector may be only its first shard. */
+static const struct pcs_gradient_entry *replay_next(struct pcs_gradients *g, size_t *n)
+{
+    const struct pcs_gradient_entry *entries =
+        pcs_gradient_table_find(g->spec->table, g->step++, g->rank, n);
+    while (*n > 0 && entries[*n - 1].index >= g->n)
+        --*n;
+    return entries;
+}
+
 const struct pcs_gradient_entry *pcs_gradients_next(struct pcs_gradients *g, size_t *n)
 {
     if (g->spec->table)
-        return pcs_gradient_table_find(g->spec->table, g->step++, g->rank, n);
+        return replay_next(g, n);
     const double scale = exp(-g->spec->drift * g->step);
     draw(g, &g->common, scale);
     draw(g, &g->own, scale);

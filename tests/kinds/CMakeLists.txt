@@ -30,3 +30,4 @@ pcs_add_criterion_test(cancel.c PARTS algorithms run SANITIZED_LONG TIMEOUT 600
 pcs_add_python_test(scenarios.py PARTS run groups SANITIZED_LONG TIMEOUT 600)
 
 pcs_add_criterion_test(spelling.c PARTS compare SANITIZED LIBS pcs_rules)
+pcs_add_python_test(sharded_gradients.py PARTS sparse SANITIZED_LONG)

@@ -4,6 +4,7 @@
  */
 #include "sim/run/rounds/round.h"
 
+#include "sim/run/rank/mapping.h"
 #include "sim/run/rounds/barriers.h"
 #include "sim/run/rounds/questions.h"
 #include "sim/run/rounds/rows.h"
@@ -240,11 +241,13 @@ static void run_groups(struct pcs_rounds_state *m)
 }
 
 /* A call of pipelined SGD collects the round that has summed the previous step, and then posts its
-   gradient to the next round, which runs while the ranks compute. Round 0 is empty. */
+   gradient to the next round, which runs while the ranks compute. Round 0 is empty. The cost of
+   the call follows the wait, and the helper then has to notice the gradient. */
 static void run_pipelined(struct pcs_rounds_state *m)
 {
     struct pcs_stage *stage = &m->pipeline.stages[0];
     struct pcs_contributions given = {.n = 0};
+    const struct pcoll_costs costs = pcs_map_costs(m->run->scenario);
     double last_call_s = 0;
     if (m->done == 0)
         pcs_rounds_report_round(m, (struct pcs_round_row){.initiator = PCS_NO_INITIATOR});
@@ -252,14 +255,14 @@ static void run_pipelined(struct pcs_rounds_state *m)
         (struct pcs_past_round){.start_s = stage->ready_s, .end_s = stage->end_s};
     for (int rank = 0; rank < m->ranks; rank++) {
         const struct pcs_call *call = &m->calls[rank];
-        const double post_s = pcs_later(call->first_s, stage->end_s);
+        const double post_s = pcs_later(call->first_s, stage->end_s + costs.call_s);
         last_call_s = pcs_later(last_call_s, call->begin_s + call->compute_s);
-        given.first_s = pcs_later(given.first_s, post_s);
-        given.mean.last_s += post_s / m->ranks;
+        given.first_s = pcs_later(given.first_s, post_s + costs.notice_s);
+        given.mean.last_s += (post_s + costs.notice_s) / m->ranks;
         finish_call(m, rank, m->done, post_s + m->pipeline.out_s);
     }
     /* Rounds that follow each other without a pause keep the pace of their slowest rank. */
-    given.open_s = stage->end_s + stage->takes.spread_s / 2;
+    given.open_s = stage->end_s + stage->takes.spread_s / 2 + costs.call_s + costs.notice_s;
     pcs_pipeline_run(&m->pipeline, &given, false);
     stage->ready_s = last_call_s;
     if (m->done == m->rounds_n)

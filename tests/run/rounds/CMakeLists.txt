@@ -7,3 +7,4 @@ pcs_add_criterion_test(sizes.c PARTS rounds TIMEOUT 900
 pcs_add_script_test(commands.sh PARTS rounds TIMEOUT 600)
 pcs_add_script_test(bench.sh PARTS bench rounds LONG TIMEOUT 600)
 pcs_add_python_test(large_jobs.py PARTS rounds report sweep INTEGRATION TIMEOUT 600)
+pcs_add_python_test(pipelined_costs.py PARTS rounds)

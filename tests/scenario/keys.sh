@@ -20,6 +20,8 @@ sed '/^## All keys$/q' "$page" > page.md
             gsub(/, /, "(, | or )", pattern)
             sub(pattern, "the " name[i] " kinds", only)
         }
+        if (match(only, /, the [a-z]* kinds$/))
+            only = substr(only, 1, RSTART - 1) " or" substr(only, RSTART + 1)
         sub(/^collective.kind: /, "", only)
         sub(/train.model: hyperplane, softmax or perceptron/, "training", only)
         sub(/^a whole number from /, "", allowed)

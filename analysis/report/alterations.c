@@ -1,16 +1,12 @@
 #include "analysis/report/alterations.h"
 
+#include "analysis/results/scenario_values.h"
 #include "sim/kinds/baselines.h"
-
-static bool is_of_kind(const struct pcs_run *run, enum pcs_kind kind)
-{
-    return strcmp(run->summary.kind, pcs_kind_row(kind)->name) == 0;
-}
 
 static bool can_be_altered(const struct pcs_run *run)
 {
     for (size_t i = 0; i < PCS_BASELINE_KINDS_N; i++) {
-        if (is_of_kind(run, pcs_baseline_kinds[i]))
+        if (pcs_run_is_of_kind(run, pcs_baseline_kinds[i]))
             return !run->recording;
     }
     return false;
@@ -63,6 +59,7 @@ const char *pcs_report_altering_key(const struct pcs_report *report)
 
 bool pcs_run_is_altered_by_kind(const struct pcs_run *run)
 {
-    return is_of_kind(run, PCS_KIND_LOCAL_SGD) || is_of_kind(run, PCS_KIND_DILOCO) ||
-           is_of_kind(run, PCS_KIND_DROP_COMPUTE);
+    return pcs_run_is_of_kind(run, PCS_KIND_LOCAL_SGD) ||
+           pcs_run_is_of_kind(run, PCS_KIND_DILOCO) ||
+           pcs_run_is_of_kind(run, PCS_KIND_DROP_COMPUTE);
 }

@@ -2,6 +2,7 @@
  * The evidence that the runs of a group give for the table of caveats.
  */
 #include "analysis/finding/outcome.h"
+#include "analysis/report/cases.h"
 #include "analysis/report/length_signs.h"
 #include "analysis/report/own_times.h"
 #include "analysis/report/report.h"
@@ -69,19 +70,19 @@ static void add_gradients(struct pcs_server_signs *signs, const struct pcs_run *
     signs->equal_steps += other / pcs_run_step_share(run) / n;
 }
 
-static void add_rejection(const struct pcs_report *report, int number,
+static void add_rejection(const struct pcs_report *report, const struct pcs_report_group *group,
                           struct pcs_evidence *evidence)
 {
+    const int number = group->members[0];
     const struct pcs_run *run = &report->runs[number];
     const struct pcs_report_pair *pair = &report->pairs[number];
     const bool is_whole = report->keys[number].is_whole;
     struct pcs_missing_baseline *missing = &evidence->missing;
 
-    *missing =
-        (struct pcs_missing_baseline){.kind = report->baseline,
-                                      .key = "",
-                                      .is_ambiguous = pair->has_several,
-                                      .is_ranked = !run->recording && report->mixed.length == 0};
+    *missing = (struct pcs_missing_baseline){.kind = report->baseline,
+                                             .key = "",
+                                             .is_ambiguous = pair->has_several,
+                                             .is_ranked = !pcs_group_keeps_pairs(report, group)};
     if (!run->recording != !pair->nearest->recording) {
         missing->difference = run->recording ? "is not a recording" : "is a recording";
     } else if (is_whole != report->keys[pair->nearest - report->runs].is_whole) {
@@ -146,7 +147,7 @@ struct pcs_evidence pcs_report_evidence(const struct pcs_report *report,
     if (first->recording) /* A rank that runs out of data skips the last steps under any rule. */
         evidence.outcome.skips &= first->recording->rule.newest_step;
     if (pairs_n == 0 && report->pairs[group->members[0]].nearest && !evidence.has_mixed_revisions)
-        add_rejection(report, group->members[0], &evidence);
+        add_rejection(report, group, &evidence);
     return evidence;
 }
 

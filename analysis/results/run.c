@@ -37,7 +37,7 @@ void pcs_run_fini(struct pcs_run *run)
 
 bool pcs_run_is_pipelined(const struct pcs_run *run)
 {
-    return strcmp(run->summary.kind, pcs_kind_row(PCS_KIND_PIPE_SGD)->name) == 0;
+    return pcs_run_is_of_kind(run, PCS_KIND_PIPE_SGD);
 }
 
 /* ---- the folder of a row ------------------------------------------------------------------ */

@@ -1,5 +1,6 @@
 #include "analysis/results/run_cures.h"
 
+#include "analysis/results/run_sparse.h"
 #include "analysis/results/scenario_values.h"
 #include "sim/kinds/kinds.h"
 
@@ -28,7 +29,7 @@ struct pcs_cures pcs_run_cures(const struct pcs_run *run)
     const struct pcs_kind_row *kind = kind_of(run);
     const bool leaves_ranks = kind->start != PCS_START_ALL && kind->carrier != PCS_CARRIER_SERVERS;
     const bool is_partial = leaves_ranks && kind->carrier == PCS_CARRIER_ENGINE;
-    const bool is_dense = kind->carrier != PCS_CARRIER_SPARSE && !run->has_residuals;
+    const bool is_dense = !pcs_runs_have_sparse(run, 1);
     const bool averages_weights = has(run, "collective.average", "weights");
     const bool sends_each_gradient =
         is_dense && !averages_weights && !(pcs_run_number(run, "collective.every") > 1);

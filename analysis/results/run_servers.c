@@ -10,7 +10,7 @@ int pcs_run_update_gradients(const struct pcs_run *run)
     const struct pcs_summary_row *row = &run->summary;
     const double left_over = row->figures.left_over;
 
-    if (!row->kind || strcmp(row->kind, pcs_kind_row(PCS_KIND_PARAMETER_SERVER)->name) != 0)
+    if (!pcs_run_is_of_kind(run, PCS_KIND_PARAMETER_SERVER))
         return 0;
     if (!run->loaded && left_over >= 0 && left_over < row->ranks)
         return row->ranks - (int)left_over;

@@ -37,8 +37,7 @@ int pcs_run_check_density(struct pcs_run *run, struct pcs_error *error)
     struct pcs_evidence evidence = {0};
 
     if (!run->has_folder || run->is_unfinished || pcs_run_number(run, "output.sample") > 1 ||
-        pcs_kind_find(run->summary.kind) == pcs_kind_row(PCS_KIND_DENSE) ||
-        !pcs_result_has_file(run->path, PCS_SPARSE_CSV))
+        pcs_run_is_of_kind(run, PCS_KIND_DENSE) || !pcs_result_has_file(run->path, PCS_SPARSE_CSV))
         return 0;
     if (count_selected(run, &evidence.signs, error) < 0)
         return error->failure == PCS_FAILURE_MEMORY ? -1 : 0;

@@ -4,7 +4,6 @@
 #include <strings.h>
 
 #include "sim/base/text/quantity.h"
-#include "sim/kinds/kinds.h"
 
 /* The stored scenario comes first, because it has what a cell such as "~" stands for. */
 const char *pcs_run_word(const struct pcs_run *run, const char *key)
@@ -80,6 +79,11 @@ double pcs_run_warmup(const struct pcs_run *run)
     return run->has_folder || run->has_steps ? run->warmup : pcs_run_number(run, "warmup");
 }
 
+bool pcs_run_is_of_kind(const struct pcs_run *run, enum pcs_kind kind)
+{
+    return run->summary.kind && strcmp(run->summary.kind, pcs_kind_row(kind)->name) == 0;
+}
+
 bool pcs_run_may_skip(const struct pcs_run *run)
 {
     const enum pcs_truth is_stated = pcs_run_word_is(run, "collective.next_step", "newest");
@@ -88,5 +92,5 @@ bool pcs_run_may_skip(const struct pcs_run *run)
         return true;
     if (is_stated != PCS_TRUTH_UNKNOWN)
         return is_stated == PCS_TRUTH_YES;
-    return strcmp(run->summary.kind, pcs_kind_row(PCS_KIND_BACKUP_WORKERS)->name) == 0;
+    return pcs_run_is_of_kind(run, PCS_KIND_BACKUP_WORKERS);
 }

@@ -9,6 +9,7 @@
 #define PCS_ANALYSIS_SCENARIO_VALUES_H
 
 #include "analysis/results/run.h"
+#include "sim/kinds/kinds.h"
 
 enum pcs_truth { PCS_TRUTH_UNKNOWN, PCS_TRUTH_NO, PCS_TRUTH_YES };
 
@@ -41,6 +42,8 @@ const struct pcs_yaml_keys *pcs_run_whole_scenario(const struct pcs_run *run);
 
 /** @return the steps that the run's figures leave out; NAN if that is unknown */
 double pcs_run_warmup(const struct pcs_run *run);
+
+bool pcs_run_is_of_kind(const struct pcs_run *run, enum pcs_kind kind);
 
 /** @return whether the run's rule is known to let ranks skip steps */
 bool pcs_run_may_skip(const struct pcs_run *run);

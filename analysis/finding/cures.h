@@ -6,7 +6,8 @@
 
 #include <stdbool.h>
 
-/** Each member says whether a run accepts that setting and could gain from it. */
+/** Each member says whether a run accepts that setting and could gain from it. Only reports fill
+ *  them in, because nothing else words the caveats that name these settings. */
 struct pcs_cures {
     bool sync_period, max_staleness, flush, target_loss;
     bool accumulate; /**< late: accumulate */

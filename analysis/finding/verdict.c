@@ -69,8 +69,8 @@ static struct span all_rows(const struct pcs_verdict *verdict)
     return (struct span){verdict->rows, verdict->rows + verdict->rows_n};
 }
 
-/** Take the rows of the next case, or of its next kind, from @p rest. @return whether there are any
- */
+/** Take the rows of the next case, or of its next kind, from @p rest.
+ *  @return whether there are any */
 static bool take(struct span *rest, bool of_one_kind, struct span *taken)
 {
     taken->first = rest->first;
@@ -155,8 +155,8 @@ static int list_kinds(struct pcs_verdict *verdict)
 struct merit {
     struct pcs_standing *standing;
     int wins_n;
-    double staleness; /* their mean */
-    double speedup;   /* their greatest; without any, the greatest that shows a gain, or 0 */
+    double staleness; /* the mean over these wins */
+    double speedup;   /* the greatest of a win; without wins, the greatest gain, or 0 */
 };
 
 static struct merit find_merit(const struct pcs_verdict *verdict, int standing)

@@ -20,7 +20,7 @@
 
 /** A setting beside the reference of one case. */
 struct pcs_verdict_row {
-    int number, reference; /**< of the two settings; the latter may be PCS_NO_ROW */
+    int number, reference; /**< the groups of both settings; the reference may be PCS_NO_ROW */
     int case_number;
     const char *kind;
     bool is_baseline; /**< it is an altered setting of the reference's kind */
@@ -39,10 +39,10 @@ struct pcs_verdict_row {
     bool wins;       /**< it shows a gain, and no row of its case is clearly faster */
     bool represents; /**< it stands for its kind in its case */
     bool is_ignored; /**< it has failed, and another row represents its kind */
-    bool is_decided; /**< its case counts for some kind */
-    bool leads;      /**< it represents that kind */
+    bool is_decided; /**< its case has been awarded to a kind */
+    bool leads;      /**< it represents the kind to which its case was awarded */
     bool is_stated;  /**< the verdict's figures cover it */
-    int standing;    /**< of its kind */
+    int standing;    /**< the index of its kind in `standings` */
 };
 
 /** How a kind does in all cases. */

@@ -138,8 +138,8 @@ struct search {
     int run, set;
     bool has_servers; /* the run or the baseline counts its steps in updates */
     bool has_plain;   /* plain candidates were preferred, and found */
-    const char
-        *other_buckets; /* the first key of the buckets in which all candidates differ, or NULL */
+    /* The first key of the buckets in which all candidates differ, or NULL. */
+    const char *other_buckets;
 };
 
 static int either(int preferred, int otherwise)
@@ -181,8 +181,8 @@ static int narrow(struct pairing *p, struct search *search, int field)
     switch (role) {
     case PCS_FIELD_JOB:
         return NO_SET;
-    case PCS_FIELD_SEED: /* A table of delays identifies a repetition better than its number does.
-                          */
+    case PCS_FIELD_SEED:
+        /* A table of delays identifies a repetition better than its number does. */
         return pcs_own_times_share_delays(&p->report->runs[search->run],
                                           &p->report->runs[member_of(p, set, 0)])
                    ? set

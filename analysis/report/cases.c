@@ -11,10 +11,16 @@
 
 #include "analysis/report/speedup_basis.h"
 
-/* The numbers of values. */
+/* A place holds one of these for each field, or the positive number of a text. */
 enum { OPEN = -1, ABSENT = 0 };
 
-enum use { UNUSED, OF_JOB, SHARED, CHOICE };
+/** How a field affects the case of a group. */
+enum use {
+    UNUSED,
+    OF_JOB, /* Different values always make different cases. */
+    SHARED, /* They may do so: see open_shared_field(). */
+    CHOICE, /* Different values compete within one case. */
+};
 
 struct division {
     const struct pcs_report *report;
@@ -22,9 +28,9 @@ struct division {
     int width;   /* of a place: the fields, and then the baseline of a group that keeps its pairs */
     int *places; /* of each group */
     int *scratch; /* has room for one place */
-    int *order;   /* of the groups */
+    int *order;   /* the groups, sorted independently of the input */
     int *twins;   /* for each group, a number that those with equal kind and choices share */
-    int *kinds;   /* for each group */
+    int *kinds;   /* for each group, a number that those of its kind share */
     struct pcs_dictionary texts, distinct, patterns;
     struct pcs_report_groups residents; /* the groups at each distinct place */
     bool failed;

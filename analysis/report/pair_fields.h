@@ -13,8 +13,7 @@ enum pcs_field_role {
     PCS_FIELD_STEPS,     /**< must be equal, but is only preferred with servers */
     PCS_FIELD_SPARSE,    /**< like a rule, but it comes before the keys that apply only with it */
     PCS_FIELD_SHARED,    /**< must be equal if both runs have it */
-    PCS_FIELD_ALTERED,   /**< a kind that is an altered sync prefers a plain baseline; it has no key
-                          */
+    PCS_FIELD_ALTERED,   /**< has no key; a kind such as local-sgd prefers a plain baseline */
     PCS_FIELD_LIMIT,     /**< is shared, but counts as a rule once a plain baseline was preferred */
     PCS_FIELD_OWN_TIMES, /**< must be comparable if both are recordings; it has no value */
     PCS_FIELD_BUCKETS,   /**< must be equal, unless there is no choice */

@@ -6,7 +6,7 @@
 
 #include "analysis/results/run.h"
 
-/** @return whether one of @p n runs is sparse, or of their baseline `dense` */
+/** @return whether one of @p n runs is sparse; the kind `dense` counts as a sparse kind */
 bool pcs_runs_have_sparse(const struct pcs_run *runs, int n);
 
 /** Judge the caveat `density` anew for the run's warm-up, if its sparse.csv has all steps. Without

@@ -149,8 +149,7 @@ static void keep_floats(struct pcs_benchmark_tables *t, struct pcs_benchmark *b)
     b->is_floats_only = true;
 }
 
-/** A time must agree with both middle ones, since the median of two equal groups lies in neither.
- */
+/* A time must agree with both middle ones, since the median of two equal groups is in neither. */
 static bool are_most_near_median(const struct pcs_benchmark_row *rows, int n)
 {
     const double least_s = rows[n / 2].seconds / PCS_BENCHMARK_AGREEING_RATIO;

@@ -1,11 +1,12 @@
 /*
- * What every command says about a file of benchmark output. Each function appends whole lines.
+ * What every command says about a file of benchmark output.
  */
 #ifndef PCS_PLATFORMS_BENCHMARK_WARNINGS_H
 #define PCS_PLATFORMS_BENCHMARK_WARNINGS_H
 
 #include "platforms/benchmark/benchmark.h"
 
+/** Append text. The caller ends each warning with a newline, as the functions below do. */
 __attribute__((format(printf, 2, 3))) void
 pcs_benchmark_warn(char warnings[PCS_BENCHMARK_WARNINGS_SIZE], const char *format, ...);
 

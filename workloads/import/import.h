@@ -196,9 +196,9 @@ static inline bool pcs_import_has_unclear_loop(const struct pcs_import_result *r
 struct pcs_work_origin {
     bool is_partial; /**< under its rule, ranks can reach other MPI calls at different times */
     bool skips_steps;
-    bool is_timed;                              /**< SMPI has timed the computation */
-    char delays_digest[PCS_DELAYS_DIGEST_SIZE]; /**< under SMPI without timed computation; otherwise
-                                                   "" */
+    bool is_timed; /**< SMPI has timed the computation */
+    /** It is "" unless the program ran under SMPI without timed computation. */
+    char delays_digest[PCS_DELAYS_DIGEST_SIZE];
 };
 struct pcs_work_origin pcs_import_work_origin(const struct pcs_import_result *result);
 

@@ -2,8 +2,8 @@
  * Gives each rule of a job the links that reproduce a benchmark at the sizes that the rule sends.
  * Rules that send the same buckets get the same links.
  */
-#ifndef PCS_COMPARE_BENCHMARK_LINKS_H
-#define PCS_COMPARE_BENCHMARK_LINKS_H
+#ifndef PCS_STUDIES_FIT_BENCHMARK_LINKS_H
+#define PCS_STUDIES_FIT_BENCHMARK_LINKS_H
 
 #include "sim/base/text/words.h"
 #include "sim/studies/fit/benchmark_network.h"

@@ -5,8 +5,8 @@
  * algorithm with the size, and the simulated schedule changes with the size and with the number of
  * nodes. Links are therefore fitted for one number of ranks and for the sizes that are sent.
  */
-#ifndef PCS_COMPARE_BENCHMARK_NETWORK_H
-#define PCS_COMPARE_BENCHMARK_NETWORK_H
+#ifndef PCS_STUDIES_FIT_BENCHMARK_NETWORK_H
+#define PCS_STUDIES_FIT_BENCHMARK_NETWORK_H
 
 #include "platforms/benchmark/benchmark.h"
 #include "sim/scenario/scenario.h"

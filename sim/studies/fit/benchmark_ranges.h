@@ -2,8 +2,8 @@
  * Reproduces a whole benchmark by simulation, with as few platforms as that takes. Each platform
  * serves a range of sizes.
  */
-#ifndef PCS_COMPARE_BENCHMARK_RANGES_H
-#define PCS_COMPARE_BENCHMARK_RANGES_H
+#ifndef PCS_STUDIES_FIT_BENCHMARK_RANGES_H
+#define PCS_STUDIES_FIT_BENCHMARK_RANGES_H
 
 #include "sim/studies/fit/benchmark_network.h"
 

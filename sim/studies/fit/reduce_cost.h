@@ -4,8 +4,8 @@
  * The benchmark is simulated on one switch, with the default schedule and costs. The fit therefore
  * cannot cancel a taper, a placement or a schedule that the job is meant to study.
  */
-#ifndef PCS_STUDIES_COMPARE_FIT_REDUCE_COST_H
-#define PCS_STUDIES_COMPARE_FIT_REDUCE_COST_H
+#ifndef PCS_STUDIES_FIT_REDUCE_COST_H
+#define PCS_STUDIES_FIT_REDUCE_COST_H
 
 #include "platforms/benchmark/benchmark.h"
 #include "sim/scenario/scenario.h"

@@ -2,8 +2,8 @@
  * The search by which networks are fitted: it varies one unknown until a simulated time equals a
  * measured one.
  */
-#ifndef PCS_COMPARE_ROOT_H
-#define PCS_COMPARE_ROOT_H
+#ifndef PCS_STUDIES_FIT_ROOT_H
+#define PCS_STUDIES_FIT_ROOT_H
 
 #include <gsl/gsl_math.h>
 

@@ -188,8 +188,8 @@ static double mean_own_time(const struct pcs_joint_step *steps, size_t steps_n)
     return sum_s / fmax(n, 1);
 }
 
-/* Rests and barriers between loops hide the own time of a turn's first step, so it gets the mean.
- */
+/* Rests and barriers between loops hide the own time of a turn's first step, so that step gets the
+ * mean of the others. */
 static void replace_calls(struct pcs_joint_steps *joint)
 {
     struct pcs_import_result *leader = joint->leader;

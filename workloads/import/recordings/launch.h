@@ -26,7 +26,7 @@ struct pcs_launch_index {
     struct pcs_dictionary listed; /**< the keys of the last list, in its order */
     struct pcs_loops loops;       /**< of that list; zeroed until its reader has found them */
     struct pcs_dictionary joined; /**< the keys of the vectors whose loops have all been read */
-    bool has_more_loops; /**< the recording that was read last is shared with unread ones */
+    bool has_more_loops;          /**< the vector that was read last also stands for unread loops */
 };
 
 int pcs_launch_keys_read(const char *recording, struct pcs_launch_keys *keys);
@@ -40,7 +40,7 @@ int pcs_launch_list(struct pcs_launch_index *index, const char *recording, struc
 /** @return whether a loop of the last list has been read */
 bool pcs_launch_has_read(const struct pcs_launch_index *index, int loop);
 
-/** Note that such a loop has been read. @return how many are still unread */
+/** Note that such a loop has been read. @return how many are still unread, or -1 */
 int pcs_launch_mark_read(struct pcs_launch_index *index, int loop);
 
 /** @return 1 if all loops that use this recording beside others have been read, and otherwise 0 */

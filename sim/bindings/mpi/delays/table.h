@@ -10,12 +10,12 @@
 
 #define PCOLL_TABLE_ROWS_MAX (UINT64_C(1) << 26)
 
-/** What would mend a table. */
+/** Why a table was refused, which decides the advice. */
 enum pcoll_table_fault {
     PCOLL_TABLE_GOOD,
-    PCOLL_TABLE_OTHER_FORM,  /**< an import */
-    PCOLL_TABLE_OTHER_RANKS, /**< drawing it for this job */
-    PCOLL_TABLE_BAD,         /**< The cause says it all. */
+    PCOLL_TABLE_OTHER_FORM,  /**< The importer may be able to convert it. */
+    PCOLL_TABLE_OTHER_RANKS, /**< It must be drawn again for this job. */
+    PCOLL_TABLE_BAD,         /**< There is no advice besides the cause. */
 };
 
 struct pcoll_table {

@@ -18,12 +18,6 @@ struct loop {
     float values[ELEMENTS];
 };
 
-static int setting(const char *name, int otherwise)
-{
-    const char *text = getenv(name);
-    return text ? (int)strtol(text, NULL, 10) : otherwise;
-}
-
 static int open_vectors(struct loop *l)
 {
     int status = PCOLL_SUCCESS;

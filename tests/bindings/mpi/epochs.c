@@ -1,18 +1,20 @@
 /*
  * A loop whose epochs end with a rest or with another MPI call. Rank 0 prints the seconds per step.
+ * These environment variables shape it:
  *
- *   TABLE    rank,step,seconds for which it sleeps itself    SPIN      equal real work instead
- *   EPOCH    the steps of an epoch                           REST      a bit for each resting
- * vector OTHER    allreduce, reduce, bcast or vector              BEFORE    it precedes the
- * gradient VECTORS, BUCKETS, ELEMENTS                               LOOPS     each uses its own
- * vectors
+ *   TABLE     a file of rank,step,seconds, for which the program sleeps itself
+ *   SPIN      the microseconds of real work in each step
+ *   EPOCH     the steps of an epoch
+ *   REST      a bit for each vector that rests after an epoch
+ *   OTHER     the call after an epoch: allreduce, reduce, bcast or vector
+ *   BEFORE    that call precedes each gradient instead
+ *   LOOPS     the number of loops, each with its own vectors
+ *   VECTORS   the vectors of a loop, each with RULE, BUCKETS and ELEMENTS
  */
-#include <pcoll.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <time.h>
-#include <unistd.h>
+
+#include "expect.h"
 
 enum { STEPS = 128, VECTORS_MAX = 8 };
 
@@ -21,20 +23,6 @@ struct program {
     double seconds[STEPS];
     float *values;
 };
-
-static int number(const char *name, int otherwise)
-{
-    const char *text = getenv(name);
-    return text ? (int)strtol(text, NULL, 10) : otherwise;
-}
-
-static void check(int status)
-{
-    if (status != PCOLL_SUCCESS) {
-        fprintf(stderr, "%s\n", pcoll_error(status));
-        abort();
-    }
-}
 
 static void read_table(struct program *p, int rank)
 {
@@ -69,7 +57,7 @@ static void sum_loss(const struct program *p)
     if (calls("bcast"))
         MPI_Bcast(&own, 1, MPI_FLOAT, 0, MPI_COMM_WORLD);
     if (calls("vector"))
-        check(pcoll_sum(p->loss, &own, &sum, NULL));
+        SUCCEEDS(pcoll_sum(p->loss, &own, &sum, NULL));
 }
 
 /* @return the next step */
@@ -77,28 +65,28 @@ static int make_step(const struct program *p, struct pcoll **vectors, int step)
 {
     struct pcoll_info info = {0};
 
-    for (const clock_t end = clock() + number("SPIN", 0); clock() < end;) {
+    for (const clock_t end = clock() + setting("SPIN", 0); clock() < end;) {
     }
     usleep((useconds_t)(1e6 * p->seconds[step]));
-    if (number("BEFORE", 0))
+    if (setting("BEFORE", 0))
         sum_loss(p);
-    for (int i = 0; i < number("VECTORS", 1); i++)
-        check(pcoll_sum(vectors[i], MPI_IN_PLACE, p->values, &info));
+    for (int i = 0; i < setting("VECTORS", 1); i++)
+        SUCCEEDS(pcoll_sum(vectors[i], MPI_IN_PLACE, p->values, &info));
     return (int)info.next;
 }
 
 static double train(const struct program *p, struct pcoll **vectors)
 {
-    const int epoch = number("EPOCH", 1);
+    const int epoch = setting("EPOCH", 1);
     const double start_s = MPI_Wtime();
 
     for (int first = 0; first < STEPS; first += epoch) {
         for (int step = first; step < first + epoch && step < STEPS;)
             step = make_step(p, vectors, step);
-        for (int i = 0; i < number("VECTORS", 1); i++)
-            if (number("REST", 0) >> i & 1)
-                check(pcoll_rest(vectors[i], p->values));
-        if (!number("BEFORE", 0))
+        for (int i = 0; i < setting("VECTORS", 1); i++)
+            if (setting("REST", 0) >> i & 1)
+                SUCCEEDS(pcoll_rest(vectors[i], p->values));
+        if (!setting("BEFORE", 0))
             sum_loss(p);
     }
     MPI_Barrier(MPI_COMM_WORLD);
@@ -107,9 +95,9 @@ static double train(const struct program *p, struct pcoll **vectors)
 
 int main(int argc, char **argv)
 {
-    const struct pcoll_options options = {.rule = getenv("RULE"), .buckets = number("BUCKETS", 0)};
-    const int n = number("LOOPS", 1) * number("VECTORS", 1);
-    const size_t elements = (size_t)number("ELEMENTS", 128);
+    const struct pcoll_options options = {.rule = getenv("RULE"), .buckets = setting("BUCKETS", 0)};
+    const int n = setting("LOOPS", 1) * setting("VECTORS", 1);
+    const size_t elements = (size_t)setting("ELEMENTS", 128);
     struct program p = {.values = calloc(elements, sizeof(float))};
     int threads, rank;
     double step_s = 0;
@@ -118,15 +106,15 @@ int main(int argc, char **argv)
     MPI_Comm_rank(MPI_COMM_WORLD, &rank);
     read_table(&p, rank);
     for (int i = 0; i < n; i++)
-        check(pcoll_open(MPI_COMM_WORLD, elements, MPI_FLOAT, &options, &p.vectors[i]));
+        SUCCEEDS(pcoll_open(MPI_COMM_WORLD, elements, MPI_FLOAT, &options, &p.vectors[i]));
     if (calls("vector"))
-        check(pcoll_open(MPI_COMM_WORLD, 1, MPI_FLOAT, &(struct pcoll_options){.rule = "sync"},
-                         &p.loss));
-    for (int i = 0; i < n; i += number("VECTORS", 1))
+        SUCCEEDS(pcoll_open(MPI_COMM_WORLD, 1, MPI_FLOAT, &(struct pcoll_options){.rule = "sync"},
+                            &p.loss));
+    for (int i = 0; i < n; i += setting("VECTORS", 1))
         step_s = train(&p, p.vectors + i);
     if (rank == 0)
         printf("%.9f\n", step_s);
-    check(pcoll_close_all(n, p.vectors));
+    SUCCEEDS(pcoll_close_all(n, p.vectors));
     pcoll_close(&p.loss);
     free(p.values);
     return MPI_Finalize();

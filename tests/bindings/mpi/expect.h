@@ -1,5 +1,5 @@
 /*
- * Assertions for test programs that run under an MPI launcher.
+ * Assertions and other helpers for test programs that run under an MPI launcher.
  */
 #ifndef TESTS_LIBRARY_EXPECT_H
 #define TESTS_LIBRARY_EXPECT_H
@@ -21,6 +21,13 @@ static inline void expect(bool holds, const char *file, int line, const char *te
 static inline void expect_success(int status, const char *file, int line)
 {
     expect(status == 0, file, line, pcoll_error(status));
+}
+
+/* @return the number in an environment variable */
+static inline int setting(const char *name, int otherwise)
+{
+    const char *text = getenv(name);
+    return text ? (int)strtol(text, NULL, 10) : otherwise;
 }
 
 /* A real MPI_Wait() spins, which starves the other ranks on a machine with few cores. */

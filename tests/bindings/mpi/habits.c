@@ -2,11 +2,9 @@
  * A loop with the habits of real programs, which variables of the environment turn on. Each rank
  * prints its own measurement: the number of its steps, the time in the library, and the whole time.
  */
-#include <pcoll.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <time.h>
-#include <unistd.h>
+
+#include "expect.h"
 
 enum { ELEMENTS = 64, VECTORS_MAX = 8 };
 
@@ -18,12 +16,6 @@ struct loop {
     unsigned seed;
     double inside_s;
 };
-
-static int setting(const char *name, int otherwise)
-{
-    const char *text = getenv(name);
-    return text ? (int)strtol(text, NULL, 10) : otherwise;
-}
 
 /* Spinning on the processor's clock takes the same time on any machine, however busy it is. */
 static void work(int us)

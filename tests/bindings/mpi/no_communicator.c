@@ -1,20 +1,11 @@
 /*
  * When MPI runs out of communicators, pcoll_open() fails on all ranks and the program can go on.
  */
-#include <pcoll.h>
-#include <stdio.h>
 #include <string.h>
 
-#define COMMUNICATORS_MAX 70000
-#define REQUIRE(condition) require(condition, __LINE__)
+#include "expect.h"
 
-static void require(bool holds, int line)
-{
-    if (holds)
-        return;
-    fprintf(stderr, "FAILED: line %d\n", line);
-    MPI_Abort(MPI_COMM_WORLD, 1);
-}
+#define COMMUNICATORS_MAX 70000
 
 static void expect_refusal(const char *schedule)
 {
@@ -25,10 +16,10 @@ static void expect_refusal(const char *schedule)
         MPI_Errhandler after;
         MPI_Comm_set_errhandler(MPI_COMM_WORLD, handlers[i]);
         const int status = pcoll_open(MPI_COMM_WORLD, 1, MPI_INT64_T, &options, &sums);
-        REQUIRE(status == PCOLL_ERR_MEMORY && !sums);
-        REQUIRE(strstr(pcoll_error(status), "communicator") != NULL);
+        EXPECT(status == PCOLL_ERR_MEMORY && !sums);
+        EXPECT(strstr(pcoll_error(status), "communicator") != NULL);
         MPI_Comm_get_errhandler(MPI_COMM_WORLD, &after);
-        REQUIRE(after == handlers[i]);
+        EXPECT(after == handlers[i]);
         MPI_Errhandler_free(&after);
     }
 }
@@ -40,9 +31,9 @@ static void expect_sum(const char *schedule)
     int64_t one = 1, sum = 0;
     int ranks;
     MPI_Comm_size(MPI_COMM_WORLD, &ranks);
-    REQUIRE(pcoll_open(MPI_COMM_WORLD, 1, MPI_INT64_T, &options, &sums) == 0);
-    REQUIRE(pcoll_sum(sums, &one, &sum, NULL) == 0 && sum == ranks);
-    REQUIRE(pcoll_close(&sums) == 0);
+    EXPECT(pcoll_open(MPI_COMM_WORLD, 1, MPI_INT64_T, &options, &sums) == 0);
+    EXPECT(pcoll_sum(sums, &one, &sum, NULL) == 0 && sum == ranks);
+    EXPECT(pcoll_close(&sums) == 0);
 }
 
 static void free_some(MPI_Comm *copies, int *n, int count)

@@ -175,11 +175,23 @@ static int read_congestion(struct pcs_report *report, int g, struct pcs_error *e
     return 0;
 }
 
+static int find_grouping_key(struct pcs_report *report, struct pcs_error *error)
+{
+    const char **by = &report->options.by;
+
+    if (!pcs_report_key(report->runs, *by) && pcs_report_complete_key(report, by, error) < 0)
+        return -1;
+    for (int i = 0; i < report->runs_n; i++) {
+        if (!pcs_report_key(&report->runs[i], *by))
+            return pcs_error_set(error, "%s: its scenario has no key %s, expected one to group by",
+                                 report->runs[i].path, *by);
+    }
+    return 0;
+}
+
 /** Give each run its figures and its keys. @return 0, or -1 with the error filled */
 static int read_runs(struct pcs_report *report, struct pcs_error *error)
 {
-    const char *by = report->options.by;
-
     for (int i = 0; i < report->runs_n; i++) {
         if (pcs_run_measure(&report->runs[i], &report->options.measure, error) < 0)
             return -1;
@@ -193,12 +205,7 @@ static int read_runs(struct pcs_report *report, struct pcs_error *error)
         report->keys = pcs_plain_keys_create(report->runs, report->runs_n);
     if (!report->keys)
         return pcs_error_set(error, "out of memory");
-    for (int i = 0; by && i < report->runs_n; i++) {
-        if (!pcs_report_key(&report->runs[i], by))
-            return pcs_error_set(error, "%s: its scenario has no key %s, expected one to group by",
-                                 report->runs[i].path, by);
-    }
-    return 0;
+    return report->options.by ? find_grouping_key(report, error) : 0;
 }
 
 static int estimate(struct pcs_report *report, struct pcs_error *error)

@@ -189,6 +189,11 @@ const char *pcs_report_common_value(const struct pcs_report *report,
  */
 int pcs_report_find_varied(struct pcs_report *report, bool compares_machines);
 
+/** If @p word is the ending of a varied key, replace it by that key.
+ *  @return 0, or -1 with the error filled */
+int pcs_report_complete_key(const struct pcs_report *report, const char **word,
+                            struct pcs_error *error);
+
 /** Give data files that have moved between two runs one path. @return 0, or -1 when out of memory
  */
 int pcs_report_unify_paths(struct pcs_report *report);

@@ -1,8 +1,10 @@
 /*
  * The keys in which the runs of a report differ, including differences that no scenario states.
  */
+#include <stdlib.h>
 #include <string.h>
 
+#include "analysis/labels/key_ending.h"
 #include "analysis/report/alike.h"
 #include "analysis/report/revisions.h"
 #include "sim/base/text/array.h"
@@ -151,4 +153,24 @@ int pcs_report_find_varied(struct pcs_report *report, bool compares_machines)
             return -1;
     }
     return 0;
+}
+
+int pcs_report_complete_key(const struct pcs_report *report, const char **word,
+                            struct pcs_error *error)
+{
+    const int n = report->varied_n;
+    struct pcs_dimension *keys = calloc((size_t)n + 1, sizeof *keys);
+    int rc = keys ? 0 : -1;
+
+    for (int i = 0; rc == 0 && i < n; i++)
+        rc = pcs_dimension_init(&keys[i], report->varied[i], report->runs, report->runs_n,
+                                value_in_run);
+    const int found = rc < 0 ? pcs_error_set(error, "out of memory")
+                             : pcs_key_find_by_ending(keys, n, *word, error);
+    if (found >= 0 && found < n)
+        *word = report->varied[found];
+    for (int i = 0; keys && i < n; i++)
+        pcs_dimension_fini(&keys[i]);
+    free(keys);
+    return found < 0 ? -1 : 0;
 }

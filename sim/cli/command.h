@@ -48,6 +48,7 @@ struct pcs_usage {
     const char *synopsis; /**< behind "pcollsim NAME " */
     const char *summary;  /**< one line for the list of commands, starts in lower case */
     const char *details;  /**< paragraphs for its own --help, or NULL */
+    const char *examples; /**< indented lines for the end of that help, or NULL */
     const struct pcs_option *options; /**< may be NULL; --help is there without a row */
     int operands_min, operands_max;
 };

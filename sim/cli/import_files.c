@@ -3,9 +3,8 @@
 #include <string.h>
 
 #include "sim/base/csv/sheet/cell.h"
+#include "sim/base/text/terminal.h"
 #include "sim/cli/command.h"
-
-#define LINE_WIDTH 79
 
 static const char whole_steps[] =
     "all ranks take the same time. These are whole steps, which include the wait\n"
@@ -32,17 +31,6 @@ static const char waiting_alone[] =
     "rank; and how the others differ from it is not known. Expected times of all\n"
     "ranks.\n";
 
-static void print_wrapped(const char *text, FILE *out)
-{
-    while (*text) {
-        size_t length = strlen(text);
-        for (size_t i = LINE_WIDTH; length > LINE_WIDTH && i > 0; i--)
-            length = text[i] == ' ' ? i : length;
-        fprintf(out, "%.*s\n", (int)length, text);
-        text += length + (text[length] == ' ');
-    }
-}
-
 void pcs_import_explain_waiting(const struct pcs_import_result *result, FILE *out)
 {
     if (result->table->ranks == 1) {
@@ -54,8 +42,8 @@ void pcs_import_explain_waiting(const struct pcs_import_result *result, FILE *ou
     else
         fprintf(out, "%s%s.\n", whole_steps,
                 result->suspect.length > 0 ? "" : ", so they do not show which rank is slow");
-    print_wrapped(pcs_string_text(&result->suspect), out);
-    fputs(how_to_measure, out);
+    pcs_wrap_paragraph(pcs_string_text(&result->suspect), pcs_terminal_paragraph(out), out);
+    pcs_terminal_print_verbatim(out, "%s", how_to_measure);
 }
 
 static int read_options(const struct pcs_usage *usage, const struct pcs_import_values *values,

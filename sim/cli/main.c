@@ -10,6 +10,7 @@
 #include <gsl/gsl_errno.h>
 
 #include "sim/base/system/memory.h"
+#include "sim/base/text/terminal.h"
 #include "sim/base/version/installed.h"
 #include "sim/base/version/version.h"
 #include "sim/cli/command.h"
@@ -150,6 +151,7 @@ int main(int argc, char **argv)
     gsl_set_error_handler_off();
     /* A file larger than ulimit -f allows is an error with a message, here and in what we start. */
     signal(SIGXFSZ, SIG_IGN);
+    pcs_terminal_wrap(&stderr);
     struct pcs_error error;
     if (pcs_memory_check_environment(&error) < 0) {
         fprintf(stderr, "pcollsim: %s\n", error.text);

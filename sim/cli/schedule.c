@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/text/terminal.h"
 #include "sim/base/text/text_table.h"
 #include "sim/cli/command.h"
 #include "sim/cli/messages.h"
@@ -136,6 +137,7 @@ static int check_file(const struct schedule_options *values, const char *operand
         fprintf(stderr, "%s\n", error.text);
         return error.failure == PCS_FAILURE_MEMORY ? PCS_EXIT_FAILED : PCS_EXIT_BAD;
     }
+    pcs_terminal_wrap(&stdout);
     printf(
         "The table is a correct allreduce on %d rank%s, in %d block%s.\nWith a gradient of %" PRIu64
         " bytes, each rank has this load per round:\n\n",

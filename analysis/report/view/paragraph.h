@@ -6,7 +6,8 @@
 
 #include <stdio.h>
 
-/** @param out  NULL only counts. @return the number of lines, which is 0 for an empty text */
+/** @param out  NULL only counts
+ *  @return the number of lines in a file, so that no wording depends on the terminal */
 int pcs_paragraph_print(const char *text, FILE *out);
 
 #endif

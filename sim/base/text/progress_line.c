@@ -51,9 +51,11 @@ void pcs_progress_line_write(const struct pcs_progress_status *status, const cha
                  floor(100 * share), duration_of(ceil(status->seconds * (1 - share) / share)).text);
     fprintf(out, "%s%s, %s%s%s", is_terminal ? "\r" : "progress: ", pieces,
             duration_of(status->seconds).text, forecast, is_terminal ? " " ERASE_REST : "\n");
+    fflush(out);
 }
 
 void pcs_progress_line_erase(FILE *out)
 {
     fputs("\r" ERASE_REST, out);
+    fflush(out);
 }

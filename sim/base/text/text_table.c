@@ -8,6 +8,12 @@
 #include <libsmartcols.h>
 #include <stdarg.h>
 #include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text/memory_stream.h"
+#include "sim/base/text/narrow_table.h"
+#include "sim/base/text/terminal.h"
+#include "sim/base/text/wrap.h"
 
 static void begin(struct pcs_text_table *table)
 {
@@ -53,20 +59,56 @@ static void print_markdown(const struct pcs_text_table *table, FILE *out)
     }
 }
 
+static int print_plain(const struct pcs_text_table *table, FILE *out)
+{
+    const int earlier = errno;
+
+    scols_table_set_stream(table->rows, out);
+    scols_table_set_termforce(table->rows, SCOLS_TERMFORCE_NEVER);
+    errno = 0; /* The library goes on after some failed allocations. */
+    const int rc = scols_print_table(table->rows) < 0 || errno == ENOMEM ? -1 : 0;
+    errno = errno ? errno : earlier;
+    return rc;
+}
+
+static bool fits(const char *text, int width)
+{
+    for (const char *end; (end = strchr(text, '\n')); text = end + 1) {
+        if (pcs_text_width(text, end) > width)
+            return false;
+    }
+    return true;
+}
+
+static int print_fitted(const struct pcs_text_table *table, int width, FILE *out)
+{
+    char *text;
+    size_t length;
+    FILE *trial = pcs_memory_stream_open(&text, &length);
+
+    if (!trial)
+        return -1;
+    int rc = print_plain(table, trial);
+    if (fclose(trial) != 0 || rc < 0)
+        rc = -1;
+    else if (fits(text, width))
+        fputs(text, out);
+    else
+        rc = pcs_narrow_table_print(table, width, out);
+    free(text);
+    return rc;
+}
+
 int pcs_text_table_write(struct pcs_text_table *table, bool is_markdown, FILE *out)
 {
     if (!table->rows)
         begin(table);
+    const int width = pcs_terminal_width(out);
     int rc = table->is_short ? -1 : 0;
-    if (rc == 0 && is_markdown) {
+    if (rc == 0 && is_markdown)
         print_markdown(table, out);
-    } else if (rc == 0) {
-        scols_table_set_stream(table->rows, out);
-        const int earlier = errno;
-        errno = 0; /* The library goes on after some failed allocations. */
-        rc = scols_print_table(table->rows) < 0 || errno == ENOMEM ? -1 : 0;
-        errno = errno ? errno : earlier;
-    }
+    else if (rc == 0)
+        rc = width > 0 ? print_fitted(table, width, out) : print_plain(table, out);
     scols_unref_table(table->rows);
     if (table->is_short)
         errno = ENOMEM;

@@ -7,12 +7,14 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-/** It begins with the first four members. Cells are put one by one, row after row, then all is
+/** It begins with the first five members. Cells are put one by one, row after row, then all is
  *  written. */
 struct pcs_text_table {
     const char *const *headings; /**< columns_n texts */
     int columns_n, left_n;       /**< the first left_n columns are set to the left */
     bool is_spaced; /**< two blanks separate the columns, whose texts contain single ones */
+    /** A bit for each left column that many rows share, and that may stand above them. */
+    unsigned title_columns;
     struct libscols_table *rows;
     struct libscols_line *row; /**< the last one */
     int cells_n;
@@ -23,7 +25,7 @@ struct pcs_text_table {
 void pcs_text_table_put(struct pcs_text_table *table, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/** Write the table, for a terminal or as markdown, and release it.
+/** Write the table as text, which fits the terminal if there is one, or as markdown. Release it.
  *  @return 0, or -1 when there was no memory for all of it */
 int pcs_text_table_write(struct pcs_text_table *table, bool is_markdown, FILE *out);
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/terminal.h"
 #include "sim/cli/bench/machines.h"
 #include "sim/cli/bench/scaling.h"
 #include "sim/cli/command.h"
@@ -154,6 +155,8 @@ static int run_machines(const struct bench_options *values, struct pcs_bench_ses
     int code = plan_machines(values, bench);
     if (code == PCS_EXIT_GOOD)
         code = pcs_bench_machines_measure(bench);
+    if (!values->markdown && !values->csv && !values->page)
+        pcs_terminal_wrap(&stdout);
     if (code == PCS_EXIT_GOOD &&
         pcs_bench_machines_print(bench, values->markdown && !values->page, stdout) < 0)
         code = PCS_EXIT_FAILED;

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "sim/base/text/terminal.h"
 #include "sim/base/text/text_table.h"
 #include "sim/cli/command.h"
 #include "sim/run/results/folder.h"
@@ -182,6 +183,7 @@ static int print_table(const struct suite *suite)
 
 static void print_announcements(const struct suite *suite)
 {
+    pcs_terminal_wrap(&stdout);
     for (const struct row *row = suite->rows; row < suite->rows + suite->n; row++) {
         const struct pcs_timing *own = &row->own;
         if (own->announced_s > 0)

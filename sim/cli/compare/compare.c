@@ -10,6 +10,7 @@
 
 #include "analysis/figure_text.h"
 #include "sim/base/text/memory_stream.h"
+#include "sim/base/text/terminal.h"
 #include "sim/cli/compare/outputs.h"
 #include "sim/cli/compare/progress.h"
 #include "sim/cli/messages.h"
@@ -163,6 +164,7 @@ static int run(void *parsed, int operands_n, char **operands)
     struct pcs_comparison comparison = {.samples = NULL};
     struct pcs_question question;
 
+    pcs_terminal_wrap(&stdout);
     setlocale(LC_CTYPE, ""); /* bars */
     int code = pcs_question_read(&question, values, operands_n, operands);
     if (code == PCS_EXIT_GOOD)

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <math.h>
 
+#include "sim/base/text/terminal.h"
 #include "sim/studies/fit/benchmark_ranges.h"
 
 static double mib(uint64_t bytes)
@@ -25,6 +26,7 @@ static void print_summary(const struct pcs_benchmark_fit *fit, double worst)
 {
     const struct pcs_benchmark *b = fit->benchmark;
 
+    pcs_terminal_wrap(&stdout);
     printf("%s, %d ranks on %d node%s: an allreduce takes %.0f us + size / %.3g GB/s.\n", b->tool,
            b->job.ranks, b->job.nodes, b->job.nodes == 1 ? "" : "s", 1e6 * fit->line.latency_s,
            fit->line.bytes_per_s / 1e9);

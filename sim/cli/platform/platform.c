@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "platforms/platform.h"
+#include "sim/base/text/terminal.h"
 #include "sim/base/text/words.h"
 #include "sim/cli/command.h"
 #include "sim/cli/messages.h"
@@ -148,6 +149,7 @@ static int do_it(const struct platform_options *values, const char *model,
         code = pcs_cli_write("platform", values->output, print_platform, scenario);
     if (code == PCS_EXIT_GOOD && values->hostfile)
         code = pcs_cli_write("platform", values->hostfile, print_hosts, scenario);
+    pcs_terminal_wrap(&stdout);
     if (code == PCS_EXIT_GOOD && values->describe &&
         pcs_platform_describe(&scenario->platform, scenario->placement, scenario->ranks, stdout) <
             0) {

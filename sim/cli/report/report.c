@@ -11,6 +11,7 @@
 #include "analysis/report/report_wide.h"
 #include "analysis/timeline_json.h"
 #include "sim/base/text/quantity.h"
+#include "sim/base/text/terminal.h"
 #include "sim/cli/command.h"
 #include "sim/cli/output.h"
 #include "sim/cli/report/report_html.h"
@@ -203,6 +204,8 @@ static int write_all(const struct pcs_report *report, const struct format *forma
         code = pcs_report_plots(report, values->plots, &signals);
     if (code == PCS_EXIT_GOOD && values->timeline)
         code = write_timeline(run, values->timeline);
+    if (format->write == pcs_report_print)
+        pcs_terminal_wrap(&stdout);
     if (code == PCS_EXIT_GOOD && has_report)
         code = pcs_cli_write("report", values->output ? values->output : "-", write_report,
                              &(struct written){report, format});

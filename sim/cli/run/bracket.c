@@ -5,6 +5,7 @@
 
 #include "analysis/figure_text.h"
 #include "analysis/summary.h"
+#include "sim/base/text/terminal.h"
 #include "sim/base/text/text_table.h"
 #include "sim/cli/command.h"
 #include "sim/cli/messages.h"
@@ -141,8 +142,9 @@ static int print(const struct bracket *bracket)
             values[i] = pcs_summary_value(&bracket->rows[i], column);
         put_row(&table, column->name, column->unit, values);
     }
-    printf("The %s differ only in their routing, and a real network can be slower than both\n"
-           "(docs/evidence/network-models.md). "
+    pcs_terminal_wrap(&stdout);
+    printf("The %s differ only in their routing, and a real network can be slower\n"
+           "than both (docs/evidence/network-models.md).\n"
            "Distrust a conclusion that holds in one column only.\n\n",
            is_tree(bracket->how->scenario) ? "trees" : "renderings");
     const int rc = print_main_figures(bracket);

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <unistd.h>
 
+#include "sim/base/text/terminal.h"
 #include "sim/cli/output.h"
 #include "sim/run/launch/shell_word.h"
 #include "sim/studies/sweep/remote.h"
@@ -32,6 +33,7 @@ static const char *state_name(const struct pcs_run_state *state)
 
 int pcs_sweep_show_list(const struct pcs_plan *plan, bool has_states)
 {
+    pcs_terminal_wrap(&stdout);
     for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
         printf("%.*s", PCS_RUN_ID_LENGTH, pcs_plan_stored_id(run));
         if (has_states)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "analysis/figure_text.h"
+#include "sim/base/text/terminal.h"
 #include "sim/base/text/text_table.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
@@ -61,21 +62,20 @@ static int print(const struct run *runs)
 {
     const int ranks = runs[0].scenario.ranks, cores_n = pcs_processors();
 
+    pcs_terminal_wrap(&stdout);
     printf("%d processes on %d cores; rank i comes i ms late to each step.\n\n", ranks, cores_n);
     if (print_table(runs) < 0) {
         fprintf(stderr, "pcollsim validate: out of memory" PCS_MEMORY_REMEDY "\n");
         return PCS_EXIT_FAILED;
     }
-    puts("\nComparable: which ranks are on time, and how long they wait for each other. Both are\n"
-         "made by delays of milliseconds.");
+    puts("\nComparable: which ranks are on time, and how long they wait for each other.\n"
+         "Both are made by delays of milliseconds.");
     if (cores_n < ranks)
-        puts("Not comparable here: how long messages take. There are fewer cores than processes, "
-             "so\n"
-             "that a rank that is due first waits for a core, often longer than for any message.\n"
+        puts("Not comparable here: how long messages take. There are fewer cores than\n"
+             "processes, so a rank first waits for a core, often longer than for any message.\n"
              "It also comes later than it should, and others may be on time with it.");
     else
-        puts("Not comparable: how long messages take. The simulated network is another one than "
-             "this\n"
+        puts("Not comparable: how long messages take. The simulated network differs from this\n"
              "computer's memory.");
     return PCS_EXIT_GOOD;
 }

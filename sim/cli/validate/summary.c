@@ -109,8 +109,8 @@ void pcs_validate_print_summary(const struct pcs_experiment_list *list, FILE *ou
         fputc('\n', out);
     }
     if (all.waiting + all.network > 0)
-        fputs("A measurement tests only waiting and host costs if it is also reproduced with free\n"
-              "messages (column \"free %\").\n\n",
+        fputs("A measurement tests only waiting and host costs if it is also reproduced with\n"
+              "free messages (column \"free %\").\n\n",
               out);
     if (all.within < all.n)
         print_misses(list, out);

@@ -7,6 +7,7 @@
 
 #include "sim/base/system/file.h"
 #include "sim/base/system/path.h"
+#include "sim/base/text/terminal.h"
 #include "sim/base/text/text_table.h"
 #include "sim/cli/validate/summary.h"
 #include "sim/studies/validate/measurement.h"
@@ -88,7 +89,8 @@ static int print_table(const struct pcs_experiment_list *v, bool is_markdown, FI
     struct pcs_text_table table = {.headings = headings,
                                    .columns_n =
                                        (int)(sizeof headings / sizeof *headings) - !is_markdown,
-                                   .left_n = 5};
+                                   .left_n = 5,
+                                   .title_columns = 1U << 0 | 1U << 2};
 
     for (const struct pcs_experiment *e = v->experiments; e < v->experiments + v->n; e++) {
         for (const struct pcs_published_row *row = e->rows; row < e->rows + e->rows_n; row++) {
@@ -102,22 +104,26 @@ static int print_table(const struct pcs_experiment_list *v, bool is_markdown, FI
     return pcs_text_table_write(&table, is_markdown, out);
 }
 
-/** The numbered notes of an experiment. */
+/** Print the numbered notes of an experiment. A terminal breaks their lines anew. */
 static void print_notes(const struct pcs_experiment *e)
 {
+    const bool joins_lines = pcs_terminal_width(stdout) > 0;
     bool is_note = false;
 
-    printf("\n%s:\n", e->name);
+    printf("\n%s:", e->name);
     for (const char *line = e->notes; *line; line += strcspn(line, "\n"), line += *line != '\0') {
         const size_t digits = strspn(line, "0123456789");
         is_note = (digits > 0 && strncmp(line + digits, ". ", 2) == 0) || (is_note && *line == ' ');
+        const char *text = joins_lines ? line + strspn(line, " ") : line;
         if (is_note)
-            printf("%.*s\n", (int)strcspn(line, "\n"), line);
+            printf("%c%.*s", text > line ? ' ' : '\n', (int)strcspn(text, "\n"), text);
     }
+    putchar('\n');
 }
 
 int pcs_validate_print_text(const struct pcs_experiment_list *list)
 {
+    pcs_terminal_wrap(&stdout);
     pcs_validate_print_summary(list, stdout);
     if (print_table(list, false, stdout) < 0)
         return -1;

@@ -13,6 +13,7 @@
 #include <gsl/gsl_statistics_double.h>
 
 #include "sim/base/text/quantity.h"
+#include "sim/base/text/terminal.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/output.h"
@@ -187,6 +188,7 @@ static int write_all(const struct options *values, struct pcs_sample *sample)
     if (code != PCS_EXIT_GOOD || is_stdout(values->output) || is_stdout(values->histogram) ||
         is_stdout(values->draws))
         return code;
+    pcs_terminal_wrap(&stdout);
     return pcs_cli_write("workload", "-", pcs_workload_print_table, &figures);
 }
 

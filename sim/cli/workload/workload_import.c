@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 
 #include "analysis/number.h"
+#include "sim/base/text/terminal.h"
 #include "sim/cli/command.h"
 #include "sim/cli/import_files.h"
 #include "sim/cli/output.h"
@@ -71,8 +72,10 @@ static int print_layers(const void *context, FILE *out)
 static void tell(const struct options *values, const struct pcs_import_result *result)
 {
     const bool to_stdout = !values->output || strcmp(values->output, "-") == 0;
-    FILE *out = to_stdout ? stderr : stdout;
 
+    if (!to_stdout && !(values->layers && strcmp(values->layers, "-") == 0))
+        pcs_terminal_wrap(&stdout);
+    FILE *out = to_stdout ? stderr : stdout;
     fputs(result->found, out);
     fflush(out);
     for (char **warning = result->warnings; *warning; warning++)

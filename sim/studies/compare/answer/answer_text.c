@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "analysis/time_text.h"
+#include "sim/base/text/terminal.h"
 #include "sim/studies/compare/answer/answer.h"
 
-#define COLUMNS 80
 #define ROWS_MAX 8
 #define BAR_CELLS 15
 #define LABEL_COLUMNS 22
@@ -118,24 +118,13 @@ bool pcs_answer_shows_row(const struct pcs_answer *answer, int i)
     return i == answer->chosen || pcs_answer_row_at(answer, i) == i;
 }
 
-/* Print a paragraph, breaking lines between words but not before a percent sign. */
 static void print_wrapped(const char *prefix, const char *text, FILE *out)
 {
-    size_t column = (size_t)fprintf(out, "%s", prefix);
+    struct pcs_wrap wrap = pcs_terminal_paragraph(out);
 
-    for (const char *word = text; *word; word += strspn(word, " ")) {
-        size_t length = strcspn(word, " ");
-        if (strncmp(word + length, " %", 2) == 0)
-            length += 1 + strcspn(word + length + 1, " ");
-        if (word > text && column + 1 + length > COLUMNS)
-            column = (size_t)fprintf(out, "\n  ") - 1;
-        else if (word > text)
-            column += (size_t)fprintf(out, " ");
-        for (column += length; length > 0; length--, word++)
-            fputc((unsigned char)*word < ' ' ? '?' : *word, out);
-    }
-    if (column > 0)
-        fputc('\n', out);
+    wrap.start = *text ? fprintf(out, "%s", prefix) : 0;
+    wrap.indent = 2;
+    pcs_wrap_paragraph(text, wrap, out);
 }
 
 static void print_headline(const struct pcs_answer *answer, FILE *out)
@@ -144,7 +133,7 @@ static void print_headline(const struct pcs_answer *answer, FILE *out)
 
     if (!*answer->interval)
         fprintf(out, "%s.\n", headline);
-    else if (strlen(headline) + strlen(answer->interval) + strlen(" ().") <= COLUMNS)
+    else if (strlen(headline) + strlen(answer->interval) + strlen(" ().") <= PCS_TEXT_COLUMNS)
         fprintf(out, "%s (%s).\n", headline, answer->interval);
     else
         fprintf(out, "%s\n  (%s).\n", headline, answer->interval);
@@ -208,7 +197,7 @@ static void print_code(const struct pcs_answer *answer, FILE *out)
     const struct pcs_answer_rule *rule = &answer->rules[answer->chosen];
 
     if (*rule->code)
-        fprintf(out, "%s  %s\n", rule->code, pcs_answer_code_comment(answer));
+        pcs_terminal_print_verbatim(out, "%s  %s\n", rule->code, pcs_answer_code_comment(answer));
     else if (rule->role == PCS_ROLE_RULE)
         fputs("ZeRO or FSDP across all replicas rules out not waiting.\n", out);
 }

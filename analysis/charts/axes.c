@@ -190,7 +190,7 @@ static void put_value_tics(const struct pcs_chart *chart, const struct numeric_a
     for (int i = 0; i < chart->x_values_n; i++) {
         const double value = chart->x_values[i];
         if (chart->layout->x.scale == PCS_SCALE_BYTES)
-            pcs_label_bytes(value, &label);
+            pcs_label_bytes(&chart->layout->x, value, &label);
         else
             pcs_string_set(&label, "%.9g", value / unit.size);
         const double centre = width * place_of(axis, value), half = (double)label.length / 2;

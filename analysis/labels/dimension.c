@@ -33,18 +33,33 @@ void pcs_label_append(struct pcs_string *label, const char *text)
     pcs_string_add(label, "%s%s", pcs_string_separator(label, ", "), text);
 }
 
-void pcs_label_bytes(double bytes, struct pcs_string *label)
+/** @return whether more sizes are written in binary units, or fit only those, than the reverse */
+static bool is_binary(const struct pcs_dimension *sizes)
 {
-    static const struct {
-        double bytes;
-        const char *name;
-    } units[] = {{0x1p30, "GiB"}, {1e9, "GB"}, {0x1p20, "MiB"}, {1e6, "MB"},
-                 {0x1p10, "KiB"}, {1e3, "KB"}, {1, "B"}};
-    size_t i = 0;
+    int votes = 0;
 
-    while (i + 1 < sizeof units / sizeof *units && (bytes < 1 || fmod(bytes, units[i].bytes) > 0))
-        i++;
-    pcs_string_set(label, "%.0f %s", bytes / units[i].bytes, units[i].name);
+    for (int i = 0; i < sizes->levels_n; i++) {
+        const struct pcs_key_level *level = &sizes->levels[i];
+        votes += strstr(level->value, "iB")
+                     ? 1
+                     : (fmod(level->number, 1024) == 0) - (fmod(level->number, 1000) == 0);
+    }
+    return votes > 0;
+}
+
+void pcs_label_bytes(const struct pcs_dimension *sizes, double bytes, struct pcs_string *label)
+{
+    for (int power = 3; power > 0 && bytes >= 1; power--) {
+        const double binary = pow(1024, power), decimal = pow(1000, power);
+        const bool fits_decimal = fmod(bytes, decimal) == 0;
+        const bool takes_binary = fmod(bytes, binary) == 0 && (!fits_decimal || is_binary(sizes));
+        if (takes_binary || fits_decimal) {
+            pcs_string_set(label, "%.0f %c%s", bytes / (takes_binary ? binary : decimal),
+                           "KMG"[power - 1], takes_binary ? "iB" : "B");
+            return;
+        }
+    }
+    pcs_string_set(label, "%.0f B", bytes);
 }
 
 /* ---- numbers ------------------------------------------------------------------------------ */
@@ -145,7 +160,7 @@ int pcs_dimension_init(struct pcs_dimension *dimension, const char *key, const v
     dimension->is_ordered = dimension->scale != PCS_SCALE_NAMES || order_mixed_levels(dimension);
     for (int i = 0; dimension->scale == PCS_SCALE_BYTES && i < dimension->levels_n; i++) {
         if (*dimension->levels[i].value)
-            pcs_label_bytes(dimension->levels[i].number, &dimension->levels[i].label);
+            pcs_label_bytes(dimension, dimension->levels[i].number, &dimension->levels[i].label);
     }
     return pcs_labels_number_repeats(&dimension->levels->label, sizeof *dimension->levels,
                                      dimension->levels_n);

@@ -59,7 +59,8 @@ static inline bool pcs_dimension_is_set(const struct pcs_dimension *dimension, i
 /** Append ", " and @p text to a label. An empty label just becomes the text. */
 void pcs_label_append(struct pcs_string *label, const char *text);
 
-/** Set a label to a size, in the largest unit that divides it exactly: "64 KiB", "25 MB". */
-void pcs_label_bytes(double bytes, struct pcs_string *label);
+/** Set a label to a size, in the largest unit that divides it exactly: "64 KiB", "25 MB".
+ *  Between "256 KB" and "250 KiB", the other @p sizes decide. */
+void pcs_label_bytes(const struct pcs_dimension *sizes, double bytes, struct pcs_string *label);
 
 #endif

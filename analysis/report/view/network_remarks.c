@@ -128,7 +128,7 @@ static void remark_on_swing(const struct pcs_run *run, struct pcs_string *text)
             "%sSwing on this number of ranks has been corrected since these results "
             "were stored (docs/maintainers/upgrading.md). Repeat the runs; in a sweep, use "
             "--redo-stale.",
-            text->length > 0 ? " " : "");
+            pcs_string_separator(text, " "));
 }
 
 static void remark_on_rounds(const struct pcs_run *run, struct pcs_string *text)
@@ -137,10 +137,9 @@ static void remark_on_rounds(const struct pcs_run *run, struct pcs_string *text)
         pcs_run_revision(run) < pcs_rounds_revision(run->summary.ranks))
         pcs_string_add(text,
                        "%sThe congestion of large jobs on the machine rounds has been corrected "
-                       "since these results "
-                       "were stored (docs/maintainers/upgrading.md). Repeat the runs; in a sweep, "
-                       "use --redo-stale.",
-                       text->length > 0 ? " " : "");
+                       "since these results were stored (docs/maintainers/upgrading.md). Repeat "
+                       "the runs; in a sweep, use --redo-stale.",
+                       pcs_string_separator(text, " "));
 }
 
 /* A stored scenario has these keys only if they add a delay. */
@@ -155,5 +154,5 @@ void pcs_network_remarks_add(const struct pcs_run *run, struct pcs_string *text)
             text,
             "%sThe network has noise: messages are delayed at random, as the "
             "scenario describes. That model has not been validated against a measured network.",
-            text->length > 0 ? " " : "");
+            pcs_string_separator(text, " "));
 }

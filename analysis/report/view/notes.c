@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/finding/goodput.h"
+#include "analysis/report/alike.h"
 #include "analysis/report/variation.h"
 #include "analysis/results/run_cures.h"
 #include "analysis/results/run_servers.h"
@@ -340,4 +341,55 @@ void pcs_report_note_networks(const struct pcs_report *report, struct pcs_words 
                       "the speedup. To compare equal networks only, report on the sweep folders.",
                       report->runs[first].summary.kind, report->runs[first].network,
                       report->pairs[first].baseline->network);
+}
+
+static bool is_no_name_or_seed(const struct pcs_run *run, const char *key)
+{
+    return strcmp(key, "name") != 0 && pcs_key_is_no_seed(run, key);
+}
+
+/** Names that share a seed label something else than repetitions, and so do those of recordings. */
+static bool has_renamed_seeds(const struct pcs_report *report, const struct pcs_report_group *alike)
+{
+    const struct pcs_run *first = &report->runs[alike->members[0]];
+    bool is_found = false;
+
+    for (int i = 1; i < alike->members_n; i++) {
+        const struct pcs_run *run = &report->runs[alike->members[i]];
+        if (run->recording || run->table || run->summary.seed == first->summary.seed)
+            return false;
+        is_found |= strcmp(run->summary.name, first->summary.name) != 0;
+    }
+    return is_found;
+}
+
+static bool repeats_a_kind(const struct pcs_report *report, struct pcs_report_groups alike)
+{
+    for (int g = 0; g < alike.n; g++) {
+        for (int other = 0; other < g; other++) {
+            if (strcmp(report->runs[alike.items[g].members[0]].summary.kind,
+                       report->runs[alike.items[other].members[0]].summary.kind) == 0)
+                return true;
+        }
+    }
+    return false;
+}
+
+void pcs_report_note_names(const struct pcs_report *report, struct pcs_words *notes)
+{
+    struct pcs_report_groups alike;
+    bool is_found = false;
+
+    if (report->options.by || pcs_report_common_value(report, NULL, "name"))
+        return;
+    notes->failed |= pcs_report_divide(report, is_no_name_or_seed, &alike) < 0;
+    for (int g = 0; !notes->failed && g < alike.n; g++)
+        is_found |= has_renamed_seeds(report, &alike.items[g]);
+    if (is_found)
+        pcs_words_add(
+            notes, "Note: Some runs differ only in their seed and name. To average them, %s.",
+            repeats_a_kind(report, alike) ? "give their scenarios the same `name`, or add `--by "
+                                            "KEY` if only that key and the kind vary"
+                                          : "add `--by kind`");
+    pcs_report_groups_fini(alike);
 }

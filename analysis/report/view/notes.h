@@ -56,4 +56,7 @@ void pcs_report_note_residuals(const struct pcs_report *report, struct pcs_words
 /** Name both networks if rows without their scenarios are paired, although these labels differ. */
 void pcs_report_note_networks(const struct pcs_report *report, struct pcs_words *notes);
 
+/** Say how to average runs that only their names keep apart. */
+void pcs_report_note_names(const struct pcs_report *report, struct pcs_words *notes);
+
 #endif

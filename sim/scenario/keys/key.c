@@ -8,6 +8,7 @@
 
 #include "sim/scenario/keys/names.h"
 #include "sim/scenario/keys/nearest.h"
+#include "sim/scenario/keys/sweep_keys.h"
 
 void pcs_phrase_add(struct pcs_phrase *phrase, const char *format, ...)
 {
@@ -194,6 +195,12 @@ int pcs_key_report_unknown(struct pcs_error *error, struct pcs_place place, cons
     if (*full.text)
         return pcs_error_at(error, place, "unknown key %s%s%s; expected %s", pcs_quote(name).text,
                             *section ? " in " : "", section, full.text);
+    if (!*section && pcs_sweep_key_find(name) != PCS_SWEEP_KEYS)
+        return pcs_error_at(error, place, "unknown key %s; expected it at the top level of a %s",
+                            pcs_quote(name).text,
+                            pcs_sweep_key_find(name) == PCS_SWEEP_KEY_FORMAT
+                                ? "file"
+                                : "sweep file, as in `pcollsim sweep --help`");
     if (!*section && strchr(name, '.') && pcs_key_find(name))
         return pcs_error_at(
             error, place, "unknown key %s: a scenario nests its keys; expected %.*s: {%s: ...}",

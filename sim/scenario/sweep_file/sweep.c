@@ -12,12 +12,11 @@
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/text/quantity.h"
 #include "sim/scenario/data_cache.h"
+#include "sim/scenario/keys/sweep_keys.h"
 #include "sim/scenario/keys/truths.h"
 #include "sim/scenario/sweep_file/sweep_range.h"
 
 #define REPEAT_MAX 1000000
-
-enum part { SCENARIO, SET, VARY, ZIP, EXCLUDE, REPEAT, FORMAT, SLURM, PARTS };
 
 /* A key that varies. */
 struct pcs_sweep_axis {
@@ -210,27 +209,22 @@ static int read_scenario(struct pcs_sweep *sweep, const struct pcs_node *node,
 }
 
 /* Where each part of the file is, or NULL. */
-static int find_parts(const struct pcs_node *root, const struct pcs_node *parts[PARTS],
+static int find_parts(const struct pcs_node *root, const struct pcs_node *parts[PCS_SWEEP_KEYS],
                       struct pcs_error *error)
 {
-    static const char *const names[PARTS] = {"scenario", "set",    "vary",   "zip",
-                                             "exclude",  "repeat", "format", "slurm"};
-
     if (pcs_node_expect(root, PCS_NODE_MAPPING, "a mapping with the key scenario at least", error) <
         0)
         return -1;
     for (const struct pcs_node *child = root->children; child; child = child->next) {
-        int i = 0;
-        while (i < PARTS && strcmp(names[i], child->key->text) != 0)
-            i++;
-        if (i == PARTS)
+        const enum pcs_sweep_file_key i = pcs_sweep_key_find(child->key->text);
+        if (i == PCS_SWEEP_KEYS || strchr(child->key->text, '.'))
             return pcs_error_at(error, child->key->place,
                                 "unknown key %s; expected one of scenario, set, vary, zip, "
-                                "exclude, repeat, format",
+                                "exclude, repeat, format, slurm",
                                 pcs_quote(child->key->text).text);
         parts[i] = child;
     }
-    if (parts[SCENARIO])
+    if (parts[PCS_SWEEP_KEY_SCENARIO])
         return 0;
     return pcs_error_at(error, root->place,
                         "scenario is missing; expected the name of a file, or a mapping");
@@ -284,30 +278,32 @@ int pcs_sweep_read(struct pcs_sweep *sweep, const char *path, struct pcs_error *
 int pcs_sweep_read_tree(struct pcs_sweep *sweep, const struct pcs_node *root,
                         struct pcs_error *error)
 {
-    const struct pcs_node *parts[PARTS] = {NULL};
+    const struct pcs_node *parts[PCS_SWEEP_KEYS] = {NULL};
 
     if (find_parts(root, parts, error) < 0)
         return -1;
-    for (int part = SCENARIO; part <= EXCLUDE; part++)
+    for (int part = PCS_SWEEP_KEY_SCENARIO; part <= PCS_SWEEP_KEY_EXCLUDE; part++)
         pcs_truths_respell(parts[part]);
-    if (read_scenario(sweep, parts[SCENARIO], error) < 0 ||
-        (parts[SET] &&
-         pcs_node_expect(parts[SET], PCS_NODE_MAPPING, "a mapping of keys to values", error) < 0) ||
-        (parts[SLURM] &&
-         pcs_node_expect(parts[SLURM], PCS_NODE_MAPPING, "a mapping of options", error) < 0) ||
-        (parts[VARY] && add_axes(sweep, parts[VARY], false, error) < 0) ||
-        (parts[ZIP] && read_zip(sweep, parts[ZIP], error) < 0) ||
-        (parts[EXCLUDE] && read_exclude(sweep, parts[EXCLUDE], error) < 0) ||
-        (parts[REPEAT] && read_repeat(sweep, parts[REPEAT], error) < 0))
+    if (read_scenario(sweep, parts[PCS_SWEEP_KEY_SCENARIO], error) < 0 ||
+        (parts[PCS_SWEEP_KEY_SET] && pcs_node_expect(parts[PCS_SWEEP_KEY_SET], PCS_NODE_MAPPING,
+                                                     "a mapping of keys to values", error) < 0) ||
+        (parts[PCS_SWEEP_KEY_SLURM] && pcs_node_expect(parts[PCS_SWEEP_KEY_SLURM], PCS_NODE_MAPPING,
+                                                       "a mapping of options", error) < 0) ||
+        (parts[PCS_SWEEP_KEY_VARY] &&
+         add_axes(sweep, parts[PCS_SWEEP_KEY_VARY], false, error) < 0) ||
+        (parts[PCS_SWEEP_KEY_ZIP] && read_zip(sweep, parts[PCS_SWEEP_KEY_ZIP], error) < 0) ||
+        (parts[PCS_SWEEP_KEY_EXCLUDE] &&
+         read_exclude(sweep, parts[PCS_SWEEP_KEY_EXCLUDE], error) < 0) ||
+        (parts[PCS_SWEEP_KEY_REPEAT] && read_repeat(sweep, parts[PCS_SWEEP_KEY_REPEAT], error) < 0))
         return -1;
     const struct pcs_node *file =
         sweep->path ? pcs_document_read(&sweep->document, sweep->path, error) : sweep->scenario;
     if (!file || pcs_base_open(&sweep->base, &sweep->document, file, true, error) < 0)
         return -1;
     sweep->root = root;
-    sweep->set = parts[SET];
-    sweep->format = parts[FORMAT];
-    sweep->slurm = parts[SLURM];
+    sweep->set = parts[PCS_SWEEP_KEY_SET];
+    sweep->format = parts[PCS_SWEEP_KEY_FORMAT];
+    sweep->slurm = parts[PCS_SWEEP_KEY_SLURM];
     sweep->count = count(sweep);
     pcs_sweep_find_origin(sweep, NULL);
     return 0;

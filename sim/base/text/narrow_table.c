@@ -3,7 +3,7 @@
  *
  * 1. Headings take several lines.
  * 2. The table's `title_columns` become titles above their rows.
- * 3. Long cells take several lines.
+ * 3. Long cells take several lines, and the columns move closer if that is enough.
  * 4. All labels become titles, unless they are short.
  * 5. The figures are divided among several tables, each of which repeats the labels.
  */
@@ -128,15 +128,30 @@ static void make_titles(struct layout *layout, unsigned columns)
     layout->margin = columns ? INDENT : 0;
 }
 
+/** @return whether the table fits with single blanks; otherwise it keeps its spacing */
+static bool tighten(struct layout *layout)
+{
+    struct layout tight = *layout;
+
+    tight.gap = 1;
+    tight.margin = MIN(layout->margin, 1);
+    if (width_of(&tight, tight.columns_n) > tight.width)
+        return false;
+    *layout = tight;
+    return true;
+}
+
 static void fit(struct layout *layout)
 {
     if (shrink(layout, false))
         return;
     make_titles(layout, layout->table->title_columns);
-    if (shrink(layout, true) || width_of(layout, layout->table->left_n) < layout->width / 4)
+    if (shrink(layout, true) || tighten(layout) ||
+        width_of(layout, layout->table->left_n) < layout->width / 4)
         return;
     make_titles(layout, ~0U);
-    shrink(layout, true);
+    if (!shrink(layout, true))
+        tighten(layout);
 }
 
 /** Rows share a title only if other labels tell them apart. */

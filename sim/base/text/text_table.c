@@ -43,6 +43,11 @@ void pcs_text_table_put(struct pcs_text_table *table, const char *format, ...)
         table->is_short = true;
 }
 
+static const char *text_at(const struct pcs_text_table *table, size_t row, size_t column)
+{
+    return scols_cell_get_data(scols_line_get_cell(scols_table_get_line(table->rows, row), column));
+}
+
 static void print_markdown(const struct pcs_text_table *table, FILE *out)
 {
     for (int i = 0; i < table->columns_n; i++)
@@ -52,9 +57,8 @@ static void print_markdown(const struct pcs_text_table *table, FILE *out)
         fputs(i < table->left_n ? "|---" : "|--:", out);
     fputs("|\n", out);
     for (size_t row = 0; row < scols_table_get_nlines(table->rows); row++) {
-        struct libscols_line *line = scols_table_get_line(table->rows, row);
         for (size_t i = 0; i < (size_t)table->columns_n; i++)
-            fprintf(out, "| %s ", scols_cell_get_data(scols_line_get_cell(line, i)));
+            fprintf(out, "| %s ", text_at(table, row, i));
         fputs("|\n", out);
     }
 }
@@ -80,6 +84,50 @@ static bool fits(const char *text, int width)
     return true;
 }
 
+static const char *rest_of_list(const char *list)
+{
+    list += strcspn(list, ",");
+    return list + strspn(list, ", ");
+}
+
+static void put_divided_row(const struct pcs_text_table *table, size_t row,
+                            struct pcs_text_table *to)
+{
+    const char *list = text_at(table, row, 0);
+
+    pcs_text_table_put(to, "%.*s", (int)strcspn(list, ","), list);
+    pcs_text_table_put(to, "%s", rest_of_list(list));
+    for (size_t i = 1; i < (size_t)table->columns_n; i++)
+        pcs_text_table_put(to, "%s", text_at(table, row, i));
+}
+
+/** Print a narrow table in which the first items of the lists have a column of their own. */
+static int print_divided(const struct pcs_text_table *table, int width, FILE *out)
+{
+    char *first = strndup(table->headings[0], strcspn(table->headings[0], ","));
+    const char **headings = calloc((size_t)table->columns_n + 1, sizeof *headings);
+    struct pcs_text_table divided = {.headings = headings,
+                                     .columns_n = table->columns_n + 1,
+                                     .left_n = table->left_n + 1,
+                                     .is_spaced = table->is_spaced,
+                                     .title_columns = 1U << 1};
+    int rc = -1;
+
+    if (first && headings) {
+        memcpy(headings + 1, table->headings, (size_t)table->columns_n * sizeof *headings);
+        headings[0] = first;
+        headings[1] = rest_of_list(table->headings[0]);
+        begin(&divided);
+        for (size_t row = 0; row < scols_table_get_nlines(table->rows); row++)
+            put_divided_row(table, row, &divided);
+        rc = divided.is_short ? -1 : pcs_narrow_table_print(&divided, width, out);
+    }
+    scols_unref_table(divided.rows);
+    free(headings);
+    free(first);
+    return rc;
+}
+
 static int print_fitted(const struct pcs_text_table *table, int width, FILE *out)
 {
     char *text;
@@ -93,6 +141,8 @@ static int print_fitted(const struct pcs_text_table *table, int width, FILE *out
         rc = -1;
     else if (fits(text, width))
         fputs(text, out);
+    else if (table->has_lists)
+        rc = print_divided(table, width, out);
     else
         rc = pcs_narrow_table_print(table, width, out);
     free(text);

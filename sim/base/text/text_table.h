@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-/** It begins with the first five members. Cells are put one by one, row after row, then all is
+/** Set the members before `rows`. Cells are put one by one, row after row, then all is
  *  written. */
 struct pcs_text_table {
     const char *const *headings; /**< columns_n texts */
@@ -15,6 +15,9 @@ struct pcs_text_table {
     bool is_spaced; /**< two blanks separate the columns, whose texts contain single ones */
     /** A bit for each left column that many rows share, and that may stand above them. */
     unsigned title_columns;
+    /** The first column holds lists such as "solo, aries, 64". All but their first items may
+     *  become a title. */
+    bool has_lists;
     struct libscols_table *rows;
     struct libscols_line *row; /**< the last one */
     int cells_n;

@@ -72,15 +72,20 @@ static const char *end_of_word(const char *word, const char *end, const char *qu
     return c;
 }
 
+static bool is_option(const char *word, const char *end)
+{
+    return end - word > 1 && *word == '-' && (word[1] == '-' || isalpha((unsigned char)word[1]));
+}
+
 /** A phrase is a word, quoted text, or a series of options, each with the word that follows it. */
 static const char *end_of_phrase(const char *word, const char *end)
 {
-    const bool has_options = starts_with(word, end, "--");
+    const bool has_options = is_option(word, end);
 
     for (;;) {
         const char *after = end_of_word(word, end, "`'\"{");
         if (!has_options || after == end || strchr(",;:.", after[-1]) ||
-            !(starts_with(word, end, "--") || starts_with(after, end, " --")))
+            !(is_option(word, end) || is_option(after + 1, end)))
             return after;
         word = skip_blanks(after, end);
     }

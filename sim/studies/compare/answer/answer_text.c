@@ -192,12 +192,31 @@ static void print_real_gains(const struct pcs_answer *answer, FILE *out)
     pcs_string_fini_written(&text, out);
 }
 
+/* Python allows a new line before each argument, which is needed on a narrow terminal. */
+static void print_call(const char *code, const char *comment, FILE *out)
+{
+    const size_t width = (size_t)pcs_terminal_width(out);
+    const bool is_long = width > 0 && strlen(code) + 2 + strlen(comment) > width;
+    bool is_quoted = false;
+    int depth = 0;
+
+    for (const char *c = code; is_long && *c; c++) {
+        is_quoted ^= *c == '"';
+        depth += (*c == '(') - (*c == ')');
+        if (*c == ',' && depth == 1 && !is_quoted) {
+            pcs_terminal_print_verbatim(out, "%.*s,\n   ", (int)(c - code), code);
+            code = c + 1;
+        }
+    }
+    pcs_terminal_print_verbatim(out, "%s%s%s\n", code, is_long ? "\n" : "  ", comment);
+}
+
 static void print_code(const struct pcs_answer *answer, FILE *out)
 {
     const struct pcs_answer_rule *rule = &answer->rules[answer->chosen];
 
     if (*rule->code)
-        pcs_terminal_print_verbatim(out, "%s  %s\n", rule->code, pcs_answer_code_comment(answer));
+        print_call(rule->code, pcs_answer_code_comment(answer), out);
     else if (rule->role == PCS_ROLE_RULE)
         fputs("ZeRO or FSDP across all replicas rules out not waiting.\n", out);
 }

@@ -4,8 +4,9 @@
 # _pcollsim_words COMMAND WORD: what WORD, behind COMMAND, can become, but for files
 _pcollsim_words() {
     case $1:$2 in
-        :*) pcollsim --help | sed -n 's/^  \([a-z]*\) .*/\1/p; s/.* \(--[a-z]*\) .*/\1/p' ;;
-        *:-*) pcollsim "$1" --help | grep -o -e '--[a-z][a-z-]*' | sort -u ;;
+        :*) pcollsim --help |
+            sed -n '/^Env/q; s/^  \([a-z]*\) .*/\1/p; s/.* \(--[a-z]*\) .*/\1/p' ;;
+        *:-*) pcollsim "$1" --help | sed -n 's/^  \(-., \)\{0,1\}\(--[a-z-]*\).*/\2/p' | sort ;;
         run:* | compare:*) pcollsim info scenarios | sed 's/^ *\([^ ]*\).*/\1/' ;;
         sweep:*) pcollsim info sweeps | sed 's/^ *\([^ ]*\).*/\1/' ;;
         validate:*) pcollsim info experiments | sed 's/^ *\([^ ]*\).*/\1/' ;;

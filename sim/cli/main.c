@@ -20,7 +20,6 @@
 
 /* clang-format off */
 static const struct pcs_command *const commands[] = {
-    &pcs_command_compare,
     &pcs_command_run,
     &pcs_command_sweep,
     &pcs_command_sweep_job,
@@ -29,6 +28,7 @@ static const struct pcs_command *const commands[] = {
     &pcs_command_schedule,
     &pcs_command_workload,
     &pcs_command_import,
+    &pcs_command_compare,
     &pcs_command_validate,
     &pcs_command_bench,
     &pcs_command_info,
@@ -38,31 +38,44 @@ static const struct pcs_command *const commands[] = {
 
 static int print_help(void)
 {
-    printf("Usage: pcollsim COMMAND [ARGUMENTS]\n"
-           "\nA discrete-event simulator of partial collectives. It predicts what a training job "
-           "gains\n"
-           "by not waiting for stragglers, and what that costs.\n\nCommands:\n");
+    pcs_terminal_wrap(&stdout);
+    puts("Usage: pcollsim COMMAND [ARGUMENTS]\n"
+         "\n"
+         "A discrete-event simulator of partial collectives, such as the solo and majority\n"
+         "allreduce, which do not wait for late ranks. It shows how much throughput they\n"
+         "gain and how stale their gradients become. Start with run, sweep and report.\n"
+         "\n"
+         "Commands:");
     for (const struct pcs_command *const *command = commands; *command; command++) {
         if (*command != &pcs_command_sweep_job) /* It exists only for scripts of release 0.1.0. */
             printf("  %-17s%s\n", (*command)->usage.name, (*command)->usage.summary);
     }
-    printf(
-        "\nExamples:\n"
-        "  pcollsim compare '{distribution: lognormal, median: 400ms, sigma: 0.2}'\n"
-        "  pcollsim run microbench --machine smpi\n"
-        "\nOptions:\n"
-        "  -h, --help          print this help; after a command, print that command's help\n"
-        "  -V, --version       print the version\n"
-        "      --data          print the directory of the shipped scenarios, data and plot "
-        "scripts\n"
-        "      --rank-program  print the path of pcollsim-rank, the program to start with smpirun\n"
-        "      --python-path   print the directory of the Python packages pcollsim and "
-        "pcoll_torch\n"
-        "\nEnvironment:\n"
-        "  PCOLLSIM_DATA       a directory to use in place of the shipped data\n"
-        "\nResults go to stdout and messages to stderr. The exit code is 0 on success, 1 on "
-        "failure,\n"
-        "and 2 for bad usage or input.\n");
+    puts("\n"
+         "Options:\n"
+         "  -h, --help          print this help; after a command, print its help\n"
+         "  -V, --version       print the version\n"
+         "      --data          print the directory of the shipped scenarios and data\n"
+         "      --rank-program  print the path of pcollsim-rank, which smpirun starts\n"
+         "      --python-path   print the directory of the Python packages\n"
+         "\n"
+         "Environment:\n"
+         "  PCOLLSIM_DATA       a directory to use in place of the shipped data\n"
+         "\n"
+         "Exit status:\n"
+         "  0  The command succeeded. Results go to stdout, and messages to stderr.\n"
+         "  1  The work failed.\n"
+         "  2  The usage or the input is wrong.\n");
+    pcs_terminal_print_verbatim(
+        stdout, "Examples:\n"
+                "  # Compare solo and majority with an allreduce that waits for all ranks.\n"
+                "  pcollsim run microbench --set collective.kind=sync -o sync\n"
+                "  pcollsim run microbench --set collective.kind=solo -o solo\n"
+                "  pcollsim run microbench --set collective.kind=majority -o majority\n"
+                "  pcollsim report sync solo majority\n"
+                "\n"
+                "  # Run a shipped sweep, and plot it.\n"
+                "  pcollsim sweep first -o first\n"
+                "  pcollsim report first --plots plots\n");
     return PCS_EXIT_GOOD;
 }
 

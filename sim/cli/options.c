@@ -1,6 +1,7 @@
 /*
  * From a command's table of options to getopt_long() and to the help.
  */
+#include <ctype.h>
 #include <getopt.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -9,6 +10,7 @@
 #include "sim/base/text/array.h"
 #include "sim/base/text/error.h"
 #include "sim/base/text/quantity.h"
+#include "sim/base/text/terminal.h"
 #include "sim/cli/command.h"
 #include "sim/scenario/compat/arguments.h"
 
@@ -22,19 +24,17 @@ static const struct pcs_option help = {
 
 static void print_option(const struct pcs_option *option)
 {
-    char left[80];
-    int length = 0;
+    struct pcs_wrap wrap = {pcs_terminal_paragraph(stdout).width, HELP_COLUMN, HELP_COLUMN, true};
+    int length = option->letter ? printf("  -%c, ", option->letter) : printf("  ");
 
-    if (option->letter)
-        length += snprintf(left, sizeof left, "-%c, ", option->letter);
-    length += snprintf(left + length, sizeof left - (size_t)length, "--%s%s%s", option->name,
-                       option->argument ? " " : "", option->argument ? option->argument : "");
-    printf("  %s", left);
-    if (length + 4 > HELP_COLUMN) {
+    length += printf("--%s%s%s", option->name, option->argument ? " " : "",
+                     option->argument ? option->argument : "");
+    if (length + 2 > HELP_COLUMN) {
         putchar('\n');
-        length = -2;
+        length = 0;
     }
-    printf("%*s%s\n", HELP_COLUMN - length - 2, "", option->help);
+    printf("%*s", HELP_COLUMN - length, "");
+    pcs_wrap_paragraph(option->help, wrap, stdout);
 }
 
 static void print_line(const struct pcs_usage *usage, FILE *out)
@@ -44,8 +44,9 @@ static void print_line(const struct pcs_usage *usage, FILE *out)
 
 static void print_help(const struct pcs_usage *usage)
 {
+    pcs_terminal_wrap(&stdout);
     print_line(usage, stdout);
-    printf("\npcollsim %s: %s.\n", usage->name, usage->summary);
+    printf("\n%c%s.\n", toupper((unsigned char)*usage->summary), usage->summary + 1);
     if (usage->details)
         printf("\n%s\n", usage->details);
     printf("\nOptions:\n");
@@ -54,6 +55,8 @@ static void print_help(const struct pcs_usage *usage)
             print_option(option);
     }
     print_option(&help);
+    if (usage->examples)
+        pcs_terminal_print_verbatim(stdout, "\nExamples:\n%s\n", usage->examples);
 }
 
 int pcs_usage_refuse(const struct pcs_usage *usage, const char *format, ...)

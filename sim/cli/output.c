@@ -4,13 +4,18 @@
 
 #include "sim/cli/messages.h"
 
+bool pcs_cli_is_stdout(const char *path)
+{
+    return path && strcmp(path, "-") == 0;
+}
+
 int pcs_cli_write(const char *command, const char *path, pcs_print_function *print,
                   const void *context)
 {
     struct pcs_error error = {.text = ""};
     const enum pcs_status status =
-        strcmp(path, "-") == 0 ? pcs_output_stream_write(stdout, path, print, context, &error)
-                               : pcs_output_file_write(path, print, context, &error);
+        pcs_cli_is_stdout(path) ? pcs_output_stream_write(stdout, path, print, context, &error)
+                                : pcs_output_file_write(path, print, context, &error);
 
     return *error.text ? pcs_cli_exit_code(command, status, &error) : (int)status;
 }

@@ -7,6 +7,9 @@
 
 #include "sim/base/system/output_file.h"
 
+/** @param path  of an output, or NULL */
+bool pcs_cli_is_stdout(const char *path);
+
 int pcs_cli_write(const char *command, const char *path, pcs_print_function *print,
                   const void *context);
 

@@ -167,7 +167,7 @@ const struct pcs_command pcs_command_schedule = {
         {
             .name = "schedule",
             .synopsis = "NAME|FILE --ranks P",
-            .summary = "print a built-in allreduce as a table, or check a table of your own",
+            .summary = "print a built-in allreduce as a table, or check your own",
             .details =
                 "NAME is a built-in schedule (see `pcollsim info collective.schedule`). It is\n"
                 "printed as CSV, with one row for each step of a rank:\n"

@@ -155,7 +155,7 @@ static int run_machines(const struct bench_options *values, struct pcs_bench_ses
     int code = plan_machines(values, bench);
     if (code == PCS_EXIT_GOOD)
         code = pcs_bench_machines_measure(bench);
-    if (!values->markdown && !values->csv && !values->page)
+    if (!values->markdown && !pcs_cli_is_stdout(values->csv) && !pcs_cli_is_stdout(values->page))
         pcs_terminal_wrap(&stdout);
     if (code == PCS_EXIT_GOOD &&
         pcs_bench_machines_print(bench, values->markdown && !values->page, stdout) < 0)
@@ -226,13 +226,16 @@ const struct pcs_command pcs_command_bench = {
             .synopsis = "[--suite NAME] [--ranks N] [--repetitions N] [--markdown]",
             .summary = "measure the simulator's own processor time and memory",
             .details =
-                "Runs each case as a process of its own and prints medians. The suites are:\n"
+                "It runs each case as a process of its own and prints medians.\n"
+                "\n"
+                "Suites:\n"
                 "  machines    the built-in machine beside SMPI, with 64, 256 and 1024 ranks\n"
                 "  compare     pcollsim compare with 256 to 131072 ranks\n"
                 "  buckets     few and many buckets, by messages and by rounds\n"
                 "  messages    recursive doubling on the built-in machine, 1024 and 4096 ranks\n"
                 "  congestion  messages that share links, on a tapered fat tree and on Aries\n"
                 "  smpi        gradients of 100 MB under SMPI\n"
+                "\n"
                 "With an option that is marked \"machines\", --ranks N measures only that size.",
             .options = options,
             .operands_max = 1,

@@ -182,19 +182,17 @@ const struct pcs_command pcs_command_compare = {
     .usage =
         {
             .name = "compare",
-            .synopsis = "WORKLOAD... [--ranks N] [--platform NAME] [--gradient SIZE]",
-            .summary = "predict the gain and the cost of not waiting for the slowest ranks",
+            .synopsis = "WORKLOAD... [--ranks N] [--gradient SIZE] [OPTION]...",
+            .summary = "predict what a training job gains and pays by not waiting",
             .details =
-                "Predicts the throughput of a training job under rules that do not wait for\n"
-                "stragglers, advises one of them, and writes compare.html and compare.csv.\n"
+                "It predicts the job's throughput under rules that do not wait for stragglers,\n"
+                "advises one of them, and writes compare.html and compare.csv.\n"
                 "\n"
-                "WORKLOAD gives the compute time of each rank in each step: a recording of "
-                "libpcoll\n"
-                "or pcoll_torch, logs or profiles that `pcollsim workload import` reads, a\n"
-                "distribution such as '{distribution: lognormal, median: 400ms, sigma: 0.2}', or "
-                "a\n"
-                "scenario file or result folder. Times that include waiting for other ranks are\n"
-                "refused.",
+                "WORKLOAD gives the compute time of each rank in each step: a recording of\n"
+                "libpcoll or pcoll_torch, logs or profiles that `pcollsim workload import` reads,\n"
+                "a distribution as in the example, or a scenario file or result folder. Times\n"
+                "that include waiting for other ranks are refused.",
+            .examples = "  pcollsim compare '{distribution: lognormal, median: 400ms, sigma: 0.2}'",
             .options = options,
             .operands_min = 1,
             .operands_max = INT_MAX,

@@ -305,16 +305,17 @@ const struct pcs_command pcs_command_platform = {
     .usage =
         {
             .name = "platform",
-            .synopsis =
-                "(MODEL --ranks N | SCENARIO) [--set KEY=VALUE]... -o FILE [--hostfile FILE]\n"
-                "       pcollsim platform SCENARIO --fit FILE --benchmark-nodes N",
-            .summary = "describe or check a network model, or write its SimGrid platform file",
+            .synopsis = "MODEL --ranks N -o FILE [--hostfile FILE] [OPTION]...\n"
+                        "  or:  pcollsim platform SCENARIO -o FILE [--hostfile FILE] [OPTION]...\n"
+                        "  or:  pcollsim platform SCENARIO --fit FILE --benchmark-nodes N",
+            .summary = "describe or check a network, or write its files for SimGrid",
             .details = "MODEL is one of:\n"
                        "  aries, fat-tree or flat (see `pcollsim info platform.model`);\n"
                        "  a preset such as daint-like (see `pcollsim info presets`);\n"
                        "  a spec file with the keys of `platform:`, named *.yaml or with a slash;\n"
                        "  those keys themselves, such as '{model: fat-tree, taper: 2}';\n"
                        "  a file with the output of " PCS_BENCHMARK_TOOLS ".\n"
+                       "\n"
                        "SCENARIO is a scenario file, a result folder or a shipped name. Its\n"
                        "network is written with its ranks, placement and seed, for plain smpirun.",
             .options = options,

@@ -28,6 +28,7 @@ static const char report_signature[] =
     "|The (step time|call latency) is|The steps take no|Ranks wait and communicate for"
     "|The target loss is|No step was measured"
     "|[a-z+-]+ (gives|reaches the target loss) (up to|[0-9])"
+    "|(Keep )?[a-z+-]+ \\(|[a-z+-]+ leads in [0-9]|No other kind "
     "|[0-9]+ runs\\.)"
     ".*\n\n.*([Oo]ne[ \n]run|Means[ \n]over)"
     "|\nmetric +value +95 % interval|^group +runs "
@@ -65,7 +66,8 @@ static const struct pcs_option options[] = {
     {.name = "warmup", .argument = "N|mser5", .type = PCS_OPTION_TEXT, VALUE(warmup),
      .help = "exclude the first N steps, or as many as MSER-5 finds; default: the run's warmup"},
     {.name = "plots", .argument = "DIR", .type = PCS_OPTION_TEXT, VALUE(plots),
-     .help = "write plots as PNG and SVG, each with its gnuplot script and data"},
+     .help = "write plots as PNG and SVG, each with its gnuplot script and data; for a PDF, "
+             "run `gnuplot -e \"formats='pdf'\" NAME.gp` in DIR"},
     {.name = "axis", .argument = "KEY", .type = PCS_OPTION_TEXT, VALUE(axis),
      .help = "the x axis of the plots; default: the numeric key with the most values"},
     {.name = NULL},
@@ -283,19 +285,26 @@ const struct pcs_command pcs_command_report = {
     .usage =
         {
             .name = "report",
-            .synopsis = "DIR... [--format table|csv|wide|html] [--by KEY] [--baseline KIND]\n"
-                        "                       [--detail] [--warmup N|mser5] [--plots DIR] "
-                        "[--timeline FILE]\n"
-                        "                       [-o FILE]",
-            .summary = "statistics and plots from result folders and sweeps",
+            .synopsis = "DIR... [--format FORMAT] [--plots DIR] [OPTION]...",
+            .summary = "make statistics and plots from result folders and sweeps",
             .details =
                 "DIR is a result folder, a recording of libpcoll or pcoll_torch, a directory of\n"
                 "these, or a finished or unfinished sweep. It may also be a results.csv, a\n"
                 "steps.csv, or - for standard input. Files may be compressed with gzip.\n"
-                "Runs that differ only in their seed are averaged, with 95 % confidence "
-                "intervals.\n"
-                "See docs/reference/reports.md, docs/reference/metrics.md and "
-                "docs/reference/plots.md.",
+                "Runs that differ only in their seed are averaged, with 95 % intervals.\n"
+                "\n"
+                "The plots step-time-distribution (the tail of the step times) and time-breakdown\n"
+                "(where each kind spends a step) need result folders: give a sweep --keep-runs.\n"
+                "\n"
+                "`pcollsim info figures` and `pcollsim info caveats` explain the results. See\n"
+                "also reports.md, metrics.md and plots.md in docs/reference.",
+            .examples = "  # Plot a sweep, and make a PDF of one plot.\n"
+                        "  pcollsim sweep first -o first --keep-runs\n"
+                        "  pcollsim report first --plots plots\n"
+                        "  (cd plots && gnuplot -e \"formats='pdf'\" latency.gp)\n"
+                        "\n"
+                        "  # Write a CSV file with one row for each setting.\n"
+                        "  pcollsim report first --format wide -o first.csv",
             .options = options,
             .operands_min = 1,
             .operands_max = 1 << 20,

@@ -5,13 +5,13 @@
 #include <errno.h>
 #include <fnmatch.h>
 #include <stdlib.h>
-#include <sys/stat.h>
 
 #include "analysis/measure/revision.h"
 #include "analysis/results/saved_table.h"
 #include "analysis/results/sweep_clusters.h"
 #include "sim/base/system/stream.h"
 #include "sim/base/text/memory_stream.h"
+#include "sim/cli/data_files.h"
 #include "sim/cli/messages.h"
 #include "sim/run/rank/redraw.h"
 #include "sim/studies/sweep/row_digests.h"
@@ -183,8 +183,7 @@ static bool is_part_of_recording(const char *path, const char *directory)
 
 int pcs_report_add_operand(struct pcs_report *report, const char *path, struct pcs_error *error)
 {
-    struct stat status;
-    const bool is_directory = stat(path, &status) == 0 && S_ISDIR(status.st_mode);
+    const bool is_directory = pcs_operand_is_directory(path);
     const int first = report->runs_n;
 
     const struct pcs_file_path parent = pcs_path_directory(path);

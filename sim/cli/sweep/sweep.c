@@ -251,20 +251,37 @@ const struct pcs_command pcs_command_sweep = {
     .usage =
         {
             .name = "sweep",
-            .synopsis =
-                "SWEEP -o DIR [-j N] [--part I/N] | DIR | SWEEP --list | SWEEP --scenario ID",
+            .synopsis = "SWEEP -o DIR [-j N] [--part I/N] [OPTION]...\n"
+                        "  or:  pcollsim sweep DIR [OPTION]...\n"
+                        "  or:  pcollsim sweep SWEEP --list | --scenario ID",
             .summary = "run a parameter sweep and collect its results in one CSV file",
             .details =
-                "SWEEP is a YAML file with a scenario and the values of the keys that vary, or "
-                "the\n"
-                "name of a shipped sweep (see `pcollsim info sweeps`). The results go to\n"
+                "SWEEP is a YAML file with a scenario and the values of the keys that vary, or\n"
+                "the name of a shipped sweep (see `pcollsim info sweeps`). The results go to\n"
                 "DIR/results.csv. Repeating the command resumes the sweep: it runs only what is\n"
                 "missing, or what depends on a data file that has changed.\n"
                 "\n"
                 "A sweep stores itself as DIR/sweep.yaml, so SWEEP can also be a sweep folder.\n"
                 "`pcollsim sweep DIR` resumes it on the machine of its runs. Edit that file to\n"
                 "extend the sweep, or give another -o to repeat it.\n"
-                "docs/reference/sweep-files.md describes the file and the folder.",
+                "\n"
+                "The example below shows a sweep file, and `pcollsim info sweep` lists its keys.\n"
+                "See also docs/reference/sweep-files.md.",
+            .examples = "  # Strong scaling: twice as many ranks compute for half as long.\n"
+                        "  echo '\n"
+                        "  format: 1\n"
+                        "  scenario:\n"
+                        "    steps: 64\n"
+                        "    collective: {bytes: 1MB}\n"
+                        "    workload: {compute: {distribution: lognormal, sigma: 0.3}}\n"
+                        "  vary:                   # all combinations of these values\n"
+                        "    collective.kind: [sync, solo, majority]\n"
+                        "  zip:                    # values that change together\n"
+                        "    ranks: [4, 8, 16]\n"
+                        "    workload.compute.median: [40ms, 20ms, 10ms]\n"
+                        "  repeat: 3               # seeds for each combination\n"
+                        "  ' > scaling.yaml\n"
+                        "  pcollsim sweep scaling.yaml -o scaling",
             .options = pcs_sweep_option_table,
             .operands_min = 1,
             .operands_max = 1,

@@ -192,18 +192,15 @@ const struct pcs_command pcs_command_validate = {
         {
             .name = "validate",
             .synopsis = "[NAME] [OPTION]...",
-            .summary = "repeat published experiments and print their figures beside ours",
+            .summary = "repeat published experiments and compare the figures",
             .details =
                 "Without NAME, all experiments of `pcollsim info experiments` run. Each figure is\n"
-                "labelled: input (a setting was derived from it), implied (it follows from "
-                "inputs),\n"
-                "prediction (neither), revised (the set-up was changed after a miss), unsure, or\n"
-                "simulated (it comes from a packet simulator). Rows from one measurement count\n"
-                "once. Predictions, revised and simulated figures are repeated with free "
-                "messages,\n"
-                "to show whether they test the network model. The exit code is 1 if one of them "
-                "is\n"
-                "further off than its experiment allows.\n"
+                "labelled: input (a setting was derived from it), implied (it follows from\n"
+                "inputs), prediction (neither), revised (the set-up was changed after a miss),\n"
+                "unsure, or simulated (it comes from a packet simulator). Rows from one\n"
+                "measurement count once. Predictions, revised and simulated figures are repeated\n"
+                "with free messages, to show whether they test the network model. The exit code\n"
+                "is 1 if one of them is further off than its experiment allows.\n"
                 "\n"
                 "`pcollsim validate real` runs the micro-benchmark with real processes on this\n"
                 "computer, beside its simulation. It needs a build with MPICH or Open MPI.",

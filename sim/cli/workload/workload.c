@@ -159,11 +159,6 @@ static bool outputs_are_safe(const struct options *values, const struct pcs_dela
     return true;
 }
 
-static bool is_stdout(const char *path)
-{
-    return path && strcmp(path, "-") == 0;
-}
-
 static int fail_without_memory(void)
 {
     fputs("pcollsim workload: out of memory" PCS_MEMORY_REMEDY "\n", stderr);
@@ -185,8 +180,8 @@ static int write_all(const struct options *values, struct pcs_sample *sample)
         return fail_without_memory();
     if (values->output)
         code = pcs_cli_write("workload", values->output, pcs_workload_print_csv, &figures);
-    if (code != PCS_EXIT_GOOD || is_stdout(values->output) || is_stdout(values->histogram) ||
-        is_stdout(values->draws))
+    if (code != PCS_EXIT_GOOD || pcs_cli_is_stdout(values->output) ||
+        pcs_cli_is_stdout(values->histogram) || pcs_cli_is_stdout(values->draws))
         return code;
     pcs_terminal_wrap(&stdout);
     return pcs_cli_write("workload", "-", pcs_workload_print_table, &figures);
@@ -345,8 +340,8 @@ const struct pcs_command pcs_command_workload = {
     .usage =
         {
             .name = "workload",
-            .synopsis = "MODEL|SCENARIO [--ranks P] [--samples N] [--seed S] [-o FILE]",
-            .summary = "describe a delay model: mean, slowest and fastest rank, quantiles",
+            .synopsis = "MODEL|SCENARIO [--ranks P] [-o FILE] [OPTION]...",
+            .summary = "describe a delay model: its mean, extremes and quantiles",
             .details = "MODEL is a delay model such as '{distribution: exponential, mean: 1ms}';\n"
                        "`pcollsim info distributions` lists all. SCENARIO is a scenario file.\n"
                        "Each figure is estimated from random draws, and is also computed exactly\n"

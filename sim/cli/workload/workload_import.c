@@ -71,9 +71,9 @@ static int print_layers(const void *context, FILE *out)
 
 static void tell(const struct options *values, const struct pcs_import_result *result)
 {
-    const bool to_stdout = !values->output || strcmp(values->output, "-") == 0;
+    const bool to_stdout = !values->output || pcs_cli_is_stdout(values->output);
 
-    if (!to_stdout && !(values->layers && strcmp(values->layers, "-") == 0))
+    if (!to_stdout && !pcs_cli_is_stdout(values->layers))
         pcs_terminal_wrap(&stdout);
     FILE *out = to_stdout ? stderr : stdout;
     fputs(result->found, out);
@@ -165,7 +165,7 @@ const struct pcs_command pcs_command_import = {
         {
             .name = "workload import",
             .synopsis = "FILES... [-o steps.csv]",
-            .summary = "convert your logs and profiles into a trace of compute times",
+            .summary = "convert logs and profiles into a trace of compute times",
             .details =
                 "FILES are logs (delimited text or JSON Lines), PyTorch profiles, a Horovod\n"
                 "timeline, a recording, or directories of these. The trace\n"

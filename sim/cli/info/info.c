@@ -7,11 +7,12 @@
 #include <gsl/gsl_version.h>
 #include <yaml.h>
 
-#include "analysis/summary.h"
 #include "platforms/platform.h"
+#include "sim/base/text/terminal.h"
 #include "sim/base/version/version.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
+#include "sim/cli/info/glossary.h"
 #include "sim/scenario/cost_payers.h"
 #include "sim/scenario/costs.h"
 #include "sim/scenario/keys/key.h"
@@ -90,7 +91,7 @@ static int print_meant(const char *word)
         n++;
         for (const struct pcs_name *name = key->names; name && name->name; name++) {
             if (*name->help)
-                printf("        %-19s %s\n", name->name, name->help);
+                printf("        %-18s  %s\n", name->name, name->help);
         }
     }
     return n;
@@ -144,22 +145,49 @@ static int print_values(const char *word)
     return n;
 }
 
-/** @return whether @p word is a key, a value, a delay model or a cluster */
-static bool print_entries(const char *word)
+/** On a terminal, the rest of a long comment gets a comment sign too, so that it remains YAML. */
+static void print_yaml_line(const char *line)
 {
-    const int keys_n = print_meant(word);
+    const char *comment = strstr(line, "# "), *end = line + strcspn(line, "\n");
+    const int width = pcs_terminal_width(stdout);
 
-    if (keys_n + print_values(word) > 0)
-        return true;
-    char *path = pcs_cluster_preset_file(word), line[256];
+    if (!comment || width == 0) {
+        fputs(line, stdout);
+        return;
+    }
+    for (const char *sign = ""; line < end; sign = "# ") {
+        const char *after = pcs_wrap_find_break(
+            line, end, (struct pcs_wrap){.width = width, .start = (int)strlen(sign)});
+        after = after < comment ? comment : after;
+        printf("%s%.*s\n", *line == '#' ? "" : sign, (int)(after - line), line);
+        line = after + strspn(after, " ");
+    }
+}
+
+/** @return whether @p word is the name of a cluster */
+static bool print_preset(const char *word)
+{
+    char *path = pcs_cluster_preset_file(word), line[4096];
     FILE *in = path ? fopen(path, "re") : NULL;
+
     free(path);
     if (!in)
         return false;
     while (fgets(line, sizeof line, in))
-        fputs(line, stdout);
+        print_yaml_line(line);
     fclose(in);
     return true;
+}
+
+/** @return whether @p word is known */
+static bool print_entries(const char *word)
+{
+    int n = print_meant(word);
+
+    n += print_values(word);
+    if (n == 0 && print_preset(word))
+        return true;
+    return n + pcs_glossary_explain(word) > 0 || pcs_glossary_search(word) > 0;
 }
 
 static void print_per_byte(const char *name, double seconds)
@@ -184,23 +212,6 @@ static void print_costs(void)
     print_meant("costs");
 }
 
-static void print_figures(void)
-{
-    static const char *const derived[][3] = {
-        {"step_time_s", "s", "time of one step of the whole job: 1 / throughput_job"},
-        {"goodput", "gradients/s", "gradients per second that reach the model"},
-        {"on_time_share", "1", "share of the gradients that are on time; only in reports"}};
-    struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
-
-    pcs_summary_columns(true, columns);
-    for (const struct pcs_column *column = columns; column->name; column++) {
-        if (column->unit)
-            printf("  %-24s%-13s%s\n", column->name, column->unit, column->help);
-    }
-    for (size_t i = 0; i < sizeof derived / sizeof *derived; i++)
-        printf("  %-24s%-13s%s\n", derived[i][0], derived[i][1], derived[i][2]);
-}
-
 static void print_versions(void)
 {
     printf("  %-14s%s\n", "pcollsim", pcs_version_text());
@@ -211,18 +222,22 @@ static void print_versions(void)
 
 /* clang-format off */
 static const struct section {
-    const char *name, *title;
+    const char *name;
+    const char *title;   /**< NULL for the second name of a section */
     void (*print)(void); /**< or */
     const char *folder;  /**< of files that come with the program */
 } sections[] = {
-    {"keys", "an overview of the keys of a scenario file, then every key", print_keys, NULL},
-    {"distributions", "delay models, for workload.compute and workload.delay", print_distributions, NULL},
+    {"keys", "the keys of a scenario file, after an overview", print_keys, NULL},
+    {"distributions", "models for workload.compute and workload.delay", print_distributions, NULL},
     {"costs", "times of the host's work, for costs.preset", print_costs, NULL},
     {"presets", "clusters, for --platform", NULL, PCS_PRESETS},
-    {"figures", "figures of summary.csv and of reports, with their units", print_figures, NULL},
+    {"figures", "the metrics of summary.csv and of reports", pcs_glossary_list_metrics, NULL},
+    {"metrics", NULL, pcs_glossary_list_metrics, NULL},
+    {"caveats", "warnings that a result could mislead", pcs_glossary_list_caveats, NULL},
+    {"sweep", "the keys of a sweep file", pcs_glossary_list_sweep_words, NULL},
     {"scenarios", "scenarios that `pcollsim run` knows by name", NULL, PCS_SCENARIOS},
     {"sweeps", "sweeps that `pcollsim sweep` knows by name", NULL, PCS_SWEEPS},
-    {"experiments", "published experiments that `pcollsim validate` repeats", NULL, PCS_PAPERS},
+    {"experiments", "experiments that `pcollsim validate` repeats", NULL, PCS_PAPERS},
     {"versions", "versions of the program and its libraries", print_versions, NULL},
     {NULL, NULL, NULL, NULL},
 };
@@ -233,11 +248,13 @@ static int run(void *parsed, int operands_n, char **operands)
     const struct section *section = sections;
 
     (void)parsed;
+    pcs_terminal_wrap(&stdout);
     if (operands_n == 0) {
-        for (; section->name; section++)
-            printf("pcollsim info %-15s%s\n", section->name, section->title);
-        printf("pcollsim info %-15s%s\n", "KEY",
-               "a key, a section or a value, such as kind, train or solo");
+        for (; section->name; section++) {
+            if (section->title)
+                printf("pcollsim info %-15s%s\n", section->name, section->title);
+        }
+        printf("pcollsim info %-15s%s\n", "WORD", "one entry, such as kind, solo, goodput or zip");
         return PCS_EXIT_GOOD;
     }
     while (section->name && strcmp(section->name, operands[0]) != 0)
@@ -257,9 +274,11 @@ const struct pcs_command pcs_command_info = {
     .usage =
         {
             .name = "info",
-            .synopsis = "[SECTION | KEY]",
-            .summary = "describe the scenario keys, the presets and the shipped files",
-            .details = "Without an argument it lists the sections.",
+            .synopsis = "[SECTION | WORD]",
+            .summary = "explain keys, metrics, caveats, presets and shipped files",
+            .details =
+                "Without an argument, it lists the sections. A WORD is a key of a scenario or of\n"
+                "a sweep file, a value, a delay model, a preset, a metric or a caveat.",
             .operands_max = 1,
         },
     .run = run,

@@ -138,6 +138,7 @@ class Results(Screen):
             result = subprocess.run(["sh", "-ec", examples(command)], cwd=folder, text=True,
                                     env={**os.environ, "PATH": path}, capture_output=True)
             self.assertEqual(result.returncode, 0, result.stderr)
+            self.assertNotIn("Caveat", result.stdout)
         rows = Path("of-sweep/scaling/results.csv").read_text().splitlines()[1:]
         self.assertEqual(len(rows), 3 * 3 * 3)
         self.assertTrue(list(Path("of-report/plots").glob("*.pdf")))

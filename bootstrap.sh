@@ -52,7 +52,10 @@ packages_of() {
                 echo python3-nbclient python3-nbformat python3-ipykernel python3-scipy \
                     python3-matplotlib
                 ;;
-            packaging) echo python3-build python3-venv python3-pip python3-wheel dpkg-dev file ;;
+            packaging)
+                echo python3-build python3-venv python3-pip python3-wheel python3-wheel-whl \
+                    dpkg-dev file
+                ;;
             pandas) echo python3-pandas ;;
             plots) echo python3-matplotlib ;;
             torch)

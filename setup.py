@@ -1,13 +1,18 @@
-"""Builds the C part of pcoll_torch; most of the configuration is in pyproject.toml.
+"""Builds the compiled parts of the Python packages; most of the configuration is in pyproject.toml.
 
-The library uses neither Python's nor PyTorch's C interface, so one wheel serves all versions.
+The library of pcoll_torch uses neither Python's nor PyTorch's C interface, so one wheel serves all
+versions.
 
-cmake/wheel.sh sets PCS_PROGRAM_PREFIX to an installation of pcollsim, which then goes into the
-package of that name. Such a build fails if any part is missing.
+The package pcollsim gets an installation of the program. cmake/wheel.sh supplies a portable one in
+PCS_PROGRAM_PREFIX, and such a build fails if any part is missing. Other builds try to compile one
+with this computer's libraries, and continue if that fails, because pcoll_torch does not need it.
 """
 import os
 import re
 import shutil
+import subprocess
+import sys
+import tempfile
 from glob import glob
 from pathlib import Path
 
@@ -20,6 +25,7 @@ SOURCES = ["sim/bindings/python/gate.c", "sim/kinds/rules/*.c", "sim/kinds/kinds
            "sim/pcoll/schedule/*.c"]
 PROGRAM_PREFIX = os.environ.get("PCS_PROGRAM_PREFIX")
 PROGRAM_DIRECTORIES = ["bin", "share/pcollsim", "share/doc", "notices"]
+MAX_JOBS = 8  # A login node is shared.
 
 
 class BuildPlainLibrary(build_ext):  # type: ignore
@@ -29,13 +35,49 @@ class BuildPlainLibrary(build_ext):  # type: ignore
         return fullname.replace(".", "/") + ".so"
 
 
+def build_environment() -> dict[str, str]:
+    jobs = min(os.cpu_count() or 1, MAX_JOBS)
+    variables = {"CMAKE_BUILD_PARALLEL_LEVEL": str(jobs), **os.environ}
+    # A CMake or Ninja from PyPI is a Python script, from which pip's isolation hides its module.
+    if "pip-build-env-" in variables.get("PYTHONPATH", ""):
+        del variables["PYTHONPATH"]
+        variables.pop("PYTHONNOUSERSITE", None)
+    return variables
+
+
+def compile_program(build: Path, prefix: Path, log: Path) -> bool:
+    """pip hides the output unless it has --verbose, so the launcher quotes errors from the log."""
+    command = ["bash", "cmake/install_program.sh", str(build), str(prefix)]
+    with log.open("wb") as file:
+        try:
+            process = subprocess.Popen(command, env=build_environment(), stdout=subprocess.PIPE,
+                                       stderr=subprocess.STDOUT)
+        except OSError as error:
+            file.write(f"Cannot start Bash: {error.strerror}\n".encode())
+            return False
+        with process:
+            for line in process.stdout or []:
+                file.write(line)
+                sys.stdout.buffer.write(line)
+                sys.stdout.flush()
+    return process.returncode == 0
+
+
 class BuildWithProgram(build_py):  # type: ignore
-    """Adds the program, its data and the notices of its libraries, if there is a program."""
+    """Makes the directory of the package pcollsim the prefix of the program."""
 
     def run(self) -> None:
+        package = Path(self.build_lib, "pcollsim")
+        shutil.rmtree(package, ignore_errors=True)  # It may hold the program of an earlier build.
         super().run()
-        for name in PROGRAM_DIRECTORIES if PROGRAM_PREFIX else []:
-            shutil.copytree(f"{PROGRAM_PREFIX}/{name}", Path(self.build_lib, "pcollsim", name))
+        if PROGRAM_PREFIX:
+            for name in PROGRAM_DIRECTORIES:
+                shutil.copytree(Path(PROGRAM_PREFIX, name), package / name)
+        elif not self.editable_mode:  # An editable installation uses the checkout's build.
+            with tempfile.TemporaryDirectory(dir=Path(self.build_lib).resolve().parent) as work:
+                prefix = Path(work, "prefix")
+                if compile_program(Path(work, "cmake"), prefix, package / "build.log"):
+                    shutil.copytree(prefix, package, dirs_exist_ok=True)
 
 
 def project_version() -> str:

@@ -35,19 +35,17 @@ export CC=$processor-conda-linux-gnu-gcc CXX=$processor-conda-linux-gnu-g++
 # An older glibc declares fewer functions, and a pointer that an undeclared one returns would be cut.
 export CFLAGS=-Werror=implicit-function-declaration
 unset CXXFLAGS CPPFLAGS LDFLAGS PKG_CONFIG_PATH PYTHONPATH
+rm -rf "$work/program" "$work/plain"
 
 # auditwheel bundles the shared libraries, but it would leave zlib and the C++ library to the system,
 # and the shared GSL would bring all of OpenBLAS. These three are therefore linked statically.
-cmake -S "$source" -B "$work/build" --log-level=WARNING -D CMAKE_BUILD_TYPE=Release \
-    -D PCS_BUILD_TESTING=OFF -D PCS_HELP2MAN=OFF -D CMAKE_PREFIX_PATH="$environment" \
+CMAKE_BUILD_PARALLEL_LEVEL=${PCS_JOBS:-2} bash "$source/cmake/install_program.sh" \
+    "$work/build" "$work/program" --log-level=WARNING -D CMAKE_PREFIX_PATH="$environment" \
     -D CMAKE_DISABLE_FIND_PACKAGE_SMPI=ON -D CMAKE_DISABLE_FIND_PACKAGE_MPI=ON \
     -D CMAKE_C_FLAGS="$CFLAGS" -D CMAKE_EXE_LINKER_FLAGS="-static-libstdc++ -static-libgcc" \
     -D GSL_ROOT_DIR="$environment" -D GSL_LIBRARY="$environment/lib/libgsl.a" \
     -D GSL_CBLAS_LIBRARY="$environment/lib/libgslcblas.a" \
     -D pkgcfg_lib_ZLIB_z="$environment/lib/libz.a"
-cmake --build "$work/build" -j "${PCS_JOBS:-2}"
-rm -rf "$work/program" "$work/plain"
-cmake --install "$work/build" --prefix "$work/program" --strip > /dev/null
 python "$source/cmake/wheel_notices.py" write "$environment" "$work/program/notices"
 
 PCS_PROGRAM_PREFIX=$work/program LDSHARED="$CC -shared" CFLAGS="$CFLAGS -O2" \

@@ -1,9 +1,9 @@
 # The program builds against glibc 2.28, and the wheel works alone: without PyTorch, without the
 # program's libraries, and without the directory in which it was built.
-set -eu
-# shellcheck source=tests/helpers/checks.sh
-. "$PCS_SOURCE/tests/helpers/checks.sh"
-rm -rf ./*
+# shellcheck source=tests/helpers/common.sh
+. "$PCS_SOURCE/tests/helpers/common.sh"
+# shellcheck source=tests/systems/main_job.sh
+. "$PCS_SOURCE/tests/systems/main_job.sh"
 work=$PCS_BUILD/wheel
 bash "$PCS_SOURCE/cmake/wheel.sh" "$work" dist > build.log 2>&1 || {
     tail -40 build.log
@@ -40,11 +40,8 @@ log=$(cat out)/workloads/data/stragglers/replicas.csv
 call 0 compare "$log" -o answer
 "$built" compare "$log" -o built > /dev/null 2>&1
 cmp answer/compare.csv built/compare.csv || fail "the wheel gives other figures than the build"
-small_scenario
-call 0 run small.yaml -o result
+main_job "$packages/pcollsim" built-in
 call 0 sweep first -o sweep --time-limit 600s
-call 0 report sweep --plots plots
-compgen -G 'plots/*.png' > /dev/null || fail "gnuplot did not run in the directory of the plots"
 PATH=/nonexistent "$pcollsim" report sweep --plots scripts > out 2> err || fail "$(cat err)"
 says err 'gnuplot'
 call 2 run small.yaml --machine smpi -o smpi

@@ -1,4 +1,7 @@
-"""pip installs a working package from a wheel, an sdist and a git URL, without a network."""
+"""pip installs a working pcoll_torch in every form, even if it cannot compile the program.
+
+tests/systems/git_url.sh covers the installation with the program.
+"""
 import os
 import re
 import shutil
@@ -13,6 +16,8 @@ from launch import SOURCE
 def run(*command, cwd):
     environment = {key: value for key, value in os.environ.items()
                    if key != "PYTHONPATH" and not key.startswith("GIT_")}
+    # Without these libraries, the program's build stops before it compiles anything.
+    environment.update(PKG_CONFIG_LIBDIR="/nonexistent", PKG_CONFIG_PATH="", CMAKE_PREFIX_PATH="")
     result = subprocess.run(command, cwd=cwd, env=environment, capture_output=True, text=True)
     assert result.returncode == 0, result.stdout + result.stderr
     return result.stdout
@@ -21,7 +26,7 @@ def run(*command, cwd):
 @pytest.fixture(scope="module")
 def distributions(tmp_path_factory):
     tree = tmp_path_factory.mktemp("tree")
-    for name in ("sim", "docs", "examples"):
+    for name in ("cmake", "sim", "docs", "examples"):
         shutil.copytree(SOURCE / name, tree / name, ignore=shutil.ignore_patterns("*.egg-info"))
     for name in ("pyproject.toml", "setup.py", "MANIFEST.in", "CMakeLists.txt", "LICENSE"):
         shutil.copy(SOURCE / name, tree)
@@ -35,7 +40,7 @@ def distributions(tmp_path_factory):
 
 
 def check_launcher(scripts):
-    """These forms lack the program. The command says so, and does not hide an installed one."""
+    """The command says what is missing, and does not hide an installed program."""
     def launch(*path):
         return subprocess.run([scripts / "pcollsim", "--version"], capture_output=True, text=True,
                               env={"PATH": os.pathsep.join(map(str, path))}, timeout=120)
@@ -46,6 +51,7 @@ def check_launcher(scripts):
     (shims / "pcollsim").chmod(0o755)
     alone = launch(scripts, shims)
     assert alone.returncode == 1 and "./bootstrap.sh wheel" in alone.stderr
+    assert "libyaml-dev" in alone.stderr and "zlib1g-dev" in alone.stderr
     assert launch(scripts, shims, os.environ["PCS_BUILD"]).stdout.startswith("pcollsim ")
 
 

@@ -20,7 +20,7 @@ class CaveatWarning(UserWarning):
 
 
 def main() -> int:
-    """The command `pcollsim` of the wheel."""
+    """The command `pcollsim` that pip installs."""
     from ._program import main as launch
     return launch()
 

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Callable, Iterable, NamedTuple, Optional
 
 from . import CaveatWarning, Error, _forecast
-from ._program import NO_PROGRAM, PACKAGE, find_program
+from ._program import PACKAGE, explain_missing_program, find_program
 
 Process = subprocess.Popen[bytes]
 
@@ -54,7 +54,7 @@ def call(arguments: list[str], attend: Optional[Callable[[Process], None]] = Non
     """Runs the program to its end. Meanwhile, `attend` may talk to it."""
     program = find_program()
     if not program:
-        raise Error(NO_PROGRAM.strip())
+        raise Error(explain_missing_program())
     # Unlike a pipe, a file never blocks the program while `attend` waits for it.
     with tempfile.TemporaryFile() as stdout, tempfile.TemporaryFile() as stderr:
         process = subprocess.Popen([program, *arguments], stdin=subprocess.DEVNULL, stdout=stdout,

@@ -2,7 +2,6 @@
  * Fuzzes the readers of benchmark output, the choice among its tables, and the line. Whatever is
  * accepted must be a table of rising sizes that predicts a finite, positive time for any job.
  *
- * Sources: platforms/benchmark/[a-z]*.c
  * Seeds: tests/fuzz/benchmark-seeds
  */
 #include <math.h>

@@ -1,7 +1,5 @@
 // Fuzzes the readers of text: tables, console output, histograms, layer files and host files.
 //
-// Sources: workloads/import/*.c workloads/import/*/*.c workloads/table.c workloads/lay*.c
-// Sources: platforms/hostfile.c
 // Seeds: tests/data/import/csv tests/data/import/faults/*.?sv tests/data/import/faults/*.txt
 // Seeds: tests/fuzz/seeds/*.log tests/fuzz/seeds/*.csv
 #include <string.h>

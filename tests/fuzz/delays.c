@@ -1,7 +1,6 @@
 // Fuzzes the reader of PCOLL_DELAYS. A table has a cause or a valid time in every cell, and a
 // process that keeps one rank agrees with one that keeps all.
 //
-// Sources: sim/bindings/mpi/delays/table.c
 // Seeds: tests/fuzz/delays-seeds
 #include <string.h>
 

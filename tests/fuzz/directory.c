@@ -1,7 +1,6 @@
 // Fuzzes the import of a directory: console output, files named after ranks and metrics, and the
 // choice among files of several formats.
 //
-// Sources: workloads/import/*.c workloads/import/*/*.c workloads/table.c workloads/lay*.c
 // Seeds: tests/fuzz/seeds/*.directory
 #include <ctype.h>
 #include <string.h>

@@ -1,6 +1,5 @@
 // Fuzzes the readers of JSON: PyTorch profiles, Horovod timelines, JSON Lines and lists.
 //
-// Sources: workloads/import/*.c workloads/import/*/*.c workloads/table.c workloads/lay*.c
 // Seeds: tests/data/import/faults/*.json* tests/data/import/profiles/horovod.json
 // Seeds: tests/fuzz/seeds/*.json tests/data/import/forms/lists/rank0.json
 #include "tests/fuzz/import.h"

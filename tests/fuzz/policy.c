@@ -2,7 +2,6 @@
 // the file of a table. An accepted decision must be possible, and the same when it is printed and
 // read again.
 //
-// Sources: sim/run/policy/decision.c sim/run/policy/plan.c
 // Seeds: tests/fuzz/policy-seeds
 #undef NDEBUG
 #include <assert.h>

@@ -1,27 +1,15 @@
 // Fuzzes the two readers of a results.csv: that of a report, and that of a repeated sweep. A report
 // gets valid runs or an error that names the file. A sweep must be able to write the user's cells.
 //
-// Sources: analysis/results/*.c analysis/rows.c analysis/summary_columns.c
-// Sources: analysis/metrics.c analysis/number.cpp analysis/confidence/interval.c
-// Sources: analysis/finding/c*.c analysis/finding/of_*.c analysis/labels/*.c sim/kinds/*.c
-// Sources: sim/run/store/stored_rows.c sim/studies/sweep/previous_table.c
-// Sources: sim/base/version/stored_format.c
 // Seeds: tests/fuzz/results-seeds
 #include <math.h>
 #include <string.h>
 
 #include "analysis/results/run.h"
-#include "sim/base/version/version.h"
 #include "sim/studies/sweep/previous_table.h"
 #include "tests/fuzz/fuzz.h"
 
 #define FILE_NAME "results.csv"
-
-/* The real one needs a header that only CMake generates. */
-const char *pcs_version_number(void)
-{
-    return "0";
-}
 
 static void read_for_report(bool is_partial_good)
 {

@@ -1,7 +1,6 @@
 // Fuzzes the reader and the checker of schedule tables. A refusal must name the file. An accepted
 // table is executed with numbers, independently of the checker, and must compute the sum.
 //
-// Sources: sim/scenario/schedule_file/*.c sim/pcoll/schedule/*.c
 // Seeds: tests/fuzz/schedule-seeds
 #include <string.h>
 

@@ -1,4 +1,4 @@
-"""Runs scenarios and prints tables, for the scripts that compare pcollsim with data/."""
+"""Runs scenarios, and reads and prints tables, for the scripts that check pcollsim's figures."""
 import argparse
 import csv
 import json

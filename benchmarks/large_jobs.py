@@ -1,13 +1,14 @@
 #!/usr/bin/env python3
 """Prints the error of `rounds` beside `built-in` on short runs of the study of large jobs."""
 import argparse
-import csv
 import subprocess
 from pathlib import Path
 
+from accuracy import Row, print_table, read
+
 STUDY = Path(__file__).resolve().parent.parent / "workloads/studies/large-jobs.yaml"
 KINDS = ["majority", "solo", "pipe-sgd"]
-Rows = dict[str, dict[str, str]]
+Rows = dict[str, Row]
 
 
 def run(program: str, file: Path, machine: str) -> dict[tuple[str, str], Rows]:
@@ -16,7 +17,7 @@ def run(program: str, file: Path, machine: str) -> dict[tuple[str, str], Rows]:
     subprocess.run([program, "sweep", file, "--machine", machine, "-o", folder, "-q",
                     "--set=steps=12", "--set=warmup=1"], check=True, stdout=subprocess.DEVNULL)
     jobs: dict[tuple[str, str], Rows] = {}
-    for row in csv.DictReader((folder / "results.csv").read_text().splitlines()):
+    for row in read(folder / "results.csv"):
         jobs.setdefault((row["network"], row["ranks"]), {})[row["kind"]] = row
     return jobs
 
@@ -41,10 +42,10 @@ def main() -> None:
     file = options.folder / "short.yaml"
     file.write_text(STUDY.read_text().replace("repeat: 3", "repeat: 1"))
     exact, model = (run(options.program, file, machine) for machine in ("built-in", "rounds"))
-    print("| network | ranks |", " | ".join(KINDS), "|\n|---|--:|--:|--:|--:|")
-    for job, rows in exact.items():
-        errors = " | ".join(describe_errors(rows, model[job], kind) for kind in KINDS)
-        print(f"| {job[0]} | {int(job[1]):,} | {errors} |")
+    print_table(["network"], ["ranks", *KINDS],
+                ([network, f"{int(ranks):,}",
+                  *(describe_errors(rows, model[network, ranks], kind) for kind in KINDS)]
+                 for (network, ranks), rows in exact.items()))
 
 
 if __name__ == "__main__":

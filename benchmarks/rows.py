@@ -7,7 +7,6 @@ Each line gives the median processor times of three alternating pairs, including
 median of their ratios. It fails if the two programs write different traces or figures. Columns and
 metrics that only one program writes are not compared, and neither is the wording of reports.
 """
-import csv
 import filecmp
 import resource
 import shutil
@@ -16,6 +15,8 @@ import subprocess
 import sys
 import tempfile
 from pathlib import Path
+
+from accuracy import read
 
 JOB = """format: 1
 ranks: 1024
@@ -56,19 +57,15 @@ class Build:
         return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
 
     def summary(self) -> dict[str, str]:
-        row = read_rows(self.out / "summary.csv")[0]
+        row = read(self.out / "summary.csv")[0]
         return {name: cell for name, cell in row.items()
                 if name != "caveats" and not name.endswith("_revision")}
 
     def metrics(self) -> dict[str, str]:
         self.run(["report", "../stored", "--format", "csv", "--detail"])
         return {f"{row['metric']} {column}": row[column]
-                for row in read_rows(self.directory / "stdout")
+                for row in read(self.directory / "stdout")
                 for column in ("value", "ci_low", "ci_high")}
-
-
-def read_rows(path: Path) -> list[dict[str, str]]:
-    return list(csv.DictReader(path.read_text().splitlines()))
 
 
 def differing_cells(new: dict[str, str], old: dict[str, str]) -> list[str]:

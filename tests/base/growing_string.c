@@ -91,3 +91,13 @@ Test(error, keeps_a_lack_of_memory_through_its_callers)
     pcs_error_set(&outer, "out of memory.csv: no rows");
     cr_expect(eq(int, outer.failure, PCS_FAILURE_RUN));
 }
+
+Test(error, takes_quoted_input_for_no_lack_of_memory)
+{
+    struct pcs_error error;
+
+    pcs_error_set(&error, "it said %s", pcs_quote("GPU: out of memory; expected 8 GB").text);
+    cr_expect(eq(int, error.failure, PCS_FAILURE_RUN));
+    pcs_error_set(&error, "%s: out of memory; expected a time", pcs_quote("1ms").text);
+    cr_expect(eq(int, error.failure, PCS_FAILURE_MEMORY));
+}

@@ -72,13 +72,22 @@ static bool ends_with(const char *text, const char *end)
     return strlen(text) >= strlen(end) && strcmp(text + strlen(text) - strlen(end), end) == 0;
 }
 
+static bool is_in_quotes(const char *text, const char *place)
+{
+    bool is_open = false;
+
+    for (; text < place; text++)
+        is_open ^= *text == '"';
+    return is_open && strchr(place, '"');
+}
+
 /* Many readers pass a failed allocation on as a phrase, and callers put a place before it.
    What they expected of the input does not help then. */
 static void find_cause(struct pcs_error *error)
 {
     char *phrase = strstr(error->text, ": out of memory; expected");
 
-    if (phrase)
+    if (phrase && !is_in_quotes(error->text, phrase))
         phrase[strlen(": out of memory")] = '\0';
     const size_t length = strlen(error->text);
     const bool is_new =

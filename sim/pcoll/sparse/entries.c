@@ -44,22 +44,17 @@ size_t pcoll_entries_below(const struct pcoll_entry *entries, size_t n, uint64_t
     return first;
 }
 
-static struct pcoll_entry times(float factor, struct pcoll_entry entry)
-{
-    return (struct pcoll_entry){entry.index, factor * entry.value};
-}
-
-size_t pcoll_entries_add(const struct pcoll_entry *a, size_t a_n, float factor,
-                         const struct pcoll_entry *b, size_t b_n, struct pcoll_entry *out)
+size_t pcoll_entries_add(const struct pcoll_entry *a, size_t a_n, const struct pcoll_entry *b,
+                         size_t b_n, struct pcoll_entry *out)
 {
     size_t i = 0, j = 0, n = 0;
     while (i < a_n && j < b_n) {
         if (a[i].index < b[j].index) {
             out[n++] = a[i++];
         } else if (a[i].index > b[j].index) {
-            out[n++] = times(factor, b[j++]);
+            out[n++] = b[j++];
         } else {
-            out[n++] = (struct pcoll_entry){a[i].index, a[i].value + factor * b[j].value};
+            out[n++] = (struct pcoll_entry){a[i].index, a[i].value + b[j].value};
             i++;
             j++;
         }
@@ -67,7 +62,7 @@ size_t pcoll_entries_add(const struct pcoll_entry *a, size_t a_n, float factor,
     while (i < a_n)
         out[n++] = a[i++];
     while (j < b_n)
-        out[n++] = times(factor, b[j++]);
+        out[n++] = b[j++];
     return n;
 }
 
@@ -80,7 +75,7 @@ void pcoll_entries_sum(struct pcoll_entries *lists, uint32_t *sizes, int n,
         for (int i = 0; i < n; i += 2) {
             const size_t second_n = i + 1 < n ? sizes[i + 1] : 0;
             const size_t sum_n =
-                pcoll_entries_add(list, sizes[i], 1, list + sizes[i], second_n, work->at + work->n);
+                pcoll_entries_add(list, sizes[i], list + sizes[i], second_n, work->at + work->n);
             list += sizes[i] + second_n;
             work->n += sum_n;
             sizes[i / 2] = (uint32_t)sum_n;

@@ -61,13 +61,13 @@ void pcoll_entries_swap(struct pcoll_entries *a, struct pcoll_entries *b);
 size_t pcoll_entries_below(const struct pcoll_entry *entries, size_t n, uint64_t index);
 
 /**
- * Write a + @p factor * b, both sorted.
+ * Write a + b, both sorted.
  *
  * @param out  room for a_n + b_n entries, no part of a or b
  * @return entries written
  */
-size_t pcoll_entries_add(const struct pcoll_entry *a, size_t a_n, float factor,
-                         const struct pcoll_entry *b, size_t b_n, struct pcoll_entry *out);
+size_t pcoll_entries_add(const struct pcoll_entry *a, size_t a_n, const struct pcoll_entry *b,
+                         size_t b_n, struct pcoll_entry *out);
 
 /**
  * Add @p n sorted lists that stand one after the other in @p lists, which becomes their sum:

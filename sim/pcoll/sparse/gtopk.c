@@ -50,7 +50,7 @@ static void split(struct pcoll_sparse *s, struct pcoll_entries *merged)
     }
     pcoll_room(s->host, &s->region, s->returned.n + rest_n);
     s->region.n =
-        pcoll_entries_add(s->returned.at, s->returned.n, 1, merged->at, rest_n, s->region.at);
+        pcoll_entries_add(s->returned.at, s->returned.n, merged->at, rest_n, s->region.at);
     pcoll_entries_swap(&s->returned, &s->region);
 }
 
@@ -63,7 +63,7 @@ static void merge(struct pcoll_sparse *s, int from)
 {
     receive(s, from, &s->all);
     pcoll_room(s->host, &s->work, s->sum.n + s->all.n);
-    s->work.n = pcoll_entries_add(s->sum.at, s->sum.n, 1, s->all.at, s->all.n, s->work.at);
+    s->work.n = pcoll_entries_add(s->sum.at, s->sum.n, s->all.at, s->all.n, s->work.at);
     pcoll_sparse_charge_sum(s, PCOLL_ENTRY_WORDS * s->all.n);
     charge_sorts(s, 2, s->sum.n + s->all.n); /* by index to intersect, then by magnitude */
     split(s, &s->work);

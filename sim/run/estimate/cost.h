@@ -5,6 +5,7 @@
 #ifndef PCS_RUN_ESTIMATE_COST_H
 #define PCS_RUN_ESTIMATE_COST_H
 
+#include "analysis/finding/exact_check.h"
 #include "sim/run/results/simulator.h"
 #include "sim/scenario/scenario.h"
 
@@ -35,6 +36,9 @@ double pcs_estimate_run_s(const struct pcs_scenario *scenario, enum pcs_simulato
 /** @return the same with the time for the rows of a result folder, if the run has one */
 double pcs_estimate_total_s(const struct pcs_scenario *scenario, enum pcs_simulator machine,
                             bool has_folder);
+
+/** @return what it costs to repeat a run of the rounds machine on the built-in one */
+struct pcs_exact_check pcs_estimate_exact_check(const struct pcs_scenario *scenario);
 
 /** @return the rows of steps.csv in the run's result folder */
 double pcs_estimate_step_rows(const struct pcs_scenario *scenario);

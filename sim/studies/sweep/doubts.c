@@ -8,11 +8,8 @@ struct pcs_run_doubt pcs_run_doubt_make(const struct pcs_scenario *scenario, con
 {
     struct pcs_run_doubt doubt = {.is_done = true, .reason = reason};
 
-    if (reason) {
-        doubt.check.steps = scenario->steps;
-        doubt.check.messages = pcs_estimate_messages(scenario, PCS_ON_BUILT_IN).messages;
-        doubt.check.processor_s = pcs_estimate_run_s(scenario, PCS_ON_BUILT_IN);
-    }
+    if (reason)
+        doubt.check = pcs_estimate_exact_check(scenario);
     return doubt;
 }
 

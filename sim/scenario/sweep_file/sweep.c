@@ -192,7 +192,6 @@ static int read_scenario(struct pcs_sweep *sweep, const struct pcs_node *node,
 {
     const char *wrong;
 
-    sweep->scenario = node;
     if (node->kind == PCS_NODE_MAPPING)
         return 0;
     if (pcs_node_expect(node, PCS_NODE_SCALAR, "the name of a file, or a mapping", error) < 0)
@@ -297,7 +296,7 @@ int pcs_sweep_read_tree(struct pcs_sweep *sweep, const struct pcs_node *root,
         (parts[PCS_SWEEP_KEY_REPEAT] && read_repeat(sweep, parts[PCS_SWEEP_KEY_REPEAT], error) < 0))
         return -1;
     const struct pcs_node *file =
-        sweep->path ? pcs_document_read(&sweep->document, sweep->path, error) : sweep->scenario;
+        sweep->path ? pcs_document_read(&sweep->document, sweep->path, error) : parts[SCENARIO];
     if (!file || pcs_base_open(&sweep->base, &sweep->document, file, true, error) < 0)
         return -1;
     sweep->root = root;

@@ -21,8 +21,7 @@ struct pcs_sweep_origin {
 struct pcs_sweep {
     struct pcs_document document;
     const struct pcs_node *root;
-    const struct pcs_node *scenario; /**< a mapping, or the name of a file */
-    char *path;                      /**< of that file; or NULL */
+    char *path; /**< of the scenario's file; NULL if the scenario is inline */
     struct pcs_base base;
     const struct pcs_node *set;     /**< key to value; or NULL */
     const struct pcs_node *exclude; /**< list of mappings, key to value or values; or NULL */
@@ -68,8 +67,8 @@ void pcs_sweep_find_origin(struct pcs_sweep *sweep, const char *other_evidence);
 int pcs_sweep_load_base(const char *path, const char *const *overrides, int overrides_n,
                         struct pcs_scenario *scenario, bool *is_sweep, struct pcs_error *error);
 
-/** Blocks. @return 0 if the scenario's file still has the keys that were read; or -1 with @p error
- */
+/** Check that the scenario's file still has the keys that were read from it. Blocks.
+ *  @return 0, or -1 with @p error */
 int pcs_sweep_check_unedited(const struct pcs_sweep *sweep, struct pcs_error *error);
 
 /** @return whether combination @p index is excluded */

@@ -35,7 +35,7 @@ static bool is_selection_of_baseline(const char *path, const struct pcs_scenario
            (strcmp(path, "costs.scan") == 0 || strcmp(path, "costs.select") == 0);
 }
 
-/* A cost of zero is what the run pays, even if it is exempt. */
+/* A cost of zero gets no notice, because an exempt run also pays nothing. */
 static void judge_costs(struct pcs_key_verdicts *verdicts, const struct pcs_scenario *s,
                         bool is_real)
 {
@@ -46,7 +46,7 @@ static void judge_costs(struct pcs_key_verdicts *verdicts, const struct pcs_scen
         const struct pcs_phrase cause = exemption_of(cost->path, s, is_real);
         add_verdict(verdicts, cost->path, &cause);
     }
-    if (strcmp(s->costs.preset, "gpu-staged") == 0) { /* This is nobody's default. */
+    if (strcmp(s->costs.preset, "gpu-staged") == 0) { /* This preset is never a default. */
         const char *path =
             pcs_kind_is_sparse(s->collective.kind) ? "costs.staging" : "costs.copy_in";
         const struct pcs_phrase cause = exemption_of(path, s, is_real);

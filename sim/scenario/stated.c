@@ -93,7 +93,8 @@ static void print_value(const struct pcs_key *key, const struct pcs_node *node, 
         pcs_node_print(node, out);
 }
 
-/* Release 0.1.0 had other keys for a quorum. They are recorded unless both sorts were given. */
+/* Release 0.1.0 had other keys for a quorum. They are recorded as given, unless a current key was
+   given too; then they are recorded under their current names. */
 static void print_quorum(const struct pcs_node *given, const struct pcs_node *loaded, FILE *out)
 {
     static const char *const old[] = {"collective.candidates", "collective.trigger"};

@@ -80,6 +80,8 @@ bool pcs_forecast_is_slow(const struct pcs_forecast *forecast)
     return forecast->processor_s > SLOW_S;
 }
 
+/* Keep this in step with pcs_simulator_check(). That function would link all machines into the
+   program that smpirun starts. */
 bool pcs_forecast_machine_covers(enum pcs_simulator machine, const struct pcs_scenario *s)
 {
     struct pcs_error ignored;

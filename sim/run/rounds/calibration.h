@@ -11,7 +11,7 @@ struct pcs_rounds_calibration {
     double hop_s;         /**< for a token or a report to reach a distant rank and be noticed */
     double spread_s;      /**< the greatest of any bucket */
     bool in_turn;         /**< a rank's buckets run one after the other, as on GPUs */
-    bool is_extrapolated; /**< some of the durations are */
+    bool is_extrapolated; /**< some probe had fewer ranks than the job */
     /** Of each bucket, in the order in which the backward pass produces them. Hierarchical SGD
      *  has a single bucket, and an entry for each level instead. */
     struct pcs_durations durations[];

@@ -85,7 +85,8 @@ static struct pcs_audited_value *find_record(struct pcs_sweep_audit *audit, int 
     return &audit->values[number];
 }
 
-/* A refusal that asks for another kind may name one of the sweep's own, so others are better. */
+/* A refusal that asks for another kind may name a kind that the sweep already has, so any other
+   refusal replaces it. */
 static int take_refusal(struct pcs_sweep_audit *audit, const struct pcs_loss *loss,
                         struct pcs_audited_value *value)
 {

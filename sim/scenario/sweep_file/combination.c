@@ -357,7 +357,8 @@ static int tell_of_erased(struct pcs_combination *c, const struct pcs_override *
     return lose(c, one->path, has_same_key ? PCS_LOST_TO_AXIS : PCS_LOST_BY_OTHER, &notice, error);
 }
 
-/* Options look as if the last one won. This is no loss, so the scenario itself carries the note. */
+/* Users expect a later option for a whole section to erase an earlier option for one of its keys.
+   That key is kept, so the note goes to the scenario rather than to the list of losses. */
 static int tell_of_survivor(const struct pcs_override *one, struct pcs_scenario *scenario,
                             struct pcs_error *error)
 {
@@ -418,7 +419,7 @@ int pcs_combination_load(struct pcs_combination *combination, struct pcs_load_co
     loading.context.on_misfit = hear_misfit;
     loading.context.listener = &loading;
     int rc = load_what_fits(&loading, scenario, error);
-    /* This comes last, so that a sweep which loads without it keeps its runs. */
+    /* Conflicts are resolved last, so that a sweep which loads without that keeps its run ids. */
     if (rc < 0 && loading.has_conflict && error->failure != PCS_FAILURE_MEMORY) {
         loading.resolves_conflicts = true;
         rc = load_what_fits(&loading, scenario, error);

@@ -13,7 +13,7 @@
 #include "sim/base/yaml/yaml_reuse.h"
 #include "sim/scenario/keys/key.h"
 
-/* So many combinations at the start are all loaded. */
+/* This many combinations at the start are loaded in any case. */
 #define ALWAYS_LOADED 64
 #define OTHER_RUNS "a single file would give other runs"
 

@@ -12,7 +12,8 @@ struct survey {
     double address_bytes;
 };
 
-/* Costs are those of the selected runs. A remedy must cover the whole sweep, and repeats a part. */
+/* The costs count only the selected runs. A remedy must be valid for every run of the sweep, and
+   its time counts all runs of this part, because the finished ones would be repeated. */
 enum pass { COSTS, REMEDIES };
 
 static int add_runs(struct survey *survey, enum pass pass, const struct pcs_planned_run *run,

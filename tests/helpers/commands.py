@@ -70,6 +70,11 @@ class Case(unittest.TestCase):
         self.errors = result.stderr
         return result.stdout
 
+    def told(self, *arguments):
+        """Returns the messages and the output of a command that succeeds, on one line."""
+        output = self.pcollsim(*arguments)
+        return one_line(self.errors + output)
+
     def refused(self, *arguments):
         """Returns the message with which pcollsim refuses the arguments as bad input."""
         result = subprocess.run([PCOLLSIM, *arguments], text=True, capture_output=True)
@@ -80,9 +85,12 @@ class Case(unittest.TestCase):
         """The tolerance is relative."""
         self.assertAlmostEqual(float(actual), expected, delta=tolerance * expected)
 
-    def write(self, name, keys):
-        Path(name).write_text(json.dumps({"format": 1, **keys}))
+    def write_text(self, name, text):
+        Path(name).write_text(text)
         return name
+
+    def write(self, name, keys):
+        return self.write_text(name, json.dumps({"format": 1, **keys}))
 
     def sweep(self, scenario, vary, *options, repeat=1, name="sweep"):
         """Returns the finding."""

@@ -24,3 +24,10 @@ def make_sweep_old(folder):
     """Cuts the stored rows of a sweep to the 39 cells that release 1.2.0 wrote."""
     rows = Path(folder, "rows-1-of-1")
     rows.write_text(re.sub(r"(?m)^((?:[^,\t]*,){38}[^,\t]*),[^\t]*", r"\1", rows.read_text()))
+
+
+def edit(path, pattern, replacement):
+    """Replaces all matches of a regular expression, of which there must be at least one."""
+    text, matches_n = re.subn(pattern, replacement, Path(path).read_text())
+    assert matches_n > 0, text
+    Path(path).write_text(text)

@@ -6,6 +6,7 @@ import unittest
 from pathlib import Path
 
 from commands import PCOLLSIM, SOURCE, Case, costly, one_line, read
+from edited_results import edit
 
 WARNING = "written out"
 JOB = {"format": 1, "name": "job", "ranks": 8, "steps": 12, "platform": "edr-fat-tree",
@@ -63,10 +64,6 @@ OF_FORMAT_0 = [
 def write_job(keys):
     Path("job.yaml").write_text("".join(
         f"{key}: {value}\n" for key, value in {**JOB, **keys}.items() if value is not None))
-
-
-def edit(path, pattern, text):
-    Path(path).write_text(re.sub(pattern, text, Path(path).read_text()))
 
 
 class StoredOverrides(Case):

@@ -5,36 +5,38 @@ import random
 import sys
 import unittest
 
-from file_case import CommandCase
+from commands import Case
 
 TRACE = "{distribution: trace, file: named.csv}"
 NOTE = "of the trace are used"
 
 
-class TraceUse(CommandCase):
+class TraceUse(Case):
     def setUp(self):
         super().setUp()
         rng = random.Random(1)
         self.rows = "".join(f"{step},{rank},{rng.gauss(0.02 if rank == 5 else 0.01, 0.0002):.5f}\n"
                             for step in range(200) for rank in range(64))
-        self.write("named.csv", "step,rank,seconds\n" + self.rows)
-        self.write("stacked.csv", ",,0\n" + self.rows)
-        self.write("job.yaml", "format: 1\nranks: 4\nsteps: 64\ncollective: {kind: sync, bytes: "
-                   f"1KiB}}\nworkload: {{compute: {TRACE}}}\n")
+        self.write_text("named.csv", "step,rank,seconds\n" + self.rows)
+        self.write_text("stacked.csv", ",,0\n" + self.rows)
+        self.write_text("job.yaml", "format: 1\nranks: 4\nsteps: 64\n"
+                        "collective: {kind: sync, bytes: 1KiB}\n"
+                        f"workload: {{compute: {TRACE}}}\n")
 
     def notes(self, part, *arguments):
-        text = self.call(*arguments)
+        text = self.told(*arguments)
         self.assertIn(f"note: only {part} {NOTE}", text)
         self.assertEqual(text.count(NOTE), 1, text)
         return text
 
     def test_one_straggler(self):
-        self.write("s.yaml", "scenario: job.yaml\nvary: {collective.kind: [sync, backup-workers]}\n"
-                   "set: {ranks: 64, collective.arrivals: 63}\n")
+        self.write_text("s.yaml",
+                        "scenario: job.yaml\nvary: {collective.kind: [sync, backup-workers]}\n"
+                        "set: {ranks: 64, collective.arrivals: 63}\n")
         text = self.notes("64 of 200 steps", "sweep", "s.yaml", "-o", "a")
         self.assertIn("1.91", text)
         self.assertNotIn("warning", text)
-        text = self.call("sweep", "s.yaml", "-o", "b", "--set", "workload.compute.file=stacked.csv")
+        text = self.told("sweep", "s.yaml", "-o", "b", "--set", "workload.compute.file=stacked.csv")
         self.assertEqual(text.count("64 ranks with 200 steps, give them the header step,rank,"), 1)
         self.assertIn("0.99", text)
         self.notes("4 of 64 ranks and 64 of 200 steps", "sweep", "s.yaml", "-o", "c",
@@ -42,9 +44,9 @@ class TraceUse(CommandCase):
 
     def test_runs_of_several_sizes_and_seeds_share_a_note(self):
         for seed in 1, 2:
-            self.write(f"{seed}.csv", "step,rank,seconds\n" + self.rows)
-        self.write("s.yaml", "scenario: job.yaml\nvary: {ranks: [4, 2, 8], steps: [8, 4]}\n"
-                   "set: {workload.compute.file: '{seed}.csv'}\nrepeat: 2\n")
+            self.write_text(f"{seed}.csv", "step,rank,seconds\n" + self.rows)
+        self.write_text("s.yaml", "scenario: job.yaml\nvary: {ranks: [4, 2, 8], steps: [8, 4]}\n"
+                        "set: {workload.compute.file: '{seed}.csv'}\nrepeat: 2\n")
         text = self.notes("2 of 64 ranks and 4 of 200 steps", "sweep", "s.yaml", "-o", "a")
         self.assertIn("in the run that uses the least", text)
 
@@ -55,20 +57,20 @@ class TraceUse(CommandCase):
         self.notes("10 of 200 steps", "workload", TRACE, "--samples", "640")
 
     def test_a_whole_trace_or_a_chosen_part_is_quiet(self):
-        self.assertNotIn(NOTE, self.call("workload", TRACE))
-        self.assertNotIn(NOTE, self.call("run", "job.yaml", "--set", "steps=200",
+        self.assertNotIn(NOTE, self.told("workload", TRACE))
+        self.assertNotIn(NOTE, self.told("run", "job.yaml", "--set", "steps=200",
                                          "--set", "workload.compute.ranks=4-7"))
 
     def test_compare(self):
         command = "compare", "job.yaml", "--rules", "solo", "--seeds", "1"
         self.notes("4 of 64 ranks", *command)
         job = pathlib.Path("job.yaml").read_text()
-        self.write("job.yaml", job.replace("{compute", "{delay: 1ms, compute"))
-        self.assertRegex(self.call(*command), r"only 4 of 64 ranks and \d+ of 200 steps")
-        self.write("job.yaml", job.replace(".csv", ".csv, ranks: 4-7"))
-        self.assertNotIn(NOTE, self.call(*command))
-        self.write("job.yaml", job.replace("named", "stacked"))
-        self.assertIn("header step,rank,seconds", self.call(*command))
+        self.write_text("job.yaml", job.replace("{compute", "{delay: 1ms, compute"))
+        self.assertRegex(self.told(*command), r"only 4 of 64 ranks and \d+ of 200 steps")
+        self.write_text("job.yaml", job.replace(".csv", ".csv, ranks: 4-7"))
+        self.assertNotIn(NOTE, self.told(*command))
+        self.write_text("job.yaml", job.replace("named", "stacked"))
+        self.assertIn("header step,rank,seconds", self.told(*command))
 
     def test_python(self):
         sys.path.insert(0, os.environ["PCS_SOURCE"] + "/sim/bindings/python")

@@ -2,18 +2,18 @@
 import pathlib
 import unittest
 
-from file_case import CommandCase
+from commands import Case
 
 JOB = "format: 1\nranks: 4\nsteps: 4\ncollective: {kind: solo, bytes: 1KiB}\n"
 
 
-class Forms(CommandCase):
+class Forms(Case):
     def stored(self, text, *options):
-        self.call("run", self.write("job.yaml", JOB + text), "-o", "out", "--force", *options)
+        self.told("run", self.write_text("job.yaml", JOB + text), "-o", "out", "--force", *options)
         return pathlib.Path("out/scenario.yaml").read_text()
 
     def test_folded_values(self):
-        self.write("step - times.csv", "10\n11\n")
+        self.write_text("step - times.csv", "10\n11\n")
         start = "workload:\n  compute:\n    distribution: empirical\n    unit: 1ms\n    file: "
         usual = self.stored(start + "step - times.csv")
         for name in ("step -\ntimes.csv", "step\n- times.csv", "'step\n-\ntimes.csv'",
@@ -27,31 +27,32 @@ class Forms(CommandCase):
                             ("output: {trace: steps\n  messages: true}\n", "line 5.* a comma"),
                             ("output:\n  trace steps\n  messages: true\n", "line 6.* a colon"),
                             ("name: >\n  a\n", "as >- gives")):
-            self.assertRegex(self.call("run", self.write("bad.yaml", JOB + text), code=2), cause)
-        self.write("job.yaml", JOB)
+            self.assertRegex(self.refused("run", self.write_text("bad.yaml", JOB + text)), cause)
+        self.write_text("job.yaml", JOB)
         for key in "kind", "policy":
-            self.write("s.yaml",
-                       f"scenario: job.yaml\nvary:\n  collective.{key}:\n  - sync\n    - solo\n")
-            self.assertIn("check the indentation", self.call("sweep", "s.yaml", "--list", code=2))
+            self.write_text("s.yaml",
+                            "scenario: job.yaml\nvary:\n"
+                            f"  collective.{key}:\n  - sync\n    - solo\n")
+            self.assertIn("check the indentation", self.refused("sweep", "s.yaml", "--list"))
 
     def test_booleans(self):
         for word in "True", "TRUE", "False", "FALSE":
             given, usual = (self.stored(f"barrier: {one}\n", "--set", f"collective.in_place={one}")
                             for one in (word, word.lower()))
             self.assertEqual(given, usual)
-        self.call("run", "job.yaml", "--set", "barrier=tRue", code=2)
+        self.refused("run", "job.yaml", "--set", "barrier=tRue")
 
     def test_a_name_keeps_its_case(self):
         self.assertIn('name: "True"', self.stored("name: True\n"))
-        self.write("s.yaml", "scenario: job.yaml\nvary: {name: [TRUE, b]}\n")
-        self.assertIn("TRUE", self.call("sweep", "s.yaml", "--list"))
+        self.write_text("s.yaml", "scenario: job.yaml\nvary: {name: [TRUE, b]}\n")
+        self.assertIn("TRUE", self.told("sweep", "s.yaml", "--list"))
 
     def test_axes_have_equal_ids_and_labels(self):
-        self.write("job.yaml", JOB)
+        self.write_text("job.yaml", JOB)
         sweep = ("scenario: job.yaml\nvary: {barrier: [False, TRUE]}\n"
                  "zip: [{collective.in_place: [True, FALSE], workload: [{skip_times: False}, ~]}]\n"
                  "exclude: [{barrier: True, collective.in_place: [false]}]\n")
-        given, usual = (self.call("sweep", self.write("s.yaml", text), "--list")
+        given, usual = (self.told("sweep", self.write_text("s.yaml", text), "--list")
                         for text in (sweep, sweep.lower()))
         self.assertEqual(given, usual)
 

@@ -5,16 +5,12 @@ import subprocess
 import unittest
 from pathlib import Path
 
-from overrides import JOB, SECTIONS, commands
+import commands
+from edited_results import edit
+from overrides import JOB, SECTIONS
 
 KINDS = {"collective.kind": ["sync", "solo"]}
 STORED = Path("out/sweep.yaml")
-
-
-def edit(path, old, new):
-    text = Path(path).read_text()
-    assert old in text, text
-    Path(path).write_text(text.replace(old, new))
 
 
 def column(folder, name):
@@ -122,7 +118,7 @@ class SweepFolders(Case):
             return STORED.lstat().st_ino, STORED.is_file() and STORED.read_bytes()
 
         for change in (lambda: edit(STORED, "repeat: 1", "repeat: 2"), link,
-                       lambda: edit(STORED, "it.\n", "it. Mine\n"), lambda: STORED.chmod(0o444),
+                       lambda: edit(STORED, r"it\.\n", "it. Mine\n"), lambda: STORED.chmod(0o444),
                        lambda: STORED.write_bytes(b""), lambda: STORED.write_bytes(b"\0\n["),
                        replace_by(os.mkdir), replace_by(os.mkfifo),
                        replace_by(lambda path: path.symlink_to("nowhere"))):

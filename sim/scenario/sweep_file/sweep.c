@@ -295,8 +295,9 @@ int pcs_sweep_read_tree(struct pcs_sweep *sweep, const struct pcs_node *root,
          read_exclude(sweep, parts[PCS_SWEEP_KEY_EXCLUDE], error) < 0) ||
         (parts[PCS_SWEEP_KEY_REPEAT] && read_repeat(sweep, parts[PCS_SWEEP_KEY_REPEAT], error) < 0))
         return -1;
-    const struct pcs_node *file =
-        sweep->path ? pcs_document_read(&sweep->document, sweep->path, error) : parts[SCENARIO];
+    const struct pcs_node *file = sweep->path
+                                      ? pcs_document_read(&sweep->document, sweep->path, error)
+                                      : parts[PCS_SWEEP_KEY_SCENARIO];
     if (!file || pcs_base_open(&sweep->base, &sweep->document, file, true, error) < 0)
         return -1;
     sweep->root = root;

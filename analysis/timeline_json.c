@@ -13,6 +13,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/results/round_table.h"
@@ -69,46 +70,69 @@ static void name_thread(FILE *out, const struct pcs_run *run, int process, int r
     fputs("\"}}", out);
 }
 
-static void put_span(FILE *out, int64_t thread, const char *name, double begin_s, double end_s,
+/** A thread whose spans are being written. */
+struct track {
+    int process;
+    int64_t thread;
+    double end_us; /**< of its last span */
+};
+
+static void begin_tracks(FILE *out, const struct pcs_run *run, int process, int rank,
+                         struct track *tracks)
+{
+    for (int bucket = 0; bucket < run->buckets; bucket++) {
+        name_thread(out, run, process, rank, bucket);
+        tracks[bucket] = (struct track){process, thread_of(run, process, rank, bucket), -INFINITY};
+    }
+}
+
+/** Write a span up to its arguments. Viewers drop one that overlaps another, so it starts no
+ * earlier than the previous one ends. They add start and duration as doubles, so the duration loses
+ * a nanosecond where that sum would be too large. */
+static void begin_span(FILE *out, struct track *track, const char *name, double begin_s,
+                       double end_s)
+{
+    const double begin_us = fmax(rounded(begin_s), track->end_us);
+
+    track->end_us = fmax(rounded(end_s), begin_us);
+    double duration_ns = round(1e3 * (track->end_us - begin_us));
+    while (begin_us + duration_ns / 1e3 > track->end_us)
+        duration_ns = floor(nextafter(duration_ns, 0));
+    fprintf(out,
+            ",\n{\"ph\":\"X\",\"pid\":%d,\"tid\":%" PRId64
+            ",\"name\":\"%s\",\"ts\":%.3f,\"dur\":%.3f,\"args\":{",
+            track->process, track->thread, name, begin_us, duration_ns / 1e3);
+}
+
+static void put_span(FILE *out, struct track *track, const char *name, double begin_s, double end_s,
                      const struct pcs_step_row *row)
 {
     static const char *const fates[] = {"taken", "lost", "left over"};
 
-    fprintf(out,
-            ",\n{\"ph\":\"X\",\"pid\":%d,\"tid\":%" PRId64
-            ",\"name\":\"%s\",\"ts\":%.3f,\"dur\":%.3f,"
-            "\"args\":{\"step\":%" PRIu32 ",\"gradient\":\"%s\",\"taken_round\":%" PRId64,
-            RANKS, thread, name, rounded(begin_s), rounded(end_s) - rounded(begin_s), row->step,
+    begin_span(out, track, name, begin_s, end_s);
+    fprintf(out, "\"step\":%" PRIu32 ",\"gradient\":\"%s\",\"taken_round\":%" PRId64, row->step,
             fates[row->taken_round < 0 ? -row->taken_round : 0], row->taken_round);
     if (row->taken_round >= 0)
         fprintf(out, ",\"staleness\":%" PRId64, row->taken_round - (int64_t)row->step);
     fputs("}}", out);
 }
 
-/** A span for each round, named after the rank's contribution. Successive rounds can overlap, but
- *  the spans of a thread must not, so the later span starts where the earlier one ends. */
+/** A span for each round, named after the rank's contribution. */
 static void put_helper(const struct pcs_run *run, int rank, struct pcs_round_table *rounds,
-                       FILE *out)
+                       struct track *tracks, FILE *out)
 {
     static const char *const names[] = {
         [PCS_GAVE_NULL] = "null", [PCS_GAVE_STALE] = "stale", [PCS_GAVE_FRESH] = "fresh"};
-    const size_t buckets = (size_t)run->buckets;
 
     if (pcs_run_update_gradients(run) > 0) /* No helper takes part in an update for its rank. */
         return;
     for (size_t i = 0; i < rounds->n; i++) {
         const struct pcs_round_row *row = &rounds->items[i].row;
-        const int64_t thread = thread_of(run, HELPERS, rank, row->bucket);
-        const double free_s = i < buckets ? 0 : rounds->items[i - buckets].row.end_s;
-        const double begin = rounded(fmin(fmax(row->start_s, free_s), row->end_s));
-        if (i < buckets)
-            name_thread(out, run, HELPERS, rank, row->bucket);
-        fprintf(out,
-                ",\n{\"ph\":\"X\",\"pid\":%d,\"tid\":%" PRId64
-                ",\"name\":\"%s\",\"ts\":%.3f,\"dur\":%.3f,"
-                "\"args\":{\"round\":%" PRIu32 "}}",
-                HELPERS, thread, names[rounds->items[i].contribution], begin,
-                rounded(row->end_s) - begin, row->round);
+        if (i == 0)
+            begin_tracks(out, run, HELPERS, rank, tracks);
+        begin_span(out, &tracks[row->bucket], names[rounds->items[i].contribution],
+                   fmin(row->start_s, row->end_s), row->end_s);
+        fprintf(out, "\"round\":%" PRIu32 "}}", row->round);
     }
     pcs_round_table_next_rank(rounds);
 }
@@ -118,24 +142,28 @@ static int put_steps(const struct pcs_run *run, struct pcs_round_table *rounds, 
 {
     struct pcs_run_trace trace;
     struct pcs_step_row row;
-    int rank = -1, rc = pcs_run_steps_open(run, &trace, error);
+    struct track *tracks = calloc((size_t)run->buckets, sizeof *tracks);
 
+    if (!tracks)
+        return pcs_error_set(error, "out of memory");
+    int rank = -1, rc = pcs_run_steps_open(run, &trace, error);
     while (rc >= 0 && (rc = pcs_run_next_step(&trace, &row)) > 0) {
-        const int64_t thread = thread_of(run, RANKS, row.rank, row.bucket);
+        struct track *track = &tracks[row.bucket];
         if (row.rank != rank && rank >= 0)
-            put_helper(run, rank, rounds, out);
-        for (int bucket = 0; row.rank != rank && bucket < run->buckets; bucket++)
-            name_thread(out, run, RANKS, row.rank, bucket);
+            put_helper(run, rank, rounds, tracks, out);
+        if (row.rank != rank)
+            begin_tracks(out, run, RANKS, row.rank, tracks);
         rank = row.rank;
         if (row.taken_round == PCS_TAKEN_SKIPPED)
             continue;
         pcs_round_table_add_call(rounds, &row);
         if (row.compute_s > 0)
-            put_span(out, thread, "compute", row.arrive_s - row.compute_s, row.arrive_s, &row);
-        put_span(out, thread, "wait", row.arrive_s, row.return_s, &row);
+            put_span(out, track, "compute", row.arrive_s - row.compute_s, row.arrive_s, &row);
+        put_span(out, track, "wait", row.arrive_s, row.return_s, &row);
     }
     if (rank >= 0)
-        put_helper(run, rank, rounds, out);
+        put_helper(run, rank, rounds, tracks, out);
+    free(tracks);
     pcs_run_trace_close(&trace);
     return rc;
 }

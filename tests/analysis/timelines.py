@@ -1,11 +1,12 @@
 """The rows of --timeline, and the steps that a report's page draws."""
 import html
 import json
+import random
 import re
 import unittest
 from pathlib import Path
 
-from commands import Case, read
+from commands import Case, lognormal, read
 
 RANKS, STEPS = 2, 40
 
@@ -60,6 +61,31 @@ class Timelines(Case):
         self.assertEqual([(e["name"], e["args"]["round"]) for e in events
                           if e["ph"] == "b" and e["cat"] == "round"],
                          [(f"bucket {bucket}", number) for number in range(3) for bucket in (0, 1)])
+
+    def test_no_spans_overlap_as_doubles(self):
+        rules = [{"kind": "sync"}, {"kind": "solo", "buckets": 3}, {"kind": "pipe-sgd"},
+                 {"kind": "majority", "buckets": 2, "overlap": True}, {"kind": "wagma"},
+                 {"kind": "backup-workers", "arrivals": 2}, {"kind": "parameter-server"},
+                 {"kind": "local-sgd", "every": 2}]
+        for seed, rule in enumerate(2 * rules):
+            median = f"{10 ** random.Random(seed).uniform(-7, 2):.9f}s"
+            self.write("job.yaml", {"ranks": 4, "steps": 20, "seed": seed,
+                                    "collective": {**rule, "bytes": "12KiB"},
+                                    "workload": {"compute": lognormal(median, 1)}})
+            self.pcollsim("run", "job.yaml", "--set=output.trace=steps", "-o", "run", "--force")
+            self.pcollsim("report", "run", "--timeline", "t.json")
+            events = json.loads(Path("t.json").read_text())["traceEvents"]
+            ends = {}
+            for span in (event for event in events if event["ph"] == "X"):
+                self.assertGreaterEqual(span["ts"], ends.get(span["tid"], 0), (seed, span))
+                self.assertGreaterEqual(span["dur"], 0)
+                ends[span["tid"]] = span["ts"] + span["dur"]
+            calls = [row for row in read("run/steps.csv") if row["taken_round"] != "-3"]
+            waits = [event for event in events if event["name"] == "wait"]
+            for span, row in zip(waits, calls, strict=True):
+                self.assertAlmostEqual(span["ts"], 1e6 * float(row["arrive_s"]), delta=0.001)
+                self.assertAlmostEqual(span["ts"] + span["dur"], 1e6 * float(row["return_s"]),
+                                       delta=0.002)
 
     def test_a_timeline_of_an_earlier_release_is_replaced(self):
         self.run_trace("sync", lambda rank, step: 10)

@@ -20,11 +20,12 @@ if (csv[1:1] ne "<" && csv[1:1] ne "$") {
 }
 
 unset datafile
+set key autotitle
 set datafile separator "\n"
 header = ""
 stats csv every ::0::0 using (header = strcol(1), 0) nooutput
 set datafile separator ","
-set datafile columnheaders
+if (GPVAL_VERSION >= 5.4) { set datafile columnheaders } else { set key autotitle columnhead }
 set datafile missing NaN
 
 # The names of the columns, as words.

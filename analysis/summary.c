@@ -115,6 +115,8 @@ static double latency_of(const struct step *step)
 static void end_step(struct pcs_summary *summary, struct rank *rank, const struct step *step,
                      double end_s)
 {
+    if (summary->settings.on_duration)
+        summary->settings.on_duration(summary->settings.context, end_s - step->start_s);
     if (!summary->settings.has_intervals)
         return;
     const uint32_t t = step->number - summary->settings.warmup;

@@ -113,6 +113,8 @@ struct pcs_summary_settings {
     int update_gradients;
     /** Called with the latency of each measured step of each rank; may be NULL. */
     void (*on_latency)(void *context, int rank, uint32_t step, double latency_s);
+    /** Likewise with its duration: until the rank's next step starts, or its last call returns. */
+    void (*on_duration)(void *context, double duration_s);
     void *context;
 };
 
@@ -135,6 +137,7 @@ void pcs_summary_figures(struct pcs_summary *summary, uint32_t steps,
 
 /** The measured steps of one rank, after pcs_summary_figures(). All are NAN if it has none. */
 struct pcs_rank_times {
+    double steps; /**< without those that it has skipped */
     double total_s, compute_s, idle_s;
     double steps_per_s;
 };

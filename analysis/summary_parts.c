@@ -21,8 +21,9 @@ struct pcs_rank_times pcs_summary_rank(const struct pcs_summary *summary, int nu
     const struct rank *rank = &summary->ranks[number];
 
     if (rank->steps == 0)
-        return (struct pcs_rank_times){NAN, NAN, NAN, NAN};
-    return (struct pcs_rank_times){.total_s = rank->last_return_s - rank->first_start_s,
+        return (struct pcs_rank_times){NAN, NAN, NAN, NAN, NAN};
+    return (struct pcs_rank_times){.steps = rank->steps,
+                                   .total_s = rank->last_return_s - rank->first_start_s,
                                    .compute_s = rank->compute_s,
                                    .idle_s = rank->idle_s,
                                    .steps_per_s = speed_of(summary, rank)};

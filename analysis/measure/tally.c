@@ -35,6 +35,13 @@ static void add_latency(void *context, int rank, uint32_t step, double latency_s
         tally->latencies[batch].values[tally->latencies[batch].n++] = latency_s;
 }
 
+static void add_duration(void *context, double duration_s)
+{
+    const struct pcs_tally *tally = context;
+
+    pcs_time_histogram_add(tally->durations, duration_s);
+}
+
 static void add_measured_call(struct pcs_tally *tally, const struct pcs_step_row *row)
 {
     struct pcs_rank_tally *rank = &tally->ranks[row->rank];
@@ -168,6 +175,7 @@ static void allocate(struct pcs_tally *tally)
         .has_residuals = run->has_residuals,
         .update_gradients = tally->update_gradients,
         .on_latency = add_latency,
+        .on_duration = tally->durations ? add_duration : NULL,
         .context = tally,
     });
     tally->ranks = calloc(ranks, sizeof *tally->ranks);
@@ -186,13 +194,21 @@ static void allocate(struct pcs_tally *tally)
 int pcs_tally_read(const struct pcs_run *run, uint32_t warmup, struct pcs_tally *tally,
                    struct pcs_error *error)
 {
+    return pcs_tally_read_durations(run, warmup, NULL, tally, error);
+}
+
+int pcs_tally_read_durations(const struct pcs_run *run, uint32_t warmup,
+                             struct pcs_time_histogram *durations, struct pcs_tally *tally,
+                             struct pcs_error *error)
+{
     const uint32_t steps = run->summary.steps;
 
     *tally = (struct pcs_tally){.run = run,
                                 .warmup = GSL_MIN(warmup, steps),
                                 .steps = steps,
                                 .update_gradients = pcs_run_update_gradients(run),
-                                .lag_max = NAN};
+                                .lag_max = NAN,
+                                .durations = durations};
     if (pcs_round_table_read(run, &tally->rounds, error) < 0)
         return -1;
     allocate(tally);

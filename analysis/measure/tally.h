@@ -5,6 +5,7 @@
 #ifndef PCS_ANALYSIS_MEASURE_TALLY_H
 #define PCS_ANALYSIS_MEASURE_TALLY_H
 
+#include "analysis/measure/time_histogram.h"
 #include "analysis/results/round_table.h"
 
 /** A mean for each step of the run, as a sum and a count. */
@@ -50,7 +51,8 @@ struct pcs_tally {
     struct {
         double *values;
         size_t n;
-    } latencies[PCS_BATCHES]; /**< of the steps in each batch */
+    } latencies[PCS_BATCHES];             /**< of the steps in each batch */
+    struct pcs_time_histogram *durations; /**< borrowed, or NULL */
     bool is_out_of_memory;
 };
 
@@ -58,6 +60,10 @@ struct pcs_tally {
  *  @return 0, or -1 with the error filled */
 int pcs_tally_read(const struct pcs_run *run, uint32_t warmup, struct pcs_tally *tally,
                    struct pcs_error *error);
+/** The same, and add the duration of each measured step of each rank to @p durations. */
+int pcs_tally_read_durations(const struct pcs_run *run, uint32_t warmup,
+                             struct pcs_time_histogram *durations, struct pcs_tally *tally,
+                             struct pcs_error *error);
 void pcs_tally_fini(struct pcs_tally *tally);
 
 bool pcs_tally_is_measured(const struct pcs_tally *tally, uint32_t step);

@@ -15,19 +15,18 @@
 #define PANEL_SPAN 10
 /* An axis of speedups spans at least this much, so that small differences look small. */
 #define SPEEDUP_SPAN_MIN 0.1
-/* Names on the x axis are slanted up to this length. Longer ones stand upright, in lines. */
+/* Names on the x axis are slanted up to this length. Longer ones are broken into lines. */
 #define SLANTED_LENGTH 16
+#define WORD_LENGTH_MAX 20
+#define LEVEL_LINES_MAX 3
+#define LEVEL_WIDTH_MAX 1200
 #define UPRIGHT_LENGTH_MIN 24
 #define UPRIGHT_LENGTH_MAX 48
 #define BAR_WIDTH_MIN 7
 #define AXIS_WIDTH_MAX 6000
 
-struct unit {
-    double size;
-    const char *name; /**< "" for a plain number */
-};
-
-static struct unit first_fitting(const struct unit *units, size_t n, double largest)
+static struct pcs_axis_unit first_fitting(const struct pcs_axis_unit *units, size_t n,
+                                          double largest)
 {
     size_t i = 0;
 
@@ -36,22 +35,23 @@ static struct unit first_fitting(const struct unit *units, size_t n, double larg
     return units[i];
 }
 
-static struct unit time_unit(double largest_s)
+struct pcs_axis_unit pcs_axes_time_unit(double largest_s)
 {
-    static const struct unit units[] = {{1, "s"}, {1e-3, "ms"}, {1e-6, "µs"}, {1e-9, "ns"}};
+    static const struct pcs_axis_unit units[] = {
+        {1, "s"}, {1e-3, "ms"}, {1e-6, "µs"}, {1e-9, "ns"}};
 
     return first_fitting(units, sizeof units / sizeof *units, largest_s);
 }
 
-static struct unit size_unit(double largest)
+static struct pcs_axis_unit size_unit(double largest)
 {
-    static const struct unit units[] = {
+    static const struct pcs_axis_unit units[] = {
         {0x1p30, "GiB"}, {0x1p20, "MiB"}, {0x1p10, "KiB"}, {1, "B"}};
 
     return first_fitting(units, sizeof units / sizeof *units, largest);
 }
 
-static void put_label(char axis, const char *text, struct unit unit, FILE *out)
+static void put_label(char axis, const char *text, struct pcs_axis_unit unit, FILE *out)
 {
     struct pcs_string label = {0};
 
@@ -65,7 +65,7 @@ static void put_label(char axis, const char *text, struct unit unit, FILE *out)
 
 /* ---- x ------------------------------------------------------------------------------------ */
 
-static void put_x_label(const struct pcs_dimension *x, struct unit unit, FILE *out)
+static void put_x_label(const struct pcs_dimension *x, struct pcs_axis_unit unit, FILE *out)
 {
     struct pcs_string name = {0};
 
@@ -99,13 +99,45 @@ static void widen(struct pcs_panel_page *page, const struct pcs_dimension *x, do
     page->axis_width = (int)fmax(page->axis_width, fmin(per_name * x->levels_n, AXIS_WIDTH_MAX));
 }
 
+/** @return the length of the longest word of the names */
+static int longest_word(const struct pcs_dimension *x)
+{
+    size_t longest = 0;
+
+    for (int i = 0; i < x->levels_n; i++) {
+        for (const char *at = pcs_string_text(&x->levels[i].label); *at; at++)
+            longest = GSL_MAX(longest, strcspn(at, " "));
+    }
+    return (int)longest;
+}
+
+/** Long names of short words stay level unless the page would become too wide.
+ *  @return whether the axis has been made wide enough for them */
+static bool make_room_for_words(const struct pcs_dimension *x, struct pcs_panel_page *page)
+{
+    struct pcs_panel_page wider = *page;
+    int length = longest_word(x);
+
+    while (length <= SLANTED_LENGTH && measure_names(x, length).lines > LEVEL_LINES_MAX)
+        length++;
+    widen(&wider, x, PCS_CHARACTER_WIDTH * (length + 1));
+    while (wider.columns > 1 && pcs_panels_width(&wider) > LEVEL_WIDTH_MAX)
+        pcs_panels_arrange(&wider, wider.n, wider.columns - 1, wider.axis_width);
+    if (length > WORD_LENGTH_MAX || measure_names(x, length).lines > LEVEL_LINES_MAX ||
+        pcs_panels_width(&wider) > LEVEL_WIDTH_MAX)
+        return false;
+    *page = wider;
+    return true;
+}
+
 /** Turn the names as far as they need. @return the length of their lines */
 static int turn_names(const struct pcs_dimension *x, struct pcs_panel_page *page, FILE *out)
 {
-    const int room = page->axis_width / PCS_CHARACTER_WIDTH / x->levels_n - 1;
     const int longest = measure_names(x, INT_MAX).length;
+    const bool has_room = longest > SLANTED_LENGTH && make_room_for_words(x, page);
+    const int room = page->axis_width / PCS_CHARACTER_WIDTH / x->levels_n - 1;
 
-    if (longest <= room || room >= SLANTED_LENGTH) {
+    if (has_room || longest <= room || room >= SLANTED_LENGTH) {
         const int further = measure_names(x, room).lines - 1;
         page->bottom += PCS_LINE_HEIGHT * further;
         if (further > 0) /* gnuplot places the label as if every name had one line. */
@@ -134,7 +166,7 @@ static void put_named_x(const struct pcs_chart *chart, struct pcs_panel_page *pa
     const struct pcs_dimension *x = &chart->layout->x;
 
     widen(page, x, BAR_WIDTH_MIN / chart->bar_width);
-    put_x_label(x, (struct unit){1, ""}, out);
+    put_x_label(x, (struct pcs_axis_unit){1, ""}, out);
     fprintf(out, "set xrange [0.4:%d.6]\nset xtics scale 0 ()\n", x->levels_n);
     const int length = turn_names(x, page, out);
     for (int i = 0; i < x->levels_n; i++)
@@ -181,7 +213,7 @@ static struct numeric_axis choose_axis(const struct pcs_chart *chart)
 
 /** Mark the swept values, leaving out those whose labels would collide. */
 static void put_value_tics(const struct pcs_chart *chart, const struct numeric_axis *axis,
-                           struct unit unit, int width, FILE *out)
+                           struct pcs_axis_unit unit, int width, FILE *out)
 {
     double free_from = -INFINITY;
     struct pcs_string label = {0};
@@ -211,10 +243,11 @@ void pcs_axes_write_x(const struct pcs_chart *chart, struct pcs_panel_page *page
         return;
     }
     const struct numeric_axis axis = choose_axis(chart);
-    const struct unit unit = x->scale == PCS_SCALE_SECONDS ? time_unit(axis.high)
-                             : x->scale == PCS_SCALE_RATE
-                                 ? (struct unit){1e9, "GB/s"}
-                                 : (struct unit){1, x->scale == PCS_SCALE_PERCENT ? "%" : ""};
+    const struct pcs_axis_unit unit =
+        x->scale == PCS_SCALE_SECONDS ? pcs_axes_time_unit(axis.high)
+        : x->scale == PCS_SCALE_RATE
+            ? (struct pcs_axis_unit){1e9, "GB/s"}
+            : (struct pcs_axis_unit){1, x->scale == PCS_SCALE_PERCENT ? "%" : ""};
     const double low = axis.low / unit.size, high = axis.high / unit.size, margin = 0.04;
     put_x_label(x, unit, out);
     if (axis.is_logarithmic)
@@ -260,19 +293,19 @@ static bool needs_logarithm(const struct pcs_chart *chart, const struct extent *
     return is_wide && all->low > 0;
 }
 
-static struct unit y_unit(const struct pcs_chart *chart, double largest)
+static struct pcs_axis_unit y_unit(const struct pcs_chart *chart, double largest)
 {
     const char *name = chart->points->metric->unit;
 
     if (strcmp(name, "s") == 0)
-        return time_unit(largest);
+        return pcs_axes_time_unit(largest);
     if (strcmp(name, "bytes") == 0)
         return size_unit(largest);
     if (strcmp(name, "rounds") == 0)
         name = chart->layout->settings.has_servers ? "steps, or updates of servers" : "steps";
     else if (strcmp(name, "1") == 0)
         name = chart->type->is_speedup ? "×" : "";
-    return (struct unit){1, name};
+    return (struct pcs_axis_unit){1, name};
 }
 
 static void put_linear_y(double low, double high, FILE *out)
@@ -284,7 +317,8 @@ void pcs_axes_write_y(const struct pcs_chart *chart, FILE *out)
 {
     struct extent extent = extent_of(chart->points, chart->points_n);
     const bool is_share = strcmp(chart->type->metric, "on_time_share") == 0;
-    const struct unit unit = is_share ? (struct unit){0.01, "%"} : y_unit(chart, extent.high);
+    const struct pcs_axis_unit unit =
+        is_share ? (struct pcs_axis_unit){0.01, "%"} : y_unit(chart, extent.high);
 
     if (chart->type->is_speedup)
         extent = (struct extent){fmin(extent.low, 1), fmax(extent.high, 1), fmin(extent.bottom, 1),

@@ -7,6 +7,13 @@
 #include "analysis/charts/chart.h"
 #include "analysis/charts/panels.h"
 
+struct pcs_axis_unit {
+    double size;
+    const char *name; /**< "" for a plain number */
+};
+
+struct pcs_axis_unit pcs_axes_time_unit(double largest_s);
+
 /** Set up the x axis, which all panels share, and define x_unit, by which the data are divided.
  *  The page is enlarged where the labels need it. */
 void pcs_axes_write_x(const struct pcs_chart *chart, struct pcs_panel_page *page, FILE *out);

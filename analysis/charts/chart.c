@@ -27,7 +27,7 @@ const struct pcs_chart_type pcs_chart_types[] = {
     {"speedup", "speedup-latency", "speedup_latency", "speedup of call latency", true,
      "Speedup of call latency"},
     {"speedup-throughput", "speedup-throughput", "speedup_throughput", "speedup of throughput",
-     true, "Speedup of throughput"},
+     true, "Speedup of the median rank"},
     {"goodput", "goodput", "goodput", "goodput", false, "Goodput"},
     {"speedup-goodput", "speedup-goodput", "speedup_goodput", "speedup of goodput", true,
      "Speedup of goodput"},

@@ -5,6 +5,7 @@
 #define PCS_ANALYSIS_CHARTS_CHART_H
 
 #include "analysis/charts/layout.h"
+#include "analysis/charts/panels.h"
 
 struct pcs_chart_type {
     const char *name; /**< of the script and the images, without the extension */
@@ -55,7 +56,7 @@ void pcs_chart_write_data(const struct pcs_chart *chart, FILE *out);
 
 /** Write the commands for a chart that has points. They need the definitions of
  *  analysis/plots/style.gp and the variables `csv` and `out`. */
-void pcs_chart_write_script(const struct pcs_chart *chart, FILE *out);
+void pcs_chart_write_script(const struct pcs_chart *chart, enum pcs_medium medium, FILE *out);
 
 /** Write the speed-ups of all groups as the table that analysis/plots/speedup.gp reads.
  *  @return 0, or -1 when writing failed */

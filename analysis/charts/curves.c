@@ -3,12 +3,13 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "analysis/charts/layout.h"
 #include "analysis/measure/tally.h"
 #include "sim/base/text/array.h"
 
 /* With more values than this, even the first key gets panels instead of lines. */
 #define SERIES_MAX 14
+/* A distribution of step times has about this many points along each of its axes. */
+#define RESOLUTION 250
 
 /* ---- sums over the runs of a setting --------------------------------------------------------- */
 
@@ -66,15 +67,49 @@ static int add_staleness(struct pcs_curve *sum, const struct pcs_tally *tally)
     return 0;
 }
 
-static int add_run(struct pcs_curve curves[PCS_CURVE_TYPES], const struct pcs_run *run,
-                   struct pcs_error *error)
+/** A point is left out if it is near the previous one, on linear and on logarithmic axes. */
+static int take_step_times(struct pcs_curve *curve, const struct pcs_time_histogram *durations)
 {
-    struct pcs_tally tally;
-    int rc = pcs_tally_read(run, run->warmup, &tally, error);
+    const double near_s =
+        (durations->bins[durations->last].least_s - durations->bins[durations->first].least_s) /
+        RESOLUTION;
+    const double near_ratio = pow(durations->count, 1.0 / RESOLUTION);
+    const int near_bins = (durations->last - durations->first) / RESOLUTION;
+    struct pcs_curve_point previous = {0, INFINITY};
+    double left = durations->count;
 
-    if (rc == 0 && (add_loss(&curves[PCS_CURVE_LOSS], &tally) < 0 ||
-                    add_staleness(&curves[PCS_CURVE_STALENESS], &tally) < 0))
+    for (int i = durations->first, previous_bin = i; i <= durations->last; i++) {
+        const struct pcs_curve_point point = {durations->bins[i].least_s, left};
+        left -= durations->bins[i].count;
+        const bool is_near = point.x - previous.x < near_s && i - previous_bin <= near_bins &&
+                             previous.y < near_ratio * left;
+        if (durations->bins[i].count == 0 || is_near)
+            continue;
+        if (!point_at(curve, curve->points_n, point))
+            return -1;
+        previous = point;
+        previous_bin = i;
+    }
+    return 0;
+}
+
+/* Where rows are missing, a step would seem to last until the next one that is there. */
+static int add_run(struct pcs_curves *curves, int group, const struct pcs_run *run,
+                   struct pcs_time_histogram *durations, struct pcs_error *error)
+{
+    struct pcs_curve *sums = curves->of_group[group];
+    const double steps_before = durations->count;
+    struct pcs_tally tally;
+    int rc =
+        pcs_tally_read_durations(run, run->warmup, run->has_gaps ? NULL : durations, &tally, error);
+
+    if (rc == 0 && (add_loss(&sums[PCS_CURVE_LOSS], &tally) < 0 ||
+                    add_staleness(&sums[PCS_CURVE_STALENESS], &tally) < 0))
         rc = pcs_error_set(error, "out of memory");
+    if (rc == 0 && durations->count > steps_before) {
+        sums[PCS_CURVE_STEP_TIME].runs_n++;
+        rc = pcs_step_parts_add(&curves->parts[group], &tally, error);
+    }
     pcs_tally_fini(&tally);
     return rc;
 }
@@ -91,21 +126,37 @@ static void average_loss(struct pcs_curve *loss)
     loss->points_n = n;
 }
 
+static int add_group(struct pcs_curves *curves, int group, struct pcs_time_histogram *durations,
+                     struct pcs_error *error)
+{
+    const struct pcs_report *report = curves->report;
+
+    pcs_time_histogram_clear(durations);
+    for (int i = 0; i < report->groups[group].members_n; i++) {
+        const struct pcs_run *run = &report->runs[report->groups[group].members[i]];
+        if (run->has_steps && add_run(curves, group, run, durations, error) < 0)
+            return -1;
+    }
+    average_loss(&curves->of_group[group][PCS_CURVE_LOSS]);
+    return take_step_times(&curves->of_group[group][PCS_CURVE_STEP_TIME], durations) < 0
+               ? pcs_error_set(error, "out of memory")
+               : 0;
+}
+
 /* ---- lines and panels ------------------------------------------------------------------------ */
 
 /* The kind and the keys that only some kinds have give the lines, and the others give panels. If
  * there is only one kind, the first key gives lines too. */
-static int lay_out(struct pcs_curves *curves)
+static int lay_out(struct pcs_curves *curves, const struct pcs_settings *settings)
 {
-    const struct pcs_settings *settings = curves->settings;
-
     if (pcs_classes_init(&curves->series, curves->report->groups_n) < 0 ||
         pcs_classes_init(&curves->panels, curves->report->groups_n) < 0 ||
         pcs_chart_split(&curves->series, settings, &settings->keys[0]) < 0)
         return -1;
     for (int k = 0; k < settings->telling_n; k++) {
         const struct pcs_dimension *key = settings->telling[k];
-        const bool is_series = pcs_chart_is_of_kind(key) || (k == 0 && key->levels_n <= SERIES_MAX);
+        const bool is_series =
+            pcs_chart_divides_kinds(settings, key) || (k == 0 && key->levels_n <= SERIES_MAX);
         if (key != settings->keys &&
             pcs_chart_split(is_series ? &curves->series : &curves->panels, settings, key) < 0)
             return -1;
@@ -130,24 +181,26 @@ static int link_panels(struct pcs_curves *curves)
     return next ? 0 : -1;
 }
 
-int pcs_curves_init(struct pcs_curves *curves, const struct pcs_report *report,
-                    const struct pcs_settings *settings, struct pcs_error *error)
+int pcs_curves_init(struct pcs_curves *curves, const struct pcs_chart_layout *layout,
+                    struct pcs_error *error)
 {
-    *curves =
-        (struct pcs_curves){.report = report,
-                            .settings = settings,
-                            .of_group = calloc((size_t)report->groups_n, sizeof *curves->of_group)};
-    if (!curves->of_group || lay_out(curves) < 0 || link_panels(curves) < 0)
+    const int n = layout->report->groups_n;
+    struct pcs_time_histogram *durations = calloc(1, sizeof *durations);
+
+    *curves = (struct pcs_curves){.report = layout->report,
+                                  .settings = &layout->settings,
+                                  .of_group = calloc((size_t)n, sizeof *curves->of_group),
+                                  .parts = calloc((size_t)n, sizeof *curves->parts)};
+    if (!durations || !curves->of_group || !curves->parts || lay_out(curves, &layout->joined) < 0 ||
+        link_panels(curves) < 0) {
+        free(durations);
         return pcs_error_set(error, "out of memory");
-    for (int g = 0; g < report->groups_n; g++) {
-        for (int i = 0; i < report->groups[g].members_n; i++) {
-            const struct pcs_run *run = &report->runs[report->groups[g].members[i]];
-            if (run->has_steps && add_run(curves->of_group[g], run, error) < 0)
-                return -1;
-        }
-        average_loss(&curves->of_group[g][PCS_CURVE_LOSS]);
     }
-    return 0;
+    int rc = 0;
+    for (int g = 0; rc == 0 && g < n; g++)
+        rc = add_group(curves, g, durations, error);
+    free(durations);
+    return rc;
 }
 
 void pcs_curves_fini(struct pcs_curves *curves)
@@ -157,6 +210,7 @@ void pcs_curves_fini(struct pcs_curves *curves)
             free(curves->of_group[g][type].points);
     }
     free(curves->of_group);
+    free(curves->parts);
     free(curves->next_in_panel);
     pcs_classes_fini(&curves->series);
     pcs_classes_fini(&curves->panels);
@@ -164,9 +218,12 @@ void pcs_curves_fini(struct pcs_curves *curves)
 
 const char *pcs_curves_name(const struct pcs_curves *curves, enum pcs_curve_type type)
 {
+    static const char *const names[PCS_CURVE_TYPES] = {"loss", "staleness-distribution",
+                                                       "step-time-distribution"};
+
     for (int g = 0; g < curves->report->groups_n; g++) {
         if (curves->of_group[g][type].points_n > 0)
-            return type == PCS_CURVE_LOSS ? "loss" : "staleness-distribution";
+            return names[type];
     }
     return NULL;
 }

@@ -5,7 +5,7 @@
 
 #include <gsl/gsl_minmax.h>
 
-#include "analysis/charts/chart.h"
+#include "analysis/charts/axes.h"
 #include "analysis/charts/curves.h"
 #include "analysis/charts/panels.h"
 #include "sim/base/csv/csv_cell.h"
@@ -14,7 +14,7 @@
 #define BINS_MAX 64
 /* A curve of more points has a marker on a few of them only. */
 #define MARKS_MAX 20
-/* The axis of the loss is logarithmic when the losses span more than this factor. */
+/* An axis of losses or step times is logarithmic when they span more than this factor. */
 #define LOGARITHMIC_SPAN 20
 /* A diverging loss leaves the plot at this many times the greatest first loss. */
 #define LOSS_HEADROOM 10
@@ -85,15 +85,16 @@ static void write_staleness(const struct pcs_curves *curves, int group, FILE *ou
     }
 }
 
-void pcs_curves_write_data(const struct pcs_curves *curves, enum pcs_curve_type type, FILE *out)
+static void write_step_times(const struct pcs_curves *curves, int group, FILE *out)
 {
-    const bool is_loss = type == PCS_CURVE_LOSS;
+    const struct pcs_curve *curve = &curves->of_group[group][PCS_CURVE_STEP_TIME];
 
-    fprintf(out, "series,%s,line,runs",
-            is_loss ? "time_s,loss" : "low,high,gradients,share,share_from_low");
-    pcs_chart_end_row(curves->report, NULL, out);
-    for (int group = 0; group < curves->report->groups_n; group++)
-        (is_loss ? write_loss : write_staleness)(curves, group, out);
+    for (size_t i = 0; i < curve->points_n; i++) {
+        const struct pcs_curve_point *point = &curve->points[i];
+        begin_row(curves, group, out);
+        pcs_rows_put_numbers((double[]){point->x, point->y, point->y / curve->points->y}, 3, out);
+        end_row(curves, group, curve, out);
+    }
 }
 
 /* ---- axes, which all panels share ------------------------------------------------------------ */
@@ -148,24 +149,98 @@ static void put_staleness_axes(const struct pcs_curves *curves, FILE *out)
             -0.04 * (double)greatest, 1.04 * (double)greatest, greatest, 50 * least_share);
 }
 
-/* ---- the script ------------------------------------------------------------------------------ */
+static void put_step_time_axes(const struct pcs_curves *curves, FILE *out)
+{
+    double shortest_s = INFINITY, longest_s = 0, least_share = 0.1;
+
+    for (int group = 0; group < curves->report->groups_n; group++) {
+        const struct pcs_curve *curve = &curves->of_group[group][PCS_CURVE_STEP_TIME];
+        if (curve->points_n == 0)
+            continue;
+        const struct pcs_curve_point *last = &curve->points[curve->points_n - 1],
+                                     *low = curve->points;
+        while (low < last &&
+               low[1].y > 0.9 * curve->points->y) /* The shortest tenth sets no scale. */
+            low++;
+        shortest_s = fmin(shortest_s, low->x);
+        longest_s = fmax(longest_s, last->x);
+        least_share = fmin(least_share, last->y / curve->points->y);
+    }
+    const struct pcs_axis_unit unit = pcs_axes_time_unit(longest_s);
+    const double end = longest_s > 0 ? longest_s / unit.size : 1;
+    fprintf(out,
+            "x_of(line) = column('line') == line ? column('time_s') / %g : NaN\n"
+            "y_of(line) = 100 * column('share_from_time')\n"
+            "set xlabel 'step time of a rank (%s)'\nset ylabel 'share at least this long (%%)'\n"
+            "set logscale y 10\nset yrange [%g:125]\n",
+            unit.size, unit.name, 50 * least_share);
+    if (shortest_s > 0 && longest_s > LOGARITHMIC_SPAN * shortest_s)
+        fprintf(out, "set xrange [%g:%g]\nset logscale x 10\nset format x '%%g'\n",
+                shortest_s / unit.size / 2, 1.3 * end);
+    else
+        fprintf(out, "set xrange [0:%g]\nset xtics round_step(%g)\n", 1.05 * end, end);
+}
+
+/* ---- the files ------------------------------------------------------------------------------- */
+
+static const struct {
+    const char *title, *columns;
+    void (*write_rows)(const struct pcs_curves *curves, int group, FILE *out);
+    void (*put_axes)(const struct pcs_curves *curves, FILE *out);
+} types[PCS_CURVE_TYPES] = {
+    {"Training loss", "time_s,loss", write_loss, put_loss_axes},
+    {"Distribution of the gradients' staleness", "low,high,gradients,share,share_from_low",
+     write_staleness, put_staleness_axes},
+    {"Distribution of the ranks' step times", "time_s,steps_from_time,share_from_time",
+     write_step_times, put_step_time_axes},
+};
+
+void pcs_curves_write_data(const struct pcs_curves *curves, enum pcs_curve_type type, FILE *out)
+{
+    fprintf(out, "series,%s,line,runs", types[type].columns);
+    pcs_chart_end_row(curves->report, NULL, out);
+    for (int group = 0; group < curves->report->groups_n; group++)
+        types[type].write_rows(curves, group, out);
+}
+
+/** Draw the rows of a group from its "first" or its "last" one on. */
+static void put_layer(const struct pcs_curves *curves, int group, const char *from, size_t stride,
+                      const char *style, FILE *out)
+{
+    const int line = group + 1;
+
+    fprintf(out,
+            ", \\\n         csv every %zu::%s[%d]::last[%d] using (x_of(%d)):(y_of(%d)) "
+            "notitle with %s linestyle %d",
+            stride, from, line, line, line, line, style, curves->series.of[group] + 1);
+}
+
+/* A straight line between two step times would suggest steps that do not exist. */
+static void put_curve(const struct pcs_curves *curves, enum pcs_curve_type type, int group,
+                      FILE *out)
+{
+    const size_t n = curves->of_group[group][type].points_n;
+
+    if (type == PCS_CURVE_STEP_TIME) {
+        put_layer(curves, group, "first", 1, "fsteps", out);
+        put_layer(curves, group, "first", 1 + n / 5, "points", out);
+        put_layer(curves, group, "last", 1, "points", out);
+        put_layer(curves, group, "last", 1, "impulses", out);
+    } else {
+        put_layer(curves, group, "first", 1, "linespoints", out);
+        fputs(n > MARKS_MAX ? " pointnumber 8" : "", out);
+    }
+}
 
 static void put_panel(const struct pcs_curves *curves, enum pcs_curve_type type,
                       const struct pcs_panel_page *page, int panel, FILE *out)
 {
     int group = curves->panels.first[panel];
 
-    pcs_panels_put_title(page, panel, out);
     fputs("    plot NaN notitle", out); /* A panel may have no curve. */
     do {
-        const size_t n = curves->of_group[group][type].points_n;
-        const int line = group + 1;
-        if (n > 0)
-            fprintf(out,
-                    ", \\\n         csv every ::first[%d]::last[%d] using (x_of(%d)):(y_of(%d)) "
-                    "with linespoints linestyle %d %snotitle",
-                    line, line, line, line, curves->series.of[group] + 1,
-                    n > MARKS_MAX ? "pointnumber 8 " : "");
+        if (curves->of_group[group][type].points_n > 0)
+            put_curve(curves, type, group, out);
         group = curves->next_in_panel[group];
     } while (group > 0);
     for (int i = 0; panel % PCS_PANELS_PER_PAGE == 0 && i < curves->series.n; i++) {
@@ -175,23 +250,21 @@ static void put_panel(const struct pcs_curves *curves, enum pcs_curve_type type,
     fputc('\n', out);
 }
 
-void pcs_curves_write_script(const struct pcs_curves *curves, enum pcs_curve_type type, FILE *out)
+void pcs_curves_write_script(const struct pcs_curves *curves, enum pcs_curve_type type,
+                             enum pcs_medium medium, FILE *out)
 {
-    struct pcs_panel_page page = pcs_panels_plan(
-        &curves->panels, curves->panels.n,
-        type == PCS_CURVE_LOSS ? "Training loss" : "Distribution of the gradients' staleness");
+    struct pcs_panel_page page =
+        pcs_panels_plan(&curves->panels, curves->panels.n, types[type].title, medium);
 
     fprintf(out, "\neval find_rows('line', %d)\nset format y '%%g'\nset grid xtics\n",
             curves->report->groups_n);
-    (type == PCS_CURVE_LOSS ? put_loss_axes : put_staleness_axes)(curves, out);
+    types[type].put_axes(curves, out);
     pcs_panels_put_styles(curves->report, &curves->series, out);
     for (int i = 0; i < curves->series.n; i++)
         pcs_panels_plan_entry(&page, pcs_classes_label(&curves->series, i));
     for (int panel = 0; panel < curves->panels.n; panel++) {
-        if (panel % PCS_PANELS_PER_PAGE == 0)
-            pcs_panels_begin_page(&page, 1 + panel / PCS_PANELS_PER_PAGE, out);
+        pcs_panels_begin_panel(&page, panel, out);
         put_panel(curves, type, &page, panel, out);
-        if ((panel + 1) % PCS_PANELS_PER_PAGE == 0 || panel + 1 == curves->panels.n)
-            pcs_panels_end_page(out);
+        pcs_panels_end_panel(&page, panel, out);
     }
 }

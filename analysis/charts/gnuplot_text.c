@@ -6,6 +6,7 @@
 #include "analysis/charts/gnuplot_text.h"
 
 #include <limits.h>
+#include <stdbool.h>
 #include <string.h>
 
 #include "sim/base/text/utf8.h"
@@ -14,6 +15,14 @@ struct line {
     const char *end, *next;
     int length;
 };
+
+/** @return whether the next item of a list is a "key = value" that fits only the next line */
+static bool needs_next_line(const char *item, int used, int length)
+{
+    const size_t size = strcspn(item, ","), room = (size_t)length - (item[size] == ',');
+
+    return memchr(item, '=', size) && size <= room && (size_t)used + 1 + size > room;
+}
 
 /** A line ends at a space or after a punctuation mark, if its last two thirds have one. */
 static struct line first_line(const char *text, int length)
@@ -25,6 +34,9 @@ static struct line first_line(const char *text, int length)
         const int bytes = pcs_utf8_length(whole.end);
         whole.next = whole.end += bytes ? bytes : 1;
         whole.length++;
+        if (last == ',' && *whole.end == ' ' &&
+            needs_next_line(whole.end + 1, whole.length, length))
+            return (struct line){whole.end, whole.end + 1, whole.length};
         if (*whole.end == ' ')
             broken = (struct line){whole.end, whole.end + 1, whole.length};
         else if (strchr("-_/", last))

@@ -32,6 +32,7 @@ void pcs_panels_arrange(struct pcs_panel_page *page, int n, int columns, int axi
     const struct pcs_classes *panels = page->panels;
     int lines = 0;
 
+    page->n = n;
     page->columns = columns;
     page->rows = (n + columns - 1) / columns;
     page->axis_width = axis_width;
@@ -42,7 +43,8 @@ void pcs_panels_arrange(struct pcs_panel_page *page, int n, int columns, int axi
     page->top = 10 + lines * PCS_LINE_HEIGHT + (lines > 0 ? PADDING : 0);
 }
 
-struct pcs_panel_page pcs_panels_plan(const struct pcs_classes *panels, int n, const char *title)
+struct pcs_panel_page pcs_panels_plan(const struct pcs_classes *panels, int n, const char *title,
+                                      enum pcs_medium medium)
 {
     struct pcs_panel_page page = {.panels = panels,
                                   .title = title,
@@ -50,7 +52,7 @@ struct pcs_panel_page pcs_panels_plan(const struct pcs_classes *panels, int n, c
                                   .left = 96,
                                   .right = 16,
                                   .bottom = 66};
-    const int columns = n <= 3 ? 1 : n <= 6 ? 2 : 3;
+    const int columns = n <= 3 ? (medium == PCS_ON_PAPER ? 1 : GSL_MAX(n, 1)) : n <= 6 ? 2 : 3;
     const int width = GSL_MIN(PCS_COLUMN_WIDTH, 2 * PCS_COLUMN_WIDTH / columns);
 
     pcs_panels_arrange(&page, GSL_MIN(n, PCS_PANELS_PER_PAGE), columns,
@@ -166,4 +168,17 @@ void pcs_panels_put_title(const struct pcs_panel_page *page, int panel, FILE *ou
     fputs("    set title ", out);
     pcs_gnuplot_wrapped(pcs_classes_label(page->panels, panel), panel_title_length(page), out);
     fputs(" offset 0, -0.6\n", out);
+}
+
+void pcs_panels_begin_panel(const struct pcs_panel_page *page, int panel, FILE *out)
+{
+    if (panel % PCS_PANELS_PER_PAGE == 0)
+        pcs_panels_begin_page(page, 1 + panel / PCS_PANELS_PER_PAGE, out);
+    pcs_panels_put_title(page, panel, out);
+}
+
+void pcs_panels_end_panel(const struct pcs_panel_page *page, int panel, FILE *out)
+{
+    if ((panel + 1) % PCS_PANELS_PER_PAGE == 0 || panel + 1 == page->panels->n)
+        pcs_panels_end_page(out);
 }

@@ -1,6 +1,6 @@
 /*
  * Pages of panels under one title and one legend, as gnuplot commands. Sizes are in SVG pixels.
- * A page is as wide as one column of a paper, or as two if it has more than three panels.
+ * A page is as wide as one column of a paper, or as two if panels stand side by side.
  */
 #ifndef PCS_ANALYSIS_CHARTS_PANELS_H
 #define PCS_ANALYSIS_CHARTS_PANELS_H
@@ -16,9 +16,13 @@
 #define PCS_VOIDED_ENTRY "voided by a caveat"
 #define PCS_VOIDED_STYLE "with points linecolor rgb black pointtype 2 pointsize 1.6"
 
+/** On paper, up to three panels stand below each other. On a web page, they stand side by side. */
+enum pcs_medium { PCS_ON_PAPER, PCS_ON_WEB_PAGE };
+
 struct pcs_panel_page {
     const struct pcs_classes *panels;
     const char *title;
+    int n; /**< the panels of the first page */
     int columns, rows;
     int axis_width, axis_height;  /**< of one panel */
     int left, bottom, top, right; /**< margins of one panel */
@@ -35,7 +39,8 @@ void pcs_panels_put_styles(const struct pcs_report *report, const struct pcs_cla
 
 /** @param n  how many of the panels are drawn. The page borrows the other arguments.
  *  @return the usual sizes, which the caller may enlarge for its axes */
-struct pcs_panel_page pcs_panels_plan(const struct pcs_classes *panels, int n, const char *title);
+struct pcs_panel_page pcs_panels_plan(const struct pcs_classes *panels, int n, const char *title,
+                                      enum pcs_medium medium);
 
 /** Put the @p n panels of a page into so many columns, and make room for their titles. */
 void pcs_panels_arrange(struct pcs_panel_page *page, int n, int columns, int axis_width);
@@ -56,5 +61,9 @@ void pcs_panels_end_page(FILE *out);
 
 /** Give a panel its title, unless it is the only one. */
 void pcs_panels_put_title(const struct pcs_panel_page *page, int panel, FILE *out);
+
+/** For a plot that draws all its panels: write the title, and turn the page where it is full. */
+void pcs_panels_begin_panel(const struct pcs_panel_page *page, int panel, FILE *out);
+void pcs_panels_end_panel(const struct pcs_panel_page *page, int panel, FILE *out);
 
 #endif

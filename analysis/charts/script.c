@@ -71,7 +71,7 @@ static void put_line(const struct pcs_chart *chart, const struct pcs_chart_point
         fprintf(out,
                 ", \\\n         csv every ::first[%d]::last[%d] "
                 "using (x_of(%d)):(y_of(3)):(above_floor(y_of(4))):(y_of(5)) with yerrorbars "
-                "linestyle %d %sdashtype 1 linewidth 1 pointsize 0 notitle",
+                "linestyle %d %sdashtype 1 linewidth 1 pointtype -1 notitle",
                 line, line, line, style, has_bars ? "linecolor rgb black " : "");
 }
 
@@ -102,14 +102,15 @@ static void put_lines(const struct pcs_chart *chart, const struct pcs_chart_poin
 }
 
 /** Choose the sizes, and write the x axis, whose labels depend on them and affect the margins. */
-static struct pcs_panel_page plan_page(const struct pcs_chart *chart, const char *title, FILE *out)
+static struct pcs_panel_page plan_page(const struct pcs_chart *chart, const char *title,
+                                       enum pcs_medium medium, FILE *out)
 {
     const struct pcs_chart_layout *layout = chart->layout;
     int panels_n = 0;
 
     for (int first = 0; first < chart->points_n; first += pcs_chart_panel_size(chart, first))
         panels_n++;
-    struct pcs_panel_page page = pcs_panels_plan(&layout->panels, panels_n, title);
+    struct pcs_panel_page page = pcs_panels_plan(&layout->panels, panels_n, title, medium);
     pcs_axes_write_x(chart, &page, out);
     for (int i = 0; i < layout->series.n; i++) {
         if (has_entry(chart, i))
@@ -139,7 +140,7 @@ static void put_pages(const struct pcs_chart *chart, const struct pcs_panel_page
     }
 }
 
-void pcs_chart_write_script(const struct pcs_chart *chart, FILE *out)
+void pcs_chart_write_script(const struct pcs_chart *chart, enum pcs_medium medium, FILE *out)
 {
     const struct pcs_report *report = chart->layout->report;
     struct pcs_string title = {0};
@@ -158,7 +159,7 @@ void pcs_chart_write_script(const struct pcs_chart *chart, FILE *out)
     pcs_string_add(&title, "%s", chart->type->title);
     if (chart->type->is_speedup)
         pcs_string_add(&title, " over %s", report->baseline);
-    const struct pcs_panel_page page = plan_page(chart, pcs_string_text(&title), out);
+    const struct pcs_panel_page page = plan_page(chart, pcs_string_text(&title), medium, out);
     put_pages(chart, &page, out);
     pcs_string_fini_written(&title, out);
 }

@@ -4,6 +4,7 @@
 #ifndef PCS_ANALYSIS_CHARTS_TRADEOFF_H
 #define PCS_ANALYSIS_CHARTS_TRADEOFF_H
 
+#include "analysis/charts/panels.h"
 #include "analysis/report/settings.h"
 #include "analysis/report/speedup_basis.h"
 
@@ -42,6 +43,7 @@ void pcs_tradeoff_fini(struct pcs_tradeoff *tradeoff);
 void pcs_tradeoff_write_data(const struct pcs_tradeoff *tradeoff, FILE *out);
 
 /** Write commands that need the same definitions as those of pcs_chart_write_script(). */
-void pcs_tradeoff_write_script(const struct pcs_tradeoff *tradeoff, FILE *out);
+void pcs_tradeoff_write_script(const struct pcs_tradeoff *tradeoff, enum pcs_medium medium,
+                               FILE *out);
 
 #endif

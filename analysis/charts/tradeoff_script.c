@@ -223,7 +223,8 @@ static void put_definitions(const struct pcs_tradeoff *tradeoff, FILE *out)
     pcs_panels_put_styles(tradeoff->report, &tradeoff->kinds, out);
 }
 
-void pcs_tradeoff_write_script(const struct pcs_tradeoff *tradeoff, FILE *out)
+void pcs_tradeoff_write_script(const struct pcs_tradeoff *tradeoff, enum pcs_medium medium,
+                               FILE *out)
 {
     struct pcs_spot *spots = calloc((size_t)tradeoff->points_n, sizeof *spots);
     struct pcs_string title = {.failed = !spots}; /* Its failure makes the output fail. */
@@ -235,7 +236,8 @@ void pcs_tradeoff_write_script(const struct pcs_tradeoff *tradeoff, FILE *out)
     put_definitions(tradeoff, out);
     for (int i = 0; i < tradeoff->points_n; i++)
         jobs_n += i == 0 || tradeoff->points[i].job != tradeoff->points[i - 1].job;
-    struct pcs_panel_page page = pcs_panels_plan(&tradeoff->jobs, jobs_n, pcs_string_text(&title));
+    struct pcs_panel_page page =
+        pcs_panels_plan(&tradeoff->jobs, jobs_n, pcs_string_text(&title), medium);
     page.axis_height += jobs_n == 1 ? 50 : 0;
     for (int first = 0, number = 1; spots && first < tradeoff->points_n; number++) {
         struct sheet sheet = {.tradeoff = tradeoff, .page = page};

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "analysis/charts/baseline_levels.h"
-#include "analysis/charts/layout.h"
+#include "analysis/charts/key_labels.h"
 #include "analysis/charts/panels.h"
 #include "analysis/map/map_keys.h"
 

@@ -5,6 +5,7 @@
 #ifndef PCS_ANALYSIS_MAP_MAP_H
 #define PCS_ANALYSIS_MAP_MAP_H
 
+#include "analysis/charts/panels.h"
 #include "analysis/report/settings.h"
 #include "analysis/report/view/view_figures.h"
 #include "sim/base/text/dictionary.h"
@@ -86,7 +87,7 @@ static inline bool pcs_map_has_numbers(const struct pcs_map *map)
 void pcs_map_write_data(const struct pcs_map *map, FILE *out);
 
 /** Write commands that need the same definitions as those of pcs_chart_write_script(). */
-void pcs_map_write_script(const struct pcs_map *map, FILE *out);
+void pcs_map_write_script(const struct pcs_map *map, enum pcs_medium medium, FILE *out);
 
 /** Print the shown panels as tables. @return 0, or -1 when out of memory */
 int pcs_map_print(const struct pcs_map *map, FILE *out);

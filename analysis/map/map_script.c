@@ -25,6 +25,7 @@
 
 struct sheet {
     const struct pcs_map *map;
+    enum pcs_medium medium;
     struct pcs_map_survey survey;
     struct pcs_panel_page page;
     struct pcs_string title, x_name, y_name, notes;
@@ -135,7 +136,8 @@ static void arrange(struct sheet *sheet)
     const int least = margins + GSL_MAX(GRID_WIDTH_MIN, labels * least_cell_width(sheet));
 
     const int columns = GSL_MAX(1, GSL_MIN(page->columns, 2 * PCS_COLUMN_WIDTH / least));
-    const int width = GSL_MAX(least, GSL_MIN(PCS_COLUMN_WIDTH, 2 * PCS_COLUMN_WIDTH / columns));
+    const bool is_narrow = columns == 1 && sheet->medium == PCS_ON_PAPER;
+    const int width = GSL_MAX(least, (is_narrow ? 1 : 2) * PCS_COLUMN_WIDTH / columns);
     pcs_panels_arrange(page, map->shown_n, columns, width - margins);
 }
 
@@ -150,7 +152,8 @@ static void put_axes(struct sheet *sheet, FILE *out)
     const struct pcs_map *map = sheet->map;
     struct pcs_panel_page *page = &sheet->page;
 
-    *page = pcs_panels_plan(&map->classes, map->shown_n, pcs_string_text(&sheet->title));
+    *page =
+        pcs_panels_plan(&map->classes, map->shown_n, pcs_string_text(&sheet->title), sheet->medium);
     if (pcs_map_has_numbers(map))
         page->axis_height = GSL_MAX(GRID_HEIGHT_MIN, CELL_HEIGHT * map->y.n);
     page->left =
@@ -231,9 +234,9 @@ static void put_panel(const struct sheet *sheet, int panel, FILE *out)
     fputs("\n    unset colorbox; unset label 99\n", out);
 }
 
-void pcs_map_write_script(const struct pcs_map *map, FILE *out)
+void pcs_map_write_script(const struct pcs_map *map, enum pcs_medium medium, FILE *out)
 {
-    struct sheet sheet = {.map = map, .survey = pcs_map_survey(map)};
+    struct sheet sheet = {.map = map, .medium = medium, .survey = pcs_map_survey(map)};
 
     word(&sheet);
     put_definitions(&sheet, out);

@@ -76,3 +76,14 @@ int pcs_report_find_baselines(const struct pcs_report *report, int *baseline_of)
     free(group_of);
     return 0;
 }
+
+bool pcs_report_has_staleness(const struct pcs_report *report)
+{
+    for (int i = 0; i < report->groups_n; i++) {
+        const struct pcs_metric *mean =
+            pcs_metrics_find(&report->groups[i].metrics, "staleness_mean");
+        if (mean && mean->value > 0)
+            return true;
+    }
+    return false;
+}

@@ -34,4 +34,7 @@ int pcs_report_count_pairs(const struct pcs_report *report, const struct pcs_rep
  *  itself. @return 0, or -1 when out of memory */
 int pcs_report_find_baselines(const struct pcs_report *report, int *baseline_of);
 
+/** @return whether a gradient of any setting was late */
+bool pcs_report_has_staleness(const struct pcs_report *report);
+
 #endif

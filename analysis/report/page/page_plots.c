@@ -8,17 +8,8 @@
 
 /* An image shrinks to this share of its width at most, so that its text stays legible. */
 #define LEAST_SCALE 0.65
-
-static bool has_staleness(const struct pcs_report *report)
-{
-    for (int i = 0; i < report->groups_n; i++) {
-        const struct pcs_metric *mean =
-            pcs_metrics_find(&report->groups[i].metrics, "staleness_mean");
-        if (mean && mean->value > 0)
-            return true;
-    }
-    return false;
-}
+/* Two images of up to this width share a row. */
+#define HALF_WIDTH_MAX 690
 
 static void add(struct pcs_page_plots *plots, const char *name, const char *caption)
 {
@@ -48,7 +39,7 @@ struct pcs_page_plots pcs_page_plots_choose(const struct pcs_report *report)
 
     if (report->groups_n > 1)
         add(&plots, "map", "Map of the speedups");
-    if (report->runs_n == 1 && report->runs->has_steps && has_staleness(report)) {
+    if (report->runs_n == 1 && report->runs->has_steps && pcs_report_has_staleness(report)) {
         add(&plots, "staleness", "Distribution of staleness");
         add(&plots, "staleness-ranks", "Staleness of each rank");
     } else if (report->groups_n > PCS_PAGE_PLOTS_SETTINGS_MAX) {
@@ -57,7 +48,7 @@ struct pcs_page_plots pcs_page_plots_choose(const struct pcs_report *report)
     } else if (report->groups_n > 1) {
         add(&plots, "tradeoff", "Speedup against mean staleness");
         add_speed(&plots, report);
-        if (has_staleness(report))
+        if (pcs_report_has_staleness(report))
             add(&plots, "staleness", "Mean staleness");
         if (pcs_report_has_metric(report, "loss_final")) {
             add(&plots, "final-loss", "Final loss");
@@ -88,7 +79,7 @@ static void put_base64(const unsigned char *bytes, size_t size, FILE *out)
 
 static void put_plot(const struct pcs_page_plot *plot, FILE *out)
 {
-    fputs("<figure>\n", out);
+    fputs(plot->width <= HALF_WIDTH_MAX ? "<figure class=\"half\">\n" : "<figure>\n", out);
     fprintf(out,
             "<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"%s\">"
             "<img alt=\"Plot: %s. The table of all figures has the values of each setting.\"",

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "analysis/charts/gnuplot_text.h"
 #include "sim/base/version/installed.h"
@@ -132,6 +133,19 @@ bool pcs_plotting_is_interrupted(const struct pcs_plotting *plotting)
     return !sigisemptyset(&pending);
 }
 
+/** A failure of gnuplot leaves empty or unfinished files. */
+static void remove_images(const struct pcs_plotting *plotting, const char *name)
+{
+    static const char *const formats[] = {"png", "svg"};
+    const char *folder = plotting->directory.staging.text;
+
+    for (size_t i = 0; i < sizeof formats / sizeof *formats; i++) {
+        int rc = unlink(pcs_path("%s/%s.%s", folder, name, formats[i]).text);
+        for (int page = 2; rc == 0; page++)
+            rc = unlink(pcs_path("%s/%s-page-%d.%s", folder, name, page, formats[i]).text);
+    }
+}
+
 bool pcs_plotting_draw(struct pcs_plotting *plotting, const char *name, FILE *script)
 {
     char file[PCS_PLOT_NAME_SIZE + 8];
@@ -151,8 +165,11 @@ bool pcs_plotting_draw(struct pcs_plotting *plotting, const char *name, FILE *sc
         return plotting->lacks_gnuplot || fail_with_errno("cannot start gnuplot");
     }
     const bool is_good = result.exit_code == 0;
-    if (!is_good)
+    if (!is_good && plotting->failures++ == 0)
         fprintf(stderr, "pcollsim report: gnuplot failed on %s:\n%s", file, result.messages);
     pcs_child_fini(&result);
-    return is_good;
+    if (is_good || plotting->selection || pcs_plotting_is_interrupted(plotting))
+        return is_good;
+    remove_images(plotting, name);
+    return true;
 }

@@ -5,6 +5,7 @@
 #ifndef PCS_CLI_REPORT_PLOTTING_H
 #define PCS_CLI_REPORT_PLOTTING_H
 
+#include "analysis/charts/panels.h"
 #include "analysis/report/settings.h"
 #include "sim/cli/report/plot_directory.h"
 #include "sim/run/signals.h"
@@ -24,7 +25,9 @@ struct pcs_plotting {
     struct pcs_plot_directory directory;
     const struct pcs_settings *settings;
     const struct pcs_plot_selection *selection; /**< NULL: all plots, in the usual formats */
+    enum pcs_medium medium;
     bool lacks_gnuplot;
+    int failures;              /**< of gnuplot */
     bool uses_shipped_scripts; /**< those of PCOLLSIM_DATA are too old */
 };
 
@@ -48,7 +51,8 @@ FILE *pcs_plotting_begin_script(const struct pcs_plotting *plotting, const char 
                                 const char *data, const char *base,
                                 const struct pcs_run_captions *captions);
 
-/** Close a script, which may be NULL after a failure, and run it. */
+/** Close a script, which may be NULL after a failure, and run it. Unless there is a selection, a
+ *  failure of gnuplot is only counted, so that the scripts and their data are kept. */
 bool pcs_plotting_draw(struct pcs_plotting *plotting, const char *name, FILE *script);
 
 #endif

@@ -14,6 +14,7 @@
 #include "sim/base/text/terminal.h"
 #include "sim/cli/command.h"
 #include "sim/cli/output.h"
+#include "sim/cli/report/plot_advice.h"
 #include "sim/cli/report/report_html.h"
 #include "sim/cli/report/report_inputs.h"
 #include "sim/cli/report/report_plots.h"
@@ -238,22 +239,35 @@ static bool read_warmup(const char *text, struct pcs_measure_options *measure)
     return true;
 }
 
+/** @param path  may be NULL */
+static bool has_extension(const char *path, const char *extension)
+{
+    const char *dot = path ? strrchr(path, '.') : NULL;
+
+    return dot && strcasecmp(dot + 1, extension) == 0;
+}
+
 static void mention_format(const struct report_options *values)
 {
-    const char *ending = values->output && !values->format ? strrchr(values->output, '.') : NULL;
-    const bool is_page =
-        ending && (strcasecmp(ending, ".html") == 0 || strcasecmp(ending, ".htm") == 0);
+    const char *path = values->output;
+    const bool is_page = has_extension(path, "html") || has_extension(path, "htm");
 
-    if (is_page || (ending && strcasecmp(ending, ".csv") == 0))
-        fprintf(stderr, "pcollsim report: note: %s holds a table as plain text; add %s\n",
-                values->output,
+    if (has_extension(path, "pdf") || has_extension(values->timeline, "pdf"))
+        fprintf(stderr, "pcollsim report: note: %s holds text; " PCS_PDF_HINT "\n",
+                has_extension(path, "pdf") ? path : values->timeline);
+    else if (has_extension(path, "png") || has_extension(path, "svg"))
+        fprintf(stderr, "pcollsim report: note: %s holds text; for images, use --plots DIR\n",
+                path);
+    else if (!values->format && (is_page || has_extension(path, "csv")))
+        fprintf(stderr, "pcollsim report: note: %s holds a table as plain text; add %s\n", path,
                 is_page ? "--format html for a page" : "--format wide or --format csv for CSV");
 }
 
 static int run(void *parsed, int paths_n, char **paths)
 {
     const struct report_options *values = parsed;
-    const struct format *format = find_format(values->format ? values->format : "table");
+    const char *format_name = values->format ? values->format : "table";
+    const struct format *format = find_format(format_name);
     struct pcs_report report = {.options = {.is_partial_good = values->partial,
                                             .measure.has_parts = values->detail,
                                             .by = values->by,
@@ -263,7 +277,8 @@ static int run(void *parsed, int paths_n, char **paths)
 
     if (!format)
         return pcs_usage_refuse(&pcs_command_report.usage,
-                                "--format %s; expected table, csv, wide or html", values->format);
+                                "--format %s; expected table, csv, wide or html%s", format_name,
+                                strcasecmp(format_name, "pdf") == 0 ? "; " PCS_PDF_HINT : "");
     if (values->warmup && !read_warmup(values->warmup, &report.options.measure))
         return pcs_usage_refuse(&pcs_command_report.usage,
                                 "--warmup %s; expected a number of steps or mser5", values->warmup);

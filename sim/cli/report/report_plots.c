@@ -5,12 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/charts/breakdown.h"
 #include "analysis/charts/chart.h"
 #include "analysis/charts/curves.h"
 #include "analysis/charts/run_tables.h"
 #include "analysis/charts/tradeoff.h"
 #include "analysis/map/map.h"
 #include "sim/cli/command.h"
+#include "sim/cli/report/plot_advice.h"
 #include "sim/cli/report/plotting.h"
 
 /* Runs that get plots of their own. More would be hundreds of files. */
@@ -41,7 +43,7 @@ static bool plot_chart(struct pcs_plotting *plotting, const struct pcs_chart *ch
         pcs_chart_write_data(chart, out);
     out = turn_to_script(plotting, out, type->name, type->data);
     if (out)
-        pcs_chart_write_script(chart, out);
+        pcs_chart_write_script(chart, plotting->medium, out);
     return pcs_plotting_draw(plotting, type->name, out);
 }
 
@@ -81,7 +83,7 @@ static bool draw_tradeoff(struct pcs_plotting *plotting, const struct pcs_tradeo
         pcs_tradeoff_write_data(tradeoff, out);
     out = turn_to_script(plotting, out, name, name);
     if (out)
-        pcs_tradeoff_write_script(tradeoff, out);
+        pcs_tradeoff_write_script(tradeoff, plotting->medium, out);
     return pcs_plotting_draw(plotting, name, out);
 }
 
@@ -105,7 +107,7 @@ static bool draw_map(struct pcs_plotting *plotting, const struct pcs_map *map)
         pcs_map_write_data(map, out);
     out = turn_to_script(plotting, out, name, name);
     if (out)
-        pcs_map_write_script(map, out);
+        pcs_map_write_script(map, plotting->medium, out);
     return pcs_plotting_draw(plotting, name, out);
 }
 
@@ -129,23 +131,40 @@ static bool plot_curve(struct pcs_plotting *plotting, const struct pcs_curves *c
         pcs_curves_write_data(curves, type, out);
     out = turn_to_script(plotting, out, name, name);
     if (out)
-        pcs_curves_write_script(curves, type, out);
+        pcs_curves_write_script(curves, type, plotting->medium, out);
+    return pcs_plotting_draw(plotting, name, out);
+}
+
+static bool plot_breakdown(struct pcs_plotting *plotting, const struct pcs_curves *curves)
+{
+    static const char name[] = PCS_BREAKDOWN_NAME;
+    FILE *out = open_data(plotting, name);
+
+    if (out)
+        pcs_breakdown_write_data(curves, out);
+    out = turn_to_script(plotting, out, name, name);
+    if (out)
+        pcs_breakdown_write_script(curves, plotting->medium, out);
     return pcs_plotting_draw(plotting, name, out);
 }
 
 /** @param has_charts  false: the only run has its own plot of staleness */
-static bool plot_curves(struct pcs_plotting *plotting, bool has_charts)
+static bool plot_curves(struct pcs_plotting *plotting, const struct pcs_chart_layout *layout,
+                        bool has_charts)
 {
     struct pcs_curves curves;
     struct pcs_error error;
-    bool is_good = pcs_curves_init(&curves, plotting->report, plotting->settings, &error) == 0 ||
-                   pcs_plotting_fail(error.text);
+    bool is_good = pcs_curves_init(&curves, layout, &error) == 0 || pcs_plotting_fail(error.text);
 
     for (enum pcs_curve_type type = 0; is_good && type < PCS_CURVE_TYPES; type++) {
         const char *name = pcs_curves_name(&curves, type);
-        if (name && pcs_plotting_wants(plotting, name) && (has_charts || type == PCS_CURVE_LOSS))
+        if (name && pcs_plotting_wants(plotting, name) &&
+            (has_charts || type != PCS_CURVE_STALENESS))
             is_good = plot_curve(plotting, &curves, type, name);
     }
+    if (is_good && pcs_curves_name(&curves, PCS_CURVE_STEP_TIME) &&
+        pcs_plotting_wants(plotting, PCS_BREAKDOWN_NAME))
+        is_good = plot_breakdown(plotting, &curves);
     pcs_curves_fini(&curves);
     return is_good;
 }
@@ -239,40 +258,6 @@ static bool plot_runs(struct pcs_plotting *plotting)
 
 /* ---- the directory ------------------------------------------------------------------------ */
 
-/** @param names  ends with NULL. @return the first of these plots that has been drawn, or NULL */
-static const char *first_drawn(const struct pcs_plotting *plotting, const char *const *names)
-{
-    while (*names &&
-           !pcs_path_has(plotting->directory.staging.text, pcs_path("%s.gp", *names).text))
-        names++;
-    return *names;
-}
-
-#define FIRST_DRAWN(plotting, ...) first_drawn(plotting, (const char *const[]){__VA_ARGS__, NULL})
-
-/** Name the plots to open first. The one called `speedup` is usually not the table's speedup. */
-static void advise(const struct pcs_plotting *plotting, bool has_charts, struct pcs_string *advice)
-{
-    static const struct {
-        const char *speedup, *time;
-    } plots[] = {[PCS_SPEEDUP_GOODPUT] = {"speedup-goodput", "step-time"},
-                 [PCS_SPEEDUP_LATENCY] = {"speedup", "latency"},
-                 [PCS_SPEEDUP_TARGET] = {PCS_TRADEOFF_NAME, "time-to-target"}};
-    const enum pcs_speedup_subject subject = pcs_report_speedup_basis(plotting->report).subject;
-    const char *speedup = FIRST_DRAWN(plotting, plots[subject].speedup);
-    const char *first =
-        has_charts ? FIRST_DRAWN(plotting, PCS_MAP_NAME, PCS_TRADEOFF_NAME, plots[subject].time)
-                   : FIRST_DRAWN(plotting, "idle", "participation", "loss");
-    const char *second = FIRST_DRAWN(plotting, "bytes-sent", "staleness-ranks", "staleness");
-
-    if (first)
-        pcs_string_add(advice, "; start with %s.png", first);
-    if (first && second)
-        pcs_string_add(advice, " and %s.png", second);
-    if (speedup)
-        pcs_string_add(advice, "; %s.png shows the table's speedup", speedup);
-}
-
 static int plot_all(struct pcs_plotting *plotting, const struct pcs_chart_layout *layout)
 {
     const struct pcs_report *report = plotting->report;
@@ -280,24 +265,17 @@ static int plot_all(struct pcs_plotting *plotting, const struct pcs_chart_layout
 
     if (!pcs_plotting_choose_scripts(plotting) ||
         !write_table(plotting, "report", pcs_report_csv) ||
-        (has_charts && !plot_charts(plotting, layout)) || !plot_curves(plotting, has_charts) ||
-        !plot_tradeoff(plotting) || !plot_map(plotting) || !plot_runs(plotting))
+        (has_charts && !plot_charts(plotting, layout)) ||
+        !plot_curves(plotting, layout, has_charts) || !plot_tradeoff(plotting) ||
+        !plot_map(plotting) || !plot_runs(plotting))
         return PCS_EXIT_FAILED;
-    struct pcs_string advice = {0};
-    advise(plotting, has_charts, &advice);
-    const int code = !advice.failed || pcs_plotting_fail("out of memory" PCS_MEMORY_REMEDY)
-                         ? pcs_plot_directory_publish(&plotting->directory)
-                         : PCS_EXIT_FAILED;
-    if (code == PCS_EXIT_GOOD && plotting->lacks_gnuplot)
-        fprintf(stderr,
-                "pcollsim report: gnuplot is not installed (Debian package gnuplot-nox), so %s has "
-                "the scripts and their data but no images\n",
-                plotting->directory.path);
-    else if (code == PCS_EXIT_GOOD)
-        fprintf(stderr, "pcollsim report: the plots are in %s%s\n", plotting->directory.path,
-                pcs_string_text(&advice));
-    pcs_string_fini(&advice);
-    return code;
+    const struct pcs_plot_advice advice =
+        pcs_plot_advice_choose(plotting, has_charts ? &layout->x : NULL);
+    const int code = pcs_plot_directory_publish(&plotting->directory);
+    if (code != PCS_EXIT_GOOD)
+        return code;
+    pcs_plot_advice_print(&advice, plotting);
+    return plotting->failures > 0 ? PCS_EXIT_FAILED : PCS_EXIT_GOOD;
 }
 
 int pcs_report_plots(const struct pcs_report *report, const char *path,
@@ -330,7 +308,7 @@ static bool plot_selection(struct pcs_plotting *plotting, const struct pcs_chart
     return plot_charts(plotting, layout) &&
            (!pcs_plotting_wants(plotting, PCS_TRADEOFF_NAME) || plot_tradeoff(plotting)) &&
            (!pcs_plotting_wants(plotting, PCS_MAP_NAME) || plot_map(plotting)) &&
-           (!pcs_plotting_wants(plotting, "loss") || plot_curves(plotting, true));
+           (!pcs_plotting_wants(plotting, "loss") || plot_curves(plotting, layout, true));
 }
 
 enum pcs_plots_outcome pcs_report_draw_selection(const struct pcs_report *report,
@@ -343,7 +321,8 @@ enum pcs_plots_outcome pcs_report_draw_selection(const struct pcs_report *report
         .signals = signals,
         .directory = {.path = selection->folder, .staging = pcs_path("%s", selection->folder)},
         .settings = &layout.settings,
-        .selection = selection};
+        .selection = selection,
+        .medium = PCS_ON_WEB_PAGE};
     struct pcs_error error;
 
     errno = 0;

@@ -65,10 +65,10 @@ class Quick(PageCase):
         name = "<b>`id`&amp;.csv"
         Path(name).write_text("rank,step,seconds\n" + "".join(
             f"{rank},{step},0.0{1 + (rank + step) % 3}\n"
-            for rank in range(4) for step in range(12)))
+            for rank in range(5) for step in range(12)))
         shutil.copy(name, "plain.csv")
         self.sweep({**JOB, "workload": {"compute": {"distribution": "trace", "file": name}}},
-                   {**KINDS, "workload.compute.file": [name, "plain.csv"], "ranks": [3, 4]})
+                   {**KINDS, "workload.compute.file": [name, "plain.csv"], "ranks": [2, 3, 4, 5]})
         page = self.pcollsim("report", "sweep", "--format", "html", "--plots", "plots",
                              "--axis", "workload.compute.file")
         self.assertEqual(images(page), [Path(f"plots/{plot}.svg").read_bytes()

@@ -42,7 +42,7 @@ vary:
   collective.bytes: [1MiB, 1024, 32KiB]
 repeat: 2
 END
-call 0 sweep networks.yaml -o networks
+call 0 sweep networks.yaml -o networks --keep-runs
 call 0 report networks --plots plots
 says_only err 'the plots are in plots; '
 for file in plots/{throughput,latency,staleness,speedup}.{png,svg,gp,csv}; do

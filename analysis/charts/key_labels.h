@@ -1,0 +1,27 @@
+/*
+ * The values of varied keys in the labels of a plot, such as "edr-fat-tree, taper = 2".
+ */
+#ifndef PCS_ANALYSIS_CHARTS_KEY_LABELS_H
+#define PCS_ANALYSIS_CHARTS_KEY_LABELS_H
+
+#include "analysis/report/settings.h"
+
+/** @return whether a key is a parameter that only some kinds have */
+bool pcs_chart_is_of_kind(const struct pcs_dimension *key);
+
+/** @return whether a key is such a parameter, or each of its values belongs to one of several
+ * kinds. Panels for its values would keep the kinds apart. */
+bool pcs_chart_divides_kinds(const struct pcs_settings *settings, const struct pcs_dimension *key);
+
+/** @return whether a word, such as "preset", is the key that says what its section describes */
+bool pcs_chart_is_selector(const char *word, size_t length);
+
+/** Divide classes of groups by a key, and add its values to their labels.
+ *  @return 0, or -1 when out of memory */
+int pcs_chart_split(struct pcs_classes *classes, const struct pcs_settings *settings,
+                    const struct pcs_dimension *by);
+
+/** Label whole sections as if their keys had been varied one by one. @return as above */
+int pcs_chart_label_sections(struct pcs_settings *settings);
+
+#endif

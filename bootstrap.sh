@@ -58,6 +58,7 @@ packages_of() {
                 ;;
             pandas) echo python3-pandas ;;
             plots) echo python3-matplotlib ;;
+            svg) echo librsvg2-bin ;;
             torch)
                 echo python3-torch python3-numpy python3-tqdm python3-matplotlib \
                     python3-setuptools python3-pytest iproute2
@@ -291,7 +292,7 @@ case "$1" in
         run_tests lint
         ;;
     test-integration)
-        install_for_tests browser mpi pandas torch
+        install_for_tests browser mpi pandas svg torch
         build release
         run_tests integration
         build sanitizers

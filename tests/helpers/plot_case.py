@@ -16,9 +16,10 @@ def write_table(rows):
 
 class PlotCase(Case):
     def scripts(self, *operands):
-        """Writes the scripts and their data, but no images."""
-        subprocess.run([PCOLLSIM, "report", *operands, "--plots", "plots"], check=True,
-                       capture_output=True, env={**os.environ, "PATH": "/nonexistent"})
+        """Writes the scripts and their data, but no images. Returns the messages."""
+        return subprocess.run([PCOLLSIM, "report", *operands, "--plots", "plots"], check=True,
+                              capture_output=True, text=True,
+                              env={**os.environ, "PATH": "/nonexistent"}).stderr
 
     def gnuplot(self, *arguments):
         result = subprocess.run(["gnuplot", *arguments], text=True, capture_output=True)

@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "analysis/labels/parent_keys.h"
 #include "analysis/labels/shorten.h"
 
 /* More lines than this cannot be told apart in one panel. */
@@ -82,17 +83,6 @@ int pcs_chart_split(struct pcs_classes *classes, const struct pcs_settings *sett
 
 /* ---- whole sections ----------------------------------------------------------------------- */
 
-bool pcs_chart_is_selector(const char *word, size_t length)
-{
-    static const char *const selectors[] = {"preset", "model", "distribution", "kind", "schedule"};
-
-    for (size_t i = 0; i < sizeof selectors / sizeof *selectors; i++) {
-        if (strlen(selectors[i]) == length && strncmp(word, selectors[i], length) == 0)
-            return true;
-    }
-    return false;
-}
-
 /** Members of nested mappings never count, because they may belong to different ones. */
 static bool is_shared(const struct pcs_dimension *key, const char *member, size_t length)
 {
@@ -113,7 +103,7 @@ static void add_member(const char *text, const char *end, struct pcs_string *wor
             pcs_string_add(words, "%c", *text++);
             continue;
         }
-        if (!pcs_chart_is_selector(text, length))
+        if (!pcs_key_is_selector(text, length))
             pcs_string_add(words, "%.*s = ", (int)length, text);
         text += length + 2;
     }
@@ -132,7 +122,7 @@ static void reword(const struct pcs_dimension *key, struct pcs_string *label)
     }
     while (text < end) {
         const char *comma = strstr(text, ", "), *stop = comma ? comma : end;
-        if (pcs_chart_is_selector(text, strcspn(text, ":")) ||
+        if (pcs_key_is_selector(text, strcspn(text, ":")) ||
             !is_shared(key, text, (size_t)(stop - text)))
             add_member(text, stop, &words);
         text = comma ? comma + 2 : end;

@@ -13,9 +13,6 @@ bool pcs_chart_is_of_kind(const struct pcs_dimension *key);
  * kinds. Panels for its values would keep the kinds apart. */
 bool pcs_chart_divides_kinds(const struct pcs_settings *settings, const struct pcs_dimension *key);
 
-/** @return whether a word, such as "preset", is the key that says what its section describes */
-bool pcs_chart_is_selector(const char *word, size_t length);
-
 /** Divide classes of groups by a key, and add its values to their labels.
  *  @return 0, or -1 when out of memory */
 int pcs_chart_split(struct pcs_classes *classes, const struct pcs_settings *settings,

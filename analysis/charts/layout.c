@@ -4,6 +4,7 @@
 
 #include "analysis/charts/dependent_keys.h"
 #include "analysis/labels/key_ending.h"
+#include "analysis/labels/parent_keys.h"
 #include "analysis/results/run_servers.h"
 
 /* A key with more values than there are colours gets panels instead of series. */
@@ -136,7 +137,7 @@ static int lay_out(struct pcs_chart_layout *layout, struct pcs_classes *kinds, c
         return -1;
     if (pcs_keys_join(&layout->joined, plain, named) < 0)
         return pcs_error_set(error, "out of memory");
-    const int x = x_key ? pcs_key_find_parent(plain, named, kinds->items_n)
+    const int x = x_key ? pcs_key_find_parent(plain->keys, plain->keys_n, named, kinds->items_n)
                         : choose_x(&layout->joined, kinds);
     if (x >= 0)
         layout->x = as_x(&layout->joined.keys[x], kinds);
@@ -145,8 +146,7 @@ static int lay_out(struct pcs_chart_layout *layout, struct pcs_classes *kinds, c
 
 static bool find_keys(struct pcs_settings *settings, const struct pcs_report *report)
 {
-    return pcs_settings_init_arranged(settings, report, pcs_keys_put_parents_first) == 0 &&
-           pcs_chart_label_sections(settings) == 0;
+    return pcs_settings_init(settings, report) == 0 && pcs_chart_label_sections(settings) == 0;
 }
 
 int pcs_chart_layout_init(struct pcs_chart_layout *layout, const struct pcs_report *report,

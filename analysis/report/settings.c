@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/labels/parent_keys.h"
 #include "analysis/labels/shorten.h"
 #include "analysis/results/run_policy.h"
 #include "analysis/results/run_servers.h"
@@ -167,12 +168,6 @@ static void label_groups(const struct pcs_settings *settings, struct pcs_classes
 
 int pcs_settings_init(struct pcs_settings *settings, const struct pcs_report *report)
 {
-    return pcs_settings_init_arranged(settings, report, NULL);
-}
-
-int pcs_settings_init_arranged(struct pcs_settings *settings, const struct pcs_report *report,
-                               int (*arrange)(struct pcs_settings *, const struct pcs_report *))
-{
     const size_t keys_max = (size_t)report->varied_n + 5;
     struct pcs_classes classes;
     int rc = pcs_classes_init(&classes, report->groups_n);
@@ -182,7 +177,7 @@ int pcs_settings_init_arranged(struct pcs_settings *settings, const struct pcs_r
                               .telling = calloc(keys_max, sizeof *settings->telling),
                               .has_servers = pcs_runs_have_servers(report->runs, report->runs_n)};
     if (rc < 0 || !settings->keys || !settings->telling || find_keys(settings, report) < 0 ||
-        (arrange && arrange(settings, report) < 0) ||
+        pcs_keys_put_parents_first(settings->keys, settings->keys_n, report->groups_n) < 0 ||
         find_telling(settings, &classes, report) < 0) {
         pcs_classes_fini(&classes);
         return -1;

@@ -24,10 +24,6 @@ struct pcs_settings {
 /** The settings borrow from the finished report, and must be released whatever the result.
  *  @return 0, or -1 when out of memory */
 int pcs_settings_init(struct pcs_settings *settings, const struct pcs_report *report);
-/** The same, but @p arrange may change the keys after the kind before the telling ones are chosen.
- */
-int pcs_settings_init_arranged(struct pcs_settings *settings, const struct pcs_report *report,
-                               int (*arrange)(struct pcs_settings *, const struct pcs_report *));
 void pcs_settings_fini(struct pcs_settings *settings);
 
 /** Set @p label to a group's value of the telling key @p k, or to "" if it has none. A section

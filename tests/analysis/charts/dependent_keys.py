@@ -30,7 +30,7 @@ class DependentKeys(PlotCase):
 
     def test_the_order_of_the_keys_and_the_chosen_one_do_not_matter(self):
         for keys in itertools.permutations(CLUSTERS.items()):
-            self.sweep(JOB, {**KINDS, **dict(keys)})
+            self.assertIn("\nsync, cray-xc, - ", self.sweep(JOB, {**KINDS, **dict(keys)}))
             for axis in [], ["--axis=taper"], ["--axis=platform.taper"], ["--axis=preset"]:
                 self.assert_axis(NAMES, "sweep", *axis)
                 for row in read("plots/step-time.csv"):

@@ -51,8 +51,13 @@ def on_terminal(*arguments, width=80):
     return re.sub("\r.*\033\\[K", "", data.decode().replace("\r\n", "\n"))
 
 
+def values(text):
+    """A title leaves out the dash of a key that is not set."""
+    return [word for word in re.findall(r"[^\s,]+", text) if word != "-"]
+
+
 def words(text):
-    return set(re.findall(r"[^\s,]+", text))
+    return set(values(text))
 
 
 def decimals(text):
@@ -147,14 +152,17 @@ class Results(Screen):
         """Each row has its figures on one line, and its label there or in the title above."""
         lines = iter(text.split("\n\n")[1].splitlines())
         title = ""
-        for row in whole.split("\n\n")[1].splitlines()[1:]:
+        headings, *rows = whole.split("\n\n")[1].splitlines()
+        names = {*re.findall("[a-z][a-z_.]*", headings.split("  ")[0]), "=", "not", "set"}
+        for row in rows:
             label, figures = map(one_line, row.split("  ", 1))
             above = ""
             while not one_line(line := next(lines)).endswith(figures):
                 above = "" if line.startswith(" ") else f"{above} {line}"
             title = above or title
             shown = one_line(line).removesuffix(figures) + (title if line[0] == " " else "")
-            self.assertEqual(re.findall(r"[^\s,]+", shown), re.findall(r"[^\s,]+", label), text)
+            self.assertEqual(*([word for word in values(side) if word not in names]
+                               for side in (shown, label)), text)
 
     def test_random_sweeps(self):
         for seed in range(16):
@@ -201,7 +209,7 @@ class Results(Screen):
 
     def test_validate(self):
         text = self.show("validate", "hyperplane", "--seeds=1", "-q")
-        self.assertIn("\nexperiment, case\n", text)
+        self.assertIn("\nexperiment = hyperplane, case = 200ms\n", text)
 
     def test_data_and_commands_stay_whole(self):
         name = "a folder with a long name, which is too long for the line of its command"

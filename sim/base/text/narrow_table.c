@@ -168,14 +168,50 @@ static bool needs_title(const struct layout *layout, int row)
     return !has_label;
 }
 
+const char *pcs_list_rest(const char *list)
+{
+    list += strcspn(list, ",");
+    return list + strspn(list, ", ");
+}
+
+static int count_items(const char *list)
+{
+    int n = 0;
+
+    for (; *list; list = pcs_list_rest(list))
+        n++;
+    return n;
+}
+
+/** The lists "preset, taper, ranks" and "cray-xc, -, 8" give "preset = cray-xc, ranks = 8". */
+static void add_to_title(const char *names, const char *values, struct pcs_string *title)
+{
+    if (!*names) {
+        pcs_string_add(title, "%s%s", pcs_string_separator(title, ", "), values);
+        return;
+    }
+    if (count_items(names) != count_items(values)) { /* A value contains commas. */
+        pcs_string_add(title, "%s%s = %s", pcs_string_separator(title, ", "), names, values);
+        return;
+    }
+    for (const char *name = names; *name; name = pcs_list_rest(name)) {
+        const int length = (int)strcspn(values, ",");
+        if (length != 1 || *values != '-')
+            pcs_string_add(title, "%s%.*s = %.*s", pcs_string_separator(title, ", "),
+                           (int)strcspn(name, ","), name, length, values);
+        values = pcs_list_rest(values);
+    }
+    if (title->length == 0)
+        pcs_string_add(title, "%s not set", names);
+}
+
 static int print_title(const struct layout *layout, int row, FILE *out)
 {
     struct pcs_string title = {0};
 
     for (int c = 0; c < layout->table->left_n; c++) {
         if (layout->columns[c].is_title)
-            pcs_string_add(&title, "%s%s", pcs_string_separator(&title, ", "),
-                           text_at(layout, row, c));
+            add_to_title(text_at(layout, HEADINGS, c), text_at(layout, row, c), &title);
     }
     pcs_wrap_paragraph(pcs_string_text(&title), (struct pcs_wrap){.width = layout->width}, out);
     return pcs_string_fini(&title);
@@ -261,7 +297,7 @@ int pcs_narrow_table_print(const struct pcs_text_table *table, int width, FILE *
         fputs(first > table->left_n ? "\n" : "", out);
         first = select_figures(&layout, first);
         for (int row = HEADINGS; rc == 0 && row < layout.rows_n; row++) {
-            rc = needs_title(&layout, row) ? print_title(&layout, row, out) : 0;
+            rc = row != HEADINGS && needs_title(&layout, row) ? print_title(&layout, row, out) : 0;
             print_row(&layout, row, out);
         }
     } while (rc == 0 && first < layout.columns_n);

@@ -84,19 +84,13 @@ static bool fits(const char *text, int width)
     return true;
 }
 
-static const char *rest_of_list(const char *list)
-{
-    list += strcspn(list, ",");
-    return list + strspn(list, ", ");
-}
-
 static void put_divided_row(const struct pcs_text_table *table, size_t row,
                             struct pcs_text_table *to)
 {
     const char *list = text_at(table, row, 0);
 
     pcs_text_table_put(to, "%.*s", (int)strcspn(list, ","), list);
-    pcs_text_table_put(to, "%s", rest_of_list(list));
+    pcs_text_table_put(to, "%s", pcs_list_rest(list));
     for (size_t i = 1; i < (size_t)table->columns_n; i++)
         pcs_text_table_put(to, "%s", text_at(table, row, i));
 }
@@ -116,7 +110,7 @@ static int print_divided(const struct pcs_text_table *table, int width, FILE *ou
     if (first && headings) {
         memcpy(headings + 1, table->headings, (size_t)table->columns_n * sizeof *headings);
         headings[0] = first;
-        headings[1] = rest_of_list(table->headings[0]);
+        headings[1] = pcs_list_rest(table->headings[0]);
         begin(&divided);
         for (size_t row = 0; row < scols_table_get_nlines(table->rows); row++)
             put_divided_row(table, row, &divided);

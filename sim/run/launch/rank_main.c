@@ -322,6 +322,11 @@ static void warn_of_platform(const struct shared *shared)
             "is stored with platform.file %s and platform.hostfile %s\n",
             shared->platform.difference, shared->platform.file.text,
             shared->platform.hostfile.text);
+    if (shared->scenario.placement == PCS_PLACEMENT_RANDOM &&
+        strstr(shared->platform.difference, "placement"))
+        fputs("pcollsim-rank: note: placement: random depends on the seed, so write the files for "
+              "each seed with `pcollsim platform SCENARIO --set seed=N`\n",
+              stderr);
     if (own->scale > 1 || own->slow_hosts > 0 || own->ranks_per_node > 1)
         fputs("pcollsim-rank: warning: the ranks still used the scenario's platform.scale, "
               "slow_hosts and ranks_per_node, which the stored scenario cannot name\n",

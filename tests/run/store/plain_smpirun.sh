@@ -55,7 +55,14 @@ by_hand edited.xml aries.hosts small.yaml -o edited
 differs platform edited
 printf 'nid0:4\nnid1:4\n' > packed.hosts
 by_hand aries.xml packed.hosts small.yaml -o packed
+lacks err 'depends on the seed'
 differs placement packed
+call 0 platform small.yaml --set placement=random -o first.xml --hostfile first.hosts
+by_hand first.xml first.hosts small.yaml --set placement=random --set seed=2 -o reseeded
+says err 'depends on the seed, .*pcollsim platform SCENARIO --set seed=N'
+call 0 platform small.yaml --set placement=random --set seed=2 -o own.xml --hostfile own.hosts
+by_hand own.xml own.hosts small.yaml --set placement=random --set seed=2 -o rewritten
+lacks err pcollsim-rank:
 by_hand fat-tree.xml '' small.yaml -o unplaced
 differs platform unplaced
 exit "$failed"

@@ -43,6 +43,12 @@ class Info(Case):
         self.write("w.yaml", {"scenario": {**JOB, "repeat": 5}})
         self.assertIn("top level of a sweep file", self.refused("sweep", "w.yaml", "--list"))
 
+    def test_a_shipped_scenario_as_the_base_of_a_sweep(self):
+        self.write("w.yaml", {"scenario": "microbench", "vary": {"ranks": [2]}})
+        self.assertIn("pcollsim run NAME -o DIR", self.refused("sweep", "w.yaml", "--list"))
+        self.pcollsim("run", "microbench", "-o", "microbench")
+        self.assertIn("ranks=2", self.pcollsim("sweep", "w.yaml", "--list"))
+
 
 class Reports(Case):
     def test_by_takes_the_headings_of_the_table(self):

@@ -203,8 +203,12 @@ static int read_scenario(struct pcs_sweep *sweep, const struct pcs_node *node,
                                          &(const char *){NULL});
     return sweep->path
                ? 0
-               : pcs_error_at(error, node->place, "scenario %s: %s; expected a readable file",
-                              pcs_quote(node->text).text, wrong);
+               : pcs_error_at(error, node->place, "scenario %s: %s; expected a readable file%s",
+                              pcs_quote(node->text).text, wrong,
+                              strpbrk(node->text, "./")
+                                  ? ""
+                                  : "; for a shipped scenario, name the result folder of `pcollsim "
+                                    "run NAME -o DIR`");
 }
 
 /* Where each part of the file is, or NULL. */

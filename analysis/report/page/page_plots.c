@@ -46,7 +46,10 @@ struct pcs_page_plots pcs_page_plots_choose(const struct pcs_report *report)
         plots.absence = "There are too many settings for plots other than a map. Average some with "
                         "--by, or write all plots with --plots.";
     } else if (report->groups_n > 1) {
-        add(&plots, "tradeoff", "Speedup against mean staleness");
+        if (pcs_report_has_staleness(report))
+            add(&plots, "tradeoff", "Speedup against mean staleness");
+        else
+            add(&plots, "step-time", "Step time");
         add_speed(&plots, report);
         if (pcs_report_has_staleness(report))
             add(&plots, "staleness", "Mean staleness");

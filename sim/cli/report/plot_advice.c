@@ -5,6 +5,8 @@
 #include "analysis/map/map.h"
 #include "sim/run/launch/shell_word.h"
 
+#define OF_STEPS "step-time-distribution and " PCS_BREAKDOWN_NAME
+
 /** @param names  ends with NULL. @return the first of these plots that has been drawn, or NULL */
 static const char *first_drawn(const struct pcs_plotting *plotting, const char *const *names)
 {
@@ -56,13 +58,15 @@ static void mention_traces(const struct pcs_report *report)
         missing += !pcs_run_has_all_steps(run);
         has_bare_rows |= run->table && !run->has_folder;
     }
-    if (missing > 0)
+    if (has_bare_rows && missing == report->runs_n)
+        fputs("pcollsim report: " OF_STEPS " need a sweep with --keep-runs\n", stderr);
+    else if (missing > 0)
         fprintf(stderr,
-                "pcollsim report: step-time-distribution and " PCS_BREAKDOWN_NAME
+                "pcollsim report: " OF_STEPS
                 " need a complete steps.csv, which is missing for %d of %d run%s; %s\n",
                 missing, report->runs_n, report->runs_n == 1 ? "" : "s",
                 has_bare_rows
-                    ? "sweep with --keep-runs and output.trace: steps"
+                    ? "repeat the sweep with --keep-runs"
                     : "a finished run has it with output.trace: steps and without output.sample");
 }
 

@@ -91,7 +91,7 @@ class StepTimes(PlotCase):
     def test_a_sweep_needs_its_runs_and_pools_its_seeds(self):
         vary = {"collective.kind": ["dense", "oktopk"]}
         self.sweep(JOB, vary, repeat=3)
-        self.assertRegex(self.scripts("sweep"), "6 of 6 runs; .*--keep-runs")
+        self.assertIn("need a sweep with --keep-runs", self.scripts("sweep"))
         self.assertFalse(Path("plots/time-breakdown.gp").exists())
         self.sweep(JOB, vary, "--keep-runs", repeat=3)
         self.assertNotIn("--keep-runs", self.scripts("sweep"))
@@ -101,6 +101,8 @@ class StepTimes(PlotCase):
             self.assert_near(bar["step_time_s"], self.value("step_time_s", kind, "sweep"), 1e-9)
         self.assertLessEqual({"select", "allgather", "oktopk"}, set(self.texts("time-breakdown")))
         self.assertIn("step time of a rank (µs)", self.texts("step-time-distribution"))
+        self.sweep(JOB, vary, repeat=4)
+        self.assertRegex(self.scripts("sweep"), "2 of 8 runs; .*--keep-runs")
 
     def test_the_results_and_recordings_of_earlier_releases(self):
         for file in SOURCE.glob("tests/releases/*/results/*/steps.csv"):

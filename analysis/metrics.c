@@ -69,3 +69,10 @@ const struct pcs_metric *pcs_metrics_find(const struct pcs_metrics *metrics, con
     }
     return NULL;
 }
+
+double pcs_metrics_value(const struct pcs_metrics *metrics, const char *name)
+{
+    const struct pcs_metric *metric = pcs_metrics_find(metrics, name);
+
+    return metric ? metric->value : (double)NAN;
+}

@@ -48,5 +48,7 @@ void pcs_metrics_add_part(struct pcs_metrics *metrics, const char *name, const c
 
 /** @return the metric of that name, or NULL */
 const struct pcs_metric *pcs_metrics_find(const struct pcs_metrics *metrics, const char *name);
+/** @return its value, or NAN */
+double pcs_metrics_value(const struct pcs_metrics *metrics, const char *name);
 
 #endif

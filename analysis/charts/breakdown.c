@@ -37,10 +37,7 @@ static double time_of(const struct pcs_step_parts *parts, int first, int end)
 
 static double job_step_s(const struct pcs_curves *curves, int group)
 {
-    const struct pcs_metric *metric =
-        pcs_metrics_find(&curves->report->groups[group].metrics, "step_time_s");
-
-    return metric ? metric->value : (double)NAN;
+    return pcs_metrics_value(&curves->report->groups[group].metrics, "step_time_s");
 }
 
 static const char *label_of(const struct pcs_curves *curves, int group)

@@ -57,13 +57,6 @@ bool pcs_report_is_void(const struct pcs_report *report, const struct pcs_report
     return is_void(report, group, &evidence);
 }
 
-static double value_of(const struct pcs_metrics *metrics, const char *name)
-{
-    const struct pcs_metric *metric = pcs_metrics_find(metrics, name);
-
-    return metric ? metric->value : (double)NAN;
-}
-
 static double rate_of(const struct ranking *r, int group)
 {
     return pcs_report_rate(r->report, &r->report->groups[group], r->basis.metric);
@@ -96,9 +89,9 @@ static void fill_row(const struct ranking *r, const struct pcs_report *report,
     row->speedup = speedup ? speedup->value : (double)NAN;
     row->low = speedup ? speedup->interval.low : (double)NAN;
     row->high = speedup ? speedup->interval.high : (double)NAN;
-    row->seeming = value_of(
+    row->seeming = pcs_metrics_value(
         speedups, r->basis.subject == PCS_SPEEDUP_LATENCY ? r->basis.metric : "speedup_throughput");
-    row->staleness = fmax(value_of(&group->metrics, "staleness_mean"), 0);
+    row->staleness = fmax(pcs_metrics_value(&group->metrics, "staleness_mean"), 0);
     row->has_failed = pcs_caveat_weigh(PCS_CAVEAT_DIVERGED, &evidence) != PCS_CAVEAT_SILENT ||
                       (evidence.outcome.missed_n > 0 && row->reference != PCS_NO_ROW &&
                        r->basis.subject == PCS_SPEEDUP_TARGET &&

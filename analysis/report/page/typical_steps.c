@@ -13,9 +13,7 @@
 
 double pcs_typical_step_time(const struct pcs_run *run)
 {
-    const struct pcs_metric *metric = pcs_metrics_find(&run->metrics, "step_time_s");
-
-    return metric ? metric->value : (double)NAN;
+    return pcs_metrics_value(&run->metrics, "step_time_s");
 }
 
 uint32_t pcs_typical_steps_n(const struct pcs_run *run)

@@ -120,9 +120,7 @@ void pcs_report_note_buckets(const struct pcs_report *report, struct pcs_words *
 
 static double value_of(const struct pcs_report_group *group, const char *name)
 {
-    const struct pcs_metric *metric = pcs_metrics_find(&group->metrics, name);
-
-    return metric ? metric->value : (double)NAN;
+    return pcs_metrics_value(&group->metrics, name);
 }
 
 void pcs_report_note_left_over(const struct pcs_report *report, const struct pcs_string *labels,

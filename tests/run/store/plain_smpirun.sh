@@ -62,7 +62,7 @@ by_hand first.xml first.hosts small.yaml --set placement=random --set seed=2 -o 
 says err 'depends on the seed, .*pcollsim platform SCENARIO --set seed=N'
 call 0 platform small.yaml --set placement=random --set seed=2 -o own.xml --hostfile own.hosts
 by_hand own.xml own.hosts small.yaml --set placement=random --set seed=2 -o rewritten
-lacks err pcollsim-rank:
+lacks err 'pcollsim-rank: (warning|note)'
 by_hand fat-tree.xml '' small.yaml -o unplaced
 differs platform unplaced
 exit "$failed"

@@ -211,6 +211,23 @@ class Results(Screen):
         text = self.show("validate", "hyperplane", "--seeds=1", "-q")
         self.assertIn("\nexperiment = hyperplane, case = 200ms\n", text)
 
+    def test_the_line_for_smpirun_stays_whole(self):
+        self.write("job.yaml", {**JOB, "platform": {"simgrid_options": "smpi/bw-factor:0:0.1"}})
+        line = self.refused("run", "job.yaml").splitlines()[-1]
+        self.assertIn("--cfg=smpi/bw-factor", line)
+        self.assertIn(line, on_terminal("run", "job.yaml"))
+
+    def test_a_fitted_platform_can_be_pasted(self):
+        command = ["platform", SOURCE / "tests/releases/1.4.0/benchmarks/osu.txt", "--check",
+                   "--benchmark-ranks=8", "--benchmark-nodes=2"]
+        runs = set()
+        for text in piped(*command), on_terminal(*command), on_terminal(*command, width=40):
+            self.write_text("job.yaml", "format: 1\nranks: 8\ncollective: {kind: sync, bytes: 4}\n"
+                            + re.search(r"platform:\s+{[^}]*}", text)[0])
+            self.pcollsim("run", "job.yaml", "-o", "run", "--force")
+            runs.add(Path("run/scenario.yaml").read_text())
+        self.assertEqual(len(runs), 1)
+
     def test_data_and_commands_stay_whole(self):
         name = "a folder with a long name, which is too long for the line of its command"
         self.sweep({**JOB, "name": "job"}, {"workload.delay": AXES["workload.delay"]}, name=name)

@@ -6,6 +6,7 @@
 
 #include "analysis/results/result_names.h"
 #include "sim/base/system/path.h"
+#include "sim/base/text/terminal.h"
 #include "sim/run/launch/shell_word.h"
 #include "sim/run/launch/smpirun.h"
 
@@ -55,18 +56,18 @@ void pcs_print_simgrid_options_refusal(const struct pcs_scenario *scenario, cons
                                        FILE *out)
 {
     const struct pcs_file_path folder = pcs_path_directory(path ? path : ".");
-    char *line = line_of(scenario);
+    char *line = line_of(scenario), *directory = pcs_shell_word(folder.text);
 
     fprintf(out, REFUSAL, scenario->simgrid_options.origin);
-    if (!line) {
+    if (!line || !directory) {
         fputs("; expected a scenario without this key\n", out);
     } else if (path && is_in_result(path, folder.text)) {
-        fputs("; check the options in this line, which repeats the run:\n(cd -- ", out);
-        pcs_shell_word_print(folder.text, out);
-        fprintf(out, " && %s)\n", line);
+        fputs("; check the options in this line, which repeats the run:\n", out);
+        pcs_terminal_print_verbatim(out, "(cd -- %s && %s)\n", directory, line);
     } else {
-        fprintf(out, WITH_DRY_RUN ". Check the options in this line, and run it in DIR:\n%s\n",
-                line);
+        fputs(WITH_DRY_RUN ". Check the options in this line, and run it in DIR:\n", out);
+        pcs_terminal_print_verbatim(out, "%s\n", line);
     }
+    free(directory);
     free(line);
 }

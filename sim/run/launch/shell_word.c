@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "sim/base/text/memory_stream.h"
+
 void pcs_shell_word_print(const char *text, FILE *out)
 {
     static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
@@ -14,4 +16,16 @@ void pcs_shell_word_print(const char *text, FILE *out)
     for (; *text; text++)
         *text == '\'' ? fputs("'\\''", out) : fputc(*text, out);
     fputc('\'', out);
+}
+
+char *pcs_shell_word(const char *text)
+{
+    char *word;
+    size_t length;
+    FILE *out = pcs_memory_stream_open(&word, &length);
+
+    if (!out)
+        return NULL;
+    pcs_shell_word_print(text, out);
+    return fclose(out) == 0 ? word : NULL;
 }

@@ -232,6 +232,15 @@ static void put_curve(const struct pcs_curves *curves, enum pcs_curve_type type,
     }
 }
 
+static bool has_curve(const struct pcs_curves *curves, enum pcs_curve_type type, int series)
+{
+    for (int group = curves->series.first[series]; group < curves->report->groups_n; group++) {
+        if (curves->series.of[group] == series && curves->of_group[group][type].points_n > 0)
+            return true;
+    }
+    return false;
+}
+
 static void put_panel(const struct pcs_curves *curves, enum pcs_curve_type type,
                       const struct pcs_panel_page *page, int panel, FILE *out)
 {
@@ -243,9 +252,11 @@ static void put_panel(const struct pcs_curves *curves, enum pcs_curve_type type,
             put_curve(curves, type, group, out);
         group = curves->next_in_panel[group];
     } while (group > 0);
-    for (int i = 0; panel % PCS_PANELS_PER_PAGE == 0 && i < curves->series.n; i++) {
+    for (int i = 0, entry = 0; panel % PCS_PANELS_PER_PAGE == 0 && i < curves->series.n; i++) {
+        if (!has_curve(curves, type, i))
+            continue;
         fprintf(out, ", \\\n         keyentry with linespoints linestyle %d", i + 1);
-        pcs_panels_put_entry(page, i, pcs_classes_label(&curves->series, i), out);
+        pcs_panels_put_entry(page, entry++, pcs_classes_label(&curves->series, i), out);
     }
     fputc('\n', out);
 }
@@ -260,8 +271,10 @@ void pcs_curves_write_script(const struct pcs_curves *curves, enum pcs_curve_typ
             curves->report->groups_n);
     types[type].put_axes(curves, out);
     pcs_panels_put_styles(curves->report, &curves->series, out);
-    for (int i = 0; i < curves->series.n; i++)
-        pcs_panels_plan_entry(&page, pcs_classes_label(&curves->series, i));
+    for (int i = 0; i < curves->series.n; i++) {
+        if (has_curve(curves, type, i))
+            pcs_panels_plan_entry(&page, pcs_classes_label(&curves->series, i));
+    }
     for (int panel = 0; panel < curves->panels.n; panel++) {
         pcs_panels_begin_panel(&page, panel, out);
         put_panel(curves, type, &page, panel, out);

@@ -48,7 +48,7 @@ struct pcs_page_plots pcs_page_plots_choose(const struct pcs_report *report)
     } else if (report->groups_n > 1) {
         if (pcs_report_has_staleness(report))
             add(&plots, "tradeoff", "Speedup against mean staleness");
-        else
+        else if (pcs_report_has_metric(report, "speedup_goodput"))
             add(&plots, "step-time", "Step time");
         add_speed(&plots, report);
         if (pcs_report_has_staleness(report))

@@ -96,6 +96,8 @@ class Long(PageCase):
         self.assertEqual(self.chosen(JOB, KINDS), "tradeoff speedup-goodput staleness")
         self.assertEqual(self.chosen({**JOB, "barrier": True}, KINDS), "tradeoff speedup staleness")
         self.assertEqual(self.chosen(JOB, {"ranks": [2, 4]}), "goodput")
+        self.assertEqual(self.chosen(JOB, {"collective.kind": ["sync", "dense-ovlp"]}),
+                         "step-time speedup-goodput")
         self.assertEqual(self.chosen(JOB, {"seed": [1, 2]}), "")
         training = {**JOB, "collective": {"kind": "sync"},
                     "train": {"model": "hyperplane", "dimensions": 4}}

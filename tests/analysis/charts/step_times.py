@@ -141,6 +141,7 @@ class StepTimes(PlotCase):
         self.pcollsim("run", "job.yaml", "--set=collective.kind=solo", "--set=output.trace=rounds",
                       "-o", "bare")
         self.assertIn("A bar needs a complete steps.csv", self.note("run", "bare"))
+        self.assertNotIn("solo", " ".join(self.texts("step-time-distribution")))
 
 
 if __name__ == "__main__":

@@ -61,6 +61,8 @@ kill -KILL $sweep
 wait $sweep || true
 # Its lock has died with it. Ctrl-C stops what is under way.
 start
+# The sweep takes over the signals after it has opened its rows, and before it starts a thread.
+wait_until grep -Eq '^Threads:\s+([2-9]|[0-9]{2})' "/proc/$sweep/status"
 kill -INT $sweep
 code=0
 wait $sweep || code=$?

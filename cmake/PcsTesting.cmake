@@ -92,10 +92,14 @@ function(pcs_add_test test)
     FAIL_REGULAR_EXPRESSION "${T_FAILS_ON}" SKIP_RETURN_CODE 77 WORKING_DIRECTORY "${work}"
     ${T_PROPERTIES})
   list(JOIN PCS_MPIS " " mpis)
+  set(smpirun "PCS_SMPIRUN=${SMPI_SMPIRUN}")
+  if("library" IN_LIST T_PARTS)
+    set(smpirun "PCS_SMPIRUN=${PCS_HELPERS}/strict_smpirun.sh" "PCS_PLAIN_SMPIRUN=${SMPI_SMPIRUN}")
+  endif()
   # A sanitizer's own exit code would be 1, which a script may expect from the command.
   set_property(TEST ${name} PROPERTY ENVIRONMENT
     "PCS_BUILD=${PROJECT_BINARY_DIR}" "PCS_SOURCE=${PROJECT_SOURCE_DIR}"
-    "PCS_SANITIZER=${PCS_SANITIZER}" "PCS_SMPIRUN=${SMPI_SMPIRUN}" "PCS_MPIS=${mpis}"
+    "PCS_SANITIZER=${PCS_SANITIZER}" ${smpirun} "PCS_MPIS=${mpis}"
     ASAN_OPTIONS=exitcode=86:verify_asan_link_order=0 UBSAN_OPTIONS=exitcode=86 ${T_ENVIRONMENT})
 endfunction()
 

@@ -7,6 +7,21 @@
 
 #include "sim/machine/mpi/host.h"
 
+/* SMPI does not run out of communicators, and its handlers must not be touched: once one rank has
+   set that of MPI_COMM_WORLD, the other ranks can no longer read or restore theirs. */
+#ifdef SMPI_H
+static inline MPI_Errhandler pcs_let_errors_return(MPI_Comm comm)
+{
+    (void)comm;
+    return MPI_ERRHANDLER_NULL;
+}
+
+static inline void pcs_restore_handler(MPI_Comm comm, MPI_Errhandler handler)
+{
+    (void)comm;
+    (void)handler;
+}
+#else
 /** @return the previous error handler, which must be passed to pcs_restore_handler() */
 static inline MPI_Errhandler pcs_let_errors_return(MPI_Comm comm)
 {
@@ -21,6 +36,7 @@ static inline void pcs_restore_handler(MPI_Comm comm, MPI_Errhandler handler)
     MPI_Comm_set_errhandler(comm, handler);
     MPI_Errhandler_free(&handler);
 }
+#endif
 
 /* If only some ranks have run out, Open MPI leaves the others waiting in the collective call, so
    each rank first tries alone. This function is collective over the ranks of the host. */

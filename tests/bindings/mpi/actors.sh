@@ -8,7 +8,7 @@ sed -n '1,2{p;p}' hosts-1 > hosts-2
 # passes RANKS_PER_NODE ARGUMENT...: smpirun exits with 0 after a deadlock, so each rank reports.
 passes() {
     "$PCS_SMPIRUN" -np 4 -platform p.xml -hostfile "hosts-$1" --log=root.thres:warning \
-        "$PCS_BUILD/tests/library/library_actors-smpi" "$@" > out 2> err || true
+        "$PCS_BUILD/tests/library/library_actors-smpi" "$@" > out 2> err || fail "smpirun $*"
     [ "$(grep -c passed out)" = 4 ] || fail "actors $*"
 }
 

@@ -47,7 +47,8 @@ launch --cfg=smpi/allreduce:lr --log=smpi_colls.thres:info "$program"
 says log 'smpi_colls/INFO'
 
 # A warning of the same category stays, unless the user hides it.
-launch "$program" mismatch
+! launch "$program" mismatch || fail "the tests would overlook a warning"
+PCS_EXPECTED_LOG='Mismatched datatypes|MPI_ERR_TYPE' launch "$program" mismatch
 says log 'smpi_request/WARNING. Mismatched datatypes'
 launch --log=root.thres:error "$program" mismatch
 is_empty log

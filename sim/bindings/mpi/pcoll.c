@@ -157,6 +157,7 @@ static int create(struct pcoll *p, struct pcoll_spec *spec, const struct pcoll_o
 {
     const struct pcoll_costs none = {0}; /* work takes its own time */
     p->element_bytes = pcoll_type_bytes(spec->type);
+    p->delays.bytes = spec->count * p->element_bytes;
     p->newest_step = spec->newest_step;
     p->in_order = o->in_order;
     p->timeout_s = o->timeout_s;

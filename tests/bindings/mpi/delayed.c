@@ -28,7 +28,14 @@ static int open_vectors(struct loop *l)
 
 static void open_loss(struct loop *l)
 {
-    SUCCEEDS(pcoll_open(l->comm, 1, MPI_FLOAT, &(struct pcoll_options){.rule = "sync"}, &l->loss));
+    SUCCEEDS(pcoll_open(l->comm, (size_t)setting("LOSS_ELEMENTS", 1), MPI_FLOAT,
+                        &(struct pcoll_options){.rule = "sync"}, &l->loss));
+}
+
+static void sum_loss(struct loop *l, int times)
+{
+    for (int i = 0; l->loss && i < times; i++)
+        SUCCEEDS(pcoll_sum(l->loss, MPI_IN_PLACE, l->values, NULL));
 }
 
 /* @return the next step */
@@ -41,6 +48,7 @@ static uint32_t make_step(struct loop *l)
         SUCCEEDS(l->options.buckets > 0 ? pcoll_wait(l->vectors[i], l->values, &info)
                                         : pcoll_sum(l->vectors[i], MPI_IN_PLACE, l->values, &info));
     }
+    sum_loss(l, setting("LOSSES_PER_STEP", 0));
     return info.next;
 }
 
@@ -64,14 +72,14 @@ static void train(struct loop *l)
     const int loss = setting("LOSS", 0);
     if (loss == LOSS_KEPT_OPEN)
         open_loss(l);
+    sum_loss(l, setting("LOSSES_BEFORE", 0));
     for (uint32_t epoch = 0; epoch < epochs; epoch++) {
         if (!l->vectors[0])
             SUCCEEDS(open_vectors(l));
         run_epoch(l, epoch * steps, (epoch + 1) * steps);
         if (loss == LOSS_REOPENED)
             open_loss(l);
-        for (int i = 0; loss && i < setting("LOSS_STEPS", 1); i++)
-            SUCCEEDS(pcoll_sum(l->loss, MPI_IN_PLACE, l->values, NULL));
+        sum_loss(l, setting("LOSS_STEPS", 1));
         if (loss == LOSS_REOPENED)
             SUCCEEDS(pcoll_close(&l->loss));
         if (setting("REOPEN", 0))

@@ -134,6 +134,17 @@ class Simulated(Case):
             self.assertEqual(["close that vector first" in line for line in self.warnings],
                              [True] * warnings)
 
+    def test_a_small_vector_that_counts_the_steps_gets_one_warning(self):
+        even = HEADER + "".join(f"{rank},{step},0.01\n" for rank in range(2) for step in range(64))
+        for shape, sleeps, warnings in (({"losses_per_step": 1}, 20, 0),
+                                        ({"losses_per_step": 2}, 40, 1),
+                                        ({"losses_before": 12}, 20, 1),
+                                        ({"losses_per_step": 2, "loss_elements": 32}, 40, 1)):
+            lines = self.launch(even, steps=20, loss=1, loss_steps=0, **shape)
+            self.assert_near(lines[0].split()[1], 0.01 * sleeps, 0.01)
+            self.assertEqual(["follow a small vector" in line for line in self.warnings],
+                             [True] * warnings, shape)
+
     @commands.costly
     def test_the_digest_follows_the_values_alone(self):
         plain = self.digest(table())

@@ -13,6 +13,8 @@
 
 /* After so many steps without a sleep, a vector is taken for a loop of its own. */
 #define BEHIND_STEPS 16
+/* A vector that is this many times smaller than another one is taken for metrics. */
+#define METRIC_RATIO 16
 /* A message has room for a path of this length twice. */
 #define SHOWN_PATH_SIZE (PATH_MAX / 2 - 128)
 
@@ -160,6 +162,20 @@ static void count_step_behind(struct pcoll_delays *delays, const struct pcoll_ho
                 BEHIND_STEPS);
 }
 
+/** @param lag  the steps by which the vector that slept last is ahead of this one */
+static void check_leader(const struct pcoll_delays *delays, const struct pcoll_host *host,
+                         size_t leader_bytes, uint64_t lag)
+{
+    const bool follows_metrics = lag > 0 && METRIC_RATIO * leader_bytes <= delays->bytes;
+
+    if ((follows_metrics || (lag >= BEHIND_STEPS && leader_bytes < delays->bytes)) &&
+        claims_warning(delays, host, &delays->file->has_told_of_order))
+        fputs("libpcoll: warning: the sleeps from PCOLL_DELAYS follow a small vector instead of "
+              "the gradient, because that vector has made more steps; post it at most once per "
+              "step, close it before you open the gradient's, or use MPI_Allreduce() for it.\n",
+              stderr);
+}
+
 static void sleep_before(const struct pcoll_delays *delays, struct pcoll_host *host, uint64_t step)
 {
     const struct pcoll_table *table = &delays->file->table;
@@ -182,14 +198,20 @@ bool pcoll_delays_begin_step(struct pcoll_delays *delays, struct pcoll_host *hos
         return false;
     pthread_mutex_lock(&rank->mutex);
     const uint64_t next_step = rank->next_step;
-    rank->next_step = MAX(next_step, own_step + 1);
+    const size_t leader_bytes = rank->leader_bytes;
+    if (own_step >= next_step) {
+        rank->next_step = own_step + 1;
+        rank->leader_bytes = delays->bytes;
+    }
     pthread_mutex_unlock(&rank->mutex);
 
     pcoll_job_suspend_charging();
-    if (own_step < next_step)
+    if (own_step < next_step) {
+        check_leader(delays, host, leader_bytes, next_step - 1 - own_step);
         count_step_behind(delays, host, next_step);
-    else
+    } else {
         sleep_before(delays, host, own_step);
+    }
     pcoll_job_resume_charging();
     return own_step >= next_step;
 }

@@ -15,6 +15,7 @@ struct pcoll_rank_delays {
     pthread_mutex_t mutex; /**< guards the steps */
     uint64_t next_step;    /**< No vector has begun this step or a later one. */
     uint64_t first_step;   /**< of a vector that is opened now */
+    size_t leader_bytes;   /**< of the vector that slept last */
     void *files;           /**< that were read for this rank alone */
 };
 
@@ -23,6 +24,7 @@ struct pcoll_delays {
     struct pcoll_delay_file *file;
     struct pcoll_rank_delays *rank;
     int world_rank;
+    size_t bytes;         /**< of the vector; its owner sets this */
     uint64_t digest;      /**< of the table */
     uint64_t first_step;  /**< the rank's step that is the vector's step 0 */
     uint64_t behind_step; /**< the rank's `next_step` when the vector last did not sleep */

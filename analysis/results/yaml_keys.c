@@ -11,6 +11,9 @@
 #include "sim/base/text/array.h"
 #include "sim/base/yaml/yaml.h"
 
+/* A stored file can be several times as long as the scenario from which it was written. */
+#define STORED_BYTES_MAX ((size_t)1 << 24)
+
 int pcs_yaml_keys_add(struct pcs_yaml_keys *keys, const char *path, const char *text)
 {
     if (PCS_GROW(keys->items, keys->items_n) < 0)
@@ -75,7 +78,9 @@ static int take_document(const struct pcs_node *root, const char *name, struct p
 int pcs_yaml_keys_read(const char *file, struct pcs_yaml_keys *keys, struct pcs_error *error)
 {
     struct pcs_document document = {NULL};
-    const int rc = take_document(pcs_document_read(&document, file, error), file, keys, error);
+    const struct pcs_node *root =
+        pcs_document_read_limited(&document, file, STORED_BYTES_MAX, error);
+    const int rc = take_document(root, file, keys, error);
 
     pcs_document_fini(&document);
     return rc;

@@ -167,6 +167,17 @@ class StoredOverrides(Case):
         self.assertEqual(self.run_id("job.yaml", *changes) or "refused",
                          self.run_id("new/scenario.yaml", *changes))
 
+    @costly
+    def test_a_long_record_keeps_the_result_readable(self):
+        steps = ",".join(map(str, range(0, 290000, 2)))
+        self.write_text("long.yaml",
+                        "format: 1\nranks: 2\nsteps: 4\ncollective: {kind: sync, bytes: 8}\n"
+                        f"workload:\n  delay: {{distribution: where, of: 1ms, steps: [{steps}]}}\n")
+        self.pcollsim("run", "long.yaml", "-o", "long")
+        self.assertGreater(Path("long/manifest.yaml").stat().st_size, 2 ** 20)
+        self.assertIn("sync", self.pcollsim("report", "long"))
+        self.pcollsim("run", "long", "--set", "collective.kind=solo", "-o", "again")
+
     def test_refusals(self):
         self.store({})
         self.assertIsNone(self.run_id("old/scenario.yaml", "steps=1"))

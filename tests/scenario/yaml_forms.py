@@ -35,6 +35,17 @@ class Forms(Case):
                             f"  collective.{key}:\n  - sync\n    - solo\n")
             self.assertIn("check the indentation", self.refused("sweep", "s.yaml", "--list"))
 
+    def test_an_indented_item_is_no_range(self):
+        model = "workload:\n  delay:\n    distribution: where\n    of: 5ms\n"
+        for key in "steps", "ranks":
+            self.assertEqual(self.stored(f"{model}    {key}:\n      - 1 - 3\n"),
+                             self.stored(f"{model}    {key}: 1-3\n"))
+            self.write_text("s.yaml", "scenario: job.yaml\nvary:\n"
+                                      f"  workload.delay.{key}:\n  - 1\n   - 3\n")
+            self.assertRegex(self.refused("sweep", "s.yaml", "--list"), "yaml:4:5: .*indentation")
+            self.write_text("bad.yaml", f"{JOB}{model}    {key}:\n      - 1\n       - 3\n")
+            self.assertRegex(self.refused("run", "bad.yaml"), "yaml:10:9: .*indentation")
+
     def test_booleans(self):
         for word in "True", "TRUE", "False", "FALSE":
             given, usual = (self.stored(f"barrier: {one}\n", "--set", f"collective.in_place={one}")

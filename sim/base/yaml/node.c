@@ -231,6 +231,11 @@ const char *pcs_node_folding_hint(const struct pcs_node *node)
                : "";
 }
 
+bool pcs_node_joins_items(const struct pcs_node *node)
+{
+    return node->is_folded && strstr(node->text, " - ");
+}
+
 bool pcs_node_equals(const struct pcs_node *a, const struct pcs_node *b)
 {
     if (a->kind != b->kind || strcmp(a->text, b->text) != 0)

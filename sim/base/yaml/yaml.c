@@ -295,11 +295,17 @@ static struct pcs_source *add_source(struct pcs_document *document, const char *
 struct pcs_node *pcs_document_read(struct pcs_document *document, const char *path,
                                    struct pcs_error *error)
 {
+    return pcs_document_read_limited(document, path, PCS_YAML_BYTES_MAX, error);
+}
+
+struct pcs_node *pcs_document_read_limited(struct pcs_document *document, const char *path,
+                                           size_t bytes_max, struct pcs_error *error)
+{
     struct pcs_source *source = add_source(document, path, error);
     size_t length;
     char *text;
 
-    if (!source || pcs_text_file_read(source, PCS_YAML_BYTES_MAX, &text, &length, error) < 0)
+    if (!source || pcs_text_file_read(source, bytes_max, &text, &length, error) < 0)
         return NULL;
     source->has_places = true;
     struct pcs_node *root = read_text(document, source, text, length, error);

@@ -40,6 +40,10 @@ struct pcs_document {
 struct pcs_node *pcs_document_read(struct pcs_document *document, const char *path,
                                    struct pcs_error *error);
 
+/** The same with another limit than that of the files which users write. */
+struct pcs_node *pcs_document_read_limited(struct pcs_document *document, const char *path,
+                                           size_t bytes_max, struct pcs_error *error);
+
 /**
  * Read @p text, which is not from a file: messages call it @p name and give no line and column.
  * Relative names in it are relative to the current folder. Otherwise as pcs_document_read(), but
@@ -98,6 +102,9 @@ const char *pcs_node_kind_name(const struct pcs_node *node);
 
 /** @return a remark for the refusal of a value that may have swallowed the next line, or "" */
 const char *pcs_node_folding_hint(const struct pcs_node *node);
+
+/** @return whether a value seems to have swallowed an item of a list that was indented too far */
+bool pcs_node_joins_items(const struct pcs_node *node);
 
 /** Check the kind of a node. @return 0, or -1 with @p error that says @p what was expected */
 int pcs_node_expect(const struct pcs_node *node, enum pcs_node_kind kind, const char *what,

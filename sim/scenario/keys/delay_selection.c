@@ -40,9 +40,10 @@ static const char *read_share(const char *text, struct pcs_selection *selection)
 
 static const char *add_item(const struct pcs_node *item, struct pcs_selection *selection)
 {
-    return item->kind != PCS_NODE_SCALAR || pcs_node_is_null(item)
-               ? pcs_node_kind_name(item)
-               : pcs_selection_add(selection, item->text);
+    if (item->kind != PCS_NODE_SCALAR || pcs_node_is_null(item))
+        return pcs_node_kind_name(item);
+    return pcs_node_joins_items(item) ? "two items of a list"
+                                      : pcs_selection_add(selection, item->text);
 }
 
 const char *pcs_delay_selection_read(const struct pcs_delay_parameter *parameter,

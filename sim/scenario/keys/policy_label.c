@@ -24,7 +24,7 @@ static const char *read_label(const struct pcs_node *node, void *field)
         return "does not begin with a name";
     if (text[strspn(text, CHARACTERS)])
         return "a character that is not allowed";
-    if (node->is_folded && strstr(text, " - "))
+    if (pcs_node_joins_items(node))
         return "two items of a list";
     *(char **)field = strdup(text);
     return *(char **)field ? NULL : "out of memory";

@@ -128,7 +128,7 @@ Test(layers, bad_files)
         {"", "1:1: empty file"},
         {"name,elements\n", "2:1: no tensors"},
         {"w,1\nb\n", "2:2: 1 field, expected 2"},
-        {"w\n", "1:2: no column elements"},
+        {"w\n", "1:2: 1 column and no header, expected the 2 columns name, elements"},
         {"w,1\n,4\n", "2:1: name is empty, expected one"},
         {"w,0\n", "1:3: elements is \"0\", expected 1 or more"},
         {"w,1.5\n", "1:3: elements is \"1.5\", expected a whole number"},

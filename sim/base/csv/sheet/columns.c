@@ -5,6 +5,7 @@
 
 #include "sim/base/csv/missing_columns.h"
 #include "sim/base/csv/sheet/sheet.h"
+#include "sim/base/text/growing_string.h"
 
 static const char *skip_punctuation(const char *text)
 {
@@ -44,6 +45,19 @@ static int find_by_name(const struct pcs_sheet *sheet, const char *const *names,
     return found;
 }
 
+static int refuse_width(const struct pcs_sheet *sheet, const char *const *names, int names_n)
+{
+    struct pcs_string expected = {0};
+
+    for (int i = 0; i < names_n; i++)
+        pcs_string_add(&expected, "%s%s", pcs_string_separator(&expected, ", "), names[i]);
+    pcs_sheet_refuse_at(sheet, sheet->header_line, sheet->header_end,
+                        "%d column%s and no header, expected the %d columns %s", sheet->columns_n,
+                        sheet->columns_n == 1 ? "" : "s", names_n, pcs_string_text(&expected));
+    pcs_string_fini(&expected);
+    return -1;
+}
+
 int pcs_sheet_find_columns(struct pcs_sheet *sheet, const char *const *names, int names_n,
                            int required_n, unsigned whole, int *positions)
 {
@@ -59,10 +73,11 @@ int pcs_sheet_find_columns(struct pcs_sheet *sheet, const char *const *names, in
         if (positions[i] < 0 && i < required_n)
             pcs_missing_columns_add(&missing, names[i]);
     }
+    if (missing.first && by_position)
+        return refuse_width(sheet, names, required_n);
     if (missing.first)
-        return pcs_sheet_refuse_at(sheet, sheet->header_line, sheet->header_end, "no column %s%s%s",
-                                   missing.first, by_position ? "" : " in the header",
-                                   missing.others);
+        return pcs_sheet_refuse_at(sheet, sheet->header_line, sheet->header_end,
+                                   "no column %s in the header%s", missing.first, missing.others);
     for (int i = 0; i < names_n; i++) {
         if (positions[i] < 0)
             continue;

@@ -146,6 +146,10 @@ refuse 'cannot make .*good\.yaml: Not a directory' ../in/good.yaml -o ../in/good
 refuse 'empty name' ../in/good.yaml -o ''
 refuse 'GiB of memory, and this machine has' ../in/good.yaml --set steps=2000000000 --set ranks=4096
 refuse 'exists already' ../in/good.yaml -o ../in
+mkdir ../empty
+(cd ../empty && "$pcollsim" run ../in/good.yaml -o "$PWD" 2> /dev/null) && fail "a run has replaced its working directory"
+"$pcollsim" run ../in/good.yaml -o ../empty > /dev/null 2>&1 || fail "an empty folder is refused"
+refuse 'exists already; --force replaces it' ../in/good.yaml -o ../empty
 refuse 'is not a result folder' ../in/good.yaml -o ../in --force
 refuse 'is not a result folder' ../in/good.yaml -o ../in/p.xml --force
 refuse 'exists already' ../in/good.yaml -o ../in --dry-run

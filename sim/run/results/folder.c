@@ -10,7 +10,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/base/system/path.h"
 #include "sim/run/store/file_lock.h"
 
 /* Room for ".tmp-run/run-XXXXXX-dead/replaced/" and the name of a result file. */
@@ -73,8 +72,10 @@ static enum pcs_status look_at_target(struct pcs_folder *folder, bool force,
     folder->replaces = false;
     if (lstat(target, &status) < 0)
         return errno == ENOENT ? PCS_OK : refuse(target, error);
-    if (force && rmdir(target) == 0) /* it was empty */
+    if ((force || !pcs_path_is_same(target, ".")) && rmdir(target) == 0) { /* It was empty. */
+        folder->mode = status.st_mode & ALLPERMS;
         return PCS_OK;
+    }
     folder->replaces = force && S_ISDIR(status.st_mode) && pcs_result_files_have_manifest(target);
     const char *foreign = folder->replaces ? pcs_result_files_find_foreign(target) : NULL;
     if (foreign) {
@@ -89,7 +90,7 @@ static enum pcs_status look_at_target(struct pcs_folder *folder, bool force,
     pcs_error_set(error,
                   force ? "%s is not a result folder, it has no " PCS_MANIFEST_YAML
                           " of pcollsim; it is not replaced"
-                        : "%s exists already; `pcollsim` with --force replaces a result folder",
+                        : "%s exists already; remove it or choose another output folder",
                   target);
     return PCS_BAD_INPUT;
 }
@@ -180,7 +181,7 @@ static enum pcs_status make_work(struct pcs_folder *folder, struct pcs_error *er
     folder->path = folder->work && mkdtemp(folder->work)
                        ? strdup(pcs_path("%s/result", folder->work).text)
                        : NULL;
-    if (!folder->path || mkdir(folder->path, 0777) < 0)
+    if (!folder->path || mkdir(folder->path, folder->mode) < 0)
         return fail(error, "make", folder->target);
     return PCS_OK;
 }
@@ -191,7 +192,7 @@ enum pcs_status pcs_folder_open(struct pcs_folder *folder, const char *target, b
     size_t length = strlen(target);
     while (length > 1 && target[length - 1] == '/')
         length--;
-    *folder = (struct pcs_folder){.target = strndup(target, length), .lock = -1};
+    *folder = (struct pcs_folder){.target = strndup(target, length), .lock = -1, .mode = 0777};
     if (!folder->target || asprintf(&folder->temporary, "%s.tmp-run", folder->target) < 0)
         folder->temporary = NULL;
     enum pcs_status status = PCS_BAD_INPUT;
@@ -227,6 +228,26 @@ void pcs_folder_close(struct pcs_folder *folder)
     free(folder->target);
     free(folder->temporary);
     *folder = (struct pcs_folder){.target = NULL};
+}
+
+struct pcs_file_path pcs_folder_final_path(const struct pcs_folder *folder)
+{
+    const char *slash = strrchr(folder->target, '/');
+    struct pcs_file_path parent;
+
+    if (!realpath(pcs_path_directory(folder->target).text, parent.text))
+        return (struct pcs_file_path){""};
+    return pcs_path("%s/%s", parent.text[1] ? parent.text : "", slash ? slash + 1 : folder->target);
+}
+
+struct pcs_file_path pcs_folder_locate(const struct pcs_folder *folder, const char *path)
+{
+    struct pcs_file_path copy;
+
+    if (strcmp(pcs_path_directory(path).text, pcs_folder_final_path(folder).text) == 0 &&
+        realpath(pcs_path("%s%s", folder->path, strrchr(path, '/')).text, copy.text))
+        return copy;
+    return pcs_path("%s", path);
 }
 
 /* ---- the end ----------------------------------------------------------------------------------

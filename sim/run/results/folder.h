@@ -7,7 +7,9 @@
 
 #include <stdbool.h>
 #include <stdio.h>
+#include <sys/types.h>
 
+#include "sim/base/system/path.h"
 #include "sim/base/text/error.h"
 #include "sim/run/store/result_files.h"
 
@@ -17,6 +19,7 @@ struct pcs_folder {
     char *temporary;  /**< beside it: holds the lock file, and the work directory of each run */
     char *work;       /**< this run's own directory in there */
     int lock;         /**< the lock file; -1: there is none */
+    mode_t mode;      /**< its permissions: those of an empty folder that it replaces */
     bool replaces;    /**< there is a folder of that name */
     bool is_unlocked; /**< the file system has no lock that all hosts see */
     bool skips_sync;  /**< the caller may set this if a power failure can lose nothing of value */
@@ -29,14 +32,20 @@ struct pcs_folder {
 
 /**
  * Begin a folder, and create the missing directories above it. One process at a time makes a folder
- * of that name.
+ * of that name. An empty folder may be in the way.
  *
- * @param force  one with a manifest, or an empty one, may be in the way; files that the user
- *               added to it are kept
+ * @param force  so may one with a manifest; files that the user added to it are kept
  * @param error  filled unless it returns PCS_OK
  */
 enum pcs_status pcs_folder_open(struct pcs_folder *folder, const char *target, bool force,
                                 struct pcs_error *error);
+
+/** @return the canonical path that the folder will have; "" with errno on failure */
+struct pcs_file_path pcs_folder_final_path(const struct pcs_folder *folder);
+
+/** @return where the file that will have the canonical @p path can be read before the folder is
+ *          published; for a file outside the folder, that is @p path */
+struct pcs_file_path pcs_folder_locate(const struct pcs_folder *folder, const char *path);
 
 /** Give it its name. @return 0; -1 with @p error filled */
 int pcs_folder_publish(struct pcs_folder *folder, struct pcs_error *error);

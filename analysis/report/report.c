@@ -111,8 +111,7 @@ static int check_new(const struct pcs_report *report, int (*compare)(const void 
         struct pcs_run **found =
             (run->is_real && !run->recording) || !run->run_id ? NULL : tsearch(run, &ids, compare);
         if (found && *found != run && !are_two_settings(*found, run))
-            rc = pcs_error_set(error, "%s: the same run as %s (%s), expected each run once",
-                               run->path, (*found)->path, run->run_id);
+            rc = pcs_report_refuse_repeat(*found, run, error);
     }
     tdestroy(ids, keep);
     return rc;

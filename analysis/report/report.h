@@ -198,6 +198,10 @@ int pcs_report_complete_key(const struct pcs_report *report, const char **word,
  */
 int pcs_report_unify_paths(struct pcs_report *report);
 
+/** Word the refusal of two runs that have one run id. Blocks. @return -1 */
+int pcs_report_refuse_repeat(const struct pcs_run *first, const struct pcs_run *second,
+                             struct pcs_error *error);
+
 /** Set `data`, after pcs_report_find_varied(). @return 0, or -1 when out of memory */
 int pcs_report_check_data(struct pcs_report *report);
 

@@ -7,11 +7,15 @@
 #include <sys/param.h>
 
 #include "analysis/report/alike.h"
+#include "analysis/results/manifest.h"
+#include "sim/base/system/path.h"
 
 /* The digest of values covers only what a run used, such as the first lines of a host file. Equal
  * bytes therefore count too. That holds while all releases with digests read a file alike. */
 static enum pcs_data_relation compare_digests(const struct pcs_run *a, const struct pcs_run *b)
 {
+    if (*a->placement && *b->placement && strcmp(a->placement, b->placement) != 0)
+        return PCS_DATA_DIFFERENT;
     if (*a->data_bytes && strcmp(a->data_bytes, b->data_bytes) == 0)
         return PCS_DATA_SAME;
     if (*a->data_values && *b->data_values)
@@ -41,6 +45,17 @@ static const char *find_other_path(const struct pcs_yaml_key *key, const struct 
     return *path == '/' && strcmp(strrchr(path, '/'), strrchr(key->text, '/')) == 0 ? path : NULL;
 }
 
+/* A run that was repeated in a new place must keep its paths, or it would count as another seed. */
+static bool is_repetition(const struct pcs_report *report, const struct pcs_run *run)
+{
+    for (const struct pcs_run *other = report->runs; other < run; other++) {
+        if (compare_digests(other, run) == PCS_DATA_SAME &&
+            pcs_runs_are_alike(other, run, names_no_file))
+            return true;
+    }
+    return false;
+}
+
 /** @return the first run with the same data; NULL if @p run has its paths or must keep its own */
 static const struct pcs_run *find_original(const struct pcs_report *report,
                                            const struct pcs_run *run)
@@ -49,20 +64,27 @@ static const struct pcs_run *find_original(const struct pcs_report *report,
 
     while (first < run && (first->table || compare_digests(first, run) != PCS_DATA_SAME))
         first++;
-    if (pcs_runs_are_alike(first, run, names_file))
-        return NULL;
-    /* A run that was repeated in the new place would otherwise count as another seed. */
-    for (const struct pcs_run *other = first; other < run; other++) {
-        if (compare_digests(other, run) == PCS_DATA_SAME &&
-            pcs_runs_are_alike(other, run, names_no_file))
-            return NULL;
-    }
-    return first;
+    return pcs_runs_are_alike(first, run, names_file) || is_repetition(report, run) ? NULL : first;
+}
+
+/* Each result of smpirun can name its own copy of one host file, whatever its other data are. */
+static int unify_hostfile(const struct pcs_report *report, struct pcs_run *run)
+{
+    const struct pcs_yaml_key *key = pcs_run_hostfile(&run->scenario);
+    const char *path = NULL;
+
+    for (const struct pcs_run *other = report->runs; !path && other < run; other++)
+        path = strcmp(other->placement, run->placement) == 0 ? find_other_path(key, other) : NULL;
+    if (!path || strcmp(path, key->text) == 0 || is_repetition(report, run))
+        return 0;
+    return pcs_yaml_keys_set(&run->scenario, key->path, path);
 }
 
 int pcs_report_unify_paths(struct pcs_report *report)
 {
     for (struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
+        if (*run->placement && unify_hostfile(report, run) < 0)
+            return -1;
         const struct pcs_run *original =
             !run->table && pcs_run_has_data(run) ? find_original(report, run) : NULL;
         for (int i = 0; original && i < run->scenario.items_n; i++) {
@@ -76,6 +98,38 @@ int pcs_report_unify_paths(struct pcs_report *report)
 }
 
 /* ---- files that have changed ----------------------------------------------------------------- */
+
+/** @return the first listed file whose hash differs between two result folders */
+static struct pcs_file_path find_changed_file(const struct pcs_run *a, const struct pcs_run *b)
+{
+    struct pcs_manifest first, second;
+    struct pcs_error ignored;
+    const char *path;
+
+    pcs_manifest_read(a->path, &first, &ignored);
+    pcs_manifest_read(b->path, &second, &ignored);
+    for (int i = 0; *(path = pcs_manifest_file_text(&first, i, "path")); i++) {
+        if (!pcs_manifest_has_hash(&second, pcs_manifest_file_text(&first, i, "sha256")))
+            break;
+    }
+    const bool is_known = *path && *pcs_manifest_file_text(&second, 0, "path");
+    const struct pcs_file_path changed = pcs_path("%s", is_known ? path : "a data file");
+    pcs_manifest_fini(&first);
+    pcs_manifest_fini(&second);
+    return changed;
+}
+
+int pcs_report_refuse_repeat(const struct pcs_run *first, const struct pcs_run *second,
+                             struct pcs_error *error)
+{
+    if (compare_digests(first, second) != PCS_DATA_DIFFERENT)
+        return pcs_error_set(error, "%s: the same run as %s (%s), expected each run once",
+                             second->path, first->path, second->run_id);
+    return pcs_error_set(error,
+                         "%s: the same scenario as %s, but %s had other contents; give each "
+                         "version of the file its own name, and repeat the runs",
+                         second->path, first->path, find_changed_file(first, second).text);
+}
 
 /* A row has only the keys that its sweep varied, and a whole section can be one of them. */
 static bool may_choose_file(const struct pcs_run *run, const char *key)

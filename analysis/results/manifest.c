@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/results/own_copies.h"
 #include "analysis/results/result_names.h"
 #include "sim/base/version/stored_format.h"
 
@@ -31,6 +32,8 @@ enum pcs_status pcs_manifest_read(const char *folder, struct pcs_manifest *manif
         .has_platform_copy = pcs_yaml_find(&keys, "platform_file")};
     if (!is_number || pcs_path_check_length(folder, PCS_RESULT_NAME_BYTES, error) < 0)
         return PCS_BAD_INPUT;
+    if (manifest->has_platform_copy && pcs_own_copies_complete(folder, manifest) < 0)
+        return PCS_FAIL(error, "out of memory");
     return is_read ? pcs_stored_format_check(path.text, manifest->format, error) : PCS_FAILED;
 }
 

@@ -51,7 +51,7 @@ int pcs_policy_identity_read(const char *folder, const struct pcs_manifest *mani
     struct pcs_yaml_keys scenario;
 
     *identity = (struct pcs_policy_identity){.digest = ""};
-    if (!manifest->content_id)
+    if (!*pcs_manifest_file_text(manifest, 0, "path"))
         return 0;
     const int rc =
         pcs_yaml_keys_read(pcs_path("%s/" PCS_SCENARIO_YAML, folder).text, &scenario, error);

@@ -6,6 +6,7 @@
 
 #include "analysis/results/launched_options.h"
 #include "analysis/results/manifest.h"
+#include "analysis/results/own_copies.h"
 #include "analysis/results/run_policy.h"
 #include "analysis/results/scenario_values.h"
 #include "sim/kinds/kinds.h"
@@ -127,6 +128,9 @@ int pcs_run_read_folder(struct pcs_run *run, struct pcs_yaml_keys *scenario, boo
     if (!run->table && !is_partial && strcmp(run->machine, "smpi") == 0 &&
         pcs_launched_options_add(run->path, scenario, error) < 0)
         return -1;
+    if (!run->table && pcs_run_hostfile(scenario) &&
+        pcs_own_copies_placement(run->path, run->placement) < 0)
+        return pcs_error_set(error, "out of memory");
     run->has_folder = true;
     run->is_unfinished = is_partial;
     run->warmup = (uint32_t)warmup;

@@ -111,6 +111,21 @@ static void judge_support(struct pcs_key_verdicts *verdicts, const struct pcs_sc
                               &(struct pcs_judged_setting){""}, &text);
 }
 
+static void judge_nodes(struct pcs_key_verdicts *verdicts, const struct pcs_scenario *s)
+{
+    struct pcs_phrase text = {""};
+
+    if (!s->has_unseen_nodes)
+        return;
+    pcs_phrase_add(
+        &text,
+        "note: the schedule %s cannot see the nodes of the host file, so its messages may take "
+        "slower ways; it needs a network model whose platform.ranks_per_node is the "
+        "number of consecutive ranks on each host",
+        pcs_schedule_name(s->collective.schedule));
+    pcs_key_verdicts_add_note(verdicts, &text, &(struct pcs_judged_setting){""}, &text);
+}
+
 void pcs_idle_settings_judge(struct pcs_key_verdicts *verdicts, const struct pcs_scenario *scenario,
                              bool is_real)
 {
@@ -119,4 +134,6 @@ void pcs_idle_settings_judge(struct pcs_key_verdicts *verdicts, const struct pcs
     judge_barriers(verdicts, scenario);
     judge_noise(verdicts, scenario);
     judge_support(verdicts, scenario);
+    if (!is_real)
+        judge_nodes(verdicts, scenario);
 }

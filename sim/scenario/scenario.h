@@ -182,6 +182,7 @@ struct pcs_scenario {
     /** The node of each rank or GPU that draws times, if a model asks for it; or NULL. */
     int *drawn_nodes;
     int drawn_nodes_n;
+    bool has_unseen_nodes; /**< a host file has other nodes than those that the schedule assumes */
     struct pcs_costs costs;
     enum pcs_trace trace;
     uint32_t sample;   /**< traces have the rows of each such step and round, from 0 on; 1 = all */

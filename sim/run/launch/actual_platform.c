@@ -4,11 +4,13 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "platforms/hostfile.h"
 #include "sim/base/system/file.h"
 #include "sim/base/text/memory_stream.h"
 #include "sim/run/rank/mapping.h"
+#include "sim/scenario/drawn_nodes.h"
 
 #define PLATFORM_BYTES_MAX ((size_t)1 << 32)
 
@@ -143,32 +145,94 @@ static struct pcs_file_path lasting_path(const char *given, const struct pcs_fol
 
     if (given && !strstr(given, "smpitmp-") && realpath(given, path.text))
         return path;
-    if (*folder->target != '/' && realpath(".", path.text))
-        return pcs_path("%s/%s/%s", path.text, folder->target, copy);
-    return pcs_path("%s/%s", folder->target, copy);
+    return pcs_path("%s/%s", pcs_folder_final_path(folder).text, copy);
 }
 
-static void replace_platform(struct pcs_actual_platform *actual, const char *hostfile,
-                             struct pcs_result_folder *result)
+/** @return whether the ranks read keys of the network model, which platform.file excludes */
+static bool needs_model(const struct pcs_scenario *s)
 {
-    const struct pcs_scenario *s = result->scenario;
-    const bool is_usable = hostfile && file_has_hosts(hostfile, s->ranks, actual->hosts);
+    const struct pcs_platform_spec *p = &s->platform;
 
-    actual->hostfile = lasting_path(is_usable ? hostfile : NULL, &result->folder, PCS_HOSTS_TXT);
-    actual->recorded = *s;
-    actual->recorded.placement = PCS_PLACEMENT_BLOCK;
-    actual->recorded.platform.model = PCS_PLATFORM_FILE;
-    actual->recorded.platform.file = actual->file.text;
-    actual->recorded.platform.hostfile = actual->hostfile.text;
+    return p->scale > 1 || p->slow_hosts > 0 || p->slow_host_names.n > 0 ||
+           (pcs_schedule_uses_nodes(s) && pcs_replica_platform(s).ranks_per_node > 1);
+}
+
+/* With platform.file, all GPUs of a replica are on one node. */
+static bool divides_replicas(const struct pcs_scenario *s)
+{
+    return s->platform.model != PCS_PLATFORM_FILE &&
+           (pcs_delay_uses_nodes(&s->compute) || pcs_delay_uses_nodes(&s->delay)) &&
+           pcs_drawn_gpus(s) > MAX(s->platform.ranks_per_node, 1);
+}
+
+static struct pcs_scenario with_placement(struct pcs_scenario s, char *hostfile)
+{
+    s.placement = PCS_PLACEMENT_FILE;
+    s.platform.placement_file = hostfile;
+    return s;
+}
+
+static struct pcs_scenario with_platform(struct pcs_scenario s, char *file, char *hostfile)
+{
+    s.platform.ranks_per_node = pcs_replica_platform(&s).ranks_per_node;
+    s.placement = PCS_PLACEMENT_BLOCK;
+    s.platform.model = PCS_PLATFORM_FILE;
+    s.platform.placement_file = NULL;
+    s.platform.file = file;
+    s.platform.hostfile = hostfile;
+    return s;
+}
+
+/** @return whether the scenario's model, with its ranks on these hosts, is the simulated network */
+static bool fits_model(const struct pcs_scenario *s, char *hostfile, const char *path, char *xml)
+{
+    const struct pcs_scenario placed = with_placement(*s, hostfile);
+    const struct pcs_platform_spec spec = pcs_replica_platform(&placed);
+    struct pcs_error ignored;
+
+    return pcs_platform_check(&spec, placed.placement, s->ranks, &ignored) == 0 &&
+           has_platform(&placed, path, xml);
+}
+
+static int replace_platform(struct pcs_actual_platform *actual,
+                            const struct pcs_smpi_command *command, char *xml,
+                            struct pcs_scenario *s, struct pcs_result_folder *result,
+                            struct pcs_error *error)
+{
+    const char *given = command->hostfile;
+    const bool is_usable = given && file_has_hosts(given, s->ranks, actual->hosts);
+
+    actual->hostfile = lasting_path(is_usable ? given : NULL, &result->folder, PCS_HOSTS_TXT);
+    struct pcs_file_path file = pcs_folder_locate(&result->folder, actual->file.text),
+                         hostfile = pcs_folder_locate(&result->folder, actual->hostfile.text);
+    if (pcs_path_check_length(actual->hostfile.text, 0, error) < 0)
+        return -1;
+    const bool keeps_model = (needs_model(s) || divides_replicas(s)) &&
+                             fits_model(s, hostfile.text, command->platform, xml);
+    struct pcs_scenario readable = keeps_model ? with_placement(*s, hostfile.text)
+                                               : with_platform(*s, file.text, hostfile.text);
+    const int rc = pcs_drawn_nodes_find(&readable, error);
+    s->drawn_nodes = readable.drawn_nodes;
+    s->drawn_nodes_n = readable.drawn_nodes_n;
+    s->has_unseen_nodes = readable.has_unseen_nodes;
+    if (keeps_model) {
+        free(s->platform.placement_file);
+        *s = with_placement(*s, strdup(hostfile.text));
+        if (!s->platform.placement_file)
+            return pcs_error_set(error, "out of memory");
+    }
+    actual->loses_keys = needs_model(s) && !keeps_model;
+    actual->recorded = keeps_model ? with_placement(*s, actual->hostfile.text)
+                                   : with_platform(*s, actual->file.text, actual->hostfile.text);
     result->scenario = &actual->recorded;
-    result->data = pcs_data_digest(&actual->recorded);
+    result->data = pcs_data_digest(&readable);
+    return rc;
 }
 
-int pcs_actual_platform_record(struct pcs_actual_platform *actual,
-                               const struct pcs_smpi_command *command,
-                               struct pcs_result_folder *result, struct pcs_error *error)
+int pcs_actual_platform_adopt(struct pcs_actual_platform *actual,
+                              const struct pcs_smpi_command *command, struct pcs_scenario *s,
+                              struct pcs_result_folder *result, struct pcs_error *error)
 {
-    const struct pcs_scenario *s = result->scenario;
     const char *folder = result->folder.path;
 
     if (!command->platform)
@@ -176,24 +240,24 @@ int pcs_actual_platform_record(struct pcs_actual_platform *actual,
     char *text = read_file(command->platform, error);
     if (!text)
         return -1;
-    const char *xml = strstr(text, "<platform") ? text : NULL;
+    char *xml = strstr(text, "<platform") ? text : NULL;
     int rc = write_texts(folder, PCS_HOSTS_TXT, actual->hosts, s->ranks, "\n");
     if (rc == 0 && xml)
-        rc = write_texts(folder, PCS_PLATFORM_XML, &xml, 1, "");
+        rc = write_texts(folder, PCS_PLATFORM_XML, &(const char *){xml}, 1, "");
     if (rc < 0)
         pcs_error_set(error, "cannot write %s: %s", result->folder.target, strerror(errno));
-    if (!has_platform(s, command->platform, xml ? text : NULL))
+    if (!has_platform(s, command->platform, xml))
         actual->difference = "the platform file";
     else if (!has_hosts(s, actual->hosts))
         actual->difference = "the placement of the ranks";
-    free(text);
 
     actual->file = lasting_path(command->platform, &result->folder, PCS_PLATFORM_XML);
     result->platform_file = actual->file.text;
     result->smpirun = command->line;
-    if (actual->difference)
-        replace_platform(actual, command->hostfile, result);
-    if (rc < 0 || pcs_path_check_length(actual->file.text, 0, error) < 0)
-        return -1;
-    return actual->difference ? pcs_path_check_length(actual->hostfile.text, 0, error) : 0;
+    if (rc == 0)
+        rc = pcs_path_check_length(actual->file.text, 0, error);
+    if (rc == 0 && actual->difference)
+        rc = replace_platform(actual, command, xml, s, result, error);
+    free(text);
+    return rc;
 }

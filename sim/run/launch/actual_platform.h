@@ -1,6 +1,6 @@
 /*
  * Under plain smpirun the user's -platform and -hostfile decide the network, whatever the scenario
- * says. The result folder records the network that was simulated.
+ * says. The scenario learns of them before the ranks start, and the result folder records them.
  */
 #ifndef PCS_RUN_LAUNCH_ACTUAL_PLATFORM_H
 #define PCS_RUN_LAUNCH_ACTUAL_PLATFORM_H
@@ -12,19 +12,21 @@
 struct pcs_actual_platform {
     const char **hosts;     /**< the host of each rank, filled by the caller */
     const char *difference; /**< what differs from the scenario, for a warning; NULL: nothing */
+    bool loses_keys; /**< the ranks use keys of `platform` that the recorded scenario cannot have */
     struct pcs_scenario recorded; /**< shares the memory of the simulated scenario */
     struct pcs_file_path file, hostfile;
 };
 
 /**
- * Put the platform file and the ranks' hosts into an open result folder. If they are not those of
- * the scenario, the folder stores a scenario that names these files instead of its own platform.
+ * Put the platform file and the ranks' hosts into a result folder that was just opened for
+ * @p scenario. If they are not those of the scenario, it gets the actual nodes, and the folder
+ * stores a scenario that names these files. Blocks.
  *
  * @param actual  must outlive the result folder, as must @p command
  * @return 0, or -1 with @p error
  */
-int pcs_actual_platform_record(struct pcs_actual_platform *actual,
-                               const struct pcs_smpi_command *command,
-                               struct pcs_result_folder *result, struct pcs_error *error);
+int pcs_actual_platform_adopt(struct pcs_actual_platform *actual,
+                              const struct pcs_smpi_command *command, struct pcs_scenario *scenario,
+                              struct pcs_result_folder *result, struct pcs_error *error);
 
 #endif

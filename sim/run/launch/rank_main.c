@@ -16,7 +16,6 @@
 
 #include <gsl/gsl_errno.h>
 #include <mpi.h>
-#include <simgrid/host.h>
 #include <xbt/config.h>
 
 #include "platforms/simgrid/host_speeds.h"
@@ -261,6 +260,40 @@ static enum pcs_status create_simulation(struct shared *shared, struct pcs_recor
     return status;
 }
 
+static int adopt_platform(struct shared *shared, struct pcs_error *error)
+{
+    struct pcs_actual_platform *actual = &shared->platform;
+    const bool was_random = shared->scenario.placement == PCS_PLACEMENT_RANDOM;
+
+    for (int rank = 0; rank < shared->scenario.ranks; rank++)
+        actual->hosts[rank] = pcs_smpi_host_name(rank);
+    if (pcs_actual_platform_adopt(actual, &shared->command, &shared->scenario, &shared->folder,
+                                  error) < 0)
+        return -1;
+    if (!actual->difference)
+        return 0;
+    fprintf(stderr,
+            "pcollsim-rank: warning: %s given to smpirun differs from the scenario's; the result "
+            "is stored with ",
+            actual->difference);
+    if (actual->recorded.placement == PCS_PLACEMENT_FILE)
+        fprintf(stderr, "platform.placement_file %s\n", actual->hostfile.text);
+    else
+        fprintf(stderr, "platform.file %s and platform.hostfile %s\n", actual->file.text,
+                actual->hostfile.text);
+    if (was_random && strstr(actual->difference, "placement"))
+        fputs("pcollsim-rank: note: placement: random depends on the seed, so write the files for "
+              "each seed with `pcollsim platform SCENARIO --set seed=N`\n",
+              stderr);
+    if (actual->loses_keys)
+        fputs(
+            "pcollsim-rank: warning: the ranks still use the scenario's platform.scale, slow "
+            "hosts and ranks_per_node. The stored scenario cannot name them beside platform.file, "
+            "so it does not repeat this run\n",
+            stderr);
+    return 0;
+}
+
 static enum pcs_status create(const struct arguments *arguments, struct shared *shared,
                               struct pcs_error *error)
 {
@@ -289,6 +322,8 @@ static enum pcs_status create(const struct arguments *arguments, struct shared *
         return PCS_BAD_INPUT;
     if (shared->folder.folder.is_unlocked)
         fprintf(stderr, "pcollsim-rank: " PCS_FOLDER_UNLOCKED_WARNING "\n", arguments->folder);
+    if (arguments->folder && adopt_platform(shared, error) < 0)
+        return PCS_FAILED;
     return create_simulation(shared, recorder, error);
 }
 
@@ -314,37 +349,15 @@ static struct shared *prepare(const struct arguments *arguments, struct pcoll_ho
     return shared;
 }
 
-static void warn_of_platform(const struct shared *shared)
-{
-    const struct pcs_platform_spec *own = &shared->scenario.platform;
-    fprintf(stderr,
-            "pcollsim-rank: warning: %s given to smpirun differs from the scenario's; the result "
-            "is stored with platform.file %s and platform.hostfile %s\n",
-            shared->platform.difference, shared->platform.file.text,
-            shared->platform.hostfile.text);
-    if (shared->scenario.placement == PCS_PLACEMENT_RANDOM &&
-        strstr(shared->platform.difference, "placement"))
-        fputs("pcollsim-rank: note: placement: random depends on the seed, so write the files for "
-              "each seed with `pcollsim platform SCENARIO --set seed=N`\n",
-              stderr);
-    if (own->scale > 1 || own->slow_hosts > 0 || own->ranks_per_node > 1)
-        fputs("pcollsim-rank: warning: the ranks still used the scenario's platform.scale, "
-              "slow_hosts and ranks_per_node, which the stored scenario cannot name\n",
-              stderr);
-}
-
 static int publish(struct shared *shared, struct pcs_error *error)
 {
-    if (pcs_actual_platform_record(&shared->platform, &shared->command, &shared->folder, error) < 0)
-        return -1;
-    if (shared->platform.difference)
-        warn_of_platform(shared);
-    else /* Only now is it known that the scenario describes the simulated network. */
-        pcs_network_notes_tell(&shared->scenario, PCS_NETWORK_SIMULATED,
-                               &(struct pcs_notices){.receive = print_notice});
+    const struct pcs_notices notices = {.receive = print_notice};
+    const bool has_file = shared->folder.scenario->platform.model == PCS_PLATFORM_FILE;
+
+    pcs_network_notes_tell(has_file ? shared->folder.scenario : &shared->scenario,
+                           PCS_NETWORK_SIMULATED, &notices);
     if (pcs_host_speeds_tell(shared->command.platform, shared->platform.hosts,
-                             shared->scenario.ranks,
-                             &(struct pcs_notices){.receive = print_notice}) < 0)
+                             shared->scenario.ranks, &notices) < 0)
         return pcs_error_set(error, "out of memory");
     return pcs_result_folder_publish(&shared->folder, "smpi", error);
 }
@@ -366,12 +379,11 @@ static enum pcs_status run_scenario(struct pcoll_host *host, const struct argume
 {
     struct shared *shared = pcoll_host_rank(host) == 0 ? prepare(arguments, host) : NULL;
     shared = pcs_smpi_share(host, shared);
-    shared->platform.hosts[pcoll_host_rank(host)] = sg_host_self_get_name();
     const enum pcs_status status = shared->status;
     if (status == PCS_OK)
         pcs_simulation_rank(shared->simulation, host);
     if (--shared->ranks_left > 0)
-        return status;
+        return PCS_OK; /* SMPI prints a line for each rank that fails, so only the last one does. */
     if (status == PCS_OK)
         return write_result(shared);
     destroy(shared);
@@ -395,7 +407,7 @@ int main(int argc, char *argv[])
     gsl_set_error_handler_off(); /* GSL would abort; its results are checked instead */
     struct pcoll_host *host = NULL;
     struct arguments arguments;
-    enum pcs_status status = PCS_BAD_INPUT;
+    enum pcs_status status = PCS_OK;
     if (argc >= 3 && strcmp(argv[1], PCS_RANK_REPORT_OPTIONS) == 0)
         status = report_options(argv[2]);
     else if (pcs_mpi_host_create(MPI_COMM_WORLD, &host) != PCOLL_OK)
@@ -403,9 +415,9 @@ int main(int argc, char *argv[])
     else if (parse(argc, argv, &arguments))
         status = run_scenario(host, &arguments);
     else if (pcoll_host_rank(host) == 0) /* only one speaks */
-        complain(
+        status = complain(
             "usage: smpirun ... pcollsim-rank SCENARIO -o DIR [--set KEY=VALUE]... [--policy FILE]",
-            status);
+            PCS_BAD_INPUT);
     pcs_mpi_host_destroy(host);
     MPI_Finalize();
     return (int)status;

@@ -115,6 +115,11 @@ static sg_host_t host_of(int rank)
     return sg_actor_get_host(sg_actor_by_pid(rank + 1));
 }
 
+const char *pcs_smpi_host_name(int rank)
+{
+    return sg_host_get_name(host_of(rank));
+}
+
 static int count_ranks_on(sg_host_t host, int ranks)
 {
     int n = 0;

@@ -44,7 +44,7 @@ static void print_speed(const struct pcs_summary_figures *figures, double wall_s
 }
 
 struct file_list {
-    const struct pcs_scenario *scenario;
+    const struct pcs_result_folder *result;
     const char *folder;
     FILE *out;
 };
@@ -52,24 +52,22 @@ struct file_list {
 static int print_file(void *context, const char *path)
 {
     const struct file_list *list = context;
+    const struct pcs_file_path now = pcs_folder_locate(&list->result->folder, path);
 
     print_text("  - path", path, list->out);
     print_text("    relative", pcs_path_relative(list->folder, path).text, list->out);
-    print_text("    sha256", pcs_data_file_hash(list->scenario, path).text, list->out);
+    print_text("    sha256", pcs_data_file_hash(list->result->scenario, now.text).text, list->out);
     return 0;
 }
 
 /* With these keys, the run and its data files are recognised after the project has moved. */
 static int print_data(const struct pcs_result_folder *result, FILE *out)
 {
-    const char *target = result->folder.target, *slash = strrchr(target, '/');
+    const struct pcs_file_path folder = pcs_folder_final_path(&result->folder);
     char content_id[PCS_RUN_ID_LENGTH + 1];
-    struct pcs_file_path parent;
 
-    if (pcs_content_id(result->scenario, &result->data, content_id) < 0 ||
-        !realpath(pcs_path_directory(target).text, parent.text))
+    if (!*folder.text || pcs_content_id(result->scenario, &result->data, content_id) < 0)
         return -1;
-    const struct pcs_file_path folder = pcs_path("%s/%s", parent.text, slash ? slash + 1 : target);
     print_text("data_values", result->data.values, out);
     print_text("content_id", content_id, out);
     if (pcs_scenario_has_fixed_delays(result->scenario))
@@ -78,7 +76,7 @@ static int print_data(const struct pcs_result_folder *result, FILE *out)
         fputs(PCS_SEED_FILES_KEY ": true\n", out);
     fputs("data_files:\n", out);
     return pcs_data_files_visit(result->scenario, print_file,
-                                &(struct file_list){result->scenario, folder.text, out});
+                                &(struct file_list){result, folder.text, out});
 }
 
 int pcs_result_print_manifest(const struct pcs_result_folder *result, const char *run_id,

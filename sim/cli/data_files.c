@@ -124,6 +124,12 @@ char *pcs_stored_input_file(const char *folder, const char *operand)
     return NULL;
 }
 
+void pcs_note_hidden_folder(const char *name, const char *what)
+{
+    fprintf(stderr, "pcollsim: note: %s means the shipped %s; write ./%s for your folder\n", name,
+            what, name);
+}
+
 char *pcs_input_file(const char *folder, const char *operand)
 {
     const bool is_name =
@@ -138,6 +144,9 @@ char *pcs_input_file(const char *folder, const char *operand)
         return pcs_stored_input_file(folder, operand);
     if (pcs_shipped_files(folder, operand, &found) < 0)
         return NULL;
+    if (found.gl_pathc == 1 && strcmp(folder, PCS_SCENARIOS) == 0 &&
+        pcs_path_has(operand, PCS_SCENARIO_YAML))
+        pcs_note_hidden_folder(operand, "scenario");
     if (found.gl_pathc == 1)
         path = copy_path(found.gl_pathv[0]);
     else if (is_directory)

@@ -22,7 +22,8 @@ char *pcs_data_file(const char *name);
 
 /**
  * The file that an operand names. In this order, it is a file of the user's, a shipped file by its
- * name ("microbench" for workloads/scenarios/microbench.yaml), or pcs_stored_input_file().
+ * name ("microbench" for workloads/scenarios/microbench.yaml), or pcs_stored_input_file(). A
+ * shipped scenario that hides a result folder gets a note.
  *
  * @param folder  PCS_SCENARIOS or PCS_SWEEPS
  * @return its path, to free(); or NULL after a message on stderr
@@ -31,6 +32,10 @@ char *pcs_input_file(const char *folder, const char *operand);
 
 /** The scenario of a result folder, or the sweep file of a sweep folder. As pcs_input_file() */
 char *pcs_stored_input_file(const char *folder, const char *operand);
+
+/** Say that @p name stands for a shipped file of the kind @p what, and not for the user's folder.
+ */
+void pcs_note_hidden_folder(const char *name, const char *what);
 
 bool pcs_operand_is_directory(const char *operand);
 

@@ -54,9 +54,11 @@ bool pcs_platform_operand_is_scenario(const char *operand, bool if_unreadable)
 {
     if (*operand == '{')
         return false;
-    if (pcs_operand_is_result_folder(operand) &&
-        (strchr(operand, '/') || !may_name_cluster(operand)))
-        return true;
+    if (pcs_operand_is_result_folder(operand)) {
+        if (strchr(operand, '/') || !may_name_cluster(operand))
+            return true;
+        pcs_note_hidden_folder(operand, "network");
+    }
     if (strpbrk(operand, "./")) /* A bare word may be a model, whatever files there are. */
         return is_scenario_file(operand, if_unreadable);
     char *shipped = pcs_installed_data(pcs_path(PCS_SCENARIOS "/%s.yaml", operand).text);

@@ -25,16 +25,18 @@ static enum pcs_status take_defaults(const char *folder, struct pcs_sweep_option
     return PCS_OK;
 }
 
-static enum pcs_status note_hidden_folder(const char *name, struct pcs_error *error)
+/* Repeating `sweep NAME -o NAME` is the usual way to resume a shipped sweep, and gets no note. */
+int pcs_sweep_operand_note_hidden(const struct pcs_plan *plan,
+                                  const struct pcs_sweep_options *options)
 {
-    const int is_edited = pcs_stored_sweep_is_edited(name);
+    const char *folder = options->hidden_folder;
+    const int is_other = folder ? pcs_stored_sweep_is_other(plan, folder) : 0;
+    struct pcs_error error;
 
-    if (is_edited > 0)
-        fprintf(stderr,
-                "pcollsim sweep: note: %s is the shipped sweep; write ./%s for your edited "
-                "%s/" PCS_SWEEP_YAML "\n",
-                name, name, name);
-    return is_edited < 0 ? PCS_FAIL(error, "out of memory") : PCS_OK;
+    if (is_other > 0)
+        pcs_note_hidden_folder(folder, "sweep");
+    return pcs_cli_exit_code("sweep", is_other < 0 ? PCS_FAIL(&error, "out of memory") : PCS_OK,
+                             &error);
 }
 
 int pcs_sweep_operand_find(const char *operand, struct pcs_sweep_options *options, char **path)
@@ -48,8 +50,8 @@ int pcs_sweep_operand_find(const char *operand, struct pcs_sweep_options *option
                                             : pcs_input_file(PCS_SWEEPS, operand);
     if (!*path || !is_directory)
         return *path ? PCS_EXIT_GOOD : PCS_EXIT_BAD;
-    const enum pcs_status status = pcs_path_is_same(pcs_path_directory(*path).text, operand)
-                                       ? take_defaults(operand, options, &error)
-                                       : note_hidden_folder(operand, &error);
-    return pcs_cli_exit_code("sweep", status, &error);
+    if (pcs_path_is_same(pcs_path_directory(*path).text, operand))
+        return pcs_cli_exit_code("sweep", take_defaults(operand, options, &error), &error);
+    options->hidden_folder = operand;
+    return PCS_EXIT_GOOD;
 }

@@ -15,4 +15,10 @@
  */
 int pcs_sweep_operand_find(const char *operand, struct pcs_sweep_options *options, char **path);
 
+struct pcs_plan;
+
+/** Say so if a shipped sweep hides a folder of the user's. @return an exit code, after a message */
+int pcs_sweep_operand_note_hidden(const struct pcs_plan *plan,
+                                  const struct pcs_sweep_options *options);
+
 #endif

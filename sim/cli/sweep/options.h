@@ -18,6 +18,7 @@ struct pcs_sweep_options {
     struct pcs_words overrides; /**< which the request borrows; the command releases them */
     /* These select what the command does and prints. */
     const char *scenario;
+    const char *hidden_folder; /**< the operand, if it names both a shipped sweep and a folder */
     bool list, collect, dry_run, quiet;
 };
 

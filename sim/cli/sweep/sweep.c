@@ -38,6 +38,8 @@ static enum pcs_status find_work(struct pcs_plan *plan, const struct pcs_sweep_o
     enum pcs_status status = pcs_lookup_runs(plan, request->folder, error);
 
     if (status == PCS_OK)
+        status = pcs_spellings_restore(plan, request, error);
+    if (status == PCS_OK)
         status = pcs_lookup_store_content_ids(plan, request->folder, error);
     if (status == PCS_OK)
         status = pcs_launcher_file_write(&plan->launcher, request->folder, error);
@@ -66,7 +68,7 @@ static int do_part(struct pcs_plan *plan, const struct pcs_sweep_options *option
     if (status == PCS_OK)
         status = find_work(plan, options, &n, &error);
     if (status == PCS_OK)
-        status = pcs_stored_sweep_write(plan->sweep, request, &error);
+        status = pcs_stored_sweep_write(plan, request, &error);
     if (status == PCS_OK && n > 0)
         status = pcs_sweep_mark_unfinished(plan, request->folder, &error);
     if (status == PCS_OK && n > 0)
@@ -106,7 +108,7 @@ static int store_delegated(const struct pcs_plan *plan, const struct pcs_sweep_o
     if (options->collect && !is_complete &&
         pcs_results_would_lose_rows(plan, options->request.folder))
         return PCS_EXIT_GOOD;
-    return exit_code(pcs_stored_sweep_write(plan->sweep, &options->request, &error), &error);
+    return exit_code(pcs_stored_sweep_write(plan, &options->request, &error), &error);
 }
 
 static enum pcs_status open_folder(const struct pcs_sweep_options *options,
@@ -157,8 +159,10 @@ static int show(struct pcs_plan *plan, const struct pcs_sweep_options *options)
 {
     const char *folder = options->request.folder;
     struct pcs_error error;
-    const enum pcs_status status = folder ? pcs_lookup_runs(plan, folder, &error) : PCS_OK;
+    enum pcs_status status = folder ? pcs_lookup_runs(plan, folder, &error) : PCS_OK;
 
+    if (status == PCS_OK)
+        status = pcs_spellings_restore(plan, &options->request, &error);
     if (status != PCS_OK)
         return exit_code(status, &error);
     return options->list ? pcs_sweep_show_list(plan, folder)
@@ -189,6 +193,8 @@ static int plan_and_work(const struct pcs_sweep *sweep, struct pcs_sweep_options
         code = pcs_policy_option("sweep", options->policy, false, &unused);
         options->request.policy_file = NULL;
     }
+    if (code == PCS_EXIT_GOOD)
+        code = pcs_sweep_operand_note_hidden(&plan, options);
     if (code == PCS_EXIT_GOOD)
         code = options->list || options->scenario ? show(&plan, options)
                                                   : work_in_folder(&plan, options);

@@ -382,6 +382,7 @@ static void free_aliases(struct pcs_alias *table)
 void pcs_plan_fini(struct pcs_plan *plan)
 {
     pcs_sweep_audit_fini(&plan->audit);
+    pcs_spellings_fini(&plan->spellings);
     pcs_dictionary_fini(&plan->clusters);
     pcs_dictionary_fini(&plan->labels);
     pcs_dictionary_fini(&plan->simgrid_options);

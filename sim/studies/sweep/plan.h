@@ -18,6 +18,7 @@
 #include "sim/scenario/sweep_file/audit.h"
 #include "sim/studies/sweep/content_ids.h"
 #include "sim/studies/sweep/request.h"
+#include "sim/studies/sweep/spellings.h"
 
 /** What the sweep folder holds for a run. */
 struct pcs_run_state {
@@ -97,7 +98,8 @@ struct pcs_plan {
     struct pcs_dictionary labels;   /**< of the policies */
     struct pcs_launcher_options launcher;
     struct pcs_dictionary simgrid_options; /**< what the launcher changes on each platform */
-    struct pcs_sweep_audit audit; /**< owns the values that differ from those in the file */
+    struct pcs_sweep_audit audit;   /**< owns the values that differ from those in the file */
+    struct pcs_spellings spellings; /**< owns the values that were typed in another way */
     bool has_moved;
     struct pcs_move move;   /**< as --moved-from says */
     size_t unrecognized_n;  /**< stored runs of releases up to 1.1.0 that may have moved */

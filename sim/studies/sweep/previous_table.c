@@ -210,18 +210,17 @@ static bool is_replaced(const char *saved, const char *value, size_t length)
 
 static const char *skip_directories(const char *text)
 {
-    text += *text == '"';
-    size_t length = strcspn(text, " ,");
+    text += strspn(text, "\" ");
+    size_t length = strcspn(text, ",:");
 
     while (length > 0 && text[length - 1] != '/')
         length--;
     return text + length;
 }
 
-/* The folder's own sweep file names the same data files from another directory. */
-static bool differs_only_in_directories(const char *saved, const char *value)
+bool pcs_cells_differ_only_in_directories(const char *saved, const char *value)
 {
-    if (!strstr(saved, "../") && !strchr(value, '/'))
+    if (!strchr(saved, '/') && !strchr(value, '/'))
         return false;
     for (;; saved++, value++) {
         saved = skip_directories(saved);
@@ -231,16 +230,21 @@ static bool differs_only_in_directories(const char *saved, const char *value)
     }
 }
 
+char *const *pcs_previous_table_values(const struct pcs_previous_table *table, int row)
+{
+    return &table->settings.items[(size_t)row * (size_t)(table->keys_n + 1) + 1];
+}
+
 void pcs_previous_table_check_settings(struct pcs_previous_table *table, int row,
                                        const char *summary, const char *const *values)
 {
-    char *const *saved = &table->settings.items[(size_t)row * (size_t)(table->keys_n + 1)];
+    char *const *saved = pcs_previous_table_values(table, row) - 1;
 
     table->has_other_changes |=
         table->has_dropped_cell[row] || is_replaced(saved[0], summary, strcspn(summary, ","));
     for (int i = 0; i < table->keys_n; i++)
         table->has_other_changes |= is_replaced(saved[1 + i], values[i], strlen(values[i])) &&
-                                    !differs_only_in_directories(saved[1 + i], values[i]);
+                                    !pcs_cells_differ_only_in_directories(saved[1 + i], values[i]);
 }
 
 bool pcs_previous_table_has_rest(const struct pcs_previous_table *table)

@@ -65,31 +65,42 @@ static int read_existing(const char *path, struct existing *file)
     return 0;
 }
 
-int pcs_stored_sweep_is_edited(const char *folder)
-{
-    struct existing file;
-    const int rc = read_existing(pcs_path("%s/" PCS_SWEEP_YAML, folder).text, &file);
-
-    free(file.text);
-    return rc < 0 ? -1 : file.is_edited;
-}
-
-static char *compose(const struct pcs_sweep *sweep, const char *folder, struct pcs_error *error)
+static char *compose(const struct pcs_plan *plan, const char *folder, struct pcs_error *error)
 {
     struct pcs_file_path directory;
+    struct pcs_string body = {0};
     char *text = NULL;
 
     if (!realpath(folder, directory.text)) {
         pcs_error_set(error, "%s: %s", folder, strerror(errno));
         return NULL;
     }
-    char *body = pcs_sweep_standalone_text(sweep, directory.text, error);
-    if (body && asprintf(&text, "%s%s", header_of(body, strlen(body)).text, body) < 0) {
+    char *keys = pcs_sweep_standalone_text(plan->sweep, directory.text, error);
+    pcs_string_add(&body, "%s", keys ? keys : "");
+    if (keys && pcs_spellings_append(&plan->spellings, plan->sweep, &body, error) == 0 &&
+        asprintf(&text, "%s%s", header_of(body.bytes, body.length).text, body.bytes) < 0) {
         pcs_error_set(error, "out of memory");
         text = NULL;
     }
-    free(body);
+    pcs_string_fini(&body);
+    free(keys);
     return text;
+}
+
+int pcs_stored_sweep_is_other(const struct pcs_plan *plan, const char *folder)
+{
+    struct pcs_error error = {.text = ""};
+    struct existing file;
+
+    if (read_existing(pcs_path("%s/" PCS_SWEEP_YAML, folder).text, &file) < 0)
+        return -1;
+    if (!file.text)
+        return 0;
+    char *text = compose(plan, folder, &error);
+    const bool is_other = !text || strcmp(text, file.text) != 0;
+    free(text);
+    free(file.text);
+    return error.failure == PCS_FAILURE_MEMORY ? -1 : is_other;
 }
 
 static int print_text(const void *text, FILE *out)
@@ -98,10 +109,11 @@ static int print_text(const void *text, FILE *out)
 }
 
 /* Parts that start together write the same bytes, and each renames a complete file into place. */
-static int update(const struct pcs_sweep *sweep, const char *folder, const char *path,
+static int update(const struct pcs_plan *plan, const char *folder, const char *path,
                   const struct existing *old, struct pcs_error *error)
 {
-    char *text = compose(sweep, folder, error);
+    const struct pcs_sweep *sweep = plan->sweep;
+    char *text = compose(plan, folder, error);
 
     if (!text)
         return -1;
@@ -117,7 +129,7 @@ static int update(const struct pcs_sweep *sweep, const char *folder, const char 
     return rc;
 }
 
-enum pcs_status pcs_stored_sweep_write(const struct pcs_sweep *sweep,
+enum pcs_status pcs_stored_sweep_write(const struct pcs_plan *plan,
                                        const struct pcs_sweep_request *request,
                                        struct pcs_error *error)
 {
@@ -125,12 +137,12 @@ enum pcs_status pcs_stored_sweep_write(const struct pcs_sweep *sweep,
     const bool is_input = pcs_path_is_same(request->path, path.text);
     struct existing old;
 
-    if (is_input && sweep->overrides_n == 0)
+    if (is_input && plan->sweep->overrides_n == 0)
         return PCS_OK;
     if (read_existing(path.text, &old) < 0)
         return PCS_FAIL(error, "out of memory");
     const int rc =
-        is_input && old.is_edited ? 0 : update(sweep, request->folder, path.text, &old, error);
+        is_input && old.is_edited ? 0 : update(plan, request->folder, path.text, &old, error);
     free(old.text);
     if (rc == 0)
         return PCS_OK;

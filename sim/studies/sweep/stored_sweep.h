@@ -5,13 +5,13 @@
 #ifndef PCS_SWEEP_STORED_SWEEP_H
 #define PCS_SWEEP_STORED_SWEEP_H
 
-#include "sim/studies/sweep/request.h"
+#include "sim/studies/sweep/plan.h"
 
 #define PCS_SWEEP_YAML "sweep.yaml"
 
-/** @return 1 if the folder has a sweep.yaml that is not as a sweep wrote it, 0 if not, or -1
- *          without memory. Blocks. */
-int pcs_stored_sweep_is_edited(const char *folder);
+/** @return 1 if the folder has another sweep.yaml than the planned sweep would store, 0 if not, or
+ *          -1 without memory. Blocks. */
+int pcs_stored_sweep_is_other(const struct pcs_plan *plan, const char *folder);
 
 /**
  * Store a sweep in the request's folder. A file of the user's stays, and so does a link or a
@@ -19,7 +19,7 @@ int pcs_stored_sweep_is_edited(const char *folder);
  *
  * @return PCS_OK, or PCS_FAILED without memory
  */
-enum pcs_status pcs_stored_sweep_write(const struct pcs_sweep *sweep,
+enum pcs_status pcs_stored_sweep_write(const struct pcs_plan *plan,
                                        const struct pcs_sweep_request *request,
                                        struct pcs_error *error);
 

@@ -157,6 +157,20 @@ static int parse_plan(const char *path, char *text, struct pcs_plan *plan, struc
                : pcs_error_set(error, "%s is damaged; running the sweep again repairs it", path);
 }
 
+char *pcs_sweep_read_unfinished(const char *folder, struct pcs_plan *plan, struct pcs_error *error)
+{
+    const struct pcs_file_path path = pending_path(folder);
+    char *text = NULL;
+    size_t length;
+
+    if (pcs_text_file_read(&(struct pcs_source){.name = path.text}, SIZE_MAX / 4, &text, &length,
+                           error) == 0 &&
+        parse_plan(path.text, text, plan, error) == 0)
+        return text;
+    free(text);
+    return NULL;
+}
+
 static enum pcs_status print_finished(struct pcs_plan *plan, const char *folder, FILE *out,
                                       const struct pcs_notices *notices, struct pcs_error *error)
 {
@@ -196,18 +210,13 @@ enum pcs_status pcs_sweep_print_unfinished(const char *folder, FILE *out,
                                            const struct pcs_notices *notices,
                                            struct pcs_error *error)
 {
-    const struct pcs_file_path path = pending_path(folder);
     struct pcs_plan plan = {.sweep = NULL};
-    char *text;
-    size_t length;
-    enum pcs_status status = PCS_BAD_INPUT;
 
     if (!has_plan(folder))
         return print_unplanned(folder, out, notices, error);
-    if (pcs_text_file_read(&(struct pcs_source){.name = path.text}, SIZE_MAX / 4, &text, &length,
-                           error) == 0 &&
-        parse_plan(path.text, text, &plan, error) == 0)
-        status = print_finished(&plan, folder, out, notices, error);
+    char *text = pcs_sweep_read_unfinished(folder, &plan, error);
+    const enum pcs_status status =
+        text ? print_finished(&plan, folder, out, notices, error) : PCS_BAD_INPUT;
     pcs_plan_fini(&plan);
     free(text);
     return status;

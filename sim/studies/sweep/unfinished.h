@@ -26,6 +26,10 @@ bool pcs_sweep_is_unfinished(const char *folder);
  *  @return whether the folder lists the runs of such a sweep */
 bool pcs_sweep_unfinished_machine(const char *folder, enum pcs_simulator *machine);
 
+/** Read the runs of such a sweep into an empty @p plan, which must be released in any case.
+ *  @return the text from which the plan borrows, to free(); or NULL with @p error */
+char *pcs_sweep_read_unfinished(const char *folder, struct pcs_plan *plan, struct pcs_error *error);
+
 /** Print the finished runs of such a folder in the form of results.csv. A notice gives their
  *  number. It is an error if there are none. */
 enum pcs_status pcs_sweep_print_unfinished(const char *folder, FILE *out,

@@ -143,6 +143,13 @@ class Sweep(Case):
             rows = read(sweep.path / "results.csv")
             self.assertEqual([(row["name"], row["steps"]) for row in rows], [(name, "4")] * runs)
 
+    def test_a_shipped_name_that_hides_a_folder_gives_a_warning(self):
+        pcollsim.run("microbench", set={"steps": 2}, output="microbench")
+        for function, options in (pcollsim.run, {}), (pcollsim.sweep, {"repeat": 2}):
+            found = caught(function, "microbench", set={"steps": 2}, **options)
+            self.assertEqual([one.filename for one in found
+                              if "write ./microbench" in str(one.message)], [__file__])
+
     def test_labels(self):
         policy = write_policy("from pcollsim.policy import *\n"
                               "serve(lambda past: Wait(past.run.parameters.get('k', 4)))")

@@ -44,10 +44,12 @@ class ResultFolders(Case):
 
     def test_a_shipped_name_wins(self):
         for *command, name in (("run", "--estimate", "microbench"),
+                               ("workload", "sparse"), ("platform", "-o", "-", "bench"),
                                ("platform", "--ranks=4", "-o", "-", "fat-tree")):
             shipped = self.pcollsim(*command, name)
             self.pcollsim("run", "job.yaml", "-o", name)
             self.assertEqual(self.pcollsim(*command, name), shipped)
+            self.assertEqual(self.errors.count(f"write ./{name} for your folder"), 1)
             self.assertNotEqual(self.pcollsim(*command, f"./{name}"), shipped)
 
     def test_another_machine_is_named(self):
@@ -148,12 +150,18 @@ class SweepFolders(Case):
     def test_a_folder_with_a_shipped_name(self):
         shipped = self.pcollsim("sweep", "first", "--list")
         self.to_do(2, "kinds.yaml", "-o", "first")
-        self.assertEqual((self.pcollsim("sweep", "first", "--list"), self.errors), (shipped, ""))
+        self.assertEqual(self.pcollsim("sweep", "first", "--list"), shipped)
+        self.assertIn("write ./first", self.errors)
         edit("first/sweep.yaml", "repeat: 1", "repeat: 2")
         self.to_do(2, "first")
         self.assertEqual(self.pcollsim("sweep", "first", "--list"), shipped)
         self.assertIn("write ./first", self.errors)
         self.assertEqual(self.pcollsim("sweep", "./first", "--list").count("done"), 4)
+
+    def test_resuming_a_shipped_sweep_in_a_folder_of_its_name_is_quiet(self):
+        for _ in range(2):
+            self.pcollsim("sweep", "first", "-o", "first", "--set", "steps=8")
+            self.assertNotIn("write ./first", self.errors)
 
     def test_parts_write_the_file_together(self):
         self.write("many.yaml", {"scenario": JOB, "repeat": 6})
@@ -184,6 +192,80 @@ class SweepFolders(Case):
             table = commands.read(f"{release}/results.csv")
             self.to_do(0, release)
             self.assertEqual(commands.read(f"{release}/results.csv"), table)
+
+
+class Spellings(Case):
+    """Running a folder changes none of its files, however the names of data files were typed."""
+
+    def setUp(self):
+        super().setUp()
+        os.makedirs("project/study/my data")
+        os.chdir("project/study")
+        self.names = ["t.csv", "../t.csv", "./my data/t.csv", "my data/a,b.csv",
+                      os.path.abspath("absolute.csv")]
+        for number, name in enumerate(self.names):
+            Path(name).write_text(f"value\n{number + 1}\n")
+        Path("tree.yaml").write_text("model: fat-tree\n")
+        model = {"distribution": "empirical", "unit": "1ms", "file": "t.csv"}
+        self.write("study.yaml", {
+            "scenario": {**JOB, "workload": {"compute": model}},
+            "vary": {**KINDS, "workload.compute.file": self.names},
+            "zip": [{"workload.delay": ["1ms", model],
+                     "platform.preset": ["cray-xc", "tree.yaml"]}]})
+        self.to_do(20, "study.yaml", "-o", "whole")
+        self.table = Path("whole/results.csv").read_text()
+
+    def contents(self, folder):
+        return {file: file.read_bytes() for file in Path(folder).rglob("*") if file.is_file()}
+
+    def make_old(self, folder):
+        """Release 1.5.0 wrote the same files, without the comments."""
+        edit(f"{folder}/sweep.yaml", "# Spelling.*\n", "")
+
+    def assert_resumes(self, number, folder, *options):
+        self.to_do(number, folder, *options)
+        self.assertEqual(Path(folder, "results.csv").read_text(), self.table)
+        before = self.contents(folder)
+        self.to_do(0, folder)
+        self.assertEqual(self.contents(folder), before)
+        self.assertFalse(list(Path(folder).glob("results-before*")))
+
+    def test_finished_and_unfinished_folders(self):
+        for is_old in False, True:
+            for part, left in ("1/1", 0), ("1/4", 15):
+                folder = f"results/{is_old}-{left}"
+                self.to_do(20 - left, "study.yaml", "-o", folder, "--part", part)
+                if is_old:
+                    self.make_old(folder)
+                self.assert_resumes(left, folder)
+
+    def test_a_folder_without_its_table_and_a_repetition(self):
+        os.remove("whole/results.csv")
+        self.assert_resumes(0, "whole")
+        self.to_do(20, "whole", "-o", "../again")
+        os.remove("../again/results.csv")
+        self.assert_resumes(0, "../again")
+
+    def test_new_runs_of_a_moved_folder(self):
+        for is_old in False, True:
+            for part in "1/1", "1/4":
+                self.pcollsim("sweep", "study.yaml", "-o", "out", "--part", part)
+                if is_old:
+                    self.make_old("out")
+                edit(STORED, "repeat: 1", "repeat: 2")
+                shutil.copytree("..", "../../moved")
+                self.pcollsim("sweep", "../../moved/study/out")
+                for key in "workload.compute.file", "workload.delay", "platform.preset":
+                    self.assertEqual(column("../../moved/study/out", key)[1::2],
+                                     column("whole", key))
+                shutil.rmtree("out")
+                shutil.rmtree("../../moved")
+
+    def test_two_files_never_get_one_name(self):
+        Path("whole/t.csv").write_text("value\n9\n")
+        edit("whole/sweep.yaml", r"file: \[", "file: [t.csv, ")
+        self.to_do(4, "whole")
+        self.assertEqual(len(set(column("whole", "workload.compute.file"))), 6)
 
 
 if __name__ == "__main__":

@@ -1,7 +1,8 @@
-"""The sweep file in a folder lists the run ids of the command that wrote it."""
+"""The sweep file in a folder lists the run ids and values of the command that wrote it."""
 import json
 import os
 import random
+import re
 import shutil
 import subprocess
 import unittest
@@ -50,7 +51,9 @@ slurm: {time: "1:00"}
 
 class StoredSweep(commands.Case):
     def ids(self, *arguments):
-        return [line[:16] for line in self.pcollsim("sweep", *arguments, "--list").splitlines()]
+        """Returns the id and the values of each run."""
+        return [line[:16] + re.sub(r"^  [a-z]+ +(?= |$)", "", line[16:])
+                for line in self.pcollsim("sweep", *arguments, "--list").splitlines()]
 
     def store(self, *arguments, folder="out"):
         """--collect stores the file without running anything. Returns the messages."""

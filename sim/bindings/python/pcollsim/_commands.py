@@ -138,7 +138,11 @@ def find_shipped(folder: str, operand: str) -> Optional[Path]:
 
 def find_scenario(operand: str) -> Path:
     """A sweep file cannot name a shipped scenario."""
-    path = find_shipped("scenarios", operand) or Path(operand)
+    shipped = find_shipped("scenarios", operand)
+    if shipped and Path(operand, "scenario.yaml").exists():
+        warnings.warn(f"{operand} means the shipped scenario; write ./{operand} for your folder",
+                      stacklevel=5)
+    path = shipped or Path(operand)
     if not path.is_file() and not (path / "scenario.yaml").is_file():
         if (path / "sweep.yaml").is_file():
             raise Error(f"{path} is a sweep folder, which takes no vary, zip or repeat; edit "

@@ -1,0 +1,201 @@
+#include "sim/studies/sweep/spellings.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/system/file.h"
+#include "sim/base/yaml/yaml_reuse.h"
+#include "sim/studies/sweep/plan.h"
+#include "sim/studies/sweep/previous_table.h"
+#include "sim/studies/sweep/stored_sweep.h"
+#include "sim/studies/sweep/unfinished.h"
+
+/* A comment is MARK, the written value, ARROW and the typed value. Later releases read these. */
+#define MARK "# Spelling in results.csv: "
+#define ARROW " => "
+
+static const char *typed_as(const struct pcs_spellings *spellings, const char *value)
+{
+    const int i = pcs_dictionary_find(&spellings->written, value, strlen(value));
+
+    return i < 0 ? value : spellings->typed.items[i];
+}
+
+/** The first spelling of a value counts. @return 0, or -1 without memory */
+static int add(struct pcs_spellings *spellings, const char *written, const char *typed)
+{
+    const int i = pcs_dictionary_add_text(&spellings->written, written);
+
+    if (i == spellings->typed.items_n)
+        pcs_words_add(&spellings->typed, "%s", typed);
+    return i < 0 || spellings->typed.failed ? -1 : 0;
+}
+
+void pcs_spellings_fini(struct pcs_spellings *spellings)
+{
+    pcs_dictionary_fini(&spellings->written);
+    pcs_words_fini(&spellings->typed);
+}
+
+/* ---- the comments ---------------------------------------------------------------------------- */
+
+int pcs_spellings_read(struct pcs_spellings *spellings, const char *path)
+{
+    const struct pcs_file_path stored =
+        pcs_path("%s/" PCS_SWEEP_YAML, pcs_path_directory(path).text);
+    struct pcs_error error = {.text = ""};
+    char *text = NULL, *rest;
+    size_t length;
+    int rc = 0;
+
+    if (!pcs_path_is_same(path, stored.text) ||
+        pcs_text_file_read(&(struct pcs_source){.name = path}, PCS_YAML_BYTES_MAX, &text, &length,
+                           &error) < 0)
+        return error.failure == PCS_FAILURE_MEMORY ? -1 : 0;
+    for (char *line = strtok_r(text, "\r\n", &rest); line && rc == 0;
+         line = strtok_r(NULL, "\r\n", &rest)) {
+        char *arrow = strncmp(line, MARK, strlen(MARK)) == 0 ? strstr(line, ARROW) : NULL;
+        if (!arrow || !pcs_text_is_line(line))
+            continue;
+        *arrow = '\0';
+        rc = add(spellings, line + strlen(MARK), arrow + strlen(ARROW));
+    }
+    free(text);
+    return rc;
+}
+
+static void append_value(const struct pcs_spellings *spellings, const struct pcs_node *value,
+                         const struct pcs_node *copy, struct pcs_string *text)
+{
+    char *given = pcs_sweep_value_text(value), *written = pcs_sweep_value_text(copy);
+
+    if (!given || !written)
+        text->failed = true;
+    else if (strcmp(typed_as(spellings, given), written) != 0)
+        pcs_string_add(text, MARK "%s" ARROW "%s\n", written, typed_as(spellings, given));
+    free(given);
+    free(written);
+}
+
+/** @param axes  a mapping of keys to values, a list of such mappings, or NULL */
+static void append_axes(const struct pcs_spellings *spellings, const struct pcs_node *axes,
+                        const struct pcs_node *copy, struct pcs_string *text)
+{
+    if (!axes || !copy)
+        return;
+    for (axes = axes->children, copy = copy->children; axes && copy;
+         axes = axes->next, copy = copy->next) {
+        if (!axes->key)
+            append_axes(spellings, axes, copy, text);
+        for (const struct pcs_node *a = axes->children, *b = copy->children; axes->key && a && b;
+             a = a->next, b = b->next)
+            append_value(spellings, a, b, text);
+    }
+}
+
+int pcs_spellings_append(const struct pcs_spellings *spellings, const struct pcs_sweep *sweep,
+                         struct pcs_string *text, struct pcs_error *error)
+{
+    struct pcs_document document = {NULL};
+    const struct pcs_node *copy =
+        pcs_document_parse(&document, PCS_SWEEP_YAML, pcs_string_text(text), error);
+
+    if (copy) {
+        append_axes(spellings, pcs_node_at(sweep->root, "vary"), pcs_node_at(copy, "vary"), text);
+        append_axes(spellings, pcs_node_at(sweep->root, "zip"), pcs_node_at(copy, "zip"), text);
+    }
+    pcs_document_fini(&document);
+    if (text->failed)
+        return pcs_error_set(error, "out of memory");
+    return copy ? 0 : -1;
+}
+
+/* ---- the stored rows ------------------------------------------------------------------------- */
+
+static int learn(struct pcs_plan *plan, const struct pcs_planned_run *run, int key,
+                 const char *cell)
+{
+    const char *value = run->values[key];
+
+    return strcmp(cell, value) != 0 && pcs_cells_differ_only_in_directories(cell, value)
+               ? add(&plan->spellings, value, cell)
+               : 0;
+}
+
+static int learn_from_unfinished(struct pcs_plan *plan, const char *folder)
+{
+    struct pcs_plan old = {.sweep = NULL};
+    struct pcs_error error = {.text = ""};
+    char *text =
+        pcs_sweep_is_unfinished(folder) ? pcs_sweep_read_unfinished(folder, &old, &error) : NULL;
+    int rc = !text && error.failure == PCS_FAILURE_MEMORY ? -1 : 0;
+
+    for (size_t i = 0; text && i < old.runs_n; i++) {
+        const struct pcs_planned_run *then = &old.runs[i], *run = pcs_plan_find(plan, then->id);
+        const struct pcs_alias *moved =
+            pcs_plan_find_alias(plan, PCS_ALIAS_CONTENT, then->content_id);
+        for (size_t k = 0; k < (run ? 1 : moved ? moved->runs_n : 0); k++) {
+            for (int key = 0; rc == 0 && key < old.keys_n; key++) {
+                const int own = pcs_plan_find_key(plan, old.keys[key]);
+                rc = own < 0 ? 0 : learn(plan, run ? run : moved->runs[k], own, then->values[key]);
+            }
+        }
+    }
+    pcs_plan_fini(&old);
+    free(text);
+    return rc;
+}
+
+static int learn_from_table(struct pcs_plan *plan, const char *folder)
+{
+    struct pcs_previous_table table;
+    int rc = 0;
+
+    pcs_previous_table_read(&table, pcs_path("%s/results.csv", folder).text,
+                            &(struct pcs_next_table){plan->keys, plan->keys_n, ""});
+    for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
+        const int row = pcs_previous_table_carry(&table, pcs_plan_stored_id(run));
+        for (int key = 0; rc == 0 && row >= 0 && key < plan->keys_n; key++)
+            rc = learn(plan, run, key, pcs_previous_table_values(&table, row)[key]);
+    }
+    pcs_previous_table_fini(&table);
+    return rc;
+}
+
+/* ---- the plan -------------------------------------------------------------------------------- */
+
+/** @return whether two values would get one spelling, as after an edit; -1 without memory */
+static int has_namesakes(const struct pcs_plan *plan)
+{
+    struct pcs_spellings owners = {.typed.items = NULL};
+    int rc = 0;
+
+    for (size_t i = 0; rc == 0 && i < plan->runs_n; i++) {
+        for (int key = 0; rc == 0 && key < plan->sweep->axes_n; key++) {
+            const char *value = plan->runs[i].values[key];
+            const char *typed = typed_as(&plan->spellings, value);
+            rc = add(&owners, typed, value) < 0 ? -1 : strcmp(typed_as(&owners, typed), value) != 0;
+        }
+    }
+    pcs_spellings_fini(&owners);
+    return rc;
+}
+
+enum pcs_status pcs_spellings_restore(struct pcs_plan *plan,
+                                      const struct pcs_sweep_request *request,
+                                      struct pcs_error *error)
+{
+    const char *folder = request->folder;
+    int rc = pcs_spellings_read(&plan->spellings, request->path);
+
+    if (rc == 0 && folder &&
+        pcs_path_is_same(request->path, pcs_path("%s/" PCS_SWEEP_YAML, folder).text))
+        rc = learn_from_unfinished(plan, folder) < 0 ? -1 : learn_from_table(plan, folder);
+    if (rc == 0 && plan->spellings.written.n > 0)
+        rc = has_namesakes(plan);
+    for (size_t i = 0; rc == 0 && i < plan->runs_n; i++) {
+        for (int key = 0; key < plan->sweep->axes_n; key++)
+            plan->runs[i].values[key] = typed_as(&plan->spellings, plan->runs[i].values[key]);
+    }
+    return rc < 0 ? PCS_FAIL(error, "out of memory") : PCS_OK;
+}

@@ -39,8 +39,10 @@ class LargeJobs(Case):
             self.assert_near(self.summary(job)["goodput"], exact, 0.05)
 
     def test_a_job_that_is_too_large_to_probe_says_so_if_it_matters(self):
-        self.summary({**JOB, "ranks": 8192})
+        job = {**JOB, "ranks": 8192}
+        approximate = self.summary(job)["sim_time_s"]
         self.assertIn("extrapolated", self.errors)
+        self.assert_near(approximate, float(self.summary(job, "built-in")["sim_time_s"]), 0.05)
         self.summary({**SMALL, "ranks": 8192})
         self.assertNotIn("warning", self.errors)
 

@@ -60,6 +60,30 @@ class Choices(Sweeps):
             self.sweep(job, {"collective.kind": ["sync", kind], key: values})
             self.assert_speedup(3, 0)
 
+    def test_a_second_leader_is_quoted_with_its_greatest_speedup(self):
+        job = {"ranks": 16, "steps": 64, "collective": {"bytes": "16MiB", "in_place": True},
+               "workload": {"compute": lognormal("10ms", 0.3)}}
+        text = self.sweep(job, {"collective.kind": ["sync", "solo", "pipe-sgd"],
+                                "workload.compute.sigma": [0.05, 0.25, 0.6, 0.7, 0.8]})
+        goodputs = [*map(float, self.column("goodput"))]
+        least, greatest = sorted(goodputs[10 + case] / goodputs[case] for case in (0, 1))
+        self.assertGreater(greatest, least + 0.02)
+        self.assertIn(f"and pipe-sgd in 2 (speedup up to {greatest:.2f})", one_line(text))
+
+    def test_the_headline_pairs_only_equal_seeds(self):
+        job = {"ranks": 8, "steps": 16, "collective": {"bytes": "64MiB", "in_place": True},
+               "workload": {"compute": lognormal("20ms", 0.7)}}
+        self.sweep(job, {"collective.kind": ["sync", "solo"],
+                         "collective.schedule": ["recursive-doubling", "ring"]}, repeat=3)
+        rows = [row for row in read("sweep/results.csv")
+                if (row["kind"], row["collective.schedule"]) != ("solo", "ring")]
+        figures = []
+        for kinds in ["sync"], ["sync", "solo"]:
+            write_table([row for row in rows if row["seed"] != "1" or row["kind"] not in kinds])
+            headline = first_paragraph(self.pcollsim("report", "table.csv"))
+            figures.append(re.search(r"sync \(schedule=ring\). Its speedup is (\S+),", headline)[1])
+        self.assertEqual(*figures)
+
     def test_a_copied_table_shows_an_altered_baseline(self):
         self.shipped("every-stated")
         shutil.copy("sweep/results.csv", "copy.csv")

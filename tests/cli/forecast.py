@@ -69,6 +69,17 @@ class Forecast(Case):
                     self.pcollsim(*command, *remedy.split(), "--set=steps=2", "--force")
                     self.assertNotIn("will take", self.errors)
 
+    def test_smpi_slows_down_with_the_square_of_scattered_ranks(self):
+        def hours(ranks, placement):
+            text = self.pcollsim("run", "job.yaml", "--estimate", "--machine=smpi",
+                                 "--set=platform={preset: cray-xc, groups: 4}", "--set=steps=2560",
+                                 f"--set=ranks={ranks}", f"--set=placement={placement}")
+            number, unit = re.search(r"processor time: roughly (\S+) (min|h)\n", text).groups()
+            return float(number) / (60 if unit == "min" else 1)
+
+        self.assertGreater(hours(1024, "random"), 16 * hours(256, "random"))
+        self.assertGreater(hours(1024, "random"), 4 * hours(1024, "block"))
+
     def test_a_refused_run_gets_no_note(self):
         Path("taken").write_text("")
         for options in ("-o taken", "--set ranks=4096", f"{ROUNDS} --set barrier=true",

@@ -25,7 +25,7 @@ into() {
 # run_scenario KIND NETWORK. Only `pcollsim run` can replace the result of an earlier demo.
 run_scenario() {
     if [ $machine = smpi ] && [ ! -e "$1" ]; then
-        into /dev/null smpirun -np 32 -platform "$2.xml" -hostfile "$2.hosts" \
+        into /dev/null smpirun -np 32 -no-privatize -platform "$2.xml" -hostfile "$2.hosts" \
             --log=root.thres:warning "$(pcollsim --rank-program)" "$1-$2.yaml" -o "$1"
     else
         into /dev/null pcollsim run "$1-$2.yaml" --machine $machine -o "$1" --force

@@ -20,7 +20,17 @@ for kind in solo majority; do
 done
 equal "$(wc -l < networks/results.csv)" 25
 
+# The same two files serve every seed.
+for seed in 2 3; do
+    smpirun -np 6 -no-privatize -platform aries.xml -hostfile aries.hosts --log=root.thres:warning \
+        "$(pcollsim --rank-program)" solo-aries.yaml --set seed=$seed -o solo-$seed > out 2> err
+    lacks err 'warning|note:'
+done
+call 0 report solo solo-2 solo-3 --format wide -o seeds.csv
+equal "$(values seeds.csv kind)" solo
+
 sh loop.sh > out 2> err
+says out '^solo .* [0-9.]+ to [0-9.]+$'
 equal "$(values loop/results.csv kind)" 'sync majority solo'
 equal "$(values loop/solo/summary.csv throughput_job)" "$(values solo/summary.csv throughput_job)"
 test -s loop/plots/tradeoff.png

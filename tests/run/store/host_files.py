@@ -85,6 +85,8 @@ class Case(commands.Case):
         self.assertNotIn("warning", self.errors)
         for file in "scenario.yaml", "steps.csv", "rounds.csv":
             self.assertEqual(Path("again", file).read_text(), Path(folder, file).read_text(), file)
+        self.assertEqual(*({**commands.read(f"{one}/summary.csv")[0], "network": "only a label"}
+                           for one in ("again", folder)))
 
     def speedups(self, *folders):
         """Returns those of the rivals in ascending order, with 0 for a rival that has none."""

@@ -226,8 +226,8 @@ static int note_changed_defaults(struct pcs_scenario *s, const struct pcs_source
         pcs_error_in(error, source, PCS_FORMAT_0_NOTE, defaults->implied_by);
     else if (barrier_differs || schedule_differs)
         pcs_error_in(error, source,
-                     "note: using %s%s%s, unlike release 0.1.0; add \"format: 1\" to confirm "
-                     "today's defaults, or \"format: 0\" for the old ones",
+                     "note: using %s%s%s, unlike release 0.1.0; add \"format: 2\" to a new "
+                     "file, \"format: 1\" to keep these results, or \"format: 0\" for the old ones",
                      barrier_differs ? "barrier: false" : "",
                      barrier_differs && schedule_differs ? " and " : "",
                      schedule_differs ? "collective.schedule: auto" : "");

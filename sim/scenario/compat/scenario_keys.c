@@ -5,6 +5,7 @@
 #include "sim/scenario/compat/vocabulary.h"
 
 #define FORMAT "format"
+#define KIND "collective.kind"
 #define CANDIDATES "collective.candidates"
 #define TRIGGER "collective.trigger"
 
@@ -23,6 +24,11 @@ bool pcs_compat_is_predecessor(const char *old, const char *path)
 {
     return (strcmp(old, CANDIDATES) == 0 || strcmp(old, TRIGGER) == 0) &&
            (strcmp(path, "collective.drawn") == 0 || strcmp(path, "collective.arrivals") == 0);
+}
+
+bool pcs_compat_is_format_2(const struct pcs_node *format)
+{
+    return format && strcmp(format->text, "2") == 0;
 }
 
 /** Set a key to @p text. Messages about the new value point to @p origin. */
@@ -73,6 +79,32 @@ static int translate_quorum(const struct tree *tree)
                          trigger ? trigger : candidates);
 }
 
+static bool has_value(const struct tree *tree, const char *path, const char *text)
+{
+    const struct pcs_node *node = pcs_node_at(tree->root, path);
+
+    return node && strcmp(node->text, text) == 0;
+}
+
+static int put_default(const struct tree *tree, const char *path, const char *text)
+{
+    return pcs_node_at(tree->root, path) ? 0 : put_text(tree, path, text, tree->root);
+}
+
+/* The result is a scenario of format 1, so no other code needs to know these defaults. */
+static int put_defaults_of_format_2(const struct tree *tree)
+{
+    const bool has_thresholds =
+        has_value(tree, KIND, "oktopk") || has_value(tree, KIND, "gaussiank");
+
+    if (has_thresholds && put_default(tree, "collective.nudging", "vgg") < 0)
+        return -1;
+    /* The copies of gpu-staged go through the host, which no kind can skip. */
+    if (!pcs_node_at(tree->root, KIND) || has_value(tree, "costs.preset", "gpu-staged"))
+        return 0;
+    return put_default(tree, "collective.in_place", "true");
+}
+
 static int choose_defaults(const struct tree *tree, struct pcs_compat_defaults *defaults)
 {
     struct pcs_node *root = tree->root;
@@ -84,12 +116,14 @@ static int choose_defaults(const struct tree *tree, struct pcs_compat_defaults *
                                 !pcs_node_at(root, "collective.schedule_file");
 
     *defaults = (struct pcs_compat_defaults){.old_schedule = schedule};
+    pcs_node_remove(root, FORMAT);
+    if (pcs_compat_is_format_2(format))
+        return put_defaults_of_format_2(tree);
     if (format && strcmp(format->text, "0") != 0 && strcmp(format->text, "1") != 0)
         return pcs_error_at(tree->error, format->place,
-                            FORMAT ": %s: unknown, perhaps from a newer release; expected 0 (the "
-                                   "defaults of release 0.1.0) or 1",
+                            FORMAT ": %s: unknown, perhaps from a newer release; expected 2, or "
+                                   "1 or 0 for the defaults of earlier releases",
                             pcs_quote(format->text).text);
-    pcs_node_remove(root, FORMAT);
     if (format && strcmp(format->text, "0") != 0)
         return 0;
     if (!format && !marker) {

@@ -21,6 +21,9 @@ bool pcs_compat_is_scenario_key(const char *path);
 /** @return whether the key @p old of release 0.1.0 is translated into the key @p path */
 bool pcs_compat_is_predecessor(const char *old, const char *path);
 
+/** @param format  the value of the key `format`, or NULL */
+bool pcs_compat_is_format_2(const struct pcs_node *format);
+
 /** Rewrite the mapping @p root so that it has only today's keys. @return 0, or -1 with @p error */
 int pcs_compat_translate_scenario(struct pcs_document *document, struct pcs_node *root,
                                   struct pcs_compat_defaults *defaults, struct pcs_error *error);

@@ -19,6 +19,7 @@ struct pcs_misfit {
     enum pcs_misfit_reason reason;
     bool is_refused;
     bool is_by_kind;         /**< it would apply with another kind or rule */
+    bool is_quiet;           /**< it is worth a notice only if no run of a sweep takes it */
     struct pcs_error notice; /**< says that it is left out, even if it is refused */
     const char *loser; /**< the constant name of a kind or network that ends the notice, or NULL */
 };

@@ -313,6 +313,7 @@ static const struct pcs_key keys[] = {
      .names = pcs_truths, ONLY(UNGROUPED),
      .help = "whether buckets are reduced one after the other, as they always are on GPU clusters"},
     {KEY("collective.in_place", choice, collective.in_place), OMITTED_DEFAULT("false"),
+     .derived = "true; false with costs.preset gpu-staged, and before format 2",
      .names = pcs_truths,
      .help = "whether a kind that waits for all skips copy_in and copy_out, as MPI_Allreduce does; "
              "partial kinds always copy"},
@@ -344,7 +345,7 @@ static const struct pcs_key keys[] = {
      ONLY(OKTOPK),
      .help = "whether ranks balance their shares before the allgather"},
     {KEY("collective.nudging", choice, sparse.nudging), .standard = "none", .names = pcs_nudgings,
-     ONLY(THRESHOLDS),
+     .derived = "vgg; none before format 2", ONLY(THRESHOLDS),
      .help = "constants with which thresholds adapt to the number of selected elements"},
     {KEY("collective.in_flight", count, sparse.in_flight), .standard = "4", .min = 1,
      .max = PCS_RANKS_MAX, ONLY(REGIONS),

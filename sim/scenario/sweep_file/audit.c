@@ -6,10 +6,7 @@
 #include "sim/base/text/array.h"
 #include "sim/kinds/baselines.h"
 #include "sim/scenario/sweep_file/combination.h"
-
-#define BIT(kind) (UINT64_C(1) << (kind))
-
-_Static_assert(PCS_KINDS_N <= 64, "a set of kinds has a bit for each");
+#include "sim/scenario/sweep_file/owned_keys.h"
 
 struct pcs_audited_setting {
     const char *notice;
@@ -17,7 +14,7 @@ struct pcs_audited_setting {
     struct pcs_dictionary losers; /* the names that end any of its notices */
     uint64_t lost_n, last_combination;
     uint64_t kinds; /* to which it did not apply */
-    bool has_other_cause, is_varied;
+    bool has_other_cause, is_harmless;
     const char *refusal; /* by a kind with which it conflicts */
 };
 
@@ -150,13 +147,14 @@ static int take_loss(struct pcs_sweep_audit *audit, const struct pcs_loss *loss,
     struct pcs_audited_setting *setting = &audit->settings[number];
     setting->lost_n += setting->last_combination != audit->combinations_n;
     setting->last_combination = audit->combinations_n;
-    setting->is_varied |= loss->cause == PCS_LOST_TO_AXIS;
+    const bool is_harmless = loss->cause == PCS_LOST_TO_AXIS || loss->cause == PCS_LOST_QUIETLY;
+    setting->is_harmless |= is_harmless;
     if (!setting->refusal)
         setting->refusal = refusal;
     if (loss->cause == PCS_LOST_BY_KIND)
-        setting->kinds |= BIT(kind);
+        setting->kinds |= PCS_KIND_BIT(kind);
     /* The notice on a baseline would not explain why the setting is named. */
-    if (!setting->notice || (!setting->has_other_cause && loss->cause != PCS_LOST_TO_AXIS &&
+    if (!setting->notice || (!setting->has_other_cause && !is_harmless &&
                              (loss->cause == PCS_LOST_BY_OTHER || kind != PCS_KIND_SYNC))) {
         setting->notice = message;
         setting->loser_at = loss->loser ? strlen(message) - strlen(loss->loser) : 0;
@@ -193,7 +191,7 @@ int pcs_sweep_audit_load(struct pcs_sweep_audit *audit, const struct pcs_sweep *
     for (int i = 0; i < PCS_KEYS_MAX; i++)
         audit->used_keys[i] |= scenario->stated_keys[i];
     audit->combinations_n++;
-    audit->kinds |= BIT(scenario->collective.kind);
+    audit->kinds |= PCS_KIND_BIT(scenario->collective.kind);
     int rc = take_axes(audit, sweep, index, &c);
     for (const struct pcs_loss *loss = c.losses; rc == 0 && loss; loss = loss->next)
         rc = loss->axis < 0 ? take_loss(audit, loss, scenario->collective.kind) : 0;
@@ -207,8 +205,8 @@ int pcs_sweep_audit_load(struct pcs_sweep_audit *audit, const struct pcs_sweep *
 static uint64_t find_baseline(uint64_t kinds)
 {
     for (size_t i = 0; i < PCS_BASELINE_KINDS_N; i++) {
-        if (kinds & BIT(pcs_baseline_kinds[i]))
-            return BIT(pcs_baseline_kinds[i]);
+        if (kinds & PCS_KIND_BIT(pcs_baseline_kinds[i]))
+            return PCS_KIND_BIT(pcs_baseline_kinds[i]);
     }
     return 0;
 }
@@ -238,7 +236,7 @@ static const char *find_conflict(const struct pcs_sweep_audit *audit)
     }
     for (int i = 0; i < audit->settings_n; i++) {
         const struct pcs_audited_setting *setting = &audit->settings[i];
-        if (setting->refusal && !setting->is_varied && setting->lost_n == audit->combinations_n)
+        if (setting->refusal && !setting->is_harmless && setting->lost_n == audit->combinations_n)
             return setting->refusal;
     }
     return NULL;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/scenario/compat/scenario_keys.h"
+#include "sim/scenario/sweep_file/owned_keys.h"
 #include "workloads/distribution.h"
 
 /* This covers all subsets of eight settings. */
@@ -64,6 +65,8 @@ static bool may_be_left_out(const struct pcs_combination *c, const struct pcs_ov
 
 static enum pcs_loss_cause cause_of(const struct pcs_misfit *misfit)
 {
+    if (misfit->is_quiet)
+        return PCS_LOST_QUIETLY;
     return misfit->is_by_kind ? PCS_LOST_BY_KIND : PCS_LOST_BY_OTHER;
 }
 
@@ -260,6 +263,61 @@ static int check_parameters(struct loading *loading, struct pcs_error *error)
     return 0;
 }
 
+/* ---- keys that belong to other kinds --------------------------------------------------------- */
+
+/** Leave out a key, unless the sweep gives it together with the kind.
+ *  @return 0 if the tree stays as it is, otherwise -1 */
+static int withhold(struct loading *loading, const struct pcs_owned_key *key, bool is_quiet,
+                    struct pcs_error *error)
+{
+    struct pcs_combination *c = loading->combination;
+    struct pcs_override *source = NULL;
+    bool is_meant = false;
+
+    for (struct pcs_override *one = c->overrides; one; one = one->next) {
+        const char *rest = pcs_path_below(key->path, one->path);
+        if (!pcs_override_holds(one))
+            continue;
+        if (one->is_of_kind)
+            is_meant |=
+                is_within(one->path, key->path) || (rest && pcs_node_below(one->expanded, rest));
+        else if (is_within(one->path, key->path))
+            source = one;
+    }
+    if (is_meant && !source)
+        return 0;
+    const struct pcs_place place = pcs_node_at(c->tree, key->path)->place;
+    const char *kind = pcs_node_at(c->tree, "collective.kind")->text;
+    struct pcs_misfit misfit = {.path = key->path,
+                                .is_by_kind = true,
+                                .is_quiet = is_quiet,
+                                .loser = is_quiet ? NULL : kind};
+    pcs_error_at(&misfit.notice, place,
+                 "%s is left out: unless it is zipped with collective.kind, it goes only to %s%s%s",
+                 key->path, key->owner_names, is_quiet ? "" : ", not to ", is_quiet ? "" : kind);
+    pcs_error_at(error, place,
+                 "%s does not apply; expected it zipped with collective.kind, or with %s",
+                 key->path, key->owner_names);
+    if (!source)
+        return take_out(loading, &misfit, error);
+    if (source->source == PCS_FROM_AXIS && !is_quiet && tell_of(c, &misfit, error) < 0)
+        return -1;
+    return leave_out(loading, source, &misfit, error);
+}
+
+static int withhold_owned_keys(struct loading *loading, struct pcs_error *error)
+{
+    const struct pcs_combination *c = loading->combination;
+
+    for (const struct pcs_owned_key *key = pcs_owned_keys(); key->path; key++) {
+        const enum pcs_withholding fate = pcs_owned_key_judge(key, c->tree, c->kinds);
+        if (fate != PCS_KEY_KEPT &&
+            withhold(loading, key, fate == PCS_KEY_WITHHELD_QUIETLY, error) < 0)
+            return -1;
+    }
+    return 0;
+}
+
 /* ---- attempts -------------------------------------------------------------------------------- */
 
 static int load_once(struct loading *loading, struct pcs_scenario *scenario,
@@ -271,6 +329,8 @@ static int load_once(struct loading *loading, struct pcs_scenario *scenario,
         return -1;
     for (const struct pcs_loss *key = loading->removed; key; key = key->next)
         pcs_node_remove(c->tree, key->path);
+    if (withhold_owned_keys(loading, error) < 0)
+        return -1;
     struct pcs_node *root = pcs_node_clone(&c->document, c->tree);
     return root ? pcs_scenario_load_tree(&c->document, root, loading->context, scenario, error)
                 : pcs_error_set(error, "out of memory");

@@ -13,6 +13,7 @@ enum pcs_loss_cause {
     PCS_LOST_BY_KIND,  /**< it applies to other kinds or rules */
     PCS_LOST_BY_OTHER, /**< it does not apply for another reason, or was erased */
     PCS_LOST_TO_AXIS,  /**< an axis has the same key, so the setting is only its value for `~` */
+    PCS_LOST_QUIETLY,  /**< format 2 withholds it from a kind that has no use for it */
 };
 
 /** A setting that had no effect. */
@@ -33,6 +34,7 @@ struct pcs_combination {
     const struct pcs_node *base;
     struct pcs_override *overrides;
     bool is_of_sweep; /**< otherwise an option that does not apply is refused */
+    uint64_t kinds;   /**< of the sweep, as in owned_keys.h */
 
     struct pcs_node *tree; /**< with the overrides that hold */
     struct pcs_loss *losses;

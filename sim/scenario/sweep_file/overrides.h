@@ -16,6 +16,7 @@ struct pcs_override {
     const struct pcs_node *value;
     enum pcs_override_source source;
     int axis;         /**< its number in the sweep, if it is one */
+    bool is_of_kind;  /**< it is an axis that gives the kind, or is zipped with one */
     bool is_left_out; /**< it does not apply, so it is skipped */
     bool is_given_up; /**< it is skipped because the section around it cannot have it */
     struct pcs_override *next;

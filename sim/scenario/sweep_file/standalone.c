@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "sim/scenario/compat/scenario_keys.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/stored.h"
 #include "sim/scenario/sweep_file/file_names.h"
@@ -48,14 +49,14 @@ static int append_text(struct copy *c, struct pcs_node *mapping, const char *key
     return append(c, mapping, key, create(c, PCS_NODE_SCALAR, text)) ? 0 : -1;
 }
 
-/* A stored scenario keeps its own format, whatever the sweep's format is. */
+/* A stored scenario keeps its own format, unless the sweep has format 2. */
 static const char *find_format(const struct pcs_sweep *sweep, const struct pcs_node *base)
 {
     const struct pcs_node *own = pcs_node_at(base, "format");
 
     if (!sweep->base.stated && sweep->origin.evidence)
         return "0";
-    if (!sweep->base.stated && sweep->format)
+    if (sweep->format && (!sweep->base.stated || pcs_compat_is_format_2(sweep->format)))
         return sweep->format->text;
     return own ? own->text : "1";
 }

@@ -349,6 +349,20 @@ const struct pcs_node *pcs_sweep_node(const struct pcs_sweep *sweep, uint64_t in
     return value_of(&sweep->axes[key], index)->node;
 }
 
+bool pcs_sweep_goes_with_kind(const struct pcs_sweep *sweep, uint64_t index, int key)
+{
+    while (sweep->axes[key].is_zipped)
+        key--;
+    do {
+        const char *name = sweep->axes[key].key;
+        if (strcmp(name, "collective.kind") == 0 ||
+            (strcmp(name, "collective") == 0 &&
+             pcs_node_at(pcs_sweep_node(sweep, index, key), "kind")))
+            return true;
+    } while (++key < sweep->axes_n && sweep->axes[key].is_zipped);
+    return false;
+}
+
 bool pcs_sweep_next_value(const struct pcs_sweep *sweep, int key, uint64_t *index)
 {
     const struct pcs_sweep_axis *axis = &sweep->axes[key];

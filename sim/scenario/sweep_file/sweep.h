@@ -36,6 +36,7 @@ struct pcs_sweep {
     const char *policy_file; /**< of the scenarios that have a policy; borrowed, or NULL */
     struct pcs_sweep_origin origin;
     struct pcs_data_cache *cache; /**< lends tables to the scenarios; may be NULL */
+    uint64_t kinds;               /**< a bit for each kind, before exclusion */
     bool has_range;
     bool has_trace_key;  /**< some scenario gives output.trace */
     bool has_policy_key; /**< some scenario gives collective.policy */
@@ -55,8 +56,8 @@ int pcs_sweep_read_tree(struct pcs_sweep *sweep, const struct pcs_node *root,
                         struct pcs_error *error);
 
 /**
- * Set `origin`, `has_trace_key` and `has_policy_key`. Reading a sweep does this; call it again
- * after setting overrides.
+ * Set `origin`, `kinds`, `has_trace_key` and `has_policy_key`. Reading a sweep does this; call it
+ * again after setting overrides.
  *
  * @param other_evidence  something outside the file that implies format 0, or NULL; borrowed
  */
@@ -83,6 +84,8 @@ const char *pcs_sweep_key(const struct pcs_sweep *sweep, int key);
 const char *pcs_sweep_value(const struct pcs_sweep *sweep, uint64_t index, int key);
 /** The same value as it stands in the file. */
 const struct pcs_node *pcs_sweep_node(const struct pcs_sweep *sweep, uint64_t index, int key);
+/** @return whether that key gives the kind, or is zipped with one that does */
+bool pcs_sweep_goes_with_kind(const struct pcs_sweep *sweep, uint64_t index, int key);
 /** Advance @p index, from 0, to the first combination with the key's next value.
  *  @return whether there is one */
 bool pcs_sweep_next_value(const struct pcs_sweep *sweep, int key, uint64_t *index);

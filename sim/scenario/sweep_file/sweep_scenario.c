@@ -3,8 +3,10 @@
  */
 #include <string.h>
 
+#include "sim/scenario/compat/scenario_keys.h"
 #include "sim/scenario/compat/vocabulary.h"
 #include "sim/scenario/sweep_file/combination.h"
+#include "sim/scenario/sweep_file/owned_keys.h"
 #include "sim/scenario/sweep_file/sweep.h"
 
 /* In place of a combination: the scenario with `set`, but without the keys that vary. */
@@ -47,6 +49,7 @@ static int add_file_overrides(const struct pcs_sweep *sweep, uint64_t index,
         if (!axis)
             return -1;
         axis->axis = i;
+        axis->is_of_kind = pcs_sweep_goes_with_kind(sweep, index, i);
     }
     return 0;
 }
@@ -61,14 +64,15 @@ static int add_option(struct pcs_combination *c, const char *text, struct pcs_er
     return value ? 0 : -1;
 }
 
-/* A stored scenario keeps the defaults of its own format, whatever the sweep's format is. */
+/* A stored scenario keeps the defaults of its own format, unless the sweep has format 2. */
 static int prepare(const struct pcs_sweep *sweep, uint64_t index, const struct pcs_node *tree,
                    enum pcs_tree_origin origin, struct pcs_combination *c, struct pcs_error *error)
 {
     int rc = 0;
 
-    *c = (struct pcs_combination){.base = tree, .is_of_sweep = index != BASE};
-    if ((sweep->format && origin != PCS_TREE_RESTORED &&
+    *c = (struct pcs_combination){
+        .base = tree, .is_of_sweep = index != BASE, .kinds = index == BASE ? 0 : sweep->kinds};
+    if ((sweep->format && (origin != PCS_TREE_RESTORED || pcs_compat_is_format_2(sweep->format)) &&
          !pcs_overrides_add(&c->document, &c->overrides, "format", sweep->format, PCS_FROM_SET)) ||
         add_file_overrides(sweep, index, c) < 0)
         return pcs_error_set(error, "out of memory");
@@ -108,6 +112,7 @@ static void inspect(struct pcs_sweep *sweep, uint64_t index)
 
     if (root && root->kind == PCS_NODE_MAPPING) {
         inspect_tree(root, &sweep->origin);
+        sweep->kinds |= pcs_kind_bit_of(root);
         sweep->has_trace_key |= pcs_node_at(root, "output.trace") != NULL;
         sweep->has_policy_key |= pcs_node_at(root, "collective.policy") != NULL;
     }
@@ -119,6 +124,7 @@ void pcs_sweep_find_origin(struct pcs_sweep *sweep, const char *other_evidence)
     struct pcs_sweep_origin *origin = &sweep->origin;
 
     *origin = (struct pcs_sweep_origin){.evidence = NULL};
+    sweep->kinds = 0;
     inspect(sweep, 0);
     for (int key = 0; key < sweep->axes_n; key++) {
         for (uint64_t index = 0; pcs_sweep_next_value(sweep, key, &index);)

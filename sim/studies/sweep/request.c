@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/text/quantity.h"
+#include "sim/scenario/compat/scenario_keys.h"
 #include "sim/scenario/load.h"
 #include "sim/studies/sweep/sweep_folder.h"
 
@@ -76,6 +77,11 @@ static void choose_defaults(struct pcs_sweep *sweep, const struct pcs_sweep_requ
     if (sweep->origin.evidence && sweep->origin.uses_defaults)
         pcs_notify_verbatim(&request->notices, "%s: " PCS_FORMAT_0_NOTE, request->path,
                             sweep->origin.evidence);
+    if (sweep->format && !pcs_compat_is_format_2(sweep->format) &&
+        pcs_compat_is_format_2(pcs_node_at(sweep->base.file, "format")))
+        pcs_notify_verbatim(&request->notices,
+                            "%s: note: this sweep's format replaces format 2 of its scenario",
+                            request->path);
 }
 
 enum pcs_status pcs_sweep_request_apply(const struct pcs_sweep_request *request,

@@ -1,10 +1,11 @@
 """The checks of the matrix. Each of them yields outcomes."""
-from checks import defaults, effect, laws, machines, plain_sweeps, speedups, stored
+from checks import defaults, effect, formats, laws, machines, plain_sweeps, speedups, stored
 
 # These take a subject and some of its cells.
 OF_CELLS = (effect.check_cells, defaults.check_cells, speedups.check_cells, stored.check_cells,
             laws.check_cells, machines.check_cells)
 
 # These take only a subject.
-OF_KIND = (effect.check_kind, plain_sweeps.check_kind, stored.check_kind, laws.check_kind)
+OF_KIND = (effect.check_kind, formats.check_kind, plain_sweeps.check_kind, stored.check_kind,
+           laws.check_kind)
 OF_PRESET = (stored.check_preset, laws.check_preset)

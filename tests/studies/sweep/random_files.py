@@ -184,6 +184,7 @@ class Check(commands.Case):
         ran = 0
         for seed in seeds:
             sweep, options = draw_sweep(random.Random(seed))
+            sweep["format"] = 1 + seed % 2
             with self.subTest(json.dumps([seed, sweep, options]).replace('"', "")):
                 ran += self.check(sweep, options)
         self.assertGreater(ran, len(seeds) / 2)

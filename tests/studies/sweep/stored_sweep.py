@@ -76,11 +76,11 @@ class StoredSweep(commands.Case):
         self.check("block.yaml")
 
     def test_a_result_folder_as_the_scenario(self):
-        for own in 0, 1:
+        for own, other in (0, 1), (1, 0), (1, 2), (2, 1):
             job = {"format": own, "ranks": 4, "platform": "cray-xc",
                    "collective": {"kind": "solo", "elements": 16}}
             self.pcollsim("run", self.write("job.yaml", job), "-o", "one", "--force")
-            self.write("over.yaml", {"format": 1 - own, "scenario": "one",
+            self.write("over.yaml", {"format": other, "scenario": "one",
                                      "vary": {"collective.kind": ["sync", "majority"]}})
             self.check("over.yaml", "--platform", "h100-ndr")
             os.remove("one/manifest.yaml")
@@ -94,7 +94,7 @@ class StoredSweep(commands.Case):
             sweep, settings = draw_sweep(draw)
             options = [f"--set={key}={json.dumps(value)}" for key, value in settings.items()]
             sweep["repeat"] = draw.randint(1, 2)
-            draw.choice([sweep, sweep["scenario"], sweep["set"], {}])["format"] = draw.randint(0, 1)
+            draw.choice([sweep, sweep["scenario"], sweep["set"], {}])["format"] = draw.randint(0, 2)
             if draw.random() < 0.3:
                 sweep["vary"]["steps"] = {"from": 2, "to": 4, "step": 2}
             if draw.random() < 0.5:

@@ -68,8 +68,8 @@ class Study(NamedTuple):
         return [dict(zip(self.axes, values)) for values in itertools.product(*self.axes.values())]
 
     def file(self, **axes):
-        return {"scenario": {"format": 1, "name": "study", **self.base}, "repeat": self.seeds,
-                **(axes or {"vary": self.axes})}
+        return {"format": 1 + self.base.get("seed", 0) % 2, "repeat": self.seeds,
+                "scenario": {"name": "study", **self.base}, **(axes or {"vary": self.axes})}
 
     def reordered(self, rng):
         return self._replace(axes={key: shuffled(rng, self.axes[key])

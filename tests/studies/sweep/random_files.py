@@ -131,6 +131,7 @@ class Check(commands.Case):
                   *(("option", *item) for item in options.items())]
         replaced = {path for _, path, _ in layers}
         is_baseline = run["collective.kind"] == "sync"
+        withheld = is_baseline and sweep["format"] == 2 and "collective.max_staleness"
         lost = []
         for i, (source, path, value) in enumerate(layers):
             others = [key for j, layer in enumerate(layers) if j not in (0, i)
@@ -138,7 +139,7 @@ class Check(commands.Case):
             for key, text in flatten(path, value).items():
                 if self.holds(key, text, run):
                     continue
-                if not applies(key, run):
+                if not applies(key, run) or key == withheld:
                     is_excused = (source == "axis" or self.is_named(key) or key in others
                                   or key != path and key.split(".")[0] in replaced
                                   or key.startswith("collective") and is_baseline)

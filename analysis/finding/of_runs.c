@@ -106,12 +106,15 @@ enum pcs_caveat_weight pcs_check_baseline_copies(const struct pcs_evidence *e,
         e->compares_latency ? 1 : (1 - own->uncounted_share) / (1 - other->uncounted_share);
     const double gain = counted * other_s / own_s - 1;
     const double fair_gain = counted * (other_s - other->copy_s) / without_copies_s(e, own_s) - 1;
-    if (!(gain >= PCS_GAIN_MIN && gain - fair_gain >= fmax(COPIES_PART * gain, COPIES_GAIN_MIN)))
+    const bool hides_loss = fair_gain <= -PCS_GAIN_MIN && gain > fmin(-PCS_GAIN_MIN, fair_gain / 2);
+    if (!((gain >= PCS_GAIN_MIN || hides_loss) &&
+          gain - fair_gain >= fmax(COPIES_PART * gain, COPIES_GAIN_MIN)))
         return PCS_CAVEAT_SILENT;
     pcs_caveat_say(out,
                    "%s copies the gradient, which MPI_Allreduce does not. Without these copies, %s "
                    "would gain about %.0f %% instead of %.0f %%. Set collective.in_place: true.",
-                   e->baseline_name, e->name, round(100 * fair_gain) + 0.0, 100 * gain);
+                   e->baseline_name, e->name, round(100 * fair_gain) + 0.0,
+                   round(100 * gain) + 0.0);
     return fair_gain < fmax(PCS_GAIN_MIN, gain / 2) ? PCS_CAVEAT_DECISIVE : PCS_CAVEAT_MINOR;
 }
 

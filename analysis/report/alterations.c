@@ -43,16 +43,13 @@ struct pcs_alterations pcs_group_alterations(const struct pcs_report *report,
     return found;
 }
 
-const char *pcs_report_altering_key(const struct pcs_report *report)
+const struct pcs_report_group *pcs_report_altered_reference(const struct pcs_report *report)
 {
     for (int i = 0; i < report->verdict.rows_n; i++) {
         const struct pcs_verdict_row *row = &report->verdict.rows[i];
-        if (!row->is_stated || row->reference == PCS_NO_ROW)
-            continue;
-        const struct pcs_alterations found =
-            pcs_group_alterations(report, &report->groups[row->reference]);
-        if (found.n > 0)
-            return found.keys[0];
+        if (row->is_stated && row->reference != PCS_NO_ROW &&
+            pcs_group_alterations(report, &report->groups[row->reference]).n > 0)
+            return &report->groups[row->reference];
     }
     return NULL;
 }

@@ -21,8 +21,8 @@ struct pcs_alterations {
 struct pcs_alterations pcs_group_alterations(const struct pcs_report *report,
                                              const struct pcs_report_group *group);
 
-/** @return a key that alters a reference of which the verdict speaks, or NULL */
-const char *pcs_report_altering_key(const struct pcs_report *report);
+/** @return an altered reference of which the verdict speaks, or NULL */
+const struct pcs_report_group *pcs_report_altered_reference(const struct pcs_report *report);
 
 /** @return whether a run's kind is nothing but an altered sync */
 bool pcs_run_is_altered_by_kind(const struct pcs_run *run);

@@ -116,6 +116,23 @@ static bool pays_for_rounds(const struct pcs_report *report, int group)
     return strtod(pcs_plain_text(&report->keys[first_run(report, group)], ROUND_KEY), NULL) > 0;
 }
 
+/* A kind may owe its gain to another method, which its reference cannot use. */
+static void add_other_methods(struct pcs_choice_name *name, int own, int reference)
+{
+    static const char *const keys[] = {PCS_EVERY_KEY, PCS_SPARSE_KEY, PCS_LIMIT_KEY};
+    const struct pcs_report *report = name->report;
+    const int run = first_run(report, own);
+
+    if (pcs_run_is_altered_by_kind(&report->runs[run]))
+        return;
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+        const char *value = pcs_plain_text(&report->keys[run], keys[i]);
+        if (*value && strcmp(value, "1") != 0 && strcmp(value, "none") != 0 &&
+            !*pcs_plain_text(&report->keys[first_run(report, reference)], keys[i]))
+            add_key(name, own, keys[i], true);
+    }
+}
+
 void pcs_choice_name_add(struct pcs_choice_name *name, const struct pcs_verdict_row *row)
 {
     const struct pcs_report *report = name->report;
@@ -127,6 +144,8 @@ void pcs_choice_name_add(struct pcs_choice_name *name, const struct pcs_verdict_
     name->last = row;
     if (row->reference == PCS_NO_ROW)
         return;
+    if (!name->is_of_references)
+        add_other_methods(name, own, other);
     if (pays_for_rounds(report, own) && !pays_for_rounds(report, other))
         add_key(name, own, ROUND_KEY, true);
     if (name->is_of_references &&

@@ -132,12 +132,35 @@ static void explain_figures(const struct pcs_report *report, bool is_vague,
         name_cited_rows(view);
 }
 
+static const char *altering_key(const struct pcs_report *report)
+{
+    return pcs_group_alterations(report, pcs_report_altered_reference(report)).keys[0];
+}
+
+static void advise_plain_baseline(const struct pcs_report *report, struct pcs_string *out)
+{
+    pcs_string_add(out, "Add a plain %s, without %s, to compare with%s.", report->baseline,
+                   altering_key(report),
+                   report->is_plain_in_format_2 ? ": give the sweep \"format: 2\"" : "");
+}
+
+void pcs_report_note_altered_baseline(const struct pcs_report *report, struct pcs_words *notes)
+{
+    struct pcs_string advice = {0};
+
+    if (!pcs_report_altered_reference(report))
+        return;
+    advise_plain_baseline(report, &advice);
+    pcs_words_add(notes, "Note: The speedups are over a baseline that has %s too. %s",
+                  altering_key(report), pcs_string_text(&advice));
+    notes->failed |= pcs_string_fini(&advice) < 0;
+}
+
 void pcs_report_view_add_remarks(const struct pcs_report *report, bool is_vague,
                                  struct pcs_report_view *view)
 {
     const struct pcs_verdict *verdict = &report->verdict;
     const char *merged = report->mixed.length > 0 ? find_merged_choice(report) : NULL;
-    const char *altering = pcs_report_altering_key(report);
 
     if (verdict->leaders_n > 1 && verdict->gainless_n > 0 && !view->is_brief)
         pcs_string_add(next_remark(view), "No kind shows a gain in %d case%s.", verdict->gainless_n,
@@ -147,8 +170,7 @@ void pcs_report_view_add_remarks(const struct pcs_report *report, bool is_vague,
                        verdict->unproven->kind);
     if (merged)
         pcs_string_add(next_remark(view), "This averages over %s.", merged);
-    else if (altering)
-        pcs_string_add(next_remark(view), "Add a plain %s, without %s, to compare with.",
-                       report->baseline, altering);
+    else if (pcs_report_altered_reference(report))
+        advise_plain_baseline(report, next_remark(view));
     explain_figures(report, is_vague, view);
 }

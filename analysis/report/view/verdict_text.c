@@ -116,7 +116,7 @@ static void word_keep(struct writer *w)
     const struct pcs_verdict *verdict = w->verdict;
     const char *no_gain = wording_of(w->view->figure).no_gain;
 
-    if (pcs_report_altering_key(w->report)) {
+    if (pcs_report_altered_reference(w->report)) {
         pcs_string_add(w->out, "No other kind %s than ", no_gain);
         put_name(w, REFERENCES, NULL);
     } else {

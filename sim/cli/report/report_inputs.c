@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "analysis/measure/revision.h"
+#include "analysis/report/alterations.h"
 #include "analysis/results/saved_table.h"
 #include "analysis/results/sweep_clusters.h"
 #include "sim/base/system/stream.h"
@@ -14,6 +15,7 @@
 #include "sim/cli/data_files.h"
 #include "sim/cli/messages.h"
 #include "sim/run/rank/redraw.h"
+#include "sim/studies/sweep/plain_baseline.h"
 #include "sim/studies/sweep/row_digests.h"
 #include "sim/studies/sweep/unfinished.h"
 
@@ -218,6 +220,17 @@ int pcs_report_add_written(struct pcs_report *report, const char *folder, const 
     if (attach_folders(report, first, folder, error) < 0)
         return -1;
     return pcs_sweep_clusters_read(folder, rows, report->runs_n - first, error);
+}
+
+int pcs_report_finish_inputs(struct pcs_report *report, struct pcs_error *error)
+{
+    if (pcs_report_finish(report, error) < 0)
+        return -1;
+    const struct pcs_report_group *altered = pcs_report_altered_reference(report);
+    const char *table = altered ? report->runs[altered->members[0]].table : NULL;
+    const int rc = table ? pcs_format_2_makes_plain(table, report->baseline) : 0;
+    report->is_plain_in_format_2 = rc > 0;
+    return rc < 0 ? pcs_error_set(error, "out of memory") : 0;
 }
 
 double pcs_report_find_dropped(const struct pcs_run *run)

@@ -173,6 +173,15 @@ class Sweep(Case):
         self.assertEqual([row["collective.arrivals"] for row in rows], ["", "1", "1", "2", "2"])
         self.assertEqual(rows[1]["staleness_max"], "1")
 
+    def test_only_format_2_keeps_local_steps_from_the_baseline(self):
+        job = {**JOB, "collective": {"kind": "sync", "bytes": 64}}
+        vary = {"collective.kind": ["sync", "local-sgd"], "collective.every": [2]}
+        for line, is_altered in ({}, True), ({"format": 2}, False):
+            found = " ".join(str(w.message)
+                             for w in caught(pcollsim.sweep, {**job, **line}, vary=vary))
+            self.assertEqual('without collective.every, to compare with: give the sweep "format: 2"'
+                             in found, is_altered)
+
     def test_a_function_is_refused(self):
         with self.fails("only a file as its policy: its runs are parallel"):
             pcollsim.sweep(JOB, policy=lambda past: None)

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any, Callable, Iterable, Iterator, Mapping, Optional, Sequence, Union
 
 from . import Error, _sweep_file
-from ._process import Output, call, find_caveats, take_notices
+from ._process import Output, call, find_altered_baseline, find_caveats, take_notices
 from ._relay import Relay
 from ._results import Run, Sweep
 from ._sweep_file import LABEL
@@ -85,12 +85,14 @@ def sweep(scenario: Scenario, *, vary: Optional[Axes] = None,
                          *policy_option(policy)])
 
         printed = start_with_label(start, set or {})
-        table = call(["report", str(folder), "--format", "wide"]).stdout.encode()
+        report = call(["report", str(folder), "--format", "wide"])
+        table = report.stdout.encode()
         result = Sweep(folder, table)
         keep(result)
     names = [name for row in read_rows(table) for name in row["caveats"].split()]
     finding = call(["report", str(folder)]).stdout if names else ""
-    warn(take_notices(printed.stderr) + find_caveats(names, finding))
+    warn(take_notices(printed.stderr) + find_altered_baseline(report.stderr)
+         + find_caveats(names, finding))
     return result
 
 

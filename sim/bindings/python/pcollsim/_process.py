@@ -19,6 +19,7 @@ RELAY = re.compile(r"^.*/pcollsim-input-\w+/\w+/function: ", re.MULTILINE)
 NOTICE = re.compile(r"(^|: )(warning|note): | is left out(: it|: unless|: without| for partial kinds,) ")
 CAVEAT = re.compile(r"^Caveat \(([\w-]+)\): .*(?:\n(?!Caveat \(|Note: |More: |- ).+)*",
                     re.MULTILINE)
+ALTERED_BASELINE = re.compile(r"Note: .* Add a plain .*")
 ERROR_LINES = 20
 STOP_S = 10
 
@@ -84,6 +85,11 @@ def take_notices(stderr: str) -> list[Warning]:
     lines = stderr.splitlines(keepends=True)
     sys.stderr.writelines(line for line in lines if not NOTICE.search(line))
     return [UserWarning(line.strip()) for line in lines if NOTICE.search(line)]
+
+
+def find_altered_baseline(stderr: str) -> list[Warning]:
+    """Returns the report's note on a baseline that uses a rival's method, which no column shows."""
+    return [UserWarning(text) for text in ALTERED_BASELINE.findall(stderr)]
 
 
 def find_caveats(names: Iterable[str], finding: str) -> list[Warning]:

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/report/recordings.h"
+#include "analysis/report/view/assumed_copies.h"
 #include "analysis/report/view/notes.h"
 #include "analysis/report/view/paragraph.h"
 #include "analysis/report/view/report_view.h"
@@ -21,10 +22,9 @@ struct finding {
     int groups_n;
 };
 
-/** Write "solo", or "solo (ranks=64)" if the kind does not tell the groups apart. */
-static void name_group(const struct pcs_report *report, const struct pcs_report_view *view,
-                       const struct pcs_report_group *group, const char *kind,
-                       struct pcs_string *name)
+void pcs_view_name_group(const struct pcs_report *report, const struct pcs_report_view *view,
+                         const struct pcs_report_group *group, const char *kind,
+                         struct pcs_string *name)
 {
     const char *place = pcs_view_place(report, view, group);
 
@@ -46,7 +46,7 @@ static void word(const struct pcs_report *report, const struct pcs_report_view *
                                                 : pcs_report_evidence(report, finding->example);
     struct pcs_string name = {0};
 
-    name_group(report, view, finding->example, evidence.name, &name);
+    pcs_view_name_group(report, view, finding->example, evidence.name, &name);
     const bool is_vague = wording == WITH_KIND_ONLY && name.length > strlen(evidence.name);
     if (!is_vague)
         evidence.name = pcs_string_text(&name);
@@ -89,6 +89,7 @@ static void add_notes(const struct pcs_report *report, struct pcs_report_view *v
     pcs_report_note_networks(report, &view->decisive);
     pcs_report_note_losses(report, &view->decisive);
     pcs_report_note_left_over(report, view->settings.labels, &view->decisive);
+    pcs_report_note_copies(report, view);
     pcs_report_note_residuals(report, &view->minor);
     pcs_report_note_names(report, &view->minor);
     pcs_report_note_buckets(report, &view->minor);

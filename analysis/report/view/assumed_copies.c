@@ -1,0 +1,119 @@
+#include "analysis/report/view/assumed_copies.h"
+
+#include <math.h>
+
+#include "analysis/report/alterations.h"
+#include "analysis/results/scenario_values.h"
+
+/* The cost of a copy in the preset `default`, and the slowest that STREAM found on a full node. */
+#define ASSUMED_NS_PER_BYTE 0.1
+#define SLOWEST_NS_PER_BYTE 0.63
+#define GRADIENT_BYTES_MIN (1 << 20)
+
+/** The cost of a copy at which a row is as fast as a rival. */
+struct tie {
+    const struct pcs_verdict_row *row;
+    int rival; /* a group */
+    double ns_per_byte;
+};
+
+static const struct pcs_run *run_of(const struct pcs_report *report, int group)
+{
+    return &report->runs[report->groups[group].members[0]];
+}
+
+static bool is_assumed(const struct pcs_report *report, const struct pcs_run *run, const char *key)
+{
+    return pcs_report_common_value(report, NULL, key) &&
+           fabs(1e9 * pcs_run_seconds(run, key) - ASSUMED_NS_PER_BYTE) < 1e-9;
+}
+
+static bool has_assumed_copies(const struct pcs_report *report, const struct pcs_run *run)
+{
+    return !run->is_real && !run->recording && run->summary.bytes >= GRADIENT_BYTES_MIN &&
+           pcs_run_word_is(run, "costs.preset", "default") == PCS_TRUTH_YES &&
+           pcs_run_word_is(run, "platform.model", "gpus") == PCS_TRUTH_NO &&
+           is_assumed(report, run, "costs.copy_in") && is_assumed(report, run, "costs.copy_out");
+}
+
+/* With slower copies, fewer gradients are skipped or replaced, which no figure of a run predicts.
+   Dropping loses the same share at any speed. */
+static bool counts_a_fixed_share(const struct pcs_run *run)
+{
+    return pcs_run_word_is(run, "collective.late", "drop") == PCS_TRUTH_YES ||
+           (pcs_run_word_is(run, "collective.late", "replace") != PCS_TRUTH_YES &&
+            !pcs_run_may_skip(run));
+}
+
+/** @return the bytes that a rank of a partial kind copies in a step at the assumed cost, or 0 */
+static double copied_bytes(const struct pcs_report *report, int group)
+{
+    const struct pcs_run *run = run_of(report, group);
+    const struct pcs_kind_row *kind = pcs_kind_find(run->summary.kind);
+
+    if (!kind || kind->start == PCS_START_ALL || kind->carrier == PCS_CARRIER_SERVERS ||
+        report->groups[group].is_mixed || !has_assumed_copies(report, run) ||
+        !counts_a_fixed_share(run))
+        return 0;
+    const double period = pcs_run_number(run, "collective.model_sync_period");
+    const double calls =
+        1 / fmax(pcs_run_number(run, PCS_EVERY_KEY), 1) + (period > 0 ? 1 / period : 0);
+    return 2 * calls * (double)run->summary.bytes / fmax(pcs_run_number(run, "replica_gpus"), 1);
+}
+
+static bool works_in_place(const struct pcs_run *run)
+{
+    const struct pcs_kind_row *kind = pcs_kind_find(run->summary.kind);
+
+    return kind && (kind->carrier == PCS_CARRIER_LIBRARY || kind->carrier == PCS_CARRIER_SPARSE ||
+                    ((kind->start == PCS_START_ALL || kind->carrier == PCS_CARRIER_SERVERS) &&
+                     pcs_run_flag(run, "collective.in_place") == PCS_TRUTH_YES));
+}
+
+/* Both copies lie on a rank's own path, so they lengthen its step and leave the rival's alone. */
+static struct tie find_tie(const struct pcs_report *report, const struct pcs_verdict_row *row)
+{
+    const struct pcs_verdict *verdict = &report->verdict;
+    struct tie tie = {row, row->reference, INFINITY};
+    double rival_speedup = works_in_place(run_of(report, row->reference)) ? 1 : 0;
+
+    for (int i = 0; i < verdict->rows_n; i++) {
+        const struct pcs_verdict_row *other = &verdict->rows[i];
+        if (other->case_number == row->case_number && other->speedup > rival_speedup &&
+            works_in_place(run_of(report, other->number))) {
+            tie.rival = other->number;
+            rival_speedup = other->speedup;
+        }
+    }
+    const double lead = row->speedup / rival_speedup, bytes = copied_bytes(report, row->number);
+    const double step_s = pcs_metrics_value(&report->groups[row->number].metrics, "step_time_s");
+    if (lead > PCS_TIE_MAX && bytes > 0)
+        tie.ns_per_byte = ASSUMED_NS_PER_BYTE + 1e9 * step_s * (lead - 1) / bytes;
+    return tie;
+}
+
+void pcs_report_note_copies(const struct pcs_report *report, struct pcs_report_view *view)
+{
+    const struct pcs_verdict *verdict = &report->verdict;
+    struct tie nearest = {.ns_per_byte = SLOWEST_NS_PER_BYTE};
+    struct pcs_string name = {0};
+
+    if (verdict->type != PCS_VERDICT_GAIN || view->basis.subject != PCS_SPEEDUP_GOODPUT)
+        return;
+    for (int i = 0; i < verdict->rows_n; i++) {
+        const struct tie tie =
+            verdict->rows[i].leads ? find_tie(report, &verdict->rows[i]) : nearest;
+        if (tie.ns_per_byte < nearest.ns_per_byte)
+            nearest = tie;
+    }
+    if (!nearest.row)
+        return;
+    pcs_view_name_group(report, view, &report->groups[nearest.row->number], nearest.row->kind,
+                        &name);
+    pcs_words_add(&view->decisive,
+                  "Note: %s leads %s only while its copies take under about %.2f ns per byte; %g "
+                  "is assumed (costs.copy_in and copy_out).",
+                  pcs_string_text(&name), run_of(report, nearest.rival)->summary.kind,
+                  nearest.ns_per_byte, ASSUMED_NS_PER_BYTE);
+    view->decisive.failed |= pcs_string_fini(&name) < 0;
+}

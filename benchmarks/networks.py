@@ -31,6 +31,7 @@ MACHINES = {
     "Athena": Machine("Athena", "edr-fat-tree"),
     "Fulhame": Machine("Fulhame", "edr-fat-tree"),
 }
+LARGE_BYTES = 1 << 20
 # The routings of the packet simulator, and ours that stand for them.
 ROUTINGS = {"d-mod-k": "static", "adaptive per packet": "adaptive"}
 
@@ -79,19 +80,23 @@ def allreduce_error(program: str, row: Row, costs: Keys) -> float:
 
 
 def allreduce_cells(program: str, machine: Machine, rows: list[Row]) -> list[object]:
-    def errors(**costs: str) -> str:
-        return spread([allreduce_error(program, row, costs) for row in rows])
+    def errors(chosen: list[Row], **costs: str) -> str:
+        return spread([allreduce_error(program, row, costs) for row in chosen])
 
     on_node = sorted({row["ranks_per_node"] for row in rows}, key=int)
+    small = [row for row in rows if int(row["bytes"]) < LARGE_BYTES]
+    large = [row for row in rows if row not in small]
     cost = machine.reduce_ns
-    fit = (f"{cost} ns", errors(reduce=f"{cost}ns")) if cost else ("", "")
+    fit = (f"{cost} ns", errors(rows, reduce=f"{cost}ns")) if cost else ("", "")
     return [machine.title, f"`{machine.preset}`" + (", adaptive" if machine.adaptive else ""),
-            ", ".join(on_node), len(rows), errors(preset="default"), *fit]
+            ", ".join(on_node), len(small), errors(small, preset="default"), len(large),
+            errors(large, preset="default"), *fit]
 
 
 def print_allreduces(program: str) -> None:
     print_table(["machine", "`platform`"],
-                ["ranks per node", "times", "default costs", "fitted `costs.reduce`", "with it"],
+                ["ranks per node", "times below 1 MiB", "error", "times from 1 MiB", "error",
+                 "fitted `costs.reduce`", "error of all with it"],
                 (allreduce_cells(program, machine, rows)
                  for machine, rows in measurements("allreduce").items()))
 

@@ -39,7 +39,6 @@ run_scenario() {
 
 run_scenarios() {
     cat << END
-
 An allreduce can start when all ranks have arrived (sync), when a randomly drawn
 one has (majority), or when the first has (solo). Late gradients join a later one.
 Running 32 ranks on an Aries dragonfly and on a fat tree, $how:
@@ -58,8 +57,7 @@ run_sweep() {
     pcollsim report networks
     into /dev/null pcollsim report networks --format html -o networks.html
     printf '\nThe files are in %s:\n' "$PWD"
-    echo "  networks/        the sweep; results.csv has a row for each run"
-    echo "  networks.html    this result as a page; networks.yaml produces it"
+    echo "  networks/        the sweep, with its results.csv; networks.html shows it as a page"
     if has gnuplot; then
         into /dev/null pcollsim report networks --plots networks-plots
         echo "  networks-plots/  its plots; tradeoff.png shows speedup against staleness"

@@ -4,9 +4,8 @@
 #   pcollsim report networks --plots plots
 #
 # A sweep uses the built-in event kernel. With `--machine smpi`, it starts smpirun for each run.
-format: 1
+format: 2
 scenario: solo-aries.yaml
-set: {collective.in_place: true}  # sync and pipe-sgd need not copy the gradient
 vary:
   collective.kind: [sync, majority, solo, pipe-sgd]
   platform.preset: [cray-xc, edr-fat-tree]

@@ -41,7 +41,8 @@ class Readme(Case):
             self.assert_near(value, self.value(metric, "solo", "run"), 1e-9)
 
     def test_two_copies_run_at_ten_gigabytes_per_second(self):
-        self.pcollsim("run", EXAMPLES / "solo-aries.yaml", "--set=collective.kind=sync", "-o", "s")
+        self.pcollsim("run", EXAMPLES / "solo-aries.yaml", "--set=collective.kind=sync",
+                      "--set=collective.in_place=false", "-o", "s")
         self.assert_near(self.value("copy_s", "sync", "s"), 2 * 2**24 / 10e9, 1e-9)
 
     @costly

@@ -39,11 +39,11 @@ class Gallery(unittest.TestCase):
         self.page = PAGE.read_text("utf-8")
 
     def run_id(self, name, delay):
-        """A run's id is the hash of its whole scenario."""
+        """A run's id is the hash of its whole scenario. Shipped sweeps have format 1."""
         scenario = Path("job.yaml").read_text() + textwrap.indent(delay, "  ")
         Path(f"{name}.yaml").write_text(scenario)
-        subprocess.run([PCOLLSIM, "run", f"{name}.yaml", "-o", name, "--force"], check=True,
-                       stdout=subprocess.DEVNULL)
+        subprocess.run([PCOLLSIM, "run", f"{name}.yaml", "--set=format=1", "-o", name, "--force"],
+                       check=True, stdout=subprocess.DEVNULL)
         return read(f"{name}/summary.csv")[0]["run_id"]
 
     def test_the_yaml_is_that_of_the_sweep(self):

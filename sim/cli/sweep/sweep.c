@@ -275,10 +275,10 @@ const struct pcs_command pcs_command_sweep = {
                 "See also docs/reference/sweep-files.md.",
             .examples = "  # Strong scaling: twice as many ranks compute for half as long.\n"
                         "  echo '\n"
-                        "  format: 1\n"
+                        "  format: 2\n"
                         "  scenario:\n"
                         "    steps: 256\n"
-                        "    collective: {bytes: 1MB, in_place: true, max_staleness: 4}\n"
+                        "    collective: {bytes: 1MB, max_staleness: 4}\n"
                         "    workload: {compute: {distribution: lognormal, sigma: 0.3}}\n"
                         "  vary:                   # all combinations of these values\n"
                         "    collective.kind: [sync, solo, majority]\n"

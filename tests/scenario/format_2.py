@@ -15,7 +15,8 @@ def job(**collective):
 
 class Format(commands.Case):
     def run_id(self, operand, *settings, folder="one"):
-        self.pcollsim("run", operand, *(f"--set={one}" for one in settings), "-o", folder, "--force")
+        options = [f"--set={one}" for one in settings]
+        self.pcollsim("run", operand, *options, "-o", folder, "--force")
         return commands.read(f"{folder}/summary.csv")[0]["run_id"]
 
     def id_of(self, format, scenario, *settings):
@@ -28,6 +29,11 @@ class Format(commands.Case):
         sparse = {"kind": "oktopk", "bytes": 4096, "nudging": "none", "in_place": False}
         for scenario in job(in_place=False), job(**sparse):
             self.assertEqual(self.id_of(2, scenario), self.id_of(1, scenario))
+
+    def test_thresholds_are_nudged(self):
+        sparse = {"kind": "gaussiank", "bytes": 4096}
+        self.assertEqual(self.id_of(2, job(**sparse)),
+                         self.id_of(1, job(**sparse, nudging="vgg", in_place=True)))
 
     def test_staged_copies_stay(self):
         staged = "costs.preset=gpu-staged"
@@ -50,7 +56,8 @@ class Format(commands.Case):
                 line = {"format": stated} if stated else {}
                 self.assertEqual(self.listed({**line, "scenario": "job.yaml"}), ids[stated or own])
                 self.assertEqual("replaces format 2" in self.errors, (own, stated) == (2, 1))
-                self.assertEqual(self.listed({**line, "scenario": "one"}), ids[max(own, stated or 1)])
+                self.assertEqual(self.listed({**line, "scenario": "one"}),
+                                 ids[max(own, stated or 1)])
 
     def test_compare_follows_the_format(self):
         def answer(format, scenario):

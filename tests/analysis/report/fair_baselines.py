@@ -15,7 +15,8 @@ class Baselines(commands.Case):
         return self.told("sweep", file, "-o", "s")
 
     def expect_advice(self, key, format, names_format_2, **parts):
-        texts = [self.study(format, **parts), *(self.told("report", "s", *form) for form in OUTPUTS)]
+        texts = [self.study(format, **parts),
+                 *(self.told("report", "s", *form) for form in OUTPUTS)]
         for text in texts:
             self.assertEqual(text.count(f"Add a plain sync, without {key},"), 1, text)
             self.assertEqual("format: 2" in text, names_format_2, text)
@@ -31,7 +32,8 @@ class Baselines(commands.Case):
     def test_it_is_not_advised_elsewhere(self):
         for format in 1, 2:
             self.expect_advice(EVERY, format, False, vary={KIND: ["sync", "solo"], EVERY: [4]})
-            self.expect_advice(EVERY, format, False, zip={KIND: ["sync", "local-sgd"], EVERY: [2, 4]})
+            self.expect_advice(EVERY, format, False,
+                               zip={KIND: ["sync", "local-sgd"], EVERY: [2, 4]})
 
     def test_a_headline_names_a_method_that_the_baseline_cannot_use(self):
         for format in 1, 2:

@@ -16,7 +16,8 @@ Process = subprocess.Popen[bytes]
 # The user has never seen these files, so their names and lines would only confuse.
 SCRATCH_YAML = re.compile(r"^.*/pcollsim-input-\w+/\w+\.yaml(:\d+)*: ", re.MULTILINE)
 RELAY = re.compile(r"^.*/pcollsim-input-\w+/\w+/function: ", re.MULTILINE)
-NOTICE = re.compile(r"(^|: )(warning|note): | is left out(: it|: unless|: without| for partial kinds,) ")
+NOTICE = re.compile(r"(^|: )(warning|note): "
+                    r"| is left out(: it|: unless|: without| for partial kinds,) ")
 CAVEAT = re.compile(r"^Caveat \(([\w-]+)\): .*(?:\n(?!Caveat \(|Note: |More: |- ).+)*",
                     re.MULTILINE)
 ALTERED_BASELINE = re.compile(r"Note: .* Add a plain .*")

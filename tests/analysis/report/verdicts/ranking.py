@@ -45,8 +45,11 @@ def random_study(rng):
         else:
             kinds += ["local-sgd", "pipe-sgd"]
     axes.update(rng.sample(sorted(CASES.items()), rng.randint(0, 1)))
-    return Study(base, {"collective.kind": ["sync", *rng.sample(kinds, 2)], **axes},
-                 rng.choice([1, 1, 3]))
+    rivals = rng.sample(kinds, 2)
+    if "collective.sync_period" in axes and not {"solo", "majority"} & set(rivals):
+        # Format 2 refuses this axis without a partial kind. An even seed selects format 1.
+        base["seed"] -= base["seed"] % 2
+    return Study(base, {"collective.kind": ["sync", *rivals], **axes}, rng.choice([1, 1, 3]))
 
 
 class Setting:

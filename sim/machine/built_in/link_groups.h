@@ -34,14 +34,6 @@ struct pcs_crossing {
     bool is_watched; /* its threshold is 0; reading that in the heap would miss the cache */
 };
 
-/** A failed allocation ends the simulation before its next event. @return @p has */
-static inline bool pcs_traffic_has_memory(struct pcs_traffic *traffic, bool has)
-{
-    if (!has)
-        traffic->kernel.is_over = traffic->kernel.is_short = true;
-    return has;
-}
-
 static inline bool pcs_wire_could_be_full(const struct pcs_wire *wire)
 {
     return (double)wire->demand > wire->bytes_per_s;

@@ -6,7 +6,6 @@
 #define PCS_BUILT_IN_CACHE_H
 
 #include <stddef.h>
-#include <stdint.h>
 
 #define PCS_CACHE_LINE 64
 
@@ -15,12 +14,18 @@ static inline size_t pcs_whole_cache_lines(size_t bytes)
     return (bytes + PCS_CACHE_LINE - 1) / PCS_CACHE_LINE * PCS_CACHE_LINE;
 }
 
-/** Start to load @p lines cache lines from @p object on, which may be any address. GCC drops a
- *  function that only prefetches unless it is inlined. */
+/** Start to load @p lines_before cache lines before @p object, and @p lines from it on. Any address
+ *  is allowed. GCC drops the calls of a function that only prefetches, unless it is inlined. */
+__attribute__((always_inline)) static inline void pcs_prefetch_around(const void *object,
+                                                                      int lines_before, int lines)
+{
+    for (ptrdiff_t line = -lines_before; line < lines; line++)
+        __builtin_prefetch((const char *)object + line * PCS_CACHE_LINE);
+}
+
 __attribute__((always_inline)) static inline void pcs_prefetch(const void *object, int lines)
 {
-    for (int line = 0; line < lines; line++)
-        __builtin_prefetch((const void *)((uintptr_t)object + (size_t)line * PCS_CACHE_LINE));
+    pcs_prefetch_around(object, 0, lines);
 }
 
 #endif

@@ -131,9 +131,10 @@ static double left_in(const struct pcs_traffic *traffic, const struct pcs_group 
 
 static void schedule_group(struct pcs_traffic *traffic, struct pcs_group *group)
 {
-    if (group->flows.n > 0)
-        pcs_kernel_schedule(&traffic->kernel, &group->event,
-                            left_in(traffic, group, 0) / group->level);
+    if (group->flows.n == 0)
+        return;
+    group->first = PCS_HEAP_ITEM(&group->flows, 0, struct pcs_flow);
+    pcs_kernel_schedule(&traffic->kernel, &group->event, left_in(traffic, group, 0) / group->level);
 }
 
 static void mark_moved(struct pcs_traffic *traffic, struct pcs_group *group)
@@ -180,7 +181,7 @@ bool pcs_wire_add_group(struct pcs_traffic *traffic, struct pcs_wire *wire, doub
         group = calloc(1, sizeof *group);
         if (!group)
             return pcs_traffic_has_memory(traffic, false);
-        group->event.happen = end_first_flow;
+        group->event = (struct pcs_event){.happen = end_first_flow, .owner = PCS_OF_GROUP};
         group->next = traffic->groups;
         traffic->groups = group;
     }

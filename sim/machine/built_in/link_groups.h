@@ -9,7 +9,8 @@
 
 /** The flows that one link limits. */
 struct pcs_group {
-    struct pcs_event event; /* first: it leads to its group. The end of its first flow */
+    struct pcs_event event;       /* first: it leads to its group. The end of its first flow */
+    const struct pcs_flow *first; /* when that was scheduled; only for prefetching */
     struct pcs_wire *wire;
     double level, weight;
     double clock, since;       /* the bytes per weight that were served until then */

@@ -66,6 +66,8 @@ CASES = {
     "crowded": ["run", "../job.yaml", "--set=ranks=24", "--set=steps=2", "--set=placement=random",
                 "--set=platform={model: fat-tree, taper: 4, leaf_hosts: 8}", "-o", "result",
                 "--set=collective={kind: solo, bytes: 16MiB, buckets: 4}"],
+    "fast_path": ["run", "../job.yaml", "--set=ranks=200", "--set=steps=1", "-o", "result",
+                  "--set=collective.kind=sync", "--set=platform={model: flat, message_delay: 1us}"],
     "fit": ["platform", "../job.yaml", "--set=platform={model: fat-tree, ranks_per_node: 4}",
             "--fit", DATA / "allreduce/abci-v-2.txt", "--benchmark-nodes", "2"],
     "grids": ["report", "../grids"],

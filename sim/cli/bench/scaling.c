@@ -28,7 +28,7 @@
     }
 #define RESNET "--set=collective.layers=resnet50", "--set=collective.overlap=true"
 
-/* The jobs with large gradients are written for each session, since other builds do not ship them.
+/* These jobs are written for each session, since other builds do not ship them.
  */
 #define LARGE_JOB                                                                                  \
     "format: 1\nranks: 256\nsteps: 4\nworkload: {compute: " WORK "}\noutput: {trace: summary}\n"
@@ -38,6 +38,8 @@ static const struct {
     {"aries.yaml", LARGE_JOB "platform: {model: aries}\ncollective: {kind: solo, bytes: 100MB}\n"},
     {"tree.yaml", LARGE_JOB "platform: {model: fat-tree, taper: 4}\nplacement: random\n"
                             "collective: {kind: majority, bytes: 100MB}\n"},
+    {"lockstep.yaml", "format: 1\nranks: 64\nplatform: {model: flat}\noutput: {trace: summary}\n"
+                      "collective: {kind: sync, bytes: 512, schedule: recursive-doubling}\n"},
     {"servers.yaml",
      "format: 1\nranks: 64\nplatform: {model: fat-tree}\nplacement: random\n"
      "collective: {kind: parameter-server, bytes: 16MiB, servers: 8, arrivals: 100%}\n"
@@ -71,6 +73,9 @@ static const struct command {
     {"messages", "solo, 40 steps", true, RUN("bench", 1024, 40, DOUBLING("solo"))},
     {"messages", "sync, 10 steps", true, RUN("bench", 4096, 10, DOUBLING("sync"))},
     {"messages", "solo, 10 steps", true, RUN("bench", 4096, 10, DOUBLING("solo"))},
+    {"messages", "lockstep, 400 steps", true, RUN("lockstep.yaml", 64, 400, NULL)},
+    {"messages", "lockstep, 20 steps", true, RUN("lockstep.yaml", 1024, 20, NULL)},
+    {"messages", "lockstep, 3 steps", true, RUN("lockstep.yaml", 16384, 3, NULL)},
     {"congestion", "tree, majority, 4 buckets", true,
      RUN("tree.yaml", 1024, 1, "--set=collective.buckets=4", "--set=collective.overlap=true")},
     {"congestion", "tree, majority", true, RUN("tree.yaml", 4096, 1, NULL)},

@@ -10,8 +10,11 @@
 #include "sim/scenario/scenario.h"
 
 struct pcs_cost {
-    double messages;      /**< simulated one by one */
-    double processor_s;   /**< on one core of a current server */
+    double messages;    /**< simulated one by one */
+    double processor_s; /**< on one core of a current server */
+    /** The time by which compare chooses its steps. Its results depend on this figure, which
+     *  therefore leaves out the fast path. */
+    double planned_s;
     double memory_bytes;  /**< resident, without rows and work tables that the caller keeps */
     double address_bytes; /**< address space, which `ulimit -v` and `ulimit -d` limit */
 };
@@ -43,7 +46,7 @@ struct pcs_exact_check pcs_estimate_exact_check(const struct pcs_scenario *scena
 /** @return the rows of steps.csv in the run's result folder */
 double pcs_estimate_step_rows(const struct pcs_scenario *scenario);
 
-/** @return the most address space that the stacks of the ranks take in this process */
+/** @return the most address space that the ranks reserve in this process, mostly for stacks */
 double pcs_estimate_stack_bytes(const struct pcs_scenario *scenario, enum pcs_simulator machine);
 
 /** @return the address space to set aside for a whole run, with a margin */

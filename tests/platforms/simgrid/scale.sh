@@ -53,6 +53,18 @@ compare mpi 8 0.02 --set ranks=8 --set collective.kind=mpi --set collective.sche
 call 0 run s.yaml --set collective.elements=100001 --set platform.scale=7 -o odd
 [ "$(column bytes odd)" = 400004 ] || fail "bytes of an odd size: $(column bytes odd)"
 
+# 1 GB on 4,096 ranks fits into 4 GiB only with a scale of 4096, which leaves 60 bytes for each rank.
+# The same share on fewer ranks has a far too long step, so the refusal names no scale.
+echo '{format: 1, ranks: 4096, steps: 4, collective: {kind: oktopk, bytes: 1GB}}' > sparse.yaml
+PCOLLSIM_MEMORY=4GiB call 2 run sparse.yaml -o refused
+says err 'expected a smaller run; '
+for scale in 16 4096; do
+    call 0 run sparse.yaml --set ranks=64 --set collective.bytes=15625000 \
+        --set platform.scale=$scale -o sparse-$scale
+done
+awk -v a="$(column sim_time_s sparse-16)" -v b="$(column sim_time_s sparse-4096)" \
+    'BEGIN { exit !(b > 1.8 * a && b < 2 * a) }' || fail "the error of a scale of 4096 has changed"
+
 call 2 run s.yaml --set platform.scale=8 --set collective.payload=real -o bad
 says err 'platform.scale: .8.: values cannot be left out of payload real; expected payload phantom'
 call 2 run s.yaml --set platform.scale=8 --set collective.bytes=256 -o bad

@@ -36,7 +36,7 @@ struct pcs_fast_run {
     struct pcoll_inbox *inbox;       /**< of that step, to spare a cache miss */
     struct pcs_parcel *parcel;       /**< that it sends */
     struct pcoll_transfer departure; /**< of the parcel */
-    int stage;
+    unsigned stage;                  /**< at which it continues when it is woken */
     int rank;
     struct pcoll_fast_path path;
 };

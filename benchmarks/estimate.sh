@@ -28,7 +28,7 @@ echo 'estimated_MiB measured_MiB  ratio  run'
 measure built-in ranks=6000 collective.{kind=majority,bytes=256} platform.model=fat-tree
 measure built-in ranks=256 collective.{kind=dense-ovlp,buckets=120,in_turn=true}
 measure built-in ranks=2048 steps=500 collective.kind=diloco output.trace=rounds
-measure built-in ranks=4096 collective.{kind=wagma,group=4}
+measure built-in ranks=8192 collective.{kind=wagma,group=4}
 measure built-in ranks=8192 steps=4 collective.{kind=hierarchical-sgd,levels=2x8/4xall,bytes=64}
 measure built-in ranks=3500 steps=2 collective.{kind=d-psgd,blocks=161}
 measure built-in ranks=8192 steps=16 collective.kind=sgp

@@ -62,7 +62,7 @@ for scale in 16 4096; do
     call 0 run sparse.yaml --set ranks=64 --set collective.bytes=15625000 \
         --set platform.scale=$scale -o sparse-$scale
 done
-awk -v a="$(column sim_time_s sparse-16)" -v b="$(column sim_time_s sparse-4096)" \
+awk -v a="$(column latency_mean_s sparse-16)" -v b="$(column latency_mean_s sparse-4096)" \
     'BEGIN { exit !(b > 1.8 * a && b < 2 * a) }' || fail "the error of a scale of 4096 has changed"
 
 call 2 run s.yaml --set platform.scale=8 --set collective.payload=real -o bad

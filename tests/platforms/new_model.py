@@ -57,7 +57,7 @@ class Torus(Case):
     def test_a_notice_needs_no_knowledge_of_the_kind_of_link(self):
         text = self.run_torus("--set", "ranks=2", "--set", "platform.background=green",
                               "--set", "platform.background_share=0.5")
-        self.assertIn("no route between the ranks crosses a green link; use more ranks", text)
+        self.assertIn("background=green and platform.background_share have no effect", text)
 
 
 if __name__ == "__main__":

@@ -29,6 +29,16 @@ void pcs_key_verdicts_add_note(struct pcs_key_verdicts *verdicts, const struct p
         verdicts->notes[verdicts->notes_n++] = (struct pcs_key_note){*setting, *text};
 }
 
+void pcs_key_verdicts_reword(struct pcs_key_verdicts *verdicts, const char *cause,
+                             const char *other)
+{
+    for (int i = 0; i < verdicts->notes_n; i++) {
+        struct pcs_phrase *text = &verdicts->notes[i].text;
+        if (strcmp(text->text, cause) == 0)
+            snprintf(text->text, sizeof text->text, "%s", other);
+    }
+}
+
 static bool shares_cause(const struct pcs_key_verdicts *verdicts, int i, int first)
 {
     return !pcs_key_verdicts_is_effective(verdicts, &verdicts->notes[i].setting) &&

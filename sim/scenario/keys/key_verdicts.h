@@ -36,6 +36,10 @@ void pcs_key_verdicts_add_note(struct pcs_key_verdicts *verdicts, const struct p
                                const struct pcs_judged_setting *setting,
                                const struct pcs_phrase *text);
 
+/** Give all notes with one cause another. */
+void pcs_key_verdicts_reword(struct pcs_key_verdicts *verdicts, const char *cause,
+                             const char *other);
+
 /** Send the notes, except those about effective settings. Equal causes share one sentence. */
 void pcs_key_verdicts_send(const struct pcs_key_verdicts *verdicts,
                            const struct pcs_notices *notices);

@@ -22,7 +22,8 @@ enum pcs_network_use {
 
 /** Zero-initialised, it has seen no scenario. */
 struct pcs_network_notes {
-    struct pcs_dictionary judged; /**< networks whose verdict holds for all seeds */
+    struct pcs_dictionary judged;   /**< networks whose verdict holds for all seeds */
+    struct pcs_dictionary networks; /**< their models, renderings, links and presets */
     struct pcs_key_verdicts verdicts;
     struct pcs_platform_spec *presets; /**< all named presets, read when first needed */
     int presets_n;
@@ -32,6 +33,9 @@ struct pcs_network_notes {
 /** Judge the keys of a loaded scenario. Blocks. Without memory, notices may be lost. */
 void pcs_network_notes_add(struct pcs_network_notes *notes, const struct pcs_scenario *scenario,
                            enum pcs_network_use use);
+
+/** A report that compares networks says which of them are one switch, so no notice need say it. */
+void pcs_network_notes_leave_switch_to_report(struct pcs_network_notes *notes);
 
 /** Send each notice as one sentence without a full stop. */
 void pcs_network_notes_send(const struct pcs_network_notes *notes,

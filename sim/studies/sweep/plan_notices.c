@@ -38,6 +38,7 @@ enum pcs_status pcs_plan_notices_finish(struct pcs_plan_notices *notices, enum p
     pcs_trace_use_finish(&notices->traces, &lines);
     if (status == PCS_OK && lines.failed)
         status = PCS_FAIL(error, "out of memory");
+    pcs_network_notes_leave_switch_to_report(&notices->keys);
     if (status == PCS_OK)
         pcs_network_notes_send(&notices->keys, notices->out);
     for (int i = 0; status == PCS_OK && i < lines.items_n; i++)

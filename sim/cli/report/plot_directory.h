@@ -13,6 +13,8 @@
 
 #include "sim/base/system/path.h"
 
+#define PCS_PDF_COMMAND "gnuplot -e \"formats='pdf'\" "
+
 struct pcs_plot_directory {
     const char *path;
     struct pcs_file_path staging;

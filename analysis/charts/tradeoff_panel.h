@@ -18,12 +18,15 @@ struct pcs_tradeoff_axes {
 
 struct pcs_tradeoff_axes pcs_tradeoff_choose_axes(const struct pcs_tradeoff *tradeoff);
 
+/** What stands beside the points. */
+enum pcs_label_form { PCS_LABEL_NAMES, PCS_LABEL_VALUES, PCS_LABEL_NUMBERS };
+
 struct pcs_tradeoff_panel {
     const struct pcs_tradeoff_point *points;
     int n;
     struct pcs_tradeoff_axes axes;
     struct pcs_point_labels labels;
-    bool has_numbers; /**< they stand for the labels, which found no room */
+    enum pcs_label_form form;
 };
 
 /** Lay out the job that starts with point @p first. The panel uses the spots of its points. */
@@ -31,9 +34,10 @@ void pcs_tradeoff_panel_init(struct pcs_tradeoff_panel *panel, const struct pcs_
                              int first, const struct pcs_tradeoff_axes *axes,
                              const struct pcs_panel_page *page, struct pcs_spot *spots);
 
-/** Label the points with their numbers instead. */
-void pcs_tradeoff_panel_use_numbers(struct pcs_tradeoff_panel *panel,
-                                    const struct pcs_tradeoff *tradeoff);
+/** Label the baseline, then the front, and then the rest if it is small.
+ *  @return whether all these labels found room */
+bool pcs_tradeoff_panel_label(struct pcs_tradeoff_panel *panel, const struct pcs_tradeoff *tradeoff,
+                              enum pcs_label_form form);
 
 /** Write the commands for the axes and the labels. They define place(staleness). */
 void pcs_tradeoff_panel_write(const struct pcs_tradeoff_panel *panel,

@@ -3,6 +3,7 @@
 #include <gsl/gsl_minmax.h>
 
 #include "analysis/charts/gnuplot_text.h"
+#include "sim/base/text/dictionary.h"
 
 #define LEGEND_SAMPLE_WIDTH 44
 #define LEGEND_GAP 26
@@ -11,7 +12,18 @@
 void pcs_panels_put_styles(const struct pcs_report *report, const struct pcs_classes *series,
                            FILE *out)
 {
-    fprintf(out, "series = %d\narray series_kind[series]\n", series->n);
+    struct pcs_dictionary kinds = {0};
+    struct pcs_string list = {0};
+
+    for (int i = 0; i < report->runs_n; i++)
+        list.failed |= pcs_dictionary_add_text(&kinds, report->runs[i].summary.kind) < 0;
+    for (int i = 0; i < kinds.n; i++)
+        pcs_string_add(&list, "%s ", (const char *)pcs_dictionary_key(&kinds, i));
+    fputs("report_kinds = ", out);
+    pcs_gnuplot_string(pcs_string_text(&list), out);
+    pcs_string_fini_written(&list, out);
+    pcs_dictionary_fini(&kinds);
+    fprintf(out, "\nseries = %d\narray series_kind[series]\n", series->n);
     for (int i = 0; i < series->n; i++) {
         fprintf(out, "series_kind[%d] = ", i + 1);
         pcs_gnuplot_string(pcs_report_common(report, &report->groups[series->first[i]]).kind, out);

@@ -33,8 +33,6 @@ static struct scale scale_of(double value, const char *unit)
         scale = second_scales;
     else if (strcmp(unit, "bytes") == 0)
         scale = value > 0 && fmod(value, 1e6) == 0 ? decimal_scales : byte_scales;
-    else if (strcmp(unit, "rounds") == 0) /* Rounds have the numbers of their steps. */
-        return (struct scale){.one = 1, .unit = "steps"};
     else
         return (struct scale){.one = 1, .unit = strcmp(unit, "1") == 0 ? "" : unit};
     while (scale->above > 0 && fabs(value) < 0.99995 * scale->above) /* 1 ms, not 1000 us */

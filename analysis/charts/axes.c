@@ -301,8 +301,8 @@ static struct pcs_axis_unit y_unit(const struct pcs_chart *chart, double largest
         return pcs_axes_time_unit(largest);
     if (strcmp(name, "bytes") == 0)
         return size_unit(largest);
-    if (strcmp(name, "rounds") == 0)
-        name = chart->layout->settings.has_servers ? "steps, or updates of servers" : "steps";
+    if (strcmp(name, "steps") == 0 && chart->layout->settings.has_servers)
+        name = "steps, or updates of servers";
     else if (strcmp(name, "1") == 0)
         name = chart->type->is_speedup ? "×" : "";
     return (struct pcs_axis_unit){1, name};

@@ -225,7 +225,8 @@ void pcs_chart_write_data(const struct pcs_chart *chart, FILE *out)
         pcs_rows_put_numbers(
             (double[]){point->x, metric->value, metric->interval.low, metric->interval.high}, 4,
             out);
-        fprintf(out, ",%d,%s,%s", group->members_n, chart->type->metric, metric->unit);
+        fprintf(out, ",%d,%s,%s", group->members_n, chart->type->metric,
+                pcs_report_csv_unit(report, group, metric));
         pcs_rows_put_text(pcs_string_text(&layout->series.labels[point->group]), out);
         pcs_rows_put_text(pcs_string_text(&layout->panels.labels[point->group]), out);
         pcs_chart_end_row(report, group, out);

@@ -35,6 +35,7 @@ struct pcs_rank_tally {
 struct pcs_tally {
     const struct pcs_run *run;
     uint32_t warmup, steps; /**< the measured steps are warmup to steps - 1 */
+    uint32_t round_steps;   /**< the greatest period that fits all rounds which took a gradient */
     int update_gradients;   /**< see pcs_run_update_gradients() */
     struct pcs_summary *summary;
     struct pcs_summary_figures figures;

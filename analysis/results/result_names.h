@@ -21,6 +21,9 @@
 #define PCS_PLATFORM_XML "platform.xml"
 #define PCS_HOSTS_TXT "hosts.txt"
 
+/** The file by which a sweep folder stores its sweep. */
+#define PCS_SWEEP_YAML "sweep.yaml"
+
 /** Users may compress the files with gzip, which appends this to their names. */
 #define PCS_RESULT_COMPRESSED ".gz"
 

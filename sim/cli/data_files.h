@@ -8,10 +8,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#define PCS_SCENARIOS "workloads/scenarios"
-#define PCS_PRESETS "platforms/specs"
-#define PCS_SWEEPS "workloads/sweeps"
-#define PCS_PAPERS "workloads/paper"
+#include "sim/base/version/installed.h"
 
 /**
  * The path of a file that comes with the program, such as "workloads/paper/microbench.csv".

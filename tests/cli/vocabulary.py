@@ -1,8 +1,9 @@
 """A word that pcollsim prints or documents is understood, or the user learns where it belongs."""
 import re
 import unittest
+from pathlib import Path
 
-from commands import SOURCE, Case, constant, lognormal, one_line
+from commands import SOURCE, Case, constant, lognormal, one_line, read
 
 JOB = {"ranks": 4, "steps": 24, "collective": {"kind": "majority", "bytes": 64},
        "platform": {"model": "fat-tree"}, "workload": {"compute": lognormal("10ms", 0.4)}}
@@ -43,11 +44,59 @@ class Info(Case):
         self.write("w.yaml", {"scenario": {**JOB, "repeat": 5}})
         self.assertIn("top level of a sweep file", self.refused("sweep", "w.yaml", "--list"))
 
+    def test_the_headings_of_tables(self):
+        source = (SOURCE / "analysis/report/view/view_figures.c").read_text()
+        for metric, heading in re.findall(r'= \{"(\w+)", "(.*?)"\}', source) + [
+                ("speedup_latency", "latency speedup"), ("latency_mean_s", "call latency"),
+                ("speedup_time_to_target", "speedup to target")]:
+            self.assertIn(f"  {metric} (a metric", self.pcollsim("info", heading))
+
+    def test_the_parameters_of_delay_models(self):
+        words = set(re.findall(r"(?m)^ {6}([a-z_]+) ", self.pcollsim("info", "distributions")))
+        for word in [*words, "sigma", "workload.compute.sigma", "workload.delay.mean"]:
+            self.assertIn("a parameter of the delay model", self.pcollsim("info", word), word)
+        self.refused("info", "collective.sigma")
+
+
+class Messages(Case):
     def test_a_shipped_scenario_as_the_base_of_a_sweep(self):
-        self.write("w.yaml", {"scenario": "microbench", "vary": {"ranks": [2]}})
-        self.assertIn("pcollsim run NAME -o DIR", self.refused("sweep", "w.yaml", "--list"))
-        self.pcollsim("run", "microbench", "-o", "microbench")
-        self.assertIn("ranks=2", self.pcollsim("sweep", "w.yaml", "--list"))
+        self.write("w.yaml", {"scenario": "microbench", "set": {"steps": 2},
+                              "vary": {"ranks": [2], "platform": ["edr-fat-tree"]}})
+        for to_do in 1, 0:  # The sweep's own folder does not hide the name.
+            self.pcollsim("sweep", "w.yaml", "-o", "microbench")
+            self.assertIn(f"{to_do} to do", self.errors)
+        self.pcollsim("run", "microbench", "-o", "run", "--set=steps=2", "--set=ranks=2",
+                      "--platform=edr-fat-tree")
+        self.assertEqual(self.pcollsim("sweep", "./microbench", "--list").split()[0],
+                         read("run/summary.csv")[0]["run_id"])
+        self.write("w.yaml", {"scenario": "micro"})
+        self.assertIn("pcollsim info scenarios", self.refused("sweep", "w.yaml", "--list"))
+
+    def test_a_file_or_folder_hides_a_shipped_scenario(self):
+        self.pcollsim("run", self.write("bench", JOB), "-o", "sparse")
+        for name in "bench", "sparse":
+            self.write("w.yaml", {"scenario": name})
+            self.assertEqual(self.pcollsim("sweep", "w.yaml", "--list").strip(),
+                             read("sparse/summary.csv")[0]["run_id"])
+        Path("microbench").mkdir()
+        self.refused("sweep", self.write("w.yaml", {"scenario": "microbench"}), "--list")
+
+    def test_an_unknown_network_lists_the_models(self):
+        for name in "fattree", "dragonfly":
+            self.assertIn("the models are aries, fat-tree, flat, gpus",
+                          self.refused("run", self.write("job.yaml", {**JOB, "platform": name})))
+
+    def test_a_section_that_is_indented_too_far(self):
+        for section in "workload", "platform", "costs", "collective":
+            file = self.write("job.yaml", {**JOB, "collective": {"bytes": 64, section: {}}})
+            self.assertIn(f"expected {section} outside all sections", self.refused("run", file))
+
+    def test_a_default_that_does_not_fit_is_shown(self):
+        file = self.write("job.yaml", {**JOB, "steps": 60})
+        for kind, every in ("local-sgd", 8), ("diloco", 500):
+            self.assertRegex(self.refused("run", file, f"--set=collective.kind={kind}"),
+                             f"collective.every: .* the default here is {every}\n")
+        self.assertNotIn("default", self.refused("run", file, "--set=collective.every=8"))
 
 
 class Reports(Case):

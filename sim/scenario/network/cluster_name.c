@@ -17,7 +17,7 @@ static char *specs_folder(void)
 {
     const char *folder = getenv("PCOLLSIM_SPECS");
 
-    return folder && *folder ? strdup(folder) : pcs_installed_data("platforms/specs");
+    return folder && *folder ? strdup(folder) : pcs_installed_data(PCS_PRESETS);
 }
 
 void pcs_cluster_list_presets(struct pcs_words *names)

@@ -2,7 +2,8 @@
  * These steps are taken in turn, until the table fits:
  *
  * 1. Headings take several lines.
- * 2. The table's `title_columns` become titles above their rows.
+ * 2. The table's `title_columns` become titles above their rows, unless no rows would share a
+ *    title, and it is enough that the columns move closer.
  * 3. Long cells take several lines, and the columns move closer if that is enough.
  * 4. All labels become titles, unless they are short.
  * 5. The figures are divided among several tables, each of which repeats the labels.
@@ -141,19 +142,6 @@ static bool tighten(struct layout *layout)
     return true;
 }
 
-static void fit(struct layout *layout)
-{
-    if (shrink(layout, false))
-        return;
-    make_titles(layout, layout->table->title_columns);
-    if (shrink(layout, true) || tighten(layout) ||
-        width_of(layout, layout->table->left_n) < layout->width / 4)
-        return;
-    make_titles(layout, ~0U);
-    if (!shrink(layout, true))
-        tighten(layout);
-}
-
 /** Rows share a title only if other labels tell them apart. */
 static bool needs_title(const struct layout *layout, int row)
 {
@@ -166,6 +154,29 @@ static bool needs_title(const struct layout *layout, int row)
             return true;
     }
     return !has_label;
+}
+
+static void fit(struct layout *layout)
+{
+    if (shrink(layout, false))
+        return;
+    struct layout tight = *layout;
+    const bool fits_tightly = tighten(&tight);
+    bool shares_title = false;
+    make_titles(layout, layout->table->title_columns);
+    for (int row = 1; row < layout->rows_n; row++)
+        shares_title |= !needs_title(layout, row);
+    if (fits_tightly && !shares_title) {
+        make_titles(layout, 0);
+        *layout = tight;
+        return;
+    }
+    if (shrink(layout, true) || tighten(layout) ||
+        width_of(layout, layout->table->left_n) < layout->width / 4)
+        return;
+    make_titles(layout, ~0U);
+    if (!shrink(layout, true))
+        tighten(layout);
 }
 
 const char *pcs_list_rest(const char *list)

@@ -34,7 +34,7 @@ class SameTimes(Case):
                           axis(chosen), "--machine", machine, repeat=seeds)
         expected = [oracle.figures(times, rule) for rule in chosen]
         for figures, line in zip(expected[1:], text.split("\n\n")[1].splitlines()[2:], strict=True):
-            printed = line.rsplit("  ", 1)[0].split()[-1]
+            printed = line.rstrip(" !").rsplit("  ", 1)[0].split()[-1]
             self.assertAlmostEqual(float(printed), figures["goodput"] / expected[0]["goodput"],
                                    delta=0.0051, msg=line)
         for metric in expected[0]:

@@ -3,6 +3,10 @@
 # the launcher's options select. Each figure is from the median of REPEATS runs (default 3), in
 # which the methods take turns. It needs two idle cores.
 #
+# Open MPI copies once with `--mca btl self,vader` alone, and MPICH with UCX_TLS=self,posix,cma. For
+# TCP, use `--mca btl self,tcp --mca btl_tcp_if_include lo`, or UCX_TLS=self,tcp UCX_NET_DEVICES=lo.
+# MPICH can hang in MPI_Finalize() over TCP, so give it a time limit.
+#
 # BASELINE names a directory with another build's libpcoll, which is then measured too. CASES
 # replaces the list of RULE:KIB:BUCKETS:CALLS:DELAY_MS. With a delay, one rank is that late, and the
 # time counts from its arrival; "waits" and "idle" are the percentages of a core that the other

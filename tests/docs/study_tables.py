@@ -84,8 +84,12 @@ def knee_rows():
         yield [name, span(shares, 0) + " %", span([float(run["staleness_mean"]) for run in own])]
 
 
+# docs/reference/machines.md says that these errors of the speedups are within 4 %.
+errors = [abs(float(cell.split()[0])) for row in large_job_errors() for cell in row[2:]]
+assert len(errors) == 36 and 3 < max(errors) <= 4, errors
+
 learning = table_rows(Path("learning.md").read_text("utf-8"))
-results = [*map_rows(), *knee_rows(), *placement_rows(), *large_job_rows(), *large_job_errors(),
+results = [*map_rows(), *knee_rows(), *placement_rows(), *large_job_rows(),
            *step_times("rivals", "workload.compute.sigma", "collective.bytes"),
            *(row[:7] for row in table_rows(Path("baselines.md").read_text())),
            *([method, *(row[5] for row in learning if row[1] == method)]

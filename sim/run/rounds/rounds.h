@@ -5,6 +5,22 @@
  *
  * All functions block, borrow their arguments and only read those that are const, so several
  * threads may share a scenario, a calibration and a work table. On failure they fill `error`.
+ *
+ * Let h be the time for a small message to arrive and be noticed. A round of P ranks has four
+ * stages.
+ *
+ * It starts when k of the m drawn ranks have called and any grace period has passed. Counting them
+ * takes h log2(m) / 2 if k > 1, and the average rank learns of the start h log2(P) / 2 later.
+ *
+ * Each rank then contributes the calls that it has made, and further calls if a staleness bound
+ * requires them. Waiting for all ranks is a bound of 0. A rank of pipe-sgd waits for the previous
+ * round, and contributes to the next one.
+ *
+ * A bucket ends at the latest of three times, whose durations probe.h defines: the mean arrival
+ * plus `together`, the last arrival plus `last`, and the end of the previous bucket plus `queued`.
+ *
+ * Ranks finally copy out the results and begin their next step. A late rank's backward pass stalls
+ * at each bucket that the round in progress has not yet taken.
  */
 #ifndef PCS_RUN_ROUNDS_ROUNDS_H
 #define PCS_RUN_ROUNDS_ROUNDS_H

@@ -1,4 +1,4 @@
-"""summary.csv follows from the traces: docs/reference/result-folder.md#parameter-servers."""
+"""summary.csv follows from the traces: docs/algorithms/parameter-server.md."""
 import random
 import unittest
 from statistics import mean, median

@@ -1,10 +1,10 @@
-# The example of docs/reference/machines.md in which the two simulated machines order a tie differently.
+# The two simulated machines order a tie differently: a rank calls just as its helper ends a round.
 set -eu
 . "$PCS_SOURCE/tests/helpers/checks.sh"
 rm -rf ./*
 
-manual=$PCS_SOURCE/docs/reference/machines.md
-sed -n '/^cat > tie.yaml/,/^END/p' "$manual" | sed '1d; $d' > tie.yaml
+echo '{format: 2, ranks: 2, steps: 3, platform: {model: flat}, costs: {preset: ideal},
+       collective: {kind: sync, bytes: 1000, buckets: 2}}' > tie.yaml
 
 # expect_step MACHINE MICROSECONDS [OPTION...]: the length of the last step of rank 0.
 expect_step() {
@@ -13,7 +13,6 @@ expect_step() {
     step=$(awk -F, '$1 == 0 && $3 == 0 { step = $6 - end; end = $6 } END { printf "%.2f", step * 1e6 }' \
         result/steps.csv)
     [ "$step" = "$2" ] || fail "a step on $1 takes $step us; expected $2"
-    says "$manual" "$step us"
 }
 
 expect_step built-in 2.30

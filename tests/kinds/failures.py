@@ -3,7 +3,9 @@ import math
 import random
 import unittest
 
-from catalogue import rows_with
+# R, c, U, x and D of the catalogue, and the factors of the formula and of the process.
+CASES = [(30, 1, 600, 30, 300, 0.94, 0.94), (4, 10, 30, 10, 20, 0.56, 0.49)]
+
 
 
 def simulate(replicas, step, between, stall, absence):
@@ -27,10 +29,10 @@ def simulate(replicas, step, between, stall, absence):
 
 
 class Failures(unittest.TestCase):
-    def test_the_table_and_the_exact_first_factor(self):
-        for row in rows_with("Monte Carlo"):
+    def test_the_formula_and_the_exact_first_factor(self):
+        for row in CASES:
             with self.subTest(row=row):
-                r, c, u, x, d, formula, monte_carlo = map(float, row)
+                r, c, u, x, d, formula, monte_carlo = row
                 q = math.exp(-c / u)
                 counting = q * c / (c + x * (1 - q))
                 self.assertEqual(round(counting * (1 - (d - c - x) / (r * u)), 2), formula)

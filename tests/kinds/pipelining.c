@@ -1,5 +1,11 @@
 /*
  * The kind pipe-sgd against its recurrence, and against training with a delay of one step.
+ *
+ * For the work x of rank i and an allreduce of length C, the recurrence is:
+ *
+ *     post(i, t)   = max(return(i, t - 1) + x(i, t) + copy_in, end(t)),   end(0) = 0
+ *     return(i, t) = post(i, t) + copy_out
+ *     end(t + 1)   = max over i of post(i, t) + C
  */
 #include <math.h>
 #include <string.h>

@@ -1,6 +1,14 @@
 /*
- * Times and bytes of WAGMA and hierarchical SGD against the closed forms in
- * docs/algorithms/groups.md.
+ * Times and bytes of WAGMA and hierarchical SGD against their closed forms.
+ *
+ * W is the size of the weights, and level j has the period h_j and the size S_j. A single level H x
+ * P is local-sgd with every: H. A rank sends the sum over j of (1/h_j - 1/h_j+1) 2W(S_j - 1)/S_j
+ * bytes per step. Without a network, a period of level j is the maximum of S_j/S_j-1 sums of
+ * h_j/h_j-1 independent periods of the level below.
+ *
+ * WAGMA with one group has the times of solo, and without a network the step time of local-sgd with
+ * every = sync_period. In a group of S, a rank sends W log2 S bytes by recursive doubling, and 2W(S
+ * - 1)/S by halving.
  */
 #include <math.h>
 

@@ -1,5 +1,10 @@
 /*
  * D-PSGD and SGP against their recurrences and their definitions in docs/algorithms/groups.md.
+ *
+ * Without a network, a rank of D-PSGD with B blocks ends a step at the last arrival among the ranks
+ * i - B to i + B, and one of SGP among i, i - d, ..., i - Bd for the step's distance d. They send
+ * twice and once the weights. D-PSGD conserves the mean, and disagreement shrinks by the factor (1
+ * + 2 cos(2 pi / P)) / 3 per round.
  */
 #include <math.h>
 #include <string.h>

@@ -29,16 +29,16 @@ sed '/^## All keys$/q' "$page" > page.md
         sub(/, or a mapping such as .distribution.*/, " or a delay model", allowed)
         sub(/, such as [0-9.]*, or in percent, such as [0-9]*%/, ", or a percentage", allowed)
         if (key)
-            printf "| `%s` | %s%s | %s | %s |\n", key, meaning, only ? "; only with " only : "", allowed, standard
+            rows[section] = rows[section] sprintf("| `%s` | %s%s | %s | %s |\n", key, meaning, only ? "; only with " only : "", allowed, standard)
         only = ""
     }
     /^  [a-z]/ {
         row()
         key = $1
-        of = key ~ /\./ ? substr(key, 1, index(key, ".")) : "none"
-        if (of != section)
-            print "\n| key | meaning | values | default |\n|---|---|---|---|"
-        section = of
+        section = key ~ /\./ ? substr(key, 1, index(key, ".") - 1) : "Top level"
+        if (!(section in rows))
+            order[++sections] = section
+        rows[section] = rows[section]
         next
     }
     /^      allowed: / { sub(/^ *allowed: /, ""); allowed = $0; next }
@@ -46,7 +46,17 @@ sed '/^## All keys$/q' "$page" > page.md
     /^      only with: / { sub(/^ *only with: /, ""); only = $0; next }
     /^      paid by: / { next }
     /^      / { sub(/^ */, ""); meaning = $0 }
-    END { row() }' >> page.md
+    function table(of) {
+        printf "\n### %s\n\n| key | meaning | values | default |\n|---|---|---|---|\n%s", of, rows[of]
+        delete rows[of]
+    }
+    END {
+        row()
+        table("Top level"); table("collective"); table("workload")
+        for (s = 1; s <= sections; s++)
+            if (order[s] in rows)
+                table(order[s])
+    }' >> page.md
 if [ "${PCS_UPDATE_GOLDEN:-0}" = 1 ]; then
     cp page.md "$page"
 else

@@ -62,7 +62,7 @@ class Outcome(NamedTuple):
 
 
 class Coverage(Case):
-    """This prints the table in docs/reference/metrics.md."""
+    """This prints the coverage that docs/reference/metrics.md states."""
     SEEDS, BATCHES, LENGTHS = 5, 20, (64, 256, 1024)
 
     def outcomes(self, model, ranks, steps, truths):

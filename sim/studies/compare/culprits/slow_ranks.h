@@ -1,5 +1,5 @@
 /*
- * The ranks and nodes whose repair would save time beyond chance. docs/reference/compare-method.md
+ * The ranks and nodes whose repair would save time beyond chance. sim/studies/compare/README.md
  * has the method: suspects.h tests for chance, and repair.h finds the times after a repair.
  */
 #ifndef PCS_COMPARE_CULPRITS_SLOW_RANKS_H

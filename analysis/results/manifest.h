@@ -1,5 +1,10 @@
 /*
  * The manifest of a result folder, as any release wrote it.
+ *
+ * docs/reference/result-folder.md lists the keys, apart from three. `stated` is a YAML mapping of
+ * the keys that the author gave, in which `~` refers to scenario.yaml. `fixed_delays` is true if
+ * all times come from files and are the same for every seed, and `seed_files` if the seed chose a
+ * data file. Each is omitted if it is unknown or false.
  */
 #ifndef PCS_ANALYSIS_MANIFEST_H
 #define PCS_ANALYSIS_MANIFEST_H

@@ -36,9 +36,12 @@ class Readme(Case):
 
     def test_the_built_in_kernel_gives_the_result_of_smpirun(self):
         self.pcollsim("run", EXAMPLES / "solo-aries.yaml", "-o", "run")
-        shown = re.search(r"^solo,(\S+)$", README, re.M)[1].split(",")
-        for metric, value in zip(("staleness_mean", "staleness_max", "throughput_job"), shown):
-            self.assert_near(value, self.value(metric, "solo", "run"), 1e-9)
+        row = re.search(r"^solo +16.*$", README, re.M)[0]
+        self.assertIn(row, self.pcollsim("report", "run"))
+        staleness = self.value("staleness_mean", "solo", "run")
+        self.assert_near(staleness, 1.370119472841483, 1e-9)  # as smpirun stores it
+        self.assert_near(self.value("throughput_job", "solo", "run"), 62.64227650242784, 1e-9)
+        self.assertIn(f"gradients are {staleness:.1f} steps late on average", one_line(README))
 
     def test_two_copies_run_at_ten_gigabytes_per_second(self):
         self.pcollsim("run", EXAMPLES / "solo-aries.yaml", "--set=collective.kind=sync",
@@ -52,12 +55,12 @@ class Readme(Case):
         measured = self.speedups(
             f"workload.compute={{distribution: empirical, file: '{file}', unit: 9us}}")
         change = max(abs(measured[row] / drawn[row] - 1) for row in drawn)
-        self.assertIn(f"change the speedups by up to about {100 * change:.0f} %", one_line(README))
+        self.assertIn(f"the same speedups within about {100 * change:.0f} %", one_line(README))
 
     @costly
     def test_solo_loses_because_of_its_copies(self):
         solo, pipelined = self.on_aries("workload.compute.sigma=0.3")
-        self.assertIn(f"beats solo on Aries by {pipelined:.2f} to {solo:.2f}", one_line(README))
+        self.assertIn(f"{pipelined:.2f} on Aries, and solo only {solo:.2f}", one_line(README))
         self.assertGreater(*self.on_aries("workload.compute.sigma=0.3", *FREE_COPIES))
         self.assertLess(self.on_aries("collective.bytes=256MiB")[0], 1)
         self.assertGreater(self.on_aries("collective.bytes=256MiB", *FREE_COPIES)[0], 1)

@@ -55,7 +55,7 @@ class Gallery(unittest.TestCase):
     def test_each_picture_is_drawn(self):
         self.assertCountEqual(re.findall(r"images/(straggler-[\w.-]+)", self.page),
                               [picture.name for picture in GALLERY.glob("*.png")])
-        for picture in *GALLERY.glob("*.png"), Path("mixture.png"):
+        for picture in *GALLERY.glob("*.png"), Path("own.png"):
             self.assertEqual(picture.read_bytes()[1:4], b"PNG")
 
     def test_steps_of_several_buckets_are_not_drawn(self):

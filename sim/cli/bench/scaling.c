@@ -28,8 +28,7 @@
     }
 #define RESNET "--set=collective.layers=resnet50", "--set=collective.overlap=true"
 
-/* These jobs are written for each session, since other builds do not ship them.
- */
+/* The benchmark writes these jobs itself, since other builds do not ship them. */
 #define LARGE_JOB                                                                                  \
     "format: 1\nranks: 256\nsteps: 4\nworkload: {compute: " WORK "}\noutput: {trace: summary}\n"
 static const struct {

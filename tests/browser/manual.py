@@ -75,7 +75,7 @@ class Site(unittest.TestCase):
 
     def test_search_finds_a_heading_and_a_key(self):
         self.assertRegex(self.search("glossary")[0].get_attribute("href"), "start/concepts.html#")
-        self.assertIn((SITE / "reference/scenario-keys.html").as_uri() + "#all-keys",
+        self.assertIn((SITE / "reference/scenario-keys.html").as_uri() + "#collective",
                       [link.get_attribute("href") for link in self.search("max_staleness: 0")])
 
     def test_a_query_stays_text(self):

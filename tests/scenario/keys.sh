@@ -3,7 +3,7 @@
 set -eu
 page="$PCS_SOURCE/docs/reference/scenario-keys.md"
 
-sed '/^## All keys$/q' "$page" > page.md
+sed '/^## Families of kinds$/q' "$page" > page.md
 "$PCS_BUILD/pcollsim" info keys | sed '1,/^All keys follow/d' | awk '
     BEGIN {
         name[1] = "partial"; kinds[1] = "solo, majority, quorum, backup-workers"
@@ -47,7 +47,7 @@ sed '/^## All keys$/q' "$page" > page.md
     /^      paid by: / { next }
     /^      / { sub(/^ */, ""); meaning = $0 }
     function table(of) {
-        printf "\n### %s\n\n| key | meaning | values | default |\n|---|---|---|---|\n%s", of, rows[of]
+        printf "\n## %s\n\n| key | meaning | values | default |\n|---|---|---|---|\n%s", of, rows[of]
         delete rows[of]
     }
     END {

@@ -67,7 +67,7 @@ class Run(Case):
     def test_every_key_of_a_file_is_known(self):
         from pcollsim._values import names_file
         page = (SOURCE / "docs/reference/scenario-keys.md").read_text()
-        page = page.partition("## All keys")[2]
+        page = page.partition("## Families of kinds")[2]
         rows = [line.split("|") for line in page.splitlines() if line.startswith("| `")]
         self.assertGreater(len(rows), 50)
         for _, key, _, values, *_ in rows:

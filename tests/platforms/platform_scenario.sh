@@ -49,4 +49,12 @@ call 2 platform absent.yaml -o no.xml
 says err '^absent.yaml: .*No such file'
 call 0 platform <(cat tree.yaml) -o piped.xml
 identical tree.xml piped.xml
+
+# A measurement between groups is simulated between groups, also if the preset has only one.
+call 0 platform daint-like --check
+grep -A 2 'between groups' out > between-groups
+for ranks in 16 5000; do
+    call 0 platform cray-xc --ranks "$ranks" --check
+    grep -A 2 'between groups' out | diff between-groups - || fail "$ranks ranks: another pair"
+done
 exit "$failed"

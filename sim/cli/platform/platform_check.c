@@ -17,11 +17,24 @@ enum column { LINKS, BENCHMARK, PAIR, RANKS, BYTES, VALUE, UNIT, DATE, SOURCE, C
 static const char *const columns[COLUMNS] = {"links", "benchmark", "pair", "ranks", "bytes",
                                              "value", "unit",      "date", "source"};
 
+/** The far pair was measured between the groups of a dragonfly, and a small job has only one. */
+static struct pcs_platform_spec with_several_groups(const struct pcs_scenario *s)
+{
+    struct pcs_platform_spec two = s->platform;
+    struct pcs_error ignored;
+
+    two.groups = 2;
+    const bool has_one = s->platform.model == PCS_PLATFORM_ARIES && s->platform.groups < 2 &&
+                         pcs_platform_check(&two, s->placement, s->ranks, &ignored) == 0;
+    return has_one ? two : s->platform;
+}
+
 /** Half of there and back. @return seconds; 0 with @p error */
 static double simulate_pingpong(const struct pcs_scenario *s, size_t bytes, bool is_far,
                                 struct pcs_error *error)
 {
-    struct pcs_network *network = pcs_network_create(&s->platform, s->ranks);
+    const struct pcs_platform_spec spec = is_far ? with_several_groups(s) : s->platform;
+    struct pcs_network *network = pcs_network_create(&spec, s->ranks);
     int places[] = {0, 1};
 
     if (!network) {

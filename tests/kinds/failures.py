@@ -7,7 +7,6 @@ import unittest
 CASES = [(30, 1, 600, 30, 300, 0.94, 0.94), (4, 10, 30, 10, 20, 0.56, 0.49)]
 
 
-
 def simulate(replicas, step, between, stall, absence):
     """Returns the share of the time in steps that count, and the factor of the goodput."""
     rng = random.Random(1)

@@ -62,6 +62,9 @@ for plot in README/experiment/plots/tradeoff.svg studies/plots/map.svg; do
         cmp "$plot" "$picture" || fail "$picture is not a copy of $PWD/$plot"
     fi
 done
+# The staleness and throughput under smpirun, which readme.py also expects of the built-in machine.
+[ ! -e README ] || cut -d, -f14,15,32 README/experiment/solo/summary.csv |
+    grep -qxF 1.370119472841483,4,62.64227650242784 || fail "the README's smpirun has another result"
 [ ! -e validation ] || python3 -B "$PCS_SOURCE/tests/studies/validate/validation_page.py" validation/validate/validate.csv ||
     fail "docs/evidence/validation.csv is not what pcollsim validate writes"
 [ ! -e studies ] || (cd studies && python3 -B "$PCS_SOURCE/tests/docs/study_tables.py") ||

@@ -1,4 +1,4 @@
-"""Runs the complete examples of docs/training/trainers.md with the commands on that page."""
+"""Runs the examples that docs/training/trainers.md names, with the commands on that page."""
 import os
 import re
 import sys
@@ -22,7 +22,8 @@ def shorten(text):
                                             ("Lightning", "lightning")])
 def test_example(tmp_path, title, trainer):
     section = shorten(PAGE.split(f"\n## {title}\n")[1].split("\n## ")[0])
-    (tmp_path / "train.py").write_text(re.search(r"```python\n(.*?)```", section, re.S)[1])
+    example = SOURCE / re.search(r"examples/\w+\.py", section)[0]
+    (tmp_path / example.name).write_text(shorten(example.read_text()))
     path = [str(Path(sys.executable).parent), os.environ["PCS_BUILD"], os.environ["PATH"]]
     for command in re.findall(r"^\$ (.*)", section, re.M):
         code, output = run_job(["bash", "-c", command], tmp_path, PATH=os.pathsep.join(path),

@@ -133,11 +133,6 @@ static bool is_idle_by(const struct pcs_override *override, const char *path)
     return false;
 }
 
-static bool is_within(const char *path, const char *outer)
-{
-    return strcmp(path, outer) == 0 || pcs_path_below(path, outer);
-}
-
 /* A barrier belongs to the job, so a kind may do without it only where the sweep varies it. */
 static int resolve_conflict(struct loading *loading, const struct pcs_misfit *misfit,
                             struct pcs_error *error)
@@ -150,8 +145,8 @@ static int resolve_conflict(struct loading *loading, const struct pcs_misfit *mi
             continue;
         if (pcs_path_below(misfit->path, one->path) && pcs_override_states(one, misfit->path))
             return -1;
-        varies_kind |= is_within("collective.kind", one->path);
-        varies_key |= is_within(one->path, misfit->path);
+        varies_kind |= pcs_path_is_within("collective.kind", one->path);
+        varies_key |= pcs_path_is_within(one->path, misfit->path);
     }
     if (!varies_kind || (!varies_key && strstr(misfit->path, "barrier")))
         return -1;
@@ -159,7 +154,7 @@ static int resolve_conflict(struct loading *loading, const struct pcs_misfit *mi
     if (!loading->resolves_conflicts || tell_of(c, misfit, error) < 0)
         return -1;
     for (struct pcs_override *one = c->overrides; one; one = one->next) {
-        if (!pcs_override_holds(one) || !is_within(one->path, misfit->path))
+        if (!pcs_override_holds(one) || !pcs_path_is_within(one->path, misfit->path))
             continue;
         is_overridden = true;
         (void)leave_out(loading, one, misfit, error);
@@ -183,7 +178,7 @@ static int hear_misfit(void *listener, const struct pcs_misfit *misfit, struct p
     for (struct pcs_override *one = c->overrides; one; one = one->next) {
         if (!pcs_override_holds(one) || !may_be_left_out(c, one))
             continue;
-        if (is_within(one->path, misfit->path) ||
+        if (pcs_path_is_within(one->path, misfit->path) ||
             pcs_compat_is_predecessor(one->path, misfit->path))
             return leave_out(loading, one, misfit, error);
         const char *rest = pcs_path_below(misfit->path, one->path);
@@ -193,6 +188,21 @@ static int hear_misfit(void *listener, const struct pcs_misfit *misfit, struct p
     if (!misfit->is_refused)
         return tell_of(c, misfit, error);
     return may_take_out ? take_out(loading, misfit, error) : -1;
+}
+
+static int leave_out_owned_key(struct loading *loading, struct pcs_error *error)
+{
+    struct pcs_combination *c = loading->combination;
+    struct pcs_withheld_key key;
+
+    if (!pcs_find_withheld_key(c->tree, c->overrides, c->kinds, &key, error))
+        return 0;
+    if (!key.source)
+        return take_out(loading, &key.misfit, error);
+    if (key.source->source == PCS_FROM_AXIS && !key.misfit.is_quiet &&
+        tell_of(c, &key.misfit, error) < 0)
+        return -1;
+    return leave_out(loading, key.source, &key.misfit, error);
 }
 
 /* ---- parameters that a delay model lacks ----------------------------------------------------- */
@@ -263,61 +273,6 @@ static int check_parameters(struct loading *loading, struct pcs_error *error)
     return 0;
 }
 
-/* ---- keys that belong to other kinds --------------------------------------------------------- */
-
-/** Leave out a key, unless the sweep gives it together with the kind.
- *  @return 0 if the tree stays as it is, otherwise -1 */
-static int withhold(struct loading *loading, const struct pcs_owned_key *key, bool is_quiet,
-                    struct pcs_error *error)
-{
-    struct pcs_combination *c = loading->combination;
-    struct pcs_override *source = NULL;
-    bool is_meant = false;
-
-    for (struct pcs_override *one = c->overrides; one; one = one->next) {
-        const char *rest = pcs_path_below(key->path, one->path);
-        if (!pcs_override_holds(one))
-            continue;
-        if (one->is_of_kind)
-            is_meant |=
-                is_within(one->path, key->path) || (rest && pcs_node_below(one->expanded, rest));
-        else if (is_within(one->path, key->path))
-            source = one;
-    }
-    if (is_meant && !source)
-        return 0;
-    const struct pcs_place place = pcs_node_at(c->tree, key->path)->place;
-    const char *kind = pcs_node_at(c->tree, "collective.kind")->text;
-    struct pcs_misfit misfit = {.path = key->path,
-                                .is_by_kind = true,
-                                .is_quiet = is_quiet,
-                                .loser = is_quiet ? NULL : kind};
-    pcs_error_at(&misfit.notice, place,
-                 "%s is left out: unless it is zipped with collective.kind, it goes only to %s%s%s",
-                 key->path, key->owner_names, is_quiet ? "" : ", not to ", is_quiet ? "" : kind);
-    pcs_error_at(error, place,
-                 "%s does not apply; expected it zipped with collective.kind, or with %s",
-                 key->path, key->owner_names);
-    if (!source)
-        return take_out(loading, &misfit, error);
-    if (source->source == PCS_FROM_AXIS && !is_quiet && tell_of(c, &misfit, error) < 0)
-        return -1;
-    return leave_out(loading, source, &misfit, error);
-}
-
-static int withhold_owned_keys(struct loading *loading, struct pcs_error *error)
-{
-    const struct pcs_combination *c = loading->combination;
-
-    for (const struct pcs_owned_key *key = pcs_owned_keys(); key->path; key++) {
-        const enum pcs_withholding fate = pcs_owned_key_judge(key, c->tree, c->kinds);
-        if (fate != PCS_KEY_KEPT &&
-            withhold(loading, key, fate == PCS_KEY_WITHHELD_QUIETLY, error) < 0)
-            return -1;
-    }
-    return 0;
-}
-
 /* ---- attempts -------------------------------------------------------------------------------- */
 
 static int load_once(struct loading *loading, struct pcs_scenario *scenario,
@@ -329,7 +284,7 @@ static int load_once(struct loading *loading, struct pcs_scenario *scenario,
         return -1;
     for (const struct pcs_loss *key = loading->removed; key; key = key->next)
         pcs_node_remove(c->tree, key->path);
-    if (withhold_owned_keys(loading, error) < 0)
+    if (leave_out_owned_key(loading, error) < 0)
         return -1;
     struct pcs_node *root = pcs_node_clone(&c->document, c->tree);
     return root ? pcs_scenario_load_tree(&c->document, root, loading->context, scenario, error)

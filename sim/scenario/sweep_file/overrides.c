@@ -29,6 +29,11 @@ const char *pcs_path_below(const char *path, const char *outer)
     return strncmp(path, outer, length) == 0 && path[length] == '.' ? path + length + 1 : NULL;
 }
 
+bool pcs_path_is_within(const char *path, const char *outer)
+{
+    return strcmp(path, outer) == 0 || pcs_path_below(path, outer);
+}
+
 const struct pcs_node *pcs_node_below(const struct pcs_node *node, const char *path)
 {
     const size_t length = strcspn(path, ".");

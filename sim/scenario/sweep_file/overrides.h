@@ -44,6 +44,9 @@ static inline bool pcs_override_holds(const struct pcs_override *override)
 /** @return the part of @p path below @p outer; NULL unless it lies strictly inside */
 const char *pcs_path_below(const char *path, const char *outer);
 
+/** @return whether @p path is @p outer or lies inside it */
+bool pcs_path_is_within(const char *path, const char *outer);
+
 /** As pcs_node_at(), but a number in the path selects an item of a list. */
 const struct pcs_node *pcs_node_below(const struct pcs_node *node, const char *path);
 

@@ -8,34 +8,25 @@
 
 #include <stdint.h>
 
-#include "sim/base/yaml/yaml.h"
+#include "sim/scenario/sweep_file/overrides.h"
 
 #define PCS_KIND_BIT(kind) (UINT64_C(1) << (kind))
 
-struct pcs_owned_key {
-    const char *path;
-    uint64_t owners; /**< a bit for each kind; 0 stands for the kinds that have late ranks */
-    const char *owner_names;
-    const char *needed_by; /**< a run that uses this other key keeps it; or NULL */
-};
-
-/** @return the table, which ends with a NULL path. A key precedes those that it needs. */
-const struct pcs_owned_key *pcs_owned_keys(void);
-
-enum pcs_withholding {
-    PCS_KEY_KEPT,
-    PCS_KEY_WITHHELD,
-    PCS_KEY_WITHHELD_QUIETLY, /**< the kind has no use for it, so nobody would miss it */
+struct pcs_withheld_key {
+    struct pcs_misfit misfit;
+    struct pcs_override *source; /**< that sets it; NULL if it is of the base or inside a section */
 };
 
 /**
- * Decide on a key that is not zipped with the kind.
+ * Find the first key that a run must do without.
  *
- * @param root   the scenario of one run
+ * @param root   the scenario of that run, with its @p overrides
  * @param kinds  of the whole sweep
+ * @param error  gets the words for the key's refusal
+ * @return whether there is one
  */
-enum pcs_withholding pcs_owned_key_judge(const struct pcs_owned_key *key,
-                                         const struct pcs_node *root, uint64_t kinds);
+bool pcs_find_withheld_key(const struct pcs_node *root, struct pcs_override *overrides,
+                           uint64_t kinds, struct pcs_withheld_key *found, struct pcs_error *error);
 
 /** @return the bit of the kind that a scenario names, or 0 */
 uint64_t pcs_kind_bit_of(const struct pcs_node *root);

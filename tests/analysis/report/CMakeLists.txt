@@ -24,8 +24,8 @@ pcs_add_python_test(settings.py PARTS report SANITIZED_LONG QUICK TIMEOUT 600)
 pcs_add_python_test(staleness_unit.py PARTS report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(stated_defaults.py PARTS report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(wide.py PARTS report SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(fair_baselines.py PARTS report sweep SANITIZED_LONG TIMEOUT 600)
-pcs_add_python_test(assumed_copies.py PARTS report SANITIZED_LONG TIMEOUT 600)
+pcs_add_python_test(fair_baselines.py PARTS report sweep SANITIZED_LONG QUICK TIMEOUT 600)
+pcs_add_python_test(assumed_copies.py PARTS report SANITIZED_LONG QUICK TIMEOUT 600)
 
 # A run that the built-in machine ends early does not release what its ranks have allocated.
 pcs_add_python_test(policy_sweeps.py PARTS policies report sweep SANITIZED_LONG TIMEOUT 600

@@ -20,6 +20,7 @@ class Note(commands.Case):
                                      "vary": {"collective.kind": kinds, **vary}})
         return re.findall(NOTE, self.told("sweep", file, "-o", "s"))
 
+    @commands.costly
     def test_random_jobs_tie_within_a_fifth_of_the_cost(self):
         noted = 0
         for draw in map(random.Random, range(40)):

@@ -29,6 +29,7 @@ class Baselines(commands.Case):
             for form in OUTPUTS:
                 self.assertNotIn("plain sync", self.told("report", "s", *form))
 
+    @commands.costly
     def test_it_is_not_advised_elsewhere(self):
         for format in 1, 2:
             self.expect_advice(EVERY, format, False, vary={KIND: ["sync", "solo"], EVERY: [4]})

@@ -143,6 +143,7 @@ class Rule(Case):
         self.assertEqual(ids, set().union(*twins), (kinds, keys, self.errors))
         return True
 
+    @commands.costly
     def test_random_sweeps_follow_the_rule(self):
         self.assertGreater(sum(self.check_random_sweep(random.Random(i)) for i in range(150)), 60)
 

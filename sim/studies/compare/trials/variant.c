@@ -146,6 +146,8 @@ static bool fill_tables(struct pcs_trial_input *input, const struct pcs_trial *t
     const bool has_pauses = (sequence->log->pause_above_s || sequence->log->backward_shares) &&
                             pcs_compare_overlaps(s) && s->compute_parts == 0;
 
+    if (trial->variant->drawn_steps > 0) /* The drawn times include the named slow hosts. */
+        s->platform.slow_host_names.n = 0;
     if (has_pauses && sequence->log->backward_shares)
         s->backward_share = 1; /* All the rest of a step goes into the table of pauses. */
     input->times = input->pauses = (struct pcs_delay_table){.ranks = s->ranks, .steps = s->steps};

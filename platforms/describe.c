@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <math.h>
 
+#include "platforms/host_map.h"
 #include "platforms/ideal_switch.h"
 #include "platforms/model.h"
 
@@ -116,13 +117,21 @@ int pcs_platform_describe(const struct pcs_platform_spec *spec, enum pcs_placeme
     rest.background = rest.reduced = PCS_LINK_NONE;
     rest.reduced_names.n = 0;
     rest.scale = 1;
-    struct pcs_network *network = pcs_network_create(&rest, ranks);
-    if (!network)
+    struct pcs_host_map map;
+    struct pcs_network *network =
+        pcs_host_map_make(spec, placement, ranks, &map, &(struct pcs_error){.text = ""}) == 0
+            ? pcs_network_create(&rest, ranks)
+            : NULL;
+    if (!network) {
+        pcs_host_map_fini(&map);
         return -1;
+    }
     const struct pcs_layout *layout = &network->layout;
     fprintf(out, "%-14s %s\n", "network", layout->title);
-    fprintf(out, "%-14s %d, of which %d in use\n", "hosts", layout->hosts, layout->nodes);
-    fprintf(out, "%-14s %d, %d on a host\n", "ranks", ranks, layout->spec.ranks_per_node);
+    fprintf(out, "%-14s %d, of which %d in use\n", "hosts", layout->hosts, map.hosts_n);
+    fprintf(out, "%-14s %d, %s%d on a host\n", "ranks", ranks,
+            map.most_ranks * (int64_t)map.hosts_n > ranks ? "up to " : "", map.most_ranks);
+    pcs_host_map_fini(&map);
     if (layout->routing)
         fprintf(out, "%-14s %s: %s\n", "routing", layout->routing->name, layout->routing->help);
     print_links(network, out);

@@ -83,50 +83,7 @@ int pcs_named_reduce_links(const struct pcs_layout *layout, const struct pcs_lin
     return 0;
 }
 
-/** @return whether any rank runs on the host */
-static bool slow_host(const struct pcs_platform_spec *spec, const char *name, const int *hosts,
-                      int ranks, double *factors)
-{
-    bool is_used = false;
-    char pattern[32];
-    int host = 0;
-
-    snprintf(pattern, sizeof pattern, "%s#", pcs_model_find(spec)->host_prefix);
-    if (!pcs_name_matches(name, pattern, &host))
-        return false;
-    for (int rank = 0; rank < ranks; rank++) {
-        is_used = is_used || hosts[rank] == host;
-        if (factors && hosts[rank] == host)
-            factors[rank] = spec->slow_factor;
-    }
-    return is_used;
-}
-
-int pcs_named_slow_hosts(const struct pcs_platform_spec *spec, enum pcs_placement placement,
-                         int ranks, double *factors, struct pcs_error *error)
-{
-    const struct pcs_name_list *names = &spec->slow_host_names;
-    struct pcs_layout layout;
-
-    if (names->n == 0)
-        return 0;
-    if (pcs_layout_make(spec, ranks, &layout, error) < 0)
-        return -1;
-    int *hosts = pcs_placement_hosts(&layout, placement, ranks, error);
-    int rc = hosts ? 0 : -1;
-    for (size_t i = 0; rc == 0 && i < names->n; i++) {
-        if (!slow_host(spec, names->at[i], hosts, ranks, factors))
-            rc = pcs_error_set(
-                error,
-                "slow_host_names: no rank runs on a host %s; expected hosts in use, such as %s%d",
-                names->at[i], pcs_model_find(spec)->host_prefix, hosts[0]);
-    }
-    free(hosts);
-    return rc;
-}
-
-int pcs_named_check(const struct pcs_platform_spec *spec, const struct pcs_layout *layout,
-                    enum pcs_placement placement, int ranks, struct pcs_error *error)
+int pcs_named_check(const struct pcs_layout *layout, struct pcs_error *error)
 {
     const struct pcs_name_list *names = &layout->spec.reduced_names;
 
@@ -137,5 +94,5 @@ int pcs_named_check(const struct pcs_platform_spec *spec, const struct pcs_layou
                                  "its platform file, or one listed in docs/reference/platforms.md",
                                  names->at[i]);
     }
-    return pcs_named_slow_hosts(spec, placement, ranks, NULL, error);
+    return 0;
 }

@@ -1,6 +1,5 @@
 /*
- * Links and hosts that a scenario slows down by name: platform.reduced_names and
- * platform.slow_host_names.
+ * Links that a scenario slows down by name: platform.reduced_names.
  */
 #ifndef PCS_PLATFORMS_NAMED_H
 #define PCS_PLATFORMS_NAMED_H
@@ -14,18 +13,12 @@
  */
 bool pcs_name_matches(const char *name, const char *pattern, int *numbers);
 
-/** Check that every name is a link or a host in use. @return 0, or -1 as pcs_platform_check() */
-int pcs_named_check(const struct pcs_platform_spec *spec, const struct pcs_layout *layout,
-                    enum pcs_placement placement, int ranks, struct pcs_error *error);
+/** Check that every name is a link. @return 0, or -1 as pcs_platform_check() */
+int pcs_named_check(const struct pcs_layout *layout, struct pcs_error *error);
 
 /** Reduce the bandwidths @p mb_per_s of the named links of @p set. @return 0, or -1 without memory
  */
 int pcs_named_reduce_links(const struct pcs_layout *layout, const struct pcs_link_set *set,
                            double *mb_per_s);
-
-/** Set the @p factors of the ranks on named hosts; NULL only checks the names. @return 0, or -1
- * with @p error */
-int pcs_named_slow_hosts(const struct pcs_platform_spec *spec, enum pcs_placement placement,
-                         int ranks, double *factors, struct pcs_error *error);
 
 #endif

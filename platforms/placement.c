@@ -1,5 +1,5 @@
 /*
- * Which rank runs on which host, and which hosts are slow.
+ * How a placement puts the ranks on the hosts of a model.
  *
  * All hosts are put in an order; then each takes ranks_per_node ranks, one after the other.
  */
@@ -11,10 +11,8 @@
 #include "platforms/hostfile.h"
 #include "platforms/model.h"
 #include "platforms/named.h"
-#include "workloads/stream.h"
 
-/** Numbers from 0 on in the order of a draw. @return 0, or -1 without memory */
-static int shuffle(uint64_t seed, enum pcs_purpose purpose, int *numbers, int n)
+int pcs_hosts_shuffle(uint64_t seed, enum pcs_purpose purpose, int *numbers, int n)
 {
     gsl_rng *stream = pcs_stream_create(seed, purpose, 0);
 
@@ -81,7 +79,7 @@ int *pcs_placement_hosts(const struct pcs_layout *layout, enum pcs_placement pla
     } else if (rc == 0) {
         deal(hosts, layout->hosts, unit);
         if (placement == PCS_PLACEMENT_RANDOM &&
-            shuffle(layout->spec.seed, PCS_PURPOSE_PLACEMENT, hosts, layout->hosts) < 0)
+            pcs_hosts_shuffle(layout->spec.seed, PCS_PURPOSE_PLACEMENT, hosts, layout->hosts) < 0)
             rc = pcs_error_set(error, "out of memory");
         for (int rank = 0; rank < ranks; rank++)
             of_rank[rank] = hosts[rank / layout->spec.ranks_per_node];
@@ -140,33 +138,4 @@ int pcs_platform_write_hostfile(const struct pcs_platform_spec *spec, enum pcs_p
         fprintf(out, "%s%d\n", pcs_model_find(spec)->host_prefix, hosts[rank]);
     free(hosts);
     return fflush(out) != 0 || ferror(out) ? -1 : 0;
-}
-
-double *pcs_platform_slowdowns(const struct pcs_platform_spec *spec, enum pcs_placement placement,
-                               int ranks)
-{
-    struct pcs_error error;
-    const int on_each = spec->ranks_per_node > 0 ? spec->ranks_per_node : 1;
-    const int nodes = (ranks - 1) / on_each + 1;
-    double *factors = calloc((size_t)ranks, sizeof *factors);
-    int *hosts = calloc((size_t)nodes, sizeof *hosts); /* in use; the first drawn ones are slow */
-
-    if (factors && hosts && shuffle(spec->seed, PCS_PURPOSE_SLOW_HOSTS, hosts, nodes) == 0) {
-        for (int rank = 0; rank < ranks; rank++)
-            factors[rank] = 1;
-        for (int i = 0; i < spec->slow_hosts * on_each; i++) {
-            const int rank = hosts[i / on_each] * on_each + i % on_each;
-            if (rank < ranks)
-                factors[rank] = spec->slow_factor;
-        }
-    } else {
-        free(factors);
-        factors = NULL;
-    }
-    free(hosts);
-    if (factors && pcs_named_slow_hosts(spec, placement, ranks, factors, &error) < 0) {
-        free(factors);
-        return NULL;
-    }
-    return factors;
 }

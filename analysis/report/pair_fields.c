@@ -226,6 +226,12 @@ static bool may_differ_in_one_job(const struct pcs_report *report, int number, c
             pcs_run_seconds(run, "workload.delay.value") == 0);
 }
 
+/** Beside a platform file, ranks_per_node is a parameter of two schedules, and not of the job. */
+static bool is_of_schedule(const struct pcs_plain_keys *keys, const char *key)
+{
+    return strcmp(key, "platform.ranks_per_node") == 0 && *pcs_plain_text(keys, "platform.file");
+}
+
 const char *pcs_pair_field_value(const struct pcs_report *report, int run,
                                  const struct pcs_pair_field *field, struct pcs_field_value *room)
 {
@@ -256,6 +262,7 @@ const char *pcs_pair_field_value(const struct pcs_report *report, int run,
     default:
         /* The key `source` stands for the keys that are unknown. */
         if (may_differ_in_one_job(report, run, field->key) ||
+            is_of_schedule(&report->keys[run], field->key) ||
             (report->keys[run].is_whole && strcmp(field->key, "source") == 0))
             return "";
         return pcs_plain_text(&report->keys[run], field->key);

@@ -11,6 +11,8 @@
 
 #include "analysis/results/yaml_keys.h"
 
+#define PCS_STATED_KEY "stated"
+
 struct pcs_manifest {
     struct pcs_yaml_keys keys;    /**< owns the texts */
     const char *run_id, *program; /**< "" if they are missing */

@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "sim/base/text/array.h"
-#include "sim/base/yaml/yaml.h"
 
 /* A stored file can be several times as long as the scenario from which it was written. */
 #define STORED_BYTES_MAX ((size_t)1 << 24)
@@ -63,9 +62,8 @@ static int flatten(const struct pcs_node *node, const char *path, struct pcs_yam
     return rc;
 }
 
-/** @param root  NULL if the document could not be read */
-static int take_document(const struct pcs_node *root, const char *name, struct pcs_yaml_keys *keys,
-                         struct pcs_error *error)
+int pcs_yaml_keys_take(const struct pcs_node *root, const char *name, struct pcs_yaml_keys *keys,
+                       struct pcs_error *error)
 {
     int rc = root ? pcs_node_expect(root, PCS_NODE_MAPPING, "keys", error) : -1;
 
@@ -80,7 +78,7 @@ int pcs_yaml_keys_read(const char *file, struct pcs_yaml_keys *keys, struct pcs_
     struct pcs_document document = {NULL};
     const struct pcs_node *root =
         pcs_document_read_limited(&document, file, STORED_BYTES_MAX, error);
-    const int rc = take_document(root, file, keys, error);
+    const int rc = pcs_yaml_keys_take(root, file, keys, error);
 
     pcs_document_fini(&document);
     return rc;
@@ -90,7 +88,7 @@ int pcs_yaml_keys_parse(const char *text, struct pcs_yaml_keys *keys, struct pcs
 {
     struct pcs_document document = {NULL};
     const int rc =
-        take_document(pcs_document_parse(&document, "keys", text, error), "keys", keys, error);
+        pcs_yaml_keys_take(pcs_document_parse(&document, "keys", text, error), "keys", keys, error);
 
     pcs_document_fini(&document);
     return rc;

@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-#include "sim/base/text/error.h"
+#include "sim/base/yaml/yaml.h"
 
 struct pcs_yaml_key {
     char *path, *text;
@@ -30,6 +30,9 @@ struct pcs_yaml_keys {
 int pcs_yaml_keys_read(const char *file, struct pcs_yaml_keys *keys, struct pcs_error *error);
 /** The same from a text. */
 int pcs_yaml_keys_parse(const char *text, struct pcs_yaml_keys *keys, struct pcs_error *error);
+/** The same from a tree, which is NULL if the document @p name could not be read. */
+int pcs_yaml_keys_take(const struct pcs_node *root, const char *name, struct pcs_yaml_keys *keys,
+                       struct pcs_error *error);
 void pcs_yaml_keys_fini(struct pcs_yaml_keys *keys);
 
 /** Append a key; both texts are copied. @return 0, or -1 when there is no memory */

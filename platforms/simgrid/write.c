@@ -12,6 +12,7 @@
 #include <errno.h>
 
 #include "platforms/simgrid/elements.h"
+#include "platforms/simgrid/scale_mark.h"
 
 /* ---- settings ---------------------------------------------------------------------------------
  */
@@ -215,7 +216,7 @@ int pcs_platform_write(const struct pcs_platform_spec *spec, int ranks, FILE *ou
             "the sources of the numbers.",
             network->layout.title, ranks);
     if (spec->scale > 1)
-        fprintf(out, "\n     %d times slower, for messages as much shorter.", spec->scale);
+        fprintf(out, "\n    " PCS_SCALE_MARK, spec->scale);
     fputs(" -->\n<platform version=\"4.1\">\n", out);
     const int rc = write_network(network, out);
     fputs("</platform>\n", out);

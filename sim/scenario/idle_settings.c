@@ -120,8 +120,8 @@ static void judge_nodes(struct pcs_key_verdicts *verdicts, const struct pcs_scen
     pcs_phrase_add(
         &text,
         "note: the schedule %s cannot see the nodes of the host file, so its messages may take "
-        "slower ways; it needs a network model whose platform.ranks_per_node is the "
-        "number of consecutive ranks on each host",
+        "slower ways; it needs platform.ranks_per_node to be the number of consecutive ranks on "
+        "each host",
         pcs_schedule_name(s->collective.schedule));
     pcs_key_verdicts_add_note(verdicts, &text, &(struct pcs_judged_setting){""}, &text);
 }

@@ -7,8 +7,6 @@
 
 #include "sim/scenario/load.h"
 
-#define PCS_STATED_KEY "stated"
-
 /**
  * Set `stated_keys` and, unless the defaults were written out, `stated` of a loaded scenario.
  *

@@ -9,6 +9,7 @@
 #include <gsl/gsl_statistics_double.h>
 
 #include "sim/run/estimate/growth.h"
+#include "sim/run/rank/mapping.h"
 #include "sim/run/rank/work.h"
 
 #define SAMPLED_RANKS 32
@@ -45,9 +46,7 @@ static void sample_rank(const struct pcs_scenario *s, int i, const double *slowd
 static struct sample take_sample(const struct pcs_scenario *s)
 {
     struct sample sample = {.ranks = s->ranks < SAMPLED_RANKS ? s->ranks : SAMPLED_RANKS};
-    double *slowdowns = s->platform.slow_factor > 0
-                            ? pcs_platform_slowdowns(&s->platform, s->placement, s->ranks)
-                            : NULL;
+    double *slowdowns = pcs_map_slowdowns(s, &(struct pcs_error){.text = ""});
 
     for (int i = 0; i < sample.ranks; i++)
         sample_rank(s, i, slowdowns, &sample);

@@ -12,21 +12,22 @@
 struct pcs_actual_platform {
     const char **hosts;     /**< the host of each rank, filled by the caller */
     const char *difference; /**< what differs from the scenario, for a warning; NULL: nothing */
-    bool loses_keys; /**< the ranks use keys of `platform` that the recorded scenario cannot have */
     struct pcs_scenario recorded; /**< shares the memory of the simulated scenario */
     struct pcs_file_path file, hostfile;
 };
 
 /**
  * Put the platform file and the ranks' hosts into a result folder that was just opened for
- * @p scenario. If they are not those of the scenario, it gets the actual nodes, and the folder
- * stores a scenario that names these files. Blocks.
+ * @p scenario. If they are not those of the scenario, it is changed to name these files, and the
+ * folder stores it so. Blocks.
  *
  * @param actual  must outlive the result folder, as must @p command
- * @return 0, or -1 with @p error
+ * @return PCS_BAD_INPUT if the scenario's slow hosts are not among the ranks' hosts
  */
-int pcs_actual_platform_adopt(struct pcs_actual_platform *actual,
-                              const struct pcs_smpi_command *command, struct pcs_scenario *scenario,
-                              struct pcs_result_folder *result, struct pcs_error *error);
+enum pcs_status pcs_actual_platform_adopt(struct pcs_actual_platform *actual,
+                                          const struct pcs_smpi_command *command,
+                                          struct pcs_scenario *scenario,
+                                          struct pcs_result_folder *result,
+                                          struct pcs_error *error);
 
 #endif

@@ -260,18 +260,17 @@ static enum pcs_status create_simulation(struct shared *shared, struct pcs_recor
     return status;
 }
 
-static int adopt_platform(struct shared *shared, struct pcs_error *error)
+static enum pcs_status adopt_platform(struct shared *shared, struct pcs_error *error)
 {
     struct pcs_actual_platform *actual = &shared->platform;
     const bool was_random = shared->scenario.placement == PCS_PLACEMENT_RANDOM;
 
     for (int rank = 0; rank < shared->scenario.ranks; rank++)
         actual->hosts[rank] = pcs_smpi_host_name(rank);
-    if (pcs_actual_platform_adopt(actual, &shared->command, &shared->scenario, &shared->folder,
-                                  error) < 0)
-        return -1;
-    if (!actual->difference)
-        return 0;
+    const enum pcs_status status = pcs_actual_platform_adopt(
+        actual, &shared->command, &shared->scenario, &shared->folder, error);
+    if (status != PCS_OK || !actual->difference)
+        return status;
     fprintf(stderr,
             "pcollsim-rank: warning: %s given to smpirun differs from the scenario's; the result "
             "is stored with ",
@@ -285,13 +284,7 @@ static int adopt_platform(struct shared *shared, struct pcs_error *error)
         fputs("pcollsim-rank: note: placement: random depends on the seed, so write the files for "
               "each seed with `pcollsim platform SCENARIO --set seed=N`\n",
               stderr);
-    if (actual->loses_keys)
-        fputs(
-            "pcollsim-rank: warning: the ranks still use the scenario's platform.scale, slow "
-            "hosts and ranks_per_node. The stored scenario cannot name them beside platform.file, "
-            "so it does not repeat this run\n",
-            stderr);
-    return 0;
+    return PCS_OK;
 }
 
 static enum pcs_status create(const struct arguments *arguments, struct shared *shared,
@@ -322,9 +315,8 @@ static enum pcs_status create(const struct arguments *arguments, struct shared *
         return PCS_BAD_INPUT;
     if (shared->folder.folder.is_unlocked)
         fprintf(stderr, "pcollsim-rank: " PCS_FOLDER_UNLOCKED_WARNING "\n", arguments->folder);
-    if (arguments->folder && adopt_platform(shared, error) < 0)
-        return PCS_FAILED;
-    return create_simulation(shared, recorder, error);
+    const enum pcs_status status = arguments->folder ? adopt_platform(shared, error) : PCS_OK;
+    return status == PCS_OK ? create_simulation(shared, recorder, error) : status;
 }
 
 /* On rank 0. */
@@ -352,10 +344,8 @@ static struct shared *prepare(const struct arguments *arguments, struct pcoll_ho
 static int publish(struct shared *shared, struct pcs_error *error)
 {
     const struct pcs_notices notices = {.receive = print_notice};
-    const bool has_file = shared->folder.scenario->platform.model == PCS_PLATFORM_FILE;
 
-    pcs_network_notes_tell(has_file ? shared->folder.scenario : &shared->scenario,
-                           PCS_NETWORK_SIMULATED, &notices);
+    pcs_network_notes_tell(&shared->scenario, PCS_NETWORK_SIMULATED, &notices);
     if (pcs_host_speeds_tell(shared->command.platform, shared->platform.hosts,
                              shared->scenario.ranks, &notices) < 0)
         return pcs_error_set(error, "out of memory");

@@ -17,6 +17,9 @@
  */
 struct pcs_scenario pcs_scaled_scenario(const struct pcs_scenario *scenario);
 
+/** Blocks. @return how many times slower each rank computes, to free(); NULL with @p error */
+double *pcs_map_slowdowns(const struct pcs_scenario *scenario, struct pcs_error *error);
+
 /** @return what the host does in the scenario's collectives (not of kind mpi) */
 struct pcoll_costs pcs_map_costs(const struct pcs_scenario *scenario);
 

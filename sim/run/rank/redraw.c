@@ -28,21 +28,15 @@ static double draw_steps(struct pcs_work *work, uint32_t first, uint32_t end, do
     return clock_s;
 }
 
-static bool has_slow_hosts(const struct pcs_scenario *s)
-{
-    return s->platform.slow_hosts > 0 || s->platform.slow_host_names.n > 0;
-}
-
 /** @return the share that the scenario's fixed limit drops; NAN when out of memory */
 static double draw_dropped(const struct pcs_scenario *s)
 {
     struct pcs_compute_limit *limit = pcs_compute_limit_create(s);
-    double *slowdowns =
-        has_slow_hosts(s) ? pcs_platform_slowdowns(&s->platform, s->placement, s->ranks) : NULL;
-    bool has_memory = limit && (slowdowns || !has_slow_hosts(s));
+    double *slowdowns = pcs_map_slowdowns(s, &(struct pcs_error){.text = ""});
+    bool has_memory = limit && slowdowns;
 
     for (int rank = 0; has_memory && rank < s->ranks; rank++) {
-        struct pcs_work *work = pcs_work_create(s, rank, slowdowns ? slowdowns[rank] : 1, limit);
+        struct pcs_work *work = pcs_work_create(s, rank, slowdowns[rank], limit);
         has_memory = work != NULL;
         if (work)
             draw_steps(work, 0, s->steps, 0);

@@ -36,10 +36,7 @@ static bool create_parts(struct pcs_simulation *sim)
         return false;
     if (s->compute_limit_s != 0 && !(sim->limit = pcs_compute_limit_create(s)))
         return false;
-    if (has_draws(s) && !(sim->draws = pcoll_draws_create(s->seed, s->ranks, pcs_drawn_n(s))))
-        return false;
-    return (s->platform.slow_hosts == 0 && s->platform.slow_host_names.n == 0) ||
-           (sim->slowdowns = pcs_platform_slowdowns(&sim->scaled.platform, s->placement, s->ranks));
+    return !has_draws(s) || (sim->draws = pcoll_draws_create(s->seed, s->ranks, pcs_drawn_n(s)));
 }
 
 static enum pcs_status add_policy(struct pcs_simulation *sim, struct pcs_simulation **simulation,
@@ -59,8 +56,14 @@ enum pcs_status pcs_simulation_create(const struct pcs_scenario *scenario,
                                       pcs_own_allreduce *own_allreduce,
                                       struct pcs_simulation **simulation, struct pcs_error *error)
 {
+    double *slowdowns = pcs_map_slowdowns(scenario, error);
+    if (!slowdowns)
+        return PCS_FAILED;
     struct pcs_simulation *sim = calloc(1, sizeof *sim);
-    if (sim) {
+    if (!sim) {
+        free(slowdowns);
+    } else {
+        sim->slowdowns = slowdowns;
         sim->scenario = scenario;
         sim->scaled = pcs_scaled_scenario(scenario);
         sim->grouping = pcs_grouping_of(&scenario->collective);

@@ -32,7 +32,7 @@ struct pcs_simulation {
     struct pcs_training_board *training; /* NULL when nothing is trained */
     struct pcs_sparse_board *sparse;     /* NULL but for sparse collectives */
     struct pcs_ledger *ledger;           /* NULL but for parameter-server */
-    double *slowdowns;                   /* of each rank's host; NULL: all are alike */
+    double *slowdowns;                   /* of each rank's host */
 
     /** Whoever brings the machine may ask to be told when a rank calls a round, or one bucket. */
     void (*called)(void *context, int rank, uint32_t round, double now_s);

@@ -25,8 +25,7 @@ static enum pcs_status draw_batch(const struct drawing *d, int first, struct pcs
     double clocks_s[BATCH_RANKS] = {0};
     enum pcs_status status = PCS_OK;
     for (int i = 0; i < n && status == PCS_OK; i++) {
-        sources[i] =
-            pcs_work_create(s, first + i, d->slowdowns ? d->slowdowns[first + i] : 1, NULL);
+        sources[i] = pcs_work_create(s, first + i, d->slowdowns[first + i], NULL);
         if (!sources[i])
             status = pcs_rounds_out_of_memory(error);
     }
@@ -67,11 +66,8 @@ enum pcs_status pcs_rounds_work_draw(const struct pcs_scenario *scenario, const 
         return pcs_rounds_out_of_memory(error);
     if (has_delays(s))
         d.delay_s = d.work_s + (size_t)s->ranks * s->steps;
-    enum pcs_status status = PCS_OK;
-    if (s->platform.slow_hosts > 0 || s->platform.slow_host_names.n > 0) {
-        d.slowdowns = pcs_platform_slowdowns(&s->platform, s->placement, s->ranks);
-        status = d.slowdowns ? PCS_OK : pcs_rounds_out_of_memory(error);
-    }
+    d.slowdowns = pcs_map_slowdowns(s, error);
+    enum pcs_status status = d.slowdowns ? PCS_OK : PCS_FAILED;
     for (int first = 0; first < s->ranks && status == PCS_OK; first += BATCH_RANKS)
         status = draw_batch(&d, first, error);
     free(d.slowdowns);

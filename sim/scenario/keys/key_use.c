@@ -88,6 +88,29 @@ static bool is_of_blocking_kind(const struct pcs_key *key, const struct pcs_node
     return !own || own->start == PCS_START_ALL || own->carrier != PCS_CARRIER_ENGINE;
 }
 
+/* Up to release 1.6.0, an override that replaced a model by a file left out all keys of the model.
+   Such commands keep their runs, and a scale does not come to stand beside an unscaled file. */
+static bool is_of_replaced_model(const struct pcs_key *key, const struct pcs_node *node,
+                                 const struct pcs_node *root, struct pcs_misfit *misfit,
+                                 struct pcs_error *error)
+{
+    const struct pcs_node *file = key->is_of_hosts ? pcs_node_at(root, "platform.file") : NULL;
+
+    if (!file || !file->is_override || file->replaced)
+        return false;
+    *misfit = (struct pcs_misfit){
+        .path = key->path, .is_refused = node->is_override, .is_usable = node->is_override};
+    pcs_error_at(&misfit->notice, node->key->place,
+                 "%s is left out: it applies beside platform.file only if the scenario itself "
+                 "names that file",
+                 key->path);
+    pcs_error_at(error, node->key->place,
+                 "%s does not apply; expected it beside platform.file only if the scenario itself "
+                 "names that file",
+                 key->path);
+    return true;
+}
+
 bool pcs_key_is_used(const struct pcs_key *key, const struct pcs_node *node,
                      const struct pcs_node *root, const struct pcs_scenario *scenario,
                      struct pcs_misfit *misfit, struct pcs_error *error)
@@ -96,6 +119,8 @@ bool pcs_key_is_used(const struct pcs_key *key, const struct pcs_node *node,
         judge_inapplicable(key, node, root, scenario, misfit, error);
         return false;
     }
+    if (is_of_replaced_model(key, node, root, misfit, error))
+        return false;
     if (!is_of_blocking_kind(key, node, root, scenario))
         return true;
     *misfit = (struct pcs_misfit){.path = key->path, .is_by_kind = true};

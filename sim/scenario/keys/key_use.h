@@ -18,6 +18,7 @@ struct pcs_misfit {
     const char *path;
     enum pcs_misfit_reason reason;
     bool is_refused;
+    bool is_usable;          /**< a command that does not leave it out uses it */
     bool is_by_kind;         /**< it would apply with another kind or rule */
     bool is_quiet;           /**< it is worth a notice only if no run of a sweep takes it */
     struct pcs_error notice; /**< says that it is left out, even if it is refused */

@@ -33,6 +33,9 @@ static const char *find_text(const struct pcs_placed_job *job, enum pcs_network_
                "workload.compute";
     if (use == PCS_NETWORK_REAL)
         return "the machine mpi uses the real network; choose another machine";
+    if (job->spec.model == PCS_PLATFORM_FILE)
+        return "platform.hostfile places the ranks; only the schedules two-level and mixed-radix "
+               "read this key";
     const enum pcs_job_extent extent = pcs_job_extent(job);
     if (extent == PCS_EXTENT_HOST)
         return "all ranks run on one host; use more ranks than one host holds";

@@ -211,7 +211,7 @@ int pcs_sweep_check_unedited(const struct pcs_sweep *sweep, struct pcs_error *er
         return 0;
     const struct pcs_node *now = pcs_document_read(&document, sweep->path, error);
     int rc = now ? 0 : -1;
-    if (now && !pcs_node_equals(now, sweep->base.file))
+    if (now && !pcs_node_equals(now, sweep->base.as_read))
         rc = pcs_error_in(error, now->place.source, "the file was edited");
     pcs_document_fini(&document);
     return rc;

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "platforms/slow_hosts.h"
 #include "sim/base/system/path.h"
 #include "sim/machine/built_in.h"
 #include "sim/run/launch/launch.h"
@@ -96,9 +97,7 @@ static enum pcs_status run_smpi(const struct pcs_scenario *scenario, const char 
 static enum pcs_status simulate_mpi(const struct pcs_scenario *scenario,
                                     struct pcs_recorder *recorder, struct pcs_error *error)
 {
-    const struct pcs_platform_spec *platform = &scenario->platform;
-
-    if (platform->slow_hosts > 0 || platform->slow_host_names.n > 0 || scenario->replica_gpus > 1) {
+    if (pcs_platform_has_slow_hosts(&scenario->platform) || scenario->replica_gpus > 1) {
         pcs_error_set(error, "kind mpi needs its network model for slow hosts and replicas");
         return PCS_BAD_INPUT;
     }

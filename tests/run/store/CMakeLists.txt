@@ -5,6 +5,10 @@ pcs_add_script_test(extreme_times.sh PARTS store report rounds SANITIZED)
 pcs_add_python_test(host_files.py PARTS store report run QUICK TIMEOUT 300)
 pcs_add_python_test(host_files.py:long PARTS store run LONG TIMEOUT 900 ENVIRONMENT PCS_DRAWS=280
   CASES RandomFiles)
+pcs_add_python_test(host_keys.py PARTS store report run platforms QUICK TIMEOUT 300)
+pcs_add_python_test(host_map.py PARTS store report run platforms QUICK TIMEOUT 300)
+pcs_add_python_test(host_map.py:long PARTS store run platforms LONG TIMEOUT 900
+  ENVIRONMENT PCS_TIMES=20)
 pcs_add_script_test(local_tmpdir.sh PARTS mpi REAL SANITIZED_LONG TIMEOUT 300)
 pcs_add_script_test(locks.sh PARTS store run sweep SANITIZED TIMEOUT 300)
 pcs_add_script_test(lost_keys.sh PARTS store compare run scenario sweep SANITIZED)

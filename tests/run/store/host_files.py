@@ -9,8 +9,8 @@ import unittest
 from pathlib import Path
 
 import commands
+import smpirun_case
 
-RANK_PROGRAM = Path(os.environ["PCS_BUILD"], "pcollsim-rank")
 COMPUTE = commands.lognormal("10ms", 0.6)
 PER_NODE = {"distribution": "shared", "ranks": "node", "of": COMPUTE}
 JOB = {"name": "job", "ranks": 8, "steps": 6, "platform": {"preset": "ethernet-leaf-spine"},
@@ -57,7 +57,7 @@ def duration(folder):
     return float(commands.read(f"{folder}/summary.csv")[0]["sim_time_s"])
 
 
-class Case(commands.Case):
+class Case(smpirun_case.Case):
     def prepare(self, job):
         """Returns the hosts that the job's own placement uses."""
         self.pcollsim("platform", self.write("job.yaml", job), "-o", "net.xml", "--hostfile", "own")
@@ -66,12 +66,8 @@ class Case(commands.Case):
     def launch(self, hosts, *arguments, platform="net.xml"):
         """The host file has a new name each time, so that only its contents tell runs apart."""
         file = f"hosts-{len(os.listdir())}"
-        files = ["-hostfile", self.write_text(file, hosts)] if hosts else []
-        return subprocess.run(
-            ["env", "-u", "TMPDIR", os.environ["PCS_SMPIRUN"], "-np", "8", "-no-privatize",
-             "-platform", platform, *files, "--log=root.thres:warning",
-             "--cfg=smpi/simulate-computation:no", RANK_PROGRAM, *arguments],
-            text=True, capture_output=True)
+        return self.attempt_smpirun(8, hosts and self.write_text(file, hosts), *arguments,
+                                    platform=platform)
 
     def smpirun(self, hosts, folder, *settings, **more):
         """Returns the messages."""
@@ -193,19 +189,13 @@ class Examples(Case):
         self.prepare(JOB)
         self.assertNotIn(UNSEEN, self.smpirun(blocks, "auto"))
 
-    def test_keys_that_another_platform_file_excludes_get_a_warning(self):
-        self.prepare(JOB)
-        self.assertIn("does not repeat this run", self.smpirun(None, "scaled", "platform.scale=4"))
-        self.assertNotIn("does not repeat", self.smpirun(None, "idle", "platform.ranks_per_node=2"))
-        self.assert_repeats("idle")
-
     def test_a_rewritten_platform_file_is_named(self):
         self.prepare(JOB)
         for folder in "before", "after":
             Path("net.xml").write_text(Path("net.xml").read_text().replace(' bw="', ' bw="1'))
             done = subprocess.run(
                 [os.environ["PCS_SMPIRUN"], "-np", "8", "-platform", "net.xml", "-hostfile", "own",
-                 RANK_PROGRAM, "job.yaml", "-o", folder], capture_output=True)
+                 smpirun_case.RANK_PROGRAM, "job.yaml", "-o", folder], capture_output=True)
             self.assertEqual(done.returncode, 0)
         self.assertRegex(self.refused("report", "before", "after"), "net.xml had other .* own name")
         self.assertIn("expected each run once", self.refused("report", "after", "after"))

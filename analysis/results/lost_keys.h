@@ -1,0 +1,32 @@
+/*
+ * Up to release 1.6.0, a run of plain smpirun on another platform file stored its scenario without
+ * the slow hosts, the scale and ranks_per_node, although its ranks used them. From 1.5.0 on, the
+ * manifest's record of the stated keys has them. Reports and reruns both put them back.
+ */
+#ifndef PCS_ANALYSIS_RESULTS_LOST_KEYS_H
+#define PCS_ANALYSIS_RESULTS_LOST_KEYS_H
+
+#include "analysis/results/manifest.h"
+#include "sim/base/yaml/yaml.h"
+
+/**
+ * Read what the author of a run stated, if its stored scenario can have lost keys.
+ *
+ * @param stored  the tree of the folder's scenario.yaml
+ * @param stated  receives a scenario's tree, or NULL if there is nothing to restore
+ * @return 0, or -1 with @p error
+ */
+int pcs_lost_keys_find(struct pcs_document *document, const struct pcs_manifest *manifest,
+                       const struct pcs_node *stored, struct pcs_node **stated,
+                       struct pcs_error *error);
+
+/** Add to @p stored those of the keys that had an effect, as a run would store them today.
+ *  @return 0, or -1 with @p error */
+int pcs_lost_keys_restore(struct pcs_document *document, const struct pcs_node *stated,
+                          struct pcs_node *stored, struct pcs_error *error);
+
+/** Do both for the keys that were just read from the scenario.yaml of @p folder. Blocks.
+ *  @return 0, or -1 with @p error */
+int pcs_lost_keys_add(const char *folder, struct pcs_yaml_keys *scenario, struct pcs_error *error);
+
+#endif

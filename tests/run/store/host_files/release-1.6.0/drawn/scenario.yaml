@@ -1,0 +1,36 @@
+name: job
+ranks: 8
+steps: 12
+seed: 1
+warmup: 1
+barrier: false
+platform:
+  file: "/tmp/study/release-1.6.0/net.xml"
+  hostfile: "/tmp/study/release-1.6.0/one.hosts"
+placement: block
+collective:
+  kind: sync
+  schedule: auto
+  type: float32
+  bytes: 1048576
+  payload: phantom
+  late: accumulate
+  result: latest
+  sync_period: 0
+  buckets: 1
+  in_place: true
+  flush: false
+workload:
+  compute: {distribution: lognormal, median: 0.01s, sigma: 0.1}
+  delay: {distribution: constant, value: 0s}
+costs:
+  preset: default
+  progress: own
+  call: 2e-07s
+  notice: 2e-07s
+  copy_in: 1e-10s
+  take: 0s
+  reduce: 1.5e-10s
+  copy_out: 1e-10s
+output:
+  trace: summary

@@ -1,0 +1,8 @@
+format: 2
+name: job
+ranks: 8
+steps: 12
+platform: {model: flat, slow_host_names: node-2, slow_factor: 2, scale: 4}
+collective: {kind: sync, bytes: 1MiB, schedule: auto}
+workload: {compute: {distribution: lognormal, median: 10ms, sigma: 0.1}}
+output: {trace: summary}

@@ -5,17 +5,22 @@
 
 #include "analysis/labels/parent_keys.h"
 #include "analysis/labels/shorten.h"
+#include "sim/base/system/path.h"
 
 /* More lines than this cannot be told apart in one panel. */
 #define VARIANTS_MAX 28
+
+bool pcs_chart_value_needs_key(const char *value)
+{
+    return isdigit((unsigned char)*value) || strcmp(value, "true") == 0;
+}
 
 /** Names such as "solo" and gradient sizes can stand without their key; numbers and flags cannot.
  */
 static bool is_self_explanatory(const struct pcs_dimension *dimension)
 {
     for (int i = 0; i < dimension->levels_n; i++) {
-        const char *label = pcs_string_text(&dimension->levels[i].label);
-        if (isdigit((unsigned char)*label) || strcmp(label, "true") == 0)
+        if (pcs_chart_value_needs_key(pcs_string_text(&dimension->levels[i].label)))
             return strcmp(dimension->key, "collective.bytes") == 0;
     }
     return true;
@@ -40,7 +45,7 @@ static void append_label(struct pcs_classes *classes, const struct pcs_settings 
 
     if (!*level->value && (label->length > 0 || strcmp(by->key, PCS_KIND_KEY) == 0))
         return;
-    if (*level->value == '{' &&
+    if (pcs_value_is_mapping(level->value) &&
         has_item(pcs_string_text(&level->label), pcs_string_text(label), label->length))
         pcs_string_set(label, "%s", ""); /* The section names the kind itself. */
     needs_name |= !*level->value;
@@ -94,6 +99,16 @@ static bool is_shared(const struct pcs_dimension *key, const char *member, size_
     return key->levels_n > 1;
 }
 
+bool pcs_chart_member_varies(const struct pcs_dimension *section, const struct pcs_yaml_key *member)
+{
+    const size_t length = strlen(section->key);
+
+    if (strncmp(member->path, section->key, length) != 0 || member->path[length] != '.')
+        return false;
+    const struct pcs_file_path item = pcs_path("%s: %s", member->path + length + 1, member->text);
+    return !is_shared(section, item.text, strlen(item.text));
+}
+
 static void add_member(const char *text, const char *end, struct pcs_string *words)
 {
     pcs_string_add(words, "%s", pcs_string_separator(words, ", "));
@@ -138,7 +153,7 @@ int pcs_chart_label_sections(struct pcs_settings *settings)
     for (int k = 0; k < settings->keys_n; k++) {
         struct pcs_dimension *key = &settings->keys[k];
         for (int i = 0; i < key->levels_n; i++) {
-            if (*key->levels[i].value == '{')
+            if (pcs_value_is_mapping(key->levels[i].value))
                 reword(key, &key->levels[i].label);
         }
         if (pcs_labels_number_repeats(&key->levels->label, sizeof *key->levels, key->levels_n) < 0)

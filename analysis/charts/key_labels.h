@@ -18,6 +18,13 @@ bool pcs_chart_divides_kinds(const struct pcs_settings *settings, const struct p
 int pcs_chart_split(struct pcs_classes *classes, const struct pcs_settings *settings,
                     const struct pcs_dimension *by);
 
+/** @return whether a value is a number or a flag, which means nothing without its key */
+bool pcs_chart_value_needs_key(const char *value);
+
+/** @return whether a key lies inside a varied section, and not all its levels have that value */
+bool pcs_chart_member_varies(const struct pcs_dimension *section,
+                             const struct pcs_yaml_key *member);
+
 /** Label whole sections as if their keys had been varied one by one. @return as above */
 int pcs_chart_label_sections(struct pcs_settings *settings);
 

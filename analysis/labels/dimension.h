@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "sim/base/text/growing_string.h"
 
@@ -54,6 +55,12 @@ static inline const struct pcs_key_level *pcs_dimension_level(const struct pcs_d
 static inline bool pcs_dimension_is_set(const struct pcs_dimension *dimension, int item)
 {
     return *pcs_dimension_level(dimension, item)->value;
+}
+
+/** A file's name, such as {seed}.csv, may begin with a brace too. */
+static inline bool pcs_value_is_mapping(const char *value)
+{
+    return *value == '{' && value[strlen(value) - 1] == '}';
 }
 
 /** Append ", " and @p text to a label. An empty label just becomes the text. */

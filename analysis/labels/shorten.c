@@ -237,7 +237,7 @@ int pcs_labels_shorten(struct pcs_dimension *dimension)
         else
             pcs_string_set(&level->label, "default");
     }
-    if (model && *model->value == '{')
+    if (model && pcs_value_is_mapping(model->value))
         return label_mappings(dimension, model);
     return abbreviate(dimension, 0,
                       holds_paths(pcs_string_text(&dimension->name)) ? abbreviate_path

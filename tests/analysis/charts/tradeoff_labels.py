@@ -57,12 +57,40 @@ class Labels(PlotCase):
         sections = [{"kind": "quorum", "bytes": 64, "arrivals": n} for n in quorums]
         self.assertCountEqual(self.draw({"collective": [JOB["collective"], *sections]}, "sections"),
                               ["sync", *map(str, quorums)])
-        labels = self.draw({**own, "collective.max_staleness": [1, 30]}, "two")
-        self.assertGreater(len(labels), 8)
-        self.assertLessEqual(set(labels),
-                             {"sync", *(f"{n}, {m}" for n in quorums for m in (1, 30))})
-        self.assertIn("The labels are values of arrivals and max_staleness.",
-                      " ".join(self.texts("tradeoff")).replace("andmax", "and max"))
+
+    def test_several_keys_get_no_bare_values_and_no_curve(self):
+        bounds = {"collective.max_staleness": [1, 2, 4]}
+        sections = [{"kind": "solo", "bytes": 64, key: n}
+                    for key in ("max_staleness", "sync_period") for n in (2, 3, 4)]
+        for number, vary in enumerate([
+                {KIND: ["sync", "solo", "quorum"], "collective.arrivals": [2, 4, 8], **bounds},
+                {KIND: ["sync", "solo"], "collective.late": ["accumulate", "replace"], **bounds},
+                {"collective": [JOB["collective"], *sections]}]):
+            labels = self.draw(vary, f"several-{number}")
+            self.assertNotIn("The labels are values", self.script)
+            self.assertEqual(self.curves(), [])
+            names = {row["number"]: row["label"] for row in self.rows}
+            key = re.findall(r"""set label ['"](.*?)['"] at screen""", self.script)
+            explained = {one: other.replace("\\n", " ") for one, other in zip(key, key[1:])}
+            self.assertEqual(len(set(labels)), len(labels))
+            for label in labels:
+                if label not in names.values():
+                    self.assertEqual(explained[label], names[label])
+
+    def test_a_value_has_the_colour_of_its_kind_and_is_never_cut(self):
+        files = ["a, b.csv", "c = 1.csv"]
+        for file, schedule in zip(files, ["ring", "recursive-doubling"]):
+            self.write_text(file, self.pcollsim("schedule", schedule, "--ranks", "16"))
+        labels = self.draw({KIND: ["sync", "solo", "majority"], "collective.max_staleness": [1, 8]},
+                           "bounds")
+        styles = re.findall(r"at graph .* textcolor linestyle (\d+)", self.script)
+        series = {"sync": "1", "solo": "2", "majority": "3"}
+        self.assertCountEqual(zip(labels, styles), [
+            (row["collective.max_staleness"] or "sync", series[row["series"]]) for row in self.rows])
+        sections = [{"kind": "sync"}, *({"kind": "solo", "schedule_file": one} for one in files)]
+        self.assertCountEqual(
+            self.draw({"collective": [{**one, "bytes": "32MiB"} for one in sections]}, "files"),
+            ["sync", *files])
 
 
 unittest.main()

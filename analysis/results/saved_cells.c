@@ -5,7 +5,7 @@
 
 #include "sim/base/csv/csv_cell.h"
 #include "sim/base/csv/sheet/cell.h"
-#include "sim/base/yaml/yaml.h"
+#include "sim/base/yaml/cell_quotes.h"
 
 /* ---- the columns of a run -------------------------------------------------------------------- */
 
@@ -120,11 +120,11 @@ const char *pcs_saved_cells_value(char *cell, struct pcs_saved_value *room)
 {
     struct pcs_cell_number number;
     const char *truth = find_truth(cell);
-    const size_t length = strlen(cell);
 
     if (truth)
         return truth;
-    pcs_yaml_drop_needless_quotes(cell); /* Releases up to 1.1.0 kept them. */
+    pcs_cell_drop_quotes(cell); /* Releases up to 1.6.0 kept them. */
+    const size_t length = strlen(cell);
     snprintf(room->text, sizeof room->text, "%.*s", (int)strcspn(cell, "%"), cell);
     if (length >= sizeof room->text || !pcs_cell_read_number(room->text, &number) ||
         number.thousands_mark)

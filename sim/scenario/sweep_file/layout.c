@@ -25,7 +25,7 @@ static bool fits_one_line(const struct pcs_node *node)
 
 static int print_inline(const char *before, const struct pcs_node *node, char after, FILE *out)
 {
-    char *text = pcs_sweep_value_text(node);
+    char *text = pcs_sweep_value_yaml(node);
 
     if (!text)
         return -1;

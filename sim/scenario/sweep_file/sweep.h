@@ -107,5 +107,7 @@ int pcs_sweep_load(const struct pcs_sweep *sweep, uint64_t index, uint64_t n,
 
 /** @return a value on one line, as in a cell of results.csv, to free(); NULL without memory */
 char *pcs_sweep_value_text(const struct pcs_node *node);
+/** The same as a sweep file has it. */
+char *pcs_sweep_value_yaml(const struct pcs_node *node);
 
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/system/file.h"
+#include "sim/base/yaml/cell_quotes.h"
 #include "sim/base/yaml/yaml_reuse.h"
 #include "sim/studies/sweep/plan.h"
 #include "sim/studies/sweep/previous_table.h"
@@ -52,18 +53,24 @@ int pcs_spellings_read(struct pcs_spellings *spellings, const char *path)
         pcs_text_file_read(&(struct pcs_source){.name = path}, PCS_YAML_BYTES_MAX, &text, &length,
                            &error) < 0)
         return error.failure == PCS_FAILURE_MEMORY ? -1 : 0;
+    const bool is_stored = strstr(text, PCS_STORED_SWEEP_MARK) != NULL;
     for (char *line = strtok_r(text, "\r\n", &rest); line && rc == 0;
          line = strtok_r(NULL, "\r\n", &rest)) {
         char *arrow = strncmp(line, MARK, strlen(MARK)) == 0 ? strstr(line, ARROW) : NULL;
         if (!arrow || !pcs_text_is_line(line))
             continue;
         *arrow = '\0';
-        rc = add(spellings, line + strlen(MARK), arrow + strlen(ARROW));
+        char *written = line + strlen(MARK), *typed = arrow + strlen(ARROW);
+        pcs_cell_drop_quotes(written); /* Release 1.6.0 kept them. */
+        pcs_cell_drop_quotes(typed);
+        rc = add(spellings, written, typed);
     }
+    spellings->may_be_lost = is_stored && spellings->written.n == 0;
     free(text);
     return rc;
 }
 
+/* A path gets a comment even if it keeps its spelling, so that the file is known to have them. */
 static void append_value(const struct pcs_spellings *spellings, const struct pcs_node *value,
                          const struct pcs_node *copy, struct pcs_string *text)
 {
@@ -71,7 +78,7 @@ static void append_value(const struct pcs_spellings *spellings, const struct pcs
 
     if (!given || !written)
         text->failed = true;
-    else if (strcmp(typed_as(spellings, given), written) != 0)
+    else if (strcmp(typed_as(spellings, given), written) != 0 || strchr(written, '/'))
         pcs_string_add(text, MARK "%s" ARROW "%s\n", written, typed_as(spellings, given));
     free(given);
     free(written);
@@ -188,7 +195,7 @@ enum pcs_status pcs_spellings_restore(struct pcs_plan *plan,
     const char *folder = request->folder;
     int rc = pcs_spellings_read(&plan->spellings, request->path);
 
-    if (rc == 0 && folder &&
+    if (rc == 0 && folder && plan->spellings.may_be_lost &&
         pcs_path_is_same(request->path, pcs_path("%s/" PCS_SWEEP_YAML, folder).text))
         rc = learn_from_unfinished(plan, folder) < 0 ? -1 : learn_from_table(plan, folder);
     if (rc == 0 && plan->spellings.written.n > 0)

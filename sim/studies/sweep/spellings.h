@@ -10,10 +10,11 @@
 #include "sim/base/text/words.h"
 #include "sim/scenario/sweep_file/sweep.h"
 
-/** The values of axes that have another spelling. Zero-initialised, there are none. */
+/** The values of axes that are paths or have another spelling. Zero-initialised, there are none. */
 struct pcs_spellings {
     struct pcs_dictionary written; /**< as the sweep file has them */
     struct pcs_words typed;        /**< for each of them */
+    bool may_be_lost; /**< a sweep wrote the file without comments, as release 1.5.0 did */
 };
 
 /** Read the comments of @p path if it is a sweep.yaml. Blocks. @return 0, or -1 without memory */

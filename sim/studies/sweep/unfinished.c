@@ -14,6 +14,7 @@
 #include "sim/base/system/file.h"
 #include "sim/base/system/output_file.h"
 #include "sim/base/system/path.h"
+#include "sim/base/yaml/cell_quotes.h"
 #include "sim/run/store/stored_run.h"
 #include "sim/studies/sweep/clusters.h"
 #include "sim/studies/sweep/lookup.h"
@@ -109,8 +110,12 @@ bool pcs_sweep_unfinished_machine(const char *folder, enum pcs_simulator *machin
 static bool parse_texts(char *line, const char **texts, int n)
 {
     strsep(&line, "\t");
-    for (int i = 0; i < n; i++)
-        texts[i] = strsep(&line, "\t");
+    for (int i = 0; i < n; i++) {
+        char *text = strsep(&line, "\t");
+        if (text)
+            pcs_cell_drop_quotes(text); /* Releases up to 1.6.0 kept them. */
+        texts[i] = text;
+    }
     return !line && (n == 0 || texts[n - 1]);
 }
 

@@ -7,6 +7,7 @@ pcs_add_python_test(random_files.py PARTS sweep scenario SANITIZED_LONG QUICK CA
 pcs_add_python_test(random_files.py:long PARTS sweep scenario LONG TIMEOUT 1500 CASES Many)
 
 # Folders as operands, and the sweep file that a folder stores.
+pcs_add_python_test(file_cells.py PARTS sweep report SANITIZED)
 pcs_add_python_test(folders.py PARTS sweep scenario store SANITIZED INTEGRATION)
 pcs_add_python_test(stored_sweep.py PARTS sweep scenario SANITIZED_LONG INTEGRATION)
 

@@ -11,12 +11,12 @@
 struct pcs_machine;
 
 /** A step with the way of its block. A struct pcs_course follows it. */
-struct pcs_plan {
+struct pcs_step_plan {
     struct pcoll_fast_step step;
     struct pcoll_inbox *destination; /**< the receiver's inbox; NULL if it is not known */
 };
 
-static inline struct pcs_course *pcs_plan_course(struct pcs_plan *plan)
+static inline struct pcs_course *pcs_step_plan_course(struct pcs_step_plan *plan)
 {
     return (void *)(plan + 1);
 }
@@ -32,7 +32,7 @@ struct pcs_fast_rows {
 /** The steps that the machine runs in the place of a rank's application or helper. */
 struct pcs_fast_run {
     _Alignas(PCS_CACHE_LINE) struct pcs_stand_in stand_in; /**< first: it leads to its run */
-    struct pcs_plan *plan;                                 /**< of the step in progress */
+    struct pcs_step_plan *plan;                            /**< of the step in progress */
     struct pcoll_inbox *inbox;       /**< of that step, to spare a cache miss */
     struct pcs_parcel *parcel;       /**< that it sends */
     struct pcoll_transfer departure; /**< of the parcel */
@@ -49,13 +49,14 @@ int pcs_fast_rows_init(struct pcs_machine *machine);
 void pcs_fast_rows_fini(struct pcs_fast_rows *rows);
 
 /** Plan the steps of a new schedule. */
-void pcs_plans_prepare(struct pcs_machine *machine, const struct pcs_fast_run *run);
+void pcs_step_plans_prepare(struct pcs_machine *machine, const struct pcs_fast_run *run);
 
 /** @return the plan for the step that begins, which lasts until the rank's next step begins */
-struct pcs_plan *pcs_plans_begin(struct pcs_machine *machine, const struct pcs_fast_run *run);
+struct pcs_step_plan *pcs_step_plans_begin(struct pcs_machine *machine,
+                                           const struct pcs_fast_run *run);
 
 /** @return the plan for the step after it, or the current one if that is not known yet */
-const struct pcs_plan *pcs_plans_next(const struct pcs_machine *machine,
-                                      const struct pcs_fast_run *run);
+const struct pcs_step_plan *pcs_step_plans_next(const struct pcs_machine *machine,
+                                                const struct pcs_fast_run *run);
 
 #endif

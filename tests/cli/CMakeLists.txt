@@ -10,4 +10,5 @@ pcs_add_python_test(forecast.py PARTS run sweep python INTEGRATION)
 pcs_add_python_test(terminal.py PARTS run CASES Help)
 pcs_add_python_test(terminal.py:results PARTS run sweep report compare validate bench INTEGRATION
   CASES Results)
+pcs_add_python_test(user_locale.py PARTS compare report)
 pcs_add_python_test(vocabulary.py PARTS run sweep report INTEGRATION)

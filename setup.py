@@ -25,6 +25,7 @@ SOURCES = ["sim/bindings/python/gate.c", "sim/kinds/rules/*.c", "sim/kinds/kinds
            "sim/pcoll/schedule/*.c"]
 PROGRAM_PREFIX = os.environ.get("PCS_PROGRAM_PREFIX")
 PROGRAM_DIRECTORIES = ["bin", "share/pcollsim", "share/doc", "notices"]
+EXACT_MATH = ["-fno-fast-math", "-ffp-contract=off"]  # as in CMakeLists.txt
 MAX_JOBS = 8  # A login node is shared.
 
 
@@ -96,7 +97,8 @@ setup(
         sorted(path for pattern in SOURCES for path in glob(pattern)),
         include_dirs=["."],
         libraries=["m"],
-        extra_compile_args=["-std=gnu11", "-fvisibility=hidden", "-g0"],
+        extra_compile_args=["-std=gnu11", "-fvisibility=hidden", "-g0", *EXACT_MATH],
+        extra_link_args=EXACT_MATH,
         optional=not PROGRAM_PREFIX,  # Without a compiler, record() and replay() still work.
     )],
 )

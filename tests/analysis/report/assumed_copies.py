@@ -48,6 +48,11 @@ class Note(commands.Case):
         self.assertEqual(self.notes({}, **{"collective.bytes": sizes}), [near])
         self.assertIn("only while its copies", self.pcollsim("report", "s", "--format", "html"))
 
+    def test_a_gpu_of_a_replica_copies_only_its_shard(self):
+        replicas = {"replica_gpus": 4, "workload.per": "replica", "collective.bytes": "32MiB"}
+        [shard], [whole] = self.notes(replicas), self.notes({})
+        self.assert_near(shard[2], float(whole[2]), 0.05)
+
     def test_other_jobs_get_no_note(self):
         small = {"collective.bytes": "512KiB", "workload.compute.median": "0.625ms"}
         gpus = {"platform.preset": "h100-ndr", "costs.preset": "default"}

@@ -85,6 +85,12 @@ class SimplerRulesFail(Case):
                     job("local-sgd", every=8, **local), scenario=job("sync"), set=with_paths(local),
                     zip={KIND: ["sync", "solo", "local-sgd"], "collective.every": [1, 4, 8]})
 
+    def test_sparse_none_gives_sync_no_use_for_late_gradients(self):
+        self.expect(job("sync", sparse="none"),
+                    *(job("solo", sparse="none", late=late) for late in VALUES["late"]),
+                    scenario=job("solo", sparse="none"),
+                    vary={KIND: ["sync", "solo"], "collective.late": VALUES["late"]})
+
     def test_no_waiting_kind_pays_for_averaging_the_weights(self):
         self.expect(*map(job, WAITING), job("solo", model_sync_period=4),
                     scenario=job("solo", model_sync_period=4), vary={KIND: [*WAITING, "solo"]})

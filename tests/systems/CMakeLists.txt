@@ -4,6 +4,7 @@ if(NOT PCS_SANITIZER)
 endif()
 
 pcs_add_script_test(installed.sh PARTS build)
+pcs_add_script_test(static_gsl.sh PARTS build INTEGRATION)
 pcs_add_script_test(user_flags.sh PARTS build INTEGRATION)
 pcs_add_script_test(packages.sh PARTS build LONG)
 pcs_add_script_test(pip.sh PARTS build LONG)

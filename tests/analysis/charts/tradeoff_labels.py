@@ -86,7 +86,8 @@ class Labels(PlotCase):
         styles = re.findall(r"at graph .* textcolor linestyle (\d+)", self.script)
         series = {"sync": "1", "solo": "2", "majority": "3"}
         self.assertCountEqual(zip(labels, styles), [
-            (row["collective.max_staleness"] or "sync", series[row["series"]]) for row in self.rows])
+            (row["collective.max_staleness"] or "sync", series[row["series"]])
+            for row in self.rows])
         sections = [{"kind": "sync"}, *({"kind": "solo", "schedule_file": one} for one in files)]
         self.assertCountEqual(
             self.draw({"collective": [{**one, "bytes": "32MiB"} for one in sections]}, "files"),

@@ -32,8 +32,8 @@ class Case(commands.Case):
             Path(name).write_text(f"value\n{number + 1}\n")
         written = written or names
         scenario = {**JOB, "workload": {"compute": {**MODEL, "file": written[0]}}}
-        Path(path).write_text(json.dumps({"format": 2, "scenario": scenario, "vary": {KEY: written}},
-                                         ensure_ascii=False), "utf-8")
+        sweep = {"format": 2, "scenario": scenario, "vary": {KEY: written}}
+        Path(path).write_text(json.dumps(sweep, ensure_ascii=False), "utf-8")
         return path
 
     def wide(self, *folders):
@@ -84,7 +84,8 @@ class EarlierRelease(Case):
         self.pcollsim("sweep", "plain.yaml", "--set", "seed=2", "-o", "plain")
         self.pcollsim("sweep", "study.yaml", "--set", "seed=3", "-o", "quoted")
         self.assertEqual(column("quoted", "workload.delay"), column("plain", "workload.delay"))
-        self.assertEqual([(row[KEY], row["runs"]) for row in self.wide("finished", "plain", "quoted")],
+        rows = self.wide("finished", "plain", "quoted")
+        self.assertEqual([(row[KEY], row["runs"]) for row in rows],
                          [(name, "3") for name in self.names])
         self.assertEqual(sorted(row["runs"] for row in self.wide("half", "plain")),
                          ["1", "1", "2", "2"])

@@ -161,6 +161,7 @@ struct pcs_scenario {
     struct pcs_platform_spec platform;
     struct pcs_delay_spec message_delay, message_delay_per_mb; /**< the platform's noise */
     struct pcs_simgrid_options simgrid_options;
+    bool awaits_hosts;     /**< as in struct pcs_load_context; not a key */
     bool matches_launcher; /**< it was found to add exactly these options, if any; not a key */
     enum pcs_placement placement;
     struct pcs_train_spec train; /**< model none: nothing is trained */

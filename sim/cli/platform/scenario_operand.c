@@ -80,7 +80,7 @@ static int load(const char *path, const char *ranks, const struct pcs_option_lis
     pcs_override_options(NULL, set, &overrides);
     if (!overrides.failed)
         rc = pcs_sweep_load_base(path, (const char *const *)overrides.items, overrides.items_n,
-                                 scenario, &is_sweep, &error);
+                                 false, scenario, &is_sweep, &error);
     pcs_words_fini(&overrides);
     if (rc < 0)
         fprintf(stderr, "%s\n", error.text);

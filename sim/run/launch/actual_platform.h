@@ -19,7 +19,7 @@ struct pcs_actual_platform {
 /**
  * Put the platform file and the ranks' hosts into a result folder that was just opened for
  * @p scenario. If they are not those of the scenario, it is changed to name these files, and the
- * folder stores it so. Blocks.
+ * folder stores it so. Its slow hosts are checked only here. Blocks.
  *
  * @param actual  must outlive the result folder, as must @p command
  * @return PCS_BAD_INPUT if the scenario's slow hosts are not among the ranks' hosts

@@ -187,8 +187,8 @@ static int read_scenario(void *context, struct pcs_error *error)
     bool is_sweep;
 
     if (pcs_sweep_load_base(loading->path, loading->arguments->overrides,
-                            loading->arguments->overrides_n, loading->scenario, &is_sweep,
-                            error) < 0)
+                            loading->arguments->overrides_n, loading->arguments->folder != NULL,
+                            loading->scenario, &is_sweep, error) < 0)
         return -1;
     return pcs_trace_use_tell(loading->scenario, error);
 }

@@ -37,6 +37,7 @@ struct pcs_sweep {
     struct pcs_sweep_origin origin;
     struct pcs_data_cache *cache; /**< lends tables to the scenarios; may be NULL */
     uint64_t kinds;               /**< a bit for each kind, before exclusion */
+    bool awaits_hosts;            /**< as in struct pcs_load_context */
     bool has_range;
     bool has_trace_key;  /**< some scenario gives output.trace */
     bool has_policy_key; /**< some scenario gives collective.policy */
@@ -66,7 +67,8 @@ void pcs_sweep_find_origin(struct pcs_sweep *sweep, const char *other_evidence);
 /** As pcs_scenario_load(), but @p path may also be a sweep file. Its base scenario is then loaded:
  *  the scenario with `set`, without the keys that vary. */
 int pcs_sweep_load_base(const char *path, const char *const *overrides, int overrides_n,
-                        struct pcs_scenario *scenario, bool *is_sweep, struct pcs_error *error);
+                        bool awaits_hosts, struct pcs_scenario *scenario, bool *is_sweep,
+                        struct pcs_error *error);
 
 /** Check that the scenario's file still has the keys that were read from it. Blocks.
  *  @return 0, or -1 with @p error */

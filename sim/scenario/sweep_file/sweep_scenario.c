@@ -154,8 +154,10 @@ static int load_tree(void *context, const struct pcs_node *tree, enum pcs_tree_o
                      struct pcs_scenario *scenario, struct pcs_error *error)
 {
     const struct attempt *a = context;
-    const struct pcs_load_context load = {
-        .origin = origin, .later_seeds = a->later_seeds, .cache = a->sweep->cache};
+    const struct pcs_load_context load = {.origin = origin,
+                                          .later_seeds = a->later_seeds,
+                                          .cache = a->sweep->cache,
+                                          .awaits_hosts = a->sweep->awaits_hosts};
     const bool is_format_0 = a->sweep->origin.evidence && origin != PCS_TREE_RESTORED;
 
     pcs_document_fini(&a->combination->document);
@@ -219,9 +221,13 @@ int pcs_sweep_check_unedited(const struct pcs_sweep *sweep, struct pcs_error *er
 
 /* The file is read only once, because it may be a pipe. */
 int pcs_sweep_load_base(const char *path, const char *const *overrides, int overrides_n,
-                        struct pcs_scenario *scenario, bool *is_sweep, struct pcs_error *error)
+                        bool awaits_hosts, struct pcs_scenario *scenario, bool *is_sweep,
+                        struct pcs_error *error)
 {
-    struct pcs_sweep sweep = {.repeat = 1, .overrides = overrides, .overrides_n = overrides_n};
+    struct pcs_sweep sweep = {.repeat = 1,
+                              .overrides = overrides,
+                              .overrides_n = overrides_n,
+                              .awaits_hosts = awaits_hosts};
     const struct pcs_node *root = pcs_document_read(&sweep.document, path, error);
     int rc = root ? 0 : -1;
 

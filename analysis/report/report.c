@@ -67,7 +67,8 @@ static const char *policy_digest_of(const struct pcs_run *run)
 static int compare_ids(const void *left, const void *right)
 {
     const struct pcs_run *a = left, *b = right;
-    int order = strcmp(a->run_id, b->run_id);
+    int order =
+        strcmp(*a->rerun_id ? a->rerun_id : a->run_id, *b->rerun_id ? b->rerun_id : b->run_id);
 
     order = order != 0 ? order : strcmp(options_of(a), options_of(b));
     order = order != 0 ? order : strcmp(policy_digest_of(a), policy_digest_of(b));

@@ -7,6 +7,7 @@
 #define PCS_ANALYSIS_RESULTS_LOST_KEYS_H
 
 #include "analysis/results/manifest.h"
+#include "analysis/results/run.h"
 #include "sim/base/yaml/yaml.h"
 
 /**
@@ -25,8 +26,8 @@ int pcs_lost_keys_find(struct pcs_document *document, const struct pcs_manifest 
 int pcs_lost_keys_restore(struct pcs_document *document, const struct pcs_node *stated,
                           struct pcs_node *stored, struct pcs_error *error);
 
-/** Do both for the keys that were just read from the scenario.yaml of @p folder. Blocks.
+/** Do both for a result folder whose scenario was just read, and set its `rerun_id`. Blocks.
  *  @return 0, or -1 with @p error */
-int pcs_lost_keys_add(const char *folder, struct pcs_yaml_keys *scenario, struct pcs_error *error);
+int pcs_lost_keys_add(struct pcs_run *run, struct pcs_error *error);
 
 #endif

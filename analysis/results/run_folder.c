@@ -127,7 +127,7 @@ int pcs_run_read_folder(struct pcs_run *run, struct pcs_yaml_keys *scenario, boo
         pcs_yaml_count(scenario, "collective.buckets", 1, 1 << 16, &buckets, error) < 0)
         return -1;
     if (!run->table && !is_partial && strcmp(run->machine, "smpi") == 0 &&
-        (pcs_lost_keys_add(run->path, scenario, error) < 0 ||
+        (pcs_lost_keys_add(run, error) < 0 ||
          pcs_launched_options_add(run->path, scenario, error) < 0))
         return -1;
     if (!run->table && pcs_run_hostfile(scenario) &&

@@ -32,6 +32,7 @@ vary:
   collective: [{kind: sync, bytes: 8}, {kind: quorum, arrivals: 3, bytes: 8}]
   platform: [cray-xc, flat]
 """
+LOST = SOURCE / "tests/run/store/host_files/release-1.6.0"
 QUICKLY = ["--seeds", "1", "-o", "."]
 PAGE = ["--format", "html", "-o", "page.html"]
 CASES = {
@@ -70,6 +71,8 @@ CASES = {
                   "--set=collective.kind=sync", "--set=platform={model: flat, message_delay: 1us}"],
     "fit": ["platform", "../job.yaml", "--set=platform={model: fat-tree, ranks_per_node: 4}",
             "--fit", DATA / "allreduce/abci-v-2.txt", "--benchmark-nodes", "2"],
+    "lost_keys": ["report", LOST / "drawn", LOST / "named", "--format", "csv"],
+    "restored": ["sweep", "../restored.yaml", "--list"],
     "grids": ["report", "../grids"],
     "choices": ["report", "../choices", "--detail"],
     "sweep_folder": ["sweep", "../sweep", "--set", "steps=2", "-j", "1", "-o", "result"],
@@ -86,6 +89,7 @@ def write_inputs(directory):
     # Rank 3 loads for 60 ms outside its timer, and the timers of the others include the wait.
     late = [f"{rank},{step},{level + draw.gauss(0, 0.2) - 60 * (rank == 3):.3f}"
             for step in range(60) for level in [draw.gauss(200, 15)] for rank in range(8)]
+    (directory / "restored.yaml").write_text(f"scenario: '{LOST}/drawn/scenario.yaml'\n")
     (directory / "slow.csv").write_text("\n".join(["host,step,compute_ms", *slow, ""]))
     (directory / "late.csv").write_text("\n".join(["rank,step,compute_ms", *late, ""]))
     (directory / "weights.csv").write_text("value,weight\n1,9\n2,1\n")

@@ -1,5 +1,6 @@
 """Slow hosts, ranks_per_node and the scale beside host files and platform files."""
 import csv
+import re
 import shutil
 import unittest
 from pathlib import Path
@@ -82,6 +83,23 @@ class OwnFiles(Case):
         self.assertRegex(message, r"^job.yaml:1:\d+: platform.slow_hosts: 3 of 2 hosts")
         self.write_text("hosts", "node-5:four\n")
         self.assertRegex(self.refused("run", "job.yaml"), r"platform.hostfile: .*hosts:1:8: ")
+
+    @commands.costly
+    def test_slow_hosts_need_not_be_those_of_the_scenarios_own_placement(self):
+        self.write_text("net.xml", FOREIGN.format("box"))
+        self.write_text("hosts", "box7:2\nbox3:3\nbox9:3\n")
+        self.job({"model": "flat", "ranks_per_node": 4, "slow_factor": 3})
+        self.smpirun("named", "platform.slow_host_names=box3")
+        self.assertEqual(compute_ms("named"), [10] * 2 + [30] * 3 + [10] * 3)
+        self.smpirun("drawn", "platform.slow_hosts=3")
+        self.assertEqual(compute_ms("drawn"), [30] * 8)
+        Path("net.xml").unlink()
+        self.pcollsim("platform", "job.yaml", "-o", "net.xml", "--hostfile", "own")
+        for setting in "slow_hosts=3", "slow_host_names=box3":
+            done = self.attempt_smpirun(8, "own", "job.yaml", "-o", "out", "--set",
+                                        f"platform.{setting}")
+            self.assertEqual((done.returncode, list(Path().glob("out*"))), (2, []))
+            self.assertIn(f"platform.{setting.split('=')[0]}: ", done.stderr)
 
     @commands.costly
     def test_leading_zeros_matter_only_where_two_hosts_differ_by_them(self):
@@ -238,6 +256,18 @@ class EarlierRelease(Case):
         self.pcollsim("run", "drawn", "--set=collective.kind=solo", "-o", "solo")
         self.assertLess(self.speedup("drawn", "solo"), 1.1)
         self.assertIsNone(self.speedup("drawn", "rerun"))
+
+    @commands.costly
+    def test_a_folder_and_its_rerun_are_one_run(self):
+        for name in "drawn", "named":
+            file = Path(name, "scenario.yaml")
+            self.pcollsim("run", name, "-o", f"{name}-again")
+            # The folder has moved, so it gets the paths of its rerun.
+            moved = re.findall(r"(?m)^  (?:host)?file: .*\n",
+                               Path(f"{name}-again/scenario.yaml").read_text())
+            file.write_text(re.sub(r"(?m)(^  (host)?file: .*\n)+", "".join(moved),
+                                   file.read_text()))
+            self.assertIn("the same run as", self.refused("report", name, f"{name}-again"))
 
     @commands.costly
     def test_an_old_rerun_stays_what_it_was(self):

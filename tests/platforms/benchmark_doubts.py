@@ -102,7 +102,7 @@ class Doubts(Case):
         cost = self.fit(osu(2000))
         for library in "MPI-CUDA", "MPI-CUDA MANAGED", "MPI-ROCM", "MPI-OPENACC", "NCCL":
             self.assertEqual(self.fit(osu(2000, library=library)), cost)
-            self.assertRegex(self.errors, "warning: .* on GPUs.*--check")
+            self.assertRegex(self.errors, "warning: .* on GPUs.*h100-ndr")
         self.assertEqual(self.check(osu(2000, library="NCCL")), self.check(osu(2000)))
 
     def test_failed_validation(self):

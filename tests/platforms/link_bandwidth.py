@@ -73,7 +73,8 @@ class Rates(Case):
         def links(*options):
             text = self.pcollsim("platform", "{model: aries, rendering: minimal, groups: 2}",
                                  "--ranks=512", "--describe", *options)
-            return [(float(rate), ns) for rate, ns in re.findall(r"(\S+) GB/s each way, (\d+)", text)]
+            found = re.findall(r"(\S+) GB/s each way, (\d+)", text)
+            return [(float(rate), ns) for rate, ns in found]
         usual = links()
         self.assertEqual(len(usual), 4)
         self.assertEqual(links(f"--set={KEY}=20.4GBps"), [(2 * rate, ns) for rate, ns in usual])

@@ -93,7 +93,6 @@ class ReduceCost(Case):
             self.assertIn("needs --benchmark-nodes", self.refused(*command, *options))
         for option, cause in {"--benchmark-ranks=8": "osu.txt:2: no size reaches",
                               "--benchmark-ranks=4": "osu.txt:2: the benchmark has 2 ranks on",
-                              "--set=platform=h100-ndr": "for GPUs",
                               "--describe": "only prints"}.items():
             self.assertIn(cause, self.refused(*command, "--benchmark-nodes=2", option))
 

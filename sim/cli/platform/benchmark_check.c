@@ -57,8 +57,8 @@ static void print_platforms(const struct pcs_benchmark_ranges *r, const struct p
     printf(" on %d ranks:\nplatform: %s\n", ranks, usual ? usual->platform : of_job);
     if (usual && r->ranges_n == 1)
         return;
-    printf("\nThe table below uses these links on %d ranks. `pcollsim compare` fits them to each "
-           "job.\n",
+    printf("\nThe table below uses these links on %d ranks. `pcollsim platform SCENARIO --fit` "
+           "and `compare` fit them to a job.\n",
            b->job.ranks);
     for (int i = r->ranges_n - 1; i >= 0; i--) {
         fputs("  ", stdout);

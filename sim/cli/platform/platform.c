@@ -53,7 +53,7 @@ static const struct pcs_option options[] = {
     {.name = "check", .type = PCS_OPTION_FLAG, VALUE(check),
      .help = "compare the model with published measurements, or with the benchmark given as MODEL"},
     {.name = "fit", .argument = "FILE", .type = PCS_OPTION_TEXT, VALUE(fit),
-     .help = "fit costs.reduce of a SCENARIO to the output of osu_allreduce or IMB-MPI1"},
+     .help = "fit costs.reduce of a SCENARIO, or its links on GPUs, to a benchmark's output"},
     {.name = "benchmark-ranks", .argument = "N", .type = PCS_OPTION_COUNT, VALUE(benchmark_ranks),
      .least = 2, .most = PCS_RANKS_MAX, .help = "number of ranks on which the benchmark ran, if its output does not say"},
     {.name = "benchmark-nodes", .argument = "N", .type = PCS_OPTION_COUNT, VALUE(benchmark_nodes),

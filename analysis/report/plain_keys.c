@@ -102,11 +102,17 @@ static int collect(struct pcs_plain_keys *keys, const struct pcs_run *run, enum 
 
 /* ---- stated defaults ------------------------------------------------------------------------- */
 
-/* A stored scenario has these defaults only if they were stated. The paths are sorted. */
+/* A stored scenario or a cell has these defaults only if they were stated. The paths are sorted. */
 static const struct pcs_plain_key optional_defaults[] = {
-    {"collective.every", "1"},    {"platform.levels", "2"},        {"platform.ranks_per_node", "1"},
-    {"platform.ring_nodes", "3"}, {"platform.routers", "16"},      {"platform.scale", "1"},
-    {"platform.taper", "1"},      {"workload.compute_parts", "1"},
+    {"collective.bucket_bytes", "none"},
+    {"collective.every", "1"},
+    {"platform.levels", "2"},
+    {"platform.ranks_per_node", "1"},
+    {"platform.ring_nodes", "3"},
+    {"platform.routers", "16"},
+    {"platform.scale", "1"},
+    {"platform.taper", "1"},
+    {"workload.compute_parts", "1"},
 };
 
 /** Stored keys include what a preset or a kind has set, but an empty cell may stand for that. */

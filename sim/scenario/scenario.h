@@ -85,7 +85,7 @@ struct pcs_collective_spec {
     uint32_t sync_period;     /**< 0 = none */
     int64_t max_staleness;    /**< rounds; PCS_NO_STALENESS_BOUND = off */
     int buckets;              /**< parts of a gradient, each with a collective of its own */
-    uint64_t bucket_bytes;    /**< size of each but the last, or 0: equal parts, or layers */
+    uint64_t bucket_bytes;    /**< size of each but the last, or what closes one of layers; or 0 */
     char *layers;             /**< built-in table of layers, or the name of a file; or NULL */
     struct pcs_layers *table; /**< of layers; owned */
     uint32_t
@@ -192,6 +192,7 @@ struct pcs_scenario {
         between releases, and notes on data files. */
     char *left_out;
     char *data_notes;       /**< those of these lines that cast doubt on its data files; or NULL */
+    char *replaced_notes;   /**< those that name its keys which an override replaced; or NULL */
     char *override_warning; /**< the line that names defaults which defeat an override; or NULL */
     char *stated;           /**< the record of the user's keys for the manifest; or NULL */
     bool stated_keys[PCS_KEYS_MAX]; /**< by the rows of the table; see pcs_scenario_states() */

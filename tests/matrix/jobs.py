@@ -120,6 +120,7 @@ def write_data_files(directory, hosts):
              "hosts-b.txt": "\n".join(hosts[::2] + hosts[1::2]) + "\n",
              "ring.csv": call("schedule", "ring", "--ranks", "8").stdout,
              "layers.csv": "name,elements\na,1000\nb,5000\n",
+             "tensors.csv": "".join(f"t{i},500\n" for i in range(8)),
              "gradients.csv": "step,rank,index,value\n" + gradients}
     for name, text in files.items():
         (directory / name).write_text(text)

@@ -7,7 +7,7 @@ import sys
 import checks
 from jobs import kind_named
 from product import Catalogue
-from rows import KINDS, PRESETS, ROWS
+from rows import COMBINATIONS, KINDS, PRESETS, ROWS
 from tally import Tally, open_subject, select
 
 
@@ -17,7 +17,8 @@ def main(operands):
     for name in select([one.name for one in KINDS + PRESETS], operands):
         preset = presets.get(name)
         with open_subject(catalogue, kind_named("sync" if preset else name), preset) as subject:
-            cells = [subject.cell_of(row) for row in ROWS if row.is_of_platform == bool(preset)]
+            cells = [subject.cell_of(row) for row in ROWS + COMBINATIONS
+                     if row.is_of_platform == bool(preset)]
             tally.run(name, checks.OF_CELLS, subject, cells)
             tally.run(name, checks.OF_PRESET if preset else checks.OF_KIND, subject)
     return tally.finish()

@@ -224,6 +224,11 @@ bool pcs_node_is_null(const struct pcs_node *node)
            (!*node->text || strcmp(node->text, "~") == 0 || strcasecmp(node->text, "null") == 0);
 }
 
+bool pcs_node_is_none(const struct pcs_node *node)
+{
+    return strcmp(node->text, "none") == 0;
+}
+
 const char *pcs_node_folding_hint(const struct pcs_node *node)
 {
     return node->is_folded

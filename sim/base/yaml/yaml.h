@@ -94,6 +94,9 @@ int pcs_node_count(const struct pcs_node *node); /**< its children */
 /** @return whether the node is YAML's null: nothing, "~" or "null", without quotes */
 bool pcs_node_is_null(const struct pcs_node *node);
 
+/** @return whether it is the word `none`, which turns a key off */
+bool pcs_node_is_none(const struct pcs_node *node);
+
 /** @return whether both have the same texts in the same order */
 bool pcs_node_equals(const struct pcs_node *a, const struct pcs_node *b);
 

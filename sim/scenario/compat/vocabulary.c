@@ -99,11 +99,18 @@ bool pcs_compat_fits_format_0(const struct pcs_node *root)
            !has_newer_model(root);
 }
 
+/* Release 0.1.0 could not turn off its lists of names, but `none` can be the name of a file. */
+static bool is_off(const struct pcs_node *root, const char *path)
+{
+    return strstr(path, "_names") && has_value(root, path, "none");
+}
+
 const char *pcs_compat_find_format_0_key(const struct pcs_node *root)
 {
     const struct marker *marker = markers;
 
-    while (marker->path && !has_value(root, marker->path, marker->value))
+    while (marker->path &&
+           (!has_value(root, marker->path, marker->value) || is_off(root, marker->path)))
         marker++;
     return marker->path;
 }

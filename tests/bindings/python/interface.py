@@ -173,6 +173,18 @@ class Sweep(Case):
         self.assertEqual([row["collective.arrivals"] for row in rows], ["", "1", "1", "2", "2"])
         self.assertEqual(rows[1]["staleness_max"], "1")
 
+    def test_the_word_none_turns_a_key_off_and_none_itself_keeps_it(self):
+        job = {**JOB, "platform": {"model": "flat"}, "collective": {
+            "kind": "solo", "layers": "resnet50", "bucket_bytes": "25MiB", "max_staleness": 1}}
+        for key in "max_staleness", "bucket_bytes":
+            without = {**job, "collective": {name: value for name, value
+                                             in job["collective"].items() if name != key}}
+            rate = {"platform.link_bandwidth": "25Gbps"}
+            sweep = pcollsim.sweep(job, set=rate, vary={f"collective.{key}": [None, "none"]})
+            self.assertEqual([row["run_id"] for row in read(sweep.path / "results.csv")],
+                             [pcollsim.run(one, set=rate).summary["run_id"]
+                              for one in (job, without)])
+
     def test_only_format_2_keeps_local_steps_from_the_baseline(self):
         job = {**JOB, "collective": {"kind": "sync", "bytes": 64}}
         vary = {"collective.kind": ["sync", "local-sgd"], "collective.every": [2]}

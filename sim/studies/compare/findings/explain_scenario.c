@@ -1,11 +1,13 @@
 /*
  * Where a comparison departs from a sweep of the same scenario: it reads the files of one seed, it
- * chooses the number of steps, and it has no warm-up.
+ * chooses the number of steps, it has no warm-up, and its options can replace keys.
  */
 #include <inttypes.h>
+#include <string.h>
 
 #include "analysis/results/yaml_keys.h"
 #include "sim/base/version/stored_format.h"
+#include "sim/scenario/sweep_file/sweep.h"
 #include "sim/scenario/trace_use.h"
 #include "sim/studies/compare/comparison.h"
 
@@ -67,6 +69,26 @@ static void warn_of_warmup(struct pcs_comparison *c, uint32_t warmup)
                       c->profile.steps);
 }
 
+/* The job's own loads do not say what their overrides replace. @return 0, or -1 without memory */
+static int warn_of_replaced_keys(struct pcs_comparison *c)
+{
+    const struct pcs_compare_request *request = c->job.request;
+    const struct pcs_words *settings = &c->job.settings;
+    struct pcs_scenario scenario;
+    struct pcs_error error;
+    bool is_sweep = false;
+
+    if (!request->path || (!request->platform && !request->gradient))
+        return 0;
+    if (pcs_sweep_load_base(request->path, (const char *const *)settings->items, settings->items_n,
+                            false, &scenario, &is_sweep, &error) < 0)
+        return error.failure == PCS_FAILURE_MEMORY ? -1 : 0;
+    for (const char *line = scenario.replaced_notes; line && *line; line = strchr(line, '\n') + 1)
+        pcs_words_add(&c->warnings, "%.*s.", (int)strcspn(line, "\n"), line);
+    pcs_scenario_fini(&scenario);
+    return 0;
+}
+
 int pcs_compare_explain_scenario(struct pcs_comparison *c)
 {
     uint32_t warmup = 0;
@@ -78,5 +100,5 @@ int pcs_compare_explain_scenario(struct pcs_comparison *c)
     warn_of_seed_files(c);
     warn_of_unused_times(c);
     warn_of_warmup(c, warmup);
-    return 0;
+    return warn_of_replaced_keys(c);
 }

@@ -1,0 +1,171 @@
+#include "sim/scenario/sweep_file/lost_settings.h"
+
+#include <string.h>
+
+int pcs_lost_settings_add(struct pcs_document *document, struct pcs_loss **list,
+                          struct pcs_loss loss, struct pcs_error *error)
+{
+    /* NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker): an error's text is an array. */
+    const size_t size = strlen(loss.message) + 1;
+    for (; *list; list = &(*list)->next) {
+        if ((*list)->axis == loss.axis && strcmp((*list)->message, loss.message) == 0)
+            return 0;
+    }
+    const size_t refusal_size = loss.refusal ? strlen(loss.refusal) + 1 : 0;
+    struct pcs_loss *added = pcs_document_alloc(document, sizeof *added + size + refusal_size);
+    if (!added)
+        return pcs_error_set(error, "out of memory");
+    *added = loss;
+    added->message = memcpy(added + 1, loss.message, size);
+    if (loss.refusal)
+        added->refusal = memcpy((char *)(added + 1) + size, loss.refusal, refusal_size);
+    *list = added;
+    return 0;
+}
+
+static int lose(struct pcs_combination *c, const char *path, enum pcs_loss_cause cause,
+                const struct pcs_error *notice, struct pcs_error *error)
+{
+    const struct pcs_loss loss = {
+        .path = path, .cause = cause, .axis = -1, .message = notice->text};
+
+    return pcs_lost_settings_add(&c->document, &c->losses, loss, error);
+}
+
+/* ---- overrides that were erased or kept ------------------------------------------------------ */
+
+static void word_replaced(struct pcs_error *notice, struct pcs_place place, const char *path,
+                          const struct pcs_override *by)
+{
+    pcs_error_at(notice, place, "note: %s has no effect where the %s %s replaces it%s", path,
+                 by->source == PCS_FROM_AXIS ? "varied" : "setting", by->path,
+                 pcs_keys_combine(path, by->path) ? "; " PCS_STATE_BOTH : "");
+}
+
+static int tell_of_erased(struct pcs_combination *c, const struct pcs_override *one,
+                          struct pcs_error *error)
+{
+    const struct pcs_override *by = one->erased_by;
+    const bool has_same_key = by && strcmp(by->path, one->path) == 0;
+    struct pcs_error notice;
+
+    if (one->is_given_up)
+        pcs_error_at(&notice, one->value->place,
+                     "note: %s has no effect where it does not fit the section around it",
+                     one->path);
+    else if (by && !(has_same_key && by->source == PCS_FROM_OPTION))
+        word_replaced(&notice, one->value->place, one->path, by);
+    else
+        return 0;
+    return lose(c, one->path, has_same_key ? PCS_LOST_TO_AXIS : PCS_LOST_BY_OTHER, &notice, error);
+}
+
+/* Users expect a later option for a whole section to erase an earlier option for one of its keys.
+   That key is kept, so the note goes to the scenario rather than to the list of losses. */
+static int tell_of_survivor(const struct pcs_override *one, struct pcs_scenario *scenario,
+                            struct pcs_error *error)
+{
+    const struct pcs_override *section = one->next;
+    struct pcs_error notice;
+
+    if (one->source != PCS_FROM_OPTION || !one->has_survived || !pcs_override_holds(one))
+        return 0;
+    while (section && !(pcs_override_holds(section) && pcs_path_below(one->path, section->path)))
+        section = section->next;
+    if (!section)
+        return 0;
+    pcs_error_at(&notice, one->value->place,
+                 "note: %s still applies, because the later setting %s does not state it",
+                 one->path, section->path);
+    return pcs_scenario_tell(scenario, notice.text) < 0 ? pcs_error_set(error, "out of memory") : 0;
+}
+
+/* ---- keys of the scenario that were replaced ------------------------------------------------- */
+
+static int lose_own(struct pcs_combination *c, const char *path, const struct pcs_error *notice,
+                    struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    if (pcs_scenario_note_replaced(scenario, notice->text) < 0)
+        return pcs_error_set(error, "out of memory");
+    return lose(c, path, PCS_LOST_BY_OTHER, notice, error);
+}
+
+static bool is_displaced(const struct pcs_combination *c, const char *path)
+{
+    for (const struct pcs_override *one = c->overrides; one; one = one->next) {
+        if (pcs_override_holds(one) && pcs_key_displaces(one->path, path))
+            return true;
+    }
+    return false;
+}
+
+static int tell_of_base(struct pcs_combination *c, const struct pcs_override *section,
+                        struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    if (!pcs_override_holds(section) || !pcs_key_is_section(section->path))
+        return 0;
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        const struct pcs_node *old =
+            pcs_path_below(key->path, section->path) ? pcs_node_below(c->base, key->path) : NULL;
+        struct pcs_error notice;
+        if (!old || pcs_node_below(c->tree, key->path) ||
+            !pcs_scenario_meets(scenario, key->applies) || is_displaced(c, key->path) ||
+            pcs_override_states(section, key->path))
+            continue;
+        pcs_error_at(&notice, old->key->place,
+                     "note: %s has no effect where the whole section %s is replaced; to keep it, "
+                     "set or vary single keys",
+                     key->path, section->path);
+        if (lose_own(c, key->path, &notice, scenario, error) < 0)
+            return -1;
+    }
+    return 0;
+}
+
+/** @return the key as the last section states it, or else the base; or NULL */
+static const struct pcs_node *find_stated(const struct pcs_combination *c, const char *path)
+{
+    const struct pcs_node *node = pcs_node_below(c->base, path);
+
+    for (const struct pcs_override *outer = c->overrides; outer; outer = outer->next) {
+        const char *rest = pcs_path_below(path, outer->path);
+        if (rest && pcs_override_holds(outer))
+            node = pcs_node_below(outer->expanded, rest);
+    }
+    return node;
+}
+
+/* Other keys replace only one that says the same in other terms. But `layers` gives both the size
+   and the buckets, so more is lost than the override states. Beside it, `buckets` says nothing. */
+static int tell_of_layers(struct pcs_combination *c, const struct pcs_override *one,
+                          struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    static const char *const paths[] = {PCS_LAYERS_KEY, PCS_BUCKET_BYTES_KEY, "collective.buckets"};
+    const int n = strcmp(one->path, PCS_LAYERS_KEY) != 0 ? 1
+                  : find_stated(c, PCS_LAYERS_KEY)       ? 2
+                                                         : 3;
+
+    for (int i = 0; i < n && pcs_override_holds(one); i++) {
+        const struct pcs_node *old = find_stated(c, paths[i]);
+        struct pcs_error notice;
+        if (!old || pcs_node_is_none(old) || !pcs_key_displaces(one->path, paths[i]) ||
+            pcs_node_below(c->tree, paths[i]))
+            continue;
+        word_replaced(&notice, old->key->place, paths[i], one);
+        return lose_own(c, paths[i], &notice, scenario, error);
+    }
+    return 0;
+}
+
+int pcs_lost_settings_add_replaced(struct pcs_combination *combination,
+                                   struct pcs_scenario *scenario, struct pcs_error *error)
+{
+    for (const struct pcs_override *one = combination->overrides; one; one = one->next) {
+        if (tell_of_erased(combination, one, error) < 0 ||
+            tell_of_survivor(one, scenario, error) < 0 ||
+            tell_of_base(combination, one, scenario, error) < 0 ||
+            tell_of_layers(combination, one, scenario, error) < 0)
+            return -1;
+    }
+    return 0;
+}

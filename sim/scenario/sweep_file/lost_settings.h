@@ -1,0 +1,19 @@
+/*
+ * The list of a combination's settings that had no effect, and the notes on those that an override
+ * replaced.
+ */
+#ifndef PCS_SCENARIO_SWEEP_FILE_LOST_SETTINGS_H
+#define PCS_SCENARIO_SWEEP_FILE_LOST_SETTINGS_H
+
+#include "sim/scenario/sweep_file/combination.h"
+
+/** Append a copy of @p loss, unless the list has its message. @return 0, or -1 with @p error */
+int pcs_lost_settings_add(struct pcs_document *document, struct pcs_loss **list,
+                          struct pcs_loss loss, struct pcs_error *error);
+
+/** After loading, add the keys and overrides that others have replaced.
+ *  @return 0, or -1 with @p error */
+int pcs_lost_settings_add_replaced(struct pcs_combination *combination,
+                                   struct pcs_scenario *scenario, struct pcs_error *error);
+
+#endif

@@ -5,7 +5,6 @@
 #include "analysis/charts/dependent_keys.h"
 #include "analysis/labels/key_ending.h"
 #include "analysis/labels/parent_keys.h"
-#include "analysis/results/run_servers.h"
 
 /* A key with more values than there are colours gets panels instead of series. */
 #define SERIES_MAX 7
@@ -31,14 +30,13 @@ static bool is_better_x(const struct pcs_dimension *a, const struct pcs_dimensio
     return a->levels_n > b->levels_n;
 }
 
-/** @return the best key that varies within a kind, or else the kind. The steps of parameter servers
- * usually follow from another key. */
+/** @return the best key that varies within a kind, or else the kind */
 static int choose_x(const struct pcs_settings *all, const struct pcs_classes *kinds)
 {
     int best = 0;
 
     for (int i = 1; i < all->keys_n; i++) {
-        if (best > 0 && all->has_servers && pcs_key_counts_updates(all->keys[i].key))
+        if (best > 0 && pcs_settings_follows(all, all->keys[i].key))
             continue;
         const struct pcs_dimension x = as_x(&all->keys[i], kinds),
                                    rival = as_x(&all->keys[best], kinds);

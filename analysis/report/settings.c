@@ -10,6 +10,8 @@
 #include "analysis/results/run_servers.h"
 #include "platforms/simgrid/simgrid_options.h"
 
+#define LAYERS_KEY "collective.layers"
+
 /* A network is either a model or a file, and a schedule is either built in or a file.
    @return the key that stands in for @p key, or NULL */
 static const char *alternative_of(const char *key)
@@ -65,15 +67,35 @@ static bool has_other_model(const struct pcs_report *report)
     return false;
 }
 
+static bool has_several_models(const struct pcs_report *report)
+{
+    const char *first = value_of(report, 0, LAYERS_KEY);
+    bool differs = false;
+
+    for (int g = 0; g < report->groups_n; g++) {
+        const char *model = value_of(report, g, LAYERS_KEY);
+        if (!*model)
+            return false;
+        differs |= strcmp(model, first) != 0;
+    }
+    return differs;
+}
+
+bool pcs_settings_follows(const struct pcs_settings *settings, const char *key)
+{
+    return (settings->has_servers && pcs_key_counts_updates(key)) ||
+           (settings->has_models &&
+            (strcmp(key, "collective.bytes") == 0 || strcmp(key, "collective.buckets") == 0));
+}
+
 enum turn { IN_ORDER, LATE, LAST };
 
-/* With parameter servers, the steps usually follow from the arrivals. The keys of `output` change
-   no result. */
-static enum turn turn_of(const char *key, bool has_servers)
+/* The keys of `output` change no result. */
+static enum turn turn_of(const struct pcs_settings *settings, const char *key)
 {
     if (strncmp(key, "output.", strlen("output.")) == 0)
         return LAST;
-    return has_servers && pcs_key_counts_updates(key) ? LATE : IN_ORDER;
+    return pcs_settings_follows(settings, key) ? LATE : IN_ORDER;
 }
 
 /* The name comes early because it is the user's own label for a setting. */
@@ -90,8 +112,8 @@ static int find_keys(struct pcs_settings *settings, const struct pcs_report *rep
     for (enum turn turn = IN_ORDER; !by && turn <= LAST; turn++) {
         for (int i = 0; i < report->varied_n; i++) {
             const char *key = report->varied[i];
-            if (turn_of(key, settings->has_servers) == turn &&
-                pcs_run_is_setting(report->runs, key) && add_key(settings, report, key) < 0)
+            if (turn_of(settings, key) == turn && pcs_run_is_setting(report->runs, key) &&
+                add_key(settings, report, key) < 0)
                 return -1;
         }
     }
@@ -175,7 +197,8 @@ int pcs_settings_init(struct pcs_settings *settings, const struct pcs_report *re
     *settings =
         (struct pcs_settings){.keys = calloc(keys_max, sizeof *settings->keys),
                               .telling = calloc(keys_max, sizeof *settings->telling),
-                              .has_servers = pcs_runs_have_servers(report->runs, report->runs_n)};
+                              .has_servers = pcs_runs_have_servers(report->runs, report->runs_n),
+                              .has_models = report->groups_n > 1 && has_several_models(report)};
     if (rc < 0 || !settings->keys || !settings->telling || find_keys(settings, report) < 0 ||
         pcs_keys_put_parents_first(settings->keys, settings->keys_n, report->groups_n) < 0 ||
         find_telling(settings, &classes, report) < 0) {

@@ -19,12 +19,17 @@ struct pcs_settings {
     struct pcs_string *labels; /**< of each group: "solo, ranks=64"; "" for a single group */
     int labels_n;
     bool has_servers; /**< some runs count their steps and their staleness in updates */
+    bool has_models;  /**< all groups have layers, and not the same ones */
 };
 
 /** The settings borrow from the finished report, and must be released whatever the result.
  *  @return 0, or -1 when out of memory */
 int pcs_settings_init(struct pcs_settings *settings, const struct pcs_report *report);
 void pcs_settings_fini(struct pcs_settings *settings);
+
+/** @return whether a key usually follows from another: the steps of parameter servers from their
+ *  arrivals, or the size and the buckets from the model */
+bool pcs_settings_follows(const struct pcs_settings *settings, const char *key);
 
 /** Set @p label to a group's value of the telling key @p k, or to "" if it has none. A section
  *  does not repeat the earlier telling keys, such as the kind. */

@@ -46,6 +46,19 @@ class DependentKeys(PlotCase):
         self.scripts("sweep")
         self.assertEqual(column("panel"), NAMES)
 
+    def test_models_are_named_instead_of_their_sizes(self):
+        models, sizes = ["resnet50", "vgg16"], ["5MiB", "25MiB", "none"]
+        job = {**JOB, "collective": {"kind": "sync", "layers": "lstm", "bucket_bytes": "25MiB"}}
+        self.sweep(job, {**KINDS, "collective.layers": models})
+        self.assert_axis(models, "sweep")
+        self.sweep(job, {**KINDS, "collective.layers": models, "collective.bucket_bytes": sizes})
+        self.scripts("sweep")
+        self.assertEqual(column("panel"), models)
+        for model in models:
+            self.pcollsim("run", self.write("job.yaml", job), f"--set=collective.layers={model}",
+                          "-o", f"runs/{model}")
+        self.assert_axis(models, "runs")
+
     def test_the_parameters_of_distributions_in_separate_folders(self):
         times = ["{distribution: exponential, mean: 1s}", "{distribution: exponential, mean: 2s}",
                  *(f"{{distribution: lognormal, median: 1s, sigma: {s}}}" for s in (0.1, 0.5))]

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#define BUCKETS_KEY "collective.buckets"
+
 int pcs_lost_settings_add(struct pcs_document *document, struct pcs_loss **list,
                           struct pcs_loss loss, struct pcs_error *error)
 {
@@ -99,6 +101,18 @@ static bool is_displaced(const struct pcs_combination *c, const char *path)
     return false;
 }
 
+/* Other keys replace only one that says the same in other terms. But `layers` gives both the size
+   and the buckets, so more is lost than the override states. Beside it, `buckets` says nothing. */
+static bool loses_quantity(const struct pcs_combination *c, const char *path, bool had_layers)
+{
+    if (strcmp(path, PCS_LAYERS_KEY) == 0)
+        return true;
+    return pcs_node_below(c->tree, PCS_LAYERS_KEY) &&
+           !pcs_node_below(c->tree, PCS_BUCKET_BYTES_KEY) &&
+           (strcmp(path, PCS_BUCKET_BYTES_KEY) == 0 ||
+            (strcmp(path, BUCKETS_KEY) == 0 && !had_layers));
+}
+
 static int tell_of_base(struct pcs_combination *c, const struct pcs_override *section,
                         struct pcs_scenario *scenario, struct pcs_error *error)
 {
@@ -108,9 +122,11 @@ static int tell_of_base(struct pcs_combination *c, const struct pcs_override *se
         const struct pcs_node *old =
             pcs_path_below(key->path, section->path) ? pcs_node_below(c->base, key->path) : NULL;
         struct pcs_error notice;
-        if (!old || pcs_node_below(c->tree, key->path) ||
-            !pcs_scenario_meets(scenario, key->applies) || is_displaced(c, key->path) ||
-            pcs_override_states(section, key->path))
+        if (!old || pcs_key_is_off(key, old) || pcs_node_below(c->tree, key->path) ||
+            !pcs_scenario_meets(scenario, key->applies))
+            continue;
+        if ((is_displaced(c, key->path) || pcs_override_states(section, key->path)) &&
+            !loses_quantity(c, key->path, pcs_node_below(c->base, PCS_LAYERS_KEY)))
             continue;
         pcs_error_at(&notice, old->key->place,
                      "note: %s has no effect where the whole section %s is replaced; to keep it, "
@@ -135,21 +151,17 @@ static const struct pcs_node *find_stated(const struct pcs_combination *c, const
     return node;
 }
 
-/* Other keys replace only one that says the same in other terms. But `layers` gives both the size
-   and the buckets, so more is lost than the override states. Beside it, `buckets` says nothing. */
 static int tell_of_layers(struct pcs_combination *c, const struct pcs_override *one,
                           struct pcs_scenario *scenario, struct pcs_error *error)
 {
-    static const char *const paths[] = {PCS_LAYERS_KEY, PCS_BUCKET_BYTES_KEY, "collective.buckets"};
-    const int n = strcmp(one->path, PCS_LAYERS_KEY) != 0 ? 1
-                  : find_stated(c, PCS_LAYERS_KEY)       ? 2
-                                                         : 3;
+    static const char *const paths[] = {PCS_LAYERS_KEY, PCS_BUCKET_BYTES_KEY, BUCKETS_KEY};
 
-    for (int i = 0; i < n && pcs_override_holds(one); i++) {
+    for (size_t i = 0; i < sizeof paths / sizeof *paths && pcs_override_holds(one); i++) {
         const struct pcs_node *old = find_stated(c, paths[i]);
         struct pcs_error notice;
         if (!old || pcs_node_is_none(old) || !pcs_key_displaces(one->path, paths[i]) ||
-            pcs_node_below(c->tree, paths[i]))
+            pcs_node_below(c->tree, paths[i]) ||
+            !loses_quantity(c, paths[i], find_stated(c, PCS_LAYERS_KEY)))
             continue;
         word_replaced(&notice, old->key->place, paths[i], one);
         return lose_own(c, paths[i], &notice, scenario, error);

@@ -246,6 +246,9 @@ int pcs_delay_spec_parse_for_seed(const char *text, uint64_t seed, struct pcs_de
 /** @return whether the times come from a file and are the same for every seed */
 bool pcs_scenario_has_fixed_delays(const struct pcs_scenario *scenario);
 
+/** @return the schedule that `auto` stands for on the model `gpus` */
+enum pcs_schedule pcs_scenario_gpu_schedule(const struct pcs_scenario *scenario);
+
 /** Release what pcs_scenario_load() allocated inside @p scenario. */
 void pcs_scenario_fini(struct pcs_scenario *scenario);
 

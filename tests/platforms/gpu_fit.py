@@ -54,6 +54,12 @@ class GpuFit(commands.Case):
         job = self.job(16, layers="model.csv", bucket_bytes="64MiB")
         self.assert_near(self.fitted_s(job, file), 4 * measured_s(64 * MIB), 0.05)
 
+    def test_a_stored_result_is_fitted_as_its_scenario_is(self):
+        job, file = self.job(16, bytes=64 * MIB), self.benchmark(4)
+        self.pcollsim("run", job, "-o", "stored")
+        self.assertEqual(self.told("platform", "stored", "--fit", file),
+                         self.told("platform", job, "--fit", file))
+
     def test_what_the_benchmark_cannot_tell_is_refused_or_warned_of(self):
         def fit(job):
             return "platform", job, "--fit", "nccl.txt"

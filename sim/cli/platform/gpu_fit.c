@@ -20,7 +20,8 @@ static int warn(const struct pcs_scenario *job, const struct pcs_benchmark_fit *
         line += length;
     }
     pcs_benchmark_links_warn(links, fit, job, &warnings);
-    if (pcs_kind_is_sparse(job->collective.kind) || !job->has_auto_schedule)
+    if (pcs_kind_is_sparse(job->collective.kind) ||
+        job->collective.schedule != pcs_scenario_gpu_schedule(job))
         pcs_words_add(&warnings, "The links are fitted to dense allreduces with schedule: auto, "
                                  "and need not carry over to the job's algorithm.");
     for (int i = 0; i < warnings.items_n; i++)

@@ -14,6 +14,7 @@
 #include "analysis/finding/goodput.h"
 #include "platforms/platform.h"
 #include "sim/base/text/error.h"
+#include "sim/base/version/stored_format.h"
 #include "sim/kinds/kinds.h"
 #include "sim/pcoll/group/grouping.h"
 #include "sim/pcoll/schedule/table.h"
@@ -269,8 +270,6 @@ char *pcs_scenario_text(const struct pcs_scenario *scenario, enum pcs_printed_fo
  * that could not be compared for lack of memory counts as different. */
 const char *pcs_scenario_difference(const struct pcs_scenario *a, const struct pcs_scenario *b);
 
-/** Hex digits of the hash of the canonical form, and a terminating zero. */
-#define PCS_RUN_ID_LENGTH 16
 /** Write the run id into @p id. @return 0, or -1 when there is no memory */
 int pcs_scenario_run_id(const struct pcs_scenario *scenario, char id[PCS_RUN_ID_LENGTH + 1]);
 

@@ -10,6 +10,9 @@
  *  1.0.0 wrote formats 0 and 1, without a mark. Readers refuse a larger number. */
 #define PCS_STORED_FORMAT 2
 
+/** A run id is this many hex digits of the hash of the scenario's canonical form. */
+#define PCS_RUN_ID_LENGTH 16
+
 /** The room for a digest of data files, with its terminating zero. */
 #define PCS_DIGEST_SIZE 17
 /** The digest of a scenario that reads no data file. */

@@ -12,6 +12,8 @@
 #include "sim/base/text/dictionary.h"
 #include "sim/kinds/kinds.h"
 
+#define NODES_KEY "platform.ranks_per_node"
+
 /* The first pattern that matches gives a key its role and its rank. Ties go by name. */
 static const struct {
     const char *pattern;
@@ -88,6 +90,8 @@ static int add_key(const struct pcs_report *report, const struct pcs_plain_key *
     if (field.role == PCS_FIELD_LABEL || is_common(report, key))
         return 0;
     if (field.role == PCS_FIELD_STEPS && add_field(fields, field, PCS_FIELD_GRADIENTS) < 0)
+        return -1;
+    if (strcmp(key->path, NODES_KEY) == 0 && add_field(fields, field, PCS_FIELD_SHARED) < 0)
         return -1;
     return add_field(fields, field, field.role);
 }
@@ -227,9 +231,16 @@ static bool may_differ_in_one_job(const struct pcs_report *report, int number, c
 }
 
 /** Beside a platform file, ranks_per_node is a parameter of two schedules, and not of the job. */
-static bool is_of_schedule(const struct pcs_plain_keys *keys, const char *key)
+static const char *nodes_value(const struct pcs_plain_keys *keys, enum pcs_field_role role)
 {
-    return strcmp(key, "platform.ranks_per_node") == 0 && *pcs_plain_text(keys, "platform.file");
+    const char *schedule = pcs_plain_text(keys, "collective.schedule");
+    const char *text = pcs_plain_text(keys, NODES_KEY);
+
+    if (role == PCS_FIELD_JOB)
+        return *pcs_plain_text(keys, "platform.file") ? "" : text;
+    if (strcmp(schedule, "two-level") != 0 && strcmp(schedule, "mixed-radix") != 0)
+        return "";
+    return *text ? text : "1";
 }
 
 const char *pcs_pair_field_value(const struct pcs_report *report, int run,
@@ -260,9 +271,10 @@ const char *pcs_pair_field_value(const struct pcs_report *report, int run,
                  figures->training.loss);
         return room->text;
     default:
+        if (strcmp(field->key, NODES_KEY) == 0)
+            return nodes_value(&report->keys[run], field->role);
         /* The key `source` stands for the keys that are unknown. */
         if (may_differ_in_one_job(report, run, field->key) ||
-            is_of_schedule(&report->keys[run], field->key) ||
             (report->keys[run].is_whole && strcmp(field->key, "source") == 0))
             return "";
         return pcs_plain_text(&report->keys[run], field->key);

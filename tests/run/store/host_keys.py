@@ -159,6 +159,15 @@ class OwnFiles(Case):
         self.assertIsNotNone(self.speedup("sync", "solo"))
 
     @commands.costly
+    def test_two_such_schedules_are_paired_only_if_they_have_the_same_nodes(self):
+        self.job({**FILES, "ranks_per_node": 4})
+        self.smpirun("solo", "collective.schedule=two-level", "collective.kind=solo")
+        for size in 1, 2, 4:
+            self.smpirun(f"sync-{size}", "collective.schedule=two-level",
+                         f"platform.ranks_per_node={size}")
+            self.assertEqual(self.speedup(f"sync-{size}", "solo") is not None, size == 4)
+
+    @commands.costly
     def test_sizes_may_differ_in_their_host_file_but_not_in_their_times(self):
         self.job({"model": "flat"}, workload={
             "compute": {"distribution": "empirical", "unit": "1ms", "file": "times.csv"}})
@@ -229,6 +238,18 @@ class Models(Case):
             self.assertEqual(self.step_ms("--times-are-compute"), 30, slow)
             self.assertIn("slow hosts", self.refused("compare", "job.yaml", "--machine=rounds",
                                                      "--times-are-compute"))
+
+    @commands.costly
+    def test_compare_warns_that_a_layout_reads_a_host_file_by_replicas(self):
+        def warns(*options):
+            return "first 4 entries of the host file" in self.told(
+                "compare", "job.yaml", "--rules=solo", "--seeds=1", *options)
+        self.job({**self.placed, **SLOW}, placement="file")
+        self.assertEqual([warns(), warns("--layout=dp=4,tp=2")], [False, True])
+        self.write_text("hosts", "node-[0-1]:2")
+        self.job({**self.placed, **SLOW}, placement="file", ranks=4, replica_gpus=2)
+        self.assertFalse(warns())
+        self.assert_near(commands.read("compare.csv")[0]["computing_s"], (0.01 + 0.03) / 2, 1e-6)
 
 
 class EarlierRelease(Case):

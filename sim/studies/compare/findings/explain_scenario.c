@@ -1,11 +1,12 @@
 /*
  * Where a comparison departs from a sweep of the same scenario: it reads the files of one seed, it
- * chooses the number of steps, it has no warm-up, and its options can replace keys.
+ * chooses the number of steps, it has no warm-up, and its options can replace keys or ranks.
  */
 #include <inttypes.h>
 #include <string.h>
 
 #include "analysis/results/yaml_keys.h"
+#include "platforms/host_map.h"
 #include "sim/base/version/stored_format.h"
 #include "sim/scenario/sweep_file/sweep.h"
 #include "sim/scenario/trace_use.h"
@@ -89,6 +90,28 @@ static int warn_of_replaced_keys(struct pcs_comparison *c)
     return 0;
 }
 
+/* A layout turns the scenario's ranks into replicas, but cannot change its host file.
+   @return 0, or -1 without memory */
+static int warn_of_host_file(struct pcs_comparison *c)
+{
+    const struct pcs_scenario *s = &c->job.source;
+    struct pcs_host_map map;
+    struct pcs_error error;
+
+    if (pcs_job_layout_members(&c->job.layout) == 1 ||
+        (!s->platform.hostfile && !s->platform.placement_file))
+        return 0;
+    const int rc = pcs_host_map_make(&s->platform, s->placement, s->ranks, &map, &error);
+    if (rc == 0 && map.most_ranks > 1)
+        pcs_words_add(&c->warnings,
+                      "The replicas run on the first %d entries of the host file, so the times are "
+                      "wrong if it lists GPUs. Instead of --layout, give the scenario replica_gpus "
+                      "and a host file with one entry per replica.",
+                      c->job.replicas);
+    pcs_host_map_fini(&map);
+    return rc < 0 && error.failure == PCS_FAILURE_MEMORY ? -1 : 0;
+}
+
 int pcs_compare_explain_scenario(struct pcs_comparison *c)
 {
     uint32_t warmup = 0;
@@ -100,5 +123,5 @@ int pcs_compare_explain_scenario(struct pcs_comparison *c)
     warn_of_seed_files(c);
     warn_of_unused_times(c);
     warn_of_warmup(c, warmup);
-    return warn_of_replaced_keys(c);
+    return warn_of_host_file(c) < 0 ? -1 : warn_of_replaced_keys(c);
 }

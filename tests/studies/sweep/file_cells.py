@@ -6,6 +6,7 @@ import random
 import shutil
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import commands
 
@@ -42,17 +43,19 @@ class Case(commands.Case):
 
 
 class Quotes(Case):
+    @mock.patch.dict(os.environ, LC_ALL="C.UTF-8")
     def test_any_name_is_its_cell_and_its_label(self):
         draw = random.Random(1)
         parts = ["a", "ü", " ", ",", ": ", " #", '"', "\\", "'", "[", "]", "{", "}", "*", " = "]
         names = sorted({f"{draw.choice('ab{[ü')}{''.join(draw.choices(parts, k=3))}.csv"
                         for _ in range(30)})
-        self.pcollsim("sweep", self.write_sweep("study.yaml", names), "-o", "out")
+        shown = self.pcollsim("sweep", self.write_sweep("study.yaml", names), "-o", "out")
         self.assertEqual(column("out", KEY), names)
         self.assertEqual([row[KEY] for row in self.wide("out")], names)
         table = self.pcollsim("report", "out")
         for name in names:
             self.assertIn(name, table)
+            self.assertIn(name, shown)
         os.remove("out/results.csv")
         self.pcollsim("sweep", "out")
         self.assertEqual(column("out", KEY), names)

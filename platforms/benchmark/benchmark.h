@@ -19,6 +19,9 @@
 /** The value of platform.ring_nodes in a fitted network. */
 #define PCS_BENCHMARK_RING_NODES 2
 
+/** A benchmark that ends below this size gets a warning, whatever the job. */
+#define PCS_BENCHMARK_LAST_BYTES_MIN (UINT64_C(64) << 20)
+
 #define PCS_BENCHMARK_SIZES_MAX 1024
 #define PCS_BENCHMARK_WARNINGS_SIZE 2048
 #define PCS_BENCHMARK_PLATFORM_SIZE 256

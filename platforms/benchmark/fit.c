@@ -72,7 +72,7 @@ int pcs_benchmark_fit(const struct pcs_benchmark *b, struct pcs_benchmark_fit *f
         pcs_benchmark_warn(
             fit->warnings,
             "The benchmark has only one large size, so its latency counts as lost bandwidth.\n");
-    if (largest < 4 * LARGE_BYTES)
+    if (largest < PCS_BENCHMARK_LAST_BYTES_MIN)
         pcs_benchmark_warn(
             fit->warnings,
             "The benchmark ends at %.3g MiB, so the times of larger allreduces are extrapolated.\n",

@@ -13,14 +13,14 @@ def measured_s(size):
 
 
 class GpuFit(commands.Case):
-    def benchmark(self, nodes, gpus=4):
+    def benchmark(self, nodes, gpus=4, last_power=30):
         lines = ["# nThread 1 nGpus 1 minBytes 1024 maxBytes 1073741824 step: 2(factor)",
                  "# Using devices"]
         ranks = nodes * gpus
         lines += [f"#  Rank {rank} Group 0 Pid {rank + 1} on n{rank // gpus} device {rank % gpus}"
                   for rank in range(ranks)]
         lines.append("# size count type redop root time algbw busbw #wrong time algbw busbw #wrong")
-        for size in (1 << power for power in range(10, 31)):
+        for size in (1 << power for power in range(10, last_power + 1)):
             rate = size / measured_s(size) / 1e9
             cells = f" {1e6 * measured_s(size):.1f} {rate:.2f} {2 * rate * (1 - 1 / ranks):.2f} 0"
             lines.append(f"{size} {size // 4} float sum -1{2 * cells}")
@@ -53,6 +53,12 @@ class GpuFit(commands.Case):
         self.write_text("model.csv", "".join(f"t{i},{MIB}\n" for i in range(64)))
         job = self.job(16, layers="model.csv", bucket_bytes="64MiB")
         self.assert_near(self.fitted_s(job, file), 4 * measured_s(64 * MIB), 0.05)
+
+    def test_a_larger_size_gets_one_warning_unless_the_benchmark_reaches_a_gibibyte(self):
+        job = self.job(16, bytes=4096 * MIB)
+        for power, warnings in (25, 1), (26, 1), (27, 1), (30, 0):
+            text = self.told("platform", job, "--fit", self.benchmark(4, last_power=power))
+            self.assertEqual(text.count("extrapolated"), warnings, text)
 
     def test_a_stored_result_is_fitted_as_its_scenario_is(self):
         job, file = self.job(16, bytes=64 * MIB), self.benchmark(4)

@@ -39,7 +39,7 @@ static void print_fit(const struct pcs_scenario *job, const char *platform)
     printf("For %" PRIu64 " bytes", c->bytes);
     if (c->buckets > 1)
         printf(" in %d buckets", c->buckets);
-    printf(" on %d ranks:\n", job->ranks);
+    printf(" on %d ranks, with the nodes and the network of the benchmark:\n", job->ranks);
     pcs_terminal_print_verbatim(stdout, "platform: %s\n", platform);
 }
 

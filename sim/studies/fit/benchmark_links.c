@@ -9,6 +9,9 @@
 #include "platforms/benchmark/warnings.h"
 #include "sim/base/text/array.h"
 
+/* The manual advises measuring up to this size, above which the rate is taken to stay the same. */
+#define SETTLED_BYTES (UINT64_C(1) << 30)
+
 /* ---- what a rule sends ----------------------------------------------------------------------- */
 
 /* Buckets within a factor of two are taken at their mean size. The last class holds all that are
@@ -128,19 +131,23 @@ static void warn_of_miss(const struct pcs_benchmark_links *known, struct pcs_wor
                   worst->goal.sizes_n > 1 ? "unequal buckets of up to" : "allreduces of", size);
 }
 
-static void warn_of_small_buckets(const struct pcs_link_goal *goal, const struct pcs_benchmark *b,
+static void warn_of_extrapolation(const struct pcs_link_goal *goal, const struct pcs_benchmark *b,
                                   struct pcs_words *warnings)
 {
-    char size[PCS_FIGURE_TEXT_SIZE], first[PCS_FIGURE_TEXT_SIZE];
+    const uint64_t first = b->points[0].bytes, last = b->points[b->points_n - 1].bytes;
+    const uint64_t bytes = goal->sizes_n > 0 ? goal->sizes[goal->sizes_n - 1].bytes : first;
+    const bool is_above =
+        bytes > 2 * last && last >= PCS_BENCHMARK_LAST_BYTES_MIN && last < SETTLED_BYTES;
+    char size[PCS_FIGURE_TEXT_SIZE], limit[PCS_FIGURE_TEXT_SIZE];
 
-    if (goal->sizes_n == 0 || 2 * goal->sizes[goal->sizes_n - 1].bytes >= b->points[0].bytes)
+    if (!is_above && 2 * bytes >= first)
         return;
-    pcs_figure_text((double)goal->sizes[goal->sizes_n - 1].bytes, "bytes", size);
-    pcs_figure_text((double)b->points[0].bytes, "bytes", first);
+    pcs_figure_text((double)bytes, "bytes", size);
+    pcs_figure_text((double)(is_above ? last : first), "bytes", limit);
     pcs_words_add(warnings,
-                  "The benchmark begins at %s, so the times of this job's allreduces of %s are "
+                  "The benchmark %s at %s, so the times of this job's allreduces of %s are "
                   "extrapolated.",
-                  first, size);
+                  is_above ? "ends" : "begins", limit, size);
 }
 
 /* One sentence is enough, so this stops at the first rule whose largest buckets are affected. */
@@ -166,7 +173,7 @@ void pcs_benchmark_links_warn(const struct pcs_benchmark_links *known,
     const struct pcs_link_goal goal = describe(fit->benchmark->job, baseline);
 
     if (pcs_benchmark_covers(fit, (int64_t)baseline->ranks * MAX(baseline->replica_gpus, 1)))
-        warn_of_small_buckets(&goal, fit->benchmark, warnings);
+        warn_of_extrapolation(&goal, fit->benchmark, warnings);
     else
         pcs_words_add(warnings,
                       "The job fits on one node, but the benchmark shows only the links between "

@@ -84,6 +84,7 @@ static bool has_several_models(const struct pcs_report *report)
 bool pcs_settings_follows(const struct pcs_settings *settings, const char *key)
 {
     return (settings->has_servers && pcs_key_counts_updates(key)) ||
+           (settings->has_rates && strcmp(key, "platform.node_bandwidth") == 0) ||
            (settings->has_models &&
             (strcmp(key, "collective.bytes") == 0 || strcmp(key, "collective.buckets") == 0));
 }
@@ -199,6 +200,8 @@ int pcs_settings_init(struct pcs_settings *settings, const struct pcs_report *re
                               .telling = calloc(keys_max, sizeof *settings->telling),
                               .has_servers = pcs_runs_have_servers(report->runs, report->runs_n),
                               .has_models = report->groups_n > 1 && has_several_models(report)};
+    for (int i = 0; i < report->varied_n; i++)
+        settings->has_rates |= strcmp(report->varied[i], "platform.link_bandwidth") == 0;
     if (rc < 0 || !settings->keys || !settings->telling || find_keys(settings, report) < 0 ||
         pcs_keys_put_parents_first(settings->keys, settings->keys_n, report->groups_n) < 0 ||
         find_telling(settings, &classes, report) < 0) {

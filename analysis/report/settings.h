@@ -20,6 +20,7 @@ struct pcs_settings {
     int labels_n;
     bool has_servers; /**< some runs count their steps and their staleness in updates */
     bool has_models;  /**< all groups have layers, and not the same ones */
+    bool has_rates;   /**< the rate of the links varies */
 };
 
 /** The settings borrow from the finished report, and must be released whatever the result.
@@ -28,7 +29,7 @@ int pcs_settings_init(struct pcs_settings *settings, const struct pcs_report *re
 void pcs_settings_fini(struct pcs_settings *settings);
 
 /** @return whether a key usually follows from another: the steps of parameter servers from their
- *  arrivals, or the size and the buckets from the model */
+ *  arrivals, a node's limit from the links' rate, or the size and the buckets from the model */
 bool pcs_settings_follows(const struct pcs_settings *settings, const char *key);
 
 /** Set @p label to a group's value of the telling key @p k, or to "" if it has none. A section

@@ -44,7 +44,8 @@ class Rates(Case):
     def test_the_rate_of_the_class_changes_no_time(self):
         for rate, platform in NETWORKS:
             job = self.write("job.yaml", {**JOB, "platform": platform, "placement": "random"})
-            self.assertEqual(self.duration(job, f"{KEY}={rate}"), self.duration(job), platform)
+            self.assertEqual(self.duration(job), self.duration(job, f"{KEY}={rate}"), platform)
+            self.assertNotIn(KEY, self.errors)
 
     @commands.costly
     def test_the_three_machines_agree_at_other_rates(self):
@@ -115,6 +116,12 @@ class Limit(Case):
         shutil.copytree(commands.SOURCE / "tests/platforms/link_bandwidth", "old")
         self.assertEqual(self.run_job("old", f"{KEY}=25Gbps"),
                          self.run_job(self.job, f"{KEY}=25Gbps"))
+
+    def test_a_report_of_folders_names_the_rate_and_not_the_limit(self):
+        for folder, settings in ("a", []), ("b", [f"{KEY}=1GBps"]), ("c", [f"{KEY}=5GBps"]):
+            self.run_job(self.job, *settings, folder=folder)
+        table = self.pcollsim("report", "a", "b", "c")
+        self.assertEqual(set(re.findall(r"\w+_bandwidth", table)), {"link_bandwidth"})
 
     def test_a_copy_warns_that_its_limit_stays(self):
         self.run_job(self.job, folder="first")

@@ -116,6 +116,12 @@ class Overrides(Case):
             self.assertEqual((keys["buckets"], self.notes()), (buckets, notes), (stated, setting))
             self.assertEqual(self.run_job("stored", setting)[1], direct, (stated, setting))
 
+    def test_turning_the_size_off_neither_hides_nor_adds_a_note(self):
+        settings = [f"{LAYERS}=vgg16", f"{LIMIT}=none"]
+        for order in settings, settings[::-1]:
+            keys, _ = self.run_job(self.job({"bytes": 64, "buckets": 4}), *order)
+            self.assertEqual((keys["buckets"], self.notes()), ("32", ["collective.buckets"]))
+
     def test_a_size_in_the_place_of_a_model_is_refused_with_advice(self):
         job = self.job({"layers": "resnet50"})
         self.assertIn("state both in the scenario", self.refused("run", job, f"--set={LIMIT}=1MiB"))

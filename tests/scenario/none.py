@@ -49,6 +49,12 @@ class Off(commands.Case):
         self.assertEqual(self.run_id(job, "workload.compute_limit=none"),
                          self.run_id(job, "workload.compute_limit=0s"))
 
+    def test_compare_gives_the_answer_and_the_code_of_the_rule_without_the_key(self):
+        command = ["compare", self.write("job.yaml", JOB), "--seeds=1", "--rules"]
+        expected = self.pcollsim(*command, "solo sync_period=8")
+        self.assertIn("pcoll_torch.attach", expected)
+        self.assertEqual(self.pcollsim(*command, "solo max_staleness=none sync_period=8"), expected)
+
     def test_a_sweep_over_the_bound_ends_with_it_and_has_one_curve(self):
         scenario = {**JOB, "collective": {**JOB["collective"], "max_staleness": 4}}
         self.write("sweep.yaml", {"format": 2, "scenario": scenario, "vary": {

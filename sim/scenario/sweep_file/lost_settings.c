@@ -49,13 +49,14 @@ static int tell_of_erased(struct pcs_combination *c, const struct pcs_override *
 {
     const struct pcs_override *by = one->erased_by;
     const bool has_same_key = by && strcmp(by->path, one->path) == 0;
+    const bool is_off = by && pcs_keys_combine(one->path, by->path) && pcs_node_is_none(one->value);
     struct pcs_error notice;
 
     if (one->is_given_up)
         pcs_error_at(&notice, one->value->place,
                      "note: %s has no effect where it does not fit the section around it",
                      one->path);
-    else if (by && !(has_same_key && by->source == PCS_FROM_OPTION))
+    else if (by && (has_same_key ? by->source != PCS_FROM_OPTION : !is_off))
         word_replaced(&notice, one->value->place, one->path, by);
     else
         return 0;
@@ -105,10 +106,11 @@ static bool is_displaced(const struct pcs_combination *c, const char *path)
    and the buckets, so more is lost than the override states. Beside it, `buckets` says nothing. */
 static bool loses_quantity(const struct pcs_combination *c, const char *path, bool had_layers)
 {
+    const struct pcs_node *size = pcs_node_below(c->tree, PCS_BUCKET_BYTES_KEY);
+
     if (strcmp(path, PCS_LAYERS_KEY) == 0)
         return true;
-    return pcs_node_below(c->tree, PCS_LAYERS_KEY) &&
-           !pcs_node_below(c->tree, PCS_BUCKET_BYTES_KEY) &&
+    return pcs_node_below(c->tree, PCS_LAYERS_KEY) && (!size || pcs_node_is_none(size)) &&
            (strcmp(path, PCS_BUCKET_BYTES_KEY) == 0 ||
             (strcmp(path, BUCKETS_KEY) == 0 && !had_layers));
 }
@@ -159,7 +161,8 @@ static int tell_of_layers(struct pcs_combination *c, const struct pcs_override *
     for (size_t i = 0; i < sizeof paths / sizeof *paths && pcs_override_holds(one); i++) {
         const struct pcs_node *old = find_stated(c, paths[i]);
         struct pcs_error notice;
-        if (!old || pcs_node_is_none(old) || !pcs_key_displaces(one->path, paths[i]) ||
+        if (!old || pcs_node_is_none(old) ||
+            !pcs_setting_removes(c->tree, one->path, one->value, paths[i]) ||
             pcs_node_below(c->tree, paths[i]) ||
             !loses_quantity(c, paths[i], find_stated(c, PCS_LAYERS_KEY)))
             continue;

@@ -5,6 +5,17 @@
 
 #include "sim/kinds/rules/spelling.h"
 
+/* libpcoll and pcoll_torch spell such a rule without the key. */
+static void drop_absent_bound(char *name)
+{
+    static const char setting[] = " max_staleness=none";
+    char *start = strstr(name, setting);
+    const char *rest = start ? start + strlen(setting) : NULL;
+
+    if (rest && (*rest == ' ' || *rest == '\0'))
+        memmove(start, rest, strlen(rest) + 1);
+}
+
 int pcs_rule_name_read(const char *text, size_t length, char name[PCS_ANSWER_TEXT_SIZE],
                        struct pcs_error *error)
 {
@@ -33,6 +44,7 @@ int pcs_rule_name_read(const char *text, size_t length, char name[PCS_ANSWER_TEX
         name[n++] = !is_kind ? *c : *c == '_' ? '-' : (char)tolower((unsigned char)*c);
     }
     name[n] = '\0';
+    drop_absent_bound(name);
     return 0;
 }
 

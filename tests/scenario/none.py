@@ -55,6 +55,12 @@ class Off(commands.Case):
         self.assertIn("pcoll_torch.attach", expected)
         self.assertEqual(self.pcollsim(*command, "solo max_staleness=none sync_period=8"), expected)
 
+    def test_compare_refuses_a_rule_that_states_the_bound_twice(self):
+        job = self.write("job.yaml", JOB)
+        for first, second in (1, "none"), ("none", 1), ("none", "none"):
+            rule = f"solo max_staleness={first} max_staleness={second}"
+            self.assertIn("twice", self.refused("compare", job, "--seeds=1", "--rules", rule))
+
     def test_a_sweep_over_the_bound_ends_with_it_and_has_one_curve(self):
         scenario = {**JOB, "collective": {**JOB["collective"], "max_staleness": 4}}
         self.write("sweep.yaml", {"format": 2, "scenario": scenario, "vary": {

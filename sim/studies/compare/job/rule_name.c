@@ -5,14 +5,19 @@
 
 #include "sim/kinds/rules/spelling.h"
 
-/* libpcoll and pcoll_torch spell such a rule without the key. */
+#define BOUND " max_staleness="
+#define NO_BOUND BOUND "none"
+
+/* libpcoll and pcoll_torch spell a rule without a bound by omitting the key. A repeated key stays,
+   so that the rule is refused later. */
 static void drop_absent_bound(char *name)
 {
-    static const char setting[] = " max_staleness=none";
-    char *start = strstr(name, setting);
-    const char *rest = start ? start + strlen(setting) : NULL;
+    char *start = strstr(name, BOUND);
 
-    if (rest && (*rest == ' ' || *rest == '\0'))
+    if (!start || strncmp(start, NO_BOUND, strlen(NO_BOUND)) != 0)
+        return;
+    const char *rest = start + strlen(NO_BOUND);
+    if ((*rest == ' ' || *rest == '\0') && !strstr(rest, BOUND))
         memmove(start, rest, strlen(rest) + 1);
 }
 

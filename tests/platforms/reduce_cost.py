@@ -86,6 +86,8 @@ class ReduceCost(Case):
             self.assertIn("does not cover", self.errors)
         self.assertEqual(self.fit(self.job(MIB), osu({MIB: 10})), 0)
         self.assertIn("even with free sums", self.errors)
+        self.fit(self.job(MIB), "osu.txt", "--set=platform.link_bandwidth=1GBps")
+        self.assertIn("check platform.link_bandwidth", self.errors)
 
     def test_misfits_are_refused(self):
         command = "platform", self.job(MIB), "--fit", osu({2: 1000})

@@ -23,6 +23,8 @@ static const char *const texts[] = {
     WORKLOAD "collective: {kind: majority, bytes: 1MiB, buckets: 3, model_sync_period: 7}\n",
     WORKLOAD "collective: {kind: quorum, drawn: 3, arrivals: 3, bytes: 4KiB, payload: real}\n",
     WORKLOAD "collective: {kind: oktopk, elements: 1000, density: 1%}\n",
+    WORKLOAD "collective: {kind: topka, elements: 3000, density: 1%}\ngradients: {overlap: 0.5}\n",
+    WORKLOAD "collective: {kind: solo, bytes: 1MiB, buckets: 3, in_turn: true}\n",
     WORKLOAD "train: {model: softmax}\ncollective: {kind: solo, type: float64}\n",
 #ifndef __SANITIZE_THREAD__ /* it does not know SimGrid's stacks */
     WORKLOAD "collective: {kind: mpi, bytes: 64}\n",

@@ -7,6 +7,7 @@
 #ifndef PCOLL_SPARSE_ENTRIES_H
 #define PCOLL_SPARSE_ENTRIES_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -36,6 +37,7 @@ struct pcoll_sparse_view {
     const struct pcoll_entry *entries;
     size_t stored; /**< how many values or entries are there */
     uint32_t n;
+    bool is_known_finite; /**< Otherwise, only a scan can tell. */
 };
 
 static inline float pcoll_view_value(const struct pcoll_sparse_view *view, size_t i)

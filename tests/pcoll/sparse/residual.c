@@ -56,7 +56,12 @@ static void take_step(struct pcoll_residual *residual, uint32_t seed, uint32_t s
     const struct pcoll_sparse_view view = pcoll_residual_view(residual);
     pcoll_view_copy(&view, seen->values);
     const size_t top_n = pcoll_select_top(&view, hash % 8, seen->top, &seen->threshold);
-    pcoll_select_reaching(&view, seen->threshold, seen->reaching);
+    /* The list is full after each entry, so the selection is interrupted everywhere. */
+    struct pcoll_entries reaching = {.at = seen->reaching};
+    for (size_t next = 0; next < view.stored; reaching.capacity++)
+        next = pcoll_select_reaching(&view, seen->threshold, next, &reaching);
+    if (reaching.n != pcoll_select_count(&view, seen->threshold) || !view.is_known_finite)
+        cr_assert_fail("seed %u, step %u: the selection or the view is wrong", seed, step);
     seen->count = (uint32_t)pcoll_select_count(&view, 0);
     if (!view.dense && view.stored != seen->count)
         cr_assert_fail("seed %u, step %u: the list holds a zero", seed, step);
@@ -109,6 +114,22 @@ Test(residual, infinity_and_nan_are_found_in_every_form)
             pcoll_residual_add(&residual, 1, &gradient);
             const struct pcoll_sparse_view view = pcoll_residual_view(&residual);
             cr_assert_not(pcoll_select_is_finite(&view), "case %d, step %d", i, step);
+        }
+        pcoll_residual_fini(&residual);
+    }
+}
+
+Test(residual, a_sum_of_finite_values_can_overflow)
+{
+    const struct pcoll_entry entry = {1, 3e38f};
+    const struct pcoll_sparse_view gradient = pcoll_view_of_entries(&entry, 1, 2);
+    for (int form = 0; form < FORMS; form++) {
+        struct pcoll_residual residual;
+        pcoll_residual_init(&residual, NULL, 2, (enum pcoll_residual_form)form);
+        for (int step = 0; step < 2; step++) {
+            pcoll_residual_add(&residual, 1, &gradient);
+            const struct pcoll_sparse_view view = pcoll_residual_view(&residual);
+            cr_assert(pcoll_select_is_finite(&view) == (step == 0), "form %d", form);
         }
         pcoll_residual_fini(&residual);
     }

@@ -13,4 +13,7 @@ double pcs_estimate_lag(const struct pcs_scenario *scenario);
 /** @return the bytes of one rank's sparse gradient, residual and gathered entries */
 double pcs_estimate_sparse_bytes(const struct pcs_scenario *scenario, enum pcs_simulator machine);
 
+/** @return the entries of synthetic gradients that all ranks together draw in a step */
+double pcs_estimate_drawn_entries(const struct pcs_scenario *scenario);
+
 #endif

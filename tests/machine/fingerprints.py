@@ -1,0 +1,48 @@
+"""Congested runs give the steps.csv of release 1.6.0, byte for byte.
+
+Such runs amplify rounding, so they show any change to the order of tied events or of the sharing of
+links. The compute times come from a table, so that the digests depend on no mathematical library.
+"""
+import hashlib
+import unittest
+from pathlib import Path
+
+from commands import Case
+
+RANKS, STEPS = 64, 8
+TREE = {"preset": "edr-fat-tree", "taper": 16}
+# Later releases may append columns.
+COLUMNS = 15
+
+
+class Fingerprints(Case):
+    def digest(self, collective):
+        self.write_text("times.csv", "rank,step,compute_us\n" + "".join(
+            f"{rank},{step},{5000 + pow(7, 9 + rank * STEPS + step, 10007)}\n"
+            for rank in range(RANKS) for step in range(STEPS)))
+        self.write("job.yaml", {
+            "format": 2, "ranks": RANKS, "steps": STEPS, "platform": TREE, "placement": "random",
+            "workload": {"compute": {"distribution": "trace", "file": "times.csv"}},
+            "collective": {"bytes": "16MiB", **collective}, "output": {"trace": "steps"}})
+        self.pcollsim("run", "job.yaml", "-o", "result")
+        lines = Path("result/steps.csv").read_bytes().splitlines()
+        text = b"\n".join(b",".join(line.split(b",")[:COLUMNS]) for line in lines)
+        return hashlib.sha256(text).hexdigest()[:16]
+
+    def test_one_collective(self):
+        self.assertEqual(self.digest({"kind": "solo"}), "5c57e4d91c9af54a")
+
+    def test_concurrent_buckets(self):
+        self.assertEqual(self.digest({"kind": "sync", "buckets": 3}), "073d36613803a818")
+
+    def test_buckets_in_turn(self):
+        buckets = {"kind": "majority", "buckets": 3, "in_turn": True, "overlap": True}
+        self.assertEqual(self.digest(buckets), "32cadf1ad8866be5")
+
+    def test_asynchronous_servers(self):
+        servers = {"kind": "parameter-server", "servers": 8, "arrivals": 1}
+        self.assertEqual(self.digest(servers), "719a1bef27115ba6")
+
+
+if __name__ == "__main__":
+    unittest.main()

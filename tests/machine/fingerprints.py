@@ -2,6 +2,7 @@
 
 Such runs amplify rounding, so they show any change to the order of tied events or of the sharing of
 links. The compute times come from a table, so that the digests depend on no mathematical library.
+They have few distinct values, so that many events tie.
 """
 import hashlib
 import unittest
@@ -17,8 +18,8 @@ COLUMNS = 15
 
 class Fingerprints(Case):
     def digest(self, collective):
-        self.write_text("times.csv", "rank,step,compute_us\n" + "".join(
-            f"{rank},{step},{5000 + pow(7, 9 + rank * STEPS + step, 10007)}\n"
+        self.write_text("times.csv", "rank,step,compute_ms\n" + "".join(
+            f"{rank},{step},{5 + pow(7, 9 + rank * STEPS + step, 10007) % 4}\n"
             for rank in range(RANKS) for step in range(STEPS)))
         self.write("job.yaml", {
             "format": 2, "ranks": RANKS, "steps": STEPS, "platform": TREE, "placement": "random",
@@ -30,18 +31,18 @@ class Fingerprints(Case):
         return hashlib.sha256(text).hexdigest()[:16]
 
     def test_one_collective(self):
-        self.assertEqual(self.digest({"kind": "solo"}), "5c57e4d91c9af54a")
+        self.assertEqual(self.digest({"kind": "solo"}), "c849a023e00c1a00")
 
     def test_concurrent_buckets(self):
-        self.assertEqual(self.digest({"kind": "sync", "buckets": 3}), "073d36613803a818")
+        self.assertEqual(self.digest({"kind": "sync", "buckets": 3}), "9fe35bf1d6c45675")
 
     def test_buckets_in_turn(self):
         buckets = {"kind": "majority", "buckets": 3, "in_turn": True, "overlap": True}
-        self.assertEqual(self.digest(buckets), "32cadf1ad8866be5")
+        self.assertEqual(self.digest(buckets), "bbda87ee4d7b1b76")
 
     def test_asynchronous_servers(self):
         servers = {"kind": "parameter-server", "servers": 8, "arrivals": 1}
-        self.assertEqual(self.digest(servers), "719a1bef27115ba6")
+        self.assertEqual(self.digest(servers), "80c5eafe473246c9")
 
 
 if __name__ == "__main__":

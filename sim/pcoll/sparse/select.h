@@ -30,8 +30,7 @@ size_t pcoll_select_top(const struct pcoll_sparse_view *view, size_t k, struct p
 /** @return how many elements differ from zero and reach @p threshold in magnitude */
 size_t pcoll_select_count(const struct pcoll_sparse_view *view, float threshold);
 
-/** Append them to @p out, sorted by index, from the stored element @p first on and until it is
- * full.
+/** Append them in order, from the stored element @p first on, until @p out is full.
  *  @return the stored element at which to continue, or their number if none is left */
 size_t pcoll_select_reaching(const struct pcoll_sparse_view *view, float threshold, size_t first,
                              struct pcoll_entries *out);

@@ -1,8 +1,8 @@
 """Congested runs give the steps.csv of release 1.6.0, byte for byte.
 
-Such runs amplify rounding, so they show any change to the order of tied events or of the sharing of
-links. The compute times come from a table, so that the digests depend on no mathematical library.
-They have few distinct values, so that many events tie.
+Such runs amplify rounding, so they are sensitive to the order of tied events and to the arithmetic
+that shares the links. The compute times come from a table, so that the digests depend on no
+mathematical library. They have few distinct values, so that many events tie.
 """
 import hashlib
 import unittest

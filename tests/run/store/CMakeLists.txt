@@ -27,9 +27,10 @@ if(NOT PCS_SANITIZER)
     INTEGRATION CASES late_timer blocking model_notes sweep_page fast_path)
   pcs_add_python_test(failed_allocations.py:quick PARTS store import CASES late_timer)
   pcs_add_python_test(failed_allocations.py:long
-    PARTS store compare import report run sweep workloads LONG TIMEOUT 600)
+    PARTS store compare import machine report run sparse sweep train workloads LONG TIMEOUT 600)
 endif()
 
+pcs_add_criterion_test(shared_work.c PARTS store run sparse train LIBS pcs_simulate)
 pcs_add_criterion_test(properties.c PARTS store scenario run report machine SANITIZED_LONG QUICK
   CASES "hundreds/*" SOURCES random_scenario.c HELPERS facts.c scenario_file.c
   LIBS pcs_simulate pcs_built_in)

@@ -348,6 +348,12 @@ static inline int pcs_drawn_node(const struct pcs_scenario *scenario, int number
 struct pcs_platform_spec pcs_replica_platform(const struct pcs_scenario *scenario);
 /** @return the collective as one GPU of each replica runs it, on its shard of the gradient */
 struct pcs_collective_spec pcs_replica_collective(const struct pcs_scenario *scenario);
+/** @return whether it has a sparse kind, or another kind with collective.sparse */
+static inline bool pcs_is_sparse(const struct pcs_scenario *scenario)
+{
+    return pcs_kind_is_sparse(scenario->collective.kind) ||
+           scenario->sparse.partial != PCS_SPARSITY_NONE;
+}
 /** @return k of a sparse kind: elements that each rank shall send, at most those of a gradient */
 uint32_t pcs_sparse_k(const struct pcs_scenario *scenario);
 /** @return elements of a gradient in training: the model's, and one for the loss with a target */

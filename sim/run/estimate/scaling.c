@@ -21,7 +21,7 @@ int pcs_estimate_scale_max(const struct pcs_scenario *s)
     if (!accepts_scale(s))
         return 1;
     double parts = (double)s->collective.bytes / BYTES_MIN;
-    if (pcs_kind_is_sparse(s->collective.kind) || s->sparse.partial != PCS_SPARSITY_NONE)
+    if (pcs_is_sparse(s))
         parts = fmin(parts, (double)pcs_sparse_k(s) / SELECTED_MIN);
     return (int)fmax(fmin(parts / s->ranks / s->replica_gpus, SCALE_MAX), 1);
 }

@@ -25,8 +25,7 @@ static bool has_draws(const struct pcs_scenario *s)
 static bool create_parts(struct pcs_simulation *sim)
 {
     const struct pcs_scenario *s = sim->scenario;
-    if ((pcs_kind_is_sparse(s->collective.kind) || s->sparse.partial != PCS_SPARSITY_NONE) &&
-        !(sim->sparse = pcs_sparse_board_create(&sim->scaled, sim->recorder)))
+    if (pcs_is_sparse(s) && !(sim->sparse = pcs_sparse_board_create(&sim->scaled, sim->recorder)))
         return false;
     if (s->train.model != PCS_TRAIN_NONE &&
         !(sim->training = pcs_training_board_create(s, sim->recorder)))

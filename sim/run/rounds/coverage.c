@@ -16,7 +16,7 @@ const char *pcs_rounds_find_unsupported(const struct pcs_scenario *scenario)
          "collective.kind: mpi, because that allreduce is part of SimGrid"},
         {s->platform.model == PCS_PLATFORM_FILE,
          "a platform file, because only SimGrid can read it"},
-        {pcs_kind_is_sparse(c->kind) || s->sparse.partial != PCS_SPARSITY_NONE,
+        {pcs_is_sparse(s),
          "sparse collectives, because their messages depend on the values of the gradient"},
         {c->kind == PCS_KIND_WAGMA,
          "collective.kind: wagma, because its groups can be in different rounds at the same time"},

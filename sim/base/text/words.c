@@ -32,6 +32,16 @@ void pcs_words_add(struct pcs_words *words, const char *format, ...)
     words->items = items;
 }
 
+void pcs_words_add_lines(struct pcs_words *words, const char *text)
+{
+    while (text && *text) {
+        const int length = (int)strcspn(text, "\n");
+        if (length > 0)
+            pcs_words_add(words, "%.*s", length, text);
+        text += length + (text[length] == '\n');
+    }
+}
+
 void pcs_words_fini(struct pcs_words *words)
 {
     for (int i = 0; i < words->items_n; i++)

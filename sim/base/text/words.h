@@ -17,6 +17,9 @@ struct pcs_words {
 void pcs_words_add(struct pcs_words *words, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
+/** Append each line of @p text that is not empty. The text may be NULL. */
+void pcs_words_add_lines(struct pcs_words *words, const char *text);
+
 void pcs_words_fini(struct pcs_words *words);
 
 #endif

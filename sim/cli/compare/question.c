@@ -167,9 +167,7 @@ static int read_platform(struct pcs_question *q, const struct pcs_compare_values
     q->request.platform = q->platform.yaml;
     q->request.platform_name = q->platform.name;
     q->request.benchmark = q->platform.is_benchmark ? &q->platform.fit : NULL;
-    for (const char *line = q->platform.fit.warnings; *(line += strspn(line, "\n"));
-         line += strcspn(line, "\n"))
-        pcs_words_add(&q->warnings, "%.*s", (int)strcspn(line, "\n"), line);
+    pcs_words_add_lines(&q->warnings, q->platform.fit.warnings);
     return PCS_EXIT_GOOD;
 }
 

@@ -1,31 +1,24 @@
 #include "sim/cli/platform/gpu_fit.h"
 
 #include <inttypes.h>
-#include <string.h>
 #include <sys/param.h>
 
 #include "sim/base/text/terminal.h"
 #include "sim/studies/fit/benchmark_links.h"
-
-#define WARNING "pcollsim platform: warning: "
 
 static int warn(const struct pcs_scenario *job, const struct pcs_benchmark_fit *fit,
                 const struct pcs_benchmark_links *links)
 {
     struct pcs_words warnings = {0};
 
-    for (const char *line = fit->warnings; *line; line += strspn(line, "\n")) {
-        const int length = (int)strcspn(line, "\n");
-        pcs_words_add(&warnings, "%.*s", length, line);
-        line += length;
-    }
+    pcs_words_add_lines(&warnings, fit->warnings);
     pcs_benchmark_links_warn(links, fit, job, &warnings);
     if (pcs_kind_is_sparse(job->collective.kind) ||
         job->collective.schedule != pcs_scenario_gpu_schedule(job))
         pcs_words_add(&warnings, "The links are fitted to dense allreduces with schedule: auto, "
                                  "and need not carry over to the job's algorithm.");
     for (int i = 0; i < warnings.items_n; i++)
-        fprintf(stderr, WARNING "%s\n", warnings.items[i]);
+        fprintf(stderr, "pcollsim platform: warning: %s\n", warnings.items[i]);
     const int rc = warnings.failed ? -1 : 0;
     pcs_words_fini(&warnings);
     return rc;

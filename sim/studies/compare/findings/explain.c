@@ -43,8 +43,7 @@ static void warn_of_input(struct pcs_comparison *c)
         pcs_words_add(&c->warnings, "%s", *note);
     pcs_benchmark_links_warn(&c->job.links, request->benchmark, &c->job.rules[0].scenario,
                              &c->warnings);
-    for (const char *line = c->job.source.data_notes; line && *line; line = strchr(line, '\n') + 1)
-        pcs_words_add(&c->warnings, "%.*s", (int)strcspn(line, "\n"), line);
+    pcs_words_add_lines(&c->warnings, c->job.source.data_notes);
     if (!measured)
         return;
     for (char **warning = measured->warnings; warning && *warning; warning++)

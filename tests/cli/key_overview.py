@@ -18,7 +18,7 @@ def keys_in(text):
 class Overview(unittest.TestCase):
     def setUp(self):
         text = info("keys")
-        self.overview = text[:text.index("  name\n")]
+        self.overview = text[:text.index("  format\n")]
         self.keys = keys_in(text)
         self.sections, self.most_used = (re.findall(r"(?m)^  (\S+)  +\S", part)
                                          for part in self.overview.split("\n\n")[:2])
@@ -33,6 +33,11 @@ class Overview(unittest.TestCase):
         for section in self.sections:
             wanted = [key for key in self.keys if key.startswith(section + ".")]
             self.assertEqual([key for key in keys_in(info(section)) if key in wanted], wanted)
+
+    def test_the_format_is_a_key_of_scenarios_and_of_sweeps(self):
+        self.assertIn("format", self.most_used)
+        self.assertEqual(keys_in(info("format")), ["format"])
+        self.assertIn("a key of sweep files", info("format"))
 
     def test_its_keys_and_commands_exist(self):
         self.assertIn("collective.kind", self.most_used)

@@ -25,6 +25,7 @@ SHARED_LINK = "A delayed flow can free a shared link for another one, also under
 EXCEPTIONS = (
     Excepted("no row", "collective.kind platform.preset", "They are the other axis of the matrix."),
     Excepted("no row", "name workload.id", "They are labels."),
+    Excepted("no row", "format", "It only selects the defaults of other keys."),
     Excepted("no row", "collective.policy platform.file platform.hostfile",
              "They hand the run to a user's program or to SimGrid."),
     Excepted("no row", "output.trace output.sample output.messages",

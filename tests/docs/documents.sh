@@ -56,7 +56,7 @@ for document; do
 done
 [ -s commands ] || fail "no commands were found"
 # Another version of gnuplot lays out the same data differently.
-for plot in README/experiment/plots/tradeoff.svg studies/plots/map.svg; do
+for plot in README/experiment/plots/tradeoff.svg studies/plots/map.svg studies/persistence.svg; do
     picture=$PCS_SOURCE/docs/images/${plot##*/}
     if [ -e "${plot%%/*}" ] && version=$(gnuplot --version) && grep -qiF "$version " "$picture"; then
         cmp "$plot" "$picture" || fail "$picture is not a copy of $PWD/$plot"

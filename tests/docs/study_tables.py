@@ -84,6 +84,21 @@ def knee_rows():
         yield [name, span(shares, 0) + " %", span([float(run["staleness_mean"]) for run in own])]
 
 
+def check_persistence():
+    rows = settings("persistence")
+    sync, solo, pipelined = (
+        [float(row[column]) for row in rows if row["kind"] == kind] for kind, column in (
+            ("sync", "step_time_s"), ("solo", "speedup_goodput"), ("pipe-sgd", "speedup_goodput")))
+    assert solo == sorted(solo, reverse=True)
+    assert solo[0] > pipelined[0] and solo[-1] < pipelined[-1]
+    page = Path(os.environ["PCS_SOURCE"], "docs/evidence/studies.md").read_text("utf-8")
+    for words in (f"falls from {solo[0]:.2f} to {solo[-1]:.2f}",
+                  f"stays at {span([1000 * step for step in sync], 0)} ms"):
+        assert words in " ".join(page.split()), words
+
+
+check_persistence()
+
 # docs/reference/machines.md says that these errors of the speedups are within 4 %.
 errors = [abs(float(cell.split()[0])) for row in large_job_errors() for cell in row[2:]]
 assert len(errors) == 36 and 3 < max(errors) <= 4, errors

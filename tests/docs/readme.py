@@ -49,13 +49,14 @@ class Readme(Case):
         self.assert_near(self.value("copy_s", "sync", "s"), 2 * 2**24 / 10e9, 1e-9)
 
     @costly
-    def test_measured_times_give_similar_speedups(self):
-        file = SOURCE / "workloads/data/lstm_ucf101_batch_ms_hist.csv"
-        drawn = self.speedups()
-        measured = self.speedups(
-            f"workload.compute={{distribution: empirical, file: '{file}', unit: 9us}}")
-        change = max(abs(measured[row] / drawn[row] - 1) for row in drawn)
-        self.assertIn(f"the same speedups within about {100 * change:.0f} %", one_line(README))
+    def test_ranks_that_stay_slow_favour_the_rival(self):
+        study = (SOURCE / "workloads/studies/persistence.yaml").read_text()
+        study = re.sub(r"\[0, .*\]", "[0.999]", study).replace("majority, ", "")
+        self.write_text("slow.yaml", study)
+        self.pcollsim("sweep", "slow.yaml", "-o", "slow")
+        solo = self.value("speedup_goodput", "solo", "slow")
+        self.assertLess(solo, self.value("speedup_goodput", "pipe-sgd", "slow"))
+        self.assertIn(f"solo's speedup falls to {solo:.2f}", one_line(README))
 
     @costly
     def test_solo_loses_because_of_its_copies(self):

@@ -1,6 +1,7 @@
 /*
  * The host map says which host each rank is on, whether a placement, a placement file or the host
- * file of a platform file puts it there. Whatever depends on the ranks' hosts reads this map.
+ * file of a platform file puts it there. Whatever depends on the ranks' hosts reads this map. It
+ * is not kept in the scenario, because probes and sweeps change the ranks or placement of copies.
  */
 #ifndef PCS_PLATFORMS_HOST_MAP_H
 #define PCS_PLATFORMS_HOST_MAP_H

@@ -9,10 +9,10 @@ STUDY = (SOURCE / "workloads/studies/persistence.yaml").read_text().replace("102
 
 
 class Figure(Case):
-    def report(self, study):
+    def report(self, study, *options):
         self.write_text("study.yaml", study.replace("ranks: 32", "ranks: 4"))
         self.pcollsim("sweep", "study.yaml", "-o", "study")
-        self.pcollsim("report", "study", "--format", "wide", "-o", "wide.csv")
+        self.pcollsim("report", "study", "--format", "wide", "-o", "wide.csv", *options)
         return Path("wide.csv").read_text()
 
     def plot(self, table, code=0):
@@ -21,6 +21,7 @@ class Figure(Case):
                                SOURCE / "analysis/plots/persistence.gp", "table.csv", "figure"],
                               capture_output=True, text=True)
         self.assertEqual(done.returncode, code, done.stderr)
+        self.assertNotIn("warning", done.stderr)
         return done.stderr if code else Path("figure.svg").read_text("utf-8")
 
     def test_one_seed_saved_by_a_spreadsheet(self):
@@ -30,6 +31,16 @@ class Figure(Case):
             self.assertIn(label + "<", figure)
         saved = "\ufeff" + table.replace(",", ";").replace("\n", "\r\n")
         self.assertEqual(self.plot(saved), figure)
+
+    def test_another_baseline_and_another_order(self):
+        figure = self.plot(self.report(STUDY, "--baseline=solo"))
+        self.assertIn("speedup over solo", figure)
+        self.assertIn("sync<", figure)
+        shuffled = STUDY.replace("0, 0.5, 0.8", "0.8, 0, 0.5")
+        self.assertEqual(self.plot(self.report(shuffled, "--baseline=solo")), figure)
+
+    def test_a_missing_baseline_is_named(self):
+        self.assertIn("no row is a baseline", self.plot(self.report(STUDY.replace("sync,", "")), 2))
 
     def test_a_second_key_is_refused_instead_of_mixed_into_the_curves(self):
         table = self.report(STUDY.replace("repeat: 3", "  ranks: [2, 4]"))

@@ -11,7 +11,7 @@ while IFS=';' read -r name compute stated; do
     call 0 run "$PCS_SOURCE/workloads/paper/$name.yaml" --set "workload.compute=$compute" -o run --force
     ours=$(awk -F, 'NR == 1 { for (i = 1; i <= NF; i++) at[$i] = i }
         NR == 2 { printf "%.2f | %.2f | %.3f", $at["active_mean"], $at["staleness_mean"],
-                      1 / $at["throughput_steps_per_s"] }' run/summary.csv)
+                      $at["step_time_s"] }' run/summary.csv)
     [ "$ours" = "$stated" ] || fail "$name with $compute gives $ours, and the page says $stated"
 done < rows
 exit "$failed"

@@ -73,11 +73,13 @@ SlurmctldTimeout=30
 NodeName=$node NodeAddr=127.0.0.1 CPUs=$(nproc) RealMemory=1024 State=UNKNOWN
 PartitionName=test Nodes=$node Default=YES MaxTime=INFINITE State=UP
 END
+    # The jobs use no cgroups, but slurmd would look for them, and tests/systems/try.sh has none.
+    echo CgroupPlugin=cgroup/v1 > "$here/cgroup.conf"
     export SLURM_CONF="$here/slurm.conf"
     slurmctld > "$here/slurmctld.out" 2>&1 ||
         slurm_skip "slurmctld does not start: $(tail -1 "$here/slurmctld.out")"
     slurmd > "$here/slurmd.out" 2>&1 ||
-        slurm_skip "slurmd does not start: $(tail -1 "$here/slurmd.out")"
+        slurm_skip "slurmd does not start: $(tail -qn 3 "$here"/slurmd.{out,log})"
     for _ in $(seq 100); do
         [ "$(sinfo -h -o %t 2> /dev/null)" != idle ] || return 0
         sleep 0.1

@@ -3,7 +3,8 @@
 # gnuplot would read "0,5" as 0, and strcol() ends a quoted field at its first comma, which would make
 # {model: fat-tree, taper: 2} and {model: fat-tree, taper: 4} equal. awk therefore splits the lines at
 # the separator of the header, turns decimal commas into points and other commas into semicolons, and
-# drops quotes and empty rows.
+# drops quotes and empty rows. It ends the last field with a comma too: if that field is empty,
+# strcol() of gnuplot 5.4 would return text of an earlier row.
 plain = 'NR == 1 { sub(/^\357\273\277/, ""); separator = /,/ ? "," : /;/ ? ";" : "\t" } ' \
     . '{ sub(/\r$/, ""); parts = split($0, part, "\""); row = ""; ' \
     . 'for (i = 1; i <= parts; i++) { if (i % 2) gsub(separator, "\001", part[i]); row = row part[i] } ' \
@@ -11,7 +12,7 @@ plain = 'NR == 1 { sub(/^\357\273\277/, ""); separator = /,/ ? "," : /;/ ? ";" :
     . 'for (i = 1; i <= cells; i++) { ' \
     . 'gsub(/,/, cell[i] ~ /^-?[0-9]+,[0-9]+([eE][-+]?[0-9]+)?$/ ? "." : ";", cell[i]); ' \
     . 'row = row (i > 1 ? "," : "") cell[i] } ' \
-    . 'if (row ~ /[^,]/) print row }'
+    . 'if (row ~ /[^,]/) print row (NR > 1 ? "," : "") }'
 escaped(text) = !strstrt(text, "'") ? text \
     : text[1:strstrt(text, "'")] . "\\''" . escaped(text[strstrt(text, "'") + 1:*])
 csv_name = csv

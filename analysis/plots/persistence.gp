@@ -19,6 +19,12 @@ if (strstrt(columns, " kind workload.compute.correlation runs ") != 1) {
 
 # The header is no number, so it stays in front.
 csv = csv . " | LC_ALL=C sort -s -t, -k2,2g"
+
+# The figure names the caveats, because some of them void a speedup.
+stats csv using (sum [i = 1:words(strcol("caveats"))] seen(word(strcol("caveats"), i))) nooutput
+if (words(words_seen)) { set title wrapped("Caveats in the report:" . words_seen) }
+words_seen = " "
+
 baseline = ""
 is_baseline(n) = strcol("speedup_goodput") eq "1" && strcol("speedup_goodput_low") eq "" \
     && (baseline eq "" || baseline eq strcol("kind"))

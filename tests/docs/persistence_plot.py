@@ -39,6 +39,15 @@ class Figure(Case):
         shuffled = STUDY.replace("0, 0.5, 0.8", "0.8, 0, 0.5")
         self.assertEqual(self.plot(self.report(shuffled, "--baseline=solo")), figure)
 
+    def test_each_caveat_is_named_once(self):
+        header, *rows = self.report(STUDY).splitlines()
+        rows = [row.rpartition(",")[0] + "," for row in rows]
+        self.assertNotIn("Caveats", self.plot("\n".join([header, *rows])))
+        rows[7] += "short-run"
+        rows[-1] += "short-run diverged"
+        figure = self.plot("\n".join([header, *rows]))
+        self.assertEqual([figure.count(name) for name in ("short-run", "diverged")], [1, 1])
+
     def test_a_missing_baseline_is_named(self):
         self.assertIn("no row is a baseline", self.plot(self.report(STUDY.replace("sync,", "")), 2))
 

@@ -9,7 +9,8 @@ if (!exists("csv") || !exists("out")) {
 load ARG0[1:strlen(ARG0) - strlen("staleness-ranks.gp")] . "style.gp"
 
 # A rank has no staleness if no round took any of its gradients. That must not read as zero.
-has_staleness(n) = strlen(strcol("staleness_max")) > 0
+# The maximum is the last field, which gnuplot 5.4 can take from an earlier row if it is empty.
+has_staleness(n) = strlen(strcol("staleness_mean")) > 0
 staleness(name) = has_staleness(0) ? column(name) : NaN
 stats csv using (column("rank")):(has_staleness(0)) name "rank" nooutput
 stats csv using (staleness("staleness_max")) name "stale" nooutput

@@ -6,6 +6,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+PAGE = Path(os.environ["PCS_SOURCE"], "docs/evidence/studies.md").read_text("utf-8")
+
 
 def table_rows(text):
     return [[cell.strip(" *") for cell in line.split("|")[1:-1]]
@@ -90,14 +92,28 @@ def check_persistence():
         [float(row[column]) for row in rows if row["kind"] == kind] for kind, column in (
             ("sync", "step_time_s"), ("solo", "speedup_goodput"), ("pipe-sgd", "speedup_goodput")))
     assert solo == sorted(solo, reverse=True)
-    assert solo[0] > pipelined[0] and solo[-1] < pipelined[-1]
-    page = Path(os.environ["PCS_SOURCE"], "docs/evidence/studies.md").read_text("utf-8")
+    stretches = sorted({1 / (1 - float(row["workload.compute.correlation"])) for row in rows})
+    leads = [own > rival for own, rival in zip(solo, pipelined)]
+    assert leads == sorted(leads, reverse=True)
+    before, after = stretches[sum(leads) - 1:sum(leads) + 1]
     for words in (f"falls from {solo[0]:.2f} to {solo[-1]:.2f}",
+                  f"overtakes it between stretches of {before:.0f} and {after:.0f} steps",
                   f"stays at {span([1000 * step for step in sync], 0)} ms"):
-        assert words in " ".join(page.split()), words
+        assert words in " ".join(PAGE.split()), words
+
+
+def check_block_placement():
+    study = Path(os.environ["PCS_SOURCE"], "workloads/studies/large-jobs.yaml").read_text()
+    Path("block.yaml").write_text(re.sub(r"ranks: \[.*", "ranks: [1024]", study))
+    subprocess.run(["pcollsim", "sweep", "block.yaml", "--set", "placement=block",
+                    "--machine", "rounds", "-o", "block"], check=True)
+    solo, = (float(row["speedup_goodput"]) for row in settings("block", "approximate")
+             if (row["kind"], row["platform.preset"]) == ("solo", "cray-xc"))
+    assert f"at 1,024 ranks is {solo:.2f} instead" in " ".join(PAGE.split()), solo
 
 
 check_persistence()
+check_block_placement()
 
 # docs/reference/machines.md says that these errors of the speedups are within 4 %.
 errors = [abs(float(cell.split()[0])) for row in large_job_errors() for cell in row[2:]]
@@ -109,6 +125,6 @@ results = [*map_rows(), *knee_rows(), *placement_rows(), *large_job_rows(),
            *(row[:7] for row in table_rows(Path("baselines.md").read_text())),
            *([method, *(row[5] for row in learning if row[1] == method)]
              for _, method, *_ in learning)]
-shown = table_rows(Path(os.environ["PCS_SOURCE"], "docs/evidence/studies.md").read_text("utf-8"))
+shown = table_rows(PAGE)
 assert shown
 sys.exit("\n".join(f"no result gives {row}" for row in shown if row not in results) or 0)

@@ -34,18 +34,21 @@ static int map_model(const struct pcs_platform_spec *spec, enum pcs_placement pl
     return rc;
 }
 
-static int map_file(const char *path, int ranks, struct pcs_host_map *map, struct pcs_error *error)
+static int map_file(const struct pcs_platform_spec *spec, int ranks, struct pcs_host_map *map,
+                    struct pcs_error *error)
 {
-    if (pcs_hostfile_read(path, ranks, &map->file, error) < 0)
+    if (!spec->rank_hosts && pcs_hostfile_read(spec->hostfile, ranks, &map->file, error) < 0)
         return -1;
-    map->hosts_n = map->file.names.n;
     map->of_rank = calloc((size_t)ranks, sizeof *map->of_rank);
     if (!map->of_rank)
         return pcs_error_set(error, "out of memory");
     for (int rank = 0; rank < ranks; rank++) {
-        const char *name = map->file.hosts[rank].name;
-        map->of_rank[rank] = pcs_dictionary_find(&map->file.names, name, strlen(name));
+        const char *name = spec->rank_hosts ? spec->rank_hosts[rank] : map->file.hosts[rank].name;
+        map->of_rank[rank] = pcs_dictionary_add_text(&map->file.names, name);
+        if (map->of_rank[rank] < 0)
+            return pcs_error_set(error, "out of memory");
     }
+    map->hosts_n = map->file.names.n;
     return 0;
 }
 
@@ -53,7 +56,7 @@ int pcs_host_map_make(const struct pcs_platform_spec *spec, enum pcs_placement p
                       struct pcs_host_map *map, struct pcs_error *error)
 {
     *map = (struct pcs_host_map){.of_rank = NULL};
-    if ((spec->model == PCS_PLATFORM_FILE ? map_file(spec->hostfile, ranks, map, error)
+    if ((spec->model == PCS_PLATFORM_FILE ? map_file(spec, ranks, map, error)
                                           : map_model(spec, placement, ranks, map, error)) < 0)
         return -1;
     int *counts = calloc((size_t)ranks, sizeof *counts);
@@ -62,6 +65,7 @@ int pcs_host_map_make(const struct pcs_platform_spec *spec, enum pcs_placement p
     for (int rank = 0; rank < ranks; rank++) {
         const int count = ++counts[map->of_rank[rank]];
         map->most_ranks = MAX(map->most_ranks, count);
+        map->is_irregular |= map->of_rank[rank] != rank / MAX(spec->ranks_per_node, 1);
     }
     free(counts);
     return 0;

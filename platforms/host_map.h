@@ -10,9 +10,10 @@
 #include "platforms/platform.h"
 
 struct pcs_host_map {
-    int *of_rank;   /**< the hosts in use are numbered in the order of their first ranks */
-    int hosts_n;    /**< in use */
-    int most_ranks; /**< on one host */
+    int *of_rank;      /**< the hosts in use are numbered in the order of their first ranks */
+    int hosts_n;       /**< in use */
+    int most_ranks;    /**< on one host */
+    bool is_irregular; /**< the hosts do not each take `ranks_per_node` consecutive ranks */
 
     /* A model names its hosts by a prefix and a number, and a platform file names them freely. */
     const char *prefix;       /**< NULL for a platform file */

@@ -10,7 +10,9 @@
  * Times by size are the spec's, for each class of way. Two things are worked out from the number of
  * nodes, both for messages at full rate, those of the last line (docs/reference/platforms.md):
  *  - The data of an allreduce moves inside and between nodes at the same time. The class that is
- *    done earlier hides behind the other, but for a sixteenth.
+ *    done earlier hides behind the other, but for a sixteenth. That time is deducted from the
+ *    ports, so NICs and uplinks keep their rate. Only a two-level allreduce may hide its NICs,
+ *    because its load on them is known.
  *  - Between nodes it goes around a ring of all GPUs, from `ring_nodes` nodes on, which takes more
  *    bytes than the schedule sends.
  */
@@ -21,6 +23,9 @@
 
 /** What is left of data that moves behind other data. */
 #define HIDDEN (1.0 / 16)
+
+/** By this factor, folding some nodes into the others can raise the load on a NIC. */
+#define FOLDED_LOAD 1.5
 
 enum { PORTS, NICS, RAILS };
 
@@ -74,6 +79,16 @@ static double exchange_mb_per_s(const struct pcs_platform_spec *spec)
     return share > 0 && share < mb_per_s(&spec->between) ? share : mb_per_s(&spec->between);
 }
 
+/** @return whether a two-level allreduce needs no NIC or uplink for longer than its ports */
+static bool ports_cover_nics(const struct pcs_layout *layout, double inside_s, double between_s)
+{
+    const int nodes = layout->nodes;
+    const bool is_tapered = layout->spec.taper > 1 && nodes > layout->spec.leaf_hosts;
+    const bool may_fold = nodes / (nodes & -nodes) > 3;
+
+    return !is_tapered && inside_s >= (may_fold ? FOLDED_LOAD : 1) * between_s;
+}
+
 /** Bytes at full rate that are charged for each byte of a message. */
 static void charge(struct pcs_layout *layout)
 {
@@ -86,11 +101,17 @@ static void charge(struct pcs_layout *layout)
         return;
     if (layout->nodes >= spec->ring_nodes)
         *between = (ranks - 1) / ranks * nodes / (nodes - 1);
-    if (spec->hides_nothing)
+    const bool has_two_levels = spec->traffic == PCS_TRAFFIC_TWO_LEVELS && layout->has_whole_nodes;
+    /* A ring uses ports and NICs at once, so ports that are slower than NICs cannot be hidden. */
+    if (spec->traffic == PCS_TRAFFIC_OTHER ||
+        (!has_two_levels && mb_per_s(&spec->inside) < mb_per_s(&spec->between)))
         return;
     const double inside_s = (used - 1) / used / mb_per_s(&spec->inside);
     const double between_s = *between * (nodes - 1) / nodes / used / exchange_mb_per_s(spec);
-    *(inside_s < between_s ? inside : between) *= HIDDEN;
+    if (has_two_levels && ports_cover_nics(layout, inside_s, between_s))
+        *between *= HIDDEN;
+    else
+        *inside -= (1 - HIDDEN) * (inside_s < between_s ? 1 : between_s / inside_s);
 }
 
 static int lay_out(struct pcs_layout *layout, struct pcs_error *error)

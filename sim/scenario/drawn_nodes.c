@@ -27,14 +27,10 @@ int pcs_drawn_nodes_find(struct pcs_scenario *s, struct pcs_error *error)
     if (!s->drawn_nodes)
         return pcs_error_set(error, "out of memory");
     s->drawn_nodes_n = n;
-    s->has_unseen_nodes = false;
     const int rc = pcs_host_map_make(&spec, s->placement, s->ranks, &map, error);
-    for (int i = 0; rc == 0 && i < n; i++) { /* A replica's host is the first that it fills. */
-        const int rank = i / gpus, host = map.of_rank[rank];
-        s->drawn_nodes[i] = host * howmany(gpus, node_gpus) + i % gpus / node_gpus;
-        if (host != rank / MAX(spec.ranks_per_node, 1))
-            s->has_unseen_nodes = pcs_schedule_uses_nodes(s);
-    }
+    s->has_unseen_nodes = map.is_irregular && pcs_schedule_uses_nodes(s);
+    for (int i = 0; rc == 0 && i < n; i++) /* A replica's host is the first that it fills. */
+        s->drawn_nodes[i] = map.of_rank[i / gpus] * howmany(gpus, node_gpus) + i % gpus / node_gpus;
     pcs_host_map_fini(&map);
     return rc;
 }

@@ -92,8 +92,6 @@ void pcs_groups_complete(struct pcs_scenario *scenario)
     }
     if (c->levels.n > 0)
         c->every = c->levels.at[0].period;
-    scenario->platform.hides_nothing = pcs_kind_has_neighbours(c->kind) || c->levels.n > 1 ||
-                                       (c->group > 0 && c->group < scenario->ranks);
 }
 
 struct pcoll_grouping pcs_grouping_of(const struct pcs_collective_spec *collective)

@@ -8,4 +8,4 @@ OF_CELLS = (effect.check_cells, defaults.check_cells, speedups.check_cells, stor
 # These take only a subject.
 OF_KIND = (effect.check_kind, formats.check_kind, plain_sweeps.check_kind, stored.check_kind,
            laws.check_kind)
-OF_PRESET = (stored.check_preset, laws.check_preset)
+OF_PRESET = (stored.check_preset, laws.check_preset, laws.check_links)

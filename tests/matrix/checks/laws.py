@@ -121,6 +121,42 @@ def check_kind(subject):
     return check_sizes(subject, with_enough_steps(job), sizes, 2 * share / BYTES_PER_S)
 
 
+def gpu_jobs(gpus):
+    """Yields settings and host files whose traffic differs from a plain two-level allreduce."""
+    two_nodes, scattered = f"ranks={2 * gpus}", "node-0\nnode-1\n" * gpus
+    stated = "ranks_per_node=4; between=[0us + 12GBps]"
+    for schedule in "auto", "ring", "recursive-doubling", "rabenseifner", "swing":
+        for settings, hosts in (
+                (two_nodes, ""), (f"ranks={gpus + 1}", ""), (two_nodes, scattered),
+                ("ranks=4; ranks_per_node=1", "node-0:4"),
+                (f"ranks=8; {stated}; inside=[1us + 24GBps]", ""),
+                (f"ranks=16; {stated}; inside=[1us + 10GBps]", ""),
+                (f"ranks=64; {stated}; inside=[1us + 12GBps]; leaf_hosts=8; taper=8;"
+                 "placement=round-robin-groups", "")):
+            yield f"{settings}; schedule={schedule}", hosts
+    # The ports are just slow enough to hide the NICs, but five nodes fold.
+    yield f"ranks=20; {stated}; inside=[0us + 37GBps]; bytes=16MB; schedule=mixed-radix", ""
+    yield f"{two_nodes}; kind=solo; schedule=ring", ""
+
+
+def check_links(subject):
+    """No link carries more bytes than its rate allows during the run."""
+    base = subject.job_of(subject.kind, f"platform.preset={subject.preset.name}; steps=2;"
+                                        "compute=0s; bytes=1GB; output.messages=true")
+    cases = [(subject.model.spread, "")]
+    if subject.model.name == "gpus":
+        cases += gpu_jobs(int(subject.product.run(base).stored_value("platform.gpus")))
+    for number, (settings, hosts) in enumerate(cases):
+        if hosts:
+            (subject.product.directory / f"hosts-{number}").write_text(hosts)
+            settings += f"; placement=file; placement_file=hosts-{number}"
+        job = subject.extend(base, settings)
+        run = subject.product.run(job)
+        busy_s, link = max((float(row["bytes"]) / float(row["bytes_per_s"]), row["link"])
+                           for row in run.table("links.csv"))
+        yield law("within link rates", busy_s <= run.time_s, "", job, (link, busy_s, run.time_s))
+
+
 def check_preset(subject):
     job = subject.job_of(subject.kind,
                          f"compute={COMPUTE_S}s; steps=3; platform.preset={subject.preset.name}")

@@ -24,7 +24,7 @@ _Static_assert(sizeof(struct pcoll_header) < STRIDE, "shared bytes separate the 
 
 struct pcs_phantom_slab {
     char *memory;
-    size_t bytes;  /* of each buffer */
+    size_t bytes;  /* of each buffer; 0 in the slab of pcs_phantom_vector(), which has none */
     uint64_t used; /* a bit for each slot */
     struct pcs_phantom_slab *next;
 };
@@ -85,6 +85,24 @@ void pcs_phantom_destroy(struct pcoll_host *host, void *memory)
         }
     }
     free(memory);
+}
+
+/* Within a rank, SMPI's collectives copy even a shared vector, unless its allocation has a single
+   private block of the vector's size. Such a block follows the vector, and is never touched. */
+void *pcs_phantom_vector(struct pcoll_host *host, size_t bytes)
+{
+    const size_t shared[] = {0, bytes > 0 ? bytes : 1};
+    struct pcs_phantom_slab **link = pcs_host_phantom_slabs(host);
+
+    while (*link && (*link)->bytes > 0)
+        link = &(*link)->next;
+    if (*link)
+        return (*link)->memory;
+    *link = calloc(1, sizeof **link);
+    if (!*link)
+        return NULL;
+    (*link)->memory = SMPI_PARTIAL_SHARED_MALLOC(2 * shared[1], shared, 1);
+    return (*link)->memory;
 }
 
 /* Shared bytes are not copied. Those of a buffered message are: it is private, whatever it was. */

@@ -11,6 +11,14 @@ struct pcs_phantom_slab;
 /** @return the list of slabs, which is empty at first */
 struct pcs_phantom_slab **pcs_host_phantom_slabs(struct pcoll_host *host);
 
+/**
+ * The vector that all ranks give to SMPI's own collectives. It is freed with the slabs.
+ *
+ * @param bytes  the same in all calls of a run
+ * @return NULL without memory
+ */
+void *pcs_phantom_vector(struct pcoll_host *host, size_t bytes);
+
 /** Free a list of slabs whose buffers are no longer in use. */
 void pcs_phantom_slabs_destroy(struct pcs_phantom_slab *slabs);
 

@@ -22,6 +22,7 @@
 #include "sim/base/version/installed.h"
 #include "sim/machine/mpi/host_smpi.h"
 #include "sim/machine/mpi/machine.h"
+#include "sim/machine/mpi/phantom_smpi.h"
 #include "sim/pcoll/net/payload.h"
 #include "sim/run/estimate/blocks.h"
 #include "sim/run/estimate/estimate.h"
@@ -115,7 +116,7 @@ static void allreduce(struct pcoll_host *host, const struct pcs_scenario *s, con
     struct own_allreduce own = {host, s->costs.reduce_s_per_byte, (enum pcoll_type)c->type,
                                 c->payload == PCS_PAYLOAD_PHANTOM};
     /* SMPI skips its local copy if both buffers are the same; MPI_IN_PLACE would add one. */
-    void *phantom = own.is_phantom ? pcs_phantom_create(host, c->bytes) : NULL;
+    void *phantom = own.is_phantom ? pcs_phantom_vector(host, c->bytes) : NULL;
     MPI_Op op;
     if (own.is_phantom && !phantom)
         pcoll_host_abort(host, "out of memory");
@@ -124,8 +125,6 @@ static void allreduce(struct pcoll_host *host, const struct pcs_scenario *s, con
     MPI_Allreduce(phantom ? phantom : gradient, phantom ? phantom : result,
                   (int)(c->bytes / pcs_type_size(c->type)), types[c->type], op, MPI_COMM_WORLD);
     MPI_Op_free(&op);
-    if (phantom)
-        pcs_phantom_destroy(host, phantom);
 }
 
 /* ---- a run ------------------------------------------------------------------------------------

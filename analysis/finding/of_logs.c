@@ -69,6 +69,9 @@ enum pcs_caveat_weight pcs_check_other_network(const struct pcs_evidence *e, str
                    "A real step took %.3g s, but a simulated one takes %.3g s. Your network "
                    "probably differs from %s; describe it with --platform.",
                    log->real_step_s, log->simulated_step_s, log->platform);
+    if (log->has_free_copies && log->simulated_step_s > log->real_step_s)
+        pcs_caveat_say(out, " Even on the same network the steps differ, because libpcoll's copies "
+                            "and additions took no time under SMPI, but are charged here.");
     return PCS_CAVEAT_DECISIVE;
 }
 

@@ -197,6 +197,9 @@ struct pcs_work_origin {
     bool is_partial; /**< under its rule, ranks can reach other MPI calls at different times */
     bool skips_steps;
     bool is_timed; /**< SMPI has timed the computation */
+    /** SMPI has charged nothing for the library's copies and additions. Timed computation charges
+        them only at a stated host speed, because the default makes them almost free. */
+    bool has_free_copies;
     /** It is "" unless the program ran under SMPI without timed computation. */
     char delays_digest[PCS_DELAYS_DIGEST_SIZE];
 };

@@ -181,6 +181,48 @@ class Mistakes(Case):
             self.assertEqual(self.value("speedup_goodput", "solo", "runs"), expected)
 
 
+class FreeCopies(Case):
+    NOTE = r"solo leads MPI_Allreduce only while its copies take under about ([\d.]+) ns per byte"
+
+    def record_sums(self, median, *options, elements=1 << 18):
+        """Returns the report."""
+        self.pcollsim("workload", f"{{distribution: lognormal, median: {median}, sigma: 0.3}}",
+                      "--ranks=4", "--samples=128", "--draws=delays.csv")
+        return self.record_pair("solo", *options, program="large_sums", elements=elements,
+                                ranks=4, pcoll_delays="delays.csv")
+
+    def scenario_lead(self, ns):
+        """Returns the speedup of solo in a scenario of the recorded job, with a cost of copies."""
+        self.sweep({"format": 2, "ranks": 4, "steps": 32, "platform": "cray-xc",
+                    "collective": {"kind": "solo", "bytes": "1MiB", "sync_period": 32},
+                    "costs": {"preset": "ideal", "copy_in": f"{ns}ns", "copy_out": f"{ns}ns"},
+                    "workload": {"compute": {"distribution": "trace", "file": "delays.csv"}}},
+                   {"collective.kind": ["sync", "solo"]}, "--set=collective.in_place=true")
+        return self.figure("speedup_goodput", "sweep")
+
+    def test_the_note_gives_the_tie_that_a_scenario_finds(self):
+        text = self.record_sums("500us")
+        self.assertIn("under SMPI they take no time", text)
+        cost = float(re.search(self.NOTE, text)[1])
+        self.assertGreater(self.scenario_lead(cost / 1.2), 1)
+        self.assertLess(self.scenario_lead(cost / 0.8), 1)
+
+    def test_a_report_is_quiet_if_copies_are_charged_or_cannot_undo_the_lead(self):
+        self.assertNotIn("copies", self.record_sums("20ms"))
+        self.assertNotIn("copies", self.record_sums("100us", elements=1 << 17))
+        self.assertNotIn("copies take", self.record_sums("500us", *CHARGED))
+        self.assertRegex(self.record_sums("500us", CHARGED[0]), self.NOTE)
+
+    def test_compare_adds_them_to_its_remark_on_the_network(self):
+        self.record_sums("100us")
+        for platform in "cray-xc", "ethernet-leaf-spine":
+            self.assertRegex(self.compare("runs/sync", f"--platform={platform}"),
+                             f"differs from {platform}.* copies and additions took no time")
+        text = self.compare("runs/sync", "--platform=h100-ndr")
+        self.assertIn("differs from h100-ndr", text)
+        self.assertNotIn("took no time", text)
+
+
 class Example(Case):
     def check_rule(self, rule, *options, **keys):
         printed = self.record(rule, *options, program="network", ranks=4, **keys)

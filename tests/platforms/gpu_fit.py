@@ -80,6 +80,13 @@ class GpuFit(commands.Case):
         self.assert_near(self.fitted_s(self.job(4, bytes=64 * MIB), "nccl.txt"),
                          measured_s(64 * MIB), 0.02)
 
+    def test_links_from_one_node_come_with_a_warning(self):
+        for nodes, warnings in (1, 1), (4, 0):
+            file = self.benchmark(nodes, last_power=24)
+            for options in [self.job(4 * nodes, bytes=MIB), "--fit", file], [file, "--check"]:
+                self.assertIn("platform: {model: gpus", self.pcollsim("platform", *options))
+                self.assertEqual(self.errors.count("says nothing about the network"), warnings)
+
 
 if __name__ == "__main__":
     unittest.main()

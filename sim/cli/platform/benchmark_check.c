@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "sim/base/text/terminal.h"
+#include "sim/cli/platform/benchmark_notes.h"
 #include "sim/studies/fit/benchmark_ranges.h"
 
 static double mib(uint64_t bytes)
@@ -93,6 +94,7 @@ int pcs_platform_check_benchmark(const struct pcs_benchmark_fit *fit, int ranks,
         rc = pcs_benchmark_usual_platform(fit, ranks, of_job, &error);
     if (rc == 0) {
         const double worst = find_worst_miss(&ranges, b);
+        pcs_platform_warn_of_one_node(b);
         print_summary(fit, worst);
         print_platforms(&ranges, b, ranks, usual, of_job);
         print_table(&ranges, b);

@@ -22,3 +22,11 @@ void pcs_platform_print_benchmark_notes(const struct pcs_benchmark *benchmark, u
     pcs_benchmark_warn_of_size(benchmark, bytes, notes);
     print_lines(benchmark->name, "note", notes);
 }
+
+void pcs_platform_warn_of_one_node(const struct pcs_benchmark *benchmark)
+{
+    if (benchmark->job.nodes == 1)
+        fputs("pcollsim platform: warning: The benchmark ran on one node, so it says nothing about "
+              "the network. With these links, a job on several nodes would come out too fast.\n",
+              stderr);
+}

@@ -4,6 +4,7 @@
 #include <sys/param.h>
 
 #include "sim/base/text/terminal.h"
+#include "sim/cli/platform/benchmark_notes.h"
 #include "sim/studies/fit/benchmark_links.h"
 
 static int warn(const struct pcs_scenario *job, const struct pcs_benchmark_fit *fit,
@@ -19,6 +20,7 @@ static int warn(const struct pcs_scenario *job, const struct pcs_benchmark_fit *
                                  "and need not carry over to the job's algorithm.");
     for (int i = 0; i < warnings.items_n; i++)
         fprintf(stderr, "pcollsim platform: warning: %s\n", warnings.items[i]);
+    pcs_platform_warn_of_one_node(fit->benchmark);
     const int rc = warnings.failed ? -1 : 0;
     pcs_words_fini(&warnings);
     return rc;

@@ -1,5 +1,6 @@
 pcs_add_python_test(timeline.py PARTS docs)
 pcs_add_python_test(persistence_plot.py PARTS docs report)
+pcs_add_python_test(one_case.py PARTS docs)
 pcs_add_script_test(glossary.sh PARTS docs report)
 pcs_add_python_test(readme.py PARTS docs report QUICK TIMEOUT 600)
 pcs_add_script_test(smpirun_examples.sh PARTS build docs platforms INTEGRATION TIMEOUT 600)

@@ -107,7 +107,10 @@ static void charge(struct pcs_layout *layout)
         (!has_two_levels && mb_per_s(&spec->inside) < mb_per_s(&spec->between)))
         return;
     const double inside_s = (used - 1) / used / mb_per_s(&spec->inside);
-    const double between_s = *between * (nodes - 1) / nodes / used / exchange_mb_per_s(spec);
+    /* Under a node's limit, other schedules can spend too little time between nodes to cover their
+       greater load on the ports. */
+    const double nic_mb_per_s = has_two_levels ? exchange_mb_per_s(spec) : mb_per_s(&spec->between);
+    const double between_s = *between * (nodes - 1) / nodes / used / nic_mb_per_s;
     if (has_two_levels && ports_cover_nics(layout, inside_s, between_s))
         *between *= HIDDEN;
     else

@@ -136,6 +136,7 @@ def gpu_jobs(gpus):
             yield f"{settings}; schedule={schedule}", hosts
     # The ports are just slow enough to hide the NICs, but five nodes fold.
     yield f"ranks=20; {stated}; inside=[0us + 37GBps]; bytes=16MB; schedule=mixed-radix", ""
+    yield f"ranks=7; {stated}; inside=[1us + 16GBps]; node_bandwidth=25GBps", ""
     yield f"{two_nodes}; kind=solo; schedule=ring", ""
 
 

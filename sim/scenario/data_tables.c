@@ -25,17 +25,26 @@ static void *read_values(const char *path, uint64_t option, struct pcs_error *er
     return rc == 0 ? table : NULL;
 }
 
+/* A scenario has no keys for the importer's options. */
+static const char *explain_options(const char *message)
+{
+    return strstr(message, " --")
+               ? " (Give options to `pcollsim workload import`, and use its output as the trace.)"
+               : "";
+}
+
 /** Give the table the doubts of its import, as lines. @return whether there was memory */
 static bool keep_warnings(const struct pcs_import_result *result, const char *name)
 {
+    const char *wait = pcs_string_text(&result->assumed_wait);
     struct pcs_string text = {0};
 
     for (char *const *warning = result->warnings; *warning; warning++)
-        pcs_string_add(&text, "%s%s: warning: %s", pcs_string_separator(&text, "\n"), name,
-                       *warning);
+        pcs_string_add(&text, "%s%s: warning: %s%s", pcs_string_separator(&text, "\n"), name,
+                       *warning, explain_options(*warning));
     if (result->assumed_wait.length > 0)
-        pcs_string_add(&text, "%s%s: note: %s", pcs_string_separator(&text, "\n"), name,
-                       pcs_string_text(&result->assumed_wait));
+        pcs_string_add(&text, "%s%s: note: %s%s", pcs_string_separator(&text, "\n"), name, wait,
+                       explain_options(wait));
     result->table->warnings = text.bytes;
     return !text.failed;
 }
@@ -47,8 +56,12 @@ static void *read_trace(const char *path, uint64_t are_delays, struct pcs_error 
     struct pcs_delay_table *table = NULL;
     struct pcs_import_result result;
 
-    if (pcs_import(&options, 1, (char *[]){name.text}, &result, error) < 0)
+    if (pcs_import(&options, 1, (char *[]){name.text}, &result, error) < 0) {
+        const size_t length = strlen(error->text);
+        snprintf(error->text + length, sizeof error->text - length, "%s",
+                 explain_options(error->text));
         return NULL;
+    }
     if (result.left_out > 0) {
         pcs_error_set(error,
                       "%s: %u step%s not there for all ranks, expected each step of each rank, as "

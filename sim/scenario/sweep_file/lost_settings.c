@@ -132,7 +132,7 @@ static int tell_of_base(struct pcs_combination *c, const struct pcs_override *se
             continue;
         pcs_error_at(&notice, old->key->place,
                      "note: %s has no effect where the whole section %s is replaced; to keep it, "
-                     "set or vary single keys",
+                     "edit the scenario, or set or vary single keys",
                      key->path, section->path);
         if (lose_own(c, key->path, &notice, scenario, error) < 0)
             return -1;

@@ -112,9 +112,13 @@ enum pcs_caveat_weight pcs_check_baseline_copies(const struct pcs_evidence *e,
         return PCS_CAVEAT_SILENT;
     pcs_caveat_say(out,
                    "%s copies the gradient, which MPI_Allreduce does not. Without these copies, %s "
-                   "would gain about %.0f %% instead of %.0f %%. Set collective.in_place: true.",
+                   "would gain about %.0f %% instead of %.0f %%. ",
                    e->baseline_name, e->name, round(100 * fair_gain) + 0.0,
                    round(100 * gain) + 0.0);
+    if (e->log.lacks_scenario)
+        pcs_caveat_say(out, "To see both, give --rules 'sync in_place=true, %s'.", e->name);
+    else
+        pcs_caveat_say(out, "Set collective.in_place: true.");
     return fair_gain < fmax(PCS_GAIN_MIN, gain / 2) ? PCS_CAVEAT_DECISIVE : PCS_CAVEAT_MINOR;
 }
 
@@ -311,8 +315,8 @@ enum pcs_caveat_weight pcs_check_ties(const struct pcs_evidence *e, struct pcs_s
     pcs_caveat_say(
         out,
         "With %s, ties decide which gradients are on time: many ranks have equal compute times. "
-        "Real ranks would be late more often. Add jitter, such as lognormal with sigma: 0.01.",
-        e->name);
+        "Real ranks would be late more often.%s",
+        e->name, e->log.ranks > 0 ? "" : " Add jitter, such as lognormal with sigma: 0.01.");
     return PCS_CAVEAT_DECISIVE;
 }
 

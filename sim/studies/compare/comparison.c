@@ -1,28 +1,36 @@
 #include "sim/studies/compare/comparison.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/scenario/network/network_notes.h"
 #include "sim/studies/compare/job/loop_costs.h"
 
+/* The answer gives each of its warnings this label itself. */
+#define NOTE "note: "
+
 static void add_warning(const void *context, enum pcs_notice_kind kind, const char *text)
 {
-    struct pcs_words *const *warnings = context;
+    struct pcs_comparison *c = *(struct pcs_comparison *const *)context;
+    const bool has_key = strstr(text, " set collective.") || strstr(text, " set platform.");
 
     (void)kind;
-    pcs_words_add(*warnings, "%s.", text);
+    pcs_words_add(
+        &c->warnings, "%s.%s", text + (strncmp(text, NOTE, strlen(NOTE)) == 0 ? strlen(NOTE) : 0),
+        has_key && !c->request.path ? " A rule takes keys of collective as KEY=VALUE, and "
+                                      "--platform takes a spec file with those of platform."
+                                    : "");
 }
 
 static void warn_of_network(struct pcs_comparison *c)
 {
-    struct pcs_words *warnings = &c->warnings;
     struct pcs_network_notes notes = {.presets = NULL};
 
     if (pcs_recorded_network_is_fitted(&c->network))
         return;
     for (int i = 0; i < c->job.rules_n; i++)
         pcs_network_notes_add(&notes, &c->job.rules[i].scenario, PCS_NETWORK_SIMULATED);
-    pcs_network_notes_send(&notes, &(struct pcs_notices){add_warning, &warnings});
+    pcs_network_notes_send(&notes, &(struct pcs_notices){add_warning, &c});
     pcs_network_notes_fini(&notes);
 }
 
@@ -112,6 +120,7 @@ void pcs_compare_fini(struct pcs_comparison *c)
     pcs_variant_fini(&c->first);
     pcs_step_profile_fini(&c->profile);
     pcs_step_log_fini(&c->repaired);
+    pcs_rounds_calibration_destroy(c->repaired_calibration);
     pcs_slow_ranks_fini(&c->slow);
     for (int i = 0; i < PCS_ALTERNATIVES; i++)
         pcs_string_fini(&c->alternatives[i].headline);

@@ -107,6 +107,9 @@ struct pcs_comparison {
     bool suspects_stages;
     double causes[PCS_CAUSES];    /**< of the waiting between replicas */
     struct pcs_step_log repaired; /**< the latest log without its slow ranks */
+    struct pcs_rounds_calibration *repaired_calibration;
+    /** The share of the baseline's copies that lengthens its step, although its buckets overlap. */
+    double exposed_copies;
 
     struct pcs_answer_sample *samples; /**< see pcs_compare_samples() */
     double *counted; /**< of each rank, the share of its steps that count if late ranks skip */

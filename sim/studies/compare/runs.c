@@ -4,9 +4,9 @@
 #include <math.h>
 #include <sys/param.h>
 
+#include "sim/run/results/run_finding.h"
 #include "sim/studies/compare/comparison.h"
 #include "sim/studies/compare/job/loop_costs.h"
-#include "sim/studies/compare/steps/bounds.h"
 
 enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_compare_tasks tasks,
                                           struct pcs_error *error)
@@ -78,50 +78,93 @@ static enum pcs_status extend(const struct pcs_comparison *c, struct pcs_trial t
     return PCS_OK;
 }
 
+static enum pcs_status run_rule(const struct pcs_comparison *c, int rule, struct pcs_trial trial,
+                                double *counted, struct pcs_answer_sample *sample,
+                                struct pcs_error *error)
+{
+    const enum pcs_simulator resample_machine = c->plans[rule].resample_machine;
+    const bool is_resample = trial.variant->spec.is_resampled;
+
+    if (is_resample)
+        trial.machine = resample_machine;
+    const uint32_t steps =
+        is_resample ? pcs_compare_steps(c, trial.machine, true) : pcs_compare_rule_steps(c, rule);
+    const enum pcs_status status = pcs_trial_run(&trial, steps, counted, sample, error);
+    return status == PCS_OK && trial.machine != resample_machine &&
+                   steps < trial.variant->sequence.pass_steps
+               ? extend(c, trial, steps, sample, error)
+               : status;
+}
+
+/* How long a round takes after the last arrival depends on which rank that is. */
+static enum pcs_status calibrate_repaired(struct pcs_comparison *c, struct pcs_trial trial,
+                                          struct pcs_error *error)
+{
+    if (!trial.calibration || c->repaired_calibration)
+        return PCS_OK;
+    trial.machine = PCS_ON_ROUNDS;
+    return pcs_trial_calibrate(&trial, pcs_compare_test_steps(c), &c->repaired_calibration, error);
+}
+
+/* Run the baseline with balanced work, or with the slow ranks repaired. */
+static enum pcs_status run_bound(const struct turn *turn, struct pcs_trial trial, int row,
+                                 struct pcs_error *error)
+{
+    struct pcs_comparison *c = turn->comparison;
+    struct pcs_sequence_spec spec = turn->variant->spec;
+    struct pcs_variant changed;
+
+    spec.is_balanced = row == PCS_SAMPLES_BALANCED;
+    const struct pcs_step_log *log = spec.is_balanced ? turn->variant->sequence.log : &c->repaired;
+    enum pcs_status status = pcs_variant_init(&changed, &c->job, log, &spec, error);
+    trial.variant = &changed;
+    if (status == PCS_OK && !spec.is_balanced) {
+        status = calibrate_repaired(c, trial, error);
+        trial.calibration = c->repaired_calibration;
+    }
+    if (status == PCS_OK)
+        status = run_rule(c, 0, trial, NULL, &pcs_compare_samples(c, row)[turn->number], error);
+    pcs_variant_fini(&changed);
+    return status;
+}
+
+static enum pcs_status find_exposed_copies(struct pcs_comparison *c, struct pcs_trial trial,
+                                           struct pcs_error *error)
+{
+    struct pcs_scenario in_place = *trial.rule; /* shares what it points to */
+    const double copy_s = pcs_run_copy_s(&in_place);
+    struct pcs_answer_sample sample;
+
+    if (!(copy_s > 0 && pcs_compare_overlaps(&in_place)))
+        return PCS_OK;
+    in_place.collective.in_place = true;
+    trial.rule = &in_place;
+    const enum pcs_status status = run_rule(c, 0, trial, NULL, &sample, error);
+    if (status == PCS_OK)
+        c->exposed_copies = (pcs_compare_samples(c, 0)->step_s - sample.step_s) / copy_s;
+    return status;
+}
+
 static void simulate(void *context, size_t i, const atomic_bool *stop)
 {
     const struct turn *turn = context;
     struct pcs_comparison *c = turn->comparison;
     struct pcs_compare_plan *plan = &c->plans[i];
     struct pcs_trial trial = pcs_compare_trial(c, (int)i);
-    const bool is_resample = turn->variant->spec.is_resampled;
     const bool counts = turn->number == 0 && (int)i == find_skipping_rule(&c->job);
 
     if ((int)i < c->simulated_n)
         return;
     trial.variant = turn->variant;
     trial.stop = stop;
-    if (is_resample)
-        trial.machine = plan->resample_machine;
-    const uint32_t steps =
-        is_resample ? pcs_compare_steps(c, trial.machine, true) : pcs_compare_rule_steps(c, (int)i);
-    struct pcs_answer_sample *sample = &pcs_compare_samples(c, (int)i)[turn->number];
-    plan->status = pcs_trial_run(&trial, steps, counts ? c->counted : NULL, sample, &plan->error);
-    if (plan->status == PCS_OK && trial.machine != plan->resample_machine &&
-        steps < trial.variant->sequence.pass_steps)
-        plan->status = extend(c, trial, steps, sample, &plan->error);
-}
-
-/* Waiting for all with balanced work, and with the slow ranks repaired. */
-static int add_bounds(struct pcs_comparison *c, const struct pcs_variant *variant, int number)
-{
-    const int evened = PCS_SAMPLES_EVENED, balanced = PCS_SAMPLES_BALANCED;
-    const struct pcs_sync_model model =
-        pcs_sync_model_fit(&c->job.rules[0].scenario, &variant->sequence,
-                           pcs_compare_samples(c, 0)[number].step_s, c->job.allreduce_s);
-    struct pcs_sequence repaired;
-
-    pcs_compare_samples(c, balanced)[number] =
-        pcs_sync_model_predict(&model, &variant->sequence, true);
-    if (c->slow.n == 0)
-        return 0;
-    if (number > 0 && number < c->seeds && pcs_compare_repair(c, &variant->log) < 0)
-        return -1;
-    const int rc = pcs_sequence_init(&repaired, &c->repaired, &variant->spec);
-    if (rc == 0)
-        pcs_compare_samples(c, evened)[number] = pcs_sync_model_predict(&model, &repaired, false);
-    pcs_sequence_fini(&repaired);
-    return rc;
+    plan->status = run_rule(c, (int)i, trial, counts ? c->counted : NULL,
+                            &pcs_compare_samples(c, (int)i)[turn->number], &plan->error);
+    if (i == 0 && plan->status == PCS_OK)
+        plan->status = run_bound(turn, trial, PCS_SAMPLES_BALANCED, &plan->error);
+    if (i == 0 && plan->status == PCS_OK && c->slow.n > 0)
+        plan->status = run_bound(turn, trial, PCS_SAMPLES_EVENED, &plan->error);
+    if (i == 0 && plan->status == PCS_OK && turn->number == 0)
+        plan->status = find_exposed_copies(c, trial, &plan->error);
 }
 
 static void charge_new_samples(struct pcs_comparison *c, int number)
@@ -147,8 +190,6 @@ static enum pcs_status run_variant(struct pcs_comparison *c, const struct pcs_va
 
     if (status != PCS_OK)
         return status;
-    if (c->simulated_n == 0 && add_bounds(c, variant, number) < 0)
-        return pcs_compare_out_of_memory(error);
     charge_new_samples(c, number);
     return PCS_OK;
 }
@@ -163,12 +204,15 @@ static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
                                            .omits_step = reading == PCS_WITHOUT_WORST_STEP,
                                            .omitted_step = c->worst_step,
                                            .shifts_levels = reading == PCS_WITH_NODE_STALLS};
+    /* With slow hosts the copies are part of the log, so other copies need another log. */
+    const bool has_own_log = is_seed || (spec.shifts_levels && c->job.slowdowns);
     struct pcs_variant variant;
     enum pcs_status status =
-        pcs_variant_init(&variant, &c->job, is_seed ? NULL : &c->first.log, &spec, error);
+        pcs_variant_init(&variant, &c->job, has_own_log ? NULL : &c->first.log, &spec, error);
 
-    if (status == PCS_OK && is_seed && c->simulated_n == 0 &&
-        pcs_compare_add_to_profile(c, &variant.log) < 0)
+    if (status == PCS_OK && has_own_log && c->simulated_n == 0 &&
+        ((is_seed && pcs_compare_add_to_profile(c, &variant.log) < 0) ||
+         (c->slow.n > 0 && pcs_compare_repair(c, &variant.log) < 0)))
         status = pcs_compare_out_of_memory(error);
     if (status == PCS_OK)
         status = run_variant(c, &variant, number, error);

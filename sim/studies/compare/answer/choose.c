@@ -103,9 +103,10 @@ static void say_price(const struct pcs_answer_rule *rule, struct pcs_string *tex
     put_share(late, late_share);
     put_share(rule->never, never_share);
     if (rule->every > 1 && rule->averages_weights)
-        pcs_string_add(
-            text, "The price: ranks learn alone for %u steps. Accumulating gradients is as fast.",
-            rule->every);
+        pcs_string_add(text,
+                       "The price: ranks learn alone for %u steps. Accumulating gradients is at "
+                       "least as fast.",
+                       rule->every);
     else if (rule->every > 1)
         pcs_string_add(text, "The price: a batch that is %u times as large.", rule->every);
     else if (rule->averages_weights && rule->has_only_groups)

@@ -164,7 +164,7 @@ static void put_causes(const struct pcs_answer *answer, FILE *out)
                      pcs_cause_texts[largest].long_cure);
     pcs_page_table(out, "grid", "Causes of the waiting");
     pcs_page_element(out, PCS_HEADING, "Cause");
-    pcs_page_element(out, PCS_HEADING, "Share of the waiting among %d %ss", answer->times_ranks,
+    pcs_page_element(out, PCS_HEADING, "Share of the waiting among %d %ss", answer->ranks,
                      pcs_answer_unit(answer));
     fputs("<tbody>\n", out);
     for (int i = 0; i < PCS_CAUSES; i++) {

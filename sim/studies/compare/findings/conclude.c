@@ -150,13 +150,13 @@ static void add_network_cause(struct pcs_comparison *c, double inside_s)
 static void complete_causes(struct pcs_comparison *c)
 {
     const struct pcs_step_log *log = &c->first.log;
-    double *shares = c->answer.causes, between_s = 0, inside_s = 0;
+    const struct pcs_step_load *mean = &c->first.sequence.mean;
+    const double between_s = (mean->slowest_s - mean->mean_s) * log->steps;
+    double *shares = c->answer.causes, inside_s = 0;
 
     memcpy(shares, c->causes, sizeof c->causes);
-    for (const struct pcs_log_step *at = log->at; at < log->at + log->steps; at++) {
-        between_s += at->load.slowest_s - at->load.mean_s;
+    for (const struct pcs_log_step *at = log->at; at < log->at + log->steps; at++)
         inside_s += at->balance < 1 - 1e-9 ? at->load.mean_s * (1 - at->balance) : 0;
-    }
     for (int i = 0; inside_s > 0 && i < PCS_CAUSES; i++)
         shares[i] =
             (i == PCS_CAUSE_INSIDE ? inside_s : shares[i] * between_s) / (between_s + inside_s);

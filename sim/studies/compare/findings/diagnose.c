@@ -4,11 +4,15 @@
  */
 #include <math.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "sim/studies/compare/comparison.h"
+#include "workloads/table.h"
 
 /* With more groups than this, a slow one that is not the last is more likely a slow node. */
 #define FEW_STAGES 4
+/* The causes in a larger job are found in about this many of its compute times. */
+#define COPIED_TIMES (1U << 21)
 
 static struct pcs_step_times times_of(const struct pcs_step_log *log)
 {
@@ -28,8 +32,9 @@ int pcs_compare_repair(struct pcs_comparison *c, const struct pcs_step_log *log)
     const struct pcs_step_times times = times_of(log);
 
     pcs_step_log_fini(&c->repaired);
-    if (pcs_step_log_init_times(&c->repaired, pcs_slow_ranks_repair(&c->slow, &times), log->ranks,
-                                log->steps) < 0)
+    if (pcs_step_log_init_repaired(&c->repaired, log, pcs_slow_ranks_repair(&c->slow, &times)) <
+            0 ||
+        (pcs_compare_replays(&c->job) && pcs_step_log_find_pauses(&c->repaired) < 0))
         return -1;
     return pcs_step_log_add_copies(&c->repaired, log->job_ranks);
 }
@@ -47,6 +52,9 @@ static int find_stages(struct pcs_comparison *c, const double *repaired_s)
         c->job.rules[0].scenario.replica_gpus > 1 ||
         (measured && measured->source == PCS_SOURCE_RECORDING))
         return 0;
+    if (c->job.slowdowns) /* A slow host is no stage, so only the log itself can show any. */
+        return pcs_stages_find(c->job.measured.work_s, pcs_compare_own_replicas(&c->job),
+                               c->job.measured.steps, &c->stages);
     if (pcs_stages_find(steady > 0 ? c->times : repaired_s, c->first.log.ranks, c->first.log.steps,
                         &c->stages) < 0)
         return -1;
@@ -56,29 +64,43 @@ static int find_stages(struct pcs_comparison *c, const double *repaired_s)
     return 0;
 }
 
-static double sum_waiting_s(const struct pcs_step_log *log)
+/* Pauses matter more in a larger job, so its causes are found in evenly spaced steps of all copies.
+ */
+static int split_copies(const struct pcs_sequence *sequence, double shares[PCS_CAUSES])
 {
-    double sum_s = 0;
+    const size_t ranks = (size_t)sequence->log->job_ranks;
+    const uint32_t steps = (uint32_t)MIN(sequence->steps, howmany(COPIED_TIMES, ranks));
+    double *by_step = calloc(steps * ranks, sizeof *by_step);
 
-    for (const struct pcs_log_step *at = log->at; at < log->at + log->steps; at++)
-        sum_s += at->load.slowest_s - at->load.mean_s;
-    return sum_s;
+    for (uint64_t i = 0; by_step && i < steps; i++)
+        pcs_sequence_times(sequence, (uint32_t)(i * sequence->steps / steps), &by_step[i * ranks],
+                           NULL);
+    double *by_rank = by_step ? pcs_times_transpose(by_step, steps, ranks) : NULL;
+    free(by_step);
+    const int rc = by_rank ? pcs_causes_split(by_rank, (int)ranks, steps, shares) : -1;
+    free(by_rank);
+    return rc;
 }
 
 /* The waiting that the repair leaves is divided among the other causes. */
 static int find_causes(struct pcs_comparison *c, const double *repaired_s)
 {
-    const struct pcs_step_log *log = &c->first.log;
-    const double all_s = sum_waiting_s(log);
+    const struct pcs_step_log *log = c->slow.n > 0 ? &c->repaired : &c->first.log;
+    const double all_s = c->first.sequence.mean.slowest_s - c->first.sequence.mean.mean_s;
+    struct pcs_sequence healthy;
+    int rc = pcs_sequence_init(&healthy, log, &c->first.spec);
     const double left =
-        c->slow.n > 0 && all_s > 0 ? fmin(sum_waiting_s(&c->repaired) / all_s, 1) : 1;
+        all_s > 0 ? fmin((healthy.mean.slowest_s - healthy.mean.mean_s) / all_s, 1) : 1;
 
-    if (pcs_causes_split(repaired_s, log->ranks, log->steps, c->causes) < 0)
-        return -1;
+    if (rc == 0)
+        rc = log->job_ranks > log->ranks
+                 ? split_copies(&healthy, c->causes)
+                 : pcs_causes_split(repaired_s, log->ranks, log->steps, c->causes);
+    pcs_sequence_fini(&healthy);
     for (int i = 0; i < PCS_CAUSES; i++)
         c->causes[i] *= left;
     c->causes[PCS_CAUSE_SLOW_RANKS] += 1 - left;
-    return 0;
+    return rc;
 }
 
 int pcs_compare_diagnose(struct pcs_comparison *c)

@@ -76,7 +76,7 @@ static void name_slow_member(struct pcs_comparison *c)
     int worst = 0;
     double most = 0;
 
-    if (slow->n == 0 || pcs_job_layout_members(&job->layout) == 1 || !names)
+    if (slow->n == 0 || pcs_job_layout_members(&job->layout) == 1 || !names || job->slowdowns)
         return;
     const struct pcs_culprit *culprit = pcs_slow_ranks_worst(slow);
     const int replica = (int)culprit->first;
@@ -108,7 +108,7 @@ static void explain_times(struct pcs_comparison *c)
         pcs_words_add(words,
                       "Step times: all %u steps of %d %ss in %s. Stalls that the log does not hold "
                       "are not simulated.",
-                      log->steps, log->ranks, unit, request->name);
+                      log->steps, pcs_compare_own_replicas(&c->job), unit, request->name);
     else
         pcs_words_add(words, "Step times: %s %s.", request->path ? "as in" : "drawn from",
                       request->name);
@@ -116,7 +116,7 @@ static void explain_times(struct pcs_comparison *c)
         pcs_words_add(words,
                       "Rounding: many ranks have exactly the same time. Noise of at most 5 %% "
                       "of the last digit decides which of them arrives first.");
-    if (log->job_ranks > log->ranks)
+    if (log->job_ranks > pcs_compare_own_replicas(&c->job))
         pcs_words_add(words,
                       "Further %ss: they repeat the measured deviations from other steps. Steps "
                       "that are slow everywhere, such as checkpoints, stay in place.",

@@ -22,7 +22,8 @@
 /** @return a layout that the times suggest, or NULL */
 static const char *suggest_layout(const struct pcs_comparison *c, char layout[LAYOUT_SIZE])
 {
-    const int stages = c->stages.n, replicas = stages > 0 ? c->first.log.ranks / stages : 0;
+    const int stages = c->stages.n;
+    const int replicas = stages > 0 ? pcs_compare_own_replicas(&c->job) / stages : 0;
 
     if (stages == 0)
         return c->answer.suspects_stages ? "pp=STAGES,dp=REPLICAS" : NULL;
@@ -33,14 +34,17 @@ static const char *suggest_layout(const struct pcs_comparison *c, char layout[LA
     return layout;
 }
 
-/* A rank that is slow only through its duty is healthy in the copies. */
+/* A rank that is slow only through its duty or its host is healthy in the copies. */
 static int count_copied_slow_ranks(const struct pcs_comparison *c)
 {
-    const int duty_rank = c->first.log.copies.duty_rank;
-    const struct pcs_culprit *culprit =
-        duty_rank >= 0 ? pcs_slow_ranks_culprit_of(&c->slow, (size_t)duty_rank) : NULL;
+    int n = 0;
 
-    return (int)c->slow.n - (culprit && !pcs_slow_ranks_is_steady(&c->slow, culprit));
+    for (int r = 0; r < pcs_compare_own_replicas(&c->job); r++) {
+        const struct pcs_culprit *culprit = pcs_slow_ranks_culprit_of(&c->slow, (size_t)r);
+        n += culprit && !(c->job.slowdowns && c->job.slowdowns[r] > 1) &&
+             (r != c->first.log.copies.duty_rank || pcs_slow_ranks_is_steady(&c->slow, culprit));
+    }
+    return n;
 }
 
 static struct pcs_log_signs describe_log(const struct pcs_comparison *c, char layout[LAYOUT_SIZE])
@@ -65,11 +69,12 @@ static struct pcs_log_signs describe_log(const struct pcs_comparison *c, char la
         .flat_ranks = c->job.layout.sizes[PCS_AXIS_DP],
         .real_step_s = c->network.real_step_s,
         .simulated_step_s = c->network.simulated_step_s,
+        .lacks_scenario = !request->path,
         .has_free_copies = measured && pcs_import_work_origin(measured).has_free_copies,
         .platform = pcs_compare_platform_name(request)};
 
     if (pcs_compare_is_measured(&c->job)) {
-        signs.ranks = log->ranks;
+        signs.ranks = pcs_compare_own_replicas(&c->job);
         signs.job_ranks = log->job_ranks;
     }
     if (measured && !request->layout && !c->answer.has_replicas && !c->job.no_rule)
@@ -135,6 +140,8 @@ static struct pcs_outcome outcome_of(const struct pcs_comparison *c, int rule)
 {
     const struct pcs_answer_rule *row = &c->answer.rules[rule];
     const struct pcs_scenario *s = &c->job.rules[rule].scenario;
+    const bool overlaps =
+        pcs_compare_overlaps(s) && pcs_compare_overlaps(&c->job.rules[0].scenario);
 
     return (struct pcs_outcome){.median_steps_per_s = 1 / row->step_s.mean,
                                 .slowest_steps_per_s = 1 / row->step_s.mean,
@@ -142,7 +149,7 @@ static struct pcs_outcome outcome_of(const struct pcs_comparison *c, int rule)
                                 .loses_late = s->collective.late != PCS_LATE_ACCUMULATE,
                                 .skips = s->collective.next_step == PCS_NEXT_STEP_NEWEST,
                                 .drops_compute = s->compute_limit_s != 0,
-                                .copy_s = pcs_run_copy_s(s)};
+                                .copy_s = pcs_run_copy_s(s) * (overlaps ? c->exposed_copies : 1)};
 }
 
 /* With --machine built-in all rules move, and the plan shortens their runs as far as it can. */
@@ -168,11 +175,14 @@ static int add_rule(const struct pcs_comparison *c, int rule, struct pcs_evidenc
 {
     const struct pcs_answer_rule *row = &c->answer.rules[rule];
     const struct pcs_compare_plan *plan = &c->plans[rule];
+    const struct pcs_collective_spec *own = &c->job.rules[rule].scenario.collective;
     struct pcs_run_signs *signs = &evidence->signs;
 
     evidence->baseline_name = c->answer.rules[0].name;
     evidence->outcome = outcome_of(c, rule);
     evidence->baseline = outcome_of(c, 0);
+    if (own->kind == PCS_KIND_SYNC && own->in_place && pcs_round_steps(own) == 1)
+        evidence->baseline.copy_s = 0; /* This rule is the remedy for the baseline's copies. */
     signs->doubt = plan->machine == PCS_ON_ROUNDS ? plan->validity.reason : NULL;
     signs->has_wider_intervals = true;
     signs->excess_share = pcs_run_excess_share(&c->job.rules[rule].scenario, row->on_time.mean);

@@ -100,8 +100,11 @@ struct pcs_compare_job {
     uint32_t run_steps;         /**< the length of the run, if its workload selects steps; or 0 */
     uint32_t added_steps;       /**< by which run_steps exceeds the steps of the scenario */
     struct pcs_time_table measured; /**< has no steps if the times are drawn */
-    struct pcs_words settings;      /**< that the options make: "key=value" */
-    struct pcs_words names;         /**< what the user calls each replica */
+    /** [replicas]: the factors of slow hosts, if the times are measured; otherwise NULL. Drawn
+     * times already include them. */
+    double *slowdowns;
+    struct pcs_words settings; /**< that the options make: "key=value" */
+    struct pcs_words names;    /**< what the user calls each replica */
     bool has_parts_of_rule; /**< all rules draw their steps in the parts that one of them needs */
     double mean_step_s;     /**< the mean compute time of a rank */
 
@@ -129,6 +132,14 @@ void pcs_compare_job_fini(struct pcs_compare_job *job);
 static inline bool pcs_compare_is_measured(const struct pcs_compare_job *job)
 {
     return job->measured.steps > 0;
+}
+
+/** @return the replicas that have times of their own; any further ones are copies */
+static inline int pcs_compare_own_replicas(const struct pcs_compare_job *job)
+{
+    const int logged = job->layout.sizes[PCS_AXIS_DP];
+
+    return job->replicas < logged ? job->replicas : logged;
 }
 
 /** @return whether runs replay a table of times instead of drawing from their own scenario */

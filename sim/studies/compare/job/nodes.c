@@ -32,7 +32,7 @@ static int count_measured_replicas(const struct pcs_compare_job *job)
     const struct pcs_scenario *source = &job->source;
 
     if (pcs_compare_is_measured(job))
-        return MIN(job->layout.sizes[PCS_AXIS_DP], job->replicas);
+        return pcs_compare_own_replicas(job);
     const int drawn = source->ranks * pcs_drawn_gpus(source);
     const int traced = count_traced(&source->delay, count_traced(&source->compute, drawn));
     return (int)howmany((long long)traced * job->replicas, drawn);

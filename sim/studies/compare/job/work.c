@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "platforms/slow_hosts.h"
+#include "sim/run/rank/mapping.h"
 #include "sim/studies/compare/job/job.h"
 #include "sim/studies/compare/job/scenario_traces.h"
 #include "sim/studies/compare/job/selected_steps.h"
@@ -264,6 +266,11 @@ int pcs_compare_job_init(struct pcs_compare_job *job, const struct pcs_compare_r
     if (pcs_compare_load(job, sync, error) < 0 ||
         pcs_benchmark_links_apply(&job->links, request->benchmark, sync, error) < 0)
         return -1;
+    if (pcs_compare_is_measured(job) && pcs_platform_has_slow_hosts(&sync->platform)) {
+        job->slowdowns = pcs_map_slowdowns(sync, error);
+        if (!job->slowdowns)
+            return -1;
+    }
     name_ranks(job);
     int rc = job->names.failed ? pcs_error_set(error, "out of memory")
                                : pcs_compare_choose_buckets(job, error);
@@ -281,6 +288,7 @@ void pcs_compare_job_fini(struct pcs_compare_job *job)
     pcs_scenario_fini(&job->source);
     pcs_scenario_fini(&job->sync);
     pcs_benchmark_links_fini(&job->links);
+    free(job->slowdowns);
     pcs_words_fini(&job->settings);
     pcs_words_fini(&job->names);
     pcs_words_fini(&job->merged_rules);
@@ -290,7 +298,7 @@ bool pcs_compare_is_as_measured(const struct pcs_compare_job *job)
 {
     const struct pcs_import_result *measured = job->request->measured;
 
-    return measured && measured->step_s > 0 && !job->request->gradient &&
+    return measured && measured->step_s > 0 && !job->request->gradient && !job->slowdowns &&
            measured->job_ranks <= measured->table->ranks &&
            job->replicas == job->layout.sizes[PCS_AXIS_DP];
 }

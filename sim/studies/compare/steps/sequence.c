@@ -45,6 +45,8 @@ static struct pcs_step_load load_at(const struct pcs_sequence *s, uint32_t posit
         add_load(&load, &transfer, &log->at[transfer.source].last_copy, 1 - whole * share);
     }
     load.mean_s = fmin(load.mean_s, load.slowest_s);
+    if (s->is_balanced)
+        load.slowest_s = load.mean_s *= log->at[s->order[position % s->pass_steps]].balance;
     return load;
 }
 
@@ -72,6 +74,7 @@ int pcs_sequence_init(struct pcs_sequence *s, const struct pcs_step_log *log,
                                .pass_steps = n,
                                .steps = steps,
                                .shifts_levels = spec->shifts_levels,
+                               .is_balanced = spec->is_balanced,
                                .order = calloc(n, sizeof *s->order),
                                .loads = calloc(steps, sizeof *s->loads)};
     gsl_rng *rng =
@@ -118,14 +121,13 @@ static void split_as_recorded(const struct pcs_sequence *s, uint32_t position, d
     }
 }
 
-void pcs_sequence_times(const struct pcs_sequence *s, uint32_t position, double *times_s,
-                        double *pauses_s)
+static void fill_times(const struct pcs_sequence *s, uint32_t position, double *times_s,
+                       double *pauses_s)
 {
     const struct pcs_step_log *log = s->log;
     const size_t ranks = (size_t)log->ranks, all = (size_t)log->job_ranks;
     uint32_t copy = 1;
 
-    position %= s->steps;
     memcpy(times_s, &log->times_s[s->order[position % s->pass_steps] * ranks],
            ranks * sizeof *times_s);
     for (size_t first = ranks; first < all; first += ranks) {
@@ -147,12 +149,59 @@ void pcs_sequence_times(const struct pcs_sequence *s, uint32_t position, double 
     }
 }
 
+/* A balanced step keeps its share of pauses, because they hide no communication. */
+void pcs_sequence_times(const struct pcs_sequence *s, uint32_t position, double *times_s,
+                        double *pauses_s)
+{
+    const size_t all = (size_t)s->log->job_ranks;
+
+    position %= s->steps;
+    fill_times(s, position, times_s, pauses_s);
+    if (!s->is_balanced)
+        return;
+    const double step_s = s->loads[position].mean_s, work_s = pcs_step_load_of(times_s, all).mean_s;
+    const double pause_s = pauses_s ? pcs_step_load_of(pauses_s, all).mean_s : 0;
+    const double share = pause_s > 0 ? pause_s / (pause_s + work_s) : 0;
+    for (size_t r = 0; r < all; r++) {
+        times_s[r] = step_s * (1 - share);
+        if (pauses_s)
+            pauses_s[r] = step_s * share;
+    }
+}
+
 bool pcs_sequence_has_barrier(const struct pcs_sequence *s, uint32_t position)
 {
     return s->log->barriers && s->log->barriers[s->order[position % s->steps % s->pass_steps]];
 }
 
-double pcs_sequence_balanced_s(const struct pcs_sequence *s, uint32_t position)
+int pcs_sequence_slow_down(struct pcs_step_log *log, const struct pcs_sequence_spec *spec,
+                           const double *factors)
 {
-    return s->loads[position].mean_s * s->log->at[s->order[position % s->pass_steps]].balance;
+    const size_t ranks = (size_t)log->job_ranks, n = ranks * log->steps;
+    double *times_s = calloc(n, sizeof *times_s);
+    double *before_s = calloc(ranks, sizeof *before_s);
+    float *shares = log->backward_shares ? calloc(n, sizeof *shares) : NULL;
+    struct pcs_sequence s;
+    const bool has_memory = pcs_sequence_init(&s, log, spec) == 0 && times_s && before_s &&
+                            (shares || !log->backward_shares);
+
+    for (uint32_t t = 0; has_memory && t < log->steps; t++) {
+        double *step_s = &times_s[t * ranks];
+        fill_times(&s, t, step_s, shares ? before_s : NULL);
+        for (size_t r = 0; r < ranks; r++) {
+            const double whole_s = step_s[r] + before_s[r];
+            if (shares && whole_s > 0)
+                shares[t * ranks + r] = (float)(step_s[r] / whole_s);
+            step_s[r] = factors[r] * whole_s;
+        }
+        log->at[t].load = pcs_step_load_of(step_s, ranks);
+    }
+    pcs_sequence_fini(&s);
+    free(before_s);
+    free(log->times_s);
+    free(log->backward_shares);
+    log->times_s = times_s;
+    log->backward_shares = shares;
+    log->ranks = log->job_ranks;
+    return has_memory ? 0 : -1;
 }

@@ -16,6 +16,7 @@ struct pcs_sequence_spec {
     bool omits_step;
     uint32_t omitted_step;
     bool shifts_levels; /**< a copy also shifts what the measured ranks did together */
+    bool is_balanced;   /**< the work of each step is spread evenly over all GPUs */
 };
 
 struct pcs_sequence {
@@ -24,7 +25,7 @@ struct pcs_sequence {
     uint32_t steps;                 /**< of all passes; positions beyond them wrap around */
     uint32_t *order;                /**< [pass_steps]: the log's step at each position */
     struct pcs_shifts shifts;       /**< empty unless there are copies */
-    bool shifts_levels;
+    bool shifts_levels, is_balanced;
     struct pcs_step_load *loads; /**< [steps], over all ranks of the job */
     struct pcs_step_load mean;   /**< of the loads */
 };
@@ -47,7 +48,13 @@ void pcs_sequence_times(const struct pcs_sequence *sequence, uint32_t position, 
 /** @return whether the step at @p position begins with a barrier */
 bool pcs_sequence_has_barrier(const struct pcs_sequence *sequence, uint32_t position);
 
-/** @return how long each rank would compute at @p position if the work were spread evenly */
-double pcs_sequence_balanced_s(const struct pcs_sequence *sequence, uint32_t position);
+/**
+ * Multiply the times of each rank of the job by its factor. A copy can be slow too, so the copies
+ * of the sequence @p spec become ranks of the log.
+ *
+ * @return 0, or -1 when there is no memory
+ */
+int pcs_sequence_slow_down(struct pcs_step_log *log, const struct pcs_sequence_spec *spec,
+                           const double *factors);
 
 #endif

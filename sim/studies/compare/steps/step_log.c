@@ -70,15 +70,18 @@ static void combine_backward_shares(struct pcs_step_log *log, uint32_t step,
             const size_t i = step * table->step_stride + *offsets++;
             const double whole_s = log->times_s[step * ranks + r];
             const double part = members > 1 && whole_s > 0 ? table->work_s[i] / whole_s : 1;
-            share = fmin(share, part * table->backward_shares[i] + (1 - part));
+            if (table->backward_shares)
+                share = fmin(share, part * table->backward_shares[i] + (1 - part));
+            else if (whole_s > 0)
+                share = table->work_s[i] / whole_s;
         }
         log->backward_shares[step * ranks + r] = (float)share;
     }
 }
 
-static int allocate_backward_shares(struct pcs_step_log *log, const struct pcs_time_table *table)
+static int allocate_backward_shares(struct pcs_step_log *log, bool has_shares)
 {
-    if (!table->backward_shares)
+    if (!has_shares)
         return 0;
     log->backward_shares = calloc((size_t)log->ranks * log->steps, sizeof *log->backward_shares);
     return log->backward_shares ? 0 : -1;
@@ -91,9 +94,12 @@ int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *tab
     size_t *offsets = calloc((size_t)ranks * (size_t)members, sizeof *offsets);
     double *members_s = calloc((size_t)members, sizeof *members_s);
     double *times_s = calloc((size_t)ranks * table->steps, sizeof *times_s);
-    const bool has_memory = allocate(log, times_s, ranks, table->steps) == 0 && offsets &&
-                            members_s && allocate_backward_shares(log, table) == 0;
+    const bool has_delays = table->delay_s && members == 1;
+    const bool has_memory =
+        allocate(log, times_s, ranks, table->steps) == 0 && offsets && members_s &&
+        allocate_backward_shares(log, table->backward_shares || has_delays) == 0;
 
+    log->has_delays = has_delays;
     log->barriers = table->barriers;
     for (int i = 0; has_memory && i < ranks * members; i++)
         offsets[i] =
@@ -108,14 +114,48 @@ int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *tab
     return has_memory ? 0 : -1;
 }
 
-int pcs_step_log_init_times(struct pcs_step_log *log, double *times_s, int ranks, uint32_t steps)
+static double sum_backward_s(const struct pcs_step_log *log, size_t first, size_t stride)
 {
-    if (allocate(log, times_s, ranks, steps) < 0)
+    double sum_s = 0;
+
+    for (size_t i = first; i < (size_t)log->ranks * log->steps; i += stride)
+        sum_s += log->backward_shares[i] * log->times_s[i];
+    return sum_s;
+}
+
+/* A repair shortens a rank's backward passes until they are like the mean, and then its pauses. */
+static void repair_backward_shares(struct pcs_step_log *log, const struct pcs_step_log *original)
+{
+    const size_t ranks = (size_t)log->ranks;
+    const double mean_s = sum_backward_s(original, 0, 1) / (double)ranks;
+
+    for (size_t r = 0; r < ranks; r++) {
+        const double own_s = sum_backward_s(original, r, ranks);
+        const double kept = own_s > mean_s ? mean_s / own_s : 1;
+        for (size_t i = r; i < ranks * log->steps; i += ranks) {
+            const double old_s = original->backward_shares[i] * original->times_s[i];
+            const double new_s = fmax(old_s - original->times_s[i] + log->times_s[i], kept * old_s);
+            log->backward_shares[i] =
+                new_s < log->times_s[i] ? (float)(new_s / log->times_s[i]) : 1;
+        }
+    }
+}
+
+int pcs_step_log_init_repaired(struct pcs_step_log *log, const struct pcs_step_log *original,
+                               double *times_s)
+{
+    const size_t ranks = (size_t)original->ranks;
+
+    if (allocate(log, times_s, original->ranks, original->steps) < 0 ||
+        allocate_backward_shares(log, original->backward_shares) < 0)
         return -1;
-    for (size_t t = 0; t < steps; t++) {
-        log->at[t].load = pcs_step_load_of(&times_s[t * (size_t)ranks], (size_t)ranks);
+    log->has_delays = original->has_delays;
+    for (size_t t = 0; t < log->steps; t++) {
+        log->at[t].load = pcs_step_load_of(&times_s[t * ranks], ranks);
         log->at[t].balance = 1;
     }
+    if (log->backward_shares)
+        repair_backward_shares(log, original);
     return 0;
 }
 

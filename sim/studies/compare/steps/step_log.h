@@ -44,17 +44,24 @@ struct pcs_step_log {
     struct pcs_copies copies; /**< has no times unless the job has more ranks */
     double *pause_above_s;    /**< [rank]: time beyond this is a pause; NULL if there is none */
     float *backward_shares;   /**< as in the table, ordered like times_s; NULL if unknown */
-    const bool *barriers;     /**< borrowed from the table */
-    double rounding_s;        /**< the last digit, if ties were broken (rounding.h); or 0 */
+    /** The shares are those of all work instead, and the rest of a time is a drawn delay. */
+    bool has_delays;
+    const bool *barriers; /**< borrowed from the table */
+    double rounding_s;    /**< the last digit, if ties were broken (rounding.h); or 0 */
 };
 
 /** Combine the members of the first @p ranks replicas of @p table. */
 int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *table,
                       const struct pcs_job_layout *layout, int ranks);
 
-/** @param times_s  [step * ranks + rank], from malloc(), which the log takes over; or NULL if that
- *                  allocation failed */
-int pcs_step_log_init_times(struct pcs_step_log *log, double *times_s, int ranks, uint32_t steps);
+/**
+ * Make the log of @p original after a repair. Its times keep the pauses that were not removed.
+ *
+ * @param times_s  [step * ranks + rank], from malloc(), which the log takes over; or NULL if that
+ *                 allocation failed
+ */
+int pcs_step_log_init_repaired(struct pcs_step_log *log, const struct pcs_step_log *original,
+                               double *times_s);
 
 /** Let the log stand for @p job_ranks ranks, which are at least as many as it has. */
 int pcs_step_log_add_copies(struct pcs_step_log *log, int job_ranks);

@@ -94,6 +94,8 @@ static void simulate_measured(const struct pcs_compare_request *request,
     snprintf(run.rule, sizeof run.rule, "%s", whole->rule);
     if (pcs_compare_job_init(job, &measured, &error) == 0) {
         const struct pcs_scenario *rule = &job->rules[job->real_rules[0]].scenario;
+        free(job->slowdowns); /* The recorded times already show how fast their hosts were. */
+        job->slowdowns = NULL;
         network->is_sent_whole = rule->collective.buckets == 1;
         network->simulated_step_s = simulate_rule(job, rule, &error);
     }

@@ -47,8 +47,6 @@ struct pcs_scenario pcs_compare_drawn_scenario(const struct pcs_compare_job *job
     const uint32_t steps = pcs_compare_drawn_steps(job);
 
     scenario.steps = steps;
-    if (pcs_compare_replays(job))
-        scenario.platform.slow_hosts = 0; /* the machine applies them to what it replays */
     for (int i = 0; !pcs_compare_replays(job) && i < job->rules_n; i++) {
         const uint32_t block = pcs_compare_block_steps(&job->rules[i].scenario);
         scenario.steps = MAX(scenario.steps, roundup(steps, block));
@@ -61,7 +59,7 @@ struct pcs_scenario pcs_compare_drawn_scenario(const struct pcs_compare_job *job
 static enum pcs_status make_log(struct pcs_variant *variant, const struct pcs_compare_job *job,
                                 struct pcs_error *error)
 {
-    const int ranks = MIN(job->replicas, job->layout.sizes[PCS_AXIS_DP]);
+    const int ranks = pcs_compare_own_replicas(job);
     const bool is_log = job->request->measured && job->request->measured->source == PCS_SOURCE_LOG;
     struct pcs_time_table table = job->measured;
     struct pcs_step_log *log = &variant->log;
@@ -81,7 +79,8 @@ static enum pcs_status make_log(struct pcs_variant *variant, const struct pcs_co
     }
     if (pcs_step_log_init(log, &table, &job->layout, ranks) < 0 ||
         (is_log && pcs_step_log_break_ties(log) < 0) ||
-        pcs_step_log_add_copies(log, job->replicas) < 0)
+        pcs_step_log_add_copies(log, job->replicas) < 0 ||
+        (job->slowdowns && pcs_sequence_slow_down(log, &variant->spec, job->slowdowns) < 0))
         return pcs_compare_out_of_memory(error);
     if (!pcs_compare_replays(job))
         return PCS_OK;
@@ -143,12 +142,18 @@ static bool fill_tables(struct pcs_trial_input *input, const struct pcs_trial *t
     const struct pcs_sequence *sequence = &trial->variant->sequence;
     struct pcs_scenario *s = &input->scenario;
     const size_t ranks = (size_t)s->ranks, bytes = ranks * s->steps * sizeof(double);
-    const bool has_pauses = (sequence->log->pause_above_s || sequence->log->backward_shares) &&
-                            pcs_compare_overlaps(s) && s->compute_parts == 0;
+    const struct pcs_step_log *log = sequence->log;
+    const bool has_pauses = log->has_delays || ((log->pause_above_s || log->backward_shares) &&
+                                                pcs_compare_overlaps(s) && s->compute_parts == 0);
 
-    if (trial->variant->drawn_steps > 0) /* The drawn times include the named slow hosts. */
-        s->platform.slow_host_names.n = 0;
-    if (has_pauses && sequence->log->backward_shares)
+    /* The tables hold the slow hosts, the delays and the slowest GPU of each replica. */
+    s->platform.slow_hosts = 0;
+    s->platform.slow_host_names = (struct pcs_name_list){.n = 0};
+    s->platform.slow_factor = 0;
+    s->delay = (struct pcs_delay_spec){.distribution = &pcs_constant};
+    if (s->replica_gpus > 1)
+        s->workload_per = PCS_PER_REPLICA;
+    if (has_pauses && log->backward_shares && !log->has_delays)
         s->backward_share = 1; /* All the rest of a step goes into the table of pauses. */
     input->times = input->pauses = (struct pcs_delay_table){.ranks = s->ranks, .steps = s->steps};
     double *times_s = input->times.values = malloc(bytes);

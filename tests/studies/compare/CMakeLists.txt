@@ -14,6 +14,11 @@ pcs_add_criterion_test(trace_copies.c PARTS compare workloads SANITIZED
 foreach(name advised_line loop_collectives slow_ranks)
   pcs_add_python_test(${name}.py PARTS compare import SANITIZED_LONG QUICK TIMEOUT 300)
 endforeach()
+pcs_add_python_test(changed_jobs.py PARTS compare SANITIZED_LONG TIMEOUT 300
+  QUICK -k repair_keeps -k exported)
+pcs_add_python_test(advice.py PARTS compare INTEGRATION TIMEOUT 300)
+pcs_add_python_test(advice.py:long PARTS compare LONG TIMEOUT 900
+  ENVIRONMENT PCS_JOBS=300 PCS_SEED=1001)
 foreach(name equal_work input_notes recorded_jobs recorded_network)
   pcs_add_python_test(${name}.py PARTS compare import SANITIZED_LONG TIMEOUT 300)
 endforeach()

@@ -7,6 +7,7 @@
 #include "sim/run/results/run_finding.h"
 #include "sim/studies/compare/comparison.h"
 #include "sim/studies/compare/job/loop_costs.h"
+#include "workloads/distribution.h"
 
 enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_compare_tasks tasks,
                                           struct pcs_error *error)
@@ -106,25 +107,53 @@ static enum pcs_status calibrate_repaired(struct pcs_comparison *c, struct pcs_t
     return pcs_trial_calibrate(&trial, pcs_compare_test_steps(c), &c->repaired_calibration, error);
 }
 
-/* Run the baseline with balanced work, or with the slow ranks repaired. */
-static enum pcs_status run_bound(const struct turn *turn, struct pcs_trial trial, int row,
-                                 struct pcs_error *error)
+/* Run the baseline on the steps of the trial's variant, but with the times of @p log. */
+static enum pcs_status replay(struct pcs_comparison *c, struct pcs_trial trial,
+                              const struct pcs_step_log *log, bool is_balanced,
+                              struct pcs_answer_sample *sample, struct pcs_error *error)
 {
-    struct pcs_comparison *c = turn->comparison;
-    struct pcs_sequence_spec spec = turn->variant->spec;
+    struct pcs_sequence_spec spec = trial.variant->spec;
     struct pcs_variant changed;
 
-    spec.is_balanced = row == PCS_SAMPLES_BALANCED;
-    const struct pcs_step_log *log = spec.is_balanced ? turn->variant->sequence.log : &c->repaired;
+    spec.is_balanced = is_balanced;
     enum pcs_status status = pcs_variant_init(&changed, &c->job, log, &spec, error);
     trial.variant = &changed;
-    if (status == PCS_OK && !spec.is_balanced) {
+    if (status == PCS_OK && log == &c->repaired) {
         status = calibrate_repaired(c, trial, error);
         trial.calibration = c->repaired_calibration;
     }
     if (status == PCS_OK)
-        status = run_rule(c, 0, trial, NULL, &pcs_compare_samples(c, row)[turn->number], error);
+        status = run_rule(c, 0, trial, NULL, sample, error);
     pcs_variant_fini(&changed);
+    return status;
+}
+
+/* Run the balanced and the repaired job. Periodic noise hits a run at other moments than the table
+   that was drawn without communication, so there they keep their ratio to a replay of that table.
+ */
+static enum pcs_status run_bounds(struct pcs_comparison *c, struct pcs_trial trial, int number,
+                                  struct pcs_error *error)
+{
+    const struct pcs_step_log *log = trial.variant->sequence.log;
+    const struct pcs_answer_sample *waiting = &pcs_compare_samples(c, 0)[number];
+    struct pcs_answer_sample *balanced = &pcs_compare_samples(c, PCS_SAMPLES_BALANCED)[number];
+    struct pcs_answer_sample *evened = &pcs_compare_samples(c, PCS_SAMPLES_EVENED)[number];
+    struct pcs_answer_sample replayed = *waiting;
+    enum pcs_status status = replay(c, trial, log, true, balanced, error);
+
+    if (status == PCS_OK && c->slow.n > 0)
+        status = replay(c, trial, &c->repaired, false, evened, error);
+    if (status == PCS_OK && (pcs_delay_find(&trial.rule->compute, &pcs_noise) ||
+                             pcs_delay_find(&trial.rule->delay, &pcs_noise))) {
+        status = replay(c, trial, log, false, &replayed, error);
+        for (int row = PCS_SAMPLES_EVENED; row <= PCS_SAMPLES_BALANCED; row++) {
+            struct pcs_answer_sample *s = &pcs_compare_samples(c, row)[number];
+            s->step_s = rescale(s->step_s, replayed.step_s, waiting->step_s);
+            s->computing_s =
+                fmin(rescale(s->computing_s, replayed.computing_s, waiting->computing_s),
+                     s->step_s - s->communication_s);
+        }
+    }
     return status;
 }
 
@@ -160,9 +189,7 @@ static void simulate(void *context, size_t i, const atomic_bool *stop)
     plan->status = run_rule(c, (int)i, trial, counts ? c->counted : NULL,
                             &pcs_compare_samples(c, (int)i)[turn->number], &plan->error);
     if (i == 0 && plan->status == PCS_OK)
-        plan->status = run_bound(turn, trial, PCS_SAMPLES_BALANCED, &plan->error);
-    if (i == 0 && plan->status == PCS_OK && c->slow.n > 0)
-        plan->status = run_bound(turn, trial, PCS_SAMPLES_EVENED, &plan->error);
+        plan->status = run_bounds(c, trial, turn->number, &plan->error);
     if (i == 0 && plan->status == PCS_OK && turn->number == 0)
         plan->status = find_exposed_copies(c, trial, &plan->error);
 }

@@ -40,10 +40,14 @@ class Bounds(Case):
             log = write_log("log.csv", [[(0.05, 2 * (t % 16 == 3))] * 16 for t in range(64)])
             traced = self.job(16, platform, OVERLAPPED, "traced.yaml",
                               compute={"distribution": "trace", "file": log})
-            for inputs in ([job], [job, "--machine=built-in"], [job, "--layout=dp=8,tp=2"],
+            noisy = self.job(4, platform, {"kind": "sync", "bytes": "100MB"}, "noisy.yaml",
+                             compute="100ms", delay={"distribution": "noise", "period": "100ms",
+                                                     "duration": "30ms", "phase": "0s"})
+            for inputs in ([job], [job, "--machine=built-in"], [job, "--layout=dp=8,tp=2"], [noisy],
                            [traced]):
                 self.compare(*inputs, *QUICKLY)
                 self.assertAlmostEqual(self.figure("sync balanced"), 0, delta=2e-4, msg=inputs)
+                self.assertNotIn("-0 %", self.text)
 
     def test_a_repair_keeps_the_delays_that_all_ranks_have(self):
         workload = {"compute": commands.lognormal("50ms", 0.02),
@@ -136,6 +140,14 @@ class SlowHosts(Case):
             self.assertNotRegex(self.text, "Doubtful|differs from")
             gains.append({rule: round(self.figure(rule), 3) for rule in self.rows})
         self.assertEqual(*gains)
+
+    def test_they_do_not_count_as_the_gain_of_a_real_run(self):
+        times = draw_times(8, 64, 0.2, 0.03)
+        self.write_text("spec.yaml", "model: flat\nslow_hosts: 1\nslow_factor: 2\n")
+        self.compare(write_recording("times", times, 10**7, 1e9), "--platform=spec.yaml", *QUICKLY,
+                     "--measured", write_recording("again", times, 10**7, 1e9, rule="solo", run=7))
+        self.assertIn("gains, because the platform adds slow hosts", self.text)
+        self.assertNotIn("Gain of again", self.text)
 
     def test_an_exported_scenario_has_them_in_its_times(self):
         platform = {"model": "flat", "ranks_per_node": 2, "slow_host_names": "node-1",

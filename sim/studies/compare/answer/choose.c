@@ -104,8 +104,8 @@ static void say_price(const struct pcs_answer_rule *rule, struct pcs_string *tex
     put_share(rule->never, never_share);
     if (rule->every > 1 && rule->averages_weights)
         pcs_string_add(text,
-                       "The price: ranks learn alone for %u steps. Accumulating gradients is at "
-                       "least as fast.",
+                       "The price: ranks learn alone for %u steps. Accumulating gradients is no "
+                       "slower.",
                        rule->every);
     else if (rule->every > 1)
         pcs_string_add(text, "The price: a batch that is %u times as large.", rule->every);

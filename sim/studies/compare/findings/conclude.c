@@ -139,7 +139,7 @@ static void add_network_cause(struct pcs_comparison *c, double inside_s)
     const double network_s =
         fmin(step_s - mean->slowest_s, pcs_compare_samples(c, 0)->communication_s) -
         pcs_loop_cost_s(&c->job);
-    const double share = network_s / (network_s + mean->slowest_s - mean->mean_s + inside_s);
+    const double share = network_s / (network_s + (mean->slowest_s - mean->mean_s) + inside_s);
 
     if (network_s < NETWORK_STEP_SHARE * step_s || share < NETWORK_LOST_SHARE)
         return;

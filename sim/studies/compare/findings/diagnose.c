@@ -32,8 +32,8 @@ int pcs_compare_repair(struct pcs_comparison *c, const struct pcs_step_log *log)
     const struct pcs_step_times times = times_of(log);
 
     pcs_step_log_fini(&c->repaired);
-    if (pcs_step_log_init_repaired(&c->repaired, log, pcs_slow_ranks_repair(&c->slow, &times)) <
-            0 ||
+    double *repaired_s = pcs_slow_ranks_repair(&c->slow, &times);
+    if (pcs_step_log_init_repaired(&c->repaired, log, repaired_s) < 0 ||
         (pcs_compare_replays(&c->job) && pcs_step_log_find_pauses(&c->repaired) < 0))
         return -1;
     return pcs_step_log_add_copies(&c->repaired, log->job_ranks);
@@ -64,8 +64,7 @@ static int find_stages(struct pcs_comparison *c, const double *repaired_s)
     return 0;
 }
 
-/* Pauses matter more in a larger job, so its causes are found in evenly spaced steps of all copies.
- */
+/* Pauses matter more in a larger job, so its causes are found in a sample of its own steps. */
 static int split_copies(const struct pcs_sequence *sequence, double shares[PCS_CAUSES])
 {
     const size_t ranks = (size_t)sequence->log->job_ranks;

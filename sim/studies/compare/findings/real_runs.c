@@ -56,6 +56,8 @@ static int check_work(const struct pcs_comparison *c, int run, struct pcs_answer
 
     if (request->real_runs[run].is_unclear || (measured && pcs_import_has_unclear_loop(measured)))
         check->void_cause = "the recorded times are not those of one whole loop";
+    else if (c->job.slowdowns)
+        check->void_cause = "the platform adds slow hosts to the measured times";
     if (!measured || check->void_cause)
         return 0;
     work.real.name = check->name;

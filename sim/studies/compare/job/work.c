@@ -298,7 +298,7 @@ bool pcs_compare_is_as_measured(const struct pcs_compare_job *job)
 {
     const struct pcs_import_result *measured = job->request->measured;
 
-    return measured && measured->step_s > 0 && !job->request->gradient && !job->slowdowns &&
+    return measured && measured->step_s > 0 && !job->request->gradient &&
            measured->job_ranks <= measured->table->ranks &&
            job->replicas == job->layout.sizes[PCS_AXIS_DP];
 }

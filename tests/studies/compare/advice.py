@@ -15,7 +15,7 @@ from advice_jobs import STEPS, WHOLE, combine, describe, draw, replaying
 JOBS = int(os.environ.get("PCS_JOBS", 16))
 FIRST_SEED = int(os.environ.get("PCS_SEED", 1))
 # A layout cannot turn a host file of GPUs into one of replicas, and says so in one of these ways.
-HOST_FILE_LIMIT = "the times are wrong if it lists GPUs|placement_file: line .* has no host"
+HOST_FILE_LIMIT = "the times are wrong if it lists GPUs|model has no host|no rank runs on a host"
 
 
 def keys_of(rule):
@@ -66,8 +66,10 @@ class RandomJobs(commands.Case):
         job = describe(j, slow)
         times, even = combine(j, self.times_of(job))
         return SimpleNamespace(
-            job=replaying(j, job, "job", times, work) if j.axes or j.pauses else job, times=times,
-            balanced=replaying(j, job, "even", [even] * j.replicas, [even_work] * j.replicas),
+            job=replaying(j, job, slow, times, work) if j.axes or j.pauses else job,
+            stated=job, times=times, work=work,
+            balanced=replaying(j, job, f"{slow}-even", [even] * j.replicas,
+                               [even_work] * j.replicas),
             balanced_s=fmean(even))
 
     def compare(self, j):
@@ -81,30 +83,40 @@ class RandomJobs(commands.Case):
         if j.times == "log":
             spec = job["platform"].get("preset") or self.write_text("spec.yaml", "".join(
                 f"{key}: {value}\n" for key, value in job["platform"].items()))
-            options += ["log.csv", f"--platform={spec}", f"--gradient={j.bytes}",
-                        f"--buckets={j.buckets}"]
+            options += [job["workload"]["compute"]["file"], f"--platform={spec}",
+                        f"--gradient={j.bytes}", f"--buckets={j.buckets}"]
         else:
             options.append(self.write("job.yaml", {**job, "ranks": int(job["ranks"] * j.stated)}))
         return subprocess.run([commands.PCOLLSIM, "compare", *options], text=True,
                               capture_output=True)
 
-    def check_gains(self, j, truth, repair, slack):
+    def repairs_of(self, j, healthy, slow, step_s):
+        """Returns the least and the greatest speedup that a repair may be said to give.
+
+        If stalls are part of the slow times, they cannot be told from the fault, and can go too.
+        """
+        least = step_s / self.run_job(healthy.job).step_s
+        if not (j.pauses or (j.delay and j.slow == "delay")):
+            return least, least
+        times = [(healthy.work if rank in slow else healthy.times)[rank]
+                 for rank in range(j.replicas)]
+        job = replaying(j, healthy.stated, "best", times, healthy.work)
+        return least, step_s / self.run_job(job).step_s
+
+    def check_gains(self, j, truth, sync, repairs, slack):
         rows = {row["rule"]: row for row in commands.read("compare.csv")}
-        sync = self.run_job(truth.job)
         self.assert_near(rows["sync"]["step_s"], sync.step_s, slack)
         for rule, row in rows.items():
-            limit = slack + 0.02
+            said = 1 + float(row["more_samples"])
             if rule == "sync evened out":
-                # A repair cannot know that the delays of a slow host were no longer than others.
-                speedup, limit = repair, limit + 0.04 * bool(j.delay or j.pauses)
+                speedup = min(max(said, repairs[0]), repairs[1])
             elif rule == "sync balanced":
                 speedup = sync.step_s / self.run_job(truth.balanced).step_s
             elif rule == "sync 16-bit":
                 speedup = sync.step_s / self.run_job(truth.job, bytes=j.bytes // 2).step_s
             else:
                 speedup = self.run_job(truth.job, **keys_of(rule)).goodput / sync.goodput
-            self.assertAlmostEqual(1 + float(row["more_samples"]), speedup, msg=rule,
-                                   delta=limit * speedup)
+            self.assertAlmostEqual(said, speedup, delta=(slack + 0.02) * speedup, msg=rule)
 
     def check_causes(self, text, truth, healthy, step_s, slack):
         slowest_s, mean_s = (mean_of_steps(function, truth.times) for function in (max, fmean))
@@ -119,7 +131,7 @@ class RandomJobs(commands.Case):
             self.assertAlmostEqual(said.get(cause, 0), seconds / (step_s - truth.balanced_s),
                                    delta=0.1 + 2 * slack, msg=cause)
 
-    def check_advice(self, j, text, slow, repair, slack):
+    def check_advice(self, j, text, slow, repair):
         has_copies = j.slow == "times" and j.times != "drawn"  # These need not be named.
         needed = [rank for rank in slow if not has_copies or rank < j.replicas * j.stated]
         named, count = named_ranks(text)
@@ -129,7 +141,8 @@ class RandomJobs(commands.Case):
         if repair > 1.15:
             self.assertRegex(text, "^(Fix|Even out)")
         for promise in re.findall(r"^Fix [^:]*: (\d+) % more", text):
-            self.assert_near(1 + int(promise) / 100, repair, slack + 0.06)
+            gains = {row["rule"]: row["more_samples"] for row in commands.read("compare.csv")}
+            self.assertAlmostEqual(int(promise), 100 * float(gains["sync evened out"]), delta=0.5)
 
     def check(self, j):
         done = self.compare(j)
@@ -137,19 +150,19 @@ class RandomJobs(commands.Case):
         if j.axes and j.hosts and re.search(HOST_FILE_LIMIT, text + done.stderr):
             return
         self.assertEqual(done.returncode, 0, done.stderr)
-        healthy = self.truth_of(j, "none")
-        healthy_s = self.run_job(healthy.job).step_s
-        truth = self.truth_of(j, j.slow)
-        step_s = self.run_job(truth.job).step_s
         # Copies are drawn differently, and with overlap, a replay has to guess where pauses lie.
         slack = 0.005 + 0.03 * (j.times != "drawn" and j.stated < 1) + 0.015 * (j.buckets > 1)
         slack += 0.005 * (j.bytes > 1 << 30)  # The machine rounds only approximates such a sum.
-        self.check_gains(j, truth, step_s / healthy_s, slack)
-        self.check_causes(text, truth, healthy.times, step_s, slack)
+        truth = self.truth_of(j, j.slow)
+        sync = self.run_job(truth.job)
+        healthy = self.truth_of(j, "none")
         slow = {rank for rank in range(j.replicas)
                 if fmean(truth.times[rank]) > 1.05 * fmean(healthy.times[rank])}
-        if len(slow) <= j.replicas / 2:  # A slow stage of all replicas is an imbalance inside them.
-            self.check_advice(j, text, slow, step_s / healthy_s, slack)
+        repairs = self.repairs_of(j, healthy, slow, sync.step_s)
+        self.check_gains(j, truth, sync, repairs, slack)
+        if len(slow) <= j.replicas / 2:  # Only a minority counts as slow ranks.
+            self.check_causes(text, truth, healthy.times, sync.step_s, slack)
+            self.check_advice(j, text, slow, repairs[0])
 
     def test_answers_agree_with_runs(self):
         for j in map(draw, range(FIRST_SEED, FIRST_SEED + JOBS)):

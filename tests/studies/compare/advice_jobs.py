@@ -87,7 +87,7 @@ def workload_of(j, slow, has_stalls):
     extra = {"distribution": "where", "ranks": 1,
              "of": commands.lognormal(f"{50 * j.factor}ms", j.sigma)}
     if j.times != "drawn":
-        compute = trace("log.csv", logged_times(j, slow, j.pauses and has_stalls))
+        compute = trace(f"{slow}-{has_stalls}.csv", logged_times(j, slow, j.pauses and has_stalls))
         compute.update({"copies": "aligned"} if j.stated < 1 else {})
     elif slow == "times":
         compute = {"distribution": "sum", "of": [compute, extra]}

@@ -61,6 +61,17 @@ class Bounds(Case):
         self.assertLess(self.figure("sync evened out", "more_steps_low"),
                         self.figure("sync evened out", "more_steps_high"))
 
+    def test_a_repaired_host_keeps_its_rare_delays(self):
+        workload = {"compute": commands.lognormal("100ms", 0.03),
+                    "delay": {"distribution": "bernoulli", "probability": 0.02, "value": "200ms"}}
+        platform = {"model": "flat", "ranks_per_node": 4}
+        collective = {"kind": "sync", "bytes": "1MB"}
+        healthy_s = self.run_s(self.job(16, platform, collective, **workload))
+        job = self.job(16, {**platform, "slow_hosts": 1, "slow_factor": 3}, collective, **workload)
+        for options in [], ["--layout=dp=8,tp=2"]:
+            self.compare(job, *options, *QUICKLY)
+            self.assert_near(self.figure("sync evened out", "step_s"), healthy_s, 0.01)
+
     def test_the_gain_of_a_repair_depends_on_the_network(self):
         """The last of 12 ranks is folded into another one, so its lateness costs little."""
         for ranks, slow, options in (16, 5, []), (12, 11, ["--no-overlap"]):

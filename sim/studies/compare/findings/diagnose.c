@@ -29,14 +29,35 @@ int pcs_compare_add_to_profile(struct pcs_comparison *c, const struct pcs_step_l
 
 int pcs_compare_repair(struct pcs_comparison *c, const struct pcs_step_log *log)
 {
-    const struct pcs_step_times times = times_of(log);
+    struct pcs_step_times times = times_of(log);
 
     pcs_step_log_fini(&c->repaired);
+    if (c->keeps_delays)
+        times.at = log->undelayed_s;
     double *repaired_s = pcs_slow_ranks_repair(&c->slow, &times);
+    for (size_t i = 0; repaired_s && c->keeps_delays && i < times.ranks * times.steps; i++)
+        repaired_s[i] = log->times_s[i] - (times.at[i] - repaired_s[i]);
     if (pcs_step_log_init_repaired(&c->repaired, log, repaired_s) < 0 ||
         (pcs_compare_replays(&c->job) && pcs_step_log_find_pauses(&c->repaired) < 0))
         return -1;
     return pcs_step_log_add_copies(&c->repaired, log->job_ranks);
+}
+
+/* The drawn delays of slow ranks stay if a repair of their work leaves no rank slow. */
+static int repair_first(struct pcs_comparison *c)
+{
+    struct pcs_slow_ranks left;
+
+    c->keeps_delays = c->first.log.undelayed_s;
+    if (pcs_compare_repair(c, &c->first.log) < 0)
+        return -1;
+    if (!c->keeps_delays)
+        return 0;
+    const struct pcs_step_times times = times_of(&c->repaired);
+    const int rc = pcs_slow_ranks_find(&times, 0, &left);
+    c->keeps_delays = left.n == 0;
+    pcs_slow_ranks_fini(&left);
+    return rc < 0 || c->keeps_delays ? rc : pcs_compare_repair(c, &c->first.log);
 }
 
 /* A stage is heavy in every step, so ranks that are slow only at times are looked at as repaired.
@@ -107,7 +128,7 @@ int pcs_compare_diagnose(struct pcs_comparison *c)
     const struct pcs_step_times times = times_of(&c->first.log);
 
     if (pcs_slow_ranks_find(&times, (size_t)pcs_compare_recorded_node(&c->job), &c->slow) < 0 ||
-        (c->slow.n > 0 && pcs_compare_repair(c, &c->first.log) < 0))
+        (c->slow.n > 0 && repair_first(c) < 0))
         return -1;
     double *own_s = c->slow.n > 0 ? pcs_step_log_by_rank(&c->repaired) : NULL;
     const double *repaired_s = c->slow.n > 0 ? own_s : c->times;

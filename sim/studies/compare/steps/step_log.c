@@ -70,10 +70,7 @@ static void combine_backward_shares(struct pcs_step_log *log, uint32_t step,
             const size_t i = step * table->step_stride + *offsets++;
             const double whole_s = log->times_s[step * ranks + r];
             const double part = members > 1 && whole_s > 0 ? table->work_s[i] / whole_s : 1;
-            if (table->backward_shares)
-                share = fmin(share, part * table->backward_shares[i] + (1 - part));
-            else if (whole_s > 0)
-                share = table->work_s[i] / whole_s;
+            share = fmin(share, part * table->backward_shares[i] + (1 - part));
         }
         log->backward_shares[step * ranks + r] = (float)share;
     }
@@ -87,19 +84,16 @@ static int allocate_backward_shares(struct pcs_step_log *log, bool has_shares)
     return log->backward_shares ? 0 : -1;
 }
 
-int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *table,
-                      const struct pcs_job_layout *layout, int ranks)
+static int combine(struct pcs_step_log *log, const struct pcs_time_table *table,
+                   const struct pcs_job_layout *layout, int ranks)
 {
     const int members = pcs_job_layout_members(layout);
     size_t *offsets = calloc((size_t)ranks * (size_t)members, sizeof *offsets);
     double *members_s = calloc((size_t)members, sizeof *members_s);
     double *times_s = calloc((size_t)ranks * table->steps, sizeof *times_s);
-    const bool has_delays = table->delay_s && members == 1;
-    const bool has_memory =
-        allocate(log, times_s, ranks, table->steps) == 0 && offsets && members_s &&
-        allocate_backward_shares(log, table->backward_shares || has_delays) == 0;
+    const bool has_memory = allocate(log, times_s, ranks, table->steps) == 0 && offsets &&
+                            members_s && allocate_backward_shares(log, table->backward_shares) == 0;
 
-    log->has_delays = has_delays;
     log->barriers = table->barriers;
     for (int i = 0; has_memory && i < ranks * members; i++)
         offsets[i] =
@@ -114,24 +108,54 @@ int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *tab
     return has_memory ? 0 : -1;
 }
 
-static double sum_backward_s(const struct pcs_step_log *log, size_t first, size_t stride)
+int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *table,
+                      const struct pcs_job_layout *layout, int ranks)
 {
-    double sum_s = 0;
+    struct pcs_time_table work = *table;
+    struct pcs_step_log undelayed;
 
-    for (size_t i = first; i < (size_t)log->ranks * log->steps; i += stride)
-        sum_s += log->backward_shares[i] * log->times_s[i];
-    return sum_s;
+    if (combine(log, table, layout, ranks) < 0)
+        return -1;
+    if (!table->delay_s)
+        return 0;
+    work.delay_s = NULL;
+    const int rc = combine(&undelayed, &work, layout, ranks);
+    log->undelayed_s = undelayed.times_s;
+    free(undelayed.at);
+    log->has_delays = pcs_job_layout_members(layout) == 1;
+    if (rc < 0 || allocate_backward_shares(log, log->has_delays) < 0)
+        return -1;
+    for (size_t i = 0; log->has_delays && i < (size_t)ranks * log->steps; i++)
+        log->backward_shares[i] =
+            log->times_s[i] > 0 ? (float)(log->undelayed_s[i] / log->times_s[i]) : 1;
+    return 0;
 }
 
-/* A repair shortens a rank's backward passes until they are like the mean, and then its pauses. */
+/* @return the mean backward pass among the times that a repair has changed, or among the others */
+static double mean_backward_s(const struct pcs_step_log *original, const double *repaired_s,
+                              size_t first, size_t stride, bool is_changed)
+{
+    double sum_s = 0, n = 0;
+
+    for (size_t i = first; i < (size_t)original->ranks * original->steps; i += stride) {
+        if ((repaired_s[i] != original->times_s[i]) == is_changed) {
+            sum_s += original->backward_shares[i] * original->times_s[i];
+            n++;
+        }
+    }
+    return sum_s / fmax(n, 1);
+}
+
+/* A repair shortens a rank's backward passes until they are like the others, and then its pauses.
+ */
 static void repair_backward_shares(struct pcs_step_log *log, const struct pcs_step_log *original)
 {
     const size_t ranks = (size_t)log->ranks;
-    const double mean_s = sum_backward_s(original, 0, 1) / (double)ranks;
+    const double usual_s = mean_backward_s(original, log->times_s, 0, 1, false);
 
     for (size_t r = 0; r < ranks; r++) {
-        const double own_s = sum_backward_s(original, r, ranks);
-        const double kept = own_s > mean_s ? mean_s / own_s : 1;
+        const double own_s = mean_backward_s(original, log->times_s, r, ranks, true);
+        const double kept = own_s > usual_s ? usual_s / own_s : 1;
         for (size_t i = r; i < ranks * log->steps; i += ranks) {
             const double old_s = original->backward_shares[i] * original->times_s[i];
             const double new_s = fmax(old_s - original->times_s[i] + log->times_s[i], kept * old_s);
@@ -220,6 +244,7 @@ double *pcs_step_log_by_rank(const struct pcs_step_log *log)
 void pcs_step_log_fini(struct pcs_step_log *log)
 {
     free(log->times_s);
+    free(log->undelayed_s);
     free(log->at);
     pcs_copies_fini(&log->copies);
     free(log->pause_above_s);

@@ -40,6 +40,7 @@ struct pcs_step_log {
     int job_ranks; /**< rank r of the job is a copy of rank r mod `ranks` */
     uint32_t steps;
     double *times_s;          /**< [step * ranks + rank] */
+    double *undelayed_s;      /**< the same without the drawn delays; NULL if there are none */
     struct pcs_log_step *at;  /**< [step] */
     struct pcs_copies copies; /**< has no times unless the job has more ranks */
     double *pause_above_s;    /**< [rank]: time beyond this is a pause; NULL if there is none */

@@ -5,6 +5,7 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 struct scale {
@@ -40,12 +41,20 @@ static struct scale scale_of(double value, const char *unit)
     return *scale;
 }
 
+double pcs_figure_round(double value, int digits)
+{
+    char text[PCS_FIGURE_TEXT_SIZE];
+
+    snprintf(text, sizeof text, "%.*g", digits, value);
+    return strtod(text, NULL);
+}
+
 void pcs_figure_text(double value, const char *unit, char text[PCS_FIGURE_TEXT_SIZE])
 {
     struct scale scale = scale_of(value, unit);
 
-    snprintf(text, PCS_FIGURE_TEXT_SIZE, "%.4g%s%s", value / scale.one, *scale.unit ? " " : "",
-             scale.unit);
+    snprintf(text, PCS_FIGURE_TEXT_SIZE, "%.10g%s%s", pcs_figure_round(value / scale.one, 4),
+             *scale.unit ? " " : "", scale.unit);
 }
 
 void pcs_figure_rough_bytes(double bytes, char text[PCS_FIGURE_TEXT_SIZE])
@@ -64,6 +73,6 @@ void pcs_figure_range(double low, double high, double value, const char *unit,
 {
     struct scale scale = scale_of(value, unit);
 
-    snprintf(text, PCS_FIGURE_TEXT_SIZE, "%.4g to %.4g%s%s", low / scale.one, high / scale.one,
-             *scale.unit ? " " : "", scale.unit);
+    snprintf(text, PCS_FIGURE_TEXT_SIZE, "%.10g to %.10g%s%s", pcs_figure_round(low / scale.one, 4),
+             pcs_figure_round(high / scale.one, 4), *scale.unit ? " " : "", scale.unit);
 }

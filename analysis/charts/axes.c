@@ -211,6 +211,16 @@ static struct numeric_axis choose_axis(const struct pcs_chart *chart)
                : linear;
 }
 
+/** @param bytes  the number of one of the levels */
+static const char *label_of_size(const struct pcs_dimension *sizes, double bytes)
+{
+    const struct pcs_key_level *level = sizes->levels;
+
+    while (level->number != bytes)
+        level++;
+    return pcs_string_text(&level->label);
+}
+
 /** Mark the swept values, leaving out those whose labels would collide. */
 static void put_value_tics(const struct pcs_chart *chart, const struct numeric_axis *axis,
                            struct pcs_axis_unit unit, int width, FILE *out)
@@ -222,7 +232,7 @@ static void put_value_tics(const struct pcs_chart *chart, const struct numeric_a
     for (int i = 0; i < chart->x_values_n; i++) {
         const double value = chart->x_values[i];
         if (chart->layout->x.scale == PCS_SCALE_BYTES)
-            pcs_label_bytes(&chart->layout->x, value, &label);
+            pcs_string_set(&label, "%s", label_of_size(&chart->layout->x, value));
         else
             pcs_string_set(&label, "%.9g", value / unit.size);
         const double centre = width * place_of(axis, value), half = (double)label.length / 2;

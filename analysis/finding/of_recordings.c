@@ -3,6 +3,7 @@
  */
 #include <math.h>
 
+#include "analysis/figure_text.h"
 #include "analysis/finding/conditions.h"
 #include "analysis/finding/goodput.h"
 
@@ -31,16 +32,21 @@ static const char *subject_of(const struct pcs_evidence *e)
     return e->recorded.cause == PCS_OWN_TIME_WORK ? "workloads" : "own times";
 }
 
+static double in_ms(double seconds)
+{
+    return pcs_figure_round(1e3 * seconds, 3);
+}
+
 static void say_own_times(const struct pcs_evidence *e, const char *baseline,
                           struct pcs_string *out)
 {
     const struct pcs_recording_signs *signs = &e->recorded;
 
     pcs_caveat_say(out,
-                   "Outside the library, a step takes %.3g ms on average and %.3g ms on its "
-                   "slowest rank with %s, but %.3g ms and %.3g ms with %s. %s",
-                   1e3 * signs->own_s[0], 1e3 * signs->slowest_own_s[0], e->name,
-                   1e3 * signs->own_s[1], 1e3 * signs->slowest_own_s[1], baseline,
+                   "Outside the library, a step takes %.10g ms on average and %.10g ms on its "
+                   "slowest rank with %s, but %.10g ms and %.10g ms with %s. %s",
+                   in_ms(signs->own_s[0]), in_ms(signs->slowest_own_s[0]), e->name,
+                   in_ms(signs->own_s[1]), in_ms(signs->slowest_own_s[1]), baseline,
                    advice_on(signs->cause));
 }
 

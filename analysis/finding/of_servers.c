@@ -3,6 +3,7 @@
  */
 #include <math.h>
 
+#include "analysis/figure_text.h"
 #include "analysis/finding/conditions.h"
 #include "analysis/finding/goodput.h"
 
@@ -35,8 +36,8 @@ enum pcs_caveat_weight pcs_check_gradients(const struct pcs_evidence *e, struct 
     const bool trains = e->outcome.loss > 0, is_short = fmin(own, other) < PCS_FEW_GRADIENTS;
     pcs_caveat_say(
         out,
-        "The gradient count per rank is %.4g with %s, but %.4g with %s. %s give %s steps: %.0f.",
-        own, e->name, other, e->baseline_name,
+        "The gradient count per rank is %.10g with %s, but %.10g with %s. %s give %s steps: %.0f.",
+        pcs_figure_round(own, 4), e->name, pcs_figure_round(other, 4), e->baseline_name,
         trains ? "The losses are not comparable. Set train.epochs, or"
                : "A server's steps are updates. For equal work,",
         e->name, e->servers.equal_steps);
@@ -51,9 +52,10 @@ enum pcs_caveat_weight pcs_check_warmups(const struct pcs_evidence *e, struct pc
         !(fabs(signs->warmup_gradients[0] - signs->warmup_gradients[1]) >= 1))
         return PCS_CAVEAT_SILENT;
     pcs_caveat_say(out,
-                   "The warm-up's gradient count per rank is %.3g with %s, but %.3g with %s. A "
+                   "The warm-up's gradient count per rank is %.10g with %s, but %.10g with %s. A "
                    "server's steps are updates, so give %s warmup: %.0f.",
-                   signs->warmup_gradients[0], e->name, signs->warmup_gradients[1],
-                   e->baseline_name, e->name, signs->equal_warmup);
+                   pcs_figure_round(signs->warmup_gradients[0], 3), e->name,
+                   pcs_figure_round(signs->warmup_gradients[1], 3), e->baseline_name, e->name,
+                   signs->equal_warmup);
     return fabs(signs->warmup_bias) >= PCS_GAIN_MIN ? PCS_CAVEAT_VOIDING : PCS_CAVEAT_MINOR;
 }

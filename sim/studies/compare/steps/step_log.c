@@ -146,8 +146,7 @@ static double mean_backward_s(const struct pcs_step_log *original, const double 
     return sum_s / fmax(n, 1);
 }
 
-/* A repair shortens a rank's backward passes until they are like the others, and then its pauses.
- */
+/* A repair first shortens a rank's backward passes to those of the others, and then its pauses. */
 static void repair_backward_shares(struct pcs_step_log *log, const struct pcs_step_log *original)
 {
     const size_t ranks = (size_t)log->ranks;

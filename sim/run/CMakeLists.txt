@@ -14,8 +14,7 @@ target_link_libraries(pcs_estimate PUBLIC pcs_rounds)
 # too.
 file(GLOB sources CONFIGURE_DEPENDS *.c messages/*.c)
 pcs_add_library(pcs_simulate ${sources}
-  launch/child.c launch/launch.c launch/mpiexec.c launch/options_refusal.c launch/shell_word.c
-  launch/smpirun.c)
+  launch/child.c launch/launch.c launch/mpiexec.c launch/options_refusal.c launch/smpirun.c)
 target_compile_definitions(pcs_simulate PRIVATE PCS_SMPIRUN="${SMPI_SMPIRUN}")
 target_link_libraries(pcs_simulate PUBLIC pcs_run pcs_platforms pcs_estimate Threads::Threads)
 

@@ -3,9 +3,9 @@
 #include <inttypes.h>
 #include <unistd.h>
 
+#include "sim/base/text/shell_word.h"
 #include "sim/base/text/terminal.h"
 #include "sim/cli/output.h"
-#include "sim/run/launch/shell_word.h"
 #include "sim/studies/sweep/remote.h"
 #include "sim/studies/sweep/sweep_folder.h"
 

@@ -7,9 +7,9 @@
 #include <unistd.h>
 
 #include "sim/base/text/memory_stream.h"
+#include "sim/base/text/shell_word.h"
 #include "sim/base/version/installed.h"
 #include "sim/run/launch/launch.h"
-#include "sim/run/launch/shell_word.h"
 #include "sim/run/rank/mapping.h"
 #include "sim/run/results/recording.h"
 

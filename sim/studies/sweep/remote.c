@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "sim/base/text/memory_stream.h"
-#include "sim/run/launch/shell_word.h"
+#include "sim/base/text/shell_word.h"
 
 /* Slurm accepts array indices up to 1,000 unless a site raises MaxArraySize. */
 #define PARTS_MAX 1000

@@ -1,4 +1,4 @@
-#include "sim/run/launch/shell_word.h"
+#include "sim/base/text/shell_word.h"
 
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /*
  * Lines that a reader can paste into a shell.
  */
-#ifndef PCS_RUN_SHELL_WORD_H
-#define PCS_RUN_SHELL_WORD_H
+#ifndef PCS_TEXT_SHELL_WORD_H
+#define PCS_TEXT_SHELL_WORD_H
 
 #include <stdio.h>
 

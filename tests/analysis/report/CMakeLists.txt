@@ -23,6 +23,7 @@ pcs_add_python_test(headline_caveats.py PARTS report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(folders.py PARTS report sweep SANITIZED_LONG QUICK TIMEOUT 600)
 pcs_add_python_test(folders.py:long PARTS report sweep LONG TIMEOUT 900 ENVIRONMENT PCS_TIMES=12
   CASES Sweeps)
+pcs_add_python_test(repetitions.py PARTS report store SANITIZED_LONG QUICK)
 pcs_add_python_test(settings.py PARTS report SANITIZED_LONG QUICK TIMEOUT 600)
 pcs_add_python_test(staleness_unit.py PARTS report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(stated_defaults.py PARTS report SANITIZED_LONG TIMEOUT 600)

@@ -211,12 +211,12 @@ static struct numeric_axis choose_axis(const struct pcs_chart *chart)
                : linear;
 }
 
-/** @param bytes  the number of one of the levels */
-static const char *label_of_size(const struct pcs_dimension *sizes, double bytes)
+/** @param number  that of one of the levels */
+static const char *label_at(const struct pcs_dimension *x, double number)
 {
-    const struct pcs_key_level *level = sizes->levels;
+    const struct pcs_key_level *level = x->levels;
 
-    while (level->number != bytes)
+    while (level->number != number)
         level++;
     return pcs_string_text(&level->label);
 }
@@ -225,14 +225,16 @@ static const char *label_of_size(const struct pcs_dimension *sizes, double bytes
 static void put_value_tics(const struct pcs_chart *chart, const struct numeric_axis *axis,
                            struct pcs_axis_unit unit, int width, FILE *out)
 {
+    const struct pcs_dimension *x = &chart->layout->x;
+    const bool is_name = strcmp(x->key, "name") == 0 || strcmp(x->key, "workload.id") == 0;
     double free_from = -INFINITY;
     struct pcs_string label = {0};
 
     fputs("set xtics ()\nset grid xtics\n", out);
     for (int i = 0; i < chart->x_values_n; i++) {
         const double value = chart->x_values[i];
-        if (chart->layout->x.scale == PCS_SCALE_BYTES)
-            pcs_string_set(&label, "%s", label_of_size(&chart->layout->x, value));
+        if (x->scale == PCS_SCALE_BYTES || is_name)
+            pcs_string_set(&label, "%s", label_at(x, value));
         else
             pcs_string_set(&label, "%.9g", value / unit.size);
         const double centre = width * place_of(axis, value), half = (double)label.length / 2;

@@ -1,6 +1,7 @@
 pcs_add_criterion_test(trace.c PARTS report SANITIZED
   SOURCES trace_numbers.c trace_errors.c trace_text.c LIBS pcs_analysis)
 pcs_add_criterion_test(timeline.c PARTS report SANITIZED LIBS pcs_analysis PkgConfig::JANSSON)
+pcs_add_criterion_test(spelling.c PARTS report SANITIZED LIBS pcs_analysis pcs_scenario)
 pcs_add_criterion_test(sort.c PARTS report SANITIZED LIBS pcs_analysis)
 pcs_add_criterion_test(html.c PARTS report SANITIZED LIBS pcs_analysis)
 pcs_add_criterion_test(summary.c PARTS report SANITIZED SOURCES trace_text.c LIBS pcs_analysis)

@@ -4,11 +4,13 @@
 #ifndef PCS_ANALYSIS_REPORT_VIEW_CHOICE_NAMES_H
 #define PCS_ANALYSIS_REPORT_VIEW_CHOICE_NAMES_H
 
+#include "analysis/report/settings.h"
 #include "analysis/report/speedup_basis.h"
 
-/** Set the first three members and zero the rest. It borrows its texts from the report. */
+/** Set the first four members and zero the rest. It borrows its texts from the report. */
 struct pcs_choice_name {
     const struct pcs_report *report;
+    const struct pcs_settings *settings;
     const struct pcs_speedup_basis *basis;
     bool is_of_references;
 

@@ -5,6 +5,7 @@
 
 #include "analysis/report/plain_keys.h"
 #include "analysis/results/run_policy.h"
+#include "analysis/results/saved_table.h"
 
 struct search {
     const struct pcs_report *report;
@@ -39,12 +40,20 @@ static bool differs(const struct search *s, const struct pcs_dimension *key)
     return false;
 }
 
+/** The brackets in a user's own column, such as "cost [EUR]", belong to its name. */
+static size_t length_without_index(const char *key)
+{
+    const bool is_ours = pcs_saved_table_is_key(key) || strstr(key, "barrier_steps[") == key;
+
+    return is_ours ? strcspn(key, "[") : strlen(key);
+}
+
 /** @return whether two paths are the same key, or items of one list such as platform.between[0] */
 static bool is_same_key(const char *a, const char *b)
 {
-    const size_t length = strcspn(a, "[");
+    const size_t length = length_without_index(a);
 
-    return length == strcspn(b, "[") && strncmp(a, b, length) == 0;
+    return length == length_without_index(b) && strncmp(a, b, length) == 0;
 }
 
 /** @return whether the names of the rows show a key, or a key that stands for it */
@@ -82,7 +91,7 @@ static int list_keys(struct search *s, struct pcs_string *list)
                    !is_same_key(last, key->key) && differs(s, key)) {
             last = key->key;
             pcs_string_add(list, "%s%.*s", pcs_string_separator(list, ", "),
-                           (int)strcspn(last, "["), last);
+                           (int)length_without_index(last), last);
         }
     }
     return 0;

@@ -1,0 +1,155 @@
+#include "analysis/labels/spelling.h"
+
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text/quantity.h"
+#include "sim/base/yaml/yaml.h"
+
+/* ---- keys ------------------------------------------------------------------------------------ */
+
+/* As with --by, the keys of `collective` stand without their section. The patterns also match some
+   counts and fixed words, which have only one spelling. tests/analysis/spelling.c checks them
+   against the table of keys. */
+static const char *const quantity_keys[] = {"arrivals",
+                                            "bucket_bytes",
+                                            "bytes",
+                                            "candidates",
+                                            "density",
+                                            "drawn",
+                                            "grace",
+                                            "outer.*",
+                                            "costs.*",
+                                            "gradients.*",
+                                            "train.*",
+                                            "platform.*_bandwidth",
+                                            "platform.background_*",
+                                            "platform.between*",
+                                            "platform.inside*",
+                                            "platform.message_delay*",
+                                            "platform.reduced_to",
+                                            "platform.slow_factor",
+                                            "workload.backward_share",
+                                            "workload.compute*",
+                                            "workload.delay*"};
+
+bool pcs_key_holds_quantity(const char *key)
+{
+    if (fnmatch("collective.*", key, 0) == 0)
+        key += strlen("collective.");
+    for (size_t i = 0; i < sizeof quantity_keys / sizeof *quantity_keys; i++) {
+        if (fnmatch(quantity_keys[i], key, 0) == 0)
+            return fnmatch("*file", key, 0) != 0;
+    }
+    return false;
+}
+
+/** @return 1 if a member that is no quantity has the word, 0 if not, or -1 when out of memory */
+static int is_in_text(const char *word, const char *key, const struct pcs_node *node)
+{
+    struct pcs_string path = {0};
+    int found = strstr(node->text, word) && !pcs_key_holds_quantity(key);
+
+    for (const struct pcs_node *child = node->children; child && !found; child = child->next) {
+        pcs_string_set(&path, "%s%s%s", key, child->key ? "." : "",
+                       child->key ? child->key->text : "");
+        found = is_in_text(word, pcs_string_text(&path), child);
+    }
+    return pcs_string_fini(&path) < 0 ? -1 : found;
+}
+
+/** A swept mapping or list can hold both quantities and text. @return as is_in_text() */
+static int is_text(const char *word, struct pcs_labelled_value of)
+{
+    struct pcs_document document = {NULL};
+    struct pcs_error error = {.text = ""};
+    const struct pcs_node *root =
+        strchr("{[", *of.value) ? pcs_document_parse(&document, of.key, of.value, &error) : NULL;
+    const int found = root ? is_in_text(word, of.key, root) : !pcs_key_holds_quantity(of.key);
+
+    pcs_document_fini(&document);
+    return error.failure == PCS_FAILURE_MEMORY ? -1 : found;
+}
+
+/* ---- quantities ------------------------------------------------------------------------------ */
+
+/** A list of units descends, and ends with one that has no name. */
+struct unit {
+    double size;
+    const char *name;
+};
+
+static const struct unit times[] = {{1, "s"},     {1e-3, "ms"},  {1e-6, "us"},
+                                    {1e-9, "ns"}, {1e-12, "ps"}, {0, NULL}};
+static const struct unit decimal_rates[] = {{1e12, "TBps"}, {1e9, "GBps"}, {1e6, "MBps"},
+                                            {1e3, "KBps"},  {1, "Bps"},    {0, NULL}};
+static const struct unit binary_rates[] = {
+    {0x1p40, "TiBps"}, {0x1p30, "GiBps"}, {0x1p20, "MiBps"}, {0, NULL}};
+
+/* Fifteen digits drop the rounding error of a stored share, or of a change of unit. */
+static struct pcs_number_text with_unit(double number, const char *unit)
+{
+    struct pcs_number_text out;
+
+    snprintf(out.text, sizeof out.text, "%.15g%s", number, unit);
+    return out;
+}
+
+static struct pcs_number_text scaled(double number, const struct unit *unit)
+{
+    while (unit[1].name && number > 0 && number < unit->size)
+        unit++;
+    return with_unit(number / unit->size, unit->name);
+}
+
+/** @return whether a word is a number with this unit, exactly as a scenario would store it */
+static bool is_stored(const char *word, const char *unit)
+{
+    const struct pcs_number_text number = pcs_quantity_print(strtod(word, NULL));
+    const size_t length = strlen(number.text);
+
+    return strncmp(word, number.text, length) == 0 && strcmp(word + length, unit) == 0;
+}
+
+/** @return how a user would write the word if it is a quantity; "" if it is good as it is */
+static struct pcs_number_text respell(const char *word, bool has_small_times)
+{
+    const bool has_exponent = fnmatch("*e[+-][0-9][0-9]*", word, 0) == 0;
+    double number;
+
+    if (has_exponent && !pcs_quantity_number(word, &number))
+        return with_unit(number, "");
+    if (!pcs_quantity_part(word, &number) && (has_exponent || is_stored(word, "%")))
+        return with_unit(strtod(word, NULL), "%");
+    if (!pcs_quantity_seconds(word, &number) &&
+        (has_exponent || (has_small_times && is_stored(word, "s"))))
+        return scaled(number, times);
+    if (pcs_quantity_rate(word, &number) || !(has_exponent || is_stored(word, "Bps")))
+        return (struct pcs_number_text){""};
+    const struct pcs_number_text decimal = scaled(number, decimal_rates);
+    const struct pcs_number_text binary = scaled(number, binary_rates);
+    return strlen(binary.text) < strlen(decimal.text) ? binary : decimal;
+}
+
+bool pcs_label_has_small_time(const char *text)
+{
+    return fnmatch("*e-[0-9][0-9]s*", text, 0) == 0;
+}
+
+/* The times of a link have several numbers, as in "2e-06s + 2.5e+10Bps". */
+void pcs_label_add_value(struct pcs_string *label, const char *text, struct pcs_labelled_value of)
+{
+    static const char marks[] = "{}[], ";
+    struct pcs_string word = {0};
+
+    for (size_t length; *text; text += length) {
+        length = strchr(marks, *text) ? 1 : strcspn(text, marks);
+        pcs_string_set(&word, "%.*s", (int)length, text);
+        const struct pcs_number_text plain = respell(pcs_string_text(&word), of.has_small_times);
+        const int stays = *plain.text ? is_text(pcs_string_text(&word), of) : 1;
+        pcs_string_add(label, "%s", stays ? pcs_string_text(&word) : plain.text);
+        label->failed |= stays < 0;
+    }
+    label->failed |= pcs_string_fini(&word) < 0;
+}

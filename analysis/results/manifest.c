@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include <sha2.h>
+
 #include "analysis/results/own_copies.h"
 #include "analysis/results/result_names.h"
 #include "sim/base/version/stored_format.h"
@@ -68,4 +70,11 @@ bool pcs_manifest_has_hash(const struct pcs_manifest *manifest, const char *sha2
             return true;
     }
     return false;
+}
+
+bool pcs_manifest_has_contents(const struct pcs_manifest *manifest, const char *path)
+{
+    char hash[SHA256_DIGEST_STRING_LENGTH];
+
+    return SHA256File(path, hash) && pcs_manifest_has_hash(manifest, hash);
 }

@@ -52,4 +52,7 @@ struct pcs_manifest_file pcs_manifest_find_file(const struct pcs_manifest *manif
 /** @return whether one of the listed data files had this SHA-256 */
 bool pcs_manifest_has_hash(const struct pcs_manifest *manifest, const char *sha256);
 
+/** @return whether one of them had the bytes that the file @p path has now. Blocks. */
+bool pcs_manifest_has_contents(const struct pcs_manifest *manifest, const char *path);
+
 #endif

@@ -8,6 +8,7 @@
 #include "analysis/results/result_names.h"
 #include "sim/base/version/stored_format.h"
 #include "sim/scenario/data_digest.h"
+#include "sim/scenario/stored_network.h"
 
 static bool has_hash(const char *path, const char *start)
 {
@@ -192,39 +193,68 @@ bool pcs_stored_scenario_omits_zero(const struct pcs_stored_scenario *stored,
            is_as_stored(root, strcmp(section, "costs") == 0 ? "costs.preset" : section);
 }
 
-static int differs_from_manifest(void *manifest, const char *path)
-{
-    char hash[SHA256_DIGEST_STRING_LENGTH];
+struct changes {
+    const struct pcs_manifest *manifest;
+    struct pcs_string files;
+};
 
-    return !SHA256File(path, hash) || !pcs_manifest_has_hash(manifest, hash);
+static int list_if_changed(void *context, const char *path)
+{
+    struct changes *changes = context;
+
+    if (!pcs_manifest_has_contents(changes->manifest, path))
+        pcs_string_add(&changes->files, "%s%s", pcs_string_separator(&changes->files, ", "), path);
+    return 0;
 }
 
-static bool has_other_data(struct pcs_stored_scenario *stored, const struct pcs_scenario *scenario)
+static bool has_other_digest(struct pcs_stored_scenario *stored,
+                             const struct pcs_scenario *scenario)
 {
-    struct pcs_manifest *then = &stored->manifest;
-
-    /* The stored digest includes the policy's file, for which a replay has decisions.csv. */
-    if (scenario->collective.policy) {
-        const int rc = pcs_data_files_visit(scenario, differs_from_manifest, then);
-        stored->notes.failed |= rc == PCS_DATA_NO_MEMORY;
-        return rc != 0;
-    }
+    const struct pcs_manifest *then = &stored->manifest;
     const struct pcs_data_digest now = pcs_data_digest(scenario);
+
     stored->notes.failed |= now.failed;
     return then->values ? strcmp(then->values, now.values) != 0
                         : strcmp(then->data, now.bytes) != 0;
 }
 
-void pcs_stored_scenario_check_data(struct pcs_stored_scenario *stored,
+void pcs_stored_scenario_check_data(struct pcs_stored_scenario *stored, const struct pcs_node *root,
                                     const struct pcs_scenario *scenario)
 {
-    const struct pcs_manifest *then = &stored->manifest;
+    /* The stored digest includes the policy's file, for which a replay has decisions.csv. */
+    const bool has_policy = scenario->collective.policy;
+    struct changes changes = {.manifest = &stored->manifest};
+    struct pcs_string warning = {0};
 
-    if (!stored->is_unedited || stored->has_overrides || !then->data)
+    if (!stored->is_unedited || stored->has_overrides || !stored->manifest.data ||
+        !(has_policy || has_other_digest(stored, scenario)))
         return;
-    if (has_other_data(stored, scenario))
-        pcs_words_add(&stored->notes,
-                      "%s: warning: a data file has changed since this result was stored, so a new "
-                      "run may differ from it",
-                      stored->folder.text);
+    stored->notes.failed |= pcs_data_files_visit(scenario, list_if_changed, &changes) != 0;
+    pcs_string_add(&warning, "%s: warning: a data file has changed since this result was stored",
+                   stored->folder.text);
+    if (changes.files.length > 0) /* Release 1.1.0 did not store the hash of each file. */
+        pcs_string_add(&warning, " (%s%s)", stored->manifest.values ? "" : "it reads ",
+                       pcs_string_text(&changes.files));
+    pcs_string_add(&warning, ", so a new run may differ from it");
+    pcs_stored_network_offer(&stored->manifest, root, &warning);
+    if (!has_policy || changes.files.length > 0)
+        pcs_words_add(&stored->notes, "%s", pcs_string_text(&warning));
+    stored->notes.failed |= pcs_string_fini(&changes.files) < 0;
+    stored->notes.failed |= pcs_string_fini(&warning) < 0;
+}
+
+void pcs_stored_scenario_add_remedy(struct pcs_stored_scenario *stored, const struct pcs_node *root,
+                                    struct pcs_error *error)
+{
+    struct pcs_string message = {0};
+
+    if (!stored->is_unedited || error->failure == PCS_FAILURE_MEMORY)
+        return;
+    pcs_string_add(&message, "%s", error->text);
+    pcs_stored_network_offer(&stored->manifest, root, &message);
+    if (message.failed)
+        pcs_error_set(error, "out of memory");
+    else if (message.length < sizeof error->text) /* A shortened command would not work. */
+        memcpy(error->text, pcs_string_text(&message), message.length + 1);
+    pcs_string_fini(&message);
 }

@@ -34,8 +34,12 @@ bool pcs_stored_scenario_omits_zero(const struct pcs_stored_scenario *stored,
                                     const struct pcs_node *root, const struct pcs_key *key);
 
 /** Add a note if the loaded scenario has other data than the stored run had. Blocks. */
-void pcs_stored_scenario_check_data(struct pcs_stored_scenario *stored,
+void pcs_stored_scenario_check_data(struct pcs_stored_scenario *stored, const struct pcs_node *root,
                                     const struct pcs_scenario *scenario);
+
+/** If loading has failed on a file of which the folder has a copy, offer that copy. Blocks. */
+void pcs_stored_scenario_add_remedy(struct pcs_stored_scenario *stored, const struct pcs_node *root,
+                                    struct pcs_error *error);
 
 /** @return whether the file @p path has the bytes of the scenario that was stored with a manifest
  */

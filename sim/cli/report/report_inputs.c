@@ -12,6 +12,7 @@
 #include "analysis/results/sweep_clusters.h"
 #include "sim/base/system/stream.h"
 #include "sim/base/text/memory_stream.h"
+#include "sim/base/text/shell_word.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/messages.h"
 #include "sim/run/rank/redraw.h"
@@ -143,6 +144,21 @@ static void mention_failures(const char *sweep)
                 n == 1 ? " is" : "s are", path.text);
 }
 
+/* The last slash of the pattern leaves out files, such as a loop's platforms and logs. */
+static int refuse_directory(const char *directory, struct pcs_error *error)
+{
+    char *word = pcs_shell_word(directory);
+
+    if (!word)
+        return pcs_error_set(error, "out of memory");
+    pcs_error_set(error,
+                  "%s: no result folder, expected one, a recording, or a folder of them; if your "
+                  "result folders lie in its subdirectories, run `pcollsim report %s%s*/*/`",
+                  directory, word, directory[strlen(directory) - 1] == '/' ? "" : "/");
+    free(word);
+    return -1;
+}
+
 static int add_directory(struct pcs_report *report, const char *directory, struct pcs_error *error)
 {
     const int first = report->runs_n;
@@ -166,9 +182,7 @@ static int add_directory(struct pcs_report *report, const char *directory, struc
     if (add_folders(report, pcs_path("%s/runs", directory).text, error) < 0)
         return -1;
     if (report->runs_n == first)
-        return pcs_error_set(error,
-                             "%s: no result folder, expected one, a recording, or a folder of them",
-                             directory);
+        return refuse_directory(directory, error);
     fprintf(
         stderr,
         "pcollsim report: %s: the sweep has no results.csv yet; reporting its %d finished runs\n",

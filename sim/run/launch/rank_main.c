@@ -270,16 +270,21 @@ static enum pcs_status adopt_platform(struct shared *shared, struct pcs_error *e
         actual, &shared->command, &shared->scenario, &shared->folder, error);
     if (status != PCS_OK || !actual->difference)
         return status;
+    const bool is_placement = strstr(actual->difference, "placement");
     fprintf(stderr,
             "pcollsim-rank: warning: %s given to smpirun differs from the scenario's; the result "
             "is stored with ",
             actual->difference);
     if (actual->recorded.placement == PCS_PLACEMENT_FILE)
-        fprintf(stderr, "platform.placement_file %s\n", actual->hostfile.text);
+        fprintf(stderr, "platform.placement_file %s", actual->hostfile.text);
     else
-        fprintf(stderr, "platform.file %s and platform.hostfile %s\n", actual->file.text,
+        fprintf(stderr, "platform.file %s and platform.hostfile %s", actual->file.text,
                 actual->hostfile.text);
-    if (was_random && strstr(actual->difference, "placement"))
+    fprintf(stderr,
+            "; if `pcollsim platform` writes your files, give it and the rank program the same "
+            "scenario and the same options, such as --set %s=NAME\n",
+            is_placement ? "placement" : "platform");
+    if (was_random && is_placement)
         fputs("pcollsim-rank: note: placement: random depends on the seed, so write the files for "
               "each seed with `pcollsim platform SCENARIO --set seed=N`\n",
               stderr);

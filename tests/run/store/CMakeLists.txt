@@ -11,6 +11,7 @@ pcs_add_python_test(host_map.py:long PARTS store run platforms LONG TIMEOUT 900
   ENVIRONMENT PCS_TIMES=20)
 pcs_add_script_test(local_tmpdir.sh PARTS mpi REAL SANITIZED_LONG TIMEOUT 300)
 pcs_add_script_test(locks.sh PARTS store run sweep SANITIZED TIMEOUT 300)
+pcs_add_python_test(loop_remedies.py PARTS store report run SANITIZED_LONG QUICK TIMEOUT 300)
 pcs_add_script_test(lost_keys.sh PARTS store compare run scenario sweep SANITIZED)
 pcs_add_script_test(memory.sh PARTS store run sweep SANITIZED)
 pcs_add_script_test(memory_model.sh PARTS store run sweep LONG TIMEOUT 300)

@@ -4,6 +4,9 @@ pcs_add_python_test(one_case.py PARTS docs)
 pcs_add_script_test(glossary.sh PARTS docs report)
 pcs_add_python_test(readme.py PARTS docs report QUICK TIMEOUT 600)
 pcs_add_script_test(smpirun_examples.sh PARTS build docs platforms INTEGRATION TIMEOUT 600)
+pcs_add_python_test(scaling_example.py PARTS build docs INTEGRATION TIMEOUT 600)
+pcs_add_python_test(scaling_example.py:long PARTS build docs LONG TIMEOUT 900
+  ENVIRONMENT PCS_WHOLE=1)
 
 pcs_add_script_test(demo.sh PARTS compare docs validate INTEGRATION TIMEOUT 600)
 
@@ -18,7 +21,8 @@ set(parts_of_reference.libpcoll library)
 set(parts_of_start.first-experiment report sweep)
 set(parts_of_training.tutorial torch)
 set(real_pages reference.libpcoll training.tutorial)
-set(costly_pages evidence.training-gains guides.delays guides.networks start.first-experiment)
+set(costly_pages evidence.training-gains guides.delays guides.networks guides.smpirun
+  start.first-experiment)
 file(GLOB_RECURSE pages CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/docs/*.md")
 foreach(page README.md ${pages})
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/${page}")

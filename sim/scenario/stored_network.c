@@ -76,7 +76,7 @@ void pcs_stored_network_offer(struct pcs_manifest *manifest, const struct pcs_no
     }
     if (is_named && is_restored)
         pcs_string_add(message,
-                       "; to use the network that the folder has kept, run `pcollsim run %s`",
+                       "; `pcollsim run %s` repeats the result on the network that it has kept",
                        pcs_string_text(&command));
     message->failed |= pcs_string_fini(&command) < 0;
 }

@@ -1,5 +1,4 @@
 """The kind pipe-sgd in result folders and reports, and where it is refused."""
-import re
 import unittest
 
 from commands import Case, lognormal, one_line, read
@@ -41,12 +40,15 @@ class Pipelining(Case):
             self.assertEqual(summary["time_to_target_s"], first["time_s"])
             self.assertEqual(self.value("staleness_max", kind, "run"), delay - 1)
 
-    def test_the_gain_without_copies_allows_for_copies_that_were_hidden(self):
-        job = {**JOB, "steps": 32}
-        text = one_line(self.sweep(job, KINDS))
-        self.sweep({**job, "collective": {**PIPE, "in_place": True}}, KINDS, name="fair")
-        self.assert_near(1 + int(re.search(r"about (\d+) % instead", text)[1]) / 100,
-                         self.value("speedup_goodput", "pipe-sgd", "fair"), 0.03)
+    def test_the_copies_get_a_caveat_only_if_they_raise_the_speedup(self):
+        for compute, is_raised in ("1ms", True), ("20ms", False):
+            job = {**JOB, "steps": 32, "workload": {"compute": lognormal(compute, 0.1)}}
+            text = one_line(self.sweep(job, KINDS, name=compute))
+            self.sweep({**job, "collective": {**PIPE, "in_place": True}}, KINDS, name="fair")
+            self.assertEqual(self.value("speedup_goodput", "pipe-sgd", compute) >
+                             self.value("speedup_goodput", "pipe-sgd", "fair"), is_raised)
+            self.assertEqual("may overstate the speedup of pipe-sgd" in text, is_raised)
+            self.assertNotIn("would gain", text)
 
     def test_a_measured_empty_round_is_a_caveat(self):
         for warmup in 0, 1:

@@ -16,6 +16,8 @@ foreach(name advised_line loop_collectives slow_ranks)
 endforeach()
 pcs_add_python_test(changed_jobs.py PARTS compare SANITIZED_LONG TIMEOUT 300
   QUICK -k repair_keeps -k exported)
+pcs_add_python_test(noise.py PARTS compare SANITIZED_LONG QUICK -k balancing TIMEOUT 300)
+pcs_add_python_test(noise.py:long PARTS compare LONG TIMEOUT 900 ENVIRONMENT PCS_JOBS=150)
 pcs_add_python_test(advice.py PARTS compare INTEGRATION TIMEOUT 300)
 pcs_add_python_test(advice.py:long PARTS compare LONG TIMEOUT 900
   ENVIRONMENT PCS_JOBS=300 PCS_SEED=1001)

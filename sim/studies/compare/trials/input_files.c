@@ -35,9 +35,12 @@ static int write_layers(const void *context, FILE *out)
 
 int pcs_input_files_find(struct pcs_scenario *s, struct pcs_input_file files[PCS_INPUT_FILES_MAX])
 {
+    /* Beside noise, a table is the first term of a sum. */
+    struct pcs_delay_spec *times = s->compute.of ? s->compute.of : &s->compute;
+    struct pcs_delay_spec *pauses = s->delay.of ? s->delay.of : &s->delay;
     const struct pcs_input_file all[PCS_INPUT_FILES_MAX] = {
-        {"times", write_trace, s->compute.table, &s->compute.file},
-        {"pauses", write_trace, s->delay.table, &s->delay.file},
+        {"times", write_trace, times->table, &times->file},
+        {"pauses", write_trace, pauses->table, &pauses->file},
         {"buckets", write_layers, s->collective.table, &s->collective.layers},
     };
     int n = 0;

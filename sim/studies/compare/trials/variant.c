@@ -136,12 +136,33 @@ static uint32_t position_of(const struct pcs_scenario *run, const struct pcs_seg
     return step < warmup ? step : pcs_segment_position(segment, step - warmup);
 }
 
+/* Turn the times of a step's replicas into those of their GPUs, which keep their drawn ratios to
+   the slowest one. Noise on a faster GPU delays the replica less. */
+static void spread_over_gpus(const struct pcs_trial *trial, uint32_t position, double *times_s)
+{
+    const size_t gpus = (size_t)trial->rule->replica_gpus, n = gpus * (size_t)trial->rule->ranks;
+    const size_t row = position % trial->variant->sequence.pass_steps * n;
+
+    for (size_t r = n / gpus; r-- > 0;) {
+        const double replica_s = times_s[r];
+        double *own_s = &times_s[r * gpus];
+        for (size_t i = 0; i < gpus; i++)
+            own_s[i] = pcs_rounds_work_compute_s(trial->gpus, row + r * gpus + i);
+        const double slowest_s = pcs_step_load_of(own_s, gpus).slowest_s;
+        for (size_t i = 0; i < gpus; i++)
+            own_s[i] = slowest_s > 0 ? replica_s * own_s[i] / slowest_s : replica_s;
+    }
+}
+
 static bool fill_tables(struct pcs_trial_input *input, const struct pcs_trial *trial,
                         const struct pcs_segment *segment)
 {
     const struct pcs_sequence *sequence = &trial->variant->sequence;
     struct pcs_scenario *s = &input->scenario;
-    const size_t ranks = (size_t)s->ranks, bytes = ranks * s->steps * sizeof(double);
+    const int gpus = trial->gpus ? pcs_drawn_gpus(s) : 1;
+    const size_t ranks = (size_t)s->ranks * (size_t)gpus, bytes = ranks * s->steps * sizeof(double);
+    struct pcs_delay_spec *compute = trial->gpus ? s->compute.of : &s->compute;
+    struct pcs_delay_spec *delay = trial->gpus ? s->delay.of : &s->delay;
     const struct pcs_step_log *log = sequence->log;
     const bool has_pauses = log->has_delays || ((log->pause_above_s || log->backward_shares) &&
                                                 pcs_compare_overlaps(s) && s->compute_parts == 0);
@@ -150,22 +171,26 @@ static bool fill_tables(struct pcs_trial_input *input, const struct pcs_trial *t
     s->platform.slow_hosts = 0;
     s->platform.slow_host_names = (struct pcs_name_list){.n = 0};
     s->platform.slow_factor = 0;
-    s->delay = (struct pcs_delay_spec){.distribution = &pcs_constant};
-    if (s->replica_gpus > 1)
+    *delay = (struct pcs_delay_spec){.distribution = &pcs_constant};
+    if (s->replica_gpus > gpus)
         s->workload_per = PCS_PER_REPLICA;
     if (has_pauses && log->backward_shares && !log->has_delays)
         s->backward_share = 1; /* All the rest of a step goes into the table of pauses. */
-    input->times = input->pauses = (struct pcs_delay_table){.ranks = s->ranks, .steps = s->steps};
+    input->times = input->pauses = (struct pcs_delay_table){.ranks = (int)ranks, .steps = s->steps};
     double *times_s = input->times.values = malloc(bytes);
     double *pauses_s = input->pauses.values = has_pauses ? malloc(bytes) : NULL;
     if (!times_s || (has_pauses && !pauses_s))
         return false;
-    for (uint32_t t = 0; t < s->steps; t++)
-        pcs_sequence_times(sequence, position_of(s, segment, t), &times_s[t * ranks],
-                           has_pauses ? &pauses_s[t * ranks] : NULL);
+    for (uint32_t t = 0; t < s->steps; t++) {
+        const uint32_t position = position_of(s, segment, t);
+        double *const rows_s[] = {&times_s[t * ranks], has_pauses ? &pauses_s[t * ranks] : NULL};
+        pcs_sequence_times(sequence, position, rows_s[0], rows_s[1]);
+        for (int i = 0; gpus > 1 && i <= has_pauses; i++)
+            spread_over_gpus(trial, position, rows_s[i]);
+    }
     if (trial->machine != PCS_ON_ROUNDS)
-        return make_trace(&input->times, &s->compute) &&
-               (!has_pauses || make_trace(&input->pauses, &s->delay));
+        return make_trace(&input->times, compute) &&
+               (!has_pauses || make_trace(&input->pauses, delay));
     input->work =
         (struct pcs_rounds_work){.work_s = times_s, .delay_s = pauses_s, .skips_times = true};
     return true;

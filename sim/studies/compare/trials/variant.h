@@ -27,6 +27,9 @@ struct pcs_trial {
     enum pcs_simulator machine;
     const struct pcs_rounds_calibration *calibration; /**< for the rounds machine */
     const atomic_bool *stop;
+    /** If this is set, the rule's models are sums of noise, whose first terms take the tables. It
+     *  has the times of each GPU without noise, or is empty if GPUs do not draw their own. */
+    const struct pcs_rounds_work *gpus;
 };
 
 /** A segment of a trial, in the form that the trial's machine reads. It must not be moved. */

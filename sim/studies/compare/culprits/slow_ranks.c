@@ -152,6 +152,38 @@ int pcs_slow_ranks_find(const struct pcs_step_times *times, size_t node_ranks,
     return rc;
 }
 
+int pcs_slow_ranks_add(struct pcs_slow_ranks *slow, const double *factors, size_t ranks,
+                       double total_s)
+{
+    const struct pcs_slow_ranks old = *slow;
+    struct pcs_culprit *all = calloc(ranks, sizeof *all);
+
+    if (!all)
+        return -1;
+    slow->culprits = all;
+    slow->ranks = ranks;
+    slow->n = slow->culprits_n = 0;
+    for (size_t r = 0, end; r < ranks; r = end) {
+        const struct pcs_culprit *found = pcs_slow_ranks_culprit_of(&old, r);
+        struct pcs_culprit next = {.first = r, .slow_steps = old.steps, .factor = 1};
+        end = r + (found ? found->ranks : 1);
+        while (!found && end < ranks && factors[end] == factors[r] &&
+               !pcs_slow_ranks_culprit_of(&old, end))
+            end++;
+        if (!found && factors[r] <= 1)
+            continue;
+        next = found ? *found : next;
+        next.ranks = end - r;
+        next.factor *= factors[r];
+        next.excess_s += (factors[r] - 1) * total_s;
+        all[slow->culprits_n++] = next;
+        slow->n += next.ranks;
+        slow->set_pace |= factors[r] >= 1 + PACE_GAIN_MIN;
+    }
+    free(old.culprits);
+    return 0;
+}
+
 void pcs_slow_ranks_fini(struct pcs_slow_ranks *slow)
 {
     free(slow->culprits);

@@ -28,6 +28,17 @@ struct pcs_slow_ranks {
 int pcs_slow_ranks_find(const struct pcs_step_times *times, size_t node_ranks,
                         struct pcs_slow_ranks *slow);
 
+/**
+ * Add the ranks that are known to be slow by a factor. The culprits then belong to a job of
+ * @p ranks, and cannot be repaired in the times that they were found in.
+ *
+ * @param factors  [ranks]; 1 for a healthy rank
+ * @param total_s  the time of a healthy rank in all steps
+ * @return 0, or -1 when there is no memory
+ */
+int pcs_slow_ranks_add(struct pcs_slow_ranks *slow, const double *factors, size_t ranks,
+                       double total_s);
+
 /** Release the culprits, so that no rank is slow. */
 void pcs_slow_ranks_fini(struct pcs_slow_ranks *slow);
 

@@ -129,7 +129,8 @@ static void add_spells(struct pcs_string *out, const struct spell_list *list, si
 static void describe_steps(struct pcs_string *out, const struct pcs_slow_ranks *slow,
                            const struct pcs_culprit *culprit)
 {
-    const struct spell_list list = list_spells(culprit->is_slow, slow->steps);
+    const struct spell_list list =
+        list_spells(culprit->is_slow, culprit->is_slow ? slow->steps : 0);
 
     if (culprit->slow_steps == slow->steps) {
         pcs_string_add(out, "in every step");

@@ -123,12 +123,30 @@ static int find_causes(struct pcs_comparison *c, const double *repaired_s)
     return rc;
 }
 
+/* Slow hosts that the log does not hold need no search, and the repaired job simply lacks them. */
+static int add_slow_hosts(struct pcs_comparison *c)
+{
+    const struct pcs_step_log *log = &c->first.log;
+    int slow_n = 0;
+
+    for (int r = 0; log->slowdowns && r < log->job_ranks; r++)
+        slow_n += log->slowdowns[r] > 1;
+    if (slow_n == 0 || 2 * slow_n > log->job_ranks) {
+        c->repaired.slowdowns = log->slowdowns;
+        return 0;
+    }
+    return c->slow.n == 0 && repair_first(c) < 0
+               ? -1
+               : pcs_slow_ranks_add(&c->slow, log->slowdowns, (size_t)log->job_ranks,
+                                    c->first.sequence.mean.mean_s * log->steps);
+}
+
 int pcs_compare_diagnose(struct pcs_comparison *c)
 {
     const struct pcs_step_times times = times_of(&c->first.log);
 
     if (pcs_slow_ranks_find(&times, (size_t)pcs_compare_recorded_node(&c->job), &c->slow) < 0 ||
-        (c->slow.n > 0 && repair_first(c) < 0))
+        (c->slow.n > 0 && repair_first(c) < 0) || add_slow_hosts(c) < 0)
         return -1;
     double *own_s = c->slow.n > 0 ? pcs_step_log_by_rank(&c->repaired) : NULL;
     const double *repaired_s = c->slow.n > 0 ? own_s : c->times;

@@ -45,9 +45,24 @@ static struct pcs_step_load load_at(const struct pcs_sequence *s, uint32_t posit
         add_load(&load, &transfer, &log->at[transfer.source].last_copy, 1 - whole * share);
     }
     load.mean_s = fmin(load.mean_s, load.slowest_s);
-    if (s->is_balanced)
-        load.slowest_s = load.mean_s *= log->at[s->order[position % s->pass_steps]].balance;
     return load;
+}
+
+static void add_slow_rank(struct pcs_sequence *s, size_t rank, double factor)
+{
+    const struct pcs_step_log *log = s->log;
+    const size_t ranks = (size_t)log->ranks;
+
+    for (uint32_t i = 0; i < s->steps; i++) {
+        double time_s = log->times_s[s->order[i % s->pass_steps] * ranks + rank % ranks];
+        if (rank >= ranks) {
+            const struct pcs_transfer copy = transfer_of(s, i, (uint32_t)(rank / ranks));
+            time_s =
+                pcs_transfer_apply(&copy, log->copies.times_s[copy.source * ranks + rank % ranks]);
+        }
+        s->loads[i].slowest_s = fmax(s->loads[i].slowest_s, factor * time_s);
+        s->loads[i].mean_s += (factor - 1) * time_s / log->job_ranks;
+    }
 }
 
 static void draw_order(struct pcs_sequence *s, const struct pcs_sequence_spec *spec, gsl_rng *rng)
@@ -86,8 +101,14 @@ int pcs_sequence_init(struct pcs_sequence *s, const struct pcs_step_log *log,
     gsl_rng_free(rng);
     if (rc < 0)
         return -1;
-    for (uint32_t i = 0; i < steps; i++) {
+    for (uint32_t i = 0; i < steps; i++)
         s->loads[i] = load_at(s, i);
+    for (size_t r = 0; log->slowdowns && r < (size_t)log->job_ranks; r++)
+        if (log->slowdowns[r] > 1)
+            add_slow_rank(s, r, log->slowdowns[r]);
+    for (uint32_t i = 0; i < steps; i++) {
+        if (s->is_balanced)
+            s->loads[i].slowest_s = s->loads[i].mean_s *= log->at[s->order[i % n]].balance;
         s->mean.slowest_s += s->loads[i].slowest_s / steps;
         s->mean.mean_s += s->loads[i].mean_s / steps;
     }
@@ -157,6 +178,11 @@ void pcs_sequence_times(const struct pcs_sequence *s, uint32_t position, double 
 
     position %= s->steps;
     fill_times(s, position, times_s, pauses_s);
+    for (size_t r = 0; s->log->slowdowns && r < all; r++) {
+        times_s[r] *= s->log->slowdowns[r];
+        if (pauses_s)
+            pauses_s[r] *= s->log->slowdowns[r];
+    }
     if (!s->is_balanced)
         return;
     const double step_s = s->loads[position].mean_s, work_s = pcs_step_load_of(times_s, all).mean_s;

@@ -48,7 +48,9 @@ struct pcs_step_log {
     /** The shares are those of all work instead, and the rest of a time is a drawn delay. */
     bool has_delays;
     const bool *barriers; /**< borrowed from the table */
-    double rounding_s;    /**< the last digit, if ties were broken (rounding.h); or 0 */
+    /** [job_ranks]: borrowed factors of slow hosts, which only a sequence applies; may be NULL */
+    const double *slowdowns;
+    double rounding_s; /**< the last digit, if ties were broken (rounding.h); or 0 */
 };
 
 /** Combine the members of the first @p ranks replicas of @p table. */

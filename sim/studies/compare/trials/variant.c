@@ -61,6 +61,7 @@ static enum pcs_status make_log(struct pcs_variant *variant, const struct pcs_co
 {
     const int ranks = pcs_compare_own_replicas(job);
     const bool is_log = job->request->measured && job->request->measured->source == PCS_SOURCE_LOG;
+    const bool stores_slow_hosts = pcs_compare_stores_slow_hosts(job);
     struct pcs_time_table table = job->measured;
     struct pcs_step_log *log = &variant->log;
 
@@ -80,8 +81,9 @@ static enum pcs_status make_log(struct pcs_variant *variant, const struct pcs_co
     if (pcs_step_log_init(log, &table, &job->layout, ranks) < 0 ||
         (is_log && pcs_step_log_break_ties(log) < 0) ||
         pcs_step_log_add_copies(log, job->replicas) < 0 ||
-        (job->slowdowns && pcs_sequence_slow_down(log, &variant->spec, job->slowdowns) < 0))
+        (stores_slow_hosts && pcs_sequence_slow_down(log, &variant->spec, job->slowdowns) < 0))
         return pcs_compare_out_of_memory(error);
+    log->slowdowns = stores_slow_hosts ? NULL : job->slowdowns;
     if (!pcs_compare_replays(job))
         return PCS_OK;
     pcs_rounds_work_fini(&variant->drawn);

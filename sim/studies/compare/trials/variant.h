@@ -41,6 +41,15 @@ struct pcs_trial_input {
     uint32_t *barrier_steps;
 };
 
+/** @return whether a log gets the job's slow hosts and copies as ranks of its own. If that would
+ *          take much memory, the log only refers to their factors. */
+static inline bool pcs_compare_stores_slow_hosts(const struct pcs_compare_job *job)
+{
+    return job->slowdowns &&
+           (job->replicas == pcs_compare_own_replicas(job) ||
+            (double)job->replicas * job->measured.steps <= PCS_COMPARE_SEGMENT_TIMES);
+}
+
 /** @return how many steps of a rule make a block: at least 32, and all ranks meet at its end */
 uint32_t pcs_compare_block_steps(const struct pcs_scenario *rule);
 

@@ -40,6 +40,7 @@ enum pcs_failure pcs_failure_guess(const char *text)
                  {"signal 9", PCS_FAILURE_MEMORY},
                  {"out of memory", PCS_FAILURE_MEMORY},
                  {"Cannot allocate", PCS_FAILURE_MEMORY},
+                 {"bad_alloc", PCS_FAILURE_MEMORY},
                  {"iB of memory", PCS_FAILURE_MEMORY},
                  {"memory mappings", PCS_FAILURE_MEMORY},
                  {"Too many open files", PCS_FAILURE_RESOURCES},

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "sim/base/system/memory.h"
 #include "sim/base/text/growing_string.h"
 #include "sim/run/launch/child.h"
 #include "sim/run/results/folder.h"
@@ -82,7 +83,11 @@ static enum pcs_status explain(const char *launcher, const struct pcs_scenario *
                       : is_refused && signal == SIGSEGV
                           ? ", as SimGrid does when there is no route between two hosts"
                           : "";
-    if (signal)
+    const struct pcs_memory_limit limit = pcs_memory_available();
+    if (limit.counts_addresses && pcs_failure_guess(child->messages) == PCS_FAILURE_MEMORY)
+        pcs_error_set(error, "%s: out of memory under the limit of %.2f GB (%s); raise that limit",
+                      launcher, limit.bytes / 1e9, limit.source);
+    else if (signal)
         pcs_error_set(error, "%s: ended by signal %d%s", launcher, signal, why);
     else
         pcs_error_set(error, "%s: no result", launcher);

@@ -16,6 +16,15 @@ if grep -q smpi/allreduce out; then fail "sync is not SMPI's allreduce"; fi
 call 0 run mpi.yaml --dry-run --set collective.schedule=auto --set collective.bytes=1MiB
 says out ' --cfg=smpi/allreduce:rab_rdb '
 
+# A phantom vector reserves twice its size, and SMPI's algorithms reserve more.
+! can_limit_addresses || for limit in 800000 1400000; do (
+    ulimit -v $limit
+    call 1 run mpi.yaml --set ranks=2 -o limited \
+        --set 'collective={kind: mpi, schedule: recursive-doubling, bytes: 500MB}'
+    says err 'out of memory under the limit of [0-9.]+ GB \(ulimit -v\)'
+    exit $failed
+) || failed=1; done
+
 counts=(1 2 3 12 16 33)
 [ -z "${PCS_QUICK:-}" ] || counts=(3)
 for ranks in "${counts[@]}"; do

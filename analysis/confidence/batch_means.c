@@ -58,7 +58,9 @@ struct pcs_interval pcs_interval_batch_means(const double *sums, const double *c
     double batches[PCS_BATCHES], half = (double)NAN;
     size_t kept = 0;
 
-    for (size_t t = 0; values && t < n; t++) {
+    if (!values)
+        return pcs_interval_failed();
+    for (size_t t = 0; t < n; t++) {
         values[kept] = mean_of(sums, counts, t, t + 1);
         if (!isnan(values[kept]))
             kept++;

@@ -38,6 +38,7 @@ PAGE = ["--format", "html", "-o", "page.html"]
 CASES = {
     "late_timer": ["compare", "../late.csv", *QUICKLY],
     "slow_host": ["compare", "../slow.csv", "--rules", "solo", *QUICKLY],
+    "noise": ["compare", "../noise.yaml", "--rules", "solo", *QUICKLY],
     "recording": ["compare", RELEASE / "recordings/times", "--rules", "solo", "--schedules",
                   "--measured", RELEASE / "recordings/real", *QUICKLY],
     "distribution": ["compare", "{distribution: lognormal, median: 1s, sigma: 0.3}", "--ranks", "4",
@@ -60,6 +61,7 @@ CASES = {
     "sweep_page": ["report", "../sweep", *PAGE],
     "sweep_table": ["report", "../sweep", "--detail"],
     "spreadsheet": ["report", RELEASE / "spreadsheet.csv", "--format", "csv"],
+    "intervals": ["report", "../long", "--format", "csv"],
     "folders": ["report", RELEASE / "results", *PAGE],
     "run": ["run", "../job.yaml", "--set", "output.messages=true", "-o", "result"],
     "stated": ["run", "../stored/scenario.yaml", "--platform", "cray-xc", "-o", "result"],
@@ -98,6 +100,10 @@ def write_inputs(directory):
     (directory / "late.csv").write_text("\n".join(["rank,step,compute_ms", *late, ""]))
     (directory / "weights.csv").write_text("value,weight\n1,9\n2,1\n")
     (directory / "job.yaml").write_text(SCENARIO)
+    (directory / "noise.yaml").write_text(
+        "{format: 2, ranks: 4, replica_gpus: 2, collective: {kind: sync, bytes: 8}, platform: "
+        "{model: flat, slow_hosts: 1, slow_factor: 3}, workload: {compute: 10ms, delay: "
+        "{distribution: noise, period: 90ms, duration: 5ms}}}")
     (directory / "overrides.yaml").write_text(OVERRIDES)
     (directory / "sweep.yaml").write_text(SWEEP)
     (directory / "grids.yaml").write_text(SWEEP.replace("4]}", "3, 4], steps: [4, 5, 6, 7, 8]}"))
@@ -106,8 +112,9 @@ def write_inputs(directory):
     for name in "sweep", "grids", "choices":
         subprocess.run([BUILD / "pcollsim", "sweep", f"{name}.yaml", "-o", name], cwd=directory,
                        check=True, capture_output=True)
-    subprocess.run([BUILD / "pcollsim", "run", "job.yaml", "-o", "stored"], cwd=directory,
-                   check=True, capture_output=True)
+    for options in ["-o", "stored"], ["-o", "long", "--set=steps=777"]:  # enough for intervals
+        subprocess.run([BUILD / "pcollsim", "run", "job.yaml", *options], cwd=directory,
+                       check=True, capture_output=True)
     shutil.copy(directory / "stored/scenario.yaml", directory / "copy.yaml")
 
 

@@ -179,7 +179,8 @@ configure() {
         printf '%s\n' "$log" >&2
         exit 1
     }
-    printf '%s\n' "$log" | sed -n 's/^-- Left out/bootstrap: left out/p' >&2
+    printf '%s\n' "$log" | sed -n -e 's/^-- Left out/bootstrap: left out/p' \
+        -e '/^  Untested SimGrid/,/^[^ ]/s/^  /bootstrap: /p' >&2
 }
 
 # build PRESET [BUILD_PRESET]

@@ -29,6 +29,10 @@ else()
   find_package(SMPI QUIET)
   if(NOT SMPI_FOUND)
     message(STATUS "Left out: --machine smpi and libpcoll-smpi, because SimGrid was not found")
+  elseif(SMPI_VERSION AND (SMPI_VERSION VERSION_LESS 3.32 OR SMPI_VERSION VERSION_GREATER_EQUAL 4.2))
+    # sim/machine/mpi/host_smpi.c relies on the name of a mailbox and on the order of scheduling.
+    message(WARNING "Untested SimGrid ${SMPI_VERSION}: only 3.32 to 4.1 are known to give the right "
+      "times under smpirun. Run ./bootstrap.sh test before you trust them.")
   endif()
 endif()
 set(PCS_LIBRARY_MPIS ${PCS_REAL_MPIS})

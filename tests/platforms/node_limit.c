@@ -1,6 +1,6 @@
 /*
- * platform.node_bandwidth: its closed forms, and the table of published measurements in
- * docs/evidence/network-models.md. With --verbose the test prints the model's column.
+ * platform.node_bandwidth: its closed forms, and the model's figures for machines with published
+ * measurements. With --verbose the test prints these figures.
  */
 #include <math.h>
 #include <stdlib.h>
@@ -160,8 +160,8 @@ static void expect_in_table(const char *row, double value, const char *printed)
     char text[32];
     snprintf(text, sizeof text, "%#.3g", value);
     cr_log_info("%s: %s", row, text);
-    cr_expect(eq(dbl, strtod(text, NULL), strtod(printed, NULL)), "%s: %s, but the manual has %s",
-              row, text, printed);
+    cr_expect(eq(dbl, strtod(text, NULL), strtod(printed, NULL)), "%s: %s, but it was %s", row,
+              text, printed);
 }
 
 #define IN_TABLE(value, printed) expect_in_table(#value, value, printed)
@@ -178,7 +178,7 @@ Test(node_limit, the_preset_fits_its_two_measurements)
     cr_expect(epsilon_eq(dbl, ring_gb_per_s(ARCHER(""), 8, 0), 6.2, 0.1));
 }
 
-Test(node_limit, the_manual_has_the_figures_of_the_model)
+Test(node_limit, the_model_keeps_its_figures_for_measured_machines)
 {
     IN_TABLE(ring_gb_per_s(ARCHER(PLAIN), 2, 0), "9.64");
     IN_TABLE(ring_gb_per_s(ARCHER(""), 2, 0), "6.26");

@@ -116,11 +116,11 @@ refuse 'not a recording' plain --measured log.csv
     ulimit -v 500000
     refuse 'needs about [0-9.]+ GB of memory.*ulimit -v' "$drawn" --ranks 1000000
     # The copies of this log would take 67 MB in each of several tables.
-    python3 -c 'import random; print("rank,step,compute_s")
-for i in range(8 * 4096): print(i % 8, i // 8, 1 + random.Random(i).random(), sep=",")' > long.csv
+    python3 -c 'import random; random.seed(1); print("rank,step,compute_s")
+for i in range(8 * 32768): print(i % 8, i // 8, 1 + random.random(), sep=",")' > long.csv
     printf '%s\n' 'model: flat' 'slow_hosts: 1' 'slow_factor: 3' > slow.yaml
     ulimit -v 300000
-    call 0 compare long.csv --ranks 2048 --platform slow.yaml --gradient 1KB --no-overlap \
+    call 0 compare long.csv --ranks 256 --platform slow.yaml --gradient 1KB --no-overlap \
         --machine rounds --rules solo --seeds 1 -o copies
     exit $failed
 ) || failed=1

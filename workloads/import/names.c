@@ -292,6 +292,31 @@ static bool take_unit(struct pcs_log_name *name)
     return divides;
 }
 
+/* The starts of the names of MPI's calls, and the words that may follow them. */
+#define MPI_STEMS                                                                                  \
+    " all reduce gather scatter bcast barrier scan exscan neighbor send ssend bsend rsend recv "   \
+    "probe wait test startall win put get accumulate file pack unpack type "
+#define MPI_TAILS TRANSFER " all any some to v w scatter block replace fence read write at commit "
+
+/* @return whether the words name a call of MPI, and add at most that it is timed */
+static bool is_mpi_call(const char *words)
+{
+    char rest[PCS_LOG_NAME_SIZE];
+    char *mpi = find(strcpy(rest, words), " mpi pmpi ");
+
+    if (!mpi)
+        return false;
+    cut(mpi);
+    const char *call = mpi + 1 + (mpi[1] == 'i'); /* MPI_Isend does not block. */
+    for (const char *stem = MPI_STEMS; stem[1]; stem = end_of(stem)) {
+        if (strncmp(call, stem + 1, (size_t)(end_of(stem) - stem) - 1) == 0) {
+            cut(mpi);
+            return is_only(rest, TIME_FILLS MPI_TAILS);
+        }
+    }
+    return false;
+}
+
 /* Timers are often named without a unit or the word "time": fwd, all-grads-sync, t_data. */
 static bool is_timer(char *words)
 {
@@ -323,7 +348,7 @@ static enum pcs_log_role read_time(struct pcs_log_name *name)
         return PCS_LOG_ASIDE;
     if (find(words, " batch ") && is_only(words, TIME_FILLS " batch get next wait waiting for "))
         return PCS_LOG_DATA;
-    if (strstr(words, " p 2 p "))
+    if (strstr(words, " p 2 p ") || is_mpi_call(words))
         return PCS_LOG_COMMUNICATION;
     while (parts[i].words[0] && !find(words, parts[i].words))
         i++;
@@ -362,12 +387,27 @@ bool pcs_log_is_bare_pass(const char *text)
     return words[1] && is_only(words, FORWARD BACKWARD COMPUTE);
 }
 
+bool pcs_log_names_functions(const char *text)
+{
+    char words[PCS_LOG_NAME_SIZE];
+
+    split(text, words);
+    cut_all(words, FILLS);
+    return words[1] && is_only(words, " function func call routine api collective ");
+}
+
+bool pcs_log_names_mpi_call(const char *text)
+{
+    return is_mpi_call(pcs_log_name_read(text).words);
+}
+
 bool pcs_log_names_collective(const char *text)
 {
     char words[PCS_LOG_NAME_SIZE];
 
     split(text, words);
-    return find(words, TRANSFER " barrier grad grads gradients ") || strstr(words, " p 2 p ");
+    return find(words, TRANSFER " barrier grad grads gradients ") || strstr(words, " p 2 p ") ||
+           pcs_log_names_mpi_call(text);
 }
 
 bool pcs_log_names_time(const char *text)

@@ -86,6 +86,12 @@ double pcs_log_unit_of_title(const char *text);
  *  @param rank  gets the rank, or the whole of either name if that has any number, or "" */
 void pcs_log_rank_of_file(const char *file, char rank[PCS_LOG_NAME_SIZE]);
 
+/** @return whether a column with this name would hold the names of functions */
+bool pcs_log_names_functions(const char *text);
+
+/** @return whether it names a call of MPI, such as MPI_Waitall */
+bool pcs_log_names_mpi_call(const char *text);
+
 /** @return whether a name of communication says more than that the rank waits for something */
 bool pcs_log_names_collective(const char *text);
 

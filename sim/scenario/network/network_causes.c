@@ -11,6 +11,24 @@ struct pcs_placed_job pcs_placed_job_of(const struct pcs_scenario *scenario)
                                    scenario->ranks};
 }
 
+bool pcs_network_complete(const struct pcs_scenario *scenario, struct pcs_platform_spec *spec)
+{
+    const int replica_ranks_per_node = pcs_replica_platform(scenario).ranks_per_node;
+    struct pcs_platform_spec given = scenario->platform;
+    struct pcs_layout layout;
+    struct pcs_error ignored;
+
+    given.ranks_per_node = replica_ranks_per_node;
+    if (pcs_layout_make(&given, scenario->ranks, &layout, &ignored) < 0)
+        return false;
+    *spec = layout.spec;
+    /* Without link_bandwidth, the rate is that of the link class. */
+    spec->link_bytes_per_s = 1e6 * layout.links[0].mb_per_s;
+    spec->ranks_per_node = scenario->platform.ranks_per_node;
+    pcs_fill(&spec->ranks_per_node, 1);
+    return true;
+}
+
 bool pcs_scenario_computes(const struct pcs_scenario *scenario, enum pcs_network_use use)
 {
     const struct pcs_delay_spec *compute = &scenario->compute;

@@ -66,6 +66,12 @@ class EqualWork(Case):
                 self.assertEqual(self.judge(*pair), verdict, report + self.text)
         self.assertEqual(verdicts, {(False, False), (False, True), (True, True)})
 
+    def test_long_steps_are_stated_without_an_exponent(self):
+        times = [[12 + 0.2 * ((step + rank) % 4) for rank in range(4)] for step in range(64)]
+        shorter = [[time / 2 for time in row] for row in times]
+        report = self.pcollsim("report", record("b", shorter, False), record("a", times, True))
+        self.assertIn("but 12300 ms and 12600 ms with", commands.one_line(report))
+
     def test_every_form_of_measured_times_is_tested(self):
         times = draw(1)
         record("hosts", times, True)

@@ -59,6 +59,23 @@ class Readme(Case):
         self.assertIn(f"solo's speedup falls to {solo:.2f}", one_line(README))
 
     @costly
+    def test_the_routing_decides_on_aries_only(self):
+        def speedups(preset, routing):
+            self.write("routed.yaml", {
+                "format": 2, "scenario": str(EXAMPLES / "solo-aries.yaml"), "repeat": 3,
+                "vary": {"collective.kind": ["sync", "solo", "pipe-sgd"], "platform": [
+                    {"preset": preset, **routing}]}})
+            self.pcollsim("sweep", "routed.yaml", "-o", preset)
+            return [self.value("speedup_goodput", kind, preset) for kind in ("solo", "pipe-sgd")]
+
+        solo, pipelined = speedups("cray-xc", {"groups": 4, "rendering": "minimal"})
+        self.assertLess(solo, pipelined)
+        self.assertIn(f"solo's speedup is {solo:.2f}, and `pipe-sgd` wins with {pipelined:.2f}",
+                      one_line(README))
+        for routing in "static", "adaptive":
+            self.assertGreater(*speedups("edr-fat-tree", {"routing": routing}))
+
+    @costly
     def test_solo_loses_because_of_its_copies(self):
         solo, pipelined = self.on_aries("workload.compute.sigma=0.3")
         self.assertIn(f"{pipelined:.2f} on Aries, and solo only {solo:.2f}", one_line(README))

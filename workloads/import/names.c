@@ -293,9 +293,10 @@ static bool take_unit(struct pcs_log_name *name)
 }
 
 /* The starts of the names of MPI's calls, and the words that may follow them. */
+#define MPI_LOCAL " file pack unpack type " /* These do a rank's own work, and wait for nobody. */
 #define MPI_STEMS                                                                                  \
     " all reduce gather scatter bcast barrier scan exscan neighbor send ssend bsend rsend recv "   \
-    "probe wait test startall win put get accumulate file pack unpack type "
+    "probe wait test startall win put get accumulate" MPI_LOCAL
 #define MPI_TAILS TRANSFER " all any some to v w scatter block replace fence read write at commit "
 
 /* @return whether the words name a call of MPI, and add at most that it is timed */
@@ -348,7 +349,9 @@ static enum pcs_log_role read_time(struct pcs_log_name *name)
         return PCS_LOG_ASIDE;
     if (find(words, " batch ") && is_only(words, TIME_FILLS " batch get next wait waiting for "))
         return PCS_LOG_DATA;
-    if (strstr(words, " p 2 p ") || is_mpi_call(words))
+    if (is_mpi_call(words))
+        return find(words, MPI_LOCAL) ? PCS_LOG_PART : PCS_LOG_COMMUNICATION;
+    if (strstr(words, " p 2 p "))
         return PCS_LOG_COMMUNICATION;
     while (parts[i].words[0] && !find(words, parts[i].words))
         i++;
@@ -393,7 +396,7 @@ bool pcs_log_names_functions(const char *text)
 
     split(text, words);
     cut_all(words, FILLS);
-    return words[1] && is_only(words, " function func call routine api collective ");
+    return words[1] && is_only(words, " function func call routine api region collective ");
 }
 
 bool pcs_log_names_mpi_call(const char *text)

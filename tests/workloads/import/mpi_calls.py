@@ -43,6 +43,13 @@ class Calls(ImportCase):
         for column in "phase", "function":
             self.gives(TRUTH, log(column, rows), tolerance=1e-6)
 
+    def test_reading_a_file_is_own_time(self):
+        rows = {"step": lambda r: round(r.own + waited(r), 3), "MPI_Allreduce": waited,
+                "MPI_File_read": lambda r: round(r.own / 2, 3)}
+        self.gives(TRUTH, log("phase", rows), tolerance=1e-6)
+        del rows["step"]
+        self.refuses(PART, log("function", rows))
+
     def test_a_label_that_describes_the_job_is_no_timer(self):
         for column in "phase", "name", "collective":
             self.gives(TRUTH, log(column, {"MPI_Allreduce": own}, "compute_ms"))

@@ -45,6 +45,9 @@ class Noise(Case):
                 {"delay": noise}, {"compute": added(compute, noise)},
                 {"delay": added({"distribution": "exponential", "mean": "1ms"}, noise)},
                 {"delay": {"distribution": "where", "ranks": "75%", "of": noise}}])
+            if draw.random() < 0.3:
+                workload = {key: {"distribution": "scale", "factor": 1.5, "of": added("1ms", model)}
+                            for key, model in workload.items()}
             collective = {**SYNC, "bytes": draw.choice(["16MB", "100MB"]),
                           **draw.choice([{}, {"buckets": 4, "overlap": True}])}
             platform = {"preset": draw.choice(["cray-xc", "edr-fat-tree"])}

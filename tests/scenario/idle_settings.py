@@ -88,7 +88,11 @@ class IdleSettings(Case):
     def test_shipped_files_are_quiet(self):
         for file in [*SOURCE.glob("workloads/**/*.yaml"), *SOURCE.glob("examples/**/*.yaml")]:
             is_sweep = re.search(r"(?m)^scenario:", file.read_text())
-            sweep = file if is_sweep else self.write("sweep.yaml", {"scenario": str(file)})
+            keys = {"scenario": str(file)}
+            if re.search(r"(?m)^model:", file.read_text()):  # a spec file
+                keys = {"scenario": str(file.with_name("scaling.yaml")),
+                        "set": {"platform": str(file)}}
+            sweep = file if is_sweep else self.write("sweep.yaml", keys)
             done = subprocess.run([PCOLLSIM, "sweep", sweep, "--list"], capture_output=True,
                                   text=True)
             with self.subTest(file=file):

@@ -18,7 +18,7 @@ struct pcs_culprit {
     size_t first, ranks;
 
     /* What a repair finds: */
-    bool *is_slow; /**< [step]; the caller provides it. It may be NULL if all steps are slow. */
+    bool *is_slow; /**< [step]; the caller provides it. NULL stands for a known slow host. */
     size_t slow_steps;
     bool has_pattern; /**< removing one factor or time from those steps repairs it */
     double factor;    /**< how many times as long as the others it takes in those steps */

@@ -130,7 +130,7 @@ static int add_slow_hosts(struct pcs_comparison *c)
     int slow_n = 0;
 
     for (int r = 0; log->slowdowns && r < log->job_ranks; r++)
-        slow_n += log->slowdowns[r] > 1;
+        slow_n += log->slowdowns[r] > 1 + PCS_REPAIR_GAIN_MIN;
     if (slow_n == 0 || 2 * slow_n > log->job_ranks) {
         c->repaired.slowdowns = log->slowdowns;
         return 0;

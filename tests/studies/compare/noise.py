@@ -77,6 +77,9 @@ class Noise(Case):
         balanced_s = self.run_s(self.job(8, platform, SYNC, compute="12.5ms", delay=NOISE))
         job = self.job(8, {**platform, **SLOW}, SYNC, compute="10ms", delay=NOISE)
         self.assert_near(self.step_s("sync balanced", job, *QUICKLY), balanced_s)
+        self.assertNotIn("approximate", self.text)
+        self.compare(job, "--layout=dp=4,tp=2", *QUICKLY)
+        self.assertIn("All rows are approximate", self.text)
 
     @costly
     def test_on_a_platform_file(self):

@@ -11,6 +11,7 @@
 #include "sim/scenario/sweep_file/sweep.h"
 #include "sim/scenario/trace_use.h"
 #include "sim/studies/compare/comparison.h"
+#include "workloads/distribution.h"
 
 static void warn_of_seed_files(struct pcs_comparison *c)
 {
@@ -112,6 +113,17 @@ static int warn_of_host_file(struct pcs_comparison *c)
     return rc < 0 && error.failure == PCS_FAILURE_MEMORY ? -1 : 0;
 }
 
+static void warn_of_noise(struct pcs_comparison *c)
+{
+    const struct pcs_scenario *s = &c->job.source;
+
+    if (!pcs_compare_is_measured(&c->job) && pcs_compare_replays(&c->job) &&
+        (pcs_delay_find(&s->compute, &pcs_noise) || pcs_delay_find(&s->delay, &pcs_noise)))
+        pcs_words_add(&c->warnings,
+                      "All rows are approximate, because with --layout the periodic noise is drawn "
+                      "as if no rank ever waited. A scenario with replica_gpus has no such error.");
+}
+
 int pcs_compare_explain_scenario(struct pcs_comparison *c)
 {
     uint32_t warmup = 0;
@@ -122,6 +134,7 @@ int pcs_compare_explain_scenario(struct pcs_comparison *c)
         pcs_words_add(&c->warnings, "%s.", c->job.rules[0].scenario.override_warning);
     warn_of_seed_files(c);
     warn_of_unused_times(c);
+    warn_of_noise(c);
     warn_of_warmup(c, warmup);
     return warn_of_host_file(c) < 0 ? -1 : warn_of_replaced_keys(c);
 }

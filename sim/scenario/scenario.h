@@ -333,6 +333,8 @@ int pcs_group_size(const struct pcs_scenario *scenario, uint32_t step);
 uint32_t pcs_global_period(const struct pcs_collective_spec *collective);
 /** @return the first key that delays messages, or NULL if the network has no noise */
 const char *pcs_noise_key(const struct pcs_scenario *scenario);
+/** @return whether the distribution `noise` interrupts the ranks' computation */
+bool pcs_has_periodic_noise(const struct pcs_scenario *scenario);
 /** @return how many times are drawn per rank and step; the slowest is the rank's */
 static inline int pcs_drawn_gpus(const struct pcs_scenario *scenario)
 {

@@ -2,7 +2,6 @@
  * The scenarios that the round-level model refuses, each with its reason.
  */
 #include "sim/run/rounds/rounds.h"
-#include "workloads/distribution.h"
 
 const char *pcs_rounds_find_unsupported(const struct pcs_scenario *scenario)
 {
@@ -34,7 +33,7 @@ const char *pcs_rounds_find_unsupported(const struct pcs_scenario *scenario)
          "collective.every with late ranks, because it counts staleness in single steps"},
         {s->compute_limit_s != 0,
          "workload.compute_limit (drop-compute), because it takes each step's work as a whole"},
-        {pcs_delay_find(&s->compute, &pcs_noise) || pcs_delay_find(&s->delay, &pcs_noise),
+        {pcs_has_periodic_noise(s),
          "the noise distribution, because it draws work before it knows when a step begins"},
         {s->costs.progress == PCS_PROGRESS_SHARED,
          "costs.progress: shared, because it does not follow the helper's work on each message"},

@@ -11,7 +11,6 @@
 #include "sim/scenario/sweep_file/sweep.h"
 #include "sim/scenario/trace_use.h"
 #include "sim/studies/compare/comparison.h"
-#include "workloads/distribution.h"
 
 static void warn_of_seed_files(struct pcs_comparison *c)
 {
@@ -115,10 +114,8 @@ static int warn_of_host_file(struct pcs_comparison *c)
 
 static void warn_of_noise(struct pcs_comparison *c)
 {
-    const struct pcs_scenario *s = &c->job.source;
-
     if (!pcs_compare_is_measured(&c->job) && pcs_compare_replays(&c->job) &&
-        (pcs_delay_find(&s->compute, &pcs_noise) || pcs_delay_find(&s->delay, &pcs_noise)))
+        pcs_has_periodic_noise(&c->job.source))
         pcs_words_add(&c->warnings,
                       "All rows are approximate, because with --layout the periodic noise is drawn "
                       "as if no rank ever waited. A scenario with replica_gpus has no such error.");

@@ -40,7 +40,7 @@ class LoneWait(Case):
                 self.compare(self.write_loaders(*job), *QUICKLY, "--seeds", 1)
                 for text in self.text, Path("compare.html").read_text():
                     self.assertIn(self.NOTE, text)
-                    self.assertNotIn("are equally fast", text)
+                    self.assertNotRegex(text, "are equally fast|each other only|No single rank is")
                     self.assertEqual("cannot tell" in text, self.text.startswith("Keep"))
                 self.pcollsim("workload", "import", "log.csv")
                 self.assertIn(self.NOTE, self.errors)
@@ -49,6 +49,20 @@ class LoneWait(Case):
         for wait, options in ("allreduce_s", []), ("wait_s", ["--column", "compute_s"]):
             self.compare(self.write_loaders(16, 1, "compute_s", wait), *options, *QUICKLY)
             self.assertNotRegex(self.text, "is taken as the wait|cannot tell")
+
+
+class SlowMajority(Case):
+    def test_the_ranks_are_not_called_equally_fast(self):
+        for compute, words in (("150ms", "No single rank is the slowest"),
+                               (commands.lognormal("150ms", 0.002),
+                                "Slow ranks are not found if they are the majority")):
+            job = {"format": 2, "ranks": 16, "collective": {"kind": "sync"},
+                   "workload": {"compute": compute, "delay": stall(0.15, ranks="1-15")}}
+            self.compare(self.write("job.yaml", job), *QUICKLY, "--seeds", 1)
+            page = commands.one_line(Path("compare.html").read_text())
+            self.assertIn("The ranks wait for each other only 3 % of the time", self.text)
+            self.assertIn(words, page)
+            self.assertNotRegex(self.text + page, "equally fast|chance explains")
 
 
 def trace(name):

@@ -210,8 +210,9 @@ void pcs_plain_keys_destroy(struct pcs_plain_keys *keys, int runs_n)
 
 const char *pcs_plain_text(const struct pcs_plain_keys *keys, const char *path)
 {
-    const struct pcs_plain_key *key = bsearch(&(struct pcs_plain_key){path, NULL}, keys->items,
-                                              (size_t)keys->n, sizeof *keys->items, compare_paths);
+    const struct pcs_plain_key wanted = {path, NULL};
+    const struct pcs_plain_key *key =
+        bsearch(&wanted, keys->items, (size_t)keys->n, sizeof *keys->items, compare_paths);
 
     return key ? key->text : "";
 }

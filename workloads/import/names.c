@@ -135,7 +135,7 @@ static void split(const char *text, char words[PCS_LOG_NAME_SIZE])
 /* Words begin at the blank before them. @return the end of one, which is the next */
 static char *end_of(const char *word)
 {
-    return strchr(word + 1, ' ');
+    return strchrnul(word + 1, ' ');
 }
 
 static bool is_in(const char *word, const char *list)

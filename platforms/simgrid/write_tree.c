@@ -6,6 +6,8 @@
  * each leaf to each host. Routes between blocks are cut in two after their first uplink: one part
  * leads from each leaf to each switch above it, and the other from each block to each host. SimGrid
  * joins the parts, because it resolves the way to the gateway of a bypass route like any other.
+ * Both parts must be bypass routes: SimGrid 4.1 crashes if the gateway of an ordinary route lies in
+ * a sibling of the sender's zone.
  *
  * A block is a pod. A tree without pods is divided into about as many blocks as a block has leaves,
  * which needs the fewest routes.
@@ -18,6 +20,7 @@
 struct tree {
     const struct pcs_network *network;
     int hosts, leaf_hosts, block_hosts, uplinks;
+    enum pcs_platform_text text;
     FILE *out;
 };
 
@@ -50,20 +53,31 @@ static void write_leaf(const struct tree *tree, int first)
     fputs("    </zone>\n", tree->out);
 }
 
+/* At the end of a bypass route, SimGrid adds the route from this router to itself. That route is
+   empty in a zone of the routing "Cluster", whereas "Full" would add a slow loopback link. */
+static void write_switch(const struct tree *tree, int block, int uplink)
+{
+    fprintf(tree->out, "    <zone id=\"b%d-%d\" routing=\"%s\"><router id=\"b%d-%d-gw\"/></zone>\n",
+            block, uplink, tree->text == PCS_PLATFORM_TEXT_1_7_2 ? "Full" : "Cluster", block,
+            uplink);
+}
+
 /** Write the routes from a leaf to the switches above it, which are zones of its block. */
 static void write_ways_up(const struct tree *tree, int from)
 {
     const int block = from / tree->block_hosts, elsewhere = block == 0 ? tree->block_hosts : 0;
+    const bool is_bypass = tree->text != PCS_PLATFORM_TEXT_1_7_2;
+    const char *element = is_bypass ? "bypassZoneRoute" : "zoneRoute";
     struct pcs_route route;
 
     for (int uplink = 0; uplink < tree->uplinks; uplink++) {
         pcs_network_route(tree->network, from, elsewhere + uplink, &route);
         fprintf(tree->out,
-                "<zoneRoute src=\"l%d\" dst=\"b%d-%d\" gw_src=\"s%d-gw\" gw_dst=\"b%d-%d-gw\" "
-                "symmetrical=\"NO\">",
-                from / tree->leaf_hosts, block, uplink, from, block, uplink);
+                "<%s src=\"l%d\" dst=\"b%d-%d\" gw_src=\"s%d-gw\" gw_dst=\"b%d-%d-gw\"%s>", element,
+                from / tree->leaf_hosts, block, uplink, from, block, uplink,
+                is_bypass ? "" : " symmetrical=\"NO\"");
         pcs_elements_write_hops(tree->network, &route, 1, 2, tree->out);
-        fputs("</zoneRoute>\n", tree->out);
+        fprintf(tree->out, "</%s>\n", element);
     }
 }
 
@@ -95,9 +109,7 @@ static void write_block(const struct tree *tree, int first)
     for (int leaf = first; leaf < end; leaf += tree->leaf_hosts)
         write_leaf(tree, leaf);
     for (int uplink = 0; has_others && uplink < tree->uplinks; uplink++)
-        fprintf(tree->out,
-                "    <zone id=\"b%d-%d\" routing=\"Full\"><router id=\"b%d-%d-gw\"/></zone>\n",
-                block, uplink, block, uplink);
+        write_switch(tree, block, uplink);
     for (int leaf = first; has_others && leaf < end; leaf += tree->leaf_hosts)
         write_ways_up(tree, leaf);
     for (int leaf = first; leaf < end; leaf += tree->leaf_hosts)
@@ -122,7 +134,8 @@ static void write_ways_from_block(const struct tree *tree, int from)
     }
 }
 
-int pcs_elements_write_tree(const struct pcs_network *network, FILE *out)
+int pcs_elements_write_tree(const struct pcs_network *network, enum pcs_platform_text text,
+                            FILE *out)
 {
     const struct pcs_layout *layout = &network->layout;
     const int leaves = layout->hosts / layout->router;
@@ -134,6 +147,7 @@ int pcs_elements_write_tree(const struct pcs_network *network, FILE *out)
                               .leaf_hosts = layout->router,
                               .block_hosts = block_leaves * layout->router,
                               .uplinks = layout->tree_uplinks,
+                              .text = text,
                               .out = out};
 
     if ((double)tree.hosts * (blocks + block_leaves) > PCS_FILE_ROUTES_MAX) {

@@ -113,7 +113,7 @@ simulate 0 h0 h1
 # Hosts without a way between them: of two zones, of one, and in a zone of shortest paths.
 { echo '<zone id="w" routing="Full">'; cluster a 0-3; cluster b 4-7; echo '</zone>'; } | platform > p.xml
 simulate 0 h0 h3
-refused "route from 'h0' to 'h4'" h0 h4
+refused "route from 'h0' to 'h4'|No Gateway \(gw_src\) for zone a" h0 h4
 for routing in Full Dijkstra; do
     platform > p.xml << END
 <zone id="w" routing="$routing"><host id="h0" speed="1Gf"/><host id="h1" speed="1Gf"/><host id="h2" speed="1Gf"/>

@@ -59,12 +59,12 @@
       <cluster id="s3" prefix="node-" suffix="" radical="3-3" speed="500Gf" core="12" bw="12500000000Bps" lat="400ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s3-gw"/>
 <zoneRoute src="s3" dst="s2" gw_src="s3-gw" gw_dst="s2-gw"><link_ctn id="port-3" direction="UP"/></zoneRoute>
     </zone>
-    <zone id="b0-0" routing="Full"><router id="b0-0-gw"/></zone>
-    <zone id="b0-1" routing="Full"><router id="b0-1-gw"/></zone>
-<zoneRoute src="l0" dst="b0-0" gw_src="s0-gw" gw_dst="b0-0-gw" symmetrical="NO"><link_ctn id="leaf-up-0" direction="UP"/></zoneRoute>
-<zoneRoute src="l0" dst="b0-1" gw_src="s0-gw" gw_dst="b0-1-gw" symmetrical="NO"><link_ctn id="leaf-up-1" direction="UP"/></zoneRoute>
-<zoneRoute src="l1" dst="b0-0" gw_src="s2-gw" gw_dst="b0-0-gw" symmetrical="NO"><link_ctn id="leaf-up-2" direction="UP"/></zoneRoute>
-<zoneRoute src="l1" dst="b0-1" gw_src="s2-gw" gw_dst="b0-1-gw" symmetrical="NO"><link_ctn id="leaf-up-3" direction="UP"/></zoneRoute>
+    <zone id="b0-0" routing="Cluster"><router id="b0-0-gw"/></zone>
+    <zone id="b0-1" routing="Cluster"><router id="b0-1-gw"/></zone>
+<bypassZoneRoute src="l0" dst="b0-0" gw_src="s0-gw" gw_dst="b0-0-gw"><link_ctn id="leaf-up-0" direction="UP"/></bypassZoneRoute>
+<bypassZoneRoute src="l0" dst="b0-1" gw_src="s0-gw" gw_dst="b0-1-gw"><link_ctn id="leaf-up-1" direction="UP"/></bypassZoneRoute>
+<bypassZoneRoute src="l1" dst="b0-0" gw_src="s2-gw" gw_dst="b0-0-gw"><link_ctn id="leaf-up-2" direction="UP"/></bypassZoneRoute>
+<bypassZoneRoute src="l1" dst="b0-1" gw_src="s2-gw" gw_dst="b0-1-gw"><link_ctn id="leaf-up-3" direction="UP"/></bypassZoneRoute>
 <bypassZoneRoute src="l0" dst="s2" gw_src="s0-gw" gw_dst="s2-gw"><link_ctn id="leaf-up-0" direction="UP"/><link_ctn id="leaf-up-2" direction="DOWN"/></bypassZoneRoute>
 <bypassZoneRoute src="l0" dst="s3" gw_src="s0-gw" gw_dst="s3-gw"><link_ctn id="leaf-up-1" direction="UP"/><link_ctn id="leaf-up-3" direction="DOWN"/></bypassZoneRoute>
 <bypassZoneRoute src="l1" dst="s0" gw_src="s2-gw" gw_dst="s0-gw"><link_ctn id="leaf-up-2" direction="UP"/><link_ctn id="leaf-up-0" direction="DOWN"/></bypassZoneRoute>
@@ -81,12 +81,12 @@
       <cluster id="s7" prefix="node-" suffix="" radical="7-7" speed="500Gf" core="12" bw="12500000000Bps" lat="400ns" sharing_policy="SPLITDUPLEX" loopback_bw="8000000000Bps" loopback_lat="100ns" router_id="s7-gw"/>
 <zoneRoute src="s7" dst="s6" gw_src="s7-gw" gw_dst="s6-gw"><link_ctn id="port-7" direction="UP"/></zoneRoute>
     </zone>
-    <zone id="b1-0" routing="Full"><router id="b1-0-gw"/></zone>
-    <zone id="b1-1" routing="Full"><router id="b1-1-gw"/></zone>
-<zoneRoute src="l2" dst="b1-0" gw_src="s4-gw" gw_dst="b1-0-gw" symmetrical="NO"><link_ctn id="leaf-up-4" direction="UP"/></zoneRoute>
-<zoneRoute src="l2" dst="b1-1" gw_src="s4-gw" gw_dst="b1-1-gw" symmetrical="NO"><link_ctn id="leaf-up-5" direction="UP"/></zoneRoute>
-<zoneRoute src="l3" dst="b1-0" gw_src="s6-gw" gw_dst="b1-0-gw" symmetrical="NO"><link_ctn id="leaf-up-6" direction="UP"/></zoneRoute>
-<zoneRoute src="l3" dst="b1-1" gw_src="s6-gw" gw_dst="b1-1-gw" symmetrical="NO"><link_ctn id="leaf-up-7" direction="UP"/></zoneRoute>
+    <zone id="b1-0" routing="Cluster"><router id="b1-0-gw"/></zone>
+    <zone id="b1-1" routing="Cluster"><router id="b1-1-gw"/></zone>
+<bypassZoneRoute src="l2" dst="b1-0" gw_src="s4-gw" gw_dst="b1-0-gw"><link_ctn id="leaf-up-4" direction="UP"/></bypassZoneRoute>
+<bypassZoneRoute src="l2" dst="b1-1" gw_src="s4-gw" gw_dst="b1-1-gw"><link_ctn id="leaf-up-5" direction="UP"/></bypassZoneRoute>
+<bypassZoneRoute src="l3" dst="b1-0" gw_src="s6-gw" gw_dst="b1-0-gw"><link_ctn id="leaf-up-6" direction="UP"/></bypassZoneRoute>
+<bypassZoneRoute src="l3" dst="b1-1" gw_src="s6-gw" gw_dst="b1-1-gw"><link_ctn id="leaf-up-7" direction="UP"/></bypassZoneRoute>
 <bypassZoneRoute src="l2" dst="s6" gw_src="s4-gw" gw_dst="s6-gw"><link_ctn id="leaf-up-4" direction="UP"/><link_ctn id="leaf-up-6" direction="DOWN"/></bypassZoneRoute>
 <bypassZoneRoute src="l2" dst="s7" gw_src="s4-gw" gw_dst="s7-gw"><link_ctn id="leaf-up-5" direction="UP"/><link_ctn id="leaf-up-7" direction="DOWN"/></bypassZoneRoute>
 <bypassZoneRoute src="l3" dst="s4" gw_src="s6-gw" gw_dst="s4-gw"><link_ctn id="leaf-up-6" direction="UP"/><link_ctn id="leaf-up-4" direction="DOWN"/></bypassZoneRoute>

@@ -28,7 +28,7 @@ bool pcs_benchmark_is_file(const char *path)
         for (size_t i = 0; i < sizeof marks / sizeof *marks; i++)
             is_found = is_found || strstr(line, marks[i]);
     }
-    is_found = is_found || (ferror(in) && errno == ENOMEM);
+    is_found = is_found || (ferror(in) && (errno == ENOMEM || errno == EBADMSG));
     fclose(in);
     return is_found;
 }

@@ -60,12 +60,14 @@ int pcs_benchmark_read(FILE *in, const char *name, struct pcs_benchmark_job job,
     int rc = 0;
 
     *benchmark = (struct pcs_benchmark){.name = name};
-    while (rc == 0 && getline(&text, &capacity, in) >= 0) {
+    while (rc == 0 && getline(&text, &capacity, in) >= 0 && !ferror(in)) {
         r.tables.place.line++;
         rc = read_lines(&r, text);
     }
     if (rc == 0 && !feof(in))
-        rc = pcs_error_in(error, &source, "cannot read: %s", strerror(errno));
+        rc = pcs_error_in(error, &source, "cannot read: %s",
+                          errno == EBADMSG ? "damaged or cut off, expected a whole gzip file"
+                                           : strerror(errno));
     if (rc == 0) {
         pcs_nccl_end_table(&r.nccl, &r.tables);
         rc = pcs_benchmark_combine(&r.tables, benchmark);

@@ -40,6 +40,12 @@ log=$(cat out)/workloads/data/stragglers/replicas.csv
 call 0 compare "$log" -o answer
 "$built" compare "$log" -o built > /dev/null 2>&1
 cmp answer/compare.csv built/compare.csv || fail "the wheel gives other figures than the build"
+head -n 9 "$log" | gzip > whole.gz
+for ((bytes = 0; bytes < $(wc -c < whole.gz); bytes++)); do
+    head -c $bytes whole.gz > cut.csv.gz
+    call 2 workload import cut.csv.gz -o cut.csv
+    says err 'damaged or cut off'
+done
 main_job "$packages/pcollsim" built-in
 call 0 sweep first -o sweep --time-limit 600s
 PATH=/nonexistent "$pcollsim" report sweep --plots scripts > out 2> err || fail "$(cat err)"

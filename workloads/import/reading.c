@@ -95,9 +95,8 @@ static int read_file(struct pcs_import *import, struct pcs_import_file *file,
         pcs_import_refuse(import, file->path, "%s", problem);
     if ((outcome == FOREIGN || outcome == REFUSED) && import->error->failure == PCS_FAILURE_MEMORY)
         import->lacks_memory = true;
-    if (ferror(in) && outcome != DEFERRED) { /* whatever was made of what there is */
-        while (fgetc(in) != EOF)             /* Meeting the error again sets errno. */
-            continue;
+    /* A damaged file is refused, whatever was made of its first part. */
+    if ((outcome == READ || (ferror(in) && outcome != DEFERRED)) && !pcs_text_skip_rest(in)) {
         import->lacks_memory |= errno == ENOMEM;
         pcs_import_refuse(import, file->path,
                           "damaged or cut off, expected a whole gzip or UTF-16 file");

@@ -1,49 +1,33 @@
 /*
- * zlib, which reads plain files as they are, as a stdio stream.
+ * A plain or compressed file as a stdio stream.
  */
 #define _GNU_SOURCE /* fopencookie */
 #include "sim/base/system/stream.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <iconv.h>
 #include <stdbool.h>
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include <zlib.h>
+#include "sim/base/system/gzip.h"
 
 /* Bytes that are unpacked, and handed to stdio, at a time. */
 #define BUFFER_BYTES (1 << 17)
 
 struct stream {
-    gzFile file;
+    struct pcs_gzip *file;
     bool has_started, is_utf16;
     iconv_t converter;
     char pending[4096]; /* UTF-16 that is not converted yet */
     size_t pending_n;
 };
 
-static ssize_t read_bytes(gzFile file, char *text, size_t size)
-{
-    int error;
-
-    errno = 0;
-    const int n = gzread(file, text, (unsigned)(size < BUFFER_BYTES ? size : BUFFER_BYTES));
-    gzerror(file, &error);
-    if (n > 0 && error != Z_ERRNO)
-        return n;
-    if (error == Z_OK || error == Z_STREAM_END)
-        return 0;
-    errno = error == Z_ERRNO && errno ? errno : error == Z_MEM_ERROR ? ENOMEM : EBADMSG;
-    return -1;
-}
-
 static ssize_t read_utf16(struct stream *stream, char *text, size_t size)
 {
-    const ssize_t n = read_bytes(stream->file, stream->pending + stream->pending_n,
-                                 sizeof stream->pending - stream->pending_n);
+    const ssize_t n = pcs_gzip_read(stream->file, stream->pending + stream->pending_n,
+                                    sizeof stream->pending - stream->pending_n);
     char *from = stream->pending, *to = text;
 
     if (n < 0)
@@ -61,7 +45,7 @@ static ssize_t read_some(void *cookie, char *text, size_t size)
     struct stream *stream = cookie;
 
     if (!stream->has_started) {
-        const ssize_t n = read_bytes(stream->file, text, size < 2 ? size : 2);
+        const ssize_t n = pcs_gzip_read(stream->file, text, size < 2 ? size : 2);
         stream->has_started = true;
         if (n < 2 || (memcmp(text, "\xff\xfe", 2) != 0 && memcmp(text, "\xfe\xff", 2) != 0))
             return n;
@@ -70,7 +54,8 @@ static ssize_t read_some(void *cookie, char *text, size_t size)
             return -1;
         stream->is_utf16 = true;
     }
-    return stream->is_utf16 ? read_utf16(stream, text, size) : read_bytes(stream->file, text, size);
+    return stream->is_utf16 ? read_utf16(stream, text, size)
+                            : pcs_gzip_read(stream->file, text, size);
 }
 
 static int close_file(void *cookie)
@@ -79,7 +64,7 @@ static int close_file(void *cookie)
 
     if (stream->is_utf16)
         iconv_close(stream->converter);
-    gzclose(stream->file);
+    pcs_gzip_close(stream->file);
     free(stream);
     return 0;
 }
@@ -87,24 +72,27 @@ static int close_file(void *cookie)
 FILE *pcs_text_open(const char *path)
 {
     const cookie_io_functions_t functions = {.read = read_some, .close = close_file};
-    const int fd = strcmp(path, "-") == 0 ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 3)
-                                          : open(path, O_RDONLY | O_CLOEXEC);
-    gzFile file = fd < 0 ? NULL : gzdopen(fd, "rb");
+    struct pcs_gzip *file = pcs_gzip_open(path);
 
-    if (!file) {
-        if (fd >= 0)
-            close(fd);
+    if (!file)
         return NULL;
-    }
-    gzbuffer(file, BUFFER_BYTES);
     struct stream *cookie = calloc(1, sizeof *cookie);
     FILE *stream = cookie ? fopencookie(cookie, "r", functions) : NULL;
     if (!stream) {
         free(cookie);
-        gzclose(file);
+        pcs_gzip_close(file);
         return NULL;
     }
     cookie->file = file;
     setvbuf(stream, NULL, _IOFBF, BUFFER_BYTES);
     return stream;
+}
+
+bool pcs_text_skip_rest(FILE *in)
+{
+    char rest[4096];
+
+    while (fread(rest, 1, sizeof rest, in) > 0)
+        continue;
+    return !ferror(in);
 }

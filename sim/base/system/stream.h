@@ -4,6 +4,7 @@
 #ifndef PCS_TEXT_STREAM_H
 #define PCS_TEXT_STREAM_H
 
+#include <stdbool.h>
 #include <stdio.h>
 
 /**
@@ -14,5 +15,8 @@
  * @return a stream for fclose(), which leaves standard input open; or NULL with errno
  */
 FILE *pcs_text_open(const char *path);
+
+/** Read to the end, where a gzip file has its checksum. @return whether it is whole; else errno */
+bool pcs_text_skip_rest(FILE *in);
 
 #endif

@@ -67,7 +67,8 @@ static char *read_summary(const char *path)
         return NULL;
     pcs_summary_columns(true, columns);
     pcs_rows_reader_init(&csv, in, path, columns, &ignored);
-    char *row = read_row(&csv, columns) ? join_fields(&csv, columns) : NULL;
+    char *row =
+        read_row(&csv, columns) && pcs_text_skip_rest(in) ? join_fields(&csv, columns) : NULL;
     pcs_csv_reader_fini(&csv);
     fclose(in);
     return row;

@@ -1,0 +1,160 @@
+/*
+ * Decompresses with zlib's inflate(). Its gzread() cannot tell whether a file is whole: it ignores
+ * a member whose first bytes are damaged or cut off, and version 1.3.2 reports a cut only once.
+ */
+#include "sim/base/system/gzip.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdbool.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+#include <zlib.h>
+
+#define INPUT_BYTES (1 << 17)
+#define MAGIC "\x1f\x8b"
+
+/* Added to the size of the window, this makes inflate() check gzip's header and trailer. */
+#define GZIP_FRAMING 16
+
+/* A gzip file is a sequence of members, and may end with padding. */
+enum position { AT_START, IN_PLAIN_FILE, IN_MEMBER, AFTER_MEMBER, IN_PADDING };
+
+struct pcs_gzip {
+    int fd, failure; /* The failure is a value of errno, or 0. */
+    enum position position;
+    bool has_gzip_name, has_ended, is_cut_off;
+    z_stream z; /* It tracks the input and the output of plain files too. */
+    Bytef input[INPUT_BYTES];
+};
+
+/* The functions below return 0 or a value of errno. */
+
+static int fill_input(struct pcs_gzip *file)
+{
+    z_stream *z = &file->z;
+
+    z->next_in = file->input;
+    while (!file->has_ended && z->avail_in < INPUT_BYTES) {
+        const ssize_t n = read(file->fd, file->input + z->avail_in, INPUT_BYTES - z->avail_in);
+        if (n < 0)
+            return errno;
+        z->avail_in += (uInt)n;
+        file->has_ended = n == 0;
+    }
+    return 0;
+}
+
+/* A gzip file can be cut off inside its magic number, or before it. */
+static int detect_format(struct pcs_gzip *file)
+{
+    const size_t n = MIN(file->z.avail_in, strlen(MAGIC));
+    const bool is_gzip = n > 0 ? memcmp(file->input, MAGIC, n) == 0 : file->has_gzip_name;
+
+    file->position = is_gzip ? IN_MEMBER : IN_PLAIN_FILE;
+    return is_gzip && inflateInit2(&file->z, MAX_WBITS + GZIP_FRAMING) != Z_OK ? ENOMEM : 0;
+}
+
+static int copy_plain(z_stream *z)
+{
+    const uInt n = MIN(z->avail_in, z->avail_out);
+
+    memcpy(z->next_out, z->next_in, n);
+    z->next_in += n;
+    z->avail_in -= n;
+    z->next_out += n;
+    z->avail_out -= n;
+    return 0;
+}
+
+static int inflate_member(struct pcs_gzip *file)
+{
+    const int rc = inflate(&file->z, Z_NO_FLUSH);
+
+    file->is_cut_off = rc == Z_BUF_ERROR;
+    if (rc == Z_STREAM_END)
+        file->position = AFTER_MEMBER;
+    return rc == Z_OK || rc == Z_STREAM_END ? 0 : rc == Z_MEM_ERROR ? ENOMEM : EBADMSG;
+}
+
+/* Like gzip, this ignores padding and text behind the last member. A byte of the magic number among
+   them shows that they are the remains of a damaged member. */
+static int follow_member(struct pcs_gzip *file)
+{
+    z_stream *z = &file->z;
+
+    if (file->position == AFTER_MEMBER && *z->next_in == (Bytef)MAGIC[0]) {
+        file->position = IN_MEMBER;
+        inflateReset(z);
+        return 0;
+    }
+    file->position = IN_PADDING;
+    z->avail_in--;
+    return memchr(MAGIC, *z->next_in++, strlen(MAGIC)) ? EBADMSG : 0;
+}
+
+static int advance(struct pcs_gzip *file)
+{
+    if (file->z.avail_in == 0 && !file->has_ended)
+        return fill_input(file);
+    switch (file->position) {
+    case AT_START:
+        return detect_format(file);
+    case IN_PLAIN_FILE:
+        return copy_plain(&file->z);
+    case IN_MEMBER:
+        return inflate_member(file);
+    default:
+        return follow_member(file);
+    }
+}
+
+static bool is_complete(const struct pcs_gzip *file)
+{
+    return file->has_ended && file->z.avail_in == 0 && file->position != AT_START &&
+           file->position != IN_MEMBER;
+}
+
+ssize_t pcs_gzip_read(struct pcs_gzip *file, char *bytes, size_t size)
+{
+    z_stream *z = &file->z;
+
+    z->next_out = (Bytef *)bytes;
+    z->avail_out = (uInt)MIN(size, INPUT_BYTES);
+    while (!file->failure && z->avail_out > 0 && !is_complete(file))
+        file->failure = advance(file);
+    /* The bytes before a cut are right, so a reader can name its line. Damaged ones may not be. */
+    const ssize_t n = (char *)z->next_out - bytes;
+    if (!file->failure || (file->is_cut_off && n > 0))
+        return n;
+    errno = file->failure;
+    return -1;
+}
+
+struct pcs_gzip *pcs_gzip_open(const char *path)
+{
+    const char *extension = strrchr(path, '.');
+    const int fd = strcmp(path, "-") == 0 ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 3)
+                                          : open(path, O_RDONLY | O_CLOEXEC);
+
+    if (fd < 0)
+        return NULL;
+    struct pcs_gzip *file = calloc(1, sizeof *file);
+    if (!file) {
+        close(fd);
+        return NULL;
+    }
+    file->fd = fd;
+    file->has_gzip_name = extension && strcmp(extension, ".gz") == 0;
+    return file;
+}
+
+void pcs_gzip_close(struct pcs_gzip *file)
+{
+    inflateEnd(&file->z);
+    close(file->fd);
+    free(file);
+}

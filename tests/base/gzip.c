@@ -92,17 +92,35 @@ Test(gzip, every_cut_inside_a_member_is_refused)
     free(file);
 }
 
-/* Some bits, such as those of the time, carry no data. The first two bytes make it a gzip file. */
+/* Some bits, such as those of the time, carry no data. */
 Test(gzip, no_changed_bit_changes_the_text)
 {
     struct bytes *file = create();
 
     add_member(file, TEXT, strlen(TEXT), 6);
     add_member(file, TEXT, strlen(TEXT), 0);
-    for (size_t bit = 16; bit < 8 * file->n; bit++) {
+    for (size_t bit = 0; bit < 8 * file->n; bit++) {
         file->at[bit / 8] ^= 1 << bit % 8;
         cr_expect(ne(int, read_as_text(file, file->n, TEXT TEXT), 0), "bit %zu", bit);
         file->at[bit / 8] ^= 1 << bit % 8;
+    }
+    free(file);
+}
+
+/* A member that is zero in all its bytes cannot be told from padding. */
+Test(gzip, a_member_whose_start_was_overwritten_is_refused)
+{
+    struct bytes *file = create();
+
+    for (int filler = 0; filler <= 'x'; filler += 'x') {
+        file->n = 0;
+        add_member(file, TEXT, strlen(TEXT), 6);
+        const size_t start = file->n;
+        add_member(file, "0,2,104\n", 8, 6);
+        for (size_t at = start; at < file->n - 4; at++) {
+            file->at[at] = (unsigned char)filler;
+            cr_expect(eq(int, read_as_text(file, file->n, TEXT), -1), "byte %zu", at);
+        }
     }
     free(file);
 }
@@ -113,9 +131,9 @@ Test(gzip, padding_is_ignored_unless_a_member_follows)
 
     add_member(file, TEXT, strlen(TEXT), 6);
     const size_t end = file->n;
-    memcpy(file->at + end, "done\r\n", 7);
-    cr_expect(eq(int, read_as_text(file, end + 6, TEXT), 1));
-    memset(file->at + end, 0, 7);
+    memcpy(file->at + end, "\u280b\r\n", 6);
+    cr_expect(eq(int, read_as_text(file, end + 5, TEXT), 1));
+    memset(file->at + end, 0, 6);
     file->n = ROOM / 2;
     cr_expect(eq(int, read_as_text(file, file->n, TEXT), 1));
     add_member(file, TEXT, strlen(TEXT), 6);

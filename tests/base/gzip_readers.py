@@ -36,7 +36,7 @@ class Case(commands.Case):
         self.pcollsim(*arguments)
         faulty = [whole[:n] for n in (1, 12, len(flushed), len(whole) - 8, len(whole) - 1)]
         faulty += [whole + whole[:1], whole + b"\x1e" + whole[1:], whole[:-8] + bytes(8)]
-        faulty += [b""] * name.endswith(".gz")
+        faulty += [b"", bytes(300), b"\x1e" + whole[1:]] * name.endswith(".gz")
         for number, content in enumerate(faulty):
             Path(name).write_bytes(content)
             with self.subTest(name=name, number=number):

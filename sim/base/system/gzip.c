@@ -15,13 +15,14 @@
 #include <zlib.h>
 
 #define INPUT_BYTES (1 << 17)
-#define MAGIC "\x1f\x8b"
+#define MAGIC_1 0x1f
+#define MAGIC_2 0x8b
 
 /* Added to the size of the window, this makes inflate() check gzip's header and trailer. */
 #define GZIP_FRAMING 16
 
-/* A gzip file is a sequence of members, and may end with padding. */
-enum position { AT_START, IN_PLAIN_FILE, IN_MEMBER, AFTER_MEMBER, IN_PADDING };
+/* A gzip file is a sequence of members, and may end with padding or text. */
+enum position { AT_START, IN_PLAIN_FILE, IN_MEMBER, AFTER_MEMBER, IN_PADDING, IN_TEXT };
 
 struct pcs_gzip {
     int fd, failure; /* The failure is a value of errno, or 0. */
@@ -48,11 +49,14 @@ static int fill_input(struct pcs_gzip *file)
     return 0;
 }
 
-/* A gzip file can be cut off inside its magic number, or before it. */
+/* The magic number itself can be cut off or damaged. A file with a name such as log.gz may still be
+   plain text, as after some downloads. Bytes beyond the end of a short file are zero here. */
 static int detect_format(struct pcs_gzip *file)
 {
-    const size_t n = MIN(file->z.avail_in, strlen(MAGIC));
-    const bool is_gzip = n > 0 ? memcmp(file->input, MAGIC, n) == 0 : file->has_gzip_name;
+    const Bytef first = file->input[0], second = file->input[1];
+    const bool is_gzip = file->has_gzip_name
+                             ? first == MAGIC_1 || second == MAGIC_2 || first == '\0'
+                             : first == MAGIC_1 && (second == MAGIC_2 || file->z.avail_in == 1);
 
     file->position = is_gzip ? IN_MEMBER : IN_PLAIN_FILE;
     return is_gzip && inflateInit2(&file->z, MAX_WBITS + GZIP_FRAMING) != Z_OK ? ENOMEM : 0;
@@ -80,20 +84,24 @@ static int inflate_member(struct pcs_gzip *file)
     return rc == Z_OK || rc == Z_STREAM_END ? 0 : rc == Z_MEM_ERROR ? ENOMEM : EBADMSG;
 }
 
-/* Like gzip, this ignores padding and text behind the last member. A byte of the magic number among
-   them shows that they are the remains of a damaged member. */
+/* Like gzip, this ignores zero bytes or text behind the last member. The remains of a damaged
+   member are neither, because they mix zero bytes with others. */
 static int follow_member(struct pcs_gzip *file)
 {
     z_stream *z = &file->z;
+    const enum position tail = *z->next_in == '\0' ? IN_PADDING : IN_TEXT;
 
-    if (file->position == AFTER_MEMBER && *z->next_in == (Bytef)MAGIC[0]) {
+    if (file->position == AFTER_MEMBER && *z->next_in == MAGIC_1) {
         file->position = IN_MEMBER;
         inflateReset(z);
         return 0;
     }
-    file->position = IN_PADDING;
+    if (file->position != AFTER_MEMBER && file->position != tail)
+        return EBADMSG;
+    file->position = tail;
+    z->next_in++;
     z->avail_in--;
-    return memchr(MAGIC, *z->next_in++, strlen(MAGIC)) ? EBADMSG : 0;
+    return 0;
 }
 
 static int advance(struct pcs_gzip *file)

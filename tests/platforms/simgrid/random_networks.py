@@ -11,8 +11,7 @@ import commands
 import smpirun_case
 
 ONE_SEED = os.environ.get("PCS_SEED")
-# By default, SimGrid shares links wrongly after simultaneous events (sim/machine/README.md).
-EXACT_SHARING = "--cfg=network/optim:Full"
+NEAR_S = 2e-9
 TREE_LINKS = ["edr", "hdr", "10gbe", "100gbe"]
 
 
@@ -92,16 +91,20 @@ def take_times(folder):
 
 
 class Case(smpirun_case.Case):
+    def distance_s(self, ours, ranks, *options):
+        done = self.attempt_smpirun(ranks, "net.hosts", "job.yaml", "-o", "out", options=options)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return max(abs(a - b) for a, b in zip(ours, take_times("out"), strict=True))
+
     def assert_machines_agree(self, job):
+        """By default, SimGrid may share links wrongly after simultaneous events, as
+        sim/machine/README.md explains. It must then agree if it updates all links."""
         self.pcollsim("run", self.write("job.yaml", job), "--machine", "built-in", "-o", "out")
         ours = take_times("out")
+        self.assertEqual(len(ours), job["ranks"] * job["steps"])
         self.pcollsim("platform", "job.yaml", "-o", "net.xml", "--hostfile", "net.hosts")
-        done = self.attempt_smpirun(job["ranks"], "net.hosts", "job.yaml", "-o", "out",
-                                    options=[EXACT_SHARING])
-        self.assertEqual(done.returncode, 0, done.stderr)
-        theirs = take_times("out")
-        self.assertEqual([len(ours), len(theirs)], [job["ranks"] * job["steps"]] * 2)
-        self.assertLess(max(abs(a - b) for a, b in zip(ours, theirs)), 2e-9)
+        if self.distance_s(ours, job["ranks"]) >= NEAR_S:
+            self.assertLess(self.distance_s(ours, job["ranks"], "--cfg=network/optim:Full"), NEAR_S)
 
     def check_networks(self, seeds):
         for seed in [int(ONE_SEED)] if ONE_SEED else seeds:

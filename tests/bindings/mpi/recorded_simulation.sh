@@ -39,6 +39,9 @@ says many/recording.yaml '^simgrid_options: "smpi/privatization:no .* smpi/os:0:
 speed=$(grep -o 'speed="[^"]*' platform.xml | head -n 1 | cut -d '"' -f 2)
 launcher=("$PCS_SMPIRUN" -platform platform.xml --cfg=smpi/simulate-computation:yes
     "--cfg=smpi/host-speed:$speed")
+# SimGrid 4.1 prefers libc's lseek() to that of the program, unless the program is preloaded.
+ln -s "$(program recorded)" slow.so
+[ -n "${PCS_SANITIZER:-}" ] || launcher+=(-wrapper 'env LD_PRELOAD=./slow.so')
 for rule in majority 'quorum 1 grace=1ms'; do
     SLOW_FILES=1 RULE=$rule record "charged $rule" 2 recorded compute 3
     if [ -z "${PCS_SANITIZER:-}" ]; then says out 'slow write'; fi

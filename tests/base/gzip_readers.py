@@ -124,6 +124,16 @@ class OtherFiles(Case):
             Path(name).unlink()
             self.assert_refuses(f"{name}.gz", text, "report", operand or f"{name}.gz", "--detail")
 
+    def test_a_sweep_repeats_a_run_whose_summary_is_cut_off(self):
+        self.sweep(JOB, {"ranks": [2, 4]}, "--keep-runs")
+        summaries = sorted(Path("sweep/runs").glob("*/summary.csv"))
+        for summary, lost_bytes in zip(summaries, (0, 1), strict=True):
+            whole = gzip.compress(summary.read_bytes())
+            Path(f"{summary}.gz").write_bytes(whole[:len(whole) - lost_bytes])
+            summary.unlink()
+        self.sweep(JOB, {"ranks": [2, 4]}, "--keep-runs")
+        self.assertEqual([summary.exists() for summary in summaries], [False, True])
+
 
 if __name__ == "__main__":
     unittest.main()

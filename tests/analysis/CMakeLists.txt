@@ -1,4 +1,6 @@
+# The test measures memory, and the fake stack of a newer AddressSanitizer grows by a mebibyte.
 pcs_add_criterion_test(trace.c PARTS report SANITIZED
+  PROPERTIES ENVIRONMENT_MODIFICATION "ASAN_OPTIONS=string_append::detect_stack_use_after_return=0"
   SOURCES trace_numbers.c trace_errors.c trace_text.c LIBS pcs_analysis)
 pcs_add_criterion_test(timeline.c PARTS report SANITIZED LIBS pcs_analysis PkgConfig::JANSSON)
 pcs_add_criterion_test(spelling.c PARTS report SANITIZED LIBS pcs_analysis pcs_scenario)

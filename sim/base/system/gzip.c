@@ -130,6 +130,7 @@ ssize_t pcs_gzip_read(struct pcs_gzip *file, char *bytes, size_t size)
 {
     z_stream *z = &file->z;
 
+    errno = 0; /* A later failure must not be blamed on a failed search for the file. */
     z->next_out = (Bytef *)bytes;
     z->avail_out = (uInt)MIN(size, INPUT_BYTES);
     while (!file->failure && z->avail_out > 0 && !is_complete(file))

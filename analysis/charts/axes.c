@@ -8,6 +8,7 @@
 
 #include "analysis/charts/axis_names.h"
 #include "analysis/charts/gnuplot_text.h"
+#include "analysis/report/confounded_keys.h"
 
 /* The y axis is logarithmic when the values span more than this factor. */
 #define LOGARITHMIC_SPAN 80
@@ -69,7 +70,8 @@ static void put_x_label(const struct pcs_dimension *x, struct pcs_axis_unit unit
 {
     struct pcs_string name = {0};
 
-    pcs_axis_name(pcs_string_text(&x->name), &name);
+    pcs_axis_name(x->is_confounded ? pcs_key_machine_section(x->key) : pcs_string_text(&x->name),
+                  &name);
     put_label('x', pcs_string_text(&name), unit, out);
     pcs_string_fini_written(&name, out);
 }

@@ -4,6 +4,7 @@
 
 #include "analysis/charts/key_labels.h"
 #include "analysis/labels/parent_keys.h"
+#include "analysis/report/confounded_keys.h"
 
 /** Make the classes the levels of a key, in the order of the levels that they divide. A dimension
  *  has room for a level for each group. @return 0, or -1 when out of memory */
@@ -62,7 +63,7 @@ static int join(struct pcs_settings *joined, const struct pcs_settings *plain, i
     struct pcs_classes classes;
     int rc = pcs_classes_init(&classes, plain->labels_n);
 
-    if (rc == 0)
+    if (rc == 0 && parent != k)
         rc = pcs_chart_split(&classes, joined, &joined->keys[parent]);
     if (rc == 0 && (is_named || pcs_classes_differ_in(&classes, &plain->keys[k])))
         rc = pcs_chart_split(&classes, plain, &plain->keys[k]) < 0
@@ -73,9 +74,36 @@ static int join(struct pcs_settings *joined, const struct pcs_settings *plain, i
     return rc;
 }
 
+/** In the name of a row, a confounded key stands for a whole network or set of costs. It joins the
+ *  previous such key or word of its section, if there is one. */
+static int join_confounded(struct pcs_settings *joined, const struct pcs_settings *plain, int k,
+                           int named)
+{
+    const char *section = pcs_key_machine_section(plain->keys[k].key);
+    int parent = k;
+
+    if (!pcs_settings_is_telling(joined, &joined->keys[k]))
+        return 0;
+    for (int i = 0; i < k; i++) {
+        const struct pcs_dimension *key = &joined->keys[i];
+        if (i != named && !key->is_ordered && pcs_settings_is_telling(joined, key) &&
+            pcs_key_machine_section(key->key) == section)
+            parent = i;
+    }
+    joined->keys[parent].is_confounded = true;
+    return join(joined, plain, parent, k, true);
+}
+
 int pcs_keys_join(struct pcs_settings *joined, const struct pcs_settings *plain, int named)
 {
+    if (named >= 0)
+        joined->keys[named].is_confounded = false;
     for (int k = 1; k < plain->keys_n; k++) {
+        if (joined->keys[k].is_confounded) {
+            if (join_confounded(joined, plain, k, named) < 0)
+                return -1;
+            continue;
+        }
         const int parent = pcs_key_find_parent(plain->keys, plain->keys_n, k, plain->labels_n);
         if (parent < 0 || (parent != k && join(joined, plain, parent, k, k == named) < 0))
             return -1;

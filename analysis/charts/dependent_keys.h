@@ -8,9 +8,10 @@
 
 /**
  * Give a parent a level for each combination with its dependent keys, which then follow from it.
+ * A confounded key that names rows loses its numbers, and its labels say "groups = 9".
  *
  * @param joined  a second instance of @p plain
- * @param named   a key that is named even if it follows from its parent already, or -1
+ * @param named   a key that is named even if it is confounded or follows from its parent, or -1
  * @return 0, or -1 when out of memory
  */
 int pcs_keys_join(struct pcs_settings *joined, const struct pcs_settings *plain, int named);

@@ -15,13 +15,14 @@ bool pcs_chart_value_needs_key(const char *value)
     return isdigit((unsigned char)*value) || strcmp(value, "true") == 0;
 }
 
-/** Names such as "solo" and gradient sizes can stand without their key; numbers and flags cannot.
- */
+/** Names such as "solo" or "10gbe", and gradient sizes, can stand without their key. Numbers and
+ *  flags cannot. */
 static bool is_self_explanatory(const struct pcs_dimension *dimension)
 {
     for (int i = 0; i < dimension->levels_n; i++) {
         if (pcs_chart_value_needs_key(pcs_string_text(&dimension->levels[i].label)))
-            return strcmp(dimension->key, "collective.bytes") == 0;
+            return strcmp(dimension->key, "collective.bytes") == 0 ||
+                   strcmp(dimension->key, "platform.links") == 0;
     }
     return true;
 }

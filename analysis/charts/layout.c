@@ -36,7 +36,8 @@ static int choose_x(const struct pcs_settings *all, const struct pcs_classes *ki
     int best = 0;
 
     for (int i = 1; i < all->keys_n; i++) {
-        if (best > 0 && pcs_settings_follows(all, all->keys[i].key))
+        if ((all->keys[i].is_confounded && !pcs_settings_is_telling(all, &all->keys[i])) ||
+            (best > 0 && pcs_settings_follows(all, all->keys[i].key)))
             continue;
         const struct pcs_dimension x = as_x(&all->keys[i], kinds),
                                    rival = as_x(&all->keys[best], kinds);

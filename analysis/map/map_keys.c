@@ -56,7 +56,7 @@ static int find_candidates(const struct pcs_report *report, const struct pcs_set
     int n = 0;
 
     for (const struct pcs_dimension *key = kind + 1; key < kind + settings->keys_n; key++) {
-        if (!key->is_ordered || strcmp(key->key, "name") == 0)
+        if (!key->is_ordered || key->is_confounded || strcmp(key->key, "name") == 0)
             continue;
         candidates[n] = (struct candidate){key, count_values(report, kind, key, kind)};
         if (candidates[n].values_n < 0)

@@ -12,3 +12,4 @@ pcs_add_python_test(page_plots.py PARTS report SANITIZED_LONG TIMEOUT 600 CASES 
 pcs_add_python_test(dependent_keys.py PARTS report INTEGRATION SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(step_times.py PARTS report INTEGRATION SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(viewers.py PARTS report INTEGRATION TIMEOUT 600)
+pcs_add_python_test(confounded_keys.py PARTS report SANITIZED_LONG QUICK TIMEOUT 600)

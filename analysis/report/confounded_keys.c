@@ -1,0 +1,124 @@
+#include "analysis/report/confounded_keys.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+const char *pcs_key_machine_section(const char *key)
+{
+    const char *section = *key == 'p' ? "platform" : "costs";
+    const size_t length = strcspn(key, ".");
+
+    return length == strlen(section) && strncmp(key, section, length) == 0 ? section : NULL;
+}
+
+/** The curves that a plot over one key would have. */
+struct trial {
+    const struct pcs_report *report;
+    const struct pcs_dimension *x;
+    struct pcs_classes curves, points;
+    int *levels; /* of another key, one for each curve */
+};
+
+/* The lack of a key is a value too. But the empty cell of a sweep says nothing, and a control point
+   may do without the keys that have no effect on it, such as the factor of zero slow hosts. */
+static bool has_value(const struct trial *trial, const struct pcs_dimension *key, int group)
+{
+    const struct pcs_report *report = trial->report;
+
+    return pcs_dimension_is_set(key, group) ||
+           (!report->runs[report->groups[group].members[0]].table &&
+            pcs_dimension_level(trial->x, group)->number != 0);
+}
+
+static bool changes_along_curve(const struct trial *trial, const struct pcs_dimension *key)
+{
+    memset(trial->levels, -1, (size_t)trial->curves.n * sizeof *trial->levels);
+    for (int g = 0; g < trial->curves.items_n; g++) {
+        int *level = &trial->levels[trial->curves.of[g]];
+        if (!has_value(trial, key, g))
+            continue;
+        if (*level >= 0 && *level != key->level_of[g])
+            return true;
+        *level = key->level_of[g];
+    }
+    return false;
+}
+
+static bool is_rival(const struct pcs_settings *settings, const struct pcs_dimension *x,
+                     const struct pcs_dimension *key)
+{
+    return key != x && pcs_key_machine_section(key->key) &&
+           !pcs_settings_follows(settings, key->key);
+}
+
+/** Each kind has its own curves, and so has each value of a rival that does not follow from x.
+ *  Groups without x are on none of these. @return 0, or -1 when out of memory */
+static int find_curves(struct trial *trial, const struct pcs_settings *settings)
+{
+    const int n = trial->report->groups_n;
+
+    for (int g = 0; g < n; g++)
+        trial->levels[g] = pcs_dimension_is_set(trial->x, g);
+    if (pcs_classes_init(&trial->curves, n) < 0 || pcs_classes_init(&trial->points, n) < 0 ||
+        pcs_classes_split(&trial->curves, &(struct pcs_dimension){.level_of = trial->levels}) < 0 ||
+        pcs_classes_split(&trial->points, trial->x) < 0)
+        return -1;
+    for (int k = 0; k < settings->keys_n; k++) {
+        const struct pcs_dimension *key = &settings->keys[k];
+        const bool divides = k == 0 || (is_rival(settings, trial->x, key) &&
+                                        pcs_classes_differ_in(&trial->points, key));
+        if (divides && (pcs_classes_split(&trial->points, key) < 0 ||
+                        pcs_classes_split(&trial->curves, key) < 0))
+            return -1;
+    }
+    return 0;
+}
+
+/** A key is confounded if a rival changes along one of its curves, or if each curve is one point.
+ */
+static int examine(struct pcs_dimension *x, const struct pcs_settings *settings,
+                   const struct pcs_report *report)
+{
+    struct trial trial = {
+        .report = report, .x = x, .levels = calloc((size_t)report->groups_n, sizeof *trial.levels)};
+    const int rc = trial.levels ? find_curves(&trial, settings) : -1;
+
+    for (int k = 0; rc == 0 && k < settings->keys_n; k++) {
+        const struct pcs_dimension *key = &settings->keys[k];
+        x->is_confounded |= is_rival(settings, x, key) && key->levels_n > 1 &&
+                            (trial.curves.n == trial.points.n || changes_along_curve(&trial, key));
+    }
+    pcs_classes_fini(&trial.curves);
+    pcs_classes_fini(&trial.points);
+    free(trial.levels);
+    return rc;
+}
+
+static void put_confounded_last(struct pcs_settings *settings)
+{
+    struct pcs_dimension *keys = settings->keys;
+    int first = -1; /* of the confounded keys */
+
+    for (int k = 0; k < settings->keys_n; k++) {
+        const struct pcs_dimension key = keys[k];
+        if (key.is_confounded && first < 0)
+            first = k;
+        if (key.is_confounded || first < 0 || !is_rival(settings, NULL, &key))
+            continue;
+        memmove(&keys[first + 1], &keys[first], (size_t)(k - first) * sizeof key);
+        keys[first++] = key;
+    }
+}
+
+/* The items of lists, such as platform.inside[0], are pairs of numbers. */
+int pcs_settings_find_confounded(struct pcs_settings *settings, const struct pcs_report *report)
+{
+    for (int k = 0; k < settings->keys_n; k++) {
+        struct pcs_dimension *key = &settings->keys[k];
+        if (pcs_key_machine_section(key->key) && (key->is_ordered || strchr(key->key, '[')) &&
+            examine(key, settings, report) < 0)
+            return -1;
+    }
+    put_confounded_last(settings);
+    return 0;
+}

@@ -145,10 +145,11 @@ int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
         pcs_chart_fini(chart);
         return -1;
     }
+    const bool is_traffic = strcmp(type->metric, "bytes_sent") == 0;
     if (!pcs_report_has_metric(report, type->metric) ||
-        (strcmp(type->metric, "bytes_sent") == 0 &&
-         !pcs_runs_have_sparse(report->runs, report->runs_n)))
+        (is_traffic && !pcs_runs_have_sparse(report->runs, report->runs_n)))
         return 0;
+    chart->shows_steps = is_traffic && pcs_report_has_unequal_steps(report);
     sort_x_values(chart);
     for (int g = 0; g < report->groups_n; g++) {
         const struct pcs_metric *metric = metric_of(chart, &report->groups[g]);

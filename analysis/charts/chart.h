@@ -36,6 +36,7 @@ struct pcs_chart {
     double *x_values;               /**< the numbers of the x axis, ascending */
     int x_values_n;
     bool has_voided;
+    bool shows_steps; /**< its values are totals of runs whose steps differ */
     double bar_width; /**< 0 if the x axis is numeric */
 };
 

@@ -75,6 +75,17 @@ static void put_line(const struct pcs_chart *chart, const struct pcs_chart_point
                 line, line, line, style, has_bars ? "linecolor rgb black " : "");
 }
 
+static void put_steps(const struct pcs_chart *chart, const struct pcs_chart_point *point, FILE *out)
+{
+    const struct pcs_report *report = chart->layout->report;
+
+    fprintf(out,
+            ", \\\n         '+' every ::0::0 using (%.9e / x_unit):(%.9e / y_unit):('%.0f') "
+            "with labels offset 0, 0.5 notitle",
+            isnan(point->x) ? chart->x_values[0] : point->x, point->metric->value,
+            pcs_report_mean_steps(report, &report->groups[point->group]));
+}
+
 /* ---- panels and pages --------------------------------------------------------------------- */
 
 static void put_lines(const struct pcs_chart *chart, const struct pcs_chart_point *points, int n,
@@ -93,6 +104,8 @@ static void put_lines(const struct pcs_chart *chart, const struct pcs_chart_poin
             put_line(chart, &points[first], end - first, out);
     }
     for (const struct pcs_chart_point *point = points; point < points + n; point++) {
+        if (chart->shows_steps)
+            put_steps(chart, point, out);
         if (point->is_voided)
             fprintf(out,
                     ", \\\n         '+' every ::0::0 using (%.9e / x_unit):(%.9e) " PCS_VOIDED_STYLE
@@ -159,6 +172,8 @@ void pcs_chart_write_script(const struct pcs_chart *chart, enum pcs_medium mediu
     pcs_string_add(&title, "%s", chart->type->title);
     if (chart->type->is_speedup)
         pcs_string_add(&title, " over %s", report->baseline);
+    if (chart->shows_steps)
+        pcs_string_add(&title, ". The runs differ in length; the labels give their steps.");
     const struct pcs_panel_page page = plan_page(chart, pcs_string_text(&title), medium, out);
     put_pages(chart, &page, out);
     pcs_string_fini_written(&title, out);

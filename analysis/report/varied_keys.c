@@ -7,6 +7,7 @@
 #include "analysis/labels/key_ending.h"
 #include "analysis/report/alike.h"
 #include "analysis/report/revisions.h"
+#include "analysis/report/stated_defaults.h"
 #include "sim/base/text/array.h"
 
 static bool counts_always(const struct pcs_run *run, const char *key)
@@ -93,8 +94,10 @@ static int add_implicit_keys(struct pcs_report *report, bool compares_machines)
 
 static const char *value_in_run(const void *runs, int i, const char *key)
 {
-    const char *value = pcs_report_key((const struct pcs_run *)runs + i, key);
+    const struct pcs_run *run = (const struct pcs_run *)runs + i;
+    const char *value = pcs_report_key(run, key);
 
+    value = value ? value : pcs_yaml_text(&run->defaults, key, NULL);
     return value && strcmp(value, "~") != 0 ? value : "";
 }
 
@@ -112,7 +115,7 @@ const char *pcs_report_common_value(const struct pcs_report *report,
     return common;
 }
 
-static bool is_listed(const struct pcs_report *report, const char *key)
+bool pcs_report_varies(const struct pcs_report *report, const char *key)
 {
     for (int i = 0; i < report->varied_n; i++) {
         if (strcmp(report->varied[i], key) == 0)
@@ -140,13 +143,16 @@ int pcs_report_find_varied(struct pcs_report *report, bool compares_machines)
         return -1;
     for (const struct pcs_run *run = report->runs; run < report->runs + report->runs_n; run++) {
         for (int k = 0; k < run->scenario.items_n; k++) {
-            if (is_listed(report, run->scenario.items[k].path) || !is_varied(report, run, k))
+            if (pcs_report_varies(report, run->scenario.items[k].path) ||
+                !is_varied(report, run, k))
                 continue;
             if (PCS_GROW(report->varied, report->varied_n) < 0)
                 return -1;
             report->varied[report->varied_n++] = run->scenario.items[k].path;
         }
     }
+    if (pcs_report_find_stated_defaults(report) < 0)
+        return -1;
     for (int i = 0; i < report->varied_n; i++) {
         if (pcs_quantities_add(&report->quantities, report->varied[i], report->runs, report->runs_n,
                                value_in_run) < 0)

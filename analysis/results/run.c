@@ -27,6 +27,8 @@ void pcs_run_fini(struct pcs_run *run)
     pcs_shared_keys_release(run->stored);
     pcs_shared_keys_release(run->planned);
     pcs_yaml_keys_fini(&run->expanded);
+    pcs_yaml_keys_fini(&run->defaults);
+    free(run->stated);
     free(run->run_id);
     free(run->path);
     free(run->table);

@@ -32,6 +32,11 @@ static int read_manifest(struct pcs_run *run, bool is_partial_good, struct pcs_e
         if (status == PCS_OK &&
             pcs_policy_identity_read(run->path, &manifest, &run->policy, error) < 0)
             status = PCS_BAD_INPUT;
+        const char *stated = pcs_yaml_text(&manifest.keys, PCS_STATED_KEY, NULL);
+        if (stated && !run->stated && !(run->stated = strdup(stated))) {
+            pcs_error_set(error, "out of memory");
+            status = PCS_BAD_INPUT;
+        }
     }
     run->has_fixed_delays = pcs_yaml_find(&manifest.keys, PCS_FIXED_DELAYS_KEY) != NULL;
     run->has_seed_files = pcs_yaml_find(&manifest.keys, PCS_SEED_FILES_KEY) != NULL;

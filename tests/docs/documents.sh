@@ -34,6 +34,9 @@ for document; do
     esac
     {
         echo 'trap '\''echo "$BASH_COMMAND" > "$printed/../failed"'\'' ERR'
+        case $name in own-program | python) # They send the reader there for these variables.
+            grep -E '^export (PKG_CONFIG_|LD_LIBRARY_|PYTHON)PATH=' "$PCS_SOURCE/docs/start/installing.md" ;;
+        esac
         blocks script "$PCS_SOURCE/$document" | tee -a commands | grep -Ev "$elsewhere" || true
     } > "$name.sh"
     ended=0

@@ -8,6 +8,7 @@
 
 #include "platforms/benchmark/mpi_tools.h"
 #include "platforms/benchmark/nccl.h"
+#include "sim/base/system/stream.h"
 
 struct readers {
     struct pcs_benchmark_tables tables;
@@ -65,9 +66,7 @@ int pcs_benchmark_read(FILE *in, const char *name, struct pcs_benchmark_job job,
         rc = read_lines(&r, text);
     }
     if (rc == 0 && !feof(in))
-        rc = pcs_error_in(error, &source, "cannot read: %s",
-                          errno == EBADMSG ? "damaged or cut off, expected a whole gzip file"
-                                           : strerror(errno));
+        rc = pcs_error_in(error, &source, "cannot read: %s", pcs_text_describe_error(errno));
     if (rc == 0) {
         pcs_nccl_end_table(&r.nccl, &r.tables);
         rc = pcs_benchmark_combine(&r.tables, benchmark);

@@ -3,8 +3,9 @@
 #
 #   tests/systems/try.sh SUITE [COMMAND...]
 #
-# Makes a minimal Debian SUITE (bookworm, trixie, testing) in a folder, and there, as a user with sudo
-# and in a folder with blanks in its name, runs ./bootstrap.sh demo and ./bootstrap.sh test, or COMMAND.
+# Makes a minimal Debian SUITE (bookworm, trixie, testing) in a folder, and there, as a user with
+# sudo and in a folder with blanks in its name, runs ./bootstrap.sh demo and ./bootstrap.sh test, or
+# COMMAND.
 # Needs root, the package debootstrap and a mirror. The folder is $PCS_SYSTEMS/SUITE, standard
 # /var/tmp/pcollsim-systems/SUITE; it is used again: remove it to begin with a clean system.
 set -eu

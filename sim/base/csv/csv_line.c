@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/csv/csv.h"
+#include "sim/base/system/stream.h"
 #include "sim/base/text/utf8.h"
 
 /* Bytes: far above any file with a column for each rank, and far below all memory. */
@@ -96,8 +97,7 @@ static int end_file(struct pcs_csv_reader *reader)
     if (feof(reader->in) && !ferror(reader->in))
         return 0;
     if (errno == EBADMSG)
-        return pcs_csv_reader_refuse_start(reader,
-                                           "damaged or cut off, expected a whole gzip file");
+        return pcs_csv_reader_refuse_start(reader, pcs_text_describe_error(errno));
     return pcs_error_in(reader->error, &source, "%s", strerror(errno));
 }
 

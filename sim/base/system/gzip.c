@@ -32,7 +32,7 @@ struct pcs_gzip {
     Bytef input[INPUT_BYTES];
 };
 
-/* The functions below return 0 or a value of errno. */
+/* The functions down to advance() return 0 or a value of errno. */
 
 static int fill_input(struct pcs_gzip *file)
 {

@@ -12,7 +12,7 @@ struct pcs_gzip;
 struct pcs_gzip *pcs_gzip_open(const char *path);
 
 /**
- * Read @p size bytes, or fewer if the file ends or is cut off. Blocks.
+ * Read at most @p size bytes. Blocks.
  *
  * @return the number of bytes, which is 0 only at the end of a whole file; or -1 with errno, which
  *         is EBADMSG if the file is damaged or cut off. Every later call fails in the same way.

@@ -88,6 +88,11 @@ FILE *pcs_text_open(const char *path)
     return stream;
 }
 
+const char *pcs_text_describe_error(int error)
+{
+    return error == EBADMSG ? "damaged or cut off, expected a whole gzip file" : strerror(error);
+}
+
 bool pcs_text_skip_rest(FILE *in)
 {
     char rest[4096];

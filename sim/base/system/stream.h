@@ -16,6 +16,9 @@
  */
 FILE *pcs_text_open(const char *path);
 
+/** @return the cause of a failed read in words. @param error  the value of errno */
+const char *pcs_text_describe_error(int error);
+
 /** Read to the end, where a gzip file has its checksum. @return whether it is whole; else errno */
 bool pcs_text_skip_rest(FILE *in);
 

@@ -120,10 +120,10 @@ int pcs_report_html(const struct pcs_report *report, FILE *out)
     else if (outcome == PCS_PLOTS_FAILED)
         plots.absence = "Plots are missing, because drawing them with gnuplot failed. The messages "
                         "of pcollsim report say why.";
-    if (outcome == PCS_PLOTS_NO_MEMORY)
-        errno = ENOMEM;
-    else if (outcome != PCS_PLOTS_INTERRUPTED)
+    if (outcome != PCS_PLOTS_NO_MEMORY && outcome != PCS_PLOTS_INTERRUPTED)
         rc = pcs_report_page(report, &plots, out);
     pcs_page_plots_fini(&plots);
+    if (rc == -1)
+        errno = ENOMEM;
     return rc;
 }

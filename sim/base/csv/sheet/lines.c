@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/csv/sheet/cell.h"
+#include "sim/base/system/stream.h"
 #include "sim/base/text/array.h"
 #include "sim/base/text/utf8.h"
 
@@ -76,9 +77,8 @@ static int append_line(struct pcs_line_reader *reader, size_t *length)
         return 1;
     }
     if (c == EOF && ferror(reader->in))
-        return pcs_sheet_refuse_at(
-            reader->sheet, reader->lines, 1, "%s",
-            errno == EBADMSG ? "damaged or cut off, expected a whole gzip file" : strerror(errno));
+        return pcs_sheet_refuse_at(reader->sheet, reader->lines, 1, "%s",
+                                   pcs_text_describe_error(errno));
     if (c != '\n' && c != EOF)
         return pcs_sheet_refuse_at(reader->sheet, reader->lines, (int)n + 1,
                                    "control character, expected a text file");

@@ -399,9 +399,29 @@ bool pcs_log_names_functions(const char *text)
     return words[1] && is_only(words, " function func call routine api region collective ");
 }
 
-bool pcs_log_names_mpi_call(const char *text)
+static bool names_mpi_call(const char *text)
 {
     return is_mpi_call(pcs_log_name_read(text).words);
+}
+
+bool pcs_log_names_local_mpi_call(const char *text)
+{
+    return pcs_log_has_word(text, " mpi pmpi ") && pcs_log_has_word(text, MPI_LOCAL);
+}
+
+bool pcs_log_names_call(const char *text)
+{
+    return names_mpi_call(text) || (pcs_log_name_read(text).role == PCS_LOG_COMMUNICATION &&
+                                    pcs_log_names_collective(text));
+}
+
+bool pcs_log_names_operation(const char *text)
+{
+    if (names_mpi_call(text))
+        return strcmp(text, "mpi_test") != 0; /* That is more likely the name of a run. */
+    return pcs_log_has_word(text, " all allreduce reduce reducescatter allgather gather alltoall "
+                                  "broadcast barrier send recv sendrecv ") &&
+           (pcs_log_names_call(text) || pcs_log_has_word(text, " nccl "));
 }
 
 bool pcs_log_names_collective(const char *text)
@@ -410,7 +430,7 @@ bool pcs_log_names_collective(const char *text)
 
     split(text, words);
     return find(words, TRANSFER " barrier grad grads gradients ") || strstr(words, " p 2 p ") ||
-           pcs_log_names_mpi_call(text);
+           names_mpi_call(text);
 }
 
 bool pcs_log_names_time(const char *text)

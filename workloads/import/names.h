@@ -89,8 +89,14 @@ void pcs_log_rank_of_file(const char *file, char rank[PCS_LOG_NAME_SIZE]);
 /** @return whether a column with this name would hold the names of functions */
 bool pcs_log_names_functions(const char *text);
 
-/** @return whether it names a call of MPI, such as MPI_Waitall */
-bool pcs_log_names_mpi_call(const char *text);
+/** @return whether it names a call such as MPI_File_write, which is a rank's own work */
+bool pcs_log_names_local_mpi_call(const char *text);
+
+/** @return whether a label names a call of MPI or any collective communication, even "nccl" */
+bool pcs_log_names_call(const char *text);
+
+/** @return whether a label names one operation of MPI or NCCL, also as part of a kernel's name */
+bool pcs_log_names_operation(const char *text);
 
 /** @return whether a name of communication says more than that the rank waits for something */
 bool pcs_log_names_collective(const char *text);

@@ -55,7 +55,7 @@ class Calls(ImportCase):
             self.gives(TRUTH, log(column, {"MPI_Allreduce": own}, "compute_ms"))
             self.gives(TRUTH, log(column, {"MPI_Allreduce": own}), "--column", "duration_ms")
         for column, label in (("name", "mpi_test"), ("name", "mpi_job"), ("function", "forward"),
-                              ("backend", "MPI_Allreduce"), ("phase", "mpi_compute"),
+                              ("backend", "mpi"), ("phase", "mpi_compute"),
                               ("collective", "sync"), ("collective.kind", "allreduce")):
             self.gives(TRUTH, log(column, {label: own}))
 

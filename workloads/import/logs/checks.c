@@ -145,10 +145,30 @@ static void merge_if_disjoint(struct pcs_logs *logs, int from, int into)
     pcs_metrics_set_aside(logs, pcs_bit(from), "used where the other name is absent");
 }
 
+/* @return whether some rank has spent time on a metric in at most half of the steps */
+static bool is_occasional(const struct pcs_logs *logs, const struct pcs_log_metric *metric)
+{
+    const int steps = logs->import->steps.n, ranks = logs->import->ranks.n;
+    int used = 0;
+
+    for (int step = 0; step < steps; step++) {
+        int rank = 0;
+        while (rank < ranks && !(metric->seconds[(size_t)rank * (size_t)steps + (size_t)step] > 0))
+            rank++;
+        used += rank < ranks;
+    }
+    return 2 * used <= steps;
+}
+
 static void drop_sparse_metrics(struct pcs_logs *logs)
 {
     size_t most = 0;
 
+    for (int i = -1; (i = pcs_next_metric(logs->active, i)) >= 0;) {
+        if (logs->active != pcs_bit(i) && pcs_log_names_local_mpi_call(logs->metrics[i].title) &&
+            is_occasional(logs, &logs->metrics[i]))
+            pcs_metrics_set_aside(logs, pcs_bit(i), "occasional, like a checkpoint");
+    }
     for (int i = -1; (i = pcs_next_metric(logs->active, i)) >= 0;) {
         for (int other = i; logs->n > 1 && (other = pcs_next_metric(logs->active, other)) >= 0;)
             merge_if_disjoint(logs, other, i);
@@ -158,7 +178,7 @@ static void drop_sparse_metrics(struct pcs_logs *logs)
         if (2 * logs->metrics[i].known > most)
             continue;
         pcs_metrics_set_aside(logs, pcs_bit(i), "mostly empty");
-        logs->sparse |= pcs_bit(i);
+        logs->sparse |= pcs_log_names_local_mpi_call(logs->metrics[i].title) ? 0 : pcs_bit(i);
     }
 }
 

@@ -2,6 +2,7 @@
  * Reads the value of --column: a name, or a sum such as data_ms+compute_ms or step_ms-wait_ms.
  * Decides which other columns are loaded to check that choice.
  */
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -62,6 +63,10 @@ int pcs_logs_read_column_option(struct pcs_logs *logs, signed char *signs)
             if (strchr("+-", text[length]))
                 title = find_title(logs, text, length, &rival);
         }
+        if (title < 0 && log->keys[PCS_LOG_METRIC] >= 0)
+            return pcs_sheet_refuse_header(
+                log->sheet, "no row has the label %.*s, which --column says; expected one from %s",
+                (int)strcspn(text, "+"), text, log->sheet->columns[log->keys[PCS_LOG_METRIC]].name);
         if (title < 0)
             return pcs_sheet_refuse_header(log->sheet,
                                            "no column %.*s, which --column says, apart from the "
@@ -82,6 +87,26 @@ int pcs_logs_read_column_option(struct pcs_logs *logs, signed char *signs)
             return 0;
         sign = *text == '-' ? -1 : 1;
     }
+}
+
+/* The option is read as if the log had no labels. A refusal leaves only its text behind. */
+bool pcs_log_has_chosen_columns(const struct pcs_logs *logs, const struct pcs_log *log)
+{
+    struct pcs_log unlabelled = *log;
+    struct pcs_logs trial = {.import = logs->import, .logs = &unlabelled};
+    signed char *signs = calloc((size_t)log->sheet->columns_n, sizeof *signs);
+    bool has_memory = signs;
+
+    for (int i = 0; has_memory && i < log->sheet->columns_n; i++) {
+        const struct pcs_sheet_column *column = &log->sheet->columns[i];
+        has_memory = column->numbers == 0 || pcs_log_is_key(log, i) ||
+                     pcs_dictionary_add_text(&trial.titles, column->name) >= 0;
+    }
+    const bool is_found = has_memory && pcs_logs_read_column_option(&trial, signs) == 0;
+    logs->import->lacks_memory |= !has_memory;
+    pcs_dictionary_fini(&trial.titles);
+    free(signs);
+    return is_found;
 }
 
 /* @return whether the column has a time in every row, and loading it can cause no error */

@@ -252,11 +252,17 @@ static int refuse_if_repeated(struct pass *pass, const struct visit *first)
 
 static int store_time(struct pass *pass, const struct visit *visit)
 {
-    double *cell = pass->logs->metrics[visit->series->metric].seconds +
-                   visit->source->rank * pass->logs->import->steps.n + visit->step;
+    struct pcs_log_metric *metric = &pass->logs->metrics[visit->series->metric];
+    double *cell =
+        metric->seconds + visit->source->rank * pass->logs->import->steps.n + visit->step;
 
     if (isnan(*cell)) {
         *cell = visit->seconds;
+        return 0;
+    }
+    if (pcs_log_names_local_mpi_call(metric->title)) { /* A checkpoint may take several writes. */
+        *cell += visit->seconds;
+        metric->known--;
         return 0;
     }
     struct pass search = {.logs = pass->logs, .take = refuse_if_repeated, .repeated = *visit};

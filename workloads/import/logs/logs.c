@@ -137,8 +137,12 @@ static int interpret(struct pcs_logs *logs, struct pcs_sheet *sheets)
     if (pcs_sheet_resolve_marks(sheets, logs->import->files_n, options->decimal) < 0)
         return -1;
     for (int i = 0; i < logs->n; i++) {
-        if (pcs_log_assign_roles(logs, &logs->logs[i]) < 0 ||
-            pcs_log_find_series(logs, &logs->logs[i]) < 0)
+        if (pcs_log_assign_roles(logs, &logs->logs[i]) < 0)
+            return -1;
+    }
+    pcs_logs_weigh_labels(logs);
+    for (int i = 0; i < logs->n; i++) {
+        if (pcs_log_find_series(logs, &logs->logs[i]) < 0)
             return -1;
     }
     if (pcs_logs_find_metrics(logs) < 0 || drop_logs_without_times(logs) < 0)
@@ -153,6 +157,7 @@ static int interpret(struct pcs_logs *logs, struct pcs_sheet *sheets)
         logs->metrics_n == 1 && logs->logs[0].keys[PCS_LOG_RANK] >= 0 &&
         (logs->logs[0].is_unnamed || strcmp(logs->metrics[0].title, "seconds") == 0);
     pcs_logs_report(logs);
+    pcs_logs_warn_of_calls(logs);
     pcs_logs_warn_of_unread(logs);
     return pcs_logs_take_own_time(logs);
 }

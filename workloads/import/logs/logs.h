@@ -2,6 +2,7 @@
  * From sheets to the own time of each rank and step.
  *
  *   roles.c, unnamed.c  give each column a role, from its name and its values
+ *   labels.c            decides whether a column of labels says what the times are
  *   series.c, metrics.c find the times: in columns, under the keys of rows, or by file names
  *   column_option.c     finds the times that --column names
  *   sources.c           decides which hosts, runs, files and rank numbers are distinct ranks
@@ -135,7 +136,19 @@ struct pcs_log_names pcs_log_list_columns(const struct pcs_log *log);
 int pcs_log_assign_roles(struct pcs_logs *logs, struct pcs_log *log);
 bool pcs_log_is_unnamed(const struct pcs_log *log);
 int pcs_log_assign_unnamed(struct pcs_logs *logs, struct pcs_log *log);
+
+/** Drop the key PCS_LOG_METRIC where an option or the name of the times overrules the labels. */
+void pcs_logs_weigh_labels(struct pcs_logs *logs);
+
+/** Warn if the own time may be that of the calls which some column names. */
+void pcs_logs_warn_of_calls(const struct pcs_logs *logs);
+
+/** @return the column that holds the values of all metrics, or -1 */
+int pcs_log_find_values(const struct pcs_log *log);
 int pcs_log_find_series(struct pcs_logs *logs, struct pcs_log *log);
+
+/** @return whether --column names columns of the file, rather than labels of its rows */
+bool pcs_log_has_chosen_columns(const struct pcs_logs *logs, const struct pcs_log *log);
 
 /** Set the sign of each title that --column names. @param signs  zeroed, one for each title */
 int pcs_logs_read_column_option(struct pcs_logs *logs, signed char *signs);

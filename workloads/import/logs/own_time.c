@@ -365,13 +365,16 @@ static int choose_one_pass(const struct choice *c)
     struct pcs_logs *logs = c->logs;
     const uint64_t passes = pcs_metrics_with_role(logs, PCS_LOG_FORWARD) |
                             pcs_metrics_with_role(logs, PCS_LOG_BACKWARD);
+    const int labels = logs->logs[0].keys[PCS_LOG_METRIC];
 
     if (logs->import->options->is_measured || !passes)
         return pcs_import_refuse_all(
             logs->import,
-            "only a part of the step is timed (%s); expected the whole step, the compute time, or "
-            "the forward and backward passes. --column takes any column",
-            pcs_sum_format(logs, pcs_sum_of(logs->active)));
+            "only a part of the step is timed (%s%s); expected the whole step, the compute time, "
+            "or the forward and backward passes. --column takes any column",
+            labels >= 0 ? "according to the labels in " : "",
+            labels >= 0 ? logs->logs[0].sheet->columns[labels].name
+                        : pcs_sum_format(logs, pcs_sum_of(logs->active)));
     pcs_import_warn(logs->import,
                     "%s times only a part of a step, and is taken as all of its work.",
                     pcs_sum_format(logs, c->own));

@@ -64,26 +64,22 @@ static bool is_constant(const struct pcs_sheet *sheet, int column)
     return sheet->rows > 1;
 }
 
-/* A tracer's rows time the calls that they name. Beside compute_ms, or a column that the user has
- * chosen, the name of a call only describes the job. */
-static bool may_time_calls(const struct pcs_logs *logs, const struct pcs_sheet *sheet)
+/* A tracer's rows time the calls that they name, unless the time has a name such as compute_ms. */
+static bool may_time_calls(const struct pcs_sheet *sheet)
 {
-    const char *chosen = logs->import->options->column;
-
     for (int i = 0; i < sheet->columns_n; i++) {
         const char *text = sheet->columns[i].name;
         const enum pcs_log_role role = pcs_log_name_read(text).role;
-        if ((chosen && strcasecmp(chosen, text) == 0) ||
-            (pcs_log_is_duration(role) && role != PCS_LOG_UNKNOWN &&
-             role != PCS_LOG_COMMUNICATION && !pcs_log_is_plain_time(text)))
+        if (pcs_log_is_duration(role) && role != PCS_LOG_UNKNOWN && role != PCS_LOG_COMMUNICATION &&
+            !pcs_log_is_plain_time(text))
             return false;
     }
     return true;
 }
 
 /* A column of labels may name metrics (forward, loss) or phases (train, val). */
-static enum pcs_log_role read_labels(const struct pcs_logs *logs, const struct pcs_sheet *sheet,
-                                     int column, enum pcs_log_role otherwise)
+static enum pcs_log_role read_labels(const struct pcs_sheet *sheet, int column,
+                                     enum pcs_log_role otherwise)
 {
     const bool are_functions = pcs_log_names_functions(sheet->columns[column].name);
     uint32_t highest = 0;
@@ -97,13 +93,11 @@ static enum pcs_log_role read_labels(const struct pcs_logs *logs, const struct p
         const char *text = pcs_sheet_text(sheet, row, column, &room);
         const struct pcs_log_name name = pcs_log_name_read(text);
         /* In a column of names, "mpi_test" is more likely a run than a call. */
-        const bool is_call = pcs_log_names_mpi_call(text)
-                                 ? otherwise != PCS_LOG_RUN || strcmp(text, "mpi_test") != 0
-                                 : are_functions && name.role == PCS_LOG_COMMUNICATION &&
-                                       pcs_log_names_collective(text);
+        const bool is_call =
+            pcs_log_names_call(text) && (otherwise != PCS_LOG_RUN || strcmp(text, "mpi_test") != 0);
         const bool is_timer =
             !are_functions && pcs_log_is_duration(name.role) && (name.words[1] || !name.about[0]);
-        if (is_timer || (is_call && may_time_calls(logs, sheet)))
+        if (is_timer || (is_call && may_time_calls(sheet)))
             return PCS_LOG_METRIC;
         if (!are_functions && (strcasecmp(text, "train") == 0 || strcasecmp(text, "training") == 0))
             otherwise = PCS_LOG_SPLIT;
@@ -111,8 +105,8 @@ static enum pcs_log_role read_labels(const struct pcs_logs *logs, const struct p
     return otherwise;
 }
 
-static enum pcs_log_role find_role(const struct pcs_logs *logs, const struct pcs_sheet *sheet,
-                                   int i, const struct pcs_log_name *name)
+static enum pcs_log_role find_role(const struct pcs_sheet *sheet, int i,
+                                   const struct pcs_log_name *name)
 {
     const struct pcs_sheet_column *column = &sheet->columns[i];
 
@@ -120,14 +114,14 @@ static enum pcs_log_role find_role(const struct pcs_logs *logs, const struct pcs
         return PCS_LOG_OTHER;
     if (strcmp(name->words, " name ") == 0 ||
         (strcmp(name->words, " timer ") == 0 && !column->numbers))
-        return read_labels(logs, sheet, i, PCS_LOG_RUN);
+        return read_labels(sheet, i, PCS_LOG_RUN);
     if (column->numbers == 0 && pcs_log_names_functions(column->name))
-        return read_labels(logs, sheet, i, PCS_LOG_OTHER);
+        return read_labels(sheet, i, PCS_LOG_OTHER);
     switch (name->role) {
     case PCS_LOG_METRIC:
         if (column->texts == 0)
             return strcmp(name->words, " stage ") == 0 ? PCS_LOG_STAGE : PCS_LOG_OTHER;
-        return read_labels(logs, sheet, i,
+        return read_labels(sheet, i,
                            pcs_log_has_word(column->name, " key metric tag variable ")
                                ? PCS_LOG_METRIC
                                : PCS_LOG_OTHER);
@@ -190,17 +184,35 @@ static int compare_as_steps(const struct pcs_log *log, int column)
     return (difference > 0.25) - (difference < -0.25);
 }
 
+static bool names_one_call(const struct pcs_sheet *sheet, int column)
+{
+    struct pcs_cell_text room;
+
+    return is_constant(sheet, column) &&
+           pcs_log_names_call(pcs_sheet_text(sheet, 0, column, &room));
+}
+
+/* Any other labels say more than the same call in every row. @return as compare_as_steps() */
+static int compare_as_labels(const struct pcs_log *log, int column)
+{
+    const int other = log->keys[PCS_LOG_METRIC];
+
+    return other < 0 ? 0 : names_one_call(log->sheet, other) - names_one_call(log->sheet, column);
+}
+
 static int assign_by_name(const struct pcs_logs *logs, struct pcs_log *log)
 {
     int fits[PCS_LOG_KEYS] = {0};
 
     for (int i = 0; i < log->sheet->columns_n; i++) {
         const struct pcs_log_name name = pcs_log_name_read(log->sheet->columns[i].name);
-        const enum pcs_log_role role = find_role(logs, log->sheet, i, &name);
+        const enum pcs_log_role role = find_role(log->sheet, i, &name);
         if (role == PCS_LOG_OTHER ||
             (role <= PCS_LOG_LOCAL_RANK && logs->import->options->rank_column))
             continue;
-        const int evidence = role == PCS_LOG_STEP ? compare_as_steps(log, i) : 0;
+        const int evidence = role == PCS_LOG_STEP     ? compare_as_steps(log, i)
+                             : role == PCS_LOG_METRIC ? compare_as_labels(log, i)
+                                                      : 0;
         if (evidence < 0)
             continue;
         if (log->keys[role] < 0 || evidence > 0 || name.fit > fits[role]) {

@@ -151,8 +151,7 @@ static int add_keyed(struct pcs_logs *logs, struct pcs_log *log, int values)
     return 0;
 }
 
-/* @return the column that holds the values of all metrics, or -1 */
-static int find_values(const struct pcs_log *log)
+int pcs_log_find_values(const struct pcs_log *log)
 {
     int found = log->keys[PCS_LOG_VALUE];
 
@@ -264,7 +263,7 @@ static int check_orientation(const struct pcs_logs *logs, const struct pcs_log *
 
 int pcs_log_find_series(struct pcs_logs *logs, struct pcs_log *log)
 {
-    const int values = log->keys[PCS_LOG_METRIC] >= 0 ? find_values(log) : -1;
+    const int values = log->keys[PCS_LOG_METRIC] >= 0 ? pcs_log_find_values(log) : -1;
 
     if (values >= 0)
         return add_keyed(logs, log, values);

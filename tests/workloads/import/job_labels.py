@@ -1,0 +1,130 @@
+"""Options and the names of the times decide before a label such as collective=allreduce does."""
+import os
+import random
+import unittest
+
+from importing import ImportCase, make_job, own_times, pcollsim, write
+
+JOB = make_job()
+TRUTH = own_times(JOB)
+WARNING = "names only calls"
+
+HEADINGS = ["collective", "api", "function", "name", "op", "phase", "tag", "kernel", "backend"]
+LABELS = [["allreduce"], ["MPI_Allreduce"], ["ncclAllReduce"], ["nccl"], ["MPI_Waitall"],
+          ["allreduce", "broadcast"]]
+# Each heading of the times has the spellings by which --column can name it.
+PLAIN = {"time_ms": ["time_ms", "TIME_MS", "time", "_ms"], "Time (ms)": ["time_ms", "Time (ms)"],
+         "duration_ms": ["duration", "durationMs"]}
+TELLING = {"work_ms": ["work"], "train/work_ms": ["work_ms"], "calc_ms": ["Calc (ms)"],
+           "compute_ms": ["compute_ms"], "step_time_ms": ["time_ms"]}
+
+
+def log(header, cells, name="log.csv", records=JOB):
+    """The function `cells` returns the further cells of each row of a rank and step."""
+    return write(name, f"rank,step,{header}\n" + "".join(
+        ",".join(map(str, [r.rank, r.step, *row])) + "\n" for r in records for row in cells(r)))
+
+
+def writes(record):
+    return 300 + record.rank if record.step % 10 == 9 else 0
+
+
+class Labels(ImportCase):
+    def test_random_logs_of_compute_times_are_read_as_such(self):
+        for seed in range(40 if "PCS_QUICK" in os.environ else 400):
+            draw = random.Random(seed)
+            time, spellings = draw.choice([*PLAIN.items(), *TELLING.items()])
+            options = draw.choice([["--column", draw.choice(spellings)], ["--times-are-compute"],
+                                   *([[]] if time in TELLING else [])])
+            # The values of a column `name` that changes would be runs.
+            labels = {heading: draw.choice(LABELS[:-1] if heading == "name" else LABELS)
+                      for heading in draw.sample(HEADINGS, draw.randint(1, 2))}
+            file = log(",".join([*labels, time]), lambda r: [
+                [*(one[r.step % len(one)] for one in labels.values()), r.own]])
+            with self.subTest(seed=seed, labels=labels, time=time, options=options):
+                result = pcollsim("workload", "import", file, *options)
+                self.check_times(result, TRUTH)
+                self.assertNotIn(WARNING, result.stderr)
+
+    def test_a_sum_of_columns_is_obeyed(self):
+        self.gives(TRUTH, log("op,Time (ms),pause", lambda r: [["allreduce", r.own - 1, "1ms"]]),
+                   "--column", "time_ms+pause")
+
+    def test_a_column_is_obeyed_beside_the_name_of_a_phase(self):
+        self.gives(TRUTH, log("phase,time_ms", lambda r: [["forward", r.own]]), "--column=time_ms")
+
+    def test_steps_without_a_collective_keep_their_times(self):
+        file = log("collective,time_ms", lambda r: [["none" if r.step % 4 else "allreduce", r.own]])
+        self.gives(TRUTH, file, "--times-are-compute")
+
+    def test_a_constant_call_does_not_displace_the_phases(self):
+        self.gives(TRUTH, log("name,op,time_ms", lambda r: [
+            ["forward", "MPI_Waitall", r.fwd], ["backward", "MPI_Waitall", r.own - r.fwd]]))
+
+    def test_labels_that_divide_a_step_stay_its_timers(self):
+        for time in "time_ms", "self_ms":
+            file = log(f"function,{time}", lambda r: [["solve", r.own], ["MPI_Allreduce", r.wait]])
+            for options in [], ["--times-are-compute"], ["--column=solve"]:
+                self.gives(TRUTH, file, *options)
+        self.refuses("no row has the label self_ms, .* from function", file, "--column=self_ms")
+        files = (log("phase,gpu_ms", lambda r: [["compute", r.own]], "a.csv"),
+                 log("phase,gpu_ms", lambda r: [["allreduce", r.wait]], "b.csv"))
+        self.gives(TRUTH, *files, "--times-are-compute")
+
+    def test_a_call_before_the_first_step_does_not_hide_that_labels_divide_steps(self):
+        rows = [f"{r.rank},{r.step + 1},{label},{time}\n"
+                for r in JOB for label, time in (("solve", r.own), ("MPI_Allreduce", r.wait))]
+        write("log.csv", "".join(["rank,step,function,self_ms\n0,0,MPI_Allreduce,1\n", *rows]))
+        self.gives(TRUTH, "log.csv")
+
+    def test_the_refusal_of_a_call_names_the_column_of_labels(self):
+        for header in "collective,time_ms", "op,total_ms":
+            self.refuses(rf"is timed \(according to the labels in {header.split(',')[0]}\)",
+                         log(header, lambda r: [["allreduce", r.wait]]))
+
+
+class Warnings(ImportCase):
+    def test_a_plain_time_beside_calls_is_doubted_under_any_heading(self):
+        for heading in "kernel", "op_type", "collective_type", "primitive", "x":
+            for call in "MPI_Allreduce", "AllReduce", "ncclDevKernel_AllReduce_Sum_f32_RING_LL":
+                file = log(f"{heading},duration_ms", lambda r: [[call, r.own]])
+                self.gives(TRUTH, file, says=f"warning: duration_ms .* {heading} {WARNING}")
+        answer = pcollsim("compare", file)
+        self.assertIn(WARNING, " ".join((answer.stdout + answer.stderr).split()))
+        self.gives(TRUTH, file, "--column=duration_ms")
+        self.gives(TRUTH, file, "--times-are-compute")
+
+    def test_other_labels_and_other_times_stay_quiet(self):
+        for label in "nccl", "mpi", "ring", "all", "sync", "ring_allreduce", "mpi_test":
+            self.gives(TRUTH, log("backend,time_ms", lambda r: [[label, r.own]]))
+        self.gives(TRUTH, log("kernel,compute_ms", lambda r: [["MPI_Allreduce", r.own]]))
+        self.gives(TRUTH, log("kernel,time_ms",
+                              lambda r: [["gemm" if r.step else "MPI_Bcast", r.own]]))
+
+
+class Checkpoints(ImportCase):
+    def test_occasional_file_calls_are_not_added(self):
+        for call in "MPI_File_write", "MPI_File_write_at_all", "MPI_File_open", "MPI_File_sync":
+            for idle in "", 0:
+                self.gives(TRUTH, log(f"compute_ms,MPI_Allreduce_ms,{call}_ms",
+                                      lambda r: [[r.own, r.wait, writes(r) or idle]]),
+                           says=f"not used: .*{call}_ms .occasional")
+
+    def test_a_checkpoint_may_have_several_rows(self):
+        for count in 1, 30:
+            self.gives(TRUTH, log("phase,duration_ms", lambda r: [
+                ["compute", r.own], ["MPI_Allreduce", r.wait],
+                *[["MPI_File_write", writes(r)]] * (count if writes(r) else 0)]))
+
+    def test_a_read_in_every_step_is_added(self):
+        self.gives(TRUTH, log("compute_ms,MPI_File_read_ms", lambda r: [[r.compute, r.data]]))
+        self.gives(TRUTH, log("phase,duration_ms", lambda r: [
+            ["compute", r.compute], ["MPI_File_read", 1], ["MPI_File_read", r.data - 1]]))
+
+    def test_a_call_of_one_rank_refuses_nothing(self):
+        self.gives(TRUTH, log("compute_ms,MPI_File_write_ms",
+                              lambda r: [[r.own, "" if r.rank else 5]]), says="mostly empty")
+
+
+if __name__ == "__main__":
+    unittest.main()

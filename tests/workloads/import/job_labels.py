@@ -54,8 +54,9 @@ class Labels(ImportCase):
         self.gives(TRUTH, log("phase,time_ms", lambda r: [["forward", r.own]]), "--column=time_ms")
 
     def test_steps_without_a_collective_keep_their_times(self):
-        file = log("collective,time_ms", lambda r: [["none" if r.step % 4 else "allreduce", r.own]])
-        self.gives(TRUTH, file, "--times-are-compute")
+        for idle in "none", "":
+            file = log("api,time_ms", lambda r: [[idle if r.step % 4 else "allreduce", r.own]])
+            self.gives(TRUTH, file, "--times-are-compute")
 
     def test_a_constant_call_does_not_displace_the_phases(self):
         self.gives(TRUTH, log("name,op,time_ms", lambda r: [

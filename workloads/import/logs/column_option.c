@@ -92,8 +92,8 @@ int pcs_logs_read_column_option(struct pcs_logs *logs, signed char *signs)
 /* The option is read as if the log had no labels. A refusal leaves only its text behind. */
 bool pcs_log_has_chosen_columns(const struct pcs_logs *logs, const struct pcs_log *log)
 {
-    struct pcs_log unlabelled = *log;
-    struct pcs_logs trial = {.import = logs->import, .logs = &unlabelled};
+    struct pcs_log copy = *log;
+    struct pcs_logs trial = {.import = logs->import, .logs = &copy};
     signed char *signs = calloc((size_t)log->sheet->columns_n, sizeof *signs);
     bool has_memory = signs;
 

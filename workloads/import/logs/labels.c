@@ -10,7 +10,6 @@
 /** What the distinct labels of a column name. */
 struct survey {
     int calls, timers, others;
-    size_t call_row; /* the first row with a call */
 };
 
 static struct survey survey_labels(const struct pcs_sheet *sheet, int column,
@@ -27,7 +26,7 @@ static struct survey survey_labels(const struct pcs_sheet *sheet, int column,
         highest = pcs_sheet_code(sheet, row, column);
         const char *text = pcs_sheet_text(sheet, row, column, &room);
         if (is_call(text))
-            survey.call_row = survey.calls++ == 0 ? row : survey.call_row;
+            survey.calls++;
         else if (pcs_log_is_duration(pcs_log_name_read(text).role))
             survey.timers++;
         else
@@ -92,7 +91,7 @@ static bool only_describes_job(const struct pcs_logs *logs, const struct pcs_log
         return false;
     const struct survey labels =
         survey_labels(log->sheet, log->keys[PCS_LOG_METRIC], pcs_log_names_call);
-    const bool is_constant = labels.calls + labels.timers + labels.others == 1;
+    const bool is_constant = pcs_log_is_constant(log->sheet, log->keys[PCS_LOG_METRIC]);
     if (labels.calls == 0)
         return is_chosen && is_constant &&
                strcmp(first_label(log, &rooms[0]), first_label(first, &rooms[1])) == 0;
@@ -119,13 +118,14 @@ void pcs_logs_weigh_labels(struct pcs_logs *logs)
 /* A bare operation under a dotted key, as in collective.kind=allreduce, is a setting of the job. */
 static bool names_only_calls(const struct pcs_sheet *sheet, int column)
 {
-    const struct survey labels = survey_labels(sheet, column, pcs_log_names_operation);
     struct pcs_cell_text room;
+    const char *first = pcs_sheet_text(sheet, 0, column, &room);
 
-    return labels.calls > 0 && labels.timers + labels.others == 0 &&
-           (!strchr(sheet->columns[column].name, '.') ||
-            pcs_log_has_word(pcs_sheet_text(sheet, labels.call_row, column, &room),
-                             " mpi pmpi nccl "));
+    if (!pcs_log_names_operation(first) ||
+        (strchr(sheet->columns[column].name, '.') && !pcs_log_has_word(first, " mpi pmpi nccl ")))
+        return false;
+    const struct survey labels = survey_labels(sheet, column, pcs_log_names_operation);
+    return labels.timers + labels.others == 0;
 }
 
 void pcs_logs_warn_of_calls(const struct pcs_logs *logs)
@@ -138,7 +138,7 @@ void pcs_logs_warn_of_calls(const struct pcs_logs *logs)
         logs->own.plus != pcs_first_metric(logs->own.plus) || !pcs_log_is_plain_time(time))
         return;
     for (int i = 0; i < sheet->columns_n; i++) {
-        if (sheet->columns[i].numbers > 0 || !names_only_calls(sheet, i))
+        if (!names_only_calls(sheet, i))
             continue;
         pcs_import_warn(logs->import,
                         "%s is taken as the compute time, although the column %s names only calls "

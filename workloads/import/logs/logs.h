@@ -128,6 +128,7 @@ struct pcs_column_survey {
 };
 struct pcs_column_survey pcs_log_survey(const struct pcs_sheet *sheet, int column);
 
+bool pcs_log_is_constant(const struct pcs_sheet *sheet, int column);
 bool pcs_log_is_key(const struct pcs_log *log, int column);
 bool pcs_log_is_summary(const struct pcs_log *log, size_t row);
 bool pcs_log_names_ranks(const struct pcs_log *log);

@@ -55,7 +55,7 @@ bool pcs_log_names_ranks(const struct pcs_log *log)
     return false;
 }
 
-static bool is_constant(const struct pcs_sheet *sheet, int column)
+bool pcs_log_is_constant(const struct pcs_sheet *sheet, int column)
 {
     for (size_t row = 1; row < sheet->rows; row++) {
         if (pcs_sheet_code(sheet, row, column) != pcs_sheet_code(sheet, 0, column))
@@ -127,7 +127,7 @@ static enum pcs_log_role find_role(const struct pcs_sheet *sheet, int i,
                                : PCS_LOG_OTHER);
     case PCS_LOG_STEP: /* a constant "batch" is a batch size, and DeepSpeed's "step" is a timer */
         if (2 * column->fractions > column->numbers ||
-            (strstr(name->words, " batch ") && is_constant(sheet, i)))
+            (strstr(name->words, " batch ") && pcs_log_is_constant(sheet, i)))
             return PCS_LOG_OTHER;
         return name->role;
     case PCS_LOG_EPOCH: /* a fractional epoch only repeats the step */
@@ -188,7 +188,7 @@ static bool names_one_call(const struct pcs_sheet *sheet, int column)
 {
     struct pcs_cell_text room;
 
-    return is_constant(sheet, column) &&
+    return pcs_log_is_constant(sheet, column) &&
            pcs_log_names_call(pcs_sheet_text(sheet, 0, column, &room));
 }
 

@@ -477,6 +477,12 @@ bool pcs_log_is_plain_time(const char *text)
     return is_only(pcs_log_name_read(text).words, TIMES " value values ");
 }
 
+bool pcs_log_may_time_call(const char *text)
+{
+    return is_only(pcs_log_name_read(text).words,
+                   TIMES " value values t total wall clock call op coll exec kernel cuda cpu ");
+}
+
 bool pcs_log_name_is_inside(const struct pcs_log_name *inner, const struct pcs_log_name *outer)
 {
     char more[PCS_LOG_NAME_SIZE], fewer[PCS_LOG_NAME_SIZE];

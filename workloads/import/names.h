@@ -76,6 +76,9 @@ enum pcs_log_role pcs_log_role_as_timer(const char *text);
 /** @return whether the text says no more than that it is a time, as "times_ms" does */
 bool pcs_log_is_plain_time(const char *text);
 
+/** @return whether a time is plain, or has a name such as wall_ms that fits a call as well */
+bool pcs_log_may_time_call(const char *text);
+
 /** @return whether @p inner names a part of @p outer, as bwd_inner does of bwd */
 bool pcs_log_name_is_inside(const struct pcs_log_name *inner, const struct pcs_log_name *outer);
 

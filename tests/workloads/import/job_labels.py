@@ -67,7 +67,7 @@ class Labels(ImportCase):
             file = log(f"function,{time}", lambda r: [["solve", r.own], ["MPI_Allreduce", r.wait]])
             for options in [], ["--times-are-compute"], ["--column=solve"]:
                 self.gives(TRUTH, file, *options)
-        self.refuses("no row has the label self_ms, .* from function", file, "--column=self_ms")
+        self.refuses("no column self_ms, .* labels in function", file, "--column=self_ms")
         files = (log("phase,gpu_ms", lambda r: [["compute", r.own]], "a.csv"),
                  log("phase,gpu_ms", lambda r: [["allreduce", r.wait]], "b.csv"))
         self.gives(TRUTH, *files, "--times-are-compute")
@@ -95,6 +95,11 @@ class Warnings(ImportCase):
         self.gives(TRUTH, file, "--column=duration_ms")
         self.gives(TRUTH, file, "--times-are-compute")
 
+    def test_other_names_that_fit_a_call_are_doubted_too(self):
+        for time in "call_ms", "cuda_time_ms", "wall_ms":
+            self.gives(TRUTH, log(f"collective,{time}", lambda r: [["allreduce", r.own]]),
+                       says=f"warning: {time} .* collective {WARNING}")
+
     def test_other_labels_and_other_times_stay_quiet(self):
         for label in "nccl", "mpi", "ring", "all", "sync", "ring_allreduce", "mpi_test":
             self.gives(TRUTH, log("backend,time_ms", lambda r: [[label, r.own]]))
@@ -106,7 +111,7 @@ class Warnings(ImportCase):
 class Checkpoints(ImportCase):
     def test_occasional_file_calls_are_not_added(self):
         for call in "MPI_File_write", "MPI_File_write_at_all", "MPI_File_open", "MPI_File_sync":
-            for idle in "", 0:
+            for idle in "", 0, 0.001:
                 self.gives(TRUTH, log(f"compute_ms,MPI_Allreduce_ms,{call}_ms",
                                       lambda r: [[r.own, r.wait, writes(r) or idle]]),
                            says=f"not used: .*{call}_ms .occasional")
@@ -121,6 +126,12 @@ class Checkpoints(ImportCase):
         self.gives(TRUTH, log("compute_ms,MPI_File_read_ms", lambda r: [[r.compute, r.data]]))
         self.gives(TRUTH, log("phase,duration_ms", lambda r: [
             ["compute", r.compute], ["MPI_File_read", 1], ["MPI_File_read", r.data - 1]]))
+
+    def test_occasional_reads_are_doubted_unless_they_restart_the_job(self):
+        header = "compute_ms,MPI_File_read_ms"
+        self.gives(TRUTH, log(header, lambda r: [[r.own, writes(r)]]),
+                   says="warning: MPI_File_read_ms is not counted")
+        self.gives(TRUTH, log(header, lambda r: [[r.own, "" if r.step else 300]]))
 
     def test_a_call_of_one_rank_refuses_nothing(self):
         self.gives(TRUTH, log("compute_ms,MPI_File_write_ms",

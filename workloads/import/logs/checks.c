@@ -14,6 +14,8 @@
 #define LONG_STEP_S 100
 /* A number that may be no time must not make up more of the own time than this on every rank. */
 #define DOUBTFUL_SHARE_MAX 0.2
+/* A timer around a call that is skipped shows less than this. */
+#define IDLE_TIMER_S 1e-5
 
 #define READ_AS_DURATIONS                                                                          \
     "and is read as durations. If it is a clock, replace its values by their differences."
@@ -145,19 +147,26 @@ static void merge_if_disjoint(struct pcs_logs *logs, int from, int into)
     pcs_metrics_set_aside(logs, pcs_bit(from), "used where the other name is absent");
 }
 
-/* @return whether some rank has spent time on a metric in at most half of the steps */
-static bool is_occasional(const struct pcs_logs *logs, const struct pcs_log_metric *metric)
+/* A call such as MPI_File_write that at most half of the steps have counts as a checkpoint. */
+static void drop_if_occasional(struct pcs_logs *logs, int i)
 {
-    const int steps = logs->import->steps.n, ranks = logs->import->ranks.n;
-    int used = 0;
+    const struct pcs_log_metric *metric = &logs->metrics[i];
+    const size_t steps = (size_t)logs->import->steps.n, ranks = (size_t)logs->import->ranks.n;
+    size_t used = 0;
 
-    for (int step = 0; step < steps; step++) {
-        int rank = 0;
-        while (rank < ranks && !(metric->seconds[(size_t)rank * (size_t)steps + (size_t)step] > 0))
+    for (size_t step = 0; step < steps; step++) {
+        size_t rank = 0;
+        while (rank < ranks && !(metric->seconds[rank * steps + step] > IDLE_TIMER_S))
             rank++;
         used += rank < ranks;
     }
-    return 2 * used <= steps;
+    if (2 * used > steps)
+        return;
+    pcs_metrics_set_aside(logs, pcs_bit(i), "occasional, like a checkpoint");
+    if (used > 1 && pcs_log_has_word(metric->title, " read iread ")) /* One read is a restart. */
+        pcs_import_warn(logs->import,
+                        "%s is not counted. If it loads training data, add it with --column.",
+                        metric->title);
 }
 
 static void drop_sparse_metrics(struct pcs_logs *logs)
@@ -165,9 +174,8 @@ static void drop_sparse_metrics(struct pcs_logs *logs)
     size_t most = 0;
 
     for (int i = -1; (i = pcs_next_metric(logs->active, i)) >= 0;) {
-        if (logs->active != pcs_bit(i) && pcs_log_names_local_mpi_call(logs->metrics[i].title) &&
-            is_occasional(logs, &logs->metrics[i]))
-            pcs_metrics_set_aside(logs, pcs_bit(i), "occasional, like a checkpoint");
+        if (logs->active != pcs_bit(i) && pcs_log_names_local_mpi_call(logs->metrics[i].title))
+            drop_if_occasional(logs, i);
     }
     for (int i = -1; (i = pcs_next_metric(logs->active, i)) >= 0;) {
         for (int other = i; logs->n > 1 && (other = pcs_next_metric(logs->active, other)) >= 0;)

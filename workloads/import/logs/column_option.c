@@ -65,8 +65,11 @@ int pcs_logs_read_column_option(struct pcs_logs *logs, signed char *signs)
         }
         if (title < 0 && log->keys[PCS_LOG_METRIC] >= 0)
             return pcs_sheet_refuse_header(
-                log->sheet, "no row has the label %.*s, which --column says; expected one from %s",
-                (int)strcspn(text, "+"), text, log->sheet->columns[log->keys[PCS_LOG_METRIC]].name);
+                log->sheet,
+                "no column %.*s, which --column says, among the times that the labels in %s name. "
+                "The file has: %s",
+                (int)strcspn(text, "+"), text, log->sheet->columns[log->keys[PCS_LOG_METRIC]].name,
+                pcs_log_list_columns(log).text);
         if (title < 0)
             return pcs_sheet_refuse_header(log->sheet,
                                            "no column %.*s, which --column says, apart from the "

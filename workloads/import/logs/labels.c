@@ -135,7 +135,7 @@ void pcs_logs_warn_of_calls(const struct pcs_logs *logs)
     const char *time = logs->metrics[pcs_next_metric(logs->own.plus, -1)].title;
 
     if (options->column || options->times_are_own || logs->own.minus ||
-        logs->own.plus != pcs_first_metric(logs->own.plus) || !pcs_log_is_plain_time(time))
+        logs->own.plus != pcs_first_metric(logs->own.plus) || !pcs_log_may_time_call(time))
         return;
     for (int i = 0; i < sheet->columns_n; i++) {
         if (!names_only_calls(sheet, i))

@@ -45,6 +45,7 @@ CASES = {
                      "--platform", RELEASE / "platforms/imb.txt", "--benchmark-nodes", "8",
                      "--rules", "solo", *QUICKLY],
     "blocking": ["workload", "import", DATA / "import/csv/16-less-communication/log.csv"],
+    "labels": ["workload", "import", "../labels.csv", "--column", "time"],
     "console": ["workload", "import", RELEASE / "logs/console.log"],
     "lists": ["workload", "import", RELEASE / "logs/lists.json"],
     "metrics": ["workload", "import", RELEASE / "logs/per-metric"],
@@ -79,6 +80,7 @@ CASES = {
             "--fit", DATA / "allreduce/abci-v-2.txt", "--benchmark-nodes", "2"],
     "lost_keys": ["report", LOST / "drawn", LOST / "named", "--format", "csv"],
     "restored": ["sweep", "../restored.yaml", "--list"],
+    "loop": ["report", "../loop", "--plots", "plots"],
     "grids": ["report", "../grids"],
     "choices": ["report", "../choices", "--detail"],
     "sweep_folder": ["sweep", "../sweep", "--set", "steps=2", "-j", "1", "-o", "result"],
@@ -97,6 +99,8 @@ def write_inputs(directory):
             for step in range(60) for level in [draw.gauss(200, 15)] for rank in range(8)]
     (directory / "restored.yaml").write_text(f"scenario: '{LOST}/drawn/scenario.yaml'\n")
     (directory / "slow.csv").write_text("\n".join(["host,step,compute_ms", *slow, ""]))
+    (directory / "labels.csv").write_text("\n".join(["host,step,time_ms,api", *(
+        f"{row},{'allreduce' if i % 8 < 4 else 'none'}" for i, row in enumerate(slow)), ""]))
     (directory / "late.csv").write_text("\n".join(["rank,step,compute_ms", *late, ""]))
     (directory / "weights.csv").write_text("value,weight\n1,9\n2,1\n")
     (directory / "job.yaml").write_text(SCENARIO)
@@ -115,6 +119,11 @@ def write_inputs(directory):
     for options in ["-o", "stored"], ["-o", "long", "--set=steps=777"]:  # enough for intervals
         subprocess.run([BUILD / "pcollsim", "run", "job.yaml", *options], cwd=directory,
                        check=True, capture_output=True)
+    for preset, grace in ("gh200-ss11", "0s"), ("h100-ndr", "0s"), ("h100-ndr", "1ms"):
+        subprocess.run([BUILD / "pcollsim", "run", "job.yaml", f"--set=platform={preset}",
+                        f"--set=collective.grace={grace}", "--set=output.trace=summary",
+                        "-o", f"loop/{preset}-{grace}"],
+                       cwd=directory, check=True, capture_output=True)
     shutil.copy(directory / "stored/scenario.yaml", directory / "copy.yaml")
 
 
@@ -124,8 +133,8 @@ def run(arguments, directory, caller):
     shutil.rmtree(work, ignore_errors=True)
     work.mkdir()
     mark.unlink(missing_ok=True)
-    # The quick case does without gnuplot, which would take most of its time.
-    search = {"PATH": "/nowhere"} if arguments == CASES["sweep_page"] else {}
+    # These cases do without gnuplot, which would take most of their time.
+    search = {"PATH": "/nowhere"} if arguments in (CASES["sweep_page"], CASES["loop"]) else {}
     done = subprocess.run(
         [BUILD / "pcollsim", *arguments], cwd=work, capture_output=True, text=True,
         errors="replace",

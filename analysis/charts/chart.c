@@ -149,7 +149,7 @@ int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
     if (!pcs_report_has_metric(report, type->metric) ||
         (is_traffic && !pcs_runs_have_sparse(report->runs, report->runs_n)))
         return 0;
-    chart->shows_steps = is_traffic && pcs_report_has_unequal_steps(report);
+    chart->shows_steps = is_traffic && report->has_unequal_steps;
     sort_x_values(chart);
     for (int g = 0; g < report->groups_n; g++) {
         const struct pcs_metric *metric = metric_of(chart, &report->groups[g]);

@@ -153,13 +153,3 @@ double pcs_report_mean_steps(const struct pcs_report *report, const struct pcs_r
         sum += report->runs[group->members[i]].summary.steps;
     return sum / group->members_n;
 }
-
-bool pcs_report_has_unequal_steps(const struct pcs_report *report)
-{
-    for (int g = 1; g < report->groups_n; g++) {
-        if (pcs_report_mean_steps(report, &report->groups[g]) !=
-            pcs_report_mean_steps(report, &report->groups[g - 1]))
-            return true;
-    }
-    return false;
-}

@@ -216,6 +216,9 @@ static int estimate(struct pcs_report *report, struct pcs_error *error)
         if (pcs_report_pool(report, &report->groups[g]) < 0 ||
             pcs_report_compare(report, &report->groups[g]) < 0)
             return pcs_error_set(error, "out of memory");
+        report->has_unequal_steps |=
+            g > 0 && pcs_report_mean_steps(report, &report->groups[g]) !=
+                         pcs_report_mean_steps(report, &report->groups[g - 1]);
         if (read_congestion(report, g, error) < 0)
             return -1;
     }

@@ -21,7 +21,6 @@ static const struct {
     [PCS_VIEW_SPEEDUP] = {NULL, "speedup"},
     [PCS_VIEW_INTERVAL] = {NULL, "95 % interval"},
     [PCS_VIEW_BYTES] = {"bytes_sent", "bytes sent"},
-    [PCS_VIEW_STEPS] = {"bytes_sent", "steps"},
 };
 
 const char *pcs_view_heading(const struct pcs_speedup_basis *basis, enum pcs_view_figure figure)
@@ -45,8 +44,6 @@ struct pcs_estimate pcs_view_value(const struct pcs_report *report,
     if (!metric || (figure == PCS_VIEW_INTERVAL && isnan(metric->interval.low)) ||
         (is_speedup && pcs_report_caveats(report, group, PCS_CAVEAT_VOIDING)))
         return (struct pcs_estimate){NAN, NAN, NAN};
-    if (figure == PCS_VIEW_STEPS)
-        return (struct pcs_estimate){pcs_report_mean_steps(report, group), NAN, NAN};
     if (figure == PCS_VIEW_AGE_MAX) { /* The metric is the mean of the runs' maxima. */
         double most = metric->value;
         for (int i = 0; i < group->members_n; i++)
@@ -71,8 +68,6 @@ void pcs_view_text(double value, enum pcs_view_figure figure, char text[PCS_VIEW
         snprintf(text, PCS_VIEW_TEXT_SIZE, "-");
     } else if (figure == PCS_VIEW_BYTES) {
         pcs_figure_rough_bytes(value, text);
-    } else if (figure == PCS_VIEW_STEPS) {
-        snprintf(text, PCS_VIEW_TEXT_SIZE, "%.0f", value);
     } else if (figure == PCS_VIEW_ON_TIME) {
         snprintf(text, PCS_VIEW_TEXT_SIZE, "%.*f %%", value < 0.0995, 100 * value);
     } else if (figure == PCS_VIEW_AGE || figure >= PCS_VIEW_SPEEDUP) {
@@ -124,6 +119,11 @@ void pcs_view_cell(const struct pcs_report *report, const struct pcs_speedup_bas
         pcs_view_range_text(value.low, value.high, figure, text);
     if (figure == PCS_VIEW_MISSED && !isnan(value.mean))
         snprintf(text + length, PCS_VIEW_TEXT_SIZE - length, " of %d", group->members_n);
+    if (figure == PCS_VIEW_BYTES && !isnan(value.mean) && report->has_unequal_steps) {
+        const double steps = round(pcs_report_mean_steps(report, group));
+        snprintf(text + length, PCS_VIEW_TEXT_SIZE - length, " in %.0f step%s", steps,
+                 steps == 1 ? "" : "s");
+    }
     if (figure == PCS_VIEW_TARGET && !isnan(value.low)) {
         /* With two or three seeds, Student's t can reach below zero. */
         if (value.low > 0)

@@ -24,7 +24,6 @@ enum pcs_view_figure {
     PCS_VIEW_SPEEDUP,  /**< 1 for the baseline; none if a caveat voids it */
     PCS_VIEW_INTERVAL, /**< the same, where it has an interval */
     PCS_VIEW_BYTES,    /**< sent by all ranks in the whole run */
-    PCS_VIEW_STEPS,    /**< in which those bytes were sent */
     PCS_VIEW_FIGURES_N,
 };
 

@@ -22,9 +22,9 @@ class UnequalSteps(PlotCase):
     def test_the_table_the_page_and_the_plot_give_the_steps(self):
         self.add_run(17)
         self.assertRegex(self.pcollsim("report", "runs"),
-                         r"bytes sent  steps\ntopka .*B +3\noktopk .*B +17\n")
-        for options in [], ["--detail"], ["--format=html"]:
-            self.assertIn(REMARK, self.told("report", "runs", *options))
+                         r"bytes sent\ntopka .*B in 3 steps\noktopk .*B in 17 steps\n")
+        for option in "--detail", "--format=html":
+            self.assertIn("B in 17 steps", self.told("report", "runs", option))
         texts = self.texts("bytes-sent")
         self.assertIn(REMARK, " ".join(texts))
         self.assertIn("17", texts)
@@ -33,8 +33,8 @@ class UnequalSteps(PlotCase):
 
     def test_equal_runs_get_no_remark(self):
         self.add_run(3)
-        self.assertRegex(self.pcollsim("report", "runs"), r"bytes sent\n")
-        self.assertNotIn(REMARK, self.told("report", "runs") + " ".join(self.texts("bytes-sent")))
+        self.assertRegex(self.pcollsim("report", "runs"), r"bytes sent\ntopka .*B\noktopk .*B\n")
+        self.assertNotIn(REMARK, " ".join(self.texts("bytes-sent")))
 
 
 if __name__ == "__main__":

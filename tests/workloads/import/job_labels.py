@@ -78,6 +78,11 @@ class Labels(ImportCase):
         write("log.csv", "".join(["rank,step,function,self_ms\n0,0,MPI_Allreduce,1\n", *rows]))
         self.gives(TRUTH, "log.csv")
 
+    def test_the_checkpoints_of_one_rank_divide_its_steps(self):
+        self.gives(TRUTH, log("function,self_ms", lambda r: [
+            ["solve", r.own], *[["MPI_File_write", 300]] * (r.rank == 1 and r.step == 9)]),
+            says="warning: solve_ms is the only time")
+
     def test_the_refusal_of_a_call_names_the_column_of_labels(self):
         for header in "collective,time_ms", "op,total_ms":
             self.refuses(rf"is timed \(according to the labels in {header.split(',')[0]}\)",

@@ -10,6 +10,7 @@
 /** What the distinct labels of a column name. */
 struct survey {
     int calls, timers, others;
+    size_t call_row; /* the first row with a call */
 };
 
 static struct survey survey_labels(const struct pcs_sheet *sheet, int column,
@@ -26,7 +27,7 @@ static struct survey survey_labels(const struct pcs_sheet *sheet, int column,
         highest = pcs_sheet_code(sheet, row, column);
         const char *text = pcs_sheet_text(sheet, row, column, &room);
         if (is_call(text))
-            survey.calls++;
+            survey.call_row = survey.calls++ == 0 ? row : survey.call_row;
         else if (pcs_log_is_duration(pcs_log_name_read(text).role))
             survey.timers++;
         else
@@ -35,14 +36,27 @@ static struct survey survey_labels(const struct pcs_sheet *sheet, int column,
     return survey;
 }
 
-/** @return whether some rank and step has rows with different labels */
-static bool divides_steps(const struct pcs_logs *logs, const struct pcs_log *log)
+static bool have_same_rank(const struct pcs_log *log, size_t a, size_t b)
+{
+    for (int role = PCS_LOG_RUN; role <= PCS_LOG_LOCAL_RANK; role++) {
+        const int column = log->keys[role];
+        if (pcs_sheet_code(log->sheet, a, column) != pcs_sheet_code(log->sheet, b, column))
+            return false;
+    }
+    return true;
+}
+
+/** To save memory, this examines only the rank of the first call and that of the middle row.
+ *  @return whether a step has rows with different labels */
+static bool divides_steps(const struct pcs_logs *logs, const struct pcs_log *log, size_t call_row)
 {
     struct pcs_dictionary steps = {0}, labelled = {0};
     bool has_memory = true;
 
     for (size_t row = 0; has_memory && labelled.n == steps.n && row < log->sheet->rows; row++) {
         uint32_t codes[PCS_LOG_METRIC + 1];
+        if (!have_same_rank(log, row, call_row) && !have_same_rank(log, row, log->sheet->rows / 2))
+            continue;
         for (int role = 0; role <= PCS_LOG_METRIC; role++)
             codes[role] = pcs_sheet_code(log->sheet, row, log->keys[role]);
         has_memory = pcs_dictionary_add(&steps, codes, sizeof codes - sizeof *codes) >= 0 &&
@@ -97,7 +111,8 @@ static bool only_describes_job(const struct pcs_logs *logs, const struct pcs_log
                strcmp(first_label(log, &rooms[0]), first_label(first, &rooms[1])) == 0;
     if (log->keys[PCS_LOG_STEP] < 0)
         return labels.timers == 0 && (is_chosen || labels.others == 0);
-    return is_constant || ((is_chosen || labels.timers == 0) && !divides_steps(logs, log));
+    return is_constant ||
+           ((is_chosen || labels.timers == 0) && !divides_steps(logs, log, labels.call_row));
 }
 
 void pcs_logs_weigh_labels(struct pcs_logs *logs)

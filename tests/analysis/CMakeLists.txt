@@ -16,6 +16,7 @@ pcs_add_python_test(step_time.py PARTS report INTEGRATION)
 
 pcs_add_script_test(metrics.sh PARTS report SANITIZED TIMEOUT 600)
 pcs_add_script_test(outputs.sh PARTS workloads report SANITIZED TIMEOUT 600)
+pcs_add_python_test(arrivals.py PARTS report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(columns.py PARTS report store SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(limiting_links.py PARTS machine report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(messages.py PARTS machine report run SANITIZED_LONG QUICK TIMEOUT 600)

@@ -93,6 +93,26 @@ class ControlPoints(PlotCase, smpirun_case.Case):
                          [("sync", "", "1"), ("solo", "0s", "3"), ("solo", "0.001s", "1")])
         self.assertRegex(self.pcollsim("report", "runs"), r"\nsolo, 0 ?s ")
 
+    def test_a_stated_none_keeps_the_column_of_numbers(self):
+        self.write("job.yaml", {**JOB, "platform": {**TREE, "ranks_per_node": 2},
+                                "workload": {**JOB["workload"], "compute_parts": 4}})
+        for key, unit, numbers in [
+                ("collective.bucket_bytes", "B", {"16KiB": 16384, "32KiB": 32768}),
+                ("workload.compute_limit", "s", {"2ms": 0.002, "3ms": 0.003}),
+                ("platform.node_bandwidth", "Bps", {"1GBps": 1e9, "2GBps": 2e9})]:
+            shutil.rmtree("runs", ignore_errors=True)
+            for value in "none", *numbers:
+                self.run_folder(f"{key}={value}")
+            self.scripts("runs")
+            for form, table in [("wide", self.table("wide", "runs")),
+                                ("csv", self.table("csv", "runs")),
+                                ("plot", read("plots/step-time.csv"))]:
+                with self.subTest(key=key, form=form):
+                    cells = {(row[key], row[f"{key}_{unit}"]) for row in table}
+                    self.assertIn(("none", ""), cells)
+                    self.assertCountEqual([float(cell) for text, cell in cells if text != "none"],
+                                          numbers.values())
+
     def test_a_default_that_nobody_states_stays_empty(self):
         self.write("job.yaml", JOB)
         folders = self.run_folder(), self.run_folder("collective.model_sync_period=2")

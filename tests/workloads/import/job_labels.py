@@ -101,7 +101,8 @@ class Warnings(ImportCase):
         self.gives(TRUTH, file, "--times-are-compute")
 
     def test_other_names_that_fit_a_call_are_doubted_too(self):
-        for time in "call_ms", "cuda_time_ms", "wall_ms":
+        for time in ("call_ms", "cuda_time_ms", "wall_ms", "gpu_ms", "device_ms", "host_ms",
+                     "self_ms"):
             self.gives(TRUTH, log(f"collective,{time}", lambda r: [["allreduce", r.own]]),
                        says=f"warning: {time} .* collective {WARNING}")
 

@@ -89,6 +89,32 @@ class Labels(ImportCase):
                          log(header, lambda r: [["allreduce", r.wait]]))
 
 
+class TwoFiles(ImportCase):
+    def test_a_file_of_calls_is_subtracted_from_the_whole_steps_of_another(self):
+        steps = log("step_ms", lambda r: [[r.whole]], "steps.csv")
+        for time in "gpu_ms", "cuda_ms", "call_ms", "duration_ms":
+            calls = log(f"op,{time}", lambda r: [["all_reduce", r.wait]], "calls.csv")
+            self.gives(TRUTH, steps, calls)
+            self.gives(TRUTH, calls, steps)
+            self.gives(TRUTH, steps, calls, "--column=step_ms-all_reduce")
+
+    def test_each_rank_may_have_both_files(self):
+        for rank in {r.rank for r in JOB}:
+            records = [r for r in JOB if r.rank == rank]
+            log("step_ms", lambda r: [[r.whole]], f"logs/steps-{rank}.csv", records)
+            log("op,gpu_ms", lambda r: [["all_reduce", r.wait]], f"logs/calls-{rank}.csv", records)
+        self.gives(TRUTH, "logs")
+
+    def test_work_stays_work_beside_another_file(self):
+        def work(time):
+            return log(f"collective,{time}", lambda r: [["allreduce", r.own]], "train.csv")
+
+        waits = log("wait_ms", lambda r: [[r.wait]], "waits.csv")
+        self.gives(TRUTH, work("work_ms"), waits)
+        summary = write("summary.csv", "rank,step_time\n0,0.5\n1,0.5\n2,0.5\n3,0.5\n")
+        self.check_times(pcollsim("workload", "import", work("gpu_ms"), summary), TRUTH)
+
+
 class Warnings(ImportCase):
     def test_a_plain_time_beside_calls_is_doubted_under_any_heading(self):
         for heading in "kernel", "op_type", "collective_type", "primitive", "x":

@@ -19,6 +19,7 @@ pcs_add_python_test(random_networks.py PARTS platforms machine CASES Few)
 pcs_add_python_test(random_networks.py:long PARTS platforms machine LONG TIMEOUT 600 CASES Many)
 pcs_add_script_test(host_speeds.sh PARTS platforms SANITIZED)
 pcs_add_script_test(user_xml.sh PARTS platforms SANITIZED)
+pcs_add_script_test(missing_units.sh PARTS platforms run SANITIZED_LONG)
 
 add_executable(write_platform write_platform.c)
 target_link_libraries(write_platform PRIVATE pcs_platforms pcs_warnings pcs_sanitizer)

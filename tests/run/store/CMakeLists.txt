@@ -1,5 +1,7 @@
 add_library(no_locks MODULE no_locks.c)
 target_link_libraries(no_locks PRIVATE pcs_warnings)
+add_library(large_pages MODULE large_pages.c)
+target_link_libraries(large_pages PRIVATE pcs_warnings ${CMAKE_DL_LIBS})
 pcs_add_script_test(estimate.sh PARTS store run SANITIZED TIMEOUT 300)
 pcs_add_script_test(extreme_times.sh PARTS store report rounds SANITIZED)
 pcs_add_python_test(host_files.py PARTS store report run QUICK TIMEOUT 300)

@@ -1,6 +1,7 @@
 if(NOT PCS_SANITIZER)
   pcs_add_script_test(git_url.sh PARTS build TIMEOUT 600 LONG)
   pcs_add_script_test(wheel.sh PARTS build TIMEOUT 600 LONG)
+  pcs_add_python_test(unsigned_char.py PARTS build TIMEOUT 600 LONG)
 endif()
 
 pcs_add_script_test(installed.sh PARTS build)

@@ -7,7 +7,8 @@
 
 #include "analysis/report/settings.h"
 
-/** @return "platform" or "costs" if a key is that section or lies in it; otherwise NULL */
+/** @return "platform" or "costs" if a key is that section or lies in it; otherwise NULL. Each
+ *  section always has the same address, so callers may compare the results as pointers. */
 const char *pcs_key_machine_section(const char *key);
 
 /** Mark the confounded keys, and move them behind the other keys of both sections, so that labels

@@ -5,6 +5,7 @@
  * A result folder has its whole scenario, and so has a row whose sweep folder stores it. If some
  * row lacks it, all rows have only their cells, because a key that is unknown cannot be compared.
  * A stated default, such as `every: 1`, is left out where its absence is known to mean the same.
+ * For labels, stated_defaults.h does the opposite, and adds the defaults that a folder omits.
  */
 #ifndef PCS_ANALYSIS_REPORT_PLAIN_KEYS_H
 #define PCS_ANALYSIS_REPORT_PLAIN_KEYS_H

@@ -1,6 +1,7 @@
 /*
  * The values of varied keys that stored scenarios omit as defaults, such as `slow_hosts: 0`. They
- * label rows and plots, but play no part in grouping and pairing.
+ * label rows and plots, but play no part in grouping and pairing. For those, plain_keys.h does the
+ * opposite, and leaves stated defaults out.
  */
 #ifndef PCS_ANALYSIS_REPORT_STATED_DEFAULTS_H
 #define PCS_ANALYSIS_REPORT_STATED_DEFAULTS_H

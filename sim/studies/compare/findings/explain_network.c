@@ -1,0 +1,72 @@
+/*
+ * Tells whether the simulated network reproduces the measured job, and what is assumed about it.
+ */
+#include <math.h>
+
+#include "sim/studies/compare/comparison.h"
+
+/* The headline says so if the simulation misses the recorded step by more than this. */
+#define MISS_MAX 0.1
+
+#define ASK_FOR_BENCHMARK "give all_reduce_perf's benchmark output as --platform."
+#define ASK_FOR_PLATFORM "name your cluster with --platform."
+
+static void explain_miss(struct pcs_comparison *c)
+{
+    const struct pcs_recorded_network *network = &c->network;
+    const struct pcs_import_result *whole = c->job.request->whole;
+
+    if (!whole || whole->source != PCS_SOURCE_RECORDING || !(network->real_step_s > 0))
+        return;
+    const double miss = network->simulated_step_s / network->real_step_s - 1;
+    if (fabs(miss) > MISS_MAX)
+        snprintf(c->answer.doubt, sizeof c->answer.doubt,
+                 "Doubtful: the recorded step took %.3g s, but %.3g s when simulated (%+.0f %%).",
+                 network->real_step_s, network->simulated_step_s, 100 * miss);
+}
+
+static void explain_fit(struct pcs_comparison *c)
+{
+    const struct pcs_recorded_network *network = &c->network;
+    const struct pcs_import_result *whole = c->job.request->whole;
+
+    if (!whole)
+        return;
+    const bool is_larger =
+        c->job.replicas * pcs_job_layout_members(&c->job.layout) > whole->table->ranks;
+    /* An assumption about the network matters most when it is extrapolated. */
+    struct pcs_words *words = is_larger ? &c->warnings : &c->remarks;
+    const char *assumed = pcs_compare_default_platform(c->job.request);
+    const char *cure = whole->is_mpi ? ASK_FOR_PLATFORM : ASK_FOR_BENCHMARK;
+
+    if (network->lacks_rule)
+        pcs_words_add(&c->warnings,
+                      "The recording's rule \"%s\" cannot be simulated, so the network is neither "
+                      "fitted to the recording nor checked against it.",
+                      whole->rule);
+    else if (network->source == PCS_NETWORK_OUTGROWN)
+        pcs_words_add(&c->warnings,
+                      "The recorded gradient is too small to show the network for this one, so "
+                      "the default %s is assumed; %s",
+                      assumed, cure);
+    else if (network->source == PCS_NETWORK_FIXED_COST && whole->hosts == 1)
+        pcs_words_add(
+            words, "One host shows no links between hosts, so %s is assumed. For several hosts, %s",
+            assumed, cure);
+    else if (network->source == PCS_NETWORK_FIXED_COST)
+        pcs_words_add(
+            words,
+            "The gradient is too small to show a link rate, so %s is assumed. For a larger job, %s",
+            assumed, cure);
+    else if (network->is_bound)
+        pcs_words_add(words,
+                      "Communication was hidden, so the fitted rate is only a lower bound. "
+                      "For the true rate, %s",
+                      cure);
+}
+
+void pcs_compare_explain_network(struct pcs_comparison *c)
+{
+    explain_miss(c);
+    explain_fit(c);
+}

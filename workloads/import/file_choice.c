@@ -84,12 +84,50 @@ static int read_deferred(struct pcs_import *import, struct pcs_sheet *sheets,
     return 0;
 }
 
+/* Unlike has_time_column(), this is not satisfied by averages or dates. */
+static bool times_several_steps(const struct pcs_sheet *sheet)
+{
+    for (int i = 0; i < sheet->columns_n; i++) {
+        if (sheet->columns[i].numbers > 1 &&
+            pcs_log_is_duration(pcs_log_name_read(sheet->columns[i].name).role))
+            return true;
+    }
+    return false;
+}
+
+static bool is_summary(const struct pcs_import *import, const struct pcs_import_file *file,
+                       const struct pcs_sheet *sheet)
+{
+    return file->is_optional && file->format == PCS_FORMAT_RECORDS && sheet->rows == 1 &&
+           pcs_log_has_word(strrchr(file->path, '/'), " summary result results final stats ") &&
+           has_time_column(import, sheet);
+}
+
+/* Beside tables of steps, the totals in a rank's summary would count as one more step. If the
+   summaries outnumber those steps, they may be the steps themselves. */
+static void skip_summaries(struct pcs_import *import, struct pcs_sheet *sheets)
+{
+    size_t steps = 0, summaries = 0;
+
+    for (int i = 0; i < import->files_n; i++) {
+        steps += times_several_steps(&sheets[i]) ? sheets[i].rows : 0;
+        summaries += is_summary(import, &import->files[i], &sheets[i]);
+    }
+    for (int i = 0; steps > summaries && !import->options->column && i < import->files_n; i++) {
+        if (is_summary(import, &import->files[i], &sheets[i])) {
+            pcs_sheet_fini(&sheets[i]);
+            skip(import, &import->files[i], "a summary beside tables of steps");
+        }
+    }
+}
+
 int pcs_import_read_files(struct pcs_import *import, struct pcs_sheet *sheets)
 {
     for (int i = 0; i < import->files_n; i++) {
         if (pcs_import_read_file(import, &import->files[i], &sheets[i]) < 0)
             return -1;
     }
+    skip_summaries(import, sheets);
     return read_deferred(import, sheets, PCS_FORMAT_LISTS) < 0
                ? -1
                : read_deferred(import, sheets, PCS_FORMAT_CONSOLE);

@@ -2,9 +2,11 @@
 set -eu
 . "$PCS_SOURCE/tests/browser/needs.sh"
 
+markup="<img src=x onerror=alert(1)>&amp;\"'"
+
 # answer NAME EXPRESSION: compares rules for 16 ranks, whose steps are as long as the expression says.
 answer() {
-    local file="$1<img src=x onerror=alert(1)>&amp;\"'.csv"
+    local file="$1$markup.csv"
     awk 'BEGIN { srand(1); print "rank,step,seconds"
         for (step = 0; step < 40; step++)
             for (rank = 0; rank < 16; rank++) print rank "," step "," '"$2"' }' > "$file"
@@ -18,6 +20,17 @@ answer wait '1 + rand() / 20' '^Keep waiting for all: '
 answer fix '(1 + rand() / 20) * (1 + (rank == 5))' '^Fix rank 5'
 answer stages '(1 + rand() / 20) * (1 + (rank >= 8))' '^Even out ranks 8 to 15'
 answer stall '1 + rand() / 20 + 20 * (rank == 5 && step == 9)' '^Letting late ranks skip may give'
+
+# The transfer takes most of each logged step, so a doubt precedes the headline.
+awk 'BEGIN { srand(1); print "rank,step,compute_s,comm_s,step_s"
+    for (i = 0; i < 160; i++) {
+        own = (1 + rand() / 20) * (1 + (i % 4 == 2))
+        print i % 4 "," int(i / 4) "," own "," 5 - own ",5"
+    } }' > "doubt$markup.csv"
+mkdir doubt
+call 0 compare "doubt$markup.csv" -o doubt
+says out '^Doubtful: '
+pages+=(doubt/compare.html '^(Doubtful: )?Fix rank 2' 'quorum 50%')
 
 # extreme NAME RANK EXPRESSION OPTION...: a page whose labels need unusually much room.
 extreme() {

@@ -51,7 +51,8 @@ class ShapedLinks(Case):
             self.compare(SHAPED / workload, "--platform", "h100-ndr", *options)
             self.assertRegex(self.lines[0], r"^Doubtful: the recorded step took 1\.(11|06) s")
             self.assertIn("other-network", self.rows["sync"]["caveats"])
-            self.assertIn("<h1>Doubtful", Path("compare.html").read_text())
+            self.assertRegex(Path("compare.html").read_text(),
+                             r"(?s)<title>Doubtful.*>Doubtful: the recorded [^<]*</p>\s*<h1>")
 
     def test_a_far_larger_gradient_gets_the_default_platform(self):
         self.compare(SHAPED / "times", "--gradient", "5MB")

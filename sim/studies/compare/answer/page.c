@@ -273,20 +273,17 @@ void pcs_answer_page(const struct pcs_answer *answer, FILE *out)
     const bool has_interval =
         answer->chosen >= 0 && !isnan(answer->rules[answer->chosen].more_samples.low);
     char certainty[3 * PCS_ANSWER_TEXT_SIZE];
-    struct pcs_string headline = {0};
 
-    pcs_string_add(&headline, "%s%s%s", answer->doubt, *answer->doubt ? " " : "",
-                   pcs_string_text(&answer->headline));
     snprintf(certainty, sizeof certainty, "%s%s%s%s%sLearning is not simulated.",
              has_interval ? "95 % interval: " : "", answer->interval, *answer->interval ? ". " : "",
              answer->turns, *answer->turns ? " " : "");
     pcs_page_begin(out, &(struct pcs_page_answer){.subject = pcs_string_text(&answer->subject),
-                                                  .headline = pcs_string_text(&headline),
+                                                  .doubt = *answer->doubt ? answer->doubt : NULL,
+                                                  .headline = pcs_string_text(&answer->headline),
                                                   .emphasis = answer->emphasis,
                                                   .price = pcs_string_text(&answer->price),
                                                   .certainty = certainty,
                                                   .caveats = answer->warnings});
-    pcs_string_fini_written(&headline, out);
     if (answer->repair.length > 0)
         pcs_page_element(out, "p", "%s", pcs_string_text(&answer->repair));
     put_rules(answer, out);

@@ -73,6 +73,11 @@ class Arrivals(PlotCase):
             with self.subTest(folder):
                 self.check(folder, [6])
 
+    def test_a_share_of_backup_workers_spares_one_rank(self):
+        for folder in self.folders(barrier=True, kind="backup-workers", next_step="own"):
+            with self.subTest(folder):
+                self.assertEqual(self.check(folder, [RANKS - 1])["arrived_expected"], RANKS - 1)
+
 
 if __name__ == "__main__":
     unittest.main()

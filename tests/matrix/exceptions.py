@@ -9,8 +9,8 @@ from rows import KINDS
 
 
 class Excepted(NamedTuple):
-    verdict: str
-    keys: str  # These paths are separated by blanks.
+    verdict: str  # Here and in the keys, a final * stands for any text.
+    keys: str  # These paths or metrics are separated by blanks.
     reason: str
     kinds: str = ""  # If there are any, the job must have one of them.
     beside: str = ""  # This pattern must match the start of a "key=value" of the job.
@@ -21,6 +21,12 @@ WAITING = " ".join(kind.name for kind in KINDS if kind.waits)
 GRADIENTS = ("gradients.file gradients.values gradients.freedom gradients.support gradients.skew "
              "gradients.clusters gradients.overlap gradients.drift gradients.movement")
 SHARED_LINK = "A delayed flow can free a shared link for another one, also under SMPI."
+TRAFFIC = "bytes_* messages*"
+OF_PARTIAL_ROUNDS = "arrived_* fresh_mean fresh_share[fresh]"
+OF_ONE_RANK_OR_STEP = "latency_mean[* latency_mean_s[* latency_max_s[* idle_fraction[* lag_mean[*"
+SAME_END = "A round ends at the same time on all ranks (machines.md)."
+REPORTS = "Further ranks arrive while the arrivals are being reported (metrics.md)."
+TIES = "Ranks that reach the limit arrive together, and ties can fall either way (machines.md)."
 
 EXCEPTIONS = (
     Excepted("no row", "collective.kind platform.preset", "They are the other axis of the matrix."),
@@ -92,14 +98,59 @@ EXCEPTIONS = (
     Excepted("silent", "platform.ranks_per_node",
              "The file places the ranks, and only some schedules still read this key.",
              beside="placement=file"),
+
+    # The following entries name metrics. Each reason ends with the page that states it.
+    *(Excepted(f"{machine} lacks", TRAFFIC, "This machine has no messages (machines.md).")
+      for machine in ("rounds", "rounds on a real network")),
+    Excepted("rounds *", "lag_*", "All buckets have the lag of the last one (machines.md).",
+             beside="collective.(buckets|bucket_bytes)"),
+    Excepted("rounds on a real network changes", OF_ONE_RANK_OR_STEP, SAME_END),
+    Excepted("rounds on a real network changes", "lag_*", SAME_END, kinds="pipe-sgd"),
+    Excepted("rounds on a real network *", "arrived_*", REPORTS, kinds="quorum backup-workers"),
+    Excepted("smpi *", "*", "SimGrid misses some updates of congested links (machines.md).",
+             beside="platform.(link|node)_bandwidth"),
+    Excepted("smpi changes", "*", "The servers' messages can tie (machines.md).",
+             beside="collective.servers"),
+
+    Excepted("bucketing *", TRAFFIC, "Each bucket has its own blocks (result-folder.md)."),
+    Excepted("bucketing multiplies", "lost left_over skipped",
+             "Each bucket counts as one (metrics.md)."),
+    Excepted("bucketing changes", "active_sd",
+             "Each bucket is a further value of the sample (result-folder.md)."),
+    Excepted("bucketing *", "*", "The first bucket can start a round early (protocol.md).",
+             kinds="solo majority quorum backup-workers", beside="collective.overlap=true"),
+    Excepted("bucketing *", "*", TIES, kinds="majority quorum backup-workers",
+             beside="workload.compute_limit"),
+
+    Excepted("waiting for all adds", OF_PARTIAL_ROUNDS, "Sync has no partial round (metrics.md)."),
+    Excepted("waiting for all changes", TRAFFIC, "Tokens and reports count (result-folder.md)."),
+    Excepted("waiting for all changes", "copy_s", "It is 0 for partial kinds (result-folder.md).",
+             beside="costs.copy_"),
+    Excepted("waiting for all changes", "*", "Tokens and reports must be noticed (protocol.md).",
+             beside="costs.notice"),
+    Excepted("waiting for all *", "*", "Only blocking rounds end a run (scenario-keys.md).",
+             beside="train.target_loss"),
+
+    Excepted("the count on *", "arrived_*", REPORTS, kinds="quorum backup-workers",
+             beside="costs.(call|notice|copy_in|select)"),
+    Excepted("the count on built-in is wrong", "arrived_*", TIES, kinds="quorum backup-workers",
+             beside="workload.compute_limit"),
+    Excepted("the count on built-in is wrong", "arrived_p_value",
+             "The closed form assumes distinct arrival times (metrics.md).",
+             beside="workload.compute_limit"),
 )
+
+
+def matches(pattern, text):
+    return text.startswith(pattern[:-1]) if pattern.endswith("*") else text == pattern
 
 
 def covers(entry, outcome):
     def has(pattern):
         return any(re.match(pattern, f"{key}={value}") for key, value in outcome.job.items())
 
-    return (entry.verdict == outcome.verdict and outcome.key in entry.keys.split()
+    return (matches(entry.verdict, outcome.verdict)
+            and any(matches(key, outcome.key) for key in entry.keys.split())
             and (not entry.kinds or outcome.job["collective.kind"] in entry.kinds.split())
             and (not entry.beside or has(entry.beside))
             and not (entry.unless and has(entry.unless)))

@@ -6,6 +6,7 @@ import itertools
 import re
 import shutil
 import subprocess
+from typing import NamedTuple
 
 from commands import PCOLLSIM, read
 
@@ -29,6 +30,11 @@ class Catalogue:
             return name
         [path] = [key for key in self.keys if key.endswith("." + name)]
         return path
+
+
+class Metric(NamedTuple):
+    value: float
+    unit: str
 
 
 class Run:
@@ -64,7 +70,7 @@ class Product:
 
     def __init__(self, catalogue, directory):
         self.catalogue, self.directory = catalogue, directory
-        self._files, self._runs, self._numbers = {}, {}, itertools.count()
+        self._files, self._runs, self._metrics, self._numbers = {}, {}, {}, itertools.count()
 
     def _call(self, *words):
         return call(*words, directory=self.directory)
@@ -94,6 +100,17 @@ class Product:
             done = self._call("run", *words, "-o", folder)
             self._runs[words] = Run(done, self.directory / folder)
         return self._runs[words]
+
+    def metrics_of(self, run):
+        """Returns every metric that the detailed report of a run has a value for."""
+        if run not in self._metrics:
+            done = self._call("report", run.folder, "--format", "csv", "--detail")
+            if done.returncode:
+                raise ValueError(done.stderr)
+            rows = csv.DictReader(done.stdout.splitlines())
+            self._metrics[run] = {row["metric"]: Metric(float(row["value"]), row["unit"])
+                                  for row in rows if row["value"]}
+        return self._metrics[run]
 
     def _sweep_file(self, job, axes, how):
         lists = "".join(f"  {key}: [{', '.join(values)}]\n" for key, values in axes.items())

@@ -1,5 +1,6 @@
 """The checks of the matrix. Each of them yields outcomes."""
-from checks import defaults, effect, formats, laws, machines, plain_sweeps, speedups, stored
+from checks import (arrivals, defaults, effect, formats, laws, machines, plain_sweeps, same_metrics,
+                    speedups, stored)
 
 # These take a subject and some of its cells.
 OF_CELLS = (effect.check_cells, defaults.check_cells, speedups.check_cells, stored.check_cells,
@@ -9,3 +10,7 @@ OF_CELLS = (effect.check_cells, defaults.check_cells, speedups.check_cells, stor
 OF_KIND = (effect.check_kind, formats.check_kind, plain_sweeps.check_kind, stored.check_kind,
            laws.check_kind)
 OF_PRESET = (stored.check_preset, laws.check_preset, laws.check_links)
+
+# These take a variant of a job.
+OF_METRICS = (same_metrics.check_rounds, same_metrics.check_smpi, same_metrics.check_buckets,
+              same_metrics.check_rules, arrivals.check_arrivals)

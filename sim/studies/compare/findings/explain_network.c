@@ -46,7 +46,7 @@ static void explain_unchecked_network(struct pcs_comparison *c)
                  pcs_time_text(&unit, logged_s, logged), step);
     else if (c->answer.chosen > 0 && !request->platform && !request->path)
         pcs_words_add(&c->warnings,
-                      "This assumes the network %s, on which the job's step takes %s. If your "
+                      "This assumes the network %s, where a simulated step takes %s. If your "
                       "network is slower, give --platform.",
                       pcs_compare_default_platform(request), step);
 }

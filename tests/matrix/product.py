@@ -15,6 +15,15 @@ def call(*words, directory=None):
     return subprocess.run([PCOLLSIM, *words], capture_output=True, text=True, cwd=directory)
 
 
+def yaml_of(job):
+    sections = collections.defaultdict(str)
+    for key, value in sorted(job.items()):
+        section, _, name = key.rpartition(".")
+        sections[section] += f"  {name}: {value}\n" if section else f"{name}: {value}\n"
+    return "".join(f"{section}:\n{lines}" if section else lines
+                   for section, lines in sections.items())
+
+
 class Catalogue:
     """What `pcollsim info` says about the keys, kinds and presets."""
 
@@ -83,14 +92,7 @@ class Product:
 
     def _file_of(self, job):
         """The path of a scenario file may stand in place of a job."""
-        if not isinstance(job, dict):
-            return job
-        sections = collections.defaultdict(str)
-        for key, value in sorted(job.items()):
-            section, _, name = key.rpartition(".")
-            sections[section] += f"  {name}: {value}\n" if section else f"{name}: {value}\n"
-        return self._write("".join(f"{section}:\n{lines}" if section else lines
-                                   for section, lines in sections.items()))
+        return self._write(yaml_of(job)) if isinstance(job, dict) else job
 
     def run(self, job, overrides=None, machine=None):
         words = (self._file_of(job), *(["--machine", machine] if machine else []),

@@ -13,10 +13,10 @@ from tally import Tally, open_subject, select
 SEEDS = range(12 * len(KINDS))
 
 
-def draw_triple(subject, generator):
+def draw_triple(subject, generator, rows=ROWS):
     """Returns three cells that each have an effect alone, and that can be stated together."""
     triple = []
-    for row in generator.sample(ROWS, len(ROWS)):
+    for row in generator.sample(rows, len(rows)):
         if not subject.allows(subject.with_context(subject.job, row), row.key):
             continue
         cell = subject.cell_of(row)

@@ -14,6 +14,7 @@ foreach(release IN LISTS releases)
   endif()
 endforeach()
 pcs_add_script_test(scenarios.sh PARTS scenario SANITIZED)
+pcs_add_script_test(planted_differences.sh PARTS store)
 
 # Uses of a release that its frozen commands do not cover.
 pcs_add_python_test(uses/bare_times.py PARTS import SANITIZED)

@@ -1,0 +1,421 @@
+#!/usr/bin/env python3
+"""Runs two programs on drawn scenarios, sweeps and logs, and lists every difference.
+
+Exit codes, stored files, CSV tables and the set of plots count, but prose does not. Equal
+differences are counted together. The exit code is 1 if there is any.
+"""
+import argparse
+import collections
+import csv
+import itertools
+import json
+import multiprocessing
+import os
+import random
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+from typing import NamedTuple
+
+TESTS = Path(__file__).resolve().parents[1]
+# By default, each kind has six scenarios, and each axis at least two studies.
+CASES_N = {"scenario": 138, "study": 500, "log": 1500}
+SEED_STRIDE = 1000000  # The number of a case also tells its seed.
+TIMEOUT_S = 600
+
+
+def parse_arguments():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("old", metavar="OLD", type=os.path.abspath)
+    parser.add_argument("new", metavar="NEW", type=os.path.abspath)
+    parser.add_argument("cases", metavar="CASE", nargs="*", help="repeat only these cases, such as "
+                        "log-37, and keep their files in build/differences")
+    parser.add_argument("--seed", type=int, default=0, help="draw other cases; default: 0")
+    parser.add_argument("--scale", type=float, default=1, help="a factor for the number of cases")
+    arguments = parser.parse_intermixed_args()
+    for program in arguments.old, arguments.new:
+        if not shutil.which(program):
+            parser.error(f"{program} is not a program")
+    if arguments.seed < 0 or not 0 < arguments.scale <= 100:
+        parser.error("the seed must be at least 0, and the scale above 0 and at most 100")
+    for case in arguments.cases:
+        if not re.fullmatch(rf"({'|'.join(CASES_N)})-\d+", case):
+            parser.error(f"unknown case {case}; expected a name such as log-37")
+    return arguments
+
+
+# The generators read these variables when they are imported.
+ARGUMENTS = parse_arguments()
+os.environ.update(PCS_BUILD=os.path.dirname(ARGUMENTS.old), PCS_SOURCE=str(TESTS.parent))
+sys.path[:0] = [str(TESTS / name) for name in ("helpers", "matrix", "workloads/import")]
+sys.dont_write_bytecode = True
+
+import job_labels  # noqa: E402
+import product  # noqa: E402
+import random_forms  # noqa: E402
+import rows  # noqa: E402
+from importing import make_job, own_times, read_trace, write  # noqa: E402
+from tally import open_subject  # noqa: E402
+from triples import draw_triple, join  # noqa: E402
+from variants import Variant  # noqa: E402
+
+# The old program tells which jobs are valid, so a job that only the new one refuses is still drawn.
+product.PCOLLSIM = ARGUMENTS.old
+CATALOGUE = product.Catalogue()
+KINDS = [kind for kind in rows.KINDS if kind.name in CATALOGUE.kinds]
+PRESETS = [preset for preset in rows.PRESETS if preset.name in CATALOGUE.presets]
+ROWS = [row for row in rows.ROWS if row.key in CATALOGUE.keys]
+
+
+class Case(NamedTuple):
+    """Its input files are in the working directory."""
+    topic: str  # This tells the cases of one difference apart.
+    commands: list  # Each has a label, which equal commands share, and its arguments.
+    truth: dict = None  # These are the own times of a log.
+
+
+# ---- scenarios ----------------------------------------------------------------------------------
+
+def write_job(subject, job, draw):
+    for path in subject.product.directory.iterdir():
+        if path.suffix in (".csv", ".txt"):
+            shutil.copy(path, ".")
+    write("job.yaml", f"format: {draw.choice([1, 2])}\n" + product.yaml_of(job))
+
+
+def draw_scenario(number, draw):
+    """A kind with three keys on a cluster preset, as in the matrix."""
+    kind = KINDS[number % len(KINDS)]
+    presets = [one for one in PRESETS if (kind.name, one.model.name) != ("mpi", "gpus")]
+    with open_subject(CATALOGUE, kind, draw.choice(presets)) as subject:
+        variant = Variant.of(subject, join(subject, draw_triple(subject, draw, ROWS)), {}, number)
+        if variant.run("rounds").code == 0 and draw.random() < 0.7:
+            variant = variant.realistic()
+        write_job(subject, variant.settings, draw)
+    return Case(kind.name, [command for machine in ("built-in", "smpi", "rounds") for command in [
+        (f"run on {machine}", ["run", "job.yaml", "--machine", machine, "-o", machine]),
+        (f"report of {machine}", ["report", machine, "--detail", "--format", "csv", "-o",
+                                  f"{machine}.csv", "--plots", f"{machine}-plots"])]])
+
+
+# ---- sweeps and loops ---------------------------------------------------------------------------
+
+# An axis is one key, or two keys of a section that take the same values and change together.
+AXES = [(row,) for row in ROWS] + [
+    (a, b) for a, b in itertools.combinations(ROWS, 2)
+    if (a.key.split(".")[0], a.value, a.context) == (b.key.split(".")[0], b.value, b.context)]
+USUAL_AXES = [(row,) for row in ROWS if row.key in ("ranks", "collective.bytes")]
+
+
+def cells_on(subject, axes):
+    """Returns the cells of each axis in one job, or None if the kind does not take them all."""
+    job = subject.job
+    for row in itertools.chain(*axes):
+        job = subject.with_context(job, row)
+    if (not all(subject.allows(job, row.key) for row in itertools.chain(*axes))
+            or subject.product.run(job).code):
+        return None
+    cells = [[subject.cell_in(job, row) for row in axis] for axis in axes]
+    return None if any(cell.after.code for cell in itertools.chain(*cells)) else cells
+
+
+def draw_values(subject, cells, draw):
+    """Returns the values of each key: multiples of its row's value, and often its default."""
+    factors = draw.choice([[1, 2], [1, 2], [1, 2, 4]])
+    values = {cell.key: [re.sub(r"(?<![\w.-])\d+(\.\d+)?", lambda n: f"{float(n[0]) * factor:g}",
+                                cell.value, count=1) for factor in factors] for cell in cells}
+    if draw.random() < (0.7 if len(cells) == 1 else 0.2):
+        for cell in cells:
+            values[cell.key].append(subject.default_of(cell) or cell.value)
+    return [dict(zip(values, point)) for point in dict.fromkeys(zip(*values.values()))]
+
+
+def draw_study(number, draw):
+    """The same settings as a sweep, and as a loop that writes result folders."""
+    first = AXES[number % len(AXES)]
+    second = draw.choice(draw.choice([USUAL_AXES, USUAL_AXES, AXES]))
+    kinds = [kind for kind in draw.sample(KINDS, len(KINDS)) if kind.name not in ("mpi", "sync")]
+    for axes, kind in itertools.product([[first, second], [first], [second], []], kinds):
+        if len({row.key for axis in axes for row in axis}) < sum(map(len, axes)):
+            continue
+        preset = draw.choice([one for one in PRESETS if one.is_typical])
+        with open_subject(CATALOGUE, kind, preset) as subject:
+            if (cells := cells_on(subject, axes)) is not None:
+                write_job(subject, cells[0][0].job if cells else subject.job, draw)
+                points = [draw_values(subject, axis, draw) for axis in cells]
+                break
+    points.append([{"collective.kind": name} for name in ("sync", kind.name)])
+    if draw.random() < 0.2:
+        points.append([{"seed": "1"}, {"seed": "2"}])
+    write("sweep.yaml", "scenario: job.yaml\nzip:\n" + "".join(
+        "  - {" + ", ".join(f"{key}: [{', '.join(point[key] for point in axis)}]"
+                            for key in axis[0]) + "}\n" for axis in points))
+    commands = [("sweep", ["sweep", "sweep.yaml", "-j1", "-o", "sweep"])]
+    for i, setting in enumerate(itertools.product(*points)):
+        sets = [f"--set={key}={value}" for point in setting for key, value in point.items()]
+        commands.append(("run in a loop", ["run", "job.yaml", *sets, "-o", f"loop/{i}"]))
+    topic = ", ".join("=".join(row.key for row in axis) for axis in axes if axis not in USUAL_AXES)
+    return Case(topic or kind.name, commands + [
+        (f"report of a {folder}", ["report", folder, *options]) for folder in ("sweep", "loop")
+        for options in (["--format", "wide", "-o", f"{folder}-wide.csv"],
+                        ["--format", "csv", "-o", f"{folder}-long.csv", "--plots",
+                         f"{folder}-plots"])])
+
+
+# ---- logs ---------------------------------------------------------------------------------------
+
+TIME_NAMES = [*job_labels.PLAIN, "elapsed_ms", "gpu_ms", "cuda_ms", "call_ms", "wall_ms", "self_ms"]
+EXTRAS = {**{name.replace(" ", "_"): cell for name, cell in random_forms.EXTRAS.items()},
+          **{f"{prefix}{unit}_s": lambda r: round(32000 / r.whole, 2)
+             for prefix in ("", "throughput_") for unit in ("samples", "samp", "tok", "token")}}
+
+
+def draw_table(job, timers, shape, draw):
+    """Returns records with a column for each timer, or with a labelled row for each."""
+    names = {timer: draw.choice(random_forms.NAMES[timer]).replace(" ", "_") for timer in timers}
+    extras = draw.sample(sorted(EXTRAS), draw.choice([0, 0, 1, 2]))
+    heading, time = draw.choice(job_labels.HEADINGS), draw.choice(TIME_NAMES)
+    calls = draw.choice(job_labels.LABELS)
+    if shape == "rows" and "wait" in timers:
+        names["wait"] = calls[0]
+    elif timers == ["own"]:
+        names["own"] = draw.choice([*TIME_NAMES, *job_labels.TELLING]).removesuffix("_ms")
+    records = []
+    for r in job:
+        keys = {"rank": r.rank, "step": r.step, **{name: EXTRAS[name](r) for name in extras}}
+        if shape == "rows":
+            records += [{**keys, heading: names[timer], time: getattr(r, timer)}
+                        for timer in timers]
+        else:
+            records.append({**keys, **({} if shape == "columns" else {heading: calls[0]}),
+                            **{f"{names[timer]}_ms": getattr(r, timer) for timer in timers}})
+    return records
+
+
+def write_records(stem, records, form):
+    """Returns the paths: one for all ranks, or one for each."""
+    files = collections.defaultdict(list)
+    for record in records:
+        rank = f"_rank{record['rank']}" if "each" in form else ""
+        files[f"logs/{stem}{rank}.{form.split()[-1]}"].append(record)
+    for path, table in files.items():
+        with open(write(path, ""), "w", newline="") as file:
+            if "json" in form:
+                file.writelines(json.dumps(record) + "\n" for record in table)
+            else:
+                csv.writer(file).writerows([table[0], *(record.values() for record in table)])
+    return list(files)
+
+
+def draw_directory(number, draw):
+    """The timers of a job are spread over one or two tables, beside files without steps."""
+    job = make_job(number, draw.choice([2, 4, 8]), draw.choice([24, 40]),
+                   draw.choice([None, "data", "bwd"]))
+    transfer = draw.choice([0, 0, 300])
+    for r in job:
+        r.whole, r.wait = r.whole + transfer, r.wait + transfer
+    timers = draw.choice(draw.choice([random_forms.TIMERS, ["own", "own wait", "whole wait"]]))
+    timers = draw.sample(timers.split(), len(timers.split()))
+    cut, form = draw.randrange(len(timers)), draw.choice(["csv", "each csv", "json", "each json"])
+    files, topics = [], []
+    for stem, part in [("train", timers[cut:]), ("hook", timers[:cut])][:1 + (cut > 0)]:
+        shape = draw.choice(["columns", "columns", "rows", "rows", "labelled columns"])
+        files += write_records(stem, draw_table(job, part, shape, draw), form)
+        topics.append(f"{shape} of {' '.join(sorted(part))}")
+    if draw.random() < 0.3:
+        name = draw.choice(["total_compute_time", "total_wall_time_s", "avg_step_time", "loss"])
+        totals = [{"rank": r.rank, name: r.own * len(job) / 1000} for r in job if r.step == 0]
+        stem = draw.choice(["summary", "result", "eval"])
+        write_records(stem, totals, draw.choice(["each json", "each json", "csv"]))
+        topics.append(f"totals in {stem}")
+    options = draw.choice([[]] * 4 + [["--times-are-compute"]])
+    return ", ".join(sorted(topics) + options), job, draw.choice([files, ["logs"]]) + options
+
+
+def draw_log(number, draw):
+    if number % 3:
+        topic, job, operands = draw_directory(number, draw)
+    else:
+        form = draw.choice([random_forms.Form, random_forms.OtherForm])(number)
+        topic, job, operands = " ".join(form.timers), form.job, form.write()
+    options = draw.choice([[], [], ["--gradient", "44MB"], ["--platform", "a100-hdr"],
+                           ["--ranks", "16"]])
+    return Case(topic, [("import", ["workload", "import", *operands, "-o", "times.csv"]),
+                        ("compare", ["compare", *operands, *options])], own_times(job))
+
+
+def imports_rightly(folder, truth):
+    path = folder / "times.csv"
+    times = read_trace(path.read_text()) if path.exists() else {}
+    return times.keys() == truth.keys() and all(abs(times[k] - truth[k]) < 1e-9 for k in truth)
+
+
+# ---- differences --------------------------------------------------------------------------------
+
+# These files are prose, or tell when and by which build a result was made.
+UNREAD = re.compile(r".*\.(html|gp)|\.pcollsim-plots|lock|rows-\d+-of-\d+")
+UNREAD_LINES = re.compile(r"^(program|wall_s|memory_bytes|messages_per_wall_s|smpirun): .*", re.M)
+# Of the prose, only these marks count, because a healthy job must not get them.
+MARKS = {"import": "warning", "compare": "Doubtful:"}
+NAMES_MAX = 8
+
+
+def one_sided(what, old, new):
+    yield from (f"loses {what} {name}" for name in old - new)
+    yield from (f"gains {what} {name}" for name in new - old)
+
+
+def read_table(path):
+    """Returns the header, and the rows by metric. Only the long form has several metrics."""
+    with open(path, newline="") as file:
+        reader, by_metric = csv.DictReader(file), collections.defaultdict(list)
+        for row in reader:
+            by_metric[row.get("metric", "").partition("[")[0]].append(row)
+        return reader.fieldnames or [], by_metric
+
+
+def name_cell(column, metric):
+    if column in ("grid", "line", "x", "y", "series", "panel", "label", "bar"):
+        return "the drawing"
+    if "." in column or column in CATALOGUE.keys:
+        return "the cells of a key"
+    return metric if metric and column in ("value", "ci_low", "ci_high") else column
+
+
+def compare_tables(old_path, new_path):
+    (old_header, old), (new_header, new) = read_table(old_path), read_table(new_path)
+    yield from one_sided("the column", set(old_header), set(new_header))
+    common = [name for name in old_header if name in new_header]
+    if new_header[:len(common)] != common:
+        yield "moves columns"
+    yield from one_sided("the metric", old.keys() - {""}, new.keys() - {""})
+    changed = set()
+    for metric in old.keys() & new.keys() | {""}:
+        if len(old[metric]) != len(new[metric]):
+            changed.add(metric or "the number of rows")
+        else:
+            changed.update(name_cell(name, metric) for a, b in zip(old[metric], new[metric])
+                           for name in common if a[name] != b[name])
+    if "the drawing" in changed:  # It orders the rows of a plot's data.
+        changed = {"the drawing"}
+    elif len(changed) > NAMES_MAX:
+        changed = {f"more than {NAMES_MAX} columns or metrics"}
+    yield from (f"changes {name}" for name in changed)
+
+
+def compare_contents(old, new):
+    if UNREAD.fullmatch(old.name) or old.read_bytes() == new.read_bytes():
+        return set()
+    if old.suffix == ".csv":
+        return set(compare_tables(old, new)) or {"is spelled differently"}
+    texts = {UNREAD_LINES.sub("", path.read_text(errors="replace")) for path in (old, new)}
+    return {"differs"} if len(texts) > 1 else set()
+
+
+def compare_folders(old, new):
+    olds, news = ({str(path.relative_to(folder)) for path in folder.rglob("*") if path.is_file()}
+                  for folder in (old, new))
+    for difference in one_sided("the file", olds, news):
+        yield re.sub(r"/\d+/", "/*/", difference)
+    for name in olds & news:
+        # All runs of a loop count together, and so do the data of all plots.
+        kind = re.sub(r"(?<=/)\d+(?=/)|(?<=-plots/)[\w-]+", "*", name)
+        yield from (f"{kind} {text}" for text in compare_contents(old / name, new / name))
+
+
+def execute(program, label, words):
+    """Returns the exit code, and whether the prose has its mark."""
+    # Without gnuplot, a report writes only the scripts and the data of its plots.
+    environment = {**os.environ, "PATH": "/nonexistent"} if words[0] == "report" else None
+    try:
+        done = subprocess.run([program, *words], capture_output=True, text=True, errors="replace",
+                              env=environment, stdin=subprocess.DEVNULL, timeout=TIMEOUT_S)
+    except subprocess.TimeoutExpired:
+        return "a timeout", False
+    write(f"../{label}.txt", done.stderr + done.stdout)
+    return done.returncode, label in MARKS and MARKS[label] in done.stderr + done.stdout
+
+
+def compare_outcomes(commands, olds, news):
+    for (label, _), (old_code, old_mark), (new_code, new_mark) in zip(commands, olds, news):
+        if old_code != new_code:
+            yield f"{label} exits with {new_code} instead of {old_code}"
+        elif old_mark != new_mark:
+            yield f"{label} {'gains' if new_mark else 'loses'} \"{MARKS[label]}\""
+
+
+def try_case(name, root):
+    """Returns the topic, the differences, and which commands succeeded with the new program."""
+    family, _, number = name.partition("-")
+    (root / "input").mkdir(parents=True)
+    os.chdir(root / "input")
+    draw = {"scenario": draw_scenario, "study": draw_study, "log": draw_log}[family]
+    case = draw(int(number), random.Random(name))
+    write("../commands.sh", "".join(f"pcollsim {shlex.join(words)}\n"
+                                    for _, words in case.commands))
+    outcomes = []
+    for side, program in ("old", ARGUMENTS.old), ("new", ARGUMENTS.new):
+        # Both programs run under one path, because a run id includes the paths of data files.
+        os.chdir(shutil.copytree(root / "input", root / "work/files"))
+        outcomes.append([execute(program, *command) for command in case.commands])
+        os.chdir(root)
+        (root / "work").rename(side)
+    folders = root / "old/files", root / "new/files"
+    found = {*compare_outcomes(case.commands, *outcomes), *compare_folders(*folders)}
+    if case.truth:
+        right = sum(weight * imports_rightly(folder, case.truth)
+                    for weight, folder in zip((1, 2), folders))
+        family += f", which {('neither', 'only OLD', 'only NEW', 'each')[right]} reads rightly"
+    return (case.topic, {f"{family}: {text}" for text in found},
+            [code == 0 for code, _ in outcomes[1]])
+
+
+def run_case(name):
+    if ARGUMENTS.cases:
+        root = TESTS.parent / "build/differences" / name
+        shutil.rmtree(root, ignore_errors=True)
+        print(f"The files of {name} are in {root}.", file=sys.stderr)
+        return name, *try_case(name, root)
+    with tempfile.TemporaryDirectory() as directory:
+        return name, *try_case(name, Path(directory))
+
+
+def print_differences(cases, topics):
+    """Differences that have the same cases share an entry, which names one case of each topic."""
+    entries = collections.defaultdict(list)
+    for text, names in sorted(cases.items()):
+        entries[tuple(names)].append(text)
+    for names, texts in entries.items():
+        print(*texts, sep="\n")
+        print(f"  cases: {len(names)}; to repeat one:",
+              shlex.join([sys.argv[0], ARGUMENTS.old, ARGUMENTS.new, names[0]]))
+        for topic, name in sorted({topics[name]: name for name in names}.items()):
+            print(f"    {name:14}{topic}")
+        print()
+
+
+def main():
+    names = list(dict.fromkeys(ARGUMENTS.cases)) or [
+        f"{family}-{ARGUMENTS.seed * SEED_STRIDE + i}" for family, n in CASES_N.items()
+        for i in range(max(round(n * ARGUMENTS.scale), 1))]
+    random.Random(0).shuffle(names)  # The progress is then steady.
+    cases, topics, successes = collections.defaultdict(list), {}, []
+    with multiprocessing.get_context("fork").Pool(len(os.sched_getaffinity(0))) as pool:
+        for done, (name, topic, found, succeeded) in enumerate(pool.imap(run_case, names), 1):
+            topics[name] = topic
+            successes += succeeded
+            for text in found:
+                cases[text].append(name)
+            if done % 100 == 0 or done == len(names):
+                print(f"{done} of {len(names)} cases, {len(cases)} kinds of difference; NEW passed "
+                      f"{sum(successes)} of {len(successes)} commands", file=sys.stderr, flush=True)
+    print_differences(cases, topics)
+    return 1 if cases else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -99,7 +99,7 @@ def draw_scenario(number, draw):
     return Case(kind.name, [command for machine in ("built-in", "smpi", "rounds") for command in [
         (f"run on {machine}", ["run", "job.yaml", "--machine", machine, "-o", machine]),
         (f"report of {machine}", ["report", machine, "--detail", "--format", "csv", "-o",
-                                  f"{machine}.csv", "--plots", f"{machine}-plots"])]])
+                                  f"{machine}-report.csv", "--plots", f"{machine}-plots"])]])
 
 
 # ---- sweeps and loops ---------------------------------------------------------------------------
@@ -174,16 +174,21 @@ EXTRAS = {**{name.replace(" ", "_"): cell for name, cell in random_forms.EXTRAS.
              for prefix in ("", "throughput_") for unit in ("samples", "samp", "tok", "token")}}
 
 
-def draw_table(job, timers, shape, draw):
-    """Returns records with a column for each timer, or with a labelled row for each."""
+def draw_names(timers, draw):
+    """The own time has a vague name only if no part of it is logged beside it."""
     names = {timer: draw.choice(random_forms.NAMES[timer]).replace(" ", "_") for timer in timers}
+    if set(timers) <= {"own", "wait"} and draw.random() < 0.7:
+        names["own"] = draw.choice([*TIME_NAMES, *job_labels.TELLING]).removesuffix("_ms")
+    return names
+
+
+def draw_table(job, timers, names, shape, draw):
+    """Returns records with a column for each timer, or with a labelled row for each."""
     extras = draw.sample(sorted(EXTRAS), draw.choice([0, 0, 1, 2]))
     heading, time = draw.choice(job_labels.HEADINGS), draw.choice(TIME_NAMES)
     calls = draw.choice(job_labels.LABELS)
-    if shape == "rows" and "wait" in timers:
-        names["wait"] = calls[0]
-    elif timers == ["own"]:
-        names["own"] = draw.choice([*TIME_NAMES, *job_labels.TELLING]).removesuffix("_ms")
+    if shape == "rows":
+        names = {**names, "wait": calls[0]}
     records = []
     for r in job:
         keys = {"rank": r.rank, "step": r.step, **{name: EXTRAS[name](r) for name in extras}}
@@ -221,10 +226,10 @@ def draw_directory(number, draw):
     timers = draw.choice(draw.choice([random_forms.TIMERS, ["own", "own wait", "whole wait"]]))
     timers = draw.sample(timers.split(), len(timers.split()))
     cut, form = draw.randrange(len(timers)), draw.choice(["csv", "each csv", "json", "each json"])
-    files, topics = [], []
+    names, files, topics = draw_names(timers, draw), [], []
     for stem, part in [("train", timers[cut:]), ("hook", timers[:cut])][:1 + (cut > 0)]:
         shape = draw.choice(["columns", "columns", "rows", "rows", "labelled columns"])
-        files += write_records(stem, draw_table(job, part, shape, draw), form)
+        files += write_records(stem, draw_table(job, part, names, shape, draw), form)
         topics.append(f"{shape} of {' '.join(sorted(part))}")
     if draw.random() < 0.3:
         name = draw.choice(["total_compute_time", "total_wall_time_s", "avg_step_time", "loss"])

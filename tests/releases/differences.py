@@ -1,8 +1,13 @@
 #!/usr/bin/env python3
 """Runs two programs on drawn scenarios, sweeps and logs, and lists every difference.
 
-Exit codes, stored files, CSV tables and the set of plots count, but prose does not. Equal
-differences are counted together. The exit code is 1 if there is any.
+A case is a scenario on three machines, a study (a sweep, and the equal loop of runs), or a log.
+Exit codes, stored data, CSV tables and the set of plots count. Pages, the scripts of plots and
+messages do not, except for whether an import warns and whether compare doubts. A program reads a
+log rightly if it imports the true times.
+
+Each entry lists differences, a command that repeats them, and a case for each kind, swept key or
+form of log that has them. The exit code is 1 if there is any difference.
 """
 import argparse
 import collections
@@ -15,6 +20,7 @@ import random
 import re
 import shlex
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
@@ -29,17 +35,20 @@ TIMEOUT_S = 600
 
 
 def parse_arguments():
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__,
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("old", metavar="OLD", type=os.path.abspath)
     parser.add_argument("new", metavar="NEW", type=os.path.abspath)
-    parser.add_argument("cases", metavar="CASE", nargs="*", help="repeat only these cases, such as "
-                        "log-37, and keep their files in build/differences")
+    parser.add_argument("cases", metavar="CASE", nargs="*", default=[],
+                        help="repeat only these cases, such as log-37, whatever the options say, "
+                        "and keep their files in build/differences")
     parser.add_argument("--seed", type=int, default=0, help="draw other cases; default: 0")
-    parser.add_argument("--scale", type=float, default=1, help="a factor for the number of cases")
+    parser.add_argument("--scale", type=float, default=1,
+                        help=f"a factor for the {sum(CASES_N.values())} cases; default: 1")
     arguments = parser.parse_intermixed_args()
     for program in arguments.old, arguments.new:
-        if not shutil.which(program):
-            parser.error(f"{program} is not a program")
+        if not subprocess.getoutput(f"{shlex.quote(program)} --version").startswith("pcollsim "):
+            parser.error(f"{program} is not a pcollsim program")
     if arguments.seed < 0 or not 0 < arguments.scale <= 100:
         parser.error("the seed must be at least 0, and the scale above 0 and at most 100")
     for case in arguments.cases:
@@ -90,9 +99,13 @@ def write_job(subject, job, draw):
 def draw_scenario(number, draw):
     """A kind with three keys on a cluster preset, as in the matrix."""
     kind = KINDS[number % len(KINDS)]
+    # Training and sparse gradients have many keys, all of which the machine rounds refuses.
+    dense = [row for row in ROWS if rows.TRAIN not in row.context and "sparse" not in row.context]
+    choices = draw.choice([ROWS, dense, dense])
     presets = [one for one in PRESETS if (kind.name, one.model.name) != ("mpi", "gpus")]
     with open_subject(CATALOGUE, kind, draw.choice(presets)) as subject:
-        variant = Variant.of(subject, join(subject, draw_triple(subject, draw, ROWS)), {}, number)
+        job = join(subject, draw_triple(subject, draw, choices))
+        variant = Variant.of(subject, job, {}, number)
         if variant.run("rounds").code == 0 and draw.random() < 0.7:
             variant = variant.realistic()
         write_job(subject, variant.settings, draw)
@@ -158,7 +171,8 @@ def draw_study(number, draw):
     for i, setting in enumerate(itertools.product(*points)):
         sets = [f"--set={key}={value}" for point in setting for key, value in point.items()]
         commands.append(("run in a loop", ["run", "job.yaml", *sets, "-o", f"loop/{i}"]))
-    topic = ", ".join("=".join(row.key for row in axis) for axis in axes if axis not in USUAL_AXES)
+    topic = ", ".join(" with an equal ".join(row.key for row in axis)
+                      for axis in axes if axis not in USUAL_AXES)
     return Case(topic or kind.name, commands + [
         (f"report of a {folder}", ["report", folder, *options]) for folder in ("sweep", "loop")
         for options in (["--format", "wide", "-o", f"{folder}-wide.csv"],
@@ -246,7 +260,7 @@ def draw_log(number, draw):
         topic, job, operands = draw_directory(number, draw)
     else:
         form = draw.choice([random_forms.Form, random_forms.OtherForm])(number)
-        topic, job, operands = " ".join(form.timers), form.job, form.write()
+        topic, job, operands = "any form of " + " ".join(form.timers), form.job, form.write()
     options = draw.choice([[], [], ["--gradient", "44MB"], ["--platform", "a100-hdr"],
                            ["--ranks", "16"]])
     return Case(topic, [("import", ["workload", "import", *operands, "-o", "times.csv"]),
@@ -285,7 +299,7 @@ def read_table(path):
 
 def name_cell(column, metric):
     if column in ("grid", "line", "x", "y", "series", "panel", "label", "bar"):
-        return "the drawing"
+        return "the layout of a plot"
     if "." in column or column in CATALOGUE.keys:
         return "the cells of a key"
     return metric if metric and column in ("value", "ci_low", "ci_high") else column
@@ -298,6 +312,8 @@ def compare_tables(old_path, new_path):
     if new_header[:len(common)] != common:
         yield "moves columns"
     yield from one_sided("the metric", old.keys() - {""}, new.keys() - {""})
+    if [name for name in old if name in new] != [name for name in new if name in old]:
+        yield "moves metrics"
     changed = set()
     for metric in old.keys() & new.keys() | {""}:
         if len(old[metric]) != len(new[metric]):
@@ -305,8 +321,8 @@ def compare_tables(old_path, new_path):
         else:
             changed.update(name_cell(name, metric) for a, b in zip(old[metric], new[metric])
                            for name in common if a[name] != b[name])
-    if "the drawing" in changed:  # It orders the rows of a plot's data.
-        changed = {"the drawing"}
+    if "the layout of a plot" in changed:  # It orders the rows of the data.
+        changed = {"the layout of a plot"}
     elif len(changed) > NAMES_MAX:
         changed = {f"more than {NAMES_MAX} columns or metrics"}
     yield from (f"changes {name}" for name in changed)
@@ -317,14 +333,17 @@ def compare_contents(old, new):
         return set()
     if old.suffix == ".csv":
         return set(compare_tables(old, new)) or {"is spelled differently"}
-    texts = {UNREAD_LINES.sub("", path.read_text(errors="replace")) for path in (old, new)}
-    return {"differs"} if len(texts) > 1 else set()
+    old_lines, new_lines = (UNREAD_LINES.sub("", path.read_text(errors="replace")).splitlines()
+                            for path in (old, new))
+    keys = re.findall(r"^ *([\w.]+):", "\n".join(set(old_lines) ^ set(new_lines)), re.M)
+    return {f"changes {key}" for key in keys} or ({"differs"} if old_lines != new_lines else set())
 
 
-def compare_folders(old, new):
+def compare_folders(old, new, has_equal_codes):
+    """If only one program has failed, its missing files are no further difference."""
     olds, news = ({str(path.relative_to(folder)) for path in folder.rglob("*") if path.is_file()}
                   for folder in (old, new))
-    for difference in one_sided("the file", olds, news):
+    for difference in one_sided("the file", olds, news) if has_equal_codes else []:
         yield re.sub(r"/\d+/", "/*/", difference)
     for name in olds & news:
         # All runs of a loop count together, and so do the data of all plots.
@@ -341,7 +360,9 @@ def execute(program, label, words):
                               env=environment, stdin=subprocess.DEVNULL, timeout=TIMEOUT_S)
     except subprocess.TimeoutExpired:
         return "a timeout", False
-    write(f"../{label}.txt", done.stderr + done.stdout)
+    with open("../transcript.txt", "a") as file:
+        print(f"$ pcollsim {shlex.join(words)}\n{done.stderr}{done.stdout}"
+              f"exit code {done.returncode}\n", file=file)
     return done.returncode, label in MARKS and MARKS[label] in done.stderr + done.stdout
 
 
@@ -354,14 +375,12 @@ def compare_outcomes(commands, olds, news):
 
 
 def try_case(name, root):
-    """Returns the topic, the differences, and which commands succeeded with the new program."""
+    """Returns the topic, the differences, and how many commands the old program accepted."""
     family, _, number = name.partition("-")
     (root / "input").mkdir(parents=True)
     os.chdir(root / "input")
     draw = {"scenario": draw_scenario, "study": draw_study, "log": draw_log}[family]
     case = draw(int(number), random.Random(name))
-    write("../commands.sh", "".join(f"pcollsim {shlex.join(words)}\n"
-                                    for _, words in case.commands))
     outcomes = []
     for side, program in ("old", ARGUMENTS.old), ("new", ARGUMENTS.new):
         # Both programs run under one path, because a run id includes the paths of data files.
@@ -370,13 +389,14 @@ def try_case(name, root):
         os.chdir(root)
         (root / "work").rename(side)
     folders = root / "old/files", root / "new/files"
-    found = {*compare_outcomes(case.commands, *outcomes), *compare_folders(*folders)}
+    codes = [[code for code, _ in side] for side in outcomes]
+    found = {*compare_outcomes(case.commands, *outcomes),
+             *compare_folders(*folders, codes[0] == codes[1])}
     if case.truth:
         right = sum(weight * imports_rightly(folder, case.truth)
                     for weight, folder in zip((1, 2), folders))
         family += f", which {('neither', 'only OLD', 'only NEW', 'each')[right]} reads rightly"
-    return (case.topic, {f"{family}: {text}" for text in found},
-            [code == 0 for code, _ in outcomes[1]])
+    return case.topic, {f"{family}: {text}" for text in found}, codes[0].count(0)
 
 
 def run_case(name):
@@ -395,11 +415,12 @@ def print_differences(cases, topics):
     for text, names in sorted(cases.items()):
         entries[tuple(names)].append(text)
     for names, texts in entries.items():
+        examples = sorted({topics[name]: name for name in names}.items())
         print(*texts, sep="\n")
         print(f"  cases: {len(names)}; to repeat one:",
-              shlex.join([sys.argv[0], ARGUMENTS.old, ARGUMENTS.new, names[0]]))
-        for topic, name in sorted({topics[name]: name for name in names}.items()):
-            print(f"    {name:14}{topic}")
+              shlex.join([sys.argv[0], ARGUMENTS.old, ARGUMENTS.new, examples[0][1]]))
+        for topic, name in examples:
+            print(f"    {name:13} {topic}")
         print()
 
 
@@ -408,19 +429,25 @@ def main():
         f"{family}-{ARGUMENTS.seed * SEED_STRIDE + i}" for family, n in CASES_N.items()
         for i in range(max(round(n * ARGUMENTS.scale), 1))]
     random.Random(0).shuffle(names)  # The progress is then steady.
-    cases, topics, successes = collections.defaultdict(list), {}, []
-    with multiprocessing.get_context("fork").Pool(len(os.sched_getaffinity(0))) as pool:
-        for done, (name, topic, found, succeeded) in enumerate(pool.imap(run_case, names), 1):
+    cases, topics, accepted_n = collections.defaultdict(list), {}, 0
+    # After Ctrl-C, the workers end silently, and their directories go with this one.
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as tempfile.tempdir, \
+            multiprocessing.get_context("fork").Pool(len(os.sched_getaffinity(0)), signal.signal,
+                                                     (signal.SIGINT, signal.SIG_DFL)) as pool:
+        for done, (name, topic, found, accepted) in enumerate(pool.imap(run_case, names), 1):
             topics[name] = topic
-            successes += succeeded
+            accepted_n += accepted
             for text in found:
                 cases[text].append(name)
             if done % 100 == 0 or done == len(names):
-                print(f"{done} of {len(names)} cases, {len(cases)} kinds of difference; NEW passed "
-                      f"{sum(successes)} of {len(successes)} commands", file=sys.stderr, flush=True)
+                print(f"cases: {done} of {len(names)}; commands that OLD accepted: {accepted_n}; "
+                      f"kinds of difference: {len(cases)}", file=sys.stderr, flush=True)
     print_differences(cases, topics)
     return 1 if cases else 0
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    try:
+        sys.exit(main())
+    except KeyboardInterrupt:
+        sys.exit(130)

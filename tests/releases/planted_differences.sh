@@ -11,7 +11,7 @@ differences() {
 
 differences 0 "$program"
 is_empty out
-says err '^5 of 5 cases, 0 kinds of difference; NEW passed [1-9][0-9]'
+says err '^cases: 5 of 5; commands that OLD accepted: [1-9][0-9]+; kinds of difference: 0$'
 
 cat > planted << END
 #!/bin/sh
@@ -19,6 +19,7 @@ cat > planted << END
 PATH='$PATH'
 case "\$*" in
     *'--machine built-in'*) sed -i '2s/^0,/9,/' built-in/steps.csv ;;
+    *'-o loop/0') sed -i 's/^data: .*/data: other/' loop/0/manifest.yaml ;;
     'report loop'*wide*) sed -i '1s/,goodput,/,renamed,/' loop-wide.csv ;;
     'report sweep'*plots*) rm sweep-plots/step-time.gp ;;
     workload*) sed -i '2s/[^,]*\$/9/' times.csv ;;
@@ -28,6 +29,7 @@ END
 chmod +x planted
 differences 1 planted
 says out '^scenario: built-in/steps.csv changes rank$'
+says out '^study: loop/\*/manifest.yaml changes data$'
 says out '^study: loop-wide.csv loses the column goodput$'
 says out '^study: loses the file sweep-plots/step-time.gp$'
 says out '^log, which only OLD reads rightly: times.csv changes seconds$'

@@ -40,7 +40,7 @@ static int read_files(struct pcs_import *import)
         rc = import->times_n > 0 ? finish_profiles(import, sheets)
                                  : pcs_logs_interpret(import, sheets);
     if (import->skipped_n > PCS_IMPORT_FILES_SHOWN)
-        fprintf(import->found, "skipped %d more files without times\n",
+        fprintf(import->found, "skipped %d more files\n",
                 import->skipped_n - PCS_IMPORT_FILES_SHOWN);
     for (int i = 0; i < import->files_n; i++)
         pcs_sheet_fini(&sheets[i]);

@@ -1,7 +1,7 @@
 """Checks every metric of a report, for every kind with every key.
 
 Usage: metrics.py [I/N | KIND...], where I/N selects one of N shards.
-PCS_SEED=N tries only a sample of the keys, with other random times.
+PCS_SEED=N tries only a sample of the keys, with other random times, and no speedups.
 """
 import os
 import sys
@@ -35,10 +35,11 @@ def draw_variants(subject):
 
 def main(operands):
     catalogue, tally = Catalogue(), Tally()
+    selected = checks.OF_METRICS if SEED else checks.OF_METRICS + checks.OF_SPEEDUPS
     for name in select([kind.name for kind in KINDS], operands):
         with open_subject(catalogue, kind_named(name)) as subject:
             for variant in draw_variants(subject):
-                tally.run(name, checks.OF_METRICS, variant)
+                tally.run(name, selected, variant)
     return tally.finish()
 
 

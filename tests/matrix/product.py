@@ -103,16 +103,16 @@ class Product:
             self._runs[words] = Run(done, self.directory / folder)
         return self._runs[words]
 
-    def metrics_of(self, run):
-        """Returns every metric that the detailed report of a run has a value for."""
-        if run not in self._metrics:
-            done = self._call("report", run.folder, "--format", "csv", "--detail")
+    def metrics_of(self, *runs):
+        """Returns every metric that the detailed report of these runs has a value for."""
+        if runs not in self._metrics:
+            done = self._call("report", *(run.folder for run in runs), "--format=csv", "--detail")
             if done.returncode:
                 raise ValueError(done.stderr)
             rows = csv.DictReader(done.stdout.splitlines())
-            self._metrics[run] = {row["metric"]: Metric(float(row["value"]), row["unit"])
-                                  for row in rows if row["value"]}
-        return self._metrics[run]
+            self._metrics[runs] = {row["metric"]: Metric(float(row["value"]), row["unit"])
+                                   for row in rows if row["value"]}
+        return self._metrics[runs]
 
     def _sweep_file(self, job, axes, how):
         lists = "".join(f"  {key}: [{', '.join(values)}]\n" for key, values in axes.items())

@@ -44,8 +44,8 @@ class Variant(NamedTuple):
             key: REMOVED for key in self.settings if self.allows(key) and not changed.allows(key)}})
 
     def _rewritten(self, rewrite):
-        return Variant(self.subject, *({key: rewrite(key, value) for key, value in keys.items()}
-                                       for keys in (self.job, self.overrides)))
+        return type(self)(self.subject, *({key: rewrite(key, value) for key, value in keys.items()}
+                                          for keys in (self.job, self.overrides)))
 
     def _with_units(self, units):
         return self._rewritten(lambda key, value: value if key.startswith("platform.") else
@@ -60,3 +60,19 @@ class Variant(NamedTuple):
     def realistic(self):
         """Steps take 100 ms, and the gradient has 16 MB."""
         return self._with_units({"us": "ms", "ns": "ns", "KB": "MB"})
+
+
+class BesideSync(Variant):
+    """Has only the metrics that a report adds if there is a baseline, such as the speedups."""
+
+    def baseline(self):
+        """It lacks the keys with which sync would be the kind itself."""
+        plain = self.with_keys(kind="sync", every=REMOVED)
+        return plain._replace(overrides={**plain.overrides, "workload.compute_limit": REMOVED})
+
+    def metrics(self, machine=None):
+        metrics_of = self.subject.product.metrics_of
+        run, baseline = self.run(machine), self.baseline().run(machine)
+        alone = metrics_of(run).keys() | metrics_of(baseline).keys()
+        return {name: metric for name, metric in metrics_of(run, baseline).items()
+                if name not in alone}

@@ -14,3 +14,4 @@ OF_PRESET = (stored.check_preset, laws.check_preset, laws.check_links)
 # These take a variant of a job.
 OF_METRICS = (same_metrics.check_rounds, same_metrics.check_smpi, same_metrics.check_buckets,
               same_metrics.check_rules, arrivals.check_arrivals)
+OF_SPEEDUPS = (same_metrics.check_speedups,)

@@ -6,7 +6,7 @@ import math
 import re
 
 from outcome import fault, sound
-from variants import REMOVED
+from variants import REMOVED, BesideSync
 
 BUCKETS = 4
 # This share of a step, or of a metric without the unit of time, is taken for equal.
@@ -20,6 +20,8 @@ CLOSE_CALL_STEP_TIME, CLOSE_CALL_ON_TIME = 0.036, 0.02
 
 
 def are_equal(name, right, got, step_s):
+    if name == "speedup_latency" and min(right.value, got.value) > 1 / EQUAL:
+        return True  # Both divide by a latency that is taken for 0.
     least = EQUAL * {"s": step_s, "1": 1}.get(right.unit, 0)
     return math.isclose(right.value, got.value, rel_tol=EQUAL, abs_tol=least)
 
@@ -71,12 +73,16 @@ def judge_close_calls(variant):
     return fault("rounds is far off", "step_time_s", variant.settings, errors)
 
 
+def is_approximate(run):
+    return run.code == 0 and "approximate" in run.summary["caveats"].split()
+
+
 def check_rounds(variant):
     """On a free network the machines must agree. On a real one, rounds has its stated errors."""
     free, realistic = variant.on_free_network(), variant.realistic()
     for job in free, realistic:
         run = job.run("rounds")
-        if run.code == 0 and "approximate" in run.summary["caveats"].split():
+        if is_approximate(run):
             yield sound("rounds warns")
         elif job is free or run.code:
             yield from compare("rounds", job, job, "rounds")
@@ -112,3 +118,17 @@ def check_rules(variant):
                            free.with_keys(drawn="100%", arrivals="100%"))
     if kind == "solo":
         yield from compare("a quorum of 1", variant, variant.with_keys(kind="quorum", arrivals="1"))
+
+
+def check_speedups(variant):
+    """Each machine, and each number of buckets, has a baseline of its own."""
+    paired = BesideSync(*variant)
+    if variant.subject.kind.name == "sync" or paired.baseline().run().code == 2:
+        return
+    if paired.run().code == 0 and not paired.metrics():
+        yield fault("no speedup", "speedup_goodput", variant.settings, paired.baseline().settings)
+    free = paired.on_free_network()
+    if not any(is_approximate(job.run("rounds")) for job in (free, free.baseline())):
+        yield from compare("rounds", free, free, "rounds")
+    yield from check_smpi(paired)
+    yield from check_buckets(paired)

@@ -7,7 +7,8 @@ messages do not, except for whether an import warns and whether compare doubts. 
 log rightly if it imports the true times.
 
 Each entry lists differences, a command that repeats them, and a case for each kind, swept key or
-form of log that has them. The exit code is 1 if there is any difference.
+form of log that has them. A repeated case keeps each program's commands and messages in
+old/transcript.txt and new/transcript.txt. The exit code is 1 if there is any difference.
 """
 import argparse
 import collections

@@ -34,7 +34,7 @@ static const char *check_contents(const char *path, const char *signature)
     regex_t pattern;
 
     if (!pcs_path_read_start(path, start, sizeof start))
-        return strerror(errno);
+        return errno == ENOENT ? NULL : strerror(errno); /* Another process can remove it. */
     if (regcomp(&pattern, signature, REG_EXTENDED | REG_NOSUB) != 0)
         return "its contents could not be checked";
     const bool matches = regexec(&pattern, start, 0, NULL, 0) == 0;

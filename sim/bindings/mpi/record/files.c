@@ -7,6 +7,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/random.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -75,7 +76,10 @@ int pcoll_file_append(const char *path, const void *data, size_t size)
 
 int pcoll_file_replace(const char *path, const void *data, size_t size)
 {
-    const struct pcoll_path draft = pcoll_path("%s.%ld.new", path, (long)getpid());
+    unsigned token; /* Processes on other hosts or in containers can have our process id. */
+    if (getentropy(&token, sizeof token) != 0)
+        return errno;
+    const struct pcoll_path draft = pcoll_path("%s.%08x.new", path, token);
     int cause = pcoll_file_create(draft.text, data, size);
     if (cause == 0 && rename(draft.text, path) != 0) {
         cause = errno;

@@ -4,6 +4,9 @@ import csv
 import io
 import math
 import os
+import secrets
+import stat
+from contextlib import suppress
 from pathlib import Path
 from typing import Iterator, Sequence, Union
 
@@ -24,9 +27,17 @@ def check_replaceable(path: Path, marker: str) -> None:
 
 
 def write_atomically(path: Path, text: str) -> None:
-    temporary = path.with_name(f".{path.name}.{os.getpid()}.tmp")
+    """Replace a file, which passes on its permissions. Process ids can repeat in containers."""
+    mode = path.stat().st_mode if path.exists() else None
+    if mode is not None and not mode & stat.S_IWUSR:
+        raise PermissionError(f"will not replace {path}: it is read-only")
+    temporary = path.with_name(f".{path.name}.{secrets.token_hex(4)}.tmp")
+    temporary.touch(0o666 if mode is None else 0o600, exist_ok=False)
     try:
         temporary.write_text(text, encoding="utf-8")
+        if mode is not None:
+            with suppress(OSError):  # Some file systems have no permissions.
+                temporary.chmod(stat.S_IMODE(mode))
         temporary.replace(path)
     finally:
         temporary.unlink(missing_ok=True)

@@ -1,6 +1,7 @@
 #include "analysis/results/run.h"
 
 #include <errno.h>
+#include <fnmatch.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -275,7 +276,8 @@ int pcs_runs_read(const char *path, bool is_partial_good, struct pcs_run **runs,
         return -1;
     const struct pcs_file_path summary = pcs_result_file_path(path, PCS_SUMMARY_CSV);
     const char *name = is_folder ? summary.text : path;
-    FILE *in = pcs_text_open(name);
+    const bool is_replaceable = is_folder || fnmatch("*results.csv", name, 0) == 0;
+    FILE *in = is_replaceable ? pcs_text_open_whole(name) : pcs_text_open(name);
     if (!in && errno == ENOENT && is_folder && is_partial_good) {
         struct pcs_run *run = append_run(&input);
         return run ? pcs_run_read_without_summary(run, error) : -1;

@@ -11,41 +11,62 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/base/system/path.h"
+
 /* Bytes that are asked for first; most files are smaller. */
 #define ROOM_FIRST 16384
+
+static char *load_once(const char *path, size_t bytes_max, size_t *length)
+{
+    FILE *file = fopen(path, "re");
+    char *text = NULL;
+    size_t room = 0;
+    bool is_good = file;
+
+    *length = 0;
+    while (is_good && *length == room && *length <= bytes_max) {
+        room = room ? 2 * room : ROOM_FIRST;
+        char *grown = realloc(text, room + 1);
+        text = grown ? grown : text;
+        if (grown)
+            *length += fread(grown + *length, 1, room - *length, file);
+        is_good = grown && !ferror(file);
+    }
+    const int reason = is_good ? EFBIG : errno;
+    if (file)
+        fclose(file);
+    if (is_good && *length <= bytes_max) {
+        text[*length] = '\0';
+        return text;
+    }
+    free(text);
+    errno = reason;
+    return NULL;
+}
+
+char *pcs_file_load(const char *path, size_t bytes_max, size_t *length)
+{
+    int attempts = 0;
+    char *text;
+
+    do {
+        text = load_once(path, bytes_max, length);
+    } while (!text && pcs_path_must_reopen(&attempts));
+    return text;
+}
 
 int pcs_text_file_read(const struct pcs_source *source, size_t bytes_max, char **text,
                        size_t *length, struct pcs_error *error)
 {
-    FILE *file = fopen(source->name, "re");
-    size_t room = 0;
-    bool is_good = file;
-
-    *text = NULL;
-    *length = 0;
-    while (is_good && *length == room && *length <= bytes_max) {
-        room = room ? 2 * room : ROOM_FIRST;
-        char *grown = realloc(*text, room + 1);
-        is_good = grown;
-        *text = grown ? grown : *text;
-        if (grown)
-            *length += fread(grown + *length, 1, room - *length, file);
-        is_good = is_good && !ferror(file);
-    }
-    if (!is_good && errno == ENOMEM)
-        pcs_error_in(error, source, "out of memory");
-    else if (!is_good)
-        pcs_error_in(error, source, "cannot read: %s; expected a readable file", strerror(errno));
-    else if (*length > bytes_max)
-        pcs_error_in(error, source, "too large; expected a file of at most %zu bytes", bytes_max);
-    if (file)
-        fclose(file);
-    if (is_good && *length <= bytes_max) {
-        (*text)[*length] = '\0';
+    *text = pcs_file_load(source->name, bytes_max, length);
+    if (*text)
         return 0;
-    }
-    free(*text);
-    *text = NULL;
+    if (errno == ENOMEM)
+        pcs_error_in(error, source, "out of memory");
+    else if (errno == EFBIG)
+        pcs_error_in(error, source, "too large; expected a file of at most %zu bytes", bytes_max);
+    else
+        pcs_error_in(error, source, "cannot read: %s; expected a readable file", strerror(errno));
     return -1;
 }
 

@@ -8,8 +8,12 @@
 
 #include "sim/base/text/error.h"
 
+/** Read all of a file of at most @p bytes_max bytes, even if it is being replaced. Blocks.
+ *  @return its @p length bytes and a zero, to free(); or NULL with errno */
+char *pcs_file_load(const char *path, size_t bytes_max, size_t *length);
+
 /**
- * Read all of a file of at most @p bytes_max bytes. Blocks.
+ * The same with a message. Blocks.
  *
  * @param source  its name is the path of the file
  * @param text    set to memory of the caller's to free(), with a zero after its @p length bytes

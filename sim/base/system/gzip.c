@@ -6,6 +6,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +14,8 @@
 #include <unistd.h>
 
 #include <zlib.h>
+
+#include "sim/base/system/file.h"
 
 #define INPUT_BYTES (1 << 17)
 #define MAGIC_1 0x1f
@@ -28,7 +31,8 @@ struct pcs_gzip {
     int fd, failure; /* The failure is a value of errno, or 0. */
     enum position position;
     bool has_gzip_name, has_ended, is_cut_off;
-    z_stream z; /* It tracks the input and the output of plain files too. */
+    z_stream z;  /* It tracks the input and the output of plain files too. */
+    char *whole; /* The input of a file that was loaded at once, which has no descriptor. */
     Bytef input[INPUT_BYTES];
 };
 
@@ -50,10 +54,10 @@ static int fill_input(struct pcs_gzip *file)
 }
 
 /* The magic number itself can be cut off or damaged. A file with a name such as log.gz may still be
-   plain text, as after some downloads. Bytes beyond the end of a short file are zero here. */
+   plain text, as after some downloads. Bytes beyond the end of a short file count as zero. */
 static int detect_format(struct pcs_gzip *file)
 {
-    const Bytef first = file->input[0], second = file->input[1];
+    const Bytef first = file->z.next_in[0], second = file->z.avail_in > 1 ? file->z.next_in[1] : 0;
     const bool is_gzip = file->has_gzip_name
                              ? first == MAGIC_1 || second == MAGIC_2 || first == '\0'
                              : first == MAGIC_1 && (second == MAGIC_2 || file->z.avail_in == 1);
@@ -143,20 +147,32 @@ ssize_t pcs_gzip_read(struct pcs_gzip *file, char *bytes, size_t size)
     return -1;
 }
 
-struct pcs_gzip *pcs_gzip_open(const char *path)
+static bool open_input(struct pcs_gzip *file, const char *path, bool is_whole)
+{
+    const bool is_standard = strcmp(path, "-") == 0;
+    size_t length = 0;
+
+    if (is_standard || !is_whole) {
+        file->fd = is_standard ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 3)
+                               : open(path, O_RDONLY | O_CLOEXEC);
+        return file->fd >= 0;
+    }
+    file->whole = pcs_file_load(path, UINT_MAX, &length);
+    file->z.next_in = (Bytef *)file->whole;
+    file->z.avail_in = (uInt)length;
+    file->has_ended = true;
+    return file->whole;
+}
+
+struct pcs_gzip *pcs_gzip_open(const char *path, bool is_whole)
 {
     const char *extension = strrchr(path, '.');
-    const int fd = strcmp(path, "-") == 0 ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 3)
-                                          : open(path, O_RDONLY | O_CLOEXEC);
-
-    if (fd < 0)
-        return NULL;
     struct pcs_gzip *file = calloc(1, sizeof *file);
-    if (!file) {
-        close(fd);
+
+    if (!file || !open_input(file, path, is_whole)) {
+        free(file);
         return NULL;
     }
-    file->fd = fd;
     file->has_gzip_name = extension && strcmp(extension, ".gz") == 0;
     return file;
 }
@@ -164,6 +180,8 @@ struct pcs_gzip *pcs_gzip_open(const char *path)
 void pcs_gzip_close(struct pcs_gzip *file)
 {
     inflateEnd(&file->z);
-    close(file->fd);
+    if (!file->whole)
+        close(file->fd);
+    free(file->whole);
     free(file);
 }

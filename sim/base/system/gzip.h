@@ -4,12 +4,15 @@
 #ifndef PCS_BASE_SYSTEM_GZIP_H
 #define PCS_BASE_SYSTEM_GZIP_H
 
+#include <stdbool.h>
 #include <sys/types.h>
 
 struct pcs_gzip;
 
-/** Open @p path, or standard input for "-". Blocks. @return NULL with errno on failure */
-struct pcs_gzip *pcs_gzip_open(const char *path);
+/** Open @p path, or standard input for "-". Blocks.
+ *  @param is_whole  load the file at once
+ *  @return NULL with errno on failure */
+struct pcs_gzip *pcs_gzip_open(const char *path, bool is_whole);
 
 /**
  * Read at most @p size bytes. Blocks.

@@ -69,10 +69,10 @@ static int close_file(void *cookie)
     return 0;
 }
 
-FILE *pcs_text_open(const char *path)
+static FILE *open_stream(const char *path, bool is_whole)
 {
     const cookie_io_functions_t functions = {.read = read_some, .close = close_file};
-    struct pcs_gzip *file = pcs_gzip_open(path);
+    struct pcs_gzip *file = pcs_gzip_open(path, is_whole);
 
     if (!file)
         return NULL;
@@ -86,6 +86,16 @@ FILE *pcs_text_open(const char *path)
     cookie->file = file;
     setvbuf(stream, NULL, _IOFBF, BUFFER_BYTES);
     return stream;
+}
+
+FILE *pcs_text_open(const char *path)
+{
+    return open_stream(path, false);
+}
+
+FILE *pcs_text_open_whole(const char *path)
+{
+    return open_stream(path, true);
 }
 
 const char *pcs_text_describe_error(int error)

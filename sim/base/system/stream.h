@@ -16,6 +16,9 @@
  */
 FILE *pcs_text_open(const char *path);
 
+/** The same for a file that another host may replace at any time. It is loaded at once. */
+FILE *pcs_text_open_whole(const char *path);
+
 /** @return the cause of a failed read in words. @param error  the value of errno */
 const char *pcs_text_describe_error(int error);
 

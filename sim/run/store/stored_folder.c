@@ -61,7 +61,7 @@ static char *read_summary(const char *path)
     struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
     struct pcs_csv_reader csv;
     struct pcs_error ignored;
-    FILE *in = pcs_text_open(path);
+    FILE *in = pcs_text_open_whole(path);
 
     if (!in)
         return NULL;

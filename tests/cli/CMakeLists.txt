@@ -12,3 +12,4 @@ pcs_add_python_test(terminal.py:results PARTS run sweep report compare validate 
   CASES Results)
 pcs_add_python_test(user_locale.py PARTS compare report)
 pcs_add_python_test(vocabulary.py PARTS run sweep report INTEGRATION)
+pcs_add_python_test(replacing.py PARTS store compare report sweep SANITIZED)

@@ -55,6 +55,16 @@ char *pcs_file_load(const char *path, size_t bytes_max, size_t *length)
     return text;
 }
 
+bool pcs_file_has_contents(const char *path, const char *bytes, size_t length)
+{
+    size_t found;
+    char *text = pcs_path_is_file(path) ? pcs_file_load(path, length, &found) : NULL;
+    const bool is_same = text && found == length && memcmp(text, bytes, length) == 0;
+
+    free(text);
+    return is_same;
+}
+
 int pcs_text_file_read(const struct pcs_source *source, size_t bytes_max, char **text,
                        size_t *length, struct pcs_error *error)
 {

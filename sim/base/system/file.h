@@ -22,6 +22,9 @@ char *pcs_file_load(const char *path, size_t bytes_max, size_t *length);
 int pcs_text_file_read(const struct pcs_source *source, size_t bytes_max, char **text,
                        size_t *length, struct pcs_error *error);
 
+/** @return whether @p path is a readable file with exactly these bytes. Blocks. */
+bool pcs_file_has_contents(const char *path, const char *bytes, size_t length);
+
 /**
  * Find the file that @p name stands for in a text: relative names are relative to the folder of the
  * text's file, or to the current one.

@@ -6,7 +6,6 @@
 
 #include <zlib.h>
 
-#define INDEX "index.csv"
 #define INDEX_FORMAT 1
 #define JOB_ID_SIZE 32
 #define NAME_SIZE 128
@@ -72,7 +71,7 @@ bool pcs_schedules_list(const struct pcs_compare_job *job, const struct pcs_sche
                 return false;
         }
     }
-    return sink->file(sink->context, INDEX, NULL, NULL);
+    return sink->file(sink->context, PCS_SCHEDULES_INDEX, NULL, NULL);
 }
 
 static bool is_exported(const struct pcs_comparison *c, int rule)
@@ -248,6 +247,7 @@ enum pcs_status pcs_schedules_export(const struct pcs_comparison *c,
         if (status == PCS_OK)
             status = export_schedule(c, i, sink, error);
     }
-    return status == PCS_OK && !sink->file(sink->context, INDEX, write_index, c) ? PCS_FAILED
-                                                                                 : status;
+    return status == PCS_OK && !sink->file(sink->context, PCS_SCHEDULES_INDEX, write_index, c)
+               ? PCS_FAILED
+               : status;
 }

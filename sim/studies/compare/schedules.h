@@ -8,6 +8,8 @@
 #include "sim/studies/compare/comparison.h"
 #include "sim/studies/compare/trials/input_files.h"
 
+#define PCS_SCHEDULES_INDEX "index.csv"
+
 /** A regular expression that matches the start of every exported file. */
 #define PCS_SCHEDULES_SIGNATURE                                                                    \
     "^(" PCS_COMPARE_FILE_MARK "|format,rule,ranks,|rank,step,taken_round\n)"

@@ -39,7 +39,7 @@ static ssize_t fail_to_read(void *cookie, char *bytes, size_t size)
 }
 
 /* NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name) */
-FILE *fopen(const char *path, const char *mode)
+__attribute__((visibility("default"))) FILE *fopen(const char *path, const char *mode)
 {
     FILE *(*next)(const char *, const char *);
 
@@ -50,7 +50,7 @@ FILE *fopen(const char *path, const char *mode)
 }
 
 /* NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name) */
-int open(const char *path, int flags, ...)
+__attribute__((visibility("default"))) int open(const char *path, int flags, ...)
 {
     va_list arguments;
 

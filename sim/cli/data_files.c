@@ -101,8 +101,8 @@ static const char *advise_on_directory(const char *directory, bool wants_sweep)
 {
     if (pcs_path_has(directory, PCS_SWEEP_YAML) || pcs_path_has(directory, "results.csv") ||
         pcs_sweep_is_unfinished(directory))
-        return wants_sweep ? "run the original command, `pcollsim sweep FILE -o DIR`, once more: "
-                             "it keeps the finished runs and stores that file"
+        return wants_sweep ? "run the original command, `pcollsim sweep FILE -o DIR`, once more, "
+                             "which stores that file; --collect only writes the table"
                            : "it is a sweep folder, which `pcollsim sweep` takes";
     if (pcs_operand_is_result_folder(directory))
         return "it is a result folder, which `pcollsim run` and the key `scenario` of a sweep take";

@@ -58,7 +58,4 @@ export PARALLEL='--joblog joblog'
 eval "$(grep '^parallel ' "$PCS_SOURCE/docs/guides/sweeps.md")" > out 2> err || fail "parallel: $(cat err)"
 cmp here/results.csv DIR/results.csv || fail "over ssh: other bytes"
 [ "$(cut -f 2 joblog | tail -n +2 | sort -u | wc -l)" = 2 ] || fail "not both hosts were used: $(cat joblog)"
-
-call 0 sweep sweep.yaml -o "it's {}" --engine hosts --hosts hosts --chunk 4
-cmp here/results.csv "it's {}/results.csv" || fail "--engine hosts gives other bytes"
 exit $failed

@@ -26,7 +26,6 @@ void pcs_elements_write_hops(const struct pcs_network *network, const struct pcs
                              int first, int end, FILE *out);
 
 /** Write the zones of a layout that has tree_uplinks. @return 0, or -1 with errno EFBIG */
-int pcs_elements_write_tree(const struct pcs_network *network, enum pcs_platform_text text,
-                            FILE *out);
+int pcs_elements_write_tree(const struct pcs_network *network, FILE *out);
 
 #endif

@@ -155,7 +155,7 @@ static bool has_equal_hosts(const struct pcs_network *network)
     return true;
 }
 
-static int write_zones(struct pcs_network *network, enum pcs_platform_text text, FILE *out)
+static int write_zones(struct pcs_network *network, FILE *out)
 {
     struct pcs_layout *layout = &network->layout;
 
@@ -166,7 +166,7 @@ static int write_zones(struct pcs_network *network, enum pcs_platform_text text,
     if (!has_equal_hosts(network))
         layout->switch_hosts = 0;
     if (layout->switch_hosts == 0 && layout->tree_uplinks > 0)
-        return pcs_elements_write_tree(network, text, out);
+        return pcs_elements_write_tree(network, out);
     pcs_fill(&layout->switch_hosts, 1);
     const int switches = (layout->hosts - 1) / layout->switch_hosts + 1;
     const int of_group = layout->has_landings ? layout->group / layout->switch_hosts : switches;
@@ -183,11 +183,11 @@ static int write_zones(struct pcs_network *network, enum pcs_platform_text text,
     return 0;
 }
 
-static int write_network(struct pcs_network *network, enum pcs_platform_text text, FILE *out)
+static int write_network(struct pcs_network *network, FILE *out)
 {
     write_settings(network, out);
     fputs("  <zone id=\"network\" routing=\"Full\">\n", out);
-    const int rc = write_zones(network, text, out);
+    const int rc = write_zones(network, out);
     fputs("  </zone>\n", out);
     return rc;
 }
@@ -203,8 +203,7 @@ int pcs_platform_write_config(const struct pcs_platform_spec *spec, int ranks, F
     return ferror(out) ? -1 : 0;
 }
 
-int pcs_platform_write_text(const struct pcs_platform_spec *spec, int ranks,
-                            enum pcs_platform_text text, FILE *out)
+int pcs_platform_write(const struct pcs_platform_spec *spec, int ranks, FILE *out)
 {
     struct pcs_network *network = pcs_network_create(spec, ranks);
 
@@ -219,13 +218,8 @@ int pcs_platform_write_text(const struct pcs_platform_spec *spec, int ranks,
     if (spec->scale > 1)
         fprintf(out, "\n    " PCS_SCALE_MARK, spec->scale);
     fputs(" -->\n<platform version=\"4.1\">\n", out);
-    const int rc = write_network(network, text, out);
+    const int rc = write_network(network, out);
     fputs("</platform>\n", out);
     pcs_network_destroy(network);
     return rc < 0 || fflush(out) != 0 || ferror(out) ? -1 : 0;
-}
-
-int pcs_platform_write(const struct pcs_platform_spec *spec, int ranks, FILE *out)
-{
-    return pcs_platform_write_text(spec, ranks, PCS_PLATFORM_TEXT_CURRENT, out);
 }

@@ -20,7 +20,6 @@
 struct tree {
     const struct pcs_network *network;
     int hosts, leaf_hosts, block_hosts, uplinks;
-    enum pcs_platform_text text;
     FILE *out;
 };
 
@@ -57,27 +56,25 @@ static void write_leaf(const struct tree *tree, int first)
    empty in a zone of the routing "Cluster", whereas "Full" would add a slow loopback link. */
 static void write_switch(const struct tree *tree, int block, int uplink)
 {
-    fprintf(tree->out, "    <zone id=\"b%d-%d\" routing=\"%s\"><router id=\"b%d-%d-gw\"/></zone>\n",
-            block, uplink, tree->text == PCS_PLATFORM_TEXT_1_7_2 ? "Full" : "Cluster", block,
-            uplink);
+    fprintf(tree->out,
+            "    <zone id=\"b%d-%d\" routing=\"Cluster\"><router id=\"b%d-%d-gw\"/></zone>\n",
+            block, uplink, block, uplink);
 }
 
 /** Write the routes from a leaf to the switches above it, which are zones of its block. */
 static void write_ways_up(const struct tree *tree, int from)
 {
     const int block = from / tree->block_hosts, elsewhere = block == 0 ? tree->block_hosts : 0;
-    const bool is_bypass = tree->text != PCS_PLATFORM_TEXT_1_7_2;
-    const char *element = is_bypass ? "bypassZoneRoute" : "zoneRoute";
     struct pcs_route route;
 
     for (int uplink = 0; uplink < tree->uplinks; uplink++) {
         pcs_network_route(tree->network, from, elsewhere + uplink, &route);
         fprintf(tree->out,
-                "<%s src=\"l%d\" dst=\"b%d-%d\" gw_src=\"s%d-gw\" gw_dst=\"b%d-%d-gw\"%s>", element,
-                from / tree->leaf_hosts, block, uplink, from, block, uplink,
-                is_bypass ? "" : " symmetrical=\"NO\"");
+                "<bypassZoneRoute src=\"l%d\" dst=\"b%d-%d\" gw_src=\"s%d-gw\" "
+                "gw_dst=\"b%d-%d-gw\">",
+                from / tree->leaf_hosts, block, uplink, from, block, uplink);
         pcs_elements_write_hops(tree->network, &route, 1, 2, tree->out);
-        fprintf(tree->out, "</%s>\n", element);
+        fputs("</bypassZoneRoute>\n", tree->out);
     }
 }
 
@@ -134,8 +131,7 @@ static void write_ways_from_block(const struct tree *tree, int from)
     }
 }
 
-int pcs_elements_write_tree(const struct pcs_network *network, enum pcs_platform_text text,
-                            FILE *out)
+int pcs_elements_write_tree(const struct pcs_network *network, FILE *out)
 {
     const struct pcs_layout *layout = &network->layout;
     const int leaves = layout->hosts / layout->router;
@@ -147,7 +143,6 @@ int pcs_elements_write_tree(const struct pcs_network *network, enum pcs_platform
                               .leaf_hosts = layout->router,
                               .block_hosts = block_leaves * layout->router,
                               .uplinks = layout->tree_uplinks,
-                              .text = text,
                               .out = out};
 
     if ((double)tree.hosts * (blocks + block_leaves) > PCS_FILE_ROUTES_MAX) {

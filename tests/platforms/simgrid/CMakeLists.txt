@@ -14,7 +14,6 @@ pcs_add_criterion_test(network.c PARTS platforms UBSAN_LONG INTEGRATION TIMEOUT 
 pcs_add_script_test(platform_library.sh PARTS platforms LONG UBSAN_LONG)
 pcs_add_script_test(scale.sh PARTS platforms SANITIZED)
 pcs_add_script_test(tree_links.sh PARTS platforms SANITIZED)
-pcs_add_python_test(earlier_trees.py PARTS platforms run UBSAN_LONG)
 pcs_add_python_test(random_networks.py PARTS platforms machine CASES Few)
 pcs_add_python_test(random_networks.py:long PARTS platforms machine LONG TIMEOUT 600 CASES Many)
 pcs_add_script_test(host_speeds.sh PARTS platforms SANITIZED)

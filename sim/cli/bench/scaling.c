@@ -30,17 +30,18 @@
 
 /* The benchmark writes these jobs itself, since other builds do not ship them. */
 #define LARGE_JOB                                                                                  \
-    "format: 1\nranks: 256\nsteps: 4\nworkload: {compute: " WORK "}\noutput: {trace: summary}\n"
+    "format: 2\nranks: 256\nsteps: 4\nworkload: {compute: " WORK "}\noutput: {trace: summary}\n"
 static const struct {
     const char *name, *text;
 } files[] = {
     {"aries.yaml", LARGE_JOB "platform: {model: aries}\ncollective: {kind: solo, bytes: 100MB}\n"},
     {"tree.yaml", LARGE_JOB "platform: {model: fat-tree, taper: 4}\nplacement: random\n"
                             "collective: {kind: majority, bytes: 100MB}\n"},
-    {"lockstep.yaml", "format: 1\nranks: 64\nplatform: {model: flat}\noutput: {trace: summary}\n"
-                      "collective: {kind: sync, bytes: 512, schedule: recursive-doubling}\n"},
+    {"lockstep.yaml", "format: 2\nranks: 64\nplatform: {model: flat}\noutput: {trace: summary}\n"
+                      "collective: {kind: sync, bytes: 512, schedule: recursive-doubling, "
+                      "in_place: false}\n"},
     {"servers.yaml",
-     "format: 1\nranks: 64\nplatform: {model: fat-tree}\nplacement: random\n"
+     "format: 2\nranks: 64\nplatform: {model: fat-tree}\nplacement: random\n"
      "collective: {kind: parameter-server, bytes: 16MiB, servers: 8, arrivals: 100%}\n"
      "workload: {compute: {distribution: lognormal, median: 10ms, sigma: 0.3}}\n"},
 };
@@ -48,7 +49,7 @@ static const struct {
 /* NOLINTBEGIN(bugprone-suspicious-missing-comma): the macros join options with their values. */
 static const struct command {
     const char *suite, *name;
-    bool has_baseline; /* false where release 1.0.0 would take hours or lacks the machine */
+    bool has_baseline; /* false where another build may take hours or lack the machine */
     int ranks;
     const char *words[WORDS_MAX];
 } commands[] = {

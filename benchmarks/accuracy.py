@@ -39,7 +39,7 @@ def run(program: str, scenario: Keys, files: Mapping[str, Iterable[str]] = {},
         options: Sequence[str] = ()) -> dict[str, list[Row]]:
     """Runs the scenario beside files with the given lines, and returns its tables by name."""
     with tempfile.TemporaryDirectory() as folder:
-        Path(folder, "job.yaml").write_text(json.dumps({"format": 1, **scenario}))
+        Path(folder, "job.yaml").write_text(json.dumps(scenario))
         for name, lines in files.items():
             Path(folder, name).write_text("".join(f"{line}\n" for line in lines))
         result = subprocess.run([program, "run", "job.yaml", "-q", "-o", "out", *options],

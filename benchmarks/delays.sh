@@ -18,7 +18,7 @@ median_s() {
 
 # sweep_s RUNS
 sweep_s() {
-    echo "{scenario: {format: 1, ranks: 60, steps: 4, collective: {kind: sync, bytes: 4KB},
+    echo "{scenario: {ranks: 60, steps: 4, collective: {kind: sync, bytes: 4KB},
         workload: {compute: {distribution: trace, file: trace.csv}}},
         vary: {collective.kind: [sync, majority]}, repeat: $(($1 / 2))}" > "$work/sweep.yaml"
     median_s sweep "$work/sweep.yaml" -o "$work/result"

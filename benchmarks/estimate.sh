@@ -6,7 +6,6 @@ pcollsim=${1:-pcollsim}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cat > "$work/s.yaml" << 'END'
-format: 1
 ranks: 64
 steps: 3
 collective: {kind: solo, bytes: 64KiB}

@@ -49,7 +49,7 @@ def children_s() -> float:
 
 def run(program: str, scenario: Scenario, work: Path) -> Cost:
     file, result = work / "job.yaml", work / "result"
-    file.write_text(json.dumps({"format": 1, **scenario}))
+    file.write_text(json.dumps(scenario))
     before = children_s()
     subprocess.run([program, "run", str(file), "-q", "--force", "-o", str(result)], check=True,
                    stdout=subprocess.DEVNULL)

@@ -19,7 +19,6 @@ fi
 printf 'h%d slots=1\n' {0..7} > /run/hostfile
 
 cat > job.yaml << 'END'
-format: 1
 ranks: 8
 steps: 32
 collective: {kind: sync, bytes: 512kB}

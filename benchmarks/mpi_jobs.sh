@@ -22,7 +22,6 @@ goodput() {
 gains() {
     for kind in sync "$4"; do
         cat > job.yaml << END
-format: 1
 ranks: $1
 steps: 16
 seed: $1$2

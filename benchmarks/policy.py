@@ -16,7 +16,7 @@ import tempfile
 from pathlib import Path
 
 REPEATS = 9
-SCENARIO = {"format": 1, "ranks": 64,
+SCENARIO = {"ranks": 64,
             "collective": {"kind": "quorum", "arrivals": 48, "bytes": "1MiB"},
             "workload": {"compute": {"distribution": "lognormal", "median": "10ms", "sigma": 0.3}}}
 # All of them answer with the scenario's quorum, so every variant simulates the same events.

@@ -11,7 +11,6 @@ TIMEFORMAT='%U %S'
 # sweep PROGRAM NAME SIZES KINDS SEEDS
 sweep() {
     cat > "$work/$2.yaml" << END
-format: 1
 scenario:
   ranks: 4
   steps: 4

@@ -18,12 +18,12 @@ from pathlib import Path
 
 from accuracy import read
 
-JOB = """format: 1
+JOB = """format: 2
 ranks: 1024
 steps: 256
 platform: {preset: edr-fat-tree}
 placement: random
-collective: {kind: solo, bytes: 16MiB, in_place: true}
+collective: {kind: solo, bytes: 16MiB}
 workload: {compute: {distribution: lognormal, median: 10ms, sigma: 0.3}}
 """
 SIZES = {"256 x 256, 16 buckets": "ranks=256 collective.buckets=16",

@@ -17,7 +17,7 @@ median_s() {
 echo "ranks,rows,check_s,ten_rounds_s,ratio,check_and_ten_rounds_of_table_s"
 for ranks in ${RANKS:-512}; do
     "$1" schedule ring --ranks "$ranks" > "$work/ring.csv"
-    echo "{format: 1, ranks: $ranks, steps: 10, collective: {kind: sync, bytes: 16MiB}}" > "$work/job.yaml"
+    echo "{ranks: $ranks, steps: 10, collective: {kind: sync, bytes: 16MiB}}" > "$work/job.yaml"
     check_s=$(median_s "$1" schedule "$work/ring.csv" --ranks "$ranks")
     rounds_s=$(median_s "$1" run "$work/job.yaml" -o "$work/result" --force --set collective.schedule=ring)
     table_s=$(median_s "$1" run "$work/job.yaml" -o "$work/result" --force --set "collective.schedule_file=$work/ring.csv")

@@ -5,7 +5,6 @@ set -eu
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cat > "$work/s.yaml" << 'END'
-format: 1
 platform: {model: fat-tree}
 placement: random
 collective: {kind: parameter-server, bytes: 16MiB}

@@ -13,7 +13,6 @@ export LC_ALL=C
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cat > "$work/s.yaml" << 'END'
-format: 1
 ranks: 16
 collective: {kind: oktopk, bytes: 2MB, density: 1%}
 workload: {compute: {distribution: lognormal, median: 10ms, sigma: 0.2}}

@@ -9,7 +9,6 @@
 # a change of ranks, platform or placement, first write SimGrid's two files again:
 #
 #   pcollsim platform majority-fat-tree.yaml -o fat-tree.xml --hostfile fat-tree.hosts
-format: 2
 ranks: 32
 steps: 256
 # `pcollsim info presets` lists the clusters.

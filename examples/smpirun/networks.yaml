@@ -4,7 +4,6 @@
 #   pcollsim report networks --plots plots
 #
 # A sweep uses the built-in event kernel. With `--machine smpi`, it starts smpirun for each run.
-format: 2
 scenario: solo-aries.yaml
 vary:
   collective.kind: [sync, majority, solo, pipe-sgd]

@@ -1,5 +1,4 @@
 # The job of scaling.sh, which also sets the network, the ranks, the kind and the seed.
-format: 2
 ranks: 8
 steps: 128
 collective: {kind: solo, bytes: 4MiB, max_staleness: 4}

@@ -1,6 +1,5 @@
 # What if ranks stay slow? All settings draw their compute times from the same distribution, but a
 # slow stretch lasts about 1 / (1 - correlation) steps. See docs/evidence/studies.md.
-format: 2
 scenario:
   name: persistence
   ranks: 32

@@ -25,6 +25,12 @@ enum pcs_lock_result pcs_file_lock(int fd, int byte, enum pcs_lock_mode mode)
     return PCS_LOCK_HELD;
 }
 
+void pcs_file_unlock(int fd, int byte)
+{
+    fcntl(fd, F_OFD_SETLK,
+          &(struct flock){.l_type = F_UNLCK, .l_whence = SEEK_SET, .l_start = byte, .l_len = 1});
+}
+
 static bool has_local_option(char *options)
 {
     static const char *const local[] = {"localflock", "nolock", "local_lock=all",

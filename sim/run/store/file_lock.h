@@ -21,6 +21,7 @@ enum pcs_lock_mode {
 
 /** Lock one byte of a file that is open for reading and writing. */
 enum pcs_lock_result pcs_file_lock(int fd, int byte, enum pcs_lock_mode mode);
+void pcs_file_unlock(int fd, int byte);
 
 #define PCS_MOUNT_TABLE "/proc/self/mountinfo"
 

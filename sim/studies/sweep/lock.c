@@ -82,6 +82,11 @@ void pcs_sweep_lock_results(const struct pcs_sweep_lock *lock)
     pcs_file_lock(lock->fd, RESULTS, PCS_LOCK_WAIT);
 }
 
+void pcs_sweep_unlock_results(const struct pcs_sweep_lock *lock)
+{
+    pcs_file_unlock(lock->fd, RESULTS);
+}
+
 void pcs_sweep_lock_submission(const struct pcs_sweep_lock *lock)
 {
     pcs_file_lock(lock->fd, SUBMISSION, PCS_LOCK_WAIT);

@@ -26,8 +26,10 @@ enum pcs_status pcs_sweep_lock_part(struct pcs_sweep_lock *lock, const struct pc
                                     struct pcs_sweep_part part, const struct pcs_notices *notices,
                                     struct pcs_error *error);
 
-/** Wait until no other part collects, and be the one that does. */
+/** Wait until no other command replaces the folder's tables or its sweep file, and be the one that
+ *  does. */
 void pcs_sweep_lock_results(const struct pcs_sweep_lock *lock);
+void pcs_sweep_unlock_results(const struct pcs_sweep_lock *lock);
 
 /** Wait until no other command is submitting a job for the folder. */
 void pcs_sweep_lock_submission(const struct pcs_sweep_lock *lock);

@@ -14,7 +14,7 @@ struct pcs_summary_signs {
     double first_loss;
     double selected, wanted;
     double reached_s; /**< of the first measurement at or below the target loss; 0: none */
-    double uncorrected_throughput_job; /**< as release 1.3.0 stored it: up to the last return */
+    double uncorrected_throughput_job; /**< in a window up to the last return */
     /** The rank that computes longest, and the ratio of its compute time to the mean rank's. */
     double busiest_rank, busiest_ratio;
     double lasting_part; /**< of that rank's excess, what a much longer run would keep; or 0 */

@@ -1,5 +1,5 @@
 /*
- * The goodput of a stored run, and the figures that the results of releases up to 1.1.0 lack.
+ * The goodput of a stored run, and the figures that its summary may lack.
  */
 #ifndef PCS_ANALYSIS_MEASURE_GOODPUT_METRIC_H
 #define PCS_ANALYSIS_MEASURE_GOODPUT_METRIC_H

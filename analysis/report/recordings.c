@@ -285,7 +285,7 @@ static void note_repetitions(const struct pcs_report *report, struct pcs_words *
         pcs_words_add(notes, "Note: The parts of one launch were recorded in turn or on different "
                              "ranks. They are not independent, so they are not averaged.");
     if (averages_old)
-        pcs_words_add(notes, "Note: Recordings of release 1.3.0 do not name their launch. If the "
+        pcs_words_add(notes, "Note: Some recordings do not name their launch. If the "
                              "averaged ones are vectors of one program, record it again.");
 }
 

@@ -5,9 +5,9 @@
 
 #include <sha2.h>
 
-#include "analysis/results/own_copies.h"
-#include "analysis/results/result_names.h"
+#include "sim/base/version/result_names.h"
 #include "sim/base/version/stored_format.h"
+#include "sim/migrate/manifest.h"
 
 enum pcs_status pcs_manifest_read(const char *folder, struct pcs_manifest *manifest,
                                   struct pcs_error *error)
@@ -15,26 +15,25 @@ enum pcs_status pcs_manifest_read(const char *folder, struct pcs_manifest *manif
     const struct pcs_file_path path = pcs_path("%s/" PCS_MANIFEST_YAML, folder);
     struct pcs_yaml_keys keys;
     const bool is_read = pcs_yaml_keys_read(path.text, &keys, error) == 0;
-    /* Formats 0 and 1 have no number, and format 0 names no machine. */
-    uint64_t format = pcs_yaml_find(&keys, "machine") ? 1 : 0;
+    const bool has_memory = pcs_migrate_manifest(folder, &keys) == 0;
+    uint64_t format = 0;
     const bool is_number = pcs_yaml_count(&keys, "format", 0, INT_MAX, &format, error) == 0;
 
     *manifest = (struct pcs_manifest){
         .keys = keys,
         .run_id = pcs_yaml_text(&keys, "run_id", ""),
         .program = pcs_yaml_text(&keys, "program", ""),
-        .machine = pcs_yaml_text(&keys, "machine", "smpi"),
+        .machine = pcs_yaml_text(&keys, "machine", ""),
         .data = pcs_yaml_text(&keys, "data", NULL),
         .values = pcs_yaml_text(&keys, "data_values", NULL),
         .content_id = pcs_yaml_text(&keys, "content_id", NULL),
         .format = (int)format,
         .is_ours = pcs_yaml_find(&keys, "run_id") && pcs_yaml_find(&keys, "program") &&
                    pcs_yaml_find(&keys, "simgrid"),
-        .is_finished = strcmp(pcs_yaml_text(&keys, "finished", ""), "true") == 0,
-        .has_platform_copy = pcs_yaml_find(&keys, "platform_file")};
+        .is_finished = strcmp(pcs_yaml_text(&keys, "finished", ""), "true") == 0};
     if (!is_number || pcs_path_check_length(folder, PCS_RESULT_NAME_BYTES, error) < 0)
         return PCS_BAD_INPUT;
-    if (manifest->has_platform_copy && pcs_own_copies_complete(folder, manifest) < 0)
+    if (!has_memory)
         return PCS_FAIL(error, "out of memory");
     return is_read ? pcs_stored_format_check(path.text, manifest->format, error) : PCS_FAILED;
 }

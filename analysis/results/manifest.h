@@ -9,20 +9,18 @@
 #ifndef PCS_ANALYSIS_MANIFEST_H
 #define PCS_ANALYSIS_MANIFEST_H
 
-#include "analysis/results/yaml_keys.h"
-
-#define PCS_STATED_KEY "stated"
+#include "sim/base/version/stored_format.h"
+#include "sim/base/yaml/yaml_keys.h"
 
 struct pcs_manifest {
     struct pcs_yaml_keys keys;    /**< owns the texts */
     const char *run_id, *program; /**< "" if they are missing */
-    const char *machine;          /**< "smpi" in format 0, which had no other machine */
+    const char *machine;
     const char *data; /**< the digest of the data files' bytes; NULL if it was not recorded */
-    const char *values, *content_id; /**< NULL without data files, and up to release 1.1.0 */
+    const char *values, *content_id; /**< NULL without data files, or if they are unknown */
     int format;
     bool is_ours; /**< pcollsim wrote it, and not another program */
     bool is_finished;
-    bool has_platform_copy; /**< platform.xml is a copy of the file that was given to smpirun */
 };
 
 /**

@@ -5,7 +5,7 @@
 
 #include <sha2.h>
 
-#include "analysis/results/result_names.h"
+#include "sim/base/version/result_names.h"
 
 /* The prefix keeps a spreadsheet from taking the digits for a number. */
 void pcs_policy_identity_set_digest(struct pcs_policy_identity *identity, const char *sha256)

@@ -153,7 +153,7 @@ static void take_over_texts(struct pcs_run *run, struct pcs_recorded_program *pr
 static int describe(struct pcs_run *run, const struct pcs_import_result *read,
                     const struct pcs_yaml_keys *manifest, struct pcs_error *error)
 {
-    const char *id = pcs_yaml_text(manifest, "run", NULL); /* Release 1.1.0 wrote none. */
+    const char *id = pcs_yaml_text(manifest, "run", NULL);
     struct pcs_summary_row *summary = &run->summary;
 
     summary->ranks = read->job_ranks;

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "analysis/labels/quantities.h"
-#include "analysis/results/result_names.h"
 #include "analysis/summary.h"
 #include "platforms/platform.h"
+#include "sim/base/version/result_names.h"
 
 #define TITLE_LINES_MAX 8
 
@@ -221,7 +221,7 @@ static bool is_start_of(const char *cell, const char *whole)
     return strlen(cell) < strlen(whole) && strncmp(cell, whole, strlen(cell)) == 0;
 }
 
-/* The rows of earlier releases have no network, and neither have those of a real MPI. */
+/* A row can lack its network, as those of a real MPI do. */
 static bool needs_network(const struct pcs_csv_reader *csv, const struct pcs_saved_rows *rows)
 {
     const int machine = pcs_csv_reader_find(csv, "machine");
@@ -265,7 +265,7 @@ static bool is_cut_off(const struct pcs_csv_reader *csv, const struct pcs_saved_
     if (!*cell && column.pair && last_own > 0 &&
         strcmp(csv->names[last_own - 1], *column.pair) == 0)
         return *csv->fields[last_own - 1] != '\0';
-    if (!*cell) /* The rows of an earlier release lack the newer columns. */
+    if (!*cell) /* A row can lack the optional columns. */
         return rows->n == 0 || rows->has_filled_cell;
     if (column.type == PCS_COLUMN_KNOWN) /* a small number */
         return cell[strspn(cell, "0123456789.,")] && strcmp(cell, "NA") != 0;

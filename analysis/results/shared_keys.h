@@ -6,7 +6,7 @@
 
 #include <stdlib.h>
 
-#include "analysis/results/yaml_keys.h"
+#include "sim/base/yaml/yaml_keys.h"
 
 struct pcs_shared_keys {
     struct pcs_yaml_keys keys;

@@ -100,7 +100,7 @@ struct pcs_link_load_row {
     uint64_t bytes;
     int peak_flows;
     double load_s; /**< what its messages would take at its full rate */
-    /* The following are NAN in the files of release 1.2.0. */
+    /* The following are NAN if the file lacks them. */
     double bytes_per_s, nominal_bytes_per_s;
     /** What the critical paths of all rounds lost on it: to other messages, and to its lower rate.
      */

@@ -11,9 +11,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "analysis/results/result_names.h"
 #include "sim/base/text/error.h"
 #include "sim/base/version/installed.h"
+#include "sim/base/version/result_names.h"
 #include "sim/scenario/keys/nearest.h"
 #include "sim/studies/sweep/stored_sweep.h"
 #include "sim/studies/sweep/unfinished.h"

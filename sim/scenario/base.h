@@ -13,7 +13,7 @@
 /** Everything lives in the document. */
 struct pcs_base {
     const struct pcs_node *as_read;
-    const struct pcs_node *file;   /**< the same with the keys that an earlier release has lost */
+    const struct pcs_node *file;   /**< the same after its migration */
     enum pcs_tree_origin origin;   /**< of the file */
     const struct pcs_node *stated; /**< restored from the record in its manifest; or NULL */
     const char *record;            /**< or NULL */

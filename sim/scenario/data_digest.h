@@ -12,7 +12,7 @@
 
 /** Each text is 16 hexadecimal digits, or PCS_NO_DATA. */
 struct pcs_data_digest {
-    char bytes[PCS_DIGEST_SIZE];  /**< of the files as they are; release 1.1.0 stored only this */
+    char bytes[PCS_DIGEST_SIZE];  /**< of the files as they are */
     char values[PCS_DIGEST_SIZE]; /**< of what was read from them, however they were saved */
     bool failed; /**< there was no memory to find all files, so the texts are void */
 };

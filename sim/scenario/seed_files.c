@@ -70,7 +70,7 @@ static void remember(struct pcs_seed_files *files, const struct pcs_node *expand
     free(found);
 }
 
-/* Releases up to 1.2.0 had no mark, so their scenarios can name a file that is spelled so. */
+/* The name of a file can contain the mark itself. */
 static bool exists_as_written(const struct pcs_node *node, const char *marked)
 {
     const char *wrong;

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "analysis/results/result_names.h"
 #include "sim/base/system/path.h"
 #include "sim/base/text/shell_word.h"
+#include "sim/base/version/result_names.h"
 #include "sim/scenario/data_digest.h"
 
 static int has_changed(void *manifest, const char *path)

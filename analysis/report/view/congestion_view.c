@@ -12,7 +12,7 @@ _Static_assert(PCS_BUSY_LINKS_MAX <= PCS_CONGESTION_ROWS_MAX, "a row for each bu
     "Lost is what a round's critical path loses on a link, to other messages or to a rate below "  \
     "the nominal one. The load is the time that the link needs for a round's traffic."
 #define NO_LOSSES                                                                                  \
-    "Release 1.2.0 stored no lost times, and the load alone does not show which "                  \
+    "This result has no lost times, and the load alone does not show which "                       \
     "link cost time."
 
 static void add_link(struct pcs_congestion_view *view, const char *first, const char *second,

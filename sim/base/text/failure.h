@@ -23,8 +23,7 @@ enum pcs_failure pcs_failure_find(const char *name);
 
 enum pcs_failure pcs_failure_of_errno(int number);
 
-/** Guess the cause from text. This is only for the rows of releases up to 1.1.0, and for the output
- *  of an MPI launcher, whose exit code does not tell why its ranks ended. */
+/** Guess the cause from text, such as the output of a child process. */
 enum pcs_failure pcs_failure_guess(const char *text);
 
 /** @return whether the computer is the cause, so that the same run may succeed later */

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "analysis/finding/exact_check.h"
-#include "analysis/results/result_names.h"
+#include "sim/base/version/result_names.h"
 #include "sim/run/estimate/blocks.h"
 #include "sim/run/estimate/cost.h"
 #include "sim/run/estimate/estimate.h"

@@ -5,7 +5,7 @@
 #ifndef PCS_RUN_LAUNCH_H
 #define PCS_RUN_LAUNCH_H
 
-#include "analysis/results/result_names.h"
+#include "sim/base/version/result_names.h"
 #include "sim/run/launch/child.h"
 #include "sim/run/results/recorder.h"
 #include "sim/run/results/recording.h"

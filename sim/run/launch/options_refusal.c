@@ -4,10 +4,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "analysis/results/result_names.h"
 #include "sim/base/system/path.h"
 #include "sim/base/text/shell_word.h"
 #include "sim/base/text/terminal.h"
+#include "sim/base/version/result_names.h"
 #include "sim/run/launch/smpirun.h"
 
 #define REFUSAL "%s: a scenario cannot pass options to SimGrid"

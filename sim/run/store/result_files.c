@@ -55,7 +55,8 @@ static bool is_ours(const char *folder, const struct pcs_manifest *manifest,
     if (is_form_of(file, PCS_HOSTS_TXT))
         return pcs_result_has_file(folder, PCS_PLATFORM_XML) ||
                strcmp(manifest->machine, "smpi") == 0;
-    return (is_form_of(file, PCS_PLATFORM_XML) && manifest->has_platform_copy) ||
+    return (is_form_of(file, PCS_PLATFORM_XML) &&
+            pcs_yaml_find(&manifest->keys, "platform_file")) ||
            has_signature(folder, file);
 }
 

@@ -4,7 +4,7 @@
 #ifndef PCS_STORE_RESULT_FILES_H
 #define PCS_STORE_RESULT_FILES_H
 
-#include "analysis/results/result_names.h"
+#include "sim/base/version/result_names.h"
 #include "sim/scenario/scenario.h"
 
 /** @return whether @p folder has a manifest that some release of pcollsim wrote */

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "analysis/results/manifest.h"
-#include "analysis/results/result_names.h"
 #include "analysis/results/saved_cells.h"
 #include "analysis/results/saved_table.h"
 #include "analysis/summary.h"
@@ -14,6 +13,7 @@
 #include "sim/base/system/path.h"
 #include "sim/base/system/stream.h"
 #include "sim/base/text/memory_stream.h"
+#include "sim/base/version/result_names.h"
 #include "sim/run/store/stored_run.h"
 
 static char *join_fields(const struct pcs_csv_reader *csv, const struct pcs_column *columns)

@@ -60,8 +60,7 @@ static bool is_omitted(const struct pcs_delay_spec *spec, int i)
     switch (spec->distribution->parameters[i].kind) {
     case PCS_PARAMETER_RANKS:
         return spec->parameters[i + 1] == 0;
-    case PCS_PARAMETER_COPIES: /* Run ids of earlier releases depend on the omission of the default.
-                                */
+    case PCS_PARAMETER_COPIES:
         return spec->copies != PCS_COPIES_ALIGNED;
     case PCS_PARAMETER_SELECTION:
         return pcs_selection_is_all(&spec->selections[i]);

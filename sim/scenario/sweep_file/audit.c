@@ -211,8 +211,8 @@ static uint64_t find_baseline(uint64_t kinds)
     return 0;
 }
 
-/* Release 1.3.0 ran a sweep whose idle axis was a policy beside varied kinds, or came before a
- * varied section around it. */
+/* An axis may have no effect if it is a policy beside varied kinds, or comes before a varied
+ * section around it. */
 static bool may_be_idle(const struct pcs_sweep *sweep, int axis)
 {
     const char *own = pcs_sweep_key(sweep, axis);

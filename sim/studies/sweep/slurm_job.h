@@ -10,7 +10,7 @@
 struct pcs_slurm_job {
     unsigned long id; /**< 0: there is none */
     char cluster[64]; /**< "": the default one */
-    /** A hash of its runs, data and folder; "" if release 1.1.0 submitted it. */
+    /** A hash of its runs, data and folder; "" if `slurm-plan` does not describe the job. */
     char plan[PCS_RUN_ID_LENGTH + 1];
     char repeats[4]; /**< the letters for --retry, --redo-stale and --keep-runs, or dashes */
 };

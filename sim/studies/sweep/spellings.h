@@ -10,11 +10,10 @@
 #include "sim/base/text/words.h"
 #include "sim/scenario/sweep_file/sweep.h"
 
-/** The values of axes that are paths or have another spelling. Zero-initialised, there are none. */
+/** The values of axes that have another spelling. Zero-initialised, there are none. */
 struct pcs_spellings {
     struct pcs_dictionary written; /**< as the sweep file has them */
     struct pcs_words typed;        /**< for each of them */
-    bool may_be_lost; /**< a sweep wrote the file without comments, as release 1.5.0 did */
 };
 
 /** Read the comments of @p path if it is a sweep.yaml. Blocks. @return 0, or -1 without memory */
@@ -33,12 +32,7 @@ int pcs_spellings_append(const struct pcs_spellings *spellings, const struct pcs
 struct pcs_plan;
 struct pcs_sweep_request;
 
-/**
- * Give the planned runs the typed values, after pcs_lookup_runs() if there is a folder. Where the
- * comments are missing, as in a folder of release 1.5.0, its stored rows tell them. Blocks.
- *
- * @return PCS_OK, or PCS_FAILED without memory
- */
+/** Give the planned runs the typed values. Blocks. @return PCS_OK, or PCS_FAILED without memory */
 enum pcs_status pcs_spellings_restore(struct pcs_plan *plan,
                                       const struct pcs_sweep_request *request,
                                       struct pcs_error *error);

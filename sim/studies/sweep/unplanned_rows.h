@@ -1,5 +1,5 @@
 /*
- * An unfinished sweep of format 1 has row files, but no list of its runs and their settings.
+ * A sweep folder can have row files, but neither a table nor a list of its runs and their settings.
  */
 #ifndef PCS_SWEEP_UNPLANNED_ROWS_H
 #define PCS_SWEEP_UNPLANNED_ROWS_H

@@ -131,7 +131,7 @@ int pcs_recorded_job_read(struct pcs_import *import, const struct pcs_node *mani
         return -1;
     if (sites)
         return read_sites(import, sites);
-    /* Earlier releases saw such collectives, but did not time them. */
+    /* Without sites, such collectives were seen but not timed. */
     if (others && others->kind == PCS_NODE_SCALAR && strcasecmp(others->text, "true") == 0)
         pcs_import_warn(
             import, "The training loop runs a collective of its own in every step. If that comes "

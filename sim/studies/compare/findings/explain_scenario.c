@@ -5,9 +5,9 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "analysis/results/yaml_keys.h"
 #include "platforms/host_map.h"
 #include "sim/base/version/stored_format.h"
+#include "sim/base/yaml/yaml_keys.h"
 #include "sim/scenario/sweep_file/sweep.h"
 #include "sim/scenario/trace_use.h"
 #include "sim/studies/compare/comparison.h"

@@ -1,36 +1,31 @@
-#include "analysis/results/lost_keys.h"
+#include "sim/migrate/lost_keys.h"
 
 #include <fnmatch.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include <sha2.h>
-
-#include "analysis/results/result_names.h"
-#include "analysis/results/scenario_values.h"
-#include "sim/base/system/file.h"
-#include "sim/base/system/path.h"
 #include "sim/base/text/growing_string.h"
 #include "sim/base/text/quantity.h"
+#include "sim/base/version/result_names.h"
+#include "sim/base/version/stored_format.h"
 
 #define NAMES_KEY "platform.slow_host_names"
 
-int pcs_lost_keys_find(struct pcs_document *document, const struct pcs_manifest *manifest,
+int pcs_lost_keys_find(struct pcs_document *document, const struct pcs_yaml_keys *manifest,
                        const struct pcs_node *stored, struct pcs_node **stated,
                        struct pcs_error *error)
 {
-    const char *record = pcs_yaml_text(&manifest->keys, PCS_STATED_KEY, NULL);
+    const char *record = pcs_yaml_text(manifest, PCS_STATED_KEY, NULL);
 
     *stated = NULL;
     /* Later releases lose nothing, and the spec file that their record names may have changed. */
-    if (!record || fnmatch("1.[56].*", manifest->program, 0) != 0)
+    if (!record || fnmatch("1.[56].*", pcs_yaml_text(manifest, "program", ""), 0) != 0)
         return 0;
     /* A rerun passed the record on, but did run without the keys. It has no copy of a platform. */
-    if (!manifest->has_platform_copy || !pcs_node_at(stored, "platform.file"))
+    if (!pcs_yaml_find(manifest, "platform_file") || !pcs_node_at(stored, "platform.file"))
         return 0;
-    const struct pcs_node *entries =
-        pcs_document_parse(document, manifest->keys.file, record, error);
+    const struct pcs_node *entries = pcs_document_parse(document, manifest->file, record, error);
     if (!entries || pcs_node_expect(entries, PCS_NODE_MAPPING, "keys", error) < 0)
         return error->failure == PCS_FAILURE_MEMORY ? -1 : 0;
     *stated = pcs_node_create(document, PCS_NODE_MAPPING, entries->place, "", 0);
@@ -80,8 +75,9 @@ static void print_keys(const struct pcs_node *stated, const struct pcs_node *sto
     const bool has_drawn = number_at(stated, "platform.slow_hosts") > 0;
     const bool has_named = names && !pcs_node_is_none(names);
     const bool has_nodes =
-        pcs_schedule_name_has_nodes(schedule) && number_at(stated, "platform.ranks_per_node") >=
-                                                     2 * fmax(number_at(stored, "replica_gpus"), 1);
+        (strcmp(schedule, "two-level") == 0 || strcmp(schedule, "mixed-radix") == 0) &&
+        number_at(stated, "platform.ranks_per_node") >=
+            2 * fmax(number_at(stored, "replica_gpus"), 1);
     const struct {
         const char *path;
         bool had_effect;
@@ -98,15 +94,16 @@ static void print_keys(const struct pcs_node *stated, const struct pcs_node *sto
     }
 }
 
-/** @param lines  receives the lines that the file lacks */
-static int restore(struct pcs_document *document, const struct pcs_node *stated,
-                   struct pcs_node *stored, struct pcs_string *lines, struct pcs_error *error)
+int pcs_lost_keys_restore(struct pcs_document *document, const struct pcs_node *stated,
+                          struct pcs_node *stored, struct pcs_error *error)
 {
-    print_keys(stated, stored, lines);
-    if (lines->failed)
-        return pcs_error_set(error, "out of memory");
+    struct pcs_string lines = {0};
+
+    print_keys(stated, stored, &lines);
     const struct pcs_node *keys =
-        pcs_document_parse(document, stated->place.source->name, pcs_string_text(lines), error);
+        pcs_document_parse(document, stated->place.source->name, pcs_string_text(&lines), error);
+    if (pcs_string_fini(&lines) < 0)
+        return pcs_error_set(error, "out of memory");
     int rc = keys ? 0 : -1;
     for (const struct pcs_node *key = keys ? keys->children : NULL; rc == 0 && key; key = key->next)
         rc = pcs_node_put(document, pcs_node_at(stored, "platform"), key->key->text, key, false,
@@ -114,61 +111,23 @@ static int restore(struct pcs_document *document, const struct pcs_node *stated,
     return rc;
 }
 
-int pcs_lost_keys_restore(struct pcs_document *document, const struct pcs_node *stated,
-                          struct pcs_node *stored, struct pcs_error *error)
+int pcs_lost_keys_add(const char *folder, const struct pcs_yaml_keys *manifest,
+                      struct pcs_yaml_keys *scenario, struct pcs_error *error)
 {
-    struct pcs_string lines = {0};
-    const int rc = restore(document, stated, stored, &lines, error);
-
-    pcs_string_fini(&lines);
-    return rc;
-}
-
-/* A run id is the hash of scenario.yaml, in which these keys follow the host file. */
-static int find_rerun_id(const char *path, const struct pcs_string *lines, struct pcs_run *run,
-                         struct pcs_error *error)
-{
-    char hash[SHA256_DIGEST_STRING_LENGTH], *text = NULL;
-    size_t length = 0;
-    SHA2_CTX sha;
-
-    if (pcs_text_file_read(&(struct pcs_source){.name = path}, UINT32_MAX, &text, &length, error) <
-        0)
-        return -1;
-    const char *key = strstr(text, "\n  hostfile: "), *end = key ? strchr(key + 1, '\n') : NULL;
-    const size_t head = end ? (size_t)(end + 1 - text) : length;
-    SHA256Init(&sha);
-    SHA256Update(&sha, (const uint8_t *)text, head);
-    SHA256Update(&sha, (const uint8_t *)lines->bytes, lines->length);
-    SHA256Update(&sha, (const uint8_t *)text + head, length - head);
-    snprintf(run->rerun_id, sizeof run->rerun_id, "%.*s", PCS_RUN_ID_LENGTH, SHA256End(&sha, hash));
-    free(text);
-    return 0;
-}
-
-int pcs_lost_keys_add(struct pcs_run *run, struct pcs_error *error)
-{
-    const struct pcs_file_path path = pcs_path("%s/" PCS_SCENARIO_YAML, run->path);
+    const struct pcs_file_path path = pcs_path("%s/" PCS_SCENARIO_YAML, folder);
     struct pcs_document document = {NULL};
-    struct pcs_manifest manifest;
-    struct pcs_node *stored = NULL, *stated = NULL;
-    struct pcs_string lines = {0};
+    struct pcs_node *stated = NULL;
 
-    if (!pcs_yaml_find(&run->scenario, "platform.file"))
+    if (!pcs_yaml_find(scenario, "platform.file"))
         return 0;
-    if (pcs_manifest_read(run->path, &manifest, error) == PCS_OK)
-        stored = pcs_document_read_limited(&document, path.text, UINT32_MAX, error);
-    int rc = stored ? pcs_lost_keys_find(&document, &manifest, stored, &stated, error) : -1;
+    struct pcs_node *stored = pcs_document_read_limited(&document, path.text, UINT32_MAX, error);
+    int rc = stored ? pcs_lost_keys_find(&document, manifest, stored, &stated, error) : -1;
     if (rc == 0 && stated)
-        rc = restore(&document, stated, stored, &lines, error);
-    if (rc == 0 && lines.length > 0) {
-        pcs_yaml_keys_fini(&run->scenario);
-        rc = pcs_yaml_keys_take(stored, path.text, &run->scenario, error) < 0
-                 ? -1
-                 : find_rerun_id(path.text, &lines, run, error);
+        rc = pcs_lost_keys_restore(&document, stated, stored, error);
+    if (rc == 0 && stated) {
+        pcs_yaml_keys_fini(scenario);
+        rc = pcs_yaml_keys_take(stored, path.text, scenario, error);
     }
-    pcs_string_fini(&lines);
-    pcs_manifest_fini(&manifest);
     pcs_document_fini(&document);
     return rc;
 }

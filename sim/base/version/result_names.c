@@ -1,6 +1,11 @@
-#include "analysis/results/result_names.h"
+#include "sim/base/version/result_names.h"
 
+#include <errno.h>
 #include <unistd.h>
+
+#include <sha2.h>
+
+#include "sim/base/system/stream.h"
 
 /* clang-format off */
 #define BOTH_FORMS(name, signature) {name, signature}, {name PCS_RESULT_COMPRESSED, signature}
@@ -34,4 +39,23 @@ struct pcs_file_path pcs_result_file_path(const char *folder, const char *name)
 bool pcs_result_has_file(const char *folder, const char *name)
 {
     return access(pcs_result_file_path(folder, name).text, F_OK) == 0;
+}
+
+int pcs_result_file_hash(const char *folder, const char *name, char *hash)
+{
+    FILE *in = pcs_text_open(pcs_result_file_path(folder, name).text);
+    uint8_t block[4096];
+    SHA2_CTX sha;
+
+    *hash = '\0';
+    if (!in)
+        return errno == ENOMEM ? -1 : 0;
+    SHA256Init(&sha);
+    for (size_t n; (n = fread(block, 1, sizeof block, in)) > 0;)
+        SHA256Update(&sha, block, n);
+    const int rc = ferror(in) && errno == ENOMEM ? -1 : 0;
+    if (!ferror(in))
+        SHA256End(&sha, hash);
+    fclose(in);
+    return rc;
 }

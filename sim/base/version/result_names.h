@@ -1,8 +1,8 @@
 /*
  * The files of a result folder, for everything that writes, reads or replaces one.
  */
-#ifndef PCS_ANALYSIS_RESULT_NAMES_H
-#define PCS_ANALYSIS_RESULT_NAMES_H
+#ifndef PCS_VERSION_RESULT_NAMES_H
+#define PCS_VERSION_RESULT_NAMES_H
 
 #include "sim/base/system/path.h"
 
@@ -44,7 +44,11 @@ struct pcs_file_path pcs_result_file_path(const char *folder, const char *name);
 /** @return whether @p folder holds a file, plain or compressed */
 bool pcs_result_has_file(const char *folder, const char *name);
 
-/** The column of results.csv with the digest of the values that each run read. */
+/** Write the SHA-256 of a file's text as 64 digits, or "" if it is unreadable. Blocks.
+ *  @return 0, or -1 without memory */
+int pcs_result_file_hash(const char *folder, const char *name, char *hash);
+
+/** A column that a stored results.csv can have: the digest of the values that each run read. */
 #define PCS_DIGEST_COLUMN "data_digest"
 
 #endif

@@ -3,12 +3,10 @@
  * the slow hosts, the scale and ranks_per_node, although its ranks used them. From 1.5.0 on, the
  * manifest's record of the stated keys has them. Reports and reruns both put them back.
  */
-#ifndef PCS_ANALYSIS_RESULTS_LOST_KEYS_H
-#define PCS_ANALYSIS_RESULTS_LOST_KEYS_H
+#ifndef PCS_MIGRATE_LOST_KEYS_H
+#define PCS_MIGRATE_LOST_KEYS_H
 
-#include "analysis/results/manifest.h"
-#include "analysis/results/run.h"
-#include "sim/base/yaml/yaml.h"
+#include "sim/base/yaml/yaml_keys.h"
 
 /**
  * Read what the author of a run stated, if its stored scenario can have lost keys.
@@ -17,7 +15,7 @@
  * @param stated  receives a scenario's tree, or NULL if there is nothing to restore
  * @return 0, or -1 with @p error
  */
-int pcs_lost_keys_find(struct pcs_document *document, const struct pcs_manifest *manifest,
+int pcs_lost_keys_find(struct pcs_document *document, const struct pcs_yaml_keys *manifest,
                        const struct pcs_node *stored, struct pcs_node **stated,
                        struct pcs_error *error);
 
@@ -26,8 +24,9 @@ int pcs_lost_keys_find(struct pcs_document *document, const struct pcs_manifest 
 int pcs_lost_keys_restore(struct pcs_document *document, const struct pcs_node *stated,
                           struct pcs_node *stored, struct pcs_error *error);
 
-/** Do both for a result folder whose scenario was just read, and set its `rerun_id`. Blocks.
+/** Do both for the @p scenario that was just read from a result folder. Blocks.
  *  @return 0, or -1 with @p error */
-int pcs_lost_keys_add(struct pcs_run *run, struct pcs_error *error);
+int pcs_lost_keys_add(const char *folder, const struct pcs_yaml_keys *manifest,
+                      struct pcs_yaml_keys *scenario, struct pcs_error *error);
 
 #endif

@@ -1,5 +1,5 @@
 #define _GNU_SOURCE /* asprintf */
-#include "analysis/results/yaml_keys.h"
+#include "sim/base/yaml/yaml_keys.h"
 
 #include <stdio.h>
 
@@ -39,13 +39,16 @@ int pcs_yaml_keys_set(struct pcs_yaml_keys *keys, const char *path, const char *
     return key->text ? 0 : -1;
 }
 
-void pcs_yaml_keys_drop_format(struct pcs_yaml_keys *keys)
+void pcs_yaml_keys_remove(struct pcs_yaml_keys *keys, const char *path)
 {
-    if (keys->items_n == 0 || strcmp(keys->items->path, "format") != 0)
+    const struct pcs_yaml_key *found = pcs_yaml_find(keys, path);
+
+    if (!found)
         return;
-    free(keys->items->path);
-    free(keys->items->text);
-    memmove(keys->items, keys->items + 1, (size_t)--keys->items_n * sizeof *keys->items);
+    const int i = (int)(found - keys->items);
+    free(found->path);
+    free(found->text);
+    memmove(&keys->items[i], &keys->items[i + 1], (size_t)(--keys->items_n - i) * sizeof *found);
 }
 
 /** Add all scalars below a node. @return 0, or -1 when there is no memory */

@@ -1,12 +1,11 @@
-#include "analysis/results/launched_options.h"
+#include "sim/migrate/launched_options.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/results/manifest.h"
-#include "analysis/results/result_names.h"
 #include "platforms/simgrid/simgrid_options.h"
 #include "sim/base/text/growing_string.h"
+#include "sim/base/version/result_names.h"
 
 #define PREFIX " --cfg="
 
@@ -44,20 +43,15 @@ static int add_effective(const char *folder, const struct pcs_words *options,
     return rc;
 }
 
-int pcs_launched_options_add(const char *folder, struct pcs_yaml_keys *scenario,
-                             struct pcs_error *error)
+int pcs_launched_options_add(const char *folder, const struct pcs_yaml_keys *manifest,
+                             struct pcs_yaml_keys *scenario, struct pcs_error *error)
 {
-    struct pcs_manifest manifest;
     struct pcs_words options = {0};
 
     if (pcs_yaml_find(scenario, PCS_SIMGRID_OPTIONS_KEY))
         return 0;
-    int rc = pcs_manifest_read(folder, &manifest, error) == PCS_OK ? 0 : -1;
-    if (rc == 0) {
-        add_options_of(pcs_yaml_text(&manifest.keys, "smpirun", ""), &options);
-        rc = add_effective(folder, &options, scenario, error);
-    }
+    add_options_of(pcs_yaml_text(manifest, "smpirun", ""), &options);
+    const int rc = add_effective(folder, &options, scenario, error);
     pcs_words_fini(&options);
-    pcs_manifest_fini(&manifest);
     return rc;
 }

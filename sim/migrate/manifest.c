@@ -1,0 +1,70 @@
+#include "sim/migrate/manifest.h"
+
+#include <string.h>
+
+#include <sha2.h>
+
+#include "sim/base/version/result_names.h"
+#include "sim/base/version/stored_format.h"
+
+/* Formats 0 and 1 have no number, and format 0 knew only SMPI. */
+static int add_format(struct pcs_yaml_keys *keys)
+{
+    const bool has_machine = pcs_yaml_find(keys, "machine");
+
+    if (!pcs_yaml_find(keys, "format") &&
+        pcs_yaml_keys_add(keys, "format", has_machine ? "1" : "0") < 0)
+        return -1;
+    return has_machine ? 0 : pcs_yaml_keys_add(keys, "machine", "smpi");
+}
+
+static bool is_own_copy(const char *name)
+{
+    return name &&
+           (strcmp(name, "/" PCS_HOSTS_TXT) == 0 || strcmp(name, "/" PCS_PLATFORM_XML) == 0);
+}
+
+/*
+ * Under plain smpirun, a stored scenario can name the hosts.txt or platform.xml of its own folder.
+ * Releases up to 1.5.0 hashed these files before they existed, so their digests are the same for
+ * all placements. The digest of the bytes is composed again as in pcs_data_digest(). That of the
+ * values becomes unknown, and so do both if a copy is gone.
+ */
+static int hash_own_copies(const char *folder, struct pcs_yaml_keys *keys)
+{
+    char hash[SHA256_DIGEST_STRING_LENGTH];
+    bool has_lacked = false, is_known = true;
+    const char *path;
+    SHA2_CTX sha;
+
+    SHA256Init(&sha);
+    for (int i = 0; (path = pcs_yaml_text(keys, pcs_path("data_files[%d].path", i).text, NULL));
+         i++) {
+        const struct pcs_file_path key = pcs_path("data_files[%d].sha256", i);
+        const char *name = strrchr(path, '/');
+        if (!*pcs_yaml_text(keys, key.text, "") && is_own_copy(name)) {
+            if (pcs_result_file_hash(folder, name + 1, hash) < 0 ||
+                pcs_yaml_keys_set(keys, key.text, hash) < 0)
+                return -1;
+            has_lacked = true;
+            is_known &= *hash != '\0';
+        }
+        const char *listed = pcs_yaml_text(keys, key.text, "");
+        listed = *listed ? listed : "unreadable";
+        SHA256Update(&sha, (const uint8_t *)listed, strlen(listed));
+    }
+    if (!has_lacked)
+        return 0;
+    pcs_yaml_keys_remove(keys, "data");
+    pcs_yaml_keys_remove(keys, "data_values");
+    pcs_yaml_keys_remove(keys, "content_id");
+    SHA256End(&sha, hash)[PCS_DIGEST_SIZE - 1] = '\0';
+    return is_known ? pcs_yaml_keys_add(keys, "data", hash) : 0;
+}
+
+int pcs_migrate_manifest(const char *folder, struct pcs_yaml_keys *keys)
+{
+    if (add_format(keys) < 0)
+        return -1;
+    return pcs_yaml_find(keys, "platform_file") ? hash_own_copies(folder, keys) : 0;
+}

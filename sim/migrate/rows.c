@@ -1,0 +1,46 @@
+#include "sim/migrate/rows.h"
+
+#include <string.h>
+
+#include "sim/base/yaml/cell_quotes.h"
+
+enum pcs_failure pcs_migrate_cause(enum pcs_failure stored, const char *reason)
+{
+    return stored == PCS_FAILURES ? pcs_failure_guess(reason) : stored;
+}
+
+void pcs_migrate_cell(char *text)
+{
+    pcs_cell_drop_quotes(text);
+}
+
+const char *pcs_migrate_quorum_key(const struct pcs_yaml_keys *keys, const char *path)
+{
+    const char *drawn = pcs_yaml_text(keys, "collective.drawn", NULL);
+    const char *arrivals = pcs_yaml_text(keys, "collective.arrivals", NULL);
+    const char *candidates = pcs_yaml_text(keys, "collective.candidates", NULL);
+    const char *trigger = pcs_yaml_text(keys, "collective.trigger", NULL);
+
+    if (strcmp(path, "collective.drawn") == 0)
+        return candidates;
+    if (strcmp(path, "collective.candidates") == 0)
+        return drawn;
+    if (strcmp(path, "collective.arrivals") == 0 && trigger)
+        return strcmp(trigger, "last") == 0 ? candidates : "1";
+    if (strcmp(path, "collective.trigger") == 0 && drawn && arrivals)
+        return strcmp(arrivals, "1") == 0 ? "first" : strcmp(arrivals, drawn) == 0 ? "last" : NULL;
+    return NULL;
+}
+
+const char *pcs_migrate_erased_key(const struct pcs_yaml_key *varied, int n)
+{
+    for (int later = 1; later < n; later++) {
+        const size_t length = strlen(varied[later].path);
+        for (int i = 0; *varied[later].text && i < later; i++) {
+            if (*varied[i].text && strncmp(varied[i].path, varied[later].path, length) == 0 &&
+                varied[i].path[length] == '.')
+                return varied[i].path;
+        }
+    }
+    return NULL;
+}

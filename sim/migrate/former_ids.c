@@ -1,0 +1,47 @@
+#include "sim/migrate/former_ids.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text/growing_string.h"
+#include "sim/base/version/stored_format.h"
+
+#define DRAWN "  drawn: "
+#define ARRIVALS "  arrivals: "
+
+_Static_assert(PCS_MODEL_RELEASE == 20000, "The previous model needs a row in this table.");
+
+const struct pcs_former_ids pcs_former_ids[] = {
+    {.format = "1"},  {.format = "2"}, /* The user has since deleted the key. */
+    {.format = "0"},  {.format = "0", .has_candidates = true},
+    {.format = NULL},
+};
+
+static const char *value_after(const char *key, const char *line)
+{
+    return strncmp(line, key, strlen(key)) == 0 ? line + strlen(key) : NULL;
+}
+
+/* Releases before 2.0.0 wrote no format, and in_place only if it was true. */
+char *pcs_former_canonical_form(const struct pcs_former_ids *ids, char *text)
+{
+    struct pcs_string former = {0};
+    const char *drawn = NULL;
+    char *rest;
+
+    for (const char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
+        const char *arrivals = drawn ? value_after(ARRIVALS, line) : NULL;
+        const bool is_first = arrivals && strcmp(arrivals, "1") == 0;
+        if (ids->has_candidates && value_after(DRAWN, line)) {
+            drawn = value_after(DRAWN, line);
+            pcs_string_add(&former, "  candidates: %s\n", drawn);
+        } else if (is_first || (arrivals && strcmp(arrivals, drawn) == 0)) {
+            pcs_string_add(&former, "  trigger: %s\n", is_first ? "first" : "last");
+        } else if (!value_after("format: ", line) && strcmp(line, "  in_place: false") != 0) {
+            pcs_string_add(&former, "%s\n", line);
+        }
+    }
+    char *copy = former.failed ? NULL : strdup(pcs_string_text(&former));
+    pcs_string_fini(&former);
+    return copy;
+}

@@ -1,0 +1,22 @@
+/*
+ * The ids under which earlier releases stored the runs of a sweep. A run id is the hash of a
+ * scenario's canonical form, so these releases differ in that form and in their defaults.
+ */
+#ifndef PCS_MIGRATE_FORMER_IDS_H
+#define PCS_MIGRATE_FORMER_IDS_H
+
+#include <stdbool.h>
+
+struct pcs_former_ids {
+    const char *format;  /**< of a sweep that states none; NULL ends the table */
+    bool has_candidates; /**< a quorum has the keys `candidates` and `trigger` */
+};
+
+/** The newest comes first. */
+extern const struct pcs_former_ids pcs_former_ids[];
+
+/** @param text  today's canonical form, which is changed
+ *  @return that of these releases, to free(); NULL without memory */
+char *pcs_former_canonical_form(const struct pcs_former_ids *ids, char *text);
+
+#endif

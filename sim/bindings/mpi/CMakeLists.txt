@@ -19,7 +19,7 @@ function(pcs_add_pcoll mpi target wrapper)
     $<TARGET_OBJECTS:pcoll_net> $<TARGET_OBJECTS:pcoll_core> $<TARGET_OBJECTS:pcs_kinds>)
 
   add_library(${name} SHARED ${objects})
-  set_target_properties(${name} PROPERTIES VERSION ${PROJECT_VERSION} SOVERSION ${PROJECT_VERSION_MAJOR})
+  set_target_properties(${name} PROPERTIES VERSION ${PROJECT_VERSION} SOVERSION ${PCS_ABI})
   target_link_libraries(${name} PRIVATE ${target} pcs_sanitizer m)
   # MPI_Finalize() calls into the library, so dlclose() must not unload it.
   target_link_options(${name} PRIVATE -Wl,-z,nodelete)
@@ -49,7 +49,7 @@ foreach(mpi IN LISTS PCS_REAL_MPIS)
 endforeach()
 
 include(CMakePackageConfigHelpers)
-write_basic_package_version_file(pcollConfigVersion.cmake COMPATIBILITY SameMajorVersion)
+write_basic_package_version_file(pcollConfigVersion.cmake COMPATIBILITY AnyNewerVersion)
 set(manual "${CMAKE_CURRENT_BINARY_DIR}/pcoll.3")
 add_custom_command(OUTPUT "${manual}"
   COMMAND awk -v version=${PROJECT_VERSION} -f "${CMAKE_CURRENT_SOURCE_DIR}/manual.awk"

@@ -21,6 +21,7 @@ pcs_add_python_test(loop_remedies.py PARTS store report run SANITIZED_LONG QUICK
 pcs_add_script_test(lost_keys.sh PARTS store compare run scenario sweep SANITIZED)
 pcs_add_script_test(memory.sh PARTS store run sweep SANITIZED)
 pcs_add_script_test(memory_model.sh PARTS store run sweep LONG TIMEOUT 300)
+pcs_add_python_test(model.py PARTS store run machine platforms)
 pcs_add_script_test(moved.sh PARTS store report run sweep SANITIZED)
 pcs_add_script_test(other_part.sh PARTS store sweep SANITIZED)
 pcs_add_script_test(paths.sh PARTS store report compare run sweep SANITIZED TIMEOUT 300)

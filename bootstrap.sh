@@ -17,9 +17,8 @@ usage: ./bootstrap.sh demo | build | docs | wheel | test | lint | test-integrati
   test          build, then run a quick test of every feature of the simulator
   lint          run the linters and a shallow static analysis
   test-integration
-                run the costly repetitions of those tests, the commands of all releases, the
-                sanitizers, and one check each with real MPIs, PyTorch and a browser; needs
-                micromamba, mamba or conda
+                run the costly repetitions of those tests, the sanitizers, and one check each with
+                real MPIs, PyTorch and a browser; needs micromamba, mamba or conda
   test-long     run the slow checks: sanitizers, the full static analysis, exhaustive searches, whole
                 experiments, real MPIs, a browser, pandas, and four versions of PyTorch. With
                 parts from tests/parts.txt, such as "report sweep", run only their checks

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 # Their cells may look like numbers or like missing values: 1e5, 007, NA.
 TEXT_COLUMNS = frozenset({"name", "run_id", "kind", "schedule", "caveats", "network", "machine",
-                          "data_digest", "collective.policy", "grace_from"})
+                          "collective.policy", "grace_from"})
 
 
 def to_text(cell: str) -> str:

@@ -3,6 +3,9 @@
  * of submitting the runs again.
  */
 #define _GNU_SOURCE /* strsep, environ */
+#include "sim/studies/sweep/slurm.h"
+
+#include <errno.h>
 #include <inttypes.h>
 #include <math.h>
 #include <stdlib.h>
@@ -10,10 +13,11 @@
 #include <unistd.h>
 
 #include "sim/base/text/memory_stream.h"
+#include "sim/base/text/shell_word.h"
 #include "sim/run/estimate/cost.h"
+#include "sim/run/launch/child.h"
 #include "sim/studies/sweep/lock.h"
 #include "sim/studies/sweep/lookup.h"
-#include "sim/studies/sweep/remote.h"
 #include "sim/studies/sweep/slurm_job.h"
 
 #define POLL_SECONDS_MAX 30
@@ -22,13 +26,22 @@
 #define ATTEMPTS_WHILE_WAITING 10
 /* A part gets about this much work per processor, so that it is worth scheduling. */
 #define PART_S 60
+/* Slurm accepts array indices up to 1,000 unless a site raises MaxArraySize. */
+#define PARTS_MAX 1000
 
-/** Run a command of Slurm, and pass on its output if it fails. */
+/** Run a command of Slurm and release its @p words. Pass on its output if it fails. */
 static enum pcs_status call(const char *name, struct pcs_words *words, const char *directory,
                             struct pcs_child_result *result, const struct pcs_notices *notices,
                             struct pcs_error *error)
 {
-    if (pcs_sweep_call(words, directory, result, error) != PCS_OK)
+    const struct pcs_child child = {
+        .argv = (const char *const *)words->items, .folder = directory, .keeps_stdout = true};
+    const bool has_run = !words->failed && pcs_child_run(&child, result) == 0;
+
+    if (!has_run)
+        pcs_error_set(error, "cannot run %s: %s", name, strerror(words->failed ? ENOMEM : errno));
+    pcs_words_fini(words);
+    if (!has_run)
         return PCS_FAILED;
     if (result->exit_code == 0)
         return PCS_OK;
@@ -100,6 +113,102 @@ static enum pcs_status query(const struct pcs_slurm_job *job, unsigned attempts,
     return PCS_OK;
 }
 
+static struct pcs_file_path absolute(const char *path, const char *otherwise)
+{
+    struct pcs_file_path found;
+
+    return realpath(path, found.text) ? found : pcs_path("%s", otherwise);
+}
+
+struct pcs_file_path pcs_sweep_program(void)
+{
+    return absolute("/proc/self/exe", "pcollsim");
+}
+
+/** @return the number of parts: as --chunk says, or else one per run up to @p usual_max */
+static int count_parts(const struct pcs_plan *plan, const struct pcs_sweep_request *request,
+                       int usual_max)
+{
+    const uint64_t chunk = request->chunk;
+    const uint64_t wanted = chunk ? (plan->runs_n - 1) / chunk + 1 : plan->runs_n;
+    const int most = chunk || usual_max > PARTS_MAX ? PARTS_MAX : usual_max;
+
+    if (chunk && wanted > PARTS_MAX)
+        pcs_notify(&request->notices,
+                   "note: at most %d jobs are started, so each gets more runs than "
+                   "--chunk says",
+                   PARTS_MAX);
+    return wanted < (uint64_t)most ? (int)wanted : most;
+}
+
+static bool has_work(const struct pcs_plan *plan, struct pcs_sweep_part part)
+{
+    for (size_t i = (size_t)part.i - 1; i < plan->runs_n; i += (size_t)part.n) {
+        if (plan->runs[i].is_selected)
+            return true;
+    }
+    return false;
+}
+
+static void print_quoted(const char *before, const char *value, FILE *out)
+{
+    if (!value)
+        return;
+    fputs(before, out);
+    pcs_shell_word_print(value, out);
+}
+
+static void print_options(const struct pcs_sweep_request *request, FILE *out)
+{
+    print_quoted(" --output=", request->folder, out);
+    print_quoted(" --policy=", request->policy_file, out);
+    if (request->is_machine_forced)
+        fprintf(out, " --machine=%s", pcs_simulator_name(request->machine));
+    if (request->time_limit_s > 0)
+        fprintf(out, " --time-limit=%.15gs", request->time_limit_s);
+    for (int i = 0; i < request->overrides_n; i++)
+        print_quoted(" --set=", request->overrides[i], out);
+    if (request->jobs)
+        fprintf(out, " --jobs=%" PRIu64, request->jobs);
+    if (request->memory_bytes)
+        fprintf(out, " --memory=%" PRIu64, request->memory_bytes);
+    fprintf(out, " --quiet%s%s%s%s", request->retry ? " --retry" : "",
+            request->redo_stale ? " --redo-stale" : "", request->keep_runs ? " --keep-runs" : "",
+            request->allows_any_size ? " --yes" : "");
+}
+
+/** Append the option that makes each task of the array run its part, in the current directory. */
+static void add_part_command(struct pcs_words *words, const struct pcs_sweep_request *request,
+                             int parts)
+{
+    static const char *const environment[] = {
+        "PCOLLSIM_SMPIRUN", "PCOLLSIM_RANK",   "PCOLLSIM_MPI",           "PCOLLSIM_DATA",
+        "PCOLLSIM_SPECS",   "PCOLLSIM_MEMORY", "PCOLLSIM_POLICY_TIMEOUT"};
+    char *command = NULL;
+    size_t length;
+    FILE *out = pcs_memory_stream_open(&command, &length);
+
+    words->failed |= !out;
+    if (!out)
+        return;
+    print_quoted("cd ", absolute(".", ".").text, out);
+    for (size_t i = 0; i < sizeof environment / sizeof *environment; i++) {
+        const char *value = getenv(environment[i]);
+        if (value)
+            fprintf(out, " && export %s", environment[i]);
+        print_quoted("=", value, out);
+    }
+    print_quoted(" && exec ", pcs_sweep_program().text, out);
+    fprintf(out, " sweep --part \"$SLURM_ARRAY_TASK_ID\"/%d", parts);
+    print_options(request, out);
+    print_quoted(" -- ", request->path, out);
+    if (fclose(out) == 0)
+        pcs_words_add(words, "--wrap=%s", command);
+    else
+        words->failed = true;
+    free(command);
+}
+
 /** @return how many parts the selected runs are worth. No run counts for more than a part. */
 static int count_useful_parts(const struct pcs_plan *plan, uint64_t processors)
 {
@@ -135,7 +244,7 @@ static void add_array(struct pcs_words *words, const struct pcs_plan *plan, int 
         return;
     for (struct pcs_sweep_part part = {1, parts}; part.i <= parts; part.i++) {
         const int first = part.i;
-        while (part.i <= parts && pcs_sweep_part_has_work(plan, part))
+        while (part.i <= parts && has_work(plan, part))
             part.i++;
         if (part.i > first)
             fprintf(out, "%s%d-%d", ftell(out) > 0 ? "," : "", first, part.i - 1);
@@ -157,7 +266,7 @@ static void make_command(const struct pcs_plan *plan, struct pcs_sweep_request r
         "--ntasks=1", "--output=slurm.log", "--open-mode=append"};
 
     request.jobs = request.jobs ? request.jobs : 1;
-    const int parts = pcs_sweep_count_parts(plan, &request, count_useful_parts(plan, request.jobs));
+    const int parts = count_parts(plan, &request, count_useful_parts(plan, request.jobs));
     for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++)
         pcs_words_add(words, "%s", fixed[i]);
     add_array(words, plan, parts, request.throttle);
@@ -170,7 +279,7 @@ static void make_command(const struct pcs_plan *plan, struct pcs_sweep_request r
         pcs_words_add(words, "--time=%s", request.time);
     if (request.memory_bytes)
         pcs_words_add(words, "--mem=%" PRIu64 "K", (request.memory_bytes + 1023) / 1024);
-    pcs_sweep_add_part_command(words, "--wrap=", &request, "SLURM_ARRAY_TASK_ID", parts);
+    add_part_command(words, &request, parts);
 }
 
 static enum pcs_status submit(const struct pcs_plan *plan, const struct pcs_sweep_request *request,

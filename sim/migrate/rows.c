@@ -31,16 +31,3 @@ const char *pcs_migrate_quorum_key(const struct pcs_yaml_keys *keys, const char 
         return strcmp(arrivals, "1") == 0 ? "first" : strcmp(arrivals, drawn) == 0 ? "last" : NULL;
     return NULL;
 }
-
-const char *pcs_migrate_erased_key(const struct pcs_yaml_key *varied, int n)
-{
-    for (int later = 1; later < n; later++) {
-        const size_t length = strlen(varied[later].path);
-        for (int i = 0; *varied[later].text && i < later; i++) {
-            if (*varied[i].text && strncmp(varied[i].path, varied[later].path, length) == 0 &&
-                varied[i].path[length] == '.')
-                return varied[i].path;
-        }
-    }
-    return NULL;
-}

@@ -26,8 +26,4 @@ void pcs_migrate_cell(char *text);
  *  @return the value of one of these keys in a run that has the other spelling, or NULL */
 const char *pcs_migrate_quorum_key(const struct pcs_yaml_keys *keys, const char *path);
 
-/** Releases up to 1.3.0 let a varied section erase an earlier varied key, but still wrote its cell.
- *  @return such a key among the @p n varied keys of one of their rows, or NULL */
-const char *pcs_migrate_erased_key(const struct pcs_yaml_key *varied, int n);
-
 #endif

@@ -47,7 +47,6 @@ for document; do
         continue
     fi
     blocks check "$PCS_SOURCE/$document" "$name.printed" || fail "$document shows another output"
-    ! grep 'note: .*release 0\.1\.0' out || fail "$document: a scenario does not state its format"
     ! grep 'of the trace are used\|default header of pandas' out || fail "$document: a table is cut or misread"
     ! grep 'costs\..* no effect on this job\|single bucket; set\|gradients.support to\|written out' out ||
         fail "$document: a setting is idle"

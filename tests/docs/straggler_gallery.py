@@ -39,10 +39,10 @@ class Gallery(unittest.TestCase):
         self.page = PAGE.read_text("utf-8")
 
     def run_id(self, name, delay):
-        """A run's id is the hash of its whole scenario. Shipped sweeps have format 1."""
+        """A run's id is the hash of its whole scenario."""
         scenario = Path("job.yaml").read_text() + textwrap.indent(delay, "  ")
         Path(f"{name}.yaml").write_text(scenario)
-        subprocess.run([PCOLLSIM, "run", f"{name}.yaml", "--set=format=1", "-o", name, "--force"],
+        subprocess.run([PCOLLSIM, "run", f"{name}.yaml", "-o", name, "--force"],
                        check=True, stdout=subprocess.DEVNULL)
         return read(f"{name}/summary.csv")[0]["run_id"]
 

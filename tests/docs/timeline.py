@@ -8,7 +8,6 @@ from pathlib import Path
 
 PICTURE = Path(os.environ["PCS_SOURCE"], "docs/images/timeline.svg")
 SCENARIO = """
-format: 1
 ranks: 4
 steps: 4
 warmup: 0

@@ -1,5 +1,5 @@
 /*
- * Brings the manifest of an earlier release's result folder to today's keys.
+ * The manifests of earlier releases' result folders.
  */
 #ifndef PCS_MIGRATE_MANIFEST_H
 #define PCS_MIGRATE_MANIFEST_H
@@ -9,5 +9,10 @@
 /** Add the format, the machine and the hashes that @p keys lack, and remove the digests that were
  *  wrong. Blocks. @return 0, or -1 without memory */
 int pcs_migrate_manifest(const char *folder, struct pcs_yaml_keys *keys);
+
+/** Up to release 1.2.0, SimGrid's options reached only the manifest's command line. Give the
+ *  @p scenario those that changed its times. @return 0, or -1 with @p error */
+int pcs_migrate_launch_options(const char *folder, const struct pcs_yaml_keys *manifest,
+                               struct pcs_yaml_keys *scenario, struct pcs_error *error);
 
 #endif

@@ -304,14 +304,12 @@ static enum pcs_status submit(const struct pcs_plan *plan, const struct pcs_swee
 static enum pcs_status follow(const struct pcs_slurm_job *job, const struct pcs_slurm_job *wanted,
                               const struct pcs_sweep_request *request, struct pcs_error *error)
 {
-    /* After waiting for a job of unknown work, the runs that it has not done are reported. */
-    if (*job->plan ? !pcs_slurm_job_covers(job, wanted) : !request->wait)
+    if (!pcs_slurm_job_covers(job, wanted))
         return PCS_FAIL(error,
-                        "Slurm job %lu is still working in %s, %s; nothing is submitted. Repeat "
-                        "the command when the job has ended, or choose another folder",
-                        job->id, request->folder,
-                        *job->plan ? "but on another sweep, other data or other options"
-                                   : "perhaps on another sweep");
+                        "Slurm job %lu is still working in %s, but on another sweep, other data or "
+                        "other options; nothing is submitted. Repeat the command when the job has "
+                        "ended, or choose another folder",
+                        job->id, request->folder);
     pcs_notify(&request->notices, "Slurm job %lu is still working in %s; nothing is submitted",
                job->id, request->folder);
     return PCS_OK;

@@ -1,20 +1,28 @@
 /*
- * A sweep repeats the runs of another model, but it can still collect them and print their
- * scenarios. For that, it is planned with the defaults and the ids of their release.
+ * A sweep repeats the runs of another model, but it can still collect them, keep their table and
+ * print their scenarios. For that, it is planned with the defaults and the ids of their release.
  */
 #ifndef PCS_SWEEP_FORMER_PLAN_H
 #define PCS_SWEEP_FORMER_PLAN_H
 
 #include "sim/studies/sweep/plan.h"
 
+/** It starts with zeros, and must not be moved. */
+struct pcs_former_plan {
+    struct pcs_plan plan;   /**< has no runs if none was found */
+    struct pcs_sweep sweep; /**< borrows from today's */
+    struct pcs_document document;
+};
+
 /**
- * Replace @p plan by the former plan that finds most, unless today's finds anything. Blocks.
+ * Find the former plan that has most stored runs, unless today's has any. Blocks.
  *
- * @param sweep  that of the plan; it gets the `former_ids` of the new plan
- * @param id     of the run to find; NULL: the runs that the request's folder has stored
+ * @param plan  today's, after pcs_lookup_runs() if the request has a folder
+ * @param id    of the one run that counts, even if it is not stored; or NULL
  */
-enum pcs_status pcs_former_plan_choose(struct pcs_sweep *sweep,
-                                       const struct pcs_sweep_request *request, const char *id,
-                                       struct pcs_plan *plan, struct pcs_error *error);
+enum pcs_status pcs_former_plan_find(struct pcs_former_plan *former, const struct pcs_plan *plan,
+                                     const struct pcs_sweep_request *request, const char *id,
+                                     struct pcs_error *error);
+void pcs_former_plan_fini(struct pcs_former_plan *former);
 
 #endif

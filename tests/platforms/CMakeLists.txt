@@ -11,6 +11,7 @@ pcs_add_criterion_test(node_limit.c PARTS platforms SANITIZED LIBS pcs_simulate 
 
 pcs_add_script_test(platform.sh PARTS platforms)
 pcs_add_script_test(gpus.sh PARTS platforms)
+pcs_add_script_test(named_links.sh PARTS platforms scenario SANITIZED)
 pcs_add_script_test(clusters.sh PARTS platforms TIMEOUT 300)
 pcs_add_script_test(platform_scenario.sh PARTS platforms run TIMEOUT 300)
 

@@ -6,8 +6,10 @@ pcs_add_criterion_test(scenario.c PARTS scenario SANITIZED
 pcs_add_script_test(keys.sh PARTS scenario)
 
 pcs_add_script_test(bad_input.sh PARTS run scenario)
+pcs_add_script_test(format_0.sh PARTS scenario SANITIZED)
 
 pcs_add_python_test(stored_overrides.py PARTS run scenario sweep compare QUICK)
+pcs_add_python_test(two_overrides.py PARTS scenario run sweep SANITIZED)
 pcs_add_python_test(idle_settings.py PARTS run scenario QUICK)
 pcs_add_python_test(yaml_forms.py PARTS scenario SANITIZED_LONG)
 pcs_add_python_test(trace_use.py PARTS scenario workloads SANITIZED_LONG)

@@ -10,6 +10,7 @@ pcs_add_python_test(mpi_calls.py PARTS import SANITIZED TIMEOUT 200)
 pcs_add_python_test(job_labels.py PARTS import SANITIZED_LONG QUICK TIMEOUT 600)
 pcs_add_python_test(profiles.py PARTS import SANITIZED TIMEOUT 200)
 pcs_add_python_test(read_errors.py PARTS import SANITIZED)
+pcs_add_python_test(bare_times.py PARTS import SANITIZED)
 pcs_add_python_test(random_evidence.py PARTS import LONG SANITIZED_LONG TIMEOUT 200)
 pcs_add_python_test(random_forms.py PARTS import LONG SANITIZED_LONG TIMEOUT 200)
 

@@ -1,4 +1,4 @@
-"""A --set that survives a later one is named, because release 1.3.0 erased it."""
+"""A --set of a key survives a later one of its section, and a note says so."""
 import unittest
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""A launcher in PCOLLSIM_SMPIRUN may add options, as in release 1.2.0, and results record them."""
+"""A launcher in PCOLLSIM_SMPIRUN may add options, and results record them."""
 import os
 import shutil
 import signal
@@ -95,20 +95,30 @@ class Launcher(Case):
             self.sweep(JOB, KINDS, SMPI, "--collect")  # This shell has no launcher.
             self.assertEqual(read("sweep/results.csv"), table)
 
+    def run_single_job(self, when_planned):
+        """Runs the command of --dry-run with the slow launcher. Returns the planned id."""
+        with launcher(when_planned):
+            jobs = self.sweep(MPI_JOB, {"seed": [1]}, "--dry-run")
+        with launcher(SLOW):
+            subprocess.run(["sh", "-ec", jobs], check=True, capture_output=True)
+        [scenario] = Path("sweep/scenarios").glob("*.yaml")
+        return scenario.stem
+
     def test_single_jobs_of_a_sweep_are_collected(self):
-        for name, when_planned in ("same", SLOW), ("none", ""):
-            with launcher(when_planned):
-                self.sweep(MPI_JOB, {"seed": [1]}, "--dry-run", name=name)
-            [scenario] = Path(name, "scenarios").glob("*.yaml")
-            with launcher(SLOW):
-                subprocess.run([PCOLLSIM, "sweep-job", scenario.stem], cwd=name, check=True)
-            self.sweep(MPI_JOB, {"seed": [1]}, "--collect", name=name)
-            expected = self.plain(SLOW, MPI_JOB)
-            self.assertEqual(outcome(f"{name}/runs/{scenario.stem}/summary.csv"), expected)
-            # A row names its folder, which has the id that was planned.
-            self.assertEqual(outcome(f"{name}/results.csv"), (scenario.stem, expected[1]))
-            self.sweep(MPI_JOB, {"seed": [1]}, name="usual")
-            self.assertEqual(len(self.groups("goodput", name, "usual")), 2)
+        run_id, expected = self.run_single_job(SLOW), self.plain(SLOW, MPI_JOB)
+        self.sweep(MPI_JOB, {"seed": [1]}, "--collect")
+        self.assertEqual(outcome(f"sweep/runs/{run_id}/summary.csv"), expected)
+        self.assertEqual(outcome("sweep/results.csv"), (run_id, expected[1]))
+        self.sweep(MPI_JOB, {"seed": [1]}, name="usual")
+        self.assertEqual(len(self.groups("goodput", "sweep", "usual")), 2)
+
+    def test_a_job_with_unplanned_options_does_not_pass_for_the_planned_run(self):
+        run_id = self.run_single_job("")
+        self.assertEqual(outcome(f"sweep/runs/{run_id}/summary.csv"), self.plain(SLOW, MPI_JOB))
+        done = subprocess.run([PCOLLSIM, "sweep", "sweep", "--collect"], text=True,
+                              capture_output=True)
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("1 run is missing", done.stderr)
 
     def test_bracket_and_compare_use_the_options(self):
         job = {**JOB, "workload": {"compute": {"distribution": "constant", "value": "10ms"}}}

@@ -1,7 +1,7 @@
-# libpcoll works in a program that embeds SMPI, as in release 1.2.0, and gives the times of smpirun.
+# libpcoll works in a program that embeds SMPI, and gives the times of smpirun.
 # shellcheck source=tests/helpers/common.sh
 . "$PCS_SOURCE/tests/helpers/common.sh"
-programs=$PCS_BUILD/tests/releases
+programs=$PCS_BUILD/tests/library
 
 call 0 platform flat --ranks 4 -o net.xml --hostfile hosts
 {
@@ -16,7 +16,7 @@ call 0 platform flat --ranks 4 -o net.xml --hostfile hosts
 agrees() {
     export GRACE=$1 COUNT=$2
     local options=(--log=root.thres:warning "${@:3}")
-    "$programs/releases_embedded" --cfg=network/model:SMPI "${options[@]}" > out 2> err ||
+    "$programs/library_embedded" --cfg=network/model:SMPI "${options[@]}" > out 2> err ||
         fail "the program failed with $*"
     equal "$(grep -c 'total 32 ' out)" 4
     # An embedded SMPI chooses its algorithms before it reads the platform file.

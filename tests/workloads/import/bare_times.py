@@ -1,4 +1,4 @@
-"""A time without a unit, beside times with one, is imported as in release 1.2.0."""
+"""A time without a unit, beside times with one, is imported only if its meaning is clear."""
 import random
 import unittest
 from pathlib import Path

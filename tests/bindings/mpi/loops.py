@@ -10,7 +10,7 @@ from pathlib import Path
 
 import commands
 
-PROGRAM = Path(os.environ["PCS_BUILD"], "tests/releases/library_scripted-smpi")
+PROGRAM = Path(os.environ["PCS_BUILD"], "tests/library/library_scripted-smpi")
 UNCLEAR = "cannot be separated|covers only a part"
 PARTIAL = "only one loop"
 

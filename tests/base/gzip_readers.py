@@ -65,8 +65,8 @@ class Logs(Case):
     @commands.costly
     def test_each_format(self):
         texts = {"utf-16.csv.gz": LOG.decode().encode("utf-16"),
-                 "console.log.gz": (RELEASE / "logs/console.log").read_bytes(),
-                 "lists.json.gz": (RELEASE / "logs/lists.json").read_bytes() + BLANKS,
+                 "console.log.gz": (DATA / "samples/console.log").read_bytes(),
+                 "lists.json.gz": (DATA / "samples/lists.json").read_bytes() + BLANKS,
                  "horovod.json.gz": (DATA / "import/profiles/horovod.json").read_bytes() + BLANKS,
                  "rank0.json.gz":
                  gzip.decompress((DATA / "import/profiles/rank0.json.gz").read_bytes()) + BLANKS}
@@ -106,7 +106,7 @@ class OtherFiles(Case):
                             "rounds", "--set=collective.policy=plan", "--policy", "plan.csv.gz")
 
     def test_a_benchmark(self):
-        self.assert_refuses("imb.txt.gz", (RELEASE / "platforms/imb.txt").read_bytes(), "platform",
+        self.assert_refuses("imb.txt.gz", (DATA / "samples/imb.txt").read_bytes(), "platform",
                             "imb.txt.gz", "--check", "--benchmark-nodes", "8")
 
     def test_a_recording(self):

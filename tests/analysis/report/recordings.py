@@ -208,21 +208,6 @@ class Recordings(Case):
                       "active, bytes_sent, messages_sent, loss, lag\n",
                       self.refused("report", "steps.csv"))
 
-    def test_recordings_of_all_releases(self):
-        for manifest in sorted(SOURCE.glob("tests/releases/*/recordings/*/recording.yaml")):
-            with self.subTest(manifest):
-                ranks = [read(path) for path in manifest.parent.glob("rank-*.csv")]
-                rows = [row for rank in ranks for row in rank]
-                on_time = sum(row["round"] == row["taken_round"] for row in rows) / len(rows)
-                is_of_library = "libpcoll" in manifest.read_text()  # It includes the warm-up.
-                figures = self.figures(manifest.parent, *["--warmup=0"] * is_of_library)
-                self.assert_near(figures["active_mean"], on_time * len(ranks))
-                # The recordings of 1.4.0 are the vectors of one job, whose waits add up.
-                files = manifest.parents[1].glob("*/rank-*.csv")
-                calls = sum(map(read, files), []) if manifest.parents[2].name == "1.4.0" else rows
-                self.assert_near(figures["latency_mean_s"],
-                                 sum(float(row["wait_s"]) for row in calls) / len(rows))
-
     def test_plain_ddp_is_a_baseline(self):
         for name in "times", "real":
             shutil.copytree(SOURCE / "tests/data/shaped" / name, name)

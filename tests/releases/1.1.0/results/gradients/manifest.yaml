@@ -1,0 +1,13 @@
+run_id: '9c6c6f59849d73a2'
+program: '1.1.0'
+simgrid: '3.32'
+machine: built-in
+wall_s: 0.001
+memory_bytes: 6041600
+format: 2
+data: 'none'
+sim_time_s: 1.0393336750077786
+messages: 32
+messages_per_wall_s: 39076
+smpirun: ''
+finished: true

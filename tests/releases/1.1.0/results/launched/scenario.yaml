@@ -1,0 +1,36 @@
+name: launched
+ranks: 4
+steps: 8
+seed: 1
+warmup: 1
+barrier: false
+platform:
+  model: aries
+  rendering: spread
+  links: aries
+placement: block
+collective:
+  kind: sync
+  schedule: auto
+  type: float32
+  bytes: 1000000
+  payload: phantom
+  late: accumulate
+  result: latest
+  sync_period: 0
+  buckets: 1
+  flush: false
+workload:
+  compute: {distribution: exponential, mean: 0.1s}
+  delay: {distribution: constant, value: 0s}
+costs:
+  preset: default
+  progress: own
+  call: 2e-07s
+  notice: 2e-07s
+  copy_in: 1e-10s
+  take: 0s
+  reduce: 1.5e-10s
+  copy_out: 1e-10s
+output:
+  trace: summary

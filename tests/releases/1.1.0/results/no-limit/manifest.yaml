@@ -1,0 +1,13 @@
+run_id: 'b36e3a4f4436e67e'
+program: '1.1.0'
+simgrid: '3.32'
+machine: built-in
+wall_s: 0.002
+memory_bytes: 5959680
+format: 2
+data: 'none'
+sim_time_s: 0.9484958955187904
+messages: 64
+messages_per_wall_s: 26535
+smpirun: ''
+finished: true

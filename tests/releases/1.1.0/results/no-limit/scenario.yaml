@@ -1,0 +1,37 @@
+name: no-limit
+ranks: 4
+steps: 8
+seed: 1
+warmup: 1
+barrier: false
+platform:
+  model: aries
+  rendering: spread
+  links: aries
+placement: block
+collective:
+  kind: drop-compute
+  schedule: auto
+  type: float32
+  bytes: 4000
+  payload: phantom
+  late: accumulate
+  result: latest
+  sync_period: 0
+  buckets: 1
+  flush: false
+workload:
+  compute: {distribution: exponential, mean: 0.1s}
+  delay: {distribution: constant, value: 0s}
+  compute_parts: 12
+costs:
+  preset: default
+  progress: own
+  call: 2e-07s
+  notice: 2e-07s
+  copy_in: 1e-10s
+  take: 0s
+  reduce: 1.5e-10s
+  copy_out: 1e-10s
+output:
+  trace: summary

@@ -1,0 +1,13 @@
+run_id: '43c30b099a6cec48'
+program: '1.1.0'
+simgrid: '3.32'
+machine: built-in
+wall_s: 0.001
+memory_bytes: 6213632
+format: 2
+data: 'none'
+sim_time_s: 1.0527031266175422
+messages: 117
+messages_per_wall_s: 128932
+smpirun: ''
+finished: true

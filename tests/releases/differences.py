@@ -6,6 +6,10 @@ Exit codes, stored data, CSV tables and the set of plots count. Pages, the scrip
 messages do not, except for whether an import warns and whether compare doubts. A program reads a
 log rightly if it imports the true times.
 
+Run ids count only in which runs share one, and the version and the model's number do not count.
+Scenarios and studies state their format, so that a changed default cannot hide a regression. The
+cases named "defaults" state none, and list only the keys that the programs fill in differently.
+
 Each entry lists differences, a command that repeats them, and a case for each kind, swept key or
 form of log that has them. A repeated case keeps each program's commands and messages in
 old/transcript.txt and new/transcript.txt. The exit code is 1 if there is any difference.
@@ -13,6 +17,7 @@ old/transcript.txt and new/transcript.txt. The exit code is 1 if there is any di
 import argparse
 import collections
 import csv
+import io
 import itertools
 import json
 import multiprocessing
@@ -29,8 +34,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 TESTS = Path(__file__).resolve().parents[1]
-# By default, each kind has six scenarios, and each axis at least two studies.
-CASES_N = {"scenario": 138, "study": 500, "log": 1500}
+# By default, each kind has six scenarios and two defaults, and each axis at least two studies.
+CASES_N = {"scenario": 138, "defaults": 46, "study": 500, "log": 1500}
 SEED_STRIDE = 1000000  # The number of a case also tells its seed.
 TIMEOUT_S = 600
 
@@ -90,11 +95,15 @@ class Case(NamedTuple):
 
 # ---- scenarios ----------------------------------------------------------------------------------
 
-def write_job(subject, job, draw):
+def write_job(subject, job, first_line):
     for path in subject.product.directory.iterdir():
         if path.suffix in (".csv", ".txt"):
             shutil.copy(path, ".")
-    write("job.yaml", f"format: {draw.choice([1, 2])}\n" + product.yaml_of(job))
+    write("job.yaml", first_line + product.yaml_of(job))
+
+
+def draw_format(draw):
+    return f"format: {draw.choice([1, 2])}\n"
 
 
 def draw_scenario(number, draw):
@@ -109,11 +118,20 @@ def draw_scenario(number, draw):
         variant = Variant.of(subject, job, {}, number)
         if variant.run("rounds").code == 0 and draw.random() < 0.7:
             variant = variant.realistic()
-        write_job(subject, variant.settings, draw)
+        write_job(subject, variant.settings, draw_format(draw))
     return Case(kind.name, [command for machine in ("built-in", "smpi", "rounds") for command in [
         (f"run on {machine}", ["run", "job.yaml", "--machine", machine, "-o", machine]),
         (f"report of {machine}", ["report", machine, "--detail", "--format", "csv", "-o",
                                   f"{machine}-report.csv", "--plots", f"{machine}-plots"])]])
+
+
+def draw_defaults(number, draw):
+    """A kind on a cluster preset, with few keys and no format. Only its scenario is written."""
+    kind = KINDS[number % len(KINDS)]
+    presets = [one for one in PRESETS if (kind.name, one.model.name) != ("mpi", "gpus")]
+    with open_subject(CATALOGUE, kind, draw.choice(presets)) as subject:
+        write_job(subject, subject.job, "")
+    return Case(kind.name, [("dry run", ["run", "job.yaml", "--dry-run", "-o", "ready"])])
 
 
 # ---- sweeps and loops ---------------------------------------------------------------------------
@@ -159,7 +177,7 @@ def draw_study(number, draw):
         preset = draw.choice([one for one in PRESETS if one.is_typical])
         with open_subject(CATALOGUE, kind, preset) as subject:
             if (cells := cells_on(subject, axes)) is not None:
-                write_job(subject, cells[0][0].job if cells else subject.job, draw)
+                write_job(subject, cells[0][0].job if cells else subject.job, draw_format(draw))
                 points = [draw_values(subject, axis, draw) for axis in cells]
                 break
     points.append([{"collective.kind": name} for name in ("sync", kind.name)])
@@ -262,6 +280,7 @@ def draw_log(number, draw):
     else:
         form = draw.choice([random_forms.Form, random_forms.OtherForm])(number)
         topic, job, operands = "any form of " + " ".join(form.timers), form.job, form.write()
+    # A log states no format. On these GPU clusters, the formats have equal results.
     options = draw.choice([[], [], ["--gradient", "44MB"], ["--platform", "a100-hdr"],
                            ["--ranks", "16"]])
     return Case(topic, [("import", ["workload", "import", *operands, "-o", "times.csv"]),
@@ -278,7 +297,11 @@ def imports_rightly(folder, truth):
 
 # These files are prose, or tell when and by which build a result was made.
 UNREAD = re.compile(r".*\.(html|gp)|\.pcollsim-plots|lock|rows-\d+-of-\d+")
-UNREAD_LINES = re.compile(r"^(program|wall_s|memory_bytes|messages_per_wall_s|smpirun): .*", re.M)
+UNREAD_LINES = re.compile(r"^(program|wall_s|memory_bytes|messages_per_wall_s|smpirun): .*\n", re.M)
+# A canonical scenario has the first two lines only since release 2.0.0. The last one is a hash.
+UNREAD_SCENARIO_LINES = re.compile(r"^(format: \d+  #.*|  in_place: false|content_id: .*)\n", re.M)
+UNREAD_COLUMNS = {"network_revision"}
+RUN_ID = re.compile(r"\b[0-9a-f]{16}\b")
 # Of the prose, only these marks count, because a healthy job must not get them.
 MARKS = {"import": "warning", "compare": "Doubtful:"}
 NAMES_MAX = 8
@@ -289,13 +312,29 @@ def one_sided(what, old, new):
     yield from (f"gains {what} {name}" for name in new - old)
 
 
-def read_table(path):
+def read_files(folder):
+    """Returns the text of each file by its name. Both have a run's number in place of its id."""
+    numbers = {}
+    for path in [*sorted(folder.glob("*/results.csv")), *sorted(folder.glob("*/failed.csv")),
+                 *sorted(folder.glob("*/summary.csv")), *sorted(folder.glob("loop/*/summary.csv"))]:
+        with open(path, newline="") as file:
+            for row in csv.DictReader(file):
+                numbers.setdefault(row.get("run_id"), len(numbers))
+
+    def renumber(text):
+        return RUN_ID.sub(lambda found: str(numbers.get(found[0], found[0])), text)
+
+    return {renumber(str(path.relative_to(folder))):
+            "" if UNREAD.fullmatch(path.name) else renumber(path.read_bytes().decode("latin-1"))
+            for path in folder.rglob("*") if path.is_file()}
+
+
+def read_table(text):
     """Returns the header, and the rows by metric. Only the long form has several metrics."""
-    with open(path, newline="") as file:
-        reader, by_metric = csv.DictReader(file), collections.defaultdict(list)
-        for row in reader:
-            by_metric[row.get("metric", "").partition("[")[0]].append(row)
-        return reader.fieldnames or [], by_metric
+    reader, by_metric = csv.DictReader(io.StringIO(text, "")), collections.defaultdict(list)
+    for row in reader:
+        by_metric[row.get("metric", "").partition("[")[0]].append(row)
+    return reader.fieldnames or [], by_metric
 
 
 def name_cell(column, metric):
@@ -306,8 +345,8 @@ def name_cell(column, metric):
     return metric if metric and column in ("value", "ci_low", "ci_high") else column
 
 
-def compare_tables(old_path, new_path):
-    (old_header, old), (new_header, new) = read_table(old_path), read_table(new_path)
+def compare_tables(old_text, new_text):
+    (old_header, old), (new_header, new) = read_table(old_text), read_table(new_text)
     yield from one_sided("the column", set(old_header), set(new_header))
     common = [name for name in old_header if name in new_header]
     if new_header[:len(common)] != common:
@@ -329,27 +368,27 @@ def compare_tables(old_path, new_path):
     yield from (f"changes {name}" for name in changed)
 
 
-def compare_contents(old, new):
-    if UNREAD.fullmatch(old.name) or old.read_bytes() == new.read_bytes():
+def compare_contents(name, old, new):
+    if old == new:
         return set()
-    if old.suffix == ".csv":
-        return set(compare_tables(old, new)) or {"is spelled differently"}
-    old_lines, new_lines = (UNREAD_LINES.sub("", path.read_text(errors="replace")).splitlines()
-                            for path in (old, new))
+    if name.endswith(".csv"):
+        return (set(compare_tables(old, new)) or {"is spelled differently"}) - {
+            f"changes {column}" for column in UNREAD_COLUMNS}
+    old_lines, new_lines = (UNREAD_SCENARIO_LINES.sub("", UNREAD_LINES.sub("", text)).splitlines()
+                            for text in (old, new))
     keys = re.findall(r"^ *([\w.]+):", "\n".join(set(old_lines) ^ set(new_lines)), re.M)
     return {f"changes {key}" for key in keys} or ({"differs"} if old_lines != new_lines else set())
 
 
-def compare_folders(old, new, has_equal_codes):
+def compare_folders(old_folder, new_folder, has_equal_codes):
     """If only one program has failed, its missing files are no further difference."""
-    olds, news = ({str(path.relative_to(folder)) for path in folder.rglob("*") if path.is_file()}
-                  for folder in (old, new))
-    for difference in one_sided("the file", olds, news) if has_equal_codes else []:
+    old, new = read_files(old_folder), read_files(new_folder)
+    for difference in one_sided("the file", old.keys(), new.keys()) if has_equal_codes else []:
         yield re.sub(r"/\d+/", "/*/", difference)
-    for name in olds & news:
+    for name in old.keys() & new.keys():
         # All runs of a loop count together, and so do the data of all plots.
         kind = re.sub(r"(?<=/)\d+(?=/)|(?<=-plots/)[\w-]+", "*", name)
-        yield from (f"{kind} {text}" for text in compare_contents(old / name, new / name))
+        yield from (f"{kind} {text}" for text in compare_contents(name, old[name], new[name]))
 
 
 def execute(program, label, words):
@@ -380,7 +419,8 @@ def try_case(name, root):
     family, _, number = name.partition("-")
     (root / "input").mkdir(parents=True)
     os.chdir(root / "input")
-    draw = {"scenario": draw_scenario, "study": draw_study, "log": draw_log}[family]
+    draw = {"scenario": draw_scenario, "defaults": draw_defaults, "study": draw_study,
+            "log": draw_log}[family]
     case = draw(int(number), random.Random(name))
     outcomes = []
     for side, program in ("old", ARGUMENTS.old), ("new", ARGUMENTS.new):

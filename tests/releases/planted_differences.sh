@@ -1,4 +1,5 @@
-# differences.py is silent for equal programs, and reports a planted difference in each family.
+# differences.py is silent for programs with equal figures, and reports a planted difference in each
+# family.
 . "$PCS_SOURCE/tests/helpers/common.sh"
 
 program=$PCS_BUILD/pcollsim
@@ -9,9 +10,30 @@ differences() {
     [ $code = "$1" ] || fail "the exit code is $code instead of $1"
 }
 
-differences 0 "$program"
+# This program gives other run ids, another model and another version. It edits the files after the
+# last command of a study.
+cat > renamed << END
+#!/bin/sh
+"$program" "\$@" || exit
+PATH='$PATH'
+case "\$*" in 'report loop'*plots*)
+    for id in \$(sed -n "s/^run_id: '\(.*\)'/\1/p" loop/*/manifest.yaml); do
+        find . -type f -exec sed -i "s/\$id/\$(echo "\$id" | tr 0-9a-f f0-9a-e)/g" {} +
+    done
+    sed -i "s/^program: .*/program: '9.0.0'/" loop/*/manifest.yaml
+    sed -i '/^format: /d' loop/*/scenario.yaml
+    for file in loop/*/summary.csv; do
+        awk -F, -v OFS=, 'NR == 1 { while (\$++at != "network_revision"); } NR > 1 { \$at = 90000 } 1' \\
+            "\$file" > edited && mv edited "\$file"
+    done
+    cp loop/0/summary.csv '$PWD/renamed.csv'
+esac
+END
+chmod +x renamed
+differences 0 renamed
 is_empty out
-says err '^cases: 5 of 5; commands that OLD accepted: [1-9][0-9]+; kinds of difference: 0$'
+equal "$(values renamed.csv network_revision)" 90000
+says err '^cases: 6 of 6; commands that OLD accepted: [1-9][0-9]+; kinds of difference: 0$'
 
 cat > planted << END
 #!/bin/sh
@@ -19,6 +41,8 @@ cat > planted << END
 PATH='$PATH'
 case "\$*" in
     *'--machine built-in'*) sed -i '2s/^0,/9,/' built-in/steps.csv ;;
+    *--dry-run*) sed -i 's/^barrier: false/barrier: true/' ready/scenario.yaml ;;
+    *'-o loop/1') sed -i "s/^run_id: .*/\$(grep ^run_id: loop/0/manifest.yaml)/" loop/1/manifest.yaml ;;
     *'-o loop/0') sed -i 's/^data: .*/data: other/' loop/0/manifest.yaml ;;
     'report loop'*wide*) sed -i '1s/,goodput,/,renamed,/' loop-wide.csv ;;
     'report sweep'*plots*) rm sweep-plots/step-time.gp ;;
@@ -29,7 +53,9 @@ END
 chmod +x planted
 differences 1 planted
 says out '^scenario: built-in/steps.csv changes rank$'
+says out '^defaults: ready/scenario.yaml changes barrier$'
 says out '^study: loop/\*/manifest.yaml changes data$'
+says out '^study: loop/\*/manifest.yaml changes run_id$'
 says out '^study: loop-wide.csv loses the column goodput$'
 says out '^study: loses the file sweep-plots/step-time.gp$'
 says out '^log, which only OLD reads rightly: times.csv changes seconds$'

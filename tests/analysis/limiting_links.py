@@ -77,7 +77,7 @@ class LimitingLinks(MessagesCase):
     def test_no_link_is_blamed_without_evidence(self):
         self.assertIn("No link cost time", self.run_with(TREE, "platform.taper=1"))
         old = self.pcollsim("report", SOURCE / "tests/releases/1.2.0/results/messages")
-        self.assertIn("Release 1.2.0 stored no lost times", " ".join(old.split()))
+        self.assertIn("This result has no lost times", " ".join(old.split()))
 
 
 if __name__ == "__main__":

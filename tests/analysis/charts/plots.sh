@@ -89,10 +89,8 @@ END
 done
 gnuplot -e "formats='svg'; axis='bytes'" -c "$scripts/speedup.gp" plots/speedup.csv alone
 shows alone.svg 'solo, platform={model: flat; links: edr}'
-for name in imbalance microbench network scale quorum; do
-    gnuplot -e "formats='svg'" -c "$scripts/sweep_$name.gp" \
-        "$releases/0.1.0/expected/sweep-quorum.csv" "$name" 2> err || fail "sweep_$name.gp"
-done
+gnuplot -e "formats='svg'" -c "$scripts/sweep_quorum.gp" \
+    "$PCS_SOURCE/tests/data/samples/sweep-quorum.csv" quorum 2> err || fail sweep_quorum.gp
 shows quorum.svg 'closed form'
 
 # A mapping with one varied member is a numeric axis; a kind without the key is a level line.

@@ -1,14 +1,13 @@
-"""Results from before and after a correction of the network are never compared silently."""
+"""Results of releases with different models are never compared silently."""
 import shutil
 import unittest
 
-from commands import SOURCE, Case, lognormal, read
-from edited_results import make_sweep_old, make_table_old
+from commands import SOURCE, Case, lognormal, one_line, read
 
-OLD_TREE = SOURCE / "tests/releases/1.2.0/results/messages"
+RELEASES = SOURCE / "tests/releases"
+OLD_TREE = RELEASES / "1.2.0/results/messages"
 JOB = {"ranks": 4, "steps": 4, "collective": {"kind": "sync", "bytes": "64KiB"},
        "workload": {"compute": lognormal("1ms", 0.3)}}
-KINDS = {"collective.kind": ["sync", "solo"]}
 
 
 class Revisions(Case):
@@ -17,23 +16,19 @@ class Revisions(Case):
         text = self.pcollsim("report", *operands, "--format", "csv")
         return "mixed-revisions" in text, ",speedup_" in text
 
-    def run_job(self, folder, platform, *settings):
-        self.pcollsim("run", self.write("job.yaml", {**JOB, "platform": platform}), "-o", folder,
-                      *(f"--set={setting}" for setting in settings))
+    def run_job(self, folder, platform):
+        self.pcollsim("run", self.write("job.yaml", {**JOB, "platform": platform}), "-o", folder)
         return read(f"{folder}/summary.csv")[0]["network_revision"]
 
-    def test_each_link_class_has_its_revision(self):
-        for links, revision in {"aries": "0", "10gbe": "0", "slingshot-11": "0", "edr": "1",
-                                "hdr": "1", "100gbe": "1"}.items():
-            self.assertEqual(self.run_job(links, {"model": "flat", "links": links}), revision)
-        self.assertEqual(self.run_job("gpus", {"preset": "a100-hdr"}), "0")
+    def test_all_networks_have_one_model(self):
+        models = {self.run_job(links, {"model": "flat", "links": links})
+                  for links in ("aries", "edr")}
+        self.assertEqual({self.run_job("gpus", {"preset": "a100-hdr"})}, models)
         self.assertEqual(self.verdict("aries", "edr", "gpus"), (False, False))
 
     def test_an_old_run_is_neither_a_baseline_nor_a_duplicate(self):
         self.pcollsim("run", OLD_TREE / "scenario.yaml", "-o", "sync")
         self.pcollsim("run", OLD_TREE / "scenario.yaml", "--set=collective.kind=solo", "-o", "solo")
-        self.assertEqual(*(read(f"{folder}/summary.csv")[0]["run_id"]
-                           for folder in (OLD_TREE, "sync")))
         self.assertEqual(self.verdict("sync", "solo"), (False, True))
         self.assertEqual(self.verdict(OLD_TREE, "solo"), (True, False))
         self.assertEqual(self.value("speedup_goodput", "solo", OLD_TREE, "sync", "solo"),
@@ -41,35 +36,35 @@ class Revisions(Case):
         self.assertIn("more goodput", self.pcollsim("report", OLD_TREE, "sync", "solo"))
         self.assertEqual(len(self.groups("sim_time_s", OLD_TREE, "sync", "--by", "ranks")), 2)
 
-    def test_the_page_of_an_old_run_says_that_it_is_outdated(self):
-        self.assertIn("edr have been corrected",
-                      self.pcollsim("report", OLD_TREE, "--format", "html"))
+    def test_releases_with_one_model_are_paired(self):
+        sync, quorum = RELEASES / "1.7.5/results/sync", RELEASES / "1.7.1/results/quorum"
+        self.assertEqual(self.verdict(sync, quorum), (False, True))
+        [slow], [fast] = read(sync / "summary.csv"), read(quorum / "summary.csv")
+        self.assert_near(self.value("speedup_goodput", "quorum", sync, quorum),
+                         float(fast["goodput"]) / float(slow["goodput"]), 1e-9)
+        self.pcollsim("run", quorum, "-o", "today")
+        self.assertEqual(self.verdict(sync, "today"), (True, False))
+
+    def test_the_page_of_an_old_run_names_its_release(self):
+        self.assertRegex(self.pcollsim("report", OLD_TREE, "--format", "html"),
+                         r"from release\W+1\.2\.0, whose results can differ")
         self.run_job("new", {"model": "fat-tree"})
-        self.assertNotIn("corrected", self.pcollsim("report", "new", "--format", "html"))
+        self.assertNotIn("can differ", self.pcollsim("report", "new", "--format", "html"))
 
-    def test_an_uncorrected_class_compares_as_before(self):
-        self.run_job("old", {"model": "aries"})
-        make_table_old("old/summary.csv")
-        self.assertNotIn("network_revision", read("old/summary.csv")[0])
-        self.run_job("new", {"model": "aries"}, "collective.kind=solo")
-        self.assertEqual(self.verdict("old", "new"), (False, True))
+    def test_a_table_without_its_rows_is_dated_by_its_columns(self):
+        for release, name in (("1.1.0", "1.2.0 or earlier"), ("1.3.0", "1.3.0"),
+                              ("1.7.5", "1.4.0 to 1.7.5")):
+            shutil.copy(RELEASES / release / "sweep-finished/results.csv", "alone.csv")
+            self.assertIn(f"from release {name},", one_line(self.pcollsim("report", "alone.csv")))
 
-    def test_a_resumed_sweep_keeps_its_rows_and_warns(self):
-        scenario = {**JOB, "platform": {"model": "fat-tree"}}
-        self.sweep(scenario, {"collective.kind": ["sync"]}, repeat=2)
-        make_sweep_old("sweep")
-        self.sweep(scenario, KINDS, repeat=2)
-        self.assertRegex(self.errors, "warning: 2 kept runs are uncorrected.*--redo-stale")
-        self.assertEqual([row["network_revision"] for row in read("sweep/results.csv")],
-                         ["", "", "1", "1"])
-        self.assertEqual(self.verdict("sweep"), (True, False))
-        shutil.copy("sweep/results.csv", "alone.csv")
-        self.assertEqual(self.verdict("alone.csv"), (True, False))
-        self.sweep(scenario, KINDS, "--redo-stale", repeat=2)
-        self.assertIn("2 to do", self.errors)
-        self.sweep(scenario, KINDS, repeat=2)
-        self.assertNotIn("uncorrected", self.errors)
+    def test_the_two_tables_of_a_resumed_sweep_are_not_averaged(self):
+        shutil.copytree(RELEASES / "1.7.5/sweep-finished", "sweep")
+        self.assertNotIn("can differ", one_line(self.pcollsim("sweep", "sweep")))
         self.assertEqual(self.verdict("sweep"), (False, True))
+        tables = "sweep/results-before-1.csv", "sweep/results.csv"
+        self.assertEqual(sorted(float(row["value"]) for row in self.groups("goodput", *tables)),
+                         sorted(self.value("goodput", kind, table)
+                                for kind in ("sync", "solo") for table in tables))
 
 
 if __name__ == "__main__":

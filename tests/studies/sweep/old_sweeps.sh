@@ -1,67 +1,70 @@
-# Sweep folders of earlier releases, of other builds, and of a future release.
+# Sweep folders of other builds, of a future release, and the special cases of earlier releases.
+# tests/releases/stored_data.py reports, collects and resumes the usual ones.
 # shellcheck source=tests/helpers/common.sh
 . "$PCS_SOURCE/tests/helpers/common.sh"
 first=$PCS_SOURCE/tests/releases/0.1.0 second=$PCS_SOURCE/tests/releases/1.0.0
 
-# Release 1.0.0: a finished table keeps its bytes, and half a sweep opens and resumes.
-file=$second/sweeps/kinds.yaml
-cp -r "$second"/sweep-{finished,half} .
-to_do 0 "$file" -o sweep-finished
-says err 'keeping 4 runs of another version'
-identical sweep-finished/results.csv "$second/sweep-finished/results.csv"
-call 0 report sweep-half
-says err 'unfinished, and its 2 finished runs'
-to_do 2 "$file" -o sweep-half
-to_do 2 "$file" -o sweep-half --redo-stale
-to_do 0 "$file" -o sweep-half --redo-stale
+# The runs of another build with the same model are kept, unless the user asks for a repetition.
+echo '{scenario: small.yaml, vary: {collective.kind: [sync, solo]}, repeat: 2}' > w.yaml
+to_do 2 w.yaml -o built --part 1/2
+sed -i -E 's/^([0-9a-f]{16},[0-9.]+)[^,]*,/\1 (commit 0000000),/' built/rows-*
+call 0 report built
+says err '2 of 4 runs are done'
+call 0 sweep w.yaml -o built --list
+equal "$(awk '{ print $2 }' out | sort | xargs)" 'missing missing stale stale'
+to_do 2 w.yaml -o built
+says err 'keeping 2 runs of another version'
+cp built/results.csv before.csv
+to_do 0 w.yaml -o built
+identical built/results.csv before.csv
+# A repetition that fails leaves the stored result.
+call 1 sweep w.yaml -o built --redo-stale --memory 1KiB
+says err '2 runs could not be repeated'
+identical built/results.csv before.csv
+to_do 2 w.yaml -o built --redo-stale
+to_do 0 w.yaml -o built --redo-stale
 lacks err keeping
 
-# Release 0.1.0: its defaults and its failures are kept.
+# Release 1.0.0 stored no list of its planned runs.
+call 0 report "$second/sweep-half"
+says err 'unfinished, and its 2 finished runs'
+
+# Release 0.1.0 had only SMPI. Its runs are repeated on the default machine, and their folders stay.
 file=$first/sweeps/kinds.yaml
 cp -r "$first/sweep-half" old
-mkdir -p old/failed
-echo '2 it was refused' > old/failed/5e8f42afe2e87898
-call 0 sweep "$file" -o old --list
-equal "$(awk '{ print $2 }' out | xargs)" 'stale stale failed missing'
-call 1 sweep "$file" -o old
-says old/failed.csv ',it was refused,2,logs/5e8f42afe2e87898.log$'
-to_do 1 "$file" -o old --retry
-equal "$(values old/results.csv run_id)" "$(values "$first/sweep-finished/results.csv" run_id)"
-equal "$(values old/results.csv machine)" 'smpi smpi built-in built-in'
+call 1 sweep "$file" -o old --collect
+equal "$(values old/results.csv machine)" 'smpi smpi'
+to_do 4 "$file" -o old
+equal "$(values old/results.csv machine)" 'built-in built-in built-in built-in'
+diff -r "$first/sweep-half/runs/a7b08edae146e5e9" old/runs/a7b08edae146e5e9 || fail "a run has changed"
 
-# The stored runs also count for a file that has dropped output.trace and gained a newer kind.
-cp "$first/scenarios/defaults.yaml" .
-cp -r "$first/sweep-finished" extended
-echo '{scenario: defaults.yaml, zip: {collective.kind: [sync, local-sgd], collective.every: [~, 2]}}' > w.yaml
-to_do 1 w.yaml -o extended
-
-# Another machine replaces no stored run.
-to_do 2 "$file" -o old --machine built-in
-says old/runs/a7b08edae146e5e9/manifest.yaml "^program: '0.1.0"
-# A repetition that fails leaves the stored result.
+# If no run can be repeated, the table of the earlier release stays.
 cp -r "$first/sweep-finished" kept
-call 1 sweep "$file" -o kept --redo-stale --memory 1KiB
-says err '4 runs could not be repeated'
-equal "$(values kept/results.csv sim_time_s)" "$(values "$first/sweep-finished/results.csv" sim_time_s)"
-# If release 1.0.0 has worked in the folder since, its rows and defaults count.
-cp "$second/sweep-finished/rows-1-of-1" kept/rows-1-of-2
-to_do 0 "$file" -o kept
-identical kept/results.csv "$second/sweep-finished/results.csv"
+call 1 sweep "$file" -o kept --memory 1KiB
+identical kept/results.csv "$first/sweep-finished/results.csv"
 
-# A run whose keys are translated is found under its old id, and is repeated in place.
+# If two releases have worked in a folder, the runs of the later one are collected.
+cp -r "$first/sweep-finished" both
+rm both/results.csv
+cp "$second/sweep-finished/rows-1-of-1" both/rows-1-of-2
+call 0 sweep "$file" -o both --collect
+equal "$(values both/results.csv run_id)" "$(values "$second/sweep-finished/results.csv" run_id)"
+
+# A run whose keys are translated is found under its old id.
 id=$(values "$first/results/quorum/summary.csv" run_id)
 mkdir -p quorum/runs
 cp -r "$first/results/quorum" "quorum/runs/$id"
-cp "$first/scenarios/quorum.yaml" .
+sed 's/kind: solo/kind: quorum, candidates: 2, trigger: last/' "$first/scenarios/defaults.yaml" > quorum.yaml
 echo 'scenario: quorum.yaml' > w.yaml
-to_do 0 w.yaml -o quorum
+call 0 sweep w.yaml -o quorum --collect
 equal "$(values quorum/results.csv run_id)" "$id"
-to_do 1 w.yaml -o quorum --redo-stale
-equal "$(ls quorum/runs)" "$id"
-# Both triggers of a single candidate are one run today, and keep their two rows.
+call 0 sweep w.yaml --scenario "$id"
+says out '^  arrivals: 2$'
+says out '^barrier: true$'
+# Both triggers of a single candidate are one run.
 echo 'vary: {collective.candidates: [1], collective.trigger: [first, last]}' >> w.yaml
 to_do 1 w.yaml -o twins
-equal "$(values twins/results.csv collective.trigger)" 'first last'
+says err 'the same run as one before'
 
 # A table is replaced only by a complete one; meanwhile the report shows the finished runs.
 echo '{scenario: small.yaml, vary: {costs.call: [1us, 2us, 3us, 4us]}}' > w.yaml

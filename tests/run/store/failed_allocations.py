@@ -42,13 +42,13 @@ CASES = {
     "recording": ["compare", RELEASE / "recordings/times", "--rules", "solo", "--schedules",
                   "--measured", RELEASE / "recordings/real", *QUICKLY],
     "distribution": ["compare", "{distribution: lognormal, median: 1s, sigma: 0.3}", "--ranks", "4",
-                     "--platform", RELEASE / "platforms/imb.txt", "--benchmark-nodes", "8",
+                     "--platform", DATA / "samples/imb.txt", "--benchmark-nodes", "8",
                      "--rules", "solo", *QUICKLY],
     "blocking": ["workload", "import", DATA / "import/csv/16-less-communication/log.csv"],
     "labels": ["workload", "import", "../labels.csv", "--column", "time"],
-    "console": ["workload", "import", RELEASE / "logs/console.log"],
-    "lists": ["workload", "import", RELEASE / "logs/lists.json"],
-    "metrics": ["workload", "import", RELEASE / "logs/per-metric"],
+    "console": ["workload", "import", DATA / "samples/console.log"],
+    "lists": ["workload", "import", DATA / "samples/lists.json"],
+    "metrics": ["workload", "import", DATA / "samples/per-metric"],
     "profiles": ["workload", "import", *sorted(DATA.glob("import/profiles/rank*.json.gz"))],
     "workload": ["workload", "{distribution: lognormal, median: 1s, sigma: 0.3}", "--ranks", "4"],
     "model_notes": ["workload", "{distribution: where, steps: 900, of: {distribution: trace, "
@@ -61,7 +61,7 @@ CASES = {
     "shipped": ["run", "corners", "--estimate"],
     "sweep_page": ["report", "../sweep", *PAGE],
     "sweep_table": ["report", "../sweep", "--detail"],
-    "spreadsheet": ["report", RELEASE / "spreadsheet.csv", "--format", "csv"],
+    "spreadsheet": ["report", DATA / "samples/spreadsheet.csv", "--format", "csv"],
     "intervals": ["report", "../long", "--format", "csv"],
     "folders": ["report", RELEASE / "results", *PAGE],
     "run": ["run", "../job.yaml", "--set", "output.messages=true", "-o", "result"],
@@ -85,7 +85,14 @@ CASES = {
     "choices": ["report", "../choices", "--detail"],
     "sweep_folder": ["sweep", "../sweep", "--set", "steps=2", "-j", "1", "-o", "result"],
     "sweep": ["sweep", "../sweep.yaml", "-j", "1", "-o", "result"],
+    "old_collect": ["sweep", "old", "--collect"],
+    "old_table": ["sweep", "old", "-j", "1"],
+    "old_half": ["sweep", "old", "-j", "1"],
 }
+# Each repetition of these cases gets a copy of the folder, named "old".
+OLD_SWEEPS = {"old_collect": SOURCE / "tests/releases/1.7.5/sweep-finished",
+              "old_table": SOURCE / "tests/releases/1.7.5/sweep-finished",
+              "old_half": SOURCE / "tests/releases/1.7.5/sweep-half"}
 NOT_COMPARED = re.compile(r"manifest\.yaml|lock|rows-.*")
 ERROR = re.compile(r"out of memory|Cannot allocate memory|cannot write to stdout")
 
@@ -127,16 +134,20 @@ def write_inputs(directory):
     shutil.copy(directory / "stored/scenario.yaml", directory / "copy.yaml")
 
 
-def run(arguments, directory, caller):
+def run(name, directory, caller):
     """Return the exit code, the messages and the files, and the stack of a failed allocation."""
     work, mark = directory / "work", directory / "mark"
     shutil.rmtree(work, ignore_errors=True)
     work.mkdir()
     mark.unlink(missing_ok=True)
+    if name in OLD_SWEEPS:
+        shutil.copytree(OLD_SWEEPS[name], work / "old")
+    if name == "old_collect":
+        (work / "old/results.csv").unlink()
     # These cases do without gnuplot, which would take most of their time.
-    search = {"PATH": "/nowhere"} if arguments in (CASES["sweep_page"], CASES["loop"]) else {}
+    search = {"PATH": "/nowhere"} if name in ("sweep_page", "loop") else {}
     done = subprocess.run(
-        [BUILD / "pcollsim", *arguments], cwd=work, capture_output=True, text=True,
+        [BUILD / "pcollsim", *CASES[name]], cwd=work, capture_output=True, text=True,
         errors="replace",
         env={**os.environ, "LC_ALL": "C", "LD_LIBRARY_PATH": str(BUILD / "tests/helpers"),
              "LD_PRELOAD": "libfailing_malloc.so", "PCS_TEST_FAILING_CALLER": str(caller),
@@ -149,14 +160,17 @@ def run(arguments, directory, caller):
 
 
 def check(name, directory):
-    code, expected, _ = run(CASES[name], directory, 0)
+    code, expected, _ = run(name, directory, 0)
     assert code == 0 or "suspect is rank 3" in expected["stdout"], expected
     failures = refusals = 0
     for caller in itertools.count(1):
-        other_code, output, stack = run(CASES[name], directory, caller)
+        other_code, output, stack = run(name, directory, caller)
         if stack is None:
             break
-        if other_code in (1, 2) and ERROR.search(output["stderr"]):
+        if name == "old_table" and expected["old/results-before-1.csv"] not in output.values():
+            failures += 1
+            print(f"FAILED: {name}, caller {caller}: the old table is lost\n{stack}")
+        elif other_code in (1, 2) and ERROR.search(output["stderr"]):
             refusals += 1
         elif (other_code, output) != (code, expected):
             failures += 1

@@ -33,6 +33,8 @@ UNSTATED = {
     "1.1.0/results/own-step-smpi": {"collective.next_step": "newest", "costs.round": "1e-05s"},
     "1.6.0/lost-keys": {"platform.slow_hosts": "1", "platform.slow_factor": "3"},
 }
+# Its release stored the time of stopping. In training.csv, step 11 is the first below the target.
+CORRECTED = {"1.2.0/results/target": {"time_to_target_s": "1.3539417455193672"}}
 NEEDS_POLICY, NEEDS_SMPIRUN = "1.3.0/results/policy", "1.3.0/results/options"
 
 # A sweep folder without sweep.yaml needs its original command.
@@ -119,7 +121,8 @@ class Case(commands.Case):
         self.results = folders_with("manifest.yaml")
         self.sweeps = folders_with("rows-*", "runs")
         self.recordings = folders_with("recording.yaml")
-        self.assertLessEqual({*UNSTATED, NEEDS_POLICY, NEEDS_SMPIRUN}, set(self.results))
+        self.assertLessEqual({*UNSTATED, *CORRECTED, NEEDS_POLICY, NEEDS_SMPIRUN},
+                             set(self.results))
         self.assertLessEqual(set(COMMANDS), set(self.sweeps))
         self.before = {release: contents(release) for release in os.listdir()}
         self.copies = []
@@ -159,7 +162,8 @@ class Results(Case):
     def test_a_report_has_the_stored_figures_and_names_the_release(self):
         for result in self.results:
             with self.subTest(result):
-                self.assert_reports(result, read(f"{result}/summary.csv"))
+                [row] = read(f"{result}/summary.csv")
+                self.assert_reports(result, [{**row, **CORRECTED.get(result, {})}])
                 self.assertIn(f"from release {result.split('/')[0]},", one_line(self.errors))
 
     def rerun(self, result, folder):

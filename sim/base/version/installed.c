@@ -57,11 +57,6 @@ char *pcs_installed_data(const char *name)
     const char *folder = getenv("PCOLLSIM_DATA");
     if (folder && *folder)
         return join(folder, "", name);
-    return pcs_shipped_data(name);
-}
-
-char *pcs_shipped_data(const char *name)
-{
     return find("pcollsim-data/", "../share/pcollsim/", name);
 }
 

@@ -2,18 +2,6 @@
 
 #include <string.h>
 
-#include "sim/base/yaml/cell_quotes.h"
-
-enum pcs_failure pcs_migrate_cause(enum pcs_failure stored, const char *reason)
-{
-    return stored == PCS_FAILURES ? pcs_failure_guess(reason) : stored;
-}
-
-void pcs_migrate_cell(char *text)
-{
-    pcs_cell_drop_quotes(text);
-}
-
 const char *pcs_migrate_quorum_key(const struct pcs_yaml_keys *keys, const char *path)
 {
     const char *drawn = pcs_yaml_text(keys, "collective.drawn", NULL);

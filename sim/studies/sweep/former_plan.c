@@ -3,7 +3,6 @@
 #include "sim/migrate/former_ids.h"
 #include "sim/migrate/scenario.h"
 #include "sim/studies/sweep/lookup.h"
-#include "sim/studies/sweep/stored_machine.h"
 
 static size_t count_found(const struct pcs_plan *plan, const char *id)
 {
@@ -26,11 +25,10 @@ static enum pcs_status make_plan(struct pcs_former_plan *former, const struct pc
         0)
         return PCS_FAILED;
     const enum pcs_status status = pcs_plan_make(&former->sweep, request, &former->plan, error);
-    if (status == PCS_BAD_INPUT)
-        pcs_plan_fini(&former->plan);
-    if (status != PCS_OK || !request->folder)
-        return status == PCS_FAILED ? PCS_FAILED : PCS_OK;
-    return pcs_lookup_runs(&former->plan, request->folder, error);
+    if (status == PCS_OK)
+        return request->folder ? pcs_lookup_runs(&former->plan, request->folder, error) : PCS_OK;
+    pcs_plan_fini(&former->plan);
+    return error->failure == PCS_FAILURE_MEMORY ? PCS_FAILED : PCS_OK;
 }
 
 enum pcs_status pcs_former_plan_find(struct pcs_former_plan *former, const struct pcs_plan *plan,
@@ -46,10 +44,6 @@ enum pcs_status pcs_former_plan_find(struct pcs_former_plan *former, const struc
         return PCS_OK;
     silent.notices = (struct pcs_notices){.receive = NULL};
     silent.uses_stored_launcher = request->folder;
-    if (request->folder && !request->is_machine_forced) { /* The default may have changed. */
-        status = pcs_stored_machine_find(request->folder, &silent.machine, error);
-        silent.is_machine_forced = silent.machine != PCS_SIMULATORS;
-    }
     for (const struct pcs_former_ids *ids = pcs_former_ids; status == PCS_OK && ids->format;
          ids++) {
         status = make_plan(former, plan->sweep, ids, &silent, error);

@@ -65,7 +65,7 @@ class Info(Case):
 
 class Messages(Case):
     def test_a_shipped_scenario_as_the_base_of_a_sweep(self):
-        self.write("w.yaml", {"scenario": "microbench", "set": {"steps": 2},
+        self.write("w.yaml", {"format": 2, "scenario": "microbench", "set": {"steps": 2},
                               "vary": {"ranks": [2], "platform": ["edr-fat-tree"]}})
         for to_do in 1, 0:  # The sweep's own folder does not hide the name.
             self.pcollsim("sweep", "w.yaml", "-o", "microbench")

@@ -43,17 +43,18 @@ adds() {
 }
 
 # All ranks call at once, and each carries out its own part of the round: 2 exchanges, each of which
-# ends with a block that is noticed and added.
-while read -r key value times; do
-    adds "$key" "$value" "$times" "$times" 0
+# ends with a block that is noticed and added. By default, it copies nothing.
+while read -r key value in_place copying; do
+    adds "$key" "$value" "$in_place" "$in_place" 0
+    adds "$key" "$value" "$copying" "$copying" 0 --set collective.in_place=false
 done << END
-call     100ms 1
-notice   100ms 2
-copy_in  $byte 1
-round    100ms 1
-take     $byte 1
-reduce   $byte 2
-copy_out $byte 1
+call     100ms 1 1
+notice   100ms 2 2
+copy_in  $byte 0 1
+round    100ms 1 1
+take     $byte 1 1
+reduce   $byte 2 2
+copy_out $byte 0 1
 END
 
 # Rank 0 calls and starts the round; the helpers of the others, which still work, do their part.
@@ -82,15 +83,17 @@ adds notice 100ms 3 3 0 --set ranks=2 \
 adds reduce $byte 2 2 0 --set collective.kind=mpi
 
 # Sparse kinds. Dense: halves and quarters are exchanged, added, and exchanged again. TopkA selects
-# exactly, Gaussiank looks at all elements for their moments and to compare them.
+# exactly, Gaussiank looks at all elements for their moments and to compare them. Its nudging
+# counts them once more for each correction, of which vgg makes at most 20. These gradients need all.
 sparse() {
     local kind=$1 key=$2 value=$3 times=$4
-    adds "$key" "$value" "$times" "$times" 0 --set "collective={kind: $kind, bytes: 4096}"
+    adds "$key" "$value" "$times" "$times" 0 --set "collective={kind: $kind, bytes: 4096}" "${@:5}"
 }
 sparse dense call 100ms 1
 sparse dense reduce $byte 0.75
 sparse dense staging $byte 1.5
 sparse topka select $comparison 1
-sparse gaussiank scan $element 2
+sparse gaussiank scan $element 2 --set collective.nudging=none
+sparse gaussiank scan $element 22
 adds select $comparison 1 1 0 --set 'collective={kind: sync, sparse: topka, late: replace, bytes: 4096}'
 exit $failed

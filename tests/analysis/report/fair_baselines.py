@@ -14,27 +14,25 @@ class Baselines(commands.Case):
         file = self.write("s.yaml", {"format": format, "scenario": JOB, **parts})
         return self.told("sweep", file, "-o", "s")
 
-    def expect_advice(self, key, format, names_format_2, **parts):
+    def expect_advice(self, key, format, **parts):
         texts = [self.study(format, **parts),
                  *(self.told("report", "s", *form) for form in OUTPUTS)]
         for text in texts:
             self.assertEqual(text.count(f"Add a plain sync, without {key},"), 1, text)
-            self.assertEqual("format: 2" in text, names_format_2, text)
 
-    def test_format_2_is_advised_where_it_cures(self):
+    def test_only_format_1_gives_the_keys_of_a_method_to_the_baseline(self):
         for key, rival, values in (EVERY, "local-sgd", [2, 4]), (LIMIT, "drop-compute", ["11ms"]):
             vary = {KIND: ["sync", rival], key: values}
-            self.expect_advice(key, 1, True, vary=vary)
+            self.expect_advice(key, 1, vary=vary)
             self.study(2, vary=vary)
             for form in OUTPUTS:
                 self.assertNotIn("plain sync", self.told("report", "s", *form))
 
     @commands.costly
-    def test_it_is_not_advised_elsewhere(self):
+    def test_any_format_can_alter_the_baseline(self):
         for format in 1, 2:
-            self.expect_advice(EVERY, format, False, vary={KIND: ["sync", "solo"], EVERY: [4]})
-            self.expect_advice(EVERY, format, False,
-                               zip={KIND: ["sync", "local-sgd"], EVERY: [2, 4]})
+            self.expect_advice(EVERY, format, vary={KIND: ["sync", "solo"], EVERY: [4]})
+            self.expect_advice(EVERY, format, zip={KIND: ["sync", "local-sgd"], EVERY: [2, 4]})
 
     def test_a_headline_names_a_method_that_the_baseline_cannot_use(self):
         for format in 1, 2:

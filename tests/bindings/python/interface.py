@@ -41,6 +41,14 @@ class Run(Case):
         self.assertIs(type(run.summary["ranks"]), int)
         self.assertIsNone(run.summary["compute_dropped"])
 
+    def test_a_dict_without_a_format_has_format_2(self):
+        job = {**JOB, "collective": {"kind": "sync", "bytes": "1MiB"}}
+        bare, new, old = (pcollsim.run({**job, **line}).summary
+                          for line in ({}, {"format": 2}, {"format": 1}))
+        self.assertEqual(bare, new)
+        self.assertEqual(bare["copy_s"], 0)
+        self.assert_near(old["copy_s"], 2 * 2**20 * 0.1e-9, 1e-9)
+
     def test_text_stays_text(self):
         for name in "1e5", "007", "null", "true":
             self.assertEqual(pcollsim.run(JOB, set={"name": name}).summary["name"], name)
@@ -185,14 +193,13 @@ class Sweep(Case):
                              [pcollsim.run(one, set=rate).summary["run_id"]
                               for one in (job, without)])
 
-    def test_only_format_2_keeps_local_steps_from_the_baseline(self):
+    def test_only_an_earlier_format_gives_local_steps_to_the_baseline(self):
         job = {**JOB, "collective": {"kind": "sync", "bytes": 64}}
         vary = {"collective.kind": ["sync", "local-sgd"], "collective.every": [2]}
-        for line, is_altered in ({}, True), ({"format": 2}, False):
+        for line, is_altered in ({}, False), ({"format": 2}, False), ({"format": 1}, True):
             found = " ".join(str(w.message)
                              for w in caught(pcollsim.sweep, {**job, **line}, vary=vary))
-            self.assertEqual('without collective.every, to compare with: give the sweep "format: 2"'
-                             in found, is_altered)
+            self.assertEqual("Add a plain sync, without collective.every" in found, is_altered)
 
     def test_a_function_is_refused(self):
         with self.fails("only a file as its policy: its runs are parallel"):

@@ -1,4 +1,5 @@
 """Imports the package of the build tree, and gives each test its own temporary directory."""
+import json
 import os
 import sys
 import tempfile
@@ -37,6 +38,10 @@ class Case(commands.Case):
             patch.__enter__()
             self.addCleanup(patch.__exit__, None, None, None)
         warnings.simplefilter("ignore", UserWarning)
+
+    def write(self, name, keys):
+        """Like a dictionary, the file has only the format that it states."""
+        return self.write_text(name, json.dumps(keys))
 
     def fails(self, pattern):
         return self.assertRaisesRegex(pcollsim.Error, pattern)

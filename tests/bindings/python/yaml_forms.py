@@ -4,7 +4,7 @@ from pathlib import Path
 
 from package import JOB, Case, commands, pcollsim, read
 
-ALIASED = """format: 1
+ALIASED = """format: 2
 ranks: 4
 steps: 12
 collective: {kind: quorum, arrivals: 2, bytes: 64}

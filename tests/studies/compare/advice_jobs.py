@@ -112,9 +112,8 @@ def describe(j, slow, has_stalls=True):
             "ranks": ranks, "replica_gpus": j.replicas * j.gpus // ranks, "platform": platform,
             "placement": "file" if j.hosts else "block",
             "workload": workload_of(j, slow, has_stalls),
-            "collective": {"kind": "sync", "bytes": j.bytes, "in_place": j.times != "log",
-                           "buckets": j.buckets, "overlap": j.buckets > 1,
-                           "in_turn": j.buckets > 1}}
+            "collective": {"kind": "sync", "bytes": j.bytes, "buckets": j.buckets,
+                           "overlap": j.buckets > 1, "in_turn": j.buckets > 1}}
 
 
 def combine(j, times):

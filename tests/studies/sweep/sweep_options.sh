@@ -20,20 +20,20 @@ for range in 'to: 1, step: 1' 'to: 4, step: 0' 'to: 4, factor: 1' 'to: 4s, step:
     says err '^range.yaml:1:[0-9]+: .*expected'
 done
 
-# has_barrier VALUES TEXT: all runs of a sweep get the defaults of one release.
+# has_barrier VALUES TEXT: only the key format selects the defaults of release 0.1.0.
 has_barrier() {
     echo "{scenario: {ranks: 2, steps: 2, collective: {kind: solo, bytes: 4}}, $2}" > d.yaml
+    rm -rf defaults
     call 0 sweep d.yaml -o defaults
     equal "$(values defaults/results.csv barrier)" "$1"
+    lacks err note
 }
 range='vary: {ranks: {from: 2, to: 3, step: 1}}'
-has_barrier 'true true' "$range"
-says err 'a range selects the defaults of release 0.1.0'
+has_barrier 'absent absent' "$range"
 has_barrier 'absent absent' "$range, format: 1"
-lacks err note
-has_barrier 'absent absent' "$range, set: {collective.kind: backup-workers}"
-has_barrier 'true true' 'zip: {collective.kind: [solo, quorum], collective.candidates: [~, 2]}'
-has_barrier true 'slurm: {chunk: 2}'
+has_barrier 'true true' "$range, format: 0"
+has_barrier 'absent absent' 'zip: {collective.kind: [solo, quorum], collective.candidates: [~, 2]}'
+has_barrier absent 'slurm: {chunk: 2}'
 
 # Rows of different machines are never mixed.
 echo '{format: 1, scenario: small.yaml, set: {barrier: false}, vary: {ranks: [2, 4]}}' > w.yaml
@@ -65,14 +65,13 @@ equal "$(values large/results.csv ranks)" '2 4'
 to_do 1 large.yaml -o large
 
 call 0 sweep w.yaml -o "it's own" --dry-run
-head -1 out | sh > /dev/null
+mv out commands
+head -1 commands | sh > /dev/null
 call 1 sweep w.yaml -o "it's own" --collect
 equal "$(values "it's own/results.csv" ranks)" 2
-(cd "it's own" && basename -s .yaml scenarios/* | xargs "$pcollsim" sweep-job) > out
-equal "$(grep -c ^done out)" 2
+tail -n +2 commands | sh > /dev/null
 call 0 sweep w.yaml -o "it's own" --collect
 identical "it's own/results.csv" machines/results.csv
-call 2 sweep-job ../small
 
 call 0 run small.yaml --bracket -o both/
 call 0 run small.yaml --set platform.rendering=minimal -o minimal

@@ -61,6 +61,30 @@ bad 'nonsense is no section and no key' info nonsense
 bad '--jobs 1x; expected a whole number from 1 to ' sweep first -o x -j 1x
 bad 'one argument too many: keys' info versions keys
 
+# The spellings that release 2.0.0 deleted get the same refusals.
+for option in links rendering groups chassis routers nodes blue-links paths levels leaf-hosts \
+    pod-leaves taper scale ranks-per-node placement-file background background-share \
+    background-spread reduced reduced-links reduced-names reduced-to placement seed; do
+    bad "unrecognized option '--$option'" platform small.yaml "--$option" 2
+done
+for topic in kinds triggers schedules types payloads results platforms renderings placements traces; do
+    bad "$topic is no section and no key" info $topic
+done
+bad "unrecognized option '--no-preload'" run small.yaml --no-preload
+bad "unrecognized option '--hosts'" sweep first -o x --hosts small.yaml
+bad "unrecognized option '--moved-from'" sweep first -o x --moved-from "$PWD"
+bad '--engine hosts: expected local or slurm' sweep first -o x --engine hosts
+bad 'unknown command sweep-job' sweep-job 0123456789abcdef
+bad 'one argument too many: page.md' bench --markdown page.md
+bad 'one argument too many: page.md' validate hyperplane --markdown page.md
+for command in bench validate; do
+    bad "option '--markdown' doesn't allow an argument" $command --markdown=page.md
+done
+call 2 validate --markdown page.md
+says err 'unknown experiment page.md'
+call 0 sweep --help
+says out '--yes'
+
 # Every section of info, which it lists; and a key, with its values.
 call 0 info
 is_empty err

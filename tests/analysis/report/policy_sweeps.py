@@ -181,15 +181,6 @@ class Sweeps(PolicyCase):
         self.call("--collect")
         self.assertEqual(read("out/results.csv"), read("slurm/results.csv"))
 
-        run_id = self.rows()[0]["run_id"]
-        os.chdir("out")
-        self.pcollsim("sweep-job", run_id)
-        shutil.rmtree(f"runs/{run_id}")
-        lacking = subprocess.run([PCOLLSIM, "sweep-job", run_id], capture_output=True)
-        self.assertEqual(lacking.returncode, 2)
-        self.pcollsim("sweep-job", run_id, "--policy", "../my policy")
-        self.assertTrue(Path(f"runs/{run_id}/decisions.csv").exists())
-
     def test_a_stalled_policy_is_ended(self):
         self.plan(SCENARIO, {"collective.policy": ["stall"]})
         self.call(*policy(2, STALL), "--time-limit", "0.2s", "-j", "2", code=1)

@@ -15,13 +15,13 @@ call 2 bench --bytes 6
 call 2 bench stray
 echo 'my notes' > notes.txt
 call 2 bench --csv notes.txt
-call 2 bench --markdown notes.txt
+call 2 bench --page notes.txt
 says notes.txt '^my notes$'
 
 call 0 bench --suite smpi --ranks 64 --repetitions 1
 # The ranks' phantom gradients overlap, so the resident size stays far below 64 times 100 MB.
 awk '/^mpi, 100 MB/ { found = $NF < 1000 } END { exit !found }' out || fail "resident size: $(cat out)"
-call 0 bench --ranks 4 --rounds 3 --bytes 64 --repetitions 1 --csv rates.csv --markdown page.md
+call 0 bench --ranks 4 --rounds 3 --bytes 64 --repetitions 1 --csv rates.csv --page page.md
 says page.md '^\| aries \| solo \| 4 \|'
 # Each of 4 ranks sends 2 messages in each of 3 rounds, and a broadcast takes 3 more.
 says rates.csv '^flat,4,3,64,sync,1,.*,24,[0-9.]*$'

@@ -79,7 +79,7 @@ says err 'a revised figure is off by \+50'
 cp original/* $paper
 
 # Other settings, and the files that a validation leaves.
-call 0 validate stairs --seeds 3 --set workload.delay.step=4ms -o own --keep-runs --markdown own.md
+call 0 validate stairs --seeds 3 --set workload.delay.step=4ms -o own --keep-runs --page own.md
 says own/stairs.csv '^stairs,4ms,sync,latency ms,,6\.00'
 says own.md '^\| stairs \| - \| 4ms '
 [ "$(ls own/runs | wc -l)" = 6 ] || fail "not 3 seeds of 2 kinds: $(ls own/runs)"
@@ -90,7 +90,7 @@ call 0 validate stairs --seeds 3 --set workload.delay.step=4ms -o unkept
 cmp own/stairs.csv unkept/stairs.csv || fail "--keep-runs changes the figures"
 echo notes > own/notes.md
 call 2 validate stairs -o own
-call 2 validate stairs --markdown=own/notes.md
+call 2 validate stairs --page=own/notes.md
 call 0 validate stairs -o own --force --set workload.delay.step=2ms
 says own/stairs.csv '^stairs,long,sync,latency ms,2,3\.00.*,prediction,'
 says own/notes.md '^notes$'

@@ -7,7 +7,7 @@ import unittest
 from pathlib import Path
 
 from commands import Case, first_paragraph, lognormal, one_line, read
-from edited_results import make_table_old, rewrite
+from edited_results import make_table_old, mark_release, rewrite
 
 TRACE = {"compute": {"distribution": "trace", "file": "trace.csv"}}
 SLOW_START = {"ranks": 2, "steps": 16, "workload": TRACE,
@@ -26,6 +26,11 @@ def write_slow_start():
     """The ranks take turns at being slow, and rank 0 needs a second for its first step."""
     write_trace(lambda rank, step: 1 if rank == step == 0 else 0.02 if (rank + step) % 2 else 0.01,
                 2, 16)
+
+
+def make_folder_old(folder):
+    mark_release(folder, "1.2.0")
+    make_table_old(f"{folder}/summary.csv")
 
 
 class Window(Case):
@@ -107,25 +112,24 @@ class Window(Case):
         write_slow_start()
         for kind in "sync", "solo":
             self.run_job(SLOW_START, f"collective.kind={kind}", folder=kind)
-            make_table_old(f"{kind}/summary.csv")
-        text = self.pcollsim("report", "sync", "solo")
-        self.assertIn("solo gives 30 % more goodput", text)
-        self.assertNotIn("uncorrected", text)
+            make_folder_old(kind)
+        self.assertIn("solo gives 30 % more goodput", self.pcollsim("report", "sync", "solo"))
 
-    def test_uncorrected_goodput_is_named(self):
+    def test_uncorrected_goodput_is_named_and_never_paired_with_corrected(self):
         write_slow_start()
         for kind in "sync", "solo":
             self.run_job(SLOW_START, f"collective.kind={kind}", "output.trace=summary", folder=kind)
-        make_table_old("solo/summary.csv")
-        mixes = "mixes corrected and uncorrected goodput"
-        self.assertIn(mixes, one_line(self.pcollsim("report", "sync", "solo")))
-        self.assertIn(mixes, self.pcollsim("report", "sync", "solo", "--format", "html"))
+        make_folder_old("solo")
+        note = "1 of 2 runs is from release 1.2.0,"
+        self.assertRegex(one_line(self.pcollsim("report", "sync", "solo")), f"^Cannot tell.*{note}")
+        self.assertIn(note, self.pcollsim("report", "sync", "solo", "--format", "html"))
         self.assert_near(self.value("goodput", "solo", "sync", "solo"), 24.8, 0.01)
-        self.assertIn(mixes, self.errors)
-        make_table_old("sync/summary.csv")
-        self.assertIn("The goodput is uncorrected",
-                      one_line(self.pcollsim("report", "sync", "solo")))
-        self.assertNotIn("uncorrected", self.pcollsim("report", "sync"))
+        self.assertIn(note, self.errors)
+        self.assertEqual(self.groups("speedup_goodput", "sync", "solo"), [])
+        self.assertNotIn("from release", self.pcollsim("report", "sync"))
+        make_folder_old("sync")
+        self.assertRegex(one_line(self.pcollsim("report", "sync", "solo")),
+                         "^Keep sync.*2 of 2 runs are from release 1.2.0,")
 
     def test_a_users_column_of_that_name_stays_theirs(self):
         write_slow_start()

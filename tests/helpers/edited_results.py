@@ -26,6 +26,14 @@ def make_sweep_old(folder):
     rows.write_text(re.sub(r"(?m)^((?:[^,\t]*,){38}[^,\t]*),[^\t]*", r"\1", rows.read_text()))
 
 
+def mark_release(folder, release):
+    """Lets a result folder pass for one of a release before 2.0.0."""
+    edit(f"{folder}/manifest.yaml", r"(?m)^program: .*", f"program: '{release}'")
+    column = list(read(f"{folder}/summary.csv")[0]).index("network_revision")
+    rewrite(f"{folder}/summary.csv",
+            lambda number, cells: [*cells[:column], "0", *cells[column + 1:]] if number else cells)
+
+
 def edit(path, pattern, replacement):
     """Replaces all matches of a regular expression, of which there must be at least one."""
     text, matches_n = re.subn(pattern, replacement, Path(path).read_text())

@@ -112,7 +112,7 @@ for seed in 1 2 3; do
     made "kinds/majority-$seed" "name-$seed" $seed majority 64 0.00$((seed + 3)) 10
 done
 call 0 report kinds --by ranks --format csv
-grep -q 'differ' err && fail "the runs of a group differ in: $(grep differ err)"
+grep -q 'differ in' err && fail "the runs of a group differ in: $(grep differ err)"
 near "$(field latency_mean_s 8 solo)" 0.002 "the mean of solo"
 near "$(field latency_mean_s 8 majority)" 0.005 "the mean of majority"
 [ "$(field latency_mean_s 12 solo)" = "t over 3 runs" ] || fail "method of a group by ranks"

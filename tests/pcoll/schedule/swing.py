@@ -1,8 +1,7 @@
 """Swing on even numbers of ranks that are no power of two, through the commands."""
 import unittest
 
-from commands import lognormal, read
-from edited_results import make_sweep_old, make_table_old
+from commands import lognormal
 from tables import IDEAL, TableCase
 
 
@@ -50,25 +49,6 @@ class Swing(TableCase):
         self.assertRegex(self.pcollsim("schedule", table), r"0 to 13 +14 .* 1\.857")
         self.built_in("swing", 12)
         self.assertEqual(self.errors, "")
-
-    def test_folded_results_are_told_from_corrected_ones(self):
-        vary = {"ranks": [6, 7, 8], "collective.schedule": ["ring", "swing"]}
-        self.sweep(job(6), vary)
-        self.assertEqual([row["network_revision"] for row in read("sweep/results.csv")],
-                         ["0", "1", "0", "0", "0", "0"])
-        self.assertNotIn("mixed-revisions", self.pcollsim("report", "sweep", "--format", "csv"))
-        make_sweep_old("sweep")
-        self.sweep(job(6), vary)
-        self.assertIn("warning: 1 kept run is uncorrected", self.errors)
-        self.assertIn("Swing on this number of ranks has been corrected",
-                      self.pcollsim("report", "sweep", "--format", "html"))
-        self.simulate(job(6))
-        self.assertIn("mixed-revisions",
-                      self.pcollsim("report", "sweep", "result", "--format", "csv"))
-        self.assertNotIn("corrected", self.pcollsim("report", "result", "--format", "html"))
-        make_table_old("result/summary.csv")
-        self.assertIn("Swing on this number of ranks has been corrected",
-                      self.pcollsim("report", "result", "--format", "html"))
 
 
 unittest.main()

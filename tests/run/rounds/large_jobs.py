@@ -1,10 +1,8 @@
-"""Above 1,024 ranks, `rounds` has the congestion of `built-in`, and a revision of its own."""
+"""Above 1,024 ranks, `rounds` has the congestion of `built-in`."""
 import shutil
 import unittest
-from pathlib import Path
 
 from commands import Case, lognormal, read
-from edited_results import rewrite
 
 JOB = {"ranks": 2048, "steps": 4, "platform": "edr-fat-tree", "placement": "random",
        "collective": {"kind": "sync", "bytes": "16MiB", "in_place": True},
@@ -56,39 +54,12 @@ class LargeJobs(Case):
     def test_fresh_results_never_have_mixed_revisions(self):
         self.sweep(SMALL, {"collective.kind": ["sync", "solo"], "ranks": [1024, 1025],
                            "platform.preset": NETWORKS}, "--machine=rounds")
-        self.assertEqual([row["network_revision"] for row in read("sweep/results.csv")],
-                         ["0", "1", "2", "2"] * 2)
         exact = self.summary({**SMALL, "ranks": 1025}, "built-in")
-        self.assertEqual(exact["network_revision"], "1")
+        self.assertEqual({row["network_revision"] for row in read("sweep/results.csv")},
+                         {exact["network_revision"]})
         shutil.copy("sweep/results.csv", "alone.csv")
         for operands in ["sweep"], ["alone.csv"], ["sweep", "run"], ["sweep", "--by", "kind"]:
             self.assertEqual(self.verdict(*operands), (False, True), operands)
-
-    def test_an_old_run_is_not_paired_with_a_corrected_one(self):
-        solo = {"collective": {"kind": "solo", "bytes": 8}}
-        for revision, network in enumerate(NETWORKS):
-            job = {**SMALL, "platform": network}
-            column = list(self.summary(job, folder="old")).index("network_revision")
-            rewrite("old/summary.csv", lambda i, cells: [
-                revision if i > 0 and k == column else cell for k, cell in enumerate(cells)])
-            self.summary({**job, **solo})
-            self.assertEqual(self.verdict("old", "run"), (True, False))
-            self.summary({**job, **solo, "ranks": 1025})
-            self.assertEqual(self.verdict("old", "run"), (False, False))
-        self.assertIn("rounds has been corrected", self.pcollsim("report", "old", "--format=html"))
-
-    def test_a_resumed_sweep_names_its_old_runs(self):
-        job, kinds = {**SMALL, "platform": "cray-xc"}, {"collective.kind": ["sync", "solo"]}
-        del job["output"]
-        self.sweep(job, {"collective.kind": ["sync"]}, "--machine=rounds")
-        cells = Path("sweep/rows-1-of-1").read_text().split(",")
-        self.assertEqual(cells[39], "2")
-        Path("sweep/rows-1-of-1").write_text(",".join([*cells[:39], "0", *cells[40:]]))
-        self.sweep(job, kinds, "--machine=rounds")
-        self.assertIn("1 kept run is uncorrected", self.errors)
-        self.assertEqual(self.verdict("sweep"), (True, False))
-        self.sweep(job, kinds, "--machine=rounds", "--redo-stale")
-        self.assertEqual(self.verdict("sweep"), (False, True))
 
 
 unittest.main()

@@ -90,8 +90,8 @@ zip: {train.model: [none, ~], collective.bytes: [64, ~]}
 END
 call 0 sweep train.yaml -o train
 says train/results.csv ',sim_time_s,loss_final,weights_distance,weights_distance_max,weights_norm,machine,collective.bytes_B,counted_share,copy_s,compute_draws,time_to_target_s,target_missed,caveats,network_revision,throughput_job,step_time_s,goodput,active_min,network,staleness_mean_flushed,metrics_revision$'
-says train/results.csv '^none,64,.*[0-9],,,,,built-in,64,1,0,1,,,,0(,[0-9.e-]+){4},aries,0,1$'
-says train/results.csv '^,,.*,[0-9.]+,[0-9.]+,[0-9.]+,[0-9.]+,built-in,,1,0,1,,,,0(,[0-9.e-]+){4},aries,0,1$'
+says train/results.csv '^none,64,.*[0-9],,,,,built-in,64,1,0,1,,,,2[0-9]{4}(,[0-9.e-]+){4},aries,0,1$'
+says train/results.csv '^,,.*,[0-9.]+,[0-9.]+,[0-9.]+,[0-9.]+,built-in,,1,0,1,,,,2[0-9]{4}(,[0-9.e-]+){4},aries,0,1$'
 
 # What a run had from its scenario stands in its columns, too.
 cat > own.yaml << 'END'

@@ -7,6 +7,7 @@ import unittest
 from pathlib import Path
 
 from commands import Case, constant, costly, first_paragraph, one_line, read
+from edited_results import mark_release
 from workloads import added, axis, model, stalls, usual
 
 HERE = Path(__file__).resolve().parent
@@ -263,10 +264,6 @@ class Release(Sweeps):
             for operand in name, f"{name}/runs":
                 for found, cell in zip(self.column(metric, operand), expected, strict=True):
                     self.assert_near(found, float(cell), 1e-9)
-                self.assertNotIn("uncorrected", self.pcollsim("report", operand))
-            self.assertNotRegex(self.pcollsim("sweep", self.with_two_seeds(name), "-o", name),
-                                "uncorrected|mixed-revisions")
-            self.assertEqual(self.column("runs", name), ["2", "2"])
 
     def with_two_seeds(self, name):
         Path("more").mkdir(exist_ok=True)
@@ -274,23 +271,39 @@ class Release(Sweeps):
         file.write_text(Path(file.name).read_text() + "repeat: 2\n")
         return file
 
-    def test_other_results_are_never_mixed_silently(self):
+    def test_old_results_are_named_and_never_mixed(self):
         for trace in *Path().glob("target/runs/*/training.csv"), \
                      *Path().glob("skipping/runs/*/steps.csv"):
             trace.unlink()
+        note = "2 of 2 runs are from release 1.3.0"
         for name in "target", "skipping", "draws":
             text = one_line(self.pcollsim("report", name))
-            self.assertRegex(text, "are uncorrected.*--redo-stale")
+            self.assertIn(note, text)
             self.assertNotIn("mixed-revisions", text)
-            self.column("goodput", name)
-            self.assertIn("are uncorrected", self.errors)
-            again = "sweep", self.with_two_seeds(name), "-o", name
-            self.assertIn("mixed-revisions", self.pcollsim(*again))
-            self.assertIn("uncorrected", self.errors)
-            self.assertEqual([run["metrics_revision"] for run in read(f"{name}/results.csv")],
-                             ["", "1"] * 2)
-            self.assertEqual(self.column("runs", name, "--by", "ranks")[-2:], ["1", "1"])
-            self.assertNotRegex(self.pcollsim(*again, "--redo-stale"), "uncorrected|mixed-rev")
+            old = self.column("goodput", name)
+            self.assertIn(note, self.errors)
+            text = self.pcollsim("sweep", self.with_two_seeds(name), "-o", name)
+            self.assertIn("4 runs, 4 to do", self.errors)
+            self.assertNotRegex(one_line(text), "from release|mixed-revisions")
+            kept = f"{name}/results-before-1.csv"
+            self.assertEqual(self.column("goodput", kept), old)
+            self.assertEqual(sorted(self.column("runs", kept, name, "--by", "ranks")),
+                             ["1", "1", "2", "2"])
+
+    def test_only_runs_of_one_model_are_paired(self):
+        """The releases from 1.7.1 to 1.7.5 have one model."""
+        self.write("job.yaml", JOB)
+        for kind in "sync", "solo":
+            self.pcollsim("run", "job.yaml", f"--set=collective.kind={kind}", "-o", kind)
+            for release in "1.7.0", "1.7.1", "1.7.5":
+                mark_release(shutil.copytree(kind, f"{kind}-{release}"), release)
+        sync, solo = map(float, self.column("goodput", "sync", "solo"))
+        for pair in ("sync", "solo"), ("sync-1.7.1", "solo-1.7.5"), ("sync-1.7.0", "solo-1.7.0"):
+            self.assert_near(self.column("speedup_goodput", *pair)[1], solo / sync, 1e-9)
+            self.assertNotIn("mixed-revisions", self.caveats(*pair)["solo"])
+        for pair in ("sync-1.7.0", "solo-1.7.5"), ("sync-1.7.0", "solo"), ("sync", "solo-1.7.5"):
+            self.assertEqual(self.column("speedup_goodput", *pair)[1], "")
+            self.assertIn("mixed-revisions", self.caveats(*pair)["solo"])
 
     def test_an_old_folder_is_still_checked(self):
         run = read("skipping/results.csv")[1]

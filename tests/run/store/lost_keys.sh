@@ -13,25 +13,18 @@ done
 
 id=$(values built-in/summary.csv run_id)
 sed -i /next_step/d {built-in,smpi}/scenario.yaml
-old_id=$(sha256sum < built-in/scenario.yaml | cut -c -16)
 # An edited file means what it says.
 call 0 run built-in/scenario.yaml -o edited
 equal "$(values edited/summary.csv skipped)" 5
 
 # An old folder gives the rule that ran, which under SMPI was the kind's default.
+sed -i '/^format:/d; /in_place/d' {built-in,smpi}/scenario.yaml
+old_id=$(sha256sum < built-in/scenario.yaml | cut -c -16)
 sed -i "s/$id/$old_id/" {built-in,smpi}/manifest.yaml
 call 0 run built-in/scenario.yaml -o again
 identical built-in/summary.csv again/summary.csv
 call 0 run smpi/scenario.yaml -o again --force
 equal "$(values again/summary.csv skipped)" 5
-
-# An old row stays, unless it holds the result of the other rule.
-echo 'scenario: s.yaml' > w.yaml
-for machine in built-in smpi; do to_do 1 w.yaml -o sweep --machine "$machine"; done
-sed -i "s/$id/$old_id/g" sweep/rows-*
-to_do 0 w.yaml -o sweep
-equal "$(values sweep/results.csv run_id)" "$old_id"
-to_do 1 w.yaml -o sweep --machine smpi
 
 # compare tells rules apart by the same keys, and names those that it merges.
 sparse='solo sparse=topka late=replace density'

@@ -10,33 +10,27 @@ cat > first/plans/s.yaml << 'END'
 END
 echo '{scenario: s.yaml, vary: {collective.kind: [sync, solo]}}' > first/plans/w.yaml
 call 0 run first/plans/s.yaml -o first/out/sync
-for name in new 1.1.0 1.0.0 unseen; do to_do 2 first/plans/w.yaml -o "first/$name"; done
+to_do 2 first/plans/w.yaml -o first/new
 to_do 2 first/plans/w.yaml -o first/kept --keep-runs
 cp first/new/results.csv table.csv
 cp -r first/out/sync first/out/old
 
+rm first/kept/rows-* # Its runs are then known only by their folders.
+
 # Remove what the earlier releases did not store.
-sed -i 's/\tvalues=.*//' first/{1.1.0,unseen,kept}/rows-*
-sed -i 's/\t.*//' first/1.0.0/rows-*
-sed -i '/^data_/d; /^content_id/d; /^ /d' first/{out/old,kept/runs/*}/manifest.yaml
-for name in 1.1.0 1.0.0; do to_do 0 first/plans/w.yaml -o "first/$name"; done
+sed -i '/^data_/d; /^content_id/d; /^ /d' first/out/old/manifest.yaml
 
 new='second: "a" place'
 mv first "$new"
-for name in new 1.1.0 kept; do
+for name in new kept; do
     to_do 0 "$new/plans/w.yaml" -o "$new/$name"
     identical table.csv "$new/$name/results.csv"
 done
-to_do 0 "$new/plans/w.yaml" -o "$new/1.0.0"
 call 0 sweep "$new/plans/w.yaml" -o "$new/new" --scenario "$(values table.csv run_id | cut -c 18-)"
 says out 'kind: solo'
 mv "$new" second
-call 0 sweep second/plans/w.yaml -o second/unseen --dry-run
-says err '2 runs of an older release .* --moved-from'
-call 2 sweep second/plans/w.yaml -o second/unseen --moved-from first/plans
-to_do 0 second/plans/w.yaml -o second/unseen --moved-from "$(pwd -P)/first/plans"
-to_do 0 second/plans/w.yaml -o second/unseen
-to_do 2 second/plans/w.yaml -o second/unseen --set steps=21
+to_do 0 second/plans/w.yaml -o second/new
+to_do 2 second/plans/w.yaml -o second/kept --set steps=21
 
 # Stored scenarios run, and results from before and after the move are compared.
 for name in sync old; do
@@ -62,7 +56,7 @@ to_do 2 second/plans/w.yaml -o second/new
 
 # The same values in another form are the same data.
 printf 'step;rank;compute_ms\r\n0;0;12,3\r\n0;1;700\r\n1;0;300\r\n1;1;4,1\r\n' > copy/data/trace.csv
-for name in new 1.1.0; do to_do 0 copy/plans/w.yaml -o "copy/$name"; done
+to_do 0 copy/plans/w.yaml -o copy/new
 
 # warns PATTERN OPERAND...: the first paragraph has this warning, and no verdict.
 warns() {
@@ -77,17 +71,15 @@ warns() {
 warns 'read different data' changed solo
 sed -i '/^data/d; /^content_id/d; /^ /d' changed/manifest.yaml
 warns 'may have been read differently' changed solo
-call 0 report copy/1.0.0
-says out '^solo gives'
-sed -i '/,solo,/d' copy/1.0.0/rows-*
-to_do 1 copy/plans/w.yaml -o copy/1.0.0
-says out '^Cannot tell'
-cp copy/1.0.0/results.csv alone.csv
+
+# Earlier releases resumed rows without a digest, and then marked them in a column of the table.
+sed '1s/$/,data_digest/; /,sync,/s/$/,/; /,solo,/s/$/,0123456789abcdef/' table.csv > alone.csv
 warns 'may have been read differently' alone.csv
-sed -i 's/,[^,]*$//' copy/1.0.0/results.csv # as release 1.1.0 would have finished it
-warns 'may have been read differently' copy/1.0.0
-to_do 1 copy/plans/w.yaml -o copy/1.0.0 --redo-stale
-call 0 report copy/1.0.0
+to_do 2 copy/plans/w.yaml -o mixed
+sed -i '/,sync,/s/\t.*//' mixed/rows-*
+warns 'may have been read differently' mixed
+sed -i 's/\t.*//' mixed/rows-*
+call 0 report mixed
 says out '^solo gives'
 
 # Comparing two traces on purpose is no reason for a warning.

@@ -50,16 +50,6 @@ sed -i 's/,2$/,1/' trace.csv
 to_do 0 w.yaml -o sweep
 equal "$(values sweep/results.csv sim_time_s | cut -d. -f1)" 5
 
-# A row without a digest is kept with a warning, but does not return once it has been superseded.
-to_do 1 w.yaml -o old
-sed -i 's/\t.*//' old/rows-1-of-1
-to_do 0 w.yaml -o old
-says err 'warning: 1 kept run has no digest, so its data is unchecked'
-to_do 1 w.yaml -o old --redo-stale
-sed -i 's/,1$/,3/' trace.csv
-to_do 1 w.yaml -o old
-equal "$(values old/results.csv sim_time_s | cut -d. -f1)" 15
-
 # A file that changes during the sweep stops it. Here the launcher of the first run edits it.
 echo '{scenario: small.yaml, repeat: 2}' > w.yaml
 cat > launcher << 'END'

@@ -81,7 +81,7 @@ class EarlierRelease(Case):
         Path("my data/büsy.csv").write_text("value\n5\n25\n8\n")
         self.names = ["my data/calm.csv"] * 2 + ["my data/büsy.csv"] * 2
 
-    def test_old_and_new_sweeps_pool(self):
+    def test_old_and_new_sweeps_have_equal_cells(self):
         Path("plain.yaml").write_text(Path("study.yaml").read_text("utf-8").replace('"', ""),
                                       "utf-8")
         self.pcollsim("sweep", "plain.yaml", "--set", "seed=2", "-o", "plain")
@@ -89,15 +89,23 @@ class EarlierRelease(Case):
         self.assertEqual(column("quoted", "workload.delay"), column("plain", "workload.delay"))
         rows = self.wide("finished", "plain", "quoted")
         self.assertEqual([(row[KEY], row["runs"]) for row in rows],
-                         [(name, "3") for name in self.names])
-        self.assertEqual(sorted(row["runs"] for row in self.wide("half", "plain")),
-                         ["1", "1", "2", "2"])
+                         [(name, runs) for runs in "12" for name in self.names])
+        cells = [(row[KEY], row["workload.delay"]) for row in rows]
+        self.assertEqual(cells[:4], cells[4:])
+        cells = [(row[KEY], row["workload.delay"]) for row in self.wide("half", "plain")]
+        self.assertEqual((len(cells), len(set(cells))), (2 + 4, 4))
 
-    def test_running_a_folder_repairs_its_cells_and_repeats_no_run(self):
-        for folder, left in ("finished", 0), ("half", 2):
-            self.assertIn(f", {left} to do", self.told("sweep", folder))
+    def test_collecting_a_folder_repairs_its_cells(self):
+        self.pcollsim("sweep", "finished", "--collect")
+        self.assertEqual(column("finished", KEY), self.names)
+        self.assertFalse(list(Path("finished").glob("results-before*")))
+
+    def test_running_a_folder_repeats_its_runs(self):
+        for folder, kept_n in ("finished", 4), ("half", 2):
+            self.assertIn("4 runs, 4 to do", self.told("sweep", folder))
             self.assertEqual(column(folder, KEY), self.names)
-            self.assertFalse(list(Path(folder).glob("results-before*")))
+            [kept] = Path(folder).glob("results-before*")
+            self.assertEqual(len(commands.read(kept)), kept_n)
 
 
 class Renamed(Case):

@@ -165,13 +165,14 @@ class SweepFolders(Case):
 
     def test_parts_write_the_file_together(self):
         self.write("many.yaml", {"scenario": JOB, "repeat": 6})
-        for arguments in ["many.yaml", "-o", "out"], ["out", "--set", "ranks=2"]:
+        for kept_n, arguments in enumerate([["many.yaml", "-o", "out"], ["out", "--set=ranks=2"]]):
             parts = [subprocess.Popen([commands.PCOLLSIM, "sweep", *arguments, f"--part={i}/6",
                                        "-q"], stderr=subprocess.PIPE, text=True)
                      for i in range(1, 7)]
-            for part in parts:
-                self.assertNotIn("note", part.communicate()[1])
-                self.assertEqual(part.returncode, 0)
+            errors = "".join(part.communicate()[1] for part in parts)
+            self.assertEqual([part.returncode for part in parts], [0] * 6, errors)
+            for word in "note", "kept as out/results-before-1.csv":
+                self.assertEqual(errors.count(word), kept_n, errors)
             self.to_do(0, "out")
             self.assertEqual(list(Path("out").glob("sweep.yaml*")), [STORED])
 
@@ -184,14 +185,12 @@ class SweepFolders(Case):
         self.to_do(0, "out")
 
     def test_an_old_folder_needs_its_command_once(self):
-        for release in "0.1.0", "1.0.0":
-            source = commands.SOURCE / "tests/releases" / release
-            shutil.copytree(source / "sweep-finished", release)
-            self.assertIn("run the original command", self.refused("sweep", release))
-            self.to_do(0, source / "sweeps/kinds.yaml", "-o", release)
-            table = commands.read(f"{release}/results.csv")
-            self.to_do(0, release)
-            self.assertEqual(commands.read(f"{release}/results.csv"), table)
+        shutil.copytree(Path(__file__).with_name("release-1.3.0"), ".", dirs_exist_ok=True)
+        self.assertIn("run the original command", self.refused("sweep", "out"))
+        self.to_do(4, "sweep.yaml", "-o", "out")
+        table = commands.read("out/results.csv")
+        self.to_do(0, "out")
+        self.assertEqual(commands.read("out/results.csv"), table)
 
 
 class Spellings(Case):
@@ -218,10 +217,6 @@ class Spellings(Case):
     def contents(self, folder):
         return {file: file.read_bytes() for file in Path(folder).rglob("*") if file.is_file()}
 
-    def make_old(self, folder):
-        """Release 1.5.0 wrote the same files, without the comments."""
-        edit(f"{folder}/sweep.yaml", "# Spelling.*\n", "")
-
     def assert_resumes(self, number, folder, *options):
         self.to_do(number, folder, *options)
         self.assertEqual(Path(folder, "results.csv").read_text(), self.table)
@@ -231,13 +226,10 @@ class Spellings(Case):
         self.assertFalse(list(Path(folder).glob("results-before*")))
 
     def test_finished_and_unfinished_folders(self):
-        for is_old in False, True:
-            for part, left in ("1/1", 0), ("1/4", 15):
-                folder = f"results/{is_old}-{left}"
-                self.to_do(20 - left, "study.yaml", "-o", folder, "--part", part)
-                if is_old:
-                    self.make_old(folder)
-                self.assert_resumes(left, folder)
+        for part, left in ("1/1", 0), ("1/4", 15):
+            folder = f"results/{left}"
+            self.to_do(20 - left, "study.yaml", "-o", folder, "--part", part)
+            self.assert_resumes(left, folder)
 
     def test_a_folder_without_its_table_and_a_repetition(self):
         os.remove("whole/results.csv")
@@ -247,19 +239,15 @@ class Spellings(Case):
         self.assert_resumes(0, "../again")
 
     def test_new_runs_of_a_moved_folder(self):
-        for is_old in False, True:
-            for part in "1/1", "1/4":
-                self.pcollsim("sweep", "study.yaml", "-o", "out", "--part", part)
-                if is_old:
-                    self.make_old("out")
-                edit(STORED, "repeat: 1", "repeat: 2")
-                shutil.copytree("..", "../../moved")
-                self.pcollsim("sweep", "../../moved/study/out")
-                for key in "workload.compute.file", "workload.delay", "platform.preset":
-                    self.assertEqual(column("../../moved/study/out", key)[1::2],
-                                     column("whole", key))
-                shutil.rmtree("out")
-                shutil.rmtree("../../moved")
+        for part in "1/1", "1/4":
+            self.pcollsim("sweep", "study.yaml", "-o", "out", "--part", part)
+            edit(STORED, "repeat: 1", "repeat: 2")
+            shutil.copytree("..", "../../moved")
+            self.pcollsim("sweep", "../../moved/study/out")
+            for key in "workload.compute.file", "workload.delay", "platform.preset":
+                self.assertEqual(column("../../moved/study/out", key)[1::2], column("whole", key))
+            shutil.rmtree("out")
+            shutil.rmtree("../../moved")
 
     def test_two_files_never_get_one_name(self):
         Path("whole/t.csv").write_text("value\n9\n")

@@ -128,7 +128,7 @@ class Release(Case):
         note = "collective.bytes may not be those that ran"
         self.assertIn(note, commands.one_line(self.pcollsim("report", "out")))
         text = self.pcollsim("sweep", "sweep.yaml", "-o", "out")
-        self.assertIn("4 runs, 2 to do", self.errors)
+        self.assertIn("4 runs, 4 to do", self.errors)
         self.assertNotIn(note, commands.one_line(text))
         self.assertEqual(set(zip(self.column("collective.bytes"), self.column("bytes"))),
                          {("100MiB", "104857600"), ("1KiB", "1024")})

@@ -122,12 +122,15 @@ class Verdicts(Property):
                              goodput([run for run in runs if run["name"] == row["name"]]), 1e-9)
             if not baseline or row["kind"] == baseline:
                 continue
-            self.assertEqual("no-baseline" in row["caveats"], not row["speedup_goodput"])
+            if "unequal-work" not in row["caveats"]:
+                self.assertEqual("no-baseline" in row["caveats"], not row["speedup_goodput"])
             if row["kind"] == "parameter-server" and {"steps", "warmup"} & set(study.axes):
                 continue  # Its partner is the one with equal gradients: see tests/kinds/servers.
-            others = {float(rows[f"s{partner}"]["goodput"])
-                      for partner in find_partners(setting, settings, baseline)}
-            if len(others) == 1:
+            partners = [f"s{partner}" for partner in find_partners(setting, settings, baseline)]
+            others = {float(rows[name]["goodput"]) for name in partners}
+            draws = {run["compute_draws"] for run in runs
+                     if run["name"] in (row["name"], *partners)}
+            if len(others) == len(draws) == 1:
                 self.assert_near(row["speedup_goodput"], float(row["goodput"]) / others.pop(), 1e-9)
             else:
                 self.assertEqual(row["speedup_goodput"], "")

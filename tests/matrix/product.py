@@ -10,6 +10,11 @@ from typing import NamedTuple
 
 from commands import PCOLLSIM, read
 
+# Only in format 1 does a sweep give these keys to every kind that takes them, as the checks expect.
+# tests/studies/sweep/owned_keys.py tests which kinds get them today.
+OWNED_KEYS = {f"collective.{key}" for key in ("late", "result", "sync_period", "max_staleness",
+                                              "model_sync_period", "every", "average")}
+
 
 def call(*words, directory=None):
     return subprocess.run([PCOLLSIM, *words], capture_output=True, text=True, cwd=directory)
@@ -87,7 +92,7 @@ class Product:
     def _write(self, text):
         if text not in self._files:
             self._files[text] = f"{next(self._numbers)}.yaml"
-            (self.directory / self._files[text]).write_text("format: 1\n" + text)
+            (self.directory / self._files[text]).write_text(text)
         return self._files[text]
 
     def _file_of(self, job):
@@ -116,7 +121,8 @@ class Product:
 
     def _sweep_file(self, job, axes, how):
         lists = "".join(f"  {key}: [{', '.join(values)}]\n" for key, values in axes.items())
-        return self._write(f"scenario: {self._file_of(job)}\n{how}:\n{lists}")
+        line = "format: 1\n" if how == "vary" and OWNED_KEYS & axes.keys() else ""
+        return self._write(f"{line}scenario: {self._file_of(job)}\n{how}:\n{lists}")
 
     def list_sweep(self, job, axes, how="vary"):
         return self._call("sweep", self._sweep_file(job, axes, how), "--list")

@@ -1,4 +1,4 @@
-"""A scenario of format 2 equals the scenario of format 1 that states its two defaults."""
+"""A scenario without a format equals that of format 2, and that of format 1 with two more keys."""
 from outcome import judge_sameness
 
 
@@ -8,5 +8,6 @@ def check_kind(subject):
         defaults = {"collective.in_place": "true"} if job is plain else {}
         if subject.allows(job, "collective.nudging"):
             defaults["collective.nudging"] = "vgg"
-        yield judge_sameness("format 2", subject.product.run({**defaults, **job}),
-                             subject.product.run(job, {"format": 2}), "format", job)
+        for stated in {"format": 2}, {"format": 1, **defaults}:
+            yield judge_sameness(f"format {stated['format']}", subject.product.run(job),
+                                 subject.product.run({**job, **stated}), "format", job)

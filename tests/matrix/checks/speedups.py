@@ -14,15 +14,17 @@ def is_plain(row):
 
 
 def expected_speedups(results, kind, key):
-    """The baseline is sync with the same value, or else with the first one."""
+    """The baseline is sync with the same value, or else with the first one. A speedup is void
+    if the two draw their compute times differently."""
     baselines = [row for row in results if row["kind"] == "sync"]
     if kind in PREFER_PLAIN and key in ALTERING_KEYS:
         baselines = list(filter(is_plain, baselines)) or baselines
     if (kind, key) == ("parameter-server", "warmup"):  # Either one is about a gradient per rank.
         baselines = [row for row in baselines if row[key] == "1"]
     by_value = {row[key]: row for row in baselines}
-    return sorted(float(row["goodput"]) / float(by_value.get(row[key], baselines[0])["goodput"])
-                  for row in results if row["kind"] == kind)
+    pairs = [(row, by_value.get(row[key], baselines[0])) for row in results if row["kind"] == kind]
+    return sorted(float(row["goodput"]) / float(baseline["goodput"]) for row, baseline in pairs
+                  if row["compute_draws"] == baseline["compute_draws"])
 
 
 def judge(product, job, axes, key):
@@ -38,9 +40,10 @@ def judge(product, job, axes, key):
     if not all(row["goodput"] for row in results):  # A run has ended before it could be measured.
         is_told = "Cannot tell" in said or "speedup to target" in said
         return sound("reason") if is_told else fault("no goodput", key, job, said)
-    shown = sorted(float(row["value"]) for row in rows if row["metric"] == "speedup_goodput")
+    shown = sorted(float(row["value"]) for row in rows
+                   if row["metric"] == "speedup_goodput" and row["value"])
     right = expected_speedups(results, kind, key)
-    if key == "seed":  # The report has one mean over the seeds.
+    if key == "seed" and right:  # The report has one mean over the seeds.
         is_right = len(shown) == 1 and right[0] - 1e-9 <= shown[0] <= right[-1] + 1e-9
     else:
         is_right = len(shown) == len(right) and all(map(math.isclose, shown, right))

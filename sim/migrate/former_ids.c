@@ -12,8 +12,11 @@
 _Static_assert(PCS_MODEL_RELEASE == 20000, "The previous model needs a row in this table.");
 
 const struct pcs_former_ids pcs_former_ids[] = {
-    {.format = "1"},  {.format = "2"}, /* The user has since deleted the key. */
-    {.format = "0"},  {.format = "0", .has_candidates = true},
+    {.format = "1"},
+    {.format = "2"}, /* The user has since deleted the key. */
+    {.format = "1", .lacks_mixed_radix = true},
+    {.format = "0"},
+    {.format = "0", .has_candidates = true},
     {.format = NULL},
 };
 

@@ -8,8 +8,9 @@
 #include <stdbool.h>
 
 struct pcs_former_ids {
-    const char *format;  /**< of a sweep that states none; NULL ends the table */
-    bool has_candidates; /**< a quorum has the keys `candidates` and `trigger` */
+    const char *format;     /**< of a sweep that states none; NULL ends the table */
+    bool has_candidates;    /**< a quorum has the keys `candidates` and `trigger` */
+    bool lacks_mixed_radix; /**< `auto` always chooses two-level on GPUs */
 };
 
 /** The newest comes first. */

@@ -9,6 +9,7 @@ cp "$PCS_SOURCE/tests/studies/sweep/auto_schedule/gpus.yaml" .
 mkdir old
 cp "$PCS_SOURCE/tests/studies/sweep/auto_schedule/rows-1-of-1" old
 cp -r old resumed
+cp -r old explicit
 id=$(grep ',200,sync,' old/rows-1-of-1 | cut -d, -f1)
 
 call 0 sweep gpus.yaml -o old --collect
@@ -21,4 +22,7 @@ says err '2 runs, 2 to do$'
 says resumed/results.csv '^200,.*,mixed-radix,'
 ! grep "$id" resumed/results.csv || fail "the sweep kept the old row"
 says resumed/results-before-1.csv "$id,.*two-level"
+
+call 1 sweep gpus.yaml -o explicit --set collective.schedule=mixed-radix --collect
+says err '2 runs are missing'
 exit "$failed"

@@ -66,9 +66,12 @@ class BesideSync(Variant):
     """Has only the metrics that a report adds if there is a baseline, such as the speedups."""
 
     def baseline(self):
-        """It lacks the keys with which sync would be the kind itself."""
+        """It lacks the keys with which sync would be the kind itself, but does the same work."""
         plain = self.with_keys(kind="sync", every=REMOVED)
-        return plain._replace(overrides={**plain.overrides, "workload.compute_limit": REMOVED})
+        overrides = {**plain.overrides, "workload.compute_limit": REMOVED}
+        if self.subject.kind.name == "drop-compute" and self.run().code == 0:
+            overrides["workload.compute_parts"] = self.run().stored_value("workload.compute_parts")
+        return plain._replace(overrides=overrides)
 
     def metrics(self, machine=None):
         metrics_of = self.subject.product.metrics_of

@@ -32,7 +32,8 @@ for delay in 200 400; do
     within 0.1 "$ratio" "$published" "time to a loss of $target at $delay ms"
 done
 
-# Ok-Topk at 1 % and 2 % of the elements: the same loss after as many steps.
+# Ok-Topk at 1 % and 2 % of the elements. Without nudging it selects several times as many, and has
+# the same loss after as many steps. With nudging it lags at first, and catches up in a longer run.
 cat > sparse.yaml << 'END'
 ranks: 8
 steps: 320
@@ -41,9 +42,16 @@ train: {model: softmax, dimensions: 256, points: 4096, batch: 256, rate: 0.5}
 collective: {kind: dense}
 END
 call 0 run sparse.yaml -o dense
+call 0 run sparse.yaml --set steps=1280 -o dense-long
 for density in 1% 2%; do
-    call 0 run sparse.yaml --set collective.kind=oktopk --set collective.density=$density -o "oktopk-$density"
+    oktopk=(sparse.yaml --set collective.kind=oktopk --set "collective.density=$density")
+    call 0 run "${oktopk[@]}" --set collective.nudging=none -o "oktopk-$density"
     within 0.02 "$(last_loss "oktopk-$density")" "$(last_loss dense)" "oktopk at $density"
-    [ "$(tail -1 "oktopk-$density/training.csv" | cut -d, -f7)" = 0 ] || fail "drift of oktopk"
+    call 0 run "${oktopk[@]}" --set steps=1280 -o "nudged-$density"
+    target=$(awk "BEGIN { print 1.02 * $(last_loss dense-long) }")
+    [ -n "$(time_to "$target" "nudged-$density")" ] || fail "nudged oktopk at $density misses $target"
+    for run in oktopk nudged; do
+        [ "$(tail -1 "$run-$density/training.csv" | cut -d, -f7)" = 0 ] || fail "drift of $run"
+    done
 done
 exit $failed

@@ -110,12 +110,11 @@ def check_buckets(variant):
 
 def check_rules(variant):
     free, kind = variant.on_free_network(), variant.subject.kind.name
+    sync = free.with_keys(kind="sync", in_place="false")  # Partial kinds always copy.
     if kind in ("solo", "majority", "quorum"):
-        yield from compare("waiting for all", free.with_keys(kind="sync"),
-                           free.with_keys(max_staleness="0"))
+        yield from compare("waiting for all", sync, free.with_keys(max_staleness="0"))
     if kind == "quorum":
-        yield from compare("waiting for all", free.with_keys(kind="sync"),
-                           free.with_keys(drawn="100%", arrivals="100%"))
+        yield from compare("waiting for all", sync, free.with_keys(drawn="100%", arrivals="100%"))
     if kind == "solo":
         yield from compare("a quorum of 1", variant, variant.with_keys(kind="quorum", arrivals="1"))
 

@@ -15,7 +15,7 @@ from statistics import mean
 
 import commands
 from commands import PCOLLSIM, SOURCE, one_line, read
-from edited_results import rewrite
+from edited_results import edit, rewrite
 
 # These fixtures lie beside the tests of their own migration.
 BORROWED = {"1.5.0/own-copies": "run/store/host_files/release-1.5.0",
@@ -200,6 +200,14 @@ class Results(Case):
                 self.assertEqual({row[key] for row in self.metrics(result, key)
                                   if row["run_id"] == old["run_id"]}, {value})
 
+    def test_runs_of_one_id_differ_if_they_lost_different_keys(self):
+        result = "1.6.0/lost-keys"
+        other = self.copy(result)
+        self.assertIn("the same run as", self.refused("report", result, other))
+        edit(f"{other}/manifest.yaml", "slow_factor: 3", "slow_factor: 2")
+        self.assertEqual({row["platform.slow_factor"] for row in self.metrics(result, other)},
+                         {"2", "3"})
+
 
 class Sweeps(Case):
     def test_a_report_has_the_stored_figures_and_names_the_release(self):
@@ -270,6 +278,13 @@ class Sweeps(Case):
                 self.assert_reports(f"{folder}/results-before-1.csv", stored_rows(sweep))
                 self.assert_reports(folder, new)
                 self.assertRegex(self.told("sweep", *operands(sweep, folder)), r"runs?, 0 to do")
+
+    def test_resuming_first_collects_the_runs_that_no_table_has(self):
+        sweep = "1.7.5/sweep-finished"
+        folder = self.copy(sweep)
+        Path(folder, "results.csv").unlink()
+        self.resume(sweep, folder)
+        self.assertEqual(read(f"{folder}/results-before-1.csv"), whole_table(sweep))
 
     def test_resuming_half_a_sweep_keeps_its_finished_runs(self):
         for sweep in (sweep for sweep in self.sweeps if "half" in sweep):

@@ -125,7 +125,7 @@ class Release(Case):
     def test_false_labels_are_not_resumed(self):
         """Release 1.3.0 stored two runs of 1 KiB as 100MiB."""
         shutil.copytree(Path(__file__).with_name("release-1.3.0"), ".", dirs_exist_ok=True)
-        note = "collective.bytes may not be those that ran"
+        note = "2 of 2 runs are from release 1.3.0"
         self.assertIn(note, commands.one_line(self.pcollsim("report", "out")))
         text = self.pcollsim("sweep", "sweep.yaml", "-o", "out")
         self.assertIn("4 runs, 4 to do", self.errors)

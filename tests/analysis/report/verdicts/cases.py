@@ -289,6 +289,7 @@ class Release(Sweeps):
             self.assertEqual(self.column("goodput", kept), old)
             self.assertEqual(sorted(self.column("runs", kept, name, "--by", "ranks")),
                              ["1", "1", "2", "2"])
+            self.assertEqual(self.column("release", kept, name, "--by", "ranks").count("1.3.0"), 2)
 
     def test_only_runs_of_one_model_are_paired(self):
         """The releases from 1.7.1 to 1.7.5 have one model."""

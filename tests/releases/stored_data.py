@@ -47,6 +47,8 @@ COMMANDS = {
 }
 # Its ids include the former path of a data file, and its rows have no other identity.
 UNIDENTIFIED = "1.2.0/sweep-of-1.1.0"
+# These files are no sweep of their own. They complete 0.1.0/sweep-half.
+ADDED = "1.7.5/added-to-0.1.0"
 
 # The waits of the vectors of one job add up.
 VECTORS = ["1.4.0/recordings/run", "1.4.0/recordings/run-2"]
@@ -119,7 +121,7 @@ class Case(commands.Case):
         for name, text in QUOTED_DATA.items():
             self.write_text(f"1.6.0/quoted-cells/my data/{name}", text)
         self.results = folders_with("manifest.yaml")
-        self.sweeps = folders_with("rows-*", "runs")
+        self.sweeps = [folder for folder in folders_with("rows-*", "runs") if folder != ADDED]
         self.recordings = folders_with("recording.yaml")
         self.assertLessEqual({*UNSTATED, *CORRECTED, NEEDS_POLICY, NEEDS_SMPIRUN},
                              set(self.results))
@@ -228,6 +230,13 @@ class Sweeps(Case):
                 self.assertIn("collecting the runs of an earlier release", done.stderr)
                 self.assertEqual(cells(read(f"{folder}/results.csv"), rows[0]),
                                  cells(rows, rows[0]))
+
+    def test_collecting_finds_the_runs_of_two_releases_in_one_folder(self):
+        folder = self.copy("0.1.0/sweep-half")
+        shutil.copytree(ADDED, folder, dirs_exist_ok=True,
+                        ignore=shutil.ignore_patterns("results.csv"))
+        self.pcollsim("sweep", folder, "--collect")
+        self.assertEqual(read(f"{folder}/results.csv"), read(f"{ADDED}/results.csv"))
 
     def test_runs_that_cannot_be_identified_keep_their_table(self):
         folder = self.copy(UNIDENTIFIED)

@@ -58,4 +58,12 @@ export PARALLEL='--joblog joblog'
 eval "$(grep '^parallel ' "$PCS_SOURCE/docs/guides/sweeps.md")" > out 2> err || fail "parallel: $(cat err)"
 cmp here/results.csv DIR/results.csv || fail "over ssh: other bytes"
 [ "$(cut -f 2 joblog | tail -n +2 | sort -u | wc -l)" = 2 ] || fail "not both hosts were used: $(cat joblog)"
+
+# Two of three hosts are down, for which ssh exits with 255.
+printf '#!/bin/sh\nexit 255\n' > down
+chmod +x down
+printf '1/%s first\n1/%s second\n1/%s root@127.0.0.1\n' "$PWD/down" "$PWD/down" "$login" > hosts
+rm -r DIR
+eval "$(grep '^parallel ' "$PCS_SOURCE/docs/guides/sweeps.md")" > out 2> err || fail "hosts down: $(cat err)"
+cmp here/results.csv DIR/results.csv || fail "with hosts that are down: other bytes"
 exit $failed

@@ -35,7 +35,7 @@ for name in dense-majority sparse-majority; do
         fail "$name: ranks of a round"
 done
 awk -F, 'NR == 1 { for (i = 1; i <= NF; i++) at[$i] = i; next }
-    $at["taken_round"] >= 0 { taken++ } END { print taken + 0 }' sparse-majority/steps.csv > taken
+    $at["taken_round"] >= 0 && !seen[$at["rank"], $at["taken_round"]]++ { taken++ } END { print taken + 0 }' sparse-majority/steps.csv > taken
 [ "$(cat taken)" = $(($(sum sparse-majority active) + $(sum sparse-majority stale))) ] ||
     fail "selections that were taken: $(cat taken)"
 

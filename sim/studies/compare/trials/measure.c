@@ -29,7 +29,7 @@ struct gathering {
     double begin_s, end_s; /* end of the last round before the first step, and of the last one */
     struct pcs_answer_sample sum;
     double *counted;
-    bool has_residuals, lacks_memory;
+    bool lacks_memory;
 };
 
 /* With several buckets, a step lasts from the last one brought to the last one returned. */
@@ -47,12 +47,8 @@ static void take_step(struct gathering *g, const struct pcs_step_row *row)
     const bool is_first = !call->is_reported;
     call->is_reported = true;
     step->reported += is_first;
-    /* A gradient that stays in the residual can be sent from the next round on. */
-    const int64_t taken = g->has_residuals && row->taken_round == PCS_TAKEN_LOST
-                              ? (int64_t)row->step + 1
-                              : row->taken_round;
-    if (is_first || taken < call->taken)
-        call->taken = taken;
+    if (is_first || row->taken_round < call->taken)
+        call->taken = row->taken_round;
     if (row->taken_round == PCS_TAKEN_SKIPPED)
         return;
     if (is_first || row->arrive_s > call->arrive_s) {
@@ -174,7 +170,6 @@ enum pcs_status pcs_compare_measure(enum pcs_simulator machine, struct pcs_round
                           .ranks = (size_t)scenario->ranks,
                           .first = pcs_compare_warmup_steps(scenario),
                           .steps = scenario->steps,
-                          .has_residuals = scenario->sparse.partial != PCS_SPARSITY_NONE,
                           .open = calloc(scenario->steps, sizeof *g.open)};
     struct pcs_recorder recorder = {.context = &g,
                                     .row = take_row,

@@ -48,7 +48,7 @@ for document; do
     fi
     blocks check "$PCS_SOURCE/$document" "$name.printed" || fail "$document shows another output"
     ! grep 'of the trace are used\|default header of pandas' out || fail "$document: a table is cut or misread"
-    ! grep 'costs\..* no effect on this job\|single bucket; set\|gradients.support to\|written out' out ||
+    ! grep 'costs\..* no effect on this job\|single bucket; set\|written out' out ||
         fail "$document: a setting is idle"
     # The caveats of the block that times real computation depend on the load of this machine.
     if [ "$name" = own-program ]; then grep -rL replays/ "$name.printed" | xargs cat > out; fi

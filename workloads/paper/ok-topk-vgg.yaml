@@ -18,4 +18,4 @@ zip:
   collective.tau_prime: [~, ~, ~, ~, 32]
   steps: [~, ~, ~, ~, 64]
   warmup: [~, ~, ~, ~, 32] # one whole period, with its exact threshold
-  gradients: [~, ~, ~, {values: normal, support: 50, overlap: 0}, ~] # it estimates from all elements
+  gradients: [~, ~, ~, {values: normal, overlap: 0}, ~]

@@ -18,4 +18,4 @@ zip:
   collective.tau: [~, ~, ~, ~, ~, 4]
   steps: [~, ~, ~, ~, ~, 16]
   warmup: [~, ~, ~, ~, ~, 9]
-  gradients: [~, ~, ~, ~, {values: normal, support: 100, overlap: 0}, ~] # it estimates from all elements
+  gradients: [~, ~, ~, ~, {values: normal, overlap: 0}, ~]

@@ -10,4 +10,4 @@ zip:
   collective.tau: [~, ~, ~, ~, ~, 4]
   steps: [~, ~, ~, ~, ~, 16]
   warmup: [~, ~, ~, ~, ~, 8]
-  gradients: [~, ~, ~, ~, {values: normal, support: 100, overlap: 0}, ~]
+  gradients: [~, ~, ~, ~, {values: normal, overlap: 0}, ~]

@@ -27,7 +27,7 @@ static bool is_receive_deferred(const struct pcoll_core *core, int channel)
 
     while (s->legs[leg].channel != channel)
         leg = (leg + 1) % s->legs_n;
-    return pcoll_schedule_may_receive_late(s, leg) && pcoll_core_wanted(core).channel != channel;
+    return pcoll_schedule_receives_late(s, leg) && pcoll_core_wanted(core).channel != channel;
 }
 
 /* Is the oldest block of this channel still with its sender, which reads its source on delivery? */

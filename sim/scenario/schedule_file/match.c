@@ -41,7 +41,7 @@ static int match_receive(struct pcs_schedule_rows *rows, const struct sends *sen
             "it; expected as many sends as receives between two ranks",
             row->rank, row->receive_from);
     row->source = *head - 1;
-    const struct pcs_schedule_row *source = &rows->at[row->source];
+    struct pcs_schedule_row *source = &rows->at[row->source];
     if (source->send.first != row->receive.first || source->send.end != row->receive.end)
         return pcs_schedule_rows_refuse(
             rows, row->line,
@@ -49,6 +49,7 @@ static int match_receive(struct pcs_schedule_rows *rows, const struct sends *sen
             "message to it has the blocks [%d, %d) in line %d; expected the same range",
             row->rank, row->receive.first, row->receive.end, source->rank, source->send.first,
             source->send.end, source->line);
+    source->target = index;
     *head = sends->links[row->source];
     if (*head != 0)
         rows->at[*head - 1].room = index;

@@ -101,8 +101,10 @@ static int read_op(const struct reading *r, struct pcs_schedule_row *row)
 
 static int read_row(struct reading *r, struct pcs_schedule_row *row)
 {
-    *row = (struct pcs_schedule_row){
-        .line = pcs_sheet_line(&r->sheet, r->row), .source = PCS_NO_ROW, .room = PCS_NO_ROW};
+    *row = (struct pcs_schedule_row){.line = pcs_sheet_line(&r->sheet, r->row),
+                                     .source = PCS_NO_ROW,
+                                     .target = PCS_NO_ROW,
+                                     .room = PCS_NO_ROW};
     if (read_rank(r, RANK, &row->rank) < 0 ||
         read_message(r, SEND, row->rank, &row->send_to, &row->send) < 0 ||
         read_message(r, RECEIVE, row->rank, &row->receive_from, &row->receive) < 0 ||

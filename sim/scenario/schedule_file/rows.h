@@ -17,6 +17,7 @@ struct pcs_schedule_row {
     enum pcoll_step_op op;
     /* Set by pcs_schedule_rows_match(). Each is the index of a row, or PCS_NO_ROW. */
     int source; /**< sends what this row receives */
+    int target; /**< receives what this row sends */
     int room;   /**< receives this rank's previous message to send_to, and so makes room */
 };
 

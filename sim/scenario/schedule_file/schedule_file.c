@@ -9,6 +9,13 @@ struct pcs_file_path pcs_schedule_file_name(const char *name, int ranks)
     return pcs_path_fill(name, PCS_SCHEDULE_RANKS_MARK, (uint64_t)ranks);
 }
 
+/* The partner cannot end the row that sends a reply before this row has begun. A receive that is
+   posted only then therefore adds no wait that the check for deadlocks has not seen. */
+static bool receives_reply(const struct pcs_schedule_row *row)
+{
+    return row->send_to == row->receive_from && row->target <= row->source;
+}
+
 static enum pcoll_status add_rank(const struct pcs_schedule_rows *rows, int rank,
                                   struct pcoll_schedule_table *table)
 {
@@ -23,7 +30,8 @@ static enum pcoll_status add_rank(const struct pcs_schedule_rows *rows, int rank
                                      .receive_from = row->receive_from,
                                      .send = row->send,
                                      .receive = row->receive,
-                                     .op = row->op};
+                                     .op = row->op,
+                                     .receives_early = !receives_reply(row)};
     }
     const enum pcoll_status status = pcoll_schedule_table_set(table, rank, legs, n);
     free(legs);

@@ -17,6 +17,7 @@ struct pcs_base {
     enum pcs_tree_origin origin;   /**< of the file */
     const struct pcs_node *stated; /**< restored from the record in its manifest; or NULL */
     const char *record;            /**< or NULL */
+    unsigned former_defaults; /**< that `stated` or the lean trees need to give the file's values */
     /** Without `stated`, a written-out file less the keys that have their defaults; or NULL. It
         serves only for warnings, because the author may have chosen these values. */
     const struct pcs_node *lean;
@@ -31,6 +32,15 @@ struct pcs_base {
  */
 int pcs_base_open(struct pcs_base *base, struct pcs_document *document, const struct pcs_node *file,
                   bool has_overrides, struct pcs_error *error);
+
+/** @return the context for loading one of the trees of a base */
+static inline struct pcs_load_context pcs_base_context(const struct pcs_base *base,
+                                                       enum pcs_tree_origin origin)
+{
+    return (struct pcs_load_context){.origin = origin,
+                                     .former_defaults =
+                                         origin == PCS_TREE_RESTORED ? base->former_defaults : 0};
+}
 
 /** Applies a command's overrides to a copy of a tree, and loads it as pcs_scenario_load() does. */
 struct pcs_base_loader {

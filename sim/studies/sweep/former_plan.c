@@ -1,5 +1,6 @@
 #include "sim/studies/sweep/former_plan.h"
 
+#include "sim/migrate/former_defaults.h"
 #include "sim/migrate/former_ids.h"
 #include "sim/migrate/scenario.h"
 #include "sim/studies/sweep/lookup.h"
@@ -21,6 +22,7 @@ static enum pcs_status make_plan(struct pcs_former_plan *former, const struct pc
     pcs_plan_fini(&former->plan);
     former->sweep = *sweep;
     former->sweep.former_ids = ids;
+    former->sweep.former_defaults = PCS_ALL_FORMER_DEFAULTS;
     if (pcs_migrate_state_format(&former->document, &former->sweep.base.file, ids->format, error) <
         0)
         return PCS_FAILED;

@@ -12,7 +12,9 @@
 #include "analysis/report/pair_fields.h"
 #include "analysis/report/speedup_basis.h"
 #include "analysis/results/run_servers.h"
+#include "analysis/results/scenario_values.h"
 #include "sim/kinds/baselines.h"
+#include "sim/kinds/host_costs.h"
 
 static bool has_kind(const struct pcs_report *report, const char *kind)
 {
@@ -157,6 +159,15 @@ static int prefer_plain(struct pairing *p, struct search *search, int field)
     return either(plain, search->set);
 }
 
+/* The default cost of a sum is lower if only the servers of a host add. */
+static bool has_default_sum(const struct pairing *p, int run, int field)
+{
+    const char *key = p->fields.items[field].key;
+
+    return pcs_host_cost_find(key) == PCS_HOST_REDUCE &&
+           pcs_run_has_any_host_cost(&p->report->runs[run], key);
+}
+
 /** @return the candidates that remain after a field, or NO_SET */
 static int narrow(struct pairing *p, struct search *search, int field)
 {
@@ -190,6 +201,9 @@ static int narrow(struct pairing *p, struct search *search, int field)
     case PCS_FIELD_STEPS:
         return search->has_servers ? set : NO_SET;
     case PCS_FIELD_SHARED:
+        if (search->has_servers && has_default_sum(p, search->run, field))
+            return set;
+        return *value ? with_value(p, set, field, "") : set;
     case PCS_FIELD_BACKWARD:
         return *value ? with_value(p, set, field, "") : set;
     case PCS_FIELD_SPARSE:

@@ -25,7 +25,7 @@ static const char *value_after(const char *key, const char *line)
     return strncmp(line, key, strlen(key)) == 0 ? line + strlen(key) : NULL;
 }
 
-/* Releases before 2.0.0 wrote no format, and in_place only if it was true. */
+/* Releases before 2.0.0 wrote no format and no lead-in, and in_place only if it was true. */
 char *pcs_former_canonical_form(const struct pcs_former_ids *ids, char *text)
 {
     struct pcs_string former = {0};
@@ -40,7 +40,8 @@ char *pcs_former_canonical_form(const struct pcs_former_ids *ids, char *text)
             pcs_string_add(&former, "  candidates: %s\n", drawn);
         } else if (is_first || (arrivals && strcmp(arrivals, drawn) == 0)) {
             pcs_string_add(&former, "  trigger: %s\n", is_first ? "first" : "last");
-        } else if (!value_after("format: ", line) && strcmp(line, "  in_place: false") != 0) {
+        } else if (!value_after("format: ", line) && strcmp(line, "  in_place: false") != 0 &&
+                   strcmp(line, "  lead_in: 0") != 0) {
             pcs_string_add(&former, "%s\n", line);
         }
     }

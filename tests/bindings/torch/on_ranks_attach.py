@@ -274,7 +274,6 @@ def check_refusals_name_the_cure():
     synchronized.module[1] = torch.nn.SyncBatchNorm(16)  # DDP itself rejects it on a CPU.
     groups = [dist.new_group([rank]) for rank in range(dist.get_world_size())]
     for model, rule, cure in [
-        (wrap(network(norm=torch.nn.BatchNorm1d)), "solo", "broadcast_buffers=False"),
         (wrap(network(), find_unused_parameters=True), "solo", "static_graph=True"),
         (synchronized, "solo", "use BatchNorm"),
         (wrap(torch.nn.Embedding(4, 4, sparse=True)), "solo", "sparse=False"),

@@ -86,8 +86,10 @@ def train_to_a_plateau(before_evaluation="", before_decision=""):
 
 
 def check_the_advice_on_buffers_keeps_the_replicas_equal():
+    module = network()
+    module.register_buffer("mask", torch.ones(1))
     with pytest.raises(ValueError, match="broadcast_buffers=False.*diverge") as refusal:
-        pcoll_torch.attach(wrap(network(norm=torch.nn.BatchNorm1d)), "solo")
+        pcoll_torch.attach(wrap(module), "solo")
     share, reduce = map(textwrap.dedent, re.findall(r"(?:\n    .*)+", str(refusal.value)))
     manual = (SOURCE / "docs/training/pytorch.md").read_text()
     assert share in manual and reduce in manual

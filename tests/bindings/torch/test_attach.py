@@ -4,3 +4,7 @@ from launch import run_checks
 
 def test_four_ranks(tmp_path):
     run_checks("on_ranks_attach.py", 4, tmp_path)
+
+
+def test_buffers(tmp_path):
+    run_checks("on_ranks_buffers.py", 2, tmp_path)

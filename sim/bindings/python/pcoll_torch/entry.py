@@ -64,9 +64,9 @@ def attach(model: object, rule: str, record: Optional[PathLike] = None, *,
     """Average the gradients of a job with a partial allreduce. Call this on all ranks.
 
     Step t of every rank receives the sum of round t, so the replicas keep identical weights under
-    any optimizer, provided that all ranks decide alike. Buffers stay local to each rank, so share
-    them, or reduce the metric, before any decision that depends on an evaluation. By default a
-    gradient that misses its round is added to a later one.
+    any optimizer, provided that all ranks decide alike. DDP broadcasts the statistics of norm
+    layers only before an evaluation. By default a gradient that misses its round is added to a
+    later one.
 
     Args:
         model: a DistributedDataParallel model without a communication hook, a model with hybrid

@@ -43,6 +43,8 @@ def start_rule(request: Request, job: Job, loop: Loop) -> "PartialAllreduce":
     assert job.replicas
     gate = Gate(rule, job.replicas.rank(), job.replicas.size(), WARMUP_STEPS)
     backend = preconditions.choose_backend(job, backend)
+    if gate.max_lag > 0 and backend != "nccl":  # A broadcast can deadlock with a round on NCCL.
+        job.defer_collectives()
     preconditions.check_job(job, gate, backend)
     device = devices.select({each.device for each in job.parameters()})
     if len(set(job.team.gather(zlib.crc32(f"{rule} {backend} {record is None}".encode())))) > 1:

@@ -73,6 +73,9 @@ class Job(abc.ABC):
     def check_partial(self) -> None:
         """Raise ValueError if a partial allreduce would train this job wrongly."""
 
+    def defer_collectives(self) -> None:
+        """Have register_hook() take those collectives out of the steps that do not affect them."""
+
     def find_own_collective(self) -> Optional[str]:
         """Describe a collective that the model itself runs in every step, and its cure."""
         return None

@@ -9,9 +9,11 @@
 #include <strings.h>
 
 #include "analysis/figure_text.h"
+#include "analysis/results/earlier_release.h"
 #include "sim/base/csv/csv.h"
 #include "sim/base/csv/sheet/cell.h"
 #include "sim/base/csv/unread_columns.h"
+#include "sim/base/system/path.h"
 #include "sim/base/system/stream.h"
 #include "sim/base/text/array.h"
 
@@ -244,23 +246,34 @@ static void compare_time(struct pcs_policy_plan *plan, const struct row *row, do
 
 void pcs_policy_plan_print_drift(const struct pcs_policy_plan *plan, FILE *out)
 {
-    const bool is_small = !plan->begins_otherwise && plan->moved_share <= ROUNDING_SHARE;
     char time[PCS_FIGURE_TEXT_SIZE];
 
     if (!plan->most_moved)
         return;
+    const struct pcs_release_name earlier =
+        pcs_earlier_release(pcs_path_directory(plan->file).text);
+    const bool is_small = !plan->begins_otherwise && plan->moved_share <= ROUNDING_SHARE;
+    const bool is_explained = is_small || (*earlier.text && !plan->begins_otherwise);
     pcs_figure_text(plan->moved_s, "s", time);
     fprintf(out,
             "%s:%" PRIu64
             ": %s: the times of this run differ from the table's by up to %s (round %" PRIu32
-            "), and by up to %.3g %%. %s\n",
-            plan->file, plan->most_moved->line, is_small ? "note" : "warning", time,
-            plan->most_moved->decision.round, 100 * plan->moved_share,
-            is_small
-                ? "If the scenario is unchanged, the cause is the rounding of another release or "
-                  "machine."
-                : "The table may belong to another job, and its policy might decide otherwise "
-                  "here. Check the scenario, the seed and the machine, or run the policy itself.");
+            "), and by up to %.3g %%. ",
+            plan->file, plan->most_moved->line, is_explained ? "note" : "warning", time,
+            plan->most_moved->decision.round, 100 * plan->moved_share);
+    if (*earlier.text)
+        fprintf(out,
+                "The table is from release %s, which had another model, so its policy might "
+                "decide otherwise here.\n",
+                earlier.text);
+    else if (is_small)
+        fputs("If the scenario is unchanged, the cause is the rounding of another release or "
+              "machine.\n",
+              out);
+    else
+        fputs("The table may belong to another job, and its policy might decide otherwise here. "
+              "Check the scenario, the seed and the machine, or run the policy itself.\n",
+              out);
 }
 
 int pcs_policy_plan_take(struct pcs_policy_plan *plan, uint32_t round, double now_s,

@@ -249,7 +249,8 @@ class Tables(PolicyCase):
         old, new = read(stored / "decisions.csv"), read(replay / "decisions.csv")
         moved = max(abs(float(a.pop("time_s")) - float(b.pop("time_s"))) for a, b in zip(old, new))
         self.assertEqual(old, new)
-        self.assertRegex(self.errors, rf"decisions.csv:\d+: note: .* up to {1e6 * moved:.4g} us")
+        self.assertRegex(self.errors, rf"decisions.csv:\d+: note: .* up to {1e3 * moved:.4g} ms")
+        self.assertIn("from release 1.7.5 or earlier, which had another model", self.errors)
 
 
 if __name__ == "__main__":

@@ -21,6 +21,12 @@ static inline bool pcs_has_former_default(unsigned set, const char *path)
     return set && (set & pcs_former_default_of(path));
 }
 
+/** @return the set that a stored sweep keeps, so that a later refusal does not stop it */
+static inline unsigned pcs_former_defaults_of_stored_sweeps(void)
+{
+    return pcs_former_default_of("train.decay");
+}
+
 /** State the former values of a set of keys in a scenario. @return 0, or -1 with @p error */
 int pcs_former_defaults_state(unsigned set, struct pcs_document *document, struct pcs_node *root,
                               struct pcs_error *error);

@@ -84,7 +84,7 @@ adds reduce $byte 2 2 0 --set collective.kind=mpi
 
 # Sparse kinds. Dense: halves and quarters are exchanged, added, and exchanged again. TopkA selects
 # exactly, Gaussiank looks at all elements for their moments and to compare them. Its nudging
-# counts them once more for each correction, of which vgg makes at most 20. These gradients need all.
+# counts them once more for each correction, of which vgg makes at most 20. Such heavy tails need all.
 sparse() {
     local kind=$1 key=$2 value=$3 times=$4
     adds "$key" "$value" "$times" "$times" 0 --set "collective={kind: $kind, bytes: 4096}" "${@:5}"
@@ -94,6 +94,6 @@ sparse dense reduce $byte 0.75
 sparse dense staging $byte 1.5
 sparse topka select $comparison 1
 sparse gaussiank scan $element 2 --set collective.nudging=none
-sparse gaussiank scan $element 22
+sparse gaussiank scan $element 22 --set 'gradients={values: student-t, freedom: 1}'
 adds select $comparison 1 1 0 --set 'collective={kind: sync, sparse: topka, late: replace, bytes: 4096}'
 exit $failed

@@ -5,7 +5,7 @@
 program=$PCS_BUILD/pcollsim
 differences() {
     local code=0
-    python3 "$PCS_SOURCE/tests/releases/differences.py" "$program" "$2" --seed 1 --scale 0.002 \
+    python3 "$PCS_SOURCE/tests/releases/differences.py" "$program" "$2" --seed 3 --scale 0.002 \
         > out 2> err || code=$?
     [ $code = "$1" ] || fail "the exit code is $code instead of $1"
 }
@@ -26,7 +26,7 @@ case "\$*" in 'report loop'*plots*)
         awk -F, -v OFS=, 'NR == 1 { while (\$++at != "network_revision"); } NR > 1 { \$at = 90000 } 1' \\
             "\$file" > edited && mv edited "\$file"
     done
-    cp loop/0/summary.csv '$PWD/renamed.csv'
+    cp "\$file" '$PWD/renamed.csv'
 esac
 END
 chmod +x renamed
@@ -60,4 +60,4 @@ says out '^study: loop-wide.csv loses the column goodput$'
 says out '^study: loses the file sweep-plots/step-time.gp$'
 says out '^log, which only OLD reads rightly: times.csv changes seconds$'
 says out '^log, which only OLD reads rightly: compare exits with 2 instead of 0$'
-says out '^  cases: [0-9]+; to repeat one: .*/planted.? log-100000[0-9]$'
+says out '^  cases: [0-9]+; to repeat one: .*/planted.? log-300000[0-9]$'

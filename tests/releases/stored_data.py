@@ -187,6 +187,8 @@ class Results(Case):
                 stored = keys_of(Path(result, "scenario.yaml").read_text())
                 expected = {"format": "2", "collective.in_place": "false", **stored,
                             **UNSTATED.get(result, {})}
+                if stored["collective.kind"] == "oktopk" and "gradients.values" in stored:
+                    expected["gradients.lead_in"] = "0"
                 self.assertEqual(keys_of(Path(again, "scenario.yaml").read_text()),
                                  {key: value for key, value in expected.items() if value})
                 self.assertEqual(*(cells(read(f"{folder}/summary.csv"), SETTINGS)
@@ -256,7 +258,7 @@ class Sweeps(Case):
                 self.assertEqual((keys["format"], keys["collective.kind"], keys["seed"]),
                                  ("2", row["kind"], row["seed"]))
                 self.assertIn("collective.in_place", keys)
-                text = re.sub(r"(?m)^(format: .*|  in_place: false)\n", "", text)
+                text = re.sub(r"(?m)^(format: .*|  in_place: false|  lead_in: 0)\n", "", text)
                 if "file: " not in text:  # The files have moved since.
                     self.assertEqual(hashlib.sha256(text.encode()).hexdigest()[:16], row["run_id"])
 

@@ -76,7 +76,7 @@ call 0 run train.yaml --set collective.result=cumulative --set train.momentum=0.
 holds "$(field momentum/training.csv - weights_distance_max) > 1e-3" "momentum"
 call 0 run train.yaml --set collective.result=cumulative --set train.decay=0.5 --set train.decay_every=10 -o decay
 holds "$(field decay/training.csv - weights_distance_max) > 1e-3" "decay"
-call 0 run train.yaml -o latest
+call 0 run train.yaml --set collective.result=latest -o latest
 holds "$(field latest/training.csv - weights_distance_max) > 1e-3" "latest"
 [ "$(field latest/summary.csv 1 weights_distance)" = "$(field latest/training.csv - weights_distance_max)" ] ||
     fail "weights_distance of the summary"
@@ -92,13 +92,13 @@ call 0 report latest --detail
 says out '^loss_final '
 
 # The same bytes again, and from the canonical form.
-call 0 run train.yaml -o again
+call 0 run train.yaml --set collective.result=latest -o again
 call 0 run latest/scenario.yaml -o canonical
 for file in training.csv steps.csv summary.csv scenario.yaml; do
     cmp latest/$file again/$file || fail "$file differs"
     cmp latest/$file canonical/$file || fail "$file differs from that of the canonical form"
 done
-call 0 run train.yaml --set output.trace=summary -o summary
+call 0 run train.yaml --set collective.result=latest --set output.trace=summary -o summary
 [ ! -e summary/training.csv ] || fail "training.csv with trace summary"
 [ "$(field summary/summary.csv 1 loss_final)" = "$(field latest/training.csv - loss)" ] || fail "loss_final"
 

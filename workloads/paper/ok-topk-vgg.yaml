@@ -5,7 +5,7 @@ set:
   name: ok-topk-vgg
   ranks: 16
   collective: {kind: oktopk, elements: 14728266, density: 2%}
-  workload.compute: {distribution: constant, value: 47ms}
+  workload.compute: {distribution: constant, value: 49ms}
   costs.staging: 0.56ns
   costs.sort: 94ns
   costs.residual: 0.262ns

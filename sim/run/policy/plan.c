@@ -253,14 +253,13 @@ void pcs_policy_plan_print_drift(const struct pcs_policy_plan *plan, FILE *out)
     const struct pcs_release_name earlier =
         pcs_earlier_release(pcs_path_directory(plan->file).text);
     const bool is_small = !plan->begins_otherwise && plan->moved_share <= ROUNDING_SHARE;
-    const bool is_explained = is_small || (*earlier.text && !plan->begins_otherwise);
     pcs_figure_text(plan->moved_s, "s", time);
     fprintf(out,
             "%s:%" PRIu64
             ": %s: the times of this run differ from the table's by up to %s (round %" PRIu32
             "), and by up to %.3g %%. ",
-            plan->file, plan->most_moved->line, is_explained ? "note" : "warning", time,
-            plan->most_moved->decision.round, 100 * plan->moved_share);
+            plan->file, plan->most_moved->line, is_small || *earlier.text ? "note" : "warning",
+            time, plan->most_moved->decision.round, 100 * plan->moved_share);
     if (*earlier.text)
         fprintf(out,
                 "The table is from release %s, which had another model, so its policy might "

@@ -11,6 +11,7 @@
 #include "sim/base/text/dictionary.h"
 #include "sim/base/text/growing_string.h"
 #include "sim/base/yaml/yaml_reuse.h"
+#include "sim/migrate/former_defaults.h"
 #include "sim/scenario/keys/key.h"
 
 /* This many combinations at the start are loaded in any case. */
@@ -99,7 +100,9 @@ int pcs_sweep_check_same_runs(const struct pcs_sweep *sweep, const char *text, c
                               struct pcs_error *error)
 {
     const struct pcs_source file = {.name = path, .has_places = true};
-    struct pcs_sweep copy = {.repeat = 1, .cache = sweep->cache};
+    struct pcs_sweep copy = {.repeat = 1,
+                             .cache = sweep->cache,
+                             .former_defaults = pcs_former_defaults_of_stored_sweeps()};
     struct pcs_dictionary seen = {0};
 
     if (strlen(text) > PCS_YAML_BYTES_MAX)

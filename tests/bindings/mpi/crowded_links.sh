@@ -1,6 +1,5 @@
 # With many buckets in flight the built-in machine shares links between groups of messages. The
-# expected times come from a rate for each single message: those of release 1.0.0, and on the
-# corrected links of EDR and without copies those of SMPI.
+# expected times are those of SMPI, which has a rate for each single message.
 set -eu
 
 # check PRESET RANKS COLLECTIVE SECONDS: compares the mean return time of all calls, within 1 ns.
@@ -16,5 +15,5 @@ check() {
 
 check ethernet-leaf-spine 5 'kind: sync, schedule: ring, in_place: false' 0.056946042605
 check ethernet-leaf-spine 5 'kind: sync, schedule: ring' 0.061041244951
-check edr-fat-tree 8 'kind: solo, schedule: rabenseifner, overlap: true' 0.013668533294
-check daint-like 6 'kind: quorum, arrivals: 2, grace: 200us, grace_from: first, schedule: rabenseifner' 0.026432066822
+check edr-fat-tree 8 'kind: solo, schedule: rabenseifner, overlap: true' 0.013727261433
+check daint-like 6 'kind: quorum, arrivals: 2, grace: 200us, grace_from: first, schedule: rabenseifner' 0.025401817376

@@ -181,8 +181,8 @@ class Mistakes(Case):
             self.assertEqual(self.value("speedup_goodput", "solo", "runs"), expected)
 
 
-class FreeCopies(Case):
-    NOTE = r"solo leads MPI_Allreduce only while its copies take under about ([\d.]+) ns per byte"
+class Copies(Case):
+    NOTE = r"solo leads sync only while its copies take under about ([\d.]+) ns per byte"
 
     def record_sums(self, median, *options, elements=1 << 18):
         """Returns the report."""
@@ -195,14 +195,16 @@ class FreeCopies(Case):
         """Returns the speedup of solo in a scenario of the recorded job, with a cost of copies."""
         self.sweep({"format": 2, "ranks": 4, "steps": 32, "platform": "cray-xc",
                     "collective": {"kind": "solo", "bytes": "1MiB", "sync_period": 32},
-                    "costs": {"preset": "ideal", "copy_in": f"{ns}ns", "copy_out": f"{ns}ns"},
+                    "costs": {"copy_in": f"{ns}ns", "copy_out": f"{ns}ns"},
                     "workload": {"compute": {"distribution": "trace", "file": "delays.csv"}}},
                    {"collective.kind": ["sync", "solo"]}, "--set=collective.in_place=true")
         return self.figure("speedup_goodput", "sweep")
 
     def test_the_note_gives_the_tie_that_a_scenario_finds(self):
         text = self.record_sums("500us")
-        self.assertIn("under SMPI they take no time", text)
+        self.assertIn("0.1 is assumed", text)
+        self.assertIn("SMPI's own MPI_Allreduce adds for free", text)
+        self.assert_near(self.figure("speedup_goodput", "runs"), self.scenario_lead(0.1), 0.01)
         cost = float(re.search(self.NOTE, text)[1])
         self.assertGreater(self.scenario_lead(cost / 1.2), 1)
         self.assertLess(self.scenario_lead(cost / 0.8), 1)
@@ -213,11 +215,13 @@ class FreeCopies(Case):
         self.assertNotIn("copies take", self.record_sums("500us", *CHARGED))
         self.assertRegex(self.record_sums("500us", CHARGED[0]), self.NOTE)
 
-    def test_compare_adds_them_to_its_remark_on_the_network(self):
+    def test_compare_adds_free_ones_to_its_remark_on_the_network(self):
         self.record_sums("100us")
-        for platform in "cray-xc", "ethernet-leaf-spine":
-            self.assertRegex(self.compare("runs/sync", f"--platform={platform}"),
-                             f"differs from {platform}.* copies and additions took no time")
+        self.assertNotIn("differs from", self.compare("runs/sync", "--platform=cray-xc"))
+        for file in Path("runs").glob("*/recording.yaml"):  # as releases before 2.0.0 wrote it
+            file.write_text(re.sub("copy_ps_per_byte: .*\n", "", file.read_text()))
+        self.assertRegex(self.compare("runs/sync", "--platform=ethernet-leaf-spine"),
+                         "differs from ethernet-leaf-spine.* copies and additions took no time")
         text = self.compare("runs/sync", "--platform=h100-ndr")
         self.assertIn("differs from h100-ndr", text)
         self.assertNotIn("took no time", text)

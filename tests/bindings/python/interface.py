@@ -101,7 +101,7 @@ class Run(Case):
                              r"^Caveat \(growing-staleness\): .* collective.max_staleness\.$")
 
     def test_local_steps_that_are_left_out_give_a_warning(self):
-        job = {**JOB, "collective": {"kind": "sync", "bytes": 64, "every": 2}}
+        job = {**JOB, "collective": {"kind": "local-sgd", "bytes": 64, "every": 2}}
         found = caught(pcollsim.run, job, set={"collective.kind": "solo"})
         self.assertIn("collective.every is left out", " ".join(str(w.message) for w in found))
 

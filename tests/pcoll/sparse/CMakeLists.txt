@@ -17,5 +17,6 @@ pcs_add_ranks_test(sparse_volume.c PARTS sparse LONG SANITIZED_LONG
 pcs_add_python_test(dense.py PARTS sparse SANITIZED_LONG)
 pcs_add_python_test(late_selections.py PARTS sparse SANITIZED_LONG)
 pcs_add_python_test(gaussian_threshold.py PARTS sparse SANITIZED_LONG)
+pcs_add_python_test(lead_in.py PARTS sparse SANITIZED_LONG)
 pcs_add_script_test(sparse.sh PARTS sparse TIMEOUT 300)
 pcs_add_script_test(corners.sh PARTS sparse TIMEOUT 300)

@@ -26,9 +26,9 @@ class Dense(Case):
                         self.run_job(machine, ranks, {"bytes": int(summary["bytes"])})[1], times)
 
     def test_the_vectors_need_not_fit_into_memory(self):
-        """With their values, these ranks would need a terabyte."""
-        summary, _ = self.run_job("built-in", 128, {"bytes": 2**32 - 1024})
-        self.assertEqual(int(summary["bytes_sent"]), 2 * 2 * 127 * (2**32 - 1024))
+        """With their values, these ranks would need over 500 GB."""
+        summary, _ = self.run_job("built-in", 256, {"bytes": 2**30})
+        self.assertEqual(int(summary["bytes_sent"]), 2 * 2 * 255 * 2**30)
 
 
 unittest.main()

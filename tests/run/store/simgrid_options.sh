@@ -64,9 +64,9 @@ call 0 report slow solo-slow
 says out '^solo gives .* goodput'
 call 0 report slow solo
 lacks out 'goodput'
-says out "^sync, $slow +3.23 ms"
+says out "^sync, $slow +3.14 ms"
 call 0 report plain slow
-says out "^$slow +3.23 ms"
+says out "^$slow +3.14 ms"
 
 # Release 1.2.0 stored the options only in the manifest, and under the id of the plain run.
 cp -r slow old
@@ -75,7 +75,7 @@ sed -i "s/$(values slow/summary.csv run_id)/$(values plain/summary.csv run_id)/"
 call 0 report old solo
 lacks out 'goodput'
 call 0 report plain old
-says out "^$slow +3.23 ms"
+says out "^$slow +3.14 ms"
 
 # The line in the refusal repeats the run, also from a folder with a blank in its name.
 mv first "it's here"

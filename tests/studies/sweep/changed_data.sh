@@ -32,7 +32,7 @@ repeats() {
 }
 own='platform: {file: platform.xml, hostfile: hosts.txt}'
 repeats platform.xml s/1us/9us/ "$own"
-repeats hosts.txt s/b/a/ "$own"
+repeats hosts.txt y/ab/ba/ "$own"
 repeats profile.txt s/1e9/1e6/ "$own"
 # The layout of the platform file does not hide a profile.
 echo '0 1e9' > "it's&more.txt"

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from commands import Case, lognormal, read
 
-JOB = {"ranks": 16, "steps": 16, "collective": {"kind": "solo", "bytes": 8},
+JOB = {"ranks": 12, "steps": 16, "collective": {"kind": "solo", "bytes": 8},
        "workload": {"compute": lognormal("10ms", 0.3)}}
 VARY = {"collective.bytes": [8, "64MiB"], "workload.compute.sigma": [0.0001, 0.3]}
 

@@ -17,7 +17,7 @@ Process = subprocess.Popen[bytes]
 SCRATCH_YAML = re.compile(r"^.*/pcollsim-input-\w+/\w+\.yaml(:\d+)*: ", re.MULTILINE)
 RELAY = re.compile(r"^.*/pcollsim-input-\w+/\w+/function: ", re.MULTILINE)
 NOTICE = re.compile(r"(^|: )(warning|note): "
-                    r"| is left out(: it|: unless|: without| for partial kinds,) ")
+                    r"| is left out(: it|: unless|: without|, because) ")
 CAVEAT = re.compile(r"^Caveat \(([\w-]+)\): .*(?:\n(?!Caveat \(|Note: |More: |- ).+)*",
                     re.MULTILINE)
 ALTERED_BASELINE = re.compile(r"Note: .* Add a plain .*")

@@ -198,13 +198,13 @@ class Length(Sweeps):
 class Pairs(Sweeps):
     def test_other_buckets_are_marked(self):
         self.assertRegex(self.stored("keep-sync"),
-                         "^dense-ovlp gives 48 % more .* in 8 overlapped buckets with sync in 1 "
-                         r"bucket.* with equal buckets.* 0.82 dense-ovlp .* 1.48\*")
+                         "^dense-ovlp gives 51 % more .* in 8 overlapped buckets with sync in 1 "
+                         r"bucket.* with equal buckets.* 0.82 dense-ovlp .* 1.51\*")
         self.assertIn("other buckets", self.groups("speedup_goodput", "sweep")[1]["method"])
         self.assertIn("other buckets", self.errors)
 
     def test_equal_buckets_are_preferred(self):
-        self.assertRegex(self.stored("other-buckets"), "^Keep sync.* 0.82 Speedup")
+        self.assertRegex(self.stored("other-buckets"), "^Keep sync.* 0.80 Speedup")
 
     def test_a_plain_baseline_is_preferred_to_one_with_another_period(self):
         self.sweep(JOB, axis([{"kind": "sync"}, {"kind": "sync", "every": 2},

@@ -1,0 +1,52 @@
+"""An override of an older run changes only what it names, although defaults have been corrected."""
+import shutil
+import unittest
+from pathlib import Path
+
+from commands import SOURCE, Case, read
+
+RUNS = "full-node", "trained", "oktopk"
+
+
+class FormerDefaults(Case):
+    def setUp(self):
+        super().setUp()
+        shutil.copytree(SOURCE / "tests/releases/1.7.5/results", ".", dirs_exist_ok=True)
+
+    def scenario(self, stored, *settings, folder="out"):
+        """Returns the lines of the scenario that has run."""
+        self.pcollsim("run", stored, *(f"--set={each}" for each in settings), "-o", folder,
+                      "--force")
+        self.assertNotIn("written out", self.errors)
+        return {line.strip() for line in Path(folder, "scenario.yaml").read_text().splitlines()}
+
+    def test_an_override_changes_only_its_key(self):
+        for run in RUNS:
+            with self.subTest(run):
+                repeated = self.scenario(run)
+                self.assertEqual(self.scenario(run, "seed=1"), repeated)
+                self.assertEqual(self.scenario(run, "seed=2", folder="next") ^ repeated,
+                                 {"seed: 1", "seed: 2"})
+                self.assertEqual(self.scenario("next", "seed=1"), repeated)
+
+    def test_what_follows_from_an_override_changes_too(self):
+        for run, setting, line in [("full-node", "costs.preset=ideal", "copy_in: 0s"),
+                                   ("full-node", "platform=h100-ndr", "reduce: 0s"),
+                                   ("trained", "collective.next_step=newest", "result: cumulative"),
+                                   ("trained", "platform.ranks_per_node=8", "reduce: 2.85e-10s"),
+                                   ("full-node", "collective.kind=oktopk", "lead_in: 64")]:
+            with self.subTest(setting):
+                self.assertIn(line, self.scenario(run, setting))
+
+    def test_a_sweep_and_its_stored_file_repeat_the_run(self):
+        for run in RUNS:
+            with self.subTest(run):
+                self.scenario(run)
+                file = self.write_text("sweep.yaml", f"{{scenario: {run}, vary: {{seed: [1, 2]}}}}")
+                self.pcollsim("sweep", file, "-o", f"{run}-seeds")
+                self.assertEqual(read(f"{run}-seeds/results.csv")[0]["sim_time_s"],
+                                 read("out/summary.csv")[0]["sim_time_s"])
+                self.assertIn("0 to do", self.told("sweep", f"{run}-seeds"))
+
+
+unittest.main()

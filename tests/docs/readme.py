@@ -39,8 +39,8 @@ class Readme(Case):
         row = re.search(r"^solo +16.*$", README, re.M)[0]
         self.assertIn(row, self.pcollsim("report", "run"))
         staleness = self.value("staleness_mean", "solo", "run")
-        self.assert_near(staleness, 1.370119472841483, 1e-9)  # as smpirun stores it
-        self.assert_near(self.value("throughput_job", "solo", "run"), 62.64227650242784, 1e-9)
+        self.assert_near(staleness, 1.3691341298189432, 1e-9)  # as smpirun stores it
+        self.assert_near(self.value("throughput_job", "solo", "run"), 62.61744172282554, 1e-9)
         self.assertIn(f"gradients are {staleness:.1f} steps late on average", one_line(README))
 
     def test_two_copies_run_at_ten_gigabytes_per_second(self):

@@ -67,7 +67,8 @@ class ReduceCost(Case):
         for nodes, per_node in (2, 1), (2, 2), (2, 4), (2, 64), (3, 16), (16, 3):
             platform = {"model": "flat", "links": "10gbe", "ranks_per_node": per_node}
             job = self.job(MIB, nodes, platform)
-            file = osu({MIB: self.latency_us(job, 0.15)})
+            default_ns = 0.15 + 0.6 * (min(per_node, 32) - 1) / 31
+            file = osu({MIB: self.latency_us(job, default_ns)})
             for links in "10gbe", "aries", "hdr":
                 self.fit(job, file, f"--set=platform.links={links}", nodes=nodes)
                 self.assertEqual("platform.links" in self.errors, links != "10gbe")

@@ -1,6 +1,7 @@
 """summary.csv follows from the traces: docs/algorithms/parameter-server.md."""
 import random
 import unittest
+from pathlib import Path
 from statistics import mean, median
 
 from commands import lognormal, read
@@ -87,6 +88,14 @@ class Summary(ServerCase):
                         self.assertEqual(summary[name], "")
                     else:
                         self.assert_near(summary[name], value, 1e-9)
+
+    def test_the_plots_are_drawn_if_no_gradient_is_on_time(self):
+        file = self.write("late.yaml", {
+            "ranks": 8, "steps": 16, "collective": {"kind": "parameter-server", "bytes": "4MiB"},
+            "workload": {"compute": lognormal("10ms", 0.3)}})
+        self.pcollsim("run", file, "-o", "late")
+        self.pcollsim("report", "late", "--plots", "plots")
+        self.assertTrue(Path("plots/participation.svg").stat().st_size)
 
 
 unittest.main()

@@ -1,4 +1,4 @@
-"""A scenario without a format equals that of format 2, and that of format 1 with two more keys."""
+"""A scenario without a format equals that of format 2, and that of format 1 with its later defaults."""
 from outcome import judge_sameness
 
 
@@ -8,6 +8,8 @@ def check_kind(subject):
         defaults = {"collective.in_place": "true"} if job is plain else {}
         if subject.allows(job, "collective.nudging"):
             defaults["collective.nudging"] = "vgg"
+        if subject.allows(job, "gradients.lead_in"):
+            defaults["gradients.lead_in"] = "64"
         for stated in {"format": 2}, {"format": 1, **defaults}:
             yield judge_sameness(f"format {stated['format']}", subject.product.run(job),
                                  subject.product.run({**job, **stated}), "format", job)

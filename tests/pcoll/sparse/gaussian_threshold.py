@@ -29,7 +29,8 @@ class Threshold(Case):
                                          share * ELEMENTS, 0.05)
 
     def test_later_steps_select_as_if_every_element_were_drawn(self):
-        self.assert_near(self.selected(0.01, 16, {}), self.selected(0.01, 16, {}, support=100), 0.05)
+        self.assert_near(self.selected(0.01, 16, {}), self.selected(0.01, 16, {}, support=100),
+                         0.05)
 
 
 unittest.main()

@@ -16,13 +16,13 @@ HEADLINES = {
                     "(every=8). This is against the best plain sync;",
     "buckets": 'Keep sync (buckets=16): * "solo, buckets=4" over "sync, buckets=16" is 0.95.',
     "buckets-sizes": "pipe-sgd gives up to 6.7 % more goodput than sync (buckets=16), but it loses "
-                     '10 % in 1 of 2 cases. * "sync, buckets=16, gradient=512 MiB" is 0.90.',
-    "every": "local-sgd (every=16) gives 2.2 times as much goodput as sync.",
+                     '12 % in 1 of 2 cases. * "sync, buckets=16, gradient=512 MiB" is 0.88.',
+    "every": "local-sgd (every=16) gives 2.1 times as much goodput as sync.",
     "every-stated": "No other kind gives 5 % more goodput than sync (every=8). Add a plain sync,",
     "limit": "drop-compute (compute_limit=16ms) gives 63 % more goodput than sync. * About as "
              "fast: sync (compute_limit=16ms).",
     "many-choices": "quorum (tuned) gives up to 27 % more goodput than sync (tuned), but it loses "
-                    "26 % in 1 of 2 cases. * Behind the headline: * is 1.27; * is 0.74.",
+                    "17 % in 1 of 2 cases. * Behind the headline: * is 1.27; * is 0.83.",
     "missing-kind": "majority leads in 2 of 3 cases, and solo in 1 of 1 (speedup 1.59). Overall, "
                     "majority gives 14 to 39 % more goodput than sync.",
     "own-cost": "topka leads in 1 of 2 cases, and pipe-sgd in 1 (speedup 1.30).",

@@ -35,7 +35,7 @@ measure built-in ranks=32 collective.{kind=d-psgd,payload=real,bytes=2MB}
 measure built-in ranks=24 collective.{kind=backup-workers,payload=real,bytes=2MB}
 measure built-in ranks=16 steps=40000 collective.bytes=8 output.trace=summary \
     'workload.delay={distribution: linear-skew, step: 9ms}'
-for kind in dense topka gaussiank topkdsa gtopk oktopk; do
+for kind in topka gaussiank topkdsa gtopk oktopk; do
     measure built-in ranks=40 steps=4 gradients.values=laplace collective.{kind=$kind,bytes=10MB}
 done
 measure built-in ranks=32 collective.{kind=majority,sparse=topka,late=replace,bytes=5MB,density=3%}

@@ -193,7 +193,7 @@ bool pcs_rounds_share_calibration(const struct pcs_scenario *a, const struct pcs
 
 /* At best, concurrent buckets overlap the helper's work with the network. At worst they leave links
    idle by delaying each other's partners; this factor is empirical. */
-#define INTERFERENCE_MAX 1.2
+#define INTERFERENCE_MAX 1.3
 
 struct pcs_durations pcs_calibration_durations(const struct pcs_rounds_calibration *calibration,
                                                int index, enum pcs_pace pace)

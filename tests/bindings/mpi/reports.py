@@ -209,6 +209,14 @@ class Copies(Case):
         self.assertGreater(self.scenario_lead(cost / 1.2), 1)
         self.assertLess(self.scenario_lead(cost / 0.8), 1)
 
+    def test_the_ranks_of_a_host_share_its_memory(self):
+        self.record_sums("500us")
+        self.assertIn("copy_ps_per_byte: 100\n", Path("runs/solo/recording.yaml").read_text())
+        hosts = Path("hosts.txt").read_text().split()
+        self.write_text("shared.txt", f"{hosts[0]}\n" * 3 + f"{hosts[1]}\n")
+        self.record("solo", "-hostfile", "shared.txt", ranks=4, name="shared")
+        self.assertIn("copy_ps_per_byte: 126\n", Path("shared/recording.yaml").read_text())
+
     def test_a_report_is_quiet_if_copies_are_charged_or_cannot_undo_the_lead(self):
         self.assertNotIn("copies", self.record_sums("20ms"))
         self.assertNotIn("copies", self.record_sums("100us", elements=1 << 17))

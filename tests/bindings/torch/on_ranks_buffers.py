@@ -86,6 +86,13 @@ def check_buffers_that_training_may_read_are_refused():
             pcoll_torch.attach(wrap(network(norm=norm)), "solo")
 
 
+def check_nccl_keeps_the_refusal():
+    model = wrap(network(norm=torch.nn.BatchNorm1d))
+    model.device = torch.device("cuda")  # The refusal precedes any use of it.
+    with pytest.raises(ValueError, match="broadcast_buffers=False"):
+        pcoll_torch.attach(model, "solo", backend="nccl")
+
+
 def train_with_a_rest(steps, rule):
     model = wrap(network(norm=Phase))
     optimizer = torch.optim.SGD(model.parameters(), lr=0.01)

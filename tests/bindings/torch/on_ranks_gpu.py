@@ -105,12 +105,6 @@ def train_with_a_late_rank(rule, **options):
     return job
 
 
-def check_nccl_refuses_the_broadcast_of_statistics():
-    stand_in()
-    with pytest.raises(ValueError, match="broadcast_buffers=False"):
-        pcoll_torch.attach(DistributedDataParallel(torch.nn.BatchNorm1d(4)), "solo", backend="nccl")
-
-
 def check_each_gradient_is_applied_once():
     for rule, options in [
         ("sync", {"is_lazy": True}),

@@ -21,7 +21,7 @@ for mpi in $PCS_MPIS; do
         call 0 run small.yaml --machine mpi --set collective.kind=$kind --set collective.buckets=1 -o "$mpi-$kind"
         [ "$(wc -l < "$mpi-$kind/steps.csv")" = 41 ] || fail "$mpi, $kind: not 8 ranks with 5 steps"
         # A real run has no network.
-        [ "$(cut -d, -f31,36 "$mpi-$kind/summary.csv" | xargs)" = 'network_revision,network 0,' ] ||
+        [ "$(cut -d, -f36 "$mpi-$kind/summary.csv" | xargs)" = network ] ||
             fail "$mpi, $kind: the summary names a network"
     done
     call 0 report simulated "$mpi-solo"

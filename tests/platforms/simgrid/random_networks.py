@@ -91,20 +91,23 @@ def take_times(folder):
 
 
 class Case(smpirun_case.Case):
-    def distance_s(self, ours, ranks, *options):
+    def distances_s(self, ours, ranks, *options):
         done = self.attempt_smpirun(ranks, "net.hosts", "job.yaml", "-o", "out", options=options)
         self.assertEqual(done.returncode, 0, done.stderr)
-        return max(abs(a - b) for a, b in zip(ours, take_times("out"), strict=True))
+        return [abs(a - b) for a, b in zip(ours, take_times("out"), strict=True)]
 
     def assert_machines_agree(self, job):
         """By default, SimGrid may share links wrongly after simultaneous events, as
-        sim/machine/README.md explains. It must then agree if it updates all links."""
+        sim/machine/README.md explains. Each such time must agree if it updates all links, which
+        also rounds the other times differently."""
         self.pcollsim("run", self.write("job.yaml", job), "--machine", "built-in", "-o", "out")
         ours = take_times("out")
         self.assertEqual(len(ours), job["ranks"] * job["steps"])
         self.pcollsim("platform", "job.yaml", "-o", "net.xml", "--hostfile", "net.hosts")
-        if self.distance_s(ours, job["ranks"]) >= NEAR_S:
-            self.assertLess(self.distance_s(ours, job["ranks"], "--cfg=network/optim:Full"), NEAR_S)
+        lazy = self.distances_s(ours, job["ranks"])
+        if max(lazy) >= NEAR_S:
+            full = self.distances_s(ours, job["ranks"], "--cfg=network/optim:Full")
+            self.assertLess(max(map(min, lazy, full)), NEAR_S)
 
     def check_networks(self, seeds):
         for seed in [int(ONE_SEED)] if ONE_SEED else seeds:

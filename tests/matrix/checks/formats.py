@@ -1,4 +1,4 @@
-"""A scenario without a format equals that of format 2, and that of format 1 with its later defaults."""
+"""A scenario without a format equals that of format 2, and that of format 1 with more keys."""
 from outcome import judge_sameness
 
 

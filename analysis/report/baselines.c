@@ -159,13 +159,28 @@ static int prefer_plain(struct pairing *p, struct search *search, int field)
     return either(plain, search->set);
 }
 
-/* The default cost of a sum is lower if only the servers of a host add. */
 static bool has_default_sum(const struct pairing *p, int run, int field)
 {
     const char *key = p->fields.items[field].key;
 
     return pcs_host_cost_find(key) == PCS_HOST_REDUCE &&
            pcs_run_has_any_host_cost(&p->report->runs[run], key);
+}
+
+/** The default cost of a sum is lower if only the servers of a host add.
+ *  @return the candidates that also have a default cost, or NO_SET */
+static int with_default_sum(struct pairing *p, const struct search *search, int field)
+{
+    struct pcs_field_value room;
+
+    if (!search->has_servers || !has_default_sum(p, search->run, field))
+        return NO_SET;
+    for (int i = 0; i < size_of(p, search->set); i++) {
+        const int other = member_of(p, search->set, i);
+        if (has_default_sum(p, other, field))
+            return with_value(p, search->set, field, value_of(p, other, field, &room));
+    }
+    return NO_SET;
 }
 
 /** @return the candidates that remain after a field, or NO_SET */
@@ -201,9 +216,8 @@ static int narrow(struct pairing *p, struct search *search, int field)
     case PCS_FIELD_STEPS:
         return search->has_servers ? set : NO_SET;
     case PCS_FIELD_SHARED:
-        if (search->has_servers && has_default_sum(p, search->run, field))
-            return set;
-        return *value ? with_value(p, set, field, "") : set;
+        return *value ? either(with_default_sum(p, search, field), with_value(p, set, field, ""))
+                      : set;
     case PCS_FIELD_BACKWARD:
         return *value ? with_value(p, set, field, "") : set;
     case PCS_FIELD_SPARSE:

@@ -6,8 +6,7 @@
 #include "sim/base/version/stored_format.h"
 #include "sim/migrate/scenario.h"
 
-/* A scenario that was copied without its manifest shows only that it is older than today's format.
- */
+/* Without its manifest, a stored scenario shows only that it is older than today's format. */
 static bool has_older_scenario(const char *folder)
 {
     struct pcs_document document = {NULL};

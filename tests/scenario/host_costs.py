@@ -57,5 +57,14 @@ class HostCosts(Case):
         self.assertEqual(sum(row["kind"] == "parameter-server" for row in rows), 2)
         self.assertEqual([key for key in rows[0] if key.startswith("costs.")], [])
 
+    def test_a_server_is_not_paired_with_a_baseline_that_states_another_sum(self):
+        self.costs(SERVER, folder="server")
+        self.costs("collective.kind=sync", "costs.reduce=5ns", folder="slow")
+        self.assertIn("no-baseline", self.told("report", "server", "slow"))
+        self.costs("collective.kind=sync", folder="usual")
+        self.assertEqual(
+            self.value("speedup_goodput", "parameter-server", "server", "slow", "usual"),
+            self.value("speedup_goodput", "parameter-server", "server", "usual"))
+
 
 unittest.main()

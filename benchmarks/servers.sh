@@ -5,9 +5,10 @@ set -eu
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cat > "$work/s.yaml" << 'END'
+format: 1 # The steps are updates in all releases.
 platform: {model: fat-tree}
 placement: random
-collective: {kind: parameter-server, bytes: 16MiB}
+collective: {kind: parameter-server, bytes: 16MiB, in_place: true}
 workload: {compute: {distribution: lognormal, median: 10ms, sigma: 0.3}}
 END
 

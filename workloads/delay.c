@@ -61,7 +61,7 @@ const struct pcs_delay_spec *pcs_delay_find(const struct pcs_delay_spec *spec,
 uint32_t pcs_delay_copied_steps(const struct pcs_delay_spec *spec, int ranks,
                                 enum pcs_copy_method method)
 {
-    const bool matches = (spec->copies == PCS_COPIES_ALIGNED) == (method == PCS_COPIES_ALIGNED);
+    const bool matches = (spec->copies == PCS_COPIES_SHIFTED) == (method == PCS_COPIES_SHIFTED);
     uint32_t steps = matches && pcs_trace_is_extended(spec, ranks) ? spec->table->steps : 0;
 
     for (int i = 0; i < spec->of_n; i++) {
@@ -70,6 +70,25 @@ uint32_t pcs_delay_copied_steps(const struct pcs_delay_spec *spec, int ranks,
         steps = inner > steps ? inner : steps;
     }
     return steps;
+}
+
+void pcs_delay_choose_copies(struct pcs_delay_spec *spec, int ranks, enum pcs_copy_method method)
+{
+    if (!spec->states_copies && pcs_trace_is_extended(spec, ranks))
+        spec->copies = method;
+    for (int i = 0; i < spec->of_n; i++)
+        pcs_delay_choose_copies(&spec->of[i], pcs_delay_inner_ranks(spec, ranks), method);
+}
+
+bool pcs_delay_has_wide_normal(const struct pcs_delay_spec *spec)
+{
+    const double *p = spec->parameters;
+    bool is_wide = (spec->distribution == &pcs_normal && p[1] > p[0] / 2) ||
+                   (spec->distribution == &pcs_bimodal && p[3] > p[p[2] < 1 ? 0 : 1] / 2);
+
+    for (int i = 0; i < spec->of_n; i++)
+        is_wide |= pcs_delay_has_wide_normal(&spec->of[i]);
+    return is_wide;
 }
 
 const char *pcs_parameter_check(const struct pcs_delay_parameter *parameter, double value)

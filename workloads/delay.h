@@ -23,7 +23,7 @@ struct pcs_delay_table;  /* a file's contents: workloads/table.h */
 
 /** How a trace is extended to more ranks. */
 enum pcs_copy_method {
-    PCS_COPIES_UNSTATED, /**< shifted, unless the caller chooses; `compare` chooses aligned */
+    PCS_COPIES_UNSTATED, /**< acts as aligned */
     PCS_COPIES_SHIFTED,  /**< each copy starts at a random step */
     PCS_COPIES_ALIGNED,  /**< workloads/copies.h */
 };
@@ -44,11 +44,21 @@ struct pcs_delay_spec {
     struct pcs_selection selections[PCS_SELECTIONS]; /**< of `where` */
     void *cache; /**< draws that the samplers of all ranks share; thread-safe; may be NULL */
     enum pcs_copy_method copies;
+    bool states_copies;
 };
 
 /** Let the samplers of a spec share the draws that are the same on all ranks. This changes no draw:
  *  without a cache, or without memory for one, each rank repeats them. */
 void pcs_delay_spec_add_cache(struct pcs_delay_spec *spec);
+
+/** @return whether a normal or bimodal model in @p spec has an sd above half of a mean */
+bool pcs_delay_has_wide_normal(const struct pcs_delay_spec *spec);
+#define PCS_WIDE_NORMAL_FAULT                                                                      \
+    "sd is above half of a mean, so leaving out the negative times would raise that mean; "        \
+    "expected a smaller sd, or the distribution lognormal or gamma"
+
+/** Give the traces that are extended to @p ranks ranks this method, unless they state one. */
+void pcs_delay_choose_copies(struct pcs_delay_spec *spec, int ranks, enum pcs_copy_method method);
 
 /** Release what a spec owns. Plain specs own nothing. */
 void pcs_delay_spec_fini(struct pcs_delay_spec *spec);

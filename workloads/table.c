@@ -135,7 +135,7 @@ static void warn_of_unread(const struct pcs_sheet *sheet, const int *at, int n,
     }
     if (unread.n == 0)
         return;
-    pcs_string_add(text, "%s%s: warning: ", pcs_string_separator(text, "\n"), sheet->file);
+    pcs_string_add(text, "%s: warning: ", sheet->file);
     pcs_unread_columns_finish(&unread, text);
     pcs_string_add(text, "%s the columns bin_lo,bin_hi,count.",
                    table->bins ? "; a histogram has only"
@@ -152,15 +152,11 @@ static bool first_row_stands_out(const struct pcs_sheet *sheet, const struct pcs
            sheet->columns[COUNT].fractions == sheet->rows - 1;
 }
 
-/** @param is_numbered  the first row may be a default header */
-static int keep_warnings(const struct pcs_sheet *sheet, const int *at, int n, bool is_numbered,
+static int keep_warnings(const struct pcs_sheet *sheet, const int *at, int n,
                          struct pcs_delay_table *table)
 {
     struct pcs_string text = {0};
 
-    if (is_numbered && first_row_stands_out(sheet, table))
-        pcs_string_add(&text, "%s:%d: warning: The first row, %s, " PCS_DEFAULT_HEADER_WARNING,
-                       sheet->file, pcs_sheet_line(sheet, 0), table->bins ? "0,1,2" : "0");
     warn_of_unread(sheet, at, n, table, &text);
     if (text.failed) {
         pcs_string_fini(&text);
@@ -192,7 +188,9 @@ static int read_values(struct pcs_sheet *sheet, struct pcs_delay_table *table)
                                    "no values, expected some below the header");
     if (rc < 0 || (!is_column && finish_bins(sheet, table) < 0))
         return -1;
-    return keep_warnings(sheet, at, n, is_numbered, table);
+    if (is_numbered && first_row_stands_out(sheet, table))
+        return pcs_sheet_refuse_numbering(sheet);
+    return keep_warnings(sheet, at, n, table);
 }
 
 int pcs_delay_table_read(FILE *in, const char *name, struct pcs_delay_table **table,

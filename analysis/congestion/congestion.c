@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/results/run_servers.h"
 #include "analysis/results/scenario_values.h"
 
 /* So many links are shown whatever their class. */
@@ -180,6 +181,7 @@ int pcs_congestion_add(struct pcs_congestion *congestion, const struct pcs_run *
     const int is_ours = read_scenario(&r);
     if (is_ours <= 0)
         return is_ours;
+    r.warmup = pcs_run_rounds_of_steps(run, (uint32_t)r.warmup);
     if (options->warmup_rule != PCS_WARMUP_OF_RUN && run->has_steps)
         r.warmup = run->warmup;
     if (read_rounds(&r) < 0)

@@ -38,9 +38,8 @@ enum pcs_caveat_weight pcs_check_gradients(const struct pcs_evidence *e, struct 
         out,
         "The gradient count per rank is %.10g with %s, but %.10g with %s. %s give %s steps: %.0f.",
         pcs_figure_round(own, 4), e->name, pcs_figure_round(other, 4), e->baseline_name,
-        trains ? "The losses are not comparable. Set train.epochs, or"
-               : "A server's steps are updates. For equal work,",
-        e->name, e->servers.equal_steps);
+        trains ? "The losses are not comparable. For equal work," : "For equal work,", e->name,
+        e->servers.equal_steps);
     return trains || is_short ? PCS_CAVEAT_DECISIVE : PCS_CAVEAT_MINOR;
 }
 
@@ -52,8 +51,8 @@ enum pcs_caveat_weight pcs_check_warmups(const struct pcs_evidence *e, struct pc
         !(fabs(signs->warmup_gradients[0] - signs->warmup_gradients[1]) >= 1))
         return PCS_CAVEAT_SILENT;
     pcs_caveat_say(out,
-                   "The warm-up's gradient count per rank is %.10g with %s, but %.10g with %s. A "
-                   "server's steps are updates, so give %s warmup: %.0f.",
+                   "The warm-up's gradient count per rank is %.10g with %s, but %.10g with %s. "
+                   "For equal work, give %s warmup: %.0f.",
                    pcs_figure_round(signs->warmup_gradients[0], 3), e->name,
                    pcs_figure_round(signs->warmup_gradients[1], 3), e->baseline_name, e->name,
                    signs->equal_warmup);

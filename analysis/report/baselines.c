@@ -138,7 +138,7 @@ static int with_comparable_times(struct pairing *p, int set, int run)
 
 struct search {
     int run, set;
-    bool has_servers; /* the run or the baseline counts its steps in updates */
+    bool has_servers; /* the run or the baseline has servers, and may count its steps in updates */
     bool has_plain;   /* plain candidates were preferred, and found */
     /* The first key of the buckets in which all candidates differ, or NULL. */
     const char *other_buckets;

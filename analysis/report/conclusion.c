@@ -8,13 +8,15 @@
 #include "analysis/report/cases.h"
 #include "analysis/report/speedup_basis.h"
 #include "analysis/results/run_recording.h"
+#include "analysis/results/run_servers.h"
 #include "analysis/results/scenario_values.h"
 #include "sim/base/text/array.h"
 
 /* A target loss ends each seed after another number of steps. */
 static uint32_t planned_steps(const struct pcs_run *run)
 {
-    return (uint32_t)fmin(fmax(pcs_run_number(run, "steps"), run->summary.steps), UINT32_MAX);
+    return (uint32_t)fmin(fmax(pcs_run_number(run, "steps"), pcs_run_stated_steps(run)),
+                          UINT32_MAX);
 }
 
 static bool has_remark(const struct pcs_report *report, const struct pcs_report_group *group,

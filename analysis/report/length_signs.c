@@ -86,7 +86,7 @@ struct pcs_length_signs pcs_report_length_signs(const struct pcs_report *report,
                                                 const struct pcs_report_group *group)
 {
     const struct pcs_run *first = &report->runs[group->members[0]];
-    struct pcs_length_signs signs = {.steps = first->summary.steps};
+    struct pcs_length_signs signs = {.steps = pcs_run_stated_steps(first)};
     double step_s = INFINITY;
 
     if (group->is_mixed || first->is_real || first->loaded)
@@ -112,6 +112,6 @@ struct pcs_length_signs pcs_report_length_signs(const struct pcs_report *report,
     signs.has_auto_limit =
         pcs_run_word_is(first, "workload.compute_limit", "auto") == PCS_TRUTH_YES;
     signs.rare_delays = pcs_run_rarest_delay(first, PCS_BIAS_MIN * step_s) * group->members_n *
-                        (signs.steps - signs.warmup) * pcs_run_step_share(first);
+                        (signs.steps - signs.warmup) * pcs_run_key_share(first);
     return signs;
 }

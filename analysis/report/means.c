@@ -11,6 +11,7 @@
 #include "analysis/report/effort.h"
 #include "analysis/report/report.h"
 #include "analysis/report/variation.h"
+#include "analysis/results/run_servers.h"
 
 #define TIME_TO_TARGET "time_to_target_s"
 #define TARGET_MISSED "target_missed"
@@ -150,6 +151,6 @@ double pcs_report_mean_steps(const struct pcs_report *report, const struct pcs_r
     double sum = 0;
 
     for (int i = 0; i < group->members_n; i++)
-        sum += report->runs[group->members[i]].summary.steps;
+        sum += pcs_run_stated_steps(&report->runs[group->members[i]]);
     return sum / group->members_n;
 }

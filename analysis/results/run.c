@@ -12,6 +12,7 @@
 #include "analysis/results/run_model.h"
 #include "analysis/results/run_policy.h"
 #include "analysis/results/run_recording.h"
+#include "analysis/results/run_servers.h"
 #include "analysis/results/saved_cells.h"
 #include "analysis/results/saved_notes.h"
 #include "analysis/results/saved_table.h"
@@ -87,6 +88,7 @@ int pcs_run_attach_folder(struct pcs_run *run, const char *folder, struct pcs_er
     if (!run->path || !renew_stored(run))
         return pcs_error_set(error, "out of memory");
     const int rc = pcs_run_read_folder(run, &run->stored->keys, true, error);
+    pcs_run_count_folder_rounds(run);
     /* The row stays valid when traces are deleted. */
     if (!pcs_result_has_file(run->path, PCS_ROUNDS_CSV))
         run->has_rounds = false;
@@ -154,6 +156,9 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
     run->summary.schedule = "";
     pcs_caveats_read(run->summary.caveats, &run->caveats);
     run->summary.caveats = run->summary.network = NULL;
+    run->has_server_steps = run->summary.metrics_revision == PCS_REVISION_OF_SERVER_STEPS;
+    run->summary.steps = pcs_run_rounds_of_steps(run, run->summary.steps);
+    pcs_run_count_folder_rounds(run);
     run->has_steps_as_outcome =
         run->table && !isnan(run->summary.figures.training.loss) &&
         pcs_csv_reader_find(csv, "steps") > pcs_csv_reader_find(csv, "run_id");

@@ -1,5 +1,7 @@
 #include "analysis/results/run_servers.h"
 
+#include <sys/param.h>
+
 #include "analysis/results/scenario_values.h"
 #include "sim/kinds/kinds.h"
 
@@ -23,6 +25,37 @@ double pcs_run_step_share(const struct pcs_run *run)
     const int gradients = pcs_run_update_gradients(run);
 
     return gradients > 0 ? (double)gradients / run->summary.ranks : 1;
+}
+
+uint32_t pcs_run_rounds_of_steps(const struct pcs_run *run, uint32_t steps)
+{
+    const int gradients = run->has_server_steps ? pcs_run_update_gradients(run) : 0;
+
+    return gradients > 0
+               ? (uint32_t)MIN(pcs_updates_for_steps(steps, run->summary.ranks, gradients), INT_MAX)
+               : steps;
+}
+
+uint32_t pcs_run_steps_of_rounds(const struct pcs_run *run, uint32_t rounds)
+{
+    const int gradients = run->has_server_steps ? pcs_run_update_gradients(run) : 0;
+
+    return gradients > 0 ? pcs_steps_in_updates(rounds, run->summary.ranks, gradients) : rounds;
+}
+
+void pcs_run_count_folder_rounds(struct pcs_run *run)
+{
+    run->warmup = pcs_run_rounds_of_steps(run, run->warmup);
+    run->planned_steps = pcs_run_rounds_of_steps(run, run->planned_steps);
+}
+
+bool pcs_runs_count_updates(const struct pcs_run *runs, int n)
+{
+    for (int i = 0; i < n; i++) {
+        if (pcs_run_update_gradients(&runs[i]) > 0 && !runs[i].has_server_steps)
+            return true;
+    }
+    return false;
 }
 
 bool pcs_key_counts_updates(const char *path)

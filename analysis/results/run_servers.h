@@ -1,5 +1,5 @@
 /*
- * Stored runs of the kind parameter-server, whose steps are updates.
+ * Stored runs of the kind parameter-server, whose rounds are updates.
  */
 #ifndef PCS_ANALYSIS_RESULTS_RUN_SERVERS_H
 #define PCS_ANALYSIS_RESULTS_RUN_SERVERS_H
@@ -9,13 +9,32 @@
 /** @return the gradients in one update; 0 if the run is of another kind */
 int pcs_run_update_gradients(const struct pcs_run *run);
 
-/** @return the gradients per rank in one step of the run: 1, or less if its steps are updates */
+/** @return the gradients per rank in one round of the run: 1, or less for an update */
 double pcs_run_step_share(const struct pcs_run *run);
+
+/** @return the same for one of the steps that its keys count */
+static inline double pcs_run_key_share(const struct pcs_run *run)
+{
+    return run->has_server_steps ? 1 : pcs_run_step_share(run);
+}
+
+/** Convert from the value of a key such as `steps` to the run's field, and back. */
+uint32_t pcs_run_rounds_of_steps(const struct pcs_run *run, uint32_t steps);
+uint32_t pcs_run_steps_of_rounds(const struct pcs_run *run, uint32_t rounds);
+
+/** @return the steps of the run, as its keys count them */
+static inline uint32_t pcs_run_stated_steps(const struct pcs_run *run)
+{
+    return pcs_run_steps_of_rounds(run, run->summary.steps);
+}
 
 static inline double pcs_run_gradients_per_rank(const struct pcs_run *run)
 {
-    return run->summary.steps * pcs_run_step_share(run);
+    return pcs_run_stated_steps(run) * pcs_run_key_share(run);
 }
+
+/** Convert the fields that pcs_run_read_folder() has set. */
+void pcs_run_count_folder_rounds(struct pcs_run *run);
 
 /** @return the gradients per rank up to the run's end. If a sweep varies the steps, a row does not
  *  tell after how many its target loss ended it. */
@@ -27,8 +46,9 @@ static inline double pcs_run_done_gradients(const struct pcs_run *run)
                                        : pcs_run_gradients_per_rank(run);
 }
 
-/** @return whether such a run counts this key in updates, so that equal work gives it another value
- *  than under other kinds */
+/** @return whether one of @p n runs counts its steps in updates, so that equal work gives this key
+ *  another value than under other kinds */
+bool pcs_runs_count_updates(const struct pcs_run *runs, int n);
 bool pcs_key_counts_updates(const char *path);
 
 /** @return whether one of @p n runs has parameter servers */

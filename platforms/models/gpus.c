@@ -84,7 +84,7 @@ static bool ports_cover_nics(const struct pcs_layout *layout, double inside_s, d
 {
     const int nodes = layout->nodes;
     const bool is_tapered = layout->spec.taper > 1 && nodes > layout->spec.leaf_hosts;
-    const bool may_fold = nodes / (nodes & -nodes) > 3;
+    const bool may_fold = layout->spec.group_nodes == 0 && nodes / (nodes & -nodes) > 3;
 
     return !is_tapered && inside_s >= (may_fold ? FOLDED_LOAD : 1) * between_s;
 }
@@ -93,13 +93,14 @@ static bool ports_cover_nics(const struct pcs_layout *layout, double inside_s, d
 static void charge(struct pcs_layout *layout)
 {
     const struct pcs_platform_spec *spec = &layout->spec;
-    const double nodes = layout->nodes, used = spec->ranks_per_node, ranks = nodes * used;
+    const double nodes = spec->group_nodes > 0 ? spec->group_nodes : layout->nodes;
+    const double used = spec->ranks_per_node, ranks = nodes * used;
     double *inside = &layout->charged[PCS_WAY_INSIDE], *between = &layout->charged[PCS_WAY_BETWEEN];
 
     *inside = *between = 1;
     if (layout->nodes < 2)
         return;
-    if (layout->nodes >= spec->ring_nodes)
+    if (nodes >= spec->ring_nodes)
         *between = (ranks - 1) / ranks * nodes / (nodes - 1);
     const bool has_two_levels = spec->traffic == PCS_TRAFFIC_TWO_LEVELS && layout->has_whole_nodes;
     /* A ring uses ports and NICs at once, so ports that are slower than NICs cannot be hidden. */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/text/growing_string.h"
+#include "sim/base/text/quantity.h"
 #include "sim/base/version/stored_format.h"
 
 #define DRAWN "  drawn: "
@@ -25,13 +26,27 @@ static const char *value_after(const char *key, const char *line)
     return strncmp(line, key, strlen(key)) == 0 ? line + strlen(key) : NULL;
 }
 
-/* Releases before 2.0.0 wrote no format and no lead-in, and in_place only if it was true. */
+/* Releases before 2.0.0 omitted these. */
+static void drop_former_defaults(char *text)
+{
+    static const char *const parts[] = {"  in_place: false\n", "  lead_in: 0\n",
+                                        "  skip_times: false\n", ", copies: shifted"};
+
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+        const size_t length = strlen(parts[i]);
+        for (char *at = text; (at = strstr(at, parts[i]));)
+            memmove(at, at + length, strlen(at + length) + 1);
+    }
+}
+
+/* They wrote no format, and 5e+01% for 50%. */
 char *pcs_former_canonical_form(const struct pcs_former_ids *ids, char *text)
 {
     struct pcs_string former = {0};
     const char *drawn = NULL;
     char *rest;
 
+    drop_former_defaults(text);
     for (const char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
         const char *arrivals = drawn ? value_after(ARRIVALS, line) : NULL;
         const bool is_first = arrivals && strcmp(arrivals, "1") == 0;
@@ -40,8 +55,11 @@ char *pcs_former_canonical_form(const struct pcs_former_ids *ids, char *text)
             pcs_string_add(&former, "  candidates: %s\n", drawn);
         } else if (is_first || (arrivals && strcmp(arrivals, drawn) == 0)) {
             pcs_string_add(&former, "  trigger: %s\n", is_first ? "first" : "last");
-        } else if (!value_after("format: ", line) && strcmp(line, "  in_place: false") != 0 &&
-                   strcmp(line, "  lead_in: 0") != 0) {
+        } else if ((value_after(DRAWN, line) || value_after(ARRIVALS, line)) && strchr(line, '%')) {
+            const char *value = strrchr(line, ' ');
+            pcs_string_add(&former, "%.*s %s%%\n", (int)(value - line), line,
+                           pcs_quantity_print(strtod(value, NULL)).text);
+        } else if (!value_after("format: ", line)) {
             pcs_string_add(&former, "%s\n", line);
         }
     }

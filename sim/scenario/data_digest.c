@@ -11,6 +11,7 @@
 #include "sim/base/system/path.h"
 #include "sim/scenario/data_cache.h"
 #include "sim/scenario/keys/key.h"
+#include "sim/scenario/policy_digest.h"
 #include "workloads/gradient_table.h"
 #include "workloads/table.h"
 
@@ -225,11 +226,10 @@ static bool hash_values(SHA2_CTX *sha, const struct pcs_scenario *s, const char 
     return true;
 }
 
-static void *read_sha256(const char *path, uint64_t option, struct pcs_error *error)
+static void *read_sha256(const char *path, uint64_t is_policy, struct pcs_error *error)
 {
-    (void)option;
     (void)error;
-    return SHA256File(path, NULL);
+    return is_policy ? pcs_policy_sha256(path) : SHA256File(path, NULL);
 }
 
 struct pcs_file_hash pcs_data_file_hash(const struct pcs_scenario *scenario, const char *path)
@@ -237,9 +237,12 @@ struct pcs_file_hash pcs_data_file_hash(const struct pcs_scenario *scenario, con
     static const struct pcs_data_format format = {read_sha256, free, .is_small = true};
     struct pcs_file_hash hash = {""};
     bool is_borrowed = false;
-    char *text = scenario->cache
-                     ? pcs_data_cache_read(scenario->cache, &format, path, 0, &is_borrowed, NULL)
-                     : NULL;
+    const bool is_policy =
+        scenario->policy_file && strcmp(path, scenario->policy_file) == 0 && !scenario->former_ids;
+    char *text = scenario->cache ? pcs_data_cache_read(scenario->cache, &format, path, is_policy,
+                                                       &is_borrowed, NULL)
+                 : is_policy     ? pcs_policy_sha256(path)
+                                 : NULL;
 
     if (text)
         memcpy(hash.text, text, sizeof hash.text);

@@ -17,14 +17,14 @@ COLUMNS = 15
 
 
 class Fingerprints(Case):
-    def digest(self, collective):
+    def digest(self, collective, **keys):
         self.write_text("times.csv", "rank,step,compute_ms\n" + "".join(
             f"{rank},{step},{5 + pow(7, 9 + rank * STEPS + step, 10007) % 4}\n"
             for rank in range(RANKS) for step in range(STEPS)))
         self.write("job.yaml", {
             "format": 2, "ranks": RANKS, "steps": STEPS, "platform": TREE, "placement": "random",
             "workload": {"compute": {"distribution": "trace", "file": "times.csv"}},
-            "collective": {"bytes": "16MiB", **collective}, "output": {"trace": "steps"}})
+            "collective": {"bytes": "16MiB", **collective}, "output": {"trace": "steps"}, **keys})
         self.pcollsim("run", "job.yaml", "-o", "result")
         lines = Path("result/steps.csv").read_bytes().splitlines()
         text = b"\n".join(b",".join(line.split(b",")[:COLUMNS]) for line in lines)
@@ -42,7 +42,8 @@ class Fingerprints(Case):
 
     def test_asynchronous_servers(self):
         servers = {"kind": "parameter-server", "servers": 8, "arrivals": 1}
-        self.assertEqual(self.digest(servers), "80c5eafe473246c9")
+        servers["in_place"] = True  # Format 1 counts updates.
+        self.assertEqual(self.digest(servers, format=1), "80c5eafe473246c9")
 
 
 if __name__ == "__main__":

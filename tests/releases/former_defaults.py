@@ -1,17 +1,19 @@
 """An override of an older run changes only what it names, although defaults have been corrected."""
+import os
 import shutil
 import unittest
 from pathlib import Path
 
 from commands import SOURCE, Case, read
 
-RUNS = "full-node", "trained", "oktopk"
+RUNS = "full-node", "trained", "oktopk", "servers", "shifted"
 
 
 class FormerDefaults(Case):
     def setUp(self):
         super().setUp()
-        shutil.copytree(SOURCE / "tests/releases/1.7.5/results", ".", dirs_exist_ok=True)
+        shutil.copytree(SOURCE / "tests/releases/1.7.5", ".", dirs_exist_ok=True)
+        os.chdir("results")
 
     def scenario(self, stored, *settings, folder="out"):
         """Returns the lines of the scenario that has run."""
@@ -47,6 +49,23 @@ class FormerDefaults(Case):
                 self.assertEqual(read(f"{run}-seeds/results.csv")[0]["sim_time_s"],
                                  read("out/summary.csv")[0]["sim_time_s"])
                 self.assertIn("0 to do", self.told("sweep", f"{run}-seeds"))
+
+    def test_a_run_repeats_its_work(self):
+        for run in "servers", "shifted":
+            self.scenario(run)
+            self.assert_same_work(f"{run}/summary.csv", "out/summary.csv")
+
+    def assert_same_work(self, stored, repeated):
+        for then, now in zip(read(stored), read(repeated), strict=True):
+            self.assertEqual((now["steps"], now["messages"]), (then["steps"], then["messages"]))
+            self.assert_near(now["sim_time_s"], float(then["sim_time_s"]))
+
+    def test_a_stored_sweep_keeps_its_meanings(self):
+        shutil.copy("../sweep-meanings/results.csv", "stored.csv")
+        for options in [], ["--set=seed=1"], []:
+            self.pcollsim("sweep", "../sweep-meanings", *options)
+            self.assert_same_work("stored.csv", "../sweep-meanings/results.csv")
+        self.assertIn("lognormal", self.refused("sweep", "../sweep-meanings", "--set=format=2"))
 
 
 unittest.main()

@@ -75,6 +75,7 @@ def keys_of(text):
     for indent, key, value in re.findall(r"(?m)^( *)(\w+): *(.*?)(?: +#.*)?$", text):
         section = section if indent else "" if value else f"{key}."
         if value:
+            value = re.sub(r"\de\+\d+(?=%)", lambda share: f"{float(share[0]):g}", value)
             keys[section + key] = re.sub(r'"[^"]*/', '"', value)
     return keys
 
@@ -189,6 +190,11 @@ class Results(Case):
                             **UNSTATED.get(result, {})}
                 if stored["collective.kind"] == "oktopk" and "gradients.values" in stored:
                     expected["gradients.lead_in"] = "0"
+                if stored["collective.kind"] == "parameter-server":
+                    expected["format"] = "1"
+                if result == "1.7.5/results/shifted":
+                    expected["workload.compute"] = stored["workload.compute"].replace(
+                        "}", ", copies: shifted}")
                 self.assertEqual(keys_of(Path(again, "scenario.yaml").read_text()),
                                  {key: value for key, value in expected.items() if value})
                 self.assertEqual(*(cells(read(f"{folder}/summary.csv"), SETTINGS)
@@ -256,7 +262,7 @@ class Sweeps(Case):
                 text = self.pcollsim("sweep", *operands(sweep, sweep), "--scenario", row["run_id"])
                 keys = keys_of(text)
                 self.assertEqual((keys["format"], keys["collective.kind"], keys["seed"]),
-                                 ("2", row["kind"], row["seed"]))
+                                 ("1" if "meanings" in sweep else "2", row["kind"], row["seed"]))
                 self.assertIn("collective.in_place", keys)
                 text = re.sub(r"(?m)^(format: .*|  in_place: false|  lead_in: 0)\n", "", text)
                 if "file: " not in text:  # The files have moved since.

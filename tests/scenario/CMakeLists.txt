@@ -17,4 +17,5 @@ pcs_add_python_test(model_buckets.py PARTS compare scenario sweep SANITIZED_LONG
 pcs_add_python_test(none.py PARTS report scenario sweep SANITIZED)
 pcs_add_python_test(format_2.py PARTS compare scenario store sweep SANITIZED)
 pcs_add_python_test(host_costs.py PARTS scenario report SANITIZED_LONG)
+pcs_add_python_test(right_defaults.py PARTS scenario sweep train report SANITIZED_LONG)
 pcs_add_python_test(kind_overrides.py PARTS scenario train SANITIZED_LONG)

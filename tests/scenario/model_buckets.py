@@ -97,7 +97,8 @@ class Overrides(Case):
                 (BOTH, f"{LIMIT}=100MiB", "1", []),
                 (BOTH, f"{LIMIT}=none", "161", []),
                 (BOTH, "collective.bytes=100MiB", "4", [LAYERS]),
-                ({**whole, "bucket_bytes": "25MiB"}, f"{LAYERS}=resnet50", "161", [LIMIT]),
+                ({**whole, "bucket_bytes": "25MiB"}, f"{LAYERS}=resnet50", "4", []),
+                (by_tensor, f"{LIMIT}=25MiB", "4", []),
                 ({**whole, "bucket_bytes": "none"}, f"{LAYERS}=resnet50", "161", []),
                 ({**whole, "buckets": 4}, f"{LAYERS}=resnet50", "161", ["collective.buckets"]),
                 ({**whole, "buckets": 4}, f"{LIMIT}=50MiB", "2", []),
@@ -122,16 +123,17 @@ class Overrides(Case):
             keys, _ = self.run_job(self.job({"bytes": 64, "buckets": 4}), *order)
             self.assertEqual((keys["buckets"], self.notes()), ("32", ["collective.buckets"]))
 
-    def test_a_size_in_the_place_of_a_model_is_refused_with_advice(self):
-        job = self.job({"layers": "resnet50"})
-        self.assertIn("state both in the scenario", self.refused("run", job, f"--set={LIMIT}=1MiB"))
-        self.assertNotIn("state both", self.refused("run", self.job({"bucket_bytes": "1MiB"})))
+    def test_one_override_keeps_the_other_key(self):
+        both = self.run_job(self.job(BOTH))[1]
+        for stated, setting in ({"layers": "resnet50"}, f"{LIMIT}=25MiB"), \
+                ({"bytes": "100MiB", "bucket_bytes": "25MiB"}, f"{LAYERS}=resnet50"):
+            self.assertEqual(self.run_job(self.job(stated), setting)[1], both)
 
     def test_a_sweep_says_it_once(self):
-        self.job({"bytes": "100MiB", "bucket_bytes": "25MiB"})
+        self.job({"bytes": "100MiB", "buckets": 4})
         self.write("sweep.yaml", {"scenario": "job.yaml", "vary": {LAYERS: ["resnet50", "vgg16"]}})
-        self.assertIn("state both", self.told("sweep", "sweep.yaml", "--list"))
-        self.assertEqual(self.notes(), [LIMIT])
+        self.pcollsim("sweep", "sweep.yaml", "--list")
+        self.assertEqual(self.notes(), ["collective.buckets"])
 
     def test_another_platform_names_the_keys_that_would_have_applied(self):
         job = self.job({"bytes": 64}, platform={

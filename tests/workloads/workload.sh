@@ -122,7 +122,7 @@ call 0 run in/data.yaml --set steps=9 --set ranks=5
 says err 'in/t\.csv: 4 ranks with 9 steps, repeated'
 call 0 run in/data.yaml --set steps=9 --set ranks=4 --set workload.delay.ranks=1-2 --dry-run -o dry
 says err 'in/t\.csv: 2 ranks with 9 steps, repeated'
-says dry/scenario.yaml 'delay: .*t.csv", ranks: 1-2}'
+says dry/scenario.yaml 'delay: .*t.csv", ranks: 1-2, copies: aligned}'
 bad 'fewer ranks' '{distribution: trace, file: in/t.csv, ranks: 3-4}'
 bad 'ranks: "2-1": the last is before the first; expected the first and the last rank, such as 0-31' \
     '{distribution: trace, file: in/t.csv, ranks: 2-1}'

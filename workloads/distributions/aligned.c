@@ -22,7 +22,7 @@ struct pcs_aligned {
     int users;
 };
 
-int pcs_copies_init_trace(struct pcs_copies *copies, const struct pcs_delay_spec *trace)
+static int copy_trace(struct pcs_copies *copies, const struct pcs_delay_spec *trace)
 {
     const size_t ranks = (size_t)pcs_trace_ranks(trace), steps = trace->table->steps;
 
@@ -91,7 +91,7 @@ static struct pcs_aligned *add_seed(struct cache *cache, uint64_t seed)
 static struct pcs_aligned *find_seed(struct cache *cache, const struct pcs_delay_spec *trace,
                                      uint64_t seed)
 {
-    if (!cache->copies.times_s && pcs_copies_init_trace(&cache->copies, trace) < 0) {
+    if (!cache->copies.times_s && copy_trace(&cache->copies, trace) < 0) {
         pcs_copies_fini(&cache->copies);
         return NULL;
     }

@@ -8,9 +8,6 @@
 #include "workloads/copies.h"
 #include "workloads/delay.h"
 
-/** Prepare the ranks that @p trace uses. @return as pcs_copies_init() */
-int pcs_copies_init_trace(struct pcs_copies *copies, const struct pcs_delay_spec *trace);
-
 /** The cache of one trace spec. It is thread-safe, and stays empty until a sampler needs it.
  *  @return NULL when there is no memory */
 void *pcs_aligned_cache_create(void);

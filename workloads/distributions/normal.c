@@ -28,7 +28,7 @@ const struct pcs_distribution pcs_normal = {
                     .help = "mean before negative times are excluded"},
                    {.name = "sd",
                     .is_time = true,
-                    .help = "standard deviation before negative times are excluded"}},
+                    .help = "standard deviation before that; at most half the mean"}},
     .draw = draw,
     .quantile = pcs_normal_quantile,
 };

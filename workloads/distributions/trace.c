@@ -36,7 +36,7 @@ static bool start(struct pcs_sampler *sampler, struct pcs_sampler_place *place)
 {
     const int copy = place->rank / pcs_trace_ranks(sampler->spec);
 
-    if (sampler->spec->copies == PCS_COPIES_ALIGNED) {
+    if (sampler->spec->copies != PCS_COPIES_SHIFTED) {
         sampler->memory.object = copy > 0 ? pcs_aligned_open(sampler->spec, place->seed) : NULL;
         return copy == 0 || sampler->memory.object;
     }
@@ -52,14 +52,14 @@ static bool start(struct pcs_sampler *sampler, struct pcs_sampler_place *place)
 
 static void end(struct pcs_sampler *sampler)
 {
-    if (sampler->spec->copies == PCS_COPIES_ALIGNED && sampler->memory.object)
+    if (sampler->spec->copies != PCS_COPIES_SHIFTED && sampler->memory.object)
         pcs_aligned_close(sampler->memory.object);
 }
 
 static double draw(struct pcs_sampler *sampler, const struct pcs_delay_step *step)
 {
     const struct pcs_delay_spec *spec = sampler->spec;
-    const bool is_aligned = spec->copies == PCS_COPIES_ALIGNED;
+    const bool is_aligned = spec->copies != PCS_COPIES_SHIFTED;
 
     if (is_aligned && sampler->memory.object)
         return pcs_aligned_time_s(sampler->memory.object, step->rank, step->number);
@@ -80,7 +80,7 @@ const struct pcs_distribution pcs_trace = {
          {.name = "copies",
           .kind = PCS_PARAMETER_COPIES,
           .is_optional = true,
-          .help = "how further ranks copy the trace: shifted or aligned; default: shifted"}},
+          .help = "how further ranks copy the trace: aligned or shifted; default: aligned"}},
     .draw = draw,
     .ties = PCS_TIED_TO_RANK | PCS_TIED_TO_STEP,
     .check = check,

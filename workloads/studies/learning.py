@@ -52,7 +52,7 @@ def read_rows(path: Path, *columns: str) -> List[Row]:
 
 
 def gradient_share(run: Row) -> float:
-    """The gradients per rank in one of the run's own steps."""
+    """The gradients per rank in one `step` of training.csv, which is an update for servers."""
     if run["kind"] != "parameter-server":
         return 1
     if not run.get("collective.arrivals", "").isdigit():

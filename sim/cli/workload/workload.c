@@ -273,6 +273,8 @@ static int describe_model(const struct options *values, const char *text)
         return refuse_seed(values);
     if (pcs_delay_spec_parse_for_seed(text, sample.seed, &spec, &error) < 0) {
         fprintf(stderr, "%s\n", error.text);
+    } else if (pcs_delay_has_wide_normal(&spec)) {
+        fputs("SPEC: model: " PCS_WIDE_NORMAL_FAULT "\n", stderr);
     } else if (outputs_are_safe(values, &spec)) {
         print_warnings(&spec);
         sample.ranks = ranks_of(&spec) > 0 ? ranks_of(&spec) : least_ranks(&spec);

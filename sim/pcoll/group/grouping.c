@@ -20,10 +20,11 @@ static int rotations_n(int size, int ranks)
 
 int pcoll_partitions_n(const struct pcoll_grouping *grouping, int ranks)
 {
+    const int node = pcoll_grouping_node_ranks(grouping);
     if (pcoll_grouping_has_neighbours(grouping))
-        return pcoll_neighbour_distances_n(grouping, ranks);
+        return pcoll_neighbour_distances_n(grouping, ranks / node);
     if (grouping->kind == PCOLL_GROUPING_ROTATING)
-        return 1 + rotations_n(grouping->size, ranks);
+        return 1 + rotations_n(grouping->size / node, ranks / node);
     return grouping->kind == PCOLL_GROUPING_LEVELS ? grouping->levels_n : 1;
 }
 
@@ -61,8 +62,15 @@ static struct pcoll_members rotating_group(int size, int ranks, int rotation, in
 static struct pcoll_members group_in(const struct pcoll_grouping *grouping, int ranks,
                                      int partition, int rank)
 {
-    if (partition > 0 && grouping->kind == PCOLL_GROUPING_ROTATING)
-        return rotating_group(grouping->size, ranks, partition - 1, rank);
+    if (partition > 0 && grouping->kind == PCOLL_GROUPING_ROTATING) {
+        const int node = pcoll_grouping_node_ranks(grouping);
+        const struct pcoll_members nodes =
+            rotating_group(grouping->size / node, ranks / node, partition - 1, rank / node);
+        return (struct pcoll_members){.size = nodes.size * node,
+                                      .first = nodes.first * node,
+                                      .run = nodes.run * node,
+                                      .stride = nodes.stride * node};
+    }
     const int size = partition > 0 ? level_of(grouping, partition)->size : ranks;
     return (struct pcoll_members){.size = size, .first = rank - rank % size, .run = 1, .stride = 1};
 }

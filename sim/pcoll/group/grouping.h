@@ -33,7 +33,10 @@ enum pcoll_grouping_kind {
 
 struct pcoll_grouping {
     enum pcoll_grouping_kind kind;
-    /* Rotating groups. Their size and the number of ranks are powers of two. */
+    /** Except with levels, so many consecutive ranks act as one, and sum among themselves
+     *  before they send to others. It divides the number of ranks; 0 is 1. */
+    int node_ranks;
+    /* Rotating groups. They and the run each have a power of two of such nodes. */
     int size;
     uint32_t global_period; /**< every so many rounds span all ranks; 0 = none do */
     /* Levels. Periods rise from 1; sizes divide the number of ranks, and the last equals it. */
@@ -47,6 +50,11 @@ struct pcoll_grouping {
 static inline bool pcoll_grouping_has_neighbours(const struct pcoll_grouping *grouping)
 {
     return grouping->kind == PCOLL_GROUPING_RING || grouping->kind == PCOLL_GROUPING_SHIFTS;
+}
+
+static inline int pcoll_grouping_node_ranks(const struct pcoll_grouping *grouping)
+{
+    return grouping->node_ranks > 1 ? grouping->node_ranks : 1;
 }
 
 /** The ranks of a group in ascending order: runs of `run` consecutive ranks, `stride` apart. */

@@ -16,6 +16,9 @@ typedef int pcoll_schedule_builder(const struct pcoll_schedule_of *of, struct pc
 
 #define PCOLL_SCHEDULE_BUILDER(id, builder, name, summary) pcoll_##builder##_build,
 pcoll_schedule_builder PCOLL_SCHEDULES(PCOLL_SCHEDULE_BUILDER) pcoll_allgather_build;
+
+/** @return the block that a rank brings to the allgather */
+int pcoll_allgather_block(const struct pcoll_schedule_of *of);
 #undef PCOLL_SCHEDULE_BUILDER
 
 /** @return whether Swing reaches some ranks twice: their number is even, but no power of two */

@@ -28,7 +28,7 @@ static int give(const struct pcoll_fold *fold, int rank, struct pcoll_leg *leg)
     return n;
 }
 
-int pcoll_allgather_build(const struct pcoll_schedule_of *of, struct pcoll_leg *legs, int *blocks)
+static int double_up(const struct pcoll_schedule_of *of, struct pcoll_leg *legs, int *blocks)
 {
     const struct pcoll_fold fold = pcoll_fold_of(of->rank, of->ranks);
     int n = give(&fold, of->rank, legs);
@@ -45,4 +45,36 @@ int pcoll_allgather_build(const struct pcoll_schedule_of *of, struct pcoll_leg *
                                .op = PCOLL_GATHER};
     }
     return n + pcoll_fold_out(&fold, fold.partner, (struct pcoll_span){0, of->ranks}, legs + n);
+}
+
+/* A fold between nodes would send the whole vector. */
+static int ranks_on_node(const struct pcoll_schedule_of *of)
+{
+    const bool folds = (of->ranks & (of->ranks - 1)) != 0;
+    return of->node_ranks > 1 && of->ranks % of->node_ranks == 0 && !folds ? of->node_ranks : 1;
+}
+
+/* Neighbouring blocks lie on different nodes, so the short messages are those between nodes. */
+int pcoll_allgather_block(const struct pcoll_schedule_of *of)
+{
+    const int on_node = ranks_on_node(of);
+    return of->rank % on_node * (of->ranks / on_node) + of->rank / on_node;
+}
+
+static int rank_of_block(const struct pcoll_schedule_of *of, int block)
+{
+    const int on_node = ranks_on_node(of), nodes = of->ranks / on_node;
+    return block == PCOLL_NOBODY ? block : block % nodes * on_node + block / nodes;
+}
+
+int pcoll_allgather_build(const struct pcoll_schedule_of *of, struct pcoll_leg *legs, int *blocks)
+{
+    struct pcoll_schedule_of by_block = *of;
+    by_block.rank = pcoll_allgather_block(of);
+    const int n = double_up(&by_block, legs, blocks);
+    for (int i = 0; i < n; i++) {
+        legs[i].send_to = rank_of_block(of, legs[i].send_to);
+        legs[i].receive_from = rank_of_block(of, legs[i].receive_from);
+    }
+    return n;
 }

@@ -22,14 +22,6 @@ void pcoll_sparse_commons_fini(struct pcoll_sparse_commons *commons)
     free(commons->taken.at);
 }
 
-static void gather_words(struct pcoll_sparse *s, const void *own, void *all)
-{
-    if (s->spec.commons)
-        pcoll_sparse_allgather_shared(s, own, s->in_sizes, all);
-    else
-        pcoll_sparse_allgather(s, own, s->in_sizes, all);
-}
-
 static bool is_evaluated(const struct pcoll_sparse *s)
 {
     return s->gathered->calls == s->step + 1;
@@ -52,7 +44,9 @@ size_t pcoll_sparse_gather(struct pcoll_sparse *s, const struct pcoll_entries *o
         n += s->shares[r];
     }
     /* A rank without entries may come when the others have evaluated them. */
-    gather_words(s, own->at, is_evaluated(s) ? all->at : pcoll_room(s->host, all, n));
+    pcoll_sparse_allgather(s, own->at, s->in_sizes,
+                           is_evaluated(s) ? all->at : pcoll_room(s->host, all, n),
+                           s->spec.commons);
     if (!is_evaluated(s)) {
         all->n = n;
         if (evaluate)
@@ -69,7 +63,7 @@ void pcoll_sparse_gather_regions(struct pcoll_sparse *s, const float *own)
         gathered->dense = pcoll_memory(s->host, s->spec.n, sizeof *gathered->dense);
     for (int r = 0; r < s->ranks; r++)
         s->in_sizes[r] = (uint32_t)(s->boundaries[r + 1] - s->boundaries[r]);
-    gather_words(s, own, gathered->dense);
+    pcoll_sparse_allgather(s, own, s->in_sizes, gathered->dense, s->spec.commons);
     if (!is_evaluated(s))
         set_sum(s, pcoll_view_of_dense(gathered->dense, s->spec.n));
 }

@@ -44,9 +44,9 @@ static bool has_target(const struct pcs_training *training)
 }
 
 /* Overflow and what follows from it are one thing: the training has diverged. */
-static double measured_loss(struct pcs_training *training)
+static double measured_loss(struct pcs_training *training, uint32_t step)
 {
-    const double loss = pcs_train_loss(pcs_training_board_set(training->board), training->weights);
+    const double loss = pcs_training_board_loss(training->board, step, training->weights);
     return isnan(loss) ? (double)INFINITY : loss;
 }
 
@@ -88,7 +88,7 @@ struct pcs_training *pcs_training_create(const struct pcs_scenario *scenario,
         if (training->global)
             memcpy(training->global, training->weights, training->n * sizeof *training->global);
         if (has_target(training))
-            training->loss = measured_loss(training);
+            training->loss = measured_loss(training, 0);
         return training;
     }
     pcs_training_destroy(training);
@@ -181,9 +181,12 @@ static bool reaches_target(const struct pcs_training *training, uint32_t step, c
 static void average_in_group(struct pcs_training *training, uint32_t step, const void *sum,
                              bool is_late)
 {
-    const int size = pcs_group_size(training->scenario, step);
-    const enum pcs_type type = training->scenario->collective.type;
-    const bool has_own_twice = training->scenario->collective.kind == PCS_KIND_D_PSGD;
+    const struct pcs_collective_spec *c = &training->scenario->collective;
+    const enum pcs_type type = c->type;
+    /* A rank can take its own weights out of the ring's sum, but not those of its node. */
+    const bool has_own_twice = c->has_ring && c->node_ranks == 1;
+    const int size = pcs_group_size(training->scenario, step) +
+                     (c->has_ring && !has_own_twice ? c->node_ranks : 0);
     for (size_t i = 0; i < training->n; i++) {
         double total = load(type, sum, i);
         if (has_own_twice)
@@ -221,7 +224,7 @@ enum pcoll_status pcs_training_measure(struct pcs_training *training, uint32_t s
 {
     if (!is_due(training, step))
         return PCOLL_OK;
-    training->loss = measured_loss(training);
+    training->loss = measured_loss(training, step);
     const struct pcs_training_note note = {.rank = training->rank,
                                            .step = step,
                                            .time_s = pcoll_host_now(training->host),

@@ -29,6 +29,10 @@ void pcs_training_board_destroy(struct pcs_training_board *board);
 /** @return the data set, owned by the board */
 struct pcs_train_set *pcs_training_board_set(struct pcs_training_board *board);
 
+/** @return the loss of @p weights, without evaluating it if a rank has noted them for @p step */
+double pcs_training_board_loss(struct pcs_training_board *board, uint32_t step,
+                               const double *weights);
+
 /** What one rank has to tell after its update of one step. */
 struct pcs_training_note {
     int rank;

@@ -4,8 +4,8 @@
 
 #include "analysis/finding/goodput.h"
 #include "analysis/finding/outcome.h"
+#include "sim/scenario/trace_copies.h"
 #include "workloads/distribution.h"
-#include "workloads/invented_waiting.h"
 
 /* A straggler lasts if this part of its excess over the mean rank remains in a longer run. */
 #define LASTING_PART 0.6
@@ -40,14 +40,6 @@ double pcs_run_excess_share(const struct pcs_scenario *s, double on_time_share)
         return 0;
     return on_time_share -
            pcs_signs_distinct_share(s->ranks, pcs_drawn_n(s), pcs_arrivals_n(s), c->sync_period);
-}
-
-double pcs_run_invented_waiting(const struct pcs_scenario *s)
-{
-    struct pcs_delay_spec terms[] = {s->compute, s->delay};
-    const struct pcs_delay_spec sum = {.distribution = &pcs_sum, .of = terms, .of_n = 2};
-
-    return pcs_delay_invented_waiting(&sum, s->ranks * pcs_drawn_gpus(s));
 }
 
 void pcs_run_complete_figures(const struct pcs_scenario *s, struct pcs_recorder *recorder)
@@ -114,8 +106,7 @@ static struct pcs_length_signs find_length_signs(const struct pcs_scenario *s,
         .end_gap = gap > PCS_BIAS_MIN && !is_lasting && !recorder->is_real ? gap : 0};
 }
 
-int pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_recorder *recorder,
-                    pcs_caveat_set *caveats)
+pcs_caveat_set pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_recorder *recorder)
 {
     const struct pcs_summary_figures *figures = &recorder->figures;
     const uint32_t every = pcs_round_steps(&s->collective);
@@ -135,10 +126,9 @@ int pcs_run_caveats(const struct pcs_scenario *s, const struct pcs_recorder *rec
                   .first_loss = figures->signs.first_loss,
                   .selected = figures->signs.selected,
                   .wanted = figures->signs.wanted,
-                  .invented_waiting = pcs_run_invented_waiting(s),
+                  .invents_stragglers = pcs_trace_copies_invent_stragglers(s),
                   .doubt = recorder->doubt,
                   .has_policy = s->collective.policy}};
 
-    *caveats = pcs_caveats_find(&evidence, PCS_CAVEAT_MINOR);
-    return isnan(evidence.signs.invented_waiting) ? -1 : 0;
+    return pcs_caveats_find(&evidence, PCS_CAVEAT_MINOR);
 }

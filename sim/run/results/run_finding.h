@@ -18,14 +18,11 @@ uint32_t pcs_run_compute_draws(const struct pcs_scenario *scenario);
 /** @return the share of the gradients that is on time beyond what distinct arrivals would give */
 double pcs_run_excess_share(const struct pcs_scenario *scenario, double on_time_share);
 
-/** @return what pcs_delay_invented_waiting() gives for the scenario's compute times and delays */
-double pcs_run_invented_waiting(const struct pcs_scenario *scenario);
-
 /** Fill the figures of a finished simulation that follow from its scenario. */
 void pcs_run_complete_figures(const struct pcs_scenario *scenario, struct pcs_recorder *recorder);
 
-/** Find the caveats of a finished run that need no baseline. @return 0, or -1 when out of memory */
-int pcs_run_caveats(const struct pcs_scenario *scenario, const struct pcs_recorder *recorder,
-                    pcs_caveat_set *caveats);
+/** @return the caveats that a finished run has by itself */
+pcs_caveat_set pcs_run_caveats(const struct pcs_scenario *scenario,
+                               const struct pcs_recorder *recorder);
 
 #endif

@@ -31,7 +31,7 @@ static void print_parameter(const struct pcs_delay_spec *spec, int i, FILE *out)
         fprintf(out, "%.0f-%.0f", value[0], value[1] - 1);
         break;
     case PCS_PARAMETER_COPIES:
-        fputs("aligned", out);
+        fputs(spec->copies == PCS_COPIES_SHIFTED ? "shifted" : "aligned", out);
         break;
     case PCS_PARAMETER_TIMES:
         for (int k = 0; k < spec->amounts_n; k++)
@@ -61,7 +61,7 @@ static bool is_omitted(const struct pcs_delay_spec *spec, int i)
     case PCS_PARAMETER_RANKS:
         return spec->parameters[i + 1] == 0;
     case PCS_PARAMETER_COPIES:
-        return spec->copies != PCS_COPIES_ALIGNED;
+        return spec->copies == PCS_COPIES_UNSTATED;
     case PCS_PARAMETER_SELECTION:
         return pcs_selection_is_all(&spec->selections[i]);
     case PCS_PARAMETER_BLOCK:

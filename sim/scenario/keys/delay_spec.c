@@ -126,6 +126,7 @@ static int read_copies(const struct reader *reader, const struct pcs_node *node)
     const bool is_aligned = strcmp(node->text, "aligned") == 0;
 
     reader->spec->copies = is_aligned ? PCS_COPIES_ALIGNED : PCS_COPIES_SHIFTED;
+    reader->spec->states_copies = true;
     return is_aligned || strcmp(node->text, "shifted") == 0 ? 0 : refuse(reader, node, "unknown");
 }
 
@@ -372,7 +373,7 @@ const char *pcs_delay_spec_tell(const struct pcs_delay_spec *spec, int ranks, ui
                   "and the first step follows the last",
                   trace->file, pcs_trace_ranks(trace), pcs_trace_ranks(trace) == 1 ? "" : "s",
                   trace->table->steps,
-                  trace->copies == PCS_COPIES_ALIGNED ? "replays their deviations from other steps"
+                  trace->copies != PCS_COPIES_SHIFTED ? "replays their deviations from other steps"
                                                       : "starts at a random step");
     return line->text;
 }

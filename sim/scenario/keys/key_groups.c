@@ -4,7 +4,9 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
+#include "sim/migrate/former_defaults.h"
 #include "sim/pcoll/group/neighbours.h"
 
 /* The size of a level that is written as "all", until the scenario is completed. */
@@ -75,17 +77,35 @@ const struct pcs_key_type pcs_key_levels = {
 
 /* ---- derived values ----------------------------------------------------------------------- */
 
+/* On GPUs, `sync` sends one copy of the vector between nodes, and so do its rivals. A stated group
+   may be smaller than two nodes. */
+static int find_node_ranks(const struct pcs_scenario *s)
+{
+    const struct pcs_collective_spec *c = &s->collective;
+    const int node = pcs_gpu_node_ranks(s);
+
+    if (s->ranks <= node)
+        return 1;
+    if (!pcs_kind_rotates_groups(c->kind))
+        return pcs_kind_has_neighbours(c->kind) && s->ranks % node == 0 ? node : 1;
+    if (c->group == 0)
+        return pcs_has_former_default(s->former_defaults, "collective.group") ? 1 : node;
+    return c->group > node && c->group % node == 0 && s->ranks % node == 0 ? node : 1;
+}
+
 void pcs_groups_complete(struct pcs_scenario *scenario)
 {
     struct pcs_collective_spec *c = &scenario->collective;
 
-    if (c->kind == PCS_KIND_WAGMA && c->group == 0) {
-        c->group = 1;
-        while (c->group * c->group < scenario->ranks)
+    c->node_ranks = find_node_ranks(scenario);
+    c->has_ring = c->kind == PCS_KIND_D_PSGD && scenario->ranks != 2 * c->node_ranks;
+    if (pcs_kind_rotates_groups(c->kind) && c->group == 0) {
+        const int nodes = howmany(scenario->ranks, c->node_ranks);
+        c->group = nodes > 1 ? 2 : 1;
+        while (c->kind == PCS_KIND_WAGMA && c->group * c->group < nodes)
             c->group *= 2;
+        c->group *= c->node_ranks;
     }
-    if (c->kind == PCS_KIND_GOSSIP && c->group == 0)
-        c->group = scenario->ranks > 1 ? 2 : 1;
     for (int i = 0; i < c->levels.n; i++) {
         if (c->levels.at[i].size == ALL_RANKS)
             c->levels.at[i].size = scenario->ranks;
@@ -97,15 +117,15 @@ void pcs_groups_complete(struct pcs_scenario *scenario)
 struct pcoll_grouping pcs_grouping_of(const struct pcs_collective_spec *collective)
 {
     const struct pcs_levels *levels = &collective->levels;
-    struct pcoll_grouping grouping = {.kind = PCOLL_GROUPING_NONE};
+    struct pcoll_grouping grouping = {.kind = PCOLL_GROUPING_NONE,
+                                      .node_ranks = collective->node_ranks};
 
     if (pcs_kind_rotates_groups(collective->kind)) {
         grouping.kind = PCOLL_GROUPING_ROTATING;
         grouping.size = collective->group;
         grouping.global_period = collective->sync_period;
     } else if (pcs_kind_has_neighbours(collective->kind)) {
-        grouping.kind =
-            collective->kind == PCS_KIND_SGP ? PCOLL_GROUPING_SHIFTS : PCOLL_GROUPING_RING;
+        grouping.kind = collective->has_ring ? PCOLL_GROUPING_RING : PCOLL_GROUPING_SHIFTS;
         grouping.blocks = collective->blocks;
     } else if (collective->kind == PCS_KIND_HIERARCHICAL_SGD) {
         grouping.kind = PCOLL_GROUPING_LEVELS;
@@ -125,7 +145,7 @@ int pcs_group_size(const struct pcs_scenario *scenario, uint32_t step)
         return scenario->ranks;
     const struct pcoll_grouping grouping = pcs_grouping_of(c);
     if (pcoll_grouping_has_neighbours(&grouping))
-        return 1 + pcoll_neighbours_n(&grouping);
+        return (1 + pcoll_neighbours_n(&grouping)) * pcoll_grouping_node_ranks(&grouping);
     return pcoll_group_of(&grouping, scenario->ranks, step / pcs_round_steps(c), 0).size;
 }
 
@@ -142,15 +162,16 @@ uint32_t pcs_global_period(const struct pcs_collective_spec *collective)
 
 /* ---- whether the groups fit --------------------------------------------------------------- */
 
-static bool is_power_of_two(int n, enum pcs_kind kind, struct pcs_phrase *why)
+static bool is_power_of_two(int n, const struct pcs_collective_spec *c, struct pcs_phrase *why)
 {
-    int below = 1;
+    int below = c->node_ranks;
 
     while (below <= n / 2)
         below *= 2;
     if (below == n)
         return true;
-    pcs_phrase_add(why, "%s needs a power of two; expected %d", pcs_kind_name(kind), below);
+    pcs_phrase_add(why, "%s needs a power of two%s; expected %d", pcs_kind_name(c->kind),
+                   c->node_ranks > 1 ? " of full nodes" : "", below);
     if (2 * below <= PCS_RANKS_MAX)
         pcs_phrase_add(why, " or %d", 2 * below);
     return false;
@@ -160,13 +181,13 @@ static const char *find_rotation_misfit(const struct pcs_scenario *s, struct pcs
 {
     const int group = s->collective.group;
 
-    if (!is_power_of_two(s->ranks, s->collective.kind, why))
+    if (!is_power_of_two(s->ranks, &s->collective, why))
         return "ranks";
     if (group > s->ranks)
         pcs_phrase_add(why, "more than ranks; expected at most %d", s->ranks);
     else if (group == 1 && s->ranks > 1)
         pcs_phrase_add(why, "a group of one rank averages nothing; expected at least 2");
-    else if (is_power_of_two(group, s->collective.kind, why))
+    else if (is_power_of_two(group, &s->collective, why))
         return NULL;
     return "collective.group";
 }

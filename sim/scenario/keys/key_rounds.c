@@ -32,10 +32,8 @@ static const char *find_rounds_misfit(const struct pcs_scenario *s, struct pcs_p
          "is a multiple of sync_period"},
         {skips && trains && c->result != PCS_RESULT_CUMULATIVE, "collective.next_step",
          "ranks would miss updates; expected own, or result: cumulative"},
-        {skips && trains && (sync == 0 || s->train.eval_every % sync != 0 || s->steps % sync != 0),
-         "collective.next_step",
-         "ranks would miss measurements; expected own, or a sync_period that divides "
-         "train.eval_every and steps"},
+        {skips && trains && (sync == 0 || s->steps % sync != 0), "collective.next_step",
+         "ranks would miss the last step; expected own, or a sync_period that divides steps"},
         {s->steps % every != 0, "collective.every",
          "the last steps would have no round; expected a divisor of steps"},
         {trains && !averages_weights && s->train.eval_every % every != 0, "collective.every",

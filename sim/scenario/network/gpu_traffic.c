@@ -1,5 +1,7 @@
 #include "sim/scenario/network/gpu_traffic.h"
 
+#include <sys/param.h>
+
 #include "platforms/host_map.h"
 #include "sim/scenario/drawn_nodes.h"
 
@@ -7,8 +9,10 @@ static enum pcs_gpu_traffic traffic_in_order(const struct pcs_scenario *s)
 {
     const struct pcs_collective_spec *c = &s->collective;
 
+    if (c->node_ranks > 1 && pcs_kind_has_neighbours(c->kind) && !c->has_ring)
+        return PCS_TRAFFIC_TWO_LEVELS;
     if (pcs_kind_has_servers(c->kind) || pcs_kind_has_neighbours(c->kind) || c->levels.n > 1 ||
-        (c->group > 0 && c->group < s->ranks))
+        (c->group > 0 && c->group < s->ranks && c->node_ranks == 1))
         return PCS_TRAFFIC_OTHER;
     return pcs_kind_has_engine(c->kind) && !pcs_is_sparse(s) && pcs_schedule_uses_nodes(s)
                ? PCS_TRAFFIC_TWO_LEVELS
@@ -20,6 +24,8 @@ int pcs_gpu_traffic_find(struct pcs_scenario *s, struct pcs_error *error)
     if (s->platform.model != PCS_PLATFORM_GPUS)
         return 0;
     s->platform.traffic = traffic_in_order(s);
+    if (s->collective.node_ranks > 1)
+        s->platform.group_nodes = MAX(s->collective.group / s->collective.node_ranks, 2);
     if (s->placement != PCS_PLACEMENT_FILE)
         return 0;
     const struct pcs_platform_spec spec = pcs_replica_platform(s);

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#define LAYERS_KEY "collective.layers"
 #define BUCKETS_KEY "collective.buckets"
 
 int pcs_lost_settings_add(struct pcs_document *document, struct pcs_loss **list,
@@ -39,9 +40,8 @@ static int lose(struct pcs_combination *c, const char *path, enum pcs_loss_cause
 static void word_replaced(struct pcs_error *notice, struct pcs_place place, const char *path,
                           const struct pcs_override *by)
 {
-    pcs_error_at(notice, place, "note: %s has no effect where the %s %s replaces it%s", path,
-                 by->source == PCS_FROM_AXIS ? "varied" : "setting", by->path,
-                 pcs_keys_combine(path, by->path) ? "; " PCS_STATE_BOTH : "");
+    pcs_error_at(notice, place, "note: %s has no effect where the %s %s replaces it", path,
+                 by->source == PCS_FROM_AXIS ? "varied" : "setting", by->path);
 }
 
 static int tell_of_erased(struct pcs_combination *c, const struct pcs_override *one,
@@ -49,14 +49,13 @@ static int tell_of_erased(struct pcs_combination *c, const struct pcs_override *
 {
     const struct pcs_override *by = one->erased_by;
     const bool has_same_key = by && strcmp(by->path, one->path) == 0;
-    const bool is_off = by && pcs_keys_combine(one->path, by->path) && pcs_node_is_none(one->value);
     struct pcs_error notice;
 
     if (one->is_given_up)
         pcs_error_at(&notice, one->value->place,
                      "note: %s has no effect where it does not fit the section around it",
                      one->path);
-    else if (by && (has_same_key ? by->source != PCS_FROM_OPTION : !is_off))
+    else if (by && (!has_same_key || by->source != PCS_FROM_OPTION))
         word_replaced(&notice, one->value->place, one->path, by);
     else
         return 0;
@@ -106,13 +105,12 @@ static bool is_displaced(const struct pcs_combination *c, const char *path)
    and the buckets, so more is lost than the override states. Beside it, `buckets` says nothing. */
 static bool loses_quantity(const struct pcs_combination *c, const char *path, bool had_layers)
 {
-    const struct pcs_node *size = pcs_node_below(c->tree, PCS_BUCKET_BYTES_KEY);
+    const struct pcs_node *size = pcs_node_below(c->tree, "collective.bucket_bytes");
 
-    if (strcmp(path, PCS_LAYERS_KEY) == 0)
+    if (strcmp(path, LAYERS_KEY) == 0)
         return true;
-    return pcs_node_below(c->tree, PCS_LAYERS_KEY) && (!size || pcs_node_is_none(size)) &&
-           (strcmp(path, PCS_BUCKET_BYTES_KEY) == 0 ||
-            (strcmp(path, BUCKETS_KEY) == 0 && !had_layers));
+    return pcs_node_below(c->tree, LAYERS_KEY) && (!size || pcs_node_is_none(size)) &&
+           strcmp(path, BUCKETS_KEY) == 0 && !had_layers;
 }
 
 static int tell_of_base(struct pcs_combination *c, const struct pcs_override *section,
@@ -128,7 +126,7 @@ static int tell_of_base(struct pcs_combination *c, const struct pcs_override *se
             !pcs_scenario_meets(scenario, key->applies))
             continue;
         if ((is_displaced(c, key->path) || pcs_override_states(section, key->path)) &&
-            !loses_quantity(c, key->path, pcs_node_below(c->base, PCS_LAYERS_KEY)))
+            !loses_quantity(c, key->path, pcs_node_below(c->base, LAYERS_KEY)))
             continue;
         pcs_error_at(&notice, old->key->place,
                      "note: %s has no effect where the whole section %s is replaced; to keep it, "
@@ -156,15 +154,15 @@ static const struct pcs_node *find_stated(const struct pcs_combination *c, const
 static int tell_of_layers(struct pcs_combination *c, const struct pcs_override *one,
                           struct pcs_scenario *scenario, struct pcs_error *error)
 {
-    static const char *const paths[] = {PCS_LAYERS_KEY, PCS_BUCKET_BYTES_KEY, BUCKETS_KEY};
+    static const char *const paths[] = {LAYERS_KEY, BUCKETS_KEY};
 
     for (size_t i = 0; i < sizeof paths / sizeof *paths && pcs_override_holds(one); i++) {
         const struct pcs_node *old = find_stated(c, paths[i]);
         struct pcs_error notice;
         if (!old || pcs_node_is_none(old) ||
-            !pcs_setting_removes(c->tree, one->path, one->value, paths[i]) ||
+            !pcs_setting_removes(one->path, one->value, paths[i]) ||
             pcs_node_below(c->tree, paths[i]) ||
-            !loses_quantity(c, paths[i], find_stated(c, PCS_LAYERS_KEY)))
+            !loses_quantity(c, paths[i], find_stated(c, LAYERS_KEY)))
             continue;
         word_replaced(&notice, old->key->place, paths[i], one);
         return lose_own(c, paths[i], &notice, scenario, error);

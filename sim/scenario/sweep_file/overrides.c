@@ -115,11 +115,10 @@ struct tree {
     struct pcs_error *error;
 };
 
-static bool erases(const struct tree *tree, const struct pcs_override *later,
-                   const struct pcs_override *earlier)
+static bool erases(const struct pcs_override *later, const struct pcs_override *earlier)
 {
     return strcmp(later->path, earlier->path) == 0 ||
-           pcs_setting_removes(tree->root, later->path, later->value, earlier->path);
+           pcs_setting_removes(later->path, later->value, earlier->path);
 }
 
 static int put(const struct tree *tree, struct pcs_override *override)
@@ -144,7 +143,7 @@ static int settle(const struct tree *tree, const struct pcs_override *later)
         const bool is_axis = earlier->source == PCS_FROM_AXIS;
         const int is_erased = is_inside && !is_axis
                                   ? decides(tree->document, later, earlier->path, tree->error)
-                                  : erases(tree, later, earlier);
+                                  : erases(later, earlier);
         if (is_erased < 0)
             return -1;
         earlier->erased_by = is_erased ? later : NULL;
@@ -165,8 +164,7 @@ static const struct pcs_override *find_stronger(const struct tree *tree,
 {
     for (const struct pcs_override *axis = tree->list; override->source == PCS_FROM_OPTION && axis;
          axis = axis->next) {
-        if (axis->source == PCS_FROM_AXIS && pcs_override_holds(axis) &&
-            erases(tree, override, axis))
+        if (axis->source == PCS_FROM_AXIS && pcs_override_holds(axis) && erases(override, axis))
             return axis;
     }
     return NULL;

@@ -125,7 +125,7 @@ class ClosedForms(ServerCase):
                           self.refused("run", "job.yaml", f"--set=collective.{key}={value}"))
         self.assertIn("a sweep over collective.kind",
                       self.refused("compare", "{distribution: exponential, mean: 1s}",
-                                   "--rules", "parameter-server"))
+                                   "--rules", "parameter-server", "--ranks=8"))
 
 
 unittest.main()

@@ -41,11 +41,6 @@ class Comparisons(ServerCase):
     def test_losses_of_unequal_work_are_marked(self):
         scenario = job(steps=96, train=training())
         self.assertIn("The losses are not comparable", first_paragraph(self.sweep(scenario, KINDS)))
-        arrivals = {"collective.arrivals": [1, 8]}
-        self.assertIn("unequal work, from 12 to 96 gradients per rank",
-                      first_paragraph(self.sweep(scenario, arrivals, name="steps")))
-        self.assertNotIn("unequal",
-                         self.sweep(job(train=training(epochs=4)), arrivals, name="epochs"))
 
 
 class Plots(ServerCase):

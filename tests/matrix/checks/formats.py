@@ -10,6 +10,7 @@ def check_kind(subject):
             defaults["collective.nudging"] = "vgg"
         if subject.allows(job, "gradients.lead_in"):
             defaults["gradients.lead_in"] = "64"
-        for stated in {"format": 2}, {"format": 1, **defaults}:
+        counts_updates = subject.kind.name == "parameter-server"
+        for stated in [{"format": 2}] + [{"format": 1, **defaults}] * (not counts_updates):
             yield judge_sameness(f"format {stated['format']}", subject.product.run(job),
                                  subject.product.run({**job, **stated}), "format", job)

@@ -19,8 +19,6 @@ def expected_speedups(results, kind, key):
     baselines = [row for row in results if row["kind"] == "sync"]
     if kind in PREFER_PLAIN and key in ALTERING_KEYS:
         baselines = list(filter(is_plain, baselines)) or baselines
-    if (kind, key) == ("parameter-server", "warmup"):  # Either one is about a gradient per rank.
-        baselines = [row for row in baselines if row[key] == "1"]
     by_value = {row[key]: row for row in baselines}
     pairs = [(row, by_value.get(row[key], baselines[0])) for row in results if row["kind"] == kind]
     return sorted(float(row["goodput"]) / float(baseline["goodput"]) for row, baseline in pairs
@@ -43,12 +41,7 @@ def judge(product, job, axes, key):
     shown = sorted(float(row["value"]) for row in rows
                    if row["metric"] == "speedup_goodput" and row["value"])
     right = expected_speedups(results, kind, key)
-    void_n = sum(row["metric"] == "speedup_goodput" and not row["value"] and
-                 "unequal-work" in row["caveats"] for row in rows)
-    if kind == "parameter-server" and void_n:  # Its warm-up can have too few gradients.
-        is_right = (len(shown) + void_n == (1 if key == "seed" else len(right)) and
-                    all(any(math.isclose(one, other) for other in right) for one in shown))
-    elif key == "seed" and right:  # The report has one mean over the seeds.
+    if key == "seed" and right:  # The report has one mean over the seeds.
         is_right = len(shown) == 1 and right[0] - 1e-9 <= shown[0] <= right[-1] + 1e-9
     else:
         is_right = len(shown) == len(right) and all(map(math.isclose, shown, right))

@@ -13,7 +13,6 @@
 #include "sim/studies/compare/steps/sequence.h"
 #include "workloads/distribution.h"
 #include "workloads/distributions/sample.h"
-#include "workloads/invented_waiting.h"
 #include "workloads/table.h"
 
 #define RANKS 8
@@ -134,82 +133,5 @@ Test(aligned, prepares_a_trace_once)
     cr_expect(epsilon_eq(dbl, sample.draws[0], 7, 1e-12));
     cr_expect(epsilon_eq(dbl, sample.draws[RANKS], 0.4, 1e-12));
     free(sample.draws);
-    pcs_delay_spec_fini(&trace);
-}
-
-static double mean_slowest_s(struct pcs_delay_spec trace, enum pcs_copy_method method, int ranks)
-{
-    enum { SEEDS = 20 };
-    double sum_s = 0;
-
-    trace.copies = method;
-    for (uint64_t seed = 0; seed < SEEDS; seed++) {
-        const struct pcs_sample sample = sample_of(&trace, seed, ranks, trace.table->steps);
-        sum_s += pcs_sample_average(&sample, gsl_stats_max).value;
-        free(sample.draws);
-    }
-    return sum_s / SEEDS;
-}
-
-Test(invented_waiting, is_what_the_samplers_draw)
-{
-    const int sizes[] = {RANKS + 1, 2 * RANKS, JOB_RANKS + 3, 1000};
-
-    for (uint32_t steps = 20; steps <= 400; steps *= 20) {
-        struct pcs_delay_spec trace = draw_trace(1, steps, 0.2, 0.03);
-        for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
-            const double ratio = mean_slowest_s(trace, PCS_COPIES_SHIFTED, sizes[i]) /
-                                 mean_slowest_s(trace, PCS_COPIES_ALIGNED, sizes[i]);
-            cr_expect(
-                epsilon_eq(dbl, pcs_delay_invented_waiting(&trace, sizes[i]), ratio - 1, 0.02),
-                "%u steps, %d ranks", steps, sizes[i]);
-        }
-        pcs_delay_spec_fini(&trace);
-    }
-}
-
-Test(invented_waiting, tells_common_levels_from_independent_ranks)
-{
-    for (uint64_t seed = 0; seed < 20; seed++) {
-        struct pcs_delay_spec common = draw_trace(seed, 30, 0.2, 0.03);
-        struct pcs_delay_spec independent = draw_trace(seed, 30, 0, 0.2);
-        cr_expect(gt(dbl, pcs_delay_invented_waiting(&common, JOB_RANKS), 0.15));
-        cr_expect(lt(dbl, pcs_delay_invented_waiting(&independent, JOB_RANKS), 0.15));
-        pcs_delay_spec_fini(&common);
-        pcs_delay_spec_fini(&independent);
-    }
-}
-
-/* Each of the 12,499 copies meets the checkpoint of 10 s once, in a step of its own choice. */
-Test(invented_waiting, sees_one_checkpoint_in_a_long_log)
-{
-    enum { STEPS = 50000 };
-    struct pcs_delay_spec trace = draw_trace(1, STEPS, 0, 0);
-    const double share = 1 - exp(-12499.0 / STEPS), expected = share * 10 / 0.4;
-
-    for (size_t r = 0; r < RANKS; r++)
-        trace.table->values[r * STEPS + 777] += 10;
-    cr_expect(epsilon_eq(dbl, pcs_delay_invented_waiting(&trace, 100000), expected, expected / 3));
-    pcs_delay_spec_fini(&trace);
-}
-
-Test(invented_waiting, needs_a_trace_that_shifted_copies_extend)
-{
-    struct pcs_delay_spec trace = draw_trace(1, 400, 0.2, 0.03);
-    const double alone = pcs_delay_invented_waiting(&trace, JOB_RANKS);
-    const double aligned_s = mean_slowest_s(trace, PCS_COPIES_ALIGNED, JOB_RANKS);
-    struct pcs_delay_spec terms[] = {
-        {.distribution = &pcs_constant, .parameters = {2 * aligned_s}},
-        {.distribution = &pcs_scale, .parameters = {2}, .of = &trace, .of_n = 1}};
-    const struct pcs_delay_spec sum = {.distribution = &pcs_sum, .of = terms, .of_n = 2};
-
-    cr_expect(epsilon_eq(dbl, alone, 0.36, 0.04));
-    cr_expect(epsilon_eq(dbl, pcs_delay_invented_waiting(&sum, JOB_RANKS), alone / 2, 0.002));
-    cr_expect(zero(dbl, pcs_delay_invented_waiting(&terms[0], JOB_RANKS)));
-    cr_expect(zero(dbl, pcs_delay_invented_waiting(&sum, RANKS)));
-    trace.copies = PCS_COPIES_SHIFTED;
-    cr_expect(eq(dbl, pcs_delay_invented_waiting(&trace, JOB_RANKS), alone));
-    trace.copies = PCS_COPIES_ALIGNED;
-    cr_expect(zero(dbl, pcs_delay_invented_waiting(&sum, JOB_RANKS)));
     pcs_delay_spec_fini(&trace);
 }

@@ -37,11 +37,11 @@ compare_with() {
     read -r step_s _ < <(values compare.csv step_s)
 }
 
-# The default keeps its results and its canonical form, whether or not it is stated.
+# The default of format 1 keeps its results, whether or not it is stated.
 call 0 run job.yaml --machine rounds -o default
 call 0 run job.yaml --machine rounds -o shifted --set workload.compute.copies=shifted
 same default shifted
-lacks default/scenario.yaml ', copies:'
+says default/scenario.yaml ', copies: shifted'
 near "$(values default/summary.csv sim_time_s)" 228.64550706141742 1e-9
 
 # run, report and compare agree on aligned copies.

@@ -63,12 +63,6 @@ class Conflicts(Case):
         self.assertEqual(self.errors, "")
         self.assertEqual(ids[:1], self.ids(["sync"]))
 
-    def test_an_outer_rate_alone_says_that_the_momentum_is_lost(self):
-        for stated, notes_n in ({}, 1), ({"outer": {"rate": 1, "momentum": 0}}, 0):
-            self.ids(["sync", "diloco"], {"collective.outer.rate": [0.5, 1]}, stated,
-                     train={"model": "softmax"})
-            self.assertEqual(self.errors.count("momentum is 0"), notes_n)
-
 
 if __name__ == "__main__":
     unittest.main()

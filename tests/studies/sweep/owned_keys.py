@@ -12,7 +12,8 @@ LOCAL = {"local-sgd", "diloco"}
 WAITING = LOCAL | {"sync", "dense-ovlp", "drop-compute"}
 GLOBAL = WAITING | {"solo", "majority"}
 OUTER = {"rate": 0.5, "momentum": 0.9}
-VALUES = {"every": [4, 1, 2], "average": ["weights", "gradients"], "outer": [OUTER, {"rate": 0.7}],
+VALUES = {"every": [4, 1, 2], "average": ["weights", "gradients"],
+          "outer": [OUTER, {"rate": 0.7, "momentum": 0}],
           "compute_limit": ["2ms", "3ms"], "late": ["replace", "drop"], "sparse": ["topka", "none"],
           "result": ["in-order", "latest"], "sync_period": [4, 8], "max_staleness": [1, 4],
           "model_sync_period": [4, 8]}

@@ -25,6 +25,12 @@ class InScenarios(ImportCase):
     def check_values(self, text, warning):
         return self.check(text, warning, "empirical, unit: 1ms")
 
+    def check_refused(self, text, cause, model="trace"):
+        write("r0.csv", text)
+        result = pcollsim("workload", f"{{distribution: {model}, file: r0.csv}}")
+        self.assertEqual(result.returncode, 2, text[:60])
+        self.assertRegex(result.stderr, cause)
+
     def test_order_of_columns(self):
         for header in "", ",,0\n", "0,1,2\n":
             self.check(log(header, lambda r: (r.step, r.rank, r.own / 999)), "For 4 ranks with 24")
@@ -52,11 +58,11 @@ class InScenarios(ImportCase):
         self.check(text[:-1], None)
         self.check(text[:-2], r"line 97\) looks cut off")
 
-    def test_default_headers_keep_their_values(self):
-        for header, rows, mean, right in (
-                ("0\n", "10.0\n11.0\n12.0\n11.0\n", r"8\.8", "11"),
-                ("0,1,2\n", "10,11,0.3\n11,12,0.4\n12,13,0.3\n", r"4\.167", r"11\.5")):
-            self.assertRegex(self.check_values(header + rows, "pandas"), rf"\nmean .* {mean} ms\n")
+    def test_default_headers_are_refused(self):
+        for header, rows, right in (("0\n", "10.0\n11.0\n12.0\n11.0\n", "11"),
+                                    ("0\n", "0.0\n10.0\n0.0\n10.0\n", "5"),
+                                    ("0,1,2\n", "10,11,0.3\n11,12,0.4\n12,13,0.3\n", r"11\.5")):
+            self.check_refused(header + rows, "r0.csv:1:.*pandas", "empirical, unit: 1ms")
             self.assertRegex(self.check_values(rows, None), rf"\nmean .* {right} ms\n")
 
     def test_random_series(self):
@@ -64,8 +70,8 @@ class InScenarios(ImportCase):
         for kind in (int, float) * 4:
             values = [kind(rng.gauss(50, 5)) for _ in range(rng.randint(2, 200))]
             rows = "".join(f"{value}\n" for value in values)
-            self.check_values("0\n" + rows, "pandas")
-            self.check("0\n" + rows, "pandas")
+            for model in "empirical, unit: 1ms", "trace":
+                self.check_refused("0\n" + rows, "pandas", model)
             self.check_values("0\n" + rows + "0\n0\n", None)
 
     def test_real_first_rows_are_quiet(self):
@@ -78,7 +84,7 @@ class InScenarios(ImportCase):
         for header in "0,1\n", "name,elements\n", "":
             write("r0.csv", header + "conv,100\ndense,200\n")
             result = pcollsim("run", "job.yaml", "-o", "out", "--force")
-            self.assertEqual(result.returncode, 0, result.stderr)
+            self.assertEqual(result.returncode, 2 * (header == "0,1\n"), result.stderr)
             self.assertEqual("pandas" in result.stderr, header == "0,1\n")
 
 

@@ -145,7 +145,7 @@ static void add_elementary(struct pcs_mixture *mixture, const struct pcs_delay_s
         add_values(mixture, spec->amounts, (size_t)spec->amounts_n, 1);
     } else if (distribution == &pcs_trace) {
         /* The times of an aligned copy depend on the shifts that the seed gives it. */
-        if (spec->copies == PCS_COPIES_ALIGNED && pcs_trace_is_extended(spec, context->rank + 1))
+        if (spec->copies != PCS_COPIES_SHIFTED && pcs_trace_is_extended(spec, context->rank + 1))
             mixture->is_unknown = true;
         else
             add_cycle(mixture, spec, context, spec->table->steps);

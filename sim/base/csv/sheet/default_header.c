@@ -14,6 +14,13 @@ bool pcs_sheet_starts_with_numbering(const struct pcs_sheet *sheet)
     return true;
 }
 
+int pcs_sheet_refuse_numbering(const struct pcs_sheet *sheet)
+{
+    return pcs_sheet_refuse_at(sheet, pcs_sheet_line(sheet, 0), 1,
+                               "this row may be data or the default header of pandas; expected a "
+                               "header with names, in its place or above it");
+}
+
 bool pcs_sheet_first_stands_out(const struct pcs_sheet *sheet, int column)
 {
     const double first = pcs_sheet_number(sheet, 0, column);
@@ -22,8 +29,6 @@ bool pcs_sheet_first_stands_out(const struct pcs_sheet *sheet, int column)
 
     for (size_t row = 1; row < sheet->rows; row++) {
         const double value = pcs_sheet_number(sheet, row, column);
-        if (value == first)
-            return false;
         if (isnan(value))
             continue;
         have_decimals &= pcs_sheet_decimals(sheet, row, column) != 0;

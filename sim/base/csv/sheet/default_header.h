@@ -6,16 +6,14 @@
 
 #include "sim/base/csv/sheet/sheet.h"
 
-/** Completes a warning whose subject is the first row. */
-#define PCS_DEFAULT_HEADER_WARNING                                                                 \
-    "is read as data, but looks like the default header of pandas. If it is a header, delete it "  \
-    "or name the columns."
+/** Report that the first row may be such a header. @return -1 */
+int pcs_sheet_refuse_numbering(const struct pcs_sheet *sheet);
 
 /** @return whether no header comes before the first row, and that row is 0, 1, 2 and so on */
 bool pcs_sheet_starts_with_numbering(const struct pcs_sheet *sheet);
 
-/** @return whether the first number of a column is unlike the others: it does not recur, and it
- *          either lies apart from them or is the only one without decimals */
+/** @return whether the first number of a column is unlike the others: it is the only one
+ *          without decimals, or it lies apart from them */
 bool pcs_sheet_first_stands_out(const struct pcs_sheet *sheet, int column);
 
 #endif

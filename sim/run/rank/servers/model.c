@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/scenario/keys/key_servers.h"
 #include "workloads/train/optimizer.h"
 
 struct pcs_served_model {
@@ -84,6 +85,8 @@ bool pcs_served_model_update(struct pcs_served_model *model, uint32_t number, do
                      s->train.momentum > 0 ? model->velocity : NULL);
     memset(model->sum, 0, model->n * sizeof *model->sum);
     *loss = NAN;
-    const bool is_due = (number + 1) % s->train.eval_every == 0 || number + 1 == s->steps;
+    const uint32_t done = pcs_steps_of_rounds(s, number + 1);
+    const bool ends_step = done > pcs_steps_of_rounds(s, number);
+    const bool is_due = (ends_step && done % s->train.eval_every == 0) || number + 1 == s->steps;
     return !is_due || measure(model, number, now_s, loss);
 }

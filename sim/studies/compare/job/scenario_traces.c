@@ -2,22 +2,12 @@
 
 #include <sys/param.h>
 
-#include "workloads/distribution.h"
-
-static void align(struct pcs_delay_spec *spec, int ranks)
-{
-    if (spec->copies == PCS_COPIES_UNSTATED && pcs_trace_is_extended(spec, ranks))
-        spec->copies = PCS_COPIES_ALIGNED;
-    for (int i = 0; i < spec->of_n; i++)
-        align(&spec->of[i], pcs_delay_inner_ranks(spec, ranks));
-}
-
 void pcs_compare_align_traces(struct pcs_scenario *scenario)
 {
     const int ranks = scenario->ranks * pcs_drawn_gpus(scenario);
 
-    align(&scenario->compute, ranks);
-    align(&scenario->delay, ranks);
+    pcs_delay_choose_copies(&scenario->compute, ranks, PCS_COPIES_ALIGNED);
+    pcs_delay_choose_copies(&scenario->delay, ranks, PCS_COPIES_ALIGNED);
 }
 
 uint32_t pcs_compare_copied_steps(const struct pcs_compare_job *job, enum pcs_copy_method method)

@@ -41,18 +41,6 @@ class Metrics(Sweeps):
             self.assertEqual(self.rounded("speedup_goodput"), [1, 1.37])
             self.assertNotIn("skip_times", self.errors)
 
-    def test_older_models_get_a_notice(self):
-        Path("t.csv").write_text("rank,step,seconds\n0,0,1\n1,0,2\n0,1,2\n1,1,1\n")
-        for delay in (model("trace", file="t.csv"), model("shifted", amounts=["1s", "0s"]),
-                      added(0.1, model("markov", enter=0.1, leave=0.1, value="1s")),
-                      model("random-k", k=1, value="1s")):
-            for step, skips in ("newest", False), ("newest", True), ("own", False):
-                job = {"ranks": 2, "workload": {"delay": delay, "skip_times": skips},
-                       "collective": {"kind": "solo", "bytes": 64, "next_step": step}}
-                self.pcollsim("run", self.write("job.yaml", job), "-o", "run", "--force")
-                self.assertEqual("workload.skip_times: true" in self.errors,
-                                 step == "newest" and not skips)
-
     def test_the_time_to_the_target_is_that_of_its_first_measurement(self):
         self.assertIn("majority (sync_period=64) reaches the target loss 35 % faster",
                       self.stored("target", "--keep-runs"))

@@ -177,6 +177,8 @@ static int read_values(struct pcs_sheet *sheet, struct pcs_delay_table *table)
 
     if (sheet->columns_n == 0)
         return pcs_sheet_refuse_at(sheet, sheet->end_line, 1, "no values, expected a histogram");
+    if (sheet->columns_n == 2 && !sheet->has_header && pcs_sheet_is_missing(sheet, 0, 0))
+        return pcs_sheet_refuse_numbering(sheet); /* It has an index too. */
     sheet->has_header &= sheet->columns_n > 1;
     int rc = pcs_sheet_find_columns(sheet, is_column ? of_values : of_bins, n, n, 0, at);
     for (size_t row = 0; rc == 0 && row < sheet->rows; row++) {

@@ -49,25 +49,17 @@ void pcs_run_count_folder_rounds(struct pcs_run *run)
     run->planned_steps = pcs_run_rounds_of_steps(run, run->planned_steps);
 }
 
-bool pcs_runs_count_updates(const struct pcs_run *runs, int n)
-{
-    for (int i = 0; i < n; i++) {
-        if (pcs_run_update_gradients(&runs[i]) > 0 && !runs[i].has_server_steps)
-            return true;
-    }
-    return false;
-}
-
 bool pcs_key_counts_updates(const char *path)
 {
     return strcmp(path, "steps") == 0 || strcmp(path, "warmup") == 0 ||
            strcmp(path, "train.eval_every") == 0;
 }
 
-bool pcs_runs_have_servers(const struct pcs_run *runs, int n)
+bool pcs_runs_have_servers(const struct pcs_run *runs, int n, bool must_count_updates)
 {
     for (int i = 0; i < n; i++) {
-        if (pcs_run_update_gradients(&runs[i]) > 0)
+        if (pcs_run_update_gradients(&runs[i]) > 0 &&
+            !(must_count_updates && runs[i].has_server_steps))
             return true;
     }
     return false;

@@ -46,13 +46,11 @@ static inline double pcs_run_done_gradients(const struct pcs_run *run)
                                        : pcs_run_gradients_per_rank(run);
 }
 
-/** @return whether one of @p n runs counts its steps in updates, so that equal work gives this key
- *  another value than under other kinds */
-bool pcs_runs_count_updates(const struct pcs_run *runs, int n);
+/** @return whether equal work gives this key another value in a run whose keys count updates */
 bool pcs_key_counts_updates(const char *path);
 
 /** @return whether one of @p n runs has parameter servers */
-bool pcs_runs_have_servers(const struct pcs_run *runs, int n);
+bool pcs_runs_have_servers(const struct pcs_run *runs, int n, bool must_count_updates);
 
 /** @return whether two successive rows of a steps.csv can only be those of such a run */
 bool pcs_rows_are_of_servers(const struct pcs_step_row *previous, const struct pcs_step_row *row);

@@ -15,6 +15,7 @@
 #define WORD "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 /* Other files may be what the policy writes. */
 #define PARTS "*.@(py|sh|json|yaml|yml|toml|ini|cfg)"
+#define WRITES "*@([\"'][wa]?(b)[\"']|write|dump)*"
 #define SCRIPTS "*.@(py|sh)"
 #define PACKAGE_DEPTH_MAX 6
 #define SCRIPT_BYTES_MAX (1 << 24)
@@ -80,7 +81,7 @@ static void search_line(struct search *search, const char *line)
     for (const char *at = line; (at = strpbrk(at, WORD "./")); at += strspn(at, WORD "./-")) {
         const struct pcs_file_path text = pcs_path("%.*s", (int)strspn(at, WORD "./-"), at);
         const char *word = strpbrk(text.text, WORD), *slash = strrchr(text.text, '/');
-        const bool is_quoted = at > line && strchr("\"'", at[-1]);
+        const bool is_quoted = at > line && strchr("\"'", at[-1]) && !has_name(line, WRITES);
         if (word && imports)
             add_name(search, word, strspn(word, WORD));
         if (word && (has_name(text.text, is_quoted ? PARTS : SCRIPTS) || (is_quoted && adds_root)))

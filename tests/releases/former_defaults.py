@@ -54,6 +54,8 @@ class FormerDefaults(Case):
         for run in "servers", "shifted":
             self.scenario(run)
             self.assert_same_work(f"{run}/summary.csv", "out/summary.csv")
+        self.assertIn("format: 2  # results as of release 2.0.0",
+                      self.scenario("servers", "format=2", "workload.compute=1ms"))
 
     def assert_same_work(self, stored, repeated):
         for then, now in zip(read(stored), read(repeated), strict=True):

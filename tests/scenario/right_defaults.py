@@ -41,8 +41,17 @@ class Targets(Defaults):
                 self.assertEqual(float(rows[first]["time_s"]), reached_s)
                 updates = 8 if rule["kind"] == "parameter-server" else 1
                 self.assertEqual(int(rows[first]["step"]) + 1, (first + 1) * updates)
+                self.assertEqual(self.run_job(job), self.run_job(job, "train.eval_every=1"))
                 by_epoch = self.run_job(job, "train.eval_every=64")
                 self.assertLess(reached_s, 0.95 * float(by_epoch["time_to_target_s"]))
+
+    def test_ranks_that_skip_need_no_blocking_round_to_be_measured(self):
+        train = {**TRAIN, "target_loss": "none", "eval_every": 1}
+        self.run_job(self.job(ranks=8, steps=50, train=train, workload=NOISY, collective={
+            "kind": "backup-workers", "arrivals": 2, "sync_period": 0}))
+        rows = read("out/training.csv")
+        self.assertEqual([int(row["step"]) for row in rows], list(range(51)))
+        self.assertLess(float(rows[-1]["weights_distance_max"]), 1e-6)
 
 
 class Traces(Defaults):
@@ -121,7 +130,7 @@ class Policies(Defaults):
                  "own/deep/limit.py": "import json\nN = json.load(open('n.json'))\n",
                  "n.json": "2", "plot.py": "",
                  "p.py": "#!/usr/bin/env python3\nfrom pcollsim.policy import Wait, serve\n"
-                         "import settings\nopen('p.log', 'a').write('.')\n"
+                         "import settings\nopen('log.json', 'a').write('.')\n"
                          "serve(lambda past: Wait(arrivals=settings.N))\n"}
         for name, text in files.items():
             self.write_text(name, text)
@@ -156,6 +165,12 @@ class Nodes(Defaults):
         self.assertIn("full nodes; expected 32 or 64",
                       self.refused("run", job, "--set=collective.kind=gossip", "--set=ranks=40"))
 
+    def test_dense_is_as_fast_as_sync_on_any_number_of_nodes(self):
+        job = self.job(**GPUS, collective={"kind": "sync", "bytes": "400MB"})
+        for ranks in "ranks=24", "ranks=32", "ranks=40":
+            self.assert_near(self.time_s(job, ranks, "collective.kind=dense"),
+                             self.time_s(job, ranks), 0.1)
+
     def test_nodes_learn_like_single_ranks(self):
         train = {key: TRAIN[key] for key in TRAIN if key != "target_loss"}
         for kind, nodes, on_node in ("gossip", 4, 8), ("gossip", 4, 6), ("sgp", 3, 6), ("sgp", 4, 4):
@@ -186,6 +201,9 @@ class Nodes(Defaults):
     def test_the_order_of_a_gather_changes_no_sum(self):
         job = self.job(**{**GPUS, "ranks": 6}, collective={"kind": "topka", "density": "20%"},
                        train={"model": "softmax", "dimensions": 8, "points": 256})
+        dense = [self.run_job(job, "collective={kind: dense}", f"platform.ranks_per_node={n}")
+                 for n in (1, 3)]
+        self.assert_near(dense[1]["loss_final"], float(dense[0]["loss_final"]), 1e-6)
         for kind in "topka", "oktopk":
             losses = {self.run_job(job, f"collective.kind={kind}", f"platform.ranks_per_node={n}")
                       ["loss_final"] for n in (1, 2, 3)}

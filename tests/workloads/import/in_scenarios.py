@@ -65,6 +65,9 @@ class InScenarios(ImportCase):
             self.check_refused(header + rows, "r0.csv:1:.*pandas", "empirical, unit: 1ms")
             self.assertRegex(self.check_values(rows, None), rf"\nmean .* {right} ms\n")
 
+    def test_a_series_with_its_index_is_refused(self):
+        self.check_refused(",0\n0,0.1\n1,0.2\n", "pandas", "empirical, unit: 1ms")
+
     def test_random_series(self):
         rng = random.Random(1)
         for kind in (int, float) * 4:

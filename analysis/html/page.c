@@ -82,12 +82,10 @@ void pcs_page_begin(FILE *out, const struct pcs_page_answer *answer)
     const size_t before = length ? (size_t)(emphasis - headline) : 0;
 
     fputs("<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n", out);
-    pcs_page_element(out, "title", "%s%s", answer->doubt ? "Doubtful: " : "", headline);
+    pcs_page_element(out, "title", "%s", headline);
     fwrite(head, 1, sizeof head, out);
     fputs("<main>\n", out);
     pcs_page_element(out, "p class=\"subject\"", "%s", answer->subject);
-    if (answer->doubt)
-        pcs_page_element(out, "p class=\"warning doubt\"", "%s", answer->doubt);
     fputs("<h1>", out);
     put_text(out, headline, before);
     fputs("<em>", out);

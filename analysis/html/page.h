@@ -22,7 +22,6 @@
 /** What a page says first. */
 struct pcs_page_answer {
     const char *subject;   /**< what was asked about */
-    const char *doubt;     /**< sentences that precede the headline; or NULL */
     const char *headline;  /**< the answer as a sentence, without its full stop */
     const char *emphasis;  /**< a part of the headline that is coloured; or "" */
     const char *price;     /**< the second sentence; or "" */

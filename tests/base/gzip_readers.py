@@ -9,7 +9,7 @@ from pathlib import Path
 import commands
 
 DATA, RELEASE = commands.SOURCE / "tests/data", commands.SOURCE / "tests/releases/1.2.0"
-LOG = ("rank,step,compute_ms\n" + "".join(f"{rank},{step},{100 + rank + step % 3}\n"
+LOG = ("rank,step,compute_ms\n" + "".join(f"{rank},{step},{100 + 20 * rank + step % 3}\n"
                                           for step in range(12) for rank in range(2))).encode()
 JOB = {"format": 2, "ranks": 4, "steps": 3, "collective": {"kind": "solo", "bytes": 64},
        "workload": {"compute": "1ms"}}
@@ -71,14 +71,16 @@ class Logs(Case):
                  "rank0.json.gz":
                  gzip.decompress((DATA / "import/profiles/rank0.json.gz").read_bytes()) + BLANKS}
         for name, text in texts.items():
-            self.assert_refuses(name, text, "workload", "import", name, "-o", "out.csv")
+            self.assert_refuses(name, text, "workload", "import", name, "-o", "out.csv",
+                                "--times-are-compute")
 
     def test_the_file_of_one_rank_in_a_directory(self):
         times = b"step,compute_ms\n" + b"".join(b"%d,%d\n" % (n, 100 + n % 3) for n in range(30))
         Path("logs").mkdir()
         for rank in 0, 1:
             Path(f"logs/rank{rank}.csv.gz").write_bytes(gzip.compress(times))
-        self.assert_refuses("logs/rank2.csv.gz", times, "workload", "import", "logs", "-o", "o.csv")
+        self.assert_refuses("logs/rank2.csv.gz", times, "workload", "import", "logs", "-o", "o.csv",
+                            "--times-are-compute")
 
     @commands.costly
     def test_compare(self):

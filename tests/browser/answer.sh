@@ -15,22 +15,22 @@ answer() {
     pages+=("$1/compare.html" "$3" "quorum 50%\s+$(awk -F, '/^quorum 50%/ { printf "%.1f", 100 * $2 }' "$1/compare.csv")")
 }
 pages=()
-answer gain '1 - log(1 - rand())' '^Waiting for .* gives \d+.% more samples per hour'
+answer gain '1 - log(1 - rand())' '^Waiting for .* gives \d+ to \d+.% more samples per hour'
 answer wait '1 + rand() / 20' '^Keep waiting for all: '
 answer fix '(1 + rand() / 20) * (1 + (rank == 5))' '^Fix rank 5'
 answer stages '(1 + rand() / 20) * (1 + (rank >= 8))' '^Even out ranks 8 to 15'
 answer stall '1 + rand() / 20 + 20 * (rank == 5 && step == 9)' '^Letting late ranks skip may give'
 
-# The transfer takes most of each logged step, so a doubt precedes the headline.
+# The transfer takes most of each logged step, so the overlap matters and the gain is a range.
 awk 'BEGIN { srand(1); print "rank,step,compute_s,comm_s,step_s"
     for (i = 0; i < 160; i++) {
         own = (1 + rand() / 20) * (1 + (i % 4 == 2))
         print i % 4 "," int(i / 4) "," own "," 5 - own ",5"
-    } }' > "doubt$markup.csv"
-mkdir doubt
-call 0 compare "doubt$markup.csv" -o doubt
-says out '^Doubtful: '
-pages+=(doubt/compare.html '^(Doubtful: )?Fix rank 2' 'quorum 50%')
+    } }' > "range$markup.csv"
+mkdir range
+call 0 compare "range$markup.csv" -o range
+says out '^Fix rank 2: [0-9]+ to [0-9]+ % more'
+pages+=(range/compare.html '^Fix rank 2: [0-9]+ to [0-9]+' 'quorum 50%')
 
 # extreme NAME RANK EXPRESSION OPTION...: a page whose labels need unusually much room.
 extreme() {

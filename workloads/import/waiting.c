@@ -28,6 +28,9 @@
 #define STANDARD_ERRORS 2.6
 #define CLIP_DEVIATIONS 3.5
 #define TOTALS_CHANCE 0.002
+/* Ranks that wait cannot drift apart, so their squared offsets are below this share of the
+ * variance, apart from the chance of a short log. */
+#define OFFSETS_MAX 0.1
 #define STEPS_MIN 8
 /* The statistical tests use a sample of a large log. */
 #define SAMPLE_RANKS 64
@@ -170,7 +173,7 @@ static bool differences_cancel(struct sample *s)
         squared_variances += variance * variance;
         offsets += mean * mean;
     }
-    if (!(variances > 1e-18) || offsets > variances) /* ranks that wait cannot drift apart */
+    if (!(variances > 1e-18) || offsets > (OFFSETS_MAX + 4 / steps) * variances)
         return false;
     const double correlation = lagged / variances;
     const double error = sqrt(squared_variances * ranks / (ranks - 1) / steps) / variances;

@@ -52,7 +52,7 @@ CASES = {
     "profiles": ["workload", "import", *sorted(DATA.glob("import/profiles/rank*.json.gz"))],
     "workload": ["workload", "{distribution: lognormal, median: 1s, sigma: 0.3}", "--ranks", "4"],
     "model_notes": ["workload", "{distribution: where, steps: 900, of: {distribution: trace, "
-                    "file: ../late.csv}}", "--samples", "80"],
+                    "file: ../labels.csv}}", "--samples", "80"],
     "aliases": ["workload", "{distribution: sum, of: [&a {distribution: empirical, unit: 1ms, "
                 "file: ../weights.csv}, {<<: *a, unit: 2ms}]}", "--samples", "80"],
     "vectors": ["report", DATA / "vectors"],

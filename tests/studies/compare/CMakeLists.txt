@@ -21,6 +21,9 @@ pcs_add_python_test(noise.py:long PARTS compare LONG TIMEOUT 900 ENVIRONMENT PCS
 pcs_add_python_test(advice.py PARTS compare INTEGRATION TIMEOUT 300)
 pcs_add_python_test(advice.py:long PARTS compare LONG TIMEOUT 900
   ENVIRONMENT PCS_JOBS=300 PCS_SEED=1001)
+pcs_add_python_test(drawn_gains.py PARTS compare import INTEGRATION TIMEOUT 300)
+pcs_add_python_test(drawn_gains.py:long PARTS compare import LONG TIMEOUT 900
+  ENVIRONMENT PCS_JOBS=660)
 foreach(name equal_work input_notes recorded_jobs recorded_network)
   pcs_add_python_test(${name}.py PARTS compare import SANITIZED_LONG TIMEOUT 300)
 endforeach()

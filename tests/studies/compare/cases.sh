@@ -46,7 +46,7 @@ run "$data/steps.csv" --layout pp=2,dp=32 --micro-batches 8
 step 8.199 10.021
 gain 'sync balanced' 44 64
 run "$data/compute-ST.csv"
-says answer 'at most 41 %.*--layout pp=4,dp=2'
+says answer 'at most 30 to 41 %.*--layout pp=4,dp=2'
 for log in shards shards-replicas; do
     run $log.csv --layout dp=8,shard=8
     gain "$half" 6 8

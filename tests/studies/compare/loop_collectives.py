@@ -188,7 +188,9 @@ class Names(Case):
 class Profiles(Case):
     def test_a_token_count_must_be_removed(self):
         self.compare(commands.SOURCE / "tests/data/import/token-count")
-        self.assertIn("a gain requires removing", self.lines[0])
+        # The gradient's allreduce takes 49 of 361 ms even on the last rank, and 7 of 8 are saved.
+        self.assertRegex(self.lines[0], "^Averaging every 8th step may give 1[3-6] %")
+        self.assertEqual(round(self.figure(QUORUM), 2), 0)
         self.assertIn("all_reduce before the backward pass (31 of 31 steps)", self.text)
         self.assertNotIn("attach(", self.text)
         self.assertAlmostEqual(removal_gain(self.text), 26, delta=7)  # as in a real run

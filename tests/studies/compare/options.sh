@@ -81,7 +81,8 @@ call 0 compare 'a "job"/s.yaml' --seeds 1 --rules solo
 # ---- profiles: a rank reduces only its tensor part of its pipeline stage ----
 for case in dp=8:100 dp=4,tp=2:200 pp=2,dp=4:200 pp=2,dp=2,tp=2:400; do
     call 0 compare "$PCS_SOURCE"/tests/data/import/profiles/rank*.json.gz --seeds 1 --rules solo --layout "${case%:*}"
-    says out " ${case#*:} MB of gradients"
+    tr -s '\n ' ' ' < out > answer
+    says answer " ${case#*:} MB of gradients"
 done
 
 # ---- recordings ----

@@ -17,7 +17,7 @@ class ShapedLinks(Case):
         for options in [], ["--platform", SHAPED / "platform.yaml"]:
             self.compare(SHAPED / "times", "--rules", "quorum 75%, solo, local-sgd", *options)
             self.assertAlmostEqual(self.figure("sync", "step_s") / sync_s, 1, delta=0.05)
-            self.assertNotIn("Doubtful", self.text)
+            self.assertNotIn("A real step took", self.text)
             misses = []
             for rule in "quorum 75%", "solo", "local-sgd":
                 real_s = float(truth[rule]["step_s"])
@@ -49,10 +49,9 @@ class ShapedLinks(Case):
                                    ["times", "--only-ranks", "0-2"], ["times", "--gradient", "2MB"],
                                    ["times", "--no-overlap"]):
             self.compare(SHAPED / workload, "--platform", "h100-ndr", *options)
-            self.assertRegex(self.lines[0], r"^Doubtful: the recorded step took 1\.(11|06) s")
+            for text in self.text, Path("compare.html").read_text():
+                self.assertRegex(text, r"A real step took 1\.(11|06)( |&nbsp;)s")
             self.assertIn("other-network", self.rows["sync"]["caveats"])
-            self.assertRegex(Path("compare.html").read_text(),
-                             r"(?s)<title>Doubtful.*>Doubtful: the recorded [^<]*</p>\s*<h1>")
 
     def test_a_far_larger_gradient_gets_the_default_platform(self):
         self.compare(SHAPED / "times", "--gradient", "5MB")
@@ -104,7 +103,7 @@ class Limits(Case):
 
     def test_a_step_that_no_network_explains_is_doubted(self):
         self.compare(write_recording("times", TIMES, 400_000, 1e5))
-        self.assertIn("Doubtful", self.lines[0])
+        self.assertIn("A real step took", self.text)
 
 
 class Files(Case):

@@ -22,7 +22,8 @@ EVEN = draw_times(32, 400, 0.5, 0.02)
 
 class Answers(Case):
     def answer(self, times, *options):
-        self.compare(write_log("steps.csv", times), "--seeds", 1, *options)
+        self.compare(write_log("steps.csv", times), "--seeds", 1, "--platform", "h100-ndr",
+                     *options)
         self.page = " ".join(Path("compare.html").read_text("utf-8").split())
 
     def assert_repair(self, who, gain, when):

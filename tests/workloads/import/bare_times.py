@@ -29,7 +29,6 @@ class BareTimes(Case):
             with self.subTest(form):
                 truth = write_log(form)
                 self.pcollsim("workload", "import", "job.log", "-o", "times.csv")
-                self.assertIn("has no unit", self.errors)
                 self.assertEqual({(row["rank"], row["step"]): round(float(row["seconds"]), 6)
                                   for row in read("times.csv")}, truth)
 

@@ -14,12 +14,13 @@ from importing import DATA, ImportCase, pcollsim, read_trace, write
 LOGS = DATA / "untimed"
 RIGHT = read_trace((LOGS / "right.csv").read_text())
 MANUAL = DATA.parents[2] / "docs/training/measuring.md"
-LATE = "warning: .*allreduce_ms shows that rank 3 arrives about 190 ms later"
+UNTIMED = "so a phase may lack a timer"
 
 
 def compare(*arguments):
     """The exit code, and the answer on one line."""
-    result = pcollsim("compare", *arguments, "--seeds", 1, "--rules", "solo")
+    result = pcollsim("compare", *arguments, "--seeds", 1, "--rules", "solo",
+                      "--platform", "h100-ndr", "--gradient", "400MB")
     return result.returncode, " ".join(result.stdout.split())
 
 
@@ -32,49 +33,40 @@ def log_of(header, ranks, steps, row):
 class Stragglers(ImportCase):
     def test_blocking_times_reveal_the_straggler(self):
         # The loading of the first rank to arrive, up to 6 ms, is in no column.
-        self.gives(RIGHT, LOGS / "no-loader.csv", says=LATE, tolerance=0.007)
-        self.gives(RIGHT, LOGS / "two-timers.csv", says=LATE, tolerance=0.007)
+        self.offers(RIGHT, UNTIMED, LOGS / "no-loader.csv", tolerance=0.007)
+        self.offers(RIGHT, UNTIMED, LOGS / "two-timers.csv", tolerance=0.007)
         self.gives(RIGHT, LOGS / "ar.csv", says="column iteration_ms - ar_ms")
         # With a random time of another rank in its place, the steps of right.csv gain 58.7 %.
-        for name in "no-loader", "two-timers", "ar":
-            self.assertRegex(compare(LOGS / f"{name}.csv")[1], "^Fix rank 3.*? 59 %")
+        for name, *options in ["two-timers", "--column", "compute_ms + untimed"], ["ar"]:
+            self.assertRegex(compare(LOGS / f"{name}.csv", *options)[1], "^Fix rank 3.*? 59 %")
 
-    def test_whole_steps_name_the_suspect(self):
-        for name, clue in [
-                ("late-timer", "The suspect is rank 3,"),
-                ("loader-only", "rank 3 loads for about 190 ms and the others for 4 ms")]:
+    def test_whole_steps_cannot_tell(self):
+        for name, clue in ("late-timer", "The suspect is rank 3,"), ("loader-only", "whole steps"):
             log = LOGS / f"{name}.csv"
             code, answer = compare(log)
             self.assertEqual(code, 2)
             self.assertRegex(answer, f"^These times cannot tell .*{clue}")
-            self.says(f"(?s)warning: .*{clue}", log)
-        self.says("The suspect is rank 3,", LOGS / "late-timer.csv", "--only-ranks", "1-3")
+            self.refuses(clue, log)
+        self.refuses("The suspect is rank 3,", LOGS / "late-timer.csv", "--only-ranks", "1-3")
         self.assertEqual(compare(LOGS / "late-timer.csv", "--times-are-compute")[0], 0)
 
     def test_traces_of_scenarios(self):
-        def describe(name):
+        def describe(name, code):
             result = pcollsim("workload", f"{{distribution: trace, file: {LOGS / name}}}")
-            self.assertEqual(result.returncode, 0, result.stderr)
+            self.assertEqual(result.returncode, code, result.stderr)
             return result.stderr
-        self.assertIn("rank 3 arrives about 190 ms later", describe("two-timers.csv"))
-        self.assertIn("The suspect is rank 3,", describe("late-timer.csv"))
-        self.assertIn("rank 3 loads for about 190 ms", describe("loader-only.csv"))
-        self.assertNotIn("warning", describe("healthy.csv") + describe("ar.csv"))
-        model = f"{{distribution: trace, file: {LOGS / 'two-timers.csv'}}}"
-        self.assertRegex(compare(model, "--ranks", 4)[1], "^Fix rank 3.*? 59 %")
+        self.assertRegex(describe("two-timers.csv", 2), UNTIMED + ".*pcollsim workload import")
+        for name in "late-timer.csv", "loader-only.csv":
+            self.assertIn("include the wait for the slowest rank", describe(name, 2))
+        self.assertNotIn("warning", describe("healthy.csv", 0) + describe("ar.csv", 0))
 
-    def test_column_option_is_obeyed_with_a_warning(self):
+    def test_column_option_is_obeyed(self):
         log = LOGS / "two-timers.csv"
         rows = [line.split(",") for line in log.read_text().splitlines()[1:]]
         computing = {(int(r[0]), int(r[1])): float(r[2]) / 1000 for r in rows}
-        self.gives(computing, log, "--column", "compute_ms", says=LATE)
-        self.says("warning: allreduce_ms is subtracted, although", log,
-                  "--column", "compute_ms - allreduce_ms")
-        self.says("warning: ar_ms shows that rank 3", LOGS / "ar.csv",
-                  "--column", "forward_ms + backward_ms")
+        self.gives(computing, log, "--column", "compute_ms", says="warning: .* hide a straggler")
+        self.gives(computing, log, "--times-are-compute")
         self.gives(RIGHT, LOGS / "ar.csv", "--column", "iteration_ms - ar_ms")
-        self.says("warning: compute_ms does not show that rank 3 loads",
-                  DATA / "faults" / "compute-and-data.csv", "--column", "compute_ms")
         faulty = write("faulty.csv", log.read_text().replace(",199.3", ",-1"))
         self.gives(computing, faulty, "--column", "compute_ms")
 
@@ -88,8 +80,8 @@ class Stragglers(ImportCase):
         self.assertEqual(offers("step_ms,ar_ms", lambda f, b, whole, wait: (whole, wait)),
                          ["step_ms - ar_ms"])
         self.assertEqual(offers("step_ms,iter_ms",
-                                lambda f, b, whole, wait: (float(whole) - float(wait), whole)),
-                         ["step_ms"])
+                                lambda f, b, whole, wait: (float(whole) - float(wait), whole))[0],
+                         "step_ms")
 
 
 class HealthyJobs(ImportCase):

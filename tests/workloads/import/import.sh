@@ -15,30 +15,33 @@ near() {
 for folder in "$data"/csv/*; do
     find "$folder" -type f ! -name expected.csv | sort > files
     mapfile -t files < files
+    [[ $folder = *with-waiting ]] && files+=(--times-are-compute)
     call 0 workload import "${files[@]}" -o steps.csv
     cmp steps.csv "$folder/expected.csv" || fail "$folder"
 done
 
 # Of files with the same name the folder tells the rank.
 mkdir run2 run10
-printf 'step,time\n0,2\n' > run2/scalars.csv
-printf 'step,time\n0,1\n' > run10/scalars.csv
-call 0 workload import run10/scalars.csv run2/scalars.csv -o steps.csv
-[ "$(tail -n +2 steps.csv | tr '\n' ' ')" = '0,0,2 1,0,1 ' ] || fail "folders do not tell ranks"
+printf 'step,time\n0,0.2\n1,0.2\n' > run2/scalars.csv
+printf 'step,time\n0,0.1\n1,0.1\n' > run10/scalars.csv
+call 0 workload import run10/scalars.csv run2/scalars.csv -o steps.csv --rank-column file
+[ "$(grep ',0,' steps.csv | tr '\n' ' ')" = '0,0,0.2 1,0,0.1 ' ] || fail "folders do not tell ranks"
 
-# Times of whole steps: a warning, unless the user knows better.
+# Times of whole steps are refused, unless the user knows better.
 log="$data/csv/10-with-waiting/log.csv"
-call 0 workload import "$log"
-cmp out "$data/csv/10-with-waiting/expected.csv" || fail "the trace is not on stdout"
-says err '^warning: all ranks take the same time'
+call 2 workload import "$log"
+is_empty out
+says err ': all ranks take the same time'
 says err 'with model.no_sync\(\)'
+call 2 workload import "$log" --only-ranks 1-2 --column time
+call 0 workload import "$log" --times-are-compute
+cmp out "$data/csv/10-with-waiting/expected.csv" || fail "the trace is not on stdout"
 call 0 workload import "$log" --times-are-compute -o steps.csv
 is_empty err
-call 0 workload import "$log" --only-ranks 1-2 --unit ms --column time
+call 0 workload import "$log" --only-ranks 1-2 --unit ms --column time --times-are-compute
 says out '^0,0,0\.000732$'
 says out '^1,2,0\.000551$'
 [ "$(wc -l < out)" = 7 ] || fail "not two ranks"
-says err '^warning'
 
 # A pipe, like any device, is written to, not replaced by a file.
 mkfifo pipe
@@ -56,8 +59,8 @@ times() {
             late = rand() / 20; print rank "," step "," 0.5 + late - waits * before; before = late } }'
 }
 times 1 > jitter.csv
-call 0 workload import jitter.csv
-says err '^warning: all ranks take the same time'
+call 2 workload import jitter.csv
+says err ': all ranks take the same time'
 times 0 > apart.csv
 call 0 workload import apart.csv -o steps.csv
 is_empty err
@@ -117,7 +120,7 @@ printf '0;0;0,4125\n1;0;0,3981\n' > log.csv
 call 0 workload import log.csv -o steps.csv
 [ "$(tail -1 steps.csv)" = 1,0,0.3981 ] || fail "decimal commas without names"
 printf 'rank,step_3_ms,step_4_ms\n0,412,405\n' > log.csv
-call 0 workload import log.csv -o steps.csv
+call 0 workload import log.csv --times-are-compute -o steps.csv
 [ "$(tail -1 steps.csv)" = 0,1,0.405 ] || fail "a column for each step, with a unit"
 
 # refused PATTERN ARGUMENTS...: one line, and nothing is written.
@@ -169,7 +172,7 @@ log '# a remark\n0,0,412,7\n'
 refused '^log\.csv:2:1: numbers, expected names of columns before them' log.csv
 log 'rank,step,time\n0,0,1\n1,1,1\n'
 refused '^log\.csv: no step that all 2 ranks have' log.csv
-log 'rank,step,time\n1,0,1\n2,0,2\n'
+log 'rank,step,time_s\n1,0,1\n2,0,2\n'
 refused '^1 of the ranks of --only-ranks are in the files, expected all' log.csv --only-ranks 0-1
 log 'rank,step,loss\n0,0,1\n'
 refused '^log\.csv:1:1: no column with the time of a step, expected' log.csv

@@ -2,6 +2,8 @@
 import os
 import pathlib
 import random
+import re
+import shlex
 import subprocess
 import tempfile
 import types
@@ -52,6 +54,12 @@ def pcollsim(*arguments):
                           capture_output=True, encoding="utf-8", errors="replace", check=False)
 
 
+def find_offers(message):
+    """The options that a refusal names, ready to be passed."""
+    pattern = r"--column '[^']*'|--times-are-compute|--step-column row|--rank-column file"
+    return [shlex.split(option) for option in re.findall(pattern, " ".join(message.split()))]
+
+
 class ImportCase(unittest.TestCase):
     def setUp(self):
         directory = tempfile.TemporaryDirectory()
@@ -82,9 +90,10 @@ class ImportCase(unittest.TestCase):
     def refuses(self, pattern, *arguments):
         self.says(pattern, *arguments, code=2)
 
-    def doubts(self, option, *arguments):
-        """The import warns and names this option, and compare insists on it."""
-        self.says("warning: .*" + option, *arguments)
-        result = pcollsim("compare", *arguments)
-        self.assertEqual(result.returncode, 2, result.stdout)
-        self.assertIn(option, result.stderr)
+    def offers(self, truth, cause, *arguments, tolerance=1e-9):
+        """The log is refused for this cause, and the first offer gives the true times."""
+        with self.subTest(arguments):
+            result = pcollsim("workload", "import", *arguments)
+            self.assertEqual(result.returncode, 2, result.stderr)
+            self.assertRegex(result.stderr, cause)
+            self.gives(truth, *arguments, *find_offers(result.stderr)[0], tolerance=tolerance)

@@ -1,4 +1,4 @@
-"""A scenario warns of the tables that the importer doubts, and of pandas' default headers."""
+"""A scenario refuses the tables that the importer doubts, and pandas' default headers."""
 import random
 import unittest
 
@@ -33,25 +33,26 @@ class InScenarios(ImportCase):
 
     def test_order_of_columns(self):
         for header in "", ",,0\n", "0,1,2\n":
-            self.check(log(header, lambda r: (r.step, r.rank, r.own / 999)), "For 4 ranks with 24")
+            self.check_refused(log(header, lambda r: (r.step, r.rank, r.own / 999)),
+                               "or 4 ranks with 24 steps .*pcollsim workload import")
             self.check(log(header, lambda r: (r.rank, r.step, r.own / 999)), None)
         for ranks in 24, 32:
             self.check(log(",,0\n", lambda r: (r.step, r.rank, r.own / 999), ranks=ranks),
                        f"For {ranks} ranks with 24")
             self.says("warning: .*--rank-column 2", "r0.csv")
-        self.check("0.41,7\n0.45,3\n0.43,9\n", "another may hold them")
+        self.check_refused("0.41,7\n0.45,3\n0.43,9\n", "has no unit")
 
     def test_waiting(self):
-        self.check(log("rank,step,step_ms\n", lambda r: (r.rank, r.step, r.whole)), "the wait")
-        self.check(log("step,step_ms\n", lambda r: (r.step, r.whole), ranks=1), "one rank")
+        self.check_refused(log("rank,step,step_ms\n", lambda r: (r.rank, r.step, r.whole)),
+                           "the wait")
+        self.check(log("step,step_ms\n", lambda r: (r.step, r.whole), ranks=1), None)
         self.check(log("rank,step,compute_ms,wait_ms\n", lambda r: (r.rank, r.step, r.own, r.wait)),
-                   "taken as the wait for other ranks")
-        plain = "rank,step,seconds\n"
-        self.check(log(plain, lambda r: (r.rank, r.step, r.whole / 999 + r.loss / 1e4)), "the wait")
-        self.check(log(plain, lambda r: (r.rank, r.step, r.whole / 999)), None)
+                   "times come from compute_ms")
+        self.check(log("rank,step,seconds\n", lambda r: (r.rank, r.step, r.whole / 999)), None)
 
     def test_clock_that_starts_late(self):
-        self.check(log("rank,step,time_ms\n", lambda r: (r.rank, r.step, 50000 + r.clock)), "clock")
+        self.check_refused(log("rank,step,time_ms\n", lambda r: (r.rank, r.step, 50000 + r.clock)),
+                           "clock")
 
     def test_last_number(self):
         text = log("rank,step,compute_ms\n", lambda r: (r.rank, r.step, r.own))

@@ -8,7 +8,8 @@ import unittest
 
 from commands import costly
 from evidence import compare
-from importing import DATA, ImportCase, make_job, own_times, pcollsim, read_trace, write
+from importing import (DATA, ImportCase, find_offers, make_job, own_times, pcollsim, read_trace,
+                       write)
 
 LOGS = DATA / "misleading"
 JOBS = int(os.environ.get("PCS_IMPORT_JOBS", 6))
@@ -29,26 +30,19 @@ class Files(ImportCase):
                 self.check_times(pcollsim("workload", "import", LOGS / name, *options), right, 3e-4)
                 self.assertIn(answer, compare(LOGS / name, *options)[1])
 
-    def test_refusals_name_the_option(self):
-        self.refuses("load has no unit.*--column 'compute' or", LOGS / "load.log")
-        self.refuses("if ar is .* --column 'iteration_time - ar'", LOGS / "even.log")
-        wait = (LOGS / "wait.csv").read_text()
-        for text in wait.replace("allreduce_s", "ar_s"), "".join(wait.splitlines(True)[:25]):
-            self.refuses(r"choose --column 'wait_s \+ compute_s'", write("wait.csv", text))
-        phases = write("even.log", re.sub(" iteration.*", "", (LOGS / "even.log").read_text()))
-        self.refuses(r"--column 'forward \+ backward' --times-are-compute", phases)
+    def test_a_load_average_is_refused(self):
+        self.refuses("load has no unit.*--column", LOGS / "load.log")
 
     def test_a_lone_wait_for_data_is_refused(self):
-        lines = re.sub(r",[^,]*\n", "\n", (LOGS / "wait.csv").read_text()).splitlines(True)
-        for rows in lines[:25], lines:
-            log = write("wait.csv", "".join(rows))
-            self.refuses(r"choose --column 'wait_s \+ compute_s' or", log)
+        right = read_trace((LOGS / "wait.right.csv").read_text())
+        log = write("wait.csv", re.sub(r",[^,]*\n", "\n", (LOGS / "wait.csv").read_text()))
+        self.offers(right, "wait_s may be work", log, tolerance=3e-4)
         self.assertEqual(compare(log)[0], 2)
         self.assertIn("Fix rank 3: 53 %", compare(log, "--column", "wait_s + compute_s")[1])
 
     def test_an_uneven_first_step_hides_no_background_work(self):
         text = (LOGS / "prefetched.csv").read_text().replace("0.0385,0.3360", "2.0385,2.3360", 1)
-        self.says("warning: load_s is not counted", write("log.csv", text))
+        self.says("not used: load_s", write("log.csv", text))
 
 
 class Numbers(ImportCase):
@@ -69,14 +63,13 @@ class Numbers(ImportCase):
     def test_bare_times_stay_times(self):
         for form in ["compute {compute} data {data} done", "compute {compute}s data_time {data} ok",
                      "data {data}s compute {compute} ok",
-                     "compute {compute}s data {data} total {own}s"]:
+                     "compute {compute}s data {data} total {own}s",
+                     "compute={compute}s data={data}"]:
             self.gives(own_times(self.job), self.log(form))
-        self.gives(own_times(self.job), self.log("compute {compute}s data {data}"),
-                   says="warning: data has no unit")
 
     def test_large_bare_numbers_are_refused(self):
         for form in "compute {own}s data {n}", "compute {own}s data {n} samples loss {x}":
-            self.refuses("data has no unit.*--column 'compute' or", self.log(form))
+            self.refuses("data has no unit.*--column", self.log(form))
 
 
 def draw_log(seed, timers, period=1, has_barrier=False, slow=None):
@@ -109,17 +102,19 @@ def draw_log(seed, timers, period=1, has_barrier=False, slow=None):
 
 @costly
 class RandomJobs(ImportCase):
-    def check(self, may_refuse=False, warns=False, period=1, has_barrier=False, slow=None,
-              **timers):
-        """A refusal must offer the right reading first."""
+    def check(self, may_refuse=False, period=1, has_barrier=False, slow=None, **timers):
+        """A refusal must offer the right reading."""
         for seed in range(JOBS):
             with self.subTest(f"{timers}, period {period}", seed=seed):
                 log, truth = draw_log(f"{timers} {seed}", timers, period, has_barrier, slow)
                 result = pcollsim("workload", "import", log)
-                if may_refuse and (offer := re.search("--column '(.*?)'", result.stderr)):
-                    result = pcollsim("workload", "import", log, "--column", offer[1])
+                self.assertNotIn("warning", result.stderr)
+                for offer in find_offers(result.stderr) if may_refuse else []:
+                    result = pcollsim("workload", "import", log, *offer)
+                    times = read_trace(result.stdout)
+                    if times and max(abs(times[key] - truth[key]) for key in truth) <= 0.002:
+                        break
                 self.check_times(result, truth, 0.002)
-                self.assertTrue(warns or "warning" not in result.stderr, result.stderr)
 
     def test_waits_for_own_work(self):
         """The wait holds the straggler. A small one can stay unnoticed, as the manual says."""
@@ -135,29 +130,30 @@ class RandomJobs(ImportCase):
               allreduce_s="transfer")
 
     def test_lone_waits(self):
-        check = functools.partial(self.check, slow=["data"])
-        check(may_refuse=True, wait_s="data", compute_s="launch + gpu")
-        check(may_refuse=True, stall_s="data", fwd_s="launch", bwd_s="gpu")
-        check(may_refuse=True, wait_s="data", compute_s="launch + gpu", step_s="whole")
+        check = functools.partial(self.check, may_refuse=True, slow=["data"])
+        check(wait_s="data", compute_s="launch + gpu")
+        check(stall_s="data", fwd_s="launch", bwd_s="gpu")
+        check(wait_s="data", compute_s="launch + gpu", step_s="whole")
         check(wait_s="blocked", compute_s="own")
+        check(wait_s="blocked", step_s="whole")
         check(wait_s="blocked", compute_s="own", period=4)
-        check(warns=True, wait_s="blocked", compute_s="launch + gpu", step_s="whole")
+        check(wait_s="blocked", compute_s="launch + gpu", step_s="whole")
 
     def test_barriers_stay_waiting(self):
-        self.check(compute_s="launch + gpu", tokenize_s="data", wait_s="blocked")
-        self.check(warns=True, compute_s="own", allreduce_s="background / 5",
+        self.check(True, compute_s="launch + gpu", tokenize_s="data", wait_s="blocked")
+        self.check(True, compute_s="own", allreduce_s="background / 5",
                    wait_s="blocked + 0.03 - background / 5")
         for name in "barrier_s", "wait_s":
-            self.check(compute_s="own", **{name: "blocked - transfer"}, allreduce_s="transfer")
-            self.check(has_barrier=True, data_s="data", **{name: "barrier"},
-                       compute_s="launch + gpu", allreduce_s="blocked")
-            # No column shows what this barrier waits for, so a warning may offer it as work.
-            self.check(warns=True, has_barrier=True, compute_s="own", **{name: "barrier"},
+            check = functools.partial(self.check, may_refuse=name == "wait_s")
+            check(compute_s="own", **{name: "blocked - transfer"}, allreduce_s="transfer")
+            check(has_barrier=True, data_s="data", **{name: "barrier"}, compute_s="launch + gpu",
+                  allreduce_s="blocked")
+            self.check(True, has_barrier=True, compute_s="own", **{name: "barrier"},
                        sync_s="blocked")
 
     def test_background_work(self):
-        self.check(warns=True, load_s="background", compute_s="own", comm_s="blocked")
-        self.check(warns=True, data_s="data", augment_s="background", compute_s="launch + gpu",
+        self.check(load_s="background", compute_s="own", comm_s="blocked")
+        self.check(data_s="data", augment_s="background", compute_s="launch + gpu",
                    comm_s="blocked", step_s="whole")
         self.check(slow=["data"], data_s="data", compute_s="launch + gpu", comm_s="transfer")
 
@@ -170,22 +166,21 @@ class RandomJobs(ImportCase):
 
     def test_untimed_work_between_collectives_is_not_hidden(self):
         log, _ = draw_log(1, {"compute_s": "launch + gpu", "comm_s": "blocked"}, 4, slow=["data"])
-        self.says("warning: comm_s covers several rows", log)
-        self.assertIn("confirm --column 'compute_s'", pcollsim("compare", log).stderr)
+        self.refuses("a phase may lack a timer", log)
 
     def test_the_rest_of_the_step_counts(self):
         self.check(compute_s="own - 0.2", comm_s="blocked", step_s="whole")
         self.check(period=4, compute_s="own - 0.2", comm_s="blocked", step_s="whole")
         self.check(data_s="data", compute_s="gpu - 0.2", comm_s="blocked", step_s="whole - data")
         log, _ = draw_log(1, {"compute_s": "own", "comm_s": "transfer", "step_s": "whole + 1"})
-        self.assertIn("much of the step is in no column", pcollsim("compare", log).stderr)
+        self.assertIn("less than half of the step", pcollsim("compare", log).stderr)
 
     def test_only_a_subtracted_clock_leaves_whole_steps(self):
         log = write("log.csv", "rank,step,t0_s,t1_s,step_s,xchg\n" + "".join(
             f"{r.rank},{r.step},{(r.clock - r.whole) / 1000},{r.clock / 1000},{r.whole / 1000},"
             f"0.015{r.rank}\n" for r in make_job()))
         self.assertEqual(compare(log, "--column", "t1_s-t0_s")[0], 2)
-        self.assertIn("covers only the transfer", compare(log, "--column", "step_s-xchg")[1])
+        self.assertEqual(compare(log, "--column", "step_s-xchg")[0], 0)
 
 
 if __name__ == "__main__":

@@ -9,7 +9,7 @@ CALLS = ["MPI_Allreduce", "MPI_Wait", "MPI_Waitall", "MPI_Iallreduce", "MPI_Bcas
          "MPI_Alltoallv", "MPI_AllToAll", "MPI_Sendrecv", "MPI_Reduce_scatter_block", "MPI_Test",
          "MPI_Neighbor_allgather", "MPI_Win_fence", "PMPI_Recv", "MPI_Allreduce()",
          "MPI_File_write_at_all"]
-PART = "only a part of the step is timed"
+PART = "is only a part of a step"
 
 
 def waited(record):
@@ -54,10 +54,11 @@ class Calls(ImportCase):
         for column in "phase", "name", "collective":
             self.gives(TRUTH, log(column, {"MPI_Allreduce": own}, "compute_ms"))
             self.gives(TRUTH, log(column, {"MPI_Allreduce": own}), "--column", "duration_ms")
-        for column, label in (("name", "mpi_test"), ("name", "mpi_job"), ("function", "forward"),
-                              ("backend", "mpi"), ("phase", "mpi_compute"),
+        for column, label in (("name", "mpi_test"), ("name", "mpi_job"), ("backend", "mpi"),
+                              ("phase", "mpi_compute"),
                               ("collective", "sync"), ("collective.kind", "allreduce")):
             self.gives(TRUTH, log(column, {label: own}))
+        self.offers(TRUTH, "what a label", log("function", {"forward": own}))
 
 
 if __name__ == "__main__":

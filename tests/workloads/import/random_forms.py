@@ -5,10 +5,11 @@ import io
 import json
 import os
 import random
+import re
 import shutil
 import unittest
 
-from importing import ImportCase, make_job, own_times, pcollsim, write
+from importing import ImportCase, find_offers, make_job, own_times, pcollsim, write
 
 NAMES = {
     "rank": ["rank", "global rank", "world rank", "dp rank", "worker", "process id"],
@@ -226,12 +227,21 @@ class OtherForm(Form):
         return self.rng.choice([files, ["logs"]]) + options
 
 
+def settle_wait(result, arguments):
+    """The values of a short log may not show what a bare wait is for."""
+    if re.search("(?i)wait.?time[^,]* may be work, waiting", result.stderr):
+        return pcollsim("workload", "import", *arguments, *find_offers(result.stderr)[0])
+    return result
+
+
 class RandomForms(ImportCase):
     def test_other_forms(self):
         for seed in range(int(os.environ.get("PCS_IMPORT_FORMS", 200))):
             form = OtherForm(seed)
             with self.subTest(seed=seed, kind=form.kind.__name__):
-                self.check_times(pcollsim("workload", "import", *form.write()), own_times(form.job))
+                arguments = form.write()
+                result = pcollsim("workload", "import", *arguments)
+                self.check_times(settle_wait(result, arguments), own_times(form.job))
             shutil.rmtree("logs")
 
     def test_true_times_or_the_cause(self):
@@ -242,9 +252,9 @@ class RandomForms(ImportCase):
                 result = pcollsim("workload", "import", *arguments)
                 if form.is_ambiguous() and "--decimal" in result.stderr:
                     self.assertEqual(pcollsim("compare", *arguments).returncode, 2)
-                    result = pcollsim("workload", "import", *arguments,
-                                      "--decimal", "comma" if form.has_comma else "point")
-                self.check_times(result, own_times(form.job))
+                    arguments += ["--decimal", "comma" if form.has_comma else "point"]
+                    result = pcollsim("workload", "import", *arguments)
+                self.check_times(settle_wait(result, arguments), own_times(form.job))
             shutil.rmtree("logs")
 
 

@@ -13,6 +13,8 @@
 #define LEVELS " debug info warn warning error critical "
 #define NO_NUMBERS " nan inf none null n/a "
 #define OTHER_UNITS " kb mb gb kib mib gib tflops min mins minutes hours "
+#define PREPOSITIONS " for of on at in during "
+#define VERBS " took takes cost costs finished completed done "
 
 struct scan {
     struct pcs_labelled_line *line;
@@ -20,6 +22,7 @@ struct scan {
     const char *start, *first_word, *next;
     char words[PCS_PHRASE_SIZE];
     size_t length;
+    char subject[PCS_PHRASE_SIZE];         /* of a sentence whose time is still to come */
     char unit[PCS_UNIT_SIZE];              /* of a heading such as "times (ms):" */
     bool has_time_unit, has_time_fraction; /* in any value so far */
     bool is_out_of_memory;
@@ -174,26 +177,79 @@ static bool is_before_label(struct scan *s)
            label_of(s, look_up(s, text, PCS_VALUE_WHOLE)).is_time;
 }
 
-/* In "time for step 3: 0.41", the first words label the second number.
- * @return whether the words and the number at `next` are of this kind */
+/* @return whether only further keys stand between a count and a verb, or a sign with a number */
+static bool leads_to_time(const char *next)
+{
+    for (;;) {
+        next += strspn(next, " ,()[]/" DIGITS);
+        if (*next == ':' || *next == '=') {
+            const bool follows_count = pcs_is_digit(next[-1]) || strchr(" )]", next[-1]);
+            next = pcs_skip_blanks(next + 1);
+            if (pcs_starts_number(next))
+                return follows_count;
+        }
+        const char *word = next;
+        while (pcs_is_letter(*next))
+            next++;
+        const size_t length = (size_t)(next - word);
+        if (!pcs_is_listed_word(word, length, PREPOSITIONS "the epoch" PCS_NUMBERED_WORDS))
+            return pcs_is_listed_word(word, length, VERBS);
+    }
+}
+
+static bool cut_last_word(char *words, const char *list)
+{
+    char *last = strrchr(words, ' ');
+    const bool is_listed = last && pcs_is_listed_word(last + 1, strlen(last + 1), list);
+
+    if (is_listed)
+        *last = '\0';
+    return is_listed;
+}
+
+/* In "allreduce in step 3 took 14 ms" and "time for step 3: 0.41", the first words label the last
+ * number. @param length  of the words before the key  @return whether they are such a subject */
+static bool take_subject(struct scan *s, size_t length, const char *count_end)
+{
+    char words[PCS_PHRASE_SIZE];
+
+    if (length == 0 || !leads_to_time(count_end))
+        return false;
+    snprintf(words, sizeof words, "%.*s", (int)length, s->words);
+    cut_last_word(words, " the ");
+    cut_last_word(words, " training train global ");
+    if (!cut_last_word(words, PREPOSITIONS) &&
+        !label_of(s, look_up(s, words, PCS_VALUE_FRACTION)).is_time)
+        return false;
+    memcpy(s->subject, words, sizeof words);
+    return true;
+}
+
+/* @return whether the number at `next` is the count of a key that follows a subject */
 static bool read_inner_key(struct scan *s, const char *count)
 {
-    const char *sign = pcs_skip_blanks(count);
-    char *last = strrchr(s->words, ' '), label[PCS_PHRASE_SIZE];
+    const char *last = strrchr(s->words, ' ');
 
-    if (!last || (*sign != ':' && *sign != '=') || !pcs_starts_number(pcs_skip_blanks(sign + 1)))
+    if (!last || !leads_to_time(count))
         return false;
     const struct pcs_console_phrase key = look_up(s, last + 1, PCS_VALUE_WHOLE);
-    snprintf(label, sizeof label, "%.*s", (int)(last - s->words), s->words);
-    last = strrchr(label, ' ');
-    if (last && pcs_is_listed_word(last + 1, strlen(last + 1), " for of on at in "))
-        *last = '\0';
-    if (!label_of(s, key).is_key || !label_of(s, look_up(s, label, PCS_VALUE_FRACTION)).is_time)
+    if (!label_of(s, key).is_key || !take_subject(s, (size_t)(last - s->words), count))
         return false;
     add_count(s, key, s->next, count);
-    add_word(s, label, strlen(label));
-    s->next = sign + 1;
     return true;
+}
+
+/* The subject labels the first value that is no key. */
+static void put_subject_first(struct scan *s)
+{
+    char verb[PCS_PHRASE_SIZE];
+
+    memcpy(verb, s->words, sizeof verb);
+    clear_words(s);
+    add_word(s, s->subject, strlen(s->subject));
+    if (*verb)
+        add_word(s, verb, strlen(verb));
+    s->subject[0] = '\0';
 }
 
 /* A number without a label counts only with a unit of time. It does not if it follows a time, like
@@ -230,6 +286,8 @@ static void read_number(struct scan *s)
         return;
     if (s->length == 0 && is_whole && *count == '/' && last_label(s).role == PCS_LOG_EPOCH)
         add_word(s, "step", 4); /* "Epoch: [3][10/100]" */
+    if (*s->subject && !(is_whole && label_of(s, look_up(s, s->words, PCS_VALUE_WHOLE)).is_key))
+        put_subject_first(s);
     const struct pcs_console_phrase as_whole = is_whole && s->length > 0
                                                    ? look_up(s, s->words, PCS_VALUE_WHOLE)
                                                    : (struct pcs_console_phrase){.label = -1};
@@ -354,6 +412,7 @@ static void read_word(struct scan *s)
     const char *number = end + (*end == '-');
     const size_t stem = (size_t)(end - word) - (end[-1] == '_');
     if (pcs_is_digit(*number) && pcs_is_listed_word(word, stem, PCS_NUMBERED_WORDS)) {
+        take_subject(s, s->length, pcs_end_of_count(number));
         drop_words(s);
         add_word(s, stem == 1 ? "rank" : word, stem == 1 ? 4 : stem);
         add_count(s, look_up(s, s->words, PCS_VALUE_WHOLE), number, pcs_end_of_count(number));

@@ -71,7 +71,7 @@ static bool may_time_calls(const struct pcs_sheet *sheet)
         const char *text = sheet->columns[i].name;
         const enum pcs_log_role role = pcs_log_name_read(text).role;
         if (pcs_log_is_duration(role) && role != PCS_LOG_UNKNOWN && role != PCS_LOG_COMMUNICATION &&
-            !pcs_log_is_plain_time(text))
+            !pcs_log_may_time_call(text))
             return false;
     }
     return true;

@@ -17,6 +17,16 @@ static const char how_chosen[] =
 
 /* ---- gain and price ----------------------------------------------------------------------- */
 
+static const char *describe_light_ends(const struct pcs_answer *answer)
+{
+    for (int i = 0; i < answer->rules_n; i++)
+        if (pcs_answer_lists_row(answer, i) && pcs_answer_has_range(&answer->rules[i]))
+            return " A rule whose range includes a loss is not advised. Light ends: the range over "
+                   "the networks that remain possible, widened by sampling error. The times are "
+                   "those of the network that is named below.";
+    return isnan(answer->rules[0].more_samples.low) ? "" : " Light ends: 95 % interval.";
+}
+
 static void put_rules(const struct pcs_answer *answer, FILE *out)
 {
     const struct pcs_time_unit unit = pcs_answer_time_unit(answer);
@@ -51,8 +61,7 @@ static void put_rules(const struct pcs_answer *answer, FILE *out)
     }
     fputs("</table></div>\n", out);
     pcs_page_caveats(out, answer->remarks);
-    pcs_page_element(out, "p class=\"note\"", "%s%s", how_chosen,
-                     isnan(answer->rules[0].more_samples.low) ? "" : " Light ends: 95 % interval.");
+    pcs_page_element(out, "p class=\"note\"", "%s%s", how_chosen, describe_light_ends(answer));
 }
 
 static void put_differences(const struct pcs_answer *answer, const struct pcs_answer_check *check,
@@ -271,14 +280,13 @@ static void put_figures(const struct pcs_answer *answer, FILE *out)
 void pcs_answer_page(const struct pcs_answer *answer, FILE *out)
 {
     const bool has_interval =
-        answer->chosen >= 0 && !isnan(answer->rules[answer->chosen].more_samples.low);
+        *answer->interval && !isnan(answer->rules[answer->chosen].more_samples.low);
     char certainty[3 * PCS_ANSWER_TEXT_SIZE];
 
     snprintf(certainty, sizeof certainty, "%s%s%s%s%sLearning is not simulated.",
              has_interval ? "95 % interval: " : "", answer->interval, *answer->interval ? ". " : "",
              answer->turns, *answer->turns ? " " : "");
     pcs_page_begin(out, &(struct pcs_page_answer){.subject = pcs_string_text(&answer->subject),
-                                                  .doubt = *answer->doubt ? answer->doubt : NULL,
                                                   .headline = pcs_string_text(&answer->headline),
                                                   .emphasis = answer->emphasis,
                                                   .price = pcs_string_text(&answer->price),

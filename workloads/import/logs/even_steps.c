@@ -1,0 +1,107 @@
+#include "workloads/import/logs/even_steps.h"
+
+#include <math.h>
+
+struct search {
+    const struct pcs_logs *logs;
+    const struct pcs_kinds *k;
+    struct pcs_sum best;
+    double unevenness;
+};
+
+/* A later reading must be twice as even as an earlier one, which is closer to the names. */
+static void try_phases(struct search *s, struct pcs_sum own)
+{
+    const struct pcs_sum step = pcs_sum_plus(own, s->k->blocked);
+    const uint64_t unknown = own.plus & s->k->unknown;
+    const double unevenness = pcs_sum_unevenness(s->logs, step);
+
+    if (2 * unevenness < s->unevenness - 1e-9 &&
+        (unknown || pcs_logs_cover_step(s->logs, own.plus)) &&
+        pcs_sum_adds_waiting(s->logs, own, step) &&
+        (!unknown || pcs_sum_looks_like_work(s->logs, unknown, pcs_sum_of(own.plus & ~unknown)))) {
+        s->best = own;
+        s->unevenness = unevenness;
+    }
+}
+
+struct pcs_sum pcs_logs_confirm_phases(const struct pcs_logs *logs, const struct pcs_kinds *k)
+{
+    const uint64_t all = pcs_kinds_all_phases(k);
+    const uint64_t doubtful = k->unknown ? k->unknown : all & ~k->compute & ~k->passes;
+    struct search s = {.logs = logs, .k = k, .unevenness = INFINITY};
+
+    if (!k->blocked)
+        return s.best;
+    try_phases(&s, pcs_sum_of(all));
+    try_phases(&s, pcs_sum_of(k->phases));
+    try_phases(&s, pcs_sum_of(all | k->unknown));
+    /* A phase may run in the background or inside another one, and an unknown timer may be work. */
+    for (int i = -1; (i = pcs_next_metric(doubtful, i)) >= 0;)
+        try_phases(&s, pcs_sum_of(all ^ pcs_bit(i)));
+    if (pcs_logs_pass_holds_collective(logs, k))
+        try_phases(&s, (struct pcs_sum){k->phases, k->blocked});
+    /* Other timers must lie inside the phases. */
+    for (int i = -1; s.best.plus && (i = pcs_next_metric(k->unknown & ~s.best.plus, i)) >= 0;) {
+        if (!pcs_sum_fits(logs, pcs_bit(i), pcs_sum_of(s.best.plus | k->blocked)) ||
+            2 * pcs_sum_unevenness(logs, pcs_sum_plus(s.best, k->blocked | pcs_bit(i))) <
+                s.unevenness - 1e-9)
+            return pcs_sum_of(0);
+    }
+    return s.best;
+}
+
+/* A step's timer may lack the loading, or end before the collective. */
+struct pcs_sum pcs_logs_subtract_collective(const struct pcs_logs *logs, const struct pcs_kinds *k)
+{
+    struct pcs_sum best = {0};
+    double least = INFINITY;
+
+    for (int i = -1; k->blocked && (i = pcs_next_metric(k->wholes, i)) >= 0;) {
+        for (int lacks = 0; lacks < 4; lacks++) {
+            const struct pcs_sum own = {pcs_bit(i) | (lacks & 1 ? k->data : 0),
+                                        lacks & 2 ? 0 : k->blocked};
+            const struct pcs_sum step = pcs_sum_plus(own, k->blocked);
+            if (pcs_sum_unevenness(logs, step) < least - 1e-9 &&
+                pcs_sum_adds_waiting(logs, own, step) &&
+                pcs_sum_fits(logs, own.minus, pcs_sum_of(pcs_bit(i))) &&
+                pcs_sum_may_include(logs, own.plus, own.minus)) {
+                least = pcs_sum_unevenness(logs, step);
+                best = own;
+            }
+        }
+    }
+    return best;
+}
+
+/* Beside a whole step alone, an unknown name may also time work that ends with the collective. */
+static bool is_waiting(const struct pcs_logs *logs, int metric, bool is_wait)
+{
+    const struct pcs_kinds k = pcs_logs_find_kinds(logs);
+    struct pcs_sum own = pcs_logs_confirm_phases(logs, &k);
+
+    if (!own.plus && (is_wait || k.phases))
+        own = pcs_logs_subtract_collective(logs, &k);
+    return own.plus &&
+           pcs_sum_unevenness(logs, pcs_sum_plus(own, pcs_bit(metric))) <
+               pcs_sum_unevenness(logs, own) &&
+           pcs_sum_mean(logs, own) >=
+               (1 - PCS_SAME_SHARE) * pcs_sum_mean(logs, pcs_sum_of(is_wait ? 0 : k.phases)) &&
+           pcs_sum_looks_like_waiting(logs, pcs_bit(metric), own) &&
+           /* Of two ranks, one may wait for its data while the other one computes longer. */
+           (logs->import->ranks.n > 2 || (k.blocked == pcs_bit(metric) && !own.minus));
+}
+
+void pcs_logs_recognize_waiting(struct pcs_logs *logs)
+{
+    const struct pcs_kinds k = pcs_logs_find_kinds(logs);
+
+    if (!k.unknown || pcs_logs_confirm_phases(logs, &k).plus)
+        return;
+    for (int i = -1; (i = pcs_next_metric(k.unknown, i)) >= 0;) {
+        logs->waiting = pcs_bit(i);
+        if (is_waiting(logs, i, k.waits & pcs_bit(i)))
+            return;
+    }
+    logs->waiting = 0;
+}

@@ -1,0 +1,56 @@
+/*
+ * The metrics of a log, sorted by what they mean for a rank's own time.
+ */
+#ifndef PCS_WORKLOADS_IMPORT_LOGS_KINDS_H
+#define PCS_WORKLOADS_IMPORT_LOGS_KINDS_H
+
+#include "workloads/import/logs/sums.h"
+
+/** Differences below this share of a step do not count; compare advises no smaller gain either. */
+#define PCS_SAME_SHARE 0.05
+
+/** Sets of the metrics that most steps have. */
+struct pcs_kinds {
+    uint64_t wholes, data, compute, passes, unknown, blocked;
+    uint64_t waits;    /**< unknown ones whose names say that the rank waits, but not for what */
+    uint64_t phases;   /**< 0 unless they have the compute time or both passes */
+    uint64_t overlaps; /**< further phases, which may be parts of those */
+};
+
+struct pcs_kinds pcs_logs_find_kinds(const struct pcs_logs *logs);
+
+/** @return the phases with the overlaps, but without passes beside a compute time */
+static inline uint64_t pcs_kinds_all_phases(const struct pcs_kinds *k)
+{
+    return k->phases ? k->phases | (k->overlaps & ~(k->compute ? k->passes : 0)) : 0;
+}
+
+/** A name such as bwd_comm times the backward pass with its waiting, unless another metric times
+ *  that pass. Give such metrics the role of their phase. @return these metrics */
+uint64_t pcs_logs_take_joined_phases(struct pcs_logs *logs);
+
+/** A timer that is far shorter than the passes is no whole step. DeepSpeed's "step" is that of the
+ *  optimizer. */
+void pcs_logs_demote_short_steps(struct pcs_logs *logs);
+
+/** @return the phases with which the compute time rises, so that they seem to be parts of it */
+uint64_t pcs_logs_find_nested(const struct pcs_logs *logs, const struct pcs_kinds *k);
+
+/** @return whether the collective runs inside the backward pass, as under DDP */
+bool pcs_logs_pass_holds_collective(const struct pcs_logs *logs, const struct pcs_kinds *k);
+
+/** @return whether the times in @p blocked differ between ranks, and not as @p own explains */
+bool pcs_logs_contradict(const struct pcs_logs *logs, struct pcs_sum own, uint64_t blocked);
+
+/* ---- refusals.c: each names the metrics of @p subject, and returns -1 ---- */
+
+/** Refuse a log that has several readings, and offer the options that choose among them. */
+int pcs_logs_refuse_readings(const struct pcs_logs *logs, uint64_t subject, const char *fact);
+
+/** Refuse a log that probably lacks the own times. Returns 0 under --times-are-compute. */
+int pcs_logs_suspect(const struct pcs_logs *logs, uint64_t subject, const char *fact);
+
+/** Refuse a log whose waiting lies inside a phase, as pcs_logs_take_joined_phases() has found. */
+int pcs_logs_refuse_joined(const struct pcs_logs *logs, uint64_t subject);
+
+#endif

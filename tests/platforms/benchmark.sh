@@ -26,7 +26,12 @@ for edit in 's/^/[1,0]<stdout>:/' 's/^/ 0: /' 's/$/\r/' 'a n0:1:1 [0] NCCL INFO 
     call 0 platform other.txt --check
     cmp out expected || fail "another result after $edit"
 done
-head -c -22 nccl.txt > cut.txt
+# A row counts with its only result, and is skipped without any.
+sed -E '/^#/!s/( +[^ ]+){4} *$//' nccl.txt > first.txt
+call 0 platform first.txt --check
+says out '^all_reduce_perf, 32 ranks on 4 nodes: '
+grep -q Incomplete out && fail "rows with one result are skipped"
+sed -E '$s/( +[^ ]+){7} *$//' < <(grep -v '^# *\(Out\|Avg\|$\)' nccl.txt) > cut.txt
 call 0 platform cut.txt --check
 says out '^Incomplete rows .*: 1\.$'
 says out '15\.5 GB/s'

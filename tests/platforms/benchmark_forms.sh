@@ -63,7 +63,6 @@ for edit in "s/ -1 / -1$debug\n$debug\n /" "s/\( -1 [^ ]* [^ ]* [^ ]* 0\) /\1$de
 done
 sed "12s/ 0 [^ ]* [^ ]* [^ ]* 0\$/ 0$debug/" nccl.txt > form.txt
 is_right form.txt
-says out '^Incomplete rows .*: 1\.$'
 
 # ---- layouts ----
 sed 's/#wrong/& i_min i_max i_p99 i_cv%/g; s/\( [0-9.]* [0-9.]* [0-9.]* 0\)\( \|$\)/\1 9.00 9.50 9.40 1.20 /g

@@ -10,9 +10,10 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include <gsl/gsl_cdf.h>
 #include <gsl/gsl_statistics_double.h>
 
-#include "workloads/import/suspects.h"
+#include "workloads/import/internal.h"
 
 #define STEPS_MIN 8
 #define SHORT_STEPS_MIN 2
@@ -27,6 +28,9 @@
 #define VARIATION_OF_STEP 0.003
 /* Ranks within this share of a step agree as closely as those of whole steps. */
 #define EQUAL_OF_STEP 0.01
+/* The chance that any rank is named although all are equally likely to be short. */
+#define SIGNIFICANCE 0.002
+#define NAMES_SHOWN 3
 /* A large log is sampled in runs of consecutive steps. The extremes of a step are those of all
  * ranks, and its other figures those of a sample. */
 #define SAMPLE_RANKS 128
@@ -48,6 +52,11 @@ struct sample {
     struct step *steps;
     size_t n, ranks;
     double *work;
+    /* How often the times of each rank were short, and by how much in all. */
+    struct shortfall {
+        double steps, seconds;
+    } * shortfalls;
+    size_t short_steps; /* in which any rank was short */
 };
 
 /* Means, variances and the covariance of the lowest time and the level. */
@@ -164,7 +173,7 @@ static bool is_short(const struct step *step, const struct moments *m, double se
 
 /* A group that is no majority could also be a slow node. It counts only if its ranks agree far more
  * closely than the fastest ranks do. */
-static bool group_waits(struct sample *s, size_t group, struct pcs_outliers *outliers)
+static bool group_waits(struct sample *s, size_t group)
 {
     size_t short_steps = 0;
 
@@ -178,20 +187,59 @@ static bool group_waits(struct sample *s, size_t group, struct pcs_outliers *out
         (2 * group <= s->ranks && 16 * m.disagreement >= m.low_disagreement) ||
         !varies_with_delay(&m))
         return false;
-    outliers->steps = (double)short_steps;
+    s->short_steps = short_steps;
     for (const struct step *step = s->steps; step < s->steps + s->n; step++) {
         for (int rank = 0; rank < s->table->ranks; rank++) {
             const double seconds = pcs_trace_at(s->table, rank, step->number);
-            if (is_short(step, &m, seconds))
-                pcs_outliers_add(outliers, rank, step->level - seconds);
+            if (is_short(step, &m, seconds)) {
+                s->shortfalls[rank].steps++;
+                s->shortfalls[rank].seconds += step->level - seconds;
+            }
         }
     }
     return true;
 }
 
-bool pcs_trace_has_late_timer(struct pcs_import *import, const struct pcs_delay_table *table,
-                              struct pcs_outliers *outliers)
+/* Name the ranks that are short in more steps than chance explains. */
+static void name_suspects(struct pcs_import *import, const struct sample *s, const int *ranks)
 {
+    const int n = s->table->ranks;
+    const char *names[NAMES_SHOWN + 1];
+    struct pcs_string *text = &import->result->suspect;
+    double share = 0, most_s = 0;
+    int found = 0;
+
+    for (int i = 0; i < n; i++) {
+        share += s->shortfalls[i].steps / (double)s->short_steps / n;
+        most_s = fmax(most_s, s->shortfalls[i].seconds);
+    }
+    for (int i = 0; i < n; i++) {
+        const size_t steps = (size_t)s->shortfalls[i].steps;
+        const bool exceeds_chance =
+            steps == s->short_steps
+                ? steps >= 2 * SHORT_STEPS_MIN
+                : steps > 0 &&
+                      n * gsl_cdf_binomial_Q((unsigned)steps - 1, share, (unsigned)s->short_steps) <
+                          SIGNIFICANCE;
+        if (exceeds_chance && s->shortfalls[i].seconds >= 0.2 * most_s && found++ <= NAMES_SHOWN)
+            names[found - 1] = pcs_dictionary_key(&import->ranks, ranks[i]);
+    }
+    const int shown = found > NAMES_SHOWN + 1 ? NAMES_SHOWN : found;
+    pcs_string_set(text, "The suspect%s",
+                   found > 1 ? "s are ranks"
+                   : found   ? " is rank"
+                             : " is a changing rank");
+    for (int i = 0; i < shown; i++)
+        pcs_string_add(text, "%s%s", i == 0 ? " " : i + 1 == found ? " and " : ", ", names[i]);
+    if (shown < found)
+        pcs_string_add(text, " and %d more", found - shown);
+    pcs_string_add(text, ", whose times are far shorter: the timer probably misses a slow phase, "
+                         "such as data loading.");
+}
+
+bool pcs_import_has_late_timer(struct pcs_import *import, const int *numbers)
+{
+    const struct pcs_delay_table *table = import->result->table;
     const size_t ranks = (size_t)table->ranks;
 
     if (ranks < 3 || table->steps < STEPS_MIN)
@@ -205,16 +253,18 @@ bool pcs_trace_has_late_timer(struct pcs_import *import, const struct pcs_delay_
                        .ranks = ranks < SAMPLE_RANKS ? ranks : SAMPLE_RANKS};
     s.steps = calloc(s.n, sizeof *s.steps);
     s.work = calloc(s.ranks + s.n, sizeof *s.work);
-    bool is_late = false;
-    import->lacks_memory |= !s.steps || !s.work;
-    if (s.steps && s.work) {
+    s.shortfalls = calloc(ranks, sizeof *s.shortfalls);
+    import->lacks_memory |= !s.steps || !s.work || !s.shortfalls;
+    if (!import->lacks_memory) {
         for (size_t i = 0; i < s.n; i++)
             s.steps[i].number = (uint32_t)(first + pcs_import_sampled_step(i, s.n, steps));
         find_extremes(&s);
-        is_late = group_waits(&s, s.ranks / 2 + 1, outliers) ||
-                  (ranks >= 4 && group_waits(&s, ranks < 12 ? 2 : s.ranks / 4, outliers));
+        if (group_waits(&s, s.ranks / 2 + 1) ||
+            (ranks >= 4 && group_waits(&s, ranks < 12 ? 2 : s.ranks / 4)))
+            name_suspects(import, &s, numbers);
     }
+    free(s.shortfalls);
     free(s.steps);
     free(s.work);
-    return is_late;
+    return s.short_steps > 0;
 }

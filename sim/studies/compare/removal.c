@@ -43,15 +43,8 @@ enum pcs_status pcs_compare_try_removal(struct pcs_comparison *c, struct pcs_err
         return pcs_compare_out_of_memory(error);
     freed->request = c->request; /* with the fitted network */
     freed->request.removes_collectives = true;
-    freed->request.seeds = 1;
     freed->network = c->network;
-    freed->monitor = c->monitor;
-    freed->monitor.announce = NULL;
-    enum pcs_status status = pcs_compare_job_init(&freed->job, &freed->request, error) < 0
-                                 ? PCS_FAILED
-                                 : pcs_compare_plan(freed, error);
-    if (status == PCS_OK)
-        status = pcs_compare_run(freed, error);
+    const enum pcs_status status = pcs_compare_run_beside(c, freed, error);
     if (status == PCS_OK)
         take_advice(c, &freed->answer);
     for (int i = 0; status == PCS_OK && i < c->request.real_runs_n; i++)

@@ -37,10 +37,10 @@ class InScenarios(ImportCase):
                                "or 4 ranks with 24 steps .*pcollsim workload import")
             self.check(log(header, lambda r: (r.rank, r.step, r.own / 999)), None)
         for ranks in 24, 32:
-            self.check(log(",,0\n", lambda r: (r.step, r.rank, r.own / 999), ranks=ranks),
-                       f"For {ranks} ranks with 24")
-            self.says("warning: .*--rank-column 2", "r0.csv")
-        self.check_refused("0.41,7\n0.45,3\n0.43,9\n", "has no unit")
+            self.check_refused(log(",,0\n", lambda r: (r.step, r.rank, r.own / 999), ranks=ranks),
+                               f"or {ranks} ranks with 24")
+            self.refuses("--rank-column 2", "r0.csv")
+        self.check_refused("0.41,7\n0.45,3\n0.43,9\n", "expected names of columns")
 
     def test_waiting(self):
         self.check_refused(log("rank,step,step_ms\n", lambda r: (r.rank, r.step, r.whole)),

@@ -24,7 +24,7 @@ class JoinedNames(ImportCase):
     CAUSE = "together with the wait for other ranks, and then cannot tell"
 
     def test_a_pass_with_its_collective_is_not_subtracted(self):
-        for name in "bwd_comm", "bwd+comm", "backward_allreduce", "backward_and_sync":
+        for name in "bwd_comm", "bwd + comm", "bw+comm", "backward_allreduce", "backward_and_sync":
             for step in {}, {"step_ms": "whole"}:
                 log = table(data_ms="data", fwd_ms="fwd", opt_ms="opt", **step,
                             **{name + "_ms": "bwd + wait"})
@@ -35,6 +35,11 @@ class JoinedNames(ImportCase):
         self.refuses(self.CAUSE, table(step_ms="whole", fwd_bwd_comm_ms="fwd + bwd + wait"))
         self.refuses(self.CAUSE, table(step_ms="whole", data_ms="data", fwd_ms="fwd", bwd_ms="bwd",
                                        comm_opt_ms="wait + opt"))
+
+    def test_a_collective_that_leaves_no_room_for_the_backward_pass_includes_it(self):
+        self.refuses("may include the pass", table(make_job(), step_ms="whole", data_ms="data",
+                                                   fwd_ms="fwd", grad_and_allreduce_ms="bwd + wait"))
+        self.gives(TRUTH, table(step_ms="whole", fwd_ms="fwd", allreduce_ms="wait"))
 
     def test_beside_only_the_step_both_readings_are_named(self):
         self.offers(TRUTH, self.CAUSE, table(step_ms="whole", backward_allreduce_ms="wait"))
@@ -69,6 +74,16 @@ class Sentences(ImportCase):
                 self.gives(TRUTH, log(data_loading="{data}", forward_pass="{fwd}",
                                       backward_pass="{bwd}", optimizer="{opt}", barrier="{wait}"))
                 self.refuses("only a part of a step", log(allreduce="{wait}"))
+
+    def test_a_collective_may_be_named_anywhere_in_the_line(self):
+        for form in ("[allreduce] step {step} took {wait} ms", "barrier after step {step}: {wait} ms",
+                     "NCCL AllReduce: step {step} time {wait} ms",
+                     "step {step} took {wait} ms (all_reduce)",
+                     "step {step}: allreduce of 400 MB took {wait} ms"):
+            self.refuses("only a part of a step", console("rank {rank} " + form))
+            self.gives(TRUTH, console("rank {rank} step {step} took {whole} ms\n"
+                                      "rank {rank} " + form))
+        self.gives(TRUTH, console("rank {rank} algo=allreduce step {step} took {own} ms"))
 
     def test_an_unknown_subject_is_refused(self):
         self.offers(TRUTH, "may be work", console("rank {rank}: foo in step {step} took {own} ms"))
@@ -108,6 +123,18 @@ class InnerTimers(ImportCase):
     def test_timers_inside_confirmed_phases_are_left_out(self):
         self.gives(TRUTH, table(compute_ms="own", attention_ms="fwd", mlp_ms="bwd / 2",
                                 allreduce_ms="wait"), says="not used: .*attention_ms, mlp_ms")
+
+    def test_an_optimizer_after_the_collective_counts(self):
+        """The collective of the same step does not make up for its variation."""
+        late = {key: time + 0.08 + key[1] * key[0] % 5 / 1000 for key, time in TRUTH.items()}
+        self.gives(late, table(compute_ms="own", allreduce_ms="wait",
+                               optimizer_ms="80 + step * rank % 5"))
+
+    def test_an_optimizer_inside_the_compute_time_counts_once(self):
+        self.gives(TRUTH, table(data_ms="data", compute_ms="compute", opt_ms="23",
+                                allreduce_ms="wait", step_ms="whole"))
+        self.gives(TRUTH, table(data_ms="data", compute_ms="compute", fwd_ms="fwd",
+                                bwd_ms="bwd + opt - 9", allreduce_ms="wait"))
 
     def test_without_a_collective_they_may_come_on_top(self):
         self.offers(TRUTH, "attention_ms may be work", table(compute_ms="own", attention_ms="bwd"))

@@ -2,6 +2,7 @@
  * Scans a line from left to right. Words are collected until a value follows, whose label they are,
  * or until punctuation shows that they were only a message.
  */
+#define _GNU_SOURCE /* strcasestr */
 #include "workloads/import/console/labels.h"
 
 #include <stdio.h>
@@ -13,7 +14,7 @@
 #define LEVELS " debug info warn warning error critical "
 #define NO_NUMBERS " nan inf none null n/a "
 #define OTHER_UNITS " kb mb gb kib mib gib tflops min mins minutes hours "
-#define PREPOSITIONS " for of on at in during "
+#define PREPOSITIONS " for of on at in during after "
 #define VERBS " took takes cost costs finished completed done "
 
 struct scan {
@@ -338,6 +339,32 @@ static void keep_other_units(struct scan *s)
     }
 }
 
+/* In "[allreduce] step 3 took 14 ms", a word elsewhere says what the line's only time is. */
+static void name_lone_time(struct scan *s)
+{
+    static const char *const stems[] = {"reduce", "gather", "alltoall", "broadcast", "barrier",
+                                        "synced", "wait",   "forward",  "backward"};
+    struct pcs_labelled_value *lone = NULL;
+    int times = 0;
+
+    for (struct pcs_labelled_value *v = s->line->values; v < s->line->values + s->line->n; v++) {
+        const char *unit = pcs_skip_blanks(v->text + strspn(v->text, DIGITS ".,e+-"));
+        times += label_of(s, v->phrase).is_time && (!*unit || pcs_is_time_unit(unit, strlen(unit)));
+        lone = label_of(s, v->phrase).role == PCS_LOG_WHOLE ? v : lone;
+    }
+    for (size_t i = 0; lone && times == 1 && i < sizeof stems / sizeof *stems; i++) {
+        const char *word = strcasestr(s->start, stems[i]);
+        while (word && word > s->start && pcs_is_letter(word[-1]))
+            word--;
+        if (word && (word == s->start || word[-1] != '=') && *pcs_end_of_word(word) != '=' &&
+            strcmp(label_of(s, lone->phrase).name, "time") == 0) {
+            clear_words(s);
+            add_word(s, word, (size_t)(pcs_end_of_word(word) - word));
+            lone->phrase = look_up(s, s->words, PCS_VALUE_TIME);
+        }
+    }
+}
+
 /* Texts are values only of keys, as in "host: dgx1", or after an equals sign. */
 static bool read_text(struct scan *s, const char *text, char sign)
 {
@@ -477,6 +504,8 @@ bool pcs_labelled_line_read(struct pcs_labelled_line *line, struct pcs_vocabular
             read_number(&s);
         } else if (pcs_is_letter(*s.next)) {
             read_word(&s);
+        } else if (*s.next == '+' || *s.next == '&') { /* "backward + allreduce" is one label. */
+            s.next++;
         } else {
             const char *end = pcs_read_bracketed_unit(s.next, s.unit);
             drop_words(&s);
@@ -484,6 +513,7 @@ bool pcs_labelled_line_read(struct pcs_labelled_line *line, struct pcs_vocabular
         }
     }
     keep_other_units(&s);
+    name_lone_time(&s);
     add_task(&s, prefix.task);
     return !s.is_out_of_memory;
 }

@@ -1,6 +1,10 @@
-#include "workloads/import/logs/even_steps.h"
-
+/*
+ * All ranks leave a collective together, so the own time plus the time that a rank is blocked is
+ * even across the ranks. These functions find the sums of metrics for which that holds.
+ */
 #include <math.h>
+
+#include "workloads/import/logs/kinds.h"
 
 struct search {
     const struct pcs_logs *logs;
@@ -27,8 +31,7 @@ static void try_phases(struct search *s, struct pcs_sum own)
 
 struct pcs_sum pcs_logs_confirm_phases(const struct pcs_logs *logs, const struct pcs_kinds *k)
 {
-    const uint64_t all = pcs_kinds_all_phases(k);
-    const uint64_t doubtful = k->unknown ? k->unknown : all & ~k->compute & ~k->passes;
+    const uint64_t all = k->all, updates = all & pcs_metrics_with_role(logs, PCS_LOG_OPTIMIZER);
     struct search s = {.logs = logs, .k = k, .unevenness = INFINITY};
 
     if (!k->blocked)
@@ -36,7 +39,10 @@ struct pcs_sum pcs_logs_confirm_phases(const struct pcs_logs *logs, const struct
     try_phases(&s, pcs_sum_of(all));
     try_phases(&s, pcs_sum_of(k->phases));
     try_phases(&s, pcs_sum_of(all | k->unknown));
-    /* A phase may run in the background or inside another one, and an unknown timer may be work. */
+    /* An unknown timer may be work. A phase may run inside another one, or in the background. */
+    const uint64_t doubtful = k->unknown    ? k->unknown
+                              : s.best.plus ? pcs_logs_find_nested(logs, k) | (all & k->data)
+                                            : all & ~k->compute & ~k->passes & ~updates;
     for (int i = -1; (i = pcs_next_metric(doubtful, i)) >= 0;)
         try_phases(&s, pcs_sum_of(all ^ pcs_bit(i)));
     if (pcs_logs_pass_holds_collective(logs, k))
@@ -78,25 +84,26 @@ struct pcs_sum pcs_logs_subtract_collective(const struct pcs_logs *logs, const s
 static bool is_waiting(const struct pcs_logs *logs, int metric, bool is_wait)
 {
     const struct pcs_kinds k = pcs_logs_find_kinds(logs);
+    const struct pcs_sum timer = pcs_sum_of(pcs_bit(metric));
     struct pcs_sum own = pcs_logs_confirm_phases(logs, &k);
 
     if (!own.plus && (is_wait || k.phases))
         own = pcs_logs_subtract_collective(logs, &k);
     return own.plus &&
-           pcs_sum_unevenness(logs, pcs_sum_plus(own, pcs_bit(metric))) <
+           pcs_sum_unevenness(logs, pcs_sum_plus(own, timer.plus)) <
                pcs_sum_unevenness(logs, own) &&
            pcs_sum_mean(logs, own) >=
-               (1 - PCS_SAME_SHARE) * pcs_sum_mean(logs, pcs_sum_of(is_wait ? 0 : k.phases)) &&
+               (1 - PCS_SAME_SHARE) * pcs_set_mean(logs, is_wait ? 0 : k.phases) &&
            pcs_sum_looks_like_waiting(logs, pcs_bit(metric), own) &&
-           /* Of two ranks, one may wait for its data while the other one computes longer. */
-           (logs->import->ranks.n > 2 || (k.blocked == pcs_bit(metric) && !own.minus));
+           (!own.minus || pcs_sum_has_outliers_below(pcs_sum_describe(logs, timer)));
 }
 
 void pcs_logs_recognize_waiting(struct pcs_logs *logs)
 {
     const struct pcs_kinds k = pcs_logs_find_kinds(logs);
 
-    if (!k.unknown || pcs_logs_confirm_phases(logs, &k).plus)
+    /* Of two ranks, one may wait for its data while the other one computes longer. */
+    if (!k.unknown || logs->import->ranks.n < 3 || pcs_logs_confirm_phases(logs, &k).plus)
         return;
     for (int i = -1; (i = pcs_next_metric(k.unknown, i)) >= 0;) {
         logs->waiting = pcs_bit(i);

@@ -7,88 +7,90 @@ static uint64_t with_role(const struct pcs_logs *logs, enum pcs_log_role role)
     return pcs_metrics_with_role(logs, role) & ~logs->sparse;
 }
 
-/* @return the metrics of a set that are parts of another one, as bwd_inner is of bwd */
-static uint64_t find_inner(const struct pcs_logs *logs, uint64_t set)
+static uint64_t find_longest(const struct pcs_logs *logs, uint64_t set)
 {
-    uint64_t inner = 0;
+    uint64_t longest = pcs_first_metric(set);
 
-    for (int i = -1; (i = pcs_next_metric(set, i)) >= 0;) {
-        for (int k = -1; (k = pcs_next_metric(set, k)) >= 0 && !(inner & pcs_bit(i));) {
-            if (pcs_log_name_is_inside(&logs->metrics[i].name, &logs->metrics[k].name) &&
-                pcs_sum_fits(logs, pcs_bit(i), pcs_sum_of(pcs_bit(k))))
-                inner |= pcs_bit(i);
-        }
-    }
-    return inner;
+    for (int i = -1; (i = pcs_next_metric(set & ~longest, i)) >= 0;)
+        longest =
+            pcs_sum_mean(logs, (struct pcs_sum){pcs_bit(i), longest}) > 0 ? pcs_bit(i) : longest;
+    return longest;
 }
 
-static uint64_t outer_with_role(const struct pcs_logs *logs, enum pcs_log_role role)
+bool pcs_logs_cover_step(const struct pcs_logs *logs, uint64_t phases)
 {
-    const uint64_t set = with_role(logs, role);
-
-    return set & ~find_inner(logs, set);
+    return phases & with_role(logs, PCS_LOG_COMPUTE) ||
+           (phases & with_role(logs, PCS_LOG_FORWARD) &&
+            phases & with_role(logs, PCS_LOG_BACKWARD));
 }
 
-/* If the compute time is the sum of the passes and of some other phases, all these count once. */
+/* Other phases lie inside the compute time if they fill what the passes leave of it, or if all
+ * timers together exceed the step by as much. */
 static void leave_out_contents(const struct pcs_logs *logs, struct pcs_kinds *k)
 {
     const uint64_t others = k->phases & ~k->compute;
-    const uint64_t contents[] = {0, others & ~k->data, others & k->data, others};
-    double least = PCS_SAME_SHARE * pcs_sum_mean(logs, pcs_sum_of(k->compute));
+    const uint64_t contents[] = {others, others & ~k->data, others & k->data};
+    struct pcs_sum rest = k->passes ? (struct pcs_sum){k->compute, k->passes}
+                                    : (struct pcs_sum){k->phases | k->blocked, k->wholes};
 
-    for (size_t i = 0; i < sizeof contents / sizeof *contents; i++) {
-        const double rest =
-            fabs(pcs_sum_mean(logs, (struct pcs_sum){k->compute, k->passes | contents[i]}));
-        if (rest < least) {
-            least = rest;
-            k->phases = pcs_first_metric(k->compute) | (others & ~contents[i]);
-            k->overlaps &= ~k->passes;
+    for (int i = !k->passes; i < (k->passes ? 3 : 2); i++) {
+        const struct pcs_sum less = {rest.plus & ~contents[i],
+                                     rest.minus | (contents[i] & ~rest.plus)};
+        if (4 * fabs(pcs_sum_mean(logs, less)) < pcs_set_mean(logs, contents[i]) &&
+            pcs_sum_unevenness(logs, less) <= pcs_sum_unevenness(logs, rest) + 1e-9) {
+            k->phases &= ~contents[i];
+            rest = less;
+            break;
         }
     }
+    if (fabs(pcs_sum_mean(logs, rest)) < PCS_SAME_SHARE * pcs_set_mean(logs, k->compute))
+        k->overlaps &= ~k->passes;
 }
 
 struct pcs_kinds pcs_logs_find_kinds(const struct pcs_logs *logs)
 {
     struct pcs_kinds k = {.wholes = with_role(logs, PCS_LOG_WHOLE),
-                          .data = outer_with_role(logs, PCS_LOG_DATA),
-                          .compute = outer_with_role(logs, PCS_LOG_COMPUTE),
-                          .passes = outer_with_role(logs, PCS_LOG_FORWARD) |
-                                    outer_with_role(logs, PCS_LOG_BACKWARD),
-                          .unknown = with_role(logs, PCS_LOG_UNKNOWN),
+                          .data = with_role(logs, PCS_LOG_DATA),
+                          .compute = with_role(logs, PCS_LOG_COMPUTE),
+                          .passes =
+                              with_role(logs, PCS_LOG_FORWARD) | with_role(logs, PCS_LOG_BACKWARD),
                           .blocked = with_role(logs, PCS_LOG_COMMUNICATION),
                           .phases = with_role(logs, PCS_LOG_PART)};
 
-    uint64_t syncs = 0; /* Beside a collective, a bare "sync" may be for the rank's own GPU. */
-    for (int i = -1; (i = pcs_next_metric(k.blocked, i)) >= 0;)
-        syncs |= pcs_log_names_collective(logs->metrics[i].title) ? 0 : pcs_bit(i);
-    syncs = syncs == k.blocked ? 0 : syncs & ~logs->own.minus;
-    k.blocked = (k.blocked & ~syncs) | logs->waiting;
-    k.unknown = (k.unknown | syncs) & ~logs->waiting;
-    /* Of timers that agree, apart from the loading, the longest is the step. */
-    for (int i = -1;
-         k.wholes != pcs_first_metric(k.wholes) && (i = pcs_next_metric(k.wholes, i)) >= 0;) {
-        const uint64_t other = pcs_first_metric(k.wholes & ~pcs_bit(i));
-        if (pcs_sum_fits(logs, pcs_bit(i), pcs_sum_of(other)) &&
-            pcs_sum_fits(logs, other, pcs_sum_of(pcs_bit(i) | k.data)))
-            k.wholes &= ~pcs_bit(i);
+    uint64_t collectives = 0, syncs = 0;
+    for (int i = -1; (i = pcs_next_metric(k.blocked, i)) >= 0;) {
+        const char *title = logs->metrics[i].title;
+        collectives |= pcs_log_names_collective(title) ? pcs_bit(i) : 0;
+        syncs |= pcs_log_has_word(title, " sync synchronize synchronization ") ? pcs_bit(i) : 0;
     }
-    for (int i = -1; (i = pcs_next_metric(k.unknown, i)) >= 0;)
-        k.waits |= pcs_log_name_read(logs->metrics[i].title).role == PCS_LOG_COMMUNICATION
-                       ? pcs_bit(i)
-                       : 0;
+    /* A "wait" may be for the rank's data, and a "sync" beside a collective for its GPU. */
+    k.waits = logs->adds_untimed
+                  ? 0
+                  : k.blocked & ~(collectives ? collectives : syncs) & ~logs->own.minus;
+    k.blocked = (k.blocked & ~k.waits) | logs->waiting;
+    k.unknown = (with_role(logs, PCS_LOG_UNKNOWN) | k.waits) & ~logs->waiting;
+    const uint64_t step = find_longest(logs, k.wholes); /* Others may differ only by the loading. */
+    if (k.wholes != step && pcs_sum_fits(logs, step, pcs_sum_of((k.wholes & ~step) | k.data)) &&
+        __builtin_popcountll(k.wholes) == 2)
+        k.wholes = step;
     k.overlaps = k.compute ? k.passes : 0;
     for (int role = PCS_LOG_COMPUTE; role < PCS_LOG_PART; role++) {
-        const uint64_t same = outer_with_role(logs, (enum pcs_log_role)role);
-        k.phases |= pcs_first_metric(same) & ~k.overlaps;
-        k.overlaps |= same & ~pcs_first_metric(same);
+        const uint64_t same = with_role(logs, (enum pcs_log_role)role);
+        const uint64_t longest = find_longest(logs, same);
+        k.phases |= longest & ~k.overlaps;
+        for (int i = -1; (i = pcs_next_metric(same & ~longest, i)) >= 0;) {
+            const struct pcs_log_name *outer = &logs->metrics[pcs_next_metric(longest, -1)].name;
+            k.overlaps |= pcs_log_name_is_inside(&logs->metrics[i].name, outer) ? 0 : pcs_bit(i);
+        }
     }
-    if (k.compute && k.passes)
+    if (k.compute && (k.passes || (k.wholes && k.blocked)))
         leave_out_contents(logs, &k);
     k.phases = pcs_logs_cover_step(logs, k.phases) ? k.phases : 0;
+    k.all = k.phases ? k.phases | (k.overlaps & ~(k.compute ? k.passes : 0)) : 0;
     return k;
 }
 
-uint64_t pcs_logs_take_joined_phases(struct pcs_logs *logs)
+uint64_t pcs_logs_correct_roles(struct pcs_logs *logs)
 {
     const uint64_t blocked = with_role(logs, PCS_LOG_COMMUNICATION);
     const bool has_compute = with_role(logs, PCS_LOG_COMPUTE);
@@ -108,21 +110,16 @@ uint64_t pcs_logs_take_joined_phases(struct pcs_logs *logs)
             joined |= pcs_bit(i);
         }
     }
-    return joined;
-}
-
-void pcs_logs_demote_short_steps(struct pcs_logs *logs)
-{
     const uint64_t wholes = with_role(logs, PCS_LOG_WHOLE);
     const struct pcs_kinds k = pcs_logs_find_kinds(logs);
-
     for (int i = -1; k.phases && (i = pcs_next_metric(wholes, i)) >= 0;) {
         struct pcs_log_metric *metric = &logs->metrics[i];
-        if (2 * pcs_sum_mean(logs, pcs_sum_of(pcs_bit(i))) <
-            pcs_sum_mean(logs, pcs_sum_of(k.compute ? k.compute : k.passes)))
+        if (2 * pcs_set_mean(logs, pcs_bit(i)) <
+            pcs_set_mean(logs, k.compute ? k.compute : k.passes))
             metric->name.role =
                 pcs_log_has_word(metric->title, " step ") ? PCS_LOG_OPTIMIZER : PCS_LOG_UNKNOWN;
     }
+    return joined;
 }
 
 uint64_t pcs_logs_find_nested(const struct pcs_logs *logs, const struct pcs_kinds *k)
@@ -157,7 +154,7 @@ bool pcs_logs_contradict(const struct pcs_logs *logs, struct pcs_sum own, uint64
 {
     const struct pcs_sum step = pcs_sum_plus(own, blocked);
 
-    return blocked && !logs->import->options->has_stages && !pcs_sum_is_even(logs, step) &&
+    return blocked && !logs->options.has_stages && !pcs_sum_is_even(logs, step) &&
            pcs_sum_unevenness(logs, pcs_sum_of(blocked)) >
                PCS_EVEN_SHARE * pcs_sum_mean(logs, step);
 }

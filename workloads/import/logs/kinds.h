@@ -15,23 +15,18 @@ struct pcs_kinds {
     uint64_t waits;    /**< unknown ones whose names say that the rank waits, but not for what */
     uint64_t phases;   /**< 0 unless they have the compute time or both passes */
     uint64_t overlaps; /**< further phases, which may be parts of those */
+    uint64_t all;      /**< both of these, but without passes beside a compute time */
 };
 
 struct pcs_kinds pcs_logs_find_kinds(const struct pcs_logs *logs);
 
-/** @return the phases with the overlaps, but without passes beside a compute time */
-static inline uint64_t pcs_kinds_all_phases(const struct pcs_kinds *k)
-{
-    return k->phases ? k->phases | (k->overlaps & ~(k->compute ? k->passes : 0)) : 0;
-}
+/** @return whether the phases include the compute time or both passes */
+bool pcs_logs_cover_step(const struct pcs_logs *logs, uint64_t phases);
 
-/** A name such as bwd_comm times the backward pass with its waiting, unless another metric times
- *  that pass. Give such metrics the role of their phase. @return these metrics */
-uint64_t pcs_logs_take_joined_phases(struct pcs_logs *logs);
-
-/** A timer that is far shorter than the passes is no whole step. DeepSpeed's "step" is that of the
- *  optimizer. */
-void pcs_logs_demote_short_steps(struct pcs_logs *logs);
+/** Correct the roles that depend on other metrics. A name such as bwd_comm times the backward pass
+ *  with its waiting, unless another metric times that pass. A "step" that is far shorter than the
+ *  passes is the optimizer's, as in DeepSpeed. @return the metrics of the first kind */
+uint64_t pcs_logs_correct_roles(struct pcs_logs *logs);
 
 /** @return the phases with which the compute time rises, so that they seem to be parts of it */
 uint64_t pcs_logs_find_nested(const struct pcs_logs *logs, const struct pcs_kinds *k);
@@ -42,15 +37,24 @@ bool pcs_logs_pass_holds_collective(const struct pcs_logs *logs, const struct pc
 /** @return whether the times in @p blocked differ between ranks, and not as @p own explains */
 bool pcs_logs_contradict(const struct pcs_logs *logs, struct pcs_sum own, uint64_t blocked);
 
+/* ---- even_steps.c ---- */
+
+/** @return the sum of phases that the collective mirrors best, or nothing */
+struct pcs_sum pcs_logs_confirm_phases(const struct pcs_logs *logs, const struct pcs_kinds *k);
+
+/** @return the whole step less the collective, or nothing */
+struct pcs_sum pcs_logs_subtract_collective(const struct pcs_logs *logs, const struct pcs_kinds *k);
+
+/** Give a timer of unknown meaning the role of a collective if its values show that it is one. */
+void pcs_logs_recognize_waiting(struct pcs_logs *logs);
+
 /* ---- refusals.c: each names the metrics of @p subject, and returns -1 ---- */
 
 /** Refuse a log that has several readings, and offer the options that choose among them. */
 int pcs_logs_refuse_readings(const struct pcs_logs *logs, uint64_t subject, const char *fact);
 
-/** Refuse a log that probably lacks the own times. Returns 0 under --times-are-compute. */
+/** Refuse a log that probably lacks the own times, and offer `own`. Returns 0 under
+ * --times-are-compute. */
 int pcs_logs_suspect(const struct pcs_logs *logs, uint64_t subject, const char *fact);
-
-/** Refuse a log whose waiting lies inside a phase, as pcs_logs_take_joined_phases() has found. */
-int pcs_logs_refuse_joined(const struct pcs_logs *logs, uint64_t subject);
 
 #endif

@@ -41,7 +41,7 @@ int pcs_logs_find_step(struct pcs_logs *logs)
                         "straggler; --column '%s + " PCS_LOG_UNTIMED "' counts it.",
                         pcs_sum_format(logs, step), pcs_sum_format(logs, logs->own));
     logs->import->shows_own_times |= logs->own.minus
-                                         ? logs->import->options->column != NULL
+                                         ? logs->options.column != NULL
                                          : blocked && pcs_sum_adds_waiting(logs, logs->own, step);
     bool has_whole = step.plus & k.wholes;
     const double slowest_s = pcs_sum_describe(logs, logs->own).highest;

@@ -3,8 +3,6 @@
  */
 #include "workloads/import/logs/kinds.h"
 
-#define RECORD "record the job with pcoll_torch.record()"
-
 /* A refusal offers at most so many sums. */
 #define READINGS_MAX 4
 
@@ -48,76 +46,47 @@ static struct pcs_log_names list_names(const struct pcs_logs *logs, uint64_t set
 
 int pcs_logs_suspect(const struct pcs_logs *logs, uint64_t subject, const char *fact)
 {
-    if (logs->import->options->times_are_own)
+    const bool has_offer = logs->own.plus;
+
+    if (logs->options.times_are_own)
         return 0;
     return pcs_import_refuse_all(logs->import,
-                                 "%s %s, and then cannot tell which rank is slow; " RECORD
-                                 ". If the times are a rank's own, without the wait for others, "
-                                 "give --column '%s'",
+                                 "%s %s, and then cannot tell which rank is slow; record the job "
+                                 "with pcoll_torch.record()%s%s%s",
                                  list_names(logs, subject).text, fact,
-                                 pcs_sum_format(logs, logs->own));
-}
-
-/* Beside a timer of the other pass, the subject certainly includes its own pass. */
-int pcs_logs_refuse_joined(const struct pcs_logs *logs, uint64_t subject)
-{
-    const struct pcs_kinds k = pcs_logs_find_kinds(logs);
-    const uint64_t others = k.phases & ~subject;
-    const struct pcs_sum own =
-        k.wholes ? (struct pcs_sum){pcs_first_metric(k.wholes), subject} : pcs_sum_of(others);
-    struct pcs_string text = {0};
-
-    if (pcs_logs_cover_step(logs, others) || (k.wholes && !(k.passes & ~subject)))
-        pcs_string_add(&text, ". If it times only the communication, give --column '%s'",
-                       pcs_sum_format(logs, own));
-    return pcs_import_refuse_all(logs->import,
-                                 "%s seems to time work together with the wait for other ranks, "
-                                 "and then cannot tell which rank is slow; " RECORD "%s",
-                                 list_names(logs, subject).text,
-                                 pcs_import_keep(logs->import, &text));
-}
-
-/* @return the unknown timers that neither even out the phases, nor lie inside them */
-static uint64_t find_work(const struct pcs_logs *logs, uint64_t unknown, struct pcs_sum phases)
-{
-    uint64_t work = 0;
-
-    for (int i = -1; phases.plus && (i = pcs_next_metric(unknown, i)) >= 0;) {
-        const struct pcs_sum timer = pcs_sum_of(pcs_bit(i));
-        if (!pcs_sum_has_outliers_below(pcs_sum_describe(logs, timer)) &&
-            pcs_sum_unevenness(logs, pcs_sum_plus(phases, timer.plus)) >
-                pcs_sum_unevenness(logs, phases) &&
-            !pcs_sum_follows(logs, phases, timer))
-            work |= timer.plus;
-    }
-    return work;
+                                 has_offer ? ". If it does not, give --column '" : "",
+                                 pcs_sum_format(logs, logs->own), has_offer ? "'" : "");
 }
 
 int pcs_logs_refuse_readings(const struct pcs_logs *logs, uint64_t subject, const char *fact)
 {
     const struct pcs_kinds k = pcs_logs_find_kinds(logs);
-    const uint64_t all = pcs_kinds_all_phases(&k),
-                   work = find_work(logs, k.unknown, pcs_sum_of(all)),
-                   whole = pcs_first_metric(k.wholes), step = all ? 0 : whole,
+    const uint64_t all = k.all, whole = pcs_first_metric(k.wholes), step = all ? 0 : whole,
                    waits = k.blocked ? k.blocked : k.unknown,
                    inside = pcs_logs_pass_holds_collective(logs, &k) ? k.blocked : 0,
                    first = pcs_first_metric(k.unknown);
+    const bool is_work = all && pcs_sum_looks_like_work(logs, k.unknown, pcs_sum_of(all)) &&
+                         !pcs_sum_follows(logs, pcs_sum_of(all), pcs_sum_of(k.unknown));
     const bool has_waiting = waits && pcs_sum_may_include(logs, whole, waits);
     /* The likelier readings come first. */
     const struct reading readings[] = {
-        {{(all | work) & ~pcs_logs_find_nested(logs, &k), inside}, true},
+        {{(all | (is_work ? k.unknown : 0)) & ~pcs_logs_find_nested(logs, &k), inside}, true},
         {{has_waiting ? whole : 0, waits}, true},
         {{all, inside}, true},
         {{all, k.blocked}, !whole},
         {{k.phases, inside}, false},
+        {{all ? all | k.unknown : 0, inside}, false},
         {{all ? all | first : 0, inside}, false},
         {{all ? all | (k.unknown & ~first) : 0, inside}, false},
         {{k.compute, inside}, false},
-        {{step && k.data ? step | k.data : 0, k.blocked}, false},
+        {{step && k.data && !pcs_sum_is_even(logs, pcs_sum_of(step)) ? step | k.data : 0,
+          k.blocked},
+         false},
         {{has_waiting && !k.waits && pcs_sum_is_even(logs, pcs_sum_of(whole)) ? 0 : whole, 0},
          !all},
         {{step ? pcs_first_metric(k.wholes & ~step) : 0, k.blocked}, false},
-        {{all || whole ? 0 : logs->active & ~k.blocked & ~logs->sparse, 0}, false}};
+        {{k.wholes == step ? 0 : step, k.wholes & ~step}, false},
+        {{all || whole ? 0 : logs->active & ~k.blocked & ~k.waits & ~logs->sparse, 0}, false}};
     struct pcs_string text = {0};
 
     for (size_t i = 0, n = 0; i < sizeof readings / sizeof *readings && n < READINGS_MAX; i++) {
@@ -127,9 +96,7 @@ int pcs_logs_refuse_readings(const struct pcs_logs *logs, uint64_t subject, cons
             same++;
         n += same == i && offer(logs, &k, readings[i], &text);
     }
-    const char *column = NULL;
-    for (int i = 0; i < logs->n && !column && !k.phases; i++)
-        column = pcs_log_find_job_column(&logs->logs[i]);
+    const char *column = k.phases ? NULL : pcs_logs_find_job_column(logs);
     if (column)
         pcs_string_add(&text, "%s--column '%s' if the label only describes the job",
                        pcs_string_separator(&text, " or "), column);

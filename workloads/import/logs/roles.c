@@ -64,19 +64,6 @@ bool pcs_log_is_constant(const struct pcs_sheet *sheet, int column)
     return sheet->rows > 1;
 }
 
-/* A tracer's rows time the calls that they name, unless the time has a name such as compute_ms. */
-static bool may_time_calls(const struct pcs_sheet *sheet)
-{
-    for (int i = 0; i < sheet->columns_n; i++) {
-        const char *text = sheet->columns[i].name;
-        const enum pcs_log_role role = pcs_log_name_read(text).role;
-        if (pcs_log_is_duration(role) && role != PCS_LOG_UNKNOWN && role != PCS_LOG_COMMUNICATION &&
-            !pcs_log_may_time_call(text))
-            return false;
-    }
-    return true;
-}
-
 /* A column of labels may name metrics (forward, loss) or phases (train, val). */
 static enum pcs_log_role read_labels(const struct pcs_sheet *sheet, int column,
                                      enum pcs_log_role otherwise)
@@ -97,7 +84,7 @@ static enum pcs_log_role read_labels(const struct pcs_sheet *sheet, int column,
             pcs_log_names_call(text) && (otherwise != PCS_LOG_RUN || strcmp(text, "mpi_test") != 0);
         const bool is_timer =
             !are_functions && pcs_log_is_duration(name.role) && (name.words[1] || !name.about[0]);
-        if (is_timer || (is_call && may_time_calls(sheet)))
+        if (is_timer || is_call)
             return PCS_LOG_METRIC;
         if (!are_functions && (strcasecmp(text, "train") == 0 || strcasecmp(text, "training") == 0))
             otherwise = PCS_LOG_SPLIT;

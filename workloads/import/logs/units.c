@@ -78,11 +78,11 @@ int pcs_logs_check_seconds(const struct pcs_logs *logs)
     const struct pcs_sum part = {logs->own.plus & bare, logs->own.minus & bare};
     const double mean = fabs(pcs_sum_mean(logs, part));
 
-    if (mean <= LONG_STEP_S || mean <= pcs_sum_mean(logs, pcs_sum_of(logs->active & ~bare)))
+    if (!(mean > fmax(LONG_STEP_S, pcs_set_mean(logs, logs->active & ~bare))) ||
+        (!logs->options.is_measured && logs->import->has_plain_times))
         return 0;
-    return pcs_import_doubt(
+    return pcs_import_refuse_all(
         logs->import,
-        isnan(mean) || (!logs->import->options->is_measured && logs->import->has_plain_times),
         "%s has no unit, and its mean is %.4g; give --unit s, --unit ms or --unit us%s",
         pcs_sum_format(logs, part), mean,
         bare == logs->active ? "" : ", or leave it out with --column");

@@ -2,7 +2,6 @@
  * Scans a line from left to right. Words are collected until a value follows, whose label they are,
  * or until punctuation shows that they were only a message.
  */
-#define _GNU_SOURCE /* strcasestr */
 #include "workloads/import/console/labels.h"
 
 #include <stdio.h>
@@ -345,6 +344,7 @@ static void name_lone_time(struct scan *s)
     static const char *const stems[] = {"reduce", "gather", "alltoall", "broadcast", "barrier",
                                         "synced", "wait",   "forward",  "backward"};
     struct pcs_labelled_value *lone = NULL;
+    char lower[PCS_LOG_NAME_SIZE] = "";
     int times = 0;
 
     for (struct pcs_labelled_value *v = s->line->values; v < s->line->values + s->line->n; v++) {
@@ -352,8 +352,11 @@ static void name_lone_time(struct scan *s)
         times += label_of(s, v->phrase).is_time && (!*unit || pcs_is_time_unit(unit, strlen(unit)));
         lone = label_of(s, v->phrase).role == PCS_LOG_WHOLE ? v : lone;
     }
-    for (size_t i = 0; lone && times == 1 && i < sizeof stems / sizeof *stems; i++) {
-        const char *word = strcasestr(s->start, stems[i]);
+    for (size_t i = 0; lone && times == 1 && i + 1 < sizeof lower && s->start[i]; i++)
+        lower[i] = (char)(s->start[i] | 0x20);
+    for (size_t i = 0; *lower && i < sizeof stems / sizeof *stems; i++) {
+        const char *found = strstr(lower, stems[i]),
+                   *word = found ? s->start + (found - lower) : NULL;
         while (word && word > s->start && pcs_is_letter(word[-1]))
             word--;
         if (word && (word == s->start || word[-1] != '=') && *pcs_end_of_word(word) != '=' &&

@@ -105,10 +105,13 @@ void pcs_logs_recognize_waiting(struct pcs_logs *logs)
     /* Of two ranks, one may wait for its data while the other one computes longer. */
     if (!k.unknown || logs->import->ranks.n < 3 || pcs_logs_confirm_phases(logs, &k).plus)
         return;
-    for (int i = -1; (i = pcs_next_metric(k.unknown, i)) >= 0;) {
-        logs->waiting = pcs_bit(i);
-        if (is_waiting(logs, i, k.waits & pcs_bit(i)))
-            return;
+    int best = pcs_next_metric(k.waits ? k.waits : k.unknown, -1);
+    double least = INFINITY;
+    for (int i = -1; k.phases && (i = pcs_next_metric(k.unknown, i)) >= 0;) {
+        const double left = pcs_sum_unevenness(logs, pcs_sum_of(k.phases | k.blocked | pcs_bit(i)));
+        best = left < least ? i : best;
+        least = fmin(least, left);
     }
-    logs->waiting = 0;
+    logs->waiting = pcs_bit(best);
+    logs->waiting = is_waiting(logs, best, k.waits & pcs_bit(best)) ? pcs_bit(best) : 0;
 }

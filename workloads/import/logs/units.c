@@ -41,8 +41,7 @@ static int rate_fit(const struct pcs_logs *logs, uint64_t bare)
 
     if (!wholes)
         return pcs_sum_adds_waiting(logs, pcs_sum_of(parts.plus & ~bare), parts);
-    const struct pcs_sum whole = pcs_sum_of(pcs_first_metric(wholes));
-    const double share = pcs_sum_mean(logs, parts) / pcs_sum_mean(logs, whole);
+    const double share = pcs_sum_mean(logs, parts) / pcs_set_mean(logs, pcs_first_metric(wholes));
     return share > NESTED_STEPS_MAX ? -1 : share > 1.0 / NESTED_STEPS_MAX;
 }
 

@@ -29,7 +29,8 @@ for document; do
     compare | compare-options)
         awk -F, '/^r/ || $1 < 32' "$PCS_SOURCE/workloads/data/stragglers/steps.csv" > "$name/steps.csv" ;;
     measuring | log-formats)
-        awk -F, -v to="$name" '/^[0-9]/ && $1 < 32 { print > to "/times" $1 ".csv" }' \
+        awk -F, -v to="$name" '/^[0-9]/ && $1 < 32 { if (!seen[$1]++) print "rank,step,compute_s" > to "/times" $1 ".csv"
+            print > to "/times" $1 ".csv" }' \
             "$PCS_SOURCE/workloads/data/stragglers/steps.csv" ;;
     esac
     {

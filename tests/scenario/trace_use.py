@@ -1,4 +1,4 @@
-"""Every command says once if it uses only a part of a trace, or doubts its columns."""
+"""Every command says once if it uses only a part of a trace, and refuses doubtful columns."""
 import os
 import pathlib
 import random
@@ -9,6 +9,7 @@ from commands import Case
 
 TRACE = "{distribution: trace, file: named.csv}"
 NOTE = "of the trace are used"
+SWAPPED = "or 64 ranks with 200 steps"
 
 
 class TraceUse(Case):
@@ -36,9 +37,8 @@ class TraceUse(Case):
         text = self.notes("64 of 200 steps", "sweep", "s.yaml", "-o", "a")
         self.assertIn("1.91", text)
         self.assertNotIn("warning", text)
-        text = self.told("sweep", "s.yaml", "-o", "b", "--set", "workload.compute.file=stacked.csv")
-        self.assertEqual(text.count("64 ranks with 200 steps, give them the header step,rank,"), 1)
-        self.assertIn("0.99", text)
+        self.assertIn(SWAPPED, self.refused("sweep", "s.yaml", "-o", "b", "--set",
+                                            "workload.compute.file=stacked.csv"))
         self.notes("4 of 64 ranks and 64 of 200 steps", "sweep", "s.yaml", "-o", "c",
                    "--set", "ranks=4", "--set", "collective.arrivals=3")
 
@@ -70,7 +70,7 @@ class TraceUse(Case):
         self.write_text("job.yaml", job.replace(".csv", ".csv, ranks: 4-7"))
         self.assertNotIn(NOTE, self.told(*command))
         self.write_text("job.yaml", job.replace("named", "stacked"))
-        self.assertIn("header step,rank,seconds", self.told(*command))
+        self.assertIn(SWAPPED, self.refused(*command))
 
     def test_python(self):
         sys.path.insert(0, os.environ["PCS_SOURCE"] + "/sim/bindings/python")
@@ -78,7 +78,7 @@ class TraceUse(Case):
         import pcollsim
         with self.assertWarnsRegex(UserWarning, "only 4 of 64 ranks"):
             pcollsim.run("job.yaml")
-        with self.assertWarnsRegex(UserWarning, "header step,rank,seconds"):
+        with self.assertRaisesRegex(Exception, SWAPPED):
             pcollsim.sweep("job.yaml", vary={"ranks": [2, 4]},
                            set={"workload.compute.file": "stacked.csv"})
 

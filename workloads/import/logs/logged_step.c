@@ -40,9 +40,13 @@ int pcs_logs_find_step(struct pcs_logs *logs)
                         "%s is not equal on all ranks, so a phase without a timer may hide a "
                         "straggler; --column '%s + " PCS_LOG_UNTIMED "' counts it.",
                         pcs_sum_format(logs, step), pcs_sum_format(logs, logs->own));
-    logs->import->shows_own_times |= logs->own.minus
-                                         ? logs->options.column != NULL
-                                         : blocked && pcs_sum_adds_waiting(logs, logs->own, step);
+    /* A scenario's compute times may be made up, and equal on purpose. */
+    const bool is_made_up = !logs->options.is_measured && logs->own.plus == k.compute &&
+                            pcs_sum_unevenness(logs, logs->own) < 1e-12;
+    logs->import->shows_own_times |=
+        is_made_up || logs->logs[0].is_our_table ||
+        (logs->own.minus ? logs->options.column != NULL
+                         : blocked && pcs_sum_adds_waiting(logs, logs->own, step));
     bool has_whole = step.plus & k.wholes;
     const double slowest_s = pcs_sum_describe(logs, logs->own).highest;
     for (int i = -1; !has_whole && (i = pcs_next_metric(k.wholes, i)) >= 0;) {

@@ -46,16 +46,14 @@ static struct pcs_log_names list_names(const struct pcs_logs *logs, uint64_t set
 
 int pcs_logs_suspect(const struct pcs_logs *logs, uint64_t subject, const char *fact)
 {
-    const bool has_offer = logs->own.plus;
-
     if (logs->options.times_are_own)
         return 0;
     return pcs_import_refuse_all(logs->import,
                                  "%s %s, and then cannot tell which rank is slow; record the job "
                                  "with pcoll_torch.record()%s%s%s",
                                  list_names(logs, subject).text, fact,
-                                 has_offer ? ". If it does not, give --column '" : "",
-                                 pcs_sum_format(logs, logs->own), has_offer ? "'" : "");
+                                 logs->own.plus ? ". If it does not, give --column '" : "",
+                                 pcs_sum_format(logs, logs->own), logs->own.plus ? "'" : "");
 }
 
 int pcs_logs_refuse_readings(const struct pcs_logs *logs, uint64_t subject, const char *fact)

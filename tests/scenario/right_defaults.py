@@ -173,7 +173,8 @@ class Nodes(Defaults):
 
     def test_nodes_learn_like_single_ranks(self):
         train = {key: TRAIN[key] for key in TRAIN if key != "target_loss"}
-        for kind, nodes, on_node in ("gossip", 4, 8), ("gossip", 4, 6), ("sgp", 3, 6), ("sgp", 4, 4):
+        jobs = ("gossip", 4, 8), ("gossip", 4, 6), ("sgp", 3, 6), ("sgp", 4, 4)
+        for kind, nodes, on_node in jobs:
             job = self.job(**GPUS, train={**train, "batch": nodes * on_node * 2},
                            collective={"kind": kind, "type": "float64"})
             whole, single = (self.run_job(job, f"ranks={nodes * n}", f"platform.ranks_per_node={n}")

@@ -393,8 +393,10 @@ Test(files, measured_ranks_are_repeated)
 {
     struct pcs_delay_table *table =
         trace_of(3, 4, (double[]){9, 9, 9, 9, 0, 1, 2, 3, 10, 11, 12, 13});
-    const struct pcs_delay_spec spec = {
-        .distribution = &pcs_trace, .table = table, .parameters = {0, 1, 3}, .copies = PCS_COPIES_SHIFTED};
+    const struct pcs_delay_spec spec = {.distribution = &pcs_trace,
+                                        .table = table,
+                                        .parameters = {0, 1, 3},
+                                        .copies = PCS_COPIES_SHIFTED};
     int starts[4] = {0};
 
     for (int rank = 0; rank < 400; rank += 2) {

@@ -65,7 +65,8 @@ def file_calls(draw, call):
         Form(["compute_ms", "MPI_Allreduce_ms", name + "_ms"],
              lambda s: [[s.own, s.wait, 300 + s.rank if s.number % 10 == 9 else idle]]),
         Form([draw.choice(["phase", "function", "event"]), draw.choice(PLAIN)],
-             lambda s: [["compute", s.own], [call, s.wait], *[[name, 300]] * (s.number % 10 == 9)])])
+             lambda s: [["compute", s.own], [call, s.wait],
+                        *[[name, 300]] * (s.number % 10 == 9)])])
 
 
 def two_files(draw, call):

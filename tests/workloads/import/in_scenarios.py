@@ -51,7 +51,7 @@ class InScenarios(ImportCase):
         self.check(log("rank,step,seconds\n", lambda r: (r.rank, r.step, r.whole / 999)), None)
 
     def test_equal_compute_times_are_meant(self):
-        self.check(log("rank,step,compute_ms\n", lambda r: (r.rank, r.step, 100 + r.step % 3)), None)
+        self.check(log("rank,step,compute_ms\n", lambda r: (r.rank, r.step, 99 + r.step % 3)), None)
 
     def test_clock_that_starts_late(self):
         self.check_refused(log("rank,step,time_ms\n", lambda r: (r.rank, r.step, 50000 + r.clock)),

@@ -37,8 +37,9 @@ class JoinedNames(ImportCase):
                                        comm_opt_ms="wait + opt"))
 
     def test_a_collective_that_leaves_no_room_for_the_backward_pass_includes_it(self):
-        self.refuses("may include the pass", table(make_job(), step_ms="whole", data_ms="data",
-                                                   fwd_ms="fwd", grad_and_allreduce_ms="bwd + wait"))
+        self.refuses("may include the pass", table(
+            make_job(), step_ms="whole", data_ms="data", fwd_ms="fwd",
+            grad_and_allreduce_ms="bwd + wait"))
         self.gives(TRUTH, table(step_ms="whole", fwd_ms="fwd", allreduce_ms="wait"))
 
     def test_beside_only_the_step_both_readings_are_named(self):
@@ -76,7 +77,8 @@ class Sentences(ImportCase):
                 self.refuses("only a part of a step", log(allreduce="{wait}"))
 
     def test_a_collective_may_be_named_anywhere_in_the_line(self):
-        for form in ("[allreduce] step {step} took {wait} ms", "barrier after step {step}: {wait} ms",
+        for form in ("[allreduce] step {step} took {wait} ms",
+                     "barrier after step {step}: {wait} ms",
                      "NCCL AllReduce: step {step} time {wait} ms",
                      "step {step} took {wait} ms (all_reduce)",
                      "step {step}: allreduce of 400 MB took {wait} ms"):

@@ -100,6 +100,7 @@ class DrawnGains(Case):
                            for end in ("more_steps_low", "more_steps_high"))
             high += [seed] * (max(least) > MISS)
             low += [seed] * (min(most) < -MISS)
+        print(f"{JOBS} logs: {sum(refused)} refused, {len(high)} too high, {len(low)} too low")
         self.assertLess(len(high), MISSED_SHARE_MAX * JOBS, high)
         self.assertLess(len(low), MISSED_SHARE_MAX * JOBS, low)
         self.assertLessEqual(statistics.fmean(refused), REFUSED_SHARE_MAX)

@@ -57,6 +57,13 @@ class FormerDefaults(Case):
         self.assertIn("format: 2  # results as of release 2.0.0",
                       self.scenario("servers", "format=2", "workload.compute=1ms"))
 
+    def test_a_former_default_group_on_gpu_nodes_repeats(self):
+        self.scenario(self.write("job.yaml", {
+            "ranks": 64, "steps": 4, "platform": {"preset": "gh200-ss11"},
+            "collective": {"kind": "wagma", "bytes": "4MiB"}}), folder="first")
+        self.scenario("first")
+        self.assert_same_work("first/summary.csv", "out/summary.csv")
+
     def assert_same_work(self, stored, repeated):
         for then, now in zip(read(stored), read(repeated), strict=True):
             self.assertEqual((now["steps"], now["messages"]), (then["steps"], then["messages"]))

@@ -105,6 +105,7 @@ void pcs_groups_complete(struct pcs_scenario *scenario)
         while (c->kind == PCS_KIND_WAGMA && c->group * c->group < nodes)
             c->group *= 2;
         c->group *= c->node_ranks;
+        c->node_ranks = MAX(c->node_ranks, find_node_ranks(scenario)); /* as if it were stated */
     }
     for (int i = 0; i < c->levels.n; i++) {
         if (c->levels.at[i].size == ALL_RANKS)

@@ -98,8 +98,8 @@ class Uses(TableCase):
 
     def test_compare_states_the_price_of_gossip(self):
         model = "{distribution: lognormal, median: 400ms, sigma: 0.2}"
-        text = self.pcollsim("compare", model, "--ranks", "16", "--rules", "gossip")
-        self.assertRegex(text, "^The rule gossip may give .*\n.*weights always differ")
+        text = self.pcollsim("compare", model, "--ranks", "16", "--rules", "gossip group=2")
+        self.assertRegex(text, "^The rule gossip group=2 may give .*\n.*weights always differ")
 
     def test_unsupported_combinations(self):
         job = self.write("job.yaml", WITH_TABLE)

@@ -9,13 +9,15 @@
 
 #include "workloads/delay.h"
 
-/** All distributions, in the order in which they are listed. */
+/** All distributions, in the order in which they are listed. Neighbours with one name are forms of
+ *  one distribution that have different parameters. */
 #define PCS_DISTRIBUTIONS(OF)                                                                      \
     OF(constant)                                                                                   \
     OF(linear_skew)                                                                                \
     OF(uniform)                                                                                    \
     OF(normal)                                                                                     \
     OF(lognormal)                                                                                  \
+    OF(lognormal_by_moments)                                                                       \
     OF(exponential)                                                                                \
     OF(gamma)                                                                                      \
     OF(weibull)                                                                                    \
@@ -178,6 +180,9 @@ static inline double pcs_sampler_value(struct pcs_sampler *sampler,
 
 /** Shared: the number of blocks among @p ranks; 0 if they are nodes. */
 int pcs_shared_blocks(const struct pcs_delay_spec *spec, int ranks);
+
+/** Lognormal: set the median and sigma from the mean and the standard deviation. */
+void pcs_lognormal_of_moments(const double moments[2], double parameters[2]);
 
 /** Normal, given that it is not negative; @p mean >= 0. */
 double pcs_normal_draw(gsl_rng *rng, double mean, double sd);

@@ -12,15 +12,16 @@
 /* Names are in users' files. */
 Test(distributions, have_their_names)
 {
-    const char *const names[] = {"constant",    "linear-skew", "uniform", "normal",    "lognormal",
-                                 "exponential", "gamma",       "weibull", "pareto",    "bimodal",
-                                 "bernoulli",   "random-k",    "shifted", "slow-rank", "markov",
-                                 "noise",       "empirical",   "trace",   "sum",       "scale"};
+    const char *const names[] = {
+        "constant",  "linear-skew", "uniform", "normal",    "lognormal", "lognormal", "exponential",
+        "gamma",     "weibull",     "pareto",  "bimodal",   "bernoulli", "random-k",  "shifted",
+        "slow-rank", "markov",      "noise",   "empirical", "trace",     "sum",       "scale"};
     const char *const parameters[][5] = {{"value"},
                                          {"step"},
                                          {"low", "high"},
                                          {"mean", "sd"},
                                          {"median", "sigma"},
+                                         {"mean", "sd"},
                                          {"mean"},
                                          {"shape", "scale"},
                                          {"shape", "scale"},

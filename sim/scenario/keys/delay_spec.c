@@ -236,19 +236,43 @@ static int read_parameter(const struct reader *reader, const struct pcs_node *no
 
 /* ---- a model ------------------------------------------------------------------------------ */
 
+static bool states_parameter(const struct pcs_node *model, const struct pcs_distribution *form)
+{
+    const struct pcs_delay_parameter *parameter = form->parameters;
+
+    while (parameter->name && !pcs_node_at(model, parameter->name))
+        parameter++;
+    return parameter->name;
+}
+
+const struct pcs_distribution *pcs_delay_spec_distribution(const struct pcs_node *model)
+{
+    const struct pcs_node *name = pcs_node_at(model, "distribution");
+    const struct pcs_distribution *first = NULL;
+
+    for (const struct pcs_distribution *const *one = pcs_distributions(); name && *one; one++) {
+        if (strcmp((*one)->name, name->text) != 0)
+            continue;
+        if (states_parameter(model, *one))
+            return *one;
+        first = first ? first : *one;
+    }
+    return first;
+}
+
 static int find_distribution(const char *path, const struct pcs_node *node,
                              struct pcs_delay_spec *spec, struct pcs_error *error)
 {
     const struct pcs_node *name = pcs_node_at(node, "distribution");
     struct pcs_phrase known = {""};
 
-    for (const struct pcs_distribution *const *one = pcs_distributions(); *one; one++) {
-        pcs_phrase_list(&known, (*one)->name, !one[1]);
-        if (name && strcmp((*one)->name, name->text) == 0)
-            spec->distribution = *one;
-    }
+    spec->distribution = pcs_delay_spec_distribution(node);
     if (spec->distribution)
         return 0;
+    for (const struct pcs_distribution *const *one = pcs_distributions(); *one; one++) {
+        if (*one != &pcs_lognormal_by_moments)
+            pcs_phrase_list(&known, (*one)->name, !one[1]);
+    }
     return pcs_error_at(error, (name ? name : node)->place, "%s.distribution%s%s; expected %s",
                         path, name ? ": unknown " : " is missing",
                         !name                           ? ""
@@ -270,6 +294,9 @@ static int check_names(const char *path, const struct pcs_node *node,
         }
         if (is_known)
             continue;
+        if (strcmp(distribution->name, pcs_lognormal.name) == 0)
+            known =
+                (struct pcs_phrase){"distribution, with either median and sigma or mean and sd"};
         if (distribution == &pcs_where && isdigit((unsigned char)*child->key->text))
             return pcs_error_at(error, child->key->place,
                                 "%s: a comma inside { } ends a value; expected a selection with "

@@ -20,6 +20,10 @@
 int pcs_delay_spec_read(const char *path, const struct pcs_node *node, struct pcs_data_cache *cache,
                         struct pcs_delay_spec *spec, struct pcs_error *error);
 
+/** @return the distribution that a mapping names, in the first of its forms of which the mapping
+ * has a parameter; NULL if there is none of that name */
+const struct pcs_distribution *pcs_delay_spec_distribution(const struct pcs_node *model);
+
 /**
  * Tell the user that a run of this size repeats a trace, in words that do not depend on the size.
  *

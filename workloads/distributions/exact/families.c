@@ -48,6 +48,20 @@ static double lognormal_survival(const double *p, double x)
     return gsl_cdf_lognormal_Q(x / p[0], 0, p[1]);
 }
 
+/* lognormal: mean, sd */
+static struct pcs_moments stated_moments(const double *p)
+{
+    return (struct pcs_moments){p[0], p[1] * p[1]};
+}
+
+static double lognormal_survival_by_moments(const double *moments, double x)
+{
+    double p[2];
+
+    pcs_lognormal_of_moments(moments, p);
+    return lognormal_survival(p, x);
+}
+
 /* exponential: mean */
 static struct pcs_moments exponential_moments(const double *p)
 {
@@ -111,6 +125,7 @@ const struct pcs_family *pcs_family_find(const struct pcs_distribution *distribu
         {&pcs_uniform, uniform_moments, uniform_survival},
         {&pcs_normal, normal_moments, normal_survival},
         {&pcs_lognormal, lognormal_moments, lognormal_survival},
+        {&pcs_lognormal_by_moments, stated_moments, lognormal_survival_by_moments},
         {&pcs_exponential, exponential_moments, exponential_survival},
         {&pcs_gamma, gamma_moments, gamma_survival},
         {&pcs_weibull, weibull_moments, weibull_survival},

@@ -105,7 +105,9 @@ static const char *advise_on_directory(const char *directory, bool wants_sweep)
                              "which stores that file; --collect only writes the table"
                            : "it is a sweep folder, which `pcollsim sweep` takes";
     if (pcs_operand_is_result_folder(directory))
-        return "it is a result folder, which `pcollsim run` and the key `scenario` of a sweep take";
+        return "it is a result folder, which `pcollsim run`, a sweep with --vary or --repeat, and "
+               "the "
+               "key `scenario` of a sweep take";
     return wants_sweep ? "expected a sweep file or a sweep folder"
                        : "expected a scenario file or a result folder";
 }

@@ -1,6 +1,7 @@
 #include "sim/cli/sweep/operand.h"
 
 #include "sim/base/system/path.h"
+#include "sim/base/version/result_names.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/messages.h"
 #include "sim/studies/sweep/stored_machine.h"
@@ -39,6 +40,26 @@ int pcs_sweep_operand_note_hidden(const struct pcs_plan *plan,
                              &error);
 }
 
+static bool is_shipped(const char *folder, const char *name)
+{
+    glob_t found;
+
+    if (pcs_shipped_files(folder, name, &found) < 0)
+        return false;
+    const bool is_there = found.gl_pathc > 0;
+    globfree(&found);
+    return is_there;
+}
+
+/** A file may still turn out to be a sweep file. */
+static bool means_scenario(const char *operand, bool is_directory, bool may_be_shipped)
+{
+    if (is_shipped(PCS_SWEEPS, operand))
+        return false;
+    return !is_directory || (may_be_shipped && is_shipped(PCS_SCENARIOS, operand)) ||
+           (pcs_path_has(operand, PCS_SCENARIO_YAML) && !pcs_path_has(operand, PCS_SWEEP_YAML));
+}
+
 int pcs_sweep_operand_find(const char *operand, struct pcs_sweep_options *options, char **path)
 {
     const bool is_directory = pcs_operand_is_directory(operand);
@@ -46,6 +67,11 @@ int pcs_sweep_operand_find(const char *operand, struct pcs_sweep_options *option
     const bool may_be_shipped = options->request.folder || options->list || options->scenario;
     struct pcs_error error;
 
+    if (pcs_variation_is_given(&options->request.variation) &&
+        means_scenario(operand, is_directory, may_be_shipped)) {
+        *path = pcs_input_file(PCS_SCENARIOS, operand);
+        return *path ? PCS_EXIT_GOOD : PCS_EXIT_BAD;
+    }
     *path = is_directory && !may_be_shipped ? pcs_stored_input_file(PCS_SWEEPS, operand)
                                             : pcs_input_file(PCS_SWEEPS, operand);
     if (!*path || !is_directory)

@@ -12,7 +12,7 @@
 struct pcs_sweep_options {
     struct pcs_sweep_request request;
     /* These are translated into the request. */
-    struct pcs_option_list set;
+    struct pcs_option_list set, vary;
     const char *part_text, *machine_name, *policy, *time_limit, *memory, *engine_name, *platform;
     struct pcs_policy_source policy_source;
     struct pcs_words overrides; /**< which the request borrows; the command releases them */

@@ -166,6 +166,9 @@ static void print_options(const struct pcs_sweep_request *request, FILE *out)
         fprintf(out, " --machine=%s", pcs_simulator_name(request->machine));
     if (request->time_limit_s > 0)
         fprintf(out, " --time-limit=%.15gs", request->time_limit_s);
+    for (int i = 0; i < request->variation.vary_n; i++)
+        print_quoted(" --vary=", request->variation.vary[i], out);
+    print_quoted(" --repeat=", request->variation.repeat, out);
     for (int i = 0; i < request->overrides_n; i++)
         print_quoted(" --set=", request->overrides[i], out);
     if (request->jobs)

@@ -3,6 +3,7 @@ pcs_add_python_test(overrides.py PARTS sweep scenario store SANITIZED)
 pcs_add_python_test(kind_conflicts.py PARTS sweep scenario SANITIZED)
 pcs_add_python_test(owned_keys.py PARTS sweep scenario SANITIZED_LONG QUICK)
 pcs_add_python_test(first_attempts.py PARTS sweep scenario SANITIZED_LONG)
+pcs_add_python_test(variation.py PARTS sweep scenario SANITIZED_LONG)
 pcs_add_python_test(random_files.py PARTS sweep scenario SANITIZED_LONG QUICK CASES Few)
 pcs_add_python_test(random_files.py:long PARTS sweep scenario LONG TIMEOUT 1500 CASES Many)
 

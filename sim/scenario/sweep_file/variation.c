@@ -1,0 +1,106 @@
+#include "sim/scenario/sweep_file/variation.h"
+
+#include <string.h>
+
+#include "sim/scenario/load.h"
+
+/** Unlike a path, @p key may contain dots. @return the link to its entry, or to the end */
+static struct pcs_node **find_link(struct pcs_node *mapping, const char *key)
+{
+    struct pcs_node **link = &mapping->children;
+
+    while (*link && strcmp((*link)->key->text, key) != 0)
+        link = &(*link)->next;
+    return link;
+}
+
+/** Replace an entry, or append it. @return @p value, or NULL with the error, also if it is NULL */
+static struct pcs_node *put(struct pcs_document *document, struct pcs_node *mapping,
+                            const char *key, struct pcs_node *value, struct pcs_error *error)
+{
+    struct pcs_node **link = find_link(mapping, key);
+
+    if (value)
+        value->key = pcs_node_create(document, PCS_NODE_SCALAR, value->place, key, strlen(key));
+    if (!value || !value->key) {
+        pcs_error_set(error, "out of memory");
+        return NULL;
+    }
+    value->next = *link ? (*link)->next : NULL;
+    return *link = value;
+}
+
+/** @param axes  a mapping of keys to values, a list of such mappings, or NULL */
+static bool has_axis(const struct pcs_node *axes, const char *key)
+{
+    for (const struct pcs_node *one = axes ? axes->children : NULL; one; one = one->next) {
+        if (one->key ? strcmp(one->key->text, key) == 0 : has_axis(one, key))
+            return true;
+    }
+    return false;
+}
+
+static int add_axis(const struct pcs_variation *variation, int i, struct pcs_document *document,
+                    struct pcs_node *root, struct pcs_error *error)
+{
+    struct pcs_node *vary = pcs_node_at(root, "vary");
+    struct pcs_phrase key = {""};
+    struct pcs_node *values =
+        pcs_setting_parse_list(document, "--vary", variation->vary[i], &key, error);
+
+    if (!values)
+        return -1;
+    for (int k = 0; k < i; k++) {
+        if (strncmp(variation->vary[k], variation->vary[i], strlen(key.text) + 1) == 0)
+            return pcs_error_at(error, values->place,
+                                "%s is given twice; expected all its values in one option",
+                                key.text);
+    }
+    if (has_axis(pcs_node_at(root, "zip"), key.text))
+        return pcs_error_at(error, values->place,
+                            "%s stands under zip; change its values in the file", key.text);
+    if (!vary)
+        vary = put(document, root, "vary",
+                   pcs_node_create(document, PCS_NODE_MAPPING, values->place, "", 0), error);
+    if (!vary ||
+        pcs_node_expect(vary, PCS_NODE_MAPPING, "a mapping of keys to lists of values", error) < 0)
+        return -1;
+    return put(document, vary, key.text, values, error) ? 0 : -1;
+}
+
+static int set_repeat(const char *text, struct pcs_document *document, struct pcs_node *root,
+                      struct pcs_error *error)
+{
+    struct pcs_phrase name = {""};
+
+    pcs_phrase_add(&name, "--repeat %s", text);
+    struct pcs_node *value = pcs_document_parse(document, name.text, text, error);
+    if (!value)
+        return -1;
+    if (has_axis(pcs_node_at(root, "vary"), "seed") || has_axis(pcs_node_at(root, "zip"), "seed"))
+        return pcs_error_at(error, value->place, "the seed varies too; expected only one of them");
+    return put(document, root, "repeat", value, error) ? 0 : -1;
+}
+
+struct pcs_node *pcs_variation_apply(const struct pcs_variation *variation,
+                                     struct pcs_document *document, struct pcs_node *file,
+                                     struct pcs_error *error)
+{
+    struct pcs_node *root = file;
+
+    if (pcs_node_expect(file, PCS_NODE_MAPPING, "a scenario or a sweep", error) < 0)
+        return NULL;
+    if (!pcs_node_at(file, "scenario")) {
+        root = pcs_node_create(document, PCS_NODE_MAPPING, file->place, "", 0);
+        if (!root)
+            pcs_error_set(error, "out of memory");
+        if (!root || !put(document, root, "scenario", file, error))
+            return NULL;
+    }
+    for (int i = 0; i < variation->vary_n; i++) {
+        if (add_axis(variation, i, document, root, error) < 0)
+            return NULL;
+    }
+    return variation->repeat && set_repeat(variation->repeat, document, root, error) < 0 ? NULL
+                                                                                         : root;
+}

@@ -1,0 +1,31 @@
+/*
+ * The options --vary and --repeat. They are written into the tree of a sweep file before it is
+ * read, so they mean exactly what that file would.
+ */
+#ifndef PCS_SCENARIO_SWEEP_FILE_VARIATION_H
+#define PCS_SCENARIO_SWEEP_FILE_VARIATION_H
+
+#include "sim/base/yaml/yaml.h"
+
+/** The texts are borrowed. */
+struct pcs_variation {
+    const char *const *vary; /**< "KEY=A,B" */
+    int vary_n;
+    const char *repeat; /**< or NULL */
+};
+
+static inline bool pcs_variation_is_given(const struct pcs_variation *variation)
+{
+    return variation->vary_n > 0 || variation->repeat;
+}
+
+/**
+ * Apply the options to the tree of a sweep file or of a scenario, which is changed.
+ *
+ * @return the root of the resulting sweep, or NULL with @p error
+ */
+struct pcs_node *pcs_variation_apply(const struct pcs_variation *variation,
+                                     struct pcs_document *document, struct pcs_node *file,
+                                     struct pcs_error *error);
+
+#endif

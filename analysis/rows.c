@@ -158,12 +158,15 @@ static int find_behind(const struct pcs_csv_reader *reader, int start, const cha
     return pcs_csv_reader_find(reader, name);
 }
 
-static bool has_pair(const struct pcs_csv_reader *reader, int companion, const char *const *pair)
+static bool has_group(const struct pcs_csv_reader *reader, int companion, const char *const *name)
 {
-    const int first = find_behind(reader, companion, pair[0]);
-    const int second = find_behind(reader, companion, pair[1]);
-
-    return first >= 0 && second >= 0 && !(second > companion && first == second + 1);
+    for (int previous = -1; *name; name++) {
+        const int field = find_behind(reader, companion, *name);
+        if (field < 0 || (field > companion && previous == field + 1))
+            return false;
+        previous = field;
+    }
+    return true;
 }
 
 int pcs_rows_find(const struct pcs_csv_reader *reader, const struct pcs_column *column)
@@ -171,7 +174,7 @@ int pcs_rows_find(const struct pcs_csv_reader *reader, const struct pcs_column *
     if (!column->companion)
         return pcs_csv_reader_find(reader, column->name);
     const int companion = pcs_csv_reader_find(reader, column->companion);
-    if (companion < 0 || (column->pair && !has_pair(reader, companion, column->pair)))
+    if (companion < 0 || (column->group && !has_group(reader, companion, column->group)))
         return -1;
     return find_behind(reader, companion, column->name);
 }

@@ -44,9 +44,10 @@ struct pcs_column {
      *  in a table that has the companion. Of several, pcollsim's is the first behind the companion,
      *  or else the first. Other columns have NULL. */
     const char *companion;
-    /** Two columns, including this one, that were added together after the companion; or NULL. They
-     *  are the user's if one is missing, or if they follow the companion with swapped places. */
-    const char *const *pair;
+    /** The columns, including this one, that were added together after the companion, ended by
+     * NULL; or NULL. They are the user's if one is missing, or if two neighbours follow the
+     * companion with swapped places. */
+    const char *const *group;
     bool needs_training; /**< only the summary of a run that trains a model has it */
     /** A PCS_COLUMN_LIST that holds a user's text, and is written by pcs_csv_cell_write(). */
     bool is_free_text;

@@ -51,6 +51,7 @@ void pcs_summary_destroy(struct pcs_summary *summary)
     free(summary->times_s);
     free(summary->latencies.data);
     free(summary->active.data);
+    free(summary->by_staleness.data);
     free(summary->ranks);
     free(summary->speeds);
     free(summary);
@@ -171,8 +172,16 @@ static int add_times(struct pcs_summary *summary, struct rank *rank, const struc
     return 0;
 }
 
-static void add_staleness(struct pcs_summary *summary, struct rank *rank, uint64_t staleness)
+/** @return 0, or -1 without memory */
+static int add_staleness(struct pcs_summary *summary, struct rank *rank, uint64_t staleness)
 {
+    const size_t bin = staleness < summary->settings.steps ? staleness : summary->settings.steps;
+
+    while (summary->by_staleness.n <= bin) {
+        if (values_add(&summary->by_staleness, 0) < 0)
+            return -1;
+    }
+    summary->by_staleness.data[bin]++;
     rank->taken++;
     rank->staleness += (double)staleness;
     summary->taken_n++;
@@ -180,6 +189,7 @@ static void add_staleness(struct pcs_summary *summary, struct rank *rank, uint64
     if (staleness > summary->staleness_max)
         summary->staleness_max = staleness;
     add_to(summary, rank->step.number, STALENESS, (double)staleness, TAKEN, 1);
+    return 0;
 }
 
 int pcs_summary_add_step(struct pcs_summary *summary, const struct pcs_step_row *row)
@@ -204,8 +214,9 @@ int pcs_summary_add_step(struct pcs_summary *summary, const struct pcs_step_row 
         struct rank *rank = &summary->ranks[row->rank];
         if (add_times(summary, rank, row) < 0)
             return -1;
-        if (row->taken_round >= 0)
-            add_staleness(summary, rank, (uint64_t)(row->taken_round - (int64_t)row->step));
+        if (row->taken_round >= 0 &&
+            add_staleness(summary, rank, (uint64_t)(row->taken_round - (int64_t)row->step)) < 0)
+            return -1;
         if (row->taken_round == PCS_TAKEN_LEFT_OVER) {
             summary->waiting_n++;
             summary->waiting_steps += row->step;
@@ -298,7 +309,7 @@ static double speed_of_servers(const struct pcs_summary *summary)
     const double share = (double)settings->update_gradients / settings->ranks;
     const struct rank *opener = find_opener(summary);
 
-    if (settings->is_incomplete)
+    if (settings->is_incomplete || settings->warmup >= settings->steps)
         return (double)NAN;
     if (!opener || (settings->steps - opener->first_step) * share < 1)
         return if_finite(settings->steps * share / summary->end_s);
@@ -376,6 +387,7 @@ void pcs_summary_figures(struct pcs_summary *summary, uint32_t steps,
     if (summary->taken_n > 0) {
         figures->staleness_mean = (double)summary->staleness_sum / (double)summary->taken_n;
         figures->staleness_max = (double)summary->staleness_max;
+        figures->staleness_p99 = pcs_summary_staleness_percentile(summary, 99);
     }
     if (summary->taken_n + summary->waiting_n > 0)
         figures->staleness_mean_flushed =

@@ -6,6 +6,7 @@
 #include "analysis/finding/caveats.h"
 #include "analysis/finding/goodput.h"
 #include "analysis/summary.h"
+#include "sim/kinds/kinds.h"
 
 static bool has_known_caveats(const char *cell)
 {
@@ -30,9 +31,16 @@ static bool has_known_caveats(const char *cell)
         .companion = "network_revision", .offset = offsetof(struct pcs_summary_row, name_)         \
     }
 
-/* The revision comes last, because a number that was cut off could not be recognized there. */
-static const char *const revised_columns[] = {"staleness_mean_flushed",
-                                              PCS_METRICS_REVISION_COLUMN};
+static const char *const revised_columns[] = {"staleness_mean_flushed", PCS_METRICS_REVISION_COLUMN,
+                                              NULL};
+static const char *const last_columns[] = {"on_time_share", "staleness_p99", "words_per_step",
+                                           "words_bound", NULL};
+#define LAST(name_, member_, unit_, help_)                                                         \
+    {                                                                                              \
+        .name = name_, .type = PCS_COLUMN_FIGURE, .is_optional = true,                             \
+        .companion = PCS_METRICS_REVISION_COLUMN, .group = last_columns,                           \
+        .offset = offsetof(struct pcs_summary_row, member_), .unit = unit_, .help = help_          \
+    }
 
 /* clang-format off */
 static const struct pcs_column all[] = {
@@ -87,15 +95,20 @@ static const struct pcs_column all[] = {
     {.name = "network", .type = PCS_COLUMN_LIST, .is_optional = true, .companion = "network_revision",
      .offset = offsetof(struct pcs_summary_row, network), .is_free_text = true},
     {.name = "staleness_mean_flushed", .type = PCS_COLUMN_FIGURE, .is_optional = true, .companion = "network_revision",
-     .pair = revised_columns, .offset = offsetof(struct pcs_summary_row, figures.staleness_mean_flushed), .unit = "steps",
+     .group = revised_columns, .offset = offsetof(struct pcs_summary_row, figures.staleness_mean_flushed), .unit = "steps",
      .help = "mean staleness if a closing round had taken the gradients that were left over"},
     {.name = PCS_METRICS_REVISION_COLUMN, .type = PCS_COLUMN_KNOWN, .is_optional = true, .companion = "network_revision",
-     .pair = revised_columns, .offset = offsetof(struct pcs_summary_row, metrics_revision)},
+     .group = revised_columns, .offset = offsetof(struct pcs_summary_row, metrics_revision)},
+    LAST("on_time_share", on_time_share, NULL, NULL),
+    LAST("staleness_p99", figures.staleness_p99, "steps", "99th percentile of the staleness"),
+    LAST("words_per_step", figures.words_per_step, "words", "words that a step of a sparse kind costs, without bookkeeping and exact steps"),
+    LAST("words_bound", figures.words_bound, "words", "published bound on words_per_step, for the intended k"),
     {.name = NULL},
 };
 /* clang-format on */
 
 _Static_assert(sizeof all / sizeof *all == PCS_SUMMARY_COLUMNS + 1, "a figure has no column");
+_Static_assert(PCS_SUMMARY_COLUMNS <= PCS_READ_COLUMNS_MAX, "a reader cannot take all columns");
 
 void pcs_summary_columns(bool trains, struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1])
 {
@@ -119,6 +132,15 @@ double pcs_summary_goodput(const struct pcs_summary_row *row)
     return pcs_goodput(row->ranks, pcs_job_steps_per_s(&row->figures), row->figures.counted_share);
 }
 
+/* Every rank outside the last update of parameter servers has one gradient left over. */
+double pcs_summary_on_time_share(const struct pcs_summary_row *row)
+{
+    const struct pcs_kind_row *kind = pcs_kind_find(row->kind);
+    const bool has_servers = kind && kind->carrier == PCS_CARRIER_SERVERS;
+
+    return row->figures.active_mean / (row->ranks - (has_servers ? row->figures.left_over : 0));
+}
+
 int pcs_summary_csv(const struct pcs_summary_row *row, bool trains, FILE *out)
 {
     struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
@@ -126,6 +148,7 @@ int pcs_summary_csv(const struct pcs_summary_row *row, bool trains, FILE *out)
 
     complete.step_time_s = pcs_job_step_s(&row->figures);
     complete.goodput = pcs_summary_goodput(row);
+    complete.on_time_share = pcs_summary_on_time_share(row);
     pcs_summary_columns(trains, columns);
     return pcs_rows_header(columns, out) < 0 ? -1 : pcs_rows_write(columns, &complete, out);
 }

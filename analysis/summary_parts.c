@@ -29,6 +29,28 @@ struct pcs_rank_times pcs_summary_rank(const struct pcs_summary *summary, int nu
                                    .steps_per_s = speed_of(summary, rank)};
 }
 
+double pcs_summary_gradients(const struct pcs_summary *summary, size_t low, size_t high)
+{
+    double count = 0;
+
+    for (size_t staleness = low; staleness <= high && staleness < summary->by_staleness.n;
+         staleness++)
+        count += summary->by_staleness.data[staleness];
+    return count;
+}
+
+double pcs_summary_staleness_percentile(const struct pcs_summary *summary, int percent)
+{
+    double count = 0;
+
+    for (size_t staleness = 0; staleness < summary->by_staleness.n; staleness++) {
+        count += summary->by_staleness.data[staleness];
+        if (100 * count >= percent * (double)summary->taken_n)
+            return (double)staleness;
+    }
+    return (double)NAN;
+}
+
 const double *pcs_summary_latencies(const struct pcs_summary *summary, size_t *n)
 {
     *n = summary->latencies.n;

@@ -44,6 +44,7 @@ struct pcs_summary {
     struct values latencies, active;
     bool has_steps, has_rounds;
     uint64_t taken_n, staleness_sum, staleness_max; /**< of gradients that were taken */
+    struct values by_staleness; /**< their number for each staleness up to the greatest */
     uint64_t lost, left_over, skipped;
     uint64_t waiting_n, waiting_steps; /**< measured rows that were left over; their summed steps */
     double last_round_end_s;           /**< see pcs_step_ends_round() */
@@ -54,6 +55,9 @@ struct pcs_summary {
     double *sums[SUMS];             /**< at each step behind the warm-up; NULL: not asked for */
     double (*times_s)[PCS_BATCHES]; /**< of each rank for the steps of each batch; likewise */
 };
+
+/** @return the least staleness that @p percent of the taken gradients do not exceed */
+double pcs_summary_staleness_percentile(const struct pcs_summary *summary, int percent);
 
 static inline size_t measured_steps(const struct pcs_summary *summary)
 {

@@ -8,8 +8,7 @@
 #include "analysis/charts/panels.h"
 
 struct pcs_chart_type {
-    const char *name; /**< of the script and the images, without the extension */
-    const char *data; /**< likewise of the CSV file */
+    const char *name; /**< of the script, the images and the CSV file, without the extension */
     const char *metric;
     const char *label; /**< of the y axis, without the unit */
     bool is_speedup;

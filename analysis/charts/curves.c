@@ -61,7 +61,7 @@ static int add_staleness(struct pcs_curve *sum, const struct pcs_tally *tally)
             point_at(sum, rounds, (struct pcs_curve_point){(double)rounds, 0});
         if (!point)
             return -1;
-        point->y += tally->by_staleness[rounds];
+        point->y += pcs_summary_gradients(tally->summary, rounds, rounds);
     }
     sum->runs_n++;
     return 0;

@@ -66,7 +66,7 @@ static void write_staleness(const struct pcs_tally *tally, FILE *out)
     fputs("low,high,gradients,share\n", out);
     for (size_t low = 0; low <= greatest; low += width) {
         const size_t high = GSL_MIN(low + width - 1, greatest);
-        const double gradients = sum_of(tally->by_staleness, low, high);
+        const double gradients = pcs_summary_gradients(tally->summary, low, high);
         fprintf(out, "%zu,%zu", low, high);
         end_row((double[]){gradients, gradients / tally->taken}, 2, out);
     }

@@ -35,7 +35,8 @@ void pcs_add_step_time_metrics(struct pcs_run *run, const struct pcs_tally *tall
 {
     const struct pcs_metric *active = pcs_metrics_find(&run->metrics, "active_mean");
     const double step_s = pcs_job_step_s(&run->summary.figures);
-    const double gradients = run->summary.ranks * pcs_run_step_share(run); /* of a round */
+    const int served = pcs_run_update_gradients(run);
+    const double gradients = served > 0 ? served : run->summary.ranks; /* of a round */
 
     if (active) {
         struct pcs_interval interval = active->interval;

@@ -44,7 +44,6 @@ struct pcs_tally {
     struct pcs_series series[PCS_SERIES_N];
     double *last_return_s;         /**< of each step */
     double *round_end_s;           /**< likewise, of the calls that were on time */
-    double *by_staleness;          /**< number of gradients for each staleness from 0 to steps */
     double taken, lost, left_over; /**< measured gradients */
     double lag_max;                /**< NAN if no call has a lag */
     double *by_arrived, *by_fresh; /**< number of partial rounds for 0 to P ranks */

@@ -372,7 +372,7 @@ static int refuse_rivals(const struct pcs_report *report, int run, struct pcs_er
         are_rows ? pair->rival->run_id : pair->rival->path, report->baseline, pair->differing_key);
 }
 
-int pcs_report_pair(struct pcs_report *report, struct pcs_error *error)
+int pcs_report_pair(struct pcs_report *report, bool is_final, struct pcs_error *error)
 {
     struct pairing p = {.report = report};
     int rc = 0;
@@ -384,7 +384,7 @@ int pcs_report_pair(struct pcs_report *report, struct pcs_error *error)
     for (int g = 0; rc == 0 && !p.failed && g < report->groups_n; g++) {
         struct pcs_report_group *group = &report->groups[g];
         const int run = pcs_report_is_baseline(report, group) ? -1 : pair_group(&p, group);
-        if (run >= 0 && report->options.baseline)
+        if (run >= 0 && is_final && report->options.baseline)
             rc = refuse_rivals(report, run, error);
     }
     free(p.fields.items);

@@ -1,5 +1,5 @@
 /*
- * The metrics of a group: means and rates over its runs, with their intervals.
+ * The metrics of a group: means, rates and extremes over its runs, with their intervals.
  */
 #include <math.h>
 #include <stdlib.h>
@@ -70,6 +70,18 @@ static void add_rate(const struct pcs_report *report, struct pcs_report_group *g
     free(efforts);
 }
 
+static bool is_maximum(const struct pcs_metric *metric)
+{
+    static const char *const maxima[] = {"staleness_max", "lag_max", "latency_max_s",
+                                         "weights_distance_max"};
+
+    for (size_t i = 0; i < sizeof maxima / sizeof *maxima; i++) {
+        if (strcmp(metric->name, maxima[i]) == 0)
+            return true;
+    }
+    return false;
+}
+
 static void pool(struct pcs_report *report, struct pcs_report_group *group,
                  const struct pcs_metric *metric, const double *values)
 {
@@ -79,6 +91,12 @@ static void pool(struct pcs_report *report, struct pcs_report_group *group,
     if (n == 1 || (metric->pooling == PCS_POOLING_COMMON && is_common))
         pcs_metrics_add(&group->metrics, metric->name, metric->unit, metric->value,
                         metric->interval);
+    else if (is_maximum(metric))
+        pcs_metrics_add(&group->metrics, metric->name, metric->unit, gsl_stats_max(values, 1, n),
+                        pcs_interval_none("greatest value of the runs"));
+    else if (strcmp(metric->name, "active_min") == 0)
+        pcs_metrics_add(&group->metrics, metric->name, metric->unit, gsl_stats_min(values, 1, n),
+                        pcs_interval_none("least value of the runs"));
     else if (is_rate(metric) && !is_common && !group->is_mixed &&
              !pcs_variation_is_absent(group, values, n))
         add_rate(report, group, metric, values);

@@ -262,8 +262,8 @@ static bool is_cut_off(const struct pcs_csv_reader *csv, const struct pcs_saved_
         return strcmp(cell, "NA") != 0 && !column.is_whole(cell);
     if (column.is_free_text)
         return is_network_cut(csv, rows, cell);
-    if (!*cell && column.pair && last_own > 0 &&
-        strcmp(csv->names[last_own - 1], *column.pair) == 0)
+    if (!*cell && column.group && last_own > 0 &&
+        find_column(csv->names[last_own - 1]).group == column.group)
         return *csv->fields[last_own - 1] != '\0';
     if (!*cell) /* A row can lack the optional columns. */
         return rows->n == 0 || rows->has_filled_cell;
@@ -292,7 +292,11 @@ int pcs_saved_table_next(struct pcs_csv_reader *csv, struct pcs_saved_rows *rows
     while (csv->fields_n > csv->width && !*csv->fields[csv->fields_n - 1])
         csv->fields_n--;
     rows->has_short_row |= csv->fields_n < csv->width;
-    while (csv->fields_n > last_own && csv->fields_n < csv->width)
+    /* A spreadsheet may omit the empty cells at the end of a row, as the words of most kinds are.
+     */
+    while (csv->fields_n < csv->width &&
+           (csv->fields_n > last_own ||
+            strstr(csv->names[csv->fields_n], "words_") == csv->names[csv->fields_n]))
         csv->fields[csv->fields_n++] = end;
     if (pcs_csv_reader_check_width(csv) < 0)
         return -1;

@@ -22,3 +22,4 @@ pcs_add_python_test(limiting_links.py PARTS machine report SANITIZED_LONG TIMEOU
 pcs_add_python_test(messages.py PARTS machine report run SANITIZED_LONG QUICK TIMEOUT 600)
 pcs_add_python_test(timelines.py PARTS report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(window.py PARTS report SANITIZED_LONG TIMEOUT 600)
+pcs_add_python_test(last_columns.py PARTS report sparse SANITIZED_LONG QUICK)

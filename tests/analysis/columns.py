@@ -11,6 +11,7 @@ JOB = {"ranks": 8, "steps": 12, "warmup": 2, "collective": {"kind": "majority", 
 KINDS = {"collective.kind": ["sync", "majority"]}
 NEW = ["step_time_s", "goodput", "active_min", "network"]
 REVISED = ["staleness_mean_flushed", "metrics_revision"]
+LAST = ["on_time_share", "staleness_p99", "words_per_step", "words_bound"]
 
 
 class Columns(Case):
@@ -24,7 +25,7 @@ class Columns(Case):
             row = self.run_job("--machine", machine)
             speed = float(row["throughput_job"])
             active = [int(r["active"]) for r in read("run/rounds.csv") if 2 <= int(r["round"]) < 12]
-            self.assertEqual(list(row)[-6:], NEW + REVISED)
+            self.assertEqual(list(row)[-10:], NEW + REVISED + LAST)
             self.assertLess(min(active), max(active))
             self.assertEqual([float(row[name]) for name in NEW[:3]] + [row["network"]],
                              [1 / speed, 8 * speed, min(active), "aries"])
@@ -38,8 +39,8 @@ class Columns(Case):
     def test_a_report_computes_each_metric_once(self):
         row = self.run_job()
         expected = [[row[name]] for name in NEW[:3]]
-        for change in (lambda i, cells: cells[:-6] + ["7", "7"] + cells[-4:] if i else cells,
-                       lambda i, cells: cells[:-6]):
+        for change in (lambda i, cells: cells[:-10] + ["7", "7"] + cells[-8:] if i else cells,
+                       lambda i, cells: cells[:-10]):
             rewrite("run/summary.csv", change)
             self.assertEqual([[group["value"] for group in self.groups(name, "run")]
                               for name in NEW[:3]], expected)
@@ -69,7 +70,7 @@ class Columns(Case):
         self.sweep(JOB, KINDS, repeat=2)
         shutil.copy("sweep/results.csv", "moved.csv")
         rewrite("moved.csv",
-                lambda i, cells: [f"net{i % 2}" if i else "network"] + cells[:-3] + cells[-2:])
+                lambda i, cells: [f"net{i % 2}" if i else "network"] + cells[:-7] + cells[-6:])
         self.assertEqual(self.pcollsim("report", "moved.csv", "--format", "wide"),
                          self.pcollsim("report", "sweep/results.csv", "--format", "wide"))
 
@@ -82,7 +83,7 @@ class Columns(Case):
             return [f"{name} {i}" for name in NEW] if i else NEW
 
         expected = [",".join([line, *mine(i)]) for i, line in enumerate(clean.splitlines())]
-        for change in (lambda i, cells: cells[:-8] + mine(i), lambda i, cells: cells + mine(i),
+        for change in (lambda i, cells: cells[:-12] + mine(i), lambda i, cells: cells + mine(i),
                        lambda i, cells: mine(i) + cells):
             Path("sweep/results.csv").write_text(clean)
             rewrite("sweep/results.csv", change)
@@ -98,7 +99,7 @@ class Columns(Case):
                 return [f"mine {i}"] * len(names) if i else names
 
             Path("sweep/results.csv").write_text(clean)
-            rewrite("sweep/results.csv", lambda i, cells: cells[:-2] + mine(i))
+            rewrite("sweep/results.csv", lambda i, cells: cells[:-6] + mine(i))
             self.assertEqual(self.groups(REVISED[0], "sweep"), [])
             for _ in range(2):
                 self.sweep(JOB, KINDS)

@@ -66,10 +66,11 @@ table() {
 }
 table 5000 > one.csv
 table 7000 > other.csv
-call 0 report one.csv --format csv --warmup 2
+call 0 report one.csv --format csv
 metric latency_alpha 5e-6
 metric latency_beta 1e-9
-says err 'warmup does not apply to 3 of 3 runs'
+call 2 report one.csv --format csv --warmup 2
+says err 'warmup cannot apply to 3 of 3 runs'
 call 0 report one.csv other.csv --format csv
 says out ',method,collective.bytes,source,collective.bytes_B,caveats$'
 grep 'over 2 runs' out && fail "sweeps of different scenarios were averaged"

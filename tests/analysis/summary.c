@@ -133,7 +133,9 @@ Test(summary, three_ranks)
     pcs_summary_columns(false, columns);
     for (const struct pcs_column *figure = columns; figure->name; figure++) {
         const void *value = (const char *)&row + figure->offset;
-        if (figure->unit && !strstr("compute_dropped copy_s compute_draws", figure->name))
+        if (figure->unit &&
+            !strstr("compute_dropped copy_s compute_draws words_per_step words_bound",
+                    figure->name))
             cr_expect(isnan(*(const double *)value) == 0, "%s", figure->name);
     }
     pcs_summary_destroy(summary);
@@ -232,7 +234,7 @@ Test(summary, one_rank_without_time)
     cr_assert(eq(int, pcs_summary_csv(&row, false, text.out), 0));
     cr_expect(eq(str, text_close(&text),
                  WRITTEN_HEADER "run,0123456789abcdef,7,1,solo,ring,64,2,0,0,0,1,0,0,0,0,0,0,,,,,,"
-                                "0,0,0,1,,,,0,,,,1,,0,0\n"));
+                                "0,0,0,1,,,,0,,,,1,,0,0,1,0,,\n"));
     free(text.bytes);
     pcs_summary_destroy(summary);
 }
@@ -286,7 +288,7 @@ Test(summary, without_step_rows)
     cr_expect(eq(str, text_close(&text),
                  WRITTEN_HEADER
                  "run,0123456789abcdef,7,2,solo,ring,64,2,,,,1.5,0.7071067811865476,,,,,,,,,"
-                 ",,30,4,1.5,,,,,0,,,,1,,,0\n"));
+                 ",,30,4,1.5,,,,,0,,,,1,,,0,0.75,,,\n"));
     free(text.bytes);
     pcs_summary_destroy(summary);
 }
@@ -304,7 +306,7 @@ Test(summary, without_rows)
     cr_assert(eq(int, pcs_summary_csv(&row, false, text.out), 0));
     cr_expect(eq(str, text_close(&text),
                  WRITTEN_HEADER
-                 "run,0123456789abcdef,7,2,solo,ring,64,2,,,,,,,,,,,,,,,,,,,,,,,0,,,,,,,0\n"));
+                 "run,0123456789abcdef,7,2,solo,ring,64,2,,,,,,,,,,,,,,,,,,,,,,,0,,,,,,,0,,,,\n"));
     free(text.bytes);
     pcs_summary_destroy(summary);
     pcs_summary_destroy(NULL);

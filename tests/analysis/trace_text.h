@@ -23,7 +23,8 @@
 #define WRITTEN_HEADER                                                                             \
     RELEASED_COLUMNS                                                                               \
     ",counted_share,copy_s,compute_draws,caveats,network_revision,throughput_"                     \
-    "job,step_time_s,goodput,active_min,network,staleness_mean_flushed,metrics_revision\n"
+    "job,step_time_s,goodput,active_min,network,staleness_mean_flushed,metrics_revision,"          \
+    "on_time_share,staleness_p99,words_per_step,words_bound\n"
 
 /** What is written to `out`; `bytes` is the test's to free() after text_close(). */
 struct text {

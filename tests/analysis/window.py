@@ -141,7 +141,7 @@ class Window(Case):
         for _ in range(2):
             self.sweep(SLOW_START, KINDS)
             header, _, solo = Path("sweep/results.csv").read_text().splitlines()
-            self.assertTrue(header.endswith(",metrics_revision,throughput_job"))
+            self.assertTrue(header.endswith(",words_bound,throughput_job"))
             self.assertTrue(solo.endswith(",mine 2"))
             self.assert_near(self.value("goodput", "solo", "sweep/results.csv"), 130.4)
 
@@ -152,7 +152,7 @@ class Window(Case):
         whole = file.read_text().rstrip()
         file.write_text(whole)
         self.assertEqual(self.pcollsim("report", "run"), expected)
-        for cut in r"1$", r",1$", r"ries,.*$", r"\d(,[^,]*){4}$":
+        for cut in r",$", r"0,,$", r",1,1,0,,$", r"ries,.*$", r"\d(,[^,]*){8}$":
             file.write_text(re.sub(cut, "", whole))
             self.assertIn("cut off", self.refused("report", "run"))
 

@@ -24,7 +24,7 @@ says err 'expected one of .*h100-ndr'
 
 # is_fat_tree CELL: the result is that of the model fat-tree, with this cell as its network.
 is_fat_tree() {
-    says typed/summary.csv ",$1,[0-9.]+,1\$"
+    says typed/summary.csv ",$1,[0-9.]+,1,[0-9.,]+\$"
     sed -i "2s/,$1,/,fat-tree,/" typed/summary.csv
     same fat-tree typed
 }

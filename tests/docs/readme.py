@@ -23,8 +23,11 @@ class Readme(Case):
 
     def test_its_files_are_the_shipped_ones(self):
         self.assertEqual(re.findall(r"```yaml\n(.*?)```", README, re.S),
-                         [re.sub(r"^#.*\n", "", (EXAMPLES / name).read_text(), flags=re.M)
-                          for name in ("solo-aries.yaml", "networks.yaml")])
+                         [re.sub(r"(?m)^#.*\n", "", (EXAMPLES / "solo-aries.yaml").read_text())])
+        options = re.findall(r"(--vary|--repeat) (\S+)", README)
+        self.assertEqual(self.pcollsim("sweep", EXAMPLES / "solo-aries.yaml", "--list",
+                                       *map("=".join, options)),
+                         self.pcollsim("sweep", EXAMPLES / "networks.yaml", "--list"))
 
     def test_the_platform_files_are_the_generated_ones(self):
         for kind, network in ("solo", "aries"), ("majority", "fat-tree"):

@@ -244,7 +244,8 @@ class Sweeps(Case):
         shutil.copytree(ADDED, folder, dirs_exist_ok=True,
                         ignore=shutil.ignore_patterns("results.csv"))
         self.pcollsim("sweep", folder, "--collect")
-        self.assertEqual(read(f"{folder}/results.csv"), read(f"{ADDED}/results.csv"))
+        rows = read(f"{ADDED}/results.csv")
+        self.assertEqual(cells(read(f"{folder}/results.csv"), rows[0]), cells(rows, rows[0]))
 
     def test_runs_that_cannot_be_identified_keep_their_table(self):
         folder = self.copy(UNIDENTIFIED)
@@ -301,7 +302,9 @@ class Sweeps(Case):
         folder = self.copy(sweep)
         Path(folder, "results.csv").unlink()
         self.resume(sweep, folder)
-        self.assertEqual(read(f"{folder}/results-before-1.csv"), whole_table(sweep))
+        rows = whole_table(sweep)
+        self.assertEqual(cells(read(f"{folder}/results-before-1.csv"), rows[0]),
+                         cells(rows, rows[0]))
 
     def test_resuming_half_a_sweep_keeps_its_finished_runs(self):
         for sweep in (sweep for sweep in self.sweeps if "half" in sweep):

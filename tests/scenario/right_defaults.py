@@ -104,12 +104,13 @@ class Servers(Defaults):
             stated = self.run_job(job, *rule, "format=1", "collective.in_place=true",
                                   f"steps={updates}", f"warmup={warmup}")
             figures = self.groups("step_time_s", "out")[0]["value"]
-            row = self.run_job(job, *rule)
+            row = self.run_job(job, *rule, "output.trace=steps")
             self.assertEqual((row["steps"], len(read("out/rounds.csv"))), ("50", updates))
             for column in "sim_time_s", "staleness_mean", "step_time_s":
                 self.assertEqual(row[column], stated[column])
             self.assertEqual(self.groups("step_time_s", "out")[0]["value"], figures)
             self.assertEqual(self.groups("step_time_s", "out", "--warmup=1")[0]["value"], figures)
+            self.assertEqual(self.groups("step_time_s", "out", "--warmup=50"), [])
             self.assertEqual(self.run_job("out"), row)
 
     def test_a_sweep_over_kinds_does_equal_work(self):

@@ -24,7 +24,7 @@ static void add_speed(struct pcs_page_plots *plots, const struct pcs_report *rep
     if (basis.subject == PCS_SPEEDUP_TARGET)
         add(plots, "time-to-target", "Time to the target loss");
     else if (basis.subject == PCS_SPEEDUP_LATENCY && has_speedup)
-        add(plots, "speedup", "Speedup of the call latency");
+        add(plots, "speedup-latency", "Speedup of the call latency");
     else if (basis.subject == PCS_SPEEDUP_LATENCY)
         add(plots, "latency", "Mean call latency");
     else if (has_speedup)

@@ -21,6 +21,8 @@ static const struct {
     [PCS_VIEW_SPEEDUP] = {NULL, "speedup"},
     [PCS_VIEW_INTERVAL] = {NULL, "95 % interval"},
     [PCS_VIEW_BYTES] = {"bytes_sent", "bytes sent"},
+    [PCS_VIEW_WORDS] = {"words_per_step", "words"},
+    [PCS_VIEW_BOUND] = {"words_bound", "bound"},
 };
 
 const char *pcs_view_heading(const struct pcs_speedup_basis *basis, enum pcs_view_figure figure)
@@ -44,13 +46,6 @@ struct pcs_estimate pcs_view_value(const struct pcs_report *report,
     if (!metric || (figure == PCS_VIEW_INTERVAL && isnan(metric->interval.low)) ||
         (is_speedup && pcs_report_caveats(report, group, PCS_CAVEAT_VOIDING)))
         return (struct pcs_estimate){NAN, NAN, NAN};
-    if (figure == PCS_VIEW_AGE_MAX) { /* The metric is the mean of the runs' maxima. */
-        double most = metric->value;
-        for (int i = 0; i < group->members_n; i++)
-            most = fmax(most,
-                        pcs_metrics_value(&report->runs[group->members[i]].metrics, metric->name));
-        return (struct pcs_estimate){most, NAN, NAN};
-    }
     return (struct pcs_estimate){metric->value, metric->interval.low, metric->interval.high};
 }
 

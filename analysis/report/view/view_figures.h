@@ -24,6 +24,8 @@ enum pcs_view_figure {
     PCS_VIEW_SPEEDUP,  /**< 1 for the baseline; none if a caveat voids it */
     PCS_VIEW_INTERVAL, /**< the same, where it has an interval */
     PCS_VIEW_BYTES,    /**< sent by all ranks in the whole run */
+    PCS_VIEW_WORDS,    /**< that a step of a sparse kind costs */
+    PCS_VIEW_BOUND,    /**< the published bound on them */
     PCS_VIEW_FIGURES_N,
 };
 

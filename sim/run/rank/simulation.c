@@ -126,7 +126,7 @@ enum pcs_status pcs_simulation_finish(struct pcs_simulation *sim, struct pcs_err
         sim->recorder->figures.signs.reached_s = pcs_training_board_reached_s(sim->training);
     }
     if (sim->sparse)
-        pcs_sparse_board_set_signs(sim->sparse, &sim->recorder->figures.signs);
+        pcs_sparse_board_set_figures(sim->sparse, &sim->recorder->figures);
     pcs_run_complete_figures(sim->scenario, sim->recorder);
     return pcs_redraw_straggler(sim->scenario, sim->recorder) < 0 ? PCS_FAIL(error, "out of memory")
                                                                   : PCS_OK;

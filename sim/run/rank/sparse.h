@@ -19,9 +19,9 @@ struct pcs_sparse_board *pcs_sparse_board_create(const struct pcs_scenario *scen
 /** NULL is allowed. */
 void pcs_sparse_board_destroy(struct pcs_sparse_board *board);
 
-/** Set the signs `selected` and `wanted` of a finished run. */
-void pcs_sparse_board_set_signs(const struct pcs_sparse_board *board,
-                                struct pcs_summary_signs *signs);
+/** Set the words of a finished run, and its signs `selected` and `wanted`. */
+void pcs_sparse_board_set_figures(const struct pcs_sparse_board *board,
+                                  struct pcs_summary_figures *figures);
 
 struct pcs_sparse;
 

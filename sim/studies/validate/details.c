@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/sparse_words.h"
 #include "workloads/distribution.h"
 
 struct sparse_step {
@@ -80,28 +81,16 @@ static double skewed_latency_s(const struct pcs_scenario *s, double round_s, int
  * selected. */
 static void set_bounds(const struct pcs_scenario *s, double *figures)
 {
-    const double p = s->ranks, share = (p - 1) / p, k = figures[PCS_SPARSE_SELECTED];
-    const double n = (double)s->collective.bytes / sizeof(float);
-    double *low = &figures[PCS_SPARSE_WORDS_LOW], *high = &figures[PCS_SPARSE_WORDS_HIGH];
+    const enum pcs_kind kind = s->collective.kind;
+    const double share = (s->ranks - 1.0) / s->ranks, k = figures[PCS_SPARSE_SELECTED];
+    const double most = kind == PCS_KIND_OKTOPK ? fmax(k, figures[PCS_SPARSE_GATHERED]) : k;
+    const double high =
+        pcs_sparse_words_bound(kind, s->ranks, most, (double)s->collective.bytes / sizeof(float));
 
-    switch (s->collective.kind) {
-    case PCS_KIND_DENSE:
-        *low = *high = 2 * n * share;
-        break;
-    case PCS_KIND_TOPKDSA:
-        *low = 4 * k * share;
-        *high = (2 * k + n) * share;
-        break;
-    case PCS_KIND_GTOPK:
-        *low = *high = 4 * k * ceil(log2(p));
-        break;
-    case PCS_KIND_OKTOPK:
-        *low = 2 * k * share;
-        *high = 6 * fmax(k, figures[PCS_SPARSE_GATHERED]) * share;
-        break;
-    default:
-        *low = *high = 2 * k * (p - 1);
-    }
+    figures[PCS_SPARSE_WORDS_HIGH] = high;
+    figures[PCS_SPARSE_WORDS_LOW] = kind == PCS_KIND_TOPKDSA  ? 4 * k * share
+                                    : kind == PCS_KIND_OKTOPK ? 2 * k * share
+                                                              : high;
 }
 
 static void take_means(struct sums *sums, struct pcs_run_details *details)

@@ -29,10 +29,10 @@ class StalePdfs(PlotCase):
     def test_more_seeds(self):
         self.sweep(JOB, KINDS)
         self.scripts("sweep")
-        self.make("speedup", "tradeoff", "tradeoff-page-2", "paper", "report")
+        self.make("speedup-latency", "tradeoff", "tradeoff-page-2", "paper", "report")
         self.assertEqual(self.named("sweep"), [])
         self.sweep(JOB, KINDS, repeat=2)
-        self.assertCountEqual(self.named("sweep"), ["speedup", "tradeoff", "tradeoff-page-2"])
+        self.assertCountEqual(self.named("sweep"), ["speedup-latency", "tradeoff", "tradeoff-page-2"])
         self.assertEqual(self.named("sweep"), [])
 
     def test_only_the_plots_of_the_run_that_changed(self):

@@ -37,3 +37,4 @@ pcs_add_python_test(policy_sweeps.py PARTS policies report sweep SANITIZED_LONG 
 pcs_add_python_test(rare_inputs.py PARTS report INTEGRATION SANITIZED)
 pcs_add_python_test(control_points.py PARTS report SANITIZED_LONG QUICK TIMEOUT 600)
 pcs_add_python_test(unequal_steps.py PARTS report SANITIZED_LONG TIMEOUT 600)
+pcs_add_python_test(where.py PARTS report SANITIZED_LONG)

@@ -22,7 +22,7 @@ class UnequalSteps(PlotCase):
     def test_the_table_the_page_and_the_plot_give_the_steps(self):
         self.add_run(17)
         self.assertRegex(self.pcollsim("report", "runs"),
-                         r"bytes sent\ntopka .*B in 3 steps\noktopk .*B in 17 steps\n")
+                         r"bytes sent .*\ntopka .*B in 3 steps .*\noktopk .*B in 17 steps .*\n")
         for option in "--detail", "--format=html":
             self.assertIn("B in 17 steps", self.told("report", "runs", option))
         texts = self.texts("bytes-sent")
@@ -33,7 +33,8 @@ class UnequalSteps(PlotCase):
 
     def test_equal_runs_get_no_remark(self):
         self.add_run(3)
-        self.assertRegex(self.pcollsim("report", "runs"), r"bytes sent\ntopka .*B\noktopk .*B\n")
+        self.assertRegex(self.pcollsim("report", "runs"),
+                         r"bytes sent .*\ntopka .*B[ \d]*\noktopk .*B[ \d]*\n")
         self.assertNotIn(REMARK, " ".join(self.texts("bytes-sent")))
 
 

@@ -40,6 +40,17 @@ class Frames(Case):
         self.assertEqual(list(sweep.settings["speedup_goodput"]),
                          [float(row["speedup_goodput"]) for row in read("wide.csv")])
 
+    def test_a_report_selects_settings_and_writes_files(self):
+        sweep = pcollsim.sweep(JOB, vary={"collective.kind": ["sync", "solo", "majority"],
+                                          "ranks": [2, 4]})
+        table = pcollsim.report(sweep, where={"kind": "solo", "ranks": numpy.array([4])},
+                                output="table.csv")
+        self.assertEqual(table[["kind", "ranks"]].values.tolist(), [["sync", 4], ["solo", 4]])
+        self.assertEqual([float(row["staleness_p99"]) for row in read("table.csv")],
+                         list(table["staleness_p99"]))
+        with self.assertRaisesRegex(pcollsim.Error, "--keep-runs"):
+            pcollsim.report(sweep.path, warmup=2)
+
     def test_a_policy_without_a_label_is_compared_with_sync(self):
         policy = write_policy("from pcollsim.policy import *\nserve(lambda past: Wait(1))")
         kinds = (kind for kind in ("sync", "quorum"))

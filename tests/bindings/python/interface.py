@@ -238,7 +238,10 @@ class Folders(Case):
         pcollsim.sweep("out", output="again")
         self.assertEqual(read("again/results.csv"), read("out/results.csv"))
         with self.assertRaisesRegex(pcollsim.Error, "edit out/sweep.yaml"):
-            pcollsim.sweep("out", repeat=3)
+            pcollsim.sweep("out", zip={"ranks": [2]})
+        pcollsim.sweep("out", vary={"collective.kind": ["sync", "solo"]}, repeat=3, output="out")
+        self.assertEqual([(row["kind"], row["seed"]) for row in read("out/results.csv")],
+                         [(kind, seed) for kind in ("sync", "solo") for seed in "123"])
 
 
 if __name__ == "__main__":

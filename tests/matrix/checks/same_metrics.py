@@ -9,6 +9,7 @@ from outcome import fault, sound
 from variants import REMOVED, BesideSync
 
 BUCKETS = 4
+COLUMNS = "on_time_share", "staleness_p99", "words_per_step", "words_bound"
 # This share of a step, or of a metric without the unit of time, is taken for equal.
 EQUAL = 1e-4
 
@@ -39,6 +40,15 @@ def name_difference(right, got):
     return "multiplies" if got.value == BUCKETS * right.value else "changes"
 
 
+def check_columns(what, variant, machine):
+    """summary.csv is written during the run, whereas the report reads the traces."""
+    summary, metrics = variant.run(machine).summary, variant.metrics(machine)
+    for name in COLUMNS:
+        cell, metric = summary[name], metrics.get(name)
+        if (float(cell) if cell else None) != (metric and metric.value):
+            yield fault(f"{what} has another column", name, variant.settings, (cell, metric))
+
+
 def compare(what, first, second, machine=None, agree=are_equal):
     """Compares the second variant on a machine with the first one on built-in."""
     reference, run = first.run(), second.run(machine)
@@ -56,6 +66,9 @@ def compare(what, first, second, machine=None, agree=are_equal):
                               f"{name} is {got and got.value} instead of {right and right.value}")
     for (difference, metric), detail in faults.items():
         yield fault(f"{what} {difference}", metric, second.settings, detail)
+    if not isinstance(second, BesideSync):  # That has only the speedups.
+        yield from check_columns(what, first, None)
+        yield from check_columns(what, second, machine)
     yield sound(f"{what} is compared")
 
 

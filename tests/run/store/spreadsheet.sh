@@ -91,18 +91,18 @@ sed -E '2s/,[0-9.]+,built-in/,920.122.182,built-in/' clean.csv > bad.csv
 call 2 report bad.csv
 says err 'bad.csv:2:.*sim_time_s.*misread the decimal points'
 
-# A row ends in its revision, so even the loss of one character is noticed.
+# A row ends in its empty words, so even the loss of one character is noticed.
 for bytes in 2 3 4 5 6 7 8 9 10 30 50 70; do
     head -c "-$bytes" clean.csv > bad.csv
     call 2 report bad.csv
     says err 'bad.csv:9:.*cut off'
 done
-sed -E '$s/(,[^,]*){2}$/,,/' clean.csv | head -c -1 > resumed.csv
+sed -E '$s/(,[^,]*){6}$/,,,,,,/' clean.csv | head -c -1 > resumed.csv
 call 0 report resumed.csv
 # ending CODE EDIT: the exit code of a report on the edited table without its last line end. As in
 # release 1.3.0, the table ends in the name of the network.
 ending() {
-    sed -E "s/(,[^,]*){2}\$//; $2" clean.csv | head -c -1 > bad.csv
+    sed -E "s/(,[^,]*){6}\$//; $2" clean.csv | head -c -1 > bad.csv
     call "$1" report bad.csv
     [ "$1" = 0 ] || says err 'cut off'
 }
@@ -149,7 +149,7 @@ done
 } > sweep/results.csv
 sed -i 's/repeat: 2/repeat: 3/' w.yaml
 to_do 4 w.yaml -o sweep
-says sweep/results.csv ',machine,.*,caveats,network_revision,throughput_job,step_time_s,goodput,active_min,network,staleness_mean_flushed,metrics_revision,tag,note$'
+says sweep/results.csv ',machine,.*,caveats,network_revision,throughput_job,step_time_s,goodput,active_min,network,staleness_mean_flushed,metrics_revision,on_time_share,staleness_p99,words_per_step,words_bound,tag,note$'
 equal "$(sed -n 12,13p sweep/results.csv)" "$(sed -n '9s/$/,"#1","two\nlines, ""quoted"""/p' clean.csv)"
 equal "$(grep -c ',,$' sweep/results.csv)" 11
 cp sweep/results.csv noted.csv

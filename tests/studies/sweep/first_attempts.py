@@ -49,8 +49,6 @@ class FirstAttempts(Case):
         self.assertNotIn("kind: ", self.text)
         self.assertIn("differ in collective.arrivals",
                       self.refused("report", "out", "--baseline", "parameter-server"))
-        self.pcollsim("report", "out", "-o", "page.html")
-        self.assertIn("--format html", self.errors)
 
 
 if __name__ == "__main__":

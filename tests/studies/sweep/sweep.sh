@@ -29,7 +29,7 @@ to_do one 16 -j 1
 says out '^The call latency is [0-9.]+ to [0-9.]+ us, by the setting\.$'
 says out '^quorum, 1 KiB, constant +[0-9.]+ us +[0-9.]+ us +100 % +0.00 +0$'
 says err '^pcollsim sweep: the results are in one/results.csv$'
-says one/results.csv '^collective\.bytes,workload\.delay,collective\.kind,collective\.arrivals,barrier,seed,run_id,name,ranks,kind,.*,sim_time_s,machine,collective\.bytes_B,counted_share,copy_s,compute_draws,caveats,network_revision,throughput_job,step_time_s,goodput,active_min,network,staleness_mean_flushed,metrics_revision$'
+says one/results.csv '^collective\.bytes,workload\.delay,collective\.kind,collective\.arrivals,barrier,seed,run_id,name,ranks,kind,.*,sim_time_s,machine,collective\.bytes_B,counted_share,copy_s,compute_draws,caveats,network_revision,throughput_job,step_time_s,goodput,active_min,network,staleness_mean_flushed,metrics_revision,on_time_share,staleness_p99,words_per_step,words_bound$'
 says one/results.csv '^2048,"\{distribution: uniform, low: 0s, high: 100us\}",quorum,4,true,2,[0-9a-f]{16},small,8,quorum,'
 [ "$(cat one/failed.csv)" = 'collective.bytes,workload.delay,collective.kind,collective.arrivals,seed,run_id,reason,exit_code,log' ] ||
     fail "failed.csv: $(cat one/failed.csv)"
@@ -89,9 +89,9 @@ scenario: {ranks: 2, steps: 4, train: {model: hyperplane, dimensions: 4}, collec
 zip: {train.model: [none, ~], collective.bytes: [64, ~]}
 END
 call 0 sweep train.yaml -o train
-says train/results.csv ',sim_time_s,loss_final,weights_distance,weights_distance_max,weights_norm,machine,collective.bytes_B,counted_share,copy_s,compute_draws,time_to_target_s,target_missed,caveats,network_revision,throughput_job,step_time_s,goodput,active_min,network,staleness_mean_flushed,metrics_revision$'
-says train/results.csv '^none,64,.*[0-9],,,,,built-in,64,1,0,1,,,,2[0-9]{4}(,[0-9.e-]+){4},aries,0,1$'
-says train/results.csv '^,,.*,[0-9.]+,[0-9.]+,[0-9.]+,[0-9.]+,built-in,,1,0,1,,,,2[0-9]{4}(,[0-9.e-]+){4},aries,0,1$'
+says train/results.csv ',sim_time_s,loss_final,weights_distance,weights_distance_max,weights_norm,machine,collective.bytes_B,counted_share,copy_s,compute_draws,time_to_target_s,target_missed,caveats,network_revision,throughput_job,step_time_s,goodput,active_min,network,staleness_mean_flushed,metrics_revision,on_time_share,staleness_p99,words_per_step,words_bound$'
+says train/results.csv '^none,64,.*[0-9],,,,,built-in,64,1,0,1,,,,2[0-9]{4}(,[0-9.e-]+){4},aries,0,1,1,0,,$'
+says train/results.csv '^,,.*,[0-9.]+,[0-9.]+,[0-9.]+,[0-9.]+,built-in,,1,0,1,,,,2[0-9]{4}(,[0-9.e-]+){4},aries,0,1,1,0,,$'
 
 # What a run had from its scenario stands in its columns, too.
 cat > own.yaml << 'END'

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 if sys.version_info < (3, 9):
     raise ImportError("pcollsim needs Python 3.9 or newer")
 
-__all__ = ["CaveatWarning", "Error", "Run", "Sweep", "policy", "run", "sweep"]
+__all__ = ["CaveatWarning", "Error", "Run", "Sweep", "policy", "report", "run", "sweep"]
 
 
 class Error(Exception):
@@ -27,7 +27,7 @@ def main() -> int:
 
 if TYPE_CHECKING:
     from . import policy
-    from ._commands import run, sweep
+    from ._commands import report, run, sweep
     from ._results import Run, Sweep
 else:
     # A policy file imports this package in every run, and needs none of these modules.

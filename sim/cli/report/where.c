@@ -1,0 +1,168 @@
+#include "sim/cli/report/where.h"
+
+#include <stdlib.h>
+
+#include "analysis/labels/key_ending.h"
+#include "sim/base/system/path.h"
+#include "sim/base/text/dictionary.h"
+#include "sim/scenario/keys/same_values.h"
+#include "sim/scenario/keys/truths.h"
+#include "sim/scenario/load.h"
+
+/** One option. Its nodes belong to the document. */
+struct condition {
+    struct pcs_document document;
+    const struct pcs_node *values;
+    struct pcs_phrase key;
+};
+
+/** @return the cell of a run, or else what its scenario has; NULL if the key does not apply */
+static const char *value_of(const struct pcs_report *report, int i, const char *key)
+{
+    const struct pcs_run *run = &report->runs[i];
+    const char *const texts[] = {pcs_report_key(run, key), pcs_yaml_text(&run->expanded, key, NULL),
+                                 pcs_plain_text(&report->keys[i], key),
+                                 pcs_yaml_text(&run->defaults, key, NULL)};
+
+    for (size_t k = 0; k < sizeof texts / sizeof *texts; k++) {
+        if (texts[k] && *texts[k] && strcmp(texts[k], "~") != 0)
+            return texts[k];
+    }
+    return NULL;
+}
+
+/* ---- the key --------------------------------------------------------------------------------- */
+
+static int list_keys(const struct pcs_report *report, struct pcs_dictionary *all)
+{
+    int rc = 0;
+
+    for (int i = 0; i < report->runs_n; i++) {
+        const struct pcs_yaml_keys *cells = &report->runs[i].scenario;
+        for (int k = 0; rc >= 0 && k < cells->items_n; k++)
+            rc = pcs_dictionary_add_text(all, cells->items[k].path);
+        for (int k = 0; rc >= 0 && k < report->keys[i].n; k++)
+            rc = pcs_dictionary_add_text(all, report->keys[i].items[k].path);
+    }
+    return rc;
+}
+
+/** A varied key is preferred to the others that end alike. If its values are mappings, the word may
+ *  name the member in which they differ, which is among the other keys. */
+static int find_key(const struct pcs_report *report, const struct pcs_dictionary *all,
+                    struct condition *condition, struct pcs_error *error)
+{
+    const char *word = condition->key.text, *varied = word;
+    struct pcs_dimension *keys = calloc((size_t)all->n + 1, sizeof *keys);
+    int n = 0;
+
+    if (!keys)
+        return pcs_error_set(error, "out of memory");
+    const bool is_whole = pcs_dictionary_find(all, word, strlen(word)) >= 0;
+    int found = is_whole ? 0 : pcs_report_complete_key(report, &varied, error);
+    for (int i = 0; i < all->n; i++) {
+        const char *key = pcs_dictionary_key(all, i);
+        if (varied == word || strncmp(key, varied, strlen(varied)) == 0)
+            keys[n++].key = key;
+    }
+    if (found == 0)
+        found = pcs_key_find_by_ending(keys, n, word, error);
+    if (found == n)
+        found = pcs_error_at(error, condition->values->place,
+                             "no run has the key %s; expected a key of their scenarios",
+                             pcs_quote(word).text);
+    if (found >= 0) {
+        condition->key = (struct pcs_phrase){""};
+        pcs_phrase_add(&condition->key, "%s", keys[found].key);
+    }
+    free(keys);
+    return found < 0 ? -1 : 0;
+}
+
+/* ---- the values ------------------------------------------------------------------------------ */
+
+/** @return 1 if a run's @p text means the same as @p wanted, 0 if not, or -1 without memory */
+static int matches(const char *key, const char *text, const struct pcs_node *wanted)
+{
+    const struct pcs_key *known = pcs_key_find(key);
+    struct pcs_document document = {NULL};
+    struct pcs_error error = {.failure = PCS_FAILURE_MEMORY};
+
+    if (wanted->kind == PCS_NODE_SCALAR &&
+        ((known &&
+          strcmp(pcs_truth_spelling(known, text), pcs_truth_spelling(known, wanted->text)) == 0) ||
+         (*text == '/' && pcs_path_is_same(text, wanted->text))))
+        return 1;
+    const struct pcs_node *own =
+        wanted->kind == PCS_NODE_SCALAR
+            ? pcs_node_create(&document, PCS_NODE_SCALAR, wanted->place, text, strlen(text))
+            : pcs_document_parse(&document, key, text, &error);
+    const int rc =
+        own ? pcs_values_are_same(key, own, wanted) : -(error.failure == PCS_FAILURE_MEMORY);
+    pcs_document_fini(&document);
+    return rc;
+}
+
+/** Mark the runs that have one of the values. @return 0, or -1 with the error filled */
+static int mark_runs(const struct pcs_report *report, const struct condition *condition,
+                     bool *has_value, struct pcs_error *error)
+{
+    const char *key = condition->key.text;
+
+    for (const struct pcs_node *value = condition->values->children; value; value = value->next) {
+        const char *example = NULL;
+        bool is_found = false;
+        for (int i = 0; i < report->runs_n; i++) {
+            const char *text = value_of(report, i, key);
+            const int rc = text ? matches(key, text, value) : 0;
+            if (rc < 0)
+                return pcs_error_set(error, "out of memory");
+            has_value[i] |= rc;
+            is_found |= rc;
+            example = example ? example : text;
+        }
+        if (!is_found)
+            return pcs_error_at(
+                error, value->place, "no run has %s as its %s%s%s",
+                value->kind == PCS_NODE_SCALAR ? pcs_quote(value->text).text : "such a value", key,
+                example ? "; expected a value such as " : "", example ? example : "");
+    }
+    return 0;
+}
+
+static int apply(const struct pcs_report *report, const struct pcs_dictionary *keys,
+                 const char *option, bool *is_selected, struct pcs_error *error)
+{
+    struct condition condition = {.key = {""}};
+    bool *has_value = calloc((size_t)report->runs_n, sizeof *has_value), has_run = false;
+
+    if (!has_value)
+        return pcs_error_set(error, "out of memory");
+    condition.values =
+        pcs_setting_parse_list(&condition.document, "--where", option, &condition.key, error);
+    int rc = condition.values ? find_key(report, keys, &condition, error) : -1;
+    if (rc == 0)
+        rc = mark_runs(report, &condition, has_value, error);
+    for (int i = 0; i < report->runs_n; i++)
+        has_run |= is_selected[i] &= has_value[i];
+    if (rc == 0 && !has_run)
+        rc = pcs_error_at(error, condition.values->place,
+                          "no run is left; expected values that a run has together with those of "
+                          "the earlier options");
+    pcs_document_fini(&condition.document);
+    free(has_value);
+    return rc;
+}
+
+int pcs_report_where(const struct pcs_report *report, bool *is_selected, struct pcs_error *error)
+{
+    struct pcs_dictionary keys = {0};
+    int rc = list_keys(report, &keys) < 0 ? pcs_error_set(error, "out of memory") : 0;
+
+    for (int i = 0; i < report->runs_n; i++)
+        is_selected[i] = true;
+    for (int i = 0; rc == 0 && i < report->options.where_n; i++)
+        rc = apply(report, &keys, report->options.where[i], is_selected, error);
+    pcs_dictionary_fini(&keys);
+    return rc;
+}

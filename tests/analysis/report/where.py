@@ -1,0 +1,94 @@
+"""`report` selects runs with --where, follows the extension of -o, and refuses an idle --warmup."""
+import csv
+import random
+import unittest
+from pathlib import Path
+
+from commands import Case, lognormal
+
+JOB = {"format": 2, "ranks": 4, "steps": 12, "collective": {"kind": "sync", "bytes": "1KiB"},
+       "workload": {"compute": lognormal("1ms", 0.4)}}
+AXES = {"collective.kind": ["sync", "solo", "majority"], "ranks": [2, 4],
+        "collective.bytes": ["1KiB", "4MiB"], "collective.max_staleness": [1, 4]}
+
+
+class Report(Case):
+    def rows(self, *arguments, form="wide"):
+        text = self.pcollsim("report", *arguments, "--format", form)
+        return list(csv.DictReader(text.splitlines()))
+
+
+class Where(Report):
+    def test_a_selection_has_the_rows_of_the_whole_table_and_their_baselines(self):
+        self.sweep(JOB, AXES, "--set=format=2", repeat=2)
+        whole = [{**row, "collective.kind": row["kind"]} for row in self.rows("sweep")]
+        draw = random.Random(1)
+        for _ in range(25):
+            wanted = {key: [str(value) for value in draw.sample(AXES[key], draw.randint(1, 2))]
+                      for key in draw.sample(list(AXES), draw.randint(1, 3))}
+            options = [f"--where={key.split('.')[-1]}={','.join(wanted[key])}" for key in wanted]
+            chosen = [row for row in whole if all(row[key] in wanted[key] for key in wanted)]
+            if not chosen:
+                self.assertIn("no run is left", self.refused("report", "sweep", *options))
+                continue
+            jobs = {(row["ranks"], row["collective.bytes"]) for row in chosen}
+            self.assertEqual(
+                [{**row, "collective.kind": row["kind"]} for row in self.rows("sweep", *options)],
+                [row for row in whole if row in chosen
+                 or row["kind"] == "sync" and (row["ranks"], row["collective.bytes"]) in jobs])
+
+    def test_values_count_by_their_meaning_in_sweeps_and_folders(self):
+        self.sweep(JOB, {"collective.bytes": ["1KiB", "4MiB"], "barrier": [False, True],
+                         "workload.compute": [lognormal("1ms", 0.1), lognormal("1ms", 0.5)]},
+                   "--keep-runs", repeat=2)
+        for operand in "sweep", "sweep/runs":
+            for option, runs in (("bytes=4194304", 8), ("sigma=0.50", 8), ("barrier=TRUE", 8),
+                                 ("seed=2", 8), ("median=1000us", 16), ("steps=12", 16)):
+                self.assertEqual(sum(int(row["runs"]) for row in self.rows(operand, "--where", option)),
+                                 runs, (operand, option))
+        mapping = "compute={sigma: 0.5, median: 0.001s, distribution: lognormal}"
+        self.assertEqual(len(self.rows("sweep", "--where", mapping)), 4)
+
+    def test_a_selection_can_leave_one_of_two_rival_baselines(self):
+        self.sweep(JOB, {"collective.kind": ["solo", "sync"], "collective.sync_period": [2, 4]},
+                   "--set=format=2")
+        options = "sweep", "--baseline=solo"
+        self.assertIn("two baselines", self.refused("report", *options))
+        self.assertEqual([row["kind"] for row in self.rows(*options, "--where=sync_period=4")],
+                         ["solo"])
+
+    def test_bad_conditions_are_refused_without_output(self):
+        self.sweep(JOB, {"collective.kind": ["sync", "solo"], "collective.max_staleness": [2]},
+                   "--set=format=2", "--set=workload.delay={distribution: lognormal, median: 1ms, sigma: 0.1}")
+        for options, cause in ((["ranks"], 'no "="'), (["ranks="], "no value"),
+                               (["rank=4"], 'no run has the key "rank"'),
+                               (["sigma=0.1"], "ambiguous"), (["ranks=4,5"], 'no run has "5"'),
+                               (["kind=sync", "max_staleness=2"], "no run is left")):
+            self.assertIn(cause, self.refused("report", "sweep", "-o", "x.csv", "--plots", "plots",
+                                              *(f"--where={option}" for option in options)))
+            self.assertFalse(Path("x.csv").exists() or Path("plots").exists())
+
+
+class Outputs(Report):
+    def setUp(self):
+        super().setUp()
+        self.sweep(JOB, {"collective.kind": ["sync", "solo"]})
+
+    def test_the_extension_chooses_the_format(self):
+        for name, options, start in (("a.csv", [], "kind,runs,"), ("b.CSV", ["--detail"], "run_id,"),
+                                     ("c.Htm", [], "<!doctype"), ("d.csv.txt", [], "solo gives"),
+                                     ("e.csv", ["--format=table"], "solo gives")):
+            self.pcollsim("report", "sweep", "-o", name, *options)
+            self.assertTrue(Path(name).read_text().startswith(start), name)
+        for name in "x.pdf", "x.PNG", "x.svg", "x.csv.gz":
+            self.assertIn(name, self.refused("report", "sweep", "--format=csv", "-o", name))
+            self.assertFalse(Path(name).exists())
+
+    def test_a_warmup_needs_the_steps_of_every_run(self):
+        self.assertRegex(self.refused("report", "sweep", "--warmup=4"), "`warmup`.*--keep-runs")
+        self.pcollsim("sweep", "sweep", "--keep-runs")
+        self.assertNotEqual(self.rows("sweep", "--warmup=4"), self.rows("sweep"))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -27,10 +27,10 @@ class Info(Case):
         for word in {*printed, *documented("metrics.md", "metric"), "step time", "speedup"}:
             self.assertIn("(a metric", self.pcollsim("info", word), word)
 
-    def test_extremes_say_that_a_report_averages_them(self):
+    def test_extremes_say_how_a_report_pools_them(self):
         for word in "staleness_max", "lag_max", "latency_max_s", "active_min":
-            self.assertIn("mean of the runs' values", one_line(self.pcollsim("info", word)), word)
-        self.assertNotIn("runs' values", self.pcollsim("info", "staleness_mean"))
+            self.assertIn("extreme value of any run", one_line(self.pcollsim("info", word)), word)
+        self.assertNotIn("extreme", self.pcollsim("info", "staleness_mean"))
 
     def test_caveats(self):
         listed = dict(line.split(None, 1) for line in self.pcollsim("info", "caveats").splitlines())

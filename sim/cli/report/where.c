@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "analysis/labels/key_ending.h"
+#include "analysis/results/scenario_values.h"
 #include "sim/base/system/path.h"
 #include "sim/base/text/dictionary.h"
 #include "sim/scenario/keys/same_values.h"
@@ -16,19 +17,51 @@ struct condition {
     struct pcs_phrase key;
 };
 
-/** @return the cell of a run, or else what its scenario has; NULL if the key does not apply */
-static const char *value_of(const struct pcs_report *report, int i, const char *key)
+/** @return the default of a key that applies to a stored scenario, which may omit it; or NULL */
+static const char *find_default(const struct pcs_yaml_keys *stored, const struct pcs_key *key)
+{
+    struct pcs_scenario deciding = {.ranks = 0};
+
+    for (const struct pcs_key *other = pcs_keys(); other->path; other++) {
+        const char *text = other->decides ? pcs_yaml_text(stored, other->path, "") : NULL;
+        for (const struct pcs_name *name = other->names; text && name && name->name; name++) {
+            if (strcmp(name->name, text) == 0)
+                pcs_key_set_integer(other, (uint64_t)name->value, &deciding);
+        }
+    }
+    if (pcs_yaml_find(stored, "platform.file") && !key->is_of_hosts)
+        deciding.platform.model = PCS_PLATFORM_FILE;
+    if (!pcs_scenario_meets(&deciding, key->applies))
+        return NULL;
+    return key->omitted_at ? key->omitted_at : key->standard ? key->standard : key->derived;
+}
+
+/** The spellings of a run's value. A sweep has a cell as it was typed, and a stored scenario. */
+struct spellings {
+    const char *texts[3];
+    int n; /**< 0 if the key does not apply */
+};
+
+static struct spellings value_of(const struct pcs_report *report, int i, const char *path,
+                                 const struct pcs_key *key)
 {
     const struct pcs_run *run = &report->runs[i];
-    const char *const texts[] = {pcs_report_key(run, key), pcs_yaml_text(&run->expanded, key, NULL),
-                                 pcs_plain_text(&report->keys[i], key),
-                                 pcs_yaml_text(&run->defaults, key, NULL)};
+    const struct pcs_yaml_keys *stored = pcs_run_whole_scenario(run);
+    const char *const texts[] = {pcs_report_key(run, path),
+                                 pcs_yaml_text(&run->expanded, path, NULL),
+                                 pcs_plain_text(&report->keys[i], path)};
+    struct spellings value = {.n = 0};
 
     for (size_t k = 0; k < sizeof texts / sizeof *texts; k++) {
         if (texts[k] && *texts[k] && strcmp(texts[k], "~") != 0)
-            return texts[k];
+            value.texts[value.n++] = texts[k];
     }
-    return NULL;
+    if (value.n == 0 && stored && !run->recording) {
+        *value.texts = pcs_yaml_text(stored, path, NULL);
+        *value.texts = *value.texts || !key ? *value.texts : find_default(stored, key);
+        value.n = *value.texts != NULL;
+    }
+    return value;
 }
 
 /* ---- the key --------------------------------------------------------------------------------- */
@@ -53,9 +86,12 @@ static int find_key(const struct pcs_report *report, const struct pcs_dictionary
                     struct condition *condition, struct pcs_error *error)
 {
     const char *word = condition->key.text, *varied = word;
-    struct pcs_dimension *keys = calloc((size_t)all->n + 1, sizeof *keys);
+    size_t room = (size_t)all->n + 1;
     int n = 0;
 
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++)
+        room++;
+    struct pcs_dimension *keys = calloc(room, sizeof *keys);
     if (!keys)
         return pcs_error_set(error, "out of memory");
     const bool is_whole = pcs_dictionary_find(all, word, strlen(word)) >= 0;
@@ -67,6 +103,12 @@ static int find_key(const struct pcs_report *report, const struct pcs_dictionary
     }
     if (found == 0)
         found = pcs_key_find_by_ending(keys, n, word, error);
+    if (found == n) { /* All runs may have the key's default, which they do not store. */
+        n = 0;
+        for (const struct pcs_key *key = pcs_keys(); key->path; key++)
+            keys[n++].key = key->path;
+        found = pcs_key_find_by_ending(keys, n, word, error);
+    }
     if (found == n)
         found = pcs_error_at(error, condition->values->place,
                              "no run has the key %s; expected a key of their scenarios",
@@ -82,9 +124,9 @@ static int find_key(const struct pcs_report *report, const struct pcs_dictionary
 /* ---- the values ------------------------------------------------------------------------------ */
 
 /** @return 1 if a run's @p text means the same as @p wanted, 0 if not, or -1 without memory */
-static int matches(const char *key, const char *text, const struct pcs_node *wanted)
+static int matches(const char *key, const struct pcs_key *known, const char *text,
+                   const struct pcs_node *wanted)
 {
-    const struct pcs_key *known = pcs_key_find(key);
     struct pcs_document document = {NULL};
     struct pcs_error error = {.failure = PCS_FAILURE_MEMORY};
 
@@ -108,18 +150,21 @@ static int mark_runs(const struct pcs_report *report, const struct condition *co
                      bool *has_value, struct pcs_error *error)
 {
     const char *key = condition->key.text;
+    const struct pcs_key *known = pcs_key_find(key);
 
     for (const struct pcs_node *value = condition->values->children; value; value = value->next) {
         const char *example = NULL;
         bool is_found = false;
         for (int i = 0; i < report->runs_n; i++) {
-            const char *text = value_of(report, i, key);
-            const int rc = text ? matches(key, text, value) : 0;
+            const struct spellings own = value_of(report, i, key, known);
+            int rc = 0;
+            for (int k = 0; rc == 0 && k < own.n; k++)
+                rc = matches(key, known, own.texts[k], value);
             if (rc < 0)
                 return pcs_error_set(error, "out of memory");
             has_value[i] |= rc;
             is_found |= rc;
-            example = example ? example : text;
+            example = example ? example : *own.texts;
         }
         if (!is_found)
             return pcs_error_at(

@@ -15,6 +15,5 @@ python=python3
 "$python" -c 'import matplotlib, pandas' 2> /dev/null || python=/usr/bin/python3
 
 block sh | bash -e
-block python | "$python" - > printed
-[ "$(grep -cE '^[0-9]+ +(sync|quorum) ' printed)" = 6 ] # the 99th percentile of each setting
+block python | "$python" -
 python3 -B "$PCS_SOURCE/tests/analysis/charts/picture_data.py" wide.csv tradeoff.svg

@@ -45,7 +45,8 @@ END
 call 0 sweep networks.yaml -o networks --keep-runs
 call 0 report networks --plots plots
 says_only err 'the plots are in plots; '
-for file in plots/{throughput,latency,staleness,speedup}.{png,svg,gp,csv}; do
+[ ! -e plots/speedup.png ] || fail 'a plot is called speedup'
+for file in plots/{throughput,latency,staleness,speedup-latency}.{png,svg,gp,csv}; do
     [ -s "$file" ] || fail "no $file"
 done
 shows plots/latency.svg 'gradient size' 'call latency (ms)' 'Mean call latency' '1 KiB' '1 MiB' sync solo \

@@ -49,6 +49,25 @@ class Where(Report):
         mapping = "compute={sigma: 0.5, median: 0.001s, distribution: lognormal}"
         self.assertEqual(len(self.rows("sweep", "--where", mapping)), 4)
 
+    def test_a_run_that_omits_a_key_has_its_default(self):
+        self.sweep(JOB, {"collective.kind": ["solo"], "collective.grace": ["0s", "1ms"]}, name="a")
+        self.sweep(JOB, {"collective.kind": ["majority", "gossip"]}, "--keep-runs", name="b")
+        for operands in ["a", "b"], ["b/runs"]:
+            self.assertEqual({row["kind"] for row in self.rows(*operands, "--where=grace=0ms")},
+                             {"majority", "solo"} if "a" in operands else {"majority"})
+        for option in "max_staleness=none", "ranks_per_node=1", "every=1", "replica_gpus=1":
+            self.assertIn("majority", [row["kind"] for row in self.rows("b", "--where", option)])
+
+    def test_a_file_counts_however_it_was_named(self):
+        for name in "a.csv", "b.csv":
+            self.write_text(name, f"seconds\n{len(name)}\n{ord(name[0])}\n")
+        job = {**JOB, "workload": {"compute": {"distribution": "empirical", "unit": "1ms"}}}
+        self.sweep(job, {"workload.compute.file": ["./a.csv", "b.csv"]})
+        for name in "a.csv", Path("a.csv").absolute():
+            self.assertEqual([row["workload.compute.file"]
+                              for row in self.rows("sweep", f"--where=compute.file={name}")],
+                             ["./a.csv"])
+
     def test_a_selection_can_leave_one_of_two_rival_baselines(self):
         self.sweep(JOB, {"collective.kind": ["solo", "sync"], "collective.sync_period": [2, 4]},
                    "--set=format=2")

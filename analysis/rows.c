@@ -277,7 +277,7 @@ int pcs_rows_next(struct pcs_csv_reader *reader, const struct pcs_column *column
     const int rc = read_header(reader, columns) < 0 ? -1 : pcs_csv_reader_next(reader);
 
     /* pcollsim writes neither quotes nor other separators, but a spreadsheet does. */
-    if (rc > 0 && (reader->has_quotes || reader->separator != ',') &&
+    if (rc > 0 && (reader->split.has_quotes || reader->separator != ',') &&
         pcs_saved_cells_restore(reader, columns) < 0)
         return -1;
     return rc > 0 && pcs_rows_take(reader, columns, row) < 0 ? -1 : rc;

@@ -7,8 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/base/system/file.h"
-#include "sim/base/text/utf8.h"
+#include "sim/base/system/stream.h"
 
 #define FILE_BYTES_MAX ((size_t)1 << 28)
 #define NAME_SIZE 257
@@ -163,7 +162,7 @@ static int read_lines(struct pcs_hostfile *hostfile, char *text, const struct pc
     struct reading r = {
         .hostfile = hostfile, .ranks = ranks, .place.source = source, .error = error};
 
-    for (char *line = text + pcs_utf8_mark_length(text); *line;) {
+    for (char *line = text; *line;) {
         char *end = line + strcspn(line, "\r\n");
         char *next = end + (strncmp(end, "\r\n", 2) == 0 ? 2 : *end != '\0');
         *end = '\0';
@@ -185,7 +184,7 @@ int pcs_hostfile_read(const char *path, int ranks, struct pcs_hostfile *hostfile
     char *text;
     int rc;
 
-    if (pcs_text_file_read(&source, FILE_BYTES_MAX, &text, &length, error) < 0)
+    if (pcs_text_read(&source, FILE_BYTES_MAX, &text, &length, error) < 0)
         return -1;
     *hostfile = (struct pcs_hostfile){
         .hosts = calloc((size_t)ranks, sizeof *hostfile->hosts),

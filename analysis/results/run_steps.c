@@ -64,7 +64,7 @@ static int load_rows(struct pcs_run *run, struct pcs_csv_reader *csv)
             return pcs_csv_reader_refuse_start(csv, "out of memory");
         run->loaded[run->loaded_n++] = row;
     }
-    const bool is_cut_off = run->is_unfinished && feof(csv->in);
+    const bool is_cut_off = run->is_unfinished && csv->lacks_line_end;
     return is_cut_off ? 0 : rc;
 }
 

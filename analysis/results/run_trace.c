@@ -94,7 +94,7 @@ int pcs_run_next_round(struct pcs_run_trace *trace, struct pcs_round_row *row)
     const struct pcs_run *run = trace->run;
     const int rc = pcs_rows_next(&trace->csv, trace->columns, row);
 
-    if (rc < 0 && run->is_unfinished && feof(trace->in))
+    if (rc < 0 && run->is_unfinished && trace->csv.lacks_line_end)
         return 0; /* The last line was cut off. */
     if (rc <= 0)
         return rc;

@@ -3,8 +3,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "sim/base/csv/cell.h"
 #include "sim/base/csv/csv_cell.h"
-#include "sim/base/csv/sheet/cell.h"
 #include "sim/base/yaml/cell_quotes.h"
 
 /* ---- the columns of a run -------------------------------------------------------------------- */

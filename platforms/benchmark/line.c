@@ -4,8 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/utf8.h"
-
 #define DIGITS "0123456789"
 #define BLANKS " \t\r\n"
 #define PUNCTUATION "#:;|[]<>(){}\"\\"
@@ -14,8 +12,6 @@
 /** @return the length of what an editor, a terminal or a web page has added at @p text, or 0 */
 static size_t measure_decoration(const char *text)
 {
-    if (pcs_utf8_mark_length(text) > 0)
-        return pcs_utf8_mark_length(text);
     if (strncmp(text, NO_BREAK_SPACE, strlen(NO_BREAK_SPACE)) == 0)
         return strlen(NO_BREAK_SPACE);
     if (text[0] != '\033' || text[1] != '[')

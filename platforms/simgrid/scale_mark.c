@@ -11,8 +11,8 @@ bool pcs_platform_file_declares_scale(const struct pcs_platform_spec *spec)
     char mark[64], *text = NULL;
     size_t length = 0;
 
-    if (pcs_text_file_read(&(struct pcs_source){.name = spec->file}, UINT32_MAX, &text, &length,
-                           &ignored) < 0)
+    if (pcs_file_read(&(struct pcs_source){.name = spec->file}, UINT32_MAX, &text, &length,
+                      &ignored) < 0)
         return false;
     snprintf(mark, sizeof mark, PCS_SCALE_MARK, spec->scale);
     const bool has_mark = strstr(text, mark) != NULL;

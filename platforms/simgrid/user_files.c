@@ -8,6 +8,7 @@
 
 #include "platforms/hostfile.h"
 #include "platforms/simgrid/xml.h"
+#include "sim/base/system/path.h"
 
 /* ---- numbers of the platform ------------------------------------------------------------------
  */
@@ -107,7 +108,15 @@ static int check_element(void *context, const struct pcs_xml_element *element)
 int pcs_user_files_check(const struct pcs_platform_spec *spec, int ranks, struct pcs_error *error)
 {
     struct pcs_hostfile hostfile;
+    char start[2];
 
+    /* SimGrid reads this file itself, and aborts at the first byte of any mark. */
+    if (pcs_path_read_start(spec->file, start, sizeof start) && *start &&
+        strchr("\xef\xfe\xff", *start))
+        return pcs_error_set(error,
+                             "%s:1: a byte order mark, which SimGrid cannot read; save the file as "
+                             "UTF-8 without that mark",
+                             spec->file);
     if (pcs_xml_walk(spec->file, check_element, &(struct check){spec->file, error}, error) < 0 ||
         pcs_hostfile_read(spec->hostfile, ranks, &hostfile, error) < 0)
         return -1;

@@ -9,7 +9,6 @@
 
 #include "sim/base/system/file.h"
 #include "sim/base/text/array.h"
-#include "sim/base/text/utf8.h"
 
 #define BYTES_MAX ((size_t)1 << 32)
 #define BLANKS " \t\r\n"
@@ -197,10 +196,9 @@ int pcs_xml_walk(const char *path, pcs_xml_visit *visit, void *context, struct p
     char *text;
     size_t length;
 
-    if (pcs_text_file_read(&(struct pcs_source){.name = path}, BYTES_MAX, &text, &length, error) <
-        0)
+    if (pcs_file_read(&(struct pcs_source){.name = path}, BYTES_MAX, &text, &length, error) < 0)
         return -1;
-    struct reader r = {.at = text + pcs_utf8_mark_length(text), .line = 1};
+    struct reader r = {.at = text, .line = 1};
     skip_blanks(&r);
     enum outcome outcome = *r.at == '<' ? READ : MALFORMED;
     int rc = 0;

@@ -51,8 +51,8 @@ static enum pcs_status read_answer(struct pcs_launcher_options *launcher, const 
 
     if (!pcs_path_has(folder, ANSWER_FILE))
         return PCS_OK;
-    if (pcs_text_file_read(&(struct pcs_source){.name = path.text}, ANSWER_BYTES_MAX, &text,
-                           &length, error) < 0)
+    if (pcs_file_read(&(struct pcs_source){.name = path.text}, ANSWER_BYTES_MAX, &text, &length,
+                      error) < 0)
         return PCS_FAILED;
     launcher->is_known = pcs_text_is_line(text) && pcs_simgrid_options_add(&launcher->words, text);
     free(text);

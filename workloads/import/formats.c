@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/utf8.h"
 #include "workloads/import/console/console.h"
 #include "workloads/import/internal.h"
 
@@ -64,7 +63,7 @@ static const char *skip_space(const char *text)
 
 static const char *find_start(const char *head)
 {
-    head = skip_space(head + pcs_utf8_mark_length(head));
+    head = skip_space(head);
     while (strncmp(head, "//", 2) == 0 || strncmp(head, "```", 3) == 0 || *head == '#')
         head = skip_space(head + strcspn(head, "\r\n"));
     return head;

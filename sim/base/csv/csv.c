@@ -12,7 +12,8 @@
 void pcs_csv_reader_init(struct pcs_csv_reader *reader, FILE *in, const char *name,
                          const char *const *columns, int columns_n, struct pcs_error *error)
 {
-    *reader = (struct pcs_csv_reader){.in = in,
+    *reader = (struct pcs_csv_reader){.lines = {.in = in, .name = name, .error = error},
+                                      .split.keeps_quoted_blanks = true,
                                       .name = name,
                                       .error = error,
                                       .separator = ',',
@@ -27,31 +28,40 @@ void pcs_csv_reader_fini(struct pcs_csv_reader *reader)
     for (int i = 0; reader->names && i < reader->width; i++)
         free(reader->names[i]);
     free(reader->names);
-    free(reader->fields);
-    free(reader->text);
+    pcs_fields_fini(&reader->split);
+    free(reader->lines.text);
 }
 
 /* ---- messages ----------------------------------------------------------------------------- */
 
+int pcs_csv_reader_refuse_column(const struct pcs_csv_reader *reader, int column, const char *what)
+{
+    const struct pcs_source source = {.name = reader->name, .has_places = true};
+
+    return pcs_error_at(reader->error, (struct pcs_place){&source, reader->line, column}, "%s",
+                        what);
+}
+
 int pcs_csv_reader_refuse_at(const struct pcs_csv_reader *reader, const char *at,
                              const char *format, ...)
 {
-    const struct pcs_source source = {.name = reader->name, .has_places = true};
-    struct pcs_place place = {&source, (int)reader->line, 1};
+    const struct pcs_fields *split = &reader->split;
     struct pcs_error what;
     va_list arguments;
+    int i = split->n - 1;
 
-    for (const char *c = reader->text; c < at; c++)
-        place.column += (*c & 0xc0) != 0x80; /* others go on with a character of UTF-8 */
+    while (i > 0 && split->texts[i] > at)
+        i--;
     va_start(arguments, format);
     pcs_error_set_list(&what, format, arguments);
     va_end(arguments);
-    return pcs_error_at(reader->error, place, "%s", what.text);
+    return pcs_csv_reader_refuse_column(
+        reader, split->offsets[i] + pcs_count_characters(split->texts[i], at), what.text);
 }
 
 int pcs_csv_reader_refuse_start(const struct pcs_csv_reader *reader, const char *what)
 {
-    return pcs_csv_reader_refuse_at(reader, reader->text, "%s", what);
+    return pcs_csv_reader_refuse_column(reader, 1, what);
 }
 
 int pcs_csv_reader_refuse(const struct pcs_csv_reader *reader, int column, const char *format, ...)
@@ -63,7 +73,7 @@ int pcs_csv_reader_refuse(const struct pcs_csv_reader *reader, int column, const
     va_start(arguments, format);
     pcs_error_set_list(&what, format, arguments);
     va_end(arguments);
-    return pcs_csv_reader_refuse_at(reader, reader->position[column] < 0 ? reader->text : text,
+    return pcs_csv_reader_refuse_at(reader, reader->position[column] < 0 ? reader->fields[0] : text,
                                     "%s is %s, %s", reader->columns[column],
                                     *text ? pcs_quote(text).text : "empty", what.text);
 }

@@ -1,8 +1,8 @@
 /*
  * Reading CSV line by line: our own result files. sheet/sheet.h reads the tables that users bring.
  *
- * Passed over are lines without a value, lines that begin with #, blanks around fields, carriage
- * returns and a byte order mark. Fields may be in quotes. Columns are found by name, so a file may
+ * Passed over are lines without a value, lines that begin with #, and blanks around fields. A line
+ * ends with LF, CRLF or CR. Fields may be in quotes. Columns are found by name, so a file may
  * have more of them than are asked for, in any order. Memory is that of a line, however long the
  * file is.
  *
@@ -16,17 +16,17 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "sim/base/text/error.h"
+#include "sim/base/csv/tokenizer.h"
 
 #define PCS_READ_COLUMNS_MAX 48 /**< columns that can be asked for */
 
 struct pcs_csv_reader {
-    FILE *in;
+    struct pcs_line_reader lines;
     const char *name;
     struct pcs_error *error;
     char separator; /**< default: a comma; 0: the one of , ; tab that is most frequent */
-    /** A spreadsheet or an editor may have saved the file: a line may end in a carriage return
-     * alone or with the file, and a field in quotes may span lines. */
+    /** A spreadsheet or an editor may have saved the file: a line may end with the file,
+     * and a field in quotes may span lines. */
     bool is_resaved;
     bool has_notes_first; /**< a whole row is no comment even if it begins with # */
 
@@ -35,20 +35,15 @@ struct pcs_csv_reader {
     int required_n; /**< the columns behind these may be missing: their fields are empty */
     int position[PCS_READ_COLUMNS_MAX]; /**< of each column asked for among the fields, or -1 */
 
-    uint64_t line;
-    uint64_t inner_lines; /**< line ends inside the fields of the line just read */
-    char *text;           /**< of the line just read, in which fields end with zeros */
-    char **fields;        /**< valid until the next line */
+    int line; /**< at which the row just read starts */
+    struct pcs_fields split;
+    char **fields; /**< valid until the next line */
     int fields_n;
     char **names; /**< of all columns, once the header is read; NULL: there is none */
     int width;    /**< how many columns there are */
 
     bool lacks_line_end; /**< the line just read ended with the file */
-    bool has_quotes;     /**< a field of the line just read was in quotes */
     bool has_remarks;    /**< a comment or a title has been skipped */
-
-    size_t text_room;
-    int fields_room;
 };
 
 /**
@@ -96,7 +91,10 @@ const char *pcs_csv_reader_field(const struct pcs_csv_reader *reader, int column
 int pcs_csv_reader_refuse(const struct pcs_csv_reader *reader, int column, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/** Report a place in the line just read, such as the start of a field. @return -1, always */
+/** Report a character of the line just read, by its number from 1. @return -1, always */
+int pcs_csv_reader_refuse_column(const struct pcs_csv_reader *reader, int column, const char *what);
+
+/** Report a place in a field of the line just read, such as its start. @return -1, always */
 int pcs_csv_reader_refuse_at(const struct pcs_csv_reader *reader, const char *at,
                              const char *format, ...) __attribute__((format(printf, 3, 4)));
 

@@ -16,9 +16,8 @@
 /* Bytes that are asked for first; most files are smaller. */
 #define ROOM_FIRST 16384
 
-static char *load_once(const char *path, size_t bytes_max, size_t *length)
+char *pcs_stream_load(FILE *file, size_t bytes_max, size_t *length)
 {
-    FILE *file = fopen(path, "re");
     char *text = NULL;
     size_t room = 0;
     bool is_good = file;
@@ -50,7 +49,7 @@ char *pcs_file_load(const char *path, size_t bytes_max, size_t *length)
     char *text;
 
     do {
-        text = load_once(path, bytes_max, length);
+        text = pcs_stream_load(fopen(path, "re"), bytes_max, length);
     } while (!text && pcs_path_must_reopen(&attempts));
     return text;
 }
@@ -65,12 +64,15 @@ bool pcs_file_has_contents(const char *path, const char *bytes, size_t length)
     return is_same;
 }
 
-int pcs_text_file_read(const struct pcs_source *source, size_t bytes_max, char **text,
-                       size_t *length, struct pcs_error *error)
+int pcs_file_read(const struct pcs_source *source, size_t bytes_max, char **text, size_t *length,
+                  struct pcs_error *error)
 {
     *text = pcs_file_load(source->name, bytes_max, length);
-    if (*text)
-        return 0;
+    return *text ? 0 : pcs_file_refuse(source, bytes_max, error);
+}
+
+int pcs_file_refuse(const struct pcs_source *source, size_t bytes_max, struct pcs_error *error)
+{
     if (errno == ENOMEM)
         pcs_error_in(error, source, "out of memory");
     else if (errno == EFBIG)

@@ -5,6 +5,7 @@
 #define PCS_TEXT_FILE_H
 
 #include <stddef.h>
+#include <stdio.h>
 
 #include "sim/base/text/error.h"
 
@@ -12,15 +13,21 @@
  *  @return its @p length bytes and a zero, to free(); or NULL with errno */
 char *pcs_file_load(const char *path, size_t bytes_max, size_t *length);
 
+/** The same from a stream, which is closed. If it is NULL, errno is kept. */
+char *pcs_stream_load(FILE *file, size_t bytes_max, size_t *length);
+
 /**
- * The same with a message. Blocks.
+ * As pcs_file_load(), with a message. Nothing is decoded; stream.h does that. Blocks.
  *
  * @param source  its name is the path of the file
  * @param text    set to memory of the caller's to free(), with a zero after its @p length bytes
  * @return 0, or -1 with @p error
  */
-int pcs_text_file_read(const struct pcs_source *source, size_t bytes_max, char **text,
-                       size_t *length, struct pcs_error *error);
+int pcs_file_read(const struct pcs_source *source, size_t bytes_max, char **text, size_t *length,
+                  struct pcs_error *error);
+
+/** Word why loading has failed, from errno. @return -1 */
+int pcs_file_refuse(const struct pcs_source *source, size_t bytes_max, struct pcs_error *error);
 
 /** @return whether @p path is a readable file with exactly these bytes. Blocks. */
 bool pcs_file_has_contents(const char *path, const char *bytes, size_t length);

@@ -11,10 +11,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/system/file.h"
 #include "sim/base/system/gzip.h"
 
-/* Bytes that are unpacked, and handed to stdio, at a time. */
-#define BUFFER_BYTES (1 << 17)
+#define MARK "\xef\xbb\xbf"
+#define MARK_BYTES 3
 
 struct stream {
     struct pcs_gzip *file;
@@ -22,6 +23,7 @@ struct stream {
     iconv_t converter;
     char pending[4096]; /* UTF-16 that is not converted yet */
     size_t pending_n;
+    char buffer[BUFSIZ]; /* of stdio, which would read single bytes if it could not allocate one */
 };
 
 static ssize_t read_utf16(struct stream *stream, char *text, size_t size)
@@ -40,22 +42,54 @@ static ssize_t read_utf16(struct stream *stream, char *text, size_t size)
 }
 
 /* Excel's "Unicode text" and PowerShell's redirection write UTF-16 with a byte order mark. */
+static ssize_t read_start(struct stream *stream, char *text, size_t size)
+{
+    const ssize_t n = pcs_gzip_read(stream->file, text, 2);
+
+    stream->has_started = true;
+    if (n < 2 || (memcmp(text, "\xff\xfe", 2) != 0 && memcmp(text, "\xfe\xff", 2) != 0))
+        return n;
+    stream->converter = iconv_open("UTF-8", "UTF-16");
+    if ((intptr_t)stream->converter == -1)
+        return -1;
+    stream->is_utf16 = true;
+    memcpy(stream->pending, text, stream->pending_n = 2);
+    return read_utf16(stream, text, size);
+}
+
+/** Read UTF-8 that does not end inside a byte order mark. */
+static ssize_t read_utf8(struct stream *stream, char *text, size_t size)
+{
+    const size_t most = size - (MARK_BYTES - 1);
+    ssize_t n = !stream->has_started ? read_start(stream, text, most)
+                : stream->is_utf16   ? read_utf16(stream, text, most)
+                                     : pcs_gzip_read(stream->file, text, most);
+
+    for (ssize_t part = 1; !stream->is_utf16 && part < MARK_BYTES; part++) {
+        if (n >= part && memcmp(text + n - part, MARK, (size_t)part) == 0)
+            n += pcs_gzip_read(stream->file, text + n, 1) > 0;
+    }
+    return n;
+}
+
+/* Files that were joined have further marks, so all are dropped. stdio asks for whole buffers. */
 static ssize_t read_some(void *cookie, char *text, size_t size)
 {
-    struct stream *stream = cookie;
-
-    if (!stream->has_started) {
-        const ssize_t n = pcs_gzip_read(stream->file, text, size < 2 ? size : 2);
-        stream->has_started = true;
-        if (n < 2 || (memcmp(text, "\xff\xfe", 2) != 0 && memcmp(text, "\xfe\xff", 2) != 0))
+    for (;;) {
+        ssize_t n = read_utf8(cookie, text, size);
+        if (n <= 0)
             return n;
-        stream->converter = iconv_open("UTF-8", *text == '\xff' ? "UTF-16LE" : "UTF-16BE");
-        if ((intptr_t)stream->converter == -1)
-            return -1;
-        stream->is_utf16 = true;
+        for (char *mark = text; (mark = memchr(mark, *MARK, (size_t)(text + n - mark)));) {
+            if (text + n - mark < MARK_BYTES || memcmp(mark, MARK, MARK_BYTES) != 0) {
+                mark++;
+                continue;
+            }
+            n -= MARK_BYTES;
+            memmove(mark, mark + MARK_BYTES, (size_t)(text + n - mark));
+        }
+        if (n > 0)
+            return n;
     }
-    return stream->is_utf16 ? read_utf16(stream, text, size)
-                            : pcs_gzip_read(stream->file, text, size);
 }
 
 static int close_file(void *cookie)
@@ -84,7 +118,7 @@ static FILE *open_stream(const char *path, bool is_whole)
         return NULL;
     }
     cookie->file = file;
-    setvbuf(stream, NULL, _IOFBF, BUFFER_BYTES);
+    setvbuf(stream, cookie->buffer, _IOFBF, sizeof cookie->buffer);
     return stream;
 }
 
@@ -96,6 +130,13 @@ FILE *pcs_text_open(const char *path)
 FILE *pcs_text_open_whole(const char *path)
 {
     return open_stream(path, true);
+}
+
+int pcs_text_read(const struct pcs_source *source, size_t bytes_max, char **text, size_t *length,
+                  struct pcs_error *error)
+{
+    *text = pcs_stream_load(pcs_text_open(source->name), bytes_max, length);
+    return *text ? 0 : pcs_file_refuse(source, bytes_max, error);
 }
 
 const char *pcs_text_describe_error(int error)

@@ -305,7 +305,7 @@ struct pcs_node *pcs_document_read_limited(struct pcs_document *document, const 
     size_t length;
     char *text;
 
-    if (!source || pcs_text_file_read(source, bytes_max, &text, &length, error) < 0)
+    if (!source || pcs_file_read(source, bytes_max, &text, &length, error) < 0)
         return NULL;
     source->has_places = true;
     struct pcs_node *root = read_text(document, source, text, length, error);

@@ -155,8 +155,8 @@ static char *broadcast_file(struct pcoll_host *host, const char *path, struct pc
     char *text = NULL;
     size_t length = 0;
     if (pcoll_host_rank(host) == 0)
-        pcs_text_file_read(&(struct pcs_source){.name = path}, SCENARIO_BYTES_MAX, &text, &length,
-                           error);
+        pcs_file_read(&(struct pcs_source){.name = path}, SCENARIO_BYTES_MAX, &text, &length,
+                      error);
     int size = text ? (int)length + 1 : 0;
     MPI_Bcast(&size, 1, MPI_INT, 0, MPI_COMM_WORLD);
     if (size == 0)

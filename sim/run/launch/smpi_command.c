@@ -28,7 +28,7 @@ void pcs_smpi_command_read(struct pcs_smpi_command *command)
     size_t length;
 
     *command = (struct pcs_smpi_command){.line = NULL};
-    if (pcs_text_file_read(&source, LINE_BYTES_MAX, &command->words, &length, &ignored) < 0)
+    if (pcs_file_read(&source, LINE_BYTES_MAX, &command->words, &length, &ignored) < 0)
         return;
     command->line = calloc(1, length + 1);
     for (size_t i = 0; command->line && i + 1 < length; i++) {

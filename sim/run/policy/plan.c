@@ -10,8 +10,8 @@
 
 #include "analysis/figure_text.h"
 #include "analysis/results/earlier_release.h"
+#include "sim/base/csv/cell.h"
 #include "sim/base/csv/csv.h"
-#include "sim/base/csv/sheet/cell.h"
 #include "sim/base/csv/unread_columns.h"
 #include "sim/base/system/path.h"
 #include "sim/base/system/stream.h"
@@ -25,7 +25,7 @@
 
 struct row {
     struct pcs_decision decision;
-    uint64_t line;
+    int line;
 };
 
 struct pcs_policy_plan {
@@ -75,7 +75,7 @@ static int add_row(struct pcs_policy_plan *plan, const struct pcs_scenario *s,
         return pcs_error_set(csv->error, "%s: out of memory", plan->file);
     plan->rows[plan->n].line = csv->line;
     if (pcs_decision_read(s, fields, &plan->rows[plan->n].decision, &cause) < 0)
-        return pcs_error_set(csv->error, "%s:%" PRIu64 ": %s", plan->file, csv->line, cause.text);
+        return pcs_error_set(csv->error, "%s:%d: %s", plan->file, csv->line, cause.text);
     plan->n++;
     return 0;
 }
@@ -95,7 +95,7 @@ static int sort_rows(struct pcs_policy_plan *plan, struct pcs_error *error)
         const struct row *a = &plan->rows[i - 1], *b = &plan->rows[i];
         if (compare_rounds(a, b) == 0)
             return pcs_error_set(error,
-                                 "%s:%" PRIu64 ": round %" PRIu32 " is also in line %" PRIu64
+                                 "%s:%d: round %" PRIu32 " is also in line %d"
                                  ", expected it once",
                                  plan->file, a->line > b->line ? a->line : b->line,
                                  a->decision.round, a->line > b->line ? b->line : a->line);
@@ -127,8 +127,8 @@ static int check_columns(const struct pcs_csv_reader *csv)
         for (int i = 0; csv->position[k] < 0 && i < csv->width; i++) {
             if (!pcs_csv_reader_is_asked_for(csv, i) &&
                 strncasecmp(csv->names[i], pcs_decision_columns[k], 4) == 0)
-                return pcs_error_set(csv->error, "%s:%" PRIu64 ": unknown column %s, expected %s",
-                                     csv->name, csv->line, pcs_quote(csv->names[i]).text,
+                return pcs_error_set(csv->error, "%s:%d: unknown column %s, expected %s", csv->name,
+                                     csv->line, pcs_quote(csv->names[i]).text,
                                      pcs_decision_columns[k]);
         }
     }
@@ -255,7 +255,7 @@ void pcs_policy_plan_print_drift(const struct pcs_policy_plan *plan, FILE *out)
     const bool is_small = !plan->begins_otherwise && plan->moved_share <= ROUNDING_SHARE;
     pcs_figure_text(plan->moved_s, "s", time);
     fprintf(out,
-            "%s:%" PRIu64
+            "%s:%d"
             ": %s: the times of this run differ from the table's by up to %s (round %" PRIu32
             "), and by up to %.3g %%. ",
             plan->file, plan->most_moved->line, is_small || *earlier.text ? "note" : "warning",

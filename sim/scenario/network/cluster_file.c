@@ -4,7 +4,6 @@
 #include <sys/stat.h>
 
 #include "sim/base/system/stream.h"
-#include "sim/base/text/utf8.h"
 #include "sim/scenario/keys/key.h"
 
 bool pcs_cluster_has_spec_extension(const char *name)
@@ -16,7 +15,7 @@ bool pcs_cluster_has_spec_extension(const char *name)
 
 static bool begins_with_key(const char *line)
 {
-    const char *name = line + strspn(line, PCS_BYTE_ORDER_MARK " \t{\"'-");
+    const char *name = line + strspn(line, " \t{\"'-");
     const size_t length = strcspn(name, " \t\"':");
     struct pcs_phrase path = {"platform."};
 

@@ -56,7 +56,7 @@ enum pcs_status pcs_launcher_file_read(struct pcs_launcher_options *launcher, co
     launcher->was_asked = true;
     if (!is_ours(path.text))
         return PCS_OK;
-    if (pcs_text_file_read(&source, BYTES_MAX, &text, &length, error) < 0)
+    if (pcs_file_read(&source, BYTES_MAX, &text, &length, error) < 0)
         return PCS_FAILED;
     for (char *end = text; (end = strchr(end, '\r'));)
         *end = '\n';

@@ -324,7 +324,7 @@ int pcs_experiment_read(const char *path, uint64_t seeds, struct pcs_experiment 
     if (!e->name || !e->stem)
         return pcs_error_set(error, "out of memory");
     if (read_runs(e, path, error) < 0 ||
-        pcs_text_file_read(&source, NOTES_BYTES_MAX, &e->notes, &size, error) < 0)
+        pcs_file_read(&source, NOTES_BYTES_MAX, &e->notes, &size, error) < 0)
         return -1;
     return read_published(e, published.text, error);
 }

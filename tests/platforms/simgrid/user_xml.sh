@@ -50,7 +50,7 @@ platform '<!--
 -->' "
 bw
 ='&#48;Bps'"
-sed -i 's/$/\r/; 1s/^/\xef\xbb\xbf/' p.xml
+sed -i 's/$/\r/' p.xml
 refused "p.xml:7: bw: '0Bps'; expected"
 setting 'value="0:1us"
 id="smpi/os"'

@@ -57,7 +57,7 @@ Test(xml, skips_what_is_not_an_element)
 
 Test(xml, reads_attributes_in_any_layout)
 {
-    expect_walk("\xef\xbb\xbf<a\r\n\tx = '\"/>'\ry\n=\n\"1\r\n2\" z='3'\n/>", 0,
+    expect_walk("<a\r\n\tx = '\"/>'\ry\n=\n\"1\r\n2\" z='3'\n/>", 0,
                 "/a@1 x@2=[\"/>] y@3=[1 2] z@6=[3];");
 }
 

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/csv/cell.h"
 #include "sim/base/csv/csv.h"
 #include "sim/base/csv/csv_cell.h"
-#include "sim/base/csv/sheet/cell.h"
 
 Test(cells, numbers)
 {

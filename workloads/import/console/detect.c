@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/csv/sheet/cell.h"
+#include "sim/base/csv/cell.h"
 #include "workloads/import/console/console.h"
 #include "workloads/import/console/labels.h"
 

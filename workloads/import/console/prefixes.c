@@ -5,7 +5,6 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "sim/base/text/utf8.h"
 #include "workloads/import/console/labels.h"
 
 #define DIGITS "0123456789"
@@ -70,7 +69,6 @@ struct pcs_console_prefix pcs_console_find_prefix(const char *text)
         "#: ", "[#,#]<stdout>:", "[#,#]<stderr>:", "[#]<stdout>:", "[#]<stderr>:", "[#]:", "[#]"};
     struct pcs_console_prefix prefix = {0};
 
-    text += pcs_utf8_mark_length(text);
     for (size_t i = 0; !prefix.task && i < sizeof tasks / sizeof *tasks; i++)
         prefix.task = match(&text, tasks[i]);
     prefix.host = text;

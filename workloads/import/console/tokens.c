@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/base/csv/sheet/cell.h"
+#include "sim/base/csv/cell.h"
 
 #define DIGITS "0123456789"
 

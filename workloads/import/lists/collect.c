@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/csv/sheet/cell.h"
+#include "sim/base/csv/cell.h"
 #include "sim/base/text/array.h"
 #include "workloads/import/lists/lists.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/base/csv/sheet/cell.h"
+#include "sim/base/csv/cell.h"
 #include "workloads/import/lists/lists.h"
 
 #define DIGITS "0123456789"

@@ -182,8 +182,7 @@ bool pcs_events_read(FILE *in, pcs_event_function *take, void *context,
         key[0] = '\0';
         if (token == PCS_JSON_KEY)
             copy(&json, key, sizeof key);
-        /* A byte order mark is a word before the start. */
-    } while (token != PCS_JSON_END && (depth > 0 || token == PCS_JSON_WORD));
+    } while (token != PCS_JSON_END && depth > 0);
     header->is_whole = token == PCS_JSON_OBJECT_END;
     return true;
 }

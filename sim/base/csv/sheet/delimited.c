@@ -4,14 +4,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/csv/sheet/cell.h"
-#include "sim/base/csv/sheet/lines.h"
+#include "sim/base/csv/cell.h"
+#include "sim/base/csv/sheet/layout.h"
 #include "sim/base/text/growing_string.h"
 #include "sim/base/text/memory_stream.h"
 
 #define SAMPLE_LINES 200
 #define SAMPLE_BYTES (1 << 20)
 #define SAMPLE_LINES_MIN 12
+/* A quoted cell that spans more lines than this has lost its closing quote. */
+#define QUOTED_LINES_MAX 32
 
 struct reading {
     struct pcs_sheet *sheet;
@@ -28,6 +30,49 @@ static int refuse_memory(const struct reading *r)
     return pcs_error_set(r->sheet->error, "%s: out of memory", r->sheet->file);
 }
 
+static bool ends_inside_quotes(const char *line)
+{
+    bool is_inside = false;
+
+    for (const char *c = line; *line != '#' && (c = strchr(c, '"')) != NULL; c++)
+        is_inside = !is_inside && (c == line || strchr(",;\t|\"", c[-1]));
+    return is_inside;
+}
+
+/* Rows of bare separators, rules under a header and Markdown's fences hold no values. */
+static bool is_blank_line(const char *text)
+{
+    if (*text >= '0' && *text <= '9')
+        return false;
+    return !text[strspn(text, " \t,;|\"")] || strncmp(text, "```", 3) == 0 ||
+           (!text[strspn(text, " \t|+:-=")] && (strstr(text, "---") || strstr(text, "===")));
+}
+
+/** Read the next line that is not blank. Line ends inside quotes become spaces.
+ *  @return 1; 0 at the end; -1 with the sheet's error */
+static int read_line(struct pcs_line_reader *reader, struct pcs_line *line)
+{
+    do {
+        int rc = pcs_line_reader_next(reader, '\0');
+        const int number = reader->lines;
+        if (rc < 0 || (rc == 0 && reader->length == 0))
+            return rc;
+        for (int i = 0; rc > 0 && i < QUOTED_LINES_MAX && ends_inside_quotes(reader->text); i++)
+            rc = pcs_line_reader_next(reader, ' ');
+        if (rc < 0)
+            return -1;
+        *line = (struct pcs_line){reader->text, number, false, rc == 0};
+    } while (is_blank_line(line->text));
+
+    char *first = line->text;
+    while (*first == ' ' || *first == '\t')
+        first++;
+    line->is_comment = *first == '#' && !pcs_cell_is_error(first);
+    if (line->is_comment)
+        line->text = first + 1;
+    return 1;
+}
+
 /* @return 1; 0 if the sample is the whole file; -1 */
 static int read_sample(struct reading *r)
 {
@@ -35,7 +80,7 @@ static int read_sample(struct reading *r)
 
     while (r->sample_n < SAMPLE_LINES && (bytes < SAMPLE_BYTES || r->sample_n < SAMPLE_LINES_MIN)) {
         struct pcs_line line;
-        const int rc = pcs_line_read(&r->reader, &line);
+        const int rc = read_line(&r->reader, &line);
         if (rc <= 0)
             return rc;
         if (line.is_comment && 4 * r->sample_n > SAMPLE_LINES &&
@@ -77,7 +122,7 @@ static int append_units(struct reading *r)
     if (split(r, &r->sample[r->layout.units], r->layout.separator) < 0)
         return -1;
     for (int i = 0; i < r->fields.n && i < r->sheet->columns_n; i++) {
-        const char *unit = r->fields.items[i].text;
+        const char *unit = r->fields.texts[i];
         struct pcs_string name = {0};
         if (!strchr(unit, 's'))
             continue;
@@ -108,7 +153,7 @@ static int add_columns(struct reading *r)
     for (int i = 0; i < r->fields.n; i++) {
         char number[16];
         snprintf(number, sizeof number, "%d", i + 1);
-        if (pcs_sheet_add_column(sheet, sheet->has_header ? r->fields.items[i].text : number) < 0)
+        if (pcs_sheet_add_column(sheet, sheet->has_header ? r->fields.texts[i] : number) < 0)
             return -1;
     }
     r->required = r->fields.filled;
@@ -127,8 +172,8 @@ static bool is_message(const struct reading *r)
     struct pcs_cell_number number;
 
     return r->sheet->is_log && r->required > 1 && r->fields.filled == 1 &&
-           !pcs_cell_read_number(r->fields.items[0].text, &number) &&
-           (r->fields.n == 1 || strchr(r->fields.items[0].text, ' '));
+           !pcs_cell_read_number(r->fields.texts[0], &number) &&
+           (r->fields.n == 1 || strchr(r->fields.texts[0], ' '));
 }
 
 static int remember(int *first_line, const struct pcs_line *line)
@@ -152,20 +197,20 @@ static int add_row(struct reading *r, const struct pcs_line *line)
     if (is_message(r))
         return remember(&sheet->message_line, line);
     if (fields->filled > sheet->columns_n)
-        return pcs_sheet_refuse_at(sheet, line->number, fields->items[sheet->columns_n].offset,
+        return pcs_sheet_refuse_at(sheet, line->number, fields->offsets[sheet->columns_n],
                                    "more fields than the header has columns, expected %d",
                                    sheet->columns_n);
     if (fields->n < r->required && sheet->is_log && line->is_unterminated)
         return remember(&sheet->cut_line, line);
     if (fields->n < r->required && !sheet->has_short_rows &&
-        !(sheet->is_log && pcs_cell_is_summary(fields->items[0].text)))
+        !(sheet->is_log && pcs_cell_is_summary(fields->texts[0])))
         return pcs_sheet_refuse_at(sheet, line->number, fields->end,
                                    "%d field%s, expected %d as in the header", fields->n,
                                    fields->n == 1 ? "" : "s", r->required);
     sheet->is_unterminated = line->is_unterminated;
     int rc = pcs_sheet_add_row(sheet, line->number);
     for (int i = 0; rc == 0 && i < fields->n && i < sheet->columns_n; i++)
-        rc = pcs_sheet_set(sheet, i, fields->items[i].text, fields->items[i].offset);
+        rc = pcs_sheet_set(sheet, i, fields->texts[i], fields->offsets[i]);
     return rc;
 }
 
@@ -184,7 +229,7 @@ static int read_rows(struct reading *r)
         if (add_row(r, &r->sample[i]) < 0)
             return -1;
     }
-    while (rc > 0 && (rc = pcs_line_read(&r->reader, &line)) > 0) {
+    while (rc > 0 && (rc = read_line(&r->reader, &line)) > 0) {
         if (add_row(r, &line) < 0)
             return -1;
     }
@@ -204,14 +249,15 @@ static void drop_trailing_columns(struct pcs_sheet *sheet, int required)
 
 int pcs_sheet_read(struct pcs_sheet *sheet, FILE *in)
 {
-    struct reading r = {.sheet = sheet, .reader = {.sheet = sheet, .in = in}};
+    struct reading r = {.sheet = sheet,
+                        .reader = {.in = in, .name = sheet->file, .error = sheet->error}};
     const int rc = read_rows(&r);
 
     drop_trailing_columns(sheet, sheet->rows > 1 ? r.required : sheet->columns_n);
     sheet->end_line = r.reader.lines;
     for (int i = 0; i < r.sample_n; i++)
         free(r.sample[i].text);
-    free(r.reader.buffer);
+    free(r.reader.text);
     pcs_fields_fini(&r.fields);
     return rc;
 }

@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/csv/sheet/cell.h"
-#include "sim/base/csv/sheet/lines.h"
+#include "sim/base/csv/cell.h"
+#include "sim/base/csv/sheet/layout.h"
 
 /* Outweighs the doubling of numbers that comes from splitting at decimal commas. */
 #define HEADER_BONUS 2.5
@@ -60,7 +60,7 @@ static struct shape find_shape(const struct pcs_fields *fields)
     bool has_long_word = false;
 
     for (int i = 0; i < fields->filled && i < WIDTH; i++) {
-        const char *text = fields->items[i].text;
+        const char *text = fields->texts[i];
         const uint64_t bit = (uint64_t)1 << i;
         struct pcs_cell_number number;
         if (pcs_cell_read_number(text, &number)) {

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/csv/sheet/cell.h"
+#include "sim/base/csv/cell.h"
 #include "sim/base/text/array.h"
 
 enum kind { TEXT, LONG_NUMBER, WITH_POINT, WITH_COMMA };

@@ -12,10 +12,11 @@
 
 #include <stdio.h>
 
+#include "sim/base/csv/tokenizer.h"
 #include "sim/base/text/dictionary.h"
 #include "sim/base/text/error.h"
 
-#define PCS_SHEET_COLUMNS_MAX (1 << 20)
+#define PCS_SHEET_COLUMNS_MAX PCS_FIELDS_MAX
 #define PCS_SHEET_CELLS_MAX ((size_t)1 << 29)
 
 enum pcs_mark { PCS_MARK_POINT, PCS_MARK_COMMA, PCS_MARKS };

@@ -1,5 +1,4 @@
 """Reading CSV files with precise errors, and writing files without destroying the user's."""
-import codecs
 import csv
 import io
 import math
@@ -44,9 +43,7 @@ def write_atomically(path: Path, text: str) -> None:
 
 
 def read_text(path: Path) -> str:
-    data = path.read_bytes()
-    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    return data.decode("utf-16" if is_utf16 else "utf-8-sig", errors="replace")
+    return path.read_text(encoding="utf-8-sig", errors="replace")
 
 
 class Row:

@@ -1,32 +1,34 @@
-#include "sim/base/csv/sheet/lines.h"
+#include "sim/base/csv/tokenizer.h"
 
 #include <errno.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/csv/sheet/cell.h"
+#include "sim/base/csv/cell.h"
 #include "sim/base/system/stream.h"
-#include "sim/base/text/array.h"
-#include "sim/base/text/utf8.h"
 
 #define NO_BREAK_SPACE "\xc2\xa0"
 #define LINE_BYTES_MAX ((size_t)64 << 20)
-/* A quoted cell that spans more lines than this has lost its closing quote. */
-#define QUOTED_LINES_MAX 32
+
+static int refuse(const struct pcs_line_reader *reader, int column, const char *what)
+{
+    const struct pcs_source source = {.name = reader->name, .has_places = true};
+
+    return pcs_error_at(reader->error, (struct pcs_place){&source, reader->lines, column}, "%s",
+                        what);
+}
 
 static int grow(struct pcs_line_reader *reader)
 {
     const size_t room = reader->room ? 2 * reader->room : 256;
-    char *buffer = room <= LINE_BYTES_MAX ? realloc(reader->buffer, room) : NULL;
 
-    if (!buffer) {
-        pcs_sheet_refuse_at(reader->sheet, reader->lines, 1, "%s",
-                            room > LINE_BYTES_MAX ? "line too long, expected at most 64 MiB"
-                                                  : "out of memory");
-        return -1;
-    }
-    reader->buffer = buffer;
+    if (room > LINE_BYTES_MAX)
+        return refuse(reader, 1, "line too long, expected at most 64 MiB");
+    char *text = realloc(reader->text, room);
+    if (!text)
+        return refuse(reader, 1, "out of memory");
+    reader->text = text;
     reader->room = room;
     return 0;
 }
@@ -47,13 +49,13 @@ static bool is_text(int c)
     return c >= ' ' ? c != 0x7f : c == '\t';
 }
 
-/* Read up to LF, CRLF or CR, after the @p length bytes in the buffer.
- * @return 1 after a line end, 0 at the end of the file, or -1 */
-static int append_line(struct pcs_line_reader *reader, size_t *length)
+int pcs_line_reader_next(struct pcs_line_reader *reader, char joint)
 {
-    size_t n = *length;
+    size_t n = joint ? reader->length : 0;
     int c;
 
+    if (joint)
+        reader->text[n++] = joint;
     reader->lines += reader->lines < INT_MAX;
     do {
         const char *start = reader->block + reader->next;
@@ -64,71 +66,24 @@ static int append_line(struct pcs_line_reader *reader, size_t *length)
             if (grow(reader) < 0)
                 return -1;
         }
-        memcpy(reader->buffer + n, start, run);
+        memcpy(reader->text + n, start, run);
         n += run;
         reader->next += run;
     } while (is_text(c = peek(reader)));
     reader->next += c != EOF;
-    reader->buffer[n] = '\0';
-    *length = n;
+    reader->text[n] = '\0';
+    reader->length = n;
     if (c == '\r') {
         if (peek(reader) == '\n')
             reader->next++;
         return 1;
     }
     if (c == EOF && ferror(reader->in))
-        return pcs_sheet_refuse_at(reader->sheet, reader->lines, 1, "%s",
-                                   pcs_text_describe_error(errno));
+        return refuse(reader, 1, pcs_text_describe_error(errno));
     if (c != '\n' && c != EOF)
-        return pcs_sheet_refuse_at(reader->sheet, reader->lines, (int)n + 1,
-                                   "control character, expected a text file");
+        return refuse(reader, 1 + pcs_count_characters(reader->text, reader->text + n),
+                      "control character, expected a text file");
     return c == '\n';
-}
-
-static bool ends_inside_quotes(const char *line)
-{
-    bool is_inside = false;
-
-    for (const char *c = line; *line != '#' && (c = strchr(c, '"')) != NULL; c++)
-        is_inside = !is_inside && (c == line || strchr(",;\t|\"", c[-1]));
-    return is_inside;
-}
-
-/* Rows of bare separators, rules under a header and Markdown's fences hold no values. */
-static bool is_blank_line(const char *text)
-{
-    if (*text >= '0' && *text <= '9')
-        return false;
-    return !text[strspn(text, " \t,;|\"")] || strncmp(text, "```", 3) == 0 ||
-           (!text[strspn(text, " \t|+:-=")] && (strstr(text, "---") || strstr(text, "===")));
-}
-
-int pcs_line_read(struct pcs_line_reader *reader, struct pcs_line *line)
-{
-    do {
-        size_t length = 0;
-        int rc = append_line(reader, &length);
-        const int number = reader->lines;
-        if (rc < 0 || (rc == 0 && length == 0))
-            return rc;
-        const size_t skip = pcs_utf8_mark_length(reader->buffer);
-        for (int i = 0; rc > 0 && i < QUOTED_LINES_MAX && ends_inside_quotes(reader->buffer + skip);
-             i++) {
-            reader->buffer[length++] = ' ';
-            rc = append_line(reader, &length);
-        }
-        if (rc < 0)
-            return -1;
-        *line = (struct pcs_line){reader->buffer + skip, number, false, rc == 0};
-    } while (is_blank_line(line->text));
-
-    char *first = line->text;
-    while (*first == ' ' || *first == '\t')
-        first++;
-    line->is_comment = *first == '#' && !pcs_cell_is_error(first);
-    if (line->is_comment)
-        line->text = first + 1;
-    return 1;
 }
 
 /* ---- fields ---- */
@@ -164,13 +119,15 @@ static bool is_unit_next(const char *field, const char *text)
 
 /* Copy one field without its quotes and trailing blanks. @return its end in the line, or NULL if
  * its quotes are not closed */
-static const char *copy_field(const char *field, char separator, char **to)
+static const char *copy_field(const char *field, char separator, bool keeps_quoted_blanks,
+                              char **to)
 {
     const char *from = field;
     char *out = *to;
 
     if (*from == '"') {
-        for (from = skip_blanks(from + 1, ' '); *from != '"' || *++from == '"'; from++) {
+        from = keeps_quoted_blanks ? from + 1 : skip_blanks(from + 1, ' ');
+        for (; *from != '"' || *++from == '"'; from++) {
             if (!*from) {
                 *out = '\0';
                 return NULL;
@@ -178,13 +135,14 @@ static const char *copy_field(const char *field, char separator, char **to)
             *out++ = *from;
         }
     }
+    const char *const kept = keeps_quoted_blanks ? out : *to;
     while (*from && (separator == ' ' ? (*from != ' ' && *from != '\t') || is_unit_next(field, from)
                                       : *from != separator))
         *out++ = *from++;
-    for (*out = '\0'; out > *to; *out = '\0') {
+    for (*out = '\0'; out > kept; *out = '\0') {
         if (out[-1] == ' ' || out[-1] == '\t')
             out--;
-        else if (out - *to >= 2 && blank_length(out - 2, separator) == 2)
+        else if (out - kept >= 2 && blank_length(out - 2, separator) == 2)
             out -= 2;
         else
             break;
@@ -193,7 +151,7 @@ static const char *copy_field(const char *field, char separator, char **to)
     return from;
 }
 
-static int count_characters(const char *from, const char *to)
+int pcs_count_characters(const char *from, const char *to)
 {
     int n = 0;
 
@@ -212,21 +170,37 @@ static bool reserve(struct pcs_fields *fields, size_t size)
     return fields->buffer;
 }
 
+static bool add_room(struct pcs_fields *fields)
+{
+    const size_t room = 2 * (size_t)fields->room + 16;
+    char **texts = reallocarray(fields->texts, room, sizeof *texts);
+    int *offsets = reallocarray(fields->offsets, room, sizeof *offsets);
+
+    fields->texts = texts ? texts : fields->texts;
+    fields->offsets = offsets ? offsets : fields->offsets;
+    fields->room = texts && offsets ? (int)room : fields->room;
+    return texts && offsets;
+}
+
 /* The fast path for lines of ASCII without quotes and blanks. @return whether the line is one */
 static bool split_plain(struct pcs_fields *fields, const char *line, size_t length, char separator)
 {
     char *const start = memcpy(fields->buffer, line, length + 1);
+    int n = 0, filled = 0;
 
-    fields->n = fields->filled = fields->open_quote = 0;
-    fields->end = (int)length + 1;
-    for (char *c = start; fields->n < fields->items_room; *c++ = '\0') {
-        const char *field = c;
+    for (char *c = start; n < fields->room; *c++ = '\0') {
+        char *field = c;
         while ((signed char)*c > '"' && *c != separator)
             c++;
-        fields->items[fields->n++] = (struct pcs_field){field, (int)(field - start) + 1};
-        fields->filled = c > field ? fields->n : fields->filled;
-        if (*c != separator)
-            return *c == '\0';
+        fields->texts[n] = field;
+        fields->offsets[n++] = (int)(field - start) + 1;
+        filled = c > field ? n : filled;
+        if (*c == separator)
+            continue;
+        fields->n = n;
+        fields->filled = filled;
+        fields->end = (int)length + 1;
+        return *c == '\0';
     }
     return false;
 }
@@ -237,26 +211,30 @@ bool pcs_fields_split(struct pcs_fields *fields, const char *line, char separato
 
     if (!reserve(fields, length + 2))
         return false;
+    fields->open_quote = 0;
+    fields->has_quotes = false;
     if (separator != ' ' && *line != '|' && split_plain(fields, line, length, separator))
         return true;
     const char *next = skip_blanks(line, separator);
     next += separator == '|' && *next == '|'; /* the left border of a Markdown table */
     char *to = fields->buffer;
-    fields->n = fields->filled = fields->open_quote = 0;
+    fields->n = fields->filled = 0;
     fields->end = 1;
-    while (fields->n <= PCS_SHEET_COLUMNS_MAX) {
+    while (fields->n <= PCS_FIELDS_MAX) {
         next = skip_blanks(next, separator);
-        if (fields->n == fields->items_room && PCS_GROW(fields->items, fields->items_room++) < 0)
+        if (fields->n == fields->room && !add_room(fields))
             return false;
-        struct pcs_field *field = &fields->items[fields->n++];
-        *field = (struct pcs_field){to, fields->end + count_characters(line, next)};
-        line = copy_field(next, separator, &to);
-        fields->filled = *field->text ? fields->n : fields->filled;
+        const int offset = fields->offsets[fields->n] =
+            fields->end + pcs_count_characters(line, next);
+        const char *text = fields->texts[fields->n++] = to;
+        fields->has_quotes |= *next == '"';
+        line = copy_field(next, separator, fields->keeps_quoted_blanks, &to);
+        fields->filled = *text ? fields->n : fields->filled;
         if (!line) {
-            fields->open_quote = field->offset;
+            fields->open_quote = offset;
             break;
         }
-        fields->end = field->offset + count_characters(next, line);
+        fields->end = offset + pcs_count_characters(next, line);
         if (!*line)
             break;
         next = line + 1;
@@ -266,6 +244,7 @@ bool pcs_fields_split(struct pcs_fields *fields, const char *line, char separato
 
 void pcs_fields_fini(struct pcs_fields *fields)
 {
-    free(fields->items);
+    free(fields->texts);
+    free(fields->offsets);
     free(fields->buffer);
 }

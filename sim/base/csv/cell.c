@@ -1,4 +1,4 @@
-#include "sim/base/csv/sheet/cell.h"
+#include "sim/base/csv/cell.h"
 
 #include <float.h>
 #include <math.h>

@@ -31,7 +31,7 @@ END
 
 # Compiler and build; libraries; plots.
 build_packages="gcc g++ libc6-dev ninja-build cmake pkgconf git help2man
-libsimgrid-dev libgsl-dev libyaml-dev libmd-dev uthash-dev libsmartcols-dev zlib1g-dev
+libsimgrid-dev libgsl-dev libyaml-dev libmd-dev libsmartcols-dev zlib1g-dev
 libboost-context-dev librandom123-dev
 gnuplot-nox fonts-dejavu-core"
 
@@ -271,7 +271,7 @@ case "$1" in
         say "open build/site/index.html in a browser"
         ;;
     wheel)
-        install_packages "cmake make git uthash-dev librandom123-dev"
+        install_packages "cmake make git librandom123-dev"
         PCS_JOBS=$(job_count) bash cmake/wheel.sh build/wheel dist
         say "install it with: pip install $(echo dist/*manylinux*.whl)"
         ;;

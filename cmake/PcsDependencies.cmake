@@ -67,8 +67,6 @@ else()
   pcs_require_module(MD libmd libmd-dev)
   pcs_require_module(SMARTCOLS smartcols libsmartcols-dev)
   pcs_require_module(ZLIB zlib zlib1g-dev)
-  find_path(UTHASH_INCLUDE_DIR uthash.h)
-  pcs_require(UTHASH_INCLUDE_DIR "the header uthash.h" uthash-dev)
   # The C library has iconv, and FindIconv stops there. But the include directory of another
   # dependency may hold the header of GNU libiconv, as conda's does, which needs its own library.
   find_library(PCS_LIBICONV iconv HINTS ${YAML_LIBRARY_DIRS} ${ZLIB_LIBRARY_DIRS})

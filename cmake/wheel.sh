@@ -29,7 +29,6 @@ bash "$source/cmake/conda_environment.sh" "$environment" "gcc_$subdir=11" "gxx_$
     "sysroot_$subdir=2.28" gsl libboost-devel yaml libmd util-linux zlib pkg-config \
     auditwheel patchelf python-build setuptools wheel
 copy_header Random123
-copy_header uthash.h
 export PATH="$environment/bin:$PATH" PKG_CONFIG_LIBDIR="$environment/lib/pkgconfig"
 export CC=$processor-conda-linux-gnu-gcc CXX=$processor-conda-linux-gnu-g++
 # An older glibc declares fewer functions, and a pointer that an undeclared one returns would be cut.

@@ -13,7 +13,7 @@ from pathlib import Path
 PACKAGES = {"libgsl": "gsl", "libyaml": "yaml", "libmd": "libmd", "libz": "zlib",
             "libboost_context": "libboost", "libsmartcols": "util-linux",
             "libstdc++": "libstdcxx-devel_linux-*"}
-HEADERS = {"Random123": "Random123/philox.h", "uthash": "uthash.h"}
+HEADERS = {"Random123": "Random123/philox.h"}
 # Whoever passes these libraries on must offer their source.
 COPYLEFT = {"gsl", "util-linux"}
 

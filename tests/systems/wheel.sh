@@ -29,7 +29,6 @@ says "$packages/pcollsim/notices/libgsl.txt" 'GNU GENERAL PUBLIC LICENSE'
 says "$packages/pcollsim/notices/libgsl.txt" '^Source: .*/gsl-[0-9.]+tar'
 says "$packages/pcollsim/notices/libsmartcols.txt" 'GNU LESSER GENERAL PUBLIC LICENSE'
 says "$packages/pcollsim/notices/libsmartcols.txt" 'must also offer that archive'
-says "$packages/pcollsim/notices/uthash.txt" 'Troy D. Hanson'
 
 # ---- what it does ----
 diff -r "$PCS_SOURCE/docs" "$packages/pcollsim/share/doc/pcollsim/docs" || fail "the manual differs"

@@ -1,7 +1,7 @@
 /*
  * A child whose messages go to a file in memory, which is read when it has ended.
  */
-#define _GNU_SOURCE /* memfd_create, environ, posix_spawn_file_actions_addchdir_np */
+#define _GNU_SOURCE /* memfd_create, environ */
 #include "sim/run/launch/child.h"
 
 #include <errno.h>
@@ -22,7 +22,6 @@
 /* How often a child that may be stopped is looked at. */
 #define LOOK_NS 2000000
 
-#if defined(__GLIBC__) && __GLIBC__ == 2 && __GLIBC_MINOR__ < 29
 /* A shell would report a missing program only by its exit code. */
 static bool is_missing(const char *program)
 {
@@ -39,8 +38,9 @@ static bool is_missing(const char *program)
     return search && (!strchr(program, '/') || (*program == '/' && access(program, F_OK) < 0));
 }
 
-/* Before glibc 2.29, posix_spawn() cannot change the directory, so a shell does. */
-static int spawn_in(const char *directory, pid_t *pid, posix_spawn_file_actions_t *actions,
+/* The posix_spawn() of glibc 2.28, which the wheel supports, cannot change the directory, so a
+ * shell does. */
+static int spawn_in(const char *directory, pid_t *pid, const posix_spawn_file_actions_t *actions,
                     const posix_spawnattr_t *attributes, char *const *arguments)
 {
     const char *const shell[] = {"/bin/sh", "-c", "CDPATH= cd -P -- \"$0\" && exec \"$@\"",
@@ -61,15 +61,6 @@ static int spawn_in(const char *directory, pid_t *pid, posix_spawn_file_actions_
     free(all);
     return error;
 }
-#else
-static int spawn_in(const char *directory, pid_t *pid, posix_spawn_file_actions_t *actions,
-                    const posix_spawnattr_t *attributes, char *const *arguments)
-{
-    const int error = posix_spawn_file_actions_addchdir_np(actions, directory);
-
-    return error ? error : posix_spawnp(pid, arguments[0], actions, attributes, arguments, environ);
-}
-#endif
 
 /** Start the child. @return 0 or an errno */
 static int start(const struct pcs_child *child, int messages, pid_t *pid)

@@ -1,0 +1,52 @@
+#define _GNU_SOURCE /* vasprintf */
+#include "sim/base/text/allocate.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/text/array.h"
+#include "sim/base/text/error.h"
+
+/* Other threads may still be running, and a stream may need memory, so neither is touched. */
+void *pcs_or_exit(void *memory)
+{
+    static const char message[] = "pcollsim: out of memory" PCS_MEMORY_REMEDY "\n";
+
+    if (memory)
+        return memory;
+    (void)!write(STDERR_FILENO, message, sizeof message - 1);
+    _Exit(PCS_FAILED);
+}
+
+void *pcs_allocate(size_t n, size_t size)
+{
+    return pcs_or_exit(calloc(n > 0 ? n : 1, size));
+}
+
+void *pcs_array_push(void *items, size_t n, size_t size)
+{
+    char *first = NULL;
+
+    if (pcs_array_grow(items, n, size) == 0)
+        memcpy(&first, items, sizeof first);
+    return memset((char *)pcs_or_exit(first) + n * size, 0, size);
+}
+
+char *pcs_text_copy(const char *text)
+{
+    return pcs_or_exit(strdup(text));
+}
+
+char *pcs_text_format(const char *format, ...)
+{
+    va_list arguments;
+    char *text;
+
+    va_start(arguments, format);
+    const int length = vasprintf(&text, format, arguments);
+    va_end(arguments);
+    return pcs_or_exit(length < 0 ? NULL : text);
+}

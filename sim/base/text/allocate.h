@@ -1,0 +1,33 @@
+/*
+ * Memory for small things, such as names, messages, scenarios and the lists of a report. If it is
+ * lacking, the program says so and ends with exit code 1, so callers have nothing to check.
+ *
+ * Memory whose size follows from a job or a data file is asked for with calloc() or PCS_GROW(), and
+ * checked. So is all memory of libpcoll and of a running simulation.
+ */
+#ifndef PCS_TEXT_ALLOCATE_H
+#define PCS_TEXT_ALLOCATE_H
+
+#include <stddef.h>
+
+/** @return @p memory, unless it is NULL */
+void *pcs_or_exit(void *memory) __attribute__((returns_nonnull));
+
+/** @return @p n zeroed items, for free() */
+#define PCS_NEW(type, n) ((type *)pcs_allocate((size_t)(n), sizeof(type)))
+void *pcs_allocate(size_t n, size_t size) __attribute__((returns_nonnull));
+
+/** Add a zeroed item behind the @p n of an array that grows as with PCS_GROW(), and count it.
+ *  @return a pointer to that item. Its value must not be computed from the same array. */
+#define PCS_PUSH(items, n)                                                                         \
+    ((__typeof__(items))pcs_array_push(&(items), (size_t)(n)++, sizeof *(items)))
+void *pcs_array_push(void *items, size_t n, size_t size) __attribute__((returns_nonnull));
+
+/** @return a copy of a text, for free() */
+char *pcs_text_copy(const char *text) __attribute__((returns_nonnull));
+
+/** @return a text that is formatted as by printf(), for free() */
+char *pcs_text_format(const char *format, ...)
+    __attribute__((format(printf, 1, 2), returns_nonnull));
+
+#endif

@@ -18,6 +18,7 @@
 
 #include "analysis/results/round_table.h"
 #include "analysis/results/run_servers.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/utf8.h"
 
 enum { RANKS = 1, ROUNDS, HELPERS, MESSAGES, FIRST_THREAD };
@@ -142,11 +143,9 @@ static int put_steps(const struct pcs_run *run, struct pcs_round_table *rounds, 
 {
     struct pcs_run_trace trace;
     struct pcs_step_row row;
-    struct track *tracks = calloc((size_t)run->buckets, sizeof *tracks);
-
-    if (!tracks)
-        return pcs_error_set(error, "out of memory");
+    struct track *tracks = PCS_NEW(struct track, run->buckets);
     int rank = -1, rc = pcs_run_steps_open(run, &trace, error);
+
     while (rc >= 0 && (rc = pcs_run_next_step(&trace, &row)) > 0) {
         struct track *track = &tracks[row.bucket];
         if (row.rank != rank && rank >= 0)

@@ -2,7 +2,6 @@
  * What a network is, in words and figures: those of the network at rest, before background traffic
  * and reduced links.
  */
-#include <errno.h>
 #include <math.h>
 
 #include "platforms/host_map.h"
@@ -98,15 +97,14 @@ static void print_links(const struct pcs_network *network, FILE *out)
             layout->bisection_mb_per_s / 1e3);
 }
 
-/** @return 0, or -1 without memory */
-static int print_remark(const struct pcs_placed_job *job, FILE *out)
+static void print_remark(const struct pcs_placed_job *job, FILE *out)
 {
     struct pcs_string remark = {0};
 
     pcs_ideal_switch_remark(job, &remark);
     if (remark.length > 0)
         fprintf(out, "%-14s %s\n", "note", pcs_string_text(&remark));
-    return pcs_string_fini(&remark);
+    pcs_string_fini(&remark);
 }
 
 int pcs_platform_describe(const struct pcs_platform_spec *spec, enum pcs_placement placement,
@@ -147,7 +145,6 @@ int pcs_platform_describe(const struct pcs_platform_spec *spec, enum pcs_placeme
     }
     print_disturbances(spec, out);
     pcs_network_destroy(network);
-    if (print_remark(&(struct pcs_placed_job){*spec, placement, ranks}, out) < 0)
-        return -1;
+    print_remark(&(struct pcs_placed_job){*spec, placement, ranks}, out);
     return fflush(out) != 0 || ferror(out) ? -1 : 0;
 }

@@ -44,7 +44,7 @@ static int map_file(const struct pcs_platform_spec *spec, int ranks, struct pcs_
         return pcs_error_set(error, "out of memory");
     for (int rank = 0; rank < ranks; rank++) {
         const char *name = spec->rank_hosts ? spec->rank_hosts[rank] : map->file.hosts[rank].name;
-        map->of_rank[rank] = pcs_dictionary_add_text(&map->file.names, name);
+        map->of_rank[rank] = pcs_dictionary_try_add(&map->file.names, name, strlen(name));
         if (map->of_rank[rank] < 0)
             return pcs_error_set(error, "out of memory");
     }

@@ -61,7 +61,7 @@ static bool read_range(const char *text, struct range *range)
 static int add_host(struct reading *r, const char *name, long slots)
 {
     for (; r->n < r->ranks && slots > 0; slots--) {
-        const int i = pcs_dictionary_add_text(&r->hostfile->names, name);
+        const int i = pcs_dictionary_try_add(&r->hostfile->names, name, strlen(name));
         if (i < 0)
             return pcs_error_set(r->error, "out of memory");
         r->hostfile->hosts[r->n++] =

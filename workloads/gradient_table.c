@@ -9,6 +9,7 @@
 
 #include "sim/base/csv/sheet/sheet.h"
 #include "sim/base/system/stream.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/array.h"
 
 /* The limit on steps times ranks, since the table has an offset for each combination. */
@@ -115,10 +116,8 @@ static int sort_rows(const char *path, struct rows *rows, struct pcs_error *erro
 static struct pcs_gradient_table *make_table(const struct rows *rows)
 {
     const size_t gradients = rows->steps * rows->ranks;
-    struct pcs_gradient_table *table = malloc(sizeof *table);
+    struct pcs_gradient_table *table = PCS_NEW(struct pcs_gradient_table, 1);
 
-    if (!table)
-        return NULL;
     *table = (struct pcs_gradient_table){rows->steps, rows->ranks,
                                          calloc(gradients + 1, sizeof *table->offsets),
                                          calloc(rows->n, sizeof *table->entries)};

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 #define NUMBER_MAX INT32_MAX
 
@@ -50,9 +50,7 @@ const char *pcs_selection_add(struct pcs_selection *selection, const char *text)
         const char *wrong = take_range(&text, &range);
         if (wrong)
             return wrong;
-        if (PCS_GROW(selection->ranges, selection->ranges_n) < 0)
-            return "out of memory";
-        selection->ranges[selection->ranges_n++] = range;
+        *PCS_PUSH(selection->ranges, selection->ranges_n) = range;
         if (!*text)
             return NULL;
     }

@@ -6,6 +6,7 @@
 
 #include "sim/base/csv/sheet/default_header.h"
 #include "sim/base/csv/unread_columns.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/array.h"
 
 /* Bins may overlap by this part of the narrower one: edges are often rounded. */
@@ -15,10 +16,8 @@
 
 struct pcs_delay_table *pcs_delay_table_create_trace(int ranks, uint32_t steps)
 {
-    struct pcs_delay_table *table = calloc(1, sizeof *table);
+    struct pcs_delay_table *table = PCS_NEW(struct pcs_delay_table, 1);
 
-    if (!table)
-        return NULL;
     table->ranks = ranks;
     table->steps = steps;
     table->values = calloc((size_t)ranks * steps, sizeof *table->values);
@@ -121,9 +120,10 @@ static bool is_column_of_values(const struct pcs_sheet *sheet)
 
 /** @param at  the @p n columns that were read */
 static void warn_of_unread(const struct pcs_sheet *sheet, const int *at, int n,
-                           const struct pcs_delay_table *table, struct pcs_string *text)
+                           struct pcs_delay_table *table)
 {
     struct pcs_unread_columns unread = {.n = 0};
+    struct pcs_string text = {0};
 
     for (int column = 0; sheet->has_header && column < sheet->columns_n; column++) {
         const char *name = sheet->columns[column].name;
@@ -135,12 +135,13 @@ static void warn_of_unread(const struct pcs_sheet *sheet, const int *at, int n,
     }
     if (unread.n == 0)
         return;
-    pcs_string_add(text, "%s: warning: ", sheet->file);
-    pcs_unread_columns_finish(&unread, text);
-    pcs_string_add(text, "%s the columns bin_lo,bin_hi,count.",
+    pcs_string_add(&text, "%s: warning: ", sheet->file);
+    pcs_unread_columns_finish(&unread, &text);
+    pcs_string_add(&text, "%s the columns bin_lo,bin_hi,count.",
                    table->bins ? "; a histogram has only"
                                : ", and all rows of the column value count equally. For weights, "
                                  "use a histogram with");
+    table->warnings = text.bytes;
 }
 
 /* A real bin from 0 to 1 usually borders on the next, and is written like the other bins. */
@@ -150,20 +151,6 @@ static bool first_row_stands_out(const struct pcs_sheet *sheet, const struct pcs
         return pcs_sheet_first_stands_out(sheet, 0);
     return pcs_sheet_number(sheet, 1, LO) > 1 || pcs_sheet_decimals(sheet, 1, LO) > 0 ||
            sheet->columns[COUNT].fractions == sheet->rows - 1;
-}
-
-static int keep_warnings(const struct pcs_sheet *sheet, const int *at, int n,
-                         struct pcs_delay_table *table)
-{
-    struct pcs_string text = {0};
-
-    warn_of_unread(sheet, at, n, table, &text);
-    if (text.failed) {
-        pcs_string_fini(&text);
-        return pcs_error_set(sheet->error, "%s: out of memory", sheet->file);
-    }
-    table->warnings = text.bytes;
-    return 0;
 }
 
 static int read_values(struct pcs_sheet *sheet, struct pcs_delay_table *table)
@@ -192,7 +179,8 @@ static int read_values(struct pcs_sheet *sheet, struct pcs_delay_table *table)
         return -1;
     if (is_numbered && first_row_stands_out(sheet, table))
         return pcs_sheet_refuse_numbering(sheet);
-    return keep_warnings(sheet, at, n, table);
+    warn_of_unread(sheet, at, n, table);
+    return 0;
 }
 
 int pcs_delay_table_read(FILE *in, const char *name, struct pcs_delay_table **table,
@@ -200,9 +188,7 @@ int pcs_delay_table_read(FILE *in, const char *name, struct pcs_delay_table **ta
 {
     struct pcs_sheet sheet = {.file = name, .error = error};
 
-    *table = calloc(1, sizeof **table);
-    if (!*table)
-        return pcs_error_set(error, "out of memory");
+    *table = PCS_NEW(struct pcs_delay_table, 1);
     const int rc = pcs_sheet_read(&sheet, in) < 0 ? -1 : read_values(&sheet, *table);
     pcs_sheet_fini(&sheet);
     if (rc < 0) {

@@ -60,7 +60,7 @@ static void put_label(char axis, const char *text, struct pcs_axis_unit unit, FI
                    *unit.name ? ")" : "");
     fprintf(out, "%c_unit = %g; set %clabel ", axis, unit.size, axis);
     pcs_gnuplot_string(pcs_string_text(&label), out);
-    pcs_string_fini_written(&label, out);
+    pcs_string_fini(&label);
     fputc('\n', out);
 }
 
@@ -73,7 +73,7 @@ static void put_x_label(const struct pcs_dimension *x, struct pcs_axis_unit unit
     pcs_axis_name(x->is_confounded ? pcs_key_machine_section(x->key) : pcs_string_text(&x->name),
                   &name);
     put_label('x', pcs_string_text(&name), unit, out);
-    pcs_string_fini_written(&name, out);
+    pcs_string_fini(&name);
 }
 
 static void put_tic(const char *label, int length, double position, FILE *out)
@@ -245,7 +245,7 @@ static void put_value_tics(const struct pcs_chart *chart, const struct numeric_a
             free_from = centre + half + 1.5;
         }
     }
-    pcs_string_fini_written(&label, out);
+    pcs_string_fini(&label);
 }
 
 void pcs_axes_write_x(const struct pcs_chart *chart, struct pcs_panel_page *page, FILE *out)

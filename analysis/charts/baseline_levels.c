@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "analysis/report/speedup_basis.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/dictionary.h"
 
 /** The distinct values among the baselines of a job. */
@@ -23,22 +24,20 @@ static double figure_of(const struct pcs_report_group *group, const char *name)
     return metric ? metric->value : 0;
 }
 
-/** Count a list of @p n numbers if it is new. @return whether there was memory */
-static bool count_new(struct pcs_dictionary *seen, const double *numbers, size_t n, int64_t *count)
+/** Count a list of @p n numbers if it is new. */
+static void count_new(struct pcs_dictionary *seen, const double *numbers, size_t n, int64_t *count)
 {
     const int known = seen->n, number = pcs_dictionary_add(seen, numbers, n * sizeof *numbers);
 
     *count += number == known;
-    return number >= 0;
 }
 
-static bool tally_baselines(const struct pcs_report *report, const struct pcs_dimension *key,
+static void tally_baselines(const struct pcs_report *report, const struct pcs_dimension *key,
                             const struct pcs_classes *jobs, struct tally *tallies)
 {
     struct pcs_dictionary seen = {0};
-    bool is_good = true;
 
-    for (int g = 0; is_good && g < report->groups_n; g++) {
+    for (int g = 0; g < report->groups_n; g++) {
         const struct pcs_report_group *group = &report->groups[g];
         if (!pcs_report_is_baseline(report, group))
             continue;
@@ -48,26 +47,20 @@ static bool tally_baselines(const struct pcs_report *report, const struct pcs_di
                                figure_of(group, "latency_mean_s"),
                                figure_of(group, "time_to_target_s")};
         const size_t n = sizeof pair / sizeof *pair;
-        is_good = count_new(&seen, pair, 2, &tallies[job].levels) &&
-                  count_new(&seen, pair + 1, n - 1, &tallies[job].results) &&
-                  count_new(&seen, pair, n, &tallies[job].pairs);
+        count_new(&seen, pair, 2, &tallies[job].levels);
+        count_new(&seen, pair + 1, n - 1, &tallies[job].results);
+        count_new(&seen, pair, n, &tallies[job].pairs);
     }
     pcs_dictionary_fini(&seen);
-    return is_good;
 }
 
 int *pcs_baseline_levels_create(const struct pcs_report *report, const struct pcs_dimension *key,
                                 const struct pcs_classes *jobs)
 {
-    int *levels = calloc((size_t)report->groups_n, sizeof *levels);
-    struct tally *tallies = calloc((size_t)report->groups_n, sizeof *tallies);
+    int *levels = pcs_report_find_baselines(report);
+    struct tally *tallies = PCS_NEW(struct tally, report->groups_n);
 
-    if (!levels || !tallies || pcs_report_find_baselines(report, levels) < 0 ||
-        !tally_baselines(report, key, jobs, tallies)) {
-        free(levels);
-        free(tallies);
-        return NULL;
-    }
+    tally_baselines(report, key, jobs, tallies);
     for (int g = 0; g < report->groups_n; g++) {
         const int baseline = levels[g], job = jobs ? jobs->of[baseline] : 0;
         levels[g] =

@@ -13,7 +13,7 @@
 /**
  * @param jobs  divides the groups, so that only baselines of one class are alternatives; or NULL
  * @return for each group, its baseline's level of the key if the baselines change with it, or else
- *         PCS_ANY_LEVEL; to free(). NULL when out of memory
+ *         PCS_ANY_LEVEL; to free()
  */
 int *pcs_baseline_levels_create(const struct pcs_report *report, const struct pcs_dimension *key,
                                 const struct pcs_classes *jobs);

@@ -150,11 +150,6 @@ static void write_notes(struct sheet *sheet)
         note_if(sheet, has_own_scale(sheet, panel), "The scales of the panels differ.");
 }
 
-static int notes_length(const struct sheet *sheet)
-{
-    return pcs_panels_width(&sheet->page) / PCS_CHARACTER_WIDTH - 1;
-}
-
 static const char *entry_of(const struct sheet *sheet, int part)
 {
     const struct pcs_report *report = sheet->curves->report;
@@ -186,9 +181,9 @@ static void plan_page(struct sheet *sheet, enum pcs_medium medium)
     }
     pcs_panels_plan_entry(page, JOB_ENTRY);
     if (sheet->notes.length > 0)
-        page->footer =
-            PCS_LINE_HEIGHT *
-            pcs_gnuplot_measure(pcs_string_text(&sheet->notes), notes_length(sheet)).lines;
+        page->footer = PCS_LINE_HEIGHT * pcs_gnuplot_measure(pcs_string_text(&sheet->notes),
+                                                             pcs_panels_notes_length(&sheet->page))
+                                             .lines;
 }
 
 /* ---- the drawing ----------------------------------------------------------------------------- */
@@ -222,7 +217,8 @@ static void put_panel(const struct sheet *sheet, int panel, FILE *out)
 
     if (is_first && page->footer > 0) {
         fputs("    set label ", out);
-        pcs_gnuplot_wrapped(pcs_string_text(&sheet->notes), notes_length(sheet), out);
+        pcs_gnuplot_wrapped(pcs_string_text(&sheet->notes), pcs_panels_notes_length(&sheet->page),
+                            out);
         fprintf(out, " at screen 0.5, %.5f center noenhanced\n",
                 (page->footer - 0.45 * PCS_LINE_HEIGHT) / pcs_panels_height(page));
     }
@@ -269,5 +265,5 @@ void pcs_breakdown_write_script(const struct pcs_curves *curves, enum pcs_medium
         put_panel(&sheet, panel, out);
         pcs_panels_end_panel(&sheet.page, panel, out);
     }
-    pcs_string_fini_written(&sheet.notes, out);
+    pcs_string_fini(&sheet.notes);
 }

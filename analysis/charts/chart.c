@@ -10,6 +10,7 @@
 #include "analysis/report/speedup_basis.h"
 #include "analysis/results/run_sparse.h"
 #include "sim/base/csv/csv_cell.h"
+#include "sim/base/text/allocate.h"
 
 /* The bars of one value fill this share of the distance between two values. */
 #define CLUSTER_WIDTH 0.8
@@ -83,22 +84,18 @@ static void place_bars(struct pcs_chart *chart)
     }
 }
 
-/** A speedup without an x takes that of a baseline that changes along the axis.
- *  @return 0, or -1 when out of memory */
-static int place_at_baselines(struct pcs_chart *chart)
+/** A speedup without an x takes that of a baseline that changes along the axis. */
+static void place_at_baselines(struct pcs_chart *chart)
 {
     const struct pcs_dimension *x = &chart->layout->x;
     int *levels = pcs_baseline_levels_create(chart->layout->report, x, NULL);
 
-    if (!levels)
-        return -1;
     for (int i = 0; i < chart->points_n; i++) {
         struct pcs_chart_point *point = &chart->points[i];
         if (isnan(point->x) && levels[point->group] != PCS_ANY_LEVEL)
             point->x = x->levels[levels[point->group]].number;
     }
     free(levels);
-    return 0;
 }
 
 static void sort_x_values(struct pcs_chart *chart)
@@ -125,26 +122,21 @@ static const struct pcs_metric *metric_of(const struct pcs_chart *chart,
     return pcs_metrics_find(&group->metrics, chart->type->metric);
 }
 
-int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
-                   const struct pcs_chart_layout *layout)
+void pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
+                    const struct pcs_chart_layout *layout)
 {
     const struct pcs_report *report = layout->report;
-    struct pcs_chart_point *points = calloc((size_t)report->groups_n, sizeof *points);
+    struct pcs_chart_point *points = PCS_NEW(struct pcs_chart_point, report->groups_n);
 
-    *chart = (struct pcs_chart){
-        .type = type,
-        .layout = layout,
-        .points = points,
-        .has_series = calloc((size_t)layout->series.n, sizeof *chart->has_series),
-        .x_values = calloc((size_t)layout->x.levels_n, sizeof *chart->x_values)};
-    if (!points || !chart->has_series || !chart->x_values) {
-        pcs_chart_fini(chart);
-        return -1;
-    }
+    *chart = (struct pcs_chart){.type = type,
+                                .layout = layout,
+                                .points = points,
+                                .has_series = PCS_NEW(bool, layout->series.n),
+                                .x_values = PCS_NEW(double, layout->x.levels_n)};
     const bool is_traffic = strcmp(type->metric, "bytes_sent") == 0;
     if (!pcs_report_has_metric(report, type->metric) ||
         (is_traffic && !pcs_runs_have_sparse(report->runs, report->runs_n)))
-        return 0;
+        return;
     chart->shows_steps = is_traffic && report->has_unequal_steps;
     sort_x_values(chart);
     for (int g = 0; g < report->groups_n; g++) {
@@ -161,12 +153,10 @@ int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
                              pcs_report_caveats(report, &report->groups[g], PCS_CAVEAT_VOIDING),
             };
     }
-    if (layout->x.scale == PCS_SCALE_NAMES) {
+    if (layout->x.scale == PCS_SCALE_NAMES)
         place_bars(chart);
-    } else if (type->is_speedup && place_at_baselines(chart) < 0) {
-        pcs_chart_fini(chart);
-        return -1;
-    }
+    else if (type->is_speedup)
+        place_at_baselines(chart);
     qsort(points, (size_t)chart->points_n, sizeof *points, compare_points);
     for (int i = 0, line = 0; i < chart->points_n; i++) {
         line += i == 0 || points[i].panel != points[i - 1].panel ||
@@ -175,7 +165,6 @@ int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
         chart->has_series[points[i].series] = true;
         chart->has_voided |= points[i].is_voided;
     }
-    return 0;
 }
 
 void pcs_chart_fini(struct pcs_chart *chart)

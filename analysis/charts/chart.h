@@ -39,9 +39,8 @@ struct pcs_chart {
     double bar_width; /**< 0 if the x axis is numeric */
 };
 
-/** @return 0, or -1 when out of memory */
-int pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
-                   const struct pcs_chart_layout *layout);
+void pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
+                    const struct pcs_chart_layout *layout);
 void pcs_chart_fini(struct pcs_chart *chart);
 
 /** @return the number of points in the panel that starts with point @p first */

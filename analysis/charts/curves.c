@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "analysis/measure/tally.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/array.h"
 
 /* With more values than this, even the first key gets panels instead of lines. */
@@ -68,7 +69,7 @@ static int add_staleness(struct pcs_curve *sum, const struct pcs_tally *tally)
 }
 
 /** A point is left out if it is near the previous one, on linear and on logarithmic axes. */
-static int take_step_times(struct pcs_curve *curve, const struct pcs_time_histogram *durations)
+static void take_step_times(struct pcs_curve *curve, const struct pcs_time_histogram *durations)
 {
     const double near_s =
         (durations->bins[durations->last].least_s - durations->bins[durations->first].least_s) /
@@ -85,12 +86,10 @@ static int take_step_times(struct pcs_curve *curve, const struct pcs_time_histog
                              previous.y < near_ratio * left;
         if (durations->bins[i].count == 0 || is_near)
             continue;
-        if (!point_at(curve, curve->points_n, point))
-            return -1;
+        *PCS_PUSH(curve->points, curve->points_n) = point;
         previous = point;
         previous_bin = i;
     }
-    return 0;
 }
 
 /* Where rows are missing, a step would seem to last until the next one that is there. */
@@ -138,65 +137,57 @@ static int add_group(struct pcs_curves *curves, int group, struct pcs_time_histo
             return -1;
     }
     average_loss(&curves->of_group[group][PCS_CURVE_LOSS]);
-    return take_step_times(&curves->of_group[group][PCS_CURVE_STEP_TIME], durations) < 0
-               ? pcs_error_set(error, "out of memory")
-               : 0;
+    take_step_times(&curves->of_group[group][PCS_CURVE_STEP_TIME], durations);
+    return 0;
 }
 
 /* ---- lines and panels ------------------------------------------------------------------------ */
 
 /* The kind and the keys that only some kinds have give the lines, and the others give panels. If
  * there is only one kind, the first key gives lines too. */
-static int lay_out(struct pcs_curves *curves, const struct pcs_settings *settings)
+static void lay_out(struct pcs_curves *curves, const struct pcs_settings *settings)
 {
-    if (pcs_classes_init(&curves->series, curves->report->groups_n) < 0 ||
-        pcs_classes_init(&curves->panels, curves->report->groups_n) < 0 ||
-        pcs_chart_split(&curves->series, settings, &settings->keys[0]) < 0)
-        return -1;
+    pcs_classes_init(&curves->series, curves->report->groups_n);
+    pcs_classes_init(&curves->panels, curves->report->groups_n);
+    pcs_chart_split(&curves->series, settings, &settings->keys[0]);
     for (int k = 0; k < settings->telling_n; k++) {
         const struct pcs_dimension *key = settings->telling[k];
         const bool is_series =
             pcs_chart_divides_kinds(settings, key) || (k == 0 && key->levels_n <= SERIES_MAX);
-        if (key != settings->keys &&
-            pcs_chart_split(is_series ? &curves->series : &curves->panels, settings, key) < 0)
-            return -1;
+        if (key != settings->keys)
+            pcs_chart_split(is_series ? &curves->series : &curves->panels, settings, key);
     }
-    return pcs_classes_finish_labels(&curves->series) < 0
-               ? -1
-               : pcs_classes_finish_labels(&curves->panels);
+    pcs_classes_finish_labels(&curves->series);
+    pcs_classes_finish_labels(&curves->panels);
 }
 
-static int link_panels(struct pcs_curves *curves)
+static void link_panels(struct pcs_curves *curves)
 {
-    int *next = calloc((size_t)curves->report->groups_n, sizeof *next);
+    int *next = PCS_NEW(int, curves->report->groups_n);
 
     curves->next_in_panel = next;
-    for (int g = curves->report->groups_n - 1; next && g > 0; g--) {
+    for (int g = curves->report->groups_n - 1; g > 0; g--) {
         const int first = curves->panels.first[curves->panels.of[g]];
         if (g != first) {
             next[g] = next[first];
             next[first] = g;
         }
     }
-    return next ? 0 : -1;
 }
 
 int pcs_curves_init(struct pcs_curves *curves, const struct pcs_chart_layout *layout,
                     struct pcs_error *error)
 {
     const int n = layout->report->groups_n;
-    struct pcs_time_histogram *durations = calloc(1, sizeof *durations);
+    struct pcs_time_histogram *durations = PCS_NEW(struct pcs_time_histogram, 1);
+    int rc = 0;
 
     *curves = (struct pcs_curves){.report = layout->report,
                                   .settings = &layout->settings,
-                                  .of_group = calloc((size_t)n, sizeof *curves->of_group),
-                                  .parts = calloc((size_t)n, sizeof *curves->parts)};
-    if (!durations || !curves->of_group || !curves->parts || lay_out(curves, &layout->joined) < 0 ||
-        link_panels(curves) < 0) {
-        free(durations);
-        return pcs_error_set(error, "out of memory");
-    }
-    int rc = 0;
+                                  .of_group = pcs_allocate((size_t)n, sizeof *curves->of_group),
+                                  .parts = PCS_NEW(struct pcs_step_parts, n)};
+    lay_out(curves, &layout->joined);
+    link_panels(curves);
     for (int g = 0; rc == 0 && g < n; g++)
         rc = add_group(curves, g, durations, error);
     free(durations);
@@ -205,7 +196,7 @@ int pcs_curves_init(struct pcs_curves *curves, const struct pcs_chart_layout *la
 
 void pcs_curves_fini(struct pcs_curves *curves)
 {
-    for (int g = 0; curves->of_group && g < curves->report->groups_n; g++) {
+    for (int g = 0; g < curves->report->groups_n; g++) {
         for (int type = 0; type < PCS_CURVE_TYPES; type++)
             free(curves->of_group[g][type].points);
     }

@@ -34,7 +34,7 @@ static void begin_row(const struct pcs_curves *curves, int group, FILE *out)
             pcs_string_add(&word, "%c", *label == ' ' ? '_' : *label);
     }
     pcs_csv_cell_write(word.length > 0 ? pcs_string_text(&word) : "run", out);
-    pcs_string_fini_written(&word, out);
+    pcs_string_fini(&word);
 }
 
 static void end_row(const struct pcs_curves *curves, int group, const struct pcs_curve *curve,

@@ -7,13 +7,11 @@
 #include "analysis/report/confounded_keys.h"
 
 /** Make the classes the levels of a key, in the order of the levels that they divide. A dimension
- *  has room for a level for each group. @return 0, or -1 when out of memory */
-static int take_levels(struct pcs_dimension *joined, const struct pcs_dimension *plain,
-                       struct pcs_classes *classes)
+ *  has room for a level for each group. */
+static void take_levels(struct pcs_dimension *joined, const struct pcs_dimension *plain,
+                        struct pcs_classes *classes)
 {
-    if (pcs_classes_finish_labels(classes) < 0)
-        return -1;
-    bool has_failed = false;
+    pcs_classes_finish_labels(classes);
     joined->levels_n = 0;
     for (int level = 0; level < plain->levels_n; level++) {
         struct pcs_key_level *first = &joined->levels[joined->levels_n];
@@ -31,13 +29,11 @@ static int take_levels(struct pcs_dimension *joined, const struct pcs_dimension 
             first->value = ""; /* Labels leave out a key that is not set. */
             pcs_string_set(&first->label, "%s", pcs_string_text(&plain->levels[level].label));
         }
-        has_failed |= first->label.failed;
     }
     for (int g = 0; g < classes->items_n; g++)
         joined->level_of[g] = joined->level_of[classes->first[classes->of[g]]];
     joined->scale = PCS_SCALE_NAMES;
     joined->is_ordered = false;
-    return has_failed ? -1 : 0;
 }
 
 /** The parent tells the groups apart in place of its dependent key. */
@@ -57,33 +53,32 @@ static void replace_telling(struct pcs_settings *settings, int parent, int k)
 }
 
 /** Divide the levels of a joined parent by one more key. */
-static int join(struct pcs_settings *joined, const struct pcs_settings *plain, int parent, int k,
-                bool is_named)
+static void join(struct pcs_settings *joined, const struct pcs_settings *plain, int parent, int k,
+                 bool is_named)
 {
     struct pcs_classes classes;
-    int rc = pcs_classes_init(&classes, plain->labels_n);
 
-    if (rc == 0 && parent != k)
-        rc = pcs_chart_split(&classes, joined, &joined->keys[parent]);
-    if (rc == 0 && (is_named || pcs_classes_differ_in(&classes, &plain->keys[k])))
-        rc = pcs_chart_split(&classes, plain, &plain->keys[k]) < 0
-                 ? -1
-                 : take_levels(&joined->keys[parent], &plain->keys[parent], &classes);
+    pcs_classes_init(&classes, plain->labels_n);
+    if (parent != k)
+        pcs_chart_split(&classes, joined, &joined->keys[parent]);
+    if (is_named || pcs_classes_differ_in(&classes, &plain->keys[k])) {
+        pcs_chart_split(&classes, plain, &plain->keys[k]);
+        take_levels(&joined->keys[parent], &plain->keys[parent], &classes);
+    }
     pcs_classes_fini(&classes);
     replace_telling(joined, parent, k);
-    return rc;
 }
 
 /** In the name of a row, a confounded key stands for a whole network or set of costs. It joins the
  *  previous such key or word of its section, if there is one. */
-static int join_confounded(struct pcs_settings *joined, const struct pcs_settings *plain, int k,
-                           int named)
+static void join_confounded(struct pcs_settings *joined, const struct pcs_settings *plain, int k,
+                            int named)
 {
     const char *section = pcs_key_machine_section(plain->keys[k].key);
     int parent = k;
 
     if (!pcs_settings_is_telling(joined, &joined->keys[k]))
-        return 0;
+        return;
     for (int i = 0; i < k; i++) {
         const struct pcs_dimension *key = &joined->keys[i];
         if (i != named && !key->is_ordered && pcs_settings_is_telling(joined, key) &&
@@ -91,22 +86,20 @@ static int join_confounded(struct pcs_settings *joined, const struct pcs_setting
             parent = i;
     }
     joined->keys[parent].is_confounded = true;
-    return join(joined, plain, parent, k, true);
+    join(joined, plain, parent, k, true);
 }
 
-int pcs_keys_join(struct pcs_settings *joined, const struct pcs_settings *plain, int named)
+void pcs_keys_join(struct pcs_settings *joined, const struct pcs_settings *plain, int named)
 {
     if (named >= 0)
         joined->keys[named].is_confounded = false;
     for (int k = 1; k < plain->keys_n; k++) {
         if (joined->keys[k].is_confounded) {
-            if (join_confounded(joined, plain, k, named) < 0)
-                return -1;
+            join_confounded(joined, plain, k, named);
             continue;
         }
         const int parent = pcs_key_find_parent(plain->keys, plain->keys_n, k, plain->labels_n);
-        if (parent < 0 || (parent != k && join(joined, plain, parent, k, k == named) < 0))
-            return -1;
+        if (parent != k)
+            join(joined, plain, parent, k, k == named);
     }
-    return 0;
 }

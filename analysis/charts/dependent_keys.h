@@ -12,8 +12,7 @@
  *
  * @param joined  a second instance of @p plain
  * @param named   a key that is named even if it is confounded or follows from its parent, or -1
- * @return 0, or -1 when out of memory
  */
-int pcs_keys_join(struct pcs_settings *joined, const struct pcs_settings *plain, int named);
+void pcs_keys_join(struct pcs_settings *joined, const struct pcs_settings *plain, int named);
 
 #endif

@@ -77,14 +77,14 @@ bool pcs_chart_divides_kinds(const struct pcs_settings *settings, const struct p
     return true;
 }
 
-int pcs_chart_split(struct pcs_classes *classes, const struct pcs_settings *settings,
-                    const struct pcs_dimension *by)
+void pcs_chart_split(struct pcs_classes *classes, const struct pcs_settings *settings,
+                     const struct pcs_dimension *by)
 {
     const bool needs_name = !is_self_explanatory(by);
 
     for (int g = 0; g < classes->items_n; g++)
         append_label(classes, settings, by, needs_name, g);
-    return pcs_classes_split(classes, by);
+    pcs_classes_split(classes, by);
 }
 
 /* ---- whole sections ----------------------------------------------------------------------- */
@@ -149,7 +149,7 @@ static void reword(const struct pcs_dimension *key, struct pcs_string *label)
     *label = words;
 }
 
-int pcs_chart_label_sections(struct pcs_settings *settings)
+void pcs_chart_label_sections(struct pcs_settings *settings)
 {
     for (int k = 0; k < settings->keys_n; k++) {
         struct pcs_dimension *key = &settings->keys[k];
@@ -157,8 +157,6 @@ int pcs_chart_label_sections(struct pcs_settings *settings)
             if (pcs_value_is_mapping(key->levels[i].value))
                 reword(key, &key->levels[i].label);
         }
-        if (pcs_labels_number_repeats(&key->levels->label, sizeof *key->levels, key->levels_n) < 0)
-            return -1;
+        pcs_labels_number_repeats(&key->levels->label, sizeof *key->levels, key->levels_n);
     }
-    return 0;
 }

@@ -13,10 +13,9 @@ bool pcs_chart_is_of_kind(const struct pcs_dimension *key);
  * kinds. Panels for its values would keep the kinds apart. */
 bool pcs_chart_divides_kinds(const struct pcs_settings *settings, const struct pcs_dimension *key);
 
-/** Divide classes of groups by a key, and add its values to their labels.
- *  @return 0, or -1 when out of memory */
-int pcs_chart_split(struct pcs_classes *classes, const struct pcs_settings *settings,
-                    const struct pcs_dimension *by);
+/** Divide classes of groups by a key, and add its values to their labels. */
+void pcs_chart_split(struct pcs_classes *classes, const struct pcs_settings *settings,
+                     const struct pcs_dimension *by);
 
 /** @return whether a value is a number or a flag, which means nothing without its key */
 bool pcs_chart_value_needs_key(const char *value);
@@ -25,7 +24,7 @@ bool pcs_chart_value_needs_key(const char *value);
 bool pcs_chart_member_varies(const struct pcs_dimension *section,
                              const struct pcs_yaml_key *member);
 
-/** Label whole sections as if their keys had been varied one by one. @return as above */
-int pcs_chart_label_sections(struct pcs_settings *settings);
+/** Label whole sections as if their keys had been varied one by one. */
+void pcs_chart_label_sections(struct pcs_settings *settings);
 
 #endif

@@ -102,27 +102,23 @@ static int find_x(const struct pcs_settings *all, const char *key, struct pcs_er
 
 /* ---- series and panels -------------------------------------------------------------------- */
 
-/** Keys whose values follow from earlier keys are left out. @param points  split by the kind
- *  @return 0, or -1 when out of memory */
-static int assign_keys(struct pcs_chart_layout *layout, struct pcs_classes *points)
+/** Keys whose values follow from earlier keys are left out. @param points  split by the kind */
+static void assign_keys(struct pcs_chart_layout *layout, struct pcs_classes *points)
 {
     const struct pcs_settings *all = &layout->joined;
 
-    if (pcs_chart_split(&layout->series, all, &all->keys[0]) < 0 ||
-        pcs_classes_split(points, &layout->x) < 0)
-        return -1;
+    pcs_chart_split(&layout->series, all, &all->keys[0]);
+    pcs_classes_split(points, &layout->x);
     for (const struct pcs_dimension *key = all->keys + 1; key < all->keys + all->keys_n; key++) {
         if (!pcs_classes_differ_in(points, key))
             continue;
         const bool is_series = pcs_chart_divides_kinds(all, key) ||
                                (layout->series.n == 1 && key->levels_n <= SERIES_MAX);
-        if (pcs_classes_split(points, key) < 0 ||
-            pcs_chart_split(is_series ? &layout->series : &layout->panels, all, key) < 0)
-            return -1;
+        pcs_classes_split(points, key);
+        pcs_chart_split(is_series ? &layout->series : &layout->panels, all, key);
     }
-    return pcs_classes_finish_labels(&layout->series) < 0
-               ? -1
-               : pcs_classes_finish_labels(&layout->panels);
+    pcs_classes_finish_labels(&layout->series);
+    pcs_classes_finish_labels(&layout->panels);
 }
 
 /** @param kinds  the groups, split by their kind. @return as pcs_chart_layout_init() */
@@ -134,18 +130,18 @@ static int lay_out(struct pcs_chart_layout *layout, struct pcs_classes *kinds, c
 
     if (x_key && named < 0)
         return -1;
-    if (pcs_keys_join(&layout->joined, plain, named) < 0)
-        return pcs_error_set(error, "out of memory");
+    pcs_keys_join(&layout->joined, plain, named);
     const int x = x_key ? pcs_key_find_parent(plain->keys, plain->keys_n, named, kinds->items_n)
                         : choose_x(&layout->joined, kinds);
-    if (x >= 0)
-        layout->x = as_x(&layout->joined.keys[x], kinds);
-    return x < 0 || assign_keys(layout, kinds) < 0 ? pcs_error_set(error, "out of memory") : 0;
+    layout->x = as_x(&layout->joined.keys[x], kinds);
+    assign_keys(layout, kinds);
+    return 0;
 }
 
-static bool find_keys(struct pcs_settings *settings, const struct pcs_report *report)
+static void find_keys(struct pcs_settings *settings, const struct pcs_report *report)
 {
-    return pcs_settings_init(settings, report) == 0 && pcs_chart_label_sections(settings) == 0;
+    pcs_settings_init(settings, report);
+    pcs_chart_label_sections(settings);
 }
 
 int pcs_chart_layout_init(struct pcs_chart_layout *layout, const struct pcs_report *report,
@@ -155,13 +151,13 @@ int pcs_chart_layout_init(struct pcs_chart_layout *layout, const struct pcs_repo
     struct pcs_classes kinds;
 
     *layout = (struct pcs_chart_layout){.report = report};
-    const bool has_memory =
-        pcs_classes_init(&kinds, n) == 0 && pcs_classes_init(&layout->series, n) == 0 &&
-        pcs_classes_init(&layout->panels, n) == 0 && find_keys(&layout->settings, report) &&
-        find_keys(&layout->joined, report) &&
-        pcs_classes_split(&kinds, &layout->settings.keys[0]) == 0;
-    const int rc =
-        has_memory ? lay_out(layout, &kinds, x_key, error) : pcs_error_set(error, "out of memory");
+    pcs_classes_init(&kinds, n);
+    pcs_classes_init(&layout->series, n);
+    pcs_classes_init(&layout->panels, n);
+    find_keys(&layout->settings, report);
+    find_keys(&layout->joined, report);
+    pcs_classes_split(&kinds, &layout->settings.keys[0]);
+    const int rc = lay_out(layout, &kinds, x_key, error);
     pcs_classes_fini(&kinds);
     return rc;
 }

@@ -16,12 +16,12 @@ void pcs_panels_put_styles(const struct pcs_report *report, const struct pcs_cla
     struct pcs_string list = {0};
 
     for (int i = 0; i < report->runs_n; i++)
-        list.failed |= pcs_dictionary_add_text(&kinds, report->runs[i].summary.kind) < 0;
+        pcs_dictionary_add_text(&kinds, report->runs[i].summary.kind);
     for (int i = 0; i < kinds.n; i++)
         pcs_string_add(&list, "%s ", (const char *)pcs_dictionary_key(&kinds, i));
     fputs("report_kinds = ", out);
     pcs_gnuplot_string(pcs_string_text(&list), out);
-    pcs_string_fini_written(&list, out);
+    pcs_string_fini(&list);
     pcs_dictionary_fini(&kinds);
     fprintf(out, "\nseries = %d\narray series_kind[series]\n", series->n);
     for (int i = 0; i < series->n; i++) {
@@ -70,6 +70,11 @@ struct pcs_panel_page pcs_panels_plan(const struct pcs_classes *panels, int n, c
     pcs_panels_arrange(&page, GSL_MIN(n, PCS_PANELS_PER_PAGE), columns,
                        width - page.left - page.right);
     return page;
+}
+
+int pcs_panels_notes_length(const struct pcs_panel_page *page)
+{
+    return pcs_panels_width(page) / PCS_CHARACTER_WIDTH - 1;
 }
 
 int pcs_panels_width(const struct pcs_panel_page *page)

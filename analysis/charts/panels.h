@@ -46,6 +46,8 @@ struct pcs_panel_page pcs_panels_plan(const struct pcs_classes *panels, int n, c
 void pcs_panels_arrange(struct pcs_panel_page *page, int n, int columns, int axis_width);
 
 int pcs_panels_width(const struct pcs_panel_page *page);
+/** @return the characters in a line of the notes below the panels */
+int pcs_panels_notes_length(const struct pcs_panel_page *page);
 int pcs_panels_height(const struct pcs_panel_page *page);
 
 /** Make room for an entry of the legend, once the width of the page is final. */

@@ -176,5 +176,5 @@ void pcs_chart_write_script(const struct pcs_chart *chart, enum pcs_medium mediu
         pcs_string_add(&title, ". The runs differ in length; the labels give their steps.");
     const struct pcs_panel_page page = plan_page(chart, pcs_string_text(&title), medium, out);
     put_pages(chart, &page, out);
-    pcs_string_fini_written(&title, out);
+    pcs_string_fini(&title);
 }

@@ -14,6 +14,7 @@
 #include <gsl/gsl_statistics_double.h>
 
 #include "analysis/confidence/interval.h"
+#include "sim/base/text/allocate.h"
 
 #define RESAMPLES 999
 #define SEED 1
@@ -63,9 +64,7 @@ struct pcs_interval pcs_interval_quantile(const struct pcs_sorted batches[PCS_BA
         if (batches[b].n == 0)
             return pcs_interval_none("too short for an interval");
     }
-    gsl_rng *rng = gsl_rng_alloc(gsl_rng_mt19937);
-    if (!rng)
-        return pcs_interval_failed();
+    gsl_rng *rng = pcs_or_exit(gsl_rng_alloc(gsl_rng_mt19937));
     gsl_rng_set(rng, SEED);
     for (int i = 0; i < RESAMPLES; i++)
         quantiles[i] = resample_quantile(batches, all, q, rng);

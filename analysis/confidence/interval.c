@@ -14,6 +14,8 @@
 #include <gsl/gsl_statistics_double.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
+
 #define TAIL 0.025
 #define BOOTSTRAP_MIN 30 /* values */
 #define RESAMPLES 999
@@ -55,18 +57,16 @@ void pcs_resamples_fini(struct pcs_resamples *resamples)
     *resamples = (struct pcs_resamples){0};
 }
 
-/** @return false when there is no memory */
-static bool draw_resamples(struct pcs_resamples *resamples, size_t n)
+static void draw_resamples(struct pcs_resamples *resamples, size_t n)
 {
     if (resamples->counts && resamples->n == n)
-        return true;
+        return;
     pcs_resamples_fini(resamples);
-    gsl_rng *rng = gsl_rng_alloc(gsl_rng_mt19937);
-    *resamples = (struct pcs_resamples){n, rng ? calloc(n, RESAMPLES) : NULL};
-    for (size_t i = 0; resamples->counts && i < RESAMPLES * n; i++)
+    gsl_rng *rng = pcs_or_exit(gsl_rng_alloc(gsl_rng_mt19937));
+    *resamples = (struct pcs_resamples){n, pcs_allocate(n, RESAMPLES)};
+    for (size_t i = 0; i < RESAMPLES * n; i++)
         resamples->counts[gsl_rng_uniform_int(rng, n) * RESAMPLES + i / n]++;
     gsl_rng_free(rng);
-    return resamples->counts != NULL;
 }
 
 /**
@@ -117,8 +117,8 @@ struct pcs_interval pcs_interval_seeds(const double *values, size_t n,
     double greatest_t = pcs_student((double)n - 1), least_t = -greatest_t;
     bool is_resampled = n >= BOOTSTRAP_MIN && n <= BOOTSTRAP_MAX && error > 0;
     resamples = resamples ? resamples : &own;
-    if (is_resampled && !draw_resamples(resamples, n))
-        return pcs_interval_failed();
+    if (is_resampled)
+        draw_resamples(resamples, n);
     is_resampled = is_resampled && bootstrap(values, resamples, &least_t, &greatest_t);
     pcs_resamples_fini(&own);
     interval.low = mean - greatest_t * error;

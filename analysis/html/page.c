@@ -61,7 +61,7 @@ __attribute__((format(printf, 3, 0))) static void put_element(FILE *out, const c
     fprintf(out, "<%s>", tag);
     pcs_page_text(out, pcs_string_text(&text));
     fprintf(out, "</%.*s>\n", (int)strcspn(tag, " "), tag);
-    pcs_string_fini_written(&text, out);
+    pcs_string_fini(&text);
 }
 
 void pcs_page_element(FILE *out, const char *tag, const char *format, ...)

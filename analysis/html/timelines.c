@@ -318,12 +318,12 @@ static void draw(FILE *out, const struct pcs_timeline *timelines, int n, char **
         height += title_height(pcs_string_text(&titles[i]), width) + lanes_height;
     }
     pcs_drawing_begin(out, is_narrow, height + AXIS_HEIGHT, pcs_string_text(&label));
-    pcs_string_fini_written(&label, out);
+    pcs_string_fini(&label);
     for (int i = 0, top = 0; i < n; i++, top += lanes_height) {
         pcs_label_draw_lines(out, pcs_string_text(&titles[i]), "strong", width,
                              top + TITLE_HEIGHT - 9);
         top += title_height(pcs_string_text(&titles[i]), width);
-        pcs_string_fini_written(&titles[i], out);
+        pcs_string_fini(&titles[i]);
         draw_boxes(out, &layout, &timelines[i], top);
         draw_marks(out, &layout, &timelines[i], top, PCS_FATE_LATE);
         draw_marks(out, &layout, &timelines[i], top, PCS_FATE_LOST);

@@ -3,18 +3,16 @@
 #include <stdlib.h>
 
 #include "analysis/labels/shorten.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/dictionary.h"
 
-int pcs_classes_init(struct pcs_classes *classes, int items_n)
+void pcs_classes_init(struct pcs_classes *classes, int items_n)
 {
-    const size_t n = (size_t)items_n;
-
     *classes = (struct pcs_classes){.items_n = items_n,
                                     .n = 1,
-                                    .of = calloc(n, sizeof *classes->of),
-                                    .first = calloc(n, sizeof *classes->first),
-                                    .labels = calloc(n, sizeof *classes->labels)};
-    return classes->of && classes->first && classes->labels ? 0 : -1;
+                                    .of = PCS_NEW(int, items_n),
+                                    .first = PCS_NEW(int, items_n),
+                                    .labels = PCS_NEW(struct pcs_string, items_n)};
 }
 
 void pcs_classes_fini(struct pcs_classes *classes)
@@ -36,39 +34,32 @@ bool pcs_classes_differ_in(const struct pcs_classes *classes, const struct pcs_d
     return false;
 }
 
-int pcs_classes_split(struct pcs_classes *classes, const struct pcs_dimension *by)
+void pcs_classes_split(struct pcs_classes *classes, const struct pcs_dimension *by)
 {
     struct pcs_dictionary pairs = {0};
-    int number = 0;
 
     classes->n = 0;
-    for (int i = 0; number >= 0 && i < classes->items_n; i++) {
+    for (int i = 0; i < classes->items_n; i++) {
         const int pair[] = {classes->of[i], by->level_of[i]};
-        number = classes->of[i] = pcs_dictionary_add(&pairs, pair, sizeof pair);
-        if (number == classes->n)
+        classes->of[i] = pcs_dictionary_add(&pairs, pair, sizeof pair);
+        if (classes->of[i] == classes->n)
             classes->first[classes->n++] = i;
     }
     pcs_dictionary_fini(&pairs);
-    return number < 0 ? -1 : 0;
 }
 
-int pcs_classes_finish_labels(struct pcs_classes *classes)
+void pcs_classes_finish_labels(struct pcs_classes *classes)
 {
-    struct pcs_string *labels = calloc((size_t)classes->n, sizeof *labels);
+    struct pcs_string *labels = PCS_NEW(struct pcs_string, classes->n);
 
-    if (!labels)
-        return -1;
     for (int number = 0; number < classes->n; number++) {
         labels[number] = classes->labels[classes->first[number]];
         classes->labels[classes->first[number]] = (struct pcs_string){0};
     }
-    int rc = pcs_labels_number_repeats(labels, sizeof *labels, classes->n);
-    for (int i = 0; i < classes->items_n; i++) {
+    pcs_labels_number_repeats(labels, sizeof *labels, classes->n);
+    for (int i = 0; i < classes->items_n; i++)
         pcs_string_set(&classes->labels[i], "%s", pcs_string_text(&labels[classes->of[i]]));
-        rc = classes->labels[i].failed ? -1 : rc;
-    }
     for (int number = 0; number < classes->n; number++)
         pcs_string_fini(&labels[number]);
     free(labels);
-    return rc;
 }

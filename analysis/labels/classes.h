@@ -14,20 +14,18 @@ struct pcs_classes {
     struct pcs_string *labels; /**< for each item, for the caller to fill */
 };
 
-/** Begin with one class of all items. The classes must be released whatever the result.
- *  @return 0, or -1 when out of memory */
-int pcs_classes_init(struct pcs_classes *classes, int items_n);
+/** Begin with one class of all items. */
+void pcs_classes_init(struct pcs_classes *classes, int items_n);
 void pcs_classes_fini(struct pcs_classes *classes);
 
 /** @return whether two items of one class differ in a dimension */
 bool pcs_classes_differ_in(const struct pcs_classes *classes, const struct pcs_dimension *by);
 
-/** Divide each class by a dimension. @return 0, or -1 when out of memory */
-int pcs_classes_split(struct pcs_classes *classes, const struct pcs_dimension *by);
+/** Divide each class by a dimension. */
+void pcs_classes_split(struct pcs_classes *classes, const struct pcs_dimension *by);
 
-/** Give the items of each class one label, which differs from those of the other classes.
- *  @return 0, or -1 when out of memory */
-int pcs_classes_finish_labels(struct pcs_classes *classes);
+/** Give the items of each class one label, which differs from those of the other classes. */
+void pcs_classes_finish_labels(struct pcs_classes *classes);
 
 static inline const char *pcs_classes_label(const struct pcs_classes *classes, int number)
 {

@@ -39,15 +39,15 @@ static void name_size(const struct items *items, int size, struct pcs_key_level 
         pcs_string_add(&name, " (%s)", bytes);
     if (is_of_models)
         pcs_string_set(&level->label, "%s", pcs_string_text(&name));
-    level->label.failed |= pcs_string_fini(&name) < 0;
+    pcs_string_fini(&name);
 }
 
-int pcs_labels_name_sizes(struct pcs_dimension *sizes, const struct pcs_dimension *models,
-                          int items_n)
+void pcs_labels_name_sizes(struct pcs_dimension *sizes, const struct pcs_dimension *models,
+                           int items_n)
 {
     for (int size = 0; size < sizes->levels_n; size++) {
         if (*sizes->levels[size].value)
             name_size(&(struct items){sizes, models, items_n}, size, &sizes->levels[size]);
     }
-    return pcs_labels_number_repeats(&sizes->levels->label, sizeof *sizes->levels, sizes->levels_n);
+    pcs_labels_number_repeats(&sizes->levels->label, sizeof *sizes->levels, sizes->levels_n);
 }

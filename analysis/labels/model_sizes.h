@@ -7,9 +7,8 @@
 
 #include "analysis/labels/dimension.h"
 
-/** Relabel the @p sizes that only items with one of the @p models have. Their numbers stay.
- *  @return 0, or -1 when out of memory */
-int pcs_labels_name_sizes(struct pcs_dimension *sizes, const struct pcs_dimension *models,
-                          int items_n);
+/** Relabel the @p sizes that only items with one of the @p models have. Their numbers stay. */
+void pcs_labels_name_sizes(struct pcs_dimension *sizes, const struct pcs_dimension *models,
+                           int items_n);
 
 #endif

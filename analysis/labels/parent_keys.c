@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
+
 bool pcs_key_is_selector(const char *word, size_t length)
 {
     static const char *const selectors[] = {"preset", "model", "distribution", "kind", "schedule"};
@@ -24,18 +26,15 @@ bool pcs_key_is_partly_set(const struct pcs_dimension *key, const struct pcs_cla
 }
 
 /** @param parts  of the kinds
- *  @return 1 if a whole part lacks a key that its kind has elsewhere, 0, or -1 when out of memory
- */
-static int is_missing_in_part(const struct pcs_dimension *key, const struct pcs_classes *kinds,
-                              const struct pcs_classes *parts)
+ *  @return whether a whole part lacks a key that its kind has elsewhere */
+static bool is_missing_in_part(const struct pcs_dimension *key, const struct pcs_classes *kinds,
+                               const struct pcs_classes *parts)
 {
     struct {
         bool in_kind, in_part;
-    } *is_set = calloc((size_t)parts->n, sizeof *is_set);
+    } *is_set = pcs_allocate((size_t)parts->n, sizeof *is_set);
     bool is_missing = false;
 
-    if (!is_set)
-        return -1;
     for (int g = 0; g < parts->items_n; g++) {
         if (pcs_dimension_is_set(key, g))
             is_set[kinds->of[g]].in_kind = is_set[parts->of[g]].in_part = true;
@@ -66,32 +65,30 @@ static enum evidence weigh(const struct pcs_dimension *candidate, const struct p
     return varies || !is_number ? ALWAYS_SET : NO_PARENT;
 }
 
-/** @return an enum evidence, or -1 when out of memory */
-static int examine(const struct pcs_dimension *candidate, const struct pcs_dimension *key,
-                   const struct pcs_classes *kinds)
+static enum evidence examine(const struct pcs_dimension *candidate, const struct pcs_dimension *key,
+                             const struct pcs_classes *kinds)
 {
     struct pcs_classes parts;
-    int rc = -1;
 
-    if (pcs_classes_init(&parts, kinds->items_n) == 0 &&
-        pcs_classes_split(&parts, &(struct pcs_dimension){.level_of = kinds->of}) == 0 &&
-        pcs_classes_split(&parts, candidate) == 0)
-        rc = is_missing_in_part(key, kinds, &parts);
-    if (rc > 0)
-        rc = (int)weigh(candidate, key, kinds, pcs_classes_differ_in(&parts, key));
+    pcs_classes_init(&parts, kinds->items_n);
+    pcs_classes_split(&parts, &(struct pcs_dimension){.level_of = kinds->of});
+    pcs_classes_split(&parts, candidate);
+    const enum evidence evidence =
+        is_missing_in_part(key, kinds, &parts)
+            ? weigh(candidate, key, kinds, pcs_classes_differ_in(&parts, key))
+            : NO_PARENT;
     pcs_classes_fini(&parts);
-    return rc;
+    return evidence;
 }
 
 static int choose_parent(const struct pcs_dimension *keys, int keys_n, int k,
                          const struct pcs_classes *kinds)
 {
-    int parent = k, best = NO_PARENT;
+    enum evidence best = NO_PARENT;
+    int parent = k;
 
     for (int i = 1; i < keys_n; i++) {
-        const int evidence = examine(&keys[i], &keys[k], kinds);
-        if (evidence < 0)
-            return -1;
+        const enum evidence evidence = examine(&keys[i], &keys[k], kinds);
         if (evidence > best) {
             best = evidence;
             parent = i;
@@ -103,28 +100,25 @@ static int choose_parent(const struct pcs_dimension *keys, int keys_n, int k,
 int pcs_key_find_parent(const struct pcs_dimension *keys, int keys_n, int k, int groups_n)
 {
     struct pcs_classes kinds;
-    int parent = -1;
 
     if (!keys[k].has_unset)
         return k;
-    if (pcs_classes_init(&kinds, groups_n) == 0 && pcs_classes_split(&kinds, keys) == 0)
-        parent =
-            pcs_key_is_partly_set(&keys[k], &kinds) ? choose_parent(keys, keys_n, k, &kinds) : k;
+    pcs_classes_init(&kinds, groups_n);
+    pcs_classes_split(&kinds, keys);
+    const int parent =
+        pcs_key_is_partly_set(&keys[k], &kinds) ? choose_parent(keys, keys_n, k, &kinds) : k;
     pcs_classes_fini(&kinds);
     return parent;
 }
 
-int pcs_keys_put_parents_first(struct pcs_dimension *keys, int keys_n, int groups_n)
+void pcs_keys_put_parents_first(struct pcs_dimension *keys, int keys_n, int groups_n)
 {
     for (int k = 1; k < keys_n; k++) {
         const int parent = pcs_key_find_parent(keys, keys_n, k, groups_n);
-        if (parent < 0)
-            return -1;
         if (parent > k) {
             const struct pcs_dimension moved = keys[parent];
             memmove(&keys[k + 1], &keys[k], (size_t)(parent - k) * sizeof *keys);
             keys[k] = moved;
         }
     }
-    return 0;
 }

@@ -14,11 +14,10 @@ bool pcs_key_is_selector(const char *word, size_t length);
 /** @return whether one kind has a key both set and unset, which no numeric axis can show */
 bool pcs_key_is_partly_set(const struct pcs_dimension *key, const struct pcs_classes *kinds);
 
-/** @return the number of the parent of key @p k, or else @p k; -1 when out of memory */
+/** @return the number of the parent of key @p k, or else @p k */
 int pcs_key_find_parent(const struct pcs_dimension *keys, int keys_n, int k, int groups_n);
 
-/** Move each parent before its dependent keys, so that labels name it.
- *  @return 0, or -1 when out of memory */
-int pcs_keys_put_parents_first(struct pcs_dimension *keys, int keys_n, int groups_n);
+/** Move each parent before its dependent keys, so that labels name it. */
+void pcs_keys_put_parents_first(struct pcs_dimension *keys, int keys_n, int groups_n);
 
 #endif

@@ -5,24 +5,22 @@
 #include <string.h>
 
 #include "analysis/rows.h"
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 static const char *const units[PCS_SCALE_RATE + 1] = {
     [PCS_SCALE_BYTES] = "_B", [PCS_SCALE_SECONDS] = "_s", [PCS_SCALE_RATE] = "_Bps"};
 
-int pcs_quantities_add(struct pcs_quantities *quantities, const char *key, const void *items, int n,
-                       pcs_item_value *value_of)
+void pcs_quantities_add(struct pcs_quantities *quantities, const char *key, const void *items,
+                        int n, pcs_item_value *value_of)
 {
-    if (PCS_GROW(quantities->columns, quantities->n) < 0)
-        return -1;
-    struct pcs_dimension *column = &quantities->columns[quantities->n];
-    const int rc = pcs_dimension_init(column, key, items, n, value_of);
+    struct pcs_dimension column;
+
+    pcs_dimension_init(&column, key, items, n, value_of);
     /* A name such as "1ms" is the user's label, not a time. */
-    if (rc == 0 && units[column->scale] && strchr(pcs_string_text(&column->name), '.'))
-        quantities->n++;
+    if (units[column.scale] && strchr(pcs_string_text(&column.name), '.'))
+        *PCS_PUSH(quantities->columns, quantities->n) = column;
     else
-        pcs_dimension_fini(column);
-    return rc;
+        pcs_dimension_fini(&column);
 }
 
 void pcs_quantities_fini(struct pcs_quantities *quantities)
@@ -42,7 +40,7 @@ void pcs_quantities_put_names(const struct pcs_quantities *quantities, FILE *out
         pcs_string_set(&name, "%s%s", pcs_string_text(&column->name), units[column->scale]);
         pcs_rows_put_text(pcs_string_text(&name), out);
     }
-    pcs_string_fini_written(&name, out);
+    pcs_string_fini(&name);
 }
 
 void pcs_quantities_put_numbers(const struct pcs_quantities *quantities, const int *items, int n,

@@ -13,9 +13,9 @@ struct pcs_quantities {
 };
 
 /** Add a column for a key if all its values are times, sizes or rates. The arguments are those of
- *  pcs_dimension_init(). @return 0, or -1 when out of memory */
-int pcs_quantities_add(struct pcs_quantities *quantities, const char *key, const void *items, int n,
-                       pcs_item_value *value_of);
+ *  pcs_dimension_init(). */
+void pcs_quantities_add(struct pcs_quantities *quantities, const char *key, const void *items,
+                        int n, pcs_item_value *value_of);
 void pcs_quantities_fini(struct pcs_quantities *quantities);
 
 /** Append the names of the columns to a header: each key with its unit, as in "costs.call_s". */

@@ -1,7 +1,6 @@
 #include "analysis/labels/shorten.h"
 
 #include <fnmatch.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/text/dictionary.h"
@@ -12,37 +11,34 @@
  *  @return false if this label has all the detail that there is */
 typedef bool abbreviation(const char *value, int detail, struct pcs_string *label);
 
-/** @return 1 if all labels differ, 0 if two are equal, or -1 when out of memory */
-static int are_distinct(const struct pcs_dimension *dimension)
+static bool are_distinct(const struct pcs_dimension *dimension)
 {
     struct pcs_dictionary labels = {0};
-    int number = 0, i = 0;
+    int i = 0;
 
     while (i < dimension->levels_n &&
-           (number = pcs_dictionary_add_text(&labels,
-                                             pcs_string_text(&dimension->levels[i].label))) == i)
+           pcs_dictionary_add_text(&labels, pcs_string_text(&dimension->levels[i].label)) == i)
         i++;
     pcs_dictionary_fini(&labels);
-    return number < 0 ? -1 : i == dimension->levels_n;
+    return i == dimension->levels_n;
 }
 
 /** Give all levels the least detail that tells them apart.
  *  @param head  the number of characters to skip at the start of each value */
-static int abbreviate(struct pcs_dimension *dimension, size_t head, abbreviation *make_label)
+static void abbreviate(struct pcs_dimension *dimension, size_t head, abbreviation *make_label)
 {
-    int distinct = 0;
     bool has_more = true;
 
-    for (int detail = 0; distinct == 0 && has_more; detail++) {
+    for (int detail = 0; has_more; detail++) {
         has_more = false;
         for (int i = 0; i < dimension->levels_n; i++) {
             struct pcs_key_level *level = &dimension->levels[i];
             if (*level->value)
                 has_more |= make_label(level->value + head, detail, &level->label);
         }
-        distinct = are_distinct(dimension);
+        if (are_distinct(dimension))
+            return;
     }
-    return distinct < 0 ? -1 : 0;
 }
 
 /* ---- paths ----------------------------------------------------------------------------------- */
@@ -195,17 +191,16 @@ static bool abbreviate_file_member(const char *members, int detail, struct pcs_s
     return keep_end_of_path(path, strcspn(path, ",}"), detail, label);
 }
 
-static int label_mappings(struct pcs_dimension *dimension, const struct pcs_key_level *model)
+static void label_mappings(struct pcs_dimension *dimension, const struct pcs_key_level *model)
 {
     const size_t head = keep_differing_members(dimension, model->value);
 
-    if (name_member(dimension, pcs_string_text(&model->label)))
-        return fnmatch("*.file", pcs_string_text(&dimension->name), 0) == 0
-                   ? abbreviate(dimension, head, abbreviate_file_member)
-                   : 0;
-    return strstr(pcs_string_text(&model->label), DISTRIBUTION)
-               ? abbreviate(dimension, 0, abbreviate_distribution)
-               : 0;
+    if (name_member(dimension, pcs_string_text(&model->label))) {
+        if (fnmatch("*.file", pcs_string_text(&dimension->name), 0) == 0)
+            abbreviate(dimension, head, abbreviate_file_member);
+    } else if (strstr(pcs_string_text(&model->label), DISTRIBUTION)) {
+        abbreviate(dimension, 0, abbreviate_distribution);
+    }
 }
 
 void pcs_label_drop_member(struct pcs_string *label, const char *name)
@@ -226,7 +221,7 @@ void pcs_label_drop_member(struct pcs_string *label, const char *name)
 
 /* ---- all labels ------------------------------------------------------------------------------ */
 
-int pcs_labels_shorten(struct pcs_dimension *dimension)
+void pcs_labels_shorten(struct pcs_dimension *dimension)
 {
     const struct pcs_key_level *model = NULL;
 
@@ -238,23 +233,22 @@ int pcs_labels_shorten(struct pcs_dimension *dimension)
             pcs_string_set(&level->label, "default");
     }
     if (model && pcs_value_is_mapping(model->value))
-        return label_mappings(dimension, model);
-    return abbreviate(dimension, 0,
-                      holds_paths(pcs_string_text(&dimension->name)) ? abbreviate_path
-                                                                     : abbreviate_if_absolute);
+        label_mappings(dimension, model);
+    else
+        abbreviate(dimension, 0,
+                   holds_paths(pcs_string_text(&dimension->name)) ? abbreviate_path
+                                                                  : abbreviate_if_absolute);
 }
 
-int pcs_labels_number_repeats(struct pcs_string *labels, size_t stride, int n)
+void pcs_labels_number_repeats(struct pcs_string *labels, size_t stride, int n)
 {
     struct pcs_dictionary seen = {0};
-    int number = 0;
 
-    for (int i = 0; number >= 0 && i < n; i++) {
+    for (int i = 0; i < n; i++) {
         struct pcs_string *label = (struct pcs_string *)((char *)labels + (size_t)i * stride);
         if (pcs_dictionary_find(&seen, pcs_string_text(label), strlen(pcs_string_text(label))) >= 0)
             pcs_string_add(label, " #%d", i + 1);
-        number = label->failed ? -1 : pcs_dictionary_add_text(&seen, pcs_string_text(label));
+        pcs_dictionary_add_text(&seen, pcs_string_text(label));
     }
     pcs_dictionary_fini(&seen);
-    return number < 0 ? -1 : 0;
 }

@@ -6,9 +6,8 @@
 
 #include "analysis/labels/dimension.h"
 
-/** Label the levels. If their mappings differ in one member only, it becomes the dimension's name.
- *  @return 0, or -1 when out of memory */
-int pcs_labels_shorten(struct pcs_dimension *dimension);
+/** Label the levels. If their mappings differ in one member only, that names the dimension. */
+void pcs_labels_shorten(struct pcs_dimension *dimension);
 
 /** Take a member out of the label of a mapping, as "kind" out of "kind: solo, drawn: 2". */
 void pcs_label_drop_member(struct pcs_string *label, const char *name);
@@ -17,8 +16,7 @@ void pcs_label_drop_member(struct pcs_string *label, const char *name);
  * Append a number to each label that repeats an earlier one.
  *
  * @param stride  the distance between two labels, in bytes
- * @return 0, or -1 when out of memory, also if a label has failed before
  */
-int pcs_labels_number_repeats(struct pcs_string *labels, size_t stride, int n);
+void pcs_labels_number_repeats(struct pcs_string *labels, size_t stride, int n);
 
 #endif

@@ -45,31 +45,32 @@ bool pcs_key_holds_quantity(const char *key)
     return false;
 }
 
-/** @return 1 if a member that is no quantity has the word, 0 if not, or -1 when out of memory */
-static int is_in_text(const char *word, const char *key, const struct pcs_node *node)
+/** @return whether a member that is no quantity has the word */
+static bool is_in_text(const char *word, const char *key, const struct pcs_node *node)
 {
     struct pcs_string path = {0};
-    int found = strstr(node->text, word) && !pcs_key_holds_quantity(key);
+    bool found = strstr(node->text, word) && !pcs_key_holds_quantity(key);
 
     for (const struct pcs_node *child = node->children; child && !found; child = child->next) {
         pcs_string_set(&path, "%s%s%s", key, child->key ? "." : "",
                        child->key ? child->key->text : "");
         found = is_in_text(word, pcs_string_text(&path), child);
     }
-    return pcs_string_fini(&path) < 0 ? -1 : found;
+    pcs_string_fini(&path);
+    return found;
 }
 
-/** A swept mapping or list can hold both quantities and text. @return as is_in_text() */
-static int is_text(const char *word, struct pcs_labelled_value of)
+/** A swept mapping or list can hold both quantities and text. */
+static bool is_text(const char *word, struct pcs_labelled_value of)
 {
     struct pcs_document document = {NULL};
-    struct pcs_error error = {.text = ""};
+    struct pcs_error ignored;
     const struct pcs_node *root =
-        strchr("{[", *of.value) ? pcs_document_parse(&document, of.key, of.value, &error) : NULL;
-    const int found = root ? is_in_text(word, of.key, root) : !pcs_key_holds_quantity(of.key);
+        strchr("{[", *of.value) ? pcs_document_parse(&document, of.key, of.value, &ignored) : NULL;
+    const bool found = root ? is_in_text(word, of.key, root) : !pcs_key_holds_quantity(of.key);
 
     pcs_document_fini(&document);
-    return error.failure == PCS_FAILURE_MEMORY ? -1 : found;
+    return found;
 }
 
 /* ---- quantities ------------------------------------------------------------------------------ */
@@ -147,9 +148,8 @@ void pcs_label_add_value(struct pcs_string *label, const char *text, struct pcs_
         length = strchr(marks, *text) ? 1 : strcspn(text, marks);
         pcs_string_set(&word, "%.*s", (int)length, text);
         const struct pcs_number_text plain = respell(pcs_string_text(&word), of.has_small_times);
-        const int stays = *plain.text ? is_text(pcs_string_text(&word), of) : 1;
+        const bool stays = !*plain.text || is_text(pcs_string_text(&word), of);
         pcs_string_add(label, "%s", stays ? pcs_string_text(&word) : plain.text);
-        label->failed |= stays < 0;
     }
-    label->failed |= pcs_string_fini(&word) < 0;
+    pcs_string_fini(&word);
 }

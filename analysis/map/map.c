@@ -9,7 +9,90 @@
 #include "analysis/charts/baseline_levels.h"
 #include "analysis/charts/key_labels.h"
 #include "analysis/charts/panels.h"
-#include "analysis/map/map_keys.h"
+#include "sim/base/text/allocate.h"
+
+/* ---- the two keys ---------------------------------------------------------------------------- */
+
+struct candidate {
+    const struct pcs_dimension *key;
+    int values_n;
+};
+
+/** @return the most values that a key takes in one kind other than the baseline, for one value of
+ *  the key @p fixed */
+static int count_values(const struct pcs_report *report, const struct pcs_dimension *kind,
+                        const struct pcs_dimension *key, const struct pcs_dimension *fixed)
+{
+    struct pcs_dictionary lines = {0}, points = {0};
+    int *counts = PCS_NEW(int, report->groups_n);
+    int most = 0;
+
+    for (int g = 0; g < report->groups_n; g++) {
+        if (pcs_report_is_baseline(report, &report->groups[g]) || !pcs_dimension_is_set(key, g) ||
+            !pcs_dimension_is_set(fixed, g))
+            continue;
+        const int levels[] = {kind->level_of[g], fixed->level_of[g], key->level_of[g]};
+        const int known = points.n, line = pcs_dictionary_add(&lines, levels, 2 * sizeof *levels);
+        pcs_dictionary_add(&points, levels, sizeof levels);
+        counts[line] += points.n - known;
+        most = GSL_MAX(most, counts[line]);
+    }
+    free(counts);
+    pcs_dictionary_fini(&lines);
+    pcs_dictionary_fini(&points);
+    return most;
+}
+
+static int compare_candidates(const void *left, const void *right)
+{
+    const struct candidate *a = left, *b = right;
+
+    return a->values_n != b->values_n ? b->values_n - a->values_n
+                                      : strcmp(a->key->key, b->key->key);
+}
+
+/** @return the number of candidates, which are sorted */
+static int find_candidates(const struct pcs_report *report, const struct pcs_settings *settings,
+                           struct candidate *candidates)
+{
+    const struct pcs_dimension *kind = settings->keys;
+    int n = 0;
+
+    for (const struct pcs_dimension *key = kind + 1; key < kind + settings->keys_n; key++) {
+        if (!key->is_ordered || key->is_confounded || strcmp(key->key, "name") == 0)
+            continue;
+        candidates[n] = (struct candidate){key, count_values(report, kind, key, kind)};
+        n += candidates[n].values_n > 1;
+    }
+    qsort(candidates, (size_t)n, sizeof *candidates, compare_candidates);
+    return n;
+}
+
+/**
+ * Find the two independent ordered keys with the most values. Ties go by name. Two keys are
+ * independent if each changes while the other stays, which zipped keys do not. The runs decide
+ * this, not the sweep file, so a results.csv alone gives the same map.
+ *
+ * @param keys  holds NULL twice, and gets the keys in that order if there are any
+ */
+static void choose_keys(const struct pcs_report *report, const struct pcs_settings *settings,
+                        const struct pcs_dimension *keys[2])
+{
+    struct candidate *candidates = PCS_NEW(struct candidate, settings->keys_n);
+    const int n = find_candidates(report, settings, candidates);
+
+    for (int i = 0; i < n; i++) {
+        for (int k = i + 1; k < n && !keys[0]; k++) {
+            const struct pcs_dimension *x = candidates[i].key, *y = candidates[k].key;
+            if (count_values(report, settings->keys, x, y) > 1 &&
+                count_values(report, settings->keys, y, x) > 1) {
+                keys[0] = x;
+                keys[1] = y;
+            }
+        }
+    }
+    free(candidates);
+}
 
 /* ---- panels ---------------------------------------------------------------------------------- */
 
@@ -29,64 +112,60 @@ static bool gives_panels(const struct pcs_map *map, const struct divisions *divi
             !pcs_classes_differ_in(&divisions->uses, key));
 }
 
-/** @return 1 if a key's value tells that of an axis, as a name for each setting does; otherwise 0,
- *  or -1 when out of memory */
-static int fixes_axis(const struct pcs_map *map, const struct pcs_dimension *key)
+/** @return whether a key's value tells that of an axis, as a name for each setting does */
+static bool fixes_axis(const struct pcs_map *map, const struct pcs_dimension *key)
 {
     struct pcs_classes values;
-    int rc = -1;
 
-    if (pcs_classes_init(&values, map->classes.items_n) == 0 &&
-        pcs_classes_split(&values, key) == 0)
-        rc = !pcs_classes_differ_in(&values, map->x.key) ||
-             !pcs_classes_differ_in(&values, map->y.key);
+    pcs_classes_init(&values, map->classes.items_n);
+    pcs_classes_split(&values, key);
+    const bool fixes =
+        !pcs_classes_differ_in(&values, map->x.key) || !pcs_classes_differ_in(&values, map->y.key);
     pcs_classes_fini(&values);
-    return rc;
+    return fixes;
 }
 
-static bool split(struct pcs_map *map, struct divisions *divisions, const struct pcs_dimension *key)
+static void split(struct pcs_map *map, struct divisions *divisions, const struct pcs_dimension *key)
 {
-    return pcs_chart_split(&map->classes, map->settings, key) == 0 &&
-           pcs_classes_split(&divisions->cells, key) == 0 &&
-           pcs_classes_split(&divisions->uses, key) == 0;
+    pcs_chart_split(&map->classes, map->settings, key);
+    pcs_classes_split(&divisions->cells, key);
+    pcs_classes_split(&divisions->uses, key);
 }
 
-static bool split_by_other_keys(struct pcs_map *map, struct divisions *divisions)
+static void split_by_other_keys(struct pcs_map *map, struct divisions *divisions)
 {
     const struct pcs_settings *settings = map->settings;
-    bool is_good = split(map, divisions, settings->keys);
 
+    split(map, divisions, settings->keys);
     for (int is_last_resort = 0; is_last_resort <= 1; is_last_resort++) {
-        for (int k = 1; is_good && k < settings->keys_n; k++) {
+        for (int k = 1; k < settings->keys_n; k++) {
             const struct pcs_dimension *key = &settings->keys[k];
-            if (!gives_panels(map, divisions, key))
-                continue;
-            const int waits = is_last_resort ? 0 : fixes_axis(map, key);
-            is_good = waits > 0 || (waits == 0 && split(map, divisions, key));
+            if (gives_panels(map, divisions, key) && (is_last_resort || !fixes_axis(map, key)))
+                split(map, divisions, key);
         }
     }
-    return is_good && pcs_classes_finish_labels(&map->classes) == 0;
+    pcs_classes_finish_labels(&map->classes);
 }
 
-static bool classify(struct pcs_map *map)
+static void classify(struct pcs_map *map)
 {
     const int n = map->report->groups_n;
-    const struct pcs_dimension use = {.level_of = calloc((size_t)n, sizeof *use.level_of)};
-    struct divisions divisions = {0};
+    const struct pcs_dimension use = {.level_of = PCS_NEW(int, n)};
+    struct divisions divisions;
 
-    for (int g = 0; use.level_of && g < n; g++)
+    for (int g = 0; g < n; g++)
         use.level_of[g] =
             2 * pcs_dimension_is_set(map->x.key, g) + pcs_dimension_is_set(map->y.key, g);
-    const bool is_good =
-        use.level_of && pcs_classes_init(&map->classes, n) == 0 &&
-        pcs_classes_init(&divisions.cells, n) == 0 && pcs_classes_init(&divisions.uses, n) == 0 &&
-        pcs_classes_split(&divisions.cells, map->x.key) == 0 &&
-        pcs_classes_split(&divisions.cells, map->y.key) == 0 &&
-        pcs_classes_split(&divisions.uses, &use) == 0 && split_by_other_keys(map, &divisions);
+    pcs_classes_init(&map->classes, n);
+    pcs_classes_init(&divisions.cells, n);
+    pcs_classes_init(&divisions.uses, n);
+    pcs_classes_split(&divisions.cells, map->x.key);
+    pcs_classes_split(&divisions.cells, map->y.key);
+    pcs_classes_split(&divisions.uses, &use);
+    split_by_other_keys(map, &divisions);
     pcs_classes_fini(&divisions.cells);
     pcs_classes_fini(&divisions.uses);
     free(use.level_of);
-    return is_good;
 }
 
 /* ---- places ---------------------------------------------------------------------------------- */
@@ -113,11 +192,10 @@ static int use_level(struct pcs_map_axis *axis, int group, bool applies)
 
 /* A key of the job, such as the taper, may exist for only some of the baselines. A key of the
    collective could be chosen for any of them. */
-static bool find_baseline_levels(const struct pcs_map *map, struct pcs_map_axis *axis)
+static void find_baseline_levels(const struct pcs_map *map, struct pcs_map_axis *axis)
 {
     axis->baseline_levels = pcs_baseline_levels_create(
         map->report, axis->key, pcs_chart_is_of_kind(axis->key) ? NULL : &map->classes);
-    return axis->baseline_levels;
 }
 
 static void sort_levels(struct pcs_map_axis *axis)
@@ -149,7 +227,7 @@ static void choose_shown(struct pcs_map *map)
 }
 
 /** @param first  the first group that is not of the baseline */
-static bool place_groups(struct pcs_map *map, int first)
+static void place_groups(struct pcs_map *map, int first)
 {
     const int *class_of = map->classes.of, n = map->report->groups_n;
 
@@ -163,47 +241,42 @@ static bool place_groups(struct pcs_map *map, int first)
         const struct pcs_map_panel *panel = &map->panels[class_of[g] - class_of[first]];
         const int place[] = {panel->number, use_level(&map->x, g, panel->has_x),
                              use_level(&map->y, g, panel->has_y)};
-        const int number = pcs_dictionary_add(&map->places, place, sizeof place);
-        if (number < 0)
-            return false;
-        map->group_at[number] = g;
+        map->group_at[pcs_dictionary_add(&map->places, place, sizeof place)] = g;
     }
     sort_levels(&map->x);
     sort_levels(&map->y);
     map->panels_n = map->classes.n - class_of[first];
     choose_shown(map);
-    return true;
 }
 
-static bool init_axis(struct pcs_map_axis *axis, const struct pcs_dimension *key)
+static void init_axis(struct pcs_map_axis *axis, const struct pcs_dimension *key)
 {
     axis->key = key;
-    axis->levels = calloc((size_t)key->levels_n, sizeof *axis->levels);
-    return axis->levels;
+    axis->levels = PCS_NEW(const struct pcs_key_level *, key->levels_n);
 }
 
-int pcs_map_init(struct pcs_map *map, const struct pcs_report *report,
-                 const struct pcs_settings *settings)
+void pcs_map_init(struct pcs_map *map, const struct pcs_report *report,
+                  const struct pcs_settings *settings)
 {
     const struct pcs_dimension *keys[2] = {NULL, NULL};
     int first = 0;
 
     *map = (struct pcs_map){
         .report = report, .settings = settings, .basis = pcs_report_speedup_basis(report)};
-    if (pcs_report_has_metric(report, map->basis.metric) &&
-        pcs_map_choose_keys(report, settings, keys) < 0)
-        return -1;
+    if (pcs_report_has_metric(report, map->basis.metric))
+        choose_keys(report, settings, keys);
     if (!keys[0])
-        return 0;
+        return;
     while (pcs_report_is_baseline(report, &report->groups[first]))
         first++;
-    map->panels = calloc((size_t)report->groups_n, sizeof *map->panels);
-    map->group_at = calloc((size_t)report->groups_n, sizeof *map->group_at);
-    const bool is_good = map->panels && map->group_at && init_axis(&map->x, keys[0]) &&
-                         init_axis(&map->y, keys[1]) && classify(map) &&
-                         find_baseline_levels(map, &map->x) && find_baseline_levels(map, &map->y) &&
-                         place_groups(map, first);
-    return is_good ? 0 : -1;
+    map->panels = PCS_NEW(struct pcs_map_panel, report->groups_n);
+    map->group_at = PCS_NEW(int, report->groups_n);
+    init_axis(&map->x, keys[0]);
+    init_axis(&map->y, keys[1]);
+    classify(map);
+    find_baseline_levels(map, &map->x);
+    find_baseline_levels(map, &map->y);
+    place_groups(map, first);
 }
 
 void pcs_map_fini(struct pcs_map *map)

@@ -59,10 +59,9 @@ struct pcs_map_survey {
     double farthest; /**< the greatest factor between a valid speedup and 1 */
 };
 
-/** The map borrows its arguments, and must be released whatever the result.
- *  @return 0, or -1 when out of memory */
-int pcs_map_init(struct pcs_map *map, const struct pcs_report *report,
-                 const struct pcs_settings *settings);
+/** The map borrows its arguments. */
+void pcs_map_init(struct pcs_map *map, const struct pcs_report *report,
+                  const struct pcs_settings *settings);
 void pcs_map_fini(struct pcs_map *map);
 
 struct pcs_map_cell pcs_map_cell(const struct pcs_map *map, int panel, int column, int row);
@@ -89,8 +88,8 @@ void pcs_map_write_data(const struct pcs_map *map, FILE *out);
 /** Write commands that need the same definitions as those of pcs_chart_write_script(). */
 void pcs_map_write_script(const struct pcs_map *map, enum pcs_medium medium, FILE *out);
 
-/** Print the shown panels as tables. @return 0, or -1 when out of memory */
-int pcs_map_print(const struct pcs_map *map, FILE *out);
+/** Print the shown panels as tables. */
+void pcs_map_print(const struct pcs_map *map, FILE *out);
 
 /** Append the sentences that explain the marks in those tables. */
 void pcs_map_explain_marks(const struct pcs_map *map, struct pcs_string *text);

@@ -141,11 +141,6 @@ static void arrange(struct sheet *sheet)
     pcs_panels_arrange(page, map->shown_n, columns, width - margins);
 }
 
-static int notes_length(const struct sheet *sheet)
-{
-    return pcs_panels_width(&sheet->page) / PCS_CHARACTER_WIDTH - 1;
-}
-
 /** Write the axes, and size the page for their labels. */
 static void put_axes(struct sheet *sheet, FILE *out)
 {
@@ -170,9 +165,9 @@ static void put_axes(struct sheet *sheet, FILE *out)
     page->bottom += put_name(&sheet->x_name, page->axis_width, out) + PCS_LINE_HEIGHT / 3;
     fprintf(out, " at graph 0.5, %.4f center noenhanced\n", name_place);
     page->footer =
-        SCALE_HEIGHT +
-        PCS_LINE_HEIGHT *
-            pcs_gnuplot_measure(pcs_string_text(&sheet->notes), notes_length(sheet)).lines;
+        SCALE_HEIGHT + PCS_LINE_HEIGHT * pcs_gnuplot_measure(pcs_string_text(&sheet->notes),
+                                                             pcs_panels_notes_length(&sheet->page))
+                                             .lines;
 }
 
 /* ---- the drawing ----------------------------------------------------------------------------- */
@@ -208,7 +203,7 @@ static void put_footer(const struct sheet *sheet, FILE *out)
             "    set colorbox horizontal user origin %.5f, %.5f size %.5f, %.5f\n    set label 99 ",
             0.5 - SCALE_WIDTH / width / 2, (page->footer - SCALE_HEIGHT / 3.0) / height,
             SCALE_WIDTH / width, SCALE_HEIGHT / 4.0 / height);
-    pcs_gnuplot_wrapped(pcs_string_text(&sheet->notes), notes_length(sheet), out);
+    pcs_gnuplot_wrapped(pcs_string_text(&sheet->notes), pcs_panels_notes_length(&sheet->page), out);
     fprintf(out, " at screen 0.5, %.5f center noenhanced\n",
             (page->footer - SCALE_HEIGHT - 0.4 * PCS_LINE_HEIGHT) / height);
 }
@@ -246,8 +241,8 @@ void pcs_map_write_script(const struct pcs_map *map, enum pcs_medium medium, FIL
     for (int panel = 0; panel < map->shown_n; panel++)
         put_panel(&sheet, panel, out);
     pcs_panels_end_page(out);
-    pcs_string_fini_written(&sheet.title, out);
-    pcs_string_fini_written(&sheet.x_name, out);
-    pcs_string_fini_written(&sheet.y_name, out);
-    pcs_string_fini_written(&sheet.notes, out);
+    pcs_string_fini(&sheet.title);
+    pcs_string_fini(&sheet.x_name);
+    pcs_string_fini(&sheet.y_name);
+    pcs_string_fini(&sheet.notes);
 }

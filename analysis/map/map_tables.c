@@ -58,7 +58,7 @@ static void print_title(const struct pcs_map *map, int panel, FILE *out)
     fprintf(out, " (mean staleness %s)\n", range);
 }
 
-static int print_grid(const struct pcs_map *map, int panel, const char *corner, FILE *out)
+static void print_grid(const struct pcs_map *map, int panel, const char *corner, FILE *out)
 {
     const char *headings[PCS_MAP_PLACES_MAX + 1] = {corner};
     struct pcs_text_table table = {
@@ -72,19 +72,18 @@ static int print_grid(const struct pcs_map *map, int panel, const char *corner, 
         for (int column = 0; column < map->x.n; column++)
             pcs_text_table_put(&table, "%s", pcs_map_cell(map, panel, column, row).text);
     }
-    return pcs_text_table_write(&table, false, out);
+    pcs_text_table_write(&table, false, out);
 }
 
-int pcs_map_print(const struct pcs_map *map, FILE *out)
+void pcs_map_print(const struct pcs_map *map, FILE *out)
 {
     struct pcs_string corner = {0};
-    int rc = 0;
 
     pcs_string_add(&corner, "%s \\ %s", pcs_settings_short_name(map->settings, map->y.key),
                    pcs_settings_short_name(map->settings, map->x.key));
-    for (int panel = 0; rc == 0 && panel < map->shown_n; panel++)
-        rc = print_grid(map, panel, pcs_string_text(&corner), out);
-    return pcs_string_fini(&corner) < 0 ? -1 : rc;
+    for (int panel = 0; panel < map->shown_n; panel++)
+        print_grid(map, panel, pcs_string_text(&corner), out);
+    pcs_string_fini(&corner);
 }
 
 void pcs_map_explain_marks(const struct pcs_map *map, struct pcs_string *text)

@@ -5,18 +5,20 @@
 #include <gsl/gsl_rstat.h>
 #include <gsl/gsl_statistics_double.h>
 
+#include "sim/base/text/allocate.h"
+
 #define BATCH 5
 #define VALUES_MIN 20
 
 bool pcs_mser5(const double *values, size_t n, size_t *cut)
 {
-    gsl_rstat_workspace *rest = n >= VALUES_MIN ? gsl_rstat_alloc() : NULL;
     const size_t batches = n / BATCH;
     double least = INFINITY;
     size_t best = 0;
 
-    if (!rest)
+    if (n < VALUES_MIN)
         return false;
+    gsl_rstat_workspace *rest = pcs_or_exit(gsl_rstat_alloc());
     for (size_t first = batches; first-- > 0;) {
         const double kept = (double)(batches - first);
         gsl_rstat_add(gsl_stats_mean(values + first * BATCH, 1, BATCH), rest);

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 static const struct pcs_yaml_key *
 skip_other_keys(const struct pcs_run *run, const struct pcs_yaml_key *key, pcs_key_filter *counts)
@@ -34,6 +34,13 @@ bool pcs_runs_share_table(const struct pcs_run *a, const struct pcs_run *b)
     return a->table && b->table && strcmp(a->table, b->table) == 0;
 }
 
+bool pcs_key_is_any(const struct pcs_run *run, const char *path)
+{
+    (void)run;
+    (void)path;
+    return true;
+}
+
 bool pcs_key_is_no_seed(const struct pcs_run *run, const char *path)
 {
     (void)run;
@@ -47,12 +54,7 @@ void pcs_signature_add(struct pcs_signature *signature, const char *text)
     const size_t size = strlen(text) + 1, needed = signature->size + size;
 
     if (needed > signature->capacity) {
-        char *larger = realloc(signature->bytes, 2 * needed);
-        if (!larger) {
-            signature->failed = true;
-            return;
-        }
-        signature->bytes = larger;
+        signature->bytes = pcs_or_exit(realloc(signature->bytes, 2 * needed));
         signature->capacity = 2 * needed;
     }
     memcpy(signature->bytes + signature->size, text, size);
@@ -69,13 +71,9 @@ static int compare_paths(const void *left, const void *right)
 static void add_keys(struct pcs_signature *signature, const struct pcs_run *run,
                      pcs_key_filter *counts)
 {
-    struct pcs_yaml_key *keys = calloc((size_t)run->scenario.items_n + 1, sizeof *keys);
+    struct pcs_yaml_key *keys = PCS_NEW(struct pcs_yaml_key, run->scenario.items_n);
     size_t n = 0;
 
-    if (!keys) {
-        signature->failed = true;
-        return;
-    }
     for (const struct pcs_yaml_key *key = skip_other_keys(run, run->scenario.items, counts); key;
          key = skip_other_keys(run, key + 1, counts))
         keys[n++] = *key;
@@ -92,8 +90,7 @@ int pcs_signature_number(struct pcs_signature *signature, struct pcs_dictionary 
     const size_t size = signature->size;
 
     signature->size = 0;
-    return signature->failed ? -1
-                             : pcs_dictionary_add(dictionary, size ? signature->bytes : "", size);
+    return pcs_dictionary_add(dictionary, size ? signature->bytes : "", size);
 }
 
 void pcs_signature_fini(struct pcs_signature *signature)
@@ -103,39 +100,29 @@ void pcs_signature_fini(struct pcs_signature *signature)
 
 /* ---- groups ---------------------------------------------------------------------------------- */
 
-int pcs_report_groups_add(struct pcs_report_groups *groups, int number, int run)
+void pcs_report_groups_add(struct pcs_report_groups *groups, int number, int run)
 {
-    if (number < 0)
-        return -1;
-    while (number >= groups->n) {
-        if (PCS_GROW(groups->items, groups->n) < 0)
-            return -1;
-        groups->items[groups->n++] = (struct pcs_report_group){.members = NULL};
-    }
+    while (number >= groups->n)
+        PCS_PUSH(groups->items, groups->n);
     struct pcs_report_group *group = &groups->items[number];
-    if (PCS_GROW(group->members, group->members_n) < 0)
-        return -1;
     if (group->members_n == 0)
         group->first_added = run;
-    group->members[group->members_n++] = run;
-    return 0;
+    *PCS_PUSH(group->members, group->members_n) = run;
 }
 
-int pcs_report_divide(const struct pcs_report *report, pcs_key_filter *counts,
-                      struct pcs_report_groups *groups)
+struct pcs_report_groups pcs_report_divide(const struct pcs_report *report, pcs_key_filter *counts)
 {
     struct pcs_dictionary known = {0};
     struct pcs_signature signature = {0};
-    int rc = 0;
+    struct pcs_report_groups groups = {0};
 
-    *groups = (struct pcs_report_groups){0};
-    for (int i = 0; rc == 0 && i < report->runs_n; i++) {
+    for (int i = 0; i < report->runs_n; i++) {
         add_keys(&signature, &report->runs[i], counts);
-        rc = pcs_report_groups_add(groups, pcs_signature_number(&signature, &known), i);
+        pcs_report_groups_add(&groups, pcs_signature_number(&signature, &known), i);
     }
     pcs_signature_fini(&signature);
     pcs_dictionary_fini(&known);
-    return rc;
+    return groups;
 }
 
 void pcs_report_groups_fini(struct pcs_report_groups groups)

@@ -10,7 +10,7 @@
 /** @return whether a key of a run's scenario counts in a comparison */
 typedef bool pcs_key_filter(const struct pcs_run *run, const char *path);
 
-pcs_key_filter pcs_key_is_no_seed;
+pcs_key_filter pcs_key_is_no_seed, pcs_key_is_any;
 
 /** @return whether two scenarios agree in the keys that count */
 bool pcs_runs_are_alike(const struct pcs_run *a, const struct pcs_run *b, pcs_key_filter *counts);
@@ -22,7 +22,6 @@ bool pcs_runs_share_table(const struct pcs_run *a, const struct pcs_run *b);
 struct pcs_signature {
     char *bytes;
     size_t size, capacity;
-    bool failed;
 };
 
 void pcs_signature_add(struct pcs_signature *signature, const char *text);
@@ -38,14 +37,11 @@ struct pcs_report_groups {
     int n;
 };
 
-/** Add a run to the group with a number, which may be the next one. @return 0, or -1 if that
- *  number is negative or memory ran out */
-int pcs_report_groups_add(struct pcs_report_groups *groups, int number, int run);
+/** Add a run to the group with a number, which may be the next one. */
+void pcs_report_groups_add(struct pcs_report_groups *groups, int number, int run);
 
-/** Divide the runs into groups that are alike. The groups must be released whatever the result.
- *  @return 0, or -1 when out of memory */
-int pcs_report_divide(const struct pcs_report *report, pcs_key_filter *counts,
-                      struct pcs_report_groups *groups);
+/** Divide the runs into groups that are alike. */
+struct pcs_report_groups pcs_report_divide(const struct pcs_report *report, pcs_key_filter *counts);
 
 void pcs_report_groups_fini(struct pcs_report_groups groups);
 

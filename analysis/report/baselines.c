@@ -13,6 +13,7 @@
 #include "analysis/report/speedup_basis.h"
 #include "analysis/results/run_servers.h"
 #include "analysis/results/scenario_values.h"
+#include "sim/base/text/allocate.h"
 #include "sim/kinds/baselines.h"
 #include "sim/kinds/host_costs.h"
 
@@ -37,9 +38,7 @@ int pcs_report_choose_baseline(struct pcs_report *report, struct pcs_error *erro
     if (asked && !has_kind(report, asked))
         return pcs_error_set(
             error, "no run of kind %s among the folders, expected one to compare with", asked);
-    struct pcs_report_group *ordered = calloc((size_t)report->groups_n, sizeof *ordered);
-    if (!ordered)
-        return pcs_error_set(error, "out of memory");
+    struct pcs_report_group *ordered = PCS_NEW(struct pcs_report_group, report->groups_n);
     for (int pass = 0, n = 0; pass < 2; pass++) {
         for (int i = 0; i < report->groups_n; i++) {
             if (pcs_report_is_baseline(report, &report->groups[i]) == (pass == 0))
@@ -63,7 +62,6 @@ struct pairing {
     struct pcs_dictionary divided; /* a set and a field */
     struct pcs_signature signature;
     bool *is_altered; /* for each run */
-    bool failed;      /* for lack of memory */
 };
 
 static int size_of(const struct pairing *p, int set)
@@ -91,9 +89,7 @@ static int number_subset(struct pairing *p, int set, int field, const char *valu
     snprintf(place, sizeof place, "%d %d", set, field);
     pcs_signature_add(&p->signature, place);
     pcs_signature_add(&p->signature, value);
-    const int number = pcs_signature_number(&p->signature, &p->names);
-    p->failed |= number < 0;
-    return number;
+    return pcs_signature_number(&p->signature, &p->names);
 }
 
 /** @return the candidates of a set that have this value of a field, or NO_SET */
@@ -105,11 +101,10 @@ static int with_value(struct pairing *p, int set, int field, const char *value)
         return strcmp(value_of(p, member_of(p, set, 0), field, &room), value) == 0 ? set : NO_SET;
     const int known = p->divided.n;
     const int division = pcs_dictionary_add(&p->divided, (int[]){set, field}, 2 * sizeof(int));
-    p->failed |= division < 0;
     for (int i = 0; division == known && i < size_of(p, set); i++) {
         const int run = member_of(p, set, i);
         const int subset = number_subset(p, set, field, value_of(p, run, field, &room));
-        p->failed |= pcs_report_groups_add(&p->sets, subset, run) < 0;
+        pcs_report_groups_add(&p->sets, subset, run);
     }
     const int subset = number_subset(p, set, field, value);
     return size_of(p, subset) > 0 ? subset : NO_SET;
@@ -128,7 +123,7 @@ static int with_comparable_times(struct pairing *p, int set, int run)
             if (runs[other].recording &&
                 (pass > 0 || pcs_own_times_share_delays(&runs[run], &runs[other])) &&
                 pcs_own_times_are_comparable(&runs[run], &runs[other]))
-                p->failed |= pcs_report_groups_add(&p->sets, subset, other) < 0;
+                pcs_report_groups_add(&p->sets, subset, other);
         }
     }
     return size_of(p, subset) > 0 ? subset : NO_SET;
@@ -271,7 +266,7 @@ static struct pcs_report_pair choose(struct pairing *p, const struct search *sea
         size_of(p, with_value(p, set, results, value_of(p, first, results, &room))) ==
             size_of(p, set))
         return (struct pcs_report_pair){.baseline = nearest};
-    if ((search->other_buckets && nearest->recording) || p->failed)
+    if (search->other_buckets && nearest->recording)
         return (struct pcs_report_pair){.nearest = nearest, .differing_key = search->other_buckets};
     while (find_difference(p, first, member_of(p, set, i), results) > results)
         i++;
@@ -326,22 +321,20 @@ static int pair_group(struct pairing *p, struct pcs_report_group *group)
 }
 
 /* A limit may drop nothing with some seeds, but all seeds of a setting need the same baseline. */
-static int mark_altered(struct pairing *p)
+static void mark_altered(struct pairing *p)
 {
     const struct pcs_report *report = p->report;
     struct pcs_report_groups settings = {report->groups, report->groups_n}, regrouped = {0};
-    const int rc =
-        report->options.by ? pcs_report_divide(report, pcs_key_is_no_seed, &regrouped) : 0;
 
-    settings = report->options.by ? regrouped : settings;
-    p->is_altered = rc == 0 ? calloc((size_t)report->runs_n, sizeof *p->is_altered) : NULL;
-    for (int g = 0; p->is_altered && g < settings.n; g++) {
+    if (report->options.by)
+        settings = regrouped = pcs_report_divide(report, pcs_key_is_no_seed);
+    p->is_altered = PCS_NEW(bool, report->runs_n);
+    for (int g = 0; g < settings.n; g++) {
         const bool is_altered = pcs_group_alterations(report, &settings.items[g]).n > 0;
         for (int i = 0; i < settings.items[g].members_n; i++)
             p->is_altered[settings.items[g].members[i]] = is_altered;
     }
     pcs_report_groups_fini(regrouped);
-    return p->is_altered ? 0 : -1;
 }
 
 static void collect_baselines(struct pairing *p, struct pcs_report *report)
@@ -350,12 +343,11 @@ static void collect_baselines(struct pairing *p, struct pcs_report *report)
 
     for (int i = 0; i < report->runs_n; i++) {
         if (strcmp(report->runs[i].summary.kind, report->baseline) == 0)
-            p->failed |= pcs_report_groups_add(&p->sets, all, i) < 0;
+            pcs_report_groups_add(&p->sets, all, i);
     }
-    p->failed |= size_of(p, ALL_BASELINES) == 0 || pcs_pair_fields_find(report, &p->fields) < 0 ||
-                 mark_altered(p) < 0;
-    if (!p->failed)
-        pcs_report_sort_members(report, &p->sets.items[ALL_BASELINES]);
+    pcs_pair_fields_find(report, &p->fields);
+    mark_altered(p);
+    pcs_report_sort_members(report, &p->sets.items[ALL_BASELINES]);
 }
 
 /** The rows of one table are named by their ids. */
@@ -377,11 +369,11 @@ int pcs_report_pair(struct pcs_report *report, bool is_final, struct pcs_error *
     struct pairing p = {.report = report};
     int rc = 0;
 
-    report->pairs = calloc((size_t)report->runs_n, sizeof *report->pairs);
-    if (!report->pairs || !report->baseline)
-        return report->pairs ? 0 : pcs_error_set(error, "out of memory");
+    report->pairs = PCS_NEW(struct pcs_report_pair, report->runs_n);
+    if (!report->baseline)
+        return 0;
     collect_baselines(&p, report);
-    for (int g = 0; rc == 0 && !p.failed && g < report->groups_n; g++) {
+    for (int g = 0; rc == 0 && g < report->groups_n; g++) {
         struct pcs_report_group *group = &report->groups[g];
         const int run = pcs_report_is_baseline(report, group) ? -1 : pair_group(&p, group);
         if (run >= 0 && is_final && report->options.baseline)
@@ -393,5 +385,5 @@ int pcs_report_pair(struct pcs_report *report, bool is_final, struct pcs_error *
     pcs_dictionary_fini(&p.names);
     pcs_dictionary_fini(&p.divided);
     pcs_signature_fini(&p.signature);
-    return p.failed ? pcs_error_set(error, "out of memory") : rc;
+    return rc;
 }

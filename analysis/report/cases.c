@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "analysis/report/speedup_basis.h"
+#include "sim/base/text/allocate.h"
 
 /* A place holds one of these for each field, or the positive number of a text. */
 enum { OPEN = -1, ABSENT = 0 };
@@ -33,7 +34,6 @@ struct division {
     int *kinds;   /* for each group, a number that those of its kind share */
     struct pcs_dictionary texts, distinct, patterns;
     struct pcs_report_groups residents; /* the groups at each distinct place */
-    bool failed;
 };
 
 bool pcs_cases_is_choice(const struct pcs_cases *cases, const struct pcs_pair_field *field)
@@ -95,19 +95,9 @@ static size_t place_size(const struct division *d)
     return (size_t)d->width * sizeof *d->places;
 }
 
-/** @return the number of a key, or 0 after a failure */
-static int number(struct division *d, struct pcs_dictionary *dictionary, const void *key,
-                  size_t size)
-{
-    const int found = pcs_dictionary_add(dictionary, key, size);
-
-    d->failed |= found < 0;
-    return found < 0 ? 0 : found;
-}
-
 static int number_text(struct division *d, const char *text)
 {
-    return *text ? 1 + number(d, &d->texts, text, strlen(text)) : ABSENT;
+    return *text ? 1 + pcs_dictionary_add_text(&d->texts, text) : ABSENT;
 }
 
 /* Parameter servers count their steps in updates, so a group takes them from its baseline. */
@@ -138,8 +128,8 @@ static void read_places(struct division *d)
         }
         place_of(d, g)[last] =
             pcs_group_keeps_pairs(d->report, group) ? 1 + d->cases->baseline_of[g] : ABSENT;
-        d->scratch[last] = d->kinds[g] = number(d, &kinds, kind, strlen(kind) + 1);
-        d->twins[g] = number(d, &twins, d->scratch, place_size(d));
+        d->scratch[last] = d->kinds[g] = pcs_dictionary_add_text(&kinds, kind);
+        d->twins[g] = pcs_dictionary_add(&twins, d->scratch, place_size(d));
     }
     pcs_dictionary_fini(&twins);
     pcs_dictionary_fini(&kinds);
@@ -150,19 +140,18 @@ static void read_places(struct division *d)
 static void open_shared_field(struct division *d, int f)
 {
     const int n = d->report->groups_n;
-    bool *is_stated = calloc((size_t)n, sizeof *is_stated), divides = false;
-    const int **of_kind = calloc((size_t)n, sizeof *of_kind);
+    bool *is_stated = PCS_NEW(bool, n), divides = false;
+    const int **of_kind = PCS_NEW(const int *, n);
 
-    d->failed |= !is_stated || !of_kind;
-    for (int g = 0; is_stated && g < n; g++)
+    for (int g = 0; g < n; g++)
         is_stated[d->twins[g]] |= use_of(d, g, f) == SHARED && place_of(d, g)[f] != ABSENT;
-    for (int g = 0; is_stated && of_kind && g < n; g++) {
+    for (int g = 0; g < n; g++) {
         if (!is_stated[d->twins[g]])
             continue;
         divides |= of_kind[d->kinds[g]] && *of_kind[d->kinds[g]] != place_of(d, g)[f];
         of_kind[d->kinds[g]] = &place_of(d, g)[f];
     }
-    for (int g = 0; is_stated && g < n; g++) {
+    for (int g = 0; g < n; g++) {
         if (use_of(d, g, f) == SHARED && !(divides && is_stated[d->twins[g]]))
             place_of(d, g)[f] = OPEN;
     }
@@ -183,13 +172,13 @@ static void collect_places(struct division *d)
     for (int g = 0; g < d->report->groups_n; g++)
         d->order[g] = g;
     qsort_r(d->order, (size_t)d->report->groups_n, sizeof *d->order, compare_groups, d);
-    for (int i = 0; !d->failed && i < d->report->groups_n; i++) {
+    for (int i = 0; i < d->report->groups_n; i++) {
         const int *place = place_of(d, d->order[i]);
         const int distinct = pcs_dictionary_add(&d->distinct, place, place_size(d));
-        d->failed |= pcs_report_groups_add(&d->residents, distinct, d->order[i]) < 0;
+        pcs_report_groups_add(&d->residents, distinct, d->order[i]);
         for (int f = 0; f < d->width; f++)
             d->scratch[f] = place[f] == OPEN;
-        number(d, &d->patterns, d->scratch, place_size(d));
+        pcs_dictionary_add(&d->patterns, d->scratch, place_size(d));
     }
 }
 
@@ -217,40 +206,34 @@ static void add_case(struct division *d, int place)
     for (int pattern = 0; pattern < d->patterns.n; pattern++) {
         const int coarser = find_coarser(d, place, pattern);
         for (int i = 0; coarser >= 0 && i < d->residents.items[coarser].members_n; i++)
-            d->failed |=
-                pcs_report_groups_add(list, added, d->residents.items[coarser].members[i]) < 0;
+            pcs_report_groups_add(list, added, d->residents.items[coarser].members[i]);
     }
-    if (!d->failed)
-        qsort_r(list->items[added].members, (size_t)list->items[added].members_n, sizeof(int),
-                compare_groups, d);
+    qsort_r(list->items[added].members, (size_t)list->items[added].members_n, sizeof(int),
+            compare_groups, d);
 }
 
 static void find_cases(struct division *d)
 {
-    bool *is_refined = calloc((size_t)d->report->groups_n, sizeof *is_refined);
+    bool *is_refined = PCS_NEW(bool, d->report->groups_n);
 
-    d->failed |= !is_refined;
-    for (int place = 0; is_refined && place < d->residents.n; place++) {
+    for (int place = 0; place < d->residents.n; place++) {
         for (int pattern = 0; pattern < d->patterns.n; pattern++) {
             const int coarser = find_coarser(d, place, pattern);
             if (coarser >= 0 && coarser != place)
                 is_refined[coarser] = true;
         }
     }
-    for (int place = 0; is_refined && !d->failed && place < d->residents.n; place++) {
+    for (int place = 0; place < d->residents.n; place++) {
         if (!is_refined[place])
             add_case(d, place);
     }
     free(is_refined);
 }
 
-static int divide(const struct pcs_report *report, struct pcs_cases *cases)
+static void divide(const struct pcs_report *report, struct pcs_cases *cases)
 {
     const size_t n = (size_t)report->groups_n, width = (size_t)cases->fields.n + 1;
-    int *numbers = calloc(3 * n + (n + 1) * width, sizeof *numbers);
-
-    if (!numbers)
-        return -1;
+    int *numbers = PCS_NEW(int, 3 * n + (n + 1) * width);
     struct division d = {.report = report,
                          .cases = cases,
                          .width = (int)width,
@@ -259,6 +242,7 @@ static int divide(const struct pcs_report *report, struct pcs_cases *cases)
                          .kinds = numbers + 2 * n,
                          .scratch = numbers + 3 * n,
                          .places = numbers + 3 * n + width};
+
     read_places(&d);
     for (int f = 0; f < cases->fields.n; f++)
         open_shared_field(&d, f);
@@ -269,22 +253,17 @@ static int divide(const struct pcs_report *report, struct pcs_cases *cases)
     pcs_dictionary_fini(&d.patterns);
     pcs_report_groups_fini(d.residents);
     free(numbers);
-    return d.failed ? -1 : 0;
 }
 
 struct pcs_cases *pcs_cases_create(const struct pcs_report *report)
 {
-    struct pcs_cases *cases = calloc(1, sizeof *cases);
+    struct pcs_cases *cases = PCS_NEW(struct pcs_cases, 1);
 
-    if (!cases)
-        return NULL;
     cases->tunes_optimizer = pcs_report_speedup_basis(report).subject == PCS_SPEEDUP_TARGET;
-    cases->baseline_of = calloc((size_t)report->groups_n, sizeof *cases->baseline_of);
-    if (cases->baseline_of && pcs_report_find_baselines(report, cases->baseline_of) == 0 &&
-        pcs_pair_fields_find(report, &cases->fields) == 0 && divide(report, cases) == 0)
-        return cases;
-    pcs_cases_destroy(cases);
-    return NULL;
+    cases->baseline_of = pcs_report_find_baselines(report);
+    pcs_pair_fields_find(report, &cases->fields);
+    divide(report, cases);
+    return cases;
 }
 
 void pcs_cases_destroy(struct pcs_cases *cases)

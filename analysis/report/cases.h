@@ -17,7 +17,7 @@ struct pcs_cases {
     int *baseline_of;     /**< for each group, as from pcs_report_find_baselines() */
 };
 
-/** The report must be paired and estimated. @return NULL when out of memory */
+/** The report must be paired and estimated. */
 struct pcs_cases *pcs_cases_create(const struct pcs_report *report);
 
 /** @param cases  may be NULL */

@@ -2,15 +2,13 @@
  * The rows that a report's verdict ranks. In each case, they compare every other setting with the
  * reference, which is the fastest valid plain baseline.
  */
-#include <stdlib.h>
-
 #include "analysis/report/alterations.h"
 #include "analysis/report/cases.h"
 #include "analysis/report/speedup_basis.h"
 #include "analysis/results/run_recording.h"
 #include "analysis/results/run_servers.h"
 #include "analysis/results/scenario_values.h"
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 /* A target loss ends each seed after another number of steps. */
 static uint32_t planned_steps(const struct pcs_run *run)
@@ -137,37 +135,34 @@ struct pcs_evidence pcs_report_row_evidence(const struct pcs_report *report,
     return pcs_report_evidence(&paired, &report->groups[row->number]);
 }
 
-static int compare_again(struct ranking *r, struct pcs_verdict_row *row)
+static void compare_again(struct ranking *r, struct pcs_verdict_row *row)
 {
     const struct pcs_report_group *group = &r->report->groups[row->number];
     struct pcs_report_group again = {.members = group->members,
                                      .members_n = group->members_n,
                                      .has_equal_times = group->has_equal_times};
     struct pcs_report paired = pair_with_reference(r->report, row);
-    const int rc = pcs_report_compare(&paired, &again);
 
+    pcs_report_compare(&paired, &again);
     fill_row(r, &paired, &again.metrics, row);
     pcs_metrics_fini(&again.metrics);
     pcs_string_fini(&again.note);
-    return rc;
 }
 
-static int add_row(struct ranking *r, int case_number, int number, int reference)
+static void add_row(struct ranking *r, int case_number, int number, int reference)
 {
     struct pcs_verdict *verdict = &r->report->verdict;
+    struct pcs_verdict_row *row = PCS_PUSH(verdict->rows, verdict->rows_n);
 
-    if (PCS_GROW(verdict->rows, verdict->rows_n) < 0)
-        return -1;
-    struct pcs_verdict_row *row = &verdict->rows[verdict->rows_n++];
     *row =
         (struct pcs_verdict_row){.number = number,
                                  .reference = reference,
                                  .case_number = case_number,
                                  .is_in_table = reference == r->report->cases->baseline_of[number]};
     if (reference != PCS_NO_ROW && !row->is_in_table)
-        return compare_again(r, row);
-    fill_row(r, r->report, &r->report->groups[number].metrics, row);
-    return 0;
+        compare_again(r, row);
+    else
+        fill_row(r, r->report, &r->report->groups[number].metrics, row);
 }
 
 /* ---- one case -------------------------------------------------------------------------------- */
@@ -200,12 +195,11 @@ static int find_reference(const struct ranking *r, const struct pcs_report_group
     return reference;
 }
 
-static int add_case(struct ranking *r, int case_number)
+static void add_case(struct ranking *r, int case_number)
 {
     const struct pcs_report *report = r->report;
     const struct pcs_report_group *settings = &report->cases->list.items[case_number];
     enum grade highest = OTHER_KIND;
-    int rc = 0;
 
     for (int i = 0; i < settings->members_n; i++) {
         const enum grade grade = grade_of(report, settings->members[i]);
@@ -218,27 +212,25 @@ static int add_case(struct ranking *r, int case_number)
     for (int i = 0; reference != PCS_NO_ROW && i < settings->members_n; i++)
         r->has_bucket_choice |= grade_of(report, settings->members[i]) == highest &&
                                 have_other_buckets(report, settings->members[i], reference);
-    for (int i = 0; rc == 0 && i < settings->members_n; i++) {
+    for (int i = 0; i < settings->members_n; i++) {
         const int number = settings->members[i], paired = report->cases->baseline_of[number];
         const enum grade grade = grade_of(report, number);
         if (grade == OTHER_KIND &&
             (keeps_pairs || !pcs_group_candidate(report, &report->groups[number])))
-            rc = add_row(r, case_number, number, paired != number ? paired : PCS_NO_ROW);
+            add_row(r, case_number, number, paired != number ? paired : PCS_NO_ROW);
         else if (grade < highest && !keeps_pairs)
-            rc = add_row(r, case_number, number, reference);
+            add_row(r, case_number, number, reference);
     }
-    return rc;
 }
 
-int pcs_report_conclude(struct pcs_report *report)
+void pcs_report_conclude(struct pcs_report *report)
 {
     if (!report->baseline || pcs_report_is_baseline(report, &report->groups[report->groups_n - 1]))
-        return 0;
+        return;
     report->cases = pcs_cases_create(report);
     struct ranking r = {.report = report, .basis = pcs_report_speedup_basis(report)};
-    report->reference_pairs = calloc((size_t)report->runs_n, sizeof *report->pairs);
-    int rc = report->cases && report->reference_pairs ? 0 : -1;
-    for (int c = 0; rc == 0 && c < report->cases->list.n; c++)
-        rc = add_case(&r, c);
-    return rc < 0 ? -1 : pcs_verdict_find(&report->verdict);
+    report->reference_pairs = PCS_NEW(struct pcs_report_pair, report->runs_n);
+    for (int c = 0; c < report->cases->list.n; c++)
+        add_case(&r, c);
+    pcs_verdict_find(&report->verdict);
 }

@@ -12,7 +12,7 @@
 const char *pcs_key_machine_section(const char *key);
 
 /** Mark the confounded keys, and move them behind the other keys of both sections, so that labels
- *  prefer those. @return 0, or -1 when out of memory */
-int pcs_settings_find_confounded(struct pcs_settings *settings, const struct pcs_report *report);
+ *  prefer those. */
+void pcs_settings_find_confounded(struct pcs_settings *settings, const struct pcs_report *report);
 
 #endif

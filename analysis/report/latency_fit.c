@@ -12,7 +12,7 @@
 #include <gsl/gsl_sort_double.h>
 
 #include "analysis/report/alike.h"
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 /* Two sizes always lie on a line. */
 #define SIZES_MIN 3
@@ -79,7 +79,7 @@ static void add_line(const struct points *points, struct pcs_metrics *metrics)
 
 /** Move a group into the report's fits if it has enough sizes.
  *  @param values  has room for four numbers per run */
-static int fit(struct pcs_report *report, struct pcs_report_group *group, double *values)
+static void fit(struct pcs_report *report, struct pcs_report_group *group, double *values)
 {
     const size_t n = (size_t)group->members_n;
     struct points points = {.bytes = values, .latencies = values + n, .weights = values + 2 * n};
@@ -89,26 +89,22 @@ static int fit(struct pcs_report *report, struct pcs_report_group *group, double
         add_point(&points, &report->runs[group->members[i]].summary);
     points.sizes = count_sizes(&points, values + 3 * n);
     if (points.sizes < SIZES_MIN)
-        return 0;
+        return;
     add_line(&points, &group->metrics);
-    if (group->metrics.failed || PCS_GROW(report->fits, report->fits_n) < 0)
-        return -1;
-    report->fits[report->fits_n++] = *group;
+    if (group->metrics.failed)
+        pcs_exit_without_memory();
+    *PCS_PUSH(report->fits, report->fits_n) = *group;
     *group = (struct pcs_report_group){.members = NULL};
-    return 0;
 }
 
-int pcs_report_fit_latency(struct pcs_report *report)
+void pcs_report_fit_latency(struct pcs_report *report)
 {
-    struct pcs_report_groups alike = {0};
-
     if (pcs_report_common(report, NULL).bytes > 0)
-        return 0; /* All runs have the same size. */
-    double *values = calloc(4 * (size_t)report->runs_n, sizeof *values);
-    int rc = values ? pcs_report_divide(report, must_match, &alike) : -1;
-    for (int i = 0; rc == 0 && i < alike.n; i++)
-        rc = fit(report, &alike.items[i], values);
+        return; /* All runs have the same size. */
+    double *values = PCS_NEW(double, 4 * (size_t)report->runs_n);
+    const struct pcs_report_groups alike = pcs_report_divide(report, must_match);
+    for (int i = 0; i < alike.n; i++)
+        fit(report, &alike.items[i], values);
     pcs_report_groups_fini(alike);
     free(values);
-    return rc;
 }

@@ -12,6 +12,8 @@
 #include "analysis/report/report.h"
 #include "analysis/report/variation.h"
 #include "analysis/results/run_servers.h"
+#include "sim/base/text/allocate.h"
+#include "sim/base/text/compare.h"
 
 #define TIME_TO_TARGET "time_to_target_s"
 #define TARGET_MISSED "target_missed"
@@ -56,31 +58,21 @@ static void add_rate(const struct pcs_report *report, struct pcs_report_group *g
                      const struct pcs_metric *metric, const double *rates)
 {
     const size_t n = (size_t)group->members_n;
-    struct pcs_effort *efforts = calloc(n, sizeof *efforts);
+    struct pcs_effort *efforts = PCS_NEW(struct pcs_effort, n);
     double rate = NAN;
 
-    for (size_t i = 0; efforts && i < n; i++) {
+    for (size_t i = 0; i < n; i++) {
         const struct pcs_run *run = &report->runs[group->members[i]];
         efforts[i] = strcmp(metric->name, "goodput") == 0 ? pcs_effort_of_goodput(run)
                                                           : pcs_effort_of_steps(rates[i]);
     }
-    const struct pcs_interval interval =
-        efforts ? pcs_interval_rate(efforts, NULL, n, &rate) : pcs_interval_failed();
+    const struct pcs_interval interval = pcs_interval_rate(efforts, NULL, n, &rate);
     pcs_metrics_add(&group->metrics, metric->name, metric->unit, rate, interval);
     free(efforts);
 }
 
-static bool is_maximum(const struct pcs_metric *metric)
-{
-    static const char *const maxima[] = {"staleness_max", "lag_max", "latency_max_s",
-                                         "weights_distance_max"};
-
-    for (size_t i = 0; i < sizeof maxima / sizeof *maxima; i++) {
-        if (strcmp(metric->name, maxima[i]) == 0)
-            return true;
-    }
-    return false;
-}
+static const char *const maxima[] = {"staleness_max", "lag_max", "latency_max_s",
+                                     "weights_distance_max", NULL};
 
 static void pool(struct pcs_report *report, struct pcs_report_group *group,
                  const struct pcs_metric *metric, const double *values)
@@ -91,7 +83,7 @@ static void pool(struct pcs_report *report, struct pcs_report_group *group,
     if (n == 1 || (metric->pooling == PCS_POOLING_COMMON && is_common))
         pcs_metrics_add(&group->metrics, metric->name, metric->unit, metric->value,
                         metric->interval);
-    else if (is_maximum(metric))
+    else if (pcs_is_among(metric->name, maxima))
         pcs_metrics_add(&group->metrics, metric->name, metric->unit, gsl_stats_max(values, 1, n),
                         pcs_interval_none("greatest value of the runs"));
     else if (strcmp(metric->name, "active_min") == 0)
@@ -143,13 +135,11 @@ static void pool_arrival_tests(const struct pcs_report *report, struct pcs_repor
                     pcs_interval_none(method));
 }
 
-int pcs_report_pool(struct pcs_report *report, struct pcs_report_group *group)
+void pcs_report_pool(struct pcs_report *report, struct pcs_report_group *group)
 {
     const struct pcs_metrics *first = &report->runs[group->members[0]].metrics;
-    double *values = calloc((size_t)group->members_n, sizeof *values);
+    double *values = PCS_NEW(double, group->members_n);
 
-    if (!values)
-        return -1;
     pcs_variation_find(report, group);
     for (const struct pcs_metric *metric = first->items; metric < first->items + first->items_n;
          metric++) {
@@ -161,7 +151,8 @@ int pcs_report_pool(struct pcs_report *report, struct pcs_report_group *group)
     pool_target(report, group, values);
     pool_arrival_tests(report, group, values);
     free(values);
-    return group->metrics.failed ? -1 : 0;
+    if (group->metrics.failed)
+        pcs_exit_without_memory();
 }
 
 double pcs_report_mean_steps(const struct pcs_report *report, const struct pcs_report_group *group)

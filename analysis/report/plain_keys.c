@@ -6,18 +6,14 @@
 #include "analysis/report/alike.h"
 #include "analysis/results/saved_table.h"
 #include "analysis/results/scenario_values.h"
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
+#include "sim/base/text/compare.h"
 #include "sim/kinds/kinds.h"
 
 #define BYTES_KEY "collective.bytes"
 
 /** What the sweep folders tell about all rows. */
 enum knowledge { ONLY_CELLS, CLUSTERS, SCENARIOS };
-
-static bool starts_with(const char *path, const char *start)
-{
-    return strncmp(path, start, strlen(start)) == 0;
-}
 
 static enum knowledge find_knowledge(const struct pcs_run *runs, int runs_n)
 {
@@ -38,7 +34,8 @@ static bool is_planned(enum knowledge knowledge, const char *path)
     if (knowledge == SCENARIOS)
         return strcmp(path, "steps") == 0 ||
                (pcs_saved_table_is_key(path) && strcmp(path, PCS_POLICY_DIGEST_KEY) != 0);
-    return knowledge == CLUSTERS && (starts_with(path, "platform.") || starts_with(path, "costs."));
+    return knowledge == CLUSTERS &&
+           (pcs_starts_with(path, "platform.") || pcs_starts_with(path, "costs."));
 }
 
 static bool is_expanded(const struct pcs_run *run, const struct pcs_yaml_key *cell)
@@ -47,7 +44,7 @@ static bool is_expanded(const struct pcs_run *run, const struct pcs_yaml_key *ce
 
     for (int i = 0; i < run->expanded.items_n; i++) {
         const char *inner = run->expanded.items[i].path;
-        if (starts_with(inner, cell->path) && (inner[length] == '.' || inner[length] == '['))
+        if (pcs_starts_with(inner, cell->path) && (inner[length] == '.' || inner[length] == '['))
             return true;
     }
     return strcmp(cell->text, "{}") == 0;
@@ -67,14 +64,13 @@ static int compare_paths(const void *left, const void *right)
                   ((const struct pcs_plain_key *)right)->path);
 }
 
-static int collect(struct pcs_plain_keys *keys, const struct pcs_run *run, enum knowledge knowledge)
+static void collect(struct pcs_plain_keys *keys, const struct pcs_run *run,
+                    enum knowledge knowledge)
 {
     const int planned_n = run->planned ? run->planned->keys.items_n : 0;
     const int most = planned_n + run->scenario.items_n + run->expanded.items_n + 1;
 
-    keys->items = calloc((size_t)most, sizeof *keys->items);
-    if (!keys->items)
-        return -1;
+    keys->items = PCS_NEW(struct pcs_plain_key, most);
     keys->is_whole = !run->table || knowledge == SCENARIOS;
     for (int i = 0; i < planned_n; i++) {
         if (is_planned(knowledge, run->planned->keys.items[i].path))
@@ -97,7 +93,6 @@ static int collect(struct pcs_plain_keys *keys, const struct pcs_run *run, enum 
         BYTES_KEY,
         run->recording ? pcs_yaml_text(&run->scenario, BYTES_KEY, keys->bytes) : keys->bytes};
     qsort(keys->items, (size_t)keys->n, sizeof *keys->items, compare_paths);
-    return 0;
 }
 
 /* ---- stated defaults ------------------------------------------------------------------------- */
@@ -118,10 +113,10 @@ static const struct pcs_plain_key optional_defaults[] = {
 /** Stored keys include what a preset or a kind has set, but an empty cell may stand for that. */
 static bool may_be_implied(const struct pcs_run *run, const char *path, enum knowledge knowledge)
 {
-    if (starts_with(path, "platform."))
+    if (pcs_starts_with(path, "platform."))
         return knowledge == ONLY_CELLS;
     const struct pcs_kind_row *kind = pcs_kind_find(run->summary.kind);
-    const char *name = starts_with(path, "collective.") ? strchr(path, '.') + 1 : path;
+    const char *name = pcs_starts_with(path, "collective.") ? strchr(path, '.') + 1 : path;
     char value[PCS_KIND_SETTING_SIZE];
     return knowledge != SCENARIOS && (!kind || pcs_kind_setting(kind, name, value));
 }
@@ -155,24 +150,17 @@ struct data_files {
 };
 
 /** Give a row's file the path under which another sweep has read the same data. */
-static int unify_path(struct data_files *files, const struct pcs_run *run,
-                      struct pcs_plain_key *key)
+static void unify_path(struct data_files *files, const struct pcs_run *run,
+                       struct pcs_plain_key *key)
 {
     pcs_signature_add(&files->signature, pcs_run_digest(run));
     pcs_signature_add(&files->signature, key->path);
     pcs_signature_add(&files->signature, strrchr(key->text, '/'));
     const int number = pcs_signature_number(&files->signature, &files->known);
-    if (number < 0)
-        return -1;
-    if (number < files->uses_n) {
-        if (!pcs_runs_share_table(run, files->uses[number].run))
-            key->text = files->uses[number].path;
-        return 0;
-    }
-    if (PCS_GROW(files->uses, files->uses_n) < 0)
-        return -1;
-    files->uses[files->uses_n++] = (struct first_use){run, key->text};
-    return 0;
+    if (number == files->uses_n)
+        *PCS_PUSH(files->uses, files->uses_n) = (struct first_use){run, key->text};
+    else if (!pcs_runs_share_table(run, files->uses[number].run))
+        key->text = files->uses[number].path;
 }
 
 /* ---- all runs -------------------------------------------------------------------------------- */
@@ -180,25 +168,22 @@ static int unify_path(struct data_files *files, const struct pcs_run *run,
 struct pcs_plain_keys *pcs_plain_keys_create(const struct pcs_run *runs, int runs_n)
 {
     const enum knowledge knowledge = find_knowledge(runs, runs_n);
-    struct pcs_plain_keys *all = calloc((size_t)runs_n + 1, sizeof *all);
+    struct pcs_plain_keys *all = PCS_NEW(struct pcs_plain_keys, runs_n);
     struct data_files files = {.uses = NULL};
-    int rc = all ? 0 : -1;
 
-    for (int i = 0; rc == 0 && i < runs_n; i++) {
+    for (int i = 0; i < runs_n; i++) {
         const bool has_files = runs[i].table && pcs_run_has_data(&runs[i]);
-        rc = collect(&all[i], &runs[i], runs[i].table ? knowledge : ONLY_CELLS);
-        if (rc == 0)
-            drop_defaults(&all[i], &runs[i], knowledge);
-        for (int k = 0; rc == 0 && has_files && k < all[i].n; k++)
-            rc = *all[i].items[k].text == '/' ? unify_path(&files, &runs[i], &all[i].items[k]) : 0;
+        collect(&all[i], &runs[i], runs[i].table ? knowledge : ONLY_CELLS);
+        drop_defaults(&all[i], &runs[i], knowledge);
+        for (int k = 0; has_files && k < all[i].n; k++) {
+            if (*all[i].items[k].text == '/')
+                unify_path(&files, &runs[i], &all[i].items[k]);
+        }
     }
     pcs_signature_fini(&files.signature);
     pcs_dictionary_fini(&files.known);
     free(files.uses);
-    if (rc == 0)
-        return all;
-    pcs_plain_keys_destroy(all, runs_n);
-    return NULL;
+    return all;
 }
 
 void pcs_plain_keys_destroy(struct pcs_plain_keys *keys, int runs_n)
@@ -220,7 +205,7 @@ const char *pcs_plain_text(const struct pcs_plain_keys *keys, const char *path)
 static int next_setting(const struct pcs_plain_keys *keys, int i)
 {
     while (i < keys->n && (strcmp(keys->items[i].path, "seed") == 0 ||
-                           starts_with(keys->items[i].path, "output.")))
+                           pcs_starts_with(keys->items[i].path, "output.")))
         i++;
     return i;
 }

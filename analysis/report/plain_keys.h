@@ -5,7 +5,7 @@
  * A result folder has its whole scenario, and so has a row whose sweep folder stores it. If some
  * row lacks it, all rows have only their cells, because a key that is unknown cannot be compared.
  * A stated default, such as `every: 1`, is left out where its absence is known to mean the same.
- * For labels, stated_defaults.h does the opposite, and adds the defaults that a folder omits.
+ * For labels, varied_keys.c does the opposite, and adds the defaults that a folder omits.
  */
 #ifndef PCS_ANALYSIS_REPORT_PLAIN_KEYS_H
 #define PCS_ANALYSIS_REPORT_PLAIN_KEYS_H
@@ -22,7 +22,7 @@ struct pcs_plain_keys {
     char bytes[24]; /**< the text of collective.bytes */
 };
 
-/** @return the keys of each run, for pcs_plain_keys_destroy(); NULL when out of memory */
+/** @return the keys of each run, for pcs_plain_keys_destroy() */
 struct pcs_plain_keys *pcs_plain_keys_create(const struct pcs_run *runs, int runs_n);
 
 /** @param keys  may be NULL */

@@ -3,6 +3,7 @@
 
 #include "analysis/report/alike.h"
 #include "analysis/report/own_times.h"
+#include "sim/base/text/allocate.h"
 
 #define PLATFORM_KEY "platform.file"
 
@@ -19,7 +20,7 @@ static const char *platform_of(const struct pcs_run *run)
 }
 
 /** A platform has the name under which it occurs first. A name that is taken gets the digest. */
-static int name_platform(const struct pcs_report *report, struct pcs_run *run)
+static void name_platform(const struct pcs_report *report, struct pcs_run *run)
 {
     struct pcs_string name = {0};
 
@@ -31,10 +32,9 @@ static int name_platform(const struct pcs_report *report, struct pcs_run *run)
         if (*digest_of(other) && strcmp(platform_of(other), platform_of(run)) == 0)
             pcs_string_set(&name, "%s (%s)", platform_of(run), digest_of(run));
     }
-    const int rc = name.length > 0
-                       ? pcs_yaml_keys_set(&run->scenario, PLATFORM_KEY, pcs_string_text(&name))
-                       : 0;
-    return pcs_string_fini(&name) < 0 ? -1 : rc;
+    if (name.length > 0)
+        pcs_yaml_keys_set(&run->scenario, PLATFORM_KEY, pcs_string_text(&name));
+    pcs_string_fini(&name);
 }
 
 /* ---- workloads ------------------------------------------------------------------------------- */
@@ -58,12 +58,10 @@ static bool leads(const struct pcs_run *first, const struct pcs_run *run)
            first->summary.ranks == run->summary.ranks && pcs_own_times_are_same(first, run);
 }
 
-static int find_first_alike(struct pcs_report *report)
+static void find_first_alike(struct pcs_report *report)
 {
-    int *order = calloc((size_t)report->runs_n, sizeof *order);
+    int *order = PCS_NEW(int, report->runs_n);
 
-    if (!order)
-        return -1;
     for (int i = 0; i < report->runs_n; i++)
         order[i] = i;
     sort_by_path(report, order, report->runs_n);
@@ -77,14 +75,6 @@ static int find_first_alike(struct pcs_report *report)
         run->recording->first_alike = &report->runs[order[first]];
     }
     free(order);
-    return 0;
-}
-
-static bool is_any_key(const struct pcs_run *run, const char *path)
-{
-    (void)run;
-    (void)path;
-    return true;
 }
 
 static bool has_several_workloads(const struct pcs_report *report,
@@ -100,34 +90,31 @@ static bool has_several_workloads(const struct pcs_report *report,
     return false;
 }
 
-static int set_time(struct pcs_run *run, const char *key, double seconds)
+static void set_time(struct pcs_run *run, const char *key, double seconds)
 {
     char text[40];
 
     snprintf(text, sizeof text, "%.4gms", 1e3 * seconds);
-    return pcs_yaml_keys_set(&run->scenario, key, text);
+    pcs_yaml_keys_set(&run->scenario, key, text);
 }
 
 /** The own times become keys only where recordings would otherwise be averaged wrongly. */
-static int tell_workloads_apart(struct pcs_report *report)
+static void tell_workloads_apart(struct pcs_report *report)
 {
-    struct pcs_report_groups settings;
+    struct pcs_report_groups settings = pcs_report_divide(report, pcs_key_is_any);
     bool are_needed = false;
-    int rc = pcs_report_divide(report, is_any_key, &settings);
 
-    for (int i = 0; rc == 0 && i < settings.n; i++)
+    for (int i = 0; i < settings.n; i++)
         are_needed |= has_several_workloads(report, &settings.items[i]);
     pcs_report_groups_fini(settings);
-    for (int i = 0; rc == 0 && are_needed && i < report->runs_n; i++) {
+    for (int i = 0; are_needed && i < report->runs_n; i++) {
         struct pcs_run *run = &report->runs[i];
         if (!run->recording)
             continue;
         const struct pcs_own_times own = run->recording->first_alike->recording->own_mean;
-        if (set_time(run, PCS_OWN_TIME_KEYS "mean", own.mean_s) < 0 ||
-            set_time(run, PCS_OWN_TIME_KEYS "slowest", own.slowest_s) < 0)
-            rc = -1;
+        set_time(run, PCS_OWN_TIME_KEYS "mean", own.mean_s);
+        set_time(run, PCS_OWN_TIME_KEYS "slowest", own.slowest_s);
     }
-    return rc;
 }
 
 /* ---- repetitions ----------------------------------------------------------------------------- */
@@ -138,16 +125,17 @@ static bool share_launch(const struct pcs_run *a, const struct pcs_run *b)
            strcmp(a->recording->launch, b->recording->launch) == 0;
 }
 
-static int set_number(struct pcs_run *run, const char *key, int number)
+static void set_number(struct pcs_run *run, const char *key, int number)
 {
     char text[16];
 
     snprintf(text, sizeof text, "%d", number);
-    return run->recording ? pcs_yaml_keys_set(&run->scenario, key, text) : 0;
+    if (run->recording)
+        pcs_yaml_keys_set(&run->scenario, key, text);
 }
 
 /* Equal jobs of one launch, such as its phases, are no independent repetitions. */
-static int number_part(struct pcs_report *report, const struct pcs_report_group *setting, int k)
+static void number_part(struct pcs_report *report, const struct pcs_report_group *setting, int k)
 {
     struct pcs_run *run = &report->runs[setting->members[k]];
     int part = 0, parts = 0;
@@ -156,30 +144,29 @@ static int number_part(struct pcs_report *report, const struct pcs_report_group 
         parts += share_launch(run, &report->runs[setting->members[i]]);
         part = i == k ? parts : part;
     }
-    return parts > 1 ? set_number(run, PCS_PART_KEY, part) : 0;
+    if (parts > 1)
+        set_number(run, PCS_PART_KEY, part);
 }
 
-static int number_repetition(struct pcs_report *report, const struct pcs_report_group *setting,
-                             int k)
+static void number_repetition(struct pcs_report *report, const struct pcs_report_group *setting,
+                              int k)
 {
-    return set_number(&report->runs[setting->members[k]], "seed", k);
+    set_number(&report->runs[setting->members[k]], "seed", k);
 }
 
 /** Call @p number for each member of the sets of runs with equal keys. */
-static int number_equal_runs(struct pcs_report *report,
-                             int (*number)(struct pcs_report *, const struct pcs_report_group *,
-                                           int))
+static void number_equal_runs(struct pcs_report *report,
+                              void (*number)(struct pcs_report *, const struct pcs_report_group *,
+                                             int))
 {
-    struct pcs_report_groups settings;
-    int rc = pcs_report_divide(report, is_any_key, &settings);
+    struct pcs_report_groups settings = pcs_report_divide(report, pcs_key_is_any);
 
-    for (int i = 0; rc == 0 && i < settings.n; i++) {
+    for (int i = 0; i < settings.n; i++) {
         sort_by_path(report, settings.items[i].members, settings.items[i].members_n);
-        for (int k = 0; rc == 0 && k < settings.items[i].members_n; k++)
-            rc = number(report, &settings.items[i], k);
+        for (int k = 0; k < settings.items[i].members_n; k++)
+            number(report, &settings.items[i], k);
     }
     pcs_report_groups_fini(settings);
-    return rc;
 }
 
 int pcs_report_identify_recordings(struct pcs_report *report)
@@ -188,15 +175,18 @@ int pcs_report_identify_recordings(struct pcs_report *report)
         if (!run->recording)
             continue;
         report->has_recordings = true;
-        if (pcs_own_times_measure(run) < 0 || (*digest_of(run) && name_platform(report, run) < 0))
+        if (pcs_own_times_measure(run) < 0)
             return -1;
+        if (*digest_of(run))
+            name_platform(report, run);
     }
     if (!report->has_recordings)
         return 0;
-    return number_equal_runs(report, number_part) < 0 || find_first_alike(report) < 0 ||
-                   tell_workloads_apart(report) < 0
-               ? -1
-               : number_equal_runs(report, number_repetition);
+    number_equal_runs(report, number_part);
+    find_first_alike(report);
+    tell_workloads_apart(report);
+    number_equal_runs(report, number_repetition);
+    return 0;
 }
 
 /* ---- notes ----------------------------------------------------------------------------------- */
@@ -264,7 +254,7 @@ static void note_other_calls(const struct pcs_report *report, struct pcs_words *
     }
     if (first && has_other_calls(report, first, &text))
         add_note(report, &text, n, notes);
-    notes->failed |= pcs_string_fini(&text) < 0;
+    pcs_string_fini(&text);
 }
 
 static bool lacks_launch(const struct pcs_run *run)

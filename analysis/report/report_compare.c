@@ -8,6 +8,7 @@
 #include "analysis/report/report.h"
 #include "analysis/report/speedup_basis.h"
 #include "analysis/report/variation.h"
+#include "sim/base/text/allocate.h"
 
 static struct pcs_effort of_calls(const struct pcs_run *run)
 {
@@ -108,17 +109,16 @@ static void add_speedup(struct pcs_report_group *group, const char *name, const 
         pcs_metrics_add(&group->metrics, name, "1", centre, interval);
 }
 
-int pcs_report_compare(struct pcs_report *report, struct pcs_report_group *group)
+void pcs_report_compare(struct pcs_report *report, struct pcs_report_group *group)
 {
     const size_t n = (size_t)group->members_n;
     const int paired = pcs_report_count_pairs(report, group);
 
     if (paired == 0)
-        return 0;
-    struct pairs pairs = {calloc(n, sizeof *pairs.own), calloc(n, sizeof *pairs.other),
-                          calloc(n, sizeof *pairs.ratios), 0};
-    const bool has_memory = pairs.own && pairs.other && pairs.ratios;
-    for (size_t s = 0; has_memory && s < sizeof speedups / sizeof *speedups; s++) {
+        return;
+    struct pairs pairs = {PCS_NEW(struct pcs_effort, n), PCS_NEW(struct pcs_effort, n),
+                          PCS_NEW(double, n), 0};
+    for (size_t s = 0; s < sizeof speedups / sizeof *speedups; s++) {
         collect(report, group, &speedups[s], &pairs);
         if (pairs.n > 0)
             add_speedup(group, speedups[s].name, &pairs);
@@ -131,5 +131,6 @@ int pcs_report_compare(struct pcs_report *report, struct pcs_report_group *group
     free(pairs.own);
     free(pairs.other);
     free(pairs.ratios);
-    return has_memory && !group->note.failed && !group->metrics.failed ? 0 : -1;
+    if (group->metrics.failed)
+        pcs_exit_without_memory();
 }

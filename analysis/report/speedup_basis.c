@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "sim/base/text/allocate.h"
+
 /* A barrier after each step makes all steps alike. */
 static bool have_barriers(const struct pcs_report *report)
 {
@@ -55,12 +57,10 @@ int pcs_report_count_pairs(const struct pcs_report *report, const struct pcs_rep
     return n;
 }
 
-int pcs_report_find_baselines(const struct pcs_report *report, int *baseline_of)
+int *pcs_report_find_baselines(const struct pcs_report *report)
 {
-    int *group_of = calloc((size_t)report->runs_n, sizeof *group_of);
+    int *baseline_of = PCS_NEW(int, report->groups_n), *group_of = PCS_NEW(int, report->runs_n);
 
-    if (!group_of)
-        return -1;
     for (int g = 0; g < report->groups_n; g++) {
         for (int i = 0; i < report->groups[g].members_n; i++)
             group_of[report->groups[g].members[i]] = g;
@@ -74,7 +74,7 @@ int pcs_report_find_baselines(const struct pcs_report *report, int *baseline_of)
         }
     }
     free(group_of);
-    return 0;
+    return baseline_of;
 }
 
 bool pcs_report_has_staleness(const struct pcs_report *report)

@@ -30,9 +30,8 @@ double pcs_baseline_speedup(const struct pcs_report_group *group, const char *me
 /** @return how many runs of a group have a baseline */
 int pcs_report_count_pairs(const struct pcs_report *report, const struct pcs_report_group *group);
 
-/** Fill @p baseline_of with the group that each group was compared with, or else with the group
- *  itself. @return 0, or -1 when out of memory */
-int pcs_report_find_baselines(const struct pcs_report *report, int *baseline_of);
+/** @return for each group, the group that it was compared with, or else itself; to free() */
+int *pcs_report_find_baselines(const struct pcs_report *report);
 
 /** @return whether a gradient of any setting was late */
 bool pcs_report_has_staleness(const struct pcs_report *report);

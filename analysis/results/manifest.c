@@ -15,10 +15,10 @@ enum pcs_status pcs_manifest_read(const char *folder, struct pcs_manifest *manif
     const struct pcs_file_path path = pcs_path("%s/" PCS_MANIFEST_YAML, folder);
     struct pcs_yaml_keys keys;
     const bool is_read = pcs_yaml_keys_read(path.text, &keys, error) == 0;
-    const bool has_memory = pcs_migrate_manifest(folder, &keys) == 0;
     uint64_t format = 0;
-    const bool is_number = pcs_yaml_count(&keys, "format", 0, INT_MAX, &format, error) == 0;
 
+    pcs_migrate_manifest(folder, &keys);
+    const bool is_number = pcs_yaml_count(&keys, "format", 0, INT_MAX, &format, error) == 0;
     *manifest = (struct pcs_manifest){
         .keys = keys,
         .run_id = pcs_yaml_text(&keys, "run_id", ""),
@@ -33,8 +33,6 @@ enum pcs_status pcs_manifest_read(const char *folder, struct pcs_manifest *manif
         .is_finished = strcmp(pcs_yaml_text(&keys, "finished", ""), "true") == 0};
     if (!is_number || pcs_path_check_length(folder, PCS_RESULT_NAME_BYTES, error) < 0)
         return PCS_BAD_INPUT;
-    if (!has_memory)
-        return PCS_FAIL(error, "out of memory");
     return is_read ? pcs_stored_format_check(path.text, manifest->format, error) : PCS_FAILED;
 }
 

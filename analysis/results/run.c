@@ -1,15 +1,14 @@
 #include "analysis/results/run.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <fnmatch.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "analysis/results/run_folder.h"
-#include "analysis/results/run_model.h"
 #include "analysis/results/run_policy.h"
 #include "analysis/results/run_recording.h"
 #include "analysis/results/run_servers.h"
@@ -17,9 +16,10 @@
 #include "analysis/results/saved_notes.h"
 #include "analysis/results/saved_table.h"
 #include "analysis/results/scenario_values.h"
+#include "platforms/platform.h"
 #include "sim/base/csv/csv_cell.h"
 #include "sim/base/system/stream.h"
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "sim/kinds/kinds.h"
 
 void pcs_run_fini(struct pcs_run *run)
@@ -61,32 +61,29 @@ static int read_steps_made(struct pcs_run *run, struct pcs_error *error)
     return rc;
 }
 
-static bool renew_stored(struct pcs_run *run)
+static void renew_stored(struct pcs_run *run)
 {
     pcs_shared_keys_release(run->stored);
     run->stored = pcs_shared_keys_create();
-    return run->stored;
 }
 
 int pcs_run_attach_scenario(struct pcs_run *run, const char *folder, struct pcs_error *error)
 {
-    if (!renew_stored(run))
-        return pcs_error_set(error, "out of memory");
+    renew_stored(run);
     if (pcs_yaml_keys_read(pcs_path("%s/" PCS_SCENARIO_YAML, folder).text, &run->stored->keys,
                            error) < 0)
         return -1;
     const char *label = pcs_run_policy_label(run);
-    if (label && pcs_yaml_keys_set(&run->scenario, PCS_POLICY_KEY, label) < 0)
-        return pcs_error_set(error, "out of memory");
+    if (label)
+        pcs_yaml_keys_set(&run->scenario, PCS_POLICY_KEY, label);
     return 0;
 }
 
 int pcs_run_attach_folder(struct pcs_run *run, const char *folder, struct pcs_error *error)
 {
     free(run->path);
-    run->path = strdup(folder);
-    if (!run->path || !renew_stored(run))
-        return pcs_error_set(error, "out of memory");
+    run->path = pcs_text_copy(folder);
+    renew_stored(run);
     const int rc = pcs_run_read_folder(run, &run->stored->keys, true, error);
     pcs_run_count_folder_rounds(run);
     /* The row stays valid when traces are deleted. */
@@ -101,6 +98,35 @@ int pcs_run_attach_folder(struct pcs_run *run, const char *folder, struct pcs_er
 
 /* ---- figures ------------------------------------------------------------------------------ */
 
+/** @return whether @p text spells the name of a model, as "Fat_Tree" does */
+static bool names_model(const char *text)
+{
+    for (const struct pcs_name *model = pcs_platform_models; model->name; model++) {
+        size_t i = 0;
+        while (text[i] &&
+               (strchr("_ ", text[i]) ? '-' : tolower((unsigned char)text[i])) == model->name[i])
+            i++;
+        if (!text[i] && !model->name[i])
+            return true;
+    }
+    return false;
+}
+
+/** Set `has_other_model`, and add that model to the row's keys. The column `network` names a model
+ *  instead of a preset only if it has replaced the preset's. */
+static void mark_other_model(struct pcs_run *run)
+{
+    const char *preset = run->table ? pcs_run_word(run, "platform.preset") : NULL;
+    const char *section = run->table ? pcs_run_word(run, "platform") : NULL;
+    const char *network = run->summary.network;
+
+    if (!preset && section && *section != '{')
+        preset = section;
+    run->has_other_model = preset && network && !names_model(preset) && names_model(network);
+    if (run->has_other_model)
+        pcs_yaml_keys_set(&run->scenario, "platform.model", network);
+}
+
 /** Take a row of results.csv, in which the keys that a sweep varies stand first, or of summary.csv.
  *  @return 0, or -1 with the error filled */
 static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
@@ -113,42 +139,38 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
                   {"ranks", "ranks", true},  {"seed", "seed", true},
                   {"steps", "steps", false}, {"bytes", "collective.bytes", false}};
     struct pcs_yaml_keys *keys = &run->scenario;
-    int rc = 0;
 
     if (pcs_saved_cells_restore(csv, columns) < 0 || pcs_rows_take(csv, columns, &run->summary) < 0)
         return -1;
-    for (int i = 0; rc == 0 && i < keys_end; i++) {
+    for (int i = 0; i < keys_end; i++) {
         struct pcs_saved_value room;
         if (run->table && pcs_saved_table_holds_key(csv, i) && !pcs_yaml_find(keys, csv->names[i]))
-            rc = pcs_yaml_keys_add(keys, csv->names[i],
-                                   pcs_saved_cells_value(csv->fields[i], &room));
+            pcs_yaml_keys_add(keys, csv->names[i], pcs_saved_cells_value(csv->fields[i], &room));
     }
     run->swept_n = run->table ? keys->items_n : 0;
-    for (int i = 0; rc == 0 && i < run->swept_n; i++)
-        rc = pcs_yaml_keys_expand(&run->expanded, &keys->items[i]);
+    for (int i = 0; i < run->swept_n; i++)
+        pcs_yaml_keys_expand(&run->expanded, &keys->items[i]);
     if (run->table && pcs_csv_reader_find(csv, "machine") >= 0)
         pcs_run_set_machine(run, csv->fields[pcs_csv_reader_find(csv, "machine")]);
     if (pcs_csv_reader_find(csv, PCS_DIGEST_COLUMN) >= 0)
         snprintf(run->data_values, PCS_DIGEST_SIZE, "%s",
                  csv->fields[pcs_csv_reader_find(csv, PCS_DIGEST_COLUMN)]);
-    for (size_t i = 0; rc == 0 && i < sizeof others / sizeof *others; i++) {
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
         const int column = pcs_csv_reader_column(csv, others[i].column);
         const char *field = pcs_csv_cell_text(pcs_csv_reader_field(csv, column));
         const char *known = pcs_yaml_text(keys, others[i].key, NULL);
         if (!known)
-            rc = pcs_yaml_keys_add(keys, others[i].key, field);
+            pcs_yaml_keys_add(keys, others[i].key, field);
         else if (!*known) /* The sweep has left this value to its scenario. */
-            rc = pcs_yaml_keys_set(keys, others[i].key, field);
+            pcs_yaml_keys_set(keys, others[i].key, field);
         else if (keys->file && others[i].is_in_both && strcmp(known, field) != 0)
             return pcs_csv_reader_refuse(csv, column, "expected %s as in scenario.yaml",
                                          pcs_quote(known).text);
     }
-    run->run_id = strdup(run->summary.run_id);
-    const bool has_network = run->summary.network && *run->summary.network;
-    run->network = has_network ? strdup(run->summary.network) : NULL;
-    if (rc < 0 || !run->run_id || (has_network && !run->network) ||
-        pcs_run_mark_other_model(run) < 0)
-        return pcs_csv_reader_refuse_start(csv, "out of memory");
+    run->run_id = pcs_text_copy(run->summary.run_id);
+    if (run->summary.network && *run->summary.network)
+        run->network = pcs_text_copy(run->summary.network);
+    mark_other_model(run);
     run->summary.run_id = run->run_id;
     run->summary.name = pcs_yaml_text(keys, "name", "");
     run->summary.kind = pcs_yaml_text(keys, "collective.kind", "");
@@ -162,7 +184,8 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
     run->has_steps_as_outcome =
         run->table && !isnan(run->summary.figures.training.loss) &&
         pcs_csv_reader_find(csv, "steps") > pcs_csv_reader_find(csv, "run_id");
-    return pcs_run_mark_policy(run) < 0 ? pcs_csv_reader_refuse_start(csv, "out of memory") : 0;
+    pcs_run_mark_policy(run);
+    return 0;
 }
 
 /** The input that is being read, and the array that receives its runs. */
@@ -174,18 +197,12 @@ struct input {
     struct pcs_error *error;
 };
 
-/** @return a blank run at the end of the array, or NULL with the error filled */
+/** @return a blank run at the end of the array */
 static struct pcs_run *append_run(const struct input *input)
 {
-    char *path = strdup(input->path);
+    struct pcs_run *run = PCS_PUSH(*input->runs, *input->runs_n);
 
-    if (!path || PCS_GROW(*input->runs, *input->runs_n) < 0) {
-        free(path);
-        pcs_error_set(input->error, "out of memory");
-        return NULL;
-    }
-    struct pcs_run *run = &(*input->runs)[(*input->runs_n)++];
-    *run = (struct pcs_run){.path = path,
+    *run = (struct pcs_run){.path = pcs_text_copy(input->path),
                             .buckets = 1,
                             .lacks = "",
                             .summary = {.name = "", .run_id = "", .kind = "", .schedule = ""}};
@@ -203,19 +220,16 @@ static int read_summaries(const struct input *input, struct pcs_csv_reader *csv,
         if (input->is_folder && *input->runs_n > first)
             return pcs_csv_reader_refuse_start(csv, "a second row, expected one");
         struct pcs_run *run = append_run(input);
-        if (!run)
-            return -1;
         if (input->is_folder)
             rc = pcs_run_read_folder(run, &run->scenario, input->is_partial_good, input->error);
-        else if (!(run->table = strdup(input->path)))
-            rc = pcs_error_set(input->error, "out of memory");
+        else
+            run->table = pcs_text_copy(input->path);
         rc = rc < 0 ? -1 : take_row(run, csv, columns, rows.keys_end);
     }
     if (rc == 0 && *input->runs_n == first)
         return pcs_csv_reader_refuse_start(csv, "no run, expected one");
-    if (rc == 0 && !input->is_folder &&
-        pcs_saved_notes_drop(csv, *input->runs + first, *input->runs_n - first) < 0)
-        return pcs_error_set(input->error, "out of memory");
+    if (rc == 0 && !input->is_folder)
+        pcs_saved_notes_drop(csv, *input->runs + first, *input->runs_n - first);
     return rc;
 }
 
@@ -223,7 +237,7 @@ static int read_steps_alone(const struct input *input, struct pcs_csv_reader *cs
 {
     struct pcs_run *run = append_run(input);
 
-    if (!run || pcs_rows_select(csv, pcs_steps_columns) < 0)
+    if (pcs_rows_select(csv, pcs_steps_columns) < 0)
         return -1;
     /* A run writes this file row by row, so a missing line end does mean that it was cut off. */
     csv->is_resaved = csv->has_notes_first = false;
@@ -265,15 +279,13 @@ int pcs_runs_read_recording(const char *path, struct pcs_launch_index *launches,
 {
     struct pcs_run *run = append_run(&(struct input){path, true, false, runs, runs_n, error});
 
-    return run ? pcs_run_load_recording(run, launches, error) : -1;
+    return pcs_run_load_recording(run, launches, error);
 }
 
 int pcs_runs_read(const char *path, bool is_partial_good, struct pcs_run **runs, int *runs_n,
                   struct pcs_error *error)
 {
-    struct stat found;
-
-    const bool is_folder = stat(path, &found) == 0 && S_ISDIR(found.st_mode);
+    const bool is_folder = pcs_path_is_directory(path);
     const struct input input = {path, is_folder, is_partial_good, runs, runs_n, error};
     if (is_folder && pcs_is_recording(path))
         return pcs_runs_read_recording(path, NULL, runs, runs_n, error);
@@ -283,10 +295,8 @@ int pcs_runs_read(const char *path, bool is_partial_good, struct pcs_run **runs,
     const char *name = is_folder ? summary.text : path;
     const bool is_replaceable = is_folder || fnmatch("*results.csv", name, 0) == 0;
     FILE *in = is_replaceable ? pcs_text_open_whole(name) : pcs_text_open(name);
-    if (!in && errno == ENOENT && is_folder && is_partial_good) {
-        struct pcs_run *run = append_run(&input);
-        return run ? pcs_run_read_without_summary(run, error) : -1;
-    }
+    if (!in && errno == ENOENT && is_folder && is_partial_good)
+        return pcs_run_read_without_summary(append_run(&input), error);
     if (!in)
         return pcs_error_set(error, "%s: %s", name, strerror(errno));
     const int rc = read_file(&input, in, strcmp(name, "-") == 0 ? "standard input" : name);

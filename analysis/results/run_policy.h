@@ -10,8 +10,7 @@
 /** @return the label of the run's policy; NULL if it has none, or if that is not known */
 const char *pcs_run_policy_label(const struct pcs_run *run);
 
-/** Rename the kind of a run that has a policy, once its keys and caveats are read.
- *  @return 0, or -1 when out of memory */
-int pcs_run_mark_policy(struct pcs_run *run);
+/** Rename the kind of a run that has a policy, once its keys and caveats are read. */
+void pcs_run_mark_policy(struct pcs_run *run);
 
 #endif

@@ -11,6 +11,7 @@
 #include <sys/param.h>
 
 #include "analysis/results/recorded_keys.h"
+#include "sim/base/text/allocate.h"
 #include "workloads/import/import.h"
 
 /* The rows of skipped steps could exhaust the memory if a file is damaged. */
@@ -124,19 +125,18 @@ static int take_steps(struct pcs_run *run, const struct pcs_import_result *read,
 
 /* A vector for the loss of each step is merged under sync alone, so pairs go by all such vectors.
  */
-static int add_loop_keys(struct pcs_run *run, const struct pcs_recorded_program *program)
+static void add_loop_keys(struct pcs_run *run, const struct pcs_recorded_program *program)
 {
     char bytes[32], vectors[16];
 
     snprintf(bytes, sizeof bytes, "%" PRIu64, program->step_bytes);
     snprintf(vectors, sizeof vectors, "%d", program->step_vectors);
-    if (program->step_vectors > 1 &&
-        (pcs_yaml_keys_set(&run->scenario, "collective.bytes", bytes) < 0 ||
-         pcs_yaml_keys_add(&run->scenario, "collective.vectors", vectors) < 0))
-        return -1;
-    return pcs_run_has_remark(run, PCS_REMARK_WAITS_LATER)
-               ? pcs_yaml_keys_add(&run->scenario, "collective.wait", "later")
-               : 0;
+    if (program->step_vectors > 1) {
+        pcs_yaml_keys_set(&run->scenario, "collective.bytes", bytes);
+        pcs_yaml_keys_add(&run->scenario, "collective.vectors", vectors);
+    }
+    if (pcs_run_has_remark(run, PCS_REMARK_WAITS_LATER))
+        pcs_yaml_keys_add(&run->scenario, "collective.wait", "later");
 }
 
 static void take_over_texts(struct pcs_run *run, struct pcs_recorded_program *program)
@@ -162,13 +162,10 @@ static int describe(struct pcs_run *run, const struct pcs_import_result *read,
     run->recording->origin = pcs_import_work_origin(read);
     if (pcs_yaml_count(manifest, "seed", 0, UINT64_MAX, &summary->seed, error) < 0)
         return -1;
-    run->run_id = id ? strdup(id) : NULL;
-    if (id && !run->run_id)
-        return pcs_error_set(error, "%s: out of memory", run->path);
+    run->run_id = id ? pcs_text_copy(id) : NULL;
     if (pcs_recorded_keys_take(run, manifest, error) < 0)
         return -1;
-    if (add_loop_keys(run, &read->program) < 0)
-        return pcs_error_set(error, "%s: out of memory", run->path);
+    add_loop_keys(run, &read->program);
     const char *launch = pcs_yaml_text(manifest, "launch", "");
     snprintf(run->recording->launch, sizeof run->recording->launch, "%.*s",
              (int)strcspn(launch, "/"), launch);
@@ -195,9 +192,7 @@ int pcs_run_load_recording(struct pcs_run *run, struct pcs_launch_index *launche
     struct pcs_yaml_keys manifest = {.file = NULL};
     struct pcs_import_result read;
 
-    run->recording = calloc(1, sizeof *run->recording);
-    if (!run->recording)
-        return pcs_error_set(error, "%s: out of memory", run->path);
+    run->recording = PCS_NEW(struct pcs_run_recording, 1);
     if (pcs_import(&options, 1, &run->path, &read, error) < 0)
         return -1;
     take_over_texts(run, &read.program);

@@ -10,49 +10,45 @@
 /* In fewer rows, the values of a setting often all differ too. */
 #define DISTINCT_ROWS_MIN 4
 
-/* @return 1 if some cell of the column is empty or all of them differ; otherwise 0, or -1 */
-static int looks_like_notes(const struct pcs_run *runs, int runs_n, const char *column)
+/* @return whether some cell of the column is empty or all of them differ */
+static bool looks_like_notes(const struct pcs_run *runs, int runs_n, const char *column)
 {
     struct pcs_dictionary cells = {0};
-    int rc = 0;
 
-    for (int i = 0; rc >= 0 && i < runs_n; i++)
-        rc = pcs_dictionary_add_text(&cells, pcs_yaml_text(&runs[i].scenario, column, ""));
-    if (rc >= 0)
-        rc = (cells.n == runs_n && runs_n >= DISTINCT_ROWS_MIN) ||
-             pcs_dictionary_find(&cells, "", 0) >= 0;
+    for (int i = 0; i < runs_n; i++)
+        pcs_dictionary_add_text(&cells, pcs_yaml_text(&runs[i].scenario, column, ""));
+    const bool is_like_notes = (cells.n == runs_n && runs_n >= DISTINCT_ROWS_MIN) ||
+                               pcs_dictionary_find(&cells, "", 0) >= 0;
     pcs_dictionary_fini(&cells);
-    return rc;
+    return is_like_notes;
 }
 
-static int add_other_keys(struct pcs_dictionary *settings, const struct pcs_yaml_keys *keys,
-                          const char *column)
+static void add_other_keys(struct pcs_dictionary *settings, const struct pcs_yaml_keys *keys,
+                           const char *column)
 {
     char *text = NULL;
     size_t length = 0;
     FILE *out = pcs_memory_stream_open(&text, &length);
 
-    for (int i = 0; out && i < keys->items_n; i++) {
+    for (int i = 0; i < keys->items_n; i++) {
         if (strcmp(keys->items[i].path, column) != 0)
             fprintf(out, "%s\x1f", keys->items[i].text);
     }
-    const int rc = out && fclose(out) == 0 ? pcs_dictionary_add(settings, text, length) : -1;
+    fclose(out);
+    pcs_dictionary_add(settings, text, length);
     free(text);
-    return rc;
 }
 
-/* @return 1 if all runs differ in the keys other than the column; otherwise 0, or -1 */
-static int differ_without(const struct pcs_run *runs, int runs_n, const char *column)
+/* @return whether all runs differ in the keys other than the column */
+static bool differ_without(const struct pcs_run *runs, int runs_n, const char *column)
 {
     struct pcs_dictionary settings = {0};
-    int rc = 0;
 
-    for (int i = 0; rc >= 0 && i < runs_n; i++)
-        rc = add_other_keys(&settings, &runs[i].scenario, column);
-    if (rc >= 0)
-        rc = settings.n == runs_n;
+    for (int i = 0; i < runs_n; i++)
+        add_other_keys(&settings, &runs[i].scenario, column);
+    const bool all_differ = settings.n == runs_n;
     pcs_dictionary_fini(&settings);
-    return rc;
+    return all_differ;
 }
 
 static void remove_key(struct pcs_run *run, const char *column)
@@ -70,17 +66,6 @@ static void remove_key(struct pcs_run *run, const char *column)
     run->swept_n -= i < run->swept_n;
 }
 
-static int drop_column(struct pcs_run *runs, int runs_n, const char *column)
-{
-    int rc = looks_like_notes(runs, runs_n, column);
-
-    if (rc > 0)
-        rc = differ_without(runs, runs_n, column);
-    for (int i = 0; rc > 0 && i < runs_n; i++)
-        remove_key(&runs[i], column);
-    return rc < 0 ? -1 : 0;
-}
-
 /* The user's column may be named like a section, such as `costs`, if it stands behind run_id. */
 static bool may_hold_notes(const struct pcs_csv_reader *csv, int field)
 {
@@ -92,11 +77,14 @@ static bool may_hold_notes(const struct pcs_csv_reader *csv, int field)
              !strchr(name, '.')));
 }
 
-int pcs_saved_notes_drop(const struct pcs_csv_reader *csv, struct pcs_run *runs, int runs_n)
+void pcs_saved_notes_drop(const struct pcs_csv_reader *csv, struct pcs_run *runs, int runs_n)
 {
-    for (int i = 0; i < csv->width; i++) {
-        if (may_hold_notes(csv, i) && drop_column(runs, runs_n, csv->names[i]) < 0)
-            return -1;
+    for (int field = 0; field < csv->width; field++) {
+        const char *column = csv->names[field];
+        if (!may_hold_notes(csv, field) || !looks_like_notes(runs, runs_n, column) ||
+            !differ_without(runs, runs_n, column))
+            continue;
+        for (int i = 0; i < runs_n; i++)
+            remove_key(&runs[i], column);
     }
-    return 0;
 }

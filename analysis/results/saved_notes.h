@@ -12,8 +12,7 @@
  * column labels groups of runs, and stays a setting.
  *
  * @param csv  the reader from which the runs came
- * @return 0, or -1 when there is no memory
  */
-int pcs_saved_notes_drop(const struct pcs_csv_reader *csv, struct pcs_run *runs, int runs_n);
+void pcs_saved_notes_drop(const struct pcs_csv_reader *csv, struct pcs_run *runs, int runs_n);
 
 #endif

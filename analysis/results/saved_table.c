@@ -6,6 +6,7 @@
 #include "analysis/labels/quantities.h"
 #include "analysis/summary.h"
 #include "platforms/platform.h"
+#include "sim/base/text/compare.h"
 #include "sim/base/version/result_names.h"
 
 #define TITLE_LINES_MAX 8
@@ -32,13 +33,9 @@ bool pcs_saved_table_is_key(const char *column)
 
 static bool is_machine(const char *cell)
 {
-    static const char *const machines[] = {"built-in", "smpi", "mpi", "rounds"};
+    static const char *const machines[] = {"built-in", "smpi", "mpi", "rounds", NULL};
 
-    for (size_t i = 0; i < sizeof machines / sizeof *machines; i++) {
-        if (strcmp(cell, machines[i]) == 0)
-            return true;
-    }
-    return false;
+    return pcs_is_among(cell, machines);
 }
 
 /** @return a column of summary.csv or one that results.csv adds; otherwise one without a name */
@@ -295,8 +292,7 @@ int pcs_saved_table_next(struct pcs_csv_reader *csv, struct pcs_saved_rows *rows
     /* A spreadsheet may omit the empty cells at the end of a row, as the words of most kinds are.
      */
     while (csv->fields_n < csv->width &&
-           (csv->fields_n > last_own ||
-            strstr(csv->names[csv->fields_n], "words_") == csv->names[csv->fields_n]))
+           (csv->fields_n > last_own || pcs_starts_with(csv->names[csv->fields_n], "words_")))
         csv->fields[csv->fields_n++] = end;
     if (pcs_csv_reader_check_width(csv) < 0)
         return -1;

@@ -6,6 +6,7 @@
 
 #include <stdlib.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/base/yaml/yaml_keys.h"
 
 struct pcs_shared_keys {
@@ -13,13 +14,12 @@ struct pcs_shared_keys {
     int users;
 };
 
-/** @return empty keys with one user, or NULL when out of memory */
+/** @return empty keys with one user */
 static inline struct pcs_shared_keys *pcs_shared_keys_create(void)
 {
-    struct pcs_shared_keys *shared = calloc(1, sizeof *shared);
+    struct pcs_shared_keys *shared = PCS_NEW(struct pcs_shared_keys, 1);
 
-    if (shared)
-        shared->users = 1;
+    shared->users = 1;
     return shared;
 }
 

@@ -10,10 +10,11 @@
 static int add_device(struct pcs_benchmark_devices *d, int rank, const char *host,
                       const struct pcs_benchmark_tables *t)
 {
-    const int listed = d->ranks.n, host_number = pcs_dictionary_add_text(&d->hosts, host);
+    const int listed = d->ranks.n;
+    const int host_number = pcs_dictionary_try_add(&d->hosts, host, strlen(host));
     const int entry = host_number < 0 || PCS_GROW(d->host_numbers, listed) < 0
                           ? -1
-                          : pcs_dictionary_add(&d->ranks, &rank, sizeof rank);
+                          : pcs_dictionary_try_add(&d->ranks, &rank, sizeof rank);
 
     if (entry < 0)
         return pcs_error_set(t->error, "out of memory");

@@ -3,9 +3,9 @@
  */
 #include <errno.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "platforms/benchmark/benchmark.h"
+#include "sim/base/system/path.h"
 #include "sim/base/system/stream.h"
 
 bool pcs_benchmark_is_file(const char *path)
@@ -14,16 +14,14 @@ bool pcs_benchmark_is_file(const char *path)
                                         "Avg Latency", "Latency(us)", "#repetitions"};
     const char *extension = strrchr(path, '.');
     bool is_found = false;
-    struct stat status;
     char line[1024];
 
     /* A spec file may quote a benchmark in its comments. */
     if (extension && (strcmp(extension, ".yaml") == 0 || strcmp(extension, ".yml") == 0))
         return false;
-    errno = 0;
-    FILE *in = stat(path, &status) == 0 && S_ISREG(status.st_mode) ? pcs_text_open(path) : NULL;
-    if (!in) /* Without memory to tell, reading it gives the error. */
-        return errno == ENOMEM;
+    FILE *in = pcs_path_is_file(path) ? pcs_text_open(path) : NULL;
+    if (!in)
+        return false;
     while (!is_found && fgets(line, sizeof line, in)) {
         for (size_t i = 0; i < sizeof marks / sizeof *marks; i++)
             is_found = is_found || strstr(line, marks[i]);

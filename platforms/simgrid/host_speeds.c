@@ -7,7 +7,7 @@
 
 #include "platforms/hostfile.h"
 #include "platforms/simgrid/xml.h"
-#include "sim/base/text/growing_string.h"
+#include "sim/base/text/allocate.h"
 
 /* One speed that is written in two units can differ by rounding. */
 #define SPEED_TOLERANCE 1e-12
@@ -170,7 +170,9 @@ static bool index_hosts(struct survey *s, int ranks)
     if (!s->first_ranks)
         return false;
     for (int rank = 0; rank < ranks; rank++) {
-        const int known_n = s->names.n, number = pcs_dictionary_add_text(&s->names, s->hosts[rank]);
+        const int known_n = s->names.n;
+        const int number =
+            pcs_dictionary_try_add(&s->names, s->hosts[rank], strlen(s->hosts[rank]));
         if (number < 0)
             return false;
         if (number == known_n)
@@ -235,19 +237,17 @@ int pcs_host_speeds_tell(const char *platform, const char *const *hosts, int ran
 
 /* ---- scenarios ------------------------------------------------------------------------------- */
 
-/** @return 1 if this file has had no notice, and has not been surveyed for these hosts yet;
- *          otherwise 0, or -1 without memory */
-static int add_if_new(const struct pcs_platform_spec *spec, int ranks, struct pcs_dictionary *seen)
+/** @return whether this file has had no notice, and has not been surveyed for these hosts yet */
+static bool add_if_new(const struct pcs_platform_spec *spec, int ranks, struct pcs_dictionary *seen)
 {
-    struct pcs_string job = {0};
     const int known_n = seen->n;
 
     if (pcs_dictionary_find(seen, spec->file, strlen(spec->file)) >= 0)
-        return 0;
-    pcs_string_add(&job, "%d\n%s\n%s", ranks, spec->file, spec->hostfile);
-    const int number = job.failed ? -1 : pcs_dictionary_add_text(seen, pcs_string_text(&job));
-    pcs_string_fini(&job);
-    return number < 0 ? -1 : number == known_n;
+        return false;
+    char *job = pcs_text_format("%d\n%s\n%s", ranks, spec->file, spec->hostfile);
+    const int number = pcs_dictionary_add_text(seen, job);
+    free(job);
+    return number == known_n;
 }
 
 int pcs_host_speeds_tell_of_spec(const struct pcs_platform_spec *spec, int ranks,
@@ -256,19 +256,16 @@ int pcs_host_speeds_tell_of_spec(const struct pcs_platform_spec *spec, int ranks
     struct pcs_hostfile file;
     struct pcs_error error;
 
-    if (spec->model != PCS_PLATFORM_FILE)
+    if (spec->model != PCS_PLATFORM_FILE || (seen && !add_if_new(spec, ranks, seen)))
         return 0;
-    int rc = seen ? add_if_new(spec, ranks, seen) : 1;
-    if (rc <= 0)
-        return rc;
     if (pcs_hostfile_read(spec->hostfile, ranks, &file, &error) < 0)
         return skip_unless_out_of_memory(&error);
     const char **hosts = calloc((size_t)ranks, sizeof *hosts);
     for (int rank = 0; hosts && rank < ranks; rank++)
         hosts[rank] = file.hosts[rank].name;
-    rc = hosts ? pcs_host_speeds_tell(spec->file, hosts, ranks, notices) : -1;
-    if (rc > 0 && seen && pcs_dictionary_add_text(seen, spec->file) < 0)
-        rc = -1;
+    const int rc = hosts ? pcs_host_speeds_tell(spec->file, hosts, ranks, notices) : -1;
+    if (rc > 0 && seen)
+        pcs_dictionary_add_text(seen, spec->file);
     free(hosts);
     pcs_hostfile_fini(&file);
     return rc;

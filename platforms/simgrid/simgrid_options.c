@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "platforms/simgrid/xml.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/growing_string.h"
 
 #define SEPARATORS " \t\n,"
@@ -66,8 +67,7 @@ bool pcs_simgrid_options_add(struct pcs_words *options, const char *text)
         if (!isalpha((unsigned char)*text) || !memchr(text, ':', length))
             return false;
         pcs_words_add(options, "%.*s", (int)length, text);
-        if (!options->failed)
-            move_last_into_place(options);
+        move_last_into_place(options);
         text += length;
     }
     return true;
@@ -79,7 +79,7 @@ char *pcs_simgrid_options_join(const struct pcs_words *options)
 
     for (int i = 0; i < options->items_n; i++)
         pcs_string_add(&text, "%s%s", i ? " " : "", options->items[i]);
-    char *joined = options->failed || text.failed ? NULL : strdup(pcs_string_text(&text));
+    char *joined = pcs_text_copy(pcs_string_text(&text));
     pcs_string_fini(&text);
     return joined;
 }
@@ -149,7 +149,7 @@ static bool is_redundant(const char *option, const struct pcs_words *config)
 char *pcs_simgrid_options_join_effective(const struct pcs_words *options,
                                          const struct pcs_words *config)
 {
-    struct pcs_words effective = {.failed = options->failed || config->failed};
+    struct pcs_words effective = {0};
 
     for (int i = 0; i < options->items_n; i++) {
         if (!is_exempt(options->items[i]) && !is_redundant(options->items[i], config))
@@ -163,7 +163,7 @@ char *pcs_simgrid_options_join_effective(const struct pcs_words *options,
 char *pcs_simgrid_options_join_stored(const struct pcs_words *options,
                                       const struct pcs_words *config)
 {
-    struct pcs_words others = {.failed = options->failed};
+    struct pcs_words others = {0};
 
     for (int i = 0; i < options->items_n; i++) {
         if (!value_if_named(options->items[i], "smpi/simulate-computation") &&
@@ -187,7 +187,5 @@ static int add_setting(void *config, const struct pcs_xml_element *element)
 
 int pcs_simgrid_options_read(const char *path, struct pcs_words *config, struct pcs_error *error)
 {
-    if (pcs_xml_walk(path, add_setting, config, error) < 0)
-        return -1;
-    return config->failed ? pcs_error_set(error, "out of memory") : 0;
+    return pcs_xml_walk(path, add_setting, config, error);
 }

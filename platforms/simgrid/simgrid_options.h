@@ -21,7 +21,7 @@ bool pcs_simgrid_options_add(struct pcs_words *options, const char *text);
 /** @return the value of the option @p name in the list, or NULL */
 const char *pcs_simgrid_options_find(const struct pcs_words *options, const char *name);
 
-/** @return the options with a blank between them, to free(); NULL without memory */
+/** @return the options with a blank between them, to free() */
 char *pcs_simgrid_options_join(const struct pcs_words *options);
 
 /** The same for those options that can change times, given the platform's settings @p config. */

@@ -8,12 +8,11 @@
 #include <string.h>
 
 #include "sim/base/system/file.h"
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
+#include "sim/base/text/compare.h"
 
 #define BYTES_MAX ((size_t)1 << 32)
 #define BLANKS " \t\r\n"
-
-enum outcome { READ, MALFORMED, NO_MEMORY };
 
 struct reader {
     char *at;
@@ -24,11 +23,6 @@ struct reader {
 };
 
 /* ---- moving through the text ----------------------------------------------------------------- */
-
-static bool starts_with(const char *text, const char *start)
-{
-    return strncmp(text, start, strlen(start)) == 0;
-}
 
 /* A line ends with LF, CRLF or CR. */
 static void advance(struct reader *r, size_t bytes)
@@ -48,10 +42,10 @@ static void skip_blanks(struct reader *r)
 /** If the text begins with @p start, move behind the next @p end, or to the end of the text. */
 static bool skip_section(struct reader *r, const char *start, const char *end)
 {
-    if (!starts_with(r->at, start))
+    if (!pcs_starts_with(r->at, start))
         return false;
     advance(r, strlen(start));
-    while (*r->at && (*r->at != *end || !starts_with(r->at, end)))
+    while (*r->at && (*r->at != *end || !pcs_starts_with(r->at, end)))
         advance(r, 1);
     if (*r->at)
         advance(r, strlen(end));
@@ -62,7 +56,7 @@ static bool skip_section(struct reader *r, const char *start, const char *end)
    one, and the closing "]>" counts as text. */
 static bool skip_declaration(struct reader *r)
 {
-    if (!starts_with(r->at, "<!"))
+    if (!pcs_starts_with(r->at, "<!"))
         return false;
     do
         advance(r, strcspn(r->at, "\"'[>"));
@@ -92,12 +86,12 @@ static size_t read_entity(const char *text, unsigned long *code)
     } named[] = {{"&amp;", '&'}, {"&lt;", '<'}, {"&gt;", '>'}, {"&quot;", '"'}, {"&apos;", '\''}};
 
     for (size_t i = 0; i < sizeof named / sizeof *named; i++) {
-        if (starts_with(text, named[i].text)) {
+        if (pcs_starts_with(text, named[i].text)) {
             *code = named[i].code;
             return strlen(named[i].text);
         }
     }
-    if (!starts_with(text, "&#"))
+    if (!pcs_starts_with(text, "&#"))
         return 0;
     const bool is_hex = text[2] == 'x';
     char *end;
@@ -117,7 +111,7 @@ static void decode(char *value)
             to = write_utf8(to, code);
             from += length;
         } else if (strchr(BLANKS, *from)) {
-            from += starts_with(from, "\r\n") ? 2 : 1;
+            from += pcs_starts_with(from, "\r\n") ? 2 : 1;
             *to++ = ' ';
         } else {
             *to++ = *from++;
@@ -155,27 +149,23 @@ static bool read_attribute(struct reader *r, struct pcs_xml_attribute *attribute
     return true;
 }
 
-static enum outcome read_start_tag(struct reader *r, struct pcs_xml_element *element)
+/** @return whether the tag is well formed */
+static bool read_start_tag(struct reader *r, struct pcs_xml_element *element)
 {
     *element = (struct pcs_xml_element){
         .name = ++r->at, .parent = r->open_n > 0 ? r->open[r->open_n - 1] : "", .line = r->line};
     char *name_end = skip_name(r);
-    for (skip_blanks(r); *r->at != '>' && !starts_with(r->at, "/>"); skip_blanks(r)) {
-        if (PCS_GROW(r->attributes, element->attributes_n) < 0)
-            return NO_MEMORY;
-        if (!read_attribute(r, &r->attributes[element->attributes_n++]))
-            return MALFORMED;
+    for (skip_blanks(r); *r->at != '>' && !pcs_starts_with(r->at, "/>"); skip_blanks(r)) {
+        if (!read_attribute(r, PCS_PUSH(r->attributes, element->attributes_n)))
+            return false;
     }
     element->attributes = r->attributes;
     const bool is_empty = *r->at == '/';
     r->at += is_empty ? 2 : 1;
     *name_end = '\0';
-    if (is_empty)
-        return READ;
-    if (PCS_GROW(r->open, r->open_n) < 0)
-        return NO_MEMORY;
-    r->open[r->open_n++] = element->name;
-    return READ;
+    if (!is_empty)
+        *PCS_PUSH(r->open, r->open_n) = element->name;
+    return true;
 }
 
 /** @return whether there is another start tag, at which the reader then stands */
@@ -200,18 +190,15 @@ int pcs_xml_walk(const char *path, pcs_xml_visit *visit, void *context, struct p
         return -1;
     struct reader r = {.at = text, .line = 1};
     skip_blanks(&r);
-    enum outcome outcome = *r.at == '<' ? READ : MALFORMED;
+    const bool is_xml = *r.at == '<';
+    struct pcs_xml_element element;
     int rc = 0;
-    while (rc == 0 && outcome == READ && find_start_tag(&r)) {
-        struct pcs_xml_element element;
-        outcome = read_start_tag(&r, &element);
-        if (outcome == READ)
-            rc = visit(context, &element);
-    }
+    while (rc == 0 && is_xml && find_start_tag(&r) && read_start_tag(&r, &element))
+        rc = visit(context, &element);
     free(r.attributes);
     free(r.open);
     free(text);
-    return outcome == NO_MEMORY ? pcs_error_set(error, "%s: out of memory", path) : rc;
+    return rc;
 }
 
 const struct pcs_xml_attribute *pcs_xml_find(const struct pcs_xml_element *element,

@@ -8,10 +8,10 @@
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/base/text/error.h"
+#include "sim/base/system/path.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/version/installed.h"
 #include "sim/base/version/result_names.h"
 #include "sim/scenario/keys/nearest.h"
@@ -41,11 +41,9 @@ int pcs_shipped_files(const char *folder, const char *name, glob_t *found)
 
     if (!path)
         return -1;
-    const int rc = pcs_installed_yaml(path, name, found);
+    pcs_installed_yaml(path, name, found);
     free(path);
-    if (rc < 0)
-        fputs("pcollsim: out of memory" PCS_MEMORY_REMEDY "\n", stderr);
-    return rc;
+    return 0;
 }
 
 /** Cut a path to the name that stands for it. */
@@ -76,22 +74,6 @@ static void refuse(const char *folder, const char *operand)
     globfree(&found);
 }
 
-static char *copy_path(const char *path)
-{
-    char *copy = strdup(path);
-
-    if (!copy)
-        perror("pcollsim");
-    return copy;
-}
-
-bool pcs_operand_is_directory(const char *operand)
-{
-    struct stat status;
-
-    return stat(operand, &status) == 0 && S_ISDIR(status.st_mode);
-}
-
 bool pcs_operand_is_result_folder(const char *operand)
 {
     return pcs_path_has(operand, PCS_SCENARIO_YAML) && pcs_path_has(operand, PCS_MANIFEST_YAML);
@@ -120,7 +102,7 @@ char *pcs_stored_input_file(const char *folder, const char *operand)
         pcs_path("%s%s%s", operand, operand[strlen(operand) - 1] == '/' ? "" : "/", name);
 
     if (access(path.text, F_OK) == 0 || errno != ENOENT) /* Its reader reports other errors. */
-        return copy_path(path.text);
+        return pcs_text_copy(path.text);
     fprintf(stderr, "%s: this directory has no %s; %s\n", operand, name,
             advise_on_directory(operand, wants_sweep));
     return NULL;
@@ -136,12 +118,12 @@ char *pcs_input_file(const char *folder, const char *operand)
 {
     const bool is_name =
         *operand && operand[strspn(operand, "abcdefghijklmnopqrstuvwxyz0123456789-")] == '\0';
-    const bool is_directory = pcs_operand_is_directory(operand);
+    const bool is_directory = pcs_path_is_directory(operand);
     char *path = NULL;
     glob_t found;
 
     if (!is_directory && (!is_name || access(operand, F_OK) == 0))
-        return copy_path(operand);
+        return pcs_text_copy(operand);
     if (!is_name)
         return pcs_stored_input_file(folder, operand);
     if (pcs_shipped_files(folder, operand, &found) < 0)
@@ -150,7 +132,7 @@ char *pcs_input_file(const char *folder, const char *operand)
         pcs_path_has(operand, PCS_SCENARIO_YAML))
         pcs_note_hidden_folder(operand, "scenario");
     if (found.gl_pathc == 1)
-        path = copy_path(found.gl_pathv[0]);
+        path = pcs_text_copy(found.gl_pathv[0]);
     else if (is_directory)
         path = pcs_stored_input_file(folder, operand);
     else

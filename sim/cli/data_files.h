@@ -34,8 +34,6 @@ char *pcs_stored_input_file(const char *folder, const char *operand);
  */
 void pcs_note_hidden_folder(const char *name, const char *what);
 
-bool pcs_operand_is_directory(const char *operand);
-
 /** @return whether @p operand is a directory with a scenario and a manifest */
 bool pcs_operand_is_result_folder(const char *operand);
 
@@ -44,7 +42,7 @@ bool pcs_operand_is_result_folder(const char *operand);
  *
  * @param name   without .yaml, or "*"
  * @param found  to globfree()
- * @return 0, or -1 after a message on stderr when there is no such folder or no memory
+ * @return 0, or -1 after a message on stderr when there is no such folder
  */
 int pcs_shipped_files(const char *folder, const char *name, glob_t *found);
 

@@ -54,7 +54,6 @@ void pcs_override_options(const char *platform, const struct pcs_option_list *se
 {
     char *yaml = platform ? pcs_cluster_yaml(platform) : NULL;
 
-    overrides->failed |= platform && !yaml;
     if (yaml)
         pcs_words_add(overrides, "platform=%s", yaml);
     for (int i = 0; i < set->items_n; i++)

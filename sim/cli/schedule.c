@@ -9,7 +9,6 @@
 #include "sim/base/text/terminal.h"
 #include "sim/base/text/text_table.h"
 #include "sim/cli/command.h"
-#include "sim/cli/messages.h"
 #include "sim/cli/option_values.h"
 #include "sim/scenario/keys/key.h"
 #include "sim/scenario/keys/names.h"
@@ -86,7 +85,7 @@ static bool is_same_load(struct pcoll_schedule_load a, struct pcoll_schedule_loa
 }
 
 /* Consecutive ranks with the same figures share a line. */
-static int print_loads(const struct pcoll_schedule_table *table, uint64_t bytes)
+static void print_loads(const struct pcoll_schedule_table *table, uint64_t bytes)
 {
     static const char *const headings[] = {"ranks", "steps", "bytes sent", "bytes received",
                                            "gradients sent"};
@@ -106,7 +105,7 @@ static int print_loads(const struct pcoll_schedule_table *table, uint64_t bytes)
         pcs_text_table_put(&text, "%.0f", (double)load.blocks_received * block_bytes);
         pcs_text_table_put(&text, "%.3f", (double)load.blocks_sent / table->blocks);
     }
-    return pcs_text_table_write(&text, false, stdout);
+    pcs_text_table_write(&text, false, stdout);
 }
 
 static int refuse_unknown(const char *operand)
@@ -143,10 +142,9 @@ static int check_file(const struct schedule_options *values, const char *operand
         " bytes, each rank has this load per round:\n\n",
         table->ranks, table->ranks == 1 ? "" : "s", table->blocks, table->blocks == 1 ? "" : "s",
         bytes);
-    const int rc = print_loads(table, bytes);
+    print_loads(table, bytes);
     pcoll_schedule_table_destroy(table);
-    return rc == 0 ? PCS_EXIT_GOOD
-                   : pcs_cli_exit_code("schedule", PCS_FAIL(&error, "out of memory"), &error);
+    return PCS_EXIT_GOOD;
 }
 
 static int run(void *parsed, int operands_n, char **operands)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/growing_string.h"
 #include "sim/base/text/quantity.h"
 #include "sim/base/version/stored_format.h"
@@ -63,7 +64,7 @@ char *pcs_former_canonical_form(const struct pcs_former_ids *ids, char *text)
             pcs_string_add(&former, "%s\n", line);
         }
     }
-    char *copy = former.failed ? NULL : strdup(pcs_string_text(&former));
+    char *copy = pcs_text_copy(pcs_string_text(&former));
     pcs_string_fini(&former);
     return copy;
 }

@@ -17,7 +17,7 @@ struct pcs_former_ids {
 extern const struct pcs_former_ids pcs_former_ids[];
 
 /** @param text  today's canonical form, which is changed
- *  @return that of these releases, to free(); NULL without memory */
+ *  @return that of these releases, to free() */
 char *pcs_former_canonical_form(const struct pcs_former_ids *ids, char *text);
 
 #endif

@@ -12,31 +12,26 @@
 
 #define NAMES_KEY "platform.slow_host_names"
 
-int pcs_lost_keys_find(struct pcs_document *document, const struct pcs_yaml_keys *manifest,
-                       const struct pcs_node *stored, struct pcs_node **stated,
-                       struct pcs_error *error)
+struct pcs_node *pcs_lost_keys_find(struct pcs_document *document,
+                                    const struct pcs_yaml_keys *manifest,
+                                    const struct pcs_node *stored)
 {
     const char *record = pcs_yaml_text(manifest, PCS_STATED_KEY, NULL);
+    struct pcs_error ignored;
 
-    *stated = NULL;
     /* Later releases lose nothing, and the spec file that their record names may have changed. */
     if (!record || fnmatch("1.[56].*", pcs_yaml_text(manifest, "program", ""), 0) != 0)
-        return 0;
+        return NULL;
     /* A rerun passed the record on, but did run without the keys. It has no copy of a platform. */
     if (!pcs_yaml_find(manifest, "platform_file") || !pcs_node_at(stored, "platform.file"))
-        return 0;
-    const struct pcs_node *entries = pcs_document_parse(document, manifest->file, record, error);
-    if (!entries || pcs_node_expect(entries, PCS_NODE_MAPPING, "keys", error) < 0)
-        return error->failure == PCS_FAILURE_MEMORY ? -1 : 0;
-    *stated = pcs_node_create(document, PCS_NODE_MAPPING, entries->place, "", 0);
-    if (!*stated)
-        return pcs_error_set(error, "out of memory");
-    for (const struct pcs_node *entry = entries->children; entry; entry = entry->next) {
-        if (pcs_node_put(document, *stated, entry->key->text, entry, false, error) < 0 &&
-            error->failure == PCS_FAILURE_MEMORY)
-            return -1;
-    }
-    return 0;
+        return NULL;
+    const struct pcs_node *entries = pcs_document_parse(document, manifest->file, record, &ignored);
+    if (!entries || entries->kind != PCS_NODE_MAPPING)
+        return NULL;
+    struct pcs_node *stated = pcs_node_create(document, PCS_NODE_MAPPING, entries->place, "", 0);
+    for (const struct pcs_node *entry = entries->children; entry; entry = entry->next)
+        pcs_node_put(document, stated, entry->key->text, entry, false, &ignored);
+    return stated;
 }
 
 static const char *text_at(const struct pcs_node *tree, const char *path)
@@ -102,8 +97,7 @@ int pcs_lost_keys_restore(struct pcs_document *document, const struct pcs_node *
     print_keys(stated, stored, &lines);
     const struct pcs_node *keys =
         pcs_document_parse(document, stated->place.source->name, pcs_string_text(&lines), error);
-    if (pcs_string_fini(&lines) < 0)
-        return pcs_error_set(error, "out of memory");
+    pcs_string_fini(&lines);
     int rc = keys ? 0 : -1;
     for (const struct pcs_node *key = keys ? keys->children : NULL; rc == 0 && key; key = key->next)
         rc = pcs_node_put(document, pcs_node_at(stored, "platform"), key->key->text, key, false,
@@ -116,13 +110,13 @@ int pcs_lost_keys_add(const char *folder, const struct pcs_yaml_keys *manifest,
 {
     const struct pcs_file_path path = pcs_path("%s/" PCS_SCENARIO_YAML, folder);
     struct pcs_document document = {NULL};
-    struct pcs_node *stated = NULL;
 
     if (!pcs_yaml_find(scenario, "platform.file"))
         return 0;
     struct pcs_node *stored = pcs_document_read_limited(&document, path.text, UINT32_MAX, error);
-    int rc = stored ? pcs_lost_keys_find(&document, manifest, stored, &stated, error) : -1;
-    if (rc == 0 && stated)
+    const struct pcs_node *stated = stored ? pcs_lost_keys_find(&document, manifest, stored) : NULL;
+    int rc = stored ? 0 : -1;
+    if (stated)
         rc = pcs_lost_keys_restore(&document, stated, stored, error);
     if (rc == 0 && stated) {
         pcs_yaml_keys_fini(scenario);

@@ -12,12 +12,11 @@
  * Read what the author of a run stated, if its stored scenario can have lost keys.
  *
  * @param stored  the tree of the folder's scenario.yaml
- * @param stated  receives a scenario's tree, or NULL if there is nothing to restore
- * @return 0, or -1 with @p error
+ * @return a scenario's tree, or NULL if there is nothing to restore
  */
-int pcs_lost_keys_find(struct pcs_document *document, const struct pcs_yaml_keys *manifest,
-                       const struct pcs_node *stored, struct pcs_node **stated,
-                       struct pcs_error *error);
+struct pcs_node *pcs_lost_keys_find(struct pcs_document *document,
+                                    const struct pcs_yaml_keys *manifest,
+                                    const struct pcs_node *stored);
 
 /** Add to @p stored those of the keys that had an effect, as a run would store them today.
  *  @return 0, or -1 with @p error */

@@ -11,14 +11,14 @@
 #include "sim/base/version/stored_format.h"
 
 /* Formats 0 and 1 have no number, and format 0 knew only SMPI. */
-static int add_format(struct pcs_yaml_keys *keys)
+static void add_format(struct pcs_yaml_keys *keys)
 {
     const bool has_machine = pcs_yaml_find(keys, "machine");
 
-    if (!pcs_yaml_find(keys, "format") &&
-        pcs_yaml_keys_add(keys, "format", has_machine ? "1" : "0") < 0)
-        return -1;
-    return has_machine ? 0 : pcs_yaml_keys_add(keys, "machine", "smpi");
+    if (!pcs_yaml_find(keys, "format"))
+        pcs_yaml_keys_add(keys, "format", has_machine ? "1" : "0");
+    if (!has_machine)
+        pcs_yaml_keys_add(keys, "machine", "smpi");
 }
 
 static bool is_own_copy(const char *name)
@@ -33,7 +33,7 @@ static bool is_own_copy(const char *name)
  * all placements. The digest of the bytes is composed again as in pcs_data_digest(). That of the
  * values becomes unknown, and so do both if a copy is gone.
  */
-static int hash_own_copies(const char *folder, struct pcs_yaml_keys *keys)
+static void hash_own_copies(const char *folder, struct pcs_yaml_keys *keys)
 {
     char hash[SHA256_DIGEST_STRING_LENGTH];
     bool has_lacked = false, is_known = true;
@@ -46,9 +46,8 @@ static int hash_own_copies(const char *folder, struct pcs_yaml_keys *keys)
         const struct pcs_file_path key = pcs_path("data_files[%d].sha256", i);
         const char *name = strrchr(path, '/');
         if (!*pcs_yaml_text(keys, key.text, "") && is_own_copy(name)) {
-            if (pcs_result_file_hash(folder, name + 1, hash) < 0 ||
-                pcs_yaml_keys_set(keys, key.text, hash) < 0)
-                return -1;
+            pcs_result_file_hash(folder, name + 1, hash);
+            pcs_yaml_keys_set(keys, key.text, hash);
             has_lacked = true;
             is_known &= *hash != '\0';
         }
@@ -57,19 +56,20 @@ static int hash_own_copies(const char *folder, struct pcs_yaml_keys *keys)
         SHA256Update(&sha, (const uint8_t *)listed, strlen(listed));
     }
     if (!has_lacked)
-        return 0;
+        return;
     pcs_yaml_keys_remove(keys, "data");
     pcs_yaml_keys_remove(keys, "data_values");
     pcs_yaml_keys_remove(keys, "content_id");
     SHA256End(&sha, hash)[PCS_DIGEST_SIZE - 1] = '\0';
-    return is_known ? pcs_yaml_keys_add(keys, "data", hash) : 0;
+    if (is_known)
+        pcs_yaml_keys_add(keys, "data", hash);
 }
 
-int pcs_migrate_manifest(const char *folder, struct pcs_yaml_keys *keys)
+void pcs_migrate_manifest(const char *folder, struct pcs_yaml_keys *keys)
 {
-    if (add_format(keys) < 0)
-        return -1;
-    return pcs_yaml_find(keys, "platform_file") ? hash_own_copies(folder, keys) : 0;
+    add_format(keys);
+    if (pcs_yaml_find(keys, "platform_file"))
+        hash_own_copies(folder, keys);
 }
 
 #define PREFIX " --cfg="
@@ -83,7 +83,7 @@ static void add_options_of(const char *line, struct pcs_words *options)
         pcs_string_set(&word, "%.*s", (int)strcspn(at, " "), at);
         pcs_simgrid_options_add(options, pcs_string_text(&word));
     }
-    options->failed |= pcs_string_fini(&word) < 0;
+    pcs_string_fini(&word);
 }
 
 /* A platform file can be large, so it is read only if some option may repeat its settings. */
@@ -94,15 +94,14 @@ static int add_effective(const char *folder, const struct pcs_words *options,
     char *text = pcs_simgrid_options_join_stored(options, &config);
     int rc = 0;
 
-    if (text && *text && pcs_path_has(folder, PCS_PLATFORM_XML)) {
+    if (*text && pcs_path_has(folder, PCS_PLATFORM_XML)) {
         rc =
             pcs_simgrid_options_read(pcs_path("%s/" PCS_PLATFORM_XML, folder).text, &config, error);
         free(text);
         text = pcs_simgrid_options_join_stored(options, &config);
     }
-    if (rc == 0 &&
-        (!text || (*text && pcs_yaml_keys_add(scenario, PCS_SIMGRID_OPTIONS_KEY, text) < 0)))
-        rc = pcs_error_set(error, "%s: out of memory", folder);
+    if (rc == 0 && *text)
+        pcs_yaml_keys_add(scenario, PCS_SIMGRID_OPTIONS_KEY, text);
     free(text);
     pcs_words_fini(&config);
     return rc;

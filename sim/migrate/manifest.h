@@ -7,8 +7,8 @@
 #include "sim/base/yaml/yaml_keys.h"
 
 /** Add the format, the machine and the hashes that @p keys lack, and remove the digests that were
- *  wrong. Blocks. @return 0, or -1 without memory */
-int pcs_migrate_manifest(const char *folder, struct pcs_yaml_keys *keys);
+ *  wrong. Blocks. */
+void pcs_migrate_manifest(const char *folder, struct pcs_yaml_keys *keys);
 
 /** Up to release 1.2.0, SimGrid's options reached only the manifest's command line. Give the
  *  @p scenario those that changed its times. @return 0, or -1 with @p error */

@@ -4,24 +4,18 @@
 #include <string.h>
 #include <time.h>
 
+#include "sim/base/system/clock.h"
+
 /* How often the thread polls for an interrupt. */
 #define POLL_S 0.05
-
-static double now_s(void)
-{
-    struct timespec now;
-
-    clock_gettime(CLOCK_MONOTONIC, &now);
-    return (double)now.tv_sec + 1e-9 * (double)now.tv_nsec;
-}
 
 static void *watch(void *argument)
 {
     struct pcs_time_limit *limit = argument;
 
     pthread_mutex_lock(&limit->mutex);
-    while (!limit->has_ended && !*limit->interrupt && now_s() < limit->deadline_s) {
-        const double until_s = fmin(now_s() + POLL_S, limit->deadline_s);
+    while (!limit->has_ended && !*limit->interrupt && pcs_clock_s() < limit->deadline_s) {
+        const double until_s = fmin(pcs_clock_s() + POLL_S, limit->deadline_s);
         const struct timespec until = {(time_t)until_s, (long)(1e9 * (until_s - floor(until_s)))};
         pthread_cond_timedwait(&limit->ended, &limit->mutex, &until);
     }
@@ -53,7 +47,7 @@ const atomic_bool *pcs_time_limit_start(struct pcs_time_limit *limit, double sec
     *limit = (struct pcs_time_limit){.interrupt = interrupt};
     if (seconds == 0)
         return interrupt;
-    limit->deadline_s = now_s() + seconds;
+    limit->deadline_s = pcs_clock_s() + seconds;
     init_signal(limit);
     const int problem = pthread_create(&limit->thread, NULL, watch, limit);
     if (!problem)

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/dictionary.h"
 #include "sim/base/text/growing_string.h"
 
@@ -24,10 +24,9 @@ struct pcs_data_cache {
 
 struct pcs_data_cache *pcs_data_cache_create(void)
 {
-    struct pcs_data_cache *cache = calloc(1, sizeof *cache);
+    struct pcs_data_cache *cache = PCS_NEW(struct pcs_data_cache, 1);
 
-    if (cache)
-        pthread_mutex_init(&cache->mutex, NULL);
+    pthread_mutex_init(&cache->mutex, NULL);
     return cache;
 }
 
@@ -46,8 +45,7 @@ void pcs_data_cache_destroy(struct pcs_data_cache *cache)
 static void *find(struct pcs_data_cache *cache, const struct pcs_string *key)
 {
     pthread_mutex_lock(&cache->mutex);
-    const int number =
-        key->failed ? -1 : pcs_dictionary_find(&cache->keys, pcs_string_text(key), key->length);
+    const int number = pcs_dictionary_find(&cache->keys, pcs_string_text(key), key->length);
     void *value = number < 0 ? NULL : cache->entries[number].value;
     pthread_mutex_unlock(&cache->mutex);
     return value;
@@ -58,12 +56,12 @@ static bool keep(struct pcs_data_cache *cache, const struct pcs_string *key, str
                  uint64_t file_bytes)
 {
     pthread_mutex_lock(&cache->mutex);
-    const int n = cache->keys.n;
+    int n = cache->keys.n;
     const bool has_room = file_bytes == 0 || cache->file_bytes < PCS_DATA_CACHE_FILE_BYTES;
-    const bool is_kept = has_room && !key->failed && PCS_GROW(cache->entries, n) == 0 &&
-                         pcs_dictionary_add(&cache->keys, pcs_string_text(key), key->length) == n;
+    const bool is_kept =
+        has_room && pcs_dictionary_add(&cache->keys, pcs_string_text(key), key->length) == n;
     if (is_kept) {
-        cache->entries[n] = entry;
+        *PCS_PUSH(cache->entries, n) = entry;
         cache->file_bytes += file_bytes;
     }
     pthread_mutex_unlock(&cache->mutex);
@@ -114,8 +112,8 @@ void pcs_data_cache_fold(struct pcs_data_cache *cache, const void *contents,
         memcpy(state, known, state_size);
     } else {
         update(state, contents);
-        void *copy = malloc(state_size);
-        if (copy && !keep(cache, &key, (struct entry){memcpy(copy, state, state_size), free}, 0))
+        void *copy = pcs_allocate(1, state_size);
+        if (!keep(cache, &key, (struct entry){memcpy(copy, state, state_size), free}, 0))
             free(copy);
     }
     pcs_string_fini(&key);

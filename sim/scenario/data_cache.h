@@ -27,7 +27,7 @@ struct pcs_data_format {
     bool is_small; /**< the result takes little memory however large the file is */
 };
 
-/** @return an empty cache, or NULL when there is no memory */
+/** @return an empty cache */
 struct pcs_data_cache *pcs_data_cache_create(void);
 
 /** Release the cache with all that it has lent. */

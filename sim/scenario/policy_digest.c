@@ -9,6 +9,7 @@
 
 #include "sim/base/system/file.h"
 #include "sim/base/system/path.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/dictionary.h"
 #include "sim/base/text/words.h"
 
@@ -24,7 +25,6 @@ struct search {
     struct pcs_words roots;
     struct pcs_dictionary names, files; /* The files are real paths, in the order of finding. */
     int depth;
-    bool failed;
 };
 
 static bool has_name(const char *path, const char *pattern)
@@ -37,7 +37,7 @@ static void add_file(struct search *search, const char *path)
     struct pcs_file_path real;
 
     if (pcs_path_is_file(path) && realpath(path, real.text))
-        search->failed |= pcs_dictionary_add_text(&search->files, real.text) < 0;
+        pcs_dictionary_add_text(&search->files, real.text);
 }
 
 /* A package counts as a whole. The limit ends a cycle of links. */
@@ -61,7 +61,6 @@ static void add_name(struct search *search, const char *start, size_t length)
     const int known = search->names.n;
     const int number = pcs_dictionary_add_text(&search->names, name.text);
 
-    search->failed |= number < 0;
     if (number < known || strcmp(name.text, "pcollsim") == 0)
         return;
     for (int i = 0; i < search->roots.items_n; i++) {
@@ -107,7 +106,7 @@ static void search_file(struct search *search, const char *path, bool is_program
 
 char *pcs_policy_sha256(const char *path)
 {
-    struct search search = {.failed = false};
+    struct search search = {.depth = 0};
     SHA2_CTX sha;
 
     add_file(&search, path);
@@ -125,9 +124,7 @@ char *pcs_policy_sha256(const char *path)
             SHA256Update(&sha, (const uint8_t *)hash, strlen(hash));
         search_file(&search, file.text, i == 0);
     }
-    char *digest = search.failed || search.roots.failed ? NULL
-                   : search.files.n > 1                 ? SHA256End(&sha, NULL)
-                                                        : SHA256File(path, NULL);
+    char *digest = search.files.n > 1 ? pcs_or_exit(SHA256End(&sha, NULL)) : SHA256File(path, NULL);
     pcs_words_fini(&search.roots);
     pcs_dictionary_fini(&search.names);
     pcs_dictionary_fini(&search.files);

@@ -39,12 +39,9 @@ static void add_quoted(struct pcs_words *names, const char *path)
     size_t length;
     FILE *out = pcs_memory_stream_open(&text, &length);
 
-    if (out)
-        pcs_yaml_print_quoted(path, out);
-    if (out && fclose(out) == 0)
-        pcs_words_add(names, "%s", text);
-    else
-        names->failed = true;
+    pcs_yaml_print_quoted(path, out);
+    fclose(out);
+    pcs_words_add(names, "%s", text);
     free(text);
 }
 
@@ -81,12 +78,11 @@ static bool exists_as_written(const struct pcs_node *node, const char *marked)
     return exists;
 }
 
-static int expand_below(const struct expansion *e, struct pcs_node *parent)
+static void expand_below(const struct expansion *e, struct pcs_node *parent)
 {
     for (struct pcs_node **link = &parent->children; *link; link = &(*link)->next) {
         struct pcs_node *node = *link;
-        if (expand_below(e, node) < 0)
-            return -1;
+        expand_below(e, node);
         if (!node->key || !names_file(node->key->text) || !strstr(node->text, PCS_SEED_MARK))
             continue;
         const struct pcs_file_path marked = strcmp(node->key->text, "schedule_file") == 0
@@ -95,12 +91,8 @@ static int expand_below(const struct expansion *e, struct pcs_node *parent)
         if (exists_as_written(node, marked.text))
             continue;
         const struct pcs_file_path name = pcs_path_fill(marked.text, PCS_SEED_MARK, e->files->seed);
-        struct pcs_node *expanded = pcs_node_replace(e->document, link, name.text);
-        if (!expanded)
-            return -1;
-        remember(e->files, expanded, marked.text);
+        remember(e->files, pcs_node_replace(e->document, link, name.text), marked.text);
     }
-    return 0;
 }
 
 uint64_t pcs_seed_files_stated_seed(const struct pcs_node *root)
@@ -108,14 +100,14 @@ uint64_t pcs_seed_files_stated_seed(const struct pcs_node *root)
     return read_count(root, "seed");
 }
 
-int pcs_seed_files_expand(struct pcs_seed_files *files, struct pcs_document *document,
-                          struct pcs_node *root)
+void pcs_seed_files_expand(struct pcs_seed_files *files, struct pcs_document *document,
+                           struct pcs_node *root)
 {
     if (root->kind != PCS_NODE_MAPPING)
-        return 0;
+        return;
     const struct expansion expansion = {files, document, (int)read_count(root, "ranks")};
 
-    return expand_below(&expansion, root) < 0 || files->names.failed ? -1 : 0;
+    expand_below(&expansion, root);
 }
 
 void pcs_seed_files_print(const struct pcs_seed_files *files, const char *text, FILE *out)

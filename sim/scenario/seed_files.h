@@ -20,10 +20,9 @@ struct pcs_seed_files {
 /** @return the seed that the tree of a scenario states, before its keys are read */
 uint64_t pcs_seed_files_stated_seed(const struct pcs_node *root);
 
-/** Replace the mark in all file names of a tree by the seed of @p files. Blocks.
- *  @return 0, or -1 when there is no memory */
-int pcs_seed_files_expand(struct pcs_seed_files *files, struct pcs_document *document,
-                          struct pcs_node *root);
+/** Replace the mark in all file names of a tree by the seed of @p files. Blocks. */
+void pcs_seed_files_expand(struct pcs_seed_files *files, struct pcs_document *document,
+                           struct pcs_node *root);
 
 static inline bool pcs_seed_files_exist(const struct pcs_seed_files *files)
 {

@@ -7,80 +7,72 @@
 #include "sim/scenario/keys/key.h"
 #include "sim/scenario/network/cluster_name.h"
 
-/** Put an empty mapping in the place of a scalar. @return it, or NULL when out of memory */
+/** Put an empty mapping in the place of a scalar. @return it */
 static struct pcs_node *replace_by_mapping(struct pcs_document *document, struct pcs_node **link)
 {
     struct pcs_node *mapping = pcs_node_replace(document, link, "");
 
-    if (mapping)
-        mapping->kind = PCS_NODE_MAPPING;
+    mapping->kind = PCS_NODE_MAPPING;
     return mapping;
 }
 
-static int put_text(struct pcs_document *document, struct pcs_node *mapping, const char *key,
-                    const char *text)
+static void put_text(struct pcs_document *document, struct pcs_node *mapping, const char *key,
+                     const char *text)
 {
     const struct pcs_node *value =
-        mapping ? pcs_node_create(document, PCS_NODE_SCALAR, mapping->place, text, strlen(text))
-                : NULL;
+        pcs_node_create(document, PCS_NODE_SCALAR, mapping->place, text, strlen(text));
     struct pcs_error ignored;
 
-    return value ? pcs_node_put(document, mapping, key, value, mapping->is_override, &ignored) : -1;
+    (void)pcs_node_put(document, mapping, key, value, mapping->is_override, &ignored);
 }
 
 /* A number without its unit is expanded too, so that the error says what is missing. */
-int pcs_short_forms_expand_model(struct pcs_document *document, struct pcs_node **link)
+void pcs_short_forms_expand_model(struct pcs_document *document, struct pcs_node **link)
 {
     struct pcs_node *node = *link;
 
     if (isdigit((unsigned char)node->text[strspn(node->text, "+-.")])) {
         struct pcs_node *model = replace_by_mapping(document, link);
-        return put_text(document, model, "distribution", "constant") < 0
-                   ? -1
-                   : put_text(document, model, "value", node->text);
+        put_text(document, model, "distribution", "constant");
+        put_text(document, model, "value", node->text);
+        return;
     }
     for (link = &node->children; *link; link = &(*link)->next) {
         const bool holds_models = !(*link)->key || (*link)->kind == PCS_NODE_MAPPING ||
                                   strcmp((*link)->key->text, "of") == 0;
-        if (holds_models && pcs_short_forms_expand_model(document, link) < 0)
-            return -1;
+        if (holds_models)
+            pcs_short_forms_expand_model(document, link);
     }
-    return 0;
 }
 
-static int expand_platform(struct pcs_document *document, struct pcs_node **link)
+static void expand_platform(struct pcs_document *document, struct pcs_node **link)
 {
     char *name = pcs_cluster_name((*link)->text);
-    const int rc =
-        name ? put_text(document, replace_by_mapping(document, link), pcs_cluster_key(name), name)
-             : -1;
 
+    put_text(document, replace_by_mapping(document, link), pcs_cluster_key(name), name);
     free(name);
-    return rc;
 }
 
-static int expand_section(struct pcs_document *document, struct pcs_node *section)
+static void expand_section(struct pcs_document *document, struct pcs_node *section)
 {
     for (struct pcs_node **link = &section->children; *link; link = &(*link)->next) {
         struct pcs_phrase path = {""};
         pcs_phrase_add(&path, "%s.%s", section->key->text, (*link)->key->text);
         const struct pcs_key *key = pcs_key_find(path.text);
-        if (key && key->type == &pcs_key_delay && pcs_short_forms_expand_model(document, link) < 0)
-            return -1;
+        if (key && key->type == &pcs_key_delay)
+            pcs_short_forms_expand_model(document, link);
     }
-    return 0;
 }
 
-int pcs_short_forms_expand(struct pcs_document *document, struct pcs_node *root,
-                           struct pcs_error *error)
+void pcs_short_forms_expand(struct pcs_document *document, struct pcs_node *root)
 {
     for (struct pcs_node **link = &root->children; root->kind == PCS_NODE_MAPPING && *link;
          link = &(*link)->next) {
         const bool is_name = strcmp((*link)->key->text, "platform") == 0 && *(*link)->text &&
                              !pcs_node_is_null(*link);
-        if ((is_name && expand_platform(document, link) < 0) ||
-            ((*link)->kind == PCS_NODE_MAPPING && expand_section(document, *link) < 0))
-            return pcs_error_set(error, "out of memory");
+        if (is_name)
+            expand_platform(document, link);
+        if ((*link)->kind == PCS_NODE_MAPPING)
+            expand_section(document, *link);
     }
-    return 0;
 }

@@ -7,11 +7,10 @@
 
 #include "sim/base/yaml/yaml.h"
 
-/** Expand those of a scenario. Blocks. @return 0, or -1 with @p error when out of memory */
-int pcs_short_forms_expand(struct pcs_document *document, struct pcs_node *root,
-                           struct pcs_error *error);
+/** Expand those of a scenario. Blocks. */
+void pcs_short_forms_expand(struct pcs_document *document, struct pcs_node *root);
 
-/** Expand the delay model at @p link and those inside it. @return 0, or -1 when out of memory */
-int pcs_short_forms_expand_model(struct pcs_document *document, struct pcs_node **link);
+/** Expand the delay model at @p link and those inside it. */
+void pcs_short_forms_expand_model(struct pcs_document *document, struct pcs_node **link);
 
 #endif

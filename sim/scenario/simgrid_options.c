@@ -2,19 +2,16 @@
 
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/scenario/keys/key.h"
 
-int pcs_simgrid_options_expect(struct pcs_scenario *scenario, const char *text)
+void pcs_simgrid_options_expect(struct pcs_scenario *scenario, const char *text)
 {
     struct pcs_simgrid_options *options = &scenario->simgrid_options;
 
-    if (!options->text && *text) {
-        options->text = strdup(text);
-        if (!options->text)
-            return -1;
-    }
+    if (!options->text && *text)
+        options->text = pcs_text_copy(text);
     scenario->matches_launcher = !options->text || strcmp(options->text, text) == 0;
-    return 0;
 }
 
 bool pcs_simgrid_options_need_passing(const struct pcs_scenario *scenario)
@@ -28,10 +25,8 @@ static const char *store(const struct pcs_words *options, struct pcs_place place
     struct pcs_error origin;
 
     pcs_error_at(&origin, place, PCS_SIMGRID_OPTIONS_KEY);
-    field->origin = strdup(origin.text);
+    field->origin = pcs_text_copy(origin.text);
     field->text = pcs_simgrid_options_join(options);
-    if (!field->origin || !field->text)
-        return "out of memory";
     return pcs_text_is_line(field->text) ? NULL : "has a control character";
 }
 
@@ -42,7 +37,7 @@ static const char *read_options(const struct pcs_node *node, void *field)
 
     if (!pcs_simgrid_options_add(&options, node->text))
         wrong = "not of the form NAME:VALUE";
-    else if (options.items_n > 0 || options.failed)
+    else if (options.items_n > 0)
         wrong = store(&options, node->place, field);
     pcs_words_fini(&options);
     return wrong;

@@ -17,9 +17,8 @@ struct pcs_simgrid_options {
 
 struct pcs_scenario;
 
-/** Record that the launcher adds the options @p text, unless the scenario states other ones.
- *  @return 0, or -1 without memory */
-int pcs_simgrid_options_expect(struct pcs_scenario *scenario, const char *text);
+/** Record that the launcher adds the options @p text, unless the scenario states other ones. */
+void pcs_simgrid_options_expect(struct pcs_scenario *scenario, const char *text);
 
 /** @return whether a run would need options on smpirun's command line */
 bool pcs_simgrid_options_need_passing(const struct pcs_scenario *scenario);

@@ -12,10 +12,9 @@
  *
  * @param given   its tree before it was loaded
  * @param loaded  the tree afterwards, which lacks the keys that were left out
- * @return 0, or -1 without memory
  */
-int pcs_stated_record(struct pcs_scenario *scenario, const struct pcs_node *given,
-                      const struct pcs_node *loaded, enum pcs_tree_origin origin);
+void pcs_stated_record(struct pcs_scenario *scenario, const struct pcs_node *given,
+                       const struct pcs_node *loaded, enum pcs_tree_origin origin);
 
 /** @return whether the user chose the value of the key @p path */
 bool pcs_scenario_states(const struct pcs_scenario *scenario, const char *path);
@@ -25,7 +24,7 @@ bool pcs_scenario_states(const struct pcs_scenario *scenario, const char *path);
  *
  * @param file       the stored scenario, which has the values to which the record refers
  * @param relocated  the same with the paths at which its data files are now
- * @return NULL with @p error if the record is damaged, or without memory
+ * @return NULL with @p error if the record is damaged
  */
 struct pcs_node *pcs_stated_restore(struct pcs_document *document, const char *record,
                                     const struct pcs_node *file, const struct pcs_node *relocated,

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/growing_string.h"
 #include "sim/scenario/keys/key_servers.h"
 #include "sim/scenario/load.h"
@@ -32,25 +32,21 @@ static bool is_smaller(const struct pcs_trace_part *a, const struct pcs_trace_pa
                                               : share(a->steps) < share(b->steps);
 }
 
-/** @return whether there was memory */
-static bool keep_smaller(struct pcs_trace_use *use, int number, struct pcs_trace_part part)
+static void keep_smaller(struct pcs_trace_use *use, int number, struct pcs_trace_part part)
 {
     if (number == use->parts_n) {
-        if (PCS_GROW(use->parts, use->parts_n) < 0)
-            return false;
-        use->parts_n++;
+        PCS_PUSH(use->parts, use->parts_n);
     } else {
         struct pcs_trace_part *kept = &use->parts[number];
         if (!is_smaller(&part, kept)) {
             kept->varies |= is_smaller(kept, &part) || strcmp(kept->file, part.file) != 0;
-            return true;
+            return;
         }
         part.varies = true;
         free(kept->file);
     }
-    part.file = strdup(part.file);
+    part.file = pcs_text_copy(part.file);
     use->parts[number] = part;
-    return part.file;
 }
 
 /** What `where` or a trace's own `ranks` leaves out is the user's choice, and gets no note.
@@ -58,12 +54,12 @@ static bool keep_smaller(struct pcs_trace_use *use, int number, struct pcs_trace
 static int add_traces(struct pcs_trace_use *use, int number, const struct pcs_delay_spec *model,
                       int ranks, uint32_t steps)
 {
-    if (model->distribution == &pcs_trace && !use->failed) {
+    if (model->distribution == &pcs_trace) {
         const struct pcs_trace_part part = {
             .file = model->file,
             .ranks = {(uint32_t)ranks, (uint32_t)pcs_trace_ranks(model)},
             .steps = {steps, model->table->steps}};
-        use->failed = !keep_smaller(use, number++, part);
+        keep_smaller(use, number++, part);
     }
     for (int i = 0; i < model->of_n; i++)
         number = add_traces(use, number, &model->of[i], ranks, steps);
@@ -109,7 +105,7 @@ static void add_note(const struct pcs_trace_part *part, struct pcs_words *notes)
             "%s: note: only %s of the trace are used%s, so stragglers in the rest can be missed",
             part->file, pcs_string_text(&used),
             part->varies ? " in the run that uses the least" : "");
-    notes->failed |= pcs_string_fini(&used) < 0;
+    pcs_string_fini(&used);
 }
 
 static bool repeats_earlier(const struct pcs_trace_use *use, const struct pcs_trace_part *part)
@@ -123,22 +119,21 @@ static bool repeats_earlier(const struct pcs_trace_use *use, const struct pcs_tr
 
 void pcs_trace_use_finish(struct pcs_trace_use *use, struct pcs_words *notes)
 {
-    for (int i = 0; !use->failed && i < use->parts_n; i++) {
+    for (int i = 0; i < use->parts_n; i++) {
         if (!repeats_earlier(use, &use->parts[i]))
             add_note(&use->parts[i], notes);
     }
-    notes->failed |= use->failed;
     for (int i = 0; i < use->parts_n; i++)
         free(use->parts[i].file);
     free(use->parts);
 }
 
-int pcs_trace_use_tell(struct pcs_scenario *scenario, struct pcs_error *error)
+void pcs_trace_use_tell(struct pcs_scenario *scenario)
 {
     struct pcs_trace_use use = {.parts = NULL};
     struct pcs_words notes = {.items = NULL};
 
     pcs_trace_use_add(&use, scenario);
     pcs_trace_use_finish(&use, &notes);
-    return pcs_scenario_tell_all(scenario, &notes, error);
+    pcs_scenario_tell_all(scenario, &notes);
 }

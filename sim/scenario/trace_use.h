@@ -11,7 +11,6 @@
 struct pcs_trace_use {
     struct pcs_trace_part *parts;
     int parts_n;
-    bool failed; /**< there was no memory */
 };
 
 /** Add a run that draws the workload of @p scenario for @p steps steps. */
@@ -25,10 +24,10 @@ void pcs_trace_use_add(struct pcs_trace_use *use, const struct pcs_scenario *sce
 void pcs_trace_use_add_model(struct pcs_trace_use *use, const struct pcs_delay_spec *model,
                              int ranks, uint32_t steps);
 
-/** Append the notes, and release @p use. Without memory, @p notes is marked as failed. */
+/** Append the notes, and release @p use. */
 void pcs_trace_use_finish(struct pcs_trace_use *use, struct pcs_words *notes);
 
-/** Add the notes of a command's only run to its scenario. @return 0, or -1 with @p error */
-int pcs_trace_use_tell(struct pcs_scenario *scenario, struct pcs_error *error);
+/** Add the notes of a command's only run to its scenario. */
+void pcs_trace_use_tell(struct pcs_scenario *scenario);
 
 #endif

@@ -20,7 +20,7 @@ static void check(const char *key, const char *first, const char *second, const 
     struct pcs_dimension axis;
     char labels[256];
 
-    cr_assert_eq(pcs_dimension_init(&axis, key, (const char *[]){first, second}, 2, item), 0);
+    pcs_dimension_init(&axis, key, (const char *[]){first, second}, 2, item);
     snprintf(labels, sizeof labels, "%s | %s", pcs_string_text(&axis.levels[0].label),
              pcs_string_text(&axis.levels[1].label));
     cr_expect_str_eq(labels, expected, "%s: %s instead of %s", key, labels, expected);

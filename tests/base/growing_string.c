@@ -22,24 +22,7 @@ Test(string, grows_through_every_length)
     }
     pcs_string_set(&string, "<%s>", pcs_string_text(&string) + 2998);
     cr_expect(eq(str, string.bytes, "<xx>"));
-    cr_expect(zero(int, pcs_string_fini(&string)));
-}
-
-Test(string, that_has_failed_shows_no_part_and_fails_its_stream)
-{
-    struct pcs_string string = {0};
-    char *text;
-    size_t length;
-    FILE *out = pcs_memory_stream_open(&text, &length);
-
-    pcs_string_add(&string, "worker-1");
-    string.failed = true;
-    pcs_string_set(&string, "worker-12");
-    cr_expect(zero(ptr, strstr(pcs_string_text(&string), "worker")));
-    pcs_string_fini_written(&string, out);
-    cr_expect(ferror(out));
-    fclose(out);
-    free(text);
+    pcs_string_fini(&string);
 }
 
 Test(memory_stream, discards_what_follows_a_seek)

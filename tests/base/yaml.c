@@ -48,7 +48,7 @@ static void expect_repeated(const char *start, const char *item, int n, const ch
     }
     pcs_string_add(&text, "%s", end);
     expect_outcome(pcs_string_text(&text), message);
-    cr_assert(pcs_string_fini(&text) == 0);
+    pcs_string_fini(&text);
 }
 
 Test(yaml, aliases)
@@ -144,7 +144,6 @@ Test(yaml, random_documents)
     for (int i = 0; i < 5000; i++) {
         pcs_string_set(&text, "- &a {x: [[[[[[[[[[[[1]]]]]]]]]]]]}\n- &b {y: [2]}\n- ");
         add_random_value(rng, 4, &text);
-        cr_assert(!text.failed);
         LLVMFuzzerTestOneInput((const uint8_t *)text.bytes, text.length);
         const size_t damaged = gsl_rng_uniform_int(rng, text.length);
         text.bytes[damaged] = (char)gsl_rng_uniform_int(rng, 256);

@@ -9,6 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
+
 struct pcs_subsets {
     struct pcs_subsets_key key;
     struct pcs_subsets_cache *cache;
@@ -59,10 +61,9 @@ static struct pcs_subsets *create(const struct pcs_subsets_key *key)
 
 struct pcs_subsets_cache *pcs_subsets_cache_create(void)
 {
-    struct pcs_subsets_cache *cache = calloc(1, sizeof *cache);
+    struct pcs_subsets_cache *cache = PCS_NEW(struct pcs_subsets_cache, 1);
 
-    if (cache)
-        pthread_mutex_init(&cache->mutex, NULL);
+    pthread_mutex_init(&cache->mutex, NULL);
     return cache;
 }
 

@@ -23,7 +23,7 @@ struct pcs_subsets_key {
 struct pcs_subsets;
 struct pcs_subsets_cache;
 
-/** @return an empty cache, which several threads may use at once; NULL when out of memory */
+/** @return an empty cache, which several threads may use at once */
 struct pcs_subsets_cache *pcs_subsets_cache_create(void);
 /** Release a cache after all its sequences have been closed. */
 void pcs_subsets_cache_destroy(struct pcs_subsets_cache *cache);

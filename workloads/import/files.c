@@ -1,14 +1,14 @@
 /*
  * Lists the files of an import. A directory stands for the files in it and in its subdirectories.
  */
-#define _GNU_SOURCE /* asprintf, versionsort */
+#define _GNU_SOURCE /* versionsort */
 #include <dirent.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "workloads/import/internal.h"
 #include "workloads/import/names.h"
 
@@ -20,16 +20,11 @@ struct pcs_import_file *pcs_import_add_file(struct pcs_import *import, const cha
                                             const char *name)
 {
     const bool needs_slash = *directory && directory[strlen(directory) - 1] != '/';
-    char *path;
+    struct pcs_import_file *file = PCS_PUSH(import->files, import->files_n);
 
-    if (PCS_GROW(import->files, import->files_n) < 0 ||
-        asprintf(&path, "%s%s%s", directory, needs_slash ? "/" : "", name) < 0) {
-        pcs_import_refuse_memory(import);
-        return NULL;
-    }
-    import->files[import->files_n] =
-        (struct pcs_import_file){.path = path, .is_optional = *directory};
-    return &import->files[import->files_n++];
+    file->path = pcs_text_format("%s%s%s", directory, needs_slash ? "/" : "", name);
+    file->is_optional = *directory;
+    return file;
 }
 
 const char *pcs_import_first_file(const struct pcs_import *import)
@@ -71,9 +66,8 @@ static int add_directory(struct pcs_import *import, const char *directory, int d
     for (int i = 0; i < n && rc == 0; i++) {
         struct pcs_import_file *file = pcs_import_add_file(import, directory, entries[i]->d_name);
         struct stat status = {0};
-        rc = file ? 0 : -1;
-        if (!file || ((stat(file->path, &status) < 0 || S_ISREG(status.st_mode)) &&
-                      may_be_log(entries[i]->d_name)))
+        if ((stat(file->path, &status) < 0 || S_ISREG(status.st_mode)) &&
+            may_be_log(entries[i]->d_name))
             continue;
         char *path = import->files[--import->files_n].path;
         if (S_ISDIR(status.st_mode) && depth < DEPTH_MAX)
@@ -94,8 +88,7 @@ int pcs_import_list_files(struct pcs_import *import, int operands_n, char *const
         const int before = import->files_n;
         struct stat status;
         if (stat(operands[i], &status) < 0 || !S_ISDIR(status.st_mode)) {
-            if (!pcs_import_add_file(import, "", operands[i]))
-                return -1;
+            pcs_import_add_file(import, "", operands[i]);
         } else if (add_directory(import, operands[i], 1, &entries_seen) < 0) {
             return -1;
         } else if (import->files_n == before) {

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "workloads/import/console/console.h"
 #include "workloads/import/internal.h"
 
@@ -101,33 +102,26 @@ static const char *find_mark(const struct head *head, bool has_times)
     return NULL;
 }
 
-/* @return whether there is memory */
-static bool extend(struct head *head, size_t size)
+static void extend(struct head *head, size_t size)
 {
-    char *text = realloc(head->text, size + 1);
-
-    if (!text)
-        return false;
-    head->text = text;
-    head->length += fread(text + head->length, 1, size - head->length, head->in);
+    head->text = pcs_or_exit(realloc(head->text, size + 1));
+    head->length += fread(head->text + head->length, 1, size - head->length, head->in);
     head->is_whole = head->length < size;
-    text[head->length] = '\0';
-    return true;
+    head->text[head->length] = '\0';
 }
 
 /* Options that name columns by their numbers ask for a table of the words in each line. */
 static enum pcs_console_verdict find_labelled_times(struct head *head,
                                                     const struct pcs_import_options *options)
 {
-    enum pcs_console_verdict verdict;
-
     if (options->column && !options->column[strspn(options->column, "0123456789+- ")])
         return PCS_CONSOLE_NO;
-    do
-        verdict = pcs_console_detect(head->text, head->length, head->is_whole, options->column);
-    while (verdict == PCS_CONSOLE_UNDECIDED && !head->is_whole &&
-           head->length < MESSAGE_BYTES_MAX && extend(head, 4 * head->length));
-    return verdict;
+    for (;; extend(head, 4 * head->length)) {
+        const enum pcs_console_verdict verdict =
+            pcs_console_detect(head->text, head->length, head->is_whole, options->column);
+        if (verdict != PCS_CONSOLE_UNDECIDED || head->is_whole || head->length >= MESSAGE_BYTES_MAX)
+            return verdict;
+    }
 }
 
 /* A line such as "[0] step 3" or "[1,0]<stdout>:" also starts with a bracket and a number. */
@@ -178,16 +172,15 @@ enum pcs_import_format pcs_import_find_format(FILE *in, const struct pcs_import_
                                               const char **problem)
 {
     struct head head = {.in = in};
-    bool has_memory = extend(&head, HEAD_BYTES);
 
+    extend(&head, HEAD_BYTES);
     *problem = NULL;
-    const enum pcs_import_format format =
-        has_memory ? classify(&head, options, problem) : PCS_FORMAT_UNREADABLE;
-    /* A pipe cannot be rewound, but glibc takes back any number of bytes. */
-    for (size_t i = head.length; has_memory && i-- > 0;)
-        has_memory = ungetc((unsigned char)head.text[i], in) != EOF;
+    const enum pcs_import_format format = classify(&head, options, problem);
+    /* A pipe cannot be rewound, but glibc takes back as many bytes as it has memory for. */
+    for (size_t i = head.length; i-- > 0;) {
+        if (ungetc((unsigned char)head.text[i], in) == EOF)
+            pcs_exit_without_memory();
+    }
     free(head.text);
-    if (!has_memory)
-        *problem = "out of memory";
-    return has_memory ? format : PCS_FORMAT_UNREADABLE;
+    return format;
 }

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "workloads/import/internal.h"
 #include "workloads/import/names.h"
 
@@ -67,37 +67,32 @@ static size_t word_length(const char *text)
                : n;
 }
 
-/* @return NULL when there is no memory */
 static struct word *find_word(struct search *s, const char *text, size_t length)
 {
-    const int known = s->spellings.n;
-
-    if (PCS_GROW(s->words, known) < 0)
-        return NULL;
+    int known = s->spellings.n;
     const int i = pcs_dictionary_add(&s->spellings, text, length);
+
     if (i == known) {
         const char *word = pcs_dictionary_key(&s->spellings, i);
-        s->words[i] = (struct word){.role = pcs_log_role_as_timer(word),
-                                    .is_time = pcs_log_is_plain_time(word),
-                                    .is_extension = pcs_log_has_word(word, EXTENSIONS)};
+        *PCS_PUSH(s->words, known) =
+            (struct word){.role = pcs_log_role_as_timer(word),
+                          .is_time = pcs_log_is_plain_time(word),
+                          .is_extension = pcs_log_has_word(word, EXTENSIONS)};
     }
-    return i < 0 ? NULL : &s->words[i];
+    return &s->words[i];
 }
 
-static bool count_words(struct search *s, int file)
+static void count_words(struct search *s, int file)
 {
     for (const char *c = s->sheets[file].file + s->directory; *c;) {
         const size_t length = word_length(c);
         struct word *word = length > 0 ? find_word(s, c, length) : NULL;
-        if (length > 0 && !word)
-            return false;
         if (word && word->last_use != file + 1) {
             word->uses++;
             word->last_use = file + 1;
         }
         c += length > 0 ? length : 1;
     }
-    return true;
 }
 
 /* A word in all paths, such as the name of the job, belongs to the metric only if it is a timer. */
@@ -119,22 +114,16 @@ static char *name_metric(const char *words, const struct pcs_sheet *sheet)
     const bool may_count = sheet->columns_n == 1 && sheet->columns[0].fractions == 0;
     const bool is_timer = (role == PCS_LOG_OTHER || (role == PCS_LOG_STEP && !may_count)) &&
                           pcs_log_role_as_timer(words) != PCS_LOG_UNKNOWN;
-    char name[PCS_LOG_NAME_SIZE + sizeof "_time"];
 
-    snprintf(name, sizeof name, "%s%s%s", words, is_timer && *words ? "_" : "",
-             is_timer ? "time" : "");
-    return strdup(name);
+    return pcs_text_format("%s%s%s", words, is_timer && *words ? "_" : "", is_timer ? "time" : "");
 }
 
-/* @return whether there is memory */
-static bool split_path(struct search *s, struct pcs_import_file *file,
+static void split_path(struct search *s, struct pcs_import_file *file,
                        const struct pcs_sheet *sheet)
 {
-    char words[PCS_LOG_NAME_SIZE] = "", *rank = file->rank_path = strdup(file->path);
+    char words[PCS_LOG_NAME_SIZE] = "", *rank = file->rank_path = pcs_text_copy(file->path);
     const char *own = NULL; /* the words from the first one that not all paths have */
 
-    if (!rank)
-        return false;
     rank += s->directory;
     for (const char *c = file->path + s->directory; *c;) {
         const size_t length = word_length(c), used = strlen(words);
@@ -158,25 +147,22 @@ static bool split_path(struct search *s, struct pcs_import_file *file,
     /* timing_rank0_loss.txt holds losses, unlike rank0_loss_time.txt. */
     own = own ? own + (*own == '_') : words;
     file->metric = name_metric(pcs_log_name_read(own).role == PCS_LOG_NO_TIME ? own : words, sheet);
-    return file->metric;
 }
 
-/* @return 1 if a rank has files of two kinds, of which one is a known time; 0; -1 without memory */
-static int have_several_metrics(const struct search *s)
+/* @return whether a rank has files of two kinds, of which one is a known time */
+static bool have_several_metrics(const struct search *s)
 {
     struct pcs_dictionary ranks = {0};
-    enum pcs_log_role *roles = calloc(s->files_n, sizeof *roles);
-    int found = roles ? 0 : -1;
+    enum pcs_log_role *roles = PCS_NEW(enum pcs_log_role, s->files_n);
+    bool found = false;
 
-    for (int i = 0; i < s->import->files_n && found == 0; i++) {
+    for (int i = 0; i < s->import->files_n && !found; i++) {
         const struct pcs_import_file *file = &s->import->files[i];
         if (!file->metric)
             continue;
         const int known = ranks.n, rank = pcs_dictionary_add_text(&ranks, file->rank_path);
         const enum pcs_log_role role = pcs_log_name_read(file->metric).role;
-        if (rank < 0)
-            found = -1;
-        else if (rank == known)
+        if (rank == known)
             roles[rank] = role;
         else if (role != roles[rank])
             found = (pcs_log_is_duration(role) && role != PCS_LOG_UNKNOWN) ||
@@ -231,15 +217,15 @@ static void find_candidates(struct search *s)
 }
 
 /* @return as have_several_metrics() */
-static int name_files(struct search *s)
+static bool name_files(struct search *s)
 {
     for (int i = 0; i < s->import->files_n; i++) {
-        if (is_candidate(&s->sheets[i]) && !count_words(s, i))
-            return -1;
+        if (is_candidate(&s->sheets[i]))
+            count_words(s, i);
     }
     for (int i = 0; i < s->import->files_n; i++) {
-        if (is_candidate(&s->sheets[i]) && !split_path(s, &s->import->files[i], &s->sheets[i]))
-            return -1;
+        if (is_candidate(&s->sheets[i]))
+            split_path(s, &s->import->files[i], &s->sheets[i]);
     }
     return have_several_metrics(s);
 }
@@ -268,8 +254,8 @@ static int check_phases(struct pcs_import *import)
 }
 
 /* A header is renamed here. Without one, the column of times is not known until later. */
-static int apply_name(struct pcs_import *import, struct pcs_import_file *file,
-                      struct pcs_sheet *sheet)
+static void apply_name(struct pcs_import *import, struct pcs_import_file *file,
+                       struct pcs_sheet *sheet)
 {
     char name[PCS_LOG_NAME_SIZE];
 
@@ -280,9 +266,9 @@ static int apply_name(struct pcs_import *import, struct pcs_import_file *file,
         pcs_sheet_fini(sheet);
     }
     if (!has_plain_header(sheet))
-        return 0;
+        return;
     snprintf(name, sizeof name, "%s_%s", file->metric, sheet->columns[sheet->columns_n - 1].name);
-    return pcs_sheet_rename(sheet, sheet->columns_n - 1, name);
+    pcs_sheet_rename(sheet, sheet->columns_n - 1, name);
 }
 
 int pcs_metric_files_find(struct pcs_import *import, struct pcs_sheet *sheets)
@@ -294,20 +280,20 @@ int pcs_metric_files_find(struct pcs_import *import, struct pcs_sheet *sheets)
         !may_name_metrics(import, sheets))
         return 0;
     find_candidates(&s);
-    const int found = s.files_n > 1 ? name_files(&s) : 0;
+    const bool found = s.files_n > 1 && name_files(&s);
     pcs_dictionary_fini(&s.spellings);
     free(s.words);
-    if (found > 0 && !options->column && check_phases(import) < 0)
+    if (found && !options->column && check_phases(import) < 0)
         return -1;
     for (int i = 0; i < import->files_n; i++) {
         struct pcs_import_file *file = &import->files[i];
-        if (found > 0 && file->metric && apply_name(import, file, &sheets[i]) < 0)
-            return -1;
-        if (found <= 0) {
+        if (found && file->metric)
+            apply_name(import, file, &sheets[i]);
+        if (!found) {
             free(file->metric);
             free(file->rank_path);
             file->metric = file->rank_path = NULL;
         }
     }
-    return found < 0 ? pcs_import_refuse_memory(import) : 0;
+    return 0;
 }

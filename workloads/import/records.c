@@ -6,6 +6,7 @@
 #include <limits.h>
 #include <string.h>
 
+#include "sim/base/text/compare.h"
 #include "workloads/import/internal.h"
 #include "workloads/import/json.h"
 #include "workloads/import/lists/lists.h"
@@ -97,8 +98,6 @@ static int set_value(struct records *r, const char *name)
 {
     const int column = pcs_dictionary_add_text(&r->columns, name);
 
-    if (column < 0)
-        return pcs_error_set(r->sheet->error, "out of memory");
     if (column == r->sheet->columns_n && pcs_sheet_add_column(r->sheet, name) < 0)
         return -1;
     return pcs_sheet_set(r->sheet, column, r->json.text, 1);
@@ -120,13 +119,9 @@ static void clear(struct records *r)
 static bool wraps_records(const struct records *r, const char *name, int depth)
 {
     static const char *const names[] = {"log_history", "history", "metrics", "records",
-                                        "rows",        "steps",   "data"};
+                                        "rows",        "steps",   "data",    NULL};
 
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-        if (depth == 0 && r->sheet->rows == 1 && strcmp(name, names[i]) == 0)
-            return true;
-    }
-    return false;
+    return depth == 0 && r->sheet->rows == 1 && pcs_is_among(name, names);
 }
 
 /* Read the rest of an object into the last row. @return 1; 0 if the file ends first; -1 */

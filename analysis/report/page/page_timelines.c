@@ -76,7 +76,7 @@ static void put_heading(const struct pcs_typical_steps *runs, int n, FILE *out)
                        runs[i].run->summary.kind);
     }
     pcs_page_element(out, "h2", "Ranks wait and communicate%s", pcs_string_text(&shares));
-    pcs_string_fini_written(&shares, out);
+    pcs_string_fini(&shares);
 }
 
 /** Say which steps are drawn, and give the means that they stand for. */
@@ -133,7 +133,7 @@ static void put_explanation(const struct pcs_report *report, const struct pcs_re
         pcs_string_add(&text, " In the gaps ranks meet in a barrier, which is no part of the "
                               "collective.");
     pcs_page_element(out, "p", "%s", pcs_string_text(&text));
-    pcs_string_fini_written(&text, out);
+    pcs_string_fini(&text);
 }
 
 int pcs_report_page_timelines(const struct pcs_report *report, const struct pcs_report_group *best,

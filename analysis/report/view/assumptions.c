@@ -6,6 +6,7 @@
 #include "analysis/figure_text.h"
 #include "analysis/report/view/network_remarks.h"
 #include "analysis/results/scenario_values.h"
+#include "sim/base/text/allocate.h"
 
 static void describe_gpu_costs(const struct pcs_run *run, struct pcs_string *text)
 {
@@ -51,40 +52,37 @@ static void describe_costs(const struct pcs_run *run, struct pcs_string *text)
 }
 
 /** Add each distinct remark on a network, and say for how many of the runs it holds. */
-static int add_network_remarks(const struct pcs_report *report, struct pcs_dictionary *paragraphs)
+static void add_network_remarks(const struct pcs_report *report, struct pcs_dictionary *paragraphs)
 {
     struct pcs_dictionary remarks = {0};
     struct pcs_string text = {0};
-    int *counts = calloc((size_t)report->runs_n + 1, sizeof *counts);
-    int number = counts ? 0 : -1;
+    int *counts = PCS_NEW(int, report->runs_n);
 
-    for (int i = 0; number >= 0 && i < report->runs_n; i++) {
+    for (int i = 0; i < report->runs_n; i++) {
         pcs_string_set(&text, "%s", "");
         pcs_network_remarks_add(&report->runs[i], &text);
-        if (text.length > 0 &&
-            (number = pcs_dictionary_add_text(&remarks, pcs_string_text(&text))) >= 0)
-            counts[number]++;
+        if (text.length > 0)
+            counts[pcs_dictionary_add_text(&remarks, pcs_string_text(&text))]++;
     }
-    for (int i = 0; number >= 0 && i < remarks.n; i++) {
+    for (int i = 0; i < remarks.n; i++) {
         pcs_string_set(&text, "%s", (const char *)pcs_dictionary_key(&remarks, i));
         if (counts[i] < report->runs_n)
             pcs_string_add(&text, " This concerns %d of the %d runs.", counts[i], report->runs_n);
-        number = pcs_dictionary_add_text(paragraphs, pcs_string_text(&text));
+        pcs_dictionary_add_text(paragraphs, pcs_string_text(&text));
     }
     free(counts);
     pcs_dictionary_fini(&remarks);
-    return pcs_string_fini(&text) < 0 || number < 0 ? -1 : 0;
+    pcs_string_fini(&text);
 }
 
-int pcs_report_find_assumptions(const struct pcs_report *report, struct pcs_dictionary *paragraphs)
+void pcs_report_find_assumptions(const struct pcs_report *report, struct pcs_dictionary *paragraphs)
 {
     for (int i = 0; i < report->runs_n; i++) {
         struct pcs_string text = {0};
         describe_costs(&report->runs[i], &text);
-        const int number =
-            text.length > 0 ? pcs_dictionary_add_text(paragraphs, pcs_string_text(&text)) : 0;
-        if (pcs_string_fini(&text) < 0 || number < 0)
-            return -1;
+        if (text.length > 0)
+            pcs_dictionary_add_text(paragraphs, pcs_string_text(&text));
+        pcs_string_fini(&text);
     }
-    return add_network_remarks(report, paragraphs);
+    add_network_remarks(report, paragraphs);
 }

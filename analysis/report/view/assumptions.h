@@ -7,7 +7,8 @@
 #include "analysis/report/report.h"
 #include "sim/base/text/dictionary.h"
 
-/** Add a paragraph for each distinct assumption of the runs. @return 0, or -1 when out of memory */
-int pcs_report_find_assumptions(const struct pcs_report *report, struct pcs_dictionary *paragraphs);
+/** Add a paragraph for each distinct assumption of the runs. */
+void pcs_report_find_assumptions(const struct pcs_report *report,
+                                 struct pcs_dictionary *paragraphs);
 
 #endif

@@ -21,7 +21,6 @@ struct pcs_choice_name {
     } * keys;
     int keys_n;
     const struct pcs_verdict_row *last;
-    bool failed;
 };
 
 /** Add the varied choices that change the figure of a row or of its reference, and the keys that
@@ -29,7 +28,7 @@ struct pcs_choice_name {
 void pcs_choice_name_add(struct pcs_choice_name *name, const struct pcs_verdict_row *row);
 
 /**
- * Append the name to @p out, which also learns of a lack of memory, and release it.
+ * Append the name to @p out, and release it.
  *
  * @param is_short  "tuned" replaces the choices
  * @return whether the name leaves some value open

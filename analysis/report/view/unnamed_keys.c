@@ -6,6 +6,7 @@
 #include "analysis/report/plain_keys.h"
 #include "analysis/results/run_policy.h"
 #include "analysis/results/saved_table.h"
+#include "sim/base/text/allocate.h"
 
 struct search {
     const struct pcs_report *report;
@@ -77,7 +78,7 @@ static bool matters(const struct pcs_settings *settings, const char *key)
            (!pcs_settings_follows(settings, key) || strcmp(key, "platform.node_bandwidth") == 0);
 }
 
-static int list_keys(struct search *s, struct pcs_string *list)
+static void list_keys(struct search *s, struct pcs_string *list)
 {
     const char *last = "";
 
@@ -85,8 +86,7 @@ static int list_keys(struct search *s, struct pcs_string *list)
         const struct pcs_dimension *key = &s->settings->keys[i];
         if (strcmp(key->key, PCS_KIND_KEY) == 0 || strcmp(key->key, "name") == 0 ||
             strcmp(key->key, PCS_POLICY_KEY) == 0) {
-            if (pcs_classes_split(&s->alike, key) < 0)
-                return -1;
+            pcs_classes_split(&s->alike, key);
         } else if (matters(s->settings, key->key) && !is_named(s->settings, key->key) &&
                    !is_same_key(last, key->key) && differs(s, key)) {
             last = key->key;
@@ -94,24 +94,22 @@ static int list_keys(struct search *s, struct pcs_string *list)
                            (int)length_without_index(last), last);
         }
     }
-    return 0;
 }
 
 void pcs_report_explain_unnamed_keys(const struct pcs_report *report,
                                      const struct pcs_settings *settings, struct pcs_string *legend)
 {
-    struct search s = {.report = report,
-                       .settings = settings,
-                       .values = calloc((size_t)report->groups_n, sizeof *s.values)};
+    struct search s = {
+        .report = report, .settings = settings, .values = PCS_NEW(const char *, report->groups_n)};
     struct pcs_string list = {0};
 
     for (int i = 0; i < report->runs_n; i++)
         s.has_folders |= !report->runs[i].table;
-    if (pcs_classes_init(&s.alike, report->groups_n) < 0 || !s.values || list_keys(&s, &list) < 0)
-        legend->failed = true;
+    pcs_classes_init(&s.alike, report->groups_n);
+    list_keys(&s, &list);
     if (list.length > 0)
         pcs_string_add(legend, " The rows also differ in %s.", pcs_string_text(&list));
-    legend->failed |= pcs_string_fini(&list) < 0;
+    pcs_string_fini(&list);
     pcs_classes_fini(&s.alike);
     free(s.values);
 }

@@ -8,7 +8,7 @@
 #include "analysis/report/settings.h"
 
 /** Add a sentence on those keys to @p legend, if there are any. A kind, a name or a policy stands
- *  for all the keys of its rows. Without memory, the legend fails. */
+ *  for all the keys of its rows. */
 void pcs_report_explain_unnamed_keys(const struct pcs_report *report,
                                      const struct pcs_settings *settings,
                                      struct pcs_string *legend);

@@ -5,6 +5,7 @@
 
 #include "analysis/labels/shorten.h"
 #include "analysis/report/view/report_view.h"
+#include "sim/base/text/allocate.h"
 
 static int compare_rows(const void *left, const void *right)
 {
@@ -24,18 +25,17 @@ static void name_row(const struct pcs_settings *settings, int group, struct pcs_
         struct pcs_string value = {0};
         pcs_settings_label_value(settings, k, group, &value);
         pcs_label_append(name, value.length > 0 ? pcs_string_text(&value) : "-");
-        name->failed |= pcs_string_fini(&value) < 0;
+        pcs_string_fini(&value);
     }
 }
 
-int pcs_report_view_add_rows(const struct pcs_report *report, struct pcs_report_view *view)
+void pcs_report_view_add_rows(const struct pcs_report *report, struct pcs_report_view *view)
 {
     const struct pcs_settings *settings = &view->settings;
-    int *leaders = calloc((size_t)report->groups_n, sizeof *leaders);
+    int *leaders = pcs_report_find_baselines(report);
 
-    if (leaders && pcs_report_find_baselines(report, leaders) == 0)
-        view->rows = calloc((size_t)report->groups_n, sizeof *view->rows);
-    for (int g = 0; leaders && view->rows && g < report->groups_n; g++) {
+    view->rows = PCS_NEW(struct pcs_view_row, report->groups_n);
+    for (int g = 0; g < report->groups_n; g++) {
         struct pcs_view_row *row = &view->rows[view->rows_n++];
         row->group = &report->groups[g];
         row->number = g;
@@ -43,13 +43,11 @@ int pcs_report_view_add_rows(const struct pcs_report *report, struct pcs_report_
         name_row(settings, g, &row->name);
     }
     free(leaders);
-    if (!view->rows)
-        return -1;
     qsort(view->rows, (size_t)view->rows_n, sizeof *view->rows, compare_rows);
     if (settings->telling_n == 0)
         pcs_string_add(&view->rows_heading, "kind");
     for (int k = 0; k < settings->telling_n; k++)
         pcs_label_append(&view->rows_heading,
                          pcs_settings_short_name(settings, settings->telling[k]));
-    return pcs_labels_number_repeats(&view->rows->name, sizeof *view->rows, view->rows_n);
+    pcs_labels_number_repeats(&view->rows->name, sizeof *view->rows, view->rows_n);
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sim/base/csv/missing_columns.h"
+#include "sim/base/text/allocate.h"
 
 void pcs_csv_reader_init(struct pcs_csv_reader *reader, FILE *in, const char *name,
                          const char *const *columns, int columns_n, struct pcs_error *error)
@@ -109,17 +110,6 @@ static int find_columns(struct pcs_csv_reader *reader)
     return found;
 }
 
-static int keep_names(struct pcs_csv_reader *reader)
-{
-    reader->names = calloc((size_t)reader->width, sizeof *reader->names);
-    for (int i = 0; reader->names && i < reader->width; i++) {
-        reader->names[i] = strdup(reader->fields[i]);
-        if (!reader->names[i])
-            return pcs_csv_reader_refuse_start(reader, "out of memory");
-    }
-    return reader->names ? 0 : pcs_csv_reader_refuse_start(reader, "out of memory");
-}
-
 int pcs_csv_reader_header(struct pcs_csv_reader *reader)
 {
     if (reader->width > 0)
@@ -144,7 +134,12 @@ int pcs_csv_reader_take_header(struct pcs_csv_reader *reader)
     if (missing.first)
         return pcs_csv_reader_refuse_at(reader, end_of(reader), "no column %s in the header%s",
                                         missing.first, missing.others);
-    return rc < 0 ? -1 : keep_names(reader);
+    if (rc < 0)
+        return -1;
+    reader->names = PCS_NEW(char *, reader->width);
+    for (int i = 0; i < reader->width; i++)
+        reader->names[i] = pcs_text_copy(reader->fields[i]);
+    return 0;
 }
 
 int pcs_csv_reader_next(struct pcs_csv_reader *reader)

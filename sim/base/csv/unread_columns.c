@@ -39,5 +39,5 @@ void pcs_unread_columns_finish(struct pcs_unread_columns *unread, struct pcs_str
     if (unread->n > NAMED_MAX)
         pcs_string_add(text, " and %d more", unread->n - NAMED_MAX);
     pcs_string_add(text, " %s ignored", unread->n == 1 ? "is" : "are");
-    text->failed |= pcs_string_fini(&unread->names) < 0;
+    pcs_string_fini(&unread->names);
 }

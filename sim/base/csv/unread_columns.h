@@ -5,6 +5,8 @@
 #ifndef PCS_TEXT_UNREAD_COLUMNS_H
 #define PCS_TEXT_UNREAD_COLUMNS_H
 
+#include <stdbool.h>
+
 #include "sim/base/text/growing_string.h"
 
 /** Starts zeroed. */
@@ -19,10 +21,7 @@ bool pcs_column_is_among(const char *name, const char *names);
 /** Add a column, unless it has no name or that of an index. */
 void pcs_unread_columns_add(struct pcs_unread_columns *unread, const char *name);
 
-/**
- * Append `the column "NAME" is ignored`, or its plural, to @p text, and release the list. A lack of
- * memory makes @p text fail.
- */
+/** Append `the column "NAME" is ignored`, or its plural, to @p text, and release the list. */
 void pcs_unread_columns_finish(struct pcs_unread_columns *unread, struct pcs_string *text);
 
 #endif

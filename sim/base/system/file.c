@@ -1,7 +1,6 @@
 /*
  * Text files that somebody else wrote: they may be a directory, endless or unreadable.
  */
-#define _GNU_SOURCE /* asprintf */
 #include "sim/base/system/file.h"
 
 #include <errno.h>
@@ -12,6 +11,7 @@
 #include <unistd.h>
 
 #include "sim/base/system/path.h"
+#include "sim/base/text/allocate.h"
 
 /* Bytes that are asked for first; most files are smaller. */
 #define ROOM_FIRST 16384
@@ -86,14 +86,10 @@ char *pcs_text_file_find(const struct pcs_source *source, const char *name, cons
 {
     const char *slash = source->has_places ? strrchr(source->name, '/') : NULL;
     const int folder_length = slash && *name != '/' ? (int)(slash + 1 - source->name) : 0;
+    char *path = pcs_text_format("%.*s%s", folder_length, source->name, name);
     struct stat status;
-    char *path;
 
     *wrong = *name ? NULL : "empty";
-    if (asprintf(&path, "%.*s%s", folder_length, source->name, name) < 0) {
-        *wrong = "out of memory";
-        return NULL;
-    }
     if (!*wrong && (stat(path, &status) < 0 || access(path, R_OK) < 0))
         *wrong = strerror(errno);
     else if (!*wrong && !S_ISREG(status.st_mode))

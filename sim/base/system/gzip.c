@@ -16,6 +16,7 @@
 #include <zlib.h>
 
 #include "sim/base/system/file.h"
+#include "sim/base/text/allocate.h"
 
 #define INPUT_BYTES (1 << 17)
 #define MAGIC_1 0x1f
@@ -167,9 +168,9 @@ static bool open_input(struct pcs_gzip *file, const char *path, bool is_whole)
 struct pcs_gzip *pcs_gzip_open(const char *path, bool is_whole)
 {
     const char *extension = strrchr(path, '.');
-    struct pcs_gzip *file = calloc(1, sizeof *file);
+    struct pcs_gzip *file = PCS_NEW(struct pcs_gzip, 1);
 
-    if (!file || !open_input(file, path, is_whole)) {
+    if (!open_input(file, path, is_whole)) {
         free(file);
         return NULL;
     }

@@ -13,6 +13,7 @@
 
 #include "sim/base/system/file.h"
 #include "sim/base/system/gzip.h"
+#include "sim/base/text/allocate.h"
 
 #define MARK "\xef\xbb\xbf"
 #define MARK_BYTES 3
@@ -110,13 +111,8 @@ static FILE *open_stream(const char *path, bool is_whole)
 
     if (!file)
         return NULL;
-    struct stream *cookie = calloc(1, sizeof *cookie);
-    FILE *stream = cookie ? fopencookie(cookie, "r", functions) : NULL;
-    if (!stream) {
-        free(cookie);
-        pcs_gzip_close(file);
-        return NULL;
-    }
+    struct stream *cookie = PCS_NEW(struct stream, 1);
+    FILE *stream = pcs_or_exit(fopencookie(cookie, "r", functions));
     cookie->file = file;
     setvbuf(stream, cookie->buffer, _IOFBF, sizeof cookie->buffer);
     return stream;

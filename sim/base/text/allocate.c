@@ -11,14 +11,19 @@
 #include "sim/base/text/error.h"
 
 /* Other threads may still be running, and a stream may need memory, so neither is touched. */
-void *pcs_or_exit(void *memory)
+_Noreturn void pcs_exit_without_memory(void)
 {
     static const char message[] = "pcollsim: out of memory" PCS_MEMORY_REMEDY "\n";
 
-    if (memory)
-        return memory;
     (void)!write(STDERR_FILENO, message, sizeof message - 1);
     _Exit(PCS_FAILED);
+}
+
+void *pcs_or_exit(void *memory)
+{
+    if (!memory)
+        pcs_exit_without_memory();
+    return memory;
 }
 
 void *pcs_allocate(size_t n, size_t size)

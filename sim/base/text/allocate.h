@@ -10,6 +10,8 @@
 
 #include <stddef.h>
 
+_Noreturn void pcs_exit_without_memory(void);
+
 /** @return @p memory, unless it is NULL */
 void *pcs_or_exit(void *memory) __attribute__((returns_nonnull));
 

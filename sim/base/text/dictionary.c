@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/array.h"
 
 /* 2^64 divided by the golden ratio (Knuth's multiplicative hashing). */
@@ -58,7 +59,7 @@ static bool grow(struct pcs_dictionary *dictionary)
     return true;
 }
 
-int pcs_dictionary_add(struct pcs_dictionary *dictionary, const void *key, size_t size)
+int pcs_dictionary_try_add(struct pcs_dictionary *dictionary, const void *key, size_t size)
 {
     if (2 * (size_t)dictionary->n >= dictionary->slots_n && !grow(dictionary))
         return -1;
@@ -73,6 +74,15 @@ int pcs_dictionary_add(struct pcs_dictionary *dictionary, const void *key, size_
     dictionary->entries[dictionary->n] = (struct pcs_dictionary_entry){copy, (uint32_t)size, hash};
     *slot = ++dictionary->n;
     return *slot - 1;
+}
+
+int pcs_dictionary_add(struct pcs_dictionary *dictionary, const void *key, size_t size)
+{
+    const int number = pcs_dictionary_try_add(dictionary, key, size);
+
+    if (number < 0)
+        pcs_exit_without_memory();
+    return number;
 }
 
 int pcs_dictionary_add_text(struct pcs_dictionary *dictionary, const char *text)

@@ -18,7 +18,11 @@ struct pcs_dictionary {
     size_t slots_n;
 };
 
-/** @return the number of the key, which is added if it is new; -1 when there is no memory */
+/** For keys whose number follows from a job or a data file.
+ *  @return the number of the key, which is added if it is new; -1 when there is no memory */
+int pcs_dictionary_try_add(struct pcs_dictionary *dictionary, const void *key, size_t size);
+
+/** The same for other keys. These do not fail; see allocate.h. */
 int pcs_dictionary_add(struct pcs_dictionary *dictionary, const void *key, size_t size);
 int pcs_dictionary_add_text(struct pcs_dictionary *dictionary, const char *text);
 

@@ -1,23 +1,17 @@
 /*
  * A string that grows. Every sentence that holds a name, a label or a path is built in one, because
  * a name that is cut can read as the name of something else.
- *
- * A string is complete or lost, never shortened. When memory runs out, `failed` is set and stays
- * set, and the text becomes a placeholder that says so. The owner checks `failed` once, when all
- * its strings are built.
  */
 #ifndef PCS_TEXT_GROWING_STRING_H
 #define PCS_TEXT_GROWING_STRING_H
 
 #include <stdarg.h>
-#include <stdbool.h>
-#include <stdio.h>
+#include <stddef.h>
 
 /** Zero-initialised, it is empty. */
 struct pcs_string {
     char *bytes; /**< owned; read it with pcs_string_text() */
     size_t length, capacity;
-    bool failed;
 };
 
 /** @return the text, which is valid until the string changes; never NULL */
@@ -39,11 +33,7 @@ void pcs_string_set(struct pcs_string *string, const char *format, ...)
 /** @return @p separator if the string has text already, and otherwise "" */
 const char *pcs_string_separator(const struct pcs_string *string, const char *separator);
 
-/** Release the string, which is then empty. @return 0, or -1 if it had failed */
-int pcs_string_fini(struct pcs_string *string);
-
-/** Release a string whose text was written to @p out. If the string had failed, the stream gets
- *  its error indicator and errno is ENOMEM, so that the output counts as a failed write. */
-void pcs_string_fini_written(struct pcs_string *string, FILE *out);
+/** Release the string, which is then empty. */
+void pcs_string_fini(struct pcs_string *string);
 
 #endif

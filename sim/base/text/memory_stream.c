@@ -1,9 +1,9 @@
 #define _GNU_SOURCE /* fopencookie */
 #include "sim/base/text/memory_stream.h"
 
-#include <errno.h>
 #include <stdlib.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/growing_string.h"
 
 struct memory {
@@ -24,7 +24,7 @@ static ssize_t write_memory(void *cookie, const char *bytes, size_t size)
 
     pcs_string_add_bytes(&memory->written, bytes, size);
     publish(memory);
-    return memory->written.failed ? 0 : (ssize_t)size;
+    return (ssize_t)size;
 }
 
 static int seek_memory(void *cookie, off64_t *offset, int whence)
@@ -43,28 +43,18 @@ static int close_memory(void *cookie)
     struct memory *memory = cookie;
 
     pcs_string_add_bytes(&memory->written, "", 0); /* An empty text is allocated too. */
-    const bool failed = memory->written.failed;
-    if (failed) {
-        pcs_string_fini(&memory->written);
-        errno = ENOMEM;
-    }
     publish(memory);
     free(memory);
-    return failed ? EOF : 0;
+    return 0;
 }
 
 FILE *pcs_memory_stream_open(char **text, size_t *length)
 {
     const cookie_io_functions_t functions = {
         .write = write_memory, .seek = seek_memory, .close = close_memory};
-    struct memory *memory = malloc(sizeof *memory);
-    FILE *out = memory ? fopencookie(memory, "w", functions) : NULL;
+    struct memory *memory = PCS_NEW(struct memory, 1);
 
-    *text = NULL;
-    *length = 0;
-    if (out)
-        *memory = (struct memory){.text = text, .length = length};
-    else
-        free(memory);
-    return out;
+    *memory = (struct memory){.text = text, .length = length};
+    publish(memory);
+    return pcs_or_exit(fopencookie(memory, "w", functions));
 }

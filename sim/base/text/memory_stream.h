@@ -11,10 +11,8 @@
 
 /**
  * Open a stream for writing. After fclose(), @p text is what was written, for free(), and
- * @p length is its length. If any of it was lost, fclose() fails and @p text is NULL. After
- * fflush(), they tell what has been written so far. Seeking back discards the rest.
- *
- * @return the stream, or NULL when out of memory
+ * @p length is its length. After fflush(), they tell what has been written so far. Seeking back
+ * discards the rest. Neither this nor the stream can fail; see allocate.h.
  */
 FILE *pcs_memory_stream_open(char **text, size_t *length);
 

@@ -15,6 +15,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/growing_string.h"
 #include "sim/base/text/wrap.h"
 
@@ -216,7 +217,7 @@ static void add_to_title(const char *names, const char *values, struct pcs_strin
         pcs_string_add(title, "%s not set", names);
 }
 
-static int print_title(const struct layout *layout, int row, FILE *out)
+static void print_title(const struct layout *layout, int row, FILE *out)
 {
     struct pcs_string title = {0};
 
@@ -225,7 +226,7 @@ static int print_title(const struct layout *layout, int row, FILE *out)
             add_to_title(text_at(layout, HEADINGS, c), text_at(layout, row, c), &title);
     }
     pcs_wrap_paragraph(pcs_string_text(&title), (struct pcs_wrap){.width = layout->width}, out);
-    return pcs_string_fini(&title);
+    pcs_string_fini(&title);
 }
 
 static int count_lines(const char *text, int width)
@@ -289,29 +290,27 @@ static int select_figures(struct layout *layout, int first)
     return end;
 }
 
-int pcs_narrow_table_print(const struct pcs_text_table *table, int width, FILE *out)
+void pcs_narrow_table_print(const struct pcs_text_table *table, int width, FILE *out)
 {
     struct layout layout = {.table = table,
-                            .columns = calloc((size_t)table->columns_n, sizeof(struct column)),
+                            .columns = PCS_NEW(struct column, table->columns_n),
                             .columns_n = table->columns_n,
                             .rows_n = (int)scols_table_get_nlines(table->rows),
                             .width = width,
                             .gap = table->is_spaced ? 2 : 1};
-    int rc = 0, first = table->left_n;
+    int first = table->left_n;
 
-    if (!layout.columns)
-        return -1;
     for (int c = 0; c < layout.columns_n; c++)
         layout.columns[c] = measure(&layout, c);
     fit(&layout);
     do {
         fputs(first > table->left_n ? "\n" : "", out);
         first = select_figures(&layout, first);
-        for (int row = HEADINGS; rc == 0 && row < layout.rows_n; row++) {
-            rc = row != HEADINGS && needs_title(&layout, row) ? print_title(&layout, row, out) : 0;
+        for (int row = HEADINGS; row < layout.rows_n; row++) {
+            if (row != HEADINGS && needs_title(&layout, row))
+                print_title(&layout, row, out);
             print_row(&layout, row, out);
         }
-    } while (rc == 0 && first < layout.columns_n);
+    } while (first < layout.columns_n);
     free(layout.columns);
-    return rc;
 }

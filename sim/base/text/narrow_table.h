@@ -9,7 +9,6 @@
 /** @return all but the first item of a list such as "solo, aries, 64" */
 const char *pcs_list_rest(const char *list);
 
-/** @return 0, or -1 when out of memory */
-int pcs_narrow_table_print(const struct pcs_text_table *table, int width, FILE *out);
+void pcs_narrow_table_print(const struct pcs_text_table *table, int width, FILE *out);
 
 #endif

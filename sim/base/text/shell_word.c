@@ -24,8 +24,7 @@ char *pcs_shell_word(const char *text)
     size_t length;
     FILE *out = pcs_memory_stream_open(&word, &length);
 
-    if (!out)
-        return NULL;
     pcs_shell_word_print(text, out);
-    return fclose(out) == 0 ? word : NULL;
+    fclose(out);
+    return word;
 }

@@ -9,7 +9,7 @@
 /** Write a text as one word of a shell, in quotes only where it needs them. */
 void pcs_shell_word_print(const char *text, FILE *out);
 
-/** @return the same word, for free(); NULL when out of memory */
+/** @return the same word, for free() */
 char *pcs_shell_word(const char *text);
 
 #endif

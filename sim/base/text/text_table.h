@@ -21,15 +21,13 @@ struct pcs_text_table {
     struct libscols_table *rows;
     struct libscols_line *row; /**< the last one */
     int cells_n;
-    bool is_short; /**< there was no memory for a cell */
 };
 
 /** Append a cell, made as printf() does. */
 void pcs_text_table_put(struct pcs_text_table *table, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/** Write the table as text, which fits the terminal if there is one, or as markdown. Release it.
- *  @return 0, or -1 when there was no memory for all of it */
-int pcs_text_table_write(struct pcs_text_table *table, bool is_markdown, FILE *out);
+/** Write the table as text, which fits the terminal if there is one, or as markdown. Release it. */
+void pcs_text_table_write(struct pcs_text_table *table, bool is_markdown, FILE *out);
 
 #endif

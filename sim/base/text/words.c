@@ -9,6 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
+
 void pcs_words_add(struct pcs_words *words, const char *format, ...)
 {
     char *word = NULL;
@@ -17,19 +19,10 @@ void pcs_words_add(struct pcs_words *words, const char *format, ...)
     va_start(arguments, format);
     int length = vasprintf(&word, format, arguments);
     va_end(arguments);
-    if (length < 0) {
-        words->failed = true;
-        return;
-    }
-    char **items = realloc(words->items, ((size_t)words->items_n + 2) * sizeof *items);
-    if (!items) {
-        words->failed = true;
-        free(word);
-        return;
-    }
-    items[words->items_n++] = word;
-    items[words->items_n] = NULL;
-    words->items = items;
+    words->items =
+        pcs_or_exit(reallocarray(words->items, (size_t)words->items_n + 2, sizeof *words->items));
+    words->items[words->items_n++] = pcs_or_exit(length < 0 ? NULL : word);
+    words->items[words->items_n] = NULL;
 }
 
 void pcs_words_add_lines(struct pcs_words *words, const char *text)

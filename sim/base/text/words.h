@@ -4,16 +4,13 @@
 #ifndef PCS_TEXT_WORDS_H
 #define PCS_TEXT_WORDS_H
 
-#include <stdbool.h>
-
 /** Zero-initialised it is empty. */
 struct pcs_words {
     char **items; /**< ended by NULL once there is one; owned */
     int items_n;
-    bool failed; /**< a word could not be added: there was no memory */
 };
 
-/** Append a word made like printf() does; on failure `failed` is set and stays set. */
+/** Append a word made like printf() does. */
 void pcs_words_add(struct pcs_words *words, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 

@@ -2,24 +2,22 @@
  * Two places are looked at: a build folder has everything beside the program, data by a link to the
  * source tree (CMakeLists.txt makes it); an installation has the folders of its prefix.
  */
-#define _GNU_SOURCE /* asprintf */
 #include "sim/base/version/installed.h"
 
 #include <errno.h>
 #include <limits.h>
-#include <stdbool.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "sim/base/system/path.h"
-#include "sim/base/text/memory_stream.h"
+#include "sim/base/text/allocate.h"
+#include "sim/base/text/growing_string.h"
 
 /* The path without links and dots, if there is such a file; else as it is, for the message. */
 static char *tidy(char *path)
 {
-    char *real = path ? pcs_path_absolute(path) : NULL;
+    char *real = pcs_path_absolute(path);
     if (!real)
         return path;
     free(path);
@@ -28,8 +26,7 @@ static char *tidy(char *path)
 
 static char *join(const char *folder, const char *between, const char *name)
 {
-    char *path;
-    return tidy(asprintf(&path, "%s/%s%s", folder, between, name) < 0 ? NULL : path);
+    return tidy(pcs_text_format("%s/%s%s", folder, between, name));
 }
 
 static char *find(const char *in_build, const char *in_prefix, const char *name)
@@ -41,7 +38,7 @@ static char *find(const char *in_build, const char *in_prefix, const char *name)
     self[length] = '\0';
     *strrchr(self, '/') = '\0';
     char *path = join(self, in_build, name);
-    if (!path || access(path, F_OK) == 0)
+    if (access(path, F_OK) == 0)
         return path;
     free(path);
     return join(self, in_prefix, name);
@@ -67,26 +64,22 @@ char *pcs_installed_data_of_rank(const char *program)
         return NULL;
     *strrchr(directory, '/') = '\0';
     char *path = join(directory, "pcollsim-data", "");
-    if (!path || access(path, F_OK) == 0)
+    if (access(path, F_OK) == 0)
         return path;
     free(path);
     return join(directory, "../../share/pcollsim", "");
 }
 
-int pcs_installed_yaml(const char *folder, const char *name, glob_t *found)
+void pcs_installed_yaml(const char *folder, const char *name, glob_t *found)
 {
-    char *pattern = NULL;
-    size_t size;
-    FILE *out = pcs_memory_stream_open(&pattern, &size);
+    struct pcs_string pattern = {0};
 
     memset(found, 0, sizeof *found);
-    for (; out && *folder; folder++) /* its path is no pattern */
-        fprintf(out, strchr("*?[\\", *folder) ? "\\%c" : "%c", *folder);
-    if (out)
-        fprintf(out, "/%s.yaml", name);
+    for (; *folder; folder++) /* its path is no pattern */
+        pcs_string_add(&pattern, strchr("*?[\\", *folder) ? "\\%c" : "%c", *folder);
+    pcs_string_add(&pattern, "/%s.yaml", name);
     errno = 0; /* glob() takes a directory that it cannot open for an empty one. */
-    const bool has_memory =
-        out && fclose(out) == 0 && (glob(pattern, 0, NULL, found) == 0 || errno != ENOMEM);
-    free(pattern);
-    return has_memory ? 0 : -1;
+    if (glob(pcs_string_text(&pattern), 0, NULL, found) != 0 && errno == ENOMEM)
+        pcs_exit_without_memory();
+    pcs_string_fini(&pattern);
 }

@@ -6,6 +6,7 @@
 #include <sha2.h>
 
 #include "sim/base/system/stream.h"
+#include "sim/base/text/allocate.h"
 
 /* clang-format off */
 #define BOTH_FORMS(name, signature) {name, signature}, {name PCS_RESULT_COMPRESSED, signature}
@@ -41,21 +42,20 @@ bool pcs_result_has_file(const char *folder, const char *name)
     return access(pcs_result_file_path(folder, name).text, F_OK) == 0;
 }
 
-int pcs_result_file_hash(const char *folder, const char *name, char *hash)
+void pcs_result_file_hash(const char *folder, const char *name, char *hash)
 {
     FILE *in = pcs_text_open(pcs_result_file_path(folder, name).text);
     uint8_t block[4096];
     SHA2_CTX sha;
 
     *hash = '\0';
-    if (!in)
-        return errno == ENOMEM ? -1 : 0;
     SHA256Init(&sha);
-    for (size_t n; (n = fread(block, 1, sizeof block, in)) > 0;)
+    for (size_t n; in && (n = fread(block, 1, sizeof block, in)) > 0;)
         SHA256Update(&sha, block, n);
-    const int rc = ferror(in) && errno == ENOMEM ? -1 : 0;
-    if (!ferror(in))
+    if (in && !ferror(in))
         SHA256End(&sha, hash);
-    fclose(in);
-    return rc;
+    else if (errno == ENOMEM)
+        pcs_exit_without_memory();
+    if (in)
+        fclose(in);
 }

@@ -44,9 +44,8 @@ struct pcs_file_path pcs_result_file_path(const char *folder, const char *name);
 /** @return whether @p folder holds a file, plain or compressed */
 bool pcs_result_has_file(const char *folder, const char *name);
 
-/** Write the SHA-256 of a file's text as 64 digits, or "" if it is unreadable. Blocks.
- *  @return 0, or -1 without memory */
-int pcs_result_file_hash(const char *folder, const char *name, char *hash);
+/** Write the SHA-256 of a file's text as 64 digits, or "" if it is unreadable. Blocks. */
+void pcs_result_file_hash(const char *folder, const char *name, char *hash);
 
 /** A column that a stored results.csv can have: the digest of the values that each run read. */
 #define PCS_DIGEST_COLUMN "data_digest"

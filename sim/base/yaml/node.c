@@ -7,6 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/base/yaml/yaml.h"
 
 struct pcs_block {
@@ -16,10 +17,8 @@ struct pcs_block {
 
 void *pcs_document_alloc(struct pcs_document *document, size_t size)
 {
-    struct pcs_block *block = calloc(1, sizeof *block + size);
+    struct pcs_block *block = pcs_allocate(1, sizeof *block + size);
 
-    if (!block)
-        return NULL;
     block->next = document->blocks;
     document->blocks = block;
     return block->bytes;
@@ -41,8 +40,6 @@ struct pcs_node *pcs_node_create(struct pcs_document *document, enum pcs_node_ki
 {
     struct pcs_node *node = pcs_document_alloc(document, sizeof *node + length + 1);
 
-    if (!node)
-        return NULL;
     node->kind = kind;
     node->place = place;
     memcpy(node->text, text, length);
@@ -55,8 +52,6 @@ struct pcs_node *pcs_node_replace(struct pcs_document *document, struct pcs_node
     struct pcs_node *node =
         pcs_node_create(document, PCS_NODE_SCALAR, (*link)->place, text, strlen(text));
 
-    if (!node)
-        return NULL;
     node->is_override = (*link)->is_override;
     node->key = (*link)->key;
     node->next = (*link)->next;
@@ -94,20 +89,16 @@ struct pcs_node *pcs_node_copy(struct pcs_document *document, const struct pcs_n
 {
     struct pcs_node *made =
         pcs_node_create(document, node->kind, node->place, node->text, strlen(node->text));
-    struct pcs_node **end = made ? &made->children : NULL;
+    struct pcs_node **end = &made->children;
 
-    for (const struct pcs_node *child = node->children; child && end; child = child->next) {
+    for (const struct pcs_node *child = node->children; child; child = child->next) {
         *end = pcs_node_copy(document, child, is_override);
-        if (!*end)
-            return NULL;
         (*end)->key = child->key;
         end = &(*end)->next;
     }
-    if (made) {
-        made->plain = node->plain;
-        made->is_folded = node->is_folded;
-        made->is_override = is_override;
-    }
+    made->plain = node->plain;
+    made->is_folded = node->is_folded;
+    made->is_override = is_override;
     return made;
 }
 
@@ -124,8 +115,7 @@ struct pcs_node *pcs_node_clone(struct pcs_document *document, const struct pcs_
 {
     struct pcs_node *copy = pcs_node_copy(document, node, false);
 
-    if (copy)
-        copy_marks(copy, node);
+    copy_marks(copy, node);
     return copy;
 }
 
@@ -188,8 +178,6 @@ int pcs_node_put(struct pcs_document *document, struct pcs_node *root, const cha
         struct pcs_node *made =
             step.rest ? pcs_node_create(document, PCS_NODE_MAPPING, value->place, "", 0)
                       : pcs_node_copy(document, value, is_override);
-        if (!key || !made)
-            return pcs_error_in(error, value->place.source, "out of memory");
         made->key = is_item ? NULL : key;
         made->next = *link ? (*link)->next : NULL;
         made->replaced = *link && (*link)->is_override ? (*link)->replaced : *link;

@@ -12,6 +12,7 @@
 #include <yaml.h>
 
 #include "sim/base/system/file.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/yaml/yaml_reuse.h"
 
 struct reader {
@@ -51,7 +52,7 @@ static int report_syntax(const struct reader *reader)
     const yaml_parser_t *parser = &reader->parser;
 
     if (parser->error == YAML_MEMORY_ERROR || !parser->problem)
-        return pcs_error_in(reader->error, reader->source, "out of memory");
+        pcs_exit_without_memory();
     if (parser->error == YAML_READER_ERROR)
         return report_bytes(reader);
     if (reader->last && reader->last->is_folded &&
@@ -131,8 +132,6 @@ static int begin_node(struct reader *reader, const yaml_event_t *event, struct p
     if (kind == PCS_NODE_SCALAR && check_one_line(reader, event) < 0)
         return -1;
     *node = pcs_node_create(reader->document, kind, place, text, strlen(text));
-    if (!*node)
-        return pcs_error_in(reader->error, reader->source, "out of memory");
     (*node)->plain = kind == PCS_NODE_SCALAR && event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
     /* A scalar begins at its anchor, which may be in the line above. Folded lines leave a blank. */
     (*node)->is_folded =
@@ -199,8 +198,8 @@ static int read_value(struct reader *reader, const yaml_event_t *event, struct p
 
     if (rc < 0 || !*node)
         return rc;
-    if (anchor && pcs_anchors_begin(&reader->anchors, anchor, *node) < 0)
-        return -1;
+    if (anchor)
+        pcs_anchors_begin(&reader->anchors, anchor, *node);
     if ((*node)->kind != PCS_NODE_SCALAR &&
         read_children(reader, *node, level_of(*node, at) + 1) < 0)
         return -1;
@@ -263,10 +262,8 @@ static struct pcs_node *read_text(struct pcs_document *document, const struct pc
         pcs_node_create(document, PCS_NODE_SCALAR, (struct pcs_place){source, 1, 1}, "", 0);
     int rc = 0;
 
-    if (!root || !yaml_parser_initialize(&reader.parser)) {
-        pcs_error_in(error, source, "out of memory");
-        return NULL;
-    }
+    if (!yaml_parser_initialize(&reader.parser))
+        pcs_exit_without_memory();
     root->plain = true;
     yaml_parser_set_input_string(&reader.parser, (const unsigned char *)text, length);
     /* The starts of stream and document, the root, and their ends. */
@@ -280,15 +277,11 @@ static struct pcs_node *read_text(struct pcs_document *document, const struct pc
     return rc == 0 ? root : NULL;
 }
 
-static struct pcs_source *add_source(struct pcs_document *document, const char *name,
-                                     struct pcs_error *error)
+static struct pcs_source *add_source(struct pcs_document *document, const char *name)
 {
     struct pcs_source *source = pcs_document_alloc(document, sizeof *source + strlen(name) + 1);
 
-    if (source)
-        source->name = strcpy((char *)(source + 1), name);
-    else
-        pcs_error_set(error, "out of memory");
+    source->name = strcpy((char *)(source + 1), name);
     return source;
 }
 
@@ -301,12 +294,15 @@ struct pcs_node *pcs_document_read(struct pcs_document *document, const char *pa
 struct pcs_node *pcs_document_read_limited(struct pcs_document *document, const char *path,
                                            size_t bytes_max, struct pcs_error *error)
 {
-    struct pcs_source *source = add_source(document, path, error);
+    struct pcs_source *source = add_source(document, path);
     size_t length;
     char *text;
 
-    if (!source || pcs_file_read(source, bytes_max, &text, &length, error) < 0)
+    if (pcs_file_read(source, bytes_max, &text, &length, error) < 0) {
+        if (error->failure == PCS_FAILURE_MEMORY)
+            pcs_exit_without_memory();
         return NULL;
+    }
     source->has_places = true;
     struct pcs_node *root = read_text(document, source, text, length, error);
     free(text);
@@ -319,7 +315,5 @@ struct pcs_node *pcs_document_read_limited(struct pcs_document *document, const 
 struct pcs_node *pcs_document_parse(struct pcs_document *document, const char *name,
                                     const char *text, struct pcs_error *error)
 {
-    const struct pcs_source *source = add_source(document, name, error);
-
-    return source ? read_text(document, source, text, strlen(text), error) : NULL;
+    return read_text(document, add_source(document, name), text, strlen(text), error);
 }

@@ -52,7 +52,7 @@ struct pcs_node *pcs_document_read_limited(struct pcs_document *document, const 
 struct pcs_node *pcs_document_parse(struct pcs_document *document, const char *name,
                                     const char *text, struct pcs_error *error);
 
-/** @return zeroed memory that lives as long as the document, or NULL */
+/** @return zeroed memory that lives as long as the document */
 void *pcs_document_alloc(struct pcs_document *document, size_t size);
 
 /** Release all that was read into the document. */
@@ -66,20 +66,20 @@ struct pcs_node *pcs_node_at(const struct pcs_node *root, const char *path);
  * Mappings on the way are made. A number in the path, as in "of.1.value" or "of[1].value", selects
  * an existing item of a list, counted from 0.
  *
- * @return 0, or -1 with @p error: no memory, or something on the way is no mapping
+ * @return 0, or -1 with @p error: something on the way is no mapping
  */
 int pcs_node_put(struct pcs_document *document, struct pcs_node *root, const char *path,
                  const struct pcs_node *value, bool is_override, struct pcs_error *error);
 
-/** Make a node; its text is the first @p length bytes. @return NULL when there is no memory */
+/** Make a node; its text is the first @p length bytes. */
 struct pcs_node *pcs_node_create(struct pcs_document *document, enum pcs_node_kind kind,
                                  struct pcs_place place, const char *text, size_t length);
 
-/** Put a scalar with another text in the place of the child at @p link. @return as above */
+/** Put a scalar with another text in the place of the child at @p link. */
 struct pcs_node *pcs_node_replace(struct pcs_document *document, struct pcs_node **link,
                                   const char *text);
 
-/** Copy a node with all below it, but not its key. @return as above */
+/** Copy a node with all below it, but not its key. */
 struct pcs_node *pcs_node_copy(struct pcs_document *document, const struct pcs_node *node,
                                bool is_override);
 

@@ -1,42 +1,31 @@
-#define _GNU_SOURCE /* asprintf */
 #include "sim/base/yaml/yaml_keys.h"
-
-#include <stdio.h>
 
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 /* A stored file can be several times as long as the scenario from which it was written. */
 #define STORED_BYTES_MAX ((size_t)1 << 24)
 
-int pcs_yaml_keys_add(struct pcs_yaml_keys *keys, const char *path, const char *text)
+void pcs_yaml_keys_add(struct pcs_yaml_keys *keys, const char *path, const char *text)
 {
-    if (PCS_GROW(keys->items, keys->items_n) < 0)
-        return -1;
-    const struct pcs_yaml_key key = {.path = strdup(path), .text = strdup(text)};
-    if (!key.path || !key.text) {
-        free(key.path);
-        free(key.text);
-        return -1;
-    }
-    keys->items[keys->items_n++] = key;
-    return 0;
+    *PCS_PUSH(keys->items, keys->items_n) =
+        (struct pcs_yaml_key){.path = pcs_text_copy(path), .text = pcs_text_copy(text)};
 }
 
-int pcs_yaml_keys_set(struct pcs_yaml_keys *keys, const char *path, const char *text)
+void pcs_yaml_keys_set(struct pcs_yaml_keys *keys, const char *path, const char *text)
 {
     const struct pcs_yaml_key *found = pcs_yaml_find(keys, path);
 
-    if (!found)
-        return pcs_yaml_keys_add(keys, path, text);
-    struct pcs_yaml_key *key = &keys->items[found - keys->items];
-    free(key->text);
-    key->text = strdup(text);
-    return key->text ? 0 : -1;
+    if (found) {
+        free(found->text);
+        keys->items[found - keys->items].text = pcs_text_copy(text);
+    } else {
+        pcs_yaml_keys_add(keys, path, text);
+    }
 }
 
 void pcs_yaml_keys_remove(struct pcs_yaml_keys *keys, const char *path)
@@ -51,38 +40,33 @@ void pcs_yaml_keys_remove(struct pcs_yaml_keys *keys, const char *path)
     memmove(&keys->items[i], &keys->items[i + 1], (size_t)(--keys->items_n - i) * sizeof *found);
 }
 
-/** Add all scalars below a node. @return 0, or -1 when there is no memory */
-static int flatten(const struct pcs_node *node, const char *path, struct pcs_yaml_keys *keys)
+/** Add all scalars below a node. */
+static void flatten(const struct pcs_node *node, const char *path, struct pcs_yaml_keys *keys)
 {
-    int rc = 0, i = 0;
+    int i = 0;
 
     if (node->kind == PCS_NODE_SCALAR) {
-        if (pcs_yaml_keys_add(keys, path, node->text) < 0)
-            return -1;
+        pcs_yaml_keys_add(keys, path, node->text);
         keys->items[keys->items_n - 1].line = node->place.line;
         keys->items[keys->items_n - 1].column = node->place.column;
     }
-    for (const struct pcs_node *child = node->children; child && rc == 0; child = child->next) {
-        char *below = NULL;
-        rc = child->key ? asprintf(&below, "%s%s%s", path, *path ? "." : "", child->key->text)
-                        : asprintf(&below, "%s[%d]", path, i++);
-        if (rc < 0)
-            return -1;
-        rc = flatten(child, below, keys);
+    for (const struct pcs_node *child = node->children; child; child = child->next) {
+        char *below = child->key
+                          ? pcs_text_format("%s%s%s", path, *path ? "." : "", child->key->text)
+                          : pcs_text_format("%s[%d]", path, i++);
+        flatten(child, below, keys);
         free(below);
     }
-    return rc;
 }
 
 int pcs_yaml_keys_take(const struct pcs_node *root, const char *name, struct pcs_yaml_keys *keys,
                        struct pcs_error *error)
 {
-    int rc = root ? pcs_node_expect(root, PCS_NODE_MAPPING, "keys", error) : -1;
-
-    *keys = (struct pcs_yaml_keys){.file = strdup(name)};
-    if (rc == 0 && (!keys->file || flatten(root, "", keys) < 0))
-        rc = pcs_error_set(error, "out of memory");
-    return rc;
+    *keys = (struct pcs_yaml_keys){.file = pcs_text_copy(name)};
+    if (!root || pcs_node_expect(root, PCS_NODE_MAPPING, "keys", error) < 0)
+        return -1;
+    flatten(root, "", keys);
+    return 0;
 }
 
 int pcs_yaml_keys_read(const char *file, struct pcs_yaml_keys *keys, struct pcs_error *error)
@@ -106,19 +90,17 @@ int pcs_yaml_keys_parse(const char *text, struct pcs_yaml_keys *keys, struct pcs
     return rc;
 }
 
-int pcs_yaml_keys_expand(struct pcs_yaml_keys *keys, const struct pcs_yaml_key *key)
+void pcs_yaml_keys_expand(struct pcs_yaml_keys *keys, const struct pcs_yaml_key *key)
 {
     if (*key->text != '{' && *key->text != '[')
-        return 0;
+        return;
     struct pcs_document document = {NULL};
-    struct pcs_error error = {.failure = PCS_FAILURE_MEMORY};
-    const struct pcs_node *root = pcs_document_parse(&document, key->path, key->text, &error);
-    const int rc = root                                  ? flatten(root, key->path, keys)
-                   : error.failure == PCS_FAILURE_MEMORY ? -1
-                                                         : 0;
+    struct pcs_error ignored;
+    const struct pcs_node *root = pcs_document_parse(&document, key->path, key->text, &ignored);
 
+    if (root)
+        flatten(root, key->path, keys);
     pcs_document_fini(&document);
-    return rc;
 }
 
 void pcs_yaml_keys_fini(struct pcs_yaml_keys *keys)

@@ -35,17 +35,17 @@ int pcs_yaml_keys_take(const struct pcs_node *root, const char *name, struct pcs
                        struct pcs_error *error);
 void pcs_yaml_keys_fini(struct pcs_yaml_keys *keys);
 
-/** Append a key; both texts are copied. @return 0, or -1 when there is no memory */
-int pcs_yaml_keys_add(struct pcs_yaml_keys *keys, const char *path, const char *text);
+/** Append a key; both texts are copied. */
+void pcs_yaml_keys_add(struct pcs_yaml_keys *keys, const char *path, const char *text);
 
-/** Replace the text of a key, or append the key. @return as above */
-int pcs_yaml_keys_set(struct pcs_yaml_keys *keys, const char *path, const char *text);
+/** Replace the text of a key, or append the key. */
+void pcs_yaml_keys_set(struct pcs_yaml_keys *keys, const char *path, const char *text);
 
 /** Remove a key if it is there. */
 void pcs_yaml_keys_remove(struct pcs_yaml_keys *keys, const char *path);
 
-/** If the text of @p key is a mapping or a list, append the keys inside it. @return as above */
-int pcs_yaml_keys_expand(struct pcs_yaml_keys *keys, const struct pcs_yaml_key *key);
+/** If the text of @p key is a mapping or a list, append the keys inside it. */
+void pcs_yaml_keys_expand(struct pcs_yaml_keys *keys, const struct pcs_yaml_key *key);
 
 /** @return the key of that path, or NULL */
 const struct pcs_yaml_key *pcs_yaml_find(const struct pcs_yaml_keys *keys, const char *path);

@@ -3,20 +3,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 /* ---- anchors and aliases --------------------------------------------------------------------- */
 
-int pcs_anchors_begin(struct pcs_anchors *anchors, const char *name, const struct pcs_node *node)
+void pcs_anchors_begin(struct pcs_anchors *anchors, const char *name, const struct pcs_node *node)
 {
-    int number = pcs_dictionary_find(&anchors->names, name, strlen(name));
+    int known_n = anchors->names.n;
+    const int number = pcs_dictionary_add_text(&anchors->names, name);
+    struct pcs_anchor *anchor =
+        number < known_n ? &anchors->of_name[number] : PCS_PUSH(anchors->of_name, known_n);
 
-    if (number < 0 && PCS_GROW(anchors->of_name, anchors->names.n) == 0)
-        number = pcs_dictionary_add(&anchors->names, name, strlen(name));
-    if (number < 0)
-        return pcs_error_in(anchors->error, node->place.source, "out of memory");
-    anchors->of_name[number] = (struct pcs_anchor){.node = node};
-    return 0;
+    *anchor = (struct pcs_anchor){.node = node};
 }
 
 void pcs_anchors_end(struct pcs_anchors *anchors, const char *name)
@@ -79,10 +77,7 @@ struct pcs_node *pcs_anchors_copy(struct pcs_anchors *anchors, const struct pcs_
         return NULL;
     }
     struct pcs_node *copy = pcs_node_copy(anchors->document, node, false);
-    if (copy)
-        copy->place = place;
-    else
-        pcs_error_in(anchors->error, place.source, "out of memory");
+    copy->place = place;
     return copy;
 }
 
@@ -129,10 +124,6 @@ static struct pcs_node **insert_entries(struct pcs_document *document,
             continue;
         struct pcs_node *added =
             pcs_node_create(document, entry->kind, entry->place, entry->text, strlen(entry->text));
-        if (!added) {
-            pcs_error_in(error, from->place.source, "out of memory");
-            return NULL;
-        }
         added->plain = entry->plain;
         added->is_folded = entry->is_folded;
         added->key = entry->key;

@@ -26,8 +26,8 @@ struct pcs_anchors {
     } * of_name;
 };
 
-/** Name a node that has just begun, in place of any earlier one. @return 0, or -1 with the error */
-int pcs_anchors_begin(struct pcs_anchors *anchors, const char *name, const struct pcs_node *node);
+/** Name a node that has just begun, in place of any earlier one. */
+void pcs_anchors_begin(struct pcs_anchors *anchors, const char *name, const struct pcs_node *node);
 
 /** Allow aliases of the node that has begun last under this name. */
 void pcs_anchors_end(struct pcs_anchors *anchors, const char *name);

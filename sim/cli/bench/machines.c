@@ -1,4 +1,3 @@
-#define _GNU_SOURCE /* asprintf */
 #include "sim/cli/bench/machines.h"
 
 #include <math.h>
@@ -7,6 +6,7 @@
 
 #include "analysis/results/run.h"
 #include "sim/base/system/path.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/version/installed.h"
 #include "sim/cli/data_files.h"
 #include "sim/run/launch/smpirun.h"
@@ -58,14 +58,13 @@ static int load(struct trial *t, int bytes)
 /* @param program  its path, which is released here */
 static int run_smpirun(struct trial *t, char *program, const char *arguments)
 {
-    char *line = pcs_smpirun_line(&t->scenario, program, arguments), *wrapped;
+    char *line = pcs_smpirun_line(&t->scenario, program, arguments);
     const char *options = line ? strstr(line, " -np ") : NULL;
     const char *wrapper = t->is_counted ? " -wrapper 'valgrind --tool=callgrind'" : "";
-    const int length =
-        options ? asprintf(&wrapped, "%.*s%s%s", (int)(options - line), line, wrapper, options)
-                : -1;
+    char *wrapped =
+        options ? pcs_text_format("%.*s%s%s", (int)(options - line), line, wrapper, options) : NULL;
     free(line);
-    if (length < 0)
+    if (!wrapped)
         return pcs_error_set(&t->session->error, "cannot find the program for smpirun");
     /* smpirun takes blanks in TMPDIR for ends of words; nothing is put there. */
     const char *const argv[] = {"env", "-u", "TMPDIR", "sh", "-c", wrapped, NULL};

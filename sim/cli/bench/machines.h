@@ -56,8 +56,7 @@ struct pcs_bench_machines {
 /** Measure all cases. @return an exit code, after a message */
 int pcs_bench_machines_measure(struct pcs_bench_machines *bench);
 
-/** @return 0, or -1 when there is no memory */
-int pcs_bench_machines_print(const struct pcs_bench_machines *bench, bool is_markdown, FILE *out);
+void pcs_bench_machines_print(const struct pcs_bench_machines *bench, bool is_markdown, FILE *out);
 
 /** @param machines  a struct pcs_bench_machines that has run all programs. @return 0 */
 int pcs_bench_machines_print_csv(const void *machines, FILE *out);

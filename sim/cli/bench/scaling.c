@@ -167,7 +167,7 @@ static void put_baseline(const struct row *row, struct pcs_text_table *table)
     put_memory(&row->baseline, table);
 }
 
-static int print_table(const struct suite *suite)
+static void print_table(const struct suite *suite)
 {
     static const char *const headings[] = {"case",     "ranks",   "time",  "MiB",
                                            "baseline", "speedup", "range", "baseline MiB"};
@@ -182,8 +182,7 @@ static int print_table(const struct suite *suite)
         if (suite->request->baseline)
             put_baseline(row, &table);
     }
-    return pcs_text_table_write(&table, suite->request->is_markdown, stdout) < 0 ? PCS_EXIT_FAILED
-                                                                                 : PCS_EXIT_GOOD;
+    pcs_text_table_write(&table, suite->request->is_markdown, stdout);
 }
 
 static void print_announcements(const struct suite *suite)
@@ -223,9 +222,9 @@ int pcs_bench_scaling_run(const struct pcs_bench_scaling *request,
     int code = write_files(session->directory);
     if (code == PCS_EXIT_GOOD)
         code = pcs_bench_measure_all(session, suite.n * session->repetitions, measure, &suite);
-    if (code == PCS_EXIT_GOOD)
-        code = print_table(&suite);
-    if (code == PCS_EXIT_GOOD)
+    if (code == PCS_EXIT_GOOD) {
+        print_table(&suite);
         print_announcements(&suite);
+    }
     return code;
 }

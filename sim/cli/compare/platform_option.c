@@ -5,6 +5,7 @@
 #include <strings.h>
 #include <sys/stat.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/scenario/network/cluster_file.h"
 #include "sim/scenario/network/cluster_name.h"
 
@@ -13,8 +14,8 @@ static int read_benchmark(const char *path, struct pcs_benchmark_job job,
 {
     if (pcs_benchmark_load(path, job, &option->benchmark, &option->fit, error) < 0)
         return -1;
-    option->name = strdup(path);
-    option->yaml = strdup(option->fit.platform);
+    option->name = pcs_text_copy(path);
+    option->yaml = pcs_text_copy(option->fit.platform);
     return 0;
 }
 
@@ -50,10 +51,8 @@ int pcs_platform_option_read(const char *text, struct pcs_benchmark_job job,
             error, "--benchmark-ranks and --benchmark-nodes need benchmark output as --platform");
     if (!text)
         return 0;
-    if ((option->is_benchmark ? read_benchmark(text, job, option, error)
-                              : read_name(text, option, error)) < 0)
-        return -1;
-    return option->name && option->yaml ? 0 : pcs_error_set(error, "out of memory");
+    return option->is_benchmark ? read_benchmark(text, job, option, error)
+                                : read_name(text, option, error);
 }
 
 void pcs_platform_option_fini(struct pcs_platform_option *option)

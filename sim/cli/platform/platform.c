@@ -73,8 +73,7 @@ static int read_scenario(const struct platform_options *values, const char *mode
 {
     static const char text[] = "ranks: 1\ncollective: {kind: sync, bytes: 1GiB}\n";
     struct pcs_words overrides = {0};
-    struct pcs_error error = {.text = "out of memory" PCS_MEMORY_REMEDY};
-    int rc = -1;
+    struct pcs_error error;
 
     pcs_words_add(&overrides, "ranks=%s", values->ranks ? values->ranks : CHECK_RANKS);
     if (*model == '{')
@@ -83,9 +82,8 @@ static int read_scenario(const struct platform_options *values, const char *mode
         pcs_words_add(&overrides, "platform.%s=%s", pcs_cluster_key(model), model);
     for (int i = 0; i < values->set.items_n; i++)
         pcs_words_add(&overrides, "%s", values->set.items[i]);
-    if (!overrides.failed)
-        rc = pcs_scenario_parse("options", text, (const char *const *)overrides.items,
-                                overrides.items_n, scenario, &error);
+    const int rc = pcs_scenario_parse("options", text, (const char *const *)overrides.items,
+                                      overrides.items_n, scenario, &error);
     if (rc < 0) {
         /* The place is an option here: what follows names its key. */
         const char *start = strstr(error.text, ": ");
@@ -224,10 +222,6 @@ static int run_model(const struct platform_options *values, const char *typed)
     struct pcs_scenario scenario;
     int code = PCS_EXIT_BAD;
 
-    if (!model) {
-        fputs("pcollsim platform: out of memory" PCS_MEMORY_REMEDY "\n", stderr);
-        return PCS_EXIT_FAILED;
-    }
     if (read_scenario(values, model, &scenario) == 0) {
         code = do_it(values, model, NULL, &scenario);
         pcs_scenario_fini(&scenario);

@@ -8,6 +8,7 @@
 
 #include "platforms/network.h"
 #include "sim/base/csv/csv.h"
+#include "sim/base/text/allocate.h"
 #include "sim/cli/command.h"
 #include "sim/cli/data_files.h"
 #include "sim/run/simulate.h"
@@ -154,14 +155,14 @@ int pcs_platform_check_run(const struct pcs_scenario *scenario, const char *name
 {
     char *path = pcs_data_file("platforms/published/measurements.csv");
     FILE *in = path ? fopen(path, "re") : NULL;
-    struct table *table = calloc(1, sizeof *table); /* the reader is too large for a stack */
+    struct table *table = PCS_NEW(struct table, 1); /* the reader is too large for a stack */
     int code = PCS_EXIT_FAILED;
 
     if (scenario->platform.scale > 1) {
         fprintf(stderr,
                 "pcollsim platform: --check measures real sizes; expected no platform.scale\n");
         code = PCS_EXIT_BAD;
-    } else if (in && table) {
+    } else if (in) {
         table->scenario = scenario;
         code = print_rows(table, name, in, path);
     }

@@ -1,5 +1,6 @@
 /*
- * pcollsim platform SCENARIO --fit FILE: the fitted cost of a sum, and how far to trust it.
+ * pcollsim platform SCENARIO --fit FILE: the fitted cost of a sum, or on GPUs the fitted links, and
+ * how far to trust the fit.
  */
 #ifndef PCS_CLI_PLATFORM_PLATFORM_FIT_H
 #define PCS_CLI_PLATFORM_PLATFORM_FIT_H

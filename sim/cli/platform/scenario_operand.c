@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "sim/base/system/path.h"
 #include "sim/base/version/installed.h"
@@ -13,13 +12,6 @@
 #include "sim/scenario/network/cluster_name.h"
 #include "sim/scenario/sweep_file/sweep.h"
 
-static bool is_regular_file(const char *path)
-{
-    struct stat status;
-
-    return stat(path, &status) == 0 && S_ISREG(status.st_mode);
-}
-
 /* Every scenario has `collective` or `ranks`, and every sweep has `scenario`. A spec file has none
    of these keys. */
 static bool is_scenario_file(const char *path, bool if_unreadable)
@@ -27,7 +19,7 @@ static bool is_scenario_file(const char *path, bool if_unreadable)
     struct pcs_document document = {NULL};
     struct pcs_error ignored; /* It is reported when the file is loaded. */
 
-    if (!is_regular_file(path)) /* A pipe can be read only once. */
+    if (!pcs_path_is_file(path)) /* A pipe can be read only once. */
         return if_unreadable;
     const struct pcs_node *root = pcs_document_read(&document, path, &ignored);
     bool is_scenario = if_unreadable && pcs_cluster_has_spec_extension(path);
@@ -42,8 +34,7 @@ static bool is_scenario_file(const char *path, bool if_unreadable)
 static bool may_name_cluster(const char *word)
 {
     char *name = pcs_cluster_name(word), *preset = pcs_cluster_preset_file(word);
-    const bool may_name =
-        !name || !preset || strcmp(pcs_cluster_key(name), "model") == 0 || is_regular_file(preset);
+    const bool may_name = strcmp(pcs_cluster_key(name), "model") == 0 || pcs_path_is_file(preset);
 
     free(name);
     free(preset);
@@ -62,7 +53,7 @@ bool pcs_platform_operand_is_scenario(const char *operand, bool if_unreadable)
     if (strpbrk(operand, "./")) /* A bare word may be a model, whatever files there are. */
         return is_scenario_file(operand, if_unreadable);
     char *shipped = pcs_installed_data(pcs_path(PCS_SCENARIOS "/%s.yaml", operand).text);
-    const bool is_shipped = shipped && is_regular_file(shipped);
+    const bool is_shipped = shipped && pcs_path_is_file(shipped);
     free(shipped);
     return is_shipped;
 }
@@ -70,17 +61,15 @@ bool pcs_platform_operand_is_scenario(const char *operand, bool if_unreadable)
 static int load(const char *path, const char *ranks, const struct pcs_option_list *set,
                 struct pcs_scenario *scenario)
 {
-    struct pcs_error error = {.text = "out of memory" PCS_MEMORY_REMEDY};
+    struct pcs_error error;
     struct pcs_words overrides = {0};
     bool is_sweep = false;
-    int rc = -1;
 
     if (ranks)
         pcs_words_add(&overrides, "ranks=%s", ranks);
     pcs_override_options(NULL, set, &overrides);
-    if (!overrides.failed)
-        rc = pcs_sweep_load_base(path, (const char *const *)overrides.items, overrides.items_n,
-                                 false, scenario, &is_sweep, &error);
+    const int rc = pcs_sweep_load_base(path, (const char *const *)overrides.items,
+                                       overrides.items_n, false, scenario, &is_sweep, &error);
     pcs_words_fini(&overrides);
     if (rc < 0)
         fprintf(stderr, "%s\n", error.text);

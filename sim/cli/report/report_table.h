@@ -8,12 +8,11 @@
 
 #include "analysis/report/report.h"
 
-/** Print the report, for the width of the terminal. @return 0, or -1 when it could not be made */
+/** Print the report, for the width of the terminal. @return 0, as all formats of a report do */
 int pcs_report_print(const struct pcs_report *report, FILE *out);
 
-/** Print only what a CSV cannot show: uncorrected goodput, and why a finding is void. @return as
- * above */
-int pcs_report_warn(const struct pcs_report *report, FILE *out);
+/** Print only what a CSV cannot show: uncorrected goodput, and why a finding is void. */
+void pcs_report_warn(const struct pcs_report *report, FILE *out);
 
 /**
  * Print a report on FOLDER/summary.csv, or on a sweep's FOLDER/results.csv, to stdout. Blocks.

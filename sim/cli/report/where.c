@@ -5,6 +5,7 @@
 #include "analysis/labels/key_ending.h"
 #include "analysis/results/scenario_values.h"
 #include "sim/base/system/path.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/dictionary.h"
 #include "sim/scenario/keys/same_values.h"
 #include "sim/scenario/keys/truths.h"
@@ -66,18 +67,15 @@ static struct spellings value_of(const struct pcs_report *report, int i, const c
 
 /* ---- the key --------------------------------------------------------------------------------- */
 
-static int list_keys(const struct pcs_report *report, struct pcs_dictionary *all)
+static void list_keys(const struct pcs_report *report, struct pcs_dictionary *all)
 {
-    int rc = 0;
-
     for (int i = 0; i < report->runs_n; i++) {
         const struct pcs_yaml_keys *cells = &report->runs[i].scenario;
-        for (int k = 0; rc >= 0 && k < cells->items_n; k++)
-            rc = pcs_dictionary_add_text(all, cells->items[k].path);
-        for (int k = 0; rc >= 0 && k < report->keys[i].n; k++)
-            rc = pcs_dictionary_add_text(all, report->keys[i].items[k].path);
+        for (int k = 0; k < cells->items_n; k++)
+            pcs_dictionary_add_text(all, cells->items[k].path);
+        for (int k = 0; k < report->keys[i].n; k++)
+            pcs_dictionary_add_text(all, report->keys[i].items[k].path);
     }
-    return rc;
 }
 
 /** A varied key is preferred to the others that end alike. If its values are mappings, the word may
@@ -91,9 +89,7 @@ static int find_key(const struct pcs_report *report, const struct pcs_dictionary
 
     for (const struct pcs_key *key = pcs_keys(); key->path; key++)
         room++;
-    struct pcs_dimension *keys = calloc(room, sizeof *keys);
-    if (!keys)
-        return pcs_error_set(error, "out of memory");
+    struct pcs_dimension *keys = PCS_NEW(struct pcs_dimension, room);
     const bool is_whole = pcs_dictionary_find(all, word, strlen(word)) >= 0;
     int found = is_whole ? 0 : pcs_report_complete_key(report, &varied, error);
     for (int i = 0; i < all->n; i++) {
@@ -123,26 +119,25 @@ static int find_key(const struct pcs_report *report, const struct pcs_dictionary
 
 /* ---- the values ------------------------------------------------------------------------------ */
 
-/** @return 1 if a run's @p text means the same as @p wanted, 0 if not, or -1 without memory */
-static int matches(const char *key, const struct pcs_key *known, const char *text,
-                   const struct pcs_node *wanted)
+/** @return whether a run's @p text means the same as @p wanted */
+static bool matches(const char *key, const struct pcs_key *known, const char *text,
+                    const struct pcs_node *wanted)
 {
     struct pcs_document document = {NULL};
-    struct pcs_error error = {.failure = PCS_FAILURE_MEMORY};
+    struct pcs_error ignored;
 
     if (wanted->kind == PCS_NODE_SCALAR &&
         ((known &&
           strcmp(pcs_truth_spelling(known, text), pcs_truth_spelling(known, wanted->text)) == 0) ||
          (*text == '/' && pcs_path_is_same(text, wanted->text))))
-        return 1;
+        return true;
     const struct pcs_node *own =
         wanted->kind == PCS_NODE_SCALAR
             ? pcs_node_create(&document, PCS_NODE_SCALAR, wanted->place, text, strlen(text))
-            : pcs_document_parse(&document, key, text, &error);
-    const int rc =
-        own ? pcs_values_are_same(key, own, wanted) : -(error.failure == PCS_FAILURE_MEMORY);
+            : pcs_document_parse(&document, key, text, &ignored);
+    const bool is_same = own && pcs_values_are_same(key, own, wanted);
     pcs_document_fini(&document);
-    return rc;
+    return is_same;
 }
 
 /** Mark the runs that have one of the values. @return 0, or -1 with the error filled */
@@ -157,13 +152,11 @@ static int mark_runs(const struct pcs_report *report, const struct condition *co
         bool is_found = false;
         for (int i = 0; i < report->runs_n; i++) {
             const struct spellings own = value_of(report, i, key, known);
-            int rc = 0;
-            for (int k = 0; rc == 0 && k < own.n; k++)
-                rc = matches(key, known, own.texts[k], value);
-            if (rc < 0)
-                return pcs_error_set(error, "out of memory");
-            has_value[i] |= rc;
-            is_found |= rc;
+            bool is_same = false;
+            for (int k = 0; !is_same && k < own.n; k++)
+                is_same = matches(key, known, own.texts[k], value);
+            has_value[i] |= is_same;
+            is_found |= is_same;
             example = example ? example : *own.texts;
         }
         if (!is_found)
@@ -179,10 +172,8 @@ static int apply(const struct pcs_report *report, const struct pcs_dictionary *k
                  const char *option, bool *is_selected, struct pcs_error *error)
 {
     struct condition condition = {.key = {""}};
-    bool *has_value = calloc((size_t)report->runs_n, sizeof *has_value), has_run = false;
+    bool *has_value = PCS_NEW(bool, report->runs_n), has_run = false;
 
-    if (!has_value)
-        return pcs_error_set(error, "out of memory");
     condition.values =
         pcs_setting_parse_list(&condition.document, "--where", option, &condition.key, error);
     int rc = condition.values ? find_key(report, keys, &condition, error) : -1;
@@ -202,8 +193,9 @@ static int apply(const struct pcs_report *report, const struct pcs_dictionary *k
 int pcs_report_where(const struct pcs_report *report, bool *is_selected, struct pcs_error *error)
 {
     struct pcs_dictionary keys = {0};
-    int rc = list_keys(report, &keys) < 0 ? pcs_error_set(error, "out of memory") : 0;
+    int rc = 0;
 
+    list_keys(report, &keys);
     for (int i = 0; i < report->runs_n; i++)
         is_selected[i] = true;
     for (int i = 0; rc == 0 && i < report->options.where_n; i++)

@@ -113,7 +113,7 @@ static void put_row(struct pcs_text_table *table, const char *name, const char *
         pcs_text_table_put(table, "-");
 }
 
-static int print_main_figures(const struct bracket *bracket)
+static void print_main_figures(const struct bracket *bracket)
 {
     const struct pcs_summary_figures *a = &bracket->rows[0].figures, *b = &bracket->rows[1].figures;
     struct pcs_text_table table = {.headings = headings_of(bracket->how->scenario),
@@ -124,10 +124,10 @@ static int print_main_figures(const struct bracket *bracket)
     put_row(&table, "step time", "s", (double[]){pcs_job_step_s(a), pcs_job_step_s(b)});
     put_row(&table, "call latency", "s", (double[]){a->latency_mean_s, b->latency_mean_s});
     put_row(&table, "mean staleness", "steps", (double[]){a->staleness_mean, b->staleness_mean});
-    return pcs_text_table_write(&table, false, stdout);
+    pcs_text_table_write(&table, false, stdout);
 }
 
-static int print(const struct bracket *bracket)
+static void print(const struct bracket *bracket)
 {
     struct pcs_text_table table = {
         .headings = headings_of(bracket->how->scenario), .columns_n = 4, .left_n = 1};
@@ -147,10 +147,9 @@ static int print(const struct bracket *bracket)
            "than both (docs/evidence/network-models.md).\n"
            "Distrust a conclusion that holds in one column only.\n\n",
            is_tree(bracket->how->scenario) ? "trees" : "renderings");
-    const int rc = print_main_figures(bracket);
+    print_main_figures(bracket);
     puts("\nThe columns of summary.csv follow; `pcollsim info figures` explains them.");
-    return pcs_text_table_write(&table, false, stdout) < 0 || rc < 0 ? PCS_EXIT_FAILED
-                                                                     : PCS_EXIT_GOOD;
+    pcs_text_table_write(&table, false, stdout);
 }
 
 int pcs_bracket_run(const struct pcs_execution *how, bool is_quiet)
@@ -179,5 +178,6 @@ int pcs_bracket_run(const struct pcs_execution *how, bool is_quiet)
             return (int)bracket.status[i];
         }
     }
-    return print(&bracket);
+    print(&bracket);
+    return PCS_EXIT_GOOD;
 }

@@ -27,17 +27,11 @@ static enum pcs_status take_defaults(const char *folder, struct pcs_sweep_option
 }
 
 /* Repeating `sweep NAME -o NAME` is the usual way to resume a shipped sweep, and gets no note. */
-int pcs_sweep_operand_note_hidden(const struct pcs_plan *plan,
-                                  const struct pcs_sweep_options *options)
+void pcs_sweep_operand_note_hidden(const struct pcs_plan *plan,
+                                   const struct pcs_sweep_options *options)
 {
-    const char *folder = options->hidden_folder;
-    const int is_other = folder ? pcs_stored_sweep_is_other(plan, folder) : 0;
-    struct pcs_error error;
-
-    if (is_other > 0)
-        pcs_note_hidden_folder(folder, "sweep");
-    return pcs_cli_exit_code("sweep", is_other < 0 ? PCS_FAIL(&error, "out of memory") : PCS_OK,
-                             &error);
+    if (options->hidden_folder && pcs_stored_sweep_is_other(plan, options->hidden_folder))
+        pcs_note_hidden_folder(options->hidden_folder, "sweep");
 }
 
 static bool is_shipped(const char *folder, const char *name)
@@ -62,7 +56,7 @@ static bool means_scenario(const char *operand, bool is_directory, bool may_be_s
 
 int pcs_sweep_operand_find(const char *operand, struct pcs_sweep_options *options, char **path)
 {
-    const bool is_directory = pcs_operand_is_directory(operand);
+    const bool is_directory = pcs_path_is_directory(operand);
     /* Without these options, a shipped name would be refused for lack of an output folder. */
     const bool may_be_shipped = options->request.folder || options->list || options->scenario;
     struct pcs_error error;

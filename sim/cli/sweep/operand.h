@@ -17,8 +17,8 @@ int pcs_sweep_operand_find(const char *operand, struct pcs_sweep_options *option
 
 struct pcs_plan;
 
-/** Say so if a shipped sweep hides a folder of the user's. @return an exit code, after a message */
-int pcs_sweep_operand_note_hidden(const struct pcs_plan *plan,
-                                  const struct pcs_sweep_options *options);
+/** Say so if a shipped sweep hides a folder of the user's. */
+void pcs_sweep_operand_note_hidden(const struct pcs_plan *plan,
+                                   const struct pcs_sweep_options *options);
 
 #endif

@@ -38,7 +38,7 @@ static void work(void *context, size_t i, const atomic_bool *stop)
 /* ---- what is said -----------------------------------------------------------------------------
  */
 
-static int print_table(const struct run *runs)
+static void print_table(const struct run *runs)
 {
     static const char *const headings[] = {"kind", "ranks on time", "simulated", "a call takes",
                                            "simulated"};
@@ -55,19 +55,16 @@ static int print_table(const struct run *runs)
             pcs_text_table_put(&table, "%s", time);
         }
     }
-    return pcs_text_table_write(&table, false, stdout);
+    pcs_text_table_write(&table, false, stdout);
 }
 
-static int print(const struct run *runs)
+static void print(const struct run *runs)
 {
     const int ranks = runs[0].scenario.ranks, cores_n = pcs_processors();
 
     pcs_terminal_wrap(&stdout);
     printf("%d processes on %d cores; rank i comes i ms late to each step.\n\n", ranks, cores_n);
-    if (print_table(runs) < 0) {
-        fprintf(stderr, "pcollsim validate: out of memory" PCS_MEMORY_REMEDY "\n");
-        return PCS_EXIT_FAILED;
-    }
+    print_table(runs);
     puts("\nComparable: which ranks are on time, and how long they wait for each other.\n"
          "Both are made by delays of milliseconds.");
     if (cores_n < ranks)
@@ -77,7 +74,6 @@ static int print(const struct run *runs)
     else
         puts("Not comparable: how long messages take. The simulated network differs from this\n"
              "computer's memory.");
-    return PCS_EXIT_GOOD;
 }
 
 /* ---- the runs ---------------------------------------------------------------------------------
@@ -133,7 +129,7 @@ int pcs_validate_real(bool is_quiet)
     if (code == PCS_EXIT_GOOD)
         code = run_all(runs, is_quiet);
     if (code == PCS_EXIT_GOOD)
-        code = print(runs);
+        print(runs);
     for (size_t i = 0; i < KINDS * MACHINES; i++)
         pcs_scenario_fini(&runs[i].scenario);
     return code;

@@ -187,9 +187,8 @@ static int write_all(const struct options *values, struct pcs_sample *sample)
     return pcs_cli_write("workload", "-", pcs_workload_print_table, &figures);
 }
 
-/** Say what the figures of this sample do not show. @param path  the model's name
- *  @return whether there was memory */
-static bool tell_limits(const char *path, const struct pcs_sample *sample)
+/** Say what the figures of this sample do not show. @param path  the model's name */
+static void tell_limits(const char *path, const struct pcs_sample *sample)
 {
     const double memory_steps = pcs_delay_memory_steps(sample->spec);
     struct pcs_words notes = {.items = NULL};
@@ -200,7 +199,6 @@ static bool tell_limits(const char *path, const struct pcs_sample *sample)
     pcs_delay_note_selections(path, sample->spec, sample->ranks, (uint32_t)sample->steps, &notes);
     for (int i = 0; i < notes.items_n; i++)
         fprintf(stderr, "%s\n", notes.items[i]);
-    const bool has_memory = !notes.failed;
     pcs_words_fini(&notes);
     if (pcs_delay_stated_steps(sample->spec) > 0)
         fprintf(stderr,
@@ -214,7 +212,6 @@ static bool tell_limits(const char *path, const struct pcs_sample *sample)
     if (pcs_delay_uses_nodes(sample->spec) && !sample->nodes)
         fprintf(stderr, "pcollsim workload: each rank has a node of its own; a scenario with "
                         "platform.ranks_per_node describes larger nodes\n");
-    return has_memory;
 }
 
 /** @param run_steps  of the scenario; 0 without one */
@@ -226,10 +223,12 @@ static int draw_and_write(const struct options *values, const char *path, uint32
 
     if (values->samples == 0 && run_steps > 0 && pcs_delay_stated_steps(sample->spec) > 0)
         n = MIN((uint64_t)run_steps * (uint64_t)sample->ranks, SAMPLES_MAX);
-    if (code == PCS_EXIT_GOOD && (pcs_sample_draw(sample, n) < 0 || !tell_limits(path, sample)))
+    if (code == PCS_EXIT_GOOD && pcs_sample_draw(sample, n) < 0)
         code = fail_without_memory();
-    if (code == PCS_EXIT_GOOD)
+    if (code == PCS_EXIT_GOOD) {
+        tell_limits(path, sample);
         code = write_all(values, sample);
+    }
     free(sample->draws);
     return code;
 }
@@ -251,11 +250,8 @@ static int load(const struct options *values, const char *path, struct pcs_scena
         pcs_words_add(&set, "%s", values->set.items[i]);
     if (values->seed)
         pcs_words_add(&set, "seed=%s", values->seed);
-    const int rc = set.failed ? -1
-                              : pcs_scenario_load(path, (const char *const *)set.items, set.items_n,
-                                                  scenario, error);
-    if (set.failed)
-        pcs_error_set(error, "out of memory");
+    const int rc =
+        pcs_scenario_load(path, (const char *const *)set.items, set.items_n, scenario, error);
     pcs_words_fini(&set);
     return rc;
 }

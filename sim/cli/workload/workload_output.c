@@ -8,6 +8,7 @@
 
 #include "analysis/figure_text.h"
 #include "analysis/rows.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/text_table.h"
 #include "workloads/distributions/exact/extremes.h"
 #include "workloads/distributions/exact/marginal.h"
@@ -125,7 +126,8 @@ int pcs_workload_print_table(const void *context, FILE *out)
         put_time(&table, figures->items[i].standard_error_s);
         put_time(&table, figures->items[i].exact_s);
     }
-    return pcs_text_table_write(&table, false, out);
+    pcs_text_table_write(&table, false, out);
+    return 0;
 }
 
 int pcs_workload_print_csv(const void *context, FILE *out)
@@ -147,11 +149,9 @@ int pcs_workload_print_csv(const void *context, FILE *out)
 int pcs_workload_print_histogram(const void *context, FILE *out)
 {
     const struct pcs_sample *sample = context;
-    gsl_histogram *histogram = gsl_histogram_alloc(BINS);
+    gsl_histogram *histogram = pcs_or_exit(gsl_histogram_alloc(BINS));
     double low, high;
 
-    if (!histogram)
-        return -1;
     gsl_stats_minmax(&low, &high, sample->draws, 1, sample->n);
     high = high > 0 ? fmax(high, low * (1 + 1e-9)) : 1e-9; /* Equal draws still need bins. */
     gsl_histogram_set_ranges_uniform(histogram, low, high);

@@ -43,7 +43,7 @@ static int find_channel(struct pcs_noise *noise, const struct pcs_parcel *parcel
     if (PCS_GROW(noise->channels, known_n) < 0)
         return -1;
     noise->channels[known_n] = (struct pcs_channel){0, -1};
-    return pcs_dictionary_add(&noise->numbers, key, sizeof key);
+    return pcs_dictionary_try_add(&noise->numbers, key, sizeof key);
 }
 
 static double draw(struct pcs_delay *delay, uint64_t seed)

@@ -45,11 +45,12 @@ enum pcs_status pcs_estimate_check_memory(const struct pcs_scenario *scenario,
                                           enum pcs_simulator machine, bool has_folder,
                                           struct pcs_memory_limit limit, struct pcs_error *error);
 
-/** Print that memory by item. @return 0, or -1 when there is no memory */
-int pcs_estimate_print_memory(const struct pcs_scenario *scenario, enum pcs_simulator machine,
-                              FILE *out);
+/** Print that memory by item. */
+void pcs_estimate_print_memory(const struct pcs_scenario *scenario, enum pcs_simulator machine,
+                               FILE *out);
 
-/** Print bounds of `messages` and `bytes_sent` of the run's summary. @return as above */
+/** Print bounds of `messages` and `bytes_sent` of the run's summary.
+ *  @return 0, or -1 when there is no memory for a rank's schedule */
 int pcs_estimate_print_traffic(const struct pcs_scenario *scenario, FILE *out);
 
 #endif

@@ -18,6 +18,7 @@
 #include <unistd.h>
 
 #include "sim/base/system/path.h"
+#include "sim/base/text/allocate.h"
 
 /* How often a child that may be stopped is looked at. */
 #define LOOK_NS 2000000
@@ -52,9 +53,7 @@ static int spawn_in(const char *directory, pid_t *pid, const posix_spawn_file_ac
         return ENOENT;
     while (arguments[n])
         n++;
-    char **all = calloc(shell_n + n + 1, sizeof *all);
-    if (!all)
-        return ENOMEM;
+    char **all = PCS_NEW(char *, shell_n + n + 1);
     memcpy(all, shell, sizeof shell);
     memcpy(&all[shell_n], arguments, n * sizeof *all);
     const int error = posix_spawn(pid, shell[0], actions, attributes, all, environ);

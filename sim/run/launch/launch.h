@@ -18,7 +18,7 @@
 
 struct pcs_launch {
     const char *launcher; /**< for messages */
-    /** @return the line for a shell that starts it, to free(); NULL when there is no memory */
+    /** @return the line for a shell that starts it, to free(); or NULL with errno */
     char *(*line)(const struct pcs_scenario *scenario);
     /** Write what it reads into @p folder. @return 0; -1 with @p error filled */
     int (*write_files)(const struct pcs_scenario *scenario, const char *folder,

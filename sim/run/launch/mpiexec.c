@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/base/text/memory_stream.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/shell_word.h"
 #include "sim/base/version/installed.h"
 #include "sim/run/launch/launch.h"
@@ -56,21 +56,14 @@ static char *line_with(const struct pcs_scenario *scenario, const char *files)
 {
     const struct mpi *mpi = find_mpi();
     char *program = mpi ? find_program(mpi) : NULL;
-    char *line = NULL;
-    size_t length;
-    FILE *out = program ? pcs_memory_stream_open(&line, &length) : NULL;
-    if (out) {
-        /* Only rank 0 needs the temporary directory, which other nodes may not have. */
-        fprintf(out,
-                "env OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 %s -wdir / -n %d ",
-                mpi->launcher, scenario->ranks);
-        pcs_shell_word_print(program, out);
-        fputs(files, out);
-        if (fclose(out) != 0) {
-            free(line);
-            line = NULL;
-        }
-    }
+    if (!program)
+        return NULL;
+    char *word = pcs_shell_word(program);
+    /* Only rank 0 needs the temporary directory, which other nodes may not have. */
+    char *line = pcs_text_format(
+        "env OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 %s -wdir / -n %d %s%s",
+        mpi->launcher, scenario->ranks, word, files);
+    free(word);
     free(program);
     return line;
 }

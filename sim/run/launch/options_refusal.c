@@ -13,8 +13,7 @@
 #define REFUSAL "%s: a scenario cannot pass options to SimGrid"
 #define WITH_DRY_RUN "; `pcollsim run` with --dry-run -o DIR writes the files for a run by hand"
 
-/** @return the line, to free(); NULL if the machine smpi cannot run the scenario, or without memory
- */
+/** @return the line, to free(); NULL if the machine smpi cannot run the scenario */
 static char *line_of(const struct pcs_scenario *scenario)
 {
     struct pcs_error ignored;
@@ -59,7 +58,7 @@ void pcs_print_simgrid_options_refusal(const struct pcs_scenario *scenario, cons
     char *line = line_of(scenario), *directory = pcs_shell_word(folder.text);
 
     fprintf(out, REFUSAL, scenario->simgrid_options.origin);
-    if (!line || !directory) {
+    if (!line) {
         fputs("; expected a scenario without this key\n", out);
     } else if (path && is_in_result(path, folder.text)) {
         fputs("; check the options in this line, which repeats the run:\n", out);

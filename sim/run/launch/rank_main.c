@@ -19,6 +19,7 @@
 #include <xbt/config.h>
 
 #include "platforms/simgrid/host_speeds.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/version/installed.h"
 #include "sim/machine/mpi/host_smpi.h"
 #include "sim/machine/mpi/machine.h"
@@ -189,7 +190,8 @@ static int read_scenario(void *context, struct pcs_error *error)
                             loading->arguments->overrides_n, loading->arguments->folder != NULL,
                             loading->scenario, &is_sweep, error) < 0)
         return -1;
-    return pcs_trace_use_tell(loading->scenario, error);
+    pcs_trace_use_tell(loading->scenario);
+    return 0;
 }
 
 /* Presets, and scenarios that are given by name, are installed beside this program. */
@@ -227,8 +229,7 @@ static enum pcs_status find_policy(const struct arguments *arguments, struct sha
                                                          *python.text ? python.text : NULL, error);
     if (found != PCS_OK)
         return found;
-    if (pcs_policy_plan_warn(shared->policy.file.text, &notices, error) != PCS_OK)
-        return PCS_FAILED;
+    pcs_policy_plan_warn(shared->policy.file.text, &notices);
     s->policy_file = pcs_policy_source_file(&shared->policy);
     return pcs_policy_check_file(s, error);
 }
@@ -327,11 +328,10 @@ static enum pcs_status create(const struct arguments *arguments, struct shared *
 static struct shared *prepare(const struct arguments *arguments, struct pcoll_host *host)
 {
     struct pcs_error error;
-    struct shared *shared = calloc(1, sizeof *shared);
-    const char **hosts = calloc((size_t)pcoll_host_ranks(host), sizeof *hosts);
-    if (!shared || !hosts)
+    struct shared *shared = PCS_NEW(struct shared, 1);
+    shared->platform.hosts = calloc((size_t)pcoll_host_ranks(host), sizeof *shared->platform.hosts);
+    if (!shared->platform.hosts)
         pcoll_host_abort(host, "out of memory");
-    shared->platform.hosts = hosts;
     pcs_smpi_command_read(&shared->command);
     shared->ranks_left = pcoll_host_ranks(host);
     shared->status = create(arguments, shared, &error);

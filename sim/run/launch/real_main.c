@@ -16,6 +16,7 @@
 #include <mpi.h>
 
 #include "sim/base/system/file.h"
+#include "sim/base/text/allocate.h"
 #include "sim/machine/mpi/host.h"
 #include "sim/run/rank/simulation.h"
 #include "sim/run/results/recording.h"
@@ -161,9 +162,7 @@ static char *broadcast_file(struct pcoll_host *host, const char *path, struct pc
     MPI_Bcast(&size, 1, MPI_INT, 0, MPI_COMM_WORLD);
     if (size == 0)
         return NULL;
-    text = text ? text : malloc((size_t)size);
-    if (!text)
-        pcoll_host_abort(host, "out of memory");
+    text = text ? text : PCS_NEW(char, size);
     MPI_Bcast(text, size, MPI_CHAR, 0, MPI_COMM_WORLD);
     return text;
 }

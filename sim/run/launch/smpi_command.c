@@ -6,6 +6,7 @@
 #include "platforms/simgrid/simgrid_options.h"
 #include "sim/base/system/file.h"
 #include "sim/base/system/output_file.h"
+#include "sim/base/text/allocate.h"
 
 #define LINE_BYTES_MAX (1 << 22)
 #define OPTION_PREFIX "--cfg="
@@ -30,8 +31,8 @@ void pcs_smpi_command_read(struct pcs_smpi_command *command)
     *command = (struct pcs_smpi_command){.line = NULL};
     if (pcs_file_read(&source, LINE_BYTES_MAX, &command->words, &length, &ignored) < 0)
         return;
-    command->line = calloc(1, length + 1);
-    for (size_t i = 0; command->line && i + 1 < length; i++) {
+    command->line = PCS_NEW(char, length + 1);
+    for (size_t i = 0; i + 1 < length; i++) {
         command->line[i] = command->words[i] ? command->words[i] : ' ';
         if (!command->words[i])
             take_word(command, command->words + i + 1);
@@ -48,11 +49,6 @@ void pcs_smpi_command_fini(struct pcs_smpi_command *command)
     *command = (struct pcs_smpi_command){.line = NULL};
 }
 
-static int print_text(const void *text, FILE *out)
-{
-    return fputs(text, out) < 0 ? -1 : 0;
-}
-
 enum pcs_status pcs_smpi_command_report_options(const char *path, struct pcs_error *error)
 {
     const struct pcs_words no_config = {0};
@@ -60,8 +56,7 @@ enum pcs_status pcs_smpi_command_report_options(const char *path, struct pcs_err
 
     pcs_smpi_command_read(&command);
     char *text = pcs_simgrid_options_join_stored(&command.options, &no_config);
-    const enum pcs_status status = text ? pcs_output_file_write(path, print_text, text, error)
-                                        : PCS_FAIL(error, "out of memory");
+    const enum pcs_status status = pcs_output_file_write(path, pcs_output_print_text, text, error);
     free(text);
     pcs_smpi_command_fini(&command);
     return status;

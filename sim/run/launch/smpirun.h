@@ -42,7 +42,7 @@ void pcs_smpirun_remove_platform(const char *folder);
  *
  * @param program    its path, which is released here, such as pcs_program_rank()
  * @param arguments  for it
- * @return a line for a POSIX shell, to free(); NULL when there is no memory
+ * @return a line for a POSIX shell, to free(); NULL if @p program is NULL
  */
 char *pcs_smpirun_line(const struct pcs_scenario *scenario, char *program, const char *arguments);
 

@@ -3,7 +3,6 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/base/system/path.h"
@@ -73,9 +72,7 @@ static struct pcs_file_path locate(const struct first_line *line)
         const int length = (int)strcspn(at, ":");
         const struct pcs_file_path path =
             pcs_path("%.*s%s/%s", length, at, length > 0 ? "" : ".", line->interpreter);
-        struct stat status;
-        if (stat(path.text, &status) == 0 && S_ISREG(status.st_mode) &&
-            access(path.text, X_OK) == 0)
+        if (pcs_path_is_file(path.text) && access(path.text, X_OK) == 0)
             return path;
         at = at[length] ? at + length + 1 : NULL;
     }

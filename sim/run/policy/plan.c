@@ -15,6 +15,7 @@
 #include "sim/base/csv/unread_columns.h"
 #include "sim/base/system/path.h"
 #include "sim/base/system/stream.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/array.h"
 
 #define TIME_TOLERANCE_S 1e-6
@@ -149,7 +150,7 @@ static int begin_reading(struct pcs_csv_reader *csv, FILE *in, const char *path,
     return read_header(csv) < 0 ? -1 : check_columns(csv);
 }
 
-static int warn_of_unread(const struct pcs_csv_reader *csv, const struct pcs_notices *notices)
+static void warn_of_unread(const struct pcs_csv_reader *csv, const struct pcs_notices *notices)
 {
     struct pcs_unread_columns unread = {.n = 0};
     struct pcs_string text = {0};
@@ -160,30 +161,31 @@ static int warn_of_unread(const struct pcs_csv_reader *csv, const struct pcs_not
             pcs_unread_columns_add(&unread, csv->names[i]);
     }
     if (unread.n == 0)
-        return 0;
+        return;
     pcs_unread_columns_finish(&unread, &text);
     for (int k = 0; k < PCS_DECISION_FIELDS; k++)
         pcs_string_add(&text, "%s%s", k > 0 ? "," : "; a plan has only the columns ",
                        pcs_decision_columns[k]);
-    if (!text.failed)
-        pcs_notify_verbatim(notices, "%s: warning: %s.", csv->name, pcs_string_text(&text));
-    return pcs_string_fini(&text) < 0 ? pcs_error_set(csv->error, "out of memory") : 0;
+    pcs_notify_verbatim(notices, "%s: warning: %s.", csv->name, pcs_string_text(&text));
+    pcs_string_fini(&text);
 }
 
-enum pcs_status pcs_policy_plan_warn(const char *path, const struct pcs_notices *notices,
-                                     struct pcs_error *error)
+void pcs_policy_plan_warn(const char *path, const struct pcs_notices *notices)
 {
     struct pcs_csv_reader csv;
+    struct pcs_error error;
 
     if (!pcs_policy_is_plan(path))
-        return PCS_OK;
+        return;
     FILE *in = pcs_text_open(path);
     if (!in)
-        return errno == ENOMEM ? PCS_FAIL(error, "out of memory") : PCS_OK;
-    const int rc = begin_reading(&csv, in, path, error) < 0 ? -1 : warn_of_unread(&csv, notices);
+        return;
+    if (begin_reading(&csv, in, path, &error) == 0)
+        warn_of_unread(&csv, notices);
+    else if (error.failure == PCS_FAILURE_MEMORY)
+        pcs_exit_without_memory();
     pcs_csv_reader_fini(&csv);
     fclose(in);
-    return rc < 0 && error->failure == PCS_FAILURE_MEMORY ? PCS_FAILED : PCS_OK;
 }
 
 static int read_rows(struct pcs_policy_plan *plan, const struct pcs_scenario *s, FILE *in,
@@ -201,14 +203,13 @@ static int read_rows(struct pcs_policy_plan *plan, const struct pcs_scenario *s,
 struct pcs_policy_plan *pcs_policy_plan_read(const struct pcs_scenario *scenario,
                                              struct pcs_error *error)
 {
-    struct pcs_policy_plan *plan = calloc(1, sizeof *plan);
-    FILE *in = plan ? pcs_text_open(scenario->policy_file) : NULL;
+    FILE *in = pcs_text_open(scenario->policy_file);
 
     if (!in) {
         pcs_error_set(error, "%s: %s", scenario->policy_file, strerror(errno));
-        free(plan);
         return NULL;
     }
+    struct pcs_policy_plan *plan = PCS_NEW(struct pcs_policy_plan, 1);
     plan->file = scenario->policy_file;
     if (read_rows(plan, scenario, in, error) < 0) {
         pcs_policy_plan_destroy(plan);

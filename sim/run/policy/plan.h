@@ -15,11 +15,8 @@ bool pcs_policy_is_plan(const char *path);
 /**
  * If the policy at @p path is a table, warn of the columns that it ignores. Blocks. The faults of
  * the file are left to pcs_policy_plan_read().
- *
- * @return PCS_OK, or PCS_FAILED with @p error when there is no memory
  */
-enum pcs_status pcs_policy_plan_warn(const char *path, const struct pcs_notices *notices,
-                                     struct pcs_error *error);
+void pcs_policy_plan_warn(const char *path, const struct pcs_notices *notices);
 
 /** Read and check all rows of the scenario's policy_file. @return NULL with @p error */
 struct pcs_policy_plan *pcs_policy_plan_read(const struct pcs_scenario *scenario,

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/run/policy/interpreter.h"
 #include "sim/run/policy/plan.h"
 #include "sim/run/policy/process.h"
@@ -75,9 +76,7 @@ enum pcs_status pcs_policy_create(const struct pcs_scenario *scenario,
     *policy = NULL;
     if (!scenario->collective.policy || !scenario->policy_file)
         return pcs_policy_check_file(scenario, error);
-    struct pcs_policy *p = calloc(1, sizeof *p);
-    if (!p)
-        return PCS_FAIL(error, "out of memory");
+    struct pcs_policy *p = PCS_NEW(struct pcs_policy, 1);
     p->scenario = scenario;
     p->log = outputs.decisions;
     p->messages = outputs.messages;
@@ -142,7 +141,8 @@ static int report_failure(struct pcs_policy *p, uint32_t round, const char *caus
         pcs_policy_advise(file, pcs_policy_process_has_failed_import(p->process), &details);
     pcs_error_set(&p->error, "%s: round %" PRIu32 ": %s%s", file, round, cause,
                   pcs_string_text(&details));
-    return pcs_string_fini(&details) < 0 ? pcs_error_set(&p->error, "out of memory") : -1;
+    pcs_string_fini(&details);
+    return -1;
 }
 
 static int ask_program(struct pcs_policy *p, struct pcs_policy_question question,
@@ -152,7 +152,7 @@ static int ask_program(struct pcs_policy *p, struct pcs_policy_question question
     size_t length;
 
     pcs_policy_past_ask(&p->past, question, &p->unsent);
-    if (p->unsent.failed || p->past.has_lost_calls)
+    if (p->past.has_lost_calls)
         return pcs_error_set(&p->error, "out of memory");
     char *line = pcs_policy_process_ask(p->process, pcs_string_text(&p->unsent), &length, &cause);
     pcs_string_fini(&p->unsent);

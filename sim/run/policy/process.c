@@ -11,6 +11,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "sim/base/system/clock.h"
+#include "sim/base/text/allocate.h"
 #include "sim/run/policy/group.h"
 
 #define TICK_MS 50
@@ -76,13 +78,9 @@ static const char *suggest_remedy(int number)
 struct pcs_policy_process *pcs_policy_process_start(struct pcs_policy_program program,
                                                     struct pcs_error *error)
 {
-    struct pcs_policy_process *p = calloc(1, sizeof *p);
+    struct pcs_policy_process *p = PCS_NEW(struct pcs_policy_process, 1);
     int theirs[STREAMS] = {-1, -1, -1};
 
-    if (!p) {
-        pcs_error_set(error, "out of memory");
-        return NULL;
-    }
     p->program = program;
     memcpy(p->ours, theirs, sizeof p->ours);
     p->output = malloc(program.line_max + 1);
@@ -177,19 +175,11 @@ static void receive_messages(struct pcs_policy_process *p)
 
 /* ---- waiting --------------------------------------------------------------------------------- */
 
-static double clock_s(void)
-{
-    struct timespec now;
-
-    clock_gettime(CLOCK_MONOTONIC, &now);
-    return (double)now.tv_sec + 1e-9 * (double)now.tv_nsec;
-}
-
 /* Wait for any stream for up to @p tick_ms, and serve those that are ready.
    @return the seconds that this took, without most of a suspension by Ctrl-Z */
 static double serve(struct pcs_policy_process *p, int tick_ms)
 {
-    const double begin_s = clock_s();
+    const double begin_s = pcs_clock_s();
     const bool has_room = p->output_n < p->program.line_max;
     struct pollfd streams[STREAMS] = {
         [INPUT] = {.fd = p->unsent_n > 0 ? p->ours[INPUT] : -1, .events = POLLOUT},
@@ -204,7 +194,7 @@ static double serve(struct pcs_policy_process *p, int tick_ms)
         if (streams[MESSAGES].revents)
             receive_messages(p);
     }
-    return fmin(clock_s() - begin_s, 1);
+    return fmin(pcs_clock_s() - begin_s, 1);
 }
 
 static bool is_stopped(const struct pcs_policy_process *p)

@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/base/text/growing_string.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/quantity.h"
 #include "sim/run/policy/interpreter.h"
 #include "sim/run/policy/plan.h"
@@ -50,18 +50,17 @@ static const char *find_fault(const char *path)
     return NULL;
 }
 
-/** The user's own entries come first. @return 0, or -1 without memory */
-static int offer_python_package(const char *directory)
+/** The user's own entries come first. */
+static void offer_python_package(const char *directory)
 {
     const char *own = read_variable("PYTHONPATH");
-    struct pcs_string value = {0};
 
     if (!directory || !pcs_path_has(directory, "pcollsim/policy.py"))
-        return 0;
-    pcs_string_add(&value, "%s%s%s", own ? own : "", own ? ":" : "", directory);
-    const int rc = value.failed ? -1 : setenv("PYTHONPATH", pcs_string_text(&value), 1);
-    pcs_string_fini(&value);
-    return rc;
+        return;
+    char *value = pcs_text_format("%s%s%s", own ? own : "", own ? ":" : "", directory);
+    if (setenv("PYTHONPATH", value, 1) < 0)
+        pcs_exit_without_memory();
+    free(value);
 }
 
 enum pcs_status pcs_policy_source_find(struct pcs_policy_source *source, const char *option,
@@ -81,8 +80,7 @@ enum pcs_status pcs_policy_source_find(struct pcs_policy_source *source, const c
     /* A link keeps its own name, which says whether it is a table. */
     source->file = pcs_path("%s/%s", directory[1] ? directory : "", slash ? slash + 1 : name);
     free(directory);
-    if (offer_python_package(python) < 0)
-        return PCS_FAIL(error, "out of memory");
+    offer_python_package(python);
     return pcs_policy_timeout(&timeout_s, error) < 0 ? PCS_BAD_INPUT : PCS_OK;
 }
 

@@ -24,7 +24,7 @@ struct pcs_policy_source {
  * @param option  the value of --policy, or NULL
  * @param python  the directory of the shipped Python packages, which is appended to PYTHONPATH if
  *                it exists; or NULL
- * @return PCS_OK, or PCS_BAD_INPUT or PCS_FAILED with @p error
+ * @return PCS_OK, or PCS_BAD_INPUT with @p error
  */
 enum pcs_status pcs_policy_source_find(struct pcs_policy_source *source, const char *option,
                                        const char *python, struct pcs_error *error);

@@ -2,9 +2,9 @@
  * Writing manifest.yaml. analysis/results/manifest.c reads it.
  */
 #include <math.h>
-#include <stdlib.h>
 #include <sys/resource.h>
 
+#include "sim/base/system/clock.h"
 #include "sim/base/text/quantity.h"
 #include "sim/base/version/version.h"
 #include "sim/run/results/result_folder.h"
@@ -66,8 +66,9 @@ static int print_data(const struct pcs_result_folder *result, FILE *out)
     const struct pcs_file_path folder = pcs_folder_final_path(&result->folder);
     char content_id[PCS_RUN_ID_LENGTH + 1];
 
-    if (!*folder.text || pcs_content_id(result->scenario, &result->data, content_id) < 0)
+    if (!*folder.text)
         return -1;
+    pcs_content_id(result->scenario, &result->data, content_id);
     print_text("data_values", result->data.values, out);
     print_text("content_id", content_id, out);
     if (pcs_scenario_has_fixed_delays(result->scenario))
@@ -83,8 +84,6 @@ int pcs_result_print_manifest(const struct pcs_result_folder *result, const char
                               const char *machine, FILE *out)
 {
     const int scale = result->scenario->platform.scale;
-    struct timespec now;
-    clock_gettime(CLOCK_MONOTONIC, &now);
     fprintf(out, "run_id: '%s'\n", run_id);
     fprintf(out, "program: '%s'\n", pcs_version_text());
     fprintf(out, "simgrid: '%s'\n", pcs_version_simgrid());
@@ -92,8 +91,7 @@ int pcs_result_print_manifest(const struct pcs_result_folder *result, const char
     if (scale > 1)
         fprintf(out, "scale: %d  # messages this many times shorter on a network as much slower\n",
                 scale);
-    const double wall_s = (double)(now.tv_sec - result->start.tv_sec) +
-                          1e-9 * (double)(now.tv_nsec - result->start.tv_nsec);
+    const double wall_s = pcs_clock_s() - result->start_s;
     fprintf(out, "wall_s: %.3f\n", wall_s);
     fprintf(out, "memory_bytes: %lld\n", memory_bytes());
     fprintf(out, "format: %d\n", PCS_STORED_FORMAT);

@@ -18,7 +18,7 @@ struct pcs_result_folder {
     FILE *traces[PCS_TRACE_FILES]; /* NULL when the scenario leaves them out */
     struct pcs_rank_rows *ranks;   /* rows of steps: they stand in the order of ranks */
     int error;                     /* errno of the first row that was lost; 0: none */
-    struct timespec start;         /* real time */
+    double start_s;                /* real time */
 
     /* For the manifest. The texts are borrowed, and may be NULL. */
     struct pcs_data_digest data; /**< of the data files when the run began */

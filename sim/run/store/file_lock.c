@@ -9,6 +9,8 @@
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 
+#include "sim/base/text/compare.h"
+
 enum pcs_lock_result pcs_file_lock(int fd, int byte, enum pcs_lock_mode mode)
 {
     struct flock lock = {.l_type = mode == PCS_LOCK_WAIT_SHARED ? F_RDLCK : F_WRLCK,
@@ -34,13 +36,11 @@ void pcs_file_unlock(int fd, int byte)
 static bool has_local_option(char *options)
 {
     static const char *const local[] = {"localflock", "nolock", "local_lock=all",
-                                        "local_lock=posix"};
+                                        "local_lock=posix", NULL};
 
     for (const char *option; (option = strsep(&options, " ,\n"));) {
-        for (size_t i = 0; i < sizeof local / sizeof *local; i++) {
-            if (strcmp(option, local[i]) == 0)
-                return true;
-        }
+        if (pcs_is_among(option, local))
+            return true;
     }
     return false;
 }

@@ -4,6 +4,8 @@
 
 #include <sha2.h>
 
+#include "sim/base/text/allocate.h"
+
 /* In a printed scenario, the texts in double quotes that begin with a slash are the paths. */
 #define PATH_START ": \"/"
 
@@ -12,15 +14,13 @@ static void hash_text(SHA2_CTX *sha, const char *text, size_t length)
     SHA256Update(sha, (const uint8_t *)text, length);
 }
 
-static int hash_scenario(const struct pcs_scenario *scenario, const char *values,
-                         char id[PCS_RUN_ID_LENGTH + 1])
+static void hash_scenario(const struct pcs_scenario *scenario, const char *values,
+                          char id[PCS_RUN_ID_LENGTH + 1])
 {
     char *text = pcs_scenario_text(scenario), digest[SHA256_DIGEST_STRING_LENGTH];
     const char *rest = text;
     SHA2_CTX sha;
 
-    if (!text)
-        return -1;
     SHA256Init(&sha);
     for (const char *path; (path = strstr(rest, PATH_START));) {
         path = strchr(path, '/');
@@ -34,31 +34,29 @@ static int hash_scenario(const struct pcs_scenario *scenario, const char *values
         hash_text(&sha, values, strlen(values));
     snprintf(id, PCS_RUN_ID_LENGTH + 1, "%.*s", PCS_RUN_ID_LENGTH, SHA256End(&sha, digest));
     free(text);
-    return 0;
 }
 
-int pcs_content_id(const struct pcs_scenario *scenario, const struct pcs_data_digest *data,
-                   char id[PCS_RUN_ID_LENGTH + 1])
+void pcs_content_id(const struct pcs_scenario *scenario, const struct pcs_data_digest *data,
+                    char id[PCS_RUN_ID_LENGTH + 1])
 {
     *id = '\0';
-    if (data->failed)
-        return -1;
-    if (!pcs_data_has_files(data))
-        return 0;
-    return hash_scenario(scenario, data->values, id);
+    if (pcs_data_has_files(data))
+        hash_scenario(scenario, data->values, id);
 }
 
-int pcs_policy_identify(const struct pcs_scenario *scenario, struct pcs_policy_identity *identity)
+void pcs_policy_identify(const struct pcs_scenario *scenario, struct pcs_policy_identity *identity)
 {
     *identity = (struct pcs_policy_identity){.digest = ""};
     if (!scenario->collective.policy)
-        return 0;
+        return;
     if (scenario->policy_file)
         pcs_policy_identity_set_digest(identity,
                                        pcs_data_file_hash(scenario, scenario->policy_file).text);
     struct pcs_scenario without_file = *scenario;
     without_file.policy_file = NULL;
     const struct pcs_data_digest data = pcs_data_digest(&without_file);
+    if (data.failed)
+        pcs_exit_without_memory();
     memcpy(identity->other_data, data.bytes, sizeof identity->other_data);
-    return pcs_content_id(&without_file, &data, identity->other_id);
+    pcs_content_id(&without_file, &data, identity->other_id);
 }

@@ -22,8 +22,6 @@ static char *join_fields(const struct pcs_csv_reader *csv, const struct pcs_colu
     size_t length;
     FILE *out = pcs_memory_stream_open(&row, &length);
 
-    if (!out)
-        return NULL;
     for (int i = 0; i < csv->columns_n; i++) {
         const char *field = pcs_csv_reader_field(csv, i);
         fputs(i ? "," : "", out);
@@ -32,10 +30,8 @@ static char *join_fields(const struct pcs_csv_reader *csv, const struct pcs_colu
         else
             fputs(field, out);
     }
-    if (fclose(out) == 0)
-        return row;
-    free(row);
-    return NULL;
+    fclose(out);
+    return row;
 }
 
 /** A spreadsheet may have saved the file. @return whether its row is valid and can be joined */
@@ -87,8 +83,7 @@ static enum pcs_status read_folder(const char *directory, const char *name,
 
     if (status == PCS_OK && pcs_policy_identity_read(folder.text, &manifest, &policy, error) < 0)
         status = PCS_FAILED;
-    if (status == PCS_FAILED &&
-        error->failure != PCS_FAILURE_MEMORY) /* The run counts as missing. */
+    if (status == PCS_FAILED) /* The run counts as missing. */
         status = PCS_OK;
     else if (status == PCS_OK && manifest.is_finished && pcs_stored_run_has_id(manifest.run_id))
         row = read_summary(pcs_result_file_path(folder.text, PCS_SUMMARY_CSV).text);
@@ -102,10 +97,8 @@ static enum pcs_status read_folder(const char *directory, const char *name,
                                        .text = row,
                                        .folder = name,
                                        .policy = policy};
-    if (row && take(context, &run) < 0) {
-        pcs_error_set(error, "cannot read %s/%s: %s", directory, name, strerror(errno));
-        status = PCS_FAILED;
-    }
+    if (row)
+        take(context, &run);
     free(row);
     pcs_manifest_fini(&manifest);
     return status;

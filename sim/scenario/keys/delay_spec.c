@@ -6,13 +6,13 @@
 #include "sim/scenario/keys/delay_spec.h"
 
 #include <ctype.h>
-#include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/system/file.h"
 #include "sim/base/system/path.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/quantity.h"
 #include "sim/scenario/data_tables.h"
 #include "sim/scenario/keys/delay_selection.h"
@@ -139,9 +139,7 @@ static int read_file(const struct reader *reader, const struct pcs_node *node)
     if (!path)
         return refuse(reader, node, wrong);
     spec->file = pcs_path_absolute(path);
-    if (!spec->file && errno == ENOMEM) {
-        pcs_error_set(reader->error, "out of memory");
-    } else if (!spec->file || !pcs_text_is_line(spec->file)) {
+    if (!spec->file || !pcs_text_is_line(spec->file)) {
         refuse(reader, node, "its folder's name is not a line of UTF-8 text");
     } else {
         const bool is_trace = spec->distribution == &pcs_trace;
@@ -160,9 +158,7 @@ static int read_times(const struct reader *reader, const struct pcs_node *node)
 {
     struct pcs_delay_spec *spec = reader->spec;
 
-    spec->amounts = calloc((size_t)pcs_node_count(node), sizeof *spec->amounts);
-    if (!spec->amounts)
-        return refuse(reader, node, "out of memory");
+    spec->amounts = PCS_NEW(double, pcs_node_count(node));
     for (const struct pcs_node *child = node->children; child; child = child->next) {
         const char *wrong =
             child->kind != PCS_NODE_SCALAR || pcs_node_is_null(child)
@@ -180,9 +176,7 @@ static int read_models(const struct reader *reader, const struct pcs_node *node)
     struct pcs_delay_spec *spec = reader->spec;
     int rc = 0;
 
-    spec->of = calloc(is_list ? (size_t)pcs_node_count(node) : 1, sizeof *spec->of);
-    if (!spec->of)
-        return refuse(reader, node, "out of memory");
+    spec->of = PCS_NEW(struct pcs_delay_spec, is_list ? pcs_node_count(node) : 1);
     for (node = is_list ? node->children : node; rc == 0 && node;
          node = is_list ? node->next : NULL) {
         struct pcs_phrase path = {""};
@@ -354,14 +348,14 @@ int pcs_delay_spec_parse_for_seed(const char *text, uint64_t seed, struct pcs_de
     struct pcs_seed_files files = {.seed = seed};
     int rc = -1;
 
-    if (root && pcs_short_forms_expand_model(&document, &root) < 0)
-        pcs_error_set(error, "out of memory");
-    else if (root && pcs_node_expect(root, PCS_NODE_MAPPING,
-                                     "a delay model such as {distribution: constant, value: 1ms}",
-                                     error) == 0)
-        rc = pcs_seed_files_expand(&files, &document, root) < 0
-                 ? pcs_error_set(error, "out of memory")
-                 : pcs_delay_spec_read("model", root, NULL, spec, error);
+    if (root)
+        pcs_short_forms_expand_model(&document, &root);
+    if (root &&
+        pcs_node_expect(root, PCS_NODE_MAPPING,
+                        "a delay model such as {distribution: constant, value: 1ms}", error) == 0) {
+        pcs_seed_files_expand(&files, &document, root);
+        rc = pcs_delay_spec_read("model", root, NULL, spec, error);
+    }
     pcs_words_fini(&files.names);
     pcs_document_fini(&document);
     return rc;

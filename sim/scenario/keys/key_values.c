@@ -50,13 +50,9 @@ static char *print_value(const struct pcs_key *key, const struct pcs_scenario *s
     size_t length;
     FILE *out = pcs_memory_stream_open(&text, &length);
 
-    if (!out)
-        return NULL;
     pcs_key_print(key, scenario, out);
-    if (fclose(out) == 0)
-        return text;
-    free(text);
-    return NULL;
+    fclose(out);
+    return text;
 }
 
 /* Numbers and words compare as bytes. Other types hold pointers or padding, and compare as text. */
@@ -68,7 +64,7 @@ static bool is_equal(const struct pcs_key *key, const struct pcs_scenario *a,
     if (!key->type->print || pcs_key_is_zero(key, a) || pcs_key_is_zero(key, b))
         return false;
     char *first = print_value(key, a), *second = print_value(key, b);
-    const bool is_same = first && second && strcmp(first, second) == 0;
+    const bool is_same = strcmp(first, second) == 0;
     free(first);
     free(second);
     return is_same;
@@ -82,4 +78,16 @@ const char *pcs_scenario_difference(const struct pcs_scenario *a, const struct p
             return key->path;
     }
     return NULL;
+}
+
+int pcs_key_read_items(const struct pcs_key *key, const struct pcs_node *node, void *field,
+                       struct pcs_error *error)
+{
+    for (const struct pcs_node *item = node->children; item; item = item->next) {
+        const char *wrong = key->type->read(item, field);
+        if (wrong)
+            return pcs_error_at(error, item->place, "%s: %s; expected %s", key->path, wrong,
+                                key->type->allowed);
+    }
+    return 0;
 }

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "sim/scenario/keys/key.h"
 
 struct pcs_key_note {
@@ -24,9 +24,8 @@ void pcs_key_verdicts_add_note(struct pcs_key_verdicts *verdicts, const struct p
 {
     const int known_n = verdicts->known.n;
 
-    if (pcs_dictionary_add_text(&verdicts->known, id->text) == known_n &&
-        PCS_GROW(verdicts->notes, verdicts->notes_n) == 0)
-        verdicts->notes[verdicts->notes_n++] = (struct pcs_key_note){*setting, *text};
+    if (pcs_dictionary_add_text(&verdicts->known, id->text) == known_n)
+        *PCS_PUSH(verdicts->notes, verdicts->notes_n) = (struct pcs_key_note){*setting, *text};
 }
 
 void pcs_key_verdicts_reword(struct pcs_key_verdicts *verdicts, const char *cause,

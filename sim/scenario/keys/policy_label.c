@@ -2,9 +2,9 @@
  * The value of collective.policy. It is only a text that the policy receives, and never names a
  * program, because opening a scenario must stay harmless.
  */
-#include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/scenario/keys/key.h"
 
 #define LENGTH_MAX 200
@@ -26,8 +26,8 @@ static const char *read_label(const struct pcs_node *node, void *field)
         return "a character that is not allowed";
     if (pcs_node_joins_items(node))
         return "two items of a list";
-    *(char **)field = strdup(text);
-    return *(char **)field ? NULL : "out of memory";
+    *(char **)field = pcs_text_copy(text);
+    return NULL;
 }
 
 static void print_label(const void *field, FILE *out)

@@ -3,7 +3,7 @@
  */
 #include <stdlib.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "sim/scenario/keys/key.h"
 
 static const char *add_step(const struct pcs_node *node, void *field)
@@ -16,22 +16,8 @@ static const char *add_step(const struct pcs_node *node, void *field)
         return "not the number of a step";
     if (list->n > 0 && step <= list->at[list->n - 1])
         return "not after the step before it";
-    if (PCS_GROW(list->at, list->n) < 0)
-        return "out of memory";
-    list->at[list->n++] = (uint32_t)step;
+    *PCS_PUSH(list->at, list->n) = (uint32_t)step;
     return NULL;
-}
-
-static int read_list(const struct pcs_key *key, const struct pcs_node *node, void *field,
-                     struct pcs_error *error)
-{
-    for (const struct pcs_node *item = node->children; item; item = item->next) {
-        const char *wrong = add_step(item, field);
-        if (wrong)
-            return pcs_error_at(error, item->place, "%s: %s; expected %s", key->path, wrong,
-                                key->type->allowed);
-    }
-    return 0;
 }
 
 static void print_list(const void *field, FILE *out)
@@ -46,7 +32,7 @@ static void print_list(const void *field, FILE *out)
 
 const struct pcs_key_type pcs_key_step_list = {.allowed = "a step or an ascending list of steps",
                                                .read = add_step,
-                                               .read_tree = read_list,
+                                               .read_tree = pcs_key_read_items,
                                                .tree = PCS_NODE_LIST,
                                                .print = print_list};
 

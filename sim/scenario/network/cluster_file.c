@@ -1,8 +1,8 @@
 #include "sim/scenario/network/cluster_file.h"
 
 #include <string.h>
-#include <sys/stat.h>
 
+#include "sim/base/system/path.h"
 #include "sim/base/system/stream.h"
 #include "sim/scenario/keys/key.h"
 
@@ -25,11 +25,10 @@ static bool begins_with_key(const char *line)
 
 bool pcs_cluster_is_other_file(const char *path)
 {
-    struct stat status;
     bool has_key = false;
     char line[256];
 
-    if (pcs_cluster_has_spec_extension(path) || stat(path, &status) < 0 || !S_ISREG(status.st_mode))
+    if (pcs_cluster_has_spec_extension(path) || !pcs_path_is_file(path))
         return false;
     FILE *in = pcs_text_open(path);
     if (!in)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/system/path.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/version/installed.h"
 #include "sim/base/yaml/yaml.h"
@@ -17,7 +18,7 @@ static char *specs_folder(void)
 {
     const char *folder = getenv("PCOLLSIM_SPECS");
 
-    return folder && *folder ? strdup(folder) : pcs_installed_data(PCS_PRESETS);
+    return folder && *folder ? pcs_text_copy(folder) : pcs_or_exit(pcs_installed_data(PCS_PRESETS));
 }
 
 void pcs_cluster_list_presets(struct pcs_words *names)
@@ -25,7 +26,7 @@ void pcs_cluster_list_presets(struct pcs_words *names)
     char *folder = specs_folder();
     glob_t found = {0};
 
-    names->failed |= !folder || pcs_installed_yaml(folder, "*", &found) < 0;
+    pcs_installed_yaml(folder, "*", &found);
     for (size_t i = 0; i < found.gl_pathc; i++) {
         const char *file = strrchr(found.gl_pathv[i], '/') + 1;
         pcs_words_add(names, "%.*s", (int)(strlen(file) - strlen(EXTENSION)), file);
@@ -69,7 +70,7 @@ static char *find_preset(const char *typed, enum match *best)
         name = own > *best ? presets.items[i] : typed;
         *best = own;
     }
-    char *copy = presets.failed ? NULL : strdup(name);
+    char *copy = pcs_text_copy(name);
     pcs_words_fini(&presets);
     return copy;
 }
@@ -78,7 +79,7 @@ char *pcs_cluster_preset_file(const char *typed)
 {
     enum match unused;
     char *folder = specs_folder(), *name = find_preset(typed, &unused);
-    char *path = folder && name ? strdup(pcs_path("%s/%s" EXTENSION, folder, name).text) : NULL;
+    char *path = pcs_text_copy(pcs_path("%s/%s" EXTENSION, folder, name).text);
 
     free(folder);
     free(name);
@@ -94,7 +95,7 @@ char *pcs_cluster_name(const char *typed)
         const enum match own = match(typed, model->name);
         if (own >= ALL_WORDS && own >= of_preset) {
             free(preset);
-            return strdup(model->name);
+            return pcs_text_copy(model->name);
         }
     }
     return preset;
@@ -109,17 +110,12 @@ char *pcs_cluster_yaml(const char *typed)
 {
     char *name = pcs_cluster_name(typed), *yaml = NULL;
     size_t size;
-    FILE *out = name ? pcs_memory_stream_open(&yaml, &size) : NULL;
+    FILE *out = pcs_memory_stream_open(&yaml, &size);
 
-    if (out) {
-        fprintf(out, "{%s: ", pcs_cluster_key(name));
-        pcs_yaml_print_quoted(name, out);
-        fputc('}', out);
-        if (fclose(out) != 0) {
-            free(yaml);
-            yaml = NULL;
-        }
-    }
+    fprintf(out, "{%s: ", pcs_cluster_key(name));
+    pcs_yaml_print_quoted(name, out);
+    fputc('}', out);
+    fclose(out);
     free(name);
     return yaml;
 }

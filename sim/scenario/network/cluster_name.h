@@ -1,7 +1,6 @@
 /*
  * The names of network models and presets as people type them: "H100", "h100_ndr" and "H100-NDR"
- * all mean h100-ndr. The functions block. Those that return `char *` return a text to free(), or
- * NULL.
+ * all mean h100-ndr. The functions block. Those that return `char *` return a text to free().
  */
 #ifndef PCS_SCENARIO_NETWORK_CLUSTER_NAME_H
 #define PCS_SCENARIO_NETWORK_CLUSTER_NAME_H

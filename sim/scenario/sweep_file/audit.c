@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "sim/kinds/baselines.h"
 #include "sim/scenario/sweep_file/combination.h"
 #include "sim/scenario/sweep_file/owned_keys.h"
@@ -25,9 +25,7 @@ struct pcs_audited_value {
 
 static const char *keep_text(struct pcs_sweep_audit *audit, const char *text)
 {
-    const int number = text ? pcs_dictionary_add_text(&audit->texts, text) : -1;
-
-    return number < 0 ? NULL : pcs_dictionary_key(&audit->texts, number);
+    return pcs_dictionary_key(&audit->texts, pcs_dictionary_add_text(&audit->texts, text));
 }
 
 /* ---- the values that ran --------------------------------------------------------------------- */
@@ -55,10 +53,10 @@ static const char *find_value(struct pcs_sweep_audit *audit, struct pcs_combinat
 {
     const struct pcs_node *node =
         pcs_override_holds(axis) ? pcs_node_below(c->tree, axis->path) : NULL;
-    struct pcs_node *ran = node ? pcs_node_clone(&c->document, node) : NULL;
 
-    if (!ran)
-        return node ? NULL : "";
+    if (!node)
+        return "";
+    struct pcs_node *ran = pcs_node_clone(&c->document, node);
     keep_written_keys(ran, axis->expanded);
     if (pcs_node_equals(ran, axis->expanded))
         return written;
@@ -68,24 +66,22 @@ static const char *find_value(struct pcs_sweep_audit *audit, struct pcs_combinat
     return kept;
 }
 
-/** @return the record of one value of an axis, or NULL when out of memory */
+/** @return the record of one value of an axis */
 static struct pcs_audited_value *find_record(struct pcs_sweep_audit *audit, int axis,
                                              const char *written)
 {
     const int key[] = {axis, pcs_dictionary_add_text(&audit->texts, written)};
-    const int number = key[1] < 0 ? -1 : pcs_dictionary_add(&audit->value_keys, key, sizeof key);
+    const int number = pcs_dictionary_add(&audit->value_keys, key, sizeof key);
 
-    if (number < 0 || PCS_GROW(audit->values, audit->values_n) < 0)
-        return NULL;
     if (number == audit->values_n)
-        audit->values[audit->values_n++] = (struct pcs_audited_value){.refusal = NULL};
+        PCS_PUSH(audit->values, audit->values_n);
     return &audit->values[number];
 }
 
 /* A refusal that asks for another kind may name a kind that the sweep already has, so any other
    refusal replaces it. */
-static int take_refusal(struct pcs_sweep_audit *audit, const struct pcs_loss *loss,
-                        struct pcs_audited_value *value)
+static void take_refusal(struct pcs_sweep_audit *audit, const struct pcs_loss *loss,
+                         struct pcs_audited_value *value)
 {
     struct pcs_audited_axis *axis = &audit->axes[loss->axis];
     const bool blames_choice = loss->reason == PCS_MISFIT_CONDITION && loss->loser;
@@ -97,16 +93,13 @@ static int take_refusal(struct pcs_sweep_audit *audit, const struct pcs_loss *lo
     }
     if (loss->reason == PCS_MISFIT_CONFLICT && !value->refusal)
         value->refusal = message;
-    return message ? 0 : -1;
 }
 
-static int take_axes(struct pcs_sweep_audit *audit, const struct pcs_sweep *sweep, uint64_t index,
-                     struct pcs_combination *c)
+static void take_axes(struct pcs_sweep_audit *audit, const struct pcs_sweep *sweep, uint64_t index,
+                      struct pcs_combination *c)
 {
     if (!audit->axes)
-        audit->axes = calloc((size_t)sweep->axes_n + 1, sizeof *audit->axes);
-    if (!audit->axes)
-        return -1;
+        audit->axes = PCS_NEW(struct pcs_audited_axis, sweep->axes_n);
     audit->lacks_axis = false;
     for (int i = 0; i < sweep->axes_n; i++)
         audit->axes[i].value = "";
@@ -119,38 +112,31 @@ static int take_axes(struct pcs_sweep_audit *audit, const struct pcs_sweep *swee
         const char *written = pcs_sweep_value(sweep, index, one->axis);
         struct pcs_audited_value *value = find_record(audit, one->axis, written);
         axis->value = find_value(audit, c, one, written);
-        if (!value || !axis->value)
-            return -1;
         value->has_applied |= !one->is_left_out;
         for (const struct pcs_loss *loss = c->losses; loss; loss = loss->next) {
-            if (loss->axis == one->axis && take_refusal(audit, loss, value) < 0)
-                return -1;
+            if (loss->axis == one->axis)
+                take_refusal(audit, loss, value);
         }
     }
-    return 0;
 }
 
 /* ---- the settings that were lost ------------------------------------------------------------- */
 
-static int take_loss(struct pcs_sweep_audit *audit, const struct pcs_loss *loss, enum pcs_kind kind)
+static void take_loss(struct pcs_sweep_audit *audit, const struct pcs_loss *loss,
+                      enum pcs_kind kind)
 {
     const char *message = keep_text(audit, loss->message);
-    const char *refusal = keep_text(audit, loss->refusal);
-
-    if (!message || (loss->refusal && !refusal))
-        return -1;
     const int number = pcs_dictionary_add_text(&audit->paths, loss->path);
-    if (number < 0 || PCS_GROW(audit->settings, audit->settings_n) < 0)
-        return -1;
+
     if (number == audit->settings_n)
-        audit->settings[audit->settings_n++] = (struct pcs_audited_setting){.notice = NULL};
+        PCS_PUSH(audit->settings, audit->settings_n);
     struct pcs_audited_setting *setting = &audit->settings[number];
     setting->lost_n += setting->last_combination != audit->combinations_n;
     setting->last_combination = audit->combinations_n;
     const bool is_harmless = loss->cause == PCS_LOST_TO_AXIS || loss->cause == PCS_LOST_QUIETLY;
     setting->is_harmless |= is_harmless;
-    if (!setting->refusal)
-        setting->refusal = refusal;
+    if (!setting->refusal && loss->refusal)
+        setting->refusal = keep_text(audit, loss->refusal);
     if (loss->cause == PCS_LOST_BY_KIND)
         setting->kinds |= PCS_KIND_BIT(kind);
     /* The notice on a baseline would not explain why the setting is named. */
@@ -160,7 +146,8 @@ static int take_loss(struct pcs_sweep_audit *audit, const struct pcs_loss *loss,
         setting->loser_at = loss->loser ? strlen(message) - strlen(loss->loser) : 0;
     }
     setting->has_other_cause |= loss->cause == PCS_LOST_BY_OTHER;
-    return loss->loser && pcs_dictionary_add_text(&setting->losers, loss->loser) < 0 ? -1 : 0;
+    if (loss->loser)
+        pcs_dictionary_add_text(&setting->losers, loss->loser);
 }
 
 /** One notice names all kinds or networks that have lost a setting. */
@@ -192,13 +179,13 @@ int pcs_sweep_audit_load(struct pcs_sweep_audit *audit, const struct pcs_sweep *
         audit->used_keys[i] |= scenario->stated_keys[i];
     audit->combinations_n++;
     audit->kinds |= PCS_KIND_BIT(scenario->collective.kind);
-    int rc = take_axes(audit, sweep, index, &c);
-    for (const struct pcs_loss *loss = c.losses; rc == 0 && loss; loss = loss->next)
-        rc = loss->axis < 0 ? take_loss(audit, loss, scenario->collective.kind) : 0;
+    take_axes(audit, sweep, index, &c);
+    for (const struct pcs_loss *loss = c.losses; loss; loss = loss->next) {
+        if (loss->axis < 0)
+            take_loss(audit, loss, scenario->collective.kind);
+    }
     pcs_document_fini(&c.document);
-    if (rc < 0)
-        pcs_scenario_fini(scenario);
-    return rc < 0 ? pcs_error_set(error, "out of memory") : 0;
+    return 0;
 }
 
 /** @return the bit of the kind that a report takes as the baseline */

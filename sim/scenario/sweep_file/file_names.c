@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/system/path.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/version/installed.h"
 #include "sim/scenario/network/cluster_file.h"
 
@@ -13,7 +14,6 @@ struct rebasing {
     struct pcs_document *document;
     const char *directory;
     struct pcs_file_path shipped; /* the directory of the shipped workloads, or "" */
-    struct pcs_error *error;
 };
 
 static bool names_file(const char *path, const char *value)
@@ -66,43 +66,42 @@ static bool moves_with_directory(const struct rebasing *r, const char *path)
     return strncmp(path, r->directory, top) == 0 && path[top] == '/';
 }
 
-static int rebase_name(const struct rebasing *r, struct pcs_node **link, const char *key)
+static void rebase_name(const struct rebasing *r, struct pcs_node **link, const char *key)
 {
     struct pcs_file_path path;
 
-    if (!find_absolute(*link, &path)) /* No run reads this file. */
-        return errno == ENOMEM ? pcs_error_set(r->error, "out of memory") : 0;
+    if (!find_absolute(*link, &path)) {
+        if (errno == ENOMEM)
+            pcs_exit_without_memory();
+        return; /* No run reads this file. */
+    }
     if (moves_with_directory(r, path.text))
         path = pcs_path_relative(r->directory, path.text);
     if (!names_file(key, path.text))
         path = pcs_path("./%s", path.text);
-    return pcs_node_replace(r->document, link, path.text)
-               ? 0
-               : pcs_error_set(r->error, "out of memory");
+    pcs_node_replace(r->document, link, path.text);
 }
 
-static int rebase_below(const struct rebasing *r, struct pcs_node *parent, const char *parent_key)
+static void rebase_below(const struct rebasing *r, struct pcs_node *parent, const char *parent_key)
 {
     for (struct pcs_node **link = &parent->children; *link; link = &(*link)->next) {
         struct pcs_node *node = *link;
         const char *key = node->key ? node->key->text : parent_key;
-        const bool is_name = *node->text && !pcs_node_is_null(node) && names_file(key, node->text);
-        if ((is_name ? rebase_name(r, link, key) : rebase_below(r, node, key)) < 0)
-            return -1;
+        if (*node->text && !pcs_node_is_null(node) && names_file(key, node->text))
+            rebase_name(r, link, key);
+        else
+            rebase_below(r, node, key);
     }
-    return 0;
 }
 
-int pcs_file_names_rebase(struct pcs_document *document, struct pcs_node *root,
-                          const char *directory, struct pcs_error *error)
+void pcs_file_names_rebase(struct pcs_document *document, struct pcs_node *root,
+                           const char *directory)
 {
-    struct rebasing r = {.document = document, .directory = directory, .error = error};
+    struct rebasing r = {.document = document, .directory = directory};
     char *shipped = pcs_installed_data("workloads");
 
-    if (!shipped && errno == ENOMEM)
-        return pcs_error_set(error, "out of memory");
     if (!shipped || !realpath(shipped, r.shipped.text))
         *r.shipped.text = '\0';
     free(shipped);
-    return rebase_below(&r, root, "");
+    rebase_below(&r, root, "");
 }

@@ -11,9 +11,8 @@
  * its file is unlikely to move with the directory. Blocks.
  *
  * @param directory  a canonical path
- * @return 0, or -1 with @p error
  */
-int pcs_file_names_rebase(struct pcs_document *document, struct pcs_node *root,
-                          const char *directory, struct pcs_error *error);
+void pcs_file_names_rebase(struct pcs_document *document, struct pcs_node *root,
+                           const char *directory);
 
 #endif

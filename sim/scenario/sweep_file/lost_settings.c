@@ -5,34 +5,31 @@
 #define LAYERS_KEY "collective.layers"
 #define BUCKETS_KEY "collective.buckets"
 
-int pcs_lost_settings_add(struct pcs_document *document, struct pcs_loss **list,
-                          struct pcs_loss loss, struct pcs_error *error)
+void pcs_lost_settings_add(struct pcs_document *document, struct pcs_loss **list,
+                           struct pcs_loss loss)
 {
     /* NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker): an error's text is an array. */
     const size_t size = strlen(loss.message) + 1;
     for (; *list; list = &(*list)->next) {
         if ((*list)->axis == loss.axis && strcmp((*list)->message, loss.message) == 0)
-            return 0;
+            return;
     }
     const size_t refusal_size = loss.refusal ? strlen(loss.refusal) + 1 : 0;
     struct pcs_loss *added = pcs_document_alloc(document, sizeof *added + size + refusal_size);
-    if (!added)
-        return pcs_error_set(error, "out of memory");
     *added = loss;
     added->message = memcpy(added + 1, loss.message, size);
     if (loss.refusal)
         added->refusal = memcpy((char *)(added + 1) + size, loss.refusal, refusal_size);
     *list = added;
-    return 0;
 }
 
-static int lose(struct pcs_combination *c, const char *path, enum pcs_loss_cause cause,
-                const struct pcs_error *notice, struct pcs_error *error)
+static void lose(struct pcs_combination *c, const char *path, enum pcs_loss_cause cause,
+                 const struct pcs_error *notice)
 {
     const struct pcs_loss loss = {
         .path = path, .cause = cause, .axis = -1, .message = notice->text};
 
-    return pcs_lost_settings_add(&c->document, &c->losses, loss, error);
+    pcs_lost_settings_add(&c->document, &c->losses, loss);
 }
 
 /* ---- overrides that were erased or kept ------------------------------------------------------ */
@@ -44,8 +41,7 @@ static void word_replaced(struct pcs_error *notice, struct pcs_place place, cons
                  by->source == PCS_FROM_AXIS ? "varied" : "setting", by->path);
 }
 
-static int tell_of_erased(struct pcs_combination *c, const struct pcs_override *one,
-                          struct pcs_error *error)
+static void tell_of_erased(struct pcs_combination *c, const struct pcs_override *one)
 {
     const struct pcs_override *by = one->erased_by;
     const bool has_same_key = by && strcmp(by->path, one->path) == 0;
@@ -58,38 +54,36 @@ static int tell_of_erased(struct pcs_combination *c, const struct pcs_override *
     else if (by && (!has_same_key || by->source != PCS_FROM_OPTION))
         word_replaced(&notice, one->value->place, one->path, by);
     else
-        return 0;
-    return lose(c, one->path, has_same_key ? PCS_LOST_TO_AXIS : PCS_LOST_BY_OTHER, &notice, error);
+        return;
+    lose(c, one->path, has_same_key ? PCS_LOST_TO_AXIS : PCS_LOST_BY_OTHER, &notice);
 }
 
 /* Users expect a later option for a whole section to erase an earlier option for one of its keys.
    That key is kept, so the note goes to the scenario rather than to the list of losses. */
-static int tell_of_survivor(const struct pcs_override *one, struct pcs_scenario *scenario,
-                            struct pcs_error *error)
+static void tell_of_survivor(const struct pcs_override *one, struct pcs_scenario *scenario)
 {
     const struct pcs_override *section = one->next;
     struct pcs_error notice;
 
     if (one->source != PCS_FROM_OPTION || !one->has_survived || !pcs_override_holds(one))
-        return 0;
+        return;
     while (section && !(pcs_override_holds(section) && pcs_path_below(one->path, section->path)))
         section = section->next;
     if (!section)
-        return 0;
+        return;
     pcs_error_at(&notice, one->value->place,
                  "note: %s still applies, because the later setting %s does not state it",
                  one->path, section->path);
-    return pcs_scenario_tell(scenario, notice.text) < 0 ? pcs_error_set(error, "out of memory") : 0;
+    pcs_scenario_tell(scenario, notice.text);
 }
 
 /* ---- keys of the scenario that were replaced ------------------------------------------------- */
 
-static int lose_own(struct pcs_combination *c, const char *path, const struct pcs_error *notice,
-                    struct pcs_scenario *scenario, struct pcs_error *error)
+static void lose_own(struct pcs_combination *c, const char *path, const struct pcs_error *notice,
+                     struct pcs_scenario *scenario)
 {
-    if (pcs_scenario_note_replaced(scenario, notice->text) < 0)
-        return pcs_error_set(error, "out of memory");
-    return lose(c, path, PCS_LOST_BY_OTHER, notice, error);
+    pcs_scenario_note_replaced(scenario, notice->text);
+    lose(c, path, PCS_LOST_BY_OTHER, notice);
 }
 
 static bool is_displaced(const struct pcs_combination *c, const char *path)
@@ -113,11 +107,11 @@ static bool loses_quantity(const struct pcs_combination *c, const char *path, bo
            strcmp(path, BUCKETS_KEY) == 0 && !had_layers;
 }
 
-static int tell_of_base(struct pcs_combination *c, const struct pcs_override *section,
-                        struct pcs_scenario *scenario, struct pcs_error *error)
+static void tell_of_base(struct pcs_combination *c, const struct pcs_override *section,
+                         struct pcs_scenario *scenario)
 {
     if (!pcs_override_holds(section) || !pcs_key_is_section(section->path))
-        return 0;
+        return;
     for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
         const struct pcs_node *old =
             pcs_path_below(key->path, section->path) ? pcs_node_below(c->base, key->path) : NULL;
@@ -132,10 +126,8 @@ static int tell_of_base(struct pcs_combination *c, const struct pcs_override *se
                      "note: %s has no effect where the whole section %s is replaced; to keep it, "
                      "edit the scenario, or set or vary single keys",
                      key->path, section->path);
-        if (lose_own(c, key->path, &notice, scenario, error) < 0)
-            return -1;
+        lose_own(c, key->path, &notice, scenario);
     }
-    return 0;
 }
 
 /** @return the key as the last section states it, or else the base; or NULL */
@@ -151,8 +143,8 @@ static const struct pcs_node *find_stated(const struct pcs_combination *c, const
     return node;
 }
 
-static int tell_of_layers(struct pcs_combination *c, const struct pcs_override *one,
-                          struct pcs_scenario *scenario, struct pcs_error *error)
+static void tell_of_layers(struct pcs_combination *c, const struct pcs_override *one,
+                           struct pcs_scenario *scenario)
 {
     static const char *const paths[] = {LAYERS_KEY, BUCKETS_KEY};
 
@@ -165,20 +157,18 @@ static int tell_of_layers(struct pcs_combination *c, const struct pcs_override *
             !loses_quantity(c, paths[i], find_stated(c, LAYERS_KEY)))
             continue;
         word_replaced(&notice, old->key->place, paths[i], one);
-        return lose_own(c, paths[i], &notice, scenario, error);
+        lose_own(c, paths[i], &notice, scenario);
+        return;
     }
-    return 0;
 }
 
-int pcs_lost_settings_add_replaced(struct pcs_combination *combination,
-                                   struct pcs_scenario *scenario, struct pcs_error *error)
+void pcs_lost_settings_add_replaced(struct pcs_combination *combination,
+                                    struct pcs_scenario *scenario)
 {
     for (const struct pcs_override *one = combination->overrides; one; one = one->next) {
-        if (tell_of_erased(combination, one, error) < 0 ||
-            tell_of_survivor(one, scenario, error) < 0 ||
-            tell_of_base(combination, one, scenario, error) < 0 ||
-            tell_of_layers(combination, one, scenario, error) < 0)
-            return -1;
+        tell_of_erased(combination, one);
+        tell_of_survivor(one, scenario);
+        tell_of_base(combination, one, scenario);
+        tell_of_layers(combination, one, scenario);
     }
-    return 0;
 }

@@ -7,13 +7,12 @@
 
 #include "sim/scenario/sweep_file/combination.h"
 
-/** Append a copy of @p loss, unless the list has its message. @return 0, or -1 with @p error */
-int pcs_lost_settings_add(struct pcs_document *document, struct pcs_loss **list,
-                          struct pcs_loss loss, struct pcs_error *error);
+/** Append a copy of @p loss, unless the list has its message. */
+void pcs_lost_settings_add(struct pcs_document *document, struct pcs_loss **list,
+                           struct pcs_loss loss);
 
-/** After loading, add the keys and overrides that others have replaced.
- *  @return 0, or -1 with @p error */
-int pcs_lost_settings_add_replaced(struct pcs_combination *combination,
-                                   struct pcs_scenario *scenario, struct pcs_error *error);
+/** After loading, add the keys and overrides that others have replaced. */
+void pcs_lost_settings_add_replaced(struct pcs_combination *combination,
+                                    struct pcs_scenario *scenario);
 
 #endif

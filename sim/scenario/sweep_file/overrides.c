@@ -52,10 +52,8 @@ struct pcs_override *pcs_overrides_add(struct pcs_document *document, struct pcs
                                        enum pcs_override_source source)
 {
     struct pcs_override *added = pcs_document_alloc(document, sizeof *added);
-    char *dotted = added ? pcs_document_alloc(document, strlen(path) + 1) : NULL;
+    char *dotted = pcs_document_alloc(document, strlen(path) + 1);
 
-    if (!dotted)
-        return NULL;
     spell_with_dots(path, dotted);
     *added = (struct pcs_override){.path = dotted, .value = value, .source = source};
     while (*list)
@@ -124,12 +122,12 @@ static bool erases(const struct pcs_override *later, const struct pcs_override *
 static int put(const struct tree *tree, struct pcs_override *override)
 {
     if (pcs_scenario_override(tree->document, tree->root, override->path, override->value,
-                              tree->error) < 0 ||
-        pcs_short_forms_expand(tree->document, tree->root, tree->error) < 0)
+                              tree->error) < 0)
         return -1;
+    pcs_short_forms_expand(tree->document, tree->root);
     const struct pcs_node *placed = pcs_node_below(tree->root, override->path);
     override->expanded = placed ? pcs_node_copy(tree->document, placed, true) : override->value;
-    return override->expanded ? 0 : pcs_error_set(tree->error, "out of memory");
+    return 0;
 }
 
 /** Settle the earlier overrides after @p later has been put. */

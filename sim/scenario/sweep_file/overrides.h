@@ -27,7 +27,7 @@ struct pcs_override {
     bool has_survived;                    /**< it is no axis, and was applied again */
 };
 
-/** Append an override to a list. @return it, or NULL when out of memory */
+/** Append an override to a list. @return it */
 struct pcs_override *pcs_overrides_add(struct pcs_document *document, struct pcs_override **list,
                                        const char *path, const struct pcs_node *value,
                                        enum pcs_override_source source);

@@ -33,25 +33,23 @@ static bool meets_option(const struct pcs_sweep *sweep, int axis)
     return false;
 }
 
-/** @return 1 if the combination has to be loaded, 0 if not, or -1 without memory */
-static int is_new(const struct pcs_sweep *sweep, uint64_t index, struct pcs_dictionary *seen)
+/** @return whether the combination has to be loaded */
+static bool is_new(const struct pcs_sweep *sweep, uint64_t index, struct pcs_dictionary *seen)
 {
     const int seen_n = seen->n;
     struct pcs_string together = {0};
-    int rc = 0;
 
     pcs_string_add(&together, "with options:");
-    for (int axis = 0; rc >= 0 && axis < sweep->axes_n; axis++) {
+    for (int axis = 0; axis < sweep->axes_n; axis++) {
         char value[32];
         snprintf(value, sizeof value, "%p", (const void *)pcs_sweep_node(sweep, index, axis));
-        rc = pcs_dictionary_add_text(seen, value);
+        const int number = pcs_dictionary_add_text(seen, value);
         if (meets_option(sweep, axis))
-            pcs_string_add(&together, " %d", rc);
+            pcs_string_add(&together, " %d", number);
     }
-    if (rc >= 0)
-        rc = together.failed ? -1 : pcs_dictionary_add_text(seen, pcs_string_text(&together));
+    pcs_dictionary_add_text(seen, pcs_string_text(&together));
     pcs_string_fini(&together);
-    return rc < 0 ? -1 : seen->n > seen_n || index / sweep->repeat < ALWAYS_LOADED;
+    return seen->n > seen_n || index / sweep->repeat < ALWAYS_LOADED;
 }
 
 static int find_id(const struct pcs_sweep *sweep, uint64_t index, char id[PCS_RUN_ID_LENGTH + 1],
@@ -61,9 +59,9 @@ static int find_id(const struct pcs_sweep *sweep, uint64_t index, char id[PCS_RU
 
     if (pcs_sweep_scenario(sweep, index, &scenario, error) < 0)
         return -1;
-    const int rc = pcs_scenario_run_id(&scenario, id);
+    pcs_scenario_run_id(&scenario, id);
     pcs_scenario_fini(&scenario);
-    return rc < 0 ? pcs_error_set(error, "out of memory") : 0;
+    return 0;
 }
 
 static int compare_one(const struct pcs_sweep *sweep, const struct pcs_sweep *copy, uint64_t index,
@@ -74,9 +72,8 @@ static int compare_one(const struct pcs_sweep *sweep, const struct pcs_sweep *co
 
     if (is_excluded != pcs_sweep_is_excluded(copy, index))
         return pcs_error_set(error, OTHER_RUNS);
-    const int must_load = is_excluded ? 0 : is_new(sweep, index, seen);
-    if (must_load <= 0)
-        return must_load < 0 ? pcs_error_set(error, "out of memory") : 0;
+    if (is_excluded || !is_new(sweep, index, seen))
+        return 0;
     if (find_id(sweep, index, id, error) < 0 ||
         (find_id(copy, index, copy_id, error) < 0 && error->failure == PCS_FAILURE_MEMORY))
         return -1;

@@ -102,19 +102,14 @@ const struct pcs_node *pcs_sweep_range_expand(struct pcs_document *document,
     if (n < 0)
         return NULL;
     struct pcs_node *list = pcs_node_create(document, PCS_NODE_LIST, mapping->place, "", 0);
-    for (; list && n > 0; n--) {
+    for (; n > 0; n--) {
         char text[64];
         format_value(&range, n - 1, text, sizeof text);
         struct pcs_node *value =
             pcs_node_create(document, PCS_NODE_SCALAR, mapping->place, text, strlen(text));
-        if (!value)
-            break;
         value->plain = true;
         value->next = list->children;
         list->children = value;
     }
-    if (n == 0)
-        return list;
-    pcs_error_set(error, "out of memory");
-    return NULL;
+    return list;
 }

@@ -4,30 +4,20 @@
 
 #include "sim/scenario/load.h"
 
-/** Unlike a path, @p key may contain dots. @return the link to its entry, or to the end */
-static struct pcs_node **find_link(struct pcs_node *mapping, const char *key)
+void pcs_sweep_put_entry(struct pcs_document *document, struct pcs_node *mapping, const char *key,
+                         struct pcs_node *value, bool goes_last)
 {
     struct pcs_node **link = &mapping->children;
 
     while (*link && strcmp((*link)->key->text, key) != 0)
         link = &(*link)->next;
-    return link;
-}
-
-/** Replace an entry, or append it. @return @p value, or NULL with the error, also if it is NULL */
-static struct pcs_node *put(struct pcs_document *document, struct pcs_node *mapping,
-                            const char *key, struct pcs_node *value, struct pcs_error *error)
-{
-    struct pcs_node **link = find_link(mapping, key);
-
-    if (value)
-        value->key = pcs_node_create(document, PCS_NODE_SCALAR, value->place, key, strlen(key));
-    if (!value || !value->key) {
-        pcs_error_set(error, "out of memory");
-        return NULL;
-    }
-    value->next = *link ? (*link)->next : NULL;
-    return *link = value;
+    if (*link)
+        *link = (*link)->next;
+    while (goes_last && *link)
+        link = &(*link)->next;
+    value->key = pcs_node_create(document, PCS_NODE_SCALAR, value->place, key, strlen(key));
+    value->next = *link;
+    *link = value;
 }
 
 /** @param axes  a mapping of keys to values, a list of such mappings, or NULL */
@@ -59,13 +49,14 @@ static int add_axis(const struct pcs_variation *variation, int i, struct pcs_doc
     if (has_axis(pcs_node_at(root, "zip"), key.text))
         return pcs_error_at(error, values->place,
                             "%s stands under zip; change its values in the file", key.text);
-    if (!vary)
-        vary = put(document, root, "vary",
-                   pcs_node_create(document, PCS_NODE_MAPPING, values->place, "", 0), error);
-    if (!vary ||
-        pcs_node_expect(vary, PCS_NODE_MAPPING, "a mapping of keys to lists of values", error) < 0)
+    if (!vary) {
+        vary = pcs_node_create(document, PCS_NODE_MAPPING, values->place, "", 0);
+        pcs_sweep_put_entry(document, root, "vary", vary, false);
+    }
+    if (pcs_node_expect(vary, PCS_NODE_MAPPING, "a mapping of keys to lists of values", error) < 0)
         return -1;
-    return put(document, vary, key.text, values, error) ? 0 : -1;
+    pcs_sweep_put_entry(document, vary, key.text, values, false);
+    return 0;
 }
 
 static int set_repeat(const char *text, struct pcs_document *document, struct pcs_node *root,
@@ -79,7 +70,8 @@ static int set_repeat(const char *text, struct pcs_document *document, struct pc
         return -1;
     if (has_axis(pcs_node_at(root, "vary"), "seed") || has_axis(pcs_node_at(root, "zip"), "seed"))
         return pcs_error_at(error, value->place, "the seed varies too; expected only one of them");
-    return put(document, root, "repeat", value, error) ? 0 : -1;
+    pcs_sweep_put_entry(document, root, "repeat", value, false);
+    return 0;
 }
 
 struct pcs_node *pcs_variation_apply(const struct pcs_variation *variation,
@@ -92,10 +84,7 @@ struct pcs_node *pcs_variation_apply(const struct pcs_variation *variation,
         return NULL;
     if (!pcs_node_at(file, "scenario")) {
         root = pcs_node_create(document, PCS_NODE_MAPPING, file->place, "", 0);
-        if (!root)
-            pcs_error_set(error, "out of memory");
-        if (!root || !put(document, root, "scenario", file, error))
-            return NULL;
+        pcs_sweep_put_entry(document, root, "scenario", file, false);
     }
     for (int i = 0; i < variation->vary_n; i++) {
         if (add_axis(variation, i, document, root, error) < 0)

@@ -28,4 +28,13 @@ struct pcs_node *pcs_variation_apply(const struct pcs_variation *variation,
                                      struct pcs_document *document, struct pcs_node *file,
                                      struct pcs_error *error);
 
+/**
+ * Make @p value the entry of a mapping under @p key, which unlike a path may contain dots.
+ *
+ * @param goes_last  it goes to the end even if it replaces an entry, instead of taking that one's
+ *                   position
+ */
+void pcs_sweep_put_entry(struct pcs_document *document, struct pcs_node *mapping, const char *key,
+                         struct pcs_node *value, bool goes_last);
+
 #endif

@@ -5,6 +5,7 @@
 #include <ctype.h>
 #include <stdlib.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/studies/compare/comparison.h"
 
 /* A smaller difference in gain is not worth a change to the loop. */
@@ -38,9 +39,7 @@ enum pcs_status pcs_compare_try_removal(struct pcs_comparison *c, struct pcs_err
 {
     if (!pcs_compare_has_barriers(&c->job))
         return PCS_OK;
-    struct pcs_comparison *freed = calloc(1, sizeof *freed);
-    if (!freed)
-        return pcs_compare_out_of_memory(error);
+    struct pcs_comparison *freed = PCS_NEW(struct pcs_comparison, 1);
     freed->request = c->request; /* with the fitted network */
     freed->request.removes_collectives = true;
     freed->network = c->network;

@@ -199,17 +199,15 @@ static bool write_scenario_files(const struct pcs_compare_job *job, int rule, st
 }
 
 /* The id of a job is the hash of its baseline's scenario and of its first compute times. */
-static int name_job(const struct pcs_comparison *c, char id[JOB_ID_SIZE])
+static void name_job(const struct pcs_comparison *c, char id[JOB_ID_SIZE])
 {
     const struct pcs_step_log *log = &c->first.log;
     const size_t bytes = (size_t)log->ranks * log->steps * sizeof *log->times_s;
     char baseline[PCS_RUN_ID_LENGTH + 1];
 
-    if (pcs_scenario_run_id(&c->job.rules[0].scenario, baseline) < 0)
-        return -1;
+    pcs_scenario_run_id(&c->job.rules[0].scenario, baseline);
     snprintf(id, JOB_ID_SIZE, "job-%.8s%08lx", baseline,
              crc32_z(0, (const unsigned char *)log->times_s, bytes));
-    return 0;
 }
 
 static enum pcs_status export_scenario(const struct pcs_comparison *c, int rule, char *job_id,
@@ -237,8 +235,7 @@ enum pcs_status pcs_schedules_export(const struct pcs_comparison *c,
     enum pcs_status status = PCS_OK;
     char job_id[JOB_ID_SIZE];
 
-    if (name_job(c, job_id) < 0)
-        return pcs_compare_out_of_memory(error);
+    name_job(c, job_id);
     *error->text = '\0';
     for (int i = 0; i < c->job.rules_n && status == PCS_OK; i++) {
         if (!is_exported(c, i))

@@ -7,7 +7,7 @@
 
 #include "analysis/figure_text.h"
 #include "platforms/benchmark/warnings.h"
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 /* The manual advises measuring up to this size, above which the rate is taken to stay the same. */
 #define SETTLED_BYTES (UINT64_C(1) << 30)
@@ -81,14 +81,11 @@ int pcs_benchmark_links_apply(struct pcs_benchmark_links *known,
     if (goal.sizes_n == 0 || !pcs_benchmark_covers(fit, goal.ranks))
         return 0;
     if (i == known->entries_n) {
-        if (PCS_GROW(known->entries, i) < 0)
-            return pcs_error_set(error, "out of memory");
-        struct pcs_benchmark_links_entry *entry = &known->entries[i];
-        entry->goal = goal;
-        pcs_link_goal_set_times(&entry->goal, fit);
-        if (pcs_benchmark_fit_links(fit, &entry->goal, &entry->links, error) < 0)
+        struct pcs_benchmark_links_entry entry = {.goal = goal};
+        pcs_link_goal_set_times(&entry.goal, fit);
+        if (pcs_benchmark_fit_links(fit, &entry.goal, &entry.links, error) < 0)
             return -1;
-        known->entries_n++;
+        *PCS_PUSH(known->entries, known->entries_n) = entry;
     }
     scenario->platform.inside = known->entries[i].links.inside;
     scenario->platform.between = known->entries[i].links.between;

@@ -42,10 +42,9 @@ static int load(const struct pcs_benchmark_allreduce *a, struct pcs_scenario *sc
                   MAX(a->bytes - a->bytes % ELEMENT_BYTES, ELEMENT_BYTES));
     pcs_words_add(&settings, "steps=2");
     pcs_words_add(&settings, "warmup=1");
-    const int rc = settings.failed ? pcs_error_set(error, "out of memory")
-                                   : pcs_scenario_parse("benchmark", "collective: {kind: sync}",
-                                                        (const char *const *)settings.items,
-                                                        settings.items_n, scenario, error);
+    const int rc =
+        pcs_scenario_parse("benchmark", "collective: {kind: sync}",
+                           (const char *const *)settings.items, settings.items_n, scenario, error);
     pcs_words_fini(&settings);
     return rc;
 }
@@ -213,12 +212,12 @@ static void search_link(struct search *s, struct pcs_time start, bool is_latency
 
     s->link = start;
     if (is_latency_bound)
-        s->lacks_memory |= isnan(pcs_root_find(by_latency, 0, s->goal_s, tolerance_s));
+        pcs_root_find(by_latency, 0, s->goal_s, tolerance_s);
     if (fabs(excess_s(s)) > tolerance_s)
-        s->lacks_memory |= isnan(pcs_root_find(by_rate, 1 / PCS_GPUS_BYTES_PER_S_MAX,
-                                               1 / PCS_GPUS_BYTES_PER_S_MIN, tolerance_s));
+        pcs_root_find(by_rate, 1 / PCS_GPUS_BYTES_PER_S_MAX, 1 / PCS_GPUS_BYTES_PER_S_MIN,
+                      tolerance_s);
     if (fabs(excess_s(s)) > tolerance_s)
-        s->lacks_memory |= isnan(pcs_root_find(by_latency, 0, s->goal_s, tolerance_s));
+        pcs_root_find(by_latency, 0, s->goal_s, tolerance_s);
 }
 
 /* The link is simulated as it is printed. @return the total time, or NAN with @p error */

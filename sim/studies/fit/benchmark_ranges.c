@@ -5,7 +5,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 /* A range ends before a size that is missed by more than this share, which is well clear of a
  * warning. */
@@ -117,13 +117,12 @@ int pcs_benchmark_ranges_find(struct pcs_benchmark_ranges *r, const struct pcs_b
     *r = (struct pcs_benchmark_ranges){.ranges = NULL};
     while (b->points[r->first].bytes < MIN(fit->from_bytes, PCS_BENCHMARK_BUCKET_BYTES_MIN))
         r->first++;
-    for (int end = b->points_n; end > r->first; end = r->ranges[r->ranges_n++].first) {
-        if (PCS_GROW(r->ranges, r->ranges_n) < 0)
-            return pcs_error_set(error, "out of memory");
-        r->ranges[r->ranges_n] =
-            (struct pcs_benchmark_range){.first = find_straight(r, b, end), .end = end};
-        if (complete_range(r, fit, &r->ranges[r->ranges_n], error) < 0)
+    for (int end = b->points_n; end > r->first;) {
+        struct pcs_benchmark_range range = {.first = find_straight(r, b, end), .end = end};
+        if (complete_range(r, fit, &range, error) < 0)
             return -1;
+        *PCS_PUSH(r->ranges, r->ranges_n) = range;
+        end = range.first;
     }
     return 0;
 }

@@ -11,7 +11,7 @@
  * Find where a rising function is within @p tolerance of 0.
  *
  * @return that place, or the end of the range that is nearer to it. The function's last call was
- *         for this value. NAN when out of memory.
+ *         for this value.
  */
 double pcs_root_find(gsl_function function, double least, double most, double tolerance);
 

@@ -56,7 +56,9 @@ enum pcs_status pcs_former_plan_find(struct pcs_former_plan *former, const struc
     pcs_plan_fini(&former->plan);
     if (status == PCS_OK && best)
         status = make_plan(former, plan->sweep, best, &silent, error);
-    return status == PCS_OK && best ? pcs_spellings_restore(&former->plan, request, error) : status;
+    if (status == PCS_OK && best)
+        pcs_spellings_restore(&former->plan, request);
+    return status;
 }
 
 void pcs_former_plan_fini(struct pcs_former_plan *former)

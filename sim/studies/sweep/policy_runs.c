@@ -1,7 +1,5 @@
 #include "sim/studies/sweep/policy_runs.h"
 
-#include <errno.h>
-
 #include "sim/run/policy/source.h"
 
 void pcs_policy_runs_add_keys(struct pcs_plan *plan)
@@ -12,22 +10,20 @@ void pcs_policy_runs_add_keys(struct pcs_plan *plan)
 }
 
 /* The label is the scenario's, because a kind without partial rounds drops that of the sweep. */
-int pcs_policy_runs_describe(struct pcs_plan *plan, struct pcs_planned_run *run,
-                             const struct pcs_scenario *scenario)
+void pcs_policy_runs_describe(struct pcs_plan *plan, struct pcs_planned_run *run,
+                              const struct pcs_scenario *scenario)
 {
     if (!plan->sweep->has_policy_key)
-        return 0;
+        return;
     const int label = pcs_dictionary_add_text(
         &plan->labels, run->has_policy ? scenario->collective.policy : PCS_NO_POLICY);
-    if (label < 0)
-        return -1;
     run->values[pcs_plan_find_key(plan, PCS_POLICY_KEY)] = pcs_dictionary_key(&plan->labels, label);
     run->values[pcs_plan_find_key(plan, PCS_POLICY_DIGEST_KEY)] = run->policy.digest;
-    return pcs_policy_identify(scenario, &run->policy);
+    pcs_policy_identify(scenario, &run->policy);
 }
 
 /* A damaged manifest proves nothing against the row, which may be the only copy of the result. */
-static int holds_other_run(const char *result, const struct pcs_stored_run *row)
+static bool holds_other_run(const char *result, const struct pcs_stored_run *row)
 {
     struct pcs_manifest manifest;
     struct pcs_error error;
@@ -36,20 +32,15 @@ static int holds_other_run(const char *result, const struct pcs_stored_run *row)
                           manifest.content_id && strcmp(manifest.content_id, row->content_id) != 0;
 
     pcs_manifest_fini(&manifest);
-    if (is_read || error.failure != PCS_FAILURE_MEMORY)
-        return is_other;
-    errno = ENOMEM;
-    return -1;
+    return is_other;
 }
 
-int pcs_policy_row_is_replaced(const char *folder, const struct pcs_stored_run *row)
+bool pcs_policy_row_is_replaced(const char *folder, const struct pcs_stored_run *row)
 {
     if (!*row->policy.digest || row->folder || row->exit_code || !row->machine || !row->content_id)
-        return 0;
-    const int rc = holds_other_run(pcs_path("%s/runs/%s", folder, row->id).text, row);
-    return rc != 0 ? rc
-                   : holds_other_run(pcs_path("%s/runs/%s-%s", folder, row->id, row->machine).text,
-                                     row);
+        return false;
+    return holds_other_run(pcs_path("%s/runs/%s", folder, row->id).text, row) ||
+           holds_other_run(pcs_path("%s/runs/%s-%s", folder, row->id, row->machine).text, row);
 }
 
 enum pcs_status pcs_policy_runs_check_file(const struct pcs_plan *plan, struct pcs_error *error)

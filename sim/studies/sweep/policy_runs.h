@@ -13,13 +13,13 @@
 /** Append those of these keys that do not vary to a plan without runs, which has room for them. */
 void pcs_policy_runs_add_keys(struct pcs_plan *plan);
 
-/** Give a new run its values of these keys. @return 0, or -1 without memory */
-int pcs_policy_runs_describe(struct pcs_plan *plan, struct pcs_planned_run *run,
-                             const struct pcs_scenario *scenario);
+/** Give a new run its values of these keys. */
+void pcs_policy_runs_describe(struct pcs_plan *plan, struct pcs_planned_run *run,
+                              const struct pcs_scenario *scenario);
 
-/** @return 1 if a finished row must not count, because its result folder has since been replaced
- *          by that of other data; otherwise 0, or -1 with errno. Blocks. */
-int pcs_policy_row_is_replaced(const char *folder, const struct pcs_stored_run *row);
+/** @return whether a finished row must not count, because its result folder has since been replaced
+ *          by that of other data. Blocks. */
+bool pcs_policy_row_is_replaced(const char *folder, const struct pcs_stored_run *row);
 
 /** @return PCS_BAD_INPUT with @p error if a selected run has a policy, but nothing names its file
  */

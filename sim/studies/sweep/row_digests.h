@@ -6,9 +6,8 @@
 
 #include "analysis/results/run.h"
 
-/** Set the digests and the release of the runs that were read from the table of the sweep folder @p
- * folder. Blocks. @return 0, or -1 with @p error */
-int pcs_sweep_add_row_digests(const char *folder, struct pcs_run *runs, int runs_n,
-                              struct pcs_error *error);
+/** Set the digests and the release of the runs that were read from the table of the sweep folder
+ *  @p folder. Blocks. */
+void pcs_sweep_add_row_digests(const char *folder, struct pcs_run *runs, int runs_n);
 
 #endif

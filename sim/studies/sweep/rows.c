@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/version/version.h"
 #include "sim/run/results/result_folder.h"
@@ -48,21 +49,18 @@ enum pcs_status pcs_rows_open(struct pcs_rows *rows, const char *folder, struct 
     return PCS_FAILED;
 }
 
-/** The row of summary.csv, to free(); NULL without memory. */
+/** The row of summary.csv, to free(). */
 static char *summary_row(const struct pcs_scenario *scenario, const struct pcs_recorder *recorder,
                          const char *id)
 {
-    char *text = NULL, *row = NULL;
+    char *text = NULL;
     size_t length;
     FILE *memory = pcs_memory_stream_open(&text, &length);
-    int rc = memory ? pcs_result_summary(scenario, recorder, id, true, memory) : -1;
 
-    if (memory && fclose(memory) != 0)
-        rc = -1;
-    if (rc == 0) {
-        const char *second = strchr(text, '\n') + 1; /* behind the header */
-        row = strndup(second, strcspn(second, "\n"));
-    }
+    pcs_result_summary(scenario, recorder, id, true, memory);
+    fclose(memory);
+    const char *second = strchr(text, '\n') + 1; /* behind the header */
+    char *row = pcs_or_exit(strndup(second, strcspn(second, "\n")));
     free(text);
     return row;
 }
@@ -73,7 +71,8 @@ void pcs_rows_add(struct pcs_rows *rows, const char *id, const struct pcs_data_d
     const bool is_done = execution->status == PCS_OK;
     char *row = is_done ? summary_row(execution->scenario, &execution->outcome, id) : NULL;
     char content_id[PCS_RUN_ID_LENGTH + 1];
-    const bool is_hashed = pcs_content_id(execution->scenario, data, content_id) == 0;
+
+    pcs_content_id(execution->scenario, data, content_id);
     const struct pcs_stored_run run = {.id = id,
                                        .program = pcs_version_text(),
                                        .format = PCS_STORED_FORMAT,
@@ -85,11 +84,11 @@ void pcs_rows_add(struct pcs_rows *rows, const char *id, const struct pcs_data_d
                                        .failure = execution->error.failure,
                                        .text = is_done ? row : execution->error.text,
                                        .policy = *policy};
-    char *line = run.text && is_hashed ? pcs_stored_run_format(&run) : NULL;
+    char *line = pcs_stored_run_format(&run);
 
     pthread_mutex_lock(&rows->mutex);
-    if (!rows->error && (!line || dprintf(rows->fd, "%s", line) < 0)) {
-        rows->error = line ? errno : ENOMEM;
+    if (!rows->error && dprintf(rows->fd, "%s", line) < 0) {
+        rows->error = errno;
         cut(rows->fd); /* if it cannot, the next one to open the file does */
     }
     pthread_mutex_unlock(&rows->mutex);

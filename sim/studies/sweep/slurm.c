@@ -36,10 +36,10 @@ static enum pcs_status call(const char *name, struct pcs_words *words, const cha
 {
     const struct pcs_child child = {
         .argv = (const char *const *)words->items, .folder = directory, .keeps_stdout = true};
-    const bool has_run = !words->failed && pcs_child_run(&child, result) == 0;
+    const bool has_run = pcs_child_run(&child, result) == 0;
 
     if (!has_run)
-        pcs_error_set(error, "cannot run %s: %s", name, strerror(words->failed ? ENOMEM : errno));
+        pcs_error_set(error, "cannot run %s: %s", name, strerror(errno));
     pcs_words_fini(words);
     if (!has_run)
         return PCS_FAILED;
@@ -191,9 +191,6 @@ static void add_part_command(struct pcs_words *words, const struct pcs_sweep_req
     size_t length;
     FILE *out = pcs_memory_stream_open(&command, &length);
 
-    words->failed |= !out;
-    if (!out)
-        return;
     print_quoted("cd ", absolute(".", ".").text, out);
     for (size_t i = 0; i < sizeof environment / sizeof *environment; i++) {
         const char *value = getenv(environment[i]);
@@ -205,10 +202,8 @@ static void add_part_command(struct pcs_words *words, const struct pcs_sweep_req
     fprintf(out, " sweep --part \"$SLURM_ARRAY_TASK_ID\"/%d", parts);
     print_options(request, out);
     print_quoted(" -- ", request->path, out);
-    if (fclose(out) == 0)
-        pcs_words_add(words, "--wrap=%s", command);
-    else
-        words->failed = true;
+    fclose(out);
+    pcs_words_add(words, "--wrap=%s", command);
     free(command);
 }
 
@@ -242,9 +237,6 @@ static void add_array(struct pcs_words *words, const struct pcs_plan *plan, int 
     size_t length;
     FILE *out = pcs_memory_stream_open(&list, &length);
 
-    words->failed |= !out;
-    if (!out)
-        return;
     for (struct pcs_sweep_part part = {1, parts}; part.i <= parts; part.i++) {
         const int first = part.i;
         while (part.i <= parts && has_work(plan, part))
@@ -254,10 +246,8 @@ static void add_array(struct pcs_words *words, const struct pcs_plan *plan, int 
     }
     if (throttle)
         fprintf(out, "%%%" PRIu64, throttle);
-    if (fclose(out) == 0)
-        pcs_words_add(words, "--array=%s", list);
-    else
-        words->failed = true;
+    fclose(out);
+    pcs_words_add(words, "--array=%s", list);
     free(list);
 }
 

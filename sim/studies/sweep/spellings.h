@@ -16,8 +16,6 @@ struct pcs_spellings {
     struct pcs_words typed;        /**< for each of them */
 };
 
-/** Read the comments of @p path if it is a sweep.yaml. Blocks. @return 0, or -1 without memory */
-int pcs_spellings_read(struct pcs_spellings *spellings, const char *path);
 void pcs_spellings_fini(struct pcs_spellings *spellings);
 
 /**
@@ -32,9 +30,7 @@ int pcs_spellings_append(const struct pcs_spellings *spellings, const struct pcs
 struct pcs_plan;
 struct pcs_sweep_request;
 
-/** Give the planned runs the typed values. Blocks. @return PCS_OK, or PCS_FAILED without memory */
-enum pcs_status pcs_spellings_restore(struct pcs_plan *plan,
-                                      const struct pcs_sweep_request *request,
-                                      struct pcs_error *error);
+/** Give the planned runs the typed values, if the request's file is a sweep.yaml. Blocks. */
+void pcs_spellings_restore(struct pcs_plan *plan, const struct pcs_sweep_request *request);
 
 #endif

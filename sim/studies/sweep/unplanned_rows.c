@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/summary.h"
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "sim/run/store/stored_run.h"
 
 struct rows {
@@ -17,7 +17,7 @@ struct rows {
     size_t n;
 };
 
-static int take(void *context, const struct pcs_stored_run *run)
+static void take(void *context, const struct pcs_stored_run *run)
 {
     struct rows *rows = context;
     struct row row = {.order = rows->n};
@@ -26,14 +26,11 @@ static int take(void *context, const struct pcs_stored_run *run)
     if (run->exit_code ||
         sscanf(run->text, "%*[^,],%16[^,],%23[^,],%15[^,],%31[^,],%*[^,],%23[^,],%15[^,]", row.id,
                seed, ranks, kind, bytes, steps) != 6)
-        return 0;
+        return;
     snprintf(row.settings, sizeof row.settings, "%15s %23s %15s %s %23s", ranks, bytes, steps, kind,
              seed);
-    if (PCS_GROW(rows->items, rows->n) < 0)
-        return -1;
-    row.text = strdup(run->text);
-    rows->items[rows->n++] = row;
-    return row.text ? 0 : -1;
+    row.text = pcs_text_copy(run->text);
+    *PCS_PUSH(rows->items, rows->n) = row;
 }
 
 /* Of several rows of one run, the last one written comes first. */

@@ -7,7 +7,7 @@
 
 #include "sim/base/system/file.h"
 #include "sim/base/system/path.h"
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 #define RUNS_MAX 10000
 #define NOTES_BYTES_MAX (1 << 20)
@@ -222,15 +222,10 @@ static int check_row(const struct pcs_experiment *e, const struct pcs_csv_reader
 
 static int read_row(struct pcs_experiment *e, const struct pcs_csv_reader *reader)
 {
-    if (PCS_GROW(e->rows, e->rows_n) < 0)
-        return pcs_csv_reader_refuse_start(reader, "out of memory");
-    struct pcs_published_row *row = &e->rows[e->rows_n++];
-    *row = (struct pcs_published_row){.figure = 0};
-    for (int i = 0; i < reader->columns_n; i++) {
-        row->texts[i] = strdup(pcs_csv_reader_field(reader, i));
-        if (!row->texts[i])
-            return pcs_csv_reader_refuse_start(reader, "out of memory");
-    }
+    struct pcs_published_row *row = PCS_PUSH(e->rows, e->rows_n);
+
+    for (int i = 0; i < reader->columns_n; i++)
+        row->texts[i] = pcs_text_copy(pcs_csv_reader_field(reader, i));
     while (row->figure < COUNT(figures) &&
            strcmp(figures[row->figure].name, pcs_csv_reader_field(reader, PCS_PUBLISHED_FIGURE)) !=
                0)
@@ -292,10 +287,9 @@ static int read_runs(struct pcs_experiment *e, const char *path, struct pcs_erro
     e->seeds = e->seeds ? e->seeds : e->sweep.repeat;
     const uint64_t n =
         e->sweep.count > RUNS_MAX ? UINT64_MAX : e->sweep.count / e->sweep.repeat * e->seeds;
-    if (n <= RUNS_MAX)
-        e->runs = calloc(n, sizeof *e->runs);
-    if (!e->runs)
+    if (n > RUNS_MAX)
         return pcs_error_set(error, "%s: too many runs; expected at most %d", path, RUNS_MAX);
+    e->runs = PCS_NEW(struct pcs_experiment_run, n);
     for (uint64_t i = 0; i < n; i++) {
         struct pcs_experiment_run *run = &e->runs[e->runs_n++];
         run->status = PCS_FAILED; /* It has no figures until it is simulated. */
@@ -318,11 +312,9 @@ int pcs_experiment_read(const char *path, uint64_t seeds, struct pcs_experiment 
     const struct pcs_source source = {.name = notes.text};
     size_t size;
 
-    *e = (struct pcs_experiment){.name = strndup(name, strlen(name) - strlen(".yaml")),
-                                 .stem = strndup(path, (size_t)length),
+    *e = (struct pcs_experiment){.name = pcs_or_exit(strndup(name, strlen(name) - strlen(".yaml"))),
+                                 .stem = pcs_or_exit(strndup(path, (size_t)length)),
                                  .seeds = seeds};
-    if (!e->name || !e->stem)
-        return pcs_error_set(error, "out of memory");
     if (read_runs(e, path, error) < 0 ||
         pcs_file_read(&source, NOTES_BYTES_MAX, &e->notes, &size, error) < 0)
         return -1;

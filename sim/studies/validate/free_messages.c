@@ -88,7 +88,7 @@ static enum pcs_status run_smpi(const struct pcs_scenario *scenario, const char 
     if (copy.platform.file && copy.platform.hostfile)
         status = pcs_simulate_on(PCS_ON_SMPI, &copy, recorder, error);
     else
-        status = PCS_FAIL(error, "out of memory");
+        status = PCS_FAIL(error, "cannot find the platform files in %s", folder);
     free(copy.platform.file);
     free(copy.platform.hostfile);
     return status;

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "sim/run/estimate/cost.h"
 #include "sim/run/launcher_options.h"
 #include "sim/studies/validate/free_messages.h"
@@ -42,10 +42,8 @@ static enum pcs_status add_tasks(struct work *work, const struct pcs_experiment 
         if (pcs_simulator_for(&run->scenario) == PCS_ON_SMPI &&
             pcs_launcher_options_adopt(&work->launcher, &run->scenario, error) != PCS_OK)
             return PCS_FAILED;
-        if (pcs_scenario_run_id(&run->scenario, task.id) < 0 ||
-            PCS_GROW(work->tasks, work->tasks_n) < 0)
-            return PCS_FAIL(error, "out of memory");
-        work->tasks[work->tasks_n++] = task;
+        pcs_scenario_run_id(&run->scenario, task.id);
+        *PCS_PUSH(work->tasks, work->tasks_n) = task;
     }
     return PCS_OK;
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/scenario/keys/key.h"
 
 static bool has_value(const struct pcs_sweep *sweep, int key, const char *value)
@@ -57,8 +58,6 @@ static bool follows_kind(const struct pcs_experiment *e, int key)
 static int override_runs(struct pcs_experiment *e, const char *setting, struct pcs_error *error)
 {
     pcs_words_add(&e->overrides, "%s", setting);
-    if (e->overrides.failed)
-        return pcs_error_set(error, "out of memory");
     e->sweep.overrides = (const char *const *)e->overrides.items;
     e->sweep.overrides_n = e->overrides.items_n;
     for (uint64_t i = 0; i < e->runs_n; i++) {
@@ -104,8 +103,7 @@ int pcs_experiment_set(struct pcs_experiment *e, const char *setting, struct pcs
         if (!value && !is_delay)
             continue;
         free(*name); /* Cases are named after the varied value or the delay. */
-        if (!(*name = strdup(strchr(setting, '=') + 1)))
-            return pcs_error_set(error, "out of memory");
+        *name = pcs_text_copy(strchr(setting, '=') + 1);
     }
     return 0;
 }

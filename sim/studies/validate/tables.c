@@ -168,8 +168,7 @@ int pcs_validate_print_latency_runs(const void *experiments, FILE *out)
         char id[PCS_RUN_ID_LENGTH + 1];
         if (run->is_excluded)
             continue;
-        if (pcs_scenario_run_id(s, id) < 0)
-            return -1;
+        pcs_scenario_run_id(s, id);
         fprintf(out, "%" PRIu64 ",%s,%" PRIu64, s->collective.bytes,
                 pcs_kind_name(s->collective.kind), s->seed);
         pcs_validate_print_numbers(numbers, sizeof numbers / sizeof *numbers, out);

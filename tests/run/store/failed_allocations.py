@@ -1,7 +1,8 @@
 """A failed allocation never changes an answer.
 
 Each command is repeated with one allocation failing, for every place that allocates. It must then
-give the same output as before, or end with an error that names the lack of memory.
+give the same output as before, or end with an error that names the lack of memory. A sweep that has
+ended so must keep its finished runs, and give the same table when it is resumed.
 
 Usage: failed_allocations.py CASE...
 """
@@ -85,6 +86,8 @@ CASES = {
     "choices": ["report", "../choices", "--detail"],
     "sweep_folder": ["sweep", "../sweep", "--set", "steps=2", "-j", "1", "-o", "result"],
     "sweep": ["sweep", "../sweep.yaml", "-j", "1", "-o", "result"],
+    "options": ["sweep", "../job.yaml", "--vary=ranks=2,4", "--repeat=2", "-j", "1", "-o", "result"],
+    "where": ["report", "../sweep", "--where=ranks=4", "--where=kind=solo", "-o", "table.csv"],
     "old_collect": ["sweep", "old", "--collect"],
     "old_table": ["sweep", "old", "-j", "1"],
     "old_half": ["sweep", "old", "-j", "1"],
@@ -159,6 +162,17 @@ def run(name, directory, caller):
     return done.returncode, output, mark.read_text() if mark.exists() else None
 
 
+def resumes(name, directory, expected):
+    """Repeats a sweep in the folder that a failed allocation has left."""
+    work = directory / "work"
+    rows = work / "result/rows-1-of-1"
+    lines = rows.read_text().splitlines(keepends=True) if rows.exists() else []
+    left = len(expected.splitlines()) - 1 - sum(",done," in line for line in lines)
+    done = subprocess.run([BUILD / "pcollsim", *CASES[name], "--retry"], cwd=work, text=True,
+                          capture_output=True)
+    return f", {left} to do" in done.stderr and (work / "result/results.csv").read_bytes() == expected
+
+
 def check(name, directory):
     code, expected, _ = run(name, directory, 0)
     assert code == 0 or "suspect is rank 3" in expected["stdout"], expected
@@ -170,6 +184,9 @@ def check(name, directory):
         if name == "old_table" and expected["old/results-before-1.csv"] not in output.values():
             failures += 1
             print(f"FAILED: {name}, caller {caller}: the old table is lost\n{stack}")
+        elif name == "options" and not resumes(name, directory, expected["result/results.csv"]):
+            failures += 1
+            print(f"FAILED: {name}, caller {caller}: the sweep does not resume\n{stack}")
         elif other_code in (1, 2) and ERROR.search(output["stderr"]):
             refusals += 1
         elif (other_code, output) != (code, expected):

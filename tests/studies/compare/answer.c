@@ -99,7 +99,7 @@ static struct pcs_answer answer_of(const struct made_rule *rules, int n, int slo
             .late_by_steps = rule.on_time < 1 ? 1 : NAN,
         };
     }
-    cr_assert(zero(int, pcs_answer_choose(&answer, &slow, 0.4)));
+    pcs_answer_choose(&answer, &slow, 0.4);
     return answer;
 }
 

@@ -14,6 +14,7 @@
 #include <gsl/gsl_integration.h>
 #include <gsl/gsl_statistics_double.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/array.h"
 #include "workloads/distributions/exact/marginal.h"
 #include "workloads/table.h"
@@ -158,11 +159,12 @@ static double integrand(double x, void *context)
 
 static double integrate(struct integral *integral, const struct pcs_mixture *ends, bool is_max)
 {
-    gsl_integration_workspace *workspace = gsl_integration_workspace_alloc(INTERVALS_MAX);
+    gsl_integration_workspace *workspace =
+        pcs_or_exit(gsl_integration_workspace_alloc(INTERVALS_MAX));
     const gsl_function function = {integrand, integral};
-    double sum = workspace && !ends->is_unknown ? 0 : NAN, total_error = 0;
+    double sum = ends->is_unknown ? NAN : 0, total_error = 0;
 
-    integral->lacks_memory |= !workspace || ends->lacks_memory;
+    integral->lacks_memory |= ends->lacks_memory;
     integral->is_max = is_max;
     integral->evaluations = 0;
     for (size_t i = 1; !isnan(sum) && i < ends->points_n && isfinite(ends->points[i].x); i++) {

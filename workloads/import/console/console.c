@@ -115,7 +115,7 @@ static int find_keys(struct table *t, int record)
         length += sizeof cells->label;
         length = (size_t)(stpcpy(keys + length, t->lines.texts + cells[i].text) + 1 - keys);
     }
-    return pcs_dictionary_add(&t->keys, keys, length);
+    return pcs_dictionary_try_add(&t->keys, keys, length);
 }
 
 /* A record joins a row unless the row has one of its times already, or is full. */
@@ -251,7 +251,7 @@ static int make_table(struct table *t)
     /* A number that starts each line and never repeats is not that of a task. */
     if (!t->has_steps && t->keys.n >= PATTERN_MIN && (size_t)t->keys.n == t->sheet->rows &&
         strcmp(t->sheet->columns[0].name, PCS_TASK_LABEL) == 0)
-        return pcs_sheet_rename(t->sheet, 0, "step");
+        pcs_sheet_rename(t->sheet, 0, "step");
     return 0;
 }
 

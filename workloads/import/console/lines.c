@@ -2,15 +2,14 @@
  * Keeps the labelled values of the lines that have a time. A line becomes several records where a
  * key repeats, as in "step 3 | rank 0: 412 ms | rank 1: 398 ms".
  */
-#define _GNU_SOURCE /* fwrite_unlocked */
 #include "workloads/import/console/lines.h"
 
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/array.h"
-#include "sim/base/text/memory_stream.h"
 
 #define LINE_BYTES_MAX (1 << 20)
 #define RECORD_VALUES_MAX PCS_CONSOLE_LABELS_MAX
@@ -18,7 +17,8 @@
 struct reading {
     struct pcs_console_lines *lines;
     struct pcs_sheet *sheet;
-    FILE *in, *texts;
+    FILE *in;
+    size_t texts_room;
     char *text;
     int number; /* of the line */
     bool is_unterminated;
@@ -69,23 +69,32 @@ static bool has_time(const struct reading *r, bool has_step)
     return false;
 }
 
-static int add_cell(struct reading *r, const struct pcs_labelled_value *value, size_t position)
+static int add_cell(struct reading *r, const struct pcs_labelled_value *value)
 {
     struct pcs_console_lines *lines = r->lines;
+    const size_t size = strlen(value->text) + 1;
 
     if (lines->cells_n == PCS_SHEET_CELLS_MAX)
         return pcs_sheet_refuse_at(r->sheet, r->number, 1, "too many cells, expected at most %zu",
                                    PCS_SHEET_CELLS_MAX);
-    if (PCS_GROW(lines->cells, lines->cells_n) < 0 ||
-        fwrite_unlocked(value->text, strlen(value->text) + 1, 1, r->texts) != 1)
+    if (lines->texts_n + size > r->texts_room) {
+        r->texts_room = 2 * (lines->texts_n + size);
+        char *texts = realloc(lines->texts, r->texts_room);
+        if (!texts)
+            return refuse_memory(r);
+        lines->texts = texts;
+    }
+    if (PCS_GROW(lines->cells, lines->cells_n) < 0)
         return refuse_memory(r);
     lines->cells[lines->cells_n++] =
-        (struct pcs_console_cell){position, value->phrase.label, value->offset};
+        (struct pcs_console_cell){lines->texts_n, value->phrase.label, value->offset};
+    memcpy(lines->texts + lines->texts_n, value->text, size);
+    lines->texts_n += size;
     return 0;
 }
 
 /* Keep the open record if it has a time. */
-static int close_record(struct reading *r, size_t *position)
+static int close_record(struct reading *r)
 {
     struct pcs_console_lines *lines = r->lines;
     struct pcs_console_record record = {
@@ -104,13 +113,12 @@ static int close_record(struct reading *r, size_t *position)
         return pcs_sheet_refuse_at(r->sheet, r->number, r->line.reversed,
                                    "a time before its label, expected lines such as "
                                    "\"rank 0 step 3 compute: 412 ms\"");
-    record.shape = pcs_dictionary_add(&lines->shapes, shape, (size_t)r->n * sizeof *shape);
+    record.shape = pcs_dictionary_try_add(&lines->shapes, shape, (size_t)r->n * sizeof *shape);
     if (record.shape < 0 || PCS_GROW(lines->records, lines->records_n) < 0)
         return refuse_memory(r);
     for (int i = 0; i < r->n; i++) {
-        if (add_cell(r, r->values[i], *position) < 0)
+        if (add_cell(r, r->values[i]) < 0)
             return -1;
-        *position += strlen(r->values[i]->text) + 1;
     }
     lines->records[lines->records_n++] = record;
     return 0;
@@ -126,7 +134,7 @@ static void reopen_record(struct reading *r, int repeated)
     }
 }
 
-static int add_value(struct reading *r, const struct pcs_labelled_value *value, size_t *position)
+static int add_value(struct reading *r, const struct pcs_labelled_value *value)
 {
     int same = 0;
 
@@ -136,7 +144,7 @@ static int add_value(struct reading *r, const struct pcs_labelled_value *value, 
         const struct pcs_console_label *label = label_of(r, same);
         const bool is_equal = strcmp(r->values[same]->text, value->text) == 0;
         if (label->is_key && has_time(r, false)) {
-            if (close_record(r, position) < 0)
+            if (close_record(r) < 0)
                 return -1;
             reopen_record(r, same);
         } else if (is_equal || !(label->is_key || label->is_time)) {
@@ -153,12 +161,12 @@ static int add_value(struct reading *r, const struct pcs_labelled_value *value, 
 }
 
 /* @return 0; 1 if a time is there twice, with the error set; -1 */
-static int add_records(struct reading *r, size_t *position)
+static int add_records(struct reading *r)
 {
     r->n = 0;
     for (int i = 0; i < r->line.n; i++) {
         const struct pcs_labelled_value *value = &r->line.values[i];
-        const int rc = add_value(r, value, position);
+        const int rc = add_value(r, value);
         if (rc > 0)
             pcs_sheet_refuse_at(r->sheet, r->number, value->offset,
                                 "%s is there twice in this line, expected a label of its own for "
@@ -167,7 +175,7 @@ static int add_records(struct reading *r, size_t *position)
         if (rc != 0)
             return rc;
     }
-    return close_record(r, position);
+    return close_record(r);
 }
 
 static bool has_step(const struct reading *r)
@@ -208,39 +216,35 @@ static bool is_last_record_cut(const struct reading *r)
     return lines->records_n > 1 && (last->has_step || last[-1].shape == last->shape);
 }
 
-static int check_last_line(struct reading *r, int records_before)
+static void check_last_line(struct reading *r, int records_before)
 {
     struct pcs_console_lines *lines = r->lines;
-
-    if (fflush(r->texts) != 0)
-        return refuse_memory(r);
     const bool starts_like_record =
         r->n > 0 && lines->records_n > 0 &&
         r->values[0]->phrase.label ==
             lines->cells[lines->records[lines->records_n - 1].first].label;
+
     if (lines->records_n > records_before ? is_last_record_cut(r) : starts_like_record) {
         r->sheet->cut_line = r->number;
         lines->records_n -= lines->records_n > records_before;
     }
-    return 0;
 }
 
 static int read_lines(struct reading *r)
 {
     struct pcs_console_lines *lines = r->lines;
-    size_t position = 0;
 
     while (read_line(r)) {
         const int before = lines->records_n;
         if (!pcs_labelled_line_read(&r->line, &lines->vocabulary, r->text))
             return refuse_memory(r);
         r->n = 0;
-        const int rc = r->line.is_validation ? 0 : add_records(r, &position);
+        const int rc = r->line.is_validation ? 0 : add_records(r);
         if (rc < 0 || (rc > 0 && has_step(r)))
             return -1;
         note_epoch(r);
-        if (r->is_unterminated && check_last_line(r, before) < 0)
-            return -1;
+        if (r->is_unterminated)
+            check_last_line(r, before);
         if (lines->records_n == before && r->text[strspn(r->text, " \t")] &&
             r->sheet->message_line == 0 && r->sheet->cut_line == 0)
             r->sheet->message_line = r->number;
@@ -250,15 +254,10 @@ static int read_lines(struct reading *r)
 
 int pcs_console_lines_read(struct pcs_console_lines *lines, struct pcs_sheet *sheet, FILE *in)
 {
-    struct reading r = {.lines = lines,
-                        .sheet = sheet,
-                        .in = in,
-                        .texts = pcs_memory_stream_open(&lines->texts, &lines->texts_n),
-                        .text = malloc(LINE_BYTES_MAX + 1)};
-    int rc = r.texts && r.text ? read_lines(&r) : refuse_memory(&r);
+    struct reading r = {
+        .lines = lines, .sheet = sheet, .in = in, .text = pcs_or_exit(malloc(LINE_BYTES_MAX + 1))};
+    const int rc = read_lines(&r);
 
-    if (r.texts && fclose(r.texts) != 0 && rc == 0)
-        rc = refuse_memory(&r);
     sheet->end_line = r.number;
     free(r.text);
     free(r.line.values);

@@ -85,7 +85,7 @@ static int add_label(struct pcs_vocabulary *vocabulary, char *name, enum pcs_val
         *blank = '_';
     if (PCS_GROW(vocabulary->labels, known) < 0)
         return -1;
-    const int i = pcs_dictionary_add_text(&vocabulary->names, name);
+    const int i = pcs_dictionary_try_add(&vocabulary->names, name, strlen(name));
     if (i < 0)
         return -1;
     struct pcs_console_label *label = &vocabulary->labels[i];
@@ -138,7 +138,7 @@ bool pcs_vocabulary_find(struct pcs_vocabulary *vocabulary, const char *words,
         PCS_GROW(vocabulary->phrases, phrase->number) < 0)
         return false;
     vocabulary->phrases[phrase->number] = *phrase;
-    return pcs_dictionary_add(&vocabulary->spellings, spelling, length + 1) >= 0;
+    return pcs_dictionary_try_add(&vocabulary->spellings, spelling, length + 1) >= 0;
 }
 
 void pcs_vocabulary_fini(struct pcs_vocabulary *vocabulary)

@@ -40,7 +40,7 @@ static size_t keep(struct pcs_lists *lists, const char *text)
 static enum pcs_log_role role_of_key(struct pcs_lists *lists)
 {
     const int known = lists->key_names.n;
-    const int i = pcs_dictionary_add_text(&lists->key_names, lists->key);
+    const int i = pcs_dictionary_try_add(&lists->key_names, lists->key, strlen(lists->key));
 
     if (i < 0 || (i == known && PCS_GROW(lists->key_roles, known) < 0)) {
         lists->is_out_of_memory = true;

@@ -75,10 +75,10 @@ static int add_member(struct table *t, int list)
 
     pcs_list_find_meaning(t->lists, list, t->import->options->column, &meaning);
     snprintf(key, sizeof key, "%d/%s/%s", meaning.owner, meaning.rank, meaning.number);
-    const int i = pcs_dictionary_add_text(&t->group_keys, key);
-    t->members[list] = (struct member){-1, pcs_dictionary_add_text(&t->names, meaning.name),
-                                       meaning.role, meaning.is_time, meaning.unit};
-    if (i < 0 || t->members[list].name < 0)
+    const int i = pcs_dictionary_try_add(&t->group_keys, key, strlen(key));
+    const int name = pcs_dictionary_try_add(&t->names, meaning.name, strlen(meaning.name));
+    t->members[list] = (struct member){-1, name, meaning.role, meaning.is_time, meaning.unit};
+    if (i < 0 || name < 0)
         return pcs_import_refuse_memory(t->import);
     struct group *group = &t->groups[i];
     if (i == known) {
@@ -96,8 +96,6 @@ static int add_source(struct table *t, struct sources *sources, const char *name
                       struct source source, int line)
 {
     source.column = pcs_dictionary_add_text(&t->columns, name);
-    if (source.column < 0)
-        return pcs_import_refuse_memory(t->import);
     if (source.column == COLUMNS_MAX)
         return pcs_sheet_refuse_at(t->sheet, line, 1,
                                    "too many different lists, expected at most %d", COLUMNS_MAX);

@@ -3,7 +3,6 @@
  * column's values must fit it.
  */
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -303,15 +302,13 @@ int pcs_log_assign_roles(struct pcs_logs *logs, struct pcs_log *log)
 
     memset(log->keys, -1, sizeof log->keys);
     if (sheet->columns_n > 0 &&
-        (!*sheet->columns[0].name || strcmp(sheet->columns[0].name, "Unnamed: 0") == 0) &&
-        pcs_sheet_rename(sheet, 0, "index") < 0)
-        return -1;
+        (!*sheet->columns[0].name || strcmp(sheet->columns[0].name, "Unnamed: 0") == 0))
+        pcs_sheet_rename(sheet, 0, "index");
     const bool is_unnamed = pcs_log_is_unnamed(log);
     for (int i = 0; is_unnamed && sheet->header_is_comment && i < sheet->columns_n; i++) {
         char number[16];
         snprintf(number, sizeof number, "%d", i + 1);
-        if (pcs_sheet_rename(sheet, i, number) < 0)
-            return -1;
+        pcs_sheet_rename(sheet, i, number);
     }
     if ((!is_unnamed && assign_by_name(logs, log) < 0) ||
         (options->rank_column &&

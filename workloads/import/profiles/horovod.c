@@ -53,7 +53,7 @@ struct horovod {
 
 static struct tensor *find_tensor(struct horovod *h, int64_t process)
 {
-    const int i = pcs_dictionary_add(&h->processes, &process, sizeof process);
+    const int i = pcs_dictionary_try_add(&h->processes, &process, sizeof process);
 
     if (i < 0 || ((size_t)i == h->tensors_n && PCS_GROW(h->tensors, h->tensors_n) < 0))
         return NULL;

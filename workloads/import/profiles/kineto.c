@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/compare.h"
 #include "workloads/import/names.h"
 #include "workloads/import/profiles/events.h"
 #include "workloads/import/profiles/kineto.h"
@@ -15,15 +16,10 @@
 /* ---- events -----------------------------------------------------------------------------------
  */
 
-static bool starts(const char *text, const char *with)
-{
-    return strncmp(text, with, strlen(with)) == 0;
-}
-
 static bool take_device_work(struct pcs_kineto *k, const struct pcs_event *event)
 {
     const double end = event->start_us + event->length_us;
-    const bool is_copy = starts(event->category, "gpu_mem");
+    const bool is_copy = pcs_starts_with(event->category, "gpu_mem");
 
     if ((event->collective[0] && !is_copy) || strstr(event->name, "nccl") ||
         strstr(event->name, "rccl") || strstr(event->name, "msccl"))
@@ -39,22 +35,22 @@ static bool take_annotation(struct pcs_kineto *k, const struct pcs_event *event)
     const double end = event->start_us + event->length_us;
     struct pcs_kineto_step step = {.start = event->start_us, .end = end};
 
-    k->calls_nccl |= starts(event->name, "nccl:");
-    if (starts(event->name, "gloo:"))
+    k->calls_nccl |= pcs_starts_with(event->name, "nccl:");
+    if (pcs_starts_with(event->name, "gloo:"))
         return PCS_KINETO_ADD(k, gloo, pcs_kineto_describe(event));
-    if (starts(event->name, "nccl:") || starts(event->name, "c10d::") ||
-        starts(event->name, "record_param_comms"))
+    if (pcs_starts_with(event->name, "nccl:") || pcs_starts_with(event->name, "c10d::") ||
+        pcs_starts_with(event->name, "record_param_comms"))
         return PCS_KINETO_ADD(k, calls, pcs_kineto_describe(event));
-    if (starts(event->name, "autograd::engine::evaluate_function"))
+    if (pcs_starts_with(event->name, "autograd::engine::evaluate_function"))
         return PCS_KINETO_ADD(k, backwards, (struct pcs_kineto_span){step.start, end});
-    if (starts(event->name, "DistributedDataParallel.forward"))
+    if (pcs_starts_with(event->name, "DistributedDataParallel.forward"))
         return PCS_KINETO_ADD(k, forwards, (struct pcs_kineto_span){step.start, end});
-    if (starts(event->name, "ProfilerStep#")) {
+    if (pcs_starts_with(event->name, "ProfilerStep#")) {
         k->loop_thread = event->thread;
         step.number = (double)strtoll(strchr(event->name, '#') + 1, NULL, 10);
         return PCS_KINETO_ADD(k, steps, step);
     }
-    if (!starts(event->name, "Optimizer.step#"))
+    if (!pcs_starts_with(event->name, "Optimizer.step#"))
         return true;
     k->loop_thread = event->thread;
     k->has_sharded_optimizer |= strstr(event->name, "#ZeroRedundancyOptimizer") != NULL;
@@ -70,7 +66,7 @@ static bool take(void *context, const struct pcs_event *event)
 
     if (event->phase != 'X')
         return true;
-    if (strcasecmp(category, "kernel") == 0 || starts(category, "gpu_mem"))
+    if (strcasecmp(category, "kernel") == 0 || pcs_starts_with(category, "gpu_mem"))
         return take_device_work(k, event);
     if (strcmp(category, "python_function") == 0)
         return pcs_kineto_take_frame(k, event);

@@ -172,8 +172,8 @@ bool pcs_kineto_take_frame(struct pcs_kineto *k, const struct pcs_event *event);
 /** @return whether a collective has ranks of more than one replica */
 bool pcs_kineto_joins_replicas(const struct pcs_kineto *k, const struct pcs_kineto_collective *c);
 
-/** Count such a collective for the place that runs it. @return whether there is memory */
-bool pcs_kineto_count_site(struct pcs_kineto *k, const struct pcs_kineto_collective *c,
+/** Count such a collective for the place that runs it. */
+void pcs_kineto_count_site(struct pcs_kineto *k, const struct pcs_kineto_collective *c,
                            const struct pcs_kineto_step *step);
 
 /** Report the places that were counted in so many steps, unless another rank has done that. */

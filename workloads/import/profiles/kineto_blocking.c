@@ -63,8 +63,9 @@ bool pcs_kineto_find_blocking(struct pcs_kineto *k, const struct pcs_kineto_step
         }
         item.joins_replicas = pcs_kineto_joins_replicas(k, c);
         import->times[item.time].is_synchronized |= item.joins_replicas;
-        if ((item.joins_replicas && !pcs_kineto_count_site(k, c, step)) ||
-            PCS_GROW(import->blocking, import->blocking_n) < 0)
+        if (item.joins_replicas)
+            pcs_kineto_count_site(k, c, step);
+        if (PCS_GROW(import->blocking, import->blocking_n) < 0)
             return false;
         import->blocking[import->blocking_n++] = item;
         item.number++;

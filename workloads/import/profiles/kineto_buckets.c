@@ -4,6 +4,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "sim/base/text/allocate.h"
 #include "workloads/import/profiles/kineto.h"
 
 /* Put the collectives on gradients of a step into @p found. @return how many there are */
@@ -71,8 +72,8 @@ static bool add_ready(const struct pcs_kineto *k, const struct pcs_kineto_step *
 static struct pcs_layers *make_layers(size_t n, const struct pcs_kineto_collective **buckets,
                                       const double *ready, size_t steps)
 {
-    struct pcs_layers *layers = calloc(1, sizeof *layers);
-    bool is_good = layers != NULL;
+    struct pcs_layers *layers = PCS_NEW(struct pcs_layers, 1);
+    bool is_good = true;
 
     for (size_t i = n; is_good && i-- > 0;) {
         const double part = i + 1 == n ? 1 : round(1e4 * ready[i] / (double)steps) / 1e4;
@@ -88,22 +89,21 @@ static struct pcs_layers *make_layers(size_t n, const struct pcs_kineto_collecti
 
 struct pcs_layers *pcs_kineto_buckets(struct pcs_kineto *k, uint64_t *bytes)
 {
-    const struct pcs_kineto_collective **buckets = calloc(2 * k->collectives_n, sizeof *buckets);
-    double *ready = calloc(k->collectives_n, sizeof *ready);
-    struct pcs_layers *layers = NULL;
+    const struct pcs_kineto_collective **buckets =
+        PCS_NEW(const struct pcs_kineto_collective *, 2 * k->collectives_n);
+    double *ready = PCS_NEW(double, k->collectives_n);
     size_t n = 0, steps = 0;
 
-    for (size_t i = 0; buckets && i < k->steps_n; i++) {
+    for (size_t i = 0; i < k->steps_n; i++) {
         if (k->steps[i].is_good)
             n = find_gradients(k, &k->steps[i], buckets);
     }
     const size_t per_pass = count_per_pass(buckets, n);
     k->has_several_passes |= per_pass < n;
     n = per_pass;
-    for (size_t i = 0; buckets && ready && i < k->steps_n; i++)
+    for (size_t i = 0; i < k->steps_n; i++)
         steps += add_ready(k, &k->steps[i], n, buckets, buckets + n, ready);
-    if (buckets && ready)
-        layers = make_layers(n, buckets, ready, steps);
+    struct pcs_layers *layers = make_layers(n, buckets, ready, steps);
     *bytes = layers ? count_bytes(buckets, n) : 0;
     free(buckets);
     free(ready);

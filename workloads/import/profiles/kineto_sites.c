@@ -5,6 +5,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "workloads/import/profiles/kineto.h"
 
 #define NAME_SIZE (PCS_JSON_TEXT_MAX + 64)
@@ -27,7 +28,7 @@ bool pcs_kineto_take_frame(struct pcs_kineto *k, const struct pcs_event *event)
     const struct pcs_kineto_frame frame = {event->start_us, event->start_us + event->length_us,
                                            event->thread,
                                            pcs_dictionary_add_text(&k->functions, event->name)};
-    return frame.function >= 0 && PCS_KINETO_ADD(k, frames, frame);
+    return PCS_KINETO_ADD(k, frames, frame);
 }
 
 static bool has_rank(const struct pcs_process_group *group, double rank)
@@ -86,20 +87,17 @@ static void name_site(const struct pcs_kineto *k, const struct pcs_kineto_collec
         snprintf(name, NAME_SIZE, "%s %s", c->name, position);
 }
 
-bool pcs_kineto_count_site(struct pcs_kineto *k, const struct pcs_kineto_collective *c,
+void pcs_kineto_count_site(struct pcs_kineto *k, const struct pcs_kineto_collective *c,
                            const struct pcs_kineto_step *step)
 {
     char name[NAME_SIZE];
 
     name_site(k, c, step, name);
     const int number = pcs_dictionary_add_text(&k->site_names, name);
-    if (number < 0)
-        return false;
     if ((size_t)number == k->sites_n)
-        return PCS_KINETO_ADD(k, sites, (struct pcs_kineto_site){1, step->number});
+        *PCS_PUSH(k->sites, k->sites_n) = (struct pcs_kineto_site){1, step->number};
     k->sites[number].steps += step->number > k->sites[number].last_step;
     k->sites[number].last_step = step->number;
-    return true;
 }
 
 void pcs_kineto_report_sites(const struct pcs_kineto *k, size_t steps,

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/array.h"
 #include "workloads/import/recordings/rests.h"
 
@@ -243,10 +244,10 @@ static int replace_layers(struct pcs_joint_steps *joint)
     const bool overlaps = span_s > ROUNDING_S && own_s > 0;
     leader->backward_share = overlaps ? fmin(span_s * n / own_s, 1) : 0;
     pcs_layers_destroy(leader->layers);
-    leader->layers = calloc(1, sizeof *leader->layers);
+    leader->layers = PCS_NEW(struct pcs_layers, 1);
     for (int i = 0; i < joint->buckets_n; i++) {
         const double ready = overlaps ? 1 - fmax(buckets[i].lead_s - last_s, 0) / span_s : 1;
-        if (!leader->layers || pcs_layers_add(leader->layers, buckets[i].elements) < 0 ||
+        if (pcs_layers_add(leader->layers, buckets[i].elements) < 0 ||
             pcs_layers_add_ready(leader->layers, ready) < 0)
             return -1;
     }

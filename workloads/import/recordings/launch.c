@@ -5,18 +5,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/yaml/yaml.h"
 #include "workloads/import/import.h"
 
-int pcs_launch_keys_read(const char *recording, struct pcs_launch_keys *keys)
+void pcs_launch_keys_read(const char *recording, struct pcs_launch_keys *keys)
 {
     struct pcs_document document = {NULL};
-    struct pcs_error error;
+    struct pcs_error ignored;
 
     *keys = (struct pcs_launch_keys){.launch = ""};
     const struct pcs_node *root = pcs_document_read(
-        &document, pcs_path("%s/" PCS_RECORDING_MANIFEST, recording).text, &error);
+        &document, pcs_path("%s/" PCS_RECORDING_MANIFEST, recording).text, &ignored);
     const bool has_keys = root && root->kind == PCS_NODE_MAPPING;
     const struct pcs_node *launch = has_keys ? pcs_node_at(root, "launch") : NULL;
     const struct pcs_node *run = has_keys ? pcs_node_at(root, "run") : NULL;
@@ -24,9 +24,7 @@ int pcs_launch_keys_read(const char *recording, struct pcs_launch_keys *keys)
         snprintf(keys->launch, sizeof keys->launch, "%s", launch->text);
         snprintf(keys->run, sizeof keys->run, "%s", run->text);
     }
-    const int rc = !root && error.failure == PCS_FAILURE_MEMORY ? -1 : 0;
     pcs_document_fini(&document);
-    return rc;
 }
 
 struct pcs_file_path pcs_launch_parent(const char *recording)
@@ -42,12 +40,10 @@ static int add_entry(void *context, const char *directory, const char *name)
     struct pcs_launch_index *index = context;
     struct pcs_launch_entry entry;
 
-    if (pcs_launch_keys_read(pcs_path("%s/%s", directory, name).text, &entry.keys) < 0 ||
-        (*entry.keys.launch && PCS_GROW(index->entries, index->entries_n) < 0))
-        return ENOMEM;
+    pcs_launch_keys_read(pcs_path("%s/%s", directory, name).text, &entry.keys);
     snprintf(entry.name, sizeof entry.name, "%s", name);
     if (*entry.keys.launch)
-        index->entries[index->entries_n++] = entry;
+        *PCS_PUSH(index->entries, index->entries_n) = entry;
     return 0;
 }
 
@@ -58,30 +54,29 @@ static int compare_entries(const void *left, const void *right)
     return strverscmp(a->name, b->name);
 }
 
-static int read_directory(struct pcs_launch_index *index, const char *directory)
+static void read_directory(struct pcs_launch_index *index, const char *directory)
 {
     if (index->directory && pcs_path_is_same(index->directory, directory))
-        return 0;
+        return;
     free(index->directory);
     free(index->entries);
     pcs_dictionary_fini(&index->listed);
     pcs_loops_fini(&index->loops);
-    *index = (struct pcs_launch_index){.directory = strdup(directory), .joined = index->joined};
-    const int rc = index->directory ? pcs_path_visit(directory, add_entry, index) : ENOMEM;
-    if (rc > 0 || (rc < 0 && errno == ENOMEM))
-        return -1;
+    *index =
+        (struct pcs_launch_index){.directory = pcs_text_copy(directory), .joined = index->joined};
+    if (pcs_path_visit(directory, add_entry, index) < 0 && errno == ENOMEM)
+        pcs_exit_without_memory();
     if (index->entries_n > 1)
         qsort(index->entries, (size_t)index->entries_n, sizeof *index->entries, compare_entries);
-    return 0;
 }
 
-int pcs_launch_list(struct pcs_launch_index *index, const char *recording, struct pcs_words *names)
+void pcs_launch_list(struct pcs_launch_index *index, const char *recording, struct pcs_words *names)
 {
     struct pcs_launch_keys own;
 
-    if (pcs_launch_keys_read(recording, &own) < 0 ||
-        (*own.launch && read_directory(index, pcs_launch_parent(recording).text) < 0))
-        return -1;
+    pcs_launch_keys_read(recording, &own);
+    if (*own.launch)
+        read_directory(index, pcs_launch_parent(recording).text);
     if (pcs_dictionary_find(&index->listed, &own, sizeof own) < 0)
         pcs_loops_fini(&index->loops);
     pcs_dictionary_fini(&index->listed);
@@ -90,11 +85,9 @@ int pcs_launch_list(struct pcs_launch_index *index, const char *recording, struc
         if (strcmp(entry->keys.launch, own.launch) != 0)
             continue;
         const int number = pcs_dictionary_add(&index->listed, &entry->keys, sizeof own);
-        names->failed |= number < 0;
         if (number == names->items_n) /* A copy of a recording is no further vector. */
             pcs_words_add(names, "%s", entry->name);
     }
-    return names->failed ? -1 : 0;
 }
 
 bool pcs_launch_has_read(const struct pcs_launch_index *index, int loop)
@@ -113,19 +106,17 @@ int pcs_launch_mark_read(struct pcs_launch_index *index, int loop)
         unread += other != loop && !pcs_launch_has_read(index, other);
     for (int v = 0; v < index->loops.vectors_n; v++) {
         const struct pcs_launch_keys *keys = pcs_dictionary_key(&index->listed, v);
-        if ((unread == 0 || index->loops.vectors[v].loop == loop) &&
-            pcs_dictionary_add(&index->joined, keys, sizeof *keys) < 0)
-            return -1;
+        if (unread == 0 || index->loops.vectors[v].loop == loop)
+            pcs_dictionary_add(&index->joined, keys, sizeof *keys);
     }
     return unread;
 }
 
-int pcs_launch_is_joined(const struct pcs_launch_index *index, const char *recording)
+bool pcs_launch_is_joined(const struct pcs_launch_index *index, const char *recording)
 {
     struct pcs_launch_keys keys;
 
-    if (pcs_launch_keys_read(recording, &keys) < 0)
-        return -1;
+    pcs_launch_keys_read(recording, &keys);
     return pcs_dictionary_find(&index->joined, &keys, sizeof keys) >= 0;
 }
 

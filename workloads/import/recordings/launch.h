@@ -1,6 +1,6 @@
 /*
  * Finds the recordings of vectors that were open together. They lie side by side, and their
- * manifests have the same `launch`. Functions that return an int return -1 when out of memory.
+ * manifests have the same `launch`.
  */
 #ifndef PCS_WORKLOADS_IMPORT_RECORDINGS_LAUNCH_H
 #define PCS_WORKLOADS_IMPORT_RECORDINGS_LAUNCH_H
@@ -29,22 +29,23 @@ struct pcs_launch_index {
     bool has_more_loops;          /**< the vector that was read last also stands for unread loops */
 };
 
-int pcs_launch_keys_read(const char *recording, struct pcs_launch_keys *keys);
+void pcs_launch_keys_read(const char *recording, struct pcs_launch_keys *keys);
 
 /** @return the directory that holds a recording, also if that is named "." or through a link */
 struct pcs_file_path pcs_launch_parent(const char *recording);
 
 /** List a recording and those that were open with it, by their names in its parent. */
-int pcs_launch_list(struct pcs_launch_index *index, const char *recording, struct pcs_words *names);
+void pcs_launch_list(struct pcs_launch_index *index, const char *recording,
+                     struct pcs_words *names);
 
 /** @return whether a loop of the last list has been read */
 bool pcs_launch_has_read(const struct pcs_launch_index *index, int loop);
 
-/** Note that such a loop has been read. @return how many are still unread, or -1 */
+/** Note that such a loop has been read. @return how many are still unread */
 int pcs_launch_mark_read(struct pcs_launch_index *index, int loop);
 
-/** @return 1 if all loops that use this recording beside others have been read, and otherwise 0 */
-int pcs_launch_is_joined(const struct pcs_launch_index *index, const char *recording);
+/** @return whether all loops that use this recording beside others have been read */
+bool pcs_launch_is_joined(const struct pcs_launch_index *index, const char *recording);
 
 void pcs_launch_index_fini(struct pcs_launch_index *index);
 

@@ -22,7 +22,6 @@ struct pcs_read_loop {
     bool is_for_report;
 };
 
-/** A lack of memory shows in the remarks' `failed`. */
 void pcs_loop_remarks_add(const struct pcs_read_loop *read, struct pcs_string remarks[PCS_REMARKS]);
 
 #endif

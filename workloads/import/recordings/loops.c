@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include "sim/base/text/allocate.h"
+
 /* Fewer calls in a row can be parts of one step. */
 #define BLOCK_MIN 4
 /* A vector under sync that is this many times smaller than the gradient holds metrics. */
@@ -240,16 +242,16 @@ static void divide(struct division *d, struct candidate *order)
 
 int pcs_loops_find(struct pcs_loops *loops)
 {
-    struct candidate *order = calloc((size_t)loops->vectors_n, sizeof *order);
+    struct candidate *order = PCS_NEW(struct candidate, loops->vectors_n);
     size_t calls = 1;
 
-    loops->leaders = calloc((size_t)loops->vectors_n, sizeof *loops->leaders);
+    loops->leaders = PCS_NEW(int, loops->vectors_n);
     struct division d = {.loops = loops, .rank = choose_rank(loops)};
     for (int v = 0; v < loops->vectors_n; v++)
         calls += calls_of(&d, v).n;
     d.steps.calls = calloc(calls, sizeof *d.steps.calls);
     d.owners = calloc(calls, sizeof *d.owners);
-    const bool has_memory = order && loops->leaders && d.steps.calls && d.owners;
+    const bool has_memory = d.steps.calls && d.owners;
     if (has_memory)
         divide(&d, order);
     free(order);

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "workloads/import/recordings/launch.h"
 #include "workloads/import/recordings/loop_remarks.h"
 #include "workloads/import/recordings/turns.h"
@@ -38,24 +39,21 @@ static void add_parent(struct pcs_words *parents, const char *file)
 }
 
 /* Manifests of several jobs give no names, and are refused when they are read as one recording. */
-static int find_vectors(struct program *p, const struct pcs_recording_files *files)
+static void find_vectors(struct program *p, const struct pcs_recording_files *files)
 {
     const struct pcs_file_path directory = pcs_path_directory(files->manifests.items[0]);
     struct pcs_launch_keys first, other;
 
-    if (pcs_launch_keys_read(directory.text, &first) < 0)
-        return -1;
+    pcs_launch_keys_read(directory.text, &first);
     for (int i = 1; i < files->manifests.items_n; i++) {
-        if (pcs_launch_keys_read(pcs_path_directory(files->manifests.items[i]).text, &other) < 0)
-            return -1;
+        pcs_launch_keys_read(pcs_path_directory(files->manifests.items[i]).text, &other);
         if (strcmp(first.launch, other.launch) != 0)
-            return 0;
+            return;
     }
-    const int rc = pcs_launch_list(p->index, directory.text, &p->names);
+    pcs_launch_list(p->index, directory.text, &p->names);
     add_parent(&p->parents, files->manifests.items[0]);
     for (int i = 0; p->names.items_n > 1 && i < files->ranks.items_n; i++)
         add_parent(&p->parents, files->ranks.items[i]);
-    return p->parents.failed ? -1 : rc;
 }
 
 static struct pcs_file_path path_of(const struct program *p, int host, const char *name)
@@ -81,9 +79,7 @@ static int read_vector(const struct program *p, const char *name, struct pcs_imp
     const struct pcs_import_options options = {.wants_calls = true, .is_one_vector = true};
     const int ranks = p->loops->vectors->ranks_n;
     struct pcs_words paths = list_directories(p, name);
-    const int rc = paths.failed
-                       ? pcs_import_refuse_memory(p->import)
-                       : pcs_import(&options, paths.items_n, paths.items, vector, p->import->error);
+    const int rc = pcs_import(&options, paths.items_n, paths.items, vector, p->import->error);
 
     pcs_words_fini(&paths);
     if (rc < 0 || ranks == 0 || vector->job_ranks == ranks)
@@ -102,8 +98,8 @@ static int find_loops(const struct program *p)
     if (loops->n > 0)
         return 0;
     pcs_loops_fini(loops);
-    loops->vectors = calloc((size_t)p->names.items_n, sizeof *loops->vectors);
-    int rc = loops->vectors ? 0 : -1;
+    loops->vectors = PCS_NEW(struct pcs_vector_use, p->names.items_n);
+    int rc = 0;
     for (int i = 0; rc == 0 && i < p->names.items_n; i++) {
         struct pcs_import_result vector;
         if (read_vector(p, p->names.items[i], &vector) < 0)
@@ -118,14 +114,13 @@ static int find_loops(const struct program *p)
 }
 
 /* Take the first loop that was named. Shared vectors alone stand for the first unread one. */
-static int choose_loop(struct program *p, const struct pcs_words *manifests)
+static void choose_loop(struct program *p, const struct pcs_words *manifests)
 {
     int named = PCS_LOOP_SHARED;
 
     for (int i = 0; i < manifests->items_n; i++) {
         struct pcs_launch_keys keys;
-        if (pcs_launch_keys_read(pcs_path_directory(manifests->items[i]).text, &keys) < 0)
-            return -1;
+        pcs_launch_keys_read(pcs_path_directory(manifests->items[i]).text, &keys);
         const int vector = pcs_dictionary_find(&p->index->listed, &keys, sizeof keys);
         const int loop = vector < 0 ? PCS_LOOP_SHARED : p->loops->vectors[vector].loop;
         if (loop != PCS_LOOP_SHARED && (named == PCS_LOOP_SHARED || loop < named))
@@ -137,7 +132,6 @@ static int choose_loop(struct program *p, const struct pcs_words *manifests)
     p->leader = p->names.items[p->loops->leaders[p->loop]];
     const int unread = pcs_launch_mark_read(p->index, p->loop);
     p->index->has_more_loops = named == PCS_LOOP_SHARED && unread > 0;
-    return unread < 0 ? -1 : 0;
 }
 
 /* The import's own result gets the manifest and the calls of the leader. */
@@ -148,9 +142,9 @@ static int read_leader(const struct program *p)
     struct pcs_recording_files files;
 
     p->import->options = &for_calls;
-    const int rc = pcs_recording_files_find(paths.items_n, paths.items, &files) && !paths.failed
+    const int rc = pcs_recording_files_find(paths.items_n, paths.items, &files)
                        ? pcs_recorded_run_read(p->import, &files)
-                       : pcs_import_refuse_memory(p->import);
+                       : pcs_import_refuse(p->import, paths.items[0], "expected a recording");
     p->import->options = given;
     pcs_recording_files_fini(&files);
     pcs_words_fini(&paths);
@@ -225,9 +219,8 @@ static int join_vectors(struct program *p, const struct pcs_recording_files *fil
 
     if (find_loops(p) < 0)
         return -1;
-    p->shares = calloc((size_t)p->names.items_n, sizeof *p->shares);
-    if (!p->shares || choose_loop(p, &files->manifests) < 0)
-        return pcs_import_refuse_memory(p->import);
+    p->shares = PCS_NEW(struct pcs_vector_share, p->names.items_n);
+    choose_loop(p, &files->manifests);
     if (read_leader(p) < 0 || merge_vectors(p) < 0)
         return -1;
     add_others(p);
@@ -235,8 +228,7 @@ static int join_vectors(struct program *p, const struct pcs_recording_files *fil
     pcs_string_add(&program->leader, "%s", leader.text);
     program->loops_n = p->loops->n;
     const int is_distorted = pcs_turns_cut(&p->joint);
-    if (program->leader.failed || is_distorted < 0 ||
-        pcs_joint_steps_finish(&p->joint, p->import) < 0)
+    if (is_distorted < 0 || pcs_joint_steps_finish(&p->joint, p->import) < 0)
         return pcs_import_refuse_memory(p->import);
     const struct pcs_read_loop read = {.loops = p->loops,
                                        .loop = p->loop,
@@ -271,9 +263,8 @@ int pcs_recorded_program_read(struct pcs_import *import, const struct pcs_record
 
     if (import->options->is_one_vector)
         return pcs_recorded_run_read(import, files);
-    const int rc = find_vectors(&p, files) < 0 ? pcs_import_refuse_memory(import)
-                   : p.names.items_n > 1       ? join_vectors(&p, files)
-                                               : read_alone(import, files);
+    find_vectors(&p, files);
+    const int rc = p.names.items_n > 1 ? join_vectors(&p, files) : read_alone(import, files);
     pcs_joint_steps_fini(&p.joint);
     pcs_words_fini(&p.names);
     pcs_words_fini(&p.parents);

@@ -5,8 +5,9 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
+#include "sim/base/system/path.h"
+#include "sim/base/text/allocate.h"
 #include "workloads/import/internal.h"
 
 /* A recording is searched for this many levels below a directory, as in hosts/h0/times. */
@@ -23,13 +24,6 @@ int pcs_recording_rank_of(const char *path)
     return digits > 0 && digits < 8 && strcmp(number + digits, ".csv") == 0
                ? (int)strtol(number, NULL, 10)
                : -1;
-}
-
-static bool is_directory(const char *path)
-{
-    struct stat status;
-
-    return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
 }
 
 static struct pcs_file_path join(const char *directory, const char *name)
@@ -57,7 +51,7 @@ static int take_file(void *context, const char *directory, const char *name)
         pcs_words_add(&search->files->manifests, "%s", path.text);
     else if (pcs_recording_rank_of(name) >= 0)
         pcs_words_add(&search->files->ranks, "%s", path.text);
-    else if ((strstr(name, "rank") || strstr(name, "trace")) && !is_directory(path.text))
+    else if ((strstr(name, "rank") || strstr(name, "trace")) && !pcs_path_is_directory(path.text))
         search->has_other_logs = true;
     return 0;
 }
@@ -70,7 +64,7 @@ static int enter(void *context, const char *directory, const char *name)
     const struct pcs_file_path path = join(directory, name);
 
     if (*name != '.' && strncmp(name, "earlier-", strlen("earlier-")) != 0 &&
-        is_directory(path.text))
+        pcs_path_is_directory(path.text))
         search_directory(search->files, path.text, search->depth - 1);
     return 0;
 }
@@ -79,7 +73,7 @@ static void visit(const char *directory, int (*take)(void *, const char *, const
                   struct search *search)
 {
     if (pcs_path_visit(directory, take, search) < 0 && errno == ENOMEM)
-        search->files->manifests.failed = true;
+        pcs_exit_without_memory();
 }
 
 static void search_directory(struct pcs_recording_files *files, const char *directory, int depth)
@@ -126,7 +120,7 @@ bool pcs_recording_files_find(int operands_n, char *const *operands,
 
     *files = (struct pcs_recording_files){.ranks.items = NULL};
     for (int i = 0; i < operands_n && is_recording; i++) {
-        if (is_directory(operands[i]))
+        if (pcs_path_is_directory(operands[i]))
             continue;
         const struct pcs_file_path directory = pcs_path_directory(operands[i]);
         is_recording = is_part(operands[i], operands_n);
@@ -139,7 +133,7 @@ bool pcs_recording_files_find(int operands_n, char *const *operands,
     /* Some of the ranks' files are read as ordinary logs. */
     is_recording &= named_ranks == 0 || named_ranks >= files->ranks.items_n;
     for (int i = 0; i < operands_n && is_recording; i++) {
-        if (!is_directory(operands[i]) || has_directory(&directories, operands[i]) ||
+        if (!pcs_path_is_directory(operands[i]) || has_directory(&directories, operands[i]) ||
             lies_in(&directories, operands[i]))
             continue;
         const int before = count_files(files);
@@ -147,7 +141,6 @@ bool pcs_recording_files_find(int operands_n, char *const *operands,
         search_directory(files, operands[i], DEPTH_MAX);
         is_recording = count_files(files) > before;
     }
-    files->manifests.failed |= directories.failed;
     pcs_words_fini(&directories);
     return is_recording && files->manifests.items_n > 0;
 }

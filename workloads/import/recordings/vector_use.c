@@ -1,7 +1,8 @@
 #include "workloads/import/recordings/vector_use.h"
 
 #include <stdlib.h>
-#include <string.h>
+
+#include "sim/base/text/allocate.h"
 
 int pcs_vector_use_init(struct pcs_vector_use *use, const struct pcs_import_result *vector)
 {
@@ -12,9 +13,9 @@ int pcs_vector_use_init(struct pcs_vector_use *use, const struct pcs_import_resu
                                    .calls = calloc(vector->calls_n + 1, sizeof *use->calls),
                                    .calls_n = vector->calls_n,
                                    .bytes = vector->gradient_bytes,
-                                   .rule = strdup(vector->rule),
+                                   .rule = pcs_text_copy(vector->rule),
                                    .is_closed = vector->is_closed};
-    if (!use->ranks || !use->calls || !use->rule)
+    if (!use->ranks || !use->calls)
         return -1;
     for (size_t i = 0; i < vector->calls_n; i++) {
         const struct pcs_recorded_call *call = &vector->calls[i];

@@ -89,10 +89,10 @@ int pcs_sheet_find_columns(struct pcs_sheet *sheet, const char *const *names, in
         if (column->with_unit > 0)
             return pcs_sheet_refuse_header(
                 sheet, "column %s has units in its cells, expected plain numbers", names[i]);
-        if (pcs_sheet_rename(sheet, positions[i], names[i]) < 0 ||
-            pcs_sheet_check_marks(sheet, positions[i],
+        pcs_sheet_rename(sheet, positions[i], names[i]);
+        if (pcs_sheet_check_marks(sheet, positions[i],
                                   "expected a file separated by commas, without thousands marks") <
-                0)
+            0)
             return -1;
     }
     return 0;

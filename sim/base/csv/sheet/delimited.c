@@ -6,7 +6,7 @@
 
 #include "sim/base/csv/cell.h"
 #include "sim/base/csv/sheet/layout.h"
-#include "sim/base/text/growing_string.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/memory_stream.h"
 
 #define SAMPLE_LINES 200
@@ -86,9 +86,7 @@ static int read_sample(struct reading *r)
         if (line.is_comment && 4 * r->sample_n > SAMPLE_LINES &&
             r->sample[r->sample_n - 1].is_comment)
             free(r->sample[--r->sample_n].text); /* a long comment must not fill the sample */
-        line.text = strdup(line.text);
-        if (!line.text)
-            return refuse_memory(r);
+        line.text = pcs_text_copy(line.text);
         bytes += line.is_comment ? 0 : strlen(line.text);
         r->sample[r->sample_n++] = line;
     }
@@ -105,16 +103,16 @@ static int split(struct reading *r, const struct pcs_line *line, char separator)
     return 0;
 }
 
-static int keep_preamble(struct reading *r)
+static void keep_preamble(struct reading *r)
 {
     size_t size;
     FILE *out = pcs_memory_stream_open(&r->sheet->preamble, &size);
 
-    for (int i = 0; out && i < r->layout.first_row; i++) {
+    for (int i = 0; i < r->layout.first_row; i++) {
         if (r->sample[i].is_comment || (i != r->layout.header && i != r->layout.units))
             fprintf(out, "%s\n", r->sample[i].text);
     }
-    return out && fclose(out) == 0 ? 0 : refuse_memory(r);
+    fclose(out);
 }
 
 static int append_units(struct reading *r)
@@ -123,15 +121,11 @@ static int append_units(struct reading *r)
         return -1;
     for (int i = 0; i < r->fields.n && i < r->sheet->columns_n; i++) {
         const char *unit = r->fields.texts[i];
-        struct pcs_string name = {0};
         if (!strchr(unit, 's'))
             continue;
-        pcs_string_add(&name, "%s (%s)", r->sheet->columns[i].name, unit);
-        const int rc =
-            name.failed ? refuse_memory(r) : pcs_sheet_rename(r->sheet, i, pcs_string_text(&name));
-        pcs_string_fini(&name);
-        if (rc < 0)
-            return -1;
+        char *name = pcs_text_format("%s (%s)", r->sheet->columns[i].name, unit);
+        pcs_sheet_rename(r->sheet, i, name);
+        free(name);
     }
     return 0;
 }
@@ -223,7 +217,8 @@ static int read_rows(struct reading *r)
         return -1;
     if (!pcs_sheet_find_layout(r->sample, r->sample_n, &r->layout))
         return refuse_memory(r);
-    if (keep_preamble(r) < 0 || add_columns(r) < 0)
+    keep_preamble(r);
+    if (add_columns(r) < 0)
         return -1;
     for (int i = r->layout.first_row; i < r->sample_n; i++) {
         if (add_row(r, &r->sample[i]) < 0)

@@ -10,6 +10,7 @@
 
 #include "sim/base/csv/cell.h"
 #include "sim/base/csv/sheet/layout.h"
+#include "sim/base/text/allocate.h"
 
 /* Outweighs the doubling of numbers that comes from splitting at decimal commas. */
 #define HEADER_BONUS 2.5
@@ -242,9 +243,8 @@ static bool occurs(const struct pcs_line *lines, int n, char separator)
 bool pcs_sheet_find_layout(const struct pcs_line *lines, int n, struct pcs_sheet_layout *layout)
 {
     static const char separators[] = {'\t', ';', '|', ',', PCS_NO_SEPARATOR, ' ', ':', '~', '^'};
-    struct trial trial = {
-        .lines = lines, .n = n, .shapes = calloc((size_t)n + 1, sizeof *trial.shapes)};
-    bool has_memory = trial.shapes;
+    struct trial trial = {.lines = lines, .n = n, .shapes = PCS_NEW(struct shape, n + 1)};
+    bool has_memory = true;
     double best = -1;
 
     for (size_t i = 0; i < sizeof separators && has_memory; i++) {

@@ -71,7 +71,7 @@ static struct pcs_mark_evidence *evidence_of(struct pooled *pooled, const struct
         if (!sheet->has_header || *c < '0' || *c > '9')
             key[n++] = *c;
     }
-    const int i = pcs_dictionary_add(&pooled->names, key, n);
+    const int i = pcs_dictionary_try_add(&pooled->names, key, n);
     if (i < 0 || (i == known && PCS_GROW(pooled->by_name, known) < 0))
         return NULL;
     if (i == known)

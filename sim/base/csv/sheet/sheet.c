@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "sim/base/csv/cell.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/array.h"
 
 enum kind { TEXT, LONG_NUMBER, WITH_POINT, WITH_COMMA };
@@ -49,15 +50,12 @@ void pcs_sheet_fini(struct pcs_sheet *sheet)
 
 /* ---- filling ---- */
 
-int pcs_sheet_rename(struct pcs_sheet *sheet, int column, const char *name)
+void pcs_sheet_rename(struct pcs_sheet *sheet, int column, const char *name)
 {
-    char *copy = strdup(name);
+    char *copy = pcs_text_copy(name);
 
-    if (!copy)
-        return refuse_memory(sheet);
     free(sheet->columns[column].name);
     sheet->columns[column].name = copy;
-    return 0;
 }
 
 int pcs_sheet_add_column(struct pcs_sheet *sheet, const char *name)
@@ -67,8 +65,8 @@ int pcs_sheet_add_column(struct pcs_sheet *sheet, const char *name)
                                        PCS_SHEET_COLUMNS_MAX);
     if (PCS_GROW(sheet->columns, sheet->columns_n) < 0)
         return refuse_memory(sheet);
-    sheet->columns[sheet->columns_n] = (struct pcs_sheet_column){0};
-    return pcs_sheet_rename(sheet, sheet->columns_n, name) < 0 ? -1 : sheet->columns_n++;
+    sheet->columns[sheet->columns_n] = (struct pcs_sheet_column){.name = pcs_text_copy(name)};
+    return sheet->columns_n++;
 }
 
 int pcs_sheet_add_row(struct pcs_sheet *sheet, int line)
@@ -140,9 +138,10 @@ static uint32_t encode_text(struct pcs_sheet *sheet, struct pcs_sheet_column *co
     int index = pcs_dictionary_find(&sheet->texts, text, strlen(text));
 
     column->texts++;
-    if (index < 0)
-        index = pcs_dictionary_add_text(
-            &sheet->texts, column->distinct_texts++ < DISTINCT_TEXTS_MAX ? text : "...");
+    if (index < 0) {
+        const char *kept = column->distinct_texts++ < DISTINCT_TEXTS_MAX ? text : "...";
+        index = pcs_dictionary_try_add(&sheet->texts, kept, strlen(kept));
+    }
     return (uint32_t)(index + 1);
 }
 

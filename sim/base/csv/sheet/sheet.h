@@ -140,7 +140,7 @@ int pcs_sheet_refuse_at(const struct pcs_sheet *sheet, int line, int offset, con
 /** @return the number of the new column, or -1 */
 int pcs_sheet_add_column(struct pcs_sheet *sheet, const char *name);
 void pcs_sheet_column_fini(struct pcs_sheet_column *column);
-int pcs_sheet_rename(struct pcs_sheet *sheet, int column, const char *name);
+void pcs_sheet_rename(struct pcs_sheet *sheet, int column, const char *name);
 int pcs_sheet_add_row(struct pcs_sheet *sheet, int line);
 
 /** Set a cell of the last row. @param offset  of the cell in its line, from 1 */

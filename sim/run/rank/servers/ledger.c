@@ -2,9 +2,105 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
-#include "sim/run/rank/servers/model.h"
 #include "sim/scenario/keys/key_servers.h"
+#include "workloads/train/optimizer.h"
+
+/* ---- the model ------------------------------------------------------------------------------- */
+
+/* The model that the servers train: one set of weights, and each rank's gradient of the version
+   that it holds. */
+struct model {
+    const struct pcs_scenario *scenario;
+    struct pcs_training_board *board;
+    size_t n;
+    double *weights; /* one allocation with the other vectors */
+    double *velocity, *sum, *gradients;
+    uint32_t batches[]; /* that each rank has used */
+};
+
+/* NULL is allowed. */
+static void model_destroy(struct model *model)
+{
+    if (model)
+        free(model->weights);
+    free(model);
+}
+
+/* Both arguments are borrowed. @return NULL when there is no memory */
+static struct model *model_create(const struct pcs_scenario *scenario,
+                                  struct pcs_training_board *board)
+{
+    const size_t ranks = (size_t)scenario->ranks, n = (size_t)pcs_train_elements(&scenario->train);
+    struct model *model = calloc(1, sizeof *model + ranks * sizeof *model->batches);
+    if (!model)
+        return NULL;
+    model->weights = calloc((ranks + 3) * n, sizeof *model->weights);
+    if (!model->weights ||
+        pcs_train_first_weights(pcs_training_board_set(board), model->weights) != 0) {
+        model_destroy(model);
+        return NULL;
+    }
+    model->scenario = scenario;
+    model->board = board;
+    model->n = n;
+    model->velocity = model->weights + n;
+    model->sum = model->velocity + n;
+    model->gradients = model->sum + n;
+    return model;
+}
+
+/* Compute the next gradient of @p rank from the current weights. @return false without memory */
+static bool model_hand_out(struct model *model, int rank)
+{
+    return pcs_train_gradient(pcs_training_board_set(model->board), model->weights,
+                              model->batches[rank]++, rank, model->scenario->ranks,
+                              model->gradients + (size_t)rank * model->n) == 0;
+}
+
+/* Add the gradient of @p rank to the next update. */
+static void model_add(struct model *model, int rank)
+{
+    const double *gradient = model->gradients + (size_t)rank * model->n;
+    const bool is_single = model->scenario->collective.type == PCS_FLOAT32;
+    for (size_t i = 0; i < model->n; i++)
+        model->sum[i] += is_single ? (double)(float)gradient[i] : gradient[i];
+}
+
+/* The board expects a note from each rank, and the servers' weights stand for all of them. */
+static bool measure(struct model *model, uint32_t number, double now_s, double *loss)
+{
+    const double measured = pcs_train_loss(pcs_training_board_set(model->board), model->weights);
+    *loss = isnan(measured) ? (double)INFINITY : measured;
+    struct pcs_training_note note = {
+        .step = number, .time_s = now_s, .loss = *loss, .weights = model->weights};
+    for (; note.rank < model->scenario->ranks; note.rank++)
+        if (pcs_training_board_note(model->board, &note) != PCOLL_OK)
+            return false;
+    return true;
+}
+
+/* Apply update @p number. @param loss  is set to the new loss if one is due, and otherwise to NAN
+   @return false without memory */
+static bool model_update(struct model *model, uint32_t number, double now_s, double *loss)
+{
+    const struct pcs_scenario *s = model->scenario;
+    for (size_t i = 0; i < model->n; i++)
+        model->sum[i] /= s->ranks; /* A gradient weighs as much as under every other kind. */
+    /* The rate decays with the work done, so that it is the same as in a run of another kind. */
+    const uint64_t step = (uint64_t)number * (uint64_t)pcs_arrivals_n(s) / (uint64_t)s->ranks;
+    pcs_train_update(&s->train, (uint32_t)step, model->sum, model->weights,
+                     s->train.momentum > 0 ? model->velocity : NULL);
+    memset(model->sum, 0, model->n * sizeof *model->sum);
+    *loss = NAN;
+    const uint32_t done = pcs_steps_of_rounds(s, number + 1);
+    const bool ends_step = done > pcs_steps_of_rounds(s, number);
+    const bool is_due = (ends_step && done % s->train.eval_every == 0) || number + 1 == s->steps;
+    return !is_due || measure(model, number, now_s, loss);
+}
+
+/* ---- the ledger ------------------------------------------------------------------------------ */
 
 /* A rank has one gradient at a time. */
 struct gradient {
@@ -22,7 +118,7 @@ struct update {
 struct pcs_ledger {
     const struct pcs_scenario *scenario;
     struct pcs_totals *totals;
-    struct pcs_served_model *model; /* NULL when nothing is trained */
+    struct model *model; /* NULL when nothing is trained */
     int arrivals_n;
     struct gradient *gradients;
     struct update *updates;
@@ -41,7 +137,7 @@ struct pcs_ledger *pcs_ledger_create(const struct pcs_scenario *scenario, struct
         return NULL;
     *ledger = (struct pcs_ledger){.scenario = scenario,
                                   .totals = totals,
-                                  .model = board ? pcs_served_model_create(scenario, board) : NULL,
+                                  .model = board ? model_create(scenario, board) : NULL,
                                   .arrivals_n = pcs_arrivals_n(scenario),
                                   .gradients = calloc(ranks, sizeof *ledger->gradients),
                                   .updates = calloc(scenario->steps, sizeof *ledger->updates),
@@ -50,7 +146,7 @@ struct pcs_ledger *pcs_ledger_create(const struct pcs_scenario *scenario, struct
     bool is_good =
         ledger->gradients && ledger->updates && ledger->order && (ledger->model || !board);
     for (int rank = 0; board && is_good && rank < scenario->ranks; rank++)
-        is_good = pcs_served_model_hand_out(ledger->model, rank);
+        is_good = model_hand_out(ledger->model, rank);
     if (is_good)
         return ledger;
     pcs_ledger_destroy(ledger);
@@ -61,7 +157,7 @@ void pcs_ledger_destroy(struct pcs_ledger *ledger)
 {
     if (!ledger)
         return;
-    pcs_served_model_destroy(ledger->model);
+    model_destroy(ledger->model);
     free(ledger->gradients);
     free(ledger->updates);
     free(ledger->order);
@@ -96,13 +192,13 @@ static bool train(struct pcs_ledger *ledger, struct update *update)
     const double target = ledger->scenario->train.target_loss;
     const uint64_t first = ledger->complete_n - (uint64_t)ledger->arrivals_n;
     for (uint64_t i = first; i < ledger->complete_n; i++)
-        pcs_served_model_add(ledger->model, pcs_ledger_answer(ledger, i).rank);
-    bool is_good = pcs_served_model_update(ledger->model, update->row.round, update->row.start_s,
-                                           &update->loss);
+        model_add(ledger->model, pcs_ledger_answer(ledger, i).rank);
+    bool is_good =
+        model_update(ledger->model, update->row.round, update->row.start_s, &update->loss);
     if (target > 0 && update->loss <= target)
         ledger->end = ledger->updates_n;
     for (uint64_t i = first; is_good && i < ledger->complete_n; i++)
-        is_good = pcs_served_model_hand_out(ledger->model, pcs_ledger_answer(ledger, i).rank);
+        is_good = model_hand_out(ledger->model, pcs_ledger_answer(ledger, i).rank);
     return is_good;
 }
 

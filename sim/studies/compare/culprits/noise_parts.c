@@ -1,6 +1,6 @@
 #include "sim/studies/compare/culprits/noise_parts.h"
 
-#include <stdlib.h>
+#include "sim/base/text/allocate.h"
 
 /** @return whether a model has noise, and applies to a rank that is not slow */
 static bool has_lasting_noise(const struct pcs_delay_spec *model, struct pcs_noise_targets targets)
@@ -53,11 +53,9 @@ void *pcs_noise_parts_split(struct pcs_delay_spec *model, struct pcs_noise_targe
                             struct pcs_delay_spec *noise, struct pcs_delay_spec *rest)
 {
     /* There are the two terms, and two copies of every model except the outermost one. */
-    struct pcs_delay_spec *terms = calloc(2 * count_models(model), sizeof *terms);
-
-    if (!terms)
-        return NULL;
+    struct pcs_delay_spec *terms = PCS_NEW(struct pcs_delay_spec, 2 * count_models(model));
     struct pcs_delay_spec *room = terms + 2;
+
     *noise = (struct pcs_delay_spec){.distribution = &pcs_sum, .of = terms, .of_n = 2};
     terms[1] = select_parts(model, targets, true, &room);
     *rest = select_parts(model, targets, false, &room);

@@ -19,7 +19,7 @@ struct pcs_noise_targets {
  *
  * @param noise  becomes a sum of two terms. The second is the noise, and the caller must set the
  *               first, which is meant for a table of the other times.
- * @return the memory of both results, to free(); NULL when out of memory
+ * @return the memory of both results, to free()
  */
 void *pcs_noise_parts_split(struct pcs_delay_spec *model, struct pcs_noise_targets targets,
                             struct pcs_delay_spec *noise, struct pcs_delay_spec *rest);

@@ -40,9 +40,8 @@ static void warn_of_unused_times(struct pcs_comparison *c)
     pcs_trace_use_finish(&use, &c->warnings);
 }
 
-/* The job was loaded without this key, so an invalid value is no error here.
- * @return 0, or -1 when out of memory */
-static int read_warmup(const char *path, uint32_t *warmup)
+/* The job was loaded without this key, so an invalid value is no error here. */
+static uint32_t read_warmup(const char *path)
 {
     struct pcs_yaml_keys keys;
     struct pcs_error error;
@@ -51,8 +50,7 @@ static int read_warmup(const char *path, uint32_t *warmup)
                          pcs_yaml_count(&keys, "warmup", 0, UINT32_MAX, &steps, &error) == 0;
 
     pcs_yaml_keys_fini(&keys);
-    *warmup = is_read ? (uint32_t)steps : 1;
-    return is_read || error.failure != PCS_FAILURE_MEMORY ? 0 : -1;
+    return is_read ? (uint32_t)steps : 1;
 }
 
 static void warn_of_warmup(struct pcs_comparison *c, uint32_t warmup)
@@ -123,10 +121,8 @@ static void warn_of_noise(struct pcs_comparison *c)
 
 int pcs_compare_explain_scenario(struct pcs_comparison *c)
 {
-    uint32_t warmup = 0;
+    const uint32_t warmup = c->job.request->path ? read_warmup(c->job.request->path) : 0;
 
-    if (c->job.request->path && read_warmup(c->job.request->path, &warmup) < 0)
-        return -1;
     if (c->job.rules[0].scenario.override_warning)
         pcs_words_add(&c->warnings, "%s.", c->job.rules[0].scenario.override_warning);
     warn_of_seed_files(c);

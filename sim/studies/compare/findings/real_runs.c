@@ -22,8 +22,7 @@ static struct pcs_loop_outline outline_simulated_loop(const struct pcs_compariso
     return loop;
 }
 
-/* @return 0, or -1 when out of memory */
-static int check_loop(const struct pcs_comparison *c, int run, struct pcs_answer_check *check)
+static void check_loop(const struct pcs_comparison *c, int run, struct pcs_answer_check *check)
 {
     const struct pcs_loop_outline *real = &c->job.request->real_runs[run].loop;
     struct pcs_loop_outline simulated = outline_simulated_loop(c);
@@ -43,12 +42,11 @@ static int check_loop(const struct pcs_comparison *c, int run, struct pcs_answer
             is_freed ? "Unlike the rules above, it is predicted without them."
                      : "The prediction does not apply to it; record that loop, and compare again.");
     }
-    const int rc = pcs_string_fini(&differences);
-    return pcs_string_fini(&remaining) < 0 || check->other_loop.failed ? -1 : rc;
+    pcs_string_fini(&differences);
+    pcs_string_fini(&remaining);
 }
 
-/* @return 0, or -1 when out of memory */
-static int check_work(const struct pcs_comparison *c, int run, struct pcs_answer_check *check)
+static void check_work(const struct pcs_comparison *c, int run, struct pcs_answer_check *check)
 {
     const struct pcs_compare_request *request = c->job.request;
     const struct pcs_import_result *measured = request->measured;
@@ -59,7 +57,7 @@ static int check_work(const struct pcs_comparison *c, int run, struct pcs_answer
     else if (c->job.slowdowns)
         check->void_cause = "the platform adds slow hosts to the measured times";
     if (!measured || check->void_cause)
-        return 0;
+        return;
     work.real.name = check->name;
     work.measured.name = request->name;
     /* Only a recording of this job that waits for all has the real step of the baseline. */
@@ -68,7 +66,6 @@ static int check_work(const struct pcs_comparison *c, int run, struct pcs_answer
         work.measured.step_s = c->answer.rules[0].step_s.mean;
     if (pcs_own_table_weigh(work.real, work.measured, &check->other_work) == PCS_CAVEAT_VOIDING)
         check->void_cause = "its work differs";
-    return check->other_work.failed ? -1 : 0;
 }
 
 static struct pcs_answer_check *add_check(struct pcs_answer *answer, struct pcs_answer_check check)
@@ -78,7 +75,7 @@ static struct pcs_answer_check *add_check(struct pcs_answer *answer, struct pcs_
     return &answer->checks[answer->checks_n++];
 }
 
-int pcs_compare_add_checks(struct pcs_comparison *c)
+void pcs_compare_add_checks(struct pcs_comparison *c)
 {
     const struct pcs_compare_request *request = c->job.request;
     const struct pcs_import_result *own = request->measured;
@@ -94,8 +91,7 @@ int pcs_compare_add_checks(struct pcs_comparison *c)
                                                .step_s = run->step_s,
                                                .on_time = run->on_time};
         struct pcs_answer_check *added = add_check(&c->answer, check);
-        if (check_loop(c, i, added) < 0 || check_work(c, i, added) < 0)
-            return -1;
+        check_loop(c, i, added);
+        check_work(c, i, added);
     }
-    return 0;
 }

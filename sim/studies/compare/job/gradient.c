@@ -3,11 +3,11 @@
  */
 #include <ctype.h>
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <unistd.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/quantity.h"
 #include "sim/run/rounds/rounds.h"
 #include "sim/studies/compare/job/job.h"
@@ -187,15 +187,13 @@ int pcs_compare_apply_layers(const struct pcs_layers *layers, struct pcs_scenari
     const size_t size = pcs_type_size(c->type);
     const double scale = (double)c->bytes / (double)(size * pcs_layers_elements(layers));
 
-    c->table = calloc(1, sizeof *c->table);
-    bool has_memory = c->table;
-    for (size_t i = 0; has_memory && i < layers->n; i++) {
+    c->table = PCS_NEW(struct pcs_layers, 1);
+    for (size_t i = 0; i < layers->n; i++) {
         const double elements = scale * (double)(layers->starts[i + 1] - layers->starts[i]);
-        has_memory = pcs_layers_add(c->table, (uint64_t)fmax(round(elements), 1)) == 0 &&
-                     (!layers->ready || pcs_layers_add_ready(c->table, layers->ready[i]) == 0);
+        if (pcs_layers_add(c->table, (uint64_t)fmax(round(elements), 1)) < 0 ||
+            (layers->ready && pcs_layers_add_ready(c->table, layers->ready[i]) < 0))
+            return pcs_error_set(error, "out of memory");
     }
-    if (!has_memory)
-        return pcs_error_set(error, "out of memory");
     c->bytes = size * pcs_layers_elements(c->table);
     return 0;
 }

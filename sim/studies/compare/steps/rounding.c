@@ -8,6 +8,7 @@
 #include <gsl/gsl_randist.h>
 #include <gsl/gsl_sort_double.h>
 
+#include "sim/base/text/allocate.h"
 #include "workloads/stream.h"
 
 /* The log is judged by evenly spaced steps that hold about this many times. */
@@ -49,9 +50,10 @@ static double find_digit_s(const struct pcs_step_log *log, size_t steps, double 
     return digit_s;
 }
 
-static void add_noise(struct pcs_step_log *log, double digit_s, gsl_rng *rng)
+static void add_noise(struct pcs_step_log *log, double digit_s)
 {
     const size_t ranks = (size_t)log->ranks;
+    gsl_rng *rng = pcs_or_exit(pcs_stream_create(0, PCS_PURPOSE_ROUNDING, 0));
 
     for (size_t t = 0; t < log->steps; t++) {
         double *times_s = &log->times_s[t * ranks];
@@ -60,21 +62,19 @@ static void add_noise(struct pcs_step_log *log, double digit_s, gsl_rng *rng)
                           fmin(NOISE_OF_DIGIT * digit_s, NOISE_OF_TIME * times_s[r]);
         log->at[t].load = pcs_step_load_of(times_s, ranks);
     }
+    gsl_rng_free(rng);
 }
 
 int pcs_step_log_break_ties(struct pcs_step_log *log)
 {
     const size_t steps = MIN(log->steps, howmany(TIMES_SAMPLED, (size_t)log->ranks));
     double *sorted_s = calloc(steps * (size_t)log->ranks, sizeof *sorted_s);
-    gsl_rng *rng = sorted_s ? pcs_stream_create(0, PCS_PURPOSE_ROUNDING, 0) : NULL;
 
-    if (rng)
-        log->rounding_s = find_digit_s(log, steps, sorted_s);
-    free(sorted_s);
-    if (!rng)
+    if (!sorted_s)
         return -1;
+    log->rounding_s = find_digit_s(log, steps, sorted_s);
+    free(sorted_s);
     if (log->rounding_s > 0)
-        add_noise(log, log->rounding_s, rng);
-    gsl_rng_free(rng);
+        add_noise(log, log->rounding_s);
     return 0;
 }

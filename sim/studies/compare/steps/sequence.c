@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "workloads/stream.h"
 
 #define RESAMPLE_BLOCKS 10
@@ -92,10 +93,9 @@ int pcs_sequence_init(struct pcs_sequence *s, const struct pcs_step_log *log,
                                .is_balanced = spec->is_balanced,
                                .order = calloc(n, sizeof *s->order),
                                .loads = calloc(steps, sizeof *s->loads)};
-    gsl_rng *rng =
-        s->order && s->loads ? pcs_stream_create(spec->seed, PCS_PURPOSE_TRACE_COPIES, 0) : NULL;
-    if (!rng)
+    if (!s->order || !s->loads)
         return -1;
+    gsl_rng *rng = pcs_or_exit(pcs_stream_create(spec->seed, PCS_PURPOSE_TRACE_COPIES, 0));
     draw_order(s, spec, rng);
     const int rc = log->job_ranks > log->ranks ? pcs_shifts_init(&s->shifts, n, rng) : 0;
     gsl_rng_free(rng);

@@ -77,8 +77,6 @@ int pcs_input_files_create(struct pcs_scenario *scenario, struct pcs_words *path
     for (int i = 0; i < n; i++) {
         pcs_words_add(paths, "%s/pcollsim-%s-XXXXXX",
                       directory && *directory == '/' ? directory : "/tmp", files[i].purpose);
-        if (paths->failed)
-            return pcs_error_set(error, "out of memory");
         char *path = *files[i].name = paths->items[paths->items_n - 1];
         if (write_temporary(&files[i], path) < 0)
             return pcs_error_set(error, "cannot write %s: %s", path, strerror(errno));

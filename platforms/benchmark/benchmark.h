@@ -1,6 +1,6 @@
 /*
  * The allreduce times of the user's own cluster, from the output of nccl-tests, rccl-tests, the OSU
- * Micro-Benchmarks or the Intel MPI Benchmarks. sim/studies/fit/benchmark_network.h finds
+ * Micro-Benchmarks or the Intel MPI Benchmarks. sim/tools/fit/benchmark_network.h finds
  * the links with which a simulation takes these times. docs/reference/platforms.md describes the
  * fit and its limits.
  */

@@ -15,8 +15,8 @@
 #include "sim/base/version/installed.h"
 #include "sim/base/version/result_names.h"
 #include "sim/scenario/keys/nearest.h"
-#include "sim/studies/sweep/stored_sweep.h"
-#include "sim/studies/sweep/unfinished.h"
+#include "sim/sweep/stored_sweep.h"
+#include "sim/sweep/unfinished.h"
 
 #define EXTENSION ".yaml"
 

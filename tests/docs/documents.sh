@@ -69,7 +69,7 @@ done
 [ ! -e README ] || cut -d, -f14,15,32 README/experiment/solo/summary.csv |
     grep -qxF 1.3691341298189432,4,62.61744172282554 ||
     fail "the README's smpirun has another result"
-[ ! -e validation ] || python3 -B "$PCS_SOURCE/tests/studies/validate/validation_page.py" validation/validate/validate.csv ||
+[ ! -e validation ] || python3 -B "$PCS_SOURCE/tests/tools/validate/validation_page.py" validation/validate/validate.csv ||
     fail "docs/evidence/validation.csv is not what pcollsim validate writes"
 [ ! -e studies ] || (cd studies && python3 -B "$PCS_SOURCE/tests/docs/study_tables.py") ||
     fail "docs/evidence/studies.md differs from its sweeps"

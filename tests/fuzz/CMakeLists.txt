@@ -18,7 +18,7 @@ pcs_add_harness(delays SOURCES sim/bindings/mpi/delays/table.c)
 pcs_add_harness(directory LIBS pcs_workloads)
 pcs_add_harness(json LIBS pcs_workloads)
 pcs_add_harness(policy SOURCES sim/run/policy/decision.c sim/run/policy/plan.c LIBS pcs_analysis)
-pcs_add_harness(results SOURCES sim/run/store/stored_rows.c sim/studies/sweep/previous_table.c
+pcs_add_harness(results SOURCES sim/run/store/stored_rows.c sim/sweep/previous_table.c
   LIBS pcs_analysis)
 pcs_add_harness(schedule LIBS pcs_schedule_file)
 pcs_add_harness(yaml)

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from commands import PCOLLSIM, read
 
 # Only in format 1 does a sweep give these keys to every kind that takes them, as the checks expect.
-# tests/studies/sweep/owned_keys.py tests which kinds get them today.
+# tests/sweep/owned_keys.py tests which kinds get them today.
 OWNED_KEYS = {f"collective.{key}" for key in ("late", "result", "sync_period", "max_staleness",
                                               "model_sync_period", "every", "average")}
 

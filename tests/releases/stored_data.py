@@ -19,7 +19,7 @@ from edited_results import edit, rewrite
 
 # These fixtures lie beside the tests of their own migration.
 BORROWED = {"1.5.0/own-copies": "run/store/host_files/release-1.5.0",
-            "1.6.0/quoted-cells": "studies/sweep/quoted_cells"}
+            "1.6.0/quoted-cells": "sweep/quoted_cells"}
 QUOTED_DATA = {"calm.csv": "value\n9\n10\n11\n", "büsy.csv": "value\n5\n25\n8\n"}
 
 # What a run had, although its scenario.yaml does not say so. None stands for no such key.

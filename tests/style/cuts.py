@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 # These take a fixed number of digits from a hash or from the id of a run.
-HASHES = {"sim/studies/compare/schedules.c", "sim/studies/sweep/previous_table.c"}
+HASHES = {"sim/tools/compare/schedules.c", "sim/sweep/previous_table.c"}
 
 
 def find_cuts():

@@ -1,6 +1,6 @@
 /*
  * Turns the collectives that a loop runs besides the sum of its gradients into barriers between
- * steps, and finds what they add to a step. sim/studies/compare/README.md gives the reasons.
+ * steps, and finds what they add to a step. sim/tools/compare/README.md gives the reasons.
  */
 #include <math.h>
 #include <stdlib.h>

@@ -6,7 +6,7 @@
 #define PCS_CLI_COMPARE_OUTPUTS_H
 
 #include "sim/cli/compare/question.h"
-#include "sim/studies/compare/comparison.h"
+#include "sim/tools/compare/comparison.h"
 
 /** Create the directories, and check that no output would destroy a file of the user's. */
 int pcs_compare_prepare_outputs(const struct pcs_compare_values *values,

@@ -6,7 +6,7 @@
 
 #include "sim/cli/compare/platform_option.h"
 #include "sim/cli/import_files.h"
-#include "sim/studies/compare/job/job.h"
+#include "sim/tools/compare/job/job.h"
 
 /** Values of the command's options; NULL or 0 where one is not given. */
 struct pcs_compare_values {

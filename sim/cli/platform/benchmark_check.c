@@ -5,7 +5,7 @@
 
 #include "sim/base/text/terminal.h"
 #include "sim/cli/platform/benchmark_notes.h"
-#include "sim/studies/fit/benchmark_ranges.h"
+#include "sim/tools/fit/benchmark_ranges.h"
 
 static double mib(uint64_t bytes)
 {

@@ -20,7 +20,7 @@
 #include "sim/scenario/network/cluster_name.h"
 #include "sim/scenario/network/network_notes.h"
 #include "sim/scenario/scenario.h"
-#include "sim/studies/fit/benchmark_ranges.h"
+#include "sim/tools/fit/benchmark_ranges.h"
 
 /** Of --check: as many as its largest allreduce has. */
 #define CHECK_RANKS "64"

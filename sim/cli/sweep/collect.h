@@ -5,7 +5,7 @@
 #define PCS_CLI_SWEEP_COLLECT_H
 
 #include "sim/cli/sweep/options.h"
-#include "sim/studies/sweep/plan.h"
+#include "sim/sweep/plan.h"
 
 /**
  * Read the folder again and write results.csv and failed.csv if no run is missing. With --collect

@@ -4,8 +4,8 @@
 #include "sim/base/version/result_names.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/messages.h"
-#include "sim/studies/sweep/stored_machine.h"
-#include "sim/studies/sweep/stored_sweep.h"
+#include "sim/sweep/stored_machine.h"
+#include "sim/sweep/stored_sweep.h"
 
 static enum pcs_status take_defaults(const char *folder, struct pcs_sweep_options *options,
                                      struct pcs_error *error)

@@ -7,7 +7,7 @@
 #include "sim/base/text/words.h"
 #include "sim/cli/command.h"
 #include "sim/run/policy/source.h"
-#include "sim/studies/sweep/request.h"
+#include "sim/sweep/request.h"
 
 struct pcs_sweep_options {
     struct pcs_sweep_request request;

@@ -5,7 +5,7 @@
 #define PCS_CLI_SWEEP_SHOW_H
 
 #include "sim/cli/sweep/options.h"
-#include "sim/studies/sweep/plan.h"
+#include "sim/sweep/plan.h"
 
 /** --list */
 int pcs_sweep_show_list(const struct pcs_plan *plan, bool has_states);

@@ -9,8 +9,8 @@
 #include "sim/cli/messages.h"
 #include "sim/cli/output.h"
 #include "sim/run/launch/child.h"
-#include "sim/studies/validate/runs.h"
-#include "sim/studies/validate/tables.h"
+#include "sim/tools/validate/runs.h"
+#include "sim/tools/validate/tables.h"
 
 #define MICROBENCH "microbench"
 

@@ -5,7 +5,7 @@
 #ifndef PCS_CLI_VALIDATE_DIRECTORY_H
 #define PCS_CLI_VALIDATE_DIRECTORY_H
 
-#include "sim/studies/validate/experiment.h"
+#include "sim/tools/validate/experiment.h"
 
 struct pcs_validate_directory {
     const char *path;

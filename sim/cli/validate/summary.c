@@ -3,7 +3,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "sim/studies/validate/measurement.h"
+#include "sim/tools/validate/measurement.h"
 
 #define PERCENT (100 * PCS_EXPERIMENT_ALLOWED)
 

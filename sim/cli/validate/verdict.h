@@ -4,7 +4,7 @@
 #ifndef PCS_CLI_VALIDATE_VERDICT_H
 #define PCS_CLI_VALIDATE_VERDICT_H
 
-#include "sim/studies/validate/experiment.h"
+#include "sim/tools/validate/experiment.h"
 
 /** Report on stderr each figure that is further off than allowed. @return how many there are */
 int pcs_validate_report_misses(const struct pcs_experiment_list *list);

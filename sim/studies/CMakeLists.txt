@@ -1,2 +1,0 @@
-# Questions that take many runs.
-pcs_add_subdirectories()

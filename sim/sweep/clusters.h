@@ -1,0 +1,20 @@
+/*
+ * Stores the scenarios of a sweep's runs, which results.csv does not tell.
+ * analysis/results/sweep_clusters.h describes the file.
+ */
+#ifndef PCS_SWEEP_CLUSTERS_H
+#define PCS_SWEEP_CLUSTERS_H
+
+#include "sim/sweep/plan.h"
+
+/** @return the number of a scenario's setting in plan->clusters */
+int pcs_plan_add_cluster(struct pcs_plan *plan, const struct pcs_scenario *scenario);
+
+/** Print the text of the file, as a pcs_print_function. */
+int pcs_plan_print_clusters(const void *plan, FILE *out);
+
+/** Write the file, unless a file of the user has its name. */
+enum pcs_status pcs_plan_write_clusters(const struct pcs_plan *plan, const char *folder,
+                                        struct pcs_error *error);
+
+#endif

@@ -1,0 +1,87 @@
+#include "sim/sweep/kept.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "sim/base/system/file.h"
+#include "sim/base/text/memory_stream.h"
+
+struct contents {
+    const char *bytes;
+    size_t length;
+};
+
+static int put_contents(const void *context, FILE *out)
+{
+    const struct contents *contents = context;
+
+    return fwrite(contents->bytes, 1, contents->length, out) == contents->length ? 0 : -1;
+}
+
+enum pcs_status pcs_keep_text(const char *folder, const char *name, const char *bytes,
+                              size_t length, const struct pcs_notices *notices,
+                              struct pcs_error *error)
+{
+    const struct contents contents = {bytes, length};
+    const struct pcs_file_path original = pcs_path("%s/%s", folder, name);
+    const int stem = (int)strcspn(name, ".");
+    struct pcs_file_path copy;
+    struct stat file;
+
+    for (int n = 1;; n++) {
+        copy = pcs_path("%s/%.*s-before-%d%s", folder, stem, name, n, name + stem);
+        errno = 0;
+        if (lstat(copy.text, &file) < 0)
+            break;
+        if (pcs_file_has_contents(copy.text, bytes, length))
+            return PCS_OK;
+        if (errno == ENOMEM)
+            return PCS_FAIL(error, "out of memory");
+    }
+    if (pcs_output_files_write(
+            &(struct pcs_output){copy.text, put_contents, &contents, original.text}, 1, error) !=
+        PCS_OK)
+        return PCS_FAILED;
+    if (notices)
+        pcs_notify(notices,
+                   "note: an earlier table has runs or edits that the new one will lack, so it is "
+                   "kept as %s",
+                   copy.text);
+    return PCS_OK;
+}
+
+enum pcs_status pcs_keep_printed(const char *folder, const char *name, pcs_print_function *print,
+                                 const void *context, const struct pcs_notices *notices,
+                                 struct pcs_error *error)
+{
+    char *text = NULL;
+    size_t length = 0;
+    FILE *out = pcs_memory_stream_open(&text, &length);
+    enum pcs_status status = pcs_output_stream_write(out, name, print, context, error);
+
+    fclose(out);
+    if (status == PCS_OK)
+        status = pcs_keep_text(folder, name, text, length, notices, error);
+    free(text);
+    return status;
+}
+
+enum pcs_status pcs_keep_file(const char *folder, const char *name, const char *source,
+                              const struct pcs_notices *notices, struct pcs_error *error)
+{
+    const struct pcs_file_path path = pcs_path("%s/%s", folder, source);
+    struct stat file;
+    char *text;
+    size_t length;
+
+    if (stat(path.text, &file) < 0 ? errno == ENOENT : file.st_size == 0)
+        return PCS_OK;
+    if (pcs_file_read(&(struct pcs_source){.name = path.text}, SIZE_MAX / 4, &text, &length,
+                      error) < 0)
+        return PCS_FAILED;
+    const enum pcs_status status = pcs_keep_text(folder, name, text, length, notices, error);
+    free(text);
+    return status;
+}

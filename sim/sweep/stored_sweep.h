@@ -1,0 +1,29 @@
+/*
+ * The file sweep.yaml of a sweep folder, from which the last sweep can be repeated or extended. Its
+ * first line holds the hash of the rest, which tells it from a file that the user wrote or edited.
+ */
+#ifndef PCS_SWEEP_STORED_SWEEP_H
+#define PCS_SWEEP_STORED_SWEEP_H
+
+#include "sim/base/version/result_names.h"
+#include "sim/sweep/plan.h"
+
+/** @param is_collected  only the finished runs of the file @p path are asked for
+ *  @return the former defaults that it keeps if a sweep has stored it. Blocks. */
+unsigned pcs_stored_sweep_former_defaults(const char *path, bool is_collected);
+
+/** @return whether the folder has another sweep.yaml than the planned sweep would store. Blocks. */
+bool pcs_stored_sweep_is_other(const struct pcs_plan *plan, const char *folder);
+
+/**
+ * Store a sweep in the request's folder. A file of the user's stays, and so does a link or a
+ * read-only file. That of an earlier sweep is kept. If no file can describe this sweep, a notice
+ * says why. Blocks.
+ *
+ * @return PCS_OK or PCS_FAILED
+ */
+enum pcs_status pcs_stored_sweep_write(const struct pcs_plan *plan,
+                                       const struct pcs_sweep_request *request,
+                                       struct pcs_error *error);
+
+#endif

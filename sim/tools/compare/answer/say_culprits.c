@@ -1,0 +1,199 @@
+/*
+ * The sentences of an answer on the slow ranks and their repair.
+ */
+#include <ctype.h>
+
+#include "sim/tools/compare/answer/wording.h"
+#include "sim/tools/compare/culprits/slow_text.h"
+
+static struct pcs_rank_names names_of(const struct pcs_answer *answer)
+{
+    return (struct pcs_rank_names){pcs_answer_unit(answer), answer->names};
+}
+
+static void add_culprits(struct pcs_string *out, const struct pcs_answer *answer,
+                         const struct pcs_slow_ranks *slow)
+{
+    const struct pcs_rank_names names = names_of(answer);
+
+    pcs_slow_text_add_names(out, slow, &names);
+}
+
+static void describe_culprits(struct pcs_string *out, const struct pcs_answer *answer,
+                              const struct pcs_slow_ranks *slow)
+{
+    const struct pcs_rank_names names = names_of(answer);
+
+    pcs_slow_text_describe(out, slow, &names);
+}
+
+/* ---- the advice ------------------------------------------------------------------------------ */
+
+static bool does_skipping_help(const struct pcs_answer *answer, double gain)
+{
+    for (int i = 1; i < answer->rules_n; i++)
+        if (answer->rules[i].skips &&
+            answer->rules[i].more_steps.mean >= PCS_ANSWER_GAIN_PART * gain)
+            return true;
+    return false;
+}
+
+static void say_stage(struct pcs_answer *answer, const struct pcs_slow_ranks *slow)
+{
+    pcs_string_add(&answer->headline, "Even out ");
+    add_culprits(&answer->headline, answer, slow);
+    pcs_string_add(&answer->headline, ": at most %s", answer->emphasis);
+    pcs_string_add(&answer->price, "They always take ");
+    pcs_slow_text_add_factor(&answer->price, slow);
+    pcs_string_add(&answer->price, " times as long: another pipeline stage, or slower machines.");
+}
+
+void pcs_answer_say_repair(struct pcs_answer *answer, const struct pcs_slow_ranks *slow,
+                           double counted)
+{
+    const double gain = answer->rules[answer->chosen].more_samples.mean;
+
+    pcs_answer_put_row_gain(&answer->rules[answer->chosen], answer->emphasis);
+    if (answer->no_rule)
+        pcs_answer_put(answer->turns, "%s", answer->no_rule);
+    else if (pcs_answer_lossless_gain(answer) >= gain + PCS_ANSWER_GAIN_MIN)
+        pcs_answer_put(answer->turns, "A rule gains more, but makes gradients late. Measure again "
+                                      "after the repair.");
+    if (answer->suspects_stages) {
+        say_stage(answer, slow);
+        return;
+    }
+    pcs_string_add(&answer->headline, "Fix ");
+    add_culprits(&answer->headline, answer, slow);
+    pcs_string_add(&answer->headline, "%s: %s",
+                   answer->has_replicas ? "" : pcs_slow_text_node(slow), answer->emphasis);
+    describe_culprits(&answer->price, answer, slow);
+    if (pcs_slow_ranks_count_steady(slow) == slow->n && does_skipping_help(answer, gain))
+        pcs_string_add(&answer->price,
+                       slow->n == 1 ? " If it skips steps, %.0f %% of its data count."
+                                    : " If they skip steps, %.0f %% of their data count.",
+                       100 * counted);
+}
+
+/* Name a repair that is not the advice, if it matters. */
+static void say_other_repair(struct pcs_answer *answer, const struct pcs_slow_ranks *slow)
+{
+    const bool gains = answer->repair_gain >= PCS_ANSWER_GAIN_MIN;
+    struct pcs_string *out = &answer->repair;
+    char gain[PCS_ANSWER_TEXT_SIZE];
+
+    if (!gains && (!slow->set_pace || answer->suspects_stages || answer->no_rule))
+        return;
+    const int evened = pcs_answer_find_row(answer, PCS_ROLE_EVENED);
+    if (evened >= 0)
+        pcs_answer_put_row_gain(&answer->rules[evened], gain);
+    else
+        pcs_answer_put_gain(answer->repair_gain, gain);
+    pcs_string_add(out, answer->suspects_stages ? "If " : "Fixing ");
+    add_culprits(out, answer, slow);
+    if (answer->suspects_stages) {
+        pcs_string_add(out, " are slower machines, their repair gives %s.", gain);
+        return;
+    }
+    if (gains)
+        pcs_string_add(out, " gives %s without late gradients. ", gain);
+    else
+        pcs_string_add(out, " would let the rules gain more. ");
+    describe_culprits(out, answer, slow);
+}
+
+/* ---- the slowest ranks ----------------------------------------------------------------------- */
+
+/* @return the rank that is slower than all others in @p step, or -1
+ * @param waiting_s  is set to the step's slowest time minus its mean time */
+static int find_slowest(const struct pcs_answer *answer, uint32_t step, double *waiting_s)
+{
+    double slowest_s = -1, sum_s = 0;
+    int slowest = -1;
+
+    for (int rank = 0; rank < answer->times_ranks; rank++) {
+        const double time_s = answer->times[(size_t)rank * answer->times_steps + step];
+        sum_s += time_s;
+        if (time_s >= slowest_s)
+            slowest = time_s > slowest_s ? rank : -1;
+        slowest_s = time_s > slowest_s ? time_s : slowest_s;
+    }
+    *waiting_s = slowest_s - sum_s / answer->times_ranks;
+    return slowest;
+}
+
+/* A rank for which most of the time is waited wins a majority vote that is weighted by time.
+ * @return that rank if there is one, and else any rank that is ever the slowest, or -1 */
+static int vote(const struct pcs_answer *answer)
+{
+    double lead_s = 0, waiting_s;
+    int leader = -1;
+
+    for (uint32_t t = 0; t < answer->times_steps; t++) {
+        const int slowest = find_slowest(answer, t, &waiting_s);
+        if (slowest < 0)
+            continue;
+        lead_s += slowest == leader ? waiting_s : -waiting_s;
+        if (lead_s < 0) {
+            leader = slowest;
+            lead_s = -lead_s;
+        }
+    }
+    return leader;
+}
+
+static double find_waiting_share(const struct pcs_answer *answer, int rank)
+{
+    double own_s = 0, all_s = 0, waiting_s;
+
+    for (uint32_t t = 0; t < answer->times_steps; t++) {
+        own_s += find_slowest(answer, t, &waiting_s) == rank ? waiting_s : 0;
+        all_s += waiting_s;
+    }
+    return own_s / all_s;
+}
+
+static void say_no_culprit(struct pcs_answer *answer)
+{
+    const char *unit = pcs_answer_unit(answer);
+    const int leader = vote(answer);
+
+    if (leader < 0) {
+        pcs_string_add(&answer->slowest, "No single %s is the slowest", unit);
+        pcs_string_add(&answer->slowest_why, "No rank is slower than all others in any step.");
+        return;
+    }
+    const double share = find_waiting_share(answer, leader);
+    if (share > 0.5) {
+        pcs_string_add(&answer->slowest, "No repair can be advised");
+        pcs_string_add(&answer->slowest_why,
+                       "The steps in which %s %s is the slowest hold %.0f %% of the waiting. But "
+                       "either chance can explain that, or a repair would gain less than %.0f %%.",
+                       unit, answer->names[leader], 100 * share, 100 * PCS_REPAIR_GAIN_MIN);
+        return;
+    }
+    pcs_string_add(&answer->slowest, "The slowest %s changes from step to step", unit);
+    pcs_string_add(&answer->slowest_why,
+                   "In these %u steps, no %s is clearly slower than most others, or its repair "
+                   "would gain less than %.0f %%. Slow %ss are not found if they are the majority.",
+                   answer->times_steps, unit, 100 * PCS_REPAIR_GAIN_MIN, unit);
+}
+
+void pcs_answer_say_slowest(struct pcs_answer *answer, const struct pcs_slow_ranks *slow)
+{
+    if (slow->n == 0) {
+        say_no_culprit(answer);
+        return;
+    }
+    const bool is_steady = pcs_slow_ranks_count_steady(slow) == slow->n;
+    add_culprits(&answer->slowest, answer, slow);
+    const char *names = pcs_string_text(&answer->slowest);
+    pcs_string_set(&answer->slowest, "%c%s %s slow %s", toupper((unsigned char)*names), names + 1,
+                   slow->n == 1 ? "is" : "are", is_steady ? "throughout" : "part of the time");
+    describe_culprits(&answer->slowest_why, answer, slow);
+    if (answer->suspects_stages)
+        pcs_string_add(&answer->slowest_why,
+                       " That is another stage of a pipeline, or slower machines.");
+    if (answer->chosen < 0 || answer->rules[answer->chosen].role != PCS_ROLE_EVENED)
+        say_other_repair(answer, slow);
+}

@@ -1,0 +1,336 @@
+#include "sim/tools/compare/culprits/repair.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include <gsl/gsl_sort_double.h>
+#include <gsl/gsl_statistics_double.h>
+
+#include "sim/tools/compare/culprits/spells.h"
+
+/* A culprit is like the others if its excess is within so many standard deviations. */
+#define DEVIATIONS 3
+/* Without a pattern, spells still describe a culprit if they hold about the time of its repair. */
+#define SPELLS_PART_MIN 0.67
+#define SPELLS_PART_MAX 1.2
+/* Ratios above this quantile are taken as pauses in the search for frequent slow steps. */
+#define FREQUENT_QUANTILE 0.9
+/* The others' distribution is taken from about this many times, or from all steps of one rank. */
+#define POOL_TIMES (1U << 18)
+
+/* Where the slow steps are looked for, in this order. */
+enum pattern { PATTERN_SPELLS, PATTERN_RARE_STEPS, PATTERN_FREQUENT_STEPS, PATTERNS };
+
+struct repair {
+    const struct pcs_step_times *times;
+    double *repaired_s;
+    size_t *healthy, healthy_n;
+    double *levels_s;         /* [step]: the median of the healthy ranks */
+    double usual_s;           /* the median level */
+    double *values, *scratch; /* one for each step; scratch also fits the ranks */
+    size_t *order;            /* [step] */
+    double *pool;             /* sorted ratios of healthy ranks; NULL until they are needed */
+    size_t pool_n;
+};
+
+/* A measure turns a time into a value that can be compared between steps. */
+typedef double measure(const struct repair *r, double time_s, size_t step);
+
+static double as_time(const struct repair *r, double time_s, size_t step)
+{
+    (void)r;
+    (void)step;
+    return time_s;
+}
+
+static double as_difference(const struct repair *r, double time_s, size_t step)
+{
+    return time_s - r->levels_s[step];
+}
+
+static double as_ratio(const struct repair *r, double time_s, size_t step)
+{
+    return r->levels_s[step] > 0 ? time_s / r->levels_s[step] : 1;
+}
+
+/* Unlike a ratio, this keeps the size of a pause that falls into a checkpoint of all ranks. */
+static double as_deviation(const struct repair *r, double time_s, size_t step)
+{
+    const double scale_s = fmin(r->levels_s[step], r->usual_s);
+
+    return scale_s > 0 ? 1 + as_difference(r, time_s, step) / scale_s : 1;
+}
+
+static void find_levels(struct repair *r, const struct pcs_culprit *culprits, size_t n)
+{
+    const size_t ranks = r->times->ranks;
+
+    for (size_t i = 0, rank = 0; i <= n; i++) {
+        while (rank < (i < n ? culprits[i].first : ranks))
+            r->healthy[r->healthy_n++] = rank++;
+        rank += i < n ? culprits[i].ranks : 0;
+    }
+    for (size_t t = 0; t < r->times->steps; t++) {
+        for (size_t i = 0; i < r->healthy_n; i++)
+            r->scratch[i] = r->times->at[t * ranks + r->healthy[i]];
+        r->levels_s[t] = gsl_stats_median(r->scratch, 1, r->healthy_n);
+    }
+    memcpy(r->scratch, r->levels_s, r->times->steps * sizeof *r->scratch);
+    r->usual_s = gsl_stats_median(r->scratch, 1, r->times->steps);
+}
+
+/* Set each step's value from the median of the measured times of @p n ranks. */
+static void take_values(struct repair *r, measure *as, size_t first, size_t n)
+{
+    for (size_t t = 0; t < r->times->steps; t++) {
+        memcpy(r->scratch, &r->times->at[t * r->times->ranks + first], n * sizeof *r->scratch);
+        r->values[t] = as(r, gsl_stats_median(r->scratch, 1, n), t);
+    }
+}
+
+static double find_quantile(struct repair *r, const struct pcs_culprit *culprit, double share)
+{
+    return pcs_spells_quantile(r->values, r->times->steps, culprit->is_slow, share, r->scratch);
+}
+
+static double find_removed_s(const struct repair *r, const struct pcs_culprit *culprit)
+{
+    double sum_s = 0;
+
+    for (size_t t = 0; t < r->times->steps; t++) {
+        const size_t first = t * r->times->ranks + culprit->first;
+        for (size_t i = first; i < first + culprit->ranks; i++)
+            sum_s += r->times->at[i] - r->repaired_s[i];
+    }
+    return sum_s / (double)culprit->ranks;
+}
+
+/* ---- patterns -------------------------------------------------------------------------------- */
+
+static int find_slow_steps(struct repair *r, struct pcs_culprit *culprit, enum pattern pattern)
+{
+    const size_t steps = r->times->steps;
+    double greatest = INFINITY;
+
+    take_values(r, pattern == PATTERN_RARE_STEPS ? as_deviation : as_ratio, culprit->first,
+                culprit->ranks);
+    if (pattern == PATTERN_SPELLS)
+        return pcs_spells_find(r->values, steps, culprit->is_slow);
+    if (pattern == PATTERN_FREQUENT_STEPS) {
+        memset(culprit->is_slow, true, steps * sizeof *culprit->is_slow);
+        greatest = find_quantile(r, culprit, FREQUENT_QUANTILE);
+    }
+    pcs_spells_find_single_steps(r->values, steps, greatest, culprit->is_slow);
+    return 0;
+}
+
+/* @return the interquartile range of a rank in the culprit's slow steps */
+static double find_spread_s(struct repair *r, const struct pcs_culprit *culprit, size_t rank)
+{
+    take_values(r, as_time, rank, 1);
+    return find_quantile(r, culprit, 0.75) - find_quantile(r, culprit, 0.25);
+}
+
+/* A factor also widens the spread of the times, whereas an added time does not. */
+static bool is_slow_by_factor(struct repair *r, const struct pcs_culprit *culprit)
+{
+    double own_s = 0, others_s = 0;
+
+    for (size_t i = 0; i < culprit->ranks; i++) {
+        own_s += find_spread_s(r, culprit, culprit->first + i);
+        others_s += find_spread_s(r, culprit, r->healthy[i % r->healthy_n]);
+    }
+    take_values(r, as_ratio, culprit->first, culprit->ranks);
+    return own_s >= others_s * sqrt(find_quantile(r, culprit, 0.5));
+}
+
+static int remove_pattern(struct repair *r, struct pcs_culprit *culprit, enum pattern pattern)
+{
+    if (find_slow_steps(r, culprit, pattern) < 0)
+        return -1;
+    const bool has_factor = is_slow_by_factor(r, culprit);
+    for (size_t rank = culprit->first; rank < culprit->first + culprit->ranks; rank++) {
+        take_values(r, has_factor ? as_ratio : as_difference, rank, 1);
+        const double median = find_quantile(r, culprit, 0.5);
+        for (size_t t = 0, at = rank; t < r->times->steps; t++, at += r->times->ranks) {
+            const double time_s = r->times->at[at];
+            const double less_s = has_factor ? time_s / fmax(median, 1) : time_s - fmax(median, 0);
+            r->repaired_s[at] = culprit->is_slow[t] ? fmax(less_s, 0) : time_s;
+        }
+    }
+    return 0;
+}
+
+/* Chance is measured on groups of as many healthy ranks, since those of a node may stall together.
+ */
+static bool differs(const struct repair *r, const struct pcs_culprit *culprit,
+                    const struct pcs_excess *table)
+{
+    const size_t size = MIN(culprit->ranks, r->healthy_n), groups = r->healthy_n / size;
+    double own_s = 0, sum_s = 0, squares = 0;
+
+    for (size_t i = 0; i < culprit->ranks; i++)
+        own_s += pcs_excess_total_s(table, culprit->first + i) / (double)culprit->ranks;
+    for (size_t b = 0; b < table->blocks; b++) {
+        for (size_t group = 0; group < groups; group++) {
+            double group_s = 0;
+            for (size_t i = group * size; i < (group + 1) * size; i++)
+                group_s += table->sums_s[b * table->units + r->healthy[i]] / (double)size;
+            sum_s += group_s;
+            squares += group_s * group_s;
+        }
+    }
+    const double n = (double)groups, usual_s = sum_s / n;
+    const double variance = squares / n - usual_s * usual_s / (double)table->blocks;
+    return fabs(own_s - usual_s) > DEVIATIONS * sqrt(fmax(variance, 0) * (1 + 1 / n));
+}
+
+/* Try a pattern on the culprits that have none yet. */
+static int try_pattern(struct repair *r, struct pcs_culprit *culprits, size_t n,
+                       enum pattern pattern)
+{
+    const struct pcs_step_times repaired = {r->repaired_s, r->times->ranks, r->times->steps};
+    struct pcs_excess tables[PCS_EXCESS_KINDS];
+    bool is_needed = false;
+
+    for (size_t i = 0; i < n; i++) {
+        is_needed |= !culprits[i].has_pattern;
+        if (!culprits[i].has_pattern && remove_pattern(r, &culprits[i], pattern) < 0)
+            return -1;
+    }
+    if (!is_needed)
+        return 0;
+    const int rc = pcs_excess_init(tables, &repaired);
+    for (struct pcs_culprit *culprit = culprits; rc == 0 && culprit < culprits + n; culprit++)
+        culprit->has_pattern |= find_removed_s(r, culprit) > 0 &&
+                                !differs(r, culprit, &tables[PCS_EXCESS_WHOLE]) &&
+                                !differs(r, culprit, &tables[PCS_EXCESS_CAPPED]);
+    for (int kind = 0; kind < PCS_EXCESS_KINDS; kind++)
+        pcs_excess_fini(&tables[kind]);
+    return rc;
+}
+
+/* ---- quantiles ------------------------------------------------------------------------------- */
+
+/* A single healthy rank is its own median. The steps in which it is the slower one then show the
+ * spread between two healthy ranks. */
+static void pool_mirrored(struct repair *r, size_t rank)
+{
+    for (size_t t = 0; t < r->times->steps; t++) {
+        const double ratio = as_deviation(r, r->repaired_s[t * r->times->ranks + rank], t);
+        if (ratio > 0 && ratio <= 1) {
+            r->pool[r->pool_n++] = ratio;
+            r->pool[r->pool_n++] = 1 / ratio;
+        }
+    }
+    if (r->pool_n == 0)
+        r->pool[r->pool_n++] = 1;
+}
+
+static int make_pool(struct repair *r, const struct pcs_culprit *culprit)
+{
+    const size_t steps = r->times->steps, n = MIN(r->healthy_n, howmany(POOL_TIMES, steps));
+
+    r->pool = calloc((n + 1) * steps, sizeof *r->pool);
+    if (!r->pool)
+        return -1;
+    if (r->healthy_n == 1)
+        pool_mirrored(r, culprit->first);
+    for (size_t i = 0; r->healthy_n > 1 && i < n; i++) {
+        take_values(r, as_deviation, r->healthy[i * r->healthy_n / n], 1);
+        memcpy(&r->pool[r->pool_n], r->values, steps * sizeof *r->pool);
+        r->pool_n += steps;
+    }
+    gsl_sort(r->pool, 1, r->pool_n);
+    return 0;
+}
+
+/* Each time gets the mean of its part of the pool, so that pauses keep their weight even if they
+ * are rarer than one in a rank's steps. No step becomes slower than it was measured. */
+static void map_quantiles(struct repair *r, size_t rank)
+{
+    const size_t steps = r->times->steps;
+
+    for (size_t t = 0; t < steps; t++)
+        r->values[t] = as_deviation(r, r->repaired_s[t * r->times->ranks + rank], t);
+    gsl_sort_index(r->order, r->values, 1, steps);
+    for (size_t i = 0; i < steps; i++) {
+        const size_t first = i * r->pool_n / steps, end = howmany((i + 1) * r->pool_n, steps);
+        const size_t t = r->order[i], at = t * r->times->ranks + rank;
+        const double excess = gsl_stats_mean(&r->pool[first], 1, end - first) - 1;
+        const double time_s = r->levels_s[t] + excess * fmin(r->levels_s[t], r->usual_s);
+        r->repaired_s[at] = fmin(fmax(time_s, 0), r->times->at[at]);
+    }
+}
+
+/* Spells are removed first, or all ranks of a node would get their longest times in the same steps.
+ */
+static int replace_distribution(struct repair *r, struct pcs_culprit *culprit)
+{
+    if (remove_pattern(r, culprit, PATTERN_SPELLS) < 0 || (!r->pool && make_pool(r, culprit) < 0))
+        return -1;
+    const double spells_s = find_removed_s(r, culprit);
+    for (size_t i = 0; i < culprit->ranks; i++)
+        map_quantiles(r, culprit->first + i);
+    const double all_s = find_removed_s(r, culprit);
+    return spells_s >= SPELLS_PART_MIN * all_s && spells_s <= SPELLS_PART_MAX * all_s
+               ? 0
+               : find_slow_steps(r, culprit, PATTERN_RARE_STEPS);
+}
+
+/* ---- all of it ------------------------------------------------------------------------------- */
+
+static void describe(struct repair *r, struct pcs_culprit *culprit)
+{
+    take_values(r, as_ratio, culprit->first, culprit->ranks);
+    culprit->factor = find_quantile(r, culprit, 0.5);
+    culprit->excess_s = find_removed_s(r, culprit);
+    culprit->slow_steps = 0;
+    for (size_t t = 0; t < r->times->steps; t++)
+        culprit->slow_steps += culprit->is_slow[t];
+}
+
+static int repair_all(struct repair *r, struct pcs_culprit *culprits, size_t n)
+{
+    memcpy(r->repaired_s, r->times->at, r->times->ranks * r->times->steps * sizeof *r->repaired_s);
+    find_levels(r, culprits, n);
+    for (size_t i = 0; i < n; i++)
+        culprits[i].has_pattern = false;
+    for (enum pattern pattern = 0; pattern < PATTERNS; pattern++)
+        if (try_pattern(r, culprits, n, pattern) < 0)
+            return -1;
+    for (size_t i = 0; i < n; i++) {
+        if (!culprits[i].has_pattern && replace_distribution(r, &culprits[i]) < 0)
+            return -1;
+        describe(r, &culprits[i]);
+    }
+    return 0;
+}
+
+double *pcs_repair(const struct pcs_step_times *times, struct pcs_culprit *culprits, size_t n)
+{
+    const size_t ranks = times->ranks, steps = times->steps;
+    struct repair r = {.times = times,
+                       .repaired_s = calloc(ranks * steps, sizeof *r.repaired_s),
+                       .healthy = calloc(ranks, sizeof *r.healthy),
+                       .levels_s = calloc(steps, sizeof *r.levels_s),
+                       .values = calloc(steps, sizeof *r.values),
+                       .scratch = calloc(MAX(ranks, steps), sizeof *r.scratch),
+                       .order = calloc(steps, sizeof *r.order)};
+    const bool has_memory =
+        r.repaired_s && r.healthy && r.levels_s && r.values && r.scratch && r.order;
+
+    if (!has_memory || repair_all(&r, culprits, n) < 0) {
+        free(r.repaired_s);
+        r.repaired_s = NULL;
+    }
+    free(r.healthy);
+    free(r.levels_s);
+    free(r.values);
+    free(r.scratch);
+    free(r.order);
+    free(r.pool);
+    return r.repaired_s;
+}

@@ -1,0 +1,19 @@
+/*
+ * How the measured replicas of a job lie on nodes.
+ */
+#ifndef PCS_COMPARE_NODES_H
+#define PCS_COMPARE_NODES_H
+
+#include "sim/tools/compare/job/job.h"
+
+/** With fewer nodes, a step's median cannot separate a node's stalls from those of the job. */
+#define PCS_COMPARE_NODES_MIN 4
+
+/** @return how many replicas shared a node according to a recording; 0 if that is unknown */
+int pcs_compare_recorded_node(const struct pcs_compare_job *job);
+
+/** @return how many nodes were measured, if they are too few and are copied to further nodes; else
+ *          0. Unless a recording tells, the nodes are taken to be those of the platform. */
+int pcs_compare_few_nodes(const struct pcs_compare_job *job);
+
+#endif

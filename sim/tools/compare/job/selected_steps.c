@@ -1,0 +1,79 @@
+#include "sim/tools/compare/job/selected_steps.h"
+
+#include <inttypes.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "sim/kinds/rules/spelling.h"
+#include "sim/scenario/keys/delay_selection.h"
+
+/* Compute times that a comparison draws for one seed, and holds in memory. */
+#define TIMES_MAX (16U << 20)
+/* Without a scenario, the run has twice the steps that the selections name, and at least these. */
+#define STEPS_MIN 192U
+
+/** Load the job's scenario without the settings that replace its length. */
+static int read_own_steps(const struct pcs_compare_job *job, uint64_t *steps,
+                          struct pcs_error *error)
+{
+    struct pcs_compare_job own = {.request = job->request};
+    struct pcs_scenario scenario;
+
+    for (int i = 0; i < job->settings.items_n; i++) {
+        if (strncmp(job->settings.items[i], "steps=", strlen("steps=")) != 0)
+            pcs_words_add(&own.settings, "%s", job->settings.items[i]);
+    }
+    const int rc = pcs_compare_load(&own, &scenario, error);
+    pcs_words_fini(&own.settings);
+    if (rc < 0)
+        return -1;
+    *steps = scenario.steps;
+    pcs_scenario_fini(&scenario);
+    return 0;
+}
+
+int pcs_compare_find_run_steps(struct pcs_compare_job *job, struct pcs_error *error)
+{
+    const struct pcs_scenario *source = &job->source;
+    const uint32_t stated =
+        MAX(pcs_delay_stated_steps(&source->compute), pcs_delay_stated_steps(&source->delay));
+    const uint32_t most = TIMES_MAX / (uint32_t)source->ranks;
+    uint64_t steps = MAX(2ULL * stated, STEPS_MIN);
+
+    if (stated == 0)
+        return 0;
+    if (job->request->path && read_own_steps(job, &steps, error) < 0)
+        return -1;
+    /* The rules, and the jobs without the slow ranks, must all end in the same step. */
+    const uint64_t padding = roundup(steps, (uint64_t)PCS_RULE_SYNC_PERIOD) - steps;
+    steps += padding;
+    if (steps > most)
+        return pcs_error_set(error,
+                             "%s: the workload selects steps, so all %" PRIu64 " steps would have "
+                             "to be simulated; expected at most %" PRIu32 " with %d ranks, or "
+                             "`pcollsim sweep`",
+                             job->request->name, steps, most, source->ranks);
+    job->run_steps = (uint32_t)steps;
+    job->added_steps = job->request->path ? (uint32_t)padding : 0;
+    return 0;
+}
+
+void pcs_compare_explain_selections(const struct pcs_compare_job *job,
+                                    struct pcs_words *assumptions, struct pcs_words *warnings)
+{
+    if (pcs_compare_is_measured(job))
+        return;
+    pcs_scenario_note_selections(&job->source, job->run_steps > 0 ? job->run_steps : 1, warnings);
+    if (job->added_steps > 0)
+        pcs_words_add(warnings,
+                      "the gain depends on the length of the run, and it holds for %" PRIu32
+                      " steps instead of the scenario's %" PRIu32 ", because all ranks wait only "
+                      "once in %d steps; `pcollsim sweep` runs any length",
+                      job->run_steps, job->run_steps - job->added_steps, PCS_RULE_SYNC_PERIOD);
+    if (job->run_steps > 0)
+        pcs_words_add(assumptions,
+                      "Selected steps: the gain holds for a run of %" PRIu32 " steps, counted from "
+                      "step 0 without a warm-up. Each rule runs on to the next step in which all "
+                      "ranks wait, usually a multiple of %d.",
+                      job->run_steps, PCS_RULE_SYNC_PERIOD);
+}

@@ -1,0 +1,257 @@
+/*
+ * How much is simulated, and the time and memory that it takes.
+ */
+#include <math.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "sim/run/address_space.h"
+#include "sim/run/estimate/cost.h"
+#include "sim/tools/compare/comparison.h"
+
+#define SEEDS 5
+#define RESAMPLES 5
+/* More resamples steady the interval, and are cheap for a log of up to SMALL_LOG_TIMES. */
+#define RESAMPLES_OF_SMALL_LOG 20
+#define SMALL_LOG_TIMES 50000
+
+/* Compute times per rule that the rounds machine simulates of a log and of each resample. */
+#define LOG_TIMES (16U << 20)
+#define RESAMPLE_TIMES (1U << 20)
+#define TEST_TIMES (1U << 20)
+#define STEPS_MIN 96U
+#define BLOCK_STEPS 32U
+
+/* Processor time for messages: the limit, and the aim where fewer steps are enough. */
+#define AFFORDABLE_S 60
+#define COMFORTABLE_S 15
+/* Processor time per compute time for drawing it, and for finding slow ranks and causes. */
+#define DRAW_S 100e-9
+#define ANALYSIS_S 120e-9
+#define PROGRAM_BYTES 32e6
+#define THREAD_ADDRESS_BYTES 80e6 /* its stack and its malloc arena */
+
+uint32_t pcs_compare_steps(const struct pcs_comparison *c, enum pcs_simulator machine,
+                           bool is_resample)
+{
+    const uint32_t ranks = (uint32_t)c->job.replicas, logged = c->job.measured.steps;
+    const uint32_t few = pcs_compare_drawn_steps(&c->job);
+
+    if (!pcs_compare_is_measured(&c->job))
+        return few;
+    if (machine != PCS_ON_ROUNDS)
+        return is_resample ? few : MAX(MIN(logged, c->message_steps), few);
+    const uint32_t repeated = is_resample ? few : MIN(PCS_SEQUENCE_STEPS, RESAMPLE_TIMES / ranks);
+    const uint32_t most = (is_resample ? RESAMPLE_TIMES : LOG_TIMES) / ranks;
+    return MAX(MIN(MAX(logged, repeated), most), STEPS_MIN);
+}
+
+/* A rule that the rounds machine also covers may take fewer steps; runs.c extends its result. */
+uint32_t pcs_compare_rule_steps(const struct pcs_comparison *c, int rule)
+{
+    const struct pcs_compare_plan *plan = &c->plans[rule];
+    const uint32_t steps = pcs_compare_steps(c, plan->machine, false);
+
+    return plan->machine == plan->resample_machine ? steps : MIN(steps, c->message_steps);
+}
+
+uint32_t pcs_compare_test_steps(const struct pcs_comparison *c)
+{
+    const bool is_large = (uint32_t)c->job.replicas * STEPS_MIN > TEST_TIMES;
+    const uint32_t steps = is_large ? BLOCK_STEPS : STEPS_MIN;
+
+    return pcs_compare_replays(&c->job) ? steps : MIN(steps, pcs_compare_drawn_steps(&c->job));
+}
+
+/* ---- costs ----------------------------------------------------------------------------------- */
+
+struct needs {
+    bool counts_addresses; /* the limit is a ulimit, which also counts untouched memory */
+    double processor_s, messages_s;
+    double shared_bytes, task_bytes, calibration_bytes;
+    double run_address_bytes; /* A ulimit also holds if it is not the smallest limit. */
+};
+
+static double bytes_of(const struct needs *needs, const struct pcs_cost *cost)
+{
+    return needs->counts_addresses ? cost->address_bytes : cost->memory_bytes;
+}
+
+static void add_runs(struct needs *needs, const struct pcs_compare_job *job, int rule,
+                     enum pcs_simulator machine, uint32_t steps, int runs)
+{
+    struct pcs_scenario s = job->rules[rule].scenario;
+    const uint32_t block = pcs_compare_block_steps(&s);
+
+    s.steps = roundup(steps, block) + pcs_compare_warmup_steps(&s);
+    const struct pcs_cost cost =
+        machine == PCS_ON_ROUNDS ? pcs_estimate_rounds(&s) : pcs_estimate_messages(&s, machine);
+    const double held_steps =
+        MIN(s.steps, MAX(4 * block, PCS_COMPARE_SEGMENT_TIMES / (uint32_t)s.ranks));
+    const int tables = pcs_compare_replays(job) ? 1 + s.collective.overlap : 0;
+    needs->processor_s += runs * cost.processor_s;
+    needs->run_address_bytes = fmax(needs->run_address_bytes, cost.address_bytes);
+    needs->messages_s += machine == PCS_ON_ROUNDS ? 0 : runs * cost.planned_s;
+    needs->task_bytes = fmax(needs->task_bytes, bytes_of(needs, &cost) +
+                                                    held_steps * s.ranks * tables * sizeof(double));
+}
+
+static void add_rule(struct needs *needs, const struct pcs_comparison *c, int rule)
+{
+    const struct pcs_compare_plan *plan = &c->plans[rule];
+
+    add_runs(needs, &c->job, rule, plan->machine, pcs_compare_rule_steps(c, rule),
+             c->seeds + pcs_compare_count_alternatives(c) + pcs_compare_has_barriers(&c->job));
+    add_runs(needs, &c->job, rule, plan->resample_machine,
+             pcs_compare_steps(c, plan->resample_machine, true), c->resamples);
+    if (plan->resample_machine != PCS_ON_ROUNDS)
+        return;
+    add_runs(needs, &c->job, rule, PCS_ON_ROUNDS, pcs_compare_test_steps(c), 4);
+    if (rule < 2) { /* the further rules mostly share these calibrations */
+        const struct pcs_cost cost = pcs_estimate_calibration(&c->job.rules[rule].scenario);
+        needs->processor_s += cost.processor_s;
+        needs->calibration_bytes = fmax(needs->calibration_bytes, bytes_of(needs, &cost));
+    }
+}
+
+static void add_tables(struct needs *needs, const struct pcs_comparison *c)
+{
+    const struct pcs_compare_job *job = &c->job;
+    const bool is_measured = pcs_compare_is_measured(job);
+    const double steps = is_measured ? job->measured.steps : pcs_compare_drawn_steps(job);
+    const int ranks =
+        pcs_compare_stores_slow_hosts(job) ? job->replicas : job->layout.sizes[PCS_AXIS_DP];
+    const double times = steps * ranks, log_bytes = times * sizeof(double);
+    const double members = pcs_job_layout_members(&job->layout);
+
+    needs->processor_s += times * ANALYSIS_S;
+    needs->shared_bytes = PROGRAM_BYTES + log_bytes; /* the times by rank */
+    needs->task_bytes = 2.0 * PCS_TIMELINE_STEPS * job->replicas * sizeof(struct pcs_timeline_step);
+    if (is_measured) {
+        needs->shared_bytes += log_bytes * (members + (job->replicas > ranks ? 4 : 2));
+        if (pcs_compare_has_barriers(job)) /* The comparison without them has tables of its own. */
+            needs->shared_bytes += log_bytes * (job->replicas > ranks ? 5 : 3);
+    } else {
+        const struct pcs_scenario source = pcs_compare_drawn_scenario(job);
+        needs->processor_s += c->seeds * times * members * DRAW_S;
+        needs->shared_bytes += MIN(c->seeds, 2) * (pcs_rounds_work_bytes(&source) + log_bytes);
+    }
+}
+
+static struct needs find_needs(const struct pcs_comparison *c)
+{
+    struct needs needs = {.counts_addresses = c->monitor.memory.counts_addresses};
+
+    add_tables(&needs, c);
+    for (int i = 0; i < c->job.rules_n; i++)
+        add_rule(&needs, c, i);
+    /* The baseline runs again with balanced work. One rule is usually simulated in two more
+       configurations, of which one has a single bucket. */
+    struct needs further = {.counts_addresses = needs.counts_addresses};
+    add_rule(&further, c, 0);
+    if (c->job.rules_n > 1 && pcs_compare_is_configurable(&c->job, 1))
+        add_rule(&further, c, 1);
+    needs.processor_s += further.processor_s;
+    needs.task_bytes += needs.counts_addresses ? THREAD_ADDRESS_BYTES : 0;
+    return needs;
+}
+
+struct pcs_compare_forecast pcs_compare_fit(struct pcs_comparison *c)
+{
+    const double limit = c->monitor.memory.bytes > 0 ? c->monitor.memory.bytes : INFINITY;
+    const bool is_extended = c->plans[0].machine != c->plans[0].resample_machine;
+
+    c->message_steps = PCS_SEQUENCE_STEPS;
+    while (c->message_steps > BLOCK_STEPS &&
+           find_needs(c).messages_s > (is_extended ? COMFORTABLE_S : AFFORDABLE_S))
+        c->message_steps -= BLOCK_STEPS;
+    const struct needs needs = find_needs(c);
+    /* Further threads only take half of the memory that is left, since others need some too. */
+    const double fitting = (limit - needs.shared_bytes) / needs.task_bytes / 2;
+    c->threads = (int)fmax(fmin(MIN(c->monitor.processors, c->job.rules_n), fitting), 1);
+    if (!needs.counts_addresses)
+        c->threads = pcs_address_space_threads(
+            c->threads, needs.run_address_bytes + needs.task_bytes + needs.shared_bytes);
+
+    struct pcs_compare_forecast forecast = {
+        .processor_s = needs.processor_s,
+        .threads = c->threads,
+        .memory_bytes =
+            needs.shared_bytes + fmax(c->threads * needs.task_bytes, needs.calibration_bytes)};
+    forecast.fits_memory = forecast.memory_bytes <= limit;
+    forecast.is_affordable = forecast.fits_memory && needs.messages_s <= AFFORDABLE_S;
+    for (int i = 0; i < c->job.rules_n; i++)
+        forecast.message_rules += c->plans[i].machine != PCS_ON_ROUNDS;
+    return forecast;
+}
+
+/* ---- the first plan -------------------------------------------------------------------------- */
+
+/* @return why the rounds machine cannot simulate a rule, or NULL */
+static const char *find_unsupported(const struct pcs_compare_job *job,
+                                    const struct pcs_scenario *rule)
+{
+    const char *reason = pcs_rounds_find_unsupported(rule);
+
+    return reason ? reason : pcs_rounds_find_unsupported(&job->rules[0].scenario);
+}
+
+int pcs_compare_plan_rule(struct pcs_comparison *c, int i, struct pcs_error *error)
+{
+    static const enum pcs_simulator machines[] = {PCS_ON_ROUNDS, PCS_ON_BUILT_IN, PCS_ON_SMPI};
+    const struct pcs_compare_rule *rule = &c->job.rules[i];
+    const char *forced = c->job.request->machine,
+               *unsupported = find_unsupported(&c->job, &rule->scenario);
+    enum pcs_simulator machine = unsupported ? pcs_simulator_for(&rule->scenario) : PCS_ON_ROUNDS;
+    struct pcs_error cause;
+
+    for (size_t k = 0; forced && strcmp(forced, pcs_simulator_name(machine)) != 0; k++) {
+        if (k == sizeof machines / sizeof *machines)
+            return pcs_error_set(error, "--machine %s: expected rounds, built-in or smpi",
+                                 pcs_quote(forced).text);
+        machine = machines[k];
+    }
+    if (machine == PCS_ON_ROUNDS && unsupported)
+        return pcs_error_set(error, "%s: the rounds machine does not cover %s; leave out --machine",
+                             rule->name, unsupported);
+    if (pcs_simulator_check(machine, &rule->scenario, &cause) != PCS_OK)
+        return pcs_error_set(error, "%s: %s", rule->name, cause.text);
+    c->plans[i].machine = c->plans[i].resample_machine = machine;
+    return 0;
+}
+
+static void count_variants(struct pcs_comparison *c)
+{
+    const int wanted = c->job.request->seeds;
+    bool is_cheap =
+        (double)c->job.replicas * pcs_compare_steps(c, PCS_ON_ROUNDS, true) <= SMALL_LOG_TIMES;
+
+    if (!pcs_compare_is_measured(&c->job)) {
+        c->seeds = wanted > 0 ? wanted : SEEDS;
+        return;
+    }
+    for (int i = 0; i < c->job.rules_n; i++)
+        is_cheap &= c->plans[i].resample_machine == PCS_ON_ROUNDS;
+    c->seeds = 1;
+    c->alternatives[PCS_WITH_NODE_STALLS].is_simulated = pcs_compare_few_nodes(&c->job) > 0;
+    if (wanted != 1 && c->job.measured.steps > 1)
+        c->resamples = wanted > 0 ? wanted : is_cheap ? RESAMPLES_OF_SMALL_LOG : RESAMPLES;
+}
+
+enum pcs_status pcs_compare_plan(struct pcs_comparison *c, struct pcs_error *error)
+{
+    for (int i = 0; i < c->job.rules_n; i++)
+        if (pcs_compare_plan_rule(c, i, error) < 0)
+            return PCS_BAD_INPUT;
+    count_variants(c);
+    const struct pcs_compare_forecast forecast = pcs_compare_fit(c);
+    if (forecast.fits_memory)
+        return PCS_OK;
+    pcs_error_set(error,
+                  "this comparison needs about %.2f GB of memory, but the limit is %.2f GB (%s); "
+                  "raise the limit, or use fewer --ranks%s",
+                  forecast.memory_bytes / 1e9, c->monitor.memory.bytes / 1e9,
+                  c->monitor.memory.source,
+                  forecast.message_rules > 0 ? " or the rounds machine" : "");
+    return PCS_BAD_INPUT;
+}

@@ -1,0 +1,327 @@
+#include "sim/tools/compare/trials/recorded_network.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <sys/param.h>
+
+#include "analysis/figure_text.h"
+#include "sim/base/text/allocate.h"
+#include "sim/tools/compare/job/loop_costs.h"
+#include "sim/tools/compare/trials/variant.h"
+#include "sim/tools/fit/root.h"
+
+/* The time of a smaller gradient is mostly latency, which says nothing about a rate. */
+#define RATE_BYTES_MIN (128 << 10)
+/* One rate cannot separate latency from bandwidth, so it holds only for similar sizes. */
+#define GROWTH_MAX 4
+#define HOST_GPUS_MAX 1024
+#define NODE_BYTES_PER_S_MAX 1e14
+/* Gloo sums around a ring, which is too costly to simulate for more ranks than this. */
+#define RING_RANKS_MAX 64
+
+/* A platform is kept if it gives the measured step within this share. */
+#define STEP_TOLERANCE 0.1
+#define FASTEST_PLATFORM                                                                           \
+    "{model: gpus, gpus: 8, inside: [1us + 2000GBps], between: [1us + 2000GBps]}"
+
+/* A recording that exposes less of a step than this only bounds the rate. */
+#define HIDDEN_SHARE 0.03
+/* If nothing is exposed, the bound is the rate that lengthens a step by this share. */
+#define VISIBLE_SHARE 0.002
+/* The fit ends when it has explained all but this share of the exposed time. */
+#define RESIDUAL_SHARE 0.002
+/* A trial simulates about this many compute times, and at least STEPS_MIN steps. */
+#define TRIAL_TIMES (1U << 18)
+#define STEPS_MIN 96U
+
+/* Errors of a speedup on shaped links (docs/evidence/training-gains.md): a constant part, and
+ * parts of the exposed share. Real rounds start less promptly than simulated ones, so most errors
+ * are losses. */
+#define ERROR_BASE 0.01
+#define ERROR_BELOW 0.12
+#define ERROR_ABOVE 0.04
+
+/* ---- the measured job ------------------------------------------------------------------------ */
+
+static double simulate_rule(const struct pcs_compare_job *job, const struct pcs_scenario *rule,
+                            struct pcs_error *error)
+{
+    const uint32_t steps =
+        MAX(MIN(job->measured.steps, TRIAL_TIMES / (uint32_t)job->replicas), STEPS_MIN);
+    struct pcs_rounds_calibration *calibration = NULL;
+    struct pcs_answer_sample sample = {.step_s = NAN};
+    struct pcs_variant variant;
+    struct pcs_trial trial = {.rule = rule,
+                              .variant = &variant,
+                              .machine = pcs_rounds_find_unsupported(rule) ? pcs_simulator_for(rule)
+                                                                           : PCS_ON_ROUNDS};
+    enum pcs_status status = pcs_variant_init(
+        &variant, job, NULL, &(struct pcs_sequence_spec){.seed = rule->seed}, error);
+
+    if (status == PCS_OK && trial.machine == PCS_ON_ROUNDS)
+        status = pcs_trial_calibrate(&trial, STEPS_MIN, &calibration, error);
+    trial.calibration = calibration;
+    if (status == PCS_OK)
+        status = pcs_trial_run(&trial, steps, NULL, &sample, error);
+    if (calibration)
+        pcs_rounds_calibration_destroy(calibration);
+    pcs_variant_fini(&variant);
+    return status == PCS_OK ? sample.step_s + pcs_loop_cost_s(job) : NAN;
+}
+
+/* Set simulated_step_s for the job as it was measured, on the network of @p request, or to NAN on
+ * failure. Also set `buckets`. */
+static void simulate_measured(const struct pcs_compare_request *request,
+                              struct pcs_recorded_network *network)
+{
+    const struct pcs_import_result *whole = request->whole;
+    struct pcs_real_run run = {.name = request->name, .ranks = whole->table->ranks};
+    const bool has_all_ranks = whole == request->measured;
+    const bool is_log = whole->source == PCS_SOURCE_LOG;
+    const struct pcs_compare_request measured = {
+        .measured = whole,
+        .name = request->name,
+        .platform = request->platform,
+        .benchmark = request->benchmark,
+        .uses_ring = request->uses_ring,
+        .overhead = request->overhead,
+        .no_overlap = is_log && request->no_overlap,
+        .buckets = is_log ? request->buckets : 0,
+        .gradient = whole->gradient_bytes > 0 ? NULL : request->gradient,
+        .layout = has_all_ranks ? request->layout : NULL,
+        .micro_batches = has_all_ranks ? request->micro_batches : 0,
+        .rules = "", /* The real run supplies the rule. */
+        .real_runs = &run,
+        .real_runs_n = 1};
+    struct pcs_compare_job *job = PCS_NEW(struct pcs_compare_job, 1);
+    struct pcs_error error = {.failure = PCS_FAILURE_RUN};
+
+    network->simulated_step_s = NAN;
+    snprintf(run.rule, sizeof run.rule, "%s", whole->rule);
+    if (pcs_compare_job_init(job, &measured, &error) == 0) {
+        const struct pcs_scenario *rule = &job->rules[job->real_rules[0]].scenario;
+        free(job->slowdowns); /* The recorded times already show how fast their hosts were. */
+        job->slowdowns = NULL;
+        network->buckets = (int)rule->collective.buckets;
+        network->simulated_step_s = simulate_rule(job, rule, &error);
+    }
+    network->lacks_memory |=
+        isnan(network->simulated_step_s) && error.failure == PCS_FAILURE_MEMORY;
+    pcs_compare_job_fini(job);
+    free(job);
+}
+
+/* ---- the fit --------------------------------------------------------------------------------- */
+
+/* The one unknown is a time, per byte or per bucket, so a step grows with it almost linearly. */
+struct fit {
+    struct pcs_recorded_network *network;
+    struct pcs_compare_request *request;
+    int host_gpus;
+    double target_s;
+    double last_unknown; /* whose step is in network->simulated_step_s */
+};
+
+static void describe_links(struct fit *fit, double s_per_byte)
+{
+    const bool uses_nccl = fit->request->whole->uses_nccl;
+    struct pcs_recorded_network *network = fit->network;
+    const double rate =
+        fmin(fmax(round(1 / s_per_byte), PCS_GPUS_BYTES_PER_S_MIN), PCS_GPUS_BYTES_PER_S_MAX);
+
+    if (fit->request->whole->is_mpi) /* The limit covers both directions together. */
+        snprintf(network->platform, sizeof network->platform,
+                 "{preset: " PCS_COMPARE_MPI_PLATFORM
+                 ", ranks_per_node: %d, node_bandwidth: %.0fBps}",
+                 fit->host_gpus, fmin(2 * rate * fit->host_gpus, NODE_BYTES_PER_S_MAX));
+    else
+        snprintf(network->platform, sizeof network->platform,
+                 "{model: gpus, gpus: %d, inside: [%s], between: [%s + %.0fBps]}", fit->host_gpus,
+                 uses_nccl ? "5us + 300GBps" : "1us + 2000GBps", uses_nccl ? "6us" : "50us", rate);
+    network->host_bytes_per_s = rate * fit->host_gpus;
+    fit->request->platform = network->platform;
+}
+
+static double excess_s(double unknown, void *context)
+{
+    struct fit *fit = context;
+
+    if (unknown != fit->last_unknown) {
+        if (fit->network->source == PCS_NETWORK_LINK_RATE)
+            describe_links(fit, unknown);
+        else if (fit->network->source == PCS_NETWORK_LOGGED)
+            fit->request->overhead =
+                (struct pcs_compare_overhead){unknown / MAX(fit->network->buckets, 1), unknown};
+        else
+            fit->request->overhead.bucket_s = fit->request->overhead.whole_s = unknown;
+        simulate_measured(fit->request, fit->network);
+        fit->last_unknown = unknown;
+    }
+    return fit->network->simulated_step_s - fit->target_s;
+}
+
+/* Leave the request at the root, or at the end of the range that is nearer to it.
+ * @param visible_share  the least share of a step that the unknown must add
+ * @return the time by which the recorded step exceeds the fastest one */
+static double solve(struct fit *fit, double least, double most, double visible_share)
+{
+    const double real_s = fit->network->real_step_s;
+
+    fit->last_unknown = NAN;
+    fit->target_s = 0;
+    const double fastest_s = excess_s(least, fit);
+    fit->target_s = fmax(real_s, (1 + visible_share) * fastest_s);
+    pcs_root_find((gsl_function){excess_s, fit}, least, most,
+                  RESIDUAL_SHARE * (fit->target_s - fastest_s));
+    fit->network->exposed_share = fmax(real_s - fastest_s, 0) / real_s;
+    return fmax(real_s - fastest_s, 0);
+}
+
+static void fit_rate(struct fit *fit)
+{
+    struct pcs_recorded_network *network = fit->network;
+    const struct pcs_import_result *whole = fit->request->whole;
+    char rate[PCS_FIGURE_TEXT_SIZE];
+
+    fit->host_gpus = MIN(howmany(whole->job_ranks, whole->hosts), HOST_GPUS_MAX);
+    fit->request->uses_ring = whole->uses_gloo && fit->host_gpus == 1 && !fit->request->layout &&
+                              !whole->has_subgroups && whole->sharding != PCS_SHARDING_HYBRID &&
+                              MAX(whole->job_ranks, fit->request->ranks) <= RING_RANKS_MAX;
+    /* At this rate the allreduce alone takes longer than the recorded step. */
+    const double slowest = 2 * whole->step_s * fit->host_gpus / (double)whole->gradient_bytes;
+    const double fastest = 1 / PCS_GPUS_BYTES_PER_S_MAX;
+    solve(fit, fastest, fmin(fmax(slowest, 2 * fastest), 1 / PCS_GPUS_BYTES_PER_S_MIN),
+          VISIBLE_SHARE);
+    network->is_bound = network->exposed_share < HIDDEN_SHARE;
+    pcs_figure_rough_bytes(network->host_bytes_per_s, rate);
+    snprintf(network->name, sizeof network->name, "fitted %s/s per host", rate);
+}
+
+static void fit_fixed_cost(struct fit *fit)
+{
+    const struct pcs_import_result *whole = fit->request->whole;
+    struct pcs_compare_overhead *overhead = &fit->request->overhead;
+    const double unexplained_s = solve(fit, 0, 2 * whole->step_s, 0);
+    const double buckets = whole->layers ? (double)whole->layers->n : 1;
+    char cost[PCS_FIGURE_TEXT_SIZE];
+
+    if (fit->network->buckets == 1) {
+        /* The fit has found the cost of all buckets together. */
+        overhead->bucket_s = overhead->whole_s / buckets;
+    } else {
+        /* Sent whole, a gradient also exposes what the backward pass hid. With NCCL the platform
+         * accounts for that. */
+        const double hidden_s = whole->uses_nccl || whole->is_mpi
+                                    ? 0
+                                    : pcs_compare_gloo_s((double)whole->gradient_bytes);
+        overhead->whole_s = fmin(buckets * overhead->bucket_s, unexplained_s + hidden_s);
+    }
+    pcs_figure_text(overhead->bucket_s, "s", cost);
+    snprintf(fit->network->name, sizeof fit->network->name, "%s and a fitted %s per round",
+             pcs_compare_default_platform(fit->request), cost);
+}
+
+/* A platform that is too fast gets a further time per allreduce; one that is too slow is replaced.
+ */
+static void fit_allreduce(struct fit *fit)
+{
+    struct pcs_recorded_network *network = fit->network;
+    struct pcs_compare_request *request = fit->request;
+    const char *name = request->platform ? "your platform" : pcs_compare_default_platform(request);
+    char cost[PCS_FIGURE_TEXT_SIZE];
+
+    simulate_measured(request, network);
+    const double miss = network->simulated_step_s / network->real_step_s - 1;
+    if (request->platform && !(fabs(miss) > STEP_TOLERANCE)) {
+        network->source = PCS_NETWORK_GIVEN;
+        return;
+    }
+    if (miss > STEP_TOLERANCE) {
+        request->platform = FASTEST_PLATFORM;
+        request->benchmark = NULL;
+        name = "ideal links";
+    }
+    solve(fit, 0, 2 * network->real_step_s, 0);
+    pcs_figure_text(request->overhead.whole_s, "s", cost);
+    snprintf(network->name, sizeof network->name, "%s and a fitted %s per allreduce", name, cost);
+}
+
+/* @return whether the job that is asked about has a far larger gradient than the recorded one */
+static bool outgrows_recording(const struct pcs_compare_request *request, bool *lacks_memory)
+{
+    struct pcs_error error;
+
+    if (!request->gradient)
+        return false;
+    struct pcs_compare_job *job = PCS_NEW(struct pcs_compare_job, 1);
+    const bool is_read = pcs_compare_job_init(job, request, &error) == 0;
+    const bool outgrows =
+        is_read && (double)job->gradient_bytes / job->rules[0].scenario.replica_gpus >
+                       GROWTH_MAX * (double)request->whole->gradient_bytes;
+    *lacks_memory |= !is_read && error.failure == PCS_FAILURE_MEMORY;
+    pcs_compare_job_fini(job);
+    free(job);
+    return outgrows;
+}
+
+static enum pcs_network_source choose_source(const struct pcs_compare_request *request,
+                                             bool *lacks_memory)
+{
+    const struct pcs_import_result *whole = request->whole;
+
+    if (whole->source != PCS_SOURCE_RECORDING)
+        return request->platform && (request->gradient || whole->gradient_bytes > 0)
+                   ? PCS_NETWORK_GIVEN
+                   : PCS_NETWORK_LOGGED;
+    if (request->platform || whole->hosts == 0)
+        return PCS_NETWORK_GIVEN;
+    if (outgrows_recording(request, lacks_memory))
+        return PCS_NETWORK_OUTGROWN;
+    return whole->hosts > 1 && whole->gradient_bytes >= RATE_BYTES_MIN ? PCS_NETWORK_LINK_RATE
+                                                                       : PCS_NETWORK_FIXED_COST;
+}
+
+void pcs_recorded_network_find(struct pcs_recorded_network *network,
+                               struct pcs_compare_request *request)
+{
+    const struct pcs_import_result *whole = request->whole;
+    struct pcs_compare_request fitted = *request;
+    struct fit fit = {.network = network, .request = &fitted};
+
+    *network = (struct pcs_recorded_network){.source = PCS_NETWORK_GIVEN};
+    if (!whole || !(whole->step_s > 0 || whole->has_logged_step) ||
+        whole->job_ranks > whole->table->ranks)
+        return;
+    network->source = choose_source(request, &network->lacks_memory);
+    network->real_step_s = whole->has_logged_step
+                               ? pcs_trace_spread(whole->table).slowest_s + whole->logged_rest_s
+                               : whole->step_s;
+    if (network->source == PCS_NETWORK_LOGGED)
+        fit_allreduce(&fit);
+    else if (network->source == PCS_NETWORK_LINK_RATE)
+        fit_rate(&fit);
+    else if (network->source == PCS_NETWORK_FIXED_COST)
+        fit_fixed_cost(&fit);
+    else
+        simulate_measured(request, network);
+    if (network->lacks_memory)
+        return;
+    if (isnan(network->simulated_step_s)) {
+        *network =
+            (struct pcs_recorded_network){.source = PCS_NETWORK_GIVEN, .lacks_rule = *whole->rule};
+    } else if (pcs_recorded_network_is_fitted(network)) {
+        *request = fitted;
+        request->platform_name = network->name;
+    }
+}
+
+void pcs_recorded_network_widen(const struct pcs_recorded_network *network,
+                                struct pcs_estimate *gain)
+{
+    const double speedup = 1 + gain->mean, share = network->exposed_share;
+
+    if (!pcs_recorded_network_is_fitted(network) || isnan(gain->low))
+        return;
+    gain->low = fmax(gain->low - speedup * (ERROR_BASE + ERROR_BELOW * share), -1);
+    gain->high += speedup * (ERROR_BASE + ERROR_ABOVE * share);
+}

@@ -102,7 +102,7 @@ void pcs_signature_fini(struct pcs_signature *signature)
 
 void pcs_report_groups_add(struct pcs_report_groups *groups, int number, int run)
 {
-    while (number >= groups->n)
+    while (!groups->items || number >= groups->n)
         PCS_PUSH(groups->items, groups->n);
     struct pcs_report_group *group = &groups->items[number];
     if (group->members_n == 0)

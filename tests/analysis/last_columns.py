@@ -51,7 +51,8 @@ class Columns(Case):
         return row
 
     def wide(self, *operands):
-        return list(csv.DictReader(self.pcollsim("report", *operands, "--format=wide").splitlines()))
+        text = self.pcollsim("report", *operands, "--format=wide")
+        return list(csv.DictReader(text.splitlines()))
 
     def check_staleness(self, machine, seed):
         draw = random.Random(seed)
@@ -61,8 +62,8 @@ class Columns(Case):
         self.assertEqual(float(row["staleness_p99"]), percentile_in("run", 3), settings)
         self.assert_near(row["on_time_share"], share_in("run", 3, 40, 6), 1e-12)
         self.assertEqual(row["words_per_step"] + row["words_bound"], "")
-        other = self.summary(JOB, *settings, draw.choice(["output.trace=summary", "output.sample=7"]),
-                             machine=machine)
+        output = draw.choice(["output.trace=summary", "output.sample=7"])
+        other = self.summary(JOB, *settings, output, machine=machine)
         self.assertEqual([other[name] for name in LAST], [row[name] for name in LAST])
 
     def test_staleness_on_our_machines(self):
@@ -127,7 +128,8 @@ class Columns(Case):
 
     def test_an_older_sweep_keeps_its_share_and_the_users_namesakes(self):
         shutil.copytree(SOURCE / "tests/releases/1.7.5/sweep-finished", "old")
-        rewrite("old/results.csv", lambda number, cells: cells + (["a", "7"] if number else LAST[:2]))
+        rewrite("old/results.csv",
+                lambda number, cells: cells + (["a", "7"] if number else LAST[:2]))
         self.assertEqual({row["staleness_p99"] for row in self.wide("old")}, {""})
         self.pcollsim("sweep", "old", "--collect")
         with open("old/results.csv") as file:

@@ -67,7 +67,8 @@ class Variation(Case):
         models = ",".join(f"{{distribution: empirical, file: {name}, unit: 1s}}"
                           for name in ("a.csv", "b.csv"))
         self.pcollsim("sweep", "project/job.yaml", f"--vary=workload.compute={models}", "-o", "a")
-        self.assertEqual([round(float(row["step_time_s"])) for row in read("a/results.csv")], [1, 2])
+        self.assertEqual([round(float(row["step_time_s"])) for row in read("a/results.csv")],
+                         [1, 2])
         first = table("a")
         os.chdir("project")
         self.assertIn("0 to do", self.told("sweep", "../a"))

@@ -32,7 +32,8 @@ class StalePdfs(PlotCase):
         self.make("speedup-latency", "tradeoff", "tradeoff-page-2", "paper", "report")
         self.assertEqual(self.named("sweep"), [])
         self.sweep(JOB, KINDS, repeat=2)
-        self.assertCountEqual(self.named("sweep"), ["speedup-latency", "tradeoff", "tradeoff-page-2"])
+        self.assertCountEqual(self.named("sweep"),
+                              ["speedup-latency", "tradeoff", "tradeoff-page-2"])
         self.assertEqual(self.named("sweep"), [])
 
     def test_only_the_plots_of_the_run_that_changed(self):

@@ -44,8 +44,8 @@ class Where(Report):
         for operand in "sweep", "sweep/runs":
             for option, runs in (("bytes=4194304", 8), ("sigma=0.50", 8), ("barrier=TRUE", 8),
                                  ("seed=2", 8), ("median=1000us", 16), ("steps=12", 16)):
-                self.assertEqual(sum(int(row["runs"]) for row in self.rows(operand, "--where", option)),
-                                 runs, (operand, option))
+                rows = self.rows(operand, "--where", option)
+                self.assertEqual(sum(int(row["runs"]) for row in rows), runs, (operand, option))
         mapping = "compute={sigma: 0.5, median: 0.001s, distribution: lognormal}"
         self.assertEqual(len(self.rows("sweep", "--where", mapping)), 4)
 
@@ -78,7 +78,8 @@ class Where(Report):
 
     def test_bad_conditions_are_refused_without_output(self):
         self.sweep(JOB, {"collective.kind": ["sync", "solo"], "collective.max_staleness": [2]},
-                   "--set=format=2", "--set=workload.delay={distribution: lognormal, median: 1ms, sigma: 0.1}")
+                   "--set=format=2",
+                   "--set=workload.delay={distribution: lognormal, median: 1ms, sigma: 0.1}")
         for options, cause in ((["ranks"], 'no "="'), (["ranks="], "no value"),
                                (["rank=4"], 'no run has the key "rank"'),
                                (["sigma=0.1"], "ambiguous"), (["ranks=4,5"], 'no run has "5"'),
@@ -94,7 +95,8 @@ class Outputs(Report):
         self.sweep(JOB, {"collective.kind": ["sync", "solo"]})
 
     def test_the_extension_chooses_the_format(self):
-        for name, options, start in (("a.csv", [], "kind,runs,"), ("b.CSV", ["--detail"], "run_id,"),
+        for name, options, start in (("a.csv", [], "kind,runs,"),
+                                     ("b.CSV", ["--detail"], "run_id,"),
                                      ("c.Htm", [], "<!doctype"), ("d.csv.txt", [], "solo gives"),
                                      ("e.csv", ["--format=table"], "solo gives")):
             self.pcollsim("report", "sweep", "-o", name, *options)

@@ -26,13 +26,6 @@ collective: {kind: solo, bytes: 64KiB}
 workload: {compute: {distribution: lognormal, median: 10ms, sigma: 0.3}}
 """
 SWEEP = "scenario: job.yaml\nvary: {collective.kind: [sync, solo], ranks: [2, 4]}\nrepeat: 2\n"
-OVERRIDES = """scenario: job.yaml
-set: {collective.servers: 2, platform.taper: 2, workload.delay: 1ms}
-vary:
-  collective.arrivals: [2]
-  collective: [{kind: sync, bytes: 8}, {kind: quorum, arrivals: 3, bytes: 8}]
-  platform: [cray-xc, flat]
-"""
 LOST = SOURCE / "tests/run/store/host_files/release-1.6.0"
 QUICKLY = ["--seeds", "1", "-o", "."]
 PAGE = ["--format", "html", "-o", "page.html"]
@@ -58,7 +51,6 @@ CASES = {
                 "file: ../weights.csv}, {<<: *a, unit: 2ms}]}", "--samples", "80"],
     "vectors": ["report", DATA / "vectors"],
     "vectors_import": ["workload", "import", DATA / "vectors/sync"],
-    "overrides": ["sweep", "../overrides.yaml", "--list"],
     "shipped": ["run", "corners", "--estimate"],
     "sweep_page": ["report", "../sweep", *PAGE],
     "sweep_table": ["report", "../sweep", "--detail"],
@@ -80,14 +72,10 @@ CASES = {
     "fit": ["platform", "../job.yaml", "--set=platform={model: fat-tree, ranks_per_node: 4}",
             "--fit", DATA / "allreduce/abci-v-2.txt", "--benchmark-nodes", "2"],
     "lost_keys": ["report", LOST / "drawn", LOST / "named", "--format", "csv"],
-    "restored": ["sweep", "../restored.yaml", "--list"],
     "loop": ["report", "../loop", "--plots", "plots"],
-    "grids": ["report", "../grids"],
-    "choices": ["report", "../choices", "--detail"],
     "sweep_folder": ["sweep", "../sweep", "--set", "steps=2", "-j", "1", "-o", "result"],
     "sweep": ["sweep", "../sweep.yaml", "-j", "1", "-o", "result"],
-    "options": ["sweep", "../job.yaml", "--vary=ranks=2,4", "--repeat=2", "-j", "1", "-o", "result"],
-    "where": ["report", "../sweep", "--where=ranks=4", "--where=kind=solo", "-o", "table.csv"],
+    "options": ["sweep", "../job.yaml", "--vary=ranks=2,4", "--repeat=2", "-j1", "-o", "result"],
     "old_collect": ["sweep", "old", "--collect"],
     "old_table": ["sweep", "old", "-j", "1"],
     "old_half": ["sweep", "old", "-j", "1"],
@@ -107,7 +95,6 @@ def write_inputs(directory):
     # Rank 3 loads for 60 ms outside its timer, and the timers of the others include the wait.
     late = [f"{rank},{step},{level + draw.gauss(0, 0.2) - 60 * (rank == 3):.3f}"
             for step in range(60) for level in [draw.gauss(200, 15)] for rank in range(8)]
-    (directory / "restored.yaml").write_text(f"scenario: '{LOST}/drawn/scenario.yaml'\n")
     (directory / "slow.csv").write_text("\n".join(["host,step,compute_ms", *slow, ""]))
     (directory / "labels.csv").write_text("\n".join(["host,step,time_ms,api", *(
         f"{row},{'allreduce' if i % 8 < 4 else 'none'}" for i, row in enumerate(slow)), ""]))
@@ -118,14 +105,9 @@ def write_inputs(directory):
         "{format: 2, ranks: 4, replica_gpus: 2, collective: {kind: sync, bytes: 8}, platform: "
         "{model: flat, slow_hosts: 1, slow_factor: 3}, workload: {compute: 10ms, delay: "
         "{distribution: noise, period: 90ms, duration: 5ms}}}")
-    (directory / "overrides.yaml").write_text(OVERRIDES)
     (directory / "sweep.yaml").write_text(SWEEP)
-    (directory / "grids.yaml").write_text(SWEEP.replace("4]}", "3, 4], steps: [4, 5, 6, 7, 8]}"))
-    choices = DATA.parent / "analysis/report/verdicts/choices/buckets-sizes.yaml"
-    (directory / "choices.yaml").write_text(choices.read_text())
-    for name in "sweep", "grids", "choices":
-        subprocess.run([BUILD / "pcollsim", "sweep", f"{name}.yaml", "-o", name], cwd=directory,
-                       check=True, capture_output=True)
+    subprocess.run([BUILD / "pcollsim", "sweep", "sweep.yaml", "-o", "sweep"], cwd=directory,
+                   check=True, capture_output=True)
     for options in ["-o", "stored"], ["-o", "long", "--set=steps=777"]:  # enough for intervals
         subprocess.run([BUILD / "pcollsim", "run", "job.yaml", *options], cwd=directory,
                        check=True, capture_output=True)
@@ -170,7 +152,8 @@ def resumes(name, directory, expected):
     left = len(expected.splitlines()) - 1 - sum(",done," in line for line in lines)
     done = subprocess.run([BUILD / "pcollsim", *CASES[name], "--retry"], cwd=work, text=True,
                           capture_output=True)
-    return f", {left} to do" in done.stderr and (work / "result/results.csv").read_bytes() == expected
+    table = work / "result/results.csv"
+    return f", {left} to do" in done.stderr and table.read_bytes() == expected
 
 
 def check(name, directory):

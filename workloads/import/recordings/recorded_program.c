@@ -144,7 +144,7 @@ static int read_leader(const struct program *p)
     p->import->options = &for_calls;
     const int rc = pcs_recording_files_find(paths.items_n, paths.items, &files)
                        ? pcs_recorded_run_read(p->import, &files)
-                       : pcs_import_refuse(p->import, paths.items[0], "expected a recording");
+                       : pcs_import_refuse(p->import, p->leader, "expected a recording");
     p->import->options = given;
     pcs_recording_files_fini(&files);
     pcs_words_fini(&paths);

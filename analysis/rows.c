@@ -202,7 +202,10 @@ static int read_header(struct pcs_csv_reader *reader, const struct pcs_column *c
 {
     if (reader->width > 0)
         return 0;
-    return pcs_csv_reader_header(reader) < 0 ? -1 : pcs_rows_select(reader, columns);
+    if (pcs_csv_reader_header(reader) < 0)
+        return -1;
+    pcs_csv_restore_case(reader->names, reader->width, columns->name);
+    return pcs_rows_select(reader, columns);
 }
 
 static int take(const struct pcs_csv_reader *reader, int i, const struct pcs_column *column,

@@ -98,20 +98,6 @@ static int count_filled(const struct pcs_csv_reader *csv)
     return n;
 }
 
-/* Only a header whose run_id has changed case is restored: otherwise "Name" is the user's column.
- */
-static void restore_case(const struct pcs_csv_reader *csv)
-{
-    for (int i = 0; i < csv->fields_n; i++) {
-        if (strcmp(csv->fields[i], "run_id") == 0)
-            return;
-    }
-    for (int i = 0; i < csv->fields_n; i++) {
-        for (char *c = csv->fields[i]; *c; c++)
-            *c = (char)tolower((unsigned char)*c);
-    }
-}
-
 int pcs_saved_table_header(struct pcs_csv_reader *csv)
 {
     csv->is_resaved = true;
@@ -130,7 +116,7 @@ int pcs_saved_table_header(struct pcs_csv_reader *csv)
     }
     if (rc <= 0)
         return -1;
-    restore_case(csv);
+    pcs_csv_restore_case(csv->fields, csv->fields_n, "run_id");
     if (pcs_csv_reader_take_header(csv) < 0)
         return -1;
     csv->has_notes_first = pcs_saved_table_is_added(csv, 0);

@@ -15,7 +15,6 @@
 #include "sim/base/version/installed.h"
 #include "sim/base/version/result_names.h"
 #include "sim/scenario/keys/nearest.h"
-#include "sim/sweep/stored_sweep.h"
 #include "sim/sweep/unfinished.h"
 
 #define EXTENSION ".yaml"

@@ -11,7 +11,6 @@
 #include "sim/cli/command.h"
 #include "sim/cli/option_values.h"
 #include "sim/scenario/keys/key.h"
-#include "sim/scenario/keys/names.h"
 #include "sim/scenario/schedule_file/schedule_file.h"
 
 #define DEFAULT_BYTES "16MiB"

@@ -11,7 +11,6 @@
 #include "sim/base/system/path.h"
 #include "sim/base/text/allocate.h"
 #include "sim/base/text/memory_stream.h"
-#include "sim/base/version/result_names.h"
 #include "sim/migrate/rows.h"
 #include "sim/run/store/stored_run.h"
 #include "sim/sweep/clusters.h"

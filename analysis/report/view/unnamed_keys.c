@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/report/plain_keys.h"
-#include "analysis/results/run_policy.h"
 #include "analysis/results/saved_table.h"
 #include "sim/base/text/allocate.h"
 

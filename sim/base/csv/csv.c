@@ -3,6 +3,7 @@
  */
 #include "sim/base/csv/csv.h"
 
+#include <ctype.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,7 +15,7 @@ void pcs_csv_reader_init(struct pcs_csv_reader *reader, FILE *in, const char *na
                          const char *const *columns, int columns_n, struct pcs_error *error)
 {
     *reader = (struct pcs_csv_reader){.lines = {.in = in, .name = name, .error = error},
-                                      .split.keeps_quoted_blanks = true,
+                                      .split.is_exact = true,
                                       .name = name,
                                       .error = error,
                                       .separator = ',',
@@ -119,6 +120,18 @@ int pcs_csv_reader_header(struct pcs_csv_reader *reader)
         return rc < 0 ? -1
                       : pcs_csv_reader_refuse_start(reader, "empty file, expected a header line");
     return pcs_csv_reader_take_header(reader);
+}
+
+void pcs_csv_restore_case(char *const *names, int n, const char *own)
+{
+    for (int i = 0; i < n; i++) {
+        if (strcmp(names[i], own) == 0)
+            return;
+    }
+    for (int i = 0; i < n; i++) {
+        for (char *c = names[i]; *c; c++)
+            *c = (char)tolower((unsigned char)*c);
+    }
 }
 
 int pcs_csv_reader_take_header(struct pcs_csv_reader *reader)

@@ -42,7 +42,7 @@ struct pcs_csv_reader {
     char **names; /**< of all columns, once the header is read; NULL: there is none */
     int width;    /**< how many columns there are */
 
-    bool lacks_line_end; /**< the line just read ended with the file */
+    bool lacks_line_end; /**< the file has ended, perhaps within the line just read */
     bool has_remarks;    /**< a comment or a title has been skipped */
 };
 
@@ -64,6 +64,10 @@ int pcs_csv_reader_line(struct pcs_csv_reader *reader);
 /** Read the header alone: until the first line is read, the fields are the names of all columns.
  *  @return 0, or -1 */
 int pcs_csv_reader_header(struct pcs_csv_reader *reader);
+
+/** Write the names of a header in lower case, unless @p own is among them as it is. In that case,
+ *  "Name" is a column of the user's. */
+void pcs_csv_restore_case(char *const *names, int n, const char *own);
 
 /** Take the line just read as the header. @return 0, or -1 */
 int pcs_csv_reader_take_header(struct pcs_csv_reader *reader);

@@ -32,9 +32,9 @@ static int read_line(struct pcs_csv_reader *reader, char joint)
     if (rc < 0 && ferror(lines->in) && errno != EBADMSG)
         return pcs_error_in(reader->error, &(struct pcs_source){.name = reader->name}, "%s",
                             strerror(errno));
+    reader->lacks_line_end = rc == 0;
     if (rc < 0 || (rc == 0 && lines->length == 0))
         return rc;
-    reader->lacks_line_end = rc == 0;
     if (rc > 0 || reader->is_resaved)
         return 1;
     return pcs_csv_reader_refuse_column(

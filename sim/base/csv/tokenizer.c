@@ -89,16 +89,16 @@ int pcs_line_reader_next(struct pcs_line_reader *reader, char joint)
 /* ---- fields ---- */
 
 /* @return the bytes of the blank at @p text, or 0 */
-static size_t blank_length(const char *text, char separator)
+static size_t blank_length(const char *text, char separator, bool is_exact)
 {
     if (*text == ' ' || (*text == '\t' && separator != '\t'))
         return 1;
-    return text[0] == NO_BREAK_SPACE[0] && text[1] == NO_BREAK_SPACE[1] ? 2 : 0;
+    return !is_exact && text[0] == NO_BREAK_SPACE[0] && text[1] == NO_BREAK_SPACE[1] ? 2 : 0;
 }
 
-static const char *skip_blanks(const char *text, char separator)
+static const char *skip_blanks(const char *text, char separator, bool is_exact)
 {
-    for (size_t length; (length = blank_length(text, separator)) > 0;)
+    for (size_t length; (length = blank_length(text, separator, is_exact)) > 0;)
         text += length;
     return text;
 }
@@ -119,14 +119,13 @@ static bool is_unit_next(const char *field, const char *text)
 
 /* Copy one field without its quotes and trailing blanks. @return its end in the line, or NULL if
  * its quotes are not closed */
-static const char *copy_field(const char *field, char separator, bool keeps_quoted_blanks,
-                              char **to)
+static const char *copy_field(const char *field, char separator, bool is_exact, char **to)
 {
     const char *from = field;
     char *out = *to;
 
     if (*from == '"') {
-        from = keeps_quoted_blanks ? from + 1 : skip_blanks(from + 1, ' ');
+        from = is_exact ? from + 1 : skip_blanks(from + 1, ' ', false);
         for (; *from != '"' || *++from == '"'; from++) {
             if (!*from) {
                 *out = '\0';
@@ -135,14 +134,14 @@ static const char *copy_field(const char *field, char separator, bool keeps_quot
             *out++ = *from;
         }
     }
-    const char *const kept = keeps_quoted_blanks ? out : *to;
+    const char *const kept = is_exact ? out : *to;
     while (*from && (separator == ' ' ? (*from != ' ' && *from != '\t') || is_unit_next(field, from)
                                       : *from != separator))
         *out++ = *from++;
     for (*out = '\0'; out > kept; *out = '\0') {
         if (out[-1] == ' ' || out[-1] == '\t')
             out--;
-        else if (out - kept >= 2 && blank_length(out - 2, separator) == 2)
+        else if (out - kept >= 2 && blank_length(out - 2, separator, is_exact) == 2)
             out -= 2;
         else
             break;
@@ -215,20 +214,20 @@ bool pcs_fields_split(struct pcs_fields *fields, const char *line, char separato
     fields->has_quotes = false;
     if (separator != ' ' && *line != '|' && split_plain(fields, line, length, separator))
         return true;
-    const char *next = skip_blanks(line, separator);
+    const char *next = skip_blanks(line, separator, fields->is_exact);
     next += separator == '|' && *next == '|'; /* the left border of a Markdown table */
     char *to = fields->buffer;
     fields->n = fields->filled = 0;
     fields->end = 1;
     while (fields->n <= PCS_FIELDS_MAX) {
-        next = skip_blanks(next, separator);
+        next = skip_blanks(next, separator, fields->is_exact);
         if (fields->n == fields->room && !add_room(fields))
             return false;
         const int offset = fields->offsets[fields->n] =
             fields->end + pcs_count_characters(line, next);
         const char *text = fields->texts[fields->n++] = to;
         fields->has_quotes |= *next == '"';
-        line = copy_field(next, separator, fields->keeps_quoted_blanks, &to);
+        line = copy_field(next, separator, fields->is_exact, &to);
         fields->filled = *text ? fields->n : fields->filled;
         if (!line) {
             fields->open_quote = offset;

@@ -33,7 +33,7 @@ int pcs_line_reader_next(struct pcs_line_reader *reader, char joint);
 
 /** Starts zeroed, and can be reused for many lines. */
 struct pcs_fields {
-    bool keeps_quoted_blanks;
+    bool is_exact; /**< blanks inside quotes and no-break spaces are not trimmed */
     char **texts;
     int *offsets; /**< the character at which each starts, from 1 */
     int n;

@@ -21,6 +21,7 @@
 struct stream {
     struct pcs_gzip *file;
     bool has_started, is_utf16;
+    char last; /* the byte that was handed on last */
     iconv_t converter;
     char pending[4096]; /* UTF-16 that is not converted yet */
     size_t pending_n;
@@ -73,24 +74,32 @@ static ssize_t read_utf8(struct stream *stream, char *text, size_t size)
     return n;
 }
 
-/* Files that were joined have further marks, so all are dropped. stdio asks for whole buffers. */
+/** Files that were joined have further marks at the starts of lines. @return the bytes left */
+static ssize_t drop_marks(struct stream *stream, char *text, ssize_t n)
+{
+    for (char *mark = text; (mark = memchr(mark, *MARK, (size_t)(text + n - mark)));) {
+        const char before = mark > text ? mark[-1] : stream->last;
+        if (text + n - mark < MARK_BYTES || memcmp(mark, MARK, MARK_BYTES) != 0 ||
+            (before != '\n' && before != '\r')) {
+            mark++;
+            continue;
+        }
+        n -= MARK_BYTES;
+        memmove(mark, mark + MARK_BYTES, (size_t)(text + n - mark));
+    }
+    if (n > 0)
+        stream->last = text[n - 1];
+    return n;
+}
+
+/* stdio always asks for a whole buffer. */
 static ssize_t read_some(void *cookie, char *text, size_t size)
 {
-    for (;;) {
-        ssize_t n = read_utf8(cookie, text, size);
-        if (n <= 0)
-            return n;
-        for (char *mark = text; (mark = memchr(mark, *MARK, (size_t)(text + n - mark)));) {
-            if (text + n - mark < MARK_BYTES || memcmp(mark, MARK, MARK_BYTES) != 0) {
-                mark++;
-                continue;
-            }
-            n -= MARK_BYTES;
-            memmove(mark, mark + MARK_BYTES, (size_t)(text + n - mark));
-        }
-        if (n > 0)
-            return n;
-    }
+    ssize_t n;
+
+    while ((n = read_utf8(cookie, text, size)) > 0 && (n = drop_marks(cookie, text, n)) == 0)
+        continue;
+    return n;
 }
 
 static int close_file(void *cookie)
@@ -114,6 +123,7 @@ static FILE *open_stream(const char *path, bool is_whole)
     struct stream *cookie = PCS_NEW(struct stream, 1);
     FILE *stream = pcs_or_exit(fopencookie(cookie, "r", functions));
     cookie->file = file;
+    cookie->last = '\n';
     setvbuf(stream, cookie->buffer, _IOFBF, sizeof cookie->buffer);
     return stream;
 }

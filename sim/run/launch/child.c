@@ -23,40 +23,26 @@
 /* How often a child that may be stopped is looked at. */
 #define LOOK_NS 2000000
 
-/* A shell would report a missing program only by its exit code. */
-static bool is_missing(const char *program)
-{
-    const char *search = getenv("PATH");
-
-    for (const char *next = search; next && !strchr(program, '/');) {
-        const int length = (int)strcspn(next, ":");
-        const struct pcs_file_path path =
-            length > 0 ? pcs_path("%.*s/%s", length, next, program) : pcs_path("%s", program);
-        if (access(path.text, X_OK) == 0)
-            return false;
-        next = next[length] ? next + length + 1 : NULL;
-    }
-    return search && (!strchr(program, '/') || (*program == '/' && access(program, F_OK) < 0));
-}
-
 /* The posix_spawn() of glibc 2.28, which the wheel supports, cannot change the directory, so a
  * shell does. */
 static int spawn_in(const char *directory, pid_t *pid, const posix_spawn_file_actions_t *actions,
                     const posix_spawnattr_t *attributes, char *const *arguments)
 {
-    const char *const shell[] = {"/bin/sh", "-c", "CDPATH= cd -P -- \"$0\" && exec \"$@\"",
-                                 directory};
+    const char *const shell[] = {"/bin/sh", "-c", "CDPATH= cd -P -- \"$1\" && shift && exec \"$@\"",
+                                 "sh", directory};
     const size_t shell_n = sizeof shell / sizeof *shell;
     size_t n = 0;
 
-    if (is_missing(arguments[0]))
-        return ENOENT;
+    /* A shell would report a missing program only by its exit code. */
+    int error = pcs_path_find_program(directory, arguments[0], &(struct pcs_file_path){""});
+    if (error)
+        return error;
     while (arguments[n])
         n++;
     char **all = PCS_NEW(char *, shell_n + n + 1);
     memcpy(all, shell, sizeof shell);
     memcpy(&all[shell_n], arguments, n * sizeof *all);
-    const int error = posix_spawn(pid, shell[0], actions, attributes, all, environ);
+    error = posix_spawn(pid, shell[0], actions, attributes, all, environ);
     free(all);
     return error;
 }

@@ -22,7 +22,6 @@
 #include "sim/base/text/allocate.h"
 #include "sim/base/version/installed.h"
 #include "sim/machine/mpi/host_smpi.h"
-#include "sim/machine/mpi/machine.h"
 #include "sim/machine/mpi/phantom_smpi.h"
 #include "sim/pcoll/net/payload.h"
 #include "sim/run/estimate/blocks.h"

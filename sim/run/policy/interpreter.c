@@ -68,15 +68,11 @@ bool pcs_policy_has_broken_first_line(const char *path)
 /* Links are not followed, because the link decides which virtual environment Python uses. */
 static struct pcs_file_path locate(const struct first_line *line)
 {
-    for (const char *at = line->is_searched ? getenv("PATH") : NULL; at;) {
-        const int length = (int)strcspn(at, ":");
-        const struct pcs_file_path path =
-            pcs_path("%.*s%s/%s", length, at, length > 0 ? "" : ".", line->interpreter);
-        if (pcs_path_is_file(path.text) && access(path.text, X_OK) == 0)
-            return path;
-        at = at[length] ? at + length + 1 : NULL;
-    }
-    return pcs_path("%s", line->interpreter);
+    struct pcs_file_path path;
+
+    return line->is_searched && pcs_path_find_program(".", line->interpreter, &path) == 0
+               ? path
+               : pcs_path("%s", line->interpreter);
 }
 
 void pcs_policy_advise(const char *path, bool has_failed_import, struct pcs_string *text)

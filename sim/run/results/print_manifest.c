@@ -9,7 +9,6 @@
 #include "sim/base/version/version.h"
 #include "sim/run/results/result_folder.h"
 #include "sim/run/store/identity.h"
-#include "sim/scenario/stated.h"
 
 /* The most memory that a process of the run has had. */
 static long long memory_bytes(void)

@@ -2,7 +2,6 @@
  * ok-topk.csv: the words that the sparse kinds send beside their formulas, and BERT's times by
  * phase.
  */
-#include <stdlib.h>
 
 #include "sim/base/system/path.h"
 #include "sim/tools/validate/tables.h"

@@ -6,6 +6,7 @@ import unittest
 from pathlib import Path
 
 from commands import Case, lognormal, read
+from edited_results import rewrite
 
 JOB = {"format": 2, "ranks": 4, "steps": 200, "collective": {"kind": "solo", "bytes": "1KiB"},
        "workload": {"compute": lognormal("1ms", 0.4)}}
@@ -39,12 +40,25 @@ class SavedTexts(Case):
         file = Path("run/steps.csv")
         text = file.read_text()
         expected = [self.pcollsim("report", operand, "--format=csv") for operand in ("run", file)]
-        for encode in ENCODINGS:
+        for encode in *ENCODINGS, lambda text: text.upper().encode():
             file.write_bytes(encode(text))
             self.assertEqual([self.pcollsim("report", operand, "--format=csv")
                               for operand in ("run", file)], expected)
         file.write_bytes(ENCODINGS[-1](text)[:-1])
         self.assertIn("steps.csv:801:", self.refused("report", "run"))
+
+    def test_an_unfinished_run_may_have_an_empty_file(self):
+        for name in "summary.csv", "manifest.yaml":
+            Path("run", name).unlink()
+        self.write_text("run/rounds.csv", "")
+        self.assertIn("solo", self.pcollsim("report", "run", "--partial"))
+
+    def test_a_sweep_keeps_every_character_of_a_note(self):
+        notes = ["\xa0end\xa0", "a\ufeffb", ' two\nlines, "quoted" ']
+        self.pcollsim("sweep", "job.yaml", "--repeat=3", "-o", "sweep")
+        rewrite("sweep/results.csv", lambda number, cells: cells + [["note", *notes][number]])
+        self.pcollsim("sweep", "sweep", "--repeat=4")
+        self.assertEqual([row["note"] for row in read("sweep/results.csv")], [*notes, ""])
 
     def test_joined_files_have_marks_at_any_place_of_a_buffer(self):
         file, draw = Path("run/steps.csv"), random.Random(1)

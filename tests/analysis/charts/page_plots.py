@@ -94,7 +94,8 @@ class Quick(PageCase):
 class Long(PageCase):
     def test_the_plots_follow_what_is_compared(self):
         self.assertEqual(self.chosen(JOB, KINDS), "tradeoff speedup-goodput staleness")
-        self.assertEqual(self.chosen({**JOB, "barrier": True}, KINDS), "tradeoff speedup staleness")
+        self.assertEqual(self.chosen({**JOB, "barrier": True}, KINDS),
+                         "tradeoff speedup-latency staleness")
         self.assertEqual(self.chosen(JOB, {"ranks": [2, 4]}), "goodput")
         self.assertEqual(self.chosen(JOB, {"collective.kind": ["sync", "dense-ovlp"]}),
                          "step-time speedup-goodput")

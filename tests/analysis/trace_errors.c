@@ -172,7 +172,7 @@ Test(trace, bad_files_are_refused)
                            "active, stale, null, bytes, messages"},
         {"größe,bucket,initiator,start_s,end_s,active,stale,null,bytes,messages\n",
          "t.csv:1:70: no column round in the header"},
-        {"Round,bucket,initiator,start_s,end_s,active,stale,null,bytes,messages\n",
+        {"ronud,bucket,initiator,start_s,end_s,active,stale,null,bytes,messages\n",
          "t.csv:1:70: no column round in the header"},
         {"round,bucket,initiator,start_s,end_s,active,stale,null,bytes,messages,null\n",
          "t.csv:1:71: second column null, expected one"},

@@ -112,9 +112,12 @@ def check_a_long_evaluation_takes_no_memory():
 
 
 def check_the_collectives_of_ddp_are_named():
+    masked = network(norm=torch.nn.BatchNorm1d)
+    masked.register_buffer("mask", torch.ones(1))
     for number, (module, options, expected) in enumerate([
         (network(), {}, {}),
-        (network(norm=torch.nn.BatchNorm1d), {}, {"DDP's broadcast_buffers": 2}),
+        (network(norm=torch.nn.BatchNorm1d), {}, {}),  # attach() takes it out of the steps.
+        (masked, {}, {"DDP's broadcast_buffers": 2}),
         (network(), {"find_unused_parameters": True}, {"DDP's find_unused_parameters": 2}),
     ]):
         model = wrap(module, **options)

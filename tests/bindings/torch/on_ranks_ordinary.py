@@ -125,8 +125,11 @@ def check_the_advice_on_logging_ends_the_warning():
 
 def check_a_model_with_buffers_is_recorded():
     """test_loop.py gives these recordings to compare."""
-    for name in "times", "again", "real":
-        model = wrap(network(norm=torch.nn.BatchNorm1d), broadcast_buffers=name == "times")
+    for name in "times", "again", "statistics", "real":
+        module = network(norm=torch.nn.BatchNorm1d)
+        if name in ("times", "again"):
+            module.register_buffer("mask", torch.ones(1))
+        model = wrap(module, broadcast_buffers=name != "again")
         draws = random.Random(dist.get_rank())
         with pytest.MonkeyPatch.context() as patch:
             clock = Clock(patch)

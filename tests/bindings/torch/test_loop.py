@@ -12,6 +12,8 @@ def test_ordinary_loops(tmp_path):
 
     run_checks("on_ranks_ordinary.py", 3, tmp_path)
     assert "broadcast_buffers=False, and record again" in compare("times")
-    assert "pcoll_torch.attach(" in compare("again")
     assert "another loop" in compare("times", "--measured", "real")
-    assert "another loop" not in compare("again", "--measured", "real")
+    for name in "again", "statistics":
+        answer = compare(name, "--measured", "real")
+        assert "pcoll_torch.attach(" in answer
+        assert "another loop" not in answer and "record again" not in answer

@@ -76,5 +76,11 @@ class FormerDefaults(Case):
             self.assert_same_work("stored.csv", "../sweep-meanings/results.csv")
         self.assertIn("lognormal", self.refused("sweep", "../sweep-meanings", "--set=format=2"))
 
+    def test_an_upgraded_sweep_resumes_without_a_note_on_its_format(self):
+        self.pcollsim("sweep", "../sweep-defaults", "--set=format=2")
+        self.pcollsim("sweep", "../sweep-defaults")
+        self.assertIn(" 0 to do", self.errors)
+        self.assertNotIn("format", self.errors)
+
 
 unittest.main()

@@ -26,16 +26,14 @@ for document; do
     ln -s "$PCS_BUILD" "$name/build"
     # What a reader has of his own.
     case $name in
-    compare | compare-options)
-        awk -F, '/^r/ || $1 < 32' "$PCS_SOURCE/workloads/data/stragglers/steps.csv" > "$name/steps.csv" ;;
-    measuring | log-formats)
+    compare)
         awk -F, -v to="$name" '/^[0-9]/ && $1 < 32 { if (!seen[$1]++) print "rank,step,compute_s" > to "/times" $1 ".csv"
             print > to "/times" $1 ".csv" }' \
             "$PCS_SOURCE/workloads/data/stragglers/steps.csv" ;;
     esac
     {
         echo 'trap '\''echo "$BASH_COMMAND" > "$printed/../failed"'\'' ERR'
-        case $name in own-program | python) # They send the reader there for these variables.
+        case $name in own-program) # It sends the reader there for these variables.
             grep -E '^export (PKG_CONFIG_|LD_LIBRARY_|PYTHON)PATH=' "$PCS_SOURCE/docs/start/installing.md" ;;
         esac
         blocks script "$PCS_SOURCE/$document" | tee -a commands | grep -Ev "$elsewhere" || true

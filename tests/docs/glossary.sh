@@ -17,5 +17,8 @@ generate() {
 code='`'
 generate caveats.md '| name | meaning |' caveats '|---|---|' \
     "s/^ +([^ ]+) +(.*)/| $code\\1$code | \\2 |/"
+# The columns of summary.csv have their definitions on the page of result folders.
+columns=$(sed -n '/^## summary.csv/,/^## steps.csv/p' "$PCS_SOURCE/docs/reference/result-folder.md" |
+    cut -s -d '|' -f 2 | grep -oE '[a-z][a-z0-9_]+' | paste -s -d '|')
 generate metrics.md '| metric | unit | meaning |' figures '|---|---|---|' \
-    "s/^ +([^ ]+) +([^ ]+) +(.*)/| $code\\1$code | \\2 | \\3 |/"
+    "/^ +($columns) /d; /^(For a column|$)/d; s/^ +([^ ]+) +([^ ]+) +(.*)/| $code\\1$code | \\2 | \\3 |/"

@@ -10,7 +10,7 @@ import commands
 
 class OneCase(commands.Case):
     def test_the_command_also_runs_a_case_that_needs_smpirun(self):
-        page = (commands.SOURCE / "docs/maintainers/contributing.md").read_text()
+        page = (commands.SOURCE / "tests/README.md").read_text()
         [line] = re.findall(r"one case of a Python test \| `(.*)` \|", page)
         for entry in commands.SOURCE.iterdir():
             Path(entry.name).symlink_to(entry)

@@ -11,7 +11,7 @@ PAGE = Path(os.environ["PCS_SOURCE"], "docs/evidence/studies.md").read_text("utf
 
 def table_rows(text):
     return [[cell.strip(" *") for cell in line.split("|")[1:-1]]
-            for table in re.findall(r"(?m)(?:^\|.*\n)+", text) if not table.startswith("| aspect")
+            for table in re.findall(r"(?m)(?:^\|.*\n)+", text)
             for line in table.splitlines()[2:]]
 
 

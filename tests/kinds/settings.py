@@ -6,7 +6,8 @@ from catalogue import rows_with
 from commands import SOURCE, Case, lognormal, read
 
 SETTINGS = [dict(pair.split(": ") for pair in text.split(", "))
-            for row in rows_with("settings") for text in re.findall(r"`([^`]*: [^`]*)`", row[1])]
+            for row in rows_with("settings")
+            for text in re.findall(r"`((?:kind|schedule): [^`]*)`", " ".join(row))]
 
 
 class Settings(Case):

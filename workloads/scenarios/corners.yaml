@@ -1,5 +1,5 @@
 # Sparse and partial: ResNet-50's gradient on 16 cloud machines with 10 Gbit Ethernet, steps as unequal
-# as measured there. This is the corner dense and sync; docs/algorithms/sparse.md has others.
+# as measured there. This is the corner dense and sync; set collective for the others.
 name: corners
 ranks: 16
 steps: 100

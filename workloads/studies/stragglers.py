@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Makes the table and the pictures of docs/guides/delays.md.
+"""Makes the table of docs/guides/delays.md, and a picture of each cause.
 
     stragglers.py DIR
 
@@ -45,7 +45,7 @@ def table(report: List[Row]) -> str:
         goodput = groups[name, "sync", "goodput"]
         step_ms = 1000 * int(goodput["ranks"]) / float(goodput["value"])
         gains = (gain(groups[name, kind, "speedup_goodput"]) for kind in ("majority", "solo"))
-        lines.append(f"| [{name}](#{name}) | {step_ms:.0f} ms | {' | '.join(gains)} |")
+        lines.append(f"| {name} | {step_ms:.0f} ms | {' | '.join(gains)} |")
     return "\n".join(lines) + "\n"
 
 

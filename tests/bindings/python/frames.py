@@ -74,14 +74,10 @@ class Frames(Case):
                             (SOURCE / "docs/guides/python.md").read_text(), re.M | re.S)
         names = {}
         for block in blocks:
-            if block.startswith("#!"):
-                Path("share.py").write_text(block)
-                Path("share.py").chmod(0o755)
-            else:
-                exec(block, names)
+            exec(block, names)
         self.assertEqual(len(names["sweep"].settings), 4)
         self.assertEqual(names["run"].decisions["arrivals"].max(), 16)
-        self.assertEqual(list(names["shares"].runs["active_min"]), [8, 12])
+        self.assertEqual(list(names["large"]["kind"]), ["sync", "solo"])
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-# The four corners of docs/algorithms/sparse.md and Ok-Topk, short runs of a shortened gradient: who is late, what
+# The four corners of the scenario corners and Ok-Topk, short runs of a shortened gradient: who is late, what
 # is sent. And runs whose indices and words do not fit 32 bits.
 set -eu
 . "$PCS_SOURCE/tests/helpers/checks.sh"

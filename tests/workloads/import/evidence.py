@@ -13,7 +13,7 @@ from importing import DATA, ImportCase, pcollsim, read_trace, write
 
 LOGS = DATA / "untimed"
 RIGHT = read_trace((LOGS / "right.csv").read_text())
-MANUAL = DATA.parents[2] / "docs/training/measuring.md"
+MANUAL = DATA.parents[2] / "docs/training/compare.md"
 UNTIMED = "so a phase may lack a timer"
 
 

@@ -34,7 +34,7 @@
 #define TRIAL_TIMES (1U << 18)
 #define STEPS_MIN 96U
 
-/* Errors of a speedup on shaped links (docs/evidence/training-gains.md): a constant part, and
+/* Errors of a speedup on shaped links (docs/evidence/validation.md): a constant part, and
  * parts of the exposed share. Real rounds start less promptly than simulated ones, so most errors
  * are losses. */
 #define ERROR_BASE 0.01

@@ -1,7 +1,6 @@
 """The DataFrames, NumPy's values, and the code of docs/guides/python.md."""
 import re
 import unittest
-from pathlib import Path
 
 import numpy
 from package import JOB, SOURCE, Case, pcollsim, read, write_policy

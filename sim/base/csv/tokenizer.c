@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* reallocarray() in glibc 2.28 */
 #include "sim/base/csv/tokenizer.h"
 
 #include <errno.h>

@@ -1,0 +1,193 @@
+#!/usr/bin/env python3
+"""Times every feature through each interface, on a small and a large input, beside another build.
+
+    benchmarks/features.py build/pcollsim OTHER_BUILD/pcollsim [PATTERN]
+
+The first table has the worst ratio of processor times first. Each time is the least of up to three
+alternating runs, and includes child processes. The second table ranks the kinds by their time per
+message. A regular expression selects cases by name. It needs GNU time.
+"""
+import argparse
+import json
+import os
+import random
+import re
+import resource
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+from typing import Any, Iterator, NamedTuple, Optional, Sequence
+
+from accuracy import find_program, print_table, read
+
+REPEATS = 3
+REPEATED_S_MAX = 4  # Slower pairs of runs are timed once.
+DENSE = {"bytes": "2MiB"}
+BOUNDED = {**DENSE, "max_staleness": 3}
+SPARSE = {"elements": 50000}
+KINDS: dict[str, dict[str, Any]] = {
+    **dict.fromkeys(["mpi", "sync", "backup-workers", "drop-compute", "local-sgd", "wagma",
+                     "gossip", "d-psgd", "sgp", "parameter-server", "pipe-sgd"], DENSE),
+    **dict.fromkeys(["dense", "topka", "topkdsa", "gtopk", "gaussiank", "oktopk"], SPARSE),
+    "solo": BOUNDED, "majority": BOUNDED, "quorum": {**BOUNDED, "arrivals": "75%"},
+    "dense-ovlp": {**DENSE, "buckets": 4}, "diloco": {**DENSE, "every": 16},
+    "hierarchical-sgd": {**DENSE, "levels": "2x2/8xall"}}
+LARGE_RANKS = {"built-in": 128, "rounds": 2048, "smpi": 16}
+PYTHON_SWEEP = ("import pcollsim, sys; pcollsim.sweep(sys.argv[1], output='out', repeat=4, "
+                "vary={'collective.kind': ['sync', 'solo', 'majority']})")
+
+
+class Case(NamedTuple):
+    name: str
+    arguments: list[str]  # of pcollsim, or of Python if the first is -c
+    preparation: Sequence[str] = ()  # an untimed command of the same program
+
+
+class Usage(NamedTuple):
+    time_s: float
+    memory_mib: float
+    messages: int  # 0 unless it is a run that counts them
+
+
+def write(name: str, contents: dict[str, Any]) -> str:
+    Path(name).write_text(json.dumps(contents))
+    return str(Path(name).resolve())
+
+
+def job(kind: str, ranks: int) -> dict[str, Any]:
+    """A parameter server's steps mean the same in all releases only in format 1."""
+    is_server = kind == "parameter-server"
+    return {"format": 1 if is_server else 2, "ranks": ranks,
+            "steps": 64 * (ranks if is_server else 1),
+            "platform": {"preset": "hdr-fat-tree"}, "collective": {"kind": kind, **KINDS[kind]},
+            "workload": {"compute": {"distribution": "gamma", "shape": 9, "scale": "2ms"}}}
+
+
+def write_log(ranks: int, steps: int) -> str:
+    draws = random.Random(1)
+    with open(f"log-{ranks}.csv", "w") as log:
+        print("step,rank,compute_ms,allreduce_ms", file=log)
+        for step in range(steps):
+            times = [draws.gammavariate(40, 5) for _ in range(ranks)]
+            end = max(times) + 20
+            log.writelines(f"{step},{rank},{own:.3f},{end - own:.3f}\n"
+                           for rank, own in enumerate(times))
+    return str(Path(log.name).resolve())
+
+
+def runs() -> Iterator[Case]:
+    for machine, large in LARGE_RANKS.items():
+        for kind in KINDS:
+            for ranks in 4, large:
+                file = write(f"{kind}-{ranks}.yaml", job(kind, ranks))
+                yield Case(f"{kind}, {machine}, {ranks} ranks",
+                           ["run", file, "--machine", machine, "-o", "out"])
+    for model in "hyperplane", "softmax", "perceptron":
+        for ranks, dimensions in (4, 16), (32, 512):
+            file = write(f"{model}-{ranks}.yaml", {
+                **job("solo", ranks), "steps": 256,
+                "collective": {"kind": "solo", "sync_period": 8, "result": "in-order"},
+                "train": {"model": model, "dimensions": dimensions, "points": 4096, "batch": 256}})
+            yield Case(f"training {model}, {ranks} ranks", ["run", file, "-o", "out"])
+
+
+def commands() -> Iterator[Case]:
+    for ranks, log_steps in (8, 100), (128, 4000):
+        scenario = write(f"base-{ranks}.yaml", job("solo", ranks))
+        sweep = write(f"sweep-{ranks}.yaml", {
+            "format": 2, "scenario": scenario, "repeat": 4,
+            "vary": {"collective.kind": ["sync", "solo", "majority"]}})
+        yield Case(f"sweep, {ranks} ranks", ["sweep", sweep, "-o", "out"])
+        yield Case(f"sweep from Python, {ranks} ranks", ["-c", PYTHON_SWEEP, scenario])
+        stored = f"stored-{ranks}"
+        for options in "--detail", "--format=wide", "--format=html", "--plots=out":
+            yield Case(f"report {options}, {ranks} ranks", ["report", stored, options],
+                       ["sweep", sweep, "--keep-runs", "-o", stored])
+        log = write_log(ranks, log_steps)
+        yield Case(f"workload import, {ranks} ranks", ["workload", "import", log])
+        yield Case(f"compare, {ranks} ranks", ["compare", log, "-o", "out"])
+        yield Case(f"compare on a named network, {ranks} ranks",
+                   ["compare", log, "--platform=a100-hdr", "--gradient=1GB", "-o", "out"])
+
+
+class Build:
+    """A program with its own working directory."""
+
+    def __init__(self, program: Path, directory: str):
+        self.program, self.directory = str(program), Path(directory)
+        self.directory.mkdir()
+        packages = subprocess.check_output([program, "--python-path"], text=True).strip()
+        self.environment = {**os.environ, "PYTHONPATH": packages, "PYTHONDONTWRITEBYTECODE": "1",
+                            "PATH": f"{program.parent}{os.pathsep}{os.environ['PATH']}"}
+
+    def execute(self, arguments: Sequence[str]) -> Optional[Usage]:
+        """Returns None if the program refuses the job, as `rounds` does with some kinds."""
+        shutil.rmtree(self.directory / "out", ignore_errors=True)
+        command = [sys.executable if arguments[0] == "-c" else self.program, *arguments]
+        before = resource.getrusage(resource.RUSAGE_CHILDREN)
+        # GNU time is needed because a child of Python would inherit the interpreter's peak.
+        done = subprocess.run(["time", "-f", "%M", "-o", "peak", *command], cwd=self.directory,
+                              env=self.environment, stdout=subprocess.DEVNULL,
+                              stderr=subprocess.PIPE, text=True, check=False)
+        after = resource.getrusage(resource.RUSAGE_CHILDREN)
+        if done.returncode == 2 and arguments[0] == "run":
+            return None
+        if done.returncode != 0:
+            sys.exit(f"{done.stderr}{self.program} failed on: {' '.join(arguments)}")
+        summary = self.directory / "out/summary.csv"
+        return Usage(after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime,
+                     int((self.directory / "peak").read_text()) / 1024,
+                     int(read(summary)[0]["messages"] or 0) if summary.exists() else 0)
+
+
+def measure(case: Case, builds: list[Build]) -> list[Usage]:
+    """Returns each build's fastest run, or nothing if one of them refuses the case."""
+    for build in builds if case.preparation else []:
+        build.execute(case.preparation)
+    runs_of_builds: list[list[Usage]] = [[] for _ in builds]
+    for _ in range(REPEATS):
+        for build, usages in zip(builds, runs_of_builds):
+            usage = build.execute(case.arguments)
+            if usage is None:
+                return []
+            usages.append(usage)
+        if sum(usages[0].time_s for usages in runs_of_builds) > REPEATED_S_MAX:
+            break
+    print("progress:", case.name, *(f"{min(usages).time_s:.3f} s" for usages in runs_of_builds),
+          file=sys.stderr)
+    return [min(usages) for usages in runs_of_builds]
+
+
+def print_results(results: dict[str, list[Usage]]) -> None:
+    ratios = {name: new.time_s / old.time_s for name, (new, old) in results.items()}
+    print_table(["case"], ["this / other", "this, s", "other, s", "this, MiB", "other, MiB"], (
+        [name, f"{ratios[name]:.2f}", *(f"{each.time_s:.3f}" for each in results[name]),
+         *(f"{each.memory_mib:.0f}" for each in results[name])]
+        for name in sorted(ratios, key=ratios.__getitem__, reverse=True)))
+    large = f", built-in, {LARGE_RANKS['built-in']} ranks"
+    costs = [(1e6 * new.time_s / new.messages, name.removesuffix(large), new.messages)
+             for name, (new, _) in results.items() if name.endswith(large) and new.messages]
+    print_table(["kind"], ["messages", "us per message"],
+                ([kind, messages, f"{cost:.2f}"] for cost, kind, messages in sorted(costs)[::-1]))
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__,
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("programs", metavar="PCOLLSIM", nargs=2, type=find_program)
+    parser.add_argument("pattern", metavar="PATTERN", nargs="?", default="", type=re.compile)
+    options = parser.parse_args()
+    with tempfile.TemporaryDirectory() as work:
+        os.chdir(work)
+        builds = [Build(Path(program), name)
+                  for program, name in zip(options.programs, ("this", "other"))]
+        results = {case.name: measure(case, builds) for case in (*runs(), *commands())
+                   if options.pattern.search(case.name)}
+    print_results({name: usages for name, usages in results.items() if usages})
+    print("Refused:", "; ".join(name for name, usages in results.items() if not usages) or "none")
+
+
+if __name__ == "__main__":
+    main()

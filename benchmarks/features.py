@@ -24,9 +24,9 @@ from accuracy import find_program, print_table, read
 
 REPEATS = 3
 REPEATED_S_MAX = 4  # Slower pairs of runs are timed once.
-DENSE = {"bytes": "2MiB"}
+DENSE: dict[str, Any] = {"bytes": "2MiB"}
 BOUNDED = {**DENSE, "max_staleness": 3}
-SPARSE = {"elements": 50000}
+SPARSE: dict[str, Any] = {"elements": 50000}
 KINDS: dict[str, dict[str, Any]] = {
     **dict.fromkeys(["mpi", "sync", "backup-workers", "drop-compute", "local-sgd", "wagma",
                      "gossip", "d-psgd", "sgp", "parameter-server", "pipe-sgd"], DENSE),
@@ -177,14 +177,14 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("programs", metavar="PCOLLSIM", nargs=2, type=find_program)
-    parser.add_argument("pattern", metavar="PATTERN", nargs="?", default="", type=re.compile)
+    parser.add_argument("pattern", metavar="PATTERN", nargs="?", default="")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as work:
         os.chdir(work)
         builds = [Build(Path(program), name)
                   for program, name in zip(options.programs, ("this", "other"))]
         results = {case.name: measure(case, builds) for case in (*runs(), *commands())
-                   if options.pattern.search(case.name)}
+                   if re.search(options.pattern, case.name)}
     print_results({name: usages for name, usages in results.items() if usages})
     print("Refused:", "; ".join(name for name, usages in results.items() if not usages) or "none")
 

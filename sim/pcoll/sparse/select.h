@@ -4,7 +4,8 @@
  *
  * Exact top-k by radix selection on the bits of the magnitude (four passes, no copy, no worst
  * case: quickselect would need a copy of the vector and has one). Magnitudes of finite floats are
- * ordered as their bits are. Of elements tied at the k-th place those of lowest index are taken.
+ * ordered as their bits are. A sample first narrows a long vector down to a few times k elements,
+ * which changes only the time. Of elements tied at the k-th place those of lowest index are taken.
  */
 #ifndef PCOLL_SPARSE_SELECT_H
 #define PCOLL_SPARSE_SELECT_H

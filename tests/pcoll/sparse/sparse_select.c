@@ -56,6 +56,57 @@ Test(select, top_is_that_of_sorting)
     }
 }
 
+#define LONG_N 20011
+
+/* A period that equals the stride of the sample shows it only the largest or the smallest values.
+ */
+static void fill_long(float *values, uint32_t seed)
+{
+    for (uint32_t i = 0; i < LONG_N; i++) {
+        const uint32_t h = sparse_hash(seed, 2, i);
+        const float size = (float)(h >> 8) / (seed % 5 == 4 ? 1 : 0x1p18F);
+        const float sampled[] = {size, 100 + size, size / 100, 0, floorf(size / 0x1p20F)};
+        values[i] =
+            (h & 1 ? 1.0F : -1.0F) * (i % 16 == 0 || seed % 5 == 4 ? sampled[seed % 5] : size);
+    }
+}
+
+Test(select, top_of_a_long_vector_is_that_of_sorting)
+{
+    static float values[LONG_N];
+    static struct pcoll_entry list[LONG_N], sorted[LONG_N], got[LONG_N];
+
+    for (uint32_t seed = 0; seed < 10; seed++) {
+        fill_long(values, seed);
+        const size_t n = sparse_entries_of(values, LONG_N, list);
+        const struct pcoll_sparse_view views[] = {pcoll_view_of_dense(values, LONG_N),
+                                                  pcoll_view_of_entries(list, n, LONG_N)};
+        qsort(memcpy(sorted, list, n * sizeof *list), n, sizeof *list, sparse_by_magnitude);
+        for (size_t k = 1; k < n; k *= 3) {
+            const float kth = fabsf(sorted[k - 1].value);
+            qsort(sorted, k, sizeof *sorted, by_index);
+            for (int form = 0; form < 2; form++) {
+                float threshold;
+                cr_assert(pcoll_select_top(&views[form], k, got, &threshold) == k &&
+                              threshold == kth &&
+                              memcmp((char *)got, (char *)sorted, k * sizeof *got) == 0,
+                          "seed %u, k = %zu, form %d", seed, k, form);
+            }
+        }
+    }
+}
+
+Test(select, gaussian_threshold_of_a_long_vector_has_all_elements)
+{
+    static float values[LONG_N];
+    const struct pcoll_sparse_view view = pcoll_view_of_dense(values, LONG_N);
+
+    for (int i = 0; i < LONG_N; i++)
+        values[i] = (float)i;
+    const double expected = (LONG_N - 1) / 2.0 + 2.575829 * sqrt((pow(LONG_N, 2) - 1) / 12);
+    cr_assert(fabs((double)pcoll_select_gaussian(&view, 0.01) - expected) < 0.01);
+}
+
 Test(select, zeros_reach_no_threshold)
 {
     const float values[] = {0, -0.0f, 1e-45f, -2, 3};

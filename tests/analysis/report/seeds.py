@@ -131,6 +131,8 @@ class SeedFiles(Case):
         write_trace("traces/t-3.csv", 99)
         self.run_job(self.job, "sync", 3)
         self.assertIn("unequal-data", self.pcollsim("report", *folders))
+        self.assertEqual(self.pcollsim("report", *folders, "--where=seed=1", "--format=wide"),
+                         self.pcollsim("report", "sync-1", "majority-1", "--format=wide"))
 
     def test_a_stored_scenario_keeps_the_mark_and_follows_a_moved_project(self):
         speed = self.run_job(self.job, "sync", 2)

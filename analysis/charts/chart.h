@@ -57,8 +57,4 @@ void pcs_chart_write_data(const struct pcs_chart *chart, FILE *out);
  *  analysis/plots/style.gp and the variables `csv` and `out`. */
 void pcs_chart_write_script(const struct pcs_chart *chart, enum pcs_medium medium, FILE *out);
 
-/** Write the speed-ups of all groups as the table that analysis/plots/speedup.gp reads.
- *  @return 0, or -1 when writing failed */
-int pcs_chart_write_speedups(const struct pcs_report *report, FILE *out);
-
 #endif

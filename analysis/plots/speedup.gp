@@ -3,7 +3,6 @@
 # reads what `pcollsim report DIR... --baseline KIND --format csv` prints, and makes speedup.png and
 # speedup.svg: against the number of ranks, a line for each kind. Settings with -e: axis='bytes';
 # metric='speedup_throughput'; label='...' of the axis; title='...'; formats='svg'.
-# The speedup.csv of `report --plots` also allows axis='candidates' and axis='by'.
 if (ARGC == 2) {
     csv = ARG1
     out = ARG2
@@ -35,8 +34,7 @@ low(i) = strlen(strcol("ci_low")) ? of(i, "ci_low") : of(i, "value")
 high(i) = strlen(strcol("ci_high")) ? of(i, "ci_high") : of(i, "value")
 
 set title wrapped(title)
-if (!exists("label")) label = axis eq "bytes" ? "gradient size" : axis eq "ranks" ? "number of ranks" \
-    : axis eq "candidates" ? "ranks drawn per round" : axis eq "by" ? "value of the grouping key" : axis
+if (!exists("label")) label = axis eq "bytes" ? "gradient size" : axis eq "ranks" ? "number of ranks" : axis
 stats csv using (is_wanted(0) && strlen(strcol(axis)) ? column(axis) : NaN) name "at" nooutput
 set xlabel label noenhanced
 set ylabel "speedup of " . subject . " (×)"

@@ -88,7 +88,7 @@ END
     gnuplot -e "formats='svg'" -c "$scripts/latency.gp" saved.csv saved
     cmp clean.svg saved.svg || fail "the plot differs with decimal commas and the separator $separator"
 done
-gnuplot -e "formats='svg'; axis='bytes'" -c "$scripts/speedup.gp" plots/speedup.csv alone
+gnuplot -e "formats='svg'; axis='bytes'" -c "$scripts/speedup.gp" plots/report.csv alone
 shows alone.svg 'solo, platform={model: flat; links: edr}'
 gnuplot -e "formats='svg'" -c "$scripts/sweep_quorum.gp" \
     "$PCS_SOURCE/tests/data/samples/sweep-quorum.csv" quorum 2> err || fail sweep_quorum.gp

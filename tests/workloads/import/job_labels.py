@@ -44,6 +44,11 @@ class Labels(ImportCase):
                 result = pcollsim("workload", "import", file, *options)
                 self.check_times(result, TRUTH)
 
+    def test_rows_of_steps_and_calls_keep_their_labels_with_an_option(self):
+        for step, value in ("total_time", "whole"), ("step", "own"):
+            file = log("op,time_ms", lambda r: [[step, getattr(r, value)], ["allreduce", r.wait]])
+            self.gives(TRUTH, file, "--times-are-compute")
+
     def test_a_sum_of_columns_is_obeyed(self):
         self.gives(TRUTH, log("op,Time (ms),pause", lambda r: [["allreduce", r.own - 1, "1ms"]]),
                    "--column", "time_ms+pause")

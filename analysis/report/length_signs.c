@@ -3,13 +3,14 @@
 #include "analysis/results/run_servers.h"
 #include "analysis/results/scenario_values.h"
 #include "analysis/results/stated_chance.h"
+#include "sim/migrate/rows.h"
 
-/** A run stores short-run for its gap unless a lasting straggler made it. Older runs did not. */
+/** A run stores short-run for its gap unless a lasting straggler made it. */
 static bool is_gap_by_chance(const struct pcs_run *run)
 {
     if (pcs_run_has_equal_ranks(run))
         return true;
-    if (run->summary.metrics_revision < PCS_METRICS_REVISION)
+    if (pcs_has_former_metrics(run->summary.metrics_revision))
         return !(run->caveats & PCS_CAVEAT_BIT(PCS_CAVEAT_SLOWEST_RANK)) &&
                !pcs_run_has_model(run, "slow-rank");
     return run->caveats &

@@ -5,7 +5,7 @@
 
 #include "sim/base/csv/cell.h"
 #include "sim/base/csv/csv_cell.h"
-#include "sim/base/yaml/cell_quotes.h"
+#include "sim/migrate/rows.h"
 
 /* ---- the columns of a run -------------------------------------------------------------------- */
 
@@ -123,7 +123,7 @@ const char *pcs_saved_cells_value(char *cell, struct pcs_saved_value *room)
 
     if (truth)
         return truth;
-    pcs_cell_drop_quotes(cell);
+    pcs_migrate_cell(cell);
     const size_t length = strlen(cell);
     snprintf(room->text, sizeof room->text, "%.*s", (int)strcspn(cell, "%"), cell);
     if (length >= sizeof room->text || !pcs_cell_read_number(room->text, &number) ||

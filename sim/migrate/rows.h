@@ -4,6 +4,7 @@
 #ifndef PCS_MIGRATE_ROWS_H
 #define PCS_MIGRATE_ROWS_H
 
+#include "sim/base/yaml/cell_quotes.h"
 #include "sim/base/yaml/yaml_keys.h"
 
 /** A line of a row file without attributes has this format, and at least so many fields. */
@@ -15,6 +16,19 @@
 
 /** A regular expression for the results.csv that release 0.1.0 wrote without a finished run. */
 #define PCS_EMPTY_TABLE "^[^\n]*,run_id\n$"
+
+/** Releases up to 1.6.0 stored a varied value with the quotes that it had in YAML. */
+static inline void pcs_migrate_cell(char *cell)
+{
+    pcs_cell_drop_quotes(cell);
+}
+
+/** Rows before release 1.4.0 lack `metrics_revision`. Their time to a target is that at which the
+ * run stopped, and their throughput and caveats follow other rules. */
+static inline bool pcs_has_former_metrics(int64_t metrics_revision)
+{
+    return metrics_revision < 1;
+}
 
 /** Release 0.1.0 spelled a quorum as `candidates` and `trigger` instead of `drawn` and `arrivals`.
  *  @return the value of one of these keys in a run that has the other spelling, or NULL */

@@ -15,7 +15,7 @@
 #include "sim/base/system/file.h"
 #include "sim/base/system/output_file.h"
 #include "sim/base/system/path.h"
-#include "sim/base/yaml/cell_quotes.h"
+#include "sim/migrate/rows.h"
 #include "sim/run/store/stored_run.h"
 #include "sim/sweep/clusters.h"
 #include "sim/sweep/kept.h"
@@ -123,7 +123,7 @@ static bool parse_texts(char *line, const char **texts, int n)
     for (int i = 0; i < n; i++) {
         char *text = strsep(&line, "\t");
         if (text)
-            pcs_cell_drop_quotes(text);
+            pcs_migrate_cell(text);
         texts[i] = text;
     }
     return !line && (n == 0 || texts[n - 1]);

@@ -20,12 +20,6 @@ def make_table_old(path, first_missing="network_revision"):
     rewrite(path, lambda _, cells: cells[:end])
 
 
-def make_sweep_old(folder):
-    """Cuts the stored rows of a sweep to the 39 cells that release 1.2.0 wrote."""
-    rows = Path(folder, "rows-1-of-1")
-    rows.write_text(re.sub(r"(?m)^((?:[^,\t]*,){38}[^,\t]*),[^\t]*", r"\1", rows.read_text()))
-
-
 def mark_release(folder, release):
     """Lets a result folder pass for one of a release before 2.0.0."""
     edit(f"{folder}/manifest.yaml", r"(?m)^program: .*", f"program: '{release}'")

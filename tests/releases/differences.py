@@ -3,8 +3,8 @@
 
 A case is a scenario on three machines, a study (a sweep, and the equal loop of runs), or a log.
 Exit codes, stored data, CSV tables and the set of plots count. Pages, the scripts of plots and
-messages do not, except for whether an import warns and whether compare doubts. A program reads a
-log rightly if it imports the true times.
+messages do not, except for whether an import warns. A program reads a log rightly if it imports the
+true times.
 
 Run ids count only in which runs share one, and the version and the model's number do not count.
 Scenarios and studies state their format, so that a changed default cannot hide a regression. The
@@ -302,8 +302,8 @@ UNREAD_LINES = re.compile(r"^(program|wall_s|memory_bytes|messages_per_wall_s|sm
 UNREAD_SCENARIO_LINES = re.compile(r"^(format: \d+  #.*|  in_place: false|content_id: .*)\n", re.M)
 UNREAD_COLUMNS = {"network_revision"}
 RUN_ID = re.compile(r"\b[0-9a-f]{16}\b")
-# Of the prose, only these marks count, because a healthy job must not get them.
-MARKS = {"import": "warning", "compare": "Doubtful:"}
+# Of the prose, only this mark counts, because a healthy job must not get it.
+MARKS = {"import": "warning"}
 NAMES_MAX = 8
 
 

@@ -30,7 +30,7 @@ struct pcs_network_notes {
     bool has_presets;
 };
 
-/** Judge the keys of a loaded scenario. Blocks. Without memory, notices may be lost. */
+/** Judge the keys of a loaded scenario. Blocks. */
 void pcs_network_notes_add(struct pcs_network_notes *notes, const struct pcs_scenario *scenario,
                            enum pcs_network_use use);
 

@@ -27,6 +27,9 @@ fi
 if [ ! -e "$root/ready" ]; then
     mkdir -p "$root"
     debootstrap --variant=minbase "$suite" "$root" "$mirror"
+    # A mirror that is a snapshot needs the same settings in both systems.
+    apt-config dump Acquire::Check-Valid-Until Acquire::Check-Date \
+        > "$root/etc/apt/apt.conf.d/99host"
     # What a user with sudo has.
     chroot "$root" apt-get install -q -y --no-install-recommends sudo
     chroot "$root" useradd --create-home --shell /bin/bash user

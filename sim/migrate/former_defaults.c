@@ -2,7 +2,8 @@
 
 #include <string.h>
 
-enum keeper { STORED_RUN, FORMAT_1, OLD_SWEEP }; /* Each also keeps what a later one does. */
+/* A stored run keeps all former defaults. Format 1 and a sweep of release 1 keep only some. */
+enum keeper { STORED_RUN, FORMAT_1 };
 
 static const struct {
     const char *path;
@@ -14,35 +15,31 @@ static const struct {
     {"costs.copy_out", "0.1ns", STORED_RUN},
     {"costs.scan", "0.5ns", STORED_RUN},
     {"collective.result", "latest", STORED_RUN},
-    {"gradients.lead_in", "0", STORED_RUN},
+    {"gradients.lead_in", "0", FORMAT_1},
     /* Only an override from a blocking to a partial kind dropped it. */
     {"collective.every", NULL, STORED_RUN},
     {"train.decay", NULL, STORED_RUN},       /* It could stand without its period. */
     {"train.eval_every", NULL, FORMAT_1},    /* It was an epoch, also with a target. */
     {"workload.skip_times", NULL, FORMAT_1}, /* It was false. */
     {"collective.group", NULL, FORMAT_1},    /* It ignored the nodes. */
-    {"collective.outer", NULL, OLD_SWEEP},   /* Its momentum was 0, also for diloco. */
-    {"copies", NULL, OLD_SWEEP},             /* Those of a trace were shifted. */
-    {PCS_FORMER_MEANINGS, NULL, OLD_SWEEP},
+    {"collective.outer", NULL, FORMAT_1},    /* Its momentum was 0, also for diloco. */
+    {"copies", NULL, FORMAT_1},              /* Those of a trace were shifted. */
+    {PCS_FORMER_MEANINGS, NULL, FORMAT_1},
 };
 
-static unsigned kept_by(enum keeper keeper)
+unsigned pcs_former_defaults_of_format_1(void)
 {
     unsigned set = 0;
 
     for (int i = 0; i < PCS_FORMER_DEFAULTS; i++)
-        set |= keys[i].kept_by >= keeper ? 1U << i : 0;
+        set |= keys[i].kept_by == FORMAT_1 ? 1U << i : 0;
     return set;
-}
-
-unsigned pcs_former_defaults_of_format_1(void)
-{
-    return kept_by(FORMAT_1);
 }
 
 unsigned pcs_former_defaults_of_stored_sweep(bool is_of_release_1)
 {
-    return pcs_former_default_of("train.decay") | (is_of_release_1 ? kept_by(OLD_SWEEP) : 0);
+    return pcs_former_default_of("train.decay") |
+           (is_of_release_1 ? pcs_former_defaults_of_format_1() : 0);
 }
 
 unsigned pcs_former_default_of(const char *path)

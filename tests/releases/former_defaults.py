@@ -76,6 +76,15 @@ class FormerDefaults(Case):
             self.assert_same_work("stored.csv", "../sweep-meanings/results.csv")
         self.assertIn("lognormal", self.refused("sweep", "../sweep-meanings", "--set=format=2"))
 
+    def test_a_stored_sweep_of_format_2_keeps_its_defaults(self):
+        self.pcollsim("sweep", "../sweep-rules")
+        ids = {row["kind"]: row["run_id"] for row in read("../sweep-rules/results.csv")}
+        for kind, line in ("gossip", "group: 2"), ("oktopk", "lead_in: 0"):
+            self.assertIn(f"  {line}\n",
+                          self.pcollsim("sweep", "../sweep-rules", "--scenario", ids[kind]))
+        self.assertIn(" 0 to do", self.told("sweep", "../sweep-rules"))
+        self.assertIn(" 2 to do", self.told("sweep", "../sweep-rules", "--set=format=2"))
+
     def test_an_upgraded_sweep_resumes_without_a_note_on_its_format(self):
         self.pcollsim("sweep", "../sweep-defaults", "--set=format=2")
         self.pcollsim("sweep", "../sweep-defaults")

@@ -26,7 +26,8 @@ static inline struct pcs_course *pcs_step_plan_course(struct pcs_step_plan *plan
 struct pcs_fast_rows {
     char *plans;                 /**< a row for each step */
     size_t plan_bytes;           /**< with its course */
-    struct pcoll_inbox *inboxes; /**< a row for each channel */
+    struct pcoll_inbox *inboxes; /**< a row for each channel; zeros until they are used */
+    size_t bytes;                /**< of both tables, which are one mapping */
 };
 
 /** The steps that the machine runs in the place of a rank's application or helper. */

@@ -143,15 +143,17 @@ class Build:
 
 
 def measure(case: Case, builds: list[Build]) -> list[Usage]:
-    """Returns each build's fastest run, or nothing if one of them refuses the case."""
+    """Returns each build's fastest run, or nothing if both refuse the case."""
     for build in builds if case.preparation else []:
         build.execute(case.preparation)
     runs_of_builds: list[list[Usage]] = [[] for _ in builds]
     for _ in range(REPEATS):
-        for build, usages in zip(builds, runs_of_builds):
-            usage = build.execute(case.arguments)
+        pair = [build.execute(case.arguments) for build in builds]
+        if not any(pair):
+            return []
+        for build, usage, usages in zip(builds, pair, runs_of_builds):
             if usage is None:
-                return []
+                sys.exit(f"Only {build.program} refuses the case: {case.name}")
             usages.append(usage)
         if sum(usages[0].time_s for usages in runs_of_builds) > REPEATED_S_MAX:
             break
@@ -186,7 +188,8 @@ def main() -> None:
         results = {case.name: measure(case, builds) for case in (*runs(), *commands())
                    if re.search(options.pattern, case.name)}
     print_results({name: usages for name, usages in results.items() if usages})
-    print("Refused:", "; ".join(name for name, usages in results.items() if not usages) or "none")
+    print("Refused by both:",
+          "; ".join(name for name, usages in results.items() if not usages) or "none")
 
 
 if __name__ == "__main__":

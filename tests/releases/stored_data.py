@@ -17,6 +17,9 @@ import commands
 from commands import PCOLLSIM, SOURCE, one_line, read
 from edited_results import edit, rewrite
 
+# The runs of this release have today's model, so they are neither noted as older nor repeated.
+CURRENT = "2.0.0"
+
 # These fixtures lie beside the tests of their own migration.
 BORROWED = {"1.5.0/own-copies": "run/store/host_files/release-1.5.0",
             "1.6.0/quoted-cells": "sweep/quoted_cells"}
@@ -61,7 +64,8 @@ USUAL_FIGURES = {"latency_mean_s", "staleness_mean", "throughput_steps_per_s", "
 
 def folders_with(*patterns):
     found = {file.parent for pattern in patterns for file in Path().glob(f"[0-9]*/**/{pattern}")}
-    return sorted(str(folder) for folder in found if folder.parent.name != "runs")
+    return sorted(str(folder) for folder in found
+                  if folder.parent.name != "runs" and folder.parts[0] != CURRENT)
 
 
 def contents(folder="."):
@@ -316,6 +320,27 @@ class Sweeps(Case):
                         self.assert_reports(f"{folder}/runs/{row['run_id']}", [row])
                 else:
                     self.assert_reports(f"{folder}/results-before-1.csv", stored_rows(sweep))
+
+
+class CurrentModel(Case):
+    def test_a_result_has_its_figures_and_repeats_them(self):
+        result = f"{CURRENT}/results/quorum"
+        [row] = read(f"{result}/summary.csv")
+        self.assert_reports(result, [row])
+        self.assertNotIn("from release", one_line(self.errors))
+        self.pcollsim("run", result, "-o", "again")
+        [again] = read("again/summary.csv")
+        self.assertEqual(again["run_id"], row["run_id"])
+        for figure in USUAL_FIGURES:
+            self.assert_near(again[figure], float(row[figure]))
+
+    def test_a_sweep_has_its_figures_and_keeps_its_runs(self):
+        sweep = f"{CURRENT}/sweep-finished"
+        rows, folder = whole_table(sweep), self.copy(sweep)
+        self.assert_reports(sweep, rows)
+        Path(folder, "results.csv").unlink()
+        self.assertRegex(self.told("sweep", folder), r"4 runs, 0 to do")
+        self.assertEqual(cells(read(f"{folder}/results.csv"), rows[0]), cells(rows, rows[0]))
 
 
 def calls_in(*recordings):

@@ -32,6 +32,14 @@ def grace_s_of(run):
     return float((run.stored_value("collective.grace") or "0s")[:-1])
 
 
+def warmup_rounds(run):
+    """A parameter server's step has as many updates as use one gradient for each rank."""
+    warmup, (ranks, _, needed) = int(run.stored_value("warmup")), rule_of(run)
+    if run.summary["kind"] != "parameter-server" or run.stored_value("format").startswith("1"):
+        return warmup
+    return math.ceil(warmup * ranks / needed)
+
+
 def partial_rounds(run):
     """Yields each measured partial round's initiator, and the times of its calls by rank."""
     steps = run.table("steps.csv")
@@ -40,9 +48,9 @@ def partial_rounds(run):
     for row in steps:
         if row["bucket"] == deciding and row["taken_round"] != "-3":
             calls[row["step"]][row["rank"]] = float(row["arrive_s"])
+    first = warmup_rounds(run)
     for row in run.table("rounds.csv"):
-        if (row["bucket"] == deciding and row["initiator"] != "-1"
-                and int(row["round"]) >= int(run.stored_value("warmup"))):
+        if row["bucket"] == deciding and row["initiator"] != "-1" and int(row["round"]) >= first:
             yield row["initiator"], calls[row["round"]]
 
 

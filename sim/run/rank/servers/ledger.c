@@ -169,6 +169,14 @@ uint32_t pcs_ledger_updates(const struct pcs_ledger *ledger)
     return ledger->updates_n;
 }
 
+uint32_t pcs_ledger_lag(const struct pcs_ledger *ledger, uint32_t version, double now_s)
+{
+    uint32_t earlier_n = ledger->updates_n;
+    while (earlier_n > version && ledger->updates[earlier_n - 1].row.start_s >= now_s)
+        earlier_n--;
+    return earlier_n - version;
+}
+
 bool pcs_ledger_is_final(const struct pcs_ledger *ledger, uint32_t version)
 {
     return version == ledger->end;

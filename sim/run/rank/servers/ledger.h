@@ -23,6 +23,10 @@ void pcs_ledger_destroy(struct pcs_ledger *ledger);
 /** @return the number of updates so far, which is the newest version of the weights */
 uint32_t pcs_ledger_updates(const struct pcs_ledger *ledger);
 
+/** @return how many updates a rank that holds @p version lacks. Those of the instant @p now_s do
+ * not count, because the machines order simultaneous events differently. */
+uint32_t pcs_ledger_lag(const struct pcs_ledger *ledger, uint32_t version, double now_s);
+
 /** @return whether a rank that holds @p version has nothing more to do */
 bool pcs_ledger_is_final(const struct pcs_ledger *ledger, uint32_t version);
 

@@ -16,8 +16,7 @@ struct pcs_former_ids {
 /** The newest comes first. */
 extern const struct pcs_former_ids pcs_former_ids[];
 
-/** @return the key that an override of @p path removed in these releases but keeps today, or NULL
- */
+/** @return the key that overriding @p path removed in these releases but keeps today, or NULL */
 const char *pcs_formerly_replaced(const char *path);
 
 /** @param text  today's canonical form, which is changed

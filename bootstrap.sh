@@ -207,7 +207,7 @@ run_selected() {
     esac
     build "$1" "$2"
     say "running the tests of the preset $3"
-    run_tests "$3" -L "$4"
+    run_tests "$3" -L "$4" || failed_presets="$failed_presets $3"
     has_tested=yes
 }
 
@@ -226,13 +226,17 @@ test_long() {
     pattern="^(${parts:-[a-z-]+})"
     # shellcheck disable=SC2046 # a list of words
     install_for_tests $(sed -En "s/$pattern +//p" tests/parts.txt)
-    has_tested=
+    has_tested='' failed_presets=''
     run_selected release release release-long "$pattern\$"
     [ -n "$parts" ] || run_selected sanitizers sanitizers sanitizers "$pattern\$"
     run_selected sanitizers sanitizers sanitizers-long "$pattern\$"
     run_selected ubsan ubsan-smpi ubsan-smpi "$pattern\$"
     if [ -z "$has_tested" ]; then
         say "this build has no slow test of these parts: $*"
+        exit 1
+    fi
+    if [ -n "$failed_presets" ]; then
+        say "tests failed in these presets:$failed_presets"
         exit 1
     fi
 }

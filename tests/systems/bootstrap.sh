@@ -39,6 +39,12 @@ bootstrap test-integration
 [ "$(sed -n 's/^called ctest --preset \([^ ]*\).*/\1/p' out | xargs)" = 'integration sanitizers' ] ||
     fail "test-integration runs other presets"
 
+# A failed test does not hide the later presets.
+stand_in ctest 'echo called ctest "$@"; case "$*" in *release-long*-j*) exit 8 ;; esac'
+! bootstrap test-long || fail "a failed test was ignored"
+says out '^called ctest --preset ubsan-smpi '
+says out '^bootstrap: tests failed in these presets: release-long$'
+
 # Parts select tests, packages and builds.
 stand_in ctest 'case "$*" in *ubsan*--show-only) echo "Total Tests: 0" ;; *) echo called ctest "$@" ;; esac'
 bootstrap test-long sparse mpi

@@ -54,6 +54,10 @@ int pcs_stacks_init(struct pcs_stacks *stacks, size_t n, size_t bytes, char *err
 
 void pcs_stacks_fini(struct pcs_stacks *stacks)
 {
+#if defined(__SANITIZE_ADDRESS__)
+    /* The marks of functions that never returned would pass to the next mapping at this address. */
+    __asan_unpoison_memory_region(stacks->memory, stacks->n * stacks->bytes);
+#endif
     munmap(stacks->memory, stacks->n * stacks->bytes);
 }
 

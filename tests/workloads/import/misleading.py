@@ -139,6 +139,18 @@ class RandomJobs(ImportCase):
         check(wait_s="blocked", compute_s="own", period=4)
         check(wait_s="blocked", compute_s="launch + gpu", step_s="whole")
 
+    def test_each_unclear_name_needs_its_own_evidence(self):
+        """A rate or a setting is equal on all ranks, so it leaves an even sum even."""
+        for stranger in "30 / whole", "0.5":
+            check = functools.partial(self.check, may_refuse=True, token_s=stranger)
+            check(call_s="own", comm_s="blocked")
+            check(slow=["data"], compute_s="launch + gpu", decode_s="data", comm_s="blocked")
+            check(call_s="own", comm_s="blocked", step_s="whole")
+        for slow in ["gpu"], ["data", "gpu"]:
+            timers = {"decode_s": "data", "call_s": "launch + gpu", "comm_s": "blocked"}
+            log, truth = draw_log(0, timers, slow=slow)
+            self.check_times(pcollsim("workload", "import", log), truth, 0.002)
+
     def test_barriers_stay_waiting(self):
         self.check(True, compute_s="launch + gpu", tokenize_s="data", wait_s="blocked")
         self.check(True, compute_s="own", allreduce_s="background / 5",

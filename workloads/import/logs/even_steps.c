@@ -29,6 +29,21 @@ static void try_phases(struct search *s, struct pcs_sum own)
     }
 }
 
+/* The values cannot tell work that all ranks share from a rate such as token_s, so one unknown
+ * timer does not vouch for another. */
+static bool has_unconfirmed_timer(const struct search *s)
+{
+    const struct pcs_sum step = pcs_sum_plus(s->best, s->k->blocked);
+
+    for (int i = -1; (i = pcs_next_metric(s->best.plus & s->k->unknown, i)) >= 0;) {
+        const struct pcs_sum rest = {step.plus & ~pcs_bit(i), step.minus};
+        if (pcs_set_mean(s->logs, pcs_bit(i)) > PCS_SAME_SHARE * pcs_sum_mean(s->logs, step) &&
+            pcs_sum_unevenness(s->logs, rest) < 2 * s->unevenness + 1e-9)
+            return true;
+    }
+    return false;
+}
+
 struct pcs_sum pcs_logs_confirm_phases(const struct pcs_logs *logs, const struct pcs_kinds *k)
 {
     const uint64_t all = k->all, updates = all & pcs_metrics_with_role(logs, PCS_LOG_OPTIMIZER);
@@ -54,7 +69,7 @@ struct pcs_sum pcs_logs_confirm_phases(const struct pcs_logs *logs, const struct
                 s.unevenness - 1e-9)
             return pcs_sum_of(0);
     }
-    return s.best;
+    return has_unconfirmed_timer(&s) ? pcs_sum_of(0) : s.best;
 }
 
 /* A step's timer may lack the loading, or end before the collective. */

@@ -56,13 +56,27 @@ int pcs_logs_suspect(const struct pcs_logs *logs, uint64_t subject, const char *
                                  pcs_sum_format(logs, logs->own), logs->own.plus ? "'" : "");
 }
 
+/* Of several unknown timers, this one is the likeliest to hold the straggler. */
+static uint64_t find_most_uneven(const struct pcs_logs *logs, uint64_t set)
+{
+    uint64_t most = pcs_first_metric(set);
+
+    for (int i = -1; (i = pcs_next_metric(set & ~most, i)) >= 0;) {
+        if (pcs_sum_unevenness(logs, pcs_sum_of(pcs_bit(i))) >
+            pcs_sum_unevenness(logs, pcs_sum_of(most)))
+            most = pcs_bit(i);
+    }
+    return most;
+}
+
 int pcs_logs_refuse_readings(const struct pcs_logs *logs, uint64_t subject, const char *fact)
 {
     const struct pcs_kinds k = pcs_logs_find_kinds(logs);
     const uint64_t all = k.all, whole = pcs_first_metric(k.wholes), step = all ? 0 : whole,
                    waits = k.blocked ? k.blocked : k.unknown,
                    inside = pcs_logs_pass_holds_collective(logs, &k) ? k.blocked : 0,
-                   first = pcs_first_metric(k.unknown);
+                   first = find_most_uneven(logs, k.unknown), others = k.unknown & ~first,
+                   rest = all || whole ? 0 : logs->active & ~k.blocked & ~k.waits & ~logs->sparse;
     const bool is_work = all && pcs_sum_looks_like_work(logs, k.unknown, pcs_sum_of(all)) &&
                          !pcs_sum_follows(logs, pcs_sum_of(all), pcs_sum_of(k.unknown));
     const bool has_waiting = waits && pcs_sum_may_include(logs, whole, waits);
@@ -75,7 +89,7 @@ int pcs_logs_refuse_readings(const struct pcs_logs *logs, uint64_t subject, cons
         {{k.phases, inside}, false},
         {{all ? all | k.unknown : 0, inside}, false},
         {{all ? all | first : 0, inside}, false},
-        {{all ? all | (k.unknown & ~first) : 0, inside}, false},
+        {{all ? all | others : 0, inside}, false},
         {{k.compute, inside}, false},
         {{step && k.data && !pcs_sum_is_even(logs, pcs_sum_of(step)) ? step | k.data : 0,
           k.blocked},
@@ -84,7 +98,8 @@ int pcs_logs_refuse_readings(const struct pcs_logs *logs, uint64_t subject, cons
          !all},
         {{step ? pcs_first_metric(k.wholes & ~step) : 0, k.blocked}, false},
         {{k.wholes == step ? 0 : step, k.wholes & ~step}, false},
-        {{all || whole ? 0 : logs->active & ~k.blocked & ~k.waits & ~logs->sparse, 0}, false}};
+        {{rest, 0}, false},
+        {{k.blocked ? rest & ~others : 0, 0}, false}};
     struct pcs_string text = {0};
 
     for (size_t i = 0, n = 0; i < sizeof readings / sizeof *readings && n < READINGS_MAX; i++) {

@@ -3,7 +3,7 @@ import os
 import random
 import unittest
 
-from importing import ImportCase, make_job, own_times, pcollsim, write
+from importing import ImportCase, find_offers, make_job, own_times, pcollsim, write
 
 JOB = make_job()
 TRUTH = own_times(JOB)
@@ -48,6 +48,15 @@ class Labels(ImportCase):
         for step, value in ("total_time", "whole"), ("step", "own"):
             file = log("op,time_ms", lambda r: [[step, getattr(r, value)], ["allreduce", r.wait]])
             self.gives(TRUTH, file, "--times-are-compute")
+
+    def test_one_phase_does_not_replace_labelled_times(self):
+        for phase in "data", "fwd":
+            files = [log("api,duration_ms", lambda r: [["allreduce", r.own]]),
+                     log(f"{phase}_ms", lambda r: [[getattr(r, phase)]], "hook.csv")]
+            result = pcollsim("workload", "import", *files, "--times-are-compute")
+            self.assertEqual(result.returncode, 2, result.stderr)
+            self.assertIn(f"{phase}_ms is only a part of a step", result.stderr)
+            self.gives(TRUTH, files[0], *find_offers(result.stderr)[-1])
 
     def test_a_sum_of_columns_is_obeyed(self):
         self.gives(TRUTH, log("op,Time (ms),pause", lambda r: [["allreduce", r.own - 1, "1ms"]]),

@@ -151,6 +151,16 @@ class RandomJobs(ImportCase):
             log, truth = draw_log(0, timers, slow=slow)
             self.check_times(pcollsim("workload", "import", log), truth, 0.002)
 
+    def test_the_collective_shows_whether_an_unclear_timer_includes_the_loading(self):
+        check = functools.partial(self.check, may_refuse=True, slow=["gpu"], comm_s="blocked")
+        check(data_s="data", call_s="launch + gpu")
+        check(data_s="data + 0.1", call_s="launch + gpu - 0.1")
+        check(data_s="data", call_s="own")
+        check(data_s="0.1", call_s="own - 0.1")
+        check(data_s="0.1", call_s="own")
+        check(fwd_s="gpu / 3", data_s="data", call_s="launch + 2 * gpu / 3")
+        check(fwd_s="gpu / 3", call_s="own")
+
     def test_barriers_stay_waiting(self):
         self.check(True, compute_s="launch + gpu", tokenize_s="data", wait_s="blocked")
         self.check(True, compute_s="own", allreduce_s="background / 5",

@@ -29,24 +29,38 @@ static void try_phases(struct search *s, struct pcs_sum own)
     }
 }
 
-/* The values cannot tell work that all ranks share from a rate such as token_s, so one unknown
- * timer does not vouch for another. */
-static bool has_unconfirmed_timer(const struct search *s)
+/* A timer that is equal on all ranks leaves an even sum even. It may be shared work, a part of
+ * another timer, or a rate such as token_s.
+ * @return whether the values fail to show that each of @p timers is rightly in or out of the sum */
+static bool has_unconfirmed_timer(const struct search *s, uint64_t timers)
 {
     const struct pcs_sum step = pcs_sum_plus(s->best, s->k->blocked);
+    const double small_s = PCS_SAME_SHARE * pcs_sum_mean(s->logs, step);
 
-    for (int i = -1; (i = pcs_next_metric(s->best.plus & s->k->unknown, i)) >= 0;) {
-        const struct pcs_sum rest = {step.plus & ~pcs_bit(i), step.minus};
-        if (pcs_set_mean(s->logs, pcs_bit(i)) > PCS_SAME_SHARE * pcs_sum_mean(s->logs, step) &&
-            pcs_sum_unevenness(s->logs, rest) < 2 * s->unevenness + 1e-9)
+    for (int i = -1; (i = pcs_next_metric(timers, i)) >= 0;) {
+        const double otherwise =
+            pcs_sum_unevenness(s->logs, (struct pcs_sum){step.plus ^ pcs_bit(i), step.minus});
+        if (2 * otherwise < s->unevenness - 1e-9 ||
+            (otherwise < 2 * s->unevenness + 1e-9 && pcs_set_mean(s->logs, pcs_bit(i)) > small_s))
             return true;
     }
     return false;
 }
 
+/* @return the known phases, if these are too few to make up the own time */
+static uint64_t find_lone_phases(const struct pcs_logs *logs, const struct pcs_kinds *k)
+{
+    uint64_t phases = 0;
+
+    for (int role = PCS_LOG_FORWARD; !k->all && role <= PCS_LOG_PART; role++)
+        phases |= pcs_metrics_with_role(logs, (enum pcs_log_role)role);
+    return phases & ~logs->sparse & ~k->blocked;
+}
+
 struct pcs_sum pcs_logs_confirm_phases(const struct pcs_logs *logs, const struct pcs_kinds *k)
 {
     const uint64_t all = k->all, updates = all & pcs_metrics_with_role(logs, PCS_LOG_OPTIMIZER);
+    const uint64_t lone = find_lone_phases(logs, k);
     struct search s = {.logs = logs, .k = k, .unevenness = INFINITY};
 
     if (!k->blocked)
@@ -54,6 +68,8 @@ struct pcs_sum pcs_logs_confirm_phases(const struct pcs_logs *logs, const struct
     try_phases(&s, pcs_sum_of(all));
     try_phases(&s, pcs_sum_of(k->phases));
     try_phases(&s, pcs_sum_of(all | k->unknown));
+    if (lone)
+        try_phases(&s, pcs_sum_of(lone | k->unknown));
     /* An unknown timer may be work. A phase may run inside another one, or in the background. */
     const uint64_t doubtful = k->unknown    ? k->unknown
                               : s.best.plus ? pcs_logs_find_nested(logs, k) | (all & k->data)
@@ -69,7 +85,9 @@ struct pcs_sum pcs_logs_confirm_phases(const struct pcs_logs *logs, const struct
                 s.unevenness - 1e-9)
             return pcs_sum_of(0);
     }
-    return has_unconfirmed_timer(&s) ? pcs_sum_of(0) : s.best;
+    if (s.best.plus && has_unconfirmed_timer(&s, lone | (s.best.plus & k->unknown)))
+        return pcs_sum_of(0);
+    return s.best;
 }
 
 /* A step's timer may lack the loading, or end before the collective. */

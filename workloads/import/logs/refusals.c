@@ -99,7 +99,8 @@ int pcs_logs_refuse_readings(const struct pcs_logs *logs, uint64_t subject, cons
         {{step ? pcs_first_metric(k.wholes & ~step) : 0, k.blocked}, false},
         {{k.wholes == step ? 0 : step, k.wholes & ~step}, false},
         {{rest, 0}, false},
-        {{k.blocked ? rest & ~others : 0, 0}, false}};
+        {{k.blocked ? rest & ~others : 0, 0}, false},
+        {{k.blocked ? rest & k.unknown : 0, 0}, false}};
     struct pcs_string text = {0};
 
     for (size_t i = 0, n = 0; i < sizeof readings / sizeof *readings && n < READINGS_MAX; i++) {

@@ -101,10 +101,10 @@ static int probe(const Engine &engine, const char *platform, const Words &option
 int main(int argc, char **argv)
 {
     const Words options(argv + std::min(argc, 2), argv + argc);
+    const bool asks_for_links = options.size() == 1 && options[0] == "--links";
     const rlimit no_core_dump = {0, 0};
 
-    if (argc < 2 || argv[1][0] == '-' ||
-        (options != Words{"--links"} && !are_host_pairs(options))) {
+    if (argc < 2 || argv[1][0] == '-' || !(asks_for_links || are_host_pairs(options))) {
         fputs(usage, stderr);
         return 2;
     }

@@ -11,5 +11,10 @@ if ! installer=$(type -P micromamba || type -P mamba || type -P conda); then
     exit 1
 fi
 rm -rf "$prefix"
-"$installer" create --yes --quiet --prefix "$prefix" --override-channels --channel conda-forge "$@"
+# With --quiet, micromamba hides its errors too.
+if ! log=$("$installer" create --yes --prefix "$prefix" --override-channels --channel conda-forge \
+    "$@" 2>&1); then
+    echo "$log" >&2
+    exit 1
+fi
 echo "$*" > "$prefix/pcs-packages"

@@ -97,7 +97,7 @@ setup(
         sorted(path for pattern in SOURCES for path in glob(pattern)),
         include_dirs=["."],
         libraries=["m"],
-        extra_compile_args=["-std=gnu11", "-fvisibility=hidden", "-g0", *EXACT_MATH],
+        extra_compile_args=["-std=gnu2x", "-fvisibility=hidden", "-g0", *EXACT_MATH],
         extra_link_args=EXACT_MATH,
         optional=not PROGRAM_PREFIX,  # Without a compiler, record() and replay() still work.
     )],

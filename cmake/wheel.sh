@@ -24,16 +24,13 @@ copy_header() {
     exit 1
 }
 
-# GCC 11 is the oldest one that builds the program.
-bash "$source/cmake/conda_environment.sh" "$environment" "gcc_$subdir=11" "gxx_$subdir=11" \
+bash "$source/cmake/conda_environment.sh" "$environment" "gcc_$subdir=16" "gxx_$subdir=16" \
     "sysroot_$subdir=2.28" gsl libboost-devel yaml libmd util-linux zlib pkg-config \
     auditwheel patchelf python-build setuptools wheel
 copy_header Random123
 export PATH="$environment/bin:$PATH" PKG_CONFIG_LIBDIR="$environment/lib/pkgconfig"
 export CC=$processor-conda-linux-gnu-gcc CXX=$processor-conda-linux-gnu-g++
-# An older glibc declares fewer functions, and a pointer that an undeclared one returns would be cut.
-export CFLAGS=-Werror=implicit-function-declaration
-unset CXXFLAGS CPPFLAGS LDFLAGS PKG_CONFIG_PATH PYTHONPATH
+unset CFLAGS CXXFLAGS CPPFLAGS LDFLAGS PKG_CONFIG_PATH PYTHONPATH
 rm -rf "$work/program" "$work/plain"
 
 # auditwheel bundles the shared libraries, but it would leave zlib and the C++ library to the system,
@@ -41,13 +38,13 @@ rm -rf "$work/program" "$work/plain"
 CMAKE_BUILD_PARALLEL_LEVEL=${PCS_JOBS:-2} bash "$source/cmake/install_program.sh" \
     "$work/build" "$work/program" --log-level=WARNING -D CMAKE_PREFIX_PATH="$environment" \
     -D CMAKE_DISABLE_FIND_PACKAGE_SMPI=ON -D CMAKE_DISABLE_FIND_PACKAGE_MPI=ON \
-    -D CMAKE_C_FLAGS="$CFLAGS" -D CMAKE_EXE_LINKER_FLAGS="-static-libstdc++ -static-libgcc" \
+    -D CMAKE_EXE_LINKER_FLAGS="-static-libstdc++ -static-libgcc" \
     -D GSL_ROOT_DIR="$environment" -D GSL_LIBRARY="$environment/lib/libgsl.a" \
     -D GSL_CBLAS_LIBRARY="$environment/lib/libgslcblas.a" \
     -D pkgcfg_lib_ZLIB_z="$environment/lib/libz.a"
 python "$source/cmake/wheel_notices.py" write "$environment" "$work/program/notices"
 
-PCS_PROGRAM_PREFIX=$work/program LDSHARED="$CC -shared" CFLAGS="$CFLAGS -O2" \
+PCS_PROGRAM_PREFIX=$work/program LDSHARED="$CC -shared" CFLAGS=-O2 \
     python -m build --no-isolation --outdir "$work/plain" "$source" > "$work/build.log" 2>&1 || {
     cat "$work/build.log" >&2
     exit 1

@@ -15,6 +15,14 @@ if [ "${1:-}" = shallow ]; then
     depth=('--extra-arg='{-Xclang,-analyzer-config,-Xclang,max-nodes=15000})
 fi
 headers=$(linted_files '*.h' | paste -sd '|')
-{ linted_files '*.c' && linted_files '*.cpp'; } |
-    xargs -n 1 -P 2 clang-tidy --quiet -p "$PCS_BUILD" --warnings-as-errors='*' \
-        --header-filter="($headers)\$" --extra-arg=-Wno-ignored-optimization-argument "${depth[@]}"
+
+# check PATTERN STANDARD. This version knows C23 and C++23 only by the names of their drafts.
+check() {
+    linted_files "$1" |
+        xargs -n 1 -P 2 clang-tidy --quiet -p "$PCS_BUILD" --warnings-as-errors='*' \
+            --header-filter="($headers)\$" --extra-arg=-Wno-ignored-optimization-argument \
+            --extra-arg="-std=$2" "${depth[@]}"
+}
+
+check '*.c' gnu2x
+check '*.cpp' gnu++2b

@@ -35,7 +35,7 @@ static void check_number(double value)
         cr_assert(eq(str, found, expected), "%a, length %d", value, length);
     double back = strtod(found, NULL);
     if (memcmp(&back, &value, sizeof value) != 0)
-        cr_assert(false, "%a was written as %s", value, found);
+        cr_fatal("%a was written as %s", value, found);
 }
 
 static double from_bits(uint64_t bits)

@@ -35,6 +35,8 @@ class Stragglers(ImportCase):
         # The loading of the first rank to arrive, up to 6 ms, is in no column.
         self.offers(RIGHT, UNTIMED, LOGS / "no-loader.csv", tolerance=0.007)
         self.offers(RIGHT, UNTIMED, LOGS / "two-timers.csv", tolerance=0.007)
+        self.says(r"column compute_ms \+ untimed", LOGS / "two-timers.csv",
+                  "--column", "compute_ms+untimed")
         self.gives(RIGHT, LOGS / "ar.csv", says="column iteration_ms - ar_ms")
         # With a random time of another rank in its place, the steps of right.csv gain 58.7 %.
         for name, *options in ["two-timers", "--column", "compute_ms + untimed"], ["ar"]:

@@ -129,6 +129,20 @@ class RandomJobs(ImportCase):
         check(wait_s="data", compute_s="launch + gpu", sync_s="blocked - transfer",
               allreduce_s="transfer")
 
+    def test_a_wait_beside_the_transfer_is_subtracted_first(self):
+        for seed in range(JOBS):
+            timers = {"step_s": "whole", "wait_s": "blocked - transfer", "allreduce_s": "transfer"}
+            log, truth = draw_log(seed, timers, slow=["gpu"])
+            offers = find_offers(pcollsim("workload", "import", log).stderr)
+            self.gives(truth, log, *(offers[0] if offers else []), tolerance=0.002)
+
+    def test_no_part_of_a_step_is_stated_to_be_all_of_it(self):
+        for timers in ({"t_sync": "blocked"}, {"allreduce_s": "blocked"}, {"wait_s": "blocked"},
+                       {"data_s": "data"}, {"fwd_s": "gpu / 3"},
+                       {"data_s": "data", "optimizer_s": "launch"}):
+            log, _ = draw_log(1, {**timers, "t_model": "gpu"})
+            self.refuses("name a rank's own time", log, "--times-are-compute")
+
     def test_lone_waits(self):
         check = functools.partial(self.check, may_refuse=True, slow=["data"])
         check(wait_s="data", compute_s="launch + gpu")

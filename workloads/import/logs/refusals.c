@@ -69,11 +69,21 @@ static uint64_t find_most_uneven(const struct pcs_logs *logs, uint64_t set)
     return most;
 }
 
+/* If the step less the collective is even, that timer has only the transfer, and not the wait. */
+static uint64_t find_waits(const struct pcs_logs *logs, const struct pcs_kinds *k)
+{
+    const struct pcs_sum rest = {pcs_first_metric(k->wholes), k->blocked};
+
+    if (!k->blocked)
+        return k->unknown;
+    return k->blocked | (k->wholes && pcs_sum_is_even(logs, rest) ? k->waits : 0);
+}
+
 int pcs_logs_refuse_readings(const struct pcs_logs *logs, uint64_t subject, const char *fact)
 {
     const struct pcs_kinds k = pcs_logs_find_kinds(logs);
     const uint64_t all = k.all, whole = pcs_first_metric(k.wholes), step = all ? 0 : whole,
-                   waits = k.blocked ? k.blocked : k.unknown,
+                   waits = find_waits(logs, &k),
                    inside = pcs_logs_pass_holds_collective(logs, &k) ? k.blocked : 0,
                    first = find_most_uneven(logs, k.unknown), others = k.unknown & ~first,
                    rest = all || whole ? 0 : logs->active & ~k.blocked & ~k.waits & ~logs->sparse;

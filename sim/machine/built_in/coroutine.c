@@ -117,7 +117,19 @@ void pcs_coroutine_init(struct pcs_coroutine *c, const struct pcs_stacks *stacks
 
 void pcs_coroutine_fini(struct pcs_coroutine *c)
 {
-#if defined(__SANITIZE_THREAD__)
+#if defined(__SANITIZE_ADDRESS__)
+    /* The sanitizer frees its copies of a coroutine's frames only when that leaves for good, so
+     * pretend to resume it and to leave it. */
+    void *own_mark;
+    const void *own_stack;
+    size_t own_bytes;
+    if (c->mark) {
+        __sanitizer_start_switch_fiber(&own_mark, c->stack, c->bytes);
+        __sanitizer_finish_switch_fiber(c->mark, &own_stack, &own_bytes);
+        __sanitizer_start_switch_fiber(NULL, own_stack, own_bytes);
+        __sanitizer_finish_switch_fiber(own_mark, NULL, NULL);
+    }
+#elif defined(__SANITIZE_THREAD__)
     if (c->mark)
         __tsan_destroy_fiber(c->mark);
 #endif

@@ -70,7 +70,7 @@ struct pcs_interval pcs_summary_speed_interval(const struct pcs_summary *summary
 
     return isnan(mean.low) ? mean
                            : pcs_interval_speed(average, steps_per_s,
-                                                (const double(*)[PCS_BATCHES])summary->times_s,
+                                                (const double (*)[PCS_BATCHES])summary->times_s,
                                                 summary->settings.ranks, measured_steps(summary));
 }
 

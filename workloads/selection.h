@@ -15,7 +15,7 @@
 struct pcs_selection {
     struct pcs_selected_range {
         uint32_t first, last;
-    } * ranges; /**< ascending and apart from each other, after pcs_selection_finish() */
+    } *ranges; /**< ascending and apart from each other, after pcs_selection_finish() */
     size_t ranges_n;
     bool is_share; /**< it selects the first `percent` of all, rounded up, and has no ranges */
     double percent;

@@ -17,7 +17,7 @@ struct pcs_curve {
      *  that took at least as long. */
     struct pcs_curve_point {
         double x, y;
-    } * points;
+    } *points;
     size_t points_n;
     int runs_n;
 };

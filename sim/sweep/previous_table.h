@@ -24,7 +24,7 @@ struct pcs_previous_table {
     struct pcs_previous_row {
         bool has_dropped_cell; /**< it has a value in a column that the new table lacks */
         double sim_time_s, rounding_s;
-    } * rows;
+    } *rows;
     struct pcs_dictionary predecessors; /**< the settings of the rows of another model */
     int *predecessor_rows;              /**< of each of them; -1 if several rows have it */
     bool *is_carried;                   /**< of each row: its cells were written to the new table */

@@ -55,7 +55,7 @@ struct sample {
     /* How often the times of each rank were short, and by how much in all. */
     struct shortfall {
         double steps, seconds;
-    } * shortfalls;
+    } *shortfalls;
     size_t short_steps; /* in which any rank was short */
 };
 

@@ -18,7 +18,7 @@ struct pcs_choice_name {
         const char *key;
         const char *value; /**< "" if it is not set, and NULL if it differs between the rows */
         bool is_essential; /**< it makes the comparison unusual, so even a short name has it */
-    } * keys;
+    } *keys;
     int keys_n;
     const struct pcs_verdict_row *last;
 };

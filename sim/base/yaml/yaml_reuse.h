@@ -23,7 +23,7 @@ struct pcs_anchors {
     struct pcs_anchor {
         const struct pcs_node *node;
         bool is_complete;
-    } * of_name;
+    } *of_name;
 };
 
 /** Name a node that has just begun, in place of any earlier one. */

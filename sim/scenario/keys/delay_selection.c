@@ -95,8 +95,8 @@ void pcs_delay_block_print(double size, FILE *out)
 void pcs_delay_note_selections(const char *path, const struct pcs_delay_spec *spec, int ranks,
                                uint32_t steps, struct pcs_words *notes)
 {
-    const uint32_t counts[PCS_SELECTIONS] = {
-        [PCS_SELECTED_RANKS] = (uint32_t)ranks, [PCS_SELECTED_STEPS] = steps};
+    const uint32_t counts[PCS_SELECTIONS] = {[PCS_SELECTED_RANKS] = (uint32_t)ranks,
+                                             [PCS_SELECTED_STEPS] = steps};
     const struct pcs_delay_parameter *last = spec->distribution->parameters;
 
     for (int i = 0; spec->distribution == &pcs_where && i < PCS_SELECTIONS; i++) {

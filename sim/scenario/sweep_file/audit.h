@@ -17,7 +17,7 @@ struct pcs_sweep_audit {
         const char *refusal; /**< from a combination to which the axis did not apply */
         bool blames_choice;  /**< that refusal only asks for another kind or network */
         bool has_applied;    /**< to any combination so far */
-    } * axes;
+    } *axes;
     bool lacks_axis; /**< an axis did not apply to it, so it may well repeat another */
 
     struct pcs_dictionary texts;

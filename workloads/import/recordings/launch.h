@@ -21,7 +21,7 @@ struct pcs_launch_index {
     struct pcs_launch_entry {
         char name[NAME_MAX + 1];
         struct pcs_launch_keys keys;
-    } * entries;
+    } *entries;
     int entries_n;
     struct pcs_dictionary listed; /**< the keys of the last list, in its order */
     struct pcs_loops loops;       /**< of that list; zeroed until its reader has found them */

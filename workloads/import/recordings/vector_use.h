@@ -11,7 +11,7 @@ struct pcs_rank_use {
     struct pcs_call_time {
         double end_s, wait_s;
         bool follows_rest;
-    } * calls;
+    } *calls;
     size_t n;
 };
 

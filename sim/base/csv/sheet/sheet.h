@@ -75,7 +75,7 @@ struct pcs_sheet {
     struct pcs_sheet_line {
         size_t row;
         int line;
-    } * lines; /**< of the rows that do not directly follow the previous one */
+    } *lines; /**< of the rows that do not directly follow the previous one */
     size_t long_numbers_n, lines_n, cells_n;
 };
 

@@ -16,6 +16,13 @@ if(PCS_SANITIZER)
   target_compile_options(pcs_sanitizer INTERFACE
     -fsanitize=${PCS_SANITIZER} -fno-sanitize-recover=all -fno-omit-frame-pointer)
   target_link_options(pcs_sanitizer INTERFACE -fsanitize=${PCS_SANITIZER})
+  # The sanitizers' libraries must be the compiler's own, which need not be the system's.
+  if(CMAKE_C_COMPILER_ID STREQUAL "GNU")
+    pcs_ask_compiler(C -print-file-name=libubsan.so)
+    file(REAL_PATH "${answer}" runtime)
+    cmake_path(GET runtime PARENT_PATH runtime)
+    list(APPEND CMAKE_BUILD_RPATH "${runtime}")
+  endif()
 endif()
 
 # pcs_add_library(NAME SOURCES... ) - a static library of ours, with warnings and sanitizer;

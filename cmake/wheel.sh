@@ -1,6 +1,6 @@
 # wheel.sh WORK OUTPUT builds a wheel with pcoll_torch and the program pcollsim in the directory OUTPUT.
 #
-# The compiler and the libraries come from conda-forge, whose sysroot has glibc 2.28, so the wheel does
+# The tools and the libraries come from conda-forge, whose sysroot has glibc 2.28, so the wheel does
 # not depend on the system that built it. WORK keeps them for the next build.
 set -eu
 source=$(cd "$(dirname "$0")/.." && pwd)
@@ -25,7 +25,7 @@ copy_header() {
 }
 
 bash "$source/cmake/conda_environment.sh" "$environment" "gcc_$subdir=16" "gxx_$subdir=16" \
-    "sysroot_$subdir=2.28" gsl libboost-devel yaml libmd util-linux zlib pkg-config \
+    "sysroot_$subdir=2.28" gsl libboost-devel yaml libmd util-linux zlib pkg-config cmake=4.4 ninja \
     auditwheel patchelf python-build setuptools wheel
 copy_header Random123
 export PATH="$environment/bin:$PATH" PKG_CONFIG_LIBDIR="$environment/lib/pkgconfig"

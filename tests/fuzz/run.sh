@@ -2,7 +2,7 @@
 # Usage: tests/fuzz/run.sh NAME [SECONDS [LIBFUZZER_ARGUMENT...]]
 #
 # Fuzzes the harness tests/fuzz/NAME.c under the address and undefined-behaviour sanitizers, by
-# default for ten minutes. It needs the packages of the tests, and clang and libclang-rt-dev.
+# default for ten minutes. It needs the packages of the tests, and clang-22 and libclang-rt-22-dev.
 #
 # The harness's comment lines "Seeds:" list the files that start the corpus, as patterns relative to
 # the source tree. The corpus and any failing input (crash-*) stay in $FUZZ_DIR/NAME, by default
@@ -26,7 +26,7 @@ seeds() {
     done | xargs -r -I{} find {} -type f
 }
 
-CC=clang CXX=clang++ cmake --preset sanitizers -B "$top/build" --log-level=WARNING \
+CC=clang-22 CXX=clang++-22 cmake --preset sanitizers -B "$top/build" --log-level=WARNING \
     -D PCS_SANITIZER=fuzzer,address,undefined -D CMAKE_DISABLE_FIND_PACKAGE_MPI=ON
 cmake --build "$top/build" --target "fuzz_$name"
 cp -f "$top/build/tests/fuzz/fuzz_$name" "$work/fuzzer"

@@ -19,7 +19,9 @@ done
 # shellcheck disable=SC2016 # the stand-in's own argument
 printf '#!/bin/sh\n[ "$1" = --build ] || cat "%s/log"\n' "$PWD" > bin/cmake
 chmod +x bin/cmake
-PCS_NO_INSTALL=1 PATH=$PWD/bin:$PATH "$PCS_SOURCE/bootstrap.sh" build > out 2>&1
+mkdir tree
+cp -R "$PCS_SOURCE"/{bootstrap.sh,cmake} tree
+PCS_NO_INSTALL=1 PATH=$PWD/bin:$PATH tree/bootstrap.sh build > out 2>&1
 says out '^bootstrap: Untested SimGrid 4.2'
 says out '^bootstrap: .*before you trust them'
 exit "$failed"

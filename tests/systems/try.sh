@@ -6,8 +6,9 @@
 # Makes a minimal Debian SUITE (bookworm, trixie, testing) in a folder, and there, as a user with
 # sudo and in a folder with blanks in its name, runs ./bootstrap.sh demo and ./bootstrap.sh test, or
 # COMMAND.
-# Needs root, the package debootstrap and a mirror. The folder is $PCS_SYSTEMS/SUITE, standard
-# /var/tmp/pcollsim-systems/SUITE; it is used again: remove it to begin with a clean system.
+# That system has only micromamba, so bootstrap.sh gets GCC and CMake from conda-forge.
+# Needs root, micromamba, the package debootstrap and a mirror. The folder is $PCS_SYSTEMS/SUITE,
+# standard /var/tmp/pcollsim-systems/SUITE; it is used again: remove it to begin with a clean system.
 set -eu
 if [ $# -lt 1 ] || [ "${1#-}" != "$1" ]; then
     sed -n '4s/^# *//p' "$0" >&2
@@ -18,6 +19,10 @@ shift
 source=$(cd "$(dirname "$0")/../.." && pwd)
 root=${PCS_SYSTEMS:-/var/tmp/pcollsim-systems}/$suite
 mirror=${PCS_MIRROR:-http://deb.debian.org/debian}
+micromamba=$(type -P micromamba) || {
+    echo "try: micromamba is not in PATH" >&2
+    exit 1
+}
 
 # Mounts and processes of the new system are gone when this script ends.
 if [ -z "${PCS_ALONE:-}" ]; then
@@ -30,12 +35,15 @@ if [ ! -e "$root/ready" ]; then
     # A mirror that is a snapshot needs the same settings in both systems.
     apt-config dump Acquire::Check-Valid-Until Acquire::Check-Date \
         > "$root/etc/apt/apt.conf.d/99host"
+    # So does one whose certificate comes from a local authority.
+    cp -RL /usr/local/share/ca-certificates "$root/usr/local/share" 2> /dev/null || true
     # What a user with sudo has.
     chroot "$root" apt-get install -q -y --no-install-recommends sudo
     chroot "$root" useradd --create-home --shell /bin/bash user
     echo 'user ALL=(ALL) NOPASSWD: ALL' > "$root/etc/sudoers.d/user"
     touch "$root/ready"
 fi
+install "$micromamba" "$root/usr/local/bin"
 echo "127.0.0.1 localhost $(uname -n)" > "$root/etc/hosts"
 mount --bind "$root" "$root"
 mount -t proc proc "$root/proc"

@@ -7,7 +7,7 @@ tree="$PWD/a checkout"
 mkdir "$tree" tools
 cp -R "$PCS_SOURCE"/{setup.py,pyproject.toml,cmake,docs,sim} "$tree"
 cat > "$tree/CMakeLists.txt" << 'END'
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(pcollsim VERSION 1.0 LANGUAGES C)
 add_executable(pcollsim main.c)
 install(TARGETS pcollsim)
@@ -46,7 +46,15 @@ call 1 --version
 says err 'main.c:3:.*The compiler is too old'
 compgen -G 'environment/lib/*/site-packages/pcoll_torch/libgate.so' || fail "libgate.so is missing"
 
-rm tools/cmake
+# attach() names the compiler that its library needs. The default is cc, whichever built Python.
+printf '#!/bin/sh\nexec "%s" -U__GNUC__ -D__GNUC__=15 "$@"\n' "$(command -v cc)" > tools/cc
+chmod +x tools/cc
+CC='' PATH=$PWD/tools:$PATH pip_install "$tree"
+! "$scripts/python" -c 'import runpy, sys; runpy.run_path(sys.argv[1])["_load"]()' \
+    environment/lib/*/site-packages/pcoll_torch/gate.py 2> err || fail "GCC 15 built libgate.so"
+says err '^ImportError: attach.* needs GCC 16'
+
+rm tools/{cc,cmake}
 ln -s "$BASH" tools/bash
 PATH=$PWD/tools pip_install "$tree"
 call 1 --version

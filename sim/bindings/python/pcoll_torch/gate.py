@@ -32,8 +32,9 @@ class _Outgoing(ctypes.Structure):
 def _load() -> ctypes.PyDLL:
     path = Path(__file__).with_name("libgate.so")
     if not path.exists():
-        raise ImportError(f"attach() needs {path}, which was not built; install a C compiler and "
-                          "reinstall pcoll-torch with pip's --no-cache-dir")
+        raise ImportError(f"attach() needs {path}, which was not built; it needs GCC 16 or newer, "
+                          "so name that compiler in CC, and repeat `pip install` with the options "
+                          "--force-reinstall --no-cache-dir --no-deps")
     library = ctypes.PyDLL(str(path))  # Releasing the GIL would take longer than the calls do.
     signatures: dict[str, tuple[Any, ...]] = {
         "create": (c_void_p, c_char_p, c_int, c_int, c_uint32, c_char_p),

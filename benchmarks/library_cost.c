@@ -12,7 +12,8 @@
 #include <sys/resource.h>
 #include <time.h>
 
-enum { RANKS = 2, WARMUP_CALLS = 3 };
+constexpr int RANKS = 2;
+constexpr int WARMUP_CALLS = 3;
 
 struct job {
     const char *method;

@@ -7,7 +7,11 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-enum { ELEMENTS = 128000, TURNS = 2, STEPS = 8, LEAST_US = 250000, SPREAD_US = 500000 };
+constexpr int ELEMENTS = 128000;
+constexpr int TURNS = 2;
+constexpr int STEPS = 8;
+constexpr int LEAST_US = 250000;
+constexpr int SPREAD_US = 500000;
 
 /** @param sums  NULL for MPI_Allreduce. @return the mean step time in seconds */
 static double time_steps(struct pcoll *sums, float *gradient, unsigned seed)

@@ -15,7 +15,6 @@ int pcs_release_of(const char *program)
 {
     int major, minor, patch;
 
-    /* NOLINTNEXTLINE(cert-err34-c): two digits cannot overflow. */
     if (sscanf(program, "%2d.%2d.%2d", &major, &minor, &patch) != 3 || major < 0 || minor < 0)
         return 0;
     return 10000 * major + 100 * minor + patch;

@@ -23,7 +23,7 @@ static void read_and_fit(FILE *in, struct pcs_benchmark_job job)
     struct pcs_benchmark_fit fit;
     struct pcs_error error = {.text = ""};
 
-    rewind(in);
+    require(fseek(in, 0, SEEK_SET) == 0);
     if (pcs_benchmark_read(in, "input", job, &benchmark, &error) < 0 ||
         pcs_benchmark_fit(&benchmark, &fit, &error) < 0) {
         require(error.text[0] != '\0');

@@ -54,7 +54,7 @@ static void check_same(const struct pcs_decision *a, const struct pcs_decision *
 static struct pcs_policy_plan *read_table(const struct pcs_scenario *s, const void *text,
                                           size_t size)
 {
-    struct pcs_error error = {0};
+    struct pcs_error error = {};
 
     fuzz_file(FILE_NAME, text, size);
     struct pcs_policy_plan *plan = pcs_policy_plan_read(s, &error);
@@ -107,7 +107,7 @@ static void try_answer(const struct pcs_scenario *s, uint32_t round, const uint8
     const size_t length = end ? (size_t)(end - data) : size;
     char *line = memcpy(calloc(length + 1, 1), data, length);
     struct pcs_decision decision;
-    struct pcs_error error = {0};
+    struct pcs_error error = {};
 
     if (pcs_decision_read_answer(s, round, line, length, &decision, &error) == 0)
         check_accepted(s, round, decision);
@@ -123,7 +123,7 @@ static void try_table(const struct pcs_scenario *s, const uint8_t *data, size_t 
 
     for (uint32_t round = 0; plan && round < ROUNDS; round++) {
         struct pcs_decision decision;
-        struct pcs_error error = {0};
+        struct pcs_error error = {};
         if (pcs_policy_plan_take(plan, round, round, &decision, &error) == 0)
             check_accepted(s, round, decision);
         else

@@ -73,8 +73,8 @@ static bool advance(struct rank *ranks, int rank, const struct pcoll_schedule *s
 
 static void execute(const struct pcoll_schedule_table *table)
 {
-    struct rank ranks[RANKS_MAX] = {0};
-    uint64_t sums[BLOCKS_MAX] = {0};
+    struct rank ranks[RANKS_MAX] = {};
+    uint64_t sums[BLOCKS_MAX] = {};
 
     for (int rank = 0; rank < table->ranks; rank++) {
         for (int block = 0; block < table->blocks; block++) {
@@ -97,7 +97,7 @@ static void execute(const struct pcoll_schedule_table *table)
 /* The size chooses whether the job states its number of ranks. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct pcs_error error = {0};
+    struct pcs_error error = {};
     struct pcoll_schedule_table *table = pcs_schedule_file_read(
         fuzz_file(FILE_NAME, data, size), size % 4 == 0 ? (int)(size / 4 % 5) : 0, &error);
 

@@ -53,7 +53,7 @@ static size_t check_tree(struct pcs_node *node, int level)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct pcs_document document = {NULL};
+    struct pcs_document document = {};
     struct pcs_error error = {.text = ""};
     char *text = strndup((const char *)data, size);
 

@@ -12,8 +12,9 @@ static void add(void *context, struct fact fact)
     struct facts *facts = context;
     if (facts->n == facts->room) {
         facts->room = 2 * facts->room + 64;
-        facts->all = realloc(facts->all, facts->room * sizeof *facts->all);
-        cr_assert(facts->all != NULL);
+        struct fact *grown = realloc(facts->all, facts->room * sizeof *grown);
+        cr_assert(grown != NULL);
+        facts->all = grown;
     }
     facts->all[facts->n++] = fact;
 }
@@ -83,7 +84,7 @@ struct pcs_recorder record_into(struct facts *facts)
 
 struct facts simulate(enum pcs_simulator simulator, const struct pcs_scenario *scenario)
 {
-    struct facts facts = {.all = NULL};
+    struct facts facts = {};
     struct pcs_error error;
     struct pcs_recorder recorder = record_into(&facts);
     cr_assert(eq(int, pcs_simulate_on(simulator, scenario, &recorder, &error), PCS_OK), "%s",

@@ -7,7 +7,6 @@
 #include <execinfo.h>
 #include <fcntl.h>
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -30,11 +29,12 @@ static long callers_left; /* until the failure; 0 before the start and after the
 __attribute__((constructor)) static void start(void)
 {
     const char *number = getenv("PCS_TEST_FAILING_CALLER");
+    const long wanted = number ? strtol(number, NULL, 10) : 0;
     void *frame;
 
     backtrace(&frame, 1); /* The first call allocates. */
     unsetenv("LD_PRELOAD");
-    callers_left = number ? strtol(number, NULL, 10) : 0;
+    callers_left = wanted;
 }
 
 static bool is_new_caller(void *const *frames, int n)

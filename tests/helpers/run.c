@@ -20,11 +20,10 @@ struct run run_scenario(const char *format, ...)
     char text[1024];
     va_list arguments;
     va_start(arguments, format);
-    /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): wrong if checked once per target. */
     vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
 
-    struct run run = {.steps = NULL};
+    struct run run = {};
     struct pcs_recorder recorder = {
         .context = &run, .row = keep_row, .wants[PCS_FILE_STEPS] = true};
     struct pcs_error error;

@@ -3,6 +3,7 @@
  */
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>
+#include <stdlib.h>
 
 #include "sim/base/version/version.h"
 #include "sim/run/store/stored_run.h"
@@ -20,9 +21,8 @@ struct planned {
     struct pcs_error error;
 };
 
-static void keep_last_notice(const void *path, enum pcs_notice_kind kind, const char *text)
+static void keep_last_notice(const void *path, enum pcs_notice_kind, const char *text)
 {
-    (void)kind;
     file_write(path, text, strlen(text));
 }
 
@@ -66,6 +66,8 @@ static void store(const struct pcs_stored_run *runs, int n)
 {
     FILE *out = fopen("rows-1-of-1", "w");
 
+    if (!out)
+        abort();
     for (int i = 0; i < n; i++) {
         char *line = pcs_stored_run_format(&runs[i]);
         fputs(line, out);
@@ -88,7 +90,7 @@ static void expect_selected(struct planned *p, char *expected)
 
 Test(plan, has_each_run_once_and_in_order)
 {
-    struct planned p = {0};
+    struct planned p = {};
 
     cr_assert(eq(int,
                  make(&p, BASE "vary: {collective.bytes: [1KiB, 1024, 8, 16]}\n"
@@ -107,7 +109,7 @@ Test(plan, has_each_run_once_and_in_order)
 Test(plan, chooses_machines_and_names_the_run_that_a_forced_one_refuses)
 {
     static const char text[] = BASE "vary: {collective.kind: [sync, mpi]}\n";
-    struct planned p = {0},
+    struct planned p = {},
                    forced = {.request = {.is_machine_forced = true, .machine = PCS_ON_BUILT_IN}};
 
     cr_assert(eq(int, make(&p, text), PCS_OK));
@@ -122,7 +124,7 @@ Test(plan, chooses_machines_and_names_the_run_that_a_forced_one_refuses)
 Test(plan, refuses_to_override_a_varied_key_or_to_exclude_everything)
 {
     struct planned p = {.request = {.overrides = (const char *[]){"ranks=8"}, .overrides_n = 1}};
-    struct planned empty = {0};
+    struct planned empty = {};
 
     cr_expect(eq(int, make(&p, BASE "vary: {ranks: [2, 4]}\n"), PCS_BAD_INPUT));
     cr_expect_not_null(strstr(p.error.text, "the sweep varies ranks"));
@@ -135,7 +137,7 @@ Test(plan, refuses_to_override_a_varied_key_or_to_exclude_everything)
 
 Test(plan, selects_only_the_runs_that_are_due)
 {
-    struct planned p = {0};
+    struct planned p = {};
     struct pcs_stored_run runs[6];
 
     cr_assert(eq(int, make(&p, BASE "repeat: 6\n"), PCS_OK));

@@ -27,7 +27,7 @@ static void leave_c_locale(locale_t previous)
 
 static bool has_key(const char *text, const char *key)
 {
-    for (struct pcs_rule_setting s = {0}; pcs_rule_next_setting(text, &s);)
+    for (struct pcs_rule_setting s = {}; pcs_rule_next_setting(text, &s);)
         if ((size_t)s.key_length == strlen(key) && memcmp(s.key, key, strlen(key)) == 0)
             return true;
     return false;
@@ -35,7 +35,7 @@ static bool has_key(const char *text, const char *key)
 
 static bool has_foreign_kind(const char *text)
 {
-    struct pcs_rule_setting first = {0};
+    struct pcs_rule_setting first = {};
     char kind[PCS_KIND_SETTING_SIZE];
     if (!pcs_rule_next_setting(text, &first))
         return false;
@@ -85,7 +85,6 @@ __attribute__((format(printf, 2, 3))) static void append(char *text, const char 
     const size_t length = strlen(text);
     va_list arguments;
     va_start(arguments, format);
-    /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): wrong if checked once per MPI. */
     vsnprintf(text + length, PCOLL_RULE_TEXT_SIZE - length, format, arguments);
     va_end(arguments);
 }

@@ -10,9 +10,10 @@ static void print_parameter(const struct pcs_delay_spec *spec, int i, FILE *out)
 {
     const struct pcs_delay_parameter *parameter = &spec->distribution->parameters[i];
     const double *value = &spec->parameters[i];
+    const enum pcs_parameter_kind kind =
+        parameter->kind == PCS_PARAMETER_VALUE && spec->of ? PCS_PARAMETER_MODEL : parameter->kind;
 
-    switch (parameter->kind == PCS_PARAMETER_VALUE && spec->of ? PCS_PARAMETER_MODEL
-                                                               : parameter->kind) {
+    switch (kind) {
     case PCS_PARAMETER_SELECTION:
         pcs_selection_print(&spec->selections[i], out);
         break;

@@ -3,6 +3,7 @@
  */
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/report/view/report_view.h"
@@ -31,12 +32,14 @@ struct finding {
 /** @param rows  end with a row of zeros */
 static struct finding find(const struct row *rows, bool has_barrier)
 {
-    struct pcs_report report = {.runs = NULL};
+    struct pcs_report report = {};
     struct pcs_report_view view;
     struct finding finding;
     struct pcs_error error;
     FILE *table = tmpfile();
 
+    if (!table)
+        abort();
     fputs("barrier,seed,run_id,name,ranks,kind,schedule,bytes,steps,latency_mean_s,latency_p50_s,"
           "latency_p99_s,active_mean,active_sd,staleness_mean,staleness_max,lost,left_over,"
           "throughput_steps_per_s,throughput_fastest,throughput_slowest,idle_fraction,bytes_sent,"
@@ -44,7 +47,7 @@ static struct finding find(const struct row *rows, bool has_barrier)
           table);
     for (int i = 0; rows[i].kind; i++)
         print_row(&rows[i], i, has_barrier, table);
-    rewind(table);
+    cr_assert_eq(fseek(table, 0, SEEK_SET), 0);
     cr_assert(
         zero(int, pcs_runs_read_stream(table, "rows", false, &report.runs, &report.runs_n, &error)),
         "%s", error.text);

@@ -12,7 +12,8 @@
 
 #include "expect.h"
 
-enum { RANKS = 4, LAST = RANKS - 1 };
+constexpr int RANKS = 4;
+constexpr int LAST = RANKS - 1;
 
 static int try_open(struct pcoll_options options, struct pcoll **sums)
 {

@@ -105,7 +105,7 @@ int main(int argc, char **argv)
         EXPECT(setlocale(LC_NUMERIC, "") && *localeconv()->decimal_point == ',');
     l.comm = MPI_COMM_WORLD;
     if (setting("GROUPS_N", 1) > 1)
-        MPI_Comm_split(MPI_COMM_WORLD, l.rank % setting("GROUPS_N", 1), -l.rank, &l.comm);
+        MPI_Comm_split(MPI_COMM_WORLD, l.rank % positive_setting("GROUPS_N", 1), -l.rank, &l.comm);
     const int status = open_vectors(&l);
     if (status == PCOLL_SUCCESS)
         train(&l);

@@ -30,6 +30,14 @@ static inline int setting(const char *name, int otherwise)
     return text ? (int)strtol(text, NULL, 10) : otherwise;
 }
 
+static inline int positive_setting(const char *name, int otherwise)
+{
+    const int value = setting(name, otherwise);
+    if (value < 1)
+        abort();
+    return value;
+}
+
 /* A real MPI_Wait() spins, which starves the other ranks on a machine with few cores. */
 static inline void wait_sleeping(MPI_Request *request)
 {

@@ -53,7 +53,8 @@ static void communicate(struct loop *loop, int step)
 
 static void make_step(struct loop *loop, int step)
 {
-    const int us = setting("LEAST_US", 5000) + rand_r(&loop->seed) % setting("SPREAD_US", 10000) +
+    const int us = setting("LEAST_US", 5000) +
+                   rand_r(&loop->seed) % positive_setting("SPREAD_US", 10000) +
                    (loop->rank == 1 ? setting("SLOW_US", 0) : 0);
     const int parts = setting("OVERLAP", 0) ? loop->vectors_n : 1;
 
@@ -119,7 +120,7 @@ int main(int argc, char **argv)
 
     MPI_Init_thread(&argc, &argv, MPI_THREAD_MULTIPLE, &threads);
     MPI_Comm_rank(MPI_COMM_WORLD, &rank);
-    MPI_Comm_split(MPI_COMM_WORLD, rank % setting("GROUPS_N", 1), rank, &comm);
+    MPI_Comm_split(MPI_COMM_WORLD, rank % positive_setting("GROUPS_N", 1), rank, &comm);
     for (int phase = 0; phase < setting("PHASES", 1); phase++)
         train(comm, rank);
     poll_for_message(rank);

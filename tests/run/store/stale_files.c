@@ -7,7 +7,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -29,11 +28,8 @@ static bool is_stale(const char *path)
 }
 
 /* NOLINTNEXTLINE(readability-non-const-parameter): fopencookie() prescribes the type. */
-static ssize_t fail_to_read(void *cookie, char *bytes, size_t size)
+static ssize_t fail_to_read(void *, char *, size_t)
 {
-    (void)cookie;
-    (void)bytes;
-    (void)size;
     errno = ESTALE;
     return -1;
 }
@@ -55,7 +51,6 @@ __attribute__((visibility("default"))) int open(const char *path, int flags, ...
     va_list arguments;
 
     va_start(arguments, flags);
-    /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized) */
     const int mode = flags & O_CREAT ? va_arg(arguments, int) : 0;
     va_end(arguments);
     if ((flags & O_ACCMODE) != O_RDONLY || !is_stale(path))

@@ -21,8 +21,11 @@ enum job { LOGNORMAL, PRODUCTION, PAUSES, SPELLS, JOBS };
 static int count_logs(void)
 {
     const char *text = getenv("PCS_COMPARE_LOGS");
+    const int logs = text ? (int)strtol(text, NULL, 10) : 100;
 
-    return text ? (int)strtol(text, NULL, 10) : 100;
+    if (logs < 1)
+        abort();
+    return logs;
 }
 
 static struct pcs_import_result read_production(void)
@@ -32,7 +35,7 @@ static struct pcs_import_result read_production(void)
     struct pcs_error error;
 
     cr_assert(zero(
-        int, pcs_import(&(struct pcs_import_options){0}, 1, (char *[]){path}, &result, &error)));
+        int, pcs_import(&(struct pcs_import_options){}, 1, (char *[]){path}, &result, &error)));
     return result;
 }
 
@@ -70,7 +73,7 @@ static struct gains compare(struct pcs_delay_table *log, struct pcs_compare_requ
     const struct pcs_import_result measured = {.table = log};
     struct pcs_comparison c;
     struct pcs_error error;
-    struct gains gains = {.n = 0};
+    struct gains gains = {};
 
     request.measured = &measured;
     request.name = "log";

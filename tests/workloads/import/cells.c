@@ -2,6 +2,7 @@
  * Single cells: the styles of numbers that are read, and texts that must start no formula.
  */
 #include <criterion/criterion.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -23,10 +24,10 @@ Test(cells, numbers)
                                       "1e999", "12 34", "3 it/s", "2024-01-02", "12:30", "1e"};
     struct pcs_cell_number number;
 
-    for (size_t i = 0; i < sizeof good / sizeof *good; i++)
+    for (size_t i = 0; i < countof(good); i++)
         cr_expect(pcs_cell_read_number(good[i].text, &number) && number.value == good[i].value,
                   "%s", good[i].text);
-    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
+    for (size_t i = 0; i < countof(bad); i++)
         cr_expect(!pcs_cell_read_number(bad[i], &number), "%s", bad[i]);
 }
 
@@ -58,14 +59,14 @@ Test(cells, texts_start_no_formula_and_are_read_back)
                                            {"a;=b", "\"a;=b\"\n"},
                                            {"#a", "\"#a\"\n"}};
 
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         char line[64] = "";
         FILE *file = fmemopen(line, sizeof line, "w+");
         struct pcs_csv_reader reader;
         struct pcs_error error;
         pcs_csv_cell_write(cases[i][0], file);
         fputc('\n', file);
-        rewind(file);
+        cr_assert_eq(fseek(file, 0, SEEK_SET), 0);
         cr_expect_str_eq(line, cases[i][1]);
         pcs_csv_reader_init(&reader, file, "cell", NULL, 0, &error);
         cr_assert_eq(pcs_csv_reader_line(&reader), 1);

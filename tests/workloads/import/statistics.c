@@ -4,6 +4,7 @@
  */
 #include <criterion/criterion.h>
 #include <math.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include <gsl/gsl_randist.h>
@@ -62,7 +63,7 @@ static void fill(struct pcs_delay_table *table, gsl_rng *rng, enum kind kind)
 /* Every rank waits for the slowest, and reads its clock a little late. */
 static void synchronise(struct pcs_delay_table *table, gsl_rng *rng, double lag_s)
 {
-    double lags[8] = {0};
+    double lags[8] = {};
 
     for (uint32_t step = 0; step < table->steps; step++) {
         double slowest = 0;
@@ -87,6 +88,8 @@ static double share_refused(size_t size, enum kind kind, double lag_s)
     gsl_rng *rng = gsl_rng_alloc(gsl_rng_mt19937);
     double refused = 0;
 
+    if (logs < 1)
+        abort();
     gsl_rng_set(rng, 1 + kind);
     for (long i = 0; i < logs; i++) {
         fill(table, rng, kind);
@@ -103,7 +106,7 @@ static double share_refused(size_t size, enum kind kind, double lag_s)
 
 Test(waiting, at_most_one_percent_of_good_logs_are_refused)
 {
-    for (size_t size = 0; size < sizeof sizes / sizeof *sizes; size++) {
+    for (size_t size = 0; size < countof(sizes); size++) {
         for (enum kind kind = EVEN; kind < KINDS; kind++)
             cr_expect_leq(share_refused(size, kind, 0), 0.01, "size %zu, kind %d", size, kind);
     }
@@ -112,7 +115,7 @@ Test(waiting, at_most_one_percent_of_good_logs_are_refused)
 /* Clocks that are read 20 ms apart look like independent times in the shortest logs. */
 Test(waiting, whole_steps_are_refused)
 {
-    for (size_t size = 0; size < sizeof sizes / sizeof *sizes; size++) {
+    for (size_t size = 0; size < countof(sizes); size++) {
         for (enum kind kind = EVEN; kind < KINDS; kind++) {
             const double with_lag = share_refused(size, kind, 0.02);
             cr_expect_eq(share_refused(size, kind, 0.001), 1, "size %zu, kind %d", size, kind);

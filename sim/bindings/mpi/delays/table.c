@@ -9,7 +9,6 @@
 #include <locale.h>
 #include <math.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
@@ -43,7 +42,6 @@ refuse(struct reader *r, enum pcoll_table_fault fault, const char *format, ...)
 
     r->table->fault = fault;
     va_start(arguments, format);
-    /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): wrong if checked once per MPI. */
     vsnprintf(r->table->cause, sizeof r->table->cause, format, arguments);
     va_end(arguments);
     return false;
@@ -187,7 +185,7 @@ static bool check_complete(struct reader *r)
 static bool read_rows(struct reader *r)
 {
     char line[LINE_SIZE] = "";
-    struct row row = {0};
+    struct row row = {};
 
     if (!r->locale)
         return refuse(r, PCOLL_TABLE_BAD, "out of memory");

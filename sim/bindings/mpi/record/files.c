@@ -18,7 +18,6 @@ struct pcoll_path pcoll_path(const char *format, ...)
     struct pcoll_path path;
     va_list arguments;
     va_start(arguments, format);
-    /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): wrong if checked once per MPI. */
     vsnprintf(path.text, sizeof path.text, format, arguments);
     va_end(arguments);
     return path;
@@ -40,7 +39,7 @@ static int write_all(int file, const char *data, size_t size)
             cause = written == 0 ? EIO : errno;
     }
     if (cause == EFBIG)
-        sigtimedwait(&too_large, NULL, &(struct timespec){0});
+        sigtimedwait(&too_large, NULL, &(struct timespec){});
     pthread_sigmask(SIG_SETMASK, &before, NULL);
     return cause;
 }
@@ -96,7 +95,6 @@ void pcoll_warn_once(const char *directory, const char *marker, const char *form
     char line[2 * PCOLL_DETAIL_SIZE] = "libpcoll: warning: ";
     va_list arguments;
     va_start(arguments, format);
-    /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): wrong if checked once per MPI. */
     vsnprintf(line + strlen(line), sizeof line - strlen(line), format, arguments);
     va_end(arguments);
     const size_t length = strlen(line);
